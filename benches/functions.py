@@ -1,13 +1,16 @@
 """The fifty functions and aggregates that telemetry tools ask for most, over a stored table, beside chDB in this process.
 
-    scripts/bench.sh functions [--rows N] [--only TEXT]
+    scripts/bench.sh functions [--rows N] [--only TEXT] [--profile N]
 
 Each statement reads the same columns in both, which take turns. The figures are the least processor time of each, its ratio, which other
-programs disturb little, and the ratio by the clock. The slowest come last.
+programs disturb little, and the ratio by the clock. The slowest come last; with --profile the N slowest by the clock are run
+again under `perf` (Debian: linux-perf), and the server's hottest functions printed for each.
 """
 import argparse
 import os
 import pathlib
+import signal
+import subprocess
 import sys
 import tempfile
 import time
@@ -20,7 +23,7 @@ os.environ.setdefault("OLLY_BINARY", str(TARGET / "release" / "ollystack"))
 from lib.peer import engine  # noqa: E402
 from lib.server import QueryError, Server  # noqa: E402
 
-TURNS = 3
+TURNS = 5
 COLUMNS = """number AS id, toDateTime('2026-03-01 00:00:00', 'UTC') + intDiv(number, 100) AS t,
     toDateTime64('2026-03-01 00:00:00', 9, 'UTC') + toIntervalMicrosecond(number * 10) AS t64, toUInt32(cityHash64(number) % 100000) AS u, toInt64(number) - 5000000 AS i,
     number / 7 AS f, concat('user-', toString(number % 100000), ' GET /api/v1/items/', toString(number % 1000), ' took ', toString(number % 977), ' ms') AS s,
@@ -51,10 +54,23 @@ def used(cpu, ask, *arguments):
     return cpu() - before, time.perf_counter() - clock
 
 
+def profile(server, ask, folder):
+    """The hottest functions of the server while it is asked, a line each."""
+    data = pathlib.Path(folder) / "perf.data"
+    with subprocess.Popen(["perf", "record", "--quiet", "--freq", "4000", "--pid", str(server.pid), "--output", data]) as perf:
+        end = time.monotonic() + 2
+        while time.monotonic() < end:
+            ask()
+        perf.send_signal(signal.SIGINT)
+    report = subprocess.run(["perf", "report", "--stdio", "--quiet", "--sort", "symbol", "--input", data], capture_output=True, text=True, check=True)
+    return [" ".join(line.split()[:1] + line.split()[2:])[:150].removesuffix(" - -") for line in report.stdout.splitlines() if line.strip()][:8]
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--rows", type=int, default=10_000_000)
     parser.add_argument("--only", default="", help="statements with this text in their name")
+    parser.add_argument("--profile", type=int, default=0, metavar="N", help="profile the N slowest")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory(dir=TARGET) as folder:
         server = Server(pathlib.Path(folder) / "olly").start()
@@ -73,11 +89,13 @@ def main():
                 except QueryError as error:
                     raise SystemExit(f"{name}: {error}") from None
                 (a, clock), (b, peers_clock) = (map(min, zip(*times)) for times in (mine, peers))
-                found.append((a / b, clock / peers_clock, name, a, b))
-            for ratio, clock, name, a, b in sorted(found):
+                found.append((a / b, clock / peers_clock, name, a, b, ours))
+            for ratio, clock, name, a, b, _ in sorted(found):
                 print(f"{name:52} {1e3 * a:9.1f} ms   chDB {1e3 * b:9.1f} ms   x {ratio:.2f}   clock x {clock:.2f}")
             print(f"{sum(r <= 2 for r, *_ in found)} of {len(found)} take at most twice chDB's processor time, {sum(c <= 2 for _, c, *_ in found)} twice its time by the clock"
                   f" ({options.rows:,} rows, {os.cpu_count()} cores)")
+            for _, clock, name, _, _, sql in sorted(found, key=lambda f: -f[1])[:options.profile]:
+                print(f"\n{name}, clock x {clock:.2f}", *profile(server, lambda: client.raw(sql), folder), sep="\n    ")
         finally:
             client.close()
             server.stop()

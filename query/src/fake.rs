@@ -195,7 +195,7 @@ impl Proposer for FakeStore {
             _ => Ok(()),
         }
     }
-    async fn settle(&self, _: TableId) -> Result<Settled> {
+    async fn settle(&self, _: TableId, _: Settle) -> Result<Settled> {
         Ok(Box::new(()))
     }
     async fn rewrite(&self, tenant: TenantId, _: GroupId, rewrite: Rewrite) -> Result<bool> {
@@ -433,6 +433,7 @@ pub fn engine_with(
         budget: Budget::root(1 << 30),
         processes: Arc::new(ProcessList::default()),
         mutations: Arc::default(),
+        stopped_merges: Arc::default(),
         parts: Arc::default(),
         dictionaries: Arc::default(),
         system,

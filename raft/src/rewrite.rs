@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use olly_types::command::{Aside, Command, Move, Rewrite, Staging};
 use olly_types::partition::Partitions;
-use olly_types::port::PartInfo;
+use olly_types::port::{PartInfo, Settle};
 use olly_types::rows::RowSet;
 use olly_types::{Code, Error, GroupId, PartId, Result, TableId, TenantId};
 
@@ -38,8 +38,8 @@ impl Drop for Quiet {
 }
 
 impl Engine {
-    /// Waits until all rows that a table has now are in parts that nothing takes.
-    pub(crate) async fn run_settle(&self, table: TableId) -> Result<Quiet> {
+    /// Waits until rows of a table are in parts that nothing takes.
+    pub(crate) async fn run_settle(&self, table: TableId, rows: Settle) -> Result<Quiet> {
         if self.published.state().table_by_id(table).is_none() {
             return Err(unknown_table(table));
         }
@@ -52,7 +52,9 @@ impl Engine {
         let stores = self.data.iter().map(|g| Ok(Arc::clone(&g.data()?.store))).collect::<Result<Vec<_>>>()?;
         stores.iter().for_each(|store| store.settle(table, true));
         let quiet = Quiet { stores, table, _turn: turn };
-        self.everywhere(|| Command::Flush { table }).await?;
+        if rows == Settle::AllRows {
+            self.everywhere(|| Command::Flush { table }).await?;
+        }
         for store in &quiet.stores {
             self.until(|| !store.standing(table, &[]).jobs, LOOKS_WITHOUT_ROOM).await?;
         }

@@ -9,7 +9,7 @@ use async_trait::async_trait;
 use olly_types::catalog::{CatalogCommand, CatalogEffect};
 use olly_types::command::{Aside, Move, Request, Rewrite, Section};
 use olly_types::partition::{PartitionChange, Partitions};
-use olly_types::port::{PartInfo, Patience, Proposer, Settled, SnapshotSource, TableSnapshot, WriteBlock, Written};
+use olly_types::port::{PartInfo, Patience, Proposer, Settle, Settled, SnapshotSource, TableSnapshot, WriteBlock, Written};
 use olly_types::{Code, Error, GroupId, PartId, Result, TableId, TenantId};
 
 use crate::engine::Engine;
@@ -199,10 +199,10 @@ impl Proposer for Ports {
         self.detached(async move { engine.run_unstage(table, label).await }).await
     }
 
-    async fn settle(&self, table: TableId) -> Result<Settled> {
+    async fn settle(&self, table: TableId, rows: Settle) -> Result<Settled> {
         self.engine.poison.check()?;
         let engine = Arc::clone(&self.engine);
-        self.detached(async move { engine.run_settle(table).await.map(|settled| Box::new(settled) as Settled) }).await
+        self.detached(async move { engine.run_settle(table, rows).await.map(|settled| Box::new(settled) as Settled) }).await
     }
 
     async fn rewrite(&self, tenant: TenantId, group: GroupId, rewrite: Rewrite) -> Result<bool> {

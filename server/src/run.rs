@@ -159,6 +159,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         clock: Arc::clone(&clock),
         budget: Arc::clone(&budget),
         mutations: Arc::default(),
+        stopped_merges: Arc::default(),
         parts: Arc::default(),
         dictionaries: Arc::default(),
         processes: Arc::clone(&processes),
@@ -179,6 +180,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         },
     };
     let engine = Engine::new(shared);
+    tasks.spawn(olly_query::ddl::fold_merges(engine.clone(), stop.clone().cancelled_owned()));
     let connections = Connections::new(doors::connection_limit());
     let followed = olly_query::insert::Followed(engine.clone());
     let service = Service::new(

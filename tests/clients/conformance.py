@@ -1,11 +1,13 @@
 """How far OllyStack's answers are ClickHouse's: `make conformance` (ARGS="--seed 7 --queries 1000000").
 
-    python tests/clients/conformance.py [--seed N] [--cases N] [--queries N] [--logic N] [--function NAME] [--fresh] [--itself] [--learn]
+    python tests/clients/conformance.py [--seed N] [--cases N] [--queries N] [--logic N] [--function NAME] [--fresh] [--itself] [--learn] [--log FILE]
 
 Random calls of each function over its argument types (--cases of each), random queries over the seeded tables, and checks by logic alone.
 A run that is ended goes on where it was: the folder of the target keeps how far each seed is and what was found, which is asked again
 first. More of a seed's queries are had by a greater number. Prints what differs, made small, and at the end the counts; ends with 1
 where something differs that docs/differences.md does not list.
+chDB's answers are kept there too, so that a --fresh run after a change takes OllyStack's time alone. --log appends each query that only
+one of them answers, and each that differs, as a line of JSON.
 --itself asks chDB in the place of OllyStack, by which the generators are checked; --learn writes queries/signatures.jsonl anew.
 """
 import argparse
@@ -19,7 +21,7 @@ import time
 
 import coverage
 from lib import cases, conform, data, signatures, stored
-from lib.pair import Itself, Pair
+from lib.pair import Itself, Kept, Pair
 from lib.peer import Peer
 from lib.server import ROOT, Server
 
@@ -32,6 +34,7 @@ def arguments():
     for name, number in (("seed", 1), ("cases", 200), ("queries", 300_000), ("logic", 20_000)):
         parser.add_argument(f"--{name}", type=int, default=number)
     parser.add_argument("--function", action="append", default=[])
+    parser.add_argument("--log", type=argparse.FileType("a", bufsize=1))
     for flag in ("fresh", "itself", "learn"):
         parser.add_argument(f"--{flag}", action="store_true")
     return parser.parse_args()
@@ -71,7 +74,7 @@ def steps(options, suite, kept):
 
 
 def run(options, pair, functions):
-    suite = conform.Conformance(pair, functions, options.seed, say=lambda line: print(line, flush=True))
+    suite = conform.Conformance(pair, functions, options.seed, say=lambda line: print(line, flush=True), log=options.log)
     state = State(TARGET / f"conformance-{'itself-' if options.itself else ''}{options.seed}.json", options.fresh or bool(options.function))
     for area, count in state.kept["count"].items():
         suite.count[area].update(count)
@@ -103,7 +106,7 @@ def main():
         server = Server(pathlib.Path(folder) / "data")
         stack.callback(server.end)
         stored.load(server)
-        pair = Pair(server.client(database=data.DATABASE), peer)
+        pair = Pair(server.client(database=data.DATABASE), peer, kept=Kept(TARGET / "conformance", peer))
 
         def revive():
             """A query that ends the server is a finding; the rest is asked of a new one."""

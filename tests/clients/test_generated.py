@@ -26,7 +26,7 @@ def suite(corpus_client, peer):
     kept = signatures.kept()
     names = [line.split("\t") for line in corpus_client.query("SELECT name, is_aggregate FROM system.functions", fmt="TSV").splitlines()]
     answers = Kept(pathlib.Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target")) / "tools", peer)
-    return conform.Conformance(Pair(corpus_client, peer, kept=answers), {name: aggregate == "1" for name, aggregate in names if name in kept}, SEED, leave=WIDE)
+    return conform.Conformance(Pair(corpus_client, peer, kept=answers, haste=True), {name: aggregate == "1" for name, aggregate in names if name in kept}, SEED, leave=WIDE)
 
 
 def judge(suite, area, least):

@@ -82,6 +82,15 @@ pub enum Patience<'a> {
     Until(Pin<Box<dyn Future<Output = Error> + Send + 'a>>),
 }
 
+/// Which rows of a table are to stay where they are ([`Proposer::settle`]).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Settle {
+    /// All that it has now: those in memory are flushed first.
+    AllRows,
+    /// Those that are in parts already.
+    Parts,
+}
+
 /// While it is there the parts of a table stay.
 pub type Settled = Box<dyn Send + Sync>;
 
@@ -104,8 +113,8 @@ pub trait Proposer: Send + Sync {
         Err(Error::unsupported(format!("partitions of table {table} here")))
     }
 
-    /// Sees to it that all rows that a table has now are in parts, and that nothing takes these before the answer is dropped.
-    async fn settle(&self, table: TableId) -> Result<Settled> {
+    /// Sees to it that rows of a table are in parts, and that nothing takes these before the answer is dropped.
+    async fn settle(&self, table: TableId, _rows: Settle) -> Result<Settled> {
         Err(Error::unsupported(format!("mutations of table {table} here")))
     }
 

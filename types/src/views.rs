@@ -5,7 +5,7 @@
 
 use crate::error::{Code, Error, Result};
 use arrow::array::{Array, ArrayRef, AsArray, BinaryArray, BinaryViewArray, make_array};
-use arrow::buffer::{Buffer, NullBuffer, ScalarBuffer};
+use arrow::buffer::{BooleanBuffer, Buffer, NullBuffer, ScalarBuffer};
 use std::sync::Arc;
 
 /// Bytes of texts after which a buffer is closed and the next one begun.
@@ -113,6 +113,14 @@ impl TextColumn {
         Ok(())
     }
 
+    /// Appends the text of the lowest `length` bytes of a number, the lowest first.
+    #[inline]
+    pub fn push_word(&mut self, word: u64, length: u8) {
+        let length = length.min(8);
+        let bytes = u64::MAX.checked_shr(64 - 8 * u32::from(length)).unwrap_or(0);
+        self.views.push(u128::from(length) | u128::from(word & bytes) << 32);
+    }
+
     #[inline]
     fn close_full(&mut self) {
         if self.start > BLOCK {
@@ -158,6 +166,44 @@ pub fn of_binary(array: &BinaryArray) -> BinaryViewArray {
     unsafe {
         BinaryViewArray::new_unchecked(ScalarBuffer::from(views), vec![array.values().clone()], array.nulls().cloned())
     }
+}
+
+/// For each row of the mask the value of `then` where it is set, else that of `otherwise`. A side with another number of values than
+/// the mask has rows has its first one for all.
+pub fn blend_values<T: Copy + Default>(mask: &BooleanBuffer, then: &[T], otherwise: &[T]) -> Vec<T> {
+    const WORD: usize = 64;
+    let rows = mask.len();
+    let repeated = [then, otherwise].map(|side| [side.first().copied().unwrap_or_default(); WORD]);
+    let mut out = Vec::with_capacity(rows);
+    for (from, word) in (0..rows).step_by(WORD).zip(mask.bit_chunks().iter_padded()) {
+        let to = rows.min(from + WORD);
+        let a = if then.len() == rows { &then[from..to] } else { &repeated[0][..to - from] };
+        let b = if otherwise.len() == rows { &otherwise[from..to] } else { &repeated[1][..to - from] };
+        let pairs = a.iter().zip(b).enumerate();
+        out.extend(pairs.map(|(i, (a, b))| *std::hint::select_unpredictable(word >> i & 1 == 1, a, b)));
+    }
+    out
+}
+
+/// [`blend_values`] of texts, whose bytes stay where they are.
+///
+/// # Panics
+/// For nulls of another number of rows than the mask has.
+pub fn blend_texts(
+    mask: &BooleanBuffer,
+    then: &BinaryViewArray,
+    otherwise: &BinaryViewArray,
+    nulls: Option<NullBuffer>,
+) -> BinaryViewArray {
+    assert!(nulls.as_ref().is_none_or(|nulls| nulls.len() == mask.len()), "nulls of other rows");
+    // The buffers of `then` come behind those of `otherwise`.
+    let behind = (otherwise.data_buffers().len() as u128) << 64;
+    let moved = |view: &u128| view + if *view as u32 as usize > SHORT { behind } else { 0 };
+    let own: Vec<u128> = then.views().iter().map(moved).collect();
+    let views = blend_values(mask, &own, otherwise.views());
+    let buffers: Vec<Buffer> = otherwise.data_buffers().iter().chain(then.data_buffers()).cloned().collect();
+    // SAFETY: each view is that of an empty text, or one of either array with the number that its buffer has now.
+    unsafe { BinaryViewArray::new_unchecked(ScalarBuffer::from(views), buffers, nulls) }
 }
 
 /// The array with NULL where `nulls` has it, and nowhere else.

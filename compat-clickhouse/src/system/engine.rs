@@ -1,7 +1,7 @@
 //! Settings, functions, formats, running and finished queries, metrics.
 
 use super::{Table, Tables, flag, s, seconds, u};
-use olly_query::engine::{ClientInfo, QueryCounters, QueryRecord, SystemContext};
+use olly_query::engine::{ClientInfo, Phase, QueryCounters, QueryRecord, SystemContext};
 use olly_query::settings::{Effect, Tier};
 use olly_types::{Result, Value};
 use std::net::{IpAddr, SocketAddr};
@@ -289,7 +289,7 @@ fn pairs(all: &[(String, String)]) -> Value {
     Value::Map(all.iter().map(|(name, value)| (s(name), s(value))).collect())
 }
 
-/// The events of one query, as `system.events` adds them up.
+/// The events of one query: those that `system.events` adds up, and of a SELECT the time of its phases.
 fn events_of(kind: &str, c: &QueryCounters) -> Value {
     let all = [
         ("Query", 1),
@@ -300,7 +300,9 @@ fn events_of(kind: &str, c: &QueryCounters) -> Value {
         ("InsertedRows", c.written_rows.load(Relaxed)),
         ("InsertedBytes", c.written_bytes.load(Relaxed)),
     ];
-    Value::Map(all.into_iter().filter(|(_, count)| *count > 0).map(|(name, count)| (s(name), u(count))).collect())
+    let phases = Phase::ALL.map(|phase| (phase.event(), c.spent(phase).as_micros() as u64));
+    let all = all.into_iter().chain(phases.into_iter().filter(|_| kind == "Select"));
+    Value::Map(all.filter(|(_, count)| *count > 0).map(|(name, count)| (s(name), u(count))).collect())
 }
 
 fn metrics(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {

@@ -15,6 +15,7 @@ pub(super) const TABLES: &[Table] = &[Table {
 const WORKS: &[&str] = &[
     "allow_nullable_key",
     "index_granularity",
+    "min_age_to_force_merge_seconds",
     "non_replicated_deduplication_window",
     "replicated_deduplication_window",
 ];

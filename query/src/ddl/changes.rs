@@ -29,6 +29,8 @@ pub(super) struct Changes {
     held: Reservation,
     /// Bytes of the new rows that are held here.
     bytes: u64,
+    /// How many come, here and in the store.
+    coming: u64,
     /// Where new rows wait that are too many.
     staged: Option<Staged>,
 }
@@ -54,7 +56,7 @@ impl Changes {
             let parts = env.shared.snapshots.parts().into_iter();
             parts.filter(|p| p.table == table.id && which.has(&p.partition, p.id)).map(|p| p.id).collect()
         });
-        Ok(Changes { meant, parts: BTreeMap::new(), held: env.memory.reserve(0)?, bytes: 0, staged: None })
+        Ok(Changes { meant, parts: BTreeMap::new(), held: env.memory.reserve(0)?, bytes: 0, coming: 0, staged: None })
     }
 
     /// Says what the rows have that come.
@@ -90,6 +92,7 @@ impl Changes {
             }
         }
         for (part, rows) in of_part {
+            self.coming += rows.len() as u64;
             let rows = UInt32Array::from(rows);
             let take = |c: &ArrayRef| arrow::compute::take(c, &rows, None).map_err(crate::expr::internal);
             let new = columns.iter().map(take).collect::<Result<Vec<_>>>()?;
@@ -121,6 +124,11 @@ impl Changes {
         if let Some(change) = self.parts.get_mut(&place.part) {
             change.taken.remove(place.row);
         }
+    }
+
+    /// How many more rows go than come.
+    pub fn fewer(&self) -> u64 {
+        self.parts.values().map(|change| change.taken.len()).sum::<u64>().saturating_sub(self.coming)
     }
 
     /// Which rows go.

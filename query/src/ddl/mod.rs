@@ -12,6 +12,7 @@ mod dependents;
 pub mod dictionary;
 mod engine;
 mod fold;
+mod fold_merges;
 mod function;
 mod keys;
 mod kill;
@@ -47,6 +48,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 pub use engine::REFUSED as REFUSED_ENGINES;
+pub use fold_merges::{StoppedMerges, fold_merges};
 pub use function::create_function_text;
 pub use keys::{is_volatile, parts as key_parts};
 pub use projection::projection_keys;
@@ -185,8 +187,19 @@ fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
             }
             Ok(Outcome::Done)
         }
-        // They go on: no answer depends on them.
-        "STOP MERGES" | "START MERGES" | "STOP TTL MERGES" | "START TTL MERGES" => table().map(|_| Outcome::Done),
+        // Those that fold rows. The store's own go on: no answer depends on them.
+        "STOP MERGES" | "START MERGES" => {
+            let catalog = &env.shared.catalog;
+            let all = || catalog.databases().iter().flat_map(|d| catalog.tables(&d.name)).collect();
+            for named in table()?.map_or_else(all, |table| vec![table]) {
+                if let Some(own) = mutate::changeable(env, &named).ok().filter(|own| own.fold.is_some()) {
+                    env.shared.stopped_merges.set(own.id, s.command == "STOP MERGES");
+                }
+            }
+            Ok(Outcome::Done)
+        }
+        // Parts expire as a whole, without a merge.
+        "STOP TTL MERGES" | "START TTL MERGES" => table().map(|_| Outcome::Done),
         // There are none: tables have one place each, and no node fetches parts of another.
         "STOP MOVES"
         | "START MOVES"

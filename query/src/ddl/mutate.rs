@@ -15,6 +15,7 @@ use crate::exec::{QueryEnv, run};
 use crate::sql::ast::{self, AlterCommand};
 use crate::sql::display::{format_alter_command, quote_ident};
 use olly_types::partition::Partitions;
+use olly_types::port::Settle;
 use olly_types::schema::{DefaultKind, Engine, TableSchema};
 use olly_types::text::quote;
 use olly_types::{Code, ColumnId, Error, Result};
@@ -273,7 +274,7 @@ fn mutate_columns(
     found: &[(ColumnId, &ast::Expr)],
 ) -> Result<()> {
     for _ in 0..ATTEMPTS {
-        let _settled = wait(env, env.shared.proposer.settle(table.id))?;
+        let _settled = wait(env, env.shared.proposer.settle(table.id, Settle::AllRows))?;
         env.renew();
         let Placed { schema, bound, stored } = with_binder(env, |b| b.changed(table, &meant.values, filter, found))?;
         let mut changes = Changes::new(env, table, meant.by_id.as_ref())?;

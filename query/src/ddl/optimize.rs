@@ -12,6 +12,7 @@ use crate::sql::ast;
 use arrow::array::{AsArray, BooleanArray, RecordBatch};
 use arrow::datatypes::UInt64Type;
 use olly_types::partition::Partitions;
+use olly_types::port::Settle;
 use olly_types::rows::Place;
 use olly_types::schema::{Engine, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result};
@@ -48,7 +49,9 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
         return done(env, &own, o);
     }
     for _ in 0..ATTEMPTS {
-        if folded(env, &own, &partition, by.as_deref())? {
+        let settled = wait(env, env.shared.proposer.settle(own.id, Settle::AllRows))?;
+        if fold(env, &own, &partition, by.as_deref())?.is_some() {
+            drop(settled);
             let deleted = own.fold.as_ref().and_then(|f| f.deleted.as_deref()).filter(|_| o.cleanup);
             deleted.iter().try_for_each(|column| super::mutate::delete_marked(env, &own, &partition, column))?;
             return done(env, &own, o);
@@ -99,9 +102,13 @@ fn compared(env: &Arc<QueryEnv>, table: &TableSchema, by: &[ast::Expr]) -> Resul
     Ok(found)
 }
 
-/// False: a part was dropped meanwhile.
-fn folded(env: &Arc<QueryEnv>, table: &TableSchema, partition: &Meant, by: Option<&[ColumnId]>) -> Result<bool> {
-    let _settled = wait(env, env.shared.proposer.settle(table.id))?;
+/// Folds the rows in parts, which the caller has settled. By how many they are fewer; None: a part was dropped meanwhile.
+pub(super) fn fold(
+    env: &Arc<QueryEnv>,
+    table: &TableSchema,
+    partition: &Meant,
+    by: Option<&[ColumnId]>,
+) -> Result<Option<u64>> {
     env.renew();
     // All rows go but those that are left as they are.
     let mut changes = Changes::new(env, table, partition.by_id.as_ref())?;
@@ -110,9 +117,10 @@ fn folded(env: &Arc<QueryEnv>, table: &TableSchema, partition: &Meant, by: Optio
     let left = with_binder(env, |b| b.remaining(table, &partition.values, by))?;
     changes.bring(env, &left.schema, &left.stored);
     run::feed(env, left.bound, &mut |batch| stays(&mut changes, &batch).map(|()| true))?;
+    let fewer = changes.fewer();
     let done = changes.propose(env, &left.schema, &left.stored, true)?;
     env.renew();
-    Ok(done)
+    Ok(done.then_some(fewer))
 }
 
 /// Rows that are left: the place of each, and where new ones are made, of how many rows, and its columns.

@@ -14,7 +14,7 @@ use crate::exec::{QueryEnv, run};
 use crate::sql::ast::{self, AlterCommand};
 use arrow::array::{ArrayRef, RecordBatch, UInt32Array};
 use olly_types::partition::{PartitionChange, Partitions};
-use olly_types::port::Settled;
+use olly_types::port::{Settle, Settled};
 use olly_types::rows::Place;
 use olly_types::schema::{Engine, TableSchema};
 use olly_types::{Code, Error, GroupId, Result, Type};
@@ -244,7 +244,7 @@ fn settled(env: &Arc<QueryEnv>, a: &TableSchema, b: &TableSchema) -> Result<Vec<
     let mut ids = vec![a.id, b.id];
     ids.sort_unstable();
     ids.dedup();
-    ids.into_iter().map(|id| wait(env, env.shared.proposer.settle(id))).collect()
+    ids.into_iter().map(|id| wait(env, env.shared.proposer.settle(id, Settle::AllRows))).collect()
 }
 
 /// False: a part was dropped meanwhile, and nothing has changed.

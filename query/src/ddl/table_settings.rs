@@ -1,8 +1,8 @@
 //! The settings that a MergeTree table may be given: all names of ClickHouse's (26.9).
 //!
-//! [`olly_types::schema::TableSchema::setting`] reads `index_granularity` (parts), `allow_nullable_key` (CREATE) and the windows of
-//! deduplication (INSERT). The others decide how ClickHouse lays out, merges and throttles, are recorded, and change no answer; those
-//! that would are taken at their default only.
+//! [`olly_types::schema::TableSchema::setting`] reads `index_granularity` (parts), `allow_nullable_key` (CREATE), the windows of
+//! deduplication (INSERT) and `min_age_to_force_merge_seconds` (folding merges). The others decide how ClickHouse lays out, merges
+//! and throttles, are recorded, and change no answer; those that would are taken at their default only.
 
 use crate::sql::ast;
 use olly_types::{Code, Error, Result};

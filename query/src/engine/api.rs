@@ -369,6 +369,7 @@ pub struct Shared {
     pub budget: Arc<Budget>,
     pub processes: Arc<ProcessList>,
     pub mutations: Arc<super::Mutations>,
+    pub stopped_merges: Arc<crate::ddl::StoppedMerges>,
     pub parts: Arc<super::ShownParts>,
     pub dictionaries: Arc<super::dictionaries::Dictionaries>,
     pub system: Arc<dyn SystemTables>,

@@ -3,7 +3,7 @@
 use super::again::Patient;
 use super::api::Finish;
 use super::{
-    BlockSource, Done, Engine, Execution, InsertSink, ProcessInfo, QueryCounters, QueryRecord, QueryText, RowStream,
+    BlockSource, Done, Engine, Execution, InsertSink, Phase, ProcessInfo, QueryCounters, QueryRecord, QueryText, RowStream,
     Session, Settings, Shared,
 };
 use crate::bind::Binder;
@@ -16,14 +16,16 @@ use crate::plan::{Bound, Output};
 use crate::sql::ast::{self, StatementKind};
 use crate::sql::{ParseOptions, parse_statement};
 use async_trait::async_trait;
+use olly_types::budget::Budget;
 use olly_types::port::TenantCtx;
 use olly_types::text::TextOptions;
-use olly_types::{Code, Error, Result, Type, UnixNanos, Value};
+use olly_types::{Code, Error, Result, TenantId, Type, UnixNanos, Value};
+use std::cell::Cell;
 use std::collections::HashMap;
 use std::rc::Rc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 /// A finished block as a stream.
 pub struct OneBlock(pub Option<Block>);
@@ -202,6 +204,8 @@ fn execute(
     settings.change(|s| query.settings.iter().try_for_each(|(name, value)| s.set(name, value)))?;
     let mut parameters: HashMap<String, String> = session.parameters().into_iter().collect();
     parameters.extend(query.parameters.iter().cloned());
+    let counters = Arc::new(QueryCounters::default());
+    let began = Instant::now();
     let parsed = {
         let options = ParseOptions {
             max_query_size: settings.u64_or("max_query_size", crate::sql::DEFAULT_MAX_QUERY_SIZE as u64)? as usize,
@@ -212,6 +216,7 @@ fn execute(
         };
         parse_statement(&query.sql, options).map_err(|e| Error::new(e.error_code(), e.to_string()))
     };
+    counters.spend(Phase::Parse, began.elapsed());
     let sql_text: Arc<str> = shorten(without_rows(&query.sql, parsed.as_ref().ok())).into();
     let query_id: Arc<str> = if query.query_id.is_empty() {
         uuid::Uuid::new_v4().to_string().into()
@@ -234,7 +239,6 @@ fn execute(
         error: None,
         began: true,
     };
-    let counters = Arc::new(QueryCounters::default());
     let statement = match parsed {
         Ok(mut s) => {
             take_those_of_queries(&mut s);
@@ -423,11 +427,10 @@ fn context_of(shared: &Shared, session: &Session, now: UnixNanos) -> EvalContext
     }
 }
 
-/// Surroundings for what the server asks itself in a tenant's name: the queries of its materialized views over OTLP's rows.
-pub fn server_env(shared: &Arc<Shared>, tenant: olly_types::TenantId) -> Result<Arc<QueryEnv>> {
+/// Surroundings for what the server asks itself in a tenant's name: materialized views over OTLP's rows, folding merges.
+pub fn server_env(shared: &Arc<Shared>, tenant: TenantId, settings: Settings, memory: Arc<Budget>) -> Result<Arc<QueryEnv>> {
     let session = Arc::new(Session::new(TenantCtx { tenant, user: "default".into() }, ""));
-    let (now, settings) = (shared.clock.now(), Settings::default());
-    let memory = shared.budget.child("for views of OTLP", shared.budget.limit() / 2);
+    let now = shared.clock.now();
     let (time_zone, formats) = formats_of(shared, &settings, now)?;
     let context = EvalContext { time_zone, formats, memory: Arc::clone(&memory), ..context_of(shared, &session, now) };
     let (parameters, external) = (HashMap::new(), Vec::new());
@@ -435,7 +438,6 @@ pub fn server_env(shared: &Arc<Shared>, tenant: olly_types::TenantId) -> Result<
     Ok(Arc::new(QueryEnv::new(shared, session, settings, context, parameters, external, Arc::default(), memory)))
 }
 
-/// The text for lists and logs, at most 64 KiB.
 /// The text of a query without the rows that an INSERT has in it.
 fn without_rows<'a>(sql: &'a [u8], statement: Option<&ast::Statement>) -> &'a [u8] {
     let Some(StatementKind::Insert(insert)) = statement.map(|s| &s.kind) else { return sql };
@@ -447,6 +449,7 @@ fn without_rows<'a>(sql: &'a [u8], statement: Option<&ast::Statement>) -> &'a [u
     }
 }
 
+/// The text for lists and logs, at most 64 KiB.
 fn shorten(sql: &[u8]) -> String {
     String::from_utf8_lossy(sql.get(..65_536).unwrap_or(sql)).into_owned()
 }
@@ -512,42 +515,37 @@ fn statement_outcome(env: &Arc<QueryEnv>, statement: &ast::Statement, sql: &[u8]
 
 /// Binds a query with the means to run its subqueries.
 pub fn with_binder<T>(env: &Arc<QueryEnv>, f: impl FnOnce(&Binder<'_>) -> Result<T>) -> Result<T> {
-    let run = |bound: Bound, take: crate::bind::Take<'_>| run::feed(env, bound, take);
-    let binder = Binder::new(env, Some(&run));
-    f(&binder)
+    let (began, ran) = (Instant::now(), Cell::new(Duration::ZERO));
+    let run = |bound: Bound, take: crate::bind::Take<'_>| {
+        let began = Instant::now();
+        let fed = run::feed(env, bound, take);
+        ran.set(ran.get() + began.elapsed());
+        fed
+    };
+    let bound = f(&Binder::new(env, Some(&run)));
+    env.counters.spend(Phase::Bind, began.elapsed().saturating_sub(ran.get()));
+    bound
 }
 
 /// A SELECT as a running stream.
 pub(super) fn select(env: &Arc<QueryEnv>, q: &ast::Query) -> Result<(Vec<Output>, run::StreamSource)> {
-    with_binder(env, |binder| {
-        let bound = binder.result_filtered(binder.query(q, &Rc::default())?)?;
-        let totals = bound.totals.clone();
-        super::cached::cacheable(env)?;
-        if let Some(source) = known::stream(env, &bound)? {
-            return Ok((bound.columns, source.answer(totals)?));
-        }
-        let (header, source) = stream(env, bound)?;
-        Ok((header, source.answer(totals)?))
-    })
+    let bound = with_binder(env, |binder| binder.result_filtered(binder.query(q, &Rc::default())?))?;
+    let totals = bound.totals.clone();
+    super::cached::cacheable(env)?;
+    if let Some(source) = known::stream(env, &bound)? {
+        return Ok((bound.columns, source.answer(totals)?));
+    }
+    let (header, source) = stream(env, bound)?;
+    Ok((header, source.answer(totals)?))
 }
 
 /// A bound query as a running stream.
 pub fn stream(env: &Arc<QueryEnv>, bound: Bound) -> Result<(Vec<Output>, run::StreamSource)> {
-    let mut state = run::state(env)?;
     let header = bound.columns.clone();
     let limit = before_limit::has_limit(&bound.plan).then(|| Arc::new(AtomicU64::new(0)));
-    let plan = run::logical(env, &bound, &mut state)?;
+    let planned = run::Planned::new(env, &bound)?;
     drop(bound);
-    let handle = env.shared.runtime.clone();
-    let streams = handle.block_on(async {
-        let mut plan = run::physical(plan, &state).await?;
-        if let Some(rows) = &limit {
-            plan = before_limit::counted(plan, rows)?;
-        }
-        run::start(plan, state, env)
-    })?;
-    let source = run::StreamSource::new(Arc::clone(env), header.clone(), streams, limit);
-    Ok((header, source))
+    Ok((header.clone(), planned.start(header, limit)?))
 }
 
 /// A block of String columns.

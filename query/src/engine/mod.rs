@@ -19,7 +19,7 @@ pub use api::*;
 pub(crate) use explain::explain_text;
 pub use mutations::{Mutation, Mutations};
 pub use parts::{Came, Copied, ShownPart, ShownParts, partition_id};
-pub use process::{ProcessInfo, ProcessList, QueryCounters, QueryGuard};
+pub use process::{Phase, ProcessInfo, ProcessList, QueryCounters, QueryGuard};
 pub use session::Session;
 pub use settings::Settings;
 pub use tenant::TenantView;

@@ -7,6 +7,7 @@ use parking_lot::Mutex;
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::time::Duration;
 
 /// What a query has done so far. All counts are totals since its start.
 #[derive(Debug, Default)]
@@ -23,12 +24,50 @@ pub struct QueryCounters {
     pub volatile: AtomicBool,
     /// Databases and tables that it names.
     tables: Mutex<BTreeSet<(Arc<str>, Arc<str>)>>,
+    /// Nanoseconds of each [`Phase`].
+    phases: [AtomicU64; Phase::ALL.len()],
+}
+
+/// What is done for a SELECT before its first row is read. Subqueries that run while it is bound add their own phases, and not the
+/// time that they run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Phase {
+    /// From text to syntax tree.
+    Parse,
+    /// Names, types and constants.
+    Bind,
+    /// The logical plan and its rules.
+    Logical,
+    /// Operators and their rules.
+    Physical,
+}
+
+impl Phase {
+    pub const ALL: [Phase; 4] = [Phase::Parse, Phase::Bind, Phase::Logical, Phase::Physical];
+
+    /// Its name among ClickHouse's ProfileEvents.
+    pub fn event(self) -> &'static str {
+        match self {
+            Phase::Parse => "QueryParseMicroseconds",
+            Phase::Bind => "QueryAnalysisMicroseconds",
+            Phase::Logical => "QueryPlanBuildMicroseconds",
+            Phase::Physical => "QueryPipelineBuildMicroseconds",
+        }
+    }
 }
 
 /// Tables of a query that are remembered; of those beyond nobody is told.
 const MAX_TABLES: usize = 100;
 
 impl QueryCounters {
+    /// Counts time that was spent in a phase.
+    pub fn spend(&self, phase: Phase, time: Duration) {
+        self.phases[phase as usize].fetch_add(time.as_nanos() as u64, Ordering::Relaxed);
+    }
+    /// The time of a phase so far.
+    pub fn spent(&self, phase: Phase) -> Duration {
+        Duration::from_nanos(self.phases[phase as usize].load(Ordering::Relaxed))
+    }
     /// Counts rows of a byte each: those of `system.one`, which is read where a query has no FROM.
     pub fn ones(&self, rows: u64) {
         [&self.read_rows, &self.read_bytes, &self.total_rows].iter().for_each(|n| {

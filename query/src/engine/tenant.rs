@@ -10,7 +10,7 @@ use async_trait::async_trait;
 use olly_types::catalog::{CatalogCommand, CatalogEffect, Database, SHARED_DATABASE, SHARED_TABLES};
 use olly_types::command::{Move, Rewrite};
 use olly_types::partition::{PartitionChange, Partitions};
-use olly_types::port::{CatalogView, Patience, Proposer, Settled, WriteBlock, Written};
+use olly_types::port::{CatalogView, Patience, Proposer, Settle, Settled, WriteBlock, Written};
 use olly_types::schema::{TableRef, TableSchema};
 use olly_types::{Code, Error, GroupId, Result, SchemaVersion, TableId, TenantId};
 use parking_lot::Mutex;
@@ -349,8 +349,8 @@ impl Proposer for TenantView {
         self.proposer.unstage(table, label).await.map_err(|e| self.strip(e))
     }
 
-    async fn settle(&self, table: TableId) -> Result<Settled> {
-        self.proposer.settle(table).await.map_err(|e| self.strip(e))
+    async fn settle(&self, table: TableId, rows: Settle) -> Result<Settled> {
+        self.proposer.settle(table, rows).await.map_err(|e| self.strip(e))
     }
 
     async fn rewrite(&self, tenant: TenantId, group: GroupId, rewrite: Rewrite) -> Result<bool> {

@@ -6,15 +6,14 @@ use super::memory::BudgetPool;
 use super::source::batch_rows;
 use super::spill::Spill;
 use super::totals::Totals;
-use super::{QueryEnv, run};
-use crate::engine::{Block, BlockSource};
+use super::QueryEnv;
+use crate::engine::{Block, BlockSource, Phase};
 use crate::expr::LOOK;
 use crate::plan::lower::Lower;
 use crate::plan::udf::from_df;
-use crate::plan::{Bound, Order, Output, Width};
+use crate::plan::{Bound, Order, Output, Plan, Width};
 use arrow::array::RecordBatch;
 use async_trait::async_trait;
-use datafusion::execution::context::SessionContext;
 use datafusion::execution::disk_manager::DiskManagerBuilder;
 use datafusion::execution::runtime_env::RuntimeEnvBuilder;
 use datafusion::execution::session_state::{SessionState, SessionStateBuilder};
@@ -28,17 +27,85 @@ use olly_types::{Code, Error, Result, limits};
 use std::collections::VecDeque;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Instant;
 use tokio::sync::mpsc;
 
-/// DataFusion's state for one query.
-pub fn state(env: &Arc<QueryEnv>) -> Result<SessionState> {
+/// A bound query as DataFusion's optimized logical plan, with what is needed to make and start its operators.
+pub struct Planned {
+    pub plan: LogicalPlan,
+    state: SessionState,
+    env: Arc<QueryEnv>,
+}
+
+impl Planned {
+    pub fn new(env: &Arc<QueryEnv>, bound: &Bound) -> Result<Planned> {
+        let began = Instant::now();
+        let state = state(env, &bound.plan)?;
+        let plan = Lower::new(env).bound(bound)?;
+        env.cancel.check()?;
+        // Not by way of the state, whose analyzer has nothing to do here and would copy the plan.
+        let plan = state.optimizer().optimize(plan, &state, |_, _| {}).map_err(from_df)?;
+        env.counters.spend(Phase::Logical, began.elapsed());
+        Ok(Planned { plan, state, env: Arc::clone(env) })
+    }
+
+    /// The physical plan. Called on a blocking thread.
+    pub fn physical(&self) -> Result<Arc<dyn ExecutionPlan>> {
+        let made = self.state.query_planner().create_physical_plan(&self.plan, &self.state);
+        self.env.shared.runtime.block_on(made).map_err(from_df)
+    }
+
+    /// Starts the physical plan, whose partitions run side by side. `before_limit` counts the rows that reach the statement's LIMIT.
+    /// Called on a blocking thread.
+    pub fn start(self, header: Vec<Output>, before_limit: Option<Arc<AtomicU64>>) -> Result<StreamSource> {
+        let began = Instant::now();
+        let mut plan = self.physical()?;
+        let Planned { state, env, .. } = self;
+        if let Some(rows) = &before_limit {
+            plan = super::before_limit::counted(plan, rows)?;
+        }
+        env.counters.ones(ones(&plan));
+        let plan = super::guard::guarded(plan, &env)?;
+        env.counters.spend(Phase::Physical, began.elapsed());
+        let streams = {
+            // Some operators start tasks at once.
+            let _runtime = env.shared.runtime.enter();
+            execute_stream_partitioned(plan, state.task_ctx()).map_err(from_df)?
+        };
+        let noted = |stream: SendableRecordBatchStream| -> SendableRecordBatchStream {
+            let (schema, spill) = (stream.schema(), env.spill.get().cloned());
+            // What is spilled lies there while rows are merged from it.
+            let note = move |_: &_| limits::seen::QUERY_SPILL_BYTES.note(spill.as_ref().map_or(0, |s| s.used()));
+            Box::pin(RecordBatchStreamAdapter::new(schema, stream.inspect(note)))
+        };
+        let streams = streams.into_iter().map(noted).collect();
+        Ok(StreamSource::new(env, header, streams, before_limit))
+    }
+}
+
+/// DataFusion's state for one plan.
+fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
+    let order = plan.inner_sorts();
     let threads = env.settings.u64_or("max_threads", 0)?;
     let threads = if threads == 0 { env.shared.facts.threads } else { threads.min(64) as usize };
-    let mut config = SessionConfig::new().with_target_partitions(threads.max(1)).with_batch_size(batch_rows(env));
-    config = config
+    let mut config = SessionConfig::new()
+        .with_target_partitions(threads.max(1))
+        .with_batch_size(batch_rows(env))
         .with_round_robin_repartition(false)
         .with_information_schema(false)
         .with_create_default_catalog_and_schema(false);
+    if order == Order::Alone {
+        // Several partitions would take the sorted rows in turns.
+        config = config.with_target_partitions(1);
+    } else if super::small::is_small(env, plan) {
+        config = config.with_target_partitions(1);
+        config.options_mut().optimizer.join_reordering = false;
+    }
+    if let Some(rows) = rows_of(plan.width()) {
+        config = config.with_batch_size(batch_rows(env).min(rows));
+        // Batches that a sort puts together are counted whole for each batch that it gives out of them.
+        config.options_mut().execution.sort_in_place_threshold_bytes = WIDE_IN_PLACE;
+    }
     let options = config.options_mut();
     options.optimizer.max_passes = 1;
     options.optimizer.skip_failed_rules = false;
@@ -53,13 +120,20 @@ pub fn state(env: &Arc<QueryEnv>) -> Result<SessionState> {
         .with_disk_manager_builder(disk)
         .build_arc()
         .map_err(from_df)?;
+    let mut physical = super::rules::physical(&env.cancel);
+    if order != Order::Free {
+        // DataFusion takes sorts away that no operator asks for; where a subquery is sorted, ClickHouse's aggregates see that order.
+        let at = physical.iter().position(|r| r.name() == "EnsureRequirements").unwrap_or(0);
+        physical.insert(at, Arc::new(super::sorts::KeepSorts));
+    }
     Ok(SessionStateBuilder::new()
+        .with_session_id(String::new())
         .with_config(config)
         .with_runtime_env(runtime)
         .with_query_planner(Arc::new(super::rows::Planner(Arc::clone(env))))
         .with_analyzer_rules(Vec::new())
         .with_optimizer_rules(super::rules::logical(&env.cancel))
-        .with_physical_optimizer_rules(super::rules::physical(&env.cancel))
+        .with_physical_optimizer_rules(physical)
         .build())
 }
 
@@ -81,67 +155,9 @@ fn spill_limit(env: &QueryEnv) -> Result<u64> {
     Ok(if asked == 0 { limits::QUERY_SPILL_BYTES } else { asked.min(limits::QUERY_SPILL_BYTES) })
 }
 
-/// The optimized logical plan of a bound query. DataFusion takes sorts away that no operator asks for; where a subquery is
-/// sorted, ClickHouse's aggregates see that order, so there the rule is left out.
-pub fn logical(env: &Arc<QueryEnv>, bound: &Bound, state: &mut SessionState) -> Result<LogicalPlan> {
-    let order = bound.plan.inner_sorts();
-    if order != Order::Free {
-        let mut rules = state.physical_optimizers().to_vec();
-        let at = rules.iter().position(|r| r.name() == "EnsureRequirements").unwrap_or(0);
-        rules.insert(at, Arc::new(super::sorts::KeepSorts));
-        let mut config = state.config().clone();
-        if order == Order::Alone {
-            // Several partitions would take the sorted rows in turns.
-            config = config.with_target_partitions(1);
-        }
-        *state = SessionStateBuilder::new_from_existing(state.clone())
-            .with_config(config)
-            .with_physical_optimizer_rules(rules)
-            .build();
-    }
-    if order != Order::Alone && super::small::is_small(env, &bound.plan) {
-        let mut config = state.config().clone().with_target_partitions(1);
-        config.options_mut().optimizer.join_reordering = false;
-        *state = SessionStateBuilder::new_from_existing(state.clone()).with_config(config).build();
-    }
-    if let Some(rows) = rows_of(bound.plan.width()) {
-        let mut config = state.config().clone().with_batch_size(batch_rows(env).min(rows));
-        // Batches that a sort puts together are counted whole for each batch that it gives out of them.
-        config.options_mut().execution.sort_in_place_threshold_bytes = WIDE_IN_PLACE;
-        *state = SessionStateBuilder::new_from_existing(state.clone()).with_config(config).build();
-    }
-    let plan = Lower::new(env).bound(bound)?;
-    env.cancel.check()?;
-    state.optimize(&plan).map_err(from_df)
-}
-
-/// The physical plan.
-pub async fn physical(plan: LogicalPlan, state: &SessionState) -> Result<Arc<dyn ExecutionPlan>> {
-    state.query_planner().create_physical_plan(&plan, state).await.map_err(from_df)
-}
-
 /// How many SELECTs of a plan have no FROM.
 fn ones(plan: &Arc<dyn ExecutionPlan>) -> u64 {
     u64::from(plan.name() == "PlaceholderRowExec") + plan.children().into_iter().map(ones).sum::<u64>()
-}
-
-/// Starts a physical plan. Its partitions run side by side.
-pub fn start(
-    plan: Arc<dyn ExecutionPlan>,
-    state: SessionState,
-    env: &Arc<QueryEnv>,
-) -> Result<Vec<SendableRecordBatchStream>> {
-    env.counters.ones(ones(&plan));
-    let plan = super::guard::guarded(plan, env)?;
-    let context = SessionContext::new_with_state(state).task_ctx();
-    let streams = execute_stream_partitioned(plan, context).map_err(from_df)?;
-    let noted = |stream: SendableRecordBatchStream| -> SendableRecordBatchStream {
-        let (schema, spill) = (stream.schema(), env.spill.get().cloned());
-        // What is spilled lies there while rows are merged from it.
-        let note = move |_: &_| limits::seen::QUERY_SPILL_BYTES.note(spill.as_ref().map_or(0, |s| s.used()));
-        Box::pin(RecordBatchStreamAdapter::new(schema, stream.inspect(note)))
-    };
-    Ok(streams.into_iter().map(noted).collect())
 }
 
 /// Blocks of a stream that runs on the query runtime.
@@ -332,14 +348,10 @@ pub fn block_of(batch: &RecordBatch, header: &[Output]) -> Block {
 /// Runs a whole query and gives its batches to `take`, until it answers false. Called on a blocking thread.
 pub fn feed(env: &Arc<QueryEnv>, bound: Bound, take: crate::bind::Take<'_>) -> Result<()> {
     let handle = env.shared.runtime.clone();
+    let planned = Planned::new(env, &bound)?;
     let header = bound.columns.clone();
-    let mut state = run::state(env)?;
-    let plan = logical(env, &bound, &mut state)?;
     drop(bound);
-    let mut source = handle.block_on(async {
-        let plan = physical(plan, &state).await?;
-        Ok::<_, Error>(StreamSource::new(Arc::clone(env), header, start(plan, state, env)?, None))
-    })?;
+    let mut source = planned.start(header, None)?;
     // `take` may wait for the store itself.
     while let Some(batch) = handle.block_on(source.receive())? {
         if !take(batch)? {

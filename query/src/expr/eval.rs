@@ -432,8 +432,5 @@ pub(crate) fn without_nulls(array: &ArrayRef, ty: &Type) -> Result<ArrayRef> {
     }
     let default = array_of(&[Value::default_of(inner)], inner)?;
     let choice = arrow::compute::is_not_null(array).map_err(internal)?;
-    let merged =
-        arrow::compute::kernels::zip::zip(&choice, array, &arrow::array::Scalar::new(default)).map_err(internal)?;
-    let data = merged.to_data().into_builder().nulls(None).build().map_err(internal)?;
-    Ok(arrow::array::make_array(data))
+    olly_types::views::with_nulls(&crate::func::blend::blend(&choice, array, &default)?, None)
 }

@@ -36,40 +36,39 @@ impl LambdaFn {
         if lengths.len() != self.rows || arguments.iter().any(|a| a.len() != total) {
             return Err(Error::new(Code::LogicalError, "lambda arguments have the wrong length"));
         }
+        // Which row an element is of matters to a body that reads more than its own parameters.
+        let (columns, outer) = self.reads();
+        let mut rows = (outer || !columns.is_empty()).then(|| {
+            lengths.iter().enumerate().flat_map(|(row, n)| std::iter::repeat_n(row as u32, *n))
+        });
+        let mut part = |from: usize, n: usize| {
+            self.context.check()?;
+            let arguments: Vec<ArrayRef> = arguments.iter().map(|a| a.slice(from, n)).collect();
+            let mut own = Vec::new();
+            if let Some(rows) = &mut rows {
+                own.reserve_exact(n);
+                rows.take(n).for_each(|row| own.push(row));
+            }
+            self.part(own, n, &arguments)
+        };
         // In parts, so that columns of the rows that are repeated per element, and what the body takes, stay small.
         if total <= PART_ELEMENTS {
-            self.context.check()?;
-            return self.part(places(lengths, total), arguments);
+            return part(0, total);
         }
         let mut parts: Vec<ArrayRef> = Vec::new();
-        let mut rest = lengths.iter().copied().enumerate();
-        let (mut row, mut left) = (0, 0);
         for from in (0..total).step_by(PART_ELEMENTS) {
-            self.context.check()?;
-            let n = PART_ELEMENTS.min(total - from);
-            let mut rows = Vec::with_capacity(n);
-            while rows.len() < n {
-                if left == 0 {
-                    (row, left) = rest.next().unwrap_or((row, n));
-                }
-                let more = left.min(n - rows.len());
-                rows.extend(std::iter::repeat_n(row as u32, more));
-                left -= more;
-            }
-            let arguments: Vec<ArrayRef> = arguments.iter().map(|a| a.slice(from, n)).collect();
-            let part = {
+            let made = {
                 let _frame = super::meter::frame();
-                self.part(rows, &arguments)?
+                part(from, PART_ELEMENTS.min(total - from))?
             };
-            super::meter::keep(crate::exec::held::held_bytes(&part) as usize)?;
-            parts.push(part);
+            super::meter::keep(crate::exec::held::held_bytes(&made) as usize)?;
+            parts.push(made);
         }
         super::eval::joined(&parts)
     }
 
-    /// The body over some elements, each of the row that `rows` says.
-    fn part(&self, rows: Vec<u32>, arguments: &[ArrayRef]) -> Result<ArrayRef> {
-        let total = rows.len();
+    /// The body over `total` elements, each of the row that `rows` says where the body reads of its row.
+    fn part(&self, rows: Vec<u32>, total: usize, arguments: &[ArrayRef]) -> Result<ArrayRef> {
         let rows = UInt32Array::from(rows);
         let (reads, parameters_read) = self.reads();
         let spread = |columns: &[Column], reads: &dyn Fn(usize) -> bool| -> Result<Vec<Column>> {
@@ -105,13 +104,4 @@ impl LambdaFn {
     fn reads(&self) -> (Vec<usize>, bool) {
         (self.body.columns(), self.body.reads_parameters(1))
     }
-}
-
-/// The row of each of `total` elements.
-fn places(lengths: &[usize], total: usize) -> Vec<u32> {
-    let mut rows = Vec::with_capacity(total);
-    for (row, n) in lengths.iter().enumerate() {
-        rows.extend(std::iter::repeat_n(row as u32, *n));
-    }
-    rows
 }

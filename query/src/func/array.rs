@@ -71,6 +71,18 @@ pub(super) fn bounds(list: &ListArray, row: usize) -> (u32, u32) {
     (o[row] as u32, o[row + 1] as u32)
 }
 
+/// Each row's sum of numbers, one for each of its items, which wraps: the difference of the running sums at the row's ends, so that
+/// no loop depends on a row's length.
+pub(super) fn row_sums(list: &ListArray, mut numbers: Vec<u64>) -> impl Iterator<Item = u64> {
+    let mut sum = 0u64;
+    for number in &mut numbers {
+        (*number, sum) = (sum, sum.wrapping_add(*number));
+    }
+    let first = list.value_offsets().first().copied().unwrap_or(0);
+    let before = move |item: i32| numbers.get((item - first) as usize).copied().unwrap_or(sum);
+    list.value_offsets().windows(2).map(move |ends| before(ends[1]).wrapping_sub(before(ends[0])))
+}
+
 /// For each row the indices of the items to keep.
 pub(super) fn choose(
     list: &ListArray,

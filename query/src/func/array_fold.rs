@@ -126,6 +126,9 @@ fn aggregate(call: &Call<'_>, name: &str) -> Result<ArrayRef> {
             |n: usize| if n == 0 { 0.0 } else { (numbers.by_ref().take(n).sum::<i128>() / n as i128) as f64 / unit };
         return Ok(array(list.offsets().lengths().map(mean).collect::<Vec<f64>>()));
     }
+    if name == "sum" && int_shape(&ty).is_some() {
+        return of_bits(super::array::row_sums(&list, natives(&values)?).collect(), &call.result.carrier());
+    }
     let mut groups = Vec::with_capacity(values.len());
     for (row, n) in list.offsets().lengths().enumerate() {
         groups.extend(std::iter::repeat_n(row as u32, n));

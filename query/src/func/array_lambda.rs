@@ -1,6 +1,6 @@
 //! Functions of a lambda over arrays: mapped, filtered, found and sorted elements.
 
-use super::array::{BASE, bounds, choose, flat, in_order, item, lists, same_array, same_lengths, with_default};
+use super::array::{BASE, bounds, choose, flat, in_order, item, same_array, same_lengths, with_default};
 use super::num::*;
 use super::{Arg, Call, Column, Function};
 use crate::expr::{internal, meter};
@@ -170,14 +170,18 @@ pub(super) fn applied_plain(call: &Call<'_>) -> Result<(ListArray, ArrayRef, Typ
 /// The list over exactly its items.
 pub(super) fn normal(list: &ListArray, items: &ArrayRef) -> Result<ListArray> {
     let arrow::datatypes::DataType::List(field) = list.data_type() else { return Ok(list.clone()) };
-    let offsets = OffsetBuffer::from_lengths(list.offsets().lengths());
+    let offsets = match list.value_offsets().first() {
+        Some(0) => list.offsets().clone(),
+        _ => OffsetBuffer::from_lengths(list.offsets().lengths()),
+    };
     ListArray::try_new(Arc::clone(field), offsets, Arc::clone(items), None).map_err(internal)
 }
 
 fn map(call: &Call<'_>) -> Result<ArrayRef> {
     let (list, values, ty) = applied(call)?;
     let Type::Array(item) = call.result else { return Err(illegal(call.result, "arrayMap")) };
-    lists(call.result, list.offsets().lengths(), super::coerce::coerce(&values, &ty, item)?)
+    let (field, items) = (olly_types::ty::carrier_field("item", item), super::coerce::coerce(&values, &ty, item)?);
+    Ok(Arc::new(ListArray::try_new(field, list.offsets().clone(), items, None).map_err(internal)?))
 }
 
 /// Which items the lambda (or the items themselves) say yes to.

@@ -1,6 +1,6 @@
 //! Whether and where an array holds values.
 
-use super::array::{BASE, bounds, flat, in_order, item, list_of};
+use super::array::{BASE, bounds, flat, in_order, item, list_of, row_sums};
 use super::comparison::same;
 use super::num::*;
 use super::{Arg, Call, Column, Function, coerce};
@@ -24,7 +24,7 @@ pub const FUNCTIONS: &[Function] = &[
         },
         eval: |c| match &c.types[0] {
             Type::Map(..) => super::map::contains(c),
-            _ => find(c, |n| array_u8(n.map(|(_, k)| k > 0))),
+            _ => has_number(c)?.map_or_else(|| find(c, |n| array_u8(n.map(|(_, k)| k > 0))), Ok),
         },
         ..BASE
     },
@@ -91,6 +91,18 @@ fn holds_type(args: &[Arg], name: &str) -> Result<Type> {
 
 fn array_u8(values: impl Iterator<Item = bool>) -> ArrayRef {
     flags(values.collect())
+}
+
+/// Whether arrays of integers have a constant one; None for other arguments.
+fn has_number(call: &Call<'_>) -> Result<Option<ArrayRef>> {
+    let Column::Const(needle) = &call.args[1] else { return Ok(None) };
+    if call.is_const(0) || !equal_as_numbers(&item(&call.types[0], "has")?, &call.types[1]) {
+        return Ok(None);
+    }
+    let (list, needle) = (list_of(call, 0)?, natives::<u64>(needle)?[0]);
+    let mut hits = natives::<u64>(&flat(&list))?;
+    hits.iter_mut().for_each(|item| *item = u64::from(*item == needle));
+    Ok(Some(array_u8(row_sums(&list, hits).map(|n| n > 0))))
 }
 
 /// Position of the first equal element and the number of equal ones, per row.

@@ -1,12 +1,13 @@
 //! Values chosen of several: one within bounds, and the first that is no default.
 
+use super::blend::blend;
 use super::coerce::coerce;
 use super::num::illegal;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::expr::internal;
 use crate::typing::common_type;
 use arrow::array::{ArrayRef, BooleanArray};
-use arrow::compute::kernels::{cmp, zip::zip as choose};
+use arrow::compute::kernels::cmp;
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
@@ -32,8 +33,8 @@ pub const FUNCTIONS: &[Function] = &[
                 let text = "The minimum value cannot be greater than the maximum value for function clamp";
                 return Err(Error::new(Code::BadArguments, text));
             }
-            let raised = choose(&cmp::lt(&x, &low).map_err(internal)?, &low, &x).map_err(internal)?;
-            choose(&cmp::gt(&raised, &high).map_err(internal)?, &high, &raised).map_err(internal)
+            let raised = blend(&cmp::lt(&x, &low).map_err(internal)?, &low, &x)?;
+            blend(&cmp::gt(&raised, &high).map_err(internal)?, &high, &raised)
         },
         ..FUNCTION
     },
@@ -56,7 +57,7 @@ pub const FUNCTIONS: &[Function] = &[
                 let none = Value::blank_of(ty);
                 let takes = (0..c.rows).map(|row| Ok(!is_same(&value_at(&array, row, ty)?, &none)));
                 let takes = BooleanArray::from(takes.collect::<Result<Vec<bool>>>()?);
-                choose(&takes, &value(c, i)?, &chosen).map_err(internal)
+                blend(&takes, &value(c, i)?, &chosen)
             })
         },
         ..FUNCTION

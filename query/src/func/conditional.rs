@@ -1,16 +1,17 @@
 //! if, multiIf, and the functions about NULL: coalesce, ifNull, nullIf, isNull, isNotNull, toNullable, assumeNotNull;
 //! greatest and least.
 
+use super::blend::blend;
 use super::coerce::{coerce_bytes, coerce_in};
 use super::logical::truth;
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
-use crate::expr::internal;
+use crate::expr::{internal, repeat};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, BooleanArray};
-use arrow::compute::kernels::zip::zip as choose;
 use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type};
+use std::sync::Arc;
 
 const BASE: Function =
     Function { family: Family::Conditional, nulls: Nulls::Own, low_cardinality: LowCardinality::Plain, ..FUNCTION };
@@ -195,30 +196,30 @@ fn multi_if(call: &Call<'_>, casts: bool) -> Result<ArrayRef> {
     }
     // One condition copies bytes as they stand, several cast: a FixedString loses its zero bytes then.
     let texts = (1..=last).filter(|i| i % 2 == 1 || *i == last).all(|i| call.types[i].base().is_string());
-    let branch = |i: usize| match last {
-        2 if texts && !casts => coerce_bytes(&call.array(i)?, &call.types[i], call.result),
-        _ => coerce_in(&call.array(i)?, &call.types[i], call.result, call.context),
+    let branch = |i: usize| {
+        // A constant stays one value.
+        let values = match &call.args[i] {
+            super::Column::Const(one) => Arc::clone(one),
+            _ => call.array(i)?,
+        };
+        match last {
+            2 if texts && !casts => coerce_bytes(&values, &call.types[i], call.result),
+            _ => coerce_in(&values, &call.types[i], call.result, call.context),
+        }
     };
+    if call.rows == 0 {
+        return Ok(arrow::array::new_empty_array(&call.result.carrier()));
+    }
     let mut out = branch(last)?;
     for i in (0..last).step_by(2).rev() {
         let cond = truth(&call.array(i)?)?;
-        if cond.true_count() == call.rows {
-            out = branch(i + 1)?;
-            continue;
-        }
-        let mask = BooleanArray::new(cond.values() & &valid(&cond), None);
-        if mask.true_count() > 0 {
-            out = choose(&mask, &branch(i + 1)?, &out).map_err(internal)?;
+        match cond.true_count() {
+            0 => {}
+            all if all == call.rows => out = branch(i + 1)?,
+            _ => out = blend(&cond, &branch(i + 1)?, &out)?,
         }
     }
-    Ok(out)
-}
-
-fn valid(mask: &BooleanArray) -> arrow::buffer::BooleanBuffer {
-    match mask.nulls() {
-        Some(nulls) => nulls.inner().clone(),
-        None => arrow::buffer::BooleanBuffer::new_set(mask.len()),
-    }
+    repeat(&out, call.rows)
 }
 
 fn extreme_type(args: &[Arg], name: &str) -> Result<Type> {
@@ -277,7 +278,7 @@ fn extreme(call: &Call<'_>, relation: &str) -> Result<ArrayRef> {
                 _ => return Err(Error::new(Code::LogicalError, "comparison of columns gave a constant")),
             };
             let take: BooleanArray = stays.iter().map(|s| Some(s != Some(true))).collect();
-            out = choose(&take, &next, &out).map_err(internal)?;
+            out = blend(&take, &next, &out)?;
             continue;
         }
         // Better, or the only one that is not NULL. Among Nullable numbers, or more than two, NaN is worse than all others.
@@ -287,7 +288,7 @@ fn extreme(call: &Call<'_>, relation: &str) -> Result<ArrayRef> {
         };
         let wins = |r: usize| out.is_null(r) || nan.get(r) == Some(&true) || (better.is_valid(r) && better.value(r));
         let take: BooleanArray = (0..call.rows).map(|r| Some(next.is_valid(r) && wins(r))).collect();
-        out = choose(&take, &next, &out).map_err(internal)?;
+        out = blend(&take, &next, &out)?;
     }
     Ok(out)
 }
@@ -341,7 +342,7 @@ fn coalesce(call: &Call<'_>) -> Result<ArrayRef> {
     for i in before.iter().rev() {
         let (value, source) = part(*i)?;
         let mask = arrow::compute::is_not_null(&source).map_err(internal)?;
-        out = choose(&mask, &value, &out).map_err(internal)?;
+        out = blend(&mask, &value, &out)?;
     }
     Ok(out)
 }
@@ -368,7 +369,6 @@ fn null_if(call: &Call<'_>) -> Result<ArrayRef> {
         super::Column::Array(a) => truth(&a)?,
         _ => return Err(Error::new(Code::LogicalError, "comparison of columns gave a constant")),
     };
-    let same = BooleanArray::new(same.values() & &valid(&same), None);
     arrow::compute::nullif(&first, &same).map_err(internal)
 }
 

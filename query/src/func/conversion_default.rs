@@ -107,5 +107,5 @@ pub(super) fn or_default(call: &Call<'_>, at: usize) -> Result<ArrayRef> {
     let tried = accurate_values(&call.array(0)?, &call.types[0], call.result, call.context)?;
     let valid = arrow::compute::is_not_null(&tried).map_err(crate::expr::internal)?;
     let plain = crate::expr::without_nulls(&tried, &Type::nullable(call.result.clone()))?;
-    arrow::compute::kernels::zip::zip(&valid, &plain, &otherwise).map_err(crate::expr::internal)
+    super::blend::blend(&valid, &plain, &otherwise)
 }

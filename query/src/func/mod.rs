@@ -29,6 +29,7 @@ mod base_encode;
 mod bit_texts;
 mod bitmaps;
 mod bits;
+pub(crate) mod blend;
 pub mod bound;
 mod calendar;
 mod calendar_make;

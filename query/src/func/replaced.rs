@@ -24,11 +24,15 @@ pub(super) fn replace(call: &Call<'_>, all: bool) -> Result<ArrayRef> {
                     &own
                 }
             };
-            for at in finder.find_iter(s).take(if all { usize::MAX } else { 1 }) {
-                out.extend_from_slice(&s[start..at]);
+            // Its iterator would be a copy of the finder for each row.
+            while let Some(before) = finder.find(&s[start..]) {
+                out.extend_from_slice(&s[start..start + before]);
                 out.extend_from_slice(to.get(row));
-                start = at + needle.len();
+                start += before + needle.len();
                 ask(out, &mut asked)?;
+                if !all {
+                    break;
+                }
             }
         }
         out.extend_from_slice(&s[start..]);

@@ -21,8 +21,6 @@ const VIEW: usize = 16;
 /// is given at the row's end.
 pub struct Parts {
     items: TextColumn,
-    /// Parts of the row.
-    count: usize,
     /// Parts of all rows.
     made: usize,
     /// Parts that there is room for.
@@ -36,36 +34,40 @@ pub struct Parts {
 }
 
 impl Parts {
+    #[inline]
     pub fn push(&mut self, part: impl AsRef<[u8]>) {
+        let part = part.as_ref();
+        // Short parts stand in their views.
+        self.bytes += if part.len() > 12 { part.len() } else { 0 };
+        if self.made == self.capacity || self.bytes + VIEW * self.made - self.asked > ASK_BYTES {
+            self.ask();
+        }
+        if self.failed.is_ok() {
+            match self.items.push(part) {
+                Ok(()) => self.made += 1,
+                Err(e) => self.failed = Err(e),
+            }
+        }
+    }
+    #[cold]
+    fn ask(&mut self) {
         if self.failed.is_err() {
             return;
         }
-        let part = part.as_ref();
         let made = self.made;
         if made == self.capacity {
             // The list of views doubles, and while it is moved both are there.
             self.failed = meter::room(self.bytes + 3 * VIEW * made);
             self.capacity = (2 * made).max(4);
         }
-        // Short parts stand in their views.
-        self.bytes += if part.len() > 12 { part.len() } else { 0 };
-        if self.bytes + VIEW * made - self.asked > ASK_BYTES {
-            self.asked = self.bytes + VIEW * made;
-            self.failed = std::mem::replace(&mut self.failed, Ok(())).and(meter::room(self.asked));
-        }
         if self.failed.is_ok() {
-            match self.items.push(part) {
-                Ok(()) => {
-                    self.made += 1;
-                    self.count += 1;
-                }
-                Err(e) => self.failed = Err(e),
-            }
+            self.asked = self.bytes + VIEW * made;
+            self.failed = meter::room(self.asked);
         }
     }
     pub fn extend(&mut self, parts: impl IntoIterator<Item = impl AsRef<[u8]>>) {
         for part in parts {
-            if self.long && self.count.is_multiple_of(4) && self.failed.is_ok() {
+            if self.long && self.made.is_multiple_of(4) && self.failed.is_ok() {
                 self.failed = meter::tick();
             }
             if self.failed.is_err() {
@@ -113,7 +115,6 @@ pub fn lists(call: &Call<'_>, i: usize, mut f: impl FnMut(&[u8], &mut Parts)) ->
     let texts = Texts::of(call, i)?;
     let mut parts = Parts {
         items: TextColumn::default(),
-        count: 0,
         made: 0,
         capacity: 0,
         bytes: 0,
@@ -123,11 +124,13 @@ pub fn lists(call: &Call<'_>, i: usize, mut f: impl FnMut(&[u8], &mut Parts)) ->
     };
     let mut lengths = Vec::with_capacity(call.rows);
     for row in 0..call.rows {
-        parts.count = 0;
+        let before = parts.made;
         parts.long = texts.get(row).len() > LONG;
         f(texts.get(row), &mut parts);
-        std::mem::replace(&mut parts.failed, Ok(()))?;
-        lengths.push(parts.count);
+        if let Err(e) = parts.failed {
+            return Err(e);
+        }
+        lengths.push(parts.made - before);
     }
     string_lists(lengths, Arc::new(parts.items.finish()))
 }

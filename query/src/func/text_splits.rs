@@ -75,6 +75,23 @@ fn between<'s>(
     })
 }
 
+/// Where a byte stands in a text. Separators are a few bytes apart, too near for a search to begin anew at each: eight bytes are
+/// compared at once (Hacker's Delight, 6-1).
+#[inline]
+fn each_place(byte: u8, s: &[u8], mut found: impl FnMut(usize)) {
+    const LOW: u64 = 0x7f7f_7f7f_7f7f_7f7f;
+    let (words, rest) = s.as_chunks::<8>();
+    for (i, word) in words.iter().enumerate() {
+        let differs = u64::from_le_bytes(*word) ^ u64::from_le_bytes([byte; 8]);
+        let mut equal = !(((differs & LOW) + LOW) | differs | LOW);
+        while equal != 0 {
+            found(8 * i + equal.trailing_zeros() as usize / 8);
+            equal &= equal - 1;
+        }
+    }
+    rest.iter().enumerate().filter(|(_, b)| **b == byte).for_each(|(i, _)| found(8 * words.len() + i));
+}
+
 fn by_text(call: &Call<'_>) -> Result<ArrayRef> {
     let separator = Texts::of(call, 0)?;
     let separator = if call.rows > 0 || separator.is_const() { separator.get(0) } else { b"" };
@@ -82,10 +99,11 @@ fn by_text(call: &Call<'_>) -> Result<ArrayRef> {
     if let ([byte], true) = (separator, limit.is_none()) {
         return lists(call, 1, |s, out| {
             let mut start = 0;
-            for end in memchr::memchr_iter(*byte, s).chain([s.len()]) {
+            each_place(*byte, s, |end| {
                 out.push(s.get(start..end).unwrap_or_default());
                 start = end + 1;
-            }
+            });
+            out.push(s.get(start..).unwrap_or_default());
         });
     }
     if let [byte] = separator {

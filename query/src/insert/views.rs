@@ -48,7 +48,8 @@ impl Proposer for Followed {
         if !are_followed(&*shared.catalog, &blocks) {
             return shared.proposer.write(blocks, patience).await;
         }
-        let blocks = with_views(&server_env(&shared, tenant)?, blocks).await?;
+        let memory = shared.budget.child("for views of OTLP", shared.budget.limit() / 2);
+        let blocks = with_views(&server_env(&shared, tenant, Default::default(), memory)?, blocks).await?;
         shared.proposer.write(blocks, patience).await
     }
     async fn ddl(&self, command: CatalogCommand) -> Result<CatalogEffect> {

@@ -84,7 +84,7 @@ class Cases:
                 break
             for start in range(0, left, BATCH):
                 calls = [maker.call() for _ in range(min(BATCH, left - start))]
-                if self.pair.kept:
+                if self.pair.haste:
                     answered = self.answered(maker, calls)
                     count["both refuse"] += len(calls) - len(answered)
                     calls = answered

@@ -1,6 +1,7 @@
 """Conformance: random calls of each function, random queries, and checks that need no other engine, each from its own seed, so that any
 part of a run can be had again. What differs is made small, told, and kept with what it takes to ask it again."""
 import collections
+import json
 import random
 import re
 
@@ -26,10 +27,11 @@ def listed():
 
 
 class Conformance:
-    """`functions` maps names to whether they are aggregates. `say` prints a line. Hard values are without the columns to `leave` out."""
+    """`functions` maps names to whether they are aggregates. `say` prints a line. Hard values are without the columns to `leave` out.
+    The file `log` gets the queries that are neither equal nor refused by both."""
 
-    def __init__(self, pair, functions, seed, say=print, leave=()):
-        self.pair, self.seed, self.say, self.leave = pair, seed, say, leave
+    def __init__(self, pair, functions, seed, say=print, leave=(), log=None):
+        self.pair, self.seed, self.say, self.leave, self.log = pair, seed, say, leave, log
         theirs = set(pair.peer.run("SELECT name FROM system.functions").split("\n"))
         self.functions = {name: aggregate for name, aggregate in sorted(functions.items()) if name in theirs and name not in cases.OPEN
                           and not (aggregate and cases.OPEN_AGGREGATES.search(name))}
@@ -91,6 +93,8 @@ class Conformance:
                 continue
             kind, why, _ = self.pair.outcome(statement)
             self.count["queries"][kind] += 1
+            if self.log and kind not in ("equal", "both refuse"):
+                print(json.dumps({"kind": kind, "sql": str(statement), "unordered": statement.unordered, "why": why}), file=self.log)
             if kind in ("different", "defect") and not self.known("queries", kind, why):
                 least = generate.smaller(statement, lambda s, kind=kind: self.pair.outcome(s)[0] == kind)
                 why = self.pair.outcome(least)[1]

@@ -66,11 +66,11 @@ class Kept:
 
 
 class Pair:
-    """`revive` is called where OllyStack does not answer: it starts a server that ended, and says whether it had to. With answers that
-    are `kept`, what chDB refuses is not asked of OllyStack."""
+    """`revive` is called where OllyStack does not answer: it starts a server that ended, and says whether it had to. chDB's answers
+    may be `kept`; in `haste`, what it refuses is not asked of OllyStack."""
 
-    def __init__(self, ours, peer, revive=lambda: False, kept=None):
-        self.ours, self.peer, self.revive, self.kept = ours, peer, revive, kept
+    def __init__(self, ours, peer, revive=lambda: False, kept=None, haste=False):
+        self.ours, self.peer, self.revive, self.kept, self.haste = ours, peer, revive, kept, haste
 
     def _send(self, sql):
         try:
@@ -118,7 +118,7 @@ class Pair:
 
     def both(self, sql):
         """What OllyStack says and what chDB says; they work at the same time."""
-        if self.kept:
+        if self.haste:
             theirs = self.theirs(sql)
             return ((None, "Code: 1. Not asked") if theirs[1] is not None else self.mine(sql)), theirs
         self._send(sql)

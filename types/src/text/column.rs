@@ -63,6 +63,13 @@ fn written(numbers: impl ExactSizeIterator<Item = i128>) -> Result<TextColumn> {
     let mut texts = TextColumn::with_capacity(numbers.len(), 0);
     let mut digits = [0u8; LONGEST];
     for n in numbers {
+        if (0..100_000_000).contains(&n) {
+            let digits = eight_digits(n as u32);
+            // 0 keeps its last one.
+            let zeros = (digits | 1 << 56).trailing_zeros() / 8;
+            texts.push_word((digits + 0x3030_3030_3030_3030) >> (8 * zeros), 8 - zeros as u8);
+            continue;
+        }
         let mut start = put_digits(n.unsigned_abs() as u64, &mut digits, LONGEST);
         if n < 0 {
             start -= 1;
@@ -73,6 +80,16 @@ fn written(numbers: impl ExactSizeIterator<Item = i128>) -> Result<TextColumn> {
     Ok(texts)
 }
 
+/// The digits of a number below 10^8, a byte for each, the first one lowest: halves, then quarters and eighths are divided all at once,
+/// by multiplications with 2^20 / 100 and 2^10 / 10, rounded up.
+fn eight_digits(n: u32) -> u64 {
+    let fours = u64::from(n / 10_000) | u64::from(n % 10_000) << 32;
+    let hundreds = (fours * 10_486) >> 20 & 0x0000_007f_0000_007f;
+    let twos = hundreds | (fours - 100 * hundreds) << 16;
+    let tens = (twos * 103) >> 10 & 0x000f_000f_000f_000f;
+    tens | (twos - 10 * tens) << 8
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -81,9 +98,10 @@ mod tests {
     #[test]
     fn integers_have_the_texts_that_rust_gives_them() {
         let values = [i64::MIN, -1_000_000_000_001, -100, -10, -9, 0, 7, 10, 99, 100, 101, 123_456_789_012, i64::MAX];
-        let array = array_of(&values.map(Value::Int), &Type::Int64).unwrap();
+        let values: Vec<i64> = values.into_iter().chain((0..10_000).flat_map(|n| [n, n * 10_001, 99_995_000 + n])).collect();
+        let array = array_of(&values.iter().copied().map(Value::Int).collect::<Vec<_>>(), &Type::Int64).unwrap();
         let texts = to_text(&array, &Type::Int64, &TextOptions::default()).unwrap();
-        let want = values.map(|v| v.to_string());
+        let want: Vec<String> = values.iter().map(i64::to_string).collect();
         assert!(texts.as_binary_view().iter().flatten().eq(want.iter().map(String::as_bytes)));
         let array = array_of(&[Value::UInt(u64::MAX), Value::Null], &Type::nullable(Type::UInt64)).unwrap();
         let texts = to_text(&array, &Type::nullable(Type::UInt64), &TextOptions::default()).unwrap();

@@ -315,7 +315,7 @@ pub fn write_float64(f: f64, out: &mut Vec<u8>) {
         return write_int(f as i128, out);
     }
     if !special(f, out) {
-        shortest(ryu::Buffer::new().format_finite(f).as_bytes(), out);
+        shortest(zmij::Buffer::new().format_finite(f).as_bytes(), out);
     }
 }
 
@@ -328,7 +328,7 @@ pub fn write_float32(f: f32, out: &mut Vec<u8>) {
         return write_int(f as i128, out);
     }
     if !special(f64::from(f), out) {
-        shortest(ryu::Buffer::new().format_finite(f).as_bytes(), out);
+        shortest(zmij::Buffer::new().format_finite(f).as_bytes(), out);
     }
 }
 

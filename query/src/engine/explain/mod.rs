@@ -56,9 +56,7 @@ pub fn explain(env: &Arc<QueryEnv>, e: &Explain) -> Result<Outcome> {
             let query = selected(e, "Only SELECT and INSERT is supported for EXPLAIN PIPELINE query")?;
             with_binder(env, |binder| {
                 let bound = binder.query(query, &Rc::default())?;
-                let mut state = run::state(env)?;
-                let plan = run::logical(env, &bound, &mut state)?;
-                let plan = env.shared.runtime.clone().block_on(run::physical(plan, &state))?;
+                let plan = run::Planned::new(env, &bound)?.physical()?;
                 lines(&displayable(plan.as_ref()).indent(settings.on("header", false)).to_string())
             })
         }
@@ -122,9 +120,7 @@ fn syntax(s: &Statement, settings: &Settings) -> Result<String> {
 fn planned(env: &Arc<QueryEnv>, q: &Query, f: impl FnOnce(&Bound, &LogicalPlan) -> Result<Outcome>) -> Result<Outcome> {
     with_binder(env, |binder| {
         let bound = binder.query(q, &Rc::default())?;
-        let mut state = run::state(env)?;
-        let plan = run::logical(env, &bound, &mut state)?;
-        f(&bound, &plan)
+        f(&bound, &run::Planned::new(env, &bound)?.plan)
     })
 }
 

@@ -1,0 +1,264 @@
+//! Folding merges: what ClickHouse's background merges do to tables whose engine folds rows of equal key (Replacing, Summing, …).
+//!
+//! The store's own merges keep every row: what becomes of rows is SQL, and `apply` evaluates none. So a partition whose parts got
+//! rows is folded here as by OPTIMIZE … FINAL, and the log is told which rows go and which come.
+//!
+//! Invariants: all parts of a partition are folded together, because which row is the first or cancels another depends on all that
+//! came between them; a query with FINAL answers the same before and after.
+
+use super::mutate::{Meant, wait};
+use crate::bind::cast;
+use crate::bind::changed::Partition;
+use crate::engine::execute::server_env;
+use crate::engine::{Engine, Settings, Shared};
+use crate::exec::QueryEnv;
+use crate::expr::Expr;
+use olly_types::partition::{self, Partitions};
+use olly_types::port::{PartInfo, Settle};
+use olly_types::schema::TableSchema;
+use olly_types::{Code, Error, Result, TableId, TenantId, Type, UnixNanos, Value, limits};
+use parking_lot::Mutex;
+use std::collections::{BTreeMap, HashSet};
+use std::sync::Arc;
+use std::time::Duration;
+
+const SECOND: i64 = 1_000_000_000;
+/// How often the parts are looked at.
+const LOOK: Duration = Duration::from_secs(1);
+/// Seconds between new rows in a partition's parts and their folding, unless the table has `min_age_to_force_merge_seconds`.
+const DELAY_SECONDS: i64 = 30;
+/// A partition rests so many times as long as its folding took, so that one that is always written takes a twentieth of a thread.
+const REST: i64 = 19;
+/// The store merges no parts of a table that is being folded. So many more of them end a folding, long before writes would be slowed.
+const MORE_PARTS: usize = limits::PARTS_PER_PARTITION as usize / 4;
+
+/// Tables of which SYSTEM STOP MERGES was said since the server's start.
+#[derive(Debug, Default)]
+pub struct StoppedMerges(Mutex<HashSet<TableId>>);
+
+impl StoppedMerges {
+    pub(super) fn set(&self, table: TableId, stopped: bool) {
+        let mut all = self.0.lock();
+        if stopped { all.insert(table) } else { all.remove(&table) };
+    }
+
+    fn has(&self, table: TableId) -> bool {
+        self.0.lock().contains(&table)
+    }
+}
+
+/// A tenant's partition of a table, by its text.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Key {
+    table: TableId,
+    tenant: TenantId,
+    partition: String,
+}
+
+/// What the parts of a partition have now.
+#[derive(Clone, Copy, Debug)]
+struct Seen {
+    rows: u64,
+    newest: UnixNanos,
+    /// Nanoseconds that its new rows wait.
+    delay: i64,
+}
+
+/// Rows of a partition's parts as its last folding left them, and when the next one may begin.
+#[derive(Clone, Copy, Debug)]
+struct Known {
+    folded_rows: u64,
+    rests_until: UnixNanos,
+    due: Option<UnixNanos>,
+}
+
+/// Decides which partition is folded next, without I/O.
+#[derive(Debug)]
+struct Picker {
+    /// Partitions without a part from after this are taken to be folded: a start reads no table through.
+    started: UnixNanos,
+    known: BTreeMap<Key, Known>,
+}
+
+impl Picker {
+    /// Of the partitions that there are, the one that is due for the longest time.
+    fn next(&mut self, seen: &BTreeMap<Key, Seen>, now: UnixNanos, may: impl Fn(&Key) -> bool) -> Option<Key> {
+        self.known.retain(|key, _| seen.contains_key(key));
+        for (key, seen) in seen {
+            let folded_rows = if seen.newest < self.started { seen.rows } else { 0 };
+            let known = self.known.entry(key.clone()).or_insert(Known { folded_rows, rests_until: now, due: None });
+            // The store's merges make new parts of the same rows.
+            if seen.rows != known.folded_rows {
+                known.due.get_or_insert(UnixNanos(now.0.saturating_add(seen.delay)).max(known.rests_until));
+            }
+        }
+        let due = self.known.iter().filter(|(key, _)| may(key)).filter_map(|(key, known)| Some((known.due?, key)));
+        due.min().filter(|(due, _)| *due <= now).map(|(_, key)| key.clone())
+    }
+
+    /// A folding has ended; with the rows that it left, where it did not fail.
+    fn ended(&mut self, key: &Key, left: Option<u64>, began: UnixNanos, now: UnixNanos) {
+        let Some(known) = self.known.get_mut(key) else { return };
+        let rest = now.0.saturating_sub(began.0).saturating_mul(REST);
+        let rest = if left.is_some() { rest } else { rest.max(DELAY_SECONDS * SECOND) };
+        let folded_rows = left.unwrap_or(known.folded_rows);
+        *known = Known { folded_rows, rests_until: UnixNanos(now.0.saturating_add(rest)), due: None };
+    }
+}
+
+/// Folds partitions, one at a time, until `stop` resolves. A folding that is cut short changes nothing, or all of a data group.
+pub async fn fold_merges(engine: Engine, stop: impl Future<Output = ()>) {
+    let all = Arc::clone(engine.shared());
+    let mut picker = Picker { started: all.facts.started, known: BTreeMap::new() };
+    let work = async {
+        loop {
+            let began = all.clock.now();
+            let Some(key) = picker.next(&seen(&all), began, |key| !all.stopped_merges.has(key.table)) else {
+                tokio::time::sleep(LOOK).await;
+                continue;
+            };
+            let left = watched(&engine.of(key.tenant), &key).await.inspect_err(|e| {
+                let Some(table) = all.catalog.table_by_id(key.table) else { return };
+                let (table, partition) = (table.table_ref(), &key.partition);
+                tracing::warn!(%table, partition, error = %e, "rows of equal key were not folded; it is tried again");
+            });
+            picker.ended(&key, left.ok(), began, all.clock.now());
+        }
+    };
+    tokio::select! {
+        () = work => {}
+        () = stop => {}
+    }
+}
+
+/// The partitions of all tables that fold rows.
+fn seen(all: &Shared) -> BTreeMap<Key, Seen> {
+    let delay = |table: &TableSchema| {
+        let own = table.setting("min_age_to_force_merge_seconds").and_then(|n| n.parse::<i64>().ok());
+        own.filter(|n| *n > 0).unwrap_or(DELAY_SECONDS).saturating_mul(SECOND)
+    };
+    let tables = all.catalog.databases().into_iter().flat_map(|d| all.catalog.tables(&d.name));
+    let delays: BTreeMap<TableId, i64> = tables.filter(|t| t.fold.is_some()).map(|t| (t.id, delay(&t))).collect();
+    let mut out: BTreeMap<Key, Seen> = BTreeMap::new();
+    if delays.is_empty() {
+        return out;
+    }
+    for part in all.snapshots.parts() {
+        let (Some(&delay), Some(tenant)) = (delays.get(&part.table), part.tenant) else { continue };
+        let key = Key { table: part.table, tenant, partition: part.partition };
+        let seen = out.entry(key).or_insert(Seen { rows: 0, newest: part.created_at, delay });
+        seen.rows += part.rows;
+        seen.newest = seen.newest.max(part.created_at);
+    }
+    out
+}
+
+fn parts_of(shared: &Shared, table: TableId) -> impl Iterator<Item = PartInfo> {
+    shared.snapshots.parts().into_iter().filter(move |p| p.table == table)
+}
+
+/// Ends the folding with whoever waits for it.
+struct Ending(Arc<QueryEnv>);
+
+impl Drop for Ending {
+    fn drop(&mut self) {
+        self.0.cancel.cancel();
+    }
+}
+
+/// Folds a partition on a thread of the queries, and gives way to writes and to SYSTEM STOP MERGES. The rows that are left.
+async fn watched(shared: &Arc<Shared>, key: &Key) -> Result<u64> {
+    let mut settings = Settings::default();
+    settings.set("max_threads", "1")?;
+    let memory = shared.budget.child("for a folding merge", shared.budget.limit() / 100 * limits::MERGE_PERCENT);
+    let env = Ending(server_env(shared, key.tenant, settings, memory)?);
+    let parts = parts_of(shared, key.table).count();
+    let (own, own_key) = (Arc::clone(&env.0), key.clone());
+    let mut work = shared.runtime.spawn_blocking(move || fold(&own, &own_key));
+    loop {
+        if let Ok(done) = tokio::time::timeout(LOOK, &mut work).await {
+            return done.map_err(|e| Error::new(Code::LogicalError, format!("the thread that folds rows failed: {e}")))?;
+        }
+        if shared.stopped_merges.has(key.table) || parts_of(shared, key.table).count() > parts + MORE_PARTS {
+            env.0.cancel.cancel();
+        }
+    }
+}
+
+fn fold(env: &Arc<QueryEnv>, key: &Key) -> Result<u64> {
+    let Some(table) = env.shared.catalog.table_by_id(key.table) else { return Ok(0) };
+    let _settled = wait(env, env.shared.proposer.settle(table.id, Settle::Parts))?;
+    let rows: u64 = parts_of(&env.shared, table.id).filter(|p| p.partition == key.partition).map(|p| p.rows).sum();
+    // The values leave the other partitions unread; it is the text that says which parts are meant.
+    let values = values_of(env, &table, &key.partition).unwrap_or_default();
+    let meant = Meant { values, by_id: Some(Partitions::Named(key.partition.clone())) };
+    let gone = super::optimize::fold(env, &table, &meant, None)?;
+    let gone = gone.ok_or_else(|| Error::retry(Code::Aborted, "Parts of the table were dropped meanwhile"))?;
+    tracing::debug!(table = %table.table_ref(), partition = key.partition, rows, gone, "folded");
+    Ok(rows.saturating_sub(gone))
+}
+
+/// The values of the partition key that have this text; None where no condition finds their rows.
+fn values_of(env: &QueryEnv, table: &TableSchema, text: &str) -> Option<Partition> {
+    let types: Vec<Type> = table.partition_key.iter().map(|id| Some(table.column(*id)?.ty.clone())).collect::<Option<_>>()?;
+    let read = |ty: &Type| cast(Expr::literal(Value::bytes(text), Type::String), ty, &env.context).ok()?.as_literal().cloned();
+    let values = match types.as_slice() {
+        [ty] => vec![read(ty)?],
+        several => match read(&Type::tuple(several.iter().cloned()))? {
+            Value::Tuple(values) => values.to_vec(),
+            _ => return None,
+        },
+    };
+    let typed: Vec<(Value, Type)> = values.into_iter().zip(types).collect();
+    // NULL and NaN equal nothing, and bytes that are no UTF-8 are lost in the text.
+    let lost = text.contains(char::REPLACEMENT_CHARACTER);
+    if lost || typed.iter().any(|(_, ty)| ty.is_nullable() || ty.base().is_float()) || partition::text(&typed).ok()? != text {
+        return None;
+    }
+    Some(table.partition_key.iter().zip(typed).map(|(id, (value, ty))| (*id, value, ty)).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn at(seconds: i64) -> UnixNanos {
+        UnixNanos(seconds * SECOND)
+    }
+
+    fn key(partition: &str) -> Key {
+        Key { table: TableId(1), tenant: TenantId(0), partition: partition.into() }
+    }
+
+    /// (partition, rows, when its newest part was made)
+    fn parts(all: &[(&str, u64, i64)]) -> BTreeMap<Key, Seen> {
+        all.iter().map(|&(p, rows, newest)| (key(p), Seen { rows, newest: at(newest), delay: 30 * SECOND })).collect()
+    }
+
+    #[test]
+    fn only_partitions_with_new_rows_are_folded_and_after_their_delay() {
+        let mut picker = Picker { started: at(100), known: BTreeMap::new() };
+        let both = parts(&[("old", 50, 99), ("new", 10, 101)]);
+        assert_eq!(picker.next(&both, at(101), |_| true), None);
+        assert_eq!(picker.next(&both, at(131), |_| false), None, "stopped");
+        assert_eq!(picker.next(&both, at(131), |_| true), Some(key("new")));
+        picker.ended(&key("new"), Some(4), at(131), at(131));
+        let merged = parts(&[("old", 50, 140), ("new", 4, 140)]);
+        assert_eq!((picker.next(&merged, at(140), |_| true), picker.next(&merged, at(999), |_| true)), (None, None));
+        let flushed = parts(&[("old", 60, 1000), ("new", 4, 140)]);
+        assert_eq!(picker.next(&flushed, at(1000), |_| true), None);
+        assert_eq!(picker.next(&flushed, at(1030), |_| true), Some(key("old")));
+    }
+
+    #[test]
+    fn a_partition_rests_by_the_time_it_took_and_is_tried_again_after_a_failure() {
+        let mut picker = Picker { started: at(0), known: BTreeMap::new() };
+        let all = parts(&[("p", 10, 1)]);
+        picker.next(&all, at(1), |_| true);
+        picker.ended(&key("p"), None, at(31), at(41));
+        assert_eq!(picker.next(&all, at(42), |_| true), None);
+        assert_eq!(picker.next(&all, at(230), |_| true), None);
+        assert_eq!(picker.next(&all, at(231), |_| true), Some(key("p")));
+        assert_eq!((picker.next(&parts(&[]), at(232), |_| true), picker.known.len()), (None, 0));
+    }
+}

@@ -1,0 +1,94 @@
+"""Tables whose engine folds rows of equal key, left to themselves: their parts come to hold what FINAL answers, whatever happens meanwhile."""
+import contextlib
+import http.client
+import threading
+
+from lib.peer import own_database
+from lib.server import QueryError
+from lib.stored import held
+from lib.wait import until
+
+SOON = "SETTINGS min_age_to_force_merge_seconds = 1"
+# Columns and engine, the rows of round {n}, what is asked.
+TABLES = {
+    "replacing": ("(k UInt32, d Date, v UInt32, s String) ENGINE = ReplacingMergeTree PARTITION BY d ORDER BY k",
+                  "number % 300, toDate('2026-03-01') + number % 3, {n}, toString(number)", "k, d, v, s"),
+    "versions": ("(k UInt32, p String, v UInt32) ENGINE = ReplacingMergeTree(v) PARTITION BY (p, k % 2) ORDER BY k",
+                 "number % 300, ['a\\'b', 'c'][intDiv(number % 300, 150) + 1], {n} * 7 % 5", "k, p, v"),
+    "summing": ("(k UInt32, p Nullable(UInt8), v Int64, first UInt8) ENGINE = SummingMergeTree(v) PARTITION BY p ORDER BY k",
+                "number % 300, nullIf(number % 2, 0), if(number % 300 < 50, [5, -5, 5, -5][{n} + 1], toInt64(number)), 1", "k, p, v, first"),
+    "aggregating": ("(k UInt32, u AggregateFunction(uniqExact, UInt64), m SimpleAggregateFunction(max, UInt64)) ENGINE = AggregatingMergeTree ORDER BY k",
+                    "number % 300, initializeAggregation('uniqExactState', number + {n} * 600), number * {n}", "k, finalizeAggregation(u), m"),
+    "collapsing": ("(k UInt32, v UInt32, sign Int8) ENGINE = CollapsingMergeTree(sign) ORDER BY k",
+                   "number + if({n} = 3, 500, 0), intDiv({n}, 2), [1, -1, 1, -1][{n} + 1]", "k, v, sign"),
+}
+
+
+def test_parts_come_to_hold_what_clickhouse_has_after_its_merges(own, tmp_path_factory):
+    server = own("--memtable", "1KiB").start()
+    with own_database(tmp_path_factory.mktemp("chdb"), "folding") as peer:
+        for name, (table, rows, _) in TABLES.items():
+            statements = [f"CREATE TABLE {name} {table} {SOON}, allow_nullable_key = 1", f"SYSTEM STOP MERGES {name}"]
+            statements += [f"INSERT INTO {name} SELECT {rows.format(n=n)} FROM numbers(900)" for n in range(4)]
+            for sql in [*statements, f"SYSTEM START MERGES {name}"]:
+                server.query(sql)
+                peer.query(sql)
+            peer.query(f"OPTIMIZE TABLE {name} FINAL")
+        for name, (_, _, asked) in TABLES.items():
+            sql = f"SELECT {asked} FROM {name} ORDER BY ALL"
+            wanted = str(peer.query(sql, "TSV"))
+            until(lambda: server.query(sql) == wanted, limit=90, what=f"the folded rows of {name}")
+
+
+def test_stopped_merges_fold_nothing_until_they_are_started(own):
+    server = own("--memtable", "1KiB").start()
+    for name in ("stopped", "other"):
+        server.query(f"CREATE TABLE {name} (k UInt32) ENGINE = ReplacingMergeTree ORDER BY k {SOON}")
+        if name == "stopped":
+            server.query("SYSTEM STOP MERGES")
+        for _ in range(3):
+            server.query(f"INSERT INTO {name} SELECT number FROM numbers(1000)")
+        until(lambda: held(server, "memtable") == 0, what="parts")
+    # Partitions are folded in the order in which they became due.
+    until(lambda: server.query("SELECT count() FROM other") == "1000\n", what="the folding of the table that came later")
+    assert server.query("SELECT count() FROM stopped") == "3000\n"
+    server.query("SYSTEM START MERGES stopped")
+    until(lambda: server.query("SELECT count() FROM stopped") == "1000\n", what="the folding")
+
+
+def test_sums_stay_right_beside_inserts_and_through_kills(own):
+    """Each INSERT adds 1 to each of 500 keys, and is repeated with its token until it is acknowledged."""
+    server = own("--memtable", "1KiB").start()
+    server.query(f"CREATE TABLE sums (k UInt32, v UInt64) ENGINE = SummingMergeTree ORDER BY k {SOON}")
+    done = 0
+
+    def insert():
+        nonlocal done
+        server.query("INSERT INTO sums FORMAT TSV", body="".join(f"{k}\t1\n" for k in range(500)), insert_deduplication_token=done)
+        done += 1
+
+    def write():
+        with contextlib.suppress(OSError, http.client.HTTPException, QueryError):
+            while True:
+                insert()
+
+    def folded_anew():
+        """Whether a row holds more than any did; and no moment shows a sum that lacks an acknowledged INSERT, or has one twice."""
+        before = done
+        least, most, largest = map(int, server.query("SELECT min(s), max(s), max(m) FROM (SELECT sum(v) AS s, max(v) AS m FROM sums GROUP BY k)").split())
+        assert before <= least and most <= done + 1, (before, least, most, done)
+        return largest > start + 1
+
+    for _ in range(3):
+        start = done
+        insert()
+        writer = threading.Thread(target=write)
+        writer.start()
+        try:
+            until(folded_anew, limit=90, what="a folding beside inserts")
+        finally:
+            server.kill()
+            writer.join()
+        server.start()
+    insert()
+    until(lambda: server.query("SELECT count(), min(v), max(v) FROM sums") == f"500\t{done}\t{done}\n", limit=90, what="the last folding")
