@@ -1,14 +1,16 @@
 """The fifty functions and aggregates that telemetry tools ask for most, over a stored table, beside chDB in this process.
 
-    scripts/bench.sh functions [--rows N] [--only TEXT] [--profile N]
+    scripts/bench.sh functions [--rows N] [--only PATTERN] [--profile N] [--keep FOLDER]
 
 Each statement reads the same columns in both, which take turns. The figures are the least processor time of each, its ratio, which other
 programs disturb little, and the ratio by the clock. The slowest come last; with --profile the N slowest by the clock are run
 again under `perf` (Debian: linux-perf), and the server's hottest functions printed for each.
 """
 import argparse
+import contextlib
 import os
 import pathlib
+import re
 import signal
 import subprocess
 import sys
@@ -54,6 +56,23 @@ def used(cpu, ask, *arguments):
     return cpu() - before, time.perf_counter() - clock
 
 
+def load(server, client, peer, rows):
+    """The table in both, in parts that nothing merges any more: merges would count as the time of statements."""
+    peer.query("CREATE DATABASE d ENGINE = Atomic")
+    for ask, table in ((client.raw, "f"), (peer.query, "d.f")):
+        ask(f"CREATE TABLE {table} ENGINE = MergeTree ORDER BY id AS SELECT {COLUMNS} FROM numbers({rows})")
+    # A mutation begins with a flush.
+    client.raw("DELETE FROM f WHERE 0")
+    peer.query("OPTIMIZE TABLE d.f FINAL")
+    # Merges of a partition that is quiet begin after 20 s.
+    busy, cpu = time.monotonic(), server.cpu_seconds()
+    while time.monotonic() - busy < 25:
+        time.sleep(1)
+        before, cpu = cpu, server.cpu_seconds()
+        if cpu - before > 0.1:
+            busy = time.monotonic()
+
+
 def profile(server, ask, folder):
     """The hottest functions of the server while it is asked, a line each."""
     data = pathlib.Path(folder) / "perf.data"
@@ -69,20 +88,20 @@ def profile(server, ask, folder):
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--rows", type=int, default=10_000_000)
-    parser.add_argument("--only", default="", help="statements with this text in their name")
+    parser.add_argument("--only", default="", help="statements whose name has a match of this pattern")
     parser.add_argument("--profile", type=int, default=0, metavar="N", help="profile the N slowest")
+    parser.add_argument("--keep", metavar="FOLDER", help="where both keep their tables for the next run")
     options = parser.parse_args()
-    with tempfile.TemporaryDirectory(dir=TARGET) as folder:
+    with contextlib.nullcontext(options.keep) if options.keep else tempfile.TemporaryDirectory(dir=TARGET) as folder:
         server = Server(pathlib.Path(folder) / "olly").start()
         peer = engine(pathlib.Path(folder) / "chdb")
         client = server.client(database="default", timeout=1200)
         try:
-            peer.query("CREATE DATABASE d ENGINE = Atomic")
-            for ask, table in ((client.raw, "f"), (peer.query, "d.f")):
-                ask(f"CREATE TABLE {table} ENGINE = MergeTree ORDER BY id AS SELECT {COLUMNS} FROM numbers({options.rows})")
+            if client.one("EXISTS TABLE f") == 0:
+                load(server, client, peer, options.rows)
             found = []
             for (name, ours), (_, theirs) in zip(statements("f"), statements("d.f"), strict=True):
-                if options.only not in name:
+                if not re.search(options.only, name):
                     continue
                 try:
                     mine, peers = zip(*((used(server.cpu_seconds, client.raw, ours), used(time.process_time, peer.query, theirs)) for _ in range(TURNS)))

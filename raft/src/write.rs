@@ -9,7 +9,9 @@ use async_trait::async_trait;
 use olly_types::catalog::{CatalogCommand, CatalogEffect};
 use olly_types::command::{Aside, Move, Request, Rewrite, Section};
 use olly_types::partition::{PartitionChange, Partitions};
-use olly_types::port::{PartInfo, Patience, Proposer, Settle, Settled, SnapshotSource, TableSnapshot, WriteBlock, Written};
+use olly_types::port::{
+    PartInfo, Patience, Proposer, Settle, Settled, SnapshotSource, TableSnapshot, WriteBlock, Written,
+};
 use olly_types::{Code, Error, GroupId, PartId, Result, TableId, TenantId};
 
 use crate::engine::Engine;
@@ -202,7 +204,8 @@ impl Proposer for Ports {
     async fn settle(&self, table: TableId, rows: Settle) -> Result<Settled> {
         self.engine.poison.check()?;
         let engine = Arc::clone(&self.engine);
-        self.detached(async move { engine.run_settle(table, rows).await.map(|settled| Box::new(settled) as Settled) }).await
+        self.detached(async move { engine.run_settle(table, rows).await.map(|settled| Box::new(settled) as Settled) })
+            .await
     }
 
     async fn rewrite(&self, tenant: TenantId, group: GroupId, rewrite: Rewrite) -> Result<bool> {

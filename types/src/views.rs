@@ -15,7 +15,7 @@ const BLOCK: usize = 1 << 20;
 const SHORT: usize = 12;
 
 /// The view of a text that begins at `offset` of a buffer.
-#[inline]
+#[inline(always)]
 pub fn view(text: &[u8], buffer: u32, offset: u32) -> u128 {
     let length = u128::from(text.len() as u32);
     match text.first_chunk::<4>() {
@@ -28,7 +28,7 @@ pub fn view(text: &[u8], buffer: u32, offset: u32) -> u128 {
 }
 
 /// The bytes of a short text as a number. The two parts that longer ones are read in overlap: what both have is the same.
-#[inline]
+#[inline(always)]
 fn packed(text: &[u8]) -> u128 {
     if let (Some(first), Some(last)) = (text.first_chunk::<8>(), text.last_chunk::<8>()) {
         let behind = 8 * (text.len() - 8);
@@ -82,7 +82,7 @@ impl TextColumn {
     ///
     /// # Errors
     /// 131 for one of more than 4 GiB.
-    #[inline]
+    #[inline(always)]
     pub fn end(&mut self) -> Result<()> {
         let text = self.open.get(self.start..).unwrap_or_default();
         if u32::try_from(text.len()).is_err() {
@@ -103,7 +103,7 @@ impl TextColumn {
     ///
     /// # Errors
     /// As those of [`TextColumn::end`].
-    #[inline]
+    #[inline(always)]
     pub fn push(&mut self, text: &[u8]) -> Result<()> {
         if text.len() > SHORT {
             self.open.extend_from_slice(text);
@@ -128,6 +128,7 @@ impl TextColumn {
         }
     }
 
+    #[cold]
     fn close(&mut self) {
         let mut full = std::mem::take(&mut self.open);
         full.resize(self.start, 0);
@@ -150,6 +151,7 @@ impl TextColumn {
     }
 }
 
+#[cold]
 fn too_large() -> Error {
     Error::new(Code::TooLargeStringSize, "Too large string size: more than 4 GiB")
 }

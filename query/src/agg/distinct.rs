@@ -4,7 +4,8 @@
 //! `src/AggregateFunctions/UniquesHashSet.h`): exact up to 65,536 distinct hashes, then each doubling keeps one in two.
 //! The hashes of each type are in `uniq_hash`.
 
-use super::groups::{Group, Grouped, Seeded, before_growth};
+use super::groups::{Group, Grouped, before_growth};
+use super::number_set::NumberSet;
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats};
 use crate::expr::internal;
 use crate::func::num::{array, bits, of_bits};
@@ -13,7 +14,7 @@ use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes as at;
 use arrow::row::{RowConverter, SortField};
 use olly_types::hash::content_hash;
-use olly_types::{Result, Type};
+use olly_types::{Code, Error, Result, Type};
 use std::collections::HashSet;
 use std::hash::{BuildHasherDefault, Hasher};
 
@@ -56,24 +57,7 @@ const MAX_SIZE: usize = 1 << 16;
 #[derive(Default)]
 struct Uniq {
     skip: u8,
-    hashes: HashSet<u32, BuildHasherDefault<Mixed>>,
-}
-
-/// Spreads what is a hash already: of those kept in a large set the low bits are all zero.
-#[derive(Default)]
-struct Mixed(u64);
-
-impl Hasher for Mixed {
-    fn finish(&self) -> u64 {
-        self.0
-    }
-    fn write(&mut self, bytes: &[u8]) {
-        bytes.iter().for_each(|b| self.write_u32(u32::from(*b)));
-    }
-    fn write_u32(&mut self, hash: u32) {
-        // 2^64 by the golden ratio; a table uses the lowest and the highest bits.
-        self.0 = (self.0 ^ u64::from(hash)).wrapping_mul(0x9e37_79b9_7f4a_7c15).rotate_left(32);
-    }
+    hashes: NumberSet<u32>,
 }
 
 impl Uniq {
@@ -81,7 +65,7 @@ impl Uniq {
         hash & ((1u32 << self.skip) - 1) == 0
     }
     fn insert(&mut self, hash: u32) -> isize {
-        let before = self.hashes.capacity() as isize;
+        let before = self.hashes.bytes();
         if self.good(hash) && self.hashes.insert(hash) {
             while self.hashes.len() > MAX_SIZE {
                 self.skip += 1;
@@ -89,7 +73,7 @@ impl Uniq {
                 self.hashes.retain(|h| h & mask == 0);
             }
         }
-        (self.hashes.capacity() as isize - before) * 5
+        (self.hashes.bytes() - before) as isize
     }
     fn size(&self) -> u64 {
         let n = self.hashes.len() as u64;
@@ -196,12 +180,15 @@ impl Group for Uniq {
     fn columns(types: &Vec<Type>, args: &[ArrayRef]) -> Result<Vec<u32>> {
         super::uniq_hash::hashes(types, args)
     }
+    fn touch(&self, columns: &Vec<u32>, row: usize) -> u64 {
+        if self.good(columns[row]) { self.hashes.touch(columns[row]) } else { 0 }
+    }
     fn add(&mut self, _: &Vec<Type>, columns: &Vec<u32>, row: usize) -> Result<isize> {
         Ok(self.insert(columns[row]))
     }
     fn save(&self, _: &Vec<Type>, out: &mut Vec<u8>) -> Result<()> {
         out.push(self.skip);
-        let mut hashes: Vec<u32> = self.hashes.iter().copied().collect();
+        let mut hashes: Vec<u32> = self.hashes.iter().collect();
         hashes.sort_unstable();
         hashes.iter().for_each(|h| out.extend_from_slice(&h.to_le_bytes()));
         Ok(())
@@ -295,23 +282,31 @@ impl Group for UniqExact {
     }
 }
 
-/// Bytes of a number in its table, as those of a hash.
+/// Bytes of a number in a table that is full.
 const NUMBER_BYTES: usize = 11;
 
 /// Distinct numbers of at most 64 bits by their own bits, half as wide as their hashes, which states have.
 #[derive(Default)]
 struct UniqNumbers {
-    numbers: HashSet<u64, Seeded>,
+    numbers: NumberSet<u64>,
     /// Of states that were saved.
     hashes: UniqExact,
 }
 
 impl UniqNumbers {
+    /// Adds a number; by how many bytes the table grew.
+    #[inline]
+    fn insert(&mut self, number: u64) -> Result<isize> {
+        let before = self.numbers.bytes();
+        before_growth(self.numbers.len(), self.numbers.capacity(), NUMBER_BYTES)?;
+        self.numbers.insert(number);
+        Ok((self.numbers.bytes() - before) as isize)
+    }
     /// All of them by their hashes.
     fn hashes(&self, types: &[Type]) -> Result<UniqExact> {
         let Some(ty) = types.first() else { return Ok(UniqExact::default()) };
         let mut all = UniqExact(self.hashes.0.clone());
-        all.0.extend(row_hashes(&[of_bits(self.numbers.iter().copied().collect(), &ty.carrier())?])?);
+        all.0.extend(row_hashes(&[of_bits(self.numbers.iter().collect(), &ty.carrier())?])?);
         Ok(all)
     }
 }
@@ -322,11 +317,11 @@ impl Group for UniqNumbers {
     fn columns(_: &Vec<Type>, args: &[ArrayRef]) -> Result<Vec<u64>> {
         bits(&args[0])
     }
+    fn touch(&self, columns: &Vec<u64>, row: usize) -> u64 {
+        self.numbers.touch(columns[row])
+    }
     fn add(&mut self, _: &Vec<Type>, columns: &Vec<u64>, row: usize) -> Result<isize> {
-        let before = self.numbers.capacity();
-        before_growth(self.numbers.len(), before, NUMBER_BYTES)?;
-        self.numbers.insert(columns[row]);
-        Ok(((self.numbers.capacity() - before) * NUMBER_BYTES) as isize)
+        self.insert(columns[row])
     }
     fn save(&self, types: &Vec<Type>, out: &mut Vec<u8>) -> Result<()> {
         self.hashes(types)?.save(types, out)
@@ -345,19 +340,19 @@ impl Group for UniqNumbers {
         if state.len().is_multiple_of(size_of::<u128>()) {
             return self.hashes.merge(types, state);
         }
-        let before = self.numbers.capacity();
+        let before = self.numbers.bytes();
+        let (numbers, rest) = state.get(1..).unwrap_or_default().as_chunks::<8>();
+        if !rest.is_empty() {
+            return Err(Error::new(Code::CorruptedData, "the state of uniqExact ends within a number"));
+        }
         if before == 0 {
-            let all = state.len() / size_of::<u64>();
-            before_growth(all, all, NUMBER_BYTES)?;
-            self.numbers.reserve(all);
+            before_growth(numbers.len(), numbers.len(), NUMBER_BYTES)?;
+            self.numbers.reserve(numbers.len());
         }
-        let mut r = Reader(state);
-        r.array::<1>()?;
-        while !r.is_empty() {
-            before_growth(self.numbers.len(), self.numbers.capacity(), NUMBER_BYTES)?;
-            self.numbers.insert(r.u64()?);
+        for number in numbers {
+            self.insert(u64::from_le_bytes(*number))?;
         }
-        Ok(((self.numbers.capacity() - before) * NUMBER_BYTES) as isize)
+        Ok((self.numbers.bytes() - before) as isize)
     }
     fn finish(types: &Vec<Type>, groups: &mut [Self]) -> Result<ArrayRef> {
         let count = |group: &UniqNumbers| match group.hashes.0.is_empty() {

@@ -15,6 +15,10 @@ pub trait Group: Default + Send {
     type Columns;
     type Spec: Send;
     fn columns(spec: &Self::Spec, args: &[ArrayRef]) -> Result<Self::Columns>;
+    /// Reads what adding a row will, where that is seldom in a cache: the waits of several rows overlap so. The answer means nothing.
+    fn touch(&self, _columns: &Self::Columns, _row: usize) -> u64 {
+        0
+    }
     /// Adds a row; returns by how many bytes the heap use grew (may be negative).
     fn add(&mut self, spec: &Self::Spec, columns: &Self::Columns, row: usize) -> Result<isize>;
     fn save(&self, spec: &Self::Spec, out: &mut Vec<u8>) -> Result<()>;
@@ -27,6 +31,9 @@ pub trait Group: Default + Send {
     /// Results; the groups may be sorted by it, but hold what they held.
     fn finish(spec: &Self::Spec, groups: &mut [Self]) -> Result<ArrayRef>;
 }
+
+/// Rows that are touched before the first of them is added.
+const TOUCHED: usize = 64;
 
 /// [`States`] of any [`Group`].
 pub struct Grouped<G: Group> {
@@ -119,8 +126,16 @@ impl<G: Group> States for Grouped<G> {
     fn update(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
         self.grow(total);
         let columns = G::columns(&self.spec, args)?;
-        for (row, g) in groups.iter().enumerate() {
-            self.heap += self.groups[*g as usize].add(&self.spec, &columns, row)?;
+        for (from, part) in (0..).step_by(TOUCHED).zip(groups.chunks(TOUCHED)) {
+            let touch = |(row, g): (usize, &u32)| self.groups.get(*g as usize).map_or(0, |g| g.touch(&columns, row));
+            std::hint::black_box((from..).zip(part).map(touch).fold(0, |a, b| a ^ b));
+            let mut grown = 0;
+            let added = (from..).zip(part).try_for_each(|(row, g)| {
+                grown += self.groups[*g as usize].add(&self.spec, &columns, row)?;
+                Ok::<_, Error>(())
+            });
+            self.heap += grown;
+            added?;
         }
         Ok(())
     }

@@ -6,7 +6,7 @@
 use super::groups::{Group, Grouped, before_growth};
 use super::{AGGREGATE, Aggregate, States};
 use crate::func::num::{array, decimal_array, illegal, natives, wides};
-use crate::state::{Reader, put_u64};
+use crate::state::Reader;
 use crate::with_native;
 use arrow::array::{ArrayRef, ListArray};
 use arrow::buffer::OffsetBuffer;
@@ -258,16 +258,20 @@ impl Group for Floats {
         Ok((self.0.capacity() - before) as isize * 8)
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
-        self.0.iter().for_each(|v| put_u64(out, v.to_bits()));
+        out.extend(self.0.iter().flat_map(|v| v.to_le_bytes()));
         Ok(())
     }
     fn merge(&mut self, _: &Spec, state: &[u8]) -> Result<isize> {
-        let mut r = Reader(state);
-        while !r.is_empty() {
-            before_growth(self.0.len(), self.0.capacity(), 8)?;
-            self.0.push(f64::from_bits(r.u64()?));
+        let (values, rest) = state.as_chunks::<8>();
+        if !rest.is_empty() {
+            return Err(Error::new(Code::CorruptedData, "a quantile's state ends within a value"));
         }
-        Ok(state.len() as isize)
+        let (before, all) = (self.0.capacity(), self.0.len() + values.len());
+        if all > before {
+            before_growth(all, all, 8)?;
+        }
+        self.0.extend(values.iter().map(|v| f64::from_le_bytes(*v)));
+        Ok((self.0.capacity() - before) as isize * 8)
     }
     fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
         check_exclusive(spec)?;

@@ -39,7 +39,11 @@ pub struct StoppedMerges(Mutex<HashSet<TableId>>);
 impl StoppedMerges {
     pub(super) fn set(&self, table: TableId, stopped: bool) {
         let mut all = self.0.lock();
-        if stopped { all.insert(table) } else { all.remove(&table) };
+        if stopped {
+            all.insert(table)
+        } else {
+            all.remove(&table)
+        };
     }
 
     fn has(&self, table: TableId) -> bool {
@@ -177,7 +181,8 @@ async fn watched(shared: &Arc<Shared>, key: &Key) -> Result<u64> {
     let mut work = shared.runtime.spawn_blocking(move || fold(&own, &own_key));
     loop {
         if let Ok(done) = tokio::time::timeout(LOOK, &mut work).await {
-            return done.map_err(|e| Error::new(Code::LogicalError, format!("the thread that folds rows failed: {e}")))?;
+            return done
+                .map_err(|e| Error::new(Code::LogicalError, format!("the thread that folds rows failed: {e}")))?;
         }
         if shared.stopped_merges.has(key.table) || parts_of(shared, key.table).count() > parts + MORE_PARTS {
             env.0.cancel.cancel();
@@ -200,8 +205,10 @@ fn fold(env: &Arc<QueryEnv>, key: &Key) -> Result<u64> {
 
 /// The values of the partition key that have this text; None where no condition finds their rows.
 fn values_of(env: &QueryEnv, table: &TableSchema, text: &str) -> Option<Partition> {
-    let types: Vec<Type> = table.partition_key.iter().map(|id| Some(table.column(*id)?.ty.clone())).collect::<Option<_>>()?;
-    let read = |ty: &Type| cast(Expr::literal(Value::bytes(text), Type::String), ty, &env.context).ok()?.as_literal().cloned();
+    let types: Vec<Type> =
+        table.partition_key.iter().map(|id| Some(table.column(*id)?.ty.clone())).collect::<Option<_>>()?;
+    let read =
+        |ty: &Type| cast(Expr::literal(Value::bytes(text), Type::String), ty, &env.context).ok()?.as_literal().cloned();
     let values = match types.as_slice() {
         [ty] => vec![read(ty)?],
         several => match read(&Type::tuple(several.iter().cloned()))? {
@@ -212,7 +219,10 @@ fn values_of(env: &QueryEnv, table: &TableSchema, text: &str) -> Option<Partitio
     let typed: Vec<(Value, Type)> = values.into_iter().zip(types).collect();
     // NULL and NaN equal nothing, and bytes that are no UTF-8 are lost in the text.
     let lost = text.contains(char::REPLACEMENT_CHARACTER);
-    if lost || typed.iter().any(|(_, ty)| ty.is_nullable() || ty.base().is_float()) || partition::text(&typed).ok()? != text {
+    if lost
+        || typed.iter().any(|(_, ty)| ty.is_nullable() || ty.base().is_float())
+        || partition::text(&typed).ok()? != text
+    {
         return None;
     }
     Some(table.partition_key.iter().zip(typed).map(|(id, (value, ty))| (*id, value, ty)).collect())

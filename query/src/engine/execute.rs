@@ -3,8 +3,8 @@
 use super::again::Patient;
 use super::api::Finish;
 use super::{
-    BlockSource, Done, Engine, Execution, InsertSink, Phase, ProcessInfo, QueryCounters, QueryRecord, QueryText, RowStream,
-    Session, Settings, Shared,
+    BlockSource, Done, Engine, Execution, InsertSink, Phase, ProcessInfo, QueryCounters, QueryRecord, QueryText,
+    RowStream, Session, Settings, Shared,
 };
 use crate::bind::Binder;
 use crate::ddl::table_settings::take_those_of_queries;
@@ -428,7 +428,12 @@ fn context_of(shared: &Shared, session: &Session, now: UnixNanos) -> EvalContext
 }
 
 /// Surroundings for what the server asks itself in a tenant's name: materialized views over OTLP's rows, folding merges.
-pub fn server_env(shared: &Arc<Shared>, tenant: TenantId, settings: Settings, memory: Arc<Budget>) -> Result<Arc<QueryEnv>> {
+pub fn server_env(
+    shared: &Arc<Shared>,
+    tenant: TenantId,
+    settings: Settings,
+    memory: Arc<Budget>,
+) -> Result<Arc<QueryEnv>> {
     let session = Arc::new(Session::new(TenantCtx { tenant, user: "default".into() }, ""));
     let now = shared.clock.now();
     let (time_zone, formats) = formats_of(shared, &settings, now)?;

@@ -36,9 +36,9 @@ pub enum Phase {
     Parse,
     /// Names, types and constants.
     Bind,
-    /// The logical plan and its rules.
+    /// The logical plan.
     Logical,
-    /// Operators and their rules.
+    /// The rules that improve it, and operators.
     Physical,
 }
 

@@ -56,15 +56,14 @@ impl ArrayJoin {
         env: &Arc<QueryEnv>,
     ) -> DfResult<Arc<dyn ExecutionPlan>> {
         let below = input.schema();
-        let arrays = self.arrays.iter().map(|(name, ty)| {
-            let default = array_of(&[Value::blank_of(ty)], ty).map_err(to_df)?;
-            Ok((below.index_of(name)?, default))
-        });
-        let work = Work {
-            arrays: arrays.collect::<DfResult<_>>()?,
-            lengths: self.lengths,
-            schema: Arc::clone(self.schema.inner()),
-        };
+        let (mut arrays, mut fields) = (Vec::new(), below.fields().to_vec());
+        // Those that the input lacks are read by nobody.
+        for (name, ty) in &self.arrays {
+            let Some((place, _)) = below.column_with_name(name) else { continue };
+            arrays.push((place, array_of(&[Value::blank_of(ty)], ty).map_err(to_df)?));
+            fields[place] = Arc::new(field(name, ty));
+        }
+        let work = Work { arrays, lengths: self.lengths, schema: Arc::new(arrow::datatypes::Schema::new(fields)) };
         Ok(Arc::new(ArrayJoinExec::new(Arc::clone(input), Arc::new(work), Env(Arc::clone(env)))))
     }
 }

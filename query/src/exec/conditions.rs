@@ -67,7 +67,7 @@ fn guarded_join(filter: &JoinFilter) -> Result<Option<JoinFilter>> {
 }
 
 /// The conditions in their order, those that may fail behind the others; None where any order will do.
-fn guarded(predicate: &Arc<dyn PhysicalExpr>, schema: &SchemaRef) -> Result<Option<Arc<dyn PhysicalExpr>>> {
+pub(super) fn guarded(predicate: &Arc<dyn PhysicalExpr>, schema: &SchemaRef) -> Result<Option<Arc<dyn PhysicalExpr>>> {
     let mut conditions: Vec<(u32, bool, &Arc<dyn PhysicalExpr>)> = Vec::new();
     for e in split_conjunction(predicate) {
         conditions.push((ours(e).map_or(0, |udf| udf.place), fails(e)?, e));

@@ -17,7 +17,8 @@ pub fn held_bytes(array: &ArrayRef) -> u64 {
         DataType::BinaryView => {
             let views = array.as_binary_view();
             let buffers: u64 = views.data_buffers().iter().map(|b| b.len() as u64).sum();
-            value_bytes(array).min(16 * n + buffers)
+            // Buffers that are no more than the views are not worth a look at each of these.
+            if buffers <= 16 * n { 16 * n + buffers } else { value_bytes(array).min(16 * n + buffers) }
         }
         DataType::List(_) => {
             let list = array.as_list::<i32>();

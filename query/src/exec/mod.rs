@@ -22,6 +22,7 @@ pub mod known;
 pub mod limit;
 pub mod limit_by;
 mod limits;
+mod linear;
 pub mod made;
 pub mod match_join;
 pub mod memory;

@@ -149,29 +149,38 @@ impl ExtensionPlanner for Nodes {
         _: &dyn Session,
         _: &PhysicalPlanningContext,
     ) -> DfResult<Option<Arc<dyn ExecutionPlan>>> {
-        let any: &dyn std::any::Any = node.as_any();
-        if let (Some(node), [input]) = (any.downcast_ref::<ArrayJoin>(), inputs) {
-            return node.physical(input, &self.0).map(Some);
-        }
-        if let (Some(node), [left, right]) = (any.downcast_ref::<MatchJoin>(), inputs) {
-            return node.physical(left, right, &self.0).map(Some);
-        }
-        if let (Some(node), [input]) = (any.downcast_ref::<WindowNode>(), inputs) {
-            return node.plan(input, &self.0).map(Some);
-        }
-        let Some(node) = any.downcast_ref::<Rows>() else { return Ok(None) };
-        let mut keys = Vec::with_capacity(inputs.len());
-        for (input, columns) in inputs.iter().zip(&node.keys) {
-            let schema = input.schema();
-            let place = |key: &DfExpr| match key {
-                DfExpr::Column(column) => Ok(schema.index_of(&column.name)?),
-                _ => Err(DataFusionError::Internal(format!("{} over an expression", node.operator.name()))),
-            };
-            keys.push(columns.iter().map(place).collect::<DfResult<Vec<usize>>>()?);
-        }
-        let what = What { operator: Arc::clone(&node.operator), keys, env: Env(Arc::clone(&self.0)) };
-        Ok(Some(Arc::new(RowsExec::new(Arc::new(what), inputs.to_vec())?)))
+        extension(node, inputs, &self.0)
     }
+}
+
+/// The operator of a node of our own; None for others.
+pub(super) fn extension(
+    node: &dyn UserDefinedLogicalNode,
+    inputs: &[Arc<dyn ExecutionPlan>],
+    env: &Arc<QueryEnv>,
+) -> DfResult<Option<Arc<dyn ExecutionPlan>>> {
+    let any: &dyn std::any::Any = node.as_any();
+    if let (Some(node), [input]) = (any.downcast_ref::<ArrayJoin>(), inputs) {
+        return node.physical(input, env).map(Some);
+    }
+    if let (Some(node), [left, right]) = (any.downcast_ref::<MatchJoin>(), inputs) {
+        return node.physical(left, right, env).map(Some);
+    }
+    if let (Some(node), [input]) = (any.downcast_ref::<WindowNode>(), inputs) {
+        return node.plan(input, env).map(Some);
+    }
+    let Some(node) = any.downcast_ref::<Rows>() else { return Ok(None) };
+    let mut keys = Vec::with_capacity(inputs.len());
+    for (input, columns) in inputs.iter().zip(&node.keys) {
+        let schema = input.schema();
+        let place = |key: &DfExpr| match key {
+            DfExpr::Column(column) => Ok(schema.index_of(&column.name)?),
+            _ => Err(DataFusionError::Internal(format!("{} over an expression", node.operator.name()))),
+        };
+        keys.push(columns.iter().map(place).collect::<DfResult<Vec<usize>>>()?);
+    }
+    let what = What { operator: Arc::clone(&node.operator), keys, env: Env(Arc::clone(env)) };
+    Ok(Some(Arc::new(RowsExec::new(Arc::new(what), inputs.to_vec())?)))
 }
 
 /// What does not change with the inputs.

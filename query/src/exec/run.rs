@@ -1,12 +1,13 @@
 //! Running a bound query: planning by DataFusion with the few rules that pay, and the stream of blocks.
 
+use super::QueryEnv;
 use super::extremes::Extremes;
 use super::handed::{Handed, hand_over};
+use super::linear::Linear;
 use super::memory::BudgetPool;
 use super::source::batch_rows;
 use super::spill::Spill;
 use super::totals::Totals;
-use super::QueryEnv;
 use crate::engine::{Block, BlockSource, Phase};
 use crate::expr::LOOK;
 use crate::plan::lower::Lower;
@@ -30,9 +31,9 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 use tokio::sync::mpsc;
 
-/// A bound query as DataFusion's optimized logical plan, with what is needed to make and start its operators.
+/// A bound query as DataFusion's logical plan, with what is needed to make and start its operators.
 pub struct Planned {
-    pub plan: LogicalPlan,
+    plan: LogicalPlan,
     state: SessionState,
     env: Arc<QueryEnv>,
 }
@@ -43,21 +44,29 @@ impl Planned {
         let state = state(env, &bound.plan)?;
         let plan = Lower::new(env).bound(bound)?;
         env.cancel.check()?;
-        // Not by way of the state, whose analyzer has nothing to do here and would copy the plan.
-        let plan = state.optimizer().optimize(plan, &state, |_, _| {}).map_err(from_df)?;
         env.counters.spend(Phase::Logical, began.elapsed());
         Ok(Planned { plan, state, env: Arc::clone(env) })
     }
 
+    /// The logical plan after its rules.
+    pub fn optimized(&mut self) -> Result<LogicalPlan> {
+        // Not by way of the state, whose analyzer has nothing to do here and would copy the plan.
+        self.state.optimizer().optimize(std::mem::take(&mut self.plan), &self.state, |_, _| {}).map_err(from_df)
+    }
+
     /// The physical plan. Called on a blocking thread.
-    pub fn physical(&self) -> Result<Arc<dyn ExecutionPlan>> {
-        let made = self.state.query_planner().create_physical_plan(&self.plan, &self.state);
+    pub fn physical(&mut self) -> Result<Arc<dyn ExecutionPlan>> {
+        if let Some(linear) = Linear::of(&self.plan) {
+            return self.env.shared.runtime.block_on(linear.operators(&self.state, &self.env)).map_err(from_df);
+        }
+        let plan = self.optimized()?;
+        let made = self.state.query_planner().create_physical_plan(&plan, &self.state);
         self.env.shared.runtime.block_on(made).map_err(from_df)
     }
 
     /// Starts the physical plan, whose partitions run side by side. `before_limit` counts the rows that reach the statement's LIMIT.
     /// Called on a blocking thread.
-    pub fn start(self, header: Vec<Output>, before_limit: Option<Arc<AtomicU64>>) -> Result<StreamSource> {
+    pub fn start(mut self, header: Vec<Output>, before_limit: Option<Arc<AtomicU64>>) -> Result<StreamSource> {
         let began = Instant::now();
         let mut plan = self.physical()?;
         let Planned { state, env, .. } = self;

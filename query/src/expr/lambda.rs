@@ -38,9 +38,8 @@ impl LambdaFn {
         }
         // Which row an element is of matters to a body that reads more than its own parameters.
         let (columns, outer) = self.reads();
-        let mut rows = (outer || !columns.is_empty()).then(|| {
-            lengths.iter().enumerate().flat_map(|(row, n)| std::iter::repeat_n(row as u32, *n))
-        });
+        let mut rows = (outer || !columns.is_empty())
+            .then(|| lengths.iter().enumerate().flat_map(|(row, n)| std::iter::repeat_n(row as u32, *n)));
         let mut part = |from: usize, n: usize| {
             self.context.check()?;
             let arguments: Vec<ArrayRef> = arguments.iter().map(|a| a.slice(from, n)).collect();

@@ -78,12 +78,14 @@ mod tests {
         for (ty, value) in kinds {
             let ty = Type::nullable(ty);
             let column = |from: usize, rows: usize| {
-                let values: Vec<Value> = (0..from + rows).map(|n| if n % 7 == 0 { Value::Null } else { value(n) }).collect();
+                let values: Vec<Value> =
+                    (0..from + rows).map(|n| if n % 7 == 0 { Value::Null } else { value(n) }).collect();
                 array_of(&values, &ty).unwrap().slice(from, rows)
             };
             let sides = [column(1, ROWS), column(5, ROWS), column(20, 1), column(7, 1)];
             for (a, b) in sides.iter().flat_map(|a| sides.iter().map(move |b| (a, b))) {
-                let wanted = arrow::compute::kernels::zip::zip(&mask, &repeat(a, ROWS).unwrap(), &repeat(b, ROWS).unwrap());
+                let wanted =
+                    arrow::compute::kernels::zip::zip(&mask, &repeat(a, ROWS).unwrap(), &repeat(b, ROWS).unwrap());
                 let got = blend(&mask, a, b).unwrap();
                 got.to_data().validate_full().unwrap();
                 assert_eq!(&got, &wanted.unwrap(), "{ty}, {} and {} rows", a.len(), b.len());

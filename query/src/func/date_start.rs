@@ -293,15 +293,17 @@ fn divided(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone) -> Op
     };
     let width = u32::try_from(n.checked_mul(seconds)?).ok().filter(|_| whole)?;
     let Some(Column::Array(times)) = call.args.first() else { return None };
-    // Neighbours mostly begin together.
-    let mut start = 0;
-    let of = |time: &u32| {
-        if time.wrapping_sub(start) >= width {
-            start = time - time % width;
+    let times = times.as_primitive_opt::<UInt32Type>()?.values();
+    let mut starts = Vec::with_capacity(times.len());
+    // Neighbours mostly begin together, which is seen of many at once.
+    for run in times.chunks(64) {
+        let start = run[0] - run[0] % width;
+        match run.iter().fold(true, |all, time| all & (*time >= start) & (time.wrapping_sub(start) < width)) {
+            true => starts.resize(starts.len() + run.len(), start),
+            false => starts.extend(run.iter().map(|time| time - time % width)),
         }
-        start
-    };
-    Some(array(times.as_primitive_opt::<UInt32Type>()?.values().iter().map(of).collect::<Vec<u32>>()))
+    }
+    Some(array(starts))
 }
 
 /// Start of the `width` seconds (whole hours) since local midnight that hold a time, by the clock on the wall: on a day that

@@ -134,6 +134,7 @@ pub fn padded(n: i64, width: usize, out: &mut Vec<u8>) {
 
 /// Asks within a long row whether its result may grow on; `asked` is the buffer's length when that was last asked, at first that
 /// at which the row began.
+#[inline]
 pub fn ask(out: &[u8], asked: &mut usize) -> Result<()> {
     if out.len() - *asked > ASK_BYTES {
         *asked = out.len();

@@ -34,7 +34,7 @@ pub struct Parts {
 }
 
 impl Parts {
-    #[inline]
+    #[inline(always)]
     pub fn push(&mut self, part: impl AsRef<[u8]>) {
         let part = part.as_ref();
         // Short parts stand in their views.
@@ -114,9 +114,9 @@ impl Limit {
 pub fn lists(call: &Call<'_>, i: usize, mut f: impl FnMut(&[u8], &mut Parts)) -> Result<ArrayRef> {
     let texts = Texts::of(call, i)?;
     let mut parts = Parts {
-        items: TextColumn::default(),
+        items: TextColumn::with_capacity(4 * call.rows, 0),
         made: 0,
-        capacity: 0,
+        capacity: 4 * call.rows,
         bytes: 0,
         asked: 0,
         long: false,

@@ -402,10 +402,11 @@ pub(crate) fn offsets_of(lengths: &[u64], room: &mut Room) -> Result<(OffsetBuff
     let mut total = 0u64;
     let mut offsets = Vec::with_capacity(lengths.len() + 1);
     offsets.push(0);
-    for l in lengths {
-        total = total.saturating_add(*l);
-        offsets.push(i32::try_from(total).map_err(|_| Error::damaged("list offsets of 31 bits", total.to_string()))?);
-    }
+    offsets.extend(lengths.iter().map(|length| {
+        total = total.saturating_add(*length);
+        total as i32
+    }));
+    i32::try_from(total).map_err(|_| Error::damaged("list offsets of 31 bits", total.to_string()))?;
     room.take(total as usize, 1)?;
     Ok((OffsetBuffer::new(ScalarBuffer::from(offsets)), total as usize))
 }

@@ -180,10 +180,15 @@ pub(crate) fn keys(shape: &[u32], m: &MapRows, ty: &Type) -> Result<(ArrayRef, O
     let mut offsets = Vec::with_capacity(shape.len() + 1);
     let mut flat: Vec<u32> = Vec::new();
     offsets.push(0i32);
-    for s in shape {
-        flat.extend_from_slice(m.dict.shapes.get(*s as usize).map(|s| &s[..]).unwrap_or_default());
-        let end = i32::try_from(flat.len()).map_err(|_| Error::damaged("fewer keys", flat.len().to_string()))?;
-        offsets.push(end);
+    for run in shape.chunk_by(|a, b| a == b) {
+        let own = run.first().and_then(|s| m.dict.shapes.get(*s as usize)).map(|s| &s[..]).unwrap_or_default();
+        let (from, to) = (flat.len(), flat.len().saturating_add(own.len().saturating_mul(run.len())));
+        i32::try_from(to).map_err(|_| Error::damaged("fewer keys", to.to_string()))?;
+        offsets.extend((1..run.len() + 1).map(|rows| (from + rows * own.len()) as i32));
+        flat.extend_from_slice(own);
+        while flat.len() < to {
+            flat.extend_from_within(from..from + (flat.len() - from).min(to - flat.len()));
+        }
     }
     let items = spread(flat.into(), &m.dict.keys, k)?;
     let offsets = OffsetBuffer::new(ScalarBuffer::from(offsets));

@@ -82,8 +82,11 @@ class Cases:
             left = wanted - count["equal"] - count["different"] - count["refused"]
             if left <= 0:
                 break
-            for start in range(0, left, BATCH):
-                calls = [maker.call() for _ in range(min(BATCH, left - start))]
+            made = [maker.call() for _ in range(left)]
+            while made:
+                # Where most statements would be taken apart, that takes twice as many as a statement for each call.
+                size = 1 if 8 * count["both refuse"] > count.total() and not self.pair.haste else BATCH
+                calls, made = made[:size], made[size:]
                 if self.pair.haste:
                     answered = self.answered(maker, calls)
                     count["both refuse"] += len(calls) - len(answered)

@@ -157,7 +157,9 @@ pub fn value_bytes(array: &ArrayRef) -> u64 {
         }
         DataType::BinaryView => {
             let a: &BinaryViewArray = array.as_binary_view();
-            16 * n + a.lengths().map(|l| if l > 12 { u64::from(l) } else { 0 }).sum::<u64>()
+            // Without buffers all texts stand in their views.
+            let views = if a.data_buffers().is_empty() { &[] } else { &a.views()[..] };
+            16 * n + views.iter().map(|view| *view as u32).map(|l| if l > 12 { u64::from(l) } else { 0 }).sum::<u64>()
         }
         DataType::Dictionary(..) => match array.as_dictionary_opt::<UInt32Type>() {
             Some(d) => 4 * n + value_bytes(d.values()),

@@ -98,7 +98,8 @@ mod tests {
     #[test]
     fn integers_have_the_texts_that_rust_gives_them() {
         let values = [i64::MIN, -1_000_000_000_001, -100, -10, -9, 0, 7, 10, 99, 100, 101, 123_456_789_012, i64::MAX];
-        let values: Vec<i64> = values.into_iter().chain((0..10_000).flat_map(|n| [n, n * 10_001, 99_995_000 + n])).collect();
+        let values: Vec<i64> =
+            values.into_iter().chain((0..10_000).flat_map(|n| [n, n * 10_001, 99_995_000 + n])).collect();
         let array = array_of(&values.iter().copied().map(Value::Int).collect::<Vec<_>>(), &Type::Int64).unwrap();
         let texts = to_text(&array, &Type::Int64, &TextOptions::default()).unwrap();
         let want: Vec<String> = values.iter().map(i64::to_string).collect();

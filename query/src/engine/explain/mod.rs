@@ -120,7 +120,7 @@ fn syntax(s: &Statement, settings: &Settings) -> Result<String> {
 fn planned(env: &Arc<QueryEnv>, q: &Query, f: impl FnOnce(&Bound, &LogicalPlan) -> Result<Outcome>) -> Result<Outcome> {
     with_binder(env, |binder| {
         let bound = binder.query(q, &Rc::default())?;
-        f(&bound, &run::Planned::new(env, &bound)?.plan)
+        f(&bound, &run::Planned::new(env, &bound)?.optimized()?)
     })
 }
 
