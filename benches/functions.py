@@ -71,6 +71,8 @@ def load(server, client, peer, rows):
         before, cpu = cpu, server.cpu_seconds()
         if cpu - before > 0.1:
             busy = time.monotonic()
+    # The server has closed its idle connection.
+    client.close()
 
 
 def profile(server, ask, folder):

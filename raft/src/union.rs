@@ -54,28 +54,19 @@ impl TableSnapshot for Union {
     }
 
     fn scan(&self, request: &ScanRequest, streams: usize) -> Result<Vec<Box<dyn ScanStream>>> {
-        // Shares by rows, so that a lopsided table still gives streams of about equal work.
-        let mut rows = Vec::with_capacity(self.shards.len());
-        for shard in &self.shards {
-            rows.push(shard.plan(request)?.rows);
-        }
-        let total = rows.iter().sum::<u64>().max(1);
-        let wanted = streams.max(1) as u64;
-        let mut all = Vec::new();
-        for (shard, rows) in self.shards.iter().zip(rows) {
-            let share = ((wanted * rows).div_ceil(total)).max(1);
-            all.extend(shard.scan(request, share as usize)?);
-        }
-        // At most `streams`: what is more is chained.
-        let limit = streams.max(1);
-        if all.len() <= limit {
-            return Ok(all);
-        }
-        let mut chains: Vec<Chain> = (0..limit).map(|_| Chain::default()).collect();
-        for (n, stream) in all.into_iter().enumerate() {
-            if let Some(chain) = chains.get_mut(n % limit) {
-                chain.streams.push_front(stream);
+        // Each stream has its share of every group, so that all have about equal work however the rows lie.
+        let streams = streams.max(1);
+        let mut chains: Vec<Chain> = Vec::with_capacity(streams);
+        let all = self.shards.iter().map(|shard| shard.scan(request, streams)).collect::<Result<Vec<_>>>()?;
+        for (n, stream) in all.into_iter().flatten().enumerate() {
+            match chains.get_mut(n % streams) {
+                Some(chain) => chain.streams.push_front(stream),
+                None => chains.push(Chain { streams: [stream].into() }),
             }
+        }
+        // Each begins with another group: where the first rows of an order are wanted, the best of all groups are seen early.
+        for (n, chain) in chains.iter_mut().enumerate() {
+            chain.streams.rotate_left(n % chain.streams.len());
         }
         Ok(chains.into_iter().map(|c| Box::new(c) as Box<dyn ScanStream>).collect())
     }
@@ -96,5 +87,48 @@ impl ScanStream for Chain {
             self.streams.pop_front();
         }
         Ok(None)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use olly_types::TableId;
+    use olly_types::port::ScanBatch;
+
+    /// A group of so many rows, which it splits evenly.
+    struct Group(Arc<TableSchema>, usize);
+    struct Rows(Option<usize>);
+
+    impl ScanStream for Rows {
+        fn next_batch(&mut self) -> Result<Option<ScanBatch>> {
+            Ok(self.0.take().map(|rows| ScanBatch { rows, passed_over: 0, arrays: Vec::new(), read_bytes: 0 }))
+        }
+    }
+
+    impl TableSnapshot for Group {
+        fn schema(&self) -> &Arc<TableSchema> {
+            &self.0
+        }
+        fn exact_rows(&self) -> Option<u64> {
+            Some(self.1 as u64)
+        }
+        fn plan(&self, _: &ScanRequest) -> Result<ScanPlan> {
+            Ok(ScanPlan { rows: self.1 as u64, ..ScanPlan::default() })
+        }
+        fn scan(&self, _: &ScanRequest, streams: usize) -> Result<Vec<Box<dyn ScanStream>>> {
+            Ok((0..streams).map(|_| Box::new(Rows(Some(self.1 / streams))) as _).collect())
+        }
+    }
+
+    #[test]
+    fn streams_have_equal_work_where_groups_have_not() {
+        let schema = Arc::new(TableSchema::plain(TableId(1), "t", Vec::new()));
+        for (groups, streams) in [(&[594, 606][..], 2), (&[1200, 0], 2), (&[120, 480, 600], 2), (&[600, 600], 3)] {
+            let shards = groups.iter().map(|rows| Arc::new(Group(Arc::clone(&schema), *rows)) as _).collect();
+            let all = union(shards).unwrap().scan(&ScanRequest::default(), streams).unwrap();
+            let rows = |mut s: Box<dyn ScanStream>| std::iter::from_fn(|| s.next_batch().unwrap()).map(|b| b.rows).sum();
+            assert_eq!(all.into_iter().map(rows).collect::<Vec<usize>>(), vec![1200 / streams; streams], "{groups:?}");
+        }
     }
 }

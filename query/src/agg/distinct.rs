@@ -8,7 +8,7 @@ use super::groups::{Group, Grouped, before_growth};
 use super::number_set::NumberSet;
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats};
 use crate::expr::internal;
-use crate::func::num::{array, bits, of_bits};
+use crate::func::num::{Native, array, bits, of_bits};
 use crate::state::Reader;
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes as at;
@@ -41,9 +41,10 @@ pub const AGGREGATES: &[Aggregate] = &[
         examples: &["SELECT uniqExact(number % 7) FROM numbers(100)"],
         infer: |_, _| Ok(Type::UInt64),
         create: |_, a| match a {
-            [ty] if ty.carrier().is_integer() || ty.carrier().is_floating() => {
-                Ok(Grouped::<UniqNumbers>::boxed(a.to_vec()))
-            }
+            [ty] if ty.carrier().is_integer() || ty.carrier().is_floating() => Ok(match ty.carrier().primitive_width() {
+                Some(..=4) => Grouped::<UniqNumbers<u32>>::boxed(a.to_vec()),
+                _ => Grouped::<UniqNumbers<u64>>::boxed(a.to_vec()),
+            }),
             _ => Ok(Grouped::<UniqExact>::boxed(a.to_vec())),
         },
         repeats: Repeats::Idle,
@@ -282,44 +283,45 @@ impl Group for UniqExact {
     }
 }
 
-/// Bytes of a number in a table that is full.
-const NUMBER_BYTES: usize = 11;
-
-/// Distinct numbers of at most 64 bits by their own bits, half as wide as their hashes, which states have.
+/// Distinct numbers by their own bits in a `T`, a half or a quarter as wide as their hashes, which states have.
 #[derive(Default)]
-struct UniqNumbers {
-    numbers: NumberSet<u64>,
+struct UniqNumbers<T> {
+    numbers: NumberSet<T>,
     /// Of states that were saved.
     hashes: UniqExact,
 }
 
-impl UniqNumbers {
+impl<T: Native + Eq + Into<u64>> UniqNumbers<T> {
+    /// Bytes of a number in a table that is full.
+    const BYTES: usize = size_of::<T>() * 4 / 3 + 1;
+
     /// Adds a number; by how many bytes the table grew.
     #[inline]
     fn insert(&mut self, number: u64) -> Result<isize> {
         let before = self.numbers.bytes();
-        before_growth(self.numbers.len(), self.numbers.capacity(), NUMBER_BYTES)?;
-        self.numbers.insert(number);
+        before_growth(self.numbers.len(), self.numbers.capacity(), Self::BYTES)?;
+        self.numbers.insert(T::of_u64(number));
         Ok((self.numbers.bytes() - before) as isize)
     }
     /// All of them by their hashes.
     fn hashes(&self, types: &[Type]) -> Result<UniqExact> {
         let Some(ty) = types.first() else { return Ok(UniqExact::default()) };
         let mut all = UniqExact(self.hashes.0.clone());
-        all.0.extend(row_hashes(&[of_bits(self.numbers.iter().collect(), &ty.carrier())?])?);
+        all.0.extend(row_hashes(&[of_bits(self.numbers.iter().map(T::into).collect(), &ty.carrier())?])?);
         Ok(all)
     }
 }
 
-impl Group for UniqNumbers {
+impl<T: Native + Eq + Into<u64>> Group for UniqNumbers<T> {
     type Columns = Vec<u64>;
     type Spec = Vec<Type>;
     fn columns(_: &Vec<Type>, args: &[ArrayRef]) -> Result<Vec<u64>> {
         bits(&args[0])
     }
     fn touch(&self, columns: &Vec<u64>, row: usize) -> u64 {
-        self.numbers.touch(columns[row])
+        self.numbers.touch(T::of_u64(columns[row]))
     }
+    #[inline]
     fn add(&mut self, _: &Vec<Type>, columns: &Vec<u64>, row: usize) -> Result<isize> {
         self.insert(columns[row])
     }
@@ -331,9 +333,9 @@ impl Group for UniqNumbers {
         if !self.hashes.0.is_empty() {
             return self.hashes(types)?.pass(types, out);
         }
-        out.reserve(1 + self.numbers.len() * size_of::<u64>());
+        out.reserve(1 + self.numbers.len() * size_of::<T>());
         out.push(0);
-        self.numbers.iter().for_each(|n| out.extend_from_slice(&n.to_le_bytes()));
+        self.numbers.iter().for_each(|n| out.extend_from_slice(&n.into().to_le_bytes()[..size_of::<T>()]));
         Ok(())
     }
     fn merge(&mut self, types: &Vec<Type>, state: &[u8]) -> Result<isize> {
@@ -341,21 +343,23 @@ impl Group for UniqNumbers {
             return self.hashes.merge(types, state);
         }
         let before = self.numbers.bytes();
-        let (numbers, rest) = state.get(1..).unwrap_or_default().as_chunks::<8>();
-        if !rest.is_empty() {
+        let numbers = state.get(1..).unwrap_or_default().chunks_exact(size_of::<T>());
+        if !numbers.remainder().is_empty() {
             return Err(Error::new(Code::CorruptedData, "the state of uniqExact ends within a number"));
         }
         if before == 0 {
-            before_growth(numbers.len(), numbers.len(), NUMBER_BYTES)?;
+            before_growth(numbers.len(), numbers.len(), Self::BYTES)?;
             self.numbers.reserve(numbers.len());
         }
         for number in numbers {
-            self.insert(u64::from_le_bytes(*number))?;
+            let mut bytes = [0; 8];
+            bytes[..size_of::<T>()].copy_from_slice(number);
+            self.insert(u64::from_le_bytes(bytes))?;
         }
         Ok((self.numbers.bytes() - before) as isize)
     }
     fn finish(types: &Vec<Type>, groups: &mut [Self]) -> Result<ArrayRef> {
-        let count = |group: &UniqNumbers| match group.hashes.0.is_empty() {
+        let count = |group: &Self| match group.hashes.0.is_empty() {
             true => Ok(group.numbers.len() as u64),
             false => Ok(group.hashes(types)?.0.len() as u64),
         };
@@ -400,7 +404,7 @@ mod tests {
     fn numbers_are_merged_with_states_of_either_kind() {
         let types = vec![Type::Int32];
         let made = |numbers: Vec<i32>| {
-            let mut states = Grouped::<UniqNumbers>::boxed(types.clone());
+            let mut states = Grouped::<UniqNumbers<u32>>::boxed(types.clone());
             states.update(&[array(numbers.clone())], &vec![0; numbers.len()], 1).unwrap();
             states
         };
@@ -408,7 +412,7 @@ mod tests {
         let (mut saved, mut passed) = (Vec::new(), Vec::new());
         first.save(0, &mut saved).unwrap();
         first.pass(0, &mut passed).unwrap();
-        assert_eq!((saved.len(), passed.len()), (3 * 16, 1 + 3 * 8));
+        assert_eq!((saved.len(), passed.len()), (3 * 16, 1 + 3 * 4));
         let mut count = |state: &[u8]| {
             all.merge(state, 0, 1).unwrap();
             natives::<u64>(&all.finish(0, 1).unwrap()).unwrap()[0]

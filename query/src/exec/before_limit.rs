@@ -27,7 +27,8 @@ pub(super) const LIMITING: &[&str] = &[
     "CoalescePartitionsExec",
 ];
 /// Operators above a limit that change no number of rows.
-const PASSING: &[&str] = &["ProjectionExec", "CooperativeExec", "CoalesceBatchesExec", "BehindLimitExec"];
+const PASSING: &[&str] =
+    &["ProjectionExec", "ProjectExec", "CooperativeExec", "CoalesceBatchesExec", "BehindLimitExec"];
 
 /// Whether a statement ends with a LIMIT.
 pub fn has_limit(plan: &Plan) -> bool {

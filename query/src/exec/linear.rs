@@ -3,10 +3,11 @@
 //! All that they would do here is done on one way down (which columns are read, where a limit stands) and one way up (operators and
 //! partitions). Joins, unions, windows and conditions that could move are left to them.
 //!
-//! Invariant: the operators are DataFusion's own, and read no row or column that they would not read after its rules.
+//! Invariant: the operators read no row or column, and evaluate no expression, that they would not after those rules.
 
 use super::QueryEnv;
 use super::array_join::ArrayJoin;
+use super::project::ProjectExec;
 use super::rows::{Rows, extension};
 use datafusion::catalog::{Session, TableProvider};
 use datafusion::common::{DataFusionError, Result as DfResult};
@@ -22,7 +23,6 @@ use datafusion::physical_plan::aggregates::{AggregateExec, AggregateMode, Physic
 use datafusion::physical_plan::coalesce_partitions::CoalescePartitionsExec;
 use datafusion::physical_plan::filter::FilterExecBuilder;
 use datafusion::physical_plan::limit::GlobalLimitExec;
-use datafusion::physical_plan::projection::ProjectionExec;
 use datafusion::physical_plan::repartition::RepartitionExec;
 use datafusion::physical_plan::sorts::sort::SortExec;
 use datafusion::physical_plan::sorts::sort_preserving_merge::SortPreservingMergeExec;
@@ -149,7 +149,8 @@ impl<'p> Linear<'p> {
 
     /// The operators, with the columns of the result in their order.
     pub(super) async fn operators(self, state: &dyn Session, env: &Arc<QueryEnv>) -> DfResult<Operator> {
-        let mut built = self.source.operators(state).await?;
+        let query = Query { state, env };
+        let mut built = self.source.operators(query).await?;
         for step in self.steps.into_iter().rev() {
             env.cancel.check().map_err(crate::plan::udf::to_df)?;
             built = match step {
@@ -163,7 +164,7 @@ impl<'p> Linear<'p> {
                         input = one_partition(input);
                     }
                     let own = extension(node, &[input], env)?.ok_or_else(|| missing(node.name()))?;
-                    Built::new(own, columns, state)
+                    Built::new(own, columns, query)
                 }
             };
         }
@@ -228,13 +229,14 @@ impl<'p> Source<'p> {
         Some(Source { scan, table: source_as_provider(&scan.source).ok()?, conditions, wanted, read, fetch })
     }
 
-    async fn operators<'s>(self, state: &'s dyn Session) -> DfResult<Built<'p, 's>> {
+    async fn operators<'s>(self, query: Query<'s>) -> DfResult<Built<'p, 's>> {
         let fields = self.scan.projected_schema.fields().iter().map(|f| f.name().as_str()).enumerate();
         let (places, columns): (Vec<usize>, Vec<&str>) = fields.filter(|(_, name)| self.read.contains(name)).unzip();
         // A source leaves out rows by them, and none of ours all that do not match.
         let hints: Vec<Expr> = self.conditions.iter().filter(|e| !e.is_volatile()).map(|e| (*e).clone()).collect();
         let fetch = self.fetch.filter(|_| self.conditions.is_empty());
-        let scan = Built::new(self.table.scan(state, Some(&places), &hints, fetch).await?, columns.clone(), state);
+        let scan =
+            Built::new(self.table.scan(query.state, Some(&places), &hints, fetch).await?, columns.clone(), query);
         if self.conditions.is_empty() {
             return Ok(scan);
         }
@@ -244,9 +246,9 @@ impl<'p> Source<'p> {
             columns.into_iter().enumerate().filter(|(_, name)| self.wanted.contains(name)).unzip();
         let filter = FilterExecBuilder::new(all, scan.operator)
             .apply_projection((self.wanted.len() < self.read.len()).then_some(places))?
-            .with_batch_size(state.config().batch_size())
+            .with_batch_size(query.state.config().batch_size())
             .with_fetch(self.fetch);
-        Ok(Built::new(Arc::new(filter.build()?), columns, state))
+        Ok(Built::new(Arc::new(filter.build()?), columns, query))
     }
 }
 
@@ -254,7 +256,13 @@ impl<'p> Source<'p> {
 struct Built<'p, 's> {
     operator: Operator,
     places: HashMap<&'p str, usize>,
+    query: Query<'s>,
+}
+
+#[derive(Clone, Copy)]
+struct Query<'s> {
     state: &'s dyn Session,
+    env: &'s Arc<QueryEnv>,
 }
 
 fn missing(what: &str) -> DataFusionError {
@@ -269,8 +277,8 @@ fn one_partition(operator: Operator) -> Operator {
 }
 
 impl<'p, 's> Built<'p, 's> {
-    fn new(operator: Operator, columns: Vec<&'p str>, state: &'s dyn Session) -> Built<'p, 's> {
-        Built { operator, places: columns.into_iter().zip(0..).collect(), state }
+    fn new(operator: Operator, columns: Vec<&'p str>, query: Query<'s>) -> Built<'p, 's> {
+        Built { operator, places: columns.into_iter().zip(0..).collect(), query }
     }
 
     fn place(&self, name: &str) -> DfResult<usize> {
@@ -289,7 +297,7 @@ impl<'p, 's> Built<'p, 's> {
             Expr::Literal(value, _) => Ok(lit(value.clone())),
             Expr::ScalarFunction(call) => {
                 let args = call.args.iter().map(|arg| self.expr(arg)).collect::<DfResult<_>>()?;
-                let options = Arc::clone(self.state.config().options());
+                let options = Arc::clone(self.query.state.config().options());
                 Ok(Arc::new(ScalarFunctionExpr::try_new(
                     Arc::clone(&call.func),
                     args,
@@ -309,9 +317,8 @@ impl<'p, 's> Built<'p, 's> {
         if schema.fields().len() == columns.len() && columns.iter().enumerate().all(there) {
             return Ok(self.operator);
         }
-        let values =
-            columns.iter().map(|name| Ok((self.column(name)?, name.to_string()))).collect::<DfResult<Vec<_>>>()?;
-        Ok(Arc::new(ProjectionExec::try_new(values, self.operator)?))
+        let values = columns.iter().map(|name| Ok((*name, self.column(name)?))).collect::<DfResult<_>>()?;
+        Ok(Arc::new(ProjectExec::new(values, self.operator, self.query.env)?))
     }
 
     fn project(self, values: &[(&'p str, &'p Expr)]) -> DfResult<Built<'p, 's>> {
@@ -322,10 +329,9 @@ impl<'p, 's> Built<'p, 's> {
         if let Some(places) = values.iter().map(place).collect() {
             return Ok(Built { places, ..self });
         }
-        let exprs =
-            values.iter().map(|(name, e)| Ok((self.expr(e)?, name.to_string()))).collect::<DfResult<Vec<_>>>()?;
-        let projection = Arc::new(ProjectionExec::try_new(exprs, self.operator)?);
-        Ok(Built::new(projection, values.iter().map(|(name, _)| *name).collect(), self.state))
+        let exprs = values.iter().map(|(name, e)| Ok((*name, self.expr(e)?))).collect::<DfResult<_>>()?;
+        let projection = Arc::new(ProjectExec::new(exprs, self.operator, self.query.env)?);
+        Ok(Built::new(projection, values.iter().map(|(name, _)| *name).collect(), self.query))
     }
 
     fn aggregate(self, keys: &[&'p str], calls: &[(&'p str, &'p Expr)]) -> DfResult<Built<'p, 's>> {
@@ -343,7 +349,7 @@ impl<'p, 's> Built<'p, 's> {
         let stage = |mode, groups: PhysicalGroupBy, input| {
             AggregateExec::try_new(mode, groups, made.clone(), vec![None; made.len()], input, Arc::clone(&schema))
         };
-        let (groups, threads) = (PhysicalGroupBy::new_single(groups), self.state.config().target_partitions());
+        let (groups, threads) = (PhysicalGroupBy::new_single(groups), self.query.state.config().target_partitions());
         let single = self.operator.output_partitioning().partition_count() == 1;
         let last = if single && (threads == 1 || keys.is_empty()) {
             stage(AggregateMode::Single, groups, self.operator)?
@@ -358,7 +364,7 @@ impl<'p, 's> Built<'p, 's> {
             }
         };
         let columns = keys.iter().copied().chain(calls.iter().map(|(name, _)| *name)).collect();
-        Ok(Built::new(Arc::new(last), columns, self.state))
+        Ok(Built::new(Arc::new(last), columns, self.query))
     }
 
     /// Without the columns that nobody reads any more, which a sort would keep.
@@ -369,8 +375,8 @@ impl<'p, 's> Built<'p, 's> {
         }
         let mut columns: Vec<&str> = self.places.keys().copied().collect();
         columns.sort_unstable();
-        let state = self.state;
-        Ok(Built::new(self.exactly(&columns, false)?, columns, state))
+        let query = self.query;
+        Ok(Built::new(self.exactly(&columns, false)?, columns, query))
     }
 
     fn sort(self, keys: &[SortExpr], fetch: Option<usize>) -> DfResult<Built<'p, 's>> {

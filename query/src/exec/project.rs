@@ -11,16 +11,17 @@ use super::node::{Env, over_one_input};
 use super::turns::in_turns;
 use crate::expr::meter;
 use crate::plan::udf::{from_df, to_df};
-use arrow::array::RecordBatch;
-use arrow::datatypes::SchemaRef;
+use arrow::array::{RecordBatch, RecordBatchOptions};
+use arrow::datatypes::{Schema, SchemaRef};
 use datafusion::common::Result as DfResult;
 use datafusion::execution::TaskContext;
-use datafusion::physical_expr::PhysicalExpr;
 use datafusion::physical_expr::expressions::Column;
+use datafusion::physical_expr::{EquivalenceProperties, PhysicalExpr};
 use datafusion::physical_plan::projection::ProjectionExec;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use datafusion::physical_plan::{
-    DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
+    DisplayAs, DisplayFormatType, ExecutionPlan, ExecutionPlanProperties, Partitioning, PlanProperties,
+    SendableRecordBatchStream,
 };
 use futures::{Stream, StreamExt};
 use olly_types::batch::value_bytes;
@@ -46,22 +47,47 @@ pub(super) struct ProjectExec {
 impl ProjectExec {
     /// The same as a projection of DataFusion's; None where it makes nothing.
     pub(super) fn of(projection: &ProjectionExec, env: &Arc<QueryEnv>) -> Option<ProjectExec> {
-        let exprs: Arc<[Arc<dyn PhysicalExpr>]> = projection.expr().iter().map(|e| Arc::clone(&e.expr)).collect();
-        let made: Arc<[usize]> =
-            exprs.iter().enumerate().filter(|(_, e)| e.downcast_ref::<Column>().is_none()).map(|(i, _)| i).collect();
-        (!made.is_empty()).then(|| ProjectExec {
-            input: Arc::clone(projection.input()),
-            exprs,
-            made,
-            properties: Arc::clone(projection.properties()),
-            env: Env(Arc::clone(env)),
-        })
+        let exprs = projection.expr().iter().map(|e| Arc::clone(&e.expr)).collect();
+        let own = ProjectExec::with(exprs, Arc::clone(projection.input()), Arc::clone(projection.properties()), env);
+        (!own.made.is_empty()).then_some(own)
+    }
+
+    /// Named values, for a plan that no rule will see: it tells nothing of the order of its rows.
+    pub(super) fn new(
+        values: Vec<(&str, Arc<dyn PhysicalExpr>)>,
+        input: Arc<dyn ExecutionPlan>,
+        env: &Arc<QueryEnv>,
+    ) -> DfResult<ProjectExec> {
+        let below = input.schema();
+        let field =
+            |(name, e): &(&str, Arc<dyn PhysicalExpr>)| Ok(e.return_field(&below)?.as_ref().clone().with_name(*name));
+        let schema = Schema::new(values.iter().map(field).collect::<DfResult<Vec<_>>>()?);
+        let properties = PlanProperties::new(
+            EquivalenceProperties::new(Arc::new(schema)),
+            Partitioning::UnknownPartitioning(input.output_partitioning().partition_count()),
+            input.pipeline_behavior(),
+            input.boundedness(),
+        );
+        Ok(ProjectExec::with(values.into_iter().map(|(_, e)| e).collect(), input, Arc::new(properties), env))
+    }
+
+    fn with(
+        exprs: Arc<[Arc<dyn PhysicalExpr>]>,
+        input: Arc<dyn ExecutionPlan>,
+        properties: Arc<PlanProperties>,
+        env: &Arc<QueryEnv>,
+    ) -> ProjectExec {
+        let made = exprs.iter().enumerate().filter(|(_, e)| !e.is::<Column>()).map(|(i, _)| i).collect();
+        ProjectExec { input, exprs, made, properties, env: Env(Arc::clone(env)) }
     }
 }
 
 impl DisplayAs for ProjectExec {
     fn fmt_as(&self, _: DisplayFormatType, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Project")
+        let schema = self.schema();
+        let values: Vec<String> =
+            self.exprs.iter().zip(schema.fields()).map(|(e, to)| format!("{e} as {}", to.name())).collect();
+        write!(f, "Project: [{}]", values.join(", "))
     }
 }
 
@@ -79,8 +105,14 @@ impl ExecutionPlan for ProjectExec {
     fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
         let env = Arc::clone(&self.env.0);
         let schema = self.schema();
+        let input = self.input.execute(partition, context)?;
+        if self.made.is_empty() {
+            let (exprs, own) = (Arc::clone(&self.exprs), Arc::clone(&schema));
+            let chosen = input.map(move |batch| evaluated(&exprs, &batch?, &own));
+            return Ok(Box::pin(RecordBatchStreamAdapter::new(schema, chosen)));
+        }
         let projected = Projected {
-            input: in_turns(self.input.execute(partition, context)?),
+            input: in_turns(input),
             exprs: Arc::clone(&self.exprs),
             made: Arc::clone(&self.made),
             schema: Arc::clone(&schema),
@@ -93,6 +125,13 @@ impl ExecutionPlan for ProjectExec {
         };
         Ok(Box::pin(RecordBatchStreamAdapter::new(schema, projected)))
     }
+}
+
+fn evaluated(exprs: &[Arc<dyn PhysicalExpr>], batch: &RecordBatch, schema: &SchemaRef) -> DfResult<RecordBatch> {
+    let rows = batch.num_rows();
+    let values = exprs.iter().map(|e| e.evaluate(batch)?.into_array(rows)).collect::<DfResult<Vec<_>>>()?;
+    let options = RecordBatchOptions::new().with_row_count(Some(rows));
+    Ok(RecordBatch::try_new_with_options(Arc::clone(schema), values, &options)?)
 }
 
 struct Projected {
@@ -136,13 +175,13 @@ impl Projected {
     fn made_of(&mut self, part: &RecordBatch) -> DfResult<RecordBatch> {
         let rows = part.num_rows();
         meter::take_peak();
-        let values = self.exprs.iter().map(|e| e.evaluate(part)?.into_array(rows)).collect::<DfResult<Vec<_>>>()?;
-        let made = || self.made.iter().filter_map(|i| values.get(*i));
+        let values = evaluated(&self.exprs, part, &self.schema)?;
+        let made = || self.made.iter().filter_map(|i| values.columns().get(*i));
         let long: u64 = made().map(value_bytes).sum();
         self.portion.saw(rows, long.max(meter::take_peak()));
         let held = made().map(held_bytes).sum();
         self.held.resize(held).map_err(|e| to_df(Error::from(e)))?;
-        Ok(RecordBatch::try_new(Arc::clone(&self.schema), values)?)
+        Ok(values)
     }
 }
 

@@ -73,6 +73,10 @@ pub(super) fn week(call: &Call<'_>, with_year: bool) -> Result<ArrayRef> {
         return Err(Error::new(Code::BadArguments, format!("mode {mode} of weeks is not one of 0 to 9")));
     }
     let instants = Instants::of(call, 0)?;
+    let years = i128::from(days_from_civil(0, 1, 1))..i128::from(days_from_civil(10_000, 1, 1));
+    if instants.is_days() && (0..call.rows).any(|row| !years.contains(&instants.ticks(row))) {
+        return Err(Error::unsupported("the week of a day before the year 0 or behind 9999"));
+    }
     let mut offsets = Offsets::new(call_zone(call, 2, 0)?);
     let values = (0..call.rows).map(|r| {
         let mut m = Moment::of(&instants, r, &mut offsets);

@@ -84,3 +84,5 @@ SELECT x, toHour(x), formatDateTime(x, '%G %V %H') FROM (SELECT changeYear(toDat
 -- Groups by a constant are none: NULL counts as without keys.
 SELECT k, min((n, number)), max([n, number]) FROM (SELECT 1 AS k, number, if(number < 5, NULL, number) AS n FROM numbers(10)) GROUP BY k;
 SELECT k, min((n, number)), max([n, number]) FROM (SELECT materialize(1) AS k, number, if(number < 5, NULL, number) AS n FROM numbers(10)) GROUP BY k;
+
+SELECT toStartOfHour(x), toStartOfTenMinutes(x) FROM (SELECT arrayJoin([toDateTime(4294967295), toDateTime(0), toDateTime(4294967295), toDateTime(5)]) AS x);

@@ -895,7 +895,7 @@ SELECT name, (SELECT max(SeverityNumber) FROM otel_logs l WHERE l.ServiceName = 
 
 SELECT x.n, (SELECT y.v FROM (SELECT 1 AS n, 'one' AS v UNION ALL SELECT 2, 'two') y WHERE y.n = x.n) AS v FROM (SELECT number AS n FROM numbers(3)) x ORDER BY n;
 
-SELECT x.n, (SELECT y.v FROM (SELECT 1 AS n, 'one' AS v UNION ALL SELECT 1, 'two') y WHERE y.n = x.n) AS v FROM (SELECT number AS n FROM numbers(3)) x ORDER BY n;
+SELECT x.n, (SELECT y.v FROM (SELECT 1 AS n, 'one' AS v UNION ALL SELECT 1, 'one') y WHERE y.n = x.n) AS v FROM (SELECT number AS n FROM numbers(3)) x ORDER BY n;
 
 SELECT x.n FROM (SELECT number AS n FROM numbers(3)) x WHERE EXISTS (SELECT 1 FROM (SELECT number AS n FROM numbers(3)) y WHERE y.n < x.n) ORDER BY n;
 

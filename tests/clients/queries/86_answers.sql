@@ -200,6 +200,8 @@ SELECT * FROM information_schema.referential_constraints;
 
 SELECT * FROM information_schema.statistics;
 
+-- ClickHouse sums squares by fused multiply-adds where the processor has AVX-512.
+-- tolerance
 SELECT id, L1Norm(scores), L2Norm(scores), LinfNorm(scores), L2SquaredNorm(scores), LpNorm(scores, 3) FROM events ORDER BY id LIMIT 40;
 
 -- tolerance
