@@ -127,7 +127,8 @@ mod tests {
         for (groups, streams) in [(&[594, 606][..], 2), (&[1200, 0], 2), (&[120, 480, 600], 2), (&[600, 600], 3)] {
             let shards = groups.iter().map(|rows| Arc::new(Group(Arc::clone(&schema), *rows)) as _).collect();
             let all = union(shards).unwrap().scan(&ScanRequest::default(), streams).unwrap();
-            let rows = |mut s: Box<dyn ScanStream>| std::iter::from_fn(|| s.next_batch().unwrap()).map(|b| b.rows).sum();
+            let rows =
+                |mut s: Box<dyn ScanStream>| std::iter::from_fn(|| s.next_batch().unwrap()).map(|b| b.rows).sum();
             assert_eq!(all.into_iter().map(rows).collect::<Vec<usize>>(), vec![1200 / streams; streams], "{groups:?}");
         }
     }

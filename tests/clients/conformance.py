@@ -1,10 +1,11 @@
 """How far OllyStack's answers are ClickHouse's: `make conformance` (ARGS="--seed 7 --queries 1000000").
 
-    python tests/clients/conformance.py [--seed N] [--cases N] [--queries N] [--logic N] [--function NAME] [--fresh] [--itself] [--learn] [--log FILE]
+    python tests/clients/conformance.py [--seed N] [--cases N] [--first N] [--queries N] [--logic N] [--function NAME] [--fresh] [--itself] [--learn] [--log FILE]
 
 Random calls of each function over its argument types (--cases of each), random queries over the seeded tables, and checks by logic alone.
 A run that is ended goes on where it was: the folder of the target keeps how far each seed is and what was found, which is asked again
-first. More of a seed's queries are had by a greater number. Prints what differs, made small, and at the end the counts; ends with 1
+first. More of a seed's queries are had by a greater number; runs that begin at other ones (--first) may go side by side.
+Prints what differs, made small, and at the end the counts; ends with 1
 where something differs that docs/differences.md does not list.
 chDB's answers are kept there too, so that a --fresh run after a change takes OllyStack's time alone. --log appends each query that only
 one of them answers, and each that differs, as a line of JSON.
@@ -31,7 +32,7 @@ SAID_EACH = 30  # seconds
 
 def arguments():
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    for name, number in (("seed", 1), ("cases", 200), ("queries", 300_000), ("logic", 20_000)):
+    for name, number in (("seed", 1), ("cases", 200), ("first", 0), ("queries", 300_000), ("logic", 20_000)):
         parser.add_argument(f"--{name}", type=int, default=number)
     parser.add_argument("--function", action="append", default=[])
     parser.add_argument("--log", type=argparse.FileType("a", bufsize=1))
@@ -43,9 +44,9 @@ def arguments():
 class State:
     """How far a seed is."""
 
-    def __init__(self, path, fresh):
+    def __init__(self, path, fresh, first):
         self.path = path
-        self.kept = {"functions": {}, "queries": 0, "logic": 0, "count": {}, "findings": []}
+        self.kept = {"functions": {}, "queries": first // conform.CHUNK, "logic": 0, "count": {}, "findings": []}
         if path.exists() and not fresh:
             self.kept = json.loads(path.read_text(encoding="utf-8"))
 
@@ -75,7 +76,8 @@ def steps(options, suite, kept):
 
 def run(options, pair, functions):
     suite = conform.Conformance(pair, functions, options.seed, say=lambda line: print(line, flush=True), log=options.log)
-    state = State(TARGET / f"conformance-{'itself-' if options.itself else ''}{options.seed}.json", options.fresh or bool(options.function))
+    name = f"conformance-{'itself-' if options.itself else ''}{options.seed}{f'-from-{options.first}' if options.first else ''}.json"
+    state = State(TARGET / name, options.fresh or bool(options.function), options.first)
     for area, count in state.kept["count"].items():
         suite.count[area].update(count)
     suite.again(state.kept["findings"])

@@ -41,10 +41,12 @@ pub const AGGREGATES: &[Aggregate] = &[
         examples: &["SELECT uniqExact(number % 7) FROM numbers(100)"],
         infer: |_, _| Ok(Type::UInt64),
         create: |_, a| match a {
-            [ty] if ty.carrier().is_integer() || ty.carrier().is_floating() => Ok(match ty.carrier().primitive_width() {
-                Some(..=4) => Grouped::<UniqNumbers<u32>>::boxed(a.to_vec()),
-                _ => Grouped::<UniqNumbers<u64>>::boxed(a.to_vec()),
-            }),
+            [ty] if ty.carrier().is_integer() || ty.carrier().is_floating() => {
+                Ok(match ty.carrier().primitive_width() {
+                    Some(..=4) => Grouped::<UniqNumbers<u32>>::boxed(a.to_vec()),
+                    _ => Grouped::<UniqNumbers<u64>>::boxed(a.to_vec()),
+                })
+            }
             _ => Ok(Grouped::<UniqExact>::boxed(a.to_vec())),
         },
         repeats: Repeats::Idle,

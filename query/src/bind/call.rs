@@ -242,9 +242,14 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
             return Ok(Expr::literal(Value::bytes(name), Type::String));
         }
         // Known without the value.
-        "toTypeName" if args.len() == 1 => {
-            let ty = args[0].ty.clone();
-            args = vec![Expr::literal(Value::default_of(&ty), ty)];
+        "toTypeName" | "timeZoneOf" if args.len() == 1 => args[0] = of_type_alone(&args[0]),
+        // A constant that a constant takes is one itself.
+        "if" => {
+            if let Some((taken, other)) = branches(&args)
+                && args[taken].as_literal().is_some()
+            {
+                args[other] = of_type_alone(&args[other]);
+            }
         }
         "toDate" | "toDate32" if args.len() == 2 => {
             if let (Some(Value::Bytes(_)), [time, _]) = (args[1].as_literal(), args.as_slice()) {
@@ -346,11 +351,9 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
         Err(_) if null => return Ok(super::constant_null::null()),
         found => found?,
     };
-    if let ("if" | "multiIf", [condition, yes, no]) = (function.name, args.as_slice())
-        && let Some(value) = condition.as_literal()
-    {
+    if let ("if" | "multiIf", Some((taken, _))) = (function.name, branches(&args)) {
         // ClickHouse puts the branch in its place, with a zone that what is around it does not know of.
-        let taken = if value.as_i128().is_some_and(|n| n != 0) { yes } else { no };
+        let taken = &args[taken];
         let plain = |ty: &Type| ty.with_zones(&|_| None);
         if taken.ty != ty && plain(&taken.ty) == plain(&ty) {
             let text = format!("{} of times in different zones by a constant condition", function.name);
@@ -371,6 +374,21 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
         ty => ty.without_inner_dictionaries(),
     };
     if over_arrays && plain != e.ty { coerce(e, &plain, context) } else { Ok(e) }
+}
+
+/// A constant in the place of an expression of which only the type counts.
+fn of_type_alone(e: &Expr) -> Expr {
+    Expr::literal(Value::default_of(&e.ty), e.ty.clone())
+}
+
+/// Of `if` by a constant condition: the places of the branch that is taken, and of the other one.
+pub(super) fn branches(args: &[Expr]) -> Option<(usize, usize)> {
+    let [condition, _, _] = args else { return None };
+    let holds = match condition.as_literal()? {
+        Value::Null => false,
+        value => value.as_i128()? != 0,
+    };
+    Some(if holds { (1, 2) } else { (2, 1) })
 }
 
 /// A pattern of LIKE whose escape character is another one, with the usual one.
@@ -503,7 +521,8 @@ fn fold(expr: Expr, context: &EvalContext) -> Result<Expr> {
     let ExprKind::Call { function, args } = &expr.kind else { return Ok(expr) };
     // What a lambda makes is no constant, in ClickHouse's analysis neither: types and errors depend on it.
     let may = (function.deterministic || QUERY_CONSTANTS.contains(&function.name))
-        && !super::never_constant::NAMES.contains(&function.name);
+        && !super::never_constant::NAMES.contains(&function.name)
+        && !matches!((function.name, args.first().map(|a| &a.ty)), ("has" | "notHas", Some(Type::Map(..))));
     if !may || !args.iter().all(|e| e.as_literal().is_some()) {
         return Ok(expr);
     }

@@ -4,7 +4,7 @@ use super::call::over_dictionary;
 use super::{Binder, Scope};
 use crate::expr::Expr;
 use crate::sql::ast;
-use olly_types::{Result, Type, Value};
+use olly_types::{Error, Result, Type, Value};
 
 impl Binder<'_> {
     /// `CASE x WHEN v THEN r … ELSE e END`: the first value that equals x decides.
@@ -95,6 +95,19 @@ impl Binder<'_> {
 pub(super) fn never_null(function: &str, args: &[Expr], s: &Scope<'_>) -> Option<Expr> {
     let [value] = args else { return None };
     let truth = ["isNull", "isNotNull"].iter().position(|name| function.eq_ignore_ascii_case(name))? as u64;
-    let repeated = value.columns().iter().any(|c| s.joined.iter().any(|(id, ..)| id == c));
-    (!repeated && !value.ty.is_nullable()).then(|| Expr::literal(Value::UInt(truth), Type::UInt8))
+    (!is_repeated(value, s) && !value.ty.is_nullable()).then(|| Expr::literal(Value::UInt(truth), Type::UInt8))
+}
+
+/// Refuses an arrayJoin in the branch that a constant condition never takes: in ClickHouse it repeats no rows there.
+pub(super) fn joins_in_vain(function: &str, args: &[Expr], s: &Scope<'_>) -> Result<()> {
+    let other = super::call::branches(args).filter(|_| function.eq_ignore_ascii_case("if"));
+    match other.is_some_and(|(_, other)| is_repeated(&args[other], s)) {
+        true => Err(Error::unsupported("arrayJoin in a branch that a constant condition never takes")),
+        false => Ok(()),
+    }
+}
+
+/// Whether it reads an item of an arrayJoin.
+fn is_repeated(e: &Expr, s: &Scope<'_>) -> bool {
+    e.columns().iter().any(|c| s.joined.iter().any(|(id, ..)| id == c))
 }

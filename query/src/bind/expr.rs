@@ -375,6 +375,7 @@ impl<'a> Binder<'a> {
                 return self.taken_branch(f, i, &args, s)?.ok_or(e);
             }
         }
+        super::case::joins_in_vain(&f.name, &args, s)?;
         if let Some(e) = self.narrow(&f.name, &args, s)? {
             return Ok(e);
         }

@@ -178,7 +178,7 @@ impl<'a> Out<'a> {
         env: &'a QueryEnv,
         to: mpsc::Sender<DfResult<RecordBatch>>,
     ) -> DfResult<Out<'a>> {
-        let read = places.read.iter().map(|p| what.types.get(*p).map(Value::default_of)).collect::<Option<Vec<_>>>();
+        let read = places.read.iter().map(|p| zero(what.types.get(*p)?, false).ok()).collect::<Option<Vec<_>>>();
         let read =
             read.ok_or_else(|| DataFusionError::Internal("WITH FILL reads a column that is not there".into()))?;
         Ok(Out {
@@ -223,7 +223,7 @@ impl<'a> Out<'a> {
                     (Some(i), ..) => values[i].clone(),
                     (_, Some(i), _) => interpolated[i].clone(),
                     (.., Some(_)) => self.of_prefix(*place, prefix, ty)?,
-                    _ => Value::default_of(ty),
+                    _ => zero(ty, false)?,
                 });
             }
             self.read = read;

@@ -88,7 +88,7 @@ pub(super) fn week(call: &Call<'_>, with_year: bool) -> Result<ArrayRef> {
         week_of(&m, mode, with_year)
     });
     if with_year {
-        return Ok(array(values.map(|(y, w)| (y * 100 + w) as u32).collect::<Vec<u32>>()));
+        return Ok(array(values.map(|(y, w)| (y.max(0) * 100 + w) as u32).collect::<Vec<u32>>()));
     }
     Ok(array(values.map(|(_, w)| w as u8).collect::<Vec<u8>>()))
 }

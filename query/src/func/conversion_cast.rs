@@ -87,6 +87,9 @@ pub(super) fn accurate_values(
     to: &Type,
     context: &super::EvalContext,
 ) -> Result<ArrayRef> {
+    if let Type::LowCardinality(plain) = from {
+        return accurate_values(&super::coerce::coerce(array, from, plain)?, plain, to, context);
+    }
     let nullable = Type::nullable(to.clone());
     // ClickHouse takes none of these for a Decimal here.
     let other = from.base().is_wide_integer() || from.base().is_enum() || *from.base() == Type::Ipv4;
@@ -97,9 +100,7 @@ pub(super) fn accurate_values(
         let context = super::EvalContext { any_time_notation: true, ..context.clone() };
         return convert(array, from, &nullable, &context, OnError::Null);
     }
-    if !matches!(from, Type::LowCardinality(_))
-        && let Some(taken) = super::cast_time::accurate(array, from.base(), to.base())?
-    {
+    if let Some(taken) = super::cast_time::accurate(array, from.base(), to.base())? {
         let refused = arrow::array::BooleanArray::from(taken.iter().map(|t| !t).collect::<Vec<_>>());
         let kept = arrow::compute::nullif(array, &refused).map_err(crate::expr::internal)?;
         return convert(&kept, &Type::nullable(from.base().clone()), &nullable, context, OnError::Null);
@@ -135,11 +136,10 @@ fn accurate_or_null(call: &Call<'_>) -> Result<ArrayRef> {
 }
 
 fn accurate(call: &Call<'_>) -> Result<ArrayRef> {
-    let from = &call.types[0];
-    let array = call.array(0)?;
-    let checked = is_number(call.result.base())
-        || !matches!(from, Type::LowCardinality(_))
-            && super::cast_time::accurate(&array, from.base(), call.result.base())?.is_some();
+    let from = call.types[0].without_low_cardinality();
+    let array = super::coerce::coerce(&call.array(0)?, &call.types[0], from)?;
+    let checked =
+        is_number(call.result.base()) || super::cast_time::accurate(&array, from.base(), call.result.base())?.is_some();
     if !is_number(from.base()) || !checked {
         return cast(call, OnError::Fail);
     }

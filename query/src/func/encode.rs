@@ -350,9 +350,8 @@ fn decode64(s: &[u8], alphabet: &[u8; 64], padded: bool, out: &mut Vec<u8>) -> O
 fn unbin(s: &[u8], out: &mut Vec<u8>) {
     let bit = |b: &u8| u8::from(*b != b'0');
     let (head, rest) = s.split_at(s.len() % 8);
-    if !head.is_empty() {
-        out.push(head.iter().fold(0, |n, b| n << 1 | bit(b)));
-    }
+    // Zeros before whole bytes make none.
+    out.extend(Some(head.iter().fold(0, |n, b| n << 1 | bit(b))).filter(|first| *first != 0 || s.len() == 1));
     out.extend(rest.chunks_exact(8).map(|c| c.iter().fold(0, |n, b| n << 1 | bit(b))));
 }
 

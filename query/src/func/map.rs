@@ -292,7 +292,9 @@ fn element_type(args: &[Arg]) -> Result<Type> {
         let mut plain = args.to_vec();
         plain[0].ty = (**tuple).clone();
         let ty = element_type(&plain)?;
-        let nullable = ty.can_be_nullable() || matches!(ty, Type::LowCardinality(_));
+        // The default for an element that is not there is never NULL.
+        let there = !matches!(tuple.unnamed(), Type::Tuple(elements) if position(elements, which).is_none());
+        let nullable = there && (ty.can_be_nullable() || matches!(ty, Type::LowCardinality(_)));
         return Ok(if nullable { Type::nullable(ty) } else { ty });
     }
     let (elements, array) = match &args[0].ty {

@@ -347,7 +347,8 @@ fn round(call: &Call<'_>, mode: Mode) -> Result<ArrayRef> {
     };
     let values = zip(&x, &digits, call.rows, |x, n| {
         let drop = scale - n;
-        if drop <= 0 {
+        // In ClickHouse the difference has 16 bits.
+        if drop <= 0 || drop > i64::from(i16::MAX) {
             return x;
         }
         let unit = u32::try_from(drop).ok().and_then(|n| 10i128.checked_pow(n)).filter(|unit| *unit <= greatest);

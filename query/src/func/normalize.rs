@@ -93,7 +93,11 @@ fn normalize(query: &[u8], keep_names: bool, marks: &Marks, out: &mut Vec<u8>) {
     let (mut literals, mut comma, mut space) = (0usize, false, false);
     let mut end = 0;
     loop {
-        let token = lexer.next_token();
+        let mut token = lexer.next_token();
+        // To ClickHouse a point with nothing before it begins a number.
+        if token.kind == TokenKind::Dot && token.start == 0 {
+            token.kind = TokenKind::Number;
+        }
         if marks.spaces && token.start > end {
             if literals > 0 {
                 space = true;

@@ -179,6 +179,7 @@ fn pattern_tokens(pattern: &[u8]) -> Vec<Vec<u8>> {
         };
         if literal && is_token(byte) {
             token.push(byte);
+            token.extend(bytes.by_ref().take(super::character_steps::length(byte) - 1));
             continue;
         }
         let whole = literal && !open && !token.is_empty();

@@ -216,8 +216,8 @@ pub const FUNCTIONS: &[Function] = &[
     tokens!("splitByWhitespace", "Parts between white space.", |s| s
         .split(|b| b" \t\n\r\x0b\x0c".contains(b))
         .filter(|p| !p.is_empty())),
-    tokens!("splitByNonAlpha", "Parts between white space and punctuation.", |s| s
-        .split(|b| b.is_ascii_punctuation() || b" \t\n\r\x0b\x0c".contains(b))
+    tokens!("splitByNonAlpha", "Parts between white space and punctuation, of which a tilde is none.", |s| s
+        .split(|b| b.is_ascii_punctuation() && *b != b'~' || b" \t\n\r\x0b\x0c".contains(b))
         .filter(|p| !p.is_empty())),
     tokens!("alphaTokens", "Runs of ASCII letters.", |s| s
         .split(|b| !b.is_ascii_alphabetic())

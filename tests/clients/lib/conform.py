@@ -17,10 +17,10 @@ VALUES = re.compile(r"'[^']*'|`[^`]*`|[^A-Za-z]+")
 
 
 def listed():
-    """Patterns of differences that are known, by the statement made small: those that are decided (`| /pattern/ |` in docs/differences.md),
+    """Patterns of differences that are known, by the statement made small and what is told of it: those that are decided (docs/differences.md),
     and functions that are to be mended (`queries/differing.txt`, which only shrinks)."""
     page = (ROOT / "docs" / "differences.md").read_text(encoding="utf-8")
-    patterns = re.findall(r"^\| /(.+?)/ \|", page, re.M)
+    patterns = [cell.replace("\\|", "|") for cell in re.findall(r"^\| `/(.+?)/` \|", page, re.M)]
     lines = (corpus.FOLDER / "differing.txt").read_text(encoding="utf-8").splitlines()
     patterns += [rf"\b{line.split()[0]}(If|OrNull|OrDefault|Distinct|State)?\(" for line in lines if line and not line.startswith("#")]
     return [re.compile(pattern) for pattern in patterns]
@@ -44,7 +44,7 @@ class Conformance:
         self.decided = listed()
 
     def found(self, area, kind, statements, why, unordered=False):
-        if any(pattern.search(statements[0]) for pattern in self.decided):
+        if any(pattern.search(f"{statements[0]} -- {why}") for pattern in self.decided):
             self.count[area]["listed"] += 1
             return
         self.findings.append({"area": area, "kind": kind, "sql": statements, "unordered": unordered, "why": why})

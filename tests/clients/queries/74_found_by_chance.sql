@@ -86,3 +86,27 @@ SELECT k, min((n, number)), max([n, number]) FROM (SELECT 1 AS k, number, if(num
 SELECT k, min((n, number)), max([n, number]) FROM (SELECT materialize(1) AS k, number, if(number < 5, NULL, number) AS n FROM numbers(10)) GROUP BY k;
 
 SELECT toStartOfHour(x), toStartOfTenMinutes(x) FROM (SELECT arrayJoin([toDateTime(4294967295), toDateTime(0), toDateTime(4294967295), toDateTime(5)]) AS x);
+
+SELECT splitByNonAlpha('a~b!c}d');
+
+SELECT x, toDateTimeOrNull(x), toDateTime64OrNull(x, 3) FROM (SELECT arrayJoin(['9223372036854775807', '9223372036854775808', '00000000000000000000000000000001', '11111111111111111111111111111111']) AS x);
+
+SELECT tupleElement(materialize(toNullable((1, 2))), 3, 'd'), tupleElement(CAST(NULL, 'Nullable(Tuple(UInt8))'), 3, 'd');
+
+SELECT hex(unbin(x)) FROM (SELECT arrayJoin(['0', '00', '000000001', '0000000000', '1', '', '100000000']) AS x);
+
+SELECT normalizeQuery('.'), normalizeQuery('.,5'), normalizedQueryHash('. a') = normalizedQueryHash('1 a');
+
+SELECT if(1, 'a', s) || lc, if(NULL, u64, 1) + length(lc), isConstant(if(0, s, 'a')), concat(timeZoneOf(dt), lc), has(map('a', 1), 'c') + length(lc) FROM typed ORDER BY id LIMIT 3;
+
+SELECT count(), if(1, 5, u8) FROM typed;
+
+SELECT x, ceil(toDecimal32(1.25, 2), x) FROM (SELECT arrayJoin([-32765, -32766, -32767]::Array(Int16)) AS x);
+
+SELECT toYearWeek(changeDay(toDate32('1931-07-05'), 0));
+
+SELECT accurateCastOrNull(toFloat64OrDefault(lcn, 0.5), 'DateTime'), accurateCastOrNull(length(lc) / 2, 'UInt8') FROM typed ORDER BY id LIMIT 9;
+
+SELECT u8 % 5 + 2 AS k, min(e8) AS a FROM typed GROUP BY k ORDER BY k WITH FILL FROM 0 INTERPOLATE (a);
+
+SELECT arrayMap(x -> hex(x), tokensForLikePattern('ab\xC0%Jx c\xE0  d e'));

@@ -1,6 +1,6 @@
 //! Columns as texts, as `toString` and CAST give them.
 
-use super::number::{LONGEST, put_digits};
+use super::number::{LONGEST, put_digits, write_float64};
 use super::{Printer, Style, TextOptions};
 use crate::error::Result;
 use crate::ty::Type;
@@ -13,7 +13,7 @@ use std::sync::Arc;
 /// A column as `toString` gives it: a BinaryView of the bare texts, NULL where the column has it. A FixedString's text ends
 /// before its trailing zeros.
 pub fn to_text(array: &ArrayRef, ty: &Type, options: &TextOptions) -> Result<ArrayRef> {
-    if let Some(texts) = whole_numbers(array, ty) {
+    if let Some(texts) = numbers(array, ty, options) {
         return Ok(Arc::new(texts?.finish()));
     }
     let printer = Printer::new(array, ty, options)?;
@@ -38,8 +38,8 @@ pub fn to_text(array: &ArrayRef, ty: &Type, options: &TextOptions) -> Result<Arr
     with_nulls(&texts, Some(nulls).filter(|n| n.null_count() > 0))
 }
 
-/// The texts of a column of integers; None for other types.
-fn whole_numbers(array: &ArrayRef, ty: &Type) -> Option<Result<TextColumn>> {
+/// The texts of a column of integers, or of Float64 as they usually are; None for others.
+fn numbers(array: &ArrayRef, ty: &Type, options: &TextOptions) -> Option<Result<TextColumn>> {
     macro_rules! texts {
         ($t:ty) => {
             written(array.as_primitive_opt::<$t>()?.values().iter().map(|v| i128::from(*v)))
@@ -54,8 +54,20 @@ fn whole_numbers(array: &ArrayRef, ty: &Type) -> Option<Result<TextColumn>> {
         Type::Int16 => texts!(at::Int16Type),
         Type::Int32 => texts!(at::Int32Type),
         Type::Int64 => texts!(at::Int64Type),
+        Type::Float64 if options.shown == Default::default() => {
+            floats(array.as_primitive_opt::<at::Float64Type>()?.values())
+        }
         _ => return None,
     })
+}
+
+fn floats(numbers: &[f64]) -> Result<TextColumn> {
+    let mut texts = TextColumn::with_capacity(numbers.len(), 18 * numbers.len());
+    for n in numbers {
+        write_float64(*n, texts.text());
+        texts.end()?;
+    }
+    Ok(texts)
 }
 
 /// Numbers of at most 64 bits and a sign.

@@ -345,6 +345,10 @@ pub fn read_datetime_basic(c: &mut Cursor<'_>, zone: Zone, precision: Option<u8>
         let seconds = if year == 0 { 0 } else { zone.to_utc(days_of(year, month, day) * 86_400 + time) };
         return Ok(i128::from(seconds) * unit + precision.map_or(0, |p| read_fraction(c, p)));
     }
+    let number = |n: i64, digit: &u8| n.checked_mul(10)?.checked_add(i64::from(digit - b'0'));
+    if numbers > 18 && head.iter().take(numbers).try_fold(0, number).is_none() {
+        return Err(fail(c));
+    }
     let Some(precision) = precision else {
         return if numbers > 4 { read_number(c).map(i128::from) } else { Err(fail(c)) };
     };
