@@ -1,5 +1,6 @@
 //! Typing of calls with ClickHouse's default treatment of NULL and LowCardinality, and folding of constants.
 
+use super::case::branches;
 use super::hints::hint;
 use crate::expr::{Expr, ExprKind, eval};
 use crate::func::{Arg, Column, EvalContext, Family, Function, LowCardinality, Nulls, registry};
@@ -247,6 +248,7 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
         "if" => {
             if let Some((taken, other)) = branches(&args)
                 && args[taken].as_literal().is_some()
+                && !args[0].ty.is_nullable()
             {
                 args[other] = of_type_alone(&args[other]);
             }
@@ -360,6 +362,9 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
             return Err(Error::unsupported(text));
         }
     }
+    // A choice of two is `if` to ClickHouse, which keeps the zeros of a FixedString; of constants it was made before.
+    let two = function.name == "multiIf" && args.len() == 3 && args.iter().any(|a| a.as_literal().is_none());
+    let function = if two { registry::find("if").unwrap_or(function) } else { function };
     let own_dictionary = function.low_cardinality == LowCardinality::Dictionary
         && args.iter().any(|a| matches!(a.ty, Type::LowCardinality(_)));
     let e = fold(Expr { kind: ExprKind::Call { function, args }, ty }, context)?;
@@ -379,16 +384,6 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
 /// A constant in the place of an expression of which only the type counts.
 fn of_type_alone(e: &Expr) -> Expr {
     Expr::literal(Value::default_of(&e.ty), e.ty.clone())
-}
-
-/// Of `if` by a constant condition: the places of the branch that is taken, and of the other one.
-pub(super) fn branches(args: &[Expr]) -> Option<(usize, usize)> {
-    let [condition, _, _] = args else { return None };
-    let holds = match condition.as_literal()? {
-        Value::Null => false,
-        value => value.as_i128()? != 0,
-    };
-    Some(if holds { (1, 2) } else { (2, 1) })
 }
 
 /// A pattern of LIKE whose escape character is another one, with the usual one.

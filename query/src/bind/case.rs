@@ -1,4 +1,4 @@
-//! `CASE x WHEN …`, and the equality to which NULL is a value.
+//! `CASE x WHEN …`, choices by a constant, and the equality to which NULL is a value.
 
 use super::call::over_dictionary;
 use super::{Binder, Scope};
@@ -98,9 +98,20 @@ pub(super) fn never_null(function: &str, args: &[Expr], s: &Scope<'_>) -> Option
     (!is_repeated(value, s) && !value.ty.is_nullable()).then(|| Expr::literal(Value::UInt(truth), Type::UInt8))
 }
 
+/// Of `if` by a constant condition: the places of the branch that is taken, and of the other one.
+pub(super) fn branches(args: &[Expr]) -> Option<(usize, usize)> {
+    let [condition, _, _] = args else { return None };
+    let truth = |e: &Expr| Some(e.as_literal()?.as_i128()? != 0);
+    // One constant among others may decide.
+    let decided = |name: &str, by: bool| condition.call(name)?.iter().any(|e| truth(e) == Some(by)).then_some(by);
+    let null = (condition.as_literal() == Some(&Value::Null)).then_some(false);
+    let holds = truth(condition).or(null).or_else(|| decided("and", false)).or_else(|| decided("or", true))?;
+    Some(if holds { (1, 2) } else { (2, 1) })
+}
+
 /// Refuses an arrayJoin in the branch that a constant condition never takes: in ClickHouse it repeats no rows there.
 pub(super) fn joins_in_vain(function: &str, args: &[Expr], s: &Scope<'_>) -> Result<()> {
-    let other = super::call::branches(args).filter(|_| function.eq_ignore_ascii_case("if"));
+    let other = branches(args).filter(|_| function.eq_ignore_ascii_case("if"));
     match other.is_some_and(|(_, other)| is_repeated(&args[other], s)) {
         true => Err(Error::unsupported("arrayJoin in a branch that a constant condition never takes")),
         false => Ok(()),

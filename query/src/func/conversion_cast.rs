@@ -92,7 +92,8 @@ pub(super) fn accurate_values(
     }
     let nullable = Type::nullable(to.clone());
     // ClickHouse takes none of these for a Decimal here.
-    let other = from.base().is_wide_integer() || from.base().is_enum() || *from.base() == Type::Ipv4;
+    let other =
+        from.base().is_wide_integer() || from.base().is_enum() || matches!(from.base(), Type::Ipv4 | Type::Interval(_));
     if other && to.decimal_digits().is_some() {
         return olly_types::value::array_of(&vec![olly_types::Value::Null; array.len()], &nullable);
     }

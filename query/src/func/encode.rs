@@ -351,7 +351,10 @@ fn unbin(s: &[u8], out: &mut Vec<u8>) {
     let bit = |b: &u8| u8::from(*b != b'0');
     let (head, rest) = s.split_at(s.len() % 8);
     // Zeros before whole bytes make none.
-    out.extend(Some(head.iter().fold(0, |n, b| n << 1 | bit(b))).filter(|first| *first != 0 || s.len() == 1));
+    let first = head.iter().fold(0, |n, b| n << 1 | bit(b));
+    if first != 0 || (1..8).contains(&s.len()) {
+        out.push(first);
+    }
     out.extend(rest.chunks_exact(8).map(|c| c.iter().fold(0, |n, b| n << 1 | bit(b))));
 }
 

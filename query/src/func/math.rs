@@ -372,8 +372,8 @@ fn round(call: &Call<'_>, mode: Mode) -> Result<ArrayRef> {
             Mode::Floor => false,
             Mode::Ceil => rest != 0,
             Mode::Trunc => x < 0 && rest != 0,
-            Mode::Round => rest * 2 > unit || (rest * 2 == unit && x > 0),
-            Mode::Bankers => rest * 2 > unit || (rest * 2 == unit && low % 2 != 0),
+            Mode::Round => rest > unit / 2 || (rest == unit / 2 && x > 0),
+            Mode::Bankers => rest > unit / 2 || (rest == unit / 2 && low % 2 != 0),
         };
         (low + i128::from(up)) * unit
     });

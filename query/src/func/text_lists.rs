@@ -127,9 +127,7 @@ pub fn lists(call: &Call<'_>, i: usize, mut f: impl FnMut(&[u8], &mut Parts)) ->
         let before = parts.made;
         parts.long = texts.get(row).len() > LONG;
         f(texts.get(row), &mut parts);
-        if let Err(e) = parts.failed {
-            return Err(e);
-        }
+        std::mem::replace(&mut parts.failed, Ok(()))?;
         lengths.push(parts.made - before);
     }
     string_lists(lengths, Arc::new(parts.items.finish()))

@@ -12,8 +12,13 @@ from .server import ROOT
 CHUNK = 100
 # An error wherever it is evaluated, which depends on ClickHouse's plan.
 FAILS = re.compile(r"timestamp\('day'\)")
-# A difference of one kind is made small once.
+# Differences whose words are the same but for values are of one kind, of which so many are made small and told.
+TOLD = 10
 VALUES = re.compile(r"'[^']*'|`[^`]*`|[^A-Za-z]+")
+
+
+def mark(area, kind, why):
+    return area, kind, VALUES.sub(" ", str(why))[:60]
 
 
 def listed():
@@ -40,21 +45,21 @@ class Conformance:
         self.columns = None
         self.count = collections.defaultdict(collections.Counter)  # area -> kind -> number
         self.findings = []  # {"area", "kind", "sql": [...], "unordered", "why"}
-        self.told = set()
+        self.told = collections.Counter()
         self.decided = listed()
 
     def found(self, area, kind, statements, why, unordered=False):
         if any(pattern.search(f"{statements[0]} -- {why}") for pattern in self.decided):
             self.count[area]["listed"] += 1
             return
+        self.told[mark(area, kind, why)] += 1
         self.findings.append({"area": area, "kind": kind, "sql": statements, "unordered": unordered, "why": why})
         self.say(f"{kind.upper()} {area}: {statements[0]}\n    {why}")
 
-    def known(self, area, kind, why):
-        """Was a difference of this kind told already?"""
-        mark = (area, kind, VALUES.sub(" ", str(why))[:60])
-        self.told.add(mark) if (new := mark not in self.told) else None
-        return not new
+    def is_flood(self, area, kind, why):
+        """Whether so many of this kind were told already that the run has failed anyway. Those that are listed do not count: they
+        would hide others."""
+        return self.told[mark(area, kind, why)] >= TOLD
 
     def call(self, function, wanted):
         """Random calls of one function."""
@@ -95,7 +100,7 @@ class Conformance:
             self.count["queries"][kind] += 1
             if self.log and kind not in ("equal", "both refuse"):
                 print(json.dumps({"kind": kind, "sql": str(statement), "unordered": statement.unordered, "why": why}), file=self.log)
-            if kind in ("different", "defect") and not self.known("queries", kind, why):
+            if kind in ("different", "defect") and not self.is_flood("queries", kind, why):
                 least = generate.smaller(statement, lambda s, kind=kind: self.pair.outcome(s)[0] == kind)
                 why = self.pair.outcome(least)[1]
                 if not any(f["sql"] == [str(least)] for f in self.findings):
@@ -108,7 +113,7 @@ class Conformance:
             made = logic.make(generator)
             why = logic.check(self.pair.mine, made)
             self.count["logic"]["equal" if why is None else "refused" if why == "refused" else "different"] += 1
-            if why not in (None, "refused") and not self.known("logic", made[0], why):
+            if why not in (None, "refused") and not self.is_flood("logic", "different", why):
                 self.found("logic", "different", list(made), why)
 
     def again(self, findings):
@@ -121,7 +126,6 @@ class Conformance:
                 kind, why, _ = self.pair.outcome(generate.Statement(finding["sql"], finding["unordered"]))
                 still = kind == finding["kind"]
             if still:
-                self.known(finding["area"], finding["kind"], why)
                 self.found(finding["area"], finding["kind"], finding["sql"], why, finding["unordered"])
 
     def summary(self):

@@ -109,4 +109,10 @@ SELECT accurateCastOrNull(toFloat64OrDefault(lcn, 0.5), 'DateTime'), accurateCas
 
 SELECT u8 % 5 + 2 AS k, min(e8) AS a FROM typed GROUP BY k ORDER BY k WITH FILL FROM 0 INTERPOLATE (a);
 
-SELECT arrayMap(x -> hex(x), tokensForLikePattern('ab\xC0%Jx c\xE0  d e'));
+SELECT arrayMap(x -> hex(x), tokensForLikePattern('ab\xC0%Jx c\xE0  d e')) AS tokens;
+
+SELECT hex(CASE WHEN true THEN toFixedString('ab', 4) ELSE MD5(s) END), hex(multiIf(true, toFixedString('ab', 4), MD5('s'))) FROM typed ORDER BY id LIMIT 2;
+
+SELECT accurateCastOrNull(toIntervalHour(5), 'Decimal(9, 2)'), toDecimal32OrDefault(toIntervalHour(5), 2);
+
+SELECT id, round(dec38, -28), roundBankers(dec38, -28) FROM typed ORDER BY id LIMIT 30;
