@@ -1,4 +1,5 @@
 """Tables whose engine folds rows of equal key, left to themselves: their parts come to hold what FINAL answers, whatever happens meanwhile."""
+import concurrent.futures
 import contextlib
 import http.client
 import threading
@@ -92,3 +93,32 @@ def test_sums_stay_right_beside_inserts_and_through_kills(own):
         server.start()
     insert()
     until(lambda: server.query("SELECT count(), min(v), max(v) FROM sums") == f"500\t{done}\t{done}\n", limit=90, what="the last folding")
+
+
+def test_states_that_see_an_order_see_that_of_the_inserts(own):
+    """The third INSERT is small and stays in memory, behind parts."""
+    server = own("--memtable", "16KiB").start()
+    columns = "k UInt32, g SimpleAggregateFunction(groupArrayArray, Array(UInt8)), l AggregateFunction(anyLast, UInt8), f AggregateFunction(any, UInt8)"
+    server.query(f"CREATE TABLE a ({columns}) ENGINE = AggregatingMergeTree ORDER BY k {SOON}")
+    asked = "SELECT g, finalizeAggregation(l), finalizeAggregation(f) FROM a {} WHERE k = 0"
+    for n, rows in enumerate((5000, 5000, 1, 5000), 1):
+        server.query(f"INSERT INTO a SELECT number, [{n}], initializeAggregation('anyLastState', {n}), initializeAggregation('anyState', {n}) FROM numbers({rows})")
+        wanted = f"[{','.join(map(str, range(1, n + 1)))}]\t{n}\t1\n"
+        assert server.query(asked.format("FINAL")) == wanted
+    until(lambda: server.query(asked.format("")) == wanted, limit=90, what="the folded row")
+
+
+def test_rows_that_are_flushed_while_a_folding_begins_count_once(own):
+    """Another table's many parts make the moment long in which a folding finds out which parts it means."""
+    server = own("--memtable", "1KiB").start()
+    server.query("CREATE TABLE many (k UInt32) ENGINE = MergeTree PARTITION BY k ORDER BY k")
+    server.query("INSERT INTO many SELECT number FROM numbers(1000) SETTINGS max_partitions_per_insert_block = 0")
+    server.query("CREATE TABLE sums (k UInt32, p UInt8, v UInt64) ENGINE = SummingMergeTree PARTITION BY p ORDER BY k")
+    inserts = 600
+    with concurrent.futures.ThreadPoolExecutor(1) as pool:
+        rows = "".join(f"{k}\t0\t1\n" for k in range(150))
+        writer = pool.submit(lambda: [server.query("INSERT INTO sums FORMAT TSV", body=rows) for _ in range(inserts)])
+        while not writer.done():
+            server.query("OPTIMIZE TABLE sums PARTITION ID '0' FINAL")
+        writer.result()
+    assert server.query("SELECT min(v), max(v) FROM sums FINAL") == f"{inserts}\t{inserts}\n"

@@ -9,7 +9,7 @@ use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast, eleme
 use crate::agg::combinator::{resolve, state::merging};
 use crate::exec::fold::Stay;
 use crate::expr::{Expr, ExprKind};
-use crate::plan::{AggCall, Bound, Col, ColId, Fold, Plan};
+use crate::plan::{AggCall, Bound, Col, ColId, Fold, Plan, SortKey};
 use arrow::array::ArrayRef;
 use olly_types::port::Access;
 use olly_types::schema::{ColumnDef, FoldDef, Folding, TableSchema};
@@ -285,6 +285,12 @@ impl Binder<'_> {
                 aggs.push((own, call));
             }
         }
+        let input = if offered.iter().any(|(_, col)| sees_order(&col.ty)) {
+            let keys = vec![SortKey { expr: column(arrival), descending: false, nulls_first: false }];
+            Plan::Sort { input: input.into(), keys, fetch: None }
+        } else {
+            input
+        };
         let mut plan = Plan::Aggregate { input: input.into(), keys: groups, aggs, sets: None, states: Vec::new() };
         if !others && !left.is_empty() {
             let any = left.into_iter().map(Ok).reduce(|a, b| call_named("or", vec![a?, b?], context));
@@ -390,6 +396,19 @@ fn rule(schema: &TableSchema, fold: &FoldDef, def: &ColumnDef, col: &Col) -> Rul
         Some(Folding::Summing) if chosen && (base.is_number() || base.is_decimal() || base.is_wide()) => Rule::Sum,
         Some(Folding::Coalescing) if chosen => Rule::LastValue,
         _ => Rule::First,
+    }
+}
+
+/// Whether what [`Rule::Own`] makes of a column depends on the order of its rows, which a scan does not give as they arrived.
+fn sees_order(ty: &Type) -> bool {
+    const FAMILIES: [&str; 6] = ["groupArray", "groupConcat", "any", "first_value", "last_value", "deltaSum"];
+    match ty {
+        Type::AggregateFunction(state) => FAMILIES.iter().any(|family| state.function.starts_with(family)),
+        // `any` and `anyLast` have rules that look at the arrival themselves.
+        Type::SimpleAggregateFunction(function, _) => {
+            function.starts_with("groupArray") || function.ends_with("_nulls")
+        }
+        _ => false,
     }
 }
 

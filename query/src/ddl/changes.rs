@@ -49,13 +49,19 @@ pub(super) fn places(batch: &RecordBatch) -> Result<&FixedSizeBinaryArray> {
     places.ok_or_else(|| Error::new(Code::LogicalError, "rows without their places"))
 }
 
+/// Parts of these partitions, among them all that the statement's snapshot has: rows that are made of a part's rows must take these
+/// away, or they count twice. A part may be flushed just before the snapshot or dropped just behind it, so both moments are looked at.
+fn parts_meant(env: &QueryEnv, table: &TableSchema, which: &Partitions) -> Result<HashSet<PartId>> {
+    let before = env.shared.snapshots.parts();
+    env.snapshot(table.id)?;
+    let parts = before.into_iter().chain(env.shared.snapshots.parts());
+    Ok(parts.filter(|p| p.table == table.id && which.has(&p.partition, p.id)).map(|p| p.id).collect())
+}
+
 impl Changes {
     /// Of rows of the table in some partitions, or in all.
     pub fn new(env: &QueryEnv, table: &TableSchema, which: Option<&Partitions>) -> Result<Changes> {
-        let meant = which.map(|which| {
-            let parts = env.shared.snapshots.parts().into_iter();
-            parts.filter(|p| p.table == table.id && which.has(&p.partition, p.id)).map(|p| p.id).collect()
-        });
+        let meant = which.map(|which| parts_meant(env, table, which)).transpose()?;
         Ok(Changes { meant, parts: BTreeMap::new(), held: env.memory.reserve(0)?, bytes: 0, coming: 0, staged: None })
     }
 
