@@ -18,6 +18,12 @@ use tokio::sync::mpsc;
 /// A batch with its memory.
 pub(super) type Handed = Result<(RecordBatch, Reservation)>;
 
+/// Reserves what a batch holds.
+pub(super) fn charged(batch: RecordBatch, memory: &Arc<Budget>) -> Handed {
+    let bytes = batch.columns().iter().map(held_bytes).sum();
+    Ok((batch, memory.reserve(bytes)?))
+}
+
 /// As many rows, or bytes, are handed over at once; and no batch waits longer for others. (An operator that is asked
 /// for one may compute it first: whether that takes long is known from the one before.)
 const ROWS: usize = 65_536;
@@ -35,8 +41,7 @@ pub(super) async fn hand_over(
     let held = |next: DfResult<RecordBatch>| -> Handed {
         let batch = next.map_err(from_df)?;
         cancel.check()?;
-        let bytes = batch.columns().iter().map(held_bytes).sum();
-        Ok((batch, memory.reserve(bytes)?))
+        charged(batch, &memory)
     };
     let (mut alone, mut ended) = (true, false);
     let mut asked = Instant::now();

@@ -7,8 +7,6 @@ use crate::expr::ExprKind;
 use crate::plan::{Bound, ColId, Plan, column_name};
 use arrow::array::RecordBatch;
 use arrow::datatypes::{Field, Schema};
-use datafusion::common::Result as DfResult;
-use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use olly_types::value::array_of;
 use olly_types::{Result, Value};
 use std::collections::HashMap;
@@ -28,11 +26,8 @@ pub fn stream(env: &Arc<QueryEnv>, bound: &Bound) -> Result<Option<StreamSource>
         return Ok(None);
     }
     env.counters.ones(1);
-    let schema = Arc::new(Schema::new(fields));
-    let batch = RecordBatch::try_new(Arc::clone(&schema), arrays).map_err(crate::expr::internal)?;
-    let rows: [DfResult<RecordBatch>; 1] = [Ok(batch)];
-    let stream = Box::pin(RecordBatchStreamAdapter::new(schema, futures::stream::iter(rows)));
-    Ok(Some(StreamSource::new(Arc::clone(env), bound.columns.clone(), vec![stream], None)))
+    let batch = RecordBatch::try_new(Arc::new(Schema::new(fields)), arrays).map_err(crate::expr::internal)?;
+    Ok(Some(StreamSource::of_batch(Arc::clone(env), bound.columns.clone(), batch)))
 }
 
 /// The columns of a plan's only row, where all of them are literals.

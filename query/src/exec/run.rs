@@ -2,7 +2,7 @@
 
 use super::QueryEnv;
 use super::extremes::Extremes;
-use super::handed::{Handed, hand_over};
+use super::handed::{Handed, charged, hand_over};
 use super::linear::Linear;
 use super::memory::BudgetPool;
 use super::source::batch_rows;
@@ -205,7 +205,7 @@ const QUEUE: usize = 2;
 
 impl StreamSource {
     /// `before_limit`: counts the rows that reach the statement's LIMIT.
-    pub fn new(
+    fn new(
         env: Arc<QueryEnv>,
         header: Vec<Output>,
         streams: Vec<SendableRecordBatchStream>,
@@ -235,6 +235,15 @@ impl StreamSource {
             row: None,
         }
     }
+
+    /// A batch that is there already. No task hands it over: waking a thread takes longer than all else in `SELECT 1`.
+    pub fn of_batch(env: Arc<QueryEnv>, header: Vec<Output>, batch: RecordBatch) -> StreamSource {
+        let handed = charged(batch, &env.memory);
+        let mut source = StreamSource::new(env, header, Vec::new(), None);
+        source.handed.push_back(handed);
+        source
+    }
+
     /// The result of a client: ends by max_result_rows and max_result_bytes, and has its extremes where they are asked for.
     pub fn answer(mut self, totals: Option<Totals>) -> Result<StreamSource> {
         let most = |name| self.env.settings.u64_or(name, 0);
