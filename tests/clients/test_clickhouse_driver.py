@@ -163,10 +163,11 @@ def test_cancel(server, client):
     until(lambda: running(server, query_id) == 0, what="the end of a killed query")
 
 
-def test_a_cancel_packet_ends_the_query(server, db):
+@pytest.mark.parametrize("sql", [ENDLESS, f"SELECT ({ENDLESS})"], ids=["while it runs", "while it is planned"])
+def test_a_cancel_packet_ends_the_query(server, db, sql):
     client = Client("127.0.0.1", server.port("clickhouse-native"))
     query_id = str(uuid.uuid4())
-    progress = client.execute_with_progress(ENDLESS, query_id=query_id)
+    progress = client.execute_with_progress(sql, query_id=query_id)
     until(lambda: running(server, query_id), what="the query in system.processes")
     client.cancel(with_column_types=False)
     until(lambda: running(server, query_id) == 0, 15, "the end of a cancelled query")

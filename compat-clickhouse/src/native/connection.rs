@@ -336,7 +336,8 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         let service = Arc::clone(&self.service);
         // While a query runs there is nothing to hear, for as long as it takes.
         self.input.patience(None);
-        let inserts = q.sql.trim_ascii_start().get(..6).is_some_and(|word| word.eq_ignore_ascii_case(b"insert"));
+        let begins = |word: &[u8; 6]| q.sql.trim_ascii_start().get(..6).is_some_and(|w| w.eq_ignore_ascii_case(word));
+        let (inserts, mut cancelled) = (begins(b"insert"), false);
         // The client may cancel or go away while the query is planned, too.
         let execution = {
             let run = service.backend.execute(session, text);
@@ -353,6 +354,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                         Ok(true) => {
                             if self.input.buffered().first() == Some(&(client::CANCEL as u8)) {
                                 self.input.consume(1);
+                                cancelled = true;
                                 break Err(Error::new(Code::QueryWasCancelled, "Query was cancelled"));
                             }
                             watching = false;
@@ -372,6 +374,11 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                     packet::Progress::default().write(&done.counters, elapsed, self.revision, &mut self.out);
                 }
                 self.log.ends(&done.counters, elapsed, started + elapsed as i64, &mut self.out)?;
+                self.out.push(server::END_OF_STREAM);
+                self.flush().await
+            }
+            // As once its rows come. For other statements the end of the stream would say that they were done.
+            Err(_) if cancelled && begins(b"select") => {
                 self.out.push(server::END_OF_STREAM);
                 self.flush().await
             }
