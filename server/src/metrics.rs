@@ -128,9 +128,7 @@ fn groups(out: &mut String, node: &NodeMetrics) {
 
 /// Columns of the widest table.
 fn widest(parts: &Parts) -> u64 {
-    let catalog = parts.node.catalog();
-    let tables = catalog.databases().into_iter().flat_map(|d| catalog.tables(&d.name));
-    tables.map(|t| t.columns.len() as u64).max().unwrap_or(0)
+    parts.node.catalog().all_tables().iter().map(|t| t.columns.len() as u64).max().unwrap_or(0)
 }
 
 /// How full each limit is, 0 to 1. Without one: the size of a segment, whose files are always whole, and the window of

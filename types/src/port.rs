@@ -32,9 +32,13 @@ pub trait CatalogView: Send + Sync {
     fn detached(&self, _database: &str) -> Vec<Arc<TableSchema>> {
         Vec::new()
     }
+    /// Tables of all databases.
+    fn all_tables(&self) -> Vec<Arc<TableSchema>> {
+        self.databases().iter().flat_map(|d| self.tables(&d.name)).collect()
+    }
     /// Materialized views that follow the inserts into a table, in the order in which they were made.
     fn views_of(&self, database: &str, name: &str) -> Vec<Arc<TableSchema>> {
-        let mut all: Vec<_> = self.databases().iter().flat_map(|d| self.tables(&d.name)).collect();
+        let mut all = self.all_tables();
         all.retain(|t| t.follows().is_some_and(|s| *s.database == *database && *s.name == *name));
         all.sort_by_key(|t| t.id);
         all

@@ -76,8 +76,7 @@ fn databases(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
 
 /// All tables that a query sees, by database and name.
 pub(super) fn schemas(cx: &SystemContext<'_>) -> Vec<Arc<TableSchema>> {
-    let catalog = &cx.engine.catalog;
-    let mut all: Vec<_> = catalog.databases().iter().flat_map(|d| catalog.tables(&d.name)).collect();
+    let mut all = cx.engine.catalog.all_tables();
     all.sort_by(|a, b| (&a.database, &a.name).cmp(&(&b.database, &b.name)));
     all
 }

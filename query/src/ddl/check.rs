@@ -35,11 +35,7 @@ pub(super) fn check(
             }
             vec![table]
         }
-        None => {
-            let catalog = &env.shared.catalog;
-            let all = catalog.databases().into_iter().flat_map(|d| catalog.tables(&d.name));
-            all.filter(|t| can_be(t.engine)).collect()
-        }
+        None => env.shared.catalog.all_tables().into_iter().filter(|t| can_be(t.engine)).collect(),
     };
     let mut rows: Vec<Vec<Value>> = Vec::new();
     for table in &tables {

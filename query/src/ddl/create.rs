@@ -25,8 +25,7 @@ const UNFINISHED: &str = "_tmp_replace_";
 
 /// Drops the tables that a crash kept from being filled; for the start, before anybody may be filling one.
 pub async fn drop_unfinished(proposer: &dyn Proposer, catalog: &dyn CatalogView) -> Result<()> {
-    let all = catalog.databases().into_iter().flat_map(|d| catalog.tables(&d.name));
-    for table in all.filter(|t| t.name.starts_with(UNFINISHED)) {
+    for table in catalog.all_tables().into_iter().filter(|t| t.name.starts_with(UNFINISHED)) {
         let (database, name) = (Arc::clone(&table.database), Arc::clone(&table.name));
         proposer.ddl(CatalogCommand::DropTable { database, name, if_exists: true }).await?;
     }

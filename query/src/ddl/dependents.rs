@@ -18,8 +18,7 @@ pub(super) fn none_of(env: &QueryEnv, table: &TableSchema) -> Result<()> {
     if !env.settings.bool_or("check_table_dependencies", true)? {
         return Ok(());
     }
-    let catalog = &env.shared.catalog;
-    let all = catalog.databases().into_iter().flat_map(|d| catalog.tables(&d.name));
+    let all = env.shared.catalog.all_tables().into_iter();
     let dependents: Vec<String> =
         all.filter(|t| t.id != table.id && needs(t, table)).map(|t| t.table_ref().to_string()).collect();
     if dependents.is_empty() {

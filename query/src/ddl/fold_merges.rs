@@ -141,7 +141,7 @@ fn seen(all: &Shared) -> BTreeMap<Key, Seen> {
         let own = table.setting("min_age_to_force_merge_seconds").and_then(|n| n.parse::<i64>().ok());
         own.filter(|n| *n > 0).unwrap_or(DELAY_SECONDS).saturating_mul(SECOND)
     };
-    let tables = all.catalog.databases().into_iter().flat_map(|d| all.catalog.tables(&d.name));
+    let tables = all.catalog.all_tables().into_iter();
     let delays: BTreeMap<TableId, i64> = tables.filter(|t| t.fold.is_some()).map(|t| (t.id, delay(&t))).collect();
     let mut out: BTreeMap<Key, Seen> = BTreeMap::new();
     if delays.is_empty() {

@@ -189,9 +189,7 @@ fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
         }
         // Those that fold rows. The store's own go on: no answer depends on them.
         "STOP MERGES" | "START MERGES" => {
-            let catalog = &env.shared.catalog;
-            let all = || catalog.databases().iter().flat_map(|d| catalog.tables(&d.name)).collect();
-            for named in table()?.map_or_else(all, |table| vec![table]) {
+            for named in table()?.map_or_else(|| env.shared.catalog.all_tables(), |table| vec![table]) {
                 if let Some(own) = mutate::changeable(env, &named).ok().filter(|own| own.fold.is_some()) {
                     env.shared.stopped_merges.set(own.id, s.command == "STOP MERGES");
                 }

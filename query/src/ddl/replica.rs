@@ -26,15 +26,10 @@ pub fn place_of(t: &TableSchema) -> Option<(String, String)> {
     Some((path.trim_end_matches('/').to_string(), text(replica)?))
 }
 
-fn all(env: &QueryEnv) -> impl Iterator<Item = Arc<TableSchema>> {
-    let catalog = Arc::clone(&env.shared.catalog);
-    catalog.databases().into_iter().flat_map(move |d| catalog.tables(&d.name))
-}
-
 /// Tables that stand for this one.
 fn others(env: &QueryEnv, owner: &TableRef) -> Vec<Arc<TableSchema>> {
     let target = |t: &TableSchema| t.view.as_ref().is_some_and(|v| v.target.as_ref() == Some(owner));
-    all(env).filter(|t| t.engine.is_replicated() && target(t)).collect()
+    env.shared.catalog.all_tables().into_iter().filter(|t| t.engine.is_replicated() && target(t)).collect()
 }
 
 /// The table that has the rows of a replicated one; any other table itself.
@@ -46,7 +41,7 @@ pub(super) fn owner(env: &QueryEnv, table: Arc<TableSchema>) -> Result<Arc<Table
 pub(super) fn joined(env: &QueryEnv, schema: TableSchema) -> Result<TableSchema> {
     let Some((path, replica)) = place_of(&schema) else { return Ok(schema) };
     let mut owner = None;
-    for other in all(env) {
+    for other in env.shared.catalog.all_tables() {
         let Some((_, name)) = place_of(&other).filter(|(own, _)| *own == path) else { continue };
         if (&other.database, &other.name) == (&schema.database, &schema.name) {
             continue;
