@@ -163,7 +163,7 @@ def test_cancel(server, client):
     until(lambda: running(server, query_id) == 0, what="the end of a killed query")
 
 
-@pytest.mark.parametrize("sql", [ENDLESS, f"SELECT ({ENDLESS})"], ids=["while it runs", "while it is planned"])
+@pytest.mark.parametrize("sql", [ENDLESS, f"WITH ({ENDLESS}) AS n SELECT n"], ids=["while it runs", "while it is planned"])
 def test_a_cancel_packet_ends_the_query(server, db, sql):
     client = Client("127.0.0.1", server.port("clickhouse-native"))
     query_id = str(uuid.uuid4())
@@ -173,6 +173,16 @@ def test_a_cancel_packet_ends_the_query(server, db, sql):
     until(lambda: running(server, query_id) == 0, 15, "the end of a cancelled query")
     del progress
     client.disconnect()
+
+
+def test_a_query_that_is_planned_ends_with_its_connection(server):
+    client = Client("127.0.0.1", server.port("clickhouse-native"))
+    query_id = str(uuid.uuid4())
+    progress = client.execute_with_progress(f"WITH ({ENDLESS}) AS n SELECT n", query_id=query_id)
+    until(lambda: running(server, query_id), what="the query in system.processes")
+    client.disconnect()
+    until(lambda: running(server, query_id) == 0, 15, "the end of a query that nobody waits for")
+    del progress
 
 
 def test_a_connection_keeps_its_state(server, db):

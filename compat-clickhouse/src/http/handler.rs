@@ -19,6 +19,7 @@ use hyper::body::Incoming;
 use hyper::http::request::Parts;
 use hyper::{HeaderMap, Method, Request, Response, StatusCode, Uri, Version};
 use olly_query::engine::{ClientInfo, Execution, QueryText, Session};
+use olly_query::sql::Effect;
 use olly_types::{Code, Error, Result, limits};
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -293,10 +294,7 @@ async fn execute(service: &Arc<Service>, session: &Arc<Session>, text: QueryText
             }
         }
     }
-    let first = text.sql.trim_ascii_start();
-    let reads = ["SELECT", "WITH", "SHOW", "DESC", "EXPLAIN", "EXISTS", "("]
-        .iter()
-        .any(|w| first.get(..w.len()).is_some_and(|f| f.eq_ignore_ascii_case(w.as_bytes())));
+    let reads = Effect::of(&text.sql) == Effect::Reads;
     let (service, session) = (Arc::clone(service), Arc::clone(session));
     let task = tokio::spawn(async move { service.backend.execute(&session, text).await });
     let _guard = AbortOnDrop(task.abort_handle(), reads);

@@ -15,6 +15,7 @@ use crate::input::{Held, Input, at_end, read_varint};
 use crate::service::Service;
 use olly_query::engine::{ClientInfo, Execution, QueryText, RowStream, Session, Settings};
 use olly_query::expr::CancelToken;
+use olly_query::sql::Effect;
 use olly_types::budget::Budget;
 use olly_types::{Code, Error, Result, limits};
 use std::net::SocketAddr;
@@ -336,8 +337,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         let service = Arc::clone(&self.service);
         // While a query runs there is nothing to hear, for as long as it takes.
         self.input.patience(None);
-        let begins = |word: &[u8; 6]| q.sql.trim_ascii_start().get(..6).is_some_and(|w| w.eq_ignore_ascii_case(word));
-        let (inserts, mut cancelled) = (begins(b"insert"), false);
+        let mut cancelled = false;
         // The client may cancel or go away while the query is planned, too.
         let execution = {
             let run = service.backend.execute(session, text);
@@ -346,7 +346,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             loop {
                 tokio::select! {
                     done = &mut run => break done,
-                    // Nobody waits for a long INSERT SELECT any more; a short one ends as it was asked for.
+                    // Nobody waits for a long subquery or INSERT SELECT any more; a short one ends as it was asked for.
                     () = tokio::time::sleep(TELL), if gone => {
                         break Err(Error::new(Code::NetworkError, "the client has gone"));
                     }
@@ -359,7 +359,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                             }
                             watching = false;
                         }
-                        Ok(false) | Err(_) => (watching, gone) = (false, inserts),
+                        Ok(false) | Err(_) => (watching, gone) = (false, Effect::of(&q.sql) != Effect::Other),
                     },
                 }
             }
@@ -378,7 +378,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                 self.flush().await
             }
             // As once its rows come. For other statements the end of the stream would say that they were done.
-            Err(_) if cancelled && begins(b"select") => {
+            Err(_) if cancelled && Effect::of(&q.sql) == Effect::Reads => {
                 self.out.push(server::END_OF_STREAM);
                 self.flush().await
             }

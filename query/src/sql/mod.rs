@@ -7,6 +7,7 @@ mod ast_dictionary;
 mod ast_statement;
 
 pub mod display;
+mod effect;
 pub mod error;
 mod fuzz;
 pub mod insert_values;
@@ -16,6 +17,7 @@ mod parser;
 pub mod rewrite;
 pub mod walk;
 
+pub use effect::Effect;
 pub use fuzz::fuzz;
 pub use name::{Namer, column_name, column_name_with, is_several, literal_name};
 pub use parser::{
