@@ -14,6 +14,7 @@ const BASE: Aggregate = Aggregate { nulls: AggregateNulls::SkipPlain, grows: tru
 pub const AGGREGATES: &[Aggregate] = &[
     Aggregate {
         name: "groupArray",
+        sees_order: true,
         aliases: &["array_agg"],
         case_insensitive: false,
         parameters: (0, 1),

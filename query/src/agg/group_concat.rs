@@ -27,6 +27,7 @@ pub const AGGREGATES: &[Aggregate] = &[
 
 const CONCAT: Aggregate = Aggregate {
     name: "groupConcat",
+    sees_order: true,
     aliases: &["group_concat", "string_agg"],
     case_insensitive: true,
     parameters: (0, 2),

@@ -10,6 +10,7 @@ use olly_types::{Code, Error, Result, Type, Value};
 
 pub const AGGREGATES: &[Aggregate] = &[Aggregate {
     name: "groupArraySample",
+    sees_order: true,
     nulls: AggregateNulls::SkipPlain,
     parameters: (0, 2),
     syntax: "groupArraySample(size[, seed])(x)",

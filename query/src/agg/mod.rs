@@ -131,6 +131,8 @@ pub struct Aggregate {
     pub repeats: Repeats,
     /// Whether a group's state grows with its rows.
     pub grows: bool,
+    /// Whether the order of the rows is part of what it tells, so that folding must give them to it as they were inserted.
+    pub sees_order: bool,
     /// Whether the result, or what the arrays in it hold, is of the first argument's own type, with the name that
     /// SimpleAggregateFunction gave it.
     pub keeps_type: bool,
@@ -168,6 +170,7 @@ pub const AGGREGATE: Aggregate = Aggregate {
     parameters: (0, 0),
     repeats: Repeats::Count,
     grows: false,
+    sees_order: false,
     keeps_type: false,
     enums: false,
     infer: |_, _| Err(olly_types::Error::new(olly_types::Code::LogicalError, "aggregate declared without infer")),

@@ -3,12 +3,13 @@
 //! The same sums and closing formulas as ClickHouse's plain (not Stable) variants, so that rounding agrees.
 
 use super::groups::{Group, Grouped};
-use super::{AGGREGATE, Aggregate, AggregateNulls};
+use super::{AGGREGATE, Aggregate, AggregateNulls, States};
 use crate::func::num::{Native, array, decimals_as_floats, illegal, natives};
 use crate::state::{Reader, put_u64};
 use crate::with_native;
 use arrow::array::ArrayRef;
 use olly_types::{Result, Type};
+use std::ops::{BitAnd, BitOr, BitXor};
 
 macro_rules! moment {
     ($name:literal, $aliases:expr, $ci:literal, $n:literal, $doc:literal, $f:expr) => {
@@ -54,7 +55,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         description: "Bits set in all values.",
         examples: &["SELECT groupBitAnd(number) FROM numbers(4)"],
         infer: |_, a| whole(a, "groupBitAnd"),
-        create: |_, a| Ok(Grouped::<Bits>::boxed((a[0].clone(), Op::And))),
+        create: |_, a| Ok(bits(&a[0], Op::And)),
         ..AGGREGATE
     },
     Aggregate {
@@ -65,7 +66,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         description: "Bits set in any value.",
         examples: &["SELECT groupBitOr(number) FROM numbers(4)"],
         infer: |_, a| whole(a, "groupBitOr"),
-        create: |_, a| Ok(Grouped::<Bits>::boxed((a[0].clone(), Op::Or))),
+        create: |_, a| Ok(bits(&a[0], Op::Or)),
         ..AGGREGATE
     },
     Aggregate {
@@ -76,7 +77,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         description: "Bits set in an odd number of values.",
         examples: &["SELECT groupBitXor(number) FROM numbers(4)"],
         infer: |_, a| whole(a, "groupBitXor"),
-        create: |_, a| Ok(Grouped::<Bits>::boxed((a[0].clone(), Op::Xor))),
+        create: |_, a| Ok(bits(&a[0], Op::Xor)),
         ..AGGREGATE
     },
 ];
@@ -187,17 +188,34 @@ impl Group for Moments {
 }
 
 fn whole(args: &[Type], name: &str) -> Result<Type> {
-    match crate::func::num::int_shape(&args[0]) {
-        Some((signed, bytes)) => Ok(crate::func::num::int_of(signed, bytes)),
+    match crate::func::wide::shape(&args[0]) {
+        Some((signed, bytes)) => Ok(crate::func::wide::integer(signed, bytes)),
         None => Err(illegal(&args[0], name)),
     }
 }
 
+fn bits(ty: &Type, op: Op) -> Box<dyn States> {
+    match ty {
+        Type::Wide(wide) => super::wide::bits(*wide, op),
+        _ => Grouped::<Bits>::boxed((ty.clone(), op)),
+    }
+}
+
 #[derive(Clone, Copy, PartialEq)]
-enum Op {
+pub(super) enum Op {
     And,
     Or,
     Xor,
+}
+
+impl Op {
+    pub fn of<T: BitAnd<Output = T> + BitOr<Output = T> + BitXor<Output = T>>(self, a: T, b: T) -> T {
+        match self {
+            Op::And => a & b,
+            Op::Or => a | b,
+            Op::Xor => a ^ b,
+        }
+    }
 }
 
 #[derive(Default)]
@@ -205,12 +223,7 @@ struct Bits(Option<u64>);
 
 impl Bits {
     fn offer(&mut self, op: Op, v: u64) {
-        self.0 = Some(match (self.0, op) {
-            (None, _) => v,
-            (Some(k), Op::And) => k & v,
-            (Some(k), Op::Or) => k | v,
-            (Some(k), Op::Xor) => k ^ v,
-        });
+        self.0 = Some(self.0.map_or(v, |kept| op.of(kept, v)));
     }
 }
 

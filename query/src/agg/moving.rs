@@ -23,6 +23,7 @@ const BASE: Aggregate = Aggregate { nulls: AggregateNulls::SkipPlain, grows: tru
 pub const AGGREGATES: &[Aggregate] = &[
     Aggregate {
         name: "groupArrayMovingSum",
+        sees_order: true,
         parameters: (0, 1),
         syntax: "groupArrayMovingSum[(window)](x)",
         description: "For each row the sum of the last so many values, or of all up to it.",
@@ -34,6 +35,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "groupArrayMovingAvg",
+        sees_order: true,
         parameters: (0, 1),
         syntax: "groupArrayMovingAvg[(window)](x)",
         description: "The moving sums divided by the window, or by the number of rows.",
@@ -45,6 +47,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "groupArrayLast",
+        sees_order: true,
         parameters: (1, 1),
         keeps_type: true,
         syntax: "groupArrayLast(n)(x)",
@@ -56,6 +59,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "groupArrayInsertAt",
+        sees_order: true,
         arity: (2, 2),
         parameters: (0, 2),
         keeps_type: true,

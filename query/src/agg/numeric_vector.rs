@@ -43,10 +43,10 @@ impl Numbers {
     /// # Errors
     /// 43 where there are no vectors of these types.
     pub fn of(index: &Type, value: &Type) -> Result<Numbers> {
-        if !matches!(int_shape(index), Some((_, 1..=4))) || *index == Type::Bool {
+        if !matches!(int_shape(index), Some((_, 1..=4))) {
             return Err(illegal(index, NAME));
         }
-        match int_shape(value).filter(|_| *value != Type::Bool) {
+        match int_shape(value) {
             Some((signed, bytes)) => Ok(Numbers::Integers(signed, u32::from(bytes) * 8)),
             None if value.is_float() => Ok(Numbers::Floats),
             None => Err(illegal(value, NAME)),

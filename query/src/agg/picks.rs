@@ -13,6 +13,7 @@ use olly_types::{Code, Error, Result, Type, Value};
 pub const AGGREGATES: &[Aggregate] = &[
     Aggregate {
         name: "anyHeavy",
+        sees_order: true,
         syntax: "anyHeavy(x)",
         description: "The value that is met in more than half of the rows, if there is one; else some value.",
         examples: &["SELECT anyHeavy(if(number < 7, 5, number)) FROM numbers(10)"],

@@ -16,6 +16,7 @@ use std::collections::HashMap;
 pub const AGGREGATES: &[Aggregate] = &[
     Aggregate {
         name: "deltaSum",
+        sees_order: true,
         nulls: AggregateNulls::SkipPlain,
         syntax: "deltaSum(x)",
         description: "Sum of the rises between values that follow each other; falls, as of counters that start anew, count as none.",

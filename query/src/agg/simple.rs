@@ -106,6 +106,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "any",
+        sees_order: true,
         aliases: &["any_value", "first_value"],
         case_insensitive: true,
         syntax: "any(x)",
@@ -119,6 +120,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "anyLast",
+        sees_order: true,
         aliases: &["last_value"],
         case_insensitive: true,
         syntax: "anyLast(x)",
@@ -131,6 +133,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "any_respect_nulls",
+        sees_order: true,
         aliases: &[
             "anyRespectNulls",
             "anyValueRespectNulls",
@@ -149,6 +152,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "anyLast_respect_nulls",
+        sees_order: true,
         aliases: &["anyLastRespectNulls", "lastValueRespectNulls", "last_value_respect_nulls"],
         nulls: AggregateNulls::Own,
         syntax: "anyLast_respect_nulls(x), anyLast(x) RESPECT NULLS",

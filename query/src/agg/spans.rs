@@ -13,6 +13,7 @@ use std::marker::PhantomData;
 pub const AGGREGATES: &[Aggregate] = &[
     Aggregate {
         name: "deltaSumTimestamp",
+        sees_order: true,
         arity: (2, 2),
         nulls: AggregateNulls::SkipPlain,
         syntax: "deltaSumTimestamp(x, time)",

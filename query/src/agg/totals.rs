@@ -19,7 +19,10 @@ pub const AGGREGATES: &[Aggregate] = &[
         description: "Sum and number of the values, as a tuple.",
         examples: &["SELECT sumCount(number) FROM numbers(10)"],
         infer: |_, a| sum_count(&a[0]),
-        create: |_, a| Ok(Avg::boxed(&a[0], sum_count(&a[0])?)),
+        create: |_, a| match &a[0] {
+            Type::Wide(wide) => Ok(super::wide::sums_and_counts(*wide)),
+            ty => Ok(Avg::boxed(ty, sum_count(ty)?)),
+        },
         ..AGGREGATE
     },
     Aggregate {
@@ -29,10 +32,10 @@ pub const AGGREGATES: &[Aggregate] = &[
         examples: &["SELECT sumKahan(0.1) FROM numbers(10)"],
         infer: |p, a| match &a[0] {
             t if t.is_number() => Ok(Type::Float64),
-            t if t.is_decimal() => sum_type(p, a),
+            t if t.decimal_digits().is_some() => sum_type(p, a),
             t => Err(illegal(t, "sumKahan")),
         },
-        create: |p, a| if a[0].is_decimal() { sum_states(p, a) } else { Ok(Grouped::<Kahan>::boxed(())) },
+        create: |p, a| if a[0].decimal_digits().is_some() { sum_states(p, a) } else { Ok(Grouped::<Kahan>::boxed(())) },
         enums: true,
         ..AGGREGATE
     },
@@ -129,7 +132,7 @@ impl Group for Decayed {
 }
 
 fn sum_count(ty: &Type) -> Result<Type> {
-    if ty.is_number() || ty.is_decimal() {
+    if ty.is_number() || ty.is_decimal() || ty.is_wide() {
         Ok(Type::tuple([sum_type(&[], std::slice::from_ref(ty))?, Type::UInt64]))
     } else {
         Err(illegal(ty, "sumCount"))

@@ -1,7 +1,8 @@
-//! Sums and means of integers of 128 and 256 bits and of decimals of more than 38 digits.
+//! Sums, means and bits of integers of 128 and 256 bits and of decimals of more than 38 digits.
 
 use super::States;
-use super::groups::{Group, Grouped};
+use super::groups::{Group, Grouped, tuples};
+use super::moments::Op;
 use crate::func::num::array;
 use crate::func::wide::{column, numbers, to_float};
 use crate::state::Reader;
@@ -19,16 +20,30 @@ pub(crate) fn sum_type(wide: Wide) -> Type {
 }
 
 pub(super) fn sums(wide: Wide) -> Box<dyn States> {
-    Grouped::<Sum>::boxed(Spec { wide, mean: false })
+    Grouped::<Sum>::boxed(Spec { wide, told: Told::Sum })
 }
 
 pub(super) fn means(wide: Wide) -> Box<dyn States> {
-    Grouped::<Sum>::boxed(Spec { wide, mean: true })
+    Grouped::<Sum>::boxed(Spec { wide, told: Told::Mean })
+}
+
+pub(super) fn sums_and_counts(wide: Wide) -> Box<dyn States> {
+    Grouped::<Sum>::boxed(Spec { wide, told: Told::SumAndCount })
+}
+
+pub(super) fn bits(wide: Wide, op: Op) -> Box<dyn States> {
+    Grouped::<Bits>::boxed((Type::Wide(wide), op))
 }
 
 struct Spec {
     wide: Wide,
-    mean: bool,
+    told: Told,
+}
+
+enum Told {
+    Sum,
+    Mean,
+    SumAndCount,
 }
 
 /// Sum modulo 2^256 and number of values.
@@ -57,12 +72,53 @@ impl Group for Sum {
     }
     fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
         let ty = sum_type(spec.wide);
-        if !spec.mean {
-            return column(groups.iter().map(|g| g.0).collect(), &ty);
+        let sums = || column(groups.iter().map(|g| g.0).collect(), &ty);
+        match spec.told {
+            Told::Sum => sums(),
+            Told::SumAndCount => {
+                let counts = array(groups.iter().map(|g| g.1).collect::<Vec<u64>>());
+                tuples(&Type::tuple([ty.clone(), Type::UInt64]), vec![sums()?, counts])
+            }
+            Told::Mean => {
+                // ClickHouse's sums wrap in the argument's width.
+                let unit = 10f64.powi(i32::from(spec.wide.scale()));
+                let mean = |g: &Sum| to_float(spec.wide.get(&spec.wide.carried(g.0)), &ty) / unit / g.1 as f64;
+                Ok(array(groups.iter().map(mean).collect::<Vec<f64>>()))
+            }
         }
-        // ClickHouse's sums wrap in the argument's width.
-        let unit = 10f64.powi(i32::from(spec.wide.scale()));
-        let mean = |g: &Sum| to_float(spec.wide.get(&spec.wide.carried(g.0)), &ty) / unit / g.1 as f64;
-        Ok(array(groups.iter().map(mean).collect::<Vec<f64>>()))
+    }
+}
+
+/// None before the first value.
+#[derive(Default)]
+struct Bits(Option<i256>);
+
+impl Bits {
+    fn offer(&mut self, op: Op, value: i256) {
+        self.0 = Some(self.0.map_or(value, |kept| op.of(kept, value)));
+    }
+}
+
+impl Group for Bits {
+    type Columns = Vec<i256>;
+    type Spec = (Type, Op);
+    fn columns(spec: &Self::Spec, args: &[ArrayRef]) -> Result<Vec<i256>> {
+        numbers(&args[0], &spec.0)
+    }
+    fn add(&mut self, spec: &Self::Spec, columns: &Vec<i256>, row: usize) -> Result<isize> {
+        self.offer(spec.1, columns[row]);
+        Ok(0)
+    }
+    fn save(&self, _: &Self::Spec, out: &mut Vec<u8>) -> Result<()> {
+        out.extend(self.0.iter().flat_map(|bits| bits.to_le_bytes()));
+        Ok(())
+    }
+    fn merge(&mut self, spec: &Self::Spec, state: &[u8]) -> Result<isize> {
+        self.offer(spec.1, i256::from_le_bytes(Reader(state).array()?));
+        Ok(0)
+    }
+    fn finish(spec: &Self::Spec, groups: &mut [Self]) -> Result<ArrayRef> {
+        let none = if spec.1 == Op::And { i256::MINUS_ONE } else { i256::ZERO };
+        column(groups.iter().map(|g| g.0.unwrap_or(none)).collect(), &spec.0)
     }
 }

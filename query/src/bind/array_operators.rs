@@ -1,4 +1,4 @@
-//! Operators between an array and one value: each element beside the value (`[1, 2] * 2`).
+//! Operators between an array and one value: each element beside the value (`[1, 2] * 2`, `a[[1, 2]]`).
 
 use super::call_named;
 use crate::expr::{Expr, ExprKind};
@@ -11,6 +11,13 @@ const SPREAD: &[&str] = &["multiply", "divide", "intDiv", "intDivOrZero", "modul
 
 /// The call of each element, where one argument is an array and the other a number.
 pub(super) fn spread(name: &str, args: &[Expr], context: &EvalContext) -> Result<Option<Expr>> {
+    if let ("arrayElement" | "arrayElementOrNull", [whole, places]) = (name, args)
+        && let (Type::Array(_), Type::Array(place)) = (&whole.ty, &places.ty)
+        && place.base().is_integer()
+    {
+        return mapped(places, place, context, |place| call_named(name, vec![whole.within(1), place], context))
+            .map(Some);
+    }
     let ([a, b], true) = (args, SPREAD.contains(&name)) else { return Ok(None) };
     let number = |e: &Expr| e.ty.base().is_number() || e.ty.base().is_decimal();
     let (array, value, in_front) = match (&a.ty, &b.ty) {
@@ -27,11 +34,15 @@ pub(super) fn spread(name: &str, args: &[Expr], context: &EvalContext) -> Result
         true => call_named("assumeNotNull", vec![value.clone()], context)?,
         false => value.clone(),
     };
-    let (value, element) =
-        (value.within(1), Expr { kind: ExprKind::Parameter { depth: 0, index: 0 }, ty: (**item).clone() });
-    let pair = if in_front { vec![element, value] } else { vec![value, element] };
-    let body = call_named(name, pair, context)?;
+    let value = value.within(1);
+    let pair = |element| if in_front { vec![element, value] } else { vec![value, element] };
+    mapped(array, item, context, |element| call_named(name, pair(element), context)).map(Some)
+}
+
+/// `arrayMap(x -> body(x), array)`.
+fn mapped(array: &Expr, item: &Type, context: &EvalContext, body: impl FnOnce(Expr) -> Result<Expr>) -> Result<Expr> {
+    let body = body(Expr { kind: ExprKind::Parameter { depth: 0, index: 0 }, ty: item.clone() })?;
     let ty = body.ty.clone();
-    let lambda = Expr { kind: ExprKind::Lambda { parameters: vec![(**item).clone()], body: Arc::new(body) }, ty };
-    call_named("arrayMap", vec![lambda, array.clone()], context).map(Some)
+    let lambda = Expr { kind: ExprKind::Lambda { parameters: vec![item.clone()], body: Arc::new(body) }, ty };
+    call_named("arrayMap", vec![lambda, array.clone()], context)
 }

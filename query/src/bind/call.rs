@@ -516,8 +516,7 @@ fn fold(expr: Expr, context: &EvalContext) -> Result<Expr> {
     let ExprKind::Call { function, args } = &expr.kind else { return Ok(expr) };
     // What a lambda makes is no constant, in ClickHouse's analysis neither: types and errors depend on it.
     let may = (function.deterministic || QUERY_CONSTANTS.contains(&function.name))
-        && !super::never_constant::NAMES.contains(&function.name)
-        && !matches!((function.name, args.first().map(|a| &a.ty)), ("has" | "notHas", Some(Type::Map(..))));
+        && !super::never_constant::is(function.name, args);
     if !may || !args.iter().all(|e| e.as_literal().is_some()) {
         return Ok(expr);
     }

@@ -3,6 +3,7 @@
 use super::call::over_dictionary;
 use super::{Binder, Scope};
 use crate::expr::Expr;
+use crate::func::EvalContext;
 use crate::sql::ast;
 use olly_types::{Error, Result, Type, Value};
 
@@ -90,18 +91,28 @@ impl Binder<'_> {
     }
 }
 
-/// Whether something IS NULL that cannot be: a constant to ClickHouse, on which types and GROUP BY depend. What arrayJoin repeats its
-/// rows for stays.
-pub(super) fn never_null(function: &str, args: &[Expr], s: &Scope<'_>) -> Option<Expr> {
-    let [value] = args else { return None };
-    let truth = ["isNull", "isNotNull"].iter().position(|name| function.eq_ignore_ascii_case(name))? as u64;
-    (!is_repeated(value, s) && !value.ty.is_nullable()).then(|| Expr::literal(Value::UInt(truth), Type::UInt8))
+/// A call whose value is known without that of its arguments: whether something IS NULL that cannot be, AND beside false, OR beside
+/// true. It is a constant to ClickHouse, on which types and GROUP BY depend. What arrayJoin repeats its rows for stays.
+pub(super) fn foregone(function: &str, args: &[Expr], s: &Scope<'_>, context: &EvalContext) -> Result<Option<Expr>> {
+    let is = |name: &str| function.eq_ignore_ascii_case(name);
+    let (holds, ty) = match args {
+        [value] if (is("isNull") || is("isNotNull")) && !value.ty.is_nullable() => (is("isNotNull"), Type::UInt8),
+        _ if (is("and") || is("or")) && args.iter().any(|e| truth(e) == Some(is("or"))) => {
+            (is("or"), super::call_named(function, args.to_vec(), context)?.ty)
+        }
+        _ => return Ok(None),
+    };
+    Ok((!args.iter().any(|e| is_repeated(e, s))).then(|| Expr::literal(Value::UInt(u64::from(holds)), ty)))
+}
+
+/// Of a constant integer.
+fn truth(e: &Expr) -> Option<bool> {
+    Some(e.as_literal()?.as_i128()? != 0)
 }
 
 /// Of `if` by a constant condition: the places of the branch that is taken, and of the other one.
 pub(super) fn branches(args: &[Expr]) -> Option<(usize, usize)> {
     let [condition, _, _] = args else { return None };
-    let truth = |e: &Expr| Some(e.as_literal()?.as_i128()? != 0);
     // One constant among others may decide.
     let decided = |name: &str, by: bool| condition.call(name)?.iter().any(|e| truth(e) == Some(by)).then_some(by);
     let null = (condition.as_literal() == Some(&Value::Null)).then_some(false);

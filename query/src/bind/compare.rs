@@ -25,6 +25,9 @@ pub(super) fn read_literal(
     match (a.ty.base(), b.ty.base()) {
         (Type::Ipv4, Type::Ipv6) => *a = super::call_named("toIPv6", vec![a.clone()], context)?,
         (Type::Ipv6, Type::Ipv4) => *b = super::call_named("toIPv6", vec![b.clone()], context)?,
+        // An interval beside a number is its count, whatever its unit.
+        (Type::Interval(_), n) if n.is_number() => *a = super::call_named("toInt64", vec![a.clone()], context)?,
+        (n, Type::Interval(_)) if n.is_number() => *b = super::call_named("toInt64", vec![b.clone()], context)?,
         _ => {}
     }
     let (literal, other) = if text(a).is_some() { (a, b) } else { (b, a) };

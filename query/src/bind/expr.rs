@@ -379,7 +379,7 @@ impl<'a> Binder<'a> {
         if let Some(e) = self.narrow(&f.name, &args, s)? {
             return Ok(e);
         }
-        if let Some(e) = super::case::never_null(&f.name, &args, s) {
+        if let Some(e) = super::case::foregone(&f.name, &args, s, &self.env.context)? {
             return Ok(e);
         }
         if f.name.eq_ignore_ascii_case("CAST") {

@@ -6,7 +6,7 @@
 use super::behind::readable;
 use super::changed::{Partition, Placed, column, outputs};
 use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast, element};
-use crate::agg::combinator::{resolve, state::merging};
+use crate::agg::combinator::{Combined, resolve, state::merging};
 use crate::exec::fold::Stay;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{AggCall, Bound, Col, ColId, Fold, Plan, SortKey};
@@ -401,13 +401,11 @@ fn rule(schema: &TableSchema, fold: &FoldDef, def: &ColumnDef, col: &Col) -> Rul
 
 /// Whether what [`Rule::Own`] makes of a column depends on the order of its rows, which a scan does not give as they arrived.
 fn sees_order(ty: &Type) -> bool {
-    const FAMILIES: [&str; 6] = ["groupArray", "groupConcat", "any", "first_value", "last_value", "deltaSum"];
+    let sees = |function: &str| Combined::find(function).is_some_and(|f| f.base().sees_order);
     match ty {
-        Type::AggregateFunction(state) => FAMILIES.iter().any(|family| state.function.starts_with(family)),
-        // `any` and `anyLast` have rules that look at the arrival themselves.
-        Type::SimpleAggregateFunction(function, _) => {
-            function.starts_with("groupArray") || function.ends_with("_nulls")
-        }
+        Type::AggregateFunction(state) => sees(&state.function),
+        // These two have rules that look at the arrival themselves.
+        Type::SimpleAggregateFunction(function, _) => !matches!(&**function, "any" | "anyLast") && sees(function),
         _ => false,
     }
 }

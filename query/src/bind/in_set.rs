@@ -276,15 +276,14 @@ impl<'a> Binder<'a> {
                 return super::compare::integer(text, to);
             }
         }
-        if let (Some(n), true) = (value.as_i128(), from.is_integer() && to.is_enum()) {
+        if let (Some(n), true) = (value.as_i128(), (from.is_integer() || from.is_enum()) && to.is_enum()) {
+            // A member of another Enum counts by its number, not by its name.
             let known = match to {
                 Type::Enum8(m) => m.iter().any(|(_, v)| i128::from(*v) == n),
                 Type::Enum16(m) => m.iter().any(|(_, v)| i128::from(*v) == n),
                 _ => false,
             };
-            if !known {
-                return Ok(None);
-            }
+            return Ok(known.then_some(Value::Int(n as i64)));
         }
         let literal = Expr::literal(value.clone(), from.clone());
         let cast = super::cast(literal, to, &self.env.context).map_err(|e| {

@@ -1,7 +1,15 @@
 //! Which calls of constants are no constants themselves.
 
+use crate::expr::Expr;
+use olly_types::Type;
+
+pub(super) fn is(function: &str, args: &[Expr]) -> bool {
+    let of_map = matches!(args.first().map(|a| &a.ty), Some(Type::Map(..)));
+    NAMES.contains(&function) || of_map && matches!(function, "has" | "notHas")
+}
+
 /// Functions whose result is never a constant to ClickHouse.
-pub(super) const NAMES: &[&str] = &[
+const NAMES: &[&str] = &[
     "materialize",
     "sleep",
     "sleepEachRow",

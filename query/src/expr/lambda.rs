@@ -37,7 +37,7 @@ impl LambdaFn {
             return Err(Error::new(Code::LogicalError, "lambda arguments have the wrong length"));
         }
         // Which row an element is of matters to a body that reads more than its own parameters.
-        let (columns, outer) = self.reads();
+        let (columns, outer) = (self.body.columns(), self.body.reads_parameters(1));
         let mut rows = (outer || !columns.is_empty())
             .then(|| lengths.iter().enumerate().flat_map(|(row, n)| std::iter::repeat_n(row as u32, *n)));
         let mut part = |from: usize, n: usize| {
@@ -48,7 +48,7 @@ impl LambdaFn {
                 own.reserve_exact(n);
                 rows.take(n).for_each(|row| own.push(row));
             }
-            self.part(own, n, &arguments)
+            self.part(own, n, &arguments, &columns, outer)
         };
         // In parts, so that columns of the rows that are repeated per element, and what the body takes, stay small.
         if total <= PART_ELEMENTS {
@@ -67,9 +67,15 @@ impl LambdaFn {
     }
 
     /// The body over `total` elements, each of the row that `rows` says where the body reads of its row.
-    fn part(&self, rows: Vec<u32>, total: usize, arguments: &[ArrayRef]) -> Result<ArrayRef> {
+    fn part(
+        &self,
+        rows: Vec<u32>,
+        total: usize,
+        arguments: &[ArrayRef],
+        reads: &[usize],
+        parameters_read: bool,
+    ) -> Result<ArrayRef> {
         let rows = UInt32Array::from(rows);
-        let (reads, parameters_read) = self.reads();
         let spread = |columns: &[Column], reads: &dyn Fn(usize) -> bool| -> Result<Vec<Column>> {
             let mut out = Vec::with_capacity(columns.len());
             for (i, c) in columns.iter().enumerate() {
@@ -97,10 +103,5 @@ impl LambdaFn {
             Column::Const(a) => super::repeat(&a, total),
             Column::Lambda(_) => Err(Error::new(Code::LogicalError, "lambda returned a lambda")),
         }
-    }
-
-    /// Columns of the row that the body reads, and whether it reads parameters of enclosing lambdas.
-    fn reads(&self) -> (Vec<usize>, bool) {
-        (self.body.columns(), self.body.reads_parameters(1))
     }
 }

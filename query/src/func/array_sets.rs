@@ -458,8 +458,11 @@ fn rotate(call: &Call<'_>, sign: i64) -> Result<ArrayRef> {
 
 fn shift_type(args: &[Arg], name: &str) -> Result<Type> {
     let ty = rotate_type(args, name)?;
+    let own = item(&args[0].ty, name)?;
     match args.get(2) {
-        Some(d) if d.ty != item(&args[0].ty, name)? => Err(illegal(&d.ty, name)),
+        Some(d) if !common_type(&[own.clone(), d.ty.clone()]).is_ok_and(|both| both == own) => {
+            Err(illegal(&d.ty, name))
+        }
         _ => Ok(ty),
     }
 }
@@ -473,7 +476,7 @@ fn shift(call: &Call<'_>, sign: i64) -> Result<ArrayRef> {
     let ty = item(&call.types[0], "arrayShift")?;
     // The defaults stand behind the items, one or one per row.
     let (items, own) = if call.args.len() > 2 {
-        let defaults = call.array(2)?;
+        let defaults = super::coerce::coerce_in(&call.array(2)?, &call.types[2], &ty, call.context)?;
         (arrow::compute::concat(&[list.values().as_ref(), defaults.as_ref()]).map_err(internal)?, true)
     } else {
         (super::array::with_default(list.values(), &ty)?, false)

@@ -94,7 +94,13 @@ pub(super) fn accurate_values(
     // ClickHouse takes none of these for a Decimal here.
     let other =
         from.base().is_wide_integer() || from.base().is_enum() || matches!(from.base(), Type::Ipv4 | Type::Interval(_));
-    if other && to.decimal_digits().is_some() {
+    // Nor an Enum for a DateTime64, nor a number for an IPv6.
+    let never = match to.base() {
+        Type::DateTime64(..) => from.base().is_enum(),
+        Type::Ipv6 => from.base().is_wide_integer(),
+        _ => other && to.decimal_digits().is_some(),
+    };
+    if never {
         return olly_types::value::array_of(&vec![olly_types::Value::Null; array.len()], &nullable);
     }
     if from.base().is_string() {

@@ -119,8 +119,12 @@ pub fn convert(
         }
         (_, Type::Time(_)) if from.is_integer() => Ok(carried(rescaled(wides(values)?, 0, scale(to)), to)),
         (_, Type::Time(Some(p))) if from.is_float() || from.is_decimal() => {
-            let exact = Type::Decimal(18, *p);
-            Ok(carried(wides(&cast(values, from, &exact, context, on_error)?)?, to))
+            let ticks = wides(&cast(values, from, &Type::Decimal(18, *p), context, on_error)?)?;
+            // ClickHouse keeps all of a decimal, though it prints no more than 999 hours.
+            Ok(match from.is_decimal() {
+                true => array(ticks.into_iter().map(|v| v as i64).collect::<Vec<i64>>()),
+                false => carried(ticks, to),
+            })
         }
         (Type::Date | Type::Date32, Type::Time(_)) => Ok(carried(vec![0; values.len()], to)),
         (Type::DateTime(_) | Type::DateTime64(..), Type::Time(_)) => {

@@ -2,8 +2,9 @@
 
 use super::num::*;
 use super::text::build;
-use super::{Arg, Call, FUNCTION, Family, Function, Nulls};
+use super::{Arg, Call, FUNCTION, Family, Function, Nulls, wide};
 use arrow::array::ArrayRef;
+use arrow::datatypes::i256;
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashMap;
@@ -79,17 +80,20 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "isDecimalOverflow(x[, precision])",
         description: "Whether a decimal has more digits than the precision, its type's where none is given.",
         examples: &["SELECT isDecimalOverflow(toDecimal32(1000000000, 0), 9)"],
-        infer: |a| match (&a[0].ty, a.get(1)) {
-            (Type::Decimal(..), Some(Arg { ty, .. })) if *ty != Type::UInt8 => Err(illegal(ty, "isDecimalOverflow")),
-            (Type::Decimal(..), _) => Ok(Type::UInt8),
-            (other, _) => Err(illegal(other, "isDecimalOverflow")),
+        infer: |a| match (a[0].ty.decimal_digits(), a.get(1)) {
+            (None, _) => Err(illegal(&a[0].ty, "isDecimalOverflow")),
+            (_, Some(Arg { ty, .. })) if *ty != Type::UInt8 => Err(illegal(ty, "isDecimalOverflow")),
+            _ => Ok(Type::UInt8),
         },
         eval: |c| {
-            let Type::Decimal(own, _) = c.types[0] else { return Err(illegal(&c.types[0], "isDecimalOverflow")) };
-            let (numbers, most) = (wide_vals(c, 0)?, if c.args.len() > 1 { vals::<u8>(c, 1)? } else { Vals::One(own) });
-            // No i128 has more than 39 digits.
-            let limit = |precision: u8| 10u128.checked_pow(u32::from(precision)).unwrap_or(u128::MAX);
-            Ok(flags((0..c.rows).map(|row| numbers.get(row).unsigned_abs() >= limit(most.get(row))).collect()))
+            let own = c.types[0].decimal_digits().map_or(0, |(precision, _)| precision);
+            let (numbers, most) =
+                (wide::argument(c, 0)?, if c.args.len() > 1 { vals::<u8>(c, 1)? } else { Vals::One(own) });
+            // No i256 has more than 77 digits.
+            let beyond = |n: i256, precision: u8| {
+                precision < 77 && n.checked_abs().is_none_or(|n| n >= wide::power(precision.into()))
+            };
+            Ok(flags((0..c.rows).map(|row| beyond(numbers.get(row), most.get(row))).collect()))
         },
         ..BASE
     },

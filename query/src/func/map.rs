@@ -70,7 +70,7 @@ pub const FUNCTIONS: &[Function] = &[
         aliases: &["MAP_FROM_ARRAYS"],
         arity: (2, 2),
         syntax: "mapFromArrays(keys, values)",
-        description: "A map of two arrays.",
+        description: "A map of two arrays; a map in the place of one is its pairs.",
         examples: &["SELECT mapFromArrays(['a'], [1])"],
         infer: from_arrays_type,
         eval: from_arrays,
@@ -242,26 +242,41 @@ pub(super) fn value_of(call: &Call<'_>, k: &Type, v: &Type) -> Result<ArrayRef> 
 }
 
 fn from_arrays_type(args: &[Arg]) -> Result<Type> {
-    match (&args[0].ty, &args[1].ty) {
-        (Type::Array(k), Type::Array(v)) if !k.is_nullable() => Ok(Type::map((**k).clone(), (**v).clone())),
-        (a, b) => Err(illegal_pair(a, b, "mapFromArrays")),
+    let item = |ty: &Type| match ty {
+        Type::Array(item) => Some((**item).clone()),
+        Type::Map(k, v) => Some(Type::tuple([(**k).clone(), (**v).clone()])),
+        _ => None,
+    };
+    match (item(&args[0].ty), item(&args[1].ty)) {
+        (Some(k), Some(v)) if !k.is_nullable() => Ok(Type::map(k, v)),
+        _ => Err(illegal_pair(&args[0].ty, &args[1].ty, "mapFromArrays")),
     }
 }
 
 fn from_arrays(call: &Call<'_>) -> Result<ArrayRef> {
-    let (a, b) = (call.array(0)?, call.array(1)?);
-    let (keys, values) = (a.as_list::<i32>(), b.as_list::<i32>());
-    if !keys.offsets().lengths().eq(values.offsets().lengths()) {
+    let (k, v) = sides(call.result, "mapFromArrays")?;
+    let ((rows, keys), (others, values)) = (items(&call.array(0)?, &k)?, items(&call.array(1)?, &v)?);
+    if !rows.lengths().eq(others.lengths()) {
         return Err(Error::new(
             Code::SizesOfArraysDoNotMatch,
             "Key and value arrays should have same amount of elements",
         ));
     }
-    let flat = |l: &ListArray| {
-        let o = l.value_offsets();
-        l.values().slice(o[0] as usize, (o[l.len()] - o[0]) as usize)
+    build(call.result, OffsetBuffer::from_lengths(rows.lengths()), keys, values)
+}
+
+/// Where the rows of arrays or maps begin, and all their items; those of maps as tuples of type `item`.
+fn items(column: &ArrayRef, item: &Type) -> Result<(OffsetBuffer<i32>, ArrayRef)> {
+    let (rows, all) = match (column.as_map_opt(), column.as_list_opt::<i32>(), item.carrier()) {
+        (Some(map), _, DataType::Struct(fields)) => {
+            let pairs = StructArray::try_new(fields, map.entries().columns().to_vec(), None).map_err(internal)?;
+            (map.offsets(), Arc::new(pairs) as ArrayRef)
+        }
+        (_, Some(list), _) => (list.offsets(), Arc::clone(list.values())),
+        _ => return Err(not_of(column.data_type(), "an array or a map")),
     };
-    build(call.result, OffsetBuffer::from_lengths(keys.offsets().lengths()), flat(keys), flat(values))
+    let (from, to) = (rows[0] as usize, rows[rows.len() - 1] as usize);
+    Ok((rows.clone(), all.slice(from, to - from)))
 }
 
 fn tuple(call: &Call<'_>) -> Result<ArrayRef> {

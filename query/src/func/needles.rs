@@ -137,7 +137,7 @@ impl Letters {
 fn needles_type(args: &[Arg], name: &str) -> Result<()> {
     want_string(&args[0].ty, name)?;
     match (&args[1].ty, &args[1].constant) {
-        (Type::Array(t), Some(Value::Array(n))) if t.is_string() => {
+        (Type::Array(t), Some(Value::Array(n))) if t.without_low_cardinality().is_string() => {
             if n.len() > 255 && name.starts_with("multiSearchAllPositions") {
                 let text = format!(
                     "Number of arguments for function {name} doesn't match: passed {}, should be at most 255",
@@ -147,7 +147,7 @@ fn needles_type(args: &[Arg], name: &str) -> Result<()> {
             }
             Ok(())
         }
-        (Type::Array(t), None) if t.is_string() => searchable(args, name),
+        (Type::Array(t), None) if t.without_low_cardinality().is_string() => searchable(args, name),
         (other, _) => Err(illegal(other, name)),
     }
 }

@@ -226,19 +226,19 @@ fn count(call: &Call<'_>, any_case: bool) -> Result<ArrayRef> {
 fn patterns(args: &[Arg], name: &str) -> Result<()> {
     want_string(&args[0].ty, name)?;
     match &args[1].ty {
-        Type::Array(t) if t.is_string() => super::needles::searchable(args, name),
+        Type::Array(t) if t.without_low_cardinality().is_string() => super::needles::searchable(args, name),
         other => Err(illegal(other, name)),
     }
 }
 
 /// Refuses patterns that are longer than one, or all of them, may be.
-fn short_enough(list: &ArrayRef, (one, all): (u64, u64)) -> Result<()> {
+fn short_enough(list: &ArrayRef, item: &Type, (one, all): (u64, u64)) -> Result<()> {
     if one == 0 && all == 0 {
         return Ok(());
     }
     let mut total = 0;
     for i in 0..list.len() {
-        let length = olly_types::value::value_at(list, i, &Type::String)?.as_bytes().map_or(0, <[u8]>::len) as u64;
+        let length = olly_types::value::value_at(list, i, item)?.as_bytes().map_or(0, <[u8]>::len) as u64;
         total += length;
         for (length, most, what) in [(length, one, "Regexp length"), (total, all, "Total regexp lengths")] {
             if most > 0 && length > most {
@@ -253,7 +253,7 @@ fn short_enough(list: &ArrayRef, (one, all): (u64, u64)) -> Result<()> {
 fn compiled(call: &Call<'_>) -> Result<Vec<Vec<Regex>>> {
     let one = |list: &ArrayRef| -> Result<Vec<Regex>> {
         let Type::Array(item) = &call.types[1] else { return Ok(Vec::new()) };
-        short_enough(list, call.context.modes.longest_patterns)?;
+        short_enough(list, item, call.context.modes.longest_patterns)?;
         (0..list.len())
             .map(|i| {
                 let value = olly_types::value::value_at(list, i, item)?;

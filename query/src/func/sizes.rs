@@ -139,11 +139,13 @@ fn sizes(values: &ArrayRef, ty: &Type, by: &Measure) -> Result<Vec<u64>> {
 
 fn round_down_type(args: &[Arg]) -> Result<Type> {
     let ty = &args[0].ty;
-    if !ty.is_number() && !ty.is_decimal() {
+    if !ty.is_number() && ty.decimal_digits().is_none() {
         return Err(illegal(ty, "roundDown"));
     }
     match &args[1].ty {
-        Type::Array(item) if item.is_number() || item.is_decimal() => common_type(&[ty.clone(), (**item).clone()]),
+        Type::Array(item) if item.is_number() || item.decimal_digits().is_some() => {
+            common_type(&[ty.clone(), (**item).clone()])
+        }
         _ => {
             let text = "Elements of array of second argument of function roundDown must be numeric type";
             Err(Error::new(Code::IllegalTypeOfArgument, text))
@@ -166,12 +168,13 @@ fn round_down(call: &Call<'_>) -> Result<ArrayRef> {
     let order = arrow::compute::sort_to_indices(&bounds, None, None).map_err(crate::expr::internal)?;
     let bounds = arrow::compute::take(&bounds, &order, None).map_err(crate::expr::internal)?;
     macro_rules! places {
-        ($read:path) => {{
+        ($read:expr) => {{
             let (bounds, values) = ($read(&bounds)?, $read(&values)?);
             values.iter().map(|v| bounds.partition_point(|b| b <= v).saturating_sub(1) as u32).collect::<Vec<u32>>()
         }};
     }
-    let places = if call.result.is_float() { places!(natives::<f64>) } else { places!(wides) };
+    let exact = |column| super::wide::numbers(column, call.result);
+    let places = if call.result.is_float() { places!(natives::<f64>) } else { places!(exact) };
     let taken = arrow::compute::take(&bounds, &UInt32Array::from(places), None).map_err(crate::expr::internal)?;
     if !call.result.is_float() {
         return Ok(taken);

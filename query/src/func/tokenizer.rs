@@ -141,7 +141,9 @@ impl Tokenizer {
                 n => Tokenizer::Runs(n.unwrap_or(3)),
             },
             "sparseGrams" => Tokenizer::Sparse(Sizes::given(parameters)?),
-            "asciiCJK" | "unicodeWord" => return Err(Error::unsupported(format!("the tokenizer {name}"))),
+            "asciiCJK" | "unicodeWord" | "splitByRegexp" => {
+                return Err(Error::unsupported(format!("the tokenizer {name}")));
+            }
             _ => return bad(format!("Unknown tokenizer: '{name}'")),
         })
     }

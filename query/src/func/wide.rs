@@ -75,7 +75,7 @@ pub(super) fn power(digits: u32) -> i256 {
     i256::from_i128(10).wrapping_pow(digits)
 }
 
-fn argument(call: &Call<'_>, i: usize) -> Result<Vals<i256>> {
+pub(super) fn argument(call: &Call<'_>, i: usize) -> Result<Vals<i256>> {
     read(call, i, |a| numbers(a, &call.types[i]))
 }
 

@@ -5,7 +5,7 @@ import json
 import random
 import re
 
-from . import cases, clauses, corpus, generate, hard, logic, signatures
+from . import cases, clauses, generate, hard, logic, signatures
 from .server import ROOT
 
 # Statements of a chunk, which has a seed of its own.
@@ -22,12 +22,9 @@ def mark(area, kind, why):
 
 
 def listed():
-    """Patterns of differences that are known, by the statement made small and what is told of it: those that are decided (docs/differences.md),
-    and functions that are to be mended (`queries/differing.txt`, which only shrinks)."""
+    """Patterns of differences that are decided (docs/differences.md), by the statement made small and what is told of it."""
     page = (ROOT / "docs" / "differences.md").read_text(encoding="utf-8")
     patterns = [cell.replace("\\|", "|") for cell in re.findall(r"^\| `/(.+?)/` \|", page, re.M)]
-    lines = (corpus.FOLDER / "differing.txt").read_text(encoding="utf-8").splitlines()
-    patterns += [rf"\b{line.split()[0]}(If|OrNull|OrDefault|Distinct|State)?\(" for line in lines if line and not line.startswith("#")]
     return [re.compile(pattern) for pattern in patterns]
 
 

@@ -116,3 +116,30 @@ SELECT hex(CASE WHEN true THEN toFixedString('ab', 4) ELSE MD5(s) END), hex(mult
 SELECT accurateCastOrNull(toIntervalHour(5), 'Decimal(9, 2)'), toDecimal32OrDefault(toIntervalHour(5), 2);
 
 SELECT id, round(dec38, -28), roundBankers(dec38, -28) FROM typed ORDER BY id LIMIT 30;
+
+-- AND beside false and OR beside true are constants.
+SELECT isConstant(0 AND u8), isConstant(ni OR 1), isConstant(1 AND u8), toTypeName(ni AND 0), toTypeName(b OR 1), toTypeName(if(0 AND u8, s, 'a') || lc) FROM typed ORDER BY id LIMIT 1;
+SELECT 0 AND arrayJoin([1, 2]), 1 OR count() FROM numbers(3) GROUP BY 1;
+SELECT 1 OR count() FROM numbers(3);
+
+-- A member of another Enum is in a set by its number.
+SELECT countIf(e8 IN (CAST('red', 'Enum8(\'red\' = 1)'))), countIf(e16 IN (CAST('red', 'Enum8(\'red\' = 7)'))), countIf(e16 NOT IN (CAST('x', 'Enum8(\'x\' = 1)'))) FROM typed;
+
+-- What no accurate cast takes; a default of another zone.
+SELECT toDateTime64OrDefault(e16, 3, 'UTC'), accurateCastOrNull(e8, 'DateTime64(3)'), toIPv6OrDefault(toUInt128(id)), accurateCastOrNull(toUInt128(5), 'IPv6') FROM typed ORDER BY id LIMIT 3;
+SELECT toDateTimeOrDefault('x', 'Asia/Tokyo', toDateTime('2001-01-01 00:00:00')), toDateTime64OrDefault('x', 3, 'Asia/Tokyo', toDateTime64('2001-01-01 00:00:00', 3));
+
+-- A Time64 of a decimal keeps more than it prints.
+SELECT toTime64(toDecimal64(4000000.5, 3), 3) AS t, toInt64(t), toTime64(toDecimal64(-4000000.5, 3), 3), toTime64(4000000.5, 3);
+
+-- Arguments of types that others hold.
+SELECT arrayShiftLeft(maybe, 1, 9), arrayShiftRight([1.5, 2, 3], 2, 42), arrayShiftLeft([[1000], [2]], 1, [3]) FROM events ORDER BY id LIMIT 5;
+SELECT countIf(multiSearchAny(Body, LogAttributes.keys)), countIf(multiMatchAny(Body, CAST(['a.c', 'e'], 'Array(LowCardinality(String))'))) FROM otel_logs;
+SELECT mapFromArrays([1, 2], map('a', 1, 'b', 2)), mapFromArrays(counts, counts.values), mapFromArrays(counts, counts) FROM events ORDER BY id LIMIT 5;
+SELECT [1, 2, 3][[1, 5, -1, 0]], [1, 2][[NULL, 1]], tags[[1, -1]], arrayElementOrNull(nums, [1, 9]) FROM events ORDER BY id LIMIT 5;
+SELECT toIntervalWeek(2) > 1, toIntervalWeek(2) = 14, -1 < toIntervalDay(0), toIntervalDay(1) < 1.5, toNullable(toIntervalDay(1)) = 1;
+SELECT groupNumericIndexedVector(b, u8), groupNumericIndexedVector(u8, b) FROM typed;
+
+-- Numbers of more than 64 bits.
+SELECT sumCount(toDecimal256(id, 1)), sumCount(toInt128(i64)), sumKahan(toDecimal256(id, 50)), groupBitOr(toInt128(i8)), groupBitXor(toUInt256(u64)), groupBitAnd(toUInt128(u8)), groupBitAndIf(toUInt128(u8), id > 999) FROM typed;
+SELECT roundDown(toDecimal256(i16, 2), [-5, 1, 200]), isDecimalOverflow(toDecimal256(i16, 2), 5), isDecimalOverflow(toDecimal256(i16, 2)) FROM typed ORDER BY id LIMIT 20;

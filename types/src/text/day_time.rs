@@ -73,7 +73,7 @@ pub fn read_time(c: &mut Cursor<'_>, precision: Option<u8>) -> Result<i128> {
 
 pub fn write_time(ticks: i64, precision: u8, out: &mut Vec<u8>) {
     let unit = 10i64.pow(u32::from(precision)).unsigned_abs();
-    let (seconds, fraction) = (ticks.unsigned_abs() / unit, ticks.unsigned_abs() % unit);
+    let (seconds, fraction) = ((ticks.unsigned_abs() / unit).min(LONGEST as u64), ticks.unsigned_abs() % unit);
     let sign = if ticks < 0 { "-" } else { "" };
     let text = format!("{sign}{:02}:{:02}:{:02}", seconds / 3_600, seconds / 60 % 60, seconds % 60);
     out.extend_from_slice(text.as_bytes());

@@ -151,7 +151,8 @@ impl Combined {
         }
     }
 
-    fn base(&self) -> &'static Aggregate {
+    /// The function inside of all combinators.
+    pub fn base(&self) -> &'static Aggregate {
         match self {
             Combined::Plain(base) => base,
             Combined::With(_, inner) => inner.base(),
