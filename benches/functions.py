@@ -51,9 +51,10 @@ def statements(table):
 
 def used(cpu, ask, *arguments):
     """(processor seconds, seconds by the clock)"""
-    clock, before = time.perf_counter(), cpu()
+    before, began = cpu(), time.perf_counter()
     ask(*arguments)
-    return cpu() - before, time.perf_counter() - clock
+    ended = time.perf_counter()
+    return cpu() - before, ended - began
 
 
 def load(server, client, peer, rows):

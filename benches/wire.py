@@ -26,6 +26,7 @@ from lib.server import Server  # noqa: E402
 REVISION = 54_460
 BLOCK = 65_409
 TURNS = 5
+PING, PONG, END_OF_STREAM = b"\x04", 4, 5
 TABLE = """number AS id, toUInt32(number % 1000) AS a, number * 7 AS b, number / 3 AS c, toDateTime('2026-03-01 00:00:00', 'UTC') + number AS d, concat('host-', toString(number % 50)) AS e,
     toLowCardinality(toString(number % 20)) AS f, toInt16(number % 30000) AS g, number % 2 = 0 AS h, concat('a line of text, number ', toString(number)) AS i"""
 SIMPLE = "toUInt32(number) AS a, number * 3 AS b, number / 2 AS c"
@@ -48,6 +49,10 @@ INFO = (b"\x01" + text("") * 2 + text("0.0.0.0:0") + struct.pack("<q", 0) + b"\x
         + text("") + varint(0) + varint(1) + b"\x00" + varint(0) * 3)
 
 
+def query(sql):
+    return varint(1) + text("") + INFO + text("") * 2 + varint(2) + varint(0) + text(sql) + text("") + EMPTY
+
+
 class Native:
     """Sends queries and blocks; of answers it sees where they end, and no more, so that the server's time is what is measured."""
 
@@ -57,30 +62,37 @@ class Native:
         self.socket.sendall(varint(0) + text("bench") + varint(1) * 2 + varint(REVISION) + text("") + text("default") + text(""))
         self.socket.recv(65_536)
         self.socket.sendall(text(""))
+        # Kept: a new one for each answer is mapped and unmapped by the kernel, which would count as the server's time.
+        self.buffer = bytearray(1 << 20)
 
     def send(self, sql):
-        self.socket.sendall(varint(1) + text("") + INFO + text("") * 2 + varint(2) + varint(0) + text(sql) + text("") + EMPTY)
+        self.socket.sendall(query(sql))
+
+    def exchange(self, packet):
+        """A packet whose answer comes in one piece."""
+        self.socket.sendall(packet)
+        last = self.buffer[self.socket.recv_into(self.buffer) - 1]
+        assert last == (PONG if packet == PING else END_OF_STREAM), "the answer came in pieces"
 
     def answer(self):
         """Reads up to EndOfStream, behind which the server is silent; the bytes."""
         size = 0
         while True:
-            piece = self.socket.recv(1 << 20)
+            piece = self.socket.recv_into(self.buffer)
             assert piece, "the server hung up"
-            size += len(piece)
-            if piece[-1] == 5 and not self.more():
+            size += piece
+            if self.buffer[piece - 1] == END_OF_STREAM and not self.more():
                 return size
 
     def more(self):
-        self.socket.settimeout(0.002 if self.slow else 0)
+        """Large answers come in many pieces, any of which may end like an answer."""
+        self.socket.settimeout(0.002)
         try:
             return bool(self.socket.recv(1, socket.MSG_PEEK))
-        except (BlockingIOError, TimeoutError):
+        except TimeoutError:
             return False
         finally:
             self.socket.settimeout(None)
-
-    slow = False
 
 
 def main():
@@ -116,11 +128,14 @@ def compare(server, peer, rows):
         print(f"{what}: {clock:.2f} M rows/s, chDB {peers_clock:.2f} M ({clock / peers_clock:.2f} times its speed); "
               f"a second of processor time {cpu:.2f} M, chDB {peers_cpu:.2f} M ({cpu / peers_cpu:.2f} times)")
 
-    mine, theirs = ([1e3 * statistics.median(t) for t in zip(*side)] for side in both(500, (ours, "SELECT 1"), (peer.query, "SELECT 1", "Native")))
-    print(f"SELECT 1, p50: {mine[1]:.3f} ms over a kept connection, {theirs[1]:.3f} ms in chDB's process; processor time {mine[0]:.3f} ms, {theirs[0]:.3f} ms")
+    def medians(packet):
+        turns = both(2000, (native.exchange, packet), (peer.query, "SELECT 1", "Native"))
+        return ([1e3 * statistics.median(t) for t in zip(*side)] for side in turns)
 
-    # Large answers come in many pieces, any of which may end like an answer.
-    native.slow = True
+    (mine, theirs), (ping, _) = medians(query("SELECT 1")), medians(PING)
+    print(f"SELECT 1, p50: {mine[1]:.3f} ms over a kept connection (a Ping: {ping[1]:.3f} ms), {theirs[1]:.3f} ms in chDB's process; "
+          f"processor time {mine[0]:.3f} ms, {theirs[0]:.3f} ms")
+
     server.query(f"CREATE TABLE default.wire ENGINE = MergeTree ORDER BY id AS SELECT {TABLE} FROM numbers({rows})")
     peer.query(f"CREATE TABLE d.wire ENGINE = MergeTree ORDER BY id AS SELECT {TABLE} FROM numbers({rows})")
     rates(both(TURNS, (ours, "SELECT * FROM default.wire"), (peer.query, "SELECT * FROM d.wire", "Native")), rows, "ten columns out")
