@@ -128,13 +128,15 @@ def compare(server, peer, rows):
         print(f"{what}: {clock:.2f} M rows/s, chDB {peers_clock:.2f} M ({clock / peers_clock:.2f} times its speed); "
               f"a second of processor time {cpu:.2f} M, chDB {peers_cpu:.2f} M ({cpu / peers_cpu:.2f} times)")
 
-    def medians(packet):
-        turns = both(2000, (native.exchange, packet), (peer.query, "SELECT 1", "Native"))
+    def medians(packet, sql):
+        turns = both(2000, (native.exchange, packet), (peer.query, sql, "Native"))
         return ([1e3 * statistics.median(t) for t in zip(*side)] for side in turns)
 
-    (mine, theirs), (ping, _) = medians(query("SELECT 1")), medians(PING)
-    print(f"SELECT 1, p50: {mine[1]:.3f} ms over a kept connection (a Ping: {ping[1]:.3f} ms), {theirs[1]:.3f} ms in chDB's process; "
-          f"processor time {mine[0]:.3f} ms, {theirs[0]:.3f} ms")
+    print(f"a Ping packet, p50: {next(medians(PING, 'SELECT 1'))[1]:.3f} ms")
+    # The first is answered by the connection's own thread; the second, as all others, by one of the queries'.
+    for sql in ("SELECT 1", "SELECT 1 + 1"):
+        mine, theirs = medians(query(sql), sql)
+        print(f"{sql}, p50: {mine[1]:.3f} ms over a kept connection, {theirs[1]:.3f} ms in chDB's process; processor time {mine[0]:.3f} ms, {theirs[0]:.3f} ms")
 
     server.query(f"CREATE TABLE default.wire ENGINE = MergeTree ORDER BY id AS SELECT {TABLE} FROM numbers({rows})")
     peer.query(f"CREATE TABLE d.wire ENGINE = MergeTree ORDER BY id AS SELECT {TABLE} FROM numbers({rows})")

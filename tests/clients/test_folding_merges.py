@@ -4,6 +4,8 @@ import contextlib
 import http.client
 import threading
 
+import pytest
+
 from lib.peer import own_database
 from lib.server import QueryError
 from lib.stored import held
@@ -39,6 +41,44 @@ def test_parts_come_to_hold_what_clickhouse_has_after_its_merges(own, tmp_path_f
             sql = f"SELECT {asked} FROM {name} ORDER BY ALL"
             wanted = str(peer.query(sql, "TSV"))
             until(lambda: server.query(sql) == wanted, limit=90, what=f"the folded rows of {name}")
+
+
+# Engine, and the values v and s of each round.
+SPREAD = {
+    "CollapsingMergeTree(s)": ["10, 1", "10, -1", "20, 1", "20, -1", "30, 1"],
+    "VersionedCollapsingMergeTree(s, k)": ["10, 1", "20, 1", "20, -1", "30, 1", "30, -1"],
+    "ReplacingMergeTree": ["10, 1", "20, 1", "30, 1"],
+    "CoalescingMergeTree": ["10, 1", "20, 1", "NULL, 1"],
+    "SummingMergeTree(v)": ["10, 1", "20, 2", "30, 3", "40, 4"],
+    "AggregatingMergeTree": ["10, 1", "20, 2", "30, 3", "40, 4"],
+}
+
+
+@pytest.mark.parametrize("engine", SPREAD)
+def test_a_key_with_rows_in_several_groups_is_the_same_after_folding(db, engine):
+    """While a view fills a table its rows go to one group, else each to that of its key: the view comes and goes between the rounds."""
+    db.query(f"CREATE TABLE z (k UInt32, v Nullable(UInt32), s Int8) ENGINE = {engine} ORDER BY k SETTINGS allow_dimensions_outside_sorting_key = 1")
+    db.query("CREATE TABLE source AS z ENGINE = Null")
+    for n, values in enumerate(SPREAD[engine]):
+        db.query("CREATE MATERIALIZED VIEW fills TO z AS SELECT * FROM source" if n % 2 else "DROP VIEW IF EXISTS fills")
+        db.query(f"INSERT INTO z SELECT number, {values} FROM numbers(50)")
+    asked = ["SELECT * FROM z FINAL ORDER BY ALL"] + ["SELECT sum(s), sum(v * s) FROM z"] * ("Collapsing" in engine)
+    before, rows = [db.query(sql) for sql in asked], int(db.query("SELECT count() FROM z"))
+    db.query("OPTIMIZE TABLE z FINAL")
+    assert [db.query(sql) for sql in asked] == before
+    left = int(db.query("SELECT count() FROM z"))
+    assert left == 50 if engine == "ReplacingMergeTree" else 50 < left < rows, "some keys are in both groups, and others are folded"
+
+
+def test_an_update_that_is_killed_changes_all_rows_or_none(server, db):
+    name = db.query("SELECT currentDatabase()").strip()
+    db.query("CREATE TABLE a (k UInt64, v UInt64) ENGINE = MergeTree ORDER BY k")
+    db.query("INSERT INTO a SELECT number, 0 FROM numbers(200000)")
+    with concurrent.futures.ThreadPoolExecutor(1) as pool:
+        update = pool.submit(server.query, f"ALTER TABLE {name}.a UPDATE v = 1 WHERE 1", query_id=name)
+        until(lambda: update.done() or db.query("SELECT max(v) FROM a") == "1\n", what="the change of one group")
+        db.query(f"KILL QUERY WHERE query_id = '{name}'")
+    until(lambda: db.query("SELECT sum(v) FROM a") == "200000\n", what="the change of the other")
 
 
 def test_stopped_merges_fold_nothing_until_they_are_started(own):

@@ -166,7 +166,7 @@ pub const STATEMENTS: &[Sample] = &[
         "ALTER TABLE d.a ADD INDEX i id TYPE minmax",
     ),
     ("ALTER TABLE MODIFY TTL, SETTING, COMMENT", Works, "ALTER TABLE d.a MODIFY TTL at + INTERVAL 2 DAY"),
-    ("ALTER TABLE MODIFY ORDER BY", Works, "ALTER TABLE d.a MODIFY ORDER BY id"),
+    ("ALTER TABLE MODIFY ORDER BY (of engines that fold no rows)", Works, "ALTER TABLE d.a MODIFY ORDER BY id"),
     ("ALTER TABLE MODIFY QUERY (views)", Works, "ALTER TABLE d.m MODIFY QUERY SELECT id + 1 AS id FROM t"),
     ("ALTER TABLE UPDATE", Works, "ALTER TABLE t UPDATE v = 0 WHERE id = 3"),
     ("ALTER TABLE DELETE", Works, "ALTER TABLE t DELETE WHERE id = 3"),

@@ -4,7 +4,7 @@
 
 use super::groups::{Group, Grouped};
 use super::whole::Word;
-use super::{AGGREGATE, Aggregate, AggregateNulls};
+use super::{AGGREGATE, Aggregate};
 use crate::func::num::{array, illegal, int_shape, natives};
 use crate::state::Reader;
 use arrow::array::ArrayRef;
@@ -15,7 +15,6 @@ pub const NAME: &str = "groupNumericIndexedVector";
 
 pub const AGGREGATES: &[Aggregate] = &[Aggregate {
     name: NAME,
-    nulls: AggregateNulls::SkipPlain,
     arity: (2, 2),
     syntax: "groupNumericIndexedVector(index, x)",
     description: "Sum of the numbers; its state has those of each index apart, for the functions of such vectors.",

@@ -1,7 +1,8 @@
 //! What the merges of a table's engine make of rows of equal sort key: for a query with FINAL, and for rows on their way into
 //! parts.
 //!
-//! Invariant: folding some rows first, and then what came of them with others, gives the rows that folding all at once gives.
+//! Invariant: folding rows that came one after the other first, and then what came of them with others, gives the rows that folding all
+//! at once gives. Each data group is changed by a command of its own, so a key with rows in several must be right after any of them.
 
 use super::behind::readable;
 use super::changed::{Partition, Placed, column, outputs};
@@ -10,12 +11,17 @@ use crate::agg::combinator::{Combined, resolve, state::merging};
 use crate::exec::fold::Stay;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{AggCall, Bound, Col, ColId, Fold, Plan, SortKey};
+use crate::window::{Frame, Unit};
 use arrow::array::ArrayRef;
 use olly_types::port::Access;
+use olly_types::rows::PLACE_BYTES;
 use olly_types::schema::{ColumnDef, FoldDef, Folding, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, Type, Value};
 use std::rc::Rc;
 use std::sync::Arc;
+
+/// Bytes of a place that name its group.
+const GROUP_BYTES: usize = 8;
 
 /// For whom rows are folded.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -29,7 +35,7 @@ enum Reader {
 /// Columns beside those of the table, for who tells the log what became of its rows.
 struct Made {
     place: Col,
-    /// The part of the place that names the group.
+    /// Equal for rows of a key that may become one: the part of the place that names the group.
     group: Col,
     /// Of how many rows one was made.
     count: Col,
@@ -125,7 +131,10 @@ impl Binder<'_> {
             let keys = by.iter().chain(apart).map(|id| Ok(self.raw(&scan, schema.column(*id).ok_or_else(missing)?)));
             let keys = keys.collect::<Result<Vec<Col>>>()?;
             let (keys, order) = (keys.iter().map(column).collect(), vec![column(&place)]);
-            let plan = Plan::Fold { input: plan.into(), fold: Fold { keys, order, sign: None, stay: Stay::First } };
+            let plan = Plan::Fold {
+                input: plan.into(),
+                fold: Fold { keys, order, sign: None, apart: None, stay: Stay::First },
+            };
             let bound = Bound { plan, columns: outputs([&place].into_iter()), totals: None };
             return Ok(Placed { schema, bound, stored: Vec::new() });
         }
@@ -146,23 +155,51 @@ impl Binder<'_> {
             exprs.push((col.clone(), value));
             offered.push((def.id, col));
         }
-        // Groups are apart: each has commands of its own.
-        let context = &self.env.context;
-        let number = |n| Expr::literal(Value::UInt(n), Type::UInt8);
-        let group = call_named("substring", vec![column(&place), number(1), number(8)], context)?;
-        let made = Made {
-            place: place.clone(),
-            group: Col { id: self.fresh(), ty: group.ty.clone() },
-            count: Col { id: self.fresh(), ty: Type::UInt64 },
-        };
-        exprs.push((made.group.clone(), group));
-        let plan = Plan::Project { input: plan.into(), exprs };
+        let group = Col { id: self.fresh(), ty: Type::String };
+        exprs.push((group.clone(), self.start_of(&place, GROUP_BYTES)?));
+        let mut plan = Plan::Project { input: plan.into(), exprs };
+        let mut made = Made { place: place.clone(), group, count: Col { id: self.fresh(), ty: Type::UInt64 } };
+        if schema.engine.folding() == Some(Folding::Coalescing) {
+            (plan, made.group) = self.alone_where_spread(&schema, plan, &offered, &made)?;
+        }
         let plan = self.folded(&schema, plan, &offered, Reader::Parts, Some(&made))?;
         let whole = makes && !schema.sort_key.is_empty();
         let stored: Vec<ColumnId> = if whole { offered.iter().map(|(id, _)| *id).collect() } else { Vec::new() };
         let more = std::iter::once(&made.count).chain(offered.iter().map(|(_, c)| c)).filter(|_| whole);
         let columns = outputs([&place].into_iter().chain(more));
         Ok(Placed { bound: Bound { plan, columns, totals: None }, stored, schema })
+    }
+
+    /// The first bytes of rows' places.
+    fn start_of(&self, place: &Col, bytes: usize) -> Result<Expr> {
+        let number = |n| Expr::literal(Value::UInt(n), Type::UInt8);
+        call_named("substring", vec![column(place), number(1), number(bytes as u64)], &self.env.context)
+    }
+
+    /// The rows with a column for [`Made::group`] that differs for each row of a key that is in several groups. A row that is made of a
+    /// group's last values would hide later ones of another group.
+    fn alone_where_spread(
+        &self,
+        schema: &TableSchema,
+        input: Plan,
+        offered: &Offered,
+        made: &Made,
+    ) -> Result<(Plan, Col)> {
+        let is_key = |id: &ColumnId| schema.sort_key.contains(id) || schema.partition_key.contains(id);
+        let partition = offered.iter().filter(|(id, _)| is_key(id)).map(|(_, col)| column(col)).collect();
+        let mut calls = Vec::new();
+        for extreme in ["min", "max"] {
+            let resolved = Arc::new(resolve(extreme, Vec::new(), &[Type::String])?);
+            let call = AggCall { resolved, args: vec![column(&made.group)] };
+            calls.push((Col { id: self.fresh(), ty: Type::String }, call, Frame::whole(Unit::Rows)));
+        }
+        let context = &self.env.context;
+        let in_one = call_named("equals", calls.iter().map(|(col, ..)| column(col)).collect(), context)?;
+        let value =
+            call_named("if", vec![in_one, column(&made.group), self.start_of(&made.place, PLACE_BYTES)?], context)?;
+        let col = Col { id: self.fresh(), ty: Type::String };
+        let input = Plan::Window { input: input.into(), partition, order: Vec::new(), calls }.into();
+        Ok((Plan::Extend { input, exprs: vec![(col.clone(), value)] }, col))
     }
 
     /// The rows that merges make of these; columns keep their numbers.
@@ -183,8 +220,7 @@ impl Binder<'_> {
             reader == Reader::Parts || self.settings().bool_or("do_not_merge_across_partitions_select_final", false)?;
         let partition = schema.partition_key.iter().filter(|id| apart && !schema.sort_key.contains(id));
         let of_id = |id: &ColumnId| offered.iter().find(|(own, _)| own == id).map(|(_, c)| c).ok_or_else(missing);
-        let mut keys = schema.sort_key.iter().chain(partition).map(of_id).collect::<Result<Vec<&Col>>>()?;
-        keys.extend(made.map(|m| &m.group));
+        let keys = schema.sort_key.iter().chain(partition).map(of_id).collect::<Result<Vec<&Col>>>()?;
         let named = |name: &Option<Arc<str>>| -> Result<Option<&Col>> {
             let Some(name) = name else { return Ok(None) };
             let def = schema.columns.iter().find(|c| !c.hidden && c.name == *name).ok_or_else(missing)?;
@@ -204,6 +240,8 @@ impl Binder<'_> {
             keys: keys.into_iter().map(column).collect(),
             order: version.into_iter().chain([arrival]).map(column).collect(),
             sign: sign.map(|c| c.id),
+            // A row that is replaced may go by itself; rows that cancel each other must go with one command.
+            apart: made.filter(|_| stay != Stay::Last).map(|m| m.group.id),
             stay,
         };
         let plan = Plan::Fold { input: input.into(), fold: own };
@@ -254,7 +292,8 @@ impl Binder<'_> {
                 out.push((col.clone(), typed(value, &col.ty, self)?));
                 continue;
             }
-            let rule = rule(schema, fold, def, col);
+            let rule =
+                if *id == fold.arrival { rule_of_arrival(schema, fold) } else { rule(schema, fold, def, &col.ty) };
             let (call, wrapped) = self.call_of(&rule, col, arrival)?;
             let made = Col { id: self.fresh(), ty: call.resolved.result.clone() };
             let mut value = column(&made);
@@ -376,22 +415,29 @@ enum Rule {
     Latest,
 }
 
-fn rule(schema: &TableSchema, fold: &FoldDef, def: &ColumnDef, col: &Col) -> Rule {
-    if def.id == fold.arrival {
-        return if schema.engine.folding() == Some(Folding::Summing) { Rule::First } else { Rule::Latest };
-    }
+/// A made row counts as the first of its rows, or as the last where last values are kept: then it stands right among the rows of its
+/// key in other groups, which came between these.
+fn rule_of_arrival(schema: &TableSchema, fold: &FoldDef) -> Rule {
+    let keeps_last = |def: &ColumnDef| match rule(schema, fold, def, &def.ty) {
+        Rule::Own => sees_order(&def.ty),
+        rule => matches!(rule, Rule::LastValue),
+    };
+    if schema.stored_columns().any(keeps_last) { Rule::Latest } else { Rule::First }
+}
+
+fn rule(schema: &TableSchema, fold: &FoldDef, def: &ColumnDef, ty: &Type) -> Rule {
     // Beside columns that are listed the others keep their first value, whatever their types say.
     if !fold.measures.is_empty() && !fold.measures.contains(&def.name) {
         return Rule::First;
     }
-    match &col.ty {
+    match ty {
         Type::SimpleAggregateFunction(function, _) if **function == *"any" => return Rule::FirstValue,
         Type::SimpleAggregateFunction(function, _) if **function == *"anyLast" => return Rule::LastValue,
         Type::SimpleAggregateFunction(..) | Type::AggregateFunction(_) => return Rule::Own,
         _ => {}
     }
     let chosen = !def.hidden && !schema.partition_key.contains(&def.id);
-    let base = col.ty.base();
+    let base = ty.base();
     match schema.engine.folding() {
         Some(Folding::Summing) if chosen && (base.is_number() || base.is_decimal() || base.is_wide()) => Rule::Sum,
         Some(Folding::Coalescing) if chosen => Rule::LastValue,

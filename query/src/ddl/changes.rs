@@ -2,7 +2,6 @@
 //!
 //! Invariant: the log hears rows, no expression, so that every replica does the same.
 
-use super::mutate::wait;
 use super::staged::Staged;
 use crate::exec::QueryEnv;
 use arrow::array::{ArrayRef, AsArray, BooleanArray, FixedSizeBinaryArray, RecordBatch, UInt32Array};
@@ -184,19 +183,28 @@ impl Changes {
                 }
             }
         }
-        let mut changed = false;
-        for (group, _, rewrite) in commands {
-            let brings = !rewrite.rows.is_empty();
-            let tenant = env.session.tenant.tenant;
-            if !wait(env, env.shared.proposer.rewrite(tenant, group, rewrite))? {
-                if changed && brings {
-                    let text = "Parts of the table were dropped meanwhile: some rows are changed, others are not";
-                    return Err(Error::new(Code::Aborted, text));
-                }
-                return Ok(false);
-            }
-            changed = true;
-        }
-        Ok(true)
+        commit(env, commands.into_iter().map(|(group, _, rewrite)| (group, rewrite)))
     }
+}
+
+/// Tells the log the commands of one statement. False: a part was dropped meanwhile, and nothing was changed but rows that went.
+///
+/// A query that must end does so before the first of them; from then on all are told, or half of its rows would be changed for good.
+pub(super) fn commit(env: &QueryEnv, commands: impl IntoIterator<Item = (GroupId, Rewrite)>) -> Result<bool> {
+    env.cancel.check()?;
+    let (shared, tenant) = (&env.shared, env.session.tenant.tenant);
+    // Of a class that says not to send it again: an UPDATE would change some rows twice.
+    let half = |code, why: &str| Error::new(code, format!("Some rows are changed, others are not: {why}"));
+    for (told, (group, rewrite)) in commands.into_iter().enumerate() {
+        let brings = !rewrite.rows.is_empty() || rewrite.staging != Staging::None;
+        match shared.runtime.block_on(shared.proposer.rewrite(tenant, group, rewrite)) {
+            Ok(true) => {}
+            Ok(false) if told > 0 && brings => {
+                return Err(half(Code::Aborted, "parts of the table were dropped meanwhile"));
+            }
+            Err(e) if told > 0 => return Err(half(e.code, &e.message)),
+            other => return other,
+        }
+    }
+    Ok(true)
 }

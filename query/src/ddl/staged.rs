@@ -66,21 +66,11 @@ impl Staged {
         if rows.is_empty() {
             return Ok(());
         }
-        if self.rewrite(group, Vec::new(), rows, Staging::Under(self.label))? {
+        let rewrite = Rewrite { table: self.schema.id, taken: Vec::new(), rows, staging: Staging::Under(self.label) };
+        if wait(&self.env, self.env.shared.proposer.rewrite(self.env.session.tenant.tenant, group, rewrite))? {
             return Ok(());
         }
         Err(Error::retry(Code::Aborted, "The table was emptied or dropped meanwhile"))
-    }
-
-    fn rewrite(
-        &self,
-        group: GroupId,
-        taken: Vec<(PartId, RowSet)>,
-        rows: Vec<Section>,
-        staging: Staging,
-    ) -> Result<bool> {
-        let rewrite = Rewrite { table: self.schema.id, taken, rows, staging };
-        wait(&self.env, self.env.shared.proposer.rewrite(self.env.session.tenant.tenant, group, rewrite))
     }
 
     /// Takes rows out of parts of the table, and brings all that were added in their place: at once in each group. False: a part was
@@ -93,21 +83,12 @@ impl Staged {
         for (part, rows) in taken.into_iter().filter(|(_, rows)| !rows.is_empty()) {
             all.entry(part.group).or_default().push((part, rows));
         }
-        let mut changed = false;
-        for (group, taken) in all {
-            let claims = staged.contains(&group);
-            let staging = if claims { Staging::Claim(self.label) } else { Staging::None };
-            if !self.rewrite(group, taken, Vec::new(), staging)? {
-                if changed {
-                    let text = "Parts of the table were dropped meanwhile: some rows are changed, others are not";
-                    return Err(Error::new(Code::Aborted, text));
-                }
-                return Ok(false);
-            }
-            changed = true;
-        }
-        self.claimed = true;
-        Ok(true)
+        let commands = all.into_iter().map(|(group, taken)| {
+            let staging = if staged.contains(&group) { Staging::Claim(self.label) } else { Staging::None };
+            (group, Rewrite { table: self.schema.id, taken, rows: Vec::new(), staging })
+        });
+        self.claimed = super::changes::commit(&self.env, commands)?;
+        Ok(self.claimed)
     }
 
     /// Takes whole parts out of another table, and brings all that was added in their place: at once in each group. False: a part was

@@ -14,7 +14,7 @@ use crate::expr::{CancelToken, LOOK};
 use crate::func::EvalContext;
 use crate::plan::{Bound, Output};
 use crate::sql::ast::{self, StatementKind};
-use crate::sql::{ParseOptions, parse_statement};
+use crate::sql::{ParseOptions, is_ping, parse_statement};
 use async_trait::async_trait;
 use olly_types::budget::Budget;
 use olly_types::port::TenantCtx;
@@ -154,6 +154,10 @@ impl Engine {
     /// done when this returns. Everything heavy runs on [`Shared::runtime`].
     pub async fn execute(&self, session: &Arc<Session>, query: QueryText) -> Result<Execution> {
         let (shared, session) = (self.of(session.tenant.tenant), Arc::clone(session));
+        // Waking a thread and being woken by it take longer than a ping. Settings could give it any work (`additional_result_filter`).
+        if is_ping(&query.sql) && query.settings.is_empty() && session.settings().changed().next().is_none() {
+            return execute(shared, session, query, &OnceLock::new(), &AtomicBool::new(false));
+        }
         let runtime = shared.runtime.clone();
         // Dropped before its end (a closed connection), or past its deadline inside of one long step, the query ends too;
         // its thread leaves at the next step.

@@ -144,11 +144,12 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT mapUpdate(map('a', 1), map('a', 2, 'b', 3))"],
         infer: |a| {
             let (one, two) = (sides(&a[0].ty, "mapUpdate")?, sides(&a[1].ty, "mapUpdate")?);
+            let (one, two) = ((plain(&one.0), plain(&one.1)), (plain(&two.0), plain(&two.1)));
             if one != two {
                 let text = "The Key And Value type of Map for function mapUpdate must be the same";
                 return Err(Error::new(Code::IllegalTypeOfArgument, text));
             }
-            Ok(Type::map(plain(&one.0), plain(&one.1)))
+            Ok(Type::map(one.0, one.1))
         },
         eval: |c| {
             by_entries(c, |maps| {

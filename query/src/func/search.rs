@@ -525,7 +525,8 @@ fn extract_all(call: &Call<'_>) -> Result<ArrayRef> {
         out.extend(
             regex
                 .captures_iter(s)
-                .filter(|c| c.get(0).is_some_and(|m| !m.is_empty()))
+                // ClickHouse looks no further than to a match of nothing.
+                .take_while(|c| c.get(0).is_some_and(|m| !m.is_empty()))
                 .map(|c| c.get(group).map_or(&b""[..], |m| m.as_bytes())),
         );
     })

@@ -37,6 +37,32 @@ fn are_followed(catalog: &dyn CatalogView, blocks: &[WriteBlock]) -> bool {
     blocks.iter().flat_map(|b| &b.sections).any(changes)
 }
 
+/// Whether views bring rows of this table into one that folds rows, or it is such a one and a view fills or follows it. Rows of views
+/// stay in their block, so the keys of that table meet in one group only if all these tables are written there.
+pub(super) fn is_tied_to_folding(env: &QueryEnv, table: &TableSchema, followed: bool) -> bool {
+    if !followed && table.fold.is_none() {
+        return false;
+    }
+    let catalog = &env.shared.catalog;
+    let ends = |view: &Arc<TableSchema>| {
+        let source = view.follows()?;
+        Some((catalog.table(&source.database, &source.name)?.id, target_of(env, view).ok()?))
+    };
+    let mut views: Vec<(TableId, Arc<TableSchema>)> = catalog.all_tables().iter().filter_map(ends).collect();
+    if table.fold.is_some() {
+        return followed || views.iter().any(|(_, target)| target.id == table.id);
+    }
+    let mut reached = vec![table.id];
+    while let Some(at) = views.iter().position(|(source, _)| reached.contains(source)) {
+        let (_, target) = views.swap_remove(at);
+        if target.fold.is_some() {
+            return true;
+        }
+        reached.push(target.id);
+    }
+    false
+}
+
 /// The write path for rows that come by OTLP: the views of their tables follow them as they do an INSERT.
 pub struct Followed(pub Engine);
 

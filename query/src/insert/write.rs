@@ -104,6 +104,8 @@ struct Place {
     /// Where rows without a routing key go: a number per request.
     seed: u64,
     spread: Spread,
+    /// All rows go to one group that is the tenant's.
+    tied: bool,
     /// The first number of the rows' arrival.
     arrival: u64,
 }
@@ -116,19 +118,20 @@ fn blocks_of(
     ids: &mut Ids,
     place: Place,
 ) -> Result<Vec<WriteBlock>> {
-    let Place { tenant, groups, seed, spread, arrival } = place;
+    let Place { tenant, groups, seed, spread, tied, arrival } = place;
     let column = |id: &ColumnId| columns.iter().find(|(c, _)| c == id).map(|(_, a)| Arc::clone(a));
     let type_of = |id: ColumnId| type_of(schema, id);
     let mut routing: Vec<(Type, ArrayRef)> = Vec::with_capacity(schema.routing.len());
     // Tables whose merges fold rows have equal keys in one group, however many rows come with them.
     let small = super::part_order::is_small(schema, rows) && schema.fold.is_none();
-    for id in schema.routing.iter().filter(|_| spread == Spread::Rows && !small) {
+    for id in schema.routing.iter().filter(|_| spread == Spread::Rows && !small && !tied) {
         let array = column(id).ok_or_else(|| Error::new(Code::LogicalError, "a routing column is not stored"))?;
         routing.push((type_of(*id)?, array));
     }
     let mut by_group: BTreeMap<GroupId, Vec<u32>> = BTreeMap::new();
     if routing.is_empty() {
         let hash = match ids {
+            _ if tied => hash64(&tenant.0.to_le_bytes(), 0),
             _ if !schema.engine.is_merge_tree() || small => hash64(&schema.id.0.to_le_bytes(), 0),
             Ids::Token(t, _) => hash64(t.as_bytes(), u64::from(tenant.0)),
             Ids::Content(_) => {
@@ -327,6 +330,8 @@ pub struct Writer {
     spread: Spread,
     /// The table has materialized views.
     followed: bool,
+    /// See [`super::views::is_tied_to_folding`].
+    tied: bool,
     temporary: bool,
     /// What takes the rows in place of a table.
     pub(super) file: Option<super::file::FileSink>,
@@ -350,8 +355,10 @@ impl Writer {
         };
         let followed = !env.shared.catalog.views_of(&schema.database, &schema.name).is_empty();
         let spread = Spread::of(&schema, followed);
+        // Tables of telemetry keep their own routing.
+        let tied = schema.routing == schema.sort_key && super::views::is_tied_to_folding(&env, &schema, followed);
         let completer = Completer::new(&env, schema)?;
-        Ok(Writer { env, completer, ids, spread, followed, temporary, file: None, rows: 0, bytes: 0 })
+        Ok(Writer { env, completer, ids, spread, followed, tied, temporary, file: None, rows: 0, bytes: 0 })
     }
 
     /// Whether a NULL for a column that has none becomes its default.
@@ -400,6 +407,7 @@ impl Writer {
                 groups: self.env.shared.catalog.data_groups(),
                 seed: self.env.context.seed,
                 spread: self.spread,
+                tied: self.tied,
                 arrival: super::arrival::numbers(self.env.shared.clock.now(), given),
             };
             let blocks = blocks_of(&schema, rows, &columns, &mut self.ids, place)?;

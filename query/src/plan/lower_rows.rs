@@ -166,6 +166,8 @@ impl Lower<'_> {
         let keys: Vec<SortKey> = fold.keys.iter().chain(&fold.order).map(key).collect();
         let sorts = self.sort_columns(&keys, &mut list)?;
         let mut places: Vec<DfExpr> = sorts.iter().take(fold.keys.len()).map(|s| s.expr.clone()).collect();
+        places.extend(fold.apart.map(|id| df_column(&column_name(id))));
+        let keys = places.len();
         places.extend(fold.sign.map(|id| df_column(&column_name(id))));
         let mut sorted = LogicalPlanBuilder::from(self.plan(input)?);
         if let Some(all) = below.iter().map(|c| self.predicate(c)).reduce(DfExpr::and) {
@@ -175,7 +177,7 @@ impl Lower<'_> {
             sorted = sorted.project(list).map_err(df)?;
         }
         let sorted = sorted.sort(sorts).and_then(LogicalPlanBuilder::build).map_err(df)?;
-        let operator = FoldRows { stay: fold.stay, keys: fold.keys.len() };
+        let operator = FoldRows { stay: fold.stay, keys };
         let node = Rows::new(Arc::new(operator), vec![(sorted, places)]).map_err(df)?;
         let plan = LogicalPlan::Extension(Extension { node: Arc::new(node) });
         LogicalPlanBuilder::from(plan).project(own).and_then(LogicalPlanBuilder::build).map_err(df)

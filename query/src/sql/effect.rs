@@ -1,4 +1,4 @@
-//! What a statement does, told from its words alone: the protocols must know whether it may be broken off before it is parsed.
+//! What a statement does, told from its words alone: where it runs, and whether it may be broken off, is decided before it is parsed.
 
 use super::DEFAULT_MAX_QUERY_SIZE;
 use super::lexer::{Lexer, TokenKind};
@@ -45,6 +45,32 @@ impl Effect {
     }
 }
 
+/// Whether the text is `SELECT number [AS name] [FORMAT name]`, by which pools try a kept connection before each use.
+pub fn is_ping(text: &[u8]) -> bool {
+    const LONGEST: usize = 128;
+    let mut lexer = Lexer::new(text, 0, LONGEST);
+    let mut takes = |kind: TokenKind, word: Option<&str>| {
+        let mut ahead = lexer.clone();
+        let token = ahead.next_token();
+        let written = text.get(token.start as usize..token.end as usize).unwrap_or_default();
+        let fits = token.kind == kind && word.is_none_or(|word| written.eq_ignore_ascii_case(word.as_bytes()));
+        if fits {
+            lexer = ahead;
+        }
+        fits
+    };
+    if text.len() > LONGEST || !takes(TokenKind::BareWord, Some("SELECT")) || !takes(TokenKind::Number, None) {
+        return false;
+    }
+    for keyword in ["AS", "FORMAT"] {
+        if takes(TokenKind::BareWord, Some(keyword)) && !takes(TokenKind::BareWord, None) {
+            return false;
+        }
+    }
+    takes(TokenKind::Semicolon, None);
+    takes(TokenKind::End, None)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -63,6 +89,18 @@ mod tests {
             ("", Effect::Other),
         ] {
             assert_eq!(Effect::of(text.as_bytes()), effect, "{text}");
+        }
+    }
+
+    #[test]
+    fn a_ping_names_no_table_and_no_function() {
+        for ping in ["SELECT 1", "/* ping */ select 1 AS ok;", "SELECT 1\n FORMAT Native"] {
+            assert!(is_ping(ping.as_bytes()), "{ping}");
+        }
+        for other in
+            ["SELECT 1 FROM t", "SELECT 1 AS x FROM t", "SELECT 1 + sleep(1)", "SELECT 1; SELECT 2", "SELECT x", ""]
+        {
+            assert!(!is_ping(other.as_bytes()), "{other}");
         }
     }
 }

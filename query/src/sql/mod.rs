@@ -17,7 +17,7 @@ mod parser;
 pub mod rewrite;
 pub mod walk;
 
-pub use effect::Effect;
+pub use effect::{Effect, is_ping};
 pub use fuzz::fuzz;
 pub use name::{Namer, column_name, column_name_with, is_several, literal_name};
 pub use parser::{

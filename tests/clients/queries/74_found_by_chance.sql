@@ -143,3 +143,8 @@ SELECT groupNumericIndexedVector(b, u8), groupNumericIndexedVector(u8, b) FROM t
 -- Numbers of more than 64 bits.
 SELECT sumCount(toDecimal256(id, 1)), sumCount(toInt128(i64)), sumKahan(toDecimal256(id, 50)), groupBitOr(toInt128(i8)), groupBitXor(toUInt256(u64)), groupBitAnd(toUInt128(u8)), groupBitAndIf(toUInt128(u8), id > 999) FROM typed;
 SELECT roundDown(toDecimal256(i16, 2), [-5, 1, 200]), isDecimalOverflow(toDecimal256(i16, 2), 5), isDecimalOverflow(toDecimal256(i16, 2)) FROM typed ORDER BY id LIMIT 20;
+SELECT groupNumericIndexedVector(u8, ni), groupNumericIndexedVectorIf(toNullable(u8), u8, id > 999) FROM typed;
+
+-- A match of nothing is the last; keys with and without LowCardinality are of one type.
+SELECT extractAll('a,b', '[^,]*'), extractAll('a=1', '\\d*'), extractAll('abab', '(x?)[ab]'), extractAll(materialize('aab,a'), 'a*');
+SELECT mapUpdate(ResourceAttributes, map('a', 'b')) AS m, count() FROM otel_logs GROUP BY m ORDER BY toString(m) LIMIT 3;

@@ -28,16 +28,32 @@ impl Binder<'_> {
                 plan = self.partnered(plan, &predicate)?;
             }
             plan = match (plan, s.sources.as_slice()) {
-                // It is read before FINAL folds the rows.
-                (Plan::Fold { input, fold }, _) if place == "PREWHERE" => {
-                    Plan::Fold { input: filter(*input, predicate, place)?.into(), fold }
-                }
+                (plan, _) if place == "PREWHERE" && is_folded(&plan) => before_folding(plan, predicate)?,
                 (plan, [only]) if only.totals.is_some() => filter_groups(plan, predicate, place)?,
                 (plan, _) => filter(plan, predicate, place)?,
             };
         }
         Ok(plan)
     }
+}
+
+/// Whether they are the rows that FINAL picks, with or without those that are marked as deleted.
+fn is_folded(plan: &Plan) -> bool {
+    match plan {
+        Plan::Filter { input, .. } => is_folded(input),
+        plan => matches!(plan, Plan::Fold { .. }),
+    }
+}
+
+/// PREWHERE is read before FINAL picks rows.
+fn before_folding(plan: Plan, condition: Expr) -> Result<Plan> {
+    Ok(match plan {
+        Plan::Filter { input, predicate } => {
+            Plan::Filter { input: before_folding(*input, condition)?.into(), predicate }
+        }
+        Plan::Fold { input, fold } => Plan::Fold { input: filter(*input, condition, "PREWHERE")?.into(), fold },
+        plan => filter(plan, condition, "PREWHERE")?,
+    })
 }
 
 /// The rows of a subquery WITH TOTALS that a condition leaves. As in ClickHouse the totals are those of the groups whose keys meet it;
