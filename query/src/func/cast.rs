@@ -392,10 +392,11 @@ fn parse(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, on_err
             out.append_int(0)?;
             continue;
         }
-        // Nor do these read a few digits with a fraction as a time.
+        // Nor do these read a few digits with a fraction as a time, or the zero bytes of a FixedString.
         let digits = text.iter().take_while(|b| b.is_ascii_digit()).count();
-        let short =
-            !usual && matches!(to.base(), Type::DateTime64(..)) && digits < 4 && text.get(digits) == Some(&b'.');
+        let short = !usual
+            && matches!(to.base(), Type::DateTime64(..))
+            && (text.is_empty() || digits < 4 && text.get(digits) == Some(&b'.'));
         let parsed = if on_error != OnError::Fail && (short || !fits(text, to)) {
             Err(Error::new(Code::CannotParseNumber, "Number does not fit its type"))
         } else {

@@ -522,12 +522,11 @@ fn extract_all(call: &Call<'_>) -> Result<ArrayRef> {
                 }
             }
         }
-        out.extend(
-            regex
-                .captures_iter(s)
-                // ClickHouse looks no further than to a match of nothing.
-                .take_while(|c| c.get(0).is_some_and(|m| !m.is_empty()))
-                .map(|c| c.get(group).map_or(&b""[..], |m| m.as_bytes())),
-        );
+        // ClickHouse looks no further than to a match of nothing.
+        let (mut places, mut at) = (regex.capture_locations(), 0);
+        out.extend(std::iter::from_fn(|| {
+            at = regex.captures_read_at(&mut places, s, at).filter(|found| !found.is_empty())?.end();
+            Some(places.get(group).and_then(|(from, to)| s.get(from..to)).unwrap_or_default())
+        }));
     })
 }

@@ -61,6 +61,7 @@ macro_rules! changes {
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "timeSeriesTagsToGroup",
+        low_cardinality: LowCardinality::Dictionary,
         arity: (1, usize::MAX),
         nulls: Nulls::Own,
         syntax: "timeSeriesTagsToGroup(tags[, name, value, …])",
@@ -120,7 +121,7 @@ pub const FUNCTIONS: &[Function] = &[
             names.given(&name)?;
             let groups = vals::<u64>(c, 0)?;
             let value = |row| Ok(group(c, groups.get(row))?.get(&name).map_or(Value::Null, Value::bytes));
-            array_of(&(0..c.rows).map(value).collect::<Result<Vec<_>>>()?, c.result)
+            array_of(&(0..c.rows).map(value).collect::<Result<Vec<_>>>()?, &Type::nullable(Type::String))
         },
         ..BASE
     },
@@ -204,6 +205,7 @@ pub const FUNCTIONS: &[Function] = &[
     ),
     Function {
         name: "timeSeriesStoreTags",
+        low_cardinality: LowCardinality::Dictionary,
         arity: (2, usize::MAX),
         nulls: Nulls::Own,
         syntax: "timeSeriesStoreTags(id, tags[, name, value, …])",
@@ -317,11 +319,17 @@ fn tags_type(args: &[Arg], function: &str) -> Result<()> {
     }
 }
 
+/// A text without the zero bytes at its end, as a FixedString has them.
+fn unpadded(text: &Value) -> &[u8] {
+    let bytes = text.as_bytes().unwrap_or_default();
+    &bytes[..bytes.iter().rposition(|b| *b != 0).map_or(0, |last| last + 1)]
+}
+
 /// A row's tags, of the arguments from `from` on.
 fn tags_of(call: &Call<'_>, from: usize, row: usize, function: &str) -> Result<Tags> {
     let mut tags = BTreeMap::new();
     let mut add = |name: &Value, value: &Value| {
-        let (name, value) = (name.as_bytes().unwrap_or_default(), value.as_bytes().unwrap_or_default());
+        let (name, value) = (unpadded(name), unpadded(value));
         if name.is_empty() {
             return Err(nameless(function));
         }

@@ -225,8 +225,17 @@ impl<'a> Lexer<'a> {
             b'$' => self.dollar(),
             0xE2 => self.typographic(),
             _ if is_word(c) => self.word(),
-            _ => self.one(ErrUnknown),
+            _ => self.unknown(),
         }
+    }
+
+    /// A character that begins no token, with all its bytes.
+    fn unknown(&mut self) -> TokenKind {
+        self.pos += 1;
+        while self.at(self.pos) & 0xC0 == 0x80 {
+            self.pos += 1;
+        }
+        TokenKind::ErrUnknown
     }
 
     fn word(&mut self) -> TokenKind {
@@ -367,7 +376,7 @@ impl<'a> Lexer<'a> {
                 self.pos += 3;
                 return TokenKind::Minus;
             }
-            _ => return self.one(TokenKind::ErrUnknown),
+            _ => return self.unknown(),
         };
         match memfind(rest.get(3..).unwrap_or_default(), close) {
             Some(at) => {

@@ -148,3 +148,9 @@ SELECT groupNumericIndexedVector(u8, ni), groupNumericIndexedVectorIf(toNullable
 -- A match of nothing is the last; keys with and without LowCardinality are of one type.
 SELECT extractAll('a,b', '[^,]*'), extractAll('a=1', '\\d*'), extractAll('abab', '(x?)[ab]'), extractAll(materialize('aab,a'), 'a*');
 SELECT mapUpdate(ResourceAttributes, map('a', 'b')) AS m, count() FROM otel_logs GROUP BY m ORDER BY toString(m) LIMIT 3;
+
+-- Tags of time series: without padding, of dictionaries, and missing.
+SELECT timeSeriesTagsToMap([('a', '\0'), ('b', 'x\0')], 'd', toFixedString('y', 3)), timeSeriesTagsToGroup([('a', 'x')], toLowCardinality('d'), 'y'), timeSeriesStoreTags(toLowCardinality('a'), [('a', 'b')]);
+SELECT timeSeriesExtractTag(timeSeriesTagsToGroup([('region', 'eu')]), toNullable('zone'));
+
+SELECT toDateTime64OrNull(toFixedString('', 6)), toDateTime64OrNull(''), arrayMap(t -> (t.1, t.2), tokenizeQuery('größe €'));
