@@ -137,6 +137,10 @@ def compare(server, peer, rows):
     for sql in ("SELECT 1", "SELECT 1 + 1"):
         mine, theirs = medians(query(sql), sql)
         print(f"{sql}, p50: {mine[1]:.3f} ms over a kept connection, {theirs[1]:.3f} ms in chDB's process; processor time {mine[0]:.3f} ms, {theirs[0]:.3f} ms")
+        # Each turn above finds the processor's caches filled by the other engine.
+        mine, theirs = (1e3 * statistics.median(used(time.process_time, *asked)[1] for _ in range(2000))
+                        for asked in ((native.exchange, query(sql)), (peer.query, sql, "Native")))
+        print(f"    each engine's queries one after the other: {mine:.3f} ms, chDB {theirs:.3f} ms")
 
     server.query(f"CREATE TABLE default.wire ENGINE = MergeTree ORDER BY id AS SELECT {TABLE} FROM numbers({rows})")
     peer.query(f"CREATE TABLE d.wire ENGINE = MergeTree ORDER BY id AS SELECT {TABLE} FROM numbers({rows})")
