@@ -96,6 +96,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "randConstant",
+        nulls: super::Nulls::Own,
         arity: (0, 1),
         syntax: "randConstant([x])",
         description: "A random UInt32, the same in all rows.",

@@ -18,6 +18,13 @@ LIMITS = " SETTINGS max_execution_time = 20, max_memory_usage = 1000000000"
 OPEN = generate.VOLATILE - generate.INEXACT | {"blockSerializedSize", "currentRequestURL", "tid"}
 # Which of equal values they take, or what a random sample of them holds, is open; of extremes, moments have no digits that count.
 OPEN_AGGREGATES = re.compile(r"sample|reservoir|boundingRatio$|arg(And)?M|top|_by$|var|std|covar|corr|skew|kurt|regr_|TTest|simpleLinear|exponential|groupUniq", re.I)
+# Of those, the ones that are open of any values.
+UNORDERED = re.compile(r"sample|reservoir|top_?(k|sum)|groupUniq", re.I)
+# Columns of moderate values without ties, by the names and types of hard ones.
+PLAIN = {"u8": "toUInt8(id * 37 % 251)", "u16": "toUInt16(id * id)", "u32": "toUInt32(id * 7919 % 1009)", "i8": "toInt8(id * 29 % 101 - 50)",
+         "i32": "toInt32(id * 613 % 997 - 400)", "i64": "toInt64(id * id - 17 * intDiv(id, 2))", "f64": "(id * 71 % 89) / 8 - 3",
+         "d9": "toDecimal32(id * 43 % 97, 2) / 4", "ni": "nullIf(toInt32(id * 11 % 53), 11)", "s": "toString(id * 83 % 67)",
+         "dt": "toDateTime('2026-03-01 00:00:00') + id * 59 % 61", "d": "toDate('2026-03-01') + id * 13 % 47"}
 COMBINATORS = ["If", "OrNull", "OrDefault", "Distinct", "State"]
 
 
@@ -62,11 +69,43 @@ class Maker:
                 wrap = "finalizeAggregation({})"
         return Node(wrap.replace("{}", f"{name}{signature.parameters}({', '.join(['{}'] * len(arguments))})"), "", arguments)
 
+    def compared(self, answer):
+        """What of an answer must be equal."""
+        return answer
+
     def statement(self, calls):
         columns = ", ".join(f"{call} AS c{i}" for i, call in enumerate(calls))
         if self.aggregate:
             return f"SELECT {columns} FROM (SELECT * FROM {hard.TABLE} ORDER BY id)" + LIMITS
         return f"SELECT {columns} FROM {hard.TABLE} ORDER BY id" + LIMITS
+
+
+class TypesAlone(Maker):
+    """Of a function whose values are open: names and types are compared, and no call may fail by a defect."""
+
+    def compared(self, answer):
+        return "".join(line + "\n" for line in answer.split("\n")[:2])
+
+
+class Plain(Maker):
+    """Of an aggregate whose values are open of ties and extremes alone: over columns that have none."""
+
+    def __init__(self, seed, function, aggregate, signatures, _columns):
+        super().__init__(seed, function, aggregate, signatures, PLAIN)
+
+    def leaf(self, kind, text):
+        return Node("`" + self.rng.choice(self.columns[kind] or self.columns["int"]) + "`", kind) if kind else Node(text, kind)
+
+    def statement(self, calls):
+        columns = ", ".join(f"{value} AS {name}" for name, value in PLAIN.items())
+        return super().statement(calls).replace(f"SELECT * FROM {hard.TABLE} ORDER BY id", f"SELECT number AS id, id % 2 AS nu, {columns} FROM numbers(1, 40)")
+
+
+def makers(function, aggregate):
+    """How the calls of a function are made and compared."""
+    if aggregate and OPEN_AGGREGATES.search(function):
+        return [TypesAlone] if UNORDERED.search(function) else [TypesAlone, Plain]
+    return [TypesAlone if function in OPEN else Maker]
 
 
 class Cases:
@@ -110,7 +149,7 @@ class Cases:
             if len(calls) == 1 and "AggregateFunction(" in theirs.split("\n")[1]:
                 count["states"] += 1  # bytes of each system's own
                 return
-            told = difference(mine, theirs, corpus.Query("", 0, sql, tolerance=True))
+            told = difference(maker.compared(mine), maker.compared(theirs), corpus.Query("", 0, sql, tolerance=True))
             if not told:
                 count["equal"] += len(calls)
                 return
@@ -131,7 +170,7 @@ class Cases:
         count[kind] += 1
         if count[kind] > self.most:
             return
-        if not maker.aggregate:
+        if not maker.aggregate and not isinstance(maker, TypesAlone):
             rows = [int(n) for n in re.findall(r"row (\d+) of", why)] + list(range(hard.ROWS))
             for row in dict.fromkeys(rows):
                 if found := self.constant(kind, call, row):

@@ -35,8 +35,8 @@ class Conformance:
     def __init__(self, pair, functions, seed, say=print, leave=(), log=None):
         self.pair, self.seed, self.say, self.leave, self.log = pair, seed, say, leave, log
         theirs = set(pair.peer.run("SELECT name FROM system.functions").split("\n"))
-        self.functions = {name: aggregate for name, aggregate in sorted(functions.items()) if name in theirs and name not in cases.OPEN
-                          and not (aggregate and cases.OPEN_AGGREGATES.search(name))}
+        # Those that sleep would take hours.
+        self.functions = {name: aggregate for name, aggregate in sorted(functions.items()) if name in theirs and not name.startswith("sleep")}
         self.signatures = signatures.load(pair.peer, self.functions)
         self.kept = signatures.kept()
         self.columns = None
@@ -65,8 +65,10 @@ class Conformance:
         if not self.signatures.get(function):
             self.count["functions"]["never called"] += 1
             return
-        maker = cases.Maker(self.seed, function, self.functions[function], self.signatures[function], self.columns)
-        count = cases.Cases(self.pair, lambda kind, sql, why: self.found("functions", kind, [sql], why)).run(maker, wanted)
+        asker = cases.Cases(self.pair, lambda kind, sql, why: self.found("functions", kind, [sql], why))
+        count = collections.Counter()
+        for maker in cases.makers(function, self.functions[function]):
+            count.update(asker.run(maker(self.seed, function, self.functions[function], self.signatures[function], self.columns), wanted))
         self.count["functions"].update(count)
         if not count["equal"]:
             self.count["functions"]["without an equal answer"] += 1
@@ -81,7 +83,7 @@ class Conformance:
 
     def generator(self, area, chunk):
         # Of functions in the file alone: a new one does not change every statement of a seed.
-        known = {name: found for name, found in self.signatures.items() if name in self.kept}
+        known = {name: found for name, found in self.kept.items() if name in self.functions and cases.makers(name, self.functions[name]) == [cases.Maker]}
         made = generate.Generator(random.Random(f"{self.seed} {area} {chunk}"), [n for n in known if not self.functions[n]], [n for n in known if self.functions[n]])
         made.know(known)
         return made

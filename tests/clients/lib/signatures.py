@@ -161,7 +161,7 @@ def kept():
 def load(peer, wanted):
     """As `learn`, from the file of what was learned; what it does not have yet is learned now."""
     known = kept()
-    fresh = {name: aggregate for name, aggregate in wanted.items() if name not in known}
+    fresh = {name: aggregate for name, aggregate in wanted.items() if not known.get(name)}
     return {name: found for name, found in (known | (learn(peer, fresh) if fresh else {})).items() if name in wanted}
 
 

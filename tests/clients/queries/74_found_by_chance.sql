@@ -154,3 +154,7 @@ SELECT timeSeriesTagsToMap([('a', '\0'), ('b', 'x\0')], 'd', toFixedString('y', 
 SELECT timeSeriesExtractTag(timeSeriesTagsToGroup([('region', 'eu')]), toNullable('zone'));
 
 SELECT toDateTime64OrNull(toFixedString('', 6)), toDateTime64OrNull(''), arrayMap(t -> (t.1, t.2), tokenizeQuery('größe €'));
+
+-- Beside -If no tuple is Nullable.
+SELECT argAndMaxIf(ns, id, id > 999), simpleLinearRegressionIf(ni, i8, id > 999), argMaxIf((id, s), toNullable(id), b), anyIf(toNullable((1, 2)), id > 999), argAndMaxIfOrNull(ns, id, id > 999) FROM typed;
+SELECT finalizeAggregation(argAndMaxIfState(ns, id, b)), toTypeName(argAndMaxIfOrDefault(ns, i8, b)), toTypeName(randConstant(NULL)) FROM typed;

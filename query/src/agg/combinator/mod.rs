@@ -102,6 +102,8 @@ struct Treatment {
     skips: bool,
     /// Its result is NULL for a group without rows.
     null_result: bool,
+    /// Rows are left out by the condition of -If too, beside which ClickHouse makes no tuple Nullable.
+    conditional: bool,
     /// Some argument is `NULL` itself: no row counts.
     never: bool,
 }
@@ -208,7 +210,7 @@ impl Combined {
         let full: Vec<Type> = types.iter().map(unpacked).collect();
         let nulls = self.nulls();
         if nulls == AggregateNulls::Own {
-            return Treatment { seen: full, skips: false, null_result: false, never: false };
+            return Treatment { seen: full, skips: false, null_result: false, conditional: false, never: false };
         }
         // NULL as a condition is false, and makes no result Nullable, but where a group without rows has a result of its own.
         let apart = match self {
@@ -223,6 +225,7 @@ impl Combined {
         Treatment {
             skips: full.iter().any(Type::is_nullable),
             null_result: nulls == AggregateNulls::SkipNullable && counted.iter().any(Type::is_nullable),
+            conditional: apart,
             never: counted.iter().any(|t| matches!(t, Type::Nullable(n) if **n == Type::Nothing)),
             seen: full.iter().map(without_null).collect(),
         }
@@ -259,6 +262,7 @@ impl Combined {
         };
         match result {
             Type::Array(_) if t.never => Ok(Type::nullable(Type::Nothing)),
+            Type::Tuple(_) if t.conditional => Ok(result),
             result if t.null_result => or_null(result),
             result => Ok(result),
         }
