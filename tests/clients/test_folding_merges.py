@@ -70,15 +70,36 @@ def test_a_key_with_rows_in_several_groups_is_the_same_after_folding(db, engine)
     assert left == 50 if engine == "ReplacingMergeTree" else 50 < left < rows, "some keys are in both groups, and others are folded"
 
 
-def test_an_update_that_is_killed_changes_all_rows_or_none(server, db):
-    name = db.query("SELECT currentDatabase()").strip()
-    db.query("CREATE TABLE a (k UInt64, v UInt64) ENGINE = MergeTree ORDER BY k")
-    db.query("INSERT INTO a SELECT number, 0 FROM numbers(200000)")
+@pytest.mark.parametrize("engine, values, asked", [
+    ("CollapsingMergeTree(s)", ["10, 1", "10, -1", "20, 1"], "SELECT sum(s), sum(v * s) FROM {} WHERE k < 50"),
+    ("CoalescingMergeTree", ["10, 1", "20, 1", "NULL, 1"], "SELECT sum(v) FROM {} FINAL WHERE k < 50"),
+])
+def test_a_row_in_memory_keeps_those_of_another_group_apart(own, engine, values, asked):
+    """The second of three rounds goes to the group of what views fill. Many rows of one key flush a group: in some table the other."""
+    server = own("--memtable", "256KiB").start()
+    tables = {f"z{k}": k for k in range(100, 106)}
+    for name, filler in tables.items():
+        server.query(f"CREATE TABLE {name} (k UInt32, v Nullable(UInt32), s Int8) ENGINE = {engine} ORDER BY k {SOON}")
+        server.query(f"CREATE TABLE of_{name} AS {name} ENGINE = Null")
+        for n, row in enumerate(values):
+            server.query(f"CREATE MATERIALIZED VIEW fills TO {name} AS SELECT * FROM of_{name}" if n == 1 else "DROP VIEW IF EXISTS fills")
+            server.query(f"INSERT INTO {name} SELECT number, {row} FROM numbers(50)")
+        before = server.query(asked.format(name))
+        server.query(f"INSERT INTO {name} SELECT {filler}, 1, 1 FROM numbers(30000) SETTINGS optimize_on_insert = 0")
+    for name, filler in tables.items():
+        until(lambda: server.query(f"SELECT count() FROM {name} WHERE k = {filler}") == "1\n", limit=90, what=f"the folding of {name}")
+        assert server.query(asked.format(name)) == before, name
+
+
+def test_an_update_that_is_killed_changes_all_rows_or_none(own):
+    server = own("--data-groups", "8").start()
+    server.query("CREATE TABLE a (k UInt64, v UInt64) ENGINE = MergeTree ORDER BY k")
+    server.query("INSERT INTO a SELECT number, 0 FROM numbers(200000)")
     with concurrent.futures.ThreadPoolExecutor(1) as pool:
-        update = pool.submit(server.query, f"ALTER TABLE {name}.a UPDATE v = 1 WHERE 1", query_id=name)
-        until(lambda: update.done() or db.query("SELECT max(v) FROM a") == "1\n", what="the change of one group")
-        db.query(f"KILL QUERY WHERE query_id = '{name}'")
-    until(lambda: db.query("SELECT sum(v) FROM a") == "200000\n", what="the change of the other")
+        update = pool.submit(server.query, "ALTER TABLE a UPDATE v = 1 WHERE 1", query_id="update")
+        until(lambda: update.done() or server.query("SELECT max(v) FROM a") == "1\n", what="the change of one group")
+        server.query("KILL QUERY WHERE query_id = 'update'")
+    until(lambda: server.query("SELECT sum(v) FROM a") == "200000\n", what="the change of the others")
 
 
 def test_stopped_merges_fold_nothing_until_they_are_started(own):

@@ -26,6 +26,9 @@ pub(crate) struct Placed {
     pub stored: Vec<ColumnId>,
 }
 
+/// A table with a scope of its own, and the column of its rows' places.
+type WithPlaces<'q> = (Arc<TableSchema>, Plan, Rc<RefCell<Scan>>, Scope<'q>, Col);
+
 /// Values of the partition that is meant, by the column of the key.
 pub(crate) type Partition = Vec<(ColumnId, Value, Type)>;
 
@@ -49,12 +52,20 @@ impl Binder<'_> {
         Col { id: scan.borrow_mut().column(def.id, Access::Whole, &ty, || self.fresh()), ty }
     }
 
-    /// A table with a scope of its own, and the column of its rows' places.
-    pub(super) fn placed<'q>(
-        &self,
-        table: &TableSchema,
-        partition: &Partition,
-    ) -> Result<(Arc<TableSchema>, Plan, Rc<RefCell<Scan>>, Scope<'q>, Col)> {
+    /// [`Binder::with_places`] without the rows in memory, which came since the statement began.
+    pub(super) fn placed<'q>(&self, table: &TableSchema, partition: &Partition) -> Result<WithPlaces<'q>> {
+        let (schema, plan, scan, scope, place) = self.with_places(table, partition)?;
+        let plan = super::select::filter(plan, self.is_in_part(&place)?, "PARTITION")?;
+        Ok((schema, plan, scan, scope, place))
+    }
+
+    pub(super) fn is_in_part(&self, place: &Col) -> Result<Expr> {
+        let nowhere = Expr::literal(Value::bytes(NOWHERE), place.ty.clone());
+        call_named("notEquals", vec![column(place), nowhere], &self.env.context)
+    }
+
+    /// All rows of a partition; the place of those in memory is [`NOWHERE`].
+    pub(super) fn with_places<'q>(&self, table: &TableSchema, partition: &Partition) -> Result<WithPlaces<'q>> {
         let snapshot = self.env.snapshot(table.id)?;
         let schema = Arc::clone(snapshot.schema());
         let (mut plan, source) = self.stored_source(snapshot, Arc::clone(&schema.database), None);
@@ -65,10 +76,6 @@ impl Binder<'_> {
         let any = schema.stored_columns().next().ok_or_else(missing)?.id;
         let ty = Type::FixedString(PLACE_BYTES as u32);
         let place = Col { id: scan.borrow_mut().column(any, Access::Place, &ty, || self.fresh()), ty };
-        // Rows in memory came since the statement began.
-        let nowhere = Expr::literal(Value::bytes(NOWHERE), place.ty.clone());
-        let in_part = call_named("notEquals", vec![column(&place), nowhere], &self.env.context)?;
-        plan = super::select::filter(plan, in_part, "PARTITION")?;
         for (id, value, ty) in partition {
             let own = self.raw(&scan, schema.column(*id).ok_or_else(missing)?);
             let value = Expr::literal(value.clone(), ty.clone());

@@ -125,7 +125,13 @@ impl Binder<'_> {
         partition: &Partition,
         by: Option<&[ColumnId]>,
     ) -> Result<Placed> {
-        let (schema, plan, scan, mut scope, place) = self.placed(table, partition)?;
+        // Groups flush by themselves, so a row in memory may have come between two in parts. It stays, and keeps these apart.
+        let in_sequence = matches!(
+            table.engine.folding(),
+            Some(Folding::Collapsing | Folding::VersionedCollapsing | Folding::Coalescing)
+        );
+        let rows = if in_sequence && by.is_none() { Self::with_places } else { Self::placed };
+        let (schema, plan, scan, mut scope, place) = rows(self, table, partition)?;
         if let Some(by) = by {
             let apart = schema.partition_key.iter().filter(|id| !by.contains(id));
             let keys = by.iter().chain(apart).map(|id| Ok(self.raw(&scan, schema.column(*id).ok_or_else(missing)?)));
@@ -176,8 +182,8 @@ impl Binder<'_> {
         call_named("substring", vec![column(place), number(1), number(bytes as u64)], &self.env.context)
     }
 
-    /// The rows with a column for [`Made::group`] that differs for each row of a key that is in several groups. A row that is made of a
-    /// group's last values would hide later ones of another group.
+    /// The rows with a column for [`Made::group`] that differs for each row of a key that is in several groups, and for those that
+    /// came behind one in memory. A row that is made of a group's last values would hide later ones of another group.
     fn alone_where_spread(
         &self,
         schema: &TableSchema,
@@ -187,16 +193,26 @@ impl Binder<'_> {
     ) -> Result<(Plan, Col)> {
         let is_key = |id: &ColumnId| schema.sort_key.contains(id) || schema.partition_key.contains(id);
         let partition = offered.iter().filter(|(id, _)| is_key(id)).map(|(_, col)| column(col)).collect();
+        let arrival = schema.fold.as_ref().and_then(|fold| offered.iter().find(|(id, _)| *id == fold.arrival));
+        let arrival = column(&arrival.ok_or_else(missing)?.1);
+        let call = |name: &str, args: Vec<Expr>| call_named(name, args, &self.env.context);
+        let (in_part, group) = (self.is_in_part(&made.place)?, column(&made.group));
         let mut calls = Vec::new();
-        for extreme in ["min", "max"] {
-            let resolved = Arc::new(resolve(extreme, Vec::new(), &[Type::String])?);
-            let call = AggCall { resolved, args: vec![column(&made.group)] };
-            calls.push((Col { id: self.fresh(), ty: Type::String }, call, Frame::whole(Unit::Rows)));
-        }
-        let context = &self.env.context;
-        let in_one = call_named("equals", calls.iter().map(|(col, ..)| column(col)).collect(), context)?;
-        let value =
-            call_named("if", vec![in_one, column(&made.group), self.start_of(&made.place, PLACE_BYTES)?], context)?;
+        let mut of_key = |extreme: &str, value: Expr| -> Result<Expr> {
+            let resolved = Arc::new(resolve(extreme, Vec::new(), std::slice::from_ref(&value.ty))?);
+            let col = Col { id: self.fresh(), ty: resolved.result.clone() };
+            calls.push((col.clone(), AggCall { resolved, args: vec![value] }, Frame::whole(Unit::Rows)));
+            Ok(column(&col))
+        };
+        let (nothing, never) =
+            (Expr::literal(Value::bytes(""), Type::String), Expr::literal(Value::UInt(u64::MAX), Type::UInt64));
+        // NOWHERE is greater than any group.
+        let least_group = of_key("min", group.clone())?;
+        let greatest_group = of_key("max", call("if", vec![in_part.clone(), group.clone(), nothing])?)?;
+        let first_in_memory = of_key("min", call("if", vec![in_part, never, arrival.clone()])?)?;
+        let joins =
+            vec![call("equals", vec![least_group, greatest_group])?, call("less", vec![arrival, first_in_memory])?];
+        let value = call("if", vec![call("and", joins)?, group, self.start_of(&made.place, PLACE_BYTES)?])?;
         let col = Col { id: self.fresh(), ty: Type::String };
         let input = Plan::Window { input: input.into(), partition, order: Vec::new(), calls }.into();
         Ok((Plan::Extend { input, exprs: vec![(col.clone(), value)] }, col))
