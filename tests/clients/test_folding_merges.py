@@ -2,6 +2,7 @@
 import concurrent.futures
 import contextlib
 import http.client
+import pathlib
 import threading
 
 import pytest
@@ -92,14 +93,22 @@ def test_a_row_in_memory_keeps_those_of_another_group_apart(own, engine, values,
 
 
 def test_an_update_that_is_killed_changes_all_rows_or_none(own):
-    server = own("--data-groups", "8").start()
-    server.query("CREATE TABLE a (k UInt64, v UInt64) ENGINE = MergeTree ORDER BY k")
-    server.query("INSERT INTO a SELECT number, 0 FROM numbers(200000)")
+    """It is killed once its first command is in the log, while that group writes its part."""
+    server = own().start()
+    server.query("CREATE TABLE a (k UInt64, v UInt64, s String) ENGINE = MergeTree ORDER BY k")
+    server.query("INSERT INTO a SELECT number, 0, hex(sipHash128(number)) FROM numbers(300000)")
+    server.query("ALTER TABLE a DELETE WHERE v > 0")  # puts them into parts
+    folders = [group / "parts" for group in (pathlib.Path(server.data) / "groups").iterdir() if (group / "parts").is_dir()]
+
+    def files():
+        return {file for folder in [*folders, pathlib.Path(server.data) / "tmp"] for file in folder.iterdir()}
+
+    before = files()
     with concurrent.futures.ThreadPoolExecutor(1) as pool:
         update = pool.submit(server.query, "ALTER TABLE a UPDATE v = 1 WHERE 1", query_id="update")
-        until(lambda: update.done() or server.query("SELECT max(v) FROM a") == "1\n", what="the change of one group")
+        until(lambda: update.done() or files() - before, what="the first new part")
         server.query("KILL QUERY WHERE query_id = 'update'")
-    until(lambda: server.query("SELECT sum(v) FROM a") == "200000\n", what="the change of the others")
+    until(lambda: server.query("SELECT sum(v) FROM a") == "300000\n", what="the change of all rows")
 
 
 def test_stopped_merges_fold_nothing_until_they_are_started(own):
