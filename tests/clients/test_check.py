@@ -9,6 +9,7 @@ import pytest
 
 from lib.load import Connection, Request, make_table
 from lib.server import QueryError, binary
+from lib.stored import held
 from lib.wait import until
 
 NOBODY = 65534
@@ -33,15 +34,10 @@ def stopped(own):
         server.query(f"CREATE TABLE default.{table} (n UInt64, s String) ENGINE = MergeTree ORDER BY n")
         for i in range(3):
             server.query(f"INSERT INTO default.{table} SELECT number, repeat(toString(cityHash64(number)), 20) FROM numbers({i * 1000}, 1000)")
-    wait_for_parts(server)
+    until(lambda: held(server, "memtable") == 0, what="parts of all rows")
     assert server.stop() == 0, server.tail()
     assert check(server.data)[0] == 0
     return server
-
-
-def wait_for_parts(server):
-    for table in ("a", "b"):
-        until(lambda: server.query(f"SELECT count() > 0 FROM system.parts WHERE table = '{table}'") == "1\n", what=f"a part of {table}")
 
 
 def a_part(server, table):
