@@ -2,6 +2,7 @@
 
 use super::groups::{Group, Grouped};
 use super::{AGGREGATE, Aggregate};
+use crate::func::coerce::unpadded;
 use crate::func::num::illegal;
 use crate::state::{Reader, put_u64};
 use arrow::array::{ArrayRef, AsArray, BinaryViewArray};
@@ -107,11 +108,7 @@ impl Group for Texts {
     }
     fn add(&mut self, spec: &Spec, column: &ArrayRef, row: usize) -> Result<isize> {
         Ok(match &spec.ty {
-            Type::FixedString(_) => {
-                let text = column.as_fixed_size_binary().value(row);
-                let end = text.iter().rposition(|b| *b != 0).map_or(0, |last| last + 1);
-                self.push(spec, &text[..end])
-            }
+            Type::FixedString(_) => self.push(spec, unpadded(column.as_fixed_size_binary().value(row))),
             _ => self.push(spec, column.as_binary_view().value(row)),
         })
     }

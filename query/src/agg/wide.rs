@@ -89,7 +89,7 @@ impl Group for Sum {
     }
 }
 
-/// None before the first value.
+/// None before the first value. State: 32 bytes, or none.
 #[derive(Default)]
 struct Bits(Option<i256>);
 

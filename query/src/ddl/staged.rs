@@ -73,8 +73,8 @@ impl Staged {
         Err(Error::retry(Code::Aborted, "The table was emptied or dropped meanwhile"))
     }
 
-    /// Takes rows out of parts of the table, and brings all that were added in their place: at once in each group. False: a part was
-    /// dropped meanwhile, and nothing has changed.
+    /// Takes rows out of parts of the table, and brings all that were added in their place: at once in each group. False: as of
+    /// [`super::changes::commit`].
     pub fn replace(mut self, taken: BTreeMap<PartId, RowSet>) -> Result<bool> {
         let staged: Vec<GroupId> = self.groups.keys().copied().collect();
         staged.iter().try_for_each(|group| self.send(*group))?;

@@ -1,7 +1,7 @@
 //! Arrays as sets: their union, what not all of them have, one without another.
 
 use super::array::{BASE, bounds, choose, item, keys, lists};
-use super::coerce::coerce;
+use super::coerce::{coerce, unpadded};
 use super::num::*;
 use super::set_order::{Keys, Members};
 use super::{Arg, Call, Function, Nulls};
@@ -168,9 +168,7 @@ fn except(call: &Call<'_>) -> Result<ArrayRef> {
 
 /// A text without the zero bytes at its end.
 fn bare(text: Value) -> Option<Vec<u8>> {
-    let bytes = text.as_bytes()?;
-    let end = bytes.iter().rposition(|b| *b != 0).map_or(0, |last| last + 1);
-    bytes.get(..end).map(<[u8]>::to_vec)
+    Some(unpadded(text.as_bytes()?).to_vec())
 }
 
 fn remove(call: &Call<'_>) -> Result<ArrayRef> {

@@ -137,13 +137,17 @@ pub fn with_strings(ty: &Type) -> Type {
     }
 }
 
+/// A text without the zero bytes at its end, as a FixedString has them.
+pub fn unpadded(text: &[u8]) -> &[u8] {
+    let end = text.iter().rposition(|b| *b != 0).map_or(0, |last| last + 1);
+    text.get(..end).unwrap_or_default()
+}
+
 /// Fixed strings without the zero bytes at their ends.
 pub fn trimmed(array: &ArrayRef) -> ArrayRef {
     let mut out = arrow::array::BinaryViewBuilder::with_capacity(array.len());
     for text in array.as_fixed_size_binary().iter() {
-        let text = text.unwrap_or_default();
-        let end = text.iter().rposition(|b| *b != 0).map_or(0, |p| p + 1);
-        out.append_value(text.get(..end).unwrap_or_default());
+        out.append_value(unpadded(text.unwrap_or_default()));
     }
     Arc::new(out.finish())
 }

@@ -327,8 +327,7 @@ fn as_bytes(array: &ArrayRef, ty: &Type, trim: bool) -> Result<ArrayRef> {
     let mut out = arrow::array::BinaryViewBuilder::with_capacity(array.len());
     for i in 0..array.len() {
         let v = if fixed { array.as_fixed_size_binary().value(i) } else { array.as_binary_view().value(i) };
-        let end = v.iter().rposition(|b| *b != 0).map_or(0, |p| p + 1);
-        out.append_value(v.get(..end).unwrap_or_default());
+        out.append_value(super::coerce::unpadded(v));
     }
     Ok(std::sync::Arc::new(out.finish()))
 }
@@ -471,7 +470,7 @@ fn scalar(a: &ArrayRef, ta: &Type, b: &ArrayRef, tb: &Type, inside: bool) -> Res
     Ok(match (&x, &y) {
         (Bytes(x), Bytes(y)) => {
             let trim = |v: &[u8], t: &Type| match t.base() {
-                Type::FixedString(_) => v.iter().rposition(|b| *b != 0).map_or(0, |p| p + 1),
+                Type::FixedString(_) => super::coerce::unpadded(v).len(),
                 _ => v.len(),
             };
             Some(x[..trim(x, ta)].cmp(&y[..trim(y, tb)]))

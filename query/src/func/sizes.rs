@@ -173,8 +173,12 @@ fn round_down(call: &Call<'_>) -> Result<ArrayRef> {
             values.iter().map(|v| bounds.partition_point(|b| b <= v).saturating_sub(1) as u32).collect::<Vec<u32>>()
         }};
     }
-    let exact = |column| super::wide::numbers(column, call.result);
-    let places = if call.result.is_float() { places!(natives::<f64>) } else { places!(exact) };
+    let wide = |column| super::wide::numbers(column, call.result);
+    let places = match call.result {
+        ty if ty.is_float() => places!(natives::<f64>),
+        ty if ty.is_wide() => places!(wide),
+        _ => places!(wides),
+    };
     let taken = arrow::compute::take(&bounds, &UInt32Array::from(places), None).map_err(crate::expr::internal)?;
     if !call.result.is_float() {
         return Ok(taken);

@@ -1,6 +1,7 @@
 //! Tags of time series as PromQL's operators change them. A query numbers each set of tags that it meets: such a group of tags is
 //! quick to compare. The empty set is group 0.
 
+use super::coerce::unpadded;
 use super::num::{array, illegal, vals};
 use super::search::regex_of;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
@@ -319,17 +320,12 @@ fn tags_type(args: &[Arg], function: &str) -> Result<()> {
     }
 }
 
-/// A text without the zero bytes at its end, as a FixedString has them.
-fn unpadded(text: &Value) -> &[u8] {
-    let bytes = text.as_bytes().unwrap_or_default();
-    &bytes[..bytes.iter().rposition(|b| *b != 0).map_or(0, |last| last + 1)]
-}
-
 /// A row's tags, of the arguments from `from` on.
 fn tags_of(call: &Call<'_>, from: usize, row: usize, function: &str) -> Result<Tags> {
     let mut tags = BTreeMap::new();
     let mut add = |name: &Value, value: &Value| {
-        let (name, value) = (unpadded(name), unpadded(value));
+        let (name, value) =
+            (unpadded(name.as_bytes().unwrap_or_default()), unpadded(value.as_bytes().unwrap_or_default()));
         if name.is_empty() {
             return Err(nameless(function));
         }
