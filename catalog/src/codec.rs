@@ -66,6 +66,11 @@ fn frame(magic: [u8; 8], body: &[u8]) -> Vec<u8> {
     out
 }
 
+/// A frame of the same magic and body whose header is right.
+pub(crate) fn resealed(bytes: &[u8]) -> Vec<u8> {
+    frame(bytes.first_chunk().copied().unwrap_or_default(), bytes.get(HEADER..).unwrap_or_default())
+}
+
 fn unframe<'a>(what: &str, magic: [u8; 8], bytes: &'a [u8]) -> Result<&'a [u8]> {
     let Some((header, body)) = bytes.split_first_chunk::<HEADER>() else {
         return Err(corrupt(format!("{what}: {} bytes, a header is {HEADER}", bytes.len())));

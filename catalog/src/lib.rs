@@ -10,8 +10,14 @@ mod state;
 pub use codec::{Stamped, decode_command, encode_command};
 pub use state::{CatalogState, DEFAULT_DATABASE, RESERVED_DATABASES};
 
-/// What a fuzzer calls: decodes `bytes` as a snapshot and as a command; must neither panic nor allocate without bound.
+/// What a fuzzer calls: decodes `bytes` as a snapshot and as a command, as they are and with the length and hash of their body made
+/// right; must neither panic nor allocate without bound.
 pub fn fuzz_decode(bytes: &[u8]) {
+    decode_both(bytes);
+    decode_both(&codec::resealed(bytes));
+}
+
+fn decode_both(bytes: &[u8]) {
     if let Ok(state) = CatalogState::decode(bytes) {
         assert_eq!(CatalogState::decode(&state.encode()).as_ref(), Ok(&state), "a snapshot changes when written again");
     }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use olly_fuzz::Target;
+use olly_types::catalog::CatalogCommand;
 use olly_types::command::{Command, Entry, Request, Schemas, SourcePosition};
 use olly_types::ids::{GroupId, LogIndex, PartId, RequestId, SchemaVersion, TableId, TenantId, UnixNanos};
 use olly_types::port::CatalogView;
@@ -42,8 +43,19 @@ fn files_of_a_node() {
 
 #[test]
 fn catalog() {
-    let state = olly_catalog::CatalogState::default().encode();
-    Target::new("catalog", vec![state])
+    let mut state = olly_catalog::CatalogState::default();
+    let mut seeds = vec![state.encode()];
+    let create = |table: &Arc<TableSchema>| CatalogCommand::CreateTable {
+        table: Box::new(TableSchema::clone(table)),
+        if_not_exists: false,
+    };
+    let first = CatalogCommand::Initialize { cluster: 7, data_groups: 2 };
+    for command in [first].into_iter().chain(Tables::new().0.iter().take(3).map(create)) {
+        state.apply(&command).unwrap();
+        let stamped = olly_catalog::Stamped { proposed_at: UnixNanos(5), command };
+        seeds.extend([state.encode(), olly_catalog::encode_command(&stamped).unwrap()]);
+    }
+    Target::new("catalog", seeds)
         .words(&[b"{", b"}", b"[", b"]", b"\"", b":", b",", b"null"])
         .run(olly_catalog::fuzz_decode);
 }
@@ -180,7 +192,12 @@ fn batch() {
         batch.encode(&written, &mut bytes).unwrap();
         bytes
     };
-    Target::new("batch", vec![seed(1), seed(7), seed(300)]).run(|input| {
+    // One row each, whose few bytes say that ten million empty values follow: the dictionary of c6, and the outer list of c10.
+    let ten_million = [0x80, 0x80, 0x80, 0x05];
+    let texts = [&[1, 1, 7, 0, 0][..], &ten_million, &[0, 0, 1, 0, 1, 0]].concat();
+    let lists = [&[1, 1, 11, 0, 0, 1][..], &[0x80, 0x80, 0x80, 0x08], &[0, 1, 0, 0]].concat();
+    assert!([&texts, &lists].iter().all(|many| Batch::decode(&written, many).is_ok()));
+    Target::new("batch", vec![seed(1), seed(7), seed(300), texts, lists]).run(|input| {
         let _ = Batch::decode(&other, input);
         // What is read can be written and read again.
         let Ok(batch) = Batch::decode(&written, input) else { return };
@@ -188,7 +205,8 @@ fn batch() {
             assert_eq!(column.array.len(), batch.rows, "{}", def.name);
         }
         let mut again = Vec::new();
-        if batch.encode(&written, &mut again).is_ok() {
+        // The cap is the decoder's: writing takes several words for each value.
+        if batch.memory_bytes() <= olly_types::limits::ENTRY_BYTES && batch.encode(&written, &mut again).is_ok() {
             Batch::decode(&written, &again).unwrap();
         }
     });

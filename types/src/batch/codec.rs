@@ -6,7 +6,7 @@
 //!
 //! Invariant: what is read has the type asked for, valid offsets and keys, and takes no more memory than the input's room.
 
-use super::input::{Input, damaged, pack, put_varint, unpack};
+use super::input::{Input, damaged, offsets_of, pack, put_varint, unpack};
 use super::stored::{invalid, trimmed};
 use super::{floats, ints, texts};
 use crate::error::Result;
@@ -165,17 +165,10 @@ pub(super) fn decode(input: &mut Input<'_>, data: &DataType, rows: usize) -> Res
             Arc::new(BinaryArray::try_new(offsets, Buffer::from_vec(texts.bytes), nulls).map_err(invalid)?)
         }
         DataType::List(item) => {
-            let lengths: Vec<u32> = ints::decode(input, rows)?;
-            let mut ends = Vec::with_capacity(rows + 1);
-            let mut total = 0i32;
-            ends.push(0);
-            for length in lengths {
-                let end = i32::try_from(length).ok().and_then(|l| total.checked_add(l));
-                total = end.ok_or_else(|| damaged(format!("batch has a list of {length} items")))?;
-                ends.push(total);
-            }
-            input.room(total as usize, 1)?;
-            let items = decode(input, item.data_type(), total as usize)?;
+            let ends = offsets_of(ints::decode(input, rows)?, |length| Ok(length as usize))?;
+            let total = ends.last().map_or(0, |end| *end as usize);
+            input.room(total, 1)?;
+            let items = decode(input, item.data_type(), total)?;
             Arc::new(ListArray::try_new(Arc::clone(item), offsets(ends), items, nulls).map_err(invalid)?)
         }
         DataType::Struct(fields) => {

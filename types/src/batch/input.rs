@@ -67,6 +67,21 @@ impl<'a> Input<'a> {
     }
 }
 
+/// The offsets, one more and from 0, of values whose lengths `length` tells from a number each. They take the place of the
+/// numbers, which is all that the room has paid for.
+pub(super) fn offsets_of(mut numbers: Vec<i32>, mut length: impl FnMut(i32) -> Result<usize>) -> Result<Vec<i32>> {
+    let mut end = 0i32;
+    for number in &mut numbers {
+        let length = length(std::mem::replace(number, end))?;
+        let next = i32::try_from(length).ok().and_then(|length| end.checked_add(length));
+        end =
+            next.ok_or_else(|| damaged(format!("batch has a value of length {length} behind {end} in one column")))?;
+    }
+    numbers.reserve_exact(1);
+    numbers.push(end);
+    Ok(numbers)
+}
+
 pub(super) fn damaged(message: String) -> Error {
     Error::new(Code::CorruptedData, message)
 }

@@ -8,7 +8,7 @@
 //!
 //! Invariant: bytes come back; the form depends on the strings alone.
 
-use super::input::{Input, damaged, put_varint};
+use super::input::{Input, damaged, offsets_of, put_varint};
 use super::ints;
 use crate::error::Result;
 use std::collections::HashMap;
@@ -93,29 +93,27 @@ fn digit_value(digit: u8) -> u8 {
 
 /// Reads `n` strings.
 pub(super) fn decode(input: &mut Input<'_>, n: usize) -> Result<Texts> {
-    let mut out = Texts { offsets: vec![0], bytes: Vec::new() };
     if n == 0 {
-        return Ok(out);
+        return Ok(Texts { offsets: vec![0], bytes: Vec::new() });
     }
     match input.u8()? {
         DICTIONARY => {
             let k = input.count()?;
             let tag = input.u8()?;
             let values = decode_values(input, tag, k)?;
-            let codes: Vec<u32> = ints::decode(input, n)?;
+            let codes: Vec<i32> = ints::decode(input, n)?;
             let mut length = 0usize;
             for code in &codes {
                 length = length.saturating_add(values.get(*code)?.len());
             }
             input.room(length, 1)?;
-            check_length(length)?;
-            out.bytes.reserve_exact(length);
-            out.offsets.reserve_exact(n);
-            for code in codes {
-                out.bytes.extend_from_slice(values.get(code)?);
-                out.offsets.push(out.bytes.len() as i32);
-            }
-            Ok(out)
+            let mut bytes = Vec::with_capacity(length);
+            let offsets = offsets_of(codes, |code| {
+                let value = values.get(code)?;
+                bytes.extend_from_slice(value);
+                Ok(value.len())
+            })?;
+            Ok(Texts { offsets, bytes })
         }
         tag => decode_values(input, tag, n),
     }
@@ -126,15 +124,8 @@ fn decode_values(input: &mut Input<'_>, tag: u8, n: usize) -> Result<Texts> {
         return Err(damaged(format!("batch has strings of unknown form {tag}")));
     }
     let digits = if tag == HEX { 2 } else { 1 };
-    let lengths: Vec<u32> = ints::decode(input, n)?;
-    let mut offsets = Vec::with_capacity(n + 1);
-    offsets.push(0);
-    let mut total = 0usize;
-    for length in lengths {
-        total = total.saturating_add((length as usize).saturating_mul(digits));
-        check_length(total)?;
-        offsets.push(total as i32);
-    }
+    let offsets = offsets_of(ints::decode(input, n)?, |length| Ok((length as usize).saturating_mul(digits)))?;
+    let total = offsets.last().map_or(0, |end| *end as usize);
     input.room(total, 1)?;
     let packed = input.take(total / digits)?;
     let bytes = if tag == HEX {
@@ -147,17 +138,10 @@ fn decode_values(input: &mut Input<'_>, tag: u8, n: usize) -> Result<Texts> {
     Ok(Texts { offsets, bytes })
 }
 
-fn check_length(length: usize) -> Result<()> {
-    match i32::try_from(length) {
-        Ok(_) => Ok(()),
-        Err(_) => Err(damaged(format!("batch has strings of {length} bytes in one column"))),
-    }
-}
-
 impl Texts {
-    fn get(&self, i: u32) -> Result<&[u8]> {
+    fn get(&self, i: i32) -> Result<&[u8]> {
         let missing = || damaged(format!("batch has no string {i}"));
-        let i = i as usize;
+        let i = usize::try_from(i).map_err(|_| missing())?;
         let (from, to) = self.offsets.get(i).zip(self.offsets.get(i + 1)).ok_or_else(missing)?;
         self.bytes.get(*from as usize..*to as usize).ok_or_else(missing)
     }
