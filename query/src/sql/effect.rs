@@ -1,6 +1,5 @@
 //! What a statement does, told from its words alone: where it runs, and whether it may be broken off, is decided before it is parsed.
 
-use super::DEFAULT_MAX_QUERY_SIZE;
 use super::lexer::{Lexer, TokenKind};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,7 +16,7 @@ const READING: [&str; 7] = ["SELECT", "FROM", "SHOW", "DESC", "DESCRIBE", "EXPLA
 impl Effect {
     /// Of the statement that a text begins with; comments and parentheses before it do not count.
     pub fn of(text: &[u8]) -> Effect {
-        let mut lexer = Lexer::new(text, 0, DEFAULT_MAX_QUERY_SIZE);
+        let mut lexer = Lexer::new(text, 0, 0);
         let tokens = std::iter::repeat_with(|| lexer.next_token());
         let mut tokens = tokens.skip_while(|t| t.kind == TokenKind::LParen).map(|t| {
             let word = text.get(t.start as usize..t.end as usize).filter(|_| t.kind == TokenKind::BareWord);
@@ -83,6 +82,10 @@ mod tests {
             ("WITH 'INSERT INTO' AS insert SELECT insert", Effect::Reads),
             ("-- SELECT\nINSERT INTO t VALUES (1)", Effect::Inserts),
             ("WITH q AS (SELECT 1) INSERT INTO t SELECT * FROM q", Effect::Inserts),
+            (
+                &format!("WITH 1 AS x SELECT x IN ({}1)", "1, ".repeat(crate::sql::DEFAULT_MAX_QUERY_SIZE)),
+                Effect::Reads,
+            ),
             ("WITH 'open", Effect::Other),
             ("SELECTED", Effect::Other),
             ("DROP TABLE t", Effect::Other),
