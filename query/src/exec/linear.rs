@@ -9,6 +9,7 @@ use super::QueryEnv;
 use super::array_join::ArrayJoin;
 use super::project::ProjectExec;
 use super::rows::{Rows, extension};
+use crate::plan::udf::{ExprUdf, to_df};
 use datafusion::catalog::{Session, TableProvider};
 use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::datasource::source_as_provider;
@@ -152,7 +153,7 @@ impl<'p> Linear<'p> {
         let query = Query { state, env };
         let mut built = self.source.operators(query).await?;
         for step in self.steps.into_iter().rev() {
-            env.cancel.check().map_err(crate::plan::udf::to_df)?;
+            env.cancel.check().map_err(to_df)?;
             built = match step {
                 Step::Project(values) => built.project(&values)?,
                 Step::Aggregate(keys, calls) => built.aggregate(&keys, &calls)?,
@@ -298,12 +299,17 @@ impl<'p, 's> Built<'p, 's> {
             Expr::ScalarFunction(call) => {
                 let args = call.args.iter().map(|arg| self.expr(arg)).collect::<DfResult<_>>()?;
                 let options = Arc::clone(self.query.state.config().options());
-                Ok(Arc::new(ScalarFunctionExpr::try_new(
-                    Arc::clone(&call.func),
-                    args,
-                    &self.operator.schema(),
-                    options,
-                )?))
+                let function = Arc::clone(&call.func);
+                Ok(Arc::new(match call.func.inner().downcast_ref::<ExprUdf>() {
+                    Some(ours) => ScalarFunctionExpr::new(
+                        call.name(),
+                        function,
+                        args,
+                        ours.field("expr").map_err(to_df)?,
+                        options,
+                    ),
+                    None => ScalarFunctionExpr::try_new(function, args, &self.operator.schema(), options)?,
+                }))
             }
             other => Err(missing(other.variant_name())),
         }

@@ -16,7 +16,7 @@ use crate::plan::{Bound, Order, Output, Plan, Width};
 use arrow::array::RecordBatch;
 use async_trait::async_trait;
 use datafusion::execution::disk_manager::DiskManagerBuilder;
-use datafusion::execution::runtime_env::RuntimeEnvBuilder;
+use datafusion::execution::runtime_env::RuntimeEnv;
 use datafusion::execution::session_state::{SessionState, SessionStateBuilder};
 use datafusion::logical_expr::LogicalPlan;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
@@ -26,8 +26,8 @@ use futures::StreamExt;
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result, limits};
 use std::collections::VecDeque;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, LazyLock};
 use std::time::Instant;
 use tokio::sync::mpsc;
 
@@ -124,11 +124,13 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
     let limit = spill_limit(env)?;
     let spill = env.spill.get_or_init(|| Arc::new(Spill::new(env.shared.spill.clone(), limit)));
     let disk = DiskManagerBuilder::default().with_temp_file_factory(Arc::clone(spill) as Arc<_>);
-    let runtime = RuntimeEnvBuilder::new()
-        .with_memory_pool(Arc::new(BudgetPool::new(Arc::clone(&env.memory))))
-        .with_disk_manager_builder(disk)
-        .build_arc()
-        .map_err(from_df)?;
+    // Its caches of files and its object stores are never used, and take a query's time to make.
+    static UNUSED: LazyLock<RuntimeEnv> = LazyLock::new(RuntimeEnv::default);
+    let runtime = Arc::new(RuntimeEnv {
+        memory_pool: Arc::new(BudgetPool::new(Arc::clone(&env.memory))),
+        disk_manager: Arc::new(disk.build().map_err(from_df)?),
+        ..UNUSED.clone()
+    });
     let mut physical = super::rules::physical(&env.cancel);
     if order != Order::Free {
         // DataFusion takes sorts away that no operator asks for; where a subquery is sorted, ClickHouse's aggregates see that order.

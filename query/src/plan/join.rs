@@ -1,6 +1,7 @@
 //! Joins, lowered: keys become columns of both sides first, and rows without a partner get what ClickHouse has for them.
 
 use super::lower::{Lower, df};
+use super::nodes::Steps;
 use super::udf::{ExprUdf, df_column, df_expr, local};
 use super::{Col, Join, Nulls, Plan, column_name};
 use crate::exec::match_join::MatchJoin;
@@ -72,7 +73,7 @@ impl Lower<'_> {
             let left = left_columns.iter().any(|l| l.id == *of);
             list.push(if left { df_column(&column_name(*of)).alias(column_name(c.id)) } else { empty(c, Value::Null) });
         }
-        LogicalPlanBuilder::from(plan).project(list).and_then(LogicalPlanBuilder::build).map_err(df)
+        plan.project(list)
     }
 
     /// The plan with its keys as columns, and their names.
@@ -89,7 +90,7 @@ impl Lower<'_> {
             list.push(df_expr(&self.as_key(key)?, &self.context).alias(&name));
             names.push(name);
         }
-        let plan = LogicalPlanBuilder::from(plan).project(list).and_then(LogicalPlanBuilder::build).map_err(df)?;
+        let plan = plan.project(list)?;
         Ok((plan, names))
     }
 
@@ -114,6 +115,6 @@ impl Lower<'_> {
         if !changed && schema.fields().len() == list.len() {
             return Ok(plan);
         }
-        LogicalPlanBuilder::from(plan).project(list).and_then(LogicalPlanBuilder::build).map_err(df)
+        plan.project(list)
     }
 }

@@ -5,6 +5,7 @@
 mod window;
 
 use super::join::Parts;
+use super::nodes::{self, Steps};
 use super::udaf::AggUdf;
 use super::udf::{df_column, df_expr, df_predicate};
 use super::{AggCall, Col, GroupingSets, Plan, SortKey, column_name};
@@ -18,7 +19,7 @@ use crate::func::internal::sort_type;
 use crate::func::{EvalContext, registry};
 use arrow::array::RecordBatch;
 use arrow::datatypes::{Field, Schema};
-use datafusion::datasource::{MemTable, provider_as_source};
+use datafusion::datasource::MemTable;
 use datafusion::logical_expr::{
     AggregateUDF, Expr as DfExpr, Extension, LogicalPlan, LogicalPlanBuilder, ScalarUDF, SortExpr, Union, lit,
 };
@@ -83,7 +84,7 @@ impl<'a> Lower<'a> {
             .enumerate()
             .map(|(i, c)| df_column(&column_name(c.id)).alias(format!("o{i}")))
             .collect();
-        LogicalPlanBuilder::from(plan).project(exprs).and_then(LogicalPlanBuilder::build).map_err(df)
+        plan.project(exprs)
     }
 
     fn call(&self, name: &str, arg: Expr, ty: Type) -> Result<Expr> {
@@ -101,13 +102,11 @@ impl<'a> Lower<'a> {
 
     pub fn plan(&self, plan: &Plan) -> Result<LogicalPlan> {
         self.env.cancel.check()?;
-        let build =
-            |b: datafusion::common::Result<LogicalPlanBuilder>| b.and_then(LogicalPlanBuilder::build).map_err(df);
         match plan {
-            Plan::One => build(Ok(LogicalPlanBuilder::empty(true))),
+            Plan::One => LogicalPlanBuilder::empty(true).build().map_err(df),
             Plan::Numbers { id, start, count } => {
                 let table = NumbersTable::new(&column_name(*id), *start, *count, Arc::clone(self.env));
-                build(LogicalPlanBuilder::scan(self.temporary(), provider_as_source(Arc::new(table)), None))
+                nodes::scan(self.temporary(), Arc::new(table))
             }
             Plan::Values { columns, arrays, rows } => {
                 let fields: Vec<Field> = columns.iter().map(|c| field(&column_name(c.id), &c.ty)).collect();
@@ -116,21 +115,21 @@ impl<'a> Lower<'a> {
                 let batch = RecordBatch::try_new_with_options(Arc::clone(&schema), arrays.clone(), &options)
                     .map_err(crate::expr::internal)?;
                 let table = MemTable::try_new(schema, vec![vec![batch]]).map_err(df)?;
-                build(LogicalPlanBuilder::scan(self.temporary(), provider_as_source(Arc::new(table)), None))
+                nodes::scan(self.temporary(), Arc::new(table))
             }
             Plan::Made { columns, rows } => {
                 let table = Arc::new(MadeTable::new(columns, rows, self.env));
-                build(LogicalPlanBuilder::scan(self.temporary(), provider_as_source(table), None))
+                nodes::scan(self.temporary(), table)
             }
             Plan::Scan(scan) => {
                 let scan = scan.borrow();
                 let table = ScanTable::new(&scan, Arc::clone(self.env));
-                build(LogicalPlanBuilder::scan(self.temporary(), provider_as_source(Arc::new(table)), None))
+                nodes::scan(self.temporary(), Arc::new(table))
             }
             Plan::Filter { input, predicate } => {
                 let mut conjuncts = Vec::new();
                 conjuncts_of(predicate, &mut conjuncts);
-                let below = match &**input {
+                let mut plan = match &**input {
                     Plan::Fold { input, fold } => {
                         let constant = crate::bind::constant(fold);
                         let of_key = |e: &&&Expr| {
@@ -143,10 +142,9 @@ impl<'a> Lower<'a> {
                     }
                     input => self.plan(input)?,
                 };
-                let mut builder = LogicalPlanBuilder::from(below);
                 match predicate.as_literal() {
                     Some(v) if *v == Value::Null || v.as_i128() == Some(0) || *v == Value::Float(0.0) => {
-                        let schema = Arc::clone(builder.schema());
+                        let schema = Arc::clone(plan.schema());
                         return Ok(LogicalPlan::EmptyRelation(datafusion::logical_expr::EmptyRelation {
                             produce_one_row: false,
                             schema,
@@ -157,7 +155,7 @@ impl<'a> Lower<'a> {
                 let (random, plain): (Vec<&Expr>, Vec<&Expr>) =
                     conjuncts.into_iter().partition(|c| c.columns().is_empty() && !c.deterministic());
                 if let Some(all) = plain.into_iter().map(|c| self.predicate(c)).reduce(DfExpr::and) {
-                    builder = builder.filter(all).map_err(df)?;
+                    plan = plan.filter(all)?;
                 }
                 // What reads no column would go below groups and folds, where there are other rows; a column that is made here
                 // stays.
@@ -170,29 +168,29 @@ impl<'a> Lower<'a> {
                         list.push(self.predicate(condition).alias(&name));
                         made.push(df_column(&name));
                     }
-                    builder = builder.project(list).map_err(df)?;
+                    plan = plan.project(list)?;
                     if let Some(all) = made.into_iter().reduce(DfExpr::and) {
-                        builder = builder.filter(all).map_err(df)?;
+                        plan = plan.filter(all)?;
                     }
-                    builder = builder.project(own).map_err(df)?;
+                    plan = plan.project(own)?;
                 }
-                build(Ok(builder))
+                Ok(plan)
             }
             Plan::Project { input, exprs } => {
                 let input = self.plan(input)?;
                 let list: Vec<DfExpr> =
                     exprs.iter().map(|(c, e)| df_expr(e, &self.context).alias(column_name(c.id))).collect();
-                build(LogicalPlanBuilder::from(input).project(list))
+                input.project(list)
             }
             Plan::Extend { input, exprs } => {
                 let mut list: Vec<DfExpr> = input.columns().iter().map(|c| df_column(&column_name(c.id))).collect();
                 list.extend(exprs.iter().map(|(c, e)| df_expr(e, &self.context).alias(column_name(c.id))));
-                build(LogicalPlanBuilder::from(self.plan(input)?).project(list))
+                self.plan(input)?.project(list)
             }
             Plan::ArrayJoin { input, arrays, lengths } => {
                 let mut list: Vec<DfExpr> = input.columns().iter().map(|c| df_column(&column_name(c.id))).collect();
                 list.extend(arrays.iter().map(|(c, e)| df_expr(e, &self.context).alias(column_name(c.id))));
-                let below = build(LogicalPlanBuilder::from(self.plan(input)?).project(list))?;
+                let below = self.plan(input)?.project(list)?;
                 let items = arrays.iter().map(|(c, _)| (column_name(c.id), c.ty.clone())).collect();
                 let node = ArrayJoin::new(below, items, *lengths).map_err(df)?;
                 Ok(LogicalPlan::Extension(Extension { node: Arc::new(node) }))
@@ -220,7 +218,8 @@ impl<'a> Lower<'a> {
                 }))
             }
             Plan::Limit { input, skip, fetch } => {
-                build(LogicalPlanBuilder::from(self.plan(input)?).limit(rows(*skip), fetch.map(rows)))
+                let limit = LogicalPlanBuilder::from(self.plan(input)?).limit(rows(*skip), fetch.map(rows));
+                limit.and_then(LogicalPlanBuilder::build).map_err(df)
             }
             Plan::Totals { input, sums, states, sets } => self.totals(input, sums, states, *sets),
             Plan::Fill { input, prefix, columns, interpolate } => self.fill(input, prefix, columns, interpolate),
@@ -332,7 +331,7 @@ impl<'a> Lower<'a> {
             return self.plan(&Plan::Values { columns: vec![column.clone()], arrays: vec![count], rows: 1 });
         }
         let below = input;
-        let input = self.plan(input)?;
+        let mut plan = self.plan(input)?;
         let mut before: Vec<DfExpr> = Vec::new();
         let mut groups: Vec<(Key, Type)> = Vec::new();
         for (_, e) in keys {
@@ -394,9 +393,8 @@ impl<'a> Lower<'a> {
             let udf = if states.is_empty() { udf } else { udf.with_state() };
             calls.push(Arc::new(AggregateUDF::new_from_impl(udf)).call(args).alias(column_name(c.id)));
         }
-        let mut builder = LogicalPlanBuilder::from(input);
         if !before.is_empty() {
-            builder = builder.project(before).map_err(df)?;
+            plan = plan.project(before)?;
         }
         let mut group_exprs: Vec<DfExpr> = Vec::with_capacity(groups.len());
         for (i, (group, _)) in groups.iter().enumerate() {
@@ -408,10 +406,10 @@ impl<'a> Lower<'a> {
         if let Some(sets) = sets {
             group_exprs = vec![super::lower_groups::grouping_sets(&group_exprs, sets)];
         }
-        builder = builder.aggregate(group_exprs, calls).map_err(df)?;
+        plan = plan.aggregate(group_exprs, calls)?;
         if let Some(name) = counted {
             // Of the count always true: it is not dropped as one that nobody reads.
-            builder = builder.filter(df_column(&name).gt(lit(0u64))).map_err(df)?;
+            plan = plan.filter(df_column(&name).gt(lit(0u64)))?;
         }
         if let Some(packed) = &packed {
             let own = |(i, (group, _)): (usize, &(Key, Type))| match packed.key(i) {
@@ -420,11 +418,11 @@ impl<'a> Lower<'a> {
             };
             let mut list: Vec<DfExpr> = groups.iter().enumerate().map(own).collect();
             list.extend(aggs.iter().map(|(c, _)| df_column(&column_name(c.id))));
-            builder = builder.project(list).map_err(df)?;
+            plan = plan.project(list)?;
         }
         if let Some(sets) = sets {
             let groups = groups.iter_mut().map(|(g, _)| g).zip(keys.iter().map(|(c, _)| c));
-            builder = builder.project(self.without_masks(groups, aggs, sets)?).map_err(df)?;
+            plan = plan.project(self.without_masks(groups, aggs, sets)?)?;
         }
         let mut after: Vec<DfExpr> = Vec::new();
         for ((c, _), (group, key)) in keys.iter().zip(&groups) {
@@ -435,7 +433,7 @@ impl<'a> Lower<'a> {
             states => self.with_states(aggs, states, &mut after)?,
         }
         after.extend(sets.map(|s| df_column(&column_name(s.id))));
-        builder.project(after).and_then(LogicalPlanBuilder::build).map_err(df)
+        plan.project(after)
     }
 
     /// What is sorted in place of a key.
@@ -466,20 +464,19 @@ impl<'a> Lower<'a> {
         let mut list: Vec<DfExpr> = columns.iter().map(|c| df_column(&column_name(c.id))).collect();
         let sorts = self.sort_columns(keys, &mut list)?;
         let extra = list.len() > columns.len();
-        let mut rows = self.plan(input)?;
+        let mut plan = self.plan(input)?;
         if fetch.is_none() {
-            rows = self.kept(rows, Keeper::Sort)?;
+            plan = self.kept(plan, Keeper::Sort)?;
         }
-        let mut builder = LogicalPlanBuilder::from(rows);
         if extra {
-            builder = builder.project(list).map_err(df)?;
+            plan = plan.project(list)?;
         }
-        builder = builder.sort_with_limit(sorts, fetch).map_err(df)?;
+        plan = plan.sort(sorts, fetch)?;
         if extra {
             let kept: Vec<DfExpr> = columns.iter().map(|c| df_column(&column_name(c.id))).collect();
-            builder = builder.project(kept).map_err(df)?;
+            plan = plan.project(kept)?;
         }
-        builder.build().map_err(df)
+        Ok(plan)
     }
 
     /// The columns by which rows are sorted: equal where the keys are. Those that are no columns yet are put into `list`.

@@ -2,6 +2,7 @@
 
 use super::cut::Cut;
 use super::lower::{Lower, df};
+use super::nodes::Steps;
 use super::udf::{df_column, df_expr};
 use super::{Col, ColId, Fold, Plan, SortKey, column_name};
 use crate::exec::fill::Fill;
@@ -15,7 +16,7 @@ use crate::exec::rows::{RowOperator, Rows};
 use crate::exec::set_operation::SetOperation;
 use crate::exec::totals::{AddTotals, Sums};
 use crate::expr::{Expr, ExprKind};
-use datafusion::logical_expr::{Expr as DfExpr, Extension, LogicalPlan, LogicalPlanBuilder};
+use datafusion::logical_expr::{Expr as DfExpr, Extension, LogicalPlan};
 use olly_types::Result;
 use std::sync::Arc;
 
@@ -29,11 +30,7 @@ impl Lower<'_> {
         let own = inputs.first().map(|i| i.own.clone()).unwrap_or_default();
         let inputs = inputs.into_iter().map(|i| {
             let made = i.list.len() > i.own.len();
-            let plan = if made {
-                LogicalPlanBuilder::from(i.plan).project(i.list).and_then(LogicalPlanBuilder::build).map_err(df)?
-            } else {
-                i.plan
-            };
+            let plan = if made { i.plan.project(i.list)? } else { i.plan };
             Ok((plan, i.keys))
         });
         let node = Rows::new(Arc::new(operator), inputs.collect::<Result<_>>()?).map_err(df)?;
@@ -42,7 +39,7 @@ impl Lower<'_> {
         if !made {
             return Ok(plan);
         }
-        LogicalPlanBuilder::from(plan).project(own).and_then(LogicalPlanBuilder::build).map_err(df)
+        plan.project(own)
     }
 
     /// The same rows, as many as the settings let an operator above keep.
@@ -169,18 +166,18 @@ impl Lower<'_> {
         places.extend(fold.apart.map(|id| df_column(&column_name(id))));
         let keys = places.len();
         places.extend(fold.sign.map(|id| df_column(&column_name(id))));
-        let mut sorted = LogicalPlanBuilder::from(self.plan(input)?);
+        let mut sorted = self.plan(input)?;
         if let Some(all) = below.iter().map(|c| self.predicate(c)).reduce(DfExpr::and) {
-            sorted = sorted.filter(all).map_err(df)?;
+            sorted = sorted.filter(all)?;
         }
         if list.len() > own.len() {
-            sorted = sorted.project(list).map_err(df)?;
+            sorted = sorted.project(list)?;
         }
-        let sorted = sorted.sort(sorts).and_then(LogicalPlanBuilder::build).map_err(df)?;
+        let sorted = sorted.sort(sorts, None)?;
         let operator = FoldRows { stay: fold.stay, keys };
         let node = Rows::new(Arc::new(operator), vec![(sorted, places)]).map_err(df)?;
         let plan = LogicalPlan::Extension(Extension { node: Arc::new(node) });
-        LogicalPlanBuilder::from(plan).project(own).and_then(LogicalPlanBuilder::build).map_err(df)
+        plan.project(own)
     }
 
     pub(super) fn set_operation(&self, left: &Plan, right: &Plan, what: SetOperation) -> Result<LogicalPlan> {

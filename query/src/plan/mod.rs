@@ -8,6 +8,7 @@ mod join;
 pub mod lower;
 mod lower_groups;
 mod lower_rows;
+mod nodes;
 pub(crate) mod packed;
 mod parts;
 mod text_numbers;

@@ -115,6 +115,15 @@ impl ExprUdf {
             if arguments == 0 { Signature::nullary(volatility) } else { Signature::user_defined(volatility) };
         ExprUdf { key: expr.key(), expr, predicate, place: 0, signature, context }
     }
+
+    /// Its result as a column.
+    pub fn field(&self, name: &str) -> olly_types::Result<FieldRef> {
+        // Asked of every expression while a query is planned: a long list is planned no longer than the query may take.
+        self.context.check()?;
+        let nullable = !self.predicate && self.expr.ty.is_nullable();
+        let ty = if self.predicate { DataType::Boolean } else { self.expr.ty.carrier() };
+        Ok(Arc::new(Field::new(name, ty, nullable)))
+    }
 }
 
 impl ScalarUDFImpl for ExprUdf {
@@ -135,11 +144,7 @@ impl ScalarUDFImpl for ExprUdf {
         Ok(if self.predicate { DataType::Boolean } else { self.expr.ty.carrier() })
     }
     fn return_field_from_args(&self, _: ReturnFieldArgs) -> DfResult<FieldRef> {
-        // DataFusion asks for every expression while it plans: a long list is planned no longer than the query may take.
-        self.context.check().map_err(to_df)?;
-        let nullable = !self.predicate && self.expr.ty.is_nullable();
-        let ty = if self.predicate { DataType::Boolean } else { self.expr.ty.carrier() };
-        Ok(Arc::new(Field::new("expr", ty, nullable)))
+        self.field("expr").map_err(to_df)
     }
     fn invoke_with_args(&self, args: ScalarFunctionArgs) -> DfResult<ColumnarValue> {
         let rows = args.number_rows;

@@ -3,10 +3,11 @@
 use super::{Lower, df};
 use crate::exec::window::{Argument, Call, Key, WindowNode, Windows};
 use crate::expr::{Expr, ExprKind};
+use crate::plan::nodes::Steps;
 use crate::plan::udf::{df_column, df_expr};
 use crate::plan::{AggCall, Col, Plan, SortKey, column_name};
 use crate::window::Frame;
-use datafusion::logical_expr::{Expr as DfExpr, Extension, LogicalPlan, LogicalPlanBuilder};
+use datafusion::logical_expr::{Expr as DfExpr, Extension, LogicalPlan};
 use olly_types::Result;
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -69,16 +70,10 @@ impl Lower<'_> {
             })
             .collect();
         let windows = Windows { partition, order: keys, value, calls: calls_of };
-        let mut builder = LogicalPlanBuilder::from(self.plan(input)?);
         let more = list.len() > below.len();
-        if more {
-            builder = builder.project(list).map_err(df)?;
-        }
-        let node = WindowNode::new(builder.build().map_err(df)?, Arc::new(windows)).map_err(df)?;
-        let mut builder = LogicalPlanBuilder::from(LogicalPlan::Extension(Extension { node: Arc::new(node) }));
-        if more {
-            builder = builder.project(columns(calls)).map_err(df)?;
-        }
-        builder.build().map_err(df)
+        let rows = if more { self.plan(input)?.project(list)? } else { self.plan(input)? };
+        let node = WindowNode::new(rows, Arc::new(windows)).map_err(df)?;
+        let plan = LogicalPlan::Extension(Extension { node: Arc::new(node) });
+        if more { plan.project(columns(calls)) } else { Ok(plan) }
     }
 }

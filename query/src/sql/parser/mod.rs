@@ -327,26 +327,37 @@ impl<'a> Parser<'a> {
         t.kind == TokenKind::BareWord && self.text(t).eq_ignore_ascii_case(word.as_bytes())
     }
 
-    /// Whether the words (separated by single spaces) are next.
+    /// How many of the words (separated by single spaces) are next, and whether those are all. Most are ruled out by the next token's
+    /// length, without a search for their spaces.
+    fn words_next(&mut self, words: &str) -> (usize, bool) {
+        let (mut rest, mut n) = (words.as_bytes(), 0);
+        loop {
+            let t = self.peek_at(n);
+            let text = self.text(t);
+            rest = match rest.split_at_checked(text.len()).filter(|_| t.kind == TokenKind::BareWord) {
+                Some((word, [])) if word.eq_ignore_ascii_case(text) => return (n + 1, true),
+                Some((word, [b' ', rest @ ..])) if word.eq_ignore_ascii_case(text) => rest,
+                _ => return (n, false),
+            };
+            n += 1;
+        }
+    }
+
+    /// Whether the words are next.
     fn at_words(&mut self, words: &str) -> bool {
-        words.split(' ').enumerate().all(|(i, w)| self.word_at(i, w))
+        self.words_next(words).1
     }
 
     /// Takes the words, if all of them are next.
     fn kw(&mut self, words: &'static str) -> bool {
-        let mut n = 0;
-        for w in words.split(' ') {
-            if !self.word_at(n, w) {
-                // What was looked at last is where the text is wrong: behind `ORDER`, if BY is missing.
-                self.pos += n;
-                self.note(words);
-                self.pos -= n;
-                return false;
-            }
-            n += 1;
-        }
+        let (n, all) = self.words_next(words);
         self.pos += n;
-        true
+        if !all {
+            // What was looked at last is where the text is wrong: behind `ORDER`, if BY is missing.
+            self.note(words);
+            self.pos -= n;
+        }
+        all
     }
 
     fn expect_kw(&mut self, words: &'static str) -> Parsed<()> {
