@@ -71,6 +71,18 @@ def test_a_key_with_rows_in_several_groups_is_the_same_after_folding(db, engine)
     assert left == 50 if engine == "ReplacingMergeTree" else 50 < left < rows, "some keys are in both groups, and others are folded"
 
 
+def test_a_row_that_cancels_one_of_another_group_is_no_pair_with_the_next(db):
+    db.query("CREATE TABLE z (k UInt32, v UInt32, s Int8) ENGINE = VersionedCollapsingMergeTree(s, k) ORDER BY k")
+    db.query("INSERT INTO z SELECT number, 10, 1 FROM numbers(50)")
+    db.query("CREATE TABLE source AS z ENGINE = Null")
+    db.query("CREATE MATERIALIZED VIEW fills TO z AS SELECT * FROM source")
+    for values in ("10, -1", "20, 1", "20, -1", "30, 1"):
+        db.query(f"INSERT INTO source SELECT number, {values} FROM numbers(50)")
+    db.query("OPTIMIZE TABLE z FINAL")
+    assert db.query("SELECT v, count() FROM z FINAL GROUP BY v") == "30\t50\n"
+    assert db.query("SELECT sum(v * s), countIf(v = 20), countIf(v = 10) > 0 FROM z") == "1500\t0\t1\n"
+
+
 @pytest.mark.parametrize("engine, values, asked", [
     ("CollapsingMergeTree(s)", ["10, 1", "10, -1", "20, 1"], "SELECT sum(s), sum(v * s) FROM {} WHERE k < 50"),
     ("CoalescingMergeTree", ["10, 1", "20, 1", "NULL, 1"], "SELECT sum(v) FROM {} FINAL WHERE k < 50"),

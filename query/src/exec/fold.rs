@@ -28,14 +28,14 @@ pub enum Stay {
         /// Not those that cancel.
         positive: bool,
     },
-    /// All but pairs of a row and one that cancels it.
+    /// All but pairs of a row and one that cancels it (VersionedCollapsingMergeTree). Which two are a pair depends on all rows before.
     Unpaired,
 }
 
 #[derive(Debug)]
 pub struct FoldRows {
     pub stay: Stay,
-    /// How many of the node's columns are the key; one with the sign may follow.
+    /// How many of the node's columns are the key; one with the sign may follow, and one that must be equal for a pair to go.
     pub keys: usize,
 }
 
@@ -55,10 +55,11 @@ impl RowOperator for FoldRows {
         let input = only(inputs, "FINAL")?;
         let schema = input.schema();
         let places = keys.first().cloned().unwrap_or_default();
-        let (own, sign) = places.split_at(self.keys.min(places.len()));
+        let (own, more) = places.split_at(self.keys.min(places.len()));
         let folder = Folder {
             keys: if own.is_empty() { None } else { Some(Keys::new(&schema, own.to_vec())?) },
-            sign: sign.first().copied(),
+            sign: more.first().copied(),
+            apart: more.get(1).copied(),
             stay: self.stay,
             batches: Vec::new(),
             key: None,
@@ -107,7 +108,8 @@ struct Group {
 }
 
 impl Group {
-    fn add(&mut self, place: Place, positive: bool, stay: Stay) {
+    /// The row that this one is a pair with, if any.
+    fn add(&mut self, place: Place, positive: bool, stay: Stay) -> Option<Place> {
         match stay {
             Stay::First => drop(self.last.get_or_insert(place)),
             Stay::Last => self.last = Some(place),
@@ -125,8 +127,9 @@ impl Group {
                 self.unpaired_positive = positive;
                 self.unpaired.push(place);
             }
-            Stay::Unpaired => drop(self.unpaired.pop()),
+            Stay::Unpaired => return self.unpaired.pop(),
         }
+        None
     }
 
     /// The rows that stay.
@@ -159,6 +162,7 @@ struct Folder {
     /// None: all rows have one key.
     keys: Option<Keys>,
     sign: Option<usize>,
+    apart: Option<usize>,
     stay: Stay,
     /// What is left of earlier batches, and the one at hand.
     batches: Vec<RecordBatch>,
@@ -188,12 +192,20 @@ impl Folder {
                 self.key = Some(key.into());
             }
             let positive = signs.as_ref().is_none_or(|s| s.value(row) > 0);
-            self.group.add((number, row), positive, self.stay);
+            if let Some(other) = self.group.add((number, row), positive, self.stay)
+                && self.apart_at(other) != self.apart_at((number, row))
+            {
+                self.out.extend([other, (number, row)]);
+            }
         }
         let out = std::mem::take(&mut self.out);
         let done = self.rows(&out)?;
         self.keep()?;
         Ok(done)
+    }
+
+    fn apart_at(&self, (batch, row): Place) -> Option<&[u8]> {
+        Some(self.batches.get(batch)?.column(self.apart?).as_binary_view_opt()?.value(row))
     }
 
     /// The rows of the last key.
@@ -240,7 +252,9 @@ mod tests {
 
     fn left(stay: Stay, signs: &[bool]) -> Vec<usize> {
         let (mut group, mut out) = (Group::default(), Vec::new());
-        signs.iter().enumerate().for_each(|(i, positive)| group.add((0, i), *positive, stay));
+        for (i, positive) in signs.iter().enumerate() {
+            group.add((0, i), *positive, stay);
+        }
         group.end(stay, &mut out);
         out.into_iter().map(|(_, row)| row).collect()
     }

@@ -160,7 +160,7 @@ pub struct Fold {
     pub order: Vec<Expr>,
     /// 1 of a row, -1 of one that cancels it.
     pub sign: Option<ColId>,
-    /// Rows of a key are folded only as long as one after the other has the same value here.
+    /// Rows of a key are folded only as long as one after the other has the same value here, a String; pairs go where both have.
     pub apart: Option<ColId>,
     pub stay: Stay,
 }
