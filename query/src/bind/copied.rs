@@ -6,18 +6,20 @@ use super::behind::readable;
 use super::changed::{Partition, Placed, column, outputs};
 use super::{Binder, cast};
 use crate::expr::Expr;
-use crate::plan::{Bound, Col, Plan};
+use crate::plan::{Bound, Col, Plan, SortKey};
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{Code, Error, Result, Type, Value};
 
 impl Binder<'_> {
     /// The rows of a partition of `from` (all, where no values are given), each behind its place, with the stored columns of `into`.
+    /// Where that has an order of arrival they come in their own, and the caller gives them its numbers.
     pub(crate) fn copied(&self, from: &TableSchema, partition: &Partition, into: &TableSchema) -> Result<Placed> {
         let missing = |c: &ColumnDef| Error::new(Code::LogicalError, format!("a copy lacks column {}", c.name));
         let context = &self.env.context;
         let (schema, plan, scan, mut scope, place) = self.placed(from, partition)?;
         let own: Vec<&ColumnDef> = readable(&schema).collect();
         let (mut exprs, mut stored) = (vec![(place.clone(), column(&place))], Vec::new());
+        let mut order = Vec::new();
         for def in into.stored_columns().filter(|c| !into.is_former(c.id)) {
             let ty = context.stored_type(&def.ty);
             let is_mark = into.columns.iter().any(|c| c.since == Some(def.id));
@@ -27,10 +29,13 @@ impl Binder<'_> {
             } else if is_mark {
                 Expr::literal(Value::UInt(1), Type::UInt8)
             } else if into.fold.as_ref().is_some_and(|f| f.arrival == def.id) {
-                match schema.fold.as_ref().and_then(|f| schema.column(f.arrival)) {
-                    Some(arrival) => column(&self.raw(&scan, arrival)),
-                    None => Expr::literal(Value::UInt(u64::try_from(context.now.0).unwrap_or(0)), ty.clone()),
-                }
+                let (own, id) = (schema.fold.as_ref().and_then(|f| schema.column(f.arrival)), self.fresh());
+                let arrival =
+                    own.map_or_else(|| Expr::literal(Value::UInt(0), ty.clone()), |c| column(&self.raw(&scan, c)));
+                order = vec![Expr::column(id, ty.clone()), column(&place)];
+                exprs.push((Col { id, ty }, arrival));
+                stored.push(def.id);
+                continue;
             } else {
                 // The value of a key: the same expression has it here.
                 let same = |c: &&ColumnDef| c.hidden && c.default == def.default && c.ty == def.ty;
@@ -47,7 +52,11 @@ impl Binder<'_> {
             stored.push(def.id);
         }
         let columns = outputs(exprs.iter().map(|(c, _)| c));
-        let plan = Plan::Project { input: plan.into(), exprs };
+        let mut plan = Plan::Project { input: plan.into(), exprs };
+        if !order.is_empty() {
+            let keys = order.into_iter().map(|expr| SortKey { expr, descending: false, nulls_first: false }).collect();
+            plan = Plan::Sort { input: plan.into(), keys, fetch: None };
+        }
         Ok(Placed { schema, bound: Bound { plan, columns, totals: None }, stored })
     }
 }

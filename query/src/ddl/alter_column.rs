@@ -177,6 +177,7 @@ impl<'a> Columns<'a> {
         if in_key(t, &old) {
             return Err(forbidden("DROP", name));
         }
+        super::fold::keeps_values(t, name)?;
         refuse(!old.is_stored(), "CLEAR of a column that is not stored")?;
         refuse(super::ttl::reads(&t.ttl_text, name), "CLEAR of a column that the TTL reads")?;
         let made = |c: &ColumnDef| c.default_kind == DefaultKind::Materialized && !c.hidden;
@@ -264,6 +265,7 @@ impl<'a> Columns<'a> {
             );
             return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
         }
+        super::fold::keeps_order(t, &old, &next.ty)?;
         refuse(super::ttl::reads(&t.ttl_text, &old.name), "ALTER of the type of a column that the TTL reads")?;
         let filled = old.ty.is_nullable() && !next.ty.is_nullable();
         if filled && (next.default.is_none() || next.default_kind != DefaultKind::Default) {

@@ -172,16 +172,45 @@ fn measured(schema: &TableSchema, columns: &[ColumnDef]) -> Result<()> {
     Err(Error::new(Code::BadArguments, text))
 }
 
+/// What a column is to merges that choose among rows by it.
+fn role(t: &TableSchema, name: &str) -> Option<&'static str> {
+    let fold = t.fold.as_ref()?;
+    let roles = [(&fold.version, "version"), (&fold.deleted, "is_deleted"), (&fold.sign, "sign")];
+    roles.into_iter().find(|(own, _)| own.as_deref() == Some(name)).map(|(_, role)| role)
+}
+
+fn forbidden(what: &str, role: Option<&str>, name: &str) -> Result<()> {
+    let text = role.map(|role| format!("Trying to ALTER {what} {role} ({name}) column."));
+    text.map_or(Ok(()), |text| Err(Error::new(Code::AlterOfColumnIsForbidden, text)))
+}
+
 /// Refuses to take a column's name or the column away that merges look at.
 pub(super) fn keeps(t: &TableSchema, what: &str, name: &str) -> Result<()> {
-    let Some(fold) = &t.fold else { return Ok(()) };
-    let is = |c: &Option<Arc<str>>| c.as_deref() == Some(name);
-    let role = match () {
-        () if is(&fold.version) => "version",
-        () if is(&fold.deleted) => "is_deleted",
-        () if is(&fold.sign) => "sign",
-        () if fold.measures.iter().any(|m| **m == *name) => "columns to sum",
-        () => return Ok(()),
+    let summed = t.fold.as_ref().is_some_and(|fold| fold.measures.iter().any(|m| **m == *name));
+    forbidden(what, role(t, name).or(summed.then_some("columns to sum")), name)
+}
+
+/// Refuses to clear a column by which merges choose among rows.
+pub(super) fn keeps_values(t: &TableSchema, name: &str) -> Result<()> {
+    forbidden("DROP", role(t, name), name)
+}
+
+/// Refuses a type for such a column in which other rows would be chosen.
+pub(super) fn keeps_order(t: &TableSchema, column: &ColumnDef, to: &Type) -> Result<()> {
+    let Some(role) = role(t, &column.name) else { return Ok(()) };
+    let integer = |ty: &Type| match ty {
+        Type::Wide(wide) if wide.is_integer() => Some((wide.is_signed(), wide.bytes())),
+        ty => ty.carrier().primitive_width().filter(|_| ty.is_integer()).map(|bytes| (ty.is_signed_integer(), bytes)),
     };
-    Err(Error::new(Code::AlterOfColumnIsForbidden, format!("Trying to ALTER {what} {role} ({name}) column.")))
+    let same = match (&column.ty, to) {
+        (Type::DateTime(_), Type::DateTime(_)) | (Type::DateTime64(..), Type::DateTime64(..)) => true,
+        (from, to) => integer(from).zip(integer(to)).is_some_and(|((signed, bytes), to)| {
+            to == (signed, bytes) || role == "version" && to.0 == signed && to.1 > bytes
+        }),
+    };
+    let text = format!(
+        "Cannot alter {role} column {} from type {} to type {to}: merges would choose other rows",
+        column.name, column.ty
+    );
+    if same { Ok(()) } else { Err(Error::new(Code::AlterOfColumnIsForbidden, text)) }
 }

@@ -170,7 +170,7 @@ pub(super) fn updates<'a>(
             return Err(Error::new(Code::NoSuchColumnInTable, text));
         };
         let looked_at = |f: &olly_types::schema::FoldDef| {
-            [&f.version, &f.deleted, &f.sign].into_iter().flatten().any(|own| *own == column.name)
+            [&f.version, &f.sign].into_iter().flatten().any(|own| *own == column.name)
         };
         if in_key(table, column) || table.fold.as_deref().is_some_and(looked_at) {
             return Err(Error::new(Code::CannotUpdateColumn, format!("Cannot UPDATE key column `{name}`.")));
@@ -235,6 +235,7 @@ fn clear(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, if_exists
         let text = format!("Trying to ALTER DROP key {name} column");
         return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
     }
+    super::fold::keeps_values(table, name)?;
     let of_type = || format!("defaultValueOfTypeName({})", quote(&column.ty.to_string()));
     let value = parsed(&column.default.clone().unwrap_or_else(of_type))?;
     mutate_columns(env, table, meant, &parsed("1")?, &[(column.id, &value)])

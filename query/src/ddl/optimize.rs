@@ -14,7 +14,7 @@ use arrow::datatypes::UInt64Type;
 use olly_types::partition::Partitions;
 use olly_types::port::Settle;
 use olly_types::rows::Place;
-use olly_types::schema::{Engine, TableSchema};
+use olly_types::schema::{Engine, Folding, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result};
 use std::sync::Arc;
 
@@ -41,11 +41,11 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
         return Err(Error::new(Code::SupportIsDisabled, "Experimental merges with CLEANUP are not allowed"));
     }
     let partition = meant(env, &own, &o.partition)?;
-    let by = if o.deduplicate { Some(compared(env, &own, &o.deduplicate_by)?) } else { None };
+    let by = if o.deduplicate { beyond_folding(&own, compared(env, &own, &o.deduplicate_by)?)? } else { None };
     if o.is_final {
         expire(env, &own, &partition)?;
     }
-    if by.is_none() && (own.fold.is_none() || !o.is_final) {
+    if by.is_none() && own.fold.is_none() {
         return done(env, &own, o);
     }
     for _ in 0..ATTEMPTS {
@@ -100,6 +100,20 @@ fn compared(env: &Arc<QueryEnv>, table: &TableSchema, by: &[ast::Expr]) -> Resul
         return Err(Error::new(Code::ThereIsNoColumn, text));
     }
     Ok(found)
+}
+
+/// `by`, where folding can leave rows that are equal there. It comes first in ClickHouse: equal rows of a sum are not repeated ones.
+fn beyond_folding(table: &TableSchema, by: Vec<ColumnId>) -> Result<Option<Vec<ColumnId>>> {
+    let Some((folding, fold)) = table.engine.folding().zip(table.fold.as_deref()) else { return Ok(Some(by)) };
+    let by_sign = by.iter().filter_map(|id| table.column(*id)).any(|c| fold.sign.as_ref() == Some(&c.name));
+    match folding {
+        _ if folding.makes_rows() && table.sort_key.is_empty() => Ok(Some(by)),
+        Folding::Collapsing if !by_sign => {
+            Err(Error::unsupported("DEDUPLICATE BY without the sign of a CollapsingMergeTree"))
+        }
+        Folding::VersionedCollapsing => Err(Error::unsupported("DEDUPLICATE of a VersionedCollapsingMergeTree")),
+        _ => Ok(None),
+    }
 }
 
 /// Folds the rows in parts, which the caller has settled. By how many they are fewer; None: a part was dropped meanwhile.

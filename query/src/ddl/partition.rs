@@ -257,9 +257,15 @@ fn copied(
     let Placed { bound, stored, .. } = with_binder(env, |b| b.copied(from, &source.values, into))?;
     let mut staged = Staged::new(env, into, &stored);
     let mut left = Changes::new(env, from, source.by_id.as_ref())?;
+    let arrival = into.fold.as_ref().and_then(|fold| stored.iter().position(|id| *id == fold.arrival));
     run::feed(env, bound, &mut |batch| {
         let meant = left.meant(&batch)?;
-        for (group, rows) in by_group(&meant)? {
+        let mut columns = meant.columns().get(1..).unwrap_or_default().to_vec();
+        // They are later than the rows that are there, however old they were in their own table.
+        if let Some(column) = arrival.and_then(|at| columns.get_mut(at)) {
+            *column = crate::insert::arriving(env.shared.clock.now(), meant.num_rows());
+        }
+        for (group, rows) in by_group(&meant, &columns)? {
             staged.add(group, rows)?;
         }
         if how == How::Move {
@@ -285,9 +291,8 @@ fn copied(
     staged.replace(gone.taken())
 }
 
-/// Rows without their places, by the groups in which they are: there they have their copies, too.
-fn by_group(batch: &RecordBatch) -> Result<BTreeMap<GroupId, Vec<ArrayRef>>> {
-    let columns = batch.columns().get(1..).unwrap_or_default();
+/// Columns of a batch's rows, by the groups in which those are: there they have their copies, too.
+fn by_group(batch: &RecordBatch, columns: &[ArrayRef]) -> Result<BTreeMap<GroupId, Vec<ArrayRef>>> {
     let mut rows: BTreeMap<GroupId, Vec<u32>> = BTreeMap::new();
     for (row, bytes) in places(batch)?.iter().enumerate() {
         if let Some(place) = bytes.and_then(Place::from_bytes) {

@@ -20,6 +20,12 @@ pub(super) fn numbers(now: UnixNanos, rows: usize) -> u64 {
     next.max(now)
 }
 
+/// Such numbers as a column.
+pub(crate) fn arriving(now: UnixNanos, rows: usize) -> ArrayRef {
+    let first = numbers(now, rows);
+    Arc::new(UInt64Array::from_iter_values(first..first.saturating_add(rows as u64)))
+}
+
 /// Places in a block, as complete rows have them before they are written.
 pub(super) fn places(rows: usize) -> ArrayRef {
     Arc::new(UInt64Array::from_iter_values(0..rows as u64))

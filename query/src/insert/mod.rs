@@ -16,6 +16,7 @@ mod values;
 mod views;
 mod write;
 
+pub(crate) use arrival::arriving;
 pub use complete::{Completer, Given};
 pub(crate) use input::INPUT;
 pub use statement::{Pending, statement};
