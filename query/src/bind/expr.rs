@@ -125,7 +125,7 @@ impl<'a> Binder<'a> {
             return Ok(Some(found));
         }
         let whole = names.join(".");
-        if s.columns_first
+        if (s.columns_first || names.len() > 1)
             && s.item(&whole)?.is_none()
             && let Some(found) = self.column(names, s)?
         {

@@ -520,9 +520,9 @@ impl Binder<'_> {
         let (a, b) = (l.ty.without_low_cardinality().clone(), r.ty.without_low_cardinality().clone());
         let common = if a == b {
             a
-        } else if a.is_integer() && b.is_integer() && common_type(&[a.clone(), b.clone()]).is_err() {
+        } else if a.base().is_integer() && b.base().is_integer() && common_type(&[a.clone(), b.clone()]).is_err() {
             // UInt64 with a signed type: the numbers are compared.
-            Type::Decimal(20, 0)
+            if a.is_nullable() || b.is_nullable() { Type::nullable(Type::Decimal(20, 0)) } else { Type::Decimal(20, 0) }
         } else {
             common_type(&[a, b]).map_err(|_| {
                 Error::new(

@@ -115,15 +115,18 @@ fn area_on_sphere(ring: &[Point]) -> Result<f64> {
     if ring.len() < 4 {
         return Ok(0.0);
     }
-    let (mut sum, mut around) = (0.0, 0.0);
+    // A ring that crosses the prime meridian an odd number of times goes around a pole; ClickHouse thinks so of one that is not closed, too.
+    let (mut sum, mut around) = (0.0, false);
     for side in ring.windows(2) {
         let [[x, y], [to_x, to_y]] = [side[0], side[1]].map(|p| p.map(f64::to_radians));
         let (a, b) = ((y / 2.0).tan(), (to_y / 2.0).tan());
         sum += 2.0 * ((a + b) / (1.0 + a * b) * ((to_x - x) / 2.0).tan()).atan();
-        around += (to_x - x + PI).rem_euclid(TAU) - PI;
+        around ^= (to_x.rem_euclid(TAU) - x.rem_euclid(TAU)).abs() > PI;
     }
-    if around.abs() > PI && ring.first() == ring.last() {
-        return Err(Error::unsupported("the area of a polygon around a pole"));
+    if around {
+        return Err(Error::unsupported(
+            "the area of a polygon around a pole, or of an open ring across the prime meridian",
+        ));
     }
     Ok(sum)
 }

@@ -101,17 +101,18 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT neighbor(5, 1) SETTINGS allow_deprecated_error_prone_window_functions = 1"],
         arity: (2, 3),
         infer: |a| {
-            let (offset, value) = (&a[1].ty, a[0].ty.without_low_cardinality());
+            let (offset, value) = (a[1].ty.without_low_cardinality(), &a[0].ty);
             if !offset.is_integer() {
                 let text =
                     format!("Illegal type {offset} of second argument of function neighbor - should be an integer");
                 return Err(Error::new(Code::IllegalTypeOfArgument, text));
             }
             match a.get(2) {
-                Some(default) => common_type(&[value.clone(), default.ty.without_low_cardinality().clone()]),
+                Some(default) => common_type(&[value.clone(), default.ty.clone()]),
                 None => Ok(value.clone()),
             }
         },
+        low_cardinality: LowCardinality::Own,
         eval: neighbor,
         ..OWN
     },
@@ -190,8 +191,9 @@ fn difference_type(args: &[Arg]) -> Result<Type> {
 
 fn difference(c: &Call<'_>, first: bool) -> Result<ArrayRef> {
     one_block(c, "runningDifference")?;
-    if c.is_const(0) && !first {
-        return crate::expr::repeat(&zero(&c.result.carrier())?, c.rows);
+    // Of a constant ClickHouse answers with the type's default in all rows, which is NULL where it may be.
+    if c.is_const(0) {
+        return defaults(c.result, c.rows);
     }
     let wide = match c.result.base() {
         Type::Float64 => DataType::Float64,
@@ -233,25 +235,27 @@ fn steps<T: ArrowPrimitiveType>(
     values.iter().map(step).collect()
 }
 
-fn zero(ty: &DataType) -> Result<ArrayRef> {
-    cast(&array(vec![0i64]), ty).map_err(internal)
+fn defaults(ty: &Type, rows: usize) -> Result<ArrayRef> {
+    crate::expr::repeat(&olly_types::value::array_of(&[Value::default_of(ty)], ty)?, rows)
 }
 
 fn neighbor(c: &Call<'_>) -> Result<ArrayRef> {
     one_block(c, "neighbor")?;
     let offsets = cast(&c.array(1)?, &DataType::Int64).map_err(internal)?;
     let offsets = offsets.as_primitive::<Int64Type>();
-    let values = coerce(&c.array(0)?, &c.types[0], c.result)?;
+    let plain = c.result.without_low_cardinality();
+    let values = coerce(&c.array(0)?, &c.types[0], plain)?;
     let other = match c.types.get(2) {
-        Some(ty) => coerce(&c.array(2)?, ty, c.result)?,
-        None => crate::expr::repeat(&olly_types::value::array_of(&[Value::default_of(c.result)], c.result)?, c.rows)?,
+        Some(ty) => coerce(&c.array(2)?, ty, plain)?,
+        None => defaults(plain, c.rows)?,
     };
     let places = offsets.values().iter().enumerate().map(|(row, offset)| {
         let at =
             i64::try_from(row).ok().and_then(|row| row.checked_add(*offset)).and_then(|at| usize::try_from(at).ok());
         at.filter(|at| *at < c.rows).map_or((1, row), |at| (0, at))
     });
-    interleave(&[values.as_ref(), other.as_ref()], &places.collect::<Vec<_>>()).map_err(internal)
+    let taken = interleave(&[values.as_ref(), other.as_ref()], &places.collect::<Vec<_>>()).map_err(internal)?;
+    coerce(&taken, plain, c.result)
 }
 
 fn accumulated(c: &Call<'_>) -> Result<ArrayRef> {

@@ -58,3 +58,7 @@ SELECT d, dateDiff('day', lagInFrame(d) OVER (ORDER BY d), d) FROM (SELECT toDat
 SELECT toDateTime('2024-01-01 00:00:00') + INTERVAL number MONTH, toDate('2024-01-31') + toIntervalMonth(number), addMonths(toDate('2024-01-31'), number) FROM numbers(5);
 SELECT reinterpretAsUInt32(toDateTime(5)), toUInt32(toDateTime('2024-01-01 00:00:00', 'Asia/Tokyo')), toDateTime(toDate('2024-01-01'), 'Asia/Tokyo'), toDate(toDateTime('2024-01-01 20:00:00'), 'Asia/Tokyo'), toDateTime(toDateTime64('2024-01-01 00:00:00.9', 1));
 SELECT toDateTime('2024-01-01 00:00:00') = '2024-01-01 00:00:00', toDate('2024-01-01') > '2023-12-31', toDateTime64('2024-01-01 00:00:00.5', 1) = '2024-01-01 00:00:00.5', '2024-01-01' = toDate('2024-01-01');
+SELECT runningDifference(toNullable(5)) AS a, runningDifferenceStartingWithFirstValue(5) AS b FROM numbers(2) SETTINGS allow_deprecated_error_prone_window_functions = 1;
+SELECT neighbor(l, 1) AS a, neighbor(l, -1, l) AS b, neighbor(l, 1, 'x') AS c, neighbor(l, 2, toLowCardinality(nullIf(l, '2'))) AS d FROM (SELECT toLowCardinality(toString(number)) AS l FROM numbers(4)) SETTINGS allow_deprecated_error_prone_window_functions = 1;
+SELECT id AS `t.u8`, t.u8 + 0 AS own FROM typed AS t ORDER BY id LIMIT 3;
+SELECT a, b FROM (SELECT toUInt64(arrayJoin([0, 1, 18446744073709551615])) AS a) AS x LEFT JOIN (SELECT CAST(arrayJoin([1, -1, NULL]), 'Nullable(Int32)') AS b) AS y ON x.a = y.b ORDER BY a;
