@@ -8,7 +8,7 @@ import pathlib
 
 import pytest
 
-from lib import conform, signatures
+from lib import conform, signatures, written
 from lib.pair import Kept, Pair
 from lib.server import ROOT
 
@@ -40,6 +40,15 @@ def test_functions(suite):
     for name in suite.functions:
         suite.call(name, CASES)
     judge(suite, "functions", len(suite.functions) * CASES // 2)
+
+
+def test_each_function_has_calls_that_vary(suite):
+    """Of a function whose arguments must fit each other nothing is learned but NULL and its examples: it belongs in queries/calls.txt."""
+    def is_idle(signature):
+        return (None, "NULL") in signature.slots or signature.slots and not any(signature.kinds) or "AggregateFunction(" in signature.result
+
+    idle = {name for name, known in suite.signatures.items() if all(map(is_idle, known))}
+    assert idle - set(written.forms()) <= {"getServerPort"}  # chDB has no ports
 
 
 def test_queries(suite):

@@ -6,7 +6,7 @@ import re
 
 from compare import difference
 
-from . import corpus, generate, hard
+from . import corpus, generate, hard, written
 from .generate import LITERALS, Node, kind_of
 from .server import code_of
 from .pair import DEFECTS
@@ -101,8 +101,24 @@ class Plain(Maker):
         return super().statement(calls).replace(f"SELECT * FROM {hard.TABLE} ORDER BY id", f"SELECT number AS id, id % 2 AS nu, {columns} FROM numbers(1, 40)")
 
 
+class Written(Maker):
+    """Of a function whose calls are written down."""
+
+    def __init__(self, seed, function, aggregate, signatures, columns):
+        super().__init__(seed, function, aggregate and " OVER " not in written.forms()[function], signatures, columns)
+
+    def call(self):
+        text = written.call(self.function, self.rng, lambda kind: str(self.leaf(self.rng.choice(self.kinds) if kind == "any" else kind, None)))
+        return text
+
+    def statement(self, calls):
+        # Sorted anew, the rows are one block in ClickHouse too.
+        sql = super().statement(calls).replace(f"FROM {hard.TABLE} ORDER BY id SETTINGS", f"FROM (SELECT * FROM {hard.TABLE} ORDER BY id % 1000 LIMIT {hard.ROWS}) ORDER BY id SETTINGS")
+        return f"{sql}, {written.forms()['setting']}"
+
+
 def makers(function, aggregate):
-    """How the calls of a function are made and compared."""
+    """How the calls of a function are made from its signatures, and compared."""
     if aggregate and OPEN_AGGREGATES.search(function):
         return [TypesAlone] if UNORDERED.search(function) else [TypesAlone, Plain]
     return [TypesAlone if function in OPEN else Maker]
@@ -170,7 +186,7 @@ class Cases:
         count[kind] += 1
         if count[kind] > self.most:
             return
-        if not maker.aggregate and not isinstance(maker, TypesAlone):
+        if not maker.aggregate and not isinstance(maker, (TypesAlone, Written)):
             rows = [int(n) for n in re.findall(r"row (\d+) of", why)] + list(range(hard.ROWS))
             for row in dict.fromkeys(rows):
                 if found := self.constant(kind, call, row):

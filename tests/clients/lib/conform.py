@@ -5,7 +5,7 @@ import json
 import random
 import re
 
-from . import cases, clauses, generate, hard, logic, signatures
+from . import cases, clauses, generate, hard, logic, signatures, written
 from .server import ROOT
 
 # Statements of a chunk, which has a seed of its own.
@@ -35,9 +35,8 @@ class Conformance:
     def __init__(self, pair, functions, seed, say=print, leave=(), log=None):
         self.pair, self.seed, self.say, self.leave, self.log = pair, seed, say, leave, log
         theirs = set(pair.peer.run("SELECT name FROM system.functions").split("\n"))
-        # Those that sleep would take hours.
-        self.functions = {name: aggregate for name, aggregate in sorted(functions.items()) if name in theirs and not name.startswith("sleep")}
-        self.signatures = signatures.load(pair.peer, self.functions)
+        self.functions = {name: aggregate for name, aggregate in sorted(functions.items()) if name in theirs}
+        self.signatures = signatures.load(pair.peer, {name: aggregate for name, aggregate in self.functions.items() if name not in written.forms()})
         self.kept = signatures.kept()
         self.columns = None
         self.count = collections.defaultdict(collections.Counter)  # area -> kind -> number
@@ -62,16 +61,18 @@ class Conformance:
         """Random calls of one function."""
         if self.columns is None:
             self.columns = hard.load([self.need(self.pair.mine), self.pair.peer.run], self.leave)
-        if not self.signatures.get(function):
+        makers = [cases.Written] if function in written.forms() else cases.makers(function, self.functions[function])
+        if not self.signatures.get(function) and function not in written.forms():
             self.count["functions"]["never called"] += 1
             return
         asker = cases.Cases(self.pair, lambda kind, sql, why: self.found("functions", kind, [sql], why))
         count = collections.Counter()
-        for maker in cases.makers(function, self.functions[function]):
-            count.update(asker.run(maker(self.seed, function, self.functions[function], self.signatures[function], self.columns), wanted))
+        for maker in makers:
+            count.update(asker.run(maker(self.seed, function, self.functions[function], self.signatures.get(function), self.columns), wanted))
         self.count["functions"].update(count)
         if not count["equal"]:
             self.count["functions"]["without an equal answer"] += 1
+            self.say(f"-- no call of {function} is answered by both: {dict(count)}")
 
     @staticmethod
     def need(ask):

@@ -4,6 +4,7 @@ A statement is made of nodes, so that one that differs can be made smaller while
 takes is learned from chDB (lib/signatures.py). Everything follows from the seed.
 """
 import re
+import time
 from dataclasses import dataclass, field
 
 # Their last digits differ (docs/differences.md), which a call around them would make a difference of its own.
@@ -299,10 +300,10 @@ class Generator:
         return Statement([head, Node("FROM {}", "", [source]), where, tail], unordered=not ordered)
 
 
-def smaller(statement, differs, limit=150):
-    """The statement with whatever can go taken out, so that `differs(statement)` still holds."""
-    changed = True
-    while changed and limit > 0:
+def smaller(statement, differs, limit=150, seconds=120):
+    """The statement with whatever can go taken out, so that `differs(statement)` still holds; as far as `limit` tries and the time go."""
+    changed, end = True, time.monotonic() + seconds
+    while changed and limit > 0 and time.monotonic() < end:
         changed = False
         for i, part in enumerate(statement.parts):
             if part is None or (isinstance(part, str) and not part.startswith(("HAVING", "ORDER", "QUALIFY", "SETTINGS"))):
@@ -318,7 +319,7 @@ def smaller(statement, differs, limit=150):
         for node, at in list(_places(statement)):
             child = node.children[at]
             for other in [*child.children, *(Node(text, child.kind) for text in LITERALS.get(child.kind, [])[:2])]:
-                if (other.kind != child.kind and child.kind) or other.size() >= child.size() or limit <= 0:
+                if (other.kind != child.kind and child.kind) or other.size() >= child.size() or limit <= 0 or time.monotonic() > end:
                     continue
                 node.children[at] = other
                 limit -= 1

@@ -16,6 +16,8 @@ from .server import QueryError, code_of
 FORMAT = "TabSeparatedWithNamesAndTypes"
 # Never an answer to a query: a defect (49), or no answer at all.
 DEFECTS = {0, 49}
+# A random statement may ask for gigabytes: it is to end by its deadline (159) long before the client gives up, which is a defect.
+SECONDS = 30
 
 
 class Itself:
@@ -24,7 +26,7 @@ class Itself:
     def __init__(self, peer):
         self.peer, self.sql = peer, ""
 
-    def send(self, sql, fmt=None):
+    def send(self, sql, **_settings):
         self.sql = sql
 
     def receive(self):
@@ -74,12 +76,12 @@ class Pair:
 
     def _send(self, sql):
         try:
-            self.ours.send(sql, fmt=FORMAT)
+            self.ours.send(sql, fmt=FORMAT, max_execution_time=SECONDS)
         except (ConnectionError, http.client.HTTPException):
             # A kept connection is closed when chDB takes long over a statement; the next request opens another.
             self.ours.close()
             with contextlib.suppress(ConnectionError, http.client.HTTPException):
-                self.ours.send(sql, fmt=FORMAT)
+                self.ours.send(sql, fmt=FORMAT, max_execution_time=SECONDS)
 
     def _receive(self, sql, again=True):
         """(answer, None) or (None, error)."""

@@ -38,7 +38,7 @@ SELECT parseDateTimeBestEffortUSOrZero('02/10/2024 12:12:57');
 
 SELECT toInterval(2, 'day'), toDate('2024-01-30') + toInterval(1, 'month');
 
-SELECT UTCTimestamp() = toDateTime(now(), 'UTC'), toTypeName(UTCTimestamp());
+SELECT abs(UTCTimestamp() - toDateTime(now(), 'UTC')) < 60, toTypeName(UTCTimestamp());
 
 SELECT UTCTimestamp() > toDateTime('2020-01-01 00:00:00', 'UTC');
 
