@@ -108,8 +108,7 @@ class Written(Maker):
         super().__init__(seed, function, aggregate and " OVER " not in written.forms()[function], signatures, columns)
 
     def call(self):
-        text = written.call(self.function, self.rng, lambda kind: str(self.leaf(self.rng.choice(self.kinds) if kind == "any" else kind, None)))
-        return text
+        return written.call(self.function, self.rng, lambda kind: str(self.leaf(self.rng.choice(self.kinds) if kind == "any" else kind, None)))
 
     def statement(self, calls):
         # Sorted anew, the rows are one block in ClickHouse too.
