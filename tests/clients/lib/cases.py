@@ -124,10 +124,11 @@ def makers(function, aggregate):
 
 
 class Cases:
-    """Asks a pair of engines. `told` is called with (kind, statement, what differs) for each call that differs, a few of each function."""
+    """Asks a pair of engines. `told` is called with (kind, statement, what differs) for each call that differs, until it has answered `most` times
+    that this is news: those that are listed would hide others."""
 
     def __init__(self, pair, told, most=3):
-        self.pair, self.told, self.most = pair, told, most
+        self.pair, self.told, self.left = pair, told, most
 
     def run(self, maker, wanted):
         """Counts of what became of the calls, until as many as `wanted` were answered by both or enough was tried."""
@@ -183,15 +184,15 @@ class Cases:
 
     def tell(self, kind, maker, call, why, count):
         count[kind] += 1
-        if count[kind] > self.most:
+        if self.left <= 0:
             return
         if not maker.aggregate and not isinstance(maker, (TypesAlone, Written)):
             rows = [int(n) for n in re.findall(r"row (\d+) of", why)] + list(range(hard.ROWS))
             for row in dict.fromkeys(rows):
                 if found := self.constant(kind, call, row):
-                    self.told(kind, *found)
+                    self.left -= self.told(kind, *found)
                     return
-        self.told(kind, maker.statement([call]).removesuffix(LIMITS), why)
+        self.left -= self.told(kind, maker.statement([call]).removesuffix(LIMITS), why)
 
     def constant(self, kind, call, row):
         """(statement, what differs) with the values of a row in the place of columns, where that differs too."""

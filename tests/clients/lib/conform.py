@@ -45,12 +45,14 @@ class Conformance:
         self.decided = listed()
 
     def found(self, area, kind, statements, why, unordered=False):
+        """Notes a difference; False where it is listed."""
         if any(pattern.search(f"{statements[0]} -- {why}") for pattern in self.decided):
             self.count[area]["listed"] += 1
-            return
+            return False
         self.told[mark(area, kind, why)] += 1
         self.findings.append({"area": area, "kind": kind, "sql": statements, "unordered": unordered, "why": why})
         self.say(f"{kind.upper()} {area}: {statements[0]}\n    {why}")
+        return True
 
     def is_flood(self, area, kind, why):
         """Whether so many of this kind were told already that the run has failed anyway. Those that are listed do not count: they
