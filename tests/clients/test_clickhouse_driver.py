@@ -175,6 +175,16 @@ def test_a_cancel_packet_ends_the_query(server, db, sql):
     client.disconnect()
 
 
+def test_a_short_query_gives_its_rows_though_it_is_cancelled_at_once(server):
+    """Short is a tenth of a second, which a busy machine may miss: so of most."""
+    client, answers = Client("127.0.0.1", server.port("clickhouse-native")), []
+    for _ in range(20):
+        client.execute_with_progress("SELECT toInt32(2) AS x")
+        answers.append(client.cancel(with_column_types=True))
+    assert answers.count(([(2,)], [("x", "Int32")])) > 10, answers
+    client.disconnect()
+
+
 def test_a_query_that_is_planned_ends_with_its_connection(server):
     client = Client("127.0.0.1", server.port("clickhouse-native"))
     query_id = str(uuid.uuid4())

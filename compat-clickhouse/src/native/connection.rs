@@ -46,6 +46,17 @@ const LINGER: Duration = Duration::from_secs(30);
 /// How long a client that does not read has once its query must end.
 const TELL: Duration = Duration::from_secs(2);
 
+fn cancels(input: &impl Input) -> bool {
+    input.buffered().first() == Some(&(client::CANCEL as u8))
+}
+
+/// Waits for what the client sends while its query runs; false where it has gone. Not before `from`: ClickHouse looks for a Cancel
+/// between its reports of progress, so that a short query gives its rows all the same.
+async fn heard(input: &mut impl Input, from: tokio::time::Instant) -> Result<bool> {
+    tokio::time::sleep_until(from).await;
+    if cancels(input) { Ok(true) } else { input.more().await }
+}
+
 /// The number of the next connection.
 static NUMBERS: std::sync::atomic::AtomicU64 = std::sync::atomic::AtomicU64::new(1);
 
@@ -342,7 +353,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         let execution = {
             let run = service.backend.execute(session, text);
             tokio::pin!(run);
-            let (mut watching, mut gone) = (true, false);
+            let (mut watching, mut gone, from) = (true, false, tokio::time::Instant::now() + PROGRESS);
             loop {
                 tokio::select! {
                     done = &mut run => break done,
@@ -350,9 +361,9 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                     () = tokio::time::sleep(TELL), if gone => {
                         break Err(Error::new(Code::NetworkError, "the client has gone"));
                     }
-                    event = self.input.more(), if watching => match event {
+                    event = heard(&mut self.input, from), if watching => match event {
                         Ok(true) => {
-                            if self.input.buffered().first() == Some(&(client::CANCEL as u8)) {
+                            if cancels(&self.input) {
                                 self.input.consume(1);
                                 cancelled = true;
                                 break Err(Error::new(Code::QueryWasCancelled, "Query was cancelled"));
@@ -437,8 +448,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         let delay = Duration::from_micros(delay).clamp(LEAST_PROGRESS, MOST_PROGRESS);
         // An interval's first tick is not at once: tokio's timers end with a millisecond, for which each answer would wait.
         let mut ticks = tokio::time::interval_at(tokio::time::Instant::now() + delay, delay);
-        let mut watching = true;
-        let mut cancelled = false;
+        let (mut watching, mut cancelled, from) = (true, false, tokio::time::Instant::now() + PROGRESS);
         // Few rows come as one block, though several threads found them: there are clients that take no more.
         let mut few = Few::new(rows.settings.u64_or("max_block_size", FEW as u64)?, TOGETHER as u64);
         'blocks: loop {
@@ -460,9 +470,9 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                                     events.write(&counters, &memory, elapsed(), now, &mut self.out)?;
                                     self.flush().await?;
                                 }
-                                event = self.input.more(), if watching => match event {
+                                event = heard(&mut self.input, from), if watching => match event {
                                     Ok(true) => {
-                                        if self.input.buffered().first() == Some(&(client::CANCEL as u8)) {
+                                        if cancels(&self.input) {
                                             self.input.consume(1);
                                             cancelled = true;
                                             break 'blocks;
