@@ -1,16 +1,32 @@
 //! Pages of parts, checked and decompressed, kept in memory within a budget.
 //!
 //! Invariant: what the cache holds is reserved from its budget; it never makes another reservation wait, it evicts, also
-//! when the process' budget is spent by others.
+//! when the process' budget is spent by others. No lock is held while memory is reserved, which may call [`PageCache::give_back`].
 
 use olly_types::budget::{Budget, Reservation};
 use parking_lot::Mutex;
-use std::collections::HashMap;
+use std::collections::{HashMap, VecDeque};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
 
-/// Which page: a number that is unique to an open file of this process, and the offset in it.
-pub type PageKey = (u64, u64);
+/// What is kept of a page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Form {
+    Whole,
+    /// The lengths of its texts, which stay where the texts have no room. Granules of different sizes may share a page: that of
+    /// one text does not say how often it stands.
+    Sizes {
+        rows: u32,
+    },
+}
+
+/// Which page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct PageKey {
+    /// A number that is unique to an open file of this process.
+    pub file: u64,
+    pub offset: u64,
+    pub form: Form,
+}
 
 struct Slot {
     page: Arc<Vec<u8>>,
@@ -19,109 +35,145 @@ struct Slot {
     _held: Reservation,
 }
 
-#[derive(Default)]
-struct Ring {
-    slots: HashMap<PageKey, Slot>,
-    /// Insertion order; the hand takes from the front.
-    order: std::collections::VecDeque<PageKey>,
-}
+type Slots = Mutex<HashMap<PageKey, Slot>>;
 
 const SHARDS: usize = 16;
+/// Bytes that a page takes beside its own.
+const OVERHEAD: u64 = 160;
 
 /// A cache of pages shared by all shards of a node.
 pub struct PageCache {
     budget: Arc<Budget>,
-    rings: Vec<Mutex<Ring>>,
-    hits: AtomicU64,
-    misses: AtomicU64,
+    /// Several, so that hits do not wait for each other.
+    slots: [Slots; SHARDS],
+    /// The keys of all slots as they came; the hand takes from the front. One for all, as the budget is: a shard that could only
+    /// evict its own pages would keep the share that it had when the cache first was full. Locked before `slots`.
+    order: Mutex<VecDeque<PageKey>>,
 }
 
 impl PageCache {
     /// A cache that holds at most the budget's limit.
     pub fn new(budget: Arc<Budget>) -> PageCache {
-        let rings = (0..SHARDS).map(|_| Mutex::new(Ring::default())).collect();
-        PageCache { budget, rings, hits: AtomicU64::new(0), misses: AtomicU64::new(0) }
+        PageCache { budget, slots: Default::default(), order: Mutex::default() }
     }
 
-    fn ring(&self, key: &PageKey) -> Option<&Mutex<Ring>> {
-        let mixed = (key.0 ^ key.1.rotate_left(17)).wrapping_mul(0x9E37_79B9_7F4A_7C15);
-        self.rings.get((mixed >> 60) as usize % SHARDS)
+    fn slots(&self, key: &PageKey) -> Option<&Slots> {
+        let mixed = (key.file ^ key.offset.rotate_left(17)).wrapping_mul(0x9E37_79B9_7F4A_7C15);
+        self.slots.get((mixed >> 60) as usize % SHARDS)
     }
 
     /// The page, if it is held.
     pub fn get(&self, key: &PageKey) -> Option<Arc<Vec<u8>>> {
-        let mut ring = self.ring(key)?.lock();
-        match ring.slots.get_mut(key) {
-            Some(slot) => {
-                slot.used = true;
-                self.hits.fetch_add(1, Ordering::Relaxed);
-                Some(Arc::clone(&slot.page))
-            }
-            None => {
-                self.misses.fetch_add(1, Ordering::Relaxed);
-                None
-            }
-        }
+        let mut slots = self.slots(key)?.lock();
+        let slot = slots.get_mut(key)?;
+        slot.used = true;
+        Some(Arc::clone(&slot.page))
     }
 
     /// Keeps a page if there is room, evicting pages that were not used since the hand last passed.
     pub fn put(&self, key: PageKey, page: &Arc<Vec<u8>>) {
-        let bytes = page.len() as u64 + 128;
+        let bytes = page.len() as u64 + OVERHEAD;
         if bytes > self.budget.limit() / 8 {
             return;
         }
-        let Some(ring) = self.ring(&key) else { return };
-        let mut ring = ring.lock();
-        if ring.slots.contains_key(&key) {
-            return;
-        }
-        // Two rounds of the hand at most: the first clears marks, the second evicts.
-        let mut steps = ring.order.len() * 2;
         let held = loop {
             match self.budget.reserve(bytes) {
                 Ok(held) => break held,
-                Err(_) if steps > 0 => {
-                    steps -= 1;
-                    let Some(oldest) = ring.order.pop_front() else { return };
-                    match ring.slots.get_mut(&oldest) {
-                        Some(slot) if slot.used => {
-                            slot.used = false;
-                            ring.order.push_back(oldest);
-                        }
-                        _ => {
-                            ring.slots.remove(&oldest);
-                        }
-                    }
-                }
+                Err(_) if self.evict() => {}
                 Err(_) => return,
             }
         };
-        ring.slots.insert(key, Slot { page: Arc::clone(page), used: false, _held: held });
-        ring.order.push_back(key);
+        let slot = Slot { page: Arc::clone(page), used: false, _held: held };
+        let mut order = self.order.lock();
+        if self.slots(&key).is_some_and(|slots| slots.lock().insert(key, slot).is_none()) {
+            order.push_back(key);
+        }
     }
 
-    /// Evicts about `bytes`, or all there is: others need the memory more. Rings that are in use right now are passed over.
-    pub fn give_back(&self, bytes: u64) {
-        let wanted = self.budget.used().saturating_sub(bytes);
-        for ring in &self.rings {
-            let Some(mut ring) = ring.try_lock() else { continue };
-            while self.budget.used() > wanted
-                && let Some(oldest) = ring.order.pop_front()
-            {
-                ring.slots.remove(&oldest);
+    /// Lets go of one page; false where there is none.
+    fn evict(&self) -> bool {
+        let mut order = self.order.lock();
+        // One round of second chances, however fast others mark pages.
+        let mut chances = order.len();
+        while let Some(oldest) = order.pop_front() {
+            let Some(mut slots) = self.slots(&oldest).map(Mutex::lock) else { continue };
+            if chances > 0 && slots.get_mut(&oldest).is_some_and(|slot| std::mem::take(&mut slot.used)) {
+                chances -= 1;
+                order.push_back(oldest);
+            } else {
+                slots.remove(&oldest);
+                return true;
             }
         }
+        false
     }
 
-    /// Forgets everything, for cold measurements.
-    pub fn clear(&self) {
-        for ring in &self.rings {
-            *ring.lock() = Ring::default();
+    /// Evicts about `bytes`, or all there is: others need the memory more.
+    pub fn give_back(&self, bytes: u64) {
+        let wanted = self.budget.used().saturating_sub(bytes);
+        while self.budget.used() > wanted && self.evict() {}
+    }
+
+    /// Lets go of the pages of a file that nobody can read any more. It looks at every key that is held, and no page comes meanwhile.
+    pub fn forget(&self, file: u64) {
+        self.order.lock().retain(|key| {
+            if key.file == file
+                && let Some(slots) = self.slots(key)
+            {
+                slots.lock().remove(key);
+            }
+            key.file != file
+        });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const PAGES: u64 = 256;
+    const BYTES: u64 = 1000;
+
+    fn cache() -> PageCache {
+        PageCache::new(Budget::root(PAGES * (BYTES + OVERHEAD)))
+    }
+
+    /// Reads the first pages of a file, as a scan does; how many were not there.
+    fn scan(cache: &PageCache, file: u64, pages: u64) -> usize {
+        let keys = (0..pages).map(|n| PageKey { file, offset: n * BYTES, form: Form::Whole });
+        keys.filter(|key| cache.get(key).is_none())
+            .map(|key| cache.put(key, &Arc::new(vec![0; BYTES as usize])))
+            .count()
+    }
+
+    #[test]
+    fn what_fits_is_kept_whatever_was_there_before() {
+        let cache = cache();
+        scan(&cache, 1, 3 * PAGES);
+        cache.give_back(PAGES * BYTES / 2);
+        scan(&cache, 2, 3 * PAGES);
+        assert_eq!(scan(&cache, 3, PAGES), PAGES as usize);
+        assert_eq!(scan(&cache, 3, PAGES), 0);
+    }
+
+    #[test]
+    fn pages_that_are_used_outlast_a_long_scan() {
+        let cache = cache();
+        scan(&cache, 1, 10);
+        for file in 2..20 {
+            assert_eq!(scan(&cache, 1, 10), 0);
+            scan(&cache, file, PAGES / 2);
         }
     }
 
-    /// (hits, misses, bytes held)
-    pub fn counters(&self) -> (u64, u64, u64) {
-        (self.hits.load(Ordering::Relaxed), self.misses.load(Ordering::Relaxed), self.budget.used())
+    #[test]
+    fn a_closed_file_takes_no_memory() {
+        let cache = cache();
+        scan(&cache, 1, 100);
+        scan(&cache, 2, 10);
+        cache.forget(1);
+        assert_eq!((cache.budget.used(), scan(&cache, 2, 10)), (10 * (BYTES + OVERHEAD), 0));
+        cache.give_back(u64::MAX);
+        assert_eq!((cache.budget.used(), cache.order.lock().len()), (0, 0));
     }
 }

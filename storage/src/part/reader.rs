@@ -11,7 +11,7 @@ use super::misses::Misses;
 use super::source::{MapDict, MapRows, NULL, Source};
 use super::writer::file_name;
 use crate::bytes::Get;
-use crate::cache::PageCache;
+use crate::cache::{Form, PageCache, PageKey};
 use crate::encode::{self, MAX_PAGE, Room, compress, ints};
 use crate::error::{DAMAGE, Error, Result, arrow};
 use arrow::array::{Array, ArrayRef, UInt64Array};
@@ -33,7 +33,7 @@ pub(crate) struct PartReader {
     pub bytes: u64,
     pub(super) file: Arc<dyn File>,
     disk: Arc<dyn Disk>,
-    cache: Arc<PageCache>,
+    pub(super) cache: Arc<PageCache>,
     number: u64,
     dicts: Mutex<HashMap<ColumnId, Weak<DictHold>>>,
     starts: Vec<u64>,
@@ -56,6 +56,7 @@ impl Doom {
 
 impl Drop for PartReader {
     fn drop(&mut self) {
+        self.cache.forget(self.number);
         let doomed = self.doom.0.lock();
         if *doomed {
             // If this fails the file is an orphan, which the next open removes.
@@ -147,9 +148,13 @@ impl PartReader {
         Ok(self.file.read_at(offset, buf)?)
     }
 
+    pub(super) fn key(&self, page: PageRef, form: Form) -> PageKey {
+        PageKey { file: self.number, offset: page.offset, form }
+    }
+
     pub(super) fn page(&self, page: PageRef, holds: &mut Holds) -> Result<Arc<Vec<u8>>> {
         holds.read_bytes += u64::from(page.len) + FRAME_BYTES as u64;
-        let key = (self.number, page.offset);
+        let key = self.key(page, Form::Whole);
         if let Some(raw) = self.cache.get(&key) {
             return Ok(raw);
         }
