@@ -24,6 +24,7 @@ use std::sync::atomic::Ordering::Relaxed;
 use std::task::Poll;
 use std::time::Duration;
 use tokio::io::{AsyncWrite, AsyncWriteExt};
+use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 /// The stage of a query whose answer is asked for as a whole.
@@ -46,15 +47,27 @@ const LINGER: Duration = Duration::from_secs(30);
 /// How long a client that does not read has once its query must end.
 const TELL: Duration = Duration::from_secs(2);
 
-fn cancels(input: &impl Input) -> bool {
-    input.buffered().first() == Some(&(client::CANCEL as u8))
+/// What a client does to the query that runs.
+enum Heard {
+    Cancel,
+    Gone,
 }
 
-/// Waits for what the client sends while its query runs; false where it has gone. Not before `from`: ClickHouse looks for a Cancel
-/// between its reports of progress, so that a short query gives its rows all the same.
-async fn heard(input: &mut impl Input, from: tokio::time::Instant) -> Result<bool> {
+/// Waits until the client cancels or goes. Not before `from`: ClickHouse looks for a Cancel between its reports of progress, so that
+/// a short query gives its rows all the same.
+async fn heard(input: &mut impl Input, from: Instant) -> Heard {
     tokio::time::sleep_until(from).await;
-    if cancels(input) { Ok(true) } else { input.more().await }
+    while input.buffered().first() != Some(&(client::CANCEL as u8)) {
+        // The next query, sent early, waits.
+        if input.buffered().len() >= TOGETHER {
+            return std::future::pending().await;
+        }
+        if !input.more().await.unwrap_or(false) {
+            return Heard::Gone;
+        }
+    }
+    input.consume(1);
+    Heard::Cancel
 }
 
 /// The number of the next connection.
@@ -348,35 +361,27 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         let service = Arc::clone(&self.service);
         // While a query runs there is nothing to hear, for as long as it takes.
         self.input.patience(None);
-        let mut cancelled = false;
+        let (mut cancelled, heard_from) = (false, Instant::now() + PROGRESS);
         // The client may cancel or go away while the query is planned, too.
-        let execution = {
-            let run = service.backend.execute(session, text);
-            tokio::pin!(run);
-            let (mut watching, mut gone, from) = (true, false, tokio::time::Instant::now() + PROGRESS);
-            loop {
-                tokio::select! {
-                    done = &mut run => break done,
-                    // Nobody waits for a long subquery or INSERT SELECT any more; a short one ends as it was asked for.
-                    () = tokio::time::sleep(TELL), if gone => {
-                        break Err(Error::new(Code::NetworkError, "the client has gone"));
-                    }
-                    event = heard(&mut self.input, from), if watching => match event {
-                        Ok(true) => {
-                            if cancels(&self.input) {
-                                self.input.consume(1);
-                                cancelled = true;
-                                break Err(Error::new(Code::QueryWasCancelled, "Query was cancelled"));
-                            }
-                            watching = false;
-                        }
-                        Ok(false) | Err(_) => (watching, gone) = (false, Effect::of(&q.sql) != Effect::Other),
-                    },
-                }
+        let ended = async {
+            if let Heard::Cancel = heard(&mut self.input, heard_from).await {
+                cancelled = true;
+                return Error::new(Code::QueryWasCancelled, "Query was cancelled");
             }
+            // Nobody waits for a long subquery or INSERT SELECT any more; a short one ends as it was asked for, and so does DDL.
+            match Effect::of(&q.sql) {
+                Effect::Other => std::future::pending().await,
+                _ => tokio::time::sleep(TELL).await,
+            }
+            Error::new(Code::NetworkError, "the client has gone")
+        };
+        let execution = tokio::select! {
+            biased;
+            done = service.backend.execute(session, text) => done,
+            error = ended => Err(error),
         };
         let result = match execution {
-            Ok(Execution::Rows(rows)) => self.rows(rows, q.compressed, started).await,
+            Ok(Execution::Rows(rows)) => self.rows(rows, q.compressed, started, heard_from).await,
             Ok(Execution::Insert(sink)) => return self.insert(sink, &q.sql, q.compressed, session).await,
             Ok(Execution::Done(done)) => {
                 let elapsed = (self.service.backend.now().0 - started).max(0) as u64;
@@ -431,7 +436,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
     }
 
     /// Streams a result.
-    async fn rows(&mut self, mut rows: RowStream, compressed: bool, started: i64) -> Result<()> {
+    async fn rows(&mut self, mut rows: RowStream, compressed: bool, started: i64, heard_from: Instant) -> Result<()> {
         let method = Self::method(compressed);
         let revision = self.revision;
         self.obey(&rows.settings)?;
@@ -447,8 +452,8 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         let delay = rows.settings.u64_or("interactive_delay", PROGRESS.as_micros() as u64)?;
         let delay = Duration::from_micros(delay).clamp(LEAST_PROGRESS, MOST_PROGRESS);
         // An interval's first tick is not at once: tokio's timers end with a millisecond, for which each answer would wait.
-        let mut ticks = tokio::time::interval_at(tokio::time::Instant::now() + delay, delay);
-        let (mut watching, mut cancelled, from) = (true, false, tokio::time::Instant::now() + PROGRESS);
+        let mut ticks = tokio::time::interval_at(Instant::now() + delay, delay);
+        let mut cancelled = false;
         // Few rows come as one block, though several threads found them: there are clients that take no more.
         let mut few = Few::new(rows.settings.u64_or("max_block_size", FEW as u64)?, TOGETHER as u64);
         'blocks: loop {
@@ -470,18 +475,12 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                                     events.write(&counters, &memory, elapsed(), now, &mut self.out)?;
                                     self.flush().await?;
                                 }
-                                event = heard(&mut self.input, from), if watching => match event {
-                                    Ok(true) => {
-                                        if cancels(&self.input) {
-                                            self.input.consume(1);
-                                            cancelled = true;
-                                            break 'blocks;
-                                        }
-                                        // The next query, sent early: it waits.
-                                        watching = false;
+                                event = heard(&mut self.input, heard_from) => match event {
+                                    Heard::Cancel => {
+                                        cancelled = true;
+                                        break 'blocks;
                                     }
-                                    Ok(false) => return Err(Error::new(Code::NetworkError, "the client has gone")),
-                                    Err(e) => return Err(e),
+                                    Heard::Gone => return Err(Error::new(Code::NetworkError, "the client has gone")),
                                 },
                             }
                         }
