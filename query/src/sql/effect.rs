@@ -23,22 +23,29 @@ impl Effect {
             (t.kind, word.unwrap_or_default())
         });
         let is = |word: &[u8], keyword: &str| word.eq_ignore_ascii_case(keyword.as_bytes());
-        let Some((_, mut last)) = tokens.next() else { return Effect::Other };
-        if !is(last, "WITH") {
-            return match READING.iter().any(|keyword| is(last, keyword)) {
+        let Some((_, first)) = tokens.next() else { return Effect::Other };
+        if !is(first, "WITH") {
+            return match READING.iter().any(|keyword| is(first, keyword)) {
                 true => Effect::Reads,
-                false if is(last, "INSERT") => Effect::Inserts,
+                false if is(first, "INSERT") => Effect::Inserts,
                 false => Effect::Other,
             };
         }
         // WITH may stand before INSERT, too.
+        let (mut last, mut depth, mut ends_value) = (first, 0, false);
         for (kind, word) in tokens {
             match kind {
                 TokenKind::End | TokenKind::Semicolon => return Effect::Reads,
+                TokenKind::LParen => depth += 1,
+                TokenKind::RParen => depth -= 1,
                 _ if kind.is_error() => break,
                 _ if is(last, "INSERT") && is(word, "INTO") => return Effect::Inserts,
-                _ => last = word,
+                // Elsewhere it may be a name.
+                _ if is(word, "SELECT") && depth == 0 && ends_value => return Effect::Reads,
+                _ => {}
             }
+            ends_value = kind == TokenKind::RParen || is(last, "AS") && kind == TokenKind::BareWord;
+            last = word;
         }
         Effect::Other
     }
@@ -82,6 +89,8 @@ mod tests {
             ("WITH 'INSERT INTO' AS insert SELECT insert", Effect::Reads),
             ("-- SELECT\nINSERT INTO t VALUES (1)", Effect::Inserts),
             ("WITH q AS (SELECT 1) INSERT INTO t SELECT * FROM q", Effect::Inserts),
+            ("WITH 1 AS as, select AS z, 1 AS select, f(x) + select AS y INSERT INTO t SELECT y", Effect::Inserts),
+            ("WITH q AS (SELECT 1) SELECT 'what follows is not read", Effect::Reads),
             (
                 &format!("WITH 1 AS x SELECT x IN ({}1)", "1, ".repeat(crate::sql::DEFAULT_MAX_QUERY_SIZE)),
                 Effect::Reads,

@@ -1,7 +1,11 @@
 //! What is wrong with a query's text, worded as ClickHouse words it.
 
 use olly_types::error::{Code, Error};
+use olly_types::near::nearest;
 use std::fmt;
+
+/// Bytes of a word that may be a misspelt keyword: a shorter one is near too many.
+const MISSPELT: usize = 4;
 
 /// Why a text is refused; [`SyntaxError::code`] gives ClickHouse's error code.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -106,6 +110,10 @@ impl fmt::Display for SyntaxError {
             f.write_str(": ")?;
         } else {
             write!(f, ": {}. ", self.near)?;
+        }
+        let keywords = self.expected.iter().map(String::as_str).filter(|k| k.bytes().all(|c| c.is_ascii_uppercase()));
+        if let Some(keyword) = nearest(&self.token, keywords).first().filter(|_| self.token.len() >= MISSPELT) {
+            write!(f, "Maybe you meant: {keyword}. ")?;
         }
         match &self.message {
             Some(m) => f.write_str(m),
