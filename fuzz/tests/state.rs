@@ -192,7 +192,7 @@ fn batch() {
         batch.encode(&written, &mut bytes).unwrap();
         bytes
     };
-    // One row each, whose few bytes say that ten million empty values follow: the dictionary of c6, and the outer list of c10.
+    // One row each, whose few bytes say that millions of empty values follow: the dictionary of c6, and the outer list of c10.
     let ten_million = [0x80, 0x80, 0x80, 0x05];
     let texts = [&[1, 1, 7, 0, 0][..], &ten_million, &[0, 0, 1, 0, 1, 0]].concat();
     let lists = [&[1, 1, 11, 0, 0, 1][..], &[0x80, 0x80, 0x80, 0x08], &[0, 1, 0, 0]].concat();

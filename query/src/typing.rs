@@ -92,6 +92,15 @@ pub fn common_type(types: &[Type]) -> Result<Type> {
         }
         _ if types.iter().any(|t| t.decimal_digits().is_some()) => decimal(types).ok_or_else(none),
         _ if types.iter().all(|t| t.is_number() || t.is_wide_integer()) => number(types).ok_or_else(none),
+        _ if types.iter().all(|t| t.is_number() || t.is_wide_integer() || t.is_enum() || *t == Type::Ipv4) => {
+            let counted = |ty: &Type| match ty {
+                Type::Enum8(_) => Type::Int8,
+                Type::Enum16(_) => Type::Int16,
+                Type::Ipv4 => Type::UInt32,
+                ty => ty.clone(),
+            };
+            number(&types.iter().map(counted).collect::<Vec<_>>()).ok_or_else(none)
+        }
         _ => Err(none()),
     }
 }

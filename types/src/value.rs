@@ -87,6 +87,21 @@ impl Value {
             _ => Value::UInt(0),
         }
     }
+
+    /// [`Value::blank_of`] for a row that will be shown: error 691 where an Enum has no member 0.
+    pub fn zero_of(ty: &Type) -> Result<Value> {
+        let known = match ty.carried() {
+            Type::Enum8(members) => members.iter().any(|(_, n)| *n == 0),
+            Type::Enum16(members) => members.iter().any(|(_, n)| *n == 0),
+            Type::Tuple(elements) => {
+                return elements.iter().map(|(_, t)| Value::zero_of(t)).collect::<Result<_>>().map(Value::Tuple);
+            }
+            _ => return Ok(Value::default_of(ty)),
+        };
+        known
+            .then_some(Value::Int(0))
+            .ok_or_else(|| Error::new(Code::UnknownElementOfEnum, "Unexpected value 0 in enum"))
+    }
 }
 
 fn wrong(value: &Value, ty: &Type) -> Error {

@@ -28,13 +28,13 @@ macro_rules! association {
 
 pub const AGGREGATES: &[Aggregate] = &[
     association!("cramersV", "Cramér's V: from 0, where nothing associates the two, to 1.", |t| {
-        (t.square() / (t.smaller() - 1.0)).sqrt()
+        if t.smaller() < 2.0 { f64::NAN } else { (t.square() / (t.smaller() - 1.0)).sqrt() }
     }),
     association!("cramersVBiasCorrected", "Cramér's V without the part that chance has in small samples.", |t| {
         let (a, b, free) = (t.a.len() as f64, t.b.len() as f64, t.rows - 1.0);
         let square = (t.square() - (a - 1.0) * (b - 1.0) / free).max(0.0);
         let corrected = |n: f64| n - (n - 1.0) * (n - 1.0) / free;
-        (square / (corrected(a).min(corrected(b)) - 1.0)).sqrt()
+        if t.smaller() < 2.0 { f64::NAN } else { (square / (corrected(a).min(corrected(b)) - 1.0)).sqrt() }
     }),
     association!("contingency", "Pearson's coefficient of contingency.", |t| {
         let square = t.square();
@@ -44,7 +44,8 @@ pub const AGGREGATES: &[Aggregate] = &[
         let share = |count: &u64, of: f64| *count as f64 / of;
         let entropy: f64 = t.a.iter().map(|n| share(n, t.rows)).map(|p| -p * p.ln()).sum();
         let rest: f64 = t.pairs.iter().map(|(_, b, n)| -share(n, t.rows) * share(n, t.b[*b] as f64).ln()).sum();
-        if entropy == 0.0 { 0.0 } else { (entropy - rest) / entropy }
+        // With signs as ClickHouse has them, whose answer is -0 where b says nothing.
+        if entropy == 0.0 { 0.0 } else { (rest - entropy) / -entropy }
     }),
 ];
 
@@ -62,6 +63,10 @@ impl Table {
     }
     /// φ²: chi squared for each row.
     fn square(&self) -> f64 {
+        // The sum is 1 then, and the root of what rounding leaves above it far from 0.
+        if self.smaller() < 2.0 {
+            return 0.0;
+        }
         let part = |(a, b, n): &(usize, usize, u64)| {
             let n = *n as f64;
             n * n / (self.a[*a] as f64 * self.b[*b] as f64)

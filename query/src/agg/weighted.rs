@@ -80,7 +80,6 @@ fn value_type(name: &str, kind: Kind, args: &[Type]) -> Result<Type> {
     whole_weight(name, &args[1])?;
     match &args[0] {
         t if t.is_number() && kind == Kind::Linear => Ok(Type::Float64),
-        Type::Bool => Ok(Type::UInt8),
         Type::Date32 => Err(illegal(&args[0], name)),
         t if t.is_number() || t.is_decimal() || t.is_temporal() => Ok(t.clone()),
         t => Err(illegal(t, name)),

@@ -322,7 +322,7 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
         "reverse" if matches!(args.as_slice(), [Expr { ty: Type::Tuple(_), .. }]) => {
             return reversed(&args[0], context);
         }
-        "toDateTimeOrNull" | "toDateOrNull" if args.first().is_some_and(whole_number) => {
+        "toDateTimeOrNull" | "toDateTime64OrNull" | "toDateOrNull" if args.first().is_some_and(whole_number) => {
             return time_of_number(function.name.trim_end_matches("OrNull"), args, context);
         }
         "startsWith" | "endsWith" if args.len() == 2 && args.iter().all(|a| matches!(a.ty, Type::Array(_))) => {
@@ -371,7 +371,7 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
     // ClickHouse's functions over arrays see elements without LowCardinality, and so do those who read their results.
     let over_arrays = function.family == crate::func::Family::Array
         && !matches!(function.name, "array" | "replicate" | "emptyArrayToSingle")
-        || matches!(function.name, "mapKeys" | "mapValues");
+        || matches!(function.name, "mapKeys" | "mapValues" | "tupleConcat" | "midpoint" | "timeSeriesStoreTags");
     // What a lambda makes loses only the outermost.
     let plain = match &e.ty {
         Type::Array(item) if function.name == "arrayMap" => Type::array(item.without_low_cardinality().clone()),
@@ -420,7 +420,8 @@ fn reversed(tuple: &Expr, context: &EvalContext) -> Result<Expr> {
     let Type::Tuple(types) = &tuple.ty else { return Ok(tuple.clone()) };
     let mut items = elements(tuple, types.len(), context)?;
     items.reverse();
-    coerce(call_named("tuple", items, context)?, &Type::Tuple(types.iter().rev().cloned().collect()), context)
+    let ty = Type::Tuple(types.iter().rev().cloned().collect()).without_inner_dictionaries();
+    coerce(call_named("tuple", items, context)?, &ty, context)
 }
 
 /// Whether an array starts or ends with the elements of another.
@@ -447,20 +448,25 @@ fn whole_number(e: &Expr) -> bool {
     crate::func::num::int_shape(e.ty.base()).is_some()
 }
 
-/// The time that a number is, NULL where it is beyond the seconds of a DateTime.
-fn time_of_number(function: &str, args: Vec<Expr>, context: &EvalContext) -> Result<Expr> {
+/// The time that a number is, NULL where it is beyond the seconds of a DateTime, or of the DateTime64 that is asked for.
+fn time_of_number(function: &str, mut args: Vec<Expr>, context: &EvalContext) -> Result<Expr> {
     let call = |name: &str, args: Vec<Expr>| call_named(name, args, context);
     let Some(number) = args.first().cloned() else { return call(function, args) };
     let dictionary = matches!(number.ty, Type::LowCardinality(_));
-    let end = |n: u64| Expr::literal(Value::UInt(n), Type::UInt64);
+    if function == "toDateTime64" && args.len() == 1 {
+        args.push(Expr::literal(Value::UInt(3), Type::UInt8));
+    }
+    let time = call(function, args)?;
+    let (first, last) = time.ty.base().scale().map_or((0, i64::from(u32::MAX)), crate::func::seconds_range);
+    let end = |n: i64| Expr::literal(Value::Int(n), Type::Int64);
     let inside = vec![
-        call("greaterOrEquals", vec![number.clone(), end(0)])?,
-        call("lessOrEquals", vec![number, end(u64::from(u32::MAX))])?,
+        call("greaterOrEquals", vec![number.clone(), end(first)])?,
+        call("lessOrEquals", vec![number, end(last)])?,
     ];
     let null = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
-    let time = call("if", vec![call("and", inside)?, call(function, args)?, null])?;
+    let time = call("if", vec![call("and", inside)?, time, null])?;
     let ty = time.ty.clone();
-    if dictionary { coerce(time, &Type::low_cardinality(ty), context) } else { Ok(time) }
+    if dictionary && ty.can_be_low_cardinality() { coerce(time, &Type::low_cardinality(ty), context) } else { Ok(time) }
 }
 
 /// Functions that take addresses for numbers.

@@ -80,6 +80,11 @@ impl Binder<'_> {
                 let (ty, name) = (ty.clone(), Arc::clone(name));
                 self.of_part(table, &name, &ty, s)
             }
+            Target::PartitionOf(key) => {
+                let (key, name, ty) = (Arc::clone(key), Arc::clone(name), ty.clone());
+                let id = self.partition_id(self.table_expression(table, &name, &key, s)?)?;
+                super::cast(id, &ty, &self.env.context)
+            }
             Target::Alias(text) => {
                 let (text, ty, name) = (Arc::clone(text), ty.clone(), Arc::clone(name));
                 super::cast(self.table_expression(table, &name, &text, s)?, &ty, &self.env.context)

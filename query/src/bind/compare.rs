@@ -25,6 +25,9 @@ pub(super) fn read_literal(
     match (a.ty.base(), b.ty.base()) {
         (Type::Ipv4, Type::Ipv6) => *a = super::call_named("toIPv6", vec![a.clone()], context)?,
         (Type::Ipv6, Type::Ipv4) => *b = super::call_named("toIPv6", vec![b.clone()], context)?,
+        // Beside an Enum a constant FixedString names a member, with its zero bytes.
+        (Type::Enum8(_) | Type::Enum16(_), Type::FixedString(_)) => as_text(b),
+        (Type::FixedString(_), Type::Enum8(_) | Type::Enum16(_)) => as_text(a),
         // An interval beside a number is its count, whatever its unit.
         (Type::Interval(_), n) if n.is_number() => *a = super::call_named("toInt64", vec![a.clone()], context)?,
         (n, Type::Interval(_)) if n.is_number() => *b = super::call_named("toInt64", vec![b.clone()], context)?,
@@ -67,6 +70,12 @@ pub(super) fn read_literal(
     }
     (args[0], args[1]) = (value, least);
     registry::find(name).ok_or_else(|| Error::new(Code::LogicalError, "comparison is not registered"))
+}
+
+fn as_text(fixed: &mut Expr) {
+    if fixed.as_literal().is_some() && !fixed.ty.is_nullable() {
+        fixed.ty = Type::String;
+    }
 }
 
 /// A call of two arguments. An equality of tuples one of which is written out is one of their elements, as ClickHouse's

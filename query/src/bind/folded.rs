@@ -11,6 +11,8 @@ use crate::agg::combinator::{Combined, resolve, state::merging};
 use crate::exec::fold::Stay;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{AggCall, Bound, Col, ColId, Fold, Plan, SortKey};
+use crate::sql::parse_expression;
+use crate::sql::rewrite::columns_read;
 use crate::window::{Frame, Unit};
 use arrow::array::ArrayRef;
 use olly_types::port::Access;
@@ -93,9 +95,42 @@ impl Binder<'_> {
             offered.push((c.id, col.clone()));
             exprs.push((col.clone(), column(&col)));
         }
-        let plan = Plan::Project { input: plan.into(), exprs };
+        let mut plan = Plan::Project { input: plan.into(), exprs };
+        if self.meets_in_partitions(schema)? {
+            plan = self.later_by_partition(schema, plan, &mut offered)?;
+        }
         let plan = self.folded(schema, plan, &offered, Reader::Query, None)?;
         Ok((plan, Source { alias, name, columns, scan: None, using: Vec::new(), totals: None }))
+    }
+
+    /// The rows with the ID of their partition before their arrival. ClickHouse reads parts in the order of their names, so that a
+    /// row of a greater ID counts as later, whenever it came.
+    fn later_by_partition(&self, schema: &TableSchema, input: Plan, offered: &mut Offered) -> Result<Plan> {
+        let tuple = |elements| call_named("tuple", elements, &self.env.context);
+        let of_id =
+            |id: &ColumnId| offered.iter().find(|(own, _)| own == id).map(|(_, c)| column(c)).ok_or_else(missing);
+        let partition = self.partition_id(tuple(schema.partition_key.iter().map(of_id).collect::<Result<_>>()?)?)?;
+        let Some(fold) = &schema.fold else { return Ok(input) };
+        let (_, arrival) = offered.iter_mut().find(|(id, _)| *id == fold.arrival).ok_or_else(missing)?;
+        let both = tuple(vec![partition, column(arrival)])?;
+        *arrival = Col { id: self.fresh(), ty: both.ty.clone() };
+        Ok(Plan::Extend { input: input.into(), exprs: vec![(arrival.clone(), both)] })
+    }
+
+    /// Whether FINAL may find a key in several partitions.
+    fn meets_in_partitions(&self, schema: &TableSchema) -> Result<bool> {
+        let in_key = |name: &str| schema.columns.iter().any(|c| *c.name == *name && schema.sort_key.contains(&c.id));
+        let follows_key = |c: &ColumnDef| match c.default.as_deref().filter(|_| c.hidden) {
+            Some(text) => parse_expression(text.as_bytes(), Default::default())
+                .is_ok_and(|e| columns_read(&e).iter().all(|name| in_key(name))),
+            None => false,
+        };
+        let mut partition = schema.partition_key.iter().filter_map(|id| schema.column(*id));
+        Ok(!self.keeps_partitions_apart()? && !partition.all(|c| schema.sort_key.contains(&c.id) || follows_key(c)))
+    }
+
+    fn keeps_partitions_apart(&self) -> Result<bool> {
+        self.settings().bool_or("do_not_merge_across_partitions_select_final", false)
     }
 
     /// Complete rows of a table, folded as in a merge; columns in the order of `ids`.
@@ -130,7 +165,7 @@ impl Binder<'_> {
             table.engine.folding(),
             Some(Folding::Collapsing | Folding::VersionedCollapsing | Folding::Coalescing)
         );
-        let rows = if in_sequence && by.is_none() { Self::with_places } else { Self::placed };
+        let rows = if in_sequence { Self::with_places } else { Self::placed };
         let (schema, plan, scan, mut scope, place) = rows(self, table, partition)?;
         if let Some(by) = by {
             let apart = schema.partition_key.iter().filter(|id| !by.contains(id));
@@ -139,7 +174,7 @@ impl Binder<'_> {
             let (keys, order) = (keys.iter().map(column).collect(), vec![column(&place)]);
             let plan = Plan::Fold {
                 input: plan.into(),
-                fold: Fold { keys, order, sign: None, apart: None, stay: Stay::First },
+                fold: Fold { keys, order, sign: None, runs_of: None, pairs_of: None, stay: Stay::First },
             };
             let bound = Bound { plan, columns: outputs([&place].into_iter()), totals: None };
             return Ok(Placed { schema, bound, stored: Vec::new() });
@@ -232,8 +267,7 @@ impl Binder<'_> {
         if schema.sort_key.is_empty() && measures {
             return Ok(input);
         }
-        let apart =
-            reader == Reader::Parts || self.settings().bool_or("do_not_merge_across_partitions_select_final", false)?;
+        let apart = reader == Reader::Parts || self.keeps_partitions_apart()?;
         let partition = schema.partition_key.iter().filter(|id| apart && !schema.sort_key.contains(id));
         let of_id = |id: &ColumnId| offered.iter().find(|(own, _)| own == id).map(|(_, c)| c).ok_or_else(missing);
         let keys = schema.sort_key.iter().chain(partition).map(of_id).collect::<Result<Vec<&Col>>>()?;
@@ -252,12 +286,14 @@ impl Binder<'_> {
             Folding::VersionedCollapsing => Stay::Unpaired,
             _ => Stay::Last,
         };
+        // A row that is replaced may go by itself; rows that cancel each other must go with one command.
+        let group = made.map(|m| m.group.id);
         let own = Fold {
             keys: keys.into_iter().map(column).collect(),
             order: version.into_iter().chain([arrival]).map(column).collect(),
             sign: sign.map(|c| c.id),
-            // A row that is replaced may go by itself; rows that cancel each other must go with one command.
-            apart: made.filter(|_| stay != Stay::Last).map(|m| m.group.id),
+            runs_of: group.filter(|_| folding == Folding::Collapsing),
+            pairs_of: group.filter(|_| folding == Folding::VersionedCollapsing),
             stay,
         };
         let plan = Plan::Fold { input: input.into(), fold: own };

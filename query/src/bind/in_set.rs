@@ -224,11 +224,25 @@ impl<'a> Binder<'a> {
             }
             _ => {}
         }
-        // Dates and times are compared with integers as their numbers.
-        let number = from.is_integer() || matches!(from, Type::Date | Type::Date32 | Type::DateTime(_));
-        if let (Some(n), true) = (value.as_i128(), number && to.is_integer()) {
+        // Dates, times and members of an Enum are compared with integers as their numbers.
+        let counted = from.is_enum() || matches!(from, Type::Date | Type::Date32 | Type::DateTime(_));
+        if let (Some(n), true) = (value.as_i128(), (from.is_integer() || counted) && to.is_integer()) {
             let (low, high) = integer_range(to);
             return Ok((low <= n && n <= high).then_some(value));
+        }
+        if counted && to.is_wide_integer() {
+            let number = value.as_i128().map_or(Value::Null, |n| Value::Int(n as i64));
+            return self.member(number, &Type::Int64, to);
+        }
+        if *to == Type::Date && (from == Type::Date32 || from.is_enum()) {
+            return Ok(value.as_i128().and_then(|n| u16::try_from(n).ok()).map(|n| Value::UInt(n.into())));
+        }
+        let fraction = matches!(value, Value::Float(f) if f.fract() != 0.0) && from == Type::Float64;
+        if *to == Type::String && !(from.is_string() || from.is_integer() || from.is_enum() || fraction) {
+            // ClickHouse seeks the text of its own dump of the value: a date's number, a decimal in quotes, `1.` for 1.0.
+            return Err(Error::unsupported(format!(
+                "a String IN constants of type {from} (convert them with toString)"
+            )));
         }
         let mismatch = |got: &str| {
             let text = format!("Type mismatch in IN or VALUES section. Expected: {to}. Got: {got}");
@@ -286,18 +300,23 @@ impl<'a> Binder<'a> {
             return Ok(known.then_some(Value::Int(n as i64)));
         }
         let literal = Expr::literal(value.clone(), from.clone());
-        let cast = super::cast(literal, to, &self.env.context).map_err(|e| {
+        let context = &self.env.context;
+        let cast = super::cast(literal.clone(), to, context).map_err(|e| {
             Error::new(Code::TypeMismatch, format!("Cannot convert {from} to {to} in IN section: {}", e.message))
         })?;
-        let cast = cast.as_literal().cloned();
-        if let (Some(cast), true) = (&cast, is_numeric(&from) && is_numeric(to)) {
-            // Cut or rounded it would be another number.
-            let back = super::cast(Expr::literal(cast.clone(), to.clone()), &from, &self.env.context);
-            if !back.is_ok_and(|b| b.as_literal() == Some(&value)) {
-                return Ok(None);
+        // Cut, wrapped or rounded it would be another number.
+        let whole = |ty: &Type| ty.is_integer() || ty.is_wide_integer();
+        let same = match value {
+            Value::Float(f) if f.is_nan() && to.is_float() => true,
+            _ if whole(&from) && whole(to) => {
+                super::call_named("equals", vec![literal, cast.clone()], context)?.as_literal() == Some(&Value::UInt(1))
             }
-        }
-        Ok(cast)
+            _ if is_numeric(&from) && is_numeric(to) => {
+                super::cast(cast.clone(), &from, context).is_ok_and(|back| back.as_literal() == Some(&value))
+            }
+            _ => true,
+        };
+        Ok(cast.as_literal().filter(|_| same).cloned())
     }
 
     /// What a member holds, each in the type that the left side has there; None where one of them has no such value, NULL too.
@@ -381,7 +400,7 @@ impl<'a> Binder<'a> {
                 want.push(r);
             } else if same_moments(&l, &r) || r == Type::Nothing {
                 want.push(l);
-            } else if l.is_enum() && r.is_enum() {
+            } else if l.is_enum() && r.is_enum() || matches!((&l, &r), (Type::Map(..), Type::Array(_))) {
                 return Err(Error::unsupported(format!("{l} IN a subquery of {r}")));
             } else if let (true, Ok(common)) =
                 (plain(&l) && plain(&r), crate::typing::common_type(&[l.clone(), r.clone()]))
@@ -398,8 +417,15 @@ impl<'a> Binder<'a> {
                     converted = true;
                     continue;
                 }
+                let call = |name: &str, args| super::call_named(name, args, &self.env.context);
                 let name = Expr::literal(Value::bytes(r.to_string()), Type::String);
-                args.push(super::call_named("accurateCastOrNull", vec![value, name], &self.env.context)?);
+                let mut cast = call("accurateCastOrNull", vec![value.clone(), name])?;
+                if matches!(l, Type::DateTime64(..)) && is_numeric(&r) {
+                    // A time with a fraction of a second is no number of a set.
+                    let whole = call("equals", vec![call("toStartOfSecond", vec![value.clone()])?, value])?;
+                    cast = call("if", vec![whole, cast, Expr::literal(Value::Null, Type::nullable(Type::Nothing))])?;
+                }
+                args.push(cast);
                 want.push(r);
                 converted = true;
                 continue;

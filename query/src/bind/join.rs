@@ -586,7 +586,7 @@ fn joins(conditions: &[Expr], kind: Join, left: &[usize], right: &[usize]) -> bo
 /// Whether a column's values are computed of others.
 fn made(source: &Source, column: &SourceColumn) -> bool {
     match &column.target {
-        Target::Alias(_) => !super::virtuals::NAMES.contains(&&*column.name),
+        Target::Alias(_) | Target::PartitionOf(_) => !super::virtuals::NAMES.contains(&&*column.name),
         Target::Stored(id) => source.scan.as_ref().is_some_and(|scan| {
             let scan = scan.borrow();
             scan.snapshot.schema().column(*id).is_some_and(|c| c.since.is_some())

@@ -315,6 +315,8 @@ pub(crate) enum Target {
     Alias(Arc<str>),
     /// What the row's part tells (see `virtuals.rs`), and the row's number.
     OfPart,
+    /// `_partition_id`, by the text of the tuple of the partition key.
+    PartitionOf(Arc<str>),
     Number,
 }
 

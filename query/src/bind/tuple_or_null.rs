@@ -40,7 +40,7 @@ pub(super) fn called(function: &'static Function, args: &[Expr], context: &EvalC
     let name = tuple_arithmetic::of_operator(function.name, &plain).map_or(function.name, |(name, _)| name);
     let by_number = name.ends_with("ByNumber");
     let may_lack =
-        |a: &&Expr| is_tuple_or_null(&a.ty) || by_number && matches!(&a.ty, Type::Nullable(t) if **t != Type::Nothing);
+        |a: &&Expr| is_tuple_or_null(&a.ty) || by_number && a.ty.is_nullable() && *a.ty.base() != Type::Nothing;
     let lacking: Vec<&Expr> = args.iter().filter(may_lack).collect();
     if lacking.is_empty() || !takes_apart(name) {
         return Ok(None);

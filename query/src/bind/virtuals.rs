@@ -50,6 +50,7 @@ impl Binder<'_> {
     /// The virtual columns of a table, each as an expression over its own. `scanned`: its rows are read from the store as they are.
     pub(super) fn virtual_columns(&self, schema: &TableSchema, scanned: bool) -> Vec<SourceColumn> {
         let label = Type::low_cardinality(Type::String);
+        let key = partition_value(schema).filter(|_| schema.engine.is_merge_tree());
         let mut all =
             vec![("_table", label.clone(), quote(&schema.name)), ("_database", label.clone(), quote(&schema.database))];
         if schema.engine.is_merge_tree() {
@@ -57,13 +58,16 @@ impl Binder<'_> {
             all.push(("_row_exists", Type::UInt8, "1".to_string()));
             all.push(("_disk_name", label.clone(), "'default'".to_string()));
             all.push(("_part_uuid", Type::Uuid, "'00000000-0000-0000-0000-000000000000'".to_string()));
-            all.extend(partition_id(schema).map(|text| ("_partition_id", label.clone(), text)));
-            all.extend(partition_value(schema).map(|(ty, text)| ("_partition_value", ty, text)));
+            all.extend(match key.clone() {
+                Some((ty, text)) => Some(("_partition_value", ty, text)),
+                None => schema.partition_key.is_empty().then(|| ("_partition_id", label.clone(), quote("all"))),
+            });
         }
         let column =
             |(name, ty, target): (&str, Type, Target)| SourceColumn { name: name.into(), ty, target, asterisk: false };
         let mut out: Vec<SourceColumn> =
             all.into_iter().map(|(name, ty, text)| column((name, ty, Target::Alias(text.into())))).collect();
+        out.extend(key.map(|(_, text)| column(("_partition_id", label.clone(), Target::PartitionOf(text.into())))));
         if schema.engine.is_merge_tree() && scanned {
             for (name, ty) in OF_PARTS {
                 let ty = if *name == "_part" { label.clone() } else { ty.clone() };
@@ -73,6 +77,11 @@ impl Binder<'_> {
         }
         out.retain(|c| !schema.columns.iter().any(|own| own.name == c.name));
         out
+    }
+
+    /// ClickHouse's name of the partition that has a tuple as its key.
+    pub(super) fn partition_id(&self, key: Expr) -> Result<Expr> {
+        super::call::typed_call("__partitionId", vec![key], Type::String, &self.env.context)
     }
 
     /// The number of a row in the order in which its table is read.
@@ -167,47 +176,4 @@ fn partition_value(schema: &TableSchema) -> Option<(Type, String)> {
     let parts = partition(schema).filter(|parts| !parts.is_empty())?;
     let text = parts.iter().map(|(text, _)| text.as_str()).collect::<Vec<_>>().join(", ");
     Some((Type::tuple(parts.iter().map(|(_, ty)| ty.clone())), format!("tuple({text})")))
-}
-
-/// ClickHouse's name of a partition: its numbers and days, or a hash of the values where there are others (see
-/// [`crate::engine::partition_id`], which gives the same of values).
-fn partition_id(schema: &TableSchema) -> Option<String> {
-    let parts = partition(schema)?;
-    let number = |(text, ty): &(String, Type)| match ty {
-        ty if ty.is_integer() && *ty != Type::Bool => Some(format!("toString({text})")),
-        Type::Date => Some(format!("toString(toYYYYMMDD({text}))")),
-        Type::DateTime(_) => Some(format!("toString(toUnixTimestamp({text}))")),
-        Type::Enum8(_) | Type::Enum16(_) => Some(format!("toString(toInt16({text}))")),
-        _ => None,
-    };
-    if let Some(mut numbers) = parts.iter().map(number).collect::<Option<Vec<String>>>() {
-        return Some(match numbers.len() {
-            0 => quote("all"),
-            1 => numbers.remove(0),
-            _ => format!("concat({})", numbers.join(", '-', ")),
-        });
-    }
-    let bytes = |(text, ty): &(String, Type)| {
-        let mark = |n: u8, value: String| format!("concat(char({n}), {value})");
-        let number = |value: String| format!("reinterpretAsFixedString({value})");
-        let plain = match ty.base() {
-            Type::String | Type::FixedString(_) => {
-                mark(16, format!("{}, {text}", number(format!("toUInt64(length({text}))"))))
-            }
-            Type::Date => mark(1, number(format!("toUInt64(toUInt16({text}))"))),
-            Type::DateTime(_) => mark(1, number(format!("toUInt64(toUnixTimestamp({text}))"))),
-            Type::Enum8(_) | Type::Enum16(_) => mark(2, number(format!("toInt64(toInt16({text}))"))),
-            Type::Float32 | Type::Float64 => mark(3, number(format!("toFloat64({text})"))),
-            ty if ty.is_integer() && *ty != Type::Bool => {
-                let signed = matches!(ty, Type::Int8 | Type::Int16 | Type::Int32 | Type::Int64);
-                let (n, to) = if signed { (2, "toInt64") } else { (1, "toUInt64") };
-                mark(n, number(format!("{to}({text})")))
-            }
-            _ => return None,
-        };
-        let nullable = format!("if(isNull({text}), char(0), assumeNotNull({plain}))");
-        Some(if ty.is_nullable() { nullable } else { plain })
-    };
-    let bytes = parts.iter().map(bytes).collect::<Option<Vec<String>>>()?;
-    Some(format!("lower(hex(sipHash128(concat({}, ''))))", bytes.join(", ")))
 }

@@ -48,6 +48,18 @@ fn forbidden(what: &str, name: &str) -> Error {
     Error::new(Code::AlterOfColumnIsForbidden, text)
 }
 
+/// The column that CLEAR names, and its place; None where it need not exist and does not.
+pub(super) fn to_clear<'t>(t: &'t TableSchema, if_exists: bool, name: &str) -> Result<Option<(usize, &'t ColumnDef)>> {
+    let Some((i, column)) = named(t, name).and_then(|i| Some((i, t.columns.get(i)?))) else {
+        return if if_exists { Ok(None) } else { Err(not_found(t, name, "drop")) };
+    };
+    if in_key(t, column) {
+        return Err(forbidden("DROP", name));
+    }
+    super::fold::keeps_values(t, name)?;
+    Ok(Some((i, column)))
+}
+
 impl<'a> Columns<'a> {
     pub fn new(env: &'a Arc<QueryEnv>, table: &'a TableSchema) -> Columns<'a> {
         Columns { env, table, added: Vec::new(), renamed: Vec::new() }
@@ -170,14 +182,7 @@ impl<'a> Columns<'a> {
 
     /// All rows have the column's default: it is a new one of the same name.
     fn clear(&self, t: &mut TableSchema, if_exists: bool, name: &str) -> Result<()> {
-        let Some(i) = named(t, name) else {
-            return if if_exists { Ok(()) } else { Err(not_found(t, name, "drop")) };
-        };
-        let old = at(t, i)?.clone();
-        if in_key(t, &old) {
-            return Err(forbidden("DROP", name));
-        }
-        super::fold::keeps_values(t, name)?;
+        let Some((i, old)) = to_clear(t, if_exists, name)?.map(|(i, old)| (i, old.clone())) else { return Ok(()) };
         refuse(!old.is_stored(), "CLEAR of a column that is not stored")?;
         refuse(super::ttl::reads(&t.ttl_text, name), "CLEAR of a column that the TTL reads")?;
         let made = |c: &ColumnDef| c.default_kind == DefaultKind::Materialized && !c.hidden;

@@ -3,7 +3,7 @@
 //!
 //! Invariant: rows that come while a statement runs are not meant.
 
-use super::alter_column::in_key;
+use super::alter_column::{in_key, to_clear};
 use super::changes::Changes;
 use super::columns::parsed;
 use super::{alter, engine};
@@ -227,15 +227,7 @@ fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, nam
 
 /// Gives a column its default in all rows of a partition.
 fn clear(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, if_exists: bool, name: &str) -> Result<()> {
-    let Some(column) = table.columns.iter().find(|c| !c.hidden && *c.name == *name) else {
-        let text = format!("Wrong column name. Cannot find column `{name}` to clear");
-        return if if_exists { Ok(()) } else { Err(Error::new(Code::NotFoundColumnInBlock, text)) };
-    };
-    if in_key(table, column) {
-        let text = format!("Trying to ALTER DROP key {name} column");
-        return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
-    }
-    super::fold::keeps_values(table, name)?;
+    let Some((_, column)) = to_clear(table, if_exists, name)? else { return Ok(()) };
     let of_type = || format!("defaultValueOfTypeName({})", quote(&column.ty.to_string()));
     let value = parsed(&column.default.clone().unwrap_or_else(of_type))?;
     mutate_columns(env, table, meant, &parsed("1")?, &[(column.id, &value)])

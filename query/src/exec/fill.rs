@@ -377,14 +377,5 @@ fn blank(ty: &DataType) -> DfResult<ArrayRef> {
 
 /// What rows that are `made` have in a column of which nothing is said: 0, which of an Enum may be another value than its default.
 fn zero(ty: &Type, made: bool) -> Result<Value> {
-    let known = match ty {
-        Type::Enum8(members) => members.iter().any(|(_, v)| *v == 0),
-        Type::Enum16(members) => members.iter().any(|(_, v)| *v == 0),
-        _ => return Ok(Value::default_of(ty)),
-    };
-    match (known, made) {
-        (true, _) => Ok(Value::Int(0)),
-        (false, true) => Err(Error::new(Code::UnknownElementOfEnum, "Unexpected value 0 in enum")),
-        (false, false) => Ok(Value::default_of(ty)),
-    }
+    Value::zero_of(ty).or_else(|none| if made { Err(none) } else { Ok(Value::default_of(ty)) })
 }

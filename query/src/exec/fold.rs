@@ -59,7 +59,7 @@ impl RowOperator for FoldRows {
         let folder = Folder {
             keys: if own.is_empty() { None } else { Some(Keys::new(&schema, own.to_vec())?) },
             sign: more.first().copied(),
-            apart: more.get(1).copied(),
+            shared: more.get(1).copied(),
             stay: self.stay,
             batches: Vec::new(),
             key: None,
@@ -162,7 +162,8 @@ struct Folder {
     /// None: all rows have one key.
     keys: Option<Keys>,
     sign: Option<usize>,
-    apart: Option<usize>,
+    /// The column that must be equal for a pair to go.
+    shared: Option<usize>,
     stay: Stay,
     /// What is left of earlier batches, and the one at hand.
     batches: Vec<RecordBatch>,
@@ -193,7 +194,7 @@ impl Folder {
             }
             let positive = signs.as_ref().is_none_or(|s| s.value(row) > 0);
             if let Some(other) = self.group.add((number, row), positive, self.stay)
-                && self.apart_at(other) != self.apart_at((number, row))
+                && self.shared_at(other) != self.shared_at((number, row))
             {
                 self.out.extend([other, (number, row)]);
             }
@@ -204,8 +205,8 @@ impl Folder {
         Ok(done)
     }
 
-    fn apart_at(&self, (batch, row): Place) -> Option<&[u8]> {
-        Some(self.batches.get(batch)?.column(self.apart?).as_binary_view_opt()?.value(row))
+    fn shared_at(&self, (batch, row): Place) -> Option<&[u8]> {
+        Some(self.batches.get(batch)?.column(self.shared?).as_binary_view_opt()?.value(row))
     }
 
     /// The rows of the last key.

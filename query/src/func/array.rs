@@ -123,6 +123,12 @@ fn make(call: &Call<'_>) -> Result<ArrayRef> {
     lists(call.result, vec![n; call.rows], items)
 }
 
+/// The type of an item that is found by a position or a key.
+fn found_by(item: &Type, key: &Type) -> Type {
+    let item = item.without_low_cardinality().clone();
+    if key.is_nullable() && item.can_be_nullable() { Type::nullable(item) } else { item }
+}
+
 fn element_type(args: &[Arg]) -> Result<Type> {
     match (&args[0].ty, &args[1].ty) {
         (Type::Array(t), i) if i.base().is_integer() => {
@@ -130,11 +136,11 @@ fn element_type(args: &[Arg]) -> Result<Type> {
             if args[0].constant.is_none() && args[1].constant.as_ref().and_then(Value::as_i128) == Some(0) {
                 return Err(Error::new(Code::ZeroArrayOrTupleIndex, "Array indices are 1-based"));
             }
-            Ok(if i.is_nullable() && t.can_be_nullable() { Type::nullable((**t).clone()) } else { (**t).clone() })
+            Ok(found_by(t, i))
         }
         (Type::Map(k, v), key) => {
             common_type(&[k.base().clone(), key.base().clone()]).map_err(|_| illegal(key, "arrayElement"))?;
-            Ok(if key.is_nullable() && v.can_be_nullable() { Type::nullable((**v).clone()) } else { (**v).clone() })
+            Ok(found_by(v, key))
         }
         (a, b) => Err(illegal_pair(a, b, "arrayElement")),
     }
@@ -142,7 +148,11 @@ fn element_type(args: &[Arg]) -> Result<Type> {
 
 /// The default of a type as one item more behind a column, for positions that do not exist.
 pub(super) fn with_default(items: &ArrayRef, ty: &Type) -> Result<ArrayRef> {
-    let default = olly_types::value::array_of(&[Value::blank_of(ty)], ty)?;
+    followed_by(items, Value::blank_of(ty), ty)
+}
+
+pub(super) fn followed_by(items: &ArrayRef, last: Value, ty: &Type) -> Result<ArrayRef> {
+    let default = olly_types::value::array_of(&[last], ty)?;
     if matches!(ty, Type::LowCardinality(_)) {
         let inner = ty.without_low_cardinality();
         let plain = arrow::compute::cast(items, &inner.carrier()).map_err(internal)?;
@@ -178,9 +188,9 @@ fn element(call: &Call<'_>) -> Result<ArrayRef> {
             at[row] = if call.result.is_nullable() { None } else { Some(missing) };
         }
     }
-    let items = with_default(list.values(), t)?;
-    let out = arrow::compute::take(&items, &UInt32Array::from(at), None).map_err(internal)?;
-    Ok(out)
+    let plain = t.without_low_cardinality();
+    let items = with_default(&coerce(list.values(), t, plain)?, plain)?;
+    arrow::compute::take(&items, &UInt32Array::from(at), None).map_err(internal)
 }
 
 pub(super) fn same_array(args: &[Arg], name: &str) -> Result<Type> {

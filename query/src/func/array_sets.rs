@@ -479,7 +479,8 @@ fn shift(call: &Call<'_>, sign: i64) -> Result<ArrayRef> {
         let defaults = super::coerce::coerce_in(&call.array(2)?, &call.types[2], &ty, call.context)?;
         (arrow::compute::concat(&[list.values().as_ref(), defaults.as_ref()]).map_err(internal)?, true)
     } else {
-        (super::array::with_default(list.values(), &ty)?, false)
+        // Of an Enum its first member here.
+        (super::array::followed_by(list.values(), olly_types::Value::default_of(&ty), &ty)?, false)
     };
     let behind = list.values().len();
     let mut indices = Vec::new();

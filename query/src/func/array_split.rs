@@ -302,10 +302,7 @@ fn first_type(args: &[Arg], name: &str) -> Result<Type> {
         let text = format!("Illegal type {} of the K argument of function {name} (must be a native integer)", limit.ty);
         return Err(Error::new(Code::IllegalTypeOfArgument, text));
     }
-    Ok(Type::array(match item(&array.ty, name)? {
-        Type::Nullable(t) => (*t).clone(),
-        t => t,
-    }))
+    Ok(Type::array(item(&array.ty, name)?.base().clone()))
 }
 
 fn first_of_order(call: &Call<'_>, reverse: bool, name: &str) -> Result<ArrayRef> {

@@ -72,7 +72,13 @@ fn mean(call: &Call<'_>) -> Result<ArrayRef> {
     }
     let wanted = Type::nullable(ty.clone());
     let columns: Vec<ArrayRef> = (0..call.args.len())
-        .map(|i| coerce_in(&call.array(i)?, &call.types[i], &wanted, call.context))
+        .map(|i| match call.result {
+            // Only beside NULLs does ClickHouse make Bools of numbers first.
+            Type::Nullable(_) if *ty == Type::Bool => {
+                super::cast::convert(&call.array(i)?, &call.types[i], &wanted, call.context, super::cast::OnError::Fail)
+            }
+            _ => coerce_in(&call.array(i)?, &call.types[i], &wanted, call.context),
+        })
         .collect::<Result<_>>()?;
     let counts: Vec<u32> = (0..call.rows).map(|row| columns.iter().map(|c| u32::from(c.is_valid(row))).sum()).collect();
     macro_rules! means {

@@ -12,6 +12,11 @@ use olly_types::{Code, Error, Result, Type};
 const BITS: Function = Function { family: Family::Bit, arity: (2, 2), ..FUNCTION };
 const MATH: Function = Function { family: Family::Math, arity: (1, 1), ..FUNCTION };
 
+/// The standard library's last digits are ClickHouse's more often than libm's, but its steps overflow near the greatest floats.
+fn without_overflow(x: f64, usual: fn(f64) -> f64, careful: fn(f64) -> f64) -> f64 {
+    Some(usual(x)).filter(|y| !y.is_infinite()).unwrap_or_else(|| careful(x))
+}
+
 macro_rules! inverse {
     ($name:literal, $doc:literal, $f:expr) => {
         Function {
@@ -85,8 +90,8 @@ fn atanh(x: f64) -> f64 {
 }
 
 pub const FUNCTIONS: &[Function] = &[
-    inverse!("asinh", "Inverse hyperbolic sine.", f64::asinh),
-    inverse!("acosh", "Inverse hyperbolic cosine.", f64::acosh),
+    inverse!("asinh", "Inverse hyperbolic sine.", |x| without_overflow(x, f64::asinh, libm::asinh)),
+    inverse!("acosh", "Inverse hyperbolic cosine.", |x| without_overflow(x, f64::acosh, libm::acosh)),
     inverse!("atanh", "Inverse hyperbolic tangent.", atanh),
     inverse!("sigmoid", "1 / (1 + e^-x).", |x| 1.0 / (1.0 + (-x).exp())),
     power!("intExp2", 2),

@@ -14,51 +14,33 @@ pub(super) fn numbers(args: &[Arg], to: usize, name: &str) -> Result<()> {
     }
 }
 
-/// Days since the epoch, of years that a type has; others are near ones.
-fn day_of(y: i64, m: i64, d: i64) -> Option<i64> {
-    let good = (1..=12).contains(&m) && (1..=31).contains(&d);
-    good.then(|| days_from_civil(y.clamp(-1, 10_000), m as u8, 1) + d - 1)
+/// Days since the epoch, of years that a type has; others are near ones. Parts are floats, as in ClickHouse: month 12.5 is none.
+fn day_of(y: f64, m: f64, d: f64) -> Option<i64> {
+    let good = (1.0..=12.0).contains(&m) && (1.0..=31.0).contains(&d);
+    good.then(|| days_from_civil((y as i64).clamp(-1, 10_000), m as u8, 1) + d as i64 - 1)
 }
 
 pub(super) fn make_date(call: &Call<'_>) -> Result<ArrayRef> {
-    let (y, m) = (vals::<i64>(call, 0)?, vals::<i64>(call, 1)?);
-    let d = if call.args.len() > 2 { Some(vals::<i64>(call, 2)?) } else { None };
-    let years = if *call.result == Type::Date { 1970..=2149 } else { 0..=9999 };
+    let (y, m) = (vals::<f64>(call, 0)?, vals::<f64>(call, 1)?);
+    let d = if call.args.len() > 2 { Some(vals::<f64>(call, 2)?) } else { None };
+    let years = if *call.result == Type::Date { 1970.0..=2149.0 } else { 0.0..=9999.0 };
     let last = if *call.result == Type::Date { i64::from(u16::MAX) } else { days_from_civil(9999, 12, 31) };
     let ticks = (0..call.rows).map(|r| {
-        let y = y.get(r);
+        let (y, m) = (y.get(r), m.get(r));
         let days = match &d {
             _ if !years.contains(&y) => None,
-            Some(d) => day_of(y, m.get(r), d.get(r)),
+            Some(d) => day_of(y, m, d.get(r)),
             // ClickHouse knows no 366th day.
-            None => (1..=365).contains(&m.get(r)).then(|| days_from_civil(y, 1, 1) + m.get(r) - 1),
+            None => (1.0..=365.0).contains(&m).then(|| days_from_civil(y as i64, 1, 1) + m as i64 - 1),
         };
         i128::from(days.filter(|d| *d <= last).unwrap_or(0))
     });
     Ok(temporal(ticks.collect(), call.result))
 }
 
-/// A part as a whole number: what is below 0 stays so, and what is beyond 63 bits is their most.
-fn part(call: &Call<'_>, i: usize) -> Result<Vals<i64>> {
-    Ok(match &call.types[i] {
-        Type::UInt64 => match vals::<u64>(call, i)? {
-            Vals::One(v) => Vals::One(v.min(i64::MAX as u64) as i64),
-            Vals::Many(v) => Vals::Many(v.into_iter().map(|v| v.min(i64::MAX as u64) as i64).collect()),
-        },
-        ty if ty.is_float() => {
-            let whole = |v: f64| if v.is_nan() { -1 } else { v.floor() as i64 };
-            match vals::<f64>(call, i)? {
-                Vals::One(v) => Vals::One(whole(v)),
-                Vals::Many(v) => Vals::Many(v.into_iter().map(whole).collect()),
-            }
-        }
-        _ => vals::<i64>(call, i)?,
-    })
-}
-
 /// Year, month, day, hour, minute and second of each row, from the first six arguments.
-fn parts(call: &Call<'_>) -> Result<impl Fn(usize) -> [i64; 6]> {
-    let [y, mo, d, h, mi, s] = [0, 1, 2, 3, 4, 5].map(|i| part(call, i));
+fn parts(call: &Call<'_>) -> Result<impl Fn(usize) -> [f64; 6]> {
+    let [y, mo, d, h, mi, s] = [0, 1, 2, 3, 4, 5].map(|i| vals::<f64>(call, i));
     let (y, mo, d, h, mi, s) = (y?, mo?, d?, h?, mi?, s?);
     Ok(move |r| [y.get(r), mo.get(r), d.get(r), h.get(r), mi.get(r), s.get(r)])
 }
@@ -74,13 +56,12 @@ pub(super) enum Made {
 }
 
 /// The time of year, month, day, hour, minute and second; days and what is below them may go beyond their unit.
-pub(super) fn made([y, mo, d, h, mi, s]: [i64; 6], last: i64, offsets: &mut Offsets) -> Made {
-    let first = if last > 2106 { 1900 } else { 1970 };
-    let day = day_of(y.clamp(first, last + 1), mo, d);
-    match day.filter(|_| y >= first && [h, mi, s].iter().all(|n| (0..=99).contains(n))) {
+pub(super) fn made([y, mo, d, h, mi, s]: [f64; 6], last: i64, offsets: &mut Offsets) -> Made {
+    let first = if last > LAST_YEARS.0 { 1900.0 } else { 1970.0 };
+    match day_of(y, mo, d).filter(|_| y >= first && [h, mi, s].iter().all(|n| (0.0..=99.0).contains(n))) {
         None => Made::Nothing,
-        Some(_) if y > last => Made::Beyond,
-        Some(days) => Made::Seconds(offsets.utc(days * 86_400 + h * 3600 + mi * 60 + s)),
+        Some(_) if y as i64 > last || y > LAST_YEARS.1 as f64 => Made::Beyond,
+        Some(days) => Made::Seconds(offsets.utc(days * 86_400 + h as i64 * 3600 + mi as i64 * 60 + s as i64)),
     }
 }
 
@@ -108,12 +89,13 @@ pub(super) fn make_time64(call: &Call<'_>) -> Result<ArrayRef> {
     let Type::DateTime64(precision, _) = call.result else { return Err(illegal(call.result, "makeDateTime64")) };
     let scale = 10i128.pow(u32::from(*precision));
     let parts = parts(call)?;
-    let fraction = if call.args.len() > 6 { vals::<i64>(call, 6)? } else { Vals::One(0) };
+    let fraction = if call.args.len() > 6 { vals::<f64>(call, 6)? } else { Vals::One(0.0) };
     let mut offsets = Offsets::new(zone_of(call.result, call.context)?);
     let (first, last) = ends(&mut offsets);
     let mut out = Vec::with_capacity(call.rows);
     for r in 0..call.rows {
         let seconds = match made(parts(r), LAST_YEARS.1, &mut offsets) {
+            _ if fraction.get(r).is_nan() => first,
             Made::Nothing => first,
             Made::Seconds(s) => s.clamp(first, last),
             Made::Beyond => last,
@@ -122,7 +104,7 @@ pub(super) fn make_time64(call: &Call<'_>) -> Result<ArrayRef> {
         let fraction = match seconds {
             s if s == first => 0,
             s if s == last => scale - 1,
-            _ => i128::from(fraction.get(r)).clamp(0, scale - 1),
+            _ => (fraction.get(r) as i128).clamp(0, scale - 1),
         };
         let ticks = i128::from(seconds) * scale + fraction;
         if i64::try_from(ticks).is_err() {

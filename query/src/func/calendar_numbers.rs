@@ -186,7 +186,7 @@ fn from_digits(call: &Call<'_>) -> Result<ArrayRef> {
         let fraction = if per_second == 1 { 0 } else { ((n - n.round()) * per_second as f64).round() as i64 };
         let two = |below: i64| whole / below % 100;
         let parts = [whole / 10_000_000_000, two(100_000_000), two(1_000_000), two(10_000), two(100), two(1)];
-        let (seconds, fraction) = match made(parts, last_year, &mut offsets) {
+        let (seconds, fraction) = match made(parts.map(|part| part as f64), last_year, &mut offsets) {
             Made::Nothing => (first, fraction),
             // More than 59 seconds or minutes may lead beyond the last day.
             Made::Seconds(seconds) if scale.is_some() => (seconds, fraction),

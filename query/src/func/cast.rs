@@ -299,6 +299,7 @@ fn plain(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, on_err
             to_temporal(&super::wide_cast::saturated(array, from)?, &Type::Int64, to, context)
         }
         _ if from.is_wide() || to.is_wide() => super::wide_cast::convert(array, from, to, on_error),
+        _ if to.is_enum() && (from.is_decimal() || *from == Type::Ipv4) => Err(impossible(from, to)),
         _ if to.is_enum() && from.is_integer() => {
             let values = wides(array)?;
             let known = |v: i128| match to {
@@ -526,10 +527,8 @@ fn to_decimal(array: &ArrayRef, from: &Type, to: &Type, on_error: OnError) -> Re
         products.into_iter().map(|v| Some(f64::from(v)).filter(|v| v.abs() < limit as f64).map(|v| v as i128)).collect()
     } else if from.is_float() {
         let factor = 10f64.powi(i32::from(scale));
-        natives::<f64>(array)?
-            .into_iter()
-            .map(|v| Some(v * factor).filter(|v| v.abs() < limit as f64).map(|v| v as i128))
-            .collect()
+        let products = natives::<f64>(array)?.into_iter().map(|v| v * factor);
+        products.map(|v| (v.abs() < limit as f64).then(|| super::wide_cast::from_float(v).as_i128())).collect()
     } else if numeric(from) {
         let own = scale_of(from);
         wides(array)?
@@ -540,7 +539,7 @@ fn to_decimal(array: &ArrayRef, from: &Type, to: &Type, on_error: OnError) -> Re
                 } else {
                     Some(v / 10i128.pow(u32::from(own - scale)))
                 };
-                v.filter(|v| v.unsigned_abs() <= limit.unsigned_abs())
+                v.filter(|v| (-limit - 1..=limit).contains(v))
             })
             .collect()
     } else {

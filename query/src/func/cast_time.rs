@@ -97,6 +97,12 @@ fn ticks_range(precision: u8) -> (i128, i128) {
     (low.max(i128::from(i64::MIN)), high.min(i128::from(i64::MAX)))
 }
 
+/// First and last whole second that a DateTime64 of a precision holds.
+pub(crate) fn seconds_range(precision: u8) -> (i64, i64) {
+    let ((low, high), unit) = (ticks_range(precision), 10i128.pow(u32::from(precision)));
+    ((low / unit) as i64, (high / unit) as i64)
+}
+
 /// Between dates and times. From one to a narrower one wraps, unless `date_time_overflow_behavior` wants something else.
 fn between(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext) -> Result<ArrayRef> {
     let days_in = matches!(from, Type::Date | Type::Date32);
@@ -112,12 +118,14 @@ fn between(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext) -> R
     let mut out = Vec::with_capacity(array.len());
     let behind = context.modes.behind_times;
     let rows = array.logical_nulls();
+    // Days never wrap into a DateTime64.
+    let (low, high) = to.scale().filter(|_| days_in).map_or((i128::MIN, i128::MAX), ticks_range);
     for (row, mut v) in wides(array)?.into_iter().enumerate() {
         let given = v;
         if behind == BehindTimes::Ends && days_in && matches!(to, Type::DateTime(_)) {
             v = v.clamp(0, LAST_WHOLE_DAY);
         }
-        out.push(match (days_in, days_out) {
+        let made = match (days_in, days_out) {
             (true, true) => v,
             (true, false) => i128::from(offsets.midnight(v as i64, from)).saturating_mul(result),
             (false, true) => {
@@ -137,14 +145,15 @@ fn between(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext) -> R
             // Digits are cut off; only whole seconds of DateTime lie before the time.
             (false, false) if to.scale().is_some() => v / (own / result),
             (false, false) => v.div_euclid(own / result),
-        });
+        };
         if behind == BehindTimes::Fails
             && rows.as_ref().is_none_or(|rows| rows.is_valid(row))
-            && out.last().is_some_and(|made| clamped(vec![*made], to) != [*made])
+            && clamped(vec![made.clamp(low, high)], to) != [made]
         {
             let text = format!("Value {given} is out of bounds of type {to}");
             return Err(Error::new(Code::ValueIsOutOfRangeOfDataType, text));
         }
+        out.push(made.clamp(low, high));
     }
     Ok(temporal(if behind == BehindTimes::Ends { clamped(out, to) } else { out }, to))
 }

@@ -92,7 +92,9 @@ pub fn coerce(array: &ArrayRef, from: &Type, to: &Type) -> Result<ArrayRef> {
         (Type::Enum16(m), Type::String) => {
             enum_names(array, &m.iter().map(|(n, v)| (i64::from(*v), &**n)).collect::<Vec<_>>())
         }
-        _ if from.is_number() && (to.is_number() || to.is_enum()) => {
+        _ if from.is_number() && to.is_enum()
+            || (from.is_number() || from.is_enum() || *from == Type::Ipv4) && to.is_number() =>
+        {
             crate::with_native!(to, T => Ok(super::num::array(natives::<T>(array)?)))
         }
         _ => Err(impossible(from, to)),

@@ -3,6 +3,7 @@
 use super::num::{array, illegal};
 use super::text::{Texts, slices};
 use super::{Call, FUNCTION, Family, Function, LowCardinality, Nulls, column_name};
+use crate::expr::internal;
 use arrow::array::ArrayRef;
 use olly_types::value::{array_of, value_at};
 use olly_types::{Code, Error, Result, Type, Value};
@@ -50,15 +51,7 @@ pub const FUNCTIONS: &[Function] = &[
             Some(a) => Err(Error::unsupported(format!("partitionId of {}", a.ty))),
             None => Ok(Type::String),
         },
-        eval: |c| {
-            let columns = (0..c.args.len()).map(|i| c.array(i)).collect::<Result<Vec<ArrayRef>>>()?;
-            let id = |row| {
-                let cells = columns.iter().zip(c.types);
-                let key = cells.map(|(column, ty)| Ok((value_at(column, row, ty)?, ty.clone())));
-                Ok(Value::bytes(crate::engine::partition_id(&key.collect::<Result<Vec<_>>>()?)))
-            };
-            array_of(&(0..c.rows).map(id).collect::<Result<Vec<Value>>>()?, &Type::String)
-        },
+        eval: |c| partition_ids(&(0..c.args.len()).map(|i| c.array(i)).collect::<Result<Vec<ArrayRef>>>()?, c.types),
         ..BASE
     },
     Function {
@@ -130,6 +123,17 @@ pub const FUNCTIONS: &[Function] = &[
         ..BASE
     },
 ];
+
+/// The name of each row's partition, made once for a run of equal keys: a scan gives rows part by part.
+pub(super) fn partition_ids(key: &[ArrayRef], types: &[Type]) -> Result<ArrayRef> {
+    let (mut names, mut places) = (Vec::new(), Vec::new());
+    for run in arrow::compute::partition(key).map_err(internal)?.ranges() {
+        let values = key.iter().zip(types).map(|(column, ty)| Ok((value_at(column, run.start, ty)?, ty.clone())));
+        places.resize(run.end, names.len() as u32);
+        names.push(Value::bytes(crate::engine::partition_id(&values.collect::<Result<Vec<_>>>()?)));
+    }
+    arrow::compute::take(&array_of(&names, &Type::String)?, &array(places), None).map_err(internal)
+}
 
 fn is_plain(ty: &Type) -> bool {
     ty.is_integer() || ty.is_string() || ty.is_float() || ty.is_temporal() || ty.is_enum() || *ty == Type::Bool

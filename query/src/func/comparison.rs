@@ -296,10 +296,11 @@ fn exact(i: i128, f: f64) -> Option<Ordering> {
     Some(i.cmp(&(whole as i128)).then_with(|| 0f64.total_cmp(&(f - whole + 0.0))))
 }
 
-/// Ticks of argument `i`; a date is its midnight in the zone of the other argument.
+/// Ticks of argument `i`; a date beside a time is its midnight.
 fn instants(call: &Call<'_>, i: usize, other: usize, scale: u8) -> Result<Vals<i128>> {
     if matches!(call.types[i], Type::Date | Type::Date32) && !matches!(call.types[other], Type::Date | Type::Date32) {
-        let mut offsets = crate::time::Offsets::new(crate::time::zone_of(&call.types[other], call.context)?);
+        let time = timed(&call.types[i], &call.types[other]);
+        let mut offsets = crate::time::Offsets::new(crate::time::zone_of(&time, call.context)?);
         let factor = 10i128.pow(u32::from(scale));
         let mut midnight = |v: i128| i128::from(offsets.midnight(v as i64, &call.types[i])) * factor;
         return Ok(match wide_vals(call, i)? {
@@ -387,6 +388,8 @@ fn timed(ty: &Type, other: &Type) -> Type {
         (Type::Tuple(x), Type::Tuple(y)) if x.len() == y.len() => {
             Type::Tuple(x.iter().zip(y.iter()).map(|((name, t), (_, other))| (name.clone(), timed(t, other))).collect())
         }
+        // But their common type has none here.
+        (Type::Date32, Type::DateTime(_)) => Type::DateTime64(0, None),
         (Type::Date | Type::Date32, Type::DateTime(zone) | Type::DateTime64(_, zone)) => {
             Type::DateTime64(0, zone.clone())
         }

@@ -232,7 +232,7 @@ fn extreme_type(args: &[Arg], name: &str) -> Result<Type> {
         return super::decimal::extreme_type(&known, name);
     }
     match common_type(&types) {
-        Ok(Type::Bool) if types.len() > 1 => Ok(Type::UInt8),
+        Ok(Type::Bool) if types.len() == 2 => Ok(Type::UInt8),
         Ok(t) => Ok(t),
         // The least of UInt64 and Int64 is an Int64, the greatest an UInt64; ClickHouse computes others in 128 bits.
         Err(_) if types.len() == 2 && types.iter().all(|t| t.is_integer()) => match types.as_slice() {
@@ -270,7 +270,7 @@ fn extreme(call: &Call<'_>, relation: &str) -> Result<ArrayRef> {
             _ => return Err(Error::new(Code::LogicalError, "comparison of columns gave a constant")),
         };
         let better = truth(&better)?;
-        if call.result.is_float() && call.args.len() == 2 {
+        if call.result.is_float() && matches!(call.types, [a, b] if a.is_number() && b.is_number()) {
             // The value so far stays only where it is the better one, so what stands after a NaN replaces it.
             let args = [super::Column::Array(out.clone()), super::Column::Array(next.clone())];
             let stays = match crate::expr::eval_call(compare, &args, &types, &flag, call.rows, call.context)? {

@@ -330,7 +330,7 @@ fn to_snowflake(call: &Call<'_>) -> Result<ArrayRef> {
     // Finer times are rounded as floats, as in ClickHouse.
     let milliseconds = |ticks: i128| match per_second {
         1..=1000 => ticks * (1000 / per_second),
-        _ => (ticks as f64 / per_second as f64 * 1000.0).round() as i128,
+        _ => (ticks as f64 * (1000.0 / per_second as f64)).round() as i128,
     };
     let id = |r| ((milliseconds(times.get(r)) - epoch) << SEQUENCE) as u64;
     Ok(array((0..call.rows).map(id).collect::<Vec<u64>>()))

@@ -262,6 +262,10 @@ pub(super) trait Algorithm: Copy {
     fn mixed(n: u64) -> Self::Word {
         Self::size(n)
     }
+    /// Whether a query gave it a key.
+    fn is_keyed(self) -> bool {
+        false
+    }
     fn finish(words: Vec<Self::Word>) -> Result<ArrayRef>;
 }
 
@@ -435,6 +439,7 @@ fn add<A: Algorithm>(algorithm: A, values: &ArrayRef, ty: &Type, out: &mut [A::W
             *first = is_first;
             add(algorithm, &plain, inner, out, first)?;
             let null = A::cut(NULL_HASH);
+            let null = if algorithm.is_keyed() { algorithm.combine(null, A::Word::default()) } else { null };
             for row in (0..values.len()).filter(|r| values.is_null(*r)) {
                 if let (Some(word), Some(old)) = (out.get_mut(row), before.get(row)) {
                     *word = if is_first { null } else { algorithm.combine(*old, null) };

@@ -68,7 +68,12 @@ pub const FUNCTIONS: &[Function] = &[
 ];
 
 #[derive(Clone, Copy, Default)]
-struct Key(u64, u64);
+struct Key {
+    low: u64,
+    high: u64,
+    /// By the query; zeros that it gives make other hashes of NULL than none.
+    given: bool,
+}
 
 fn key_type(args: &[Arg], name: &str) -> Result<()> {
     let bad = |text: &str| Err(Error::new(Code::BadArguments, text));
@@ -89,7 +94,7 @@ fn key_type(args: &[Arg], name: &str) -> Result<()> {
 fn key(call: &Call<'_>, name: &str) -> Result<Key> {
     match call.constant(0)? {
         Some(Value::Tuple(parts)) => match parts.as_ref() {
-            [Value::UInt(a), Value::UInt(b)] => Ok(Key(*a, *b)),
+            [Value::UInt(a), Value::UInt(b)] => Ok(Key { low: *a, high: *b, given: true }),
             _ => Err(illegal(&call.types[0], name)),
         },
         _ => Err(illegal(&call.types[0], name)),
@@ -102,7 +107,7 @@ struct Keyed64(Key);
 impl Algorithm for Keyed64 {
     type Word = u64;
     fn bytes(self, s: &[u8]) -> u64 {
-        sip::hash64(s, self.0.0, self.0.1)
+        sip::hash64(s, self.0.low, self.0.high)
     }
     fn combine(self, a: u64, b: u64) -> u64 {
         self.bytes(&[a.to_le_bytes(), b.to_le_bytes()].concat())
@@ -112,6 +117,9 @@ impl Algorithm for Keyed64 {
     }
     fn cut(n: u128) -> u64 {
         Sip64::cut(n)
+    }
+    fn is_keyed(self) -> bool {
+        self.0.given
     }
     fn finish(words: Vec<u64>) -> Result<ArrayRef> {
         Sip64::finish(words)
@@ -137,6 +145,9 @@ macro_rules! in_128_bits {
             fn cut(n: u128) -> u128 {
                 Sip128::cut(n)
             }
+            fn is_keyed(self) -> bool {
+                self.0.given
+            }
             fn finish(words: Vec<u128>) -> Result<ArrayRef> {
                 Sip128::finish(words)
             }
@@ -144,9 +155,9 @@ macro_rules! in_128_bits {
     };
 }
 
-in_128_bits!(Keyed128, |s: &[u8], key: Key| sip::hash128(s, key.0, key.1));
+in_128_bits!(Keyed128, |s: &[u8], key: Key| sip::hash128(s, key.low, key.high));
 in_128_bits!(Reference, |s: &[u8], key: Key| {
-    u128::from_le_bytes(SipHasher24::new_with_keys(key.0, key.1).hash(s).as_bytes())
+    u128::from_le_bytes(SipHasher24::new_with_keys(key.low, key.high).hash(s).as_bytes())
 });
 
 /// Appends the code of a message with a key.

@@ -82,6 +82,19 @@ pub const FUNCTIONS: &[Function] = &[
         ..INTERNAL
     },
     Function {
+        name: "__partitionId",
+        syntax: "__partitionId(key)",
+        description: "partitionId of the elements of a tuple, which may be NULL.",
+        eval: |c| match &c.types[0] {
+            Type::Tuple(key) => {
+                let types: Vec<Type> = key.iter().map(|(_, ty)| ty.clone()).collect();
+                super::column_layout::partition_ids(c.array(0)?.as_struct().columns(), &types)
+            }
+            other => Err(super::num::illegal(other, "__partitionId")),
+        },
+        ..INTERNAL
+    },
+    Function {
         name: "__entries",
         syntax: "__entries(m)",
         description: "A map as an array of tuples.",

@@ -70,7 +70,9 @@ fn result(args: &[Arg], name: &str) -> Result<Type> {
             return Err(illegal(&arg.ty, name));
         }
     }
-    let ty = if args.iter().any(|a| *a.ty.base() == Type::Bool) { Type::Bool } else { Type::UInt8 };
+    // To AND and OR a Nullable(Bool) is a number.
+    let is_bool = |ty: &Type| *ty.base() == Type::Bool && !(ty.is_nullable() && matches!(name, "and" | "or"));
+    let ty = if args.iter().any(|a| is_bool(&a.ty)) { Type::Bool } else { Type::UInt8 };
     Ok(if args.iter().any(|a| a.ty.is_nullable()) { Type::nullable(ty) } else { ty })
 }
 

@@ -237,8 +237,7 @@ pub(super) fn value_of(call: &Call<'_>, k: &Type, v: &Type) -> Result<ArrayRef> 
     let plain = |a: &ArrayRef| arrow::compute::cast(a, &inner.carrier()).map_err(internal);
     let (values, default) = (plain(map.values())?, plain(&default)?);
     let all = arrow::compute::concat(&[values.as_ref(), default.as_ref()]).map_err(internal)?;
-    let out = arrow::compute::take(&all, &at, None).map_err(internal)?;
-    if matches!(v, Type::LowCardinality(_)) { olly_types::batch::dictionary_of(&out, inner) } else { Ok(out) }
+    arrow::compute::take(&all, &at, None).map_err(internal)
 }
 
 fn from_arrays_type(args: &[Arg]) -> Result<Type> {

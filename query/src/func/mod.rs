@@ -179,6 +179,7 @@ mod walk;
 pub(crate) mod wide;
 mod wide_cast;
 
+pub(crate) use cast_time::seconds_range;
 pub(crate) use column_kind::pretty_type;
 pub(crate) use column_shape::column_name;
 pub(crate) use datetime::unit_named;

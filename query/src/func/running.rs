@@ -193,7 +193,7 @@ fn difference(c: &Call<'_>, first: bool) -> Result<ArrayRef> {
     one_block(c, "runningDifference")?;
     // Of a constant ClickHouse answers with the type's default in all rows, which is NULL where it may be.
     if c.is_const(0) {
-        return defaults(c.result, c.rows);
+        return blanks(c.result, c.rows);
     }
     let wide = match c.result.base() {
         Type::Float64 => DataType::Float64,
@@ -235,8 +235,8 @@ fn steps<T: ArrowPrimitiveType>(
     values.iter().map(step).collect()
 }
 
-fn defaults(ty: &Type, rows: usize) -> Result<ArrayRef> {
-    crate::expr::repeat(&olly_types::value::array_of(&[Value::default_of(ty)], ty)?, rows)
+fn blanks(ty: &Type, rows: usize) -> Result<ArrayRef> {
+    crate::expr::repeat(&olly_types::value::array_of(&[Value::blank_of(ty)], ty)?, rows)
 }
 
 fn neighbor(c: &Call<'_>) -> Result<ArrayRef> {
@@ -247,7 +247,7 @@ fn neighbor(c: &Call<'_>) -> Result<ArrayRef> {
     let values = coerce(&c.array(0)?, &c.types[0], plain)?;
     let other = match c.types.get(2) {
         Some(ty) => coerce(&c.array(2)?, ty, plain)?,
-        None => defaults(plain, c.rows)?,
+        None => blanks(plain, c.rows)?,
     };
     let places = offsets.values().iter().enumerate().map(|(row, offset)| {
         let at =

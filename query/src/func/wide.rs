@@ -218,7 +218,8 @@ pub(super) fn int_div(call: &Call<'_>, or_zero: bool) -> Result<ArrayRef> {
         true => (x, y),
         false => (each(x, |n| cut(n, true, na)), each(y, |n| cut(n, true, na.max(nb)))),
     };
-    let least = least(a).filter(|_| sb);
+    // intDivOrZero looks at them as they are read.
+    let least = if or_zero { Some(i256::MIN >> ((32 - na) * 8)) } else { least(a).filter(|_| sb) };
     let values = try_zip(&x, &y, call.rows, |x, y| {
         if y == i256::ZERO {
             return if or_zero { Ok(i256::ZERO) } else { Err(zero_division()) };

@@ -34,6 +34,7 @@ pub(super) fn convert(array: &ArrayRef, from: &Type, to: &Type, on_error: OnErro
     let known = whole(from)
         || from.is_float()
         || from.decimal_digits().is_some()
+        || matches!(from, Type::DateTime64(..))
         || whole(to) && (from.is_temporal() || from.is_enum() || matches!(from, Type::Interval(_) | Type::Ipv4));
     if !known || !whole(to) && to.decimal_digits().is_none() {
         return Err(impossible(from, to));
@@ -98,7 +99,7 @@ fn decimals(array: &ArrayRef, from: &Type, precision: u8, scale: u8) -> Result<V
         _ => 256,
     };
     let most = i256::MAX >> (256 - bits) as u8;
-    let own = from.decimal_digits().map_or(0, |(_, s)| s);
+    let own = from.decimal_digits().map(|(_, s)| s).or(from.scale()).unwrap_or(0);
     let (up, down) = (power(u32::from(scale.saturating_sub(own))), power(u32::from(own.saturating_sub(scale))));
     let raise = |n: i256| Some(n.wrapping_mul(up).wrapping_div(down)).filter(|n| *n <= most && *n >= !most);
     Ok(numbers(array, from)?.into_iter().map(raise).collect())

@@ -22,13 +22,16 @@ pub(super) fn numbers(now: UnixNanos, rows: usize) -> u64 {
 
 /// Such numbers as a column.
 pub(crate) fn arriving(now: UnixNanos, rows: usize) -> ArrayRef {
-    let first = numbers(now, rows);
-    Arc::new(UInt64Array::from_iter_values(first..first.saturating_add(rows as u64)))
+    counted(numbers(now, rows), rows)
 }
 
 /// Places in a block, as complete rows have them before they are written.
 pub(super) fn places(rows: usize) -> ArrayRef {
-    Arc::new(UInt64Array::from_iter_values(0..rows as u64))
+    counted(0, rows)
+}
+
+fn counted(first: u64, rows: usize) -> ArrayRef {
+    Arc::new(UInt64Array::from_iter_values(first..first.saturating_add(rows as u64)))
 }
 
 /// Makes of the rows' places in their block the numbers from `first` on.

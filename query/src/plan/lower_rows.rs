@@ -7,7 +7,7 @@ use super::udf::{df_column, df_expr};
 use super::{Col, ColId, Fold, Plan, SortKey, column_name};
 use crate::exec::fill::Fill;
 use crate::exec::fill_row::FillColumn;
-use crate::exec::fold::{FoldRows, Stay};
+use crate::exec::fold::FoldRows;
 use crate::exec::group_order::GroupOrder;
 use crate::exec::limit::Limit;
 use crate::exec::limit_by::LimitBy;
@@ -163,10 +163,9 @@ impl Lower<'_> {
         let keys: Vec<SortKey> = fold.keys.iter().chain(&fold.order).map(key).collect();
         let sorts = self.sort_columns(&keys, &mut list)?;
         let mut places: Vec<DfExpr> = sorts.iter().take(fold.keys.len()).map(|s| s.expr.clone()).collect();
-        let (of_runs, of_pairs) = if fold.stay == Stay::Unpaired { (None, fold.apart) } else { (fold.apart, None) };
-        places.extend(of_runs.map(|id| df_column(&column_name(id))));
+        places.extend(fold.runs_of.map(|id| df_column(&column_name(id))));
         let keys = places.len();
-        places.extend(fold.sign.into_iter().chain(of_pairs).map(|id| df_column(&column_name(id))));
+        places.extend(fold.sign.into_iter().chain(fold.pairs_of).map(|id| df_column(&column_name(id))));
         let mut sorted = self.plan(input)?;
         if let Some(all) = below.iter().map(|c| self.predicate(c)).reduce(DfExpr::and) {
             sorted = sorted.filter(all)?;

@@ -160,8 +160,10 @@ pub struct Fold {
     pub order: Vec<Expr>,
     /// 1 of a row, -1 of one that cancels it.
     pub sign: Option<ColId>,
-    /// Rows of a key are folded only as long as one after the other has the same value here, a String; pairs go where both have.
-    pub apart: Option<ColId>,
+    /// Rows of a key are folded only as long as one after the other has the same value here.
+    pub runs_of: Option<ColId>,
+    /// A row and the one that cancels it go only where both have the same value here, a String.
+    pub pairs_of: Option<ColId>,
     pub stay: Stay,
 }
 

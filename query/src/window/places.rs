@@ -8,7 +8,7 @@ use crate::func::num::natives;
 use arrow::array::{ArrayRef, UInt32Array};
 use arrow::compute::{interleave, take};
 use olly_types::value::array_of;
-use olly_types::{Code, Error, Result, Type, Value};
+use olly_types::{Code, Error, Result, Value};
 
 /// No row.
 pub(super) const NONE: u32 = u32::MAX;
@@ -66,19 +66,6 @@ fn moved(call: &Resolved, rows: &Rows<'_>, to: impl Fn(i64, i64) -> i64) -> Resu
     match rows.args.get(2) {
         Some(default) => pick(values, at, default),
         None if !at.contains(&NONE) => pick(values, at, values),
-        None => pick(values, at, &zero(&call.result)?),
-    }
-}
-
-/// What stands where there is no row: of an Enum the member 0, whether or not there is one.
-fn zero(ty: &Type) -> Result<ArrayRef> {
-    let known = match ty {
-        Type::Enum8(members) => members.iter().any(|(_, n)| *n == 0),
-        Type::Enum16(members) => members.iter().any(|(_, n)| *n == 0),
-        _ => return array_of(&[Value::default_of(ty)], ty),
-    };
-    match known {
-        true => array_of(&[Value::Int(0)], ty),
-        false => Err(Error::new(Code::UnknownElementOfEnum, "Unexpected value 0 in enum")),
+        None => pick(values, at, &array_of(&[Value::zero_of(&call.result)?], &call.result)?),
     }
 }

@@ -186,7 +186,7 @@ impl States for Marked {
             Empty::Own => Ok(array),
             Empty::Null => null_unless(&array, &seen),
             Empty::Default(ty) => {
-                let default = array_of(&[Value::default_of(ty)], ty)?;
+                let default = array_of(&[Value::blank_of(ty)], ty)?;
                 let picks: Vec<(usize, usize)> =
                     seen.iter().enumerate().map(|(i, s)| if *s { (0, i) } else { (1, 0) }).collect();
                 arrow::compute::interleave(&[array.as_ref(), default.as_ref()], &picks).map_err(internal)

@@ -1,8 +1,9 @@
 //! IN of what is computed for each row (`x IN (y, 1)`, `x IN array`): there is no set, and each member is compared.
 
 use super::{Binder, array_depth, set_type};
-use crate::bind::{call_named, elements};
+use crate::bind::{call_named, cast, elements};
 use crate::expr::Expr;
+use crate::typing::common_type;
 use olly_types::{Result, Type, Value};
 
 impl Binder<'_> {
@@ -21,9 +22,13 @@ impl Binder<'_> {
                     }
                     _ => vec![right],
                 };
+                // Where no type holds them all, members become values of the left side's, as by CAST.
+                let types: Vec<Type> = [&left].into_iter().chain(&members).map(|e| e.ty.clone()).collect();
+                let wanted = set_type(&common_type(&types).unwrap_or_else(|_| left.ty.clone()));
+                let own = self.as_member(left.clone(), &wanted)?;
                 let mut found = Expr::literal(Value::UInt(0), Type::UInt8);
                 for member in members {
-                    let equal = self.equal_in_row(&left, member, null_is_value)?;
+                    let equal = self.equal_in_row(&own, self.as_member(member, &wanted)?, null_is_value)?;
                     found = call_named("or", vec![found, equal], context)?;
                 }
                 found
@@ -37,7 +42,20 @@ impl Binder<'_> {
         call_named("if", vec![call_named("isNull", vec![left], context)?, null, found], context)
     }
 
-    /// Whether a member equals the left side, without NULL. One that its type does not hold does not.
+    /// A value in the type in which all are compared; a text that is none of that type is NULL.
+    fn as_member(&self, value: Expr, wanted: &Type) -> Result<Expr> {
+        let own = set_type(&value.ty);
+        // ClickHouse sees nothing to cast there, so that 2 stays 2.
+        let same = own == *wanted || *wanted == Type::Bool && value.ty == Type::nullable(Type::UInt8);
+        if same || own == Type::Nothing || *wanted == Type::Nothing {
+            return Ok(value);
+        }
+        let holds_null = value.ty.is_nullable() || !matches!(wanted, Type::Array(_) | Type::Map(..) | Type::Tuple(_));
+        let ty = if holds_null { Type::nullable(wanted.clone()) } else { wanted.clone() };
+        cast(value, &ty, &self.env.context)
+    }
+
+    /// Whether a member equals the left side, without NULL.
     fn equal_in_row(&self, left: &Expr, member: Expr, null_is_value: bool) -> Result<Expr> {
         let context = &self.env.context;
         if let (Type::Tuple(a), Type::Tuple(b)) = (left.ty.base(), member.ty.base())
@@ -49,13 +67,6 @@ impl Binder<'_> {
             }
             return Ok(equal);
         }
-        let (wanted, own) = (set_type(&left.ty), set_type(&member.ty));
-        let member = if wanted == own || own == Type::Nothing || wanted == Type::Nothing {
-            member
-        } else {
-            let name = Expr::literal(Value::bytes(wanted.to_string()), Type::String);
-            call_named("accurateCastOrNull", vec![member, name], context)?
-        };
         if null_is_value {
             return self.distinct(left.clone(), member, false);
         }

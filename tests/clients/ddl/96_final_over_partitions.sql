@@ -1,0 +1,38 @@
+-- FINAL finds a key in several partitions: that with the greater ID, as a text, counts as later.
+CREATE TABLE replacing (p Int32, k Int32, v String) ENGINE = ReplacingMergeTree PARTITION BY p ORDER BY k;
+INSERT INTO replacing VALUES (1, 1, 'first'), (10, 2, 'first'), (9, 3, 'first'), (4, 4, 'first');
+INSERT INTO replacing VALUES (0, 1, 'second'), (9, 2, 'second'), (10, 3, 'second'), (4, 4, 'second');
+SELECT *, _partition_id FROM replacing FINAL ORDER BY k;
+SELECT * FROM replacing FINAL WHERE p = 0;
+SELECT * FROM replacing FINAL ORDER BY k, p SETTINGS do_not_merge_across_partitions_select_final = 1;
+OPTIMIZE TABLE replacing FINAL;
+SELECT * FROM replacing FINAL ORDER BY k;
+CREATE TABLE versions (d Date, k Int32, version UInt8) ENGINE = ReplacingMergeTree(version) PARTITION BY toYYYYMM(d) ORDER BY k;
+INSERT INTO versions VALUES ('2026-02-01', 1, 1), ('2026-02-01', 2, 1);
+INSERT INTO versions VALUES ('2026-01-01', 1, 1), ('2026-01-01', 2, 2);
+SELECT * FROM versions FINAL ORDER BY k;
+CREATE TABLE collapsing (p String, k Int32, s Int8) ENGINE = CollapsingMergeTree(s) PARTITION BY p ORDER BY k;
+INSERT INTO collapsing VALUES ('a', 1, 1), ('b', 2, 1), ('a', 3, 1), ('b', 4, 1);
+INSERT INTO collapsing VALUES ('b', 1, 1), ('a', 2, 1), ('b', 3, -1), ('a', 4, -1);
+SELECT * FROM collapsing FINAL ORDER BY k;
+CREATE TABLE summing (p Int32, k Int32, v Nullable(String), n Int8) ENGINE = SummingMergeTree PARTITION BY p ORDER BY k;
+INSERT INTO summing VALUES (1, 1, 'first', 1), (0, 2, NULL, 1);
+INSERT INTO summing VALUES (0, 1, 'second', 1), (1, 2, 'second', 2);
+SELECT * FROM summing FINAL ORDER BY k;
+CREATE TABLE aggregating (p Int32, k Int32, v SimpleAggregateFunction(anyLast, String), a SimpleAggregateFunction(groupArrayArray, Array(Int8))) ENGINE = AggregatingMergeTree PARTITION BY p ORDER BY k;
+INSERT INTO aggregating VALUES (1, 1, 'first', [1]);
+INSERT INTO aggregating VALUES (0, 1, 'second', [2]);
+SELECT * FROM aggregating FINAL;
+-- The partition is that in which a row was stored, whatever the query's settings make of the key's expression.
+CREATE TABLE zoned (k Int32, t UInt32, v String) ENGINE = ReplacingMergeTree PARTITION BY toDate(toDateTime(t)) ORDER BY k;
+INSERT INTO zoned VALUES (1, 1704139200, 'first');
+INSERT INTO zoned VALUES (1, 1704070800, 'second');
+SELECT v FROM zoned FINAL SETTINGS session_timezone = 'Asia/Tokyo';
+CREATE TABLE nulls (k Int32, p Nullable(Int32), b Bool, v String) ENGINE = ReplacingMergeTree PARTITION BY (p, b) ORDER BY k SETTINGS allow_nullable_key = 1;
+INSERT INTO nulls VALUES (1, NULL, true, 'first'), (2, 2, true, 'first');
+INSERT INTO nulls VALUES (1, 10, true, 'second'), (2, 2, false, 'second');
+SELECT *, _partition_id FROM nulls ORDER BY k, v;
+SELECT *, _partition_id FROM nulls FINAL ORDER BY k;
+CREATE TABLE labels (k Int32, p LowCardinality(String), u UUID, t DateTime64(3)) ENGINE = ReplacingMergeTree PARTITION BY (p, u, t) ORDER BY k;
+INSERT INTO labels SELECT number % 3, toString(number), toUUID('00000000-0000-0000-0000-000000000001'), toDateTime64(number, 3) FROM numbers(9);
+SELECT *, _partition_id FROM labels FINAL ORDER BY k;
