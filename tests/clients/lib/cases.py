@@ -25,7 +25,14 @@ PLAIN = {"u8": "toUInt8(id * 37 % 251)", "u16": "toUInt16(id * id)", "u32": "toU
          "i32": "toInt32(id * 613 % 997 - 400)", "i64": "toInt64(id * id - 17 * intDiv(id, 2))", "f64": "(id * 71 % 89) / 8 - 3",
          "d9": "toDecimal32(id * 43 % 97, 2) / 4", "ni": "nullIf(toInt32(id * 11 % 53), 11)", "s": "toString(id * 83 % 67)",
          "dt": "toDateTime('2026-03-01 00:00:00') + id * 59 % 61", "d": "toDate('2026-03-01') + id * 13 % 47"}
+# Types that no column has.
+WRAPPED = """[`lc`]; [`lcn`]; [`ns`]; [`dt`]; [`d9`]; [`e`]; [`b`]; [`fs`]; map(`lc`, `s`); map(`s`, `lc`); map(`u8`, `ni`); (`ni`, `lc`); toLowCardinality(`u8`); toLowCardinality(`ni`);
+    toLowCardinality(`d`); toLowCardinality(`fs`); toNullable(`d`); toNullable(`dt3`); toNullable(`b`)""".split(";")
 COMBINATORS = ["If", "OrNull", "OrDefault", "Distinct", "State"]
+
+
+def applied(head, arguments, wrap="{}"):
+    return Node(wrap.replace("{}", f"{head}({', '.join(['{}'] * len(arguments))})"), "", arguments)
 
 
 class Maker:
@@ -67,7 +74,19 @@ class Maker:
                 arguments.append(Node(self.rng.choice(["id % 2", "id > 30", "`nu`"]), "int"))
             elif combinator == "State":
                 wrap = "finalizeAggregation({})"
-        return Node(wrap.replace("{}", f"{name}{signature.parameters}({', '.join(['{}'] * len(arguments))})"), "", arguments)
+        return applied(name + signature.parameters, arguments, wrap)
+
+    def each_type(self):
+        """Calls with each column in each place of the shortest and of the longest signature: chance leaves most of these out."""
+        names = [column for kind in self.kinds for column in self.columns[kind]]
+        values = [f"`{name}`" for name in names] + [text.strip() for text in WRAPPED if set(re.findall(r"`(\w+)`", text)) <= set(names)]
+        by_length = {len(signature.slots): signature for signature in reversed(self.signatures)}
+        for signature in dict.fromkeys(by_length[length] for length in (min(by_length), max(by_length))):
+            # Values of an example go together.
+            usual = [Node(text, kind) if text is not None else self.leaf(kind, None) for kind, text in signature.slots]
+            for at in (at for at, (kind, _) in enumerate(signature.slots) if kind):
+                for value in values:
+                    yield applied(self.function + signature.parameters, usual[:at] + [Node(value, "")] + usual[at + 1:])
 
     def compared(self, answer):
         """What of an answer must be equal."""
@@ -147,6 +166,15 @@ class Cases:
                     count["both refuse"] += len(calls) - len(answered)
                     calls = answered
                 self.ask(maker, calls, count)
+        return count
+
+    def each_type(self, maker):
+        """Counts of what became of these calls. Most are refused, so that chDB is asked for each by itself."""
+        calls = list(maker.each_type())
+        answered = [call for call in calls if self.answered(maker, [call])]
+        count = collections.Counter({"chDB refuses": len(calls) - len(answered)})
+        for call in answered:
+            self.ask(maker, [call], count)
         return count
 
     def answered(self, maker, calls):

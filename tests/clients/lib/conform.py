@@ -5,7 +5,7 @@ import json
 import random
 import re
 
-from . import cases, clauses, generate, hard, logic, signatures, written
+from . import cases, clauses, generate, hard, logic, signatures, type_pairs, written
 from .server import ROOT
 
 # Statements of a chunk, which has a seed of its own.
@@ -14,6 +14,8 @@ CHUNK = 100
 FAILS = re.compile(r"timestamp\('day'\)")
 # Differences whose words are the same but for values are of one kind, of which so many are made small and told.
 TOLD = 10
+# How a difference of types is told.
+TYPE = "type of"
 VALUES = re.compile(r"'[^']*'|`[^`]*`|[^A-Za-z]+")
 
 
@@ -25,7 +27,7 @@ def listed():
     """Patterns of differences that are decided (docs/differences.md), by the statement made small and what is told of it."""
     page = (ROOT / "docs" / "differences.md").read_text(encoding="utf-8")
     patterns = [cell.replace("\\|", "|") for cell in re.findall(r"^\| `/(.+?)/` \|", page, re.M)]
-    return [re.compile(pattern) for pattern in patterns]
+    return [re.compile(pattern, re.S) for pattern in patterns]
 
 
 class Conformance:
@@ -46,7 +48,9 @@ class Conformance:
 
     def found(self, area, kind, statements, why, unordered=False):
         """Notes a difference; False where it is listed."""
-        if any(pattern.search(f"{statements[0]} -- {why}") for pattern in self.decided):
+        # A reason for other values is none for another type.
+        reasons = [pattern for pattern in self.decided if TYPE not in str(why) or TYPE in pattern.pattern]
+        if any(pattern.search(f"{statements[0]} -- {why}") for pattern in reasons):
             self.count[area]["listed"] += 1
             return False
         self.told[mark(area, kind, why)] += 1
@@ -59,10 +63,14 @@ class Conformance:
         would hide others."""
         return self.told[mark(area, kind, why)] >= TOLD
 
-    def call(self, function, wanted):
-        """Random calls of one function."""
+    def load(self):
+        """The table of hard values, in both."""
         if self.columns is None:
             self.columns = hard.load([self.need(self.pair.mine), self.pair.peer.run], self.leave)
+
+    def call(self, function, wanted, each_type=False):
+        """Random calls of one function, and those with `each_type` in each place."""
+        self.load()
         makers = [cases.Written] if function in written.forms() else cases.makers(function, self.functions[function])
         if not self.signatures.get(function) and function not in written.forms():
             self.count["functions"]["never called"] += 1
@@ -70,7 +78,10 @@ class Conformance:
         asker = cases.Cases(self.pair, lambda kind, sql, why: self.found("functions", kind, [sql], why))
         count = collections.Counter()
         for maker in makers:
-            count.update(asker.run(maker(self.seed, function, self.functions[function], self.signatures.get(function), self.columns), wanted))
+            made = maker(self.seed, function, self.functions[function], self.signatures.get(function), self.columns)
+            count.update(asker.run(made, wanted))
+            if each_type and maker is not cases.Written:
+                self.count["each type in each place"].update(asker.each_type(made))
         self.count["functions"].update(count)
         if not count["equal"]:
             self.count["functions"]["without an equal answer"] += 1
@@ -108,6 +119,18 @@ class Conformance:
                 if not any(f["sql"] == [str(least)] for f in self.findings):
                     self.found("queries", kind, [str(least)], why, least.unordered)
 
+    def types(self, chunk, size=CHUNK):
+        """Statements that bring each type together with each other one."""
+        self.load()
+        for sql in type_pairs.statements()[chunk * size:(chunk + 1) * size]:
+            if self.pair.theirs(sql)[1] is not None:
+                self.count["types"]["chDB refuses"] += 1
+                continue
+            kind, why, _ = self.pair.outcome(generate.Statement([sql], unordered=False))
+            self.count["types"][kind] += 1
+            if kind in ("different", "defect") and not self.is_flood("types", kind, why):
+                self.found("types", kind, [sql], why)
+
     def logic(self, chunk, size=CHUNK):
         """Pairs of statements whose answers are equal by logic, asked of OllyStack alone."""
         generator = self.generator("logic", chunk)
@@ -120,6 +143,7 @@ class Conformance:
 
     def again(self, findings):
         """Asks what was found before; what still differs stays found."""
+        self.load()
         for finding in findings:
             if finding["area"] == "logic":
                 why = logic.check(self.pair.mine, finding["sql"])
