@@ -15,7 +15,7 @@ BATCH = 10
 # An extreme may ask for a text of exabytes.
 LIMITS = " SETTINGS max_execution_time = 20, max_memory_usage = 1000000000"
 # Depend on the moment, the machine, the run, or on blocks.
-OPEN = generate.VOLATILE - generate.INEXACT | {"blockSerializedSize", "currentRequestURL", "tid"}
+OPEN = generate.VOLATILE - generate.INEXACT | {"blockSerializedSize", "currentRequestURL", "localtime", "tid"}
 # Which of equal values they take, or what a random sample of them holds, is open; of extremes, moments have no digits that count.
 OPEN_AGGREGATES = re.compile(r"sample|reservoir|boundingRatio$|arg(And)?M|top|_by$|var|std|covar|corr|skew|kurt|regr_|TTest|simpleLinear|exponential|groupUniq", re.I)
 # Of those, the ones that are open of any values.
