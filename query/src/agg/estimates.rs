@@ -7,7 +7,7 @@
 use super::groups::{Group, Grouped};
 use super::uniq_hash::{combined, folded, single};
 use super::{AGGREGATE, Aggregate, AggregateNulls};
-use crate::func::hash::{murmur_mix, wang_mix};
+use crate::func::hash_algorithms::{murmur_mix, wang_mix};
 use crate::func::num::{array, int_shape};
 use crate::state::Reader;
 use arrow::array::ArrayRef;

@@ -6,7 +6,7 @@ use super::quantile::{levels, listed_as, result_type};
 use super::weighted::whole_weight;
 use super::whole::{Number, Word};
 use super::{AGGREGATE, Aggregate};
-use crate::func::hash::{murmur_mix, wang_mix};
+use crate::func::hash_algorithms::{murmur_mix, wang_mix};
 use crate::func::num::{illegal, natives};
 use crate::state::Reader;
 use arrow::array::ArrayRef;

@@ -6,7 +6,8 @@
 //! some is not (Nullable or arrays of texts inside, maps, tuples in tuples).
 
 use crate::expr::{internal, without_nulls};
-use crate::func::hash::{each_raw, murmur_mix, sip128};
+use crate::func::hash::{each_raw, sip128};
+use crate::func::hash_algorithms::murmur_mix;
 use crate::func::num::natives;
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes::DataType;

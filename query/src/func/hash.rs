@@ -1,7 +1,7 @@
 //! Hashes: of any values as ClickHouse combines them (`cityHash64(a, b)`), of texts alone (CRC, message digests), of integers.
 //! How values of each type are hashed and combined follows ClickHouse's `FunctionsHashing.h`.
 
-use super::hash_algorithms::{crc, metro64, murmur, sip, wy64};
+use super::hash_algorithms::{crc, int_hash_32, metro64, murmur, sip, wy64};
 use super::hash_farm as farm;
 use super::num::*;
 use super::text::{Texts, want_string};
@@ -221,32 +221,11 @@ pub const FUNCTIONS: &[Function] = &[
     digest!("keccak256", 32, sha3::Keccak256),
 ];
 
-/// The finalizer of MurmurHash3.
-pub(crate) fn murmur_mix(mut x: u64) -> u64 {
-    x = (x ^ x >> 33).wrapping_mul(0xff51_afd7_ed55_8ccd);
-    x = (x ^ x >> 33).wrapping_mul(0xc4ce_b9fe_1a85_ec53);
-    x ^ x >> 33
-}
 /// xxHash with Spark's seed, which stands for NULL.
 fn spark(texts: &ArrayRef) -> Result<ArrayRef> {
     let hash = |text: Option<&[u8]>| text.map_or(42, |text| xxhash_rust::xxh64::xxh64(text, 42) as i64);
     let hashes = texts.as_binary_view_opt().map(|texts| texts.iter().map(hash).collect());
     Ok(array(hashes.unwrap_or_else(|| vec![42; texts.len()])))
-}
-
-/// Thomas Wang's hash of 64 bits into 32, with ClickHouse's salt.
-fn int_hash_32(x: u64) -> u32 {
-    wang_mix(x ^ 0x75D9_543D_E018_BF45)
-}
-/// The same without a salt.
-pub(crate) fn wang_mix(mut x: u64) -> u32 {
-    x = (!x).wrapping_add(x << 18);
-    x ^= x.rotate_right(31);
-    x = x.wrapping_mul(21);
-    x ^= x.rotate_right(11);
-    x = x.wrapping_add(x << 6);
-    x ^= x.rotate_right(22);
-    x as u32
 }
 
 /// A hash of values: bytes to a word, and two words to one; with its key, where it has one.

@@ -1,4 +1,4 @@
-//! The hash algorithms behind the SQL hashes, over bytes. All are the published ones; where versions differ, ClickHouse's.
+//! The hash algorithms behind the SQL hashes, over bytes and words. All are the published ones; where versions differ, ClickHouse's.
 
 fn word<const N: usize>(s: &[u8], at: usize) -> [u8; N] {
     s.get(at..at + N).and_then(|b| <[u8; N]>::try_from(b).ok()).unwrap_or([0; N])
@@ -8,6 +8,28 @@ fn u64_at(s: &[u8], at: usize) -> u64 {
 }
 fn u32_at(s: &[u8], at: usize) -> u32 {
     u32::from_le_bytes(word(s, at))
+}
+
+/// The finalizer of MurmurHash3.
+pub(crate) fn murmur_mix(mut x: u64) -> u64 {
+    x = (x ^ x >> 33).wrapping_mul(0xff51_afd7_ed55_8ccd);
+    x = (x ^ x >> 33).wrapping_mul(0xc4ce_b9fe_1a85_ec53);
+    x ^ x >> 33
+}
+
+/// Thomas Wang's hash of 64 bits into 32, with ClickHouse's salt.
+pub(super) fn int_hash_32(x: u64) -> u32 {
+    wang_mix(x ^ 0x75D9_543D_E018_BF45)
+}
+/// The same without a salt.
+pub(crate) fn wang_mix(mut x: u64) -> u32 {
+    x = (!x).wrapping_add(x << 18);
+    x ^= x.rotate_right(31);
+    x = x.wrapping_mul(21);
+    x ^= x.rotate_right(11);
+    x = x.wrapping_add(x << 6);
+    x ^= x.rotate_right(22);
+    x as u32
 }
 
 /// SipHash-2-4 with a key (Aumasson, Bernstein 2012), ending in 64 bits, or in ClickHouse's own 128 bits.
@@ -150,7 +172,7 @@ pub mod murmur {
         const C2: u64 = 0x4cf5_ad43_2745_937f;
         let first = |k: u64| k.wrapping_mul(C1).rotate_left(31).wrapping_mul(C2);
         let second = |k: u64| k.wrapping_mul(C2).rotate_left(33).wrapping_mul(C1);
-        let finish = super::super::hash::murmur_mix;
+        let finish = super::murmur_mix;
         let (mut a, mut b) = (0u64, 0u64);
         let words = s.chunks_exact(16);
         let rest = words.remainder();

@@ -3,7 +3,7 @@
 //!
 //! What the hashes are of: numbers of their bits, texts of their bytes, nested values of ClickHouse's binary form of them.
 
-use super::hash::murmur_mix;
+use super::hash_algorithms::murmur_mix;
 use super::num::natives;
 use crate::expr::meter;
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray};
