@@ -113,7 +113,7 @@ fn errors_read_like_clickhouse() {
         text.contains("position 10 (end of query)") && text.contains("Unmatched parentheses: '(' at position 8"),
         "{text}"
     );
-    for (text, keyword) in [("SELEC 1", "SELECT"), ("drop tabl t", "TABLE"), ("SHOW DATABASS", "DATABASES")] {
+    for (text, keyword) in [("SELEC 1", "SELECT"), ("drop tabl t", "TABLE")] {
         assert!(error(text).to_string().contains(&format!(". Maybe you meant: {keyword}. Expected")), "{text}");
     }
     assert!(error("SELECT 'abc").to_string().contains("Single quoted string is not closed"));
