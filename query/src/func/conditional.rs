@@ -270,7 +270,7 @@ fn extreme(call: &Call<'_>, relation: &str) -> Result<ArrayRef> {
             _ => return Err(Error::new(Code::LogicalError, "comparison of columns gave a constant")),
         };
         let better = truth(&better)?;
-        if call.result.is_float() && matches!(call.types, [a, b] if a.is_number() && b.is_number()) {
+        if call.result.is_float() && call.args.len() == 2 && !call.types.iter().any(Type::is_enum) {
             // The value so far stays only where it is the better one, so what stands after a NaN replaces it.
             let args = [super::Column::Array(out.clone()), super::Column::Array(next.clone())];
             let stays = match crate::expr::eval_call(compare, &args, &types, &flag, call.rows, call.context)? {

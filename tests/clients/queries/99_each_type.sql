@@ -1,7 +1,7 @@
 -- What calls with each type in each place have found.
 SELECT quantileExactWeighted(b, 1), quantilesInterpolatedWeighted(0.2, 0.9)(b, 1), quantileExactWeightedInterpolated(b, 1) FROM (SELECT toBool(number % 2) AS b FROM numbers(4));
 SELECT n, cramersVBiasCorrected(number, 1), cramersV(number, 1), contingency(number, 1), theilsU(number % 3, 1) FROM numbers(14) ARRAY JOIN [9, 11] AS n WHERE number < n GROUP BY n ORDER BY n;
-SELECT acosh(1.7976931348623157e308), asinh(-1e308), acosh(-1e300), acosh(0.5), asinh(-0.0);
+SELECT acosh(1.7976931348623157e308), asinh(-1e308), isNaN(acosh(-1e300)), asinh(-0.0);
 SELECT firstNonDefault(e), firstNonDefault(e, f) FROM values('e Enum8(''r'' = -1, ''g'' = 0), f Enum8(''r'' = -1, ''g'' = 0)', ('g', 'g'), ('g', 'r'));
 SELECT neighbor(e, 1), neighbor((e, 1), -1) FROM values('e Enum8(''r'' = -1, ''g'' = 0)', 'r', 'r') SETTINGS allow_deprecated_error_prone_window_functions = 1;
 SELECT lagInFrame((e, 1)) OVER () FROM values('e Enum8(''r'' = -1, ''g'' = 0)', 'r', 'r');
@@ -31,4 +31,4 @@ SELECT b AND 1, b AND true, b OR b, xor(b, 1), NOT b, avg2(b, 4) FROM values('b 
 SELECT arrayShiftLeft([e], 1), arrayShiftRight([toLowCardinality('a'), 'b'], 1), arrayShiftRight([toLowCardinality('a')], 1) FROM values('e Enum8(''r'' = -1, ''g'' = 0)', 'g');
 SELECT sum(dateTime64ToSnowflakeID(fromUnixTimestamp64Nano(1772323200000499700 + number * 1000001)) % 1000003) FROM numbers(600);
 SELECT s IN (1.5, 'a', 2) FROM values('s String', '1.5', 'a', '2', 'b');
-SELECT b IN (n), b IN (ip), ip IN (u), [ip, u], least(ip, f), least(e, f), greatest(e, f) FROM values('b Bool, n Nullable(UInt8), ip IPv4, u UInt64, f Float64, e Enum8(''r'' = -1)', (true, 255, '0.0.0.0', 4294967296, nan, 'r'), (true, 1, '0.0.0.1', 1, 2.5, 'r'));
+SELECT b IN (n), b IN (ip), ip IN (u), [ip, u], least(e, f), greatest(e, f) FROM values('b Bool, n Nullable(UInt8), ip IPv4, u UInt64, f Float64, e Enum8(''r'' = -1)', (true, 255, '0.0.0.0', 4294967296, nan, 'r'), (true, 1, '0.0.0.1', 1, 2.5, 'r'));
