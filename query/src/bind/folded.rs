@@ -50,6 +50,10 @@ fn missing() -> Error {
     Error::new(Code::LogicalError, "a column that merges look at is missing")
 }
 
+fn of_id<'a>(offered: &'a Offered, id: &ColumnId) -> Result<&'a Col> {
+    offered.iter().find(|(own, _)| own == id).map(|(_, col)| col).ok_or_else(missing)
+}
+
 /// The expression as a value of a type with the same carrier, or cast to it.
 fn typed(e: Expr, ty: &Type, binder: &Binder<'_>) -> Result<Expr> {
     if e.ty.carrier() == ty.carrier() && e.ty.is_nullable() == ty.is_nullable() {
@@ -106,11 +110,10 @@ impl Binder<'_> {
     /// The rows with the ID of their partition before their arrival. ClickHouse reads parts in the order of their names, so that a
     /// row of a greater ID counts as later, whenever it came.
     fn later_by_partition(&self, schema: &TableSchema, input: Plan, offered: &mut Offered) -> Result<Plan> {
-        let tuple = |elements| call_named("tuple", elements, &self.env.context);
-        let of_id =
-            |id: &ColumnId| offered.iter().find(|(own, _)| own == id).map(|(_, c)| column(c)).ok_or_else(missing);
-        let partition = self.partition_id(tuple(schema.partition_key.iter().map(of_id).collect::<Result<_>>()?)?)?;
         let Some(fold) = &schema.fold else { return Ok(input) };
+        let tuple = |elements| call_named("tuple", elements, &self.env.context);
+        let key = schema.partition_key.iter().map(|id| of_id(offered, id).map(column));
+        let partition = self.partition_id(tuple(key.collect::<Result<_>>()?)?)?;
         let (_, arrival) = offered.iter_mut().find(|(id, _)| *id == fold.arrival).ok_or_else(missing)?;
         let both = tuple(vec![partition, column(arrival)])?;
         *arrival = Col { id: self.fresh(), ty: both.ty.clone() };
@@ -228,8 +231,7 @@ impl Binder<'_> {
     ) -> Result<(Plan, Col)> {
         let is_key = |id: &ColumnId| schema.sort_key.contains(id) || schema.partition_key.contains(id);
         let partition = offered.iter().filter(|(id, _)| is_key(id)).map(|(_, col)| column(col)).collect();
-        let arrival = schema.fold.as_ref().and_then(|fold| offered.iter().find(|(id, _)| *id == fold.arrival));
-        let arrival = column(&arrival.ok_or_else(missing)?.1);
+        let arrival = column(of_id(offered, &schema.fold.as_ref().ok_or_else(missing)?.arrival)?);
         let call = |name: &str, args: Vec<Expr>| call_named(name, args, &self.env.context);
         let (in_part, group) = (self.is_in_part(&made.place)?, column(&made.group));
         let mut calls = Vec::new();
@@ -269,14 +271,14 @@ impl Binder<'_> {
         }
         let apart = reader == Reader::Parts || self.keeps_partitions_apart()?;
         let partition = schema.partition_key.iter().filter(|id| apart && !schema.sort_key.contains(id));
-        let of_id = |id: &ColumnId| offered.iter().find(|(own, _)| own == id).map(|(_, c)| c).ok_or_else(missing);
-        let keys = schema.sort_key.iter().chain(partition).map(of_id).collect::<Result<Vec<&Col>>>()?;
+        let keys =
+            schema.sort_key.iter().chain(partition).map(|id| of_id(offered, id)).collect::<Result<Vec<&Col>>>()?;
         let named = |name: &Option<Arc<str>>| -> Result<Option<&Col>> {
             let Some(name) = name else { return Ok(None) };
             let def = schema.columns.iter().find(|c| !c.hidden && c.name == *name).ok_or_else(missing)?;
-            of_id(&def.id).map(Some)
+            of_id(offered, &def.id).map(Some)
         };
-        let arrival = of_id(&fold.arrival)?;
+        let arrival = of_id(offered, &fold.arrival)?;
         if measures {
             return self.measured(schema, input, offered, (&keys, arrival, made), fold);
         }
@@ -408,7 +410,7 @@ impl Binder<'_> {
             return None;
         }
         let place = nested.iter().position(|c| c.id == def.id)?;
-        let col = |c: &&ColumnDef| offered.iter().find(|(id, _)| *id == c.id).map(|(_, col)| col.clone());
+        let col = |c: &&ColumnDef| of_id(offered, &c.id).ok().cloned();
         Some((nested.iter().map(col).collect::<Option<_>>()?, place))
     }
 

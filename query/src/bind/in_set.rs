@@ -224,18 +224,8 @@ impl<'a> Binder<'a> {
             }
             _ => {}
         }
-        // Dates, times and members of an Enum are compared with integers as their numbers.
-        let counted = from.is_enum() || matches!(from, Type::Date | Type::Date32 | Type::DateTime(_));
-        if let (Some(n), true) = (value.as_i128(), (from.is_integer() || counted) && to.is_integer()) {
-            let (low, high) = integer_range(to);
-            return Ok((low <= n && n <= high).then_some(value));
-        }
-        if counted && to.is_wide_integer() {
-            let number = value.as_i128().map_or(Value::Null, |n| Value::Int(n as i64));
-            return self.member(number, &Type::Int64, to);
-        }
-        if *to == Type::Date && (from == Type::Date32 || from.is_enum()) {
-            return Ok(value.as_i128().and_then(|n| u16::try_from(n).ok()).map(|n| Value::UInt(n.into())));
+        if let Some(n) = value.as_i128().filter(|_| counts_by_number(&from, to)) {
+            return self.member(Value::Int(n as i64), &Type::Int64, to);
         }
         let fraction = matches!(value, Value::Float(f) if f.fract() != 0.0) && from == Type::Float64;
         if *to == Type::String && !(from.is_string() || from.is_integer() || from.is_enum() || fraction) {
@@ -251,7 +241,11 @@ impl<'a> Binder<'a> {
         if let (Some(n), true) = (value.as_i128(), from.is_integer()) {
             // A cast would take the nearest that the type has.
             match to {
-                Type::Date if !(0..=0xFFFF).contains(&n) => return Ok(None),
+                _ if to.is_integer() => {
+                    let (low, high) = integer_range(to);
+                    return Ok((low <= n && n <= high).then_some(value));
+                }
+                Type::Date => return Ok(u16::try_from(n).ok().map(|n| Value::UInt(n.into()))),
                 Type::DateTime(_) if from.is_signed_integer() => return mismatch("Int64"),
                 Type::DateTime(_) if n > 0xFFFF_FFFF => return Ok(None),
                 _ => {}
@@ -469,6 +463,15 @@ impl<'a> Binder<'a> {
 /// The type in which members are compared: without NULL and dictionary.
 fn set_type(ty: &Type) -> Type {
     ty.base().clone()
+}
+
+/// Whether a date, a time or a member of an Enum is sought among values of another type by the number that it is stored as.
+fn counts_by_number(from: &Type, to: &Type) -> bool {
+    let in_days = from.is_enum() || *from == Type::Date32;
+    match to {
+        Type::Date => in_days,
+        _ => (to.is_integer() || to.is_wide_integer()) && (in_days || matches!(from, Type::Date | Type::DateTime(_))),
+    }
 }
 
 /// A number, or an array or tuple of them.

@@ -50,33 +50,31 @@ impl Binder<'_> {
     /// The virtual columns of a table, each as an expression over its own. `scanned`: its rows are read from the store as they are.
     pub(super) fn virtual_columns(&self, schema: &TableSchema, scanned: bool) -> Vec<SourceColumn> {
         let label = Type::low_cardinality(Type::String);
-        let key = partition_value(schema).filter(|_| schema.engine.is_merge_tree());
-        let mut all =
-            vec![("_table", label.clone(), quote(&schema.name)), ("_database", label.clone(), quote(&schema.database))];
+        let text = |text: &str| Target::Alias(text.into());
+        let mut all = vec![
+            ("_table", label.clone(), text(&quote(&schema.name))),
+            ("_database", label.clone(), text(&quote(&schema.database))),
+        ];
         if schema.engine.is_merge_tree() {
-            all.push((SAMPLE_FACTOR, Type::Float64, "1".to_string()));
-            all.push(("_row_exists", Type::UInt8, "1".to_string()));
-            all.push(("_disk_name", label.clone(), "'default'".to_string()));
-            all.push(("_part_uuid", Type::Uuid, "'00000000-0000-0000-0000-000000000000'".to_string()));
-            all.extend(match key.clone() {
-                Some((ty, text)) => Some(("_partition_value", ty, text)),
-                None => schema.partition_key.is_empty().then(|| ("_partition_id", label.clone(), quote("all"))),
-            });
+            all.push((SAMPLE_FACTOR, Type::Float64, text("1")));
+            all.push(("_row_exists", Type::UInt8, text("1")));
+            all.push(("_disk_name", label.clone(), text("'default'")));
+            all.push(("_part_uuid", Type::Uuid, text("'00000000-0000-0000-0000-000000000000'")));
+            let key = partition_value(schema);
+            all.extend(key.iter().map(|(ty, key)| ("_partition_value", ty.clone(), text(key))));
+            let id = key.map_or_else(|| text("'all'"), |(_, key)| Target::PartitionOf(key.into()));
+            all.push(("_partition_id", label.clone(), id));
         }
-        let column =
-            |(name, ty, target): (&str, Type, Target)| SourceColumn { name: name.into(), ty, target, asterisk: false };
-        let mut out: Vec<SourceColumn> =
-            all.into_iter().map(|(name, ty, text)| column((name, ty, Target::Alias(text.into())))).collect();
-        out.extend(key.map(|(_, text)| column(("_partition_id", label.clone(), Target::PartitionOf(text.into())))));
         if schema.engine.is_merge_tree() && scanned {
             for (name, ty) in OF_PARTS {
-                let ty = if *name == "_part" { label.clone() } else { ty.clone() };
-                out.push(column((*name, ty, Target::OfPart)));
+                all.push((*name, if *name == "_part" { label.clone() } else { ty.clone() }, Target::OfPart));
             }
-            out.push(column((NUMBER, Type::UInt64, Target::Number)));
+            all.push((NUMBER, Type::UInt64, Target::Number));
         }
-        out.retain(|c| !schema.columns.iter().any(|own| own.name == c.name));
-        out
+        all.retain(|(name, ..)| !schema.columns.iter().any(|own| *own.name == **name));
+        all.into_iter()
+            .map(|(name, ty, target)| SourceColumn { name: name.into(), ty, target, asterisk: false })
+            .collect()
     }
 
     /// ClickHouse's name of the partition that has a tuple as its key.

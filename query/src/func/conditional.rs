@@ -271,7 +271,8 @@ fn extreme(call: &Call<'_>, relation: &str) -> Result<ArrayRef> {
         };
         let better = truth(&better)?;
         if call.result.is_float() && call.args.len() == 2 && !call.types.iter().any(Type::is_enum) {
-            // The value so far stays only where it is the better one, so what stands after a NaN replaces it.
+            // ClickHouse compares two numbers as its arithmetic does, and an Enum is none to it: the value so far stays only
+            // where it is the better one, so what stands after a NaN replaces it.
             let args = [super::Column::Array(out.clone()), super::Column::Array(next.clone())];
             let stays = match crate::expr::eval_call(compare, &args, &types, &flag, call.rows, call.context)? {
                 super::Column::Array(a) => truth(&a)?,

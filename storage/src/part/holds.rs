@@ -2,7 +2,7 @@
 //!
 //! Invariant: sizes are about and at most; they follow from the footer alone, so they are known before anything is read.
 
-use super::format::{ColumnMeta, DictRef};
+use super::format::{ColumnMeta, DictRef, FRAME_BYTES, PageRef};
 use super::reader::PartReader;
 use super::source::MapDict;
 use crate::error::Result;
@@ -61,6 +61,11 @@ pub(crate) struct Holds {
 }
 
 impl Holds {
+    /// Counts a page as read, also where the cache has it or what was made of it: a query's count does not depend on others.
+    pub(super) fn count(&mut self, page: PageRef) {
+        self.read_bytes += u64::from(page.len) + FRAME_BYTES as u64;
+    }
+
     /// Bytes of the dictionaries that are held.
     pub fn memory_bytes(&self) -> u64 {
         self.held.values().map(|h| h.memory.load(Ordering::Relaxed)).sum()

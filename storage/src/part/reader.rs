@@ -153,7 +153,7 @@ impl PartReader {
     }
 
     pub(super) fn page(&self, page: PageRef, holds: &mut Holds) -> Result<Arc<Vec<u8>>> {
-        holds.read_bytes += u64::from(page.len) + FRAME_BYTES as u64;
+        holds.count(page);
         let key = self.key(page, Form::Whole);
         if let Some(raw) = self.cache.get(&key) {
             return Ok(raw);

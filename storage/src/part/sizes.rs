@@ -1,7 +1,7 @@
 //! How long the texts of a column are, told without the texts.
 
 use super::column::KIND_VALUES;
-use super::format::{ColumnMeta, FRAME_BYTES};
+use super::format::ColumnMeta;
 use super::reader::{Holds, PartReader};
 use super::source::Source;
 use crate::cache::Form;
@@ -19,8 +19,7 @@ impl PartReader {
         let page = column.pages.get(granule)?;
         let key = self.key(page, Form::Sizes { rows: rows as u32 });
         if let Some(kept) = self.cache.get(&key) {
-            // What a query has read does not depend on the cache.
-            holds.read_bytes += u64::from(page.len) + FRAME_BYTES as u64;
+            holds.count(page);
             return Ok(Some(Source::Plain(Arc::new(UInt64Array::from(widened(&kept, rows))))));
         }
         let raw = self.page(page, holds)?;
