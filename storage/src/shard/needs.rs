@@ -11,7 +11,7 @@ use crate::build::merge;
 use crate::part::stats;
 use crate::part::writer::nanos;
 use olly_types::command::Command;
-use olly_types::{PartId, TableId, UnixNanos, limits};
+use olly_types::{ColumnId, PartId, TableId, UnixNanos, Value, limits};
 use std::collections::{BTreeMap, HashMap};
 
 const SECOND: i64 = 1_000_000_000;
@@ -155,20 +155,29 @@ fn flushes(inner: &Inner, options: &ShardOptions, now: i64, held: LogHeld) -> Ve
     wanted.into_iter().map(|table| Command::Flush { table }).collect()
 }
 
+/// The least and the greatest value that a part stores in a column. None where a granule has none (all NULL).
+fn range_of(part: &OpenPart, id: ColumnId) -> Option<(Value, Value)> {
+    let column = part.reader.footer.column(id)?;
+    let s = column.stats.as_ref().filter(|s| arrow::array::Array::null_count(&s.max) == 0)?;
+    let ends = |array| stats::range(array, column.ty.base()).ok().flatten();
+    Some((ends(&s.min)?.0, ends(&s.max)?.1))
+}
+
 /// Whether every row of the part is past its TTL.
 fn is_expired(table: &Table, part: &OpenPart, now: i64) -> bool {
     let Some((schema, ttl)) = table.schema().and_then(|s| s.ttl.as_ref().map(|t| (s, t))) else { return false };
     let Some(def) = schema.column(ttl.column) else { return false };
-    let footer = &part.reader.footer;
-    let Some(column) = footer.column(ttl.column) else { return false };
-    let Some(s) = &column.stats else { return false };
-    // A granule without a value (all NULL) never expires.
-    if arrow::array::Array::null_count(&s.max) > 0 {
+    // Rows from before the column came, or got its type, store no time there: queries compute it.
+    let is_marked = |mark| range_of(part, mark).is_some_and(|(least, _)| least.as_i128() == Some(1));
+    if !def.since.is_none_or(is_marked) {
         return false;
     }
-    let Ok(Some((_, max))) = stats::range(&s.max, column.ty.base()) else { return false };
-    let Some(max) = nanos(&max, def.ty.base()) else { return false };
-    i128::from(max) + i128::from(ttl.seconds) * i128::from(SECOND) <= i128::from(now)
+    let Some((min, max)) = range_of(part, ttl.column) else { return false };
+    let expiry = |time| Some(i128::from(nanos(time, def.ty.base())?) + i128::from(ttl.seconds) * i128::from(SECOND));
+    let (Some(first), Some(last)) = (expiry(&min), expiry(&max)) else { return false };
+    // A row whose time is the second 0 never expires, as in ClickHouse.
+    let may_have_none = first < i128::from(SECOND) && last > -i128::from(SECOND);
+    last <= i128::from(now) && !may_have_none
 }
 
 /// Parts of one [`family`] that should become one, of at most `largest` bytes.

@@ -4,7 +4,7 @@ use crate::common::*;
 use olly_env::Env;
 use olly_storage::shard::{LogHeld, Shard, ShardOptions};
 use olly_types::command::{Command, Schemas as _};
-use olly_types::{ColumnId, GroupId, UnixNanos, Value};
+use olly_types::{ColumnId, GroupId, TableSchema, UnixNanos, Value};
 use std::sync::Arc;
 
 fn rows(range: std::ops::Range<u64>) -> Vec<Vec<Value>> {
@@ -124,6 +124,41 @@ fn rows_expire_although_newer_ones_keep_coming() {
     let kept = (now - oldest) / QUARTER;
     assert!((31..=37).contains(&kept), "{kept} quarters of an hour are kept, 32 are the retention");
     assert!(shard.parts().len() <= 14, "{} parts", shard.parts().len());
+}
+
+/// Whether a part of these rows is to be dropped.
+fn expires(env: &Env, table: TableSchema, rows: &[Vec<Value>]) -> bool {
+    let (table, shard) = (Arc::new(table), open(env));
+    let commands =
+        [Command::RegisterSchema(table.clone()), write(&table, None, rows), Command::Flush { table: table.id }];
+    for (index, command) in (0..).zip(commands) {
+        shard.apply(at(index), &entry(0, index, command)).unwrap();
+        run_all(&shard);
+    }
+    !shard.needs(UnixNanos(TIME), LogHeld::default()).is_empty()
+}
+
+#[test]
+fn a_part_with_a_row_that_expires_at_0_stays() {
+    for (seconds, times, goes) in [(0, [0, 5], false), (0, [1, 5], true), (60, [0, 5], true)] {
+        let mut table = (*schema(1, vec![column(1, "t", "DateTime")], &[1], &[], Some(1))).clone();
+        table.ttl = Some(olly_types::schema::Ttl { column: ColumnId(1), seconds });
+        let rows = times.map(|t| vec![Value::UInt(t)]);
+        assert_eq!(expires(&Env::sim(14), table, &rows), goes, "{seconds} s after {times:?}");
+    }
+}
+
+#[test]
+fn a_part_with_rows_from_before_the_column_of_its_ttl_stays() {
+    for (marks, goes) in [([0, 1], false), ([1, 1], true)] {
+        let env = Env::sim(15);
+        let columns = vec![column(1, "n", "UInt8"), column(2, "t", "DateTime"), column(3, "since t", "UInt8")];
+        let mut table = (*schema(1, columns, &[1], &[], None)).clone();
+        table.columns[1].since = Some(ColumnId(3));
+        table.ttl = Some(olly_types::schema::Ttl { column: ColumnId(2), seconds: 60 });
+        let rows = marks.map(|mark| vec![Value::UInt(1), Value::UInt(5 * mark), Value::UInt(mark)]);
+        assert_eq!(expires(&env, table, &rows), goes, "{marks:?}");
+    }
 }
 
 #[test]
