@@ -1,4 +1,4 @@
-"""Data definition and errors: scripts of statements against chDB (`ddl/*.sql`, `errors/*.sql`).
+"""Data definition and errors: scripts of statements against chDB (`ddl/*.sql`, `errors/*.sql`), and random lives of tables (OLLY_LIVES=1000 for more).
 
 `python tests/clients/test_ddl.py [FILE…]` runs the scripts without a server, over a store in memory (see compare.py)."""
 import os
@@ -13,12 +13,14 @@ from multiprocessing import get_context
 import pytest
 
 from lib import statements
+from lib.lives import Life
 from lib.peer import Peer, PeerError
 from lib.server import ROOT, QueryError
 
 DATABASE = "ddl"
 START = [f"CREATE DATABASE {DATABASE}", f"USE {DATABASE}"]
 FORMAT = "TabSeparatedWithNamesAndTypes"
+LIVES = int(os.environ.get("OLLY_LIVES", 60))
 
 
 def theirs(path, run):
@@ -36,31 +38,63 @@ def theirs(path, run):
     return answers
 
 
-def compared(run, mine, path):
-    # In a process of its own, because that has one chDB: databases and settings of a script are gone with it.
+def of_chdb(path, run):
+    """In a process of its own, because that has one chDB: databases and settings of a script are gone with it."""
     with ProcessPoolExecutor(1, mp_context=get_context("spawn")) as pool:
-        pairs = zip(run, mine, pool.submit(theirs, path, [s.sql for s in run]).result(), strict=True)
+        return pool.submit(theirs, path, run).result()
+
+
+def compared(run, mine, path):
+    pairs = zip(run, mine, of_chdb(path, [s.sql for s in run]), strict=True)
     found = [(s, statements.difference(s, a, b)) for s, a, b in pairs]
     return [f"{s.place}: {s.sql}\n{told}" for s, told in found if told]
 
 
-@pytest.mark.parametrize("path", statements.FILES, ids=lambda p: p.stem)
-def test_scripts_answer_as_clickhouse(path, server, tmp_path):
-    run = list(statements.parse(path))
+@pytest.fixture
+def ask(server, request):
+    """Asks a statement in a session and a database of the test's own: (text, None) or (None, error's text)."""
     server.query(f"DROP DATABASE IF EXISTS {DATABASE}")
     server.query(START[0])
     client = server.client(database=DATABASE)
 
-    def ask(statement):
+    def one(sql):
         try:
-            return client.query(statement.sql, fmt=FORMAT, session_id=f"ddl-{path.stem}", wait_end_of_query=1), None
+            return client.query(sql, fmt=FORMAT, session_id=request.node.name, wait_end_of_query=1), None
         except QueryError as error:
             return None, error.body
 
-    told = compared(run, [ask(s) for s in run], tmp_path / "chdb")
+    yield one
     client.close()
     server.query(f"DROP DATABASE {DATABASE}")
+
+
+@pytest.mark.parametrize("path", statements.FILES, ids=lambda p: p.stem)
+def test_scripts_answer_as_clickhouse(path, ask, tmp_path):
+    run = list(statements.parse(path))
+    told = compared(run, [ask(s.sql) for s in run], tmp_path / "chdb")
     assert not told, "\n".join(told)
+
+
+def test_random_lives_of_tables_answer_as_clickhouse(ask, tmp_path):
+    lives = [(life.name, list(life.statements())) for life in map(Life, range(LIVES))]
+    wanted = iter(of_chdb(tmp_path / "chdb", ["SET mutations_sync = 2", *(sql for _, run in lives for sql in run)])[1:])
+    told, equal = [], 0
+    for name, run in lives:
+        for i, (sql, (answer, refused)) in enumerate([(sql, next(wanted)) for sql in run]):
+            mine, error = ask(sql)
+            if i == 0:
+                ask(f"SYSTEM STOP MERGES {name}")  # in ClickHouse it would stop mutations too
+            # The tables are others from a step on that only one takes, or whose mutation failed half done (341).
+            if bool(error) != bool(refused) or statements.code_of(refused or "") == 341:
+                assert statements.code_of(error or "") != 49, f"{sql}: {error}"
+                break
+            if mine != answer:
+                told.append(";\n".join([*(s for s in run[:i] if not s.startswith("SELECT")), f"{sql};\nours\n{mine}theirs\n{answer}"]))
+                break
+            equal += bool(answer)
+        ask(f"DROP TABLE {name}")
+    assert not told, "\n".join(told)
+    assert equal > 4 * LIVES, "most lives ended early"
 
 
 def main():

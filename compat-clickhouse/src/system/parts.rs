@@ -44,7 +44,7 @@ pub(super) fn in_memory(cx: &SystemContext<'_>, t: &TableSchema, stored: u64) ->
     let (all, _) = cx.engine.snapshots.totals(cx.session.tenant.tenant, t.id).filter(|_| t.engine.is_merge_tree())?;
     let rows = all.checked_sub(stored).filter(|rows| *rows > 0)?;
     let (partition, id) = if t.partition_key.is_empty() { ("tuple()", "all") } else { ("", "") };
-    let rows = Came { partition: partition.into(), partition_id: id.into(), rows };
+    let rows = Came { partition: partition.into(), partition_id: id.into(), rows, arrival: None };
     Some(ShownPart { rows, blocks: (0, 0), level: 0, mutation: 0 })
 }
 

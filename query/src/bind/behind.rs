@@ -269,28 +269,6 @@ impl<'a> Binder<'a> {
     }
 }
 
-impl Binder<'_> {
-    /// A column with a TTL: its default from the time on that this tells.
-    pub(super) fn unexpired<'q>(
-        &self,
-        value: Expr,
-        column: &ColumnDef,
-        table: usize,
-        s: &mut Scope<'q>,
-    ) -> Result<Expr> {
-        let Some(ttl) = &column.ttl else { return Ok(value) };
-        let (context, ty) = (&self.env.context, value.ty.clone());
-        let gone = self.table_expression(table, &column.name, &format!("({ttl}) <= now()"), s)?;
-        let given = matches!(column.default_kind, DefaultKind::Default | DefaultKind::Materialized);
-        let default = match column.default.as_ref().filter(|_| given) {
-            Some(text) => cast(self.table_expression(table, &column.name, text, s)?, &ty, context)?,
-            None => Expr::literal(Value::default_of(&column.ty), ty.clone()),
-        };
-        let value = call_named("if", vec![gone, default, value], context)?;
-        if value.ty == ty { Ok(value) } else { cast(value, &ty, context) }
-    }
-}
-
 /// What rows from before have in a column without a default: one that came to a Nested as many elements as those of its columns that were there.
 /// None: what its type has.
 fn without_default(schema: &TableSchema, column: &ColumnDef) -> Option<String> {

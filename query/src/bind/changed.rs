@@ -145,13 +145,7 @@ impl Binder<'_> {
         let mut exprs = vec![(place.clone(), column(&place))];
         let (mut stored, mut shown) = (BTreeMap::new(), BTreeMap::new());
         for def in schema.stored_columns() {
-            let (col, value) = match values.remove(&def.id) {
-                Some(value) => (Col { id: self.fresh(), ty: value.ty.clone() }, value),
-                None => {
-                    let raw = self.raw(&scan, def);
-                    (raw.clone(), column(&raw))
-                }
-            };
+            let (col, value) = self.rewritten(&scan, def, values.remove(&def.id));
             exprs.push((col.clone(), value));
             shown.insert(def.id, col.clone());
             stored.insert(def.id, col);
@@ -186,6 +180,41 @@ impl Binder<'_> {
         let ids: Vec<ColumnId> = schema.stored_columns().map(|c| c.id).collect();
         let columns = outputs([&place].into_iter().chain(ids.iter().filter_map(|id| stored.get(id))));
         Ok(Placed { bound: Bound { plan, columns, totals: None }, stored: ids, schema })
+    }
+
+    /// The rows in which one of the columns `ids` is computed when it is read, being younger than the row or expired: all stored
+    /// columns, with these as they are read.
+    pub(crate) fn as_read(&self, table: &TableSchema, partition: &Partition, ids: &[ColumnId]) -> Result<Placed> {
+        let call = |name: &str, args: Vec<Expr>| call_named(name, args, &self.env.context);
+        let (schema, plan, scan, mut scope, place) = self.placed(table, partition)?;
+        let (mut values, mut computed) = (BTreeMap::new(), Expr::literal(Value::UInt(0), Type::UInt8));
+        for (i, def) in readable(&schema).enumerate().filter(|(_, c)| ids.contains(&c.id)) {
+            values.insert(def.id, self.source_column(&mut scope, 0, i)?);
+            if let Some(mark) = def.since.and_then(|id| schema.column(id)) {
+                values.insert(mark.id, Expr::literal(Value::UInt(1), Type::UInt8));
+                computed = call("or", vec![computed, call("not", vec![column(&self.raw(&scan, mark))])?])?;
+            }
+            if let Some(expired) = self.has_expired(&schema, def, 0, &mut scope)? {
+                computed = call("or", vec![computed, expired])?;
+            }
+        }
+        let mut exprs = vec![(place.clone(), column(&place))];
+        exprs.extend(schema.stored_columns().map(|def| self.rewritten(&scan, def, values.remove(&def.id))));
+        let columns = outputs(exprs.iter().map(|(col, _)| col));
+        let plan = Plan::Project { input: super::select::filter(plan, computed, "WHERE")?.into(), exprs };
+        let stored = schema.stored_columns().map(|c| c.id).collect();
+        Ok(Placed { bound: Bound { plan, columns, totals: None }, stored, schema })
+    }
+
+    /// A column of a row that is written anew: with this value, or as it is stored.
+    fn rewritten(&self, scan: &Rc<RefCell<Scan>>, def: &ColumnDef, value: Option<Expr>) -> (Col, Expr) {
+        match value {
+            Some(value) => (Col { id: self.fresh(), ty: value.ty.clone() }, value),
+            None => {
+                let raw = self.raw(scan, def);
+                (raw.clone(), column(&raw))
+            }
+        }
     }
 
     /// A MATERIALIZED column's expression over columns of a plan.

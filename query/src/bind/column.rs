@@ -70,8 +70,8 @@ impl Binder<'_> {
                         Expr::column(id, ty.clone())
                     }
                 };
-                match def.filter(|c| c.ttl.is_some()) {
-                    Some(expiring) => self.unexpired(value, expiring, table, s),
+                match def {
+                    Some(def) => self.unexpired(value, &schema, def, table, s),
                     None => Ok(value),
                 }
             }

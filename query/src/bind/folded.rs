@@ -490,11 +490,12 @@ fn rule(schema: &TableSchema, fold: &FoldDef, def: &ColumnDef, ty: &Type) -> Rul
         Type::SimpleAggregateFunction(..) | Type::AggregateFunction(_) => return Rule::Own,
         _ => {}
     }
-    let chosen = !def.hidden && !schema.partition_key.contains(&def.id);
+    // A row whose key is made of a column must go on to have that key.
+    let chosen = || !def.hidden && !crate::ddl::in_key(schema, def);
     let base = ty.base();
     match schema.engine.folding() {
-        Some(Folding::Summing) if chosen && (base.is_number() || base.is_decimal() || base.is_wide()) => Rule::Sum,
-        Some(Folding::Coalescing) if chosen => Rule::LastValue,
+        Some(Folding::Summing) if (base.is_number() || base.is_decimal() || base.is_wide()) && chosen() => Rule::Sum,
+        Some(Folding::Coalescing) if chosen() => Rule::LastValue,
         _ => Rule::First,
     }
 }

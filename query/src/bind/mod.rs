@@ -20,6 +20,7 @@ mod created;
 mod cycles;
 mod dependent;
 mod dictionary;
+pub(crate) mod expiry;
 mod expr;
 mod facts;
 mod files;

@@ -8,6 +8,7 @@ use olly_types::port::Access;
 use olly_types::schema::TableSchema;
 use olly_types::text::quote;
 use olly_types::{Code, Error, Result, Type};
+use std::cmp::Ordering;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -39,12 +40,14 @@ const OF_PARTS: &[(&str, Type)] = &[
 
 /// Whether a name is that of such a column, of any table.
 pub(super) fn is_virtual(name: &str) -> bool {
-    const OTHERS: &[&str] = &[NUMBER, "_shard_num", "_path", "_file", "_size", "_time"];
+    const OTHERS: &[&str] = &[NUMBER, ARRIVAL, "_shard_num", "_path", "_file", "_size", "_time"];
     NAMES.contains(&name) || OTHERS.contains(&name) || OF_PARTS.iter().any(|(own, _)| *own == name)
 }
 
 /// The number of a row in the table, for the expressions of these.
 const NUMBER: &str = "number of the row";
+/// Its number of arrival, in a table that folds rows.
+const ARRIVAL: &str = "arrival of the row";
 
 impl Binder<'_> {
     /// The virtual columns of a table, each as an expression over its own. `scanned`: its rows are read from the store as they are.
@@ -70,6 +73,7 @@ impl Binder<'_> {
                 all.push((*name, if *name == "_part" { label.clone() } else { ty.clone() }, Target::OfPart));
             }
             all.push((NUMBER, Type::UInt64, Target::Number));
+            all.extend(schema.fold.iter().map(|fold| (ARRIVAL, Type::UInt64, Target::Stored(fold.arrival))));
         }
         all.retain(|(name, ..)| !schema.columns.iter().any(|own| *own.name == **name));
         all.into_iter()
@@ -91,16 +95,14 @@ impl Binder<'_> {
         Ok(Expr::column(id, Type::UInt64))
     }
 
-    /// `_part` and its like: what the part has that the row is in by its number.
+    /// `_part` and its like: what the part has that the row is in.
     pub(super) fn of_part<'q>(&self, table: usize, name: &str, ty: &Type, s: &mut Scope<'q>) -> Result<Expr> {
         let refused = || Error::unsupported(format!("{name} of a table with many rows or from before the last start"));
         let schema = s.sources.get(table).and_then(|source| source.scan.as_ref());
         let schema = Arc::clone(schema.ok_or_else(refused)?.borrow().snapshot.schema());
-        let (shared, tenant) = (&self.env.shared, self.env.session.tenant.tenant);
-        let rows = shared.snapshots.totals(tenant, schema.id).map_or(0, |(rows, _)| rows);
-        let parts = shared.parts.of(tenant, schema.id, rows).ok_or_else(refused)?;
+        let parts = self.env.shown_parts(schema.id).ok_or_else(refused)?;
         // After a merge or a mutation the rows of a partition are read together, whatever parts they are in.
-        let (merged, mut at) = (shared.mutations.merged_rows(tenant, schema.id), 0);
+        let (merged, mut at) = (self.env.shared.mutations.merged_rows(self.env.session.tenant.tenant, schema.id), 0);
         let mut seen = std::collections::HashSet::new();
         for part in &parts {
             if at < merged && !seen.insert(&part.rows.partition) {
@@ -108,22 +110,63 @@ impl Binder<'_> {
             }
             at += part.rows.rows;
         }
-        let text = text_of(name, &parts).ok_or_else(refused)?;
+        // Rows that are folded are read group by group, so that their numbers tell nothing until they are sorted.
+        let place = if schema.fold.is_some() && merged < at {
+            if matches!(name, "_part_offset" | "_block_offset") {
+                return Err(Error::unsupported(format!("{name} of a {} before OPTIMIZE", schema.engine.name())));
+            }
+            place_by_arrival(&parts).ok_or_else(refused)?
+        } else {
+            place_by_number(&parts)
+        };
+        let text = text_of(name, &parts, &place).ok_or_else(refused)?;
         cast(self.table_expression(table, name, &text, s)?, ty, &self.env.context)
     }
 }
 
+fn list(values: Vec<String>) -> String {
+    format!("[{}]", values.join(", "))
+}
+
+/// The number of each part's first row, and that of all rows.
+fn borders(parts: &[ShownPart]) -> Vec<String> {
+    let ends = parts.iter().scan(0, |at, p| {
+        *at += p.rows.rows;
+        Some(*at)
+    });
+    std::iter::once(0).chain(ends).map(|n: u64| n.to_string()).collect()
+}
+
+/// The expression of the place of a row's part among these, from 1, where rows are read in their order.
+fn place_by_number(parts: &[ShownPart]) -> String {
+    format!("arrayFirstIndex(e -> e > `{NUMBER}`, {})", list(borders(parts).split_off(1)))
+}
+
+/// The same in any order: a part has the rows of its partition that arrived before those of the next. None where that is not known.
+fn place_by_arrival(parts: &[ShownPart]) -> Option<String> {
+    let (mut ids, mut starts, mut ends) = (Vec::new(), Vec::new(), Vec::new());
+    for (i, part) in parts.iter().enumerate() {
+        let (mut start, mut end) = (0, u64::MAX);
+        for (_, other) in parts.iter().enumerate().filter(|(j, p)| *j != i && p.rows.partition == part.rows.partition) {
+            let (own, other) = (part.rows.arrival?, other.rows.arrival?);
+            match other.cmp(&own) {
+                Ordering::Less => start = own,
+                Ordering::Equal => return None,
+                Ordering::Greater => end = end.min(other),
+            }
+        }
+        ids.push(quote(&part.rows.partition_id));
+        starts.push(start.to_string());
+        ends.push(end.to_string());
+    }
+    let inside = format!("i = _partition_id AND s <= `{ARRIVAL}` AND `{ARRIVAL}` < e");
+    Some(format!("arrayFirstIndex((i, s, e) -> {inside}, {}, {}, {})", list(ids), list(starts), list(ends)))
+}
+
 /// The expression of such a column; None where merges have mixed what it tells.
-fn text_of(name: &str, parts: &[ShownPart]) -> Option<String> {
+fn text_of(name: &str, parts: &[ShownPart], place: &str) -> Option<String> {
     if parts.is_empty() {
         return Some(if name == "_part" { "''" } else { "0" }.to_string());
-    }
-    let list = |values: Vec<String>| format!("[{}]", values.join(", "));
-    let (mut starts, mut ends, mut at) = (Vec::new(), Vec::new(), 0);
-    for p in parts {
-        starts.push(at.to_string());
-        at += p.rows.rows;
-        ends.push(at.to_string());
     }
     // ClickHouse counts parts in the order of their partitions' names and their blocks.
     let mut order: Vec<usize> = (0..parts.len()).collect();
@@ -136,9 +179,6 @@ fn text_of(name: &str, parts: &[ShownPart]) -> Option<String> {
         }
     }
     let numbers = |value: &dyn Fn(&ShownPart) -> u64| list(parts.iter().map(|p| value(p).to_string()).collect());
-    let number = format!("`{NUMBER}`");
-    let place = format!("arrayFirstIndex(e -> e > {number}, {})", list(ends));
-    let offset = format!("{number} - arrayElement({}, {place})", list(starts));
     if name.starts_with("_block") && parts.iter().any(|p| p.blocks.0 != p.blocks.1) {
         return None;
     }
@@ -148,7 +188,7 @@ fn text_of(name: &str, parts: &[ShownPart]) -> Option<String> {
         "_part_starting_offset" => list(offsets.iter().map(u64::to_string).collect()),
         "_part_data_version" => numbers(&ShownPart::data_version),
         "_block_number" => numbers(&|p| p.blocks.0),
-        _ => return Some(offset),
+        _ => return Some(format!("`{NUMBER}` - arrayElement({}, {place})", list(borders(parts)))),
     };
     Some(format!("arrayElement({values}, {place})"))
 }

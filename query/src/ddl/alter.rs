@@ -8,7 +8,7 @@ use super::alter_column::Columns;
 use super::columns::{self, parsed, refuse, text_of};
 use super::create::{constraint, event_time, index, is_prefix, key_text, plain, reads};
 use super::table_settings::settings;
-use super::{keys, mutate, partition, propose, view};
+use super::{keys, mutate, partition, propose, ttl, view};
 use crate::bind::{Binder, cast, table::find_table};
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, TableRows};
@@ -31,9 +31,17 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
     if a.temporary || (database.is_none() && env.session.temporary(name).is_some()) {
         return super::temporary::alter(env, name, &a.commands);
     }
-    let (rows, definition): (Vec<_>, Vec<_>) = a.commands.iter().partition(|c| of_rows(c));
+    let materialize_ttl = AlterCommand::MaterializeTtl { partition: None };
+    let (mut rows, definition): (Vec<_>, Vec<_>) = a.commands.iter().partition(|c| of_rows(c));
     if !definition.is_empty() {
+        let before = find_table(env, database, name)?;
         define(env, database, name, &definition)?;
+        if definition.iter().any(|c| sets_ttl(c))
+            && env.settings.bool_or("materialize_ttl_after_modify", true)?
+            && ttl::all(&before) != ttl::all(&*find_table(env, database, name)?)
+        {
+            rows.push(&materialize_ttl);
+        }
     }
     if rows.is_empty() {
         return Ok(Outcome::Done);
@@ -54,9 +62,17 @@ pub(super) fn of_rows(command: &AlterCommand) -> bool {
         AlterCommand::Delete { .. }
             | AlterCommand::Update { .. }
             | AlterCommand::MaterializeColumn { .. }
+            | AlterCommand::MaterializeTtl { .. }
             | AlterCommand::ApplyDeletedMask { .. }
             | AlterCommand::ClearColumn { partition: Some(_), .. }
     ) || partition::is_one(command)
+}
+
+fn sets_ttl(command: &AlterCommand) -> bool {
+    match command {
+        AlterCommand::ModifyColumn { column, .. } => column.ttl.is_some(),
+        command => matches!(command, AlterCommand::ModifyTtl { .. }),
+    }
 }
 
 /// Commands that change the table's definition.
@@ -153,10 +169,8 @@ pub(super) fn partition_of(
 
 /// The partition of an ID, which may be a hash of its values.
 pub(super) fn by_id(env: &QueryEnv, table: &TableSchema, id: &str) -> Partitions {
-    let tenant = env.session.tenant.tenant;
-    let rows = env.shared.snapshots.totals(tenant, table.id).map_or(0, |(rows, _)| rows);
-    let mut parts = env.shared.parts.of(tenant, table.id, rows).unwrap_or_default();
-    parts.extend(env.shared.parts.detached(tenant, table.id));
+    let mut parts = env.shown_parts(table.id).unwrap_or_default();
+    parts.extend(env.shared.parts.detached(env.session.tenant.tenant, table.id));
     match parts.iter().find(|p| *p.rows.partition_id == *id) {
         Some(part) => Partitions::Named(part.rows.partition.to_string()),
         None => Partitions::Id(id.to_string()),
@@ -269,13 +283,11 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
             t.sampling_key_text = format_expr(expr);
         }
         RemoveSampleBy => t.sampling_key_text.clear(),
-        ModifyTtl { ttl } => (t.ttl, t.ttl_text) = super::ttl::ttl(env, ttl, &t.columns)?,
+        ModifyTtl { ttl: elements } => (t.ttl, t.ttl_text) = ttl::ttl(env, elements, &t.columns)?,
         RemoveTtl if t.ttl_text.is_empty() => {
             return Err(Error::new(Code::BadArguments, "Table doesn't have any table TTL expression, cannot remove"));
         }
         RemoveTtl => (t.ttl, t.ttl_text) = (None, String::new()),
-        // Parts are dropped by the TTL that the table has, whenever they were made.
-        MaterializeTtl { .. } => {}
         ModifySetting { settings: changes } => {
             for (name, value) in settings(changes)? {
                 if name == "index_granularity" {

@@ -37,7 +37,7 @@ pub(super) fn reads(text: &str, column: &str) -> bool {
 }
 
 /// Whether a key holds the column, itself or in an expression.
-pub(super) fn in_key(t: &TableSchema, column: &ColumnDef) -> bool {
+pub(crate) fn in_key(t: &TableSchema, column: &ColumnDef) -> bool {
     let mut keys = t.sort_key.iter().chain(&t.partition_key).chain(&t.routing).filter_map(|id| t.column(*id));
     let hidden = |k: &ColumnDef| k.hidden && k.default.as_deref().is_some_and(|text| reads(text, &column.name));
     keys.any(|k| k.id == column.id || hidden(k)) || reads(&t.sampling_key_text, &column.name)

@@ -46,8 +46,7 @@ pub(super) fn check(
         let own = parts.filter(|p| p.table == table.id && p.tenant.is_none_or(|t| t == tenant));
         let own: Vec<_> = own.filter(|p| which.has(&p.partition, p.id)).collect();
         // Of a small table those that ClickHouse would have, while nothing is damaged.
-        let total = env.shared.snapshots.totals(tenant, table.id).map_or(0, |(rows, _)| rows);
-        let mut shown = env.shared.parts.of(tenant, table.id, total).filter(|_| table.engine.is_merge_tree());
+        let mut shown = env.shown_parts(table.id).filter(|_| table.engine.is_merge_tree());
         shown.iter_mut().for_each(|parts| parts.retain(|p| p.is_meant(&which)));
         if let (Partitions::Part(name), true) = (&which, own.is_empty() && shown.as_ref().is_none_or(Vec::is_empty)) {
             return Err(Error::new(Code::BadDataPartName, format!("Unexpected part name: {name}.")));

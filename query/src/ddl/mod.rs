@@ -47,6 +47,7 @@ use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
 use std::sync::Arc;
 
+pub(crate) use alter_column::in_key;
 pub use engine::REFUSED as REFUSED_ENGINES;
 pub use fold_merges::{StoppedMerges, fold_merges};
 pub use function::create_function_text;

@@ -6,7 +6,8 @@
 use super::alter_column::{in_key, to_clear};
 use super::changes::Changes;
 use super::columns::parsed;
-use super::{alter, engine};
+use super::{alter, engine, ttl};
+use crate::bind::Binder;
 use crate::bind::changed::{Partition, Placed};
 use crate::bind::table::find_table;
 use crate::engine::Mutation;
@@ -16,7 +17,7 @@ use crate::sql::ast::{self, AlterCommand};
 use crate::sql::display::{format_alter_command, quote_ident};
 use olly_types::partition::Partitions;
 use olly_types::port::Settle;
-use olly_types::schema::{DefaultKind, Engine, TableSchema};
+use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
 use olly_types::text::quote;
 use olly_types::{Code, ColumnId, Error, Result};
 use std::sync::Arc;
@@ -99,6 +100,11 @@ fn done(env: &Arc<QueryEnv>, own: &Arc<TableSchema>, command: &AlterCommand) -> 
         AlterCommand::MaterializeColumn { column, partition } => {
             materialize(env, own, &meant(env, own, partition)?, &column.value)
         }
+        AlterCommand::MaterializeTtl { .. } if ttl::all(own).is_empty() => {
+            let text = format!("Cannot MATERIALIZE TTL as there is no TTL set for table {}.", own.table_ref());
+            Err(Error::new(Code::IncorrectQuery, text))
+        }
+        AlterCommand::MaterializeTtl { partition } => expire(env, own, &meant(env, own, partition)?),
         AlterCommand::ClearColumn { if_exists, column, partition } => {
             clear(env, own, &meant(env, own, partition)?, *if_exists, &column.value)
         }
@@ -200,8 +206,8 @@ pub(crate) fn wait<T>(env: &QueryEnv, call: impl Future<Output = Result<T>>) -> 
     })
 }
 
-/// Gives a MATERIALIZED column what its expression has now. One with a DEFAULT keeps what was inserted; rows from before a column
-/// came are read with the expression anyway.
+/// Gives a MATERIALIZED column what its expression has now. One with a DEFAULT keeps what was inserted. Rows from before either
+/// came store what they were read with.
 fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, name: &str) -> Result<()> {
     let Some(column) = table.columns.iter().find(|c| !c.hidden && *c.name == *name) else {
         return Err(Error::new(Code::NoSuchColumnInTable, format!("There is no column {name} in table.")));
@@ -216,6 +222,7 @@ fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, nam
         let text = format!("Cannot materialize column `{name}` because it doesn't have default expression.");
         return Err(Error::new(Code::BadArguments, text));
     };
+    store_as_read(env, table, meant, |c| c.id == column.id && is_computed(table, c))?;
     if column.default_kind != DefaultKind::Materialized {
         return Ok(());
     }
@@ -240,12 +247,40 @@ pub(super) fn delete_marked(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant
     mutate_columns(env, table, meant, &parsed(&filter)?, &[])
 }
 
-/// Takes the rows away whose time has passed: parts go only as a whole, once all their rows may.
+/// Takes the rows and values away whose time has passed: parts go only as a whole, once all their rows may, and values are only hidden.
 pub(super) fn expire(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant) -> Result<()> {
-    match super::ttl::over(&table.ttl_text)? {
-        Some(gone) => mutate_columns(env, table, meant, &gone, &[]),
-        None => Ok(()),
+    if let Some(gone) = ttl::over(env, table)? {
+        mutate_columns(env, table, meant, &gone, &[])?;
     }
+    // The store tells by stored times alone that a part may go.
+    let is_time = |c: &ColumnDef| c.since.is_some() && table.ttl.as_ref().is_some_and(|ttl| ttl.column == c.id);
+    store_as_read(env, table, meant, |c| c.ttl.is_some() || is_time(c))
+}
+
+/// Stores the defaults of columns in the rows from before these came, as a merge does in ClickHouse.
+pub(super) fn store_defaults(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant) -> Result<()> {
+    store_as_read(env, table, meant, |c| is_computed(table, c))
+}
+
+/// Whether rows may be older than a column, of whatever type it was, and are read with its expression.
+fn is_computed(table: &TableSchema, column: &ColumnDef) -> bool {
+    let formers = std::iter::successors(Some(column), |c| table.column(c.former?));
+    column.default.is_some() && formers.last().is_some_and(|first| first.since.is_some())
+}
+
+/// Stores what some columns are read as, in the rows where that is computed. From then on it does not follow the table's definition,
+/// other columns or the time.
+fn store_as_read(
+    env: &Arc<QueryEnv>,
+    table: &Arc<TableSchema>,
+    meant: &Meant,
+    wanted: impl Fn(&ColumnDef) -> bool,
+) -> Result<()> {
+    let ids: Vec<ColumnId> = table.stored_columns().filter(|c| !c.hidden && wanted(c)).map(|c| c.id).collect();
+    if ids.is_empty() {
+        return Ok(());
+    }
+    rewrite(env, table, meant, |b| b.as_read(table, &meant.values, &ids))
 }
 
 /// Does a mutation.
@@ -266,10 +301,20 @@ fn mutate_columns(
     filter: &ast::Expr,
     found: &[(ColumnId, &ast::Expr)],
 ) -> Result<()> {
+    rewrite(env, table, meant, |b| b.changed(table, &meant.values, filter, found))
+}
+
+/// Tells the log of the rows that `rows` finds, and of what comes in their place.
+fn rewrite(
+    env: &Arc<QueryEnv>,
+    table: &Arc<TableSchema>,
+    meant: &Meant,
+    rows: impl Fn(&Binder<'_>) -> Result<Placed>,
+) -> Result<()> {
     for _ in 0..ATTEMPTS {
         let _settled = wait(env, env.shared.proposer.settle(table.id, Settle::AllRows))?;
         env.renew();
-        let Placed { schema, bound, stored } = with_binder(env, |b| b.changed(table, &meant.values, filter, found))?;
+        let Placed { schema, bound, stored } = with_binder(env, &rows)?;
         let mut changes = Changes::new(env, table, meant.by_id.as_ref())?;
         changes.bring(env, &schema, &stored);
         run::feed(env, bound, &mut |batch| changes.add(&batch).map(|()| true))?;

@@ -1,10 +1,10 @@
 //! OPTIMIZE: rows of equal key as merges of all parts would leave them, and without repeated rows. Parts are merged as they come, so
-//! for other tables there is nothing to do.
+//! what is left to do for other tables is what ClickHouse's merges do besides: defaults are stored, and what has expired goes.
 //!
 //! Invariant: rows that others were made of go with the command that brings these.
 
 use super::changes::Changes;
-use super::mutate::{Meant, changeable, expire, meant, wait};
+use super::mutate::{Meant, changeable, expire, meant, store_defaults, wait};
 use crate::bind::table::find_table;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, run};
@@ -16,6 +16,7 @@ use olly_types::port::Settle;
 use olly_types::rows::Place;
 use olly_types::schema::{Engine, Folding, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result};
+use std::collections::HashSet;
 use std::sync::Arc;
 
 /// How often it begins anew where parts were dropped meanwhile.
@@ -42,6 +43,9 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
     }
     let partition = meant(env, &own, &o.partition)?;
     let by = if o.deduplicate { beyond_folding(&own, compared(env, &own, &o.deduplicate_by)?)? } else { None };
+    if o.is_final || has_parts_to_merge(env, &own) {
+        store_defaults(env, &own, &partition)?;
+    }
     if o.is_final {
         expire(env, &own, &partition)?;
     }
@@ -60,17 +64,19 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
     Err(Error::retry(Code::Aborted, "Parts of the table were dropped or merged again and again. Try again"))
 }
 
+/// Whether ClickHouse may have several parts of one partition.
+fn has_parts_to_merge(env: &QueryEnv, table: &TableSchema) -> bool {
+    let mut seen = HashSet::new();
+    env.shown_parts(table.id).is_none_or(|parts| parts.into_iter().any(|p| !seen.insert(p.rows.partition)))
+}
+
 /// Notes what became of the table's parts.
 fn done(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, o: &ast::Optimize) -> Result<Outcome> {
     crate::exec::merged::note(env, table);
     let which = o.partition.as_ref().map_or(Ok(Partitions::All), |p| super::alter::which(env, table, p))?;
-    let (tenant, parts) = (env.session.tenant.tenant, &env.shared.parts);
-    let count = || {
-        let rows = env.shared.snapshots.totals(tenant, table.id).map_or(0, |(rows, _)| rows);
-        parts.of(tenant, table.id, rows).map(|parts| parts.len())
-    };
+    let count = || env.shown_parts(table.id).map(|parts| parts.len());
     let before = count();
-    parts.joined(tenant, table.id, &which, o.is_final);
+    env.shared.parts.joined(env.session.tenant.tenant, table.id, &which, o.is_final);
     let same = before.is_some() && before == count() && (!o.is_final || before == Some(0));
     if same && env.settings.bool_or("optimize_throw_if_noop", false)? {
         let text = "Cannot OPTIMIZE table: There are no parts that can be merged.";

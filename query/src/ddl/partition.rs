@@ -106,11 +106,9 @@ pub(super) fn recount(env: &QueryEnv, table: &TableSchema) {
 /// The partition of a part by the name that `system.parts` shows, where it is the only one there.
 fn by_part(env: &QueryEnv, table: &TableSchema, which: Partitions, detached: bool) -> Result<Partitions> {
     let Partitions::Part(name) = &which else { return Ok(which) };
-    let tenant = env.session.tenant.tenant;
-    let rows = env.shared.snapshots.totals(tenant, table.id).map_or(0, |(rows, _)| rows);
     let parts = match detached {
-        true => env.shared.parts.detached(tenant, table.id),
-        false => env.shared.parts.of(tenant, table.id, rows).unwrap_or_default(),
+        true => env.shared.parts.detached(env.session.tenant.tenant, table.id),
+        false => env.shown_parts(table.id).unwrap_or_default(),
     };
     let Some(part) = parts.iter().find(|p| p.name() == *name) else { return Ok(which) };
     let partition = &part.rows.partition;

@@ -1,18 +1,19 @@
 //! TTL of a table: when its rows go.
 //!
 //! `time + interval` alone is what parts are dropped by, once all their rows may go. All that a TTL says besides (conditions, other
-//! expressions, several of them) holds when OPTIMIZE … FINAL or ALTER … MODIFY TTL looks at the rows.
+//! expressions, several of them) holds when OPTIMIZE … FINAL, MATERIALIZE TTL or a change of the TTL looks at the rows.
 
 use super::columns::{parsed, refuse};
 use super::keys::expires;
 use crate::bind::Binder;
+use crate::bind::expiry::has_passed;
 use crate::exec::QueryEnv;
 use crate::expr::{Expr, ExprKind};
 use crate::sql::ast::{self, StatementKind, TtlAction, TtlElement};
 use crate::sql::display::{format_expr, format_storage};
 use crate::sql::rewrite::{columns_read, rename_column};
 use crate::sql::{ParseOptions, parse_statement};
-use olly_types::schema::{ColumnDef, Ttl};
+use olly_types::schema::{ColumnDef, TableSchema, Ttl};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
@@ -131,16 +132,22 @@ fn interval_seconds(e: &Expr) -> Option<i64> {
 }
 
 /// The condition of the rows that a TTL takes away now.
-pub(super) fn over(text: &str) -> Result<Option<ast::Expr>> {
+pub(super) fn over(env: &Arc<QueryEnv>, table: &TableSchema) -> Result<Option<ast::Expr>> {
     let mut conditions = Vec::new();
-    for e in elements(text)?.iter().filter(|e| e.action == TtlAction::Delete) {
-        let mut one = format!("({}) <= now()", format_expr(&e.expr));
+    for e in elements(&table.ttl_text)?.iter().filter(|e| e.action == TtlAction::Delete) {
+        let mut one = has_passed(env, table, &e.expr);
         if let Some(filter) = &e.filter {
             one = format!("{one} AND ({})", format_expr(filter));
         }
         conditions.push(format!("({one})"));
     }
     if conditions.is_empty() { Ok(None) } else { parsed(&conditions.join(" OR ")).map(Some) }
+}
+
+/// The texts of a table's TTLs: its own, and those of its columns.
+pub(super) fn all(table: &TableSchema) -> Vec<&str> {
+    let own = Some(table.ttl_text.as_str()).filter(|text| !text.is_empty());
+    own.into_iter().chain(table.columns.iter().filter_map(|c| c.ttl.as_deref())).collect()
 }
 
 /// Whether a TTL reads a column.

@@ -24,6 +24,16 @@ pub struct Came {
     pub partition: Arc<str>,
     pub partition_id: Arc<str>,
     pub rows: u64,
+    /// The least number of arrival among them, in a table that folds rows ([`olly_types::schema::FoldDef::arrival`]).
+    pub arrival: Option<u64>,
+}
+
+impl Came {
+    /// Counts more rows of the partition among these.
+    pub fn join(&mut self, more: &Came) {
+        self.rows += more.rows;
+        self.arrival = self.arrival.min(more.arrival);
+    }
 }
 
 /// A part.
@@ -151,7 +161,7 @@ impl ShownParts {
                         own.blocks = (own.blocks.0.min(p.blocks.0), own.blocks.1.max(p.blocks.1));
                         own.level = own.level.max(p.level + 1);
                         own.mutation = own.mutation.max(p.mutation);
-                        own.rows.rows += p.rows.rows;
+                        own.rows.join(&p.rows);
                     }
                     None => joined.push(ShownPart { level: p.level + 1, ..p }),
                 }
@@ -232,7 +242,8 @@ impl ShownParts {
                 known.parts.retain(|p| !p.is_meant(which));
             }
             match came {
-                Some(came) => came.into_iter().for_each(|p| known.add(p.rows, p.level)),
+                // Copies arrive anew.
+                Some(came) => came.into_iter().for_each(|p| known.add(Came { arrival: None, ..p.rows }, p.level)),
                 None => known.lose(),
             }
         });
@@ -349,7 +360,7 @@ mod tests {
     use super::*;
 
     fn came(partition: &str, rows: u64) -> Came {
-        Came { partition: partition.into(), partition_id: partition.into(), rows }
+        Came { partition: partition.into(), partition_id: partition.into(), rows, arrival: None }
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! One query's surroundings: who asks, settings, clock, limits, counters, and one snapshot per table.
 
-use crate::engine::{Block, QueryCounters, Session, Settings, Shared};
+use crate::engine::{Block, QueryCounters, Session, Settings, Shared, ShownPart};
 use crate::expr::CancelToken;
 use crate::func::EvalContext;
 use arrow::array::ArrayRef;
@@ -123,5 +123,11 @@ impl QueryEnv {
         }
         let snapshot = self.shared.snapshots.snapshot(self.session.tenant.tenant, table)?;
         Ok(Arc::clone(self.snapshots.lock().entry(table).or_insert(snapshot)))
+    }
+    /// The parts that ClickHouse would have of a table now; None: they are not known.
+    pub fn shown_parts(&self, table: TableId) -> Option<Vec<ShownPart>> {
+        let tenant = self.session.tenant.tenant;
+        let rows = self.shared.snapshots.totals(tenant, table).map_or(0, |(rows, _)| rows);
+        self.shared.parts.of(tenant, table, rows)
     }
 }

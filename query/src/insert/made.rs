@@ -2,7 +2,8 @@
 
 use crate::engine::{Came, partition_id};
 use crate::exec::QueryEnv;
-use arrow::array::ArrayRef;
+use arrow::array::{ArrayRef, AsArray};
+use arrow::datatypes::UInt64Type;
 use arrow::row::{RowConverter, SortField};
 use olly_types::batch::{Batch, to_carrier};
 use olly_types::port::{WriteBlock, Written};
@@ -36,13 +37,15 @@ pub(super) fn parts_of(env: &QueryEnv, blocks: &[WriteBlock]) -> Made {
         *known = known.take().zip(came).map(|(mut all, more)| {
             for one in more {
                 match all.iter_mut().find(|own| own.partition == one.partition) {
-                    Some(own) => own.rows += one.rows,
+                    Some(own) => own.join(&one),
                     None => all.push(one),
                 }
             }
             all
         });
     }
+    // Rows that are folded went to the groups of their keys, out of their order.
+    out.iter_mut().filter_map(|(_, came)| came.as_mut()).for_each(|came| came.sort_by_key(|c| c.arrival));
     out
 }
 
@@ -70,9 +73,16 @@ fn partitions(table: &TableSchema, batch: &Batch) -> Result<Vec<Came>> {
         let (def, column) = (table.column(*id).ok_or_else(unknown)?, batch.column(*id).ok_or_else(unknown)?);
         keys.push((to_carrier(&column.array, &def.ty)?, def.ty.clone()));
     }
-    let mut places: Vec<(usize, u64)> = Vec::new();
+    let arrivals = table
+        .fold
+        .as_ref()
+        .map(|fold| to_carrier(&batch.column(fold.arrival).ok_or_else(unknown)?.array, &Type::UInt64));
+    let arrivals = arrivals.transpose()?;
+    let arrivals = arrivals.as_ref().and_then(|a| a.as_primitive_opt::<UInt64Type>());
+    // The first row of each, how many it has, and the least arrival.
+    let mut places: Vec<(usize, u64, Option<u64>)> = Vec::new();
     if keys.is_empty() {
-        places.push((0, batch.rows as u64));
+        places.push((0, batch.rows as u64, arrivals.and_then(arrow::compute::min)));
     } else {
         let internal = |e| Error::new(Code::LogicalError, format!("insert: {e}"));
         let fields = keys.iter().map(|(a, _)| SortField::new(a.data_type().clone())).collect();
@@ -81,17 +91,18 @@ fn partitions(table: &TableSchema, batch: &Batch) -> Result<Vec<Came>> {
         let mut seen: HashMap<&[u8], usize> = HashMap::new();
         for row in 0..batch.rows {
             let place = *seen.entry(rows.row(row).data()).or_insert(places.len());
+            let arrival = arrivals.and_then(|a| a.values().get(row).copied());
             match places.get_mut(place) {
-                Some((_, count)) => *count += 1,
-                None => places.push((row, 1)),
+                Some((_, count, least)) => (*count, *least) = (*count + 1, arrival.min(*least)),
+                None => places.push((row, 1, arrival)),
             }
         }
     }
-    let came = places.into_iter().map(|(row, rows)| {
+    let came = places.into_iter().map(|(row, rows, arrival)| {
         let values = keys.iter().map(|(array, ty)| Ok((value_at(array, row, ty)?, ty.clone())));
         let values = values.collect::<Result<Vec<_>>>()?;
         let partition = olly_types::partition::text(&values)?.into();
-        Ok(Came { partition, partition_id: partition_id(&values).into(), rows })
+        Ok(Came { partition, partition_id: partition_id(&values).into(), rows, arrival })
     });
     came.collect()
 }

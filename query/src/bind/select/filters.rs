@@ -3,8 +3,9 @@
 use super::aggregation::join_arrays;
 use super::{Binder, Scope};
 use crate::expr::{Expr, ExprKind};
-use crate::plan::{Col, Plan};
+use crate::plan::{Col, ColId, Plan};
 use crate::sql::ast;
+use crate::sql::rewrite::columns_read;
 use olly_types::schema::Engine;
 use olly_types::{Code, Error, Result, Type, Value};
 
@@ -16,6 +17,9 @@ impl Binder<'_> {
                 read_early(sel, s)?;
             }
             s.forbid = Some(place);
+            if place == "WHERE" && s.sources.len() == 1 && is_folded(&plan, &[]) {
+                plan = self.in_partitions(plan, e, s)?;
+            }
             let mut predicate = self.expr(e, s)?;
             s.forbid = None;
             if place == "PREWHERE" && !s.pending.is_empty() {
@@ -28,32 +32,79 @@ impl Binder<'_> {
                 plan = self.partnered(plan, &predicate)?;
             }
             plan = match (plan, s.sources.as_slice()) {
-                (plan, _) if place == "PREWHERE" && is_folded(&plan) => before_folding(plan, predicate)?,
+                (plan, _) if place == "PREWHERE" && is_folded(&plan, &predicate.columns()) => {
+                    before_folding(plan, predicate)?
+                }
                 (plan, [only]) if only.totals.is_some() => filter_groups(plan, predicate, place)?,
                 (plan, _) => filter(plan, predicate, place)?,
             };
         }
         Ok(plan)
     }
-}
 
-/// Whether they are the rows that FINAL picks, with or without those that are marked as deleted.
-fn is_folded(plan: &Plan) -> bool {
-    match plan {
-        Plan::Filter { input, .. } => is_folded(input),
-        plan => matches!(plan, Plan::Fold { .. }),
+    /// FINAL over the partitions that a condition names by `_partition_id` or `_partition_value`: ClickHouse reads no others.
+    fn in_partitions<'q>(&self, plan: Plan, e: &'q ast::Expr, s: &mut Scope<'q>) -> Result<Plan> {
+        if let ast::ExprKind::Function(call) = &e.kind
+            && call.name == "and"
+        {
+            return call.args.iter().try_fold(plan, |plan, e| self.in_partitions(plan, e, s));
+        }
+        let of_partition = |name: &String| name.split('.').any(|n| matches!(n, "_partition_id" | "_partition_value"));
+        let read = columns_read(e);
+        if read.is_empty() || !read.iter().all(of_partition) {
+            return Ok(plan);
+        }
+        let condition = self.expr(e, s)?;
+        let fits = condition.deterministic() && is_folded(&plan, &condition.columns());
+        if fits { before_folding(plan, condition) } else { Ok(plan) }
     }
 }
 
-/// PREWHERE is read before FINAL picks rows.
-fn before_folding(plan: Plan, condition: Expr) -> Result<Plan> {
-    Ok(match plan {
-        Plan::Filter { input, predicate } => {
-            Plan::Filter { input: before_folding(*input, condition)?.into(), predicate }
+/// Whether the plan begins with rows that FINAL picks or makes, of others that have the columns `read`.
+fn is_folded(plan: &Plan, read: &[ColId]) -> bool {
+    let has_all = |input: &Plan| {
+        let columns = input.columns();
+        read.iter().all(|id| columns.iter().any(|c| c.id == *id))
+    };
+    match plan {
+        Plan::Filter { input, .. } | Plan::ArrayJoin { input, .. } | Plan::Join { left: input, .. } => {
+            is_folded(input, read)
         }
-        Plan::Fold { input, fold } => Plan::Fold { input: filter(*input, condition, "PREWHERE")?.into(), fold },
-        plan => filter(plan, condition, "PREWHERE")?,
-    })
+        Plan::Fold { input, .. } => has_all(input),
+        // Sums and states: unlike a query's results they keep the numbers of the columns that they are made of.
+        Plan::Project { input, exprs } => grouped(input).is_some_and(|rows| {
+            let columns = rows.columns();
+            exprs.iter().all(|(made, _)| columns.iter().any(|c| c.id == made.id)) && has_all(rows)
+        }),
+        _ => false,
+    }
+}
+
+/// The rows of which a plan makes groups by some keys.
+fn grouped(plan: &Plan) -> Option<&Plan> {
+    match plan {
+        Plan::Filter { input, .. } => grouped(input),
+        Plan::Aggregate { input, keys, sets: None, .. } if !keys.is_empty() => Some(input),
+        _ => None,
+    }
+}
+
+/// A plan that [`is_folded`], with a condition on the rows that FINAL is given.
+fn before_folding(mut plan: Plan, condition: Expr) -> Result<Plan> {
+    let mut at = &mut plan;
+    loop {
+        match at {
+            Plan::Filter { input, .. }
+            | Plan::ArrayJoin { input, .. }
+            | Plan::Join { left: input, .. }
+            | Plan::Project { input, .. } => at = &mut **input,
+            Plan::Fold { input, .. } | Plan::Aggregate { input, .. } => {
+                **input = filter(std::mem::replace(&mut **input, Plan::One), condition, "PREWHERE")?;
+                return Ok(plan);
+            }
+            _ => return Err(Error::new(Code::LogicalError, "FINAL of rows that nothing folds")),
+        }
+    }
 }
 
 /// The rows of a subquery WITH TOTALS that a condition leaves. As in ClickHouse the totals are those of the groups whose keys meet it;

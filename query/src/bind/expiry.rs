@@ -1,0 +1,77 @@
+//! When the time of a TTL has come, for rows and for values of a column.
+//!
+//! Invariant: as in ClickHouse, a time beyond the range of its column's type does not wrap into the past, and the time 0 means never.
+
+use super::{Binder, Scope, call_named, cast};
+use crate::exec::QueryEnv;
+use crate::expr::Expr;
+use crate::sql::display::format_expr;
+use crate::sql::rewrite::for_each_child;
+use crate::sql::{ast, parse_expression};
+use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
+use olly_types::{Error, Result, Type, Value};
+use std::sync::Arc;
+
+fn parsed(text: &str) -> Result<ast::Expr> {
+    parse_expression(text.as_bytes(), Default::default()).map_err(|e| Error::new(e.error_code(), e.to_string()))
+}
+
+/// The text of the condition that `time`, an expression over a table's columns, has passed.
+pub(crate) fn has_passed(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr) -> String {
+    let shown = table.columns.iter().filter(|c| !c.hidden);
+    let columns: Vec<(String, Type)> = shown.map(|c| (c.name.to_string(), c.ty.clone())).collect();
+    let mut wide = time.clone();
+    widen(&mut wide, &columns);
+    // A few functions take no wide times.
+    let is_typed = Binder::new(env, None).standalone(&wide, &columns).is_ok();
+    let time = format_expr(if is_typed { &wide } else { time });
+    format!("({time}) <= now() AND toInt64(toDateTime64({time}, 0)) != 0")
+}
+
+/// Makes Date32 of the Date columns that an expression reads, and DateTime64 of the DateTime ones.
+fn widen(e: &mut ast::Expr, columns: &[(String, Type)]) {
+    let ast::ExprKind::Identifier(parts) = &e.kind else { return for_each_child(e, &mut |e| widen(e, columns)) };
+    let column = columns.iter().find(|(name, _)| matches!(parts.as_slice(), [own] if own.value == *name));
+    let text = match column.map(|(_, ty)| ty.base()) {
+        Some(Type::Date) => format!("toDate32({})", format_expr(e)),
+        Some(Type::DateTime(_)) => format!("toDateTime64({}, 0)", format_expr(e)),
+        _ => return,
+    };
+    if let Ok(wide) = parsed(&text) {
+        *e = wide;
+    }
+}
+
+impl Binder<'_> {
+    /// Whether a column's value has expired; None where it has no TTL. `table`: its place among the scope's.
+    pub(super) fn has_expired<'q>(
+        &self,
+        schema: &TableSchema,
+        column: &ColumnDef,
+        table: usize,
+        s: &mut Scope<'q>,
+    ) -> Result<Option<Expr>> {
+        let Some(ttl) = &column.ttl else { return Ok(None) };
+        self.table_expression(table, &column.name, &has_passed(self.env, schema, &parsed(ttl)?), s).map(Some)
+    }
+
+    /// A column's value, and its default from the time on that its TTL tells.
+    pub(super) fn unexpired<'q>(
+        &self,
+        value: Expr,
+        schema: &TableSchema,
+        column: &ColumnDef,
+        table: usize,
+        s: &mut Scope<'q>,
+    ) -> Result<Expr> {
+        let Some(gone) = self.has_expired(schema, column, table, s)? else { return Ok(value) };
+        let (context, ty) = (&self.env.context, value.ty.clone());
+        let given = matches!(column.default_kind, DefaultKind::Default | DefaultKind::Materialized);
+        let default = match column.default.as_ref().filter(|_| given) {
+            Some(text) => cast(self.table_expression(table, &column.name, text, s)?, &ty, context)?,
+            None => Expr::literal(Value::default_of(&column.ty), ty.clone()),
+        };
+        let value = call_named("if", vec![gone, default, value], context)?;
+        if value.ty == ty { Ok(value) } else { cast(value, &ty, context) }
+    }
+}
