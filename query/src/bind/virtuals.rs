@@ -2,6 +2,7 @@
 
 use super::{Binder, Scope, Source, SourceColumn, Target, cast};
 use crate::engine::ShownPart;
+use crate::exec::merged::is_read_by_parts;
 use crate::expr::Expr;
 use crate::sql::display::quote_ident;
 use olly_types::port::Access;
@@ -101,24 +102,14 @@ impl Binder<'_> {
         let schema = s.sources.get(table).and_then(|source| source.scan.as_ref());
         let schema = Arc::clone(schema.ok_or_else(refused)?.borrow().snapshot.schema());
         let parts = self.env.shown_parts(schema.id).ok_or_else(refused)?;
-        // After a merge or a mutation the rows of a partition are read together, whatever parts they are in.
-        let (merged, mut at) = (self.env.shared.mutations.merged_rows(self.env.session.tenant.tenant, schema.id), 0);
-        let mut seen = std::collections::HashSet::new();
-        for part in &parts {
-            if at < merged && !seen.insert(&part.rows.partition) {
-                return Err(refused());
-            }
-            at += part.rows.rows;
-        }
-        // Rows that are folded are read group by group, so that their numbers tell nothing until they are sorted.
-        let place = if schema.fold.is_some() && merged < at {
-            if matches!(name, "_part_offset" | "_block_offset") {
-                return Err(Error::unsupported(format!("{name} of a {} before OPTIMIZE", schema.engine.name())));
-            }
-            place_by_arrival(&parts).ok_or_else(refused)?
+        let place = if parts.is_empty() || is_read_by_parts(self.env, &schema, &parts) {
+            Some(place_by_number(&parts))
         } else {
-            place_by_number(&parts)
+            let arrival = if schema.fold.is_some() { format!("`{ARRIVAL}`") } else { "0".to_string() };
+            place_by_arrival(&parts, &arrival).filter(|_| !matches!(name, "_part_offset" | "_block_offset"))
         };
+        let unordered = || Error::unsupported(format!("{name} of rows that are not read in the order of their parts"));
+        let place = place.ok_or_else(unordered)?;
         let text = text_of(name, &parts, &place).ok_or_else(refused)?;
         cast(self.table_expression(table, name, &text, s)?, ty, &self.env.context)
     }
@@ -143,7 +134,7 @@ fn place_by_number(parts: &[ShownPart]) -> String {
 }
 
 /// The same in any order: a part has the rows of its partition that arrived before those of the next. None where that is not known.
-fn place_by_arrival(parts: &[ShownPart]) -> Option<String> {
+fn place_by_arrival(parts: &[ShownPart], arrival: &str) -> Option<String> {
     let (mut ids, mut starts, mut ends) = (Vec::new(), Vec::new(), Vec::new());
     for (i, part) in parts.iter().enumerate() {
         let (mut start, mut end) = (0, u64::MAX);
@@ -159,7 +150,7 @@ fn place_by_arrival(parts: &[ShownPart]) -> Option<String> {
         starts.push(start.to_string());
         ends.push(end.to_string());
     }
-    let inside = format!("i = _partition_id AND s <= `{ARRIVAL}` AND `{ARRIVAL}` < e");
+    let inside = format!("i = _partition_id AND s <= {arrival} AND {arrival} < e");
     Some(format!("arrayFirstIndex((i, s, e) -> {inside}, {}, {}, {})", list(ids), list(starts), list(ends)))
 }
 

@@ -3,6 +3,7 @@
 
 use super::QueryEnv;
 use super::source::Pull;
+use crate::engine::ShownPart;
 use crate::insert::part_order;
 use arrow::array::{ArrayRef, RecordBatch};
 use arrow::compute::{concat_batches, take_record_batch};
@@ -10,6 +11,7 @@ use arrow::datatypes::SchemaRef;
 use olly_types::port::{Access, ScanColumn, ScanRequest};
 use olly_types::schema::TableSchema;
 use olly_types::{ColumnId, Result};
+use std::collections::HashSet;
 use std::sync::Arc;
 
 /// Tables with more rows are read as they are.
@@ -35,6 +37,23 @@ fn total(env: &QueryEnv, table: &TableSchema) -> u64 {
 pub fn note(env: &QueryEnv, table: &TableSchema) {
     let rows = if table.engine.is_merge_tree() { total(env, table) } else { 0 };
     env.shared.mutations.merged(env.session.tenant.tenant, table.id, rows);
+}
+
+/// Whether a scan gives a table's rows part by part of these, so that a row's number tells its part and its place there.
+pub fn is_read_by_parts(env: &QueryEnv, table: &TableSchema, parts: &[ShownPart]) -> bool {
+    let merged = env.shared.mutations.merged_rows(env.session.tenant.tenant, table.id);
+    let (mut all, mut seen) = (0, HashSet::new());
+    for part in parts {
+        // Rows of a partition are sorted together, whatever parts they are in.
+        if all < merged && !seen.insert(&part.rows.partition) {
+            return false;
+        }
+        all += part.rows.rows;
+    }
+    // The others stay as they came only in memory, and in one data group.
+    let stored = || env.shared.snapshots.parts().iter().filter(|p| p.table == table.id).map(|p| p.rows).sum::<u64>();
+    let others_in_order = all <= merged || table.fold.is_none() && stored() <= merged;
+    part_order::is_small(table, 1) && (merged == 0 || all <= MOST) && others_in_order
 }
 
 impl Merged {

@@ -50,3 +50,19 @@ INSERT INTO z (a) VALUES (9);
 SELECT name, rows FROM system.parts WHERE database = 'ddl' AND table = 'z' AND active ORDER BY name;
 SELECT database, table, sum(rows) FROM system.parts WHERE active AND database = 'ddl' GROUP BY database, table ORDER BY table;
 SELECT column, type FROM system.parts_columns WHERE database = 'ddl' AND table = 'z' AND active ORDER BY name, column LIMIT 4;
+
+-- Rows that are not read part by part: too many to be sorted after a mutation, or flushed.
+CREATE TABLE many (p UInt8, k UInt32, x UInt8) ENGINE = MergeTree PARTITION BY p ORDER BY k;
+INSERT INTO many SELECT 2 - number % 3, number, 0 FROM numbers(30000);
+ALTER TABLE many UPDATE x = 1 WHERE k % 5 = 0 SETTINGS mutations_sync = 2;
+SELECT _part, p, count() FROM many GROUP BY ALL ORDER BY ALL;
+-- ours: not read in the order of their parts
+SELECT max(_part_offset) FROM many;
+CREATE TABLE flushed (p UInt8, k UInt32) ENGINE = MergeTree PARTITION BY p ORDER BY k;
+SYSTEM STOP MERGES flushed;
+INSERT INTO flushed VALUES (2, 5), (1, 5), (3, 1);
+ALTER TABLE flushed DETACH PARTITION 3;
+SELECT _part, p, k FROM flushed ORDER BY ALL;
+INSERT INTO flushed VALUES (1, 1);
+-- ours: not read in the order of their parts
+SELECT _part, p, k FROM flushed ORDER BY ALL;

@@ -46,7 +46,7 @@ INSERT INTO spread VALUES (2, 1), (1, 2), (2, 3), (2, 4), (1, 5);
 INSERT INTO spread VALUES (2, 2), (2, 6), (2, 1), (2, 7), (3, 1);
 SELECT _part, _part_index, _block_number, p, k FROM spread ORDER BY ALL;
 SELECT name, rows FROM system.parts WHERE database = currentDatabase() AND table = 'spread' AND active ORDER BY name;
--- ours: before OPTIMIZE
+-- ours: not read in the order of their parts
 SELECT _part_offset FROM spread;
 ALTER TABLE spread DROP PART '1_2_2_1';
 SELECT _part, p, k FROM spread ORDER BY ALL;
