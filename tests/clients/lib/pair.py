@@ -92,7 +92,12 @@ class Pair:
         except http.client.IncompleteRead as error:
             # An error in the middle of the result: its text, and then the body breaks.
             self.ours.close()
-            return None, error.partial.decode("utf-8", "replace")[-600:]
+            end = error.partial[-600:].decode("utf-8", "replace")
+            if again and not code_of(end):
+                # The server gives a client up that takes nothing for long, as this one while chDB works.
+                self._send(sql)
+                return self._receive(sql, again=False)
+            return None, end
         except (OSError, http.client.HTTPException) as error:
             self.ours.close()
             if self.revive():

@@ -22,7 +22,8 @@ COMBINED = """{f}If({a}, id > 99); {f}OrNullIf({a}, id > 99); {f}OrDefaultIf({a}
 OF_AGGREGATES = [
     *(f"SELECT {form.strip()} AS c FROM (SELECT * FROM {{t}} ORDER BY id)" for form in COMBINED),
     "SELECT {f}({a}) OVER (ORDER BY id ROWS BETWEEN 2 PRECEDING AND 1 PRECEDING) AS c FROM {t} ORDER BY id",
-    "SELECT {f}({a}) AS c FROM (SELECT * FROM {t} ORDER BY id) GROUP BY id % 3 ORDER BY id % 3",
+    # ClickHouse deals the rows of a block out to four tables where the key has one byte, so that anyLast is not of the last row.
+    "SELECT {f}({a}) AS c FROM (SELECT * FROM {t} ORDER BY id) GROUP BY id % toUInt32(3) AS k ORDER BY k",
 ]
 OF_ONE = [
     "SELECT {a} AS k, count() FROM {t} GROUP BY k WITH ROLLUP ORDER BY k, 2",
