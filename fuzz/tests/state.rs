@@ -106,6 +106,7 @@ fn entries(tables: &Tables) -> Vec<Vec<u8>> {
     let mut commands = vec![
         Command::Truncate(TableId(7)),
         Command::DropTable(TableId(7)),
+        Command::ForgetIds { table: TableId(7), partition: Some("2026-03-01".into()) },
         Command::Flush { table: TableId(1) },
         Command::Write { requests: Vec::new() },
         Command::RegisterSchema(Arc::clone(&tables.0[0])),

@@ -297,6 +297,7 @@ impl TableDef {
             event_time: Some(event_time),
             routing: ids(self.routing)?,
             ttl: (seconds > 0).then_some(Ttl { column: event_time, seconds }),
+            retention: Some(seconds),
             sort_key_text: self.sort_key.join(", "),
             partition_key_text: self.partition_key.to_string(),
             primary_key_text: self.sort_key.join(", "),
@@ -376,7 +377,8 @@ fn uuid_of(name: &str) -> u128 {
 }
 
 /// Gives the default tables that are there the configured retention, and creates those that are missing; returns when all data
-/// groups know them. A table of this name that was made by hand (no TTL over its event time) keeps what it has.
+/// groups know them. A table of this name that was made by hand (no TTL over its event time) keeps what it has, and a TTL that a
+/// statement gave holds until the configuration changes.
 ///
 /// # Errors
 /// [`Code::NotEnoughSpace`]: the disk is too full to create tables. The others have their retention, which may give space back.
@@ -389,10 +391,17 @@ pub async fn ensure_schema(proposer: &dyn Proposer, catalog: &dyn CatalogView, r
             continue;
         };
         let (Some(old), Some(new)) = (&present.ttl, &wanted.ttl) else { continue };
-        if present.uuid == wanted.uuid && old.seconds != new.seconds {
+        if present.uuid == wanted.uuid && present.retention.unwrap_or(old.seconds) != new.seconds {
+            tracing::info!(table = def.name, from = %present.ttl_text, to = %wanted.ttl_text, "the configured retention has changed");
             let ttl = Ttl { column: old.column, seconds: new.seconds };
             let version = SchemaVersion(present.version.0 + 1);
-            let table = TableSchema { version, ttl: Some(ttl), ttl_text: wanted.ttl_text, ..(*present).clone() };
+            let table = TableSchema {
+                version,
+                ttl: Some(ttl),
+                ttl_text: wanted.ttl_text,
+                retention: wanted.retention,
+                ..(*present).clone()
+            };
             proposer.ddl(CatalogCommand::AlterTable { table: Box::new(table) }).await?;
         }
     }

@@ -67,7 +67,7 @@ fn equal_blocks_of_one_statement_are_all_stored() {
         let count = || db.ok("SELECT count() FROM r");
         // Many blocks of the same rows; sent again, it is one statement.
         for _ in 0..2 {
-            db.ok(&format!("INSERT INTO r SELECT {value} FROM numbers(1000000) SETTINGS max_threads = 1"));
+            db.ok(&format!("INSERT INTO r SELECT {value} FROM numbers(1000000) ORDER BY ALL"));
             assert_eq!(count(), ["1000000"], "ORDER BY {key}");
         }
         db.ok("DROP TABLE r");

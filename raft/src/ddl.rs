@@ -100,7 +100,13 @@ impl Engine {
                 tokio::time::sleep(Duration::from_millis(DROP_LOOK_MS)).await;
             }
         }
-        Ok(())
+        // Last, so that no row goes whose request is still known: who loads the partition again would store nothing.
+        let partition = match which {
+            Partitions::None => return Ok(()),
+            Partitions::Named(name) => Some(name),
+            Partitions::All | Partitions::Part(_) => None,
+        };
+        self.everywhere(|| Command::ForgetIds { table, partition: partition.cloned() }).await
     }
 
     /// One command in all data groups, at once.

@@ -3,9 +3,11 @@ import concurrent.futures
 import subprocess
 import threading
 
+import pytest
+
 from lib import load as loads
 from lib.load import Connection, Load, Request, make_table
-from lib.server import binary
+from lib.server import QueryError, binary
 
 
 def count(server, kind):
@@ -182,6 +184,64 @@ def test_retention_may_change(own):
         assert "TTL toDateTime(Timestamp) + toIntervalDay(14)" in server.query(shown)
         assert server.query("SELECT Body FROM otel_logs") == "kept\n"
         server.kill()
+
+
+def test_a_ttl_by_statement_holds_until_the_flag_changes(own):
+    server = own("--retention-logs", "5d").start()
+    shown = "SHOW CREATE TABLE default.otel_logs FORMAT TSVRaw"
+    server.query("ALTER TABLE otel_logs MODIFY TTL toDateTime(Timestamp) + INTERVAL 365 DAY")
+    server.stop()
+    server.start()
+    assert "toIntervalDay(365)" in server.query(shown)
+    server.stop()
+    server.flags[1] = "400d"
+    server.start()
+    assert "toIntervalDay(400)" in server.query(shown)
+
+
+def test_partitions_keep_their_ids(own):
+    server = own().start()
+    server.query("CREATE TABLE t (k Int8, j Int8) ENGINE = MergeTree PARTITION BY (k, j) ORDER BY k")
+    server.query("CREATE TABLE s (s Nullable(String)) ENGINE = MergeTree PARTITION BY s ORDER BY tuple() SETTINGS allow_nullable_key = 1")
+    server.query("INSERT INTO t VALUES (1, 2), (-1, 2), (1, -2)")
+    server.query("INSERT INTO s VALUES ('a-b'), ('ab'), (''), (NULL)")
+    ids = "SELECT DISTINCT partition_id FROM system.parts WHERE table IN ('s', 't') AND active ORDER BY ALL"
+    before, hashed = server.query(ids), server.query("SELECT _partition_id FROM s WHERE s = 'ab'").strip()
+    server.kill()
+    server.start()
+    for table, unknown in (("t", "12"), ("s", "ab")):
+        server.query(f"ALTER TABLE {table} DROP PARTITION ID '{unknown}'")
+    assert server.query(ids) == before
+    server.query("ALTER TABLE t DROP PARTITION ID '1-2'")
+    server.query(f"ALTER TABLE s DROP PARTITION ID '{hashed}'")
+    assert server.query("SELECT * FROM t ORDER BY ALL") == "-1\t2\n1\t-2\n"
+    assert server.query("SELECT * FROM s ORDER BY ALL") == "\na-b\n\\N\n"
+
+
+def test_a_dropped_partition_can_be_loaded_again_after_a_kill(own):
+    server = own().start()
+    server.query("CREATE TABLE t (p UInt8) ENGINE = ReplicatedMergeTree('/t', 'r') PARTITION BY p ORDER BY p")
+    load = lambda: [server.query(f"INSERT INTO t VALUES ({p})") for p in (1, 2)]
+    load()
+    server.query("ALTER TABLE t DROP PARTITION 1")
+    for _ in range(2):
+        server.kill()
+        server.start()
+        load()
+        assert server.query("SELECT * FROM t ORDER BY p") == "1\n2\n"
+
+
+def test_a_type_that_values_do_not_have_can_be_taken_back(own):
+    server = own().start()
+    for sql in ("CREATE TABLE t (k UInt8, a String) ENGINE = MergeTree PARTITION BY k ORDER BY k", "INSERT INTO t VALUES (1, 'x'), (2, '20')",
+                "ALTER TABLE t DETACH PARTITION 1", "ALTER TABLE t MODIFY COLUMN a Int32", "INSERT INTO t VALUES (3, 30)", "ALTER TABLE t ATTACH PARTITION 1"):
+        server.query(sql)
+    with pytest.raises(QueryError, match="from type String to type Int32"):
+        server.query("SELECT a FROM t", wait_end_of_query=1)
+    server.query("ALTER TABLE t MODIFY COLUMN a String")
+    server.kill()
+    server.start()
+    assert server.query("SELECT a FROM t ORDER BY k") == "x\n20\n30\n"
 
 
 def test_idle_memory(own):

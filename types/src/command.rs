@@ -78,6 +78,11 @@ pub enum Command {
     },
     /// Parts leave a table, and their rows come to another (MOVE PARTITION).
     Move(Move),
+    /// Requests that may have had rows in a partition which is gone are new again (None: in any).
+    ForgetIds {
+        table: TableId,
+        partition: Option<String>,
+    },
 }
 
 /// Whole parts go, and what waits under a label in another table comes: all at once. It has no effect where one of the parts is no
@@ -218,6 +223,11 @@ impl Entry {
                 body.extend_from_slice(&m.label.to_le_bytes());
                 14
             }
+            Command::ForgetIds { table, partition } => {
+                put_u32(&mut body, table.0 as usize);
+                body.extend_from_slice(partition.as_deref().unwrap_or_default().as_bytes());
+                if partition.is_some() { 16 } else { 15 }
+            }
         };
         if body.len() > MAX_BODY_BYTES {
             return Err(too_large(body.len(), MAX_BODY_BYTES));
@@ -329,6 +339,12 @@ impl Entry {
                 let (from, parts) = r.parts()?;
                 let (into, label) = (TableId(r.u32()?), u128::from_le_bytes(r.array()?));
                 Command::Move(Move { from, parts, into, label })
+            }
+            15 => Command::ForgetIds { table: TableId(r.u32()?), partition: None },
+            16 => {
+                let table = TableId(r.u32()?);
+                let name = str::from_utf8(r.rest()).map_err(|e| corrupt(format!("name of a partition: {e}")))?;
+                Command::ForgetIds { table, partition: Some(name.to_string()) }
             }
             kind => return Err(corrupt(format!("entry has unknown kind {kind}"))),
         };

@@ -222,6 +222,7 @@ codes! {
     DictionariesWereNotLoaded = 156 "DICTIONARIES_WAS_NOT_LOADED",
     FunctionNotAllowed = 446 "FUNCTION_NOT_ALLOWED",
     TldListNotFound = 562 "TLD_LIST_NOT_FOUND",
+    DeduplicationIsNotPossible = 764 "DEDUPLICATION_IS_NOT_POSSIBLE",
     DuplicateTimeSeries = 768 "DUPLICATE_TIME_SERIES",
     FileDoesNotExist = 107 "FILE_DOESNT_EXIST",
     CannotStat = 400 "CANNOT_STAT",

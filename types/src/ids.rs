@@ -44,6 +44,24 @@ impl GroupId {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct RequestId(pub u128);
 
+impl RequestId {
+    /// The 48 upper bits of an id whose rows are all in one partition: these 16, and 32 of a hash of its name.
+    const ONE_PARTITION: u128 = 0x0117;
+
+    fn mark(partition: &str) -> u128 {
+        Self::ONE_PARTITION << 32 | u128::from(crate::hash::hash64(partition.as_bytes(), 0) as u32)
+    }
+    /// The id of a request that has rows of this partition alone ([`crate::partition::text`]).
+    #[must_use]
+    pub fn in_partition(self, partition: &str) -> RequestId {
+        RequestId(Self::mark(partition) << 80 | self.0 & ((1 << 80) - 1))
+    }
+    /// False where the id tells that its rows are in another partition.
+    pub fn may_be_in(self, partition: &str) -> bool {
+        self.0 >> 112 != Self::ONE_PARTITION || self.0 >> 80 == Self::mark(partition)
+    }
+}
+
 /// Identity of a part: the group, the log index of the command that made it, and its ordinal in that command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct PartId {

@@ -77,6 +77,9 @@ pub struct ColumnDef {
     /// The hidden column that this one was before its type changed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub former: Option<ColumnId>,
+    /// Of a hidden column that another was: the change to its type was taken back, so that older values do not go through it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub undone: bool,
     /// Text of the time from which on its values are the default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ttl: Option<String>,
@@ -100,6 +103,7 @@ impl ColumnDef {
             hidden: false,
             since: None,
             former: None,
+            undone: false,
             ttl: None,
             statistics: None,
         }
@@ -431,6 +435,9 @@ pub struct TableSchema {
     pub routing: Vec<ColumnId>,
     #[serde(default)]
     pub ttl: Option<Ttl>,
+    /// Of an OpenTelemetry table: the seconds that the configuration last gave it. A statement may have changed `ttl` since.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub retention: Option<i64>,
     /// DDL texts, canonical, for SHOW CREATE and system.tables.
     #[serde(default)]
     pub sort_key_text: String,
@@ -487,6 +494,7 @@ impl TableSchema {
             event_time: None,
             routing: Vec::new(),
             ttl: None,
+            retention: None,
             sort_key_text: String::new(),
             partition_key_text: String::new(),
             primary_key_text: String::new(),

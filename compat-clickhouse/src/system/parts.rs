@@ -2,6 +2,7 @@
 
 use super::catalog::{own_parts, schemas, with_rows};
 use super::{Table, Tables, flag, s, seconds, u, uuid};
+use olly_query::engine::partition_id_of;
 use olly_query::engine::{Came, ShownPart, SystemContext};
 use olly_types::schema::TableSchema;
 use olly_types::{Result, TableId, Value};
@@ -86,7 +87,7 @@ fn parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             day(p.max_time),
             time(p.min_time),
             time(p.max_time),
-            s(olly_types::partition::id(&p.partition)),
+            s(partition_id_of(t, &p.partition)?),
             u(p.level),
         ];
         row.extend(place(t));
@@ -132,7 +133,7 @@ fn detached_parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>>
     }
     for p in own_parts(cx, &stored).filter(|p| !known.contains(&p.table)) {
         let Some(t) = by_id.get(&p.table) else { continue };
-        let id = olly_types::partition::id(&p.partition);
+        let id = partition_id_of(t, &p.partition)?;
         let blocks = (p.id.index.0, p.id.index.0);
         out.push(row(t, (&id, p.id.to_string()), u(p.bytes_on_disk), seconds(p.created_at), blocks, p.level));
     }

@@ -3,6 +3,7 @@
 use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast};
 use crate::exec::TableRows;
 use crate::expr::{Expr, repeat};
+use crate::func::EvalContext;
 use crate::plan::{Col, Plan, Scan};
 use crate::sql::{ParseOptions, ast, parse_statement};
 use olly_types::port::Access;
@@ -249,15 +250,15 @@ impl<'a> Binder<'a> {
         for (i, (c, since)) in chain.iter().enumerate().rev() {
             let (mut own, mut before) = (read(c), *c);
             // As it was converted, one change after the other.
-            for (later, _) in chain.iter().take(i).rev() {
+            for (later, _) in chain.iter().take(i).rev().filter(|(later, _)| !later.undone) {
                 let ty = typed(later);
                 // NULL became what the change said.
                 if let Some(text) = before.default.as_ref().filter(|_| own.ty.is_nullable() && !ty.is_nullable()) {
                     let plain = if let Type::LowCardinality(t) = &ty { (**t).clone() } else { ty.clone() };
                     let default = cast(self.table_expression(table, &column.name, text, s)?, &plain, context)?;
-                    own = call_named("ifNull", vec![cast(own, &Type::nullable(plain), context)?, default], context)?;
+                    own = call_named("ifNull", vec![retyped(own, &Type::nullable(plain), context)?, default], context)?;
                 }
-                own = cast(own, &ty, context)?;
+                own = retyped(own, &ty, context)?;
                 before = *later;
             }
             value = match since {
@@ -267,6 +268,13 @@ impl<'a> Binder<'a> {
         }
         if value.ty == typed(column) { Ok(value) } else { cast(value, &typed(column), context) }
     }
+}
+
+/// A stored value in the type that its column got later: the same for every reader, as if it had been converted then.
+fn retyped(value: Expr, to: &Type, context: &EvalContext) -> Result<Expr> {
+    // CAST tells whether there is such a conversion.
+    let ty = cast(Expr::column(0, value.ty.clone()), to, context)?.ty;
+    if ty == value.ty { Ok(value) } else { super::call::typed_call("__retyped", vec![value], ty, context) }
 }
 
 /// What rows from before have in a column without a default: one that came to a Nested as many elements as those of its columns that were there.

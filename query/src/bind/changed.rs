@@ -6,6 +6,7 @@
 use super::behind::readable;
 use super::star::Item;
 use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast};
+use crate::ddl::identifies_rows;
 use crate::expr::Expr;
 use crate::plan::{Bound, Col, Output, Plan, Scan};
 use crate::sql::ast;
@@ -68,7 +69,8 @@ impl Binder<'_> {
     pub(super) fn with_places<'q>(&self, table: &TableSchema, partition: &Partition) -> Result<WithPlaces<'q>> {
         let snapshot = self.env.snapshot(table.id)?;
         let schema = Arc::clone(snapshot.schema());
-        let (mut plan, source) = self.stored_source(snapshot, Arc::clone(&schema.database), None);
+        let (mut plan, mut source) = self.stored_source(snapshot, Arc::clone(&schema.database), None);
+        source.columns.extend(self.virtual_columns(&schema, false));
         let scan = source.scan.clone().ok_or_else(missing)?;
         let mut scope = Scope::new(Rc::default());
         scope.sources.push(source);
@@ -151,6 +153,13 @@ impl Binder<'_> {
             stored.insert(def.id, col);
         }
         let made = made_of(&schema, updates.iter().map(|(id, _)| *id))?;
+        if let Some((key, _)) = made.iter().find(|(def, _)| identifies_rows(&schema, def)) {
+            let text = format!(
+                "An updated column affects MATERIALIZED column `{}`, which is a key column. Cannot UPDATE it.",
+                key.name
+            );
+            return Err(Error::new(Code::CannotUpdateColumn, text));
+        }
         if !made.is_empty() {
             // What columns stand for that rows from before do not have.
             for (i, def) in readable(&schema).enumerate().filter(|(_, c)| c.is_stored() && c.since.is_some()) {
@@ -230,8 +239,7 @@ impl Binder<'_> {
         let columns = columns.collect();
         let mut scope = Scope::new(Rc::default());
         scope.sources.push(Source { alias: None, name: None, columns, scan: None, using: Vec::new(), totals: None });
-        let parsed = crate::sql::parse_expression(text.as_bytes(), Default::default())
-            .map_err(|e| Error::new(e.error_code(), e.to_string()))?;
+        let parsed = crate::sql::expression_of(text)?;
         self.expr(&parsed, &mut scope)
     }
 }
@@ -246,8 +254,7 @@ fn made_of(schema: &TableSchema, updated: impl Iterator<Item = ColumnId>) -> Res
         let before = out.len();
         for c in schema.columns.iter().filter(|c| c.default_kind == DefaultKind::Materialized && !c.hidden) {
             let Some(text) = c.default.as_ref().filter(|_| !names.iter().any(|n| **n == *c.name)) else { continue };
-            let parsed = crate::sql::parse_expression(text.as_bytes(), Default::default())
-                .map_err(|e| Error::new(e.error_code(), e.to_string()))?;
+            let parsed = crate::sql::expression_of(text)?;
             let read = columns_read(&parsed);
             if read.iter().any(|name| names.contains(name)) && !read.iter().any(|name| gone(name)) {
                 names.push(c.name.to_string());

@@ -101,8 +101,7 @@ impl Binder<'_> {
         text: &str,
         s: &mut Scope<'q>,
     ) -> Result<Expr> {
-        let parsed = crate::sql::parse_expression(text.as_bytes(), Default::default())
-            .map_err(|e| Error::new(e.error_code(), e.to_string()))?;
+        let parsed = crate::sql::expression_of(text)?;
         if s.resolving.iter().filter(|r| **r == column).count() > 1 {
             return Err(Error::new(
                 Code::CyclicAliases,

@@ -7,14 +7,10 @@ use crate::exec::QueryEnv;
 use crate::expr::Expr;
 use crate::sql::display::format_expr;
 use crate::sql::rewrite::for_each_child;
-use crate::sql::{ast, parse_expression};
+use crate::sql::{ast, expression_of};
 use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
-use olly_types::{Error, Result, Type, Value};
+use olly_types::{Result, Type, Value};
 use std::sync::Arc;
-
-fn parsed(text: &str) -> Result<ast::Expr> {
-    parse_expression(text.as_bytes(), Default::default()).map_err(|e| Error::new(e.error_code(), e.to_string()))
-}
 
 /// The text of the condition that `time`, an expression over a table's columns, has passed.
 pub(crate) fn has_passed(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr) -> String {
@@ -25,7 +21,9 @@ pub(crate) fn has_passed(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::E
     // A few functions take no wide times.
     let is_typed = Binder::new(env, None).standalone(&wide, &columns).is_ok();
     let time = format_expr(if is_typed { &wide } else { time });
-    format!("({time}) <= now() AND toInt64(toDateTime64({time}, 0)) != 0")
+    // A day begins in the server's zone, whoever asks.
+    let moment = format!("toDateTime64({time}, 0, '{}')", crate::time::SERVER.name());
+    format!("{moment} <= now() AND toInt64({moment}) != 0")
 }
 
 /// Makes Date32 of the Date columns that an expression reads, and DateTime64 of the DateTime ones.
@@ -37,7 +35,7 @@ fn widen(e: &mut ast::Expr, columns: &[(String, Type)]) {
         Some(Type::DateTime(_)) => format!("toDateTime64({}, 0)", format_expr(e)),
         _ => return,
     };
-    if let Ok(wide) = parsed(&text) {
+    if let Ok(wide) = expression_of(&text) {
         *e = wide;
     }
 }
@@ -52,7 +50,7 @@ impl Binder<'_> {
         s: &mut Scope<'q>,
     ) -> Result<Option<Expr>> {
         let Some(ttl) = &column.ttl else { return Ok(None) };
-        self.table_expression(table, &column.name, &has_passed(self.env, schema, &parsed(ttl)?), s).map(Some)
+        self.table_expression(table, &column.name, &has_passed(self.env, schema, &expression_of(ttl)?), s).map(Some)
     }
 
     /// A column's value, and its default from the time on that its TTL tells.

@@ -11,7 +11,7 @@ use crate::agg::combinator::{Combined, resolve, state::merging};
 use crate::exec::fold::Stay;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{AggCall, Bound, Col, ColId, Fold, Plan, SortKey};
-use crate::sql::parse_expression;
+use crate::sql::expression_of;
 use crate::sql::rewrite::columns_read;
 use crate::window::{Frame, Unit};
 use arrow::array::ArrayRef;
@@ -124,8 +124,7 @@ impl Binder<'_> {
     fn meets_in_partitions(&self, schema: &TableSchema) -> Result<bool> {
         let in_key = |name: &str| schema.columns.iter().any(|c| *c.name == *name && schema.sort_key.contains(&c.id));
         let follows_key = |c: &ColumnDef| match c.default.as_deref().filter(|_| c.hidden) {
-            Some(text) => parse_expression(text.as_bytes(), Default::default())
-                .is_ok_and(|e| columns_read(&e).iter().all(|name| in_key(name))),
+            Some(text) => expression_of(text).is_ok_and(|e| columns_read(&e).iter().all(|name| in_key(name))),
             None => false,
         };
         let mut partition = schema.partition_key.iter().filter_map(|id| schema.column(*id));

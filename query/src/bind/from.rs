@@ -174,8 +174,7 @@ impl<'a> Binder<'a> {
             _ => None,
         });
         let Some(condition) = found else { return Ok((plan, source)) };
-        let parsed = crate::sql::parse_expression(condition, Default::default())
-            .map_err(|e| Error::new(e.error_code(), e.to_string()))?;
+        let parsed = crate::sql::parse_expression(condition, Default::default())?;
         let mut scope = Scope::new(Rc::default());
         scope.sources.push(source);
         scope.forbid = Some("additional_table_filters");
@@ -190,8 +189,7 @@ impl Binder<'_> {
     pub(crate) fn result_filtered(&self, bound: Bound) -> Result<Bound> {
         let settings = self.settings();
         let Some(text) = settings.get("additional_result_filter").filter(|v| !v.is_empty()) else { return Ok(bound) };
-        let parsed = crate::sql::parse_expression(text.as_bytes(), Default::default())
-            .map_err(|e| Error::new(e.error_code(), e.to_string()))?;
+        let parsed = crate::sql::expression_of(text)?;
         let columns = bound.columns.clone();
         let (plan, source) = subquery_source(bound, None);
         let mut scope = Scope::new(Rc::default());

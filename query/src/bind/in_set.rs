@@ -204,7 +204,7 @@ impl<'a> Binder<'a> {
     }
 
     /// A member in the left side's type; None where that type does not hold it.
-    fn member(&self, value: Value, from: &Type, to: &Type) -> Result<Option<Value>> {
+    pub(crate) fn member(&self, value: Value, from: &Type, to: &Type) -> Result<Option<Value>> {
         if value.is_null() {
             return Ok(Some(Value::Null));
         }

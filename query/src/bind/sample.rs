@@ -108,8 +108,7 @@ impl Binder<'_> {
             }
             return Ok((plan, source));
         }
-        let key = crate::sql::parse_expression(table.sampling_key_text.as_bytes(), Default::default())
-            .map_err(|e| Error::new(e.error_code(), e.to_string()))?;
+        let key = crate::sql::expression_of(&table.sampling_key_text)?;
         if let Some(factor) = source.columns.iter_mut().find(|c| *c.name == *SAMPLE_FACTOR) {
             factor.target = Target::Alias(format!("{} / {}", part.under, part.over).into());
         }

@@ -193,8 +193,7 @@ impl Binder<'_> {
     pub(super) fn merged_table(&self, schema: &Arc<TableSchema>, alias: Option<String>) -> Result<(Plan, Source)> {
         let name = Some((Arc::clone(&schema.database), Arc::clone(&schema.name)));
         let call = format!("merge({})", schema.engine_arguments.as_deref().unwrap_or_default());
-        let parsed = crate::sql::parse_expression(call.as_bytes(), Default::default())
-            .map_err(|e| Error::new(e.error_code(), e.to_string()))?;
+        let parsed = crate::sql::expression_of(&call)?;
         let ExprKind::Function(f) = &parsed.kind else {
             return Err(Error::new(Code::LogicalError, "a table of engine Merge of nothing"));
         };

@@ -5,20 +5,20 @@
 //! values in the rows from before.
 
 use super::alter_column::Columns;
-use super::columns::{self, parsed, refuse, text_of};
-use super::create::{constraint, event_time, index, is_prefix, key_text, plain, reads};
+use super::columns::{self, refuse, text_of};
+use super::create::{constraint, event_time, index, is_prefix, key_text, reads};
 use super::table_settings::settings;
 use super::{keys, mutate, partition, propose, ttl, view};
-use crate::bind::{Binder, cast, table::find_table};
+use crate::bind::table::find_table;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, TableRows};
 use crate::sql::ast::{self, AlterCommand, ColumnPosition};
 use crate::sql::display::{format_alter_command, format_expr};
+use crate::sql::expression_of;
 use crate::sql::rewrite::columns_read;
 use olly_types::catalog::CatalogCommand;
-use olly_types::partition::Partitions;
 use olly_types::schema::{ColumnDef, Engine, TableSchema};
-use olly_types::{Class, Code, Error, Result, Type};
+use olly_types::{Class, Code, Error, Result};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -31,8 +31,13 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
     if a.temporary || (database.is_none() && env.session.temporary(name).is_some()) {
         return super::temporary::alter(env, name, &a.commands);
     }
+    // A new column in the place of the old would clear the partitions that are detached, too.
+    let clears_rows = |command: &AlterCommand| {
+        let detached = |t: Arc<TableSchema>| env.shared.snapshots.detached_parts().iter().any(|p| p.table == t.id);
+        matches!(command, AlterCommand::ClearColumn { .. }) && find_table(env, database, name).is_ok_and(detached)
+    };
     let materialize_ttl = AlterCommand::MaterializeTtl { partition: None };
-    let (mut rows, definition): (Vec<_>, Vec<_>) = a.commands.iter().partition(|c| of_rows(c));
+    let (mut rows, definition): (Vec<_>, Vec<_>) = a.commands.iter().partition(|c| of_rows(c) || clears_rows(c));
     if !definition.is_empty() {
         let before = find_table(env, database, name)?;
         define(env, database, name, &definition)?;
@@ -48,6 +53,8 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
     }
     let table = find_table(env, database, name)?;
     let (partitions, mutations): (Vec<_>, Vec<_>) = rows.into_iter().partition(|c| partition::is_one(c));
+    // A statement that is refused changes no rows.
+    partitions.iter().try_for_each(|command| partition::check(env, &table, command))?;
     if !mutations.is_empty() {
         mutate::commands(env, &table, &mutations, format_alter_command)?;
     }
@@ -125,69 +132,6 @@ fn unread_by_views(env: &Arc<QueryEnv>, table: &TableSchema, next: &TableSchema,
         }
     }
     Ok(())
-}
-
-/// Values of a partition: `(1, 'a')` are two.
-fn fields(e: &ast::Expr) -> Vec<ast::Expr> {
-    match &e.kind {
-        ast::ExprKind::Literal(ast::Literal::Tuple(items)) => {
-            items.iter().map(|l| plain(ast::ExprKind::Literal(l.clone()))).collect()
-        }
-        _ => keys::parts(e).into_iter().cloned().collect(),
-    }
-}
-
-/// The values that the rows of a partition have in the columns of its key.
-pub(super) fn partition_of(
-    env: &Arc<QueryEnv>,
-    table: &TableSchema,
-    e: &ast::Expr,
-) -> Result<crate::bind::changed::Partition> {
-    let (given, key) = (fields(e), &table.partition_key);
-    if given.len() != key.len() {
-        let text =
-            format!("Wrong number of fields in the partition expression: {}, must be: {}", given.len(), key.len());
-        return Err(Error::new(Code::InvalidPartitionValue, text));
-    }
-    let mut values = Vec::with_capacity(key.len());
-    for (part, id) in given.iter().zip(key) {
-        let ty = table.column(*id).map(|c| c.ty.clone()).unwrap_or(Type::Nothing);
-        let bound = Binder::new(env, None).standalone(part, &[])?;
-        let text = matches!(part.kind, ast::ExprKind::Literal(ast::Literal::String(_)));
-        let value = cast(bound, &ty, &env.context).map_err(|e| match e.code {
-            Code::CannotParseText if text => {
-                let text = format!("Cannot convert string {} to type {ty}", format_expr(part));
-                Error::new(Code::TypeMismatch, text)
-            }
-            _ => e,
-        })?;
-        let value = value.as_literal().cloned();
-        values.push((*id, value.ok_or_else(|| Error::unsupported("a partition that is no literal"))?, ty));
-    }
-    Ok(values)
-}
-
-/// The partition of an ID, which may be a hash of its values.
-pub(super) fn by_id(env: &QueryEnv, table: &TableSchema, id: &str) -> Partitions {
-    let mut parts = env.shown_parts(table.id).unwrap_or_default();
-    parts.extend(env.shared.parts.detached(env.session.tenant.tenant, table.id));
-    match parts.iter().find(|p| *p.rows.partition_id == *id) {
-        Some(part) => Partitions::Named(part.rows.partition.to_string()),
-        None => Partitions::Id(id.to_string()),
-    }
-}
-
-/// The partitions that a statement names.
-pub(super) fn which(env: &Arc<QueryEnv>, table: &TableSchema, partition: &ast::Partition) -> Result<Partitions> {
-    Ok(match partition {
-        ast::Partition::All => Partitions::All,
-        ast::Partition::Id(id) => by_id(env, table, &String::from_utf8_lossy(id)),
-        ast::Partition::Part(name) => Partitions::Part(String::from_utf8_lossy(name).into_owned()),
-        ast::Partition::Expr(e) => {
-            let values: Vec<_> = partition_of(env, table, e)?.into_iter().map(|(_, v, ty)| (v, ty)).collect();
-            Partitions::Named(olly_types::partition::text(&values)?)
-        }
-    })
 }
 
 /// The table as the commands, one after the other, make it.
@@ -279,7 +223,7 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
         ModifySampleBy { expr } => {
             reads(expr, &t.columns)?;
             let primary = if t.primary_key_text.is_empty() { &t.sort_key_text } else { &t.primary_key_text };
-            super::create::samples(env, expr, &parsed(&format!("tuple({primary})"))?, &t.columns)?;
+            super::create::samples(env, expr, &expression_of(&format!("tuple({primary})"))?, &t.columns)?;
             t.sampling_key_text = format_expr(expr);
         }
         RemoveSampleBy => t.sampling_key_text.clear(),
@@ -404,15 +348,15 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
 fn order_by(t: &mut TableSchema, expr: &ast::Expr, added: &[String]) -> Result<()> {
     refuse(!t.descending.is_empty(), "MODIFY ORDER BY of a sorting key that descends")?;
     let texts = |e: &ast::Expr| keys::parts(e).into_iter().map(super::create::bare).collect::<Vec<String>>();
-    if texts(expr) == texts(&parsed(&t.order_by_clause)?) {
+    if texts(expr) == texts(&expression_of(&t.order_by_clause)?) {
         return Ok(());
     }
     refuse(t.fold.is_some(), &format!("MODIFY ORDER BY of a table of engine {}", t.engine.name()))?;
     reads(expr, &t.columns)?;
     let primary =
         if t.primary_key_clause.is_empty() { t.order_by_clause.clone() } else { t.primary_key_clause.clone() };
-    is_prefix(&parsed(&primary)?, expr)?;
-    let old: Vec<String> = keys::parts(&parsed(&t.order_by_clause)?).iter().map(|p| format_expr(p)).collect();
+    is_prefix(&expression_of(&primary)?, expr)?;
+    let old: Vec<String> = keys::parts(&expression_of(&t.order_by_clause)?).iter().map(|p| format_expr(p)).collect();
     for part in keys::parts(expr).iter().filter(|p| !old.contains(&format_expr(p))) {
         if let Some(known) = columns_read(part).iter().find(|c| !added.contains(c)) {
             let text = format!(

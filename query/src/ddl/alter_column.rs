@@ -1,13 +1,14 @@
 //! Commands of ALTER TABLE on columns.
 
 use super::codecs::codec_text;
-use super::columns::{declared, default_of, parsed, refuse, settle, suspicious, text_of};
+use super::columns::{declared, default_of, refuse, settle, suspicious, text_of};
 use super::create::since_mark;
 use crate::agg::combinator::state::checked;
 use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, run};
 use crate::sql::ast::{self, AlterCommand, ColumnPosition};
 use crate::sql::display::{format_expr, quote_ident, write_string};
+use crate::sql::expression_of;
 use crate::sql::rewrite::{columns_read, rename_column};
 use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, Type};
@@ -32,7 +33,7 @@ fn not_found(t: &TableSchema, name: &str, to: &str) -> Error {
 
 /// Whether an expression reads the column.
 pub(super) fn reads(text: &str, column: &str) -> bool {
-    let read = parsed(text).map(|e| columns_read(&e)).unwrap_or_default();
+    let read = expression_of(text).map(|e| columns_read(&e)).unwrap_or_default();
     read.iter().any(|c| c == column || c.strip_prefix(column).is_some_and(|rest| rest.starts_with('.')))
 }
 
@@ -41,6 +42,12 @@ pub(crate) fn in_key(t: &TableSchema, column: &ColumnDef) -> bool {
     let mut keys = t.sort_key.iter().chain(&t.partition_key).chain(&t.routing).filter_map(|id| t.column(*id));
     let hidden = |k: &ColumnDef| k.hidden && k.default.as_deref().is_some_and(|text| reads(text, &column.name));
     keys.any(|k| k.id == column.id || hidden(k)) || reads(&t.sampling_key_text, &column.name)
+}
+
+/// Whether a column tells where a row is, or which of several stays: no UPDATE may change it.
+pub(crate) fn identifies_rows(t: &TableSchema, column: &ColumnDef) -> bool {
+    let mut marks = t.fold.iter().flat_map(|f| [&f.version, &f.sign]).flatten();
+    in_key(t, column) || marks.any(|own| *own == column.name)
 }
 
 fn forbidden(what: &str, name: &str) -> Error {
@@ -280,10 +287,18 @@ impl<'a> Columns<'a> {
             );
             return Err(Error::new(Code::BadArguments, text));
         }
-        if self.table.columns.iter().any(|c| c.id == old.id) && t.engine.has_rows() {
-            self.convertible(&old, &next.ty)?;
-        }
-        let mut former = ColumnDef { hidden: true, role: None, codec: None, ttl: None, ..old };
+        let reads_columns = |text: &str| expression_of(text).is_ok_and(|e| !columns_read(&e).is_empty());
+        refuse(
+            filled && next.default.as_deref().is_some_and(reads_columns),
+            "a DEFAULT that reads columns in the place of NULL",
+        )?;
+        let has_rows = self.table.columns.iter().any(|c| c.id == old.id) && t.engine.has_rows();
+        let undone = match has_rows.then(|| self.convertible(&old, &next.ty)) {
+            Some(Err(_)) if self.takes_back(&old, &next.ty) => true,
+            Some(Err(e)) => return Err(e),
+            _ => false,
+        };
+        let mut former = ColumnDef { hidden: true, undone, role: None, codec: None, ttl: None, ..old };
         if filled {
             // What NULL becomes in rows from before.
             former.default.clone_from(&next.default);
@@ -293,6 +308,15 @@ impl<'a> Columns<'a> {
         self.replace(t, i, next)?;
         t.columns.push(former);
         Ok(())
+    }
+
+    /// Whether a column gets back the type that it had, since values of that type cannot be read in the present one. They came
+    /// behind the check: with an INSERT that had begun, or in a partition that was detached.
+    fn takes_back(&self, column: &ColumnDef, ty: &Type) -> bool {
+        let of_values =
+            |e: Error| !matches!(e.code, Code::MemoryLimitExceeded | Code::TimeoutExceeded | Code::QueryWasCancelled);
+        column.former.and_then(|id| self.table.column(id)).is_some_and(|former| former.ty == *ty)
+            && self.convertible(column, &column.ty).is_err_and(of_values)
     }
 
     /// Fails with the error that a value of the column gives in the other type.
@@ -314,8 +338,9 @@ impl<'a> Columns<'a> {
             text.push_str(&format!(" WHERE isNotNull({name})"));
         }
         let query = crate::bind::view_query(&text)?;
-        let bound = with_binder(self.env, |b| b.query(&query, &Rc::default()))?;
-        run::feed(self.env, bound, &mut |_| Ok(true))
+        let env = Arc::new(self.env.as_of_server()?);
+        let bound = with_binder(&env, |b| b.query(&query, &Rc::default()))?;
+        run::feed(&env, bound, &mut |_| Ok(true))
     }
 
     fn rename(&mut self, t: &mut TableSchema, if_exists: bool, from: &str, to: &str) -> Result<()> {
@@ -343,7 +368,7 @@ impl<'a> Columns<'a> {
         at(t, i)?.name = to.into();
         let renamed = |text: &mut String| -> Result<()> {
             if reads(text, from) {
-                let mut e = parsed(text)?;
+                let mut e = expression_of(text)?;
                 rename_column(&mut e, from, to);
                 *text = format_expr(&e);
             }

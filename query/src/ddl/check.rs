@@ -1,6 +1,5 @@
 //! CHECK TABLE: reads the parts of tables through.
 
-use super::alter;
 use crate::bind::table::find_table;
 use crate::engine::execute::{Outcome, value_block};
 use crate::exec::QueryEnv;
@@ -39,7 +38,7 @@ pub(super) fn check(
     };
     let mut rows: Vec<Vec<Value>> = Vec::new();
     for table in &tables {
-        let which = partition.map(|p| alter::which(env, table, p)).transpose()?.unwrap_or(Partitions::All);
+        let which = partition.map(|p| super::which::which(env, table, p)).transpose()?.unwrap_or(Partitions::All);
         let tenant = env.session.tenant.tenant;
         let parts = env.shared.snapshots.parts().into_iter();
         // Of a part with rows of several tenants all are told what is damaged.

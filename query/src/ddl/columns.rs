@@ -8,7 +8,7 @@ use crate::exec::QueryEnv;
 use crate::sql::display::format_expr;
 use crate::sql::rewrite::columns_read;
 use crate::sql::walk::for_each_child;
-use crate::sql::{ParseOptions, ast, parse_expression};
+use crate::sql::{ast, expression_of};
 use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
 use olly_types::{Code, Error, Result, Type, limits};
 use std::collections::BTreeMap;
@@ -21,10 +21,6 @@ pub(super) fn refuse(yes: bool, what: &str) -> Result<()> {
 
 pub(super) fn text_of(bytes: &Option<Vec<u8>>) -> String {
     bytes.as_ref().map(|c| String::from_utf8_lossy(c).into_owned()).unwrap_or_default()
-}
-
-pub(super) fn parsed(text: &str) -> Result<ast::Expr> {
-    parse_expression(text.as_bytes(), ParseOptions::default()).map_err(|e| Error::new(e.error_code(), e.to_string()))
 }
 
 /// A column; one of type Nested is an array for each of its elements. Where only the default tells the type, it is Nothing until
@@ -167,7 +163,7 @@ fn no_circle(columns: &[ColumnDef]) -> Result<()> {
     let mut needs: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for c in columns.iter().filter(|c| !c.hidden) {
         let Some(text) = &c.default else { continue };
-        let read = columns_read(&parsed(text)?);
+        let read = columns_read(&expression_of(text)?);
         let others = columns.iter().filter(|o| !o.hidden && o.default.is_some());
         // `t.a` is an element of column `t`, if there is no column of that name.
         let own = |name: &str| read.iter().any(|r| r == name || r.starts_with(&format!("{name}.")));
@@ -200,7 +196,7 @@ pub(super) fn settle(env: &Arc<QueryEnv>, columns: &mut [ColumnDef]) -> Result<(
     for i in 0..columns.len() {
         let untyped = |c: &&ColumnDef| c.ty == Type::Nothing;
         if let Some(text) = columns.get(i).filter(untyped).and_then(|c| c.default.clone()) {
-            let bound = Binder::new(env, None).standalone(&parsed(&text)?, &visible(columns))?;
+            let bound = Binder::new(env, None).standalone(&expression_of(&text)?, &visible(columns))?;
             if let Some(c) = columns.get_mut(i) {
                 c.ty = bound.ty.in_session_zone();
             }
@@ -209,13 +205,13 @@ pub(super) fn settle(env: &Arc<QueryEnv>, columns: &mut [ColumnDef]) -> Result<(
     let all = visible(columns);
     for c in columns.iter().filter(|c| !c.hidden) {
         if let Some(text) = &c.default {
-            let written = parsed(text)?;
+            let written = expression_of(text)?;
             of_one_row(&written)?;
             let bound = Binder::new(env, None).standalone(&written, &all)?;
             cast(bound, &c.ty, &env.context)?;
         }
         if let Some(text) = &c.ttl {
-            let bound = Binder::new(env, None).standalone(&parsed(text)?, &all)?;
+            let bound = Binder::new(env, None).standalone(&expression_of(text)?, &all)?;
             super::keys::expires(&bound.ty)?;
         }
     }
@@ -250,7 +246,7 @@ pub(super) fn check_ttl(t: &TableSchema) -> Result<()> {
         return Err(Error::new(Code::BadArguments, text));
     }
     for text in t.columns.iter().filter_map(|c| c.ttl.as_deref()) {
-        if columns_read(&parsed(text)?).is_empty() {
+        if columns_read(&expression_of(text)?).is_empty() {
             let text = format!("TTL expression {text} does not depend on any of the columns of the table");
             return Err(Error::new(Code::BadArguments, text));
         }

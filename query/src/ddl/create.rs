@@ -1,6 +1,6 @@
 //! CREATE TABLE to a schema.
 
-use super::columns::{self, parsed, refuse, text_of};
+use super::columns::{self, refuse, text_of};
 use super::create_as::{clone_table, copied_from, of_function};
 use super::engine::{is_on, storage};
 use super::keys::{key_columns, parts};
@@ -10,9 +10,9 @@ use super::{is_system, propose};
 use crate::bind::table::{find_table, unknown_table};
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, TableRows};
-use crate::sql::ast;
 use crate::sql::display::{format_expr, format_sorting_key};
 use crate::sql::rewrite::columns_read;
+use crate::sql::{ast, expression_of};
 use olly_types::catalog::{CatalogCommand, SHARED_DATABASE, SHARED_TABLES};
 use olly_types::port::{CatalogView, Proposer};
 use olly_types::schema::{ColumnDef, ConstraintDef, DefaultKind, IndexDef, TableRef, TableSchema, ViewDef};
@@ -552,8 +552,7 @@ pub fn structure_of_rows(env: &Arc<QueryEnv>, text: &str) -> Result<Vec<(String,
 
 fn columns_of(env: &Arc<QueryEnv>, text: &str) -> Result<Vec<ColumnDef>> {
     let text = format!("CREATE TABLE t ({text})");
-    let parsed = crate::sql::parse_statement(text.as_bytes(), Default::default())
-        .map_err(|e| Error::new(e.error_code(), e.to_string()))?;
+    let parsed = crate::sql::parse_statement(text.as_bytes(), Default::default())?;
     let elements = match parsed.kind {
         ast::StatementKind::CreateTable(table) if table.source == ast::CreateSource::None => table.elements,
         _ => None,
@@ -581,7 +580,7 @@ pub(super) fn event_time(columns: &[ColumnDef], schema: &TableSchema) -> Option<
     let time = |id: &ColumnId| columns.iter().find(|c| c.id == *id && !c.hidden && c.ty.is_temporal()).map(|c| c.id);
     let inside = |id: &ColumnId| {
         let text = columns.iter().find(|c| c.id == *id && c.hidden)?.default.as_deref()?;
-        let read = crate::sql::rewrite::columns_read(&parsed(text).ok()?);
+        let read = crate::sql::rewrite::columns_read(&expression_of(text).ok()?);
         read.iter()
             .find_map(|w| columns.iter().find(|c| *c.name == **w && !c.hidden && c.ty.is_temporal()).map(|c| c.id))
     };

@@ -4,9 +4,9 @@ use super::dictionary::definition;
 use crate::bind::view_query;
 use crate::exec::QueryEnv;
 use crate::sql::ast::{Expr, ExprKind, Literal};
+use crate::sql::expression_of;
 use crate::sql::rewrite::first_table;
 use crate::sql::walk::for_each_child;
-use crate::sql::{ParseOptions, parse_expression};
 use olly_types::schema::{Engine, TableSchema};
 use olly_types::{Code, Error, Result};
 
@@ -48,7 +48,7 @@ fn needs(dependent: &TableSchema, table: &TableSchema) -> bool {
     }
     let looks_up = |text: &str| text.contains("dict") || text.contains("joinGet");
     let defaults = dependent.columns.iter().filter_map(|c| c.default.as_deref()).filter(|text| looks_up(text));
-    defaults.filter_map(|text| parse_expression(text.as_bytes(), ParseOptions::default()).ok()).any(|e| {
+    defaults.filter_map(|text| expression_of(text).ok()).any(|e| {
         let mut found = false;
         reads(&e, &mut |name| {
             found |= match name.split_once('.') {

@@ -146,7 +146,7 @@ fn measured(schema: &TableSchema, columns: &[ColumnDef]) -> Result<()> {
     let read: Vec<String> = columns
         .iter()
         .filter(|c| c.hidden && keys().any(|id| *id == c.id))
-        .filter_map(|c| super::columns::parsed(c.default.as_deref()?).ok())
+        .filter_map(|c| crate::sql::expression_of(c.default.as_deref()?).ok())
         .flat_map(|e| columns_read(&e))
         .collect();
     let loose = |c: &&ColumnDef| {

@@ -33,6 +33,7 @@ mod temporary;
 mod text;
 mod ttl;
 mod view;
+mod which;
 
 use crate::bind::table::{find_table, unknown_table};
 use crate::engine::Block;
@@ -47,7 +48,7 @@ use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
 use std::sync::Arc;
 
-pub(crate) use alter_column::in_key;
+pub(crate) use alter_column::{identifies_rows, in_key};
 pub use engine::REFUSED as REFUSED_ENGINES;
 pub use fold_merges::{StoppedMerges, fold_merges};
 pub use function::create_function_text;

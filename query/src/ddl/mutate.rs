@@ -3,10 +3,10 @@
 //!
 //! Invariant: rows that come while a statement runs are not meant.
 
-use super::alter_column::{in_key, to_clear};
+use super::alter_column::{identifies_rows, in_key, to_clear};
 use super::changes::Changes;
-use super::columns::parsed;
-use super::{alter, engine, ttl};
+use super::which::{partition_of, which};
+use super::{engine, ttl};
 use crate::bind::Binder;
 use crate::bind::changed::{Partition, Placed};
 use crate::bind::table::find_table;
@@ -15,6 +15,7 @@ use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, run};
 use crate::sql::ast::{self, AlterCommand};
 use crate::sql::display::{format_alter_command, quote_ident};
+use crate::sql::expression_of;
 use olly_types::partition::Partitions;
 use olly_types::port::Settle;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
@@ -49,11 +50,8 @@ pub(super) fn meant(env: &Arc<QueryEnv>, table: &TableSchema, named: &Option<ast
             ));
         }
         Some(ast::Partition::Part(_)) => return Err(Error::unsupported("a part by its name here")),
-        Some(ast::Partition::Id(id)) => {
-            let by_id = Some(alter::by_id(env, table, &String::from_utf8_lossy(id)));
-            Meant { by_id, ..Meant::default() }
-        }
-        Some(ast::Partition::Expr(e)) => Meant { values: alter::partition_of(env, table, e)?, by_id: None },
+        Some(id @ ast::Partition::Id(_)) => Meant { by_id: Some(which(env, table, id)?), ..Meant::default() },
+        Some(ast::Partition::Expr(e)) => Meant { values: partition_of(env, table, e)?, by_id: None },
     })
 }
 
@@ -65,6 +63,8 @@ pub(super) fn commands(
     shown: impl Fn(&AlterCommand) -> String,
 ) -> Result<()> {
     let own = changeable(env, table)?;
+    // What is wrong with a later one is told before the first has changed anything.
+    commands.iter().skip(1).try_for_each(|command| check(env, &own, command))?;
     let tenant = env.session.tenant.tenant;
     let number = env.shared.parts.next_mutation(tenant, own.id);
     let mutation = Mutation {
@@ -91,6 +91,36 @@ pub(super) fn commands(
     Ok(())
 }
 
+/// Fails where a command names what there is not, or may not be changed.
+fn check(env: &Arc<QueryEnv>, own: &Arc<TableSchema>, command: &AlterCommand) -> Result<()> {
+    use AlterCommand::*;
+    let bind = |partition, filter, assignments| {
+        let (meant, found) = (meant(env, own, partition)?, updates(own, assignments)?);
+        with_binder(env, |b| b.changed(own, &meant.values, filter, &found)).map(drop)
+    };
+    match command {
+        Delete { partition, filter } => bind(partition, filter, &[]),
+        Update { assignments, partition, filter } => bind(partition, filter, assignments),
+        MaterializeColumn { column, partition } => {
+            to_materialize(own, &column.value).and(meant(env, own, partition)).map(drop)
+        }
+        ClearColumn { if_exists, column, partition } => {
+            to_clear(own, *if_exists, &column.value).and(meant(env, own, partition)).map(drop)
+        }
+        MaterializeTtl { partition } => has_ttl(own).and(meant(env, own, partition)).map(drop),
+        ApplyDeletedMask { partition } => meant(env, own, partition).map(drop),
+        _ => Ok(()),
+    }
+}
+
+fn has_ttl(table: &TableSchema) -> Result<()> {
+    if !ttl::all(table).is_empty() {
+        return Ok(());
+    }
+    let text = format!("Cannot MATERIALIZE TTL as there is no TTL set for table {}.", table.table_ref());
+    Err(Error::new(Code::IncorrectQuery, text))
+}
+
 fn done(env: &Arc<QueryEnv>, own: &Arc<TableSchema>, command: &AlterCommand) -> Result<()> {
     match command {
         AlterCommand::Delete { partition, filter } => mutate(env, own, &meant(env, own, partition)?, filter, &[]),
@@ -100,11 +130,10 @@ fn done(env: &Arc<QueryEnv>, own: &Arc<TableSchema>, command: &AlterCommand) -> 
         AlterCommand::MaterializeColumn { column, partition } => {
             materialize(env, own, &meant(env, own, partition)?, &column.value)
         }
-        AlterCommand::MaterializeTtl { .. } if ttl::all(own).is_empty() => {
-            let text = format!("Cannot MATERIALIZE TTL as there is no TTL set for table {}.", own.table_ref());
-            Err(Error::new(Code::IncorrectQuery, text))
+        AlterCommand::MaterializeTtl { partition } => {
+            has_ttl(own)?;
+            expire(env, own, &meant(env, own, partition)?)
         }
-        AlterCommand::MaterializeTtl { partition } => expire(env, own, &meant(env, own, partition)?),
         AlterCommand::ClearColumn { if_exists, column, partition } => {
             clear(env, own, &meant(env, own, partition)?, *if_exists, &column.value)
         }
@@ -150,12 +179,25 @@ pub fn update(env: &Arc<QueryEnv>, u: &ast::Update) -> Result<Outcome> {
     commands(env, &table, &[&command], format_alter_command).map(|()| Outcome::Done)
 }
 
-/// The table that has the rows, if it can be changed.
+/// The table that has the rows of which a statement on this one is about. A view with TO does not stand for its table.
+pub(super) fn with_rows(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Arc<TableSchema>> {
+    if table.engine != Engine::MaterializedView {
+        return super::replica::owner(env, Arc::clone(table));
+    }
+    let target = crate::insert::target_of(env, table)?;
+    if table.view.as_ref().is_some_and(|view| view.inner_engine.is_some()) {
+        return Ok(target);
+    }
+    let text = format!(
+        "MATERIALIZED VIEW targets existing table {}. Execute the statement directly on it.",
+        target.table_ref()
+    );
+    Err(Error::new(Code::IncorrectQuery, text))
+}
+
+/// The same, if it can be changed.
 pub(super) fn changeable(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Arc<TableSchema>> {
-    let own = match table.engine {
-        Engine::MaterializedView => crate::insert::target_of(env, table)?,
-        _ => super::replica::owner(env, Arc::clone(table))?,
-    };
+    let own = with_rows(env, table)?;
     if own.engine.is_merge_tree() || own.engine == Engine::Memory {
         return Ok(own);
     }
@@ -175,10 +217,7 @@ pub(super) fn updates<'a>(
             let text = format!("There is no column `{name}` in table.");
             return Err(Error::new(Code::NoSuchColumnInTable, text));
         };
-        let looked_at = |f: &olly_types::schema::FoldDef| {
-            [&f.version, &f.sign].into_iter().flatten().any(|own| *own == column.name)
-        };
-        if in_key(table, column) || table.fold.as_deref().is_some_and(looked_at) {
+        if identifies_rows(table, column) {
             return Err(Error::new(Code::CannotUpdateColumn, format!("Cannot UPDATE key column `{name}`.")));
         }
         if column.default_kind == DefaultKind::Materialized {
@@ -206,9 +245,8 @@ pub(crate) fn wait<T>(env: &QueryEnv, call: impl Future<Output = Result<T>>) -> 
     })
 }
 
-/// Gives a MATERIALIZED column what its expression has now. One with a DEFAULT keeps what was inserted. Rows from before either
-/// came store what they were read with.
-fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, name: &str) -> Result<()> {
+/// The column that MATERIALIZE COLUMN names, and its expression.
+fn to_materialize<'t>(table: &'t TableSchema, name: &str) -> Result<(&'t ColumnDef, &'t str)> {
     let Some(column) = table.columns.iter().find(|c| !c.hidden && *c.name == *name) else {
         return Err(Error::new(Code::NoSuchColumnInTable, format!("There is no column {name} in table.")));
     };
@@ -222,33 +260,41 @@ fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, nam
         let text = format!("Cannot materialize column `{name}` because it doesn't have default expression.");
         return Err(Error::new(Code::BadArguments, text));
     };
+    Ok((column, text))
+}
+
+/// Gives a MATERIALIZED column what its expression has now. One with a DEFAULT keeps what was inserted. Rows from before either
+/// came store what they were read with.
+fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, name: &str) -> Result<()> {
+    let (column, text) = to_materialize(table, name)?;
     store_as_read(env, table, meant, |c| c.id == column.id && is_computed(table, c))?;
     if column.default_kind != DefaultKind::Materialized {
         return Ok(());
     }
     let mut own = String::new();
     quote_ident(&mut own, name);
-    let filter = parsed(&format!("CAST({text}, {}) IS DISTINCT FROM {own}", quote(&column.ty.to_string())))?;
-    mutate_columns(env, table, meant, &filter, &[(column.id, &parsed(text)?)])
+    let filter = expression_of(&format!("CAST({text}, {}) IS DISTINCT FROM {own}", quote(&column.ty.to_string())))?;
+    mutate_columns(env, table, meant, &filter, &[(column.id, &expression_of(text)?)])
 }
 
 /// Gives a column its default in all rows of a partition.
 fn clear(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, if_exists: bool, name: &str) -> Result<()> {
     let Some((_, column)) = to_clear(table, if_exists, name)? else { return Ok(()) };
     let of_type = || format!("defaultValueOfTypeName({})", quote(&column.ty.to_string()));
-    let value = parsed(&column.default.clone().unwrap_or_else(of_type))?;
-    mutate_columns(env, table, meant, &parsed("1")?, &[(column.id, &value)])
+    let value = expression_of(&column.default.clone().unwrap_or_else(of_type))?;
+    mutate_columns(env, table, meant, &expression_of("1")?, &[(column.id, &value)])
 }
 
 /// Takes the rows away that are marked as deleted (OPTIMIZE … CLEANUP).
 pub(super) fn delete_marked(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, column: &str) -> Result<()> {
     let mut filter = String::new();
     quote_ident(&mut filter, column);
-    mutate_columns(env, table, meant, &parsed(&filter)?, &[])
+    mutate_columns(env, table, meant, &expression_of(&filter)?, &[])
 }
 
 /// Takes the rows and values away whose time has passed: parts go only as a whole, once all their rows may, and values are only hidden.
 pub(super) fn expire(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant) -> Result<()> {
+    let env = &Arc::new(env.as_of_server()?);
     if let Some(gone) = ttl::over(env, table)? {
         mutate_columns(env, table, meant, &gone, &[])?;
     }

@@ -73,7 +73,7 @@ fn has_parts_to_merge(env: &QueryEnv, table: &TableSchema) -> bool {
 /// Notes what became of the table's parts.
 fn done(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, o: &ast::Optimize) -> Result<Outcome> {
     crate::exec::merged::note(env, table);
-    let which = o.partition.as_ref().map_or(Ok(Partitions::All), |p| super::alter::which(env, table, p))?;
+    let which = o.partition.as_ref().map_or(Ok(Partitions::All), |p| super::which::which(env, table, p))?;
     let count = || env.shown_parts(table.id).map(|parts| parts.len());
     let before = count();
     env.shared.parts.joined(env.session.tenant.tenant, table.id, &which, o.is_final);

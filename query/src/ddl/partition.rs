@@ -2,10 +2,10 @@
 //!
 //! Invariant: each group's part of a partition is changed at once: its rows are in the old or in the new table, whatever happens.
 
-use super::alter;
 use super::changes::{Changes, places};
-use super::mutate::{Meant, meant, wait};
+use super::mutate::{Meant, meant, wait, with_rows};
 use super::staged::Staged;
+use super::which::which;
 use crate::bind::changed::Placed;
 use crate::bind::table::find_table;
 use crate::engine::Copied;
@@ -16,7 +16,7 @@ use arrow::array::{ArrayRef, RecordBatch, UInt32Array};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::port::{Settle, Settled};
 use olly_types::rows::Place;
-use olly_types::schema::{Engine, TableSchema};
+use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, GroupId, Result, Type};
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
@@ -42,16 +42,31 @@ pub(super) fn is_one(command: &AlterCommand) -> bool {
     )
 }
 
-pub(super) fn command(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCommand) -> Result<()> {
-    use AlterCommand::*;
-    let own = match table.engine {
-        Engine::MaterializedView => crate::insert::target_of(env, table)?,
-        _ => super::replica::owner(env, Arc::clone(table))?,
-    };
+fn partitioned(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Arc<TableSchema>> {
+    let own = with_rows(env, table)?;
     if !own.engine.is_merge_tree() {
         let text = format!("Table engine {} doesn't support partitioning.", own.engine.name());
         return Err(Error::new(Code::NotImplemented, text));
     }
+    Ok(own)
+}
+
+/// Fails where a command's partition is none that the table could have.
+pub(super) fn check(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCommand) -> Result<()> {
+    use AlterCommand::*;
+    match command {
+        DropPartition { partition, .. }
+        | DetachPartition { partition }
+        | AttachPartition { partition, .. }
+        | ReplacePartition { partition, .. }
+        | MovePartitionToTable { partition, .. } => which(env, &*partitioned(env, table)?, partition).map(drop),
+        _ => Ok(()),
+    }
+}
+
+pub(super) fn command(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCommand) -> Result<()> {
+    use AlterCommand::*;
+    let own = partitioned(env, table)?;
     match command {
         DropPartition { detached: false, partition } => change(env, &own, partition, PartitionChange::Drop),
         DropPartition { detached: true, partition } => {
@@ -121,7 +136,7 @@ fn by_part(env: &QueryEnv, table: &TableSchema, which: Partitions, detached: boo
 /// Changes whole partitions of one table.
 fn change(env: &Arc<QueryEnv>, table: &TableSchema, partition: &ast::Partition, change: PartitionChange) -> Result<()> {
     let live = matches!(change, PartitionChange::Drop | PartitionChange::Detach);
-    let which = by_part(env, table, alter::which(env, table, partition)?, !live)?;
+    let which = by_part(env, table, which(env, table, partition)?, !live)?;
     if let Partitions::Part(name) = &which {
         let snapshots = &env.shared.snapshots;
         let known = if live { snapshots.parts() } else { snapshots.detached_parts() };
@@ -209,14 +224,15 @@ fn copy(
     env: &Arc<QueryEnv>,
     from: &Arc<TableSchema>,
     into: &Arc<TableSchema>,
-    which: &ast::Partition,
+    partition: &ast::Partition,
     how: How,
 ) -> Result<()> {
-    if *which == ast::Partition::All && how != How::Attach {
+    if *partition == ast::Partition::All && how != How::Attach {
         let text = "Only support DROP/DETACH/ATTACH PARTITION ALL currently.";
         return Err(Error::new(Code::SupportIsDisabled, text));
     }
-    let named = Some(which.clone()).filter(|p| *p != ast::Partition::All);
+    let which = which(env, from, partition)?;
+    let named = Some(partition.clone()).filter(|p| *p != ast::Partition::All);
     let (source, target) = (meant(env, from, &named)?, meant(env, into, &named)?);
     for _ in 0..ATTEMPTS {
         let _settled = settled(env, from, into)?;
@@ -229,7 +245,6 @@ fn copy(
                 How::Replace => Copied::Replaced,
                 How::Move => Copied::Moved,
             };
-            let which = alter::which(env, from, which)?;
             env.shared.parts.copied(env.session.tenant.tenant, (from.id, into.id), &which, how);
             return Ok(());
         }

@@ -2,10 +2,10 @@
 //!
 //! Invariant: all have the same columns and clauses, and the rows are there as long as any of them.
 
-use super::columns::parsed;
 use super::propose;
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, ExprKind, Literal};
+use crate::sql::expression_of;
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{TableRef, TableSchema, ViewDef};
 use olly_types::{Code, Error, Result, SchemaVersion};
@@ -14,7 +14,7 @@ use std::sync::Arc;
 /// Where the replicas of a table meet, and the name of this one.
 pub fn place_of(t: &TableSchema) -> Option<(String, String)> {
     let arguments = t.engine_arguments.as_ref().filter(|_| t.engine.is_replicated())?;
-    let call = parsed(&format!("f({arguments})")).ok()?;
+    let call = expression_of(&format!("f({arguments})")).ok()?;
     let ExprKind::Function(call) = &call.kind else { return None };
     let text = |e: &ast::Expr| match &e.kind {
         ExprKind::Literal(Literal::String(s)) => Some(String::from_utf8_lossy(s).into_owned()),

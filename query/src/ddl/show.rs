@@ -164,8 +164,7 @@ fn filtered(names: Vec<String>, f: &ShowFilter, column: &str) -> Result<Outcome>
 
 /// Runs a query over the system's tables.
 fn select(env: &Arc<QueryEnv>, text: String) -> Result<Outcome> {
-    let parsed = parse_statement(text.as_bytes(), ParseOptions::default())
-        .map_err(|e| Error::new(e.error_code(), e.to_string()))?;
+    let parsed = parse_statement(text.as_bytes(), ParseOptions::default())?;
     let ast::StatementKind::Query(q) = &parsed.kind else {
         return Err(Error::new(Code::LogicalError, "SHOW is no query"));
     };

@@ -2,10 +2,9 @@
 //!
 //! Invariant: the text of a table parses, and makes the same table.
 
-use super::columns::parsed;
 use super::create::key_text;
 use crate::sql::display::{format_statement, quote_ident, write_ident, write_string};
-use crate::sql::{ParseOptions, ast, parse_statement};
+use crate::sql::{ParseOptions, ast, expression_of, parse_statement};
 use olly_types::catalog::Database;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableRef, TableSchema, ViewDef};
 use olly_types::{Code, Error, Result};
@@ -190,7 +189,7 @@ pub fn engine_full(t: &TableSchema) -> String {
 
 /// The expressions of a key or an index without the parentheses around several.
 pub fn key_list(text: &str) -> String {
-    parsed(text).map_or_else(|_| text.to_string(), |e| key_text(&e))
+    expression_of(text).map_or_else(|_| text.to_string(), |e| key_text(&e))
 }
 
 fn setting(value: &str) -> String {

@@ -3,7 +3,7 @@
 //! `time + interval` alone is what parts are dropped by, once all their rows may go. All that a TTL says besides (conditions, other
 //! expressions, several of them) holds when OPTIMIZE … FINAL, MATERIALIZE TTL or a change of the TTL looks at the rows.
 
-use super::columns::{parsed, refuse};
+use super::columns::refuse;
 use super::keys::expires;
 use crate::bind::Binder;
 use crate::bind::expiry::has_passed;
@@ -12,7 +12,7 @@ use crate::expr::{Expr, ExprKind};
 use crate::sql::ast::{self, StatementKind, TtlAction, TtlElement};
 use crate::sql::display::{format_expr, format_storage};
 use crate::sql::rewrite::{columns_read, rename_column};
-use crate::sql::{ParseOptions, parse_statement};
+use crate::sql::{ParseOptions, expression_of, parse_statement};
 use olly_types::schema::{ColumnDef, TableSchema, Ttl};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -141,7 +141,7 @@ pub(super) fn over(env: &Arc<QueryEnv>, table: &TableSchema) -> Result<Option<as
         }
         conditions.push(format!("({one})"));
     }
-    if conditions.is_empty() { Ok(None) } else { parsed(&conditions.join(" OR ")).map(Some) }
+    if conditions.is_empty() { Ok(None) } else { expression_of(&conditions.join(" OR ")).map(Some) }
 }
 
 /// The texts of a table's TTLs: its own, and those of its columns.

@@ -88,7 +88,7 @@ fn from_text(env: &Arc<QueryEnv>, sql: &[u8]) -> Result<(Vec<Output>, StreamSour
         implicit_select: env.settings.bool_or("implicit_select", false)?,
         ..ParseOptions::default()
     };
-    match parse_statement(sql, options).map_err(|e| Error::new(e.error_code(), e.to_string()))?.kind {
+    match parse_statement(sql, options)?.kind {
         StatementKind::Query(query) => select(env, &query),
         _ => Err(Error::new(Code::LogicalError, "a SELECT became another statement")),
     }

@@ -218,7 +218,7 @@ fn execute(
             identifiers: Some(&parameters),
             implicit_select: settings.bool_or("implicit_select", false)?,
         };
-        parse_statement(&query.sql, options).map_err(|e| Error::new(e.error_code(), e.to_string()))
+        parse_statement(&query.sql, options).map_err(Error::from)
     };
     counters.spend(Phase::Parse, began.elapsed());
     let sql_text: Arc<str> = shorten(without_rows(&query.sql, parsed.as_ref().ok())).into();

@@ -6,8 +6,9 @@
 
 use crate::func::hash_algorithms::sip;
 use olly_types::partition::{self, Partitions};
+use olly_types::schema::TableSchema;
 use olly_types::ty::Wide;
-use olly_types::{TableId, TenantId, Type, Value};
+use olly_types::{Result, TableId, TenantId, Type, Value};
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, HashMap};
 use std::fmt::Write as _;
@@ -30,9 +31,9 @@ pub struct Came {
 
 impl Came {
     /// Counts more rows of the partition among these.
-    pub fn join(&mut self, more: &Came) {
-        self.rows += more.rows;
-        self.arrival = self.arrival.min(more.arrival);
+    pub fn add(&mut self, rows: u64, arrival: Option<u64>) {
+        self.rows += rows;
+        self.arrival = self.arrival.min(arrival);
     }
 }
 
@@ -63,7 +64,7 @@ impl ShownPart {
         match which {
             Partitions::All => true,
             Partitions::Named(name) => **name == *self.rows.partition,
-            Partitions::Id(id) => **id == *self.rows.partition_id,
+            Partitions::None => false,
             Partitions::Part(name) => *name == self.name(),
         }
     }
@@ -161,7 +162,7 @@ impl ShownParts {
                         own.blocks = (own.blocks.0.min(p.blocks.0), own.blocks.1.max(p.blocks.1));
                         own.level = own.level.max(p.level + 1);
                         own.mutation = own.mutation.max(p.mutation);
-                        own.rows.join(&p.rows);
+                        own.rows.add(p.rows.rows, p.rows.arrival);
                     }
                     None => joined.push(ShownPart { level: p.level + 1, ..p }),
                 }
@@ -269,6 +270,12 @@ pub enum Copied {
     Attached,
     Replaced,
     Moved,
+}
+
+/// [`partition_id`] of a table's partition that the store knows by this name.
+pub fn partition_id_of(table: &TableSchema, name: &str) -> Result<String> {
+    let key: Vec<Type> = table.partition_key.iter().filter_map(|id| Some(table.column(*id)?.ty.clone())).collect();
+    Ok(partition_id(&partition::values(name, &key)?))
 }
 
 /// ClickHouse's name of a partition: its numbers and days, or a hash of the values where there are others.

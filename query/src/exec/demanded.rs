@@ -7,7 +7,7 @@ use super::QueryEnv;
 use super::prune::{Named, predicates};
 use crate::bind::Binder;
 use crate::expr::{Expr, ExprKind};
-use crate::sql::{ParseOptions, parse_expression};
+use crate::sql::expression_of;
 use datafusion::logical_expr::Expr as DfExpr;
 use olly_types::port::{Access, ScanColumn};
 use olly_types::schema::TableSchema;
@@ -103,8 +103,7 @@ fn key(env: &Arc<QueryEnv>, schema: &TableSchema, list: &str) -> Result<Vec<Part
     let stored = schema.columns.iter().filter(|c| !c.hidden && c.is_stored());
     let (ids, visible): (Vec<u32>, Vec<(String, Type)>) =
         stored.map(|c| (c.id.0, (c.name.to_string(), c.ty.clone()))).unzip();
-    let list = parse_expression(format!("tuple({list})").as_bytes(), ParseOptions::default())
-        .map_err(|e| Error::new(e.error_code(), e.to_string()))?;
+    let list = expression_of(&format!("tuple({list})"))?;
     let mut out = Vec::new();
     for part in crate::ddl::key_parts(&list) {
         let bound = Binder::new(env, None).standalone(part, &visible)?;

@@ -76,8 +76,8 @@ impl QueryEnv {
             held: Mutex::default(),
         }
     }
-    /// The same surroundings for the query of a view over rows that are being inserted.
-    pub fn of_view(&self, rows: TableRows) -> QueryEnv {
+    /// The same surroundings for another query, without what came with this one.
+    fn beside(&self) -> QueryEnv {
         QueryEnv {
             shared: Arc::clone(&self.shared),
             session: Arc::clone(&self.session),
@@ -92,21 +92,24 @@ impl QueryEnv {
             cancel: self.cancel.clone(),
             memory: Arc::clone(&self.memory),
             spill: self.spill.clone(),
-            inserted: Some(rows),
+            inserted: None,
             snapshots: Mutex::default(),
             held: Mutex::default(),
         }
+    }
+    /// The same surroundings for the query of a view over rows that are being inserted.
+    pub fn of_view(&self, rows: TableRows) -> QueryEnv {
+        QueryEnv { inserted: Some(rows), ..self.beside() }
+    }
+    /// The same surroundings without what the session has set of functions, for what must be the same whoever asks.
+    pub fn as_of_server(&self) -> Result<QueryEnv> {
+        Ok(QueryEnv { context: self.context.as_of_server()?, ..self.beside() })
     }
     /// The same surroundings with one more table that came with the query.
     pub fn with_external(&self, name: &str, rows: Block) -> QueryEnv {
         let mut external = self.external.clone();
         external.push((name.to_string(), rows));
-        let no_rows = TableRows {
-            schema: Arc::new(TableSchema::plain(TableId(0), "", Vec::new())),
-            columns: Vec::new(),
-            rows: 0,
-        };
-        QueryEnv { external, parameters: self.parameters.clone(), inserted: None, ..self.of_view(no_rows) }
+        QueryEnv { external, parameters: self.parameters.clone(), ..self.beside() }
     }
     /// Keeps memory for as long as the query goes on.
     pub fn hold(&self, memory: Reservation) {

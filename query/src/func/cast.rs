@@ -191,16 +191,7 @@ fn plain(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, on_err
                 ListArray::try_new(carrier_field("item", b), list.offsets().clone(), items, None).map_err(internal)?,
             ))
         }
-        (Type::Tuple(a), Type::Tuple(b)) if a.len() == b.len() => {
-            let columns: Vec<ArrayRef> = a
-                .iter()
-                .zip(b.iter())
-                .zip(array.as_struct().columns())
-                .map(|(((_, a), (_, b)), c)| convert(c, a, b, context, on_error))
-                .collect::<Result<_>>()?;
-            let DataType::Struct(fields) = to.carrier() else { return Err(impossible(from, to)) };
-            Ok(Arc::new(StructArray::try_new_with_length(fields, columns, None, array.len()).map_err(internal)?))
-        }
+        (Type::Tuple(a), Type::Tuple(b)) => tuple(array, (from, a), (to, b), context, on_error),
         (Type::Map(ka, va), Type::Map(kb, vb)) => {
             let map = array.as_map();
             let keys = convert(map.keys(), ka, kb, context, on_error)?;
@@ -284,8 +275,8 @@ fn plain(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, on_err
                     return Err(Error::new(Code::CannotConvertType, text));
                 }
             }
-            let names = to_text(array, from, &text_options(context)?)?;
-            parse(&names, &Type::String, to, context, on_error)
+            // A member may have another name there.
+            plain(array, if matches!(from, Type::Enum8(_)) { &Type::Int8 } else { &Type::Int16 }, to, context, on_error)
         }
         // A member's number below 0 is one from the end of days and seconds.
         (Type::Enum8(_) | Type::Enum16(_), Type::Date | Type::DateTime(_)) => {
@@ -553,6 +544,34 @@ fn to_decimal(array: &ArrayRef, from: &Type, to: &Type, on_error: OnError) -> Re
             array_of(&values, &Type::nullable(to.clone()))
         }
     }
+}
+
+/// A tuple's type and its elements.
+type Elements<'t> = (&'t Type, &'t [(Option<Arc<str>>, Type)]);
+
+/// Elements go by their names where the types have one in common, and what is missing has its default; else by their places.
+fn tuple(
+    array: &ArrayRef,
+    (from, own): Elements<'_>,
+    (to, wanted): Elements<'_>,
+    context: &EvalContext,
+    on_error: OnError,
+) -> Result<ArrayRef> {
+    let named = |name: &Option<Arc<str>>| own.iter().position(|(other, _)| name.is_some() && other == name);
+    let by_names = wanted.iter().any(|(name, _)| named(name).is_some());
+    if !by_names && own.len() != wanted.len() {
+        return Err(impossible(from, to));
+    }
+    let element = |(place, (name, ty)): (usize, &(Option<Arc<str>>, Type))| {
+        let place = if by_names { named(name) } else { Some(place) };
+        match place.and_then(|i| array.as_struct().columns().get(i).zip(own.get(i))) {
+            Some((values, (_, own))) => convert(values, own, ty, context, on_error),
+            None => crate::expr::repeat(&array_of(&[Value::default_of(ty)], ty)?, array.len()),
+        }
+    };
+    let columns = wanted.iter().enumerate().map(element).collect::<Result<_>>()?;
+    let DataType::Struct(fields) = to.carrier() else { return Err(impossible(from, to)) };
+    Ok(Arc::new(StructArray::try_new_with_length(fields, columns, None, array.len()).map_err(internal)?))
 }
 
 pub(super) fn impossible(from: &Type, to: &Type) -> Error {

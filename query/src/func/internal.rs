@@ -1,5 +1,6 @@
 //! Functions that only the planner calls. Their names start with two underscores; the binder does not let queries name them.
 
+use super::cast::{OnError, convert};
 use super::text::Texts;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use arrow::array::{Array, ArrayRef, AsArray, Float64Array, Int64Array, ListArray, StructArray, UInt64Array};
@@ -23,6 +24,13 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "__coerce(x)",
         description: "The value in a type that holds it.",
         eval: coerce,
+        ..INTERNAL
+    },
+    Function {
+        name: "__retyped",
+        syntax: "__retyped(x)",
+        description: "A value from before its column's type changed, as CAST converts it where no setting was changed.",
+        eval: retyped,
         ..INTERNAL
     },
     Function {
@@ -117,6 +125,14 @@ fn none(_: &[Arg]) -> Result<Type> {
 fn coerce(c: &Call<'_>) -> Result<ArrayRef> {
     let from = c.types.first().cloned().unwrap_or(Type::Nothing);
     super::coerce::coerce_in(&c.array(0)?, &from, c.result, c.context)
+}
+
+fn retyped(c: &Call<'_>) -> Result<ArrayRef> {
+    let from = c.types.first().unwrap_or(&Type::Nothing);
+    convert(&c.array(0)?, from, c.result, &c.context.as_of_server()?, OnError::Fail).map_err(|e| {
+        let message = format!("{}: while converting a stored value from type {from} to type {}", e.message, c.result);
+        Error { message, ..e }
+    })
 }
 
 fn converter(ty: &Type) -> Result<RowConverter> {

@@ -372,6 +372,11 @@ impl EvalContext {
     pub fn stored_type(&self, ty: &Type) -> Type {
         if *self.time_zone == *crate::time::SERVER.name() { ty.clone() } else { ty.in_server_zone() }
     }
+    /// With the server's zone, and functions and formats as they are where no setting was changed.
+    pub fn as_of_server(&self) -> Result<EvalContext> {
+        let modes = crate::engine::Settings::default().function_modes()?;
+        Ok(EvalContext { time_zone: crate::time::SERVER.name().into(), modes, formats: Arc::default(), ..self.clone() })
+    }
 }
 
 /// A call to evaluate.

@@ -37,7 +37,7 @@ pub(super) fn parts_of(env: &QueryEnv, blocks: &[WriteBlock]) -> Made {
         *known = known.take().zip(came).map(|(mut all, more)| {
             for one in more {
                 match all.iter_mut().find(|own| own.partition == one.partition) {
-                    Some(own) => own.join(&one),
+                    Some(own) => own.add(one.rows, one.arrival),
                     None => all.push(one),
                 }
             }
@@ -79,30 +79,27 @@ fn partitions(table: &TableSchema, batch: &Batch) -> Result<Vec<Came>> {
         .map(|fold| to_carrier(&batch.column(fold.arrival).ok_or_else(unknown)?.array, &Type::UInt64));
     let arrivals = arrivals.transpose()?;
     let arrivals = arrivals.as_ref().and_then(|a| a.as_primitive_opt::<UInt64Type>());
-    // The first row of each, how many it has, and the least arrival.
-    let mut places: Vec<(usize, u64, Option<u64>)> = Vec::new();
-    if keys.is_empty() {
-        places.push((0, batch.rows as u64, arrivals.and_then(arrow::compute::min)));
-    } else {
-        let internal = |e| Error::new(Code::LogicalError, format!("insert: {e}"));
-        let fields = keys.iter().map(|(a, _)| SortField::new(a.data_type().clone())).collect();
-        let arrays: Vec<ArrayRef> = keys.iter().map(|(a, _)| ArrayRef::clone(a)).collect();
-        let rows = RowConverter::new(fields).and_then(|c| c.convert_columns(&arrays)).map_err(internal)?;
-        let mut seen: HashMap<&[u8], usize> = HashMap::new();
-        for row in 0..batch.rows {
-            let place = *seen.entry(rows.row(row).data()).or_insert(places.len());
-            let arrival = arrivals.and_then(|a| a.values().get(row).copied());
-            match places.get_mut(place) {
-                Some((_, count, least)) => (*count, *least) = (*count + 1, arrival.min(*least)),
-                None => places.push((row, 1, arrival)),
-            }
-        }
-    }
-    let came = places.into_iter().map(|(row, rows, arrival)| {
+    let came = |row: usize, rows: usize, arrival: Option<u64>| -> Result<Came> {
         let values = keys.iter().map(|(array, ty)| Ok((value_at(array, row, ty)?, ty.clone())));
         let values = values.collect::<Result<Vec<_>>>()?;
         let partition = olly_types::partition::text(&values)?.into();
-        Ok(Came { partition, partition_id: partition_id(&values).into(), rows, arrival })
-    });
-    came.collect()
+        Ok(Came { partition, partition_id: partition_id(&values).into(), rows: rows as u64, arrival })
+    };
+    if keys.is_empty() {
+        return Ok(vec![came(0, batch.rows, arrivals.and_then(arrow::compute::min))?]);
+    }
+    let internal = |e| Error::new(Code::LogicalError, format!("insert: {e}"));
+    let fields = keys.iter().map(|(a, _)| SortField::new(a.data_type().clone())).collect();
+    let arrays: Vec<ArrayRef> = keys.iter().map(|(a, _)| ArrayRef::clone(a)).collect();
+    let rows = RowConverter::new(fields).and_then(|c| c.convert_columns(&arrays)).map_err(internal)?;
+    let (mut all, mut places) = (Vec::<Came>::new(), HashMap::new());
+    for row in 0..batch.rows {
+        let place = *places.entry(rows.row(row).data()).or_insert(all.len());
+        let arrival = arrivals.and_then(|a| a.values().get(row).copied());
+        match all.get_mut(place) {
+            Some(own) => own.add(1, arrival),
+            None => all.push(came(row, 1, arrival)?),
+        }
+    }
+    Ok(all)
 }

@@ -6,6 +6,7 @@ mod arrival;
 mod complete;
 mod file;
 mod fold;
+mod ids;
 mod input;
 mod made;
 mod nested;

@@ -177,7 +177,8 @@ pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: boo
     if let Some(through) = &insert.through {
         return super::input::pending(env, insert, through);
     }
-    let mut writer = Writer::new(Arc::clone(env), Arc::clone(&schema), of_session)?;
+    let query: Option<&ast::Query> = if let InsertSource::Query(q) = &insert.source { Some(q) } else { None };
+    let mut writer = Writer::new(Arc::clone(env), Arc::clone(&schema), of_session, query)?;
     if let InsertTarget::Function(f) = &insert.target
         && f.name == "file"
     {

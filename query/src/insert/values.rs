@@ -50,7 +50,7 @@ pub fn values(
     let mut rows = 0;
     let mut number = 0u64;
     let mut held = env.memory.reserve(text.len() as u64)?;
-    while let Some(fields) = reader.next_row(true).map_err(|e| Error::new(e.error_code(), e.to_string()))? {
+    while let Some(fields) = reader.next_row(true)? {
         number += 1;
         if fields.len() != columns.len() {
             let text = format!(

@@ -1,19 +1,22 @@
 //! Complete rows to blocks per data group, and their proposal.
 
 use super::complete::{Completer, Given};
+use super::ids::{BlockId, Ids};
 use super::routing::routing_hashes;
 use crate::engine::{Block, BlockSink};
 use crate::exec::{QueryEnv, TableRows};
-use arrow::array::{Array, ArrayRef, AsArray, StructArray, UInt32Array};
+use crate::sql::ast;
+use arrow::array::{Array, ArrayRef, AsArray, StructArray, UInt32Array, make_comparator};
 use arrow::row::{RowConverter, SortField};
 use async_trait::async_trait;
 use olly_types::batch::{Batch, BatchColumn, dictionary_of, to_stored, value_bytes};
 use olly_types::command::Section;
-use olly_types::hash::{ContentHasher, hash64};
+use olly_types::hash::hash64;
 use olly_types::port::{Patience, WriteBlock};
 use olly_types::schema::{Engine, TableSchema};
-use olly_types::{Code, ColumnId, Error, GroupId, RequestId, Result, TenantId, Type, limits, route};
-use std::collections::{BTreeMap, HashMap, HashSet};
+use olly_types::value::value_at;
+use olly_types::{Code, ColumnId, Error, GroupId, Result, TenantId, Type, limits, route};
+use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
@@ -24,43 +27,6 @@ const GATHER_ROWS: usize = 1 << 20;
 
 fn internal(e: arrow::error::ArrowError) -> Error {
     Error::new(Code::LogicalError, format!("insert: {e}"))
-}
-
-/// How a statement's blocks get their ids (DESIGN D22): the same ones when it is sent again, and no two of its own alike.
-/// Tenants share tables, so an id is of one of them.
-#[derive(Debug)]
-enum Ids {
-    /// Never deduplicated.
-    None,
-    /// `insert_deduplication_token`, and blocks so far.
-    Token(String, u64),
-    /// The hash of the block's rows, and how often there was such a block: a few bytes for each that was up to an entry's size.
-    Content(HashMap<u128, u64>),
-}
-
-impl Ids {
-    fn next(&mut self, schema: &TableSchema, tenant: TenantId, batch: &Batch) -> Result<Option<RequestId>> {
-        let mut h = ContentHasher::default();
-        let number = match self {
-            Ids::None => return Ok(None),
-            Ids::Token(token, blocks) => {
-                h.field(b"token");
-                h.field(token.as_bytes());
-                blocks
-            }
-            Ids::Content(seen) => {
-                let mut bytes = Vec::new();
-                batch.encode(schema, &mut bytes)?;
-                h.field(b"block");
-                h.field(&bytes);
-                seen.entry(h.finish()).or_default()
-            }
-        };
-        h.field(&tenant.0.to_le_bytes());
-        h.field(&number.to_le_bytes());
-        *number += 1;
-        Ok(Some(RequestId(h.finish())))
-    }
 }
 
 /// How the rows of a statement are spread over the groups.
@@ -115,7 +81,7 @@ fn blocks_of(
     schema: &TableSchema,
     rows: usize,
     columns: &[(ColumnId, ArrayRef)],
-    ids: &mut Ids,
+    block: Option<&BlockId>,
     place: Place,
 ) -> Result<Vec<WriteBlock>> {
     let Place { tenant, groups, seed, spread, tied, arrival } = place;
@@ -130,18 +96,11 @@ fn blocks_of(
     }
     let mut by_group: BTreeMap<GroupId, Vec<u32>> = BTreeMap::new();
     if routing.is_empty() {
-        let hash = match ids {
+        let hash = match block {
             _ if tied => hash64(&tenant.0.to_le_bytes(), 0),
             _ if !schema.engine.is_merge_tree() || small => hash64(&schema.id.0.to_le_bytes(), 0),
-            Ids::Token(t, _) => hash64(t.as_bytes(), u64::from(tenant.0)),
-            Ids::Content(_) => {
-                let mut hasher = ContentHasher::default();
-                for (_, a) in columns {
-                    hasher.field(&value_bytes(a).to_le_bytes());
-                }
-                hasher.finish() as u64
-            }
-            Ids::None => seed,
+            Some(block) => block.hash as u64,
+            None => seed,
         };
         by_group.insert(route::group_of(hash, groups), (0..rows as u32).collect());
     } else {
@@ -163,7 +122,13 @@ fn blocks_of(
             stored.push((*id, ty, rows));
         }
         let most = if spread == Spread::Whole { u64::MAX } else { limits::ENTRY_BYTES * 3 / 4 };
-        split(schema, (tenant, group, arrival), picks.len(), &stored, ids, most, &mut out)?;
+        let first = out.len();
+        split(schema, (tenant, group, arrival), picks.len(), &stored, most, &mut out)?;
+        // Folded rows come in any order.
+        let rows: &[u32] = if schema.fold.is_some() { &[] } else { picks.values() };
+        for (nth, piece) in out.iter_mut().skip(first).enumerate() {
+            piece.id = block.map(|block| block.piece(rows, nth));
+        }
     }
     Ok(out)
 }
@@ -173,7 +138,6 @@ fn split(
     place: (TenantId, GroupId, u64),
     rows: usize,
     columns: &[(ColumnId, Type, ArrayRef)],
-    ids: &mut Ids,
     most: u64,
     out: &mut Vec<WriteBlock>,
 ) -> Result<()> {
@@ -186,7 +150,7 @@ fn split(
         while at < rows {
             let n = step.min(rows - at);
             let part = columns.iter().map(|(id, ty, a)| Ok((*id, ty.clone(), rows_of(ty, a, at, n)?)));
-            split(schema, place, n, &part.collect::<Result<Vec<_>>>()?, ids, most, out)?;
+            split(schema, place, n, &part.collect::<Result<Vec<_>>>()?, most, out)?;
             at += n;
         }
         return Ok(());
@@ -198,18 +162,17 @@ fn split(
         let text = format!("Row of {bytes} bytes is over the limit of {} bytes", limits::ROW_BYTES);
         return Err(Error::new(Code::TooLargeStringSize, text));
     }
-    let mut batch = batch_of(rows, columns)?;
     let (tenant, group, arrival) = place;
-    // Before the rows are told when they came: sent again they are the same ones.
-    let id = ids.next(schema, tenant, &batch)?;
-    if schema.fold.is_some() {
+    let batch = if schema.fold.is_some() {
         let mut own: Vec<(ColumnId, ArrayRef)> = columns.iter().map(|(id, _, a)| (*id, Arc::clone(a))).collect();
         super::arrival::stamp(schema, &mut own, arrival)?;
-        batch = stored(schema, rows, &own)?;
-    }
+        stored(schema, rows, &own)?
+    } else {
+        batch_of(rows, columns)?
+    };
     let bytes = batch.memory_bytes();
     let section = Section { table: schema.id, schema_version: schema.version, batch };
-    out.push(WriteBlock { group, tenant, id, sections: vec![section], positions: Vec::new(), bytes });
+    out.push(WriteBlock { group, tenant, id: None, sections: vec![section], positions: Vec::new(), bytes });
     Ok(())
 }
 
@@ -311,10 +274,18 @@ pub(super) fn check_partitions(env: &QueryEnv, schema: &TableSchema, columns: &[
     Ok(())
 }
 
-/// `insert_deduplicate` counts only where `deduplicate_insert` leaves it the choice.
-fn deduplicates(env: &QueryEnv) -> Result<bool> {
-    let asked = env.settings.get("deduplicate_insert") == Some("backward_compatible_choice");
-    Ok(!asked || env.settings.bool_or("insert_deduplicate", true)?)
+/// The name of the partition of some rows, at least one, where they are all in the same.
+fn only_partition(schema: &TableSchema, columns: &[(ColumnId, ArrayRef)]) -> Result<Option<String>> {
+    let mut values = Vec::with_capacity(schema.partition_key.len());
+    for (id, array) in schema.partition_key.iter().filter_map(|id| columns.iter().find(|(own, _)| own == id)) {
+        let same = make_comparator(array, array, Default::default()).map_err(internal)?;
+        if (1..array.len()).any(|row| same(0, row).is_ne()) {
+            return Ok(None);
+        }
+        let ty = type_of(schema, *id)?;
+        values.push((value_at(array, 0, &ty)?, ty));
+    }
+    olly_types::partition::text(&values).map(Some)
 }
 
 /// Whether blocks are folded as merges would fold them.
@@ -326,7 +297,7 @@ fn env_folds(env: &QueryEnv) -> Result<bool> {
 pub struct Writer {
     env: Arc<QueryEnv>,
     completer: Completer,
-    ids: Ids,
+    ids: Option<Ids>,
     spread: Spread,
     /// The table has materialized views.
     followed: bool,
@@ -340,19 +311,14 @@ pub struct Writer {
 }
 
 impl Writer {
-    /// `temporary`: the table is the session's.
-    pub fn new(env: Arc<QueryEnv>, schema: Arc<TableSchema>, temporary: bool) -> Result<Writer> {
-        let token = env.settings.get("insert_deduplication_token").filter(|t| !t.is_empty()).map(str::to_string);
-        // Without a window of its own a plain MergeTree table knows only tokens (DESIGN D22).
-        let blocks = schema.deduplicates().unwrap_or(schema.engine.is_replicated());
-        let ids = match token {
-            _ if schema.deduplicates() == Some(false) || env.settings.get("deduplicate_insert") == Some("disable") => {
-                Ids::None
-            }
-            Some(t) => Ids::Token(t, 0),
-            None if blocks && deduplicates(&env)? => Ids::Content(HashMap::new()),
-            None => Ids::None,
-        };
+    /// `temporary`: the table is the session's. `query`: of an INSERT … SELECT.
+    pub fn new(
+        env: Arc<QueryEnv>,
+        schema: Arc<TableSchema>,
+        temporary: bool,
+        query: Option<&ast::Query>,
+    ) -> Result<Writer> {
+        let ids = Ids::of(&env, &schema, query)?;
         let followed = !env.shared.catalog.views_of(&schema.database, &schema.name).is_empty();
         let spread = Spread::of(&schema, followed);
         // Tables of telemetry keep their own routing.
@@ -374,6 +340,7 @@ impl Writer {
         }
         self.env.cancel.check()?;
         let mut columns = self.completer.complete(&self.env, &given)?;
+        let mut id = self.ids.as_mut().map(|ids| ids.next(&given)).transpose()?;
         drop(given);
         let schema = Arc::clone(&self.completer.schema);
         let given = rows;
@@ -410,7 +377,10 @@ impl Writer {
                 tied: self.tied,
                 arrival: super::arrival::numbers(self.env.shared.clock.now(), given),
             };
-            let blocks = blocks_of(&schema, rows, &columns, &mut self.ids, place)?;
+            if let Some(id) = &mut id {
+                id.partition = only_partition(&schema, &columns)?;
+            }
+            let blocks = blocks_of(&schema, rows, &columns, id.as_ref(), place)?;
             drop(columns);
             let mut blocks = super::views::with_views(&self.env, blocks).await?;
             blocks.retain(|b| !b.sections.is_empty());

@@ -229,6 +229,9 @@ fn modes(type_name: &str) -> Option<(Code, &'static [&'static str])> {
         "OverflowMode" => (Code::UnknownOverflowMode, &["break", "throw"]),
         "OverflowModeGroupBy" => (Code::UnknownOverflowMode, &["any", "break", "throw"]),
         "DeduplicateInsertMode" => (Code::BadArguments, &["backward_compatible_choice", "disable", "enable"]),
+        "DeduplicateInsertSelectMode" => {
+            (Code::BadArguments, &["disable", "enable_even_for_bad_queries", "enable_when_possible", "force_enable"])
+        }
         "DefaultTableEngine" => (
             Code::BadArguments,
             &[

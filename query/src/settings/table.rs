@@ -93,6 +93,7 @@ pub const SETTINGS: &[Setting] = &[
     row("decimal_check_overflow", Bool, "Bool", "1", Works, "Check overflow of decimal arithmetic/comparison operations"),
     row("deduplicate_blocks_in_dependent_materialized_views", Bool, "Bool", "1", Accepted, "Enables or disables the deduplication check for materialized views that receive data from Replicated\\* tables"),
     row("deduplicate_insert", Text, "DeduplicateInsertMode", "enable", Works, "Enables or disables block deduplication of INSERT INTO (for Replicated\\* tables)"),
+    row("deduplicate_insert_select", Text, "DeduplicateInsertSelectMode", "enable_when_possible", Works, "Whether the blocks of an INSERT SELECT are deduplicated: where it has ORDER BY ALL or a token, always, or never"),
     row("default_table_engine", Text, "DefaultTableEngine", "MergeTree", Works, "Default table engine to use when ENGINE is not set in a CREATE statement"),
     row("default_temporary_table_engine", Text, "DefaultTableEngine", "Memory", Accepted, "Same as default_table_engine but for temporary tables"),
     row("describe_compact_output", Bool, "Bool", "0", Works, "If true, include only column names and types into result of DESCRIBE query"),

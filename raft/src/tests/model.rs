@@ -135,7 +135,8 @@ impl Store for Model {
             | Command::DropParts { .. }
             | Command::Rewrite(_)
             | Command::SetAside { .. }
-            | Command::Move(_) => {}
+            | Command::Move(_)
+            | Command::ForgetIds { .. } => {}
         }
         state.applied = Some((at.term, at.index.0));
         Ok(applied)

@@ -95,6 +95,8 @@ impl Shard {
                 out.queued = inner.accept(index, entry.proposed_at.0, moved);
                 out.refused = !out.queued;
             }
+            Command::ForgetIds { table, partition: None } => inner.dedup.clear(index, *table),
+            Command::ForgetIds { table, partition: Some(name) } => inner.dedup.clear_partition(index, *table, name),
             Command::Rewrite(rewrite) => {
                 out.queued = self.rewrite(&mut inner, index, entry, rewrite);
                 out.refused = !out.queued;

@@ -115,6 +115,20 @@ impl Dedup {
         }
     }
 
+    /// Forgets the ids that may be of a partition. The others are numbered anew, since a manifest forgets from the front alone.
+    pub fn clear_partition(&mut self, index: u64, table: TableId, partition: &str) {
+        if self.is_replay(index) {
+            return;
+        }
+        let Some(window) = self.windows.get_mut(&table) else { return };
+        let end = window.end();
+        for e in window.entries.iter().filter(|e| e.id.may_be_in(partition)) {
+            self.last.remove(&(table, e.id));
+            window.first = end;
+        }
+        window.entries.retain(|e| !e.id.may_be_in(partition));
+    }
+
     /// Forgets a table's first ids: `least` and as many as `old` says.
     fn forget(&mut self, table: TableId, old: impl Fn(&IdEntry) -> bool, mut least: u64) {
         let Some(window) = self.windows.get_mut(&table) else { return };
@@ -177,6 +191,7 @@ mod tests {
         Write(IdEntry),
         Flush(u64, i64),
         Clear(u64, TableId),
+        ClearPartition(u64, TableId),
     }
 
     /// Applies steps and answers which requests were stored.
@@ -187,6 +202,7 @@ mod tests {
                 Step::Write(e) => stored.push(d.accept(e)),
                 Step::Flush(index, time) => d.age(index, time),
                 Step::Clear(index, table) => d.clear(index, table),
+                Step::ClearPartition(index, table) => d.clear_partition(index, table, "0"),
             }
         }
         stored
@@ -201,7 +217,8 @@ mod tests {
     }
 
     fn write(table: u32, index: u64, time: i64, id: u64) -> Step {
-        Step::Write(IdEntry { table: TableId(table), index, ordinal: 0, time, id: RequestId(u128::from(id)) })
+        let id = RequestId(u128::from(id)).in_partition(&(id % 9).to_string());
+        Step::Write(IdEntry { table: TableId(table), index, ordinal: 0, time, id })
     }
 
     /// A log with repeats near and far, a quiet table, truncations, and a clock that is set back now and then.
@@ -219,6 +236,7 @@ mod tests {
                 0 => time -= WINDOW_NANOS * 3 / 2,
                 1 => return Step::Clear(index, TableId(1)),
                 2..6 => return Step::Flush(index, time),
+                6 => return Step::ClearPartition(index, TableId(2)),
                 _ => {}
             }
             let table = if random(500) == 0 { 3 } else { 1 + random(2) as u32 };

@@ -72,8 +72,7 @@ pub fn explain(env: &Arc<QueryEnv>, e: &Explain) -> Result<Outcome> {
 
 /// What the text of an EXPLAIN answers.
 pub fn explain_text(env: &Arc<QueryEnv>, text: &str) -> Result<Block> {
-    let statement = crate::sql::parse_statement(text.as_bytes(), Default::default())
-        .map_err(|e| Error::new(e.error_code(), e.to_string()))?;
+    let statement = crate::sql::parse_statement(text.as_bytes(), Default::default())?;
     match statement.kind {
         StatementKind::Explain(e) => match explain(env, &e)? {
             Outcome::Block(block) => Ok(block),

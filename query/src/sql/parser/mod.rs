@@ -117,6 +117,11 @@ pub fn parse_expression(sql: &[u8], options: ParseOptions<'_>) -> Result<Expr, S
     }
 }
 
+/// The same of a text that the catalog keeps or the server has written, with the default limits.
+pub fn expression_of(text: &str) -> olly_types::Result<Expr> {
+    Ok(parse_expression(text.as_bytes(), ParseOptions::default())?)
+}
+
 /// Parses the expression at the start of `sql` and returns the bytes it took: an item of a row of VALUES.
 pub fn parse_expression_prefix(sql: &[u8], options: ParseOptions<'_>) -> Result<(Expr, usize), SyntaxError> {
     let mut p = Parser::new(sql, 0, options);

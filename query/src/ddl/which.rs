@@ -1,0 +1,99 @@
+//! The partitions that a statement names: by the values of their key, or by ID.
+//!
+//! Invariant: what the key's type does not hold exactly names no partition, since rows go by these names.
+
+use super::create::plain;
+use super::keys;
+use super::mutate::wait;
+use crate::bind::Binder;
+use crate::bind::changed::Partition;
+use crate::engine::partition_id_of;
+use crate::exec::QueryEnv;
+use crate::sql::ast;
+use crate::sql::display::format_expr;
+use olly_types::partition::Partitions;
+use olly_types::port::Settle;
+use olly_types::schema::TableSchema;
+use olly_types::{Code, Error, Result, Type, Value};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// The partitions as the store knows them. The caller has not settled the table.
+pub(super) fn which(env: &Arc<QueryEnv>, table: &TableSchema, partition: &ast::Partition) -> Result<Partitions> {
+    Ok(match partition {
+        ast::Partition::All => Partitions::All,
+        ast::Partition::Id(id) => by_id(env, table, &String::from_utf8_lossy(id))?,
+        ast::Partition::Part(name) => Partitions::Part(String::from_utf8_lossy(name).into_owned()),
+        ast::Partition::Expr(e) => {
+            let values: Vec<_> = partition_of(env, table, e)?.into_iter().map(|(_, v, ty)| (v, ty)).collect();
+            Partitions::Named(olly_types::partition::text(&values)?)
+        }
+    })
+}
+
+/// The partition of an ID, which may be a hash of its values: it is sought among those that there are.
+fn by_id(env: &QueryEnv, table: &TableSchema, id: &str) -> Result<Partitions> {
+    if id.is_empty() {
+        return Err(Error::new(Code::InvalidPartitionValue, "Partition id is empty"));
+    }
+    let shown = env.shown_parts(table.id);
+    if shown.is_none() {
+        // Rows in memory have no partition yet.
+        wait(env, env.shared.proposer.settle(table.id, Settle::AllRows))?;
+    }
+    let stored = env.shared.snapshots.parts().into_iter().chain(env.shared.snapshots.detached_parts());
+    let mut names: BTreeSet<String> = stored.filter(|p| p.table == table.id).map(|p| p.partition).collect();
+    names.extend(shown.iter().flatten().map(|p| p.rows.partition.to_string()));
+    for name in names {
+        if partition_id_of(table, &name)? == id {
+            return Ok(Partitions::Named(name));
+        }
+    }
+    Ok(Partitions::None)
+}
+
+/// The values that the rows of a partition have in the columns of its key.
+pub(super) fn partition_of(env: &Arc<QueryEnv>, table: &TableSchema, e: &ast::Expr) -> Result<Partition> {
+    let (given, key) = (fields(e), &table.partition_key);
+    if given.len() != key.len() {
+        let text =
+            format!("Wrong number of fields in the partition expression: {}, must be: {}", given.len(), key.len());
+        return Err(Error::new(Code::InvalidPartitionValue, text));
+    }
+    let mut values = Vec::with_capacity(key.len());
+    for (part, id) in given.iter().zip(key) {
+        let ty = table.column(*id).map(|c| c.ty.clone()).unwrap_or(Type::Nothing);
+        values.push((*id, exactly(env, part, &ty)?, ty));
+    }
+    Ok(values)
+}
+
+/// Values of a partition: `(1, 'a')` are two.
+fn fields(e: &ast::Expr) -> Vec<ast::Expr> {
+    match &e.kind {
+        ast::ExprKind::Literal(ast::Literal::Tuple(items)) => {
+            items.iter().map(|l| plain(ast::ExprKind::Literal(l.clone()))).collect()
+        }
+        _ => keys::parts(e).into_iter().cloned().collect(),
+    }
+}
+
+/// A constant in a type; 69 where it would be cut, wrapped or rounded.
+fn exactly(env: &Arc<QueryEnv>, e: &ast::Expr, ty: &Type) -> Result<Value> {
+    let binder = Binder::new(env, None);
+    let bound = binder.standalone(e, &[])?;
+    let value = bound.as_literal().ok_or_else(|| Error::unsupported("a partition that is no literal"))?;
+    let (from, to) = (bound.ty.base(), ty.base());
+    let own = match binder.member(value.clone(), from, to)? {
+        Some(Value::Null) if !ty.is_nullable() => None,
+        // For IN a time is in its day.
+        Some(own) if from.is_temporal() && to.is_temporal() => {
+            (binder.member(own.clone(), to, from)?.as_ref() == Some(value)).then_some(own)
+        }
+        own => own,
+    };
+    own.ok_or_else(|| {
+        let text = format!("Cannot convert value {}: it cannot be represented as {ty}", format_expr(e));
+        Error::new(Code::ArgumentOutOfBound, text)
+    })
+}

@@ -1,0 +1,116 @@
+//! Ids by which the store knows rows that are sent again (DESIGN D22).
+//!
+//! Invariant: a statement that is sent again makes the same ids, and no two of its own are alike. An id is of the whole block that was
+//! given, never of what one data group gets of it: two INSERTs that differ in one row share none.
+
+use super::complete::Given;
+use crate::exec::QueryEnv;
+use crate::expr::internal;
+use crate::sql::ast;
+use arrow::array::ArrayRef;
+use olly_types::hash::ContentHasher;
+use olly_types::schema::TableSchema;
+use olly_types::{Code, Error, RequestId, Result, TenantId};
+use std::collections::HashMap;
+use std::sync::Arc;
+
+/// Rows that are hashed at a time, so that their canonical bytes take little memory.
+const HASHED_ROWS: usize = 4096;
+
+/// How one statement's blocks are known.
+pub(super) struct Ids {
+    /// Tenants share tables, so an id is of one of them.
+    tenant: TenantId,
+    /// `insert_deduplication_token`; without one, blocks are known by their rows.
+    token: Option<String>,
+    /// How often there was a block of each hash.
+    seen: HashMap<u128, u64>,
+}
+
+/// The identity of a block, of which its pieces get theirs.
+pub(super) struct BlockId {
+    pub hash: u128,
+    /// Where all its rows are in one.
+    pub partition: Option<String>,
+    by_rows: bool,
+}
+
+impl Ids {
+    /// None where each INSERT is stored. `query`: of an INSERT … SELECT.
+    pub fn of(env: &QueryEnv, table: &TableSchema, query: Option<&ast::Query>) -> Result<Option<Ids>> {
+        let token = env.settings.get("insert_deduplication_token").filter(|t| !t.is_empty()).map(str::to_string);
+        let by_rows = match env.settings.get("deduplicate_insert") {
+            Some("disable") => return Ok(None),
+            Some("backward_compatible_choice") => env.settings.bool_or("insert_deduplicate", true)?,
+            _ => true,
+        };
+        let wanted = match table.deduplicates() {
+            Some(false) => false,
+            // Without a window of its own a plain MergeTree table knows only tokens.
+            own => token.is_some() || by_rows && own.unwrap_or(table.engine.is_replicated()),
+        };
+        let possible = query.map_or(Ok(true), |query| is_repeatable(env, query, token.is_some()))?;
+        Ok((wanted && possible).then(|| Ids { tenant: env.session.tenant.tenant, token, seen: HashMap::new() }))
+    }
+
+    /// Of the next block: its rows as they were given, before defaults such as `now()`, sorting and folding.
+    pub fn next(&mut self, given: &Given) -> Result<BlockId> {
+        let mut h = ContentHasher::default();
+        h.field(&self.tenant.0.to_le_bytes());
+        match &self.token {
+            Some(token) => h.field(token.as_bytes()),
+            None => hash_rows(given, &mut h)?,
+        }
+        let number = self.seen.entry(h.finish()).or_default();
+        h.field(&number.to_le_bytes());
+        *number += 1;
+        Ok(BlockId { hash: h.finish(), partition: None, by_rows: self.token.is_none() })
+    }
+}
+
+impl BlockId {
+    /// The id of the `nth` piece that a data group gets. `rows`: which of the block's rows that gets, since a default such as
+    /// `rand()` in the key sends others there each time.
+    pub fn piece(&self, rows: &[u32], nth: usize) -> RequestId {
+        let mut h = ContentHasher::default();
+        h.field(&self.hash.to_le_bytes());
+        h.field(&(nth as u64).to_le_bytes());
+        rows.iter().filter(|_| self.by_rows).for_each(|row| h.update(&row.to_le_bytes()));
+        let id = RequestId(h.finish());
+        self.partition.as_ref().map_or(id, |name| id.in_partition(name))
+    }
+}
+
+/// Whether the rows of a query that is asked again count as the same ones (`deduplicate_insert_select`).
+fn is_repeatable(env: &QueryEnv, query: &ast::Query, has_token: bool) -> Result<bool> {
+    let ordered = matches!(query, ast::Query::Select(s) if matches!(s.order_by, Some(ast::OrderBy::All { .. })));
+    match env.settings.get("deduplicate_insert_select") {
+        Some("disable") => Ok(false),
+        Some("enable_even_for_bad_queries") => Ok(true),
+        Some("force_enable") if !ordered && !has_token => {
+            let text = "Deduplication for INSERT SELECT with non-stable SELECT is not possible: give it ORDER BY ALL, or an insert_deduplication_token";
+            Err(Error::new(Code::DeduplicationIsNotPossible, text))
+        }
+        _ => Ok(ordered || has_token),
+    }
+}
+
+/// Equal values give equal bytes, however their arrays are laid out and in whatever order the columns were named.
+fn hash_rows(given: &Given, h: &mut ContentHasher) -> Result<()> {
+    let mut columns: Vec<_> = given.block.columns.iter().collect();
+    columns.sort_by_key(|(name, ..)| name);
+    for (name, ty, array) in columns {
+        h.field(name.as_bytes());
+        h.field(ty.to_string().as_bytes());
+        let omitted = given.defaults.get(name).filter(|mask| mask.true_count() > 0);
+        for array in [Arc::clone(array)].into_iter().chain(omitted.map(|mask| Arc::new(mask.clone()) as ArrayRef)) {
+            let field = arrow::row::SortField::new(array.data_type().clone());
+            let converter = arrow::row::RowConverter::new(vec![field]).map_err(internal)?;
+            for at in (0..array.len()).step_by(HASHED_ROWS) {
+                let some = array.slice(at, HASHED_ROWS.min(array.len() - at));
+                converter.convert_columns(&[some]).map_err(internal)?.iter().for_each(|row| h.field(row.data()));
+            }
+        }
+    }
+    Ok(())
+}
