@@ -1,41 +1,60 @@
 //! Names of a table's partitions.
 
-use crate::text::{ColumnBuilder, TextOptions, parse_text, to_text};
+use crate::text::{TextOptions, parse_value, to_text};
 use crate::value::{Value, array_of, value_at};
-use crate::{PartId, Result, Type};
+use crate::{Code, Error, PartId, Result, Type};
 
 const NULL: &str = "ᴺᵁᴸᴸ";
+/// Stands in a name before the exact values.
+const EXACTLY: char = '\u{1f}';
 
-/// The values of a partition key as `system.parts.partition` has them: `2030-01-01`, `(203001,'a')`.
+/// The name of the partition that has these values in its key: no other has the same. It is what ClickHouse shows (`2030-01-01`,
+/// `(203001,'a')`); where other values look alike (an hour that comes twice, bytes that are no UTF-8), the values follow exactly.
 pub fn text(values: &[(Value, Type)]) -> Result<String> {
-    let (value, ty) = match values {
+    let (own, key): (Vec<Value>, Vec<Type>) = values.iter().cloned().unzip();
+    let mut name = match values {
         [] => return Ok("tuple()".to_string()),
         [(Value::Null, _)] => return Ok(NULL.to_string()),
-        [(value, ty)] => (value.clone(), ty.clone()),
-        several => (
-            Value::Tuple(several.iter().map(|(v, _)| v.clone()).collect()),
-            Type::tuple(several.iter().map(|(_, t)| t.clone())),
-        ),
+        [(value, ty)] => String::from_utf8_lossy(&printed(value.clone(), ty)?).into_owned(),
+        _ => {
+            String::from_utf8_lossy(&printed(Value::Tuple(own.clone().into()), &Type::tuple(key.clone()))?).into_owned()
+        }
     };
-    let array = to_text(&array_of(&[value], &ty)?, &ty, &TextOptions::default())?;
-    let text = value_at(&array, 0, &Type::String)?;
-    Ok(text.as_bytes().map(|b| String::from_utf8_lossy(b).into_owned()).unwrap_or_default())
+    if name.contains(EXACTLY) || !self::values(&name, &key).is_ok_and(|read| read == values) {
+        name = name.replace(EXACTLY, "\u{fffd}");
+        name.push(EXACTLY);
+        // A character for each byte.
+        name.extend(printed(Value::Tuple(own.into()), &in_utc(&key))?.into_iter().map(char::from));
+    }
+    Ok(name)
+}
+
+/// What `system.parts.partition` has of a name.
+pub fn shown(name: &str) -> &str {
+    name.split_once(EXACTLY).map_or(name, |(shown, _)| shown)
 }
 
 /// The values of which [`text`] made a name, for a key of these types.
 pub fn values(name: &str, key: &[Type]) -> Result<Vec<(Value, Type)>> {
-    let ty = match key {
-        [] => return Ok(Vec::new()),
-        [ty] if ty.is_nullable() && name == NULL => return Ok(vec![(Value::Null, ty.clone())]),
-        [ty] => ty.clone(),
-        several => Type::tuple(several.iter().cloned()),
+    let read = |text: &[u8], ty: &Type| parse_value(text, ty, &TextOptions::default());
+    let all = match (name.split_once(EXACTLY), key) {
+        (Some((_, exact)), _) => read(&exact.chars().map(|c| c as u8).collect::<Vec<_>>(), &in_utc(key))?,
+        (None, []) => return Ok(Vec::new()),
+        (None, [ty]) if ty.is_nullable() && name == NULL => return Ok(vec![(Value::Null, ty.clone())]),
+        (None, [ty]) => return Ok(vec![(read(name.as_bytes(), ty.base())?, ty.clone())]),
+        (None, several) => read(name.as_bytes(), &Type::tuple(several.iter().cloned()))?,
     };
-    let mut column = ColumnBuilder::new(&ty);
-    parse_text(name.as_bytes(), &ty, &TextOptions::default(), &mut column)?;
-    Ok(match value_at(&column.finish()?, 0, &ty)? {
-        Value::Tuple(items) if key.len() > 1 => items.iter().cloned().zip(key.iter().cloned()).collect(),
-        value => vec![(value, ty)],
-    })
+    let Value::Tuple(items) = all else { return Err(Error::new(Code::LogicalError, "a tuple was read as none")) };
+    Ok(items.iter().cloned().zip(key.iter().cloned()).collect())
+}
+
+fn in_utc(key: &[Type]) -> Type {
+    Type::tuple(key.iter().cloned()).with_zones(&|_| None)
+}
+
+fn printed(value: Value, ty: &Type) -> Result<Vec<u8>> {
+    let array = to_text(&array_of(&[value], ty)?, ty, &TextOptions::default())?;
+    Ok(value_at(&array, 0, &Type::String)?.as_bytes().map(<[u8]>::to_vec).unwrap_or_default())
 }
 
 /// What a statement does with whole partitions.
@@ -75,6 +94,24 @@ impl Partitions {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn values_that_look_alike_have_names_of_their_own() {
+        let (time, text_or_null) = (Type::DateTime(Some("Europe/Berlin".into())), Type::nullable(Type::String));
+        for (a, b, ty) in [
+            (Value::UInt(1_603_585_800), Value::UInt(1_603_589_400), time),
+            (Value::bytes([0xfe]), Value::bytes([0xff]), Type::String),
+            (Value::bytes([0xfe, 0]), Value::bytes([0xff, 0]), Type::FixedString(2)),
+            (Value::bytes("\u{1f}"), Value::bytes("\u{fffd}"), Type::String),
+            (Value::Null, Value::bytes(NULL), text_or_null),
+        ] {
+            let name = |value: &Value| text(&[(value.clone(), ty.clone())]).unwrap();
+            assert_eq!(shown(&name(&a)), shown(&name(&b)));
+            for value in [a, b] {
+                assert_eq!(values(&name(&value), std::slice::from_ref(&ty)).unwrap(), [(value, ty.clone())]);
+            }
+        }
+    }
 
     #[test]
     fn partitions_have_clickhouse_names() {

@@ -18,8 +18,7 @@ use std::sync::Arc;
 /// Reads record batches.
 pub struct ArrowReader {
     kind: Kind,
-    /// [`fixed_columns`]
-    fixed: Vec<(String, Type)>,
+    wanted: Wanted,
 }
 
 enum Kind {
@@ -53,15 +52,32 @@ pub(super) fn guarded<T>(decode: impl FnOnce() -> Result<T>) -> Result<T> {
     std::panic::catch_unwind(std::panic::AssertUnwindSafe(decode)).unwrap_or_else(|_| Err(bad("damaged data")))
 }
 
-/// The columns that are IPv6 or wide integers: their bytes are an address or a number there, and no text.
-pub(super) fn fixed_columns(columns: &[(String, Type)]) -> Vec<(String, Type)> {
-    let known = columns.iter().map(|(name, ty)| (name.clone(), ty.base().clone()));
-    known.filter(|(_, ty)| *ty == Type::Ipv6 || ty.is_wide_integer()).collect()
+/// What the table's columns tell of how data is to be taken.
+pub(super) struct Wanted {
+    names: Vec<String>,
+    /// Those that are IPv6 or wide integers: their bytes are an address or a number there, and no text.
+    fixed: Vec<(String, Type)>,
 }
 
-/// Gives these columns their type where they came as bytes.
-pub(super) fn known_columns(block: &mut Option<Block>, fixed: &[(String, Type)]) -> Result<()> {
-    for (name, ty, array) in block.iter_mut().flat_map(|b| &mut b.columns) {
+impl Wanted {
+    pub fn new(columns: &[(String, Type)]) -> Wanted {
+        let known = columns.iter().map(|(name, ty)| (name.clone(), ty.base().clone()));
+        let fixed = known.filter(|(_, ty)| *ty == Type::Ipv6 || ty.is_wide_integer()).collect();
+        Wanted { names: columns.iter().map(|(name, _)| name.clone()).collect(), fixed }
+    }
+
+    pub fn fit(&self, mut block: Block) -> Result<Block> {
+        if self.names.iter().any(|name| name.contains('.')) {
+            super::flatten::flatten(&mut block, &self.names)?;
+        }
+        known_columns(&mut block, &self.fixed)?;
+        Ok(block)
+    }
+}
+
+/// Gives columns their type where they came as bytes.
+fn known_columns(block: &mut Block, fixed: &[(String, Type)]) -> Result<()> {
+    for (name, ty, array) in &mut block.columns {
         let Some((_, known)) = fixed.iter().find(|(n, _)| n == name) else { continue };
         if !matches!(ty.base(), Type::FixedString(_)) || ty.base().carrier() != known.carrier() {
             continue;
@@ -83,13 +99,11 @@ impl ArrowReader {
     /// `columns`: those of the table.
     pub fn new(file: bool, columns: &[(String, Type)]) -> ArrowReader {
         let kind = if file { Kind::File } else { Kind::Begins };
-        ArrowReader { kind, fixed: fixed_columns(columns) }
+        ArrowReader { kind, wanted: Wanted::new(columns) }
     }
 
     pub async fn next(&mut self, input: &mut dyn Input) -> Result<Option<Block>> {
-        let mut block = self.read(input).await?;
-        known_columns(&mut block, &self.fixed)?;
-        Ok(block)
+        self.read(input).await?.map(|block| self.wanted.fit(block)).transpose()
     }
 
     async fn read(&mut self, input: &mut dyn Input) -> Result<Option<Block>> {

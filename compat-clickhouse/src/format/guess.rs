@@ -204,7 +204,7 @@ impl Guess {
             What::Map(inner) => return Type::Map(Arc::new(Type::String), Arc::new(inner.ty(o))),
             What::Tuple(parts) if !parts.is_empty() => {
                 let part = |(name, guess): &(Option<String>, Guess)| (name.as_deref().map(Arc::from), guess.ty(o));
-                return Type::Tuple(parts.iter().map(part).collect());
+                Type::Tuple(parts.iter().map(part).collect())
             }
             What::Nothing | What::String | What::Tuple(_) => Type::String,
             What::Bool => Type::Bool,

@@ -13,6 +13,7 @@ mod csv;
 mod csv_read;
 mod custom;
 mod described;
+mod flatten;
 mod guess;
 mod hash;
 mod header;

@@ -1,6 +1,6 @@
 //! Parquet, read: the footer stands at the end, so a file is held whole, of the query's memory; its rows come batch by batch.
 
-use super::arrow_read::{block, fixed_columns, guarded, known_columns, whole};
+use super::arrow_read::{Wanted, block, guarded, whole};
 use super::parquet_bounds::{bad, check_footer, check_pages};
 use crate::block::Block;
 use crate::input::Input;
@@ -18,7 +18,7 @@ use std::sync::Arc;
 /// Reads record batches.
 pub struct ParquetReader {
     rows: Option<Rows>,
-    fixed: Vec<(String, Type)>,
+    wanted: Wanted,
 }
 
 struct Rows {
@@ -37,7 +37,7 @@ const ROWS: usize = 65_409;
 impl ParquetReader {
     /// `columns`: those of the table.
     pub fn new(columns: &[(String, Type)]) -> ParquetReader {
-        ParquetReader { rows: None, fixed: fixed_columns(columns) }
+        ParquetReader { rows: None, wanted: Wanted::new(columns) }
     }
 
     pub async fn next(&mut self, input: &mut dyn Input) -> Result<Option<Block>> {
@@ -57,12 +57,11 @@ impl ParquetReader {
             }
         };
         let Rows { batches, fields, .. } = rows;
-        let mut block = guarded(|| match batches.next() {
+        let block = guarded(|| match batches.next() {
             None => Ok(None),
             Some(batch) => block(&described(&batch.map_err(bad)?, fields)?).map(Some),
         })?;
-        known_columns(&mut block, &self.fixed)?;
-        Ok(block)
+        block.map(|block| self.wanted.fit(block)).transpose()
     }
 }
 

@@ -4,6 +4,7 @@ use super::catalog::{own_parts, schemas, with_rows};
 use super::{Table, Tables, flag, s, seconds, u, uuid};
 use olly_query::engine::partition_id_of;
 use olly_query::engine::{Came, ShownPart, SystemContext};
+use olly_types::partition::shown;
 use olly_types::schema::TableSchema;
 use olly_types::{Result, TableId, Value};
 use std::collections::{HashMap, HashSet};
@@ -71,7 +72,7 @@ fn parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         let time = |t: Option<olly_types::UnixNanos>| t.map_or(Value::UInt(0), seconds);
         let number = Value::Int(p.id.index.0 as i64);
         let mut row = vec![
-            s(&p.partition),
+            s(shown(&p.partition)),
             s(p.id.to_string()),
             uuid(0),
             s("Wide"),
@@ -87,7 +88,7 @@ fn parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             day(p.max_time),
             time(p.min_time),
             time(p.max_time),
-            s(partition_id_of(t, &p.partition)?),
+            s(partition_id_of(t, &p.partition).unwrap_or_default()),
             u(p.level),
         ];
         row.extend(place(t));
@@ -133,7 +134,7 @@ fn detached_parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>>
     }
     for p in own_parts(cx, &stored).filter(|p| !known.contains(&p.table)) {
         let Some(t) = by_id.get(&p.table) else { continue };
-        let id = partition_id_of(t, &p.partition)?;
+        let id = partition_id_of(t, &p.partition).unwrap_or_default();
         let blocks = (p.id.index.0, p.id.index.0);
         out.push(row(t, (&id, p.id.to_string()), u(p.bytes_on_disk), seconds(p.created_at), blocks, p.level));
     }
@@ -147,7 +148,7 @@ fn parts_columns(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> 
         for p in shown_parts(cx, &t).unwrap_or_default() {
             for (i, c) in t.columns.iter().filter(|c| !c.hidden && c.is_stored()).enumerate() {
                 out.push(vec![
-                    s(&p.rows.partition),
+                    s(shown(&p.rows.partition)),
                     s(p.name()),
                     s(part_type(cx, &t, &p)),
                     flag(true),
@@ -193,7 +194,7 @@ fn shown_row(cx: &SystemContext<'_>, t: &TableSchema, p: &ShownPart) -> Vec<Valu
     let granule = t.setting("index_granularity").and_then(|n| n.parse::<u64>().ok()).unwrap_or(8192).max(1);
     let none = || Value::UInt(0);
     let mut row = vec![
-        s(&p.rows.partition),
+        s(shown(&p.rows.partition)),
         s(p.name()),
         uuid(0),
         s(part_type(cx, t, p)),

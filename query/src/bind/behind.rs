@@ -30,7 +30,7 @@ impl<'a> Binder<'a> {
     }
 
     /// A column as FROM offers it, of this type; `stored` says where its values are.
-    fn offered(&self, c: &ColumnDef, ty: Type, stored: Target) -> SourceColumn {
+    pub(super) fn offered(&self, c: &ColumnDef, ty: Type, stored: Target) -> SourceColumn {
         let target = match (c.default_kind, &c.default) {
             (DefaultKind::Alias, Some(text)) => Target::Alias(text.as_str().into()),
             _ => stored,

@@ -151,6 +151,12 @@ impl Binder<'_> {
             (Type::Array(t), _) if matches!(t.unnamed(), Type::Tuple(_)) && part != "size0" => {
                 call_named("tupleElement", vec![e, Expr::literal(Value::bytes(part), Type::String)], context)
             }
+            (Type::Array(item), _)
+                if super::tuple_or_null::is_tuple_or_null(item) && !matches!(part, "size0" | "null") =>
+            {
+                let item = (**item).clone();
+                self.of_each(e, item, |tuple| self.subcolumn(tuple, part))
+            }
             // Unlike the results of the functions, the subcolumns keep LowCardinality.
             (Type::Map(k, _), "keys") => {
                 let listed = Type::Array(Arc::clone(k));
@@ -192,8 +198,13 @@ impl Binder<'_> {
             Type::Array(item) if matches!(**item, Type::Array(_)) => (**item).clone(),
             ty => return Err(Error::new(Code::UnknownIdentifier, format!("Type {ty} has no subcolumn `size{level}`"))),
         };
-        let body =
-            self.inner_sizes(Expr { kind: ExprKind::Parameter { depth: 0, index: 0 }, ty: item.clone() }, level - 1)?;
+        self.of_each(e, item, |inner| self.inner_sizes(inner, level - 1))
+    }
+
+    /// `arrayMap` over an array of `item`.
+    fn of_each(&self, e: Expr, item: Type, body: impl FnOnce(Expr) -> Result<Expr>) -> Result<Expr> {
+        let context = &self.env.context;
+        let body = body(Expr { kind: ExprKind::Parameter { depth: 0, index: 0 }, ty: item.clone() })?;
         let ty = body.ty.clone();
         let lambda = Expr { kind: ExprKind::Lambda { parameters: vec![item], body: Arc::new(body) }, ty };
         call_named("arrayMap", vec![lambda, e], context)

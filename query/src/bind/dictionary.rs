@@ -286,7 +286,12 @@ impl Binder<'_> {
         let internal = |e: arrow::error::ArrowError| Error::new(Code::LogicalError, format!("a dictionary: {e}"));
         let context = &self.env.context;
         let text = schema.view.as_ref().map(|v| v.query.as_str()).unwrap_or_default();
-        let bound = self.query(&super::view_query(text)?, &Rc::default())?;
+        let mut bound = self.query(&super::view_query(text)?, &Rc::default())?;
+        // By their names where the query has all of these, else by their places.
+        let named = schema.columns.iter().map(|c| bound.columns.iter().find(|given| *given.name == *c.name).cloned());
+        if let Some(named) = named.collect() {
+            bound.columns = named;
+        }
         if bound.columns.len() != schema.columns.len() {
             let (given, wanted) = (bound.columns.len(), schema.columns.len());
             let text = format!("The source of dictionary {} gives {given} columns, not {wanted}", schema.table_ref());

@@ -2,6 +2,7 @@
 
 use super::behind::readable;
 use super::table_function::arguments;
+use super::virtuals::is_virtual;
 use super::{Binder, Outer, Scope, Source, SourceColumn, Target, cast};
 use crate::engine::files::without_braces;
 use crate::exec::TableRows;
@@ -198,7 +199,7 @@ impl Binder<'_> {
             return Err(Error::new(Code::LogicalError, "a table of engine Merge of nothing"));
         };
         // It is none of its own tables.
-        let merged = self.through(schema, || self.merge(f, None, Some(schema.uuid)));
+        let merged = self.through(schema, || self.merge(f, None, Some(schema)));
         let (plan, source) = match merged {
             // No table matches yet.
             Err(e) if e.code == Code::CannotExtractTableStructure => {
@@ -208,23 +209,35 @@ impl Binder<'_> {
             }
             found => found?,
         };
-        let mut scope = Scope::new(Rc::default());
-        scope.sources.push(source);
-        let label = Type::low_cardinality(Type::String);
-        let own = readable(schema).map(|c| (Arc::clone(&c.name), self.env.context.stored_type(&c.ty), true));
-        let virtuals = ["_table", "_database"].map(|name| (Arc::<str>::from(name), label.clone(), false));
-        let (mut exprs, mut columns) = (Vec::new(), Vec::new());
-        for (name, ty, asterisk) in own.chain(virtuals) {
-            let value = match self.column(&[&*name], &mut scope)? {
-                Some(value) => cast(value, &ty, &self.env.context)?,
+        let own = readable(schema).filter_map(|c| {
+            let read = source.columns.iter().find(|own| own.name == c.name).map(|own| own.target.clone());
+            Some(self.offered(
+                c,
+                self.env.context.stored_type(&c.ty),
+                read.or_else(|| Some(Target::Alias(c.default.as_deref()?.into())))?,
+            ))
+        });
+        let mut columns: Vec<SourceColumn> = own.collect();
+        columns.extend(
+            source.columns.into_iter().filter(|c| is_of_table(&c.name) && schema.column_named(&c.name).is_none()),
+        );
+        Ok((plan, Source { alias, name, columns, scan: None, using: Vec::new(), totals: None }))
+    }
+
+    /// A table of a Merge table in the stored columns that this declares.
+    fn as_declared(&self, (plan, mut own): Part, merge: &TableSchema) -> Result<Part> {
+        let mut all = Vec::new();
+        for c in merge.stored_columns() {
+            let ty = self.env.context.stored_type(&c.ty);
+            let value = match own.iter().position(|(name, ..)| *name == c.name) {
+                Some(at) => cast(own.remove(at).1, &ty, &self.env.context)?,
                 None => Expr::literal(Value::default_of(&ty), ty.clone()),
             };
-            let id = self.fresh();
-            exprs.push((Col { id, ty: ty.clone() }, value));
-            columns.push(SourceColumn { name, ty, target: Target::Column(id), asterisk });
+            // CAST keeps the zone that a time has.
+            all.push((Arc::clone(&c.name), super::coerce(value, &ty, &self.env.context)?, true));
         }
-        let plan = Plan::Project { input: plan.into(), exprs };
-        Ok((plan, Source { alias, name, columns, scan: None, using: Vec::new(), totals: None }))
+        all.extend(own.into_iter().filter(|(name, ..)| is_of_table(name)));
+        Ok((plan, all))
     }
 
     /// Binds what stands behind a table.
@@ -242,12 +255,12 @@ impl Binder<'_> {
         bound
     }
 
-    /// `merge([database,] 'regular expression of table names')`, without one of the tables.
+    /// `merge([database,] 'regular expression of table names')`; `of`: the table of engine Merge that it stands for.
     pub(super) fn merge(
         &self,
         f: &ast::FunctionCall,
         alias: Option<String>,
-        without: Option<u128>,
+        of: Option<&TableSchema>,
     ) -> Result<(Plan, Source)> {
         let (database, tables) = match f.args.as_slice() {
             [tables] => (self.env.database.to_string(), tables),
@@ -264,7 +277,7 @@ impl Binder<'_> {
         let pattern = crate::func::re2::to_regex(&pattern).map_err(|e| bad(&e))?;
         let pattern = regex::Regex::new(&pattern).map_err(|e| bad(&e))?;
         let mut tables = self.env.shared.catalog.tables(&database);
-        tables.retain(|t| pattern.is_match(&t.name) && Some(t.uuid) != without);
+        tables.retain(|t| pattern.is_match(&t.name) && of.is_none_or(|own| own.uuid != t.uuid));
         let mut names: Vec<Arc<str>> = tables.iter().map(|t| Arc::clone(&t.name)).collect();
         names.sort_unstable();
         if names.is_empty() {
@@ -282,10 +295,19 @@ impl Binder<'_> {
             };
             let (plan, source) = self.named_table(&name, None)?;
             let (plan, source) = self.filtered(plan, source)?;
-            parts.push(self.part(plan, source, |c| c.asterisk || ["_table", "_database"].contains(&&*c.name))?);
+            let part = self.part(plan, source, |c| c.asterisk || is_of_table(&c.name) || !is_virtual(&c.name))?;
+            parts.push(match of {
+                Some(merge) => self.as_declared(part, merge)?,
+                None => part,
+            });
         }
         self.all_rows_of(parts, alias)
     }
+}
+
+/// The virtual columns that tell which of several tables a row is of.
+fn is_of_table(column: &str) -> bool {
+    matches!(column, "_table" | "_database")
 }
 
 #[cfg(test)]

@@ -217,6 +217,10 @@ impl Binder<'_> {
         let structure = structure.map(|text| crate::ddl::create::structure(self.env, &text)).transpose()?;
         let settings = Rc::clone(&self.settings.borrow());
         let context = SystemContext { session: &self.env.session, settings: &settings, engine: &self.env.shared };
+        let structure = match structure {
+            None if !self.inserted_into.borrow().is_empty() => Some(self.structure_of(&name, &data, &context)?),
+            given => given,
+        };
         let mut held = self.env.memory.reserve(0)?;
         match (self.env.shared.system.read(&name, (&*data, structure), &context, &mut held), described) {
             (Err(e), Some(structure)) if e.code == Code::CannotParseText => self.computed(&structure, &data, alias),

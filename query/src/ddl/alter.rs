@@ -36,30 +36,34 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
         let detached = |t: Arc<TableSchema>| env.shared.snapshots.detached_parts().iter().any(|p| p.table == t.id);
         matches!(command, AlterCommand::ClearColumn { .. }) && find_table(env, database, name).is_ok_and(detached)
     };
-    let materialize_ttl = AlterCommand::MaterializeTtl { partition: None };
-    let (mut rows, definition): (Vec<_>, Vec<_>) = a.commands.iter().partition(|c| of_rows(c) || clears_rows(c));
-    if !definition.is_empty() {
+    let all: Vec<(bool, &AlterCommand)> = a.commands.iter().map(|c| (of_rows(c) || clears_rows(c), c)).collect();
+    // As in ClickHouse: those of one kind that follow each other are done together.
+    for some in all.chunk_by(|a, b| a.0 == b.0) {
+        let commands: Vec<&AlterCommand> = some.iter().map(|(_, command)| *command).collect();
         let before = find_table(env, database, name)?;
-        define(env, database, name, &definition)?;
-        if definition.iter().any(|c| sets_ttl(c))
-            && env.settings.bool_or("materialize_ttl_after_modify", true)?
-            && ttl::all(&before) != ttl::all(&*find_table(env, database, name)?)
-        {
-            rows.push(&materialize_ttl);
+        if some.iter().all(|(of_rows, _)| *of_rows) {
+            change_rows(env, &before, &commands)?;
+            continue;
+        }
+        define(env, database, name, &commands)?;
+        if commands.iter().any(|c| sets_ttl(c)) && env.settings.bool_or("materialize_ttl_after_modify", true)? {
+            let after = find_table(env, database, name)?;
+            if ttl::all(&before) != ttl::all(&after) {
+                change_rows(env, &after, &[&AlterCommand::MaterializeTtl { partition: None }])?;
+            }
         }
     }
-    if rows.is_empty() {
-        return Ok(Outcome::Done);
-    }
-    let table = find_table(env, database, name)?;
-    let (partitions, mutations): (Vec<_>, Vec<_>) = rows.into_iter().partition(|c| partition::is_one(c));
-    // A statement that is refused changes no rows.
-    partitions.iter().try_for_each(|command| partition::check(env, &table, command))?;
-    if !mutations.is_empty() {
-        mutate::commands(env, &table, &mutations, format_alter_command)?;
-    }
-    partitions.iter().try_for_each(|command| partition::command(env, &table, command))?;
     Ok(Outcome::Done)
+}
+
+/// Commands that change rows. Where one is refused, none has changed any.
+fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&AlterCommand]) -> Result<()> {
+    let (partitions, mutations): (Vec<_>, Vec<_>) = commands.iter().copied().partition(|c| partition::is_one(c));
+    partitions.iter().try_for_each(|command| partition::check(env, table, command))?;
+    if !mutations.is_empty() {
+        mutate::commands(env, table, &mutations, format_alter_command)?;
+    }
+    partitions.iter().try_for_each(|command| partition::command(env, table, command))
 }
 
 /// Whether a command changes rows, not the definition.

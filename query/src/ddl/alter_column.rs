@@ -50,6 +50,15 @@ pub(crate) fn identifies_rows(t: &TableSchema, column: &ColumnDef) -> bool {
     in_key(t, column) || marks.any(|own| *own == column.name)
 }
 
+/// Whether an Enum has all members of another, by name and number.
+fn keeps_members(old: &Type, new: &Type) -> bool {
+    match (old, new) {
+        (Type::Enum8(old), Type::Enum8(new)) => old.iter().all(|member| new.contains(member)),
+        (Type::Enum16(old), Type::Enum16(new)) => old.iter().all(|member| new.contains(member)),
+        _ => true,
+    }
+}
+
 fn forbidden(what: &str, name: &str) -> Error {
     let text = format!("Trying to ALTER {what} key {name} column which is a part of key expression");
     Error::new(Code::AlterOfColumnIsForbidden, text)
@@ -267,7 +276,9 @@ impl<'a> Columns<'a> {
             // More members of an Enum, which an expression may know by their names.
             let read =
                 t.columns.iter().any(|c| c.hidden && c.default.as_deref().is_some_and(|text| reads(text, &old.name)));
-            if old.ty.is_stored_as(&next.ty) && !read {
+            // Partitions are known by the names of members.
+            let renames = t.partition_key.contains(&old.id) && !keeps_members(&old.ty, &next.ty);
+            if old.ty.is_stored_as(&next.ty) && !read && !renames {
                 *at(t, i)? = next;
                 return Ok(());
             }
@@ -296,7 +307,9 @@ impl<'a> Columns<'a> {
         let undone = match has_rows.then(|| self.convertible(&old, &next.ty)) {
             Some(Err(_)) if self.takes_back(&old, &next.ty) => true,
             Some(Err(e)) => return Err(e),
-            _ => false,
+            Some(Ok(())) => false,
+            // Of several types in one statement the last counts.
+            None => old.former.is_some(),
         };
         let mut former = ColumnDef { hidden: true, undone, role: None, codec: None, ttl: None, ..old };
         if filled {

@@ -63,13 +63,16 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
     for (a, id) in made.attributes.iter().zip(1..) {
         columns.push(ColumnDef::plain(id, &a.name.value, Type::parse(&a.data_type.text)?));
     }
+    // As in ClickHouse the key comes first, and then the range.
+    let first: Vec<&ast::Ident> =
+        made.primary_key.iter().chain(made.range.iter().flat_map(|(least, most)| [least, most])).collect();
+    columns.sort_by_key(|c| first.iter().position(|k| *k.value == *c.name).unwrap_or(usize::MAX));
     super::columns::check(&columns)?;
     let has = |name: &ast::Ident| made.attributes.iter().any(|a| a.name.value == name.value);
     if made.primary_key.is_empty() {
         return Err(wrong("Primary key for dictionary is not specified"));
     }
-    let range = made.range.iter().flat_map(|(least, most)| [least, most]);
-    if let Some(unknown) = made.primary_key.iter().chain(range).find(|k| !has(k)) {
+    if let Some(unknown) = first.iter().find(|k| !has(k)) {
         return Err(wrong(format!("Unknown key attribute '{}'", unknown.value)));
     }
     let query = source(env, &made, &database)?;
@@ -230,11 +233,17 @@ fn statement(d: ast::CreateDictionary) -> ast::Statement {
     ast::Statement { kind, outfile: None, format: None, settings: Vec::new(), span: ast::Span::default() }
 }
 
-/// The statement that has made a dictionary.
+/// The statement that has made a dictionary, with the attributes in the order of its columns.
 ///
 /// # Errors
 /// 49 where the catalog holds none.
 pub fn definition(t: &TableSchema) -> Result<ast::CreateDictionary> {
+    let mut d = as_written(t)?;
+    d.attributes.sort_by_key(|a| t.columns.iter().position(|c| *c.name == *a.name.value));
+    Ok(d)
+}
+
+fn as_written(t: &TableSchema) -> Result<ast::CreateDictionary> {
     let text = t.engine_arguments.as_deref().unwrap_or_default();
     match parse_statement(text.as_bytes(), ParseOptions::default()).map(|s| s.kind) {
         Ok(StatementKind::CreateDictionary(d)) => Ok(*d),
@@ -244,7 +253,7 @@ pub fn definition(t: &TableSchema) -> Result<ast::CreateDictionary> {
 
 /// The statement as SHOW CREATE prints it, or on one line.
 pub(super) fn text(t: &TableSchema, multiline: bool) -> String {
-    let Ok(mut d) = definition(t) else { return String::new() };
+    let Ok(mut d) = as_written(t) else { return String::new() };
     d.name = ast::TableName { database: Some(ast::Ident::new(&*t.database)), name: ast::Ident::new(&*t.name) };
     format_statement(&statement(d), multiline)
 }

@@ -7,16 +7,14 @@
 //! came between them; a query with FINAL answers the same before and after.
 
 use super::mutate::{Meant, wait};
-use crate::bind::cast;
 use crate::bind::changed::Partition;
 use crate::engine::execute::server_env;
 use crate::engine::{Engine, Settings, Shared};
 use crate::exec::QueryEnv;
-use crate::expr::Expr;
 use olly_types::partition::{self, Partitions};
 use olly_types::port::{PartInfo, Settle};
 use olly_types::schema::TableSchema;
-use olly_types::{Code, Error, Result, TableId, TenantId, Type, UnixNanos, Value, limits};
+use olly_types::{Code, Error, Result, TableId, TenantId, Type, UnixNanos, limits};
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
@@ -195,7 +193,7 @@ fn fold(env: &Arc<QueryEnv>, key: &Key) -> Result<u64> {
     let _settled = wait(env, env.shared.proposer.settle(table.id, Settle::Parts))?;
     let rows: u64 = parts_of(&env.shared, table.id).filter(|p| p.partition == key.partition).map(|p| p.rows).sum();
     // The values leave the other partitions unread; it is the text that says which parts are meant.
-    let values = values_of(env, &table, &key.partition).unwrap_or_default();
+    let values = values_of(&table, &key.partition).unwrap_or_default();
     let meant = Meant { values, by_id: Some(Partitions::Named(key.partition.clone())) };
     let gone = super::optimize::fold(env, &table, &meant, None)?;
     let gone = gone.ok_or_else(|| Error::retry(Code::Aborted, "Parts of the table were dropped meanwhile"))?;
@@ -204,27 +202,14 @@ fn fold(env: &Arc<QueryEnv>, key: &Key) -> Result<u64> {
 }
 
 /// The values of the partition key that have this text; None where no condition finds their rows.
-fn values_of(env: &QueryEnv, table: &TableSchema, text: &str) -> Option<Partition> {
+fn values_of(table: &TableSchema, text: &str) -> Option<Partition> {
     let types: Vec<Type> =
         table.partition_key.iter().map(|id| Some(table.column(*id)?.ty.clone())).collect::<Option<_>>()?;
-    let read =
-        |ty: &Type| cast(Expr::literal(Value::bytes(text), Type::String), ty, &env.context).ok()?.as_literal().cloned();
-    let values = match types.as_slice() {
-        [ty] => vec![read(ty)?],
-        several => match read(&Type::tuple(several.iter().cloned()))? {
-            Value::Tuple(values) => values.to_vec(),
-            _ => return None,
-        },
-    };
-    let typed: Vec<(Value, Type)> = values.into_iter().zip(types).collect();
-    // NULL and NaN equal nothing, and bytes that are no UTF-8 are lost in the text.
-    let lost = text.contains(char::REPLACEMENT_CHARACTER);
-    if lost
-        || typed.iter().any(|(_, ty)| ty.is_nullable() || ty.base().is_float())
-        || partition::text(&typed).ok()? != text
-    {
+    // NULL and NaN equal nothing.
+    if types.iter().any(|ty| ty.is_nullable() || ty.base().is_float()) {
         return None;
     }
+    let typed = partition::values(text, &types).ok()?;
     Some(table.partition_key.iter().zip(typed).map(|(id, (value, ty))| (*id, value, ty)).collect())
 }
 

@@ -33,8 +33,9 @@ pub(super) fn which(env: &Arc<QueryEnv>, table: &TableSchema, partition: &ast::P
 
 /// The partition of an ID, which may be a hash of its values: it is sought among those that there are.
 fn by_id(env: &QueryEnv, table: &TableSchema, id: &str) -> Result<Partitions> {
-    if id.is_empty() {
-        return Err(Error::new(Code::InvalidPartitionValue, "Partition id is empty"));
+    if id.is_empty() || !id.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-') {
+        let text = format!("Invalid partition format: '{id}'. An ID is what system.parts has in partition_id");
+        return Err(Error::new(Code::InvalidPartitionValue, text));
     }
     let shown = env.shown_parts(table.id);
     if shown.is_none() {
@@ -44,12 +45,8 @@ fn by_id(env: &QueryEnv, table: &TableSchema, id: &str) -> Result<Partitions> {
     let stored = env.shared.snapshots.parts().into_iter().chain(env.shared.snapshots.detached_parts());
     let mut names: BTreeSet<String> = stored.filter(|p| p.table == table.id).map(|p| p.partition).collect();
     names.extend(shown.iter().flatten().map(|p| p.rows.partition.to_string()));
-    for name in names {
-        if partition_id_of(table, &name)? == id {
-            return Ok(Partitions::Named(name));
-        }
-    }
-    Ok(Partitions::None)
+    let found = names.into_iter().find(|name| partition_id_of(table, name).is_ok_and(|own| own == id));
+    Ok(found.map_or(Partitions::None, Partitions::Named))
 }
 
 /// The values that the rows of a partition have in the columns of its key.

@@ -105,6 +105,17 @@ impl QueryEnv {
     pub fn as_of_server(&self) -> Result<QueryEnv> {
         Ok(QueryEnv { context: self.context.as_of_server()?, ..self.beside() })
     }
+    /// The same query with `max_threads` 1.
+    pub fn on_one_thread(&self) -> Result<QueryEnv> {
+        let mut env = QueryEnv {
+            external: self.external.clone(),
+            scalars: self.scalars.clone(),
+            parameters: self.parameters.clone(),
+            ..self.beside()
+        };
+        env.settings.set("max_threads", "1")?;
+        Ok(env)
+    }
     /// The same surroundings with one more table that came with the query.
     pub fn with_external(&self, name: &str, rows: Block) -> QueryEnv {
         let mut external = self.external.clone();

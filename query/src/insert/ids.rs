@@ -11,7 +11,7 @@ use arrow::array::ArrayRef;
 use olly_types::hash::ContentHasher;
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, RequestId, Result, TenantId};
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
 /// Rows that are hashed at a time, so that their canonical bytes take little memory.
@@ -21,8 +21,12 @@ const HASHED_ROWS: usize = 4096;
 pub(super) struct Ids {
     /// Tenants share tables, so an id is of one of them.
     tenant: TenantId,
-    /// `insert_deduplication_token`; without one, blocks are known by their rows.
+    /// `insert_deduplication_token`
     token: Option<String>,
+    /// A token's rows may come in another order when they are asked for again.
+    unordered: bool,
+    /// Blocks are known by their rows, beside the token if there is one.
+    by_rows: bool,
     /// How often there was a block of each hash.
     seen: HashMap<u128, u64>,
 }
@@ -30,8 +34,8 @@ pub(super) struct Ids {
 /// The identity of a block, of which its pieces get theirs.
 pub(super) struct BlockId {
     pub hash: u128,
-    /// Where all its rows are in one.
-    pub partition: Option<String>,
+    /// The names of the partitions that it has rows of.
+    pub partitions: BTreeSet<String>,
     by_rows: bool,
 }
 
@@ -50,21 +54,34 @@ impl Ids {
             own => token.is_some() || by_rows && own.unwrap_or(table.engine.is_replicated()),
         };
         let possible = query.map_or(Ok(true), |query| is_repeatable(env, query, token.is_some()))?;
-        Ok((wanted && possible).then(|| Ids { tenant: env.session.tenant.tenant, token, seen: HashMap::new() }))
+        let (tenant, unordered) = (env.session.tenant.tenant, query.is_some_and(|q| !is_ordered(q)));
+        Ok((wanted && possible).then(|| Ids {
+            tenant,
+            unordered,
+            by_rows: token.is_none(),
+            token,
+            seen: HashMap::new(),
+        }))
+    }
+
+    /// The statement has several blocks. Where the order of its rows is open, a block's number does not tell which it has: to
+    /// take it for one that is stored would lose them.
+    pub fn are_several(&mut self) {
+        self.by_rows |= self.unordered;
     }
 
     /// Of the next block: its rows as they were given, before defaults such as `now()`, sorting and folding.
     pub fn next(&mut self, given: &Given) -> Result<BlockId> {
         let mut h = ContentHasher::default();
         h.field(&self.tenant.0.to_le_bytes());
-        match &self.token {
-            Some(token) => h.field(token.as_bytes()),
-            None => hash_rows(given, &mut h)?,
+        h.field(self.token.as_deref().unwrap_or_default().as_bytes());
+        if self.by_rows {
+            hash_rows(given, &mut h)?;
         }
         let number = self.seen.entry(h.finish()).or_default();
         h.field(&number.to_le_bytes());
         *number += 1;
-        Ok(BlockId { hash: h.finish(), partition: None, by_rows: self.token.is_none() })
+        Ok(BlockId { hash: h.finish(), partitions: BTreeSet::new(), by_rows: self.by_rows })
     }
 }
 
@@ -76,14 +93,19 @@ impl BlockId {
         h.field(&self.hash.to_le_bytes());
         h.field(&(nth as u64).to_le_bytes());
         rows.iter().filter(|_| self.by_rows).for_each(|row| h.update(&row.to_le_bytes()));
+        self.partitions.iter().for_each(|name| h.field(name.as_bytes()));
         let id = RequestId(h.finish());
-        self.partition.as_ref().map_or(id, |name| id.in_partition(name))
+        self.partitions.first().filter(|_| self.partitions.len() == 1).map_or(id, |only| id.in_partition(only))
     }
+}
+
+fn is_ordered(query: &ast::Query) -> bool {
+    matches!(query, ast::Query::Select(s) if matches!(s.order_by, Some(ast::OrderBy::All { .. })))
 }
 
 /// Whether the rows of a query that is asked again count as the same ones (`deduplicate_insert_select`).
 fn is_repeatable(env: &QueryEnv, query: &ast::Query, has_token: bool) -> Result<bool> {
-    let ordered = matches!(query, ast::Query::Select(s) if matches!(s.order_by, Some(ast::OrderBy::All { .. })));
+    let ordered = is_ordered(query);
     match env.settings.get("deduplicate_insert_select") {
         Some("disable") => Ok(false),
         Some("enable_even_for_bad_queries") => Ok(true),

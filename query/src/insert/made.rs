@@ -2,15 +2,16 @@
 
 use crate::engine::{Came, partition_id};
 use crate::exec::QueryEnv;
-use arrow::array::{ArrayRef, AsArray};
+use arrow::array::{ArrayRef, AsArray, UInt64Array};
 use arrow::datatypes::UInt64Type;
 use arrow::row::{RowConverter, SortField};
 use olly_types::batch::{Batch, to_carrier};
 use olly_types::port::{WriteBlock, Written};
 use olly_types::schema::TableSchema;
 use olly_types::value::value_at;
-use olly_types::{Code, Error, Result, TableId, Type};
-use std::collections::HashMap;
+use olly_types::{Code, ColumnId, Error, Result, TableId, Type};
+use std::collections::{BTreeSet, HashMap};
+use std::sync::Arc;
 
 /// Of larger blocks nobody asks.
 const MOST: usize = 65_536;
@@ -62,9 +63,25 @@ pub(super) fn note(env: &QueryEnv, made: Made, written: &[Written]) {
     }
 }
 
+fn unknown() -> Error {
+    Error::new(Code::LogicalError, "partitions that are not known")
+}
+
+/// The names of the partitions of complete rows.
+pub(super) fn partition_names(
+    table: &TableSchema,
+    rows: usize,
+    columns: &[(ColumnId, ArrayRef)],
+) -> Result<BTreeSet<String>> {
+    let key = |id: &ColumnId| {
+        Some((Arc::clone(&columns.iter().find(|(own, _)| own == id)?.1), table.column(*id)?.ty.clone()))
+    };
+    let keys = table.partition_key.iter().map(key).collect::<Option<Vec<_>>>().ok_or_else(unknown)?;
+    Ok(by_keys(&keys, rows, None)?.iter().map(|came| came.partition.to_string()).collect())
+}
+
 /// The partitions of a block's rows, in the order of their first rows.
 fn partitions(table: &TableSchema, batch: &Batch) -> Result<Vec<Came>> {
-    let unknown = || Error::new(Code::LogicalError, "partitions that are not known");
     if batch.rows >= MOST {
         return Err(unknown());
     }
@@ -78,7 +95,11 @@ fn partitions(table: &TableSchema, batch: &Batch) -> Result<Vec<Came>> {
         .as_ref()
         .map(|fold| to_carrier(&batch.column(fold.arrival).ok_or_else(unknown)?.array, &Type::UInt64));
     let arrivals = arrivals.transpose()?;
-    let arrivals = arrivals.as_ref().and_then(|a| a.as_primitive_opt::<UInt64Type>());
+    by_keys(&keys, batch.rows, arrivals.as_ref().and_then(|a| a.as_primitive_opt::<UInt64Type>()))
+}
+
+/// The same of the columns of the partition key.
+fn by_keys(keys: &[(ArrayRef, Type)], count: usize, arrivals: Option<&UInt64Array>) -> Result<Vec<Came>> {
     let came = |row: usize, rows: usize, arrival: Option<u64>| -> Result<Came> {
         let values = keys.iter().map(|(array, ty)| Ok((value_at(array, row, ty)?, ty.clone())));
         let values = values.collect::<Result<Vec<_>>>()?;
@@ -86,14 +107,14 @@ fn partitions(table: &TableSchema, batch: &Batch) -> Result<Vec<Came>> {
         Ok(Came { partition, partition_id: partition_id(&values).into(), rows: rows as u64, arrival })
     };
     if keys.is_empty() {
-        return Ok(vec![came(0, batch.rows, arrivals.and_then(arrow::compute::min))?]);
+        return Ok(vec![came(0, count, arrivals.and_then(arrow::compute::min))?]);
     }
     let internal = |e| Error::new(Code::LogicalError, format!("insert: {e}"));
     let fields = keys.iter().map(|(a, _)| SortField::new(a.data_type().clone())).collect();
     let arrays: Vec<ArrayRef> = keys.iter().map(|(a, _)| ArrayRef::clone(a)).collect();
     let rows = RowConverter::new(fields).and_then(|c| c.convert_columns(&arrays)).map_err(internal)?;
     let (mut all, mut places) = (Vec::<Came>::new(), HashMap::new());
-    for row in 0..batch.rows {
+    for row in 0..count {
         let place = *places.entry(rows.row(row).data()).or_insert(all.len());
         let arrival = arrivals.and_then(|a| a.values().get(row).copied());
         match all.get_mut(place) {

@@ -6,7 +6,7 @@ use super::routing::routing_hashes;
 use crate::engine::{Block, BlockSink};
 use crate::exec::{QueryEnv, TableRows};
 use crate::sql::ast;
-use arrow::array::{Array, ArrayRef, AsArray, StructArray, UInt32Array, make_comparator};
+use arrow::array::{Array, ArrayRef, AsArray, StructArray, UInt32Array};
 use arrow::row::{RowConverter, SortField};
 use async_trait::async_trait;
 use olly_types::batch::{Batch, BatchColumn, dictionary_of, to_stored, value_bytes};
@@ -14,7 +14,6 @@ use olly_types::command::Section;
 use olly_types::hash::hash64;
 use olly_types::port::{Patience, WriteBlock};
 use olly_types::schema::{Engine, TableSchema};
-use olly_types::value::value_at;
 use olly_types::{Code, ColumnId, Error, GroupId, Result, TenantId, Type, limits, route};
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
@@ -274,20 +273,6 @@ pub(super) fn check_partitions(env: &QueryEnv, schema: &TableSchema, columns: &[
     Ok(())
 }
 
-/// The name of the partition of some rows, at least one, where they are all in the same.
-fn only_partition(schema: &TableSchema, columns: &[(ColumnId, ArrayRef)]) -> Result<Option<String>> {
-    let mut values = Vec::with_capacity(schema.partition_key.len());
-    for (id, array) in schema.partition_key.iter().filter_map(|id| columns.iter().find(|(own, _)| own == id)) {
-        let same = make_comparator(array, array, Default::default()).map_err(internal)?;
-        if (1..array.len()).any(|row| same(0, row).is_ne()) {
-            return Ok(None);
-        }
-        let ty = type_of(schema, *id)?;
-        values.push((value_at(array, 0, &ty)?, ty));
-    }
-    olly_types::partition::text(&values).map(Some)
-}
-
 /// Whether blocks are folded as merges would fold them.
 fn env_folds(env: &QueryEnv) -> Result<bool> {
     env.settings.bool_or("optimize_on_insert", true)
@@ -378,7 +363,7 @@ impl Writer {
                 arrival: super::arrival::numbers(self.env.shared.clock.now(), given),
             };
             if let Some(id) = &mut id {
-                id.partition = only_partition(&schema, &columns)?;
+                id.partitions = super::made::partition_names(&schema, rows, &columns)?;
             }
             let blocks = blocks_of(&schema, rows, &columns, id.as_ref(), place)?;
             drop(columns);
@@ -440,9 +425,17 @@ impl Writer {
     pub fn written(&self) -> (u64, u64) {
         (self.rows, self.bytes)
     }
+    /// Whether its blocks are known when they come again.
+    pub(super) fn deduplicates(&self) -> bool {
+        self.ids.is_some()
+    }
+    /// More blocks may follow the next.
+    pub(super) fn goes_on(&mut self) {
+        self.ids.iter_mut().for_each(Ids::are_several);
+    }
     /// Rows of an INSERT … SELECT that are written at a time.
     pub(super) fn gathered_rows(&self) -> usize {
-        let whole = self.spread == Spread::Whole || self.completer.schema.fold.is_some();
+        let whole = self.spread == Spread::Whole || self.completer.schema.fold.is_some() || self.ids.is_some();
         if whole { GATHER_ROWS } else { 65_536 }
     }
 }

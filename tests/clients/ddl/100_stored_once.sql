@@ -52,3 +52,12 @@ INSERT INTO asked SETTINGS deduplicate_insert_select = 'enable_even_for_bad_quer
 INSERT INTO asked SETTINGS deduplicate_insert_select = 'enable_even_for_bad_queries' SELECT 5;
 INSERT INTO asked SETTINGS deduplicate_insert_select = 'other' SELECT 6;
 SELECT k, count() FROM asked GROUP BY k ORDER BY k;
+
+CREATE TABLE prefixes (k UInt64) ENGINE = MergeTree ORDER BY k SETTINGS non_replicated_deduplication_window = 100;
+INSERT INTO prefixes SELECT number FROM numbers(70000) ORDER BY ALL;
+INSERT INTO prefixes SELECT number FROM numbers(140000) ORDER BY ALL;
+SELECT count() FROM prefixes;
+INSERT INTO days SETTINGS insert_deduplication_token = 'y' VALUES (6, 1), (7, 1);
+INSERT INTO days SETTINGS insert_deduplication_token = 'y' VALUES (8, 1), (9, 1);
+INSERT INTO days SETTINGS insert_deduplication_token = 'y' VALUES (8, 1), (9, 1);
+SELECT * FROM days WHERE p > 5 ORDER BY ALL;

@@ -62,3 +62,17 @@ SELECT CAST(a, 'Tuple(y Int8, x Int8)'), CAST(a, 'Tuple(p Int8, q Int8)'), CAST(
 SELECT CAST(a, 'Tuple(z String)') FROM pairs;
 INSERT INTO pairs SELECT b, a FROM pairs;
 SELECT * FROM pairs ORDER BY ALL;
+
+-- Values that are shown alike.
+CREATE TABLE alike (t DateTime('Europe/Berlin'), s String) ENGINE = MergeTree PARTITION BY (t, s) ORDER BY s;
+INSERT INTO alike VALUES (1603585800, 'a'), (1603589400, 'a'), (1603585800, '\xfe'), (1603585800, '\xff');
+ALTER TABLE alike DROP PARTITION (1603589400, 'a');
+ALTER TABLE alike DROP PARTITION (1603585800, '\xff');
+SELECT toUInt32(t), hex(s) FROM alike ORDER BY ALL;
+
+CREATE TABLE in_order (k Int32, x Int32, s String) ENGINE = MergeTree ORDER BY k;
+INSERT INTO in_order VALUES (1, 3000, '1'), (2, 0, 'x');
+ALTER TABLE in_order UPDATE x = x / 10 WHERE 1, MODIFY COLUMN x Int8, MODIFY COLUMN x Int16;
+ALTER TABLE in_order DELETE WHERE k = 2, MODIFY COLUMN s Int32;
+ALTER TABLE in_order UPDATE s = x + 1 WHERE 1, RENAME COLUMN s TO c;
+SELECT * FROM in_order;
