@@ -24,6 +24,17 @@ def test_what_was_written_is_read_back(db, name):
     assert db.rows(f"SELECT _file, count() FROM file('{path}', '{fmt}', 'n UInt64, s String, f Nullable(Float64)') GROUP BY _file") == [[name, 5]]
 
 
+@pytest.mark.parametrize("fmt, data, select, stored", [
+    ("JSONEachRow", '{"a":1,"s":1.10}', "*", ["1.10", 1]), ("JSONEachRow", '{"s":1.10}', "*", ["1.10", 7]), ("JSONEachRow", '{"x":1,"y":2}', "*", ["", 7]),
+    ("CSV", "1.10,2", "*", ["1.10", 2]), ("JSONEachRow", '{"y":1,"x":1.10}', "x, y", ["1.10", 1])])
+def test_a_file_is_read_as_the_columns_that_it_fills(db, fmt, data, select, stored):
+    """As chDB 26.9 stores them."""
+    db.query("CREATE OR REPLACE TABLE filled (s String, a Int32 DEFAULT 7) ENGINE = Memory")
+    db.query(f"INSERT INTO FUNCTION file('filled.raw', 'RawBLOB') SELECT '{data}'", engine_file_truncate_on_insert=1)
+    db.query(f"INSERT INTO filled SELECT {select} FROM file('filled.raw', {fmt})")
+    assert db.rows("SELECT * FROM filled") == [stored]
+
+
 def test_a_pattern_reads_many_files(db):
     for number in range(3):
         db.query(f"INSERT INTO FUNCTION file('many_{number}.csv', 'CSV', 'x UInt8') VALUES ({number}), ({number + 10})", engine_file_truncate_on_insert=1)

@@ -280,6 +280,14 @@ def test_parquet_in_row_groups_and_compressions(db):
             db.query("INSERT INTO t FORMAT Parquet", body=broken)
 
 
+@pytest.mark.parametrize("name", ["Parquet", "Arrow", "ArrowStream"])
+def test_structs_fill_the_columns_of_their_fields(db, name):
+    sql = "SELECT 1 AS id, CAST([('boom', 5, 0)], 'Array(Tuple(Name String, Ts UInt32, Other UInt8))') AS Events, CAST((1, 2), 'Tuple(x Int32, y Int32)') AS t"
+    db.query("CREATE OR REPLACE TABLE t (id UInt8, Events Nested(Name String, Ts UInt32), `t.y` Int32) ENGINE = Memory")
+    db.query(f"INSERT INTO t FORMAT {name}", body=db.raw(sql, fmt=name))
+    assert db.query("SELECT * FROM t") == "1\t['boom']\t[5]\t2\n"
+
+
 @pytest.mark.parametrize("case", DATA)
 def test_table_function(client, peer, case):
     name, data = case.split("|", 1)

@@ -231,6 +231,20 @@ def test_a_dropped_partition_can_be_loaded_again_after_a_kill(own):
         assert server.query("SELECT * FROM t ORDER BY p") == "1\n2\n"
 
 
+def test_an_insert_select_that_failed_is_completed_by_its_token(own):
+    server = own().start()
+    for table in "st":
+        server.query(f"CREATE TABLE {table} (x UInt64) ENGINE = MergeTree ORDER BY x")
+    server.query("INSERT INTO s SELECT number FROM numbers(2500000)")
+    server.query("OPTIMIZE TABLE s FINAL")
+    copy = "INSERT INTO t SETTINGS insert_deduplication_token = 'a' SELECT x FROM s"
+    with pytest.raises(QueryError, match="throwIf"):
+        server.query(copy + " WHERE NOT throwIf(x = 2499990)")
+    server.query(copy)
+    # Merges of the source meanwhile may make rows come twice, but none may be missing.
+    assert server.query("SELECT uniqExact(x) FROM t") == "2500000\n"
+
+
 def test_a_type_that_values_do_not_have_can_be_taken_back(own):
     server = own().start()
     for sql in ("CREATE TABLE t (k UInt8, a String) ENGINE = MergeTree PARTITION BY k ORDER BY k", "INSERT INTO t VALUES (1, 'x'), (2, '20')",

@@ -8,8 +8,9 @@ const NULL: &str = "ᴺᵁᴸᴸ";
 /// Stands in a name before the exact values.
 const EXACTLY: char = '\u{1f}';
 
-/// The name of the partition that has these values in its key: no other has the same. It is what ClickHouse shows (`2030-01-01`,
-/// `(203001,'a')`); where other values look alike (an hour that comes twice, bytes that are no UTF-8), the values follow exactly.
+/// The name of the partition that has these values in its key, as [`value_at`] gives them: no other has the same. It is what
+/// ClickHouse shows (`2030-01-01`, `(203001,'a')`); where other values look alike (an hour that comes twice, bytes that are no UTF-8),
+/// the values follow exactly.
 pub fn text(values: &[(Value, Type)]) -> Result<String> {
     let (own, key): (Vec<Value>, Vec<Type>) = values.iter().cloned().unzip();
     let mut name = match values {

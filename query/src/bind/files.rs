@@ -107,7 +107,7 @@ impl Binder<'_> {
             let system = &self.env.shared.system;
             let wanted = match &columns {
                 Some(columns) => columns,
-                None => columns.insert(self.structure_of(&file.format, &data, &context)?),
+                None => columns.insert(system.describe(&file.format, &data, &context)?),
             };
             let mut block = system.read(&file.format, (&data, Some(wanted.clone())), &context, &mut held)?;
             self.as_wanted(&mut block, wanted)?;
@@ -147,18 +147,6 @@ impl Binder<'_> {
 }
 
 impl Binder<'_> {
-    /// The columns of data that has no structure given: see [`Binder::inserted_into`].
-    pub(super) fn structure_of(
-        &self,
-        format: &str,
-        data: &[u8],
-        context: &SystemContext<'_>,
-    ) -> Result<Vec<(String, Type)>> {
-        let (own, wanted) = (self.env.shared.system.describe(format, data, context)?, self.inserted_into.borrow());
-        let same = own.len() == wanted.len() && wanted.iter().all(|(name, _)| own.iter().any(|(n, _)| n == name));
-        Ok(if same { wanted.clone() } else { own })
-    }
-
     /// Formats with types of their own may have others than those that are asked for.
     fn as_wanted(&self, block: &mut Block, wanted: &[(String, Type)]) -> Result<()> {
         for ((_, ty, array), (_, wanted)) in block.columns.iter_mut().zip(wanted) {

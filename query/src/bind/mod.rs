@@ -123,8 +123,6 @@ pub struct Binder<'a> {
     /// Of tables on several shards the one that is read alone, and how many there were.
     shard: Cell<Option<usize>>,
     shards: Cell<usize>,
-    /// The columns of an INSERT whose query is `SELECT *`: data without a structure that has just these is read as them.
-    pub inserted_into: RefCell<Vec<(String, Type)>>,
     /// Tables read, for EXPLAIN ESTIMATE and the query log.
     pub scans: RefCell<Vec<Rc<RefCell<Scan>>>>,
 }
@@ -156,7 +154,6 @@ impl<'a> Binder<'a> {
             shards: Cell::new(1),
             members: Cell::new(false),
             unmade: Cell::new(false),
-            inserted_into: RefCell::default(),
             scans: RefCell::default(),
         }
     }

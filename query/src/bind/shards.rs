@@ -10,7 +10,7 @@ use crate::expr::Expr;
 use crate::plan::{Bound, Col, Plan};
 use crate::sql::ast::{self, ExprKind, TableName};
 use crate::typing::common_type;
-use olly_types::schema::TableSchema;
+use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -157,14 +157,19 @@ impl Binder<'_> {
         Ok((plan, own))
     }
 
-    /// The rows of all parts, with the columns of all in the order in which they come: defaults where a part has none.
+    /// The rows of all parts, with the columns of all, a new one behind that which it follows: defaults where a part has none.
     fn all_rows_of(&self, parts: Vec<Part>, alias: Option<String>) -> Result<(Plan, Source)> {
         let mut all: Vec<(Arc<str>, Vec<Type>, bool)> = Vec::new();
-        for (name, e, asterisk) in parts.iter().flat_map(|(_, own)| own) {
-            match all.iter_mut().find(|(n, ..)| n == name) {
-                Some((_, types, _)) if types.contains(&e.ty) => {}
-                Some((_, types, _)) => types.push(e.ty.clone()),
-                None => all.push((Arc::clone(name), vec![e.ty.clone()], *asterisk)),
+        for (_, own) in &parts {
+            let mut behind = all.len();
+            for (name, e, asterisk) in own {
+                let known = all.iter().position(|(n, ..)| n == name);
+                match known.and_then(|at| all.get_mut(at)) {
+                    Some((_, types, _)) if types.contains(&e.ty) => {}
+                    Some((_, types, _)) => types.push(e.ty.clone()),
+                    None => all.insert(behind, (Arc::clone(name), vec![e.ty.clone()], *asterisk)),
+                }
+                behind = known.unwrap_or(behind) + 1;
             }
         }
         let mut columns: Vec<SourceColumn> = Vec::with_capacity(all.len());
@@ -209,15 +214,16 @@ impl Binder<'_> {
             }
             found => found?,
         };
-        let own = readable(schema).filter_map(|c| {
-            let read = source.columns.iter().find(|own| own.name == c.name).map(|own| own.target.clone());
-            Some(self.offered(
+        let offered = |c: &ColumnDef| {
+            // An ALIAS is none of them, and needs no place.
+            let read = source.columns.iter().find(|own| own.name == c.name);
+            self.offered(
                 c,
                 self.env.context.stored_type(&c.ty),
-                read.or_else(|| Some(Target::Alias(c.default.as_deref()?.into())))?,
-            ))
-        });
-        let mut columns: Vec<SourceColumn> = own.collect();
+                read.map_or(Target::Stored(c.id), |own| own.target.clone()),
+            )
+        };
+        let mut columns: Vec<SourceColumn> = readable(schema).map(offered).collect();
         columns.extend(
             source.columns.into_iter().filter(|c| is_of_table(&c.name) && schema.column_named(&c.name).is_none()),
         );

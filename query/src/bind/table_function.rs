@@ -155,6 +155,11 @@ impl Binder<'_> {
         }
     }
 
+    /// The names of a table function's columns.
+    pub(crate) fn names_in(&self, f: &ast::FunctionCall) -> Result<Vec<String>> {
+        Ok(self.table_function(f, None)?.1.columns.iter().filter(|c| c.asterisk).map(|c| c.name.to_string()).collect())
+    }
+
     /// What follows in `remote`, `cluster` and `clusterAllReplicas` what must mean this server, and how many shards that is.
     fn behind_address<'f>(&self, f: &'f ast::FunctionCall) -> Result<(usize, &'f [ast::Expr])> {
         if f.name == "remote" {
@@ -217,10 +222,6 @@ impl Binder<'_> {
         let structure = structure.map(|text| crate::ddl::create::structure(self.env, &text)).transpose()?;
         let settings = Rc::clone(&self.settings.borrow());
         let context = SystemContext { session: &self.env.session, settings: &settings, engine: &self.env.shared };
-        let structure = match structure {
-            None if !self.inserted_into.borrow().is_empty() => Some(self.structure_of(&name, &data, &context)?),
-            given => given,
-        };
         let mut held = self.env.memory.reserve(0)?;
         match (self.env.shared.system.read(&name, (&*data, structure), &context, &mut held), described) {
             (Err(e), Some(structure)) if e.code == Code::CannotParseText => self.computed(&structure, &data, alias),

@@ -505,7 +505,7 @@ pub(super) fn constraint(c: &ast::ConstraintDef) -> ConstraintDef {
     ConstraintDef { name: c.name.value.clone(), expression: format_expr(&c.expr), assume: c.assume }
 }
 
-pub(super) fn plain(kind: ast::ExprKind) -> ast::Expr {
+pub(crate) fn plain(kind: ast::ExprKind) -> ast::Expr {
     ast::Expr { kind, alias: None, span: ast::Span::default(), depth: 1, parenthesized: false }
 }
 fn name_expr(name: &ast::Ident) -> ast::Expr {

@@ -14,6 +14,7 @@ use crate::sql::display::format_expr;
 use olly_types::partition::Partitions;
 use olly_types::port::Settle;
 use olly_types::schema::TableSchema;
+use olly_types::value::{array_of, value_at};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -89,8 +90,10 @@ fn exactly(env: &Arc<QueryEnv>, e: &ast::Expr, ty: &Type) -> Result<Value> {
         }
         own => own,
     };
-    own.ok_or_else(|| {
+    let own = own.ok_or_else(|| {
         let text = format!("Cannot convert value {}: it cannot be represented as {ty}", format_expr(e));
         Error::new(Code::ArgumentOutOfBound, text)
-    })
+    })?;
+    // As a column gives it: a member of Int32 may still be of an unsigned kind.
+    value_at(&array_of(&[own], ty)?, 0, ty)
 }

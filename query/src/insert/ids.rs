@@ -23,8 +23,6 @@ pub(super) struct Ids {
     tenant: TenantId,
     /// `insert_deduplication_token`
     token: Option<String>,
-    /// A token's rows may come in another order when they are asked for again.
-    unordered: bool,
     /// Blocks are known by their rows, beside the token if there is one.
     by_rows: bool,
     /// How often there was a block of each hash.
@@ -54,20 +52,14 @@ impl Ids {
             own => token.is_some() || by_rows && own.unwrap_or(table.engine.is_replicated()),
         };
         let possible = query.map_or(Ok(true), |query| is_repeatable(env, query, token.is_some()))?;
-        let (tenant, unordered) = (env.session.tenant.tenant, query.is_some_and(|q| !is_ordered(q)));
-        Ok((wanted && possible).then(|| Ids {
-            tenant,
-            unordered,
-            by_rows: token.is_none(),
-            token,
-            seen: HashMap::new(),
-        }))
+        let tenant = env.session.tenant.tenant;
+        Ok((wanted && possible).then(|| Ids { tenant, by_rows: token.is_none(), token, seen: HashMap::new() }))
     }
 
-    /// The statement has several blocks. Where the order of its rows is open, a block's number does not tell which it has: to
-    /// take it for one that is stored would lose them.
+    /// A query gives several blocks. Asked again it may have other rows in the block of a number, which would be lost if that were
+    /// taken for the one that is stored.
     pub fn are_several(&mut self) {
-        self.by_rows |= self.unordered;
+        self.by_rows = true;
     }
 
     /// Of the next block: its rows as they were given, before defaults such as `now()`, sorting and folding.
@@ -99,13 +91,9 @@ impl BlockId {
     }
 }
 
-fn is_ordered(query: &ast::Query) -> bool {
-    matches!(query, ast::Query::Select(s) if matches!(s.order_by, Some(ast::OrderBy::All { .. })))
-}
-
 /// Whether the rows of a query that is asked again count as the same ones (`deduplicate_insert_select`).
 fn is_repeatable(env: &QueryEnv, query: &ast::Query, has_token: bool) -> Result<bool> {
-    let ordered = is_ordered(query);
+    let ordered = matches!(query, ast::Query::Select(s) if matches!(s.order_by, Some(ast::OrderBy::All { .. })));
     match env.settings.get("deduplicate_insert_select") {
         Some("disable") => Ok(false),
         Some("enable_even_for_bad_queries") => Ok(true),

@@ -13,6 +13,7 @@ mod nested;
 pub(crate) mod part_order;
 mod routing;
 mod statement;
+mod structure;
 mod values;
 mod views;
 mod write;

@@ -215,11 +215,10 @@ fn with_values(env: &Arc<QueryEnv>, writer: &mut Writer, columns: &[(String, Typ
 fn select(env: &Arc<QueryEnv>, writer: &mut Writer, columns: &[(String, Type)], q: &ast::Query) -> Result<Outcome> {
     // One thread gives the rows in the same order again, and so the same blocks.
     let env = &if writer.deduplicates() { Arc::new(env.on_one_thread()?) } else { Arc::clone(env) };
-    let by_names =
-        takes_all(q) && env.settings.bool_or("use_structure_from_insertion_table_in_table_functions", true)?;
     let bound = with_binder(env, |binder| {
-        binder.inserted_into.replace(if by_names { columns.to_vec() } else { Vec::new() });
-        binder.query(q, &Rc::default())
+        let mut q = q.clone();
+        super::structure::give(binder, &mut q, writer.table(), columns)?;
+        binder.query(&q, &Rc::default())
     })?;
     if bound.columns.len() != columns.len() {
         let text = format!(
@@ -253,21 +252,6 @@ fn select(env: &Arc<QueryEnv>, writer: &mut Writer, columns: &[(String, Type)], 
     })?;
     writer.end()?;
     Ok(Outcome::Done)
-}
-
-/// Whether a query gives the columns of table functions as they are.
-fn takes_all(q: &ast::Query) -> bool {
-    let select = match q {
-        ast::Query::Set(chain) => return takes_all(&chain.first) && chain.rest.iter().all(|(_, q)| takes_all(q)),
-        ast::Query::Select(select) => select,
-    };
-    let is_all = |e: &ast::Expr| matches!(&e.kind, ast::ExprKind::Asterisk(all) if all.transformers.is_empty());
-    let from = select.from.as_ref().filter(|from| from.rest.is_empty()).map(|from| &from.first.kind);
-    matches!(select.projection.as_slice(), [only] if is_all(only))
-        && from.is_some_and(|from| match from {
-            ast::TableExprKind::Subquery(q) => takes_all(q),
-            ast::TableExprKind::Function(_) | ast::TableExprKind::Table(_) => true,
-        })
 }
 
 async fn write_all(writer: &mut Writer, blocks: &mut Vec<Block>) -> Result<()> {

@@ -425,6 +425,9 @@ impl Writer {
     pub fn written(&self) -> (u64, u64) {
         (self.rows, self.bytes)
     }
+    pub(super) fn table(&self) -> &TableSchema {
+        &self.completer.schema
+    }
     /// Whether its blocks are known when they come again.
     pub(super) fn deduplicates(&self) -> bool {
         self.ids.is_some()

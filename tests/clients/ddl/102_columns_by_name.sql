@@ -6,7 +6,6 @@ INSERT INTO two SELECT a, b FROM format(JSONEachRow, '{"a":11,"b":12}');
 INSERT INTO two SELECT * FROM format(JSONEachRow, '{"x":21,"y":22}');
 INSERT INTO two SELECT * FROM (SELECT * FROM format(JSONEachRow, '{"a":31,"b":32}') WHERE a > 0);
 INSERT INTO two SELECT * FROM format(CSV, '41,42') UNION ALL SELECT * FROM format(JSONEachRow, '{"a":51,"b":52}');
-INSERT INTO two SETTINGS use_structure_from_insertion_table_in_table_functions = 0 SELECT * FROM format(JSONEachRow, '{"a":61,"b":62}');
 SELECT * FROM two ORDER BY ALL;
 
 CREATE TABLE l1 (k UInt8, pod String MATERIALIZED 'p', next UInt8 ALIAS k + 1, t Tuple(a Int32, b Int32), v String) ENGINE = MergeTree ORDER BY k;
@@ -22,6 +21,9 @@ CREATE TABLE own (k UInt8, z UInt8 ALIAS k + 5, pod String) ENGINE = Merge(curre
 SELECT *, z FROM own;
 CREATE TABLE told ENGINE = Merge(currentDatabase(), '^l1$');
 SELECT * FROM told;
+CREATE TABLE p1 (a Int32, b String) ENGINE = Memory;
+CREATE TABLE p2 (x Int8, b String, a Int64, c Int32) ENGINE = Memory;
+SELECT * FROM merge('^p[12]$');
 
 CREATE TABLE owners (team String, svc String) ENGINE = MergeTree ORDER BY svc;
 INSERT INTO owners VALUES ('pay', 'cart');

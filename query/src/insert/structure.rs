@@ -1,0 +1,88 @@
+//! `INSERT INTO t SELECT * FROM file(…)`: data without a structure of its own goes to the table's columns by their names.
+
+use crate::bind::Binder;
+use crate::ddl::create::plain;
+use crate::sql::ast::{self, ExprKind, Literal, TableExprKind};
+use crate::sql::display::quote_ident;
+use olly_types::schema::TableSchema;
+use olly_types::{Result, Type};
+
+/// Changes a query that gives the columns of `file` or `format` as they are; `columns`: those of `table` that it fills.
+pub(super) fn give(
+    binder: &Binder<'_>,
+    query: &mut ast::Query,
+    table: &TableSchema,
+    columns: &[(String, Type)],
+) -> Result<()> {
+    let select = match query {
+        ast::Query::Select(select) => select,
+        ast::Query::Set(chain) => {
+            let mut all = std::iter::once(&mut chain.first).chain(chain.rest.iter_mut().map(|(_, q)| q));
+            return all.try_for_each(|q| give(binder, q, table, columns));
+        }
+    };
+    let takes_all = matches!(select.projection.as_slice(), [only] if matches!(&only.kind, ExprKind::Asterisk(all) if all.transformers.is_empty()));
+    let Some(from) = select.from.as_mut().filter(|from| from.rest.is_empty()) else { return Ok(()) };
+    match &mut from.first.kind {
+        TableExprKind::Subquery(q) if takes_all => give(binder, q, table, columns)?,
+        // Its values are of the types that it has by itself.
+        TableExprKind::Function(f) if takes_all && f.name.eq_ignore_ascii_case("format") && f.args.len() == 2 => {
+            let own = binder.names_in(f)?;
+            if own.len() == columns.len() && columns.iter().all(|(name, _)| own.contains(name)) {
+                let column =
+                    |(name, _): &(String, Type)| plain(ExprKind::Identifier(vec![ast::Ident::new(name.as_str())]));
+                select.projection = columns.iter().map(column).collect();
+            }
+        }
+        TableExprKind::Function(f) if f.name == "file" && !f.args.is_empty() => {
+            let names = match takes_all {
+                true => Some(columns.iter().map(|(name, _)| name.as_str()).collect()),
+                // A condition may read other columns.
+                false if select.filter.is_none() => listed(&select.projection),
+                false => None,
+            };
+            let wanted = binder.env.settings.bool_or("use_structure_from_insertion_table_in_table_functions", true)?;
+            if let Some(names) = names.filter(|names| wanted && names.len() == columns.len())
+                && f.args.get(2).is_none_or(|given| given.kind == text("auto").kind)
+            {
+                f.args.resize(f.args.len().max(3), text("auto"));
+                f.args.splice(2..3, [text(&structure(&names, table, columns))]);
+            }
+        }
+        _ => {}
+    }
+    Ok(())
+}
+
+fn text(text: &str) -> ast::Expr {
+    plain(ExprKind::Literal(Literal::String(text.as_bytes().to_vec())))
+}
+
+/// The names of a list that has nothing but columns of the data, each once.
+fn listed(projection: &[ast::Expr]) -> Option<Vec<&str>> {
+    let mut names = Vec::with_capacity(projection.len());
+    for e in projection {
+        let ExprKind::Identifier(parts) = &e.kind else { return None };
+        let [name] = parts.as_slice() else { return None };
+        // `_file`, `_path` and their like are not in the data.
+        if name.value.starts_with('_') || names.contains(&name.value.as_str()) {
+            return None;
+        }
+        names.push(name.value.as_str());
+    }
+    Some(names)
+}
+
+/// These names with the types of the columns that they fill. What the data lacks is NULL where that becomes a column's default.
+fn structure(names: &[&str], table: &TableSchema, columns: &[(String, Type)]) -> String {
+    let mut out = String::new();
+    for (name, (column, ty)) in names.iter().zip(columns) {
+        let has_default = table.column_named(column).is_some_and(|c| c.default.is_some());
+        let ty =
+            if has_default && ty.base().can_be_nullable() { Type::nullable(ty.base().clone()) } else { ty.clone() };
+        out.push_str(if out.is_empty() { "" } else { ", " });
+        quote_ident(&mut out, name);
+        out.push_str(&format!(" {ty}"));
+    }
+    out
+}
