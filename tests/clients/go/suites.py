@@ -148,7 +148,8 @@ def main():
     arguments = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     arguments.add_argument("suites", nargs="*", choices=[*SUITES, []], default=[])
     arguments.add_argument("--only", default="", help="tests whose names match")
-    arguments.add_argument("--limit", type=float, default=90, help="seconds of one test")
+    # The longest fills a table for well over a minute on two cores that do nothing else.
+    arguments.add_argument("--limit", type=float, default=240, help="seconds of one test")
     arguments.add_argument("--log", type=pathlib.Path, help="folder for the whole output")
     options = arguments.parse_args()
     known, wrong, counts = expected(), 0, collections.Counter()
