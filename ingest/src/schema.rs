@@ -376,8 +376,28 @@ fn uuid_of(name: &str) -> u128 {
     h | 8 << 76 | 0b10 << 62
 }
 
+/// A default table with the retention of `wanted`; None where it has been given that already, or was made by hand.
+fn retained(present: &TableSchema, wanted: TableSchema) -> Option<TableSchema> {
+    if present.uuid != wanted.uuid || present.retention == wanted.retention {
+        return None;
+    }
+    let ttl = Ttl { column: present.event_time?, seconds: wanted.ttl?.seconds };
+    let version = SchemaVersion(present.version.0 + 1);
+    let noted = TableSchema { version, retention: wanted.retention, ..present.clone() };
+    // Earlier versions did not note what the configuration gave: a longer TTL may be a statement's, and rows that go do not come back.
+    let is_shorter = |own: &Ttl| own.column == ttl.column && own.seconds <= ttl.seconds;
+    if present.retention.is_none() && !present.ttl.as_ref().is_some_and(is_shorter) {
+        tracing::warn!(table = &*present.name, kept = %present.ttl_text, configured = %wanted.ttl_text, "the table keeps its longer TTL: ALTER TABLE … MODIFY TTL shortens it");
+        return Some(noted);
+    }
+    if present.ttl_text != wanted.ttl_text {
+        tracing::info!(table = &*present.name, from = %present.ttl_text, to = %wanted.ttl_text, "the configured retention has changed");
+    }
+    Some(TableSchema { ttl: Some(ttl), ttl_text: wanted.ttl_text, ..noted })
+}
+
 /// Gives the default tables that are there the configured retention, and creates those that are missing; returns when all data
-/// groups know them. A table of this name that was made by hand (no TTL over its event time) keeps what it has, and a TTL that a
+/// groups know them. A table of this name that was made by hand keeps what it has, and a TTL that a
 /// statement gave holds until the configuration changes.
 ///
 /// # Errors
@@ -390,18 +410,7 @@ pub async fn ensure_schema(proposer: &dyn Proposer, catalog: &dyn CatalogView, r
             missing.push(wanted);
             continue;
         };
-        let (Some(old), Some(new)) = (&present.ttl, &wanted.ttl) else { continue };
-        if present.uuid == wanted.uuid && present.retention.unwrap_or(old.seconds) != new.seconds {
-            tracing::info!(table = def.name, from = %present.ttl_text, to = %wanted.ttl_text, "the configured retention has changed");
-            let ttl = Ttl { column: old.column, seconds: new.seconds };
-            let version = SchemaVersion(present.version.0 + 1);
-            let table = TableSchema {
-                version,
-                ttl: Some(ttl),
-                ttl_text: wanted.ttl_text,
-                retention: wanted.retention,
-                ..(*present).clone()
-            };
+        if let Some(table) = retained(&present, wanted) {
             proposer.ddl(CatalogCommand::AlterTable { table: Box::new(table) }).await?;
         }
     }
@@ -435,6 +444,18 @@ mod tests {
             (names.as_slice(), DATABASE),
             (olly_types::catalog::SHARED_TABLES, olly_types::catalog::SHARED_DATABASE)
         );
+    }
+
+    #[test]
+    fn a_table_of_an_earlier_version_loses_no_rows_to_the_configuration() {
+        let of = |logs| LOGS.schema(&Retention { logs, ..Default::default() }).unwrap();
+        let seconds = |t: &TableSchema| (t.ttl.as_ref().unwrap().seconds, t.retention);
+        let earlier = TableSchema { retention: None, ..of(900) };
+        assert_eq!(seconds(&retained(&earlier, of(1000)).unwrap()), (1000, Some(1000)));
+        let kept = retained(&earlier, of(60)).unwrap();
+        assert_eq!((seconds(&kept), &kept.ttl_text), ((900, Some(60)), &earlier.ttl_text));
+        assert!(retained(&kept, of(60)).is_none());
+        assert_eq!(seconds(&retained(&kept, of(120)).unwrap()), (120, Some(120)));
     }
 
     #[test]
