@@ -1,7 +1,7 @@
 //! Blocks as they pass between formats and the engine.
 use olly_types::Result;
 
-pub use olly_query::engine::Block;
+pub use olly_query::engine::{Block, Given};
 
 /// Bytes of values that are written as one piece.
 const PIECE: u64 = 1 << 20;

@@ -58,7 +58,7 @@ async fn insert(engine: &Engine, session: &Arc<Session>, table: &TableSchema, bl
         let sql = format!("INSERT INTO default.{} FORMAT Native", table.name).into_bytes();
         let query = QueryText { sql, ..QueryText::default() };
         let Execution::Insert(mut sink) = engine.execute(session, query).await.unwrap() else { panic!() };
-        sink.write(block).await.unwrap();
+        sink.write(block.into()).await.unwrap();
         sink.finish().await.unwrap();
         sent += section.batch.rows;
     }

@@ -74,6 +74,11 @@ impl Engine {
         if self.published.state().table_by_id(table).is_none() {
             return Err(unknown_table(table));
         }
+        let partition = match which {
+            Partitions::None => return Ok(()),
+            Partitions::Named(name) => Some(name),
+            Partitions::All | Partitions::Part(_) => None,
+        };
         self.everywhere(|| Command::Flush { table }).await?;
         for group in &self.data {
             let store = &group.data()?.store;
@@ -101,11 +106,6 @@ impl Engine {
             }
         }
         // Last, so that no row goes whose request is still known: who loads the partition again would store nothing.
-        let partition = match which {
-            Partitions::None => return Ok(()),
-            Partitions::Named(name) => Some(name),
-            Partitions::All | Partitions::Part(_) => None,
-        };
         self.everywhere(|| Command::ForgetIds { table, partition: partition.cloned() }).await
     }
 

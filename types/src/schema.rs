@@ -523,6 +523,10 @@ impl TableSchema {
     pub fn column(&self, id: ColumnId) -> Option<&ColumnDef> {
         self.columns.iter().find(|c| c.id == id)
     }
+    /// Those of the columns of the partition key.
+    pub fn partition_types(&self) -> Vec<Type> {
+        self.partition_key.iter().filter_map(|id| Some(self.column(*id)?.ty.clone())).collect()
+    }
     pub fn column_named(&self, name: &str) -> Option<&ColumnDef> {
         self.columns.iter().find(|c| &*c.name == name)
     }

@@ -3,14 +3,15 @@
 //! Invariant: no length in the data is believed: messages grow with the bytes that arrived, a file's blocks lie inside the
 //! file, and what a column may unpack to is bounded.
 
+use super::FormatOptions;
+use super::arrow_import::{Wanted, bad};
 use crate::block::Block;
 use crate::input::{Input, Slice};
-use arrow::array::{Array, ArrayRef, AsArray, FixedSizeBinaryArray, RecordBatch};
+use arrow::array::RecordBatch;
 use arrow::buffer::Buffer;
-use arrow::datatypes::{DataType, Decimal256Type, Field, SchemaRef, TimeUnit};
+use arrow::datatypes::SchemaRef;
 use arrow_ipc::reader::{FileDecoder, StreamDecoder};
 use flatbuffers::VerifierOptions;
-use olly_types::ty::carrier_field;
 use olly_types::{Code, Error, Result, Type, limits};
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -36,77 +37,26 @@ enum Kind {
 const MAX_BATCH: usize = 256 << 20;
 /// Largest file. What it takes is the query's memory, which mostly ends before.
 const MAX_FILE: u64 = 1 << 30;
-/// Rows of one batch.
-const MAX_ROWS: usize = 1 << 27;
-/// Bytes that values without bytes of their own (nulls, repeated words of a dictionary) may take in one batch.
-const MAX_UNPACKED: usize = 256 << 20;
 /// `ARROW1` and two bytes of padding.
 const MAGIC: &[u8] = b"ARROW1";
-
-fn bad(e: impl std::fmt::Display) -> Error {
-    Error::new(Code::IncorrectData, format!("Error while reading Arrow data: {e}"))
-}
 
 /// The decoder's own checks may meet lengths that overflow in damaged data; its panics must not end the server.
 pub(super) fn guarded<T>(decode: impl FnOnce() -> Result<T>) -> Result<T> {
     std::panic::catch_unwind(std::panic::AssertUnwindSafe(decode)).unwrap_or_else(|_| Err(bad("damaged data")))
 }
 
-/// What the table's columns tell of how data is to be taken.
-pub(super) struct Wanted {
-    names: Vec<String>,
-    /// Those that are IPv6 or wide integers: their bytes are an address or a number there, and no text.
-    fixed: Vec<(String, Type)>,
-}
-
-impl Wanted {
-    pub fn new(columns: &[(String, Type)]) -> Wanted {
-        let known = columns.iter().map(|(name, ty)| (name.clone(), ty.base().clone()));
-        let fixed = known.filter(|(_, ty)| *ty == Type::Ipv6 || ty.is_wide_integer()).collect();
-        Wanted { names: columns.iter().map(|(name, _)| name.clone()).collect(), fixed }
-    }
-
-    pub fn fit(&self, mut block: Block) -> Result<Block> {
-        if self.names.iter().any(|name| name.contains('.')) {
-            super::flatten::flatten(&mut block, &self.names)?;
-        }
-        known_columns(&mut block, &self.fixed)?;
-        Ok(block)
-    }
-}
-
-/// Gives columns their type where they came as bytes.
-fn known_columns(block: &mut Block, fixed: &[(String, Type)]) -> Result<()> {
-    for (name, ty, array) in &mut block.columns {
-        let Some((_, known)) = fixed.iter().find(|(n, _)| n == name) else { continue };
-        if !matches!(ty.base(), Type::FixedString(_)) || ty.base().carrier() != known.carrier() {
-            continue;
-        }
-        if let (Type::Wide(w), Some(a)) = (known, array.as_fixed_size_binary_opt()) {
-            let mut bytes = Vec::with_capacity(a.len() * w.bytes());
-            (0..a.len()).for_each(|i| bytes.extend_from_slice(a.value(i)));
-            w.from_wire(&mut bytes);
-            let values = FixedSizeBinaryArray::try_new(w.bytes() as i32, bytes.into(), a.nulls().cloned());
-            *array = Arc::new(values.map_err(bad)?);
-        }
-        // Addresses and strings are carried alike.
-        *ty = optional(known.clone(), ty.is_nullable());
-    }
-    Ok(())
-}
-
 impl ArrowReader {
     /// `columns`: those of the table.
-    pub fn new(file: bool, columns: &[(String, Type)]) -> ArrowReader {
+    pub fn new(file: bool, columns: &[(String, Type)], options: &FormatOptions) -> ArrowReader {
         let kind = if file { Kind::File } else { Kind::Begins };
-        ArrowReader { kind, wanted: Wanted::new(columns) }
+        ArrowReader { kind, wanted: Wanted::new(columns, options) }
     }
 
     pub async fn next(&mut self, input: &mut dyn Input) -> Result<Option<Block>> {
-        self.read(input).await?.map(|block| self.wanted.fit(block)).transpose()
+        self.read(input).await?.map(|batch| guarded(|| self.wanted.block(&batch))).transpose()
     }
 
-    async fn read(&mut self, input: &mut dyn Input) -> Result<Option<Block>> {
+    async fn read(&mut self, input: &mut dyn Input) -> Result<Option<RecordBatch>> {
         if matches!(self.kind, Kind::File) {
             self.kind = open(Buffer::from_vec(whole(input, "Arrow").await?))?;
         }
@@ -122,9 +72,7 @@ impl ArrowReader {
                 input.hold(file.len())?;
                 while let Some(b) = blocks.pop_front() {
                     let bytes = slice(file, &b)?;
-                    let found = guarded(|| {
-                        decoder.read_record_batch(&b, &bytes).map_err(bad)?.map(|batch| block(&batch)).transpose()
-                    })?;
+                    let found = guarded(|| decoder.read_record_batch(&b, &bytes).map_err(bad))?;
                     if found.is_some() {
                         return Ok(found);
                     }
@@ -139,7 +87,7 @@ async fn next_of_stream(
     decoder: &mut StreamDecoder,
     since: &mut usize,
     input: &mut dyn Input,
-) -> Result<Option<Block>> {
+) -> Result<Option<RecordBatch>> {
     loop {
         if crate::input::at_end(input).await? {
             decoder.finish().map_err(bad)?;
@@ -148,7 +96,7 @@ async fn next_of_stream(
         let bytes = input.buffered();
         let have = bytes.len();
         let mut buffer = Buffer::from_slice_ref(bytes);
-        let decoded = guarded(|| decoder.decode(&mut buffer).map_err(bad)?.map(|b| block(&b)).transpose());
+        let decoded = guarded(|| decoder.decode(&mut buffer).map_err(bad));
         let used = have - buffer.len();
         input.consume(used);
         *since += used;
@@ -156,9 +104,9 @@ async fn next_of_stream(
             return Err(bad(format!("a record batch of more than {MAX_BATCH} bytes")));
         }
         match decoded? {
-            Some(block) => {
+            Some(batch) => {
                 *since = 0;
-                return Ok(Some(block));
+                return Ok(Some(batch));
             }
             None if used == 0 => return Err(bad("bytes behind the end of the stream")),
             None => {}
@@ -279,165 +227,4 @@ fn slice(file: &Buffer, b: &arrow_ipc::Block) -> Result<Buffer> {
         return Err(outside());
     }
     Ok(file.slice_with_length(offset, length))
-}
-
-/// A batch in carriers.
-pub(super) fn block(batch: &RecordBatch) -> Result<Block> {
-    if batch.num_columns() == 0 && batch.num_rows() > 0 || batch.num_rows() > MAX_ROWS {
-        return Err(bad(format!("a batch of {} rows in {} columns", batch.num_rows(), batch.num_columns())));
-    }
-    let mut out = Block { columns: Vec::new(), rows: batch.num_rows() };
-    let mut left = MAX_UNPACKED;
-    for (field, array) in batch.schema().fields().iter().zip(batch.columns()) {
-        let (ty, array) = import(array, field, &mut left)?;
-        out.columns.push((field.name().clone(), ty, array));
-    }
-    Ok(out)
-}
-
-/// Takes bytes of what a batch may unpack to.
-fn unpack(left: &mut usize, values: usize, width: usize) -> Result<()> {
-    *left = values.checked_mul(width).and_then(|n| left.checked_sub(n)).ok_or_else(|| {
-        Error::new(Code::TooLargeStringSize, format!("a record batch unpacks to more than {MAX_UNPACKED} bytes"))
-    })?;
-    Ok(())
-}
-
-pub(super) fn optional(ty: Type, nullable: bool) -> Type {
-    if nullable && ty.can_be_nullable() { Type::nullable(ty) } else { ty }
-}
-
-/// An Arrow column as the ClickHouse type that is closest, in its carrier. The insert casts it to the table's.
-pub(super) fn import(array: &ArrayRef, field: &Field, left: &mut usize) -> Result<(Type, ArrayRef)> {
-    let nullable = array.null_count() > 0;
-    let cast = |to: &DataType| arrow::compute::cast(array, to).map_err(bad);
-    let plain = |ty: Type, array: ArrayRef| Ok((optional(ty, nullable), array));
-    match array.data_type() {
-        DataType::Null => {
-            unpack(left, array.len(), 1)?;
-            let ty = Type::nullable(Type::Nothing);
-            let nulls = arrow::buffer::NullBuffer::new_null(array.len());
-            let zeros = arrow::array::UInt8Array::new(vec![0u8; array.len()].into(), Some(nulls));
-            Ok((ty, Arc::new(zeros)))
-        }
-        DataType::Boolean => plain(Type::Bool, cast(&DataType::UInt8)?),
-        DataType::UInt8 => plain(Type::UInt8, Arc::clone(array)),
-        DataType::UInt16 => plain(Type::UInt16, Arc::clone(array)),
-        DataType::UInt32 => plain(Type::UInt32, Arc::clone(array)),
-        DataType::UInt64 => plain(Type::UInt64, Arc::clone(array)),
-        DataType::Int8 => plain(Type::Int8, Arc::clone(array)),
-        DataType::Int16 => plain(Type::Int16, Arc::clone(array)),
-        DataType::Int32 => plain(Type::Int32, Arc::clone(array)),
-        DataType::Int64 => plain(Type::Int64, Arc::clone(array)),
-        DataType::Float16 => plain(Type::Float32, cast(&DataType::Float32)?),
-        DataType::Float32 => plain(Type::Float32, Arc::clone(array)),
-        DataType::Float64 => plain(Type::Float64, Arc::clone(array)),
-        DataType::Utf8 | DataType::LargeUtf8 | DataType::Utf8View => {
-            let binary = cast(&DataType::Binary)?;
-            plain(Type::String, arrow::compute::cast(&binary, &DataType::BinaryView).map_err(bad)?)
-        }
-        DataType::Binary | DataType::LargeBinary | DataType::BinaryView => {
-            plain(Type::String, cast(&DataType::BinaryView)?)
-        }
-        DataType::FixedSizeBinary(16)
-            if field.metadata().get("ARROW:extension:name").map(String::as_str) == Some("arrow.uuid") =>
-        {
-            let a = array.as_fixed_size_binary();
-            let carrier = (0..a.len()).map(|i| {
-                let bytes: u128 = <[u8; 16]>::try_from(a.value(i)).map_or(0, u128::from_be_bytes);
-                (!a.is_null(i)).then(|| olly_types::text::uuid_from_halves((bytes >> 64) as u64, bytes as u64))
-            });
-            let out = arrow::array::FixedSizeBinaryArray::try_from_sparse_iter_with_size(carrier, 16).map_err(bad)?;
-            plain(Type::Uuid, Arc::new(out))
-        }
-        DataType::FixedSizeBinary(n) if *n > 0 => plain(Type::FixedString(*n as u32), Arc::clone(array)),
-        DataType::Date32 => plain(Type::Date32, cast(&DataType::Int32)?),
-        DataType::Date64 => {
-            let ms = cast(&DataType::Int64)?;
-            plain(Type::DateTime64(3, None), ms)
-        }
-        DataType::Timestamp(unit, tz) => {
-            let precision = match unit {
-                TimeUnit::Second => 0,
-                TimeUnit::Millisecond => 3,
-                TimeUnit::Microsecond => 6,
-                TimeUnit::Nanosecond => 9,
-            };
-            plain(Type::DateTime64(precision, tz.clone()), cast(&DataType::Int64)?)
-        }
-        DataType::Decimal32(p, s) | DataType::Decimal64(p, s) | DataType::Decimal128(p, s) if *s >= 0 => {
-            let ty = Type::Decimal((*p).clamp(1, 38), *s as u8);
-            let carrier = cast(&ty.carrier())?;
-            plain(ty, carrier)
-        }
-        DataType::Decimal256(p, s) if (0..=*p as i8).contains(s) => {
-            let ty = Type::decimal((*p).clamp(39, 76), *s as u8);
-            let Type::Wide(w) = &ty else { return Err(bad(format!("column {} is of an unknown type", field.name()))) };
-            let mut bytes = Vec::with_capacity(array.len() * w.bytes());
-            array.as_primitive::<Decimal256Type>().values().iter().for_each(|n| w.put(*n, &mut bytes));
-            let carrier = FixedSizeBinaryArray::try_new(w.bytes() as i32, bytes.into(), array.nulls().cloned());
-            plain(ty, Arc::new(carrier.map_err(bad)?))
-        }
-        DataType::Dictionary(_, value) if !value.is_nested() => {
-            let d = array.as_any_dictionary();
-            let (ty, values) = import(d.values(), &Field::new(field.name(), (**value).clone(), true), left)?;
-            // Of a String only its view is repeated.
-            unpack(left, array.len(), values.data_type().primitive_width().unwrap_or(16))?;
-            if let DataType::FixedSizeBinary(width) = values.data_type() {
-                unpack(left, array.len(), *width as usize)?;
-            }
-            let taken = arrow::compute::take(&values, d.keys(), None).map_err(bad)?;
-            let ty = ty.base().clone();
-            Ok((optional(ty, taken.null_count() > 0), taken))
-        }
-        DataType::List(f) | DataType::LargeList(f) | DataType::FixedSizeList(f, _) => {
-            let list = cast(&DataType::List(Arc::clone(f)))?;
-            let a = list.as_list::<i32>();
-            if a.null_count() > 0 {
-                // Arrays have no NULL in ClickHouse; an empty one stands for it.
-                return Err(bad(format!("column {} has NULL arrays", field.name())));
-            }
-            let (ty, items) = import(a.values(), f, left)?;
-            let out = arrow::array::ListArray::try_new(carrier_field("item", &ty), a.offsets().clone(), items, None);
-            Ok((Type::Array(Arc::new(ty)), Arc::new(out.map_err(bad)?)))
-        }
-        DataType::Map(f, _) => {
-            let a = array.as_map();
-            let DataType::Struct(fields) = f.data_type() else { return Err(bad("a map without entries")) };
-            let [fk, fv] = fields.as_ref() else { return Err(bad("a map without keys and values")) };
-            if a.null_count() > 0 {
-                return Err(bad(format!("column {} has NULL maps", field.name())));
-            }
-            let (k, keys) = import(a.keys(), fk, left)?;
-            let (v, values) = import(a.values(), fv, left)?;
-            let ty = Type::Map(Arc::new(k), Arc::new(v));
-            let DataType::Map(entries, _) = ty.carrier() else { return Err(bad("a map without entries")) };
-            let DataType::Struct(fields) = entries.data_type().clone() else {
-                return Err(bad("a map without entries"));
-            };
-            let pairs = arrow::array::StructArray::try_new(fields, vec![keys, values], None).map_err(bad)?;
-            let out = arrow::array::MapArray::try_new(entries, a.offsets().clone(), pairs, None, false);
-            Ok((ty, Arc::new(out.map_err(bad)?)))
-        }
-        DataType::Struct(fields) => {
-            let a = array.as_struct();
-            let mut elements = Vec::with_capacity(fields.len());
-            let mut parts = Vec::with_capacity(fields.len());
-            for (f, part) in fields.iter().zip(a.columns()) {
-                let (ty, part) = import(part, f, left)?;
-                elements.push((Some(Arc::from(f.name().as_str())), ty));
-                parts.push(part);
-            }
-            let ty = Type::Tuple(elements.into());
-            let DataType::Struct(fields) = ty.carrier() else { return Err(bad("a struct without fields")) };
-            let out = arrow::array::StructArray::try_new_with_length(fields, parts, None, a.len());
-            Ok((ty, Arc::new(out.map_err(bad)?)))
-        }
-        DataType::Time32(_) | DataType::Duration(_) => {
-            let n = cast(&DataType::Int64)?;
-            plain(Type::Int64, n)
-        }
-        DataType::Time64(_) => plain(Type::Int64, arrow::compute::cast(array, &DataType::Int64).map_err(bad)?),
-        other => Err(Error::unsupported(format!("Arrow type {other} of column {}", field.name()))),
-    }
 }

@@ -4,11 +4,11 @@
 
 use super::FormatOptions;
 use super::avro::Codec;
-use super::names::Names;
+use super::read::Rows;
 use super::text_read::named_by;
-use crate::block::Block;
+use crate::block::Given;
 use crate::input::{Input, at_end, read_array, read_varint, read_vec};
-use olly_types::text::{ColumnBuilder, Cursor, parse_text};
+use olly_types::text::{ColumnBuilder, Cursor, civil_from_days, parse_text};
 use olly_types::{Code, Error, Result, Type};
 use serde_json::Value as Json;
 use std::collections::HashMap;
@@ -30,8 +30,12 @@ enum Schema {
     Double,
     /// Bytes or a string.
     Bytes,
-    /// Bytes that are a number, big-endian.
-    Decimal,
+    /// Bytes that are a number, big-endian, of this scale.
+    Decimal(u64),
+    /// An int of days.
+    Date,
+    /// A long of ticks, with so many digits of a second.
+    Timestamp(u8),
     Fixed(usize),
     Enum(Vec<String>),
     Array(Box<Schema>),
@@ -63,11 +67,16 @@ fn schema(json: &Json, known: &mut HashMap<String, Schema>, depth: usize) -> Res
         }),
         Json::Object(o) => {
             let kind = o.get("type").unwrap_or(&Json::Null);
+            let logical = o.get("logicalType").and_then(Json::as_str).unwrap_or_default();
             let found = match kind.as_str() {
+                Some("int") if logical == "date" => return Ok(Schema::Date),
+                Some("long") if logical.ends_with("timestamp-millis") => return Ok(Schema::Timestamp(3)),
+                Some("long") if logical.ends_with("timestamp-micros") => return Ok(Schema::Timestamp(6)),
+                Some("long") if logical.ends_with("timestamp-nanos") => return Ok(Schema::Timestamp(9)),
                 Some("array") => return Ok(Schema::Array(inner(o.get("items"))?.into())),
                 Some("map") => return Ok(Schema::Map(inner(o.get("values"))?.into())),
-                Some("bytes") if o.get("logicalType").and_then(Json::as_str) == Some("decimal") => {
-                    return Ok(Schema::Decimal);
+                Some("bytes") if logical == "decimal" => {
+                    return Ok(Schema::Decimal(o.get("scale").and_then(Json::as_u64).unwrap_or(0)));
                 }
                 Some("fixed") => Schema::Fixed(o.get("size").and_then(Json::as_u64).unwrap_or(0) as usize),
                 Some("enum") => {
@@ -103,8 +112,7 @@ struct Head {
 }
 
 pub struct AvroReader {
-    columns: Vec<(String, Type)>,
-    options: FormatOptions,
+    rows: Rows,
     head: Option<Head>,
 }
 
@@ -122,7 +130,7 @@ async fn sized(input: &mut dyn Input, most: usize) -> Result<Vec<u8>> {
 
 impl AvroReader {
     pub fn new(columns: &[(String, Type)], options: &FormatOptions) -> AvroReader {
-        AvroReader { columns: columns.to_vec(), options: options.clone(), head: None }
+        AvroReader { rows: Rows::new(columns.to_vec(), options.clone()), head: None }
     }
 
     async fn read_head(&self, input: &mut dyn Input) -> Result<Head> {
@@ -159,18 +167,17 @@ impl AvroReader {
         let Schema::Record(fields) = schema(&json, &mut HashMap::new(), 0)? else {
             return Err(Error::new(Code::TypeMismatch, "Root schema must be a record"));
         };
-        let names = Names::new(&self.columns, self.options.names);
-        let places = fields.iter().map(|(name, _)| names.meant(name)).collect::<Result<Vec<_>>>()?;
-        if !self.options.avro_missing_fields
+        let places = fields.iter().map(|(name, _)| self.rows.meant(name)).collect::<Result<Vec<_>>>()?;
+        if !self.rows.options.avro_missing_fields
             && let Some((name, _)) =
-                self.columns.iter().enumerate().find(|(i, _)| !places.contains(&Some(*i))).map(|(_, c)| c)
+                self.rows.columns.iter().enumerate().find(|(i, _)| !places.contains(&Some(*i))).map(|(_, c)| c)
         {
             return Err(Error::new(Code::ThereIsNoColumn, format!("Field {name} not found in Avro schema")));
         }
         Ok(Head { codec, mark, fields, places })
     }
 
-    pub async fn next(&mut self, input: &mut dyn Input) -> Result<Option<Block>> {
+    pub async fn next(&mut self, input: &mut dyn Input) -> Result<Option<Given>> {
         if at_end(input).await? {
             return Ok(None);
         }
@@ -190,30 +197,30 @@ impl AvroReader {
         let values = unpack(head.codec, packed)?;
         input.hold(values.len())?;
         let mut c = Cursor::whole(&values);
-        let mut builders: Vec<ColumnBuilder> = self.columns.iter().map(|(_, t)| ColumnBuilder::new(t)).collect();
-        for row in 0..rows {
+        for _ in 0..rows {
             for ((name, schema), place) in head.fields.iter().zip(&head.places) {
-                match place.and_then(|at| self.columns.get(at).zip(builders.get_mut(at))) {
-                    // Another case of a name that was there.
-                    Some((_, builder)) if builder.len() as i64 > row => skip(&mut c, schema, 0)?,
-                    Some(((_, ty), builder)) => {
-                        read(&mut c, schema, ty, &self.options, builder, 0).map_err(|e| named_by(e, name))?;
-                    }
+                // Where it has its value, this is another case of a name that was there.
+                match place.filter(|at| !self.rows.has(*at)) {
+                    Some(at) => field(&mut c, schema, &mut self.rows, at).map_err(|e| named_by(e, name))?,
                     None => skip(&mut c, schema, 0)?,
                 }
             }
             if c.position() == 0 {
                 return Err(bad("rows that take no bytes"));
             }
+            self.rows.commit();
         }
-        let mut block = Block { columns: Vec::new(), rows: rows.max(0) as usize };
-        for (at, (builder, (name, ty))) in builders.into_iter().zip(&self.columns).enumerate() {
-            if head.places.contains(&Some(at)) {
-                block.columns.push((name.clone(), ty.clone(), builder.finish()?));
-            }
-        }
-        Ok(Some(block))
+        self.rows.take().map(Some)
     }
+}
+
+/// A column's value in a row, or the NULL that stands for its default.
+fn field(c: &mut Cursor<'_>, schema: &Schema, rows: &mut Rows, at: usize) -> Result<()> {
+    let schema = if let Schema::Union(options) = schema { chosen(c, options)? } else { schema };
+    if matches!(schema, Schema::Null) && rows.takes_null_as_default(at) {
+        return Ok(());
+    }
+    rows.read(at, |ty, o, out| read(c, schema, ty, o, out, 0))
 }
 
 fn unpack(codec: Codec, packed: Vec<u8>) -> Result<Vec<u8>> {
@@ -301,10 +308,10 @@ fn skip(c: &mut Cursor<'_>, schema: &Schema, depth: usize) -> Result<()> {
     match schema {
         Schema::Null => Ok(()),
         Schema::Bool => take(c, 1).map(|_| ()),
-        Schema::Long | Schema::Enum(_) => long(c).map(|_| ()),
+        Schema::Long | Schema::Date | Schema::Timestamp(_) | Schema::Enum(_) => long(c).map(|_| ()),
         Schema::Float => take(c, 4).map(|_| ()),
         Schema::Double => take(c, 8).map(|_| ()),
-        Schema::Bytes | Schema::Decimal => bytes(c).map(|_| ()),
+        Schema::Bytes | Schema::Decimal(_) => bytes(c).map(|_| ()),
         Schema::Fixed(n) => take(c, *n).map(|_| ()),
         Schema::Array(inner) => items(c, |c| skip(c, inner, depth + 1)),
         Schema::Map(inner) => items(c, |c| {
@@ -357,18 +364,25 @@ fn read(
             out.append_null();
             Ok(())
         }
-        (Schema::Null, _) if o.avro_null_as_default => {
+        (Schema::Null, _) if o.avro_null_as_default || o.text.null_as_default => {
             out.append_default();
             Ok(())
         }
         (Schema::Null, _) => Err(misfit()),
         (Schema::Bool, _) => number(i128::from(fixed::<1>(c)?[0]), ty, out),
-        (Schema::Long, _) => number(i128::from(long(c)?), ty, out),
+        (Schema::Date, Type::DateTime(_) | Type::DateTime64(..)) => {
+            let (year, month, day) = civil_from_days(long(c)?.clamp(-1 << 22, 1 << 22));
+            parse_text(format!("{year:04}-{month:02}-{day:02} 00:00:00").as_bytes(), ty, &o.text, out)
+        }
+        // The number would mean another time there, or another amount.
+        (Schema::Timestamp(scale), t) if t.is_temporal() && t.scale() != Some(*scale) => Err(misfit()),
+        (Schema::Decimal(scale), t) if t.scale().is_some_and(|own| u64::from(own) != *scale) => Err(misfit()),
+        (Schema::Long | Schema::Date | Schema::Timestamp(_), _) => number(i128::from(long(c)?), ty, out),
         (Schema::Float, t) if t.is_float() => out.append_float32(f32::from_le_bytes(fixed(c)?)),
         (Schema::Double, t) if t.is_float() => out.append_float(f64::from_le_bytes(fixed(c)?)),
         (Schema::Float, _) => number(f32::from_le_bytes(fixed(c)?) as i128, ty, out),
         (Schema::Double, _) => number(f64::from_le_bytes(fixed(c)?) as i128, ty, out),
-        (Schema::Decimal, Type::Decimal(..) | Type::DateTime64(..)) => {
+        (Schema::Decimal(_), Type::Decimal(..) | Type::DateTime64(..)) => {
             let b = bytes(c)?;
             let first = if b.first().is_some_and(|b| *b > 127) { -1 } else { 0 };
             out.append_int(b.iter().fold(first, |n: i128, b| n << 8 | i128::from(*b)))
@@ -384,7 +398,7 @@ fn read(
             w.from_wire(&mut value);
             out.append_bytes(&value)
         }
-        (Schema::Bytes | Schema::Decimal, _) => parse_text(bytes(c)?, ty, &o.text, out),
+        (Schema::Bytes | Schema::Decimal(_), _) => parse_text(bytes(c)?, ty, &o.text, out),
         (Schema::Array(schema), Type::Array(t)) => {
             let elements = out.items()?;
             items(c, |c| read(c, schema, t, o, elements, depth + 1))?;

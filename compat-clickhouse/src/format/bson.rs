@@ -206,8 +206,7 @@ impl RowParser for BsonParser {
                 skip(&mut c, kind)?;
                 continue;
             };
-            let nullable = rows.columns.get(at).is_some_and(|(_, t)| t.is_nullable());
-            if kind == NULL && !nullable && rows.options.text.null_as_default {
+            if kind == NULL && rows.takes_null_as_default(at) {
                 continue;
             }
             rows.read(at, |ty, o, out| read(&mut c, kind, ty, &o.text, out, 0)).map_err(|e| named(e, rows, at))?;
@@ -291,6 +290,8 @@ fn read(c: &mut Cursor<'_>, kind: u8, ty: &Type, o: &TextOptions, out: &mut Colu
     if let Some(n) = number {
         known_member(n, inner)?;
         return match inner {
+            // Milliseconds are no seconds or days.
+            Type::Date | Type::Date32 | Type::DateTime(_) if kind == TIME => Err(misfit()),
             t if t.is_float() => out.append_float(n as f64),
             Type::Bool => out.append_int(i128::from(n != 0)),
             t if !t.is_string() && *t != Type::Uuid && *t != Type::Ipv6 => out.append_int(n),

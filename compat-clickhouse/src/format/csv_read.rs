@@ -194,12 +194,12 @@ pub(super) fn csv_value(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, out: &
         if f.text.is_empty() && o.csv.missing_as_empty && ty.is_nullable() && ty.base().is_string() {
             return out.append_bytes(b"").map(|()| true);
         }
-        if f.text.is_empty() && (o.csv_empty_as_default || ty.is_nullable()) {
-            if ty.is_nullable() && !ty.base().is_string() {
-                out.append_null();
-                return Ok(true);
-            }
+        if f.text.is_empty() && o.csv_empty_as_default {
             return Ok(false);
+        }
+        if f.text.is_empty() && ty.is_nullable() && !ty.base().is_string() && !ty.base().is_integer() {
+            out.append_null();
+            return Ok(true);
         }
     }
     let last = matches!(c.peek(), None | Some(b'\n' | b'\r'));

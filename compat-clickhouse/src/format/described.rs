@@ -1,6 +1,7 @@
 //! Columns of formats whose data says what they are.
 
-use super::arrow_read::{import, optional, schema_of_file, schema_of_stream};
+use super::arrow_import::{Import, optional};
+use super::arrow_read::{schema_of_file, schema_of_stream};
 use super::row_binary::named_types;
 use super::{FormatOptions, Kind, NoExpressions, input, parquet_read, reader};
 use crate::input::Slice;
@@ -29,7 +30,7 @@ pub(super) fn columns(name: &str, data: &[u8], options: &FormatOptions) -> Resul
                     "The table structure cannot be extracted from an empty file",
                 )
             })?;
-            Ok(Some(first.columns.into_iter().map(|(name, ty, _)| (name, ty)).collect()))
+            Ok(Some(first.block.columns.into_iter().map(|(name, ty, _)| (name, ty)).collect()))
         }
         Kind::RowBinary { .. } if format.heads() == (true, true) => named_types(&mut Cursor::whole(data)).map(Some),
         _ => Ok(None),
@@ -52,10 +53,7 @@ fn of_field(field: &Field) -> Result<Type> {
             let parts = fields.iter().map(|f| Ok((Some(f.name().as_str().into()), of_field(f)?)));
             Type::Tuple(parts.collect::<Result<Vec<_>>>()?.into())
         }
-        plain => {
-            let mut left = usize::MAX;
-            import(&new_empty_array(plain), field, &mut left)?.0
-        }
+        plain => Import::default().column(&new_empty_array(plain), field, None)?.0,
     };
     Ok(optional(ty, field.is_nullable()))
 }

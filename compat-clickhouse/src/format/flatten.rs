@@ -15,7 +15,7 @@ pub(super) fn flatten(block: &mut Block, wanted: &[String]) -> Result<()> {
     while let Some((name, ty, array)) = left.pop() {
         let found = if !is_wanted(&name) && holds_wanted(&name) { fields(&ty, &array)? } else { Vec::new() };
         if found.is_empty() {
-            block.columns.push((name, ty, array));
+            block.columns.extend(is_wanted(&name).then_some((name, ty, array)));
             continue;
         }
         let named = found.into_iter().map(|(field, ty, array)| (format!("{name}.{field}"), ty, array));

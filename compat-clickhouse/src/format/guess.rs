@@ -204,7 +204,9 @@ impl Guess {
             What::Map(inner) => return Type::Map(Arc::new(Type::String), Arc::new(inner.ty(o))),
             What::Tuple(parts) if !parts.is_empty() => {
                 let part = |(name, guess): &(Option<String>, Guess)| (name.as_deref().map(Arc::from), guess.ty(o));
-                Type::Tuple(parts.iter().map(part).collect())
+                let mut parts: Vec<_> = parts.iter().map(part).collect();
+                parts.sort_by(|a, b| a.0.cmp(&b.0));
+                Type::Tuple(parts.into())
             }
             What::Nothing | What::String | What::Tuple(_) => Type::String,
             What::Bool => Type::Bool,

@@ -83,8 +83,8 @@ fn word(text: &[u8], o: &FormatOptions) -> What {
         {
             What::DateTime
         }
-        Ok(_) => What::DateTime64,
-        Err(_) => What::String,
+        Ok(seconds) if i64::try_from(seconds * 1_000_000_000).is_ok() => What::DateTime64,
+        _ => What::String,
     }
 }
 

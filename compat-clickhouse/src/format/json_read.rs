@@ -23,11 +23,7 @@ fn between(c: &mut Cursor<'_>) -> bool {
 fn value(c: &mut Cursor<'_>, rows: &mut Rows, at: usize, strings: bool) -> Result<()> {
     c.skip_space();
     // null for a type without NULL is the column's default.
-    if c.peek() == Some(b'n')
-        && rows.columns.get(at).is_some_and(|(_, t)| !t.is_nullable())
-        && rows.options.text.null_as_default
-        && c.eat_word(b"null")
-    {
+    if c.peek() == Some(b'n') && rows.takes_null_as_default(at) && c.eat_word(b"null") {
         return Ok(());
     }
     if rows.options.text.json_input.empty_as_default && c.rest().starts_with(b"\"\"") {
@@ -40,9 +36,13 @@ fn value(c: &mut Cursor<'_>, rows: &mut Rows, at: usize, strings: bool) -> Resul
         }
         let mut text = Vec::new();
         read_json_text(c, &mut text)?;
-        if ty.is_nullable() && (text == "ᴺᵁᴸᴸ".as_bytes() || text.eq_ignore_ascii_case(b"NULL")) {
-            out.append_null();
-            return Ok(());
+        if text == "ᴺᵁᴸᴸ".as_bytes() || text.eq_ignore_ascii_case(b"NULL") {
+            if ty.is_nullable() {
+                out.append_null();
+            }
+            if ty.is_nullable() || o.text.null_as_default {
+                return Ok(());
+            }
         }
         parse_text(&text, ty, &o.text, out).map_err(|e| cut_off(e, ty, Code::UnexpectedDataAfterParsedValue))
     });

@@ -361,6 +361,9 @@ impl RowParser for MessagePackParser {
             return Ok(Step::End);
         }
         for at in 0..rows.columns.len() {
+            if rows.takes_null_as_default(at) && c.eat(0xc0) {
+                continue;
+            }
             rows.read(at, |ty, o, out| read(c, ty, o.text.null_as_default, out, 0))?;
         }
         Ok(Step::Row)

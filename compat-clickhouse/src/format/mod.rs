@@ -4,6 +4,7 @@
 //! block and one row, or hold what a format cannot be read without; every format is listed once, in [`FORMATS`], from which
 //! `system.formats`, readers, writers and the errors for unknown names are made.
 
+mod arrow_import;
 mod arrow_read;
 mod arrow_write;
 mod avro;

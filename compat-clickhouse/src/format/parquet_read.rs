@@ -1,6 +1,8 @@
 //! Parquet, read: the footer stands at the end, so a file is held whole, of the query's memory; its rows come batch by batch.
 
-use super::arrow_read::{Wanted, block, guarded, whole};
+use super::FormatOptions;
+use super::arrow_import::{MARK, TIME, UUID, Wanted};
+use super::arrow_read::{guarded, whole};
 use super::parquet_bounds::{bad, check_footer, check_pages};
 use crate::block::Block;
 use crate::input::Input;
@@ -23,7 +25,7 @@ pub struct ParquetReader {
 
 struct Rows {
     batches: ParquetRecordBatchReader,
-    /// Columns as the file describes them: Arrow's fields, with UUIDs marked.
+    /// Columns as the file describes them: Arrow's fields, with UUIDs and times of day marked.
     fields: Vec<FieldRef>,
     /// The file, and the pages at hand.
     held: usize,
@@ -36,8 +38,8 @@ const ROWS: usize = 65_409;
 
 impl ParquetReader {
     /// `columns`: those of the table.
-    pub fn new(columns: &[(String, Type)]) -> ParquetReader {
-        ParquetReader { rows: None, wanted: Wanted::new(columns) }
+    pub fn new(columns: &[(String, Type)], options: &FormatOptions) -> ParquetReader {
+        ParquetReader { rows: None, wanted: Wanted::new(columns, options) }
     }
 
     pub async fn next(&mut self, input: &mut dyn Input) -> Result<Option<Block>> {
@@ -57,11 +59,10 @@ impl ParquetReader {
             }
         };
         let Rows { batches, fields, .. } = rows;
-        let block = guarded(|| match batches.next() {
+        guarded(|| match batches.next() {
             None => Ok(None),
-            Some(batch) => block(&described(&batch.map_err(bad)?, fields)?).map(Some),
-        })?;
-        block.map(|block| self.wanted.fit(block)).transpose()
+            Some(batch) => self.wanted.block(&described(&batch.map_err(bad)?, fields)?).map(Some),
+        })
     }
 }
 
@@ -113,11 +114,14 @@ fn viewed(field: &FieldRef) -> FieldRef {
     with_type(field, ty)
 }
 
-/// Marks what Parquet calls a UUID as Arrow does: the library does not without a feature of its own.
+/// Marks what Parquet calls a UUID as Arrow does (the library does not without a feature of its own), and its times of day.
 fn marked(node: &TypePtr, field: &FieldRef) -> FieldRef {
+    let mark = |name: &str| Arc::new(Field::clone(field).with_metadata([(MARK.to_string(), name.to_string())].into()));
     if node.get_basic_info().logical_type_ref() == Some(&LogicalType::Uuid) {
-        let mark = ("ARROW:extension:name".to_string(), "arrow.uuid".to_string());
-        return Arc::new(Field::clone(field).with_metadata([mark].into()));
+        return mark(UUID);
+    }
+    if matches!(field.data_type(), DataType::Time32(_) | DataType::Time64(_)) {
+        return mark(TIME);
     }
     let children = |node: &Node| if node.is_group() { node.get_fields().to_vec() } else { Vec::new() };
     let mut nodes = children(node);

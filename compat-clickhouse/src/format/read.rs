@@ -10,7 +10,7 @@ use super::{
     FormatOptions, Kind as Form, arrow_read, avro_read, bson, csv_read, custom, json_columns_read, json_read,
     message_pack, parquet_read, regexp, row_binary, text_read, values, whole,
 };
-use crate::block::Block;
+use crate::block::{Block, Given};
 use crate::codec::native::Framing;
 use crate::input::Input;
 use olly_types::text::{ColumnBuilder, Cursor};
@@ -20,8 +20,6 @@ use olly_types::{Code, Error, Result, Type, limits};
 const BLOCK_ROWS: usize = 65_536;
 /// Memory at which a block is given out before it has its rows.
 const BLOCK_BYTES: usize = 16 << 20;
-/// Different sets of omitted columns collected side by side.
-const MAX_GROUPS: usize = 16;
 
 /// What a parser found.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,13 +44,16 @@ pub trait RowParser: Send {
     }
 }
 
-/// The rows read so far, grouped by the columns they omit.
+/// The rows read so far, in their order.
 pub struct Rows {
     pub columns: Vec<(String, Type)>,
     pub options: FormatOptions,
     names: Names,
-    groups: Vec<Group>,
-    current: usize,
+    builders: Vec<ColumnBuilder>,
+    /// By column, up to the last row that omits it: whether a row does.
+    omitted: Vec<Vec<bool>>,
+    /// Whole rows.
+    count: usize,
     /// Rows at which the memory taken is looked at again.
     look_at: usize,
     /// Rows left out because they could not be read.
@@ -61,24 +62,12 @@ pub struct Rows {
     pub(super) pending: Vec<values::Pending>,
 }
 
-struct Group {
-    omitted: Vec<bool>,
-    builders: Vec<ColumnBuilder>,
-    rows: usize,
-}
-
-impl Group {
-    fn new(columns: &[(String, Type)], omitted: Vec<bool>) -> Group {
-        Group { omitted, builders: columns.iter().map(|(_, t)| ColumnBuilder::new(t)).collect(), rows: 0 }
-    }
-}
-
 impl Rows {
-    fn new(columns: Vec<(String, Type)>, options: FormatOptions) -> Rows {
+    pub(super) fn new(columns: Vec<(String, Type)>, options: FormatOptions) -> Rows {
         let names = Names::new(&columns, options.names);
-        let omitted = vec![false; columns.len()];
-        let groups = vec![Group::new(&columns, omitted)];
-        Rows { columns, options, names, groups, current: 0, look_at: 1, skipped: 0, pending: Vec::new() }
+        let builders = columns.iter().map(|(_, ty)| ColumnBuilder::new(ty)).collect();
+        let omitted = vec![Vec::new(); columns.len()];
+        Rows { columns, options, names, builders, omitted, count: 0, look_at: 1, skipped: 0, pending: Vec::new() }
     }
 
     /// The place of a column.
@@ -96,20 +85,24 @@ impl Rows {
 
     /// Whether a column has its value in this row already.
     pub fn has(&self, column: usize) -> bool {
-        self.groups.get(self.current).is_some_and(|g| g.builders.get(column).is_some_and(|b| b.len() != g.rows))
+        self.builders.get(column).is_some_and(|b| b.len() != self.count)
     }
 
     /// Whether all columns have.
     pub fn is_whole(&self) -> bool {
-        self.groups.get(self.current).is_some_and(|g| g.builders.iter().all(|b| b.len() != g.rows))
+        self.builders.iter().all(|b| b.len() != self.count)
+    }
+
+    /// Whether NULL stands for the default of a column, which has no NULL: the row leaves it out then.
+    pub fn takes_null_as_default(&self, column: usize) -> bool {
+        self.options.text.null_as_default && self.columns.get(column).is_some_and(|(_, ty)| !ty.is_nullable())
     }
 
     /// The builder of a column. Errors when it has its value in this row already.
     pub fn builder(&mut self, column: usize) -> Result<&mut ColumnBuilder> {
         let missing = || Error::new(Code::LogicalError, "a column that is not there");
-        let group = self.groups.get_mut(self.current).ok_or_else(missing)?;
-        let builder = group.builders.get_mut(column).ok_or_else(missing)?;
-        if builder.len() != group.rows {
+        let builder = self.builders.get_mut(column).ok_or_else(missing)?;
+        if builder.len() != self.count {
             let name = self.columns.get(column).map_or("", |(n, _)| n);
             return Err(Error::new(Code::IncorrectData, format!("Duplicate field found: {name}")));
         }
@@ -124,15 +117,14 @@ impl Rows {
     ) -> Result<()> {
         let missing = || Error::new(Code::LogicalError, "a column that is not there");
         self.builder(column)?;
-        let group = self.groups.get_mut(self.current).ok_or_else(missing)?;
-        let builder = group.builders.get_mut(column).ok_or_else(missing)?;
+        let builder = self.builders.get_mut(column).ok_or_else(missing)?;
         let (_, ty) = self.columns.get(column).ok_or_else(missing)?;
         read(ty, &self.options, builder)
     }
 
-    /// Row number within the group, and the group, for expressions that are computed later.
-    pub(super) fn place(&self) -> (usize, usize) {
-        (self.current, self.groups.get(self.current).map_or(0, |g| g.rows))
+    /// The number of the row that is being read, within its block.
+    pub(super) fn place(&self) -> usize {
+        self.count
     }
 
     /// Columns by a header's names: for each, its place (None: unknown and skipped) and type.
@@ -192,90 +184,59 @@ impl Rows {
 
     /// Takes back a half-read row.
     fn rewind(&mut self) {
-        if let Some(g) = self.groups.get_mut(self.current) {
-            let rows = g.rows;
-            g.builders.iter_mut().for_each(|b| b.truncate(rows));
-            let place = (self.current, rows);
-            self.pending.retain(|p| p.place != place);
-        }
+        self.builders.iter_mut().for_each(|b| b.truncate(self.count));
+        self.pending.retain(|p| p.row != self.count);
     }
 
-    /// Ends a row; false when it omits other columns than its group: it was taken back and must be read again.
-    fn commit(&mut self) -> bool {
-        let by_type = !self.options.defaults_for_omitted_fields;
-        let Some(g) = self.groups.get_mut(self.current) else { return true };
-        if by_type {
-            for b in &mut g.builders {
-                if b.len() == g.rows {
-                    b.append_default();
-                }
-            }
-            g.rows += 1;
-            return true;
-        }
-        let omitted: Vec<bool> = g.builders.iter().map(|b| b.len() == g.rows).collect();
-        if g.rows == 0 {
-            g.omitted.clone_from(&omitted);
-        }
-        if g.omitted == omitted {
-            for b in &mut g.builders {
-                if b.len() == g.rows {
-                    b.append_default();
-                }
-            }
-            g.rows += 1;
-            return true;
-        }
-        self.rewind();
-        match self.groups.iter().position(|g| g.omitted == omitted) {
-            Some(i) => self.current = i,
-            None => {
-                self.groups.push(Group::new(&self.columns, omitted));
-                self.current = self.groups.len() - 1;
+    /// Ends a row; columns that got no value are omitted ones.
+    pub(super) fn commit(&mut self) {
+        for (builder, omitted) in self.builders.iter_mut().zip(&mut self.omitted) {
+            if builder.len() == self.count {
+                builder.append_default();
+                omitted.resize(self.count, false);
+                omitted.push(true);
             }
         }
-        false
+        self.count += 1;
     }
 
     fn full(&mut self) -> bool {
-        let rows: usize = self.groups.iter().map(|g| g.rows).sum();
-        if rows >= BLOCK_ROWS || self.groups.len() > MAX_GROUPS {
+        if self.count >= BLOCK_ROWS {
             return true;
         }
-        if rows < self.look_at {
+        if self.count < self.look_at {
             return false;
         }
         // Few bytes of input can make a large row, so the first ones are looked at, then the more the fewer fit.
-        let memory: usize = self.groups.iter().flat_map(|g| &g.builders).map(ColumnBuilder::memory).sum();
-        let of_a_row = memory / rows.max(1) + 1;
-        self.look_at = rows + (BLOCK_BYTES / 8 / of_a_row).clamp(1, 256);
+        let memory: usize = self.builders.iter().map(ColumnBuilder::memory).sum();
+        let of_a_row = memory / self.count.max(1) + 1;
+        self.look_at = self.count + (BLOCK_BYTES / 8 / of_a_row).clamp(1, 256);
         memory >= BLOCK_BYTES
     }
 
-    /// The rows so far, one block per set of omitted columns.
-    fn take(&mut self) -> Result<Vec<Block>> {
-        let fresh = Group::new(&self.columns, vec![false; self.columns.len()]);
-        let groups = std::mem::replace(&mut self.groups, vec![fresh]);
-        self.current = 0;
+    /// The rows so far.
+    pub(super) fn take(&mut self) -> Result<Given> {
+        let rows = std::mem::take(&mut self.count);
         self.look_at = 1;
-        let mut blocks = Vec::new();
-        for g in groups {
-            let mut block = Block { columns: Vec::new(), rows: g.rows };
-            for ((builder, (name, ty)), omitted) in g.builders.into_iter().zip(&self.columns).zip(&g.omitted) {
-                if !omitted {
-                    block.columns.push((name.clone(), ty.clone(), builder.finish()?));
-                }
+        let mut given = Given::from(Block { columns: Vec::with_capacity(self.columns.len()), rows });
+        for (((name, ty), builder), omitted) in self.columns.iter().zip(&mut self.builders).zip(&mut self.omitted) {
+            let values = std::mem::replace(builder, ColumnBuilder::new(ty)).finish()?;
+            given.block.columns.push((name.clone(), ty.clone(), values));
+            let mut omitted = std::mem::take(omitted);
+            if !omitted.is_empty() && self.options.defaults_for_omitted_fields {
+                omitted.resize(rows, false);
+                given.defaults.insert(name.clone(), omitted.into());
             }
-            blocks.push(block);
         }
-        Ok(blocks)
+        Ok(given)
     }
 }
 
 /// Reads blocks of one insert.
 pub struct BlockReader {
     kind: Kind,
-    ready: std::collections::VecDeque<Block>,
+    /// Columns that get their types' defaults where the data lacks them, not those of their table.
+    by_type: Vec<(String, Type)>,
     done: bool,
 }
 
@@ -301,13 +262,18 @@ enum Kind {
 /// # Errors
 /// As [`super::input`], and 36 for columns that the format cannot fill.
 pub fn reader(name: &str, columns: &[(String, Type)], options: &FormatOptions) -> Result<BlockReader> {
+    let by_type = if options.defaults_for_omitted_fields { Vec::new() } else { columns.to_vec() };
+    Ok(BlockReader { kind: kind(name, columns, options)?, by_type, done: false })
+}
+
+fn kind(name: &str, columns: &[(String, Type)], options: &FormatOptions) -> Result<Kind> {
     let format = super::input(name)?;
     let (names, types) = format.heads();
-    let arrow = |file| Ok(BlockReader::new(Kind::Arrow(Box::new(arrow_read::ArrowReader::new(file, columns)))));
+    let arrow = |file| Ok(Kind::Arrow(Box::new(arrow_read::ArrowReader::new(file, columns, options))));
     let parser: Box<dyn RowParser> = match format.kind {
-        Form::Native => return Ok(BlockReader::new(Kind::Native(Framing { revision: options.native_revision }))),
+        Form::Native => return Ok(Kind::Native(Framing { revision: options.native_revision })),
         Form::Avro => {
-            return Ok(BlockReader::new(Kind::Avro(Box::new(avro_read::AvroReader::new(columns, options)))));
+            return Ok(Kind::Avro(Box::new(avro_read::AvroReader::new(columns, options))));
         }
         Form::Template => {
             let text = "The format Template requires a schema. The corresponding setting should be set";
@@ -316,11 +282,11 @@ pub fn reader(name: &str, columns: &[(String, Type)], options: &FormatOptions) -
         Form::Arrow => return arrow(true),
         Form::ArrowStream => return arrow(false),
         Form::Parquet => {
-            return Ok(BlockReader::new(Kind::Parquet(Box::new(parquet_read::ParquetReader::new(columns)))));
+            return Ok(Kind::Parquet(Box::new(parquet_read::ParquetReader::new(columns, options))));
         }
         Form::JsonColumns(form) => {
             let reader = json_columns_read::JsonColumns::new(columns, options, form);
-            return Ok(BlockReader::new(Kind::Columns(Box::new(reader))));
+            return Ok(Kind::Columns(Box::new(reader)));
         }
         Form::Tsv { raw } => Box::new(text_read::Tsv::new(columns, raw, names, types)),
         Form::Tskv => Box::new(text_read::Tskv),
@@ -359,61 +325,50 @@ pub fn reader(name: &str, columns: &[(String, Type)], options: &FormatOptions) -
         _ => false,
     };
     let rows = Box::new(Rows::new(columns.to_vec(), options));
-    Ok(BlockReader::new(Kind::Rows { parser, rows, headed: false, marked, read: 0 }))
+    Ok(Kind::Rows { parser, rows, headed: false, marked, read: 0 })
 }
 
 impl BlockReader {
-    fn new(kind: Kind) -> BlockReader {
-        BlockReader { kind, ready: std::collections::VecDeque::new(), done: false }
-    }
-
     /// The next block of at least one row, or None at the end.
-    pub async fn next(&mut self, input: &mut dyn Input, evaluate: &dyn Evaluate) -> Result<Option<Block>> {
-        loop {
-            if let Some(block) = self.ready.pop_front() {
-                if block.rows > 0 {
-                    return Ok(Some(block));
-                }
-                continue;
-            }
-            if self.done {
-                return Ok(None);
-            }
-            match &mut self.kind {
-                Kind::Native(framing) => match framing.read(input).await? {
-                    // A block without columns is the end, as in ClickHouse: zeros are not read as blocks for ever.
-                    Some(block) if block.columns.is_empty() => self.done = true,
-                    Some(block) => self.ready.push_back(block),
-                    None => self.done = true,
-                },
-                Kind::Arrow(reader) => match reader.next(input).await? {
-                    Some(block) => self.ready.push_back(block),
-                    None => self.done = true,
-                },
-                Kind::Avro(reader) => match reader.next(input).await? {
-                    Some(block) => self.ready.push_back(block),
-                    None => self.done = true,
-                },
-                Kind::Parquet(reader) => match reader.next(input).await? {
-                    Some(block) => self.ready.push_back(block),
-                    None => self.done = true,
-                },
-                Kind::Columns(reader) => match reader.next(input).await? {
-                    Some(block) => self.ready.push_back(block),
-                    None => self.done = true,
-                },
+    pub async fn next(&mut self, input: &mut dyn Input, evaluate: &dyn Evaluate) -> Result<Option<Given>> {
+        while !self.done {
+            let read = match &mut self.kind {
+                // A block without columns is the end, as in ClickHouse: zeros are not read as blocks for ever.
+                Kind::Native(framing) => framing.read(input).await?.filter(|b| !b.columns.is_empty()).map(Given::from),
+                Kind::Arrow(reader) => reader.next(input).await?.map(Given::from),
+                Kind::Avro(reader) => reader.next(input).await?,
+                Kind::Parquet(reader) => reader.next(input).await?.map(Given::from),
+                Kind::Columns(reader) => reader.next(input).await?.map(Given::from),
                 Kind::Rows { parser, rows, headed, marked, read } => {
                     self.done = fill(&mut **parser, rows, headed, *marked, read, input).await?;
-                    let pending = std::mem::take(&mut rows.pending);
-                    let mut blocks = rows.take()?;
-                    if !pending.is_empty() {
-                        values::compute(pending, &rows.columns, &mut blocks, evaluate).await?;
-                    }
-                    self.ready.extend(blocks);
+                    let mut given = rows.take()?;
+                    values::compute(std::mem::take(&mut rows.pending), &mut given.block, evaluate).await?;
+                    Some(given)
+                }
+            };
+            match read {
+                None => self.done = true,
+                Some(given) if given.block.rows == 0 => {}
+                Some(mut given) => {
+                    add_missing(&mut given.block, &self.by_type)?;
+                    return Ok(Some(given));
                 }
             }
         }
+        Ok(None)
     }
+}
+
+/// Gives a block those of the columns that it lacks, with their types' defaults.
+fn add_missing(block: &mut Block, columns: &[(String, Type)]) -> Result<()> {
+    for (name, ty) in columns {
+        if !block.columns.iter().any(|(own, ..)| own == name) {
+            let mut defaults = ColumnBuilder::new(ty);
+            (0..block.rows).for_each(|_| defaults.append_default());
+            block.columns.push((name.clone(), ty.clone(), defaults.finish()?));
+        }
+    }
+    Ok(())
 }
 
 /// Parses rows until a block is full or the input ended (true).
@@ -474,11 +429,10 @@ async fn fill(
                             ),
                         ));
                     }
-                    if rows.commit() {
-                        used += c.position();
-                        taken += c.position();
-                        *read += 1;
-                    }
+                    rows.commit();
+                    used += c.position();
+                    taken += c.position();
+                    *read += 1;
                     if taken >= BLOCK_BYTES || rows.full() {
                         full = true;
                         break;

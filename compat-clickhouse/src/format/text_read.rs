@@ -144,13 +144,11 @@ fn tsv_value(field: &[u8], raw: bool, ty: &Type, o: &FormatOptions, out: &mut Co
 /// A field of a TabSeparated row, or the NULL or default that it stands for.
 pub(super) fn tsv_field(rows: &mut Rows, at: usize, field: &[u8], raw: bool) -> Result<()> {
     if field == rows.options.tsv_null {
-        let ty = rows.columns.get(at).map(|(_, t)| t);
-        if ty.is_some_and(Type::is_nullable) {
+        if rows.columns.get(at).is_some_and(|(_, ty)| ty.is_nullable()) {
             rows.builder(at)?.append_null();
             return Ok(());
         }
-        // The column's default.
-        if rows.options.text.null_as_default && (raw || !ty.is_some_and(|t| t.base().is_string())) {
+        if rows.takes_null_as_default(at) {
             return Ok(());
         }
     }
@@ -277,11 +275,7 @@ impl RowParser for Tskv {
                     format!("Unknown field found while parsing TSKV format: {name}"),
                 ));
             };
-            if field == rows.options.tsv_null && rows.columns.get(place).is_some_and(|(_, t)| t.is_nullable()) {
-                rows.builder(place)?.append_null();
-                continue;
-            }
-            rows.read(place, |ty, o, out| tsv_value(field, false, ty, o, out)).map_err(|e| named(e, rows, place))?;
+            tsv_field(rows, place, field, false)?;
         }
         Ok(Step::Row)
     }

@@ -63,8 +63,7 @@ impl Evaluate for NoExpressions {
 
 /// An expression whose value is not known yet; a default stands in its place.
 pub struct Pending {
-    /// Group and row.
-    pub place: (usize, usize),
+    pub row: usize,
     pub column: usize,
     pub text: String,
 }
@@ -74,30 +73,24 @@ const MAX_PENDING: usize = 100_000;
 /// Expressions computed by one query.
 const AT_ONCE: usize = 100;
 
-/// Computes what is pending and puts it into the blocks.
-pub async fn compute(
-    pending: Vec<Pending>,
-    columns: &[(String, Type)],
-    blocks: &mut [Block],
-    evaluate: &dyn Evaluate,
-) -> Result<()> {
-    // By block and column: rows and their expressions.
-    let mut wanted: BTreeMap<(usize, usize), Vec<(usize, ArrayRef)>> = BTreeMap::new();
+/// Computes what is pending and puts it into the block.
+pub async fn compute(pending: Vec<Pending>, block: &mut Block, evaluate: &dyn Evaluate) -> Result<()> {
+    // By column: rows and their values.
+    let mut wanted: BTreeMap<usize, Vec<(usize, ArrayRef)>> = BTreeMap::new();
     for some in pending.chunks(AT_ONCE) {
         let mut expressions = Vec::with_capacity(some.len());
         for p in some {
-            let (_, ty) = columns.get(p.column).ok_or_else(|| Error::new(Code::LogicalError, "no such column"))?;
+            let (_, ty, _) =
+                block.columns.get(p.column).ok_or_else(|| Error::new(Code::LogicalError, "no such column"))?;
             expressions.push((p.text.clone(), ty.clone()));
         }
         let values = evaluate.evaluate(&expressions).await?;
         for (p, v) in some.iter().zip(values) {
-            wanted.entry((p.place.0, p.column)).or_default().push((p.place.1, v));
+            wanted.entry(p.column).or_default().push((p.row, v));
         }
     }
-    for ((group, column), values) in wanted {
-        let name = columns.get(column).map_or("", |(n, _)| n.as_str());
-        let Some(block) = blocks.get_mut(group) else { continue };
-        let Some((_, _, array)) = block.columns.iter_mut().find(|(n, ..)| n == name) else { continue };
+    for (column, values) in wanted {
+        let Some((_, _, array)) = block.columns.get_mut(column) else { continue };
         let mut sources: Vec<&dyn Array> = vec![array.as_ref()];
         let mut from: Vec<(usize, usize)> = (0..array.len()).map(|i| (0, i)).collect();
         for (row, v) in &values {
@@ -125,12 +118,7 @@ impl ValuesParser {
             return Ok(());
         }
         // NULL for a type without it is the column's default.
-        let nullable = rows.columns.get(column).is_some_and(|(_, t)| t.is_nullable());
-        if !nullable
-            && rows.options.text.null_as_default
-            && matches!(c.peek(), Some(b'N' | b'n'))
-            && c.eat_word(b"NULL")
-        {
+        if rows.takes_null_as_default(column) && matches!(c.peek(), Some(b'N' | b'n')) && c.eat_word(b"NULL") {
             c.skip_space();
             if matches!(c.peek(), Some(b',' | b')')) {
                 return Ok(());
@@ -167,9 +155,9 @@ impl ValuesParser {
         if text.is_empty() {
             return Err(error);
         }
-        let place = rows.place();
+        let row = rows.place();
         rows.builder(column)?.append_default();
-        rows.pending.push(Pending { place, column, text });
+        rows.pending.push(Pending { row, column, text });
         Ok(())
     }
 }

@@ -113,9 +113,9 @@ pub(super) async fn insert(
     let mut data = Chain { head, from: 0, rest: input };
     let evaluator = Evaluator { service, session };
     let mut held = sink.hold();
-    while let Some(block) = reader.next(&mut Held::new(&mut data, &mut held), &evaluator).await? {
+    while let Some(given) = reader.next(&mut Held::new(&mut data, &mut held), &evaluator).await? {
         held.resize(0)?;
-        sink.write(block).await?;
+        sink.write(given).await?;
     }
     sink.finish().await
 }

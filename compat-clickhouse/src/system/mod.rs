@@ -104,10 +104,9 @@ impl SystemTables for Tables {
         memory: &mut Reservation,
     ) -> Result<Block> {
         let options = format_options(cx)?;
-        let columns = columns.map_or_else(|| format::columns_of(name, data, &options), Ok)?;
         // Nothing is waited for: all bytes are there.
         let mut source = Slice(data);
-        futures::executor::block_on(format::table(name, &columns, &mut Held::new(&mut source, memory), &options))
+        futures::executor::block_on(format::table(name, columns, &mut Held::new(&mut source, memory), &options))
     }
 
     fn describe(&self, name: &str, data: &[u8], cx: &SystemContext<'_>) -> Result<Vec<(String, Type)>> {

@@ -79,7 +79,8 @@ struct Store(Arc<Mutex<Vec<Block>>>, u64);
 
 #[async_trait]
 impl BlockSink for Store {
-    async fn write(&mut self, block: Block) -> Result<()> {
+    async fn write(&mut self, given: olly_query::engine::Given) -> Result<()> {
+        let block = given.block;
         if block.columns.iter().any(|(n, ..)| n == "refused") {
             return Err(Error::new(Code::NoSuchColumnInTable, "No such column refused in table t"));
         }

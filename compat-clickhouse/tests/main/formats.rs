@@ -21,7 +21,7 @@ fn read(name: &str, header: &[(String, Type)], bytes: &[u8], step: usize) -> oll
     let mut input = Dripping::new(bytes, step);
     let mut out = Vec::new();
     while let Some(b) = block_on(r.next(&mut input, &NoExpressions))? {
-        out.push(b);
+        out.push(b.block);
     }
     Ok(out)
 }
@@ -196,12 +196,14 @@ fn texts_are_clickhouse_s() {
 }
 
 #[test]
-fn omitted_fields_make_blocks_of_their_own() {
+fn rows_keep_their_order_whatever_they_omit() {
     let header: Vec<(String, Type)> =
         [("a", "UInt8"), ("b", "String")].iter().map(|(n, t)| (n.to_string(), Type::parse(t).unwrap())).collect();
-    let blocks = read("JSONEachRow", &header, b"{\"a\":1}\n{\"b\":\"x\",\"a\":2}\n{\"a\":3,\"z\":[1,{}]}", 5).unwrap();
-    let shape: Vec<(usize, usize)> = blocks.iter().map(|b| (b.rows, b.columns.len())).collect();
-    assert_eq!(shape, [(2, 1), (1, 2)]);
+    let mut r = format::reader("JSONEachRow", &header, &FormatOptions::default()).unwrap();
+    let mut input = Dripping::new(b"{\"a\":1}\n{\"b\":\"x\",\"a\":2}\n{\"a\":3,\"z\":[1,{}]}", 5);
+    let given = block_on(r.next(&mut input, &NoExpressions)).unwrap().unwrap();
+    assert_eq!(text("TSV", &given.block), "1\t\n2\tx\n3\t\n");
+    assert_eq!(given.defaults, [("b".to_string(), vec![true, false, true].into())].into());
     let strict = FormatOptions { skip_unknown_fields: false, ..FormatOptions::default() };
     let mut r = format::reader("JSONEachRow", &header, &strict).unwrap();
     let mut input = Dripping::new(b"{\"z\":1}", 3);
@@ -280,7 +282,8 @@ fn told(name: &str, columns: &str, data: &[u8], options: &FormatOptions) -> std:
         let mut out = Vec::new();
         let answer = loop {
             match block_on(r.next(&mut input, &NoExpressions)) {
-                Ok(Some(mut b)) => {
+                Ok(Some(given)) => {
+                    let mut b = given.block;
                     b.columns.sort_by_key(|(n, ..)| header.iter().position(|(h, _)| h == n));
                     out.extend(write("TSV", &b, &FormatOptions::default()));
                 }

@@ -176,7 +176,9 @@ fn an_arrow_schema_that_unfolds_to_millions_of_fields_is_refused() {
     let wide = crate::fake::block(&columns);
     for format in ["ArrowStream", "Arrow"] {
         let bytes = crate::formats::write(format, &wide, &FormatOptions::default());
-        let back = read(format, &bytes).unwrap_or_else(|e| panic!("{format}: {e}")).unwrap();
+        let mut reader = format::reader(format, &wide.header(), &FormatOptions::default()).unwrap();
+        let back = block_on(reader.next(&mut Slice(&bytes), &NoExpressions));
+        let back = back.unwrap_or_else(|e| panic!("{format}: {e}")).unwrap().block;
         assert_eq!((back.columns.len(), back.rows), (1000, 1), "{format}");
     }
 }

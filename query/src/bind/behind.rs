@@ -174,7 +174,12 @@ impl<'a> Binder<'a> {
         let name = Some((Arc::clone(&schema.database), Arc::clone(&schema.name)));
         let mut places = Vec::with_capacity(schema.columns.len());
         for c in readable(schema) {
-            let place = source.columns.iter().position(|s| s.name == c.name).ok_or_else(|| {
+            let place = source.columns.iter().position(|s| s.name == c.name);
+            // Its table has lost the column since; the others can be read.
+            if place.is_none() && schema.engine == Engine::MaterializedView {
+                continue;
+            }
+            let place = place.ok_or_else(|| {
                 let text = format!("{}.{} has no column {} to read from", schema.database, schema.name, c.name);
                 Error::new(Code::ThereIsNoColumn, text)
             })?;

@@ -342,7 +342,7 @@ impl<'a> Binder<'a> {
                     }
                 }
             }
-            let types: Vec<Type> = rest.iter().map(|a| a.ty.clone()).collect();
+            let types: Vec<Type> = rest.iter().map(|a| a.ty.unnamed().clone()).collect();
             let types = parameters(&types)?;
             let lambda = self.lambda(lambda, types, &f.name, s)?;
             let mut args = vec![lambda];

@@ -109,7 +109,7 @@ impl Binder<'_> {
                 Some(columns) => columns,
                 None => columns.insert(system.describe(&file.format, &data, &context)?),
             };
-            let mut block = system.read(&file.format, (&data, Some(wanted.clone())), &context, &mut held)?;
+            let mut block = system.read(&file.format, (&data, wanted), &context, &mut held)?;
             self.as_wanted(&mut block, wanted)?;
             let seconds = changed.0.div_euclid(1_000_000_000).clamp(0, i64::from(u32::MAX)) as u64;
             let last = name.rsplit('/').next().unwrap_or(name);
@@ -148,7 +148,7 @@ impl Binder<'_> {
 
 impl Binder<'_> {
     /// Formats with types of their own may have others than those that are asked for.
-    fn as_wanted(&self, block: &mut Block, wanted: &[(String, Type)]) -> Result<()> {
+    pub(super) fn as_wanted(&self, block: &mut Block, wanted: &[(String, Type)]) -> Result<()> {
         for ((_, ty, array), (_, wanted)) in block.columns.iter_mut().zip(wanted) {
             if ty == wanted {
                 continue;

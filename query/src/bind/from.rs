@@ -5,6 +5,7 @@ use crate::exec::totals::TotalsBelow;
 use crate::expr::Expr;
 use crate::plan::{Bound, Col, Plan};
 use crate::sql::ast;
+use crate::sql::rewrite::columns_read;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -106,7 +107,7 @@ impl<'a> Binder<'a> {
                 }
             }
             ast::TableExprKind::Function(f) => {
-                let (plan, source) = self.table_function(f, alias)?;
+                let (plan, source) = self.among_names_of_with(f, outer, || self.table_function(f, alias))?;
                 let (plan, source) = self.sampled(plan, source, t.sample.as_ref())?;
                 self.filtered(plan, source)?
             }
@@ -125,6 +126,25 @@ impl<'a> Binder<'a> {
             rename(&mut source, &t.column_aliases)?;
         }
         Ok((plan, source))
+    }
+
+    /// Binds a table function whose arguments may read constants that WITH names: `numbers(days)`.
+    fn among_names_of_with<T>(
+        &self,
+        f: &ast::FunctionCall,
+        outer: &Rc<Outer<'_>>,
+        bind: impl FnOnce() -> Result<T>,
+    ) -> Result<T> {
+        let known = self.around.borrow().len();
+        let read: BTreeSet<String> = f.args.iter().flat_map(columns_read).collect();
+        for (name, (e, _)) in read.iter().filter_map(|name| outer.with.get_key_value(name)) {
+            // What is no constant is unknown to the function, which says so.
+            let value = self.expr(e, &mut Scope::new(Rc::clone(outer))).ok().filter(|e| e.columns().is_empty());
+            self.around.borrow_mut().extend(value.map(|value| (vec![name.clone()], value)));
+        }
+        let bound = bind();
+        self.around.borrow_mut().truncate(known);
+        bound
     }
 
     /// The columns of a subquery, each with a number of its own: `SELECT a AS x, a AS y` has two.

@@ -17,7 +17,7 @@ impl<'a> Binder<'a> {
         let [left, right] = f.args.as_slice() else {
             return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, "IN takes two arguments"));
         };
-        let left = self.expr(left, s)?;
+        let left = self.expr(left, s)?.unnamed();
         if !is_tuple_or_null(&left.ty) {
             return self.membership(left, right, negated, s);
         }
@@ -41,7 +41,7 @@ impl<'a> Binder<'a> {
                 self.set_of_query(left, bound?, negated)
             }
             _ => {
-                let right = self.expr(right, s)?;
+                let right = self.expr(right, s)?.unnamed();
                 self.constant_set(left, right, negated)
             }
         }

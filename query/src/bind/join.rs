@@ -4,6 +4,7 @@
 //! each column holds its type's default, or NULL with join_use_nulls.
 
 use super::call::typed_call;
+use super::join_on::{ids, inequality, is_true, joins, with_arrays, within};
 use super::{Binder, Scope, Source, SourceColumn, Target};
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Col, Comparison, Join, Nulls, Pick, Plan};
@@ -18,6 +19,14 @@ pub(crate) struct Merged {
     pub value: Expr,
     /// It is the right table's, so that the left one's own is another.
     pub right: bool,
+    /// The columns (table, place) whose value it may be: a later USING gives them its type.
+    stands: Vec<(usize, usize)>,
+}
+
+/// A column of USING: both sides' in one type, each with the columns (table, place) that it stands for.
+struct Using {
+    name: String,
+    sides: [(Expr, Vec<(usize, usize)>); 2],
 }
 
 /// How a join is done.
@@ -72,16 +81,6 @@ impl Way {
             }
         })
     }
-}
-
-/// Whether it reads columns, and only these.
-fn within(e: &Expr, ids: &[usize]) -> bool {
-    let columns = e.columns();
-    !columns.is_empty() && columns.iter().all(|c| ids.contains(c))
-}
-
-fn ids(plan: &Plan) -> Vec<usize> {
-    plan.columns().iter().map(|c| c.id).collect()
 }
 
 fn extended(input: Plan, exprs: Vec<(Col, Expr)>) -> Plan {
@@ -150,7 +149,7 @@ impl Binder<'_> {
                 using = self.using(&common, before, &mut typed, s)?;
                 let [of_left, of_right] = typed;
                 (left, right) = (extended(left, of_left), extended(right, of_right));
-                for (_, l, r) in &using {
+                for Using { sides: [(l, _), (r, _)], .. } in &using {
                     on.push(self.join_key(l.clone(), r.clone())?);
                 }
                 if way.asof {
@@ -169,6 +168,7 @@ impl Binder<'_> {
                     conditions.extend(self.condition(c, s)?);
                 }
                 s.forbid = keep;
+                [left, right] = with_arrays([left, right], s)?;
                 if let [Expr { kind: ExprKind::Column(_), .. }] = conditions.as_slice() {
                     return Err(Error::new(Code::InvalidJoinOnExpression, "JOIN ON takes a condition, not a column"));
                 }
@@ -179,18 +179,6 @@ impl Binder<'_> {
         let plan = self.joined(way, left, right, on, conditions, &nulls)?;
         self.above(way, before, using, &nulls, s)?;
         Ok(plan)
-    }
-
-    /// What one of the conditions of ON asks for. `a <=> b` is two equalities, by which rows are found.
-    fn condition<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>) -> Result<Vec<Expr>> {
-        if let ast::ExprKind::Function(f) = &e.kind
-            && f.name.eq_ignore_ascii_case("isNotDistinctFrom")
-            && e.alias.is_none()
-            && let [a, b] = f.args.as_slice()
-        {
-            return self.same_value(self.expr(a, s)?, self.expr(b, s)?);
-        }
-        Ok(vec![self.expr(e, s)?])
     }
 
     /// ANY, ALL, …, as written or by the setting.
@@ -233,7 +221,7 @@ impl Binder<'_> {
         extended(plan, exprs)
     }
 
-    /// The columns of USING: name, and both sides' in one type, which all that the name stands for have from here on. The two
+    /// The columns of USING, each in a type which all that the name stands for have from here on. The two
     /// lists get what is computed of the tables for it.
     fn using<'q>(
         &self,
@@ -241,7 +229,7 @@ impl Binder<'_> {
         before: usize,
         [of_left, of_right]: &mut [Vec<(Col, Expr)>; 2],
         s: &mut Scope<'q>,
-    ) -> Result<Vec<(String, Expr, Expr)>> {
+    ) -> Result<Vec<Using>> {
         let mut out = Vec::new();
         for c in columns {
             let ast::ExprKind::Identifier(parts) = &c.kind else {
@@ -252,14 +240,10 @@ impl Binder<'_> {
                 let c = s.sources.get(t)?.columns.iter().position(|c| *c.name == *name)?;
                 Some((t, c))
             };
-            // Those for which the name stands on the left: one table's, and what was merged with it.
-            let mut stands: Vec<(usize, usize)> = Vec::new();
-            for found in (0..before).filter_map(|t| place(t, s)) {
-                let merged = s.sources.get(found.0).is_some_and(|t| t.using.contains(&name));
-                if stands.is_empty() || merged {
-                    stands.push(found);
-                }
-            }
+            let stands: Vec<(usize, usize)> = match s.merged.get(&name) {
+                Some(merged) => merged.stands.clone(),
+                None => (0..before).find_map(|t| place(t, s)).into_iter().collect(),
+            };
             let (Some(l), Some(r)) = (stands.first().copied(), place(before, s)) else {
                 let text = format!("JOIN using identifier `{name}` cannot be resolved from both tables");
                 return Err(Error::new(Code::UnknownIdentifier, text));
@@ -272,10 +256,12 @@ impl Binder<'_> {
             };
             let ty =
                 if left.ty == right.ty { left.ty.clone() } else { common_type(&[left.ty.clone(), right.ty.clone()])? };
-            for (t, c) in stands {
+            for &(t, c) in &stands {
                 let e = self.source_column(s, t, c)?;
-                if e.ty != ty {
-                    let e = self.column_of(e, &ty, of_left)?;
+                // An earlier join may have no row of its table.
+                let own = if e.ty.is_nullable() && !ty.is_nullable() { Type::nullable(ty.clone()) } else { ty.clone() };
+                if e.ty != own {
+                    let e = self.column_of(e, &own, of_left)?;
                     s.changed.insert((t, c), e);
                 }
             }
@@ -288,7 +274,7 @@ impl Binder<'_> {
             if let Some(source) = s.sources.last_mut() {
                 source.using.push(name.clone());
             }
-            out.push((name, left, right));
+            out.push(Using { name, sides: [(left, stands), (right, vec![r])] });
         }
         Ok(out)
     }
@@ -447,14 +433,7 @@ impl Binder<'_> {
     }
 
     /// What columns mean above the join.
-    fn above<'q>(
-        &self,
-        way: Way,
-        before: usize,
-        using: Vec<(String, Expr, Expr)>,
-        nulls: &Nulls,
-        s: &mut Scope<'q>,
-    ) -> Result<()> {
+    fn above<'q>(&self, way: Way, before: usize, using: Vec<Using>, nulls: &Nulls, s: &mut Scope<'q>) -> Result<()> {
         let [left, right] = way.optional;
         let use_nulls = self.settings().bool_or("join_use_nulls", false)?;
         if use_nulls {
@@ -470,15 +449,15 @@ impl Binder<'_> {
                 }
             }
         }
-        for (name, l, r) in using {
+        for Using { name, sides: [(l, of_left), (r, of_right)] } in using {
             let shown = |e: Expr, optional| if use_nulls && optional { self.or_null(e, nulls) } else { Ok(e) };
             let (l, r) = (shown(l, left)?, shown(r, right)?);
-            let value = match way.optional {
-                [true, true] => self.either(l, r)?,
-                [true, false] => r,
-                _ => l,
+            let (value, stands) = match way.optional {
+                [true, true] => (self.either(l, r)?, [of_left, of_right].concat()),
+                [true, false] => (r, of_right),
+                _ => (l, of_left),
             };
-            s.merged.insert(name, Merged { value, right: way.optional == [true, false] });
+            s.merged.insert(name, Merged { value, right: way.optional == [true, false], stands });
         }
         // What aliases meant in a condition was the columns below.
         s.cache.clear();
@@ -539,48 +518,6 @@ impl Binder<'_> {
 fn constants(met: bool) -> (Expr, Expr) {
     let key = |n: u64| Expr::literal(Value::UInt(n), Type::UInt8);
     (key(0), key(u64::from(!met)))
-}
-
-fn is_true(literal: &Expr) -> bool {
-    literal.as_literal().and_then(Value::as_i128).is_some_and(|n| n != 0)
-}
-
-/// An inequality between the tables: how the left one's value compares with the right one's.
-fn inequality(e: &Expr, left: &[usize], right: &[usize]) -> Option<(Comparison, Expr, Expr)> {
-    use Comparison::{Greater, GreaterOrEquals, Less, LessOrEquals};
-    let all = [
-        ("less", Less, Greater),
-        ("lessOrEquals", LessOrEquals, GreaterOrEquals),
-        ("greater", Greater, Less),
-        ("greaterOrEquals", GreaterOrEquals, LessOrEquals),
-    ];
-    all.into_iter().find_map(|(name, order, turned)| match e.call(name)? {
-        [a, b] if within(a, left) && within(b, right) => Some((order, a.clone(), b.clone())),
-        [a, b] if within(b, left) && within(a, right) => Some((turned, b.clone(), a.clone())),
-        _ => None,
-    })
-}
-
-/// Whether conditions without an equality that all rows must meet are ones by which ClickHouse joins where rows may be without a
-/// partner: alternatives of equalities; but for ANY two inequalities or more between the tables; and but for ANY and FULL those of
-/// the right table alone.
-fn joins(conditions: &[Expr], kind: Join, left: &[usize], right: &[usize]) -> bool {
-    let key = |e: &Expr| match e.call("equals") {
-        Some([a, b]) => within(a, left) && within(b, right) || within(b, left) && within(a, right),
-        _ => false,
-    };
-    let alternatives = |e: &Expr| match e.call("or") {
-        Some(args) => args.iter().all(|a| match a.call("and") {
-            Some(all) => all.iter().any(key),
-            None => key(a) || a.as_literal().is_some() && !is_true(a),
-        }),
-        None => false,
-    };
-    let any = matches!(kind, Join::Match { pick: Pick::Once, .. } | Join::Match { outer: true, .. });
-    let ranges = conditions.iter().filter(|e| inequality(e, left, right).is_some()).count();
-    conditions.iter().any(alternatives)
-        || !any && ranges > 1
-        || !any && kind != Join::Full && conditions.iter().all(|e| within(e, right))
 }
 
 /// Whether a column's values are computed of others.

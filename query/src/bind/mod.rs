@@ -33,6 +33,7 @@ mod in_set;
 pub mod information_schema;
 mod intervals;
 mod join;
+mod join_on;
 mod joined_texts;
 mod keyed_table;
 mod lambda;
@@ -380,6 +381,13 @@ pub(crate) struct Scope<'q> {
 }
 
 impl<'q> Scope<'q> {
+    /// For the constants of LIMIT and WITH FILL: the query's names, but for those of its tables.
+    pub fn without_tables(&self) -> Scope<'q> {
+        let known = self.cache.iter().filter(|(_, value)| value.as_literal().is_some());
+        let cache = known.map(|(name, value)| (name.clone(), value.clone())).collect();
+        Scope { aliases: self.aliases.clone(), cache, ..Scope::new(Rc::clone(&self.outer)) }
+    }
+
     pub fn new(outer: Rc<Outer<'q>>) -> Scope<'q> {
         Scope {
             outer,

@@ -49,14 +49,14 @@ impl Binder<'_> {
         })
     }
 
-    /// Equal calls of random functions in one SELECT are one call, as in ClickHouse, so they are computed first.
-    pub(super) fn share_random<'q>(&self, plan: Plan, exprs: Vec<&mut Expr>, s: &Scope<'q>) -> Plan {
+    /// Equal calls of random functions in one SELECT are one call, as in ClickHouse, so they are computed first. `late`: columns
+    /// that are made later.
+    pub(super) fn share_random(&self, plan: Plan, exprs: Vec<&mut Expr>, late: &[ColId]) -> Plan {
         let mut calls: HashMap<String, (usize, Expr)> = HashMap::new();
         let mut columns: HashMap<ColId, Type> = HashMap::new();
         for e in &exprs {
             e.visit(&mut |x| match &x.kind {
-                // Columns of window functions are made later.
-                ExprKind::Column(id) if s.of_window(*id) => {}
+                ExprKind::Column(id) if late.contains(id) => {}
                 ExprKind::Column(id) => {
                     columns.insert(*id, x.ty.clone());
                 }

@@ -157,7 +157,7 @@ impl<'a> Binder<'a> {
             let (aliases, own): (Vec<_>, Vec<_>) =
                 source.columns.iter().enumerate().partition(|(_, c)| matches!(c.target, Target::Alias(_)));
             for (c, column) in own.into_iter().chain(aliases) {
-                let shown = !names.is_empty() || !merged.contains(&&*column.name);
+                let shown = !names.is_empty() || !is_merged(s, t, &column.name);
                 if (column.asterisk || all && !super::virtuals::is_virtual(&column.name)) && shown {
                     out.push((t, c, column.name.to_string()));
                 }
@@ -180,7 +180,7 @@ impl<'a> Binder<'a> {
     ) -> Result<()> {
         let mut items = Vec::with_capacity(places.len());
         for (table, column, name) in places {
-            let expr = match s.merged.get(&name).filter(|_| !qualified) {
+            let expr = match s.merged.get(&name).filter(|_| !qualified && is_merged(s, table, &name)) {
                 Some(merged) => merged.value.clone(),
                 None => self.source_column(s, table, column)?,
             };
@@ -262,7 +262,7 @@ impl<'a> Binder<'a> {
     /// A column's name in the result of `*` (`qualified`: of `t.*`): with its table where two tables share the name, unless
     /// it stands for both.
     fn star_name<'q>(&self, s: &Scope<'q>, table: usize, name: &str, qualified: bool) -> String {
-        let merged = !qualified && s.sources.iter().any(|source| source.using.iter().any(|u| u == name));
+        let merged = !qualified && is_merged(s, table, name);
         let shared = s
             .sources
             .iter()
@@ -276,7 +276,10 @@ impl<'a> Binder<'a> {
         let source = s.sources.get(table);
         let mut prefix = source.and_then(own);
         // A table that is joined with itself goes by its whole name.
-        let twice = s.sources.iter().enumerate().any(|(t, other)| t != table && own(other) == prefix);
+        let same = |other: &Source| {
+            own(other) == prefix || s.sources.len() > 2 && source.is_some_and(|t| t.name == other.name)
+        };
+        let twice = s.sources.iter().enumerate().any(|(t, other)| t != table && same(other));
         if let Some((database, name)) = source.filter(|t| twice && t.alias.is_none()).and_then(|t| t.name.as_ref()) {
             prefix = Some(format!("{database}.{name}"));
         }
@@ -285,6 +288,11 @@ impl<'a> Binder<'a> {
             None => name.to_string(),
         }
     }
+}
+
+/// Whether a column of USING stands for a table's own: that of its JOIN, or of a later one.
+fn is_merged(s: &Scope<'_>, table: usize, name: &str) -> bool {
+    s.sources.iter().skip(table).any(|source| source.using.iter().any(|own| own == name))
 }
 
 /// The pattern of `COLUMNS('…')`.

@@ -223,9 +223,15 @@ impl Binder<'_> {
         let settings = Rc::clone(&self.settings.borrow());
         let context = SystemContext { session: &self.env.session, settings: &settings, engine: &self.env.shared };
         let mut held = self.env.memory.reserve(0)?;
-        match (self.env.shared.system.read(&name, (&*data, structure), &context, &mut held), described) {
+        let system = &self.env.shared.system;
+        let wanted = structure.map_or_else(|| system.describe(&name, &data, &context), Ok)?;
+        match (system.read(&name, (&*data, &wanted), &context, &mut held), described) {
             (Err(e), Some(structure)) if e.code == Code::CannotParseText => self.computed(&structure, &data, alias),
-            (block, _) => Ok(self.rows_source(&block?, alias, None)),
+            (block, _) => {
+                let mut block = block?;
+                self.as_wanted(&mut block, &wanted)?;
+                Ok(self.rows_source(&block, alias, None))
+            }
         }
     }
 

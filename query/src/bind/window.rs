@@ -175,7 +175,7 @@ impl Binder<'_> {
             if key.as_literal().is_none() {
                 window.names.push((sort_name(e, s), false));
                 let mut flat = Vec::new();
-                sort_keys(key, false, false, &mut flat, self)?;
+                sort_keys(key.unnamed(), false, false, &mut flat, self)?;
                 window.partition.extend(flat.into_iter().map(|k| k.expr));
             }
         }
@@ -190,7 +190,7 @@ impl Binder<'_> {
             if key.as_literal().is_none() {
                 window.names.push((sort_name(&o.expr, s), o.descending));
                 let nulls_first = o.nulls == Some(ast::NullsOrder::First);
-                sort_keys(key, o.descending, nulls_first, &mut window.order, self)?;
+                sort_keys(key.unnamed(), o.descending, nulls_first, &mut window.order, self)?;
             }
         }
         window.partition.retain(|e| e.as_literal().is_none());

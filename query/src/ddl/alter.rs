@@ -59,7 +59,8 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
 /// Commands that change rows. Where one is refused, none has changed any.
 fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&AlterCommand]) -> Result<()> {
     let (partitions, mutations): (Vec<_>, Vec<_>) = commands.iter().copied().partition(|c| partition::is_one(c));
-    partitions.iter().try_for_each(|command| partition::check(env, table, command))?;
+    let later = usize::from(mutations.is_empty());
+    partitions.iter().skip(later).try_for_each(|command| partition::check(env, table, command))?;
     if !mutations.is_empty() {
         mutate::commands(env, table, &mutations, format_alter_command)?;
     }

@@ -14,7 +14,7 @@ use crate::exec::QueryEnv;
 use olly_types::partition::{self, Partitions};
 use olly_types::port::{PartInfo, Settle};
 use olly_types::schema::TableSchema;
-use olly_types::{Code, Error, Result, TableId, TenantId, Type, UnixNanos, limits};
+use olly_types::{Code, Error, Result, TableId, TenantId, UnixNanos, limits};
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
@@ -203,8 +203,7 @@ fn fold(env: &Arc<QueryEnv>, key: &Key) -> Result<u64> {
 
 /// The values of the partition key that have this text; None where no condition finds their rows.
 fn values_of(table: &TableSchema, text: &str) -> Option<Partition> {
-    let types: Vec<Type> =
-        table.partition_key.iter().map(|id| Some(table.column(*id)?.ty.clone())).collect::<Option<_>>()?;
+    let types = table.partition_types();
     // NULL and NaN equal nothing.
     if types.iter().any(|ty| ty.is_nullable() || ty.base().is_float()) {
         return None;

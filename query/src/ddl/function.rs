@@ -5,8 +5,9 @@ use crate::agg::combinator::is_aggregate;
 use crate::engine::execute::Outcome;
 use crate::exec::QueryEnv;
 use crate::func::registry;
-use crate::sql::ast;
 use crate::sql::display::{format_expr, write_ident};
+use crate::sql::rewrite::{applied, each_expression, each_part};
+use crate::sql::{ast, expression_of};
 use olly_types::catalog::CatalogCommand;
 use olly_types::{Code, Error, Result};
 use std::sync::Arc;
@@ -50,4 +51,85 @@ pub(super) fn remove(env: &Arc<QueryEnv>, d: &ast::DropStatement) -> Result<Outc
         propose(env, CatalogCommand::DropFunction { name: name.into(), if_exists: d.if_exists })?;
     }
     Ok(Outcome::Done)
+}
+
+/// Functions that call others, one in the other.
+const DEPTH: usize = 16;
+
+/// Puts the bodies of such functions in the place of their calls: what is defined with one stays as it is when that changes or goes.
+struct Inliner<'a> {
+    env: &'a QueryEnv,
+    failed: Result<()>,
+}
+
+impl Inliner<'_> {
+    fn call(&mut self, e: &mut ast::Expr, depth: usize) {
+        let ast::ExprKind::Function(f) = &e.kind else { return };
+        let Some(text) = self.env.shared.catalog.function(&f.name).filter(|_| self.failed.is_ok()) else { return };
+        let body = expression_of(&text).and_then(|lambda| match &lambda.kind {
+            _ if depth == DEPTH => Err(Error::new(Code::UnsupportedMethod, format!("Recursive lambda {}", f.name))),
+            ast::ExprKind::Lambda(lambda) if lambda.params.len() == f.args.len() => applied(lambda, &f.args),
+            // The binder tells what is wrong with it.
+            _ => Ok(None),
+        });
+        match body {
+            Ok(Some(mut body)) => {
+                each_part(&mut body, &mut |part| self.call(part, depth + 1));
+                *e = ast::Expr { alias: e.alias.take(), parenthesized: e.parenthesized, ..body };
+            }
+            Ok(None) => {}
+            Err(error) => self.failed = Err(error),
+        }
+    }
+}
+
+fn inline<'e>(env: &QueryEnv, all: impl IntoIterator<Item = &'e mut ast::Expr>) -> Result<()> {
+    let mut inliner = Inliner { env, failed: Ok(()) };
+    all.into_iter().for_each(|e| each_part(e, &mut |part| inliner.call(part, 0)));
+    inliner.failed
+}
+
+pub(super) fn inline_in_query(env: &QueryEnv, query: &mut ast::Query) -> Result<()> {
+    let mut inliner = Inliner { env, failed: Ok(()) };
+    each_expression(query, &mut |e| inliner.call(e, 0));
+    inliner.failed
+}
+
+fn of_column(c: &mut ast::ColumnDef) -> impl Iterator<Item = &mut ast::Expr> {
+    c.default.iter_mut().flat_map(|default| &mut default.expr).chain(&mut c.ttl)
+}
+
+fn of_ttl(elements: &mut [ast::TtlElement]) -> impl Iterator<Item = &mut ast::Expr> {
+    elements.iter_mut().flat_map(|e| std::iter::once(&mut e.expr).chain(&mut e.filter))
+}
+
+pub(super) fn inlined_table(env: &QueryEnv, table: &ast::CreateTable) -> Result<ast::CreateTable> {
+    let mut table = table.clone();
+    if let Some(e) = &mut table.elements {
+        inline(env, e.columns.iter_mut().flat_map(of_column).chain(&mut e.primary_key))?;
+        inline(env, e.indexes.iter_mut().map(|i| &mut i.expr).chain(e.constraints.iter_mut().map(|c| &mut c.expr)))?;
+    }
+    if let ast::CreateSource::Query { query, .. } = &mut table.source {
+        inline_in_query(env, query)?;
+    }
+    let s = &mut table.storage;
+    let keys = [&mut s.partition_by, &mut s.primary_key, &mut s.order_by, &mut s.sample_by];
+    inline(env, keys.into_iter().flatten().chain(of_ttl(&mut s.ttl)))?;
+    Ok(table)
+}
+
+pub(super) fn inlined_alter(env: &QueryEnv, alter: &ast::AlterTable) -> Result<ast::AlterTable> {
+    use ast::AlterCommand::*;
+    let mut alter = alter.clone();
+    for command in &mut alter.commands {
+        match command {
+            AddColumn { column, .. } | ModifyColumn { column, .. } => inline(env, of_column(column))?,
+            ModifyOrderBy { expr } | ModifySampleBy { expr } => inline(env, [expr])?,
+            ModifyTtl { ttl } => inline(env, of_ttl(ttl))?,
+            AddIndex { index, .. } => inline(env, [&mut index.expr])?,
+            AddConstraint { constraint, .. } => inline(env, [&mut constraint.expr])?,
+            _ => {}
+        }
+    }
+    Ok(alter)
 }

@@ -66,7 +66,7 @@ pub fn statement(env: &Arc<QueryEnv>, kind: &StatementKind, readonly: impl Fn(&s
         }
         StatementKind::CreateTable(c) => {
             readonly("CREATE TABLE query")?;
-            on_cluster(env, &c.on_cluster, create::create_table(env, c)?)
+            on_cluster(env, &c.on_cluster, create::create_table(env, &function::inlined_table(env, c)?)?)
         }
         StatementKind::CreateView(v) => {
             readonly("CREATE VIEW query")?;
@@ -94,7 +94,7 @@ pub fn statement(env: &Arc<QueryEnv>, kind: &StatementKind, readonly: impl Fn(&s
         }
         StatementKind::Alter(a) => {
             readonly("ALTER query")?;
-            on_cluster(env, &a.on_cluster, alter::alter(env, a)?)
+            on_cluster(env, &a.on_cluster, alter::alter(env, &function::inlined_alter(env, a)?)?)
         }
         StatementKind::Optimize(o) => {
             readonly("OPTIMIZE query")?;

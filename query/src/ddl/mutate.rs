@@ -64,7 +64,8 @@ pub(super) fn commands(
 ) -> Result<()> {
     let own = changeable(env, table)?;
     // What is wrong with a later one is told before the first has changed anything.
-    commands.iter().skip(1).try_for_each(|command| check(env, &own, command))?;
+    let steps = commands.iter().map(|command| Step::of(env, &own, command)).collect::<Result<Vec<_>>>()?;
+    steps.iter().skip(1).try_for_each(|step| step.check(env, &own))?;
     let tenant = env.session.tenant.tenant;
     let number = env.shared.parts.next_mutation(tenant, own.id);
     let mutation = Mutation {
@@ -78,7 +79,7 @@ pub(super) fn commands(
     };
     // As in ClickHouse, where other tables do them at once.
     let listed = own.engine.is_merge_tree().then(|| env.shared.mutations.begin(mutation));
-    if let Err(e) = commands.iter().try_for_each(|command| done(env, &own, command)) {
+    if let Err(e) = steps.iter().try_for_each(|step| step.run(env, &own)) {
         env.shared.parts.give_back(tenant, own.id, number);
         return Err(e);
     }
@@ -91,55 +92,65 @@ pub(super) fn commands(
     Ok(())
 }
 
-/// Fails where a command names what there is not, or may not be changed.
-fn check(env: &Arc<QueryEnv>, own: &Arc<TableSchema>, command: &AlterCommand) -> Result<()> {
-    use AlterCommand::*;
-    let bind = |partition, filter, assignments| {
-        let (meant, found) = (meant(env, own, partition)?, updates(own, assignments)?);
-        with_binder(env, |b| b.changed(own, &meant.values, filter, &found)).map(drop)
-    };
-    match command {
-        Delete { partition, filter } => bind(partition, filter, &[]),
-        Update { assignments, partition, filter } => bind(partition, filter, assignments),
-        MaterializeColumn { column, partition } => {
-            to_materialize(own, &column.value).and(meant(env, own, partition)).map(drop)
-        }
-        ClearColumn { if_exists, column, partition } => {
-            to_clear(own, *if_exists, &column.value).and(meant(env, own, partition)).map(drop)
-        }
-        MaterializeTtl { partition } => has_ttl(own).and(meant(env, own, partition)).map(drop),
-        ApplyDeletedMask { partition } => meant(env, own, partition).map(drop),
-        _ => Ok(()),
-    }
+/// A command with the partition and the columns that it names.
+struct Step<'a> {
+    meant: Meant,
+    action: Action<'a>,
 }
 
-fn has_ttl(table: &TableSchema) -> Result<()> {
-    if !ttl::all(table).is_empty() {
-        return Ok(());
-    }
-    let text = format!("Cannot MATERIALIZE TTL as there is no TTL set for table {}.", table.table_ref());
-    Err(Error::new(Code::IncorrectQuery, text))
+enum Action<'a> {
+    /// The rows that satisfy the condition get these values, or go where there are none.
+    Change(&'a ast::Expr, Vec<(ColumnId, &'a ast::Expr)>),
+    Materialize(&'a ColumnDef, &'a str),
+    Clear(&'a ColumnDef),
+    Expire,
+    Nothing,
 }
 
-fn done(env: &Arc<QueryEnv>, own: &Arc<TableSchema>, command: &AlterCommand) -> Result<()> {
-    match command {
-        AlterCommand::Delete { partition, filter } => mutate(env, own, &meant(env, own, partition)?, filter, &[]),
-        AlterCommand::Update { assignments, partition, filter } => {
-            mutate(env, own, &meant(env, own, partition)?, filter, assignments)
+impl<'a> Step<'a> {
+    /// Fails where a command names what there is not, or may not be changed.
+    fn of(env: &Arc<QueryEnv>, table: &'a TableSchema, command: &'a AlterCommand) -> Result<Step<'a>> {
+        use AlterCommand::*;
+        let (partition, action) = match command {
+            Delete { partition, filter } => (partition, Action::Change(filter, Vec::new())),
+            Update { assignments, partition, filter } => {
+                (partition, Action::Change(filter, updates(table, assignments)?))
+            }
+            MaterializeColumn { column, partition } => {
+                let (column, text) = to_materialize(table, &column.value)?;
+                (partition, Action::Materialize(column, text))
+            }
+            ClearColumn { if_exists, column, partition } => {
+                let found = to_clear(table, *if_exists, &column.value)?;
+                (partition, found.map_or(Action::Nothing, |(_, column)| Action::Clear(column)))
+            }
+            MaterializeTtl { .. } if ttl::all(table).is_empty() => {
+                let text = format!("Cannot MATERIALIZE TTL as there is no TTL set for table {}.", table.table_ref());
+                return Err(Error::new(Code::IncorrectQuery, text));
+            }
+            MaterializeTtl { partition } => (partition, Action::Expire),
+            // Rows that were deleted are gone.
+            ApplyDeletedMask { partition } => (partition, Action::Nothing),
+            _ => return Err(Error::new(Code::LogicalError, "a command that changes no rows")),
+        };
+        Ok(Step { meant: meant(env, table, partition)?, action })
+    }
+
+    /// Fails where its expressions have no meaning.
+    fn check(&self, env: &Arc<QueryEnv>, table: &Arc<TableSchema>) -> Result<()> {
+        let Action::Change(filter, values) = &self.action else { return Ok(()) };
+        with_binder(env, |b| b.changed(table, &self.meant.values, filter, values)).map(drop)
+    }
+
+    fn run(&self, env: &Arc<QueryEnv>, table: &Arc<TableSchema>) -> Result<()> {
+        let meant = &self.meant;
+        match &self.action {
+            Action::Change(filter, values) => mutate(env, table, meant, filter, values),
+            Action::Materialize(column, text) => materialize(env, table, meant, column, text),
+            Action::Clear(column) => clear(env, table, meant, column),
+            Action::Expire => expire(env, table, meant),
+            Action::Nothing => Ok(()),
         }
-        AlterCommand::MaterializeColumn { column, partition } => {
-            materialize(env, own, &meant(env, own, partition)?, &column.value)
-        }
-        AlterCommand::MaterializeTtl { partition } => {
-            has_ttl(own)?;
-            expire(env, own, &meant(env, own, partition)?)
-        }
-        AlterCommand::ClearColumn { if_exists, column, partition } => {
-            clear(env, own, &meant(env, own, partition)?, *if_exists, &column.value)
-        }
-        // Rows that were deleted are gone.
-        AlterCommand::ApplyDeletedMask { partition } => meant(env, own, partition).map(drop),
-        _ => Err(Error::new(Code::LogicalError, "a command that changes no rows")),
     }
 }
 
@@ -265,38 +276,42 @@ fn to_materialize<'t>(table: &'t TableSchema, name: &str) -> Result<(&'t ColumnD
 
 /// Gives a MATERIALIZED column what its expression has now. One with a DEFAULT keeps what was inserted. Rows from before either
 /// came store what they were read with.
-fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, name: &str) -> Result<()> {
-    let (column, text) = to_materialize(table, name)?;
+fn materialize(
+    env: &Arc<QueryEnv>,
+    table: &Arc<TableSchema>,
+    meant: &Meant,
+    column: &ColumnDef,
+    text: &str,
+) -> Result<()> {
     store_as_read(env, table, meant, |c| c.id == column.id && is_computed(table, c))?;
     if column.default_kind != DefaultKind::Materialized {
         return Ok(());
     }
     let mut own = String::new();
-    quote_ident(&mut own, name);
+    quote_ident(&mut own, &column.name);
     let filter = expression_of(&format!("CAST({text}, {}) IS DISTINCT FROM {own}", quote(&column.ty.to_string())))?;
-    mutate_columns(env, table, meant, &filter, &[(column.id, &expression_of(text)?)])
+    mutate(env, table, meant, &filter, &[(column.id, &expression_of(text)?)])
 }
 
 /// Gives a column its default in all rows of a partition.
-fn clear(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, if_exists: bool, name: &str) -> Result<()> {
-    let Some((_, column)) = to_clear(table, if_exists, name)? else { return Ok(()) };
+fn clear(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, column: &ColumnDef) -> Result<()> {
     let of_type = || format!("defaultValueOfTypeName({})", quote(&column.ty.to_string()));
     let value = expression_of(&column.default.clone().unwrap_or_else(of_type))?;
-    mutate_columns(env, table, meant, &expression_of("1")?, &[(column.id, &value)])
+    mutate(env, table, meant, &expression_of("1")?, &[(column.id, &value)])
 }
 
 /// Takes the rows away that are marked as deleted (OPTIMIZE … CLEANUP).
 pub(super) fn delete_marked(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, column: &str) -> Result<()> {
     let mut filter = String::new();
     quote_ident(&mut filter, column);
-    mutate_columns(env, table, meant, &expression_of(&filter)?, &[])
+    mutate(env, table, meant, &expression_of(&filter)?, &[])
 }
 
 /// Takes the rows and values away whose time has passed: parts go only as a whole, once all their rows may, and values are only hidden.
 pub(super) fn expire(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant) -> Result<()> {
     let env = &Arc::new(env.as_of_server()?);
     if let Some(gone) = ttl::over(env, table)? {
-        mutate_columns(env, table, meant, &gone, &[])?;
+        mutate(env, table, meant, &gone, &[])?;
     }
     // The store tells by stored times alone that a part may go.
     let is_time = |c: &ColumnDef| c.since.is_some() && table.ttl.as_ref().is_some_and(|ttl| ttl.column == c.id);
@@ -329,18 +344,8 @@ fn store_as_read(
     rewrite(env, table, meant, |b| b.as_read(table, &meant.values, &ids))
 }
 
-/// Does a mutation.
+/// The rows that satisfy `filter` get the values `found`, or go where there are none.
 fn mutate(
-    env: &Arc<QueryEnv>,
-    table: &Arc<TableSchema>,
-    meant: &Meant,
-    filter: &ast::Expr,
-    assignments: &[(ast::Ident, ast::Expr)],
-) -> Result<()> {
-    mutate_columns(env, table, meant, filter, &updates(table, assignments)?)
-}
-
-fn mutate_columns(
     env: &Arc<QueryEnv>,
     table: &Arc<TableSchema>,
     meant: &Meant,

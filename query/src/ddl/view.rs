@@ -3,6 +3,7 @@
 use super::columns::{refuse, text_of};
 use super::create::{definition, fill_table, place};
 use super::{columns, propose, text};
+use crate::agg::combinator::state;
 use crate::bind::parameterized::parameters_of;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::QueryEnv;
@@ -11,7 +12,7 @@ use crate::sql::display::format_query;
 use crate::sql::rewrite::{first_table, qualify};
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{ColumnDef, Engine, TableRef, TableSchema, ViewDef};
-use olly_types::{Code, Error, Result, TableId};
+use olly_types::{Code, Error, Result, TableId, Type};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -139,6 +140,7 @@ pub(super) fn view_of(
     materialized: bool,
 ) -> Result<(ViewDef, Vec<ColumnDef>)> {
     qualify(query, &env.database, &|name| env.shared.catalog.table(&env.database, name).is_some());
+    super::function::inline_in_query(env, query)?;
     let text = format_query(query, false);
     if !materialized && !parameters_of(&text).is_empty() {
         // Its columns depend on the values.
@@ -150,6 +152,10 @@ pub(super) fn view_of(
         let (database, name) = first.ok_or_else(|| Error::unsupported("a materialized view that follows no table"))?;
         source = Some(TableRef { database: database.value.as_str().into(), name: name.value.as_str().into() });
     }
+    let is_final = |select: &ast::Select| select.from.as_ref().is_some_and(|from| from.first.is_final);
+    if materialized && matches!(&*query, ast::Query::Select(select) if is_final(select)) {
+        return Err(Error::unsupported("FINAL of the table that a materialized view follows"));
+    }
     let bound = with_binder(env, |b| b.query(query, &Rc::default()))?;
     let columns = bound.columns.iter().enumerate();
     let columns = columns.map(|(i, o)| ColumnDef::plain(i as u32 + 1, &o.name, o.ty.in_session_zone())).collect();
@@ -159,12 +165,19 @@ pub(super) fn view_of(
 /// Whether a table takes the columns that a view gives.
 pub(super) fn takes(target: &TableSchema, given: &[ColumnDef]) -> Result<()> {
     for c in given {
-        if !target.columns.iter().any(|t| t.name == c.name && t.insertable()) {
+        let Some(own) = target.columns.iter().find(|t| t.name == c.name && t.insertable()) else {
             let text = format!(
                 "SELECT query outputs column with name '{}', which is not found in the target table. Use 'AS' to assign alias that matches a column name",
                 c.name
             );
             return Err(Error::new(Code::ThereIsNoColumn, text));
+        };
+        // Told now: later it would fail each INSERT into the table that is followed.
+        if let Type::AggregateFunction(state) = &own.ty
+            && !state::is_made_of(state, &c.ty)?
+        {
+            let text = format!("Conversion from {} to {} is not supported (column {})", c.ty, own.ty, c.name);
+            return Err(Error::new(Code::CannotConvertType, text));
         }
     }
     Ok(())
@@ -191,5 +204,5 @@ fn inner_table(env: &Arc<QueryEnv>, v: &ast::CreateView, view: &TableSchema) -> 
         storage: v.storage.clone(),
         comment: None,
     };
-    Ok(definition(env, &table, &view.database)?.0)
+    Ok(definition(env, &super::function::inlined_table(env, &table)?, &view.database)?.0)
 }

@@ -4,10 +4,11 @@
 
 use super::{ProcessList, QueryCounters, QueryGuard, Session};
 use crate::expr::CancelToken;
-use arrow::array::{Array, ArrayRef};
+use arrow::array::{Array, ArrayRef, BooleanArray, BooleanBufferBuilder};
 use async_trait::async_trait;
 use olly_types::budget::{Budget, Reservation};
 use olly_types::{Code, Error, Result, Type, UnixNanos};
+use std::collections::HashMap;
 use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -90,6 +91,41 @@ impl Block {
             columns.push((name.clone(), ty.clone(), joined));
         }
         Ok(Some(Block { columns, rows: blocks.iter().map(|b| b.rows).sum() }))
+    }
+}
+
+/// Rows as they were given to an INSERT: their columns, and where a row has left a value out.
+#[derive(Clone, Debug, Default)]
+pub struct Given {
+    pub block: Block,
+    /// By column: true where the row takes the column's default. The block has the type's own there.
+    pub defaults: HashMap<String, BooleanArray>,
+}
+
+impl From<Block> for Given {
+    fn from(block: Block) -> Given {
+        Given { block, defaults: HashMap::new() }
+    }
+}
+
+impl Given {
+    /// As [`Block::joined`].
+    pub fn joined(all: Vec<Given>) -> Result<Option<Given>> {
+        let mut defaults = HashMap::new();
+        for name in all.iter().flat_map(|given| given.defaults.keys()) {
+            defaults.entry(name.clone()).or_insert_with(|| {
+                let mut mask = BooleanBufferBuilder::new(0);
+                for given in &all {
+                    match given.defaults.get(name) {
+                        Some(own) => mask.append_buffer(own.values()),
+                        None => mask.append_n(given.block.rows, false),
+                    }
+                }
+                BooleanArray::new(mask.finish(), None)
+            });
+        }
+        let block = Block::joined(all.into_iter().map(|given| given.block).collect())?;
+        Ok(block.map(|block| Given { block, defaults }))
     }
 }
 
@@ -223,7 +259,7 @@ impl Drop for RowStream {
 #[async_trait]
 pub trait BlockSink: Send {
     /// Takes rows. Their columns are matched by name to the sink's, in any order, and cast to its types.
-    async fn write(&mut self, block: Block) -> Result<()>;
+    async fn write(&mut self, given: Given) -> Result<()>;
     /// Everything written is durable and visible when this returns: (rows, bytes).
     async fn finish(&mut self) -> Result<(u64, u64)>;
 }
@@ -272,8 +308,8 @@ impl InsertSink {
         self.memory.empty()
     }
     /// Takes rows; columns by name, in any order; omitted ones get their defaults.
-    pub async fn write(&mut self, block: Block) -> Result<()> {
-        let result = self.sink.write(block).await;
+    pub async fn write(&mut self, given: Given) -> Result<()> {
+        let result = self.sink.write(given).await;
         // Until it fails or ends the INSERT stays in the process list.
         if let Err(e) = &result
             && let Some(f) = self.finish.take()
@@ -348,7 +384,7 @@ pub struct FileFormat<'a> {
 }
 
 /// Data of a format, and its columns where they are known.
-pub type Data<'a> = (&'a [u8], Option<Vec<(String, Type)>>);
+pub type Data<'a> = (&'a [u8], &'a [(String, Type)]);
 
 /// What a system table may look at.
 pub struct SystemContext<'a> {

@@ -274,8 +274,7 @@ pub enum Copied {
 
 /// [`partition_id`] of a table's partition that the store knows by this name.
 pub fn partition_id_of(table: &TableSchema, name: &str) -> Result<String> {
-    let key: Vec<Type> = table.partition_key.iter().filter_map(|id| Some(table.column(*id)?.ty.clone())).collect();
-    Ok(partition_id(&partition::values(name, &key)?))
+    Ok(partition_id(&partition::values(name, &table.partition_types())?))
 }
 
 /// ClickHouse's name of a partition: its numbers and days, or a hash of the values where there are others.

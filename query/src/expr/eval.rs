@@ -190,6 +190,8 @@ pub fn eval_call(
     let all = !args.is_empty() && args.iter().all(|a| matches!(a, Column::Const(_)));
     let constant = all && function.deterministic && function.name != "materialize";
     let rows = if constant { 1 } else { rows };
+    // `round` and its like keep the name that an argument's type has; they compute with the type.
+    let result = if let Type::SimpleAggregateFunction(_, plain) = result { plain } else { result };
     let array = in_parts(function, args, types, result, rows, context)?;
     if array.len() != rows {
         let text = format!("function {} returned {} rows of {rows}", function.name, array.len());

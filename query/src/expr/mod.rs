@@ -66,6 +66,14 @@ pub enum ExprKind {
 }
 
 impl Expr {
+    /// The same values without the name that SimpleAggregateFunction gives their type.
+    #[must_use]
+    pub fn unnamed(self) -> Expr {
+        match &self.ty {
+            Type::SimpleAggregateFunction(_, plain) => Expr { ty: Type::clone(plain), ..self },
+            _ => self,
+        }
+    }
     /// A text that two expressions share exactly when they compute the same thing in the same way.
     pub fn key(&self) -> String {
         let mut out = String::new();

@@ -157,7 +157,9 @@ fn plain(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, on_err
     match (from, to) {
         (Type::Nothing, _) => array_of(&vec![Value::default_of(to); array.len()], to),
         (Type::Interval(a), Type::Interval(b)) => super::interval::in_units(array, *a, *b),
-        (Type::AggregateFunction(a), Type::AggregateFunction(b)) if state::same_states(a, b)? => Ok(Arc::clone(array)),
+        (Type::AggregateFunction(a), Type::AggregateFunction(b)) if state::is_made_of(b, from)? => {
+            state::converted(array, a, b)
+        }
         (Type::String, Type::AggregateFunction(of)) => state::read(array, of),
         (_, Type::AggregateFunction(_)) => {
             Err(Error::new(Code::CannotConvertType, format!("Conversion from {from} to {to} is not supported")))

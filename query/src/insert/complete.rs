@@ -2,7 +2,7 @@
 //! MATERIALIZED and key columns.
 
 use crate::bind::{Binder, cast};
-use crate::engine::Block;
+use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
 use crate::expr::{Expr, eval, repeat};
 use crate::func::{Column, EvalContext};
@@ -12,16 +12,7 @@ use arrow::datatypes::UInt8Type;
 use olly_types::schema::{ConstraintDef, DefaultKind, TableSchema};
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
-use std::collections::HashMap;
 use std::sync::Arc;
-
-/// Rows as given: columns in carriers, and where a row asked for the default in place of a value.
-#[derive(Default)]
-pub struct Given {
-    pub block: Block,
-    /// By column: true where the row takes the default.
-    pub defaults: HashMap<String, BooleanArray>,
-}
 
 /// What a table's columns need, compiled once per statement.
 pub struct Completer {
@@ -31,7 +22,7 @@ pub struct Completer {
     /// What each row must satisfy.
     constraints: Vec<(ConstraintDef, Expr)>,
     pub null_as_default: bool,
-    /// For hidden columns: keys are computed in the server's zone, whoever inserts.
+    /// For hidden columns: keys are computed alike, whoever inserts.
     keys: EvalContext,
 }
 
@@ -96,7 +87,7 @@ impl Completer {
             expressions,
             constraints,
             null_as_default: env.settings.bool_or("input_format_null_as_default", true)?,
-            keys: EvalContext { time_zone: crate::time::SERVER.name().into(), ..env.context.clone() },
+            keys: env.context.as_of_server()?,
         })
     }
 
@@ -119,7 +110,8 @@ impl Completer {
                 let text = format!("Column {name} is in the block more than once");
                 return Err(Error::new(Code::DuplicateColumn, text));
             }
-            *mask = given.defaults.get(name).cloned();
+            // Without an expression the type's default stands there already.
+            *mask = given.defaults.get(name).filter(|_| def.default.is_some()).cloned();
             let array = self.cast(env, array, ty, &def.ty, &def.name, mask)?;
             *slot = Some(array);
         }
@@ -168,7 +160,7 @@ impl Completer {
                     }
                 };
                 let value = match (arrays.get(i).and_then(Option::as_ref), masks.get(i).and_then(Option::as_ref)) {
-                    (Some(a), Some(mask)) => {
+                    (Some(a), Some(mask)) if mask.true_count() < rows => {
                         let picks: Vec<(usize, usize)> = (0..rows).map(|r| (usize::from(mask.value(r)), r)).collect();
                         arrow::compute::interleave(&[a.as_ref(), computed.as_ref()], &picks)
                             .map_err(crate::expr::internal)?
@@ -202,6 +194,19 @@ impl Completer {
             }
         }
         Ok(out)
+    }
+
+    /// The complete rows as they are given to another table: with the columns that it takes, by their names.
+    pub(super) fn passed_to(&self, env: &QueryEnv, given: &Given, table: &TableSchema) -> Result<Given> {
+        let taken = |(id, array): (olly_types::ColumnId, ArrayRef)| {
+            let own = self.schema.column(id)?;
+            table
+                .column_named(&own.name)
+                .filter(|c| c.insertable())
+                .map(|_| (own.name.to_string(), own.ty.clone(), array))
+        };
+        let columns = self.complete(env, given)?.into_iter().filter_map(taken).collect();
+        Ok(Block { columns, rows: given.block.rows }.into())
     }
 
     fn check(

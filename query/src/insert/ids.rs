@@ -3,7 +3,7 @@
 //! Invariant: a statement that is sent again makes the same ids, and no two of its own are alike. An id is of the whole block that was
 //! given, never of what one data group gets of it: two INSERTs that differ in one row share none.
 
-use super::complete::Given;
+use crate::engine::Given;
 use crate::exec::QueryEnv;
 use crate::expr::internal;
 use crate::sql::ast;

@@ -2,7 +2,7 @@
 
 use super::statement::{Pending, statement};
 use crate::engine::execute::Outcome;
-use crate::engine::{Block, BlockSink};
+use crate::engine::{Block, BlockSink, Given};
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, InsertSource};
 use async_trait::async_trait;
@@ -41,7 +41,7 @@ pub(super) fn pending(env: &Arc<QueryEnv>, insert: &ast::Insert, through: &(ast:
 
 #[async_trait]
 impl BlockSink for InputSink {
-    async fn write(&mut self, block: Block) -> Result<()> {
+    async fn write(&mut self, Given { block, .. }: Given) -> Result<()> {
         self.held.grow(block.columns.iter().map(|(_, _, a)| olly_types::batch::value_bytes(a)).sum())?;
         if block.rows > 0 {
             self.rows.push(block);

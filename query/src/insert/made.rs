@@ -1,17 +1,14 @@
 //! Which parts a block of rows makes in ClickHouse: one for each partition that it touches ([`crate::engine::ShownParts`]).
 
+use super::partitions::Touched;
 use crate::engine::{Came, partition_id};
 use crate::exec::QueryEnv;
-use arrow::array::{ArrayRef, AsArray, UInt64Array};
+use arrow::array::AsArray;
 use arrow::datatypes::UInt64Type;
-use arrow::row::{RowConverter, SortField};
 use olly_types::batch::{Batch, to_carrier};
 use olly_types::port::{WriteBlock, Written};
 use olly_types::schema::TableSchema;
-use olly_types::value::value_at;
-use olly_types::{Code, ColumnId, Error, Result, TableId, Type};
-use std::collections::{BTreeSet, HashMap};
-use std::sync::Arc;
+use olly_types::{Code, Error, Result, TableId};
 
 /// Of larger blocks nobody asks.
 const MOST: usize = 65_536;
@@ -67,60 +64,24 @@ fn unknown() -> Error {
     Error::new(Code::LogicalError, "partitions that are not known")
 }
 
-/// The names of the partitions of complete rows.
-pub(super) fn partition_names(
-    table: &TableSchema,
-    rows: usize,
-    columns: &[(ColumnId, ArrayRef)],
-) -> Result<BTreeSet<String>> {
-    let key = |id: &ColumnId| {
-        Some((Arc::clone(&columns.iter().find(|(own, _)| own == id)?.1), table.column(*id)?.ty.clone()))
-    };
-    let keys = table.partition_key.iter().map(key).collect::<Option<Vec<_>>>().ok_or_else(unknown)?;
-    Ok(by_keys(&keys, rows, None)?.iter().map(|came| came.partition.to_string()).collect())
-}
-
 /// The partitions of a block's rows, in the order of their first rows.
 fn partitions(table: &TableSchema, batch: &Batch) -> Result<Vec<Came>> {
     if batch.rows >= MOST {
         return Err(unknown());
     }
-    let mut keys: Vec<(ArrayRef, Type)> = Vec::with_capacity(table.partition_key.len());
-    for id in &table.partition_key {
-        let (def, column) = (table.column(*id).ok_or_else(unknown)?, batch.column(*id).ok_or_else(unknown)?);
-        keys.push((to_carrier(&column.array, &def.ty)?, def.ty.clone()));
-    }
-    let arrivals = table
-        .fold
-        .as_ref()
-        .map(|fold| to_carrier(&batch.column(fold.arrival).ok_or_else(unknown)?.array, &Type::UInt64));
-    let arrivals = arrivals.transpose()?;
-    by_keys(&keys, batch.rows, arrivals.as_ref().and_then(|a| a.as_primitive_opt::<UInt64Type>()))
-}
-
-/// The same of the columns of the partition key.
-fn by_keys(keys: &[(ArrayRef, Type)], count: usize, arrivals: Option<&UInt64Array>) -> Result<Vec<Came>> {
-    let came = |row: usize, rows: usize, arrival: Option<u64>| -> Result<Came> {
-        let values = keys.iter().map(|(array, ty)| Ok((value_at(array, row, ty)?, ty.clone())));
-        let values = values.collect::<Result<Vec<_>>>()?;
+    let column = |id| to_carrier(&batch.column(id)?.array, &table.column(id)?.ty).ok();
+    let touched = Touched::of(table, batch.rows, column)?;
+    let arrivals = table.fold.as_ref().map(|fold| column(fold.arrival).ok_or_else(unknown)).transpose()?;
+    let arrivals = arrivals.as_ref().and_then(|a| a.as_primitive_opt::<UInt64Type>());
+    let empty = |values: Result<Vec<_>>| {
+        let values = values?;
         let partition = olly_types::partition::text(&values)?.into();
-        Ok(Came { partition, partition_id: partition_id(&values).into(), rows: rows as u64, arrival })
+        Ok(Came { partition, partition_id: partition_id(&values).into(), rows: 0, arrival: arrivals.map(|_| u64::MAX) })
     };
-    if keys.is_empty() {
-        return Ok(vec![came(0, count, arrivals.and_then(arrow::compute::min))?]);
-    }
-    let internal = |e| Error::new(Code::LogicalError, format!("insert: {e}"));
-    let fields = keys.iter().map(|(a, _)| SortField::new(a.data_type().clone())).collect();
-    let arrays: Vec<ArrayRef> = keys.iter().map(|(a, _)| ArrayRef::clone(a)).collect();
-    let rows = RowConverter::new(fields).and_then(|c| c.convert_columns(&arrays)).map_err(internal)?;
-    let (mut all, mut places) = (Vec::<Came>::new(), HashMap::new());
-    for row in 0..count {
-        let place = *places.entry(rows.row(row).data()).or_insert(all.len());
+    let mut all = touched.values().map(empty).collect::<Result<Vec<_>>>()?;
+    for (row, partition) in touched.of_rows.iter().enumerate() {
         let arrival = arrivals.and_then(|a| a.values().get(row).copied());
-        match all.get_mut(place) {
-            Some(own) => own.add(1, arrival),
-            None => all.push(came(row, 1, arrival)?),
-        }
+        all.get_mut(*partition as usize).ok_or_else(unknown)?.add(1, arrival);
     }
     Ok(all)
 }

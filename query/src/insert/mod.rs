@@ -11,6 +11,7 @@ mod input;
 mod made;
 mod nested;
 pub(crate) mod part_order;
+mod partitions;
 mod routing;
 mod statement;
 mod structure;
@@ -19,7 +20,7 @@ mod views;
 mod write;
 
 pub(crate) use arrival::arriving;
-pub use complete::{Completer, Given};
+pub use complete::Completer;
 pub(crate) use input::INPUT;
 pub use statement::{Pending, statement};
 pub use views::{Followed, target_of};

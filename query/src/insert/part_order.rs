@@ -1,12 +1,13 @@
 //! Rows of a small INSERT in the order in which ClickHouse's parts have them: those of one partition together, in the order of their
 //! first rows, each sorted by the table's key. Who reads them without ORDER BY sees that order.
 
+use super::partitions::Touched;
+use crate::expr::internal;
 use arrow::array::{ArrayRef, UInt32Array};
 use arrow::compute::SortOptions;
 use arrow::row::{RowConverter, SortField};
 use olly_types::schema::TableSchema;
-use olly_types::{Code, ColumnId, Error, Result, Type};
-use std::collections::HashMap;
+use olly_types::{ColumnId, Result};
 
 /// Blocks of fewer rows are sorted, and go to one data group, so that they are read in the order in which they came.
 const SMALL: usize = 65_536;
@@ -15,10 +16,6 @@ const SMALL: usize = 65_536;
 pub(crate) fn is_small(schema: &TableSchema, rows: usize) -> bool {
     // Tables of telemetry keep a trace, a series, a resource together.
     rows < SMALL && schema.engine.is_merge_tree() && schema.routing == schema.sort_key
-}
-
-fn internal(e: arrow::error::ArrowError) -> Error {
-    Error::new(Code::LogicalError, format!("insert: {e}"))
 }
 
 /// The rows in that order.
@@ -46,44 +43,24 @@ pub(crate) fn order(
     if rows < 2 || partition.is_empty() && key.is_empty() {
         return Ok(None);
     }
-    let compared = |arrays: &[ArrayRef], ids: &[ColumnId]| {
+    let touched = Touched::of(schema, rows, column)?;
+    let ranked = |(number, values): (usize, Result<Vec<_>>)| {
+        let name = values.and_then(|values| olly_types::partition::text(&values));
+        // Those without a place of their own are behind the others.
+        name.ok().and_then(|name| rank(&name)).unwrap_or(usize::MAX / 2 + number)
+    };
+    let ranks: Vec<usize> = touched.values().enumerate().map(ranked).collect();
+    let place = |row: &u32| touched.of_rows.get(*row as usize).and_then(|number| ranks.get(*number as usize));
+    let mut order: Vec<u32> = (0..rows as u32).collect();
+    if key.is_empty() {
+        order.sort_by_key(place);
+    } else {
         let field = |(array, id): (&ArrayRef, &ColumnId)| {
             let descending = schema.descending.contains(id);
             SortField::new_with_options(array.data_type().clone(), SortOptions { descending, nulls_first: descending })
         };
-        let fields = arrays.iter().zip(ids).map(field).collect();
-        RowConverter::new(fields).and_then(|c| c.convert_columns(arrays)).map_err(internal)
-    };
-    let mut places: Vec<usize> = vec![0; rows];
-    if !partition.is_empty() {
-        let values = compared(&partition, &schema.partition_key)?;
-        let mut seen: HashMap<&[u8], usize> = HashMap::new();
-        let mut firsts = Vec::new();
-        for (i, place) in places.iter_mut().enumerate() {
-            let next = seen.len();
-            *place = *seen.entry(values.row(i).data()).or_insert(next);
-            if *place == firsts.len() {
-                firsts.push(i);
-            }
-        }
-        let ranks = firsts.iter().enumerate().map(|(place, row)| {
-            let values = schema.partition_key.iter().zip(&partition).map(|(id, array)| {
-                let ty = schema.column(*id).map_or(Type::Nothing, |c| c.ty.clone());
-                Ok((olly_types::value::value_at(array, *row, &ty)?, ty))
-            });
-            let name = values.collect::<Result<Vec<_>>>().and_then(|values| olly_types::partition::text(&values));
-            // Those without a place of their own are behind the others.
-            name.ok().and_then(|name| rank(&name)).unwrap_or(usize::MAX / 2 + place)
-        });
-        let ranks: Vec<usize> = ranks.collect();
-        places.iter_mut().for_each(|place| *place = ranks.get(*place).copied().unwrap_or_default());
-    }
-    let mut order: Vec<u32> = (0..rows as u32).collect();
-    let place = |i: &u32| places.get(*i as usize).copied().unwrap_or_default();
-    if key.is_empty() {
-        order.sort_by_key(place);
-    } else {
-        let values = compared(&key, &schema.sort_key)?;
+        let fields = key.iter().zip(&schema.sort_key).map(field).collect();
+        let values = RowConverter::new(fields).and_then(|c| c.convert_columns(&key)).map_err(internal)?;
         order.sort_by(|a, b| {
             place(a).cmp(&place(b)).then_with(|| values.row(*a as usize).cmp(&values.row(*b as usize)))
         });

@@ -1,11 +1,10 @@
 //! INSERT: which columns, and where the rows come from.
 
-use super::complete::Given;
 use super::values::values;
-use super::write::{GATHER_BYTES, TableSink, Writer};
+use super::write::{Destination, GATHER_BYTES, TableSink, Writer};
 use crate::bind::table::find_table;
 use crate::engine::execute::{Outcome, stream, with_binder};
-use crate::engine::{Block, BlockSink, BlockSource};
+use crate::engine::{Block, BlockSink, BlockSource, Given};
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, InsertColumns, InsertSource, InsertTarget};
 use olly_types::schema::{ColumnDef, Engine, TableSchema};
@@ -111,8 +110,8 @@ fn matched<'a>(all: impl Iterator<Item = &'a ColumnDef>, matcher: &ast::ColumnsM
     }
 }
 
-/// The table that takes the rows of an INSERT by name, and whether it is the session's.
-fn table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<(Arc<TableSchema>, bool)> {
+/// The table that takes the rows of an INSERT by name.
+fn table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Destination> {
     if name.database.as_ref().is_some_and(|d| d.value.eq_ignore_ascii_case("system")) {
         return Err(Error::new(Code::TableIsReadOnly, "Tables of database system cannot be inserted into"));
     }
@@ -132,7 +131,11 @@ fn table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<(Arc<TableSchema>
         let text = format!("Method write is not supported by storage {}", named.engine.name());
         return Err(Error::new(Code::NotImplemented, text));
     }
-    Ok((super::views::target_of(env, &named)?, of_session))
+    let fronts = super::views::followed_fronts(env, &named)?;
+    let schema = super::views::target_of(env, &named)?;
+    // The names of a replicated table have one definition.
+    let has_own = super::views::is_front(&named) || named.engine == Engine::MaterializedView;
+    Ok(Destination { named: if has_own { named } else { Arc::clone(&schema) }, schema, fronts, temporary: of_session })
 }
 
 /// What a table function takes rows as: a table that is in no catalog.
@@ -160,25 +163,25 @@ pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: boo
     if insert.partition_by.is_some() {
         return Err(Error::unsupported("INSERT … PARTITION BY"));
     }
-    let (schema, of_session) = match &insert.target {
+    let to = match &insert.target {
         InsertTarget::Table(name) => table(env, name)?,
         InsertTarget::Function(f) if matches!(f.name.as_str(), "remote" | "cluster" | "clusterAllReplicas") => {
             table(env, &with_binder(env, |b| b.written_by(f))?)?
         }
-        InsertTarget::Function(f) if f.name == "file" => (super::file::table(env, f, &insert.source)?, false),
-        InsertTarget::Function(f) => (function(env, f)?, false),
+        InsertTarget::Function(f) if f.name == "file" => super::file::table(env, f, &insert.source)?.into(),
+        InsertTarget::Function(f) => function(env, f)?.into(),
     };
     let open = env.settings.bool_or("insert_allow_materialized_columns", false)?;
-    let opened = if open { Arc::new(with_computed(&schema)) } else { Arc::clone(&schema) };
+    let opened = |table: &Arc<TableSchema>| if open { Arc::new(with_computed(table)) } else { Arc::clone(table) };
+    let (named, schema) = (opened(&to.named), opened(&to.schema));
     let listed = matches!(insert.columns, InsertColumns::List(_));
-    let columns = target_columns(if listed { &opened } else { &schema }, &insert.columns)?;
-    let schema = opened;
+    let columns = target_columns(if listed { &named } else { &to.named }, &insert.columns)?;
     env.shared.proposer.admission()?;
     if let Some(through) = &insert.through {
         return super::input::pending(env, insert, through);
     }
     let query: Option<&ast::Query> = if let InsertSource::Query(q) = &insert.source { Some(q) } else { None };
-    let mut writer = Writer::new(Arc::clone(env), Arc::clone(&schema), of_session, query)?;
+    let mut writer = Writer::new(Arc::clone(env), Destination { named, schema: Arc::clone(&schema), ..to }, query)?;
     if let InsertTarget::Function(f) = &insert.target
         && f.name == "file"
     {
@@ -256,7 +259,7 @@ fn select(env: &Arc<QueryEnv>, writer: &mut Writer, columns: &[(String, Type)], 
 
 async fn write_all(writer: &mut Writer, blocks: &mut Vec<Block>) -> Result<()> {
     if let Some(block) = Block::joined(std::mem::take(blocks))? {
-        writer.write(Given { block, ..Given::default() }).await?;
+        writer.write(block.into()).await?;
     }
     Ok(())
 }

@@ -1,8 +1,7 @@
 //! Rows of INSERT … VALUES in the query text: literals straight into the columns' builders, anything else through the binder.
 
-use super::complete::Given;
 use crate::bind::{Binder, cast, integer_range, literal};
-use crate::engine::Block;
+use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
 use crate::expr::Expr;
 use crate::sql::ast::Literal;
@@ -47,6 +46,7 @@ pub fn values(
     let mut reader = ValuesReader::new(limits);
     reader.push(text);
     let mut targets: Vec<Target> = columns.iter().map(|(_, t)| Target::new(t)).collect();
+    let by_table = env.settings.bool_or("input_format_defaults_for_omitted_fields", true)?;
     let mut rows = 0;
     let mut number = 0u64;
     let mut held = env.memory.reserve(text.len() as u64)?;
@@ -64,7 +64,7 @@ pub fn values(
             append(env, field, target, &options)
                 .map_err(|e| Error { message: format!("{} (column {name}, row {number})", e.message), ..e })?;
             let was = target.any;
-            target.defaults.push(was);
+            target.defaults.push(was && by_table);
             target.any = false;
         }
         rows += 1;
@@ -150,6 +150,10 @@ fn append(env: &Arc<QueryEnv>, field: Field, target: &mut Target, options: &Text
             {
                 return Err(Error::new(Code::DecimalOverflow, "Numeric value is out of range for DateTime64"));
             }
+            if matches!(target.ty.base(), Type::DateTime64(..)) && !digits && exactly(text.as_bytes(), target, options)
+            {
+                return Ok(());
+            }
             let as_text = match target.ty.base() {
                 Type::Decimal(..) | Type::Wide(Wide::Decimal(..)) | Type::Float32 | Type::Float64 => true,
                 t => (t.is_integer() || t.is_wide_integer()) && digits,
@@ -166,12 +170,26 @@ fn append(env: &Arc<QueryEnv>, field: Field, target: &mut Target, options: &Text
                 Ok(()) => Ok(()),
             }
         }
+        Field::Inexact { value, text } => match exactly(&text, target, options) {
+            true => Ok(()),
+            false => append(env, Field::Literal(value), target, options),
+        },
         Field::Literal(l) => converted(env, literal(&l)?, target, options),
         Field::Expr(e) => {
             let bound = Binder::new(env, None).standalone(&e, &[])?;
             converted(env, bound, target, options)
         }
     }
+}
+
+/// Reads a literal's text as the column's type does, with all its digits; false where that does not take all of it.
+fn exactly(text: &[u8], target: &mut Target, options: &TextOptions) -> bool {
+    let (mut c, rows) = (Cursor::whole(text), target.builder.len());
+    let whole = read_quoted(&mut c, &target.ty, options, &mut target.builder).is_ok() && c.peek().is_none();
+    if !whole {
+        target.builder.truncate(rows);
+    }
+    whole
 }
 
 /// Whether a text is a whole number that an integer type has no room for. A column without NULL takes its low bits.

@@ -4,8 +4,10 @@
 //! Invariant: what is added to a block is a function of its rows and of the tables as they are; a block that was added to
 //! already is not given in again.
 
-use super::complete::{Completer, Given};
-use super::write::{check_partitions, stored};
+use super::complete::Completer;
+use super::part_order::{is_small, sorted};
+use super::partitions::Touched;
+use super::write::stored;
 use crate::bind::view_query;
 use crate::engine::execute::{server_env, with_binder};
 use crate::engine::{Block, Engine};
@@ -17,15 +19,18 @@ use olly_types::batch::to_carrier;
 use olly_types::catalog::{CatalogCommand, CatalogEffect};
 use olly_types::command::Section;
 use olly_types::port::{CatalogView, Patience, Proposer, WriteBlock, Written};
-use olly_types::schema::{Engine as Storage, TableSchema};
+use olly_types::schema::{ColumnDef, Engine as Storage, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, TableId, limits};
 use std::rc::Rc;
 use std::sync::Arc;
 
 /// A section's rows with the tables through which they came.
+#[derive(Clone)]
 struct Came {
     section: Section,
     from: Vec<TableId>,
+    /// Distributed and Buffer tables that they were given to: these have views of their own.
+    fronts: Vec<Arc<TableSchema>>,
 }
 
 /// Whether a view follows any of the blocks' tables, or one of these keeps nothing.
@@ -46,7 +51,8 @@ pub(super) fn is_tied_to_folding(env: &QueryEnv, table: &TableSchema, followed: 
     let catalog = &env.shared.catalog;
     let ends = |view: &Arc<TableSchema>| {
         let source = view.follows()?;
-        Some((catalog.table(&source.database, &source.name)?.id, target_of(env, view).ok()?))
+        let source = target_of(env, &catalog.table(&source.database, &source.name)?).ok()?;
+        Some((source.id, target_of(env, view).ok()?))
     };
     let mut views: Vec<(TableId, Arc<TableSchema>)> = catalog.all_tables().iter().filter_map(ends).collect();
     if table.fold.is_some() {
@@ -75,7 +81,7 @@ impl Proposer for Followed {
             return shared.proposer.write(blocks, patience).await;
         }
         let memory = shared.budget.child("for views of OTLP", shared.budget.limit() / 2);
-        let blocks = with_views(&server_env(&shared, tenant, Default::default(), memory)?, blocks).await?;
+        let blocks = with_views(&server_env(&shared, tenant, Default::default(), memory)?, blocks, &[]).await?;
         shared.proposer.write(blocks, patience).await
     }
     async fn ddl(&self, command: CatalogCommand) -> Result<CatalogEffect> {
@@ -89,41 +95,50 @@ impl Proposer for Followed {
     }
 }
 
-/// The blocks with the rows of all views that follow their tables, without those that no table keeps.
-pub async fn with_views(env: &Arc<QueryEnv>, blocks: Vec<WriteBlock>) -> Result<Vec<WriteBlock>> {
-    if !are_followed(&*env.shared.catalog, &blocks) {
+/// The blocks with the rows of all views that follow their tables, without those that no table keeps. `fronts`: see [`followed_fronts`].
+pub async fn with_views(
+    env: &Arc<QueryEnv>,
+    blocks: Vec<WriteBlock>,
+    fronts: &[Arc<TableSchema>],
+) -> Result<Vec<WriteBlock>> {
+    if fronts.is_empty() && !are_followed(&*env.shared.catalog, &blocks) {
         return Ok(blocks);
     }
-    let (runtime, env) = (env.shared.runtime.clone(), Arc::clone(env));
-    let work = move || blocks.into_iter().map(|b| with_rows_of_views(&env, b)).collect::<Result<Vec<_>>>();
+    let (runtime, env, fronts) = (env.shared.runtime.clone(), Arc::clone(env), fronts.to_vec());
+    let work = move || blocks.into_iter().map(|b| with_rows_of_views(&env, b, &fronts)).collect::<Result<Vec<_>>>();
     let done = runtime.spawn_blocking(work).await;
     done.map_err(|e| Error::new(Code::LogicalError, format!("a view's thread failed: {e}")))?
 }
 
-fn with_rows_of_views(env: &Arc<QueryEnv>, mut block: WriteBlock) -> Result<WriteBlock> {
+fn with_rows_of_views(env: &Arc<QueryEnv>, mut block: WriteBlock, fronts: &[Arc<TableSchema>]) -> Result<WriteBlock> {
     let catalog = Arc::clone(&env.shared.catalog);
     // OTLP fills some tables itself as views would.
-    let given: Vec<TableId> = block.sections.iter().map(|s| s.table).collect();
-    let mut all: Vec<Came> =
-        std::mem::take(&mut block.sections).into_iter().map(|section| Came { section, from: Vec::new() }).collect();
+    let given: Vec<TableId> = block.sections.iter().map(|s| s.table).filter(|_| fronts.is_empty()).collect();
+    let came = |section| Came { section, from: Vec::new(), fronts: fronts.to_vec() };
+    let mut all: Vec<Came> = std::mem::take(&mut block.sections).into_iter().map(came).collect();
     let ignores = env.settings.bool_or("materialized_views_ignore_errors", false)?;
     let dropped = ignores || env.settings.bool_or("ignore_materialized_views_with_dropped_target_table", false)?;
     let mut at = 0;
-    while let Some((section, from)) = all.get(at).map(|c| (c.section.clone(), c.from.clone())) {
+    while let Some(Came { section, from, fronts }) = all.get(at).cloned() {
         at += 1;
         let Some(source) = catalog.table_by_id(section.table) else { continue };
-        let views = catalog.views_of(&source.database, &source.name);
+        let of_table = |t: &Arc<TableSchema>| {
+            let id = t.id;
+            catalog.views_of(&t.database, &t.name).into_iter().map(move |view| (id, view))
+        };
+        let views: Vec<_> = fronts.iter().chain([&source]).flat_map(of_table).collect();
         if views.is_empty() {
             continue;
         }
-        let from: Vec<TableId> = from.iter().copied().chain([source.id]).collect();
         let rows = rows_of(env, &source, &section)?;
-        for view in views {
+        for (followed, view) in views {
+            let from: Vec<TableId> = from.iter().copied().chain([followed]).collect();
             let target = match target_of(env, &view) {
                 Err(e) if dropped && e.code == Code::UnknownTable => continue,
                 target => target?,
             };
-            if from.contains(&target.id) {
+            let fronts = followed_fronts(env, &view)?;
+            if fronts.iter().chain([&target]).any(|t| from.contains(&t.id)) {
                 let text = format!("Dependencies of the table {} are cyclic: {}", source.table_ref(), view.table_ref());
                 return Err(Error::new(Code::TooDeepRecursion, text));
             }
@@ -138,12 +153,12 @@ fn with_rows_of_views(env: &Arc<QueryEnv>, mut block: WriteBlock) -> Result<Writ
                 continue;
             }
             if let Some(section) = made? {
-                all.push(Came { section, from: from.clone() });
+                all.push(Came { section, from, fronts });
             }
         }
     }
     let kept = |s: &Section| catalog.table_by_id(s.table).is_none_or(|t| t.engine != Storage::Null);
-    let sections = all.into_iter().map(|c| c.section).filter(kept).map(|s| folded(env, s));
+    let sections = all.into_iter().map(|c| c.section).filter(kept).map(|s| as_part(env, s));
     block.sections = sections.collect::<Result<_>>()?;
     block.sections.retain(|s| s.batch.rows > 0);
     block.bytes = block.sections.iter().map(|s| s.batch.memory_bytes()).sum();
@@ -159,24 +174,59 @@ fn with_rows_of_views(env: &Arc<QueryEnv>, mut block: WriteBlock) -> Result<Writ
     Ok(block)
 }
 
-/// The rows as the merges of their table make them, once all views have seen them.
-fn folded(env: &Arc<QueryEnv>, section: Section) -> Result<Section> {
-    let Some(table) = env.shared.catalog.table_by_id(section.table).filter(|t| t.fold.is_some()) else {
-        return Ok(section);
-    };
-    let rows = rows_of(env, &table, &section)?;
-    if !super::fold::wanted(env, &table, &rows.columns)? {
-        return Ok(section);
+/// The rows as a part of their table has them, folded and sorted, once all views have seen them as they came.
+fn as_part(env: &Arc<QueryEnv>, section: Section) -> Result<Section> {
+    // Beside an ALTER they stay as they are, which changes no answer.
+    let table = env.shared.catalog.table_by_id(section.table).filter(|t| t.version == section.schema_version);
+    let Some(table) = table.filter(|t| t.fold.is_some() || is_small(t, section.batch.rows)) else { return Ok(section) };
+    let TableRows { mut columns, mut rows, .. } = rows_of(env, &table, &section)?;
+    if super::fold::wanted(env, &table, &columns)? {
+        (columns, rows) = super::fold::fold(env, &table, columns, rows)?;
     }
-    let (columns, rows) = super::fold::fold(env, &table, rows.columns, rows.rows)?;
+    if is_small(&table, rows) {
+        columns = sorted(&table, rows, columns)?;
+    }
     Ok(Section { batch: stored(&table, rows, &columns)?, ..section })
 }
 
 /// The table that has the rows of another: itself, but for materialized views and Distributed tables.
 pub fn target_of(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Arc<TableSchema>> {
+    follow(env, table, &mut |_| {})
+}
+
+/// The Distributed and Buffer tables on the way there that have views.
+pub(super) fn followed_fronts(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Vec<Arc<TableSchema>>> {
+    let mut fronts = Vec::new();
+    let target = follow(env, table, &mut |t| {
+        if is_front(t) && !env.shared.catalog.views_of(&t.database, &t.name).is_empty() {
+            fronts.push(Arc::clone(t));
+        }
+    })?;
+    // Their views read the rows as that table takes them.
+    let is_kept = |c: &ColumnDef| target.column_named(&c.name).is_some_and(|own| own.ty == c.ty);
+    if let Some(front) = fronts.iter().find(|front| !front.stored_columns().all(is_kept)) {
+        return Err(Error::unsupported(format!(
+            "a view of {}, which has other columns than its table,",
+            front.table_ref()
+        )));
+    }
+    Ok(fronts)
+}
+
+/// Whether a table takes rows for another.
+pub(super) fn is_front(table: &TableSchema) -> bool {
+    matches!(table.engine, Storage::Distributed | Storage::Buffer)
+}
+
+fn follow(
+    env: &QueryEnv,
+    table: &Arc<TableSchema>,
+    passed: &mut dyn FnMut(&Arc<TableSchema>),
+) -> Result<Arc<TableSchema>> {
     let mut found = Arc::clone(table);
     for _ in 0..limits::SQL_DEPTH {
         let Some(view) = found.view.as_ref().filter(|_| found.engine != Storage::View) else { return Ok(found) };
+        passed(&found);
         let target = view.target.as_ref().ok_or_else(|| Error::new(Code::LogicalError, "a view without a table"))?;
         found = env.shared.catalog.table(&target.database, &target.name).ok_or_else(|| {
             let text = format!("Target table '{target}' of view '{}' doesn't exist", table.table_ref());
@@ -202,12 +252,15 @@ fn rows_of(env: &Arc<QueryEnv>, source: &Arc<TableSchema>, section: &Section) ->
     }
     // OTLP gives the columns that it knows.
     let own = |(id, array): (ColumnId, ArrayRef)| {
-        let def = source.column(id).filter(|c| c.insertable())?;
-        Some((def.name.to_string(), def.ty.clone(), array))
+        let def = source.column(id)?;
+        // Its type may have changed a moment ago.
+        let later = source.columns.iter().find(|c| c.former == Some(id) && section.batch.column(c.id).is_none());
+        let now = Some(later.unwrap_or(def)).filter(|c| c.insertable())?;
+        Some((now.name.to_string(), def.ty.clone(), array))
     };
     let block = Block { columns: columns.into_iter().filter_map(own).collect(), rows };
     let completer = Completer::new(env, Arc::clone(source))?;
-    let columns = completer.complete(env, &Given { block, ..Given::default() })?;
+    let columns = completer.complete(env, &block.into())?;
     Ok(TableRows { schema: Arc::clone(source), columns, rows })
 }
 
@@ -224,7 +277,15 @@ fn section_of(
     while let ast::Query::Set(chain) = query {
         query = chain.first;
     }
-    let env = Arc::new(env.of_view(rows));
+    let mut rows = rows;
+    if let Some(named) = view.follows().filter(|named| **named != rows.schema.table_ref()) {
+        let (database, name) = (Arc::clone(&named.database), Arc::clone(&named.name));
+        rows.schema = Arc::new(TableSchema { database, name, ..TableSchema::clone(&rows.schema) });
+    }
+    let mut env = env.of_view(rows);
+    // They are about the statement's own query.
+    ["limit", "offset"].into_iter().try_for_each(|name| env.settings.reset(name))?;
+    let env = Arc::new(env);
     let bound = with_binder(&env, |b| b.query(&query, &Rc::default()))?;
     let header = bound.columns.clone();
     let (mut batches, mut found, mut held) = (Vec::new(), 0, env.memory.reserve(0)?);
@@ -237,11 +298,13 @@ fn section_of(
     if found == 0 {
         return Ok(None);
     }
-    let block = run::joined(&batches, &header, found)?;
+    let mut block = run::joined(&batches, &header, found)?;
+    // One that the table has lost since the view was made.
+    block.columns.retain(|(name, ..)| target.column_named(name).is_some());
     drop(batches);
     let completer = Completer::new(&env, Arc::clone(target))?;
-    let mut columns = completer.complete(&env, &Given { block, ..Given::default() })?;
-    check_partitions(&env, target, &columns)?;
+    let mut columns = completer.complete(&env, &block.into())?;
+    Touched::within_limit(&env, target, found, &columns)?;
     super::arrival::stamp(target, &mut columns, super::arrival::numbers(env.shared.clock.now(), found))?;
     let batch = stored(target, found, &columns)?;
     Ok(Some(Section { table: target.id, schema_version: target.version, batch }))

@@ -1,21 +1,21 @@
 //! Complete rows to blocks per data group, and their proposal.
 
-use super::complete::{Completer, Given};
+use super::complete::Completer;
 use super::ids::{BlockId, Ids};
+use super::partitions::Touched;
 use super::routing::routing_hashes;
-use crate::engine::{Block, BlockSink};
+use crate::engine::{BlockSink, Given};
 use crate::exec::{QueryEnv, TableRows};
 use crate::sql::ast;
 use arrow::array::{Array, ArrayRef, AsArray, StructArray, UInt32Array};
-use arrow::row::{RowConverter, SortField};
 use async_trait::async_trait;
 use olly_types::batch::{Batch, BatchColumn, dictionary_of, to_stored, value_bytes};
 use olly_types::command::Section;
 use olly_types::hash::hash64;
 use olly_types::port::{Patience, WriteBlock};
-use olly_types::schema::{Engine, TableSchema};
+use olly_types::schema::{ColumnDef, Engine, TableSchema};
 use olly_types::{Code, ColumnId, Error, GroupId, Result, TenantId, Type, limits, route};
-use std::collections::{BTreeMap, HashSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
@@ -222,70 +222,41 @@ fn dictionary_values(array: &ArrayRef) -> usize {
     array.as_dictionary_opt::<arrow::datatypes::UInt32Type>().map_or(0, |d| d.values().len())
 }
 
-/// Longest value of a LowCardinality column in PARTITION BY: a flush spreads it over all rows that have it.
-const PARTITION_VALUE_BYTES: u64 = 1 << 10;
-
-/// Which of a dictionary's values each row has, for telling partitions apart.
-fn partition_places(array: &ArrayRef) -> Result<ArrayRef> {
-    let dictionary = array
-        .as_dictionary_opt::<arrow::datatypes::UInt32Type>()
-        .ok_or_else(|| Error::new(Code::LogicalError, "a LowCardinality column has no dictionary"))?;
-    let values = dictionary.values();
-    if (0..values.len()).any(|i| value_bytes(&values.slice(i, 1)) > PARTITION_VALUE_BYTES) {
-        let text = format!("a LowCardinality value of more than {PARTITION_VALUE_BYTES} bytes in PARTITION BY");
-        return Err(Error::unsupported(text));
-    }
-    Ok(Arc::new(dictionary.keys().clone()))
-}
-
-/// 252 where rows touch more partitions than `max_partitions_per_insert_block` allows.
-pub(super) fn check_partitions(env: &QueryEnv, schema: &TableSchema, columns: &[(ColumnId, ArrayRef)]) -> Result<()> {
-    let most = if env.settings.bool_or("throw_on_max_partitions_per_insert_block", true)? {
-        env.settings.u64_or("max_partitions_per_insert_block", limits::INSERT_PARTITIONS)?
-    } else {
-        0
-    };
-    let mut keys: Vec<ArrayRef> = Vec::with_capacity(schema.partition_key.len());
-    for id in &schema.partition_key {
-        let (Some((_, array)), Some(def)) = (columns.iter().find(|(c, _)| c == id), schema.column(*id)) else {
-            continue;
-        };
-        keys.push(match &def.ty {
-            Type::LowCardinality(inner) => partition_places(&dictionary_of(array, inner)?)?,
-            _ => Arc::clone(array),
-        });
-    }
-    if keys.is_empty() || most == 0 {
-        return Ok(());
-    }
-    let fields = keys.iter().map(|a| SortField::new(a.data_type().clone())).collect();
-    let converter = RowConverter::new(fields).map_err(internal)?;
-    let rows = converter.convert_columns(&keys).map_err(internal)?;
-    let mut seen: HashSet<&[u8]> = HashSet::new();
-    for row in 0..rows.num_rows() {
-        seen.insert(rows.row(row).data());
-        if seen.len() as u64 > most {
-            let text = format!("Too many partitions for single INSERT block (more than {most})");
-            return Err(Error::new(Code::TooManyParts, text));
-        }
-    }
-    limits::seen::INSERT_PARTITIONS.note(seen.len() as u64);
-    Ok(())
-}
-
 /// Whether blocks are folded as merges would fold them.
 fn env_folds(env: &QueryEnv) -> Result<bool> {
     env.settings.bool_or("optimize_on_insert", true)
 }
 
+/// Where the rows of an INSERT go.
+pub struct Destination {
+    /// The table that the statement names: the rows have its columns.
+    pub named: Arc<TableSchema>,
+    /// The one that keeps them.
+    pub schema: Arc<TableSchema>,
+    /// See [`super::views::followed_fronts`].
+    pub fronts: Vec<Arc<TableSchema>>,
+    /// The table is the session's.
+    pub temporary: bool,
+}
+
+impl From<Arc<TableSchema>> for Destination {
+    fn from(schema: Arc<TableSchema>) -> Destination {
+        Destination { named: Arc::clone(&schema), schema, fronts: Vec::new(), temporary: false }
+    }
+}
+
 /// Writes rows of one statement into a table.
 pub struct Writer {
     env: Arc<QueryEnv>,
+    /// Of a Distributed or Buffer table that has defaults of its own.
+    first: Option<Completer>,
     completer: Completer,
     ids: Option<Ids>,
     spread: Spread,
     /// The table has materialized views.
     followed: bool,
+    /// See [`super::views::followed_fronts`].
+    fronts: Vec<Arc<TableSchema>>,
     /// See [`super::views::is_tied_to_folding`].
     tied: bool,
     temporary: bool,
@@ -296,20 +267,37 @@ pub struct Writer {
 }
 
 impl Writer {
-    /// `temporary`: the table is the session's. `query`: of an INSERT … SELECT.
+    /// `query`: of an INSERT … SELECT.
     pub fn new(
         env: Arc<QueryEnv>,
-        schema: Arc<TableSchema>,
-        temporary: bool,
+        Destination { named, schema, fronts, temporary }: Destination,
         query: Option<&ast::Query>,
     ) -> Result<Writer> {
         let ids = Ids::of(&env, &schema, query)?;
-        let followed = !env.shared.catalog.views_of(&schema.database, &schema.name).is_empty();
+        let followed = !fronts.is_empty() || !env.shared.catalog.views_of(&schema.database, &schema.name).is_empty();
         let spread = Spread::of(&schema, followed);
         // Tables of telemetry keep their own routing.
         let tied = schema.routing == schema.sort_key && super::views::is_tied_to_folding(&env, &schema, followed);
+        let is_alike = |c: &ColumnDef| {
+            schema.column_named(&c.name).is_some_and(|own| (&own.ty, &own.default) == (&c.ty, &c.default))
+        };
+        let differs = super::views::is_front(&named) && !named.columns.iter().all(is_alike);
+        let first = differs.then(|| Completer::new(&env, named)).transpose()?;
         let completer = Completer::new(&env, schema)?;
-        Ok(Writer { env, completer, ids, spread, followed, tied, temporary, file: None, rows: 0, bytes: 0 })
+        Ok(Writer {
+            env,
+            first,
+            completer,
+            ids,
+            spread,
+            followed,
+            fronts,
+            tied,
+            temporary,
+            file: None,
+            rows: 0,
+            bytes: 0,
+        })
     }
 
     /// Whether a NULL for a column that has none becomes its default.
@@ -324,9 +312,10 @@ impl Writer {
             return Ok(());
         }
         self.env.cancel.check()?;
-        let mut columns = self.completer.complete(&self.env, &given)?;
+        let passed = self.first.as_ref().map(|first| first.passed_to(&self.env, &given, self.table())).transpose()?;
+        let mut columns = self.completer.complete(&self.env, passed.as_ref().unwrap_or(&given))?;
         let mut id = self.ids.as_mut().map(|ids| ids.next(&given)).transpose()?;
-        drop(given);
+        drop((given, passed));
         let schema = Arc::clone(&self.completer.schema);
         let given = rows;
         let mut rows = rows;
@@ -337,12 +326,12 @@ impl Writer {
         if !self.followed && super::fold::wanted(&self.env, &schema, &columns)? {
             (columns, rows) = super::fold::folded(&self.env, &schema, columns, rows).await?;
         }
-        if super::part_order::is_small(&schema, rows) {
+        if !self.followed && super::part_order::is_small(&schema, rows) {
             columns = super::part_order::sorted(&schema, rows, columns)?;
         }
         // Casts and defaults can make much of little.
         let mut held = self.env.memory.reserve(columns.iter().map(|(_, a)| value_bytes(a)).sum())?;
-        check_partitions(&self.env, &schema, &columns)?;
+        let partitions = Touched::within_limit(&self.env, &schema, rows, &columns)?;
         let bytes = if rows == 0 {
             0
         } else if self.temporary {
@@ -363,11 +352,11 @@ impl Writer {
                 arrival: super::arrival::numbers(self.env.shared.clock.now(), given),
             };
             if let Some(id) = &mut id {
-                id.partitions = super::made::partition_names(&schema, rows, &columns)?;
+                id.partitions = partitions.names()?;
             }
             let blocks = blocks_of(&schema, rows, &columns, id.as_ref(), place)?;
             drop(columns);
-            let mut blocks = super::views::with_views(&self.env, blocks).await?;
+            let mut blocks = super::views::with_views(&self.env, blocks, &self.fronts).await?;
             blocks.retain(|b| !b.sections.is_empty());
             let bytes: u64 = blocks.iter().map(|b| b.bytes).sum();
             held.resize(bytes)?;
@@ -447,7 +436,7 @@ impl Writer {
 pub struct TableSink {
     writer: Writer,
     header: Vec<(String, Type)>,
-    held: Vec<Block>,
+    held: Vec<Given>,
     held_rows: usize,
     reservation: olly_types::budget::Reservation,
 }
@@ -461,8 +450,8 @@ impl TableSink {
     async fn flush(&mut self) -> Result<()> {
         let held = std::mem::take(&mut self.held);
         self.held_rows = 0;
-        let Some(block) = Block::joined(held)? else { return Ok(()) };
-        self.writer.write(Given { block, ..Given::default() }).await?;
+        let Some(given) = Given::joined(held)? else { return Ok(()) };
+        self.writer.write(given).await?;
         self.reservation.resize(0)?;
         Ok(())
     }
@@ -470,7 +459,8 @@ impl TableSink {
 
 #[async_trait]
 impl BlockSink for TableSink {
-    async fn write(&mut self, block: Block) -> Result<()> {
+    async fn write(&mut self, given: Given) -> Result<()> {
+        let block = &given.block;
         if block.rows == 0 {
             return Ok(());
         }
@@ -481,7 +471,7 @@ impl BlockSink for TableSink {
         }
         let bytes: u64 = block.columns.iter().map(|(_, _, a)| value_bytes(a)).sum();
         // Blocks of different shape are not mixed.
-        let same = self.held.first().is_none_or(|h| {
+        let same = self.held.first().is_none_or(|Given { block: h, .. }| {
             h.columns.len() == block.columns.len()
                 && h.columns.iter().all(|(n, t, _)| block.columns.iter().any(|(m, u, _)| n == m && t == u))
         });
@@ -490,7 +480,7 @@ impl BlockSink for TableSink {
         }
         self.reservation.grow(bytes)?;
         self.held_rows += block.rows;
-        self.held.push(block);
+        self.held.push(given);
         if self.reservation.bytes() >= GATHER_BYTES || self.held_rows >= GATHER_ROWS {
             self.flush().await?;
         }

@@ -112,7 +112,7 @@ impl Lower<'_> {
         for (c, of) in nulls.borrow().iter() {
             list.push(df_column(&column_name(*of)).alias(column_name(c.id)));
         }
-        if !changed && schema.fields().len() == list.len() {
+        if !changed && nulls.borrow().is_empty() && schema.fields().len() == list.len() {
             return Ok(plan);
         }
         plan.project(list)

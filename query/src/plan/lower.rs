@@ -93,6 +93,13 @@ impl<'a> Lower<'a> {
         Ok(Expr { kind: ExprKind::Call { function, args: vec![arg] }, ty })
     }
 
+    /// A key of several sets whose order DataFusion does not see. It takes groups to be in the order of their rows, which sets are not:
+    /// sorts behind them would be left out, and equal groups not be merged.
+    fn unordered(&self, key: Expr) -> Result<Expr> {
+        let ty = key.ty.clone();
+        self.call("identity", key, ty)
+    }
+
     /// One function over one column of the DataFusion plan.
     pub(super) fn over(&self, name: &str, column: &str, from: &Type, to: &Type) -> Result<DfExpr> {
         let call = self.call(name, Expr::column(0, from.clone()), to.clone())?;
@@ -338,7 +345,7 @@ impl<'a> Lower<'a> {
             let (key, ty) = match sets {
                 None => self.as_group(e)?,
                 // What a set is without is NULL, which no bytes of a row are.
-                Some(_) => self.as_key(e).map(|key| (key, Type::Nothing))?,
+                Some(_) => (self.unordered(self.as_key(e)?)?, Type::Nothing),
             };
             let name = self.temporary();
             before.push(df_expr(&key, &self.context).alias(&name));

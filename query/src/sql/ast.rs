@@ -450,7 +450,7 @@ pub enum GroupByKind {
     All,
     /// Empty only for a bare `WITH TOTALS`.
     Keys(Vec<Expr>),
-    /// `ROLLUP(…)` or `… WITH ROLLUP`
+    /// `ROLLUP(…)` or `… WITH ROLLUP`; without keys of `GROUP BY ALL`, as is a CUBE.
     Rollup(Vec<Expr>),
     Cube(Vec<Expr>),
     GroupingSets(Vec<Vec<Expr>>),

@@ -17,6 +17,8 @@ pub enum Field {
     Literal(Literal),
     /// A number, with its text: `-1.50`, `340282366920938463463374607431768211455`.
     Number { value: Literal, text: String },
+    /// An array, a tuple or a map with floats, and its text for the same reason.
+    Inexact { value: Literal, text: Vec<u8> },
     /// An expression, to be evaluated with no columns in scope.
     Expr(Box<Expr>),
     /// `DEFAULT`
@@ -309,6 +311,14 @@ fn read_row(row: &[u8], limits: &ValuesLimits) -> Result<Vec<Field>, SyntaxError
     }
 }
 
+fn has_float(literal: &Literal) -> bool {
+    match literal {
+        Literal::Array(items) | Literal::Tuple(items) => items.iter().any(has_float),
+        Literal::Map(pairs) => pairs.iter().any(|(key, value)| has_float(key) || has_float(value)),
+        other => matches!(other, Literal::Float(_)),
+    }
+}
+
 struct RowReader<'a> {
     text: &'a [u8],
     pos: usize,
@@ -385,6 +395,10 @@ impl RowReader<'_> {
                 self.pos += 7;
                 Some(Field::Default)
             }
+            b'[' | b'(' | b'{' => Some(match self.literal(0)? {
+                value if has_float(&value) => Field::Inexact { value, text: self.text.get(start..self.pos)?.to_vec() },
+                value => Field::Literal(value),
+            }),
             _ => self.literal(0).map(Field::Literal),
         }
     }

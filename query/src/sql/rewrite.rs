@@ -80,17 +80,29 @@ pub(crate) fn expressions(s: &mut Select, f: &mut dyn FnMut(&mut Expr)) {
 /// Gives each table of a query that has no database this one, as ClickHouse does with the queries of views. `is_table` tells
 /// tables from columns behind IN.
 pub fn qualify(query: &mut Query, database: &str, is_table: &dyn Fn(&str) -> bool) {
-    Qualifier { database, is_table, ctes: Vec::new() }.query(query);
+    Walk { database: Some(database), is_table, then: &mut |_| {}, ctes: Vec::new() }.query(query);
 }
 
-struct Qualifier<'a> {
-    database: &'a str,
+/// Calls `then` on each expression of a query and of its subqueries, on its parts before the whole.
+pub fn each_expression(query: &mut Query, then: &mut dyn FnMut(&mut Expr)) {
+    Walk { database: None, is_table: &|_| false, then, ctes: Vec::new() }.query(query);
+}
+
+/// The same of one expression.
+pub fn each_part(e: &mut Expr, then: &mut dyn FnMut(&mut Expr)) {
+    Walk { database: None, is_table: &|_| false, then, ctes: Vec::new() }.expr(e);
+}
+
+struct Walk<'a> {
+    /// None: names stay as they are.
+    database: Option<&'a str>,
     is_table: &'a dyn Fn(&str) -> bool,
+    then: &'a mut dyn FnMut(&mut Expr),
     /// Names that mean queries where we are.
     ctes: Vec<String>,
 }
 
-impl Qualifier<'_> {
+impl Walk<'_> {
     fn query(&mut self, q: &mut Query) {
         let depth = self.ctes.len();
         match q {
@@ -146,8 +158,8 @@ impl Qualifier<'_> {
             TableExprKind::Subquery(q) => self.query(q),
             TableExprKind::Function(f) => {
                 // A view with parameters.
-                if (self.is_table)(&f.name) {
-                    f.name = format!("{}.{}", self.database, f.name);
+                if let Some(database) = self.database.filter(|_| (self.is_table)(&f.name)) {
+                    f.name = format!("{database}.{}", f.name);
                 }
                 f.args.iter_mut().for_each(|e| self.expr(e));
             }
@@ -156,7 +168,7 @@ impl Qualifier<'_> {
 
     fn name(&self, name: &mut TableName) {
         if name.database.is_none() && !self.ctes.contains(&name.name.value) {
-            name.database = Some(Ident::new(self.database));
+            name.database = self.database.map(Ident::new);
         }
     }
 
@@ -169,12 +181,13 @@ impl Qualifier<'_> {
                     && !self.ctes.contains(&name.value)
                     && (self.is_table)(&name.value)
                 {
-                    parts.insert(0, Ident::new(self.database));
+                    parts.splice(..0, self.database.map(Ident::new));
                 }
             }
             _ => {}
         }
         for_each_child(e, &mut |c| self.expr(c));
+        (self.then)(e);
     }
 }
 
@@ -226,11 +239,45 @@ pub fn inline_aliases(e: &mut Expr) -> Result<()> {
     take_aliases(e, &mut found);
     for (name, value) in &found {
         replace_name(e, name, value);
-        if super::walk::count_nodes(e, MOST_NODES) > MOST_NODES {
-            return Err(Error::new(Code::TooBigAst, format!("AST is too big. Maximum: {MOST_NODES}")));
-        }
+        check_size(e)?;
     }
     Ok(())
+}
+
+fn check_size(e: &Expr) -> Result<()> {
+    if super::walk::count_nodes(e, MOST_NODES) > MOST_NODES {
+        return Err(Error::new(Code::TooBigAst, format!("AST is too big. Maximum: {MOST_NODES}")));
+    }
+    Ok(())
+}
+
+/// A lambda's body with the arguments in the place of its parameters; None where it has these where they cannot be put: in a
+/// subquery, or before a dot.
+///
+/// # Errors
+/// 168 where that makes too much of it.
+pub fn applied(lambda: &Lambda, args: &[Expr]) -> Result<Option<Expr>> {
+    let mut body = Expr::clone(&lambda.body);
+    inline_aliases(&mut body)?;
+    // By way of names that nobody has: an argument may read a column that is called as a later parameter.
+    let own = |i: usize| format!("\0{i}");
+    for (i, parameter) in lambda.params.iter().enumerate() {
+        let name = Expr { kind: ExprKind::Identifier(vec![Ident::new(own(i))]), ..body.clone() };
+        replace_name(&mut body, &parameter.value, &name);
+    }
+    let (mut is_open, mut nodes) = (false, 0usize);
+    each_part(&mut body, &mut |e| {
+        let ExprKind::Identifier(parts) = &e.kind else { return };
+        let Some(name) = parts.first().map(|first| &first.value) else { return };
+        is_open |= lambda.params.iter().any(|p| p.value == *name);
+        let arg = args.iter().enumerate().find(|(i, _)| *name == own(*i));
+        nodes += arg.map_or(0, |(_, arg)| super::walk::count_nodes(arg, MOST_NODES));
+    });
+    if is_open || nodes > MOST_NODES {
+        return Ok(None);
+    }
+    args.iter().enumerate().for_each(|(i, arg)| replace_name(&mut body, &own(i), arg));
+    check_size(&body).map(|()| Some(body))
 }
 
 /// Parts of an expression whose aliases are inlined.

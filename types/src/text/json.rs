@@ -2,7 +2,7 @@
 
 use super::builder::ColumnBuilder;
 use super::number::{read_decimal, read_float, read_int};
-use super::read::{Cursor, clamp_days, member, parse_text, ticks_in_range};
+use super::read::{Cursor, clamp_days, member_of_number, parse_text, ticks_in_range};
 use super::{MAX_DEPTH, TextOptions};
 use crate::error::{Code, Error, Result};
 use crate::ty::{Type, Wide};
@@ -104,8 +104,11 @@ fn escape(c: &mut Cursor<'_>, out: &mut Vec<u8>) -> Result<()> {
                 }
                 code = 0x1_0000 + ((first - 0xd800) << 10) + (low - 0xdc00);
             }
-            let ch = char::from_u32(code).ok_or_else(bad)?;
-            out.extend_from_slice(ch.encode_utf8(&mut [0; 4]).as_bytes());
+            match char::from_u32(code) {
+                Some(ch) => out.extend_from_slice(ch.encode_utf8(&mut [0; 4]).as_bytes()),
+                // A second half alone, which Python writes for bytes that are no UTF-8, is encoded as if it were a character.
+                None => out.extend([0xed, 0x80 | (code >> 6 & 0x3f) as u8, 0x80 | (code & 0x3f) as u8]),
+            }
         }
         // Any other character stands for itself, as ClickHouse has it.
         b => out.push(b),
@@ -390,7 +393,7 @@ fn value(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilder
         Type::Time(p) => out.append_int(super::read::time_as_number(c, *p)?),
         Type::Enum8(_) | Type::Enum16(_) => {
             let n = read_int(c, true)?.value;
-            out.append_int(member(n.to_string().as_bytes(), inner)?)
+            out.append_int(member_of_number(n, inner)?)
         }
         _ => c.expect(b'"'),
     }

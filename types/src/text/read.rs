@@ -333,6 +333,13 @@ pub(super) fn member(text: &[u8], ty: &Type) -> Result<i128> {
     found.map(i128::from).ok_or_else(|| crate::near::unknown_member(text, ty))
 }
 
+/// An enum's value by a number that is not in quotes: no member's name.
+pub(super) fn member_of_number(n: i128, ty: &Type) -> Result<i128> {
+    let text = n.to_string();
+    let unknown = || crate::near::unknown_member(text.as_bytes(), ty);
+    numbered(text.as_bytes(), ty).ok().filter(|found| *found == n).ok_or_else(unknown)
+}
+
 /// An enum's value by its number alone; a text that is none is 0, as in ClickHouse.
 fn numbered(text: &[u8], ty: &Type) -> Result<i128> {
     let number = std::str::from_utf8(text).ok().and_then(|t| t.parse::<i16>().ok()).unwrap_or(0);
@@ -436,7 +443,7 @@ fn quoted(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilde
         Type::Time(p) if c.peek() != Some(b'\'') => out.append_int(time_as_number(c, *p)?),
         Type::Enum8(_) | Type::Enum16(_) if c.peek() != Some(b'\'') => {
             let n = read_int(c, true)?.value;
-            out.append_int(member(n.to_string().as_bytes(), inner)?)
+            out.append_int(member_of_number(n, inner)?)
         }
         Type::Date
         | Type::Date32

@@ -370,9 +370,14 @@ pub fn read_datetime_basic(c: &mut Cursor<'_>, zone: Zone, precision: Option<u8>
 
 /// A number of seconds since the epoch as ticks of a precision: what a time without quotes is.
 pub(super) fn read_seconds(c: &mut Cursor<'_>, precision: u8) -> Result<i128> {
+    let (start, negative) = (c.position(), c.peek() == Some(b'-'));
     let n = read_number(c)?;
     let fraction = read_fraction(c, precision);
-    Ok(i128::from(n) * 10i128.pow(u32::from(precision)) + if n < 0 { -fraction } else { fraction })
+    if matches!(c.peek(), Some(b'e' | b'E')) {
+        c.seek(start);
+        return super::number::read_decimal(c, 38, precision);
+    }
+    Ok(i128::from(n) * 10i128.pow(u32::from(precision)) + if negative { -fraction } else { fraction })
 }
 
 fn read_number(c: &mut Cursor<'_>) -> Result<i64> {

@@ -32,9 +32,14 @@ pub fn char_width(c: char) -> usize {
     }
 }
 
-/// Columns of a text that begins at the column `from`: a tab goes on to the next multiple of eight.
+/// Columns of a text that begins at the column `from`: a tab goes on to the next multiple of eight, and what sets colours
+/// (`ESC [ … m`) takes none.
 pub fn text_width(text: &str, from: usize) -> usize {
-    text.chars().fold(0, |at, c| if c == '\t' { (from + at) / 8 * 8 + 8 - from } else { at + char_width(c) })
+    let mut pieces = text.split("\x1b[");
+    let first = pieces.next();
+    let behind = pieces.map(|piece| piece.split_once(|c| ('@'..='~').contains(&c)).map_or("", |(_, rest)| rest));
+    let shown = first.into_iter().chain(behind).flat_map(str::chars);
+    shown.fold(0, |at, c| if c == '\t' { (from + at) / 8 * 8 + 8 - from } else { at + char_width(c) })
 }
 
 #[cfg(test)]
@@ -44,7 +49,7 @@ mod tests {
     #[test]
     fn widths_are_those_of_a_terminal() {
         assert!(WIDE.windows(2).all(|w| w[0].1 < w[1].0));
-        assert_eq!(text_width("größe", 0), 5);
+        assert_eq!((text_width("größe", 0), text_width("\x1b[31mred\x1b[0m", 0)), (5, 3));
         assert_eq!(text_width("日本\u{1f44d}\u{1f920}", 3), 7);
         assert_eq!((text_width("ab\tc", 5), text_width("ab\tc", 6), text_width("\t", 0)), (4, 11, 8));
     }

@@ -98,7 +98,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                 return Ok(After::Go);
             }
             if let Some(open) = sink.as_mut() {
-                let written = if block.rows == 0 { Ok(()) } else { open.write(block).await };
+                let written = if block.rows == 0 { Ok(()) } else { open.write(block.into()).await };
                 match written {
                     Ok(()) => {
                         events.none(&mut self.out)?;
@@ -120,8 +120,8 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         let service = Arc::clone(&self.service);
         let evaluator = Evaluator { service: &service, session };
         let mut input = Slice(data);
-        while let Some(block) = reader.next(&mut input, &evaluator).await? {
-            sink.write(block).await?;
+        while let Some(given) = reader.next(&mut input, &evaluator).await? {
+            sink.write(given).await?;
         }
         sink.finish().await
     }

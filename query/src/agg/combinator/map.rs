@@ -93,7 +93,7 @@ fn is_key(ty: &Type) -> bool {
 /// Types of the keys, and of the values without Nullable, of arrays that stand apart or in one tuple.
 fn elements(types: &[Type]) -> Option<(Type, Vec<Type>)> {
     let arrays: Vec<&Type> = match types {
-        [Type::Tuple(arrays)] => arrays.iter().map(|(_, t)| t).collect(),
+        [only] if let Type::Tuple(arrays) = only.unnamed() => arrays.iter().map(|(_, t)| t).collect(),
         arrays => arrays.iter().collect(),
     };
     let items = arrays.into_iter().map(|t| match t.unnamed() {

@@ -4,6 +4,7 @@
 //! Invariant: two types whose states may be merged have states of one layout ([`same_states`]).
 
 use super::around::{feeding, finishing};
+use super::rows::{ARRAY, IF, items};
 use super::{COMBINATOR, Combinator, Combined, Resolved, resolve};
 use crate::agg::States;
 use crate::agg::bitmap::is_of_sets;
@@ -153,9 +154,29 @@ fn merge(states: &mut dyn States, args: &[ArrayRef], groups: &[u32], total: usiz
     Ok(())
 }
 
+/// The function that -If and -Array give rows to, with the types that it gets: its states are theirs.
+fn fed(name: &str, arguments: Vec<Type>) -> (String, Vec<Type>) {
+    let found = Combined::find(name);
+    let Some(Combined::With(outer, inner)) = found.as_deref() else { return (name.to_string(), arguments) };
+    let own = match arguments.split_last() {
+        // Any Nullable argument adds a byte to the state.
+        Some((condition, others)) if outer.name == IF.name => {
+            (!condition.is_nullable() || others.iter().any(Type::is_nullable)).then(|| others.to_vec())
+        }
+        Some(_) if outer.name == ARRAY.name => items(name, &arguments).ok(),
+        _ => None,
+    };
+    match own {
+        Some(own) => fed(&inner.name(), own),
+        None => (name.to_string(), arguments),
+    }
+}
+
 /// The function's name and parameters as far as they decide the layout of a state, and its arguments by what they hold.
 fn layout(state: &StateOf) -> Result<StateOf> {
-    let function = state.function.replacen("quantiles", "quantile", 1);
+    let plain = |t: &Type| t.unnamed().without_low_cardinality().with_zones(&|_| None);
+    let (function, mut arguments) = fed(&state.function, state.arguments.iter().map(plain).collect());
+    let function = function.replacen("quantiles", "quantile", 1);
     let mut parameters = state.parameters()?;
     if function.starts_with("quantile") {
         // Levels are asked for at the end. What stands before them, and behind them for -Resample, is the state's.
@@ -164,8 +185,7 @@ fn layout(state: &StateOf) -> Result<StateOf> {
         let levels = own.min(parameters.len())..parameters.len().saturating_sub(behind).max(own.min(parameters.len()));
         parameters.drain(levels);
     }
-    let plain = |t: &Type| t.unnamed().without_low_cardinality().with_zones(&|_| None);
-    let mut arguments: Vec<Type> = state.arguments.iter().map(plain).collect();
+    arguments = arguments.iter().map(plain).collect();
     if function == "count" && !arguments.iter().any(Type::is_nullable) {
         arguments.clear();
     }
@@ -175,6 +195,38 @@ fn layout(state: &StateOf) -> Result<StateOf> {
 /// Whether states of one type are states of the other.
 pub fn same_states(a: &StateOf, b: &StateOf) -> Result<bool> {
     Ok(a == b || layout(a)? == layout(b)?)
+}
+
+/// Whether `from` are counts of Nullable values, and `to` those of rows: these lack the byte that tells a group without values.
+fn is_plainer_count(from: &StateOf, to: &StateOf) -> Result<bool> {
+    let (from, to) = (layout(from)?, layout(to)?);
+    Ok(*from.function == *"count"
+        && from.function == to.function
+        && !from.arguments.is_empty()
+        && to.arguments.is_empty())
+}
+
+/// Whether CAST makes such states of values of a type.
+pub fn is_made_of(to: &StateOf, from: &Type) -> Result<bool> {
+    match from.base().unnamed() {
+        Type::AggregateFunction(from) => Ok(same_states(from, to)? || is_plainer_count(from, to)?),
+        other => Ok(matches!(other, Type::String | Type::Nothing)),
+    }
+}
+
+/// States as those of another type, which [`is_made_of`] them.
+pub fn converted(array: &ArrayRef, from: &StateOf, to: &StateOf) -> Result<ArrayRef> {
+    let Some(states) = array.as_binary_view_opt().filter(|_| is_plainer_count(from, to).is_ok_and(|is| is)) else {
+        return Ok(Arc::clone(array));
+    };
+    let mut out = BinaryViewBuilder::with_capacity(array.len());
+    for state in states {
+        match bytes(state.unwrap_or_default())? {
+            Some([_, count @ ..]) => out.append_value([&[VERSION], count].concat()),
+            _ => out.append_value([]),
+        }
+    }
+    Ok(Arc::new(out.finish()))
 }
 
 /// The arguments of the function whose states a -Merge takes.

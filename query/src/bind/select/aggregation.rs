@@ -33,8 +33,13 @@ impl Binder<'_> {
             // What subqueries give are keys, as other values are.
             plan = self.join_subqueries(plan, s)?;
             for key in all_keys(&clauses.items, s) {
-                group.add(key, self);
+                // Of sets `(a, b)` is two keys.
+                let parts = key.call("tuple").filter(|_| group.cube.is_some()).map(<[Expr]>::to_vec);
+                for key in parts.unwrap_or_else(|| vec![key]) {
+                    group.add(key, self);
+                }
             }
+            self.sets_of_all(&mut group, s)?;
         } else if !(group.totals || group.sets.is_some()) {
             let (settings, aggregated) = (self.settings(), !s.aggs.is_empty());
             let constant = group.keys.iter().all(|(_, k)| k.as_literal().is_some());
@@ -55,9 +60,12 @@ impl Binder<'_> {
             }
             let pending = std::mem::take(&mut s.pending);
             let arrays: Vec<ColId> = pending.iter().map(|(id, ..)| *id).collect();
+            let of_subqueries = s.attached.iter().flat_map(|subquery| subquery.reads()).flat_map(|(_, e)| e.columns());
+            let read = of_subqueries.chain(clauses.having.iter().flat_map(Expr::columns)).collect();
+            let pending = clauses.keep_late(pending, read);
             // Keys of ORDER BY are computed before the list.
             let sorted = clauses.order.iter().any(|key| key.expr.columns().iter().any(|id| arrays.contains(id)));
-            if !arrays.is_empty() && !sorted {
+            if !pending.is_empty() && !sorted {
                 plan = self.before_arrays(plan, clauses.behind_having().map(|(e, _)| e).collect(), &arrays, s);
             }
             plan = join_arrays(plan, pending);
@@ -104,7 +112,7 @@ impl Binder<'_> {
         allowed.extend(clauses.windows.iter().map(|w| w.column.id));
         allowed.extend(attached.iter().flat_map(|subquery| subquery.gives.iter().copied()));
         let post = |e: &Expr, name: &str| self.after_aggregation(e, name, &map, &allowed, s);
-        let after =
+        let after: Vec<_> =
             after.iter().map(|(id, k, e)| Ok((*id, k.clone(), post(e, "arrayJoin")?))).collect::<Result<Vec<_>>>()?;
         for (e, name) in clauses.behind_having() {
             *e = post(e, name)?;
@@ -140,6 +148,8 @@ impl Binder<'_> {
             plan = add(plan, &totals);
         }
         // HAVING that asks for elements of arrays comes behind them.
+        let of_subqueries = subqueries.iter().flat_map(|(_, reads): &(_, Vec<(ColId, Expr)>)| reads).map(|(_, e)| e);
+        let after = clauses.keep_late(after, of_subqueries.chain(&having).flat_map(Expr::columns).collect());
         plan = join_arrays(plan, after);
         plan = self.join_to_groups(plan, subqueries)?;
         if let Some(h) = having {
@@ -182,7 +192,7 @@ impl Binder<'_> {
 fn totals_of(group: &GroupBy, aggs: &[(Col, AggCall)], clauses: &Clauses) -> Result<Totals> {
     let sums = Sums::new(aggs.iter().map(|(_, call)| &*call.resolved))?;
     let mut columns: Vec<(Col, Option<Value>)> =
-        group.keys.iter().map(|(c, _)| (c.clone(), Some(Value::default_of(&c.ty)))).collect();
+        group.keys.iter().map(|(c, key)| (c.clone(), Some(Value::default_of(&key.ty)))).collect();
     columns.extend(aggs.iter().map(|(c, _)| (c.clone(), None)));
     // It is of no key.
     let none = Value::UInt((1 << group.keys.len()) - 1);

@@ -23,6 +23,7 @@ impl Binder<'_> {
         filled: &[(usize, usize)],
         outputs: &[Output],
         sel: &ast::Select,
+        s: &mut Scope<'_>,
     ) -> Result<Plan> {
         let Some(ast::OrderBy::Items { items, interpolate }) = &sel.order_by else { return Ok(plan) };
         let Some((first, _)) = filled.first() else { return Ok(plan) };
@@ -36,18 +37,18 @@ impl Binder<'_> {
             if columns.iter().any(|(known, _)| *known == id) {
                 return Err(invalid("WITH FILL stands twice at one column of ORDER BY".into()));
             }
-            columns.push((id, self.fill_column(fill, &key.expr.ty, key.descending)?));
+            columns.push((id, self.fill_column(fill, key.expr.ty.unnamed(), key.descending, s)?));
         }
         let by_prefix = self.settings().bool_or("use_with_fill_by_sorting_prefix", true)?;
         let prefix = keys.get(..*first).filter(|_| by_prefix).unwrap_or_default().to_vec();
         let interpolate = match interpolate {
             None => Vec::new(),
-            Some(list) => self.interpolate(list, keys, outputs, sel)?,
+            Some(list) => self.interpolate(list, keys, outputs, sel, s)?,
         };
         Ok(Plan::Fill { input: plan.into(), prefix, columns, interpolate })
     }
 
-    fn fill_column(&self, fill: &ast::Fill, ty: &Type, descending: bool) -> Result<FillColumn> {
+    fn fill_column(&self, fill: &ast::Fill, ty: &Type, descending: bool, s: &mut Scope<'_>) -> Result<FillColumn> {
         let base = match ty {
             Type::Nullable(t) => &**t,
             t => t,
@@ -56,10 +57,10 @@ impl Binder<'_> {
         if !filled {
             return Err(incompatible(ty));
         }
-        let point = |e: &Option<ast::Expr>, clause: &str| match e {
+        let mut point = |e: &Option<ast::Expr>, clause: &str| match e {
             None => Ok(None),
             Some(e) => {
-                let (value, given) = self.fill_constant(e, clause)?;
+                let (value, given) = self.fill_constant(e, clause, s)?;
                 if given.is_temporal() && !same_times(&given, base) {
                     return Err(incompatible(ty));
                 }
@@ -77,11 +78,11 @@ impl Binder<'_> {
         let (from, to) = (point(&fill.from, "FROM")?, point(&fill.to, "TO")?);
         let step = match &fill.step {
             None => number(&Value::Int(if descending { -1 } else { 1 }), base).map(Step::By),
-            Some(e) => Some(self.fill_step(e, "STEP", ty, base, descending)?),
+            Some(e) => Some(self.fill_step(e, "STEP", ty, descending, s)?),
         };
         let step = step.ok_or_else(|| incompatible(ty))?;
         let staleness =
-            fill.staleness.as_ref().map(|e| self.fill_step(e, "STALENESS", ty, base, descending)).transpose()?;
+            fill.staleness.as_ref().map(|e| self.fill_step(e, "STALENESS", ty, descending, s)).transpose()?;
         if staleness.is_some() && from.is_some() {
             return Err(invalid("WITH FILL STALENESS cannot be used together with WITH FILL FROM".into()));
         }
@@ -95,14 +96,12 @@ impl Binder<'_> {
     }
 
     /// A constant of a filled column, and its type.
-    fn fill_constant(&self, e: &ast::Expr, clause: &str) -> Result<(Value, Type)> {
+    fn fill_constant(&self, e: &ast::Expr, clause: &str, s: &mut Scope<'_>) -> Result<(Value, Type)> {
         let wrong = || {
             let text = format!("Sort FILL {clause} expression must be constant with numeric type, got ");
             invalid(text + &crate::sql::column_name(e))
         };
-        let mut scope = Scope::new(Rc::default());
-        let bound =
-            self.expr(e, &mut scope).map_err(|e| if e.code == Code::UnknownIdentifier { wrong() } else { e })?;
+        let bound = self.expr(e, s).map_err(|e| if e.code == Code::UnknownIdentifier { wrong() } else { e })?;
         match bound.as_literal() {
             Some(Value::Null) | None => Err(wrong()),
             Some(value) => {
@@ -113,9 +112,9 @@ impl Binder<'_> {
         }
     }
 
-    /// `base`: the column's type without Nullable.
-    fn fill_step(&self, e: &ast::Expr, clause: &str, ty: &Type, base: &Type, descending: bool) -> Result<Step> {
-        let (value, given) = self.fill_constant(e, clause)?;
+    fn fill_step(&self, e: &ast::Expr, clause: &str, ty: &Type, descending: bool, s: &mut Scope<'_>) -> Result<Step> {
+        let base = ty.base();
+        let (value, given) = self.fill_constant(e, clause, s)?;
         let (sign, step) = match given {
             Type::Interval(unit) => {
                 let n = value.as_i128().and_then(|n| i64::try_from(n).ok()).ok_or_else(|| incompatible(ty))?;
@@ -195,6 +194,7 @@ impl Binder<'_> {
         keys: &[SortKey],
         outputs: &[Output],
         sel: &ast::Select,
+        constants: &Scope<'_>,
     ) -> Result<Vec<(usize, Expr)>> {
         let sorted = |id: usize| keys.iter().any(|k| matches!(k.expr.kind, ExprKind::Column(k) if k == id));
         let mut out: Vec<(usize, Expr)> = Vec::new();
@@ -206,7 +206,7 @@ impl Binder<'_> {
             }
             return Ok(out);
         }
-        let mut scope = Scope::new(Rc::default());
+        let mut scope = Scope::new(Rc::clone(&constants.outer));
         scope.sources.push(named(outputs, sel));
         for i in list {
             let target = ast::Expr {

@@ -8,37 +8,64 @@ use crate::sql::ast;
 use crate::sql::rewrite::columns_read;
 use olly_types::schema::Engine;
 use olly_types::{Code, Error, Result, Type, Value};
+use std::mem::take;
 
 impl Binder<'_> {
     pub(super) fn filters<'q>(&self, mut plan: Plan, sel: &'q ast::Select, s: &mut Scope<'q>) -> Result<Plan> {
-        for (clause, place) in [(&sel.prewhere, "PREWHERE"), (&sel.filter, "WHERE")] {
-            let Some(e) = clause else { continue };
-            if place == "PREWHERE" {
-                read_early(sel, s)?;
-            }
-            s.forbid = Some(place);
-            if place == "WHERE" && s.sources.len() == 1 && is_folded(&plan, &[]) {
-                plan = self.in_partitions(plan, e, s)?;
-            }
-            let mut predicate = self.expr(e, s)?;
-            s.forbid = None;
-            if place == "PREWHERE" && !s.pending.is_empty() {
-                return Err(Error::new(Code::IllegalPrewhere, "The function arrayJoin is found in PREWHERE"));
-            }
-            plan = join_arrays(plan, std::mem::take(&mut s.pending));
-            plan = self.join_subqueries(plan, s)?;
-            if place == "WHERE" {
-                plan = self.before_filter(plan, &mut predicate, s);
-                plan = self.partnered(plan, &predicate)?;
-            }
-            plan = match (plan, s.sources.as_slice()) {
-                (plan, _) if place == "PREWHERE" && is_folded(&plan, &predicate.columns()) => {
-                    before_folding(plan, predicate)?
-                }
-                (plan, [only]) if only.totals.is_some() => filter_groups(plan, predicate, place)?,
-                (plan, _) => filter(plan, predicate, place)?,
-            };
+        if let Some(e) = &sel.prewhere {
+            read_early(sel, s)?;
+            let is_final = sel.from.as_ref().is_some_and(|from| from.first.is_final);
+            plan = self.prewhere(plan, e, is_final, s)?;
         }
+        let Some(e) = &sel.filter else { return Ok(plan) };
+        s.forbid = Some("WHERE");
+        if s.sources.len() == 1 && is_folded(&plan, &[]) {
+            plan = self.in_partitions(plan, e, s)?;
+        }
+        let mut predicate = self.expr(e, s)?;
+        s.forbid = None;
+        plan = join_arrays(plan, take(&mut s.pending));
+        plan = self.join_subqueries(plan, s)?;
+        plan = self.before_filter(plan, &mut predicate, s);
+        plan = self.partnered(plan, &predicate)?;
+        match s.sources.as_slice() {
+            [only] if only.totals.is_some() => filter_groups(plan, predicate, "WHERE"),
+            _ => filter(plan, predicate, "WHERE"),
+        }
+    }
+
+    /// A condition on the rows of one table as they are read: before joins and FINAL. `is_final`: that stands behind the first table.
+    fn prewhere<'q>(&self, mut plan: Plan, e: &'q ast::Expr, is_final: bool, s: &mut Scope<'q>) -> Result<Plan> {
+        let joined = s.sources.len() > 1;
+        let above = (take(&mut s.merged), take(&mut s.changed), take(&mut s.nulls), joined.then(|| take(&mut s.cache)));
+        s.forbid = Some("PREWHERE");
+        let predicate = self.expr(e, s)?;
+        s.forbid = None;
+        let mut read = predicate.columns();
+        if read.is_empty() && joined {
+            // A constant is about the first table.
+            read = self.source_column(s, 0, 0)?.columns();
+        }
+        (s.merged, s.changed, s.nulls) = (above.0, above.1, above.2);
+        s.cache = above.3.unwrap_or_else(|| take(&mut s.cache));
+        if !s.pending.is_empty() {
+            return Err(Error::new(Code::IllegalPrewhere, "The function arrayJoin is found in PREWHERE"));
+        }
+        plan = self.join_subqueries(plan, s)?;
+        let table = if joined { table_with(&mut plan, &read)? } else { &mut plan };
+        let rows = std::mem::replace(table, Plan::One);
+        let early = !self.settings().bool_or("apply_prewhere_after_final", false)?;
+        *table = if early && is_folded(&rows, &predicate.columns()) {
+            before_folding(rows, predicate)?
+        } else if early && is_final && !joined && !is_folded(&rows, &[]) && is_folded_below(&rows) {
+            return Err(Error::unsupported(
+                "PREWHERE beside FINAL of several tables, or of one whose types are changed",
+            ));
+        } else if !joined && s.sources.iter().any(|only| only.totals.is_some()) {
+            filter_groups(rows, predicate, "PREWHERE")?
+        } else {
+            filter(rows, predicate, "PREWHERE")?
+        };
         Ok(plan)
     }
 
@@ -60,6 +87,44 @@ impl Binder<'_> {
     }
 }
 
+/// Of the plan of a FROM with joins, that of the one which has these columns.
+fn table_with<'p>(plan: &'p mut Plan, read: &[ColId]) -> Result<&'p mut Plan> {
+    let has_all = |plan: &Plan| {
+        let columns = plan.columns();
+        read.iter().all(|id| columns.iter().any(|c| c.id == *id))
+    };
+    let is_above = match &*plan {
+        Plan::Filter { input, .. } | Plan::Extend { input, .. } | Plan::ArrayJoin { input, .. } => has_all(input),
+        other => matches!(other, Plan::Join { .. }),
+    };
+    if !is_above {
+        return Ok(plan);
+    }
+    match plan {
+        Plan::Filter { input, .. } | Plan::Extend { input, .. } | Plan::ArrayJoin { input, .. } => {
+            table_with(input, read)
+        }
+        Plan::Join { left, right, .. } => match [left, right].into_iter().find(|side| has_all(side)) {
+            Some(side) => table_with(side, read),
+            None => {
+                Err(Error::new(Code::IllegalPrewhere, "Invalid column in PREWHERE. Expected columns from single table"))
+            }
+        },
+        table => Ok(table),
+    }
+}
+
+/// Whether FINAL is done where [`is_folded`] does not see it: in each table of a Merge table, or below a change of types.
+fn is_folded_below(plan: &Plan) -> bool {
+    match plan {
+        Plan::Union { inputs, .. } => inputs.iter().any(is_folded_below),
+        Plan::Project { input, .. } | Plan::Extend { input, .. } | Plan::Filter { input, .. } => {
+            is_folded(input, &[]) || is_folded_below(input)
+        }
+        other => is_folded(other, &[]),
+    }
+}
+
 /// Whether the plan begins with rows that FINAL picks or makes, of others that have the columns `read`.
 fn is_folded(plan: &Plan, read: &[ColId]) -> bool {
     let has_all = |input: &Plan| {
@@ -67,9 +132,7 @@ fn is_folded(plan: &Plan, read: &[ColId]) -> bool {
         read.iter().all(|id| columns.iter().any(|c| c.id == *id))
     };
     match plan {
-        Plan::Filter { input, .. } | Plan::ArrayJoin { input, .. } | Plan::Join { left: input, .. } => {
-            is_folded(input, read)
-        }
+        Plan::Filter { input, .. } | Plan::ArrayJoin { input, .. } => is_folded(input, read),
         Plan::Fold { input, .. } => has_all(input),
         // Sums and states: unlike a query's results they keep the numbers of the columns that they are made of.
         Plan::Project { input, exprs } => grouped(input).is_some_and(|rows| {
@@ -94,10 +157,9 @@ fn before_folding(mut plan: Plan, condition: Expr) -> Result<Plan> {
     let mut at = &mut plan;
     loop {
         match at {
-            Plan::Filter { input, .. }
-            | Plan::ArrayJoin { input, .. }
-            | Plan::Join { left: input, .. }
-            | Plan::Project { input, .. } => at = &mut **input,
+            Plan::Filter { input, .. } | Plan::ArrayJoin { input, .. } | Plan::Project { input, .. } => {
+                at = &mut **input
+            }
             Plan::Fold { input, .. } | Plan::Aggregate { input, .. } => {
                 **input = filter(std::mem::replace(&mut **input, Plan::One), condition, "PREWHERE")?;
                 return Ok(plan);

@@ -21,6 +21,8 @@ pub(super) struct GroupBy {
     /// The places of keys by their texts.
     places: HashMap<String, usize>,
     pub sets: Option<GroupingSets>,
+    /// True of CUBE, false of ROLLUP.
+    pub cube: Option<bool>,
     pub totals: bool,
     /// Keys that may become NULL are parts of others.
     parts: bool,
@@ -37,6 +39,18 @@ impl GroupBy {
             self.keys.len() - 1
         })
     }
+}
+
+/// The sets that CUBE, or else ROLLUP, makes of keys.
+fn subsets(keys: &[usize], cube: bool) -> Result<Vec<Vec<usize>>> {
+    if !cube {
+        return Ok((0..=keys.len()).rev().map(|n| keys.iter().take(n).copied().collect()).collect());
+    }
+    if keys.len() > MAX_GROUPING_SETS.ilog2() as usize {
+        return Err(Error::unsupported(format!("CUBE of {} keys", keys.len())));
+    }
+    let set = |without: usize| keys.iter().copied().filter(|place| (without >> place) & 1 == 0).collect();
+    Ok((0..1 << keys.len()).map(set).collect())
 }
 
 impl Binder<'_> {
@@ -57,19 +71,11 @@ impl Binder<'_> {
                 }
                 None
             }
-            ast::GroupByKind::Rollup(list) => {
+            ast::GroupByKind::Rollup(list) | ast::GroupByKind::Cube(list) => {
+                group.cube = Some(matches!(written.kind, ast::GroupByKind::Cube(_)));
+                group.all = list.is_empty();
                 let keys = self.set_places(list, &mut group, sel, s)?;
-                Some((0..=keys.len()).rev().map(|n| keys.iter().take(n).copied().collect()).collect())
-            }
-            ast::GroupByKind::Cube(list) => {
-                let keys = self.set_places(list, &mut group, sel, s)?;
-                if keys.len() > MAX_GROUPING_SETS.ilog2() as usize {
-                    return Err(Error::unsupported(format!("CUBE of {} keys", keys.len())));
-                }
-                let set = |without: usize| -> Vec<usize> {
-                    keys.iter().copied().filter(|place| (without >> place) & 1 == 0).collect()
-                };
-                Some((0..1 << keys.len()).map(set).collect())
+                group.cube.filter(|_| !group.all).map(|cube| subsets(&keys, cube)).transpose()?
             }
             ast::GroupByKind::GroupingSets(lists) => {
                 Some(lists.iter().map(|list| self.set_places(list, &mut group, sel, s)).collect::<Result<_>>()?)
@@ -82,8 +88,18 @@ impl Binder<'_> {
         }
         let keys = group.keys.iter().map(|(c, k)| (k.key(), c.clone())).collect();
         let sets = group.sets.as_ref().map(|sets| sets.id);
-        s.grouped = Some(Grouped { keys, sets, all: group.all, parts: group.parts });
+        s.grouped = Some(Grouped { keys, sets, all: group.all && group.cube.is_none(), parts: group.parts });
         Ok(group)
+    }
+
+    /// ROLLUP or CUBE behind GROUP BY ALL, once the list has told the keys.
+    pub(super) fn sets_of_all(&self, group: &mut GroupBy, s: &mut Scope<'_>) -> Result<()> {
+        let Some(cube) = group.cube.filter(|_| !group.keys.is_empty()) else { return Ok(()) };
+        if self.settings().bool_or("group_by_use_nulls", false)? {
+            return Err(Error::unsupported("group_by_use_nulls = 1 with GROUP BY ALL"));
+        }
+        let keys: Vec<usize> = (0..group.keys.len()).collect();
+        self.grouping_sets(subsets(&keys, cube)?, true, group, s)
     }
 
     /// The places of a set's keys, each once.

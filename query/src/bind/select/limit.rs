@@ -6,7 +6,6 @@ use crate::expr::Expr;
 use crate::plan::cut::{Count, Cut};
 use crate::sql::ast;
 use olly_types::{Code, Error, Result, Value};
-use std::rc::Rc;
 
 /// `LIMIT … BY keys`
 pub(super) struct LimitBy {
@@ -36,7 +35,7 @@ impl Binder<'_> {
                 }
             }
         }
-        let cut = self.cut(l.offset.as_ref(), Some(&l.limit))?;
+        let cut = self.cut(l.offset.as_ref(), Some(&l.limit), &mut s.without_tables())?;
         if matches!(cut.skip, Count::Share(_)) || matches!(cut.fetch, Some(Count::Share(_))) {
             return Err(Error::unsupported("a fractional LIMIT or OFFSET with BY"));
         }
@@ -45,9 +44,9 @@ impl Binder<'_> {
 
     /// # Errors
     /// 440 for what is no number of rows, 48 for a fraction beside a number from the end, as in ClickHouse.
-    pub(super) fn cut(&self, offset: Option<&ast::Expr>, limit: Option<&ast::Expr>) -> Result<Cut> {
-        let fetch = limit.map(|e| self.row_count(e, "LIMIT")).transpose()?;
-        let skip = offset.map(|e| self.row_count(e, "OFFSET")).transpose()?.unwrap_or(Count::First(0));
+    pub(super) fn cut(&self, offset: Option<&ast::Expr>, limit: Option<&ast::Expr>, s: &mut Scope<'_>) -> Result<Cut> {
+        let fetch = limit.map(|e| self.row_count(e, "LIMIT", s)).transpose()?;
+        let skip = offset.map(|e| self.row_count(e, "OFFSET", s)).transpose()?.unwrap_or(Count::First(0));
         match (skip, fetch) {
             (Count::Last(_), Some(Count::Share(_))) => {
                 Err(Error::unsupported("a fractional LIMIT with a negative OFFSET"))
@@ -60,14 +59,12 @@ impl Binder<'_> {
     }
 
     /// A constant number of rows.
-    fn row_count(&self, e: &ast::Expr, clause: &str) -> Result<Count> {
-        let mut scope = Scope::new(Rc::default());
+    fn row_count(&self, e: &ast::Expr, clause: &str, s: &mut Scope<'_>) -> Result<Count> {
         let wrong = || {
             let text = format!("The value of {clause} must be a constant number, got {}", crate::sql::column_name(e));
             Error::new(Code::InvalidLimitExpression, text)
         };
-        let bound =
-            self.expr(e, &mut scope).map_err(|e| if e.code == Code::UnknownIdentifier { wrong() } else { e })?;
+        let bound = self.expr(e, s).map_err(|e| if e.code == Code::UnknownIdentifier { wrong() } else { e })?;
         let rows = |n: u64| usize::try_from(n).unwrap_or(usize::MAX);
         match bound.as_literal() {
             Some(Value::UInt(n)) => Ok(Count::First(rows(*n))),

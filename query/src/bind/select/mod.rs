@@ -24,7 +24,7 @@ use super::star::Item;
 use super::window::WindowCall;
 use super::{Binder, Outer, Scope};
 use crate::expr::Expr;
-use crate::plan::{Bound, SortKey};
+use crate::plan::{Bound, ColId, SortKey};
 use crate::sql::ast;
 use limit::LimitBy;
 use olly_types::{Code, Error, Result};
@@ -36,6 +36,8 @@ struct Clauses {
     items: Vec<Item>,
     having: Option<Expr>,
     windows: Vec<WindowCall>,
+    /// Calls of arrayJoin that no window needs: they are done behind these.
+    arrays: Vec<(ColId, String, Expr)>,
     qualify: Option<Expr>,
     order: Vec<SortKey>,
     /// Keys of ORDER BY that are WITH FILL: their places there and in the text.
@@ -51,7 +53,31 @@ impl Clauses {
         let by = self.limit_by.iter_mut().flat_map(|by| &mut by.keys).map(|key| (key, "LIMIT BY"));
         let qualify = self.qualify.iter_mut().map(|q| (q, "QUALIFY"));
         let windows = self.windows.iter_mut().flat_map(WindowCall::exprs).map(|e| (e, "OVER"));
-        items.chain(order).chain(by).chain(qualify).chain(windows)
+        let arrays = self.arrays.iter_mut().map(|(_, _, array)| (array, "arrayJoin"));
+        items.chain(order).chain(by).chain(qualify).chain(windows).chain(arrays)
+    }
+
+    /// The columns of windows, and of the calls of arrayJoin behind them.
+    fn made_late(&self) -> Vec<ColId> {
+        self.windows.iter().map(|w| w.column.id).chain(self.arrays.iter().map(|(id, ..)| *id)).collect()
+    }
+
+    /// Keeps the calls of arrayJoin that are done behind the windows, and gives back the others. `read`: columns that are read
+    /// before these.
+    fn keep_late(&mut self, calls: Vec<(ColId, String, Expr)>, mut read: Vec<ColId>) -> Vec<(ColId, String, Expr)> {
+        if self.windows.is_empty() {
+            return calls;
+        }
+        read.extend(self.windows.iter_mut().flat_map(WindowCall::exprs).flat_map(|e| e.columns()));
+        // Each stands behind those that it reads.
+        for (id, _, array) in calls.iter().rev() {
+            if read.contains(id) {
+                read.extend(array.columns());
+            }
+        }
+        let early;
+        (early, self.arrays) = calls.into_iter().partition(|(id, ..)| read.contains(id));
+        early
     }
 }
 
@@ -85,14 +111,15 @@ impl Binder<'_> {
         let limit_by = self.limit_by(sel, &items, &mut s)?;
         self.check_windows(&mut s)?;
         let windows = s.windows.clone();
-        let mut clauses = Clauses { items, having, windows, qualify, order, fills, limit_by };
+        let mut clauses = Clauses { items, having, windows, arrays: Vec::new(), qualify, order, fills, limit_by };
         let filtered = sel.prewhere.is_some() || sel.filter.is_some();
         let (plan, totals) = self.aggregation(plan, group, &mut clauses, filtered, &mut s)?;
-        let exprs = clauses.behind_having().map(|(e, _)| e).collect();
-        let plan = self.share_random(plan, exprs, &s);
+        let late = clauses.made_late();
+        let plan = self.share_random(plan, clauses.behind_having().map(|(e, _)| e).collect(), &late);
+        let mut constants = s.without_tables();
         drop(s);
         let plan = self.windows(plan, &mut clauses)?;
-        self.output(plan, clauses, totals, sel)
+        self.output(plan, clauses, totals, sel, &mut constants)
     }
 }
 

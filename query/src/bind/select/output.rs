@@ -2,7 +2,7 @@
 
 use super::limit::LimitBy;
 use super::order::sort_keys;
-use super::{Binder, Clauses};
+use super::{Binder, Clauses, Scope};
 use crate::exec::totals::Totals;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::cut::{Count, Cut};
@@ -12,12 +12,13 @@ use olly_types::{Code, Error, Result, Type};
 use std::collections::{BTreeSet, HashMap};
 
 impl Binder<'_> {
-    pub(super) fn output(
+    pub(super) fn output<'q>(
         &self,
         mut plan: Plan,
         mut clauses: Clauses,
         totals: Option<Totals>,
-        sel: &ast::Select,
+        sel: &'q ast::Select,
+        constants: &mut Scope<'q>,
     ) -> Result<Bound> {
         self.filled_constants(&mut clauses)?;
         let mut known: HashMap<String, ColId> = HashMap::new();
@@ -94,7 +95,7 @@ impl Binder<'_> {
             let keys = by.keys.into_iter().map(|e| place(e, &mut exprs)).collect();
             LimitBy { keys, ..by }
         });
-        let cut = self.cut(sel.offset.as_ref(), sel.limit.as_ref())?;
+        let cut = self.cut(sel.offset.as_ref(), sel.limit.as_ref(), constants)?;
         let limited = sel.limit.is_some() || cut.skip != Count::First(0);
         let mut extra = exprs.len() > listed;
         let mut kept: Vec<(Col, Expr)> =
@@ -133,7 +134,7 @@ impl Binder<'_> {
             plan = Plan::LimitBy { input: plan.into(), keys, cut };
         }
         if !fills.is_empty() {
-            plan = self.fill(plan, &keys, &fills, &outputs, sel)?;
+            plan = self.fill(plan, &keys, &fills, &outputs, sel, constants)?;
         }
         if limited {
             plan = match cut.ahead() {

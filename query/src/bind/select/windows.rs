@@ -1,19 +1,20 @@
 //! Window functions: they are computed of the rows that HAVING leaves, before the list, QUALIFY, ORDER BY and LIMIT.
 
-use super::{Binder, Clauses, filter};
+use super::{Binder, Clauses, filter, join_arrays};
 use crate::bind::window::WindowCall;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Col, ColId, Plan};
 use olly_types::{Result, Type};
 use std::cmp::Ordering;
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, HashMap};
 
 impl Binder<'_> {
     /// The rows with the columns of their window functions, as far as QUALIFY leaves them.
     pub(super) fn windows(&self, mut plan: Plan, clauses: &mut Clauses) -> Result<Plan> {
+        let made = clauses.made_late();
         let mut calls = std::mem::take(&mut clauses.windows);
         if !calls.is_empty() {
-            plan = self.window_keys(plan, clauses, &mut calls);
+            plan = self.window_keys(plan, clauses, &mut calls, &made);
         }
         let mut windows: Vec<(String, Vec<WindowCall>)> = Vec::new();
         for call in calls {
@@ -40,6 +41,7 @@ impl Binder<'_> {
                 calls: calls.into_iter().map(|c| (c.column, c.call, c.frame)).collect(),
             };
         }
+        plan = join_arrays(plan, std::mem::take(&mut clauses.arrays));
         match clauses.qualify.take() {
             Some(q) => filter(plan, q, "QUALIFY"),
             None => Ok(plan),
@@ -48,8 +50,7 @@ impl Binder<'_> {
 
     /// What the windows and the clauses behind them read, and no more, with a column for each key that is computed: windows that begin with
     /// the same keys then need one sort.
-    fn window_keys(&self, plan: Plan, clauses: &mut Clauses, calls: &mut [WindowCall]) -> Plan {
-        let made: BTreeSet<ColId> = calls.iter().map(|c| c.column.id).collect();
+    fn window_keys(&self, plan: Plan, clauses: &mut Clauses, calls: &mut [WindowCall], made: &[ColId]) -> Plan {
         let mut read: BTreeMap<ColId, Type> = BTreeMap::new();
         let mut look = |e: &Expr| {
             e.visit(&mut |x| {

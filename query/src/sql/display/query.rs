@@ -132,13 +132,13 @@ impl Writer {
                 self.group_keys(keys);
                 None
             }
-            GroupByKind::Rollup(keys) => {
+            GroupByKind::Rollup(keys) | GroupByKind::Cube(keys) => {
+                if keys.is_empty() {
+                    self.line();
+                    self.push("GROUP BY ALL");
+                }
                 self.group_keys(keys);
-                Some("WITH ROLLUP")
-            }
-            GroupByKind::Cube(keys) => {
-                self.group_keys(keys);
-                Some("WITH CUBE")
+                Some(if matches!(g.kind, GroupByKind::Cube(_)) { "WITH CUBE" } else { "WITH ROLLUP" })
             }
             GroupByKind::GroupingSets(sets) => {
                 self.line();

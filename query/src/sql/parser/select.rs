@@ -313,6 +313,8 @@ impl Parser<'_> {
         group.kind = match std::mem::replace(&mut group.kind, GroupByKind::All) {
             GroupByKind::Keys(k) if cube && !k.is_empty() => GroupByKind::Cube(k),
             GroupByKind::Keys(k) if !k.is_empty() => GroupByKind::Rollup(k),
+            GroupByKind::All if cube => GroupByKind::Cube(Vec::new()),
+            GroupByKind::All => GroupByKind::Rollup(Vec::new()),
             _ => return self.expected("WITH TOTALS"),
         };
         self.advance();

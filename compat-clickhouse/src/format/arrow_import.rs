@@ -1,0 +1,311 @@
+//! Columns of Arrow, and so of Parquet, as the ClickHouse types that are closest, in their carriers. The insert casts them to the table's.
+//!
+//! Invariant: what a batch may unpack to is bounded.
+
+use super::FormatOptions;
+use crate::block::Block;
+use arrow::array::{
+    Array, ArrayRef, AsArray, FixedSizeBinaryArray, ListArray, MapArray, RecordBatch, StructArray, UInt32Array,
+};
+use arrow::buffer::{NullBuffer, OffsetBuffer};
+use arrow::compute::{interleave, is_null, nullif, take};
+use arrow::datatypes::{DataType, Decimal256Type, Field, Fields, TimeUnit};
+use olly_types::ty::{IntervalUnit, carrier_field};
+use olly_types::value::array_of;
+use olly_types::{Code, Error, Result, Type, Value};
+use std::sync::Arc;
+
+/// Rows of one batch.
+const MAX_ROWS: usize = 1 << 27;
+/// Bytes that values without bytes of their own (nulls, repeated words of a dictionary) may take in one batch.
+const MAX_UNPACKED: usize = 256 << 20;
+
+/// The key of a field's metadata that tells more than its type, and what it may say.
+pub(super) const MARK: &str = "ARROW:extension:name";
+pub(super) const UUID: &str = "arrow.uuid";
+/// Parquet's time of day, which ClickHouse reads as one of the first day of 1970.
+pub(super) const TIME: &str = "parquet.time";
+
+pub(super) fn bad(e: impl std::fmt::Display) -> Error {
+    Error::new(Code::IncorrectData, format!("Error while reading Arrow data: {e}"))
+}
+
+pub(super) fn optional(ty: Type, nullable: bool) -> Type {
+    if nullable && ty.can_be_nullable() { Type::nullable(ty) } else { ty }
+}
+
+/// The columns that are to be filled.
+pub(super) struct Wanted {
+    columns: Vec<(String, Type)>,
+    null_as_default: bool,
+}
+
+impl Wanted {
+    pub fn new(columns: &[(String, Type)], options: &FormatOptions) -> Wanted {
+        Wanted { columns: columns.to_vec(), null_as_default: options.text.null_as_default }
+    }
+
+    /// What a batch has of them; its other columns are not looked at.
+    pub fn block(&self, batch: &RecordBatch) -> Result<Block> {
+        if batch.num_columns() == 0 && batch.num_rows() > 0 || batch.num_rows() > MAX_ROWS {
+            return Err(bad(format!("a batch of {} rows in {} columns", batch.num_rows(), batch.num_columns())));
+        }
+        let names: Vec<String> = self.columns.iter().map(|(name, _)| name.clone()).collect();
+        let mut out = Block { columns: Vec::new(), rows: batch.num_rows() };
+        let mut import = Import { unpacked: 0, null_as_default: self.null_as_default };
+        for (field, array) in batch.schema().fields().iter().zip(batch.columns()) {
+            let own = self.columns.iter().find(|(name, _)| name == field.name()).map(|(_, ty)| ty.clone());
+            if let Some(wanted) = own.or_else(|| self.of_fields(field)) {
+                let (ty, array) = import.column(array, field, Some(&wanted))?;
+                out.columns.push((field.name().clone(), ty, array));
+            }
+        }
+        super::flatten::flatten(&mut out, &names)?;
+        Ok(out)
+    }
+
+    /// What a struct, or a list of them, is wanted as whose fields have columns (`Events.Name`); None where none has.
+    fn of_fields(&self, column: &Field) -> Option<Type> {
+        let listed = column.data_type().is_list();
+        let field = |(name, ty): &(String, Type)| {
+            let name = name.strip_prefix(column.name().as_str())?.strip_prefix('.')?;
+            Some((
+                Some(Arc::from(name)),
+                if let (Type::Array(item), true) = (ty, listed) { Type::clone(item) } else { ty.clone() },
+            ))
+        };
+        let fields: Vec<_> = self.columns.iter().filter_map(field).collect();
+        let tuple = (!fields.is_empty()).then(|| Type::Tuple(fields.into()))?;
+        Some(if listed { Type::array(tuple) } else { tuple })
+    }
+}
+
+/// The import of one batch.
+#[derive(Default)]
+pub(super) struct Import {
+    unpacked: usize,
+    null_as_default: bool,
+}
+
+impl Import {
+    fn unpack(&mut self, values: usize, width: usize) -> Result<()> {
+        self.unpacked = self.unpacked.saturating_add(values.saturating_mul(width));
+        if self.unpacked > MAX_UNPACKED {
+            let text = format!("a record batch unpacks to more than {MAX_UNPACKED} bytes");
+            return Err(Error::new(Code::TooLargeStringSize, text));
+        }
+        Ok(())
+    }
+
+    /// `wanted`: the type that it will get, which tells what bare bytes and NULL stand for.
+    pub fn column(&mut self, array: &ArrayRef, field: &Field, wanted: Option<&Type>) -> Result<(Type, ArrayRef)> {
+        let base = wanted.map(|ty| ty.base().carried());
+        match array.data_type() {
+            DataType::Dictionary(_, value) if !value.is_nested() => {
+                let d = array.as_any_dictionary();
+                let (ty, values) =
+                    self.column(d.values(), &Field::new(field.name(), (**value).clone(), true), wanted)?;
+                // Of a String only its view is repeated.
+                self.unpack(array.len(), values.data_type().primitive_width().unwrap_or(16))?;
+                if let DataType::FixedSizeBinary(width) = values.data_type() {
+                    self.unpack(array.len(), *width as usize)?;
+                }
+                let taken = take(&values, d.keys(), None).map_err(bad)?;
+                Ok((optional(ty.base().clone(), taken.null_count() > 0), taken))
+            }
+            DataType::List(item) | DataType::LargeList(item) | DataType::FixedSizeList(item, _) => {
+                let list = arrow::compute::cast(array, &DataType::List(Arc::clone(item))).map_err(bad)?;
+                let list = list.as_list::<i32>();
+                let (offsets, values) = emptied(list.offsets(), list.nulls(), list.values())?;
+                let wanted = if let Some(Type::Array(item)) = base { Some(&**item) } else { None };
+                let (ty, items) = self.element(&values, item, wanted)?;
+                let list = ListArray::try_new(carrier_field("item", &ty), offsets, items, None).map_err(bad)?;
+                Ok((Type::array(ty), Arc::new(list)))
+            }
+            DataType::Map(..) => self.map(array.as_map(), base),
+            DataType::Struct(fields) => self.tuple(array, fields, wanted),
+            _ => self.scalar(array, field, base),
+        }
+    }
+
+    /// What an array, a map or a tuple holds. NULL is the default there where the wanted type has none.
+    fn element(&mut self, array: &ArrayRef, field: &Field, wanted: Option<&Type>) -> Result<(Type, ArrayRef)> {
+        let (ty, array) = self.column(array, field, wanted)?;
+        let Some(wanted) = wanted.filter(|to| self.null_as_default && ty.is_nullable() && !to.is_nullable()) else {
+            return Ok((ty, array));
+        };
+        let ty = if *ty.base() == Type::Nothing { wanted.clone() } else { ty.base().clone() };
+        let default = array_of(&[Value::default_of(&ty)], &ty)?;
+        self.unpack(array.len(), default.get_buffer_memory_size().min(64))?;
+        let values = if array.null_count() == array.len() { &default } else { &array };
+        let picks: Vec<_> = (0..array.len()).map(|row| if array.is_null(row) { (1, 0) } else { (0, row) }).collect();
+        Ok((ty, interleave(&[values.as_ref(), default.as_ref()], &picks).map_err(bad)?))
+    }
+
+    fn map(&mut self, map: &MapArray, wanted: Option<&Type>) -> Result<(Type, ArrayRef)> {
+        let (offsets, pairs) = emptied(map.offsets(), map.nulls(), &(Arc::new(map.entries().clone()) as ArrayRef))?;
+        let pairs = pairs.as_struct();
+        let ([key, value], [keys, values]) = (&**pairs.fields(), pairs.columns()) else {
+            return Err(bad("a map without keys and values"));
+        };
+        let wanted = if let Some(Type::Map(k, v)) = wanted { Some((&**k, &**v)) } else { None };
+        let (k, keys) = self.column(keys, key, wanted.map(|(k, _)| k))?;
+        let (v, values) = self.element(values, value, wanted.map(|(_, v)| v))?;
+        let ty = Type::map(k, v);
+        let DataType::Map(entries, _) = ty.carrier() else { return Err(bad("a map without entries")) };
+        let DataType::Struct(fields) = entries.data_type().clone() else { return Err(bad("a map without entries")) };
+        let pairs = StructArray::try_new(fields, vec![keys, values], None).map_err(bad)?;
+        Ok((ty, Arc::new(MapArray::try_new(entries, offsets, pairs, None, false).map_err(bad)?)))
+    }
+
+    /// Where a struct is NULL its fields are, unless a Nullable tuple is wanted.
+    fn tuple(&mut self, array: &ArrayRef, fields: &Fields, wanted: Option<&Type>) -> Result<(Type, ArrayRef)> {
+        let nulls = array.nulls().filter(|nulls| nulls.null_count() > 0);
+        let kept = nulls.filter(|_| wanted.is_some_and(Type::is_nullable)).cloned();
+        let to = if let Some(Type::Tuple(to)) = wanted.map(|ty| ty.base().carried()) { &**to } else { &[] };
+        let (mut elements, mut parts) = (Vec::new(), Vec::new());
+        for (i, (field, part)) in fields.iter().zip(array.as_struct().columns()).enumerate() {
+            let named = to.iter().find(|(name, _)| name.as_deref() == Some(field.name()));
+            let wanted = named.or(to.get(i).filter(|(name, _)| name.is_none())).map(|(_, ty)| ty);
+            let (ty, part) = match nulls {
+                Some(_) => self.element(&is_null(array).and_then(|n| nullif(part, &n)).map_err(bad)?, field, wanted)?,
+                None => self.element(part, field, wanted)?,
+            };
+            elements.push((Some(Arc::from(field.name().as_str())), ty));
+            parts.push(part);
+        }
+        let ty = Type::Tuple(elements.into());
+        let DataType::Struct(fields) = ty.carrier() else { return Err(bad("a struct without fields")) };
+        let ty = optional(ty, kept.is_some());
+        Ok((ty, Arc::new(StructArray::try_new_with_length(fields, parts, kept, array.len()).map_err(bad)?)))
+    }
+
+    fn scalar(&mut self, array: &ArrayRef, field: &Field, wanted: Option<&Type>) -> Result<(Type, ArrayRef)> {
+        let mark = field.metadata().get(MARK).map(String::as_str);
+        let cast = |to: &DataType| arrow::compute::cast(array, to).map_err(bad);
+        let plain = |ty: Type, values: ArrayRef| Ok((optional(ty, array.null_count() > 0), values));
+        match array.data_type() {
+            DataType::Null => {
+                self.unpack(array.len(), 1)?;
+                let ty = Type::nullable(Type::Nothing);
+                let nulls = NullBuffer::new_null(array.len());
+                let zeros = arrow::array::UInt8Array::new(vec![0u8; array.len()].into(), Some(nulls));
+                Ok((ty, Arc::new(zeros)))
+            }
+            DataType::Boolean => plain(Type::Bool, cast(&DataType::UInt8)?),
+            DataType::UInt8 => plain(Type::UInt8, Arc::clone(array)),
+            DataType::UInt16 => plain(Type::UInt16, Arc::clone(array)),
+            DataType::UInt32 => plain(Type::UInt32, Arc::clone(array)),
+            DataType::UInt64 => plain(Type::UInt64, Arc::clone(array)),
+            DataType::Int8 => plain(Type::Int8, Arc::clone(array)),
+            DataType::Int16 => plain(Type::Int16, Arc::clone(array)),
+            DataType::Int32 => plain(Type::Int32, Arc::clone(array)),
+            DataType::Int64 => plain(Type::Int64, Arc::clone(array)),
+            DataType::Float16 => plain(Type::Float32, cast(&DataType::Float32)?),
+            DataType::Float32 => plain(Type::Float32, Arc::clone(array)),
+            DataType::Float64 => plain(Type::Float64, Arc::clone(array)),
+            DataType::Utf8 | DataType::LargeUtf8 | DataType::Utf8View => {
+                let binary = cast(&DataType::Binary)?;
+                plain(Type::String, arrow::compute::cast(&binary, &DataType::BinaryView).map_err(bad)?)
+            }
+            DataType::Binary | DataType::LargeBinary | DataType::BinaryView => {
+                plain(Type::String, cast(&DataType::BinaryView)?)
+            }
+            DataType::FixedSizeBinary(16) if mark == Some(UUID) || wanted == Some(&Type::Uuid) => {
+                let a = array.as_fixed_size_binary();
+                let carrier = (0..a.len()).map(|i| {
+                    let bytes: u128 = <[u8; 16]>::try_from(a.value(i)).map_or(0, u128::from_be_bytes);
+                    (!a.is_null(i)).then(|| olly_types::text::uuid_from_halves((bytes >> 64) as u64, bytes as u64))
+                });
+                let out = FixedSizeBinaryArray::try_from_sparse_iter_with_size(carrier, 16).map_err(bad)?;
+                plain(Type::Uuid, Arc::new(out))
+            }
+            // Addresses are carried as their bytes.
+            DataType::FixedSizeBinary(16) if wanted == Some(&Type::Ipv6) => plain(Type::Ipv6, Arc::clone(array)),
+            DataType::FixedSizeBinary(n)
+                if let Some(ty @ Type::Wide(w)) = wanted
+                    && w.is_integer()
+                    && w.bytes() == *n as usize =>
+            {
+                let a = array.as_fixed_size_binary();
+                let mut bytes = Vec::with_capacity(a.len() * w.bytes());
+                (0..a.len()).for_each(|i| bytes.extend_from_slice(a.value(i)));
+                w.from_wire(&mut bytes);
+                plain(
+                    ty.clone(),
+                    Arc::new(FixedSizeBinaryArray::try_new(*n, bytes.into(), a.nulls().cloned()).map_err(bad)?),
+                )
+            }
+            DataType::FixedSizeBinary(n) if *n > 0 => plain(Type::FixedString(*n as u32), Arc::clone(array)),
+            DataType::Date32 => plain(Type::Date32, cast(&DataType::Int32)?),
+            DataType::Date64 => {
+                let ms = cast(&DataType::Int64)?;
+                plain(Type::DateTime64(3, None), ms)
+            }
+            DataType::Timestamp(unit, zone) => {
+                plain(Type::DateTime64(digits(unit), zone.clone()), cast(&DataType::Int64)?)
+            }
+            DataType::Time32(unit) | DataType::Time64(unit) => {
+                let of_day = Type::DateTime64(digits(unit), Some("UTC".into()));
+                plain(
+                    if mark == Some(TIME) || matches!(wanted, Some(Type::DateTime(_) | Type::DateTime64(..))) {
+                        of_day
+                    } else {
+                        Type::Time(Some(digits(unit)))
+                    },
+                    cast(&DataType::Int64)?,
+                )
+            }
+            DataType::Duration(unit) => {
+                let unit = match unit {
+                    TimeUnit::Second => IntervalUnit::Second,
+                    TimeUnit::Millisecond => IntervalUnit::Millisecond,
+                    TimeUnit::Microsecond => IntervalUnit::Microsecond,
+                    TimeUnit::Nanosecond => IntervalUnit::Nanosecond,
+                };
+                plain(Type::Interval(unit), cast(&DataType::Int64)?)
+            }
+            DataType::Decimal32(p, s) | DataType::Decimal64(p, s) | DataType::Decimal128(p, s) if *s >= 0 => {
+                let ty = Type::Decimal((*p).clamp(1, 38), *s as u8);
+                let carrier = cast(&ty.carrier())?;
+                plain(ty, carrier)
+            }
+            DataType::Decimal256(p, s) if (0..=*p as i8).contains(s) => {
+                let ty = Type::decimal((*p).clamp(39, 76), *s as u8);
+                let Type::Wide(w) = &ty else {
+                    return Err(bad(format!("column {} is of an unknown type", field.name())));
+                };
+                let mut bytes = Vec::with_capacity(array.len() * w.bytes());
+                array.as_primitive::<Decimal256Type>().values().iter().for_each(|n| w.put(*n, &mut bytes));
+                let carrier = FixedSizeBinaryArray::try_new(w.bytes() as i32, bytes.into(), array.nulls().cloned());
+                plain(ty, Arc::new(carrier.map_err(bad)?))
+            }
+            other => Err(Error::unsupported(format!("Arrow type {other} of column {}", field.name()))),
+        }
+    }
+}
+
+/// Digits of a second.
+fn digits(unit: &TimeUnit) -> u8 {
+    match unit {
+        TimeUnit::Second => 0,
+        TimeUnit::Millisecond => 3,
+        TimeUnit::Microsecond => 6,
+        TimeUnit::Nanosecond => 9,
+    }
+}
+
+/// Offsets and elements of lists, those that are NULL being empty: ClickHouse's arrays and maps have no NULL.
+fn emptied(
+    offsets: &OffsetBuffer<i32>,
+    nulls: Option<&NullBuffer>,
+    values: &ArrayRef,
+) -> Result<(OffsetBuffer<i32>, ArrayRef)> {
+    let Some(nulls) = nulls.filter(|nulls| nulls.null_count() > 0) else {
+        return Ok((offsets.clone(), Arc::clone(values)));
+    };
+    let bounds = offsets.iter().zip(offsets.iter().skip(1)).zip(nulls);
+    let ranges = bounds.map(|((from, to), valid)| *from as u32..*(if valid { to } else { from }) as u32);
+    let picks = UInt32Array::from_iter_values(ranges.clone().flatten());
+    Ok((OffsetBuffer::from_lengths(ranges.map(|range| range.len())), take(values, &picks, None).map_err(bad)?))
+}

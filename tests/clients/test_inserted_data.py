@@ -1,0 +1,114 @@
+"""What tables hold after INSERT … FORMAT of data that leaves fields out, has NULLs, more columns or other types, beside chDB."""
+import datetime
+import io
+
+import pytest
+
+from lib.peer import PeerError
+from lib.server import QueryError
+
+pytest.importorskip("chdb")
+pa = pytest.importorskip("pyarrow")
+parquet = pytest.importorskip("pyarrow.parquet")
+
+MEMORY = "ENGINE = Memory"
+REPLACING = "ENGINE = ReplacingMergeTree ORDER BY k"
+
+# Columns, format, data; and settings.
+TEXTS = [
+    ("x String DEFAULT 'd', y LowCardinality(String) DEFAULT 'e', z Int8 DEFAULT 3", "TSV", "\\N\t\\N\t\\N\na\tb\t1\n"),
+    ("x String", "TSV", "NULL\n", "format_tsv_null_representation = 'NULL'"),
+    ("x String DEFAULT 'd', y Int32 DEFAULT 2, z Array(Int8)", "TSKV", "x=\\N\ty=\\N\tz=\\N\n"),
+    ("k Int8, x Nullable(Int8) DEFAULT 5, y Nullable(Float64), z Nullable(String) DEFAULT 's'", "CSV", "1,,,\n2,\\N,\\N,\\N\n"),
+    ("k Int8, x Nullable(Int8) DEFAULT 5, z Nullable(String) DEFAULT 's'", "CSV", "1,,\n", "input_format_csv_empty_as_default = 0"),
+    ("x String DEFAULT 'd', y Int8 DEFAULT 3", "JSONStringsEachRow", '{"x":"NULL","y":"ᴺᵁᴸᴸ"}'),
+    ("a Int8, b Int8 DEFAULT a + 1, c Int8 DEFAULT b * 2, d Date32", "JSONEachRow", '{"a":1}{"a":2,"b":7}{"c":9,"d":1}{"a":3,"b":null}'),
+    ("x Int8, y Int8 DEFAULT 3", "JSONColumns", '{"x":[1]}', "input_format_defaults_for_omitted_fields = 0"),
+    ("x Int8, y Int8 DEFAULT 3", "JSONEachRow", '{"x":1}', "input_format_defaults_for_omitted_fields = 0"),
+    ("a DateTime, b DateTime64(3), c DateTime64(3), d DateTime64(3)", "JSONEachRow", '{"a":1.7e9,"b":1.700000000123e+09,"c":-1.5e1,"d":-0.5}'),
+    ("x String", "JSONEachRow", '{"x":"a\\udc80"}'),
+    ("x Enum8('a' = 1, '2' = 3, 'b' = 2)", "JSONEachRow", '{"x":2}{"x":"2"}'),
+    ("x Int8 DEFAULT 1, y DateTime64(9), z Array(Decimal(38, 20))", "Values", "(DEFAULT, 1700000000.123456789, [0.12345678901234567891]), (2 + 2, 1, [])"),
+]
+
+# Columns, and those of the data.
+TABLES = [
+    ("a Int8, b Int8 DEFAULT 3", {"extra": [[2]], "a": [1], "B": [4]}),
+    ("a Int8 DEFAULT 3", {"extra": [2]}),
+    ("x Array(Int8) DEFAULT [7]", {"x": [[1, None], None, [2]]}),
+    ("x Array(String)", {"x": pa.array([[None], [None]], pa.list_(pa.string()))}),
+    ("x Map(String, Int8)", {"x": pa.array([[("b", 1), ("c", None)], None], pa.map_(pa.string(), pa.int8()))}),
+    ("x Tuple(a Nullable(Int8), b String)", {"x": [{"a": 1, "b": "z"}, None, {"a": None, "b": None}]}),
+    ("x Nested(a Int32, b String)", {"x": [[{"a": 1, "b": "x"}, None], None]}),
+    ("x UUID, y Array(IPv6)", {"x": pa.array([bytes(range(16))], pa.binary(16)), "y": pa.array([[bytes(range(16))]], pa.list_(pa.binary(16)))}),
+    *((f"x {to}", {"x": pa.array([datetime.time(3, 4, 5, 678_000)], unit)}) for to in ("Int64", "String", "DateTime64(6)") for unit in (pa.time64("us"), pa.time32("ms"))),
+]
+
+# Columns, format, and the query of which chDB writes the data.
+WRITTEN = [
+    ("x Int32 DEFAULT 7", "Avro", "SELECT arrayJoin([1, NULL])::Nullable(Int32) AS x"),
+    ("x Int32 DEFAULT 7", "MsgPack", "SELECT arrayJoin([1, NULL])::Nullable(Int32) AS x"),
+    ("x DateTime, y DateTime64(3)", "Avro", "SELECT toDate('2020-01-01') AS x, x AS y"),
+    ("x Decimal(18, 4)", "Avro", "SELECT toDecimal64(1.25, 2) AS x"),
+    ("x DateTime", "BSONEachRow", "SELECT toDateTime64('2020-01-01', 3) AS x"),
+]
+
+
+@pytest.fixture
+def check(server, peer, tmp_path):
+    """Inserts data into a table of both; fails unless both hold the same, or both refuse it."""
+    client = server.client()
+
+    def one(columns, name, data, settings="", engine=MEMORY):
+        (tmp_path / "data").write_bytes(data)
+        settings = f"SETTINGS {settings}" if settings else ""
+        create = f"CREATE OR REPLACE TABLE default.inserted ({columns}) {engine}"
+        select = f"SELECT hex(toString(tuple(*))), * APPLY (c -> toValidUTF8(toString(c))) FROM default.inserted {'' if engine == MEMORY else 'FINAL'}"
+        client.query(create)
+        peer.run(create)
+        try:
+            peer.run(f"INSERT INTO default.inserted FROM INFILE '{tmp_path / 'data'}' {settings} FORMAT {name}")
+        except PeerError:
+            with pytest.raises(QueryError):
+                client.query(f"INSERT INTO default.inserted {settings} FORMAT {name}", data)
+            return
+        client.query(f"INSERT INTO default.inserted {settings} FORMAT {name}", data)
+        assert client.query(select, fmt="TSV") == peer.run(select, "TSV")
+
+    yield one
+    client.query("DROP TABLE IF EXISTS default.inserted")
+    peer.run("DROP TABLE IF EXISTS default.inserted")
+    client.close()
+
+
+@pytest.mark.parametrize("case", TEXTS, ids=lambda case: f"{case[1]} {case[0]}")
+def test_texts(check, case):
+    columns, name, data, *settings = case
+    check(columns, name, data.encode(), *settings)
+
+
+def test_the_last_row_wins_whatever_rows_omit(check):
+    check("k Int8, a Int8, s String", "JSONEachRow", b'{"k":1,"a":3,"s":"old"}{"k":1,"s":"mid"}{"k":1,"a":3,"s":"new"}', engine=REPLACING)
+    check("k Int8, a Int8 DEFAULT 9, s String", "CSV", b"1,3,old\n1,,mid\n1,3,new\n2,,a\n2,1,b\n2,,c\n", engine=REPLACING)
+    check("k Int8, a Int8, g Int8", "JSONEachRow", b'{"k":1,"a":3,"g":1}{"k":1,"g":-1}{"k":1,"a":4,"g":1}', engine="ENGINE = CollapsingMergeTree(g) ORDER BY k")
+
+
+def test_defaults_of_rows_in_several_blocks(check):
+    rows = (f'{{"k":{i % 1000},"a":{i}}}' if i < 70_000 or i % 3 else f'{{"k":{i % 1000}}}' for i in range(140_000))
+    check("k Int32, a Int32 DEFAULT -k", "JSONEachRow", "\n".join(rows).encode(), engine=REPLACING)
+
+
+@pytest.mark.parametrize("case", TABLES, ids=lambda case: case[0])
+def test_arrow_and_parquet(check, case):
+    table, file, stream = pa.table(case[1]), io.BytesIO(), io.BytesIO()
+    parquet.write_table(table, file)
+    with pa.ipc.new_stream(stream, table.schema) as writer:
+        writer.write_table(table)
+    check(case[0], "Parquet", file.getvalue())
+    check(case[0], "ArrowStream", stream.getvalue())
+
+
+@pytest.mark.parametrize("case", WRITTEN, ids=lambda case: f"{case[1]} {case[0]}")
+def test_other_types_than_were_written(check, peer, case):
+    columns, name, query = case
+    check(columns, name, peer.session.query(query, name).bytes())
