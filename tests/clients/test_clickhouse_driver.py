@@ -224,3 +224,17 @@ def test_who_is_refused_is_told_why(server, options, error, words):
     with pytest.raises(error, match=words):
         client.execute("SELECT 1")
     client.disconnect()
+
+
+def test_an_insert_whose_client_has_paused_is_killed(client, db):
+    client.execute("CREATE TABLE paused (id UInt32) ENGINE = MergeTree ORDER BY id")
+
+    def rows():
+        yield from ((i,) for i in range(2500))
+        db.query("KILL QUERY WHERE query_id = 'paused' SYNC")
+        yield from ((i,) for i in range(2500))
+
+    with pytest.raises(errors.ServerException) as told:
+        client.execute("INSERT INTO paused VALUES", rows(), query_id="paused", settings={"insert_block_size": 1000})
+    assert told.value.code == 394
+    assert db.query("SELECT count() FROM paused", fmt="TSV") == "0\n"

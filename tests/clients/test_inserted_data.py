@@ -26,6 +26,11 @@ TEXTS = [
     ("x Int8, y Int8 DEFAULT 3", "JSONColumns", '{"x":[1]}', "input_format_defaults_for_omitted_fields = 0"),
     ("x Int8, y Int8 DEFAULT 3", "JSONEachRow", '{"x":1}', "input_format_defaults_for_omitted_fields = 0"),
     ("a DateTime, b DateTime64(3), c DateTime64(3), d DateTime64(3)", "JSONEachRow", '{"a":1.7e9,"b":1.700000000123e+09,"c":-1.5e1,"d":-0.5}'),
+    ("a Int8, b String", "CSV", "1,a,\n2,b\n"),
+    ("a Int8, b String", "TSKV", "a=1\tb=hello\na=2\tb=hel"),
+    ("a Int8", "JSONEachRow", '[{"a":1},{"a":2}'),
+    ("a Int8", "JSONEachRow", '[{"a":1},{"a":2}]'),
+    ("a Int8", "JSONObjectEachRow", '{"x":{"a":4},'),
     ("x String", "JSONEachRow", '{"x":"a\\udc80"}'),
     ("x Enum8('a' = 1, '2' = 3, 'b' = 2)", "JSONEachRow", '{"x":2}{"x":"2"}'),
     ("x Int8 DEFAULT 1, y DateTime64(9), z Array(Decimal(38, 20))", "Values", "(DEFAULT, 1700000000.123456789, [0.12345678901234567891]), (2 + 2, 1, [])"),
@@ -112,3 +117,15 @@ def test_arrow_and_parquet(check, case):
 def test_other_types_than_were_written(check, peer, case):
     columns, name, query = case
     check(columns, name, peer.session.query(query, name).bytes())
+
+
+@pytest.mark.parametrize("name, row", [("CSV", "{},{}\n"), ("JSONEachRow", '{{"id":{},"s":"{}"}}\n')])
+@pytest.mark.parametrize("rows", [20_000, 120_000])
+def test_a_retry_is_known_behind_an_alter(db, name, row, rows):
+    db.query("CREATE TABLE t (id UInt32, s String) ENGINE = MergeTree ORDER BY id")
+    data = "".join(row.format(i, "x" * 200) for i in range(rows)).encode()
+    insert = f"INSERT INTO t {'(id, s)' if name == 'CSV' else ''} FORMAT {name}"
+    for change in ("ADD COLUMN z String DEFAULT repeat('z', 100)", "DROP COLUMN z", "COMMENT COLUMN s 'done'"):
+        db.query(insert, data, insert_deduplication_token="once")
+        assert db.query("SELECT count(), uniqExact(id) FROM t", fmt="TSV") == f"{rows}\t{rows}\n"
+        db.query(f"ALTER TABLE t {change}")

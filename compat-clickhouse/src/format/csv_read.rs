@@ -316,6 +316,10 @@ impl RowParser for Csv {
         while rows.options.csv_variable_columns && delimiter(c, &rows.options) {
             field(c, &rows.options)?;
         }
+        // A delimiter may follow the last field.
+        if delimiter(c, &rows.options) {
+            blanks(c, &rows.options);
+        }
         line_end(c, &rows.options)?;
         Ok(Step::Row)
     }

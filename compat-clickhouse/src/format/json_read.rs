@@ -7,16 +7,27 @@ use super::text_read::{cut_off, named, one_string};
 use olly_types::text::{Cursor, parse_text, read_json, read_json_text, skip_json};
 use olly_types::{Code, Error, Result, Type};
 
-/// White space, commas and array brackets between rows.
-fn between(c: &mut Cursor<'_>) -> bool {
+/// White space, commas and array brackets between rows; false at the end of the data. `open`: the rows stand in an array that has not
+/// ended yet.
+fn between(c: &mut Cursor<'_>, open: &mut bool) -> Result<bool> {
+    let mut is_open = *open;
     loop {
         c.skip_space();
         match c.peek() {
-            Some(b',' | b'[' | b']' | b';') => c.advance(1),
-            None => return false,
-            Some(_) => return true,
+            Some(bracket @ (b'[' | b']')) => is_open = bracket == b'[',
+            Some(b',' | b';') => {}
+            None if is_open => return Err(ends_early()),
+            None => return Ok(false),
+            Some(_) => break,
         }
+        c.advance(1);
     }
+    *open = is_open;
+    Ok(true)
+}
+
+fn ends_early() -> Error {
+    Error::new(Code::CannotReadAllData, "Cannot read all data: JSON ends inside of its rows")
 }
 
 /// A value by JSON's kinds, or by the text in its quotes.
@@ -50,11 +61,18 @@ fn value(c: &mut Cursor<'_>, rows: &mut Rows, at: usize, strings: bool) -> Resul
 }
 
 /// `{"name": value, …}`, one after the other or in an array.
+#[derive(Default)]
 pub struct EachRow {
-    pub strings: bool,
+    strings: bool,
+    open: bool,
 }
 
 impl EachRow {
+    /// `strings`: all values stand in quotes.
+    pub fn new(strings: bool) -> EachRow {
+        EachRow { strings, open: false }
+    }
+
     fn object(&self, c: &mut Cursor<'_>, rows: &mut Rows, prefix: &str, depth: usize) -> Result<()> {
         c.expect(b'{')?;
         let mut name = Vec::new();
@@ -110,7 +128,7 @@ impl RowParser for EachRow {
     }
 
     fn row(&mut self, c: &mut Cursor<'_>, rows: &mut Rows, _last: bool) -> Result<Step> {
-        if !between(c) {
+        if !between(c, &mut self.open)? {
             return Ok(Step::End);
         }
         self.object(c, rows, "", 0)?;
@@ -269,7 +287,7 @@ impl RowParser for Json {
 
     fn row(&mut self, c: &mut Cursor<'_>, rows: &mut Rows, last: bool) -> Result<Step> {
         if self.bare {
-            return EachRow { strings: false }.row(c, rows, last);
+            return EachRow::default().row(c, rows, last);
         }
         c.skip_space();
         if c.eat(b',') {
@@ -279,13 +297,12 @@ impl RowParser for Json {
             return rest(c).map(|()| Step::End);
         }
         if c.peek().is_none() {
-            let short = || Error::new(Code::CannotReadAllData, "Cannot read all data: JSON ends inside of its rows");
-            return if self.open { Err(short()) } else { Ok(Step::End) };
+            return if self.open { Err(ends_early()) } else { Ok(Step::End) };
         }
         match &mut self.compact {
             Some(compact) => compact.row(c, rows, last),
             None => {
-                EachRow { strings: false }.object(c, rows, "", 0)?;
+                EachRow::default().object(c, rows, "", 0)?;
                 Ok(Step::Row)
             }
         }
@@ -301,20 +318,23 @@ pub(super) fn no_meta(found: &str) -> Error {
 /// One object of rows under names, which a column may take.
 pub struct ObjectEachRow {
     named: Option<usize>,
+    /// There is an object, which must end.
+    open: bool,
 }
 
 impl ObjectEachRow {
     /// # Errors
     /// As [`column_of_names`].
     pub fn new(columns: &[(String, Type)], options: &FormatOptions) -> Result<ObjectEachRow> {
-        Ok(ObjectEachRow { named: column_of_names(columns, options)? })
+        Ok(ObjectEachRow { named: column_of_names(columns, options)?, open: false })
     }
 }
 
 impl RowParser for ObjectEachRow {
     fn header(&mut self, c: &mut Cursor<'_>, _rows: &mut Rows) -> Result<()> {
         c.skip_space();
-        if c.peek().is_none() { Ok(()) } else { c.expect(b'{') }
+        self.open = c.peek().is_some();
+        if self.open { c.expect(b'{') } else { Ok(()) }
     }
 
     fn row(&mut self, c: &mut Cursor<'_>, rows: &mut Rows, _last: bool) -> Result<Step> {
@@ -322,11 +342,14 @@ impl RowParser for ObjectEachRow {
         if c.eat(b',') {
             c.skip_space();
         }
+        if c.peek().is_none() && self.open {
+            return Err(ends_early());
+        }
         if c.peek().is_none() || c.eat(b'}') {
             return Ok(Step::End);
         }
         let name = key(c)?;
-        EachRow { strings: false }.object(c, rows, "", 0)?;
+        EachRow::default().object(c, rows, "", 0)?;
         if let Some(at) = self.named {
             rows.builder(at)?.append_bytes(name.as_bytes())?;
         }
@@ -436,18 +459,20 @@ impl RowParser for CompactEachRow {
 }
 
 /// Each JSON object as the text it came in.
-pub struct AsString;
+pub struct AsString {
+    open: bool,
+}
 
 impl AsString {
     pub fn new(columns: &[(String, Type)]) -> Result<AsString> {
         one_string(columns, "JSONAsString")?;
-        Ok(AsString)
+        Ok(AsString { open: false })
     }
 }
 
 impl RowParser for AsString {
     fn row(&mut self, c: &mut Cursor<'_>, rows: &mut Rows, _last: bool) -> Result<Step> {
-        if !between(c) {
+        if !between(c, &mut self.open)? {
             return Ok(Step::End);
         }
         let start = c.position();

@@ -298,7 +298,7 @@ fn kind(name: &str, columns: &[(String, Type)], options: &FormatOptions) -> Resu
         }
         Form::Values => Box::new(values::ValuesParser::default()),
         Form::Json { compact, .. } => Box::new(json_read::Json::new(columns, compact)),
-        Form::JsonEachRow { strings } => Box::new(json_read::EachRow { strings }),
+        Form::JsonEachRow { strings } => Box::new(json_read::EachRow::new(strings)),
         Form::JsonCompactEachRow { strings } => {
             Box::new(json_read::CompactEachRow::new(columns, names, types, strings))
         }
@@ -448,6 +448,9 @@ async fn fill(
                         let line = rest.iter().skip(from).position(|b| *b == b'\n').map(|n| from + n + 1);
                         if line.is_none() && !last {
                             break;
+                        }
+                        if rest.is_empty() {
+                            return Err(e);
                         }
                         rows.skipped += 1;
                         used += line.unwrap_or(rest.len());

@@ -242,7 +242,14 @@ impl RowParser for Tskv {
     }
 
     fn row(&mut self, c: &mut Cursor<'_>, rows: &mut Rows, _last: bool) -> Result<Step> {
+        let start = c.position();
         let Some(line) = line(c) else { return Ok(Step::End) };
+        if !c.since(start).ends_with(b"\n") {
+            return Err(Error::new(
+                Code::CannotReadAllData,
+                "Unexpected end of stream in TSKV format: a row ends with a line feed",
+            ));
+        }
         for pair in line.split(|b| *b == b'\t').filter(|p| !p.is_empty()) {
             let mut at = None;
             let mut escaped = false;

@@ -113,7 +113,15 @@ pub(super) async fn insert(
     let mut data = Chain { head, from: 0, rest: input };
     let evaluator = Evaluator { service, session };
     let mut held = sink.hold();
-    while let Some(given) = reader.next(&mut Held::new(&mut data, &mut held), &evaluator).await? {
+    loop {
+        let mut source = Held::new(&mut data, &mut held);
+        // KILL QUERY and the deadline do not wait for a sender that has paused.
+        let read = tokio::select! {
+            biased;
+            read = reader.next(&mut source, &evaluator) => read?,
+            error = sink.cancel.ended() => return Err(error),
+        };
+        let Some(given) = read else { break };
         held.resize(0)?;
         sink.write(given).await?;
     }

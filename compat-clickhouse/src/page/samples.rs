@@ -134,6 +134,11 @@ pub const STATEMENTS: &[Sample] = &[
     ("CREATE TABLE AS SELECT", Works, "CREATE TABLE d.s ENGINE = MergeTree ORDER BY id AS SELECT id FROM t"),
     ("CREATE OR REPLACE TABLE", Works, "CREATE OR REPLACE TABLE d.b (id UInt8) ENGINE = Memory"),
     ("CREATE TEMPORARY TABLE", Works, "CREATE TEMPORARY TABLE tmp (id UInt8)"),
+    (
+        "CREATE TEMPORARY TABLE of an engine that folds rows",
+        Works,
+        "CREATE TEMPORARY TABLE folds (id UInt8) ENGINE = ReplacingMergeTree ORDER BY id",
+    ),
     ("CREATE VIEW", Works, "CREATE VIEW d.v AS SELECT id FROM t"),
     ("CREATE VIEW with parameters", Works, "CREATE VIEW d.w AS SELECT id FROM t WHERE id = {x:UInt32}"),
     ("CREATE MATERIALIZED VIEW … TO", Works, "CREATE MATERIALIZED VIEW d.m TO d.s AS SELECT id FROM t"),

@@ -357,7 +357,7 @@ fn names_in_the_first_row_are_a_header() {
         assert_eq!(told(name, columns, data.as_bytes(), &o), want.map(str::to_string), "{name} {data:?}");
     }
     let omitted = told("CSV", strings, b"x\n1\n", &o).unwrap();
-    assert_eq!(omitted, "1\n", "the column that is not in the header has no value");
+    assert_eq!(omitted, "\t1\n", "the column that is not in the header has no value");
     let off = FormatOptions { csv_detect_header: false, tsv_detect_header: false, ..FormatOptions::default() };
     assert_eq!(told("CSV", strings, b"id,x\n", &off), ok("id\tx\n"));
     assert_eq!(told("TSV", strings, b"id\tx\n", &off), ok("id\tx\n"));

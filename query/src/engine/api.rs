@@ -109,6 +109,17 @@ impl From<Block> for Given {
 }
 
 impl Given {
+    /// The columns that some row has a value of. These are the same when the rows come again, whatever columns the table has got.
+    pub fn stated(&self) -> impl Iterator<Item = &(String, Type, ArrayRef)> {
+        let is_omitted = |name: &str| self.defaults.get(name).is_some_and(|mask| mask.true_count() == self.block.rows);
+        self.block.columns.iter().filter(move |(name, ..)| !is_omitted(name))
+    }
+
+    /// Their bytes.
+    pub fn stated_bytes(&self) -> u64 {
+        self.stated().map(|(_, _, array)| olly_types::batch::value_bytes(array)).sum()
+    }
+
     /// As [`Block::joined`].
     pub fn joined(all: Vec<Given>) -> Result<Option<Given>> {
         let mut defaults = HashMap::new();

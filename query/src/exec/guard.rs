@@ -22,7 +22,7 @@ use datafusion::common::tree_node::{Transformed, TransformedResult, TreeNode};
 use datafusion::execution::TaskContext;
 use datafusion::physical_plan::aggregates::AggregateExec;
 use datafusion::physical_plan::filter::FilterExec;
-use datafusion::physical_plan::joins::HashJoinExec;
+use datafusion::physical_plan::joins::{CrossJoinExec, HashJoinExec};
 use datafusion::physical_plan::limit::LocalLimitExec;
 use datafusion::physical_plan::projection::ProjectionExec;
 use datafusion::physical_plan::sorts::sort::SortExec;
@@ -39,8 +39,7 @@ use std::sync::Arc;
 use std::task::{Context, Poll, ready};
 
 /// Names of the operators whose whole output is new, beside projections, filters and aggregations.
-const WATCHED: &[&str] =
-    &["NestedLoopJoinExec", "CrossJoinExec", "SortMergeJoinExec", "ArrayJoinExec", "MatchJoinExec"];
+const WATCHED: &[&str] = &["NestedLoopJoinExec", "SortMergeJoinExec", "ArrayJoinExec", "MatchJoinExec"];
 
 /// Bytes that an expression should take for the rows it is given at once, intermediate ones included.
 pub(super) const TARGET: u64 = 4 << 20;
@@ -88,6 +87,10 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> Result<Arc<
         if let Some(stage) = node.downcast_ref::<AggregateExec>() {
             let own = NumberGroupsExec::of(stage).map(|own| Arc::new(own) as Arc<dyn ExecutionPlan>);
             return Ok(Transformed::yes(guard(own.unwrap_or(node), Counts::Buffers)));
+        }
+        if node.is::<CrossJoinExec>() {
+            // Each row of the first input makes a batch that stands in the buffers of the second one's.
+            return Ok(Transformed::yes(guard(over(node, 1, own)?, Counts::All)));
         }
         if WATCHED.contains(&node.name()) {
             return Ok(Transformed::yes(guard(node, Counts::All)));

@@ -10,7 +10,8 @@ use super::guard::compacted;
 use super::held::held_bytes;
 use super::node::{Env, over_one_input};
 use crate::plan::udf::to_df;
-use arrow::array::{Array, RecordBatch};
+use arrow::array::{Array, ArrayRef, AsArray, RecordBatch};
+use arrow::datatypes::DataType;
 use datafusion::common::Result as DfResult;
 use datafusion::execution::TaskContext;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
@@ -18,12 +19,15 @@ use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
 };
 use futures::{Stream, StreamExt};
+use olly_types::Type;
+use olly_types::batch::dictionary_of;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
 
-/// Bytes of buffers that nobody minds.
+/// Bytes of buffers that nobody minds: for a batch, and for each of its rows.
 const SMALL: u64 = 64 << 10;
+const SMALL_ROW: u64 = 1 << 10;
 
 #[derive(Debug)]
 pub(super) struct OwnExec {
@@ -73,14 +77,31 @@ impl Own {
         if n < rows {
             self.rest = Some(batch.slice(n, rows - n));
         }
-        owned(batch.slice(0, n))
+        owned(with_short_dictionaries(batch.slice(0, n))?)
     }
+}
+
+/// The batch without dictionaries that are longer than it is. Arrow puts those of texts one behind the other where it sorts or joins batches,
+/// and gives each batch all of that: from sort to sort they would grow by the number of batches.
+fn with_short_dictionaries(batch: RecordBatch) -> DfResult<RecordBatch> {
+    let is_long = |c: &ArrayRef| {
+        let values = c.as_any_dictionary_opt().map(|dictionary| dictionary.values());
+        values.is_some_and(|values| values.len() > c.len() && *values.data_type() == DataType::BinaryView)
+    };
+    if !batch.columns().iter().any(is_long) {
+        return Ok(batch);
+    }
+    let short =
+        |c: &ArrayRef| if is_long(c) { dictionary_of(c, &Type::String).map_err(to_df) } else { Ok(Arc::clone(c)) };
+    Ok(RecordBatch::try_new(batch.schema(), batch.columns().iter().map(short).collect::<DfResult<_>>()?)?)
 }
 
 /// The batch in buffers of its own, where those it stands in are larger.
 pub(super) fn owned(batch: RecordBatch) -> DfResult<RecordBatch> {
     let buffers: u64 = batch.columns().iter().map(|c| c.get_buffer_memory_size() as u64).sum();
-    if buffers <= SMALL || buffers <= 2 * batch.columns().iter().map(held_bytes).sum::<u64>() {
+    if buffers <= SMALL.min(SMALL_ROW * batch.num_rows() as u64)
+        || buffers <= 2 * batch.columns().iter().map(held_bytes).sum::<u64>()
+    {
         return Ok(batch);
     }
     compacted(&batch)
@@ -104,8 +125,8 @@ impl Stream for Own {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use olly_types::Value;
     use olly_types::value::array_of;
-    use olly_types::{Type, Value};
 
     #[test]
     fn a_slice_of_a_large_batch_stands_alone_and_a_whole_one_is_not_copied() {

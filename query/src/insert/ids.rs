@@ -10,12 +10,17 @@ use crate::sql::ast;
 use arrow::array::ArrayRef;
 use olly_types::hash::ContentHasher;
 use olly_types::schema::TableSchema;
-use olly_types::{Code, Error, RequestId, Result, TenantId};
+use olly_types::{Code, Error, RequestId, Result, TenantId, limits};
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
 /// Rows that are hashed at a time, so that their canonical bytes take little memory.
 const HASHED_ROWS: usize = 4096;
+
+/// Bytes of rows that go into one entry.
+pub(super) const PIECE_BYTES: u64 = limits::ENTRY_BYTES * 3 / 4;
+/// Rows of a piece that has an id, however little was given of each.
+const PIECE_ROWS: usize = 65_536;
 
 /// How one statement's blocks are known.
 pub(super) struct Ids {
@@ -34,6 +39,8 @@ pub(super) struct BlockId {
     pub hash: u128,
     /// The names of the partitions that it has rows of.
     pub partitions: BTreeSet<String>,
+    /// Rows of a piece. They follow from what was given: complete rows may have other sizes the next time.
+    pub piece_rows: usize,
     by_rows: bool,
 }
 
@@ -56,7 +63,7 @@ impl Ids {
         Ok((wanted && possible).then(|| Ids { tenant, by_rows: token.is_none(), token, seen: HashMap::new() }))
     }
 
-    /// A query gives several blocks. Asked again it may have other rows in the block of a number, which would be lost if that were
+    /// The statement has several blocks. Sent again it may have other rows in the block of a number, which would be lost if that were
     /// taken for the one that is stored.
     pub fn are_several(&mut self) {
         self.by_rows = true;
@@ -73,17 +80,21 @@ impl Ids {
         let number = self.seen.entry(h.finish()).or_default();
         h.field(&number.to_le_bytes());
         *number += 1;
-        Ok(BlockId { hash: h.finish(), partitions: BTreeSet::new(), by_rows: self.by_rows })
+        let pieces = given.stated_bytes().div_ceil(PIECE_BYTES).max(1) as usize;
+        let piece_rows = given.block.rows.div_ceil(pieces).clamp(1, PIECE_ROWS);
+        Ok(BlockId { hash: h.finish(), partitions: BTreeSet::new(), piece_rows, by_rows: self.by_rows })
     }
 }
 
 impl BlockId {
     /// The id of the `nth` piece that a data group gets. `rows`: which of the block's rows that gets, since a default such as
-    /// `rand()` in the key sends others there each time.
-    pub fn piece(&self, rows: &[u32], nth: usize) -> RequestId {
+    /// `rand()` in the key sends others there each time. `cut`: which of how many parts of the piece it is, where
+    /// defaults have made that too large; cut in another way it is stored again, and no row is taken for another.
+    pub fn piece(&self, rows: &[u32], nth: usize, cut: (usize, usize)) -> RequestId {
         let mut h = ContentHasher::default();
         h.field(&self.hash.to_le_bytes());
         h.field(&(nth as u64).to_le_bytes());
+        [cut.0, cut.1].into_iter().filter(|_| cut.1 > 1).for_each(|n| h.field(&(n as u64).to_le_bytes()));
         rows.iter().filter(|_| self.by_rows).for_each(|row| h.update(&row.to_le_bytes()));
         self.partitions.iter().for_each(|name| h.field(name.as_bytes()));
         let id = RequestId(h.finish());
@@ -107,7 +118,7 @@ fn is_repeatable(env: &QueryEnv, query: &ast::Query, has_token: bool) -> Result<
 
 /// Equal values give equal bytes, however their arrays are laid out and in whatever order the columns were named.
 fn hash_rows(given: &Given, h: &mut ContentHasher) -> Result<()> {
-    let mut columns: Vec<_> = given.block.columns.iter().collect();
+    let mut columns: Vec<_> = given.stated().collect();
     columns.sort_by_key(|(name, ..)| name);
     for (name, ty, array) in columns {
         h.field(name.as_bytes());

@@ -1,7 +1,7 @@
 //! Complete rows to blocks per data group, and their proposal.
 
 use super::complete::Completer;
-use super::ids::{BlockId, Ids};
+use super::ids::{BlockId, Ids, PIECE_BYTES};
 use super::partitions::Touched;
 use super::routing::routing_hashes;
 use crate::engine::{BlockSink, Given};
@@ -23,6 +23,8 @@ use std::sync::atomic::Ordering;
 pub(super) const GATHER_BYTES: u64 = 16 << 20;
 /// And up to this many rows.
 const GATHER_ROWS: usize = 1 << 20;
+/// What defaults and keys may make of a piece that has an id before it is cut again.
+const GROWN_PIECE_BYTES: u64 = 8 * PIECE_BYTES;
 
 fn internal(e: arrow::error::ArrowError) -> Error {
     Error::new(Code::LogicalError, format!("insert: {e}"))
@@ -120,13 +122,22 @@ fn blocks_of(
             };
             stored.push((*id, ty, rows));
         }
-        let most = if spread == Spread::Whole { u64::MAX } else { limits::ENTRY_BYTES * 3 / 4 };
-        let first = out.len();
-        split(schema, (tenant, group, arrival), picks.len(), &stored, most, &mut out)?;
+        let (count, place) = (picks.len(), (tenant, group, arrival));
+        let (step, most) = match block {
+            _ if spread == Spread::Whole => (count, u64::MAX),
+            Some(block) => (block.piece_rows, GROWN_PIECE_BYTES),
+            None => (count, PIECE_BYTES),
+        };
         // Folded rows come in any order.
         let rows: &[u32] = if schema.fold.is_some() { &[] } else { picks.values() };
-        for (nth, piece) in out.iter_mut().skip(first).enumerate() {
-            piece.id = block.map(|block| block.piece(rows, nth));
+        for (nth, at) in (0..count).step_by(step.max(1)).enumerate() {
+            let (first, n) = (out.len(), step.min(count - at));
+            let piece = if n == count { stored.clone() } else { some_rows(&stored, at, n)? };
+            split(schema, place, n, &piece, most, &mut out)?;
+            let parts = out.len() - first;
+            for (part, made) in out.iter_mut().skip(first).enumerate() {
+                made.id = block.map(|block| block.piece(rows, nth, (part, parts)));
+            }
         }
     }
     Ok(out)
@@ -148,8 +159,7 @@ fn split(
         let mut at = 0;
         while at < rows {
             let n = step.min(rows - at);
-            let part = columns.iter().map(|(id, ty, a)| Ok((*id, ty.clone(), rows_of(ty, a, at, n)?)));
-            split(schema, place, n, &part.collect::<Result<Vec<_>>>()?, most, out)?;
+            split(schema, place, n, &some_rows(columns, at, n)?, most, out)?;
             at += n;
         }
         return Ok(());
@@ -173,6 +183,10 @@ fn split(
     let section = Section { table: schema.id, schema_version: schema.version, batch };
     out.push(WriteBlock { group, tenant, id: None, sections: vec![section], positions: Vec::new(), bytes });
     Ok(())
+}
+
+fn some_rows(columns: &[(ColumnId, Type, ArrayRef)], at: usize, n: usize) -> Result<Vec<(ColumnId, Type, ArrayRef)>> {
+    columns.iter().map(|(id, ty, array)| Ok((*id, ty.clone(), rows_of(ty, array, at, n)?))).collect()
 }
 
 /// `n` rows of a column from `at` on. A dictionary keeps only what they use: else no part of a block would be smaller than that.
@@ -438,18 +452,20 @@ pub struct TableSink {
     header: Vec<(String, Type)>,
     held: Vec<Given>,
     held_rows: usize,
+    /// See [`Given::stated`].
+    held_bytes: u64,
     reservation: olly_types::budget::Reservation,
 }
 
 impl TableSink {
     pub fn new(writer: Writer, header: Vec<(String, Type)>) -> Result<TableSink> {
         let reservation = writer.env.memory.reserve(0)?;
-        Ok(TableSink { writer, header, held: Vec::new(), held_rows: 0, reservation })
+        Ok(TableSink { writer, header, held: Vec::new(), held_rows: 0, held_bytes: 0, reservation })
     }
 
     async fn flush(&mut self) -> Result<()> {
         let held = std::mem::take(&mut self.held);
-        self.held_rows = 0;
+        (self.held_rows, self.held_bytes) = (0, 0);
         let Some(given) = Given::joined(held)? else { return Ok(()) };
         self.writer.write(given).await?;
         self.reservation.resize(0)?;
@@ -480,8 +496,11 @@ impl BlockSink for TableSink {
         }
         self.reservation.grow(bytes)?;
         self.held_rows += block.rows;
+        self.held_bytes += given.stated_bytes();
         self.held.push(given);
-        if self.reservation.bytes() >= GATHER_BYTES || self.held_rows >= GATHER_ROWS {
+        let is_large = self.held_bytes >= GATHER_BYTES || self.reservation.bytes() >= 2 * GATHER_BYTES;
+        if is_large || self.held_rows >= GATHER_ROWS {
+            self.writer.goes_on();
             self.flush().await?;
         }
         Ok(())

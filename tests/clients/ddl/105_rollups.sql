@@ -25,3 +25,11 @@ SELECT sumMap(sm), maxMap(sm), sumMapIf(sm, k = 1) FROM w;
 SELECT d FROM w ORDER BY d WITH FILL;
 SELECT k, count() OVER (ORDER BY d RANGE 5 PRECEDING), sum(n) OVER (ORDER BY n RANGE 5 PRECEDING) FROM w ORDER BY k;
 SELECT mapApply((a, b) -> (a, b + 1), m), mapFilter((a, b) -> b > 1, m), mapExists((a, b) -> b > 2, m) FROM w ORDER BY k;
+
+-- Few rows take little memory, however often they are sorted.
+CREATE TABLE y (a UInt64, s LowCardinality(String)) ENGINE = MergeTree ORDER BY a;
+INSERT INTO y SELECT number * 3 + 0, toLowCardinality(['', 'x', 'y', 'zz', '10', '9'][1 + number % 6]) FROM numbers(13000);
+INSERT INTO y SELECT number * 3 + 1, toLowCardinality(['', 'x', 'y', 'zz', '10', '9'][1 + number % 6]) FROM numbers(13000);
+INSERT INTO y SELECT number * 3 + 2, toLowCardinality(['', 'x', 'y', 'zz', '10', '9'][1 + number % 6]) FROM numbers(13000);
+SELECT s, row_number() OVER (ORDER BY intHash32(a + 0), a) + row_number() OVER (ORDER BY intHash32(a + 1), a) + row_number() OVER (ORDER BY intHash32(a + 2), a) + row_number() OVER (ORDER BY intHash32(a + 3), a) + row_number() OVER (ORDER BY intHash32(a + 4), a) + row_number() OVER (ORDER BY intHash32(a + 5), a) + row_number() OVER (ORDER BY intHash32(a + 6), a) + row_number() OVER (ORDER BY intHash32(a + 7), a) AS x FROM y ORDER BY x, a LIMIT 3 SETTINGS max_memory_usage = 100000000;
+SELECT sum(number + a) FROM (SELECT number, a FROM numbers(40000) AS l CROSS JOIN (SELECT number AS a FROM numbers(3) WHERE number % 3 = 1) AS r ORDER BY number LIMIT 30000);

@@ -2,7 +2,7 @@
 
 use super::{After, Connection};
 use crate::format;
-use crate::input::{Held, Input, Slice, read_varint};
+use crate::input::{Held, Input, Slice, at_end, read_varint};
 use crate::native::events::Events;
 use crate::native::packet::{self, client, server};
 use crate::service::Evaluator;
@@ -51,6 +51,19 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         self.flush().await?;
         let mut sink = Some(sink);
         loop {
+            // KILL QUERY and the deadline do not wait for a client that has paused.
+            let ended = match &sink {
+                Some(open) => tokio::select! {
+                    biased;
+                    read = at_end(&mut self.input) => read.map(|_| None)?,
+                    error = open.cancel.ended() => Some(error),
+                },
+                None => None,
+            };
+            if let Some(error) = ended {
+                sink = None;
+                self.fail(&counters.told(error)).await?;
+            }
             let id = read_varint(&mut self.input).await?;
             match id {
                 client::DATA => {}
