@@ -194,6 +194,13 @@ pub fn call(function: &'static Function, mut args: Vec<Expr>, context: &EvalCont
     Ok(e)
 }
 
+/// Functions whose result has the type of their first argument with its name.
+#[rustfmt::skip]
+const KEEP_NAMES: &[&str] = &[
+    "round", "roundBankers", "floor", "ceil", "trunc", "coalesce", "ifNull", "assumeNotNull", "ifNotFinite", "lower", "upper", "reverse",
+    "arrayReverse", "arraySlice", "arrayResize", "arrayPopBack", "arrayPopFront", "emptyArrayToSingle",
+];
+
 /// Takes the names of SimpleAggregateFunction and geometries off the arguments of functions that look at their types; the type
 /// of the result where it is an argument's as it stands.
 fn without_names(function: &str, args: &mut [Expr]) -> Option<Type> {
@@ -203,12 +210,9 @@ fn without_names(function: &str, args: &mut [Expr]) -> Option<Type> {
     }
     let kept = match (function, &*args) {
         ("if", [_, a, b]) if a.ty.unnamed() == b.ty.unnamed() => Some(a.ty.clone()),
-        ("round" | "floor" | "ceil" | "trunc" | "coalesce" | "ifNull" | "least" | "greatest", [a, ..]) => {
-            Some(a.ty.clone())
-        }
-        ("arrayReverse" | "arrayConcat" | "arraySlice" | "arrayResize" | "emptyArrayToSingle", [a, ..]) => {
-            Some(a.ty.clone())
-        }
+        ("least" | "greatest", [a, ..]) if !a.ty.base().is_number() => Some(a.ty.clone()),
+        ("arrayConcat", [a, rest @ ..]) if rest.iter().all(|b| b.ty.unnamed() == a.ty.unnamed()) => Some(a.ty.clone()),
+        (name, [a, ..]) if KEEP_NAMES.contains(&name) => Some(a.ty.clone()),
         _ => None,
     };
     for a in args {

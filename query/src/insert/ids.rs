@@ -118,6 +118,7 @@ fn is_repeatable(env: &QueryEnv, query: &ast::Query, has_token: bool) -> Result<
 
 /// Equal values give equal bytes, however their arrays are laid out and in whatever order the columns were named.
 fn hash_rows(given: &Given, h: &mut ContentHasher) -> Result<()> {
+    h.field(&(given.block.rows as u64).to_le_bytes());
     let mut columns: Vec<_> = given.stated().collect();
     columns.sort_by_key(|(name, ..)| name);
     for (name, ty, array) in columns {

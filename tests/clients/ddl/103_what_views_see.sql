@@ -31,7 +31,7 @@ SELECT * FROM of_front ORDER BY k;
 -- Rows that are given to it have its own columns.
 CREATE TABLE wide (x UInt8, y UInt8 DEFAULT 5, z UInt8 DEFAULT 7) ENGINE = MergeTree ORDER BY x;
 CREATE TABLE turned (y UInt8 DEFAULT 9, x UInt8) ENGINE = Buffer(currentDatabase(), wide, 1, 0, 0, 0, 0, 0, 0);
-CREATE MATERIALIZED VIEW back TO wide AS SELECT x + 100 AS x, y FROM turned;
+CREATE MATERIALIZED VIEW back TO wide AS SELECT toUInt8(x + 100) AS x, y FROM turned;
 INSERT INTO turned VALUES (1, 2);
 INSERT INTO turned (x) VALUES (3);
 INSERT INTO back VALUES (50, 51);
