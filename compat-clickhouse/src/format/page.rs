@@ -211,7 +211,7 @@ fn page() -> String {
          `Arrow` and `Parquet` have their index at the end, so that files of up to 1 GiB are held whole, of the query's memory (`ArrowStream` has no such limit).\n\n\
          ## Data without a description\n\
          The table function `format(Name, 'data')` and its DESCRIBE take the columns from the data, as ClickHouse does: from names and types in it, or from its values.\n\
-         Objects become tuples, which are not Nullable here. An array of texts and numbers together is refused (it would be `Array(Dynamic)`).\n",
+         Objects become Nullable tuples, their elements in the order of their names. An array of texts and numbers together is refused (it would be `Array(Dynamic)`).\n",
     );
     out
 }

@@ -394,7 +394,7 @@ pub struct FileFormat<'a> {
     pub behind_others: bool,
 }
 
-/// Data of a format, and its columns where they are known.
+/// Data of a format, and its columns.
 pub type Data<'a> = (&'a [u8], &'a [(String, Type)]);
 
 /// What a system table may look at.
