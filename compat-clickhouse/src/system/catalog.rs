@@ -266,13 +266,11 @@ fn numbers_of(ty: &Type) -> [Value; 5] {
         Type::UInt16 | Type::Int16 => bits(16),
         Type::UInt32 | Type::Int32 => bits(32),
         Type::UInt64 | Type::Int64 => bits(64),
-        Type::Float32 => [null(), n(32), n(2), null(), null()],
-        Type::Float64 => [null(), n(64), n(2), null(), null()],
         Type::Decimal(p, scale) | Type::Wide(Wide::Decimal(p, scale)) => {
             [null(), n(u64::from(*p)), n(10), n(u64::from(*scale)), null()]
         }
         Type::Wide(w) => bits(w.bytes() as u64 * 8),
-        Type::DateTime(_) => [null(), null(), null(), null(), n(0)],
+        Type::Date | Type::Date32 | Type::DateTime(_) => [null(), null(), null(), null(), n(0)],
         Type::DateTime64(p, _) => [null(), null(), null(), null(), n(u64::from(*p))],
         _ => [null(), null(), null(), null(), null()],
     }
@@ -285,11 +283,10 @@ fn in_key(t: &TableSchema, key: &[ColumnId], c: &ColumnDef) -> bool {
         .any(|k| k.id == c.id || (k.hidden && k.default.as_deref().is_some_and(|text| mentions(text, c))))
 }
 
+/// Whether a list of expressions reads a column.
 fn mentions(text: &str, c: &ColumnDef) -> bool {
-    if text.contains(&format!("`{}`", c.name)) {
-        return true;
-    }
-    text.split(|ch: char| !(ch.is_alphanumeric() || ch == '_' || ch == '.')).any(|word| word == &*c.name)
+    let may = text.contains(&*c.name) || text.contains('\\');
+    may && olly_query::ddl::reads(&format!("tuple({text})"), &c.name)
 }
 
 fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
@@ -297,7 +294,9 @@ fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let mut out = Vec::new();
     for t in schemas(cx) {
         for (i, c) in t.columns.iter().filter(|c| !c.hidden).enumerate() {
-            let sorted = in_key(&t, &t.sort_key, c);
+            // MODIFY ORDER BY changes the text alone; one with DESC is no expression.
+            let sorted =
+                if t.descending.is_empty() { mentions(&t.sort_key_text, c) } else { in_key(&t, &t.sort_key, c) };
             let mut row = vec![
                 s(&t.database),
                 s(&t.name),

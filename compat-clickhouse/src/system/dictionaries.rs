@@ -2,7 +2,7 @@
 
 use super::catalog::schemas;
 use super::{Table, Tables, s, u, uuid};
-use olly_query::ddl::dictionary::definition;
+use olly_query::ddl::dictionary::{definition, layout_of};
 use olly_query::engine::SystemContext;
 use olly_query::sql::ast::{ExprKind, Literal};
 use olly_types::schema::Engine;
@@ -65,7 +65,7 @@ fn dictionaries(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         };
         let table = argument("TABLE").unwrap_or_default();
         let database = argument("DB").unwrap_or_else(|| t.database.to_string());
-        let layout = d.layout.as_ref().map_or("", |layout| layout_name(&layout.name));
+        let layout = layout_name(layout_of(&d));
         let lifetime = d.lifetime.filter(|_| loaded.is_some()).unwrap_or_default();
         out.push(vec![
             s(&t.database),

@@ -2,12 +2,13 @@
 
 use super::catalog::{own_parts, schemas, with_rows};
 use super::{Table, Tables, flag, s, seconds, u, uuid};
-use olly_query::engine::partition_id_of;
-use olly_query::engine::{Came, ShownPart, SystemContext};
+use olly_query::engine::{Came, ShownPart, SystemContext, partition_id_of, time_column};
 use olly_types::partition::shown;
+use olly_types::port::PartInfo;
 use olly_types::schema::TableSchema;
-use olly_types::{Result, TableId, Value};
+use olly_types::{Result, TableId, Type, UnixNanos, Value};
 use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
 
 pub(super) const TABLES: &[Table] = &[
     Table {
@@ -46,56 +47,140 @@ pub(super) fn in_memory(cx: &SystemContext<'_>, t: &TableSchema, stored: u64) ->
     let (all, _) = cx.engine.snapshots.totals(cx.session.tenant.tenant, t.id).filter(|_| t.engine.is_merge_tree())?;
     let rows = all.checked_sub(stored).filter(|rows| *rows > 0)?;
     let (partition, id) = if t.partition_key.is_empty() { ("tuple()", "all") } else { ("", "") };
-    let rows = Came { partition: partition.into(), partition_id: id.into(), rows, arrival: None };
+    let rows = Came {
+        partition: partition.into(),
+        partition_id: id.into(),
+        rows,
+        at: cx.engine.clock.now().0.div_euclid(1_000_000_000),
+        ..Came::default()
+    };
     Some(ShownPart { rows, blocks: (0, 0), level: 0, mutation: 0 })
 }
 
-fn parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
-    let by_id: HashMap<_, _> = schemas(cx).into_iter().map(|t| (t.id, t)).collect();
-    let mut out = Vec::new();
-    let mut known: HashSet<TableId> = HashSet::new();
-    for t in by_id.values() {
-        let Some(parts) = shown_parts(cx, t) else { continue };
-        known.insert(t.id);
-        out.extend(parts.iter().map(|p| shown_row(cx, t, p)));
+/// A part as the system tables have it.
+struct Listed {
+    partition: String,
+    partition_id: String,
+    name: String,
+    kind: &'static str,
+    marks: u64,
+    rows: u64,
+    bytes: u64,
+    uncompressed: u64,
+    modified: Value,
+    /// Seconds since 1970 of `min_date` and `max_date`, and of `min_time` and `max_time`.
+    days: Option<(i64, i64)>,
+    times: Option<(i64, i64)>,
+    level: u32,
+    blocks: (u64, u64),
+    version: u64,
+}
+
+impl Listed {
+    fn stored(t: &TableSchema, p: &PartInfo) -> Listed {
+        let second = |t: UnixNanos| t.0.div_euclid(1_000_000_000);
+        let times = p.min_time.map(second).zip(p.max_time.map(second));
+        Listed {
+            partition: shown(&p.partition).to_string(),
+            partition_id: partition_id_of(t, &p.partition).unwrap_or_default(),
+            name: p.id.to_string(),
+            kind: "Wide",
+            marks: 0,
+            rows: p.rows,
+            bytes: p.bytes_on_disk,
+            uncompressed: p.uncompressed_bytes,
+            modified: seconds(p.created_at),
+            days: times,
+            times,
+            level: p.level,
+            blocks: (p.id.index.0, p.id.index.0),
+            version: p.id.index.0,
+        }
     }
-    let stored = cx.engine.snapshots.parts();
-    for t in by_id.values().filter(|t| !known.contains(&t.id)) {
-        let rows = own_parts(cx, &stored).filter(|p| p.table == t.id).map(|p| p.rows).sum();
-        out.extend(in_memory(cx, t, rows).map(|p| shown_row(cx, t, &p)));
+
+    /// One that ClickHouse would have: its bytes are its share of those of all rows.
+    fn shown(t: &TableSchema, p: &ShownPart, all: Sizes, is_dated: bool) -> Listed {
+        let setting = |name: &str, default: u64| t.setting(name).and_then(|n| n.parse().ok()).unwrap_or(default);
+        let share = |bytes: u64| (u128::from(bytes) * u128::from(p.rows.rows) / u128::from(all.rows.max(1))) as u64;
+        // Small parts have one file for all columns, unless the table's settings want one for each.
+        let small = share(all.bytes) < setting("min_bytes_for_wide_part", 10 << 20);
+        Listed {
+            partition: shown(&p.rows.partition).to_string(),
+            partition_id: p.rows.partition_id.to_string(),
+            name: p.name(),
+            kind: if small || p.rows.rows < setting("min_rows_for_wide_part", 0) { "Compact" } else { "Wide" },
+            marks: p.rows.rows.div_ceil(setting("index_granularity", 8192).max(1)) + 1,
+            rows: p.rows.rows,
+            bytes: share(all.bytes),
+            uncompressed: share(all.uncompressed),
+            modified: time(p.rows.at),
+            days: p.rows.times.filter(|_| is_dated),
+            times: p.rows.times.filter(|_| !is_dated),
+            level: p.level,
+            blocks: p.blocks,
+            version: p.data_version(),
+        }
     }
-    for p in own_parts(cx, &stored).filter(|p| !known.contains(&p.table)) {
-        let Some(t) = by_id.get(&p.table) else { continue };
-        let day = |t: Option<olly_types::UnixNanos>| {
-            Value::UInt(t.map_or(0, |t| t.0.div_euclid(86_400_000_000_000).clamp(0, 65_535)) as u64)
+}
+
+/// Of a table's rows; those in memory are not compressed.
+#[derive(Clone, Copy)]
+struct Sizes {
+    rows: u64,
+    bytes: u64,
+    uncompressed: u64,
+}
+
+/// The parts of each table.
+fn listed(cx: &SystemContext<'_>) -> Vec<(Arc<TableSchema>, Vec<Listed>)> {
+    let all = cx.engine.snapshots.parts();
+    let mut by_table: HashMap<TableId, Vec<&PartInfo>> = HashMap::new();
+    own_parts(cx, &all).for_each(|p| by_table.entry(p.table).or_default().push(p));
+    let of_table = |t: Arc<TableSchema>| {
+        let stored = |id: TableId| by_table.get(&id).into_iter().flatten();
+        let id = with_rows(cx, &t);
+        let (rows, bytes) = cx.engine.snapshots.totals(cx.session.tenant.tenant, id).unwrap_or_default();
+        let saved: u64 = stored(id).map(|p| p.uncompressed_bytes.saturating_sub(p.bytes_on_disk)).sum();
+        let sizes = Sizes { rows, bytes, uncompressed: bytes + saved };
+        let is_dated = time_column(&t).is_some_and(|c| c.ty == Type::Date);
+        let shown = |p: &ShownPart| Listed::shown(&t, p, sizes, is_dated);
+        let parts = match shown_parts(cx, &t) {
+            Some(parts) => parts.iter().map(shown).collect(),
+            None => {
+                let rest = in_memory(cx, &t, stored(t.id).map(|p| p.rows).sum());
+                rest.iter().map(shown).chain(stored(t.id).map(|p| Listed::stored(&t, p))).collect()
+            }
         };
-        let time = |t: Option<olly_types::UnixNanos>| t.map_or(Value::UInt(0), seconds);
-        let number = Value::Int(p.id.index.0 as i64);
-        let mut row = vec![
-            s(shown(&p.partition)),
-            s(p.id.to_string()),
-            uuid(0),
-            s("Wide"),
+        (t, parts)
+    };
+    schemas(cx).into_iter().map(of_table).collect()
+}
+
+fn time(seconds: i64) -> Value {
+    Value::UInt(seconds.clamp(0, u32::MAX.into()) as u64)
+}
+
+fn parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
+    let day = |seconds: i64| Value::UInt(seconds.div_euclid(86_400).clamp(0, u16::MAX.into()) as u64);
+    let row = |t: &TableSchema, p: &Listed| {
+        let (days, times) = (p.days.unwrap_or_default(), p.times.unwrap_or_default());
+        let mut row = vec![s(&p.partition), s(&p.name), uuid(0), s(p.kind), flag(true), u(p.marks), u(p.rows)];
+        row.extend([u(p.bytes), u(p.bytes), u(p.uncompressed), u(0u64), p.modified.clone()]);
+        row.extend([day(days.0), day(days.1), time(times.0), time(times.1), s(&p.partition_id), u(p.level)]);
+        row.extend([
+            s(&t.database),
+            s(&t.name),
+            s(t.engine.name()),
+            s("default"),
+            s(""),
+            s("Full"),
+            u(1u64),
             flag(true),
-            u(0u64),
-            u(p.rows),
-            u(p.bytes_on_disk),
-            u(p.bytes_on_disk),
-            u(p.uncompressed_bytes),
-            u(0u64),
-            seconds(p.created_at),
-            day(p.min_time),
-            day(p.max_time),
-            time(p.min_time),
-            time(p.max_time),
-            s(partition_id_of(t, &p.partition).unwrap_or_default()),
-            u(p.level),
-        ];
-        row.extend(place(t));
-        row.extend([number.clone(), number, u(p.id.index.0)]);
-        out.push(row);
-    }
-    Ok(out)
+        ]);
+        row.extend([Value::Int(p.blocks.0 as i64), Value::Int(p.blocks.1 as i64), u(p.version)]);
+        row
+    };
+    Ok(listed(cx).iter().flat_map(|(t, parts)| parts.iter().map(|p| row(t, p))).collect())
 }
 
 fn detached_parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
@@ -129,7 +214,7 @@ fn detached_parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>>
         for p in cx.engine.parts.detached(cx.session.tenant.tenant, t.id) {
             known.insert(t.id);
             let names = (&*p.rows.partition_id, p.name());
-            out.push(row(t, names, bytes(t, &p), seconds(cx.engine.clock.now()), p.blocks, p.level));
+            out.push(row(t, names, bytes(t, &p), time(p.rows.at), p.blocks, p.level));
         }
     }
     for p in own_parts(cx, &stored).filter(|p| !known.contains(&p.table)) {
@@ -141,23 +226,23 @@ fn detached_parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>>
     Ok(out)
 }
 
-/// Each column of each part that is known.
+/// Each column of each part.
 fn parts_columns(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let mut out = Vec::new();
-    for t in schemas(cx) {
-        for p in shown_parts(cx, &t).unwrap_or_default() {
+    for (t, parts) in listed(cx) {
+        for p in parts {
             for (i, c) in t.columns.iter().filter(|c| !c.hidden && c.is_stored()).enumerate() {
                 out.push(vec![
-                    s(shown(&p.rows.partition)),
-                    s(p.name()),
-                    s(part_type(cx, &t, &p)),
+                    s(&p.partition),
+                    s(&p.name),
+                    s(p.kind),
                     flag(true),
-                    u(p.rows.rows),
-                    s(&p.rows.partition_id),
+                    u(p.rows),
+                    s(&p.partition_id),
                     Value::Int(p.blocks.0 as i64),
                     Value::Int(p.blocks.1 as i64),
                     u(p.level),
-                    u(p.data_version()),
+                    u(p.version),
                     s(&t.database),
                     s(&t.name),
                     s(t.engine.name()),
@@ -173,52 +258,4 @@ fn parts_columns(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> 
         }
     }
     Ok(out)
-}
-
-/// The bytes of a part that ClickHouse would have: its share of the table's.
-fn bytes_of(cx: &SystemContext<'_>, t: &TableSchema, p: &ShownPart) -> u64 {
-    let (rows, bytes) = cx.engine.snapshots.totals(cx.session.tenant.tenant, with_rows(cx, t)).unwrap_or((1, 0));
-    (u128::from(bytes) * u128::from(p.rows.rows) / u128::from(rows.max(1))) as u64
-}
-
-/// Small parts have one file for all columns, unless the table's settings want one for each.
-fn part_type(cx: &SystemContext<'_>, t: &TableSchema, p: &ShownPart) -> &'static str {
-    let setting = |name: &str, default: u64| t.setting(name).and_then(|n| n.parse().ok()).unwrap_or(default);
-    let small = bytes_of(cx, t, p) < setting("min_bytes_for_wide_part", 10 << 20);
-    if small || p.rows.rows < setting("min_rows_for_wide_part", 0) { "Compact" } else { "Wide" }
-}
-
-/// A part that ClickHouse would have.
-fn shown_row(cx: &SystemContext<'_>, t: &TableSchema, p: &ShownPart) -> Vec<Value> {
-    let bytes = bytes_of(cx, t, p);
-    let granule = t.setting("index_granularity").and_then(|n| n.parse::<u64>().ok()).unwrap_or(8192).max(1);
-    let none = || Value::UInt(0);
-    let mut row = vec![
-        s(shown(&p.rows.partition)),
-        s(p.name()),
-        uuid(0),
-        s(part_type(cx, t, p)),
-        flag(true),
-        u(p.rows.rows.div_ceil(granule) + 1),
-        u(p.rows.rows),
-        u(bytes),
-        u(bytes),
-        u(bytes),
-        none(),
-        seconds(cx.engine.clock.now()),
-        none(),
-        none(),
-        none(),
-        none(),
-        s(&p.rows.partition_id),
-        u(p.level),
-    ];
-    row.extend(place(t));
-    row.extend([Value::Int(p.blocks.0 as i64), Value::Int(p.blocks.1 as i64), u(p.data_version())]);
-    row
-}
-
-/// Where a part is, from `database` to `visible`: the same for all parts of a table.
-fn place(t: &TableSchema) -> [Value; 8] {
-    [s(&t.database), s(&t.name), s(t.engine.name()), s("default"), s(""), s("Full"), u(1u64), flag(true)]
 }

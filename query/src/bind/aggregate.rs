@@ -22,7 +22,7 @@ impl<'a> Binder<'a> {
         }
         let parameters = self.aggregate_parameters(f, s)?;
         s.in_aggregate = true;
-        let args = self.aggregate_arguments(f, &name, s);
+        let args = self.aggregate_arguments(f, s);
         s.in_aggregate = false;
         let args = args?;
         // The argument of a lambda that is called by name may be one, and so may an alias that was bound before.
@@ -69,21 +69,9 @@ impl<'a> Binder<'a> {
         Ok(parameters)
     }
 
-    pub(super) fn aggregate_arguments<'q>(
-        &self,
-        f: &ast::FunctionCall,
-        name: &str,
-        s: &mut Scope<'q>,
-    ) -> Result<Vec<Expr>> {
+    pub(super) fn aggregate_arguments<'q>(&self, f: &ast::FunctionCall, s: &mut Scope<'q>) -> Result<Vec<Expr>> {
         let mut args = Vec::with_capacity(f.args.len());
-        for a in &f.args {
-            if let ast::ExprKind::Asterisk(star) = &a.kind
-                && star.qualifier.is_empty()
-                && star.transformers.is_empty()
-                && name.to_ascii_lowercase().starts_with("count")
-            {
-                continue;
-            }
+        for a in f.args.iter().filter(|a| !crate::sql::means_rows(&f.name, a)) {
             self.argument(a, s, &mut args)?;
         }
         // Inside of a lambda it is a column from outside, as long as it reads nothing of the lambda's.
@@ -108,7 +96,9 @@ impl<'a> Binder<'a> {
         {
             return Ok(moved);
         }
-        if matches!(name, "uniq" | "uniqCombined" | "uniqCombined64" | "uniqHLL12") {
+        if matches!(name, "uniq" | "uniqCombined" | "uniqCombined64" | "uniqHLL12")
+            && self.settings().bool_or("optimize_injective_functions_inside_uniq", true)?
+        {
             args.iter_mut().for_each(|a| *a = without_injective(a));
         }
         self.prepared(name, &mut args)?;

@@ -14,6 +14,10 @@ impl Binder<'_> {
         for a in &f.args {
             args.push(self.expr(a, s)?);
         }
+        super::literal::or_signed(f, args, s, |args| self.case_of(args))
+    }
+
+    fn case_of(&self, mut args: Vec<Expr>) -> Result<Expr> {
         let (value, rest) = (args.remove(0), args);
         let constant = rest.iter().all(|e| e.as_literal().is_some());
         let mut out = Vec::with_capacity(rest.len() + 1);

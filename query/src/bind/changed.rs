@@ -6,11 +6,11 @@
 use super::behind::readable;
 use super::star::Item;
 use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast};
-use crate::ddl::identifies_rows;
+use crate::ddl::{identifies_rows, reads};
 use crate::expr::Expr;
+use crate::insert::nested_of;
 use crate::plan::{Bound, Col, Output, Plan, Scan};
 use crate::sql::ast;
-use crate::sql::rewrite::columns_read;
 use olly_types::port::Access;
 use olly_types::rows::{NOWHERE, PLACE_BYTES};
 use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
@@ -133,6 +133,7 @@ impl Binder<'_> {
                 values.insert(mark, Expr::literal(Value::UInt(1), Type::UInt8));
             }
         }
+        self.keep_nested(&schema, &mut values, &mut scope)?;
         if !scope.pending.is_empty() {
             return Err(Error::new(Code::UnexpectedExpression, "arrayJoin is not allowed in mutations"));
         }
@@ -152,8 +153,8 @@ impl Binder<'_> {
             shown.insert(def.id, col.clone());
             stored.insert(def.id, col);
         }
-        let made = made_of(&schema, updates.iter().map(|(id, _)| *id))?;
-        if let Some((key, _)) = made.iter().find(|(def, _)| identifies_rows(&schema, def)) {
+        let made = made_of(&schema, updates.iter().map(|(id, _)| *id));
+        if let Some(key) = made.iter().find(|def| identifies_rows(&schema, def)) {
             let text = format!(
                 "An updated column affects MATERIALIZED column `{}`, which is a key column. Cannot UPDATE it.",
                 key.name
@@ -172,8 +173,8 @@ impl Binder<'_> {
             }
         }
         plan = Plan::Project { input: plan.into(), exprs };
-        for (def, text) in made {
-            let value = self.made(&schema, &shown, &text)?;
+        for def in made {
+            let value = self.made(&schema, &shown, def.default.as_deref().unwrap_or_default())?;
             let value = cast(value, &context.stored_type(&def.ty), context)?;
             let col = Col { id: self.fresh(), ty: value.ty.clone() };
             let mut more = vec![(col.clone(), value)];
@@ -189,6 +190,33 @@ impl Binder<'_> {
         let ids: Vec<ColumnId> = schema.stored_columns().map(|c| c.id).collect();
         let columns = outputs([&place].into_iter().chain(ids.iter().filter_map(|id| stored.get(id))));
         Ok(Placed { bound: Bound { plan, columns, totals: None }, stored: ids, schema })
+    }
+
+    /// Makes new values of a Nested's columns fail where they have another length than its other columns.
+    fn keep_nested(
+        &self,
+        schema: &TableSchema,
+        values: &mut BTreeMap<ColumnId, Expr>,
+        s: &mut Scope<'_>,
+    ) -> Result<()> {
+        let given = values.clone();
+        for (id, value) in values {
+            let Some((def, name)) = schema.column(*id).and_then(|def| Some((def, nested_of(def)?))) else { continue };
+            let others = readable(schema)
+                .enumerate()
+                .filter(|(_, c)| c.id != *id && c.is_stored() && nested_of(c) == Some(name));
+            for (place, other) in others {
+                let array = given.get(&other.id).cloned().map_or_else(|| self.source_column(s, 0, place), Ok)?;
+                let text = Expr::literal(Value::bytes(format!("'{}' and '{}'", def.name, other.name)), Type::String);
+                *value = super::call::typed_call(
+                    "__sameSizes",
+                    vec![value.clone(), array, text],
+                    value.ty.clone(),
+                    &self.env.context,
+                )?;
+            }
+        }
+        Ok(())
     }
 
     /// The rows in which one of the columns `ids` is computed when it is read, being younger than the row or expired: all stored
@@ -245,24 +273,26 @@ impl Binder<'_> {
 }
 
 /// MATERIALIZED columns that an update of others changes, each behind those that it reads. Those that read an EPHEMERAL column keep
-/// what they have, since its values are gone.
-fn made_of(schema: &TableSchema, updated: impl Iterator<Item = ColumnId>) -> Result<Vec<(ColumnDef, String)>> {
-    let mut names: Vec<String> = updated.filter_map(|id| schema.column(id)).map(|c| c.name.to_string()).collect();
-    let gone = |name: &str| schema.columns.iter().any(|c| c.default_kind == DefaultKind::Ephemeral && *c.name == *name);
-    let mut out: Vec<(ColumnDef, String)> = Vec::new();
-    loop {
-        let before = out.len();
-        for c in schema.columns.iter().filter(|c| c.default_kind == DefaultKind::Materialized && !c.hidden) {
-            let Some(text) = c.default.as_ref().filter(|_| !names.iter().any(|n| **n == *c.name)) else { continue };
-            let parsed = crate::sql::expression_of(text)?;
-            let read = columns_read(&parsed);
-            if read.iter().any(|name| names.contains(name)) && !read.iter().any(|name| gone(name)) {
-                names.push(c.name.to_string());
-                out.push((c.clone(), text.clone()));
-            }
-        }
-        if out.len() == before {
-            return Ok(out);
-        }
+/// what they have, since its values are gone; and so do those that read one which is materialized anew.
+fn made_of(schema: &TableSchema, updated: impl Iterator<Item = ColumnId>) -> Vec<&ColumnDef> {
+    let reads = |c: &ColumnDef, other: &ColumnDef| c.default.as_ref().is_some_and(|text| reads(text, &other.name));
+    let visible = || schema.columns.iter().filter(|c| !c.hidden);
+    let is_computed = |c: &&ColumnDef| {
+        matches!(c.default_kind, DefaultKind::Materialized | DefaultKind::Alias)
+            && !visible().any(|input| input.default_kind == DefaultKind::Ephemeral && reads(c, input))
+    };
+    let updated = updated.filter_map(|id| schema.column(id)).filter(|c| c.default_kind != DefaultKind::Materialized);
+    let (mut next, mut left): (Vec<&ColumnDef>, Vec<&ColumnDef>) =
+        (updated.collect(), visible().filter(is_computed).collect());
+    let mut changed: Vec<&ColumnDef> = Vec::new();
+    while !next.is_empty() {
+        (next, left) = left.into_iter().partition(|c| next.iter().any(|input| reads(c, input)));
+        changed.extend(&next);
     }
+    let mut out = Vec::with_capacity(changed.len());
+    while let Some(at) = changed.iter().position(|c| !changed.iter().any(|other| other.id != c.id && reads(c, other))) {
+        out.push(changed.remove(at));
+    }
+    out.retain(|c| c.is_stored());
+    out
 }

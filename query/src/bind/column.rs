@@ -117,7 +117,7 @@ impl Binder<'_> {
         let joins = (std::mem::take(&mut s.merged), std::mem::take(&mut s.changed), std::mem::take(&mut s.nulls));
         let mut all = std::mem::take(&mut s.sources);
         s.sources.extend((table < all.len()).then(|| all.remove(table)));
-        let bound = self.expr(&parsed, s);
+        let bound = s.unreplaced(|s| self.expr(&parsed, s));
         s.sources.drain(..).for_each(|own| all.insert(table, own));
         s.sources = all;
         s.aliases = aliases;
@@ -151,12 +151,6 @@ impl Binder<'_> {
             (Type::Array(t), _) if matches!(t.unnamed(), Type::Tuple(_)) && part != "size0" => {
                 call_named("tupleElement", vec![e, Expr::literal(Value::bytes(part), Type::String)], context)
             }
-            (Type::Array(item), _)
-                if super::tuple_or_null::is_tuple_or_null(item) && !matches!(part, "size0" | "null") =>
-            {
-                let item = (**item).clone();
-                self.of_each(e, item, |tuple| self.subcolumn(tuple, part))
-            }
             // Unlike the results of the functions, the subcolumns keep LowCardinality.
             (Type::Map(k, _), "keys") => {
                 let listed = Type::Array(Arc::clone(k));
@@ -184,6 +178,10 @@ impl Binder<'_> {
             }
             (Type::String, "size") => call_named("length", vec![e], context),
             (Type::Nullable(_), "null") => call_named("isNull", vec![e], context),
+            (Type::Array(item), _) if !part.starts_with("size") || part == "size" => {
+                let item = (**item).clone();
+                self.of_each(e, item, |each| self.subcolumn(each, part))
+            }
             (ty, _) => Err(Error::new(Code::UnknownIdentifier, format!("Type {ty} has no subcolumn `{part}`"))),
         }
     }

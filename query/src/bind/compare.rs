@@ -18,6 +18,12 @@ pub(super) fn read_literal(
     context: &EvalContext,
 ) -> Result<&'static Function> {
     let [a, b] = args else { return Ok(function) };
+    if function.name == "nullIf" && text(b).is_some() {
+        let mut pair = [a.clone(), b.clone()];
+        let is_value = read_literal(named("equals")?, &mut pair, context)?.name == "equals";
+        let [_, value] = pair;
+        *b = if is_value { value } else { Expr::literal(Value::Null, Type::nullable(a.ty.base().clone())) };
+    }
     if !NAMES.contains(&function.name) {
         return Ok(function);
     }
@@ -45,7 +51,8 @@ pub(super) fn read_literal(
             || t.is_wide()
             || t.is_temporal()
             || t.is_enum()
-            || matches!(t, Type::Time(_) | Type::Uuid | Type::Ipv4 | Type::Ipv6) =>
+            || matches!(t, Type::Time(_) | Type::Uuid | Type::Ipv4 | Type::Ipv6)
+            || matches!(t, Type::Array(_) | Type::Tuple(_) | Type::Map(..)) =>
         {
             Some(cast(Expr::literal(Value::bytes(text.clone()), Type::String), &ty, context)?)
         }
@@ -69,7 +76,11 @@ pub(super) fn read_literal(
         least = Expr { ty: Type::nullable(least.ty), kind: least.kind };
     }
     (args[0], args[1]) = (value, least);
-    registry::find(name).ok_or_else(|| Error::new(Code::LogicalError, "comparison is not registered"))
+    named(name)
+}
+
+fn named(comparison: &str) -> Result<&'static Function> {
+    registry::find(comparison).ok_or_else(|| Error::new(Code::LogicalError, "comparison is not registered"))
 }
 
 fn as_text(fixed: &mut Expr) {

@@ -1,10 +1,11 @@
 //! Dictionaries: their rows, and the calls that look into them (`dictGet` and its like).
 
 use super::{Binder, Scope, call_named, cast, coerce, elements};
-use crate::ddl::dictionary::{definition, lifetime};
+use crate::ddl::dictionary::{definition, layout_of, lifetime};
 use crate::expr::networks::Network;
 use crate::expr::{Expr, ExprKind, KeyedRows, eval};
 use crate::func::{Column, EvalContext};
+use crate::plan::cut::{Count, Cut};
 use crate::plan::{Bound, Col, Output, Plan};
 use crate::sql::ast;
 use arrow::array::{ArrayRef, AsArray, UInt32Array};
@@ -93,7 +94,7 @@ impl Binder<'_> {
         }
         let least =
             if getter.is_none() { 2 } else { 3 } + usize::from(matches!(getter, Some((Otherwise::Argument, _))));
-        let (name, mut args) = match f.args.split_first() {
+        let (name, args) = match f.args.split_first() {
             Some((name, args)) if f.args.len() >= least => (name, args),
             _ => {
                 let text =
@@ -102,20 +103,19 @@ impl Binder<'_> {
             }
         };
         let dictionary = self.dictionary_named(name, s)?;
-        let Some((otherwise, wanted)) = getter else {
-            let keys = self.dictionary_keys(&dictionary, f, args, s)?;
-            return self.looked_up(&dictionary.rows, 0, Type::UInt8, keys).map(Some);
+        let attributes = if getter.is_some() { self.attributes(f, args.first(), s)? } else { Vec::new() };
+        let given = args.iter().skip(usize::from(getter.is_some()));
+        let mut given = given.map(|a| self.expr(a, s)).collect::<Result<Vec<_>>>()?;
+        let is_low = super::call::over_dictionary(&given);
+        let typed = |e: Expr| match is_low && e.ty.can_be_low_cardinality() {
+            true => coerce(e.clone(), &Type::low_cardinality(e.ty), &self.env.context).map(Some),
+            false => Ok(Some(e)),
         };
-        let attributes = self.attributes(f, args.first(), s)?;
-        args = args.get(1..).unwrap_or_default();
-        let mut default = None;
-        if otherwise == Otherwise::Argument
-            && let Some((last, rest)) = args.split_last()
-        {
-            default = Some(self.expr(last, s)?);
-            args = rest;
-        }
-        let keys = self.dictionary_keys(&dictionary, f, args, s)?;
+        let default = if matches!(getter, Some((Otherwise::Argument, _))) { given.pop() } else { None };
+        let keys = self.dictionary_keys(&dictionary, f, given)?;
+        let Some((otherwise, wanted)) = getter else {
+            return typed(self.looked_up(&dictionary.rows, 0, Type::UInt8, keys)?);
+        };
         let several = attributes.len() > 1;
         let mut defaults = match default {
             Some(tuple) if several => elements(&tuple, attributes.len(), &self.env.context)?,
@@ -153,7 +153,7 @@ impl Binder<'_> {
             values.push(value);
         }
         if !several {
-            return Ok(values.pop());
+            return values.pop().map_or(Ok(None), typed);
         }
         let tuple = call_named("tuple", values, &self.env.context)?;
         coerce(tuple, &Type::Tuple(types.into()), &self.env.context).map(Some)
@@ -176,7 +176,13 @@ impl Binder<'_> {
 
     pub(super) fn dictionary_named<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>) -> Result<Dictionary> {
         let text = match &e.kind {
-            ast::ExprKind::Identifier(parts) => parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join("."),
+            ast::ExprKind::Identifier(parts) => {
+                let names: Vec<&str> = parts.iter().map(|p| p.value.as_str()).collect();
+                match self.try_identifier(&names, s)?.as_ref().and_then(Expr::as_literal) {
+                    Some(Value::Bytes(name)) => String::from_utf8_lossy(name).into_owned(),
+                    _ => names.join("."),
+                }
+            }
             _ => match self.expr(e, s)?.as_literal() {
                 Some(Value::Bytes(name)) => String::from_utf8_lossy(name).into_owned(),
                 _ => {
@@ -195,13 +201,7 @@ impl Binder<'_> {
     }
 
     /// The key in the dictionary's types, and the point that its ranges have to hold.
-    fn dictionary_keys<'q>(
-        &self,
-        dictionary: &Dictionary,
-        f: &ast::FunctionCall,
-        args: &[ast::Expr],
-        s: &mut Scope<'q>,
-    ) -> Result<Vec<Expr>> {
+    fn dictionary_keys(&self, dictionary: &Dictionary, f: &ast::FunctionCall, args: Vec<Expr>) -> Result<Vec<Expr>> {
         let range = dictionary.made_by.range.as_ref();
         let wanted = 1 + usize::from(range.is_some());
         if args.len() != wanted {
@@ -209,7 +209,7 @@ impl Binder<'_> {
             return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text));
         }
         let (context, mut keys) = (&self.env.context, Vec::with_capacity(dictionary.rows.keys.len() + 1));
-        let mut bound = args.iter().map(|a| self.expr(a, s)).collect::<Result<Vec<_>>>()?.into_iter();
+        let mut bound = args.into_iter();
         let key = bound.next().ok_or_else(|| bad("no key"))?;
         let n = dictionary.rows.keys.len();
         let parts = match key.ty.base() {
@@ -229,7 +229,15 @@ impl Binder<'_> {
         };
         for (part, ty) in parts.into_iter().zip(&dictionary.rows.keys) {
             let ty = if part.ty.is_nullable() { Type::nullable(ty.clone()) } else { ty.clone() };
-            keys.push(cast(part, &ty, context)?);
+            keys.push(match part.ty.base().is_number() && ty.base().is_integer() && part.ty.base() != ty.base() {
+                // Cut to the key's bits it would be another key.
+                true => call_named(
+                    "accurateCast",
+                    vec![part, Expr::literal(Value::bytes(ty.to_string()), Type::String)],
+                    context,
+                )?,
+                false => cast(part, &ty, context)?,
+            });
         }
         if let (Some((least, _)), Some(point)) = (range, bound.next()) {
             let column = dictionary.schema.columns.iter().find(|c| *c.name == *least.value);
@@ -297,7 +305,8 @@ impl Binder<'_> {
             let text = format!("The source of dictionary {} gives {given} columns, not {wanted}", schema.table_ref());
             return Err(Error::new(Code::TupleSizeMismatch, text));
         }
-        let simple = !made_by.layout.as_ref().is_some_and(|l| l.name.starts_with("COMPLEX_KEY"));
+        let layout = layout_of(made_by);
+        let simple = !layout.starts_with("COMPLEX_KEY");
         let in_networks = is_of_networks(made_by);
         let (mut exprs, mut columns, mut keys) = (Vec::new(), Vec::new(), Vec::new());
         let mut show = |e: Expr| {
@@ -320,7 +329,15 @@ impl Binder<'_> {
         for (c, given) in schema.columns.iter().zip(&bound.columns) {
             show(own(given, &c.ty)?);
         }
-        let plan = Plan::Project { input: bound.plan.into(), exprs };
+        let by = exprs.iter().take(keys.len()).map(|(col, _)| Expr::column(col.id, col.ty.clone())).collect();
+        let mut plan = Plan::Project { input: bound.plan.into(), exprs };
+        if made_by.range.is_none() && !in_networks {
+            // Of rows with one key hash tables keep the first.
+            let fetch =
+                if layout.contains("HASHED") || layout.contains("ARRAY") { Count::First(1) } else { Count::Last(1) };
+            plan =
+                Plan::LimitBy { input: plan.into(), keys: by, cut: Cut { skip: Count::First(0), fetch: Some(fetch) } };
+        }
         let block = self.run_source(Bound { plan, columns, totals: None })?;
         let mut arrays: Vec<_> = block.columns.into_iter().map(|(_, _, array)| array).collect();
         let mut values = arrays.split_off(keys.len());
@@ -345,6 +362,10 @@ impl Binder<'_> {
                 let end = |name: &ast::Ident, open: i128| -> Result<Vec<i128>> {
                     let found = schema.columns.iter().zip(&values).find(|(c, _)| *c.name == *name.value);
                     let (c, array) = found.ok_or_else(|| bad(format!("Unknown range attribute '{}'", name.value)))?;
+                    let ty = c.ty.base();
+                    if !(ty.is_integer() || ty.is_temporal() || ty.is_enum()) {
+                        return Err(Error::unsupported(format!("a dictionary's RANGE of type {ty}")));
+                    }
                     let value = |i| Ok(value_at(array, i, &c.ty)?.as_i128().unwrap_or(open));
                     (0..block.rows).map(value).collect()
                 };

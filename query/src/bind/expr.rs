@@ -1,9 +1,10 @@
-//! Binding of expressions: identifiers through lambdas, aliases and tables; calls through aggregates and functions.
+//! Binding of expressions: calls through aggregates and functions. Names are in `identifier.rs`.
 
 use super::array_join::{as_array, item_type};
 use super::call::call_named;
-use super::hints::{unknown_function, unknown_name};
+use super::hints::unknown_function;
 use super::lambda::lambda_of;
+use super::literal::or_signed;
 use super::{Binder, Scope, Source};
 use crate::expr::{Expr, ExprKind};
 use crate::plan::ColId;
@@ -11,19 +12,6 @@ use crate::sql::ast;
 use olly_types::port::Access;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
-
-/// Names of the SQL standard that are functions without parentheses.
-const STANDARD: &[(&str, &str)] = &[
-    ("CURDATE", "today"),
-    ("CURRENT_DATABASE", "currentDatabase"),
-    ("CURRENT_DATE", "today"),
-    ("CURRENT_TIMESTAMP", "now"),
-    ("CURRENT_USER", "currentUser"),
-    ("LOCALTIME", "localtime"),
-    ("LOCALTIMESTAMP", "now"),
-    ("NOW", "now"),
-    ("TODAY", "today"),
-];
 
 impl<'a> Binder<'a> {
     pub(crate) fn expr<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>) -> Result<Expr> {
@@ -42,7 +30,9 @@ impl<'a> Binder<'a> {
         if let Some(key) = self.whole_key(e, s) {
             return Ok(key);
         }
-        self.unnamed(e, s).map(|bound| self.nullable_key(bound, s))
+        let bound = self.unnamed(e, s)?;
+        s.note_written(&bound);
+        Ok(self.nullable_key(bound, s))
     }
 
     pub(super) fn unnamed<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>) -> Result<Expr> {
@@ -62,166 +52,6 @@ impl<'a> Binder<'a> {
             )),
         }
     }
-
-    fn parameter(&self, p: &ast::Parameter) -> Result<Expr> {
-        let parameters = self.parameters();
-        let Some(text) = parameters.get(&p.name) else {
-            return Err(Error::new(Code::UnknownQueryParameter, format!("Substitution `{}` is not set", p.name)));
-        };
-        let ty = Type::parse(&p.data_type.text)?;
-        let value = parse_parameter(text, &ty, &p.name)?;
-        Ok(Expr::literal(value, ty))
-    }
-
-    // ---- names ----
-
-    fn identifier<'q>(&self, parts: &[ast::Ident], s: &mut Scope<'q>) -> Result<Expr> {
-        let names: Vec<&str> = parts.iter().map(|p| p.value.as_str()).collect();
-        if let Some(e) = self.try_identifier(&names, s)? {
-            return Ok(e);
-        }
-        // `t.a.b`: the longest prefix that is a name; the rest are parts of its value. So it is where all of it is quoted.
-        let steps: Vec<&str> = names.iter().flat_map(|name| name.split('.')).collect();
-        for cut in (1..steps.len()).rev() {
-            let (head, tail) = steps.split_at(cut);
-            let Some(mut e) = self.try_identifier(head, s)? else { continue };
-            // What a Nested does not have is an unknown name, not an unknown element.
-            let nested = super::array_join::nested(head, s)?.is_some();
-            for part in tail {
-                match self.subcolumn(e, part) {
-                    Err(missing) if nested && missing.code == Code::BadArguments => {
-                        return Err(unknown_name(&names, s));
-                    }
-                    found => e = s.shown(found?)?,
-                }
-            }
-            return Ok(e);
-        }
-        if let Some((mut e, known)) = self.name_around(&names) {
-            for part in names.iter().skip(known) {
-                e = self.subcolumn(e, part)?;
-            }
-            return Ok(e);
-        }
-        if let ([name], [part]) = (names.as_slice(), parts)
-            && !part.quoted
-            && let Some((_, function)) = STANDARD.iter().find(|(n, _)| n.eq_ignore_ascii_case(name))
-        {
-            return super::call_named(function, Vec::new(), &self.env.context);
-        }
-        let whole = names.join(".");
-        *self.unknown.borrow_mut() = names.iter().map(|n| n.to_string()).collect();
-        *self.masked.borrow_mut() = self.borrowed.borrow().iter().map(|(_, name)| name.clone()).collect();
-        if names.len() == 1 && s.resolving.iter().any(|r| r == &whole) {
-            return Err(Error::new(Code::CyclicAliases, format!("{}{}", super::CIRCLE, s.resolving.join(" -> "))));
-        }
-        Err(unknown_name(&names, s))
-    }
-
-    pub(super) fn try_identifier<'q>(&self, names: &[&str], s: &mut Scope<'q>) -> Result<Option<Expr>> {
-        if let [name] = names
-            && let Some(found) = self.parameter_of_lambda(name, s)?
-        {
-            return Ok(Some(found));
-        }
-        let whole = names.join(".");
-        if (s.columns_first || names.len() > 1)
-            && s.item(&whole)?.is_none()
-            && let Some(found) = self.column(names, s)?
-        {
-            return s.shown(found).map(Some);
-        }
-        // The name of a lambda stands for nothing but its calls.
-        let lambda = |e: &ast::Expr| matches!(e.kind, ast::ExprKind::Lambda(_));
-        if !s.resolving.contains(&whole)
-            && !s.inside.contains(&whole)
-            && let Some(e) = s.aliases.get(&whole).copied().filter(|e| !lambda(e))
-        {
-            let found = self.alias(&whole, e, s);
-            // Of names that stand for each other (`number AS x, x AS number`) one is the column.
-            let circle = s.cyclic
-                && matches!(e.kind, ast::ExprKind::Identifier(_))
-                && matches!(&found, Err(e) if e.code == Code::CyclicAliases);
-            if circle && let Some(column) = self.column(names, s)? {
-                return Ok(Some(column));
-            }
-            return found.map(Some);
-        }
-        let outer = s.resolving.split_last().is_some_and(|(last, outer)| *last != whole && outer.contains(&whole));
-        if outer && !s.cyclic && s.aliases.contains_key(&whole) {
-            return Err(Error::unsupported(format!("aliases that name each other ({})", s.resolving.join(", "))));
-        }
-        if let Some(item) = s.item(&whole)? {
-            return Ok(Some(item));
-        }
-        if let Some(found) = self.column(names, s)? {
-            return s.shown(found).map(Some);
-        }
-        if !s.resolving.contains(&whole)
-            && let Some(e) = s.outer.aliases.get(&whole).copied().filter(|e| !lambda(e))
-            && !self.borrowed.borrow().iter().any(|(known, _)| std::ptr::eq(*known, e))
-        {
-            // What a subquery gave is not asked again: names of subqueries that read each other twice would double the work each time.
-            let cacheable = s.lambdas.is_empty() && s.lets.is_empty();
-            let within: Vec<*const ast::Expr> = self.borrowed.borrow().iter().map(|(known, _)| *known).collect();
-            let key = format!("{whole} of a query around, within {within:?}, {:?} and {:?}", s.resolving, s.inside);
-            if let Some(value) = s.cache.get(&key).filter(|_| cacheable) {
-                return Ok(Some(value.clone()));
-            }
-            self.borrowed.borrow_mut().push((e, whole));
-            let bound = self.expr(e, s);
-            self.borrowed.borrow_mut().pop();
-            let bound = bound?;
-            if cacheable && bound.as_literal().is_some() {
-                s.cache.insert(key, bound.clone());
-            }
-            return Ok(Some(bound));
-        }
-        if !s.resolving.contains(&whole)
-            && let Some((e, outer)) = s.outer.with.get(&whole).filter(|(e, _)| !lambda(e)).cloned()
-        {
-            // An expression of WITH in a query around this one: it sees no tables.
-            let mut inner = Scope::new(outer);
-            inner.resolving = s.resolving.clone();
-            inner.resolving.push(whole);
-            let bound = self.expr(e, &mut inner)?;
-            return match inner.windows.is_empty() {
-                true => Ok(Some(bound)),
-                false => Err(Error::unsupported("a window function in WITH of a query around the one that reads it")),
-            };
-        }
-        Ok(None)
-    }
-
-    fn alias<'q>(&self, name: &str, e: &'q ast::Expr, s: &mut Scope<'q>) -> Result<Expr> {
-        if s.twice.iter().any(|t| t == name) {
-            let text = format!("Multiple expressions for alias {name}");
-            return Err(Error::new(Code::MultipleExpressionsForAlias, text));
-        }
-        let cacheable = !s.plain && s.lambdas.is_empty() && s.lets.is_empty() && (!s.in_aggregate || s.cyclic);
-        if cacheable && let Some(bound) = s.cache.get(name) {
-            let aggregated = || bound.columns().iter().any(|c| s.aggs.iter().any(|(id, ..)| id == c));
-            if let Some(place) = s.forbid.filter(|_| s.cyclic && aggregated()) {
-                let text = format!("Aggregate function in {name} is found in {place} in query");
-                return Err(Error::new(Code::IllegalAggregation, text));
-            }
-            self.work.add(self.env, super::work::nodes(bound))?;
-            return Ok(bound.clone());
-        }
-        if s.resolving.len() > 500 {
-            return Err(Error::new(Code::TooDeepAst, "aliases refer to each other too deeply"));
-        }
-        s.resolving.push(name.to_string());
-        let bound = self.expr(e, s);
-        s.resolving.pop();
-        let bound = bound?;
-        if cacheable {
-            s.cache.insert(name.to_string(), bound.clone());
-        }
-        Ok(bound)
-    }
-
-    // ---- calls ----
 
     fn function<'q>(&self, f: &ast::FunctionCall, s: &mut Scope<'q>) -> Result<Expr> {
         if f.over.is_some() {
@@ -318,7 +148,7 @@ impl<'a> Binder<'a> {
                 // `arrayMap(twice, …)`
                 ast::ExprKind::Identifier(parts) if scalar.is_some_and(|f| f.lambda_parameters.is_some()) => {
                     match &parts[..] {
-                        [name] => lambda_of(&name.value, s).map(|(l, _)| l),
+                        [name] => lambda_of(&name.value, s),
                         _ => None,
                     }
                 }
@@ -362,9 +192,7 @@ impl<'a> Binder<'a> {
         if let Some(why) = crate::func::registry::refusal(&f.name) {
             return Err(Error::unsupported(format!("function {} ({why})", f.name)));
         }
-        if scalar.is_none() {
-            return Err(unknown_function(&f.name));
-        }
+        let Some(function) = scalar else { return Err(unknown_function(&f.name)) };
         let mut args = Vec::with_capacity(f.args.len());
         for (i, a) in f.args.iter().enumerate() {
             if let Err(e) = self.argument(a, s, &mut args) {
@@ -382,31 +210,31 @@ impl<'a> Binder<'a> {
         if let Some(e) = super::case::foregone(&f.name, &args, s, &self.env.context)? {
             return Ok(e);
         }
-        if f.name.eq_ignore_ascii_case("CAST") {
+        if matches!(function.name, "CAST" | "accurateCast") {
             self.keep_nullable(&mut args)?;
         }
         if let Some(e) = self.by_settings(f, &mut args)? {
             return Ok(e);
         }
-        // As the key of a JOIN a tuple stays one: NULL is a value of it there.
-        if let Some(function) = scalar.filter(|_| s.forbid != Some("JOIN ON")) {
-            return match <[Expr; 2]>::try_from(args) {
-                Ok([a, b]) => super::compare::by_element(function, a, b, &self.env.context),
-                Err(args) => super::call(function, args, &self.env.context),
-            };
-        }
-        self.simple_call(&f.name, args)
+        self.by_text_index(function.name, f, &mut args, s)?;
+        let context = &self.env.context;
+        or_signed(f, args, s, |args| match <[Expr; 2]>::try_from(args) {
+            // As the key of a JOIN a tuple stays one: NULL is a value of it there.
+            Ok([a, b]) if s.forbid != Some("JOIN ON") => super::compare::by_element(function, a, b, context),
+            Ok(pair) => super::call(function, pair.into(), context),
+            Err(args) => super::call(function, args, context),
+        })
     }
 
     /// By the setting `cast_keep_nullable` the result of a CAST may be NULL where its argument may.
     fn keep_nullable(&self, args: &mut [Expr]) -> Result<()> {
         let [value, wanted] = args else { return Ok(()) };
-        if !matches!(value.ty, Type::Nullable(_)) || !self.settings().bool_or("cast_keep_nullable", false)? {
+        if !value.ty.is_nullable() || !self.settings().bool_or("cast_keep_nullable", false)? {
             return Ok(());
         }
         let Some(Value::Bytes(text)) = wanted.as_literal() else { return Ok(()) };
         let ty = Type::parse(&String::from_utf8_lossy(text))?;
-        if ty.can_be_nullable() {
+        if ty.without_low_cardinality().can_be_nullable() {
             *wanted = Expr::literal(Value::bytes(format!("{:#}", Type::nullable(ty))), Type::String);
         }
         Ok(())
@@ -538,61 +366,3 @@ pub(crate) fn aggregate_name(f: &ast::FunctionCall) -> String {
         _ => f.name.clone(),
     }
 }
-
-/// Where a field of TabSeparated ends before its text does: at a tab or a line's end without a backslash before it.
-fn end_of_field(text: &[u8]) -> Option<usize> {
-    let mut escaped = false;
-    text.iter().position(|b| {
-        let ends = !escaped && matches!(b, b'\t' | b'\n');
-        escaped = !escaped && *b == b'\\';
-        ends
-    })
-}
-
-pub(super) fn parse_parameter(text: &str, ty: &Type, name: &str) -> Result<Value> {
-    let options = olly_types::text::TextOptions { dates_alone: true, ..Default::default() };
-    let bad = |e: Error| {
-        let text = format!("{}: value {text} cannot be parsed as {ty} for query parameter '{name}'", e.message);
-        Error { message: text, ..e }
-    };
-    let unfinished = |read: &str| {
-        let text = format!(
-            "Value {text} cannot be parsed as {ty} for query parameter '{name}' because it isn't parsed completely: only {} of {} \
-             bytes was parsed: {read}",
-            read.len(),
-            text.len()
-        );
-        Error::new(Code::BadQueryParameter, text)
-    };
-    if ty.is_nullable() && (text == "\\N" || text == "NULL") {
-        return Ok(Value::Null);
-    }
-    let mut raw = Vec::new();
-    match ty.base() {
-        Type::Array(_) | Type::Tuple(_) | Type::Map(..) => raw.extend_from_slice(text.as_bytes()),
-        _ => {
-            if let Some(end) = end_of_field(text.as_bytes()) {
-                return Err(unfinished(text.get(..end).unwrap_or(text)));
-            }
-            olly_types::text::unescape(text.as_bytes(), &mut raw).map_err(bad)?
-        }
-    }
-    let parse = |raw: &[u8]| olly_types::text::parse_value(raw, ty, &options);
-    parse(&raw).map_err(|e| {
-        let whole =
-            ty.base().is_enum() || matches!(ty.base(), Type::Bool | Type::Array(_) | Type::Tuple(_) | Type::Map(..));
-        if whole || text.is_empty() {
-            return bad(e);
-        }
-        // A value ends where something else begins; a whole number or a decimal may have no digits.
-        let mut starts = (1..text.len().min(LONGEST_VALUE)).rev().filter_map(|end| text.get(..end));
-        match starts.find(|start| parse(start.as_bytes()).is_ok()) {
-            Some(start) => unfinished(start),
-            None if ty.base().is_integer() || ty.base().is_decimal() || ty.base().is_wide() => unfinished(""),
-            None => bad(e),
-        }
-    })
-}
-
-/// Bytes of a value's text that an error looks for its end in.
-const LONGEST_VALUE: usize = 100;

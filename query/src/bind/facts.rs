@@ -82,6 +82,13 @@ impl Binder<'_> {
             ("formatrow" | "formatrownonewline", [format, values @ ..]) => {
                 let context = &self.env.context;
                 let named = text(format).is_ok_and(|format| format.eq_ignore_ascii_case(format_row::NAMED));
+                let settings = self.settings();
+                let is_set = |name: &&&str| {
+                    settings.get(name).is_some_and(|v| crate::settings::find(name).is_some_and(|s| s.default != v))
+                };
+                if let Some(name) = format_row::IGNORED.iter().find(is_set).filter(|_| !named) {
+                    return Err(Error::unsupported(format!("{} beside the setting {name}", f.name)));
+                }
                 if !named || values.is_empty() {
                     return super::call_named(&f.name, args.clone(), context);
                 }

@@ -173,7 +173,12 @@ impl Binder<'_> {
             let apart = schema.partition_key.iter().filter(|id| !by.contains(id));
             let keys = by.iter().chain(apart).map(|id| Ok(self.raw(&scan, schema.column(*id).ok_or_else(missing)?)));
             let keys = keys.collect::<Result<Vec<Col>>>()?;
-            let (keys, order) = (keys.iter().map(column).collect(), vec![column(&place)]);
+            // Rows are the same where their bits are: 0 is not -0.
+            let key = |c: &Col| match c.ty.unnamed() {
+                Type::Float32 | Type::Float64 => call_named("reinterpretAsUInt64", vec![column(c)], &self.env.context),
+                _ => Ok(column(c)),
+            };
+            let (keys, order) = (keys.iter().map(key).collect::<Result<_>>()?, vec![column(&place)]);
             let plan = Plan::Fold {
                 input: plan.into(),
                 fold: Fold { keys, order, sign: None, runs_of: None, pairs_of: None, stay: Stay::First },

@@ -208,26 +208,47 @@ pub(super) fn needed<'e>(keys: impl Iterator<Item = &'e Expr>, s: &Scope<'_>) ->
     }
 }
 
-/// Keys of GROUP BY ALL: expressions of the list without aggregates and window functions; of the others, the columns outside of them.
+impl Scope<'_> {
+    /// Notes what an expression of the query was bound to.
+    pub(super) fn note_written(&mut self, e: &Expr) {
+        if let Some(written) = self.written.as_mut().filter(|_| !self.in_aggregate && e.as_literal().is_none()) {
+            written.insert(e.key());
+        }
+    }
+
+    /// The columns of aggregates, and of window functions over these.
+    pub(super) fn aggregated(&mut self) -> BTreeSet<ColId> {
+        let mut all: BTreeSet<ColId> = self.aggs.iter().map(|(id, ..)| *id).collect();
+        for window in &mut self.windows {
+            if window.exprs().any(|e| e.columns().iter().any(|c| all.contains(c))) {
+                all.insert(window.column.id);
+            }
+        }
+        all
+    }
+}
+
+/// Keys of GROUP BY ALL: the largest expressions of the list without aggregates and window functions. Parts that only the binder
+/// has made do not count: of `CASE k WHEN 1 THEN count() END` the key is `k`, not `k = 1`.
 pub(super) fn all_keys<'q>(items: &[Item], s: &Scope<'q>) -> Vec<Expr> {
     let windows = s.windows.iter().map(|w| w.column.id);
-    let aggs: BTreeSet<ColId> = s.aggs.iter().map(|(id, _, _)| *id).chain(windows).collect();
+    let made: BTreeSet<ColId> = s.aggs.iter().map(|(id, _, _)| *id).chain(windows).collect();
+    let is_plain = |e: &Expr| !e.columns().iter().any(|c| made.contains(c)) && !e.reads_parameters(0);
+    let is_written = |e: &Expr| {
+        matches!(e.kind, ExprKind::Column(_)) || s.written.as_ref().is_some_and(|written| written.contains(&e.key()))
+    };
     let mut keys: Vec<Expr> = Vec::new();
-    for item in items {
-        if item.expr.as_literal().is_some() {
+    for item in items.iter().filter(|item| item.expr.as_literal().is_none()) {
+        if is_plain(&item.expr) {
+            keys.push(item.expr.clone());
             continue;
         }
-        if item.expr.columns().iter().any(|c| aggs.contains(c)) {
-            item.expr.visit(&mut |e| {
-                if let ExprKind::Column(id) = e.kind
-                    && !aggs.contains(&id)
-                {
-                    keys.push(e.clone());
-                }
-            });
-        } else {
-            keys.push(item.expr.clone());
-        }
+        item.expr.rewrite(&mut |e| {
+            (is_plain(e) && is_written(e)).then(|| {
+                keys.push(e.clone());
+                e.clone()
+            })
+        });
     }
     keys
 }

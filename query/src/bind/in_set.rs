@@ -48,6 +48,14 @@ impl<'a> Binder<'a> {
     }
 
     fn set_of_query(&self, left: Expr, mut bound: crate::plan::Bound, negated: bool) -> Result<Expr> {
+        // The members of `IN (SELECT groupArray(…))` are the elements.
+        if let [only] = bound.columns.as_mut_slice()
+            && array_depth(&only.ty) == array_depth(&left.ty) + 1
+        {
+            let array = Expr::column(only.id, only.ty.clone());
+            (only.id, only.ty) = (self.fresh(), super::array_join::item_type(&only.ty));
+            bound.plan = super::select::join_arrays(bound.plan, vec![(only.id, String::new(), array)]);
+        }
         if let (Type::Tuple(parts), [only]) = (&left.ty, bound.columns.as_slice())
             && parts.len() > 1
             && !matches!(only.ty.base(), Type::Tuple(_))

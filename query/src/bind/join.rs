@@ -204,13 +204,15 @@ impl Binder<'_> {
         let mut exprs = Vec::new();
         for t in tables {
             for c in 0..s.sources.get(t).map_or(0, |source| source.columns.len()) {
-                let made =
-                    s.sources.get(t).is_some_and(|source| source.columns.get(c).is_some_and(|c| made(source, c)));
+                let made = s
+                    .sources
+                    .get(t)
+                    .is_some_and(|source| source.columns.get(c).is_some_and(|c| made(source, c, s.names_virtual)));
                 if !made || s.changed.contains_key(&(t, c)) {
                     continue;
                 }
                 if let Ok(e) = self.source_column(s, t, c)
-                    && let ExprKind::Call { .. } | ExprKind::InSet { .. } | ExprKind::Lookup { .. } = e.kind
+                    && !matches!(e.kind, ExprKind::Column(_))
                 {
                     let column = Col { id: self.fresh(), ty: e.ty.clone() };
                     s.changed.insert((t, c), Expr::column(column.id, column.ty.clone()));
@@ -520,10 +522,10 @@ fn constants(met: bool) -> (Expr, Expr) {
     (key(0), key(u64::from(!met)))
 }
 
-/// Whether a column's values are computed of others.
-fn made(source: &Source, column: &SourceColumn) -> bool {
+/// Whether a column's values are computed. `virtuals`: those count that most queries do not name.
+fn made(source: &Source, column: &SourceColumn, virtuals: bool) -> bool {
     match &column.target {
-        Target::Alias(_) | Target::PartitionOf(_) => !super::virtuals::NAMES.contains(&&*column.name),
+        Target::Alias(_) | Target::PartitionOf(_) => virtuals || !super::virtuals::NAMES.contains(&&*column.name),
         Target::Stored(id) => source.scan.as_ref().is_some_and(|scan| {
             let scan = scan.borrow();
             scan.snapshot.schema().column(*id).is_some_and(|c| c.since.is_some())

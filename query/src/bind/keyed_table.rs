@@ -50,10 +50,10 @@ pub(super) fn fits(schema: &TableSchema, kind: JoinKind, strictness: JoinStrictn
 }
 
 impl Binder<'_> {
-    /// The rows of a table of engine Join: of ANY the first of each key.
+    /// The rows of a table of engine Join: the first of each key, where no other is ever a partner.
     pub(super) fn rows_of_join(&self, schema: &TableSchema, plan: Plan, source: Source) -> Result<(Plan, Source)> {
         let own = declared(schema);
-        if own.strictness != "ANY" {
+        if own.strictness == "ALL" || own.kind == "RIGHT" {
             return Ok((plan, source));
         }
         let last = schema.setting("join_any_take_last_row").is_some_and(|v| v != "0");

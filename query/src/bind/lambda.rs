@@ -5,11 +5,10 @@
 use super::names::Names;
 use super::secrets::Secrets;
 use super::star::Item;
-use super::{Binder, Outer, Scope};
+use super::{Binder, Scope};
 use crate::expr::{Expr, ExprKind};
 use crate::sql::{Namer, ast, column_name_with};
 use olly_types::{Code, Error, Result, Type};
-use std::rc::Rc;
 use std::sync::Arc;
 
 /// Parameters of a lambda that is called by name, each with its argument.
@@ -19,18 +18,12 @@ pub(crate) struct Let {
     pub values: Vec<(String, Expr)>,
 }
 
-/// The lambda that an alias stands for; with the query around this one that has the alias, where it is not this query.
-pub(super) fn lambda_of<'q>(name: &str, s: &Scope<'q>) -> Option<(&'q ast::Lambda, Option<Rc<Outer<'q>>>)> {
-    let lambda = |e: &'q ast::Expr| match &e.kind {
-        ast::ExprKind::Lambda(l) => Some(&**l),
+/// The lambda that an alias stands for, of this query or of the WITH of one around it.
+pub(super) fn lambda_of<'q>(name: &str, s: &Scope<'q>) -> Option<&'q ast::Lambda> {
+    let e: &'q ast::Expr = s.aliases.get(name).copied().or_else(|| s.outer.with.get(name).map(|(e, _)| *e))?;
+    match &e.kind {
+        ast::ExprKind::Lambda(l) => Some(l),
         _ => None,
-    };
-    match s.aliases.get(name) {
-        Some(e) => lambda(e).map(|l| (l, None)),
-        None => {
-            let (e, outer) = s.outer.with.get(name)?;
-            lambda(e).map(|l| (l, Some(Rc::clone(outer))))
-        }
     }
 }
 
@@ -229,7 +222,7 @@ impl Binder<'_> {
         if f.parameters.is_some() {
             return Ok(None);
         }
-        let Some((l, outer)) = lambda_of(&f.name, s) else { return Ok(None) };
+        let Some(l) = lambda_of(&f.name, s) else { return Ok(None) };
         if s.resolving.contains(&f.name) {
             return Err(Error::new(Code::UnsupportedMethod, format!("Recursive lambda {}", f.name)));
         }
@@ -239,24 +232,11 @@ impl Binder<'_> {
         }
         let args = f.args.iter().map(|a| self.expr(a, s)).collect::<Result<Vec<_>>>()?;
         let values = l.params.iter().map(|p| p.value.clone()).zip(args).collect();
-        let Some(outer) = outer else {
-            s.lets.push(Let { at: s.lambdas.len(), values });
-            s.resolving.push(f.name.clone());
-            let body = self.body(l, s);
-            s.resolving.pop();
-            s.lets.pop();
-            return body.map(Some);
-        };
-        // It sees what its own query's WITH has, and no tables.
-        let mut inner = Scope::new(outer);
-        inner.lets.push(Let { at: 0, values });
-        inner.resolving = s.resolving.clone();
-        inner.resolving.push(f.name.clone());
-        let body = self.body(l, &mut inner)?;
-        if !inner.aggs.is_empty() || !inner.windows.is_empty() || !inner.pending.is_empty() {
-            let text = format!("an aggregate function or arrayJoin in {}, a lambda of a query around this one", f.name);
-            return Err(Error::unsupported(text));
-        }
-        Ok(Some(body))
+        s.lets.push(Let { at: s.lambdas.len(), values });
+        s.resolving.push(f.name.clone());
+        let body = self.body(l, s);
+        s.resolving.pop();
+        s.lets.pop();
+        body.map(Some)
     }
 }

@@ -28,14 +28,7 @@ impl Binder<'_> {
                 call_named("if", vec![there, value, null], context).map(Some)
             }
             "least" | "greatest" if on("least_greatest_legacy_null_behavior", false)? => self.null_of_any(f, args),
-            "formatdatetime"
-            | "date_format"
-            | "parsedatetime"
-            | "str_to_date"
-            | "parsedatetimeornull"
-            | "parsedatetimeorzero"
-                if !on("formatdatetime_parsedatetime_m_is_month_name", true)? =>
-            {
+            name if has_letters(name) && !on("formatdatetime_parsedatetime_m_is_month_name", true)? => {
                 if let Some(format) = args.get_mut(1)
                     && let Some(Value::Bytes(text)) = format.as_literal()
                 {
@@ -116,6 +109,15 @@ impl Binder<'_> {
         let value = call_named(&f.name, args.to_vec(), context)?;
         call_named("if", vec![any?, null, value], context).map(Some)
     }
+}
+
+/// Whether the function of this name, in small letters, takes a format with MySQL's letters.
+fn has_letters(name: &str) -> bool {
+    let parses = ["", "64"].iter().any(|bits| {
+        let rest = name.strip_prefix("parsedatetime").and_then(|rest| rest.strip_prefix(bits));
+        matches!(rest, Some("" | "ornull" | "orzero"))
+    });
+    parses || matches!(name, "formatdatetime" | "date_format" | "str_to_date" | "fromunixtimestamp" | "from_unixtime")
 }
 
 /// Functions, in small letters, whose results have a wider range by `enable_extended_results_for_datetime_functions`.

@@ -1,11 +1,12 @@
 //! Types of literals, as ClickHouse gives them: the smallest integer that holds the number, Float64, String, arrays and
 //! tuples of these.
 
+use super::Scope;
 use crate::expr::Expr;
-use crate::sql::ast::Literal;
+use crate::sql::ast::{self, Literal};
 use crate::typing::common_type;
 use olly_types::value::{array_of, value_at};
-use olly_types::{Result, Type, Value};
+use olly_types::{Code, Result, Type, Value};
 
 /// Value and type of a literal.
 pub fn literal(l: &Literal) -> Result<Expr> {
@@ -47,10 +48,8 @@ fn typed(l: &Literal) -> Result<(Value, Type)> {
         Literal::String(s) => (Value::bytes(s), Type::String),
         Literal::Array(items) => {
             let parts: Vec<(Value, Type)> = items.iter().map(typed).collect::<Result<_>>()?;
-            let types: Vec<Type> = parts.iter().map(|(_, t)| t.clone()).collect();
-            let item = common_type(&types)?;
-            let values = parts.into_iter().map(|(v, t)| convert(v, &t, &item)).collect::<Result<_>>()?;
-            (Value::Array(values), Type::array(item))
+            let (values, item) = in_one_type(parts)?;
+            (Value::Array(values.into()), Type::array(item))
         }
         Literal::Tuple(items) => {
             let parts: Vec<(Value, Type)> = items.iter().map(typed).collect::<Result<_>>()?;
@@ -58,17 +57,62 @@ fn typed(l: &Literal) -> Result<(Value, Type)> {
             (Value::Tuple(values.into()), Type::tuple(types))
         }
         Literal::Map(pairs) => {
-            let keys: Vec<(Value, Type)> = pairs.iter().map(|(k, _)| typed(k)).collect::<Result<_>>()?;
-            let values: Vec<(Value, Type)> = pairs.iter().map(|(_, v)| typed(v)).collect::<Result<_>>()?;
-            let k = common_type(&keys.iter().map(|(_, t)| t.clone()).collect::<Vec<_>>())?;
-            let v = common_type(&values.iter().map(|(_, t)| t.clone()).collect::<Vec<_>>())?;
-            let mut out = Vec::with_capacity(pairs.len());
-            for ((a, ta), (b, tb)) in keys.into_iter().zip(values) {
-                out.push((convert(a, &ta, &k)?, convert(b, &tb, &v)?));
-            }
-            (Value::Map(out.into()), Type::map(k, v))
+            let (keys, k) = in_one_type(pairs.iter().map(|(k, _)| typed(k)).collect::<Result<_>>()?)?;
+            let (values, v) = in_one_type(pairs.iter().map(|(_, v)| typed(v)).collect::<Result<_>>()?)?;
+            (Value::Map(keys.into_iter().zip(values).collect()), Type::map(k, v))
         }
     })
+}
+
+/// Literals in their common type.
+fn in_one_type(mut parts: Vec<(Value, Type)>) -> Result<(Vec<Value>, Type)> {
+    let common = |parts: &[(Value, Type)]| common_type(&parts.iter().map(|(_, ty)| ty.clone()).collect::<Vec<_>>());
+    let ty = common(&parts).or_else(|e| {
+        for part in &mut parts {
+            *part = signed(&part.0, &part.1).unwrap_or_else(|| part.clone());
+        }
+        common(&parts).map_err(|_| e)
+    })?;
+    Ok((parts.into_iter().map(|(value, own)| convert(value, &own, &ty)).collect::<Result<_>>()?, ty))
+}
+
+/// A literal with Int64 in the place of UInt64; None where it has none, or one that this does not hold.
+fn signed(value: &Value, ty: &Type) -> Option<(Value, Type)> {
+    match (value, ty) {
+        (Value::UInt(n), Type::UInt64) => Some((Value::Int(i64::try_from(*n).ok()?), Type::Int64)),
+        (Value::Array(items), Type::Array(item)) => {
+            let (values, types): (Vec<_>, Vec<_>) = items.iter().map(|v| signed(v, item)).collect::<Option<_>>()?;
+            Some((Value::Array(values.into()), Type::array(types.into_iter().next()?)))
+        }
+        _ => None,
+    }
+}
+
+/// What `call` makes of the arguments of `f`. A number that is written out, and too large for UInt32, is an Int64 where it has no
+/// type in common with the others as a UInt64: `if(x, 1700000000000, -1)`.
+pub(super) fn or_signed(
+    f: &ast::FunctionCall,
+    args: Vec<Expr>,
+    s: &Scope<'_>,
+    call: impl Fn(Vec<Expr>) -> Result<Expr>,
+) -> Result<Expr> {
+    let as_signed = |(e, written): (&Expr, &ast::Expr)| {
+        let (value, ty) = signed(e.as_literal()?, &e.ty)?;
+        let written = match &written.kind {
+            ast::ExprKind::Identifier(parts) => {
+                let name = &parts.first()?.value;
+                s.aliases.get(name).copied().or_else(|| s.outer.with.get(name).map(|(e, _)| *e))?
+            }
+            _ => written,
+        };
+        matches!(written.kind, ast::ExprKind::Literal(_)).then(|| Expr::literal(value, ty))
+    };
+    let pairs = || args.iter().zip(&f.args);
+    if args.len() != f.args.len() || pairs().all(|pair| as_signed(pair).is_none()) {
+        return call(args);
+    }
+    let others = pairs().map(|pair| as_signed(pair).unwrap_or_else(|| pair.0.clone())).collect();
+    call(args).or_else(|e| if e.code == Code::NoCommonType { call(others).map_err(|_| e) } else { Err(e) })
 }
 
 /// The value of one type in a type that holds it.

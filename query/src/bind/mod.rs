@@ -29,6 +29,7 @@ mod from;
 mod grouping;
 mod hierarchy;
 mod hints;
+mod identifier;
 mod in_set;
 pub mod information_schema;
 mod intervals;
@@ -42,11 +43,13 @@ mod literal;
 mod moved;
 mod names;
 mod never_constant;
+mod parameter;
 pub mod parameterized;
 mod partners;
 mod position;
 mod random;
 mod recursive;
+mod replace;
 mod sample;
 mod secrets;
 mod select;
@@ -56,6 +59,7 @@ mod star;
 mod subquery;
 pub mod table;
 mod table_function;
+mod text_index;
 mod tuple_or_null;
 mod union;
 mod virtuals;
@@ -71,7 +75,7 @@ use crate::sql::ast;
 use grouping::Grouped;
 use olly_types::{Code, ColumnId, Error, Result, Type};
 use std::cell::{Cell, RefCell};
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::rc::Rc;
 use std::sync::Arc;
 use work::Work;
@@ -260,6 +264,7 @@ impl<'a> Binder<'a> {
 #[derive(Default)]
 pub struct Outer<'q> {
     ctes: HashMap<String, Cte<'q>>,
+    /// Expressions of WITH, each with what was before it and may have the same name. They mean what they say where they are used.
     with: HashMap<String, (&'q ast::Expr, Rc<Outer<'q>>)>,
     /// Of a query of WITH: those that are named behind it.
     later: Vec<&'q ast::WithItem>,
@@ -333,6 +338,12 @@ pub(crate) struct Scope<'q> {
     /// Tables whose columns are NULL where a join has no row for them, and the first such join's list.
     pub nulls: HashMap<usize, crate::plan::Nulls>,
     pub aliases: HashMap<String, &'q ast::Expr>,
+    /// What `* REPLACE` puts in the place of columns, where their names mean that (see `replace.rs`).
+    pub replaced: HashMap<&'q str, &'q ast::Expr>,
+    /// Some name may be that of a virtual column.
+    pub names_virtual: bool,
+    /// Of GROUP BY ALL: [`Expr::key`] of the calls that are written outside of aggregates.
+    pub written: Option<HashSet<String>>,
     /// A name is a column's before it is an alias (`prefer_column_name_to_alias`).
     pub columns_first: bool,
     /// Aliases that stand for two expressions, one of them in a lambda: nobody may use them.
@@ -382,10 +393,9 @@ pub(crate) struct Scope<'q> {
 
 impl<'q> Scope<'q> {
     /// For the constants of LIMIT and WITH FILL: the query's names, but for those of its tables.
-    pub fn without_tables(&self) -> Scope<'q> {
-        let known = self.cache.iter().filter(|(_, value)| value.as_literal().is_some());
-        let cache = known.map(|(name, value)| (name.clone(), value.clone())).collect();
-        Scope { aliases: self.aliases.clone(), cache, ..Scope::new(Rc::clone(&self.outer)) }
+    pub fn without_tables(mut self) -> Scope<'q> {
+        self.cache.retain(|_, value| value.as_literal().is_some());
+        Scope { aliases: self.aliases, cache: self.cache, ..Scope::new(self.outer) }
     }
 
     pub fn new(outer: Rc<Outer<'q>>) -> Scope<'q> {
@@ -396,6 +406,9 @@ impl<'q> Scope<'q> {
             changed: HashMap::new(),
             nulls: HashMap::new(),
             aliases: HashMap::new(),
+            replaced: HashMap::new(),
+            names_virtual: false,
+            written: None,
             columns_first: false,
             twice: Vec::new(),
             exists: Vec::new(),

@@ -7,7 +7,7 @@
 use super::{Binder, Scope};
 use crate::agg::combinator::resolve;
 use crate::expr::{Expr, ExprKind};
-use crate::func::Function;
+use crate::func::{EvalContext, Function};
 use olly_types::port::Access;
 use olly_types::{Result, Type, Value};
 
@@ -41,12 +41,10 @@ fn found(arg: &Expr) -> Option<Found<'_>> {
     }
 }
 
-fn negative(v: Option<&Value>) -> bool {
-    match v {
-        Some(Value::Float(f)) => *f < 0.0,
-        Some(v) => v.as_i128().is_some_and(|n| n < 0),
-        None => false,
-    }
+fn is_negative(constant: &Expr, context: &EvalContext) -> bool {
+    let zero = Expr::literal(Value::UInt(0), Type::UInt8);
+    let less = super::call_named("less", vec![constant.clone(), zero], context);
+    less.is_ok_and(|less| less.as_literal() == Some(&Value::UInt(1)))
 }
 
 impl Binder<'_> {
@@ -63,6 +61,9 @@ impl Binder<'_> {
         let operation = found.operation.name;
         match operation {
             "plus" | "minus" if name == "sum" => return self.counted(&found, arg, s),
+            _ if !self.settings().bool_or("optimize_arithmetic_operations_in_aggregate_functions", true)? => {
+                return Ok(None);
+            }
             "divide" if found.first => return Ok(None),
             "plus" | "minus" | "multiply" | "divide" => {}
             _ => return Ok(None),
@@ -70,7 +71,7 @@ impl Binder<'_> {
         let turned = match operation {
             "minus" => found.first,
             "plus" => false,
-            _ => negative(found.constant.as_literal()),
+            _ => is_negative(found.constant, &self.env.context),
         };
         let of_inner = match name {
             "min" if turned => "max",

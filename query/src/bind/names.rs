@@ -1,6 +1,7 @@
 //! Names of result columns: as written, but for tables' names that say nothing, and numbered subqueries.
 
 use super::column::place;
+use super::parameter::parse_parameter;
 use super::secrets::Secrets;
 use super::{Outer, Scope};
 use crate::sql::ast::{self, Literal};
@@ -29,6 +30,11 @@ impl Names<'_, '_> {
 impl crate::sql::Namer for Names<'_, '_> {
     fn identifier(&mut self, parts: &[ast::Ident]) -> String {
         let names: Vec<&str> = parts.iter().map(|p| p.value.as_str()).collect();
+        if let [name] = names.as_slice()
+            && let Some(e) = self.scope.replacement(name)
+        {
+            return crate::sql::column_name(e);
+        }
         if self.scope.items.iter().any(|i| self.hides(i, &names)) {
             return names.join(".");
         }
@@ -110,7 +116,7 @@ impl crate::sql::Namer for Names<'_, '_> {
     }
     fn parameter(&mut self, p: &ast::Parameter) -> String {
         let text = self.parameters.get(&p.name).map(String::as_str).unwrap_or_default();
-        let literal = |ty: &Type| literal_of(&super::expr::parse_parameter(text, ty, &p.name)?, ty);
+        let literal = |ty: &Type| literal_of(&parse_parameter(text, ty, &p.name)?, ty);
         let value = match Type::parse(&p.data_type.text) {
             Ok(Type::Bool) => Ok(Literal::String(text_of(text).into())),
             Ok(ty) => literal(&ty),
@@ -128,7 +134,7 @@ impl crate::sql::Namer for Names<'_, '_> {
 
 /// A Bool's text as it is printed.
 fn text_of(text: &str) -> &'static str {
-    let bool = super::expr::parse_parameter(text, &Type::Bool, "");
+    let bool = parse_parameter(text, &Type::Bool, "");
     if bool.is_ok_and(|v| v.as_i128() == Some(1)) { "true" } else { "false" }
 }
 

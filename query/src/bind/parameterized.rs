@@ -89,7 +89,12 @@ fn text_of(value: &Value, ty: &Type) -> Result<String> {
         Type::Array(_) | Type::Tuple(_) | Type::Map(..) => out.extend_from_slice(plain),
         _ => write_escaped(plain, &mut out),
     }
-    Ok(String::from_utf8_lossy(&out).into_owned())
+    let mut text = String::with_capacity(out.len());
+    for chunk in out.utf8_chunks() {
+        text.push_str(chunk.valid());
+        text.extend(chunk.invalid().iter().map(|byte| format!("\\x{byte:02X}")));
+    }
+    Ok(text)
 }
 
 #[cfg(test)]

@@ -5,9 +5,9 @@ use olly_types::{Code, Error, Result};
 
 /// The number that an expression is, if it is no more than that.
 pub(super) fn position(e: &ast::Expr) -> Option<i64> {
-    match (&e.kind, &e.alias) {
-        (ast::ExprKind::Literal(ast::Literal::UInt(n)), None) => Some(i64::try_from(*n).unwrap_or(i64::MAX)),
-        (ast::ExprKind::Literal(ast::Literal::Int(n)), None) => Some(*n),
+    match &e.kind {
+        ast::ExprKind::Literal(ast::Literal::UInt(n)) => Some(i64::try_from(*n).unwrap_or(i64::MAX)),
+        ast::ExprKind::Literal(ast::Literal::Int(n)) => Some(*n),
         _ => None,
     }
 }

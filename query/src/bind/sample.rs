@@ -5,7 +5,7 @@ use super::{Binder, Scope, Source, Target, call_named};
 use crate::expr::Expr;
 use crate::plan::Plan;
 use crate::sql::ast;
-use olly_types::schema::TableSchema;
+use olly_types::schema::{Engine, TableSchema};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -74,6 +74,9 @@ impl Binder<'_> {
         let (database, name) = source.name.clone().unwrap_or_default();
         let mut table = self.env.shared.catalog.table(&database, &name);
         while let Some(view) = table.as_ref().and_then(|t| t.view.as_ref()) {
+            if table.as_ref().is_some_and(|t| t.engine == Engine::Merge) {
+                return Err(Error::unsupported("SAMPLE of a table of engine Merge"));
+            }
             let Some(target) = &view.target else { return Ok(None) };
             table = self.env.shared.catalog.table(&target.database, &target.name);
         }

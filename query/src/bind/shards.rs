@@ -300,7 +300,6 @@ impl Binder<'_> {
                 name: ast::Ident::new(table.to_string()),
             };
             let (plan, source) = self.named_table(&name, None)?;
-            let (plan, source) = self.filtered(plan, source)?;
             let part = self.part(plan, source, |c| c.asterisk || is_of_table(&c.name) || !is_virtual(&c.name))?;
             parts.push(match of {
                 Some(merge) => self.as_declared(part, merge)?,

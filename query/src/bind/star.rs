@@ -14,8 +14,20 @@ pub(crate) struct Item {
 impl<'a> Binder<'a> {
     /// Whether an expression stands for several columns; if so, they are appended.
     pub(crate) fn expand<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>, out: &mut Vec<Item>) -> Result<bool> {
+        self.expand_with(e, None, s, out)
+    }
+
+    /// The same with other transformers than its own, where there are some.
+    pub(super) fn expand_with<'q>(
+        &self,
+        e: &ast::Expr,
+        transformers: Option<&[ast::Transformer]>,
+        s: &mut Scope<'q>,
+        out: &mut Vec<Item>,
+    ) -> Result<bool> {
         match &e.kind {
             ast::ExprKind::Asterisk(star) => {
+                let transformers = transformers.unwrap_or(&star.transformers);
                 if s.sources.is_empty() {
                     return Err(Error::new(
                         Code::UnknownIdentifier,
@@ -26,11 +38,11 @@ impl<'a> Binder<'a> {
                     Ok(places) => places,
                     Err(e) => {
                         let elements = self.elements(&star.qualifier, s)?.ok_or(e)?;
-                        self.transformed(elements, &star.transformers, s, out)?;
+                        self.transformed(elements, transformers, s, out)?;
                         return Ok(true);
                     }
                 };
-                self.matched(places, !star.qualifier.is_empty(), &star.transformers, s, out)?;
+                self.matched(places, !star.qualifier.is_empty(), transformers, s, out)?;
                 Ok(true)
             }
             ast::ExprKind::Columns(m) => {
@@ -44,7 +56,14 @@ impl<'a> Binder<'a> {
                         let mut picked = Vec::new();
                         for e in list {
                             let name = crate::sql::column_name(e);
-                            let found = places.iter().find(|(_, _, n)| *n == name || name.ends_with(&format!(".{n}")));
+                            let meant = match &e.kind {
+                                ast::ExprKind::Identifier(parts) if parts.len() > 1 => {
+                                    let names: Vec<&str> = parts.iter().map(|p| p.value.as_str()).collect();
+                                    super::column::place(&names, &s.sources, false)?
+                                }
+                                _ => None,
+                            };
+                            let found = places.iter().find(|(t, c, n)| meant.map_or(*n == name, |at| at == (*t, *c)));
                             picked.push(found.cloned().ok_or_else(|| {
                                 Error::new(Code::UnknownIdentifier, format!("Unknown column {name} in COLUMNS"))
                             })?);
@@ -52,7 +71,7 @@ impl<'a> Binder<'a> {
                         places = picked;
                     }
                 }
-                self.matched(places, !m.qualifier.is_empty(), &m.transformers, s, out)?;
+                self.matched(places, !m.qualifier.is_empty(), transformers.unwrap_or(&m.transformers), s, out)?;
                 Ok(true)
             }
             ast::ExprKind::Function(f) if f.name == "untuple" && f.args.len() == 1 && f.parameters.is_none() => {
@@ -144,7 +163,8 @@ impl<'a> Binder<'a> {
                 [] => true,
                 [name] => {
                     source.alias.as_deref() == Some(name)
-                        || source.alias.is_none() && source.name.as_ref().is_some_and(|(_, n)| **n == **name)
+                        || (source.alias.is_none() || s.sources.len() == 1)
+                            && source.name.as_ref().is_some_and(|(_, n)| **n == **name)
                 }
                 [db, name] => source.name.as_ref().is_some_and(|(d, n)| **d == **db && **n == **name),
                 _ => false,
@@ -232,10 +252,12 @@ impl<'a> Binder<'a> {
                     }
                     ast::Transformer::Replace { items, .. } if column => {
                         if let Some((e, _)) = items.iter().find(|(_, n)| n.value == name) {
-                            item.expr = self.expr(e, s)?;
+                            item.expr = s.unreplaced(|s| self.expr(e, s))?;
                             let (parameters, secrets) = (&self.parameters(), &super::secrets::Secrets::default());
-                            let mut names = super::names::Names { scope: s, parameters, subqueries: 0, secrets };
-                            written = Some(crate::sql::column_name_with(e, &mut names));
+                            written = Some(s.unreplaced(|scope| {
+                                let mut names = super::names::Names { scope, parameters, subqueries: 0, secrets };
+                                crate::sql::column_name_with(e, &mut names)
+                            }));
                             renamed = matches!(e.kind, ast::ExprKind::Identifier(_));
                             column = false;
                         }

@@ -2,6 +2,7 @@
 
 use super::{Binder, Scope};
 use crate::expr::Expr;
+use crate::plan::{Bound, Col, Plan};
 use crate::sql::ast;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
@@ -11,7 +12,7 @@ impl Binder<'_> {
     ///
     /// # Errors
     /// 48 where it names a column of the query around it.
-    pub(super) fn subquery<'q>(&self, q: &ast::Query, s: &mut Scope<'q>) -> Result<crate::plan::Bound> {
+    pub(super) fn subquery<'q>(&self, q: &ast::Query, s: &mut Scope<'q>) -> Result<Bound> {
         let bound = self.query(q, &subquery_outer(s));
         match &bound {
             Err(e) if e.code == Code::UnknownIdentifier => {
@@ -69,7 +70,13 @@ impl Binder<'_> {
             (_, Some(v), Some(t)) => {
                 values.push(v);
                 types.push(t);
-                let elements = columns.iter().map(|c| Some(c.name.as_str().into())).zip(types).collect();
+                let mut seen = std::collections::HashSet::new();
+                let name = |(i, c): (usize, &crate::plan::Output)| {
+                    let name = if seen.contains(&c.name) { format!("{}_{i}", c.name) } else { c.name.clone() };
+                    seen.insert(name.clone());
+                    Some(name.into())
+                };
+                let elements = columns.iter().enumerate().map(name).zip(types).collect();
                 Ok(Expr::literal(Value::Tuple(values.into()), Type::Tuple(elements)))
             }
             _ => Err(Error::new(Code::LogicalError, "scalar subquery without columns")),
@@ -81,7 +88,12 @@ impl Binder<'_> {
         if !subquery.around.is_empty() {
             return self.exists_attached(subquery, s);
         }
-        let found = self.run(subquery.bound, 1)?.rows > 0;
+        // What its list would give is not computed.
+        let one = Col { id: self.fresh(), ty: Type::UInt8 };
+        let columns = super::changed::outputs([&one].into_iter());
+        let exprs = vec![(one, Expr::literal(Value::UInt(1), Type::UInt8))];
+        let plan = Plan::Project { input: subquery.bound.plan.into(), exprs };
+        let found = self.run(Bound { plan, columns, totals: None }, 1)?.rows > 0;
         s.exists.push((q, found));
         Ok(Expr::literal(Value::UInt(u64::from(found)), Type::UInt8))
     }

@@ -71,7 +71,7 @@ impl Binder<'_> {
         let name = self.aggregate_called(f)?;
         let parameters = self.aggregate_parameters(f, s)?;
         s.in_window = true;
-        let parts = self.aggregate_arguments(f, &name, s).and_then(|args| Ok((args, self.over(f, s)?)));
+        let parts = self.aggregate_arguments(f, s).and_then(|args| Ok((args, self.over(f, s)?)));
         s.in_window = false;
         let (mut args, window) = parts?;
         let keys = window.partition.iter().chain(window.order.iter().map(|k| &k.expr));
@@ -130,7 +130,7 @@ impl Binder<'_> {
 
     /// Looks at all definitions of WINDOW, used or not.
     pub(super) fn check_windows<'q>(&self, s: &mut Scope<'q>) -> Result<()> {
-        let definitions = s.definitions;
+        let (definitions, arrays) = (s.definitions, s.pending.len());
         for (i, (name, spec)) in definitions.iter().enumerate() {
             if definitions.iter().take(i).any(|(other, _)| other.value == name.value) {
                 return Err(bad(format!("Window '{}' is already defined", name.value)));
@@ -140,6 +140,8 @@ impl Binder<'_> {
             s.in_window = false;
             bound?;
         }
+        // An arrayJoin in one that is not used repeats no rows.
+        s.pending.truncate(arrays);
         Ok(())
     }
 
@@ -250,10 +252,10 @@ impl Binder<'_> {
 /// A constant number of rows, groups or units of the key.
 fn offset(e: &Expr, end: bool, unit: Unit) -> Result<u32> {
     let which = if end { "end" } else { "begin" };
-    let Some(value) = e.as_literal().filter(|_| e.ty.is_number()) else {
+    let Some(value) = e.as_literal().filter(|_| e.ty.base().is_number()) else {
         return Err(bad(format!("Window frame {which} OFFSET expression must be constant with numeric type")));
     };
-    let whole = value.as_i128().filter(|_| e.ty.is_integer()).and_then(|n| i32::try_from(n).ok());
+    let whole = value.as_i128().filter(|_| e.ty.base().is_integer()).and_then(|n| i32::try_from(n).ok());
     whole.filter(|n| (0..i32::MAX).contains(n)).map(i32::unsigned_abs).ok_or_else(|| {
         bad(format!(
             "Frame {which} offset for '{}' frame must be a nonnegative 32-bit integer",

@@ -1,7 +1,7 @@
 //! Commands of ALTER TABLE on columns.
 
 use super::codecs::codec_text;
-use super::columns::{declared, default_of, refuse, settle, suspicious, text_of};
+use super::columns::{added, default_of, refuse, settle, suspicious, text_of};
 use super::create::since_mark;
 use crate::agg::combinator::state::checked;
 use crate::engine::execute::with_binder;
@@ -32,7 +32,7 @@ fn not_found(t: &TableSchema, name: &str, to: &str) -> Error {
 }
 
 /// Whether an expression reads the column.
-pub(super) fn reads(text: &str, column: &str) -> bool {
+pub fn reads(text: &str, column: &str) -> bool {
     let read = expression_of(text).map(|e| columns_read(&e)).unwrap_or_default();
     read.iter().any(|c| c == column || c.strip_prefix(column).is_some_and(|rest| rest.starts_with('.')))
 }
@@ -41,7 +41,11 @@ pub(super) fn reads(text: &str, column: &str) -> bool {
 pub(crate) fn in_key(t: &TableSchema, column: &ColumnDef) -> bool {
     let mut keys = t.sort_key.iter().chain(&t.partition_key).chain(&t.routing).filter_map(|id| t.column(*id));
     let hidden = |k: &ColumnDef| k.hidden && k.default.as_deref().is_some_and(|text| reads(text, &column.name));
-    keys.any(|k| k.id == column.id || hidden(k)) || reads(&t.sampling_key_text, &column.name)
+    // MODIFY ORDER BY adds to the key that is shown alone.
+    let shown = format!("tuple({})", t.sort_key_text);
+    keys.any(|k| k.id == column.id || hidden(k))
+        || reads(&shown, &column.name)
+        || reads(&t.sampling_key_text, &column.name)
 }
 
 /// Whether a column tells where a row is, or which of several stays: no UPDATE may change it.
@@ -122,7 +126,7 @@ impl<'a> Columns<'a> {
             return Err(Error::new(Code::BadArguments, text));
         }
         let mut next = t.next_column();
-        let mut made = declared(self.env, column, &mut next)?;
+        let mut made = added(self.env, column, &mut next, false)?;
         t.given_ids = next;
         let ephemeral = |c: &ColumnDef| {
             let inputs = t.columns.iter().filter(|e| e.default_kind == DefaultKind::Ephemeral);

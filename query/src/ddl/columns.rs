@@ -26,12 +26,17 @@ pub(super) fn text_of(bytes: &Option<Vec<u8>>) -> String {
 /// A column; one of type Nested is an array for each of its elements. Where only the default tells the type, it is Nothing until
 /// [`settle`]. Ids are given from `next` on.
 pub(super) fn declared(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32) -> Result<Vec<ColumnDef>> {
+    added(env, c, next, env.settings.bool_or("data_type_default_nullable", false)?)
+}
+
+/// The same for ALTER, which that setting is not about. `nullable`: the column is so unless it says NOT NULL.
+pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable: bool) -> Result<Vec<ColumnDef>> {
     let flatten = env.settings.bool_or("flatten_nested", true)?;
     let ignored = env.settings.bool_or("compatibility_ignore_collation_in_create_table", true)?;
     refuse(c.collate.is_some() && !ignored, "COLLATE of a column")?;
     if c.default.as_ref().is_some_and(|d| d.kind == ast::DefaultKind::AutoIncrement) {
         if env.settings.bool_or("compatibility_ignore_auto_increment_in_create_table", false)? {
-            return declared(env, &ast::ColumnDef { default: None, ..c.clone() }, next);
+            return added(env, &ast::ColumnDef { default: None, ..c.clone() }, next, nullable);
         }
         let text = "AUTO_INCREMENT is not supported. To ignore the keyword in column declaration, set `compatibility_ignore_auto_increment_in_create_table` to true";
         return Err(Error::new(Code::SyntaxError, text));
@@ -51,7 +56,7 @@ pub(super) fn declared(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32) -> Re
         let text = "Can't use [NOT] NULL modifier with Nullable type.";
         return Err(Error::new(Code::IllegalSyntaxForDataType, text));
     }
-    let default_nullable = c.nullable.is_none() && env.settings.bool_or("data_type_default_nullable", false)?;
+    let default_nullable = c.nullable.is_none() && nullable;
     if (c.nullable == Some(true) || default_nullable && ty.as_ref().is_some_and(|t| !t.is_nullable()))
         && let Some(t) = ty.take()
     {

@@ -157,7 +157,7 @@ fn source(env: &Arc<QueryEnv>, d: &ast::CreateDictionary, database: &str) -> Res
     if layout.name.contains("RANGE") != d.range.is_some() {
         return Err(wrong("RANGE and a layout with ranges belong together"));
     }
-    if !layout.name.starts_with("COMPLEX_KEY") && d.primary_key.len() > 1 {
+    if !layout_of(d).starts_with("COMPLEX_KEY") && d.primary_key.len() > 1 {
         let text = format!("Primary key for simple dictionary must contain exactly one element ({})", layout.name);
         return Err(wrong(text));
     }
@@ -256,6 +256,18 @@ pub(super) fn text(t: &TableSchema, multiline: bool) -> String {
     let Ok(mut d) = as_written(t) else { return String::new() };
     d.name = ast::TableName { database: Some(ast::Ident::new(&*t.database)), name: ast::Ident::new(&*t.name) };
     format_statement(&statement(d), multiline)
+}
+
+/// The layout that a dictionary has: keys that are not one integer get the complex form of what is written, if that has one.
+pub fn layout_of(d: &ast::CreateDictionary) -> &'static str {
+    let written = d.layout.as_ref().map_or("", |layout| layout.name.as_str());
+    let is_integer = |key: &ast::Ident| {
+        let mut attributes = d.attributes.iter().filter(|a| a.name.value == key.value);
+        attributes.any(|a| Type::parse(&a.data_type.text).is_ok_and(|ty| ty.is_integer()))
+    };
+    let is_simple = matches!(d.primary_key.as_slice(), [only] if is_integer(only));
+    let complex = LAYOUTS.iter().find(|name| !is_simple && name.strip_prefix("COMPLEX_KEY_") == Some(written));
+    complex.or_else(|| LAYOUTS.iter().find(|name| **name == written)).copied().unwrap_or_default()
 }
 
 /// How long the rows stay as they were loaded.

@@ -64,7 +64,13 @@ struct Inliner<'a> {
 
 impl Inliner<'_> {
     fn call(&mut self, e: &mut ast::Expr, depth: usize) {
-        let ast::ExprKind::Function(f) = &e.kind else { return };
+        let ast::ExprKind::Function(f) = &mut e.kind else { return };
+        // `COUNT` is kept as `count`, and names a view's column so.
+        let scalar = registry::find(&f.name).map(|known| known.name);
+        let known = scalar.or_else(|| crate::agg::registry::find(&f.name).map(|known| known.name));
+        if let Some(name) = known.filter(|name| name.eq_ignore_ascii_case(&f.name)) {
+            name.clone_into(&mut f.name);
+        }
         let Some(text) = self.env.shared.catalog.function(&f.name).filter(|_| self.failed.is_ok()) else { return };
         let body = expression_of(&text).and_then(|lambda| match &lambda.kind {
             _ if depth == DEPTH => Err(Error::new(Code::UnsupportedMethod, format!("Recursive lambda {}", f.name))),

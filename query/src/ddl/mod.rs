@@ -48,6 +48,7 @@ use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
 use std::sync::Arc;
 
+pub use alter_column::reads;
 pub(crate) use alter_column::{identifies_rows, in_key};
 pub use engine::REFUSED as REFUSED_ENGINES;
 pub use fold_merges::{StoppedMerges, fold_merges};

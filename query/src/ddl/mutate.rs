@@ -5,6 +5,7 @@
 
 use super::alter_column::{identifies_rows, in_key, to_clear};
 use super::changes::Changes;
+use super::columns::refuse;
 use super::which::{partition_of, which};
 use super::{engine, ttl};
 use crate::bind::Binder;
@@ -136,10 +137,14 @@ impl<'a> Step<'a> {
         Ok(Step { meant: meant(env, table, partition)?, action })
     }
 
-    /// Fails where its expressions have no meaning.
+    /// Of a later command: fails where its expressions have no meaning, or would see what the earlier ones have done to other rows.
     fn check(&self, env: &Arc<QueryEnv>, table: &Arc<TableSchema>) -> Result<()> {
         let Action::Change(filter, values) = &self.action else { return Ok(()) };
-        with_binder(env, |b| b.changed(table, &self.meant.values, filter, values)).map(drop)
+        with_binder(env, |b| {
+            b.changed(table, &self.meant.values, filter, values)?;
+            let reads = b.scans.borrow().iter().filter(|scan| scan.borrow().snapshot.schema().id == table.id).count();
+            refuse(reads > 1, "a subquery over the table itself in a later command of one ALTER")
+        })
     }
 
     fn run(&self, env: &Arc<QueryEnv>, table: &Arc<TableSchema>) -> Result<()> {
@@ -154,6 +159,12 @@ impl<'a> Step<'a> {
     }
 }
 
+/// 344 where a setting forbids the statement.
+fn enabled(env: &QueryEnv, setting: &str) -> Result<()> {
+    let text = || format!("This statement is disabled. Set `{setting}` setting to enable it");
+    if env.settings.bool_or(setting, true)? { Ok(()) } else { Err(Error::new(Code::SupportIsDisabled, text())) }
+}
+
 /// `DELETE FROM`
 pub fn delete(env: &Arc<QueryEnv>, d: &ast::Delete) -> Result<Outcome> {
     let table = find_table(env, d.name.database.as_ref().map(|d| d.value.as_str()), &d.name.name.value)?;
@@ -161,6 +172,7 @@ pub fn delete(env: &Arc<QueryEnv>, d: &ast::Delete) -> Result<Outcome> {
         let text = format!("DELETE query is not supported for table {}.", table.table_ref());
         return Err(Error::new(Code::BadArguments, text));
     }
+    enabled(env, "enable_lightweight_delete")?;
     let mode = table.setting("lightweight_mutation_projection_mode").unwrap_or("throw");
     if mode.eq_ignore_ascii_case("throw") && !table.projections.is_empty() {
         let text = format!(
@@ -177,6 +189,7 @@ pub fn delete(env: &Arc<QueryEnv>, d: &ast::Delete) -> Result<Outcome> {
 /// `UPDATE t SET`: ClickHouse's tables take it that number their rows.
 pub fn update(env: &Arc<QueryEnv>, u: &ast::Update) -> Result<Outcome> {
     let table = find_table(env, u.name.database.as_ref().map(|d| d.value.as_str()), &u.name.name.value)?;
+    enabled(env, "enable_lightweight_update")?;
     for setting in ["enable_block_number_column", "enable_block_offset_column"] {
         if !engine::is_on(&table.settings, setting) {
             let text = format!(

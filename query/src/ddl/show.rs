@@ -103,33 +103,30 @@ fn named_table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Arc<TableSc
 }
 
 pub(super) fn like(f: &LikeFilter, name: &str) -> bool {
-    let (pattern, name) = if f.case_insensitive {
-        (f.pattern.to_ascii_lowercase(), name.to_ascii_lowercase())
-    } else {
-        (f.pattern.clone(), name.to_string())
+    let chars = |text: &str| -> Vec<char> {
+        if f.case_insensitive { text.to_lowercase().chars().collect() } else { text.chars().collect() }
     };
-    matches(&pattern, name.as_bytes()) != f.not
+    matches(&chars(&String::from_utf8_lossy(&f.pattern)), &chars(name)) != f.not
 }
 
-/// LIKE over bytes.
-fn matches(pattern: &[u8], text: &[u8]) -> bool {
+fn matches(pattern: &[char], text: &[char]) -> bool {
     let (mut p, mut t) = (0, 0);
     let mut star: Option<(usize, usize)> = None;
     while t < text.len() {
         match pattern.get(p) {
-            Some(b'%') => {
+            Some('%') => {
                 star = Some((p + 1, t));
                 p += 1;
             }
-            Some(b'_') => {
+            Some('_') => {
                 p += 1;
                 t += 1;
             }
-            Some(b'\\') if pattern.get(p + 1) == text.get(t) => {
+            Some('\\') if pattern.get(p + 1) == text.get(t) => {
                 p += 2;
                 t += 1;
             }
-            Some(c) if Some(c) == text.get(t) && *c != b'\\' => {
+            Some(c) if Some(c) == text.get(t) && *c != '\\' => {
                 p += 1;
                 t += 1;
             }
@@ -143,7 +140,7 @@ fn matches(pattern: &[u8], text: &[u8]) -> bool {
             },
         }
     }
-    pattern.get(p..).unwrap_or_default().iter().all(|c| *c == b'%')
+    pattern.get(p..).unwrap_or_default().iter().all(|c| *c == '%')
 }
 
 fn filtered(names: Vec<String>, f: &ShowFilter, column: &str) -> Result<Outcome> {

@@ -18,7 +18,7 @@ mod texts;
 pub use api::*;
 pub(crate) use explain::explain_text;
 pub use mutations::{Mutation, Mutations};
-pub use parts::{Came, Copied, ShownPart, ShownParts, partition_id, partition_id_of};
+pub use parts::{Came, Copied, ShownPart, ShownParts, partition_id, partition_id_of, time_column};
 pub use process::{Phase, ProcessInfo, ProcessList, QueryCounters, QueryGuard};
 pub use session::Session;
 pub use settings::Settings;

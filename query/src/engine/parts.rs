@@ -6,7 +6,7 @@
 
 use crate::func::hash_algorithms::sip;
 use olly_types::partition::{self, Partitions};
-use olly_types::schema::TableSchema;
+use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::ty::Wide;
 use olly_types::{Result, TableId, TenantId, Type, Value};
 use parking_lot::Mutex;
@@ -19,7 +19,7 @@ const MOST_PARTS: usize = 1000;
 const MOST_TABLES: usize = 10_000;
 
 /// Rows of an INSERT in one partition.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Came {
     /// As `system.parts.partition` has it.
     pub partition: Arc<str>,
@@ -27,14 +27,38 @@ pub struct Came {
     pub rows: u64,
     /// The least number of arrival among them, in a table that folds rows ([`olly_types::schema::FoldDef::arrival`]).
     pub arrival: Option<u64>,
+    /// The least and the greatest value of [`time_column`], in seconds since 1970.
+    pub times: Option<(i64, i64)>,
+    /// When the last of them came, in seconds since 1970.
+    pub at: i64,
 }
 
 impl Came {
     /// Counts more rows of the partition among these.
-    pub fn add(&mut self, rows: u64, arrival: Option<u64>) {
-        self.rows += rows;
-        self.arrival = self.arrival.min(arrival);
+    pub fn add(&mut self, more: &Came) {
+        self.rows += more.rows;
+        self.arrival = self.arrival.min(more.arrival);
+        self.times = self.times.zip(more.times).map(|(a, b)| (a.0.min(b.0), a.1.max(b.1)));
+        self.at = self.at.max(more.at);
     }
+}
+
+/// The column whose range ClickHouse tells of each part: the one Date that the partition key reads, or else the one time.
+pub fn time_column(table: &TableSchema) -> Option<&ColumnDef> {
+    let is_read = |c: &&ColumnDef| {
+        let mut keys = table.partition_key.iter().filter_map(|id| table.column(*id));
+        keys.any(|key| {
+            key.id == c.id || key.hidden && key.default.as_ref().is_some_and(|e| crate::ddl::reads(e, &c.name))
+        })
+    };
+    let of_type = |wanted: fn(&Type) -> bool| -> Vec<&ColumnDef> {
+        table.stored_columns().filter(|c| !c.hidden && wanted(&c.ty)).filter(is_read).collect()
+    };
+    let mut found = of_type(|ty| *ty == Type::Date);
+    if found.is_empty() {
+        found = of_type(|ty| matches!(ty, Type::DateTime(_) | Type::DateTime64(..)));
+    }
+    found.pop().filter(|_| found.is_empty())
 }
 
 /// A part.
@@ -162,7 +186,7 @@ impl ShownParts {
                         own.blocks = (own.blocks.0.min(p.blocks.0), own.blocks.1.max(p.blocks.1));
                         own.level = own.level.max(p.level + 1);
                         own.mutation = own.mutation.max(p.mutation);
-                        own.rows.add(p.rows.rows, p.rows.arrival);
+                        own.rows.add(&p.rows);
                     }
                     None => joined.push(ShownPart { level: p.level + 1, ..p }),
                 }
@@ -366,7 +390,7 @@ mod tests {
     use super::*;
 
     fn came(partition: &str, rows: u64) -> Came {
-        Came { partition: partition.into(), partition_id: partition.into(), rows, arrival: None }
+        Came { partition: partition.into(), partition_id: partition.into(), rows, ..Came::default() }
     }
 
     #[test]

@@ -8,6 +8,7 @@ mod conditions;
 mod demanded;
 mod env;
 mod extremes;
+pub mod fence;
 pub mod fill;
 pub mod fill_row;
 mod first_rows;

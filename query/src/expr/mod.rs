@@ -209,6 +209,16 @@ impl Expr {
         });
         yes
     }
+    /// Whether its value for a row depends on the rows before.
+    pub fn depends_on_order(&self) -> bool {
+        let mut yes = false;
+        self.visit(&mut |e| {
+            if let ExprKind::Call { function, .. } = &e.kind {
+                yes |= !function.deterministic && crate::func::depends_on_order(function.name);
+            }
+        });
+        yes
+    }
     /// Whether this is a call of the function of this name.
     pub fn call(&self, name: &str) -> Option<&[Expr]> {
         match &self.kind {

@@ -48,6 +48,7 @@ pub fn text_options(context: &EvalContext) -> Result<TextOptions> {
 pub fn string_options(ty: &Type, context: &EvalContext) -> Result<TextOptions> {
     match ty.base() {
         Type::Array(_) | Type::Tuple(_) | Type::Map(..) => Ok(TextOptions::clone(&context.formats)),
+        Type::Bool => Ok(TextOptions { bool_words: context.formats.bool_words.clone(), ..text_options(context)? }),
         ty => Ok(TextOptions { zone: crate::time::zone_of(ty, context)?, ..text_options(context)? }),
     }
 }

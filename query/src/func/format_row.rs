@@ -31,6 +31,15 @@ pub const FUNCTIONS: &[Function] = &[
 /// The format whose rows have names: the binder makes one tuple of the arguments, that has them.
 pub const NAMED: &str = "JSONEachRow";
 
+/// Settings of formats that rows are not written by.
+pub const IGNORED: &[&str] = &[
+    "format_csv_delimiter",
+    "format_csv_null_representation",
+    "format_tsv_null_representation",
+    "output_format_csv_crlf_end_of_line",
+    "output_format_tsv_crlf_end_of_line",
+];
+
 /// Formats with rows that are not written here yet, in small letters.
 const KNOWN: &[&[u8]] = &[
     b"customseparated",

@@ -34,6 +34,14 @@ pub const FUNCTIONS: &[Function] = &[
         ..INTERNAL
     },
     Function {
+        name: "__sameSizes",
+        arity: (3, 3),
+        syntax: "__sameSizes(array, other, names)",
+        description: "The first array; an error where the other column of its Nested has another length.",
+        eval: same_sizes,
+        ..INTERNAL
+    },
+    Function {
         name: "__sortAscending",
         syntax: "__sortAscending(x)",
         description: "Integers in the order of floats, NaN last.",
@@ -117,6 +125,17 @@ pub const FUNCTIONS: &[Function] = &[
         ..INTERNAL
     },
 ];
+
+fn same_sizes(call: &Call<'_>) -> Result<ArrayRef> {
+    let (array, other) = (call.array(0)?, call.array(1)?);
+    let lists = array.as_list_opt::<i32>().zip(other.as_list_opt::<i32>());
+    if lists.is_none_or(|(a, b)| a.offsets().lengths().eq(b.offsets().lengths())) {
+        return Ok(array);
+    }
+    let names = String::from_utf8_lossy(Texts::of(call, 2)?.get(0)).into_owned();
+    let text = format!("Elements {names} of a Nested data structure would have different array sizes");
+    Err(Error::new(Code::SizesOfArraysDoNotMatch, text))
+}
 
 fn none(_: &[Arg]) -> Result<Type> {
     Err(Error::new(Code::UnknownFunction, "internal functions cannot be called by queries"))

@@ -189,7 +189,7 @@ pub(crate) use logical::truth;
 use crate::expr::LambdaFn;
 use arrow::array::ArrayRef;
 use olly_types::{Result, Type, UnixNanos, Value};
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 /// Chapter of the documentation, and file under `func/`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -374,7 +374,8 @@ impl EvalContext {
     }
     /// With the server's zone, and functions and formats as they are where no setting was changed.
     pub fn as_of_server(&self) -> Result<EvalContext> {
-        let modes = crate::engine::Settings::default().function_modes()?;
+        static MODES: LazyLock<Result<Modes>> = LazyLock::new(|| crate::engine::Settings::default().function_modes());
+        let modes = MODES.clone()?;
         Ok(EvalContext { time_zone: crate::time::SERVER.name().into(), modes, formats: Arc::default(), ..self.clone() })
     }
 }

@@ -194,7 +194,8 @@ fn first_of(s: &[u8], from: usize, any: &[u8]) -> usize {
 fn protocol(s: &[u8]) -> &[u8] {
     let end = s.iter().position(|b| !(b.is_ascii_alphanumeric() || b"+-.".contains(b))).unwrap_or(s.len());
     let starts = s.first().is_some_and(u8::is_ascii_alphabetic);
-    if starts && s.get(end) == Some(&b':') { s.get(..end).unwrap_or_default() } else { b"" }
+    // ClickHouse wants three bytes behind the colon.
+    if starts && s.get(end) == Some(&b':') && end + 3 < s.len() { s.get(..end).unwrap_or_default() } else { b"" }
 }
 
 const NOT_IN_HOSTS: &[u8] = b" \t<>%{}|\\^~[];=&";
@@ -295,11 +296,15 @@ fn query_or_fragment(s: &[u8]) -> usize {
         _ => first_of(s, 0, b"#"),
     }
 }
+/// The `www.` that the host behind a `//` begins with.
 fn www(s: &[u8]) -> std::ops::Range<usize> {
-    match memchr::memmem::find(s, b"//") {
-        Some(at) if s.get(at + 2..).is_some_and(|t| t.starts_with(b"www.")) => at + 2..at + 6,
-        _ => 0..0,
+    let slashes = first_of(s, 0, b"/");
+    if slashes != 0 && slashes != protocol(s).len() + 1 || s.get(slashes + 1) != Some(&b'/') {
+        return 0..0;
     }
+    let authority = s.get(..first_of(s, slashes + 2, b":/?#")).unwrap_or_default();
+    let host = authority.iter().rposition(|b| *b == b'@').map_or(slashes + 2, |at| at + 1);
+    if s.get(host..).is_some_and(|t| t.starts_with(b"www.") && t.len() > 4) { host..host + 4 } else { 0..0 }
 }
 
 fn decode(s: &[u8], form: bool, out: &mut Vec<u8>) {
@@ -309,6 +314,11 @@ fn decode(s: &[u8], form: bool, out: &mut Vec<u8>) {
         match (b, digit(i + 1), digit(i + 2)) {
             (b'%', Some(high), Some(low)) => {
                 out.push((high << 4 | low) as u8);
+                i += 2;
+            }
+            // What is no escape stays, with the two bytes behind it.
+            (b'%', ..) => {
+                out.extend(s.iter().skip(i).take(3));
                 i += 2;
             }
             (b'+', ..) if form => out.push(b' '),
@@ -333,13 +343,14 @@ fn parameters_start(s: &[u8]) -> Option<usize> {
     let at = first_of(s, 0, b"?#") + 1;
     (at < s.len()).then_some(at)
 }
-/// Each up to `&` or `#`; the last one counts only where it has a `=`.
+/// Each up to `&` or `#`; the last one counts only where it has a `=`. A name begins anew behind a `?`: `#/page?id=5`.
 fn parameters(s: &[u8]) -> impl Iterator<Item = &[u8]> {
     let mut at = parameters_start(s).unwrap_or(s.len());
     std::iter::from_fn(move || {
-        let end = first_of(s, at, b"=&#");
-        if end >= s.len() {
-            return None;
+        let mut end = first_of(s, at, b"=&#?");
+        while *s.get(end)? == b'?' {
+            at = end + 1;
+            end = first_of(s, at, b"=&#?");
         }
         let end = first_of(s, end, b"&#");
         let parameter = s.get(at..end);
@@ -348,18 +359,7 @@ fn parameters(s: &[u8]) -> impl Iterator<Item = &[u8]> {
     })
 }
 fn names(s: &[u8], out: &mut Parts) {
-    let Some(mut at) = parameters_start(s) else { return };
-    loop {
-        let end = first_of(s, at, b"=&#");
-        if end >= s.len() {
-            return;
-        }
-        out.push(s.get(at..end).unwrap_or_default());
-        at = first_of(s, end, b"&#") + 1;
-        if at > s.len() {
-            return;
-        }
-    }
+    parameters(s).for_each(|parameter| out.push(parameter.split(|b| *b == b'=').next().unwrap_or_default()));
 }
 /// Where a parameter's name and its value start and end.
 fn parameter(s: &[u8], name: &[u8]) -> Option<(usize, std::ops::Range<usize>)> {
@@ -370,7 +370,7 @@ fn parameter(s: &[u8], name: &[u8]) -> Option<(usize, std::ops::Range<usize>)> {
             let from = s.len() - value.len();
             return Some((at, from..first_of(s, from, b"&#")));
         }
-        at = first_of(s, at, b"&#") + 1;
+        at = first_of(s, at, b"&#?") + 1;
     }
     None
 }
@@ -410,37 +410,21 @@ fn cut_parameters(call: &Call<'_>) -> Result<ArrayRef> {
 }
 
 fn hierarchy(s: &[u8], of_path: bool, out: &mut Parts) {
-    if s.is_empty() {
+    const BETWEEN: &[u8] = b"/?#";
+    let scheme = s.iter().take_while(|b| b.is_ascii_lowercase() || b.is_ascii_digit()).count();
+    if scheme == 0 || !s.get(scheme..).is_some_and(|rest| rest.starts_with(b"://") && rest.len() > 3) {
+        if !of_path && !s.is_empty() {
+            out.push(s);
+        }
         return;
     }
-    let scheme =
-        s.iter().position(|b| !(b' '..=b'~').contains(b) || b":/?#".contains(b) || *b == b' ').unwrap_or(s.len());
-    let plain = !s.get(scheme..).is_some_and(|t| t.starts_with(b"://"));
-    let mut at;
-    let start;
-    if plain {
-        if of_path {
-            return;
-        }
-        at = s.len();
-        start = 0;
-    } else {
-        let slash = first_of(s, scheme + 3, b"/");
-        start = if of_path { slash } else { 0 };
-        at = (slash + 1).min(s.len());
-    }
+    let path = first_of(s, scheme + 3, BETWEEN);
+    let (start, mut at) = (if of_path { path } else { 0 }, (path + 1).min(s.len()));
     if !of_path {
         out.push(s.get(..at).unwrap_or(s));
     }
-    while at < s.len() {
-        while s.get(at).is_some_and(|b| b"/?#".contains(b)) {
-            at += 1;
-        }
-        if at >= s.len() && !of_path {
-            out.push(s);
-            return;
-        }
-        at = (first_of(s, at, b"/?#") + 1).min(s.len());
+    while let Some(step) = s.iter().skip(at).position(|b| !BETWEEN.contains(b)) {
+        at = (first_of(s, at + step, BETWEEN) + 1).min(s.len());
         out.push(s.get(start..at).unwrap_or_default());
     }
 }

@@ -9,7 +9,7 @@ use crate::func::{Column, EvalContext};
 use crate::sql::{ParseOptions, parse_expression};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use arrow::datatypes::UInt8Type;
-use olly_types::schema::{ConstraintDef, DefaultKind, TableSchema};
+use olly_types::schema::{ColumnDef, ConstraintDef, DefaultKind, TableSchema};
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -41,8 +41,10 @@ fn inputs(arrays: &[Option<ArrayRef>]) -> Vec<Column> {
 
 impl Completer {
     pub fn new(env: &Arc<QueryEnv>, schema: Arc<TableSchema>) -> Result<Completer> {
+        // A hidden column is called as its expression, which may be a name too: `point.x`.
+        let name = |c: &ColumnDef| if c.hidden { String::new() } else { c.name.to_string() };
         let columns: Vec<(String, Type)> =
-            schema.columns.iter().map(|c| (c.name.to_string(), env.context.stored_type(&c.ty))).collect();
+            schema.columns.iter().map(|c| (name(c), env.context.stored_type(&c.ty))).collect();
         let binder = Binder::new(env, None);
         let mut expressions = Vec::with_capacity(columns.len());
         for c in &schema.columns {

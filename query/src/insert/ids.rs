@@ -41,6 +41,8 @@ pub(super) struct BlockId {
     pub partitions: BTreeSet<String>,
     /// Rows of a piece. They follow from what was given: complete rows may have other sizes the next time.
     pub piece_rows: usize,
+    /// That is less than all.
+    is_cut: bool,
     by_rows: bool,
 }
 
@@ -82,18 +84,28 @@ impl Ids {
         *number += 1;
         let pieces = given.stated_bytes().div_ceil(PIECE_BYTES).max(1) as usize;
         let piece_rows = given.block.rows.div_ceil(pieces).clamp(1, PIECE_ROWS);
-        Ok(BlockId { hash: h.finish(), partitions: BTreeSet::new(), piece_rows, by_rows: self.by_rows })
+        Ok(BlockId {
+            hash: h.finish(),
+            partitions: BTreeSet::new(),
+            piece_rows,
+            is_cut: piece_rows < given.block.rows,
+            by_rows: self.by_rows,
+        })
     }
 }
 
 impl BlockId {
     /// The id of the `nth` piece that a data group gets. `rows`: which of the block's rows that gets, since a default such as
     /// `rand()` in the key sends others there each time. `cut`: which of how many parts of the piece it is, where
-    /// defaults have made that too large; cut in another way it is stored again, and no row is taken for another.
+    /// defaults have made that too large. Cut in another way, also where a column has another type and so another size, a block is
+    /// stored again, and no row is taken for another.
     pub fn piece(&self, rows: &[u32], nth: usize, cut: (usize, usize)) -> RequestId {
         let mut h = ContentHasher::default();
         h.field(&self.hash.to_le_bytes());
         h.field(&(nth as u64).to_le_bytes());
+        if self.is_cut {
+            h.field(&(self.piece_rows as u64).to_le_bytes());
+        }
         [cut.0, cut.1].into_iter().filter(|_| cut.1 > 1).for_each(|n| h.field(&(n as u64).to_le_bytes()));
         rows.iter().filter(|_| self.by_rows).for_each(|row| h.update(&row.to_le_bytes()));
         self.partitions.iter().for_each(|name| h.field(name.as_bytes()));

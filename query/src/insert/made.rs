@@ -1,14 +1,15 @@
 //! Which parts a block of rows makes in ClickHouse: one for each partition that it touches ([`crate::engine::ShownParts`]).
 
 use super::partitions::Touched;
-use crate::engine::{Came, partition_id};
+use crate::engine::{Came, partition_id, time_column};
 use crate::exec::QueryEnv;
-use arrow::array::AsArray;
-use arrow::datatypes::UInt64Type;
+use crate::expr::internal;
+use arrow::array::{ArrayRef, AsArray};
+use arrow::datatypes::{DataType, Int64Type, UInt64Type};
 use olly_types::batch::{Batch, to_carrier};
 use olly_types::port::{WriteBlock, Written};
 use olly_types::schema::TableSchema;
-use olly_types::{Code, Error, Result, TableId};
+use olly_types::{Code, Error, Result, TableId, Type, UnixNanos};
 
 /// Of larger blocks nobody asks.
 const MOST: usize = 65_536;
@@ -27,7 +28,7 @@ pub(super) fn parts_of(env: &QueryEnv, blocks: &[WriteBlock]) -> Made {
         if !env.shared.parts.wants(tenant, table.id) {
             continue;
         }
-        let came = partitions(&table, &section.batch).ok();
+        let came = partitions(&table, &section.batch, env.shared.clock.now()).ok();
         let Some((_, known)) = out.iter_mut().find(|(id, _)| *id == table.id) else {
             out.push((table.id, came));
             continue;
@@ -35,7 +36,7 @@ pub(super) fn parts_of(env: &QueryEnv, blocks: &[WriteBlock]) -> Made {
         *known = known.take().zip(came).map(|(mut all, more)| {
             for one in more {
                 match all.iter_mut().find(|own| own.partition == one.partition) {
-                    Some(own) => own.add(one.rows, one.arrival),
+                    Some(own) => own.add(&one),
                     None => all.push(one),
                 }
             }
@@ -65,7 +66,7 @@ fn unknown() -> Error {
 }
 
 /// The partitions of a block's rows, in the order of their first rows.
-fn partitions(table: &TableSchema, batch: &Batch) -> Result<Vec<Came>> {
+fn partitions(table: &TableSchema, batch: &Batch, now: UnixNanos) -> Result<Vec<Came>> {
     if batch.rows >= MOST {
         return Err(unknown());
     }
@@ -73,15 +74,32 @@ fn partitions(table: &TableSchema, batch: &Batch) -> Result<Vec<Came>> {
     let touched = Touched::of(table, batch.rows, column)?;
     let arrivals = table.fold.as_ref().map(|fold| column(fold.arrival).ok_or_else(unknown)).transpose()?;
     let arrivals = arrivals.as_ref().and_then(|a| a.as_primitive_opt::<UInt64Type>());
+    let times = time_column(table).map(|c| seconds(&column(c.id).ok_or_else(unknown)?, &c.ty)).transpose()?;
     let empty = |values: Result<Vec<_>>| {
         let values = values?;
-        let partition = olly_types::partition::text(&values)?.into();
-        Ok(Came { partition, partition_id: partition_id(&values).into(), rows: 0, arrival: arrivals.map(|_| u64::MAX) })
+        Ok(Came {
+            partition: olly_types::partition::text(&values)?.into(),
+            partition_id: partition_id(&values).into(),
+            rows: 0,
+            arrival: arrivals.map(|_| u64::MAX),
+            times: times.as_ref().map(|_| (i64::MAX, i64::MIN)),
+            at: now.0.div_euclid(1_000_000_000),
+        })
     };
     let mut all = touched.values().map(empty).collect::<Result<Vec<_>>>()?;
+    let mut one = Came { rows: 1, ..Came::default() };
     for (row, partition) in touched.of_rows.iter().enumerate() {
-        let arrival = arrivals.and_then(|a| a.values().get(row).copied());
-        all.get_mut(*partition as usize).ok_or_else(unknown)?.add(1, arrival);
+        one.arrival = arrivals.and_then(|a| a.values().get(row).copied());
+        one.times = times.as_ref().and_then(|times| times.get(row)).map(|time| (*time, *time));
+        all.get_mut(*partition as usize).ok_or_else(unknown)?.add(&one);
     }
     Ok(all)
+}
+
+/// Dates or times as seconds since 1970.
+fn seconds(array: &ArrayRef, ty: &Type) -> Result<Vec<i64>> {
+    let ticks = arrow::compute::cast(array, &DataType::Int64).map_err(internal)?;
+    let ticks = ticks.as_primitive_opt::<Int64Type>().ok_or_else(unknown)?.values().iter();
+    let a_second = 10i64.pow(ty.scale().map_or(0, u32::from));
+    Ok(ticks.map(|n| if *ty == Type::Date { n * 86_400 } else { n.div_euclid(a_second) }).collect())
 }

@@ -22,6 +22,7 @@ mod write;
 pub(crate) use arrival::arriving;
 pub use complete::Completer;
 pub(crate) use input::INPUT;
+pub(crate) use nested::structure as nested_of;
 pub use statement::{Pending, statement};
 pub use views::{Followed, target_of};
 pub(crate) use write::stored;

@@ -9,7 +9,7 @@ use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
 /// `n` of an array column `n.a`.
-fn structure(def: &ColumnDef) -> Option<&str> {
+pub(crate) fn structure(def: &ColumnDef) -> Option<&str> {
     let (name, part) = def.name.split_once('.')?;
     (matches!(def.ty, Type::Array(_)) && !def.hidden && !name.is_empty() && !part.is_empty()).then_some(name)
 }

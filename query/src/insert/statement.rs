@@ -131,8 +131,7 @@ fn table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Destination> {
         let text = format!("Method write is not supported by storage {}", named.engine.name());
         return Err(Error::new(Code::NotImplemented, text));
     }
-    let fronts = super::views::followed_fronts(env, &named)?;
-    let schema = super::views::target_of(env, &named)?;
+    let (schema, fronts) = super::views::way_to_rows(env, &named)?;
     // The names of a replicated table have one definition.
     let has_own = super::views::is_front(&named) || named.engine == Engine::MaterializedView;
     Ok(Destination { named: if has_own { named } else { Arc::clone(&schema) }, schema, fronts, temporary: of_session })
@@ -150,7 +149,7 @@ fn function(env: &Arc<QueryEnv>, f: &ast::FunctionCall) -> Result<Arc<TableSchem
 }
 
 /// The table with its MATERIALIZED columns as such that take what an INSERT gives for them.
-fn with_computed(schema: &TableSchema) -> TableSchema {
+pub(super) fn with_computed(schema: &TableSchema) -> TableSchema {
     let mut schema = schema.clone();
     for c in schema.columns.iter_mut().filter(|c| c.default_kind == DefaultKind::Materialized) {
         c.default_kind = DefaultKind::Default;

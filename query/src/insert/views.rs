@@ -95,7 +95,7 @@ impl Proposer for Followed {
     }
 }
 
-/// The blocks with the rows of all views that follow their tables, without those that no table keeps. `fronts`: see [`followed_fronts`].
+/// The blocks with the rows of all views that follow their tables, without those that no table keeps. `fronts`: see [`way_to_rows`].
 pub async fn with_views(
     env: &Arc<QueryEnv>,
     blocks: Vec<WriteBlock>,
@@ -133,11 +133,10 @@ fn with_rows_of_views(env: &Arc<QueryEnv>, mut block: WriteBlock, fronts: &[Arc<
         let rows = rows_of(env, &source, &section)?;
         for (followed, view) in views {
             let from: Vec<TableId> = from.iter().copied().chain([followed]).collect();
-            let target = match target_of(env, &view) {
+            let (target, fronts) = match way_to_rows(env, &view) {
                 Err(e) if dropped && e.code == Code::UnknownTable => continue,
-                target => target?,
+                way => way?,
             };
-            let fronts = followed_fronts(env, &view)?;
             if fronts.iter().chain([&target]).any(|t| from.contains(&t.id)) {
                 let text = format!("Dependencies of the table {} are cyclic: {}", source.table_ref(), view.table_ref());
                 return Err(Error::new(Code::TooDeepRecursion, text));
@@ -194,8 +193,11 @@ pub fn target_of(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Arc<TableSc
     follow(env, table, &mut |_| {})
 }
 
-/// The Distributed and Buffer tables on the way there that have views.
-pub(super) fn followed_fronts(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Vec<Arc<TableSchema>>> {
+/// That table, and the Distributed and Buffer tables on the way there that have views.
+pub(super) fn way_to_rows(
+    env: &QueryEnv,
+    table: &Arc<TableSchema>,
+) -> Result<(Arc<TableSchema>, Vec<Arc<TableSchema>>)> {
     let mut fronts = Vec::new();
     let target = follow(env, table, &mut |t| {
         if is_front(t) && !env.shared.catalog.views_of(&t.database, &t.name).is_empty() {
@@ -210,7 +212,7 @@ pub(super) fn followed_fronts(env: &QueryEnv, table: &Arc<TableSchema>) -> Resul
             front.table_ref()
         )));
     }
-    Ok(fronts)
+    Ok((target, fronts))
 }
 
 /// Whether a table takes rows for another.
@@ -302,7 +304,10 @@ fn section_of(
     // One that the table has lost since the view was made.
     block.columns.retain(|(name, ..)| target.column_named(name).is_some());
     drop(batches);
-    let completer = Completer::new(&env, Arc::clone(target))?;
+    // Or that it has come to compute itself: it takes the view's values all the same.
+    let is_computed = |(name, ..): &(String, _, _)| target.column_named(name).is_some_and(|c| !c.insertable());
+    let open = block.columns.iter().any(is_computed).then(|| Arc::new(super::statement::with_computed(target)));
+    let completer = Completer::new(&env, open.unwrap_or_else(|| Arc::clone(target)))?;
     let mut columns = completer.complete(&env, &block.into())?;
     Touched::within_limit(&env, target, found, &columns)?;
     super::arrival::stamp(target, &mut columns, super::arrival::numbers(env.shared.clock.now(), found))?;

@@ -247,7 +247,7 @@ pub struct Destination {
     pub named: Arc<TableSchema>,
     /// The one that keeps them.
     pub schema: Arc<TableSchema>,
-    /// See [`super::views::followed_fronts`].
+    /// See [`super::views::way_to_rows`].
     pub fronts: Vec<Arc<TableSchema>>,
     /// The table is the session's.
     pub temporary: bool,
@@ -269,7 +269,7 @@ pub struct Writer {
     spread: Spread,
     /// The table has materialized views.
     followed: bool,
-    /// See [`super::views::followed_fronts`].
+    /// See [`super::views::way_to_rows`].
     fronts: Vec<Arc<TableSchema>>,
     /// See [`super::views::is_tied_to_folding`].
     tied: bool,

@@ -34,6 +34,8 @@ pub struct Lower<'a> {
     temporary: Cell<usize>,
     /// Conditions so far: those of inner queries come first.
     predicates: Cell<u32>,
+    /// A condition stands above the plan that is lowered, and may be pushed down into it.
+    pub(super) is_filtered: Cell<bool>,
 }
 
 pub(super) fn df(e: datafusion::common::DataFusionError) -> Error {
@@ -54,7 +56,13 @@ fn as_row(ty: &Type) -> bool {
 
 impl<'a> Lower<'a> {
     pub fn new(env: &'a Arc<QueryEnv>) -> Lower<'a> {
-        Lower { env, context: Arc::new(env.context.clone()), temporary: Cell::new(0), predicates: Cell::new(0) }
+        Lower {
+            env,
+            context: Arc::new(env.context.clone()),
+            temporary: Cell::new(0),
+            predicates: Cell::new(0),
+            is_filtered: Cell::new(false),
+        }
     }
 
     pub(super) fn temporary(&self) -> String {
@@ -109,6 +117,14 @@ impl<'a> Lower<'a> {
 
     pub fn plan(&self, plan: &Plan) -> Result<LogicalPlan> {
         self.env.cancel.check()?;
+        let above = self.is_filtered.get();
+        self.is_filtered.set(above || matches!(plan, Plan::Filter { .. } | Plan::Join { .. }));
+        let lowered = self.node(plan);
+        self.is_filtered.set(above);
+        lowered
+    }
+
+    fn node(&self, plan: &Plan) -> Result<LogicalPlan> {
         match plan {
             Plan::One => LogicalPlanBuilder::empty(true).build().map_err(df),
             Plan::Numbers { id, start, count } => {
@@ -187,12 +203,12 @@ impl<'a> Lower<'a> {
                 let input = self.plan(input)?;
                 let list: Vec<DfExpr> =
                     exprs.iter().map(|(c, e)| df_expr(e, &self.context).alias(column_name(c.id))).collect();
-                input.project(list)
+                self.fenced(input.project(list)?, exprs)
             }
             Plan::Extend { input, exprs } => {
                 let mut list: Vec<DfExpr> = input.columns().iter().map(|c| df_column(&column_name(c.id))).collect();
                 list.extend(exprs.iter().map(|(c, e)| df_expr(e, &self.context).alias(column_name(c.id))));
-                self.plan(input)?.project(list)
+                self.fenced(self.plan(input)?.project(list)?, exprs)
             }
             Plan::ArrayJoin { input, arrays, lengths } => {
                 let mut list: Vec<DfExpr> = input.columns().iter().map(|c| df_column(&column_name(c.id))).collect();

@@ -5,6 +5,7 @@ use super::lower::{Lower, df};
 use super::nodes::Steps;
 use super::udf::{df_column, df_expr};
 use super::{Col, ColId, Fold, Plan, SortKey, column_name};
+use crate::exec::fence::Fence;
 use crate::exec::fill::Fill;
 use crate::exec::fill_row::FillColumn;
 use crate::exec::fold::FoldRows;
@@ -46,6 +47,15 @@ impl Lower<'_> {
     pub(super) fn kept(&self, plan: LogicalPlan, keeper: Keeper) -> Result<LogicalPlan> {
         let Some(most) = Most::of(keeper, &self.env.settings)? else { return Ok(plan) };
         let node = Rows::new(Arc::new(most), vec![(plan, Vec::new())]).map_err(df)?;
+        Ok(LogicalPlan::Extension(Extension { node: Arc::new(node) }))
+    }
+
+    /// Rows with the values of `exprs`. Where these depend on the rows before, conditions stay above them.
+    pub(super) fn fenced(&self, plan: LogicalPlan, exprs: &[(Col, Expr)]) -> Result<LogicalPlan> {
+        if !self.is_filtered.get() || !exprs.iter().any(|(_, e)| e.depends_on_order()) {
+            return Ok(plan);
+        }
+        let node = Rows::new(Arc::new(Fence), vec![(plan, Vec::new())]).map_err(df)?;
         Ok(LogicalPlan::Extension(Extension { node: Arc::new(node) }))
     }
 

@@ -74,6 +74,21 @@ pub fn is_several(e: &Expr) -> bool {
     }
 }
 
+/// Whether an argument of this function says no more than that rows are counted: `count(*)`, `countIf(*, x)`.
+pub fn means_rows(function: &str, argument: &Expr) -> bool {
+    let unqualified = match &argument.kind {
+        ExprKind::Asterisk(star) => star.qualifier.is_empty(),
+        ExprKind::Columns(matcher) => matcher.qualifier.is_empty(),
+        _ => false,
+    };
+    let counts = |(count, rest): (&str, &str)| {
+        const OF_ROWS: [&str; 7] = ["If", "State", "OrNull", "OrDefault", "Resample", "ArgMin", "ArgMax"];
+        let mut left = std::iter::successors(Some(rest), |rest| OF_ROWS.iter().find_map(|c| rest.strip_prefix(c)));
+        count.eq_ignore_ascii_case("count") && left.any(str::is_empty)
+    };
+    unqualified && function.split_at_checked("count".len()).is_some_and(counts)
+}
+
 fn name_of(e: &Expr, namer: &mut dyn Namer, out: &mut String) {
     if let Some(secret) = namer.secret(e) {
         out.push_str(&secret);
@@ -156,14 +171,15 @@ fn function(f: &FunctionCall, namer: &mut dyn Namer, out: &mut String) {
         out.push(')');
     }
     out.push('(');
-    let star = |e: &Expr| matches!(&e.kind, ExprKind::Asterisk(a) if a.qualifier.is_empty());
     match namer.lambda(f) {
         Some(l) => {
             lambda(&l, namer, out);
             out.push_str(", ");
             names(f.args.get(1..).unwrap_or_default(), namer, out);
         }
-        None if f.name.eq_ignore_ascii_case("count") && f.args.len() == 1 && f.args.iter().all(star) => {}
+        None if f.args.first().is_some_and(|first| means_rows(&f.name, first)) => {
+            names(f.args.get(1..).unwrap_or_default(), namer, out);
+        }
         None => match f.args.first().map(|a| &a.kind) {
             // A dictionary or table of keys, whose name is a text to the function.
             Some(ExprKind::Identifier(parts)) if f.name.starts_with("dict") || f.name.starts_with("joinGet") => {

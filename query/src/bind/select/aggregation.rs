@@ -40,19 +40,9 @@ impl Binder<'_> {
                 }
             }
             self.sets_of_all(&mut group, s)?;
-        } else if !(group.totals || group.sets.is_some()) {
-            let (settings, aggregated) = (self.settings(), !s.aggs.is_empty());
-            let constant = group.keys.iter().all(|(_, k)| k.as_literal().is_some());
-            if !group.keys.is_empty() && constant && aggregated && !settings.bool_or(OF_CONSTANTS, true)? {
-                // As without keys: one group, also of no rows.
-                group.keys.clear();
-            } else if group.keys.is_empty()
-                && (group.written
-                    || aggregated && settings.bool_or("empty_result_for_aggregation_by_empty_set", false)?)
-            {
-                // `GROUP BY ()`: one group, but none of no rows.
-                group.add(Expr::literal(Value::UInt(0), Type::UInt8), self);
-            }
+        }
+        if group.sets.is_none() {
+            self.settle_no_rows(&mut group, !s.aggs.is_empty())?;
         }
         if s.aggs.is_empty() && group.keys.is_empty() && group.sets.is_none() {
             if group.totals {
@@ -159,6 +149,23 @@ impl Binder<'_> {
             plan = add(plan, &totals);
         }
         Ok((plan, totals))
+    }
+
+    /// Without keys there is one group even of no rows, with a constant key there is none: settings choose between the two.
+    fn settle_no_rows(&self, group: &mut GroupBy, aggregated: bool) -> Result<()> {
+        let settings = self.settings();
+        // `GROUP BY ()` counts as one.
+        let constant = group.written && !group.totals && (!group.all || !group.keys.is_empty());
+        let mut constant = constant && group.keys.iter().all(|(_, k)| k.as_literal().is_some());
+        if constant && aggregated && !settings.bool_or(OF_CONSTANTS, true)? {
+            (group.keys, constant) = (Vec::new(), false);
+        }
+        if group.keys.is_empty()
+            && (constant || aggregated && settings.bool_or("empty_result_for_aggregation_by_empty_set", false)?)
+        {
+            group.keys.push((Col { id: self.fresh(), ty: Type::UInt8 }, Expr::literal(Value::UInt(0), Type::UInt8)));
+        }
+        Ok(())
     }
 
     /// The totals of the subquery whose rows the list is computed of.

@@ -95,20 +95,6 @@ fn with_name(item: &ast::WithItem) -> Option<&str> {
     }
 }
 
-/// The names that REPLACE gives: `* REPLACE (a + 1 AS a)` is an alias as well, for what is behind it in the list and for the clauses.
-pub(super) fn replaced(e: &ast::Expr) -> impl Iterator<Item = (&str, &ast::Expr)> {
-    let transformers = match &e.kind {
-        ast::ExprKind::Asterisk(star) => star.transformers.as_slice(),
-        ast::ExprKind::Columns(matcher) => matcher.transformers.as_slice(),
-        _ => &[],
-    };
-    let items = transformers.iter().filter_map(|t| match t {
-        ast::Transformer::Replace { items, .. } => Some(items),
-        _ => None,
-    });
-    items.flatten().map(|(e, name)| (name.value.as_str(), e))
-}
-
 /// All aliases of a SELECT, wherever they stand; not those of its subqueries.
 ///
 /// # Errors
@@ -147,8 +133,8 @@ pub(super) fn collect<'q>(sel: &'q ast::Select, with: &[&'q ast::Expr], s: &mut 
             }
             (None, _) => {}
         }
-        for (name, new) in replaced(e).filter(|_| lambda.is_none()) {
-            s.aliases.entry(name.to_string()).or_insert(new);
+        if let ast::ExprKind::Identifier(parts) = &e.kind {
+            s.names_virtual |= parts.last().is_some_and(|name| name.value.starts_with('_'));
         }
         let lambda = match &e.kind {
             ast::ExprKind::Lambda(l) => Some(&**l as *const ast::Lambda),

@@ -87,14 +87,15 @@ impl Binder<'_> {
     }
 }
 
+fn has_all(plan: &Plan, read: &[ColId]) -> bool {
+    let columns = plan.columns();
+    read.iter().all(|id| columns.iter().any(|c| c.id == *id))
+}
+
 /// Of the plan of a FROM with joins, that of the one which has these columns.
 fn table_with<'p>(plan: &'p mut Plan, read: &[ColId]) -> Result<&'p mut Plan> {
-    let has_all = |plan: &Plan| {
-        let columns = plan.columns();
-        read.iter().all(|id| columns.iter().any(|c| c.id == *id))
-    };
     let is_above = match &*plan {
-        Plan::Filter { input, .. } | Plan::Extend { input, .. } | Plan::ArrayJoin { input, .. } => has_all(input),
+        Plan::Filter { input, .. } | Plan::Extend { input, .. } | Plan::ArrayJoin { input, .. } => has_all(input, read),
         other => matches!(other, Plan::Join { .. }),
     };
     if !is_above {
@@ -104,7 +105,7 @@ fn table_with<'p>(plan: &'p mut Plan, read: &[ColId]) -> Result<&'p mut Plan> {
         Plan::Filter { input, .. } | Plan::Extend { input, .. } | Plan::ArrayJoin { input, .. } => {
             table_with(input, read)
         }
-        Plan::Join { left, right, .. } => match [left, right].into_iter().find(|side| has_all(side)) {
+        Plan::Join { left, right, .. } => match [left, right].into_iter().find(|side| has_all(side, read)) {
             Some(side) => table_with(side, read),
             None => {
                 Err(Error::new(Code::IllegalPrewhere, "Invalid column in PREWHERE. Expected columns from single table"))
@@ -127,17 +128,13 @@ fn is_folded_below(plan: &Plan) -> bool {
 
 /// Whether the plan begins with rows that FINAL picks or makes, of others that have the columns `read`.
 fn is_folded(plan: &Plan, read: &[ColId]) -> bool {
-    let has_all = |input: &Plan| {
-        let columns = input.columns();
-        read.iter().all(|id| columns.iter().any(|c| c.id == *id))
-    };
     match plan {
         Plan::Filter { input, .. } | Plan::ArrayJoin { input, .. } => is_folded(input, read),
-        Plan::Fold { input, .. } => has_all(input),
+        Plan::Fold { input, .. } => has_all(input, read),
         // Sums and states: unlike a query's results they keep the numbers of the columns that they are made of.
         Plan::Project { input, exprs } => grouped(input).is_some_and(|rows| {
             let columns = rows.columns();
-            exprs.iter().all(|(made, _)| columns.iter().any(|c| c.id == made.id)) && has_all(rows)
+            exprs.iter().all(|(made, _)| columns.iter().any(|c| c.id == made.id)) && has_all(rows, read)
         }),
         _ => false,
     }

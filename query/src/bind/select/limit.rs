@@ -7,39 +7,46 @@ use crate::plan::cut::{Count, Cut};
 use crate::sql::ast;
 use olly_types::{Code, Error, Result, Value};
 
-/// `LIMIT … BY keys`
-pub(super) struct LimitBy {
-    pub keys: Vec<Expr>,
-    pub cut: Cut,
-}
-
 impl Binder<'_> {
+    /// The keys of LIMIT BY.
     pub(super) fn limit_by<'q>(
         &self,
         sel: &'q ast::Select,
         items: &[Item],
         s: &mut Scope<'q>,
-    ) -> Result<Option<LimitBy>> {
+    ) -> Result<Option<Vec<Expr>>> {
         let Some(l) = &sel.limit_by else { return Ok(None) };
         let mut keys = Vec::new();
         match &l.by {
-            None => keys.extend(items.iter().map(|i| i.expr.clone())),
+            None => {
+                let aggregated = s.aggregated();
+                let is_plain = |item: &&Item| !item.expr.columns().iter().any(|c| aggregated.contains(c));
+                keys.extend(items.iter().filter(is_plain).map(|item| item.expr.clone()));
+                if keys.is_empty() {
+                    let text = "LIMIT BY ALL requires at least one non-aggregate expression in SELECT";
+                    return Err(Error::new(Code::SyntaxError, text));
+                }
+            }
             Some(list) => {
                 for e in list {
                     if let Some(key) = self.behind_star(e, &sel.projection, s)? {
                         keys.push(key);
                         continue;
                     }
-                    let e = self.positional(e, &sel.projection)?;
-                    keys.push(self.expr(e, s)?);
+                    self.argument(self.positional(e, &sel.projection)?, s, &mut keys)?;
                 }
             }
         }
-        let cut = self.cut(l.offset.as_ref(), Some(&l.limit), &mut s.without_tables())?;
+        Ok(Some(keys))
+    }
+
+    /// The rows that LIMIT BY leaves of each key.
+    pub(super) fn cut_by(&self, l: &ast::LimitBy, s: &mut Scope<'_>) -> Result<Cut> {
+        let cut = self.cut(l.offset.as_ref(), Some(&l.limit), s)?;
         if matches!(cut.skip, Count::Share(_)) || matches!(cut.fetch, Some(Count::Share(_))) {
             return Err(Error::unsupported("a fractional LIMIT or OFFSET with BY"));
         }
-        Ok(Some(LimitBy { keys, cut }))
+        Ok(cut)
     }
 
     /// # Errors

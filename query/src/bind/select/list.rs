@@ -1,8 +1,8 @@
 //! The list of SELECT.
 
-use super::aliases::replaced;
 use super::{Binder, Scope};
 use crate::bind::names::{Names, Subqueries};
+use crate::bind::replace::Replacements;
 use crate::bind::secrets::Secrets;
 use crate::bind::star::Item;
 use crate::expr::Expr;
@@ -10,21 +10,20 @@ use crate::sql::ast;
 use olly_types::{Code, Error, Result};
 
 impl Binder<'_> {
-    /// The columns of the result.
-    pub(super) fn list<'q>(&self, sel: &'q ast::Select, s: &mut Scope<'q>) -> Result<Vec<Item>> {
+    /// The columns of the result. `replaced`: what each item of the list replaces.
+    pub(super) fn list<'q>(
+        &self,
+        sel: &'q ast::Select,
+        replaced: &[Replacements<'q>],
+        s: &mut Scope<'q>,
+    ) -> Result<Vec<Item>> {
         let mut items: Vec<Item> = Vec::new();
         let mut secrets = Secrets::default();
         let mut subqueries = sel.from.as_ref().map_or(0, |f| Subqueries::new(&s.outer).in_from(f));
-        for (name, new) in sel.projection.iter().flat_map(replaced) {
-            if s.aliases.get(name).is_some_and(|known| std::ptr::eq(*known, new)) {
-                s.aliases.remove(name);
-            }
-        }
-        for e in &sel.projection {
+        s.replaced.clear();
+        for (e, replaced) in sel.projection.iter().zip(replaced) {
             if self.expand(e, s, &mut items)? {
-                for (name, new) in replaced(e) {
-                    s.aliases.entry(name.to_string()).or_insert(new);
-                }
+                s.replaced.extend(replaced.iter().copied());
             } else {
                 let expr = self.list_expr(e, s)?;
                 self.find_secrets(e, s, &mut secrets);
@@ -53,9 +52,9 @@ impl Binder<'_> {
 
     /// The list's own expression of an alias, bound once.
     fn expr_of_alias<'q>(&self, name: &str, e: &'q ast::Expr, s: &mut Scope<'q>) -> Result<Expr> {
-        if !s.cyclic
-            && let Some(bound) = s.cache.get(name)
-        {
+        // Who names it gets the columns as they are.
+        let shared = !s.cyclic && s.replaced.is_empty();
+        if shared && let Some(bound) = s.cache.get(name) {
             self.work.add(self.env, crate::bind::work::nodes(bound))?;
             return Ok(bound.clone());
         }
@@ -63,7 +62,7 @@ impl Binder<'_> {
         let bound = self.expr(e, s);
         s.resolving.pop();
         let bound = bound?;
-        if !s.cyclic {
+        if shared {
             s.cache.insert(name.to_string(), bound.clone());
         }
         Ok(bound)

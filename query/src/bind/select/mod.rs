@@ -26,7 +26,6 @@ use super::{Binder, Outer, Scope};
 use crate::expr::Expr;
 use crate::plan::{Bound, ColId, SortKey};
 use crate::sql::ast;
-use limit::LimitBy;
 use olly_types::{Code, Error, Result};
 use std::rc::Rc;
 
@@ -42,7 +41,7 @@ struct Clauses {
     order: Vec<SortKey>,
     /// Keys of ORDER BY that are WITH FILL: their places there and in the text.
     fills: Vec<(usize, usize)>,
-    limit_by: Option<LimitBy>,
+    limit_by: Option<Vec<Expr>>,
 }
 
 impl Clauses {
@@ -50,7 +49,7 @@ impl Clauses {
     fn behind_having(&mut self) -> impl Iterator<Item = (&mut Expr, &str)> {
         let items = self.items.iter_mut().map(|item| (&mut item.expr, item.name.as_str()));
         let order = self.order.iter_mut().map(|key| (&mut key.expr, "ORDER BY"));
-        let by = self.limit_by.iter_mut().flat_map(|by| &mut by.keys).map(|key| (key, "LIMIT BY"));
+        let by = self.limit_by.iter_mut().flatten().map(|key| (key, "LIMIT BY"));
         let qualify = self.qualify.iter_mut().map(|q| (q, "QUALIFY"));
         let windows = self.windows.iter_mut().flat_map(WindowCall::exprs).map(|e| (e, "OVER"));
         let arrays = self.arrays.iter_mut().map(|(_, _, array)| (array, "arrayJoin"));
@@ -93,20 +92,27 @@ impl Binder<'_> {
         let (outer, with) = self.with((sel.recursive, &sel.with), with, outer)?;
         let mut s = Scope::new(outer);
         s.definitions = &sel.windows;
+        let is_all = |g: &ast::GroupBy| match &g.kind {
+            ast::GroupByKind::Rollup(keys) | ast::GroupByKind::Cube(keys) => keys.is_empty(),
+            kind => matches!(kind, ast::GroupByKind::All),
+        };
+        s.written = sel.group_by.as_ref().is_some_and(is_all).then(Default::default);
         s.columns_first = self.settings().bool_or("prefer_column_name_to_alias", false)?;
         aliases::collect(sel, &with, &mut s)?;
         let plan = self.from(sel.from.as_ref(), &mut s)?;
         self.settle_aliases(sel, &mut s)?;
+        let replaced = sel.projection.iter().map(|e| self.replacements(e, &mut s)).collect::<Result<Vec<_>>>()?;
+        s.replaced.extend(replaced.iter().flatten().copied());
         let plan = self.filters(plan, sel, &mut s)?;
         // Group keys before the list: aliases they use are bound without aggregates.
         let group = self.group_by(sel, &mut s)?;
-        let items = self.list(sel, &mut s)?;
+        let items = self.list(sel, &replaced, &mut s)?;
         let having = sel.having.as_ref().map(|e| self.expr(e, &mut s)).transpose()?;
         if having.iter().flat_map(Expr::columns).any(|c| s.of_window(c)) {
             let text = "A window function is found in HAVING in query";
             return Err(Error::new(Code::IllegalAggregation, text));
         }
-        let qualify = sel.qualify.as_ref().map(|e| self.expr(e, &mut s)).transpose()?;
+        let qualify = sel.qualify.as_ref().map(|e| s.unreplaced(|s| self.expr(e, s))).transpose()?;
         let (order, fills) = self.order_by(sel, &items, &mut s)?;
         let limit_by = self.limit_by(sel, &items, &mut s)?;
         self.check_windows(&mut s)?;
@@ -116,10 +122,8 @@ impl Binder<'_> {
         let (plan, totals) = self.aggregation(plan, group, &mut clauses, filtered, &mut s)?;
         let late = clauses.made_late();
         let plan = self.share_random(plan, clauses.behind_having().map(|(e, _)| e).collect(), &late);
-        let mut constants = s.without_tables();
-        drop(s);
         let plan = self.windows(plan, &mut clauses)?;
-        self.output(plan, clauses, totals, sel, &mut constants)
+        self.output(plan, clauses, totals, sel, &mut s.without_tables())
     }
 }
 

@@ -1,6 +1,5 @@
 //! From the rows that the list is computed of to those of the result: the list, DISTINCT, ORDER BY, LIMIT BY, LIMIT.
 
-use super::limit::LimitBy;
 use super::order::sort_keys;
 use super::{Binder, Clauses, Scope};
 use crate::exec::totals::Totals;
@@ -91,10 +90,8 @@ impl Binder<'_> {
                 keys.push(SortKey { expr, ..key });
             }
         }
-        let by = clauses.limit_by.map(|by| {
-            let keys = by.keys.into_iter().map(|e| place(e, &mut exprs)).collect();
-            LimitBy { keys, ..by }
-        });
+        let by: Option<Vec<Expr>> =
+            clauses.limit_by.map(|keys| keys.into_iter().map(|e| place(e, &mut exprs)).collect());
         let cut = self.cut(sel.offset.as_ref(), sel.limit.as_ref(), constants)?;
         let limited = sel.limit.is_some() || cut.skip != Count::First(0);
         let mut extra = exprs.len() > listed;
@@ -130,8 +127,8 @@ impl Binder<'_> {
         if !zeros.is_empty() {
             plan = Plan::LimitBy { input: plan.into(), keys: zeros, cut: Cut::first(1) };
         }
-        if let Some(LimitBy { keys, cut }) = by {
-            plan = Plan::LimitBy { input: plan.into(), keys, cut };
+        if let Some((keys, written)) = by.zip(sel.limit_by.as_ref()) {
+            plan = Plan::LimitBy { input: plan.into(), keys, cut: self.cut_by(written, constants)? };
         }
         if !fills.is_empty() {
             plan = self.fill(plan, &keys, &fills, &outputs, sel, constants)?;

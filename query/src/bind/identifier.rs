@@ -1,0 +1,203 @@
+//! What a name means: a lambda's parameter, an alias, a column, or an expression of a query around, in this order.
+
+use super::hints::unknown_name;
+use super::{Binder, Scope};
+use crate::expr::Expr;
+use crate::sql::ast;
+use olly_types::{Code, Error, Result};
+
+/// Names of the SQL standard that are functions without parentheses.
+const STANDARD: &[(&str, &str)] = &[
+    ("CURDATE", "today"),
+    ("CURRENT_DATABASE", "currentDatabase"),
+    ("CURRENT_DATE", "today"),
+    ("CURRENT_TIMESTAMP", "now"),
+    ("CURRENT_USER", "currentUser"),
+    ("LOCALTIME", "localtime"),
+    ("LOCALTIMESTAMP", "now"),
+    ("NOW", "now"),
+    ("TODAY", "today"),
+];
+
+/// Aliases of which each names the next.
+const DEEPEST: usize = 500;
+
+fn too_deep() -> Error {
+    Error::new(Code::TooDeepAst, "aliases refer to each other too deeply")
+}
+
+impl Binder<'_> {
+    pub(super) fn identifier<'q>(&self, parts: &[ast::Ident], s: &mut Scope<'q>) -> Result<Expr> {
+        let names: Vec<&str> = parts.iter().map(|p| p.value.as_str()).collect();
+        if let Some(e) = self.part_of_name(&names, s)? {
+            return Ok(e);
+        }
+        if let Some(e) = self.try_identifier(&names, s)? {
+            return Ok(e);
+        }
+        // `t.a.b`: the longest prefix that is a name; the rest are parts of its value. So it is where all of it is quoted.
+        let steps: Vec<&str> = names.iter().flat_map(|name| name.split('.')).collect();
+        for cut in (1..steps.len()).rev() {
+            let (head, tail) = steps.split_at(cut);
+            let Some(mut e) = self.try_identifier(head, s)? else { continue };
+            // What a Nested does not have is an unknown name, not an unknown element.
+            let nested = super::array_join::nested(head, s)?.is_some();
+            for part in tail {
+                match self.subcolumn(e, part) {
+                    Err(missing) if nested && missing.code == Code::BadArguments => {
+                        return Err(unknown_name(&names, s));
+                    }
+                    found => e = s.shown(found?)?,
+                }
+            }
+            return Ok(e);
+        }
+        if let Some((mut e, known)) = self.name_around(&names) {
+            for part in names.iter().skip(known) {
+                e = self.subcolumn(e, part)?;
+            }
+            return Ok(e);
+        }
+        if let ([name], [part]) = (names.as_slice(), parts)
+            && !part.quoted
+            && let Some((_, function)) = STANDARD.iter().find(|(n, _)| n.eq_ignore_ascii_case(name))
+        {
+            return super::call_named(function, Vec::new(), &self.env.context);
+        }
+        let whole = names.join(".");
+        *self.unknown.borrow_mut() = names.iter().map(|n| n.to_string()).collect();
+        *self.masked.borrow_mut() = self.borrowed.borrow().iter().map(|(_, name)| name.clone()).collect();
+        if names.len() == 1 && s.resolving.iter().any(|r| r == &whole) {
+            return Err(Error::new(Code::CyclicAliases, format!("{}{}", super::CIRCLE, s.resolving.join(" -> "))));
+        }
+        Err(unknown_name(&names, s))
+    }
+
+    /// `v.k` of a lambda's parameter or an alias `v`: these come before a table of that name, and before a column `v.k`.
+    fn part_of_name<'q>(&self, names: &[&str], s: &mut Scope<'q>) -> Result<Option<Expr>> {
+        let [first, parts @ ..] = names else { return Ok(None) };
+        let part = |value: Expr| parts.iter().try_fold(value, |value, part| self.subcolumn(value, part));
+        if parts.is_empty() {
+            return Ok(None);
+        }
+        if let Some(parameter) = self.parameter_of_lambda(first, s)? {
+            return part(parameter).map(Some);
+        }
+        let is_table = |t: &super::Source| {
+            t.alias.as_deref().or(t.name.as_ref().map(|(_, name)| &**name)).is_some_and(|name| name == *first)
+        };
+        let is_open = s.resolving.iter().chain(&s.inside).any(|name| name == first);
+        let is_alias = s.aliases.contains_key(*first) || s.items.iter().any(|i| i.alias.as_deref() == Some(*first));
+        if !is_alias || is_open || s.columns_first || !s.sources.iter().any(is_table) {
+            return Ok(None);
+        }
+        // What has no such part, or no meaning in this clause, leaves the name to the table.
+        Ok(self.try_identifier(&[first], s).ok().flatten().and_then(|value| part(value).ok()))
+    }
+
+    pub(super) fn try_identifier<'q>(&self, names: &[&str], s: &mut Scope<'q>) -> Result<Option<Expr>> {
+        if let [name] = names
+            && let Some(found) = self.parameter_of_lambda(name, s)?
+        {
+            return Ok(Some(found));
+        }
+        let whole = names.join(".");
+        if let Some(e) = s.replacement(&whole) {
+            return s.unreplaced(|s| self.expr(e, s)).map(Some);
+        }
+        if (s.columns_first || names.len() > 1)
+            && s.item(&whole)?.is_none()
+            && let Some(found) = self.column(names, s)?
+        {
+            return s.shown(found).map(Some);
+        }
+        // The name of a lambda stands for nothing but its calls.
+        let lambda = |e: &ast::Expr| matches!(e.kind, ast::ExprKind::Lambda(_));
+        if !s.resolving.contains(&whole)
+            && !s.inside.contains(&whole)
+            && let Some(e) = s.aliases.get(&whole).copied().filter(|e| !lambda(e))
+        {
+            let found = s.unreplaced(|s| self.alias(&whole, e, s));
+            // Of names that stand for each other (`number AS x, x AS number`) one is the column.
+            let circle = s.cyclic
+                && matches!(e.kind, ast::ExprKind::Identifier(_))
+                && matches!(&found, Err(e) if e.code == Code::CyclicAliases);
+            if circle && let Some(column) = self.column(names, s)? {
+                return Ok(Some(column));
+            }
+            return found.map(Some);
+        }
+        let outer = s.resolving.split_last().is_some_and(|(last, outer)| *last != whole && outer.contains(&whole));
+        if outer && !s.cyclic && s.aliases.contains_key(&whole) {
+            return Err(Error::unsupported(format!("aliases that name each other ({})", s.resolving.join(", "))));
+        }
+        if let Some(item) = s.item(&whole)? {
+            return Ok(Some(item));
+        }
+        if let Some(found) = self.column(names, s)? {
+            return s.shown(found).map(Some);
+        }
+        self.of_query_around(&whole, s).filter(|e| !lambda(e)).map(|e| self.borrow(whole, e, s)).transpose()
+    }
+
+    /// The alias or the expression of WITH that a query around has under a name, but for those that are being bound.
+    fn of_query_around<'q>(&self, name: &str, s: &Scope<'q>) -> Option<&'q ast::Expr> {
+        let is_free = |e: &&'q ast::Expr| {
+            s.aliases.get(name).is_none_or(|own| !std::ptr::eq(*own, *e))
+                && !self.borrowed.borrow().iter().any(|(known, _)| std::ptr::eq(*known, *e))
+        };
+        let alias = s.outer.aliases.get(name).copied().filter(|_| !s.resolving.iter().any(|open| open == name));
+        let with = std::iter::successors(s.outer.with.get(name), |(_, before)| before.with.get(name));
+        alias.into_iter().chain(with.map(|(e, _)| *e)).find(is_free)
+    }
+
+    /// Binds such an expression as if it were written here.
+    fn borrow<'q>(&self, name: String, e: &'q ast::Expr, s: &mut Scope<'q>) -> Result<Expr> {
+        // What a subquery gave is not asked again: names of subqueries that read each other twice would double the work each time.
+        let cacheable = s.lambdas.is_empty() && s.lets.is_empty();
+        let within: Vec<*const ast::Expr> = self.borrowed.borrow().iter().map(|(known, _)| *known).collect();
+        let key = format!("{name} of a query around, within {within:?}, {:?} and {:?}", s.resolving, s.inside);
+        if let Some(value) = s.cache.get(&key).filter(|_| cacheable) {
+            return Ok(value.clone());
+        }
+        if within.len() > DEEPEST {
+            return Err(too_deep());
+        }
+        self.borrowed.borrow_mut().push((e, name));
+        let bound = s.unreplaced(|s| self.expr(e, s));
+        self.borrowed.borrow_mut().pop();
+        let bound = bound?;
+        if cacheable && bound.as_literal().is_some() {
+            s.cache.insert(key, bound.clone());
+        }
+        Ok(bound)
+    }
+
+    fn alias<'q>(&self, name: &str, e: &'q ast::Expr, s: &mut Scope<'q>) -> Result<Expr> {
+        if s.twice.iter().any(|t| t == name) {
+            let text = format!("Multiple expressions for alias {name}");
+            return Err(Error::new(Code::MultipleExpressionsForAlias, text));
+        }
+        let cacheable = !s.plain && s.lambdas.is_empty() && s.lets.is_empty() && (!s.in_aggregate || s.cyclic);
+        if cacheable && let Some(bound) = s.cache.get(name) {
+            let aggregated = || bound.columns().iter().any(|c| s.aggs.iter().any(|(id, ..)| id == c));
+            if let Some(place) = s.forbid.filter(|_| s.cyclic && aggregated()) {
+                let text = format!("Aggregate function in {name} is found in {place} in query");
+                return Err(Error::new(Code::IllegalAggregation, text));
+            }
+            self.work.add(self.env, super::work::nodes(bound))?;
+            return Ok(bound.clone());
+        }
+        if s.resolving.len() > DEEPEST {
+            return Err(too_deep());
+        }
+        s.resolving.push(name.to_string());
+        let bound = self.expr(e, s);
+        s.resolving.pop();
+        let bound = bound?;
+        if cacheable {
+            s.cache.insert(name.to_string(), bound.clone());
+        }
+        Ok(bound)
+    }
+}

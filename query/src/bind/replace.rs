@@ -1,0 +1,57 @@
+//! `* REPLACE (a + 1 AS a)`: behind it in the list, and in the clauses from PREWHERE to LIMIT BY, `a` means `a + 1`.
+//!
+//! It is no alias. As in ClickHouse the name keeps its meaning in FROM and QUALIFY, in lambdas, in what an alias that is named stands
+//! for, and in the replacements themselves.
+
+use super::{Binder, Scope};
+use crate::sql::ast::{self, Transformer};
+use olly_types::Result;
+
+/// Names of columns, each with its expression.
+pub(super) type Replacements<'q> = Vec<(&'q str, &'q ast::Expr)>;
+
+fn transformers(e: &ast::Expr) -> &[Transformer] {
+    match &e.kind {
+        ast::ExprKind::Asterisk(star) => &star.transformers,
+        ast::ExprKind::Columns(matcher) => &matcher.transformers,
+        _ => &[],
+    }
+}
+
+impl Binder<'_> {
+    /// What an item of the list replaces, of the columns that it has.
+    pub(super) fn replacements<'q>(&self, item: &'q ast::Expr, s: &mut Scope<'q>) -> Result<Replacements<'q>> {
+        let mut out = Vec::new();
+        for (at, transformer) in transformers(item).iter().enumerate() {
+            let items = match transformer {
+                Transformer::Replace { items, .. } => items,
+                Transformer::Except { .. } | Transformer::ExceptRegex { .. } => continue,
+                // What a function has made is no column.
+                Transformer::ApplyFunction { .. } | Transformer::ApplyLambda(_) => break,
+            };
+            let before = transformers(item).iter().take(at).filter(|t| !matches!(t, Transformer::Replace { .. }));
+            let mut columns = Vec::new();
+            self.expand_with(item, Some(&before.cloned().collect::<Vec<_>>()), s, &mut columns)?;
+            let is_there = |name: &str| {
+                columns.iter().any(|c| c.name.strip_suffix(name).is_some_and(|t| t.is_empty() || t.ends_with('.')))
+            };
+            out.extend(items.iter().map(|(e, name)| (name.value.as_str(), e)).filter(|(name, _)| is_there(name)));
+        }
+        Ok(out)
+    }
+}
+
+impl<'q> Scope<'q> {
+    /// What stands in the place of a name here.
+    pub(super) fn replacement(&self, name: &str) -> Option<&'q ast::Expr> {
+        self.replaced.get(name).copied().filter(|_| self.lambdas.is_empty() && self.lets.is_empty())
+    }
+
+    /// Binds something in which names mean their columns.
+    pub(super) fn unreplaced<T>(&mut self, bind: impl FnOnce(&mut Self) -> T) -> T {
+        let replaced = std::mem::take(&mut self.replaced);
+        let bound = bind(self);
+        self.replaced = replaced;
+        bound
+    }
+}

@@ -1,0 +1,133 @@
+//! What an index of type `text` changes in searches for tokens. The index is only recorded, but in ClickHouse its tokenizer is that
+//! of the search, and in WHERE both sides go through its preprocessor.
+
+use super::lambda::Let;
+use super::{Binder, Scope};
+use crate::expr::Expr;
+use crate::sql::display::format_expr;
+use crate::sql::{ast, expression_of};
+use olly_types::schema::{IndexDef, TableSchema};
+use olly_types::{Error, Result, Type, Value};
+use std::rc::Rc;
+use std::sync::Arc;
+
+/// An index that has another tokenizer than the usual one, or a preprocessor.
+struct TextIndex {
+    name: String,
+    expression: String,
+    tokenizer: Option<Vec<u8>>,
+    preprocessor: Option<ast::Expr>,
+}
+
+impl TextIndex {
+    fn all(table: &TableSchema) -> impl Iterator<Item = TextIndex> {
+        table.indexes.iter().filter_map(TextIndex::of)
+    }
+
+    fn of(index: &IndexDef) -> Option<TextIndex> {
+        let kind = index.kind.starts_with("text(").then(|| expression_of(&index.kind).ok())??;
+        let ast::ExprKind::Function(kind) = &kind.kind else { return None };
+        let option = |name: &str| {
+            kind.args.iter().find_map(|e| match &e.kind {
+                ast::ExprKind::Function(equals) if format_expr(equals.args.first()?) == name => equals.args.get(1),
+                _ => None,
+            })
+        };
+        let text = |e: &ast::Expr| match &e.kind {
+            ast::ExprKind::Literal(ast::Literal::String(text)) => text.clone(),
+            _ => format_expr(e).replace('`', "").into_bytes(),
+        };
+        let tokenizer = option("tokenizer").map(text).filter(|name| !name.starts_with(b"splitByNonAlpha"));
+        let preprocessor = option("preprocessor").cloned();
+        let (name, expression) = (index.name.clone(), index.expression.clone());
+        (tokenizer.is_some() || preprocessor.is_some()).then_some(TextIndex {
+            name,
+            expression,
+            tokenizer,
+            preprocessor,
+        })
+    }
+}
+
+impl Binder<'_> {
+    /// Gives a search for tokens the arguments that the index of its text wants.
+    ///
+    /// # Errors
+    /// 48 where the text comes out of a subquery over a table with such an index.
+    pub(super) fn by_text_index(
+        &self,
+        function: &str,
+        f: &ast::FunctionCall,
+        args: &mut Vec<Expr>,
+        s: &mut Scope<'_>,
+    ) -> Result<()> {
+        let takes_tokenizer = matches!(function, "hasAllTokens" | "hasAnyTokens" | "hasPhrase");
+        let ([text, _, ..], true) = (args.as_slice(), takes_tokenizer || function == "hasToken") else { return Ok(()) };
+        let filters =
+            matches!(s.forbid, Some("WHERE" | "PREWHERE")) && self.settings().bool_or("use_skip_indexes", true)?;
+        let splits = takes_tokenizer && args.len() == 2;
+        let matters = |i: &TextIndex| splits && i.tokenizer.is_some() || filters && i.preprocessor.is_some();
+        let Some(index) = self.index_of(text, f, &matters, s)? else { return Ok(()) };
+        if let Some(preprocessor) = index.preprocessor.as_ref().filter(|_| filters) {
+            // Tokens in an array are taken as they are.
+            let is_text = |e: &Expr| e.ty.base().is_string();
+            if !args.first().is_some_and(is_text)
+                || crate::sql::rewrite::columns_read(preprocessor).iter().any(|c| *c != index.expression)
+            {
+                return Err(Error::unsupported(format!("{function} by the preprocessor of index {}", index.name)));
+            }
+            for arg in args.iter_mut().take(2).filter(|arg| is_text(arg)) {
+                let mut own = Scope::new(Rc::default());
+                own.lets.push(Let { at: 0, values: vec![(index.expression.clone(), arg.clone())] });
+                *arg = self.expr(preprocessor, &mut own)?;
+            }
+        }
+        args.extend(index.tokenizer.filter(|_| splits).map(|name| Expr::literal(Value::bytes(name), Type::String)));
+        Ok(())
+    }
+
+    /// The index over the text that a call searches, or over all values of the map that it is one of.
+    fn index_of(
+        &self,
+        text: &Expr,
+        f: &ast::FunctionCall,
+        matters: &dyn Fn(&TextIndex) -> bool,
+        s: &mut Scope<'_>,
+    ) -> Result<Option<TextIndex>> {
+        let all_values = match f.args.first().map(|e| &e.kind) {
+            Some(ast::ExprKind::Function(get)) if get.name == "arrayElement" => {
+                get.args.first().map(|map| format!("mapValues({})", format_expr(map)))
+            }
+            _ => None,
+        };
+        let schema = |scan: &Rc<std::cell::RefCell<crate::plan::Scan>>| Arc::clone(scan.borrow().snapshot.schema());
+        for table in 0..s.sources.len() {
+            let Some(own) = s.sources.get(table).and_then(|source| source.scan.as_ref()).map(schema) else { continue };
+            for index in TextIndex::all(&own).filter(matters) {
+                if all_values.as_ref() == Some(&index.expression)
+                    || self.table_expression(table, &index.name, &index.expression, s)?.key() == text.key()
+                {
+                    return Ok(Some(index));
+                }
+            }
+        }
+        let scans = || s.sources.iter().filter_map(|source| source.scan.as_ref());
+        let is_read = |id: &usize| scans().any(|scan| scan.borrow().columns.iter().any(|(own, ..)| own == id));
+        if text.columns().iter().all(is_read) {
+            return Ok(None);
+        }
+        // Which column of a subquery is which of its table is not known here; one of the same name is likely to be it.
+        let read = f.args.first().map(crate::sql::rewrite::columns_read).unwrap_or_default();
+        let may_be = |index: &TextIndex| {
+            read.iter().any(|name| crate::ddl::reads(&index.expression, name.rsplit('.').next().unwrap_or(name)))
+        };
+        let tables: Vec<_> = self.scans.borrow().iter().map(schema).collect();
+        match tables.iter().flat_map(|table| TextIndex::all(table)).find(|index| matters(index) && may_be(index)) {
+            Some(index) => Err(Error::unsupported(format!(
+                "{} by index {} from outside of the query that reads its table",
+                f.name, index.name
+            ))),
+            None => Ok(None),
+        }
+    }
+}
