@@ -129,3 +129,30 @@ def test_a_retry_is_known_behind_an_alter(db, name, row, rows):
         db.query(insert, data, insert_deduplication_token="once")
         assert db.query("SELECT count(), uniqExact(id) FROM t", fmt="TSV") == f"{rows}\t{rows}\n"
         db.query(f"ALTER TABLE t {change}")
+
+
+def test_a_retry_that_is_cut_in_other_places_loses_no_row(db):
+    db.query("CREATE TABLE t (id UInt32, n Int256) ENGINE = MergeTree ORDER BY id")
+    data = "".join(f"{i},1\n" for i in range(60_000)).encode()
+    db.query("INSERT INTO t FORMAT CSV", data, insert_deduplication_token="once")
+    # As if the first try had ended early; narrower rows make fewer and longer pieces.
+    db.query("DELETE FROM t WHERE id >= 20000")
+    db.query("ALTER TABLE t MODIFY COLUMN n Int8")
+    db.query("INSERT INTO t FORMAT CSV", data, insert_deduplication_token="once")
+    assert db.query("SELECT uniqExact(id) FROM t", fmt="TSV") == "60000\n"
+
+
+@pytest.mark.parametrize("statement, told", [
+    ("ALTER TABLE t UPDATE `n.a` = [1] WHERE 1", "different array sizes"),
+    ("ALTER TABLE t DELETE WHERE k = 1, UPDATE v = 9 WHERE k = (SELECT min(k) FROM t)", "a later command"),
+    ("SELECT count() FROM m SAMPLE 0.5", "SAMPLE of a table of engine Merge"),
+    ("SELECT hasAllTokens(s, 'oba') FROM (SELECT s FROM t)", "index x"),
+])
+def test_what_would_be_wrong_is_refused(db, statement, told):
+    db.query("CREATE TABLE t (k UInt8, v UInt8, s String, n Nested(a UInt8, b String), INDEX x s TYPE text(tokenizer = ngrams(3))) ENGINE = MergeTree ORDER BY k SAMPLE BY k")
+    db.query("CREATE TABLE m AS t ENGINE = Merge(currentDatabase(), '^t$')")
+    db.query("INSERT INTO t VALUES (1, 1, 'foobar', [1, 2], ['a', 'b']), (2, 2, '', [1], ['a'])")
+    before = db.query("SELECT * FROM t ORDER BY k")
+    with pytest.raises(QueryError, match=told):
+        db.query(statement)
+    assert db.query("SELECT * FROM t ORDER BY k") == before

@@ -285,8 +285,7 @@ fn in_key(t: &TableSchema, key: &[ColumnId], c: &ColumnDef) -> bool {
 
 /// Whether a list of expressions reads a column.
 fn mentions(text: &str, c: &ColumnDef) -> bool {
-    let may = text.contains(&*c.name) || text.contains('\\');
-    may && olly_query::ddl::reads(&format!("tuple({text})"), &c.name)
+    olly_query::ddl::reads(&format!("tuple({text})"), &c.name)
 }
 
 fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {

@@ -86,7 +86,7 @@ impl Binder<'_> {
                 let is_set = |name: &&&str| {
                     settings.get(name).is_some_and(|v| crate::settings::find(name).is_some_and(|s| s.default != v))
                 };
-                if let Some(name) = format_row::IGNORED.iter().find(is_set).filter(|_| !named) {
+                if let Some(name) = format_row::ignored(&text(format).unwrap_or_default()).iter().find(is_set) {
                     return Err(Error::unsupported(format!("{} beside the setting {name}", f.name)));
                 }
                 if !named || values.is_empty() {

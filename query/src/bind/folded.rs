@@ -329,7 +329,7 @@ impl Binder<'_> {
                 continue;
             }
             let def = schema.column(*id).ok_or_else(missing)?;
-            if let Some((parts, place)) = self.map_of(schema, fold, offered, def) {
+            if let Some((parts, place)) = self.map_of(schema, offered, def) {
                 let first = parts.first().map(|c| c.id);
                 let known = maps.iter().find(|(own, _)| Some(*own) == first).map(|(_, made)| Col::clone(made));
                 let made = match (known, first) {
@@ -366,7 +366,7 @@ impl Binder<'_> {
                     let zero = Expr::literal(Value::UInt(0), Type::UInt8);
                     left.push(call_named("notEquals", vec![value.clone(), zero], context)?);
                 }
-                Rule::Own => others = true,
+                Rule::Own | Rule::FirstValue | Rule::LastValue => others = true,
                 _ => {}
             }
             aggs.push((made, call));
@@ -399,18 +399,10 @@ impl Binder<'_> {
     }
 
     /// Of a column of a Nested table whose values are summed by key: all columns of it, the key first, and which it is.
-    fn map_of(
-        &self,
-        schema: &TableSchema,
-        fold: &FoldDef,
-        offered: &Offered,
-        def: &ColumnDef,
-    ) -> Option<(Vec<Col>, usize)> {
-        let nested = summed_map(schema.columns.iter(), def)?;
-        let (table, _) = def.name.split_once('.')?;
-        if schema.engine.folding() != Some(Folding::Summing)
-            || !(fold.measures.is_empty() || fold.measures.iter().any(|m| **m == *table))
-        {
+    fn map_of(&self, schema: &TableSchema, offered: &Offered, def: &ColumnDef) -> Option<(Vec<Col>, usize)> {
+        let (nested, _) = map_to_sum(&schema.columns, def).filter(|(_, keys)| *keys == 1)?;
+        // Whichever columns the engine lists.
+        if schema.engine.folding() != Some(Folding::Summing) || nested.iter().any(|c| crate::ddl::in_key(schema, c)) {
             return None;
         }
         let place = nested.iter().position(|c| c.id == def.id)?;
@@ -450,13 +442,31 @@ impl Binder<'_> {
     }
 }
 
-/// The columns of the Nested table `…Map` that a column is of, where its values are summed by the first of them.
-pub(crate) fn summed_map<'a>(all: impl Iterator<Item = &'a ColumnDef>, def: &ColumnDef) -> Option<Vec<&'a ColumnDef>> {
+/// The columns of the Nested table `…Map` that a column is of, if its values are summed by key, and how many of them are keys: the
+/// first, and those whose names end in ID, Key or Type.
+pub(crate) fn map_to_sum<'a>(all: &'a [ColumnDef], def: &ColumnDef) -> Option<(Vec<&'a ColumnDef>, usize)> {
     let (table, _) = def.name.split_once('.').filter(|(table, _)| table.ends_with("Map"))?;
     let own = |c: &&ColumnDef| !c.hidden && c.is_stored() && c.name.split_once('.').is_some_and(|(t, _)| t == table);
-    let nested: Vec<&ColumnDef> = all.filter(own).collect();
-    let summed = |c: &&ColumnDef| matches!(&c.ty, Type::Array(item) if item.is_number());
-    (nested.len() > 1 && nested.iter().skip(1).all(summed)).then_some(nested)
+    let nested: Vec<&ColumnDef> = all.iter().filter(own).collect();
+    let mut keys = 0;
+    for (i, c) in nested.iter().enumerate() {
+        let Type::Array(item) = &c.ty else { return None };
+        let base = item.base();
+        let is_key = i == 0 || ["ID", "Key", "Type"].iter().any(|end| c.name.ends_with(end));
+        let is_whole = base.is_integer() || base.is_wide_integer() || base.is_enum();
+        let is_name =
+            base.is_string() || matches!(base, Type::Date | Type::Date32 | Type::DateTime(_) | Type::Uuid | Type::Ipv4);
+        let fits = if is_key { !item.is_nullable() && (is_whole || is_name) } else { is_summable(base) };
+        if !fits {
+            return None;
+        }
+        keys += usize::from(is_key);
+    }
+    (keys < nested.len()).then_some((nested, keys))
+}
+
+fn is_summable(base: &Type) -> bool {
+    base.is_number() || base.is_decimal() || base.is_wide()
 }
 
 /// How the values of a column become one.
@@ -498,7 +508,7 @@ fn rule(schema: &TableSchema, fold: &FoldDef, def: &ColumnDef, ty: &Type) -> Rul
     let chosen = || !def.hidden && !crate::ddl::in_key(schema, def);
     let base = ty.base();
     match schema.engine.folding() {
-        Some(Folding::Summing) if (base.is_number() || base.is_decimal() || base.is_wide()) && chosen() => Rule::Sum,
+        Some(Folding::Summing) if is_summable(base) && chosen() => Rule::Sum,
         Some(Folding::Coalescing) if chosen() => Rule::LastValue,
         _ => Rule::First,
     }

@@ -4,7 +4,9 @@ use super::hints::unknown_name;
 use super::{Binder, Scope};
 use crate::expr::Expr;
 use crate::sql::ast;
+use crate::sql::rewrite::columns_read;
 use olly_types::{Code, Error, Result};
+use std::collections::HashSet;
 
 /// Names of the SQL standard that are functions without parentheses.
 const STANDARD: &[(&str, &str)] = &[
@@ -29,6 +31,11 @@ fn too_deep() -> Error {
 impl Binder<'_> {
     pub(super) fn identifier<'q>(&self, parts: &[ast::Ident], s: &mut Scope<'q>) -> Result<Expr> {
         let names: Vec<&str> = parts.iter().map(|p| p.value.as_str()).collect();
+        if let [name] = names.as_slice()
+            && let Some(e) = s.replacement(name)
+        {
+            return s.unreplaced(|s| self.expr(e, s));
+        }
         if let Some(e) = self.part_of_name(&names, s)? {
             return Ok(e);
         }
@@ -92,7 +99,7 @@ impl Binder<'_> {
             return Ok(None);
         }
         // What has no such part, or no meaning in this clause, leaves the name to the table.
-        Ok(self.try_identifier(&[first], s).ok().flatten().and_then(|value| part(value).ok()))
+        Ok(s.attempt(|s| part(self.try_identifier(&[first], s).ok()??).ok()))
     }
 
     pub(super) fn try_identifier<'q>(&self, names: &[&str], s: &mut Scope<'q>) -> Result<Option<Expr>> {
@@ -102,9 +109,6 @@ impl Binder<'_> {
             return Ok(Some(found));
         }
         let whole = names.join(".");
-        if let Some(e) = s.replacement(&whole) {
-            return s.unreplaced(|s| self.expr(e, s)).map(Some);
-        }
         if (s.columns_first || names.len() > 1)
             && s.item(&whole)?.is_none()
             && let Some(found) = self.column(names, s)?
@@ -113,9 +117,10 @@ impl Binder<'_> {
         }
         // The name of a lambda stands for nothing but its calls.
         let lambda = |e: &ast::Expr| matches!(e.kind, ast::ExprKind::Lambda(_));
+        let own = s.aliases.get(&whole).copied().filter(|e| !s.needs_borrowed(e));
         if !s.resolving.contains(&whole)
             && !s.inside.contains(&whole)
-            && let Some(e) = s.aliases.get(&whole).copied().filter(|e| !lambda(e))
+            && let Some(e) = own.filter(|e| !lambda(e))
         {
             let found = s.unreplaced(|s| self.alias(&whole, e, s));
             // Of names that stand for each other (`number AS x, x AS number`) one is the column.
@@ -128,7 +133,7 @@ impl Binder<'_> {
             return found.map(Some);
         }
         let outer = s.resolving.split_last().is_some_and(|(last, outer)| *last != whole && outer.contains(&whole));
-        if outer && !s.cyclic && s.aliases.contains_key(&whole) {
+        if outer && !s.cyclic && own.is_some() {
             return Err(Error::unsupported(format!("aliases that name each other ({})", s.resolving.join(", "))));
         }
         if let Some(item) = s.item(&whole)? {
@@ -163,8 +168,10 @@ impl Binder<'_> {
         if within.len() > DEEPEST {
             return Err(too_deep());
         }
-        self.borrowed.borrow_mut().push((e, name));
+        self.borrowed.borrow_mut().push((e, name.clone()));
+        s.borrowing.push(name);
         let bound = s.unreplaced(|s| self.expr(e, s));
+        s.borrowing.pop();
         self.borrowed.borrow_mut().pop();
         let bound = bound?;
         if cacheable && bound.as_literal().is_some() {
@@ -199,5 +206,40 @@ impl Binder<'_> {
             s.cache.insert(name.to_string(), bound.clone());
         }
         Ok(bound)
+    }
+}
+
+impl Scope<'_> {
+    /// Whether an alias of this query is made of a name of a query around that is being bound. That cannot mean the alias in turn: in
+    /// `WITH 2 AS n, n + 1 AS m SELECT * FROM (SELECT m AS n)` `m` is 3.
+    fn needs_borrowed(&self, alias: &ast::Expr) -> bool {
+        if self.borrowing.is_empty() {
+            return false;
+        }
+        let (mut open, mut seen) = (columns_read(alias), HashSet::new());
+        while let Some(name) = open.pop() {
+            if self.borrowing.contains(&name) && !self.aliases.contains_key(&name) {
+                return true;
+            }
+            let next = self.aliases.get(&name).copied().or_else(|| self.outer.with.get(&name).map(|(e, _)| *e));
+            open.extend(next.filter(|_| seen.insert(name)).into_iter().flat_map(columns_read));
+        }
+        false
+    }
+
+    /// What `bind` gives; where that is nothing, the query is to compute nothing that it has asked for.
+    fn attempt(&mut self, bind: impl FnOnce(&mut Self) -> Option<Expr>) -> Option<Expr> {
+        let (pending, joined, attached) = (self.pending.len(), self.joined.len(), self.attached.len());
+        let (aggs, windows, cache) = (self.aggs.len(), self.windows.len(), self.cache.clone());
+        let bound = bind(self);
+        if bound.is_none() {
+            self.pending.truncate(pending);
+            self.joined.truncate(joined);
+            self.attached.truncate(attached);
+            self.aggs.truncate(aggs);
+            self.windows.truncate(windows);
+            self.cache = cache;
+        }
+        bound
     }
 }

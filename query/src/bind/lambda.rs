@@ -20,11 +20,11 @@ pub(crate) struct Let {
 
 /// The lambda that an alias stands for, of this query or of the WITH of one around it.
 pub(super) fn lambda_of<'q>(name: &str, s: &Scope<'q>) -> Option<&'q ast::Lambda> {
-    let e: &'q ast::Expr = s.aliases.get(name).copied().or_else(|| s.outer.with.get(name).map(|(e, _)| *e))?;
-    match &e.kind {
-        ast::ExprKind::Lambda(l) => Some(l),
+    let lambda = |e: &'q ast::Expr| match &e.kind {
+        ast::ExprKind::Lambda(l) => Some(&**l),
         _ => None,
-    }
+    };
+    s.aliases.get(name).copied().and_then(lambda).or_else(|| lambda(s.outer.with.get(name)?.0))
 }
 
 /// The lambda that a function's name stands for in the place of one: `arrayMap(toString, a)` calls it with an element of each array.
@@ -223,7 +223,9 @@ impl Binder<'_> {
             return Ok(None);
         }
         let Some(l) = lambda_of(&f.name, s) else { return Ok(None) };
-        if s.resolving.contains(&f.name) {
+        // An alias may have the name too, but no parentheses.
+        let own = format!("{}()", f.name);
+        if s.resolving.contains(&own) {
             return Err(Error::new(Code::UnsupportedMethod, format!("Recursive lambda {}", f.name)));
         }
         if l.params.len() != f.args.len() {
@@ -233,7 +235,7 @@ impl Binder<'_> {
         let args = f.args.iter().map(|a| self.expr(a, s)).collect::<Result<Vec<_>>>()?;
         let values = l.params.iter().map(|p| p.value.clone()).zip(args).collect();
         s.lets.push(Let { at: s.lambdas.len(), values });
-        s.resolving.push(f.name.clone());
+        s.resolving.push(own);
         let body = self.body(l, s);
         s.resolving.pop();
         s.lets.pop();

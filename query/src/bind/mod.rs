@@ -83,7 +83,7 @@ use work::Work;
 pub use behind::view_query;
 pub use call::{call, call_named, cast, coerce, element, elements};
 pub(crate) use files::NamedFile;
-pub(crate) use folded::{constant, summed_map};
+pub(crate) use folded::{constant, map_to_sum};
 pub use hints::hint;
 pub(crate) use in_set::integer_range;
 pub use literal::literal;
@@ -340,7 +340,7 @@ pub(crate) struct Scope<'q> {
     pub aliases: HashMap<String, &'q ast::Expr>,
     /// What `* REPLACE` puts in the place of columns, where their names mean that (see `replace.rs`).
     pub replaced: HashMap<&'q str, &'q ast::Expr>,
-    /// Some name may be that of a virtual column.
+    /// Some name is that of a virtual column.
     pub names_virtual: bool,
     /// Of GROUP BY ALL: [`Expr::key`] of the calls that are written outside of aggregates.
     pub written: Option<HashSet<String>>,
@@ -357,6 +357,8 @@ pub(crate) struct Scope<'q> {
     pub resolving: Vec<String>,
     /// Aliases in the middle of an expression, around the one that is bound: `(a + 1 AS a) * 2` reads the column.
     pub inside: Vec<String>,
+    /// Names of queries around whose expressions are being bound here.
+    pub borrowing: Vec<String>,
     pub cache: HashMap<String, Expr>,
     /// Calls of random functions in WHERE by their keys, each with the column that it means behind it.
     pub random: HashMap<String, (ColId, Expr)>,
@@ -416,6 +418,7 @@ impl<'q> Scope<'q> {
             branches: Vec::new(),
             resolving: Vec::new(),
             inside: Vec::new(),
+            borrowing: Vec::new(),
             cache: HashMap::new(),
             cyclic: false,
             aggs: Vec::new(),

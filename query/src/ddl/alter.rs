@@ -164,6 +164,7 @@ pub(super) fn altered(
     columns::check(&visible)?;
     columns::settle(env, &mut next.columns)?;
     columns::check_ttl(&next)?;
+    super::fold::check_maps(next.engine, &next.columns, |c| change.added.iter().any(|name| **name == *c.name))?;
     super::projection::check(env, &next)?;
     if next.event_time.is_none_or(|id| next.column(id).is_none_or(|c| c.hidden)) {
         next.event_time = event_time(&next.columns, &next);

@@ -33,6 +33,10 @@ fn not_found(t: &TableSchema, name: &str, to: &str) -> Error {
 
 /// Whether an expression reads the column.
 pub fn reads(text: &str, column: &str) -> bool {
+    // Asked of every pair of columns; a name is written as it is but for escapes and quotes around its parts.
+    if !text.contains(column) && !text.contains(['\\', '`']) {
+        return false;
+    }
     let read = expression_of(text).map(|e| columns_read(&e)).unwrap_or_default();
     read.iter().any(|c| c == column || c.strip_prefix(column).is_some_and(|rest| rest.starts_with('.')))
 }

@@ -56,6 +56,7 @@ pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable
         let text = "Can't use [NOT] NULL modifier with Nullable type.";
         return Err(Error::new(Code::IllegalSyntaxForDataType, text));
     }
+    refuse(c.nullable == Some(true) && ty.is_none(), "NULL of a column without a type")?;
     let default_nullable = c.nullable.is_none() && nullable;
     if (c.nullable == Some(true) || default_nullable && ty.as_ref().is_some_and(|t| !t.is_nullable()))
         && let Some(t) = ty.take()
@@ -198,13 +199,18 @@ pub(super) fn settle(env: &Arc<QueryEnv>, columns: &mut [ColumnDef]) -> Result<(
         let known = columns.iter().filter(|c| !c.hidden && c.ty != Type::Nothing);
         known.map(|c| (c.name.to_string(), c.ty.clone())).collect()
     };
-    for i in 0..columns.len() {
-        let untyped = |c: &&ColumnDef| c.ty == Type::Nothing;
-        if let Some(text) = columns.get(i).filter(untyped).and_then(|c| c.default.clone()) {
-            let bound = Binder::new(env, None).standalone(&expression_of(&text)?, &visible(columns))?;
-            if let Some(c) = columns.get_mut(i) {
-                c.ty = bound.ty.in_session_zone();
-            }
+    let is_untyped = |c: &ColumnDef| c.ty == Type::Nothing && c.default.is_some();
+    let mut open: Vec<usize> = columns.iter().enumerate().filter(|(_, c)| is_untyped(c)).map(|(i, _)| i).collect();
+    while !open.is_empty() {
+        // Each behind those that it reads.
+        let text = |i: &usize| columns.get(*i).and_then(|c| c.default.as_deref()).unwrap_or_default();
+        let waits =
+            |i: &usize| open.iter().filter_map(|other| columns.get(*other)).any(|c| super::reads(text(i), &c.name));
+        let first = open.iter().position(|i| !waits(i)).unwrap_or(0);
+        let i = open.remove(first);
+        let bound = Binder::new(env, None).standalone(&expression_of(text(&i))?, &visible(columns))?;
+        if let Some(c) = columns.get_mut(i) {
+            c.ty = bound.ty.in_session_zone();
         }
     }
     let all = visible(columns);

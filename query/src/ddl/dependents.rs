@@ -4,23 +4,27 @@ use super::dictionary::definition;
 use crate::bind::view_query;
 use crate::exec::QueryEnv;
 use crate::sql::ast::{Expr, ExprKind, Literal};
+use crate::sql::display::write_ident;
 use crate::sql::expression_of;
 use crate::sql::rewrite::first_table;
 use crate::sql::walk::for_each_child;
 use olly_types::schema::{Engine, TableSchema};
 use olly_types::{Code, Error, Result};
 
-/// Refuses to take a table from those that need it, unless `check_table_dependencies` is off.
+/// Refuses to take a table from those that need it, unless `check_table_dependencies` is off; with
+/// `check_referential_table_dependencies` views count too.
 ///
 /// # Errors
 /// 630 with their names.
 pub(super) fn none_of(env: &QueryEnv, table: &TableSchema) -> Result<()> {
-    if !env.settings.bool_or("check_table_dependencies", true)? {
+    let referential = env.settings.bool_or("check_referential_table_dependencies", false)?;
+    if !referential && !env.settings.bool_or("check_table_dependencies", true)? {
         return Ok(());
     }
     let all = env.shared.catalog.all_tables().into_iter();
+    let depends = |t: &TableSchema| needs(t, table) || referential && names(t, table);
     let dependents: Vec<String> =
-        all.filter(|t| t.id != table.id && needs(t, table)).map(|t| t.table_ref().to_string()).collect();
+        all.filter(|t| t.id != table.id && depends(t)).map(|t| t.table_ref().to_string()).collect();
     if dependents.is_empty() {
         return Ok(());
     }
@@ -30,6 +34,21 @@ pub(super) fn none_of(env: &QueryEnv, table: &TableSchema) -> Result<()> {
         dependents.join(", ")
     );
     Err(Error::new(Code::HaveDependentObjects, text))
+}
+
+/// Whether a view, or a table that stands for another, names the table. Kept queries name each with its database.
+fn names(dependent: &TableSchema, table: &TableSchema) -> bool {
+    let Some(view) = &dependent.view else { return false };
+    let mut name = String::new();
+    write_ident(&mut name, &table.database);
+    name.push('.');
+    write_ident(&mut name, &table.name);
+    let is_whole = |(at, _): (usize, &str)| {
+        let is_letter = |c: char| c.is_alphanumeric() || c == '_';
+        let (before, behind) = (view.query.get(..at), view.query.get(at + name.len()..));
+        !before.is_some_and(|t| t.ends_with(is_letter)) && !behind.is_some_and(|t| t.starts_with(is_letter))
+    };
+    view.target.as_ref() == Some(&table.table_ref()) || view.query.match_indices(&name).any(is_whole)
 }
 
 fn needs(dependent: &TableSchema, table: &TableSchema) -> bool {

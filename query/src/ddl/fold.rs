@@ -3,7 +3,7 @@
 use super::columns::refuse;
 use crate::sql::ast;
 use crate::sql::rewrite::columns_read;
-use olly_types::schema::{ColumnDef, DefaultKind, FoldDef, Folding, TableSchema};
+use olly_types::schema::{ColumnDef, DefaultKind, Engine, FoldDef, Folding, TableSchema};
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -65,6 +65,10 @@ impl Arguments<'_> {
         let mut out: Vec<Arc<str>> = Vec::new();
         for part in super::keys::parts(e) {
             let name = name(part)?;
+            if self.columns.iter().any(|c| crate::insert::nested_of(c) == Some(&name)) {
+                out.push(name);
+                continue;
+            }
             let missing = format!("Column {name} listed in columns to sum does not exist in table declaration.");
             let column = self.column(&name, &missing)?;
             for (what, key) in [("sorting", &schema.sort_key), ("partition", &schema.partition_key)] {
@@ -126,18 +130,17 @@ pub(super) fn complete(schema: &mut TableSchema, own: &[ast::Expr], columns: &mu
         }
         (Folding::VersionedCollapsing, _) => return wrong("2 parameters"),
     }
-    if folding == Folding::Summing {
-        // Beside the first column those of such names are keys, too.
-        let key = |c: &ColumnDef| ["ID", "Key", "Type"].iter().any(|end| c.name.ends_with(end));
-        let several = |c: &&ColumnDef| {
-            let nested = crate::bind::summed_map(columns.iter(), c);
-            nested.is_some_and(|nested| nested.iter().skip(1).any(|c| key(c)))
-        };
-        refuse(columns.iter().any(|c| several(&c)), "several keys of a Nested table …Map in a SummingMergeTree")?;
-    }
+    check_maps(schema.engine, columns, |_| true)?;
     columns.push(ColumnDef { hidden: true, ..ColumnDef::plain(arrival.0, "order of arrival", Type::UInt64) });
     schema.fold = Some(Box::new(fold));
     Ok(())
+}
+
+/// Refuses `new` columns of a SummingMergeTree that would be summed by several keys.
+pub(super) fn check_maps(engine: Engine, columns: &[ColumnDef], new: impl Fn(&ColumnDef) -> bool) -> Result<()> {
+    let several = |c: &ColumnDef| new(c) && crate::bind::map_to_sum(columns, c).is_some_and(|(_, keys)| keys > 1);
+    let is_summed = engine.folding() == Some(Folding::Summing);
+    refuse(is_summed && columns.iter().any(several), "several keys of a Nested table …Map in a SummingMergeTree")
 }
 
 /// 36 for columns of an AggregatingMergeTree that would have any value of those of a key.

@@ -68,7 +68,9 @@ impl Inliner<'_> {
         // `COUNT` is kept as `count`, and names a view's column so.
         let scalar = registry::find(&f.name).map(|known| known.name);
         let known = scalar.or_else(|| crate::agg::registry::find(&f.name).map(|known| known.name));
-        if let Some(name) = known.filter(|name| name.eq_ignore_ascii_case(&f.name)) {
+        if let Some(name) = known.filter(|name| name.eq_ignore_ascii_case(&f.name))
+            && self.env.settings.bool_or("normalize_function_names", true).is_ok_and(|on| on)
+        {
             name.clone_into(&mut f.name);
         }
         let Some(text) = self.env.shared.catalog.function(&f.name).filter(|_| self.failed.is_ok()) else { return };

@@ -66,7 +66,11 @@ pub(super) fn commands(
     let own = changeable(env, table)?;
     // What is wrong with a later one is told before the first has changed anything.
     let steps = commands.iter().map(|command| Step::of(env, &own, command)).collect::<Result<Vec<_>>>()?;
-    steps.iter().skip(1).try_for_each(|step| step.check(env, &own))?;
+    steps
+        .iter()
+        .enumerate()
+        .skip(1)
+        .try_for_each(|(at, step)| step.check(env, &own, steps.get(..at).unwrap_or_default()))?;
     let tenant = env.session.tenant.tenant;
     let number = env.shared.parts.next_mutation(tenant, own.id);
     let mutation = Mutation {
@@ -138,13 +142,27 @@ impl<'a> Step<'a> {
     }
 
     /// Of a later command: fails where its expressions have no meaning, or would see what the earlier ones have done to other rows.
-    fn check(&self, env: &Arc<QueryEnv>, table: &Arc<TableSchema>) -> Result<()> {
+    fn check(&self, env: &Arc<QueryEnv>, table: &Arc<TableSchema>, earlier: &[Step<'_>]) -> Result<()> {
         let Action::Change(filter, values) = &self.action else { return Ok(()) };
         with_binder(env, |b| {
             b.changed(table, &self.meant.values, filter, values)?;
-            let reads = b.scans.borrow().iter().filter(|scan| scan.borrow().snapshot.schema().id == table.id).count();
-            refuse(reads > 1, "a subquery over the table itself in a later command of one ALTER")
+            // The first is the command's own.
+            let scans = b.scans.borrow();
+            let of_table =
+                scans.iter().skip(1).map(|scan| scan.borrow()).filter(|scan| scan.snapshot.schema().id == table.id);
+            let read: Vec<Vec<ColumnId>> =
+                of_table.map(|scan| scan.columns.iter().map(|(_, c, _)| c.column).collect()).collect();
+            let sees = read.iter().any(|columns| earlier.iter().any(|step| step.may_change(table, columns)));
+            refuse(sees, "in a later command of one ALTER a subquery over what an earlier one changes")
         })
+    }
+
+    /// Whether who reads these columns may see other rows or values behind it.
+    fn may_change(&self, table: &TableSchema, columns: &[ColumnId]) -> bool {
+        let Action::Change(_, values) = &self.action else { return true };
+        let is_computed =
+            |id: &ColumnId| table.column(*id).is_some_and(|c| c.default_kind == DefaultKind::Materialized);
+        values.is_empty() || columns.iter().any(|id| is_computed(id) || values.iter().any(|(own, _)| own == id))
     }
 
     fn run(&self, env: &Arc<QueryEnv>, table: &Arc<TableSchema>) -> Result<()> {

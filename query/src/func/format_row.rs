@@ -31,14 +31,16 @@ pub const FUNCTIONS: &[Function] = &[
 /// The format whose rows have names: the binder makes one tuple of the arguments, that has them.
 pub const NAMED: &str = "JSONEachRow";
 
-/// Settings of formats that rows are not written by.
-pub const IGNORED: &[&str] = &[
-    "format_csv_delimiter",
-    "format_csv_null_representation",
-    "format_tsv_null_representation",
-    "output_format_csv_crlf_end_of_line",
-    "output_format_tsv_crlf_end_of_line",
-];
+/// The settings of a format that its rows are not written by.
+pub fn ignored(format: &str) -> &'static [&'static str] {
+    match layout(Some(&Value::bytes(format))).map(|layout| layout.style) {
+        Ok(Style::Csv) => {
+            &["format_csv_delimiter", "format_csv_null_representation", "output_format_csv_crlf_end_of_line"]
+        }
+        Ok(Style::Escaped | Style::Raw) => &["format_tsv_null_representation", "output_format_tsv_crlf_end_of_line"],
+        _ => &[],
+    }
+}
 
 /// Formats with rows that are not written here yet, in small letters.
 const KNOWN: &[&[u8]] = &[

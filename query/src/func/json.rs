@@ -176,7 +176,8 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| json_path(a, "JSON_VALUE", Type::String),
         eval: |c| {
             let whole = c.context.modes.whole_json_values;
-            found(c, Type::String, |v| Value::Bytes(first_value(v, whole).map(content).unwrap_or_default().into()))
+            let text = |v: &Json| if let Json::Text(s) = v { s.clone() } else { v.shortest() };
+            found(c, Type::String, |v| Value::Bytes(first_value(v, whole).map(text).unwrap_or_default().into()))
         },
         ..PATH
     },
@@ -200,7 +201,7 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| json_path(a, "JSON_QUERY", Type::String),
         eval: |c| {
             found(c, Type::String, |v| {
-                let parts: Vec<Vec<u8>> = v.iter().map(|v| v.raw()).collect();
+                let parts: Vec<Vec<u8>> = v.iter().map(|v| v.shortest()).collect();
                 let joined = parts.join(&b", "[..]);
                 Value::Bytes(if v.is_empty() { [].into() } else { [b"[", &joined[..], b"]"].concat().into() })
             })

@@ -93,35 +93,27 @@ fn rows<T>(call: &Call<'_>, f: impl Fn(Option<&[u8]>) -> T) -> Result<Vec<T>> {
 fn unquoted(s: &[u8]) -> &[u8] {
     s.strip_prefix(b"\"").unwrap_or(s)
 }
-fn signed(s: &[u8]) -> i64 {
-    let s = unquoted(s);
-    let sign_and_digits = matches!(s.first(), Some(b'-' | b'+')) || s.first().is_some_and(u8::is_ascii_digit);
-    if !sign_and_digits {
-        return 0;
-    }
-    let negative = s.first() == Some(&b'-');
-    let digits = s.strip_prefix(b"-").or_else(|| s.strip_prefix(b"+")).unwrap_or(s);
-    let n = digits
-        .iter()
+/// The digits that a text begins with; None where they are more than 64 bits.
+fn magnitude(s: &[u8]) -> Option<u64> {
+    s.iter()
         .take_while(|b| b.is_ascii_digit())
-        .fold(0i64, |n, d| n.wrapping_mul(10).wrapping_add(i64::from(d - b'0')));
-    if negative { n.wrapping_neg() } else { n }
+        .try_fold(0u64, |n, d| n.checked_mul(10)?.checked_add(u64::from(d - b'0')))
+}
+fn signed(s: &[u8]) -> i64 {
+    match unquoted(s).strip_prefix(b"-") {
+        Some(digits) => magnitude(digits).and_then(|n| 0i64.checked_sub_unsigned(n)).unwrap_or(0),
+        None => i64::try_from(unsigned(s)).unwrap_or(0),
+    }
 }
 fn unsigned(s: &[u8]) -> u64 {
     let s = unquoted(s);
-    let digits = s.strip_prefix(b"+").unwrap_or(s);
-    digits
-        .iter()
-        .take_while(|b| b.is_ascii_digit())
-        .fold(0u64, |n, d| n.wrapping_mul(10).wrapping_add(u64::from(d - b'0')))
+    magnitude(s.strip_prefix(b"+").unwrap_or(s)).unwrap_or(0)
 }
 fn float(s: &[u8]) -> f64 {
     let s = unquoted(s);
-    let end = s.iter().position(|b| !matches!(b, b'0'..=b'9' | b'.' | b'-' | b'+' | b'e' | b'E')).unwrap_or(s.len());
-    let mut cursor = Cursor::whole(s.get(..end).unwrap_or(s));
-    read_float(&mut cursor).unwrap_or(0.0)
+    read_float(&mut Cursor::whole(s)).unwrap_or(if s.starts_with(b"-") { -0.0 } else { 0.0 })
 }
-/// The content of a quoted text; nothing where it does not end or an escape is wrong.
+/// The content of a quoted text; nothing where it does not end. Wrong escapes are read as ClickHouse reads them.
 fn text(s: &[u8]) -> Option<Vec<u8>> {
     if s.first() != Some(&b'"') {
         return None;
@@ -129,8 +121,8 @@ fn text(s: &[u8]) -> Option<Vec<u8>> {
     let mut out = Vec::new();
     let mut i = 1;
     let unit = |at: usize| {
-        let digits = std::str::from_utf8(s.get(at..at + 4)?).ok()?;
-        u32::from_str_radix(digits, 16).ok()
+        let digit = |b: &u8| char::from(*b).to_digit(16).unwrap_or(255);
+        Some(s.get(at..at + 4)?.iter().fold(0, |n, b| n * 16 + digit(b)) & 0xffff)
     };
     loop {
         let b = *s.get(i)?;
@@ -149,12 +141,24 @@ fn text(s: &[u8]) -> Option<Vec<u8>> {
                     b'u' => {
                         let mut code = unit(i)?;
                         i += 4;
-                        if (0xd800..0xdc00).contains(&code) && s.get(i..i + 2) == Some(b"\\u") {
-                            let low = unit(i + 2)?;
-                            i += 6;
-                            code = 0x1_0000 + ((code - 0xd800) << 10) + low.checked_sub(0xdc00)?;
+                        // The first half of a pair goes where no second one follows, with what was read in search of that.
+                        if (0xd800..0xdc00).contains(&code) {
+                            let seen = s.iter().skip(i).zip(b"\\u").take_while(|(a, b)| a == b).count();
+                            i += seen;
+                            if seen < 2 {
+                                continue;
+                            }
+                            let low = unit(i)?;
+                            i += 4;
+                            if !(0xdc00..0xe000).contains(&low) {
+                                continue;
+                            }
+                            code = 0x1_0000 + ((code - 0xd800) << 10) + (low - 0xdc00);
                         }
-                        out.extend_from_slice(char::from_u32(code)?.encode_utf8(&mut [0; 4]).as_bytes());
+                        match char::from_u32(code) {
+                            Some(letter) => out.extend_from_slice(letter.encode_utf8(&mut [0; 4]).as_bytes()),
+                            None => out.extend([0xed, 0x80 | (code >> 6 & 63) as u8, 0x80 | (code & 63) as u8]),
+                        }
                     }
                     other => out.push(other),
                 }
@@ -174,13 +178,13 @@ fn raw(s: &[u8]) -> Vec<u8> {
             continue;
         }
         match b {
-            b'\\' => escaped = true,
+            b'\\' if quoted => escaped = true,
             b'"' => quoted = !quoted,
             _ if quoted => {}
+            _ if open.last() == Some(b) => drop(open.pop()),
             b'{' => open.push(b'}'),
             b'[' => open.push(b']'),
-            b',' | b'}' | b']' if open.is_empty() => return s.get(..i).unwrap_or(s).to_vec(),
-            b'}' | b']' if open.pop() != Some(*b) => return Vec::new(),
+            b',' | b'}' if open.is_empty() => return s.get(..i).unwrap_or(s).to_vec(),
             _ => {}
         }
     }

@@ -59,13 +59,29 @@ impl Json {
     }
     /// Without spaces, numbers as ClickHouse prints them.
     pub fn write(&self, out: &mut Vec<u8>) {
+        self.write_with(write_float64, out);
+    }
+    /// As JSON_VALUE and JSON_QUERY have it: a float in the shorter of its two forms, `1e-04` for 0.0001.
+    pub fn shortest(&self) -> Vec<u8> {
+        let float = |f: f64, out: &mut Vec<u8>| {
+            let short = format!("{f:e}");
+            let (digits, exponent) = short.split_once('e').unwrap_or((&short, "0"));
+            let scientific = format!("{digits}e{:+03}", exponent.parse::<i32>().unwrap_or(0));
+            let fixed = if f.fract() == 0.0 { format!("{f:.0}") } else { f.to_string() };
+            out.extend_from_slice(if fixed.len() <= scientific.len() { fixed } else { scientific }.as_bytes());
+        };
+        let mut out = Vec::new();
+        self.write_with(float, &mut out);
+        out
+    }
+    fn write_with(&self, float: fn(f64, &mut Vec<u8>), out: &mut Vec<u8>) {
         let text = |s: &[u8], out: &mut Vec<u8>| olly_types::text::write_json_string(s, false, out);
         match self {
             Json::Null => out.extend_from_slice(b"null"),
             Json::Bool(b) => out.extend_from_slice(if *b { b"true" } else { b"false" }),
             Json::Int(n) => out.extend_from_slice(n.to_string().as_bytes()),
             Json::UInt(n) => out.extend_from_slice(n.to_string().as_bytes()),
-            Json::Double(f) => write_float64(*f, out),
+            Json::Double(f) => float(*f, out),
             Json::Text(s) => text(s, out),
             Json::Array(items) => {
                 out.push(b'[');
@@ -73,7 +89,7 @@ impl Json {
                     if i > 0 {
                         out.push(b',');
                     }
-                    item.write(out);
+                    item.write_with(float, out);
                 }
                 out.push(b']');
             }
@@ -85,7 +101,7 @@ impl Json {
                     }
                     text(name, out);
                     out.push(b':');
-                    value.write(out);
+                    value.write_with(float, out);
                 }
                 out.push(b'}');
             }

@@ -195,10 +195,7 @@ impl Signs {
             }
             match text.get(at) {
                 None => return Ok(()),
-                Some(b) if *b != self.delimiter || key.is_empty() => {
-                    at += 1;
-                    continue;
-                }
+                Some(b) if *b != self.delimiter || key.is_empty() => continue,
                 Some(_) => at += 1,
             }
             if text.get(at) == Some(&b'\\') {

@@ -409,16 +409,21 @@ fn cut_parameters(call: &Call<'_>) -> Result<ArrayRef> {
     })
 }
 
+/// Where the host begins of a URL that has levels: one with a scheme of small letters and digits.
+pub(super) fn behind_scheme(s: &[u8]) -> Option<usize> {
+    let scheme = s.iter().take_while(|b| b.is_ascii_lowercase() || b.is_ascii_digit()).count();
+    (scheme > 0 && s.get(scheme..)?.starts_with(b"://") && s.len() > scheme + 3).then_some(scheme + 3)
+}
+
 fn hierarchy(s: &[u8], of_path: bool, out: &mut Parts) {
     const BETWEEN: &[u8] = b"/?#";
-    let scheme = s.iter().take_while(|b| b.is_ascii_lowercase() || b.is_ascii_digit()).count();
-    if scheme == 0 || !s.get(scheme..).is_some_and(|rest| rest.starts_with(b"://") && rest.len() > 3) {
+    let Some(host) = behind_scheme(s) else {
         if !of_path && !s.is_empty() {
             out.push(s);
         }
         return;
-    }
-    let path = first_of(s, scheme + 3, BETWEEN);
+    };
+    let path = first_of(s, host, BETWEEN);
     let (start, mut at) = (if of_path { path } else { 0 }, (path + 1).min(s.len()));
     if !of_path {
         out.push(s.get(..at).unwrap_or(s));

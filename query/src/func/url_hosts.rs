@@ -154,15 +154,10 @@ fn netloc(s: &[u8]) -> &[u8] {
 
 /// The URL up to a level: the host is 0, and each part of the path one more; nothing where it has fewer.
 fn up_to_level(s: &[u8], level: u64) -> &[u8] {
-    // ClickHouse takes neither `a` and `z` nor `0` and `9` for letters of a scheme.
-    let scheme = s.iter().take_while(|b| matches!(b, b'b'..=b'y' | b'1'..=b'8')).count();
-    let behind = s.get(scheme..).unwrap_or_default();
-    if scheme == 0 || !behind.starts_with(b"://") || behind.len() < 4 {
-        return if level == 0 { s } else { b"" };
-    }
+    let Some(host) = super::url::behind_scheme(s) else { return if level == 0 { s } else { b"" } };
     let ends = |b: &u8| b"/?#".contains(b);
     let after = |at: usize| s.iter().skip(at).position(ends).map_or(s.len(), |n| at + n + 1);
-    let mut at = after(scheme + 3);
+    let mut at = after(host);
     for _ in 0..level {
         at += s.iter().skip(at).take_while(|b| ends(b)).count();
         if at >= s.len() {

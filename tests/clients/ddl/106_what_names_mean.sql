@@ -87,3 +87,16 @@ SELECT EXISTS (SELECT intDiv(1, number) FROM numbers(1)) AS x;
 SELECT (SELECT number, number FROM numbers(1)) AS x;
 SELECT number FROM numbers(2) WINDOW w AS (ORDER BY arrayJoin([1, 2]));
 WITH (SELECT count() FROM numbers(1)) AS c SELECT sum(number) OVER (ORDER BY number ROWS c PRECEDING) AS z FROM numbers(3);
+
+-- Names of WITH beside aliases of the query that uses them; an alias that is called as a table.
+WITH 2 AS n, n + 1 AS m SELECT * FROM (SELECT m AS n, m AS z);
+WITH 2 AS n, n + 1 AS m SELECT * FROM (SELECT m + 1 AS z, z AS n);
+WITH 2 AS n, n + 1 AS m SELECT * FROM (SELECT k + m AS n FROM t WHERE k < m) ORDER BY n;
+WITH x -> x * 2 AS f, f(2) AS y SELECT * FROM (SELECT y, 1 AS f);
+WITH x -> x * 2 AS twice SELECT sum(twice) FROM (SELECT twice(k) AS twice FROM t);
+SELECT c.k AS k, arrayJoin(c.gaps) AS c FROM w AS c JOIN w AS d ON c.k = d.k;
+SELECT * REPLACE (k * 2 AS k) FROM t WHERE EXISTS (SELECT 1 FROM numbers(3) WHERE number = k) ORDER BY 1;
+
+-- Words that are keywords elsewhere.
+SELECT toDate('2020-01-01') + INTERVAL '1 day' d, CAST((7, 8), 'Tuple(skip UInt32, take UInt32)') AS a, (7, 8)::Tuple(skip UInt32, take UInt32) AS b;
+SELECT 0x1p-1074 AS a, positionUTF8('ab', '', 3) AS b;

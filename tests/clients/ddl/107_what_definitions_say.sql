@@ -69,3 +69,19 @@ INSERT INTO source VALUES (1);
 SELECT k, v FROM target;
 CREATE TABLE `é` (k UInt8) ENGINE = Memory;
 SHOW TABLES ILIKE 'É';
+DROP TABLE target SETTINGS check_referential_table_dependencies = 1;
+
+-- What a SummingMergeTree sums, and which rows it keeps.
+CREATE TABLE s (k UInt8, v Int8, aMap Nested(a String, c Decimal(9, 2)), bMap Nested(a Date, c Int128), cMap Nested(a UInt8, c Nullable(Int8)), dMap Nested(a Float64, c Int8), eMap Nested(a UInt8, c Int8)) ENGINE = SummingMergeTree((v, bMap)) ORDER BY (k, eMap.a);
+INSERT INTO s SELECT 1, 1, ['a'], [5], [1], [5], [1], [5], [1], [5], [1], [5] FROM numbers(2);
+INSERT INTO s SELECT 1, 1, ['a', 'b'], [7, 1], [1], [5], [1], [5], [1], [5], [1], [5];
+SELECT * FROM s FINAL;
+CREATE TABLE kept (k UInt8, v Int8, w SimpleAggregateFunction(any, String)) ENGINE = SummingMergeTree ORDER BY k;
+INSERT INTO kept VALUES (1, 0, 'a');
+SELECT * FROM kept FINAL;
+
+-- Defaults in any order; a later command of an ALTER that reads what the earlier one leaves alone.
+CREATE TABLE u (k UInt8, v UInt8, a DEFAULT b + 1, b DEFAULT k * 2) ENGINE = MergeTree ORDER BY k;
+INSERT INTO u (k) VALUES (1), (2);
+ALTER TABLE u UPDATE v = 1 WHERE k = 1, DELETE WHERE k IN (SELECT k FROM u WHERE b = 4);
+SELECT * FROM u;

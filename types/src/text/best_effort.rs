@@ -30,25 +30,32 @@ struct Parts {
     minute: u8,
     second: u8,
     has_time: bool,
-    zone_offset: Option<i64>,
+    has_zone: bool,
     am: bool,
     pm: bool,
     comma: bool,
     /// Digits and their number.
     fraction: (u64, u32),
     has_fraction: bool,
-    /// Seconds of all offsets of zones, and whether one of them was west.
-    offset: i64,
+    /// Of all offsets of zones: they add up, and are all west where one is.
+    zone_hours: i64,
+    zone_minutes: i64,
     west: bool,
 }
 
 impl Parts {
-    /// Whether any part of a date is there, and whether all are.
-    fn has_date(&self) -> bool {
-        self.year != 0 || self.month != 0 || self.day != 0
-    }
     fn is_date(&self) -> bool {
         self.year != 0 && self.month != 0 && self.day != 0
+    }
+    /// ClickHouse adds these digits to what it has read before: `Feb 20240305` is in May.
+    fn add_date(&mut self, yyyymmdd: u64) {
+        self.year = (yyyymmdd / 10_000) as i64;
+        self.month = self.month.wrapping_add((yyyymmdd / 100 % 100) as u8);
+        self.day = self.day.wrapping_add((yyyymmdd % 100) as u8);
+    }
+    fn add_time(&mut self, hhmmss: u64) {
+        self.hour = self.hour.wrapping_add((hhmmss / 10_000 % 100) as u8);
+        (self.minute, self.second, self.has_time) = ((hhmmss / 100 % 100) as u8, (hhmmss % 100) as u8, true);
     }
 }
 
@@ -114,6 +121,11 @@ fn one_or_two(c: &mut Cursor<'_>, what: &str) -> Result<u8> {
 pub(super) fn read_best_effort(c: &mut Cursor<'_>, options: BestEffort) -> Result<(i64, (u64, u32))> {
     let mut p = Parts::default();
     while c.peek().is_some() {
+        // Between a date and a time.
+        if (p.year != 0) != p.has_time && c.peek() == Some(b',') {
+            c.advance(1);
+            p.comma = true;
+        }
         let mut count = 0;
         if p.year == 0 || !p.has_time {
             let (n, k) = digits(c);
@@ -142,7 +154,6 @@ fn number(
     p: &mut Parts,
     options: BestEffort,
 ) -> Result<Option<(i64, (u64, u32))>> {
-    let pair = |shift: u64| (n / shift % 100) as u8;
     match count {
         0 => {}
         13 => return Ok(Some(((n / 1_000) as i64, (n % 1_000, 3)))),
@@ -157,23 +168,15 @@ fn number(
             return Ok(Some((n as i64, fraction)));
         }
         14 if p.year == 0 && !p.has_time => {
-            p.year = (n / 10_000_000_000) as i64;
-            (p.month, p.day) = (pair(100_000_000), pair(1_000_000));
-            (p.hour, p.minute, p.second) = (pair(10_000), pair(100), pair(1));
-            p.has_time = true;
+            p.add_date(n / 1_000_000);
+            p.add_time(n);
         }
-        8 if p.year == 0 => {
-            p.year = (n / 10_000) as i64;
-            (p.month, p.day) = (pair(100), pair(1));
-        }
+        8 if p.year == 0 => p.add_date(n),
         6 if p.year == 0 && p.month == 0 => {
             p.year = (n / 100) as i64;
-            p.month = pair(1);
+            p.month = (n % 100) as u8;
         }
-        6 if !p.has_time => {
-            (p.hour, p.minute, p.second) = (pair(10_000), pair(100), pair(1));
-            p.has_time = true;
-        }
+        6 if !p.has_time => p.add_time(n),
         6 => return Err(fail("ambiguous 6 digits, it can be YYYYMM or hhmmss")),
         4 if p.year == 0 => {
             p.year = n as i64;
@@ -250,6 +253,9 @@ fn short(c: &mut Cursor<'_>, n: u8, p: &mut Parts, us: bool) -> Result<()> {
                                 w.len()
                             )));
                         }
+                        if c.peek().is_some_and(|b| b.is_ascii_digit()) {
+                            return Err(fail("digits behind the name of a month"));
+                        }
                         month_of(w)
                             .ok_or_else(|| fail("alphabetical characters after day of month don't look like month"))?
                     }
@@ -290,34 +296,33 @@ fn word(c: &mut Cursor<'_>, p: &mut Parts) -> Result<bool> {
         b'T' if p.year != 0 && !p.has_time => c.advance(1),
         b'Z' => {
             c.advance(1);
-            p.zone_offset = Some(0);
+            p.has_zone = true;
         }
         b'.' if p.has_time && !p.has_fraction => {
             c.advance(1);
             p.fraction = read_fraction(c);
             p.has_fraction = true;
         }
-        // Between a date and a time.
-        b',' if !p.comma && p.has_time != p.is_date() && (p.is_date() || !p.has_date()) => {
+        b'+' | b'-' => {
             c.advance(1);
-            p.comma = true;
-        }
-        b'+' | b'-' if p.has_date() || p.has_time => {
-            c.advance(1);
-            let (n, k) = digits(c);
-            let n = n as i64;
-            // Several add up, and are all west where one is.
-            p.offset += match k {
-                3 | 4 => n / 100 * 3600 + n % 100 * 60,
-                1 | 2 => n * 3600,
-                _ => return Err(fail(format!("unexpected number of decimal digits for time zone offset: {k}"))),
+            let (hours, minutes) = match digits(c) {
+                // `20240305-140709`
+                (n, 6) if !p.has_time && p.is_date() => {
+                    p.add_time(n);
+                    return Ok(true);
+                }
+                (n, 3 | 4) => (n / 100, n % 100),
+                (n, 1 | 2) if c.peek() == Some(b':') => {
+                    c.advance(1);
+                    (n, u64::from(one_or_two(c, "time zone offset in hours")?))
+                }
+                (n, 1 | 2) => (n, 0),
+                (_, k) => return Err(fail(format!("unexpected number of decimal digits for time zone offset: {k}"))),
             };
-            if k < 3 && c.peek() == Some(b':') {
-                c.advance(1);
-                p.offset += i64::from(one_or_two(c, "time zone offset in hours")?) * 60;
-            }
+            p.zone_hours += hours as i64;
+            p.zone_minutes += minutes as i64;
             p.west |= b == b'-';
-            p.zone_offset = Some(if p.west { -p.offset } else { p.offset });
+            p.has_zone = true;
         }
         _ => return letters(c, p),
     }
@@ -340,9 +345,9 @@ fn letters(c: &mut Cursor<'_>, p: &mut Parts) -> Result<bool> {
                 p.month = m;
             } else {
                 match w.to_ascii_lowercase().as_slice() {
-                    b"utc" | b"gmt" => p.zone_offset = Some(0),
-                    b"msk" => p.zone_offset = Some(3 * 3600),
-                    b"msd" => p.zone_offset = Some(4 * 3600),
+                    b"utc" | b"gmt" => p.has_zone = true,
+                    b"msk" => (p.has_zone, p.zone_hours) = (true, 3),
+                    b"msd" => (p.has_zone, p.zone_hours) = (true, 4),
                     _ if named(w, &WEEKDAYS).is_some() => weekday = true,
                     _ => return Err(fail("unexpected word")),
                 }
@@ -406,10 +411,8 @@ fn finish(mut p: Parts, options: BestEffort) -> Result<(i64, (u64, u32))> {
         + i64::from(p.hour) * 3600
         + i64::from(p.minute) * 60
         + i64::from(p.second);
-    let utc = match p.zone_offset {
-        Some(offset) => local - offset,
-        None => options.zone.to_utc(local),
-    };
+    let offset = (p.zone_hours * 3600 + p.zone_minutes * 60) * if p.west { -1 } else { 1 };
+    let utc = if p.has_zone { local - offset } else { options.zone.to_utc(local) };
     Ok((utc, p.fraction))
 }
 

@@ -121,5 +121,15 @@ pub fn parse_ipv6(text: &[u8]) -> Result<Uuid> {
     if let Ok(v4) = text.parse::<Ipv4Addr>() {
         return Ok(v4.to_ipv6_mapped().octets());
     }
-    text.parse::<Ipv6Addr>().map(|a| a.octets()).map_err(|_| fail())
+    // To ClickHouse `:::` between groups is `::`, and that may stand for no group unless it ends the text.
+    let lenient = || {
+        let (left, right) = text.split_once("::")?;
+        let right = if left.is_empty() { right } else { right.strip_prefix(':').unwrap_or(right) };
+        if right.is_empty() || right.starts_with(':') || right.contains("::") {
+            return None;
+        }
+        let whole = if left.is_empty() { right.to_owned() } else { format!("{left}:{right}") };
+        format!("{left}::{right}").parse::<Ipv6Addr>().or_else(|_| whole.parse()).ok()
+    };
+    text.parse::<Ipv6Addr>().ok().or_else(lenient).map(|a| a.octets()).ok_or_else(fail)
 }

@@ -144,6 +144,7 @@ pub(super) fn decimal_digits(c: &mut Cursor<'_>, precision: u8, scale: u8) -> Re
     }
     // Without any digit it is 0, in ClickHouse too.
     let (mut digits, mut exponent, mut after_point) = (Vec::with_capacity(40), 0i64, false);
+    let mut written = 0;
     while let Some(b) = c.peek() {
         match b {
             // Points behind the first one say nothing, in ClickHouse too.
@@ -161,7 +162,10 @@ pub(super) fn decimal_digits(c: &mut Cursor<'_>, precision: u8, scale: u8) -> Re
             b'e' | b'E' => {
                 c.advance(1);
                 let e = read_int(c, true)?;
-                exponent += i64::try_from(e.value.clamp(-100_000, 100_000)).unwrap_or(0);
+                let fits = i32::try_from(e.value).ok().filter(|_| !e.overflow);
+                let wrong = || Error::new(Code::CannotParseNumber, "Cannot parse exponent while reading decimal");
+                written = i64::from(fits.ok_or_else(wrong)?);
+                exponent += written.clamp(-100_000, 100_000);
                 break;
             }
             _ => break,
@@ -186,10 +190,11 @@ pub(super) fn decimal_digits(c: &mut Cursor<'_>, precision: u8, scale: u8) -> Re
     }
     exponent += digits.len().saturating_sub(precision) as i64;
     digits.truncate(precision);
-    if digits.is_empty() {
+    // Even 0 is too big with a large exponent, in ClickHouse too.
+    if digits.is_empty() && written <= precision as i64 - scale {
         return Ok((negative, digits));
     }
-    if digits.len() as i64 + exponent > precision as i64 - scale {
+    if digits.is_empty() || digits.len() as i64 + exponent > precision as i64 - scale {
         let value: String = digits.iter().map(|d| char::from(b'0' + d)).collect();
         return Err(Error::new(
             Code::ArgumentOutOfBound,

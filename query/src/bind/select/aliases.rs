@@ -3,6 +3,7 @@
 use super::{Binder, Outer, Scope};
 use crate::bind::Cte;
 use crate::bind::names::Subqueries;
+use crate::bind::virtuals::is_virtual;
 use crate::engine::Settings;
 use crate::sql::ast;
 use crate::sql::walk::for_each_child;
@@ -30,7 +31,11 @@ impl Binder<'_> {
         for (place, item) in items.iter().copied().enumerate() {
             let mut next = current.behind(Vec::new());
             match item {
-                ast::WithItem::Cte { name, columns, query, .. } => {
+                ast::WithItem::Cte { name, columns, query, materialized, .. } => {
+                    // Each reader would ask it anew.
+                    if *materialized && self.settings().bool_or("enable_materialized_cte", false)? {
+                        return Err(Error::unsupported("a MATERIALIZED query of WITH"));
+                    }
                     if seen.contains(&name.value.as_str()) {
                         let text = format!("CTE with name {} already exists", name.value);
                         return Err(Error::new(Code::MultipleExpressionsForAlias, text));
@@ -134,7 +139,7 @@ pub(super) fn collect<'q>(sel: &'q ast::Select, with: &[&'q ast::Expr], s: &mut 
             (None, _) => {}
         }
         if let ast::ExprKind::Identifier(parts) = &e.kind {
-            s.names_virtual |= parts.last().is_some_and(|name| name.value.starts_with('_'));
+            s.names_virtual |= parts.last().is_some_and(|name| is_virtual(&name.value));
         }
         let lambda = match &e.kind {
             ast::ExprKind::Lambda(l) => Some(&**l as *const ast::Lambda),

@@ -259,8 +259,9 @@ impl Parser<'_> {
                     && !MULTI_WORD_TYPES.iter().any(|w| self.at_words(w))
                     && !(["UNSIGNED", "SIGNED"].iter().any(|w| self.word_at(1, w))
                         && is_sql_integer_token(self.text(t)));
-                if self.kw("SKIP") {
-                    // JSON(SKIP path, SKIP REGEXP 're')
+                // JSON(SKIP path, SKIP REGEXP 're'); in a tuple it is a name.
+                if self.word_at(0, "SKIP") && out.to_ascii_uppercase().contains("JSON(") {
+                    self.advance();
                     out.push_str("SKIP ");
                     if self.kw("REGEXP") {
                         out.push_str("REGEXP ");
@@ -382,6 +383,8 @@ fn hex_float(text: &str) -> Option<f64> {
         value = value * 16.0 + f64::from(c.to_digit(16)?);
     }
     let scale = exponent.checked_sub(4i32.checked_mul(i32::try_from(fraction.len()).ok()?)?)?;
-    let value = value * 2f64.powi(scale.clamp(-5000, 5000));
+    // In two steps, since the least floats are below the least power that `powi` makes.
+    let scale = scale.clamp(-5000, 5000);
+    let value = value * 2f64.powi(scale / 2) * 2f64.powi(scale - scale / 2);
     value.is_finite().then_some(value)
 }

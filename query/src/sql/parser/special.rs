@@ -79,7 +79,14 @@ impl Parser<'_> {
         if self.at(TokenKind::String) && self.unit_at(1) && self.word_at(2, "TO") {
             return self.interval_range(start);
         }
-        if self.at(TokenKind::String) && !self.unit_at(1) {
+        // Behind `'1 day'` the name of a unit is an alias.
+        let next = self.peek();
+        let has_unit = self
+            .text(next)
+            .split(u8::is_ascii_whitespace)
+            .skip(1)
+            .any(|word| word.first().is_some_and(u8::is_ascii_alphabetic));
+        if self.at(TokenKind::String) && (has_unit || !self.unit_at(1)) {
             let span = self.span();
             let text = self.utf8_string()?;
             let mut parts = Vec::new();
