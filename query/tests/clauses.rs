@@ -153,7 +153,7 @@ fn wrong_statements_have_clickhouses_codes() {
         ("WITH (x -> f(x)) AS f SELECT f(1)", 1),
         ("WITH (x -> sum(x)) AS f SELECT f(count()) FROM t", 184),
         ("WITH (x -> x + 1) AS one_more SELECT one_more FROM t", 47),
-        ("WITH (x -> x + a) AS f SELECT * FROM (SELECT f(1) FROM t)", 47),
+        ("WITH (x -> x + a) AS f SELECT * FROM (SELECT f(1) FROM numbers(1))", 47),
         ("CREATE TABLE g (a UInt8) ENGINE = MergeTree ORDER BY a SETTINGS index_granularity = 0", 36),
         ("CREATE TABLE g (a UInt8) ENGINE = MergeTree ORDER BY a SETTINGS index_granularity = 16", 0),
     ] {

@@ -24,6 +24,9 @@ fn what_a_join_keeps_is_held() {
     let closest = "SELECT max(b.s) FROM numbers(10) AS a ASOF JOIN (SELECT 1 AS k, number, repeat('x', 1000) AS s FROM numbers(100000)) AS b \
                    ON b.k = a.number AND b.number <= a.number SETTINGS max_memory_usage = 20000000";
     assert_eq!(db.code(closest), 241);
+    let keyless = "SELECT count() FROM numbers(1000000) AS a CROSS JOIN numbers(1000000) AS b WHERE a.number + b.number = 7 \
+                   SETTINGS max_memory_usage = 4000000";
+    assert_eq!(db.code(keyless), 241);
     let recursive = "WITH RECURSIVE t AS (SELECT 1::UInt64 AS n, materialize(repeat('x', 1000000)) AS s UNION ALL \
                      SELECT n + 1, concat(s, 'y') FROM t WHERE n < 100) SELECT count() FROM t SETTINGS max_memory_usage = 20000000";
     assert_eq!(db.code(recursive), 241);

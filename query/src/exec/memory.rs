@@ -7,6 +7,7 @@
 //! spill: what they ask for is a row's state, or the batches in which spilled rows are merged, and for want of it the query
 //! would end.
 
+use crate::plan::udf::{from_df, to_df};
 use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::execution::memory_pool::{MemoryConsumer, MemoryLimit, MemoryPool, MemoryReservation};
 use olly_types::budget::{Budget, Exceeded};
@@ -123,7 +124,10 @@ impl MemoryPool for BudgetPool {
 
 /// Says whose limit it was: the query's, or the process'.
 fn exhausted(reservation: &MemoryReservation, refused: &Exceeded) -> DataFusionError {
-    DataFusionError::ResourcesExhausted(format!("{refused}; asked for by {}", reservation.consumer().name()))
+    let name = reservation.consumer().name();
+    let error = DataFusionError::ResourcesExhausted(format!("{refused}; asked for by {name}"));
+    // Told this in DataFusion's own words, a join without keys would read its build side again to spill it: sources are read once.
+    if name.starts_with("NestedLoopJoin") { to_df(from_df(error)) } else { error }
 }
 
 impl Drop for BudgetPool {

@@ -10,7 +10,7 @@ use crate::func::num::wides;
 use crate::state::{Reader, put_u64, put_value, take_value};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, ListArray, StructArray};
 use arrow::buffer::OffsetBuffer;
-use arrow::datatypes::DataType;
+use arrow::datatypes::{DataType, i256};
 use arrow::row::{RowConverter, SortField};
 use olly_types::value::{array_of, value_at};
 use olly_types::{Code, Error, Result, Type, Value};
@@ -200,8 +200,9 @@ impl ByKey {
         };
         if self.sides.drops_zeros {
             let mut keep = vec![false; columns.first().map_or(0, |c| c.len())];
-            for column in columns.iter().skip(1) {
-                let counts = not_zero(column)?;
+            let sides: &[_] = if let Type::Tuple(sides) = &self.sides.result { sides } else { &[] };
+            for (column, (_, side)) in columns.iter().zip(sides).skip(1) {
+                let counts = not_zero(column, side)?;
                 keep.iter_mut().zip(counts.values().iter()).for_each(|(k, c)| *k |= c);
             }
             let mut rest = keep.iter();
@@ -229,7 +230,13 @@ impl ByKey {
     }
 }
 
-fn not_zero(column: &ArrayRef) -> Result<BooleanArray> {
+/// Of the elements of arrays of this type.
+fn not_zero(column: &ArrayRef, array: &Type) -> Result<BooleanArray> {
+    if let (Type::Array(item), Some(values)) = (array, column.as_fixed_size_binary_opt())
+        && let Type::Wide(wide) = item.base()
+    {
+        return Ok(values.iter().map(|v| Some(v.is_some_and(|v| wide.get(v) != i256::ZERO))).collect());
+    }
     match column.data_type() {
         t if t.is_decimal() => Ok(wides(column)?.into_iter().map(|v| Some(v != 0)).collect()),
         _ => truth(column),
