@@ -46,10 +46,9 @@ pub(crate) fn in_key(t: &TableSchema, column: &ColumnDef) -> bool {
     let mut keys = t.sort_key.iter().chain(&t.partition_key).chain(&t.routing).filter_map(|id| t.column(*id));
     let hidden = |k: &ColumnDef| k.hidden && k.default.as_deref().is_some_and(|text| reads(text, &column.name));
     // MODIFY ORDER BY adds to the key that is shown alone.
-    let shown = format!("tuple({})", t.sort_key_text);
-    keys.any(|k| k.id == column.id || hidden(k))
-        || reads(&shown, &column.name)
-        || reads(&t.sampling_key_text, &column.name)
+    let shown = || expression_of(&format!("tuple({})", t.sort_key_text)).map(|e| columns_read(&e)).unwrap_or_default();
+    let is_shown = t.sort_key_text.contains(&*column.name) && shown().iter().any(|name| **name == *column.name);
+    keys.any(|k| k.id == column.id || hidden(k)) || is_shown || reads(&t.sampling_key_text, &column.name)
 }
 
 /// Whether a column tells where a row is, or which of several stays: no UPDATE may change it.

@@ -85,3 +85,11 @@ CREATE TABLE u (k UInt8, v UInt8, a DEFAULT b + 1, b DEFAULT k * 2) ENGINE = Mer
 INSERT INTO u (k) VALUES (1), (2);
 ALTER TABLE u UPDATE v = 1 WHERE k = 1, DELETE WHERE k IN (SELECT k FROM u WHERE b = 4);
 SELECT * FROM u;
+
+-- Sums beyond the digits of their type; a column whose name begins that of a key.
+CREATE TABLE big (`http.method` String, http UInt64, aMap Nested(id UInt8, v Decimal(9, 2), w Decimal(18, 2), x Decimal(20, 0))) ENGINE = SummingMergeTree ORDER BY `http.method`;
+INSERT INTO big VALUES ('a', 1, [1], [9999999.99], [9999999999999999.99], [99999999999999999999]), ('a', 1, [1], [9999999.99], [1], [1]);
+SELECT * FROM big FINAL;
+INSERT INTO big VALUES ('a', 1, [1], [9999999.99], [1], [1]);
+OPTIMIZE TABLE big FINAL;
+SELECT * FROM big;

@@ -10,7 +10,7 @@ use crate::func::num::wides;
 use crate::state::{Reader, put_u64, put_value, take_value};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, ListArray, StructArray};
 use arrow::buffer::OffsetBuffer;
-use arrow::datatypes::{DataType, i256};
+use arrow::datatypes::{DataType, Decimal32Type, Decimal64Type, Decimal128Type, i256};
 use arrow::row::{RowConverter, SortField};
 use olly_types::value::{array_of, value_at};
 use olly_types::{Code, Error, Result, Type, Value};
@@ -216,18 +216,35 @@ impl ByKey {
             let DataType::List(item) = field.data_type() else {
                 return Err(Error::new(Code::LogicalError, "a side of -Map is no array"));
             };
-            let column = if column.data_type() == item.data_type() {
-                column
-            } else {
-                let strict = arrow::compute::CastOptions { safe: false, ..Default::default() };
-                arrow::compute::cast_with_options(&column, item.data_type(), &strict).map_err(internal)?
-            };
+            let column = narrowed(column, item.data_type())?;
             let list = ListArray::try_new(Arc::clone(item), offsets.clone(), column, None).map_err(internal)?;
             Ok(Arc::new(list) as ArrayRef)
         });
         let lists = lists.collect::<Result<_>>()?;
         Ok(Arc::new(StructArray::try_new(fields.clone(), lists, None).map_err(internal)?))
     }
+}
+
+/// Results in the carrier of their side. Sums of decimals may have more digits than their type, and wrap at its bits, as in ClickHouse:
+/// an error would keep a SummingMergeTree from being read.
+fn narrowed(column: ArrayRef, to: &DataType) -> Result<ArrayRef> {
+    let wide = || column.as_primitive::<Decimal128Type>();
+    Ok(match (column.data_type(), to) {
+        (from, to) if from == to => Arc::clone(&column),
+        (DataType::Decimal128(_, own), DataType::Decimal32(_, scale)) if own == scale => {
+            Arc::new(wide().unary::<_, Decimal32Type>(|v| v as i32).with_data_type(to.clone()))
+        }
+        (DataType::Decimal128(_, own), DataType::Decimal64(_, scale)) if own == scale => {
+            Arc::new(wide().unary::<_, Decimal64Type>(|v| v as i64).with_data_type(to.clone()))
+        }
+        (DataType::Decimal128(_, own), DataType::Decimal128(_, scale)) if own == scale => {
+            Arc::new(wide().clone().with_data_type(to.clone()))
+        }
+        _ => {
+            let strict = arrow::compute::CastOptions { safe: false, ..Default::default() };
+            arrow::compute::cast_with_options(&column, to, &strict).map_err(internal)?
+        }
+    })
 }
 
 /// Of the elements of arrays of this type.
