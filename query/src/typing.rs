@@ -3,6 +3,7 @@
 //!
 //! Where ClickHouse 26 falls back to Variant we have no such type, so it is error 386 naming the types.
 
+use crate::agg::combinator::state::same_states;
 use crate::func::num::int_shape;
 use crate::func::wide::{integer, shape};
 use olly_types::ty::Wide;
@@ -48,6 +49,11 @@ pub fn common_type(types: &[Type]) -> Result<Type> {
         return common_type(&known.into_iter().cloned().collect::<Vec<_>>());
     }
     match first {
+        Type::AggregateFunction(state) => {
+            let is_same =
+                |t: &Type| matches!(t, Type::AggregateFunction(other) if same_states(state, other).is_ok_and(|is| is));
+            if types.iter().all(is_same) { Ok(first.clone()) } else { Err(none()) }
+        }
         Type::Array(_) => {
             let inner =
                 each(types, |t| if let Type::Array(t) = t { Some((**t).clone()) } else { None }).ok_or_else(none)?;

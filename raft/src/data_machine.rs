@@ -10,7 +10,7 @@ use bytes::Bytes;
 use olly_storage::shard::{Lane, Standing};
 use olly_types::command::{Command, Entry, Schemas};
 use olly_types::partition::Partitions;
-use olly_types::port::{PartInfo, TableSnapshot, Written};
+use olly_types::port::{ColumnSize, PartInfo, TableSnapshot, Written};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, LogIndex, PartId, SchemaVersion, TableId, TenantId, UnixNanos};
 
@@ -135,6 +135,7 @@ pub(crate) trait Store: Schemas + Send + Sync {
     fn settle(&self, table: TableId, settled: bool);
     /// What stands of some parts.
     fn standing(&self, table: TableId, parts: &[PartId]) -> Standing;
+    fn column_sizes(&self, tenant: TenantId, table: TableId) -> Vec<ColumnSize>;
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)>;
     fn figures(&self) -> StoreFigures;
     /// A hash over all decoded rows and the ids of retries: equal on replicas that applied the same entries.

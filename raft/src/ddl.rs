@@ -22,8 +22,10 @@ const DROP_LOOKS: u32 = 12_000;
 
 impl Engine {
     /// Proposes to the catalog group alone.
-    pub(crate) async fn propose_catalog(&self, command: CatalogCommand) -> Result<CatalogEffect> {
-        let bytes = encode_command(&Stamped { proposed_at: self.catalog.now(), command })?;
+    pub(crate) async fn propose_catalog(&self, mut command: CatalogCommand) -> Result<CatalogEffect> {
+        let proposed_at = self.catalog.now();
+        command.stamp(proposed_at);
+        let bytes = encode_command(&Stamped { proposed_at, command })?;
         match self.catalog.propose(Proposal::from_bytes(bytes.into())).await? {
             Outcome::Catalog(result) => result,
             other => Err(Error::new(Code::LogicalError, format!("The catalog answered {other:?}"))),

@@ -10,7 +10,7 @@ use olly_env::Env;
 use olly_storage::shard::{Export, Lane, LogHeld, LogPosition, Shard, ShardOptions, Standing};
 use olly_types::command::{Command, Entry, Schemas};
 use olly_types::partition::Partitions;
-use olly_types::port::{PartInfo, TableSnapshot};
+use olly_types::port::{ColumnSize, PartInfo, TableSnapshot};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, GroupId, LogIndex, PartId, Result, SchemaVersion, TableId, TenantId, UnixNanos};
 use parking_lot::Mutex;
@@ -223,6 +223,10 @@ impl Store for ShardStore {
 
     fn standing(&self, table: TableId, parts: &[PartId]) -> Standing {
         self.shard.standing(table, parts)
+    }
+
+    fn column_sizes(&self, tenant: TenantId, table: TableId) -> Vec<ColumnSize> {
+        self.shard.column_sizes(tenant, table)
     }
 
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)> {

@@ -10,7 +10,7 @@ use olly_types::catalog::{CatalogCommand, CatalogEffect};
 use olly_types::command::{Aside, Move, Request, Rewrite, Section};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::port::{
-    PartInfo, Patience, Proposer, Settle, Settled, SnapshotSource, TableSnapshot, WriteBlock, Written,
+    ColumnSize, PartInfo, Patience, Proposer, Settle, Settled, SnapshotSource, TableSnapshot, WriteBlock, Written,
 };
 use olly_types::{Code, Error, GroupId, PartId, Result, TableId, TenantId};
 
@@ -245,6 +245,11 @@ impl SnapshotSource for Ports {
     fn detached_parts(&self) -> Vec<PartInfo> {
         let all = self.engine.data.iter().filter_map(|g| g.data.as_ref()).flat_map(|d| d.store.aside());
         all.filter(|(label, _)| *label == 0).map(|(_, part)| part).collect()
+    }
+
+    fn column_sizes(&self, tenant: TenantId, table: TableId) -> Vec<ColumnSize> {
+        let stores = self.engine.data.iter().filter_map(|g| g.data.as_ref());
+        stores.flat_map(|d| d.store.column_sizes(tenant, table)).collect()
     }
 
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)> {

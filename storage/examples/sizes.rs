@@ -331,12 +331,10 @@ fn main() {
         m.part_bytes as f64 / m.part_rows as f64,
         m.part_rows as f64 / t.elapsed().as_secs_f64()
     );
-    for line in shard.column_sizes() {
-        println!(
-            "  {:>8.3} B/row  {}",
-            line.bytes as f64 / m.part_rows as f64,
-            schema.column(line.column).map_or("(footers, frames)", |c| &c.name)
-        );
+    let sizes = shard.column_sizes(TenantId(0), schema.id);
+    for column in &schema.columns {
+        let bytes: u64 = sizes.iter().filter(|size| size.column == column.id).map(|size| size.bytes).sum();
+        println!("  {:>8.3} B/row  {}", bytes as f64 / m.part_rows as f64, column.name);
     }
     drop(shard);
     std::fs::remove_dir_all(&dir).unwrap();

@@ -33,6 +33,13 @@ TEXTS = [
     ("a Int8", "JSONObjectEachRow", '{"x":{"a":4},'),
     ("x String", "JSONEachRow", '{"x":"a\\udc80"}'),
     ("x Enum8('a' = 1, '2' = 3, 'b' = 2)", "JSONEachRow", '{"x":2}{"x":"2"}'),
+    ("a Nullable(String), b Int8 DEFAULT 3", "CustomSeparated", "null\tnull\n", "format_custom_escaping_rule = 'JSON'"),
+    ("a Nullable(String), b Int8 DEFAULT 3", "CustomSeparated", "NULL\tNULL\n", "format_custom_escaping_rule = 'Quoted'"),
+    ("a Nullable(String), b Int8 DEFAULT 3", "CustomSeparated", "x\t\n\t1\n", "format_custom_escaping_rule = 'CSV'"),
+    ("a Int8 DEFAULT 3, b String", "TSKV", "a=\tb=x\n", "input_format_tsv_empty_as_default = 1"),
+    ("a Int8, b String", "TSV", "1\tx\n2\ty\r\n", "output_format_tsv_crlf_end_of_line = 1"),
+    ("a Int8, b String, c Int8", "CSV", '1,"a\n2,b,2\nc",x\n3,d,3\n', "input_format_allow_errors_num = 5"),
+    ("a Int8", "JSONEachRow", '{"a":1}\nx\n{"a":3}\n', "input_format_allow_errors_num = 1"),
     ("x Int8 DEFAULT 1, y DateTime64(9), z Array(Decimal(38, 20))", "Values", "(DEFAULT, 1700000000.123456789, [0.12345678901234567891]), (2 + 2, 1, [])"),
 ]
 

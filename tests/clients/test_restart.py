@@ -231,6 +231,23 @@ def test_a_dropped_partition_can_be_loaded_again_after_a_kill(own):
         assert server.query("SELECT * FROM t ORDER BY p") == "1\n2\n"
 
 
+def test_replicas_keep_their_rows(own):
+    server = own().start()
+    for sql in ("CREATE DATABASE a", "CREATE TABLE a.t (x UInt8) ENGINE = ReplicatedMergeTree('/p', '1') ORDER BY x",
+                "CREATE TABLE u (x UInt8) ENGINE = ReplicatedMergeTree('/p', '2') ORDER BY x", "INSERT INTO u VALUES (1)",
+                "CREATE TABLE _tmp_replace_mine (x UInt8) ENGINE = Log"):
+        server.query(sql)
+    for sql in ("CREATE OR REPLACE TABLE a.t (x UInt8) ENGINE = Memory", "EXCHANGE TABLES a.t AND _tmp_replace_mine"):
+        with pytest.raises(QueryError, match="has the replica default.u"):
+            server.query(sql)
+    for sql in ("RENAME DATABASE a TO b", "DROP DATABASE b"):
+        server.query(sql)
+        assert server.query("SELECT * FROM u") == "1\n"
+    server.kill()
+    server.start()
+    assert server.query("SELECT * FROM u UNION ALL SELECT * FROM _tmp_replace_mine") == "1\n"
+
+
 def test_an_insert_select_that_failed_is_completed_by_its_token(own):
     server = own().start()
     for table in "st":

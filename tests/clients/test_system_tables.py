@@ -36,3 +36,37 @@ def test_every_table_is_read(server, both):
     for name, columns in both[0].items():
         answer = server.query(f"SELECT * FROM {name} LIMIT 1", fmt="TSVWithNamesAndTypes").splitlines()
         assert answer[0].split("\t") == [column[0] for column in columns if column[2] != "ALIAS"], name
+
+
+def test_bytes_of_columns_add_up(db):
+    """In memory, in parts, and behind a change of type."""
+    db.query("CREATE TABLE t (same UInt64, noise UInt64) ENGINE = MergeTree ORDER BY tuple()")
+    db.query("INSERT INTO t SELECT 7, rand64() FROM numbers(50000)")
+    here = "WHERE database = currentDatabase() AND table = 't'"
+
+    def numbers(sql):
+        return [int(n) for n in db.query(sql).split()]
+
+    columns = f"SELECT data_compressed_bytes FROM system.columns {here} ORDER BY position"
+    assert min(numbers(columns)) > 0
+    db.query("ALTER TABLE t DELETE WHERE noise = 0")  # the rows go to parts
+    same, noise = numbers(columns)
+    assert 0 < same < 4000 and 400_000 <= noise < 440_000
+    assert 0 <= numbers(f"SELECT sum(bytes_on_disk) FROM system.parts {here}")[0] - same - noise < 10_000
+    assert numbers(f"SELECT sum(column_bytes_on_disk) FROM system.parts_columns {here} AND column = 'noise'") == [pytest.approx(noise, abs=10)]
+    db.query("ALTER TABLE t MODIFY COLUMN noise String")
+    assert numbers(columns) == [same, noise]
+
+
+def test_a_table_keeps_the_time_of_its_definition(own):
+    server = own().start()
+    server.query("CREATE TABLE t (a UInt8) ENGINE = Memory")
+    sql = "SELECT toUInt32(metadata_modification_time), toUInt32(now()) FROM system.tables WHERE name = 't'"
+    made, now = map(int, server.query(sql).split())
+    assert now - 60 < made <= now
+    server.query("SELECT sleep(1)")
+    server.kill()
+    server.start()
+    assert int(server.query(sql).split()[0]) == made
+    server.query("ALTER TABLE t ADD COLUMN b UInt8")
+    assert int(server.query(sql).split()[0]) > made

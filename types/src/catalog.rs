@@ -1,6 +1,6 @@
 //! Commands of the cluster's catalog and what they answer; the state machine itself is the `catalog` crate.
 
-use crate::ids::TableId;
+use crate::ids::{TableId, UnixNanos};
 use crate::schema::{TableRef, TableSchema};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -94,6 +94,19 @@ pub enum CatalogCommand {
     },
     /// All of these in turn, or none where one fails.
     Together(Vec<CatalogCommand>),
+}
+
+impl CatalogCommand {
+    /// Notes the proposer's time in the tables that it defines.
+    pub fn stamp(&mut self, now: UnixNanos) {
+        match self {
+            CatalogCommand::CreateTable { table, .. } | CatalogCommand::AlterTable { table } => {
+                table.defined_at = Some(now)
+            }
+            CatalogCommand::Together(commands) => commands.iter_mut().for_each(|command| command.stamp(now)),
+            _ => {}
+        }
+    }
 }
 
 /// What a catalog command did; the data groups are told next (DESIGN D20).

@@ -303,6 +303,17 @@ pub struct PartInfo {
     pub lost: bool,
 }
 
+/// What a column takes in a part, or in memory.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ColumnSize {
+    /// None: rows in memory, which are not compressed.
+    pub part: Option<PartId>,
+    pub column: ColumnId,
+    /// Of its pages; one that several columns share counts for the first.
+    pub bytes: u64,
+    pub uncompressed_bytes: u64,
+}
+
 /// Reads of a consistent state. A snapshot of a table taken for one query is used for all its reads of that table.
 pub trait SnapshotSource: Send + Sync {
     fn snapshot(&self, tenant: TenantId, table: TableId) -> Result<Arc<dyn TableSnapshot>>;
@@ -314,6 +325,10 @@ pub trait SnapshotSource: Send + Sync {
     }
     /// Parts that were detached from their tables.
     fn detached_parts(&self) -> Vec<PartInfo> {
+        Vec::new()
+    }
+    /// Of the parts whose rows are all the tenant's, and of its rows in memory.
+    fn column_sizes(&self, _tenant: TenantId, _table: TableId) -> Vec<ColumnSize> {
         Vec::new()
     }
     /// Rows and bytes of a table (parts and memtables), for system.tables; None where tenants are mixed.

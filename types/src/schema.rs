@@ -1,7 +1,7 @@
 //! What a table is: columns with stable ids, and keys as columns. Storage never sees an expression: those are evaluated at
 //! the edge, and their values arrive as hidden columns (DESIGN D20).
 
-use crate::ids::{ColumnId, SchemaVersion, TableId};
+use crate::ids::{ColumnId, SchemaVersion, TableId, UnixNanos};
 use crate::ty::Type;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -408,6 +408,9 @@ pub struct TableSchema {
     pub id: TableId,
     pub version: SchemaVersion,
     pub uuid: u128,
+    /// When its last CREATE or ALTER was proposed; None of tables that are in no catalog, or came before this was noted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub defined_at: Option<UnixNanos>,
     pub database: Arc<str>,
     pub name: Arc<str>,
     pub engine: Engine,
@@ -482,6 +485,7 @@ impl TableSchema {
             id,
             version: SchemaVersion(1),
             uuid: u128::from(id.0),
+            defined_at: None,
             database: "default".into(),
             name: name.into(),
             engine: Engine::MergeTree,

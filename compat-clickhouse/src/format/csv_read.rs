@@ -2,7 +2,7 @@
 
 use super::FormatOptions;
 use super::header::{Header, detect};
-use super::read::{RowParser, Rows, Step};
+use super::read::{LineOf, RowParser, Rows, Step};
 use super::text_read::{cut_off, line, named, trailing_lines};
 use olly_types::text::{ColumnBuilder, Cursor, parse_text};
 use olly_types::{Code, Error, Result, Type};
@@ -263,8 +263,8 @@ fn nested(text: &[u8], element: &Type, o: &FormatOptions, out: &mut ColumnBuilde
 }
 
 impl RowParser for Csv {
-    fn is_by_lines(&self) -> bool {
-        true
+    fn resumes(&self) -> Option<LineOf> {
+        Some(LineOf::Error)
     }
 
     fn header(&mut self, c: &mut Cursor<'_>, rows: &mut Rows) -> Result<()> {

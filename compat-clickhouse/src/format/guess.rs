@@ -74,6 +74,8 @@ pub struct InferOptions {
     pub numbers_as_strings: bool,
     /// What is unknown at the end is a text.
     pub incomplete_as_strings: bool,
+    /// A column whose values have no type in common, or none that is known in all its parts, is one of texts.
+    pub or_texts: bool,
     /// Arrays of different values have the type Array(Dynamic).
     pub dynamic_arrays: bool,
     pub nullable: Nullable,
@@ -106,6 +108,7 @@ impl Default for InferOptions {
             bools_as_numbers: true,
             numbers_as_strings: true,
             incomplete_as_strings: true,
+            or_texts: false,
             dynamic_arrays: true,
             nullable: Nullable::Always,
             hints: Vec::new(),
@@ -113,6 +116,13 @@ impl Default for InferOptions {
             rows: 25_000,
             bytes: 32 << 20,
         }
+    }
+}
+
+impl InferOptions {
+    /// For formats whose fields are texts, and to which the settings of JSON mean nothing.
+    pub fn of_texts(&self) -> InferOptions {
+        InferOptions { or_texts: true, bools_as_numbers: false, numbers_as_strings: false, ..self.clone() }
     }
 }
 
@@ -149,6 +159,7 @@ impl What {
             }
             (Array(a), Array(b)) => Array(a.with(*b, o)?.into()),
             (Map(a), Map(b)) => a.beside(*b, o).map_or(String, |inner| Map(inner.into())),
+            (Tuple(a), Tuple(b)) if o.or_texts && a.len() != b.len() => return None,
             (Tuple(mut a), Tuple(b)) => {
                 for (i, (name, guess)) in b.into_iter().enumerate() {
                     let same = |(at, (n, _)): (usize, &(Option<std::string::String>, Guess))| match &name {
@@ -240,8 +251,12 @@ impl Seen {
             self.0.push((name.to_string(), guess));
             return Ok(());
         };
+        if o.hints.iter().any(|(hinted, _)| hinted == name) {
+            return Ok(());
+        }
         let (before, now) = (known.clone(), guess.clone());
-        *known = std::mem::replace(known, What::Nothing.into()).with(guess, o).ok_or_else(|| {
+        let text = || o.or_texts.then_some(Guess { what: What::String, null: before.null || now.null });
+        *known = std::mem::replace(known, What::Nothing.into()).with(guess, o).or_else(text).ok_or_else(|| {
             let text = format!(
                 "Automatically defined type {} for column '{name}' differs from type defined by previous rows: {}",
                 now.ty(o),
@@ -271,6 +286,9 @@ impl Seen {
         let column = |(name, guess): (String, Guess)| {
             if let Some((_, ty)) = o.hints.iter().find(|(hinted, _)| *hinted == name) {
                 return Ok((name, ty.clone()));
+            }
+            if o.or_texts && !guess.is_complete() {
+                return Ok((name, Guess { what: What::String, ..guess }.ty(o)));
             }
             if !o.incomplete_as_strings && !guess.is_complete() {
                 let text = format!(

@@ -4,272 +4,16 @@
 use super::csv_read::{delimiter, field, line_end};
 use super::custom::CustomParser;
 use super::guess::{Guess, Seen, What};
+use super::header::BYTE_ORDER_MARK;
+use super::infer_value::{Fields, json, literal, ruled, text};
 use super::json_read::{elements, key, meta};
+use super::read::may_be_marked;
 use super::regexp::RegexpParser;
 use super::rule::Rule;
 use super::text_read::line;
 use super::{Columns, Format, FormatOptions, Head, Kind};
-use olly_types::text::{
-    BestEffort, Cursor, Zone, civil_from_days, parse_best_effort, parse_date, read_json_text, read_quoted_string,
-    skip_json, unescape,
-};
+use olly_types::text::{Cursor, read_json_text, unescape};
 use olly_types::{Code, Error, Result, Type};
-
-/// Deepest nesting of values.
-const DEPTH: usize = 100;
-
-fn number(text: &str, exponents: bool) -> Option<What> {
-    let digits = text.strip_prefix(['-', '+']).unwrap_or(text);
-    if ["nan", "inf", "infinity"].iter().any(|w| digits.eq_ignore_ascii_case(w)) {
-        return Some(What::Float);
-    }
-    let exponent = digits.starts_with(|c: char| c.is_ascii_digit()) && digits.contains(['e', 'E']);
-    if exponents && exponent && text.parse::<f64>().is_ok() {
-        return Some(What::Float);
-    }
-    let leading = digits.len() > 1 && digits.starts_with('0') && !digits.starts_with("0.");
-    if leading || !digits.bytes().all(|b| b.is_ascii_digit() || b == b'.') || !digits.bytes().any(|b| b != b'.') {
-        return None;
-    }
-    if digits.contains('.') {
-        return text.parse::<f64>().ok().map(|_| What::Float);
-    }
-    match text.parse::<i64>() {
-        Ok(n) => Some(What::Int(n < 0)),
-        Err(_) => text.parse::<u64>().ok().map(|_| What::UInt),
-    }
-}
-
-/// A text: a time, or only a text.
-fn word(text: &[u8], o: &FormatOptions) -> What {
-    let parts: Vec<&[u8]> = text.split(|b| matches!(b, b'-' | b'/')).collect();
-    let all_digits = |part: &&[u8]| !part.is_empty() && part.iter().all(u8::is_ascii_digit);
-    if let [year, month, day] = parts.as_slice()
-        && parts.iter().all(all_digits)
-        && (year.len(), month.len() <= 2, day.len() <= 2) == (4, true, true)
-    {
-        let dashed: Vec<u8> = text.iter().map(|b| if *b == b'/' { b'-' } else { *b }).collect();
-        // The parser takes days that no calendar has for the next ones that it has.
-        // Those of no Date are times, in so far as nanoseconds of 64 bits reach.
-        let read = parse_date(&dashed).ok().filter(|days| (-106_751..=106_751).contains(days));
-        let number = |at: usize| std::str::from_utf8(parts.get(at)?).ok()?.parse::<u8>().ok();
-        let known = read.is_some_and(|days| {
-            let (_, month, day) = civil_from_days(days);
-            (number(1), number(2)) == (Some(month), Some(day))
-        });
-        let short = read.is_some_and(|days| (0..=65_535).contains(&days));
-        return match known {
-            true if o.infer.dates && short => What::Date,
-            true if o.infer.times => {
-                if o.infer.only_datetime64 || !short {
-                    What::DateTime64
-                } else {
-                    What::DateTime
-                }
-            }
-            _ => What::String,
-        };
-    }
-    // A clock's time alone is none, nor is a number.
-    let plain = text.iter().all(|b| b.is_ascii_digit() || matches!(b, b':' | b'.' | b'-' | b'+'));
-    let dated = text.iter().filter(|b| b.is_ascii_digit()).count() > 4 && (!plain || text.contains(&b'-'));
-    if !o.infer.times || !dated || text.len() > 64 {
-        return What::String;
-    }
-    let options = BestEffort { zone: Zone::Utc, us: false, now_seconds: o.text.now_seconds, fractional: true };
-    match parse_best_effort(text, 0, options) {
-        Ok(seconds)
-            if (0..=i128::from(u32::MAX)).contains(&seconds) && !text.contains(&b'.') && !o.infer.only_datetime64 =>
-        {
-            What::DateTime
-        }
-        Ok(seconds) if i64::try_from(seconds * 1_000_000_000).is_ok() => What::DateTime64,
-        _ => What::String,
-    }
-}
-
-/// How fields are taken for values.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Fields {
-    Csv,
-    Tsv,
-}
-
-/// A field of CSV without quotes: a number or a text, no more.
-fn bare(text: &[u8], o: &FormatOptions) -> What {
-    let Some(text) = std::str::from_utf8(text).ok().filter(|t| t.trim().len() == t.len()) else { return What::String };
-    let digits = text.strip_prefix(['-', '+']).unwrap_or(text);
-    match text {
-        "true" | "false" => What::Bool,
-        _ if !digits.is_empty() && digits.bytes().all(|b| b.is_ascii_digit()) => {
-            let kept = digits.trim_start_matches('0');
-            number(if kept.is_empty() { "0" } else { text }, false).unwrap_or_else(|| match kept.parse::<i64>() {
-                Ok(_) => What::Int(text.starts_with('-')),
-                Err(_) => What::Float,
-            })
-        }
-        text => number(text, o.infer.exponents).unwrap_or_else(|| word(text.as_bytes(), o)),
-    }
-}
-
-/// A field of TabSeparated or CSV.
-fn text(text: &[u8], quoted: bool, by: Fields, o: &FormatOptions) -> Guess {
-    let csv = by == Fields::Csv;
-    let trimmed = text.trim_ascii();
-    if trimmed.is_empty() && !quoted || text == b"\\N" {
-        return What::Nothing.into();
-    }
-    if !(if csv { o.infer.csv_best_effort } else { o.infer.tsv_best_effort }) {
-        return What::String.into();
-    }
-    if csv && !quoted {
-        return bare(text, o).into();
-    }
-    if (!quoted || o.infer.csv_numbers)
-        && let Some(found) = std::str::from_utf8(trimmed).ok().and_then(|t| simple(t, o))
-    {
-        return found.into();
-    }
-    let tuple = !quoted || !o.infer.csv_tuples_as_texts;
-    if matches!(trimmed.first(), Some(b'[' | b'{')) || tuple && trimmed.first() == Some(&b'(') {
-        let mut c = Cursor::whole(trimmed);
-        let found = literal(&mut c, o, 0).filter(|g| c.peek().is_none() && g.is_complete());
-        return found.unwrap_or_else(|| What::String.into());
-    }
-    word(text, o).into()
-}
-
-fn simple(text: &str, o: &FormatOptions) -> Option<What> {
-    let truth = ["true", "false"].iter().any(|w| text.eq_ignore_ascii_case(w));
-    if truth { Some(What::Bool) } else { number(text, o.infer.exponents) }
-}
-
-/// A value in ClickHouse's notation; None: it is none.
-fn literal(c: &mut Cursor<'_>, o: &FormatOptions, depth: usize) -> Option<Guess> {
-    if depth > DEPTH {
-        return None;
-    }
-    c.skip_space();
-    let close = match c.peek()? {
-        b'\'' => {
-            let mut text = Vec::new();
-            read_quoted_string(c, &mut text).ok()?;
-            return Some(word(&text, o).into());
-        }
-        b'[' => b']',
-        b'(' => b')',
-        b'{' => b'}',
-        _ => {
-            let rest = c.rest();
-            let n = rest.iter().position(|b| matches!(b, b',' | b']' | b')' | b'}' | b':')).unwrap_or(rest.len());
-            c.advance(n);
-            let text = std::str::from_utf8(rest.get(..n)?).ok()?.trim();
-            let null = text.eq_ignore_ascii_case("null");
-            return if null { Some(Guess::null()) } else { simple(text, o).map(Guess::from) };
-        }
-    };
-    c.advance(1);
-    let (mut parts, mut inner) = (Vec::new(), Guess::from(What::Nothing));
-    loop {
-        c.skip_space();
-        if c.eat(close) {
-            break;
-        }
-        if close == b'}' {
-            literal(c, o, depth + 1).filter(|key| key.what == What::String)?;
-            c.skip_space();
-            c.eat(b':').then_some(())?;
-        }
-        let found = literal(c, o, depth + 1)?;
-        if close == b')' {
-            parts.push((None, found))
-        } else {
-            inner = inner.beside(found, &o.infer)?
-        }
-        c.skip_space();
-        if !c.eat(b',') && c.peek() != Some(close) {
-            return None;
-        }
-    }
-    Some(Guess::from(match close {
-        b']' => What::Array(inner.into()),
-        b'}' => What::Map(inner.into()),
-        _ => What::Tuple(parts),
-    }))
-}
-
-/// A JSON value.
-fn json(c: &mut Cursor<'_>, o: &FormatOptions, depth: usize) -> Result<Guess> {
-    if depth > DEPTH {
-        return Err(Error::new(Code::IncorrectData, "JSON is nested too deeply"));
-    }
-    c.skip_space();
-    let what = match c.peek() {
-        Some(b'"') => {
-            let mut text = Vec::new();
-            read_json_text(c, &mut text)?;
-            let found = std::str::from_utf8(&text).ok().filter(|_| o.infer.json_numbers);
-            found.and_then(|t| number(t, true)).unwrap_or_else(|| word(&text, o))
-        }
-        Some(b'{') => {
-            let mut parts = Vec::new();
-            elements(c, b'{', b'}', |c| {
-                let name = key(c)?;
-                parts.push((Some(name), json(c, o, depth + 1)?));
-                Ok(())
-            })?;
-            if o.infer.named_tuples {
-                What::Tuple(parts)
-            } else if o.infer.objects_as_strings && !parts.is_empty() {
-                What::String
-            } else {
-                let all = |inner: Option<Guess>, (_, g): (_, Guess)| inner?.beside(g, &o.infer);
-                let inner = parts.into_iter().fold(Some(What::Nothing.into()), all);
-                inner.map_or(What::String, |inner: Guess| What::Map(inner.into()))
-            }
-        }
-        Some(b'[') => {
-            let mut found = Vec::new();
-            elements(c, b'[', b']', |c| {
-                found.push(json(c, o, depth + 1)?);
-                Ok(())
-            })?;
-            array(found, o)?
-        }
-        _ => {
-            let start = c.position();
-            skip_json(c)?;
-            let text = String::from_utf8_lossy(c.since(start)).into_owned();
-            match text.as_str() {
-                "null" => return Ok(Guess::null()),
-                "true" | "false" => What::Bool,
-                t => match number(t, true) {
-                    // Zeros may stand before a number here.
-                    None => number(t.trim_start_matches('0'), true).unwrap_or(What::String),
-                    Some(found) => found,
-                },
-            }
-        }
-    };
-    Ok(what.into())
-}
-
-/// An array of JSON values: of what holds them all, or the tuple that they are.
-fn array(found: Vec<Guess>, o: &FormatOptions) -> Result<What> {
-    let fold = |with: fn(Guess, Guess, &super::guess::InferOptions) -> Option<Guess>| {
-        found.iter().cloned().try_fold(Guess::from(What::Nothing), |inner, g| with(inner, g, &o.infer))
-    };
-    if let Some(inner) = fold(Guess::beside) {
-        return Ok(What::Array(inner.into()));
-    }
-    if o.infer.dynamic_arrays {
-        return Err(Error::unsupported("type Array(Dynamic), of an array with values of different types,"));
-    }
-    Ok(match fold(Guess::with) {
-        Some(inner) => What::Array(inner.into()),
-        None => What::Tuple(found.into_iter().map(|g| (None, g)).collect()),
-    })
-}
 
 /// A row's texts, and what each may be.
 type Row = Vec<(Vec<u8>, Guess)>;
@@ -321,22 +65,10 @@ fn fields_of(c: &mut Cursor<'_>, kind: Kind, o: &FormatOptions) -> Result<Row> {
                 } else {
                     unescape(part, &mut plain)?
                 }
-                let null = part == o.tsv_null;
-                let guess = if null { What::Nothing.into() } else { text(&plain, false, Fields::Tsv, o) };
-                out.push((plain, guess));
+                out.push((plain, text(part, false, Fields::Tsv, o)));
             }
             Ok(out)
         }
-    }
-}
-
-/// A text that an escaping rule has read.
-fn ruled(rule: Rule, bytes: &[u8], o: &FormatOptions) -> Guess {
-    match rule {
-        Rule::Json => json(&mut Cursor::whole(bytes), o, 0).unwrap_or_else(|_| word(bytes, o).into()),
-        Rule::Quoted => literal(&mut Cursor::whole(bytes), o, 0).unwrap_or_else(|| word(bytes, o).into()),
-        Rule::Csv => text(bytes, false, Fields::Csv, o),
-        _ => text(bytes, false, Fields::Tsv, o),
     }
 }
 
@@ -356,6 +88,22 @@ fn texts(row: &Row) -> Vec<String> {
 /// Names with types that the data itself gives.
 fn given(names: Vec<String>, types: &[String]) -> Result<Vec<(String, Type)>> {
     names.into_iter().zip(types).map(|(name, ty)| Ok((name, Type::parse(ty)?))).collect()
+}
+
+/// Whether some column shows other values than texts, before all have shown a text: then a first row of texts has their names.
+fn has_more_than_texts(c: &mut Cursor<'_>, kind: Kind, width: usize, o: &FormatOptions) -> Result<bool> {
+    let mut is_text = vec![false; width];
+    for _ in 0..o.infer.rows {
+        let Some(row) = fields(c, kind, o)?.filter(|_| is_text.contains(&false)) else { break };
+        for ((_, guess), is_text) in row.iter().zip(&mut is_text).filter(|(_, is_text)| !**is_text) {
+            match guess.what {
+                What::Nothing => {}
+                What::String => *is_text = true,
+                _ => return Ok(true),
+            }
+        }
+    }
+    Ok(false)
 }
 
 /// Rows of fields behind their head, or behind what looks like one.
@@ -379,8 +127,6 @@ fn of_fields(
     let Some(first) = fields(c, format.kind, o)? else { return Ok(None) };
     let start = c.position();
     let second = fields(c, format.kind, o)?;
-    let types = |row: &Row| row.iter().all(|(text, _)| std::str::from_utf8(text).is_ok_and(|t| Type::parse(t).is_ok()));
-    let plain = |g: &Guess| matches!(g.what, What::String | What::Nothing);
     let detects = match format.kind {
         Kind::Csv => o.csv_detect_header,
         Kind::Tsv { .. } => o.tsv_detect_header,
@@ -390,10 +136,17 @@ fn of_fields(
     let named = match (format.head, &second) {
         (Head::NamesAndTypes, Some(second)) => return given(texts(&first), &texts(second)).map(Some),
         (Head::None, Some(second)) if detects && first.iter().all(|(_, g)| g.what == What::String) => {
-            if types(second) {
+            let is_type =
+                |(text, _): &(Vec<u8>, Guess)| std::str::from_utf8(text).is_ok_and(|t| Type::parse(t).is_ok());
+            let typed = second.iter().all(is_type);
+            if !typed {
+                c.seek(start);
+            }
+            let named = has_more_than_texts(c, format.kind, first.len(), o)?;
+            if named && typed {
                 return given(texts(&first), &texts(second)).map(Some);
             }
-            !second.iter().all(|(_, g)| plain(g))
+            named
         }
         (head, _) => head != Head::None,
     };
@@ -489,14 +242,28 @@ pub fn structure(format: &Format, data: &[u8], o: &FormatOptions) -> Result<Vec<
         );
         Error::new(Code::CannotExtractTableStructure, text)
     };
+    let marked = may_be_marked(format, Some(&Type::String));
+    let data = data.strip_prefix(BYTE_ORDER_MARK).filter(|_| marked).unwrap_or(data);
+    let of_texts = match format.kind {
+        Kind::Custom => !matches!(o.custom.rule, Rule::Json | Rule::Quoted),
+        Kind::Regexp => !matches!(o.regexp.rule, Rule::Json | Rule::Quoted),
+        kind => matches!(kind, Kind::Csv | Kind::Tsv { .. } | Kind::Tskv),
+    };
+    let o = &FormatOptions { infer: if of_texts { o.infer.of_texts() } else { o.infer.clone() }, ..o.clone() };
     let mut seen = Seen::default();
-    match found(format, &mut Cursor::whole(data), o, &mut seen) {
+    let mut columns = match found(format, &mut Cursor::whole(data), o, &mut seen) {
         Err(e) if matches!(e.code, Code::BadArguments | Code::NotImplemented) => Err(e),
         Err(e) => Err(failed(&e.message.trim_end_matches('.'))),
         Ok(Some(columns)) => Ok(columns),
         Ok(None) if seen.0.is_empty() => Err(failed(&"the file is empty")),
         Ok(None) => seen.columns(&o.infer).map_err(|e| failed(&e.message)),
+    }?;
+    // Such as the index that pandas writes.
+    columns.retain(|(name, _)| !name.is_empty());
+    if columns.is_empty() {
+        return Err(Error::new(Code::EmptyListOfColumnsPassed, "No column of the data has a name"));
     }
+    Ok(columns)
 }
 
 fn found(
@@ -535,12 +302,11 @@ fn found(
         }
         Kind::Tskv => {
             while let Some(row) = line(c) {
-                for pair in row.split(|b| *b == b'\t').filter(|p| !p.is_empty()) {
+                for pair in row.split(|b| *b == b'\t').filter(|p| !matches!(*p, b"" | b"tskv")) {
                     let at = pair.iter().position(|b| *b == b'=').unwrap_or(pair.len());
                     let (name, value) = pair.split_at(at);
-                    let mut plain = Vec::new();
-                    unescape(value.get(1..).unwrap_or_default(), &mut plain)?;
-                    seen.see(&String::from_utf8_lossy(name), text(&plain, false, Fields::Tsv, o), &o.infer)?;
+                    let guess = text(value.get(1..).unwrap_or_default(), false, Fields::Tsv, o);
+                    seen.see(&String::from_utf8_lossy(name), guess, &o.infer)?;
                 }
             }
         }

@@ -249,6 +249,9 @@ impl Writer for PrettyEachRow {
             }
             self.rows += 1;
             object_lines(block, &columns, row, (false, true), 0, &mut text);
+            if self.options.json_validate_utf8 {
+                valid_utf8(&mut text, 0);
+            }
             // Tabs inside of values are escaped.
             for b in &text {
                 if *b == b'\t' { out.extend_from_slice(b"    ") } else { out.push(*b) }
@@ -389,7 +392,9 @@ impl Json {
         if let Some(block) = s.totals.as_ref().filter(|b| b.rows > 0) {
             let columns = printers(block, &self.options)?;
             out.extend_from_slice(if self.compact { b",\n\n\t\"totals\": " } else { b",\n\n\t\"totals\":\n\t" });
+            let start = out.len();
             self.row(block, &columns, 0, 1, out);
+            valid_utf8(out, start);
         }
         if let Some(block) = s.extremes.as_ref().filter(|b| b.rows > 1) {
             let columns = printers(block, &self.options)?;

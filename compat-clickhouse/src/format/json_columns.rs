@@ -61,7 +61,7 @@ impl Writer for JsonColumns {
                 }
                 value(c, row, false, None, text);
             }
-            if self.form == Columns::Metadata {
+            if self.form == Columns::Metadata || self.options.json_validate_utf8 {
                 valid_utf8(text, start);
             }
         }

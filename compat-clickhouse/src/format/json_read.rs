@@ -2,7 +2,7 @@
 
 use super::FormatOptions;
 use super::json::column_of_names;
-use super::read::{RowParser, Rows, Step};
+use super::read::{LineOf, RowParser, Rows, Step};
 use super::text_read::{cut_off, named, one_string};
 use olly_types::text::{Cursor, parse_text, read_json, read_json_text, skip_json};
 use olly_types::{Code, Error, Result, Type};
@@ -123,8 +123,8 @@ impl EachRow {
 }
 
 impl RowParser for EachRow {
-    fn is_by_lines(&self) -> bool {
-        true
+    fn resumes(&self) -> Option<LineOf> {
+        Some(LineOf::Error)
     }
 
     fn row(&mut self, c: &mut Cursor<'_>, rows: &mut Rows, _last: bool) -> Result<Step> {
@@ -407,8 +407,8 @@ impl CompactEachRow {
 }
 
 impl RowParser for CompactEachRow {
-    fn is_by_lines(&self) -> bool {
-        true
+    fn resumes(&self) -> Option<LineOf> {
+        Some(LineOf::Error)
     }
 
     fn header(&mut self, c: &mut Cursor<'_>, rows: &mut Rows) -> Result<()> {

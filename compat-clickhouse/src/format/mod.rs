@@ -20,6 +20,7 @@ mod hash;
 mod header;
 mod hive_text;
 mod infer;
+mod infer_value;
 mod json;
 mod json_columns;
 mod json_columns_read;

@@ -7,8 +7,8 @@ use super::header::{BYTE_ORDER_MARK, is_utf8};
 use super::names::Names;
 use super::values::Evaluate;
 use super::{
-    FormatOptions, Kind as Form, arrow_read, avro_read, bson, csv_read, custom, json_columns_read, json_read,
-    message_pack, parquet_read, regexp, row_binary, text_read, values, whole,
+    Format, FormatOptions, Head, Kind as Form, arrow_read, avro_read, bson, csv_read, custom, json_columns_read,
+    json_read, message_pack, parquet_read, regexp, row_binary, text_read, values, whole,
 };
 use crate::block::{Block, Given};
 use crate::codec::native::Framing;
@@ -38,10 +38,19 @@ pub trait RowParser: Send {
     }
     /// The next row. `last`: no more bytes will come.
     fn row(&mut self, c: &mut Cursor<'_>, rows: &mut Rows, last: bool) -> Result<Step>;
-    /// Whether the rows go on behind the next line feed, where one cannot be read.
-    fn is_by_lines(&self) -> bool {
-        false
+    /// Behind which line the rows go on where one cannot be read; None: they do not.
+    fn resumes(&self) -> Option<LineOf> {
+        None
     }
+}
+
+/// A line of the data.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum LineOf {
+    /// The row is one.
+    Row,
+    /// A row may have several: that at which reading stopped.
+    Error,
 }
 
 /// The rows read so far, in their order.
@@ -312,18 +321,16 @@ fn kind(name: &str, columns: &[(String, Type)], options: &FormatOptions) -> Resu
         Form::RowBinary { defaults } => Box::new(row_binary::RowBinaryParser::new(columns, names, types, defaults)),
         _ => return Err(super::unknown(name)),
     };
-    let marked = match format.kind {
-        Form::Bson | Form::RowBinary { .. } | Form::MessagePack | Form::RawBlob | Form::LineAsString => false,
-        Form::Tskv | Form::Values | Form::JsonAsString | Form::Json { .. } => true,
-        Form::JsonEachRow { .. } | Form::JsonObjectEachRow => true,
-        _ => names || columns.first().is_none_or(|(_, t)| is_utf8(t)),
-    };
+    let marked = may_be_marked(format, columns.first().map(|(_, ty)| ty));
     let mut options = if format.kind == Form::Custom { custom::of_fields(options) } else { options.clone() };
     options.text.enum_as_number = match format.kind {
         Form::Csv => options.csv.enum_as_number,
         Form::Tsv { .. } | Form::Tskv => options.tsv_enum_as_number,
         _ => false,
     };
+    // They are of the formats, not of their rules of escaping.
+    options.csv_empty_as_default &= !matches!(format.kind, Form::Custom | Form::Regexp);
+    options.tsv_empty_as_default &= matches!(format.kind, Form::Tsv { .. });
     let rows = Box::new(Rows::new(columns.to_vec(), options));
     Ok(Kind::Rows { parser, rows, headed: false, marked, read: 0 })
 }
@@ -369,6 +376,16 @@ fn add_missing(block: &mut Block, columns: &[(String, Type)]) -> Result<()> {
         }
     }
     Ok(())
+}
+
+/// Whether a byte order mark at the beginning is no part of the first value, which is of this type if it is no name.
+pub(super) fn may_be_marked(format: &Format, first: Option<&Type>) -> bool {
+    match format.kind {
+        Form::Bson | Form::RowBinary { .. } | Form::MessagePack | Form::RawBlob | Form::LineAsString => false,
+        Form::Tskv | Form::Values | Form::JsonAsString | Form::Json { .. } => true,
+        Form::JsonEachRow { .. } | Form::JsonObjectEachRow => true,
+        _ => format.head != Head::None || first.is_none_or(is_utf8),
+    }
 }
 
 /// Parses rows until a block is full or the input ended (true).
@@ -440,11 +457,9 @@ async fn fill(
                 }
                 Err(mut e) => {
                     rows.rewind();
-                    if parser.is_by_lines() && rows.may_skip(*read) {
+                    if let Some(line_of) = parser.resumes().filter(|_| rows.may_skip(*read)) {
                         let rest = bytes.get(used..).unwrap_or_default();
-                        // Line feeds before an object are not its end.
-                        let feeds = rest.iter().take_while(|b| matches!(b, b'\n' | b'\r')).count();
-                        let from = if c.position() > 1 { feeds } else { 0 };
+                        let from = if line_of == LineOf::Error { c.position() } else { 0 };
                         let line = rest.iter().skip(from).position(|b| *b == b'\n').map(|n| from + n + 1);
                         if line.is_none() && !last {
                             break;

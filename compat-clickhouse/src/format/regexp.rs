@@ -1,7 +1,7 @@
 //! Regexp, read: each line by a regular expression, whose groups are the columns.
 
 use super::FormatOptions;
-use super::read::{RowParser, Rows, Step};
+use super::read::{LineOf, RowParser, Rows, Step};
 use super::rule::Rule;
 use super::text_read::{line, tsv_field};
 use olly_types::text::Cursor;
@@ -67,8 +67,8 @@ impl RegexpParser {
 }
 
 impl RowParser for RegexpParser {
-    fn is_by_lines(&self) -> bool {
-        true
+    fn resumes(&self) -> Option<LineOf> {
+        Some(LineOf::Row)
     }
 
     fn row(&mut self, c: &mut Cursor<'_>, rows: &mut Rows, _last: bool) -> Result<Step> {

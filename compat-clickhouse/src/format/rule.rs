@@ -95,6 +95,8 @@ impl Rule {
         let read = match self {
             Rule::None | Rule::Xml => self.for_input().map(|_| ()),
             Rule::Escaped | Rule::Raw => return tsv_field(rows, at, tabbed(c), self == Rule::Raw),
+            Rule::Quoted if rows.takes_null_as_default(at) && c.eat_word(b"NULL") => Ok(()),
+            Rule::Json if rows.takes_null_as_default(at) && c.eat_word(b"null") => Ok(()),
             Rule::Quoted => rows.read(at, |ty, o, out| read_quoted(c, ty, &o.text, out)),
             Rule::Csv => rows.read(at, |ty, o, out| csv_value(c, ty, o, out).map(|_| ())),
             Rule::Json => rows.read(at, |ty, o, out| read_json(c, ty, &o.text, out)),

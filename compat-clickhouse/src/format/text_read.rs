@@ -2,7 +2,7 @@
 
 use super::FormatOptions;
 use super::header::{Header, detect};
-use super::read::{RowParser, Rows, Step};
+use super::read::{LineOf, RowParser, Rows, Step};
 use olly_types::text::{ColumnBuilder, Cursor, parse_text, unescape};
 use olly_types::{Code, Error, Result, Type};
 
@@ -97,7 +97,7 @@ impl Tsv {
     fn texts(&self, c: &mut Cursor<'_>, o: &FormatOptions) -> Result<Vec<String>> {
         let line = line(c).unwrap_or(&[]);
         let stripped = line.strip_suffix(b"\r");
-        if stripped.is_some() && !o.tsv_crlf {
+        if stripped.is_some() && !o.tsv_input_crlf {
             return Err(carriage_return());
         }
         stripped
@@ -159,8 +159,8 @@ pub(super) fn tsv_field(rows: &mut Rows, at: usize, field: &[u8], raw: bool) -> 
 }
 
 impl RowParser for Tsv {
-    fn is_by_lines(&self) -> bool {
-        true
+    fn resumes(&self) -> Option<LineOf> {
+        Some(LineOf::Row)
     }
 
     fn header(&mut self, c: &mut Cursor<'_>, rows: &mut Rows) -> Result<()> {
@@ -185,7 +185,7 @@ impl RowParser for Tsv {
         let line = if self.raw { line(c) } else { escaped_line(c) };
         let Some(mut line) = line else { return Ok(Step::End) };
         if let Some(stripped) = line.strip_suffix(b"\r") {
-            if rows.options.tsv_crlf {
+            if rows.options.tsv_input_crlf {
                 line = stripped;
             } else if self.first || self.order.last().is_some_and(|(_, t)| !t.base().is_string()) {
                 return Err(carriage_return());
@@ -237,8 +237,8 @@ pub(super) fn named_by(mut e: Error, name: &str) -> Error {
 pub struct Tskv;
 
 impl RowParser for Tskv {
-    fn is_by_lines(&self) -> bool {
-        true
+    fn resumes(&self) -> Option<LineOf> {
+        Some(LineOf::Row)
     }
 
     fn row(&mut self, c: &mut Cursor<'_>, rows: &mut Rows, _last: bool) -> Result<Step> {

@@ -94,7 +94,11 @@ impl Writer for Tskv {
             .map(|(n, ..)| {
                 let mut name = Vec::new();
                 for b in n.bytes() {
-                    if b == b'=' { name.extend_from_slice(b"\\=") } else { write_escaped(&[b], &mut name) }
+                    match b {
+                        b'=' => name.extend_from_slice(b"\\="),
+                        b'\'' => name.push(b),
+                        _ => write_escaped(&[b], &mut name),
+                    }
                 }
                 name.push(b'=');
                 name

@@ -152,7 +152,7 @@ fn all_settings(out: &mut String) {
     let (fixed, refused) = of(|e| matches!(e, Effect::DefaultOnly | Effect::Only(_)));
     let _ = write!(
         out,
-        "## Settings\n\nWith their effect, {works}: {with}.\n\nAccepted without effect, because no answer depends on them here, {idle}: {without}.\n\n\
+        "## Settings\n\nWith their effect, {works}: {with}.\n\nAccepted without effect (few could change an answer: [known-problems.md](known-problems.md#settings-without-their-effect)), {idle}: {without}.\n\n\
          Accepted at values that mean what the default does, refused at others, {fixed}: {refused}.\n"
     );
 }

@@ -1,14 +1,15 @@
 //! Databases, tables, columns, parts.
 
-use super::parts::{in_memory, shown_parts};
+use super::parts::{ColumnBytes, in_memory, shown_parts};
 use super::{Table, Tables, flag, s, seconds, u, uuid};
 use olly_query::bind::information_schema;
+use olly_query::ddl::key_reads;
 use olly_query::engine::SystemContext;
 use olly_query::exec::TableRows;
 use olly_types::port::PartInfo;
 use olly_types::schema::{ColumnDef, Engine, TableSchema};
 use olly_types::ty::Wide;
-use olly_types::{ColumnId, Result, TableId, TenantId, Type, Value};
+use olly_types::{Result, TableId, TenantId, Type, Value};
 use std::collections::HashMap;
 use std::sync::Arc;
 
@@ -157,7 +158,7 @@ fn table_row(cx: &SystemContext<'_>, t: &TableSchema, rows: Option<&TableRows>, 
         // By this tools tell tables from those of other servers.
         list(if merge_tree { vec![s("groups/")] } else { Vec::new() }),
         s(""),
-        seconds(cx.engine.facts.started),
+        t.defined_at.map_or(u(0u64), seconds),
         list(views.iter().map(|v| s(&v.database)).collect()),
         list(views.iter().map(|v| s(&v.name)).collect()),
         s(olly_query::ddl::create_table_line(t)),
@@ -276,13 +277,6 @@ fn numbers_of(ty: &Type) -> [Value; 5] {
     }
 }
 
-/// Whether a key holds a column, itself or inside an expression.
-fn in_key(t: &TableSchema, key: &[ColumnId], c: &ColumnDef) -> bool {
-    key.iter()
-        .filter_map(|id| t.column(*id))
-        .any(|k| k.id == c.id || (k.hidden && k.default.as_deref().is_some_and(|text| mentions(text, c))))
-}
-
 /// Whether a list of expressions reads a column.
 fn mentions(text: &str, c: &ColumnDef) -> bool {
     olly_query::ddl::reads(&format!("tuple({text})"), &c.name)
@@ -292,10 +286,12 @@ fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     use olly_query::engine::SystemTables;
     let mut out = Vec::new();
     for t in schemas(cx) {
+        let sizes = ColumnBytes::of(cx, &t);
         for (i, c) in t.columns.iter().filter(|c| !c.hidden).enumerate() {
+            let (bytes, uncompressed) = sizes.sum(&t, c, |_| true);
             // MODIFY ORDER BY changes the text alone; one with DESC is no expression.
             let sorted =
-                if t.descending.is_empty() { mentions(&t.sort_key_text, c) } else { in_key(&t, &t.sort_key, c) };
+                if t.descending.is_empty() { mentions(&t.sort_key_text, c) } else { key_reads(&t, &t.sort_key, c) };
             let mut row = vec![
                 s(&t.database),
                 s(&t.name),
@@ -304,11 +300,11 @@ fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
                 u(i as u64 + 1),
                 s(c.default_kind.keyword()),
                 s(olly_query::ddl::default_text(c)),
-                u(0u64),
-                u(0u64),
+                u(bytes),
+                u(uncompressed),
                 u(0u64),
                 s(&c.comment),
-                flag(in_key(&t, &t.partition_key, c)),
+                flag(key_reads(&t, &t.partition_key, c)),
                 flag(sorted),
                 flag(sorted && (t.primary_key_clause.is_empty() || mentions(&t.primary_key_clause, c))),
                 flag(mentions(&t.sampling_key_text, c)),

@@ -4,9 +4,9 @@ use super::catalog::{own_parts, schemas, with_rows};
 use super::{Table, Tables, flag, s, seconds, u, uuid};
 use olly_query::engine::{Came, ShownPart, SystemContext, partition_id_of, time_column};
 use olly_types::partition::shown;
-use olly_types::port::PartInfo;
-use olly_types::schema::TableSchema;
-use olly_types::{Result, TableId, Type, UnixNanos, Value};
+use olly_types::port::{ColumnSize, PartInfo};
+use olly_types::schema::{ColumnDef, TableSchema};
+use olly_types::{ColumnId, PartId, Result, TableId, Type, UnixNanos, Value};
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
@@ -29,7 +29,8 @@ pub(super) const TABLES: &[Table] = &[
         name: "parts_columns",
         filled: "partition name part_type active rows partition_id min_block_number max_block_number level data_version \
                  database table engine disk_name column type column_position default_kind default_expression \
-                 serialization_kind",
+                 serialization_kind bytes_on_disk data_compressed_bytes data_uncompressed_bytes modification_time marks \
+                 column_bytes_on_disk column_data_compressed_bytes column_data_uncompressed_bytes",
         rows: parts_columns,
     },
 ];
@@ -57,8 +58,46 @@ pub(super) fn in_memory(cx: &SystemContext<'_>, t: &TableSchema, stored: u64) ->
     Some(ShownPart { rows, blocks: (0, 0), level: 0, mutation: 0 })
 }
 
+/// Whose bytes a part's columns are told to have.
+#[derive(Clone, Copy)]
+enum RowsOf {
+    Part(PartId),
+    Memory,
+    /// Its share of those of a table of so many rows.
+    Table(u64),
+}
+
+/// Bytes of a table's columns, compressed and not.
+pub(super) struct ColumnBytes(HashMap<ColumnId, Vec<ColumnSize>>);
+
+impl ColumnBytes {
+    pub(super) fn of(cx: &SystemContext<'_>, t: &TableSchema) -> ColumnBytes {
+        let mut by_column: HashMap<ColumnId, Vec<ColumnSize>> = HashMap::new();
+        // ClickHouse tells none of the others.
+        if t.engine.is_merge_tree() {
+            for size in cx.engine.snapshots.column_sizes(cx.session.tenant.tenant, with_rows(cx, t)) {
+                by_column.entry(size.column).or_default().push(size);
+            }
+        }
+        ColumnBytes(by_column)
+    }
+
+    /// Of the places that are `wanted`, with what the column holds in its former types.
+    pub(super) fn sum(&self, t: &TableSchema, c: &ColumnDef, wanted: impl Fn(Option<PartId>) -> bool) -> (u64, u64) {
+        let columns = std::iter::successors(Some(c), |c| t.column(c.former?));
+        let sizes = columns.filter_map(|c| self.0.get(&c.id)).flatten().filter(|size| wanted(size.part));
+        sizes.fold((0, 0), |sum, size| (sum.0 + size.bytes, sum.1 + size.uncompressed_bytes))
+    }
+}
+
+/// The bytes of so many rows of all.
+fn share(bytes: u64, rows: u64, all: u64) -> u64 {
+    (u128::from(bytes) * u128::from(rows) / u128::from(all.max(1))) as u64
+}
+
 /// A part as the system tables have it.
 struct Listed {
+    rows_of: RowsOf,
     partition: String,
     partition_id: String,
     name: String,
@@ -81,6 +120,7 @@ impl Listed {
         let second = |t: UnixNanos| t.0.div_euclid(1_000_000_000);
         let times = p.min_time.map(second).zip(p.max_time.map(second));
         Listed {
+            rows_of: RowsOf::Part(p.id),
             partition: shown(&p.partition).to_string(),
             partition_id: partition_id_of(t, &p.partition).unwrap_or_default(),
             name: p.id.to_string(),
@@ -101,10 +141,11 @@ impl Listed {
     /// One that ClickHouse would have: its bytes are its share of those of all rows.
     fn shown(t: &TableSchema, p: &ShownPart, all: Sizes, is_dated: bool) -> Listed {
         let setting = |name: &str, default: u64| t.setting(name).and_then(|n| n.parse().ok()).unwrap_or(default);
-        let share = |bytes: u64| (u128::from(bytes) * u128::from(p.rows.rows) / u128::from(all.rows.max(1))) as u64;
+        let share = |bytes: u64| share(bytes, p.rows.rows, all.rows);
         // Small parts have one file for all columns, unless the table's settings want one for each.
         let small = share(all.bytes) < setting("min_bytes_for_wide_part", 10 << 20);
         Listed {
+            rows_of: RowsOf::Table(all.rows),
             partition: shown(&p.rows.partition).to_string(),
             partition_id: p.rows.partition_id.to_string(),
             name: p.name(),
@@ -141,14 +182,20 @@ fn listed(cx: &SystemContext<'_>) -> Vec<(Arc<TableSchema>, Vec<Listed>)> {
         let id = with_rows(cx, &t);
         let (rows, bytes) = cx.engine.snapshots.totals(cx.session.tenant.tenant, id).unwrap_or_default();
         let saved: u64 = stored(id).map(|p| p.uncompressed_bytes.saturating_sub(p.bytes_on_disk)).sum();
-        let sizes = Sizes { rows, bytes, uncompressed: bytes + saved };
         let is_dated = time_column(&t).is_some_and(|c| c.ty == Type::Date);
-        let shown = |p: &ShownPart| Listed::shown(&t, p, sizes, is_dated);
         let parts = match shown_parts(cx, &t) {
-            Some(parts) => parts.iter().map(shown).collect(),
+            Some(parts) => {
+                let sizes = Sizes { rows, bytes, uncompressed: bytes + saved };
+                parts.iter().map(|p| Listed::shown(&t, p, sizes, is_dated)).collect()
+            }
             None => {
                 let rest = in_memory(cx, &t, stored(t.id).map(|p| p.rows).sum());
-                rest.iter().map(shown).chain(stored(t.id).map(|p| Listed::stored(&t, p))).collect()
+                let bytes = bytes.saturating_sub(stored(t.id).map(|p| p.bytes_on_disk).sum());
+                let rest = rest.map(|p| {
+                    let sizes = Sizes { rows: p.rows.rows, bytes, uncompressed: bytes };
+                    Listed { rows_of: RowsOf::Memory, ..Listed::shown(&t, &p, sizes, is_dated) }
+                });
+                rest.into_iter().chain(stored(t.id).map(|p| Listed::stored(&t, p))).collect()
             }
         };
         (t, parts)
@@ -207,7 +254,7 @@ fn detached_parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>>
     let bytes = |t: &TableSchema, p: &ShownPart| {
         let own = own_parts(cx, &stored).filter(|own| own.table == t.id && *own.partition == *p.rows.partition);
         let (bytes, rows) = own.fold((0u64, 0u64), |(bytes, rows), own| (bytes + own.bytes_on_disk, rows + own.rows));
-        Value::UInt((u128::from(bytes) * u128::from(p.rows.rows) / u128::from(rows.max(1))) as u64)
+        Value::UInt(share(bytes, p.rows.rows, rows))
     };
     let mut known: HashSet<TableId> = HashSet::new();
     for t in by_id.values() {
@@ -230,8 +277,17 @@ fn detached_parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>>
 fn parts_columns(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let mut out = Vec::new();
     for (t, parts) in listed(cx) {
+        let sizes = ColumnBytes::of(cx, &t);
         for p in parts {
             for (i, c) in t.columns.iter().filter(|c| !c.hidden && c.is_stored()).enumerate() {
+                let (bytes, uncompressed) = match p.rows_of {
+                    RowsOf::Part(id) => sizes.sum(&t, c, |part| part == Some(id)),
+                    RowsOf::Memory => sizes.sum(&t, c, |part| part.is_none()),
+                    RowsOf::Table(all) => {
+                        let (bytes, uncompressed) = sizes.sum(&t, c, |_| true);
+                        (share(bytes, p.rows, all), share(uncompressed, p.rows, all))
+                    }
+                };
                 out.push(vec![
                     s(&p.partition),
                     s(&p.name),
@@ -253,6 +309,14 @@ fn parts_columns(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> 
                     s(c.default_kind.keyword()),
                     s(olly_query::ddl::default_text(c)),
                     s("Default"),
+                    u(p.bytes),
+                    u(p.bytes),
+                    u(p.uncompressed),
+                    p.modified.clone(),
+                    u(p.marks),
+                    u(bytes),
+                    u(bytes),
+                    u(uncompressed),
                 ]);
             }
         }

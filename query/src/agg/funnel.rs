@@ -112,18 +112,11 @@ struct Funnel {
 impl Funnel {
     fn new(parameters: &[Value], steps: usize) -> Result<Funnel> {
         let bad = |text: String| Error::new(Code::BadArguments, text);
-        let Some(Value::UInt(window)) = parameters.first() else {
+        let Some(window) = parameters.first().and_then(|v| u64::try_from(v.as_i128()?).ok()) else {
             return Err(bad("The window of windowFunnel should be an unsigned number".to_string()));
         };
-        let mut f = Funnel {
-            window: *window,
-            steps,
-            deduplication: false,
-            order: false,
-            increase: false,
-            once: false,
-            reentry: false,
-        };
+        let mut f =
+            Funnel { window, steps, deduplication: false, order: false, increase: false, once: false, reentry: false };
         for option in &parameters[1..] {
             let option = option.as_bytes().map(String::from_utf8_lossy).unwrap_or_default();
             match &*option {

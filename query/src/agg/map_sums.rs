@@ -149,11 +149,15 @@ fn can_be(key: &Type, value: &Value) -> bool {
         (Type::Nullable(_), Value::Null) => true,
         (Type::Nullable(t), value) => can_be(t, value),
         (t, Value::Float(_)) => t.is_float(),
+        (Type::FixedString(n), Value::Bytes(b)) => b.len() == *n as usize,
+        (Type::Uuid | Type::Ipv6, Value::Bytes(b)) => b.len() == 16,
         (t, Value::Bytes(_)) => *t == Type::String,
         (t, Value::UInt(_) | Value::Int(_)) => {
             let (signed, bytes) = match t {
                 Type::Date => (false, 2),
-                Type::DateTime(_) => (false, 4),
+                Type::DateTime(_) | Type::Ipv4 => (false, 4),
+                Type::Date32 => (true, 4),
+                Type::DateTime64(..) => (true, 8),
                 t => match int_shape(t) {
                     Some(shape) => shape,
                     None => return false,

@@ -241,12 +241,20 @@ impl Places {
         let default = match parameters.first() {
             None | Some(Value::Null) => Value::default_of(&args[0]),
             Some(given) => {
+                // Parameters have no types: a whole number would be taken for ticks.
+                if args[0].scale().is_some_and(|scale| scale > 0) && matches!(given, Value::UInt(1..) | Value::Int(..0))
+                {
+                    return Err(Error::unsupported(format!(
+                        "a whole number as the default of groupArrayInsertAt of {}",
+                        args[0]
+                    )));
+                }
                 array_of(std::slice::from_ref(given), &args[0])?;
                 given.clone()
             }
         };
         let size = match parameters.get(1).map(Value::as_i128) {
-            None => None,
+            None | Some(Some(0)) => None,
             Some(Some(n)) if (0..=PLACES as i128).contains(&n) => Some(n as usize),
             _ => {
                 let text = format!("Too large array size in aggregate function groupArrayInsertAt (at most {PLACES})");

@@ -102,9 +102,6 @@ struct Spec {
 fn value_type(ty: &Type, kind: Kind, name: &str) -> Result<Type> {
     let interpolates = matches!(kind, Kind::Interpolated | Kind::Inclusive | Kind::Exclusive);
     match ty {
-        Type::Decimal(19.., _) if interpolates => {
-            Err(Error::unsupported(format!("{name} of {ty} (of decimals up to 18 digits only)")))
-        }
         t if t.is_number() && interpolates => Ok(Type::Float64),
         Type::Date | Type::DateTime(_) if matches!(kind, Kind::Inclusive | Kind::Exclusive) => Ok(Type::Float64),
         t if t.is_number() || t.is_decimal() => Ok(t.clone()),
@@ -184,11 +181,11 @@ fn position(kind: Kind, level: f64, n: usize) -> (usize, Option<f64>) {
     if low == last { (last, None) } else { (low, Some(index - low as f64)) }
 }
 
-/// `a + (b - a) * share`, towards zero; for values of 64 bits.
+/// `a + (b - a) * share`, towards zero.
 fn between(a: i128, b: i128, share: f64) -> i128 {
     const UNIT: i128 = 1 << 60;
-    let share = (share * UNIT as f64) as i128;
-    a.wrapping_mul(UNIT).wrapping_add(b.wrapping_sub(a).wrapping_mul(share)) / UNIT
+    let [a, b, share, unit] = [a, b, (share * UNIT as f64) as i128, UNIT].map(arrow::datatypes::i256::from_i128);
+    ((a * unit + (b - a) * share) / unit).as_i128()
 }
 
 /// Brings the values that the levels ask for to the places that they would have if all were sorted.

@@ -5,6 +5,7 @@
 use super::column::{candidates, place};
 use super::select::join_arrays;
 use super::{Binder, Scope};
+use crate::bind::Clause;
 use crate::expr::Expr;
 use crate::func::EvalContext;
 use crate::plan::{Col, Lengths, Plan};
@@ -26,7 +27,7 @@ pub(crate) struct Item {
 
 impl Binder<'_> {
     pub(super) fn array_join_clause<'q>(&self, plan: Plan, clause: &ast::ArrayJoin, s: &mut Scope<'q>) -> Result<Plan> {
-        let forbidden = s.forbid.replace("ARRAY JOIN");
+        let forbidden = s.forbid.replace(Clause::ArrayJoin);
         let mut arrays: Vec<(Col, Expr)> = Vec::new();
         let mut items: Vec<Item> = Vec::new();
         let mut names: Vec<String> = Vec::new();
@@ -116,7 +117,7 @@ impl Scope<'_> {
     }
 
     fn after_prewhere(&self, item: &Item, name: &str) -> Result<Expr> {
-        if self.forbid == Some("PREWHERE") {
+        if self.forbid == Some(Clause::Prewhere) {
             let text = format!("Invalid column {name} in PREWHERE: it is joined by ARRAY JOIN");
             return Err(Error::new(Code::IllegalPrewhere, text));
         }

@@ -257,17 +257,6 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
                 args[other] = of_type_alone(&args[other]);
             }
         }
-        "toDate" | "toDate32" if args.len() == 2 => {
-            if let (Some(Value::Bytes(_)), [time, _]) = (args[1].as_literal(), args.as_slice()) {
-                let time = match time.ty.base() {
-                    Type::DateTime(_) | Type::DateTime64(..) => call_named("toTimeZone", args, context)?,
-                    // Texts and dates have no zone.
-                    Type::String | Type::Date | Type::Date32 => time.clone(),
-                    _ => return Err(Error::unsupported(format!("{} of a number with a time zone", function.name))),
-                };
-                args = vec![time];
-            }
-        }
         "toBool" if matches!(args.as_slice(), [e] if e.ty == Type::nullable(Type::Nothing)) => {
             return Ok(Expr::literal(Value::Null, Type::nullable(Type::Bool)));
         }
@@ -333,6 +322,9 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
             return array_ends(&args[0], &args[1], function.name == "startsWith", context);
         }
         name => {
+            if let Some(other) = super::times::called(name, &args, context)? {
+                return Ok(other);
+            }
             super::intervals::read_time(name, &mut args, context)?;
             if let Some(sum) = super::intervals::sum(name, &args, context)? {
                 return Ok(sum);

@@ -110,7 +110,7 @@ pub(super) fn foregone(function: &str, args: &[Expr], s: &Scope<'_>, context: &E
 }
 
 /// Of a constant integer.
-fn truth(e: &Expr) -> Option<bool> {
+pub(super) fn truth(e: &Expr) -> Option<bool> {
     Some(e.as_literal()?.as_i128()? != 0)
 }
 

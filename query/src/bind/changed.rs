@@ -6,6 +6,7 @@
 use super::behind::readable;
 use super::star::Item;
 use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast};
+use crate::bind::Clause;
 use crate::ddl::{identifies_rows, reads};
 use crate::expr::Expr;
 use crate::insert::nested_of;
@@ -74,7 +75,7 @@ impl Binder<'_> {
         let scan = source.scan.clone().ok_or_else(missing)?;
         let mut scope = Scope::new(Rc::default());
         scope.sources.push(source);
-        scope.forbid = Some("a mutation");
+        scope.forbid = Some(Clause::Mutation);
         let any = schema.stored_columns().next().ok_or_else(missing)?.id;
         let ty = Type::FixedString(PLACE_BYTES as u32);
         let place = Col { id: scan.borrow_mut().column(any, Access::Place, &ty, || self.fresh()), ty };
@@ -274,7 +275,7 @@ impl Binder<'_> {
 
 /// MATERIALIZED columns that an update of others changes, each behind those that it reads. Those that read an EPHEMERAL column keep
 /// what they have, since its values are gone; and so do those that read one which is materialized anew.
-fn made_of(schema: &TableSchema, updated: impl Iterator<Item = ColumnId>) -> Vec<&ColumnDef> {
+pub(crate) fn made_of(schema: &TableSchema, updated: impl Iterator<Item = ColumnId>) -> Vec<&ColumnDef> {
     let reads = |c: &ColumnDef, other: &ColumnDef| c.default.as_ref().is_some_and(|text| reads(text, &other.name));
     let visible = || schema.columns.iter().filter(|c| !c.hidden);
     let is_computed = |c: &&ColumnDef| {

@@ -8,6 +8,7 @@ use super::aggregate::by_rows;
 use super::dependent::reads;
 use super::join::Way;
 use super::{Binder, Scope};
+use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Bound, Col, ColId, Nulls, Plan};
 use crate::sql::ast;
@@ -86,6 +87,10 @@ impl Binder<'_> {
                 around.clear();
             }
         }
+        let further: BTreeSet<ColId> = self.around.borrow().iter().flat_map(|(_, e)| e.columns()).collect();
+        if around.is_empty() && !further.is_empty() && !reads(&bound.plan, &further).is_empty() {
+            return Err(refused("that reads columns of a query further out"));
+        }
         Ok(Subquery { bound, around })
     }
 
@@ -155,8 +160,8 @@ impl Binder<'_> {
         if subquery.plan.any_expr(&mut |e| e.reads_parameters(0)) {
             return Err(refused("that reads a lambda's parameters"));
         }
-        if s.forbid.is_some_and(|place| place != "WHERE") {
-            return Err(refused(&format!("in {}", s.forbid.unwrap_or_default())));
+        if let Some(place) = s.forbid.filter(|place| *place != Clause::Where) {
+            return Err(refused(&format!("in {place}")));
         }
         s.attached.push(subquery);
         Ok(())

@@ -1,6 +1,5 @@
 //! Calls of functions that CREATE FUNCTION has made: each binds the lambda's body with the arguments in place of the parameters.
 
-use super::lambda::Let;
 use super::{Binder, Scope};
 use crate::expr::Expr;
 use crate::func::registry;
@@ -20,26 +19,7 @@ impl Binder<'_> {
         let ast::ExprKind::Lambda(lambda) = &mut parsed.kind else {
             return Err(Error::new(Code::LogicalError, format!("function {} is no lambda", f.name)));
         };
-        if lambda.params.len() != f.args.len() {
-            let (wanted, given) = (lambda.params.len(), f.args.len());
-            return Err(Error::new(
-                Code::BadArguments,
-                format!("Lambda {text} expect {wanted} arguments. Actual: {given}"),
-            ));
-        }
-        // Parentheses cannot stand in a name that is resolved.
-        let own = format!("{}()", f.name);
-        if s.resolving.contains(&own) {
-            return Err(Error::new(Code::UnsupportedMethod, format!("Recursive lambda {}", f.name)));
-        }
         inline_aliases(&mut lambda.body)?;
-        let args = f.args.iter().map(|a| self.expr(a, s)).collect::<Result<Vec<_>>>()?;
-        let values = lambda.params.iter().map(|p| p.value.clone()).zip(args).collect();
-        s.lets.push(Let { at: s.lambdas.len(), values });
-        s.resolving.push(own);
-        let body = self.expr(&lambda.body, s);
-        s.resolving.pop();
-        s.lets.pop();
-        body.map(Some)
+        self.called(lambda, f, s).map(Some)
     }
 }

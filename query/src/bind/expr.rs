@@ -6,6 +6,7 @@ use super::hints::unknown_function;
 use super::lambda::lambda_of;
 use super::literal::or_signed;
 use super::{Binder, Scope, Source};
+use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::ColId;
 use crate::sql::ast;
@@ -200,6 +201,9 @@ impl<'a> Binder<'a> {
                 if matches!(e.code, Code::NotImplemented | Code::NoCommonType | Code::IllegalColumn) {
                     return Err(e);
                 }
+                if let Some(decided) = self.decided_without(f, i, &e, s) {
+                    return Ok(decided);
+                }
                 return self.taken_branch(f, i, &args, s)?.ok_or(e);
             }
         }
@@ -213,6 +217,7 @@ impl<'a> Binder<'a> {
         if matches!(function.name, "CAST" | "accurateCast") {
             self.keep_nullable(&mut args)?;
         }
+        self.has_settings_of(function.name)?;
         if let Some(e) = self.by_settings(f, &mut args)? {
             return Ok(e);
         }
@@ -220,7 +225,7 @@ impl<'a> Binder<'a> {
         let context = &self.env.context;
         or_signed(f, args, s, |args| match <[Expr; 2]>::try_from(args) {
             // As the key of a JOIN a tuple stays one: NULL is a value of it there.
-            Ok([a, b]) if s.forbid != Some("JOIN ON") => super::compare::by_element(function, a, b, context),
+            Ok([a, b]) if s.forbid != Some(Clause::JoinOn) => super::compare::by_element(function, a, b, context),
             Ok(pair) => super::call(function, pair.into(), context),
             Err(args) => super::call(function, args, context),
         })
@@ -266,6 +271,27 @@ impl<'a> Binder<'a> {
         Ok(Some(taken))
     }
 
+    /// The value of AND or OR in a filter, where a constant decides it and argument `failed` compares with a text that is no value
+    /// of its type. Dashboards write so what may be left out: `'all' = 'all' OR id = 'all'`.
+    fn decided_without(&self, f: &ast::FunctionCall, failed: usize, e: &Error, s: &mut Scope<'_>) -> Option<Expr> {
+        use Code::{
+            CannotParseDate, CannotParseDateTime, CannotParseIpv4, CannotParseText, CannotParseUuid, TypeMismatch,
+        };
+        let decides = ["and", "or"].iter().position(|name| f.name.eq_ignore_ascii_case(name))? == 1;
+        let unread = matches!(
+            e.code,
+            TypeMismatch | CannotParseDate | CannotParseDateTime | CannotParseIpv4 | CannotParseText | CannotParseUuid
+        );
+        if !unread || !matches!(s.forbid, Some(Clause::Where | Clause::Prewhere)) {
+            return None;
+        }
+        let mut others = f.args.iter().enumerate().filter(|(i, _)| *i != failed);
+        others.find_map(|(_, a)| {
+            s.attempt(|s| self.expr(a, s).ok().filter(|e| super::case::truth(e) == Some(decides)))
+        })?;
+        Some(Expr::literal(Value::UInt(decides.into()), Type::UInt8))
+    }
+
     pub(super) fn simple_call(&self, name: &str, args: Vec<Expr>) -> Result<Expr> {
         call_named(name, args, &self.env.context)
     }
@@ -287,10 +313,13 @@ impl<'a> Binder<'a> {
             return self.simple_call(name, vec![of.clone(), key]).map(Some);
         }
         let (access, ty) = match (name, args.len(), map) {
-            ("arrayElement", 2, Type::Map(_, v)) if string_keys => match (&args[1].ty, args[1].as_literal()) {
-                (Type::String, Some(Value::Bytes(key))) => (Access::MapValue(Arc::clone(key)), (**v).clone()),
-                _ => return Ok(None),
-            },
+            // The store gives the type's default for a missing key, which of an Enum is not its 0.
+            ("arrayElement", 2, Type::Map(_, v)) if string_keys && Value::blank_of(v) == Value::default_of(v) => {
+                match (&args[1].ty, args[1].as_literal()) {
+                    (Type::String, Some(Value::Bytes(key))) => (Access::MapValue(Arc::clone(key)), (**v).clone()),
+                    _ => return Ok(None),
+                }
+            }
             ("mapContains" | "mapContainsKey", 2, Type::Map(..)) if string_keys => {
                 match (&args[1].ty, args[1].as_literal()) {
                     (Type::String, Some(Value::Bytes(key))) => (Access::MapContains(Arc::clone(key)), Type::UInt8),
@@ -303,16 +332,12 @@ impl<'a> Binder<'a> {
             }
             _ => return Ok(None),
         };
-        let keys = access == Access::MapKeys;
         let Some(e) = self.stored_access(*id, access, &ty, s) else { return Ok(None) };
         if let Some(compared) = [("empty", "equals"), ("notEmpty", "notEquals")].iter().find(|(own, _)| *own == name) {
             let zero = Expr::literal(Value::UInt(0), Type::UInt64);
             return self.simple_call(compared.1, vec![e, zero]).map(Some);
         }
-        if keys {
-            return super::coerce(e, &ty.without_inner_dictionaries(), &self.env.context).map(Some);
-        }
-        Ok(Some(e))
+        super::coerce(e, &ty.without_inner_dictionaries(), &self.env.context).map(Some)
     }
 
     /// Another access of the stored column behind a column number.

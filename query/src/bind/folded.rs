@@ -520,7 +520,10 @@ fn sees_order(ty: &Type) -> bool {
     match ty {
         Type::AggregateFunction(state) => sees(&state.function),
         // These two have rules that look at the arrival themselves.
-        Type::SimpleAggregateFunction(function, _) => !matches!(&**function, "any" | "anyLast") && sees(function),
+        Type::SimpleAggregateFunction(function, _) => {
+            let name = function.split('(').next().unwrap_or(function);
+            !matches!(name, "any" | "anyLast") && sees(name)
+        }
         _ => false,
     }
 }

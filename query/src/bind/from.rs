@@ -1,6 +1,7 @@
 //! FROM: tables, subqueries, table functions and joins.
 
 use super::{Binder, Outer, Scope, Source, SourceColumn, Target};
+use crate::bind::Clause;
 use crate::exec::totals::TotalsBelow;
 use crate::expr::Expr;
 use crate::plan::{Bound, Col, Plan};
@@ -197,7 +198,7 @@ impl<'a> Binder<'a> {
         let parsed = crate::sql::parse_expression(condition, Default::default())?;
         let mut scope = Scope::new(Rc::default());
         scope.sources.push(source);
-        scope.forbid = Some("additional_table_filters");
+        scope.forbid = Some(Clause::TableFilter);
         let predicate = self.expr(&parsed, &mut scope)?;
         let source = scope.sources.pop().ok_or_else(|| Error::new(Code::LogicalError, "a filter without its table"))?;
         Ok((super::select::filter(plan, predicate, "additional_table_filters")?, source))
@@ -206,7 +207,7 @@ impl<'a> Binder<'a> {
 
 impl Binder<'_> {
     /// A statement's result with the condition that the setting `additional_result_filter` is.
-    pub(crate) fn result_filtered(&self, bound: Bound) -> Result<Bound> {
+    pub(super) fn result_filtered(&self, bound: Bound) -> Result<Bound> {
         let settings = self.settings();
         let Some(text) = settings.get("additional_result_filter").filter(|v| !v.is_empty()) else { return Ok(bound) };
         let parsed = crate::sql::expression_of(text)?;
@@ -214,7 +215,7 @@ impl Binder<'_> {
         let (plan, source) = subquery_source(bound, None);
         let mut scope = Scope::new(Rc::default());
         scope.sources.push(source);
-        scope.forbid = Some("additional_result_filter");
+        scope.forbid = Some(Clause::ResultFilter);
         let predicate = self.expr(&parsed, &mut scope)?;
         Ok(Bound { plan: super::select::filter(plan, predicate, "additional_result_filter")?, columns, totals: None })
     }

@@ -37,7 +37,7 @@ impl Binder<'_> {
             return Err(found("an aggregate function"));
         }
         if let Some(place) = s.forbid {
-            return Err(found(place));
+            return Err(found(&place.to_string()));
         }
         let mut args = Vec::with_capacity(f.args.len());
         for a in &f.args {

@@ -17,6 +17,13 @@ use std::sync::Arc;
 /// Steps from a key to the root that are looked at, as in ClickHouse.
 const DEEPEST: usize = 1_000;
 
+struct Parents {
+    /// None: NULL.
+    by_key: BTreeMap<u64, Option<u64>>,
+    /// The attribute's default, which is no ancestor.
+    of_roots: Option<u64>,
+}
+
 /// Keys with a list each.
 struct Lists {
     keys: Vec<u64>,
@@ -54,9 +61,17 @@ impl Binder<'_> {
         let context = &self.env.context;
         let mut bound = args.iter().map(|a| self.expr(a, s)).collect::<Result<Vec<_>>>()?.into_iter();
         let (Some(key), second) = (bound.next(), bound.next()) else { return Ok(None) };
-        let number = |e: Expr| {
-            let ty = if e.ty.is_nullable() { Type::nullable(Type::UInt64) } else { Type::UInt64 };
-            cast(e, &ty, context)
+        let number = |e: &Expr| {
+            let known =
+                if e.ty.is_nullable() { call_named("assumeNotNull", vec![e.clone()], context)? } else { e.clone() };
+            cast(known, &Type::UInt64, context)
+        };
+        let or_null = |value: Expr, of: &Expr| {
+            if !of.ty.is_nullable() {
+                return Ok(value);
+            }
+            let null = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
+            call_named("if", vec![call_named("isNull", vec![of.clone()], context)?, null, value], context)
         };
         let parents = self.parents(&dictionary)?;
         let rows = match f.name.as_str() {
@@ -76,19 +91,21 @@ impl Binder<'_> {
             },
             _ => self.ancestors(&parents)?,
         };
-        let found = self.looked_up(&rows, 0, Type::array(Type::UInt64), vec![number(key)?])?;
+        let found = self.looked_up(&rows, 0, Type::array(Type::UInt64), vec![number(&key)?])?;
         match (f.name.as_str(), second) {
-            ("dictIsIn", Some(ancestor)) => call_named("has", vec![found, number(ancestor)?], context).map(Some),
+            ("dictIsIn", Some(ancestor)) => {
+                let is_in = call_named("has", vec![found, number(&ancestor)?], context)?;
+                or_null(or_null(is_in, &key)?, &ancestor).map(Some)
+            }
             ("dictGetRoot", _) => {
                 let last = Expr::literal(Value::Int(-1), Type::Int8);
-                call_named("arrayElement", vec![found, last], context).map(Some)
+                or_null(call_named("arrayElement", vec![found, last], context)?, &key).map(Some)
             }
             _ => Ok(Some(found)),
         }
     }
 
-    /// The parent of each key; None where it has none.
-    fn parents(&self, dictionary: &Dictionary) -> Result<BTreeMap<u64, Option<u64>>> {
+    fn parents(&self, dictionary: &Dictionary) -> Result<Parents> {
         let at = dictionary.made_by.attributes.iter().position(|a| a.flags.contains(&"HIERARCHICAL"));
         let key = dictionary.made_by.primary_key.first();
         let key = dictionary.schema.columns.iter().position(|c| key.is_some_and(|k| *c.name == *k.value));
@@ -96,10 +113,10 @@ impl Binder<'_> {
             let text = format!("Dictionary {} does not support hierarchy", dictionary.schema.table_ref());
             return Err(Error::new(Code::UnsupportedMethod, text));
         };
-        // What a row without a parent has: NULL, or the attribute's default.
+        let is_nullable = dictionary.schema.columns.get(at).is_some_and(|c| c.ty.is_nullable());
         let default = match dictionary.made_by.attributes.get(at).and_then(|a| a.default.as_ref()) {
             Some(e) => self.expr(e, &mut Scope::new(Default::default()))?.as_literal().and_then(Value::as_i128),
-            None => Some(0),
+            None => (!is_nullable).then_some(0),
         };
         let values = |i: usize| -> Result<Vec<Option<u64>>> {
             let column = dictionary.schema.columns.get(i).zip(dictionary.rows.column(i + 1));
@@ -111,10 +128,10 @@ impl Binder<'_> {
         for (key, parent) in values(key)?.into_iter().zip(values(at)?) {
             if let Some(key) = key {
                 // Of equal keys the first counts.
-                out.entry(key).or_insert(parent.filter(|p| Some(i128::from(*p)) != default));
+                out.entry(key).or_insert(parent);
             }
         }
-        Ok(out)
+        Ok(Parents { by_key: out, of_roots: default.and_then(|n| u64::try_from(n).ok()) })
     }
 
     fn lists(&self) -> Lists {
@@ -122,12 +139,13 @@ impl Binder<'_> {
     }
 
     /// Each key and its ancestors, up to the root.
-    fn ancestors(&self, parents: &BTreeMap<u64, Option<u64>>) -> Result<Arc<KeyedRows>> {
+    fn ancestors(&self, parents: &Parents) -> Result<Arc<KeyedRows>> {
         let mut out = self.lists();
-        for key in parents.keys() {
+        for key in parents.by_key.keys() {
             let mut path = vec![*key];
             let mut at = *key;
-            while let Some(parent) = parents.get(&at).copied().flatten() {
+            while let Some(parent) = parents.by_key.get(&at).copied().flatten().filter(|p| Some(*p) != parents.of_roots)
+            {
                 if path.len() >= DEEPEST || path.contains(&parent) {
                     break;
                 }
@@ -141,15 +159,14 @@ impl Binder<'_> {
     }
 
     /// The keys below each one, so many steps down; 0: at any depth.
-    fn descendants(&self, parents: &BTreeMap<u64, Option<u64>>, level: u64) -> Result<Arc<KeyedRows>> {
+    fn descendants(&self, parents: &Parents, level: u64) -> Result<Arc<KeyedRows>> {
         let mut children: BTreeMap<u64, Vec<u64>> = BTreeMap::new();
-        for (key, parent) in parents {
-            // Those without a parent are below 0.
-            children.entry(parent.unwrap_or(0)).or_default().push(*key);
+        for (key, parent) in parents.by_key.iter().filter_map(|(key, parent)| Some((key, (*parent)?))) {
+            children.entry(parent).or_default().push(*key);
         }
         let mut out = self.lists();
         for start in children.keys() {
-            let (mut found, mut seen) = (Vec::new(), HashSet::from([*start]));
+            let (mut found, mut seen) = (Vec::new(), HashSet::new());
             let mut open = vec![(*start, 0u64)];
             while let Some((key, depth)) = open.pop() {
                 for child in children.get(&key).into_iter().flatten() {

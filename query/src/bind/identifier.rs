@@ -44,8 +44,15 @@ impl Binder<'_> {
         }
         // `t.a.b`: the longest prefix that is a name; the rest are parts of its value. So it is where all of it is quoted.
         let steps: Vec<&str> = names.iter().flat_map(|name| name.split('.')).collect();
+        let around = self.name_around(&names);
         for cut in (1..steps.len()).rev() {
             let (head, tail) = steps.split_at(cut);
+            // `t.k` of the query around comes before a part of its alias `t`.
+            if around.as_ref().is_some_and(|(_, known)| *known > cut)
+                && self.of_query_around(&head.join("."), s).is_some()
+            {
+                continue;
+            }
             let Some(mut e) = self.try_identifier(head, s)? else { continue };
             // What a Nested does not have is an unknown name, not an unknown element.
             let nested = super::array_join::nested(head, s)?.is_some();
@@ -59,7 +66,7 @@ impl Binder<'_> {
             }
             return Ok(e);
         }
-        if let Some((mut e, known)) = self.name_around(&names) {
+        if let Some((mut e, known)) = around {
             for part in names.iter().skip(known) {
                 e = self.subcolumn(e, part)?;
             }
@@ -195,6 +202,17 @@ impl Binder<'_> {
             self.work.add(self.env, super::work::nodes(bound))?;
             return Ok(bound.clone());
         }
+        self.bind_alias(name, e, cacheable, s)
+    }
+
+    /// Binds an alias's expression, in which its name means a column. `cacheable`: whoever names it later gets the same.
+    pub(super) fn bind_alias<'q>(
+        &self,
+        name: &str,
+        e: &'q ast::Expr,
+        cacheable: bool,
+        s: &mut Scope<'q>,
+    ) -> Result<Expr> {
         if s.resolving.len() > DEEPEST {
             return Err(too_deep());
         }
@@ -228,7 +246,7 @@ impl Scope<'_> {
     }
 
     /// What `bind` gives; where that is nothing, the query is to compute nothing that it has asked for.
-    fn attempt(&mut self, bind: impl FnOnce(&mut Self) -> Option<Expr>) -> Option<Expr> {
+    pub(super) fn attempt(&mut self, bind: impl FnOnce(&mut Self) -> Option<Expr>) -> Option<Expr> {
         let (pending, joined, attached) = (self.pending.len(), self.joined.len(), self.attached.len());
         let (aggs, windows, cache) = (self.aggs.len(), self.windows.len(), self.cache.clone());
         let bound = bind(self);

@@ -6,6 +6,7 @@
 use super::call::typed_call;
 use super::join_on::{ids, inequality, is_true, joins, with_arrays, within};
 use super::{Binder, Scope, Source, SourceColumn, Target};
+use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Col, Comparison, Join, Nulls, Pick, Plan};
 use crate::sql::ast::{self, JoinKind, JoinStrictness};
@@ -102,11 +103,15 @@ fn common_columns(sources: &[Source], span: crate::sql::ast::Span) -> Vec<ast::E
 impl Binder<'_> {
     pub(super) fn join<'q>(&self, mut left: Plan, join: &ast::Join, s: &mut Scope<'q>) -> Result<Plan> {
         let strictness = self.strictness(join)?;
-        let once = join.kind == JoinKind::Inner && strictness == JoinStrictness::Any;
-        let way = match once && self.settings().bool_or("any_join_distinct_right_table_keys", false)? {
+        let old = strictness == JoinStrictness::Any
+            && self.settings().bool_or("any_join_distinct_right_table_keys", false)?;
+        let way = match join.kind {
             // As in old versions: all rows of the left table that have a partner.
-            true => Way::of(JoinKind::Left, JoinStrictness::Semi)?,
-            false => Way::of(join.kind, strictness)?,
+            JoinKind::Inner if old => Way::of(JoinKind::Left, JoinStrictness::Semi)?,
+            JoinKind::Right if old => {
+                return Err(Error::unsupported("ANY RIGHT JOIN with any_join_distinct_right_table_keys"));
+            }
+            kind => Way::of(kind, strictness)?,
         };
         if let ast::TableExprKind::Table(name) = &join.table.kind {
             let database = name.database.as_ref().map_or(&*self.env.database, |d| d.value.as_str());
@@ -161,7 +166,7 @@ impl Binder<'_> {
                 }
             }
             ast::JoinConstraint::On(e) => {
-                let keep = s.forbid.replace("JOIN ON");
+                let keep = s.forbid.replace(Clause::JoinOn);
                 let mut conjuncts = Vec::new();
                 super::from::split_and(e, &mut conjuncts);
                 for c in conjuncts {

@@ -223,6 +223,11 @@ impl Binder<'_> {
             return Ok(None);
         }
         let Some(l) = lambda_of(&f.name, s) else { return Ok(None) };
+        self.called(l, f, s).map(Some)
+    }
+
+    /// The body of a lambda that is called by a name, with the call's arguments in place of its parameters.
+    pub(super) fn called(&self, l: &ast::Lambda, f: &ast::FunctionCall, s: &mut Scope<'_>) -> Result<Expr> {
         // An alias may have the name too, but no parentheses.
         let own = format!("{}()", f.name);
         if s.resolving.contains(&own) {
@@ -239,6 +244,6 @@ impl Binder<'_> {
         let body = self.body(l, s);
         s.resolving.pop();
         s.lets.pop();
-        body.map(Some)
+        body
     }
 }

@@ -10,6 +10,7 @@ mod behind;
 mod call;
 mod case;
 pub(crate) mod changed;
+mod clause;
 mod column;
 mod compare;
 mod constant_null;
@@ -60,6 +61,7 @@ mod subquery;
 pub mod table;
 mod table_function;
 mod text_index;
+mod times;
 mod tuple_or_null;
 mod union;
 mod virtuals;
@@ -72,6 +74,7 @@ use crate::exec::totals::TotalsBelow;
 use crate::expr::Expr;
 use crate::plan::{AggCall, Bound, ColId, Scan};
 use crate::sql::ast;
+use clause::Clause;
 use grouping::Grouped;
 use olly_types::{Code, ColumnId, Error, Result, Type};
 use std::cell::{Cell, RefCell};
@@ -143,7 +146,7 @@ impl<'a> Binder<'a> {
         Binder {
             env,
             run,
-            settings: RefCell::new(Rc::new(env.settings.clone())),
+            settings: RefCell::new(Rc::new(env.settings.clone().without_cut())),
             next: Cell::new(0),
             depth: Cell::new(0),
             work: Work::default(),
@@ -191,6 +194,11 @@ impl<'a> Binder<'a> {
             Some(run) => run(bound, take),
             None => Err(Error::unsupported("a subquery here")),
         }
+    }
+    /// Binds the query whose rows are a statement's result: `limit`, `offset` and `additional_result_filter` are about these alone.
+    pub fn answer(&self, query: &ast::Query) -> Result<Bound> {
+        self.settings.replace(Rc::new(self.env.settings.clone()));
+        self.result_filtered(self.query(query, &Rc::default())?)
     }
     /// Binds a query with its set operators.
     pub fn query(&self, query: &ast::Query, outer: &Rc<Outer<'_>>) -> Result<Bound> {
@@ -251,7 +259,7 @@ impl<'a> Binder<'a> {
             totals: None,
         });
         self.next.set(columns.len());
-        scope.forbid = Some("a table's expression");
+        scope.forbid = Some(Clause::TableExpression);
         let bound = self.expr(expr, &mut scope)?;
         if !scope.pending.is_empty() {
             return Err(Error::new(Code::BadArguments, "arrayJoin cannot stand in a table's expression"));
@@ -376,8 +384,8 @@ pub(crate) struct Scope<'q> {
     /// Those of WINDOW.
     pub definitions: &'q [(ast::Ident, ast::WindowSpec)],
     pub in_window: bool,
-    /// Where aggregates may not stand, by name.
-    pub forbid: Option<&'static str>,
+    /// The clause that is being bound, if aggregates may not stand in it.
+    pub forbid: Option<Clause>,
     /// arrayJoin calls to be done before the next operator: column, key, array.
     pub pending: Vec<(ColId, String, Expr)>,
     /// Correlated subqueries to be joined before the next operator.

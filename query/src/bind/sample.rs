@@ -2,6 +2,7 @@
 
 use super::virtuals::SAMPLE_FACTOR;
 use super::{Binder, Scope, Source, Target, call_named};
+use crate::bind::Clause;
 use crate::expr::Expr;
 use crate::plan::Plan;
 use crate::sql::ast;
@@ -117,7 +118,7 @@ impl Binder<'_> {
         }
         let mut scope = Scope::new(Rc::default());
         scope.sources.push(source);
-        scope.forbid = Some("SAMPLE");
+        scope.forbid = Some(Clause::Sample);
         let key = self.expr(&key, &mut scope)?;
         let all = match key.ty.base() {
             Type::UInt8 => 1u128 << 8,

@@ -42,6 +42,22 @@ const WHOLE_STATEMENT: &[&str] = &[
     "splitby_max_substrings_includes_remaining_string",
 ];
 
+/// More of them, which only some functions look at: how the names of these begin, and their settings.
+const OF_FUNCTIONS: &[(&[&str], &[&str])] = &[
+    (
+        &["formatDateTime", "fromUnixTimestamp"],
+        &[
+            "formatdatetime_e_with_space_padding",
+            "formatdatetime_f_prints_scale_number_of_digits",
+            "formatdatetime_f_prints_single_zero",
+            "formatdatetime_format_without_leading_zeros",
+        ],
+    ),
+    (&["parseDateTime"], &["parsedatetime_e_requires_space_padding", "parsedatetime_parse_without_leading_zeros"]),
+    (&["toDate"], &["date_time_overflow_behavior"]),
+    (&["toString"], &["bool_false_representation", "bool_true_representation"]),
+];
+
 /// The settings `offset` and `limit` of a query.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Cut {
@@ -73,6 +89,25 @@ impl Binder<'_> {
         Rc::clone(&self.settings.borrow())
     }
 
+    /// Refuses other values of these settings than the statement has.
+    fn as_of_statement(&self, inside: &Settings, names: &[&str]) -> Result<()> {
+        let differs = |name: &&&str| {
+            let (own, whole) = (inside.get(name), self.env.settings.get(name));
+            let default = || crate::settings::find(name).map(|s| s.default);
+            own != whole && own.or_else(default) != whole.or_else(default)
+        };
+        names
+            .iter()
+            .find(differs)
+            .map_or(Ok(()), |name| Err(Error::unsupported(format!("setting {name} of a part of the statement"))))
+    }
+
+    /// Refuses a function in a query that has other settings for it than the statement, by which all calls are evaluated.
+    pub(super) fn has_settings_of(&self, function: &str) -> Result<()> {
+        let own = OF_FUNCTIONS.iter().find(|(starts, _)| starts.iter().any(|start| function.starts_with(start)));
+        own.map_or(Ok(()), |(_, names)| self.as_of_statement(&self.settings(), names))
+    }
+
     /// The settings inside of a query, and what they cut of its rows. `last`: it ends a UNION, which has cut a SELECT's rows already.
     ///
     /// # Errors
@@ -87,7 +122,7 @@ impl Binder<'_> {
         // A UNION in parentheses at the end of another has its own.
         let done = last && matches!(query, ast::Query::Select(_));
         let cut = if done { Cut::default() } else { Cut::of(&changed)? };
-        let mut inside = match query {
+        let inside = match query {
             ast::Query::Select(_) => changed,
             ast::Query::Set(chain) => {
                 let own = |q: &ast::Query| {
@@ -104,11 +139,7 @@ impl Binder<'_> {
                 Settings::clone(&outside)
             }
         };
-        if let Some(name) = WHOLE_STATEMENT.iter().find(|n| inside.get(n) != self.env.settings.get(n)) {
-            return Err(Error::unsupported(format!("setting {name} of a part of the statement")));
-        }
-        inside.reset("limit")?;
-        inside.reset("offset")?;
-        Ok((Rc::new(inside), cut))
+        self.as_of_statement(&inside, WHOLE_STATEMENT)?;
+        Ok((Rc::new(inside.without_cut()), cut))
     }
 }

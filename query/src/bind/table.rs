@@ -59,7 +59,9 @@ impl<'a> Binder<'a> {
         if database.is_none()
             && let Some(rows) = self.env.session.temporary(name)
         {
-            return self.memory_source(&rows, alias, Some(("".into(), name.into())));
+            let (plan, source) = self.memory_source(&rows, alias, Some(("".into(), name.into())))?;
+            let is_join = rows.schema.engine == olly_types::schema::Engine::Join;
+            return if is_join { self.rows_of_join(&rows.schema, plan, source) } else { Ok((plan, source)) };
         }
         let db = database.unwrap_or(&self.env.database);
         let catalog = &self.env.shared.catalog;

@@ -3,6 +3,7 @@
 
 use super::lambda::Let;
 use super::{Binder, Scope};
+use crate::bind::Clause;
 use crate::expr::Expr;
 use crate::sql::display::format_expr;
 use crate::sql::{ast, expression_of};
@@ -63,8 +64,8 @@ impl Binder<'_> {
     ) -> Result<()> {
         let takes_tokenizer = matches!(function, "hasAllTokens" | "hasAnyTokens" | "hasPhrase");
         let ([text, _, ..], true) = (args.as_slice(), takes_tokenizer || function == "hasToken") else { return Ok(()) };
-        let filters =
-            matches!(s.forbid, Some("WHERE" | "PREWHERE")) && self.settings().bool_or("use_skip_indexes", true)?;
+        let filters = matches!(s.forbid, Some(Clause::Where | Clause::Prewhere))
+            && self.settings().bool_or("use_skip_indexes", true)?;
         let splits = takes_tokenizer && args.len() == 2;
         let matters = |i: &TextIndex| splits && i.tokenizer.is_some() || filters && i.preprocessor.is_some();
         let Some(index) = self.index_of(text, f, &matters, s)? else { return Ok(()) };
@@ -116,13 +117,21 @@ impl Binder<'_> {
         if text.columns().iter().all(is_read) {
             return Ok(None);
         }
-        // Which column of a subquery is which of its table is not known here; one of the same name is likely to be it.
-        let read = f.args.first().map(crate::sql::rewrite::columns_read).unwrap_or_default();
-        let may_be = |index: &TextIndex| {
-            read.iter().any(|name| crate::ddl::reads(&index.expression, name.rsplit('.').next().unwrap_or(name)))
+        // Which column of a subquery is which of its table is not known here. One that has the name of a table's column is taken for
+        // that; any other may be the one with the index.
+        let names = f.args.first().map(crate::sql::rewrite::columns_read).unwrap_or_default();
+        let names: Vec<&str> = names.iter().filter_map(|name| name.rsplit('.').next()).collect();
+        let is_stored = |name: &&str| self.scans.borrow().iter().any(|scan| schema(scan).column_named(name).is_some());
+        let is_made = !names.iter().all(is_stored);
+        let may_be = |scan: &crate::plan::Scan, index: &TextIndex| {
+            let table = scan.snapshot.schema();
+            let mut read = scan.columns.iter().filter_map(|(_, column, _)| table.column(column.column));
+            read.any(|c| (is_made || names.contains(&&*c.name)) && crate::ddl::reads(&index.expression, &c.name))
         };
-        let tables: Vec<_> = self.scans.borrow().iter().map(schema).collect();
-        match tables.iter().flat_map(|table| TextIndex::all(table)).find(|index| matters(index) && may_be(index)) {
+        let doubtful = |scan: &Rc<std::cell::RefCell<crate::plan::Scan>>| {
+            TextIndex::all(&schema(scan)).find(|index| matters(index) && may_be(&scan.borrow(), index))
+        };
+        match self.scans.borrow().iter().find_map(doubtful) {
             Some(index) => Err(Error::unsupported(format!(
                 "{} by index {} from outside of the query that reads its table",
                 f.name, index.name

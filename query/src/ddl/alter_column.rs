@@ -42,13 +42,18 @@ pub fn reads(text: &str, column: &str) -> bool {
 }
 
 /// Whether a key holds the column, itself or in an expression.
+pub fn key_reads(t: &TableSchema, key: &[ColumnId], column: &ColumnDef) -> bool {
+    let is_made_of = |k: &ColumnDef| k.hidden && k.default.as_deref().is_some_and(|text| reads(text, &column.name));
+    key.iter().filter_map(|id| t.column(*id)).any(|k| k.id == column.id || is_made_of(k))
+}
+
+/// Whether any key of the table does.
 pub(crate) fn in_key(t: &TableSchema, column: &ColumnDef) -> bool {
-    let mut keys = t.sort_key.iter().chain(&t.partition_key).chain(&t.routing).filter_map(|id| t.column(*id));
-    let hidden = |k: &ColumnDef| k.hidden && k.default.as_deref().is_some_and(|text| reads(text, &column.name));
+    let keys = [&t.sort_key, &t.partition_key, &t.routing];
     // MODIFY ORDER BY adds to the key that is shown alone.
     let shown = || expression_of(&format!("tuple({})", t.sort_key_text)).map(|e| columns_read(&e)).unwrap_or_default();
     let is_shown = t.sort_key_text.contains(&*column.name) && shown().iter().any(|name| **name == *column.name);
-    keys.any(|k| k.id == column.id || hidden(k)) || is_shown || reads(&t.sampling_key_text, &column.name)
+    keys.iter().any(|key| key_reads(t, key, column)) || is_shown || reads(&t.sampling_key_text, &column.name)
 }
 
 /// Whether a column tells where a row is, or which of several stays: no UPDATE may change it.

@@ -1,7 +1,7 @@
 //! CREATE TABLE to a schema.
 
 use super::columns::{self, refuse, text_of};
-use super::create_as::{clone_table, copied_from, of_function};
+use super::create_as::{clone_table, copied, model, of_function};
 use super::engine::{is_on, storage};
 use super::keys::{key_columns, parts};
 use super::table_settings::settings;
@@ -9,7 +9,7 @@ use super::ttl::ttl;
 use super::{is_system, propose};
 use crate::bind::table::{find_table, unknown_table};
 use crate::engine::execute::{Outcome, with_binder};
-use crate::exec::{QueryEnv, TableRows};
+use crate::exec::QueryEnv;
 use crate::sql::display::{format_expr, format_sorting_key};
 use crate::sql::rewrite::columns_read;
 use crate::sql::{ast, expression_of};
@@ -23,9 +23,15 @@ use std::sync::Arc;
 /// Tables that are being filled before they take their name begin with it; a crash may leave one behind.
 const UNFINISHED: &str = "_tmp_replace_";
 
+/// A name for such a table.
+pub(super) fn unfinished_name() -> Arc<str> {
+    format!("{UNFINISHED}{}", uuid::Uuid::new_v4().simple()).into()
+}
+
 /// Drops the tables that a crash kept from being filled; for the start, before anybody may be filling one.
 pub async fn drop_unfinished(proposer: &dyn Proposer, catalog: &dyn CatalogView) -> Result<()> {
-    for table in catalog.all_tables().into_iter().filter(|t| t.name.starts_with(UNFINISHED)) {
+    let is_unfinished = |name: &str| name.strip_prefix(UNFINISHED).is_some_and(|id| uuid::Uuid::try_parse(id).is_ok());
+    for table in catalog.all_tables().into_iter().filter(|t| is_unfinished(&t.name)) {
         let (database, name) = (Arc::clone(&table.database), Arc::clone(&table.name));
         proposer.ddl(CatalogCommand::DropTable { database, name, if_exists: true }).await?;
     }
@@ -63,7 +69,7 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
     let settled = super::old_syntax::with_clauses(env, c)?;
     let c = settled.as_ref();
     if c.temporary {
-        return temporary(env, c);
+        return super::temporary::create(env, c);
     }
     let database = c.name.database.as_ref().map_or_else(|| env.database.to_string(), |d| d.value.clone());
     let name = &c.name.name.value;
@@ -74,6 +80,9 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
         Some(_) if !replace => {
             return Err(Error::new(Code::TableAlreadyExists, format!("Table {database}.{name} already exists")));
         }
+        None if c.if_not_exists && env.shared.catalog.detached(&database).iter().any(|t| *t.name == **name) => {
+            return Ok(Outcome::Done);
+        }
         None if c.replace => {
             return Err(Error::new(Code::UnknownTable, format!("Table `{database}`.`{name}` doesn't exist")));
         }
@@ -83,36 +92,22 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
     let schema = super::replica::joined(env, schema)?;
     let created =
         |schema: TableSchema, if_not_exists| CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists };
-    let drop = |name: &TableRef| CatalogCommand::DropTable {
-        database: Arc::clone(&name.database),
-        name: Arc::clone(&name.name),
-        if_exists: true,
+    let mut steps = super::replaced(env, present.as_deref())?;
+    let Some(query) = fill else {
+        let create = created(schema, c.if_not_exists);
+        // Commands together work on a copy of the catalog.
+        let command = if steps.is_empty() { create } else { CatalogCommand::Together([steps, vec![create]].concat()) };
+        return propose(env, command).map(|_| Outcome::Done);
     };
+    // Readers see the table with all of its rows, or none of it.
     let wanted = schema.table_ref();
-    match (fill, replace) {
-        (None, false) => {
-            propose(env, created(schema, c.if_not_exists))?;
-        }
-        (None, true) => {
-            propose(env, CatalogCommand::Together(vec![drop(&wanted), created(schema, false)]))?;
-        }
-        // Readers see the table with all of its rows, or none of it.
-        (Some(query), _) => {
-            let hidden = format!("{UNFINISHED}{}", uuid::Uuid::new_v4().simple());
-            let unfinished = TableRef { name: hidden.as_str().into(), ..wanted.clone() };
-            propose(env, created(TableSchema { name: Arc::clone(&unfinished.name), ..schema }, false))?;
-            let named = || {
-                fill_table(env, &unfinished, ast::InsertColumns::All, query)?;
-                let rename =
-                    CatalogCommand::RenameTables { moves: vec![(unfinished.clone(), wanted.clone())], exchange: false };
-                let steps = if replace { vec![drop(&wanted), rename] } else { vec![rename] };
-                propose(env, CatalogCommand::Together(steps))
-            };
-            if let Err(e) = named() {
-                propose(env, drop(&unfinished))?;
-                return Err(e);
-            }
-        }
+    let unfinished = TableSchema { name: unfinished_name(), ..schema };
+    propose(env, created(unfinished.clone(), false))?;
+    steps.push(CatalogCommand::RenameTables { moves: vec![(unfinished.table_ref(), wanted)], exchange: false });
+    let filled = fill_table(env, &unfinished.table_ref(), ast::InsertColumns::All, query);
+    if let Err(e) = filled.and_then(|()| propose(env, CatalogCommand::Together(steps))) {
+        propose(env, CatalogCommand::Together(super::drop_commands(&unfinished)))?;
+        return Err(e);
     }
     Ok(Outcome::Done)
 }
@@ -147,66 +142,6 @@ pub(super) fn fill_table(
     crate::insert::statement(env, &insert, b"", false).map(|_| ())
 }
 
-/// A table of the session, with its rows in memory.
-fn temporary(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome> {
-    if c.name.database.is_some() {
-        let text = "Temporary objects (tables/views) cannot be inside a database. You should not specify a database for a temporary objects.";
-        return Err(Error::new(Code::BadDatabaseForTemporaryTable, text));
-    }
-    let name = &c.name.name.value;
-    if env.session.temporary(name).is_some() && !c.or_replace {
-        if c.if_not_exists {
-            return Ok(Outcome::Done);
-        }
-        return Err(Error::new(Code::TableAlreadyExists, format!("Temporary table {name} already exists")));
-    }
-    let (schema, fill) = definition(env, c, "")?;
-    refuse(schema.view.is_some(), "a temporary Distributed table")?;
-    let table = schema.table_ref();
-    let rows = TableRows { schema: Arc::new(schema), columns: Vec::new(), rows: 0 };
-    env.session.set_temporary(rows, env.shared.budget.empty());
-    if let Some(query) = fill
-        && let Err(e) = fill_table(env, &table, ast::InsertColumns::All, query)
-    {
-        env.session.drop_temporary(name);
-        return Err(e);
-    }
-    Ok(Outcome::Done)
-}
-
-/// `AS other`: the statement that made the other table, with what this one says in its place.
-fn copied(env: &Arc<QueryEnv>, c: &ast::CreateTable, other: &TableSchema) -> Result<ast::CreateTable> {
-    let own = super::text::create_statement(other)?;
-    let mut c = ast::CreateTable { source: ast::CreateSource::None, ..c.clone() };
-    let s = &mut c.storage;
-    if s.engine.is_none() {
-        s.engine = own.storage.engine;
-        if s.settings.is_empty() {
-            s.settings = own.storage.settings;
-        }
-    }
-    let merge_tree = storage(env, s.engine.as_ref(), c.temporary)?.engine.is_merge_tree();
-    let mut elements = own.elements.unwrap_or_default();
-    if !merge_tree {
-        elements.indexes.clear();
-        elements.projections.clear();
-        elements.columns.iter_mut().for_each(|c| c.ttl = None);
-    }
-    c.elements = Some(elements);
-    if merge_tree && other.engine.is_merge_tree() {
-        if s.order_by.is_none() && s.primary_key.is_none() {
-            (s.order_by, s.primary_key) = (own.storage.order_by, own.storage.primary_key);
-            s.descending = own.storage.descending;
-        }
-        s.partition_by = s.partition_by.take().or(own.storage.partition_by);
-        s.sample_by = s.sample_by.take().or(own.storage.sample_by);
-        if s.ttl.is_empty() {
-            s.ttl = own.storage.ttl;
-        }
-    }
-    Ok(c)
-}
-
 /// The schema that a CREATE TABLE describes, and the query that fills it.
 pub(super) fn definition(
     env: &Arc<QueryEnv>,
@@ -236,7 +171,7 @@ pub(super) fn definition(
         },
         (None, ast::CreateSource::Table { name, clone: false }) => {
             let missing = |e: Error| Error { code: if c.temporary { Code::UnknownTable } else { e.code }, ..e };
-            let other = copied_from(env, name).map_err(missing)?;
+            let other = model(env, c, name).map_err(missing)?;
             if other.engine.is_function() && c.storage.engine.is_none() {
                 let (name, uuid) = (c.name.name.value.as_str().into(), uuid::Uuid::new_v4().as_u128());
                 return Ok((TableSchema { name, uuid, database: database.into(), ..(*other).clone() }, None));

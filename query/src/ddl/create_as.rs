@@ -2,19 +2,20 @@
 
 use super::columns::{refuse, text_of};
 use super::create::{create_table, plain};
+use super::engine::storage;
 use super::propose;
 use crate::bind::table::find_table;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::QueryEnv;
 use crate::sql::ast;
 use olly_types::catalog::CatalogCommand;
-use olly_types::schema::{ColumnDef, Engine, TableSchema, ViewDef};
-use olly_types::{Code, Error, Result, TableId};
+use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema, ViewDef};
+use olly_types::{Code, Error, Result, TableId, Type};
 use std::rc::Rc;
 use std::sync::Arc;
 
 /// The table whose definition another gets.
-pub(super) fn copied_from(env: &QueryEnv, name: &ast::TableName) -> Result<Arc<TableSchema>> {
+fn copied_from(env: &QueryEnv, name: &ast::TableName) -> Result<Arc<TableSchema>> {
     let database = name.database.as_ref().map_or(&*env.database, |d| d.value.as_str());
     // Of a detached table ClickHouse still has the statement.
     let detached = || env.shared.catalog.detached(database).iter().any(|t| *t.name == *name.name.value);
@@ -22,6 +23,64 @@ pub(super) fn copied_from(env: &QueryEnv, name: &ast::TableName) -> Result<Arc<T
         Code::UnknownTable if !detached() => Error { code: Code::CannotGetCreateTableQuery, ..e },
         _ => e,
     })
+}
+
+/// What `AS other` copies. Views and tables of `system` give their columns alone; where no engine is said, a materialized view gives
+/// the table that was made for it.
+pub(super) fn model(env: &QueryEnv, c: &ast::CreateTable, name: &ast::TableName) -> Result<Arc<TableSchema>> {
+    let of_system = name.database.as_ref().map_or(&*env.database, |d| d.value.as_str()) == "system";
+    let (table, wants_engine) = (&name.name.value, c.storage.engine.is_none() && !c.temporary);
+    if let Some(columns) = env.shared.system.schema(table).filter(|_| of_system) {
+        refuse(wants_engine, "a table AS one of database system without ENGINE")?;
+        let column = |((name, ty), id): ((String, Type), u32)| {
+            let default = env.shared.system.alias(table, &name).map(str::to_string);
+            let default_kind = if default.is_some() { DefaultKind::Alias } else { DefaultKind::None };
+            ColumnDef { default, default_kind, ..ColumnDef::plain(id, &name, ty) }
+        };
+        let columns = columns.into_iter().zip(1..).map(column).collect();
+        return Ok(Arc::new(TableSchema { engine: Engine::Memory, ..TableSchema::plain(TableId(0), table, columns) }));
+    }
+    let other = copied_from(env, name)?;
+    match &other.view {
+        Some(view) if view.inner_engine.is_some() && wants_engine => crate::insert::target_of(env, &other),
+        _ if matches!(other.engine, Engine::View | Engine::MaterializedView) && wants_engine => {
+            let text = format!("Cannot CREATE a table AS {}, it is a View: name an ENGINE", other.table_ref());
+            Err(Error::new(Code::IncorrectQuery, text))
+        }
+        _ => Ok(other),
+    }
+}
+
+/// `AS other`: the statement that made the other table, with what this one says in its place.
+pub(super) fn copied(env: &Arc<QueryEnv>, c: &ast::CreateTable, other: &TableSchema) -> Result<ast::CreateTable> {
+    let own = super::text::create_statement(other)?;
+    let mut c = ast::CreateTable { source: ast::CreateSource::None, ..c.clone() };
+    let s = &mut c.storage;
+    if s.engine.is_none() {
+        s.engine = own.storage.engine;
+        let given = s.settings.clone();
+        s.settings.extend(own.storage.settings.into_iter().filter(|own| !given.iter().any(|g| g.name == own.name)));
+    }
+    let merge_tree = storage(env, s.engine.as_ref(), c.temporary)?.engine.is_merge_tree();
+    let mut elements = own.elements.unwrap_or_default();
+    if !merge_tree {
+        elements.indexes.clear();
+        elements.projections.clear();
+        elements.columns.iter_mut().for_each(|c| c.ttl = None);
+    }
+    c.elements = Some(elements);
+    if merge_tree && other.engine.is_merge_tree() {
+        if s.order_by.is_none() {
+            (s.order_by, s.descending) = (own.storage.order_by, own.storage.descending);
+        }
+        s.primary_key = s.primary_key.take().or(own.storage.primary_key);
+        s.partition_by = s.partition_by.take().or(own.storage.partition_by);
+        s.sample_by = s.sample_by.take().or(own.storage.sample_by);
+        if s.ttl.is_empty() {
+            s.ttl = own.storage.ttl;
+        }
+    }
+    Ok(c)
 }
 
 /// `AS numbers(10)`: the table is what the function gives whenever it is read.

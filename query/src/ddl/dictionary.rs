@@ -86,7 +86,7 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
         comment,
         ..TableSchema::plain(TableId(0), name, columns)
     };
-    let mut steps: Vec<CatalogCommand> = present.iter().flat_map(|old| super::drop_commands(old)).collect();
+    let mut steps = super::replaced(env, present.as_deref())?;
     steps.push(CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists: d.if_not_exists });
     propose(env, CatalogCommand::Together(steps))?;
     Ok(Outcome::Done)

@@ -48,8 +48,8 @@ use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
 use std::sync::Arc;
 
-pub use alter_column::reads;
 pub(crate) use alter_column::{identifies_rows, in_key};
+pub use alter_column::{key_reads, reads};
 pub use engine::REFUSED as REFUSED_ENGINES;
 pub use fold_merges::{StoppedMerges, fold_merges};
 pub use function::create_function_text;
@@ -320,6 +320,13 @@ pub(crate) fn drop_commands(table: &TableSchema) -> Vec<CatalogCommand> {
     names.map(drop).collect()
 }
 
+/// What takes away the table in whose place CREATE OR REPLACE puts another.
+fn replaced(env: &QueryEnv, present: Option<&TableSchema>) -> Result<Vec<CatalogCommand>> {
+    let Some(table) = present else { return Ok(Vec::new()) };
+    replica::alone(env, &table.table_ref(), "CREATE OR REPLACE")?;
+    Ok(drop_commands(table))
+}
+
 fn drop_objects(env: &Arc<QueryEnv>, d: &ast::DropStatement) -> Result<Outcome> {
     if d.action == DropAction::Detach && d.names.len() > 1 {
         return Err(Error::new(Code::SyntaxError, "Only Support DROP multiple tables currently."));
@@ -336,6 +343,7 @@ fn drop_objects(env: &Arc<QueryEnv>, d: &ast::DropStatement) -> Result<Outcome> 
                     return Err(Error::new(Code::TableIsReadOnly, format!("Database {db} cannot be dropped")));
                 }
                 env.shared.catalog.tables(db).iter().try_for_each(|t| droppable(env, t))?;
+                replica::leave_database(env, db)?;
                 propose(env, CatalogCommand::DropDatabase { name: db.as_str().into(), if_exists: d.if_exists })?;
             }
             (kind, action) => return Err(Error::unsupported(format!("{action:?} of {kind:?}").to_uppercase())),
@@ -352,6 +360,7 @@ fn truncate_database(env: &Arc<QueryEnv>, d: &ast::DropStatement, database: &str
     let tables = env.shared.catalog.tables(database);
     let Some(wanted) = &d.all_tables else {
         tables.iter().try_for_each(|t| droppable(env, t))?;
+        replica::leave_database(env, database)?;
         let drop = |t: &Arc<TableSchema>| CatalogCommand::DropTable {
             database: Arc::clone(&t.database),
             name: Arc::clone(&t.name),

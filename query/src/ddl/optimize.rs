@@ -27,6 +27,8 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
         && let Some(rows) = env.session.temporary(&o.name.name.value)
         && rows.schema.engine.is_merge_tree()
     {
+        let changes = o.deduplicate || !super::ttl::all(&rows.schema).is_empty();
+        super::columns::refuse(changes, "OPTIMIZE of a temporary table with DEDUPLICATE or a TTL")?;
         return Ok(Outcome::Done);
     }
     let table = find_table(env, o.name.database.as_ref().map(|d| d.value.as_str()), &o.name.name.value)?;

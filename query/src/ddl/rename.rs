@@ -17,7 +17,11 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
             if r.if_exists && !env.shared.catalog.databases().iter().any(|d| d.name == from) {
                 continue;
             }
-            propose(env, CatalogCommand::RenameDatabase { from, to })?;
+            propose(env, CatalogCommand::RenameDatabase { from: Arc::clone(&from), to: Arc::clone(&to) })?;
+            for table in env.shared.catalog.tables(&to) {
+                let before = TableRef { database: Arc::clone(&from), name: Arc::clone(&table.name) };
+                super::replica::follow(env, &before, &table.table_ref())?;
+            }
         }
         return Ok(Outcome::Done);
     }
@@ -37,6 +41,9 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
         }
         if let Some(table) = present.as_ref().filter(|_| !r.exchange) {
             super::dependents::none_of(env, table)?;
+        }
+        if r.exchange {
+            [&from, &to].into_iter().try_for_each(|table| super::replica::alone(env, table, "EXCHANGE"))?;
         }
         let inner = present.and_then(|t| t.view.as_ref().map(|v| v.inner_engine.is_some())).unwrap_or(false);
         refuse(

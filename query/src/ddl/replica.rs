@@ -26,10 +26,12 @@ pub fn place_of(t: &TableSchema) -> Option<(String, String)> {
     Some((path.trim_end_matches('/').to_string(), text(replica)?))
 }
 
-/// Tables that stand for this one.
+/// Tables that stand for this one; those that are detached come last.
 fn others(env: &QueryEnv, owner: &TableRef) -> Vec<Arc<TableSchema>> {
     let target = |t: &TableSchema| t.view.as_ref().is_some_and(|v| v.target.as_ref() == Some(owner));
-    env.shared.catalog.all_tables().into_iter().filter(|t| t.engine.is_replicated() && target(t)).collect()
+    let catalog = &env.shared.catalog;
+    let detached = catalog.databases().into_iter().flat_map(|d| catalog.detached(&d.name));
+    catalog.all_tables().into_iter().chain(detached).filter(|t| t.engine.is_replicated() && target(t)).collect()
 }
 
 /// The table that has the rows of a replicated one; any other table itself.
@@ -79,6 +81,7 @@ fn standing_for(owner: &TableSchema, own: &TableSchema) -> TableSchema {
         database: Arc::clone(&own.database),
         name: Arc::clone(&own.name),
         engine_arguments: own.engine_arguments.clone(),
+        detached: own.detached,
         view: Some(Box::new(ViewDef { target: Some(owner.table_ref()), ..ViewDef::default() })),
         ..owner.clone()
     }
@@ -98,6 +101,25 @@ pub(super) fn follow(env: &Arc<QueryEnv>, before: &TableRef, owner: &TableRef) -
     others(env, before).iter().try_for_each(|t| alter(env, t, standing_for(&table, t)))
 }
 
+/// Refuses what would give the name of a table that has the rows of other replicas to another table.
+pub(super) fn alone(env: &QueryEnv, table: &TableRef, statement: &str) -> Result<()> {
+    let Some(other) = others(env, table).into_iter().next() else { return Ok(()) };
+    Err(Error::unsupported(format!("{statement} of {table} while it has the replica {}", other.table_ref())))
+}
+
+/// Gives the rows of a database's tables to their replicas in other databases.
+pub(super) fn leave_database(env: &Arc<QueryEnv>, database: &str) -> Result<()> {
+    let is_needed = |t: &Arc<TableSchema>| {
+        t.engine.is_replicated() && others(env, &t.table_ref()).iter().any(|other| *other.database != *database)
+    };
+    while let Some(table) = env.shared.catalog.tables(database).into_iter().find(is_needed) {
+        if !left_to_others(env, &table)? {
+            break;
+        }
+    }
+    Ok(())
+}
+
 /// Drops a table while others stand for it: one of them gets the rows. False: none does.
 pub(super) fn left_to_others(env: &Arc<QueryEnv>, table: &TableSchema) -> Result<bool> {
     if !table.engine.is_replicated() || table.view.is_some() {
@@ -106,6 +128,9 @@ pub(super) fn left_to_others(env: &Arc<QueryEnv>, table: &TableSchema) -> Result
     let (old, others) = (table.table_ref(), others(env, &table.table_ref()));
     let Some(heir) = others.first() else { return Ok(false) };
     let new = heir.table_ref();
+    if heir.detached {
+        return Err(Error::unsupported(format!("DROP of {old} while its only replica {new} is detached")));
+    }
     let drop =
         CatalogCommand::DropTable { database: Arc::clone(&new.database), name: Arc::clone(&new.name), if_exists: true };
     let rename = CatalogCommand::RenameTables { moves: vec![(old.clone(), new.clone())], exchange: false };

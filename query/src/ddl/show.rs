@@ -165,7 +165,7 @@ fn select(env: &Arc<QueryEnv>, text: String) -> Result<Outcome> {
     let ast::StatementKind::Query(q) = &parsed.kind else {
         return Err(Error::new(Code::LogicalError, "SHOW is no query"));
     };
-    let bound = with_binder(env, |b| b.query(q, &Rc::default()))?;
+    let bound = with_binder(env, |b| b.answer(q))?;
     let (header, source) = stream(env, bound)?;
     Ok(Outcome::Stream(header, Box::new(source.answer(None)?)))
 }

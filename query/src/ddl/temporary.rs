@@ -1,16 +1,19 @@
-//! ALTER of a session's table: its rows are in memory, and are written anew as each command leaves them.
+//! A session's tables: their rows are in memory, and are written anew as each command of an ALTER leaves them.
 //!
-//! Invariant: a command that fails leaves the table as it was.
+//! Invariant: a statement's queries see the rows from before it, and one that fails leaves the table as it was.
 
 use super::alter::altered;
-use super::create::fill_table;
+use super::columns::refuse;
+use super::create::{definition, fill_table, unfinished_name};
 use super::mutate::updates;
+use crate::bind::changed::made_of;
 use crate::engine::execute::Outcome;
 use crate::exec::{QueryEnv, TableRows};
 use crate::sql::ast::{self, AlterCommand};
-use crate::sql::display::{format_expr, quote_ident, write_string};
+use crate::sql::display::{format_expr, quote_ident};
 use olly_types::batch::value_bytes;
-use olly_types::schema::{DefaultKind, Engine, TableRef, TableSchema};
+use olly_types::schema::{ColumnDef, Engine, TableSchema};
+use olly_types::text::quote;
 use olly_types::{Code, Error, Result};
 use std::sync::Arc;
 
@@ -20,46 +23,97 @@ fn quoted(name: &str) -> String {
     out
 }
 
+fn existing(env: &QueryEnv, name: &str) -> Result<TableRows> {
+    let gone = || Error::new(Code::UnknownTable, format!("Temporary table {name} doesn't exist"));
+    env.session.temporary(name).ok_or_else(gone)
+}
+
+pub(super) fn create(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome> {
+    if c.name.database.is_some() {
+        let text = "Temporary objects (tables/views) cannot be inside a database. You should not specify a database for a temporary objects.";
+        return Err(Error::new(Code::BadDatabaseForTemporaryTable, text));
+    }
+    let name = &c.name.name.value;
+    match existing(env, name) {
+        Ok(_) if c.if_not_exists => return Ok(Outcome::Done),
+        Ok(_) if !c.or_replace && !c.replace => {
+            return Err(Error::new(Code::TableAlreadyExists, format!("Temporary table {name} already exists")));
+        }
+        Err(e) if c.replace && !c.or_replace => return Err(e),
+        _ => {}
+    }
+    let (schema, fill) = definition(env, c, "")?;
+    refuse(schema.view.is_some(), "a temporary Distributed table")?;
+    put(env, schema.clone(), schema, fill.map(|query| (ast::InsertColumns::All, query)))?;
+    Ok(Outcome::Done)
+}
+
+/// Puts a table in the place of any that has its name, with the rows that a table like `taking` makes of a query's.
+fn put(
+    env: &Arc<QueryEnv>,
+    table: TableSchema,
+    taking: TableSchema,
+    fill: Option<(ast::InsertColumns, ast::Query)>,
+) -> Result<()> {
+    let taking = TableSchema { name: unfinished_name(), ..taking };
+    let unfinished = taking.table_ref();
+    let empty = TableRows { schema: Arc::new(taking), columns: Vec::new(), rows: 0 };
+    env.session.set_temporary(empty, env.shared.budget.empty());
+    if let Some((columns, query)) = fill
+        && let Err(e) = fill_table(env, &unfinished, columns, query)
+    {
+        env.session.drop_temporary(&unfinished.name);
+        return Err(e);
+    }
+    env.session.move_temporary(&unfinished.name, Arc::new(table));
+    Ok(())
+}
+
 pub(super) fn alter(env: &Arc<QueryEnv>, name: &str, commands: &[AlterCommand]) -> Result<Outcome> {
-    for command in commands {
-        let gone = || Error::new(Code::UnknownTable, format!("Temporary table {name} doesn't exist"));
-        let old = env.session.temporary(name).ok_or_else(gone)?;
-        let own = Arc::clone(&old.schema);
-        match command {
-            AlterCommand::Delete { partition: None, filter } => {
-                changeable(&own)?;
-                let filter = format_expr(filter);
-                remake(
-                    env,
-                    old,
-                    (*own).clone(),
-                    &|name| quoted(name),
-                    &format!("({filter}) IS NULL OR NOT ({filter})"),
-                )?;
-            }
-            AlterCommand::Update { assignments, partition: None, filter } => {
-                changeable(&own)?;
-                let (changes, filter) = (updates(&own, assignments)?, format_expr(filter));
-                let value = |name: &str| {
-                    let column = own.columns.iter().find(|c| *c.name == *name);
-                    let change = column.and_then(|c| changes.iter().find(|(id, _)| *id == c.id).map(|(_, e)| (c, e)));
-                    let Some((column, e)) = change else { return quoted(name) };
-                    let mut ty = String::new();
-                    write_string(&mut ty, column.ty.to_string().as_bytes());
-                    format!("if({filter}, CAST({}, {ty}), {})", format_expr(e), quoted(name))
-                };
-                remake(env, old, (*own).clone(), &value, "1")?;
-            }
-            command if super::alter::of_rows(command) => {
-                return Err(Error::unsupported("this ALTER of a temporary table"));
-            }
-            command => {
-                let next = altered(env, &own, &[command])?;
-                remake(env, old, next, &|name| quoted(name), "1")?;
-            }
+    let before = existing(env, name)?;
+    let held = env.shared.budget.reserve(before.columns.iter().map(|(_, a)| value_bytes(a)).sum())?;
+    let done = commands.iter().try_for_each(|command| apply(env, &existing(env, name)?.schema, command));
+    if done.is_err() {
+        env.session.set_temporary(before, held);
+    }
+    done.map(|()| Outcome::Done)
+}
+
+fn apply(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCommand) -> Result<()> {
+    let same = |c: &ColumnDef| Some(quoted(&c.name));
+    match command {
+        AlterCommand::Delete { partition: None, filter } => {
+            changeable(table)?;
+            let filter = format_expr(filter);
+            remake(env, table, &same, &format!("({filter}) IS NULL OR NOT ({filter})"))
+        }
+        AlterCommand::Update { assignments, partition: None, filter } => {
+            changeable(table)?;
+            let (changes, filter) = (updates(table, assignments)?, format_expr(filter));
+            let made = made_of(table, changes.iter().map(|(id, _)| *id));
+            let value = |c: &ColumnDef| match changes.iter().find(|(id, _)| *id == c.id) {
+                Some((_, e)) => {
+                    let (e, ty) = (format_expr(e), quote(&c.ty.to_string()));
+                    Some(format!("if({filter}, CAST({e}, {ty}), {})", quoted(&c.name)))
+                }
+                None => same(c).filter(|_| !made.iter().any(|own| own.id == c.id)),
+            };
+            remake(env, table, &value, "1")
+        }
+        command if super::alter::of_rows(command) => Err(Error::unsupported("this ALTER of a temporary table")),
+        command => {
+            let value = |c: &ColumnDef| {
+                let before = table.column(c.id).or_else(|| table.column(c.former?));
+                let absent = || format!("defaultValueOfTypeName({})", quote(&c.ty.to_string()));
+                // Rows of a Memory table do not get the DEFAULT of a column that comes later.
+                before
+                    .filter(|b| !b.hidden && b.is_stored())
+                    .and_then(same)
+                    .or_else(|| (table.engine == Engine::Memory && crate::insert::nested_of(c).is_none()).then(absent))
+            };
+            remake(env, &altered(env, table, &[command])?, &value, "1")
         }
     }
-    Ok(Outcome::Done)
 }
 
 fn changeable(table: &TableSchema) -> Result<()> {
@@ -69,39 +123,20 @@ fn changeable(table: &TableSchema) -> Result<()> {
     Err(Error::new(Code::NotImplemented, format!("Table engine {} doesn't support mutations", table.engine.name())))
 }
 
-/// Gives the table another definition, and the rows for which `kept` holds. `value`: what a column of the old one becomes.
+/// Gives a table this definition, and the rows for which `kept` holds. `value`: a column's expression over the rows as they are; None
+/// where it gets its default.
 fn remake(
     env: &Arc<QueryEnv>,
-    old: TableRows,
-    next: TableSchema,
-    value: &dyn Fn(&str) -> String,
+    next: &TableSchema,
+    value: &dyn Fn(&ColumnDef) -> Option<String>,
     kept: &str,
 ) -> Result<()> {
-    let (session, budget) = (&env.session, &env.shared.budget);
-    let (mut columns, mut values) = (Vec::new(), Vec::new());
-    for c in next.stored_columns().filter(|c| !c.hidden && c.default_kind != DefaultKind::Materialized) {
-        let before = old.schema.column(c.id).or_else(|| c.former.and_then(|id| old.schema.column(id)));
-        if let Some(before) = before.filter(|b| !b.hidden && b.is_stored()) {
-            columns.push(ast::Ident::new(&*c.name));
-            values.push(value(&before.name));
-        }
-    }
-    let table = TableRef { database: "".into(), name: Arc::clone(&next.name) };
-    let before = format!("{} before ALTER", next.name);
-    let query = format!("SELECT {} FROM {} WHERE {kept}", values.join(", "), quoted(&before));
-    let renamed = TableSchema { name: before.as_str().into(), ..(*old.schema).clone() };
-    session.set_temporary(TableRows { schema: Arc::new(renamed), ..old.clone() }, budget.empty());
-    session.set_temporary(TableRows { schema: Arc::new(next), columns: Vec::new(), rows: 0 }, budget.empty());
-    let written = match columns.is_empty() {
-        true => Ok(()),
-        false => crate::bind::view_query(&query)
-            .and_then(|query| fill_table(env, &table, ast::InsertColumns::List(columns), query)),
-    };
-    session.drop_temporary(&before);
-    if let Err(e) = written {
-        let held = budget.reserve(old.columns.iter().map(|(_, a)| value_bytes(a)).sum())?;
-        session.set_temporary(old, held);
-        return Err(e);
-    }
-    Ok(())
+    let given =
+        next.stored_columns().filter(|c| !c.hidden).filter_map(|c| Some((ast::Ident::new(&*c.name), value(c)?)));
+    let (columns, values): (Vec<_>, Vec<_>) = given.unzip();
+    let query = format!("SELECT {} FROM {} WHERE {kept}", values.join(", "), quoted(&next.name));
+    let query = (!columns.is_empty()).then(|| crate::bind::view_query(&query)).transpose()?;
+    // Stored rows keep what was computed for them, and are not checked again.
+    let taking = TableSchema { constraints: Vec::new(), ..crate::insert::with_computed(next) };
+    put(env, next.clone(), taking, query.map(|query| (ast::InsertColumns::List(columns), query)))
 }

@@ -53,10 +53,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     if !parameterized {
         columns::check(&schema.columns)?;
     }
-    let mut steps: Vec<CatalogCommand> = Vec::new();
-    if let Some(old) = &present {
-        steps.extend(super::drop_commands(old));
-    }
+    let mut steps = super::replaced(env, present.as_deref())?;
     if v.materialized {
         let target = match &v.to {
             Some(to) => {

@@ -82,9 +82,12 @@ fn exactly(env: &Arc<QueryEnv>, e: &ast::Expr, ty: &Type) -> Result<Value> {
     let bound = binder.standalone(e, &[])?;
     let value = bound.as_literal().ok_or_else(|| Error::unsupported("a partition that is no literal"))?;
     let (from, to) = (bound.ty.base(), ty.base());
+    let is_day = |ty: &Type| matches!(ty, Type::Date | Type::Date32);
     let own = match binder.member(value.clone(), from, to)? {
         Some(Value::Null) if !ty.is_nullable() => None,
-        // For IN a time is in its day.
+        // ClickHouse takes the number of a day for that of a second, and so means another partition.
+        Some(_) if from.is_temporal() && to.is_temporal() && is_day(from) != is_day(to) => None,
+        // For IN a time is in its second.
         Some(own) if from.is_temporal() && to.is_temporal() => {
             (binder.member(own.clone(), to, from)?.as_ref() == Some(value)).then_some(own)
         }

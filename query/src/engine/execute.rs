@@ -22,7 +22,6 @@ use olly_types::text::TextOptions;
 use olly_types::{Code, Error, Result, TenantId, Type, UnixNanos, Value};
 use std::cell::Cell;
 use std::collections::HashMap;
-use std::rc::Rc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
@@ -265,6 +264,12 @@ fn execute(
             }
             clauses.extend(i.through.iter().map(|through| through.0.settings()));
         }
+        StatementKind::CreateTable(c) => {
+            if let ast::CreateSource::Query { query, .. } = &c.source {
+                clauses.push(query.settings());
+            }
+        }
+        StatementKind::CreateView(v) if v.materialized => clauses.push(v.query.settings()),
         StatementKind::Explain(e) => {
             if let StatementKind::Query(q) = &e.statement.kind {
                 clauses.push(q.settings());
@@ -538,7 +543,7 @@ pub fn with_binder<T>(env: &Arc<QueryEnv>, f: impl FnOnce(&Binder<'_>) -> Result
 
 /// A SELECT as a running stream.
 pub(super) fn select(env: &Arc<QueryEnv>, q: &ast::Query) -> Result<(Vec<Output>, run::StreamSource)> {
-    let bound = with_binder(env, |binder| binder.result_filtered(binder.query(q, &Rc::default())?))?;
+    let bound = with_binder(env, |binder| binder.answer(q))?;
     let totals = bound.totals.clone();
     super::cached::cacheable(env)?;
     if let Some(source) = known::stream(env, &bound)? {

@@ -45,12 +45,7 @@ impl Came {
 
 /// The column whose range ClickHouse tells of each part: the one Date that the partition key reads, or else the one time.
 pub fn time_column(table: &TableSchema) -> Option<&ColumnDef> {
-    let is_read = |c: &&ColumnDef| {
-        let mut keys = table.partition_key.iter().filter_map(|id| table.column(*id));
-        keys.any(|key| {
-            key.id == c.id || key.hidden && key.default.as_ref().is_some_and(|e| crate::ddl::reads(e, &c.name))
-        })
-    };
+    let is_read = |c: &&ColumnDef| crate::ddl::key_reads(table, &table.partition_key, c);
     let of_type = |wanted: fn(&Type) -> bool| -> Vec<&ColumnDef> {
         table.stored_columns().filter(|c| !c.hidden && wanted(&c.ty)).filter(is_read).collect()
     };

@@ -4,6 +4,7 @@ use super::Settings;
 use crate::exec::TableRows;
 use olly_types::budget::Reservation;
 use olly_types::port::TenantCtx;
+use olly_types::schema::TableSchema;
 use parking_lot::{Mutex, RwLock};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -47,6 +48,13 @@ impl Session {
     /// Makes a temporary table or gives it other rows; `held` is their memory.
     pub fn set_temporary(&self, rows: TableRows, held: Reservation) {
         self.temporary.lock().insert(rows.schema.name.to_string(), (rows, held));
+    }
+    /// Makes the rows of a temporary table those of another, which has this definition.
+    pub fn move_temporary(&self, from: &str, to: Arc<TableSchema>) {
+        let mut all = self.temporary.lock();
+        if let Some((rows, held)) = all.remove(from) {
+            all.insert(to.name.to_string(), (TableRows { schema: to, ..rows }, held));
+        }
     }
     /// Whether there was one.
     pub fn drop_temporary(&self, name: &str) -> bool {

@@ -41,6 +41,11 @@ impl Settings {
         self.changed.remove(name);
         Ok(())
     }
+    /// Without `limit` and `offset`, for a query whose rows these do not cut.
+    pub(crate) fn without_cut(mut self) -> Settings {
+        self.changed.retain(|name, _| !matches!(&**name, "limit" | "offset"));
+        self
+    }
     fn keep_prohibited(&self, name: &str, value: &str) -> Result<()> {
         if name == "allow_ddl" && value != "0" && self.get(name) == Some("0") {
             let text = "Cannot modify 'allow_ddl' setting when DDL queries are prohibited for the user";

@@ -33,8 +33,8 @@ const PASSING: &[&str] =
 /// Whether a statement ends with a LIMIT.
 pub fn has_limit(plan: &Plan) -> bool {
     match plan {
-        Plan::Limit { .. } | Plan::Cut { .. } => true,
-        Plan::Project { input, .. } => has_limit(input),
+        Plan::Limit { fetch: Some(_), .. } | Plan::Cut { .. } => true,
+        Plan::Project { input, .. } | Plan::Limit { input, .. } => has_limit(input),
         _ => false,
     }
 }

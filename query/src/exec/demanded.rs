@@ -17,9 +17,11 @@ use std::sync::Arc;
 /// Functions that keep the order of their one argument that is no constant, at least in pieces.
 const IN_ORDER: &[&str] = &[
     "abs",
+    "assumeNotNull",
     "CAST",
     "_CAST",
     "ceil",
+    "dateTrunc",
     "divide",
     "exp",
     "floor",
@@ -27,6 +29,7 @@ const IN_ORDER: &[&str] = &[
     "identity",
     "intDiv",
     "log",
+    "materialize",
     "minus",
     "multiply",
     "negate",
@@ -34,6 +37,7 @@ const IN_ORDER: &[&str] = &[
     "round",
     "sign",
     "sqrt",
+    "toNullable",
     "toUnixTimestamp",
     "trunc",
 ];
@@ -153,7 +157,7 @@ fn uses(e: &Expr, negated: bool, columns: Columns<'_>, key: &[Part]) -> bool {
                 if (function.name == "and") == negated { each.all(|u| u) } else { each.any(|u| u) }
             }
             ("not", [a]) => uses(a, !negated, columns, key),
-            ("isNull" | "isNotNull", [a]) => is(a, false),
+            ("isNull" | "isNotNull" | "empty" | "notEmpty", [a]) => is(a, false),
             ("like" | "notLike" | "startsWith" | "match", [a, b]) => {
                 let pattern = b.as_literal().and_then(|v| v.as_bytes());
                 let begins = match function.name {

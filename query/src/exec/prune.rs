@@ -172,7 +172,7 @@ fn comparison(
     let dates = [left.ty.base(), right.ty.base()].iter().any(|t| matches!(t, Type::Date | Type::Date32));
     let slack = match args.len() {
         _ if !dates => 0,
-        1 => zone_slack(ty.base(), context),
+        1 => zone_slack([ty, &right.ty], context),
         _ => ZONES,
     };
     let low = matches!(name, "equals" | "greater" | "greaterOrEquals").then(|| nanos - slack);
@@ -193,11 +193,11 @@ const YEAR: i128 = 365 * DAY;
 /// How far any time zone's midnight is from that of UTC, at most.
 const ZONES: i128 = 16 * 3600 * SECOND;
 
-/// How far midnight of a column's time zone is from midnight UTC, at most.
-fn zone_slack(ty: &Type, context: &EvalContext) -> i128 {
-    // Some functions of a stored column round in the session's zone, others in the column's.
-    let zone = ty.base().time_zone().unwrap_or(&context.time_zone);
-    if matches!(zone, "UTC" | "Etc/UTC") { 0 } else { ZONES }
+/// How far the midnight that a date means beside a column and a constant is from midnight UTC, at most.
+fn zone_slack(types: [&Type; 2], context: &EvalContext) -> i128 {
+    // It is that of the zone of one of them, or of the session's.
+    let mut zones = types.into_iter().filter_map(|ty| ty.base().time_zone()).chain([&*context.time_zone]);
+    if zones.all(|zone| matches!(zone, "UTC" | "Etc/UTC")) { 0 } else { ZONES }
 }
 
 /// How far above its result a rounding function's argument can be.
@@ -303,7 +303,7 @@ fn bounds(name: &str, ty: &Type, value: &Value, from: &Type, context: &EvalConte
         return Some((bound(low), bound(high)));
     }
     if matches!(ty, Type::DateTime(_) | Type::DateTime64(..)) && matches!(from, Type::Date | Type::Date32) {
-        let (n, slack) = (nanos(value, from)?, zone_slack(ty, context));
+        let (n, slack) = (nanos(value, from)?, zone_slack([ty, from], context));
         let low =
             matches!(name, "equals" | "greater" | "greaterOrEquals").then(|| ticks(n - slack, ty, false)).flatten();
         let high = matches!(name, "equals" | "less" | "lessOrEquals").then(|| ticks(n + slack, ty, true)).flatten();

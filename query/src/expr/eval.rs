@@ -284,19 +284,10 @@ fn low_cardinality(
         for (i, arg) in args.iter().enumerate() {
             inner.push(if i == at { Column::Array(Arc::clone(dictionary.values())) } else { plain(arg, &types[i])? });
         }
-        let values = nulls(function, &inner, &plain_types, plain_result, dictionary.values().len(), context)?;
-        let spread = arrow::compute::take(&values, dictionary.keys(), None).map_err(internal)?;
-        if values.null_count() > 0 {
-            return olly_types::batch::dictionary_of(&spread, plain_result);
+        // A value that it fails for may be that of no row: a condition has left these out. The rows themselves tell.
+        if let Ok(values) = nulls(function, &inner, &plain_types, plain_result, dictionary.values().len(), context) {
+            return by_keys(&values, dictionary, plain_result);
         }
-        // Two inputs may give one output, so the dictionary is made anew over the few values, then composed.
-        let distinct = olly_types::batch::dictionary_of(&values, plain_result)?;
-        let distinct = distinct.as_dictionary::<UInt32Type>();
-        let keys = arrow::compute::take(distinct.keys(), dictionary.keys(), None).map_err(internal)?;
-        let keys = keys.as_primitive::<UInt32Type>().clone();
-        return Ok(Arc::new(
-            DictionaryArray::<UInt32Type>::try_new(keys, Arc::clone(distinct.values())).map_err(internal)?,
-        ));
     }
     let inner: Vec<Column> = args.iter().zip(types).map(|(a, t)| plain(a, t)).collect::<Result<_>>()?;
     let array = nulls(function, &inner, &plain_types, plain_result, rows, context)?;
@@ -304,6 +295,20 @@ fn low_cardinality(
         Type::LowCardinality(t) => olly_types::batch::dictionary_of(&array, t),
         _ => Ok(array),
     }
+}
+
+/// The column that has, for each row of a dictionary, the result for its value.
+fn by_keys(results: &ArrayRef, dictionary: &DictionaryArray<UInt32Type>, ty: &Type) -> Result<ArrayRef> {
+    if results.null_count() > 0 {
+        let spread = arrow::compute::take(results, dictionary.keys(), None).map_err(internal)?;
+        return olly_types::batch::dictionary_of(&spread, ty);
+    }
+    // Two inputs may give one output, so the dictionary is made anew over the few values, then composed.
+    let distinct = olly_types::batch::dictionary_of(results, ty)?;
+    let distinct = distinct.as_dictionary::<UInt32Type>();
+    let keys = arrow::compute::take(distinct.keys(), dictionary.keys(), None).map_err(internal)?;
+    let keys = keys.as_primitive::<UInt32Type>().clone();
+    Ok(Arc::new(DictionaryArray::<UInt32Type>::try_new(keys, Arc::clone(distinct.values())).map_err(internal)?))
 }
 
 /// A column without its outer LowCardinality.

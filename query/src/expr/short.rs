@@ -139,7 +139,8 @@ fn at(arg: &Expr, wanted: &[bool], place: &Place<'_>) -> Result<Column> {
     let mask = BooleanArray::new(BooleanBuffer::from(wanted.to_vec()), None);
     let narrow = |column: &Column| -> Result<Column> {
         Ok(match column {
-            Column::Array(a) => Column::Array(arrow::compute::filter(a, &mask).map_err(internal)?),
+            // What the lambda around does not read has no rows.
+            Column::Array(a) if !a.is_empty() => Column::Array(arrow::compute::filter(a, &mask).map_err(internal)?),
             other => other.clone(),
         })
     };

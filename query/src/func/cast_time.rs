@@ -73,7 +73,7 @@ pub(super) fn to_temporal(array: &ArrayRef, from: &Type, to: &Type, context: &Ev
     };
     let mut offsets = Offsets::new(zone_of(to, context)?);
     let mut local_day =
-        |v: i128, most: i64| i128::from(offsets.local(v.min(i128::from(most)) as i64).div_euclid(86_400));
+        |v: i128, most: i64| i128::from(offsets.local(v.clamp(-(1 << 40), i128::from(most)) as i64).div_euclid(86_400));
     let values = seconds.into_iter().map(|v| match to {
         // Small numbers are days, larger ones Unix times, as in ClickHouse.
         Type::Date if (0..=65_535).contains(&v) => v,

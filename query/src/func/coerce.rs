@@ -4,6 +4,7 @@
 //! (64-bit integers and decimals to Float64).
 
 use super::num::{Native, decimal_array, natives, wides};
+use crate::agg::combinator::state::same_states;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, MapArray, StructArray};
 use arrow::datatypes::DataType;
 use olly_types::ty::carrier_field;
@@ -56,6 +57,7 @@ pub fn coerce(array: &ArrayRef, from: &Type, to: &Type) -> Result<ArrayRef> {
             let pairs = StructArray::try_new(fields, pairs, None).map_err(internal)?;
             Ok(Arc::new(MapArray::try_new(entries, map.offsets().clone(), pairs, None, false).map_err(internal)?))
         }
+        (Type::AggregateFunction(a), Type::AggregateFunction(b)) if same_states(a, b)? => Ok(Arc::clone(array)),
         (Type::Time(p), Type::Time(Some(q))) => {
             let ticks = super::day_time::rescaled(wides(array)?, p.unwrap_or(0), *q);
             Ok(super::num::array(ticks.into_iter().map(|v| v as i64).collect::<Vec<i64>>()))
@@ -99,6 +101,20 @@ pub fn coerce(array: &ArrayRef, from: &Type, to: &Type) -> Result<ArrayRef> {
         }
         _ => Err(impossible(from, to)),
     }
+}
+
+/// Arrays or maps without the items of the rows that were sliced off, which may be no values of another type. Any other column itself.
+pub(super) fn own_items(array: &ArrayRef) -> Result<ArrayRef> {
+    let (offsets, items) = match (array.as_list_opt::<i32>(), array.as_map_opt()) {
+        (Some(list), _) => (list.offsets(), list.values().len()),
+        (_, Some(map)) => (map.offsets(), map.entries().len()),
+        _ => return Ok(Arc::clone(array)),
+    };
+    if offsets.first() == Some(&0) && offsets.last() == Some(&(items as i32)) {
+        return Ok(Arc::clone(array));
+    }
+    let rows = arrow::array::UInt32Array::from_iter_values(0..array.len() as u32);
+    arrow::compute::take(array, &rows, None).map_err(internal)
 }
 
 /// [`coerce`] where days may become times: they begin at midnight in the query's zone.

@@ -337,7 +337,11 @@ fn coalesce(call: &Call<'_>) -> Result<ArrayRef> {
     // Each but the last is only used where it is not NULL.
     let part = |i: usize| {
         let array = call.array(i)?;
-        Ok::<_, Error>((coerce_bytes(&array, &call.types[i], call.result)?, array))
+        let value = match call.result.base().is_temporal() {
+            true => coerce_in(&array, &call.types[i], call.result, call.context),
+            false => coerce_bytes(&array, &call.types[i], call.result),
+        };
+        Ok::<_, Error>((value?, array))
     };
     let mut out = part(*last)?.0;
     for i in before.iter().rev() {

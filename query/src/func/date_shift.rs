@@ -18,7 +18,7 @@ macro_rules! shift {
         Function {
             name: $name,
             case_insensitive: false,
-            syntax: concat!($name, "(time, n)"),
+            syntax: concat!($name, "(time, n[, zone])"),
             description: $doc,
             examples: &[concat!("SELECT ", $name, "(toDate('2024-03-05'), 3)")],
             infer: |a| shift_type(a, $name, IntervalUnit::$unit),

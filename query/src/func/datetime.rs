@@ -250,21 +250,8 @@ pub(super) fn own_zone(args: &[Arg], zone: usize, name: &str) -> Result<Option<A
 
 /// A unit's name as dateDiff, date_trunc and INTERVAL strings take it.
 pub(crate) fn unit_named(name: &str) -> Option<IntervalUnit> {
-    use IntervalUnit::*;
-    Some(match name.to_ascii_lowercase().trim_end_matches('s') {
-        "nanosecond" | "n" => Nanosecond,
-        "microsecond" | "u" | "u_" => Microsecond,
-        "millisecond" => Millisecond,
-        "second" | "sql_tsi_second" => Second,
-        "minute" | "mi" | "sql_tsi_minute" => Minute,
-        "hour" | "hh" | "h" | "sql_tsi_hour" => Hour,
-        "day" | "dd" | "d" | "sql_tsi_day" => Day,
-        "week" | "wk" | "ww" | "sql_tsi_week" => Week,
-        "month" | "mm" | "m" | "sql_tsi_month" => Month,
-        "quarter" | "qq" | "q" | "sql_tsi_quarter" => Quarter,
-        "year" | "yyyy" | "yy" | "sql_tsi_year" => Year,
-        _ => return None,
-    })
+    let unit = if name.eq_ignore_ascii_case("u") { "Microsecond" } else { crate::sql::unit_of(name.as_bytes())? };
+    IntervalUnit::ALL.into_iter().find(|known| format!("{known:?}") == unit)
 }
 
 pub(super) fn unit_argument(arg: &Arg, name: &str) -> Result<IntervalUnit> {

@@ -5,7 +5,7 @@ use super::json::content;
 use super::json_value::Json;
 use super::num::*;
 use arrow::datatypes::i256;
-use olly_types::text::{BestEffort, TextOptions, parse_best_effort, parse_float, parse_value};
+use olly_types::text::{BestEffort, DateTimeInput, TextOptions, parse_best_effort, parse_float, parse_value};
 use olly_types::{Error, Result, Type, Value};
 
 /// What conversions look at beside the value.
@@ -16,7 +16,8 @@ pub(super) struct Conversions {
 
 impl Conversions {
     pub(super) fn of(context: &EvalContext) -> Result<Conversions> {
-        Ok(Conversions { options: super::cast::text_options(context)? })
+        let date_time_input = context.modes.times_in_casts;
+        Ok(Conversions { options: TextOptions { date_time_input, ..super::cast::text_options(context)? } })
     }
 }
 
@@ -62,22 +63,19 @@ pub(super) fn convert(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Val
                 })
             }
         },
+        // Here no time may follow a date.
+        Type::Date | Type::Date32 if matches!(v, Json::Text(s) if s.len() > "2020-01-01".len()) => None,
         Type::Date | Type::Date32 | Type::Time(_) | Type::Uuid | Type::Ipv4 | Type::Ipv6 => match v {
             Json::Text(s) => parse_value(s, ty, &c.options).ok(),
             _ => None,
         },
         Type::DateTime(_) | Type::DateTime64(..) => moment(v, ty, c)?,
+        Type::Decimal(..) if ty.with_all_digits() != *ty => convert(v, &ty.with_all_digits(), c)?,
         Type::Decimal(p, s) => match v {
             Json::Text(t) => olly_types::text::parse_decimal(t, *p, *s).ok().map(Value::Decimal),
             Json::Int(n) => Some(Value::Decimal(scaled(i128::from(*n), *p, *s)?)),
             Json::UInt(n) => Some(Value::Decimal(scaled(i128::from(*n), *p, *s)?)),
-            Json::Double(f) => {
-                let n = f * 10f64.powi(i32::from(*s));
-                if n.abs() >= 10f64.powi(i32::from(*p)) {
-                    return Err(overflow());
-                }
-                Some(Value::Decimal(n as i128))
-            }
+            Json::Double(f) => Some(Value::Decimal(as_written(*f, *p, *s).ok_or_else(overflow)?)),
             _ => None,
         },
         Type::Wide(w) => {
@@ -186,15 +184,23 @@ fn whole(v: &Json, ty: &Type) -> Option<i128> {
     range.contains(&n).then_some(n)
 }
 
+/// A float as a decimal, by its shortest digits: 19.99 times 100 is less than 1999. None: it has too many.
+fn as_written(f: f64, precision: u8, scale: u8) -> Option<i128> {
+    olly_types::text::parse_decimal(f.to_string().as_bytes(), precision, scale).ok()
+}
+
 /// Times: numbers as seconds since the epoch, texts by best effort.
 fn moment(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Value>> {
     let digits = ty.scale();
     let zone = ty.time_zone().map_or(Ok(c.options.zone), olly_types::text::Zone::load)?;
     let factor = 10f64.powi(i32::from(digits.unwrap_or(0)));
     let ticks = match v {
+        Json::Text(s) if c.options.date_time_input == DateTimeInput::Basic => {
+            return Ok(parse_value(s, ty, &c.options).ok());
+        }
         Json::Text(s) => {
-            let options =
-                BestEffort { zone, us: false, now_seconds: c.options.now_seconds, fractional: digits.is_some() };
+            let us = c.options.date_time_input == DateTimeInput::BestEffortUs;
+            let options = BestEffort { zone, us, now_seconds: c.options.now_seconds, fractional: digits.is_some() };
             match parse_best_effort(s, digits.unwrap_or(0), options) {
                 Ok(ticks) => ticks,
                 Err(_) => return Ok(None),
@@ -202,7 +208,9 @@ fn moment(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Value>> {
         }
         Json::Int(n) if *n >= 0 || digits.is_some() => (i128::from(*n)) * factor as i128,
         Json::UInt(n) => i128::from(*n) * factor as i128,
-        Json::Double(f) if *f >= 0.0 || digits.is_some() => (f * factor) as i128,
+        Json::Double(f) if *f >= 0.0 || digits.is_some() => {
+            as_written(*f, 38, digits.unwrap_or(0)).unwrap_or(i128::MAX)
+        }
         _ => return Ok(None),
     };
     Ok(Some(if digits.is_some() {

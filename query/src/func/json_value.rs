@@ -25,7 +25,7 @@ impl Json {
     /// The value of a whole text, or nothing where it is not JSON.
     pub fn parse(text: &[u8]) -> Option<Json> {
         std::str::from_utf8(text).ok()?;
-        let mut parser = Parser { text, at: 0, values: 0 };
+        let mut parser = Parser::new(text);
         let value = parser.value(0)?;
         parser.space();
         (parser.at == text.len()).then_some(value)
@@ -33,7 +33,7 @@ impl Json {
     /// The value below a path of names, where a whole text is JSON and has it. Of the other values none is made.
     pub fn find(text: &[u8], names: &[&[u8]], any_case: bool) -> Option<Json> {
         std::str::from_utf8(text).ok()?;
-        let mut parser = Parser { text, at: 0, values: 0 };
+        let mut parser = Parser::new(text);
         let value = parser.seek(names, any_case, 0)?;
         parser.space();
         value.filter(|_| parser.at == text.len())
@@ -125,6 +125,11 @@ struct Parser<'a> {
 const ASK_VALUES: usize = 4096;
 
 impl<'a> Parser<'a> {
+    /// Behind a byte order mark.
+    fn new(text: &'a [u8]) -> Parser<'a> {
+        Parser { text, at: if text.starts_with("\u{feff}".as_bytes()) { 3 } else { 0 }, values: 0 }
+    }
+
     fn peek(&self) -> Option<u8> {
         self.text.get(self.at).copied()
     }

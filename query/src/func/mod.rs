@@ -38,6 +38,7 @@ mod calendar_week;
 mod case_rules;
 pub(crate) mod cast;
 mod cast_refusals;
+mod cast_text;
 mod cast_time;
 mod character_steps;
 mod charsets;

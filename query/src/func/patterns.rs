@@ -249,6 +249,22 @@ fn short_enough(list: &ArrayRef, item: &Type, (one, all): (u64, u64)) -> Result<
     Ok(())
 }
 
+/// To Hyperscan a `$` that ends a pattern, or one of its alternatives, may stand before a last line feed.
+fn with_ends_of_perl(pattern: &[u8]) -> Vec<u8> {
+    // Inside of a pattern with classes or quoted text it may be a letter.
+    let (has_class, is_quoted) = (pattern.contains(&b'['), pattern.windows(2).any(|pair| pair == br"\Q"));
+    let (mut out, mut escaped) = (Vec::with_capacity(pattern.len()), false);
+    for (at, byte) in pattern.iter().enumerate() {
+        let ends = pattern.get(at + 1).is_none_or(|next| !has_class && matches!(next, b'|' | b')'));
+        if *byte == b'$' && ends && !escaped && !is_quoted {
+            out.extend(br"\n?");
+        }
+        escaped = !escaped && *byte == b'\\';
+        out.push(*byte);
+    }
+    out
+}
+
 /// The patterns of each row, or of all rows where they are constant.
 fn compiled(call: &Call<'_>) -> Result<Vec<Vec<Regex>>> {
     let one = |list: &ArrayRef| -> Result<Vec<Regex>> {
@@ -257,7 +273,7 @@ fn compiled(call: &Call<'_>) -> Result<Vec<Vec<Regex>>> {
         (0..list.len())
             .map(|i| {
                 let value = olly_types::value::value_at(list, i, item)?;
-                regex_of(value.as_bytes().unwrap_or_default(), false)
+                regex_of(&with_ends_of_perl(value.as_bytes().unwrap_or_default()), false)
                     .map_err(|e| Error::new(Code::BadArguments, e.message))
             })
             .collect()

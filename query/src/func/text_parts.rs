@@ -418,8 +418,14 @@ fn all_groups(call: &Call<'_>, name: &str, by_match: bool) -> Result<ArrayRef> {
     let (mut inner, mut outer, mut items_made) = (Vec::new(), Vec::with_capacity(call.rows), 0);
     for row in 0..call.rows {
         let mut matches: Vec<Vec<&[u8]>> = Vec::new();
-        for m in regex.captures_iter(texts.get(row)) {
-            super::text::tick_in(texts.get(row), matches.len())?;
+        let (text, mut at) = (texts.get(row), 0);
+        // An empty match counts right behind another one too, but none begins to be sought at the end.
+        while at < text.len()
+            && let Some(m) = regex.captures_at(text, at)
+        {
+            let whole = m.get_match();
+            at = whole.end() + usize::from(whole.is_empty());
+            super::text::tick_in(text, matches.len())?;
             if matches.len().is_multiple_of(4096) {
                 crate::expr::meter::room((items_made + matches.len()) * (32 + 48 * groups))?;
             }

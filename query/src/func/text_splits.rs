@@ -127,8 +127,11 @@ fn by_pattern(call: &Call<'_>) -> Result<ArrayRef> {
             out.extend(limit.first(s, s.chunks(1)));
             return;
         }
-        // ClickHouse looks for the next match in what is left, as if it were the whole text.
-        let next = |rest| regex.find(rest).filter(|m| !m.is_empty()).map(|m| m.range());
+        // Anchors see the whole text.
+        let next = |rest: &[u8]| {
+            let at = s.len() - rest.len();
+            regex.find_at(s, at).filter(|m| !m.is_empty()).map(|m| m.start() - at..m.end() - at)
+        };
         out.extend(limit.first(s, between(s, next)));
     })
 }

@@ -23,6 +23,7 @@ pub(crate) use arrival::arriving;
 pub use complete::Completer;
 pub(crate) use input::INPUT;
 pub(crate) use nested::structure as nested_of;
+pub(crate) use statement::with_computed;
 pub use statement::{Pending, statement};
 pub use views::{Followed, target_of};
 pub(crate) use write::stored;

@@ -149,7 +149,7 @@ fn function(env: &Arc<QueryEnv>, f: &ast::FunctionCall) -> Result<Arc<TableSchem
 }
 
 /// The table with its MATERIALIZED columns as such that take what an INSERT gives for them.
-pub(super) fn with_computed(schema: &TableSchema) -> TableSchema {
+pub(crate) fn with_computed(schema: &TableSchema) -> TableSchema {
     let mut schema = schema.clone();
     for c in schema.columns.iter_mut().filter(|c| c.default_kind == DefaultKind::Materialized) {
         c.default_kind = DefaultKind::Default;

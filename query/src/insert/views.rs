@@ -285,8 +285,12 @@ fn section_of(
         rows.schema = Arc::new(TableSchema { database, name, ..TableSchema::clone(&rows.schema) });
     }
     let mut env = env.of_view(rows);
-    // They are about the statement's own query.
-    ["limit", "offset"].into_iter().try_for_each(|name| env.settings.reset(name))?;
+    if !query.settings().is_empty() {
+        crate::engine::execute::apply_settings(&mut env.settings, query.settings(), &env.parameters)?;
+        let (zone, now) = (env.context.formats.zone, env.context.formats.now_seconds);
+        env.context.formats = Arc::new(env.settings.text_options(zone, now)?);
+        env.context.modes = env.settings.function_modes()?;
+    }
     let env = Arc::new(env);
     let bound = with_binder(&env, |b| b.query(&query, &Rc::default()))?;
     let header = bound.columns.clone();

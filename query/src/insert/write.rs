@@ -348,7 +348,7 @@ impl Writer {
         let partitions = Touched::within_limit(&self.env, &schema, rows, &columns)?;
         let bytes = if rows == 0 {
             0
-        } else if self.temporary {
+        } else if self.temporary && schema.engine.has_rows() {
             self.keep(&schema, columns, rows)?
         } else if schema.database.is_empty() {
             // The table of a function: `null` looks at rows and throws them away.

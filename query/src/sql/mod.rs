@@ -20,6 +20,7 @@ pub mod walk;
 pub use effect::{Effect, is_ping};
 pub use fuzz::fuzz;
 pub use name::{Namer, column_name, column_name_with, is_several, literal_name, means_rows};
+pub(crate) use parser::unit_of;
 pub use parser::{
     DEFAULT_MAX_DEPTH, DEFAULT_MAX_QUERY_SIZE, ParseOptions, expression_of, parse_expression, parse_expression_prefix,
     parse_next, parse_statement, split_statements,

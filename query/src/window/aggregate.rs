@@ -118,7 +118,7 @@ fn by_states(call: &Resolved, rows: &Rows<'_>) -> Result<ArrayRef> {
         let all: u64 = different.iter().map(|end| u64::from(end - start)).sum();
         if all <= longest * SHORT {
             different.iter().try_for_each(|end| results.frame(start, *end))?;
-        } else if matches!(call.plain(), Some(("uniq" | "uniqExact", _))) {
+        } else if call.counts_values() {
             results.distinct(start, &different)?;
         } else {
             results.growing(start, &different)?;

@@ -8,8 +8,8 @@ use crate::agg::combinator::Resolved;
 use crate::expr::meter;
 use crate::func::num::{natives, wides};
 use crate::with_native;
-use arrow::array::{Array, ArrayRef, AsArray};
-use arrow::datatypes::DataType;
+use arrow::array::{Array, ArrayRef, AsArray, make_array};
+use arrow::datatypes::{DataType, Float32Type, Float64Type};
 use olly_types::value::array_of;
 use olly_types::{Result, Type, Value};
 use std::collections::VecDeque;
@@ -28,12 +28,12 @@ pub(super) fn compute(
         "anyLast" | "anyLast_respect_nulls" => last(counted, rows),
         "min" | "argMin" => match least(by, ty, false, counted, rows)? {
             Some(at) => at,
-            None if may_hold_none(ty) => return Err(differs(name, ty)),
+            None if holds_none(by) => return Err(differs(name, ty)),
             None => return Ok(None),
         },
         "max" | "argMax" => match least(by, ty, true, counted, rows)? {
             Some(at) => at,
-            None if may_hold_none(ty) => return Err(differs(name, ty)),
+            None if holds_none(by) => return Err(differs(name, ty)),
             None => return Ok(None),
         },
         _ => return Ok(None),
@@ -42,15 +42,14 @@ pub(super) fn compute(
     pick(values, at, &none).map(Some)
 }
 
-/// Whether a nested value may hold NULL or NaN, which ClickHouse compares in one way row by row and in another one in a block.
-fn may_hold_none(ty: &Type) -> bool {
-    match ty {
-        Type::Nullable(_) | Type::Float32 | Type::Float64 => true,
-        Type::Array(t) | Type::LowCardinality(t) => may_hold_none(t),
-        Type::Map(k, v) => may_hold_none(k) || may_hold_none(v),
-        Type::Tuple(e) => e.iter().any(|(_, t)| may_hold_none(t)),
-        _ => false,
-    }
+/// Whether nested values hold NULL or NaN, which ClickHouse compares in one way row by row and in another one in a block.
+fn holds_none(values: &ArrayRef) -> bool {
+    values.null_count() > 0
+        || match values.data_type() {
+            DataType::Float32 => values.as_primitive::<Float32Type>().values().iter().any(|f| f.is_nan()),
+            DataType::Float64 => values.as_primitive::<Float64Type>().values().iter().any(|f| f.is_nan()),
+            _ => values.to_data().child_data().iter().any(|inner| holds_none(&make_array(inner.clone()))),
+        }
 }
 
 /// Of each frame the first row that counts.

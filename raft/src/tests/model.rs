@@ -9,7 +9,7 @@ use olly_storage::shard::{Lane, Standing};
 use olly_types::command::{Command, Entry, Schemas};
 use olly_types::hash::content_hash;
 use olly_types::partition::Partitions;
-use olly_types::port::{PartInfo, TableSnapshot, Written};
+use olly_types::port::{ColumnSize, PartInfo, TableSnapshot, Written};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, LogIndex, PartId, RequestId, Result, SchemaVersion, TableId, TenantId, UnixNanos};
 use parking_lot::Mutex;
@@ -229,6 +229,9 @@ impl Store for Model {
     fn settle(&self, _: TableId, _: bool) {}
     fn standing(&self, _: TableId, _: &[PartId]) -> Standing {
         Standing::default()
+    }
+    fn column_sizes(&self, _: TenantId, _: TableId) -> Vec<ColumnSize> {
+        Vec::new()
     }
     fn totals(&self, _: TenantId, _: TableId) -> Option<(u64, u64)> {
         None

@@ -3,19 +3,20 @@
 use super::format::{ColumnMeta, FRAME_BYTES, PageRef};
 use super::reader::{PartReader, read_page};
 use crate::error::Error;
-use olly_types::ColumnId;
+use olly_types::port::ColumnSize;
 
 impl PartReader {
-    /// Bytes of each column's pages; a page that several share counts for the first.
-    pub fn column_bytes(&self) -> Vec<(ColumnId, u64)> {
-        let mut seen = std::collections::HashSet::new();
-        let columns = self.footer.columns.iter();
-        columns
-            .map(|c| {
+    /// Bytes of each column. They are summed once: tools ask for `system.columns` all the time.
+    pub fn column_sizes(&self) -> &[ColumnSize] {
+        self.column_sizes.get_or_init(|| {
+            let mut seen = std::collections::HashSet::new();
+            let size = |c: &ColumnMeta| {
                 let own = column_pages(c).filter(|p| p.len > 0 && seen.insert(p.offset));
-                (c.id, own.map(|p| u64::from(p.len) + FRAME_BYTES as u64).sum())
-            })
-            .collect()
+                let bytes = own.map(|p| u64::from(p.len) + FRAME_BYTES as u64).sum();
+                ColumnSize { part: Some(self.footer.id), column: c.id, bytes, uncompressed_bytes: c.raw_bytes }
+            };
+            self.footer.columns.iter().map(size).collect()
+        })
     }
 
     /// Every page of the file, checked from disk: their number, and the errors of the damaged ones.

@@ -17,11 +17,12 @@ use crate::error::{DAMAGE, Error, Result, arrow};
 use arrow::array::{Array, ArrayRef, UInt64Array};
 use olly_env::{Disk, File, Open, disk};
 use olly_types::port::Access;
+use olly_types::port::ColumnSize;
 use olly_types::{ColumnId, PartId, Type};
 use parking_lot::Mutex;
 use std::collections::HashMap;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Arc, Weak};
+use std::sync::{Arc, OnceLock, Weak};
 
 /// Numbers open part files, so that cache keys are never reused.
 static NEXT: AtomicU64 = AtomicU64::new(1);
@@ -37,6 +38,7 @@ pub(crate) struct PartReader {
     number: u64,
     dicts: Mutex<HashMap<ColumnId, Weak<DictHold>>>,
     starts: Vec<u64>,
+    pub(super) column_sizes: OnceLock<Vec<ColumnSize>>,
     pub doom: Arc<Doom>,
     damaged: AtomicBool,
     /// Conditions that granules had no match for.
@@ -95,6 +97,7 @@ impl PartReader {
         }
         Ok(Arc::new(PartReader {
             starts: footer.granule_starts(),
+            column_sizes: OnceLock::new(),
             footer,
             path,
             bytes,

@@ -18,8 +18,7 @@ pub mod types;
 
 pub use snapshot::{Export, Install};
 pub use types::{
-    Applied, ColumnSize, FlushMemory, Lane, LogHeld, LogPosition, PartFile, ShardMetrics, ShardOptions, SnapshotMeta,
-    Standing,
+    Applied, FlushMemory, Lane, LogHeld, LogPosition, PartFile, ShardMetrics, ShardOptions, SnapshotMeta, Standing,
 };
 
 use crate::error::{Error, Result};
@@ -30,7 +29,7 @@ use inner::{Inner, Job, JobKind};
 use olly_env::{Env, disk};
 use olly_types::command::Schemas;
 use olly_types::partition::Partitions;
-use olly_types::port::PartInfo;
+use olly_types::port::{ColumnSize, PartInfo};
 use olly_types::{GroupId, LogIndex, PartId, SchemaVersion, TableId, TableSchema, TenantId, UnixNanos};
 use parking_lot::{Condvar, Mutex, MutexGuard};
 use std::collections::HashMap;
@@ -258,17 +257,20 @@ impl Shard {
         Some((rows, bytes))
     }
 
-    /// Bytes that each column's pages take in the parts; pages that columns share count for the first.
-    pub fn column_sizes(&self) -> Vec<ColumnSize> {
-        let readers: Vec<Arc<PartReader>> =
-            self.inner.lock().tables.values().flat_map(|t| t.parts.values().map(|p| Arc::clone(&p.reader))).collect();
-        let mut sums = std::collections::BTreeMap::<(TableId, olly_types::ColumnId), u64>::new();
-        for r in readers {
-            for (column, bytes) in r.column_bytes() {
-                *sums.entry((r.footer.table, column)).or_default() += bytes;
-            }
-        }
-        sums.into_iter().map(|((table, column), bytes)| ColumnSize { table, column, bytes }).collect()
+    /// What each column takes in the parts that are a tenant's alone, and in each batch that it has in memory.
+    pub fn column_sizes(&self, tenant: TenantId, table: TableId) -> Vec<ColumnSize> {
+        let inner = self.inner.lock();
+        let Some(t) = inner.tables.get(&table).filter(|t| t.dropped.is_none()) else { return Vec::new() };
+        let readers: Vec<Arc<PartReader>> = t.parts.values().map(|p| Arc::clone(&p.reader)).collect();
+        let memory = t.frozen.iter().flat_map(|f| &f.batches).chain(&t.active.batches);
+        let columns: Vec<_> = memory.filter(|b| b.tenant == tenant).flat_map(|b| b.batch.columns.clone()).collect();
+        drop(inner);
+        let in_memory = columns.iter().map(|c| {
+            let bytes = olly_types::batch::value_bytes(&c.array);
+            ColumnSize { part: None, column: c.id, bytes, uncompressed_bytes: bytes }
+        });
+        let own = readers.iter().filter(|r| r.footer.sole_tenant() == Some(tenant));
+        own.flat_map(|r| r.column_sizes().iter().copied()).chain(in_memory).collect()
     }
 
     /// Figures for /metrics and for the Raft thread: waits for no disk.

@@ -3,7 +3,7 @@
 use crate::cache::PageCache;
 use olly_types::budget::{Budget, Exceeded, Reservation};
 use olly_types::port::Written;
-use olly_types::{ColumnId, GroupId, LogIndex, PartId, TableId, TableSchema, limits};
+use olly_types::{GroupId, LogIndex, PartId, TableSchema, limits};
 use std::sync::Arc;
 
 /// Most granules that a part has because its table wants smaller ones than the default.
@@ -217,12 +217,4 @@ pub struct ShardMetrics {
     /// Request ids of the table that has the most.
     pub remembered_ids: u64,
     pub disk_full: bool,
-}
-
-/// Bytes of a column on disk.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ColumnSize {
-    pub table: TableId,
-    pub column: ColumnId,
-    pub bytes: u64,
 }

@@ -120,6 +120,25 @@ fn one_or_two(c: &mut Cursor<'_>, what: &str) -> Result<u8> {
 /// Reads a best-effort time from the cursor: seconds since the epoch and the fraction as (digits, their number).
 pub(super) fn read_best_effort(c: &mut Cursor<'_>, options: BestEffort) -> Result<(i64, (u64, u32))> {
     let mut p = Parts::default();
+    match read_parts(c, &mut p, options)? {
+        Some(timestamp) => Ok(timestamp),
+        None => finish(p, options),
+    }
+}
+
+/// Whether a text spells out a year, a month and a day, as schema inference wants of a time: no digits run together, and no blanks or
+/// `_` part the numbers of its date.
+pub fn spells_a_day(text: &[u8], options: BestEffort) -> bool {
+    let before_fraction = text.iter().rposition(|b| *b == b'.').filter(|at| text.iter().take(*at).any(|b| *b == b':'));
+    let whole = text.get(..before_fraction.unwrap_or(text.len())).unwrap_or(text);
+    let packed = whole.split(|b| !b.is_ascii_digit()).any(|run| run.len() > 4);
+    let spaced = matches!(text, [b'0'..=b'9', _, _, b'0'..=b'9', b' ' | b'_', b'0'..=b'9', ..] if text.iter().take(4).all(u8::is_ascii_digit));
+    let mut p = Parts::default();
+    !packed && !spaced && read_parts(&mut Cursor::whole(text), &mut p, options).is_ok() && p.is_date()
+}
+
+/// Some where the text is a Unix timestamp.
+fn read_parts(c: &mut Cursor<'_>, p: &mut Parts, options: BestEffort) -> Result<Option<(i64, (u64, u32))>> {
     while c.peek().is_some() {
         // Between a date and a time.
         if (p.year != 0) != p.has_time && c.peek() == Some(b',') {
@@ -132,18 +151,18 @@ pub(super) fn read_best_effort(c: &mut Cursor<'_>, options: BestEffort) -> Resul
             count = k;
             // A year ends the text where a sign stands behind it.
             let last = k == 4 && c.peek().is_some_and(|b| b < 0x20 || matches!(b, b',' | b';' | b'\'' | b'"'));
-            if let Some(done) = number(c, n, k, &mut p, options)? {
-                return Ok(done);
+            if let Some(done) = number(c, n, k, p, options)? {
+                return Ok(Some(done));
             }
             if last && p.year != 0 {
                 break;
             }
         }
-        if count == 0 && !word(c, &mut p)? {
+        if count == 0 && !word(c, p)? {
             break;
         }
     }
-    finish(p, options)
+    Ok(None)
 }
 
 /// Takes a run of digits; Some when it was a Unix timestamp, which ends the text.

@@ -20,7 +20,7 @@ mod time;
 mod wide;
 mod width;
 
-pub use best_effort::{BestEffort, parse_best_effort};
+pub use best_effort::{BestEffort, parse_best_effort, spells_a_day};
 pub use builder::ColumnBuilder;
 pub use column::to_text;
 pub use day_time::within as within_time;

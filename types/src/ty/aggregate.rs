@@ -32,6 +32,25 @@ impl StateOf {
         self.parameters.iter().map(|text| Parser::new(text).whole(|p| p.literal(0))).collect()
     }
 
+    /// The function with its parameters, as SimpleAggregateFunction names it: `groupArrayArray(3)`.
+    pub fn call(&self) -> Arc<str> {
+        match &*self.parameters {
+            [] => Arc::clone(&self.function),
+            parameters => format!("{}({})", self.function, parameters.join(", ")).into(),
+        }
+    }
+
+    /// The function of such a text, without arguments.
+    ///
+    /// # Errors
+    /// 62 for any other text.
+    pub fn of_call(text: &str) -> Result<StateOf> {
+        Parser::new(text).whole(|p| {
+            let function = p.word();
+            Ok(StateOf::new(function, &p.parameters()?, &[]))
+        })
+    }
+
     /// ClickHouse's number of the layout that it keeps such a state in, where there was another one before. It stands before
     /// the function's name.
     fn version(&self) -> u8 {
@@ -47,10 +66,7 @@ impl fmt::Display for StateOf {
         if self.version() > 0 {
             write!(f, "{}, ", self.version())?;
         }
-        f.write_str(&self.function)?;
-        if !self.parameters.is_empty() {
-            write!(f, "({})", self.parameters.join(", "))?;
-        }
+        f.write_str(&self.call())?;
         self.arguments.iter().try_for_each(|t| write!(f, ", {t}"))?;
         f.write_str(")")
     }
@@ -105,6 +121,20 @@ impl Parser<'_> {
         }
     }
 
+    /// Those that may follow a function's name.
+    fn parameters(&mut self) -> Result<Vec<Value>> {
+        let mut parameters = Vec::new();
+        if self.eat('(') {
+            while !self.eat(')') {
+                if !parameters.is_empty() {
+                    self.want(',')?;
+                }
+                parameters.push(self.literal(0)?);
+            }
+        }
+        Ok(parameters)
+    }
+
     /// What follows `AggregateFunction`.
     pub(super) fn state(&mut self, depth: usize) -> Result<Type> {
         if !self.eat('(') {
@@ -120,15 +150,7 @@ impl Parser<'_> {
         if function.is_empty() {
             return Err(self.error("expected the name of an aggregate function"));
         }
-        let mut parameters = Vec::new();
-        if self.eat('(') {
-            while !self.eat(')') {
-                if !parameters.is_empty() {
-                    self.want(',')?;
-                }
-                parameters.push(self.literal(0)?);
-            }
-        }
+        let parameters = self.parameters()?;
         let mut arguments = Vec::new();
         while self.eat(',') {
             arguments.push(self.ty(depth + 1)?);
@@ -140,7 +162,8 @@ impl Parser<'_> {
     /// What follows `SimpleAggregateFunction`.
     pub(super) fn simple_state(&mut self, depth: usize) -> Result<Type> {
         self.want('(')?;
-        let function = self.word().into();
+        let function = self.word();
+        let function = StateOf::new(function, &self.parameters()?, &[]).call();
         self.want(',')?;
         let ty = self.ty(depth + 1)?;
         self.want(')')?;

@@ -192,6 +192,16 @@ impl Type {
             t => t.clone(),
         }
     }
+    /// Of a decimal up to 38 digits that with all digits of its width; any other type itself.
+    #[must_use]
+    pub fn with_all_digits(&self) -> Type {
+        match self {
+            Type::Decimal(digits, scale) => {
+                Type::Decimal([9, 18].into_iter().find(|most| digits <= most).unwrap_or(38), *scale)
+            }
+            other => other.clone(),
+        }
+    }
     /// Without the outer LowCardinality and Nullable.
     pub fn base(&self) -> &Type {
         match self {

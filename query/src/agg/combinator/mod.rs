@@ -131,6 +131,12 @@ impl Combined {
         if let Some((_, full)) = SHORT.iter().find(|(short, _)| short.eq_ignore_ascii_case(name)) {
             return Combined::split(full, depth + 1);
         }
+        // It is the result of a state that may be NULL.
+        if let Some(rest) = name.strip_suffix("StateOrNull").filter(|_| depth == 0)
+            && Combined::split(rest, 1).is_some_and(|f| !f.counts())
+        {
+            return Combined::split(&format!("{rest}OrNullState"), depth);
+        }
         COMBINATORS.iter().find_map(|c| {
             let rest = name.strip_suffix(c.name).filter(|r| !r.is_empty())?;
             Some(Arc::new(Combined::With(c, Combined::split(rest, depth + 1)?)))
@@ -199,6 +205,7 @@ impl Combined {
             Combined::Plain(base) => base.nulls,
             Combined::With(c, _) if c.takes_null => AggregateNulls::Own,
             Combined::With(_, inner) => match &**inner {
+                Combined::With(c, _) if c.name == state::SIMPLE_STATE.name => AggregateNulls::SkipNullable,
                 Combined::With(c, _) if c.takes_null => AggregateNulls::SkipPlain,
                 inner if inner.nulls() == AggregateNulls::SkipPlainAlone => AggregateNulls::SkipNullable,
                 inner => inner.nulls(),
@@ -338,6 +345,9 @@ impl Combined {
 /// The type of a result that is NULL for a group without rows, where it can be.
 fn or_null(result: Type) -> Result<Type> {
     match result {
+        Type::SimpleAggregateFunction(function, ty) => {
+            Ok(Type::SimpleAggregateFunction(function, or_null((*ty).clone())?.into()))
+        }
         result if result.can_be_nullable() => Ok(Type::nullable(result)),
         result => Ok(result),
     }
@@ -385,6 +395,11 @@ impl Resolved {
     /// How it is computed where it exists over windows only.
     pub fn over_windows_only(&self) -> Option<&'static crate::window::Only> {
         self.function.base().window
+    }
+    /// Whether its result is a number of different values.
+    pub fn counts_values(&self) -> bool {
+        let name = self.function.base().name;
+        (name.starts_with("uniq") || name == "groupBitmap") && self.result.base().is_integer()
     }
     /// Whether it sees rows with NULL.
     pub fn sees_nulls(&self) -> bool {

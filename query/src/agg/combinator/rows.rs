@@ -109,7 +109,8 @@ fn spread(args: &[ArrayRef], groups: &[u32]) -> Result<(Vec<ArrayRef>, Vec<u32>)
                 out.push(*g);
             }
         }
-        if spread.as_ref().is_some_and(|s| s.len() != out.len()) {
+        let first = args.first().and_then(|a| a.as_list_opt::<i32>()).filter(|_| spread.is_some());
+        if first.is_some_and(|first| !first.offsets().lengths().eq(list.offsets().lengths())) {
             let text = "Array arguments of an -Array aggregate must have equal sizes";
             return Err(Error::new(Code::SizesOfArraysDoNotMatch, text));
         }

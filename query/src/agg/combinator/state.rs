@@ -28,9 +28,13 @@ pub const STATE: Combinator = Combinator {
         let result = inner.result(parameters, types)?;
         Ok(match types {
             _ if result == Type::nullable(Type::Nothing) || inner.counts_nothing(types) => result,
-            // A merged state is one of the same function.
-            [state] if inner.ends_with(MERGE.name) => state.clone(),
-            // And what is made of several sets is one.
+            // A merged state is one of the function that is called, which may ask for other levels.
+            [Type::AggregateFunction(state)] if inner.ends_with(MERGE.name) => {
+                let name = inner.name();
+                let merged = name.strip_suffix(MERGE.name).unwrap_or(&name);
+                Type::AggregateFunction(Arc::new(StateOf::new(merged, parameters, &state.arguments)))
+            }
+            // What is made of several sets is one.
             [state] if is_of_sets(&inner.name()) => state.clone(),
             _ => Type::AggregateFunction(Arc::new(StateOf::new(&inner.name(), parameters, types))),
         })
@@ -63,7 +67,10 @@ pub const SIMPLE_STATE: Combinator = Combinator {
     infer: |inner, parameters, types| {
         let (name, result) = (inner.name(), inner.result(parameters, types)?);
         simple(&name)?;
-        Ok(Type::SimpleAggregateFunction(name.into(), Arc::new(result.unnamed().clone())))
+        Ok(Type::SimpleAggregateFunction(
+            StateOf::new(&name, parameters, &[]).call(),
+            Arc::new(result.unnamed().clone()),
+        ))
     },
     create: |inner, parameters, types| inner.states(parameters, types),
     ..COMBINATOR
@@ -172,10 +179,21 @@ fn fed(name: &str, arguments: Vec<Type>) -> (String, Vec<Type>) {
     }
 }
 
+/// A type by the values that it holds: without names, zones and dictionaries, and a decimal with all digits of its width.
+fn held(ty: &Type) -> Type {
+    match ty.unnamed().without_low_cardinality() {
+        Type::Bool => Type::UInt8,
+        Type::Nullable(t) => Type::nullable(held(t)),
+        Type::Array(t) => Type::array(held(t)),
+        Type::Map(k, v) => Type::map(held(k), held(v)),
+        Type::Tuple(elements) => Type::tuple(elements.iter().map(|(_, t)| held(t))),
+        other => other.with_all_digits().with_zones(&|_| None),
+    }
+}
+
 /// The function's name and parameters as far as they decide the layout of a state, and its arguments by what they hold.
 fn layout(state: &StateOf) -> Result<StateOf> {
-    let plain = |t: &Type| t.unnamed().without_low_cardinality().with_zones(&|_| None);
-    let (function, mut arguments) = fed(&state.function, state.arguments.iter().map(plain).collect());
+    let (function, mut arguments) = fed(&state.function, state.arguments.iter().map(held).collect());
     let function = function.replacen("quantiles", "quantile", 1);
     let mut parameters = state.parameters()?;
     if function.starts_with("quantile") {
@@ -185,7 +203,7 @@ fn layout(state: &StateOf) -> Result<StateOf> {
         let levels = own.min(parameters.len())..parameters.len().saturating_sub(behind).max(own.min(parameters.len()));
         parameters.drain(levels);
     }
-    arguments = arguments.iter().map(plain).collect();
+    arguments = arguments.iter().map(held).collect();
     if function == "count" && !arguments.iter().any(Type::is_nullable) {
         arguments.clear();
     }
@@ -262,17 +280,19 @@ pub fn checked(ty: &Type) -> Result<Type> {
             Type::AggregateFunction(Arc::new(StateOf::new(&function, &parameters, arguments)))
         }
         Type::SimpleAggregateFunction(function, inner) => {
-            simple(function)?;
-            let inner = checked(inner)?;
-            let result = resolve(function, Vec::new(), std::slice::from_ref(&inner))?.result;
-            if result != *inner.without_low_cardinality() {
+            let (call, inner) = (StateOf::of_call(function)?, checked(inner)?);
+            let own = Combined::find(&call.function).map(|f| f.name()).filter(|_| simple(&call.function).is_err());
+            let name = own.as_deref().unwrap_or(&call.function);
+            simple(name)?;
+            let result = resolve(name, call.parameters()?, std::slice::from_ref(&inner))?.result;
+            if held(&result) != held(&inner) {
                 let text = format!(
                     "Incompatible data types between aggregate function '{function}' which returns {result} and column \
                      storage type {inner}"
                 );
                 return Err(Error::new(Code::BadArguments, text));
             }
-            Type::SimpleAggregateFunction(Arc::clone(function), Arc::new(inner))
+            Type::SimpleAggregateFunction(StateOf::new(name, &call.parameters()?, &[]).call(), Arc::new(inner))
         }
         Type::Array(t) => Type::array(checked(t)?),
         Type::Map(k, v) => Type::map(checked(k)?, checked(v)?),
@@ -293,7 +313,8 @@ pub fn merging(ty: &Type) -> Result<Option<Resolved>> {
             Some(resolve(&format!("{}MergeState", state.function), state.parameters()?, column)?)
         }
         Type::SimpleAggregateFunction(function, inner) => {
-            Some(resolve(function, Vec::new(), std::slice::from_ref(&**inner))?)
+            let call = StateOf::of_call(function)?;
+            Some(resolve(&call.function, call.parameters()?, std::slice::from_ref(&**inner))?)
         }
         _ => None,
     })

@@ -2,7 +2,7 @@
 
 use super::{Binder, array_depth, set_type};
 use crate::bind::{call_named, cast, elements};
-use crate::expr::Expr;
+use crate::expr::{Expr, ExprKind};
 use crate::typing::common_type;
 use olly_types::{Result, Type, Value};
 
@@ -10,6 +10,9 @@ impl Binder<'_> {
     pub(super) fn in_row(&self, left: Expr, right: Expr, negated: bool) -> Result<Expr> {
         let context = &self.env.context;
         let null_is_value = self.null_is_value()?;
+        // Beside the result of one call only a left side that can be NULL makes the answer Nullable.
+        let is_one =
+            matches!(right.kind, ExprKind::Call { .. }) && !matches!(right.ty.base(), Type::Array(_) | Type::Tuple(_));
         let found = match right.ty.base() {
             Type::Array(_) if array_depth(&right.ty) > array_depth(&left.ty) => {
                 call_named("has", vec![right, left.clone()], context)?
@@ -35,7 +38,7 @@ impl Binder<'_> {
             }
         };
         let found = if negated { call_named("not", vec![found], context)? } else { found };
-        if null_is_value {
+        if null_is_value || is_one && !left.ty.is_nullable() {
             return Ok(found);
         }
         let null = Expr::literal(Value::Null, Type::nullable(Type::Nothing));

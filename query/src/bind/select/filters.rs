@@ -2,6 +2,7 @@
 
 use super::aggregation::join_arrays;
 use super::{Binder, Scope};
+use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Col, ColId, Plan};
 use crate::sql::ast;
@@ -18,7 +19,7 @@ impl Binder<'_> {
             plan = self.prewhere(plan, e, is_final, s)?;
         }
         let Some(e) = &sel.filter else { return Ok(plan) };
-        s.forbid = Some("WHERE");
+        s.forbid = Some(Clause::Where);
         if s.sources.len() == 1 && is_folded(&plan, &[]) {
             plan = self.in_partitions(plan, e, s)?;
         }
@@ -38,7 +39,7 @@ impl Binder<'_> {
     fn prewhere<'q>(&self, mut plan: Plan, e: &'q ast::Expr, is_final: bool, s: &mut Scope<'q>) -> Result<Plan> {
         let joined = s.sources.len() > 1;
         let above = (take(&mut s.merged), take(&mut s.changed), take(&mut s.nulls), joined.then(|| take(&mut s.cache)));
-        s.forbid = Some("PREWHERE");
+        s.forbid = Some(Clause::Prewhere);
         let predicate = self.expr(e, s)?;
         s.forbid = None;
         let mut read = predicate.columns();

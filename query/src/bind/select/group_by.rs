@@ -1,6 +1,7 @@
 //! GROUP BY: its keys, and the sets of them that ROLLUP, CUBE and GROUPING SETS stand for.
 
 use super::{Binder, Scope};
+use crate::bind::Clause;
 use crate::bind::grouping::Grouped;
 use crate::bind::position::{item_at, position};
 use crate::expr::Expr;
@@ -59,7 +60,7 @@ impl Binder<'_> {
         let Some(written) = &sel.group_by else { return Ok(group) };
         group.written = true;
         group.totals = written.with_totals;
-        s.forbid = Some("GROUP BY");
+        s.forbid = Some(Clause::GroupBy);
         let sets: Option<Vec<Vec<usize>>> = match &written.kind {
             ast::GroupByKind::All => {
                 group.all = true;

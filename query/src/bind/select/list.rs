@@ -58,13 +58,6 @@ impl Binder<'_> {
             self.work.add(self.env, crate::bind::work::nodes(bound))?;
             return Ok(bound.clone());
         }
-        s.resolving.push(name.to_string());
-        let bound = self.expr(e, s);
-        s.resolving.pop();
-        let bound = bound?;
-        if shared {
-            s.cache.insert(name.to_string(), bound.clone());
-        }
-        Ok(bound)
+        self.bind_alias(name, e, shared, s)
     }
 }

@@ -21,6 +21,7 @@ mod statement;
 mod table;
 
 pub(crate) use literal::number;
+pub(crate) use special::unit_of;
 
 use super::ast::*;
 use super::error::{SyntaxError, SyntaxErrorDetail, SyntaxErrorKind};

@@ -1,0 +1,50 @@
+//! Forms of the functions of dates and times that are calls of others.
+
+use super::call_named;
+use crate::expr::Expr;
+use crate::func::{EvalContext, unit_named};
+use olly_types::{Error, Result, Type, Value};
+
+/// What such a call stands for; None of any other.
+pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result<Option<Expr>> {
+    let call = |name: &str, args: &[&Expr]| call_named(name, args.iter().map(|e| (*e).clone()).collect(), context);
+    let is_time = |e: &Expr| matches!(e.ty.base(), Type::DateTime(_) | Type::DateTime64(..));
+    let is_zone = |e: &Expr| matches!(e.as_literal(), Some(Value::Bytes(_)));
+    let shifts = || name.strip_prefix("add").or_else(|| name.strip_prefix("subtract")).and_then(unit_named).is_some();
+    Ok(Some(match (name, args) {
+        // `time - time % 300`
+        ("modulo" | "positiveModulo", [time, by]) if by.ty.base().is_number() => {
+            let number = match time.ty.base() {
+                Type::Date => call("toUInt16", &[time])?,
+                Type::DateTime(_) => call("toUInt32", &[time])?,
+                _ => return Ok(None),
+            };
+            let rest = call(name, &[&number, by])?;
+            if by.ty.base().is_signed_integer() { call(&format!("to{}", by.ty.base()), &[&rest])? } else { rest }
+        }
+        ("toUnixTimestamp", [n]) if n.ty.base().is_number() || n.ty.base().is_decimal() => call("toUInt32", &[n])?,
+        ("toDateTime", [x, digits, zone @ ..]) if digits.ty.is_integer() && zone.len() < 2 => {
+            let whole = digits.as_literal() == Some(&Value::UInt(0));
+            let args: Vec<&Expr> = [x].into_iter().chain((!whole).then_some(digits)).chain(zone).collect();
+            call(if whole { name } else { "toDateTime64" }, &args)?
+        }
+        ("toDate" | "toDate32", [x, zone]) if is_zone(zone) => match x.ty.base() {
+            _ if is_time(x) => call(name, &[&call("toTimeZone", &[x, zone])?])?,
+            // Texts and dates have no zone.
+            Type::String | Type::Date | Type::Date32 => call(name, &[x])?,
+            // Small numbers are days, the others seconds.
+            ty if ty.is_integer() && name == "toDate" && !matches!(x.ty, Type::LowCardinality(_)) => {
+                let is_day = call("lessOrEquals", &[x, &Expr::literal(Value::UInt(u16::MAX.into()), Type::UInt16)])?;
+                let last = Expr::literal(Value::UInt(u32::MAX.into()), Type::UInt32);
+                let is_late = call("greater", &[x, &last])?;
+                let of_second = |n: &Expr| call(name, &[&call("toDateTime", &[n, zone])?]);
+                call("multiIf", &[&is_day, &call(name, &[x])?, &is_late, &of_second(&last)?, &of_second(x)?])?
+            }
+            ty => return Err(Error::unsupported(format!("{name} of {ty} with a time zone"))),
+        },
+        (_, [time, n, zone]) if is_time(time) && is_zone(zone) && shifts() => {
+            call(name, &[&call("toTimeZone", &[time, zone])?, n])?
+        }
+        _ => return Ok(None),
+    }))
+}

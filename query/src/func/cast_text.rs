@@ -1,0 +1,118 @@
+//! Conversion of texts to other types, as CAST and the toX functions do it.
+
+use super::EvalContext;
+use super::cast::{OnError, text_options};
+use super::num::*;
+use arrow::array::{ArrayRef, AsArray};
+use olly_types::text::{ColumnBuilder, parse_text};
+use olly_types::{Code, Error, Result, Type};
+use std::sync::Arc;
+
+pub(super) fn parse(
+    array: &ArrayRef,
+    from: &Type,
+    to: &Type,
+    context: &EvalContext,
+    on_error: OnError,
+) -> Result<ArrayRef> {
+    let mut options = text_options(context)?;
+    // The functions that may fail (OrNull, OrZero) read times in the basic form alone.
+    let usual = matches!(on_error, OnError::Fail | OnError::TextOrNull) || context.any_time_notation;
+    let on_error = if on_error == OnError::TextOrNull { OnError::Null } else { on_error };
+    if usual {
+        options.date_time_input = context.modes.times_in_casts;
+    }
+    let array = match from {
+        Type::FixedString(_) => super::coerce::trimmed(array),
+        _ => Arc::clone(array),
+    };
+    let texts = array.as_binary_view();
+    let ty = if on_error == OnError::Null { Type::nullable(to.clone()) } else { to.clone() };
+    // Unlike the formats, conversions take more digits than a decimal is said to have.
+    let read = if to.is_decimal() { to.with_all_digits() } else { ty.clone() };
+    let mut out = ColumnBuilder::new(&ty);
+    let range = int_shape(to).filter(|_| *to != Type::Bool).map(|(signed, bytes)| held_range(signed, bytes));
+    for text in texts.iter() {
+        let text = text.unwrap_or_default();
+        if let (Some(range), Some(n)) = (&range, plain_number(text))
+            && range.contains(&n)
+        {
+            out.append_int(n.into())?;
+            continue;
+        }
+        let rows = out.len();
+        // A FixedString of zero bytes is no text that fails, nor is an empty one for DateTime64.
+        let blank = matches!(from, Type::FixedString(_)) && (to.base().is_integer() || to.base().is_wide_integer())
+            || *from == Type::String && matches!(to.base(), Type::DateTime64(..));
+        if on_error == OnError::Null && text.is_empty() && blank && !(usual && to.base().is_temporal()) {
+            out.append_int(0)?;
+            continue;
+        }
+        // Nor do these read a few digits with a fraction as a time, or the zero bytes of a FixedString.
+        let digits = text.iter().take_while(|b| b.is_ascii_digit()).count();
+        let short = !usual
+            && matches!(to.base(), Type::DateTime64(..))
+            && (text.is_empty() || digits < 4 && text.get(digits) == Some(&b'.'));
+        let parsed = if on_error != OnError::Fail && (short || !fits(text, to)) {
+            Err(Error::new(Code::CannotParseNumber, "Number does not fit its type"))
+        } else {
+            parse_text(text, &read, &options, &mut out)
+        };
+        if let Err(e) = parsed {
+            out.truncate(rows);
+            match on_error {
+                OnError::Fail if context.modes.addresses_or_default && matches!(to, Type::Ipv4 | Type::Ipv6) => {
+                    out.append_default();
+                }
+                OnError::Fail => return Err(unread(e, text, to)),
+                OnError::Null | OnError::TextOrNull => out.append_null(),
+                OnError::Default if *to == Type::Date32 => out.append_int(-25_567)?,
+                OnError::Default => out.append_default(),
+            }
+        }
+    }
+    out.finish()
+}
+
+/// The error for a text that is no decimal or address: what begins as an address is one of text.
+fn unread(e: Error, text: &[u8], ty: &Type) -> Error {
+    let begins = |letters: &[u8], parsed: fn(&[u8]) -> bool| {
+        let end = text.iter().position(|b| !letters.contains(b)).unwrap_or(text.len());
+        end < text.len() && text.get(..end).is_some_and(parsed)
+    };
+    if matches!(ty, Type::Array(_)) && (e.code == Code::CannotParseNumber || !text.trim_ascii_start().starts_with(b"["))
+    {
+        let text = format!("Array does not start with '[' character, or has none between its elements: {}", e.message);
+        return Error::new(Code::CannotReadArrayFromText, text);
+    }
+    let whole = match ty {
+        Type::Decimal(..) | Type::Wide(olly_types::ty::Wide::Decimal(..)) => e.code == Code::CannotParseNumber,
+        Type::Ipv4 => begins(b"0123456789.", |s| olly_types::text::parse_ipv4(s).is_ok()),
+        Type::Ipv6 => begins(b"0123456789abcdefABCDEF:.", |s| olly_types::text::parse_ipv6(s).is_ok()),
+        _ => false,
+    };
+    if !whole {
+        return e;
+    }
+    let text = format!("Cannot parse string '{}' as {ty}: syntax error", String::from_utf8_lossy(text));
+    Error::new(Code::CannotParseText, text)
+}
+
+/// Whether digits are of a number that an integer type holds; plain parsing wraps it, the functions that may fail do not.
+fn fits(text: &[u8], ty: &Type) -> bool {
+    let Some((signed, bytes)) = super::num::int_shape(ty) else { return true };
+    let (negative, digits) = match text.split_first() {
+        Some((b'-', rest)) => (true, rest),
+        Some((b'+', rest)) => (false, rest),
+        _ => (false, text),
+    };
+    let mut value = 0i128;
+    for d in digits.iter().take_while(|d| d.is_ascii_digit()) {
+        match value.checked_mul(10).and_then(|v| v.checked_add(i128::from(d - b'0'))) {
+            Some(v) => value = v,
+            None => return false,
+        }
+    }
+    let bits = u32::from(bytes) * 8 - u32::from(signed);
+    value < (1i128 << bits) || negative && value == 1i128 << bits
+}
