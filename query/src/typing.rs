@@ -6,6 +6,7 @@
 use crate::agg::combinator::state::same_states;
 use crate::func::num::int_shape;
 use crate::func::wide::{integer, shape};
+use olly_types::ty::StateOf;
 use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
@@ -50,8 +51,14 @@ pub fn common_type(types: &[Type]) -> Result<Type> {
     }
     match first {
         Type::AggregateFunction(state) => {
-            let is_same =
-                |t: &Type| matches!(t, Type::AggregateFunction(other) if same_states(state, other).is_ok_and(|is| is));
+            // States with other levels are equal, but their results are not.
+            let levels = |s: &StateOf| (s.function.starts_with("quantiles"), s.parameters().ok());
+            let is_same = |t: &Type| match t {
+                Type::AggregateFunction(other) => {
+                    levels(state) == levels(other) && same_states(state, other).is_ok_and(|is| is)
+                }
+                _ => false,
+            };
             if types.iter().all(is_same) { Ok(first.clone()) } else { Err(none()) }
         }
         Type::Array(_) => {

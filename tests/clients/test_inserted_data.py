@@ -40,6 +40,8 @@ TEXTS = [
     ("a Int8, b String", "TSV", "1\tx\n2\ty\r\n", "output_format_tsv_crlf_end_of_line = 1"),
     ("a Int8, b String, c Int8", "CSV", '1,"a\n2,b,2\nc",x\n3,d,3\n', "input_format_allow_errors_num = 5"),
     ("a Int8", "JSONEachRow", '{"a":1}\nx\n{"a":3}\n', "input_format_allow_errors_num = 1"),
+    ("a Int8, d Date", "CSV", '1,2020-01-01\n2,"2020-01\n3,2020-01-01\n"\n4,2020-01-01\n', "input_format_allow_errors_num = 5"),
+    ("a Int8, d Date", "JSONEachRow", '{"a":1}\n[INFO] started\n{"a":2,"d":"2020-01\n{"a":3}\n', "input_format_allow_errors_num = 5"),
     ("x Int8 DEFAULT 1, y DateTime64(9), z Array(Decimal(38, 20))", "Values", "(DEFAULT, 1700000000.123456789, [0.12345678901234567891]), (2 + 2, 1, [])"),
 ]
 
@@ -154,6 +156,8 @@ def test_a_retry_that_is_cut_in_other_places_loses_no_row(db):
     ("ALTER TABLE t DELETE WHERE k = 1, UPDATE v = 9 WHERE k = (SELECT min(k) FROM t)", "a later command"),
     ("SELECT count() FROM m SAMPLE 0.5", "SAMPLE of a table of engine Merge"),
     ("SELECT hasAllTokens(s, 'oba') FROM (SELECT s FROM t)", "index x"),
+    ("SELECT hasAllTokens(other, 'oba') FROM (SELECT s AS other FROM t)", "index x"),
+    ("SELECT CAST('1234567890123456789012345', 'Decimal(20, 2)') FORMAT Parquet", "more digits"),
 ])
 def test_what_would_be_wrong_is_refused(db, statement, told):
     db.query("CREATE TABLE t (k UInt8, v UInt8, s String, n Nested(a UInt8, b String), INDEX x s TYPE text(tokenizer = ngrams(3))) ENGINE = MergeTree ORDER BY k SAMPLE BY k")

@@ -58,6 +58,15 @@ def test_bytes_of_columns_add_up(db):
     assert numbers(columns) == [same, noise]
 
 
+def test_a_partition_has_its_own_bytes(db):
+    db.query("CREATE TABLE t (p UInt8, s String) ENGINE = MergeTree PARTITION BY p ORDER BY p")
+    db.query("INSERT INTO t SELECT number % 2, randomString(1000 * (number % 2)) FROM numbers(2000)")
+    db.query("ALTER TABLE t DELETE WHERE p = 2")
+    sizes = db.query("SELECT bytes_on_disk FROM system.parts WHERE database = currentDatabase() AND table = 't' ORDER BY partition")
+    empty, full = map(int, sizes.split())
+    assert empty < 10_000 and full > 900_000
+
+
 def test_a_table_keeps_the_time_of_its_definition(own):
     server = own().start()
     server.query("CREATE TABLE t (a UInt8) ENGINE = Memory")

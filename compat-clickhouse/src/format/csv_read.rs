@@ -3,7 +3,7 @@
 use super::FormatOptions;
 use super::header::{Header, detect};
 use super::read::{LineOf, RowParser, Rows, Step};
-use super::text_read::{cut_off, line, named, trailing_lines};
+use super::text_read::{cut_off, failed_at, line, trailing_lines};
 use olly_types::text::{ColumnBuilder, Cursor, parse_text};
 use olly_types::{Code, Error, Result, Type};
 
@@ -304,8 +304,9 @@ impl RowParser for Csv {
             }
             match place {
                 Some(at) => {
-                    rows.read(*at, |ty, o, out| csv_value(c, ty, o, out).map(|_| ()))
-                        .map_err(|e| named(e, rows, *at))?;
+                    let start = c.position();
+                    let read = rows.read(*at, |ty, o, out| csv_value(c, ty, o, out).map(|_| ()));
+                    read.map_err(|e| failed_at(e, rows, *at, c, start))?;
                 }
                 None => {
                     csv_value(c, ty, &rows.options, &mut ColumnBuilder::new(ty))?;

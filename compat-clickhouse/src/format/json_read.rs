@@ -3,7 +3,7 @@
 use super::FormatOptions;
 use super::json::column_of_names;
 use super::read::{LineOf, RowParser, Rows, Step};
-use super::text_read::{cut_off, named, one_string};
+use super::text_read::{cut_off, failed_at, one_string};
 use olly_types::text::{Cursor, parse_text, read_json, read_json_text, skip_json};
 use olly_types::{Code, Error, Result, Type};
 
@@ -22,7 +22,10 @@ fn between(c: &mut Cursor<'_>, open: &mut bool) -> Result<bool> {
         }
         c.advance(1);
     }
-    *open = is_open;
+    // A line that is no JSON (`[INFO] …`) opens nothing.
+    if c.peek() == Some(b'{') {
+        *open = is_open;
+    }
     Ok(true)
 }
 
@@ -41,6 +44,7 @@ fn value(c: &mut Cursor<'_>, rows: &mut Rows, at: usize, strings: bool) -> Resul
         c.advance(2);
         return Ok(());
     }
+    let start = c.position();
     let read = rows.read(at, |ty, o, out| {
         if !strings || c.peek() != Some(b'"') {
             return read_json(c, ty, &o.text, out);
@@ -57,7 +61,7 @@ fn value(c: &mut Cursor<'_>, rows: &mut Rows, at: usize, strings: bool) -> Resul
         }
         parse_text(&text, ty, &o.text, out).map_err(|e| cut_off(e, ty, Code::UnexpectedDataAfterParsedValue))
     });
-    read.map_err(|e| named(e, rows, at))
+    read.map_err(|e| failed_at(e, rows, at, c, start))
 }
 
 /// `{"name": value, …}`, one after the other or in an array.

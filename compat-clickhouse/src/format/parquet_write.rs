@@ -6,8 +6,8 @@ use super::FormatOptions;
 use super::arrow_write::{Taken, convert, field};
 use super::write::{Summary, Writer};
 use crate::block::Block;
-use arrow::array::{RecordBatch, RecordBatchOptions};
-use arrow::datatypes::{Schema, SchemaRef};
+use arrow::array::{Array, ArrayRef, AsArray, RecordBatch, RecordBatchOptions, make_array};
+use arrow::datatypes::{DataType, Decimal128Type, Decimal256Type, Schema, SchemaRef};
 use olly_types::{Code, Error, Result, Type};
 use parquet::arrow::ArrowSchemaConverter;
 use parquet::arrow::arrow_writer::{ArrowWriter, ArrowWriterOptions};
@@ -86,6 +86,24 @@ impl Parquet {
     }
 }
 
+/// Refuses a decimal of more digits than its type has, which a cast may give: Parquet keeps only the bytes that these need.
+fn check_digits(values: &ArrayRef) -> Result<()> {
+    let fits = match values.data_type() {
+        DataType::Decimal128(digits @ 19..38, _) => {
+            values.as_primitive::<Decimal128Type>().validate_decimal_precision(*digits)
+        }
+        DataType::Decimal256(digits @ ..76, _) => {
+            values.as_primitive::<Decimal256Type>().validate_decimal_precision(*digits)
+        }
+        _ => {
+            return values.to_data().child_data().iter().try_for_each(|inner| check_digits(&make_array(inner.clone())));
+        }
+    };
+    fits.map_err(|e| {
+        Error::new(Code::DecimalOverflow, format!("Parquet: {e}. CAST the column to a decimal of more digits"))
+    })
+}
+
 /// A column's node with what Arrow's types do not say: which bytes are texts, names of an enum, or a UUID.
 fn annotated(node: &TypePtr, ty: &Type) -> Result<TypePtr, ParquetError> {
     let info = node.get_basic_info();
@@ -137,6 +155,7 @@ impl Writer for Parquet {
         let batch =
             RecordBatch::try_new_with_options(Arc::clone(&self.schema), arrays.collect::<Result<Vec<_>>>()?, &options);
         let batch = batch.map_err(|e| Error::new(Code::LogicalError, format!("Parquet: {e}")))?;
+        batch.columns().iter().try_for_each(check_digits)?;
         self.writer.write(&batch).map_err(failed)?;
         self.drain(out)
     }

@@ -220,6 +220,15 @@ impl RowParser for Tsv {
     }
 }
 
+/// [`named`] for a value that began at `start`. Only texts go on over lines: a stray quote before a number or a date takes none of
+/// the rows behind it with it, where errors are allowed.
+pub(super) fn failed_at(e: Error, rows: &Rows, column: usize, c: &mut Cursor<'_>, start: usize) -> Error {
+    if rows.columns.get(column).is_some_and(|(_, ty)| !ty.base().is_string() && !compound(ty)) {
+        c.seek(start);
+    }
+    named(e, rows, column)
+}
+
 /// An error that says which column it is about.
 pub(super) fn named(e: Error, rows: &Rows, column: usize) -> Error {
     match rows.columns.get(column) {

@@ -58,13 +58,20 @@ pub(super) fn in_memory(cx: &SystemContext<'_>, t: &TableSchema, stored: u64) ->
     Some(ShownPart { rows, blocks: (0, 0), level: 0, mutation: 0 })
 }
 
-/// Whose bytes a part's columns are told to have.
-#[derive(Clone, Copy)]
-enum RowsOf {
-    Part(PartId),
-    Memory,
-    /// Its share of those of a table of so many rows.
-    Table(u64),
+/// Where the rows of a listed part are: it has its share, by rows, of some of the store's parts and of what is in memory.
+struct Place {
+    parts: Vec<PartId>,
+    /// Rows that belong to these in memory, and all rows there.
+    in_memory: (u64, u64),
+    /// Its own rows, and all of these.
+    rows: (u64, u64),
+}
+
+impl Place {
+    /// Its bytes, of those of its parts and of all rows in memory.
+    fn bytes(&self, of_parts: u64, of_memory: u64) -> u64 {
+        share(of_parts + share(of_memory, self.in_memory), self.rows)
+    }
 }
 
 /// Bytes of a table's columns, compressed and not.
@@ -76,7 +83,15 @@ impl ColumnBytes {
         // ClickHouse tells none of the others.
         if t.engine.is_merge_tree() {
             for size in cx.engine.snapshots.column_sizes(cx.session.tenant.tenant, with_rows(cx, t)) {
-                by_column.entry(size.column).or_default().push(size);
+                // The batches in memory count as one place.
+                let sizes = by_column.entry(size.column).or_default();
+                match sizes.last_mut().filter(|last| last.part == size.part) {
+                    Some(last) => {
+                        last.bytes += size.bytes;
+                        last.uncompressed_bytes += size.uncompressed_bytes;
+                    }
+                    None => sizes.push(size),
+                }
             }
         }
         ColumnBytes(by_column)
@@ -91,13 +106,13 @@ impl ColumnBytes {
 }
 
 /// The bytes of so many rows of all.
-fn share(bytes: u64, rows: u64, all: u64) -> u64 {
+fn share(bytes: u64, (rows, all): (u64, u64)) -> u64 {
     (u128::from(bytes) * u128::from(rows) / u128::from(all.max(1))) as u64
 }
 
 /// A part as the system tables have it.
 struct Listed {
-    rows_of: RowsOf,
+    place: Place,
     partition: String,
     partition_id: String,
     name: String,
@@ -120,7 +135,7 @@ impl Listed {
         let second = |t: UnixNanos| t.0.div_euclid(1_000_000_000);
         let times = p.min_time.map(second).zip(p.max_time.map(second));
         Listed {
-            rows_of: RowsOf::Part(p.id),
+            place: Place { parts: vec![p.id], in_memory: (0, 0), rows: (1, 1) },
             partition: shown(&p.partition).to_string(),
             partition_id: partition_id_of(t, &p.partition).unwrap_or_default(),
             name: p.id.to_string(),
@@ -138,22 +153,27 @@ impl Listed {
         }
     }
 
-    /// One that ClickHouse would have: its bytes are its share of those of all rows.
-    fn shown(t: &TableSchema, p: &ShownPart, all: Sizes, is_dated: bool) -> Listed {
+    /// One that ClickHouse would have, of a partition of so many `rows`, which has these parts in the store. `memory`: rows and bytes
+    /// that the table has there.
+    fn shown(t: &TableSchema, p: &ShownPart, rows: u64, stored: &[&PartInfo], memory: (u64, u64)) -> Listed {
         let setting = |name: &str, default: u64| t.setting(name).and_then(|n| n.parse().ok()).unwrap_or(default);
-        let share = |bytes: u64| share(bytes, p.rows.rows, all.rows);
+        let sum = |of: fn(&PartInfo) -> u64| stored.iter().map(|p| of(p)).sum::<u64>();
+        let in_memory = (rows.saturating_sub(sum(|p| p.rows)), memory.0);
+        let place = Place { parts: stored.iter().map(|p| p.id).collect(), in_memory, rows: (p.rows.rows, rows) };
+        let bytes = place.bytes(sum(|p| p.bytes_on_disk), memory.1);
         // Small parts have one file for all columns, unless the table's settings want one for each.
-        let small = share(all.bytes) < setting("min_bytes_for_wide_part", 10 << 20);
+        let small = bytes < setting("min_bytes_for_wide_part", 10 << 20);
+        let is_dated = time_column(t).is_some_and(|c| c.ty == Type::Date);
         Listed {
-            rows_of: RowsOf::Table(all.rows),
             partition: shown(&p.rows.partition).to_string(),
             partition_id: p.rows.partition_id.to_string(),
             name: p.name(),
             kind: if small || p.rows.rows < setting("min_rows_for_wide_part", 0) { "Compact" } else { "Wide" },
             marks: p.rows.rows.div_ceil(setting("index_granularity", 8192).max(1)) + 1,
             rows: p.rows.rows,
-            bytes: share(all.bytes),
-            uncompressed: share(all.uncompressed),
+            bytes,
+            uncompressed: place.bytes(sum(|p| p.uncompressed_bytes), memory.1),
+            place,
             modified: time(p.rows.at),
             days: p.rows.times.filter(|_| is_dated),
             times: p.rows.times.filter(|_| !is_dated),
@@ -164,38 +184,33 @@ impl Listed {
     }
 }
 
-/// Of a table's rows; those in memory are not compressed.
-#[derive(Clone, Copy)]
-struct Sizes {
-    rows: u64,
-    bytes: u64,
-    uncompressed: u64,
-}
-
 /// The parts of each table.
 fn listed(cx: &SystemContext<'_>) -> Vec<(Arc<TableSchema>, Vec<Listed>)> {
     let all = cx.engine.snapshots.parts();
     let mut by_table: HashMap<TableId, Vec<&PartInfo>> = HashMap::new();
     own_parts(cx, &all).for_each(|p| by_table.entry(p.table).or_default().push(p));
     let of_table = |t: Arc<TableSchema>| {
-        let stored = |id: TableId| by_table.get(&id).into_iter().flatten();
         let id = with_rows(cx, &t);
+        let stored = by_table.get(&id).map_or(&[][..], Vec::as_slice);
         let (rows, bytes) = cx.engine.snapshots.totals(cx.session.tenant.tenant, id).unwrap_or_default();
-        let saved: u64 = stored(id).map(|p| p.uncompressed_bytes.saturating_sub(p.bytes_on_disk)).sum();
-        let is_dated = time_column(&t).is_some_and(|c| c.ty == Type::Date);
+        let stored_rows: u64 = stored.iter().map(|p| p.rows).sum();
+        let memory =
+            (rows.saturating_sub(stored_rows), bytes.saturating_sub(stored.iter().map(|p| p.bytes_on_disk).sum()));
         let parts = match shown_parts(cx, &t) {
             Some(parts) => {
-                let sizes = Sizes { rows, bytes, uncompressed: bytes + saved };
-                parts.iter().map(|p| Listed::shown(&t, p, sizes, is_dated)).collect()
+                let shown = |p: &ShownPart| {
+                    let rows =
+                        parts.iter().filter(|own| own.rows.partition == p.rows.partition).map(|own| own.rows.rows);
+                    let own: Vec<_> =
+                        stored.iter().copied().filter(|own| *own.partition == *p.rows.partition).collect();
+                    Listed::shown(&t, p, rows.sum(), &own, memory)
+                };
+                parts.iter().map(shown).collect()
             }
+            None if id != t.id => Vec::new(),
             None => {
-                let rest = in_memory(cx, &t, stored(t.id).map(|p| p.rows).sum());
-                let bytes = bytes.saturating_sub(stored(t.id).map(|p| p.bytes_on_disk).sum());
-                let rest = rest.map(|p| {
-                    let sizes = Sizes { rows: p.rows.rows, bytes, uncompressed: bytes };
-                    Listed { rows_of: RowsOf::Memory, ..Listed::shown(&t, &p, sizes, is_dated) }
-                });
-                rest.into_iter().chain(stored(t.id).map(|p| Listed::stored(&t, p))).collect()
+                let rest = in_memory(cx, &t, stored_rows).map(|p| Listed::shown(&t, &p, p.rows.rows, &[], memory));
+                rest.into_iter().chain(stored.iter().map(|p| Listed::stored(&t, p))).collect()
             }
         };
         (t, parts)
@@ -254,7 +269,7 @@ fn detached_parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>>
     let bytes = |t: &TableSchema, p: &ShownPart| {
         let own = own_parts(cx, &stored).filter(|own| own.table == t.id && *own.partition == *p.rows.partition);
         let (bytes, rows) = own.fold((0u64, 0u64), |(bytes, rows), own| (bytes + own.bytes_on_disk, rows + own.rows));
-        Value::UInt(share(bytes, p.rows.rows, rows))
+        Value::UInt(share(bytes, (p.rows.rows, rows)))
     };
     let mut known: HashSet<TableId> = HashSet::new();
     for t in by_id.values() {
@@ -280,14 +295,9 @@ fn parts_columns(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> 
         let sizes = ColumnBytes::of(cx, &t);
         for p in parts {
             for (i, c) in t.columns.iter().filter(|c| !c.hidden && c.is_stored()).enumerate() {
-                let (bytes, uncompressed) = match p.rows_of {
-                    RowsOf::Part(id) => sizes.sum(&t, c, |part| part == Some(id)),
-                    RowsOf::Memory => sizes.sum(&t, c, |part| part.is_none()),
-                    RowsOf::Table(all) => {
-                        let (bytes, uncompressed) = sizes.sum(&t, c, |_| true);
-                        (share(bytes, p.rows, all), share(uncompressed, p.rows, all))
-                    }
-                };
+                let stored = sizes.sum(&t, c, |part| part.is_some_and(|id| p.place.parts.contains(&id)));
+                let memory = sizes.sum(&t, c, |part| part.is_none());
+                let (bytes, uncompressed) = (p.place.bytes(stored.0, memory.0), p.place.bytes(stored.1, memory.1));
                 out.push(vec![
                     s(&p.partition),
                     s(&p.name),

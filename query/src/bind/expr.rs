@@ -217,7 +217,7 @@ impl<'a> Binder<'a> {
         if matches!(function.name, "CAST" | "accurateCast") {
             self.keep_nullable(&mut args)?;
         }
-        self.has_settings_of(function.name)?;
+        self.has_settings_of(function.name, &args)?;
         if let Some(e) = self.by_settings(f, &mut args)? {
             return Ok(e);
         }
@@ -274,22 +274,17 @@ impl<'a> Binder<'a> {
     /// The value of AND or OR in a filter, where a constant decides it and argument `failed` compares with a text that is no value
     /// of its type. Dashboards write so what may be left out: `'all' = 'all' OR id = 'all'`.
     fn decided_without(&self, f: &ast::FunctionCall, failed: usize, e: &Error, s: &mut Scope<'_>) -> Option<Expr> {
-        use Code::{
-            CannotParseDate, CannotParseDateTime, CannotParseIpv4, CannotParseText, CannotParseUuid, TypeMismatch,
-        };
         let decides = ["and", "or"].iter().position(|name| f.name.eq_ignore_ascii_case(name))? == 1;
-        let unread = matches!(
-            e.code,
-            TypeMismatch | CannotParseDate | CannotParseDateTime | CannotParseIpv4 | CannotParseText | CannotParseUuid
-        );
+        let unread = e.code == Code::TypeMismatch || e.code.name().starts_with("CANNOT_PARSE");
         if !unread || !matches!(s.forbid, Some(Clause::Where | Clause::Prewhere)) {
             return None;
         }
         let mut others = f.args.iter().enumerate().filter(|(i, _)| *i != failed);
-        others.find_map(|(_, a)| {
+        let constant = others.find_map(|(_, a)| {
             s.attempt(|s| self.expr(a, s).ok().filter(|e| super::case::truth(e) == Some(decides)))
         })?;
-        Some(Expr::literal(Value::UInt(decides.into()), Type::UInt8))
+        let ty = if constant.ty == Type::Bool { Type::Bool } else { Type::UInt8 };
+        Some(Expr::literal(Value::UInt(decides.into()), ty))
     }
 
     pub(super) fn simple_call(&self, name: &str, args: Vec<Expr>) -> Result<Expr> {

@@ -6,9 +6,10 @@
 use super::Binder;
 use crate::engine::Settings;
 use crate::engine::execute::apply_settings;
+use crate::expr::Expr;
 use crate::plan::Bound;
 use crate::sql::ast;
-use olly_types::{Code, Error, Result};
+use olly_types::{Code, Error, Result, Type};
 use std::rc::Rc;
 
 /// Limits that are kept for the whole statement, and texts that functions make: a query inside cannot have others.
@@ -55,7 +56,6 @@ const OF_FUNCTIONS: &[(&[&str], &[&str])] = &[
     ),
     (&["parseDateTime"], &["parsedatetime_e_requires_space_padding", "parsedatetime_parse_without_leading_zeros"]),
     (&["toDate"], &["date_time_overflow_behavior"]),
-    (&["toString"], &["bool_false_representation", "bool_true_representation"]),
 ];
 
 /// The settings `offset` and `limit` of a query.
@@ -103,7 +103,10 @@ impl Binder<'_> {
     }
 
     /// Refuses a function in a query that has other settings for it than the statement, by which all calls are evaluated.
-    pub(super) fn has_settings_of(&self, function: &str) -> Result<()> {
+    pub(super) fn has_settings_of(&self, function: &str, args: &[Expr]) -> Result<()> {
+        if function == "toString" && args.first().is_some_and(|e| *e.ty.base() == Type::Bool) {
+            return self.as_of_statement(&self.settings(), &["bool_false_representation", "bool_true_representation"]);
+        }
         let own = OF_FUNCTIONS.iter().find(|(starts, _)| starts.iter().any(|start| function.starts_with(start)));
         own.map_or(Ok(()), |(_, names)| self.as_of_statement(&self.settings(), names))
     }

@@ -112,6 +112,9 @@ pub(super) fn leave_database(env: &Arc<QueryEnv>, database: &str) -> Result<()> 
     let is_needed = |t: &Arc<TableSchema>| {
         t.engine.is_replicated() && others(env, &t.table_ref()).iter().any(|other| *other.database != *database)
     };
+    if let Some(table) = env.shared.catalog.detached(database).into_iter().find(is_needed) {
+        return Err(Error::unsupported(format!("DROP of {} while it is detached and has replicas", table.table_ref())));
+    }
     while let Some(table) = env.shared.catalog.tables(database).into_iter().find(is_needed) {
         if !left_to_others(env, &table)? {
             break;

@@ -284,7 +284,8 @@ fn section_of(
         let (database, name) = (Arc::clone(&named.database), Arc::clone(&named.name));
         rows.schema = Arc::new(TableSchema { database, name, ..TableSchema::clone(&rows.schema) });
     }
-    let mut env = env.of_view(rows);
+    // The query's own settings end with it: its rows are written by those of the INSERT.
+    let (of_insert, mut env) = (Arc::new(env.of_view(rows.clone())), env.of_view(rows));
     if !query.settings().is_empty() {
         crate::engine::execute::apply_settings(&mut env.settings, query.settings(), &env.parameters)?;
         let (zone, now) = (env.context.formats.zone, env.context.formats.now_seconds);
@@ -308,6 +309,7 @@ fn section_of(
     // One that the table has lost since the view was made.
     block.columns.retain(|(name, ..)| target.column_named(name).is_some());
     drop(batches);
+    let env = of_insert;
     // Or that it has come to compute itself: it takes the view's values all the same.
     let is_computed = |(name, ..): &(String, _, _)| target.column_named(name).is_some_and(|c| !c.insertable());
     let open = block.columns.iter().any(is_computed).then(|| Arc::new(super::statement::with_computed(target)));

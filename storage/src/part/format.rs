@@ -83,8 +83,19 @@ pub(crate) struct ColumnMeta {
     pub map: Option<MapMeta>,
     pub stats: Option<Stats>,
     pub filters: Option<Pages>,
-    /// Bytes of the values in memory, for system.parts.
+    /// Bytes of its pages before compression: they are encoded already.
     pub raw_bytes: u64,
+}
+
+impl ColumnMeta {
+    /// What `system.parts` calls uncompressed: the bytes of so many values where their type has a width, else [`Self::raw_bytes`].
+    pub fn uncompressed_bytes(&self, rows: u64) -> u64 {
+        let width = match self.ty.base().carrier() {
+            arrow::datatypes::DataType::FixedSizeBinary(width) => usize::try_from(width).ok(),
+            carrier => carrier.primitive_width(),
+        };
+        width.map_or(self.raw_bytes, |width| rows.saturating_mul(width as u64))
+    }
 }
 
 /// Everything about a part but its rows.

@@ -13,7 +13,12 @@ impl PartReader {
             let size = |c: &ColumnMeta| {
                 let own = column_pages(c).filter(|p| p.len > 0 && seen.insert(p.offset));
                 let bytes = own.map(|p| u64::from(p.len) + FRAME_BYTES as u64).sum();
-                ColumnSize { part: Some(self.footer.id), column: c.id, bytes, uncompressed_bytes: c.raw_bytes }
+                ColumnSize {
+                    part: Some(self.footer.id),
+                    column: c.id,
+                    bytes,
+                    uncompressed_bytes: c.uncompressed_bytes(self.footer.rows),
+                }
             };
             self.footer.columns.iter().map(size).collect()
         })

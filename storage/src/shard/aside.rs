@@ -66,7 +66,8 @@ impl Shard {
                     partition: footer.map_or("(lost)".to_string(), |f| f.partition_text.to_string()),
                     rows: p.entry.rows,
                     bytes_on_disk: p.entry.bytes,
-                    uncompressed_bytes: footer.map_or(0, |f| f.columns.iter().map(|c| c.raw_bytes).sum()),
+                    uncompressed_bytes: footer
+                        .map_or(0, |f| f.columns.iter().map(|c| c.uncompressed_bytes(f.rows)).sum()),
                     min_time: footer.and_then(|f| f.time).map(|t| UnixNanos(t.0)),
                     max_time: footer.and_then(|f| f.time).map(|t| UnixNanos(t.1)),
                     created_at: UnixNanos(p.entry.created_at),

@@ -167,7 +167,7 @@ impl Shard {
                     partition: f.partition_text.to_string(),
                     rows: f.rows,
                     bytes_on_disk: p.entry.bytes,
-                    uncompressed_bytes: f.columns.iter().map(|c| c.raw_bytes).sum(),
+                    uncompressed_bytes: f.columns.iter().map(|c| c.uncompressed_bytes(f.rows)).sum(),
                     min_time: f.time.map(|t| UnixNanos(t.0)),
                     max_time: f.time.map(|t| UnixNanos(t.1)),
                     created_at: UnixNanos(p.entry.created_at),

@@ -61,6 +61,10 @@ INSERT INTO times VALUES ('2200-01-01 00:00:00');
 CREATE TABLE more_days ENGINE = Memory AS SELECT toDate(d) AS x FROM times SETTINGS date_time_overflow_behavior = 'saturate';
 SELECT * FROM days UNION ALL SELECT * FROM more_days;
 SELECT * FROM (SELECT 1 SETTINGS date_time_overflow_behavior = 'saturate'), (SELECT toDate(1) SETTINGS date_time_overflow_behavior = 'ignore') AS usual SETTINGS joined_subquery_requires_alias = 0;
+CREATE TABLE texts (s String) ENGINE = Memory;
+CREATE MATERIALIZED VIEW read (s DateTime) ENGINE = Memory AS SELECT s FROM texts SETTINGS cast_string_to_date_time_mode = 'best_effort_us';
+INSERT INTO texts VALUES ('01/02/2020');
+SELECT * FROM read;
 
 CREATE MATERIALIZED VIEW keyed ENGINE = MergeTree PARTITION BY a ORDER BY (a, b) AS SELECT * FROM k;
 CREATE TABLE own_keys AS keyed ENGINE = ReplacingMergeTree ORDER BY b;
