@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The tests that drive the built server from outside: real clients, chDB beside it, kills, a full disk, hostile queries.
-#   tests/run.sh              those that tests/gate lists: what holds today, and what CI asks for
+#   tests/run.sh              all of them in the lanes of tests/gate, as CI asks for
 #   tests/run.sh all          all of them, one after the other
 #   tests/run.sh differential only tests/clients/test_differential.py (further arguments go to pytest)
 # OLLY_BESIDE=COMMAND runs beside those of the gate, on what they leave of the processors, and counts as one more test.
@@ -43,10 +43,11 @@ if [ $# -eq 0 ]; then
     # Lanes run at the same time, each with output of its own; what is in none comes behind them, alone.
     of() { sed -n "s/^$1: *//p" tests/gate; }
     mapfile -t lanes < <(sed -n 's/^\([a-z]*\): .*/\1/p' tests/gate | grep -vx alone | sort -u)
-    if [ ${#lanes[@]} -eq 0 ]; then
-        echo "tests/gate lists nothing"
+    for module in tests/clients/test_*.py; do
+        grep -q ": ${module##*/}$" tests/gate && continue
+        echo "$module would not run: give it a lane in tests/gate"
         exit 1
-    fi
+    done
     if [ -n "${OLLY_BESIDE:-}" ]; then
         beside >"$LANES/beside.log" 2>&1 &
         others=$!

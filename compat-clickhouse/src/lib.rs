@@ -48,7 +48,7 @@ pub async fn fuzz_format(format: &str, bytes: &[u8]) {
         let options = format::FormatOptions::default();
         let Ok(mut reader) = format::reader(format, &columns, &options) else { return };
         let mut input = input::Dripping::new(bytes, 1 + bytes.len() / 3);
-        while let Ok(Some(_)) = reader.next(&mut input, &format::NoExpressions).await {}
+        while let Ok(Some(_)) = reader.next(&mut input).await {}
         if ["Native", "Arrow", "Parquet"].iter().any(|stem| format.starts_with(stem)) {
             return;
         }

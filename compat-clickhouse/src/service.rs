@@ -2,14 +2,13 @@
 
 use crate::auth::Auth;
 use crate::connections::Connections;
-use crate::format::{Evaluate, FormatOptions};
+use crate::format::FormatOptions;
 use crate::http::session::Sessions;
-use arrow::array::ArrayRef;
 use async_trait::async_trait;
 use olly_query::engine::{Engine, Execution, Facts, QueryText, Session};
 use olly_types::budget::Budget;
 use olly_types::port::CatalogView;
-use olly_types::{Code, Error, Result, TenantId, Type, UnixNanos};
+use olly_types::{Result, TenantId, UnixNanos};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -107,41 +106,5 @@ impl Service {
     /// Format options of a query's settings.
     pub(crate) fn format_options(&self, settings: &olly_query::engine::Settings) -> Result<FormatOptions> {
         FormatOptions::read(settings, self.now_seconds())
-    }
-}
-
-/// Computes expressions of Values in a session.
-pub(crate) struct Evaluator<'a> {
-    pub service: &'a Service,
-    pub session: &'a Arc<Session>,
-}
-
-#[async_trait]
-impl Evaluate for Evaluator<'_> {
-    async fn evaluate(&self, expressions: &[(String, Type)]) -> Result<Vec<ArrayRef>> {
-        let mut sql = String::from("SELECT ");
-        for (i, (text, ty)) in expressions.iter().enumerate() {
-            if i > 0 {
-                sql.push_str(", ");
-            }
-            // Each expression must stand on its own: one that closes our bracket would become another query.
-            let whole = olly_query::sql::parse_expression(text.as_bytes(), Default::default());
-            whole.map_err(|e| Error::new(Code::CannotParseText, format!("Cannot parse expression '{text}': {e}")))?;
-            sql.push_str(&format!("CAST(({text}\n), {}) AS c{i}", olly_types::text::quote(&ty.to_string())));
-        }
-        let query = QueryText { sql: sql.into_bytes(), ..QueryText::default() };
-        let Execution::Rows(mut rows) = self.service.backend.execute(self.session, query).await? else {
-            return Err(Error::new(Code::LogicalError, "an expression gave no rows"));
-        };
-        let block = rows.next().await?.ok_or_else(|| Error::new(Code::LogicalError, "an expression gave no rows"))?;
-        while rows.next().await?.is_some() {}
-        let mut out = Vec::with_capacity(expressions.len());
-        for ((_, ty), (_, got, array)) in expressions.iter().zip(block.columns) {
-            if got != *ty {
-                return Err(Error::new(Code::TypeMismatch, format!("an expression of type {got} is not of type {ty}")));
-            }
-            out.push(array);
-        }
-        Ok(out)
     }
 }

@@ -1,7 +1,7 @@
 //! Inserted data in every input format, over columns of every kind.
 
 use futures::executor::block_on;
-use olly_compat_clickhouse::format::{FORMATS, FormatOptions, NoExpressions, Summary, reader, writer};
+use olly_compat_clickhouse::format::{FORMATS, FormatOptions, Summary, reader, writer};
 use olly_compat_clickhouse::input::Slice;
 use olly_fuzz::Target;
 use olly_types::ty::Type;
@@ -45,7 +45,7 @@ fn seeds(inputs: &[&str]) -> Vec<Vec<u8>> {
     let columns = columns();
     let block = block_on(async {
         let mut reader = reader("TabSeparated", &columns, &options).unwrap();
-        reader.next(&mut Slice(&ROWS[0].repeat(3)), &NoExpressions).await.unwrap().unwrap().block
+        reader.next(&mut Slice(&ROWS[0].repeat(3))).await.unwrap().unwrap().block
     });
     assert_eq!(block.rows, 3);
     let mut seeds = Vec::new();
@@ -97,7 +97,7 @@ fn run(target: &str, wanted: impl Fn(&str) -> bool) {
         let header = if usize::from(*choice) / inputs.len() % 4 == 3 { &empty[..] } else { &columns };
         let Ok(mut blocks) = reader(name, header, &FormatOptions::default()) else { return };
         let mut source = Slice(data);
-        while let Ok(Some(given)) = block_on(blocks.next(&mut source, &NoExpressions)) {
+        while let Ok(Some(given)) = block_on(blocks.next(&mut source)) {
             let block = given.block;
             assert!(
                 block.columns.iter().all(|(_, _, array)| array.len() == block.rows),

@@ -119,7 +119,7 @@ pub fn common_type(types: &[Type]) -> Result<Type> {
 }
 
 /// Decimals that differ in their precision alone, and are stored alike: the same type to ClickHouse.
-fn same_storage(a: &Type, b: &Type) -> bool {
+pub(crate) fn same_storage(a: &Type, b: &Type) -> bool {
     let width = |digits: u8| [9, 18, 38, 76].iter().position(|most| digits <= *most);
     match (a.decimal_digits(), b.decimal_digits()) {
         (Some((p, scale)), Some((q, other))) => scale == other && width(p) == width(q),

@@ -40,8 +40,14 @@ TEXTS = [
     ("a Int8, b String", "TSV", "1\tx\n2\ty\r\n", "output_format_tsv_crlf_end_of_line = 1"),
     ("a Int8, b String, c Int8", "CSV", '1,"a\n2,b,2\nc",x\n3,d,3\n', "input_format_allow_errors_num = 5"),
     ("a Int8", "JSONEachRow", '{"a":1}\nx\n{"a":3}\n', "input_format_allow_errors_num = 1"),
-    ("a Int8, d Date", "CSV", '1,2020-01-01\n2,"2020-01\n3,2020-01-01\n"\n4,2020-01-01\n', "input_format_allow_errors_num = 5"),
+    ("a Int8, d Date", "CSV", '1,2020-01-01\n2,"2020-01-01\n3,2020-01-01\n"\n4,2020-01-01\n', "input_format_allow_errors_num = 5"),
     ("a Int8, d Date", "JSONEachRow", '{"a":1}\n[INFO] started\n{"a":2,"d":"2020-01\n{"a":3}\n', "input_format_allow_errors_num = 5"),
+    ("a Int8", "JSONObjectEachRow", '{"x":{"a":4}}\n{"y":{"a":5}}'),
+    ("a Int8", "JSONObjectEachRow", '{"x":{"a":4}}\n'),
+    ("a String, b String", "Regexp", "x\n", "format_regexp = '(.)', format_regexp_skip_unmatched = 1"),
+    ("a String", "Regexp", "a,b\n", "format_regexp = '(.*)', format_regexp_escaping_rule = 'CSV'"),
+    ("a Int8", "RowBinaryWithNames", "\x02\x01a\x01b\x01\x00"),
+    ("d Date", "CSV", "2200-01-01\n", "date_time_overflow_behavior = 'throw'"),
     ("x Int8 DEFAULT 1, y DateTime64(9), z Array(Decimal(38, 20))", "Values", "(DEFAULT, 1700000000.123456789, [0.12345678901234567891]), (2 + 2, 1, [])"),
 ]
 
@@ -55,6 +61,9 @@ TABLES = [
     ("x Tuple(a Nullable(Int8), b String)", {"x": [{"a": 1, "b": "z"}, None, {"a": None, "b": None}]}),
     ("x Nested(a Int32, b String)", {"x": [[{"a": 1, "b": "x"}, None], None]}),
     ("x UUID, y Array(IPv6)", {"x": pa.array([bytes(range(16))], pa.binary(16)), "y": pa.array([[bytes(range(16))]], pa.list_(pa.binary(16)))}),
+    ("x Date", {"x": pa.array([-100], pa.date32())}),
+    ("x DateTime, y Date", {"x": pa.array([-600_000], pa.timestamp("s", "UTC")), "y": pa.array([-600_000], pa.timestamp("s", "UTC"))}),
+    ("x DateTime, y Date", {"x": pa.array([80_000], pa.timestamp("s", "+00:00")), "y": pa.array([80_000], pa.timestamp("s", "+00:00"))}),
     *((f"x {to}", {"x": pa.array([datetime.time(3, 4, 5, 678_000)], unit)}) for to in ("Int64", "String", "DateTime64(6)") for unit in (pa.time64("us"), pa.time32("ms"))),
 ]
 
@@ -99,6 +108,25 @@ def check(server, peer, tmp_path):
 def test_texts(check, case):
     columns, name, data, *settings = case
     check(columns, name, data.encode(), *settings)
+
+
+@pytest.mark.parametrize("blanks", [0, 300_000], ids=["in the statement", "beyond max_query_size"])
+@pytest.mark.parametrize("case", [
+    ("a DateTime, b DateTime, c Nullable(Date), d Nullable(Int8)", "(-1, 1700000000123, '2020-01-02 03:04:05', '300')"),
+    ("a Decimal(5, 2)", "(1234.5)"),
+    ("a DateTime('UTC'), b DateTime", "(toDateTime('2020-01-01 00:00:00'), toDateTime(5, 'Asia/Tokyo'))", "session_timezone = 'Asia/Tokyo'"),
+    ("a Int8 DEFAULT 7, b String", "(nullIf(1, 1), /* , */ 'a' || ')'), -- (\n(1, 'b')"),
+    ("a Array(Int8), b Map(String, Date), c Tuple(Int8)", "([1, NULL], {'a': '2020-01-01'}, (1)), ([1 + 1], map('b', 5), tuple(2))"),
+], ids=lambda case: case[0])
+def test_values_of_any_length(check, case, blanks):
+    columns, rows, *settings = case
+    check(columns, "Values", (rows + " " * blanks).encode(), *settings)
+
+
+def test_each_expression_of_long_values_is_evaluated_by_itself(db):
+    db.query("CREATE TABLE t (id UUID, n UInt32) ENGINE = ReplacingMergeTree ORDER BY id")
+    db.query("INSERT INTO t VALUES " + ", ".join(f"(generateUUIDv4(), {{one:UInt8}} + {i})" for i in range(20_000)), param_one=1)
+    assert db.query("SELECT count(), min(n), max(n) FROM t FINAL", fmt="TSV") == "20000\t1\t20000\n"
 
 
 def test_the_last_row_wins_whatever_rows_omit(check):
@@ -165,5 +193,5 @@ def test_what_would_be_wrong_is_refused(db, statement, told):
     db.query("INSERT INTO t VALUES (1, 1, 'foobar', [1, 2], ['a', 'b']), (2, 2, '', [1], ['a'])")
     before = db.query("SELECT * FROM t ORDER BY k")
     with pytest.raises(QueryError, match=told):
-        db.query(statement)
+        db.query(statement, wait_end_of_query=1)
     assert db.query("SELECT * FROM t ORDER BY k") == before

@@ -50,6 +50,7 @@ codes! {
     CannotPrintFloat = 28 "CANNOT_PRINT_FLOAT_OR_DOUBLE_NUMBER",
     CannotFormatDateTime = 490 "CANNOT_FORMAT_DATETIME",
     CannotParseQuotedString = 26 "CANNOT_PARSE_QUOTED_STRING",
+    CannotSkipUnknownField = 626 "CANNOT_SKIP_UNKNOWN_FIELD",
     CannotNormalizeString = 621 "CANNOT_NORMALIZE_STRING",
     OpensslError = 454 "OPENSSL_ERROR",
     IncorrectElementOfSet = 124 "INCORRECT_ELEMENT_OF_SET",

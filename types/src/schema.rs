@@ -329,6 +329,9 @@ pub struct FoldDef {
     /// Those to be summed or to have their last value; empty: all that can be.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub measures: Vec<Arc<str>>,
+    /// Those that MODIFY ORDER BY has added to the key. Parts are not sorted by them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub added_keys: Vec<Arc<str>>,
 }
 
 /// A table by name.
@@ -533,6 +536,11 @@ impl TableSchema {
     }
     pub fn column_named(&self, name: &str) -> Option<&ColumnDef> {
         self.columns.iter().find(|c| &*c.name == name)
+    }
+    /// The columns in which rows are equal that merges fold.
+    pub fn folding_key(&self) -> Vec<ColumnId> {
+        let added = self.fold.iter().flat_map(|fold| &fold.added_keys).filter_map(|name| self.column_named(name));
+        self.sort_key.iter().copied().chain(added.map(|c| c.id)).collect()
     }
     pub fn column_with_role(&self, role: Role) -> Option<&ColumnDef> {
         self.columns.iter().find(|c| c.role == Some(role))

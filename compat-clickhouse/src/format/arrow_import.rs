@@ -237,13 +237,13 @@ impl Import {
                 )
             }
             DataType::FixedSizeBinary(n) if *n > 0 => plain(Type::FixedString(*n as u32), Arc::clone(array)),
-            DataType::Date32 => plain(Type::Date32, cast(&DataType::Int32)?),
+            DataType::Date32 => plain(Type::Date32, days_within(cast(&DataType::Int32)?, wanted)?),
             DataType::Date64 => {
                 let ms = cast(&DataType::Int64)?;
                 plain(Type::DateTime64(3, None), ms)
             }
             DataType::Timestamp(unit, zone) => {
-                plain(Type::DateTime64(digits(unit), zone.clone()), cast(&DataType::Int64)?)
+                plain(Type::DateTime64(digits(unit), zone.as_ref().map(zone_name)), cast(&DataType::Int64)?)
             }
             DataType::Time32(unit) | DataType::Time64(unit) => {
                 let of_day = Type::DateTime64(digits(unit), Some("UTC".into()));
@@ -282,6 +282,30 @@ impl Import {
             }
             other => Err(Error::unsupported(format!("Arrow type {other} of column {}", field.name()))),
         }
+    }
+}
+
+/// Error 321 for days that the wanted type does not hold.
+fn days_within(days: ArrayRef, wanted: Option<&Type>) -> Result<ArrayRef> {
+    let (ty, last) = match wanted {
+        Some(ty @ Type::Date) => (ty, 65_535),
+        Some(ty @ Type::DateTime(_)) => (ty, 49_709),
+        _ => return Ok(days),
+    };
+    match days.as_primitive::<arrow::datatypes::Int32Type>().iter().flatten().find(|day| !(0..=last).contains(day)) {
+        Some(day) => {
+            Err(Error::new(Code::ValueIsOutOfRangeOfDataType, format!("Day {day} is out of bounds of type {ty}")))
+        }
+        None => Ok(days),
+    }
+}
+
+/// Arrow may name a zone by its offset: `+09:00`.
+fn zone_name(zone: &Arc<str>) -> Arc<str> {
+    match &**zone {
+        "+00:00" | "-00:00" => "UTC".into(),
+        offset if offset.starts_with(['+', '-']) => format!("Fixed/UTC{offset}:00").into(),
+        _ => Arc::clone(zone),
     }
 }
 

@@ -3,7 +3,7 @@
 use super::arrow_import::{Import, optional};
 use super::arrow_read::{schema_of_file, schema_of_stream};
 use super::row_binary::named_types;
-use super::{FormatOptions, Kind, NoExpressions, input, parquet_read, reader};
+use super::{FormatOptions, Kind, input, parquet_read, reader};
 use crate::input::Slice;
 use arrow::array::new_empty_array;
 use arrow::datatypes::{DataType, Field};
@@ -23,7 +23,7 @@ pub(super) fn columns(name: &str, data: &[u8], options: &FormatOptions) -> Resul
         Kind::ArrowStream => of_fields(&schema_of_stream(data)?.fields),
         Kind::Native => {
             let mut source = Slice(data);
-            let first = futures::executor::block_on(reader(name, &[], options)?.next(&mut source, &NoExpressions))?;
+            let first = futures::executor::block_on(reader(name, &[], options)?.next(&mut source))?;
             let first = first.ok_or_else(|| {
                 Error::new(
                     Code::CannotExtractTableStructure,

@@ -350,6 +350,13 @@ impl RowParser for ObjectEachRow {
             return Err(ends_early());
         }
         if c.peek().is_none() || c.eat(b'}') {
+            c.skip_space();
+            c.eat(b';');
+            c.skip_space();
+            if c.peek().is_some() {
+                let text = format!("Cannot parse input: expected end of data before: {}", c.excerpt());
+                return Err(Error::new(Code::CannotParseInputAssertionFailed, text));
+            }
             return Ok(Step::End);
         }
         let name = key(c)?;

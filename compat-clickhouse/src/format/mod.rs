@@ -54,9 +54,8 @@ mod write;
 mod xml;
 
 pub use options::FormatOptions;
-pub use read::{BlockReader, reader};
+pub use read::{BlockReader, reader, reader_for};
 pub use table::{columns_of, table};
-pub use values::{Evaluate, NoExpressions};
 pub use write::{Summary, Writer, empty as empty_block, writer};
 
 use infer::structure;

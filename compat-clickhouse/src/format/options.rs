@@ -44,7 +44,6 @@ pub struct FormatOptions {
     pub json_pretty_print: bool,
     pub arrow_string_as_string: bool,
     pub arrow_fixed_string_as_fixed_byte_array: bool,
-    pub values_interpret_expressions: bool,
     pub custom: Delimiters,
     pub custom_detect_header: bool,
     pub sql_insert: SqlInsertOptions,
@@ -112,7 +111,6 @@ impl Default for FormatOptions {
             json_pretty_print: true,
             arrow_string_as_string: true,
             arrow_fixed_string_as_fixed_byte_array: true,
-            values_interpret_expressions: true,
             custom: Delimiters::default(),
             custom_detect_header: true,
             sql_insert: SqlInsertOptions::default(),
@@ -190,7 +188,6 @@ impl FormatOptions {
             arrow_fixed_string_as_fixed_byte_array: s
                 .bool_or("output_format_arrow_fixed_string_as_fixed_byte_array", true)?,
             arrow_string_as_string: s.bool_or("output_format_arrow_string_as_string", d.arrow_string_as_string)?,
-            values_interpret_expressions: s.bool_or("input_format_values_interpret_expressions", true)?,
             custom: custom(s)?,
             custom_detect_header: s.bool_or("input_format_custom_detect_header", true)?,
             sql_insert: sql_insert(s)?,

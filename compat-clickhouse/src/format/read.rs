@@ -5,14 +5,16 @@
 
 use super::header::{BYTE_ORDER_MARK, is_utf8};
 use super::names::Names;
-use super::values::Evaluate;
+use super::values::ValuesReader;
 use super::{
     Format, FormatOptions, Head, Kind as Form, arrow_read, avro_read, bson, csv_read, custom, json_columns_read,
-    json_read, message_pack, parquet_read, regexp, row_binary, text_read, values, whole,
+    json_read, message_pack, parquet_read, regexp, row_binary, text_read, whole,
 };
 use crate::block::{Block, Given};
 use crate::codec::native::Framing;
 use crate::input::Input;
+use olly_query::engine::InsertSink;
+use olly_query::insert::ValuesInput;
 use olly_types::text::{ColumnBuilder, Cursor};
 use olly_types::{Code, Error, Result, Type, limits};
 
@@ -67,8 +69,6 @@ pub struct Rows {
     look_at: usize,
     /// Rows left out because they could not be read.
     skipped: u64,
-    /// Expressions of Values that are computed before the block is given out.
-    pub(super) pending: Vec<values::Pending>,
 }
 
 impl Rows {
@@ -76,7 +76,7 @@ impl Rows {
         let names = Names::new(&columns, options.names);
         let builders = columns.iter().map(|(_, ty)| ColumnBuilder::new(ty)).collect();
         let omitted = vec![Vec::new(); columns.len()];
-        Rows { columns, options, names, builders, omitted, count: 0, look_at: 1, skipped: 0, pending: Vec::new() }
+        Rows { columns, options, names, builders, omitted, count: 0, look_at: 1, skipped: 0 }
     }
 
     /// The place of a column.
@@ -129,11 +129,6 @@ impl Rows {
         let builder = self.builders.get_mut(column).ok_or_else(missing)?;
         let (_, ty) = self.columns.get(column).ok_or_else(missing)?;
         read(ty, &self.options, builder)
-    }
-
-    /// The number of the row that is being read, within its block.
-    pub(super) fn place(&self) -> usize {
-        self.count
     }
 
     /// Columns by a header's names: for each, its place (None: unknown and skipped) and type.
@@ -194,7 +189,6 @@ impl Rows {
     /// Takes back a half-read row.
     fn rewind(&mut self) {
         self.builders.iter_mut().for_each(|b| b.truncate(self.count));
-        self.pending.retain(|p| p.row != self.count);
     }
 
     /// Ends a row; columns that got no value are omitted ones.
@@ -260,19 +254,34 @@ enum Kind {
         read: u64,
     },
     Native(Framing),
+    Values(ValuesReader),
     Arrow(Box<arrow_read::ArrowReader>),
     Avro(Box<avro_read::AvroReader>),
     Parquet(Box<parquet_read::ParquetReader>),
     Columns(Box<json_columns_read::JsonColumns>),
 }
 
-/// A reader of a format for the columns of an insert.
+/// A reader of a format for some columns.
 ///
 /// # Errors
 /// As [`super::input`], and 36 for columns that the format cannot fill.
 pub fn reader(name: &str, columns: &[(String, Type)], options: &FormatOptions) -> Result<BlockReader> {
     let by_type = if options.defaults_for_omitted_fields { Vec::new() } else { columns.to_vec() };
     Ok(BlockReader { kind: kind(name, columns, options)?, by_type, done: false })
+}
+
+/// The reader of an INSERT's data.
+///
+/// # Errors
+/// As [`reader`].
+pub fn reader_for(sink: &InsertSink, options: &FormatOptions) -> Result<BlockReader> {
+    let mut reader = reader(sink.format.as_deref().unwrap_or("Values"), &sink.columns, options)?;
+    if let Kind::Values(literals) = &mut reader.kind
+        && let Some(rows) = sink.values()?
+    {
+        *literals = ValuesReader::new(rows);
+    }
+    Ok(reader)
 }
 
 fn kind(name: &str, columns: &[(String, Type)], options: &FormatOptions) -> Result<Kind> {
@@ -305,7 +314,10 @@ fn kind(name: &str, columns: &[(String, Type)], options: &FormatOptions) -> Resu
             let parser = custom::CustomParser::new(columns, options, names, types)?;
             Box::new(parser.ignoring_spaces(format.name.contains("IgnoreSpaces")))
         }
-        Form::Values => Box::new(values::ValuesParser::default()),
+        Form::Values => {
+            let rows = ValuesInput::of_literals(columns, &options.text, options.defaults_for_omitted_fields);
+            return Ok(Kind::Values(ValuesReader::new(rows)));
+        }
         Form::Json { compact, .. } => Box::new(json_read::Json::new(columns, compact)),
         Form::JsonEachRow { strings } => Box::new(json_read::EachRow::new(strings)),
         Form::JsonCompactEachRow { strings } => {
@@ -337,20 +349,19 @@ fn kind(name: &str, columns: &[(String, Type)], options: &FormatOptions) -> Resu
 
 impl BlockReader {
     /// The next block of at least one row, or None at the end.
-    pub async fn next(&mut self, input: &mut dyn Input, evaluate: &dyn Evaluate) -> Result<Option<Given>> {
+    pub async fn next(&mut self, input: &mut dyn Input) -> Result<Option<Given>> {
         while !self.done {
             let read = match &mut self.kind {
                 // A block without columns is the end, as in ClickHouse: zeros are not read as blocks for ever.
                 Kind::Native(framing) => framing.read(input).await?.filter(|b| !b.columns.is_empty()).map(Given::from),
                 Kind::Arrow(reader) => reader.next(input).await?.map(Given::from),
+                Kind::Values(reader) => reader.next(input).await?,
                 Kind::Avro(reader) => reader.next(input).await?,
                 Kind::Parquet(reader) => reader.next(input).await?.map(Given::from),
                 Kind::Columns(reader) => reader.next(input).await?.map(Given::from),
                 Kind::Rows { parser, rows, headed, marked, read } => {
                     self.done = fill(&mut **parser, rows, headed, *marked, read, input).await?;
-                    let mut given = rows.take()?;
-                    values::compute(std::mem::take(&mut rows.pending), &mut given.block, evaluate).await?;
-                    Some(given)
+                    Some(rows.take()?)
                 }
             };
             match read {

@@ -210,6 +210,10 @@ impl RowParser for RowBinaryParser {
         let names = (0..n).map(|_| text(c)).collect::<Result<Vec<_>>>()?;
         let types = if self.types { Some((0..n).map(|_| text(c)).collect::<Result<Vec<_>>>()?) } else { None };
         self.order = rows.order(&names, types.as_deref())?;
+        if let Some((name, _)) = names.iter().zip(&self.order).find(|(_, (place, _))| place.is_none() && !self.types) {
+            let text = format!("Cannot skip the unknown column {name} in RowBinaryWithNames: its type is not known");
+            return Err(Error::new(Code::CannotSkipUnknownField, text));
+        }
         Ok(())
     }
 

@@ -1,6 +1,6 @@
 //! Data as one table: external tables, and the table function `format`.
 
-use super::{FormatOptions, NoExpressions, empty_block, input, reader, structure};
+use super::{FormatOptions, empty_block, input, reader, structure};
 use crate::block::{Block, Given};
 use crate::input::Input;
 use olly_types::{Result, Type};
@@ -18,7 +18,7 @@ pub async fn table(
     let options = FormatOptions { defaults_for_omitted_fields: false, ..options.clone() };
     let mut blocks = reader(name, columns, &options)?;
     let mut all = Vec::new();
-    while let Some(Given { block: mut read, .. }) = blocks.next(source, &NoExpressions).await? {
+    while let Some(Given { block: mut read, .. }) = blocks.next(source).await? {
         let taken = |(name, _): &(String, Type)| {
             let at = read.columns.iter().position(|(own, ..)| own == name)?;
             Some(read.columns.swap_remove(at))

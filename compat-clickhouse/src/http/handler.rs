@@ -256,7 +256,7 @@ async fn run(
         }
         Execution::Insert(sink) => {
             let (counters, memory) = (Arc::clone(&sink.counters), Arc::clone(sink.memory()));
-            let written = insert(sink, &p, &sql, prefix.len(), input, service, &session).await;
+            let written = insert(sink, &p, &sql, prefix.len(), input, service).await;
             let (rows, bytes) = written.map_err(|e| counters.told(e))?;
             counters.written_rows.fetch_max(rows, Relaxed);
             counters.written_bytes.fetch_max(bytes, Relaxed);

@@ -5,9 +5,9 @@
 use super::request::Parameters;
 use crate::format;
 use crate::input::{Held, Input};
-use crate::service::{Evaluator, Service};
+use crate::service::Service;
 use async_trait::async_trait;
-use olly_query::engine::{InsertSink, Session};
+use olly_query::engine::InsertSink;
 use olly_query::sql::ParseOptions;
 use olly_query::sql::ast::{InsertSource, StatementKind};
 use olly_types::{Code, Error, Result, limits};
@@ -96,29 +96,26 @@ pub(super) async fn insert(
     prefix: usize,
     input: &mut dyn Input,
     service: &Arc<Service>,
-    session: &Arc<Session>,
 ) -> Result<(u64, u64)> {
     let mut options = service.format_options(&sink.settings)?;
     options.native_revision = p.client_protocol_version;
     // Clients write Native blocks without the protocol's framing whatever revision they read at.
-    let name = sink.format.clone().unwrap_or_else(|| "Values".to_string());
-    if name.eq_ignore_ascii_case("native") {
+    if sink.format.as_ref().is_some_and(|name| name.eq_ignore_ascii_case("native")) {
         options.native_revision = 0;
     }
-    let mut reader = format::reader(&name, &sink.columns, &options)?;
+    let mut reader = format::reader_for(&sink, &options)?;
     let start = sink.inline.as_ref().map_or(sql.len(), |r| r.start);
     // What the URL's text ends with may be line feeds.
     let head = sql.get(start..prefix).filter(|h| !h.trim_ascii().is_empty()).unwrap_or(&[]).to_vec();
     input.consume(start.saturating_sub(prefix));
     let mut data = Chain { head, from: 0, rest: input };
-    let evaluator = Evaluator { service, session };
     let mut held = sink.hold();
     loop {
         let mut source = Held::new(&mut data, &mut held);
         // KILL QUERY and the deadline do not wait for a sender that has paused.
         let read = tokio::select! {
             biased;
-            read = reader.next(&mut source, &evaluator) => read?,
+            read = reader.next(&mut source) => read?,
             error = sink.cancel.ended() => return Err(error),
         };
         let Some(given) = read else { break };

@@ -382,7 +382,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         };
         let result = match execution {
             Ok(Execution::Rows(rows)) => self.rows(rows, q.compressed, started, heard_from).await,
-            Ok(Execution::Insert(sink)) => return self.insert(sink, &q.sql, q.compressed, session).await,
+            Ok(Execution::Insert(sink)) => return self.insert(sink, &q.sql, q.compressed).await,
             Ok(Execution::Done(done)) => {
                 let elapsed = (self.service.backend.now().0 - started).max(0) as u64;
                 // What moves no rows has no progress.

@@ -3,7 +3,7 @@
 use crate::fake::block;
 use futures::executor::block_on;
 use olly_compat_clickhouse::block::Block;
-use olly_compat_clickhouse::format::{self, FORMATS, FormatOptions, NoExpressions, Summary};
+use olly_compat_clickhouse::format::{self, FORMATS, FormatOptions, Summary};
 use olly_compat_clickhouse::input::Dripping;
 use olly_types::{Type, Value};
 
@@ -20,7 +20,7 @@ fn read(name: &str, header: &[(String, Type)], bytes: &[u8], step: usize) -> oll
     let mut r = format::reader(name, header, &FormatOptions::default())?;
     let mut input = Dripping::new(bytes, step);
     let mut out = Vec::new();
-    while let Some(b) = block_on(r.next(&mut input, &NoExpressions))? {
+    while let Some(b) = block_on(r.next(&mut input))? {
         out.push(b.block);
     }
     Ok(out)
@@ -201,13 +201,13 @@ fn rows_keep_their_order_whatever_they_omit() {
         [("a", "UInt8"), ("b", "String")].iter().map(|(n, t)| (n.to_string(), Type::parse(t).unwrap())).collect();
     let mut r = format::reader("JSONEachRow", &header, &FormatOptions::default()).unwrap();
     let mut input = Dripping::new(b"{\"a\":1}\n{\"b\":\"x\",\"a\":2}\n{\"a\":3,\"z\":[1,{}]}", 5);
-    let given = block_on(r.next(&mut input, &NoExpressions)).unwrap().unwrap();
+    let given = block_on(r.next(&mut input)).unwrap().unwrap();
     assert_eq!(text("TSV", &given.block), "1\t\n2\tx\n3\t\n");
     assert_eq!(given.defaults, [("b".to_string(), vec![true, false, true].into())].into());
     let strict = FormatOptions { skip_unknown_fields: false, ..FormatOptions::default() };
     let mut r = format::reader("JSONEachRow", &header, &strict).unwrap();
     let mut input = Dripping::new(b"{\"z\":1}", 3);
-    assert_eq!(block_on(r.next(&mut input, &NoExpressions)).unwrap_err().code, olly_types::Code::IncorrectData);
+    assert_eq!(block_on(r.next(&mut input)).unwrap_err().code, olly_types::Code::IncorrectData);
 }
 
 #[test]
@@ -222,7 +222,7 @@ fn wrong_rows_say_where() {
         ("JSONCompactEachRow", "[1,\"2020-01-01\"][\"x\",1]"),
     ] {
         let e = read(name, &header, data.as_bytes(), 4).unwrap_err();
-        assert!(name == "Values" || (e.message.contains("row 2") && e.message.contains("column a")), "{name}: {e}");
+        assert!(e.message.contains("row 2") && e.message.contains("column a"), "{name}: {e}");
     }
 }
 
@@ -281,7 +281,7 @@ fn told(name: &str, columns: &str, data: &[u8], options: &FormatOptions) -> std:
         let mut input = Dripping::new(data, step);
         let mut out = Vec::new();
         let answer = loop {
-            match block_on(r.next(&mut input, &NoExpressions)) {
+            match block_on(r.next(&mut input)) {
                 Ok(Some(given)) => {
                     let mut b = given.block;
                     b.columns.sort_by_key(|(n, ..)| header.iter().position(|(h, _)| h == n));

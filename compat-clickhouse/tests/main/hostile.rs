@@ -8,7 +8,7 @@ use flatbuffers::{FlatBufferBuilder, WIPOffset};
 use futures::executor::block_on;
 use olly_compat_clickhouse::codec::native::Framing;
 use olly_compat_clickhouse::codec::{put_string, put_varint};
-use olly_compat_clickhouse::format::{self, FORMATS, FormatOptions, NoExpressions};
+use olly_compat_clickhouse::format::{self, FORMATS, FormatOptions};
 use olly_compat_clickhouse::input::{Held, Slice};
 use olly_compat_clickhouse::{fuzz_format, fuzz_native};
 use olly_types::budget::Budget;
@@ -160,7 +160,7 @@ fn file(depth: usize, width: usize) -> Vec<u8> {
 fn an_arrow_schema_that_unfolds_to_millions_of_fields_is_refused() {
     let read = |format: &str, bytes: &[u8]| {
         let mut reader = format::reader(format, &[], &FormatOptions::default())?;
-        block_on(reader.next(&mut Slice(bytes), &NoExpressions))
+        block_on(reader.next(&mut Slice(bytes)))
     };
     // 30 fields at each of 8 levels: 600 G of them, of some 2 KiB.
     for (format, bytes) in [("ArrowStream", stream(8, 30)), ("Arrow", file(8, 30))] {
@@ -177,7 +177,7 @@ fn an_arrow_schema_that_unfolds_to_millions_of_fields_is_refused() {
     for format in ["ArrowStream", "Arrow"] {
         let bytes = crate::formats::write(format, &wide, &FormatOptions::default());
         let mut reader = format::reader(format, &wide.header(), &FormatOptions::default()).unwrap();
-        let back = block_on(reader.next(&mut Slice(&bytes), &NoExpressions));
+        let back = block_on(reader.next(&mut Slice(&bytes)));
         let back = back.unwrap_or_else(|e| panic!("{format}: {e}")).unwrap().block;
         assert_eq!((back.columns.len(), back.rows), (1000, 1), "{format}");
     }

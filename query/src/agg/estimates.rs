@@ -136,8 +136,7 @@ impl Spec {
         let text = matches!(self.types.as_slice(), [Type::String | Type::FixedString(_) | Type::Ipv6]);
         let uuid = self.types == [Type::Uuid];
         let hashes = match (word, self.kind) {
-            (_, Kind::Combined) if uuid => return Err(Error::unsupported("uniqCombined of UUID (convert to String)")),
-            (Some(words), Kind::Combined) if text => words,
+            (Some(words), Kind::Combined) if text || uuid => words,
             (Some(words), Kind::Combined) => words.into_iter().map(murmur_mix).collect(),
             (None, Kind::Combined) => combined(&self.types, args)?,
             (words, Kind::Hll12) => {

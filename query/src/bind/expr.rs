@@ -214,29 +214,36 @@ impl<'a> Binder<'a> {
         if let Some(e) = super::case::foregone(&f.name, &args, s, &self.env.context)? {
             return Ok(e);
         }
-        if matches!(function.name, "CAST" | "accurateCast") {
-            self.keep_nullable(&mut args)?;
-        }
+        self.keep_nullable(&f.name, function.name, &mut args)?;
         self.has_settings_of(function.name, &args)?;
         if let Some(e) = self.by_settings(f, &mut args)? {
             return Ok(e);
         }
         self.by_text_index(function.name, f, &mut args, s)?;
         let context = &self.env.context;
-        or_signed(f, args, s, |args| match <[Expr; 2]>::try_from(args) {
+        let call = |args: Vec<Expr>| match <[Expr; 2]>::try_from(args) {
             // As the key of a JOIN a tuple stays one: NULL is a value of it there.
             Ok([a, b]) if s.forbid != Some(Clause::JoinOn) => super::compare::by_element(function, a, b, context),
             Ok(pair) => super::call(function, pair.into(), context),
             Err(args) => super::call(function, args, context),
-        })
+        };
+        let again = if s.constants.is_empty() { Vec::new() } else { args.clone() };
+        or_signed(f, args, s, call)
+            .or_else(|e| s.as_constants(&again, context).and_then(|args| call(args).ok()).ok_or(e))
     }
 
     /// By the setting `cast_keep_nullable` the result of a CAST may be NULL where its argument may.
-    fn keep_nullable(&self, args: &mut [Expr]) -> Result<()> {
-        let [value, wanted] = args else { return Ok(()) };
-        if !value.ty.is_nullable() || !self.settings().bool_or("cast_keep_nullable", false)? {
+    fn keep_nullable(&self, written: &str, name: &str, args: &mut [Expr]) -> Result<()> {
+        let or_default = name.ends_with("OrDefault") && (name.starts_with("to") || name.starts_with("accurateCast"));
+        let is_cast = or_default || matches!(name, "CAST" | "accurateCast") && !written.starts_with('_');
+        let may_be_null = is_cast && args.first().is_some_and(|value| value.ty.is_nullable());
+        if !may_be_null || !self.settings().bool_or("cast_keep_nullable", false)? {
             return Ok(());
         }
+        if or_default {
+            return Err(Error::unsupported(format!("{name} of a Nullable value under cast_keep_nullable")));
+        }
+        let [_, wanted] = args else { return Ok(()) };
         let Some(Value::Bytes(text)) = wanted.as_literal() else { return Ok(()) };
         let ty = Type::parse(&String::from_utf8_lossy(text))?;
         if ty.without_low_cardinality().can_be_nullable() {

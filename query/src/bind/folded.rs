@@ -211,7 +211,7 @@ impl Binder<'_> {
             (plan, made.group) = self.alone_where_spread(&schema, plan, &offered, &made)?;
         }
         let plan = self.folded(&schema, plan, &offered, Reader::Parts, Some(&made))?;
-        let whole = makes && !schema.sort_key.is_empty();
+        let whole = makes && !schema.folding_key().is_empty();
         let stored: Vec<ColumnId> = if whole { offered.iter().map(|(id, _)| *id).collect() } else { Vec::new() };
         let more = std::iter::once(&made.count).chain(offered.iter().map(|(_, c)| c)).filter(|_| whole);
         let columns = outputs([&place].into_iter().chain(more));
@@ -233,7 +233,8 @@ impl Binder<'_> {
         offered: &Offered,
         made: &Made,
     ) -> Result<(Plan, Col)> {
-        let is_key = |id: &ColumnId| schema.sort_key.contains(id) || schema.partition_key.contains(id);
+        let key = schema.folding_key();
+        let is_key = |id: &ColumnId| key.contains(id) || schema.partition_key.contains(id);
         let partition = offered.iter().filter(|(id, _)| is_key(id)).map(|(_, col)| column(col)).collect();
         let arrival = column(of_id(offered, &schema.fold.as_ref().ok_or_else(missing)?.arrival)?);
         let call = |name: &str, args: Vec<Expr>| call_named(name, args, &self.env.context);
@@ -270,13 +271,13 @@ impl Binder<'_> {
     ) -> Result<Plan> {
         let (Some(folding), Some(fold)) = (schema.engine.folding(), &schema.fold) else { return Ok(input) };
         let measures = folding.makes_rows();
-        if schema.sort_key.is_empty() && measures {
+        let key = schema.folding_key();
+        if key.is_empty() && measures {
             return Ok(input);
         }
         let apart = reader == Reader::Parts || self.keeps_partitions_apart()?;
-        let partition = schema.partition_key.iter().filter(|id| apart && !schema.sort_key.contains(id));
-        let keys =
-            schema.sort_key.iter().chain(partition).map(|id| of_id(offered, id)).collect::<Result<Vec<&Col>>>()?;
+        let partition = schema.partition_key.iter().filter(|id| apart && !key.contains(id));
+        let keys = key.iter().chain(partition).map(|id| of_id(offered, id)).collect::<Result<Vec<&Col>>>()?;
         let named = |name: &Option<Arc<str>>| -> Result<Option<&Col>> {
             let Some(name) = name else { return Ok(None) };
             let def = schema.columns.iter().find(|c| !c.hidden && c.name == *name).ok_or_else(missing)?;

@@ -120,7 +120,7 @@ impl Binder<'_> {
         s.lets.pop();
         let expr = body?;
         let secrets = Secrets::default();
-        let names = Names { scope: s, parameters: &self.env.parameters, subqueries: 0, secrets: &secrets };
+        let names = Names { scope: s, parameters: &self.parameters(), subqueries: 0, secrets: &secrets };
         let mut names = Applied { names, parameter: &parameter.value, argument: &item.name };
         Ok(Item { name: column_name_with(&l.body, &mut names), expr })
     }

@@ -13,6 +13,7 @@ pub(crate) mod changed;
 mod clause;
 mod column;
 mod compare;
+mod constant_columns;
 mod constant_null;
 mod contradictions;
 mod copied;
@@ -91,6 +92,7 @@ pub use hints::hint;
 pub(crate) use in_set::integer_range;
 pub use literal::literal;
 pub(crate) use literal::literal_type;
+pub(crate) use parameter::with_parameters;
 pub(crate) use star::regex;
 pub use table_function::{HERE as TABLE_FUNCTIONS, KNOWN as REFUSED_TABLE_FUNCTIONS};
 
@@ -345,6 +347,8 @@ pub(crate) struct Scope<'q> {
     pub changed: HashMap<(usize, usize), Expr>,
     /// Tables whose columns are NULL where a join has no row for them, and the first such join's list.
     pub nulls: HashMap<usize, crate::plan::Nulls>,
+    /// Columns of FROM that are constants (see `constant_columns.rs`).
+    pub constants: HashMap<ColId, Expr>,
     pub aliases: HashMap<String, &'q ast::Expr>,
     /// What `* REPLACE` puts in the place of columns, where their names mean that (see `replace.rs`).
     pub replaced: HashMap<&'q str, &'q ast::Expr>,
@@ -415,6 +419,7 @@ impl<'q> Scope<'q> {
             merged: HashMap::new(),
             changed: HashMap::new(),
             nulls: HashMap::new(),
+            constants: HashMap::new(),
             aliases: HashMap::new(),
             replaced: HashMap::new(),
             names_virtual: false,

@@ -1,18 +1,16 @@
 //! Names of result columns: as written, but for tables' names that say nothing, and numbered subqueries.
 
 use super::column::place;
-use super::parameter::parse_parameter;
+use super::parameter::{Parameters, written};
 use super::secrets::Secrets;
 use super::{Outer, Scope};
-use crate::sql::ast::{self, Literal};
+use crate::sql::ast;
 use crate::sql::walk::for_each_child;
-use olly_types::{Result, Type, Value};
-use std::collections::HashMap;
 
 /// Names of columns, knowing the tables.
 pub(super) struct Names<'s, 'q> {
     pub scope: &'s Scope<'q>,
-    pub parameters: &'s HashMap<String, String>,
+    pub parameters: &'s Parameters,
     pub subqueries: usize,
     pub secrets: &'s Secrets<'s>,
 }
@@ -115,65 +113,9 @@ impl crate::sql::Namer for Names<'_, '_> {
         super::lambda::of_function(call, self.scope)
     }
     fn parameter(&mut self, p: &ast::Parameter) -> String {
-        let text = self.parameters.get(&p.name).map(String::as_str).unwrap_or_default();
-        let literal = |ty: &Type| literal_of(&parse_parameter(text, ty, &p.name)?, ty);
-        let value = match Type::parse(&p.data_type.text) {
-            Ok(Type::Bool) => Ok(Literal::String(text_of(text).into())),
-            Ok(ty) => literal(&ty),
-            Err(e) => Err(e),
-        };
-        match value {
-            Ok(value) if p.written == "String" => crate::sql::literal_name(&value),
-            Ok(value) => {
-                format!("_CAST({}, {})", crate::sql::literal_name(&value), olly_types::text::quote(&p.written))
-            }
-            Err(_) => format!("{{{}:{}}}", p.name, p.data_type.text),
-        }
+        let written = self.parameters.literal(p).map(|value| written(p, crate::sql::literal_name(&value)));
+        written.unwrap_or_else(|_| format!("{{{}:{}}}", p.name, p.data_type.text))
     }
-}
-
-/// A Bool's text as it is printed.
-fn text_of(text: &str) -> &'static str {
-    let bool = parse_parameter(text, &Type::Bool, "");
-    if bool.is_ok_and(|v| v.as_i128() == Some(1)) { "true" } else { "false" }
-}
-
-/// The literal by which ClickHouse names a parameter's value: what is no number, text or collection of these goes as the text of
-/// it, dates and times of whole seconds as their numbers.
-fn literal_of(value: &Value, ty: &Type) -> Result<Literal> {
-    let all = |items: &[Value], ty: &Type| items.iter().map(|v| literal_of(v, ty)).collect::<Result<Vec<_>>>();
-    Ok(match (value, ty.base()) {
-        (Value::Null, _) => Literal::Null,
-        (Value::Array(items), Type::Array(t)) => Literal::Array(all(items, t)?),
-        (Value::Tuple(items), Type::Tuple(types)) => Literal::Tuple(
-            items.iter().zip(types.iter()).map(|(v, (_, t))| literal_of(v, t)).collect::<Result<Vec<_>>>()?,
-        ),
-        (Value::Map(pairs), Type::Map(k, v)) => Literal::Array(
-            pairs
-                .iter()
-                .map(|(a, b)| Ok(Literal::Tuple(vec![literal_of(a, k)?, literal_of(b, v)?])))
-                .collect::<Result<Vec<_>>>()?,
-        ),
-        (v, Type::Decimal(..) | Type::Wide(_) | Type::DateTime64(..) | Type::Uuid | Type::Ipv4 | Type::Ipv6) => {
-            let ty = match ty.base() {
-                Type::DateTime64(p, _) => Type::Decimal(18, *p),
-                t => t.clone(),
-            };
-            let array = olly_types::value::array_of(std::slice::from_ref(v), &ty)?;
-            let text = olly_types::text::to_text(&array, &ty, &olly_types::text::TextOptions::default())?;
-            match olly_types::value::value_at(&text, 0, &Type::String)? {
-                Value::Bytes(text) => Literal::String(text.to_vec()),
-                _ => Literal::Null,
-            }
-        }
-        (Value::Float(f), _) => Literal::Float(*f),
-        (Value::Bytes(text), _) => Literal::String(text.to_vec()),
-        (v, _) => match v.as_i128() {
-            Some(n) if n < 0 => Literal::Int(n as i64),
-            Some(n) => Literal::UInt(n as u64),
-            None => Literal::Null,
-        },
-    })
 }
 
 /// Counts subqueries at any depth: ClickHouse numbers them through the query, those of FROM first. A CTE counts where it is

@@ -1,20 +1,130 @@
 //! Parameters of a query (`{name:Type}`): their texts as values.
 
 use super::Binder;
+use crate::exec::QueryEnv;
 use crate::expr::Expr;
-use crate::sql::ast;
+use crate::sql::ast::{self, Literal, StatementKind};
+use crate::sql::{ParseOptions, parameters_in, parse_statement};
+use olly_types::text::{TextOptions, Zone};
 use olly_types::{Code, Error, Result, Type, Value};
+use std::collections::HashMap;
+use std::rc::Rc;
 
-impl Binder<'_> {
-    pub(super) fn parameter(&self, p: &ast::Parameter) -> Result<Expr> {
-        let parameters = self.parameters();
-        let Some(text) = parameters.get(&p.name) else {
+/// The texts of parameters by their names.
+pub(super) struct Parameters {
+    pub texts: Rc<HashMap<String, String>>,
+    /// Of times whose type names none.
+    zone: Zone,
+}
+
+impl Parameters {
+    fn value(&self, p: &ast::Parameter) -> Result<(Value, Type)> {
+        let Some(text) = self.texts.get(&p.name) else {
             return Err(Error::new(Code::UnknownQueryParameter, format!("Substitution `{}` is not set", p.name)));
         };
         let ty = Type::parse(&p.data_type.text)?;
-        let value = parse_parameter(text, &ty, &p.name)?;
+        Ok((parse_parameter(text, &ty, &p.name, self.zone)?, ty))
+    }
+
+    /// The literal that ClickHouse writes for a parameter's value.
+    pub fn literal(&self, p: &ast::Parameter) -> Result<Literal> {
+        match self.value(p)? {
+            (value, Type::Bool) => Ok(Literal::String((value.as_i128() == Some(1)).to_string().into())),
+            (value, ty) => literal_of(&value, &ty),
+        }
+    }
+}
+
+/// What stands for a parameter, of the text of its literal.
+pub(super) fn written(p: &ast::Parameter, literal: String) -> String {
+    if p.written == "String" { literal } else { format!("_CAST({literal}, {})", olly_types::text::quote(&p.written)) }
+}
+
+impl Binder<'_> {
+    /// Those of the query, or those that the view around was given.
+    pub(super) fn parameters(&self) -> Parameters {
+        let texts = self.given.borrow().clone().unwrap_or_else(|| Rc::new(self.env.parameters.clone()));
+        Parameters { texts, zone: self.env.context.formats.zone }
+    }
+
+    pub(super) fn parameter(&self, p: &ast::Parameter) -> Result<Expr> {
+        let (value, ty) = self.parameters().value(p)?;
         Ok(Expr::literal(value, ty))
     }
+}
+
+/// A statement whose expressions the catalog keeps, with values in the place of its parameters; None for any other, or one without
+/// parameters. Those of a plain view stay: they are its own.
+///
+/// # Errors
+/// 456 for a parameter without a value, and as its type reads that.
+pub(crate) fn with_parameters(env: &QueryEnv, statement: &StatementKind, sql: &[u8]) -> Result<Option<ast::Statement>> {
+    let is_kept = match statement {
+        StatementKind::CreateView(view) => view.materialized,
+        StatementKind::CreateTable(_) | StatementKind::CreateFunction(_) | StatementKind::CreateDictionary(_) => true,
+        other => matches!(other, StatementKind::Alter(_)),
+    };
+    if !is_kept || !sql.contains(&b'{') {
+        return Ok(None);
+    }
+    // The text was within its limits, which values do not count towards.
+    let options = ParseOptions { max_query_size: 0, identifiers: Some(&env.parameters), ..ParseOptions::default() };
+    let parameters = Parameters { texts: Rc::new(env.parameters.clone()), zone: env.context.formats.zone };
+    let (mut text, mut from, mut held) = (Vec::new(), 0, env.memory.empty());
+    for (span, p) in parameters_in(sql, options)? {
+        let mut literal = String::new();
+        crate::sql::display::write_literal(&mut literal, &parameters.literal(&p)?);
+        held.grow(literal.len() as u64 * TREE_BYTES)?;
+        text.extend_from_slice(sql.get(from..span.start as usize).unwrap_or_default());
+        text.extend_from_slice(format!(" {} ", written(&p, literal)).as_bytes());
+        from = span.end as usize;
+    }
+    if text.is_empty() {
+        return Ok(None);
+    }
+    text.extend_from_slice(sql.get(from..).unwrap_or_default());
+    Ok(Some(parse_statement(&text, options)?))
+}
+
+/// Memory of tokens and tree for a byte of a literal's text, at most.
+const TREE_BYTES: u64 = 32;
+
+/// The literal by which ClickHouse names a parameter's value: what is no number, text or collection of these goes as the text of
+/// it, dates and times of whole seconds as their numbers.
+fn literal_of(value: &Value, ty: &Type) -> Result<Literal> {
+    let all = |items: &[Value], ty: &Type| items.iter().map(|v| literal_of(v, ty)).collect::<Result<Vec<_>>>();
+    Ok(match (value, ty.base()) {
+        (Value::Null, _) => Literal::Null,
+        (Value::Array(items), Type::Array(t)) => Literal::Array(all(items, t)?),
+        (Value::Tuple(items), Type::Tuple(types)) => Literal::Tuple(
+            items.iter().zip(types.iter()).map(|(v, (_, t))| literal_of(v, t)).collect::<Result<Vec<_>>>()?,
+        ),
+        (Value::Map(pairs), Type::Map(k, v)) => Literal::Array(
+            pairs
+                .iter()
+                .map(|(a, b)| Ok(Literal::Tuple(vec![literal_of(a, k)?, literal_of(b, v)?])))
+                .collect::<Result<Vec<_>>>()?,
+        ),
+        (v, Type::Decimal(..) | Type::Wide(_) | Type::DateTime64(..) | Type::Uuid | Type::Ipv4 | Type::Ipv6) => {
+            let ty = match ty.base() {
+                Type::DateTime64(p, _) => Type::Decimal(18, *p),
+                t => t.clone(),
+            };
+            let array = olly_types::value::array_of(std::slice::from_ref(v), &ty)?;
+            let text = olly_types::text::to_text(&array, &ty, &TextOptions::default())?;
+            match olly_types::value::value_at(&text, 0, &Type::String)? {
+                Value::Bytes(text) => Literal::String(text.to_vec()),
+                _ => Literal::Null,
+            }
+        }
+        (Value::Float(f), _) => Literal::Float(*f),
+        (Value::Bytes(text), _) => Literal::String(text.to_vec()),
+        (v, _) => match v.as_i128() {
+            Some(n) if n < 0 => Literal::Int(n as i64),
+            Some(n) => Literal::UInt(n as u64),
+            None => Literal::Null,
+        },
+    })
 }
 
 /// Where a field of TabSeparated ends before its text does: at a tab or a line's end without a backslash before it.
@@ -27,8 +137,8 @@ fn end_of_field(text: &[u8]) -> Option<usize> {
     })
 }
 
-pub(super) fn parse_parameter(text: &str, ty: &Type, name: &str) -> Result<Value> {
-    let options = olly_types::text::TextOptions { dates_alone: true, ..Default::default() };
+fn parse_parameter(text: &str, ty: &Type, name: &str, zone: Zone) -> Result<Value> {
+    let options = TextOptions { dates_alone: true, zone, ..Default::default() };
     let bad = |e: Error| {
         let text = format!("{}: value {text} cannot be parsed as {ty} for query parameter '{name}'", e.message);
         Error { message: text, ..e }
@@ -42,7 +152,7 @@ pub(super) fn parse_parameter(text: &str, ty: &Type, name: &str) -> Result<Value
         );
         Error::new(Code::BadQueryParameter, text)
     };
-    if ty.is_nullable() && (text == "\\N" || text == "NULL") {
+    if ty.is_nullable() && (text == "\\N" || text == "NULL" && !ty.base().is_string()) {
         return Ok(Value::Null);
     }
     let mut raw = Vec::new();

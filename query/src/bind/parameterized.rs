@@ -4,7 +4,7 @@ use super::{Binder, Source, view_query};
 use crate::plan::Plan;
 use crate::sql::ast;
 use olly_types::schema::Engine;
-use olly_types::text::{TextOptions, to_text, write_escaped};
+use olly_types::text::{TextOptions, Zone, to_text, write_escaped};
 use olly_types::value::{array_of, value_at};
 use olly_types::{Result, Type, Value};
 use std::collections::HashMap;
@@ -37,12 +37,6 @@ pub fn parameters_of(query: &str) -> Vec<(&str, &str)> {
 }
 
 impl Binder<'_> {
-    /// Values of `{name:Type}`: the query's, or those that the view around was given.
-    pub(super) fn parameters(&self) -> Rc<HashMap<String, String>> {
-        let given = self.given.borrow().clone();
-        given.unwrap_or_else(|| Rc::new(self.env.parameters.clone()))
-    }
-
     /// `view(a = 1, b = 'x')`, if there is such a view and it has parameters.
     pub(super) fn view_with_parameters(
         &self,
@@ -63,7 +57,8 @@ impl Binder<'_> {
                 && let [parameter] = parts.as_slice()
             {
                 let value = self.constant(value)?;
-                let text = text_of(value.as_literal().unwrap_or(&Value::Null), &value.ty)?;
+                let text =
+                    text_of(value.as_literal().unwrap_or(&Value::Null), &value.ty, self.env.context.formats.zone)?;
                 values.insert(parameter.value.clone(), text);
             }
         }
@@ -77,11 +72,12 @@ impl Binder<'_> {
 }
 
 /// A value as a parameter's text.
-fn text_of(value: &Value, ty: &Type) -> Result<String> {
+fn text_of(value: &Value, ty: &Type, zone: Zone) -> Result<String> {
     if matches!(value, Value::Null) {
         return Ok("\\N".to_string());
     }
-    let array = to_text(&array_of(std::slice::from_ref(value), ty)?, ty, &TextOptions::default())?;
+    let array =
+        to_text(&array_of(std::slice::from_ref(value), ty)?, ty, &TextOptions { zone, ..TextOptions::default() })?;
     let plain = value_at(&array, 0, &Type::String)?;
     let plain = plain.as_bytes().unwrap_or_default();
     let mut out = Vec::new();

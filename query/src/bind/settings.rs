@@ -119,7 +119,7 @@ impl Binder<'_> {
         let outside = self.settings();
         let with = |changes: &[ast::SettingChange]| {
             let mut settings = Settings::clone(&outside);
-            apply_settings(&mut settings, changes, &self.parameters()).map(|()| settings)
+            apply_settings(&mut settings, changes, &self.parameters().texts).map(|()| settings)
         };
         let changed = with(query.settings())?;
         // A UNION in parentheses at the end of another has its own.

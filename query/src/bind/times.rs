@@ -1,6 +1,6 @@
 //! Forms of the functions of dates and times that are calls of others.
 
-use super::call_named;
+use super::call::{call_named, coerce, over_dictionary, typed_call};
 use crate::expr::Expr;
 use crate::func::{EvalContext, unit_named};
 use olly_types::{Error, Result, Type, Value};
@@ -45,6 +45,23 @@ pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result
         (_, [time, n, zone]) if is_time(time) && is_zone(zone) && shifts() => {
             call(name, &[&call("toTimeZone", &[time, zone])?, n])?
         }
+        ("toString", [time, zone]) | ("formatDateTime" | "formatDateTimeInJodaSyntax", [time, _, zone])
+            if is_time(time) && zone.as_literal().is_none() && *zone.ty.without_low_cardinality() == Type::String =>
+        {
+            in_zones(name, args, context)?
+        }
         _ => return Ok(None),
     }))
+}
+
+/// A call whose last argument, a time zone, is no constant.
+fn in_zones(name: &str, args: &[Expr], context: &EvalContext) -> Result<Expr> {
+    let text = |s: &str| Expr::literal(Value::bytes(s), Type::String);
+    let plain = |e: &Expr| coerce(e.clone(), e.ty.without_low_cardinality(), context);
+    let mut all = std::iter::once(Ok(text(name))).chain(args.iter().map(plain)).collect::<Result<Vec<_>>>()?;
+    let zone = all.pop();
+    let ty = call_named(name, all.iter().skip(1).cloned().chain([text("UTC")]).collect(), context)?.ty;
+    all.extend(zone);
+    let texts = typed_call("__inZones", all, ty.clone(), context)?;
+    if over_dictionary(args) { coerce(texts, &Type::low_cardinality(ty), context) } else { Ok(texts) }
 }

@@ -357,7 +357,6 @@ fn order_by(t: &mut TableSchema, expr: &ast::Expr, added: &[String]) -> Result<(
     if texts(expr) == texts(&expression_of(&t.order_by_clause)?) {
         return Ok(());
     }
-    refuse(t.fold.is_some(), &format!("MODIFY ORDER BY of a table of engine {}", t.engine.name()))?;
     reads(expr, &t.columns)?;
     let primary =
         if t.primary_key_clause.is_empty() { t.order_by_clause.clone() } else { t.primary_key_clause.clone() };
@@ -380,6 +379,7 @@ fn order_by(t: &mut TableSchema, expr: &ast::Expr, added: &[String]) -> Result<(
         );
         return Err(Error::new(Code::BadArguments, text));
     }
+    super::fold::add_keys(t, &old, &keys::parts(expr))?;
     t.primary_key_clause = primary;
     t.order_by_clause = format_expr(expr);
     t.sort_key_text = key_text(expr);

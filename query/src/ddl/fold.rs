@@ -2,6 +2,7 @@
 
 use super::columns::refuse;
 use crate::sql::ast;
+use crate::sql::display::format_expr;
 use crate::sql::rewrite::columns_read;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, FoldDef, Folding, TableSchema};
 use olly_types::{Code, Error, Result, Type};
@@ -94,7 +95,8 @@ pub(super) fn complete(schema: &mut TableSchema, own: &[ast::Expr], columns: &mu
         let text = format!("With extended storage definition syntax storage {engine} requires {takes}");
         Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text))
     };
-    let mut fold = FoldDef { arrival, version: None, deleted: None, sign: None, measures: Vec::new() };
+    let mut fold =
+        FoldDef { arrival, version: None, deleted: None, sign: None, measures: Vec::new(), added_keys: Vec::new() };
     let args = Arguments { engine, columns };
     match (folding, own) {
         (Folding::Replacing, []) => {}
@@ -173,6 +175,21 @@ fn measured(schema: &TableSchema, columns: &[ColumnDef]) -> Result<()> {
         loose.join(", ")
     );
     Err(Error::new(Code::BadArguments, text))
+}
+
+/// Lets merges tell rows apart by the parts that MODIFY ORDER BY adds to a key of `old` parts, as texts.
+pub(super) fn add_keys(t: &mut TableSchema, old: &[String], new: &[&ast::Expr]) -> Result<()> {
+    let (engine, is_versioned) = (t.engine.name(), t.engine.folding() == Some(Folding::VersionedCollapsing));
+    let Some(fold) = &mut t.fold else { return Ok(()) };
+    let (kept, added): (Vec<&ast::Expr>, Vec<_>) = new.iter().partition(|part| old.contains(&format_expr(part)));
+    let all_stay = old.iter().all(|text| kept.iter().any(|part| format_expr(part) == *text));
+    let are_columns = added.iter().all(|part| matches!(part.kind, ast::ExprKind::Identifier(_)));
+    refuse(is_versioned, &format!("MODIFY ORDER BY of a {engine}"))?;
+    refuse(!all_stay || !are_columns, &format!("MODIFY ORDER BY of a {engine} other than by adding columns"))?;
+    for part in added {
+        fold.added_keys.push(name(part)?);
+    }
+    Ok(())
 }
 
 /// What a column is to merges that choose among rows by it.

@@ -99,7 +99,8 @@ fn compared(env: &Arc<QueryEnv>, table: &TableSchema, by: &[ast::Expr]) -> Resul
         _ => e,
     })?;
     let found: Vec<ColumnId> = shown().filter(|c| names.iter().any(|n| **n == *c.name)).map(|c| c.id).collect();
-    let keys = table.sort_key.iter().chain(&table.partition_key).filter_map(|id| table.column(*id));
+    let key = table.folding_key();
+    let keys = key.iter().chain(&table.partition_key).filter_map(|id| table.column(*id));
     if let Some(key) = keys.filter(|c| !c.hidden).find(|c| !found.contains(&c.id)) {
         let text = format!(
             "DEDUPLICATE BY expression must include all columns used in table's ORDER BY, PRIMARY KEY, or PARTITION BY but '{}' is missing",
@@ -115,7 +116,7 @@ fn beyond_folding(table: &TableSchema, by: Vec<ColumnId>) -> Result<Option<Vec<C
     let Some((folding, fold)) = table.engine.folding().zip(table.fold.as_deref()) else { return Ok(Some(by)) };
     let by_sign = by.iter().filter_map(|id| table.column(*id)).any(|c| fold.sign.as_ref() == Some(&c.name));
     match folding {
-        _ if folding.makes_rows() && table.sort_key.is_empty() => Ok(Some(by)),
+        _ if folding.makes_rows() && table.folding_key().is_empty() => Ok(Some(by)),
         Folding::Collapsing if !by_sign => {
             Err(Error::unsupported("DEDUPLICATE BY without the sign of a CollapsingMergeTree"))
         }

@@ -290,6 +290,7 @@ pub struct InsertSink {
     pub cancel: CancelToken,
     /// The query's memory.
     pub(crate) memory: Arc<Budget>,
+    pub(crate) env: Option<Arc<crate::exec::QueryEnv>>,
     pub(crate) sink: Box<dyn BlockSink>,
     pub(crate) finish: Option<Finish>,
 }
@@ -306,6 +307,7 @@ impl InsertSink {
             counters: Arc::default(),
             cancel: CancelToken::default(),
             memory: Budget::root(u64::MAX),
+            env: None,
             sink,
             finish: None,
         }
@@ -317,6 +319,10 @@ impl InsertSink {
     /// Nothing yet of the query's memory, for a block while it is read; what was written is held by the sink.
     pub fn hold(&self) -> Reservation {
         self.memory.empty()
+    }
+    /// The reader of its rows in the format Values, which evaluates their expressions as the statement's; None without an engine.
+    pub fn values(&self) -> Result<Option<crate::insert::ValuesInput>> {
+        self.env.as_ref().map(|env| crate::insert::ValuesInput::new(env, &self.columns)).transpose()
     }
     /// Takes rows; columns by name, in any order; omitted ones get their defaults.
     pub async fn write(&mut self, given: Given) -> Result<()> {

@@ -395,6 +395,7 @@ fn execute(
             counters,
             cancel,
             memory: Arc::clone(&finish.memory),
+            env: Some(env),
             sink: pending.sink,
             finish: Some(finish),
         })),
@@ -479,7 +480,9 @@ fn statement_outcome(env: &Arc<QueryEnv>, statement: &ast::Statement, sql: &[u8]
     if statement.outfile.is_some() {
         return Err(Error::unsupported("INTO OUTFILE on the server"));
     }
-    match &statement.kind {
+    let mut given = crate::bind::with_parameters(env, &statement.kind, sql)?;
+    given.iter_mut().for_each(take_those_of_queries);
+    match &given.as_ref().unwrap_or(statement).kind {
         StatementKind::Query(q) => {
             let (header, source) = Patient::new(env, sql, select(env, q))?;
             Ok(Outcome::Stream(header, Box::new(source)))

@@ -19,6 +19,7 @@ impl Settings {
         };
         Ok(TextOptions {
             dates_alone: false,
+            times_in_range: self.get("date_time_overflow_behavior") == Some("throw"),
             zone,
             now_seconds,
             date_time_output: match self.get("date_time_output_format") {

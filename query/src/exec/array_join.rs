@@ -93,7 +93,8 @@ impl UserDefinedLogicalNodeCore for ArrayJoin {
     fn fmt_for_explain(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "ArrayJoin of {}", self.arrays.len())
     }
-    /// Arrays of which nobody reads an item count for nothing, as in ClickHouse; the first one, where nobody reads any.
+    /// Arrays of which nobody reads an item count for nothing, as in ClickHouse; but for the first, where nobody reads any,
+    /// and for those that may be longer than the others.
     fn with_exprs_and_inputs(&self, _: Vec<DfExpr>, inputs: Vec<LogicalPlan>) -> DfResult<Self> {
         let input = only(inputs, "ARRAY JOIN")?;
         let left = self.arrays.iter().filter(|(name, _)| input.schema().has_column_with_unqualified_name(name));
@@ -103,10 +104,13 @@ impl UserDefinedLogicalNodeCore for ArrayJoin {
     fn necessary_children_exprs(&self, output: &[usize]) -> Option<Vec<Vec<usize>>> {
         let place = |(name, _): &(String, Type)| self.schema.index_of_column_by_name(None, name);
         let mut needed = output.to_vec();
-        if !self.arrays.iter().filter_map(place).any(|i| needed.contains(&i)) {
+        if self.lengths.unaligned {
+            needed.extend(self.arrays.iter().filter_map(place));
+        } else if !self.arrays.iter().filter_map(place).any(|i| needed.contains(&i)) {
             needed.extend(self.arrays.first().and_then(place));
-            needed.sort_unstable();
         }
+        needed.sort_unstable();
+        needed.dedup();
         Some(vec![needed])
     }
 }

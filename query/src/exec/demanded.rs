@@ -39,6 +39,9 @@ const IN_ORDER: &[&str] = &[
     "sqrt",
     "toNullable",
     "toUnixTimestamp",
+    "toUnixTimestamp64Micro",
+    "toUnixTimestamp64Milli",
+    "toUnixTimestamp64Nano",
     "trunc",
 ];
 
@@ -153,7 +156,11 @@ fn uses(e: &Expr, negated: bool, columns: Columns<'_>, key: &[Part]) -> bool {
         ExprKind::InSet { args, .. } => args.iter().any(|a| is(a, true)),
         ExprKind::Call { function, args } => match (function.name, args.as_slice()) {
             ("and" | "or", args) => {
-                let mut each = args.iter().map(|a| uses(a, negated, columns, key));
+                // What decides nothing: `… OR 'All' = 'b'`.
+                let is_idle = |a: &&Expr| {
+                    a.as_literal().and_then(|v| v.as_i128()).is_some_and(|n| (n != 0) == (function.name == "and"))
+                };
+                let mut each = args.iter().filter(|a| !is_idle(a)).map(|a| uses(a, negated, columns, key));
                 if (function.name == "and") == negated { each.all(|u| u) } else { each.any(|u| u) }
             }
             ("not", [a]) => uses(a, !negated, columns, key),

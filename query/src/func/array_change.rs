@@ -163,7 +163,7 @@ pub(super) fn concat(call: &Call<'_>) -> Result<ArrayRef> {
     for i in 0..call.args.len() {
         let list = list_of(call, i)?;
         let inner = item(&call.types[i], "arrayConcat")?;
-        columns.push(coerce(list.values(), &inner, t)?);
+        columns.push(super::coerce::coerce_in(list.values(), &inner, t, call.context)?);
         sources.push(list);
     }
     let mut pairs = Vec::new();

@@ -42,7 +42,8 @@ pub fn text_options(context: &EvalContext) -> Result<TextOptions> {
         fractions_by_thousands: context.formats.shown.fractions_by_thousands,
         ..Default::default()
     };
-    Ok(TextOptions { zone, date_time_input, now_seconds, shown, ..TextOptions::default() })
+    let times_in_range = context.modes.behind_times == super::BehindTimes::Fails;
+    Ok(TextOptions { zone, date_time_input, now_seconds, shown, times_in_range, ..TextOptions::default() })
 }
 
 /// Options of values as strings: the query's settings of formats hold inside of arrays, tuples and maps only, as in ClickHouse.
@@ -111,7 +112,7 @@ fn or_null(from: &Type, to: &Type, on_error: OnError) -> OnError {
     let scalar = (to.is_number() && *to != Type::Bool)
         || to.is_decimal()
         || to.is_wide()
-        || matches!((from, to), (Type::String, Type::DateTime64(..)))
+        || matches!((from, to), (Type::String, Type::DateTime64(..) | Type::FixedString(_)))
         || matches!(
             to,
             Type::Date | Type::Date32 | Type::DateTime(_) | Type::Time(_) | Type::Uuid | Type::Ipv4 | Type::Ipv6
@@ -171,7 +172,7 @@ fn plain(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, on_err
             Err(Error::new(Code::CannotConvertType, format!("Conversion from {from} to {to} is not supported")))
         }
         (Type::Bool | Type::Enum8(_) | Type::Enum16(_), Type::FixedString(n)) => {
-            fixed(&to_text(array, from, &text_options(context)?)?, *n, on_error)
+            fixed(&to_text(array, from, &string_options(from, context)?)?, *n, on_error)
         }
         (Type::Uuid | Type::Ipv6, Type::Bool) => {
             let values = array.as_fixed_size_binary();
@@ -190,6 +191,14 @@ fn plain(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, on_err
         (Type::FixedString(_), Type::FixedString(n)) => fixed(&coerce(array, from, &Type::String)?, *n, on_error),
         // The bytes of an address, as sipHash128 and IPv6StringToNum give them.
         (Type::FixedString(16), Type::Ipv6) => Ok(Arc::clone(array)),
+        (Type::FixedString(16), Type::Uuid) => {
+            let as_uuid = super::registry::find("reinterpretAsUUID").ok_or_else(|| impossible(from, to))?;
+            let (args, types) = ([super::Column::Array(Arc::clone(array))], [from.clone()]);
+            match crate::expr::eval_call(as_uuid, &args, &types, to, array.len(), context)? {
+                super::Column::Array(uuids) => Ok(uuids),
+                _ => Err(impossible(from, to)),
+            }
+        }
         (Type::String | Type::FixedString(_), _) => parse(array, from, to, context, on_error),
         (Type::Time(_), _) | (_, Type::Time(_)) => super::day_time::convert(array, from, to, context, on_error),
         (Type::Array(a), Type::Array(b)) => {
@@ -226,6 +235,7 @@ fn plain(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, on_err
                 let values = convert(pairs.column(1), &e[1].1, v, context, on_error)?;
                 map_of(to, list.offsets().clone(), keys, values)
             }
+            Type::Nothing => array_of(&vec![Value::default_of(to); array.len()], to),
             _ => Err(impossible(from, to)),
         },
         (Type::Tuple(e), Type::Map(k, v)) if e.len() == 2 => {
@@ -300,8 +310,12 @@ fn plain(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, on_err
         }
         _ if from.is_wide() || to.is_wide() => super::wide_cast::convert(array, from, to, on_error),
         _ if to.is_enum() && (from.is_decimal() || *from == Type::Ipv4) => Err(impossible(from, to)),
-        _ if to.is_enum() && from.is_integer() => {
-            let values = wides(array)?;
+        _ if to.is_enum() && (from.is_integer() || from.is_float()) => {
+            let whole = |v: f64| if v.is_finite() { Ok(v as i128) } else { Err(not_finite()) };
+            let values = match from.is_float() {
+                true => natives::<f64>(array)?.into_iter().map(whole).collect::<Result<_>>()?,
+                false => wides(array)?,
+            };
             let known = |v: i128| match to {
                 Type::Enum8(m) => m.iter().any(|(_, n)| i128::from(*n) == v),
                 Type::Enum16(m) => m.iter().any(|(_, n)| i128::from(*n) == v),
@@ -355,10 +369,8 @@ fn fixed(array: &ArrayRef, n: u32, on_error: OnError) -> Result<ArrayRef> {
         bytes[..text.len()].copy_from_slice(text);
         values.push(Value::Bytes(bytes.into()));
     }
-    array_of(
-        &values,
-        &if on_error == OnError::Null { Type::nullable(Type::FixedString(n)) } else { Type::FixedString(n) },
-    )
+    let ty = Type::FixedString(n);
+    array_of(&values, &if matches!(on_error, OnError::Null | OnError::TextOrNull) { Type::nullable(ty) } else { ty })
 }
 
 pub(super) fn scale_of(ty: &Type) -> u8 {
@@ -454,30 +466,35 @@ fn to_decimal(array: &ArrayRef, from: &Type, to: &Type, on_error: OnError) -> Re
     }
 }
 
-/// A tuple's type and its elements.
-type Elements<'t> = (&'t Type, &'t [(Option<Arc<str>>, Type)]);
+/// The name and the type of an element of a tuple.
+type Element = (Option<Arc<str>>, Type);
 
-/// Elements go by their names where the types have one in common, and what is missing has its default; else by their places.
+/// For each element that is wanted, which one gives its value: by names where the types have one in common, else by places. None
+/// where they cannot be paired.
+pub(super) fn places(own: &[Element], wanted: &[Element]) -> Option<Vec<Option<usize>>> {
+    let named = |(name, _): &Element| own.iter().position(|(other, _)| name.is_some() && other == name);
+    if wanted.iter().any(|e| named(e).is_some()) {
+        return Some(wanted.iter().map(named).collect());
+    }
+    (own.len() == wanted.len()).then(|| (0..own.len()).map(Some).collect())
+}
+
+/// What is missing has its default.
 fn tuple(
     array: &ArrayRef,
-    (from, own): Elements<'_>,
-    (to, wanted): Elements<'_>,
+    (from, own): (&Type, &[Element]),
+    (to, wanted): (&Type, &[Element]),
     context: &EvalContext,
     on_error: OnError,
 ) -> Result<ArrayRef> {
-    let named = |name: &Option<Arc<str>>| own.iter().position(|(other, _)| name.is_some() && other == name);
-    let by_names = wanted.iter().any(|(name, _)| named(name).is_some());
-    if !by_names && own.len() != wanted.len() {
-        return Err(impossible(from, to));
-    }
-    let element = |(place, (name, ty)): (usize, &(Option<Arc<str>>, Type))| {
-        let place = if by_names { named(name) } else { Some(place) };
-        match place.and_then(|i| array.as_struct().columns().get(i).zip(own.get(i))) {
-            Some((values, (_, own))) => convert(values, own, ty, context, on_error),
-            None => crate::expr::repeat(&array_of(&[Value::default_of(ty)], ty)?, array.len()),
-        }
+    let places = places(own, wanted).ok_or_else(|| impossible(from, to))?;
+    let element = |(place, (_, ty)): (Option<usize>, &Element)| match place
+        .and_then(|i| array.as_struct().columns().get(i).zip(own.get(i)))
+    {
+        Some((values, (_, own))) => convert(values, own, ty, context, on_error),
+        None => crate::expr::repeat(&array_of(&[Value::default_of(ty)], ty)?, array.len()),
     };
-    let columns = wanted.iter().enumerate().map(element).collect::<Result<_>>()?;
+    let columns = places.into_iter().zip(wanted).map(element).collect::<Result<_>>()?;
     let DataType::Struct(fields) = to.carrier() else { return Err(impossible(from, to)) };
     Ok(Arc::new(StructArray::try_new_with_length(fields, columns, None, array.len()).map_err(internal)?))
 }

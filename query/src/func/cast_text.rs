@@ -22,6 +22,11 @@ pub(super) fn parse(
     if usual {
         options.date_time_input = context.modes.times_in_casts;
     }
+    // What is inside of others is read as formats do it.
+    if matches!(to, Type::Array(_) | Type::Tuple(_) | Type::Map(..)) {
+        let formats = &context.formats;
+        (options.date_time_input, options.null_as_default) = (formats.date_time_input, formats.null_as_default);
+    }
     let array = match from {
         Type::FixedString(_) => super::coerce::trimmed(array),
         _ => Arc::clone(array),

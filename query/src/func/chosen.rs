@@ -1,7 +1,7 @@
 //! Values chosen of several: one within bounds, and the first that is no default.
 
 use super::blend::blend;
-use super::coerce::coerce;
+use super::coerce::coerce_in;
 use super::num::illegal;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::expr::internal;
@@ -79,5 +79,5 @@ fn is_same(a: &Value, b: &Value) -> bool {
 
 /// An argument in the type of the result.
 fn value(call: &Call<'_>, i: usize) -> Result<ArrayRef> {
-    coerce(&call.array(i)?, &call.types[i], call.result)
+    coerce_in(&call.array(i)?, &call.types[i], call.result, call.context)
 }

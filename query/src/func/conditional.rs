@@ -333,11 +333,15 @@ fn coalesce(call: &Call<'_>) -> Result<ArrayRef> {
     let Some((last, before)) = used.split_last() else {
         return olly_types::value::array_of(&vec![olly_types::Value::Null; call.rows], call.result);
     };
-    one_scale(used.iter().map(|i| &call.types[*i]))?;
+    // Of two it is `if` to ClickHouse, of more `multiIf`.
+    let casts = used.len() > 2;
+    if !casts {
+        one_scale(used.iter().map(|i| &call.types[*i]))?;
+    }
     // Each but the last is only used where it is not NULL.
     let part = |i: usize| {
         let array = call.array(i)?;
-        let value = match call.result.base().is_temporal() {
+        let value = match casts || call.result.base().is_temporal() {
             true => coerce_in(&array, &call.types[i], call.result, call.context),
             false => coerce_bytes(&array, &call.types[i], call.result),
         };

@@ -4,7 +4,7 @@ use super::cast::{OnError, convert};
 use super::conversion::{possible, texts};
 use super::wide::is_number;
 use super::{Arg, Call, Column, FUNCTION, Family, Function, LowCardinality, Nulls};
-use arrow::array::{Array, ArrayRef};
+use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -90,6 +90,9 @@ pub(super) fn accurate_values(
     if let Type::LowCardinality(plain) = from {
         return accurate_values(&super::coerce::coerce(array, from, plain)?, plain, to, context);
     }
+    if let (Type::Tuple(_), Type::Tuple(_)) = (from.base(), to.base()) {
+        return accurate_tuples(array, from, to.base(), context);
+    }
     let nullable = Type::nullable(to.clone());
     // ClickHouse takes none of these for a Decimal here.
     let other =
@@ -135,6 +138,48 @@ pub(super) fn accurate_values(
     arrow::compute::nullif(&there, &differs).map_err(crate::expr::internal)
 }
 
+/// NULL where an element does not fit. Texts among them are read as CAST does it.
+fn accurate_tuples(array: &ArrayRef, from: &Type, to: &Type, context: &super::EvalContext) -> Result<ArrayRef> {
+    let unfit = unfit(array, from.base(), to, context)?;
+    let kept = arrow::compute::nullif(array, &unfit).map_err(crate::expr::internal)?;
+    convert(&kept, &Type::nullable(from.base().clone()), &Type::nullable(to.clone()), context, OnError::Fail)
+}
+
+/// Of each value, whether a number in it, or a NULL, has no place in the type.
+fn unfit(array: &ArrayRef, from: &Type, to: &Type, context: &super::EvalContext) -> Result<BooleanArray> {
+    let any_in = |offsets: &[i32], items: BooleanArray| -> BooleanArray {
+        offsets.windows(2).map(|o| Some((o[0]..o[1]).any(|i| items.value(i as usize)))).collect()
+    };
+    let either = |a: &BooleanArray, b: &BooleanArray| arrow::compute::or(a, b).map_err(crate::expr::internal);
+    let was_null = arrow::compute::is_null(array).map_err(crate::expr::internal)?;
+    let mut found = if to.is_nullable() { vec![false; array.len()].into() } else { was_null.clone() };
+    match (from.base(), to.base()) {
+        (Type::Tuple(own), Type::Tuple(wanted)) => {
+            let places = super::cast::places(own, wanted).ok_or_else(|| super::cast::impossible(from, to))?;
+            for (place, (_, ty)) in places.into_iter().zip(wanted.iter()) {
+                let Some(i) = place else { continue };
+                found = either(&found, &unfit(array.as_struct().column(i), &own[i].1, ty, context)?)?;
+            }
+        }
+        (Type::Array(a), Type::Array(b)) => {
+            let list = array.as_list::<i32>();
+            found = any_in(list.offsets(), unfit(list.values(), a, b, context)?);
+        }
+        (Type::Map(k, v), Type::Map(key, value)) => {
+            let map = array.as_map();
+            let entries = either(&unfit(map.keys(), k, key, context)?, &unfit(map.values(), v, value, context)?)?;
+            found = any_in(map.offsets(), entries);
+        }
+        (a, b) if is_number(a) && is_number(b) => {
+            let fitting = accurate_values(array, from, b, context)?;
+            let lost = (0..array.len()).map(|i| Some(fitting.is_null(i) && !was_null.value(i))).collect();
+            found = either(&found, &lost)?;
+        }
+        _ => {}
+    }
+    Ok(found)
+}
+
 fn accurate_or_null(call: &Call<'_>) -> Result<ArrayRef> {
     match call.result {
         Type::Nullable(t) => accurate_values(&call.array(0)?, &call.types[0], t, call.context),
@@ -145,6 +190,14 @@ fn accurate_or_null(call: &Call<'_>) -> Result<ArrayRef> {
 fn accurate(call: &Call<'_>) -> Result<ArrayRef> {
     let from = call.types[0].without_low_cardinality();
     let array = super::coerce::coerce(&call.array(0)?, &call.types[0], from)?;
+    let lost = || {
+        let text = format!("Value in column cannot be safely converted into type {}", call.result);
+        Err(Error::new(Code::CannotConvertType, text))
+    };
+    let is_compound = matches!(from, Type::Array(_) | Type::Tuple(_) | Type::Map(..));
+    if is_compound && unfit(&array, from, call.result, call.context)?.true_count() > 0 {
+        return lost();
+    }
     let checked =
         is_number(call.result.base()) || super::cast_time::accurate(&array, from.base(), call.result.base())?.is_some();
     if !is_number(from.base()) || !checked {
@@ -152,8 +205,7 @@ fn accurate(call: &Call<'_>) -> Result<ArrayRef> {
     }
     let values = accurate_values(&array, from, call.result.base(), call.context)?;
     if values.null_count() > array.logical_null_count() {
-        let text = format!("Value in column cannot be safely converted into type {}", call.result);
-        return Err(Error::new(Code::CannotConvertType, text));
+        return lost();
     }
     super::coerce::coerce(&values, &Type::nullable(call.result.base().clone()), call.result)
 }

@@ -265,6 +265,17 @@ fn unix(call: &Call<'_>) -> Result<ArrayRef> {
     }
     let seconds = Type::DateTime(zone);
     let seconds = if call.types[0].is_nullable() { Type::nullable(seconds) } else { seconds };
+    if matches!(call.types[0].base(), Type::Date | Type::Date32) {
+        // Days wrap here, whatever the settings say.
+        let modes = super::Modes { behind_times: super::BehindTimes::Wraps, ..call.context.modes };
+        return convert(
+            &array,
+            &call.types[0],
+            &seconds,
+            &super::EvalContext { modes, ..call.context.clone() },
+            OnError::Fail,
+        );
+    }
     convert(&array, &call.types[0], &seconds, call.context, OnError::Fail)
 }
 
@@ -286,10 +297,13 @@ pub(super) fn best_effort(call: &Call<'_>, on_error: OnError, us: bool) -> Resul
         now_seconds: call.context.now.0.div_euclid(1_000_000_000),
         fractional: digits.is_some(),
     };
-    let mut out = ColumnBuilder::new(&if on_error == OnError::Null { Type::nullable(target.clone()) } else { target });
+    let texts = super::cast::text_options(call.context)?;
+    let within =
+        |ticks| if digits.is_some() { Ok(ticks) } else { olly_types::text::time_within(ticks, &target, &texts) };
+    let mut out =
+        ColumnBuilder::new(&if on_error == OnError::Null { Type::nullable(target.clone()) } else { target.clone() });
     for text in array.as_binary_view().iter() {
-        match parse_best_effort(text.unwrap_or_default(), digits.unwrap_or(0), options) {
-            Ok(ticks) if digits.is_none() => out.append_int(ticks.clamp(0, i128::from(u32::MAX)))?,
+        match parse_best_effort(text.unwrap_or_default(), digits.unwrap_or(0), options).and_then(within) {
             Ok(ticks) => out.append_int(ticks)?,
             Err(e) if on_error == OnError::Fail => return Err(e),
             Err(_) if on_error == OnError::Null => out.append_null(),

@@ -42,6 +42,14 @@ pub const FUNCTIONS: &[Function] = &[
         ..INTERNAL
     },
     Function {
+        name: "__inZones",
+        arity: (3, usize::MAX),
+        syntax: "__inZones(function, x, …, zone)",
+        description: "What a function makes of each row in that row's time zone.",
+        eval: super::zones::each,
+        ..INTERNAL
+    },
+    Function {
         name: "__sortAscending",
         syntax: "__sortAscending(x)",
         description: "Integers in the order of floats, NaN last.",

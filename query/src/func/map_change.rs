@@ -1,7 +1,7 @@
 //! Maps made of maps: joined, filtered, changed, added up.
 
 use super::array::in_order;
-use super::coerce::coerce;
+use super::coerce::{coerce, coerce_bytes, coerce_in};
 use super::map::{build, sides};
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
@@ -119,6 +119,9 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| {
             sides(&a[1].ty, "mapApply")?;
             match &a[0].ty {
+                Type::Tuple(e) if e.len() == 2 && e[0].1.is_nullable() => {
+                    Err(Error::new(Code::BadArguments, format!("Map cannot have a key of type {}", e[0].1)))
+                }
                 Type::Tuple(e) if e.len() == 2 => Ok(Type::map(plain(&e[0].1), plain(&e[1].1))),
                 other => Err(illegal(other, "mapApply")),
             }
@@ -262,8 +265,8 @@ fn concat(call: &Call<'_>) -> Result<ArrayRef> {
         let array = call.array(i)?;
         let map = array.as_map().clone();
         let (own_k, own_v) = sides(ty, "mapConcat")?;
-        keys.push(coerce(map.keys(), &own_k, &k)?);
-        values.push(coerce(map.values(), &own_v, &v)?);
+        keys.push(coerce_in(map.keys(), &own_k, &k, call.context)?);
+        values.push(coerce_in(map.values(), &own_v, &v, call.context)?);
         maps.push(map);
     }
     let mut picks = Vec::new();
@@ -375,7 +378,7 @@ fn sum_type(args: &[Arg], name: &str) -> Result<Type> {
             None => return Err(illegal(t, name)),
         },
     };
-    let key = common_type(&k)?;
+    let key = plain(&common_type(&k)?);
     Ok(if tuples > 0 { Type::tuple([Type::array(key), Type::array(wide)]) } else { Type::map(key, wide) })
 }
 
@@ -426,7 +429,8 @@ fn likes(call: &Call<'_>, keys: bool) -> Result<(MapArray, Vec<Vec<bool>>)> {
     let array = call.array(0)?;
     let map = array.as_map().clone();
     let patterns = super::text::Texts::of(call, 1)?;
-    let texts = if keys { coerce(map.keys(), &k, &Type::String)? } else { coerce(map.values(), &v, &Type::String)? };
+    let (texts, ty) = if keys { (map.keys(), &k) } else { (map.values(), &v) };
+    let texts = coerce_bytes(texts, ty, &Type::String)?;
     let texts = texts.as_binary_view();
     let mut last = None;
     let mut hits = Vec::with_capacity(map.len());

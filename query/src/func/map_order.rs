@@ -101,7 +101,13 @@ fn sorted(call: &Call<'_>, reverse: bool, limited: bool) -> Result<ArrayRef> {
     let lengths: Vec<usize> = map.offsets().lengths().collect();
     let (by, ty) = match &call.args[0] {
         Column::Lambda(lambda) => (lambda.eval(&lengths, &[keys.clone(), values.clone()])?, lambda.result.clone()),
-        _ => (keys.clone(), sides(call.result, "mapSort")?.0),
+        _ => {
+            let (key, value) = sides(call.result, "mapSort")?;
+            (
+                Arc::new(map.entries().slice(map.value_offsets()[0] as usize, keys.len())) as ArrayRef,
+                Type::tuple([key, value]),
+            )
+        }
     };
     meter::room(by.len().saturating_mul(64).saturating_add(olly_types::batch::value_bytes(&by) as usize))?;
     // The entries by their numbers.

@@ -179,6 +179,7 @@ mod url_suffixes;
 mod walk;
 pub(crate) mod wide;
 mod wide_cast;
+mod zones;
 
 pub(crate) use cast_time::seconds_range;
 pub(crate) use column_kind::pretty_type;

@@ -48,7 +48,7 @@ pub const FUNCTIONS: &[Function] = &[
 fn concat_type(args: &[Arg]) -> Result<Type> {
     if args.len() > 1 && args.iter().all(|a| matches!(a.ty, Type::Array(_))) {
         let types: Vec<Type> = args.iter().map(|a| a.ty.clone()).collect();
-        return crate::typing::common_type(&types);
+        return crate::typing::common_type(&types).map(|ty| ty.without_inner_dictionaries());
     }
     let types: Vec<Type> = args.iter().map(|a| a.ty.clone()).collect();
     match joining(&types) {
@@ -69,13 +69,18 @@ fn joining(types: &[Type]) -> Option<&'static str> {
 
 /// Each argument as text.
 pub(super) fn as_texts(call: &Call<'_>, from: usize) -> Result<Vec<ArrayRef>> {
-    let options = super::cast::text_options(call.context)?;
+    let options =
+        olly_types::text::TextOptions { shown: Default::default(), ..super::cast::text_options(call.context)? };
     (from..call.args.len())
         .map(|i| match &call.types[i] {
             Type::String => call.array(i),
             // All its bytes, the zero bytes at the end too.
             Type::FixedString(_) if call.args.len() > 1 => {
                 super::coerce::coerce_bytes(&call.array(i)?, &call.types[i], &Type::String)
+            }
+            // Alone it is what toString gives.
+            ty if call.args.len() == 1 => {
+                olly_types::text::to_text(&call.array(i)?, ty, &super::cast::string_options(ty, call.context)?)
             }
             ty => olly_types::text::to_text(&call.array(i)?, ty, &options),
         })

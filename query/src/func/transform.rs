@@ -115,7 +115,7 @@ fn eval(call: &Call<'_>) -> Result<ArrayRef> {
     }
     let (otherwise, from_type) =
         if call.args.len() > 3 { (call.array(3)?, &call.types[3]) } else { (call.array(0)?, &call.types[0]) };
-    let otherwise = coerce(&otherwise, from_type, &value)?;
+    let otherwise = super::coerce::coerce_in(&otherwise, from_type, &value, call.context)?;
     let rows = match &x_plain {
         Some(x) => Some(converter.convert_columns(std::slice::from_ref(x)).map_err(internal)?),
         None => None,

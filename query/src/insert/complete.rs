@@ -5,7 +5,7 @@ use crate::bind::{Binder, cast};
 use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
 use crate::expr::{Expr, eval, repeat};
-use crate::func::{Column, EvalContext};
+use crate::func::{BehindTimes, Column, EvalContext, Modes};
 use crate::sql::{ParseOptions, parse_expression};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use arrow::datatypes::UInt8Type;
@@ -290,7 +290,10 @@ impl Completer {
             return Err(Error::new(Code::TypeMismatch, text));
         }
         let rows = array.len();
-        let result = eval(&call, &[Column::Array(array)], rows, &env.context)
+        // Unlike CAST, and whatever the settings say, this takes a time that is out of range for the end of it.
+        let modes = Modes { behind_times: BehindTimes::Ends, ..env.context.modes };
+        let context = EvalContext { modes, ..EvalContext::clone(&env.context) };
+        let result = eval(&call, &[Column::Array(array)], rows, &context)
             .map_err(|e| Error { message: format!("{} (column {name})", e.message), ..e })?;
         match result {
             Column::Array(a) => Ok(a),

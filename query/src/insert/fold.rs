@@ -20,7 +20,7 @@ pub(super) fn wanted(env: &QueryEnv, schema: &TableSchema, columns: &[(ColumnId,
         return Ok(false);
     }
     let mut keys: Vec<ArrayRef> = Vec::with_capacity(schema.sort_key.len());
-    for id in &schema.sort_key {
+    for id in &schema.folding_key() {
         let (Some((_, array)), Some(def)) = (columns.iter().find(|(c, _)| c == id), schema.column(*id)) else {
             continue;
         };

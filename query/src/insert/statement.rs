@@ -1,10 +1,10 @@
 //! INSERT: which columns, and where the rows come from.
 
-use super::values::values;
+use super::ValuesInput;
 use super::write::{Destination, GATHER_BYTES, TableSink, Writer};
 use crate::bind::table::find_table;
 use crate::engine::execute::{Outcome, stream, with_binder};
-use crate::engine::{Block, BlockSink, BlockSource, Given};
+use crate::engine::{Block, BlockSink, BlockSource};
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, InsertColumns, InsertSource, InsertTarget};
 use olly_types::schema::{ColumnDef, Engine, TableSchema};
@@ -199,7 +199,7 @@ pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: boo
             if cut || text.iter().all(|b| b.is_ascii_whitespace() || *b == b';') {
                 return pending(Some(("Values", *data)), writer);
             }
-            with_values(env, &mut writer, &columns, text)
+            with_values(env, TableSink::new(writer, columns.clone())?, &columns, text)
         }
         InsertSource::Format { name, data } => pending(Some((&name.value, *data)), writer),
         InsertSource::Infile { .. } => Err(Error::unsupported("FROM INFILE on the server")),
@@ -207,10 +207,13 @@ pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: boo
     }
 }
 
-fn with_values(env: &Arc<QueryEnv>, writer: &mut Writer, columns: &[(String, Type)], text: &[u8]) -> Result<Outcome> {
-    let handle = env.shared.runtime.clone();
-    values(env, columns, text, &mut |given: Given| handle.block_on(writer.write(given)))?;
-    writer.end()?;
+fn with_values(env: &Arc<QueryEnv>, mut sink: TableSink, columns: &[(String, Type)], text: &[u8]) -> Result<Outcome> {
+    let mut input = ValuesInput::new(env, columns)?;
+    input.push(text);
+    while let Some(given) = input.block(true)? {
+        env.shared.runtime.block_on(sink.write(given))?;
+    }
+    env.shared.runtime.block_on(sink.finish())?;
     Ok(Outcome::Done)
 }
 

@@ -1,97 +1,182 @@
-//! Rows of INSERT … VALUES in the query text: literals straight into the columns' builders, anything else through the binder.
+//! Rows in the format Values, wherever they stand: literals straight into the columns' builders, anything else through the binder.
+//!
+//! Invariant: what a row becomes does not depend on how long its data is, nor on the pieces in which that comes.
 
-use crate::bind::{Binder, cast, integer_range, literal};
+use crate::bind::{cast, integer_range, literal};
+use crate::engine::execute::with_binder;
 use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
 use crate::expr::Expr;
+use crate::func::EvalContext;
 use crate::sql::ast::Literal;
 use crate::sql::insert_values::{Field, ValuesLimits, ValuesReader};
 use arrow::array::BooleanArray;
+use olly_types::budget::Reservation;
 use olly_types::text::{ColumnBuilder, Cursor, TextOptions, parse_text, read_quoted, to_text};
 use olly_types::ty::Wide;
 use olly_types::value::{array_of, value_at};
 use olly_types::{Code, Error, Result, Type, Value};
-use std::collections::HashMap;
 use std::sync::Arc;
 
-/// Rows per block handed on.
+/// Rows, and bytes of memory, at which a block is handed on.
 const BLOCK_ROWS: usize = 65_536;
+const BLOCK_BYTES: usize = 16 << 20;
+/// Memory is asked for in steps of this.
+const STEP: u64 = 64 << 10;
 
+/// A column that is being read.
 struct Target {
+    name: String,
     ty: Type,
     builder: ColumnBuilder,
-    /// Rows that take the column's default.
+    /// Of each row, whether it takes the column's default.
     defaults: Vec<bool>,
-    any: bool,
 }
 
 impl Target {
-    fn new(ty: &Type) -> Target {
-        Target { ty: ty.clone(), builder: ColumnBuilder::new(ty), defaults: Vec::new(), any: false }
-    }
-    fn default(&mut self) {
-        self.builder.append_default();
-        self.any = true;
+    /// Reads a field as the column's type does, with all its digits, where that takes all of it; so many bytes.
+    fn read(&mut self, rest: &[u8], options: &TextOptions) -> Option<usize> {
+        let is_number = matches!(rest.first()?, b'0'..=b'9' | b'-');
+        // A whole number for a DateTime64 is converted, and NULL may mean a default.
+        let is_converted = is_number && matches!(self.ty.base(), Type::DateTime64(..));
+        if is_converted || !is_number && !b"'[({".contains(rest.first()?) {
+            return None;
+        }
+        let (mut c, rows) = (Cursor::whole(rest), self.builder.len());
+        read_quoted(&mut c, &self.ty, options, &mut self.builder).ok()?;
+        c.skip_space();
+        if !matches!(c.peek(), Some(b',' | b')')) {
+            self.builder.truncate(rows);
+            return None;
+        }
+        Some(c.position())
     }
 }
 
-pub fn values(
-    env: &Arc<QueryEnv>,
-    columns: &[(String, Type)],
-    text: &[u8],
-    write: &mut dyn FnMut(Given) -> Result<()>,
-) -> Result<()> {
-    let options = TextOptions::clone(&env.context.formats);
-    let limits = ValuesLimits { max_row_size: olly_types::limits::ROW_BYTES as usize, ..ValuesLimits::default() };
-    let mut reader = ValuesReader::new(limits);
-    reader.push(text);
-    let mut targets: Vec<Target> = columns.iter().map(|(_, t)| Target::new(t)).collect();
-    let by_table = env.settings.bool_or("input_format_defaults_for_omitted_fields", true)?;
-    let mut rows = 0;
-    let mut number = 0u64;
-    let mut held = env.memory.reserve(text.len() as u64)?;
-    while let Some(fields) = reader.next_row(true)? {
-        number += 1;
-        if fields.len() != columns.len() {
-            let text = format!(
-                "Row {number} of VALUES has {} values, the table takes {} columns",
-                fields.len(),
-                columns.len()
-            );
+/// Makes blocks of the text of rows, which may come in pieces.
+pub struct ValuesInput {
+    fields: Fields,
+    reader: ValuesReader,
+    targets: Vec<Target>,
+    /// Rows without a value take the default of their table, not that of their type.
+    by_table: bool,
+    /// Of the block that is being made.
+    rows: usize,
+    held: Reservation,
+}
+
+/// What gives the fields of rows their values.
+struct Fields {
+    /// The statement that evaluates expressions. None: there may only be literals.
+    env: Option<Arc<QueryEnv>>,
+    context: EvalContext,
+    /// `input_format_values_interpret_expressions`
+    converts_texts: bool,
+}
+
+impl ValuesInput {
+    /// For the rows of an INSERT.
+    pub(crate) fn new(env: &Arc<QueryEnv>, columns: &[(String, Type)]) -> Result<ValuesInput> {
+        let converts_texts = env.settings.bool_or("input_format_values_interpret_expressions", true)?;
+        let fields = Fields { env: Some(Arc::clone(env)), context: EvalContext::clone(&env.context), converts_texts };
+        Ok(Self::of(fields, columns, env.settings.bool_or("input_format_defaults_for_omitted_fields", true)?))
+    }
+
+    /// For data outside of an INSERT, in which an expression is an error (48).
+    pub fn of_literals(columns: &[(String, Type)], options: &TextOptions, by_table: bool) -> ValuesInput {
+        let (time_zone, formats) = (options.zone.name().into(), Arc::new(options.clone()));
+        let context = EvalContext { time_zone, formats, ..crate::expr::empty_context() };
+        Self::of(Fields { env: None, context, converts_texts: true }, columns, by_table)
+    }
+
+    fn of(fields: Fields, columns: &[(String, Type)], by_table: bool) -> ValuesInput {
+        let limits = ValuesLimits { max_row_size: olly_types::limits::ROW_BYTES as usize, ..ValuesLimits::default() };
+        let target = |(name, ty): &(String, Type)| Target {
+            name: name.clone(),
+            ty: ty.clone(),
+            builder: ColumnBuilder::new(ty),
+            defaults: Vec::new(),
+        };
+        let (targets, held) = (columns.iter().map(target).collect(), fields.context.memory.empty());
+        ValuesInput { fields, reader: ValuesReader::new(limits), targets, by_table, rows: 0, held }
+    }
+
+    /// Takes the next bytes of the text.
+    pub fn push(&mut self, text: &[u8]) {
+        self.reader.push(text);
+    }
+
+    /// Bytes that are not read yet.
+    pub fn unread(&self) -> usize {
+        self.reader.buffered()
+    }
+
+    /// The next block, made on a thread of the queries where expressions are evaluated. None: it needs more bytes, or, with `last`,
+    /// there are no more rows.
+    ///
+    /// # Errors
+    /// 62 for what is no row of so many fields; those of reading and converting a value, with its column and row.
+    pub async fn next(mut self: Box<Self>, last: bool) -> Result<(Box<ValuesInput>, Option<Given>)> {
+        let runtime = self.fields.env.as_ref().map(|env| env.shared.runtime.clone());
+        let read = move || self.block(last).map(|block| (self, block));
+        let Some(runtime) = runtime else { return read() };
+        let done = runtime.spawn_blocking(read).await;
+        done.map_err(|e| Error::new(Code::LogicalError, format!("the thread that reads VALUES failed: {e}")))?
+    }
+
+    /// [`ValuesInput::next`] for a thread that may wait.
+    pub(super) fn block(&mut self, last: bool) -> Result<Option<Given>> {
+        let options = Arc::clone(&self.fields.context.formats);
+        while let Some(fields) =
+            self.reader.next_row_with(last, &mut |i, text| self.targets.get_mut(i)?.read(text, &options))?
+        {
+            self.row(fields)?;
+            let made: usize = self.targets.iter().map(|t| t.builder.memory()).sum();
+            let bytes = (made + self.reader.buffered()) as u64;
+            if bytes > self.held.bytes() {
+                self.held.resize(bytes.next_multiple_of(STEP))?;
+            }
+            if self.rows >= BLOCK_ROWS || made >= BLOCK_BYTES {
+                return self.take().map(Some);
+            }
+        }
+        if last && self.rows > 0 { self.take().map(Some) } else { Ok(None) }
+    }
+
+    fn row(&mut self, fields: Vec<Field>) -> Result<()> {
+        let (number, wanted) = (self.reader.rows(), self.targets.len());
+        if fields.len() != wanted {
+            let text = format!("Row {number} of VALUES has {} values, the table takes {wanted} columns", fields.len());
             return Err(Error::new(Code::SyntaxError, text));
         }
-        for ((field, target), (name, _)) in fields.into_iter().zip(&mut targets).zip(columns) {
-            append(env, field, target, &options)
-                .map_err(|e| Error { message: format!("{} (column {name}, row {number})", e.message), ..e })?;
-            let was = target.any;
-            target.defaults.push(was && by_table);
-            target.any = false;
+        for (field, target) in fields.into_iter().zip(&mut self.targets) {
+            let placed =
+                |e: Error, name| Error { message: format!("{} (column {name}, row {number})", e.message), ..e };
+            self.fields.append(field, target).map_err(|e| placed(e, &target.name))?;
+            let omitted = target.builder.len() == self.rows;
+            if omitted {
+                target.builder.append_default();
+            }
+            target.defaults.push(omitted && self.by_table);
         }
-        rows += 1;
-        if rows >= BLOCK_ROWS {
-            env.cancel.check()?;
-            write(given(columns, &mut targets, rows)?)?;
-            rows = 0;
-        }
+        self.rows += 1;
+        Ok(())
     }
-    held.resize(0)?;
-    if rows > 0 {
-        write(given(columns, &mut targets, rows)?)?;
-    }
-    Ok(())
-}
 
-fn given(columns: &[(String, Type)], targets: &mut [Target], rows: usize) -> Result<Given> {
-    let mut out = Vec::with_capacity(columns.len());
-    let mut defaults = HashMap::new();
-    for ((name, ty), target) in columns.iter().zip(targets) {
-        let done = std::mem::replace(target, Target::new(ty));
-        if done.defaults.iter().any(|d| *d) {
-            defaults.insert(name.clone(), BooleanArray::from(done.defaults));
+    fn take(&mut self) -> Result<Given> {
+        self.fields.context.cancel.check()?;
+        let mut given = Given::from(Block { columns: Vec::new(), rows: std::mem::take(&mut self.rows) });
+        for Target { name, ty, builder, defaults } in &mut self.targets {
+            let defaults = std::mem::take(defaults);
+            if defaults.contains(&true) {
+                given.defaults.insert(name.clone(), BooleanArray::from(defaults));
+            }
+            let values = std::mem::replace(builder, ColumnBuilder::new(ty)).finish()?;
+            given.block.columns.push((name.clone(), ty.clone(), values));
         }
-        out.push((name.clone(), ty.clone(), done.builder.finish()?));
+        self.held.resize(0)?;
+        Ok(given)
     }
-    Ok(Given { block: Block { columns: out, rows }, defaults })
 }
 
 /// A literal as a type wants it: one in parentheses alone is a tuple of one element for a type that is such, and itself for others.
@@ -109,76 +194,98 @@ fn unwrapped(l: Literal, ty: &Type) -> Literal {
     }
 }
 
-fn append(env: &Arc<QueryEnv>, field: Field, target: &mut Target, options: &TextOptions) -> Result<()> {
-    let field = match field {
-        Field::Literal(l) => Field::Literal(unwrapped(l, &target.ty)),
-        other => other,
-    };
-    match field {
-        Field::Default => {
-            target.default();
-            Ok(())
-        }
-        Field::Literal(Literal::Null) => null(target, options),
-        Field::Literal(Literal::String(s)) => match target.ty.base() {
-            Type::String => target.builder.append_bytes(&s),
-            base if target.ty.is_nullable() && is_beyond(&s, base) => {
-                target.builder.append_null();
-                Ok(())
-            }
-            base => match parse_text(&s, &target.ty, options, &mut target.builder) {
-                // What is no such value is a text to convert, and gives NULL; but for words of a list.
-                Err(e)
-                    if target.ty.is_nullable()
-                        && !matches!(base, Type::Bool | Type::Enum8(_) | Type::Enum16(_))
-                        && !(e.code == Code::ArgumentOutOfBound && matches!(base, Type::Decimal(..)))
-                        && env.settings.bool_or("input_format_values_interpret_expressions", true)? =>
-                {
-                    target.builder.append_null();
-                    Ok(())
-                }
-                read => read,
+impl Fields {
+    /// Appends a field's value to its column; nothing where the column's default is meant.
+    fn append(&self, field: Field, target: &mut Target) -> Result<()> {
+        match field {
+            Field::Default | Field::Taken => Ok(()),
+            Field::Number { value, text } => self.number(&value, &text, target),
+            Field::Literal(value) => match unwrapped(value, &target.ty) {
+                Literal::String(text) => self.text(&text, target),
+                value => self.converted(literal(&value)?, target),
             },
-        },
-        Field::Number { value, text } => {
-            let digits = text.trim_start_matches(['-', '+']).bytes().all(|c| c.is_ascii_digit());
-            if let Type::Time(_) = target.ty.base() {
+            Field::Expr(e) => {
+                let env = self.env.as_ref().ok_or_else(|| Error::unsupported("an expression in Values here"))?;
+                env.cancel.check()?;
+                // Each by itself: equal calls of a random function have a value each.
+                self.converted(with_binder(env, |binder| binder.standalone(&e, &[]))?, target)
+            }
+        }
+    }
+
+    fn text(&self, text: &[u8], target: &mut Target) -> Result<()> {
+        let (base, is_nullable) = (target.ty.base(), target.ty.is_nullable());
+        if *base == Type::String {
+            return target.builder.append_bytes(text);
+        }
+        if !is_nullable || !is_beyond(text, base) {
+            let Err(e) = parse_text(text, &target.ty, &self.context.formats, &mut target.builder) else {
+                return Ok(());
+            };
+            // What is no such value is a text to convert, and gives NULL; but for words of a list, and long decimals.
+            let is_wrong = matches!(base, Type::Bool | Type::Enum8(_) | Type::Enum16(_))
+                || e.code == Code::ArgumentOutOfBound && matches!(base, Type::Decimal(..));
+            if is_wrong || !is_nullable || !self.converts_texts {
+                return Err(e);
+            }
+        }
+        target.builder.append_null();
+        Ok(())
+    }
+
+    fn number(&self, value: &Literal, text: &str, target: &mut Target) -> Result<()> {
+        let options = &*self.context.formats;
+        let digits = text.trim_start_matches(['-', '+']).bytes().all(|c| c.is_ascii_digit());
+        let as_text = match target.ty.base() {
+            t if matches!(t, Type::Time(_)) || matches!(t, Type::DateTime(_)) && digits => {
                 return read_quoted(&mut Cursor::whole(text.as_bytes()), &target.ty, options, &mut target.builder);
             }
-            if let (Type::DateTime64(p, _), Ok(n)) = (target.ty.base(), text.parse::<i64>())
-                && n.checked_mul(10i64.pow(u32::from(*p))).is_none()
+            Type::DateTime64(p, _)
+                if text.parse::<i64>().is_ok_and(|n| n.checked_mul(10i64.pow((*p).into())).is_none()) =>
             {
                 return Err(Error::new(Code::DecimalOverflow, "Numeric value is out of range for DateTime64"));
             }
-            if matches!(target.ty.base(), Type::DateTime64(..)) && !digits && exactly(text.as_bytes(), target, options)
-            {
-                return Ok(());
-            }
-            let as_text = match target.ty.base() {
-                Type::Decimal(..) | Type::Wide(Wide::Decimal(..)) | Type::Float32 | Type::Float64 => true,
-                t => (t.is_integer() || t.is_wide_integer()) && digits,
-            };
-            if !as_text {
-                return converted(env, literal(&value)?, target, options);
-            }
-            match parse_text(text.as_bytes(), &target.ty, options, &mut target.builder) {
-                Err(e) if digits && matches!(value, Literal::Float(_)) => Err(e),
-                // More digits than a decimal has.
-                Err(e) if e.code == Code::ArgumentOutOfBound => Err(e),
-                // `0x10`, `0b11` and `1_000` are numbers of SQL alone.
-                Err(_) => converted(env, literal(&value)?, target, options),
-                Ok(()) => Ok(()),
-            }
+            Type::Decimal(..) | Type::Wide(Wide::Decimal(..)) | Type::Float32 | Type::Float64 => true,
+            t => (t.is_integer() || t.is_wide_integer()) && digits,
+        };
+        if !digits && matches!(target.ty.base(), Type::DateTime64(..)) && exactly(text.as_bytes(), target, options) {
+            return Ok(());
         }
-        Field::Inexact { value, text } => match exactly(&text, target, options) {
-            true => Ok(()),
-            false => append(env, Field::Literal(value), target, options),
-        },
-        Field::Literal(l) => converted(env, literal(&l)?, target, options),
-        Field::Expr(e) => {
-            let bound = Binder::new(env, None).standalone(&e, &[])?;
-            converted(env, bound, target, options)
+        if !as_text {
+            return self.converted(literal(value)?, target);
         }
+        match parse_text(text.as_bytes(), &target.ty, options, &mut target.builder) {
+            Err(e) if digits && matches!(value, Literal::Float(_)) => Err(e),
+            // More digits than a decimal has.
+            Err(e) if e.code == Code::ArgumentOutOfBound => Err(e),
+            // `0x10`, `0b11` and `1_000` are numbers of SQL alone.
+            Err(_) => self.converted(literal(value)?, target),
+            Ok(()) => Ok(()),
+        }
+    }
+
+    fn converted(&self, e: Expr, target: &mut Target) -> Result<()> {
+        let options = &*self.context.formats;
+        if matches!(e.as_literal(), Some(Value::Null)) {
+            return null(target, options);
+        }
+        let e = match cast(e.clone(), &target.ty, &self.context) {
+            // NULL inside of an array, a tuple or a map is the default there, as texts have it.
+            Err(error) if options.null_as_default => {
+                let Some(text) = nested(&e, &target.ty)? else { return Err(error) };
+                return parse_text(&text, &target.ty, options, &mut target.builder).map_err(|_| error);
+            }
+            e => e?,
+        };
+        if let Some(v) = e.as_literal() {
+            return target.builder.append_value(v);
+        }
+        // Not a constant to the binder (rand(), generateUUIDv4(), …): evaluated for this row.
+        let array = match crate::expr::eval(&e, &[], 1, &self.context)? {
+            crate::func::Column::Array(a) | crate::func::Column::Const(a) => a,
+            crate::func::Column::Lambda(_) => return Err(Error::new(Code::LogicalError, "a value is a lambda")),
+        };
+        target.builder.append_value(&value_at(&array, 0, &target.ty)?)
     }
 }
 
@@ -212,7 +319,6 @@ fn null(target: &mut Target, options: &TextOptions) -> Result<()> {
         let text = format!("Cannot insert NULL value into a column of type '{}'", target.ty);
         return Err(Error::new(Code::CannotInsertNullInOrdinaryColumn, text));
     }
-    target.default();
     Ok(())
 }
 
@@ -223,32 +329,6 @@ fn nested(e: &Expr, ty: &Type) -> Result<Option<Vec<u8>>> {
     };
     let text = to_text(&array_of(std::slice::from_ref(value), &e.ty)?, &e.ty, &TextOptions::default())?;
     Ok(value_at(&text, 0, &Type::String)?.as_bytes().map(<[u8]>::to_vec))
-}
-
-fn converted(env: &Arc<QueryEnv>, e: Expr, target: &mut Target, options: &TextOptions) -> Result<()> {
-    let e = if e.ty == target.ty {
-        e
-    } else if matches!(e.as_literal(), Some(Value::Null)) {
-        return null(target, options);
-    } else {
-        match cast(e.clone(), &target.ty, &env.context) {
-            // NULL inside of an array, a tuple or a map is the default there, as texts have it.
-            Err(error) if options.null_as_default => {
-                let Some(text) = nested(&e, &target.ty)? else { return Err(error) };
-                return parse_text(&text, &target.ty, options, &mut target.builder).map_err(|_| error);
-            }
-            e => e?,
-        }
-    };
-    if let Some(v) = e.as_literal() {
-        return target.builder.append_value(v);
-    }
-    // Not a constant to the binder (rand(), generateUUIDv4(), …): evaluated for this row.
-    let array = match crate::expr::eval(&e, &[], 1, &env.context)? {
-        crate::func::Column::Array(a) | crate::func::Column::Const(a) => a,
-        crate::func::Column::Lambda(_) => return Err(Error::new(Code::LogicalError, "a value is a lambda")),
-    };
-    target.builder.append_value(&value_at(&array, 0, &target.ty)?)
 }
 
 #[cfg(test)]

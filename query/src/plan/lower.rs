@@ -245,7 +245,9 @@ impl<'a> Lower<'a> {
                 limit.and_then(LogicalPlanBuilder::build).map_err(df)
             }
             Plan::Totals { input, sums, states, sets } => self.totals(input, sums, states, *sets),
-            Plan::Fill { input, prefix, columns, interpolate } => self.fill(input, prefix, columns, interpolate),
+            Plan::Fill { input, prefix, copied, columns, interpolate } => {
+                self.fill(input, (prefix, copied), columns, interpolate)
+            }
             Plan::Cut { input, cut, ties, to_end } => self.cut(input, *cut, ties.as_deref(), *to_end),
             Plan::LimitBy { input, keys, cut } => self.limit_by(input, keys, *cut),
             Plan::Fold { input, fold } => self.fold(input, fold, &[]),

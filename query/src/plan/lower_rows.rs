@@ -110,17 +110,13 @@ impl Lower<'_> {
     pub(super) fn fill(
         &self,
         input: &Plan,
-        prefix: &[SortKey],
+        (prefix, copied): (&[SortKey], &[ColId]),
         columns: &[(ColId, FillColumn)],
         interpolate: &[(ColId, Expr)],
     ) -> Result<LogicalPlan> {
         let mut rows = self.row_input(input)?;
         let name = |id: &ColId| df_column(&column_name(*id));
-        let shown = prefix.iter().filter_map(|k| match &k.expr.kind {
-            ExprKind::Column(id) => Some(name(id)),
-            _ => None,
-        });
-        let shown: Vec<DfExpr> = shown.collect();
+        let shown: Vec<DfExpr> = copied.iter().map(name).collect();
         let order: Vec<DfExpr> = self.sort_columns(prefix, &mut rows.list)?.into_iter().map(|s| s.expr).collect();
         let mut read: Vec<ColId> = interpolate.iter().flat_map(|(_, e)| e.columns()).collect();
         read.sort_unstable();

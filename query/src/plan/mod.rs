@@ -274,6 +274,8 @@ pub enum Plan {
         input: Box<Plan>,
         /// Keys of ORDER BY before the first column that is filled.
         prefix: Vec<SortKey>,
+        /// Columns that these are made of: rows that are made have the values of their prefix there.
+        copied: Vec<ColId>,
         columns: Vec<(ColId, FillColumn)>,
         /// INTERPOLATE: columns, each with its value over the columns of the row before.
         interpolate: Vec<(ColId, Expr)>,

@@ -13,17 +13,21 @@ use super::parser::{ParseOptions, number, parse_expression_prefix};
 /// One field of a row.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Field {
-    /// A literal; maps are [`Literal::Map`]. Text of a number is kept beside it, as Decimal and Int256 columns need all digits.
+    /// A literal; maps are [`Literal::Map`].
     Literal(Literal),
-    /// A number, with its text: `-1.50`, `340282366920938463463374607431768211455`.
+    /// A number, with its text, as Decimal and Int256 columns need all digits: `-1.50`, `340282366920938463463374607431768211455`.
     Number { value: Literal, text: String },
-    /// An array, a tuple or a map with floats, and its text for the same reason.
-    Inexact { value: Literal, text: Vec<u8> },
+    /// The caller has read it itself (see [`Direct`]).
+    Taken,
     /// An expression, to be evaluated with no columns in scope.
     Expr(Box<Expr>),
     /// `DEFAULT`
     Default,
 }
+
+/// Is shown each field first, with its place and the rest of its row, and says how many bytes it has taken. Most values are written
+/// as their column's type prints them, and need no literal.
+pub type Direct<'a> = &'a mut dyn FnMut(usize, &[u8]) -> Option<usize>;
 
 /// Limits of a reader.
 #[derive(Debug, Clone, Copy)]
@@ -54,6 +58,7 @@ pub struct ValuesReader {
     /// Bytes of the whole data before the buffer's first.
     consumed: usize,
     rows: u64,
+    /// A `;` was read.
     ended: bool,
 }
 
@@ -110,11 +115,13 @@ impl ValuesReader {
     /// The next row, or `None` if the bytes so far hold no whole one. With `last`, no more bytes will come: what is left over
     /// has to be a whole row or nothing.
     pub fn next_row(&mut self, last: bool) -> Result<Option<Vec<Field>>, SyntaxError> {
-        if self.ended {
-            return Ok(None);
-        }
+        self.next_row_with(last, &mut |_, _| None)
+    }
+
+    /// The same, for who reads some fields itself.
+    pub fn next_row_with(&mut self, last: bool, direct: Direct<'_>) -> Result<Option<Vec<Field>>, SyntaxError> {
         let Some((open, end)) = self.find_row(last)? else { return Ok(None) };
-        let row = read_row(&self.buffer[open..end], &self.limits).map_err(|e| self.located(e, open))?;
+        let row = read_row(&self.buffer[open..end], &self.limits, direct).map_err(|e| self.located(e, open))?;
         self.start = end;
         self.scan = Scan::at(end);
         self.rows += 1;
@@ -138,19 +145,17 @@ impl ValuesReader {
     /// The bytes of the next row, parentheses included.
     fn find_row(&mut self, last: bool) -> Result<Option<(usize, usize)>, SyntaxError> {
         if self.scan.depth == 0 && self.scan.inside == Inside::Code {
-            self.skip_between_rows()?;
-            if self.ended {
-                return Ok(None);
-            }
+            self.skip_between_rows(last)?;
         }
         if self.scan.depth == 0 {
             match self.buffer.get(self.start) {
                 Some(b'(') => {}
-                _ if !last => return Ok(None),
-                None => {
-                    self.ended = true;
-                    return Ok(None);
+                None => return Ok(None),
+                // A comment that goes on.
+                _ if !last && self.buffered() > self.limits.max_row_size => {
+                    return Err(self.error(self.start, "Too long a comment"));
                 }
+                _ if !last => return Ok(None),
                 Some(_) => return Err(self.error(self.start, "Expected '('")),
             }
         }
@@ -165,25 +170,30 @@ impl ValuesReader {
         }
     }
 
-    /// White space, commas and comments between rows; `;` ends the data.
-    fn skip_between_rows(&mut self) -> Result<(), SyntaxError> {
+    /// White space, commas and comments between rows; behind `;` there may be nothing else.
+    fn skip_between_rows(&mut self, last: bool) -> Result<(), SyntaxError> {
         loop {
             let rest = self.buffer.get(self.start..).unwrap_or_default();
             match rest {
                 [c, ..] if c.is_ascii_whitespace() || *c == b',' => self.start += 1,
                 [b';', ..] => {
                     self.ended = true;
-                    return Ok(());
+                    self.start += 1;
                 }
                 [b'-', b'-', ..] | [b'/', b'*', ..] => {
                     let end = comment_end(rest);
                     match end {
                         Some(n) => self.start += n,
+                        None if last && rest.starts_with(b"--") => self.start = self.buffer.len(),
                         None => break,
                     }
                 }
-                [b'(', ..] | [] => break,
-                [b'-' | b'/'] => break,
+                [] | [b'-' | b'/'] => break,
+                // A byte order mark.
+                [0xEF, 0xBB, 0xBF, ..] if self.consumed + self.start == 0 => self.start += 3,
+                [0xEF] | [0xEF, 0xBB] => break,
+                _ if self.ended => return Err(self.error(self.start, "Cannot read data after semicolon")),
+                [b'(', ..] => break,
                 [..] => return Err(self.error(self.start, "Expected '('")),
             }
         }
@@ -284,7 +294,7 @@ fn comment_end(text: &[u8]) -> Option<usize> {
 }
 
 /// The fields of one row: `(…)`.
-fn read_row(row: &[u8], limits: &ValuesLimits) -> Result<Vec<Field>, SyntaxError> {
+fn read_row(row: &[u8], limits: &ValuesLimits, direct: Direct<'_>) -> Result<Vec<Field>, SyntaxError> {
     let mut r = RowReader { text: row, pos: 1, limits };
     let mut fields = Vec::new();
     r.skip_space();
@@ -295,7 +305,9 @@ fn read_row(row: &[u8], limits: &ValuesLimits) -> Result<Vec<Field>, SyntaxError
         if fields.len() >= limits.max_fields {
             return Err(r.error("Too many fields"));
         }
-        fields.push(r.field()?);
+        let taken = direct(fields.len(), row.get(r.pos..).unwrap_or_default());
+        r.pos += taken.unwrap_or(0);
+        fields.push(if taken.is_some() { Field::Taken } else { r.field()? });
         r.skip_space();
         if r.eat(b')') {
             return r.end(fields);
@@ -308,14 +320,6 @@ fn read_row(row: &[u8], limits: &ValuesLimits) -> Result<Vec<Field>, SyntaxError
         if r.eat(b')') {
             return r.end(fields);
         }
-    }
-}
-
-fn has_float(literal: &Literal) -> bool {
-    match literal {
-        Literal::Array(items) | Literal::Tuple(items) => items.iter().any(has_float),
-        Literal::Map(pairs) => pairs.iter().any(|(key, value)| has_float(key) || has_float(value)),
-        other => matches!(other, Literal::Float(_)),
     }
 }
 
@@ -395,10 +399,6 @@ impl RowReader<'_> {
                 self.pos += 7;
                 Some(Field::Default)
             }
-            b'[' | b'(' | b'{' => Some(match self.literal(0)? {
-                value if has_float(&value) => Field::Inexact { value, text: self.text.get(start..self.pos)?.to_vec() },
-                value => Field::Literal(value),
-            }),
             _ => self.literal(0).map(Field::Literal),
         }
     }

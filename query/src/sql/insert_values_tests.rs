@@ -51,10 +51,10 @@ fn expressions() {
 
 #[test]
 fn separators_and_ends() {
-    assert_eq!(rows("(1) (2),(3)\n, -- c )\n(4) /* ( */ (5) ; (6)").len(), 5);
+    assert_eq!(rows("(1) (2),(3)\n, -- c )\n(4) /* ( */ (5) ; -- (6)").len(), 5);
     assert_eq!(rows("").len(), 0);
     assert_eq!(rows("  ;").len(), 0);
-    for bad in ["1", "(1", "(1))", "(1 2)", "(1,,2)", "('a)", "(1), x", "([1)", "(1]", "(@)"] {
+    for bad in ["1", "(1", "(1))", "(1 2)", "(1,,2)", "('a)", "(1), x", "([1)", "(1]", "(@)", "(1); (2)"] {
         assert!(read_all(bad.as_bytes(), ValuesLimits::default()).is_err(), "{bad}");
     }
     let deep = format!("({}1{})", "[".repeat(5000), "]".repeat(5000));

@@ -15,6 +15,7 @@ pub mod lexer;
 pub mod name;
 mod parser;
 pub mod rewrite;
+mod split;
 pub mod walk;
 
 pub use effect::{Effect, is_ping};
@@ -22,9 +23,10 @@ pub use fuzz::fuzz;
 pub use name::{Namer, column_name, column_name_with, is_several, literal_name, means_rows};
 pub(crate) use parser::unit_of;
 pub use parser::{
-    DEFAULT_MAX_DEPTH, DEFAULT_MAX_QUERY_SIZE, ParseOptions, expression_of, parse_expression, parse_expression_prefix,
-    parse_next, parse_statement, split_statements,
+    DEFAULT_MAX_DEPTH, DEFAULT_MAX_QUERY_SIZE, ParseOptions, expression_of, parameters_in, parse_expression,
+    parse_expression_prefix, parse_next, parse_statement,
 };
+pub use split::split_statements;
 
 #[cfg(test)]
 mod tests;

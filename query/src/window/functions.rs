@@ -212,7 +212,10 @@ fn moving_type(name: &str, parameters: &[Value], args: &[Type]) -> Result<Type> 
     }
     if let Some(default) = args.get(2) {
         let common = common_type(&[value.clone(), default.clone()]);
-        if common.as_ref().ok() != Some(value) {
+        if !common.is_ok_and(|ty| {
+            ty == *value
+                || ty.is_nullable() == value.is_nullable() && crate::typing::same_storage(ty.base(), value.base())
+        }) {
             return Err(bad(format!(
                 "The default value of type '{default}' does not become the argument's type '{value}'"
             )));

@@ -2,7 +2,7 @@
 
 use super::builder::ColumnBuilder;
 use super::number::{read_decimal, read_float, read_int};
-use super::read::{Cursor, clamp_days, member_of_number, parse_text, ticks_in_range};
+use super::read::{Cursor, member_of_number, parse_text, ticks_in_range, time_within};
 use super::{MAX_DEPTH, TextOptions};
 use crate::error::{Code, Error, Result};
 use crate::ty::{Type, Wide};
@@ -381,12 +381,12 @@ fn value(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilder
             let days = read_int(c, true)?.value;
             // A Date has 16 bits: what is above wraps, as in ClickHouse.
             let days = if *inner == Type::Date { days & 0xffff } else { days };
-            out.append_int(clamp_days(i64::try_from(days).unwrap_or(0), inner))
+            out.append_int(time_within(i64::try_from(days).unwrap_or(0).into(), inner, o)?)
         }
         Type::DateTime(_) | Type::DateTime64(..) => {
             let n = super::time::read_seconds(c, inner.scale().unwrap_or(0))?;
             if matches!(inner, Type::DateTime(_)) {
-                return out.append_int(n.clamp(0, i128::from(u32::MAX)));
+                return out.append_int(time_within(n, inner, o)?);
             }
             out.append_int(ticks_in_range(n)?)
         }

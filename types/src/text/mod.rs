@@ -33,7 +33,7 @@ pub use number::{
     write_float64, write_int,
 };
 pub use print::{Parts, Printer, print, print_value};
-pub use read::{Cursor, parse_text, parse_value, read_quoted};
+pub use read::{Cursor, parse_text, parse_value, read_quoted, time_within};
 pub use shown::Shown;
 pub use string::{quote, read_escape, read_quoted_string, unescape, write_escaped, write_quoted};
 pub use time::{
@@ -113,6 +113,8 @@ pub struct TextOptions {
     /// `input_format_ipv4_default_on_conversion_error`, and the one of IPv6.
     pub default_ipv4: bool,
     pub default_ipv6: bool,
+    /// `date_time_overflow_behavior = 'throw'`: a Date or DateTime out of range is an error (321), not the end of it.
+    pub times_in_range: bool,
 }
 
 /// What JSON's values may be read as.
@@ -170,6 +172,7 @@ impl Default for TextOptions {
             dates_alone: false,
             default_ipv4: false,
             default_ipv6: false,
+            times_in_range: false,
         }
     }
 }

@@ -158,12 +158,12 @@ fn scalar(text: &[u8], ty: &Type, options: &TextOptions, out: &mut ColumnBuilder
             if options.dates_alone && super::time::read_date(&mut c).is_ok() && c.peek().is_some() {
                 return Err(unexpected(text, c.position(), "Date"));
             }
-            out.append_int(clamp_days(parse_date(text)?, ty))
+            out.append_int(time_within(parse_date(text)?.into(), ty, options)?)
         }
         Type::DateTime(_) => {
             let zone = zone_of(ty, options)?;
             let seconds = date_time(text, zone, 0, false, options)?;
-            out.append_int(seconds.clamp(0, i128::from(u32::MAX)))
+            out.append_int(time_within(seconds, ty, options)?)
         }
         Type::DateTime64(p, _) => {
             let zone = zone_of(ty, options)?;
@@ -284,9 +284,20 @@ pub(super) fn number(c: &mut Cursor<'_>, ty: &Type) -> Result<Number> {
     })
 }
 
-pub(super) fn clamp_days(days: i64, ty: &Type) -> i128 {
-    let (low, high) = if *ty == Type::Date { (0, 65_535) } else { (-719_528, 2_932_896) };
-    i128::from(days.clamp(low, high))
+/// Days of a Date or Date32, or seconds of a DateTime, as the type holds them.
+///
+/// # Errors
+/// 321 for others, where [`TextOptions::times_in_range`] says so.
+pub fn time_within(n: i128, ty: &Type, options: &TextOptions) -> Result<i128> {
+    let within = match ty {
+        Type::Date => n.clamp(0, 65_535),
+        Type::Date32 => n.clamp(-719_528, 2_932_896),
+        _ => n.clamp(0, u32::MAX.into()),
+    };
+    if within != n && options.times_in_range {
+        return Err(Error::new(Code::ValueIsOutOfRangeOfDataType, format!("Value {n} is out of bounds of type {ty}")));
+    }
+    Ok(within)
 }
 
 /// Seconds (precision 0) or ticks of a text by `date_time_input_format`.
@@ -438,7 +449,7 @@ fn quoted(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilde
         }
         Type::DateTime(_) | Type::DateTime64(..) if c.peek() != Some(b'\'') => {
             let n = super::time::read_seconds(c, inner.scale().unwrap_or(0))?;
-            out.append_int(ticks_in_range(n)?)
+            out.append_int(if inner.scale().is_some() { ticks_in_range(n)? } else { time_within(n, inner, o)? })
         }
         Type::Time(p) if c.peek() != Some(b'\'') => out.append_int(time_as_number(c, *p)?),
         Type::Enum8(_) | Type::Enum16(_) if c.peek() != Some(b'\'') => {

@@ -5,8 +5,7 @@ use crate::format;
 use crate::input::{Held, Input, Slice, at_end, read_varint};
 use crate::native::events::Events;
 use crate::native::packet::{self, client, server};
-use crate::service::Evaluator;
-use olly_query::engine::{InsertSink, Session};
+use olly_query::engine::InsertSink;
 use olly_types::{Code, Error, Result};
 use std::sync::Arc;
 use std::sync::atomic::Ordering::Relaxed;
@@ -14,19 +13,13 @@ use tokio::io::AsyncWrite;
 
 impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
     /// Takes the rows of an INSERT: from the query's text, or as blocks.
-    pub(super) async fn insert(
-        &mut self,
-        sink: InsertSink,
-        sql: &[u8],
-        compressed: bool,
-        session: &Arc<Session>,
-    ) -> Result<After> {
+    pub(super) async fn insert(&mut self, sink: InsertSink, sql: &[u8], compressed: bool) -> Result<After> {
         let mut events = Events::new(self.revision, true, &self.service.backend.facts().host_name);
         let (counters, memory) = (Arc::clone(&sink.counters), Arc::clone(sink.memory()));
         let started = self.service.backend.now().0;
         let inline = sink.inline.clone().and_then(|r| sql.get(r)).filter(|b| !b.trim_ascii().is_empty());
         if let Some(data) = inline {
-            let done = self.inline(sink, data, session).await;
+            let done = self.inline(sink, data).await;
             match done {
                 Ok((rows, bytes)) => {
                     counters.written_rows.fetch_max(rows, Relaxed);
@@ -126,14 +119,11 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         }
     }
 
-    async fn inline(&mut self, mut sink: InsertSink, data: &[u8], session: &Arc<Session>) -> Result<(u64, u64)> {
+    async fn inline(&mut self, mut sink: InsertSink, data: &[u8]) -> Result<(u64, u64)> {
         let options = self.service.format_options(&sink.settings)?;
-        let name = sink.format.clone().unwrap_or_else(|| "Values".to_string());
-        let mut reader = format::reader(&name, &sink.columns, &options)?;
-        let service = Arc::clone(&self.service);
-        let evaluator = Evaluator { service: &service, session };
+        let mut reader = format::reader_for(&sink, &options)?;
         let mut input = Slice(data);
-        while let Some(given) = reader.next(&mut input, &evaluator).await? {
+        while let Some(given) = reader.next(&mut input).await? {
             sink.write(given).await?;
         }
         sink.finish().await

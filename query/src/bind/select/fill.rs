@@ -14,12 +14,20 @@ fn invalid(text: String) -> Error {
     Error::new(Code::InvalidWithFillExpression, text)
 }
 
+/// Columns of the result that are keys of ORDER BY as they are written; rows are sorted by parts of tuples, and by collations.
+#[derive(Default)]
+pub(super) struct Written {
+    /// Those before the first that is filled.
+    pub before: Vec<usize>,
+    pub others: Vec<usize>,
+}
+
 impl Binder<'_> {
     /// `keys`: those of ORDER BY, over the columns of `plan`. `filled`: places of keys that are filled, each with that in the text.
     pub(super) fn fill(
         &self,
         plan: Plan,
-        keys: &[SortKey],
+        (keys, written): (&[SortKey], Written),
         filled: &[(usize, usize)],
         outputs: &[Output],
         sel: &ast::Select,
@@ -28,9 +36,9 @@ impl Binder<'_> {
         let Some(ast::OrderBy::Items { items, interpolate }) = &sel.order_by else { return Ok(plan) };
         let Some((first, _)) = filled.first() else { return Ok(plan) };
         let mut columns = Vec::with_capacity(filled.len());
-        for (place, written) in filled {
-            let written = items.get(*written).and_then(|o| o.fill.as_ref());
-            let (Some(key), Some(fill)) = (keys.get(*place), written) else { continue };
+        for (place, item) in filled {
+            let fill = items.get(*item).and_then(|o| o.fill.as_ref());
+            let (Some(key), Some(fill)) = (keys.get(*place), fill) else { continue };
             let ExprKind::Column(id) = key.expr.kind else {
                 return Err(Error::unsupported("WITH FILL of an expression over DISTINCT"));
             };
@@ -43,9 +51,10 @@ impl Binder<'_> {
         let prefix = keys.get(..*first).filter(|_| by_prefix).unwrap_or_default().to_vec();
         let interpolate = match interpolate {
             None => Vec::new(),
-            Some(list) => self.interpolate(list, keys, outputs, sel, s)?,
+            Some(list) => self.interpolate(list, &[&written.before[..], &written.others].concat(), outputs, sel, s)?,
         };
-        Ok(Plan::Fill { input: plan.into(), prefix, columns, interpolate })
+        let copied = if by_prefix { written.before } else { Vec::new() };
+        Ok(Plan::Fill { input: plan.into(), prefix, copied, columns, interpolate })
     }
 
     fn fill_column(&self, fill: &ast::Fill, ty: &Type, descending: bool, s: &mut Scope<'_>) -> Result<FillColumn> {
@@ -170,7 +179,13 @@ impl Binder<'_> {
                 _ if days => 1,
                 _ => 1_000_000_000,
             };
-            return Ok(Step::By(Point::Int(i128::from(n) * fixed / tick)));
+            // A unit that is finer than the column fills nothing, whatever their number.
+            let ticks = if fixed < tick && clause == "STEP" {
+                i128::from(n.signum()) << 80
+            } else {
+                i128::from(n) * fixed / tick
+            };
+            return Ok(Step::By(Point::Int(ticks)));
         }
         let name = match unit {
             Day => "addDays",
@@ -191,12 +206,12 @@ impl Binder<'_> {
     fn interpolate(
         &self,
         list: &[ast::Interpolate],
-        keys: &[SortKey],
+        keys: &[usize],
         outputs: &[Output],
         sel: &ast::Select,
         constants: &Scope<'_>,
     ) -> Result<Vec<(usize, Expr)>> {
-        let sorted = |id: usize| keys.iter().any(|k| matches!(k.expr.kind, ExprKind::Column(k) if k == id));
+        let sorted = |id: usize| keys.contains(&id);
         let mut out: Vec<(usize, Expr)> = Vec::new();
         if list.is_empty() {
             for o in outputs {

@@ -272,13 +272,14 @@ fn read_early(sel: &ast::Select, s: &Scope<'_>) -> Result<()> {
 }
 
 /// The rows that a condition leaves. `place`: the clause, for messages.
-pub(in crate::bind) fn filter(plan: Plan, predicate: Expr, place: &str) -> Result<Plan> {
+pub(in crate::bind) fn filter(mut plan: Plan, predicate: Expr, place: &str) -> Result<Plan> {
     let predicate = crate::bind::in_set::plain_membership(predicate);
     let base = predicate.ty.base();
     if !base.is_number() && *base != Type::Nothing {
         let text = format!("Invalid type for filter in {place}: {}", predicate.ty);
         return Err(Error::new(Code::IllegalTypeOfColumnForFilter, text));
     }
+    super::of_keys::copy_below(&mut plan, &predicate);
     match predicate.as_literal() {
         Some(Value::UInt(n)) if *n != 0 => Ok(plan),
         _ => Ok(Plan::Filter { input: plan.into(), predicate }),

@@ -11,6 +11,7 @@ mod filters;
 mod group_by;
 mod limit;
 mod list;
+mod of_keys;
 mod order;
 mod output;
 mod windows;
@@ -100,6 +101,7 @@ impl Binder<'_> {
         s.columns_first = self.settings().bool_or("prefer_column_name_to_alias", false)?;
         aliases::collect(sel, &with, &mut s)?;
         let plan = self.from(sel.from.as_ref(), &mut s)?;
+        s.constants = super::constant_columns::of(&plan);
         self.settle_aliases(sel, &mut s)?;
         let replaced = sel.projection.iter().map(|e| self.replacements(e, &mut s)).collect::<Result<Vec<_>>>()?;
         s.replaced.extend(replaced.iter().flatten().copied());

@@ -53,7 +53,8 @@ impl Binder<'_> {
                     let known =
                         |c: &ColId| out.iter().any(|k: &SortKey| matches!(k.expr.kind, ExprKind::Column(x) if x == *c));
                     let call = matches!(expr.kind, ExprKind::Call { .. }) && expr.deterministic();
-                    if call && o.fill.is_none() && !columns.is_empty() && columns.iter().all(known) {
+                    if call && list.iter().all(|o| o.fill.is_none()) && !columns.is_empty() && columns.iter().all(known)
+                    {
                         continue;
                     }
                     if o.fill.is_some() {

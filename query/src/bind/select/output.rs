@@ -1,5 +1,6 @@
 //! From the rows that the list is computed of to those of the result: the list, DISTINCT, ORDER BY, LIMIT BY, LIMIT.
 
+use super::fill::Written;
 use super::order::sort_keys;
 use super::{Binder, Clauses, Scope};
 use crate::exec::totals::Totals;
@@ -48,13 +49,18 @@ impl Binder<'_> {
         let distinct = sel.distinct;
         let (mut keys, mut flat) = (Vec::new(), Vec::new());
         let mut fills: Vec<(usize, usize)> = Vec::new();
+        let mut written = Written::default();
         for (i, key) in clauses.order.into_iter().enumerate() {
             let ty = key.expr.ty.clone();
-            if let Some((_, written)) = clauses.fills.iter().find(|(place, _)| *place == i) {
+            if let Some((_, item)) = clauses.fills.iter().find(|(place, _)| *place == i) {
                 if key.expr.as_literal().is_some() || matches!(ty, Type::Tuple(_)) {
                     return Err(Error::unsupported(format!("WITH FILL of a constant or of type {ty}")));
                 }
-                fills.push((flat.len(), *written));
+                fills.push((flat.len(), *item));
+            }
+            let column = key.expr.call("__collated").and_then(<[Expr]>::first).unwrap_or(&key.expr);
+            if let Some(id) = known.get(&column.key()).filter(|_| !clauses.fills.is_empty()) {
+                if fills.is_empty() { &mut written.before } else { &mut written.others }.push(*id);
             }
             // DISTINCT knows a tuple of the list as a whole.
             let listed = known.get(&key.expr.key()).filter(|_| distinct);
@@ -95,10 +101,20 @@ impl Binder<'_> {
         let cut = self.cut(sel.offset.as_ref(), sel.limit.as_ref(), constants)?;
         let limited = sel.limit.is_some() || cut.skip != Count::First(0);
         let mut extra = exprs.len() > listed;
-        let mut kept: Vec<(Col, Expr)> =
-            exprs.iter().take(listed).map(|(c, _)| (c.clone(), Expr::column(c.id, c.ty.clone()))).collect();
-        if !keys.is_empty() && !distinct && by.is_none() && fills.is_empty() {
-            extra |= behind_sort(&mut exprs, &mut kept, &keys, limited);
+        let mut kept = as_they_are(&exprs[..listed]);
+        let mut of_sorted: Vec<(Col, Expr)> = Vec::new();
+        if !keys.is_empty() && !distinct {
+            // Only a plain LIMIT comes before what depends on the order of rows.
+            let is_plain = by.is_none() && fills.is_empty();
+            if !is_plain || sel.with_ties || !matches!(cut.ahead(), Some((_, Some(_)))) {
+                let mut all = as_they_are(&exprs);
+                if behind_sort(&mut exprs, &mut all, &keys, false) {
+                    of_sorted = all;
+                }
+            }
+            if is_plain && of_sorted.is_empty() {
+                extra |= behind_sort(&mut exprs, &mut kept, &keys, limited);
+            }
         }
         let columns = exprs.get(..listed).filter(|_| distinct).unwrap_or_default();
         let zeros = one_zero(columns, &keys)?;
@@ -124,6 +140,10 @@ impl Binder<'_> {
             };
             plan = Plan::Sort { input: plan.into(), keys: keys.clone(), fetch };
         }
+        let sees_all = !of_sorted.is_empty();
+        if sees_all {
+            plan = Plan::Project { input: plan.into(), exprs: of_sorted };
+        }
         if !zeros.is_empty() {
             plan = Plan::LimitBy { input: plan.into(), keys: zeros, cut: Cut::first(1) };
         }
@@ -131,11 +151,12 @@ impl Binder<'_> {
             plan = Plan::LimitBy { input: plan.into(), keys, cut: self.cut_by(written, constants)? };
         }
         if !fills.is_empty() {
-            plan = self.fill(plan, &keys, &fills, &outputs, sel, constants)?;
+            plan = self.fill(plan, (&keys, written), &fills, &outputs, sel, constants)?;
         }
         if limited {
             plan = match cut.ahead() {
-                Some((skip, fetch)) if !sel.with_ties => {
+                // DataFusion's limit would go below what must see all rows.
+                Some((skip, fetch)) if !sel.with_ties && !sees_all => {
                     // A sort of which nobody wants a row reads none: then there are no totals either.
                     let unread = fetch == Some(0) && sel.order_by.is_some();
                     limited_to(plan, skip, fetch, totals.is_some() && !unread)
@@ -169,6 +190,11 @@ impl Binder<'_> {
         }
         Ok(())
     }
+}
+
+/// The columns of a list, each as itself.
+fn as_they_are(exprs: &[(Col, Expr)]) -> Vec<(Col, Expr)> {
+    exprs.iter().map(|(c, _)| (c.clone(), Expr::column(c.id, c.ty.clone()))).collect()
 }
 
 /// LIMIT and OFFSET of known numbers. `to_end`: totals are made of the rows behind the last one too.

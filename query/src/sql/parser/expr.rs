@@ -68,12 +68,13 @@ impl Parser<'_> {
                 let text = self.text(t);
                 // `CREATE VIEW v AS SELECT 1 FROM t COMMENT 'x'`
                 let comment = text.eq_ignore_ascii_case(b"COMMENT") && self.peek_at(1).kind == TokenKind::String;
+                let zone = text.eq_ignore_ascii_case(b"AT") && (self.word_at(1, "TIME") || self.word_at(1, "LOCAL"));
                 let among = |words: &[&str]| words.iter().any(|w| text.eq_ignore_ascii_case(w.as_bytes()));
                 let last = matches!(
                     self.peek_at(1).kind,
                     TokenKind::End | TokenKind::Comma | TokenKind::RParen | TokenKind::Semicolon
                 );
-                !comment && (!among(NOT_ALIASES) || last && among(LAST_ALIASES))
+                !comment && !zone && (!among(NOT_ALIASES) || last && among(LAST_ALIASES))
             }
             _ => false,
         };
@@ -525,7 +526,6 @@ pub(super) const NOT_ALIASES: &[&str] = &[
     "ASC",
     "ASCENDING",
     "ASOF",
-    "AT",
     "BETWEEN",
     "BY",
     "COLLATE",

@@ -112,3 +112,15 @@ impl Parser<'_> {
         Ok(Some(self.ident()?))
     }
 }
+
+/// The parameters that stand for values in a statement, in their order, each with its place.
+pub fn parameters_in(sql: &[u8], options: ParseOptions<'_>) -> Result<Vec<(Span, Parameter)>, SyntaxError> {
+    let mut p = Parser::new(sql, 0, options);
+    while p.eat(TokenKind::Semicolon) {}
+    if let Err(e) = p.statement() {
+        return Err(p.finish(e));
+    }
+    p.parameters.sort_by_key(|(span, _)| span.start);
+    p.parameters.dedup_by_key(|(span, _)| span.start);
+    Ok(p.parameters)
+}

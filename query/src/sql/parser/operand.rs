@@ -162,6 +162,7 @@ impl Parser<'_> {
             }
             return self.identifier_from(first);
         }
+        self.parameters.push((span, p.clone()));
         self.node(ExprKind::Parameter(Box::new(p)), span, 0)
     }
 

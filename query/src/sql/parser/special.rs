@@ -23,7 +23,8 @@ impl Parser<'_> {
             "CAST" => self.cast_call().map(Some),
             "EXISTS" if self.at_subquery_at(2) => self.exists().map(Some),
             "COLUMNS" => self.columns_matcher(Vec::new()).map(Some),
-            "EXTRACT" => self.attempt(|p| p.extract()),
+            "EXTRACT" => self.attempt(|p| p.extract(false)),
+            "DATE_PART" | "DATEPART" => self.attempt(|p| p.extract(true)),
             "SUBSTRING" => self.substring().map(Some),
             "POSITION" => self.attempt(|p| p.position()),
             "TRIM" | "LTRIM" | "RTRIM" => self.trim(&word).map(Some),
@@ -219,11 +220,13 @@ impl Parser<'_> {
     }
 
     /// `EXTRACT(unit FROM x)`
-    fn extract(&mut self) -> Parsed<Expr> {
+    /// With `as_call`: `date_part('unit', x)`.
+    fn extract(&mut self, as_call: bool) -> Parsed<Expr> {
         let start = self.span();
         self.pos += 2;
         let t = self.peek();
         let word = String::from_utf8_lossy(self.text(t)).to_ascii_uppercase();
+        let word = if as_call { word.trim_matches('\'').to_string() } else { word };
         let (name, mode) = match unit_of(word.as_bytes()) {
             Some("Day") => ("toDayOfMonth", None),
             Some("Week") => ("toISOWeek", None),
@@ -246,7 +249,11 @@ impl Parser<'_> {
             },
         };
         self.advance();
-        self.expect_kw("FROM")?;
+        if as_call {
+            self.expect(TokenKind::Comma, "Comma")?;
+        } else {
+            self.expect_kw("FROM")?;
+        }
         let mut args = vec![self.expr()?];
         self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
         let span = self.span_from(start);

@@ -1,0 +1,58 @@
+//! Columns of a subquery that are constants: `SELECT toStartOfInterval(t, INTERVAL step SECOND) FROM (SELECT t, 60 AS step …)`.
+//! They stay columns, unless a call can do with nothing but a constant.
+
+use super::Scope;
+use crate::expr::{Expr, ExprKind, eval};
+use crate::func::{Column, EvalContext};
+use crate::plan::{ColId, Plan};
+use std::collections::HashMap;
+
+/// The columns of a plan that have one literal in all rows.
+pub(super) fn of(plan: &Plan) -> HashMap<ColId, Expr> {
+    match plan {
+        Plan::Project { input, exprs } | Plan::Extend { input, exprs } => {
+            let mut known = of(input);
+            for (column, e) in exprs {
+                let value = match e.kind {
+                    ExprKind::Column(id) => known.get(&id).cloned(),
+                    _ => e.as_literal().map(|_| e.clone()),
+                };
+                match value {
+                    Some(value) => known.insert(column.id, value),
+                    None => known.remove(&column.id),
+                };
+            }
+            known
+        }
+        Plan::Filter { input, .. } | Plan::Sort { input, .. } | Plan::Limit { input, .. } => of(input),
+        _ => HashMap::new(),
+    }
+}
+
+impl Scope<'_> {
+    /// Arguments with literals for those that read such columns alone; None where there are none.
+    pub(super) fn as_constants(&self, args: &[Expr], context: &EvalContext) -> Option<Vec<Expr>> {
+        // In the rows of ROLLUP a key may have its default.
+        if self.grouped.as_ref().is_some_and(|g| g.sets.is_some()) {
+            return None;
+        }
+        let is_constant = |e: &Expr| {
+            let read = e.columns();
+            !read.is_empty()
+                && read.iter().all(|c| self.constants.contains_key(c))
+                && e.deterministic()
+                && !e.reads_parameters(0)
+        };
+        let literal = |e: &Expr| {
+            let whole = e.rewrite(&mut |x| match x.kind {
+                ExprKind::Column(id) => self.constants.get(&id).cloned(),
+                _ => None,
+            });
+            let (Column::Array(one) | Column::Const(one)) = eval(&whole, &[], 1, context).ok()? else { return None };
+            Some(Expr::literal(olly_types::value::value_at(&one, 0, &e.ty).ok()?, e.ty.clone()))
+        };
+        args.iter()
+            .any(is_constant)
+            .then(|| args.iter().map(|e| if is_constant(e) { literal(e) } else { Some(e.clone()) }).collect())?
+    }
+}
