@@ -52,9 +52,33 @@ impl<'a> Binder<'a> {
         let name = Some((Arc::clone(&schema.database), Arc::clone(&schema.name)));
         // By the name that it had when its views were looked for: another table may have come to it since.
         let same = |rows: &&TableRows| rows.schema.database == schema.database && rows.schema.name == schema.name;
-        if let Some(rows) = self.env.inserted.as_ref().filter(same) {
-            return self.memory_source(rows, alias, name);
+        let Some(inserted) = self.env.inserted.as_ref().filter(same) else { return self.own_rows_of(schema, alias) };
+        if !self.indirect.get() {
+            return self.memory_source(inserted, alias, name);
         }
+        if schema.engine == Engine::Null {
+            return self.own_rows_of(schema, alias);
+        }
+        if self.last.get() && schema.fold.is_some() {
+            return Err(Error::unsupported("FINAL of the table that a materialized view follows"));
+        }
+        // The table will have them, too, when this view's rows are stored.
+        let both = [self.own_rows_of(schema, None)?, self.memory_source(inserted, None, None)?];
+        let both = both.into_iter().map(|(plan, source)| self.part(plan, source, |_| true));
+        let (plan, source) = self.all_rows_of(both.collect::<Result<_>>()?, alias)?;
+        Ok((plan, Source { name, ..source }))
+    }
+
+    /// Binds what stands behind a name.
+    pub(super) fn indirectly<T>(&self, bind: impl FnOnce() -> T) -> T {
+        let around = self.indirect.replace(true);
+        let bound = bind();
+        self.indirect.set(around);
+        bound
+    }
+
+    fn own_rows_of(&self, schema: &Arc<TableSchema>, alias: Option<String>) -> Result<(Plan, Source)> {
+        let name = Some((Arc::clone(&schema.database), Arc::clone(&schema.name)));
         match (schema.engine, &schema.view) {
             (Engine::Dictionary, _) => {
                 let rows = self.dictionary_rows(schema, &crate::ddl::dictionary::definition(schema)?)?;
@@ -78,7 +102,7 @@ impl<'a> Binder<'a> {
                 // ClickHouse takes it, and does nothing.
                 self.last.set(false);
                 let query = view_query(&view.query)?;
-                let bound = self.query(&query, &Rc::default())?;
+                let bound = self.indirectly(|| self.query(&query, &Rc::default()))?;
                 let (plan, source) = super::from::subquery_source(bound, None);
                 self.declared(plan, source, schema, alias)
             }

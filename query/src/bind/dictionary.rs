@@ -191,7 +191,7 @@ impl Binder<'_> {
                 }
             },
         };
-        let (database, name) = text.split_once('.').unwrap_or((&*self.env.database, text.as_str()));
+        let (database, name) = text.split_once('.').unwrap_or((&*self.env.context.database, text.as_str()));
         let found = self.env.shared.catalog.table(database, name).filter(|t| t.engine == Engine::Dictionary);
         let schema = found.ok_or_else(|| bad(format!("Dictionary (`{text}`) not found")))?;
         self.env.counters.uses(database, name);
@@ -285,7 +285,12 @@ impl Binder<'_> {
         if let Some(rows) = loaded.get(tenant, schema.uuid, lifetime(made_by), now) {
             return Ok(rows);
         }
-        let rows = Arc::new(self.load_dictionary(schema, made_by)?);
+        // All who read it later get these rows: nothing of this query may have a part in them.
+        let env = Arc::new(self.env.of_server_with(&made_by.settings)?);
+        let rows = crate::engine::execute::with_binder(&env, |loader| {
+            loader.depth.set(self.depth.get());
+            loader.load_dictionary(schema, made_by).map(Arc::new)
+        })?;
         loaded.put(tenant, schema.uuid, Arc::clone(&rows), now);
         Ok(rows)
     }

@@ -36,7 +36,7 @@ impl<'a> Binder<'a> {
             ast::ExprKind::Identifier(parts) if self.is_table(parts, s) => {
                 let query = table_query(parts);
                 self.members.set(true);
-                let bound = self.query(&query, &subquery_outer(s));
+                let bound = self.indirectly(|| self.query(&query, &subquery_outer(s)));
                 self.members.set(false);
                 self.set_of_query(left, bound?, negated)
             }

@@ -87,7 +87,7 @@ impl Binder<'_> {
             },
         };
         let (table, column) = (text(table, s)?, text(column, s)?);
-        let (database, name) = table.split_once('.').unwrap_or((&*self.env.database, table.as_str()));
+        let (database, name) = table.split_once('.').unwrap_or((&*self.env.context.database, table.as_str()));
         let schema = super::table::find_table(self.env, Some(database), name)?;
         let own = declared(&schema);
         if schema.engine != Engine::Join || own.strictness != "ANY" || own.kind != "LEFT" {

@@ -95,6 +95,7 @@ pub(crate) use literal::literal_type;
 pub(crate) use parameter::with_parameters;
 pub(crate) use star::regex;
 pub use table_function::{HERE as TABLE_FUNCTIONS, KNOWN as REFUSED_TABLE_FUNCTIONS};
+pub(crate) use union::with_mode;
 
 /// Runs a bound subquery while binding: rows of its columns.
 pub type RunSubquery<'a> = &'a dyn Fn(Bound, Take<'_>) -> Result<()>;
@@ -128,6 +129,8 @@ pub struct Binder<'a> {
     last: Cell<bool>,
     /// Whether rows are read for IN, and so may be those of a table of engine Set.
     members: Cell<bool>,
+    /// Whether what is bound stands behind another table, a view or IN: the rows of an INSERT are not all of their table there.
+    indirect: Cell<bool>,
     /// Whether a view was read without the values of its parameters. It has no columns, which is told of those that are named.
     unmade: Cell<bool>,
     /// Of tables on several shards the one that is read alone, and how many there were.
@@ -163,6 +166,7 @@ impl<'a> Binder<'a> {
             shard: Cell::new(None),
             shards: Cell::new(1),
             members: Cell::new(false),
+            indirect: Cell::new(false),
             unmade: Cell::new(false),
             scans: RefCell::default(),
         }

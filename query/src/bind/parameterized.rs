@@ -25,6 +25,8 @@ pub fn parameters_of(query: &str) -> Vec<(&str, &str)> {
             None if c == '{' => {
                 let inside = query.get(i + 1..).and_then(|rest| rest.split_once('}')).map(|(inside, _)| inside);
                 if let Some((name, ty)) = inside.and_then(|inside| inside.split_once(':'))
+                    // Not a map of SETTINGS.
+                    && !name.starts_with('\'')
                     && !out.iter().any(|(own, _)| *own == name)
                 {
                     out.push((name, ty));
@@ -63,7 +65,7 @@ impl Binder<'_> {
             }
         }
         let around = self.given.replace(Some(Rc::new(values)));
-        let bound = view_query(&view.query).and_then(|query| self.query(&query, &Rc::default()));
+        let bound = view_query(&view.query).and_then(|query| self.indirectly(|| self.query(&query, &Rc::default())));
         self.given.replace(around);
         let (plan, mut source) = super::from::subquery_source(bound?, alias);
         source.name = Some((Arc::clone(&schema.database), Arc::clone(&schema.name)));

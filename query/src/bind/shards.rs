@@ -140,7 +140,7 @@ impl Binder<'_> {
     }
 
     /// A table with those of its columns that are wanted.
-    fn part(&self, plan: Plan, source: Source, wanted: impl Fn(&SourceColumn) -> bool) -> Result<Part> {
+    pub(super) fn part(&self, plan: Plan, source: Source, wanted: impl Fn(&SourceColumn) -> bool) -> Result<Part> {
         let columns: Vec<(usize, Arc<str>, bool)> = source
             .columns
             .iter()
@@ -158,7 +158,7 @@ impl Binder<'_> {
     }
 
     /// The rows of all parts, with the columns of all, a new one behind that which it follows: defaults where a part has none.
-    fn all_rows_of(&self, parts: Vec<Part>, alias: Option<String>) -> Result<(Plan, Source)> {
+    pub(super) fn all_rows_of(&self, parts: Vec<Part>, alias: Option<String>) -> Result<(Plan, Source)> {
         let mut all: Vec<(Arc<str>, Vec<Type>, bool)> = Vec::new();
         for (_, own) in &parts {
             let mut behind = all.len();
@@ -256,7 +256,7 @@ impl Binder<'_> {
             return Err(Error::new(Code::TooDeepRecursion, text));
         }
         self.open.borrow_mut().push(schema.uuid);
-        let bound = bind();
+        let bound = self.indirectly(bind);
         self.open.borrow_mut().pop();
         bound
     }
@@ -299,7 +299,7 @@ impl Binder<'_> {
                 database: Some(ast::Ident::new(database.as_str())),
                 name: ast::Ident::new(table.to_string()),
             };
-            let (plan, source) = self.named_table(&name, None)?;
+            let (plan, source) = self.indirectly(|| self.named_table(&name, None))?;
             let part = self.part(plan, source, |c| c.asterisk || is_of_table(&c.name) || !is_virtual(&c.name))?;
             parts.push(match of {
                 Some(merge) => self.as_declared(part, merge)?,

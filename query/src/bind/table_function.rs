@@ -122,7 +122,7 @@ impl Binder<'_> {
             },
             "view" => match f.args.as_slice() {
                 [ast::Expr { kind: ExprKind::Subquery(q), .. }] => {
-                    Ok(super::from::subquery_source(self.query(q, &Rc::default())?, alias))
+                    Ok(super::from::subquery_source(self.indirectly(|| self.query(q, &Rc::default()))?, alias))
                 }
                 _ => Err(Error::new(Code::BadArguments, "Table function 'view' requires a query argument.")),
             },

@@ -50,18 +50,15 @@ impl Binder<'_> {
     /// Whether an operator is one of ALL, by its words or by the setting.
     fn keeps_duplicates(&self, op: ast::SetOperator) -> Result<bool> {
         use ast::SetOperator::*;
-        let (name, setting, default) = match op {
-            UnionAll | ExceptAll | IntersectAll => return Ok(true),
-            UnionDistinct | ExceptDistinct | IntersectDistinct => return Ok(false),
-            Union => ("UNION", "union_default_mode", ""),
-            Except => ("EXCEPT", "except_default_mode", "ALL"),
-            Intersect => ("INTERSECT", "intersect_default_mode", "ALL"),
-        };
-        match self.settings().get(setting).unwrap_or(default) {
-            mode if mode.eq_ignore_ascii_case("ALL") => Ok(true),
-            mode if mode.eq_ignore_ascii_case("DISTINCT") => Ok(false),
-            _ => {
-                let text = format!("Expected ALL or DISTINCT after {name}, because the setting {setting} is empty");
+        match with_mode(op, &self.settings()) {
+            UnionAll | ExceptAll | IntersectAll => Ok(true),
+            UnionDistinct | ExceptDistinct | IntersectDistinct => Ok(false),
+            bare => {
+                let name = format!("{bare:?}");
+                let (word, setting) = (name.to_uppercase(), name.to_lowercase());
+                let text = format!(
+                    "Expected ALL or DISTINCT after {word}, because the setting {setting}_default_mode is empty"
+                );
                 Err(Error::new(Code::ExpectedAllOrDistinct, text))
             }
         }
@@ -154,5 +151,21 @@ fn first_with(query: &ast::Query) -> &[ast::WithItem] {
     match query {
         ast::Query::Select(select) => &select.with,
         ast::Query::Set(chain) => first_with(&chain.first),
+    }
+}
+
+/// An operator with ALL or DISTINCT, where it has none and the settings say one.
+pub(crate) fn with_mode(op: ast::SetOperator, settings: &crate::engine::Settings) -> ast::SetOperator {
+    use ast::SetOperator::*;
+    let (setting, default, all, distinct) = match op {
+        Union => ("union_default_mode", "", UnionAll, UnionDistinct),
+        Except => ("except_default_mode", "ALL", ExceptAll, ExceptDistinct),
+        Intersect => ("intersect_default_mode", "ALL", IntersectAll, IntersectDistinct),
+        _ => return op,
+    };
+    match settings.get(setting).unwrap_or(default) {
+        mode if mode.eq_ignore_ascii_case("ALL") => all,
+        mode if mode.eq_ignore_ascii_case("DISTINCT") => distinct,
+        _ => op,
     }
 }

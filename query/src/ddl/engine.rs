@@ -67,12 +67,18 @@ pub(super) fn storage(env: &QueryEnv, e: Option<&ast::Engine>, temporary: bool) 
         }
     };
     let args = e.and_then(|e| e.args.as_deref()).unwrap_or_default();
-    let settled = match engine {
+    let mut settled = match engine {
         Engine::Merge | Engine::DictionaryTable => settled(env, args, 1),
         Engine::Buffer => settled(env, args, 2),
         Engine::File => settled(env, args, 1),
         _ => args.to_vec(),
     };
+    if let (Engine::Merge, Some(ast::ExprKind::Literal(ast::Literal::String(database)))) =
+        (engine, settled.first_mut().map(|e| &mut e.kind))
+        && database.is_empty()
+    {
+        database.extend(env.database.bytes());
+    }
     let args = settled.as_slice();
     let view = match engine {
         Engine::Distributed => Some(distributed(env, args)?),
@@ -143,7 +149,7 @@ fn settled(env: &QueryEnv, args: &[ast::Expr], names: usize) -> Vec<ast::Expr> {
     for e in out.iter_mut().take(names) {
         let name = match &e.kind {
             ast::ExprKind::Identifier(parts) => parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join("."),
-            ast::ExprKind::Function(f) if f.name.eq_ignore_ascii_case("currentDatabase") => env.database.to_string(),
+            _ if crate::sql::rewrite::is_current_database(e) => env.database.to_string(),
             _ => continue,
         };
         e.kind = ast::ExprKind::Literal(ast::Literal::String(name.into_bytes()));

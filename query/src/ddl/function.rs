@@ -9,6 +9,7 @@ use crate::sql::display::{format_expr, write_ident};
 use crate::sql::rewrite::{applied, each_expression, each_part};
 use crate::sql::{ast, expression_of};
 use olly_types::catalog::CatalogCommand;
+use olly_types::schema::Engine;
 use olly_types::{Code, Error, Result};
 use std::sync::Arc;
 
@@ -57,12 +58,32 @@ pub(super) fn remove(env: &Arc<QueryEnv>, d: &ast::DropStatement) -> Result<Outc
 const DEPTH: usize = 16;
 
 /// Puts the bodies of such functions in the place of their calls: what is defined with one stays as it is when that changes or goes.
+/// Nor does it depend on the database of who reads it.
 struct Inliner<'a> {
     env: &'a QueryEnv,
     failed: Result<()>,
 }
 
 impl Inliner<'_> {
+    /// Gives the dictionary of a call the session's database.
+    fn name_dictionary(&self, f: &mut ast::FunctionCall) {
+        let database = &self.env.context.database;
+        let is_one =
+            |name: &str| self.env.shared.catalog.table(database, name).is_some_and(|t| t.engine == Engine::Dictionary);
+        let is_call = ["dictGet", "dictHas", "dictIsIn"].iter().any(|start| f.name.starts_with(start));
+        match f.args.first_mut().filter(|_| is_call).map(|name| &mut name.kind) {
+            Some(ast::ExprKind::Literal(ast::Literal::String(name)))
+                if !name.contains(&b'.') && is_one(&String::from_utf8_lossy(name)) =>
+            {
+                name.splice(..0, database.bytes().chain([b'.']));
+            }
+            Some(ast::ExprKind::Identifier(parts)) if matches!(&parts[..], [name] if is_one(&name.value)) => {
+                parts.insert(0, ast::Ident::new(&**database));
+            }
+            _ => {}
+        }
+    }
+
     fn call(&mut self, e: &mut ast::Expr, depth: usize) {
         let ast::ExprKind::Function(f) = &mut e.kind else { return };
         // `COUNT` is kept as `count`, and names a view's column so.
@@ -73,6 +94,7 @@ impl Inliner<'_> {
         {
             name.clone_into(&mut f.name);
         }
+        self.name_dictionary(f);
         let Some(text) = self.env.shared.catalog.function(&f.name).filter(|_| self.failed.is_ok()) else { return };
         let body = expression_of(&text).and_then(|lambda| match &lambda.kind {
             _ if depth == DEPTH => Err(Error::new(Code::UnsupportedMethod, format!("Recursive lambda {}", f.name))),

@@ -64,6 +64,7 @@ pub(super) fn commands(
     shown: impl Fn(&AlterCommand) -> String,
 ) -> Result<()> {
     let own = changeable(env, table)?;
+    let env = &Arc::new(env.in_database(&table.database));
     // What is wrong with a later one is told before the first has changed anything.
     let steps = commands.iter().map(|command| Step::of(env, &own, command)).collect::<Result<Vec<_>>>()?;
     steps
@@ -314,6 +315,7 @@ fn materialize(
     column: &ColumnDef,
     text: &str,
 ) -> Result<()> {
+    let env = &Arc::new(env.as_of_server()?);
     store_as_read(env, table, meant, |c| c.id == column.id && is_computed(table, c))?;
     if column.default_kind != DefaultKind::Materialized {
         return Ok(());
@@ -351,7 +353,7 @@ pub(super) fn expire(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Mean
 
 /// Stores the defaults of columns in the rows from before these came, as a merge does in ClickHouse.
 pub(super) fn store_defaults(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant) -> Result<()> {
-    store_as_read(env, table, meant, |c| is_computed(table, c))
+    store_as_read(&Arc::new(env.as_of_server()?), table, meant, |c| is_computed(table, c))
 }
 
 /// Whether rows may be older than a column, of whatever type it was, and are read with its expression.

@@ -9,7 +9,7 @@ use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::QueryEnv;
 use crate::sql::ast;
 use crate::sql::display::format_query;
-use crate::sql::rewrite::{first_table, qualify};
+use crate::sql::rewrite::{first_table, map_set_operators, qualify};
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{ColumnDef, Engine, TableRef, TableSchema, ViewDef};
 use olly_types::{Code, Error, Result, TableId, Type};
@@ -129,8 +129,8 @@ fn name_columns(query: &mut ast::Query, names: &[ast::Ident]) -> Result<()> {
     Ok(())
 }
 
-/// What a view's query says: its text, the table that it follows, and the columns that it gives. The query's tables get their
-/// databases.
+/// What a view's query says: its text, the table that it follows, and the columns that it gives. The query is made to mean
+/// the same to every reader: tables get their databases, set operators their modes.
 pub(super) fn view_of(
     env: &Arc<QueryEnv>,
     query: &mut ast::Query,
@@ -138,6 +138,12 @@ pub(super) fn view_of(
 ) -> Result<(ViewDef, Vec<ColumnDef>)> {
     qualify(query, &env.database, &|name| env.shared.catalog.table(&env.database, name).is_some());
     super::function::inline_in_query(env, query)?;
+    let mut settings = env.settings.clone();
+    if let ast::Query::Set(_) = query {
+        // Those that have parameters are told when the view is read.
+        let _ = crate::engine::execute::apply_settings(&mut settings, query.settings(), &env.parameters);
+    }
+    map_set_operators(query, &|op| crate::bind::with_mode(op, &settings));
     let text = format_query(query, false);
     if !materialized && !parameters_of(&text).is_empty() {
         // Its columns depend on the values.

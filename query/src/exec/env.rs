@@ -3,6 +3,7 @@
 use crate::engine::{Block, QueryCounters, Session, Settings, Shared, ShownPart};
 use crate::expr::CancelToken;
 use crate::func::EvalContext;
+use crate::sql::ast::SettingChange;
 use arrow::array::ArrayRef;
 use olly_types::budget::{Budget, Reservation};
 use olly_types::port::TableSnapshot;
@@ -23,6 +24,7 @@ pub struct TableRows {
 pub struct QueryEnv {
     pub shared: Arc<Shared>,
     pub session: Arc<Session>,
+    /// Of tables that name none. Dictionaries and `currentDatabase()` go by the context's.
     pub database: Arc<str>,
     pub settings: Settings,
     pub context: EvalContext,
@@ -105,22 +107,47 @@ impl QueryEnv {
     pub fn as_of_server(&self) -> Result<QueryEnv> {
         Ok(QueryEnv { context: self.context.as_of_server()?, ..self.beside() })
     }
-    /// The same query with `max_threads` 1.
-    pub fn on_one_thread(&self) -> Result<QueryEnv> {
-        let mut env = QueryEnv {
+    /// The same without any of the session's settings, but with these: for what is kept and given to others.
+    pub fn of_server_with(&self, changes: &[SettingChange]) -> Result<QueryEnv> {
+        let mut env = QueryEnv { settings: Settings::default(), ..self.as_of_server()? };
+        env.change_settings(changes)?;
+        Ok(env)
+    }
+    /// Takes the SETTINGS of a query that the catalog keeps. The zone stays.
+    pub fn change_settings(&mut self, changes: &[SettingChange]) -> Result<()> {
+        if changes.is_empty() {
+            return Ok(());
+        }
+        crate::engine::execute::apply_settings(&mut self.settings, changes, &self.parameters)?;
+        let (zone, now) = (self.context.formats.zone, self.context.formats.now_seconds);
+        self.context.formats = Arc::new(self.settings.text_options(zone, now)?);
+        self.context.modes = self.settings.function_modes()?;
+        Ok(())
+    }
+    /// The same surroundings with all that came with the query.
+    fn again(&self) -> QueryEnv {
+        QueryEnv {
             external: self.external.clone(),
             scalars: self.scalars.clone(),
             parameters: self.parameters.clone(),
             ..self.beside()
-        };
+        }
+    }
+    /// The same query, whose tables are of this database where they name none: those of an ALTER are its table's neighbours.
+    pub fn in_database(&self, database: &Arc<str>) -> QueryEnv {
+        QueryEnv { database: Arc::clone(database), ..self.again() }
+    }
+    /// The same query with `max_threads` 1.
+    pub fn on_one_thread(&self) -> Result<QueryEnv> {
+        let mut env = self.again();
         env.settings.set("max_threads", "1")?;
         Ok(env)
     }
     /// The same surroundings with one more table that came with the query.
     pub fn with_external(&self, name: &str, rows: Block) -> QueryEnv {
-        let mut external = self.external.clone();
-        external.push((name.to_string(), rows));
-        QueryEnv { external, parameters: self.parameters.clone(), ..self.beside() }
+        let mut env = self.again();
+        env.external.push((name.to_string(), rows));
+        env
     }
     /// Keeps memory for as long as the query goes on.
     pub fn hold(&self, memory: Reservation) {

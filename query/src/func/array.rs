@@ -60,6 +60,11 @@ pub(super) fn list_of(call: &Call<'_>, i: usize) -> Result<ListArray> {
     array.as_list_opt::<i32>().cloned().ok_or_else(|| illegal(&call.types[i], "an array function"))
 }
 
+/// The one row of an argument that is a constant array, which [`list_of`] would copy for each row.
+pub(super) fn constant_list<'a>(call: &Call<'a>, i: usize) -> Option<&'a ListArray> {
+    if let super::Column::Const(one) = call.args.get(i)? { one.as_list_opt() } else { None }
+}
+
 pub(super) fn lists(ty: &Type, lengths: impl IntoIterator<Item = usize>, items: ArrayRef) -> Result<ArrayRef> {
     let Type::Array(t) = ty else { return Err(illegal(ty, "an array function")) };
     let list = ListArray::try_new(carrier_field("item", t), OffsetBuffer::from_lengths(lengths), items, None);
@@ -167,14 +172,15 @@ fn element(call: &Call<'_>) -> Result<ArrayRef> {
     if let Type::Map(k, v) = &call.types[0] {
         return super::map::value_of(call, k, v);
     }
-    let list = list_of(call, 0)?;
+    let constant = constant_list(call, 0);
+    let list = constant.cloned().map_or_else(|| list_of(call, 0), Ok)?;
     let Type::Array(t) = &call.types[0] else { return Err(illegal(&call.types[0], "arrayElement")) };
     let index = coerce(&call.array(1)?, &call.types[1], &Type::nullable(call.types[1].base().clone()))?;
     let values = natives::<i64>(&index)?;
     let missing = list.values().len() as u32;
     let mut at = Vec::with_capacity(call.rows);
     for (row, i) in values.iter().enumerate() {
-        let (s, e) = bounds(&list, row);
+        let (s, e) = bounds(&list, if constant.is_some() { 0 } else { row });
         let n = i64::from(e - s);
         at.push(match *i {
             i if i > 0 && i <= n => Some(s + i as u32 - 1),

@@ -105,8 +105,40 @@ fn has_number(call: &Call<'_>) -> Result<Option<ArrayRef>> {
     Ok(Some(array_u8(row_sums(&list, hits).map(|n| n > 0))))
 }
 
+/// What [`find`] says of a column of texts or whole numbers in a constant array of such; None for other arguments.
+fn in_constant(call: &Call<'_>) -> Result<Option<Vec<(u64, u64)>>> {
+    fn looked_up<T: std::hash::Hash + Eq>(
+        items: impl IntoIterator<Item = T>,
+        needles: impl IntoIterator<Item = T>,
+    ) -> Vec<(u64, u64)> {
+        let mut known = std::collections::HashMap::new();
+        items.into_iter().zip(1..).for_each(|(item, place)| known.entry(item).or_insert((place, 0)).1 += 1);
+        needles.into_iter().map(|needle| known.get(&needle).copied().unwrap_or_default()).collect()
+    }
+    let (Some(list), Column::Array(needles)) = (super::array::constant_list(call, 0), &call.args[1]) else {
+        return Ok(None);
+    };
+    let (items, inner, wanted) = (list.value(0), item(&call.types[0], "has")?, &call.types[1]);
+    // A few are compared faster than one is hashed.
+    if items.len() < 16 || items.null_count() > 0 || needles.null_count() > 0 {
+        return Ok(None);
+    }
+    crate::expr::meter::room(items.len() * 64)?;
+    Ok(if equal_as_numbers(&inner, wanted) {
+        Some(looked_up(natives::<u64>(&items)?, natives::<u64>(needles)?))
+    } else {
+        let texts = items.as_binary_view_opt().zip(needles.as_binary_view_opt());
+        texts
+            .filter(|_| inner == Type::String && *wanted == Type::String)
+            .map(|(items, needles)| looked_up(items, needles))
+    })
+}
+
 /// Position of the first equal element and the number of equal ones, per row.
 fn find(call: &Call<'_>, f: impl FnOnce(std::vec::IntoIter<(u64, u64)>) -> ArrayRef) -> Result<ArrayRef> {
+    if let Some(found) = in_constant(call)? {
+        return Ok(f(found.into_iter()));
+    }
     let mut list = list_of(call, 0)?;
     let mut inner = item(&call.types[0], "has")?;
     let mut needle = match &call.args[1] {

@@ -1,7 +1,7 @@
 //! INSERT: which columns, and where the rows come from.
 
 use super::ValuesInput;
-use super::write::{Destination, GATHER_BYTES, TableSink, Writer};
+use super::write::{Destination, GATHER_BYTES, GATHER_ROWS, TableSink, Writer};
 use crate::bind::table::find_table;
 use crate::engine::execute::{Outcome, stream, with_binder};
 use crate::engine::{Block, BlockSink, BlockSource};
@@ -246,7 +246,7 @@ fn select(env: &Arc<QueryEnv>, writer: &mut Writer, columns: &[(String, Type)], 
             rows += block.rows;
             held.grow(block.columns.iter().map(|(_, _, a)| olly_types::batch::value_bytes(a)).sum())?;
             sink_rows.push(block);
-            if rows >= writer.gathered_rows() || held.bytes() >= GATHER_BYTES {
+            if rows >= GATHER_ROWS || held.bytes() >= GATHER_BYTES {
                 rows = 0;
                 writer.goes_on();
                 write_all(writer, &mut sink_rows).await?;

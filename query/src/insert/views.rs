@@ -286,12 +286,7 @@ fn section_of(
     }
     // The query's own settings end with it: its rows are written by those of the INSERT.
     let (of_insert, mut env) = (Arc::new(env.of_view(rows.clone())), env.of_view(rows));
-    if !query.settings().is_empty() {
-        crate::engine::execute::apply_settings(&mut env.settings, query.settings(), &env.parameters)?;
-        let (zone, now) = (env.context.formats.zone, env.context.formats.now_seconds);
-        env.context.formats = Arc::new(env.settings.text_options(zone, now)?);
-        env.context.modes = env.settings.function_modes()?;
-    }
+    env.change_settings(query.settings())?;
     let env = Arc::new(env);
     let bound = with_binder(&env, |b| b.query(&query, &Rc::default()))?;
     let header = bound.columns.clone();

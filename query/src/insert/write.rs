@@ -22,7 +22,7 @@ use std::sync::atomic::Ordering;
 /// Rows are gathered up to this many bytes before they are proposed.
 pub(super) const GATHER_BYTES: u64 = 16 << 20;
 /// And up to this many rows.
-const GATHER_ROWS: usize = 1 << 20;
+pub(super) const GATHER_ROWS: usize = 1 << 20;
 /// What defaults and keys may make of a piece that has an id before it is cut again.
 const GROWN_PIECE_BYTES: u64 = 8 * PIECE_BYTES;
 
@@ -438,11 +438,6 @@ impl Writer {
     /// More blocks may follow the next.
     pub(super) fn goes_on(&mut self) {
         self.ids.iter_mut().for_each(Ids::are_several);
-    }
-    /// Rows of an INSERT … SELECT that are written at a time.
-    pub(super) fn gathered_rows(&self) -> usize {
-        let whole = self.spread == Spread::Whole || self.completer.schema.fold.is_some() || self.ids.is_some();
-        if whole { GATHER_ROWS } else { 65_536 }
     }
 }
 

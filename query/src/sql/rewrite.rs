@@ -67,8 +67,14 @@ pub(crate) fn expressions(s: &mut Select, f: &mut dyn FnMut(&mut Expr)) {
         Some(GroupByKind::All) | None => {}
     }
     s.windows.iter_mut().for_each(|(_, w)| window(w, f));
-    if let Some(OrderBy::Items { items, .. }) = &mut s.order_by {
-        items.iter_mut().for_each(|o| f(&mut o.expr));
+    if let Some(OrderBy::Items { items, interpolate }) = &mut s.order_by {
+        for item in items {
+            f(&mut item.expr);
+            if let Some(Fill { from, to, step, staleness }) = &mut item.fill {
+                [from, to, step, staleness].into_iter().flatten().for_each(&mut *f);
+            }
+        }
+        interpolate.iter_mut().flatten().flat_map(|i| &mut i.expr).for_each(&mut *f);
     }
     if let Some(by) = &mut s.limit_by {
         f(&mut by.limit);
@@ -80,17 +86,28 @@ pub(crate) fn expressions(s: &mut Select, f: &mut dyn FnMut(&mut Expr)) {
 /// Gives each table of a query that has no database this one, as ClickHouse does with the queries of views. `is_table` tells
 /// tables from columns behind IN.
 pub fn qualify(query: &mut Query, database: &str, is_table: &dyn Fn(&str) -> bool) {
-    Walk { database: Some(database), is_table, then: &mut |_| {}, ctes: Vec::new() }.query(query);
+    Walk { database: Some(database), is_table, ..Walk::new(&mut |_| {}) }.query(query);
 }
 
 /// Calls `then` on each expression of a query and of its subqueries, on its parts before the whole.
 pub fn each_expression(query: &mut Query, then: &mut dyn FnMut(&mut Expr)) {
-    Walk { database: None, is_table: &|_| false, then, ctes: Vec::new() }.query(query);
+    Walk::new(then).query(query);
 }
 
 /// The same of one expression.
 pub fn each_part(e: &mut Expr, then: &mut dyn FnMut(&mut Expr)) {
-    Walk { database: None, is_table: &|_| false, then, ctes: Vec::new() }.expr(e);
+    Walk::new(then).expr(e);
+}
+
+/// Puts others in the place of the set operators of a query and of its subqueries.
+pub fn map_set_operators(query: &mut Query, operator: &dyn Fn(SetOperator) -> SetOperator) {
+    Walk { operator, ..Walk::new(&mut |_| {}) }.query(query);
+}
+
+/// Whether an expression is the name of the session's database.
+pub fn is_current_database(e: &Expr) -> bool {
+    let names = ["currentDatabase", "current_database", "database", "schema"];
+    matches!(&e.kind, ExprKind::Function(f) if f.args.is_empty() && names.iter().any(|name| f.name.eq_ignore_ascii_case(name)))
 }
 
 struct Walk<'a> {
@@ -98,32 +115,45 @@ struct Walk<'a> {
     database: Option<&'a str>,
     is_table: &'a dyn Fn(&str) -> bool,
     then: &'a mut dyn FnMut(&mut Expr),
-    /// Names that mean queries where we are.
+    operator: &'a dyn Fn(SetOperator) -> SetOperator,
+    /// Names that mean queries where we are, and those that mean expressions.
     ctes: Vec<String>,
+    aliases: Vec<String>,
 }
 
-impl Walk<'_> {
+impl<'a> Walk<'a> {
+    fn new(then: &'a mut dyn FnMut(&mut Expr)) -> Walk<'a> {
+        Walk { database: None, is_table: &|_| false, then, operator: &|op| op, ctes: Vec::new(), aliases: Vec::new() }
+    }
+
     fn query(&mut self, q: &mut Query) {
-        let depth = self.ctes.len();
+        let known = (self.ctes.len(), self.aliases.len());
         match q {
             Query::Select(s) => self.select(s),
             Query::Set(chain) => {
                 self.query(&mut chain.first);
                 // The others see the WITH of the first.
                 if let Query::Select(first) = &chain.first {
-                    self.ctes.extend(first.with.iter().filter_map(|item| match item {
-                        WithItem::Cte { name, .. } => Some(name.value.clone()),
-                        WithItem::Expr(_) => None,
-                    }));
+                    for item in &first.with {
+                        match item {
+                            WithItem::Cte { name, .. } => self.ctes.push(name.value.clone()),
+                            WithItem::Expr(e) => self.aliases.extend(e.alias.iter().map(|a| a.value.clone())),
+                        }
+                    }
                 }
-                chain.rest.iter_mut().for_each(|(_, q)| self.query(q));
+                for (operator, q) in &mut chain.rest {
+                    *operator = (self.operator)(*operator);
+                    self.query(q);
+                }
             }
         }
-        self.ctes.truncate(depth);
+        self.ctes.truncate(known.0);
+        self.aliases.truncate(known.1);
     }
 
     fn select(&mut self, s: &mut Select) {
         let recursive = s.recursive;
+        expressions(s, &mut |e| self.aliases.extend(e.alias.iter().map(|a| a.value.clone())));
         for item in &mut s.with {
             if let WithItem::Cte { name, query, .. } = item {
                 if recursive {
@@ -157,9 +187,20 @@ impl Walk<'_> {
             TableExprKind::Table(name) => self.name(name),
             TableExprKind::Subquery(q) => self.query(q),
             TableExprKind::Function(f) => {
-                // A view with parameters.
-                if let Some(database) = self.database.filter(|_| (self.is_table)(&f.name)) {
-                    f.name = format!("{database}.{}", f.name);
+                let is_own = crate::bind::TABLE_FUNCTIONS.iter().any(|name| f.name.eq_ignore_ascii_case(name));
+                match (self.database, f.args.first().map(|e| (e.span, is_current_database(e)))) {
+                    (Some(database), Some((span, is_current)))
+                        if f.name == "merge" && (is_current || f.args.len() == 1) =>
+                    {
+                        let kind = ExprKind::Literal(Literal::String(database.into()));
+                        let name = Expr { kind, alias: None, span, depth: 1, parenthesized: false };
+                        f.args.splice(..usize::from(f.args.len() > 1), [name]);
+                    }
+                    // A view with parameters.
+                    (Some(database), _) if !is_own && (self.is_table)(&f.name) => {
+                        f.name = format!("{database}.{}", f.name)
+                    }
+                    _ => {}
                 }
                 f.args.iter_mut().for_each(|e| self.expr(e));
             }
@@ -179,6 +220,7 @@ impl Walk<'_> {
                 if let Some(Expr { kind: ExprKind::Identifier(parts), .. }) = f.args.get_mut(1)
                     && let [name] = parts.as_slice()
                     && !self.ctes.contains(&name.value)
+                    && !self.aliases.contains(&name.value)
                     && (self.is_table)(&name.value)
                 {
                     parts.splice(..0, self.database.map(Ident::new));

@@ -149,6 +149,9 @@ impl States for ByKey {
     fn drop_first(&mut self, n: usize) {
         let gone: usize = self.groups.drain(..n.min(self.groups.len())).flatten().map(|(k, _)| value_heap(&k)).sum();
         self.heap = self.heap.saturating_sub(gone);
+        if self.groups.is_empty() {
+            self.parts.clear();
+        }
     }
     fn bytes(&self) -> usize {
         self.parts.bytes() + self.heap + self.groups.capacity() * size_of::<Option<(Value, u32)>>()

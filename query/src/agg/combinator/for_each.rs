@@ -100,6 +100,10 @@ impl States for ForEach {
     }
     fn drop_first(&mut self, n: usize) {
         self.groups.drain(..n.min(self.groups.len()));
+        if self.groups.is_empty() {
+            self.parts.clear();
+            self.heap = 0;
+        }
     }
     fn bytes(&self) -> usize {
         self.parts.bytes() + self.heap + self.groups.capacity() * size_of::<Vec<u32>>()

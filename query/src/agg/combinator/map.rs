@@ -333,6 +333,10 @@ impl States for ByKey {
     }
     fn drop_first(&mut self, n: usize) {
         self.groups.drain(..n.min(self.groups.len()));
+        if self.groups.is_empty() {
+            self.columns.iter_mut().for_each(Parts::clear);
+            self.heap = 0;
+        }
     }
     fn bytes(&self) -> usize {
         self.columns.iter().map(Parts::bytes).sum::<usize>() + self.heap

@@ -44,6 +44,10 @@ impl Parts {
         let results = self.states.finish(0, self.used)?;
         arrow::compute::take(&results, &UInt32Array::from(parts), None).map_err(internal)
     }
+    /// Forgets all parts.
+    pub fn clear(&mut self) {
+        self.states.drop_first(std::mem::take(&mut self.used));
+    }
     pub fn bytes(&self) -> usize {
         self.states.bytes()
     }

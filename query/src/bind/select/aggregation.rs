@@ -19,6 +19,40 @@ use std::sync::Arc;
 const OF_CONSTANTS: &str = "empty_result_for_aggregation_by_constant_keys_on_empty_set";
 
 impl Binder<'_> {
+    /// `deltaSumTimestamp` counts on the rows of a part being in the order of their times. Where those of a table are spread over
+    /// data groups they are sorted first.
+    fn in_order_of_time(&self, plan: Plan, aggs: &[(Col, AggCall)]) -> Result<Plan> {
+        let of_rows = |call: &&AggCall| {
+            call.resolved.name.starts_with("deltaSumTimestamp") && !call.resolved.name.contains("Merge")
+        };
+        let mut times = aggs.iter().map(|(_, call)| call).filter(of_rows).filter_map(|call| call.args.get(1));
+        let Some(time) = times.next().filter(|_| self.is_spread(&plan)) else { return Ok(plan) };
+        if times.any(|other| other.key() != time.key()) {
+            return Err(Error::unsupported("deltaSumTimestamp by several times over a large table"));
+        }
+        let keys = vec![crate::plan::SortKey { expr: time.clone(), descending: false, nulls_first: false }];
+        Ok(Plan::Sort { input: plan.into(), keys, fetch: None })
+    }
+
+    /// Whether the rows are those of a table as they come, of which no order is kept.
+    fn is_spread(&self, plan: &Plan) -> bool {
+        match plan {
+            Plan::Project { input, .. }
+            | Plan::Extend { input, .. }
+            | Plan::Filter { input, .. }
+            | Plan::ArrayJoin { input, .. }
+            | Plan::Join { left: input, .. } => self.is_spread(input),
+            Plan::Union { inputs, .. } => inputs.iter().any(|input| self.is_spread(input)),
+            Plan::Scan(scan) => {
+                let table = Arc::clone(scan.borrow().snapshot.schema());
+                let totals = self.env.shared.snapshots.totals(self.env.session.tenant.tenant, table.id);
+                table.engine.is_merge_tree()
+                    && !crate::insert::part_order::is_small(&table, totals.map_or(0, |(rows, _)| rows as usize))
+            }
+            _ => false,
+        }
+    }
+
     /// The rows that the list is computed of. The clauses are over them afterwards, and HAVING is done. `filtered`: not all rows of
     /// the tables have come.
     pub(super) fn aggregation<'q>(
@@ -94,6 +128,7 @@ impl Binder<'_> {
                 Ok((Col { id: *id, ty: call.resolved.result.clone() }, call))
             })
             .collect::<Result<Vec<_>>>()?;
+        plan = self.in_order_of_time(plan, &aggs)?;
         let sets = group.sets.as_ref().map(|sets| sets.id);
         let mut allowed: BTreeSet<ColId> = group.keys.iter().map(|(c, _)| c.id).collect();
         allowed.extend(aggs.iter().map(|(c, _)| c.id));

@@ -48,7 +48,9 @@ impl Parser<'_> {
         let t = self.peek();
         let value = match t.kind {
             TokenKind::Number => number(self.text(t), negative),
-            TokenKind::BareWord => special_float(self.text(t)).map(|f| Literal::Float(if negative { -f } else { f })),
+            TokenKind::BareWord => {
+                special_float(self.text(t)).map(|f| Literal::Float(if negative && !f.is_nan() { -f } else { f }))
+            }
             _ => None,
         };
         match value {
