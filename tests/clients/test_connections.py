@@ -314,3 +314,21 @@ def test_frames_that_lie(server):
             client.disconnect()
     assert before.growth() < 100 * MIB
     assert serves(server)
+
+
+def test_queries_that_take_all_places_can_be_seen_and_killed(server):
+    server.query("CREATE OR REPLACE TABLE default.paused (a UInt8) ENGINE = Null")
+    body = b"INSERT INTO default.paused VALUES " + b"(1)," * 300
+    host, port = server.address["clickhouse-http"].rsplit(":", 1)
+    with contextlib.ExitStack() as senders:
+        for i in range(100):
+            sender = senders.enter_context(socket.create_connection((host, int(port))))
+            sender.sendall(b"POST /?query_id=paused%d&max_query_size=1000 HTTP/1.1\r\nHost: x\r\nContent-Length: 9999\r\n\r\n" % i + body)
+        running = "SELECT count() FROM system.processes WHERE query_id LIKE 'paused%'"
+        until(lambda: server.query(running, fmt="TSV") == "100\n")
+        with pytest.raises(QueryError, match="Too many simultaneous"):
+            server.query("SELECT 2")
+        assert "paused7" in server.query("SHOW PROCESSLIST")
+        server.query("KILL QUERY WHERE query_id LIKE 'paused%'")
+        until(lambda: server.query(running, fmt="TSV") == "0\n")
+    server.query("DROP TABLE default.paused")

@@ -71,10 +71,10 @@ FAMILIES = {
     "urls": (URLS, ["://", "www.", "%", "%2", "..", ";", " ", "é"], OF_URLS, None),
     "documents": (DOCUMENTS, [" ", "\n", '"a":', "\\u0000", "+", "E"], OF_DOCUMENTS, None),
     "times": (TIMES, ["00", "13", "30", "1970", "AM", "MSK", "Feb"], OF_TIMES, rb"\.\d{15}|(?<!\d)0000"),
-    "numbers": (NUMBERS, [" ", "e", "_", "38", "999999999"], OF_NUMBERS, None),
+    "numbers": (NUMBERS, [" ", "e", "_", "38", "999999999"], OF_NUMBERS, rb"\d{10}.*[eE]-"),
     "addresses": (ADDRESSES, [" ", "256", "FFFF", "/24"], OF_ADDRESSES, rb"(?<!\d)0\d+\.|\.0\d"),
     "lines": (LINES, ["\\", "\\n", "\\x41", "é", "\r", "error"], OF_LINES, rb"\b[bBxX]'"),
-    "words": (WORDS, ["é", "Р", "ß", "\u200b"], OF_WORDS, "ς|ǅ|ϰ|ϐ|ϑ|ϕ|ϖ|ϱ|ϵ|µ|μ|ι".encode()),
+    "words": (WORDS, ["é", "Р", "ß", "\u200b"], OF_WORDS, "ς|ǅ|ϰ|ϐ|ϑ|ϕ|ϖ|ϱ|ϵ|µ|μ|ι|".encode() + rb"\xf0[\xa0-\xb3]"),
 }
 
 

@@ -150,19 +150,6 @@ impl Backend for Fake {
             (vec![numbers(10)], End::Never)
         } else if sql.contains("FROM t") {
             (self.stored.lock().unwrap().clone(), End::Done)
-        } else if sql.contains("CAST(") {
-            // Expressions of VALUES: every one of them is 7.
-            let n = sql.matches("CAST(").count();
-            let columns: Vec<_> = (0..n)
-                .map(|i| {
-                    (
-                        format!("c{i}"),
-                        self.columns[0].1.clone(),
-                        array_of(&[Value::UInt(7)], &self.columns[0].1).unwrap(),
-                    )
-                })
-                .collect();
-            (vec![Block { columns, rows: 1 }], End::Done)
         } else {
             (vec![numbers(3)], End::Done)
         };

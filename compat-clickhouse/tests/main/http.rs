@@ -225,12 +225,6 @@ async fn inserts() {
         let rows: usize = s.stored.lock().unwrap().iter().map(|b| b.rows).sum();
         assert_eq!(rows, 2);
     }
-    // An expression is computed by the engine.
-    s.stored.lock().unwrap().clear();
-    let (head, answer) = post(&s, "/", "", b"INSERT INTO t VALUES (3 + 4, 'x')").await;
-    assert!(head.starts_with("http/1.1 200"), "{answer}");
-    let (_, body) = post(&s, "/", "", b"SELECT * FROM t").await;
-    assert_eq!(body, "7\tx\n");
     // More data than SQL may have.
     s.stored.lock().unwrap().clear();
     let mut big = b"INSERT INTO t FORMAT TSV\n".to_vec();

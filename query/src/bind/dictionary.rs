@@ -285,8 +285,11 @@ impl Binder<'_> {
         if let Some(rows) = loaded.get(tenant, schema.uuid, lifetime(made_by), now) {
             return Ok(rows);
         }
+        // ClickHouse takes any name there.
+        let known: Vec<_> =
+            made_by.settings.iter().filter(|own| crate::settings::find(&own.name).is_some()).cloned().collect();
         // All who read it later get these rows: nothing of this query may have a part in them.
-        let env = Arc::new(self.env.of_server_with(&made_by.settings)?);
+        let env = Arc::new(self.env.of_server_with(&known)?);
         let rows = crate::engine::execute::with_binder(&env, |loader| {
             loader.depth.set(self.depth.get());
             loader.load_dictionary(schema, made_by).map(Arc::new)

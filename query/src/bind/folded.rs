@@ -211,7 +211,7 @@ impl Binder<'_> {
             (plan, made.group) = self.alone_where_spread(&schema, plan, &offered, &made)?;
         }
         let plan = self.folded(&schema, plan, &offered, Reader::Parts, Some(&made))?;
-        let whole = makes && !schema.folding_key().is_empty();
+        let whole = makes && !schema.sort_key.is_empty();
         let stored: Vec<ColumnId> = if whole { offered.iter().map(|(id, _)| *id).collect() } else { Vec::new() };
         let more = std::iter::once(&made.count).chain(offered.iter().map(|(_, c)| c)).filter(|_| whole);
         let columns = outputs([&place].into_iter().chain(more));

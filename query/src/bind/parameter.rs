@@ -4,11 +4,12 @@ use super::Binder;
 use crate::exec::QueryEnv;
 use crate::expr::Expr;
 use crate::sql::ast::{self, Literal, StatementKind};
-use crate::sql::{ParseOptions, parameters_in, parse_statement};
-use olly_types::text::{TextOptions, Zone};
+use crate::sql::{ParseOptions, parameters_in, parse_expression, parse_statement};
+use olly_types::text::{DateTimeOutput, TextOptions, Zone, to_text};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashMap;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// The texts of parameters by their names.
 pub(super) struct Parameters {
@@ -51,6 +52,25 @@ impl Binder<'_> {
         let (value, ty) = self.parameters().value(p)?;
         Ok(Expr::literal(value, ty))
     }
+
+    /// An expression with a parameter's value: as ClickHouse writes it where that reads back, which early times and those of a day
+    /// do not; else by the value's text.
+    fn in_sql(&self, p: &ast::Parameter, options: ParseOptions<'_>) -> Result<String> {
+        let parameters = self.parameters();
+        let (value, ty) = parameters.value(p)?;
+        let iso = TextOptions { date_time_output: DateTimeOutput::Iso, ..TextOptions::default() };
+        for literal in [parameters.literal(p)?, text_of(&value, &ty, &iso)?] {
+            let mut text = String::new();
+            crate::sql::display::write_literal(&mut text, &literal);
+            let text = written(p, text);
+            let read = self.constant(&parse_expression(text.as_bytes(), options)?);
+            // By their texts NaN is itself.
+            if read.is_ok_and(|e| format!("{:?}", e.as_literal()) == format!("{:?}", Some(&value))) {
+                return Ok(text);
+            }
+        }
+        Err(Error::unsupported(format!("this value of parameter {} of type {ty} in a definition", p.name)))
+    }
 }
 
 /// A statement whose expressions the catalog keeps, with values in the place of its parameters; None for any other, or one without
@@ -58,7 +78,11 @@ impl Binder<'_> {
 ///
 /// # Errors
 /// 456 for a parameter without a value, and as its type reads that.
-pub(crate) fn with_parameters(env: &QueryEnv, statement: &StatementKind, sql: &[u8]) -> Result<Option<ast::Statement>> {
+pub(crate) fn with_parameters(
+    env: &Arc<QueryEnv>,
+    statement: &StatementKind,
+    sql: &[u8],
+) -> Result<Option<ast::Statement>> {
     let is_kept = match statement {
         StatementKind::CreateView(view) => view.materialized,
         StatementKind::CreateTable(_) | StatementKind::CreateFunction(_) | StatementKind::CreateDictionary(_) => true,
@@ -69,14 +93,12 @@ pub(crate) fn with_parameters(env: &QueryEnv, statement: &StatementKind, sql: &[
     }
     // The text was within its limits, which values do not count towards.
     let options = ParseOptions { max_query_size: 0, identifiers: Some(&env.parameters), ..ParseOptions::default() };
-    let parameters = Parameters { texts: Rc::new(env.parameters.clone()), zone: env.context.formats.zone };
+    let binder = Binder::new(env, None);
     let (mut text, mut from, mut held) = (Vec::new(), 0, env.memory.empty());
     for (span, p) in parameters_in(sql, options)? {
-        let mut literal = String::new();
-        crate::sql::display::write_literal(&mut literal, &parameters.literal(&p)?);
-        held.grow(literal.len() as u64 * TREE_BYTES)?;
+        held.grow(env.parameters.get(&p.name).map_or(0, |text| text.len() as u64 * TREE_BYTES))?;
         text.extend_from_slice(sql.get(from..span.start as usize).unwrap_or_default());
-        text.extend_from_slice(format!(" {} ", written(&p, literal)).as_bytes());
+        text.extend_from_slice(format!(" {} ", binder.in_sql(&p, options)?).as_bytes());
         from = span.end as usize;
     }
     if text.is_empty() {
@@ -88,6 +110,14 @@ pub(crate) fn with_parameters(env: &QueryEnv, statement: &StatementKind, sql: &[
 
 /// Memory of tokens and tree for a byte of a literal's text, at most.
 const TREE_BYTES: u64 = 32;
+
+fn text_of(value: &Value, ty: &Type, options: &TextOptions) -> Result<Literal> {
+    let text = to_text(&olly_types::value::array_of(std::slice::from_ref(value), ty)?, ty, options)?;
+    Ok(match olly_types::value::value_at(&text, 0, &Type::String)? {
+        Value::Bytes(text) => Literal::String(text.to_vec()),
+        _ => Literal::Null,
+    })
+}
 
 /// The literal by which ClickHouse names a parameter's value: what is no number, text or collection of these goes as the text of
 /// it, dates and times of whole seconds as their numbers.
@@ -110,12 +140,7 @@ fn literal_of(value: &Value, ty: &Type) -> Result<Literal> {
                 Type::DateTime64(p, _) => Type::Decimal(18, *p),
                 t => t.clone(),
             };
-            let array = olly_types::value::array_of(std::slice::from_ref(v), &ty)?;
-            let text = olly_types::text::to_text(&array, &ty, &TextOptions::default())?;
-            match olly_types::value::value_at(&text, 0, &Type::String)? {
-                Value::Bytes(text) => Literal::String(text.to_vec()),
-                _ => Literal::Null,
-            }
+            text_of(v, &ty, &TextOptions::default())?
         }
         (Value::Float(f), _) => Literal::Float(*f),
         (Value::Bytes(text), _) => Literal::String(text.to_vec()),

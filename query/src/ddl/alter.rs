@@ -225,7 +225,7 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
     };
     match command {
         ModifyComment { comment } => t.comment = text_of(&Some(comment.clone())),
-        ModifyOrderBy { expr } => order_by(t, expr, added)?,
+        ModifyOrderBy { expr } => order_by(env, t, expr, added)?,
         ModifySampleBy { expr } => {
             reads(expr, &t.columns)?;
             let primary = if t.primary_key_text.is_empty() { &t.sort_key_text } else { &t.primary_key_text };
@@ -351,7 +351,7 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
 
 /// `MODIFY ORDER BY`: the key that is shown grows by columns that are new, whose values are equal in all rows from before. Parts
 /// go on being sorted by what they were.
-fn order_by(t: &mut TableSchema, expr: &ast::Expr, added: &[String]) -> Result<()> {
+fn order_by(env: &Arc<QueryEnv>, t: &mut TableSchema, expr: &ast::Expr, added: &[String]) -> Result<()> {
     refuse(!t.descending.is_empty(), "MODIFY ORDER BY of a sorting key that descends")?;
     let texts = |e: &ast::Expr| keys::parts(e).into_iter().map(super::create::bare).collect::<Vec<String>>();
     if texts(expr) == texts(&expression_of(&t.order_by_clause)?) {
@@ -378,6 +378,11 @@ fn order_by(t: &mut TableSchema, expr: &ast::Expr, added: &[String]) -> Result<(
             column.name
         );
         return Err(Error::new(Code::BadArguments, text));
+    }
+    keys::once(env, expr)?;
+    let nullable = super::engine::is_on(&t.settings, "allow_nullable_key");
+    for part in keys::parts(expr).into_iter().filter(|p| !old.contains(&format_expr(p))) {
+        keys::key_columns(env, part, "Sorting key", nullable, &mut t.columns.clone())?;
     }
     super::fold::add_keys(t, &old, &keys::parts(expr))?;
     t.primary_key_clause = primary;

@@ -181,6 +181,8 @@ fn measured(schema: &TableSchema, columns: &[ColumnDef]) -> Result<()> {
 pub(super) fn add_keys(t: &mut TableSchema, old: &[String], new: &[&ast::Expr]) -> Result<()> {
     let (engine, is_versioned) = (t.engine.name(), t.engine.folding() == Some(Folding::VersionedCollapsing));
     let Some(fold) = &mut t.fold else { return Ok(()) };
+    // Its rows lie in any data group.
+    refuse(old.is_empty(), &format!("MODIFY ORDER BY of a {engine} without a key"))?;
     let (kept, added): (Vec<&ast::Expr>, Vec<_>) = new.iter().partition(|part| old.contains(&format_expr(part)));
     let all_stay = old.iter().all(|text| kept.iter().any(|part| format_expr(part) == *text));
     let are_columns = added.iter().all(|part| matches!(part.kind, ast::ExprKind::Identifier(_)));

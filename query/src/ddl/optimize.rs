@@ -116,7 +116,7 @@ fn beyond_folding(table: &TableSchema, by: Vec<ColumnId>) -> Result<Option<Vec<C
     let Some((folding, fold)) = table.engine.folding().zip(table.fold.as_deref()) else { return Ok(Some(by)) };
     let by_sign = by.iter().filter_map(|id| table.column(*id)).any(|c| fold.sign.as_ref() == Some(&c.name));
     match folding {
-        _ if folding.makes_rows() && table.folding_key().is_empty() => Ok(Some(by)),
+        _ if folding.makes_rows() && table.sort_key.is_empty() => Ok(Some(by)),
         Folding::Collapsing if !by_sign => {
             Err(Error::unsupported("DEDUPLICATE BY without the sign of a CollapsingMergeTree"))
         }

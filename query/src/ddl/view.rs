@@ -139,10 +139,9 @@ pub(super) fn view_of(
     qualify(query, &env.database, &|name| env.shared.catalog.table(&env.database, name).is_some());
     super::function::inline_in_query(env, query)?;
     let mut settings = env.settings.clone();
-    if let ast::Query::Set(_) = query {
-        // Those that have parameters are told when the view is read.
-        let _ = crate::engine::execute::apply_settings(&mut settings, query.settings(), &env.parameters);
-    }
+    let modes: Vec<_> =
+        query.settings().iter().filter(|change| change.name.ends_with("_default_mode")).cloned().collect();
+    crate::engine::execute::apply_settings(&mut settings, &modes, &env.parameters)?;
     map_set_operators(query, &|op| crate::bind::with_mode(op, &settings));
     let text = format_query(query, false);
     if !materialized && !parameters_of(&text).is_empty() {

@@ -299,7 +299,7 @@ fn execute(
         Some(n) => n.min(shared.budget.limit()),
     };
     let memory = shared.budget.child("for query", limit);
-    let guard = shared.processes.enter(ProcessInfo {
+    let info = ProcessInfo {
         query_id: Arc::clone(&query_id),
         tenant: session.tenant.tenant,
         user: Arc::clone(&session.tenant.user),
@@ -312,7 +312,8 @@ fn execute(
         counters: Arc::clone(&counters),
         cancel: cancel.clone(),
         memory: Arc::clone(&memory),
-    })?;
+    };
+    let guard = shared.processes.enter(info, &statement.kind)?;
     let finish = Finish {
         // Also with log_queries = 0: the log counts it, and keeps nothing of it.
         record: Some(record(kind_name(&statement.kind), &counters, &settings)),

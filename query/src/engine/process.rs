@@ -1,6 +1,7 @@
 //! Running queries: their counters, and how to end them. Bounded by `limits::RUNNING_QUERIES`.
 
 use crate::expr::CancelToken;
+use crate::sql::ast::{Show, StatementKind, TableName};
 use olly_types::budget::Budget;
 use olly_types::{Code, Error, Result, TenantId, UnixNanos, limits};
 use parking_lot::Mutex;
@@ -123,11 +124,26 @@ pub struct ProcessList {
     turn: Arc<tokio::sync::Mutex<()>>,
 }
 
+/// For who would see or end the queries that take all others.
+const SPARE_PLACES: u64 = 10;
+
+/// Whether a statement shows or ends running queries.
+fn is_about_queries(statement: &StatementKind) -> bool {
+    let is_list =
+        |t: &TableName| t.name.value == "processes" && t.database.as_ref().is_some_and(|db| db.value == "system");
+    match statement {
+        StatementKind::Query(query) => crate::sql::rewrite::first_table(query).is_some_and(is_list),
+        StatementKind::Show(show) => matches!(**show, Show::Processlist),
+        other => matches!(other, StatementKind::Kill(_)),
+    }
+}
+
 impl ProcessList {
     /// Enters a query; it leaves when the guard is dropped. Errors: 202 when too many run, 216 for an id in use.
-    pub fn enter(self: &Arc<Self>, info: ProcessInfo) -> Result<QueryGuard> {
+    pub fn enter(self: &Arc<Self>, info: ProcessInfo, statement: &StatementKind) -> Result<QueryGuard> {
         let mut running = self.running.lock();
-        if running.len() as u64 >= limits::RUNNING_QUERIES {
+        if running.len() as u64 >= limits::RUNNING_QUERIES + if is_about_queries(statement) { SPARE_PLACES } else { 0 }
+        {
             let text = format!("Too many simultaneous queries. Maximum: {}", limits::RUNNING_QUERIES);
             return Err(Error::retry(Code::TooManySimultaneousQueries, text));
         }

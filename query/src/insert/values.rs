@@ -9,6 +9,7 @@ use crate::exec::QueryEnv;
 use crate::expr::Expr;
 use crate::func::EvalContext;
 use crate::sql::ast::Literal;
+use crate::sql::display::format_expr;
 use crate::sql::insert_values::{Field, ValuesLimits, ValuesReader};
 use arrow::array::BooleanArray;
 use olly_types::budget::Reservation;
@@ -82,9 +83,10 @@ impl ValuesInput {
         Ok(Self::of(fields, columns, env.settings.bool_or("input_format_defaults_for_omitted_fields", true)?))
     }
 
-    /// For data outside of an INSERT, in which an expression is an error (48).
+    /// For data outside of an INSERT, in which an expression is an error (6).
     pub fn of_literals(columns: &[(String, Type)], options: &TextOptions, by_table: bool) -> ValuesInput {
-        let (time_zone, formats) = (options.zone.name().into(), Arc::new(options.clone()));
+        let (time_zone, formats) =
+            (options.zone.name().into(), Arc::new(TextOptions { dates_alone: false, ..options.clone() }));
         let context = EvalContext { time_zone, formats, ..crate::expr::empty_context() };
         Self::of(Fields { env: None, context, converts_texts: true }, columns, by_table)
     }
@@ -205,7 +207,9 @@ impl Fields {
                 value => self.converted(literal(&value)?, target),
             },
             Field::Expr(e) => {
-                let env = self.env.as_ref().ok_or_else(|| Error::unsupported("an expression in Values here"))?;
+                let no_literal =
+                    || Error::new(Code::CannotParseText, format!("Cannot parse expression here: {}", format_expr(&e)));
+                let env = self.env.as_ref().ok_or_else(no_literal)?;
                 env.cancel.check()?;
                 // Each by itself: equal calls of a random function have a value each.
                 self.converted(with_binder(env, |binder| binder.standalone(&e, &[]))?, target)
@@ -237,7 +241,15 @@ impl Fields {
         let options = &*self.context.formats;
         let digits = text.trim_start_matches(['-', '+']).bytes().all(|c| c.is_ascii_digit());
         let as_text = match target.ty.base() {
-            t if matches!(t, Type::Time(_)) || matches!(t, Type::DateTime(_)) && digits => {
+            Type::Time(_) if let Literal::Float(seconds) = value => {
+                return read_quoted(
+                    &mut Cursor::whole(seconds.to_string().as_bytes()),
+                    &target.ty,
+                    options,
+                    &mut target.builder,
+                );
+            }
+            Type::Time(_) | Type::DateTime(_) if digits => {
                 return read_quoted(&mut Cursor::whole(text.as_bytes()), &target.ty, options, &mut target.builder);
             }
             Type::DateTime64(p, _)

@@ -1,6 +1,7 @@
 //! The reader of VALUES: literals, expressions, separators, pieces.
 
 use super::*;
+use crate::sql::insert_values_row::MAX_TOKENS;
 
 fn rows(sql: &str) -> Vec<Vec<Field>> {
     match read_all(sql.as_bytes(), ValuesLimits::default()) {
@@ -59,6 +60,10 @@ fn separators_and_ends() {
     }
     let deep = format!("({}1{})", "[".repeat(5000), "]".repeat(5000));
     assert!(read_all(deep.as_bytes(), ValuesLimits::default()).is_err());
+    let many = |n: usize| {
+        read_all(format!("([{}1], '{}')", "1,".repeat(n), ",".repeat(MAX_TOKENS)).as_bytes(), ValuesLimits::default())
+    };
+    assert!(many(MAX_TOKENS / 4).is_ok() && many(MAX_TOKENS / 2).is_err());
     let limits = ValuesLimits { max_row_size: 10, ..ValuesLimits::default() };
     assert!(read_all(b"('0123456789')", limits).is_err());
 }

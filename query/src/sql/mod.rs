@@ -11,6 +11,7 @@ mod effect;
 pub mod error;
 mod fuzz;
 pub mod insert_values;
+mod insert_values_row;
 pub mod lexer;
 pub mod name;
 mod parser;

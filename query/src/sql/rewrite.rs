@@ -153,7 +153,11 @@ impl<'a> Walk<'a> {
 
     fn select(&mut self, s: &mut Select) {
         let recursive = s.recursive;
-        expressions(s, &mut |e| self.aliases.extend(e.alias.iter().map(|a| a.value.clone())));
+        for item in &s.with {
+            if let WithItem::Expr(e) = item {
+                self.aliases.extend(e.alias.iter().map(|a| a.value.clone()));
+            }
+        }
         for item in &mut s.with {
             if let WithItem::Cte { name, query, .. } = item {
                 if recursive {
@@ -179,7 +183,15 @@ impl<'a> Walk<'a> {
                 }
             }
         }
-        expressions(s, &mut |e| self.expr(e));
+        // Queries of FROM do not see those of the list.
+        self.aliases.extend(s.projection.iter().flat_map(|e| &e.alias).map(|a| a.value.clone()));
+        expressions(s, &mut |e| {
+            // Inside of its own expression a name is no alias.
+            let own = e.alias.as_ref().and_then(|own| self.aliases.iter().rposition(|name| *name == own.value));
+            let own = own.map(|at| (at, self.aliases.remove(at)));
+            self.expr(e);
+            own.into_iter().for_each(|(at, name)| self.aliases.insert(at, name));
+        });
     }
 
     fn table(&mut self, t: &mut TableExpr) {

@@ -61,3 +61,13 @@ INSERT INTO n VALUES (1, 2, 1), (1, 3, 2), (1, 4, 1);
 OPTIMIZE TABLE n FINAL;
 INSERT INTO n VALUES (1, 5, 0);
 SELECT * FROM n FINAL ORDER BY ALL;
+ALTER TABLE n ADD COLUMN e UInt8 EPHEMERAL, MODIFY ORDER BY (k, c, e);
+ALTER TABLE n ADD COLUMN e Nullable(UInt8), MODIFY ORDER BY (k, c, e);
+ALTER TABLE n ADD COLUMN e UInt8, MODIFY ORDER BY (k, c, e, e);
+
+-- Times whose numbers are no texts of times.
+SET param_early = '1970-01-01 00:00:01', param_of_day = '12:00:01', param_all = '[''1960-01-01 00:00:00.5'']';
+CREATE TABLE early ENGINE = Memory AS SELECT {early:DateTime64(3)} AS a, {of_day:Time64(3)} AS b, {all:Array(DateTime64(9))} AS c;
+SELECT * FROM early;
+SELECT * FROM format(Values, 'a UInt8, d Date', '(1 + 1, toDate(5))');
+SELECT * FROM format(Values, 't Time, d Date', '(0x10, ''2020-01-02 03:04:05''), (1e2, 5)');

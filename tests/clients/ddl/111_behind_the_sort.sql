@@ -4,6 +4,7 @@ SET allow_deprecated_error_prone_window_functions = 1;
 CREATE TABLE t (x UInt8, s String, v Int32) ENGINE = MergeTree ORDER BY (s, x);
 INSERT INTO t VALUES (0, 'a', 1), (1, 'b', 10), (3, 'a', 100), (4, 'a', 1000), (6, 'b', 10000);
 SELECT x, runningDifference(v) FROM t ORDER BY x WITH FILL;
+SELECT x, neighbor(x, 1) FROM t ORDER BY x WITH FILL;
 SELECT x, rowNumberInAllBlocks() FROM t ORDER BY x DESC LIMIT 1 BY s;
 SELECT x, rowNumberInAllBlocks() FROM t ORDER BY x DESC OFFSET 2;
 SELECT x, rowNumberInAllBlocks() FROM t ORDER BY x DESC LIMIT 2 OFFSET 2 WITH TIES;

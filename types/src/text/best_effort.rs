@@ -175,6 +175,7 @@ fn number(
 ) -> Result<Option<(i64, (u64, u32))>> {
     match count {
         0 => {}
+        13 | 16 | 19 if p.year != 0 || p.has_time => return Err(fail("a Unix timestamp behind a year or a time")),
         13 => return Ok(Some(((n / 1_000) as i64, (n % 1_000, 3)))),
         16 => return Ok(Some(((n / 1_000_000) as i64, (n % 1_000_000, 6)))),
         19 => return Ok(Some(((n / 1_000_000_000) as i64, (n % 1_000_000_000, 9)))),

@@ -108,12 +108,22 @@ impl Binder<'_> {
             let is_plain = by.is_none() && fills.is_empty();
             if !is_plain || sel.with_ties || !matches!(cut.ahead(), Some((_, Some(_)))) {
                 let mut all = as_they_are(&exprs);
-                if behind_sort(&mut exprs, &mut all, &keys, false) {
+                // Beside WITH FILL what reads a key is computed before the sort.
+                let reads_key = |e: &Expr| {
+                    let mut found = false;
+                    e.visit(&mut |part| found |= sorted.contains(&part.key()));
+                    found
+                };
+                if behind_sort(&mut exprs, &mut all, &keys, &|e| {
+                    e.depends_on_order() && (fills.is_empty() || !reads_key(e))
+                }) {
                     of_sorted = all;
                 }
             }
             if is_plain && of_sorted.is_empty() {
-                extra |= behind_sort(&mut exprs, &mut kept, &keys, limited);
+                extra |= behind_sort(&mut exprs, &mut kept, &keys, &|e| {
+                    e.depends_on_order() || limited && crate::expr::may_fail(e)
+                });
             }
         }
         let columns = exprs.get(..listed).filter(|_| distinct).unwrap_or_default();
@@ -206,23 +216,26 @@ pub(in crate::bind) fn limited_to(plan: Plan, skip: usize, fetch: Option<usize>,
     Plan::Cut { input: plan.into(), cut, ties: None, to_end }
 }
 
-/// Takes expressions of the list that no sort key needs out of `exprs` and into `kept`, which is computed of the sorted rows, as in
+/// Takes expressions of the list that `goes` names and no sort key needs out of `exprs` and into `kept`, which is computed of the sorted rows, as in
 /// ClickHouse: those that depend on the order of rows, and those that may fail where a limit leaves rows out. Whether there were any.
-fn behind_sort(exprs: &mut Vec<(Col, Expr)>, kept: &mut [(Col, Expr)], keys: &[SortKey], limited: bool) -> bool {
+fn behind_sort(
+    exprs: &mut Vec<(Col, Expr)>,
+    kept: &mut [(Col, Expr)],
+    keys: &[SortKey],
+    goes: &dyn Fn(&Expr) -> bool,
+) -> bool {
     let needed: BTreeSet<ColId> = keys.iter().flat_map(|k| k.expr.columns()).collect();
     let mut inputs: Vec<(Col, Expr)> = Vec::new();
     let mut moved = false;
     exprs.retain(|(c, e)| {
-        let (mut random, mut ordered) = (false, false);
+        let mut random = false;
         e.visit(&mut |x| {
             if let ExprKind::Call { function, .. } = &x.kind {
                 let of_order = crate::func::depends_on_order(function.name);
-                ordered |= of_order;
                 random |= !function.deterministic && !of_order && function.name != "throwIf";
             }
         });
-        let goes = ordered || limited && crate::expr::may_fail(e);
-        let stays = needed.contains(&c.id) || random || !goes;
+        let stays = needed.contains(&c.id) || random || !goes(e);
         if let (false, Some(place)) = (stays, kept.iter_mut().find(|(k, _)| k.id == c.id)) {
             e.visit(&mut |x| {
                 if let ExprKind::Column(id) = x.kind
