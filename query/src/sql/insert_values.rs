@@ -150,10 +150,6 @@ impl ValuesReader {
             match self.buffer.get(self.start) {
                 Some(b'(') => {}
                 None => return Ok(None),
-                // A comment that goes on.
-                _ if !last && self.buffered() > self.limits.max_row_size => {
-                    return Err(self.error(self.start, "Too long a comment"));
-                }
                 _ if !last => return Ok(None),
                 Some(_) => return Err(self.error(self.start, "Expected '('")),
             }
@@ -181,6 +177,9 @@ impl ValuesReader {
                 }
                 [b'-', b'-', ..] | [b'/', b'*' | b'/', ..] | [b'#', b' ' | b'!', ..] => {
                     let end = comment_end(rest);
+                    if end.unwrap_or(rest.len()) > self.limits.max_row_size {
+                        return Err(self.error(self.start, "Too long a comment"));
+                    }
                     match end {
                         Some(n) => self.start += n,
                         None if last && !rest.starts_with(b"/*") => self.start = self.buffer.len(),

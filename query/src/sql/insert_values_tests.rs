@@ -66,6 +66,9 @@ fn separators_and_ends() {
     assert!(many(MAX_TOKENS / 4).is_ok() && many(MAX_TOKENS / 2).is_err());
     let limits = ValuesLimits { max_row_size: 10, ..ValuesLimits::default() };
     assert!(read_all(b"('0123456789')", limits).is_err());
+    for end in ["", "\n(1)"] {
+        fuzz_rows(format!("-- {}{end}", "x".repeat(5000)).as_bytes());
+    }
 }
 
 #[test]
