@@ -3,6 +3,7 @@ import concurrent.futures
 import contextlib
 import gzip
 import http.client
+import itertools
 import os
 import resource
 import socket
@@ -321,14 +322,22 @@ def test_queries_that_take_all_places_can_be_seen_and_killed(server):
     body = b"INSERT INTO default.paused VALUES " + b"(1)," * 300
     host, port = server.address["clickhouse-http"].rsplit(":", 1)
     with contextlib.ExitStack() as senders:
-        for i in range(100):
-            sender = senders.enter_context(socket.create_connection((host, int(port))))
-            sender.sendall(b"POST /?query_id=paused%d&max_query_size=1000 HTTP/1.1\r\nHost: x\r\nContent-Length: 9999\r\n\r\n" % i + body)
         running = "SELECT count() FROM system.processes WHERE query_id LIKE 'paused%'"
-        until(lambda: server.query(running, fmt="TSV") == "100\n")
+        numbers = itertools.count()
+
+        def are_all_taken():
+            # Counting takes a place too, so that an INSERT which comes just then is refused: another is sent for it.
+            free = 100 - int(server.query(running, fmt="TSV"))
+            for i in itertools.islice(numbers, free):
+                sender = senders.enter_context(socket.create_connection((host, int(port))))
+                sender.sendall(b"POST /?query_id=paused%d&max_query_size=1000 HTTP/1.1\r\nHost: x\r\nContent-Length: 9999\r\n\r\n" % i + body)
+            time.sleep(0.5)
+            return free == 0
+
+        until(are_all_taken)
         with pytest.raises(QueryError, match="Too many simultaneous"):
             server.query("SELECT 2")
-        assert "paused7" in server.query("SHOW PROCESSLIST")
+        assert "paused" in server.query("SHOW PROCESSLIST")
         server.query("KILL QUERY WHERE query_id LIKE 'paused%'")
         until(lambda: server.query(running, fmt="TSV") == "0\n")
     server.query("DROP TABLE default.paused")
