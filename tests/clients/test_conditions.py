@@ -9,6 +9,8 @@ import pytest
 from lib import data
 from lib.pair import DEFECTS, Pair
 from lib.server import code_of
+from lib.stored import held
+from lib.wait import until
 
 PICKS = int(os.environ.get("OLLY_PICKS", "1"))
 
@@ -100,3 +102,11 @@ def test_conditions(corpus_client, peer, table):
     print(table, dict(count))
     assert not wrong, f"{len(wrong)} differ:\n" + "\n".join(wrong[:40])
     assert count["equal"] > 3 * count["refused"], count
+
+
+def test_a_part_of_the_last_hour_of_a_day_of_26_is_read(own):
+    server = own("--memtable", "64KiB").start()
+    server.query("CREATE TABLE default.t (ts DateTime('UTC')) ENGINE = MergeTree ORDER BY ts")
+    server.query("INSERT INTO default.t SELECT toDateTime('2026-10-25 23:30:00', 'UTC') FROM numbers(60000)")
+    until(lambda: held(server, "memtable") == 0, what="parts of all rows")
+    assert server.query("SELECT count() FROM default.t WHERE toStartOfDay(ts, 'Antarctica/Troll') = '2026-10-25 00:00:00'").strip() == "60000"

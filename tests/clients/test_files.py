@@ -42,6 +42,18 @@ def test_a_pattern_reads_many_files(db):
     assert db.one("SELECT sum(x) FROM file('many_*.csv', 'CSV', 'x UInt8')") == 36
 
 
+def test_folders_of_partitions_are_columns(db):
+    """As chDB 26.9 answers."""
+    for folders, row in [("k=7/day=2020-01-01/s=a", "(1)"), ("k=8/day=2020-01-02/s=b", "(2)"), ("other/x/y", "(3)")]:
+        db.query(f"INSERT INTO FUNCTION file('{db.database}/{folders}/f.csv', 'CSV', 'x UInt8') VALUES {row}")
+    path = f"{db.database}/k=*/*/*/f.csv"
+    assert [row[:2] for row in db.rows(f"DESC file('{path}')")] == [["c1", "Nullable(Int64)"], ["day", "Date"], ["k", "Int64"], ["s", "LowCardinality(String)"]]
+    assert db.rows(f"SELECT * FROM file('{path}') ORDER BY k") == [[1, "2020-01-01", 7, "a"], [2, "2020-01-02", 8, "b"]]
+    assert db.rows(f"SELECT k, x FROM file('{path}', 'CSV', 'k String, x UInt8') ORDER BY k") == [["7", 1], ["8", 2]]
+    assert db.rows(f"SELECT * FROM file('{path}') ORDER BY c1 SETTINGS use_hive_partitioning = 0") == [[1], [2]]
+    assert refused(db, f"SELECT * FROM file('{db.database}/*/*/*/f.csv')") == 117
+
+
 def test_a_file_is_not_written_twice_unless_told(db):
     first = "INSERT INTO FUNCTION file('twice.parquet', 'Parquet', 'x UInt8') VALUES (1)"
     db.query(first, engine_file_truncate_on_insert=1)

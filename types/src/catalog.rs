@@ -23,6 +23,7 @@ pub const SHARED_TABLES: &[&str] = &[
 
 /// A database.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct Database {
     pub name: Arc<str>,
     pub uuid: u128,
@@ -35,6 +36,7 @@ pub struct Database {
 
 /// A change of the catalog. Names are checked by the state machine, ids are given by it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub enum CatalogCommand {
     /// First command of a cluster: fixes the number of data groups (DESIGN D21).
     Initialize {

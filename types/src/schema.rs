@@ -51,6 +51,7 @@ pub enum Role {
 
 /// One column.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct ColumnDef {
     pub id: ColumnId,
     pub name: Arc<str>,
@@ -315,6 +316,7 @@ impl Engine {
 /// Columns of a table that its engine's merges look at, beside the sort key ([`Engine::folding`]). An ALTER gives them no other
 /// names.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct FoldDef {
     /// Hidden: numbers that grow from row to row and from INSERT to INSERT. Of equal rows the last one counts.
     pub arrival: ColumnId,
@@ -336,6 +338,7 @@ pub struct FoldDef {
 
 /// A table by name.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct TableRef {
     pub database: Arc<str>,
     pub name: Arc<str>,
@@ -350,6 +353,7 @@ impl std::fmt::Display for TableRef {
 /// What a View, a MaterializedView, a Distributed table or one of a table function stands for. Tables are named, not numbered: who drops one and makes
 /// another of its name has the view of it again, as in ClickHouse.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct ViewDef {
     /// The SELECT on one line, each table with its database; empty of a Distributed table.
     #[serde(default)]
@@ -370,6 +374,7 @@ pub struct ViewDef {
 
 /// A data skipping index: recorded and shown. What parts skip by is their own matter.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct IndexDef {
     pub name: String,
     pub expression: String,
@@ -380,6 +385,7 @@ pub struct IndexDef {
 
 /// `PROJECTION name (SELECT …)`: recorded and shown.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct ProjectionDef {
     pub name: String,
     /// The SELECT on one line, without FROM.
@@ -388,6 +394,7 @@ pub struct ProjectionDef {
 
 /// `CONSTRAINT name CHECK expression`: an INSERT of a row without it fails. With `assume` it is taken for true.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct ConstraintDef {
     pub name: String,
     pub expression: String,
@@ -396,6 +403,7 @@ pub struct ConstraintDef {
 
 /// When rows of a table expire: at the value of `column` (Date, DateTime or DateTime64) plus `seconds`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct Ttl {
     pub column: ColumnId,
     pub seconds: i64,
@@ -407,6 +415,7 @@ fn is_zero(n: &u32) -> bool {
 
 /// A table. Hidden columns follow the declared ones.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct TableSchema {
     pub id: TableId,
     pub version: SchemaVersion,

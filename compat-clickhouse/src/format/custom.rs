@@ -70,8 +70,8 @@ impl Custom {
     }
 
     fn texts(&mut self, texts: &[String], out: &mut Vec<u8>) {
-        let rule = self.rule;
-        self.row(texts.len(), out, |i, out| rule.write_text(texts.get(i).map_or("", |t| t), out));
+        let (rule, options) = (self.rule, self.options.clone());
+        self.row(texts.len(), out, |i, out| rule.write_text(texts.get(i).map_or("", |t| t), &options, out));
     }
 }
 

@@ -18,7 +18,8 @@ pub enum What {
     DateTime64,
     String,
     Array(Box<Guess>),
-    Map(Box<Guess>),
+    /// Its keys and its values.
+    Map(Box<Guess>, Box<Guess>),
     Tuple(Vec<(Option<std::string::String>, Guess)>),
 }
 
@@ -134,7 +135,7 @@ impl What {
         matches!(self, What::Date | What::DateTime | What::DateTime64)
     }
     fn is_scalar(&self) -> bool {
-        !matches!(self, What::Array(_) | What::Map(_) | What::Tuple(_))
+        !matches!(self, What::Array(_) | What::Map(..) | What::Tuple(_))
     }
 
     fn with(self, other: What, o: &InferOptions) -> Option<What> {
@@ -158,7 +159,9 @@ impl What {
                 return (o.numbers_as_strings || !a.is_number() && !b.is_number()).then_some(String);
             }
             (Array(a), Array(b)) => Array(a.with(*b, o)?.into()),
-            (Map(a), Map(b)) => a.beside(*b, o).map_or(String, |inner| Map(inner.into())),
+            (Map(k, a), Map(l, b)) => {
+                k.beside(*l, o).zip(a.beside(*b, o)).map_or(String, |(keys, values)| Map(keys.into(), values.into()))
+            }
             (Tuple(a), Tuple(b)) if o.or_texts && a.len() != b.len() => return None,
             (Tuple(mut a), Tuple(b)) => {
                 for (i, (name, guess)) in b.into_iter().enumerate() {
@@ -202,7 +205,7 @@ impl Guess {
     pub fn is_complete(&self) -> bool {
         match &self.what {
             What::Nothing => false,
-            What::Array(inner) | What::Map(inner) => inner.is_complete(),
+            What::Array(inner) | What::Map(_, inner) => inner.is_complete(),
             What::Tuple(parts) => !parts.is_empty() && parts.iter().all(|(_, g)| g.is_complete()),
             _ => true,
         }
@@ -212,7 +215,7 @@ impl Guess {
     pub fn ty(&self, o: &InferOptions) -> Type {
         let plain = match &self.what {
             What::Array(inner) => return Type::Array(Arc::new(inner.ty(o))),
-            What::Map(inner) => return Type::Map(Arc::new(Type::String), Arc::new(inner.ty(o))),
+            What::Map(key, value) => return Type::map(key.ty(o).base().clone(), value.ty(o)),
             What::Tuple(parts) if !parts.is_empty() => {
                 let part = |(name, guess): &(Option<String>, Guess)| (name.as_deref().map(Arc::from), guess.ty(o));
                 let mut parts: Vec<_> = parts.iter().map(part).collect();

@@ -22,8 +22,7 @@ fn number(text: &str, exponents: bool) -> Option<What> {
     if exponents && exponent && text.parse::<f64>().is_ok() {
         return Some(What::Float);
     }
-    let leading = digits.len() > 1 && digits.starts_with('0') && !digits.starts_with("0.");
-    if leading || !digits.bytes().all(|b| b.is_ascii_digit() || b == b'.') || !digits.bytes().any(|b| b != b'.') {
+    if !digits.bytes().all(|b| b.is_ascii_digit() || b == b'.') || !digits.bytes().any(|b| b != b'.') {
         return None;
     }
     if digits.contains('.') {
@@ -44,7 +43,6 @@ fn word(text: &[u8], o: &FormatOptions) -> What {
         && (year.len(), month.len() <= 2, day.len() <= 2) == (4, true, true)
     {
         let dashed: Vec<u8> = text.iter().map(|b| if *b == b'/' { b'-' } else { *b }).collect();
-        // The parser takes days that no calendar has for the next ones that it has.
         // Those of no Date are times, in so far as nanoseconds of 64 bits reach.
         let read = parse_date(&dashed).ok().filter(|days| (-106_751..=106_751).contains(days));
         let number = |at: usize| std::str::from_utf8(parts.get(at)?).ok()?.parse::<u8>().ok();
@@ -52,9 +50,11 @@ fn word(text: &[u8], o: &FormatOptions) -> What {
             let (_, month, day) = civil_from_days(days);
             (number(1), number(2)) == (Some(month), Some(day))
         });
+        // A Date takes the 30th of February for a day of March.
+        let is_near = matches!((number(1), number(2)), (Some(1..=12), Some(1..=31)));
         let short = read.is_some_and(|days| (0..=65_535).contains(&days));
         return match known {
-            true if o.infer.dates && short => What::Date,
+            _ if o.infer.dates && short && is_near => What::Date,
             true if o.infer.times => {
                 if o.infer.only_datetime64 || !short {
                     What::DateTime64
@@ -96,11 +96,7 @@ fn bare(text: &[u8], o: &FormatOptions) -> What {
     match text {
         "true" | "false" => What::Bool,
         _ if !digits.is_empty() && digits.bytes().all(|b| b.is_ascii_digit()) => {
-            let kept = digits.trim_start_matches('0');
-            number(if kept.is_empty() { "0" } else { text }, false).unwrap_or_else(|| match kept.parse::<i64>() {
-                Ok(_) => What::Int(text.starts_with('-')),
-                Err(_) => What::Float,
-            })
+            number(text, false).unwrap_or(What::Float)
         }
         text => number(text, o.infer.exponents).unwrap_or_else(|| word(text.as_bytes(), o)),
     }
@@ -125,7 +121,9 @@ pub(super) fn text(text: &[u8], quoted: bool, by: Fields, o: &FormatOptions) -> 
     if (!quoted || o.infer.csv_numbers)
         && let Some(found) = std::str::from_utf8(trimmed).ok().and_then(|t| simple(t, o))
     {
-        return found.into();
+        // Zeros before a whole number would be lost: it is a code.
+        let is_code = matches!(found, What::Int(_) | What::UInt) && matches!(trimmed, [b'0', _, ..]);
+        return if is_code && !csv { What::String } else { found }.into();
     }
     let tuple = !quoted || !o.infer.csv_tuples_as_texts;
     if matches!(trimmed.first(), Some(b'[' | b'{')) || tuple && trimmed.first() == Some(&b'(') {
@@ -166,14 +164,14 @@ pub(super) fn literal(c: &mut Cursor<'_>, o: &FormatOptions, depth: usize) -> Op
         }
     };
     c.advance(1);
-    let (mut parts, mut inner) = (Vec::new(), Guess::from(What::Nothing));
+    let (mut parts, mut keys, mut inner) = (Vec::new(), Guess::from(What::Nothing), Guess::from(What::Nothing));
     loop {
         c.skip_space();
         if c.eat(close) {
             break;
         }
         if close == b'}' {
-            literal(c, o, depth + 1).filter(|key| key.what == What::String)?;
+            keys = keys.beside(literal(c, o, depth + 1).filter(|key| !key.null)?, &o.infer)?;
             c.skip_space();
             c.eat(b':').then_some(())?;
         }
@@ -190,7 +188,7 @@ pub(super) fn literal(c: &mut Cursor<'_>, o: &FormatOptions, depth: usize) -> Op
     }
     Some(Guess::from(match close {
         b']' => What::Array(inner.into()),
-        b'}' => What::Map(inner.into()),
+        b'}' => What::Map(keys.into(), inner.into()),
         _ => What::Tuple(parts),
     }))
 }
@@ -222,7 +220,7 @@ pub(super) fn json(c: &mut Cursor<'_>, o: &FormatOptions, depth: usize) -> Resul
             } else {
                 let all = |inner: Option<Guess>, (_, g): (_, Guess)| inner?.beside(g, &o.infer);
                 let inner = parts.into_iter().fold(Some(What::Nothing.into()), all);
-                inner.map_or(What::String, |inner: Guess| What::Map(inner.into()))
+                inner.map_or(What::String, |inner: Guess| What::Map(Guess::from(What::String).into(), inner.into()))
             }
         }
         Some(b'[') => {
@@ -240,11 +238,7 @@ pub(super) fn json(c: &mut Cursor<'_>, o: &FormatOptions, depth: usize) -> Resul
             match text.as_str() {
                 "null" => return Ok(Guess::null()),
                 "true" | "false" => What::Bool,
-                t => match number(t, true) {
-                    // Zeros may stand before a number here.
-                    None => number(t.trim_start_matches('0'), true).unwrap_or(What::String),
-                    Some(found) => found,
-                },
+                t => number(t, true).unwrap_or(What::String),
             }
         }
     };

@@ -3,7 +3,7 @@
 use super::FormatOptions;
 use super::write::{Summary, Writer, printers};
 use crate::block::Block;
-use olly_types::text::{Printer, Style, write_float64, write_json_string};
+use olly_types::text::{Printer, Style, TextOptions, write_float64, write_json_string};
 use olly_types::{Result, Type};
 
 /// A value, or its text in quotes.
@@ -19,8 +19,8 @@ pub(super) fn value(p: &Printer<'_>, row: usize, strings: bool, pretty: Option<u
     }
 }
 
-pub(super) fn name(text: &str, out: &mut Vec<u8>) {
-    write_json_string(text.as_bytes(), true, out);
+pub(super) fn name(text: &str, options: &TextOptions, out: &mut Vec<u8>) {
+    write_json_string(text.as_bytes(), options.json_escape_forward_slashes, out);
 }
 
 /// Bytes from `start` on that are no UTF-8 become U+FFFD, one for each run of them, as ClickHouse's JSON format writes them.
@@ -46,10 +46,10 @@ pub(super) fn tabs(n: usize, out: &mut Vec<u8>) {
 struct Keys(Vec<Vec<u8>>);
 
 impl Keys {
-    fn of<'a>(names: impl Iterator<Item = &'a String>) -> Keys {
+    fn of<'a>(names: impl Iterator<Item = &'a String>, options: &TextOptions) -> Keys {
         let key = |(i, n): (usize, &String)| {
             let mut key = if i > 0 { b",".to_vec() } else { Vec::new() };
-            name(n, &mut key);
+            name(n, options, &mut key);
             key.push(b':');
             key
         };
@@ -79,9 +79,10 @@ pub(super) fn flat_row(
     columns: &[Printer<'_>],
     row: usize,
     strings: bool,
+    options: &TextOptions,
     out: &mut Vec<u8>,
 ) {
-    Keys::of(header.iter().map(|(n, _)| n)).object(columns.iter(), row, strings, out);
+    Keys::of(header.iter().map(|(n, _)| n), options).object(columns.iter(), row, strings, out);
 }
 
 /// `{"a":1,…}` a line.
@@ -107,7 +108,7 @@ impl Writer for EachRow {
 
     fn block(&mut self, block: &Block, out: &mut Vec<u8>) -> Result<()> {
         let columns = printers(block, &self.options)?;
-        let keys = Keys::of(block.columns.iter().map(|(n, ..)| n));
+        let keys = Keys::of(block.columns.iter().map(|(n, ..)| n), &self.options.text);
         for row in 0..block.rows {
             if self.options.json_array_of_rows && self.rows > 0 {
                 out.extend_from_slice(b",\n");
@@ -182,7 +183,10 @@ impl Writer for ObjectEachRow {
     fn block(&mut self, block: &Block, out: &mut Vec<u8>) -> Result<()> {
         let columns = printers(block, &self.options)?;
         let shown = |i: &usize| self.named != Some(*i);
-        let keys = Keys::of(block.columns.iter().enumerate().filter(|(i, _)| shown(i)).map(|(_, (n, ..))| n));
+        let keys = Keys::of(
+            block.columns.iter().enumerate().filter(|(i, _)| shown(i)).map(|(_, (n, ..))| n),
+            &self.options.text,
+        );
         for row in 0..block.rows {
             out.extend_from_slice(if self.rows > 0 { b",\n\t" } else { b"\t" });
             self.rows += 1;
@@ -193,7 +197,7 @@ impl Writer for ObjectEachRow {
                     names.write(row, Style::Raw, out);
                     out.push(b'"');
                 }
-                None => name(&format!("row_{}", self.rows), out),
+                None => name(&format!("row_{}", self.rows), &self.options.text, out),
             }
             out.extend_from_slice(b": ");
             let fields = columns.iter().enumerate().filter(|(i, _)| shown(i)).map(|(_, c)| c);
@@ -279,7 +283,7 @@ fn object_lines(
             out.extend_from_slice(b",\n");
         }
         tabs(indent + 1, out);
-        name(n, out);
+        name(n, c.options(), out);
         out.extend_from_slice(b": ");
         value(c, row, strings, pretty.then_some(indent + 1), out);
     }
@@ -302,13 +306,13 @@ impl CompactEachRow {
         CompactEachRow { header, options, names, types, strings }
     }
 
-    fn texts(texts: impl Iterator<Item = String>, out: &mut Vec<u8>) {
+    fn texts(&self, texts: impl Iterator<Item = String>, out: &mut Vec<u8>) {
         out.push(b'[');
         for (i, t) in texts.enumerate() {
             if i > 0 {
                 out.extend_from_slice(b", ");
             }
-            name(&t, out);
+            name(&t, &self.options.text, out);
         }
         out.extend_from_slice(b"]\n");
     }
@@ -317,10 +321,10 @@ impl CompactEachRow {
 impl Writer for CompactEachRow {
     fn begin(&mut self, out: &mut Vec<u8>) -> Result<()> {
         if self.names {
-            Self::texts(self.header.iter().map(|(n, _)| n.clone()), out);
+            self.texts(self.header.iter().map(|(n, _)| n.clone()), out);
         }
         if self.types {
-            Self::texts(self.header.iter().map(|(_, t)| t.to_string()), out);
+            self.texts(self.header.iter().map(|(_, t)| t.to_string()), out);
         }
         Ok(())
     }
@@ -379,9 +383,9 @@ impl Json {
                 out.extend_from_slice(b",\n");
             }
             out.extend_from_slice(b"\t\t{\n\t\t\t\"name\": ");
-            name(n, out);
+            name(n, &self.options.text, out);
             out.extend_from_slice(b",\n\t\t\t\"type\": ");
-            name(&t.to_string(), out);
+            name(&t.to_string(), &self.options.text, out);
             out.extend_from_slice(b"\n\t\t}");
         }
         out.extend_from_slice(b"\n\t],\n\n\t\"data\":\n");
@@ -402,7 +406,7 @@ impl Json {
             for (i, label) in ["min", "max"].into_iter().enumerate() {
                 out.extend_from_slice(if i > 0 { b",\n" } else { b"" });
                 tabs(2, out);
-                name(label, out);
+                name(label, &self.options.text, out);
                 out.extend_from_slice(if self.compact { b": " } else { b":\n\t\t" });
                 self.row(block, &columns, i, 2, out);
             }

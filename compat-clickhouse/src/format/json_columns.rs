@@ -40,7 +40,7 @@ impl JsonColumns {
             }
             tabs(indent, out);
             if self.form != Columns::Compact {
-                name(n, out);
+                name(n, &self.options.text, out);
                 out.extend_from_slice(b": ");
             }
             out.push(b'[');

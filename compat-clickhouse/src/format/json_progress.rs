@@ -24,7 +24,7 @@ impl JsonProgress {
         if self.compact {
             compact_row(columns, row, self.strings, out);
         } else {
-            flat_row(&self.header, columns, row, self.strings, out);
+            flat_row(&self.header, columns, row, self.strings, &self.options.text, out);
         }
         out.extend_from_slice(b"}\n");
     }
@@ -35,9 +35,9 @@ impl Writer for JsonProgress {
         out.extend_from_slice(b"{\"meta\":[");
         for (i, (column, ty)) in self.header.iter().enumerate() {
             out.extend_from_slice(if i > 0 { b",{\"name\":" } else { b"{\"name\":" });
-            name(column, out);
+            name(column, &self.options.text, out);
             out.extend_from_slice(b",\"type\":");
-            name(&ty.to_string(), out);
+            name(&ty.to_string(), &self.options.text, out);
             out.push(b'}');
         }
         out.extend_from_slice(b"]}\n");

@@ -5,7 +5,7 @@
 
 use super::header::{BYTE_ORDER_MARK, is_utf8};
 use super::names::Names;
-use super::values::ValuesReader;
+use super::values::ValuesFeeder;
 use super::{
     Format, FormatOptions, Head, Kind as Form, arrow_read, avro_read, bson, csv_read, custom, json_columns_read,
     json_read, message_pack, parquet_read, regexp, row_binary, text_read, whole,
@@ -254,7 +254,7 @@ enum Kind {
         read: u64,
     },
     Native(Framing),
-    Values(ValuesReader),
+    Values(ValuesFeeder),
     Arrow(Box<arrow_read::ArrowReader>),
     Avro(Box<avro_read::AvroReader>),
     Parquet(Box<parquet_read::ParquetReader>),
@@ -279,7 +279,7 @@ pub fn reader_for(sink: &InsertSink, options: &FormatOptions) -> Result<BlockRea
     if let Kind::Values(literals) = &mut reader.kind
         && let Some(rows) = sink.values()?
     {
-        *literals = ValuesReader::new(rows);
+        *literals = ValuesFeeder::new(rows);
     }
     Ok(reader)
 }
@@ -316,7 +316,7 @@ fn kind(name: &str, columns: &[(String, Type)], options: &FormatOptions) -> Resu
         }
         Form::Values => {
             let rows = ValuesInput::of_literals(columns, &options.text, options.defaults_for_omitted_fields);
-            return Ok(Kind::Values(ValuesReader::new(rows)));
+            return Ok(Kind::Values(ValuesFeeder::new(rows)));
         }
         Form::Json { compact, .. } => Box::new(json_read::Json::new(columns, compact)),
         Form::JsonEachRow { strings } => Box::new(json_read::EachRow::new(strings)),

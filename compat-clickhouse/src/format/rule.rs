@@ -76,7 +76,7 @@ impl Rule {
     }
 
     /// Writes a column's name or type.
-    pub fn write_text(self, text: &str, out: &mut Vec<u8>) {
+    pub fn write_text(self, text: &str, options: &FormatOptions, out: &mut Vec<u8>) {
         let bytes = text.as_bytes();
         match self {
             Rule::None => {}
@@ -84,7 +84,7 @@ impl Rule {
             Rule::Raw => out.extend_from_slice(bytes),
             Rule::Quoted => write_quoted(bytes, out),
             Rule::Csv => csv::text(text, out),
-            Rule::Json => write_json_string(bytes, true, out),
+            Rule::Json => write_json_string(bytes, options.text.json_escape_forward_slashes, out),
             Rule::Xml => xml::text(bytes, out),
         }
     }

@@ -44,16 +44,16 @@ impl Writer for Values {
 const PIECE: usize = 256 << 10;
 
 /// Hands the bytes of rows to the engine.
-pub(super) struct ValuesReader {
+pub(super) struct ValuesFeeder {
     /// None while it works, and after an error.
     rows: Option<Box<ValuesInput>>,
     /// It has all bytes.
     last: bool,
 }
 
-impl ValuesReader {
-    pub fn new(rows: ValuesInput) -> ValuesReader {
-        ValuesReader { rows: Some(Box::new(rows)), last: false }
+impl ValuesFeeder {
+    pub fn new(rows: ValuesInput) -> ValuesFeeder {
+        ValuesFeeder { rows: Some(Box::new(rows)), last: false }
     }
 
     /// The next block, or None at the end.

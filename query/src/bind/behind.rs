@@ -1,6 +1,6 @@
 //! What stands behind a table's name: rows of the store, rows in memory, a view's query, or another table.
 
-use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast};
+use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast, shards};
 use crate::exec::TableRows;
 use crate::expr::{Expr, repeat};
 use crate::func::EvalContext;
@@ -113,14 +113,18 @@ impl<'a> Binder<'a> {
             (_, Some(view)) => {
                 let target = view.target.as_ref().ok_or_else(|| Error::new(Code::LogicalError, "a view of nothing"))?;
                 let target = super::table::find_table(self.env, Some(&target.database), &target.name)?;
-                let shards = if schema.engine == Engine::Distributed { super::shards::of_table(schema) } else { 1 };
                 let is_final = self.last.get();
-                let tables = (0..shards).map(|_| {
+                let table = || {
                     self.last.set(is_final);
                     self.through(schema, || self.catalog_table(&target, None))
-                });
-                let tables = tables.collect::<Result<_>>()?;
-                let (plan, source) = self.of_shards(tables, None)?;
+                };
+                let (plan, source) = match schema.engine {
+                    Engine::Distributed => {
+                        let tables = (0..shards::of_table(schema)).map(|_| table());
+                        self.of_shards(tables.collect::<Result<_>>()?, None)?
+                    }
+                    _ => table()?,
+                };
                 self.declared(plan, source, schema, alias)
             }
             _ => {
@@ -218,7 +222,7 @@ impl<'a> Binder<'a> {
                     own.get_mut(*i)?.take().map(|s| SourceColumn { asterisk: self.in_asterisk(c), ..s })
                 })
                 .collect();
-            columns.extend(own.into_iter().flatten().filter(|c| *c.name == *"_shard_num"));
+            columns.extend(own.into_iter().flatten().filter(|c| [shards::NUMBER, shards::COUNT].contains(&&*c.name)));
             return Ok((
                 plan,
                 Source { alias, name, columns, scan: source.scan, using: Vec::new(), totals: source.totals },

@@ -318,8 +318,10 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
         "toDateTimeOrNull" | "toDateTime64OrNull" | "toDateOrNull" if args.first().is_some_and(whole_number) => {
             return time_of_number(function.name.trim_end_matches("OrNull"), args, context);
         }
-        "startsWith" | "endsWith" if args.len() == 2 && args.iter().all(|a| matches!(a.ty, Type::Array(_))) => {
-            return array_ends(&args[0], &args[1], function.name == "startsWith", context);
+        "startsWith" | "endsWith" | "startsWithUTF8" | "endsWithUTF8"
+            if args.len() == 2 && args.iter().all(|a| matches!(a.ty, Type::Array(_))) =>
+        {
+            return array_ends(&args[0], &args[1], function.name.starts_with("starts"), context);
         }
         name => {
             if let Some(other) = super::times::called(name, &args, context)? {

@@ -30,6 +30,11 @@ pub(super) fn of(plan: &Plan) -> HashMap<ColId, Expr> {
 }
 
 impl Scope<'_> {
+    /// Whether it is a literal, or such a column.
+    pub(super) fn is_constant(&self, e: &Expr) -> bool {
+        e.as_literal().is_some() || matches!(e.kind, ExprKind::Column(id) if self.constants.contains_key(&id))
+    }
+
     /// Arguments with literals for those that read such columns alone; None where there are none.
     pub(super) fn as_constants(&self, args: &[Expr], context: &EvalContext) -> Option<Vec<Expr>> {
         // In the rows of ROLLUP a key may have its default.

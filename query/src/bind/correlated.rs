@@ -38,6 +38,8 @@ impl Attached {
 pub(super) struct Subquery {
     pub bound: Bound,
     pub around: BTreeSet<ColId>,
+    /// It has no name of that query's tables at all, not even one of a constant.
+    pub is_closed: bool,
 }
 
 pub(super) fn refused(what: &str) -> Error {
@@ -91,7 +93,7 @@ impl Binder<'_> {
         if around.is_empty() && !further.is_empty() && !reads(&bound.plan, &further).is_empty() {
             return Err(refused("that reads columns of a query further out"));
         }
-        Ok(Subquery { bound, around })
+        Ok(Subquery { bound, around, is_closed: own.is_empty() })
     }
 
     /// The plan without conditions that hold for all rows; one that holds for none is all that is left of a filter.

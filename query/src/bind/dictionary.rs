@@ -146,6 +146,9 @@ impl Binder<'_> {
                 None => value,
                 Some(other) => {
                     let found = self.looked_up(&dictionary.rows, 0, Type::UInt8, keys.clone())?;
+                    // The value of NULL is NULL, not the default.
+                    let yes = Expr::literal(Value::UInt(1), Type::UInt8);
+                    let found = call_named("ifNull", vec![found, yes], &self.env.context)?;
                     call_named("if", vec![found, value, other], &self.env.context)?
                 }
             };

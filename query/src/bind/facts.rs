@@ -31,8 +31,13 @@ impl Binder<'_> {
         // A query that no server has split has the shard 0 of 0.
         let none = || Expr::literal(Value::UInt(0), Type::UInt32);
         match (name, f.args.first()) {
-            ("shardnum", _) => Ok(self.scalar("_shard_num")?.unwrap_or_else(none)),
-            ("shardcount", _) => Ok(self.scalar("_shard_count")?.unwrap_or_else(none)),
+            ("shardnum" | "shardcount", _) => {
+                let name = if name == "shardnum" { super::shards::NUMBER } else { super::shards::COUNT };
+                match self.column(&[name], s)? {
+                    Some(column) => Ok(column),
+                    None => Ok(self.scalar(name)?.unwrap_or_else(none)),
+                }
+            }
             (_, Some(argument)) => {
                 let argument = self.expr(argument, s)?;
                 let Some(Value::Bytes(key)) = argument.as_literal() else {

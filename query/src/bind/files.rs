@@ -9,6 +9,7 @@ use crate::plan::Plan;
 use crate::sql::ast;
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -88,7 +89,9 @@ impl Binder<'_> {
         let context = SystemContext { session: &self.env.session, settings: &settings, engine: &self.env.shared };
         let names = if is_pattern(&file.name) { matching(&*file.files, &file.name)? } else { vec![file.name.clone()] };
         let mut held = self.env.memory.reserve(0)?;
-        let (mut columns, mut blocks) = (file.structure, Vec::new());
+        let by_folders = settings.bool_or("use_hive_partitioning", true)?;
+        // The first file says which columns are folders.
+        let (mut columns, mut keys, mut blocks) = (file.structure, None, Vec::new());
         for name in &names {
             self.env.cancel.check()?;
             let path = file.files.path(name);
@@ -105,11 +108,25 @@ impl Binder<'_> {
                 data = self.env.shared.system.unpack(compression, &data, &mut held)?;
             }
             let system = &self.env.shared.system;
-            let wanted = match &columns {
-                Some(columns) => columns,
-                None => columns.insert(system.describe(&file.format, &data, &context)?),
-            };
-            let mut block = system.read(&file.format, (&data, wanted), &context, &mut held)?;
+            let folders = if by_folders { partition_keys(name) } else { BTreeMap::new() };
+            if keys.is_none() {
+                let known = columns.take().map_or_else(|| system.describe(&file.format, &data, &context), Ok)?;
+                columns = Some(self.with_keys(known, &folders, &context)?);
+            }
+            let keys = keys.get_or_insert_with(|| folders.keys().map(|key| key.to_string()).collect::<Vec<_>>());
+            let wanted = columns.as_deref().unwrap_or_default();
+            let stored: Vec<_> = wanted.iter().filter(|(column, _)| !keys.contains(column)).cloned().collect();
+            if stored.is_empty() {
+                return Err(Error::new(Code::IncorrectData, format!("All columns of {path} are folders of its path")));
+            }
+            let mut block = system.read(&file.format, (&data, &stored), &context, &mut held)?;
+            for (place, (key, _)) in wanted.iter().enumerate().filter(|(_, (column, _))| keys.contains(column)) {
+                let text =
+                    || format!("The path {path} has no folder {key}=…, as the first one (use_hive_partitioning)");
+                let value = folders.get(key.as_str()).ok_or_else(|| Error::new(Code::IncorrectData, text()))?;
+                let values = repeat(&array_of(&[Value::bytes(*value)], &Type::String)?, block.rows)?;
+                block.columns.insert(place, (key.clone(), Type::String, values));
+            }
             self.as_wanted(&mut block, wanted)?;
             let seconds = changed.0.div_euclid(1_000_000_000).clamp(0, i64::from(u32::MAX)) as u64;
             let last = name.rsplit('/').next().unwrap_or(name);
@@ -144,9 +161,28 @@ impl Binder<'_> {
         self.env.hold(held);
         Ok((plan, source))
     }
-}
 
-impl Binder<'_> {
+    /// The columns of a file, and behind them one for each other key of its path, of the type that its value seems to have.
+    fn with_keys(
+        &self,
+        mut columns: Vec<(String, Type)>,
+        keys: &BTreeMap<&str, &str>,
+        context: &SystemContext<'_>,
+    ) -> Result<Vec<(String, Type)>> {
+        for (key, value) in keys {
+            if columns.iter().any(|(name, _)| name == key) {
+                continue;
+            }
+            let seen = self.env.shared.system.describe("TSVRaw", value.as_bytes(), context).unwrap_or_default();
+            let ty = match seen.first().map(|(_, ty)| ty.base()) {
+                Some(Type::String) => Type::low_cardinality(Type::String),
+                other => other.cloned().unwrap_or(Type::String),
+            };
+            columns.push((key.to_string(), ty));
+        }
+        Ok(columns)
+    }
+
     /// Formats with types of their own may have others than those that are asked for.
     pub(super) fn as_wanted(&self, block: &mut Block, wanted: &[(String, Type)]) -> Result<()> {
         for ((_, ty, array), (_, wanted)) in block.columns.iter_mut().zip(wanted) {
@@ -164,6 +200,12 @@ impl Binder<'_> {
         }
         Ok(())
     }
+}
+
+/// The folders `key=value` of a path, as Hive names those of partitions.
+fn partition_keys(path: &str) -> BTreeMap<&str, &str> {
+    let folders = path.rsplit('/').skip(1);
+    folders.filter_map(|folder| folder.split_once('=')).filter(|(key, _)| !key.is_empty()).collect()
 }
 
 fn signature() -> Error {

@@ -73,22 +73,15 @@ impl<'a> Binder<'a> {
         let alias = t.alias.as_ref().map(|a| a.value.clone());
         let (plan, mut source) = match &t.kind {
             ast::TableExprKind::Table(name) => {
-                let own = &name.name.value;
-                let later = match &name.database {
-                    None if !outer.ctes.contains_key(own) => outer.named_later(own, self.settings()),
-                    _ => None,
-                };
-                let cte = match &name.database {
-                    None => outer.ctes.get(own).or(later.as_ref()),
-                    Some(_) => None,
-                };
+                let cte = outer.ctes.get(&name.name.value).filter(|_| name.database.is_none());
                 match cte {
                     Some(_) if t.sample.is_some() => return Err(no_sample()),
                     Some(cte) => {
                         let (name, here) = (&name.name.value, self.settings.replace(Rc::clone(&cte.settings)));
                         let alias = alias.or_else(|| Some(name.clone()));
-                        let bound = match self.recursive(name, cte, alias.clone()) {
-                            Ok(None) => self.query(cte.query, &cte.outer).and_then(|bound| {
+                        let inside = outer.inside(name);
+                        let bound = match self.recursive(name, cte, &inside, alias.clone()) {
+                            Ok(None) => self.query(cte.query, &inside).and_then(|bound| {
                                 let (plan, source) = subquery_source(bound, alias);
                                 let (plan, mut source) = self.own_columns(plan, source);
                                 rename(&mut source, cte.columns)?;

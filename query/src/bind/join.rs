@@ -27,6 +27,8 @@ pub(crate) struct Merged {
 /// A column of USING: both sides' in one type, each with the columns (table, place) that it stands for.
 struct Using {
     name: String,
+    /// The place among the items of ARRAY JOIN of the one that the name means on the left.
+    item: Option<usize>,
     sides: [(Expr, Vec<(usize, usize)>); 2],
 }
 
@@ -119,6 +121,10 @@ impl Binder<'_> {
             if let Some(table) = table.filter(|t| t.engine == Engine::Join) {
                 super::keyed_table::fits(&table, join.kind, strictness)?;
             }
+        }
+        if way.optional[0] && self.shard.get().is_none() && s.sources.first().is_some_and(super::shards::has_several) {
+            // Each of them would give the right table's rows without a partner.
+            return Err(Error::unsupported("RIGHT and FULL JOIN of a table on several shards"));
         }
         let (mut right, source) = self.table_expr(&join.table, &s.outer)?;
         let before = s.sources.len();
@@ -247,20 +253,22 @@ impl Binder<'_> {
                 let c = s.sources.get(t)?.columns.iter().position(|c| *c.name == *name)?;
                 Some((t, c))
             };
-            let stands: Vec<(usize, usize)> = match s.merged.get(&name) {
-                Some(merged) => merged.stands.clone(),
-                None => (0..before).find_map(|t| place(t, s)).into_iter().collect(),
+            let own = (0..before).find_map(|t| place(t, s));
+            let item =
+                s.items.iter().rposition(|i| i.alias.as_deref() == Some(&name) || own.is_some() && i.column == own);
+            let (known, stands) = match (s.merged.get(&name), item.and_then(|i| s.items.get(i))) {
+                (Some(merged), _) => (Some(merged.value.clone()), merged.stands.clone()),
+                (None, Some(item)) => (Some(item.expr.clone()), Vec::new()),
+                (None, None) => (None, own.into_iter().collect()),
             };
-            let (Some(l), Some(r)) = (stands.first().copied(), place(before, s)) else {
+            let unknown = || {
                 let text = format!("JOIN using identifier `{name}` cannot be resolved from both tables");
-                return Err(Error::new(Code::UnknownIdentifier, text));
+                Error::new(Code::UnknownIdentifier, text)
             };
+            let r = place(before, s).ok_or_else(unknown)?;
             let right = self.source_column(s, r.0, r.1)?;
-            let merged = s.merged.get(&name).map(|m| m.value.clone());
-            let left = match &merged {
-                Some(value) => value.clone(),
-                None => self.source_column(s, l.0, l.1)?,
-            };
+            let column = |s: &mut Scope<'q>| own.ok_or_else(unknown).and_then(|(t, c)| self.source_column(s, t, c));
+            let left = known.clone().map_or_else(|| column(s), Ok)?;
             let ty =
                 if left.ty == right.ty { left.ty.clone() } else { common_type(&[left.ty.clone(), right.ty.clone()])? };
             for &(t, c) in &stands {
@@ -272,16 +280,16 @@ impl Binder<'_> {
                     s.changed.insert((t, c), e);
                 }
             }
-            let left = match merged {
+            let left = match known {
                 Some(value) => self.column_of(value, &ty, of_left)?,
-                None => self.source_column(s, l.0, l.1)?,
+                None => column(s)?,
             };
             let right = if right.ty == ty { right } else { self.column_of(right, &ty, of_right)? };
             s.changed.insert(r, right.clone());
             if let Some(source) = s.sources.last_mut() {
                 source.using.push(name.clone());
             }
-            out.push(Using { name, sides: [(left, stands), (right, vec![r])] });
+            out.push(Using { name, item, sides: [(left, stands), (right, vec![r])] });
         }
         Ok(out)
     }
@@ -456,7 +464,7 @@ impl Binder<'_> {
                 }
             }
         }
-        for Using { name, sides: [(l, of_left), (r, of_right)] } in using {
+        for Using { name, item, sides: [(l, of_left), (r, of_right)] } in using {
             let shown = |e: Expr, optional| if use_nulls && optional { self.or_null(e, nulls) } else { Ok(e) };
             let (l, r) = (shown(l, left)?, shown(r, right)?);
             let (value, stands) = match way.optional {
@@ -464,6 +472,9 @@ impl Binder<'_> {
                 [true, false] => (r, of_right),
                 _ => (l, of_left),
             };
+            if let Some(item) = item.and_then(|i| s.items.get_mut(i)) {
+                item.expr = value.clone();
+            }
             s.merged.insert(name, Merged { value, right: way.optional == [true, false], stands });
         }
         // What aliases meant in a condition was the columns below.

@@ -50,14 +50,9 @@ pub(super) fn fits(schema: &TableSchema, kind: JoinKind, strictness: JoinStrictn
 }
 
 impl Binder<'_> {
-    /// The rows of a table of engine Join: the first of each key, where no other is ever a partner.
-    pub(super) fn rows_of_join(&self, schema: &TableSchema, plan: Plan, source: Source) -> Result<(Plan, Source)> {
+    /// The rows of a table of engine Join: those that can be a partner, so none of the key NULL, and of others often the first alone.
+    pub(super) fn rows_of_join(&self, schema: &TableSchema, mut plan: Plan, source: Source) -> Result<(Plan, Source)> {
         let own = declared(schema);
-        if own.strictness == "ALL" || own.kind == "RIGHT" {
-            return Ok((plan, source));
-        }
-        let last = schema.setting("join_any_take_last_row").is_some_and(|v| v != "0");
-        let fetch = if last { Count::Last(1) } else { Count::First(1) };
         let mut scope = Scope::new(Rc::default());
         scope.sources.push(source);
         let keys = own.keys.iter().map(|k| {
@@ -66,7 +61,14 @@ impl Binder<'_> {
         });
         let keys = keys.collect::<Result<Vec<Expr>>>()?;
         let source = scope.sources.pop().ok_or_else(|| Error::new(Code::LogicalError, "a join without its table"))?;
-        let cut = Cut { skip: Count::First(0), fetch: Some(fetch) };
+        for key in keys.iter().filter(|key| key.ty.is_nullable() && !matches!(own.kind.as_str(), "RIGHT" | "FULL")) {
+            plan = Plan::Filter { input: plan.into(), predicate: self.simple_call("isNotNull", vec![key.clone()])? };
+        }
+        if own.strictness == "ALL" || own.kind == "RIGHT" {
+            return Ok((plan, source));
+        }
+        let last = schema.setting("join_any_take_last_row").is_some_and(|v| v != "0");
+        let cut = Cut { skip: Count::First(0), fetch: Some(if last { Count::Last(1) } else { Count::First(1) }) };
         Ok((Plan::LimitBy { input: plan.into(), keys, cut }, source))
     }
 
@@ -97,7 +99,7 @@ impl Binder<'_> {
             let text = format!("Number of keys of function {} doesn't match: should be {}", f.name, own.keys.len());
             return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text));
         }
-        let mut args = Vec::with_capacity(keys.len());
+        let (mut args, mut nulls) = (Vec::with_capacity(keys.len()), Vec::new());
         for (i, (key, name)) in keys.iter().zip(&own.keys).enumerate() {
             let key = self.expr(key, s)?;
             let wanted = schema.column_named(name).map_or(Type::Nothing, |c| c.ty.clone());
@@ -108,7 +110,10 @@ impl Binder<'_> {
                 );
                 return Err(Error::new(Code::TypeMismatch, text));
             }
-            args.push(cast(key, wanted.base(), context)?);
+            if key.ty.is_nullable() {
+                nulls.push(call_named("isNull", vec![key.clone()], context)?);
+            }
+            args.push(cast(call_named("assumeNotNull", vec![key], context)?, wanted.base(), context)?);
         }
         let ty = schema.column_named(&column).map(|c| c.ty.clone()).ok_or_else(|| {
             Error::new(Code::NoSuchColumnInTable, format!("StorageJoin doesn't contain column {column}"))
@@ -116,12 +121,17 @@ impl Binder<'_> {
         let rows = self.rows_by_key(&schema, &own.keys, &column)?;
         let look_up =
             |column, ty| Expr { kind: ExprKind::Lookup { args: args.clone(), rows: Arc::clone(&rows), column }, ty };
-        let value = look_up(1, ty);
-        if f.name == "joinGet" {
-            return Ok(value);
+        let mut value = look_up(1, ty.clone());
+        let mut missing = Expr::literal(Value::default_of(&ty), ty);
+        if f.name != "joinGet" {
+            missing = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
+            value = call_named("if", vec![look_up(0, Type::UInt8), value, missing.clone()], context)?;
         }
-        let null = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
-        call_named("if", vec![look_up(0, Type::UInt8), value, null], context)
+        let ty = value.ty.clone();
+        for is_null in nulls {
+            value = cast(call_named("if", vec![is_null, missing.clone(), value], context)?, &ty, context)?;
+        }
+        Ok(value)
     }
 
     /// Whether a key is there, and a column, by the table's key.

@@ -115,6 +115,8 @@ pub struct Binder<'a> {
     given: RefCell<Option<Rc<HashMap<String, String>>>>,
     /// Right sides of IN: equal ones are one, so that an expression that is written twice is the same.
     sets: RefCell<Vec<crate::expr::SharedSet>>,
+    /// Values of the scalar subqueries that were asked, by what these mean (see `subquery.rs`).
+    scalars: RefCell<HashMap<u128, Expr>>,
     /// The name that was not found last: one of a query around the one that is bound makes it a correlated subquery.
     unknown: RefCell<Vec<String>>,
     /// Tables that stand for others, which are being bound.
@@ -157,6 +159,7 @@ impl<'a> Binder<'a> {
             work: Work::default(),
             given: RefCell::default(),
             sets: RefCell::default(),
+            scalars: RefCell::default(),
             unknown: RefCell::default(),
             open: RefCell::default(),
             around: RefCell::default(),
@@ -275,25 +278,23 @@ impl<'a> Binder<'a> {
 }
 
 /// What subqueries see of the queries around them.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Outer<'q> {
-    ctes: HashMap<String, Cte<'q>>,
+    ctes: HashMap<String, Rc<Cte<'q>>>,
     /// Expressions of WITH, each with what was before it and may have the same name. They mean what they say where they are used.
     with: HashMap<String, (&'q ast::Expr, Rc<Outer<'q>>)>,
-    /// Of a query of WITH: those that are named behind it.
-    later: Vec<&'q ast::WithItem>,
     /// Aliases of the queries around a subquery of an expression. To ClickHouse they are what is written: their names mean columns of the
     /// subquery first.
     aliases: HashMap<String, &'q ast::Expr>,
 }
 
-/// `WITH name (columns) AS (query)`
+/// `WITH name (columns) AS (query)`. Its names mean what they do where it is read, as in ClickHouse.
 #[derive(Clone)]
 pub(crate) struct Cte<'q> {
     query: &'q ast::Query,
     columns: &'q [ast::Ident],
-    /// What the query sees.
-    outer: Rc<Outer<'q>>,
+    /// What its name meant before, and means inside of it.
+    hides: Option<Rc<Cte<'q>>>,
     /// In force where it is written.
     settings: Rc<Settings>,
     /// What a reader of it counts as (see [`names::Subqueries`]).

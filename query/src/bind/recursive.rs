@@ -26,11 +26,12 @@ pub(crate) struct Rows {
 const TYPINGS: usize = 8;
 
 impl Binder<'_> {
-    /// The CTE as a table if it reads itself.
+    /// The CTE as a table if it reads itself. `outer`: what its query sees.
     pub(super) fn recursive<'q>(
         &self,
         name: &str,
         cte: &Cte<'q>,
+        outer: &Rc<Outer<'q>>,
         alias: Option<String>,
     ) -> Result<Option<(Plan, Source)>> {
         if let Some(rows) = &cte.rows {
@@ -50,7 +51,7 @@ impl Binder<'_> {
             }
             if reads(query, name) { again.push(query) } else { first.push(query) }
         }
-        let start = self.together(&first, &cte.outer)?;
+        let start = self.together(&first, outer)?;
         let names: Vec<String> = match cte.columns {
             [] => start.columns.iter().map(|c| c.name.clone()).collect(),
             own if own.len() == start.columns.len() => own.iter().map(|c| c.value.clone()).collect(),
@@ -63,7 +64,7 @@ impl Binder<'_> {
             columns: names.iter().cloned().zip(types.iter().cloned()).collect(),
             rows: Arc::new(made),
         };
-        let step = |rows: Rows| self.together(&again, &with_rows(name, cte, rows));
+        let step = |rows: Rows| self.together(&again, &with_rows(outer, name, cte, rows));
         let mut types: Vec<Type> = start.columns.iter().map(|c| c.ty.clone()).collect();
         for _ in 0..TYPINGS {
             let made = step(table(&types, Made::new(&self.env.memory)?))?;
@@ -138,9 +139,9 @@ impl Binder<'_> {
 }
 
 /// What the queries of a recursive CTE see: its name means the rows of the step before.
-fn with_rows<'q>(name: &str, cte: &Cte<'q>, rows: Rows) -> Rc<Outer<'q>> {
-    let mut outer = cte.outer.behind(Vec::new());
-    outer.ctes.insert(name.to_string(), Cte { rows: Some(rows), ..cte.clone() });
+fn with_rows<'q>(outer: &Outer<'q>, name: &str, cte: &Cte<'q>, rows: Rows) -> Rc<Outer<'q>> {
+    let mut outer = outer.clone();
+    outer.ctes.insert(name.to_string(), Rc::new(Cte { rows: Some(rows), ..cte.clone() }));
     Rc::new(outer)
 }
 

@@ -79,6 +79,15 @@ pub(crate) fn of_cluster(name: &str) -> Option<usize> {
     }
 }
 
+/// The virtual columns of a table on shards: that of a row, from 1, and how many there are.
+pub(super) const NUMBER: &str = "_shard_num";
+pub(super) const COUNT: &str = "_shard_count";
+
+/// Whether a table's rows are those of several shards.
+pub(super) fn has_several(source: &Source) -> bool {
+    source.columns.iter().any(|c| *c.name == *COUNT && !c.asterisk && matches!(c.target, Target::Column(_)))
+}
+
 /// The shards of a Distributed table.
 pub(super) fn of_table(schema: &TableSchema) -> usize {
     let arguments = schema.engine_arguments.as_deref().unwrap_or_default();
@@ -125,15 +134,22 @@ impl Binder<'_> {
     /// One table, bound once for each shard, as the rows of all.
     pub(super) fn of_shards(&self, mut tables: Vec<(Plan, Source)>, alias: Option<String>) -> Result<(Plan, Source)> {
         if tables.len() == 1
-            && let Some(only) = tables.pop()
+            && let Some((plan, mut source)) = tables.pop()
         {
-            return Ok(only);
+            for name in [NUMBER, COUNT] {
+                let target = Target::Alias("toUInt32(1)".into());
+                source.columns.push(SourceColumn { name: name.into(), ty: Type::UInt32, target, asterisk: false });
+            }
+            return Ok((plan, source));
         }
+        let count = tables.len() as u64;
         self.shards.set(self.shards.get().max(tables.len()));
         let read = |shard: &u64| self.shard.get().is_none_or(|one| one as u64 + 1 == *shard);
         let parts = tables.into_iter().zip(1..).filter(|(_, shard)| read(shard)).map(|((plan, source), shard)| {
             let (plan, mut own) = self.part(plan, source, |_| true)?;
-            own.push(("_shard_num".into(), Expr::literal(Value::UInt(shard), Type::UInt32), false));
+            for (name, value) in [(NUMBER, shard), (COUNT, count)] {
+                own.push((name.into(), Expr::literal(Value::UInt(value), Type::UInt32), false));
+            }
             Ok((plan, own))
         });
         self.all_rows_of(parts.collect::<Result<_>>()?, alias)
@@ -152,7 +168,12 @@ impl Binder<'_> {
         scope.sources.push(source);
         let mut own = Vec::with_capacity(columns.len());
         for (i, name, asterisk) in columns {
-            own.push((name, self.source_column(&mut scope, 0, i)?, asterisk));
+            match self.source_column(&mut scope, 0, i) {
+                Ok(e) => own.push((name, e, asterisk)),
+                // What a table cannot tell of its parts concerns only who names it.
+                Err(_) if !asterisk && is_virtual(&name) => {}
+                Err(e) => return Err(e),
+            }
         }
         Ok((plan, own))
     }

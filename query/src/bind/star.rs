@@ -34,14 +34,12 @@ impl<'a> Binder<'a> {
                         "Unqualified matcher * cannot be resolved: there are no tables",
                     ));
                 }
-                let places = match self.places(&star.qualifier, s, false) {
-                    Ok(places) => places,
-                    Err(e) => {
-                        let elements = self.elements(&star.qualifier, s)?.ok_or(e)?;
-                        self.transformed(elements, transformers, s, out)?;
-                        return Ok(true);
-                    }
-                };
+                // A tuple or a Nested comes before a table of its name.
+                if let Some(elements) = self.elements(&star.qualifier, s)? {
+                    self.transformed(elements, transformers, s, out)?;
+                    return Ok(true);
+                }
+                let places = self.places(&star.qualifier, s, false)?;
                 self.matched(places, !star.qualifier.is_empty(), transformers, s, out)?;
                 Ok(true)
             }
@@ -127,7 +125,8 @@ impl<'a> Binder<'a> {
         }
         let kind = ast::ExprKind::Identifier(qualifier.to_vec());
         let tuple = ast::Expr { kind, alias: None, span, depth: 1, parenthesized: false };
-        let Ok(tuple) = self.expr(&tuple, s) else { return Ok(None) };
+        let is_tuple = |e: &Expr| matches!(e.ty.base(), Type::Tuple(_));
+        let Some(tuple) = s.attempt(|s| self.expr(&tuple, s).ok().filter(is_tuple)) else { return Ok(None) };
         let Type::Tuple(elements) = tuple.ty.base().clone() else { return Ok(None) };
         let prefix = qualifier.iter().map(|q| q.value.as_str()).collect::<Vec<_>>().join(".");
         let of = |(i, (name, _)): (usize, &(Option<std::sync::Arc<str>>, Type))| {
@@ -206,7 +205,9 @@ impl<'a> Binder<'a> {
             };
             // `t.*` shows what the table has.
             let expr = if qualified { expr } else { s.shown(expr)? };
-            let shown = self.star_name(s, table, &name, qualified);
+            // Beside `x + 1 AS x` the column is `t.x`, and who reads `x` of this query gets the alias. What is made of it says `x`.
+            let is_hidden = s.aliases.contains_key(&name) && transformers.iter().all(|t| leaves(t, &name));
+            let shown = self.star_name(s, table, &name, qualified, is_hidden);
             items.push((name, Item { expr, name: shown }));
         }
         self.transformed(items, transformers, s, out)
@@ -282,16 +283,16 @@ impl<'a> Binder<'a> {
     }
 
     /// A column's name in the result of `*` (`qualified`: of `t.*`): with its table where two tables share the name, unless
-    /// it stands for both.
-    fn star_name<'q>(&self, s: &Scope<'q>, table: usize, name: &str, qualified: bool) -> String {
+    /// it stands for both, and where an alias hides it.
+    fn star_name<'q>(&self, s: &Scope<'q>, table: usize, name: &str, qualified: bool, is_hidden: bool) -> String {
         let merged = !qualified && is_merged(s, table, name);
         let shared = s
             .sources
             .iter()
             .enumerate()
             .any(|(t, source)| t != table && source.columns.iter().any(|c| *c.name == *name));
-        let item = s.items.iter().any(|i| i.alias.as_deref() == Some(name));
-        if merged || !item && (!shared || table == 0 && s.sources.len() < 3) {
+        let is_hidden = is_hidden || s.items.iter().any(|i| i.alias.as_deref() == Some(name));
+        if merged || !is_hidden && (!shared || table == 0 && s.sources.len() < 3) {
             return name.to_string();
         }
         let own = |t: &Source| t.alias.clone().or_else(|| t.name.as_ref().map(|(_, n)| n.to_string()));
@@ -309,6 +310,15 @@ impl<'a> Binder<'a> {
             Some(p) => format!("{p}.{name}"),
             None => name.to_string(),
         }
+    }
+}
+
+/// Whether a transformer computes nothing in the place of a column.
+fn leaves(transformer: &ast::Transformer, column: &str) -> bool {
+    match transformer {
+        ast::Transformer::Except { .. } | ast::Transformer::ExceptRegex { .. } => true,
+        ast::Transformer::Replace { items, .. } => items.iter().all(|(_, name)| name.value != column),
+        ast::Transformer::ApplyFunction { .. } | ast::Transformer::ApplyLambda(_) => false,
     }
 }
 

@@ -1,10 +1,16 @@
 //! Subqueries of expressions: scalar ones and EXISTS.
+//!
+//! Invariant: a scalar subquery is asked once, however often a statement names or writes it. A random one has one value so.
 
-use super::{Binder, Scope};
+use super::{Binder, Outer, Scope};
 use crate::expr::Expr;
 use crate::plan::{Bound, Col, Plan};
 use crate::sql::ast;
+use crate::sql::display::{format_expr, format_query};
+use crate::sql::lexer::{Lexer, TokenKind};
+use olly_types::hash::content_hash;
 use olly_types::{Code, Error, Result, Type, Value};
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 impl Binder<'_> {
@@ -33,11 +39,58 @@ impl Binder<'_> {
     }
 
     pub(super) fn scalar_subquery<'q>(&self, q: &ast::Query, s: &mut Scope<'q>) -> Result<Expr> {
+        let meaning = self.meaning(q, &subquery_outer(s));
+        if let Some(value) = meaning.and_then(|meaning| self.scalars.borrow().get(&meaning).cloned()) {
+            return Ok(value);
+        }
         let subquery = self.correlated(q, s)?;
         if !subquery.around.is_empty() {
             return self.value_attached(subquery, s);
         }
-        let bound = subquery.bound;
+        let value = self.only_row(subquery.bound)?;
+        if let Some(meaning) = meaning.filter(|_| subquery.is_closed) {
+            self.scalars.borrow_mut().insert(meaning, value.clone());
+        }
+        Ok(value)
+    }
+
+    /// A hash of all that decides a subquery's answer: its text, what its words may stand for here, and the settings. None where
+    /// texts do not tell: inside of a correlated subquery, and for a step of a recursive CTE.
+    fn meaning(&self, q: &ast::Query, outer: &Outer<'_>) -> Option<u128> {
+        if !self.around.borrow().is_empty() {
+            return None;
+        }
+        let mut texts = vec![format_query(q, false)];
+        let (mut seen, mut ctes, mut next) = (BTreeSet::new(), Vec::new(), 0);
+        while let Some(text) = texts.get(next) {
+            let new: Vec<String> = words(text)?.into_iter().filter(|word| seen.insert(word.clone())).collect();
+            for word in &new {
+                let with = std::iter::successors(outer.with.get(word), |(_, before)| before.with.get(word));
+                let mut exprs: Vec<_> = outer.aliases.get(word).into_iter().chain(with.map(|(e, _)| e)).collect();
+                // A query has the expressions of its own WITH among its aliases too.
+                exprs.dedup_by(|a, b| std::ptr::eq(**a, **b));
+                texts.extend(exprs.into_iter().map(|e| format!("{word} = {}", format_expr(e))));
+                for cte in std::iter::successors(outer.ctes.get(word), |cte| cte.hides.as_ref()) {
+                    if cte.rows.is_some() {
+                        return None;
+                    }
+                    let names: Vec<&str> = cte.columns.iter().map(|name| name.value.as_str()).collect();
+                    ctes.push((word.clone(), names, cte.recursive, cte.settings.changed().collect::<Vec<_>>()));
+                    texts.push(format_query(cte.query, false));
+                }
+            }
+            next += 1;
+        }
+        let (settings, given, borrowed) = (self.settings(), self.given.borrow(), self.borrowed.borrow());
+        let settings: Vec<_> = settings.changed().collect();
+        let given: Option<BTreeMap<_, _>> = given.as_ref().map(|values| values.iter().collect());
+        let open: Vec<&String> = borrowed.iter().map(|(_, name)| name).filter(|name| seen.contains(*name)).collect();
+        let all = (texts, ctes, settings, given, open, self.shard.get(), self.indirect.get());
+        Some(content_hash(format!("{all:?}").as_bytes()))
+    }
+
+    /// The only row of a query as a constant: a tuple of several columns, NULL where there is none.
+    fn only_row(&self, bound: Bound) -> Result<Expr> {
         let columns = bound.columns.clone();
         let block = self.run(bound, 2)?;
         if block.rows > 1 {
@@ -99,12 +152,30 @@ impl Binder<'_> {
     }
 }
 
+/// The names in a canonical text, and the parts of those with dots. None where one has an escape.
+fn words(text: &str) -> Option<Vec<String>> {
+    let (mut lexer, mut out) = (Lexer::new(text.as_bytes(), 0, 0), Vec::new());
+    loop {
+        let token = lexer.next_token();
+        let word = || text.get(token.start as usize..token.end as usize);
+        match token.kind {
+            TokenKind::BareWord => out.push(word()?.to_string()),
+            TokenKind::QuotedIdent => {
+                let name = Some(word()?.trim_matches(['`', '"'])).filter(|name| !name.contains('\\'))?;
+                out.extend(name.split('.').chain([name]).map(str::to_string));
+            }
+            TokenKind::End => return Some(out),
+            _ => {}
+        }
+    }
+}
+
 /// What a subquery inside of an expression sees.
-pub(crate) fn subquery_outer<'q>(s: &Scope<'q>) -> Rc<super::Outer<'q>> {
+pub(crate) fn subquery_outer<'q>(s: &Scope<'q>) -> Rc<Outer<'q>> {
     if s.aliases.is_empty() {
         return Rc::clone(&s.outer);
     }
-    let mut outer = s.outer.behind(s.outer.later.clone());
+    let mut outer = Outer::clone(&s.outer);
     outer.aliases.extend(s.aliases.iter().map(|(name, e)| (name.clone(), *e)));
     Rc::new(outer)
 }

@@ -1,5 +1,6 @@
 //! Columns that tables have beside those they declare, and that no `*` shows: `_table`, `_partition_id` and others.
 
+use super::shards;
 use super::{Binder, Scope, Source, SourceColumn, Target, cast};
 use crate::engine::ShownPart;
 use crate::exec::merged::is_read_by_parts;
@@ -41,7 +42,7 @@ const OF_PARTS: &[(&str, Type)] = &[
 
 /// Whether a name is that of such a column, of any table.
 pub(super) fn is_virtual(name: &str) -> bool {
-    const OTHERS: &[&str] = &[NUMBER, ARRIVAL, "_shard_num", "_path", "_file", "_size", "_time"];
+    const OTHERS: &[&str] = &[NUMBER, ARRIVAL, shards::NUMBER, shards::COUNT, "_path", "_file", "_size", "_time"];
     NAMES.contains(&name) || OTHERS.contains(&name) || OF_PARTS.iter().any(|(own, _)| *own == name)
 }
 

@@ -23,13 +23,34 @@ pub(super) fn text_of(bytes: &Option<Vec<u8>>) -> String {
     bytes.as_ref().map(|c| String::from_utf8_lossy(c).into_owned()).unwrap_or_default()
 }
 
-/// A column; one of type Nested is an array for each of its elements. Where only the default tells the type, it is Nothing until
-/// [`settle`]. Ids are given from `next` on.
-pub(super) fn declared(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32) -> Result<Vec<ColumnDef>> {
-    added(env, c, next, env.settings.bool_or("data_type_default_nullable", false)?)
+/// The list of columns of CREATE, with their types and defaults checked.
+pub(super) fn declared(env: &Arc<QueryEnv>, list: &[ast::ColumnDef]) -> Result<Vec<ColumnDef>> {
+    let nullable = env.settings.bool_or("data_type_default_nullable", false)?;
+    let (mut out, mut next) = (Vec::new(), 1);
+    for c in list {
+        out.extend(added(env, c, &mut next, nullable)?);
+    }
+    settle(env, &mut out)?;
+    let untyped: Vec<&ast::ColumnDef> = list.iter().filter(|c| c.data_type.is_none() && c.nullable.is_none()).collect();
+    for column in out.iter_mut().filter(|own| nullable && untyped.iter().any(|c| c.name.value == *own.name)) {
+        column.ty = or_null(column.ty.clone())?;
+    }
+    Ok(out)
 }
 
-/// The same for ALTER, which that setting is not about. `nullable`: the column is so unless it says NOT NULL.
+/// The type of a column that is declared NULL.
+fn or_null(ty: Type) -> Result<Type> {
+    if !ty.is_nullable() && (!ty.can_be_nullable() || matches!(ty, Type::LowCardinality(_))) {
+        return Err(Error::new(
+            Code::IllegalTypeOfArgument,
+            format!("Nested type {ty} cannot be inside Nullable type"),
+        ));
+    }
+    Ok(Type::nullable(ty))
+}
+
+/// A column; one of type Nested is an array for each of its elements. Where only the default tells the type, it is Nothing until
+/// [`settle`]. Ids are given from `next` on. `nullable`: the column is so unless it says NOT NULL.
 pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable: bool) -> Result<Vec<ColumnDef>> {
     let flatten = env.settings.bool_or("flatten_nested", true)?;
     let ignored = env.settings.bool_or("compatibility_ignore_collation_in_create_table", true)?;
@@ -57,15 +78,8 @@ pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable
         return Err(Error::new(Code::IllegalSyntaxForDataType, text));
     }
     refuse(c.nullable == Some(true) && ty.is_none(), "NULL of a column without a type")?;
-    let default_nullable = c.nullable.is_none() && nullable;
-    if (c.nullable == Some(true) || default_nullable && ty.as_ref().is_some_and(|t| !t.is_nullable()))
-        && let Some(t) = ty.take()
-    {
-        if !t.can_be_nullable() || matches!(t, Type::LowCardinality(_)) {
-            let text = format!("Nested type {t} cannot be inside Nullable type");
-            return Err(Error::new(Code::IllegalTypeOfArgument, text));
-        }
-        ty = Some(Type::nullable(t));
+    if c.nullable.unwrap_or(nullable) {
+        ty = ty.map(or_null).transpose()?;
     }
     if let Some(Type::Nested(shape)) = &ty
         && flatten

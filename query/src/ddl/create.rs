@@ -151,11 +151,12 @@ pub(super) fn definition(
     if let (Some(engine), Some(elements)) = (&c.storage.engine, &c.elements)
         && engine.name == "GenerateRandom"
     {
-        return super::create_as::random_table(env, c, engine, declared(env, elements)?, database).map(|t| (t, None));
+        return super::create_as::random_table(env, c, engine, columns::declared(env, &elements.columns)?, database)
+            .map(|t| (t, None));
     }
     let mut fill = None;
     let mut columns = match (&c.elements, &c.source) {
-        (Some(e), ast::CreateSource::None) => declared(env, e)?,
+        (Some(e), ast::CreateSource::None) => columns::declared(env, &e.columns)?,
         (None, ast::CreateSource::None) => match storage(env, c.storage.engine.as_ref(), c.temporary)?.view {
             Some(ViewDef { target: None, query, .. }) => {
                 let bound = with_binder(env, |b| b.query(&crate::bind::view_query(&query)?, &Rc::default()))?;
@@ -191,7 +192,7 @@ pub(super) fn definition(
                 fill = Some(query.clone());
             }
             match elements {
-                Some(e) => declared(env, e)?,
+                Some(e) => columns::declared(env, &e.columns)?,
                 None => {
                     let columns = bound.columns.iter().enumerate();
                     columns.map(|(i, o)| ColumnDef::plain(i as u32 + 1, &o.name, o.ty.in_session_zone())).collect()
@@ -493,20 +494,9 @@ fn columns_of(env: &Arc<QueryEnv>, text: &str) -> Result<Vec<ColumnDef>> {
         _ => None,
     };
     match elements {
-        Some(elements) => declared(env, &elements),
+        Some(elements) => columns::declared(env, &elements.columns),
         None => Err(Error::new(Code::SyntaxError, "The structure of a table function is no list of columns")),
     }
-}
-
-/// The column list; Nested columns become arrays.
-fn declared(env: &Arc<QueryEnv>, e: &ast::TableElements) -> Result<Vec<ColumnDef>> {
-    let mut next = 1;
-    let mut out: Vec<ColumnDef> = Vec::new();
-    for c in &e.columns {
-        out.extend(columns::declared(env, c, &mut next)?);
-    }
-    columns::settle(env, &mut out)?;
-    Ok(out)
 }
 
 /// The time of a table: the TTL's column, else the first time that partition or sort key read.

@@ -86,12 +86,8 @@ impl Inliner<'_> {
 
     fn call(&mut self, e: &mut ast::Expr, depth: usize) {
         let ast::ExprKind::Function(f) = &mut e.kind else { return };
-        // `COUNT` is kept as `count`, and names a view's column so.
-        let scalar = registry::find(&f.name).map(|known| known.name);
-        let known = scalar.or_else(|| crate::agg::registry::find(&f.name).map(|known| known.name));
-        if let Some(name) = known.filter(|name| name.eq_ignore_ascii_case(&f.name))
-            && self.env.settings.bool_or("normalize_function_names", true).is_ok_and(|on| on)
-        {
+        // `COUNT` is kept as `count` and `lcase` as `lower`, and they name a view's columns so.
+        if let Some(name) = crate::func::page::usual_name(&f.name) {
             name.clone_into(&mut f.name);
         }
         self.name_dictionary(f);

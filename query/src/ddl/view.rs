@@ -43,12 +43,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     schema.columns = given.clone();
     let parameterized = given.is_empty();
     if let Some(e) = v.elements.as_ref().filter(|_| !parameterized) {
-        let mut next = 1;
-        schema.columns.clear();
-        for c in &e.columns {
-            schema.columns.extend(columns::declared(env, c, &mut next)?);
-        }
-        columns::settle(env, &mut schema.columns)?;
+        schema.columns = columns::declared(env, &e.columns)?;
     }
     if !parameterized {
         columns::check(&schema.columns)?;

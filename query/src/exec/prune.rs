@@ -210,8 +210,8 @@ fn span(name: &str) -> Option<i128> {
         "toStartOfFifteenMinutes" => 900 * SECOND,
         "toStartOfHour" => 3600 * SECOND,
         "toDate" | "toDate32" => DAY,
-        // A day of a change of the clocks has 25 hours.
-        "toStartOfDay" => DAY + 3600 * SECOND,
+        // A day of a change of the clocks is longer: by two hours in Antarctica/Troll, by a whole one where the date line has moved.
+        "toStartOfDay" => 2 * DAY,
         "toStartOfWeek" | "toMonday" => 7 * DAY,
         "toStartOfMonth" => 31 * DAY,
         "toStartOfQuarter" => 92 * DAY,

@@ -8,7 +8,7 @@ use super::coerce::{coerce, coerce_in};
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, wide};
 use crate::expr::internal;
-use arrow::array::{Array, ArrayRef, AsArray};
+use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use olly_types::ty::IntervalUnit;
 use olly_types::{Code, Result, Type};
 use std::cmp::Ordering;
@@ -373,7 +373,7 @@ fn nested(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
     }
     let mut out = Vec::with_capacity(call.rows);
     for i in 0..call.rows {
-        out.push(relation.holds(order(&a, ta, i, &b, tb, i, false)?));
+        out.push(relation.holds(order(&a, ta, i, &b, tb, i, None)?));
     }
     Ok(flags(out))
 }
@@ -397,8 +397,8 @@ fn timed(ty: &Type, other: &Type) -> Type {
     }
 }
 
-/// Order of two values; None is "not comparable" (NaN). `inside` of an array or a map NaN equals NaN and is above all numbers,
-/// in ClickHouse too.
+/// Order of two values; None is "not comparable" (NaN). `unknown`: how NULL and NaN compare with all other values, and then NaN equals
+/// NaN. Inside of an array or a map they are above them unless that is said, in ClickHouse too.
 fn order(
     a: &ArrayRef,
     ta: &Type,
@@ -406,19 +406,21 @@ fn order(
     b: &ArrayRef,
     tb: &Type,
     j: usize,
-    inside: bool,
+    unknown: Option<Ordering>,
 ) -> Result<Option<Ordering>> {
+    let null = unknown.unwrap_or(Ordering::Greater);
+    let within = Some(null);
     match (a.is_null(i), b.is_null(j)) {
         (true, true) => return Ok(Some(Ordering::Equal)),
-        (true, false) => return Ok(Some(Ordering::Greater)),
-        (false, true) => return Ok(Some(Ordering::Less)),
+        (true, false) => return Ok(Some(null)),
+        (false, true) => return Ok(Some(null.reverse())),
         _ => {}
     }
     match (ta.base(), tb.base()) {
         (Type::Array(x), Type::Array(y)) => {
             let (p, q) = (a.as_list::<i32>().value(i), b.as_list::<i32>().value(j));
             for k in 0..p.len().min(q.len()) {
-                match order(&p, x, k, &q, y, k, true)? {
+                match order(&p, x, k, &q, y, k, within)? {
                     Some(Ordering::Equal) => {}
                     other => return Ok(other),
                 }
@@ -428,7 +430,7 @@ fn order(
         (Type::Tuple(x), Type::Tuple(y)) => {
             let (p, q) = (a.as_struct(), b.as_struct());
             for (k, ((_, x), (_, y))) in x.iter().zip(y.iter()).enumerate() {
-                match order(p.column(k), x, i, q.column(k), y, j, inside)? {
+                match order(p.column(k), x, i, q.column(k), y, j, unknown)? {
                     Some(Ordering::Equal) => {}
                     other => return Ok(other),
                 }
@@ -439,7 +441,7 @@ fn order(
             let (p, q) = (a.as_map().value(i), b.as_map().value(j));
             for k in 0..p.len().min(q.len()) {
                 for (c, x, y) in [(0, kx, ky), (1, vx, vy)] {
-                    match order(p.column(c), x, k, q.column(c), y, k, true)? {
+                    match order(p.column(c), x, k, q.column(c), y, k, within)? {
                         Some(Ordering::Equal) => {}
                         other => return Ok(other),
                     }
@@ -448,27 +450,30 @@ fn order(
             Ok(Some(p.len().cmp(&q.len())))
         }
         // Scalars: one row through the vector path.
-        _ => scalar(&a.slice(i, 1), ta, &b.slice(j, 1), tb, inside),
+        _ => scalar(&a.slice(i, 1), ta, &b.slice(j, 1), tb, unknown),
     }
 }
 
-fn scalar(a: &ArrayRef, ta: &Type, b: &ArrayRef, tb: &Type, inside: bool) -> Result<Option<Ordering>> {
+fn scalar(a: &ArrayRef, ta: &Type, b: &ArrayRef, tb: &Type, unknown: Option<Ordering>) -> Result<Option<Ordering>> {
     if ta.base() != tb.base() && (ta.base().is_wide() || tb.base().is_wide()) {
         return Ok(wide::orders(a, ta.base(), b, tb.base())?.into_iter().next().flatten());
     }
     if ta.base().is_enum() && tb.base().is_string() {
-        return scalar(&names(a, ta)?, &Type::String, b, tb, inside);
+        return scalar(&names(a, ta)?, &Type::String, b, tb, unknown);
     }
     if ta.base().is_string() && tb.base().is_enum() {
-        return scalar(a, ta, &names(b, tb)?, &Type::String, inside);
+        return scalar(a, ta, &names(b, tb)?, &Type::String, unknown);
     }
     use olly_types::value::value_at;
     let (x, y) = (value_at(a, 0, ta)?, value_at(b, 0, tb)?);
     use olly_types::Value::*;
     let (sa, sb) = (ta.base().scale().unwrap_or(0), tb.base().scale().unwrap_or(0));
     let nan = |v: &olly_types::Value| matches!(v, Float(f) if f.is_nan());
-    if inside && (nan(&x) || nan(&y)) {
-        return Ok(Some(nan(&x).cmp(&nan(&y))));
+    match (nan(&x), nan(&y)) {
+        (true, true) => return Ok(unknown.map(|_| Ordering::Equal)),
+        (true, false) => return Ok(unknown),
+        (false, true) => return Ok(unknown.map(Ordering::reverse)),
+        (false, false) => {}
     }
     Ok(match (&x, &y) {
         (Bytes(x), Bytes(y)) => {
@@ -510,7 +515,7 @@ fn order_or_null(
         if a.is_null(i) || b.is_null(j) {
             return Ok(None);
         }
-        return order(a, ta, i, b, tb, j, false).map(Some);
+        return order(a, ta, i, b, tb, j, None).map(Some);
     };
     let (p, q) = (a.as_struct(), b.as_struct());
     let mut unknown = false;
@@ -526,5 +531,10 @@ fn order_or_null(
 
 /// Row-wise equality of a value pair, for functions over arrays (`has`, `indexOf`): NULL equals NULL there.
 pub(crate) fn same(a: &ArrayRef, ta: &Type, i: usize, b: &ArrayRef, tb: &Type, j: usize) -> Result<bool> {
-    Ok(order(a, ta, i, b, tb, j, false)? == Some(Ordering::Equal))
+    Ok(order(a, ta, i, b, tb, j, None)? == Some(Ordering::Equal))
+}
+
+/// Of each row, whether the first value is `wanted` beside the second one of that type. NULL and NaN never are, at any depth.
+pub(super) fn beats(a: &ArrayRef, b: &ArrayRef, ty: &Type, wanted: Ordering) -> Result<BooleanArray> {
+    (0..a.len()).map(|i| Ok(Some(order(a, ty, i, b, ty, i, Some(wanted.reverse()))? == Some(wanted)))).collect()
 }

@@ -11,6 +11,7 @@ use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, BooleanArray};
 use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type};
+use std::cmp::Ordering;
 use std::sync::Arc;
 
 const BASE: Function =
@@ -262,6 +263,11 @@ fn extreme(call: &Call<'_>, relation: &str) -> Result<ArrayRef> {
     let mut out = coerce_in(&call.array(0)?, &call.types[0], call.result, call.context)?;
     for i in 1..call.args.len() {
         let next = coerce_in(&call.array(i)?, &call.types[i], call.result, call.context)?;
+        if matches!(call.result.base(), Type::Array(_) | Type::Tuple(_) | Type::Map(..)) {
+            let wanted = if relation == "less" { Ordering::Less } else { Ordering::Greater };
+            out = blend(&super::comparison::beats(&next, &out, call.result, wanted)?, &next, &out)?;
+            continue;
+        }
         let types = [call.result.clone(), call.result.clone()];
         let args = [super::Column::Array(next.clone()), super::Column::Array(out.clone())];
         let flag = if call.result.is_nullable() { Type::nullable(Type::UInt8) } else { Type::UInt8 };

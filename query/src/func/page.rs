@@ -4,7 +4,9 @@
 //! writes it.
 
 use super::{Family, bound, registry};
+use std::collections::HashMap;
 use std::fmt::Write;
+use std::sync::LazyLock;
 
 /// A name as a query may write it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,6 +47,15 @@ pub fn names() -> Vec<Name> {
     }
     out.sort_by_key(|n| n.name);
     out
+}
+
+/// The first name of the function that a name means which matches in any case; None for all other names.
+pub fn usual_name(written: &str) -> Option<&'static str> {
+    static USUAL: LazyLock<HashMap<String, &str>> = LazyLock::new(|| {
+        let usual = |n: Name| (n.name.to_ascii_lowercase(), if n.alias_to.is_empty() { n.name } else { n.alias_to });
+        names().into_iter().filter(|n| n.case_insensitive).map(usual).collect()
+    });
+    USUAL.get(&written.to_ascii_lowercase()).copied()
 }
 
 fn alias_to(name: &'static str, first: &'static str) -> &'static str {

@@ -99,7 +99,6 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "startsWith",
-        aliases: &["startsWithUTF8"],
         arity: (2, 2),
         syntax: "startsWith(s, prefix)",
         description: "Whether the string starts with the prefix.",
@@ -110,13 +109,32 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "endsWith",
-        aliases: &["endsWithUTF8"],
         arity: (2, 2),
         syntax: "endsWith(s, suffix)",
         description: "Whether the string ends with the suffix.",
         examples: &["SELECT endsWith('abc', 'bc')"],
         infer: |a| pair(a, "endsWith"),
         eval: |c| pairs(c, |s, p| s.ends_with(p)),
+        ..BASE
+    },
+    Function {
+        name: "startsWithUTF8",
+        arity: (2, 2),
+        syntax: "startsWithUTF8(s, prefix)",
+        description: "Whether the string starts with the characters of the prefix.",
+        examples: &["SELECT startsWithUTF8('äbc', 'äb')"],
+        infer: |a| pair(a, "startsWithUTF8"),
+        eval: |c| pairs(c, |s, p| s.starts_with(p) && is_border(s, p.len())),
+        ..BASE
+    },
+    Function {
+        name: "endsWithUTF8",
+        arity: (2, 2),
+        syntax: "endsWithUTF8(s, suffix)",
+        description: "Whether the string ends with the characters of the suffix.",
+        examples: &["SELECT endsWithUTF8('abç', 'bç')"],
+        infer: |a| pair(a, "endsWithUTF8"),
+        eval: |c| pairs(c, |s, p| s.ends_with(p) && is_border(s, s.len() - p.len())),
         ..BASE
     },
     Function {
@@ -311,4 +329,9 @@ fn pair(args: &[Arg], name: &str) -> Result<Type> {
 fn pairs(call: &Call<'_>, f: impl Fn(&[u8], &[u8]) -> bool) -> Result<ArrayRef> {
     let (a, b) = (Texts::of(call, 0)?, Texts::of(call, 1)?);
     Ok(flags((0..call.rows).map(|r| f(a.get(r), b.get(r))).collect()))
+}
+
+/// Whether no character of UTF-8 goes on at this place.
+fn is_border(text: &[u8], at: usize) -> bool {
+    at == 0 || text.get(at).is_none_or(|byte| byte & 0xc0 != 0x80)
 }

@@ -458,6 +458,7 @@ pub const SETTINGS: &[Setting] = &[
     row("transform_null_in", Bool, "Bool", "0", Works, "Enables equality of NULL values for IN operator"),
     row("union_default_mode", Text, "SetOperationMode", "", Works, "Sets a mode for combining SELECT query results"),
     row("use_hedged_requests", Bool, "Bool", "1", Accepted, "Enables hedged requests logic for remote queries"),
+    row("use_hive_partitioning", Bool, "Bool", "1", Works, "Folders such as `name=value` in the path of a file are columns"),
     row("use_index_for_in_with_subqueries", Bool, "Bool", "1", Accepted, "Try using an index if there is a subquery or a table expression on the right side of the IN operator"),
     row("use_legacy_to_time", Bool, "Bool", "0", Works, "When enabled, the name toTime refers to the legacy toTime function,"),
     row("use_query_cache", Bool, "Bool", "0", Works, "If turned on, SELECT queries may utilize the query cache"),

@@ -52,6 +52,13 @@ fn client_statements_parse() {
 }
 
 #[test]
+fn what_the_fuzzer_found_reads_back() {
+    for call in ["POSITION('a' IN ('b'), 100)", "POSITION(('a' IN ('b')), 100)", "Position(NOT a, b)"] {
+        fuzz(format!("SELECT {call}").as_bytes());
+    }
+}
+
+#[test]
 fn limits() {
     let deep = format!("SELECT {}1{}", "(".repeat(2000), ")".repeat(2000));
     assert_eq!(error(&deep).code(), 306);

@@ -48,11 +48,6 @@ pub fn write_json_string(s: &[u8], escape_slashes: bool, out: &mut Vec<u8>) {
     out.push(b'"');
 }
 
-/// A name of an object.
-pub(super) fn write_json_quoted(s: &[u8], out: &mut Vec<u8>) {
-    write_json_string(s, true, out);
-}
-
 fn expected(what: &str, c: &Cursor<'_>) -> Error {
     Error::new(Code::IncorrectData, format!("Cannot parse JSON: expected {what} before: '{}'", c.excerpt()))
 }

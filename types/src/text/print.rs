@@ -1,7 +1,7 @@
 //! Writes rows of a carrier array as text.
 
 use super::day_time::write_time;
-use super::json::{write_json_quoted, write_json_string};
+use super::json::write_json_string;
 use super::net::{write_ipv4, write_ipv6, write_uuid};
 use super::number::{write_decimal, write_float32, write_float64, write_int};
 use super::shown::{by_thousands, check_kusto, write_kusto};
@@ -437,7 +437,8 @@ impl<'a> Printer<'a> {
                     parts.iter().zip(elements.iter()).filter(|(p, _)| !(skip && p.is_null(row))).collect();
                 lines(b"{}", 0..shown.len(), indent, out, |i, out| {
                     if let Some((p, (name, _))) = shown.get(i) {
-                        write_json_quoted(name.as_deref().unwrap_or("").as_bytes(), out);
+                        let name = name.as_deref().unwrap_or("").as_bytes();
+                        write_json_string(name, self.options.json_escape_forward_slashes, out);
                         out.extend_from_slice(if indent.is_some() { b": " } else { b":" });
                         item(p, row, out);
                     }

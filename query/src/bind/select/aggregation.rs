@@ -9,7 +9,7 @@ use crate::bind::array_join::item_type;
 use crate::bind::grouping::{all_keys, needed};
 use crate::bind::window::WindowCall;
 use crate::exec::totals::{OverTotals, Sums, Totals};
-use crate::expr::{Expr, ExprKind};
+use crate::expr::Expr;
 use crate::plan::{AggCall, Col, ColId, Lengths, Plan};
 use olly_types::{Error, Result, Type, Value};
 use std::collections::{BTreeSet, HashMap};
@@ -119,7 +119,7 @@ impl Binder<'_> {
         plan = join_arrays(plan, before);
         let map: HashMap<String, (ColId, Type)> =
             group.keys.iter().map(|(c, k)| (k.key(), (c.id, c.ty.clone()))).collect();
-        let grouped = group.sets.is_some() || !group.keys.iter().all(|(_, k)| is_constant(&plan, k));
+        let grouped = group.sets.is_some() || !group.keys.iter().all(|(_, k)| s.is_constant(k));
         let aggs = s
             .aggs
             .iter()
@@ -252,21 +252,6 @@ fn over_totals(clauses: &Clauses) -> Vec<OverTotals> {
         order: w.window.order.first().cloned(),
     };
     clauses.windows.iter().map(over).collect()
-}
-
-/// Whether all rows have one value, as ClickHouse knows it: a constant, also one of a subquery.
-fn is_constant(plan: &Plan, e: &Expr) -> bool {
-    let ExprKind::Column(id) = e.kind else { return e.as_literal().is_some() };
-    match plan {
-        Plan::Filter { input, .. } => is_constant(input, e),
-        Plan::Project { input, exprs } | Plan::Extend { input, exprs } => {
-            match exprs.iter().find(|(c, _)| c.id == id) {
-                Some((_, own)) => is_constant(input, own),
-                None => is_constant(input, e),
-            }
-        }
-        _ => false,
-    }
 }
 
 /// The rows with the columns of their arrayJoin calls, in the order in which they are to be done.

@@ -4,7 +4,6 @@ use super::{Binder, Outer, Scope};
 use crate::bind::Cte;
 use crate::bind::names::Subqueries;
 use crate::bind::virtuals::is_virtual;
-use crate::engine::Settings;
 use crate::sql::ast;
 use crate::sql::walk::for_each_child;
 use olly_types::{Code, Error, Result};
@@ -28,8 +27,8 @@ impl Binder<'_> {
         let mut current = Rc::clone(outer);
         let mut exprs = Vec::new();
         let mut seen: Vec<&str> = Vec::new();
-        for (place, item) in items.iter().copied().enumerate() {
-            let mut next = current.behind(Vec::new());
+        for item in items {
+            let mut next = Outer::clone(&current);
             match item {
                 ast::WithItem::Cte { name, columns, query, materialized, .. } => {
                     // Each reader would ask it anew.
@@ -41,22 +40,10 @@ impl Binder<'_> {
                         return Err(Error::new(Code::MultipleExpressionsForAlias, text));
                     }
                     seen.push(&name.value);
-                    let later: Vec<_> = items.iter().skip(place + 1).copied().filter(|i| is_query(i)).collect();
-                    let here = match later.is_empty() {
-                        true => Rc::clone(&current),
-                        false => Rc::new(current.behind(later)),
-                    };
                     let subqueries = Subqueries::new(&current).in_query(query).saturating_add(1);
-                    let cte = Cte {
-                        query,
-                        columns,
-                        outer: here,
-                        settings: self.settings(),
-                        subqueries,
-                        recursive,
-                        rows: None,
-                    };
-                    next.ctes.insert(name.value.clone(), cte);
+                    let (hides, settings) = (current.ctes.get(&name.value).cloned(), self.settings());
+                    let cte = Cte { query, columns, hides, settings, subqueries, recursive, rows: None };
+                    next.ctes.insert(name.value.clone(), Rc::new(cte));
                 }
                 ast::WithItem::Expr(e) => {
                     if let Some(alias) = &e.alias {
@@ -72,24 +59,14 @@ impl Binder<'_> {
 }
 
 impl<'q> Outer<'q> {
-    /// The same with other queries behind it.
-    pub(in crate::bind) fn behind(&self, later: Vec<&'q ast::WithItem>) -> Outer<'q> {
-        Outer { ctes: self.ctes.clone(), with: self.with.clone(), later, aliases: self.aliases.clone() }
+    /// What the query of a CTE sees that is read here: the same, but for the CTE itself.
+    pub(in crate::bind) fn inside(&self, name: &str) -> Rc<Outer<'q>> {
+        let mut inner = self.clone();
+        if let Some(hidden) = inner.ctes.remove(name).and_then(|cte| cte.hides.clone()) {
+            inner.ctes.insert(name.to_string(), hidden);
+        }
+        Rc::new(inner)
     }
-    /// The query of this name that WITH has behind the one that reads it.
-    pub(in crate::bind) fn named_later(&self, name: &str, settings: Rc<Settings>) -> Option<Cte<'q>> {
-        let own = |item: &ast::WithItem| with_name(item) == Some(name);
-        let ast::WithItem::Cte { query, columns, .. } = self.later.iter().copied().find(|item| own(item))? else {
-            return None;
-        };
-        let later = self.later.iter().copied().filter(|item| !own(item)).collect();
-        let outer = Rc::new(self.behind(later));
-        Some(Cte { query, columns, outer, settings, subqueries: 1, recursive: false, rows: None })
-    }
-}
-
-fn is_query(item: &ast::WithItem) -> bool {
-    matches!(item, ast::WithItem::Cte { .. })
 }
 
 /// The name that an item of WITH gives.

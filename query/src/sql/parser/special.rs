@@ -226,6 +226,9 @@ impl Parser<'_> {
         self.pos += 2;
         let t = self.peek();
         let word = String::from_utf8_lossy(self.text(t)).to_ascii_uppercase();
+        if as_call && t.kind != TokenKind::String {
+            return self.expected("part of a date in quotes");
+        }
         let word = if as_call { word.trim_matches('\'').to_string() } else { word };
         let (name, mode) = match unit_of(word.as_bytes()) {
             Some("Day") => ("toDayOfMonth", None),
@@ -288,17 +291,16 @@ impl Parser<'_> {
     /// `POSITION(needle IN haystack)`; with commas it is an ordinary call.
     fn position(&mut self) -> Parsed<Expr> {
         let start = self.span();
-        let opening = self.pos + 1;
-        self.pos += 2;
-        let needle = self.above_comparison()?;
-        let args = if self.kw("IN") {
-            let haystack = self.expr()?;
-            self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
-            vec![haystack, needle]
-        } else {
-            self.pos = opening;
-            self.arguments()?
-        };
+        self.advance();
+        let standard = self.attempt(|p| {
+            p.pos += 1;
+            let needle = p.above_comparison()?;
+            p.expect_kw("IN")?;
+            let haystack = p.expr()?;
+            p.expect(TokenKind::RParen, "ClosingRoundBracket")?;
+            Ok(vec![haystack, needle])
+        })?;
+        let args = standard.map_or_else(|| self.arguments(), Ok)?;
         let span = self.span_from(start);
         self.op("position", args, span)
     }
