@@ -99,22 +99,3 @@ fn unframe<'a>(what: &str, magic: [u8; 8], bytes: &'a [u8]) -> Result<&'a [u8]> 
 fn corrupt(message: String) -> Error {
     Error::new(Code::CorruptedData, message)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use olly_types::{ColumnDef, TableId, TableSchema, Type};
-
-    #[test]
-    fn a_field_of_a_later_build_is_refused_in_every_object() {
-        let table = TableSchema::plain(TableId(1), "t", vec![ColumnDef::plain(1, "a", Type::UInt8)]);
-        let command = CatalogCommand::CreateTable { table: Box::new(table), if_not_exists: false };
-        let body = serde_json::to_string(&Stamped { proposed_at: UnixNanos(1), command }).unwrap();
-        assert!(decode_command(&frame(COMMAND_MAGIC, body.as_bytes())).is_ok());
-        for (at, _) in body.match_indices("{\"") {
-            let later = format!("{}{{\"later\":1,{}", &body[..at], &body[at + 1..]);
-            let error = decode_command(&frame(COMMAND_MAGIC, later.as_bytes())).expect_err(&later);
-            assert!(error.message.contains("later"), "{error}");
-        }
-    }
-}

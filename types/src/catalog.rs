@@ -123,3 +123,22 @@ pub enum CatalogEffect {
     Database,
     Several(Vec<CatalogEffect>),
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{ColumnDef, Type};
+
+    #[test]
+    fn a_field_of_a_later_build_is_refused_in_every_object() {
+        let table = TableSchema::plain(TableId(1), "t", vec![ColumnDef::plain(1, "a", Type::UInt8)]);
+        let command = CatalogCommand::CreateTable { table: Box::new(table), if_not_exists: false };
+        let text = serde_json::to_string(&command).unwrap();
+        assert_eq!(serde_json::from_str::<CatalogCommand>(&text).unwrap(), command);
+        for (at, _) in text.match_indices("{\"") {
+            let later = format!("{}{{\"later\":1,{}", &text[..at], &text[at + 1..]);
+            let error = serde_json::from_str::<CatalogCommand>(&later).expect_err(&later);
+            assert!(error.to_string().contains("later"), "{error}");
+        }
+    }
+}

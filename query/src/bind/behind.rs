@@ -4,7 +4,7 @@ use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast, shard
 use crate::exec::TableRows;
 use crate::expr::{Expr, repeat};
 use crate::func::EvalContext;
-use crate::plan::{Col, Plan, Scan};
+use crate::plan::{Col, Output, Plan, Scan};
 use crate::sql::{ParseOptions, ast, parse_statement};
 use olly_types::port::Access;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
@@ -102,7 +102,8 @@ impl<'a> Binder<'a> {
                 // ClickHouse takes it, and does nothing.
                 self.last.set(false);
                 let query = view_query(&view.query)?;
-                let bound = self.indirectly(|| self.query(&query, &Rc::default()))?;
+                let mut bound = self.indirectly(|| self.query(&query, &Rc::default()))?;
+                as_defined(&mut bound.columns, schema);
                 let (plan, source) = super::from::subquery_source(bound, None);
                 self.declared(plan, source, schema, alias)
             }
@@ -328,6 +329,20 @@ fn without_default(schema: &TableSchema, column: &ColumnDef) -> Option<String> {
     Some(format!("arrayResize(CAST([], {ty}), length({name}))"))
 }
 
+/// Gives the columns of a view's query the names that its definition has for them. Beside an alias `s`, `*` calls a column `t.s`; in
+/// views of earlier builds it is `s`.
+pub fn as_defined(columns: &mut [Output], view: &TableSchema) {
+    for own in &view.columns {
+        if columns.iter().any(|c| *c.name == *own.name) {
+            continue;
+        }
+        let is_it = |name: &str| name.strip_suffix(&*own.name).is_some_and(|table| table.ends_with('.'));
+        if let Some(column) = columns.iter_mut().find(|c| is_it(&c.name) && view.column_named(&c.name).is_none()) {
+            column.name = own.name.to_string();
+        }
+    }
+}
+
 /// The tree of a view's text.
 pub fn view_query(text: &str) -> Result<ast::Query> {
     let parsed = parse_statement(text.as_bytes(), ParseOptions::default())
@@ -335,5 +350,19 @@ pub fn view_query(text: &str) -> Result<ast::Query> {
     match parsed.kind {
         ast::StatementKind::Query(query) => Ok(query),
         _ => Err(Error::new(Code::LogicalError, "the query of a view is none")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_view_of_an_earlier_build_finds_its_column() {
+        let defined = ["s", "t.n", "n"].iter().zip(1..).map(|(name, id)| ColumnDef::plain(id, name, Type::String));
+        let view = TableSchema::plain(olly_types::TableId(1), "v", defined.collect());
+        let mut columns = ["t.s", "t.n"].map(|name| Output { id: 0, name: name.to_string(), ty: Type::String });
+        as_defined(&mut columns, &view);
+        assert_eq!(columns.map(|c| c.name), ["s", "t.n"]);
     }
 }

@@ -33,8 +33,9 @@ impl Binder<'_> {
         match (name, f.args.first()) {
             ("shardnum" | "shardcount", _) => {
                 let name = if name == "shardnum" { super::shards::NUMBER } else { super::shards::COUNT };
-                match self.column(&[name], s)? {
-                    Some(column) => Ok(column),
+                let is_it = |c: &super::SourceColumn| *c.name == *name && !c.asterisk;
+                match s.sources.first().and_then(|table| table.columns.iter().position(is_it)) {
+                    Some(column) => self.source_column(s, 0, column),
                     None => Ok(self.scalar(name)?.unwrap_or_else(none)),
                 }
             }

@@ -472,7 +472,8 @@ impl Binder<'_> {
                 [true, false] => (r, of_right),
                 _ => (l, of_left),
             };
-            if let Some(item) = item.and_then(|i| s.items.get_mut(i)) {
+            // An alias comes before the name of USING; `t.array` stays the left table's own item.
+            if let Some(item) = item.and_then(|i| s.items.get_mut(i)).filter(|item| item.alias.is_some()) {
                 item.expr = value.clone();
             }
             s.merged.insert(name, Merged { value, right: way.optional == [true, false], stands });

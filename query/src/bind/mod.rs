@@ -84,7 +84,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 use work::Work;
 
-pub use behind::view_query;
+pub use behind::{as_defined, view_query};
 pub use call::{call, call_named, cast, coerce, element, elements};
 pub(crate) use files::NamedFile;
 pub(crate) use folded::{constant, map_to_sum};

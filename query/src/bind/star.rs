@@ -205,8 +205,8 @@ impl<'a> Binder<'a> {
             };
             // `t.*` shows what the table has.
             let expr = if qualified { expr } else { s.shown(expr)? };
-            // Beside `x + 1 AS x` the column is `t.x`, and who reads `x` of this query gets the alias. What is made of it says `x`.
-            let is_hidden = s.aliases.contains_key(&name) && transformers.iter().all(|t| leaves(t, &name));
+            // Beside `x + 1 AS x` the column is `t.x`, and who reads `x` of this query gets the alias.
+            let is_hidden = s.aliases.contains_key(&name) && !transformers.iter().any(|t| replaces(t, &name));
             let shown = self.star_name(s, table, &name, qualified, is_hidden);
             items.push((name, Item { expr, name: shown }));
         }
@@ -313,13 +313,8 @@ impl<'a> Binder<'a> {
     }
 }
 
-/// Whether a transformer computes nothing in the place of a column.
-fn leaves(transformer: &ast::Transformer, column: &str) -> bool {
-    match transformer {
-        ast::Transformer::Except { .. } | ast::Transformer::ExceptRegex { .. } => true,
-        ast::Transformer::Replace { items, .. } => items.iter().all(|(_, name)| name.value != column),
-        ast::Transformer::ApplyFunction { .. } | ast::Transformer::ApplyLambda(_) => false,
-    }
+fn replaces(transformer: &ast::Transformer, column: &str) -> bool {
+    matches!(transformer, ast::Transformer::Replace { items, .. } if items.iter().any(|(_, name)| name.value == column))
 }
 
 /// Whether a column of USING stands for a table's own: that of its JOIN, or of a later one.

@@ -70,6 +70,7 @@ impl Binder<'_> {
                 // A query has the expressions of its own WITH among its aliases too.
                 exprs.dedup_by(|a, b| std::ptr::eq(**a, **b));
                 texts.extend(exprs.into_iter().map(|e| format!("{word} = {}", format_expr(e))));
+                texts.extend(self.env.shared.catalog.function(word).map(|lambda| lambda.to_string()));
                 for cte in std::iter::successors(outer.ctes.get(word), |cte| cte.hides.as_ref()) {
                     if cte.rows.is_some() {
                         return None;
@@ -161,7 +162,8 @@ fn words(text: &str) -> Option<Vec<String>> {
         match token.kind {
             TokenKind::BareWord => out.push(word()?.to_string()),
             TokenKind::QuotedIdent => {
-                let name = Some(word()?.trim_matches(['`', '"'])).filter(|name| !name.contains('\\'))?;
+                let name =
+                    word().and_then(|quoted| quoted.get(1..quoted.len() - 1)).filter(|name| !name.contains('\\'))?;
                 out.extend(name.split('.').chain([name]).map(str::to_string));
             }
             TokenKind::End => return Some(out),

@@ -7,6 +7,7 @@
 use super::alter_column::Columns;
 use super::columns::{self, refuse, text_of};
 use super::create::{constraint, event_time, index, is_prefix, key_text, reads};
+use super::function::stored_key;
 use super::table_settings::settings;
 use super::{keys, mutate, partition, propose, ttl, view};
 use crate::bind::table::find_table;
@@ -354,14 +355,14 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
 fn order_by(env: &Arc<QueryEnv>, t: &mut TableSchema, expr: &ast::Expr, added: &[String]) -> Result<()> {
     refuse(!t.descending.is_empty(), "MODIFY ORDER BY of a sorting key that descends")?;
     let texts = |e: &ast::Expr| keys::parts(e).into_iter().map(super::create::bare).collect::<Vec<String>>();
-    if texts(expr) == texts(&expression_of(&t.order_by_clause)?) {
+    if texts(expr) == texts(&stored_key(&t.order_by_clause)?) {
         return Ok(());
     }
     reads(expr, &t.columns)?;
     let primary =
         if t.primary_key_clause.is_empty() { t.order_by_clause.clone() } else { t.primary_key_clause.clone() };
-    is_prefix(&expression_of(&primary)?, expr)?;
-    let old: Vec<String> = keys::parts(&expression_of(&t.order_by_clause)?).iter().map(|p| format_expr(p)).collect();
+    is_prefix(&stored_key(&primary)?, expr)?;
+    let old: Vec<String> = keys::parts(&stored_key(&t.order_by_clause)?).iter().map(|p| format_expr(p)).collect();
     for part in keys::parts(expr).iter().filter(|p| !old.contains(&format_expr(p))) {
         if let Some(known) = columns_read(part).iter().find(|c| !added.contains(c)) {
             let text = format!(

@@ -86,10 +86,7 @@ impl Inliner<'_> {
 
     fn call(&mut self, e: &mut ast::Expr, depth: usize) {
         let ast::ExprKind::Function(f) = &mut e.kind else { return };
-        // `COUNT` is kept as `count` and `lcase` as `lower`, and they name a view's columns so.
-        if let Some(name) = crate::func::page::usual_name(&f.name) {
-            name.clone_into(&mut f.name);
-        }
+        name_as_usual(f);
         self.name_dictionary(f);
         let Some(text) = self.env.shared.catalog.function(&f.name).filter(|_| self.failed.is_ok()) else { return };
         let body = expression_of(&text).and_then(|lambda| match &lambda.kind {
@@ -107,6 +104,30 @@ impl Inliner<'_> {
             Err(error) => self.failed = Err(error),
         }
     }
+}
+
+/// `COUNT` is kept as `count` and `lcase` as `lower`, and they name a view's columns so.
+fn name_as_usual(f: &mut ast::FunctionCall) {
+    if let Some(name) = crate::func::page::usual_name(&f.name) {
+        name.clone_into(&mut f.name);
+    }
+}
+
+/// A key's text as a tree that can be compared with a new one: earlier builds stored functions by the names that were written.
+pub(super) fn stored_key(text: &str) -> Result<ast::Expr> {
+    let mut key = expression_of(text)?;
+    each_part(&mut key, &mut |part| {
+        if let ast::ExprKind::Function(f) = &mut part.kind {
+            name_as_usual(f);
+        }
+    });
+    Ok(key)
+}
+
+/// Whether two lists of a key's parts are one.
+pub(super) fn is_same_key(a: &str, b: &str) -> bool {
+    let usual = |parts: &str| stored_key(&format!("tuple({parts})")).map(|key| crate::sql::display::format_expr(&key));
+    a == b || usual(a).is_ok_and(|a| usual(b).is_ok_and(|b| a == b))
 }
 
 fn inline<'e>(env: &QueryEnv, all: impl IntoIterator<Item = &'e mut ast::Expr>) -> Result<()> {
@@ -158,4 +179,13 @@ pub(super) fn inlined_alter(env: &QueryEnv, alter: &ast::AlterTable) -> Result<a
         }
     }
     Ok(alter)
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn keys_are_the_same_by_any_name_of_their_functions() {
+        assert!(super::is_same_key("lcase(s), date_trunc('day', t)", "lower(s), dateTrunc('day', t)"));
+        assert!(!super::is_same_key("lcase(s)", "upper(s)"));
+    }
 }

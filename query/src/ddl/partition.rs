@@ -3,6 +3,7 @@
 //! Invariant: each group's part of a partition is changed at once: its rows are in the old or in the new table, whatever happens.
 
 use super::changes::{Changes, places};
+use super::function::is_same_key;
 use super::mutate::{Meant, meant, wait, with_rows};
 use super::staged::Staged;
 use super::which::which;
@@ -201,10 +202,10 @@ fn same_structure(from: &TableSchema, into: &TableSchema) -> Result<()> {
     if columns(from) != columns(into) {
         return Err(Error::new(Code::IncompatibleColumns, "Tables have different structure."));
     }
-    if from.sort_key_text != into.sort_key_text {
+    if !is_same_key(&from.sort_key_text, &into.sort_key_text) {
         return Err(Error::new(Code::BadArguments, "Tables have different ordering."));
     }
-    if from.partition_key_text != into.partition_key_text {
+    if !is_same_key(&from.partition_key_text, &into.partition_key_text) {
         return Err(Error::new(Code::BadArguments, "Tables have different partition key."));
     }
     Ok(())

@@ -64,8 +64,8 @@ pub(super) fn joined(env: &QueryEnv, schema: TableSchema) -> Result<TableSchema>
         let text = format!("Table columns structure in ZooKeeper is different from local table structure ({path})");
         return Err(Error::new(Code::IncompatibleColumns, text));
     }
-    let clauses = |t: &TableSchema| (t.sort_key_text.clone(), t.partition_key_text.clone(), t.engine);
-    if clauses(&owner) != clauses(&schema) {
+    let keys = [(&owner.sort_key_text, &schema.sort_key_text), (&owner.partition_key_text, &schema.partition_key_text)];
+    if owner.engine != schema.engine || !keys.iter().all(|(a, b)| super::function::is_same_key(a, b)) {
         let text = format!("Existing table metadata in ZooKeeper differs in keys or engine ({path})");
         return Err(Error::new(Code::MetadataMismatch, text));
     }

@@ -171,6 +171,7 @@ const ANY_CASE: &[(&str, bool)] = &[
 const ALIASES: &[(&str, &str)] = &[
     ("DATE", ""),
     ("DATE_TRUNC", "dateTrunc"),
+    ("date_trunc", "dateTrunc"),
     ("_CAST", ""),
     ("concatAssumeInjective", ""),
     ("concatWithSeparatorAssumeInjective", ""),

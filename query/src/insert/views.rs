@@ -288,7 +288,8 @@ fn section_of(
     let (of_insert, mut env) = (Arc::new(env.of_view(rows.clone())), env.of_view(rows));
     env.change_settings(query.settings())?;
     let env = Arc::new(env);
-    let bound = with_binder(&env, |b| b.query(&query, &Rc::default()))?;
+    let mut bound = with_binder(&env, |b| b.query(&query, &Rc::default()))?;
+    crate::bind::as_defined(&mut bound.columns, view);
     let header = bound.columns.clone();
     let (mut batches, mut found, mut held) = (Vec::new(), 0, env.memory.reserve(0)?);
     run::feed(&env, bound, &mut |batch| {

@@ -39,6 +39,7 @@ SELECT e, y FROM a ARRAY JOIN arr AS e FULL JOIN (SELECT id AS e, y FROM b) AS r
 SELECT e, y FROM a ARRAY JOIN arr AS e FULL JOIN (SELECT id AS e, y FROM b) AS r USING e ORDER BY ALL SETTINGS join_use_nulls = 1;
 SELECT arr, y FROM a ARRAY JOIN arr JOIN (SELECT id AS arr, y FROM b) AS r USING arr ORDER BY ALL;
 SELECT * FROM (SELECT arr FROM a) AS l ARRAY JOIN arr AS e JOIN (SELECT id AS e, y FROM b) AS r USING e ORDER BY y;
+SELECT arr, l.arr, r.arr FROM (SELECT [2, 7] AS arr) AS l ARRAY JOIN arr RIGHT JOIN (SELECT toUInt8(id) AS arr, y FROM b) AS r USING arr ORDER BY y;
 
 -- The names in a query of WITH mean what they do where it is read.
 WITH p AS (SELECT 1 AS n), q AS (SELECT * FROM p) SELECT * FROM (WITH p AS (SELECT 2 AS n) SELECT * FROM q);
@@ -58,6 +59,10 @@ SELECT * FROM (WITH 1 AS w, w AS v SELECT (SELECT v) AS n UNION ALL WITH 2 AS w,
 SELECT * FROM (SELECT (SELECT max(x) FROM b) AS n UNION ALL WITH b AS (SELECT 7 AS x) SELECT (SELECT max(x) FROM b)) ORDER BY n;
 SELECT * FROM (SELECT 1 AS `a b`, (SELECT `a b`) AS n UNION ALL SELECT 2 AS `a b`, (SELECT `a b`)) ORDER BY n;
 SELECT (SELECT (SELECT NULL IN (NULL))) AS plain, (SELECT (SELECT NULL IN (NULL)) SETTINGS transform_null_in = 1) AS transformed;
+SELECT (WITH 1 AS `"q` SELECT (SELECT `"q`)) AS one, (WITH 2 AS `"q` SELECT (SELECT `"q`)) AS two;
+CREATE FUNCTION plus_free_name AS (n) -> n + free;
+SELECT (WITH 1 AS free SELECT (SELECT plus_free_name(0))) AS one, (WITH 2 AS free SELECT (SELECT plus_free_name(0))) AS two;
+DROP FUNCTION plus_free_name;
 CREATE VIEW highest AS SELECT (SELECT max(x) FROM b WHERE id = {of:Int64}) AS n;
 SELECT * FROM (SELECT n FROM highest(of = 2) UNION ALL SELECT n FROM highest(of = 4)) ORDER BY n;
 

@@ -43,6 +43,6 @@ SELECT k FROM remote('localhost,localhost', ddl.latest) FINAL ORDER BY k;
 SELECT shardNum(), shardCount(), k FROM remote('localhost,localhost', ddl.latest) ORDER BY ALL;
 SELECT shardNum() AS shard, count() FROM remote('localhost,localhost', ddl.latest) GROUP BY shard ORDER BY shard;
 SELECT _shard_num, shardNum(), shardCount(), * FROM remote('localhost', ddl.latest) ORDER BY k;
-SELECT shardNum(), shardCount();
+SELECT shardNum(), shardCount() FROM (SELECT 7 AS _shard_num);
 -- ours: several shards
 SELECT count() FROM remote('localhost,localhost', ddl.latest) AS l RIGHT JOIN (SELECT toUInt32(number) AS k FROM numbers(4)) AS r USING k;

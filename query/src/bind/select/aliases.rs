@@ -47,6 +47,10 @@ impl Binder<'_> {
                 }
                 ast::WithItem::Expr(e) => {
                     if let Some(alias) = &e.alias {
+                        // That of a WITH further out is among the aliases too, which come first.
+                        if let Some((hidden, _)) = current.with.get(&alias.value) {
+                            next.aliases.retain(|_, e| !std::ptr::eq(*e, *hidden));
+                        }
                         next.with.insert(alias.value.clone(), (e, Rc::clone(&current)));
                     }
                     exprs.push(e);
