@@ -359,9 +359,8 @@ fn order_by(env: &Arc<QueryEnv>, t: &mut TableSchema, expr: &ast::Expr, added: &
         return Ok(());
     }
     reads(expr, &t.columns)?;
-    let primary =
-        if t.primary_key_clause.is_empty() { t.order_by_clause.clone() } else { t.primary_key_clause.clone() };
-    is_prefix(&stored_key(&primary)?, expr)?;
+    let primary = stored_key(if t.primary_key_clause.is_empty() { &t.order_by_clause } else { &t.primary_key_clause })?;
+    is_prefix(&primary, expr)?;
     let old: Vec<String> = keys::parts(&stored_key(&t.order_by_clause)?).iter().map(|p| format_expr(p)).collect();
     for part in keys::parts(expr).iter().filter(|p| !old.contains(&format_expr(p))) {
         if let Some(known) = columns_read(part).iter().find(|c| !added.contains(c)) {
@@ -386,7 +385,7 @@ fn order_by(env: &Arc<QueryEnv>, t: &mut TableSchema, expr: &ast::Expr, added: &
         keys::key_columns(env, part, "Sorting key", nullable, &mut t.columns.clone())?;
     }
     super::fold::add_keys(t, &old, &keys::parts(expr))?;
-    t.primary_key_clause = primary;
+    (t.primary_key_clause, t.primary_key_text) = (format_expr(&primary), key_text(&primary));
     t.order_by_clause = format_expr(expr);
     t.sort_key_text = key_text(expr);
     Ok(())
