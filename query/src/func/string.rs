@@ -124,7 +124,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Whether the string starts with the characters of the prefix.",
         examples: &["SELECT startsWithUTF8('äbc', 'äb')"],
         infer: |a| pair(a, "startsWithUTF8"),
-        eval: |c| pairs(c, |s, p| s.starts_with(p) && is_border(s, p.len())),
+        eval: |c| pairs(c, |s, p| s.starts_with(p) && (is_border(s, p.len()) || std::str::from_utf8(p).is_ok())),
         ..BASE
     },
     Function {
