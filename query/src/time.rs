@@ -50,28 +50,32 @@ pub fn has_whole(zone: Zone, seconds: i64) -> bool {
     zone == Zone::Utc || *KNOWN.lock().entry((zone.name(), seconds)).or_insert_with(found)
 }
 
-/// UTC offsets of many instants: neighbours usually share one, so the last answer's hour is kept.
+/// UTC offsets of many instants: neighbours usually share one, so the last answer's quarter of an hour is kept.
 pub struct Offsets {
     zone: Zone,
     from: i64,
     offset: i64,
+    /// The offset is known to be that of the whole quarter.
+    lasts: bool,
     /// The last day that was asked for, and when it begins.
     day: Option<(i64, i64)>,
 }
 
 impl Offsets {
     pub fn new(zone: Zone) -> Offsets {
-        Offsets { zone, from: i64::MIN, offset: 0, day: None }
+        Offsets { zone, from: i64::MIN, offset: 0, lasts: false, day: None }
     }
-    /// Seconds east of UTC. Offsets change on quarter hours only.
+    /// Seconds east of UTC.
     pub fn at(&mut self, seconds: i64) -> i64 {
         if self.zone == Zone::Utc {
             return 0;
         }
         let from = seconds.saturating_sub(seconds.rem_euclid(900));
-        if from != self.from {
-            self.from = from;
-            self.offset = self.zone.offset_at(seconds);
+        if from != self.from || !self.lasts {
+            // Newfoundland's clocks were changed at 00:01. Only a quarter that is asked for again is worth finding out.
+            self.lasts =
+                from == self.from && self.zone.offset_at(from) == self.zone.offset_at(from.saturating_add(899));
+            (self.from, self.offset) = (from, self.zone.offset_at(seconds));
         }
         self.offset
     }

@@ -214,6 +214,14 @@ fn number(types: &[Type]) -> Option<Type> {
     }
 }
 
+/// Whether values of these types are equal exactly where their bits or whole numbers are: 0 and -0 are equal, and NaN is not.
+pub(crate) fn are_exact(a: &Type, b: &Type) -> bool {
+    let (a, b) = (a.base(), b.base());
+    let plain = a.is_temporal() || a.is_enum() || a.is_decimal();
+    a.is_integer() && b.is_integer()
+        || a == b && (plain || matches!(a, Type::String | Type::FixedString(_) | Type::Uuid | Type::Ipv4 | Type::Ipv6))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -194,6 +194,8 @@ pub enum Prune {
     In { column: ScanColumn, values: Vec<Value> },
     /// The value contains these bytes (for filters over text).
     Contains { column: ScanColumn, needle: Arc<[u8]> },
+    /// All conditions of one of these hold. No row meets none.
+    Any(Vec<Vec<Prune>>),
 }
 
 /// The last of the first rows in an order, as far as it is known yet.

@@ -189,7 +189,7 @@ impl<'a> Binder<'a> {
             });
         }
         let plan = Plan::Values { columns: cols, arrays, rows: rows.rows };
-        Ok((plan, Source { alias, name, columns, scan: None, using: Vec::new(), totals: None }))
+        Ok((plan, Source::new(alias, name, columns)))
     }
 
     /// A source as the table that stands before it declares it: its columns by name, in its types.
@@ -247,7 +247,7 @@ impl<'a> Binder<'a> {
             });
         }
         let plan = Plan::Project { input: plan.into(), exprs };
-        Ok((plan, Source { alias, name, columns, scan: None, using: Vec::new(), totals: None }))
+        Ok((plan, Source::new(alias, name, columns)))
     }
 
     /// A stored column that came to its table after rows: those from before have what it was, as far as they have that, or else its

@@ -267,7 +267,7 @@ impl Binder<'_> {
         });
         let columns = columns.collect();
         let mut scope = Scope::new(Rc::default());
-        scope.sources.push(Source { alias: None, name: None, columns, scan: None, using: Vec::new(), totals: None });
+        scope.sources.push(Source::new(None, None, columns));
         let parsed = crate::sql::expression_of(text)?;
         self.expr(&parsed, &mut scope)
     }

@@ -101,8 +101,7 @@ impl Binder<'_> {
         let below = |input: Box<Plan>| Box::new(self.decided(*input));
         match plan {
             Plan::Filter { input, predicate } => {
-                let mut conjuncts = Vec::new();
-                crate::plan::lower::conjuncts_of(&predicate, &mut conjuncts);
+                let conjuncts = predicate.operands("and");
                 let input = self.decided(*input);
                 if conjuncts.iter().any(|e| constant(e) == Some(false)) || super::contradictions::excluded(&conjuncts) {
                     return Plan::Filter { input: input.into(), predicate: Expr::literal(Value::UInt(0), Type::UInt8) };
@@ -214,8 +213,7 @@ impl Binder<'_> {
         Ok(match plan {
             Plan::Filter { input, predicate } => {
                 let (input, mut lifted) = self.lift(*input, around, exists)?;
-                let mut conjuncts = Vec::new();
-                crate::plan::lower::conjuncts_of(&predicate, &mut conjuncts);
+                let conjuncts = predicate.operands("and");
                 let (of_both, own): (Vec<&Expr>, Vec<&Expr>) = conjuncts.into_iter().partition(|e| free(e));
                 lifted.extend(of_both.into_iter().cloned());
                 (self.filtered_by(input, own.into_iter().cloned().collect()), lifted)

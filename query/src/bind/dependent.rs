@@ -8,7 +8,7 @@ use super::aggregate::by_rows;
 use super::correlated::refused;
 use super::join::Way;
 use crate::expr::{Expr, ExprKind};
-use crate::plan::{AggCall, Col, ColId, Join, Nulls, Plan, SortKey};
+use crate::plan::{AggCall, Alternative, Col, ColId, Join, Nulls, Plan, SortKey};
 use olly_types::{Result, Type, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -135,8 +135,7 @@ impl Binder<'_> {
                     left: rows.into(),
                     right: plan.into(),
                     kind: Join::Cross,
-                    on: Vec::new(),
-                    residual: None,
+                    by: vec![Alternative::default()],
                     nulls: Nulls::default(),
                 },
             };
@@ -196,7 +195,7 @@ impl Binder<'_> {
                 }
                 (Plan::Aggregate { input: input.into(), keys, aggs, sets: None, states }, above)
             }
-            Plan::Join { left, right, kind, mut on, residual, nulls } => {
+            Plan::Join { left, right, kind, mut by, nulls } => {
                 let inner = matches!(kind, Join::Inner | Join::Cross);
                 let (of_left, of_right) = (free(&left), free(&right));
                 let (left, right, known, kind) = match (of_left, of_right) {
@@ -215,7 +214,7 @@ impl Binder<'_> {
                             let (a, b) = (Expr::column(a.id, a.ty.clone()), Expr::column(b.id, b.ty.clone()));
                             for e in self.same_value(a, b)? {
                                 if let Some([a, b]) = e.call("equals") {
-                                    on.push((a.clone(), b.clone()));
+                                    by.iter_mut().for_each(|way| way.on.push((a.clone(), b.clone())));
                                 }
                             }
                         }
@@ -223,8 +222,10 @@ impl Binder<'_> {
                     }
                     _ => return Err(refused("with a condition on the query around it inside of an outer JOIN")),
                 };
-                let residual = residual.map(|e| put(&e, &known));
-                (Plan::Join { left: left.into(), right: right.into(), kind, on, residual, nulls }, known)
+                for residual in by.iter_mut().filter_map(|way| way.residual.as_mut()) {
+                    *residual = put(residual, &known);
+                }
+                (Plan::Join { left: left.into(), right: right.into(), kind, by, nulls }, known)
             }
             Plan::Limit { .. } | Plan::Cut { .. } | Plan::Sort { .. } | Plan::LimitBy { .. } | Plan::Fill { .. } => {
                 return Err(refused("with a LIMIT"));

@@ -23,7 +23,7 @@ impl<'a> Binder<'a> {
             };
             let name = Some(("system".into(), "one".into()));
             let columns = vec![dummy];
-            s.sources.push(Source { alias: None, name, columns, scan: None, using: Vec::new(), totals: None });
+            s.sources.push(Source::new(None, name, columns));
             return Ok(Plan::One);
         };
         let joined = from.rest.iter().filter_map(|r| match r {
@@ -252,14 +252,4 @@ fn rename(source: &mut Source, names: &[ast::Ident]) -> Result<()> {
         c.name = n.value.as_str().into();
     }
     Ok(())
-}
-
-/// The conditions joined by top-level AND.
-pub(crate) fn split_and<'e>(e: &'e ast::Expr, out: &mut Vec<&'e ast::Expr>) {
-    match &e.kind {
-        ast::ExprKind::Function(f) if f.name == "and" && e.alias.is_none() => {
-            f.args.iter().for_each(|a| split_and(a, out))
-        }
-        _ => out.push(e),
-    }
 }

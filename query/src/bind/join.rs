@@ -4,11 +4,11 @@
 //! each column holds its type's default, or NULL with join_use_nulls.
 
 use super::call::typed_call;
-use super::join_on::{ids, inequality, is_true, joins, with_arrays, within};
+use super::join_on::{Keyed, ids, inequality, is_true, joins, with_arrays, within};
 use super::{Binder, Scope, Source, SourceColumn, Target};
 use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
-use crate::plan::{Col, Comparison, Join, Nulls, Pick, Plan};
+use crate::plan::{Alternative, Col, Comparison, Join, Nulls, Pick, Plan};
 use crate::sql::ast::{self, JoinKind, JoinStrictness};
 use crate::typing::common_type;
 use olly_types::schema::Engine;
@@ -173,11 +173,7 @@ impl Binder<'_> {
             }
             ast::JoinConstraint::On(e) => {
                 let keep = s.forbid.replace(Clause::JoinOn);
-                let mut conjuncts = Vec::new();
-                super::from::split_and(e, &mut conjuncts);
-                for c in conjuncts {
-                    conditions.extend(self.condition(c, s)?);
-                }
+                conditions = self.conditions(e, s)?;
                 s.forbid = keep;
                 [left, right] = with_arrays([left, right], s)?;
                 if let [Expr { kind: ExprKind::Column(_), .. }] = conditions.as_slice() {
@@ -318,18 +314,8 @@ impl Binder<'_> {
         let (left_ids, right_ids) = (ids(&left), ids(&right));
         // With USING the last key is what ASOF compares.
         let by_name = way.asof && conditions.is_empty();
-        let mut rest = Vec::new();
-        for e in conditions {
-            match e.call("equals") {
-                Some([a, b]) if within(a, &left_ids) && within(b, &right_ids) => {
-                    on.push(self.join_key(a.clone(), b.clone())?);
-                }
-                Some([a, b]) if within(b, &left_ids) && within(a, &right_ids) => {
-                    on.push(self.join_key(b.clone(), a.clone())?);
-                }
-                _ => rest.push(e),
-            }
-        }
+        let Keyed { on: keys, mut rest } = self.keyed(conditions, &left_ids, &right_ids)?;
+        on.extend(keys);
         let mut kind = way.kind;
         if way.asof && on.len() <= usize::from(by_name) {
             return Err(Error::unsupported("ASOF JOIN without an equality of columns"));
@@ -341,8 +327,16 @@ impl Binder<'_> {
             *order = found;
             on.push(pair);
         }
-        let one = matches!(kind, Join::Match { .. });
-        if on.is_empty() && matches!(kind, Join::Inner | Join::Cross) {
+        let mut alternatives = Vec::new();
+        if on.is_empty() && !way.free {
+            alternatives = self.alternatives(&mut rest, &left_ids, &right_ids)?;
+        }
+        if !alternatives.is_empty() {
+            // ClickHouse gives a row of the right the first of the left that any of them finds.
+            if way.swapped && matches!(kind, Join::Match { .. }) {
+                return Err(Error::unsupported("ANY RIGHT and SEMI RIGHT JOIN by alternatives (OR)"));
+            }
+        } else if on.is_empty() && matches!(kind, Join::Inner | Join::Cross) {
             kind = Join::Cross;
         } else if on.is_empty() {
             // Each row meets each: their keys are one constant.
@@ -352,10 +346,6 @@ impl Binder<'_> {
                     rest.clear();
                     met
                 }
-                // ClickHouse looks for a partner by one alternative after the other, not among the rows in their order.
-                conditions if !way.free && one && conditions.iter().any(|e| e.call("or").is_some()) => {
-                    return Err(Error::unsupported("ANY and SEMI JOIN by alternatives (OR)"));
-                }
                 conditions if way.free || joins(conditions, way.kind, &left_ids, &right_ids) => true,
                 _ => {
                     let text = "Cannot determine join keys in JOIN ON expression: this JOIN needs an equality between columns of both tables";
@@ -364,13 +354,19 @@ impl Binder<'_> {
             };
             on.push(constants(met));
         }
-        if let Join::Match { pick, outer } = kind {
+        if matches!(kind, Join::Match { .. } | Join::Anti) {
             // What one side alone decides is decided before partners are looked for.
-            let (of_right, others): (Vec<_>, Vec<_>) = rest.into_iter().partition(|e| within(e, &right_ids));
+            let of_right = rest.extract_if(.., |e| within(e, &right_ids)).collect();
             right = self.filtered_by(right, of_right);
+        }
+        if let Join::Match { pick, outer } = kind {
             let (of_left, others): (Vec<_>, Vec<_>) =
-                others.into_iter().partition(|e| !outer && (within(e, &left_ids) || e.as_literal().is_some()));
+                rest.into_iter().partition(|e| !outer && (within(e, &left_ids) || e.as_literal().is_some()));
             left = self.filtered_by(left, of_left);
+            let is_plain = others.is_empty() && alternatives.iter().all(|own| own.rest.is_empty());
+            if pick == Pick::Once && !alternatives.is_empty() && !is_plain {
+                return Err(Error::unsupported("ANY INNER JOIN by alternatives (OR) of more than equalities"));
+            }
             if others.iter().any(|e| !within(e, &left_ids)) {
                 kind = match pick {
                     // As in ClickHouse, rows of the right may then be partners of several.
@@ -383,20 +379,15 @@ impl Binder<'_> {
             }
             rest = others;
         }
-        let residual = self.all(rest);
-        let join = |residual| Plan::Join {
-            left: left.into(),
-            right: right.into(),
-            kind,
-            on,
-            residual,
-            nulls: Nulls::clone(nulls),
-        };
-        Ok(match (kind, residual) {
-            // An inner join's further conditions are a filter over it.
-            (Join::Cross | Join::Inner, Some(predicate)) => Plan::Filter { input: join(None).into(), predicate },
-            (_, residual) => join(residual),
-        })
+        if alternatives.is_empty() {
+            alternatives.push(Keyed { on, rest: Vec::new() });
+        }
+        // An inner join's further conditions are a filter over it.
+        let above = if matches!(kind, Join::Cross | Join::Inner) { std::mem::take(&mut rest) } else { Vec::new() };
+        let whole = |own: Keyed| Alternative { on: own.on, residual: self.all([own.rest, rest.clone()].concat()) };
+        let by = alternatives.into_iter().map(whole).collect();
+        let join = Plan::Join { left: left.into(), right: right.into(), kind, by, nulls: Nulls::clone(nulls) };
+        Ok(self.filtered_by(join, above))
     }
 
     fn all(&self, conditions: Vec<Expr>) -> Option<Expr> {
@@ -514,7 +505,7 @@ impl Binder<'_> {
     }
 
     /// Both sides of an equality in one type.
-    fn join_key(&self, l: Expr, r: Expr) -> Result<(Expr, Expr)> {
+    pub(super) fn join_key(&self, l: Expr, r: Expr) -> Result<(Expr, Expr)> {
         let (a, b) = (l.ty.without_low_cardinality().clone(), r.ty.without_low_cardinality().clone());
         let common = if a == b {
             a

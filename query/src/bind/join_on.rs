@@ -7,34 +7,109 @@ use crate::plan::{Comparison, Join, Pick, Plan};
 use crate::sql::ast;
 use olly_types::{Error, Result, Value};
 
+/// Conditions that must all hold: the equalities between the tables (left, right), and the others.
+pub(super) struct Keyed {
+    pub on: Vec<(Expr, Expr)>,
+    pub rest: Vec<Expr>,
+}
+
 impl Binder<'_> {
-    /// What one of the conditions asks for. `a <=> b` is two equalities, by which rows are found, however it is written.
-    pub(super) fn condition<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>) -> Result<Vec<Expr>> {
-        if let ast::ExprKind::Function(f) = &e.kind
-            && f.name.eq_ignore_ascii_case("isNotDistinctFrom")
-            && e.alias.is_none()
-            && let [a, b] = f.args.as_slice()
-        {
+    /// The conditions that must all hold where this one does. `a <=> b` is two equalities, by which rows are found, however it is written
+    /// and in an alternative too.
+    pub(super) fn conditions<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>) -> Result<Vec<Expr>> {
+        let call = |name: &str| match &e.kind {
+            ast::ExprKind::Function(f) if e.alias.is_none() && f.name.eq_ignore_ascii_case(name) => Some(&f.args[..]),
+            _ => None,
+        };
+        if let Some([a, b]) = call("isNotDistinctFrom") {
             return self.same_value(self.expr(a, s)?, self.expr(b, s)?);
         }
-        let bound = self.expr(e, s)?;
-        match bound
-            .call("or")
-            .and_then(|both| null_safe(both.first()?, both.get(1..)?).or(null_safe(both.last()?, both.split_last()?.1)))
-        {
-            Some((a, b)) => self.same_value(a.clone(), b.clone()),
-            None => Ok(vec![bound]),
+        if let Some(all @ [_, _, ..]) = call("and") {
+            return Ok(all.iter().map(|e| self.conditions(e, s)).collect::<Result<Vec<_>>>()?.concat());
         }
+        let bound = match call("or") {
+            Some(any @ [_, _, ..]) => {
+                let any = any.iter().map(|e| self.conditions(e, s).and_then(|all| self.logical("and", all, s)));
+                self.logical("or", any.collect::<Result<_>>()?, s)?
+            }
+            _ => self.expr(e, s)?,
+        };
+        let mut any: Vec<Expr> = bound.operands("or").into_iter().cloned().collect();
+        while let Some((equality, nulls, [a, b])) = null_safe(&any) {
+            let same = self.same_value(a, b)?;
+            if any.len() == 2 {
+                return Ok(same);
+            }
+            any[equality] = self.logical("and", same, s)?;
+            any.remove(nulls);
+        }
+        Ok(vec![self.logical("or", any, s)?])
+    }
+
+    /// AND or OR of one or more.
+    fn logical(&self, name: &str, mut args: Vec<Expr>, s: &Scope<'_>) -> Result<Expr> {
+        if args.len() == 1 {
+            return Ok(args.remove(0));
+        }
+        match super::case::foregone(name, &args, s, &self.env.context)? {
+            Some(known) => Ok(known),
+            None => self.simple_call(name, args),
+        }
+    }
+
+    pub(super) fn keyed(&self, conditions: Vec<Expr>, left: &[usize], right: &[usize]) -> Result<Keyed> {
+        let mut keyed = Keyed { on: Vec::new(), rest: Vec::new() };
+        for e in conditions {
+            match equality(&e, left, right) {
+                Some((a, b)) => keyed.on.push(self.join_key(a.clone(), b.clone())?),
+                None => keyed.rest.push(e),
+            }
+        }
+        Ok(keyed)
+    }
+
+    /// Takes the first OR out of the conditions of which each alternative has keys, and gives these; none where there is no such.
+    pub(super) fn alternatives(
+        &self,
+        conditions: &mut Vec<Expr>,
+        left: &[usize],
+        right: &[usize],
+    ) -> Result<Vec<Keyed>> {
+        let of = |e: &Expr| {
+            let possible = e.operands("or").into_iter().filter(|own| own.as_literal().is_none() || is_true(own));
+            let any: Vec<Vec<Expr>> = possible.map(|own| own.operands("and").into_iter().cloned().collect()).collect();
+            let has_keys = |all: &Vec<Expr>| all.iter().any(|e| equality(e, left, right).is_some());
+            (!any.is_empty() && any.iter().all(has_keys)).then_some(any)
+        };
+        let Some((at, any)) = conditions.iter().enumerate().find_map(|(at, e)| Some((at, of(e)?))) else {
+            return Ok(Vec::new());
+        };
+        conditions.remove(at);
+        any.into_iter().map(|all| self.keyed(all, left, right)).collect()
     }
 }
 
-/// The sides of `a = b`, where the only other alternative is `a IS NULL AND b IS NULL`.
-fn null_safe<'e>(equality: &'e Expr, others: &[Expr]) -> Option<(&'e Expr, &'e Expr)> {
-    let ([a, b], [other]) = (equality.call("equals")?, others) else { return None };
-    let [x, y] = other.call("and")? else { return None };
-    let tested = |e: &Expr| Some(e.call("isNull")?.first()?.key());
-    let tested = [tested(x)?, tested(y)?];
-    (tested == [a.key(), b.key()] || tested == [b.key(), a.key()]).then_some((a, b))
+/// Among alternatives the places of `a = b` and of `a IS NULL AND b IS NULL`, and the two.
+fn null_safe(any: &[Expr]) -> Option<(usize, usize, [Expr; 2])> {
+    any.iter().enumerate().find_map(|(nulls, e)| {
+        let [x, y] = e.call("and")? else { return None };
+        let tested = |e: &Expr| Some(e.call("isNull")?.first()?.key());
+        let tested = [tested(x)?, tested(y)?];
+        any.iter().enumerate().find_map(|(equality, e)| {
+            let [a, b] = e.call("equals")? else { return None };
+            let is_theirs = tested == [a.key(), b.key()] || tested == [b.key(), a.key()];
+            is_theirs.then(|| (equality, nulls, [a.clone(), b.clone()]))
+        })
+    })
+}
+
+/// An equality between the tables: the left one's value and the right one's.
+pub(super) fn equality<'e>(e: &'e Expr, left: &[usize], right: &[usize]) -> Option<(&'e Expr, &'e Expr)> {
+    match e.call("equals")? {
+        [a, b] if within(a, left) && within(b, right) => Some((a, b)),
+        [a, b] if within(b, left) && within(a, right) => Some((b, a)),
+        _ => None,
+    }
 }
 
 /// Both tables with the rows that calls of arrayJoin in the conditions make of theirs. The same call elsewhere is another.
@@ -78,24 +153,10 @@ pub(super) fn inequality(e: &Expr, left: &[usize], right: &[usize]) -> Option<(C
     })
 }
 
-/// Whether conditions without an equality that all rows must meet are ones by which ClickHouse joins where rows may be without a
-/// partner: alternatives of equalities; but for ANY two inequalities or more between the tables; and but for ANY and FULL those of
-/// the right table alone.
+/// Whether conditions without keys are ones by which ClickHouse joins where rows may be without a partner: but for ANY two
+/// inequalities or more between the tables; and but for ANY and FULL those of the right table alone.
 pub(super) fn joins(conditions: &[Expr], kind: Join, left: &[usize], right: &[usize]) -> bool {
-    let key = |e: &Expr| match e.call("equals") {
-        Some([a, b]) => within(a, left) && within(b, right) || within(b, left) && within(a, right),
-        _ => false,
-    };
-    let alternatives = |e: &Expr| match e.call("or") {
-        Some(args) => args.iter().all(|a| match a.call("and") {
-            Some(all) => all.iter().any(key),
-            None => key(a) || a.as_literal().is_some() && !is_true(a),
-        }),
-        None => false,
-    };
     let any = matches!(kind, Join::Match { pick: Pick::Once, .. } | Join::Match { outer: true, .. });
     let ranges = conditions.iter().filter(|e| inequality(e, left, right).is_some()).count();
-    conditions.iter().any(alternatives)
-        || !any && ranges > 1
-        || !any && kind != Join::Full && conditions.iter().all(|e| within(e, right))
+    !any && (ranges > 1 || kind != Join::Full && conditions.iter().all(|e| within(e, right)))
 }

@@ -1,7 +1,7 @@
 //! Tables of engines Join and Set: rows for joins by the table's own key, for `joinGet` and for IN.
 
 use super::{Binder, Scope, Source, call_named, cast};
-use crate::expr::{Expr, ExprKind, KeyedRows};
+use crate::expr::{Expr, KeyedRows};
 use crate::plan::cut::{Count, Cut};
 use crate::plan::{Bound, Col, Output, Plan};
 use crate::sql::ast::{self, JoinKind, JoinStrictness};
@@ -99,7 +99,7 @@ impl Binder<'_> {
             let text = format!("Number of keys of function {} doesn't match: should be {}", f.name, own.keys.len());
             return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text));
         }
-        let (mut args, mut nulls) = (Vec::with_capacity(keys.len()), Vec::new());
+        let mut args = Vec::with_capacity(keys.len());
         for (i, (key, name)) in keys.iter().zip(&own.keys).enumerate() {
             let key = self.expr(key, s)?;
             let wanted = schema.column_named(name).map_or(Type::Nothing, |c| c.ty.clone());
@@ -110,28 +110,26 @@ impl Binder<'_> {
                 );
                 return Err(Error::new(Code::TypeMismatch, text));
             }
-            if key.ty.is_nullable() {
-                nulls.push(call_named("isNull", vec![key.clone()], context)?);
-            }
-            args.push(cast(call_named("assumeNotNull", vec![key], context)?, wanted.base(), context)?);
+            let plain = key.ty.without_low_cardinality().clone();
+            args.push(cast(key, &plain, context)?);
         }
         let ty = schema.column_named(&column).map(|c| c.ty.clone()).ok_or_else(|| {
             Error::new(Code::NoSuchColumnInTable, format!("StorageJoin doesn't contain column {column}"))
         })?;
         let rows = self.rows_by_key(&schema, &own.keys, &column)?;
-        let look_up =
-            |column, ty| Expr { kind: ExprKind::Lookup { args: args.clone(), rows: Arc::clone(&rows), column }, ty };
-        let mut value = look_up(1, ty.clone());
-        let mut missing = Expr::literal(Value::default_of(&ty), ty);
+        // A key that is NULL is not there, and the value keeps its type.
+        let plain = args.iter().map(|key| call_named("assumeNotNull", vec![key.clone()], context));
+        let value = self.looked_up(&rows, 1, ty.clone(), plain.collect::<Result<_>>()?)?;
+        let found = self.looked_up(&rows, 0, Type::UInt8, args)?;
         if f.name != "joinGet" {
-            missing = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
-            value = call_named("if", vec![look_up(0, Type::UInt8), value, missing.clone()], context)?;
+            let null = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
+            return call_named("if", vec![found, value, null], context);
         }
-        let ty = value.ty.clone();
-        for is_null in nulls {
-            value = cast(call_named("if", vec![is_null, missing.clone(), value], context)?, &ty, context)?;
+        if !found.ty.is_nullable() {
+            return Ok(value);
         }
-        Ok(value)
+        let default = Expr::literal(Value::default_of(&ty), ty.clone());
+        cast(call_named("if", vec![found, value, default], context)?, &ty, context)
     }
 
     /// Whether a key is there, and a column, by the table's key.

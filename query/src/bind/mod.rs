@@ -318,6 +318,13 @@ pub(crate) struct Source {
     pub totals: Option<TotalsBelow>,
 }
 
+impl Source {
+    /// A table with nothing but its columns.
+    pub fn new(alias: Option<String>, name: Option<(Arc<str>, Arc<str>)>, columns: Vec<SourceColumn>) -> Source {
+        Source { alias, name, columns, scan: None, using: Vec::new(), totals: None }
+    }
+}
+
 pub(crate) struct SourceColumn {
     pub name: Arc<str>,
     pub ty: Type,

@@ -111,12 +111,14 @@ pub(crate) fn with_parameters(
 /// Memory of tokens and tree for a byte of a literal's text, at most.
 const TREE_BYTES: u64 = 32;
 
-fn text_of(value: &Value, ty: &Type, options: &TextOptions) -> Result<Literal> {
+/// A value's text, as `toString` has it; None for NULL.
+pub(super) fn printed(value: &Value, ty: &Type, options: &TextOptions) -> Result<Option<Vec<u8>>> {
     let text = to_text(&olly_types::value::array_of(std::slice::from_ref(value), ty)?, ty, options)?;
-    Ok(match olly_types::value::value_at(&text, 0, &Type::String)? {
-        Value::Bytes(text) => Literal::String(text.to_vec()),
-        _ => Literal::Null,
-    })
+    Ok(olly_types::value::value_at(&text, 0, &Type::String)?.as_bytes().map(<[u8]>::to_vec))
+}
+
+fn text_of(value: &Value, ty: &Type, options: &TextOptions) -> Result<Literal> {
+    Ok(printed(value, ty, options)?.map_or(Literal::Null, Literal::String))
 }
 
 /// The literal by which ClickHouse names a parameter's value: what is no number, text or collection of these goes as the text of

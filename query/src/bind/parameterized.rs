@@ -4,8 +4,7 @@ use super::{Binder, Source, view_query};
 use crate::plan::Plan;
 use crate::sql::ast;
 use olly_types::schema::Engine;
-use olly_types::text::{TextOptions, Zone, to_text, write_escaped};
-use olly_types::value::{array_of, value_at};
+use olly_types::text::{TextOptions, Zone, write_escaped};
 use olly_types::{Result, Type, Value};
 use std::collections::HashMap;
 use std::rc::Rc;
@@ -60,7 +59,7 @@ impl Binder<'_> {
             {
                 let value = self.constant(value)?;
                 let text =
-                    text_of(value.as_literal().unwrap_or(&Value::Null), &value.ty, self.env.context.formats.zone)?;
+                    as_parameter(value.as_literal().unwrap_or(&Value::Null), &value.ty, self.env.context.formats.zone)?;
                 values.insert(parameter.value.clone(), text);
             }
         }
@@ -74,18 +73,14 @@ impl Binder<'_> {
 }
 
 /// A value as a parameter's text.
-fn text_of(value: &Value, ty: &Type, zone: Zone) -> Result<String> {
-    if matches!(value, Value::Null) {
+fn as_parameter(value: &Value, ty: &Type, zone: Zone) -> Result<String> {
+    let Some(plain) = super::parameter::printed(value, ty, &TextOptions { zone, ..TextOptions::default() })? else {
         return Ok("\\N".to_string());
-    }
-    let array =
-        to_text(&array_of(std::slice::from_ref(value), ty)?, ty, &TextOptions { zone, ..TextOptions::default() })?;
-    let plain = value_at(&array, 0, &Type::String)?;
-    let plain = plain.as_bytes().unwrap_or_default();
+    };
     let mut out = Vec::new();
     match ty.base() {
-        Type::Array(_) | Type::Tuple(_) | Type::Map(..) => out.extend_from_slice(plain),
-        _ => write_escaped(plain, &mut out),
+        Type::Array(_) | Type::Tuple(_) | Type::Map(..) => out.extend_from_slice(&plain),
+        _ => write_escaped(&plain, &mut out),
     }
     let mut text = String::with_capacity(out.len());
     for chunk in out.utf8_chunks() {

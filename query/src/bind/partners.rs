@@ -1,12 +1,18 @@
-//! WHERE over rows of outer joins that have no partner.
+//! What WHERE tells the joins below it: rows without a partner that it would drop are not made, its equalities between tables are keys,
+//! and what it asks of a key is asked of the other table's too.
+//!
+//! Invariant: the condition stays where it is, and no row that meets it comes or goes.
 
 use super::Binder;
+use super::join_on::{equality, ids};
 use super::select::with;
-use crate::expr::{Expr, ExprKind, eval};
+use crate::expr::{Expr, ExprKind, eval, may_fail};
 use crate::func::Column;
-use crate::plan::{Col, Join, Pick, Plan};
+use crate::plan::{Alternative, Col, ColId, Join, Nulls, Pick, Plan};
+use crate::typing::are_exact;
 use olly_types::value::value_at;
 use olly_types::{Result, Type, Value};
+use std::mem::replace;
 
 /// 1900-01-01, the default of a Date32.
 const FIRST_DAY: i64 = -25_567;
@@ -14,69 +20,178 @@ const FIRST_DAY: i64 = -25_567;
 /// Nodes of a condition that is followed below what its columns are computed of: there it may grow with each subquery.
 const MOST_NODES: usize = 1_000;
 
-impl Binder<'_> {
-    /// The plan without rows that have no partner in an outer join, where the condition does not hold for the defaults of the types
-    /// that stand there. Mostly it does not hold for the rows either. But they hold 1970-01-01 as a Date32, and ClickHouse, which then
-    /// makes the join an inner one, asks for 1900-01-01.
-    pub(super) fn partnered(&self, plan: Plan, condition: &Expr) -> Result<Plan> {
-        let (mut dated, mut nodes) = (false, 0);
-        condition.visit(&mut |e| {
-            dated |= e.ty == Type::Date32 && matches!(e.kind, ExprKind::Column(_));
-            nodes += 1;
-        });
-        if !dated
-            || nodes > MOST_NODES
-            || !self.settings().bool_or("query_plan_convert_outer_join_to_inner_join", true)?
-        {
-            return Ok(plan);
+/// The input of a step that does the same to a row whichever others there are, or to the rows of a group, with the columns that it
+/// computes.
+fn below(plan: &mut Plan) -> Option<(&mut Plan, &[(Col, Expr)])> {
+    match plan {
+        Plan::Project { input, exprs }
+        | Plan::Extend { input, exprs }
+        | Plan::Aggregate { input, keys: exprs, sets: None, .. } => {
+            (!exprs.iter().any(|(_, e)| e.depends_on_order())).then_some((input, exprs))
         }
-        let below = |input: Box<Plan>, condition: &Expr| {
-            Ok::<_, olly_types::Error>(Box::new(self.partnered(*input, condition)?))
+        Plan::Filter { input, predicate } => (!predicate.depends_on_order()).then_some((input, &[])),
+        Plan::Distinct { input } | Plan::Sort { input, fetch: None, .. } => Some((input, &[])),
+        _ => None,
+    }
+}
+
+fn has_join(plan: &mut Plan) -> bool {
+    matches!(plan, Plan::Join { .. }) || below(plan).is_some_and(|(input, _)| has_join(input))
+}
+
+/// The sides of a condition that can be a key of a join of these columns.
+fn key<'e>(e: &'e Expr, left: &[ColId], right: &[ColId]) -> Option<(&'e Expr, &'e Expr)> {
+    equality(e, left, right).filter(|(a, b)| are_exact(&a.ty, &b.ty))
+}
+
+/// The tables of cross joins, from the left.
+fn crossed(plan: Plan) -> Vec<Plan> {
+    match plan {
+        Plan::Join { left, right, kind: Join::Cross, .. } => {
+            let mut all = crossed(*left);
+            all.push(*right);
+            all
+        }
+        other => vec![other],
+    }
+}
+
+/// Cross joins in an order in which each table has a key with those before it, as far as there is one.
+fn connected(plan: Plan, conditions: &[Expr]) -> Plan {
+    let mut tables = crossed(plan);
+    let mut plan = tables.remove(0);
+    while !tables.is_empty() {
+        let before = ids(&plan);
+        let has_key = |table: &Plan| {
+            let own = ids(table);
+            conditions.iter().any(|e| key(e, &before, &own).is_some())
         };
-        Ok(match plan {
-            Plan::Project { input, exprs } => {
-                let input = below(input, &with(condition, &exprs))?;
-                Plan::Project { input, exprs }
-            }
-            Plan::Extend { input, exprs } => {
-                let input = below(input, &with(condition, &exprs))?;
-                Plan::Extend { input, exprs }
-            }
-            Plan::Aggregate { input, keys, aggs, sets: None, states } => {
-                let input = below(input, &with(condition, &keys))?;
-                Plan::Aggregate { input, keys, aggs, sets: None, states }
-            }
-            Plan::Filter { input, predicate } => Plan::Filter { input: below(input, condition)?, predicate },
-            Plan::Distinct { input } => Plan::Distinct { input: below(input, condition)? },
-            Plan::Sort { input, keys, fetch: None } => {
-                Plan::Sort { input: below(input, condition)?, keys, fetch: None }
-            }
-            Plan::Join { left, right, kind, on, residual, nulls } => {
-                let first = Join::Match { pick: Pick::First, outer: true };
-                let once = Join::Match { pick: Pick::Once, outer: true };
-                let mut marks = Vec::new();
-                let mut marked = |side: Box<Plan>, may_lack: bool| -> Result<Box<Plan>> {
-                    let side = below(side, condition)?;
-                    if !may_lack || self.holds(condition, &side.columns()) != Some(false) {
-                        return Ok(side);
-                    }
-                    // The default of a mark is 0.
-                    let mark = Col { id: self.fresh(), ty: Type::UInt8 };
-                    marks.push(Expr::column(mark.id, Type::UInt8));
-                    let exprs = vec![(mark, Expr::literal(Value::UInt(1), Type::UInt8))];
-                    Ok(Plan::Extend { input: side, exprs }.into())
-                };
-                let left = marked(left, kind == Join::Full)?;
-                let right = marked(right, matches!(kind, Join::Left | Join::Full) || kind == first || kind == once)?;
-                self.filtered_by(Plan::Join { left, right, kind, on, residual, nulls }, marks)
-            }
-            plan => plan,
-        })
+        let right = tables.remove(tables.iter().position(has_key).unwrap_or(0)).into();
+        let by = vec![Alternative::default()];
+        plan = Plan::Join { left: plan.into(), right, kind: Join::Cross, by, nulls: Nulls::default() };
+    }
+    plan
+}
+
+impl Binder<'_> {
+    /// Tells the joins of a plan the condition that is put on its rows.
+    pub(super) fn partnered(&self, mut plan: Plan, condition: &Expr) -> Result<Plan> {
+        if has_join(&mut plan) && !condition.depends_on_order() {
+            self.tell(&mut plan, condition.operands("and").into_iter().cloned().collect())?;
+        }
+        Ok(plan)
     }
 
-    /// Whether a condition holds where these columns are their types' defaults; None where others decide.
-    fn holds(&self, e: &Expr, columns: &[Col]) -> Option<bool> {
-        let own = |id: &usize| columns.iter().any(|c| c.id == *id);
+    fn tell(&self, plan: &mut Plan, mut conditions: Vec<Expr>) -> Result<()> {
+        conditions.retain(|e| e.deterministic() && e.nodes() <= MOST_NODES);
+        if let Some((input, exprs)) = below(plan) {
+            return self.tell(input, conditions.iter().map(|e| with(e, exprs)).collect());
+        }
+        if matches!(plan, Plan::Join { kind: Join::Cross, .. }) {
+            *plan = connected(replace(plan, Plan::One), &conditions);
+        }
+        self.without_unpartnered(plan, &conditions)?;
+        let Plan::Join { left, right, kind, by, .. } = plan else { return Ok(()) };
+        if matches!(kind, Join::Cross | Join::Inner) {
+            let (of_left, of_right) = (ids(left), ids(right));
+            // What may fail is asked only of rows with a partner, unless all have one.
+            for e in conditions.iter().filter(|e| *kind == Join::Cross || !may_fail(e)) {
+                let Some((a, b)) = key(e, &of_left, &of_right) else { continue };
+                let keys = self.join_key(a.clone(), b.clone())?;
+                by.iter_mut().for_each(|way| way.on.push(keys.clone()));
+            }
+            if by.iter().any(|way| !way.on.is_empty()) {
+                *kind = Join::Inner;
+            }
+        }
+        let (is_first, is_inner) = match *kind {
+            Join::Full | Join::Match { pick: Pick::Same, .. } => return Ok(()),
+            kind => (kind == Join::Match { pick: Pick::Once, outer: false }, !kind.keeps_left()),
+        };
+        let keys = match (by.as_slice(), *kind) {
+            ([only], Join::Match { pick: Pick::Closest(_), .. }) => &only.on[..only.on.len().saturating_sub(1)],
+            ([only], _) => only.on.as_slice(),
+            _ => &[],
+        };
+        let (mut for_left, mut for_right) = (Vec::new(), Vec::new());
+        for ((a, b), e) in keys.iter().flat_map(|key| conditions.iter().map(move |e| (key, e))) {
+            for_right.extend(self.carried(e, a, b));
+            for_left.extend(self.carried(e, b, a).filter(|_| is_inner));
+        }
+        // Where other rows would be a key's first, or a row would be without a partner, only the keys' conditions go on.
+        let sides = [(left, for_left, !is_first), (right, for_right, matches!(kind, Join::Cross | Join::Inner))];
+        for (side, carried, takes_all) in sides {
+            if has_join(side) {
+                self.tell(side, carried.iter().chain(conditions.iter().filter(|_| takes_all)).cloned().collect())?;
+            }
+            **side = self.filtered_by(replace(side, Plan::One), carried);
+        }
+        Ok(())
+    }
+
+    /// Makes an outer join one without the rows that have no partner, where a condition does not hold for the defaults that stand there.
+    fn without_unpartnered(&self, plan: &mut Plan, conditions: &[Expr]) -> Result<()> {
+        let Plan::Join { left, right, kind, by, nulls } = plan else { return Ok(()) };
+        if !kind.keeps_left() || !self.settings().bool_or("query_plan_convert_outer_join_to_inner_join", true)? {
+            return Ok(());
+        }
+        let is_needed = |side: &Plan| {
+            let mut own = ids(side);
+            let with_nulls: Vec<ColId> =
+                nulls.borrow().iter().filter(|(_, of)| own.contains(of)).map(|(c, _)| c.id).collect();
+            own.extend(with_nulls);
+            conditions.iter().any(|e| self.holds(e, &own) == Some(false))
+        };
+        *kind = match (*kind, *kind == Join::Full && is_needed(left), is_needed(right)) {
+            (Join::Left, _, true) | (Join::Full, true, true) => Join::Inner,
+            (Join::Match { pick, .. }, _, true) => Join::Match { pick, outer: false },
+            (Join::Full, true, false) => Join::Left,
+            (Join::Full, false, true) => {
+                std::mem::swap(left, right);
+                by.iter_mut().flat_map(|way| &mut way.on).for_each(|(a, b)| std::mem::swap(a, b));
+                Join::Left
+            }
+            (kind, ..) => kind,
+        };
+        Ok(())
+    }
+
+    /// A condition that compares the column of one key with constants, asked of the other key's column.
+    fn carried(&self, e: &Expr, from: &Expr, to: &Expr) -> Option<Expr> {
+        let (&ExprKind::Column(id), ExprKind::Column(_)) = (&from.unwidened().kind, &to.unwidened().kind) else {
+            return None;
+        };
+        let is_key =
+            |own: &Expr| matches!(own.unwidened().kind, ExprKind::Column(c) if c == id) && are_exact(&own.ty, &to.ty);
+        match &e.unwidened().kind {
+            ExprKind::InSet { args, set, negated: false } if matches!(args.as_slice(), [own] if is_key(own)) => {
+                let ty = set.types.first().filter(|ty| are_exact(ty, &to.ty))?;
+                let members = Value::Array(set.members()?.iter().flatten().cloned().collect());
+                self.simple_call("has", vec![Expr::literal(members, Type::array(ty.clone())), to.clone()]).ok()
+            }
+            ExprKind::Call { function, args } => {
+                let own = |arg: &Expr| match function.name {
+                    "and" | "or" => self.carried(arg, from, to),
+                    "equals" | "less" | "greater" | "lessOrEquals" | "greaterOrEquals" => {
+                        if is_key(arg) {
+                            Some(to.clone())
+                        } else {
+                            arg.as_literal().map(|_| arg.clone())
+                        }
+                    }
+                    _ => None,
+                };
+                let args = args.iter().map(own).collect::<Option<Vec<_>>>().filter(|all| !all.is_empty())?;
+                self.simple_call(function.name, args).ok()
+            }
+            _ => None,
+        }
+    }
+
+    /// Whether a condition holds where these columns are their types' defaults; None where others decide. A row without a partner
+    /// holds 1970-01-01 as a Date32, but ClickHouse asks for 1900-01-01 here.
+    fn holds(&self, e: &Expr, columns: &[ColId]) -> Option<bool> {
+        let own = |id: &usize| columns.contains(id);
         if e.deterministic() && e.columns().iter().all(own) {
             let constant = e.rewrite(&mut |x| match x.kind {
                 ExprKind::Column(_) if x.ty == Type::Date32 => Some(Expr::literal(Value::Int(FIRST_DAY), Type::Date32)),

@@ -134,7 +134,7 @@ impl Binder<'_> {
             columns.push(SourceColumn { name, ty, target, asterisk: true });
         }
         let plan = Plan::Made { columns: cols, rows: Arc::clone(&table.rows) };
-        (plan, Source { alias, name: None, columns, scan: None, using: Vec::new(), totals: None })
+        (plan, Source::new(alias, None, columns))
     }
 }
 

@@ -213,7 +213,7 @@ impl Binder<'_> {
             inputs.push(Plan::Project { input: input.into(), exprs });
         }
         let plan = Plan::Union { inputs, columns: cols };
-        Ok((plan, Source { alias, name: None, columns, scan: None, using: Vec::new(), totals: None }))
+        Ok((plan, Source::new(alias, None, columns)))
     }
 
     /// The rows of a table of engine Merge, in its columns.
@@ -248,7 +248,7 @@ impl Binder<'_> {
         columns.extend(
             source.columns.into_iter().filter(|c| is_of_table(&c.name) && schema.column_named(&c.name).is_none()),
         );
-        Ok((plan, Source { alias, name, columns, scan: None, using: Vec::new(), totals: None }))
+        Ok((plan, Source::new(alias, name, columns)))
     }
 
     /// A table of a Merge table in the stored columns that this declares.

@@ -103,7 +103,7 @@ impl<'a> Binder<'a> {
             arrays.push(Arc::clone(array));
         }
         let plan = Plan::Values { columns: cols, arrays, rows: block.rows };
-        (plan, Source { alias, name, columns, scan: None, using: Vec::new(), totals: None })
+        (plan, Source::new(alias, name, columns))
     }
 
     fn system_table(&self, db: &str, name: &str, alias: Option<String>) -> Result<Option<(Plan, Source)>> {
@@ -149,9 +149,6 @@ impl<'a> Binder<'a> {
         let id = self.fresh();
         let column =
             SourceColumn { name: "number".into(), ty: Type::UInt64, target: Target::Column(id), asterisk: true };
-        (
-            Plan::Numbers { id, start, count },
-            Source { alias, name, columns: vec![column], scan: None, using: Vec::new(), totals: None },
-        )
+        (Plan::Numbers { id, start, count }, Source::new(alias, name, vec![column]))
     }
 }

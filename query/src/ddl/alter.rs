@@ -341,6 +341,9 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
             let security = view::security(env, text)?;
             t.view.iter_mut().for_each(|v| v.security.clone_from(&security));
         }
+        ModifyColumnSetting { .. } | ModifyColumnResetSetting { .. } => {
+            return Err(Error::unsupported("SETTINGS of a column"));
+        }
         other => {
             let name = format!("{other:?}");
             let words = name.split([' ', '{']).next().unwrap_or_default();

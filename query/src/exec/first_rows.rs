@@ -1,21 +1,24 @@
 //! ORDER BY … LIMIT over a table: the sort knows the last of its first rows so far, and the scan leaves out what stands behind it.
 //!
-//! Invariant: only operators that pass all rows on, or fewer, stand between the two.
+//! Invariant: between the two stand only operators in which no row that is left out changes what becomes of another.
 
 use super::guard::{GuardExec, PortionExec};
+use super::match_join::MatchJoinExec;
 use super::own::OwnExec;
 use super::project::ProjectExec;
 use super::source::SourceExec;
 use datafusion::common::Result as DfResult;
-use datafusion::logical_expr::Operator;
+use datafusion::logical_expr::{JoinType, Operator};
 use datafusion::physical_expr::PhysicalExpr;
 use datafusion::physical_expr::expressions::{BinaryExpr, Column, DynamicFilterPhysicalExpr, Literal};
 use datafusion::physical_plan::ExecutionPlan;
 use datafusion::physical_plan::coalesce_partitions::CoalescePartitionsExec;
 use datafusion::physical_plan::coop::CooperativeExec;
 use datafusion::physical_plan::filter::FilterExec;
+use datafusion::physical_plan::joins::HashJoinExec;
 use datafusion::physical_plan::projection::ProjectionExec;
 use datafusion::physical_plan::sorts::sort::SortExec;
+use datafusion::physical_plan::union::UnionExec;
 use olly_types::port::{First, Most, ScanColumn, Threshold};
 use olly_types::value::value_at;
 use olly_types::{Type, Value};
@@ -50,28 +53,43 @@ fn below(
         let first = |column: &ScanColumn, ty: &Type| first(column, ty, all);
         return Ok(source.with_first(column, &first)?.map(|source| Arc::new(source) as Arc<dyn ExecutionPlan>));
     }
-    let read = |e: &Arc<dyn PhysicalExpr>| e.downcast_ref::<Column>().map(Column::index);
-    let column = if let Some(projection) = node.downcast_ref::<ProjectionExec>() {
-        projection.expr().get(column).and_then(|e| read(&e.expr))
-    } else if let Some(projection) = node.downcast_ref::<ProjectExec>() {
-        projection.exprs.get(column).and_then(read)
-    } else if let Some(filter) = node.downcast_ref::<FilterExec>() {
-        filter.projection().as_ref().map_or(Some(column), |kept| kept.get(column).copied())
-    } else {
-        let passes = node.is::<GuardExec>()
-            || node.is::<PortionExec>()
-            || node.is::<OwnExec>()
-            || node.is::<CooperativeExec>()
-            || node.is::<CoalescePartitionsExec>()
-            || node.name() == "CountExec";
-        passes.then_some(column)
-    };
-    let children = node.children();
-    let (Some(column), [input], None) = (column, children.as_slice(), node.fetch()) else { return Ok(None) };
-    let all = all && !node.is::<FilterExec>();
-    let Some(input) = below(input, column, all, first)? else { return Ok(None) };
+    let passes = node.is::<GuardExec>()
+        || node.is::<PortionExec>()
+        || node.is::<OwnExec>()
+        || node.is::<CooperativeExec>()
+        || node.is::<CoalescePartitionsExec>()
+        || node.is::<UnionExec>()
+        || matches!(node.name(), "CountExec" | "ToldExec");
+    let all = all && (passes || node.is::<ProjectionExec>() || node.is::<ProjectExec>());
+    let (mut inputs, mut is_told) = (Vec::new(), false);
+    for (i, input) in node.children().into_iter().enumerate() {
+        let own = if passes { Some(column) } else { origin(node, column, i) };
+        let told =
+            own.filter(|_| node.fetch().is_none()).map(|own| below(input, own, all, first)).transpose()?.flatten();
+        is_told |= told.is_some();
+        inputs.push(told.unwrap_or_else(|| Arc::clone(input)));
+    }
     #[allow(deprecated)]
-    Arc::clone(node).with_new_children(vec![input]).map(Some)
+    is_told.then(|| Arc::clone(node).with_new_children(inputs)).transpose()
+}
+
+/// The place in one of an operator's inputs of a column that it passes on.
+fn origin(node: &Arc<dyn ExecutionPlan>, column: usize, input: usize) -> Option<usize> {
+    let read = |e: &Arc<dyn PhysicalExpr>| e.downcast_ref::<Column>().map(Column::index);
+    let kept = |places: Option<&[usize]>| places.map_or(Some(column), |kept| kept.get(column).copied());
+    if let Some(projection) = node.downcast_ref::<ProjectionExec>() {
+        read(&projection.expr().get(column)?.expr)
+    } else if let Some(projection) = node.downcast_ref::<ProjectExec>() {
+        read(projection.exprs.get(column)?)
+    } else if let Some(filter) = node.downcast_ref::<FilterExec>() {
+        kept(filter.projection().as_deref())
+    } else if let Some(join) = node.downcast_ref::<HashJoinExec>() {
+        // The second input is the one that goes through.
+        let is_streamed = input == 1 && matches!(join.join_type(), JoinType::Inner | JoinType::Right);
+        kept(join.projection.as_deref())?.checked_sub(join.left().schema().fields().len()).filter(|_| is_streamed)
+    } else {
+        node.downcast_ref::<MatchJoinExec>()?.of_left(column).filter(|_| input == 0)
+    }
 }
 
 /// The last of a sort's first rows, out of the condition that the sort has for further ones: `a > 5 OR a = 5 AND b < 3`.

@@ -37,6 +37,8 @@ pub struct FoldRows {
     pub stay: Stay,
     /// How many of the node's columns are the key; one with the sign may follow, and one that must be equal for a pair to go.
     pub keys: usize,
+    /// Columns that are equal in all rows of a key.
+    pub constant: Vec<String>,
 }
 
 impl RowOperator for FoldRows {
@@ -45,6 +47,9 @@ impl RowOperator for FoldRows {
     }
     fn prunable(&self) -> bool {
         true
+    }
+    fn deciding(&self) -> &[String] {
+        &self.constant
     }
     fn run(
         self: Arc<Self>,

@@ -34,7 +34,6 @@ impl PhysicalOptimizerRule for JoinSides {
         plan.transform_up(|node| {
             let fewer = |a, b| Some(rows(a)? < rows(b)?);
             if let Some(join) = node.downcast_ref::<HashJoinExec>()
-                && *join.join_type() != JoinType::RightAnti
                 && fewer(join.right(), join.left()) == Some(true)
             {
                 return join.swap_inputs(*join.partition_mode()).map(Transformed::yes);

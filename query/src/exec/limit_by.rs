@@ -22,6 +22,9 @@ impl RowOperator for LimitBy {
     fn name(&self) -> &'static str {
         "LimitByExec"
     }
+    fn prunable(&self) -> bool {
+        true
+    }
     fn run(
         self: Arc<Self>,
         inputs: Vec<SendableRecordBatchStream>,

@@ -1,108 +1,216 @@
 //! Conditions of a filter by which parts and granules can be skipped. Each is implied by the filter: rows that a skipped
 //! granule holds cannot pass it, and every row that is read is filtered again above the scan.
 
-use crate::expr::{Expr, ExprKind};
-use crate::func::EvalContext;
+use super::time_bounds::{self, time_of};
+use crate::expr::{Expr, ExprKind, eval};
+use crate::func::{Column, EvalContext};
 use crate::plan::packed::origin;
 use crate::plan::udf::ExprUdf;
+use crate::typing::{are_exact, common_type};
 use datafusion::logical_expr::Expr as DfExpr;
 use olly_types::port::{Access, Bound, Prune, ScanColumn};
+use olly_types::value::value_at;
 use olly_types::{Type, Value};
 use std::sync::Arc;
 
 /// Columns of a scan by their names in the plan.
 pub type Named<'a> = &'a dyn Fn(&str) -> Option<(ScanColumn, Type)>;
 
+/// What the columns of an expression are in a scan; None: something else.
+type Columns = Vec<Option<(ScanColumn, Type)>>;
+
+/// Nodes of an expression that stands in the place of the column which a subquery has computed by it.
+const MOST_NODES: usize = 64;
+
+/// Alternatives of an OR by which granules are judged: each of them is asked about each granule.
+const MOST_ALTERNATIVES: usize = 256;
+
 /// All conditions that the filters imply.
 pub fn conditions(filters: &[DfExpr], named: Named<'_>, context: &EvalContext) -> Vec<Prune> {
-    let mut out = Vec::new();
-    for (e, columns) in predicates(filters, named) {
-        condition(e, &columns, context, &mut out);
-    }
-    out
+    let all = predicates(filters, named);
+    all.iter().flat_map(|(e, columns)| Implied { columns, context }.by(e, true)).collect()
 }
 
 /// The filters as expressions, each with the columns of the scan that it reads.
-pub fn predicates<'a>(filters: &'a [DfExpr], named: Named<'_>) -> Vec<(&'a Expr, Vec<Option<(ScanColumn, Type)>>)> {
-    let mut out = Vec::new();
-    for f in filters {
-        let DfExpr::ScalarFunction(call) = f else { continue };
-        let inner: &dyn std::any::Any = call.func.inner().as_ref();
-        let Some(udf) = inner.downcast_ref::<ExprUdf>().filter(|u| u.predicate) else { continue };
-        let columns = call.args.iter().map(|a| match (a, origin(a)) {
-            (DfExpr::Column(c), _) => named(&c.name),
-            (_, DfExpr::Column(c)) => named(&c.name).filter(|(_, ty)| !matches!(ty, Type::LowCardinality(_))),
+pub fn predicates(filters: &[DfExpr], named: Named<'_>) -> Vec<(Expr, Columns)> {
+    let of = |filter: &DfExpr| {
+        let (udf, args) = ExprUdf::of(filter).filter(|(udf, _)| udf.predicate)?;
+        let mut columns = Columns::new();
+        Some((over_scan(udf, args, named, &mut columns), columns))
+    };
+    filters.iter().filter_map(of).collect()
+}
+
+/// A call as one expression, with what its arguments are computed of.
+fn over_scan(udf: &ExprUdf, args: &[DfExpr], named: Named<'_>, columns: &mut Columns) -> Expr {
+    let mut known: Vec<Option<Expr>> = vec![None; args.len()];
+    udf.expr.rewrite(&mut |e| {
+        let ExprKind::Column(i) = e.kind else { return None };
+        let arg = args.get(i)?;
+        let made = || {
+            let computed = ExprUdf::of(arg).filter(|(own, _)| !own.predicate && own.expr.ty == e.ty);
+            let computed = computed.map(|(own, args)| over_scan(own, args, named, columns));
+            computed.filter(|own| own.nodes() <= MOST_NODES).unwrap_or_else(|| {
+                columns.push(match (arg, origin(arg)) {
+                    (DfExpr::Column(c), _) => named(&c.name),
+                    (_, DfExpr::Column(c)) => named(&c.name).filter(|(_, ty)| !matches!(ty, Type::LowCardinality(_))),
+                    _ => None,
+                });
+                Expr::column(columns.len() - 1, e.ty.clone())
+            })
+        };
+        Some(known[i].get_or_insert_with(made).clone())
+    })
+}
+
+/// Finds what a filter implies.
+struct Implied<'a> {
+    columns: &'a Columns,
+    context: &'a EvalContext,
+}
+
+impl Implied<'_> {
+    /// The column of the scan whose values an expression has.
+    fn column(&self, e: &Expr) -> Option<&(ScanColumn, Type)> {
+        match e.unwidened().kind {
+            ExprKind::Column(i) => self.columns.get(i)?.as_ref(),
             _ => None,
+        }
+    }
+
+    /// The value of an expression that reads no column.
+    fn constant(&self, e: &Expr) -> Option<Value> {
+        if !e.columns().is_empty() || !e.deterministic() {
+            return None;
+        }
+        match eval(e, &[], 1, self.context).ok()? {
+            Column::Array(a) | Column::Const(a) => value_at(&a, 0, &e.ty).ok(),
+            Column::Lambda(_) => None,
+        }
+    }
+
+    /// What holds for all rows where a condition is true, or (`is` says which) false. NULL is neither.
+    fn by(&self, e: &Expr, is: bool) -> Vec<Prune> {
+        if let Some(value) = self.constant(e) {
+            let never = value.is_null() || value.as_i128().is_some_and(|n| (n != 0) != is);
+            return if never { vec![Prune::Any(Vec::new())] } else { Vec::new() };
+        }
+        let (name, args) = match &e.unwidened().kind {
+            ExprKind::Call { function, args } => (function.name, args.as_slice()),
+            ExprKind::InSet { args, set, negated } if *negated != is => {
+                let Some(members) = set.members() else { return Vec::new() };
+                let at = |i: usize| members.iter().filter_map(|m| m.get(i).cloned()).collect();
+                let own = args.iter().zip(&set.types).enumerate().filter(|(_, (arg, ty))| arg.ty.base() == *ty);
+                return own.filter_map(|(i, (arg, _))| self.among(arg, at(i))).collect();
+            }
+            ExprKind::Column(_) if is => {
+                let flag = self.column(e).filter(|(c, _)| matches!(c.access, Access::MapContains(_)));
+                let low = Some(Bound { value: Value::UInt(1), inclusive: true });
+                let one = flag.map(|(c, _)| Prune::Range { column: c.clone(), low, high: None, domain: None });
+                return one.into_iter().collect();
+            }
+            _ => return Vec::new(),
+        };
+        match (name, args) {
+            ("not", [own]) => self.by(own, !is),
+            ("and" | "or", _) if (name == "and") == is => args.iter().flat_map(|own| self.by(own, is)).collect(),
+            ("and" | "or", _) if args.len() <= MOST_ALTERNATIVES => any(args.iter().map(|own| self.by(own, is))),
+            ("if", [condition, yes, no]) => match self.constant(condition).and_then(|known| known.as_i128()) {
+                Some(known) => self.by(if known != 0 { yes } else { no }, is),
+                None => Vec::new(),
+            },
+            ("like" | "hasToken" | "startsWith" | "endsWith", [text, needle]) if is => self.search(name, text, needle),
+            ("has", [list, own]) if is => self.listed(list, own).into_iter().collect(),
+            (_, [a, b]) => self.comparison(name, a, b, is).into_iter().collect(),
+            _ => Vec::new(),
+        }
+    }
+
+    /// An expression has one of these values of its type.
+    fn among(&self, e: &Expr, values: Vec<Value>) -> Option<Prune> {
+        if let Some((c, ty)) = self.column(e) {
+            let fits = ty.base() == e.unwidened().ty.base();
+            return fits.then(|| Prune::In { column: c.clone(), values });
+        }
+        let (of, _) = self.column(time_of(e)?)?;
+        let number = |value: &&Value| value.as_i128();
+        let literal = |value: &Value| Expr::literal(value.clone(), e.ty.base().clone());
+        let (least, most) = (literal(values.iter().min_by_key(number)?), literal(values.iter().max_by_key(number)?));
+        time_bounds::range(e, of, &[("greaterOrEquals", &least), ("lessOrEquals", &most)], self.context)
+    }
+
+    /// `has([…], e)`
+    fn listed(&self, list: &Expr, e: &Expr) -> Option<Prune> {
+        let (Some(Value::Array(values)), Type::Array(ty)) = (list.as_literal(), &list.ty) else { return None };
+        let alike = are_exact(ty, &e.ty) && !ty.is_nullable() && common_type(&[Type::clone(ty), e.ty.clone()]).is_ok();
+        let (c, _) = self.column(e).filter(|_| alike)?;
+        Some(Prune::In { column: c.clone(), values: values.to_vec() })
+    }
+
+    fn search(&self, name: &str, text: &Expr, needle: &Expr) -> Vec<Prune> {
+        let column = self.column(text).filter(|(_, ty)| *ty.base() == Type::String);
+        let (Some((column, _)), Some(Value::Bytes(needle))) = (column, needle.as_literal()) else { return Vec::new() };
+        let (run, prefix) = match name {
+            "like" => (longest_run(needle).map(Arc::from), needle.split(|b| b"%_\\".contains(b)).next()),
+            _ => (Some(Arc::clone(needle)), (name == "startsWith").then_some(&**needle)),
+        };
+        let contains =
+            run.filter(|run| !run.is_empty()).map(|needle| Prune::Contains { column: column.clone(), needle });
+        let begins = prefix.filter(|prefix| !prefix.is_empty()).map(|prefix| {
+            let bound = |text: &[u8], inclusive| Bound { value: Value::Bytes(text.into()), inclusive };
+            let raised = prefix.iter().rposition(|b| *b < u8::MAX);
+            let high = raised.map(|at| bound(&[&prefix[..at], &[prefix[at] + 1]].concat(), false));
+            Prune::Range { column: column.clone(), low: Some(bound(prefix, true)), high, domain: None }
         });
-        out.push((&udf.expr, columns.collect()));
+        contains.into_iter().chain(begins).collect()
     }
-    out
-}
 
-type Columns<'a> = &'a [Option<(ScanColumn, Type)>];
-
-fn column<'a>(e: &Expr, columns: Columns<'a>) -> Option<&'a (ScanColumn, Type)> {
-    match e.kind {
-        ExprKind::Column(i) => columns.get(i)?.as_ref(),
-        _ => None,
-    }
-}
-
-fn condition(e: &Expr, columns: Columns<'_>, context: &EvalContext, out: &mut Vec<Prune>) {
-    match &e.kind {
-        ExprKind::Column(_) => {
-            if let Some((c, _)) = column(e, columns)
-                && matches!(c.access, Access::MapContains(_))
-            {
-                let one = Bound { value: Value::UInt(1), inclusive: true };
-                out.push(Prune::Range { column: c.clone(), low: Some(one), high: None, domain: None });
+    fn comparison(&self, name: &str, a: &Expr, b: &Expr, is: bool) -> Option<Prune> {
+        // Each with what holds where it is false, and with its sides exchanged.
+        const ALL: [[&str; 3]; 6] = [
+            ["equals", "notEquals", "equals"],
+            ["notEquals", "equals", "notEquals"],
+            ["less", "greaterOrEquals", "greater"],
+            ["greater", "lessOrEquals", "less"],
+            ["lessOrEquals", "greater", "greaterOrEquals"],
+            ["greaterOrEquals", "less", "lessOrEquals"],
+        ];
+        let other = |name: &str, which: usize| ALL.iter().find(|own| own[0] == name).map(|own| own[which]);
+        // NaN meets neither a comparison nor its opposite.
+        if !is && (a.ty.base().is_float() || b.ty.base().is_float()) {
+            return None;
+        }
+        let name = other(name, usize::from(!is)).filter(|name| *name != "notEquals")?;
+        let (name, e, constant) = if b.as_literal().is_some() { (name, a, b) } else { (other(name, 2)?, b, a) };
+        let (value, from) = (constant.as_literal().filter(|v| !v.is_null())?, constant.ty.base());
+        if let Some((c, ty)) = self.column(e) {
+            if name == "equals" && *ty.base() == Type::String && *from == Type::String {
+                // A list of one: filters over texts know values, not ranges.
+                return Some(Prune::In { column: c.clone(), values: vec![value.clone()] });
+            }
+            if let Some((low, high)) = bounds(name, e.ty.base(), value, from, self.context) {
+                return Some(Prune::Range { column: c.clone(), low, high, domain: None });
             }
         }
-        ExprKind::InSet { args, set, negated: false } => {
-            let ([arg], Some(members)) = (args.as_slice(), set.members()) else { return };
-            let Some((c, ty)) = column(arg, columns) else { return };
-            if set.types.first() != Some(ty.base()) {
-                return;
-            }
-            let values = members.iter().filter_map(|m| m.first().cloned()).collect();
-            out.push(Prune::In { column: c.clone(), values });
-        }
-        ExprKind::Call { function, args } => match (function.name, args.as_slice()) {
-            ("and", args) => args.iter().for_each(|a| condition(a, columns, context, out)),
-            ("like", [c, l]) => {
-                if let (Some((c, ty)), Some(Value::Bytes(p))) = (column(c, columns), l.as_literal())
-                    && *ty.base() == Type::String
-                    && let Some(needle) = longest_run(p)
-                {
-                    out.push(Prune::Contains { column: c.clone(), needle: needle.into() });
-                }
-            }
-            ("hasToken" | "startsWith" | "endsWith", [c, l]) => {
-                if let (Some((c, ty)), Some(Value::Bytes(p))) = (column(c, columns), l.as_literal())
-                    && *ty.base() == Type::String
-                    && !p.is_empty()
-                {
-                    out.push(Prune::Contains { column: c.clone(), needle: Arc::clone(p) });
-                }
-            }
-            (name, [a, b]) => {
-                if b.as_literal().is_some() {
-                    comparison(name, a, b, columns, context, out);
-                } else if a.as_literal().is_some() {
-                    let flipped = match name {
-                        "less" => "greater",
-                        "greater" => "less",
-                        "lessOrEquals" => "greaterOrEquals",
-                        "greaterOrEquals" => "lessOrEquals",
-                        other => other,
-                    };
-                    comparison(flipped, b, a, columns, context, out);
-                }
-            }
-            _ => {}
-        },
-        _ => {}
+        let both = [("greaterOrEquals", constant), ("lessOrEquals", constant)];
+        let inequalities: &[_] = if name == "equals" { &both } else { &[(name, constant)] };
+        time_bounds::range(e, &self.column(time_of(e)?)?.0, inequalities, self.context)
     }
+}
+
+/// What holds where all conditions of one of the alternatives do. Lists of one column become one, by which rows are sifted too.
+fn any(alternatives: impl Iterator<Item = Vec<Prune>>) -> Vec<Prune> {
+    let mut open: Vec<Vec<Prune>> = Vec::new();
+    for all in alternatives.filter(|all| !all.contains(&Prune::Any(Vec::new()))) {
+        match (open.last_mut().map(Vec::as_mut_slice), all.as_slice()) {
+            (_, []) => return Vec::new(),
+            (Some([Prune::In { column, values }]), [Prune::In { column: own, values: more }]) if column == own => {
+                values.extend_from_slice(more);
+            }
+            _ => open.push(all),
+        }
+    }
+    if open.len() == 1 { open.remove(0) } else { vec![Prune::Any(open)] }
 }
 
 /// Longest text without wildcards in a LIKE pattern, at least 2 bytes.
@@ -132,112 +240,20 @@ fn longest_run(pattern: &[u8]) -> Option<Vec<u8>> {
     (best.len() >= 2).then_some(best)
 }
 
-fn comparison(
-    name: &str,
-    left: &Expr,
-    right: &Expr,
-    columns: Columns<'_>,
-    context: &EvalContext,
-    out: &mut Vec<Prune>,
-) {
-    if !matches!(name, "equals" | "less" | "greater" | "lessOrEquals" | "greaterOrEquals") {
-        return;
-    }
-    let Some(value) = right.as_literal().filter(|v| !v.is_null()) else { return };
-    if let Some((c, ty)) = column(left, columns) {
-        if name == "equals" && *ty.base() == Type::String && *right.ty.base() == Type::String {
-            // A list of one: filters over texts know values, not ranges.
-            out.push(Prune::In { column: c.clone(), values: vec![value.clone()] });
-            return;
-        }
-        if let Some((low, high)) = bounds(name, ty.base(), value, right.ty.base(), context) {
-            out.push(Prune::Range { column: c.clone(), low, high, domain: None });
-        }
-        return;
-    }
-    // A function that rounds a time down: f(x) ≤ x < f(x) + span.
-    let ExprKind::Call { function, args } = &left.kind else { return };
-    let Some((c, ty)) = args.first().and_then(|a| column(a, columns)) else { return };
-    let Some(span) = span(function.name) else { return };
-    if !matches!(ty.base(), Type::DateTime(_) | Type::DateTime64(..)) {
-        return;
-    }
-    let Some(nanos) = nanos(value, right.ty.base()).or_else(|| {
-        let parsed = parsed(value, right.ty.base(), left.ty.base(), context)?;
-        nanos(&parsed, left.ty.base())
-    }) else {
-        return;
-    };
-    // Dates are midnights of the column's time zone, or of the one that the function is told.
-    let dates = [left.ty.base(), right.ty.base()].iter().any(|t| matches!(t, Type::Date | Type::Date32));
-    let slack = match args.len() {
-        _ if !dates => 0,
-        1 => zone_slack([ty, &right.ty], context),
-        _ => ZONES,
-    };
-    let low = matches!(name, "equals" | "greater" | "greaterOrEquals").then(|| nanos - slack);
-    let high = matches!(name, "equals" | "less" | "lessOrEquals").then(|| nanos + slack + span);
-    let bound = |n: i128, up: bool| ticks(n, ty.base(), up).map(|value| Bound { value, inclusive: true });
-    let (low, high) = (low.and_then(|n| bound(n, false)), high.and_then(|n| bound(n, true)));
-    let domain = ticks(YEAR, ty.base(), false).zip(ticks(135 * YEAR, ty.base(), false));
-    if (low.is_some() || high.is_some()) && domain.is_some() {
-        out.push(Prune::Range { column: c.clone(), low, high, domain });
-    }
-}
-
 const SECOND: i128 = 1_000_000_000;
-const DAY: i128 = 86_400 * SECOND;
-/// A year, about. Dates and DateTimes begin in 1970 and end in 2106 at the earliest: between 1971 and 2104 no rounding
-/// function leaves what they hold.
-const YEAR: i128 = 365 * DAY;
-/// How far any time zone's midnight is from that of UTC, at most.
-const ZONES: i128 = 16 * 3600 * SECOND;
 
-/// How far the midnight that a date means beside a column and a constant is from midnight UTC, at most.
-fn zone_slack(types: [&Type; 2], context: &EvalContext) -> i128 {
-    // It is that of the zone of one of them, or of the session's.
-    let mut zones = types.into_iter().filter_map(|ty| ty.base().time_zone()).chain([&*context.time_zone]);
-    if zones.all(|zone| matches!(zone, "UTC" | "Etc/UTC")) { 0 } else { ZONES }
-}
-
-/// How far above its result a rounding function's argument can be.
-fn span(name: &str) -> Option<i128> {
-    Some(match name {
-        "toDateTime" | "toStartOfSecond" | "toDateTime64" => SECOND,
-        "toStartOfMinute" => 60 * SECOND,
-        "toStartOfFiveMinutes" | "toStartOfFiveMinute" => 300 * SECOND,
-        "toStartOfTenMinutes" => 600 * SECOND,
-        "toStartOfFifteenMinutes" => 900 * SECOND,
-        "toStartOfHour" => 3600 * SECOND,
-        "toDate" | "toDate32" => DAY,
-        // A day of a change of the clocks is longer: by two hours in Antarctica/Troll, by a whole one where the date line has moved.
-        "toStartOfDay" => 2 * DAY,
-        "toStartOfWeek" | "toMonday" => 7 * DAY,
-        "toStartOfMonth" => 31 * DAY,
-        "toStartOfQuarter" => 92 * DAY,
-        "toStartOfYear" => 366 * DAY,
-        _ => return None,
-    })
-}
-
-/// Nanoseconds since the epoch of a time or (as UTC) a date.
-fn nanos(value: &Value, ty: &Type) -> Option<i128> {
-    let n = value.as_i128()?;
-    Some(match ty {
-        Type::Date | Type::Date32 => n * DAY,
-        Type::DateTime(_) => n * SECOND,
-        Type::DateTime64(p, _) => n * 10i128.pow(9u32.checked_sub(u32::from(*p))?),
-        _ => return None,
-    })
+/// Nanoseconds in a unit of a time type.
+fn unit(ty: &Type) -> Option<i128> {
+    match ty {
+        Type::DateTime(_) => Some(SECOND),
+        Type::DateTime64(p, _) => Some(10i128.pow(9u32.checked_sub(u32::from(*p))?)),
+        _ => None,
+    }
 }
 
 /// The value of a time type at or below (`up`: at or above) a moment, clamped to what the type holds.
 fn ticks(nanos: i128, ty: &Type, up: bool) -> Option<Value> {
-    let unit = match ty {
-        Type::DateTime(_) => SECOND,
-        Type::DateTime64(p, _) => 10i128.pow(9u32.checked_sub(u32::from(*p))?),
-        _ => return None,
-    };
+    let unit = unit(ty)?;
     let mut n = nanos.div_euclid(unit);
     if up && n * unit != nanos {
         n += 1;
@@ -293,20 +309,10 @@ fn bounds(name: &str, ty: &Type, value: &Value, from: &Type, context: &EvalConte
         };
         return Some(both(value, true));
     }
-    if matches!(ty, Type::DateTime(_) | Type::DateTime64(..))
-        && matches!(from, Type::DateTime(_) | Type::DateTime64(..))
-    {
-        let n = nanos(value, from)?;
+    if let (Some(_), Some(unit)) = (unit(ty), unit(from)) {
+        let n = value.as_i128()? * unit;
         let low = matches!(name, "equals" | "greater" | "greaterOrEquals").then(|| ticks(n, ty, false)).flatten();
         let high = matches!(name, "equals" | "less" | "lessOrEquals").then(|| ticks(n, ty, true)).flatten();
-        let bound = |v: Option<Value>| v.map(|value| Bound { value, inclusive: true });
-        return Some((bound(low), bound(high)));
-    }
-    if matches!(ty, Type::DateTime(_) | Type::DateTime64(..)) && matches!(from, Type::Date | Type::Date32) {
-        let (n, slack) = (nanos(value, from)?, zone_slack([ty, from], context));
-        let low =
-            matches!(name, "equals" | "greater" | "greaterOrEquals").then(|| ticks(n - slack, ty, false)).flatten();
-        let high = matches!(name, "equals" | "less" | "lessOrEquals").then(|| ticks(n + slack, ty, true)).flatten();
         let bound = |v: Option<Value>| v.map(|value| Bound { value, inclusive: true });
         return Some((bound(low), bound(high)));
     }

@@ -32,6 +32,10 @@ pub trait RowOperator: std::fmt::Debug + Send + Sync {
     fn prunable(&self) -> bool {
         false
     }
+    /// Columns that are equal in all rows on which a row's fate depends, so that conditions on them may be asked before.
+    fn deciding(&self) -> &[String] {
+        &[]
+    }
     /// The rows that go out. `keys`: for each input, the places of the columns that the node names.
     fn run(
         self: Arc<Self>,
@@ -62,6 +66,11 @@ impl Rows {
             return Err(DataFusionError::Internal("an operator over rows without rows".into()));
         };
         Ok(Rows { operator, inputs, keys, schema })
+    }
+
+    /// See [`RowOperator::deciding`].
+    pub(super) fn deciding(&self) -> &[String] {
+        self.operator.deciding()
     }
 
     /// How many columns go out.

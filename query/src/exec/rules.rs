@@ -8,7 +8,6 @@ use datafusion::common::config::ConfigOptions;
 use datafusion::common::tree_node::Transformed;
 use datafusion::logical_expr::LogicalPlan;
 use datafusion::optimizer::optimize_projections::OptimizeProjections;
-use datafusion::optimizer::push_down_filter::PushDownFilter;
 use datafusion::optimizer::push_down_limit::PushDownLimit;
 use datafusion::optimizer::{ApplyOrder, OptimizerConfig, OptimizerRule};
 use datafusion::physical_optimizer::optimizer::PhysicalOptimizer;
@@ -55,7 +54,7 @@ static PHYSICAL: LazyLock<Vec<Physical>> = LazyLock::new(|| {
 /// Over logical plans, until the query is ended by `end`.
 pub fn logical(end: &CancelToken) -> Vec<Logical> {
     vec![
-        Arc::new(Looking(PushDownFilter::new(), end.clone())),
+        Arc::new(Looking(super::push_down::PushDown::default(), end.clone())),
         Arc::new(Looking(PushDownLimit::new(), end.clone())),
         Arc::new(Looking(OptimizeProjections::new(), end.clone())),
     ]

@@ -21,8 +21,8 @@ use datafusion::physical_plan::execution_plan::{Boundedness, EmissionType, Sched
 use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, Partitioning, PlanProperties, SendableRecordBatchStream,
 };
-use olly_types::port::{Access, First, Prune, ScanColumn, ScanPlan, ScanRequest, ScanStream, TableSnapshot};
-use olly_types::{Code, ColumnId, Error, Result, Type, Value};
+use olly_types::port::{Access, Bound, First, Prune, ScanColumn, ScanPlan, ScanRequest, ScanStream, TableSnapshot};
+use olly_types::{Code, ColumnId, Error, Result, Type};
 use parking_lot::Mutex;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -354,26 +354,7 @@ fn describe(table: &str, request: &ScanRequest, plan: &ScanPlan, snapshot: &Arc<
         }
     };
     let columns: Vec<String> = request.columns.iter().map(name).collect();
-    let mut conditions = Vec::new();
-    for p in &request.prune {
-        conditions.push(match p {
-            olly_types::port::Prune::Range { column, low, high, .. } => {
-                let side = |b: &Option<olly_types::port::Bound>, open: &str, closed: &str| {
-                    b.as_ref()
-                        .map(|b| format!("{}{:?}", if b.inclusive { closed } else { open }, b.value))
-                        .unwrap_or_default()
-                };
-                format!("{} {}{}", name(column), side(low, ">", ">="), side(high, "<", "<="))
-            }
-            olly_types::port::Prune::In { column, values } => match &values[..] {
-                [one] => format!("{} = {one:?}", name(column)),
-                many => format!("{} in {} values", name(column), many.len()),
-            },
-            olly_types::port::Prune::Contains { column, needle } => {
-                format!("{} contains '{}'", name(column), String::from_utf8_lossy(needle))
-            }
-        });
-    }
+    let conditions: Vec<String> = request.prune.iter().map(|p| written(p, &name)).collect();
     format!(
         "ReadFromTable ({table}) columns=[{}] conditions=[{}] parts={}/{} granules={}/{} rows={}",
         columns.join(", "),
@@ -420,6 +401,32 @@ fn pull(mut stream: Box<dyn ScanStream>, schema: SchemaRef, types: Arc<[Type]>, 
     }))
 }
 
+/// A condition of a scan for people.
+fn written(condition: &Prune, name: &dyn Fn(&ScanColumn) -> String) -> String {
+    match condition {
+        Prune::Range { column, low, high, .. } => {
+            let side = |b: &Option<Bound>, open: &str, closed: &str| {
+                b.as_ref()
+                    .map(|b| format!("{}{:?}", if b.inclusive { closed } else { open }, b.value))
+                    .unwrap_or_default()
+            };
+            format!("{} {}{}", name(column), side(low, ">", ">="), side(high, "<", "<="))
+        }
+        Prune::In { column, values } => match &values[..] {
+            [one] => format!("{} = {one:?}", name(column)),
+            many => format!("{} in {} values", name(column), many.len()),
+        },
+        Prune::Contains { column, needle } => {
+            format!("{} contains '{}'", name(column), String::from_utf8_lossy(needle))
+        }
+        Prune::Any(any) if any.is_empty() => "never".to_string(),
+        Prune::Any(any) => {
+            let all = |all: &Vec<Prune>| all.iter().map(|own| written(own, name)).collect::<Vec<_>>().join(" and ");
+            format!("({})", any.iter().map(all).collect::<Vec<_>>().join(" or "))
+        }
+    }
+}
+
 /// `numbers(…)` and `system.numbers`.
 #[derive(Debug)]
 pub struct NumbersTable {
@@ -427,6 +434,24 @@ pub struct NumbersTable {
     start: u64,
     count: Option<u64>,
     env: Env,
+}
+
+/// The least and the greatest of the numbers that may meet all conditions.
+fn numbers_within(conditions: &[Prune]) -> (i128, i128) {
+    const ALL: (i128, i128) = (i128::MIN, i128::MAX);
+    let hull = |(a, b): (i128, i128), (c, d): (i128, i128)| (a.min(c), b.max(d));
+    let of = |condition: &Prune| match condition {
+        Prune::Range { low, high, domain: None, .. } => {
+            let number = |bound: &Option<Bound>| bound.as_ref()?.value.as_i128();
+            (number(low).unwrap_or(ALL.0), number(high).unwrap_or(ALL.1))
+        }
+        Prune::In { values, .. } => {
+            values.iter().map(|v| v.as_i128().map_or(ALL, |n| (n, n))).fold((ALL.1, ALL.0), hull)
+        }
+        Prune::Any(any) => any.iter().map(|all| numbers_within(all)).fold((ALL.1, ALL.0), hull),
+        _ => ALL,
+    };
+    conditions.iter().map(of).fold(ALL, |(a, b), (c, d)| (a.max(c), b.min(d)))
 }
 
 impl NumbersTable {
@@ -448,24 +473,10 @@ impl NumbersTable {
             };
             last = end - 1;
         }
-        let number = |value: &Value| value.as_i128().map(|n| n.clamp(0, i128::from(u64::MAX)) as u64);
-        for condition in prune::conditions(filters, &own, &self.env.0.context) {
-            match condition {
-                Prune::Range { low, high, domain: None, .. } => {
-                    first = first.max(low.and_then(|low| number(&low.value)).unwrap_or(0));
-                    last = last.min(high.and_then(|high| number(&high.value)).unwrap_or(u64::MAX));
-                }
-                Prune::In { values, .. } if !values.is_empty() => {
-                    let numbers: Option<Vec<u64>> = values.iter().map(number).collect();
-                    let Some(numbers) = numbers else { continue };
-                    first = first.max(numbers.iter().copied().min().unwrap_or(0));
-                    last = last.min(numbers.iter().copied().max().unwrap_or(u64::MAX));
-                }
-                _ => {}
-            }
-        }
-        if last < first {
-            return (self.start, Some(0));
+        let (low, high) = numbers_within(&prune::conditions(filters, &own, &self.env.0.context));
+        match (u64::try_from(low.max(first.into())), u64::try_from(high.min(last.into()))) {
+            (Ok(low), Ok(high)) if low <= high => (first, last) = (low, high),
+            _ => return (self.start, Some(0)),
         }
         (first, (last - first).checked_add(1))
     }

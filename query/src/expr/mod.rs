@@ -226,6 +226,32 @@ impl Expr {
             _ => None,
         }
     }
+    /// How many expressions it is made of, itself included.
+    pub fn nodes(&self) -> usize {
+        let mut n = 0;
+        self.visit(&mut |_| n += 1);
+        n
+    }
+    /// What is inside of conversions that change no value: to a wider integer, to Nullable, to and from LowCardinality.
+    pub fn unwidened(&self) -> &Expr {
+        let ExprKind::Call { function, args } = &self.kind else { return self };
+        let converts = match function.name {
+            "__coerce" | "CAST" | "_CAST" | "toNullable" | "toLowCardinality" => true,
+            "toString" | "toUInt16" | "toUInt32" | "toUInt64" | "toInt16" | "toInt32" | "toInt64" => args.len() == 1,
+            _ => false,
+        };
+        let Some(own) = args.first().filter(|own| converts && (self.ty.is_nullable() || !own.ty.is_nullable())) else {
+            return self;
+        };
+        let (from, to) = (own.ty.base(), self.ty.base());
+        let wider = || crate::typing::common_type(&[from.clone(), to.clone()]).is_ok_and(|both| both == *to);
+        let is_same = from == to || from.is_integer() && to.is_integer() && *to != Type::Bool && wider();
+        if is_same { own.unwidened() } else { self }
+    }
+    /// What a chain of AND or of OR is made of, however it is nested; the expression itself where it is none.
+    pub fn operands(&self, name: &str) -> Vec<&Expr> {
+        self.call(name).map_or_else(|| vec![self], |args| args.iter().flat_map(|own| own.operands(name)).collect())
+    }
 
     pub fn literal(value: Value, ty: Type) -> Expr {
         Expr { kind: ExprKind::Literal(value), ty }

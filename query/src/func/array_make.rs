@@ -278,7 +278,9 @@ fn difference_type(args: &[Arg]) -> Result<Type> {
     match super::array_fold::value_type(args, "arrayDifference")? {
         t if t.is_float() => Ok(Type::array(Type::Float64)),
         Type::Date => Ok(Type::array(Type::Int32)),
-        Type::DateTime(_) => Ok(Type::array(Type::Int64)),
+        Type::Date32 | Type::DateTime(_) => Ok(Type::array(Type::Int64)),
+        Type::DateTime64(scale, _) => Ok(Type::array(Type::Decimal(18, scale))),
+        t @ Type::Decimal(..) => Ok(Type::array(t)),
         // The difference of two values, as minus gives it.
         t => match int_shape(&t) {
             Some((_, n)) => Ok(Type::array(int_of(true, (n * 2).min(8)))),
@@ -289,26 +291,24 @@ fn difference_type(args: &[Arg]) -> Result<Type> {
 
 fn difference(call: &Call<'_>) -> Result<ArrayRef> {
     let (list, values, _) = applied_plain(call)?;
-    let start = |row| bounds(&list, row);
-    if *call.result == Type::array(Type::Float64) {
-        let v = natives::<f64>(&values)?;
-        let items = (0..call.rows).flat_map(|r| {
-            let (s, e) = start(r);
-            (s..e).map(|i| if i == s { 0.0 } else { v[i as usize] - v[i as usize - 1] }).collect::<Vec<_>>()
-        });
-        return lists(call.result, list.offsets().lengths(), array(items.collect::<Vec<f64>>()));
-    }
-    let v = natives::<i64>(&values)?;
-    let items = (0..call.rows).flat_map(|r| {
-        let (s, e) = start(r);
-        (s..e).map(|i| if i == s { 0 } else { v[i as usize].wrapping_sub(v[i as usize - 1]) }).collect::<Vec<_>>()
-    });
-    let items = items.collect::<Vec<i64>>();
-    let items = match call.result {
-        Type::Array(t) => {
-            crate::with_native!(&**t, T => Ok::<ArrayRef, Error>(array(items.into_iter().map(T::of_i64).collect::<Vec<T>>())))?
+    // Each element's place with that of the one before it.
+    let rows = (0..call.rows).map(|row| bounds(&list, row));
+    let pairs = rows.flat_map(|(s, e)| (s..e).map(move |i| (i > s).then(|| (i as usize, i as usize - 1))));
+    let items = match item(call.result, "arrayDifference")? {
+        Type::Float64 => {
+            let v = natives::<f64>(&values)?;
+            array(pairs.map(|pair| pair.map_or(0.0, |(i, before)| v[i] - v[before])).collect::<Vec<_>>())
         }
-        _ => array(items),
+        ty @ Type::Decimal(..) => {
+            let v = wides(&values)?;
+            let each = pairs.map(|pair| pair.map_or(Some(0), |(i, before)| v[i].checked_sub(v[before])));
+            decimal_array(each.collect::<Option<_>>().ok_or_else(overflow)?, &ty)?
+        }
+        ty => {
+            let v = natives::<i64>(&values)?;
+            let each = pairs.map(|pair| pair.map_or(0, |(i, before)| v[i].wrapping_sub(v[before])));
+            crate::with_native!(&ty, T => Ok::<ArrayRef, Error>(array(each.map(T::of_i64).collect::<Vec<T>>())))?
+        }
     };
     lists(call.result, list.offsets().lengths(), items)
 }

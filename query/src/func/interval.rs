@@ -66,7 +66,7 @@ pub(super) fn sum(call: &Call<'_>, sign: i8) -> Result<ArrayRef> {
 }
 
 /// Nanoseconds of a unit, as far as ClickHouse counts one unit in another: a month has four weeks.
-fn nanoseconds(unit: IntervalUnit) -> i128 {
+pub(super) fn nanoseconds(unit: IntervalUnit) -> i128 {
     use IntervalUnit::*;
     let (n, smaller) = match unit {
         Nanosecond => return 1,

@@ -67,8 +67,13 @@ pub const FUNCTIONS: &[Function] = &[
         description: "A time span in words.",
         examples: &["SELECT formatReadableTimeDelta(3661)"],
         infer: |a| {
-            if !(a[0].ty.is_number() || a[0].ty.is_decimal() || a[0].ty.is_wide()) {
-                return Err(illegal(&a[0].ty, "formatReadableTimeDelta"));
+            match &a[0].ty {
+                Type::Interval(unit) if *unit >= olly_types::ty::IntervalUnit::Month => {
+                    let text = "Not possible to get precise number of seconds in non-precise interval";
+                    return Err(Error::new(Code::BadArguments, text));
+                }
+                ty if ty.is_number() || ty.is_decimal() || ty.is_wide() || matches!(ty, Type::Interval(_)) => {}
+                ty => return Err(illegal(ty, "formatReadableTimeDelta")),
             }
             let (largest, smallest) = (span_unit(a.get(1), 0)?, span_unit(a.get(2), 5)?);
             if largest > smallest {

@@ -3,7 +3,7 @@
 use super::text::build;
 use super::{Arg, Call};
 use arrow::array::ArrayRef;
-use olly_types::{Code, Error, Result, Value};
+use olly_types::{Code, Error, Result, Type, Value};
 
 const SPANS: &[(&str, f64)] = &[
     ("years", 31_536_000.0),
@@ -51,8 +51,12 @@ pub(super) fn time_delta(call: &Call<'_>) -> Result<ArrayRef> {
     let largest = unit(1, 0)?;
     let smallest = unit(2, SECONDS.max(largest))?;
     let x = super::arithmetic::float_vals(call, 0)?;
+    let seconds = match call.types[0].base() {
+        Type::Interval(unit) => super::interval::nanoseconds(*unit) as f64 / 1e9,
+        _ => 1.0,
+    };
     build(call.rows, |r, out| {
-        let value = x.get(r);
+        let value = x.get(r) * seconds;
         if !value.is_finite() {
             let text = if value.is_nan() {
                 "nan"

@@ -3,13 +3,13 @@
 use super::lower::{Lower, df};
 use super::nodes::Steps;
 use super::udf::{ExprUdf, df_column, df_expr, local};
-use super::{Col, Join, Nulls, Plan, column_name};
-use crate::exec::match_join::MatchJoin;
+use super::{Alternative, Col, Join, Nulls, Plan, column_name};
+use crate::exec::match_join::{MatchJoin, Named};
 use crate::exec::most::Keeper;
 use crate::expr::Expr;
 use datafusion::common::{Column, NullEquality};
 use datafusion::logical_expr::{Expr as DfExpr, Extension, JoinType, LogicalPlan, LogicalPlanBuilder};
-use olly_types::{Result, Value};
+use olly_types::Result;
 use std::sync::Arc;
 
 /// A join's parts.
@@ -17,8 +17,7 @@ pub(super) struct Parts<'p> {
     pub left: &'p Plan,
     pub right: &'p Plan,
     pub kind: Join,
-    pub on: &'p [(Expr, Expr)],
-    pub residual: Option<&'p Expr>,
+    pub by: &'p [Alternative],
     pub nulls: &'p Nulls,
 }
 
@@ -32,48 +31,40 @@ impl Lower<'_> {
             let plan = LogicalPlanBuilder::from(left).cross_join(right).and_then(LogicalPlanBuilder::build);
             return self.without_nulls(plan.map_err(df)?, &columns, join.nulls);
         }
-        let (left, left_keys) = self.with_keys(left, &left_columns, join.on.iter().map(|(a, _)| a))?;
-        let (right, right_keys) = self.with_keys(right, &right_columns, join.on.iter().map(|(_, b)| b))?;
-        let join_type = match join.kind {
-            Join::Match { pick, outer } => {
-                let condition = join.residual.map(|e| {
-                    let (local, read) = local(e);
-                    let udf = ExprUdf::new(local, read.len(), true, Arc::clone(&self.context));
-                    (Arc::new(udf), read.into_iter().map(column_name).collect())
-                });
-                let on = left_keys.into_iter().zip(right_keys).collect();
-                let node = MatchJoin::new(left, right, on, pick, outer, condition).map_err(df)?;
-                let plan = LogicalPlan::Extension(Extension { node: Arc::new(node) });
-                return self.without_nulls(plan, &columns, join.nulls);
+        let keys = join.by.iter().flat_map(|way| &way.on);
+        let (left, left_keys) = self.with_keys(left, &left_columns, keys.clone().map(|(a, _)| a))?;
+        let (right, right_keys) = self.with_keys(right, &right_columns, keys.map(|(_, b)| b))?;
+        // The sides are exchanged: DataFusion keeps the first one in memory where it does not know which has fewer rows, and ClickHouse
+        // the right one, so that rows come in the order of the left one.
+        let (join_type, only) = match (join.kind, join.by) {
+            (Join::Left, [only]) => (JoinType::Right, only),
+            (Join::Full, [only]) => (JoinType::Full, only),
+            (Join::Inner, [only]) => (JoinType::Inner, only),
+            (kind, by) => {
+                let mut keys = left_keys.into_iter().zip(right_keys);
+                let by = by.iter().map(|way| self.named(way, &mut keys)).collect();
+                let node = Arc::new(MatchJoin::new(left, right, kind, by).map_err(df)?);
+                return self.without_nulls(LogicalPlan::Extension(Extension { node }), &columns, join.nulls);
             }
-            // The sides are exchanged: DataFusion keeps the first one in memory where it does not know which has fewer rows, and ClickHouse
-            // the right one, so that rows come in the order of the left one.
-            Join::Left => JoinType::Right,
-            Join::Full => JoinType::Full,
-            Join::Anti => JoinType::RightAnti,
-            Join::Inner | Join::Cross => JoinType::Inner,
         };
-        let filter = join.residual.map(|e| self.predicate(e));
+        let filter = only.residual.as_ref().map(|e| self.predicate(e));
         let names = |keys: Vec<String>| keys.into_iter().map(Column::new_unqualified).collect::<Vec<_>>();
         let on = (names(right_keys), names(left_keys));
         let plan = LogicalPlanBuilder::from(right)
             .join_detailed(left, join_type, on, filter, NullEquality::NullEqualsNothing)
             .and_then(LogicalPlanBuilder::build)
             .map_err(df)?;
-        if join.kind != Join::Anti {
-            return self.without_nulls(plan, &columns, join.nulls);
-        }
-        // The right side has nothing to show.
-        let mut list: Vec<DfExpr> = left_columns.iter().map(|c| df_column(&column_name(c.id))).collect();
-        let empty = |c: &Col, value: Value| {
-            df_expr(&Expr::literal(value, c.ty.clone()), &self.context).alias(column_name(c.id))
-        };
-        list.extend(right_columns.iter().map(|c| empty(c, Value::default_of(&c.ty))));
-        for (c, of) in join.nulls.borrow().iter() {
-            let left = left_columns.iter().any(|l| l.id == *of);
-            list.push(if left { df_column(&column_name(*of)).alias(column_name(c.id)) } else { empty(c, Value::Null) });
-        }
-        plan.project(list)
+        self.without_nulls(plan, &columns, join.nulls)
+    }
+
+    /// An alternative whose keys have the next of these names.
+    fn named(&self, way: &Alternative, keys: impl Iterator<Item = (String, String)>) -> Named {
+        let condition = way.residual.as_ref().map(|e| {
+            let (local, read) = local(e);
+            let udf = ExprUdf::new(local, read.len(), true, Arc::clone(&self.context));
+            (Arc::new(udf), read.into_iter().map(column_name).collect())
+        });
+        Named { on: keys.take(way.on.len()).collect(), condition }
     }
 
     /// The plan with its keys as columns, and their names.

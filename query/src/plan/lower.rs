@@ -150,21 +150,8 @@ impl<'a> Lower<'a> {
                 nodes::scan(self.temporary(), Arc::new(table))
             }
             Plan::Filter { input, predicate } => {
-                let mut conjuncts = Vec::new();
-                conjuncts_of(predicate, &mut conjuncts);
-                let mut plan = match &**input {
-                    Plan::Fold { input, fold } => {
-                        let constant = crate::bind::constant(fold);
-                        let of_key = |e: &&&Expr| {
-                            let read = e.columns();
-                            let safe = e.deterministic() && !crate::expr::may_fail(e);
-                            safe && !read.is_empty() && read.iter().all(|c| constant.contains(c))
-                        };
-                        let below: Vec<&Expr> = conjuncts.iter().filter(of_key).copied().collect();
-                        self.fold(input, fold, &below)?
-                    }
-                    input => self.plan(input)?,
-                };
+                let conjuncts = predicate.operands("and");
+                let mut plan = self.plan(input)?;
                 match predicate.as_literal() {
                     Some(v) if *v == Value::Null || v.as_i128() == Some(0) || *v == Value::Float(0.0) => {
                         let schema = Arc::clone(plan.schema());
@@ -250,12 +237,10 @@ impl<'a> Lower<'a> {
             }
             Plan::Cut { input, cut, ties, to_end } => self.cut(input, *cut, ties.as_deref(), *to_end),
             Plan::LimitBy { input, keys, cut } => self.limit_by(input, keys, *cut),
-            Plan::Fold { input, fold } => self.fold(input, fold, &[]),
+            Plan::Fold { input, fold } => self.fold(input, fold),
             Plan::SetOperation { left, right, what } => self.set_operation(left, right, *what),
             Plan::Window { input, partition, order, calls } => self.window(input, partition, order, calls),
-            Plan::Join { left, right, kind, on, residual, nulls } => {
-                self.join(&Parts { left, right, kind: *kind, on, residual: residual.as_ref(), nulls })
-            }
+            Plan::Join { left, right, kind, by, nulls } => self.join(&Parts { left, right, kind: *kind, by, nulls }),
             Plan::Union { inputs, .. } => {
                 let mut plans = Vec::with_capacity(inputs.len());
                 for input in inputs {
@@ -526,13 +511,6 @@ impl<'a> Lower<'a> {
 /// A number of rows as DataFusion takes it: nothing has more.
 fn rows(n: usize) -> usize {
     n.min(i64::MAX as usize)
-}
-
-pub(crate) fn conjuncts_of<'e>(e: &'e Expr, out: &mut Vec<&'e Expr>) {
-    match e.call("and") {
-        Some(args) => args.iter().for_each(|a| conjuncts_of(a, out)),
-        None => out.push(e),
-    }
 }
 
 /// The Arrow field of one of our columns.

@@ -161,8 +161,7 @@ impl Lower<'_> {
         self.rows(LimitBy(cut), vec![rows])
     }
 
-    /// `below`: conditions on the keys, which hold for all rows of one or for none.
-    pub(super) fn fold(&self, input: &Plan, fold: &Fold, below: &[&Expr]) -> Result<LogicalPlan> {
+    pub(super) fn fold(&self, input: &Plan, fold: &Fold) -> Result<LogicalPlan> {
         let own = names(&input.columns());
         let mut list = own.clone();
         let key = |e: &Expr| SortKey { expr: e.clone(), descending: false, nulls_first: false };
@@ -173,14 +172,12 @@ impl Lower<'_> {
         let keys = places.len();
         places.extend(fold.sign.into_iter().chain(fold.pairs_of).map(|id| df_column(&column_name(id))));
         let mut sorted = self.plan(input)?;
-        if let Some(all) = below.iter().map(|c| self.predicate(c)).reduce(DfExpr::and) {
-            sorted = sorted.filter(all)?;
-        }
         if list.len() > own.len() {
             sorted = sorted.project(list)?;
         }
         let sorted = sorted.sort(sorts, None)?;
-        let operator = FoldRows { stay: fold.stay, keys };
+        let constant = crate::bind::constant(fold).into_iter().map(column_name).collect();
+        let operator = FoldRows { stay: fold.stay, keys, constant };
         let node = Rows::new(Arc::new(operator), vec![(sorted, places)]).map_err(df)?;
         let plan = LogicalPlan::Extension(Extension { node: Arc::new(node) });
         plan.project(own)

@@ -92,7 +92,7 @@ pub struct GroupingSets {
     pub of_rows: bool,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Join {
     Inner,
     Left,
@@ -106,6 +106,20 @@ pub enum Join {
         /// Rows without a partner stay.
         outer: bool,
     },
+}
+
+impl Join {
+    /// Whether rows of the left without a partner are given.
+    pub fn keeps_left(self) -> bool {
+        matches!(self, Join::Left | Join::Full | Join::Anti | Join::Match { outer: true, .. })
+    }
+}
+
+/// One way for rows of a join to meet: equal keys (left, right), and what else must hold.
+#[derive(Clone, Default)]
+pub struct Alternative {
+    pub on: Vec<(Expr, Expr)>,
+    pub residual: Option<Expr>,
 }
 
 /// Which of the rows of the right that meet a join's conditions a row of the left gets.
@@ -317,8 +331,8 @@ pub enum Plan {
         left: Box<Plan>,
         right: Box<Plan>,
         kind: Join,
-        on: Vec<(Expr, Expr)>,
-        residual: Option<Expr>,
+        /// Rows meet by any of these: one, unless the condition is an OR. That of a cross join has no keys.
+        by: Vec<Alternative>,
         nulls: Nulls,
     },
     /// All inputs give these columns, in order.

@@ -30,9 +30,8 @@ impl Plan {
                     || calls.iter().flat_map(|(_, a, _)| &a.args).any(&mut *is)
                     || input.any_expr(is)
             }
-            Plan::Join { left, right, on, residual, .. } => {
-                on.iter().any(|(a, b)| is(a) || is(b))
-                    || residual.iter().any(&mut *is)
+            Plan::Join { left, right, by, .. } => {
+                by.iter().any(|way| way.on.iter().any(|(a, b)| is(a) || is(b)) || way.residual.iter().any(&mut *is))
                     || left.any_expr(is)
                     || right.any_expr(is)
             }

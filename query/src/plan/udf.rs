@@ -116,6 +116,12 @@ impl ExprUdf {
         ExprUdf { key: expr.key(), expr, predicate, place: 0, signature, context }
     }
 
+    /// The function and its arguments, where an expression is a call of ours.
+    pub fn of(e: &DfExpr) -> Option<(&ExprUdf, &[DfExpr])> {
+        let DfExpr::ScalarFunction(call) = e else { return None };
+        Some((call.func.inner().downcast_ref::<ExprUdf>()?, &call.args))
+    }
+
     /// Its result as a column.
     pub fn field(&self, name: &str) -> olly_types::Result<FieldRef> {
         // Asked of every expression while a query is planned: a long list is planned no longer than the query may take.

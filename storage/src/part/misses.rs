@@ -28,7 +28,7 @@ pub(crate) fn is_kept(condition: &Prune) -> bool {
             let short = |v: &Value| v.as_bytes().is_some_and(|text| text.len() <= LONGEST);
             values.len() <= 4 && values.iter().all(short)
         }
-        Prune::Range { .. } => false,
+        Prune::Range { .. } | Prune::Any(_) => false,
     }
 }
 

@@ -91,7 +91,7 @@ impl Snapshot {
             let own = part.footer.tenant_rows(self.tenant);
             let first = part.starts().partition_point(|s| *s <= own.start).saturating_sub(1);
             let before = units.len();
-            let mut pruner = prune::Pruner::new(part, self.schema_of(request), &request.prune)?;
+            let pruner = prune::Pruner::new(part, self.schema_of(request), &request.prune)?;
             for granule in first..part.footer.granules.len() {
                 let all = part.granule_rows(granule);
                 if all.start >= own.end {

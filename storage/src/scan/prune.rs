@@ -24,27 +24,28 @@ enum Condition<'a> {
     Column { column: &'a ColumnMeta, prune: &'a Prune },
     /// A key's value in a map: matches nothing in granules without the key, unless the default matches.
     Key { column: &'a ColumnMeta, number: Option<u32> },
-    /// Decided for the whole part.
-    Never,
-}
-
-fn target(p: &Prune) -> &ScanColumn {
-    match p {
-        Prune::Range { column, .. } | Prune::In { column, .. } | Prune::Contains { column, .. } => column,
-    }
+    /// A granule is read where one of them says so. Without any it is decided for the whole part.
+    Any(Vec<Pruner<'a>>),
 }
 
 impl<'a> Pruner<'a> {
     pub fn new(part: &'a Arc<PartReader>, schema: &TableSchema, prune: &'a [Prune]) -> Result<Pruner<'a>> {
         let mut conditions = Vec::new();
         for p in prune {
-            let ScanColumn { column: id, access } = target(p);
+            let ScanColumn { column: id, access } = match p {
+                Prune::Range { column, .. } | Prune::In { column, .. } | Prune::Contains { column, .. } => column,
+                Prune::Any(any) => {
+                    let each = any.iter().map(|all| Pruner::new(part, schema, all));
+                    conditions.push(Condition::Any(each.collect::<Result<_>>()?));
+                    continue;
+                }
+            };
             let Some(column) = part.footer.column(*id) else {
                 // Missing in this part: every row has the default.
                 if let (Some(def), Access::Whole) = (schema.column(*id), access)
                     && !matches(p, &Value::default_of(&def.ty))
                 {
-                    conditions.push(Condition::Never);
+                    conditions.push(Condition::Any(Vec::new()));
                 }
                 continue;
             };
@@ -66,13 +67,15 @@ impl<'a> Pruner<'a> {
     }
 
     /// Whether the granule must be read.
-    pub fn may_match(&mut self, granule: usize) -> Result<bool> {
+    pub fn may_match(&self, granule: usize) -> Result<bool> {
         if self.misses.iter().any(|missed| misses::has(missed, granule)) {
             return Ok(false);
         }
         for c in &self.conditions {
             let possible = match c {
-                Condition::Never => false,
+                Condition::Any(any) => {
+                    any.iter().try_fold(false, |yes, all| if yes { Ok(true) } else { all.may_match(granule) })?
+                }
                 Condition::Key { column, number } => key_in(column, *number, granule),
                 Condition::Column { column, prune } => column_may(self.part, column, prune, granule)?,
             };
@@ -134,7 +137,7 @@ fn overlaps(prune: &Prune, min: &Value, max: &Value) -> bool {
             let high = stats::compare(v, max).is_none_or(|o| o != Ordering::Greater);
             !v.is_null() && low && high
         }),
-        Prune::Contains { .. } => true,
+        Prune::Contains { .. } | Prune::Any(_) => true,
     }
 }
 

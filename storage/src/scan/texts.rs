@@ -66,7 +66,7 @@ impl Texts {
             let (column, wanted) = match p {
                 Prune::In { column, values } => (column, any_of(values)?),
                 Prune::Contains { column, needle } => (column, Wanted::Contains(Finder::new(needle).into_owned())),
-                Prune::Range { .. } => return None,
+                Prune::Range { .. } | Prune::Any(_) => return None,
             };
             let at = request.columns.iter().position(|c| c == column)?;
             (*type_of(column)?.base() == Type::String).then(|| Texts {

@@ -54,8 +54,7 @@ impl Sides {
             && let Type::Map(key, value) = map.unnamed()
         {
             let key = key.without_low_cardinality().clone();
-            let named = matches!(key, Type::Enum8(_) | Type::Enum16(_));
-            if !named && !is_key(&key) || matches!(key, Type::DateTime64(..)) {
+            if !is_key(&key) || matches!(key, Type::DateTime64(..)) {
                 return wrong(format!("Map key type {key} is not supported by combinator Map"));
             }
             let result = Type::map(key.clone(), of_value(value)?);
@@ -71,7 +70,8 @@ impl Sides {
             return wrong(format!("Aggregate function {}Map requires map as argument", inner.name()));
         };
         let plain = without_null(&key);
-        if !is_key(&plain) && !plain.is_float() {
+        let of_keys = matches!(&plain, Type::Tuple(all) if !all.is_empty() && all.iter().all(|(_, ty)| is_key(ty)));
+        if !is_key(&plain) && !plain.is_float() && !of_keys {
             return Err(Error::unsupported(format!("{}Map of arrays with keys of {key}", inner.name())));
         }
         let drops_zeros = inner.name().starts_with("sum");
@@ -87,7 +87,11 @@ impl Sides {
 }
 
 fn is_key(ty: &Type) -> bool {
-    ty.is_integer() || ty.is_string() || ty.is_temporal() || matches!(ty, Type::Uuid | Type::Ipv4 | Type::Ipv6)
+    ty.is_integer()
+        || ty.is_enum()
+        || ty.is_string()
+        || ty.is_temporal()
+        || matches!(ty, Type::Uuid | Type::Ipv4 | Type::Ipv6)
 }
 
 /// Types of the keys, and of the values without Nullable, of arrays that stand apart or in one tuple.

@@ -309,5 +309,5 @@ fn named(outputs: &[Output], sel: &ast::Select) -> Source {
             columns.push(column(&name.value, o));
         }
     }
-    Source { alias: None, name: None, columns, scan: None, using: Vec::new(), totals: None }
+    Source::new(None, None, columns)
 }

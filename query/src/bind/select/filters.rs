@@ -170,8 +170,7 @@ fn before_folding(mut plan: Plan, condition: Expr) -> Result<Plan> {
 /// The rows of a subquery WITH TOTALS that a condition leaves. As in ClickHouse the totals are those of the groups whose keys meet it;
 /// what it asks of aggregates does not change them.
 pub(super) fn filter_groups(mut plan: Plan, predicate: Expr, place: &str) -> Result<Plan> {
-    let mut all = Vec::new();
-    crate::plan::lower::conjuncts_of(&predicate, &mut all);
+    let all = predicate.operands("and");
     let (of_keys, others): (Vec<&Expr>, Vec<&Expr>) = all.into_iter().partition(|e| over_keys(&plan, e).is_some());
     for e in others {
         plan = filter(plan, e.clone(), place)?;

@@ -11,8 +11,7 @@ pub(super) fn copy_below(plan: &mut Plan, predicate: &Expr) {
     if !has_keys(plan) {
         return;
     }
-    let mut all = Vec::new();
-    crate::plan::lower::conjuncts_of(predicate, &mut all);
+    let all = predicate.operands("and");
     for e in all.into_iter().filter(|e| e.deterministic() && !may_fail(e) && !e.columns().is_empty()) {
         copy(plan, e);
     }

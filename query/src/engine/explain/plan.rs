@@ -138,12 +138,15 @@ impl Steps<'_> {
                 details.push(("Functions", written.join(", ")));
                 self.name(calls.iter().map(|(c, _, _)| c), written);
             }
-            Plan::Join { kind, on, residual, .. } => {
+            Plan::Join { kind, by, .. } => {
                 details.push(("Type", join(*kind).to_string()));
-                let keys = on.iter().map(|(a, b)| format!("{} = {}", self.expr(a), self.expr(b)));
-                let all: Vec<String> = keys.chain(residual.iter().map(|e| self.expr(e))).collect();
+                let written = by.iter().map(|way| {
+                    let keys = way.on.iter().map(|(a, b)| format!("{} = {}", self.expr(a), self.expr(b)));
+                    keys.chain(way.residual.iter().map(|e| self.expr(e))).collect::<Vec<_>>().join(", ")
+                });
+                let all = written.collect::<Vec<_>>().join(" OR ");
                 if !all.is_empty() {
-                    details.push(("Join conditions", all.join(", ")));
+                    details.push(("Join conditions", all));
                 }
             }
             Plan::Union { inputs, columns } => {

@@ -1,0 +1,483 @@
+//! The right side of a [`MatchJoin`](super::match_join::MatchJoin), kept by its keys, and how rows of the left find partners in it.
+//!
+//! Invariant: what is kept is held of the query's memory, and of rows that can never be shown nothing is; no batch has more rows
+//! than the one of the left that it is made of and [`PAIRS`].
+
+use super::QueryEnv;
+use super::own::owned;
+use crate::agg::combinator::truth;
+use crate::expr::eval;
+use crate::func::Column;
+use crate::plan::udf::{ExprUdf, to_df};
+use crate::plan::{Comparison, Join, Pick};
+use arrow::array::{
+    Array, ArrayRef, AsArray, BooleanArray, RecordBatch, RecordBatchOptions, UInt32Array, new_null_array,
+};
+use arrow::compute::{filter, filter_record_batch, interleave, take};
+use arrow::datatypes::{DataType, SchemaRef};
+use arrow::row::{RowConverter, Rows, SortField};
+use datafusion::common::{DataFusionError, Result as DfResult};
+use datafusion::physical_plan::SendableRecordBatchStream;
+use futures::StreamExt;
+use olly_types::budget::Reservation;
+use std::collections::HashMap;
+use std::sync::Arc;
+
+/// A join whose columns are known by their places.
+#[derive(Debug)]
+pub(super) struct Work {
+    pub kind: Join,
+    pub by: Vec<Lookup>,
+    pub schema: SchemaRef,
+}
+
+/// One of the alternatives by which rows meet.
+#[derive(Debug)]
+pub(super) struct Lookup {
+    /// The keys in the left and in the right side; of [`Pick::Closest`] the last pair is what is compared.
+    pub on: Vec<(usize, usize)>,
+    pub condition: Option<(Arc<ExprUdf>, Vec<Place>)>,
+}
+
+/// Where a column that a condition reads is.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Place {
+    Left(usize),
+    Right(usize),
+}
+
+impl Work {
+    /// Which partner a row gets, where it has one at most. ANTI asks whether there is a first.
+    fn pick(&self) -> Option<Pick> {
+        match self.kind {
+            Join::Match { pick, .. } => Some(pick),
+            Join::Anti => Some(Pick::First),
+            Join::Inner | Join::Left | Join::Full | Join::Cross => None,
+        }
+    }
+}
+
+/// A kept row: its batch, and its place there.
+type Row = (u32, u32);
+
+/// The row without values, which stands for no partner.
+const NOBODY: Row = (0, 0);
+
+/// Bytes of a key's entry beside the key.
+const ENTRY: u64 = 64;
+
+/// The rows of each key of one alternative, in the order in which partners are looked for among them.
+struct Index {
+    converter: RowConverter,
+    places: HashMap<Box<[u8]>, Vec<Row>>,
+}
+
+/// The keys of a batch for one alternative.
+struct Keys {
+    rows: Rows,
+    /// Which rows have all of them: NULL has no partner.
+    complete: Vec<bool>,
+    /// Of [`Pick::Closest`] the column that is compared.
+    compared: Vec<ArrayRef>,
+}
+
+/// The right side.
+struct Table {
+    indexes: Vec<Index>,
+    /// Of [`Pick::Closest`]: what is compared, for each kept row.
+    compared: Option<(RowConverter, Vec<Rows>)>,
+    /// Columns of kept rows, and before them those of [`NOBODY`].
+    batches: Vec<Vec<ArrayRef>>,
+    held: Reservation,
+}
+
+/// A batch of the left whose rows may have many partners, and how far these have been gone through.
+struct Open {
+    batch: RecordBatch,
+    keys: Vec<Keys>,
+    row: usize,
+    alternative: usize,
+    partner: usize,
+}
+
+/// A join under way.
+pub(super) struct Joining {
+    work: Arc<Work>,
+    env: Arc<QueryEnv>,
+    table: Table,
+    left: Option<SendableRecordBatchStream>,
+    open: Option<Open>,
+    /// Rows in the batches of the left that are done.
+    joined: usize,
+    /// For each kept row the number, from 1, of the last row of the left that has got it, where somebody asks.
+    taken: Vec<Vec<usize>>,
+    /// The number of the last row of the left that has got any.
+    partnered: usize,
+    /// Of FULL: the last kept batch whose rows without a partner have been given.
+    swept: usize,
+}
+
+fn converter(columns: &[ArrayRef]) -> DfResult<RowConverter> {
+    Ok(RowConverter::new(columns.iter().map(|c| SortField::new(c.data_type().clone())).collect())?)
+}
+
+/// The key columns at these places, and the one that is compared.
+fn key_columns(batch: &RecordBatch, places: impl Iterator<Item = usize>, work: &Work) -> [Vec<ArrayRef>; 2] {
+    let mut keys: Vec<ArrayRef> = places.filter_map(|i| batch.columns().get(i)).cloned().collect();
+    let closest = matches!(work.pick(), Some(Pick::Closest(_)));
+    let compared = keys.split_off(keys.len().saturating_sub(usize::from(closest)));
+    [keys, compared]
+}
+
+fn nothing_held(env: &QueryEnv) -> DfResult<Reservation> {
+    env.memory.reserve(0).map_err(|e| to_df(e.into()))
+}
+
+impl Table {
+    async fn of(mut right: SendableRecordBatchStream, work: &Work, env: &QueryEnv) -> DfResult<Table> {
+        let empty = RecordBatch::new_empty(right.schema());
+        let nobody = empty.columns().iter().map(|c| new_null_array(c.data_type(), 1)).collect();
+        let mut table = Table { indexes: Vec::new(), compared: None, batches: vec![nobody], held: nothing_held(env)? };
+        for lookup in &work.by {
+            let [keys, compared] = key_columns(&empty, lookup.on.iter().map(|(_, r)| *r), work);
+            table.indexes.push(Index { converter: converter(&keys)?, places: HashMap::new() });
+            if !compared.is_empty() {
+                table.compared = Some((converter(&compared)?, Vec::new()));
+            }
+        }
+        while let Some(batch) = right.next().await {
+            env.cancel.check().map_err(to_df)?;
+            table.add(&batch?, work)?;
+        }
+        if let Some((_, all)) = &table.compared {
+            for rows in table.indexes.iter_mut().flat_map(|index| index.places.values_mut()) {
+                // Stable: of equal ones the first stays ahead.
+                rows.sort_by(|a, b| compared_row(all, *a).cmp(&compared_row(all, *b)));
+            }
+        }
+        Ok(table)
+    }
+
+    /// The keys of a batch by each alternative. `side` chooses among the places of a key in both.
+    fn keys(&self, batch: &RecordBatch, work: &Work, side: fn(&(usize, usize)) -> usize) -> DfResult<Vec<Keys>> {
+        let of = |(lookup, index): (&Lookup, &Index)| {
+            let [keys, compared] = key_columns(batch, lookup.on.iter().map(side), work);
+            let mut complete = vec![true; batch.num_rows()];
+            for nulls in keys.iter().chain(&compared).filter_map(|k| k.logical_nulls()) {
+                complete.iter_mut().zip(nulls.iter()).for_each(|(complete, valid)| *complete &= valid);
+            }
+            Ok(Keys { rows: index.converter.convert_columns(&keys)?, complete, compared })
+        };
+        work.by.iter().zip(&self.indexes).map(of).collect()
+    }
+
+    fn add(&mut self, batch: &RecordBatch, work: &Work) -> DfResult<()> {
+        let keys = self.keys(batch, work, |(_, right)| *right)?;
+        let any_will_do = matches!(work.pick(), Some(Pick::First | Pick::Once));
+        let (number, mut n, mut bytes) = (self.batches.len() as u32, 0, 0);
+        let mut keep = vec![work.kind == Join::Full; batch.num_rows()];
+        for (i, keep) in keep.iter_mut().enumerate() {
+            for ((keys, index), lookup) in keys.iter().zip(&mut self.indexes).zip(&work.by) {
+                if !keys.complete[i] {
+                    continue;
+                }
+                let key = keys.rows.row(i).data();
+                let rows = match index.places.get_mut(key) {
+                    Some(_) if any_will_do && lookup.condition.is_none() => continue,
+                    Some(rows) => rows,
+                    None => {
+                        bytes += key.len() as u64 + ENTRY;
+                        index.places.entry(key.into()).or_default()
+                    }
+                };
+                rows.push((number, n));
+                bytes += size_of::<Row>() as u64;
+                *keep = true;
+            }
+            n += u32::from(*keep);
+        }
+        if n == 0 {
+            return Ok(());
+        }
+        let keep = BooleanArray::from(keep);
+        if let Some((converter, all)) = &mut self.compared {
+            let kept = keys.iter().flat_map(|k| &k.compared).map(|c| filter(c, &keep));
+            let rows = converter.convert_columns(&kept.collect::<Result<Vec<_>, _>>()?)?;
+            bytes += rows.size() as u64;
+            all.push(rows);
+        }
+        let kept = owned(filter_record_batch(batch, &keep)?)?;
+        bytes += kept.columns().iter().map(|c| c.get_buffer_memory_size() as u64).sum::<u64>();
+        self.held.grow(bytes).map_err(|e| to_df(e.into()))?;
+        self.batches.push(kept.columns().to_vec());
+        Ok(())
+    }
+
+    /// The kept rows with the key that row `i` of the left has by an alternative.
+    fn among(&self, keys: &[Keys], alternative: usize, i: usize) -> &[Row] {
+        let keys = &keys[alternative];
+        let found = keys.complete[i].then(|| self.indexes[alternative].places.get(keys.rows.row(i).data()));
+        found.flatten().map_or(&[], Vec::as_slice)
+    }
+
+    /// Values of column `i` of kept rows.
+    fn picked(&self, i: usize, picks: &[Row], held: &mut Reservation) -> DfResult<ArrayRef> {
+        let picks: Vec<(usize, usize)> = picks.iter().map(|(batch, row)| (*batch as usize, *row as usize)).collect();
+        room(held, picks.iter().map(|(batch, row)| (&self.batches[*batch][i], *row)))?;
+        let arrays: Vec<&dyn Array> = self.batches.iter().map(|b| &*b[i]).collect();
+        Ok(interleave(&arrays, &picks)?)
+    }
+}
+
+impl Joining {
+    /// Reads all of the right side.
+    pub(super) async fn begin(
+        [left, right]: [SendableRecordBatchStream; 2],
+        work: Arc<Work>,
+        env: Arc<QueryEnv>,
+    ) -> DfResult<Joining> {
+        let mut table = Table::of(right, &work, &env).await?;
+        let mut taken = Vec::new();
+        if matches!(work.pick(), None | Some(Pick::Once)) {
+            for rows in table.batches.iter().map(|columns| columns.first().map_or(0, Array::len)) {
+                table.held.grow((rows * size_of::<usize>()) as u64).map_err(|e| to_df(e.into()))?;
+                taken.push(vec![0; rows]);
+            }
+        }
+        Ok(Joining { work, env, table, left: Some(left), open: None, joined: 0, taken, partnered: 0, swept: 0 })
+    }
+
+    /// The next rows, which may be none.
+    pub(super) async fn next(&mut self) -> DfResult<Option<RecordBatch>> {
+        self.env.cancel.check().map_err(to_df)?;
+        if let Some(open) = self.open.take() {
+            return self.with_all(open).map(Some);
+        }
+        let Some(left) = &mut self.left else { return self.unpartnered() };
+        let Some(batch) = left.next().await.transpose()? else {
+            self.left = None;
+            return self.unpartnered();
+        };
+        let keys = self.table.keys(&batch, &self.work, |(left, _)| *left)?;
+        match self.work.pick() {
+            Some(pick) => self.with_one(&batch, &keys, pick),
+            None => self.with_all(Open { batch, keys, row: 0, alternative: 0, partner: 0 }),
+        }
+        .map(Some)
+    }
+
+    /// A batch of the left with one partner a row. As in ClickHouse an alternative is asked where those before it have none.
+    fn with_one(&mut self, batch: &RecordBatch, keys: &[Keys], pick: Pick) -> DfResult<RecordBatch> {
+        let mut found = vec![NOBODY; batch.num_rows()];
+        for (alternative, lookup) in self.work.by.iter().enumerate() {
+            let compared = match &self.table.compared {
+                Some((converter, all)) => Some((converter.convert_columns(&keys[alternative].compared)?, all)),
+                None => None,
+            };
+            let candidates = |i: usize| {
+                let rows = self.table.among(keys, alternative, i);
+                match (pick, &compared) {
+                    (Pick::Closest(order), Some((own, all))) => closest(rows, order, all, own.row(i)),
+                    (Pick::Same, _) => rows.get(self.joined + i..).unwrap_or_default(),
+                    _ => rows,
+                }
+            };
+            let open = (0..found.len()).filter(|i| found[*i] == NOBODY).map(|i| (i, candidates(i))).collect();
+            self.first_met(batch, lookup, open, &mut found)?;
+        }
+        if pick == Pick::Once {
+            for row in found.iter_mut().filter(|row| **row != NOBODY) {
+                if std::mem::replace(&mut self.taken[row.0 as usize][row.1 as usize], 1) != 0 {
+                    *row = NOBODY;
+                }
+            }
+        }
+        self.joined += found.len();
+        let stays = |row: &Row| match self.work.kind {
+            Join::Anti => *row == NOBODY,
+            kind => kind.keeps_left() || *row != NOBODY,
+        };
+        let batch = filter_record_batch(batch, &found.iter().map(|row| Some(stays(row))).collect())?;
+        found.retain(stays);
+        self.beside(batch.columns().to_vec(), &found, nothing_held(&self.env)?)
+    }
+
+    /// Looks for the first candidate of each open row that meets the condition, over about a batch of pairs at a time.
+    fn first_met(
+        &self,
+        batch: &RecordBatch,
+        lookup: &Lookup,
+        mut open: Vec<(usize, &[Row])>,
+        found: &mut [Row],
+    ) -> DfResult<()> {
+        loop {
+            open.retain(|(i, among)| !among.is_empty() && found[*i] == NOBODY);
+            if open.is_empty() {
+                return Ok(());
+            }
+            self.env.cancel.check().map_err(to_df)?;
+            let each = if lookup.condition.is_some() { (PAIRS / open.len()).max(1) } else { 1 };
+            let mut pairs: Vec<(usize, Row)> = Vec::with_capacity(each * open.len());
+            for (i, among) in &mut open {
+                let (now, later) = among.split_at(each.min(among.len()));
+                pairs.extend(now.iter().map(|row| (*i, *row)));
+                *among = later;
+            }
+            for (i, row) in self.met(batch, lookup, pairs)? {
+                if found[i] == NOBODY {
+                    found[i] = row;
+                }
+            }
+        }
+    }
+
+    /// The next rows of a batch of the left with all of their partners: each once, by the first alternative that finds it.
+    fn with_all(&mut self, mut at: Open) -> DfResult<RecordBatch> {
+        let (first, rows) = (at.row, at.batch.num_rows());
+        let mut candidates = vec![Vec::new(); self.work.by.len()];
+        let mut space = PAIRS;
+        while at.row < rows && space > 0 {
+            let among = &self.table.among(&at.keys, at.alternative, at.row)[at.partner..];
+            let now = among.len().min(space);
+            candidates[at.alternative].extend(among[..now].iter().map(|row| (at.row, *row)));
+            space -= now;
+            at.partner += now;
+            if now == among.len() {
+                (at.partner, at.alternative) = (0, (at.alternative + 1) % candidates.len());
+                at.row += usize::from(at.alternative == 0);
+            }
+        }
+        let mut met = Vec::new();
+        for (lookup, pairs) in self.work.by.iter().zip(candidates) {
+            met.extend(self.met(&at.batch, lookup, pairs)?);
+        }
+        met.sort_by_key(|(i, _)| *i);
+        let (mut met, mut pairs) = (met.into_iter().peekable(), Vec::new());
+        for i in first..=at.row {
+            let number = self.joined + i + 1;
+            while let Some((_, row)) = met.next_if(|(own, _)| *own == i) {
+                if std::mem::replace(&mut self.taken[row.0 as usize][row.1 as usize], number) != number {
+                    pairs.push((i, row));
+                    self.partnered = number;
+                }
+            }
+            if i < at.row && self.partnered != number && self.work.kind.keeps_left() {
+                pairs.push((i, NOBODY));
+            }
+        }
+        let (mut held, (left, right)) = (nothing_held(&self.env)?, sides(&pairs));
+        let left = at.batch.columns().iter().map(|c| repeated(c, &left, &mut held)).collect::<DfResult<_>>()?;
+        match at.row < rows {
+            true => self.open = Some(at),
+            false => self.joined += rows,
+        }
+        self.beside(left, &right, held)
+    }
+
+    /// Of FULL, when the left has ended: the rows of the next kept batch that nobody has got.
+    fn unpartnered(&mut self) -> DfResult<Option<RecordBatch>> {
+        self.swept += 1;
+        let Some(taken) = self.taken.get(self.swept).filter(|_| self.work.kind == Join::Full) else { return Ok(None) };
+        let rows: Vec<Row> =
+            (0..taken.len()).filter(|i| taken[*i] == 0).map(|i| (self.swept as u32, i as u32)).collect();
+        let fields = self.work.schema.fields();
+        let of_left = &fields[..fields.len() - self.table.batches[0].len()];
+        let left = of_left.iter().map(|f| new_null_array(f.data_type(), rows.len())).collect();
+        self.beside(left, &rows, nothing_held(&self.env)?).map(Some)
+    }
+
+    /// The pairs, of a row of the batch and a kept one, that meet an alternative's condition.
+    fn met(&self, batch: &RecordBatch, lookup: &Lookup, mut pairs: Vec<(usize, Row)>) -> DfResult<Vec<(usize, Row)>> {
+        let Some((condition, places)) = lookup.condition.as_ref().filter(|_| !pairs.is_empty()) else {
+            return Ok(pairs);
+        };
+        let (mut held, (left, right)) = (nothing_held(&self.env)?, sides(&pairs));
+        let mut args = Vec::with_capacity(places.len());
+        for place in places {
+            args.push(Column::Array(match place {
+                Place::Left(i) => repeated(batch.column(*i), &left, &mut held)?,
+                Place::Right(i) => self.table.picked(*i, &right, &mut held)?,
+            }));
+        }
+        let met = match eval(&condition.expr, &args, pairs.len(), &self.env.context).map_err(to_df)? {
+            Column::Array(a) => truth(&a).map_err(to_df)?,
+            Column::Const(a) => truth(&crate::expr::repeat(&a, pairs.len()).map_err(to_df)?).map_err(to_df)?,
+            Column::Lambda(_) => return Err(DataFusionError::Internal("a condition gave a lambda".into())),
+        };
+        let mut met = met.iter();
+        pairs.retain(|_| met.next() == Some(Some(true)));
+        Ok(pairs)
+    }
+
+    /// Columns of the left with those of their rows' partners.
+    fn beside(&self, mut columns: Vec<ArrayRef>, partners: &[Row], mut held: Reservation) -> DfResult<RecordBatch> {
+        for i in 0..self.table.batches[0].len() {
+            columns.push(self.table.picked(i, partners, &mut held)?);
+        }
+        let options = RecordBatchOptions::new().with_row_count(Some(partners.len()));
+        Ok(RecordBatch::try_new_with_options(Arc::clone(&self.work.schema), columns, &options)?)
+    }
+}
+
+fn sides(pairs: &[(usize, Row)]) -> (UInt32Array, Vec<Row>) {
+    (UInt32Array::from_iter_values(pairs.iter().map(|(i, _)| *i as u32)), pairs.iter().map(|(_, row)| *row).collect())
+}
+
+/// Values of a column of the left at these places.
+fn repeated(column: &ArrayRef, places: &UInt32Array, held: &mut Reservation) -> DfResult<ArrayRef> {
+    room(held, places.values().iter().map(|row| (column, *row as usize)))?;
+    Ok(take(column, places, None)?)
+}
+
+/// Pairs of rows that a condition is given at once.
+const PAIRS: usize = 8192;
+
+/// Holds what copies of a column's values at these places take, before they are made: a wide one is copied for each row that it
+/// meets.
+fn room<'a>(held: &mut Reservation, places: impl Iterator<Item = (&'a ArrayRef, usize)>) -> DfResult<()> {
+    let bytes = places.map(|(column, row)| copied(column, row, 1)).sum();
+    held.grow(bytes).map_err(|e| to_df(e.into()))
+}
+
+/// Bytes that a copy of `n` rows takes. Texts are shared.
+fn copied(column: &ArrayRef, from: usize, n: usize) -> u64 {
+    let items = |offsets: &[i32]| {
+        let at = |i: usize| offsets.get(i).map_or(0, |o| *o as usize);
+        (at(from), at(from + n).saturating_sub(at(from)))
+    };
+    match column.data_type() {
+        DataType::List(_) => {
+            let list = column.as_list::<i32>();
+            let (first, n) = items(list.value_offsets());
+            copied(list.values(), first, n)
+        }
+        DataType::Map(..) => {
+            let map = column.as_map();
+            let (first, n) = items(map.value_offsets());
+            copied(map.keys(), first, n) + copied(map.values(), first, n)
+        }
+        DataType::Struct(_) => column.as_struct().columns().iter().map(|c| copied(c, from, n)).sum(),
+        DataType::FixedSizeBinary(width) => n as u64 * *width as u64,
+        other => n as u64 * other.primitive_width().unwrap_or(16) as u64,
+    }
+}
+
+fn compared_row(all: &[Rows], (batch, row): Row) -> Option<arrow::row::Row<'_>> {
+    // The first batch is the one without values.
+    (batch as usize).checked_sub(1).and_then(|b| all.get(b)).map(|rows| rows.row(row as usize))
+}
+
+/// Of the rows of a key, sorted by what is compared, the one closest to a row of the left; of equal ones the first.
+fn closest<'r>(rows: &'r [Row], order: Comparison, all: &[Rows], own: arrow::row::Row<'_>) -> &'r [Row] {
+    let own = Some(own);
+    let value = |r: &Row| compared_row(all, *r);
+    let at = match order {
+        Comparison::Greater => rows.partition_point(|r| value(r) < own).checked_sub(1),
+        Comparison::GreaterOrEquals => rows.partition_point(|r| value(r) <= own).checked_sub(1),
+        Comparison::Less => Some(rows.partition_point(|r| value(r) <= own)),
+        Comparison::LessOrEquals => Some(rows.partition_point(|r| value(r) < own)),
+    };
+    let Some(found) = at.and_then(|i| rows.get(i)).map(value) else { return &[] };
+    let first = rows.partition_point(|r| value(r) < found);
+    rows.get(first..first + 1).unwrap_or_default()
+}

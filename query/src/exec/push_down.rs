@@ -1,0 +1,73 @@
+//! Conditions move towards the scans, where they leave out granules: through DataFusion's operators by its rule, and through ours.
+
+use super::match_join::MatchJoin;
+use super::rows::Rows;
+use crate::expr::may_fail;
+use crate::plan::udf::ExprUdf;
+use datafusion::common::Result;
+use datafusion::common::tree_node::Transformed;
+use datafusion::logical_expr::utils::{conjunction, split_conjunction};
+use datafusion::logical_expr::{Expr as DfExpr, Extension, Filter, LogicalPlan, UserDefinedLogicalNode};
+use datafusion::optimizer::push_down_filter::PushDownFilter;
+use datafusion::optimizer::{ApplyOrder, OptimizerConfig, OptimizerRule};
+use std::sync::Arc;
+
+/// The rule. DataFusion's would give a condition to all inputs of a node of ours, and also one that is random or may fail.
+#[derive(Debug, Default)]
+pub struct PushDown(PushDownFilter);
+
+impl OptimizerRule for PushDown {
+    fn name(&self) -> &str {
+        self.0.name()
+    }
+    fn apply_order(&self) -> Option<ApplyOrder> {
+        self.0.apply_order()
+    }
+    fn rewrite(&self, plan: LogicalPlan, config: &dyn OptimizerConfig) -> Result<Transformed<LogicalPlan>> {
+        self.0.rewrite(plan, config)?.transform_data(through_ours)
+    }
+}
+
+fn through_ours(plan: LogicalPlan) -> Result<Transformed<LogicalPlan>> {
+    let LogicalPlan::Filter(filter) = &plan else { return Ok(Transformed::no(plan)) };
+    let LogicalPlan::Extension(Extension { node }) = &*filter.input else { return Ok(Transformed::no(plan)) };
+    let mut above = split_conjunction(&filter.predicate);
+    let all = above.len();
+    let below = |(i, input): (usize, &LogicalPlan)| {
+        let moves = |e: &mut &DfExpr| {
+            !e.is_volatile() && e.column_refs().iter().all(|c| input.schema().has_column(c)) && passes(&**node, i, e)
+        };
+        filtered(input.clone(), above.extract_if(.., moves).collect())
+    };
+    let inputs = node.inputs().into_iter().enumerate().map(below).collect();
+    if above.len() == all {
+        return Ok(Transformed::no(plan));
+    }
+    let node = node.with_exprs_and_inputs(node.expressions(), inputs)?;
+    Ok(Transformed::yes(filtered(LogicalPlan::Extension(Extension { node }), above)))
+}
+
+/// Whether a condition on the columns of one of a node's inputs is asked there.
+fn passes(node: &dyn UserDefinedLogicalNode, input: usize, e: &DfExpr) -> bool {
+    if let Some(join) = node.as_any().downcast_ref::<MatchJoin>() {
+        return join.lets_through()[input];
+    }
+    let Some(rows) = node.as_any().downcast_ref::<Rows>() else { return false };
+    let read = e.column_refs();
+    !read.is_empty() && read.iter().all(|c| rows.deciding().contains(&c.name)) && is_safe(e)
+}
+
+/// Whether it is no error for rows that other conditions would have left out.
+fn is_safe(e: &DfExpr) -> bool {
+    match ExprUdf::of(e) {
+        Some((udf, args)) => !may_fail(&udf.expr) && args.iter().all(is_safe),
+        None => matches!(e, DfExpr::Column(_)),
+    }
+}
+
+fn filtered(input: LogicalPlan, all: Vec<&DfExpr>) -> LogicalPlan {
+    match conjunction(all.into_iter().cloned()) {
+        Some(predicate) => LogicalPlan::Filter(Filter::new(predicate, Arc::new(input))),
+        None => input,
+    }
+}
