@@ -72,7 +72,7 @@ impl Offsets {
         }
         let from = seconds.saturating_sub(seconds.rem_euclid(900));
         if from != self.from || !self.lasts {
-            // Newfoundland's clocks were changed at 00:01. Only a quarter that is asked for again is worth finding out.
+            // Zones of local mean time ended at any second. Only a quarter that is asked for again is worth finding out.
             self.lasts =
                 from == self.from && self.zone.offset_at(from) == self.zone.offset_at(from.saturating_add(899));
             (self.from, self.offset) = (from, self.zone.offset_at(seconds));

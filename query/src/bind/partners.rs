@@ -4,15 +4,15 @@
 //! Invariant: the condition stays where it is, and no row that meets it comes or goes.
 
 use super::Binder;
-use super::join_on::{equality, ids};
+use super::join_on::{equality, ids, within};
 use super::select::with;
-use crate::expr::{Expr, ExprKind, eval, may_fail};
-use crate::func::Column;
+use crate::expr::{Expr, ExprKind, ValueSet, may_fail};
 use crate::plan::{Alternative, Col, ColId, Join, Nulls, Pick, Plan};
 use crate::typing::are_exact;
-use olly_types::value::value_at;
+use olly_types::value::array_of;
 use olly_types::{Result, Type, Value};
 use std::mem::replace;
+use std::sync::Arc;
 
 /// 1900-01-01, the default of a Date32.
 const FIRST_DAY: i64 = -25_567;
@@ -42,6 +42,16 @@ fn has_join(plan: &mut Plan) -> bool {
 /// The sides of a condition that can be a key of a join of these columns.
 fn key<'e>(e: &'e Expr, left: &[ColId], right: &[ColId]) -> Option<(&'e Expr, &'e Expr)> {
     equality(e, left, right).filter(|(a, b)| are_exact(&a.ty, &b.ty))
+}
+
+/// The members of a small set of integers that another integer type has.
+fn as_integers(set: &ValueSet, ty: &Type) -> Option<Arc<ValueSet>> {
+    let numbers =
+        set.members()?.iter().flatten().filter_map(Value::as_i128).filter(|n| crate::func::cast::holds(ty, *n));
+    let value = |n: i128| if ty.is_signed_integer() { Value::Int(n as i64) } else { Value::UInt(n as u64) };
+    let mut own = ValueSet::new(vec![ty.clone()]).ok().filter(|_| ty.is_integer() && *ty != Type::Bool)?;
+    own.add(&[array_of(&numbers.map(value).collect::<Vec<_>>(), ty).ok()?]).ok()?;
+    Some(Arc::new(own))
 }
 
 /// The tables of cross joins, from the left.
@@ -104,10 +114,9 @@ impl Binder<'_> {
                 *kind = Join::Inner;
             }
         }
-        let (is_first, is_inner) = match *kind {
-            Join::Full | Join::Match { pick: Pick::Same, .. } => return Ok(()),
-            kind => (kind == Join::Match { pick: Pick::Once, outer: false }, !kind.keeps_left()),
-        };
+        if matches!(kind, Join::Full | Join::Match { pick: Pick::Same, .. }) {
+            return Ok(());
+        }
         let keys = match (by.as_slice(), *kind) {
             ([only], Join::Match { pick: Pick::Closest(_), .. }) => &only.on[..only.on.len().saturating_sub(1)],
             ([only], _) => only.on.as_slice(),
@@ -116,11 +125,10 @@ impl Binder<'_> {
         let (mut for_left, mut for_right) = (Vec::new(), Vec::new());
         for ((a, b), e) in keys.iter().flat_map(|key| conditions.iter().map(move |e| (key, e))) {
             for_right.extend(self.carried(e, a, b));
-            for_left.extend(self.carried(e, b, a).filter(|_| is_inner));
+            for_left.extend(self.carried(e, b, a).filter(|_| !kind.keeps_left()));
         }
         // Where other rows would be a key's first, or a row would be without a partner, only the keys' conditions go on.
-        let sides = [(left, for_left, !is_first), (right, for_right, matches!(kind, Join::Cross | Join::Inner))];
-        for (side, carried, takes_all) in sides {
+        for ((side, carried), takes_all) in [(left, for_left), (right, for_right)].into_iter().zip(kind.is_rowwise()) {
             if has_join(side) {
                 self.tell(side, carried.iter().chain(conditions.iter().filter(|_| takes_all)).cloned().collect())?;
             }
@@ -140,7 +148,9 @@ impl Binder<'_> {
             let with_nulls: Vec<ColId> =
                 nulls.borrow().iter().filter(|(_, of)| own.contains(of)).map(|(c, _)| c.id).collect();
             own.extend(with_nulls);
-            conditions.iter().any(|e| self.holds(e, &own) == Some(false))
+            // Below an inner join it would be asked of rows that have no partner.
+            let would_fail = |e: &Expr| may_fail(e) && within(e, &own);
+            !conditions.iter().any(would_fail) && conditions.iter().any(|e| self.holds(e, &own) == Some(false))
         };
         *kind = match (*kind, *kind == Join::Full && is_needed(left), is_needed(right)) {
             (Join::Left, _, true) | (Join::Full, true, true) => Join::Inner,
@@ -165,9 +175,10 @@ impl Binder<'_> {
             |own: &Expr| matches!(own.unwidened().kind, ExprKind::Column(c) if c == id) && are_exact(&own.ty, &to.ty);
         match &e.unwidened().kind {
             ExprKind::InSet { args, set, negated: false } if matches!(args.as_slice(), [own] if is_key(own)) => {
-                let ty = set.types.first().filter(|ty| are_exact(ty, &to.ty))?;
-                let members = Value::Array(set.members()?.iter().flatten().cloned().collect());
-                self.simple_call("has", vec![Expr::literal(members, Type::array(ty.clone())), to.clone()]).ok()
+                let set =
+                    if set.types == [to.ty.base().clone()] { Arc::clone(set) } else { as_integers(set, to.ty.base())? };
+                let ty = if to.ty.is_nullable() { Type::nullable(Type::UInt8) } else { Type::UInt8 };
+                Some(Expr { kind: ExprKind::InSet { args: vec![to.clone()], set, negated: false }, ty })
             }
             ExprKind::Call { function, args } => {
                 let own = |arg: &Expr| match function.name {
@@ -198,15 +209,7 @@ impl Binder<'_> {
                 ExprKind::Column(_) => Some(Expr::literal(Value::default_of(&x.ty), x.ty.clone())),
                 _ => None,
             });
-            let found = match eval(&constant, &[], 1, &self.env.context).ok()? {
-                Column::Array(a) | Column::Const(a) => value_at(&a, 0, &e.ty).ok()?,
-                Column::Lambda(_) => return None,
-            };
-            return Some(match found {
-                Value::Null => false,
-                Value::Float(f) => f != 0.0,
-                other => other.as_i128()? != 0,
-            });
+            return constant.truth(&self.env.context).map(|is| is == Some(true));
         }
         let ExprKind::Call { function, args } = &e.kind else { return None };
         let mut each = args.iter().map(|a| self.holds(a, columns));

@@ -4,6 +4,7 @@
 //! than the one of the left that it is made of and [`PAIRS`].
 
 use super::QueryEnv;
+use super::join_index::{Index, Row};
 use super::own::owned;
 use crate::agg::combinator::truth;
 use crate::expr::eval;
@@ -20,7 +21,6 @@ use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::physical_plan::SendableRecordBatchStream;
 use futures::StreamExt;
 use olly_types::budget::Reservation;
-use std::collections::HashMap;
 use std::sync::Arc;
 
 /// A join whose columns are known by their places.
@@ -57,20 +57,8 @@ impl Work {
     }
 }
 
-/// A kept row: its batch, and its place there.
-type Row = (u32, u32);
-
 /// The row without values, which stands for no partner.
 const NOBODY: Row = (0, 0);
-
-/// Bytes of a key's entry beside the key.
-const ENTRY: u64 = 64;
-
-/// The rows of each key of one alternative, in the order in which partners are looked for among them.
-struct Index {
-    converter: RowConverter,
-    places: HashMap<Box<[u8]>, Vec<Row>>,
-}
 
 /// The keys of a batch for one alternative.
 struct Keys {
@@ -140,7 +128,7 @@ impl Table {
         let mut table = Table { indexes: Vec::new(), compared: None, batches: vec![nobody], held: nothing_held(env)? };
         for lookup in &work.by {
             let [keys, compared] = key_columns(&empty, lookup.on.iter().map(|(_, r)| *r), work);
-            table.indexes.push(Index { converter: converter(&keys)?, places: HashMap::new() });
+            table.indexes.push(Index::new(converter(&keys)?));
             if !compared.is_empty() {
                 table.compared = Some((converter(&compared)?, Vec::new()));
             }
@@ -149,10 +137,10 @@ impl Table {
             env.cancel.check().map_err(to_df)?;
             table.add(&batch?, work)?;
         }
-        if let Some((_, all)) = &table.compared {
-            for rows in table.indexes.iter_mut().flat_map(|index| index.places.values_mut()) {
-                // Stable: of equal ones the first stays ahead.
-                rows.sort_by(|a, b| compared_row(all, *a).cmp(&compared_row(all, *b)));
+        for index in &mut table.indexes {
+            index.close();
+            if let Some((_, all)) = &table.compared {
+                index.sort_by(|row| compared_row(all, *row));
             }
         }
         Ok(table)
@@ -174,32 +162,20 @@ impl Table {
     fn add(&mut self, batch: &RecordBatch, work: &Work) -> DfResult<()> {
         let keys = self.keys(batch, work, |(_, right)| *right)?;
         let any_will_do = matches!(work.pick(), Some(Pick::First | Pick::Once));
-        let (number, mut n, mut bytes) = (self.batches.len() as u32, 0, 0);
+        let indexed = |indexes: &[Index]| indexes.iter().map(Index::bytes).sum::<u64>();
+        let (number, mut n, before) = (self.batches.len() as u32, 0, indexed(&self.indexes));
         let mut keep = vec![work.kind == Join::Full; batch.num_rows()];
         for (i, keep) in keep.iter_mut().enumerate() {
             for ((keys, index), lookup) in keys.iter().zip(&mut self.indexes).zip(&work.by) {
-                if !keys.complete[i] {
-                    continue;
-                }
-                let key = keys.rows.row(i).data();
-                let rows = match index.places.get_mut(key) {
-                    Some(_) if any_will_do && lookup.condition.is_none() => continue,
-                    Some(rows) => rows,
-                    None => {
-                        bytes += key.len() as u64 + ENTRY;
-                        index.places.entry(key.into()).or_default()
-                    }
-                };
-                rows.push((number, n));
-                bytes += size_of::<Row>() as u64;
-                *keep = true;
+                let first_only = any_will_do && lookup.condition.is_none();
+                *keep |= keys.complete[i] && index.add(keys.rows.row(i), (number, n), first_only);
             }
             n += u32::from(*keep);
         }
         if n == 0 {
             return Ok(());
         }
-        let keep = BooleanArray::from(keep);
+        let (keep, mut bytes) = (BooleanArray::from(keep), indexed(&self.indexes).saturating_sub(before));
         if let Some((converter, all)) = &mut self.compared {
             let kept = keys.iter().flat_map(|k| &k.compared).map(|c| filter(c, &keep));
             let rows = converter.convert_columns(&kept.collect::<Result<Vec<_>, _>>()?)?;
@@ -216,8 +192,7 @@ impl Table {
     /// The kept rows with the key that row `i` of the left has by an alternative.
     fn among(&self, keys: &[Keys], alternative: usize, i: usize) -> &[Row] {
         let keys = &keys[alternative];
-        let found = keys.complete[i].then(|| self.indexes[alternative].places.get(keys.rows.row(i).data()));
-        found.flatten().map_or(&[], Vec::as_slice)
+        if keys.complete[i] { self.indexes[alternative].rows_of(keys.rows.row(i)) } else { &[] }
     }
 
     /// Values of column `i` of kept rows.

@@ -76,12 +76,8 @@ impl MatchJoin {
 
     /// Whether a condition on the rows of the left side, and on those of the right, is asked before the join.
     pub(super) fn lets_through(&self) -> [bool; 2] {
-        match self.kind {
-            Join::Full | Join::Match { pick: Pick::Same, .. } => [false, false],
-            // For ANY INNER that changes which rows are a key's first, as it does in ClickHouse.
-            Join::Inner | Join::Cross | Join::Match { pick: Pick::Once, .. } => [true, true],
-            Join::Left | Join::Anti | Join::Match { .. } => [true, false],
-        }
+        // For ANY INNER that changes which rows are a key's first, as it does in ClickHouse.
+        if matches!(self.kind, Join::Match { pick: Pick::Once, .. }) { [true; 2] } else { self.kind.is_rowwise() }
     }
 }
 
@@ -155,8 +151,7 @@ impl MatchJoinExec {
 
     /// The place of one of its columns in the left side, where what a row of that gets does not depend on the others.
     pub(super) fn of_left(&self, column: usize) -> Option<usize> {
-        let together = matches!(self.work.kind, Join::Full | Join::Match { pick: Pick::Once | Pick::Same, .. });
-        (!together && column < self.inputs[0].schema().fields().len()).then_some(column)
+        (self.work.kind.is_rowwise()[0] && column < self.inputs[0].schema().fields().len()).then_some(column)
     }
 }
 

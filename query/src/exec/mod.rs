@@ -18,6 +18,7 @@ pub mod group_order;
 mod guard;
 mod handed;
 pub(crate) mod held;
+mod join_index;
 mod join_order;
 mod join_table;
 pub mod known;

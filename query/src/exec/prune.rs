@@ -2,14 +2,13 @@
 //! granule holds cannot pass it, and every row that is read is filtered again above the scan.
 
 use super::time_bounds::{self, time_of};
-use crate::expr::{Expr, ExprKind, eval};
-use crate::func::{Column, EvalContext};
+use crate::expr::{Expr, ExprKind};
+use crate::func::EvalContext;
 use crate::plan::packed::origin;
 use crate::plan::udf::ExprUdf;
 use crate::typing::{are_exact, common_type};
 use datafusion::logical_expr::Expr as DfExpr;
 use olly_types::port::{Access, Bound, Prune, ScanColumn};
-use olly_types::value::value_at;
 use olly_types::{Type, Value};
 use std::sync::Arc;
 
@@ -78,22 +77,10 @@ impl Implied<'_> {
         }
     }
 
-    /// The value of an expression that reads no column.
-    fn constant(&self, e: &Expr) -> Option<Value> {
-        if !e.columns().is_empty() || !e.deterministic() {
-            return None;
-        }
-        match eval(e, &[], 1, self.context).ok()? {
-            Column::Array(a) | Column::Const(a) => value_at(&a, 0, &e.ty).ok(),
-            Column::Lambda(_) => None,
-        }
-    }
-
     /// What holds for all rows where a condition is true, or (`is` says which) false. NULL is neither.
     fn by(&self, e: &Expr, is: bool) -> Vec<Prune> {
-        if let Some(value) = self.constant(e) {
-            let never = value.is_null() || value.as_i128().is_some_and(|n| (n != 0) != is);
-            return if never { vec![Prune::Any(Vec::new())] } else { Vec::new() };
+        if let Some(known) = e.truth(self.context) {
+            return if known == Some(is) { Vec::new() } else { vec![Prune::Any(Vec::new())] };
         }
         let (name, args) = match &e.unwidened().kind {
             ExprKind::Call { function, args } => (function.name, args.as_slice()),
@@ -114,9 +101,9 @@ impl Implied<'_> {
         match (name, args) {
             ("not", [own]) => self.by(own, !is),
             ("and" | "or", _) if (name == "and") == is => args.iter().flat_map(|own| self.by(own, is)).collect(),
-            ("and" | "or", _) if args.len() <= MOST_ALTERNATIVES => any(args.iter().map(|own| self.by(own, is))),
-            ("if", [condition, yes, no]) => match self.constant(condition).and_then(|known| known.as_i128()) {
-                Some(known) => self.by(if known != 0 { yes } else { no }, is),
+            ("and" | "or", _) => any(args.iter().map(|own| self.by(own, is))),
+            ("if", [condition, yes, no]) => match condition.truth(self.context) {
+                Some(known) => self.by(if known == Some(true) { yes } else { no }, is),
                 None => Vec::new(),
             },
             ("like" | "hasToken" | "startsWith" | "endsWith", [text, needle]) if is => self.search(name, text, needle),
@@ -128,9 +115,8 @@ impl Implied<'_> {
 
     /// An expression has one of these values of its type.
     fn among(&self, e: &Expr, values: Vec<Value>) -> Option<Prune> {
-        if let Some((c, ty)) = self.column(e) {
-            let fits = ty.base() == e.unwidened().ty.base();
-            return fits.then(|| Prune::In { column: c.clone(), values });
+        if let Some((c, _)) = self.column(e) {
+            return Some(Prune::In { column: c.clone(), values });
         }
         let (of, _) = self.column(time_of(e)?)?;
         let number = |value: &&Value| value.as_i128();
@@ -210,7 +196,11 @@ fn any(alternatives: impl Iterator<Item = Vec<Prune>>) -> Vec<Prune> {
             _ => open.push(all),
         }
     }
-    if open.len() == 1 { open.remove(0) } else { vec![Prune::Any(open)] }
+    match open.len() {
+        1 => open.remove(0),
+        n if n > MOST_ALTERNATIVES => Vec::new(),
+        _ => vec![Prune::Any(open)],
+    }
 }
 
 /// Longest text without wildcards in a LIKE pattern, at least 2 bytes.

@@ -1,13 +1,55 @@
 //! Lambdas as functions see them: a body over the elements of arrays, with the row's own columns in reach.
 
-use super::Expr;
+use super::{Expr, ExprKind};
 use crate::func::{Column, EvalContext};
 use arrow::array::{Array, ArrayRef, UInt32Array};
+use arrow::datatypes::DataType;
+use olly_types::batch::value_bytes;
 use olly_types::{Code, Error, Result, Type, Value};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// Elements that a lambda's body is evaluated over at once.
 const PART_ELEMENTS: usize = 64 << 10;
+
+/// Bytes that the copies of rows' arrays, one for each element, may take at once.
+const PART_BYTES: u64 = 8 << 20;
+
+/// Bytes of such copies for which a row is evaluated by itself, which takes as long as making them.
+const ROW_BYTES: u64 = 128 << 10;
+
+/// What a body reads beside its own parameters.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Captured {
+    Column(usize),
+    /// How many lambdas further out than the next, and which of its parameters.
+    Parameter(usize, usize),
+}
+
+/// All of that, each with whether it is only asked for single elements: `a[i]`.
+type Reads = BTreeMap<Captured, bool>;
+
+/// Notes what an expression captures that stands within `lambdas` lambdas, the body's own among them.
+fn note(e: &Expr, lambdas: usize, is_indexed: bool, reads: &mut Reads) {
+    let captured = match &e.kind {
+        ExprKind::Column(i) => Captured::Column(*i),
+        ExprKind::Parameter { depth, index } if *depth >= lambdas => Captured::Parameter(depth - lambdas, *index),
+        ExprKind::Lambda { body, .. } => return note(body, lambdas + 1, false, reads),
+        ExprKind::Call { args, .. } | ExprKind::InSet { args, .. } | ExprKind::Lookup { args, .. } => {
+            let indexes = e.call("arrayElement").is_some();
+            return args.iter().enumerate().for_each(|(i, arg)| note(arg, lambdas, indexes && i == 0, reads));
+        }
+        ExprKind::Parameter { .. } | ExprKind::Literal(_) => return,
+    };
+    *reads.entry(captured).or_insert(true) &= is_indexed;
+}
+
+/// Some elements in a row.
+struct Part {
+    elements: usize,
+    /// They are all of this row, whose arrays are not copied where they are only indexed.
+    of: Option<u32>,
+}
 
 /// A lambda bound to the columns of the rows it is used on.
 #[derive(Clone)]
@@ -36,29 +78,41 @@ impl LambdaFn {
         if lengths.len() != self.rows || arguments.iter().any(|a| a.len() != total) {
             return Err(Error::new(Code::LogicalError, "lambda arguments have the wrong length"));
         }
+        let mut reads = Reads::new();
+        note(&self.body, 1, false, &mut reads);
+        let arrays = self.arrays(&reads);
+        let longest = lengths.iter().copied().max().unwrap_or(0) as u64;
+        let copies = arrays.iter().map(|(a, _)| value_bytes(a)).sum::<u64>().saturating_mul(longest);
+        if copies > PART_BYTES
+            && let Some(own) = self.with_hoisted()
+        {
+            return own.eval(lengths, arguments);
+        }
         // Which row an element is of matters to a body that reads more than its own parameters.
-        let (columns, outer) = (self.body.columns(), self.body.reads_parameters(1));
-        let mut rows = (outer || !columns.is_empty())
-            .then(|| lengths.iter().enumerate().flat_map(|(row, n)| std::iter::repeat_n(row as u32, *n)));
-        let mut part = |from: usize, n: usize| {
+        let mut rows = lengths.iter().enumerate().flat_map(|(row, n)| std::iter::repeat_n(row as u32, *n));
+        let mut from = 0;
+        let mut evaluated = |part: &Part| {
             self.context.check()?;
-            let arguments: Vec<ArrayRef> = arguments.iter().map(|a| a.slice(from, n)).collect();
+            let arguments: Vec<ArrayRef> = arguments.iter().map(|a| a.slice(from, part.elements)).collect();
+            from += part.elements;
             let mut own = Vec::new();
-            if let Some(rows) = &mut rows {
-                own.reserve_exact(n);
-                rows.take(n).for_each(|row| own.push(row));
+            if !reads.is_empty() {
+                own.reserve_exact(part.elements);
+                rows.by_ref().take(part.elements).for_each(|row| own.push(row));
             }
-            self.part(own, n, &arguments, &columns, outer)
+            self.part(part, own, &arguments, &reads)
         };
         // In parts, so that columns of the rows that are repeated per element, and what the body takes, stay small.
-        if total <= PART_ELEMENTS {
-            return part(0, total);
+        let all =
+            if copies > PART_BYTES { by_bytes(lengths, &arrays) } else { pieces(total, PART_ELEMENTS, None).collect() };
+        if all.len() <= 1 {
+            return evaluated(all.first().unwrap_or(&Part { elements: 0, of: None }));
         }
         let mut parts: Vec<ArrayRef> = Vec::new();
-        for from in (0..total).step_by(PART_ELEMENTS) {
+        for part in &all {
             let made = {
                 let _frame = super::meter::frame();
-                part(from, PART_ELEMENTS.min(total - from))?
+                evaluated(part)?
             };
             super::meter::keep(crate::exec::held::held_bytes(&made) as usize)?;
             parts.push(made);
@@ -66,37 +120,68 @@ impl LambdaFn {
         super::eval::joined(&parts)
     }
 
-    /// The body over `total` elements, each of the row that `rows` says where the body reads of its row.
-    fn part(
-        &self,
-        rows: Vec<u32>,
-        total: usize,
-        arguments: &[ArrayRef],
-        reads: &[usize],
-        parameters_read: bool,
-    ) -> Result<ArrayRef> {
-        let rows = UInt32Array::from(rows);
-        let spread = |columns: &[Column], reads: &dyn Fn(usize) -> bool| -> Result<Vec<Column>> {
+    /// The arrays and maps among what is captured, each with whether it is only indexed.
+    fn arrays(&self, reads: &Reads) -> Vec<(&ArrayRef, bool)> {
+        let own = |(captured, is_indexed): (&Captured, &bool)| {
+            let column = match *captured {
+                Captured::Column(i) => self.columns.get(i)?,
+                Captured::Parameter(out, i) => self.outer.iter().rev().nth(out)?.get(i)?,
+            };
+            let Column::Array(array) = column else { return None };
+            matches!(array.data_type(), DataType::List(_) | DataType::Map(..)).then_some((array, *is_indexed))
+        };
+        reads.iter().filter_map(own).collect()
+    }
+
+    /// The same with the calls that read no parameter made once for each row: `x -> x / arraySum(a)`. None where there are none, or one
+    /// fails, maybe for a row that would not have asked for it.
+    fn with_hoisted(&self) -> Option<LambdaFn> {
+        let (mut columns, mut fails) = (self.columns.to_vec(), false);
+        let body = self.body.rewrite(&mut |e| {
+            let is_call = matches!(e.kind, ExprKind::Call { .. });
+            if !is_call || e.reads_parameters(0) || !e.deterministic() || e.columns().is_empty() {
+                return None;
+            }
+            match super::eval::eval_in(e, &self.columns, &[], self.rows, &self.context) {
+                Ok(column) => columns.push(column),
+                Err(_) => fails = true,
+            }
+            Some(Expr::column(columns.len() - 1, e.ty.clone()))
+        });
+        let is_other = !fails && columns.len() > self.columns.len();
+        is_other.then(|| LambdaFn { body: Arc::new(body), columns: columns.into(), ..self.clone() })
+    }
+
+    /// The body over some elements, each of the row that `rows` says where the body reads of its row.
+    fn part(&self, part: &Part, rows: Vec<u32>, arguments: &[ArrayRef], reads: &Reads) -> Result<ArrayRef> {
+        let (rows, total) = (UInt32Array::from(rows), part.elements);
+        let taken =
+            |a: &ArrayRef, rows: &UInt32Array| arrow::compute::take(a, rows, None).map_err(super::eval::internal);
+        let spread = |columns: &[Column], captured: &dyn Fn(usize) -> Captured| -> Result<Vec<Column>> {
             let mut out = Vec::with_capacity(columns.len());
             for (i, c) in columns.iter().enumerate() {
-                out.push(match c {
-                    Column::Array(a) if !reads(i) => Column::Array(a.slice(0, 0)),
-                    Column::Array(a) => {
-                        // A view repeats without its bytes.
-                        let view = matches!(a.data_type(), arrow::datatypes::DataType::BinaryView);
-                        let all = olly_types::batch::value_bytes(a);
-                        let one = if view { 16 } else { all / (a.len().max(1) as u64) };
+                out.push(match (c, reads.get(&captured(i)), part.of) {
+                    (Column::Array(a), None, _) => Column::Array(a.slice(0, 0)),
+                    (Column::Array(a), Some(true), Some(row)) => Column::Const(taken(a, &vec![row].into())?),
+                    (Column::Array(a), _, row) => {
+                        let one = match row {
+                            // A view repeats without its bytes.
+                            _ if *a.data_type() == DataType::BinaryView => 16,
+                            Some(row) => value_bytes(&a.slice(row as usize, 1)),
+                            None => value_bytes(a) / (a.len().max(1) as u64),
+                        };
                         super::meter::more((one as usize).saturating_mul(total))?;
-                        Column::Array(arrow::compute::take(a, &rows, None).map_err(super::eval::internal)?)
+                        Column::Array(taken(a, &rows)?)
                     }
-                    other => other.clone(),
+                    (other, ..) => other.clone(),
                 });
             }
             Ok(out)
         };
-        let columns = spread(&self.columns, &|i| reads.contains(&i))?;
+        let columns = spread(&self.columns, &Captured::Column)?;
+        let outer = self.outer.iter().zip((0..self.outer.len()).rev());
         let mut parameters: Vec<Vec<Column>> =
-            self.outer.iter().map(|p| spread(p, &|_| parameters_read)).collect::<Result<_>>()?;
+            outer.map(|(own, out)| spread(own, &|i| Captured::Parameter(out, i))).collect::<Result<_>>()?;
         parameters.push(arguments.iter().map(|a| Column::Array(Arc::clone(a))).collect());
         match super::eval::eval_in(&self.body, &columns, &parameters, total, &self.context)? {
             Column::Array(a) => Ok(a),
@@ -104,4 +189,32 @@ impl LambdaFn {
             Column::Lambda(_) => Err(Error::new(Code::LogicalError, "lambda returned a lambda")),
         }
     }
+}
+
+/// So many elements in parts of `most`.
+fn pieces(elements: usize, most: usize, of: Option<u32>) -> impl Iterator<Item = Part> {
+    (0..elements).step_by(most).map(move |from| Part { elements: most.min(elements - from), of })
+}
+
+/// Parts for which the copies of captured arrays take about [`PART_BYTES`] at most.
+fn by_bytes(lengths: &[usize], arrays: &[(&ArrayRef, bool)]) -> Vec<Part> {
+    let (mut parts, mut open, mut bytes) = (Vec::new(), 0, 0);
+    for (row, length) in lengths.iter().copied().enumerate().filter(|(_, length)| *length > 0) {
+        let each = arrays.iter().map(|(a, is_indexed)| (value_bytes(&a.slice(row, 1)), *is_indexed));
+        let (all, copied) =
+            each.fold((0, 0), |(all, copied), (own, is)| (all + own, copied + if is { 0 } else { own }));
+        let copies = all.saturating_mul(length as u64);
+        if copies > ROW_BYTES || bytes + copies > PART_BYTES {
+            parts.extend(pieces(std::mem::take(&mut open), PART_ELEMENTS, None));
+            bytes = 0;
+        }
+        if copies > ROW_BYTES {
+            let most = (PART_BYTES / copied.max(1)).clamp(1, PART_ELEMENTS as u64);
+            parts.extend(pieces(length, most as usize, Some(row as u32)));
+        } else {
+            (open, bytes) = (open + length, bytes + copies);
+        }
+    }
+    parts.extend(pieces(open, PART_ELEMENTS, None));
+    parts
 }

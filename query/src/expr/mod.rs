@@ -226,6 +226,21 @@ impl Expr {
             _ => None,
         }
     }
+    /// Whether a condition that reads no column is true, false or (None inside) NULL; None where it reads some, is random or fails.
+    pub fn truth(&self, context: &crate::func::EvalContext) -> Option<Option<bool>> {
+        if !self.columns().is_empty() || !self.deterministic() {
+            return None;
+        }
+        let (crate::func::Column::Array(one) | crate::func::Column::Const(one)) = eval(self, &[], 1, context).ok()?
+        else {
+            return None;
+        };
+        match olly_types::value::value_at(&one, 0, &self.ty).ok()? {
+            Value::Null => Some(None),
+            Value::Float(f) => Some(Some(f != 0.0)),
+            other => Some(Some(other.as_i128()? != 0)),
+        }
+    }
     /// How many expressions it is made of, itself included.
     pub fn nodes(&self) -> usize {
         let mut n = 0;

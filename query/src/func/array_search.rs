@@ -243,6 +243,26 @@ fn equal_as_numbers(a: &Type, b: &Type) -> bool {
     }
 }
 
+/// Tells whether an item of one column equals one of another, as [`same`] does: whole numbers and texts without a look at their types for
+/// each pair.
+pub(super) fn sameness<'a>(
+    (a, ta): (&'a ArrayRef, &'a Type),
+    (b, tb): (&'a ArrayRef, &'a Type),
+) -> Result<Box<dyn Fn(usize, usize) -> Result<bool> + 'a>> {
+    let is_whole = a.null_count() == 0 && b.null_count() == 0;
+    let [x, y] = [ta, tb].map(|ty| if let Type::Nullable(own) = ty { &**own } else { ty });
+    if is_whole && equal_as_numbers(x, y) {
+        let (a, b) = (natives::<u64>(a)?, natives::<u64>(b)?);
+        return Ok(Box::new(move |i, j| Ok(a[i] == b[j])));
+    }
+    match (a.as_binary_view_opt(), b.as_binary_view_opt()) {
+        (Some(a), Some(b)) if is_whole && *x == Type::String && x == y => {
+            Ok(Box::new(|i, j| Ok(a.value(i) == b.value(j))))
+        }
+        _ => Ok(Box::new(move |i, j| same(a, ta, i, b, tb, j))),
+    }
+}
+
 /// Position of the first item that `hit` accepts for its row, from 1 on, and the number of those items, per row.
 fn places(list: &ListArray, rows: usize, hit: impl Fn(usize, usize) -> Result<bool>) -> Result<Vec<(u64, u64)>> {
     let mut out = Vec::with_capacity(rows);
@@ -341,13 +361,14 @@ pub(super) fn compared(call: &Call<'_>, name: &str, run: bool) -> Result<[(ListA
 
 fn subset(call: &Call<'_>, all: bool) -> Result<ArrayRef> {
     let [(a, ta), (b, tb)] = compared(call, "hasAll", false)?;
+    let same = sameness((a.values(), &ta), (b.values(), &tb))?;
     let mut out = Vec::with_capacity(call.rows);
     for row in 0..call.rows {
         let ((s, e), (s2, e2)) = (bounds(&a, row), bounds(&b, row));
         let mut hits = 0;
         for j in s2..e2 {
             for i in s..e {
-                if same(a.values(), &ta, i as usize, b.values(), &tb, j as usize)? {
+                if same(i as usize, j as usize)? {
                     hits += 1;
                     break;
                 }

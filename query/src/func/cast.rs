@@ -411,7 +411,7 @@ fn to_number(array: &ArrayRef, from: &Type, to: &Type, on_error: OnError) -> Res
 }
 
 /// Whether an integer type holds a number.
-pub(super) fn holds(ty: &Type, v: i128) -> bool {
+pub(crate) fn holds(ty: &Type, v: i128) -> bool {
     let Some((signed, bytes)) = super::num::int_shape(ty) else { return true };
     let bits = u32::from(bytes) * 8 - u32::from(signed);
     v < 1i128 << bits && v >= if signed { -(1i128 << bits) } else { 0 }

@@ -1,7 +1,6 @@
 //! Functions over maps and tuples.
 
 use super::coerce::coerce_in;
-use super::comparison::same;
 use super::num::*;
 use super::{Arg, Call, Column, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::expr::internal;
@@ -161,13 +160,17 @@ fn side(call: &Call<'_>, keys: bool) -> Result<ArrayRef> {
     ))
 }
 
+/// An argument; a constant as its one row.
+fn unrepeated(call: &Call<'_>, i: usize) -> Result<ArrayRef> {
+    match &call.args[i] {
+        Column::Const(one) => Ok(Arc::clone(one)),
+        _ => call.array(i),
+    }
+}
+
 /// Index of the entry of a key in each row: the first of equal keys. With `whole` the zero bytes of a FixedString count.
 fn find(call: &Call<'_>, map: &MapArray, key_type: &Type, whole: bool) -> Result<Vec<Option<u32>>> {
-    let needle = match &call.args[1] {
-        Column::Const(a) => Arc::clone(a),
-        _ => call.array(1)?,
-    };
-    let constant = call.is_const(1);
+    let (needle, constant) = (unrepeated(call, 1)?, call.is_const(1));
     // The frequent case: a constant text among text keys.
     let plain = |a: &ArrayRef, t: &Type| match t {
         Type::LowCardinality(t) => arrow::compute::cast(a, &t.carrier()).map_err(internal),
@@ -183,9 +186,12 @@ fn find(call: &Call<'_>, map: &MapArray, key_type: &Type, whole: bool) -> Result
     };
     let (keys, needle) = (texts(keys, key_type)?, texts(needle, &call.types[1])?);
     let texts = keys.as_binary_view_opt().zip(needle.as_binary_view_opt());
-    let mut out = Vec::with_capacity(map.len());
-    for row in 0..map.len() {
-        let (s, e) = (map.value_offsets()[row] as usize, map.value_offsets()[row + 1] as usize);
+    let types = [key_type, &call.types[1]].map(Type::without_low_cardinality);
+    let same = super::array_search::sameness((&keys, types[0]), (&needle, types[1]))?;
+    let mut out = Vec::with_capacity(call.rows);
+    for row in 0..call.rows {
+        let own = if call.is_const(0) { 0 } else { row };
+        let (s, e) = (map.value_offsets()[own] as usize, map.value_offsets()[own + 1] as usize);
         let at = if constant { 0 } else { row };
         let mut hit = None;
         for i in s..e {
@@ -194,14 +200,7 @@ fn find(call: &Call<'_>, map: &MapArray, key_type: &Type, whole: bool) -> Result
                 Some((keys, needle)) => {
                     !(whole && needle.is_null(at)) && keys.value(i) == super::array_search::text_at(needle, at)
                 }
-                None => same(
-                    &keys,
-                    key_type.without_low_cardinality(),
-                    i,
-                    &needle,
-                    call.types[1].without_low_cardinality(),
-                    at,
-                )?,
+                None => same(i, at)?,
             };
             if equal {
                 hit = Some(i as u32);
@@ -214,7 +213,7 @@ fn find(call: &Call<'_>, map: &MapArray, key_type: &Type, whole: bool) -> Result
 }
 
 pub(super) fn contains(call: &Call<'_>) -> Result<ArrayRef> {
-    let array = call.array(0)?;
+    let array = unrepeated(call, 0)?;
     let (k, _) = sides(&call.types[0], "mapContains")?;
     // As `has` compares texts.
     let whole = call.is_const(0) || call.is_const(1) && *k.base() == Type::String;
@@ -223,7 +222,7 @@ pub(super) fn contains(call: &Call<'_>) -> Result<ArrayRef> {
 
 /// `m[key]`: the value, or the value type's default.
 pub(super) fn value_of(call: &Call<'_>, k: &Type, v: &Type) -> Result<ArrayRef> {
-    let array = call.array(0)?;
+    let array = unrepeated(call, 0)?;
     let map = array.as_map();
     let found = find(call, map, k, true)?;
     let missing = map.values().len() as u32;

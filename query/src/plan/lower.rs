@@ -65,10 +65,13 @@ impl<'a> Lower<'a> {
         }
     }
 
+    /// One that has not been given yet.
+    pub(super) fn number(&self) -> usize {
+        self.temporary.replace(self.temporary.get() + 1)
+    }
+
     pub(super) fn temporary(&self) -> String {
-        let n = self.temporary.get();
-        self.temporary.set(n + 1);
-        format!("t{n}")
+        format!("t{}", self.number())
     }
 
     /// A condition with the next place of all.
@@ -186,16 +189,10 @@ impl<'a> Lower<'a> {
                 }
                 Ok(plan)
             }
-            Plan::Project { input, exprs } => {
-                let input = self.plan(input)?;
-                let list: Vec<DfExpr> =
-                    exprs.iter().map(|(c, e)| df_expr(e, &self.context).alias(column_name(c.id))).collect();
-                self.fenced(input.project(list)?, exprs)
-            }
-            Plan::Extend { input, exprs } => {
-                let mut list: Vec<DfExpr> = input.columns().iter().map(|c| df_column(&column_name(c.id))).collect();
-                list.extend(exprs.iter().map(|(c, e)| df_expr(e, &self.context).alias(column_name(c.id))));
-                self.fenced(self.plan(input)?.project(list)?, exprs)
+            Plan::Project { input, exprs } | Plan::Extend { input, exprs } => {
+                let kept = if matches!(plan, Plan::Extend { .. }) { input.columns() } else { Vec::new() };
+                let kept = kept.iter().map(|c| df_column(&column_name(c.id))).collect();
+                self.fenced(self.computed(self.plan(input)?, kept, exprs.iter().map(|(c, e)| (c.id, e)))?, exprs)
             }
             Plan::ArrayJoin { input, arrays, lengths } => {
                 let mut list: Vec<DfExpr> = input.columns().iter().map(|c| df_column(&column_name(c.id))).collect();
@@ -341,7 +338,9 @@ impl<'a> Lower<'a> {
             return self.plan(&Plan::Values { columns: vec![column.clone()], arrays: vec![count], rows: 1 });
         }
         let below = input;
-        let mut plan = self.plan(input)?;
+        let (mut plan, values) =
+            self.shared(self.plan(input)?, aggs.iter().flat_map(|(_, call)| &call.args).collect())?;
+        let mut values = values.iter();
         let mut before: Vec<DfExpr> = Vec::new();
         let mut groups: Vec<(Key, Type)> = Vec::new();
         for (_, e) in keys {
@@ -383,7 +382,7 @@ impl<'a> Lower<'a> {
         }
         for (c, call) in aggs {
             let mut args = Vec::new();
-            for a in &call.args {
+            for a in values.by_ref().take(call.args.len()) {
                 let key = a.key();
                 let name = match known.iter().find(|(k, _)| *k == key) {
                     Some((_, name)) if a.deterministic() => name.clone(),

@@ -11,6 +11,7 @@ mod lower_rows;
 mod nodes;
 pub(crate) mod packed;
 mod parts;
+mod shared;
 mod text_numbers;
 pub mod udaf;
 pub mod udf;
@@ -112,6 +113,15 @@ impl Join {
     /// Whether rows of the left without a partner are given.
     pub fn keeps_left(self) -> bool {
         matches!(self, Join::Left | Join::Full | Join::Anti | Join::Match { outer: true, .. })
+    }
+
+    /// For the left and the right side: whether without some of its rows only those rows are missing that are made of them.
+    pub fn is_rowwise(self) -> [bool; 2] {
+        match self {
+            Join::Inner | Join::Cross => [true, true],
+            Join::Full | Join::Match { pick: Pick::Once | Pick::Same, .. } => [false, false],
+            Join::Left | Join::Anti | Join::Match { .. } => [true, false],
+        }
     }
 }
 

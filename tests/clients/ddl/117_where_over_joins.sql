@@ -42,3 +42,6 @@ SELECT count() FROM numbers(300000) AS l, numbers(300000) AS m, numbers(300000) 
 SELECT count() FROM numbers(300000) AS l LEFT JOIN numbers(300000) AS r ON l.number % 10 = r.number % 10 WHERE r.number = 5;
 SELECT number FROM system.numbers WHERE number = 1 OR number BETWEEN 5 AND 6;
 SELECT number FROM system.numbers WHERE NOT number > 2;
+SELECT a.k, b.k FROM a LEFT JOIN b ON a.k = b.k WHERE b.f > 0 AND intDiv(9, b.k - 7) = -1 AND intDiv(1, b.k) = 1;
+SELECT a.k, b.k FROM a JOIN b ON a.n = b.n WHERE b.n IN (SELECT number FROM numbers(5000)) ORDER BY ALL;
+SELECT a.k, b.k FROM a JOIN b ON a.k = b.k WHERE a.k IN (2, 300) AND b.k IN (-1, 2) ORDER BY ALL;

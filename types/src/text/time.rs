@@ -84,6 +84,8 @@ impl Zone {
                         .map_or(0, |t| i64::from(tz.offset_from_utc_datetime(&t.naive_utc()).fix().local_minus_utc()))
                 };
                 match utc_seconds {
+                    // Newfoundland's clocks were changed at 00:01, which ClickHouse takes for the quarter of an hour's begin.
+                    0..RULES_END if utc_seconds % 900 < 60 => at(utc_seconds - utc_seconds % 900 + 60),
                     ..RULES_END => at(utc_seconds),
                     _ if at(RULES_END - 86_400) == at(RULES_END - 180 * 86_400) => at(RULES_END - 86_400),
                     _ => at(like_before_2100(utc_seconds)),

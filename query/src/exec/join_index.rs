@@ -1,0 +1,82 @@
+//! The rows of a join's kept side by their keys, in the order in which partners are looked for among them. Nothing is allocated for a
+//! single key.
+
+use arrow::row::{RowConverter, Rows};
+use hashbrown::HashTable;
+use hashbrown::hash_table::Entry;
+use std::hash::{BuildHasher, RandomState};
+
+/// A kept row: its batch, and its place there.
+pub(super) type Row = (u32, u32);
+
+/// Keys have numbers, in the order in which they came.
+pub(super) struct Index {
+    pub converter: RowConverter,
+    hasher: RandomState,
+    numbers: HashTable<u32>,
+    keys: Rows,
+    rows: Vec<Row>,
+    /// While rows come: the key of each.
+    of_rows: Vec<u32>,
+    /// When all have come, and stand by their keys: where those of each key begin, and the last one's end.
+    starts: Vec<u32>,
+}
+
+impl Index {
+    pub(super) fn new(converter: RowConverter) -> Index {
+        let (keys, hasher, numbers) = (converter.empty_rows(0, 0), RandomState::new(), HashTable::new());
+        Index { converter, hasher, numbers, keys, rows: Vec::new(), of_rows: Vec::new(), starts: Vec::new() }
+    }
+
+    /// Notes a row, unless only the first of a key is wanted and it is not that.
+    pub(super) fn add(&mut self, key: arrow::row::Row<'_>, row: Row, first_only: bool) -> bool {
+        let Index { hasher, numbers, keys, .. } = self;
+        let hash = |number: &u32| hasher.hash_one(keys.row(*number as usize).data());
+        let number = match numbers.entry(hasher.hash_one(key.data()), |n| keys.row(*n as usize) == key, hash) {
+            Entry::Occupied(_) if first_only => return false,
+            Entry::Occupied(known) => *known.get(),
+            Entry::Vacant(place) => {
+                let number = *place.insert(keys.num_rows() as u32).get();
+                keys.push(key);
+                number
+            }
+        };
+        self.rows.push(row);
+        self.of_rows.push(number);
+        true
+    }
+
+    /// What it takes, at the time of [`Index::close`].
+    pub(super) fn bytes(&self) -> u64 {
+        let of_rows = self.rows.capacity() * (size_of::<Row>() + size_of::<u32>()) + size_of_val(&self.rows[..]);
+        (self.keys.size() + self.numbers.allocation_size() + self.numbers.len() * size_of::<u32>() + of_rows) as u64
+    }
+
+    /// Sorts the rows by their keys, by counting.
+    pub(super) fn close(&mut self) {
+        let of_rows = std::mem::take(&mut self.of_rows);
+        self.starts = vec![0; self.numbers.len() + 1];
+        of_rows.iter().for_each(|key| self.starts[*key as usize] += 1);
+        let mut end = 0;
+        for count in &mut self.starts {
+            end += *count;
+            *count = end;
+        }
+        let mut sorted = vec![Row::default(); self.rows.len()];
+        for (key, row) in of_rows.iter().zip(&self.rows).rev() {
+            self.starts[*key as usize] -= 1;
+            sorted[self.starts[*key as usize] as usize] = *row;
+        }
+        self.rows = sorted;
+    }
+
+    /// Gives the rows of each key an order, when it is closed; of equal ones the first stays ahead.
+    pub(super) fn sort_by<K: Ord>(&mut self, by: impl Fn(&Row) -> K) {
+        self.starts.windows(2).for_each(|ends| self.rows[ends[0] as usize..ends[1] as usize].sort_by_key(&by));
+    }
+
+    pub(super) fn rows_of(&self, key: arrow::row::Row<'_>) -> &[Row] {
+        let found = self.numbers.find(self.hasher.hash_one(key.data()), |n| self.keys.row(*n as usize) == key);
+        found.map_or(&[], |n| &self.rows[self.starts[*n as usize] as usize..self.starts[*n as usize + 1] as usize])
+    }
+}
