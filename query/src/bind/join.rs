@@ -327,60 +327,22 @@ impl Binder<'_> {
             *order = found;
             on.push(pair);
         }
-        let mut alternatives = Vec::new();
-        if on.is_empty() && !way.free {
-            alternatives = self.alternatives(&mut rest, &left_ids, &right_ids)?;
+        let mut alternatives = match on.is_empty() {
+            true => self.without_keys(way, &mut rest, &left_ids, &right_ids)?,
+            false => vec![Keyed { on, rest: Vec::new() }],
+        };
+        if let [only] = alternatives.as_mut_slice() {
+            rest.append(&mut only.rest);
+            kind = if only.on.is_empty() { Join::Cross } else { kind };
         }
-        if !alternatives.is_empty() {
-            // ClickHouse gives a row of the right the first of the left that any of them finds.
-            if way.swapped && matches!(kind, Join::Match { .. }) {
-                return Err(Error::unsupported("ANY RIGHT and SEMI RIGHT JOIN by alternatives (OR)"));
-            }
-        } else if on.is_empty() && matches!(kind, Join::Inner | Join::Cross) {
-            kind = Join::Cross;
-        } else if on.is_empty() {
-            // Each row meets each: their keys are one constant.
-            let met = match rest.as_slice() {
-                [only] if only.as_literal().is_some() => {
-                    let met = is_true(only);
-                    rest.clear();
-                    met
-                }
-                conditions if way.free || joins(conditions, way.kind, &left_ids, &right_ids) => true,
-                _ => {
-                    let text = "Cannot determine join keys in JOIN ON expression: this JOIN needs an equality between columns of both tables";
-                    return Err(Error::new(Code::InvalidJoinOnExpression, text));
-                }
-            };
-            on.push(constants(met));
-        }
+        // What one side alone decides is decided before partners are looked for.
         if matches!(kind, Join::Match { .. } | Join::Anti) {
-            // What one side alone decides is decided before partners are looked for.
-            let of_right = rest.extract_if(.., |e| within(e, &right_ids)).collect();
-            right = self.filtered_by(right, of_right);
+            right = self.filtered_by(right, rest.extract_if(.., |e| within(e, &right_ids)).collect());
         }
-        if let Join::Match { pick, outer } = kind {
-            let (of_left, others): (Vec<_>, Vec<_>) =
-                rest.into_iter().partition(|e| !outer && (within(e, &left_ids) || e.as_literal().is_some()));
-            left = self.filtered_by(left, of_left);
-            let is_plain = others.is_empty() && alternatives.iter().all(|own| own.rest.is_empty());
-            if pick == Pick::Once && !alternatives.is_empty() && !is_plain {
-                return Err(Error::unsupported("ANY INNER JOIN by alternatives (OR) of more than equalities"));
-            }
-            if others.iter().any(|e| !within(e, &left_ids)) {
-                kind = match pick {
-                    // As in ClickHouse, rows of the right may then be partners of several.
-                    Pick::First | Pick::Once => Join::Match { pick: Pick::First, outer },
-                    _ => {
-                        let text = "Non equi conditions from JOIN ON section are supported only for ALL INNER/LEFT/FULL/RIGHT JOINs";
-                        return Err(Error::new(Code::InvalidJoinOnExpression, text));
-                    }
-                };
-            }
-            rest = others;
-        }
-        if alternatives.is_empty() {
-            alternatives.push(Keyed { on, rest: Vec::new() });
+        if let Join::Match { pick, outer } = &mut kind {
+            let of_left = |e: &mut Expr| !*outer && (within(e, &left_ids) || e.as_literal().is_some());
+            left = self.filtered_by(left, rest.extract_if(.., of_left).collect());
+            *pick = picked(way, *pick, &alternatives, rest.iter().any(|e| !within(e, &left_ids)))?;
         }
         // An inner join's further conditions are a filter over it.
         let above = if matches!(kind, Join::Cross | Join::Inner) { std::mem::take(&mut rest) } else { Vec::new() };
@@ -388,6 +350,30 @@ impl Binder<'_> {
         let by = alternatives.into_iter().map(whole).collect();
         let join = Plan::Join { left: left.into(), right: right.into(), kind, by, nulls: Nulls::clone(nulls) };
         Ok(self.filtered_by(join, above))
+    }
+
+    /// How rows meet where no equality must hold for all: by alternatives, which are taken out of the conditions, or each with each.
+    fn without_keys(
+        &self,
+        way: Way,
+        conditions: &mut Vec<Expr>,
+        left: &[usize],
+        right: &[usize],
+    ) -> Result<Vec<Keyed>> {
+        let alternatives = if way.free { Vec::new() } else { self.alternatives(conditions, left, right)? };
+        if !alternatives.is_empty() {
+            return Ok(alternatives);
+        }
+        let on = match conditions.as_slice() {
+            _ if matches!(way.kind, Join::Inner | Join::Cross) => Vec::new(),
+            [only] if only.as_literal().is_some() => vec![constants(is_true(&conditions.remove(0)))],
+            all if way.free || joins(all, way.kind, left, right) => vec![constants(true)],
+            _ => {
+                let text = "Cannot determine join keys in JOIN ON expression: this JOIN needs an equality between columns of both tables";
+                return Err(Error::new(Code::InvalidJoinOnExpression, text));
+            }
+        };
+        Ok(vec![Keyed { on, rest: Vec::new() }])
     }
 
     fn all(&self, conditions: Vec<Expr>) -> Option<Expr> {
@@ -521,6 +507,24 @@ impl Binder<'_> {
             })?
         };
         Ok((super::coerce(l, &common, &self.env.context)?, super::coerce(r, &common, &self.env.context)?))
+    }
+}
+
+/// Which partner a row gets by these alternatives. `is_mixed`: beside them stands a condition on both tables.
+fn picked(way: Way, pick: Pick, alternatives: &[Keyed], is_mixed: bool) -> Result<Pick> {
+    let is_plain = !is_mixed && alternatives.iter().all(|own| own.rest.is_empty());
+    match (pick, alternatives.len() > 1) {
+        // ClickHouse gives a row of the right the first of the left that any of them finds.
+        (_, true) if way.swapped => Err(Error::unsupported("ANY RIGHT and SEMI RIGHT JOIN by alternatives (OR)")),
+        _ if is_plain => Ok(pick),
+        (Pick::Once, true) => Err(Error::unsupported("ANY INNER JOIN by alternatives (OR) of more than equalities")),
+        // As in ClickHouse, rows of the right may then be partners of several.
+        (Pick::First | Pick::Once, _) => Ok(Pick::First),
+        _ => {
+            let text =
+                "Non equi conditions from JOIN ON section are supported only for ALL INNER/LEFT/FULL/RIGHT JOINs";
+            Err(Error::new(Code::InvalidJoinOnExpression, text))
+        }
     }
 }
 

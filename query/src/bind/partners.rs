@@ -101,19 +101,8 @@ impl Binder<'_> {
             *plan = connected(replace(plan, Plan::One), &conditions);
         }
         self.without_unpartnered(plan, &conditions)?;
+        self.key_by(plan, &conditions)?;
         let Plan::Join { left, right, kind, by, .. } = plan else { return Ok(()) };
-        if matches!(kind, Join::Cross | Join::Inner) {
-            let (of_left, of_right) = (ids(left), ids(right));
-            // What may fail is asked only of rows with a partner, unless all have one.
-            for e in conditions.iter().filter(|e| *kind == Join::Cross || !may_fail(e)) {
-                let Some((a, b)) = key(e, &of_left, &of_right) else { continue };
-                let keys = self.join_key(a.clone(), b.clone())?;
-                by.iter_mut().for_each(|way| way.on.push(keys.clone()));
-            }
-            if by.iter().any(|way| !way.on.is_empty()) {
-                *kind = Join::Inner;
-            }
-        }
         if matches!(kind, Join::Full | Join::Match { pick: Pick::Same, .. }) {
             return Ok(());
         }
@@ -133,6 +122,20 @@ impl Binder<'_> {
                 self.tell(side, carried.iter().chain(conditions.iter().filter(|_| takes_all)).cloned().collect())?;
             }
             **side = self.filtered_by(replace(side, Plan::One), carried);
+        }
+        Ok(())
+    }
+
+    /// Gives an inner or cross join the equalities between its tables as keys.
+    fn key_by(&self, plan: &mut Plan, conditions: &[Expr]) -> Result<()> {
+        let Plan::Join { left, right, kind: kind @ (Join::Cross | Join::Inner), by, .. } = plan else { return Ok(()) };
+        let (of_left, of_right, is_cross) = (ids(left), ids(right), *kind == Join::Cross);
+        // What may fail is asked only of rows with a partner, unless all have one.
+        let safe = conditions.iter().filter(|e| is_cross || !may_fail(e));
+        for (a, b) in safe.filter_map(|e| key(e, &of_left, &of_right)) {
+            let keys = self.join_key(a.clone(), b.clone())?;
+            by.iter_mut().for_each(|way| way.on.push(keys.clone()));
+            *kind = Join::Inner;
         }
         Ok(())
     }

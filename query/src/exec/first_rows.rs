@@ -18,7 +18,6 @@ use datafusion::physical_plan::filter::FilterExec;
 use datafusion::physical_plan::joins::HashJoinExec;
 use datafusion::physical_plan::projection::ProjectionExec;
 use datafusion::physical_plan::sorts::sort::SortExec;
-use datafusion::physical_plan::union::UnionExec;
 use olly_types::port::{First, Most, ScanColumn, Threshold};
 use olly_types::value::value_at;
 use olly_types::{Type, Value};
@@ -58,8 +57,7 @@ fn below(
         || node.is::<OwnExec>()
         || node.is::<CooperativeExec>()
         || node.is::<CoalescePartitionsExec>()
-        || node.is::<UnionExec>()
-        || matches!(node.name(), "CountExec" | "ToldExec");
+        || matches!(node.name(), "ChainExec" | "CountExec" | "ToldExec");
     let all = all && (passes || node.is::<ProjectionExec>() || node.is::<ProjectExec>());
     let (mut inputs, mut is_told) = (Vec::new(), false);
     for (i, input) in node.children().into_iter().enumerate() {

@@ -165,7 +165,7 @@ impl Portion {
     /// Rows of the next portion where `left` are left. A rest that is not much more goes with it: a part is copied out of
     /// its batch.
     pub(super) fn of(&self, left: usize) -> usize {
-        if self.0 >= left.div_ceil(2) { left } else { self.0 }
+        if self.0 > left / 2 { left } else { self.0 }
     }
     pub(super) fn set(&mut self, rows: usize) {
         self.0 = rows.max(1);
@@ -377,5 +377,17 @@ impl Stream for Portions {
             }
         }
         Poll::Ready(self.part().transpose())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn two_rows_that_did_not_fit_are_tried_one_by_one() {
+        let mut portion = Portion::default();
+        portion.set(0);
+        assert_eq!([1, 2, 3].map(|left| portion.of(left)), [1, 1, 1]);
     }
 }

@@ -2,9 +2,9 @@
 //! single key.
 
 use arrow::row::{RowConverter, Rows};
-use hashbrown::HashTable;
 use hashbrown::hash_table::Entry;
-use std::hash::{BuildHasher, RandomState};
+use hashbrown::{DefaultHashBuilder, HashTable};
+use std::hash::BuildHasher;
 
 /// A kept row: its batch, and its place there.
 pub(super) type Row = (u32, u32);
@@ -12,8 +12,9 @@ pub(super) type Row = (u32, u32);
 /// Keys have numbers, in the order in which they came.
 pub(super) struct Index {
     pub converter: RowConverter,
-    hasher: RandomState,
-    numbers: HashTable<u32>,
+    hasher: DefaultHashBuilder,
+    /// Each number with its key's hash, so that the table grows without a look at the keys.
+    numbers: HashTable<(u32, u32)>,
     keys: Rows,
     rows: Vec<Row>,
     /// While rows come: the key of each.
@@ -24,19 +25,19 @@ pub(super) struct Index {
 
 impl Index {
     pub(super) fn new(converter: RowConverter) -> Index {
-        let (keys, hasher, numbers) = (converter.empty_rows(0, 0), RandomState::new(), HashTable::new());
+        let (keys, hasher, numbers) = (converter.empty_rows(0, 0), DefaultHashBuilder::default(), HashTable::new());
         Index { converter, hasher, numbers, keys, rows: Vec::new(), of_rows: Vec::new(), starts: Vec::new() }
     }
 
     /// Notes a row, unless only the first of a key is wanted and it is not that.
     pub(super) fn add(&mut self, key: arrow::row::Row<'_>, row: Row, first_only: bool) -> bool {
-        let Index { hasher, numbers, keys, .. } = self;
-        let hash = |number: &u32| hasher.hash_one(keys.row(*number as usize).data());
-        let number = match numbers.entry(hasher.hash_one(key.data()), |n| keys.row(*n as usize) == key, hash) {
+        let (hash, keys) = (self.hasher.hash_one(key.data()) as u32, &mut self.keys);
+        let is_it = |(n, own): &(u32, u32)| *own == hash && keys.row(*n as usize) == key;
+        let number = match self.numbers.entry(spread(hash), is_it, |(_, own)| spread(*own)) {
             Entry::Occupied(_) if first_only => return false,
-            Entry::Occupied(known) => *known.get(),
+            Entry::Occupied(known) => known.get().0,
             Entry::Vacant(place) => {
-                let number = *place.insert(keys.num_rows() as u32).get();
+                let number = place.insert((keys.num_rows() as u32, hash)).get().0;
                 keys.push(key);
                 number
             }
@@ -76,7 +77,13 @@ impl Index {
     }
 
     pub(super) fn rows_of(&self, key: arrow::row::Row<'_>) -> &[Row] {
-        let found = self.numbers.find(self.hasher.hash_one(key.data()), |n| self.keys.row(*n as usize) == key);
-        found.map_or(&[], |n| &self.rows[self.starts[*n as usize] as usize..self.starts[*n as usize + 1] as usize])
+        let hash = self.hasher.hash_one(key.data()) as u32;
+        let found = self.numbers.find(spread(hash), |(n, own)| *own == hash && self.keys.row(*n as usize) == key);
+        found.map_or(&[], |(n, _)| &self.rows[self.starts[*n as usize] as usize..self.starts[*n as usize + 1] as usize])
     }
+}
+
+/// The table takes a place from the low bits of a hash, and a tag from the highest.
+fn spread(hash: u32) -> u64 {
+    u64::from(hash) << 32 | u64::from(hash)
 }

@@ -11,7 +11,7 @@ use super::node::{Env, over_one_input};
 use super::turns::in_turns;
 use crate::expr::meter;
 use crate::plan::udf::{from_df, to_df};
-use arrow::array::{RecordBatch, RecordBatchOptions};
+use arrow::array::{ArrayRef, RecordBatch, RecordBatchOptions};
 use arrow::datatypes::{Schema, SchemaRef};
 use datafusion::common::Result as DfResult;
 use datafusion::execution::TaskContext;
@@ -108,7 +108,7 @@ impl ExecutionPlan for ProjectExec {
         let input = self.input.execute(partition, context)?;
         if self.made.is_empty() {
             let (exprs, own) = (Arc::clone(&self.exprs), Arc::clone(&schema));
-            let chosen = input.map(move |batch| evaluated(&exprs, &batch?, &own));
+            let chosen = input.map(move |batch| evaluated(&exprs, &batch?, &own, |_, _| Ok(())));
             return Ok(Box::pin(RecordBatchStreamAdapter::new(schema, chosen)));
         }
         let projected = Projected {
@@ -127,9 +127,18 @@ impl ExecutionPlan for ProjectExec {
     }
 }
 
-fn evaluated(exprs: &[Arc<dyn PhysicalExpr>], batch: &RecordBatch, schema: &SchemaRef) -> DfResult<RecordBatch> {
-    let rows = batch.num_rows();
-    let values = exprs.iter().map(|e| e.evaluate(batch)?.into_array(rows)).collect::<DfResult<Vec<_>>>()?;
+/// `seen` is told each column with its place.
+fn evaluated(
+    exprs: &[Arc<dyn PhysicalExpr>],
+    batch: &RecordBatch,
+    schema: &SchemaRef,
+    mut seen: impl FnMut(usize, &ArrayRef) -> DfResult<()>,
+) -> DfResult<RecordBatch> {
+    let (rows, mut values) = (batch.num_rows(), Vec::with_capacity(exprs.len()));
+    for (i, e) in exprs.iter().enumerate() {
+        values.push(e.evaluate(batch)?.into_array(rows)?);
+        seen(i, &values[i])?;
+    }
     let options = RecordBatchOptions::new().with_row_count(Some(rows));
     Ok(RecordBatch::try_new_with_options(Arc::clone(schema), values, &options)?)
 }
@@ -175,12 +184,16 @@ impl Projected {
     fn made_of(&mut self, part: &RecordBatch) -> DfResult<RecordBatch> {
         let rows = part.num_rows();
         meter::take_peak();
-        let values = evaluated(&self.exprs, part, &self.schema)?;
-        let made = || self.made.iter().filter_map(|i| values.columns().get(*i));
-        let long: u64 = made().map(value_bytes).sum();
+        let (mut long, mut held) = (0, 0);
+        // Each is held before the next is made.
+        let values = evaluated(&self.exprs, part, &self.schema, |i, column| {
+            if self.made.binary_search(&i).is_ok() {
+                (long, held) = (long + value_bytes(column), held + held_bytes(column));
+                self.held.resize(held).map_err(|e| to_df(Error::from(e)))?;
+            }
+            Ok(())
+        })?;
         self.portion.saw(rows, long.max(meter::take_peak()));
-        let held = made().map(held_bytes).sum();
-        self.held.resize(held).map_err(|e| to_df(Error::from(e)))?;
         Ok(values)
     }
 }

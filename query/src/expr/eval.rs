@@ -201,7 +201,7 @@ pub fn eval_call(
 }
 
 /// Holds an intermediate column of the query's memory.
-fn hold(value: &Column) -> Result<()> {
+pub(super) fn hold(value: &Column) -> Result<()> {
     let (Column::Array(a) | Column::Const(a)) = value else { return Ok(()) };
     let bytes = held_bytes(a) as usize;
     if bytes > LARGE { meter::keep(bytes) } else { Ok(()) }

@@ -44,6 +44,19 @@ fn note(e: &Expr, lambdas: usize, is_indexed: bool, reads: &mut Reads) {
     *reads.entry(captured).or_insert(true) &= is_indexed;
 }
 
+/// An expression with columns, from `first` on, in the places of the calls that read no parameter, which `calls` gets. An array stays
+/// unless it is only indexed: it would be copied for each element.
+fn hoisted(e: &Expr, is_indexed: bool, first: usize, calls: &mut Vec<Expr>) -> Expr {
+    let is_call = matches!(e.kind, ExprKind::Call { .. });
+    let is_wanted = is_call && (is_indexed || !matches!(e.ty, Type::Array(_) | Type::Map(..)));
+    if is_wanted && !e.reads_parameters(0) && e.deterministic() && !e.columns().is_empty() {
+        calls.push(e.clone());
+        return Expr::column(first + calls.len() - 1, e.ty.clone());
+    }
+    let indexes = e.call("arrayElement").is_some();
+    e.with_children(&mut |i, child| hoisted(child, indexes && i == 0, first, calls))
+}
+
 /// Some elements in a row.
 struct Part {
     elements: usize,
@@ -136,20 +149,15 @@ impl LambdaFn {
     /// The same with the calls that read no parameter made once for each row: `x -> x / arraySum(a)`. None where there are none, or one
     /// fails, maybe for a row that would not have asked for it.
     fn with_hoisted(&self) -> Option<LambdaFn> {
-        let (mut columns, mut fails) = (self.columns.to_vec(), false);
-        let body = self.body.rewrite(&mut |e| {
-            let is_call = matches!(e.kind, ExprKind::Call { .. });
-            if !is_call || e.reads_parameters(0) || !e.deterministic() || e.columns().is_empty() {
-                return None;
-            }
-            match super::eval::eval_in(e, &self.columns, &[], self.rows, &self.context) {
-                Ok(column) => columns.push(column),
-                Err(_) => fails = true,
-            }
-            Some(Expr::column(columns.len() - 1, e.ty.clone()))
-        });
-        let is_other = !fails && columns.len() > self.columns.len();
-        is_other.then(|| LambdaFn { body: Arc::new(body), columns: columns.into(), ..self.clone() })
+        let mut calls = Vec::new();
+        let body = Arc::new(hoisted(&self.body, false, self.columns.len(), &mut calls));
+        let mut columns = self.columns.to_vec();
+        for e in &calls {
+            let column = super::eval::eval_in(e, &self.columns, &[], self.rows, &self.context).ok()?;
+            super::eval::hold(&column).ok()?;
+            columns.push(column);
+        }
+        (!calls.is_empty()).then(|| LambdaFn { body, columns: columns.into(), ..self.clone() })
     }
 
     /// The body over some elements, each of the row that `rows` says where the body reads of its row.

@@ -17,7 +17,7 @@ pub(crate) use eval::{internal, without_nulls};
 pub use keyed::KeyedRows;
 pub use lambda::LambdaFn;
 pub use set::{SharedSet, ValueSet};
-pub(crate) use short::may_fail;
+pub(crate) use short::{certain_arguments, fails_itself, may_fail};
 
 use crate::func::Function;
 use olly_types::{Code, Error, Result, Type, UnixNanos, Value};
@@ -117,16 +117,23 @@ impl Expr {
             }
         };
     }
+    /// Its arguments, or a lambda's body.
+    pub fn children(&self) -> &[Expr] {
+        match &self.kind {
+            ExprKind::Call { args, .. } | ExprKind::InSet { args, .. } | ExprKind::Lookup { args, .. } => args,
+            ExprKind::Lambda { body, .. } => std::slice::from_ref(&**body),
+            ExprKind::Column(_) | ExprKind::Literal(_) | ExprKind::Parameter { .. } => &[],
+        }
+    }
+    /// The same over other children, each made of its place and the one that stands there.
+    pub fn with_children(&self, f: &mut dyn FnMut(usize, &Expr) -> Expr) -> Expr {
+        let mut place = None;
+        self.rewrite(&mut |child| place.replace(place.map_or(0, |i| i + 1)).map(|i| f(i, child)))
+    }
     /// Calls `f` on this expression and all below it.
     pub fn visit(&self, f: &mut dyn FnMut(&Expr)) {
         f(self);
-        match &self.kind {
-            ExprKind::Call { args, .. } | ExprKind::InSet { args, .. } | ExprKind::Lookup { args, .. } => {
-                args.iter().for_each(|a| a.visit(f));
-            }
-            ExprKind::Lambda { body, .. } => body.visit(f),
-            _ => {}
-        }
+        self.children().iter().for_each(|child| child.visit(f));
     }
     /// The columns it reads, each once, ascending.
     pub fn columns(&self) -> Vec<usize> {

@@ -53,15 +53,27 @@ const SAFE: &[&str] = &[
 /// Whether some value may make it an error, or it is dear.
 pub(crate) fn may_fail(expr: &Expr) -> bool {
     let mut fails = false;
-    expr.visit(&mut |e| {
-        if let ExprKind::Call { function, args } = &e.kind {
-            let decimals = args.iter().any(|a| a.ty.base().is_decimal());
-            // Sums of arrays of different lengths are errors.
-            let arrays = function.family == Family::Arithmetic && matches!(e.ty, Type::Array(_));
-            fails |= decimals || arrays || !SAFE.contains(&function.name);
-        }
-    });
+    expr.visit(&mut |e| fails |= fails_itself(e));
     fails
+}
+
+/// The same of a call, whatever its arguments are made of.
+pub(crate) fn fails_itself(e: &Expr) -> bool {
+    let ExprKind::Call { function, args } = &e.kind else { return false };
+    let decimals = args.iter().any(|a| a.ty.base().is_decimal());
+    // Sums of arrays of different lengths are errors.
+    let arrays = function.family == Family::Arithmetic && matches!(e.ty, Type::Array(_));
+    decimals || arrays || !SAFE.contains(&function.name)
+}
+
+/// How many of an expression's first arguments are evaluated for all rows for which it is.
+pub(crate) fn certain_arguments(e: &Expr) -> usize {
+    match &e.kind {
+        ExprKind::Call { function, .. } if function.name == "toTypeName" => 0,
+        ExprKind::Call { function, .. } if matches!(function.name, "if" | "multiIf" | "and" | "or") => 1,
+        ExprKind::Lambda { .. } => 0,
+        _ => usize::MAX,
+    }
 }
 
 /// Where an evaluation stands: its input and the parameters of the lambdas around it.

@@ -9,7 +9,6 @@ use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, ListArray};
 use olly_types::value::value_at;
 use olly_types::{Error, Result, Type, Value};
 use std::cmp::Ordering;
-use std::sync::Arc;
 
 pub const FUNCTIONS: &[Function] = &[
     Function {
@@ -141,10 +140,7 @@ fn find(call: &Call<'_>, f: impl FnOnce(std::vec::IntoIter<(u64, u64)>) -> Array
     }
     let mut list = list_of(call, 0)?;
     let mut inner = item(&call.types[0], "has")?;
-    let mut needle = match &call.args[1] {
-        Column::Const(a) => Arc::clone(a),
-        _ => call.array(1)?,
-    };
+    let mut needle = call.unrepeated(1)?;
     let mut wanted = call.types[1].clone();
     if inner.base().is_string() && wanted.base().is_enum() {
         // ClickHouse compares the numbers of the Enum with something else than their names.

@@ -12,7 +12,6 @@ use arrow::array::{Array, ArrayRef, BooleanArray};
 use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type};
 use std::cmp::Ordering;
-use std::sync::Arc;
 
 const BASE: Function =
     Function { family: Family::Conditional, nulls: Nulls::Own, low_cardinality: LowCardinality::Plain, ..FUNCTION };
@@ -199,10 +198,7 @@ fn multi_if(call: &Call<'_>, casts: bool) -> Result<ArrayRef> {
     let texts = (1..=last).filter(|i| i % 2 == 1 || *i == last).all(|i| call.types[i].base().is_string());
     let branch = |i: usize| {
         // A constant stays one value.
-        let values = match &call.args[i] {
-            super::Column::Const(one) => Arc::clone(one),
-            _ => call.array(i)?,
-        };
+        let values = call.unrepeated(i)?;
         match last {
             2 if texts && !casts => coerce_bytes(&values, &call.types[i], call.result),
             _ => coerce_in(&values, &call.types[i], call.result, call.context),

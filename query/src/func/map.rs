@@ -2,7 +2,7 @@
 
 use super::coerce::coerce_in;
 use super::num::*;
-use super::{Arg, Call, Column, FUNCTION, Family, Function, LowCardinality, Nulls};
+use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::expr::internal;
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, MapArray, StructArray, UInt32Array};
@@ -160,17 +160,9 @@ fn side(call: &Call<'_>, keys: bool) -> Result<ArrayRef> {
     ))
 }
 
-/// An argument; a constant as its one row.
-fn unrepeated(call: &Call<'_>, i: usize) -> Result<ArrayRef> {
-    match &call.args[i] {
-        Column::Const(one) => Ok(Arc::clone(one)),
-        _ => call.array(i),
-    }
-}
-
 /// Index of the entry of a key in each row: the first of equal keys. With `whole` the zero bytes of a FixedString count.
 fn find(call: &Call<'_>, map: &MapArray, key_type: &Type, whole: bool) -> Result<Vec<Option<u32>>> {
-    let (needle, constant) = (unrepeated(call, 1)?, call.is_const(1));
+    let (needle, constant) = (call.unrepeated(1)?, call.is_const(1));
     // The frequent case: a constant text among text keys.
     let plain = |a: &ArrayRef, t: &Type| match t {
         Type::LowCardinality(t) => arrow::compute::cast(a, &t.carrier()).map_err(internal),
@@ -213,7 +205,7 @@ fn find(call: &Call<'_>, map: &MapArray, key_type: &Type, whole: bool) -> Result
 }
 
 pub(super) fn contains(call: &Call<'_>) -> Result<ArrayRef> {
-    let array = unrepeated(call, 0)?;
+    let array = call.unrepeated(0)?;
     let (k, _) = sides(&call.types[0], "mapContains")?;
     // As `has` compares texts.
     let whole = call.is_const(0) || call.is_const(1) && *k.base() == Type::String;
@@ -222,7 +214,7 @@ pub(super) fn contains(call: &Call<'_>) -> Result<ArrayRef> {
 
 /// `m[key]`: the value, or the value type's default.
 pub(super) fn value_of(call: &Call<'_>, k: &Type, v: &Type) -> Result<ArrayRef> {
-    let array = unrepeated(call, 0)?;
+    let array = call.unrepeated(0)?;
     let map = array.as_map();
     let found = find(call, map, k, true)?;
     let missing = map.values().len() as u32;

@@ -450,6 +450,13 @@ impl Call<'_> {
             _ => Err(self.bad(i)),
         }
     }
+    /// Argument `i` as it is: a constant has one row.
+    pub fn unrepeated(&self, i: usize) -> Result<ArrayRef> {
+        match self.args.get(i) {
+            Some(Column::Array(a) | Column::Const(a)) => Ok(Arc::clone(a)),
+            _ => Err(self.bad(i)),
+        }
+    }
     /// The value of argument `i`, where it is constant.
     pub fn constant(&self, i: usize) -> Result<Option<Value>> {
         match (self.args.get(i), self.types.get(i)) {

@@ -1,4 +1,4 @@
-//! What expressions compute several times, as they do where an alias is used again, is computed once, in a step below them.
+//! What expressions compute several times, as they do where an alias is used again, is computed once, in steps below them.
 //!
 //! Invariant: an expression reads a shared value only where it would have computed it for all rows anyway, so nothing fails that a
 //! condition would have kept from it.
@@ -7,90 +7,186 @@ use super::lower::Lower;
 use super::nodes::Steps;
 use super::udf::{df_column, df_expr};
 use super::{ColId, column_name};
-use crate::expr::{Expr, ExprKind, may_fail};
+use crate::expr::{Expr, ExprKind, certain_arguments, fails_itself};
 use datafusion::logical_expr::{Expr as DfExpr, LogicalPlan};
-use olly_types::Result;
+use olly_types::{Result, Type, Value};
 use std::borrow::Cow;
 use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
 
 /// Nodes from which an expression of cheap functions is worth a column.
 const WORTH: usize = 6;
 
+/// Steps that are put below; values that would need more are computed where they stand.
+const MOST_STEPS: usize = 8;
+
+/// Shared values that are texts, arrays or the like: all are in memory at once.
+const MOST_WIDE: usize = 8;
+
 /// The ids of shared values begin here, far behind those that a binder gives.
 const FIRST: ColId = ColId::MAX / 2;
 
-/// What equal calls have in common, and is found faster than their key.
-fn shape(e: &Expr) -> Option<(&'static str, usize)> {
-    let ExprKind::Call { function, .. } = &e.kind else { return None };
-    Some((function.name, e.nodes()))
+/// What tells a node from others of the same type and children.
+#[derive(PartialEq, Eq, Hash)]
+enum Own {
+    Name(&'static str),
+    Key(String),
+    /// Something large, by its address, and a number that goes with it.
+    At(usize, usize),
 }
 
-/// The calls that are made for all rows where an expression is evaluated.
-fn certain<'e>(e: &'e Expr, out: &mut Vec<&'e Expr>) {
-    let args = match &e.kind {
-        ExprKind::Call { function, .. } if function.name == "toTypeName" => return,
-        ExprKind::Call { function, args } => {
-            out.push(e);
-            let chooses = matches!(function.name, "if" | "multiIf" | "and" | "or");
-            &args[..if chooses { args.len().min(1) } else { args.len() }]
+impl Own {
+    fn of(e: &Expr) -> Own {
+        match &e.kind {
+            ExprKind::Call { function, .. } => Own::Name(function.name),
+            ExprKind::Lambda { parameters, .. } => Own::Key(format!("{parameters:?}")),
+            ExprKind::InSet { set, negated, .. } => Own::At(Arc::as_ptr(set).addr(), usize::from(*negated)),
+            ExprKind::Lookup { rows, column, .. } => Own::At(Arc::as_ptr(rows).addr(), *column),
+            ExprKind::Literal(Value::Array(items) | Value::Tuple(items)) => Own::At(items.as_ptr().addr(), 0),
+            ExprKind::Literal(Value::Map(pairs)) => Own::At(pairs.as_ptr().addr(), 0),
+            ExprKind::Literal(Value::Bytes(text)) if text.len() > 1024 => Own::At(text.as_ptr().addr(), 0),
+            ExprKind::Literal(_) | ExprKind::Column(_) | ExprKind::Parameter { .. } => Own::Key(e.key()),
         }
-        ExprKind::InSet { args, .. } | ExprKind::Lookup { args, .. } => args,
-        _ => return,
-    };
-    args.iter().for_each(|arg| certain(arg, out));
+    }
+}
+
+/// All equal subexpressions.
+struct Node<'e> {
+    expr: &'e Expr,
+    children: Vec<usize>,
+    size: usize,
+    is_dear: bool,
+    is_random: bool,
+    reads_columns: bool,
+    /// How many places could read it from a column.
+    uses: usize,
+}
+
+/// What may be read from columns at a place: None where it is evaluated for all rows; behind a condition what that has computed.
+type Readable<'a> = Option<&'a HashSet<usize>>;
+
+/// The distinct subexpressions of some expressions, by their numbers.
+#[derive(Default)]
+struct Graph<'e> {
+    nodes: Vec<Node<'e>>,
+    numbers: HashMap<(Own, &'e Type, Vec<usize>), usize>,
+    /// What stands for nodes that were written, and how many steps that needs below it.
+    written: HashMap<usize, (Expr, usize)>,
+    /// The shared values, each with the step that computes it, from 0.
+    values: Vec<(usize, ColId, Expr)>,
+}
+
+impl<'e> Graph<'e> {
+    fn number(&mut self, expr: &'e Expr) -> usize {
+        let children: Vec<usize> = expr.children().iter().map(|child| self.number(child)).collect();
+        let nodes = &mut self.nodes;
+        *self.numbers.entry((Own::of(expr), &expr.ty, children)).or_insert_with_key(|(.., children)| {
+            let any = |is: fn(&Node<'_>) -> bool| children.iter().any(|child| is(&nodes[*child]));
+            let node = Node {
+                expr,
+                children: children.clone(),
+                size: children.iter().map(|child| nodes[*child].size).sum::<usize>() + 1,
+                is_dear: fails_itself(expr) || any(|n| n.is_dear),
+                is_random: matches!(expr.kind, ExprKind::Call { function, .. } if !function.deterministic)
+                    || any(|n| n.is_random),
+                reads_columns: matches!(expr.kind, ExprKind::Column(_)) || any(|n| n.reads_columns),
+                uses: 0,
+            };
+            nodes.push(node);
+            nodes.len() - 1
+        })
+    }
+
+    /// Whether a node can be read from a column here, and is worth one. What is evaluated for all rows is inside of no lambda.
+    fn is_candidate(&self, n: usize, readable: Readable<'_>) -> bool {
+        let node = &self.nodes[n];
+        let is_worth = node.reads_columns && !node.is_random && (node.is_dear || node.size >= WORTH);
+        is_worth && matches!(node.expr.kind, ExprKind::Call { .. }) && readable.is_none_or(|known| known.contains(&n))
+    }
+
+    /// A node's children, each with what is readable in it.
+    fn each_child(&mut self, n: usize, readable: Readable<'_>, f: &mut dyn FnMut(&mut Self, usize, Readable<'_>)) {
+        let (children, certain) = (self.nodes[n].children.clone(), certain_arguments(self.nodes[n].expr));
+        let mut computed = HashSet::new();
+        if readable.is_none() && certain < children.len() {
+            let mut open = children[..certain].to_vec();
+            while let Some(own) = open.pop() {
+                let node = &self.nodes[own];
+                if computed.insert(own) {
+                    open.extend(node.children.iter().take(certain_arguments(node.expr)));
+                }
+            }
+        }
+        for (i, child) in children.into_iter().enumerate() {
+            f(self, child, if i < certain { readable } else { readable.or(Some(&computed)) });
+        }
+    }
+
+    fn count(&mut self, n: usize, readable: Readable<'_>) {
+        if !self.is_candidate(n, readable) {
+            return self.each_child(n, readable, &mut Graph::count);
+        }
+        self.nodes[n].uses += 1;
+        if self.nodes[n].uses == 1 {
+            self.each_child(n, None, &mut Graph::count);
+        }
+    }
+
+    /// The expression over shared values, and how many steps these need. `id` gives an unused one.
+    fn write(&mut self, n: usize, readable: Readable<'_>, id: &dyn Fn() -> ColId) -> (Expr, usize) {
+        let is_candidate = self.is_candidate(n, readable);
+        if let Some(known) = self.written.get(&n).filter(|_| is_candidate) {
+            return known.clone();
+        }
+        let (mut children, mut steps) = (Vec::new(), 0);
+        self.each_child(n, readable.filter(|_| !is_candidate), &mut |graph, child, readable| {
+            let (own, below) = graph.write(child, readable, id);
+            children.push(Some(own));
+            steps = steps.max(below);
+        });
+        let e = self.nodes[n].expr.with_children(&mut |i, own| children[i].take().unwrap_or_else(|| own.clone()));
+        let is_wide = |e: &Expr| e.ty.carrier().primitive_width().is_none();
+        let has_room = || !is_wide(&e) || self.values.iter().filter(|(.., own)| is_wide(own)).count() < MOST_WIDE;
+        if !is_candidate || self.nodes[n].uses < 2 || steps >= MOST_STEPS || !has_room() {
+            return (e, steps);
+        }
+        let id = id();
+        let column = (Expr::column(id, e.ty.clone()), steps + 1);
+        self.values.push((steps, id, e));
+        self.written.insert(n, column.clone());
+        column
+    }
 }
 
 impl Lower<'_> {
     /// The rows with further columns for what the expressions repeat, and the expressions over those.
     pub(super) fn shared<'e>(
         &self,
-        rows: LogicalPlan,
+        mut rows: LogicalPlan,
         exprs: Vec<&'e Expr>,
     ) -> Result<(LogicalPlan, Vec<Cow<'e, Expr>>)> {
-        let mut shapes: HashMap<_, usize> = HashMap::new();
+        let (mut graph, mut roots) = (Graph::default(), Vec::with_capacity(exprs.len()));
         for e in &exprs {
             self.env.cancel.check()?;
-            e.visit(&mut |own| shape(own).into_iter().for_each(|shape| *shapes.entry(shape).or_default() += 1));
+            let root = graph.number(e);
+            graph.count(root, None);
+            roots.push(root);
         }
-        let key = |e: &Expr| {
-            let (_, nodes) = shape(e).filter(|shape| shapes.get(shape) > Some(&1))?;
-            let is_worth = (nodes >= WORTH || may_fail(e)) && e.deterministic() && !e.reads_parameters(0);
-            (is_worth && !e.columns().is_empty()).then(|| e.key())
-        };
-        // Of each expression the keys of what it may read, and how often all of them would.
-        let (mut readable, mut uses) = (Vec::with_capacity(exprs.len()), HashMap::<String, usize>::new());
-        for e in &exprs {
-            self.env.cancel.check()?;
-            let mut calls = Vec::new();
-            certain(e, &mut calls);
-            let own: HashSet<String> = calls.into_iter().filter_map(key).collect();
-            if !own.is_empty() {
-                e.visit(&mut |x| {
-                    key(x)
-                        .filter(|key| own.contains(key))
-                        .into_iter()
-                        .for_each(|key| *uses.entry(key).or_default() += 1)
-                });
-            }
-            readable.push(own);
-        }
-        if uses.values().all(|n| *n < 2) {
+        if graph.nodes.iter().all(|node| node.uses < 2) {
             return Ok((rows, exprs.into_iter().map(Cow::Borrowed).collect()));
         }
-        let (mut ids, mut values) = (HashMap::<String, ColId>::new(), Vec::new());
-        let mut over = |(e, own): (&Expr, HashSet<String>)| {
-            e.rewrite(&mut |x| {
-                let key = key(x).filter(|key| own.contains(key) && uses[key] > 1)?;
-                let id = ids.entry(key).or_insert_with(|| {
-                    values.push((FIRST + self.number(), x.clone()));
-                    values[values.len() - 1].0
-                });
-                Some(Expr::column(*id, x.ty.clone()))
-            })
-        };
-        let exprs = exprs.into_iter().zip(readable).map(|pair| Cow::Owned(over(pair))).collect();
-        let kept = rows.schema().fields().iter().map(|f| df_column(f.name())).collect();
-        Ok((self.computed(rows, kept, values.iter().map(|(id, e)| (*id, e)))?, exprs))
+        let mut written = Vec::with_capacity(roots.len());
+        for root in roots {
+            self.env.cancel.check()?;
+            written.push(Cow::Owned(graph.write(root, None, &|| FIRST + self.number()).0));
+        }
+        graph.values.sort_by_key(|(step, ..)| *step);
+        for step in graph.values.chunk_by(|a, b| a.0 == b.0) {
+            let mut list: Vec<DfExpr> = rows.schema().fields().iter().map(|f| df_column(f.name())).collect();
+            list.extend(step.iter().map(|(_, id, e)| df_expr(e, &self.context).alias(column_name(*id))));
+            rows = rows.project(list)?;
+        }
+        Ok((rows, written))
     }
 
     /// Rows with the columns `kept` and these values.
