@@ -21,7 +21,7 @@ fn what_a_join_keeps_is_held() {
             format!("SELECT max(b.s) FROM numbers(10) AS a {join} {table} {on} SETTINGS max_memory_usage = 20000000");
         assert_eq!(db.code(&sql), code, "{sql}: {:?}", db.rows(&sql).err());
     }
-    let closest = "SELECT max(b.s) FROM numbers(10) AS a ASOF JOIN (SELECT 1 AS k, number, repeat('x', 1000) AS s FROM numbers(100000)) AS b \
+    let closest = "SELECT max(b.s) FROM numbers(10) AS a ASOF JOIN (SELECT 1 AS k, number, concat(toString(number), repeat('x', 1000)) AS s FROM numbers(100000)) AS b \
                    ON b.k = a.number AND b.number <= a.number SETTINGS max_memory_usage = 20000000";
     assert_eq!(db.code(closest), 241);
     let keyless = "SELECT count() FROM numbers(1000000) AS a CROSS JOIN numbers(1000000) AS b WHERE a.number + b.number = 7 \

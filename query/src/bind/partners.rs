@@ -157,7 +157,8 @@ impl Binder<'_> {
         };
         *kind = match (*kind, *kind == Join::Full && is_needed(left), is_needed(right)) {
             (Join::Left, _, true) | (Join::Full, true, true) => Join::Inner,
-            (Join::Match { pick, .. }, _, true) => Join::Match { pick, outer: false },
+            // ClickHouse leaves ASOF as it is.
+            (Join::Match { pick: Pick::First, .. }, _, true) => Join::Match { pick: Pick::First, outer: false },
             (Join::Full, true, false) => Join::Left,
             (Join::Full, false, true) => {
                 std::mem::swap(left, right);

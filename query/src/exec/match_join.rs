@@ -1,5 +1,5 @@
-//! The joins that DataFusion has not: with one partner at most (ANY, SEMI, ASOF, PASTE; ANTI, where it would visit all), and by several alternatives of keys
-//! (`ON a.k = b.k OR a.j = b.j`). Here is their place in a plan; [`super::join_table`] does the work.
+//! Joins that DataFusion has not: with one partner at most (ANY, SEMI, ASOF, PASTE) and by alternatives of keys (`ON a.k = b.k OR
+//! a.j = b.j`); and ANTI, for which its own visits every pair. Here is their place in a plan; [`super::join_table`] does the work.
 
 use super::QueryEnv;
 use super::join_table::{Joining, Lookup, Place, Work};

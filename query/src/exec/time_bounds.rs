@@ -135,6 +135,10 @@ fn is_of_utc(e: &Expr, context: &EvalContext) -> bool {
     all
 }
 
+fn is_in_order(values: &[i128]) -> bool {
+    values.is_sorted() || values.iter().rev().is_sorted()
+}
+
 /// Evaluates expressions of one column of times.
 struct Trial<'a> {
     ty: &'a Type,
@@ -170,8 +174,7 @@ impl Trial<'_> {
     fn disorder(&self, mut e: &Expr, places: &[i64]) -> Option<i64> {
         let mut seconds = 0;
         while let Some((arg, own)) = step(e) {
-            let values = self.at(e, places)?;
-            if !values.is_sorted() && !values.iter().rev().is_sorted() {
+            if !is_in_order(&self.at(e, places)?) {
                 return None;
             }
             (e, seconds) = (arg, seconds + own);
@@ -186,6 +189,10 @@ impl Trial<'_> {
         while behind - before > 1 {
             let places = Trial::between(before, behind);
             let holds = self.at(inequality, &places)?;
+            // The comparison itself may wrap around, where it takes a late date for a time.
+            if (before, behind) == (first, last) && !is_in_order(&holds) {
+                return None;
+            }
             at_first = *holds.first()? != 0;
             let Some(change) = holds.iter().position(|own| (*own != 0) != at_first) else {
                 return Some(if at_first { (first, last) } else { (last, first) });

@@ -74,7 +74,7 @@ pub const SETTINGS: &[Setting] = &[
     row("cast_string_to_date_time_mode", Text, "DateTimeInputFormat", "best_effort", Works, "Allows choosing a parser of the text representation of date and time during cast from String"),
     row("cast_string_to_dynamic_use_inference", Bool, "Bool", "0", Accepted, "Use types inference during String to Dynamic conversion"),
     row("check_query_single_value_result", Bool, "Bool", "0", Works, "Defines the level of detail for the CHECK TABLE query result for MergeTree family engines "),
-    row("compatibility", Text, "String", "", Only(&["26.9"]), "The compatibility setting causes ClickHouse to use the default settings of a previous version of ClickHouse, with exceptions recorded in the"),
+    row("compatibility", Text, "String", "", Only(&["", "26.9"]), "The compatibility setting causes ClickHouse to use the default settings of a previous version of ClickHouse, with exceptions recorded in the"),
     row("compile_aggregate_expressions", Bool, "Bool", "1", Accepted, "Enables or disables JIT-compilation of aggregate functions to native code"),
     row("compile_expressions", Bool, "Bool", "1", Accepted, "Compile some scalar functions and operators to native code"),
     row("connect_timeout", Seconds, "Seconds", "10", Accepted, "Connection timeout if there are no replicas"),

@@ -1,0 +1,60 @@
+"""Queries whose plan decides what they cost, beside chDB in this process: joins, conditions that must reach the scans, lambdas over long arrays.
+
+    scripts/bench.sh shapes [--rows N] [--only PATTERN]
+
+The table is that of functions.py. The figures are the least time by the clock of each, in turns, and their ratio; answers are compared.
+"""
+import argparse
+import pathlib
+import re
+import tempfile
+import time
+
+from functions import TARGET, TURNS, Server, engine, load, used
+
+BRANCHES = ", ".join(f"e = '{i}', {i}" for i in range(30))
+# `{f}` is the table.
+SHAPES = {
+    "join by alternatives": "SELECT count() FROM {f} a JOIN {f} b ON a.id = b.id * 2 OR a.id * 3 = b.id",
+    "comma join": "SELECT sum(b.u) FROM {f} a, {f} b WHERE a.id = b.id",
+    "ANTI JOIN, keys repeated": "SELECT count() FROM {f} a ANTI LEFT JOIN {f} b ON a.u % 100 = b.u % 99",
+    "ANTI JOIN, keys distinct": "SELECT count() FROM numbers(20000) a ANTI LEFT JOIN {f} b ON a.number * 7 = b.id",
+    "LEFT JOIN that WHERE makes inner": "SELECT count() FROM {f} a LEFT JOIN {f} b ON a.k = b.k WHERE b.id = 5",
+    "WHERE on a join's key": "SELECT sum(b.u) FROM {f} a ANY LEFT JOIN {f} b ON a.id = b.id WHERE a.id < 1000",
+    "join by a range": "SELECT count() FROM {f} a JOIN numbers(1000) b ON a.id >= b.number * 10 AND a.id < b.number * 10 + 10 WHERE a.id < 20000",
+    "first rows of a join": "SELECT a.id, a.s FROM {f} a LEFT JOIN numbers(9) b ON a.u = b.number ORDER BY a.id DESC LIMIT 5",
+    "OR of keys": "SELECT sum(length(s)) FROM {f} WHERE id = 5 OR id BETWEEN 900000 AND 900010",
+    "a function of a time": "SELECT sum(cityHash64(s)) FROM {f} WHERE toStartOfInterval(t, INTERVAL 1 MINUTE) = '2026-03-01 00:05:00'",
+    "extremes of the key": "SELECT min(id), max(id) FROM {f}",
+    "a lambda that indexes its array": "SELECT arraySum(i -> xs[i] - xs[i - 1], arrayEnumerate(xs)) FROM (SELECT groupArray(id) AS xs FROM (SELECT id FROM {f} ORDER BY id LIMIT 100000))",
+    "an array behind its ARRAY JOIN": "SELECT sum(xs[n]) FROM (SELECT groupArray(id) AS xs FROM {f} WHERE id < 10000) ARRAY JOIN arrayEnumerate(xs) AS n",
+    "an alias thirty times": f"WITH extract(s, 'took ([0-9]+)') AS e SELECT sum(multiIf({BRANCHES}, 0)) FROM {{f}}",
+}
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--rows", type=int, default=1_000_000)
+    parser.add_argument("--only", default="", help="shapes whose name has a match of this pattern")
+    options = parser.parse_args()
+    with tempfile.TemporaryDirectory(dir=TARGET) as folder:
+        server, peer = Server(pathlib.Path(folder) / "olly").start(), engine(pathlib.Path(folder) / "chdb")
+        client = server.client(database="default")
+        try:
+            load(server, client, peer, options.rows)
+            for name, sql in SHAPES.items():
+                if not re.search(options.only, name):
+                    continue
+                ours, theirs = sql.format(f="f"), sql.format(f="d.f")
+                if client.raw(ours) != peer.query(theirs, "TSV").bytes():
+                    raise SystemExit(f"{name}: the answers differ")
+                turns = [(used(server.cpu_seconds, client.raw, ours)[1], used(time.process_time, peer.query, theirs)[1]) for _ in range(TURNS)]
+                a, b = map(min, zip(*turns))
+                print(f"{name:36} {1e3 * a:9.1f} ms   chDB {1e3 * b:9.1f} ms   x {a / b:.2f}", flush=True)
+        finally:
+            client.close()
+            server.stop()
+
+
+if __name__ == "__main__":
+    main()
