@@ -61,6 +61,9 @@ TABLES = [
     ("x Tuple(a Nullable(Int8), b String)", {"x": [{"a": 1, "b": "z"}, None, {"a": None, "b": None}]}),
     ("x Nested(a Int32, b String)", {"x": [[{"a": 1, "b": "x"}, None], None]}),
     ("x UUID, y Array(IPv6)", {"x": pa.array([bytes(range(16))], pa.binary(16)), "y": pa.array([[bytes(range(16))]], pa.list_(pa.binary(16)))}),
+    ("x Tuple(a Int8, b Int8) DEFAULT (8, 9)", {"x": [{"a": 1, "b": 2}, None]}),
+    ("x Tuple(c Int8, d Int8)", {"x": [{"a": 1, "b": 2}]}),
+    ("x Date32, y Date32, z Date32 DEFAULT 3", {"x": pa.array([None, 5], pa.date32())}),
     ("x Date", {"x": pa.array([-100], pa.date32())}),
     ("x DateTime, y Date", {"x": pa.array([-600_000], pa.timestamp("s", "UTC")), "y": pa.array([-600_000], pa.timestamp("s", "UTC"))}),
     ("x DateTime, y Date", {"x": pa.array([80_000], pa.timestamp("s", "+00:00")), "y": pa.array([80_000], pa.timestamp("s", "+00:00"))}),
@@ -73,6 +76,7 @@ WRITTEN = [
     ("x Int32 DEFAULT 7", "MsgPack", "SELECT arrayJoin([1, NULL])::Nullable(Int32) AS x"),
     ("x DateTime, y DateTime64(3)", "Avro", "SELECT toDate('2020-01-01') AS x, x AS y"),
     ("x Decimal(18, 4)", "Avro", "SELECT toDecimal64(1.25, 2) AS x"),
+    ("x Date32, y Date32", "Native", "SELECT arrayJoin([toDate32(5), NULL]) AS x, 1 AS unknown"),
     ("x DateTime", "BSONEachRow", "SELECT toDateTime64('2020-01-01', 3) AS x"),
 ]
 
@@ -148,6 +152,14 @@ def test_arrow_and_parquet(check, case):
         writer.write_table(table)
     check(case[0], "Parquet", file.getvalue())
     check(case[0], "ArrowStream", stream.getvalue())
+
+
+@pytest.mark.parametrize("name", ["Native", "ArrowStream", "Parquet"])
+@pytest.mark.parametrize("setting", ["input_format_defaults_for_omitted_fields", "input_format_skip_unknown_fields"])
+def test_nulls_and_unknown_columns_by_settings(check, peer, name, setting):
+    unknown = ", 1 AS unknown" if name == "Native" else ""
+    data = peer.session.query(f"SELECT arrayJoin([1, NULL]) AS x{unknown}", name).bytes()
+    check("x Int32 DEFAULT 7", name, data, f"{setting} = 0")
 
 
 @pytest.mark.parametrize("case", WRITTEN, ids=lambda case: f"{case[1]} {case[0]}")

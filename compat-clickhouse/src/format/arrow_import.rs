@@ -3,13 +3,14 @@
 //! Invariant: what a batch may unpack to is bounded.
 
 use super::FormatOptions;
-use crate::block::Block;
+use crate::block::{Block, Given};
 use arrow::array::{
     Array, ArrayRef, AsArray, FixedSizeBinaryArray, ListArray, MapArray, RecordBatch, StructArray, UInt32Array,
 };
 use arrow::buffer::{NullBuffer, OffsetBuffer};
 use arrow::compute::{interleave, is_null, nullif, take};
 use arrow::datatypes::{DataType, Decimal256Type, Field, Fields, TimeUnit};
+use olly_types::batch::value_bytes;
 use olly_types::ty::{IntervalUnit, carrier_field};
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -38,11 +39,27 @@ pub(super) fn optional(ty: Type, nullable: bool) -> Type {
 pub(super) struct Wanted {
     columns: Vec<(String, Type)>,
     null_as_default: bool,
+    /// `input_format_defaults_for_omitted_fields`
+    by_table: bool,
 }
 
 impl Wanted {
     pub fn new(columns: &[(String, Type)], options: &FormatOptions) -> Wanted {
-        Wanted { columns: columns.to_vec(), null_as_default: options.text.null_as_default }
+        let (null_as_default, by_table) = (options.text.null_as_default, options.defaults_for_omitted_fields);
+        Wanted { columns: columns.to_vec(), null_as_default, by_table }
+    }
+
+    /// [`Wanted::block`], where a struct that is NULL stands for the default of its column: so in Arrow, not in Parquet.
+    pub fn given(&self, batch: &RecordBatch) -> Result<Given> {
+        let mut given = Given::from(self.block(batch)?);
+        for (name, ty) in self.columns.iter().filter(|_| self.null_as_default && self.by_table) {
+            if let (Type::Tuple(_), Some(array)) = (ty, batch.column_by_name(name))
+                && array.null_count() > 0
+            {
+                given.defaults.insert(name.clone(), is_null(array).map_err(bad)?);
+            }
+        }
+        Ok(given)
     }
 
     /// What a batch has of them; its other columns are not looked at.
@@ -52,9 +69,10 @@ impl Wanted {
         }
         let names: Vec<String> = self.columns.iter().map(|(name, _)| name.clone()).collect();
         let mut out = Block { columns: Vec::new(), rows: batch.num_rows() };
-        let mut import = Import { unpacked: 0, null_as_default: self.null_as_default };
+        let mut import = Import { null_as_default: self.null_as_default, ..Import::default() };
         for (field, array) in batch.schema().fields().iter().zip(batch.columns()) {
             let own = self.columns.iter().find(|(name, _)| name == field.name()).map(|(_, ty)| ty.clone());
+            import.is_whole = own.is_some();
             if let Some(wanted) = own.or_else(|| self.of_fields(field)) {
                 let (ty, array) = import.column(array, field, Some(&wanted))?;
                 out.columns.push((field.name().clone(), ty, array));
@@ -85,6 +103,8 @@ impl Wanted {
 pub(super) struct Import {
     unpacked: usize,
     null_as_default: bool,
+    /// The column at hand fills one of the table's, not one for each of its fields.
+    is_whole: bool,
 }
 
 impl Import {
@@ -163,6 +183,17 @@ impl Import {
         let nulls = array.nulls().filter(|nulls| nulls.null_count() > 0);
         let kept = nulls.filter(|_| wanted.is_some_and(Type::is_nullable)).cloned();
         let to = if let Some(Type::Tuple(to)) = wanted.map(|ty| ty.base().carried()) { &**to } else { &[] };
+        let is_absent = |name: &str| fields.find(name).is_none();
+        // A cast would take these fields by their places.
+        if self.is_whole && !to.is_empty() && to.iter().all(|(name, _)| name.as_deref().is_some_and(is_absent)) {
+            let ty = Type::Tuple(to.to_vec().into());
+            let default = array_of(&[Value::default_of(&ty)], &ty)?;
+            self.unpack(array.len(), value_bytes(&default) as usize)?;
+            let all = take(&default, &UInt32Array::from(vec![0u32; array.len()]), None).map_err(bad)?;
+            let (fields, parts, _) = all.as_struct().clone().into_parts();
+            let ty = optional(ty, kept.is_some());
+            return Ok((ty, Arc::new(StructArray::try_new(fields, parts, kept).map_err(bad)?)));
+        }
         let (mut elements, mut parts) = (Vec::new(), Vec::new());
         for (i, (field, part)) in fields.iter().zip(array.as_struct().columns()).enumerate() {
             let named = to.iter().find(|(name, _)| name.as_deref() == Some(field.name()));

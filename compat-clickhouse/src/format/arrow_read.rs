@@ -5,7 +5,7 @@
 
 use super::FormatOptions;
 use super::arrow_import::{Wanted, bad};
-use crate::block::Block;
+use crate::block::Given;
 use crate::input::{Input, Slice};
 use arrow::array::RecordBatch;
 use arrow::buffer::Buffer;
@@ -52,8 +52,8 @@ impl ArrowReader {
         ArrowReader { kind, wanted: Wanted::new(columns, options) }
     }
 
-    pub async fn next(&mut self, input: &mut dyn Input) -> Result<Option<Block>> {
-        self.read(input).await?.map(|batch| guarded(|| self.wanted.block(&batch))).transpose()
+    pub async fn next(&mut self, input: &mut dyn Input) -> Result<Option<Given>> {
+        self.read(input).await?.map(|batch| guarded(|| self.wanted.given(&batch))).transpose()
     }
 
     async fn read(&mut self, input: &mut dyn Input) -> Result<Option<RecordBatch>> {

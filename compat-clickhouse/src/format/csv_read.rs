@@ -26,6 +26,8 @@ pub struct CsvInput {
     pub skip_trailing_lines: bool,
     /// `enum_as_number`
     pub enum_as_number: bool,
+    /// Blanks before a field are its own, as by the rule CSV of other formats.
+    pub leading_blanks: bool,
 }
 
 impl Default for CsvInput {
@@ -39,6 +41,7 @@ impl Default for CsvInput {
             double_quotes: true,
             skip_trailing_lines: false,
             enum_as_number: false,
+            leading_blanks: false,
         }
     }
 }
@@ -53,6 +56,8 @@ pub struct Csv {
 pub(super) struct Field {
     pub text: Vec<u8>,
     pub quoted: bool,
+    /// It is what stands for NULL, with no blank behind it.
+    pub null: bool,
 }
 
 impl Csv {
@@ -120,7 +125,7 @@ pub(super) fn line_end(c: &mut Cursor<'_>, o: &FormatOptions) -> Result<()> {
 }
 
 pub(super) fn field(c: &mut Cursor<'_>, o: &FormatOptions) -> Result<Field> {
-    if o.csv_trim_whitespaces {
+    if o.csv_trim_whitespaces && !o.csv.leading_blanks {
         blanks(c, o);
     }
     let mut text = Vec::new();
@@ -136,13 +141,14 @@ pub(super) fn field(c: &mut Cursor<'_>, o: &FormatOptions) -> Result<Field> {
                 c.peek();
             }
             let mut raw = rest.get(..n).unwrap_or(&[]);
+            let null = raw == o.csv_null.as_slice();
             if o.csv_trim_whitespaces {
                 while let [head @ .., b' ' | b'\t'] = raw {
                     raw = head;
                 }
             }
             text.extend_from_slice(raw);
-            return Ok(Field { text, quoted: false });
+            return Ok(Field { text, quoted: false, null });
         }
     };
     c.advance(1);
@@ -155,7 +161,7 @@ pub(super) fn field(c: &mut Cursor<'_>, o: &FormatOptions) -> Result<Field> {
             return Err(Error::new(Code::CannotParseQuotedString, "Cannot parse CSV: expected closing quote"));
         }
         if !c.eat(quote) {
-            return Ok(Field { text, quoted: true });
+            return Ok(Field { text, quoted: true, null: false });
         }
         text.push(quote);
     }
@@ -182,7 +188,7 @@ pub(super) fn csv_value(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, out: &
     }
     let f = field(c, o)?;
     if !f.quoted {
-        if f.text == o.csv_null {
+        if f.null {
             if ty.is_nullable() {
                 out.append_null();
                 return Ok(true);

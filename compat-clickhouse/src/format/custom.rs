@@ -112,6 +112,7 @@ impl Writer for Custom {
 /// The options by which fields are read: those of the rule CSV end before the delimiter's first byte.
 pub fn of_fields(options: &FormatOptions) -> FormatOptions {
     let mut options = options.clone();
+    options.csv.leading_blanks = true;
     if let (Rule::Csv, Some(first)) = (options.custom.rule, options.custom.field.first()) {
         options.csv_delimiter = *first;
     }
@@ -220,14 +221,26 @@ impl CustomParser {
     }
 
     /// A row of texts, as many as there are.
-    pub(super) fn texts(&self, c: &mut Cursor<'_>, o: &FormatOptions) -> Result<Vec<String>> {
+    fn texts(&self, c: &mut Cursor<'_>, o: &FormatOptions) -> Result<Vec<String>> {
+        self.fields(c, o, |text, _| {
+            String::from_utf8(text).map_err(|_| Error::new(Code::IncorrectData, "a column's name is not UTF-8"))
+        })
+    }
+
+    /// What `made` makes of each field of a row: of its text, and of its bytes with their quotes and escapes.
+    pub(super) fn fields<T>(
+        &self,
+        c: &mut Cursor<'_>,
+        o: &FormatOptions,
+        made: impl Fn(Vec<u8>, &[u8]) -> Result<T>,
+    ) -> Result<Vec<T>> {
         let d = &self.delimiters;
         self.expect(c, &d.row_before)?;
         let mut out = Vec::new();
         loop {
+            let start = c.position();
             let text = d.rule.read_text(c, o)?;
-            let text = String::from_utf8(text);
-            out.push(text.map_err(|_| Error::new(Code::IncorrectData, "a column's name is not UTF-8"))?);
+            out.push(made(text, c.since(start))?);
             if out.len() as u64 > olly_types::limits::COLUMNS * 4 {
                 return Err(Error::new(Code::TooManyColumns, "too many names in a row of CustomSeparated"));
             }

@@ -128,7 +128,10 @@ impl InferOptions {
 }
 
 impl What {
-    fn is_number(&self) -> bool {
+    pub(super) fn is_text(&self) -> bool {
+        *self == What::String || self.is_time()
+    }
+    pub(super) fn is_number(&self) -> bool {
         matches!(self, What::Int(_) | What::UInt | What::Float)
     }
     fn is_time(&self) -> bool {
@@ -196,7 +199,7 @@ impl Guess {
 
     /// As [`Guess::with`] for elements of one array, which are not texts and numbers together.
     pub fn beside(self, other: Guess, o: &InferOptions) -> Option<Guess> {
-        let text = |g: &Guess| g.what == What::String || g.what.is_time();
+        let text = |g: &Guess| g.what.is_text();
         let number = |g: &Guess| g.what == What::Bool || g.what.is_number();
         if text(&self) && number(&other) || number(&self) && text(&other) { None } else { self.with(other, o) }
     }

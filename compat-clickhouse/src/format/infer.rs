@@ -77,8 +77,8 @@ fn custom_fields(c: &mut Cursor<'_>, o: &FormatOptions) -> Result<Option<Row>> {
     if parser.at_end(c) {
         return Ok(None);
     }
-    let row = parser.texts(c, &super::custom::of_fields(o))?.into_iter();
-    Ok(Some(row.map(|t| (t.clone().into_bytes(), ruled(o.custom.rule, t.as_bytes(), o))).collect()))
+    let o = &super::custom::of_fields(o);
+    parser.fields(c, o, |text, bytes| Ok((text, ruled(o.custom.rule, bytes, o)))).map(Some)
 }
 
 fn texts(row: &Row) -> Vec<String> {

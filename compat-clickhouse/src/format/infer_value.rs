@@ -1,7 +1,8 @@
 //! What one value of data that nobody described may be, by its text.
 
 use super::FormatOptions;
-use super::guess::{Guess, What};
+use super::csv_read::field;
+use super::guess::{Guess, InferOptions, What};
 use super::json_read::{elements, key};
 use super::rule::Rule;
 use olly_types::text::{
@@ -245,12 +246,21 @@ pub(super) fn json(c: &mut Cursor<'_>, o: &FormatOptions, depth: usize) -> Resul
     Ok(what.into())
 }
 
+/// As [`Guess::beside`]; nor do arrays of numbers stand beside arrays of texts.
+fn alike(a: Guess, b: Guess, o: &InferOptions) -> Option<Guess> {
+    let (mut x, mut y) = (&a.what, &b.what);
+    while let (What::Array(p), What::Array(q)) = (x, y) {
+        (x, y) = (&p.what, &q.what);
+    }
+    if x.is_text() && y.is_number() || x.is_number() && y.is_text() { None } else { a.beside(b, o) }
+}
+
 /// An array of JSON values: of what holds them all, or the tuple that they are.
 fn array(found: Vec<Guess>, o: &FormatOptions) -> Result<What> {
-    let fold = |with: fn(Guess, Guess, &super::guess::InferOptions) -> Option<Guess>| {
+    let fold = |with: fn(Guess, Guess, &InferOptions) -> Option<Guess>| {
         found.iter().cloned().try_fold(Guess::from(What::Nothing), |inner, g| with(inner, g, &o.infer))
     };
-    if let Some(inner) = fold(Guess::beside) {
+    if let Some(inner) = fold(alike) {
         return Ok(What::Array(inner.into()));
     }
     if o.infer.dynamic_arrays {
@@ -262,12 +272,15 @@ fn array(found: Vec<Guess>, o: &FormatOptions) -> Result<What> {
     })
 }
 
-/// A text that an escaping rule has read.
+/// A field as an escaping rule has written it.
 pub(super) fn ruled(rule: Rule, bytes: &[u8], o: &FormatOptions) -> Guess {
     match rule {
         Rule::Json => json(&mut Cursor::whole(bytes), o, 0).unwrap_or_else(|_| word(bytes, o).into()),
         Rule::Quoted => literal(&mut Cursor::whole(bytes), o, 0).unwrap_or_else(|| word(bytes, o).into()),
-        Rule::Csv => text(bytes, false, Fields::Csv, o),
+        Rule::Csv => match field(&mut Cursor::whole(bytes), o) {
+            Ok(f) if f.quoted => text(&f.text, true, Fields::Csv, o),
+            _ => text(bytes, false, Fields::Csv, o),
+        },
         _ => text(bytes, false, Fields::Tsv, o),
     }
 }

@@ -246,6 +246,7 @@ fn csv(s: &Settings) -> Result<CsvInput> {
         double_quotes: s.bool_or("format_csv_allow_double_quotes", true)?,
         skip_trailing_lines: flag("skip_trailing_empty_lines", false)?,
         enum_as_number: flag("enum_as_number", false)?,
+        leading_blanks: false,
     })
 }
 

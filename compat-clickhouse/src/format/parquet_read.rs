@@ -109,6 +109,8 @@ fn viewed(field: &FieldRef) -> FieldRef {
     let ty = match field.data_type() {
         DataType::Utf8 => DataType::Utf8View,
         DataType::Binary => DataType::BinaryView,
+        // Unlike those of Arrow, times without a zone are not in the session's.
+        DataType::Timestamp(unit, None) => DataType::Timestamp(*unit, Some("UTC".into())),
         ty => inner(ty, |_, f| viewed(f)),
     };
     with_type(field, ty)

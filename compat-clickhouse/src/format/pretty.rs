@@ -25,7 +25,7 @@ pub(super) fn right_aligned(ty: &Type) -> bool {
 
 /// A value's lines, each with its width, as it is written; some go on.
 struct Cell {
-    lines: Vec<(String, usize, bool)>,
+    lines: Vec<(Vec<u8>, usize, bool)>,
     /// The first line as it was.
     first: String,
 }
@@ -39,28 +39,28 @@ impl Cell {
         } else {
             p.write(row, Style::Raw, &mut text)
         }
-        let text = String::from_utf8_lossy(&text);
-        let whole: Vec<&str> = if o.multiline { text.split('\n').collect() } else { vec![&text] };
-        let line = |line: &&str| {
-            let width = text_width(line, from);
+        let whole = text.split(|b| o.multiline && *b == b'\n');
+        let first = String::from_utf8_lossy(whole.clone().next().unwrap_or_default()).into_owned();
+        // Bytes that are no UTF-8 are written as they are, and take no room.
+        let line = |line: &[u8]| {
+            let width = line.utf8_chunks().fold(0, |at, chunk| at + text_width(chunk.valid(), from + at));
             if width <= most {
-                return (line.to_string(), width, false);
+                return (line.to_vec(), width, false);
             }
             let (mut at, mut end) = (0, 0);
-            for (i, c) in line.char_indices() {
-                let next = i + c.len_utf8();
-                at += text_width(line.get(i..next).unwrap_or_default(), from + at);
-                if at > most {
-                    break;
+            'kept: for chunk in line.utf8_chunks() {
+                for c in chunk.valid().chars() {
+                    at += text_width(c.encode_utf8(&mut [0; 4]), from + at);
+                    if at > most {
+                        break 'kept;
+                    }
+                    end += c.len_utf8();
                 }
-                end = next;
+                end += chunk.invalid().len();
             }
-            (line.get(..end).unwrap_or_default().to_string(), most, true)
+            (line.get(..end).unwrap_or_default().to_vec(), most, true)
         };
-        Cell {
-            lines: whole.iter().map(line).collect(),
-            first: whole.first().map_or_else(String::new, |l| l.to_string()),
-        }
+        Cell { lines: whole.map(line).collect(), first }
     }
 
     fn width(&self) -> usize {
@@ -201,10 +201,21 @@ pub(super) fn tip(text: &str, o: &PrettyOptions) -> String {
 
 /// A value, or the beginning of the whole one, as a terminal shows it: thousands of numbers underlined, spaces at the end of
 /// texts red.
-pub(super) fn highlighted(text: &str, whole: &str, numeric: bool, o: &PrettyOptions) -> String {
+pub(super) fn highlight(text: &[u8], whole: &str, numeric: bool, o: &PrettyOptions, out: &mut Vec<u8>) {
     if !o.color {
-        return text.to_string();
+        return out.extend_from_slice(text);
     }
+    for chunk in text.utf8_chunks() {
+        if chunk.invalid().is_empty() {
+            out.extend_from_slice(highlighted(chunk.valid(), whole, numeric, o).as_bytes());
+        } else {
+            out.extend_from_slice(chunk.valid().as_bytes());
+            out.extend_from_slice(chunk.invalid());
+        }
+    }
+}
+
+fn highlighted(text: &str, whole: &str, numeric: bool, o: &PrettyOptions) -> String {
     if !numeric || !o.digit_groups {
         let kept = text.trim_end_matches(' ');
         if numeric || kept.len() == text.len() || !o.trailing_spaces {
@@ -348,11 +359,8 @@ impl Pen<'_> {
     fn gap(&mut self) {
         self.indent();
         let inner: usize = self.widths.iter().map(|w| w + 3).sum();
-        let (space, wide) = (self.look == Look::Space, inner + 1);
-        // Two columns of the terminal a dash; without a frame the line is shorter, and ends with one.
-        let dashes = if space { (wide - 2).div_ceil(2) } else { wide.div_ceil(2) };
-        let line = "─ ".repeat(dashes);
-        self.put(if space { line.trim_end() } else { &line });
+        let wide = if self.look == Look::Space { inner.saturating_sub(2) } else { inner + 1 };
+        (0..wide).for_each(|i| self.put(if i & 1 == 0 { "─" } else { " " }));
         self.text("\n");
     }
     fn foot(&mut self, names: &[String], right: &[bool]) {
@@ -386,7 +394,7 @@ impl Pen<'_> {
                 self.cell(cell, line, i, *r);
             }
             self.put(frame);
-            if let Some(text) = beside.as_ref().filter(|_| line == 0) {
+            if let Some(text) = &beside {
                 self.text(&tip(text, self.options));
             }
             self.text("\n");
@@ -394,7 +402,10 @@ impl Pen<'_> {
     }
     /// A line of a value, between spaces or what stands for them: marks of lines that go on.
     fn cell(&mut self, cell: &Cell, line: usize, column: usize, right: bool) {
-        let (text, width, cut) = cell.lines.get(line).map_or(("", 0, false), |(text, width, cut)| (text, *width, *cut));
+        let (text, width, cut) = match cell.lines.get(line) {
+            Some((text, width, cut)) => (text.as_slice(), *width, *cut),
+            None => (b"".as_slice(), 0, false),
+        };
         if line > 0 && line < cell.lines.len() {
             self.mark("↳", "90")
         } else {
@@ -405,7 +416,7 @@ impl Pen<'_> {
             self.spaces(pad);
         }
         let numeric = self.numeric.get(column).copied().unwrap_or(false);
-        self.text(&highlighted(text, &cell.first, numeric, self.options));
+        highlight(text, &cell.first, numeric, self.options, self.out);
         if !right {
             self.spaces(pad);
         }

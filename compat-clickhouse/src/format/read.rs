@@ -238,8 +238,11 @@ impl Rows {
 /// Reads blocks of one insert.
 pub struct BlockReader {
     kind: Kind,
-    /// Columns that get their types' defaults where the data lacks them, not those of their table.
-    by_type: Vec<(String, Type)>,
+    columns: Vec<(String, Type)>,
+    /// Columns that the data lacks get the defaults of their table, not those of their types.
+    by_table: bool,
+    /// `input_format_skip_unknown_fields`
+    skips_unknown: bool,
     done: bool,
 }
 
@@ -266,8 +269,13 @@ enum Kind {
 /// # Errors
 /// As [`super::input`], and 36 for columns that the format cannot fill.
 pub fn reader(name: &str, columns: &[(String, Type)], options: &FormatOptions) -> Result<BlockReader> {
-    let by_type = if options.defaults_for_omitted_fields { Vec::new() } else { columns.to_vec() };
-    Ok(BlockReader { kind: kind(name, columns, options)?, by_type, done: false })
+    Ok(BlockReader {
+        kind: kind(name, columns, options)?,
+        columns: columns.to_vec(),
+        by_table: options.defaults_for_omitted_fields,
+        skips_unknown: options.skip_unknown_fields,
+        done: false,
+    })
 }
 
 /// The reader of an INSERT's data.
@@ -342,6 +350,7 @@ fn kind(name: &str, columns: &[(String, Type)], options: &FormatOptions) -> Resu
     };
     // They are of the formats, not of their rules of escaping.
     options.csv_empty_as_default &= !matches!(format.kind, Form::Custom | Form::Regexp);
+    options.csv_trim_whitespaces &= format.kind != Form::Regexp;
     options.tsv_empty_as_default &= matches!(format.kind, Form::Tsv { .. });
     let rows = Box::new(Rows::new(columns.to_vec(), options));
     Ok(Kind::Rows { parser, rows, headed: false, marked, read: 0 })
@@ -354,7 +363,7 @@ impl BlockReader {
             let read = match &mut self.kind {
                 // A block without columns is the end, as in ClickHouse: zeros are not read as blocks for ever.
                 Kind::Native(framing) => framing.read(input).await?.filter(|b| !b.columns.is_empty()).map(Given::from),
-                Kind::Arrow(reader) => reader.next(input).await?.map(Given::from),
+                Kind::Arrow(reader) => reader.next(input).await?,
                 Kind::Values(reader) => reader.next(input).await?,
                 Kind::Avro(reader) => reader.next(input).await?,
                 Kind::Parquet(reader) => reader.next(input).await?.map(Given::from),
@@ -368,25 +377,45 @@ impl BlockReader {
                 None => self.done = true,
                 Some(given) if given.block.rows == 0 => {}
                 Some(mut given) => {
-                    add_missing(&mut given.block, &self.by_type)?;
+                    self.drop_unknown(&mut given.block)?;
+                    self.add_missing(&mut given)?;
                     return Ok(Some(given));
                 }
             }
         }
         Ok(None)
     }
-}
 
-/// Gives a block those of the columns that it lacks, with their types' defaults.
-fn add_missing(block: &mut Block, columns: &[(String, Type)]) -> Result<()> {
-    for (name, ty) in columns {
-        if !block.columns.iter().any(|(own, ..)| own == name) {
-            let mut defaults = ColumnBuilder::new(ty);
-            (0..block.rows).for_each(|_| defaults.append_default());
-            block.columns.push((name.clone(), ty.clone(), defaults.finish()?));
+    /// Leaves out the columns of a Native block that are not asked for. Who asks for none gets all.
+    fn drop_unknown(&self, block: &mut Block) -> Result<()> {
+        if !matches!(self.kind, Kind::Native(_)) || self.columns.is_empty() {
+            return Ok(());
         }
+        let is_known = |name: &str| self.columns.iter().any(|(own, _)| own == name);
+        if let Some((name, ..)) = block.columns.iter().find(|(name, ..)| !self.skips_unknown && !is_known(name)) {
+            let text = format!("Unknown column with name {name} found while reading data in Native format");
+            return Err(Error::new(Code::IncorrectData, text));
+        }
+        block.columns.retain(|(name, ..)| is_known(name));
+        Ok(())
     }
-    Ok(())
+
+    /// Gives a block those of the columns that it lacks, with their types' defaults. Where the table's defaults count, it needs
+    /// only a Date32, which the table would begin in 1900.
+    fn add_missing(&self, given: &mut Given) -> Result<()> {
+        let rows = given.block.rows;
+        for (name, ty) in self.columns.iter().filter(|(_, ty)| !self.by_table || *ty == Type::Date32) {
+            if !given.block.columns.iter().any(|(own, ..)| own == name) {
+                let mut defaults = ColumnBuilder::new(ty);
+                (0..rows).for_each(|_| defaults.append_default());
+                given.block.columns.push((name.clone(), ty.clone(), defaults.finish()?));
+                if self.by_table {
+                    given.defaults.insert(name.clone(), vec![true; rows].into());
+                }
+            }
+        }
+        Ok(())
+    }
 }
 
 /// Whether a byte order mark at the beginning is no part of the first value, which is of this type if it is no name.

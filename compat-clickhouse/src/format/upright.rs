@@ -1,7 +1,7 @@
 //! Vertical and Markdown.
 
 use super::FormatOptions;
-use super::pretty::{highlighted, is_time, readable, right_aligned, tip};
+use super::pretty::{highlight, is_time, readable, right_aligned, tip};
 use super::write::{Summary, Writer, printers};
 use crate::block::Block;
 use olly_types::text::{Printer, Style, text_width};
@@ -39,11 +39,9 @@ impl Vertical {
             }
             let numeric = right_aligned(ty) && !is_time(ty);
             if o.color || numeric {
-                let text = String::from_utf8_lossy(out.get(start..).unwrap_or(&[])).into_owned();
-                if o.color {
-                    out.truncate(start);
-                    out.extend_from_slice(highlighted(&text, &text, numeric, o).as_bytes());
-                }
+                let bytes = out.split_off(start);
+                let text = String::from_utf8_lossy(&bytes);
+                highlight(&bytes, &text, numeric, o, out);
                 if let Some(found) = readable(ty, &text, o.tip) {
                     out.extend_from_slice(tip(&found, o).as_bytes());
                 }

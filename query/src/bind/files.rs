@@ -5,6 +5,7 @@ use crate::engine::files::{Files, is_pattern, matching, told_by};
 use crate::engine::{Block, SystemContext};
 use crate::expr::{Expr, eval, repeat};
 use crate::func::Column;
+use crate::func::coerce::coerce;
 use crate::plan::Plan;
 use crate::sql::ast;
 use olly_types::value::array_of;
@@ -186,10 +187,18 @@ impl Binder<'_> {
     /// Formats with types of their own may have others than those that are asked for.
     pub(super) fn as_wanted(&self, block: &mut Block, wanted: &[(String, Type)]) -> Result<()> {
         for ((_, ty, array), (_, wanted)) in block.columns.iter_mut().zip(wanted) {
+            let context = &self.env.context;
+            if context.formats.null_as_default && ty.is_nullable() && !wanted.is_nullable() {
+                let plain = if *ty.base() == Type::Nothing { wanted.clone() } else { ty.base().clone() };
+                *array = match ty.base() {
+                    Type::Nothing => repeat(&array_of(&[Value::default_of(&plain)], &plain)?, block.rows)?,
+                    _ => coerce(array, ty, &plain)?,
+                };
+                *ty = plain;
+            }
             if ty == wanted {
                 continue;
             }
-            let context = &self.env.context;
             let call = super::cast(Expr::column(0, ty.clone()), wanted, context)?;
             *array = match eval(&call, &[Column::Array(Arc::clone(array))], block.rows, context)? {
                 Column::Array(a) => a,

@@ -22,6 +22,9 @@ pub struct Completer {
     /// What each row must satisfy.
     constraints: Vec<(ConstraintDef, Expr)>,
     pub null_as_default: bool,
+    /// For rows of a format, whose NULL is the type's own default unless the column has one: whether that counts
+    /// (`input_format_defaults_for_omitted_fields`).
+    pub(super) by_table: Option<bool>,
     /// For hidden columns: keys are computed alike, whoever inserts.
     keys: EvalContext,
 }
@@ -89,6 +92,7 @@ impl Completer {
             expressions,
             constraints,
             null_as_default: env.settings.bool_or("input_format_null_as_default", true)?,
+            by_table: None,
             keys: env.context.as_of_server()?,
         })
     }
@@ -135,6 +139,9 @@ impl Completer {
                 }
                 let expression = self.expressions.get(i).and_then(Option::as_ref);
                 let computed = match expression {
+                    _ if partial && self.by_table.is_some_and(|counts| !counts || expression.is_none()) => {
+                        repeat(&array_of(&[Value::default_of(&def.ty)], &def.ty)?, rows)?
+                    }
                     None if self.schema.fold.as_ref().is_some_and(|f| f.arrival == def.id) => {
                         super::arrival::places(rows)
                     }

@@ -8,6 +8,7 @@
 use super::ast::{Expr, Literal};
 use super::error::{SyntaxError, SyntaxErrorDetail, SyntaxErrorKind};
 use super::insert_values_row::read_row;
+use super::lexer::is_word;
 
 /// One field of a row.
 #[derive(Debug, Clone, PartialEq)]
@@ -68,7 +69,12 @@ enum Inside {
     Escape(u8),
     LineComment,
     BlockComment,
+    /// Behind `$tag$`, which stands so far from the row's start and is so long.
+    HereDoc(usize, usize),
 }
+
+/// Longest tag of `$tag$…$tag$` that is known as one.
+const MAX_TAG: usize = 256;
 
 #[derive(Debug, Clone, Copy)]
 struct Scan {
@@ -238,15 +244,43 @@ impl ValuesReader {
                     }
                     _ => {}
                 },
+                Inside::HereDoc(at, len) if c == b'$' => {
+                    let tag = self.buffer.get(self.start + at..self.start + at + len).unwrap_or_default();
+                    let rest = self.buffer.get(s.pos - 1..).unwrap_or_default();
+                    if rest.starts_with(tag) {
+                        s.pos += len - 1;
+                        s.inside = Inside::Code;
+                    } else if tag.starts_with(rest) {
+                        s.pos -= 1;
+                        return None;
+                    }
+                }
+                Inside::HereDoc(..) => {}
                 Inside::Code => match (c, next) {
+                    // Inside of a name it is a letter.
+                    (b'$', _) if !self.buffer.get(s.pos.wrapping_sub(2)).is_some_and(|b| is_word(*b)) => {
+                        let rest = self.buffer.get(s.pos..).unwrap_or_default();
+                        let letters = rest.iter().take(MAX_TAG).take_while(|b| is_word(**b)).count();
+                        match rest.get(letters) {
+                            Some(b'$') => {
+                                s.inside = Inside::HereDoc(s.pos - 1 - self.start, letters + 2);
+                                s.pos += letters + 1;
+                            }
+                            Some(_) => {}
+                            None => {
+                                s.pos -= 1;
+                                return None;
+                            }
+                        }
+                    }
                     (b'\'' | b'"' | b'`', _) => s.inside = Inside::Quote(c),
-                    (b'-', Some(b'-')) => s.inside = Inside::LineComment,
+                    (b'-', Some(b'-')) | (b'#', Some(b' ' | b'!')) => s.inside = Inside::LineComment,
                     (b'/', Some(b'*')) => {
                         s.pos += 1;
                         s.comments = 1;
                         s.inside = Inside::BlockComment;
                     }
-                    (b'-' | b'/', None) => {
+                    (b'-' | b'/' | b'#', None) => {
                         s.pos -= 1;
                         return None;
                     }

@@ -90,7 +90,7 @@ impl RowReader<'_> {
                 self.pos += 1;
             }
             let rest = self.text.get(self.pos..).unwrap_or_default();
-            if !(rest.starts_with(b"--") || rest.starts_with(b"/*")) {
+            if !matches!(rest, [b'-', b'-', ..] | [b'/', b'*', ..] | [b'#', b' ' | b'!', ..]) {
                 return;
             }
             self.pos += comment_end(rest).unwrap_or(rest.len());

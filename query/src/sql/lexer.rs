@@ -119,7 +119,7 @@ pub struct Lexer<'a> {
     prev: TokenKind,
 }
 
-fn is_word(c: u8) -> bool {
+pub(super) fn is_word(c: u8) -> bool {
     c.is_ascii_alphanumeric() || c == b'_'
 }
 
