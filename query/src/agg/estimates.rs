@@ -51,9 +51,10 @@ pub const AGGREGATES: &[Aggregate] = &[
         examples: &["SELECT uniqHLL12(number % 7) FROM numbers(100)"],
         infer: |_, a| match a {
             [t] if t.is_integer() || t.is_string() || matches!(t, Type::Date | Type::DateTime(_)) => Ok(Type::UInt64),
+            [Type::Float32 | Type::Float64 | Type::Uuid | Type::Tuple(_)] | [_, _, ..] => Ok(Type::UInt64),
             // ClickHouse hashes others in ways that are not known here.
             [t] => Err(Error::unsupported(format!("uniqHLL12 of {t} (use uniq)"))),
-            _ => Err(Error::unsupported("uniqHLL12 of several arguments (use uniq)")),
+            [] => Err(Error::unsupported("uniqHLL12 without arguments")),
         },
         create: |_, a| {
             let spec = Spec { types: a.to_vec(), precision: 12, bits: 32, exact: 16, kind: Kind::Hll12 };
@@ -138,9 +139,14 @@ impl Spec {
         let hashes = match (word, self.kind) {
             (Some(words), Kind::Combined) if text || uuid => words,
             (Some(words), Kind::Combined) => words.into_iter().map(murmur_mix).collect(),
-            (None, Kind::Combined) => combined(&self.types, args)?,
-            (words, Kind::Hll12) => {
-                let words = words.map_or_else(|| combined(&self.types, args), Ok)?;
+            (None, _) => combined(&self.types, args)?,
+            (Some(mut words), Kind::Hll12) => {
+                // The bits of a float are taken for a whole number, which is made a float again.
+                match self.types.as_slice() {
+                    [Type::Float32] => words.iter_mut().for_each(|w| *w = u64::from((*w as f32).to_bits())),
+                    [Type::Float64] => words.iter_mut().for_each(|w| *w = (*w as f64).to_bits()),
+                    _ => {}
+                }
                 // Numbers below zero have no more bits than their type.
                 let own = match self.types.as_slice() {
                     [ty] => int_shape(ty).map_or(64, |(_, bytes)| u32::from(bytes) * 8),

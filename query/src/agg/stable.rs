@@ -61,8 +61,8 @@ pub const AGGREGATES: &[Aggregate] = &[
     stable!("corrStable", "(x, y)", 2, "Pearson's correlation, without large sums.", |p| {
         if p.n < 2.0 { f64::INFINITY } else { p.xy / (p.xx * p.yy).sqrt() }
     }),
-    regression!("regr_slope", "Slope of the line that fits the points best.", |p| p.xy / p.yy),
-    regression!("regr_intercept", "Where the line that fits the points best meets x = 0.", |p| p.x - p.xy / p.yy * p.y),
+    regression!("regr_slope", "Slope of the line that fits the points best.", slope),
+    regression!("regr_intercept", "Where the line that fits the points best meets x = 0.", |p| p.x - slope(p) * p.y),
     regression!("regr_r2", "How much of the variance the line that fits best explains.", |p| {
         match (p.yy == 0.0, p.xx == 0.0) {
             (true, _) => f64::NAN,
@@ -76,6 +76,11 @@ pub const AGGREGATES: &[Aggregate] = &[
     regression!("regr_syy", "Sum of the squares of y's distances from its mean.", |p| p.xx),
     regression!("regr_sxy", "Sum of the products of both distances from their means.", |p| p.xy),
 ];
+
+/// 0 / 0 would be the NaN with a sign, which JSON shows.
+fn slope(p: &Pairs) -> f64 {
+    if p.yy == 0.0 { f64::NAN } else { p.xy / p.yy }
+}
 
 pub(super) fn numbers(args: &[Type], name: &str) -> Result<()> {
     args.iter().find(|t| !t.is_number()).map_or(Ok(()), |t| Err(illegal(t, name)))

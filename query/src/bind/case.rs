@@ -4,6 +4,7 @@ use super::call::over_dictionary;
 use super::{Binder, Scope};
 use crate::expr::Expr;
 use crate::func::EvalContext;
+use crate::func::coerce::with_strings;
 use crate::sql::ast;
 use olly_types::{Error, Result, Type, Value};
 
@@ -29,6 +30,15 @@ impl Binder<'_> {
                 }
                 other => out.extend_from_slice(other),
             }
+        }
+        // One branch would be `if`, which keeps the zero bytes of a FixedString.
+        let fixed = |e: &Expr| with_strings(&e.ty) != e.ty.without_inner_dictionaries();
+        if let [_, yes, no] = out.as_mut_slice()
+            && (fixed(yes) || fixed(no))
+            && let Ok(ty) = crate::typing::common_type(&[yes.ty.clone(), no.ty.clone()])
+        {
+            *yes = super::coerce(yes.clone(), &ty, &self.env.context)?;
+            *no = super::coerce(no.clone(), &ty, &self.env.context)?;
         }
         let mut found = self.simple_call("multiIf", out)?;
         if constant && over_dictionary(std::iter::once(&value).chain(&rest)) && found.ty.can_be_low_cardinality() {

@@ -165,7 +165,7 @@ impl<'a> Binder<'a> {
                 let text = format!("function {} does not take a lambda", f.name);
                 return Err(Error::new(Code::IllegalTypeOfArgument, text));
             };
-            if function.family == crate::func::Family::Array {
+            if function.family == crate::func::Family::Array || function.name == "mapApply" {
                 for a in &mut rest {
                     let plain = a.ty.without_inner_dictionaries();
                     if plain != a.ty {

@@ -1,6 +1,6 @@
 //! Calls that settings give another meaning.
 
-use super::call::typed_call;
+use super::call::{over_dictionary, typed_call};
 use super::{Binder, call_named, coerce};
 use crate::expr::Expr;
 use crate::sql::ast;
@@ -27,6 +27,7 @@ impl Binder<'_> {
                 let null = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
                 call_named("if", vec![there, value, null], context).map(Some)
             }
+            "_cast" => self.cast_as_written(args),
             "least" | "greatest" if on("least_greatest_legacy_null_behavior", false)? => self.null_of_any(f, args),
             name if has_letters(name) && !on("formatdatetime_parsedatetime_m_is_month_name", true)? => {
                 if let Some(format) = args.get_mut(1)
@@ -106,8 +107,25 @@ impl Binder<'_> {
         let Some(any) = missing.into_iter().map(Ok).reduce(|a, b| call_named("or", vec![a?, b?], context)) else {
             return Ok(None);
         };
-        let value = call_named(&f.name, args.to_vec(), context)?;
-        call_named("if", vec![any?, null, value], context).map(Some)
+        let values = args.iter().map(|a| call_named("assumeNotNull", vec![a.clone()], context));
+        let value = call_named(&f.name, values.collect::<Result<_>>()?, context)?;
+        let found = call_named("if", vec![any?, null, value], context)?;
+        if !over_dictionary(args.iter()) || !found.ty.can_be_low_cardinality() {
+            return Ok(Some(found));
+        }
+        let ty = Type::low_cardinality(found.ty.clone());
+        coerce(found, &ty, context).map(Some)
+    }
+
+    /// `_CAST` gives the type as it is written: a time does not keep the zone of the value.
+    fn cast_as_written(&self, args: &[Expr]) -> Result<Option<Expr>> {
+        let [value, wanted] = args else { return Ok(None) };
+        let (Some(_), Some(Value::Bytes(text))) = (value.ty.base().time_zone(), wanted.as_literal()) else {
+            return Ok(None);
+        };
+        let usual = call_named("CAST", args.to_vec(), &self.env.context)?;
+        let ty = Type::parse(&String::from_utf8_lossy(text))?;
+        if ty.base().is_temporal() { coerce(usual, &ty, &self.env.context).map(Some) } else { Ok(Some(usual)) }
     }
 }
 

@@ -9,6 +9,7 @@ use olly_types::{Error, Result, Type, Value};
 pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result<Option<Expr>> {
     let call = |name: &str, args: &[&Expr]| call_named(name, args.iter().map(|e| (*e).clone()).collect(), context);
     let is_time = |e: &Expr| matches!(e.ty.base(), Type::DateTime(_) | Type::DateTime64(..));
+    let is_date = |e: &Expr| matches!(e.ty.base(), Type::Date | Type::Date32);
     let is_zone = |e: &Expr| matches!(e.as_literal(), Some(Value::Bytes(_)));
     let shifts = || name.strip_prefix("add").or_else(|| name.strip_prefix("subtract")).and_then(unit_named).is_some();
     Ok(Some(match (name, args) {
@@ -21,6 +22,24 @@ pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result
             };
             let rest = call(name, &[&number, by])?;
             if by.ty.base().is_signed_integer() { call(&format!("to{}", by.ty.base()), &[&rest])? } else { rest }
+        }
+        ("plus", [day, time] | [time, day]) if is_date(day) && matches!(time.ty.base(), Type::Time(_)) => {
+            let digits = |n: u8| Expr::literal(Value::UInt(n.into()), Type::UInt8);
+            let scale = digits(time.ty.base().scale().unwrap_or(0));
+            let midnight = call("toInt64", &[&call("toDateTime64", &[day, &digits(0)])?])?;
+            let seconds = call("plus", &[&midnight, &call("toDecimal128", &[time, &scale])?])?;
+            let sum = call("toDateTime64", &[&seconds, &scale])?;
+            let narrow = matches!((day.ty.base(), time.ty.base()), (Type::Date, Type::Time(None)));
+            if narrow { call("toDateTime", &[&sum])? } else { sum }
+        }
+        // Among times a day is its midnight, as `has` knows.
+        ("mapContains" | "mapContainsValue", [map, x]) if x.ty.base().is_temporal() => {
+            let Type::Map(key, value) = &map.ty else { return Ok(None) };
+            let (side, of) = if name == "mapContains" { (key, "mapKeys") } else { (value, "mapValues") };
+            if !side.base().is_temporal() || side.base() == x.ty.base() {
+                return Ok(None);
+            }
+            call("has", &[&call(of, &[map])?, x])?
         }
         ("toUnixTimestamp", [n]) if n.ty.base().is_number() || n.ty.base().is_decimal() => call("toUInt32", &[n])?,
         ("toDateTime", [x, digits, zone @ ..]) if digits.ty.is_integer() && zone.len() < 2 => {

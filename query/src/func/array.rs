@@ -137,8 +137,9 @@ fn found_by(item: &Type, key: &Type) -> Type {
 fn element_type(args: &[Arg]) -> Result<Type> {
     match (&args[0].ty, &args[1].ty) {
         (Type::Array(t), i) if i.base().is_integer() => {
-            // A constant array gives its default at a constant 0, a column is an error, as in ClickHouse.
-            if args[0].constant.is_none() && args[1].constant.as_ref().and_then(Value::as_i128) == Some(0) {
+            // A constant array gives its default at a constant 0, a column fails at an unsigned one, as in ClickHouse.
+            let is_zero = args[1].constant.as_ref().and_then(Value::as_i128) == Some(0);
+            if args[0].constant.is_none() && is_zero && !i.base().is_signed_integer() {
                 return Err(Error::new(Code::ZeroArrayOrTupleIndex, "Array indices are 1-based"));
             }
             Ok(found_by(t, i))

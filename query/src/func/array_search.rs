@@ -150,7 +150,7 @@ fn find(call: &Call<'_>, f: impl FnOnce(std::vec::IntoIter<(u64, u64)>) -> Array
         // A day equals the time at which it begins.
         let common = common_type(&[inner, wanted.clone()])?;
         list = super::array_union::list_as(call, 0, &Type::array(common.clone()))?;
-        needle = coerce::coerce(&needle, &wanted, &common)?;
+        needle = coerce::coerce_in(&needle, &wanted, &common, call.context)?;
         (inner, wanted) = (common.clone(), common);
     }
     if whole_texts(call)? {

@@ -1,7 +1,7 @@
 //! Arrays as sets: their union, what not all of them have, one without another.
 
 use super::array::{BASE, bounds, choose, item, keys, lists};
-use super::coerce::{coerce, unpadded};
+use super::coerce::{coerce_in, unpadded};
 use super::num::*;
 use super::set_order::{Keys, Members};
 use super::{Arg, Call, Function, Nulls};
@@ -68,7 +68,7 @@ pub const FUNCTIONS: &[Function] = &[
 
 /// Array argument `i` as one of another type.
 pub(super) fn list_as(call: &Call<'_>, i: usize, to: &Type) -> Result<ListArray> {
-    let array = coerce(&call.array(i)?, &call.types[i], to)?;
+    let array = coerce_in(&call.array(i)?, &call.types[i], to, call.context)?;
     array.as_list_opt::<i32>().cloned().ok_or_else(|| illegal(&call.types[i], "an array function"))
 }
 
@@ -175,7 +175,7 @@ fn remove(call: &Call<'_>) -> Result<ArrayRef> {
     let Type::Array(ty) = call.result else { return Err(illegal(call.result, "arrayRemove")) };
     let list = list_as(call, 0, call.result)?;
     let to = call.types[1].without_inner_dictionaries();
-    let value = coerce(&call.array(1)?, &call.types[1], &to)?;
+    let value = coerce_in(&call.array(1)?, &call.types[1], &to, call.context)?;
     // Beside a FixedString zero bytes at the end do not count.
     let fixed =
         ty.base().is_string() && to.base().is_string() && (*ty.base() != Type::String || *to.base() != Type::String);

@@ -82,16 +82,24 @@ macro_rules! tests {
     };
 }
 
+/// Outside of its domain ClickHouse has the NaN with a sign, which JSON shows.
+fn acosh(x: f64) -> f64 {
+    if x < 1.0 { -f64::NAN } else { without_overflow(x, f64::acosh, libm::acosh) }
+}
+
 /// As `f64::atanh`, right to the last digit for small values too.
 fn atanh(x: f64) -> f64 {
     let y = x.abs();
+    if y > 1.0 {
+        return -f64::NAN;
+    }
     let twice = if y < 0.5 { 2.0 * y + 2.0 * y * y / (1.0 - y) } else { 2.0 * (y / (1.0 - y)) };
     (0.5 * twice.ln_1p()).copysign(x)
 }
 
 pub const FUNCTIONS: &[Function] = &[
     inverse!("asinh", "Inverse hyperbolic sine.", |x| without_overflow(x, f64::asinh, libm::asinh)),
-    inverse!("acosh", "Inverse hyperbolic cosine.", |x| without_overflow(x, f64::acosh, libm::acosh)),
+    inverse!("acosh", "Inverse hyperbolic cosine.", acosh),
     inverse!("atanh", "Inverse hyperbolic tangent.", atanh),
     inverse!("sigmoid", "1 / (1 + e^-x).", |x| 1.0 / (1.0 + (-x).exp())),
     power!("intExp2", 2),

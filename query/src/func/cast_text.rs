@@ -22,6 +22,9 @@ pub(super) fn parse(
     if usual {
         options.date_time_input = context.modes.times_in_casts;
     }
+    if *to == Type::Bool {
+        options.bool_words.clone_from(&context.formats.bool_words);
+    }
     // What is inside of others is read as formats do it.
     if matches!(to, Type::Array(_) | Type::Tuple(_) | Type::Map(..)) {
         let formats = &context.formats;

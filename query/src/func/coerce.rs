@@ -143,6 +143,26 @@ pub fn coerce_bytes(array: &ArrayRef, from: &Type, to: &Type) -> Result<ArrayRef
     }
 }
 
+/// [`coerce_in`], but texts among the elements of tuples keep their zero bytes, as `if` copies them.
+pub fn coerce_elements(array: &ArrayRef, from: &Type, to: &Type, context: &super::EvalContext) -> Result<ArrayRef> {
+    match (from, to) {
+        (Type::Tuple(a), Type::Tuple(b)) if a.len() == b.len() && from != to => {
+            let tuple = array.as_struct();
+            let pairs = a.iter().zip(b.iter()).zip(tuple.columns());
+            let columns = pairs.map(|(((_, a), (_, b)), c)| coerce_elements(c, a, b, context));
+            let columns: Vec<ArrayRef> = columns.collect::<Result<_>>()?;
+            let DataType::Struct(fields) = to.carrier() else { return Err(impossible(from, to)) };
+            let nulls = tuple.nulls().cloned();
+            Ok(Arc::new(StructArray::try_new_with_length(fields, columns, nulls, array.len()).map_err(internal)?))
+        }
+        _ if matches!(from.base(), Type::FixedString(_)) => {
+            let plain = from.without_low_cardinality();
+            coerce_bytes(&coerce(array, from, plain)?, plain, to)
+        }
+        _ => coerce_in(array, from, to, context),
+    }
+}
+
 /// A type with String in the place of FixedString and of dictionaries.
 pub fn with_strings(ty: &Type) -> Type {
     match ty {

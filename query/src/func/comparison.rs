@@ -4,13 +4,14 @@
 //! beside a date, an enum, a UUID or an address was already parsed by the binder.
 
 use super::arithmetic::float_vals;
-use super::coerce::{coerce, coerce_in};
+use super::coerce::{coerce, coerce_in, unpadded};
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, wide};
 use crate::expr::internal;
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use olly_types::ty::IntervalUnit;
-use olly_types::{Code, Result, Type};
+use olly_types::value::value_at;
+use olly_types::{Code, Result, Type, Value};
 use std::cmp::Ordering;
 
 const BASE: Function = Function { family: Family::Comparison, arity: (2, 2), ..FUNCTION };
@@ -151,7 +152,7 @@ fn compare(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
     let (a, b) = (&call.types[0], &call.types[1]);
     let n = call.rows;
     if (holds_null(a) || holds_null(b)) && !matches!(relation, Relation::Equal | Relation::NotEqual) {
-        return olly_types::value::array_of(&vec![olly_types::Value::Null; n], call.result);
+        return olly_types::value::array_of(&vec![Value::Null; n], call.result);
     }
     macro_rules! values {
         ($x:expr, $y:expr) => {{
@@ -262,11 +263,14 @@ fn width(ty: &Type) -> u32 {
     }
 }
 
-/// Argument `i` as decimals of `scale`, where a signed number of `bits` holds them. Overflow is error 407.
+/// Argument `i` as decimals of `scale`, where a signed number of `bits` holds them. Overflow is error 407, or wraps.
 fn raised(call: &Call<'_>, i: usize, scale: u8, bits: u32) -> Result<Vals<i128>> {
     let factor = 10i128.pow(u32::from(scale.saturating_sub(call.types[i].scale().unwrap_or(0))));
     let most = i128::MAX >> (128 - bits);
     let one = |v: i128| {
+        if call.context.modes.wraps_decimals {
+            return Ok((v.wrapping_mul(factor) << (128 - bits)) >> (128 - bits));
+        }
         v.checked_mul(factor).filter(|v| (-most - 1..=most).contains(v)).ok_or_else(|| {
             olly_types::Error::new(Code::DecimalOverflow, "Can't compare decimal number due to overflow")
         })
@@ -328,7 +332,7 @@ fn as_bytes(array: &ArrayRef, ty: &Type, trim: bool) -> Result<ArrayRef> {
     let mut out = arrow::array::BinaryViewBuilder::with_capacity(array.len());
     for i in 0..array.len() {
         let v = if fixed { array.as_fixed_size_binary().value(i) } else { array.as_binary_view().value(i) };
-        out.append_value(super::coerce::unpadded(v));
+        out.append_value(unpadded(v));
     }
     Ok(std::sync::Arc::new(out.finish()))
 }
@@ -353,7 +357,7 @@ fn nested(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
     let a = coerce_in(&call.array(0)?, &call.types[0], ta, call.context)?;
     let b = coerce_in(&call.array(1)?, &call.types[1], tb, call.context)?;
     if let (Type::Tuple(_), Type::Tuple(_)) = (ta, tb)
-        && call.result.is_nullable()
+        && (call.result.is_nullable() || ta != tb && !holds_nullable(ta) && !holds_nullable(tb))
     {
         // For an order a NULL element decides when nothing before it did; for equality when no other element differs. Beside
         // the literal NULL nothing is known (a tuple that is written out is compared by element before it comes here).
@@ -464,11 +468,10 @@ fn scalar(a: &ArrayRef, ta: &Type, b: &ArrayRef, tb: &Type, unknown: Option<Orde
     if ta.base().is_string() && tb.base().is_enum() {
         return scalar(a, ta, &names(b, tb)?, &Type::String, unknown);
     }
-    use olly_types::value::value_at;
     let (x, y) = (value_at(a, 0, ta)?, value_at(b, 0, tb)?);
     use olly_types::Value::*;
     let (sa, sb) = (ta.base().scale().unwrap_or(0), tb.base().scale().unwrap_or(0));
-    let nan = |v: &olly_types::Value| matches!(v, Float(f) if f.is_nan());
+    let nan = |v: &Value| matches!(v, Float(f) if f.is_nan());
     match (nan(&x), nan(&y)) {
         (true, true) => return Ok(unknown.map(|_| Ordering::Equal)),
         (true, false) => return Ok(unknown),
@@ -478,7 +481,7 @@ fn scalar(a: &ArrayRef, ta: &Type, b: &ArrayRef, tb: &Type, unknown: Option<Orde
     Ok(match (&x, &y) {
         (Bytes(x), Bytes(y)) => {
             let trim = |v: &[u8], t: &Type| match t.base() {
-                Type::FixedString(_) => super::coerce::unpadded(v).len(),
+                Type::FixedString(_) => unpadded(v).len(),
                 _ => v.len(),
             };
             Some(x[..trim(x, ta)].cmp(&y[..trim(y, tb)]))
@@ -514,6 +517,14 @@ fn order_or_null(
     let (Type::Tuple(x), Type::Tuple(y)) = (ta.base(), tb.base()) else {
         if a.is_null(i) || b.is_null(j) {
             return Ok(None);
+        }
+        // As outside of tuples, and unlike in arrays, zero bytes end no text that stands beside a FixedString.
+        if ta.base() != tb.base()
+            && ta.base().is_string()
+            && tb.base().is_string()
+            && let (Value::Bytes(x), Value::Bytes(y)) = (value_at(a, i, ta)?, value_at(b, j, tb)?)
+        {
+            return Ok(Some(Some(unpadded(&x).cmp(unpadded(&y)))));
         }
         return order(a, ta, i, b, tb, j, None).map(Some);
     };

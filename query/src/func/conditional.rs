@@ -2,7 +2,7 @@
 //! greatest and least.
 
 use super::blend::blend;
-use super::coerce::{coerce_bytes, coerce_in};
+use super::coerce::{coerce_bytes, coerce_elements, coerce_in};
 use super::logical::truth;
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
@@ -174,6 +174,11 @@ fn multi_type(args: &[Arg]) -> Result<Type> {
     }
     let mut branches: Vec<Type> = (1..last).step_by(2).map(|i| args[i].ty.clone()).collect();
     branches.push(args[last].ty.clone());
+    // Enums of different members are their numbers.
+    let mut known = branches.iter().map(Type::base).filter(|t| **t != Type::Nothing);
+    if known.all(Type::is_enum) && common_type(&branches).is_err() {
+        branches.push(Type::Int8);
+    }
     // LowCardinality is already off (both declarations ask for it), so `if` of two such columns is plain, as in ClickHouse.
     // ClickHouse makes arguments full columns before it picks among them.
     common_type(&branches).map(|t| t.without_inner_dictionaries())
@@ -201,6 +206,9 @@ fn multi_if(call: &Call<'_>, casts: bool) -> Result<ArrayRef> {
         let values = call.unrepeated(i)?;
         match last {
             2 if texts && !casts => coerce_bytes(&values, &call.types[i], call.result),
+            2 if !call.is_const(0) && matches!(call.result, Type::Tuple(_)) => {
+                coerce_elements(&values, &call.types[i], call.result, call.context)
+            }
             _ => coerce_in(&values, &call.types[i], call.result, call.context),
         }
     };

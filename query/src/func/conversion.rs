@@ -83,7 +83,11 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The value as Bool.",
         examples: &["SELECT toBool(1)"],
         infer: |a| to_type(a, "toBool", Type::Bool),
-        eval: |c| to(c, OnError::Fail),
+        // Unlike CAST it knows no words of the query's settings.
+        eval: |c| {
+            let context = super::EvalContext { formats: Arc::default(), ..c.context.clone() };
+            convert(&c.array(0)?, &c.types[0], c.result, &context, OnError::Fail)
+        },
         ..BASE
     },
     Function {
@@ -200,6 +204,12 @@ pub(super) fn from_text(args: &[Arg], name: &str) -> Result<()> {
 
 pub(super) fn to(call: &Call<'_>, on_error: OnError) -> Result<ArrayRef> {
     let from = &call.types[0];
+    // By the setting it is not NULL that a Nullable text becomes, unlike in CAST.
+    let address = from.base().is_string() && matches!(call.result.base(), Type::Ipv4 | Type::Ipv6);
+    let on_error = match on_error {
+        OnError::Fail if address && call.context.modes.addresses_or_default => OnError::Default,
+        other => other,
+    };
     let target = match (on_error, call.result) {
         (OnError::Null, Type::Nullable(t)) => (**t).clone(),
         (_, t) => t.clone(),

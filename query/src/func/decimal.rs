@@ -153,7 +153,8 @@ pub(super) fn quotient(call: &Call<'_>, scale: u8) -> Result<ArrayRef> {
             return Err(super::arithmetic::zero_division());
         }
         // The dividend is raised in the result's own width.
-        x.checked_mul(factor).filter(|x| x.unsigned_abs() <= most.unsigned_abs()).ok_or_else(overflow).map(|x| x / y)
+        let checked = x.checked_mul(factor).filter(|x| x.unsigned_abs() <= most.unsigned_abs());
+        fitting(call, checked, x.wrapping_mul(factor)).map(|x| cut(call, x.wrapping_div(y)))
     })?;
     decimal_array(values, call.result)
 }

@@ -34,6 +34,13 @@ pub const FUNCTIONS: &[Function] = &[
         ..INTERNAL
     },
     Function {
+        name: "__inRange",
+        syntax: "__inRange(x)",
+        description: "A time as CAST converts it, but for one that is out of range, which is the end of that.",
+        eval: in_range,
+        ..INTERNAL
+    },
+    Function {
         name: "__sameSizes",
         arity: (3, 3),
         syntax: "__sameSizes(array, other, names)",
@@ -160,6 +167,12 @@ fn retyped(c: &Call<'_>) -> Result<ArrayRef> {
         let message = format!("{}: while converting a stored value from type {from} to type {}", e.message, c.result);
         Error { message, ..e }
     })
+}
+
+fn in_range(c: &Call<'_>) -> Result<ArrayRef> {
+    let mut context = c.context.clone();
+    context.modes.behind_times = super::BehindTimes::Ends;
+    convert(&c.array(0)?, c.types.first().unwrap_or(&Type::Nothing), c.result, &context, OnError::Fail)
 }
 
 fn converter(ty: &Type) -> Result<RowConverter> {

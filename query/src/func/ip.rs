@@ -47,7 +47,12 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The number of an address.",
         examples: &["SELECT IPv4StringToNum('192.168.1.1')"],
         infer: |a| want_string(&a[0].ty, "IPv4StringToNum").map(|()| Type::UInt32),
-        eval: |c| v4_numbers(c, &Type::UInt32, |_| Err(Error::new(Code::CannotParseIpv4, "Invalid IPv4 value"))),
+        eval: |c| {
+            v4_numbers(c, &Type::UInt32, |_| match c.context.modes.addresses_or_default {
+                true => Ok(Value::UInt(0)),
+                false => Err(Error::new(Code::CannotParseIpv4, "Invalid IPv4 value")),
+            })
+        },
         ..BASE
     },
     Function {
@@ -94,7 +99,12 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The 16 bytes of an address; IPv4 is mapped.",
         examples: &["SELECT hex(IPv6StringToNum('::1'))"],
         infer: |a| want_string(&a[0].ty, "IPv6StringToNum").map(|()| Type::FixedString(16)),
-        eval: |c| v6_bytes(c, &Type::FixedString(16), |_| Err(Error::new(Code::CannotParseIpv6, "Invalid IPv6 value"))),
+        eval: |c| {
+            v6_bytes(c, &Type::FixedString(16), |_| match c.context.modes.addresses_or_default {
+                true => Ok(Value::Bytes([0; 16].into())),
+                false => Err(Error::new(Code::CannotParseIpv6, "Invalid IPv6 value")),
+            })
+        },
         ..BASE
     },
     Function {

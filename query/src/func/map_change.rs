@@ -122,20 +122,15 @@ pub const FUNCTIONS: &[Function] = &[
                 Type::Tuple(e) if e.len() == 2 && e[0].1.is_nullable() => {
                     Err(Error::new(Code::BadArguments, format!("Map cannot have a key of type {}", e[0].1)))
                 }
-                Type::Tuple(e) if e.len() == 2 => Ok(Type::map(plain(&e[0].1), plain(&e[1].1))),
+                Type::Tuple(e) if e.len() == 2 => Ok(Type::map(e[0].1.clone(), e[1].1.clone())),
                 other => Err(illegal(other, "mapApply")),
             }
         },
         eval: |c| {
             let (map, pairs, ty) = applied(c)?;
             let pairs = pairs.as_struct();
-            let Type::Tuple(types) = &ty else { return Err(illegal(&ty, "mapApply")) };
-            let (Some(k), Some(v), [(_, kt), (_, vt)]) = (pairs.columns().first(), pairs.columns().get(1), &**types)
-            else {
-                return Err(illegal(c.result, "mapApply"));
-            };
-            let (k, v) = (coerce(k, kt, &plain(kt))?, coerce(v, vt, &plain(vt))?);
-            build(c.result, OffsetBuffer::from_lengths(map.offsets().lengths()), k, v)
+            let [k, v] = pairs.columns() else { return Err(illegal(&ty, "mapApply")) };
+            build(c.result, OffsetBuffer::from_lengths(map.offsets().lengths()), k.clone(), v.clone())
         },
         ..HIGHER
     },
@@ -146,8 +141,8 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The first map with the values of the second for its keys, and the keys that it lacks.",
         examples: &["SELECT mapUpdate(map('a', 1), map('a', 2, 'b', 3))"],
         infer: |a| {
-            let (one, two) = (sides(&a[0].ty, "mapUpdate")?, sides(&a[1].ty, "mapUpdate")?);
-            let (one, two) = ((plain(&one.0), plain(&one.1)), (plain(&two.0), plain(&two.1)));
+            let bare = |a: &Arg| sides(&a.ty.without_inner_dictionaries(), "mapUpdate");
+            let (one, two) = (bare(&a[0])?, bare(&a[1])?);
             if one != two {
                 let text = "The Key And Value type of Map for function mapUpdate must be the same";
                 return Err(Error::new(Code::IllegalTypeOfArgument, text));

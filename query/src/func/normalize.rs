@@ -98,6 +98,16 @@ fn normalize(query: &[u8], keep_names: bool, marks: &Marks, out: &mut Vec<u8>) {
         if token.kind == TokenKind::Dot && token.start == 0 {
             token.kind = TokenKind::Number;
         }
+        // And `x'…'` or `b'…'` with other than its digits is an error, where the text ends.
+        let digits = query.get(token.start as usize + 2..(token.end as usize).saturating_sub(1)).unwrap_or_default();
+        let is_whole = match token.kind {
+            TokenKind::HexString => digits.iter().all(u8::is_ascii_hexdigit),
+            TokenKind::BinString => digits.iter().all(|b| matches!(b, b'0' | b'1')),
+            _ => true,
+        };
+        if !is_whole {
+            token.kind = TokenKind::ErrUnclosedString;
+        }
         if marks.spaces && token.start > end {
             if literals > 0 {
                 space = true;

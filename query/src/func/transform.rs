@@ -1,6 +1,6 @@
 //! `transform`: values looked up in a constant list and replaced.
 
-use super::coerce::coerce;
+use super::coerce::{coerce, coerce_bytes};
 use super::{Arg, Call, Column, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::expr::internal;
 use crate::typing::common_type;
@@ -86,7 +86,8 @@ fn eval(call: &Call<'_>) -> Result<ArrayRef> {
         return Err(other_sizes());
     }
     let Type::Array(from_type) = &call.types[1] else { return Err(Error::unsupported("transform of no list")) };
-    let from = coerce(&from, from_type, &key)?;
+    // Texts are looked up by all of their bytes.
+    let from = coerce_bytes(&from, from_type, &key)?;
     let to = coerce(&to, &to_type, &value)?;
     let x = call.array(0)?;
     let nulls = x.logical_nulls();
@@ -101,11 +102,11 @@ fn eval(call: &Call<'_>) -> Result<ArrayRef> {
     let x_plain = if all_null {
         None
     } else if nulls.is_some() {
-        Some(coerce(&crate::expr::without_nulls(&x, &call.types[0])?, call.types[0].base(), &key)?)
+        Some(coerce_bytes(&crate::expr::without_nulls(&x, &call.types[0])?, call.types[0].base(), &key)?)
     } else {
         let nullable = call.types[0].is_nullable();
         let plain = if nullable { crate::expr::without_nulls(&x, &call.types[0])? } else { x.clone() };
-        Some(coerce(&plain, call.types[0].base(), &key)?)
+        Some(coerce_bytes(&plain, call.types[0].base(), &key)?)
     };
     let converter = RowConverter::new(vec![SortField::new(from.data_type().clone())]).map_err(internal)?;
     let keys = converter.convert_columns(std::slice::from_ref(&from)).map_err(internal)?;

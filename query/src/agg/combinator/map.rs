@@ -27,7 +27,13 @@ pub const MAP: Combinator = Combinator {
         let converter = RowConverter::new(vec![SortField::new(sides.key.carrier())]).map_err(internal)?;
         let states = |value| Ok(Parts::new(inner.states(parameters, std::slice::from_ref(value))?));
         let columns = sides.values.iter().map(states).collect::<Result<_>>()?;
-        Ok(Box::new(ByKey { sides, columns, converter, groups: Vec::new(), heap: 0 }))
+        let mut zeros = Vec::new();
+        if sides.key.base().is_float() {
+            let both = array_of(&[Value::Float(0.0), Value::Float(-0.0)], &sides.key)?;
+            let rows = converter.convert_columns(&[both]).map_err(internal)?;
+            zeros.extend(rows.iter().map(|row| row.data().to_vec()));
+        }
+        Ok(Box::new(ByKey { sides, columns, converter, zeros, groups: Vec::new(), heap: 0 }))
     },
     ..COMBINATOR
 };
@@ -155,6 +161,8 @@ struct ByKey {
     /// States of each column of values; a key has the same part in all.
     columns: Vec<Parts>,
     converter: RowConverter,
+    /// 0 and -0 in the row format, where keys are floats: they are one key, the one that came first.
+    zeros: Vec<Vec<u8>>,
     /// Of each group: the part of each key, which is in the row format.
     groups: Vec<HashMap<Box<[u8]>, u32>>,
     heap: usize,
@@ -174,6 +182,11 @@ impl ByKey {
             return Err(Error::new(Code::LogicalError, "a group beyond the last"));
         };
         if let Some(part) = keys.get(key) {
+            return Ok(*part);
+        }
+        if self.zeros.iter().any(|zero| zero.as_slice() == key)
+            && let Some(part) = self.zeros.iter().find_map(|zero| keys.get(zero.as_slice()))
+        {
             return Ok(*part);
         }
         let part = self.columns.iter_mut().map(Parts::add).last().unwrap_or(0);

@@ -232,6 +232,9 @@ impl Parser<'_> {
             return Ok(Step::More(self.quantified(lhs, name)?));
         }
         let rhs = self.binary(precedence + 1)?;
+        if let Some((all, array)) = super::quantified::array_of(name, &rhs) {
+            return self.over_array(lhs, name, all, array, rhs.span).map(Step::More);
+        }
         self.combine(name, lhs, rhs, precedence == prec::CONCAT).map(Step::More)
     }
 

@@ -14,6 +14,7 @@ mod key;
 mod literal;
 mod names;
 mod operand;
+mod quantified;
 mod select;
 mod show;
 mod special;
