@@ -87,6 +87,9 @@ pub struct ColumnDef {
     /// Kinds of statistics that were asked for: recorded and shown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub statistics: Option<String>,
+    /// Its own SETTINGS, each with its value: recorded and shown.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub settings: Vec<(String, String)>,
 }
 
 impl ColumnDef {
@@ -107,6 +110,7 @@ impl ColumnDef {
             undone: false,
             ttl: None,
             statistics: None,
+            settings: Vec::new(),
         }
     }
     /// Whether the column is stored (ALIAS and EPHEMERAL ones are not).

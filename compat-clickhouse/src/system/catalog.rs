@@ -2,7 +2,7 @@
 
 use super::parts::{ColumnBytes, in_memory, shown_parts};
 use super::{Table, Tables, flag, s, seconds, u, uuid};
-use olly_query::bind::information_schema;
+use olly_query::bind::{information_schema, tables_of_merge};
 use olly_query::ddl::key_reads;
 use olly_query::engine::SystemContext;
 use olly_query::exec::TableRows;
@@ -132,6 +132,15 @@ fn tables(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     Ok(out)
 }
 
+/// The rows and bytes that a table has itself.
+fn totals_of(cx: &SystemContext<'_>, t: &TableSchema) -> Option<(u64, u64)> {
+    match t.engine {
+        Engine::Null => Some((0, 0)),
+        _ if t.engine.has_rows() => cx.engine.snapshots.totals(cx.session.tenant.tenant, with_rows(cx, t)),
+        _ => None,
+    }
+}
+
 /// A table's row; `rows`: those that a temporary table has, which is no other's.
 fn table_row(cx: &SystemContext<'_>, t: &TableSchema, rows: Option<&TableRows>, parts: u64) -> Vec<Value> {
     let list = |all: Vec<Value>| Value::Array(all.into());
@@ -139,9 +148,10 @@ fn table_row(cx: &SystemContext<'_>, t: &TableSchema, rows: Option<&TableRows>, 
     let merge_tree = t.engine.is_merge_tree();
     let totals = match rows {
         Some(r) => Some((r.rows as u64, r.columns.iter().map(|(_, a)| olly_types::batch::value_bytes(a)).sum())),
-        None if t.engine == Engine::Null => Some((0, 0)),
-        None if t.engine.has_rows() => cx.engine.snapshots.totals(cx.session.tenant.tenant, with_rows(cx, t)),
-        None => None,
+        None if t.engine == Engine::Merge => tables_of_merge(&*cx.engine.catalog, t).and_then(|all| {
+            all.iter().try_fold((0, 0), |sum: (u64, u64), t| totals_of(cx, t).map(|own| (sum.0 + own.0, sum.1 + own.1)))
+        }),
+        None => totals_of(cx, t),
     };
     let views = if rows.is_some() { Vec::new() } else { cx.engine.catalog.views_of(&t.database, &t.name) };
     let mut kinds: Vec<&str> = t.indexes.iter().filter_map(|i| i.kind.split('(').next()).collect();

@@ -47,8 +47,12 @@ fn dictionaries(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
                 let name = a.name.value.as_str();
                 if key { is_key(name) } else { !is_key(name) && !ends.contains(&name) }
             });
+            let type_of = |name: &str, written: &str| match t.column_named(name) {
+                Some(column) if key => s(column.ty.to_string()),
+                _ => s(written),
+            };
             let (names, types): (Vec<Value>, Vec<Value>) =
-                wanted.map(|a| (s(&a.name.value), s(&a.data_type.text))).unzip();
+                wanted.map(|a| (s(&a.name.value), type_of(&a.name.value, &a.data_type.text))).unzip();
             (Value::Array(names.into()), Value::Array(types.into()))
         };
         let ((keys, key_types), (attributes, attribute_types)) = (names(true), names(false));

@@ -119,13 +119,19 @@ impl<'a> Binder<'a> {
                     self.last.set(is_final);
                     self.through(schema, || self.catalog_table(&target, None))
                 };
-                let (plan, source) = match schema.engine {
+                let (plan, mut source) = match schema.engine {
                     Engine::Distributed => {
                         let tables = (0..shards::of_table(schema)).map(|_| table());
                         self.of_shards(tables.collect::<Result<_>>()?, None)?
                     }
                     _ => table()?,
                 };
+                // A Buffer computes these itself, whatever its table has by their names.
+                let is_own = |c: &&ColumnDef| schema.engine == Engine::Buffer && c.default_kind == DefaultKind::Alias;
+                for c in readable(schema).filter(is_own) {
+                    source.columns.retain(|other| other.name != c.name);
+                    source.columns.push(self.offered(c, self.env.context.stored_type(&c.ty), Target::Stored(c.id)));
+                }
                 self.declared(plan, source, schema, alias)
             }
             _ => {
@@ -237,7 +243,7 @@ impl<'a> Binder<'a> {
         let (mut exprs, mut columns) = (Vec::with_capacity(places.len()), Vec::with_capacity(places.len()));
         for (place, c) in places {
             let (id, ty) = (self.fresh(), typed(c));
-            let value = cast(self.source_column(&mut scope, 0, place)?, &ty, &self.env.context)?;
+            let value = in_range(self.source_column(&mut scope, 0, place)?, &ty, &self.env.context)?;
             exprs.push((Col { id, ty: ty.clone() }, value));
             columns.push(SourceColumn {
                 name: Arc::clone(&c.name),
@@ -302,6 +308,17 @@ impl<'a> Binder<'a> {
         }
         if value.ty == typed(column) { Ok(value) } else { cast(value, &typed(column), context) }
     }
+}
+
+/// A value in the type that is declared for it. Unlike CAST this takes a time that is out of range for the end of it.
+fn in_range(value: Expr, to: &Type, context: &EvalContext) -> Result<Expr> {
+    let from = value.ty.base();
+    let is_wider = matches!(from, Type::Date32 | Type::DateTime64(..)) || from.is_integer();
+    if !is_wider || !matches!(to.base(), Type::Date | Type::DateTime(_)) {
+        return cast(value, to, context);
+    }
+    let ty = cast(Expr::column(0, value.ty.clone()), to, context)?.ty;
+    super::call::typed_call("__inRange", vec![value], ty, context)
 }
 
 /// A stored value in the type that its column got later: the same for every reader, as if it had been converted then.

@@ -31,14 +31,15 @@ impl<'a> Binder<'a> {
         match &right.kind {
             ast::ExprKind::Subquery(q) => {
                 let bound = self.subquery(q, s)?;
-                self.set_of_query(left, bound, negated)
+                self.set_of_query(left, bound, negated, false)
             }
             ast::ExprKind::Identifier(parts) if self.is_table(parts, s) => {
                 let query = table_query(parts);
                 self.members.set(true);
                 let bound = self.indirectly(|| self.query(&query, &subquery_outer(s)));
                 self.members.set(false);
-                self.set_of_query(left, bound?, negated)
+                let is_set = self.is_set_table(parts, s);
+                self.set_of_query(left, bound?, negated, is_set)
             }
             _ => {
                 let right = self.expr(right, s)?.unnamed();
@@ -47,7 +48,8 @@ impl<'a> Binder<'a> {
         }
     }
 
-    fn set_of_query(&self, left: Expr, mut bound: crate::plan::Bound, negated: bool) -> Result<Expr> {
+    /// `is_set`: the members are those of a table of engine Set, in whose tuples NULL is a value.
+    fn set_of_query(&self, left: Expr, mut bound: crate::plan::Bound, negated: bool, is_set: bool) -> Result<Expr> {
         // The members of `IN (SELECT groupArray(…))` are the elements.
         if let [only] = bound.columns.as_mut_slice()
             && array_depth(&only.ty) == array_depth(&left.ty) + 1
@@ -68,7 +70,7 @@ impl<'a> Binder<'a> {
         }
         let dictionary = bound.columns.len() == 1 && matches!(left.ty, Type::LowCardinality(_));
         let mut positions = self.positions(left, bound.columns.len())?;
-        if self.null_is_value()? {
+        if self.null_is_value()? || (is_set && positions.len() > 1) {
             (positions, bound) = self.nulls_apart(positions, bound)?;
         }
         let types: Vec<Type> = bound.columns.iter().map(|c| c.ty.clone()).collect();

@@ -29,8 +29,18 @@ fn incompatible(text: String) -> Error {
     Error::new(Code::IncompatibleTypeOfJoin, text)
 }
 
-/// Refuses a join of another kind than the one that its right table is made for.
-pub(super) fn fits(schema: &TableSchema, kind: JoinKind, strictness: JoinStrictness) -> Result<()> {
+/// Whether the table is made to give NULL for a key that it has not.
+fn uses_nulls(schema: &TableSchema) -> bool {
+    schema.setting("join_use_nulls").is_some_and(|v| !matches!(v, "0" | "false"))
+}
+
+/// Refuses a join of another kind than the one that its right table is made for; `nulls`: the query's `join_use_nulls`.
+pub(super) fn fits(schema: &TableSchema, kind: JoinKind, strictness: JoinStrictness, nulls: bool) -> Result<()> {
+    if matches!(kind, JoinKind::Left | JoinKind::Full) && uses_nulls(schema) && !nulls {
+        let table = schema.table_ref();
+        let text = format!("Table {table} needs the same join_use_nulls setting as present in LEFT or FULL JOIN");
+        return Err(incompatible(text));
+    }
     let own = declared(schema);
     let kinds = matches!(
         (own.kind.as_str(), kind),
@@ -50,6 +60,19 @@ pub(super) fn fits(schema: &TableSchema, kind: JoinKind, strictness: JoinStrictn
 }
 
 impl Binder<'_> {
+    /// Whether a name behind IN is that of a table of engine Set.
+    pub(super) fn is_set_table(&self, parts: &[ast::Ident], s: &Scope<'_>) -> bool {
+        let (database, name) = match parts {
+            [database, name] => (database.value.as_str(), name),
+            [name] if !s.outer.ctes.contains_key(&name.value) => match self.env.session.temporary(&name.value) {
+                Some(rows) => return rows.schema.engine == Engine::Set,
+                None => (&*self.env.database, name),
+            },
+            _ => return false,
+        };
+        self.env.shared.catalog.table(database, &name.value).is_some_and(|t| t.engine == Engine::Set)
+    }
+
     /// The rows of a table of engine Join: those that can be a partner, so none of the key NULL, and of others often the first alone.
     pub(super) fn rows_of_join(&self, schema: &TableSchema, mut plan: Plan, source: Source) -> Result<(Plan, Source)> {
         let own = declared(schema);
@@ -121,7 +144,7 @@ impl Binder<'_> {
         let plain = args.iter().map(|key| call_named("assumeNotNull", vec![key.clone()], context));
         let value = self.looked_up(&rows, 1, ty.clone(), plain.collect::<Result<_>>()?)?;
         let found = self.looked_up(&rows, 0, Type::UInt8, args)?;
-        if f.name != "joinGet" {
+        if f.name != "joinGet" || (uses_nulls(&schema) && (ty.is_nullable() || ty.can_be_nullable())) {
             let null = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
             return call_named("if", vec![found, value, null], context);
         }

@@ -10,6 +10,7 @@ use crate::expr::Expr;
 use crate::plan::{Bound, Col, Plan};
 use crate::sql::ast::{self, ExprKind, TableName};
 use crate::typing::common_type;
+use olly_types::port::CatalogView;
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
@@ -290,36 +291,34 @@ impl Binder<'_> {
         of: Option<&TableSchema>,
     ) -> Result<(Plan, Source)> {
         let (database, tables) = match f.args.as_slice() {
-            [tables] => (self.env.database.to_string(), tables),
-            [ast::Expr { kind: ExprKind::Function(call), .. }, _] if call.name.eq_ignore_ascii_case("regexp") => {
-                return Err(Error::unsupported("table function merge over several databases"));
-            }
-            [database, tables] => (self.text(f, database)?, tables),
+            [tables] => (None, tables),
+            [database, tables] => (Some(database), tables),
             _ => return Err(arguments(f, "a database and a regular expression of table names")),
         };
-        let pattern = self.text(f, tables)?;
-        let bad = |e: &dyn std::fmt::Display| {
-            Error::new(Code::CannotParseRegexp, format!("Regular expression '{pattern}' cannot be compiled: {e}"))
+        let several = database.and_then(inside_regexp);
+        let database = match several.or(database).map(|e| self.text(f, e)).transpose()? {
+            Some(text) if several.is_some() || !text.is_empty() => text,
+            _ => self.env.database.to_string(),
         };
-        let pattern = crate::func::re2::to_regex(&pattern).map_err(|e| bad(&e))?;
-        let pattern = regex::Regex::new(&pattern).map_err(|e| bad(&e))?;
-        let mut tables = self.env.shared.catalog.tables(&database);
-        tables.retain(|t| pattern.is_match(&t.name) && of.is_none_or(|own| own.uuid != t.uuid));
-        let mut names: Vec<Arc<str>> = tables.iter().map(|t| Arc::clone(&t.name)).collect();
-        names.sort_unstable();
-        if names.is_empty() {
+        let pattern = pattern_of(&self.text(f, tables)?)?;
+        if several.is_some()
+            && pattern_of(&database)?.is_match("system")
+            && self.env.shared.system.list().iter().any(|name| pattern.is_match(name))
+        {
+            return Err(Error::unsupported("table function merge over tables of database system"));
+        }
+        let tables = matching(&*self.env.shared.catalog, (database.as_str(), several.is_some()), &pattern, of)?;
+        if tables.is_empty() {
             let text = "There are no tables satisfied provided regexp, you must specify table structure manually";
             return Err(Error::new(Code::CannotExtractTableStructure, text));
         }
-        let mut parts = Vec::with_capacity(names.len());
+        let mut parts = Vec::with_capacity(tables.len());
         let last = self.last.get();
-        for table in names {
+        for table in &tables {
             // FINAL is each table's.
             self.last.set(last);
-            let name = TableName {
-                database: Some(ast::Ident::new(database.as_str())),
-                name: ast::Ident::new(table.to_string()),
-            };
+            let name =
+                TableName { database: Some(ast::Ident::new(&*table.database)), name: ast::Ident::new(&*table.name) };
             let (plan, source) = self.indirectly(|| self.named_table(&name, None))?;
             let part = self.part(plan, source, |c| c.asterisk || is_of_table(&c.name) || !is_virtual(&c.name))?;
             parts.push(match of {
@@ -327,8 +326,63 @@ impl Binder<'_> {
                 None => part,
             });
         }
-        self.all_rows_of(parts, alias)
+        let (plan, mut source) = self.all_rows_of(parts, alias)?;
+        // A column that the tables make in different ways is a plain one of them all.
+        for column in source.columns.iter_mut().filter(|c| !c.asterisk) {
+            let mut own = tables.iter().filter_map(|t| readable(t).find(|c| c.name == column.name));
+            let Some(first) = own.next() else { continue };
+            column.asterisk = own.any(|c| c.default_kind != first.default_kind || c.default != first.default);
+        }
+        Ok((plan, source))
     }
+}
+
+/// The pattern of `REGEXP('…')`, which stands for all databases that it finds.
+fn inside_regexp(e: &ast::Expr) -> Option<&ast::Expr> {
+    match &e.kind {
+        ExprKind::Function(f) if f.name.eq_ignore_ascii_case("regexp") && f.args.len() == 1 => f.args.first(),
+        _ => None,
+    }
+}
+
+fn pattern_of(text: &str) -> Result<regex::Regex> {
+    let bad = |e: &dyn std::fmt::Display| {
+        Error::new(Code::CannotParseRegexp, format!("Regular expression '{text}' cannot be compiled: {e}"))
+    };
+    regex::Regex::new(&crate::func::re2::to_regex(text).map_err(|e| bad(&e))?).map_err(|e| bad(&e))
+}
+
+/// The tables that a pattern finds in a database, or in those that another finds, by their names and without `of`.
+fn matching(
+    catalog: &dyn CatalogView,
+    (database, is_pattern): (&str, bool),
+    pattern: &regex::Regex,
+    of: Option<&TableSchema>,
+) -> Result<Vec<Arc<TableSchema>>> {
+    let mut tables = if is_pattern {
+        let (databases, mut all) = (pattern_of(database)?, catalog.all_tables());
+        all.retain(|t| databases.is_match(&t.database));
+        all
+    } else {
+        catalog.tables(database)
+    };
+    tables.retain(|t| pattern.is_match(&t.name) && of.is_none_or(|own| own.uuid != t.uuid));
+    tables.sort_unstable_by(|a, b| (&a.database, &a.name).cmp(&(&b.database, &b.name)));
+    Ok(tables)
+}
+
+/// The tables that one of engine Merge reads now; None where its arguments are no texts.
+pub fn tables_of_merge(catalog: &dyn CatalogView, merge: &TableSchema) -> Option<Vec<Arc<TableSchema>>> {
+    let call = crate::sql::expression_of(&format!("merge({})", merge.engine_arguments.as_deref()?)).ok()?;
+    let ExprKind::Function(f) = &call.kind else { return None };
+    let [database, tables] = f.args.as_slice() else { return None };
+    let text = |e: &ast::Expr| match &e.kind {
+        ExprKind::Literal(ast::Literal::String(text)) => Some(String::from_utf8_lossy(text).into_owned()),
+        _ => None,
+    };
+    let several = inside_regexp(database);
+    let (database, pattern) = (text(several.unwrap_or(database))?, pattern_of(&text(tables)?).ok()?);
+    matching(catalog, (database.as_str(), several.is_some()), &pattern, Some(merge)).ok()
 }
 
 /// The virtual columns that tell which of several tables a row is of.

@@ -533,6 +533,12 @@ impl Binder<'_> {
                     bad(Code::TypeMismatch, format!("Cannot convert string '{text}' to type {ty}"))
                 });
             }
+            // By their places, where CAST goes by names.
+            (Value::Tuple(_), Type::Tuple(_)) => {
+                let own = if let Type::Tuple(own) = e.ty.base() { &own[..] } else { &[] };
+                let unnamed: Vec<_> = own.iter().map(|(_, t)| (None, t.clone())).collect();
+                super::cast(Expr::literal(value.clone(), Type::Tuple(unnamed.into())), ty, context)?
+            }
             // Digits that a float has no room for are lost; what is larger than all of them is none.
             (_, to) if to.is_float() && e.ty.base().is_number() && fits(&value, to) => super::cast(e, ty, context)?,
             (_, to) if exact && to.is_number() && e.ty.base().is_number() => {

@@ -11,6 +11,7 @@ use super::function::stored_key;
 use super::table_settings::settings;
 use super::{keys, mutate, partition, propose, ttl, view};
 use crate::bind::table::find_table;
+use crate::engine::Mutation;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, TableRows};
 use crate::sql::ast::{self, AlterCommand, ColumnPosition};
@@ -106,20 +107,47 @@ fn define(env: &Arc<QueryEnv>, database: Option<&str>, name: &str, commands: &[&
         }
         // A column that has gone, or has another name or type, is a mutation in ClickHouse.
         let differs = |c: &ColumnDef| next.column(c.id).is_none_or(|now| now.hidden || now.name != c.name);
-        let rewrites = table.engine.is_merge_tree() && table.stored_columns().any(|c| !c.hidden && differs(c));
+        let changed: Vec<&ColumnDef> = table.stored_columns().filter(|c| !c.hidden && differs(c)).collect();
         match propose(env, CatalogCommand::AlterTable { table: Box::new(next) }) {
             Err(e) if e.code == Code::Aborted && e.class == Class::Retry && attempt < ATTEMPTS => continue,
             done => {
                 done?;
                 super::replica::follow(env, &table.table_ref(), &table.table_ref())?;
-                if rewrites {
-                    let (parts, tenant) = (&env.shared.parts, env.session.tenant.tenant);
-                    parts.mutated(tenant, table.id, parts.next_mutation(tenant, table.id));
+                if table.engine.is_merge_tree() && !changed.is_empty() {
+                    list_mutation(env, &table, commands, &changed);
                 }
                 return Ok(());
             }
         }
     }
+}
+
+/// Tells `system.parts` and `system.mutations` of the commands that have changed these columns.
+fn list_mutation(env: &QueryEnv, table: &TableSchema, commands: &[&AlterCommand], changed: &[&ColumnDef]) {
+    let shown = |command: &AlterCommand| {
+        let name = match command {
+            AlterCommand::DropColumn { column, .. } | AlterCommand::ClearColumn { column, .. } => &column.value,
+            AlterCommand::RenameColumn { from, .. } => &from.value,
+            AlterCommand::ModifyColumn { column, .. } if column.data_type.is_some() => &column.name.value,
+            _ => return None,
+        };
+        // All columns of a Nested go by its name.
+        let is_meant = |own: &str| own.strip_prefix(name.as_str()).is_some_and(|r| r.is_empty() || r.starts_with('.'));
+        changed.iter().any(|c| is_meant(&c.name)).then(|| format_alter_command(command))
+    };
+    let (parts, tenant, now) = (&env.shared.parts, env.session.tenant.tenant, env.shared.clock.now());
+    let number = parts.next_mutation(tenant, table.id);
+    parts.mutated(tenant, table.id, number);
+    let mutation = Mutation {
+        tenant,
+        table: table.id,
+        number,
+        commands: commands.iter().copied().filter_map(shown).collect(),
+        query_id: Arc::clone(&env.context.query_id),
+        created: now,
+        finished: None,
+    };
+    env.shared.mutations.begin(mutation).finish(now);
 }
 
 /// 524 for a column that a materialized view reads of the rows that are inserted.
@@ -183,6 +211,7 @@ fn kind(command: &AlterCommand) -> &'static str {
         AddColumn { .. } => "ADD_COLUMN",
         DropColumn { .. } | ClearColumn { .. } => "DROP_COLUMN",
         ModifyColumn { .. } | ModifyColumnRemove { .. } => "MODIFY_COLUMN",
+        ModifyColumnSetting { .. } | ModifyColumnResetSetting { .. } => "MODIFY_COLUMN",
         RenameColumn { .. } => "RENAME_COLUMN",
         CommentColumn { .. } => "COMMENT_COLUMN",
         ModifyComment { .. } => "COMMENT_TABLE",
@@ -340,9 +369,6 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
         ModifySqlSecurity { text } => {
             let security = view::security(env, text)?;
             t.view.iter_mut().for_each(|v| v.security.clone_from(&security));
-        }
-        ModifyColumnSetting { .. } | ModifyColumnResetSetting { .. } => {
-            return Err(Error::unsupported("SETTINGS of a column"));
         }
         other => {
             let name = format!("{other:?}");

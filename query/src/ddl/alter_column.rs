@@ -3,6 +3,7 @@
 use super::codecs::codec_text;
 use super::columns::{added, default_of, refuse, settle, suspicious, text_of};
 use super::create::since_mark;
+use super::table_settings::of_column;
 use crate::agg::combinator::state::checked;
 use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, run};
@@ -105,6 +106,19 @@ impl<'a> Columns<'a> {
             }
             ModifyColumn { if_exists, column, position } => self.modify(t, *if_exists, column, position.as_ref())?,
             ModifyColumnRemove { if_exists, column, property } => remove(t, *if_exists, &column.value, property)?,
+            ModifyColumnSetting { if_exists, column, settings } => {
+                let Some(column) = to_modify(t, *if_exists, &column.value)? else { return Ok(true) };
+                for (name, value) in of_column(settings)? {
+                    match column.settings.iter_mut().find(|(own, _)| *own == name) {
+                        Some(own) => own.1 = value,
+                        None => column.settings.push((name, value)),
+                    }
+                }
+            }
+            ModifyColumnResetSetting { if_exists, column, names } => {
+                let Some(column) = to_modify(t, *if_exists, &column.value)? else { return Ok(true) };
+                column.settings.retain(|(own, _)| !names.iter().any(|name| name.value == *own));
+            }
             RenameColumn { if_exists, from, to } => self.rename(t, *if_exists, &from.value, &to.value)?,
             CommentColumn { if_exists, column, comment } => match named(t, &column.value) {
                 Some(i) => at(t, i)?.comment = text_of(&Some(comment.clone())),
@@ -240,7 +254,6 @@ impl<'a> Columns<'a> {
             let text = format!("Wrong column. Cannot find column `{name}` to modify{}", near(t, name));
             return if if_exists { Ok(()) } else { Err(Error::new(Code::NotFoundColumnInBlock, text)) };
         };
-        refuse(!column.settings.is_empty(), "SETTINGS of a column")?;
         let old = at(t, i)?.clone();
         let mut next = old.clone();
         if let Some(ty) = &column.data_type {
@@ -253,6 +266,9 @@ impl<'a> Columns<'a> {
         if column.default.is_some() {
             let (kind, expr) = default_of(column)?;
             (next.default_kind, next.default) = (kind, expr.as_ref().map(format_expr));
+        }
+        if !column.settings.is_empty() {
+            next.settings = of_column(&column.settings)?;
         }
         if let Some(kinds) = &column.statistics {
             next.statistics = Some(super::statistics::kinds(kinds)?);
@@ -430,13 +446,18 @@ fn near(t: &TableSchema, name: &str) -> String {
     crate::bind::hint(name, t.columns.iter().filter(|c| !c.hidden).map(|c| &*c.name))
 }
 
-/// `MODIFY COLUMN x REMOVE DEFAULT`
-fn remove(t: &mut TableSchema, if_exists: bool, name: &str, property: &str) -> Result<()> {
+/// The column that MODIFY names; None where it need not exist and does not.
+fn to_modify<'t>(t: &'t mut TableSchema, if_exists: bool, name: &str) -> Result<Option<&'t mut ColumnDef>> {
     let Some(i) = named(t, name) else {
         let text = format!("Wrong column. Cannot find column `{name}` to modify{}", near(t, name));
-        return if if_exists { Ok(()) } else { Err(Error::new(Code::NotFoundColumnInBlock, text)) };
+        return if if_exists { Ok(None) } else { Err(Error::new(Code::NotFoundColumnInBlock, text)) };
     };
-    let column = at(t, i)?;
+    at(t, i).map(Some)
+}
+
+/// `MODIFY COLUMN x REMOVE DEFAULT`
+fn remove(t: &mut TableSchema, if_exists: bool, name: &str, property: &str) -> Result<()> {
+    let Some(column) = to_modify(t, if_exists, name)? else { return Ok(()) };
     let had = match property {
         "DEFAULT" | "MATERIALIZED" if column.default_kind.keyword() == property => {
             (column.default_kind, column.default) = (DefaultKind::None, None);
@@ -448,6 +469,10 @@ fn remove(t: &mut TableSchema, if_exists: bool, name: &str, property: &str) -> R
         "COMMENT" => !std::mem::take(&mut column.comment).is_empty(),
         "CODEC" => column.codec.take().is_some(),
         "TTL" => column.ttl.take().is_some(),
+        "SETTINGS" => {
+            column.settings.clear();
+            true
+        }
         _ => false,
     };
     if had {

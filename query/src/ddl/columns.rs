@@ -62,7 +62,7 @@ pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable
         let text = "AUTO_INCREMENT is not supported. To ignore the keyword in column declaration, set `compatibility_ignore_auto_increment_in_create_table` to true";
         return Err(Error::new(Code::SyntaxError, text));
     }
-    refuse(!c.settings.is_empty(), "SETTINGS of a column")?;
+    let settings = super::table_settings::of_column(&c.settings)?;
     let mut id = || {
         *next += 1;
         *next - 1
@@ -94,6 +94,7 @@ pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable
             let mut column = ColumnDef::plain(id(), &name, Type::array(t.clone()));
             column.codec = codec_of(env, c, &column)?;
             column.comment = text_of(&c.comment);
+            column.settings.clone_from(&settings);
             out.push(column);
         }
         return Ok(out);
@@ -109,6 +110,7 @@ pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable
     column.comment = text_of(&c.comment);
     column.ttl = c.ttl.as_ref().map(format_expr);
     column.statistics = c.statistics.as_deref().map(super::statistics::kinds).transpose()?;
+    column.settings = settings;
     Ok(vec![column])
 }
 

@@ -2,7 +2,7 @@
 
 use super::columns::{refuse, text_of};
 use super::create::{create_table, plain};
-use super::engine::storage;
+use super::engine::{merge_arguments, storage};
 use super::propose;
 use crate::bind::table::find_table;
 use crate::engine::execute::{Outcome, with_binder};
@@ -90,7 +90,14 @@ pub(super) fn of_function(
     f: &ast::FunctionCall,
     database: &str,
 ) -> Result<TableSchema> {
-    let text = crate::sql::display::format_expr(&plain(ast::ExprKind::Function(Box::new(f.clone()))));
+    let mut call = f.clone();
+    if call.name == "merge" {
+        if call.args.len() == 1 {
+            call.args.insert(0, plain(ast::ExprKind::Literal(ast::Literal::String(Vec::new()))));
+        }
+        call.args = merge_arguments(env, &call.args);
+    }
+    let text = crate::sql::display::format_expr(&plain(ast::ExprKind::Function(Box::new(call))));
     let query = format!("{}{text}", super::text::OF_FUNCTION);
     let bound = with_binder(env, |b| b.query(&crate::bind::view_query(&query)?, &Rc::default()))?;
     let columns = bound.columns.iter().enumerate();

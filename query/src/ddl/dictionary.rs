@@ -60,8 +60,12 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
     made.name = ast::TableName { database: None, name: ast::Ident::new("d") };
     settle(env, &mut made)?;
     let mut columns = Vec::with_capacity(made.attributes.len());
+    let is_simple = !layout_of(&made).starts_with("COMPLEX_KEY");
     for (a, id) in made.attributes.iter().zip(1..) {
-        columns.push(ColumnDef::plain(id, &a.name.value, Type::parse(&a.data_type.text)?));
+        let ty = Type::parse(&a.data_type.text)?;
+        // A simple key has one type, whichever integer is declared.
+        let is_key = is_simple && ty.is_integer() && made.primary_key.iter().any(|k| k.value == a.name.value);
+        columns.push(ColumnDef::plain(id, &a.name.value, if is_key { Type::UInt64 } else { ty }));
     }
     // As in ClickHouse the key comes first, and then the range.
     let first: Vec<&ast::Ident> =

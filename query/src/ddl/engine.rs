@@ -1,10 +1,12 @@
 //! ENGINE and SETTINGS of a table.
 
+use crate::engine::execute::with_binder;
 use crate::exec::QueryEnv;
 use crate::sql::ast;
 use crate::sql::display::format_expr;
 use olly_types::schema::{Engine, TableRef, ViewDef};
-use olly_types::{Code, Error, Result};
+use olly_types::{Code, Error, Result, Value};
+use std::sync::Arc;
 
 /// Engines of ClickHouse that are refused by name; any other name is unknown.
 pub const REFUSED: &[&str] = &[
@@ -45,7 +47,7 @@ const OF_MEMORY: [&str; 5] =
     ["compress", "max_bytes_to_keep", "max_rows_to_keep", "min_bytes_to_keep", "min_rows_to_keep"];
 
 /// The engine of a table, by the setting `default_table_engine` where the statement names none.
-pub(super) fn storage(env: &QueryEnv, e: Option<&ast::Engine>, temporary: bool) -> Result<Storage> {
+pub(super) fn storage(env: &Arc<QueryEnv>, e: Option<&ast::Engine>, temporary: bool) -> Result<Storage> {
     let usual = env.settings.get("default_table_engine").unwrap_or("MergeTree");
     let default = if temporary { "Memory" } else { usual };
     let name = e.map_or(default, |e| e.name.as_str());
@@ -67,18 +69,12 @@ pub(super) fn storage(env: &QueryEnv, e: Option<&ast::Engine>, temporary: bool) 
         }
     };
     let args = e.and_then(|e| e.args.as_deref()).unwrap_or_default();
-    let mut settled = match engine {
-        Engine::Merge | Engine::DictionaryTable => settled(env, args, 1),
+    let settled = match engine {
+        Engine::Merge => merge_arguments(env, args),
+        Engine::DictionaryTable | Engine::File => settled(env, args, 1),
         Engine::Buffer => settled(env, args, 2),
-        Engine::File => settled(env, args, 1),
         _ => args.to_vec(),
     };
-    if let (Engine::Merge, Some(ast::ExprKind::Literal(ast::Literal::String(database)))) =
-        (engine, settled.first_mut().map(|e| &mut e.kind))
-        && database.is_empty()
-    {
-        database.extend(env.database.bytes());
-    }
     let args = settled.as_slice();
     let view = match engine {
         Engine::Distributed => Some(distributed(env, args)?),
@@ -144,15 +140,31 @@ fn distributed(env: &QueryEnv, args: &[ast::Expr]) -> Result<ViewDef> {
 }
 
 /// Arguments, the first of which are names: as texts, where they are written in another way.
-fn settled(env: &QueryEnv, args: &[ast::Expr], names: usize) -> Vec<ast::Expr> {
+fn settled(env: &Arc<QueryEnv>, args: &[ast::Expr], names: usize) -> Vec<ast::Expr> {
     let mut out = args.to_vec();
     for e in out.iter_mut().take(names) {
         let name = match &e.kind {
             ast::ExprKind::Identifier(parts) => parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join("."),
             _ if crate::sql::rewrite::is_current_database(e) => env.database.to_string(),
+            ast::ExprKind::Function(f) if !f.name.eq_ignore_ascii_case("regexp") => {
+                let value = with_binder(env, |b| b.standalone(e, &[])).ok().and_then(|own| own.as_literal().cloned());
+                let Some(Value::Bytes(text)) = value else { continue };
+                String::from_utf8_lossy(&text).into_owned()
+            }
             _ => continue,
         };
         e.kind = ast::ExprKind::Literal(ast::Literal::String(name.into_bytes()));
+    }
+    out
+}
+
+/// The arguments of `Merge` and `merge` with their database by name, so that they mean the same to every reader.
+pub(super) fn merge_arguments(env: &Arc<QueryEnv>, args: &[ast::Expr]) -> Vec<ast::Expr> {
+    let mut out = settled(env, args, 1);
+    if let Some(ast::ExprKind::Literal(ast::Literal::String(database))) = out.first_mut().map(|e| &mut e.kind)
+        && database.is_empty()
+    {
+        database.extend(env.database.bytes());
     }
     out
 }
@@ -236,7 +248,7 @@ fn join_arguments(args: &[ast::Expr]) -> Result<()> {
 /// Settings that tables of other engines have, each with its values.
 pub(super) fn own_settings(engine: Engine, changes: &[ast::SettingChange]) -> Result<Vec<(String, String)>> {
     let known: &[&str] = match engine {
-        Engine::Join => &["join_any_take_last_row", "persistent"],
+        Engine::Join => &["join_any_take_last_row", "join_use_nulls", "persistent"],
         Engine::Set => &["persistent"],
         Engine::Memory => &["compress"],
         Engine::Log | Engine::TinyLog | Engine::StripeLog => &["disk", "storage_policy"],

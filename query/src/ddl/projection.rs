@@ -24,7 +24,9 @@ pub(super) fn add(env: &Arc<QueryEnv>, t: &mut TableSchema, p: &ast::ProjectionD
     if t.projections.iter().any(|own| own.name == *name) {
         return Err(illegal(format!("Cannot add projection {name}: projection with this name already exists.")));
     }
-    let made = ProjectionDef { name: name.clone(), query: format_query(&ast::Query::Select(p.query.clone()), false) };
+    let mut query = ast::Query::Select(p.query.clone());
+    super::function::inline_in_query(env, &mut query)?;
+    let made = ProjectionDef { name: name.clone(), query: format_query(&query, false) };
     if p.query.group_by.is_some() && p.query.order_by.is_some() {
         return Err(illegal("When aggregation is used in projection, ORDER BY cannot be specified.".to_string()));
     }

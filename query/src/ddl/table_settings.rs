@@ -104,6 +104,17 @@ pub(super) fn settings(changes: &[ast::SettingChange]) -> Result<Vec<(String, St
     Ok(out)
 }
 
+/// SETTINGS of a column, as those of a table.
+pub(super) fn of_column(changes: &[ast::SettingChange]) -> Result<Vec<(String, String)>> {
+    const KNOWN: [&str; 2] = ["max_compress_block_size", "min_compress_block_size"];
+    if let Some(other) = changes.iter().find(|s| !KNOWN.contains(&s.name.as_str())) {
+        let (name, known) = (&other.name, KNOWN.join(", "));
+        let text = format!("Setting {name} is unknown or not supported at column level, supported settings: {known}");
+        return Err(Error::new(Code::UnknownSetting, text));
+    }
+    settings(changes)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

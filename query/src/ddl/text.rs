@@ -140,6 +140,10 @@ fn column(c: &ColumnDef) -> String {
     if let Some(ttl) = &c.ttl {
         out.push_str(&format!(" TTL {ttl}"));
     }
+    if !c.settings.is_empty() {
+        let settings: Vec<String> = c.settings.iter().map(|(n, v)| format!("{n} = {}", setting(v))).collect();
+        out.push_str(&format!(" SETTINGS ({})", settings.join(", ")));
+    }
     out
 }
 

@@ -5,8 +5,8 @@ use crate::exec::{QueryEnv, run};
 use arrow::array::{ArrayRef, AsArray};
 use arrow::datatypes::{Int8Type, UInt8Type};
 use arrow::row::{RowConverter, SortField};
-use olly_types::schema::{Folding, TableSchema};
-use olly_types::{Code, ColumnId, Error, Result};
+use olly_types::schema::{ColumnDef, Folding, TableSchema};
+use olly_types::{Code, ColumnId, Error, Result, Type};
 use std::collections::HashSet;
 use std::sync::Arc;
 
@@ -30,8 +30,9 @@ pub(super) fn wanted(env: &QueryEnv, schema: &TableSchema, columns: &[(ColumnId,
         }
         keys.push(Arc::clone(array));
     }
+    let is_changed = |c: &ColumnDef| folding.makes_rows() && changes_alone(&c.ty);
     // A row of zeros goes though it is alone.
-    if keys.is_empty() || folding == Folding::Summing {
+    if keys.is_empty() || folding == Folding::Summing || schema.columns.iter().any(is_changed) {
         return Ok(true);
     }
     let internal = |e| Error::new(Code::LogicalError, format!("insert: {e}"));
@@ -39,6 +40,12 @@ pub(super) fn wanted(env: &QueryEnv, schema: &TableSchema, columns: &[(ColumnId,
     let rows = RowConverter::new(fields).and_then(|c| c.convert_columns(&keys)).map_err(internal)?;
     let mut seen: HashSet<&[u8]> = HashSet::with_capacity(rows.num_rows());
     Ok((0..rows.num_rows()).any(|row| !seen.insert(rows.row(row).data())))
+}
+
+/// Whether a column's function may make another value of a single one: a map in order, an array that is shorter.
+fn changes_alone(ty: &Type) -> bool {
+    let Type::SimpleAggregateFunction(function, _) = ty else { return false };
+    function.contains("Map") || function.contains('(') || function.starts_with("groupUniq")
 }
 
 /// 117 for rows whose sign is neither 1 nor -1, or that are neither deleted (1) nor there (0).

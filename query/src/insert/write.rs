@@ -453,7 +453,9 @@ pub struct TableSink {
 }
 
 impl TableSink {
-    pub fn new(writer: Writer, header: Vec<(String, Type)>) -> Result<TableSink> {
+    pub fn new(mut writer: Writer, header: Vec<(String, Type)>) -> Result<TableSink> {
+        let by_table = writer.env.settings.bool_or("input_format_defaults_for_omitted_fields", true)?;
+        writer.completer.by_table = Some(by_table);
         let reservation = writer.env.memory.reserve(0)?;
         Ok(TableSink { writer, header, held: Vec::new(), held_rows: 0, held_bytes: 0, reservation })
     }

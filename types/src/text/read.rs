@@ -131,6 +131,11 @@ pub fn parse_text(text: &[u8], ty: &Type, options: &TextOptions, out: &mut Colum
     scalar(text, inner, options, out)
 }
 
+/// A text that is one of the words which the options have for true and false.
+fn own_bool(text: &[u8], options: &TextOptions) -> Option<bool> {
+    options.bool_words.as_ref()?.iter().position(|word| word.as_bytes() == text).map(|at| at == 0)
+}
+
 /// A Time or Time64 as a number: ticks, or seconds where it has a fraction.
 pub(super) fn time_as_number(c: &mut Cursor<'_>, precision: Option<u8>) -> Result<i128> {
     let (start, p) = (c.position(), precision.unwrap_or(0));
@@ -189,7 +194,7 @@ fn scalar(text: &[u8], ty: &Type, options: &TextOptions, out: &mut ColumnBuilder
         },
         Type::Enum8(_) | Type::Enum16(_) if options.enum_as_number => out.append_int(numbered(text, ty)?),
         Type::Enum8(_) | Type::Enum16(_) => out.append_int(member(text, ty)?),
-        Type::Bool => match parse_bool(text) {
+        Type::Bool => match own_bool(text, options).or_else(|| parse_bool(text)) {
             Some(b) => out.append_int(i128::from(b)),
             None if text.is_empty() => {
                 Err(Error::new(Code::CannotParseBool, "Expected boolean value but get EOF".to_string()))
