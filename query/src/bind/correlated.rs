@@ -309,7 +309,7 @@ fn constant(e: &Expr) -> Option<bool> {
         return (!e.ty.is_nullable() && set.few.as_ref().is_some_and(Vec::is_empty)).then_some(*negated);
     }
     let ExprKind::Call { function, args } = &e.kind else {
-        return e.as_literal().and_then(Value::as_i128).map(|n| n != 0);
+        return super::case::truth(e);
     };
     let mut each = args.iter().map(constant);
     match (function.name, args.as_slice()) {

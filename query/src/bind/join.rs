@@ -3,12 +3,12 @@
 //! Invariant: a side whose rows may be without a partner has nothing computed above the join that ClickHouse computes below it: there
 //! each column holds its type's default, or NULL with join_use_nulls.
 
-use super::call::typed_call;
-use super::join_on::{Keyed, ids, inequality, is_true, joins, with_arrays, within};
+use super::case::truth;
+use super::join_on::{Keyed, constants, ids, joins, with_arrays, within};
 use super::{Binder, Scope, Source, SourceColumn, Target};
 use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
-use crate::plan::{Alternative, Col, Comparison, Join, Nulls, Pick, Plan};
+use crate::plan::{Alternative, Col, Comparison, Inequality, Join, Nulls, Pick, Plan};
 use crate::sql::ast::{self, JoinKind, JoinStrictness};
 use crate::typing::common_type;
 use olly_types::schema::Engine;
@@ -76,8 +76,7 @@ impl Way {
             (_, JoinStrictness::Anti) => way(Join::Anti, right, outer),
             (JoinKind::Inner | JoinKind::Left, JoinStrictness::Asof) => {
                 let outer = kind == JoinKind::Left;
-                let pick = Pick::Closest(Comparison::GreaterOrEquals);
-                way(Join::Match { pick, outer }, false, [false, outer])
+                way(Join::Match { pick: Pick::Closest, outer }, false, [false, outer])
             }
             (_, JoinStrictness::Asof) => {
                 return Err(Error::unsupported("ASOF JOIN other than ASOF and ASOF LEFT"));
@@ -119,7 +118,8 @@ impl Binder<'_> {
             let database = name.database.as_ref().map_or(&*self.env.database, |d| d.value.as_str());
             let table = self.env.shared.catalog.table(database, &name.name.value);
             if let Some(table) = table.filter(|t| t.engine == Engine::Join) {
-                super::keyed_table::fits(&table, join.kind, strictness)?;
+                let nulls = self.settings().bool_or("join_use_nulls", false)?;
+                super::keyed_table::fits(&table, join.kind, strictness, nulls)?;
             }
         }
         if way.optional[0] && self.shard.get().is_none() && s.sources.first().is_some_and(super::shards::has_several) {
@@ -162,10 +162,6 @@ impl Binder<'_> {
                 (left, right) = (extended(left, of_left), extended(right, of_right));
                 for Using { sides: [(l, _), (r, _)], .. } in &using {
                     on.push(self.join_key(l.clone(), r.clone())?);
-                }
-                if way.asof {
-                    let (l, r) = on.pop().ok_or_else(|| Error::new(Code::LogicalError, "USING of nothing"))?;
-                    on.push((self.compared(l)?, self.compared(r)?));
                 }
                 if way.swapped {
                     on = on.into_iter().map(|(l, r)| (r, l)).collect();
@@ -314,22 +310,19 @@ impl Binder<'_> {
         let (left_ids, right_ids) = (ids(&left), ids(&right));
         // With USING the last key is what ASOF compares.
         let by_name = way.asof && conditions.is_empty();
-        let Keyed { on: keys, mut rest } = self.keyed(conditions, &left_ids, &right_ids)?;
+        let Keyed { on: keys, mut rest, .. } = self.keyed(conditions, &left_ids, &right_ids)?;
         on.extend(keys);
         let mut kind = way.kind;
         if way.asof && on.len() <= usize::from(by_name) {
             return Err(Error::unsupported("ASOF JOIN without an equality of columns"));
         }
-        if let Join::Match { pick: Pick::Closest(order), .. } = &mut kind
-            && !by_name
-        {
-            let (found, pair) = self.closest(&mut rest, &left_ids, &right_ids)?;
-            *order = found;
-            on.push(pair);
-        }
+        let closest = match on.pop_if(|_| by_name) {
+            Some((left, right)) => Some(self.asof(Inequality { left, order: Comparison::GreaterOrEquals, right })?),
+            None => way.asof.then(|| self.closest(&mut rest, &left_ids, &right_ids)).transpose()?,
+        };
         let mut alternatives = match on.is_empty() {
             true => self.without_keys(way, &mut rest, &left_ids, &right_ids)?,
-            false => vec![Keyed { on, rest: Vec::new() }],
+            false => vec![Keyed { on, compared: Vec::from_iter(closest), rest: Vec::new() }],
         };
         if let [only] = alternatives.as_mut_slice() {
             rest.append(&mut only.rest);
@@ -346,13 +339,18 @@ impl Binder<'_> {
         }
         // An inner join's further conditions are a filter over it.
         let above = if matches!(kind, Join::Cross | Join::Inner) { std::mem::take(&mut rest) } else { Vec::new() };
-        let whole = |own: Keyed| Alternative { on: own.on, residual: self.all([own.rest, rest.clone()].concat()) };
+        let whole = |own: Keyed| {
+            let residual = self.all([own.rest, rest.clone()].concat());
+            Alternative { on: own.on, compared: own.compared, residual }
+        };
         let by = alternatives.into_iter().map(whole).collect();
-        let join = Plan::Join { left: left.into(), right: right.into(), kind, by, nulls: Nulls::clone(nulls) };
+        let mut join = Plan::Join { left: left.into(), right: right.into(), kind, by, nulls: Nulls::clone(nulls) };
+        super::join_range::without_crossing(&mut join);
         Ok(self.filtered_by(join, above))
     }
 
-    /// How rows meet where no equality must hold for all: by alternatives, which are taken out of the conditions, or each with each.
+    /// How rows meet where no equality must hold for all: by alternatives, which are taken out of the conditions, within a range,
+    /// or each with each.
     fn without_keys(
         &self,
         way: Way,
@@ -366,14 +364,14 @@ impl Binder<'_> {
         }
         let on = match conditions.as_slice() {
             _ if matches!(way.kind, Join::Inner | Join::Cross) => Vec::new(),
-            [only] if only.as_literal().is_some() => vec![constants(is_true(&conditions.remove(0)))],
+            [only] if only.as_literal().is_some() => vec![constants(truth(&conditions.remove(0)) == Some(true))],
             all if way.free || joins(all, way.kind, left, right) => vec![constants(true)],
             _ => {
                 let text = "Cannot determine join keys in JOIN ON expression: this JOIN needs an equality between columns of both tables";
                 return Err(Error::new(Code::InvalidJoinOnExpression, text));
             }
         };
-        Ok(vec![Keyed { on, rest: Vec::new() }])
+        Ok(vec![Keyed { on, compared: self.range(conditions, left, right)?, rest: Vec::new() }])
     }
 
     fn all(&self, conditions: Vec<Expr>) -> Option<Expr> {
@@ -386,42 +384,6 @@ impl Binder<'_> {
             Some(predicate) => Plan::Filter { input: plan.into(), predicate },
             None => plan,
         }
-    }
-
-    /// Takes the one inequality between the tables by which ASOF finds the closest row out of the conditions.
-    fn closest(
-        &self,
-        conditions: &mut Vec<Expr>,
-        left: &[usize],
-        right: &[usize],
-    ) -> Result<(Comparison, (Expr, Expr))> {
-        let mut found: Vec<(Comparison, Expr, Expr)> = Vec::new();
-        conditions.retain(|e| match inequality(e, left, right) {
-            Some(inequality) => {
-                found.push(inequality);
-                false
-            }
-            None => true,
-        });
-        let (Some((order, a, b)), true) = (found.pop(), found.is_empty()) else {
-            let text = "ASOF join requires one inequality predicate (<, <=, > or >=) in the JOIN ON expression, in addition to the equality predicates";
-            return Err(Error::new(Code::InvalidJoinOnExpression, text));
-        };
-        let (a, b) = self.join_key(a, b)?;
-        Ok((order, (self.compared(a)?, self.compared(b)?)))
-    }
-
-    /// A value as ASOF compares it: floats go as integers, NaN behind all numbers.
-    fn compared(&self, e: Expr) -> Result<Expr> {
-        let base = e.ty.base();
-        if base.is_float() {
-            let ty = crate::func::internal::sort_type(&e.ty);
-            return typed_call("__sortAscending", vec![e], ty, &self.env.context);
-        }
-        if base.is_number() || base.is_temporal() || base.is_decimal() {
-            return Ok(e);
-        }
-        Err(Error::new(Code::BadTypeOfField, format!("ASOF join not supported for type: {}", e.ty)))
     }
 
     /// What columns mean above the join.
@@ -493,18 +455,17 @@ impl Binder<'_> {
     /// Both sides of an equality in one type.
     pub(super) fn join_key(&self, l: Expr, r: Expr) -> Result<(Expr, Expr)> {
         let (a, b) = (l.ty.without_low_cardinality().clone(), r.ty.without_low_cardinality().clone());
-        let common = if a == b {
-            a
-        } else if a.base().is_integer() && b.base().is_integer() && common_type(&[a.clone(), b.clone()]).is_err() {
+        let common = match common_type(&[a.clone(), b.clone()]) {
+            Ok(common) => common,
             // UInt64 with a signed type: the numbers are compared.
-            if a.is_nullable() || b.is_nullable() { Type::nullable(Type::Decimal(20, 0)) } else { Type::Decimal(20, 0) }
-        } else {
-            common_type(&[a, b]).map_err(|_| {
-                Error::new(
-                    Code::TypeMismatch,
-                    format!("Cannot infer common type for JOIN keys of types {} and {}", l.ty, r.ty),
-                )
-            })?
+            Err(_) if a.base().is_integer() && b.base().is_integer() => {
+                let number = Type::Decimal(20, 0);
+                if a.is_nullable() || b.is_nullable() { Type::nullable(number) } else { number }
+            }
+            Err(_) => {
+                let text = format!("Cannot infer common type for JOIN keys of types {} and {}", l.ty, r.ty);
+                return Err(Error::new(Code::TypeMismatch, text));
+            }
         };
         Ok((super::coerce(l, &common, &self.env.context)?, super::coerce(r, &common, &self.env.context)?))
     }
@@ -526,12 +487,6 @@ fn picked(way: Way, pick: Pick, alternatives: &[Keyed], is_mixed: bool) -> Resul
             Err(Error::new(Code::InvalidJoinOnExpression, text))
         }
     }
-}
-
-/// Keys that are equal, or not, for all rows.
-fn constants(met: bool) -> (Expr, Expr) {
-    let key = |n: u64| Expr::literal(Value::UInt(n), Type::UInt8);
-    (key(0), key(u64::from(!met)))
 }
 
 /// Whether a column's values are computed. `virtuals`: those count that most queries do not name.

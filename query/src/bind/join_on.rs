@@ -1,15 +1,20 @@
 //! The conditions of JOIN … ON: which of them are keys, and by which ClickHouse joins at all.
 
+use super::case::truth;
+use super::join_range::inequality;
 use super::select::join_arrays;
 use super::{Binder, Scope};
 use crate::expr::Expr;
-use crate::plan::{Comparison, Join, Pick, Plan};
+use crate::plan::{Inequality, Join, Pick, Plan};
 use crate::sql::ast;
-use olly_types::{Error, Result, Value};
+use olly_types::{Error, Result, Type, Value};
 
 /// Conditions that must all hold: the equalities between the tables (left, right), and the others.
+#[derive(Default)]
 pub(super) struct Keyed {
     pub on: Vec<(Expr, Expr)>,
+    /// See [`Alternative::compared`](crate::plan::Alternative::compared).
+    pub compared: Vec<Inequality<Expr>>,
     pub rest: Vec<Expr>,
 }
 
@@ -58,7 +63,7 @@ impl Binder<'_> {
     }
 
     pub(super) fn keyed(&self, conditions: Vec<Expr>, left: &[usize], right: &[usize]) -> Result<Keyed> {
-        let mut keyed = Keyed { on: Vec::new(), rest: Vec::new() };
+        let mut keyed = Keyed::default();
         for e in conditions {
             match equality(&e, left, right) {
                 Some((a, b)) => keyed.on.push(self.join_key(a.clone(), b.clone())?),
@@ -76,7 +81,8 @@ impl Binder<'_> {
         right: &[usize],
     ) -> Result<Vec<Keyed>> {
         let of = |e: &Expr| {
-            let possible = e.operands("or").into_iter().filter(|own| own.as_literal().is_none() || is_true(own));
+            let possible =
+                e.operands("or").into_iter().filter(|own| own.as_literal().is_none() || truth(own) == Some(true));
             let any: Vec<Vec<Expr>> = possible.map(|own| own.operands("and").into_iter().cloned().collect()).collect();
             let has_keys = |all: &Vec<Expr>| all.iter().any(|e| equality(e, left, right).is_some());
             (!any.is_empty() && any.iter().all(has_keys)).then_some(any)
@@ -133,24 +139,10 @@ pub(super) fn within(e: &Expr, ids: &[usize]) -> bool {
     !columns.is_empty() && columns.iter().all(|c| ids.contains(c))
 }
 
-pub(super) fn is_true(literal: &Expr) -> bool {
-    literal.as_literal().and_then(Value::as_i128).is_some_and(|n| n != 0)
-}
-
-/// An inequality between the tables: how the left one's value compares with the right one's.
-pub(super) fn inequality(e: &Expr, left: &[usize], right: &[usize]) -> Option<(Comparison, Expr, Expr)> {
-    use Comparison::{Greater, GreaterOrEquals, Less, LessOrEquals};
-    let all = [
-        ("less", Less, Greater),
-        ("lessOrEquals", LessOrEquals, GreaterOrEquals),
-        ("greater", Greater, Less),
-        ("greaterOrEquals", GreaterOrEquals, LessOrEquals),
-    ];
-    all.into_iter().find_map(|(name, order, turned)| match e.call(name)? {
-        [a, b] if within(a, left) && within(b, right) => Some((order, a.clone(), b.clone())),
-        [a, b] if within(b, left) && within(a, right) => Some((turned, b.clone(), a.clone())),
-        _ => None,
-    })
+/// Keys that are equal, or not, for all rows.
+pub(super) fn constants(met: bool) -> (Expr, Expr) {
+    let key = |n: u64| Expr::literal(Value::UInt(n), Type::UInt8);
+    (key(0), key(u64::from(!met)))
 }
 
 /// Whether conditions without keys are ones by which ClickHouse joins where rows may be without a partner: but for ANY two

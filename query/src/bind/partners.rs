@@ -106,11 +106,7 @@ impl Binder<'_> {
         if matches!(kind, Join::Full | Join::Match { pick: Pick::Same, .. }) {
             return Ok(());
         }
-        let keys = match (by.as_slice(), *kind) {
-            ([only], Join::Match { pick: Pick::Closest(_), .. }) => &only.on[..only.on.len().saturating_sub(1)],
-            ([only], _) => only.on.as_slice(),
-            _ => &[],
-        };
+        let keys = if let [only] = by.as_slice() { only.on.as_slice() } else { &[] };
         let (mut for_left, mut for_right) = (Vec::new(), Vec::new());
         for ((a, b), e) in keys.iter().flat_map(|key| conditions.iter().map(move |e| (key, e))) {
             for_right.extend(self.carried(e, a, b));
@@ -126,7 +122,7 @@ impl Binder<'_> {
         Ok(())
     }
 
-    /// Gives an inner or cross join the equalities between its tables as keys.
+    /// Gives an inner or cross join the equalities between its tables as keys, and a cross join without any its range.
     fn key_by(&self, plan: &mut Plan, conditions: &[Expr]) -> Result<()> {
         let Plan::Join { left, right, kind: kind @ (Join::Cross | Join::Inner), by, .. } = plan else { return Ok(()) };
         let (of_left, of_right, is_cross) = (ids(left), ids(right), *kind == Join::Cross);
@@ -136,6 +132,10 @@ impl Binder<'_> {
             let keys = self.join_key(a.clone(), b.clone())?;
             by.iter_mut().for_each(|way| way.on.push(keys.clone()));
             *kind = Join::Inner;
+        }
+        if let (Join::Cross, [only]) = (*kind, by.as_mut_slice()) {
+            only.compared = self.range(conditions, &of_left, &of_right)?;
+            super::join_range::without_crossing(plan);
         }
         Ok(())
     }
@@ -162,7 +162,7 @@ impl Binder<'_> {
             (Join::Full, true, false) => Join::Left,
             (Join::Full, false, true) => {
                 std::mem::swap(left, right);
-                by.iter_mut().flat_map(|way| &mut way.on).for_each(|(a, b)| std::mem::swap(a, b));
+                by.iter_mut().for_each(Alternative::turn);
                 Join::Left
             }
             (kind, ..) => kind,

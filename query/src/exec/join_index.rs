@@ -5,6 +5,7 @@ use arrow::row::{RowConverter, Rows};
 use hashbrown::hash_table::Entry;
 use hashbrown::{DefaultHashBuilder, HashTable};
 use std::hash::BuildHasher;
+use std::ops::Range;
 
 /// A kept row: its batch, and its place there.
 pub(super) type Row = (u32, u32);
@@ -71,15 +72,21 @@ impl Index {
         self.rows = sorted;
     }
 
-    /// Gives the rows of each key an order, when it is closed; of equal ones the first stays ahead.
-    pub(super) fn sort_by<K: Ord>(&mut self, by: impl Fn(&Row) -> K) {
-        self.starts.windows(2).for_each(|ends| self.rows[ends[0] as usize..ends[1] as usize].sort_by_key(&by));
+    /// The rows of one key after the other, when it is closed.
+    pub(super) fn each_key(&mut self) -> impl Iterator<Item = &mut [Row]> {
+        let mut rest = &mut self.rows[..];
+        self.starts.windows(2).filter_map(move |ends| rest.split_off_mut(..(ends[1] - ends[0]) as usize))
     }
 
-    pub(super) fn rows_of(&self, key: arrow::row::Row<'_>) -> &[Row] {
+    /// Where the rows of a key are.
+    pub(super) fn places_of(&self, key: arrow::row::Row<'_>) -> Range<usize> {
         let hash = self.hasher.hash_one(key.data()) as u32;
         let found = self.numbers.find(spread(hash), |(n, own)| *own == hash && self.keys.row(*n as usize) == key);
-        found.map_or(&[], |(n, _)| &self.rows[self.starts[*n as usize] as usize..self.starts[*n as usize + 1] as usize])
+        found.map_or(0..0, |(n, _)| self.starts[*n as usize] as usize..self.starts[*n as usize + 1] as usize)
+    }
+
+    pub(super) fn rows(&self, places: Range<usize>) -> &[Row] {
+        &self.rows[places]
     }
 }
 

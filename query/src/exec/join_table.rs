@@ -5,16 +5,17 @@
 
 use super::QueryEnv;
 use super::join_index::{Index, Row};
+use super::join_sorted::Sorted;
 use super::own::owned;
 use crate::agg::combinator::truth;
 use crate::expr::eval;
 use crate::func::Column;
 use crate::plan::udf::{ExprUdf, to_df};
-use crate::plan::{Comparison, Join, Pick};
+use crate::plan::{Inequality, Join, Pick};
 use arrow::array::{
     Array, ArrayRef, AsArray, BooleanArray, RecordBatch, RecordBatchOptions, UInt32Array, new_null_array,
 };
-use arrow::compute::{filter, filter_record_batch, interleave, take};
+use arrow::compute::{filter_record_batch, interleave, take};
 use arrow::datatypes::{DataType, SchemaRef};
 use arrow::row::{RowConverter, Rows, SortField};
 use datafusion::common::{DataFusionError, Result as DfResult};
@@ -34,8 +35,9 @@ pub(super) struct Work {
 /// One of the alternatives by which rows meet.
 #[derive(Debug)]
 pub(super) struct Lookup {
-    /// The keys in the left and in the right side; of [`Pick::Closest`] the last pair is what is compared.
-    pub on: Vec<(usize, usize)>,
+    /// The keys in the left and in the right side.
+    pub on: Vec<[usize; 2]>,
+    pub compared: Vec<Inequality<usize>>,
     pub condition: Option<(Arc<ExprUdf>, Vec<Place>)>,
 }
 
@@ -47,6 +49,19 @@ pub(super) enum Place {
 }
 
 impl Work {
+    /// Whether several threads may join rows of the left, each by itself.
+    pub(super) fn is_parallel(&self) -> bool {
+        self.kind.is_rowwise()[0]
+    }
+
+    /// Whether it matters that a kept row was a partner before: of anybody, or of the same row by another alternative.
+    fn notes_partners(&self) -> bool {
+        match self.pick() {
+            Some(pick) => pick == Pick::Once,
+            None => self.kind == Join::Full || self.by.len() > 1,
+        }
+    }
+
     /// Which partner a row gets, where it has one at most. ANTI asks whether there is a first.
     fn pick(&self) -> Option<Pick> {
         match self.kind {
@@ -65,15 +80,18 @@ struct Keys {
     rows: Rows,
     /// Which rows have all of them: NULL has no partner.
     complete: Vec<bool>,
-    /// Of [`Pick::Closest`] the column that is compared.
-    compared: Vec<ArrayRef>,
+    /// Of a batch of the left: what it compares.
+    sought: Vec<Rows>,
 }
 
+/// Places in [`Lookup::on`].
+const LEFT: usize = 0;
+const RIGHT: usize = 1;
+
 /// The right side.
-struct Table {
-    indexes: Vec<Index>,
-    /// Of [`Pick::Closest`]: what is compared, for each kept row.
-    compared: Option<(RowConverter, Vec<Rows>)>,
+pub(super) struct Table {
+    /// For each alternative.
+    indexes: Vec<(Index, Sorted)>,
     /// Columns of kept rows, and before them those of [`NOBODY`].
     batches: Vec<Vec<ArrayRef>>,
     held: Reservation,
@@ -92,81 +110,70 @@ struct Open {
 pub(super) struct Joining {
     work: Arc<Work>,
     env: Arc<QueryEnv>,
-    table: Table,
+    table: Arc<Table>,
     left: Option<SendableRecordBatchStream>,
     open: Option<Open>,
     /// Rows in the batches of the left that are done.
     joined: usize,
     /// For each kept row the number, from 1, of the last row of the left that has got it, where somebody asks.
     taken: Vec<Vec<usize>>,
+    _taken_held: Reservation,
     /// The number of the last row of the left that has got any.
     partnered: usize,
     /// Of FULL: the last kept batch whose rows without a partner have been given.
     swept: usize,
 }
 
-fn converter(columns: &[ArrayRef]) -> DfResult<RowConverter> {
-    Ok(RowConverter::new(columns.iter().map(|c| SortField::new(c.data_type().clone())).collect())?)
-}
-
-/// The key columns at these places, and the one that is compared.
-fn key_columns(batch: &RecordBatch, places: impl Iterator<Item = usize>, work: &Work) -> [Vec<ArrayRef>; 2] {
-    let mut keys: Vec<ArrayRef> = places.filter_map(|i| batch.columns().get(i)).cloned().collect();
-    let closest = matches!(work.pick(), Some(Pick::Closest(_)));
-    let compared = keys.split_off(keys.len().saturating_sub(usize::from(closest)));
-    [keys, compared]
-}
-
-fn nothing_held(env: &QueryEnv) -> DfResult<Reservation> {
-    env.memory.reserve(0).map_err(|e| to_df(e.into()))
-}
-
 impl Table {
-    async fn of(mut right: SendableRecordBatchStream, work: &Work, env: &QueryEnv) -> DfResult<Table> {
+    /// Reads all of the right side.
+    pub(super) async fn of(
+        mut right: SendableRecordBatchStream,
+        work: Arc<Work>,
+        env: Arc<QueryEnv>,
+    ) -> DfResult<Table> {
         let empty = RecordBatch::new_empty(right.schema());
         let nobody = empty.columns().iter().map(|c| new_null_array(c.data_type(), 1)).collect();
-        let mut table = Table { indexes: Vec::new(), compared: None, batches: vec![nobody], held: nothing_held(env)? };
+        let mut table = Table { indexes: Vec::new(), batches: vec![nobody], held: env.memory.empty() };
         for lookup in &work.by {
-            let [keys, compared] = key_columns(&empty, lookup.on.iter().map(|(_, r)| *r), work);
-            table.indexes.push(Index::new(converter(&keys)?));
-            if !compared.is_empty() {
-                table.compared = Some((converter(&compared)?, Vec::new()));
-            }
+            let keys = lookup.on.iter().map(|places| SortField::new(empty.column(places[RIGHT]).data_type().clone()));
+            table
+                .indexes
+                .push((Index::new(RowConverter::new(keys.collect())?), Sorted::new(&lookup.compared, &empty)?));
         }
         while let Some(batch) = right.next().await {
             env.cancel.check().map_err(to_df)?;
-            table.add(&batch?, work)?;
+            table.add(&batch?, &work)?;
         }
-        for index in &mut table.indexes {
+        for (index, sorted) in &mut table.indexes {
             index.close();
-            if let Some((_, all)) = &table.compared {
-                index.sort_by(|row| compared_row(all, *row));
-            }
+            sorted.close(index);
         }
         Ok(table)
     }
 
-    /// The keys of a batch by each alternative. `side` chooses among the places of a key in both.
-    fn keys(&self, batch: &RecordBatch, work: &Work, side: fn(&(usize, usize)) -> usize) -> DfResult<Vec<Keys>> {
-        let of = |(lookup, index): (&Lookup, &Index)| {
-            let [keys, compared] = key_columns(batch, lookup.on.iter().map(side), work);
+    /// The keys of a batch of one side by each alternative.
+    fn keys(&self, batch: &RecordBatch, work: &Work, side: usize) -> DfResult<Vec<Keys>> {
+        let of = |(lookup, (index, sorted)): (&Lookup, &(Index, Sorted))| {
+            let keys: Vec<ArrayRef> = lookup.on.iter().map(|places| Arc::clone(batch.column(places[side]))).collect();
+            let compared = lookup.compared.iter().map(|own| batch.column([own.left, own.right][side]));
             let mut complete = vec![true; batch.num_rows()];
-            for nulls in keys.iter().chain(&compared).filter_map(|k| k.logical_nulls()) {
+            for nulls in keys.iter().chain(compared).filter_map(|k| k.logical_nulls()) {
                 complete.iter_mut().zip(nulls.iter()).for_each(|(complete, valid)| *complete &= valid);
             }
-            Ok(Keys { rows: index.converter.convert_columns(&keys)?, complete, compared })
+            let sought = if side == LEFT { sorted.sought(batch)? } else { Vec::new() };
+            Ok(Keys { rows: index.converter.convert_columns(&keys)?, complete, sought })
         };
         work.by.iter().zip(&self.indexes).map(of).collect()
     }
 
     fn add(&mut self, batch: &RecordBatch, work: &Work) -> DfResult<()> {
-        let keys = self.keys(batch, work, |(_, right)| *right)?;
+        let keys = self.keys(batch, work, RIGHT)?;
         let any_will_do = matches!(work.pick(), Some(Pick::First | Pick::Once));
-        let indexed = |indexes: &[Index]| indexes.iter().map(Index::bytes).sum::<u64>();
+        let indexed = |indexes: &[(Index, Sorted)]| indexes.iter().map(|(index, _)| index.bytes()).sum::<u64>();
         let (number, mut n, before) = (self.batches.len() as u32, 0, indexed(&self.indexes));
         let mut keep = vec![work.kind == Join::Full; batch.num_rows()];
         for (i, keep) in keep.iter_mut().enumerate() {
-            for ((keys, index), lookup) in keys.iter().zip(&mut self.indexes).zip(&work.by) {
+            for ((keys, (index, _)), lookup) in keys.iter().zip(&mut self.indexes).zip(&work.by) {
                 let first_only = any_will_do && lookup.condition.is_none();
                 *keep |= keys.complete[i] && index.add(keys.rows.row(i), (number, n), first_only);
             }
@@ -175,51 +182,47 @@ impl Table {
         if n == 0 {
             return Ok(());
         }
-        let (keep, mut bytes) = (BooleanArray::from(keep), indexed(&self.indexes).saturating_sub(before));
-        if let Some((converter, all)) = &mut self.compared {
-            let kept = keys.iter().flat_map(|k| &k.compared).map(|c| filter(c, &keep));
-            let rows = converter.convert_columns(&kept.collect::<Result<Vec<_>, _>>()?)?;
-            bytes += rows.size() as u64;
-            all.push(rows);
+        let mut bytes = indexed(&self.indexes).saturating_sub(before);
+        let kept = owned(filter_record_batch(batch, &BooleanArray::from(keep))?)?;
+        for (_, sorted) in &mut self.indexes {
+            bytes += sorted.add(&kept)?;
         }
-        let kept = owned(filter_record_batch(batch, &keep)?)?;
         bytes += kept.columns().iter().map(|c| c.get_buffer_memory_size() as u64).sum::<u64>();
         self.held.grow(bytes).map_err(|e| to_df(e.into()))?;
         self.batches.push(kept.columns().to_vec());
         Ok(())
     }
 
-    /// The kept rows with the key that row `i` of the left has by an alternative.
+    /// The kept rows among which row `i` of the left has its partners by an alternative.
     fn among(&self, keys: &[Keys], alternative: usize, i: usize) -> &[Row] {
-        let keys = &keys[alternative];
-        if keys.complete[i] { self.indexes[alternative].rows_of(keys.rows.row(i)) } else { &[] }
+        let (keys, (index, sorted)) = (&keys[alternative], &self.indexes[alternative]);
+        if keys.complete[i] { sorted.among(index, index.places_of(keys.rows.row(i)), &keys.sought, i) } else { &[] }
     }
 
     /// Values of column `i` of kept rows.
-    fn picked(&self, i: usize, picks: &[Row], held: &mut Reservation) -> DfResult<ArrayRef> {
-        let picks: Vec<(usize, usize)> = picks.iter().map(|(batch, row)| (*batch as usize, *row as usize)).collect();
+    fn picked(&self, i: usize, picks: &[(usize, usize)], held: &mut Reservation) -> DfResult<ArrayRef> {
         room(held, picks.iter().map(|(batch, row)| (&self.batches[*batch][i], *row)))?;
         let arrays: Vec<&dyn Array> = self.batches.iter().map(|b| &*b[i]).collect();
-        Ok(interleave(&arrays, &picks)?)
+        Ok(interleave(&arrays, picks)?)
     }
 }
 
 impl Joining {
-    /// Reads all of the right side.
-    pub(super) async fn begin(
-        [left, right]: [SendableRecordBatchStream; 2],
+    pub(super) fn begin(
+        left: SendableRecordBatchStream,
+        table: Arc<Table>,
         work: Arc<Work>,
         env: Arc<QueryEnv>,
     ) -> DfResult<Joining> {
-        let mut table = Table::of(right, &work, &env).await?;
-        let mut taken = Vec::new();
-        if matches!(work.pick(), None | Some(Pick::Once)) {
+        let (mut taken, mut _taken_held) = (Vec::new(), env.memory.empty());
+        if work.notes_partners() {
             for rows in table.batches.iter().map(|columns| columns.first().map_or(0, Array::len)) {
-                table.held.grow((rows * size_of::<usize>()) as u64).map_err(|e| to_df(e.into()))?;
+                _taken_held.grow((rows * size_of::<usize>()) as u64).map_err(|e| to_df(e.into()))?;
                 taken.push(vec![0; rows]);
             }
         }
-        Ok(Joining { work, env, table, left: Some(left), open: None, joined: 0, taken, partnered: 0, swept: 0 })
+        let left = Some(left);
+        Ok(Joining { work, env, table, left, open: None, joined: 0, taken, _taken_held, partnered: 0, swept: 0 })
     }
 
     /// The next rows, which may be none.
@@ -233,7 +236,7 @@ impl Joining {
             self.left = None;
             return self.unpartnered();
         };
-        let keys = self.table.keys(&batch, &self.work, |(left, _)| *left)?;
+        let keys = self.table.keys(&batch, &self.work, LEFT)?;
         match self.work.pick() {
             Some(pick) => self.with_one(&batch, &keys, pick),
             None => self.with_all(Open { batch, keys, row: 0, alternative: 0, partner: 0 }),
@@ -245,17 +248,9 @@ impl Joining {
     fn with_one(&mut self, batch: &RecordBatch, keys: &[Keys], pick: Pick) -> DfResult<RecordBatch> {
         let mut found = vec![NOBODY; batch.num_rows()];
         for (alternative, lookup) in self.work.by.iter().enumerate() {
-            let compared = match &self.table.compared {
-                Some((converter, all)) => Some((converter.convert_columns(&keys[alternative].compared)?, all)),
-                None => None,
-            };
             let candidates = |i: usize| {
                 let rows = self.table.among(keys, alternative, i);
-                match (pick, &compared) {
-                    (Pick::Closest(order), Some((own, all))) => closest(rows, order, all, own.row(i)),
-                    (Pick::Same, _) => rows.get(self.joined + i..).unwrap_or_default(),
-                    _ => rows,
-                }
+                if pick == Pick::Same { rows.get(self.joined + i..).unwrap_or_default() } else { rows }
             };
             let open = (0..found.len()).filter(|i| found[*i] == NOBODY).map(|i| (i, candidates(i))).collect();
             self.first_met(batch, lookup, open, &mut found)?;
@@ -274,7 +269,7 @@ impl Joining {
         };
         let batch = filter_record_batch(batch, &found.iter().map(|row| Some(stays(row))).collect())?;
         found.retain(stays);
-        self.beside(batch.columns().to_vec(), &found, nothing_held(&self.env)?)
+        self.beside(batch.columns().to_vec(), &places(found.into_iter()), self.env.memory.empty())
     }
 
     /// Looks for the first candidate of each open row that meets the condition, over about a batch of pairs at a time.
@@ -331,7 +326,8 @@ impl Joining {
         for i in first..=at.row {
             let number = self.joined + i + 1;
             while let Some((_, row)) = met.next_if(|(own, _)| *own == i) {
-                if std::mem::replace(&mut self.taken[row.0 as usize][row.1 as usize], number) != number {
+                let last = self.taken.get_mut(row.0 as usize).map(|rows| &mut rows[row.1 as usize]);
+                if last.is_none_or(|last| std::mem::replace(last, number) != number) {
                     pairs.push((i, row));
                     self.partnered = number;
                 }
@@ -340,7 +336,7 @@ impl Joining {
                 pairs.push((i, NOBODY));
             }
         }
-        let (mut held, (left, right)) = (nothing_held(&self.env)?, sides(&pairs));
+        let (mut held, (left, right)) = (self.env.memory.empty(), sides(&pairs));
         let left = at.batch.columns().iter().map(|c| repeated(c, &left, &mut held)).collect::<DfResult<_>>()?;
         match at.row < rows {
             true => self.open = Some(at),
@@ -353,22 +349,21 @@ impl Joining {
     fn unpartnered(&mut self) -> DfResult<Option<RecordBatch>> {
         self.swept += 1;
         let Some(taken) = self.taken.get(self.swept).filter(|_| self.work.kind == Join::Full) else { return Ok(None) };
-        let rows: Vec<Row> =
-            (0..taken.len()).filter(|i| taken[*i] == 0).map(|i| (self.swept as u32, i as u32)).collect();
+        let rows: Vec<_> = (0..taken.len()).filter(|i| taken[*i] == 0).map(|i| (self.swept, i)).collect();
         let fields = self.work.schema.fields();
         let of_left = &fields[..fields.len() - self.table.batches[0].len()];
         let left = of_left.iter().map(|f| new_null_array(f.data_type(), rows.len())).collect();
-        self.beside(left, &rows, nothing_held(&self.env)?).map(Some)
+        self.beside(left, &rows, self.env.memory.empty()).map(Some)
     }
 
     /// The pairs, of a row of the batch and a kept one, that meet an alternative's condition.
     fn met(&self, batch: &RecordBatch, lookup: &Lookup, mut pairs: Vec<(usize, Row)>) -> DfResult<Vec<(usize, Row)>> {
-        let Some((condition, places)) = lookup.condition.as_ref().filter(|_| !pairs.is_empty()) else {
+        let Some((condition, read)) = lookup.condition.as_ref().filter(|_| !pairs.is_empty()) else {
             return Ok(pairs);
         };
-        let (mut held, (left, right)) = (nothing_held(&self.env)?, sides(&pairs));
-        let mut args = Vec::with_capacity(places.len());
-        for place in places {
+        let (mut held, (left, right)) = (self.env.memory.empty(), sides(&pairs));
+        let mut args = Vec::with_capacity(read.len());
+        for place in read {
             args.push(Column::Array(match place {
                 Place::Left(i) => repeated(batch.column(*i), &left, &mut held)?,
                 Place::Right(i) => self.table.picked(*i, &right, &mut held)?,
@@ -385,7 +380,12 @@ impl Joining {
     }
 
     /// Columns of the left with those of their rows' partners.
-    fn beside(&self, mut columns: Vec<ArrayRef>, partners: &[Row], mut held: Reservation) -> DfResult<RecordBatch> {
+    fn beside(
+        &self,
+        mut columns: Vec<ArrayRef>,
+        partners: &[(usize, usize)],
+        mut held: Reservation,
+    ) -> DfResult<RecordBatch> {
         for i in 0..self.table.batches[0].len() {
             columns.push(self.table.picked(i, partners, &mut held)?);
         }
@@ -394,8 +394,13 @@ impl Joining {
     }
 }
 
-fn sides(pairs: &[(usize, Row)]) -> (UInt32Array, Vec<Row>) {
-    (UInt32Array::from_iter_values(pairs.iter().map(|(i, _)| *i as u32)), pairs.iter().map(|(_, row)| *row).collect())
+/// Kept rows as Arrow picks them.
+fn places(rows: impl Iterator<Item = Row>) -> Vec<(usize, usize)> {
+    rows.map(|(batch, row)| (batch as usize, row as usize)).collect()
+}
+
+fn sides(pairs: &[(usize, Row)]) -> (UInt32Array, Vec<(usize, usize)>) {
+    (UInt32Array::from_iter_values(pairs.iter().map(|(i, _)| *i as u32)), places(pairs.iter().map(|(_, row)| *row)))
 }
 
 /// Values of a column of the left at these places.
@@ -409,8 +414,12 @@ const PAIRS: usize = 8192;
 
 /// Holds what copies of a column's values at these places take, before they are made: a wide one is copied for each row that it
 /// meets.
-fn room<'a>(held: &mut Reservation, places: impl Iterator<Item = (&'a ArrayRef, usize)>) -> DfResult<()> {
-    let bytes = places.map(|(column, row)| copied(column, row, 1)).sum();
+fn room<'a>(held: &mut Reservation, places: impl ExactSizeIterator<Item = (&'a ArrayRef, usize)>) -> DfResult<()> {
+    let mut places = places.peekable();
+    let bytes = match places.peek().copied() {
+        Some((column, _)) if !column.data_type().is_nested() => copied(column, 0, places.len()),
+        _ => places.map(|(column, row)| copied(column, row, 1)).sum(),
+    };
     held.grow(bytes).map_err(|e| to_df(e.into()))
 }
 
@@ -435,24 +444,4 @@ fn copied(column: &ArrayRef, from: usize, n: usize) -> u64 {
         DataType::FixedSizeBinary(width) => n as u64 * *width as u64,
         other => n as u64 * other.primitive_width().unwrap_or(16) as u64,
     }
-}
-
-fn compared_row(all: &[Rows], (batch, row): Row) -> Option<arrow::row::Row<'_>> {
-    // The first batch is the one without values.
-    (batch as usize).checked_sub(1).and_then(|b| all.get(b)).map(|rows| rows.row(row as usize))
-}
-
-/// Of the rows of a key, sorted by what is compared, the one closest to a row of the left; of equal ones the first.
-fn closest<'r>(rows: &'r [Row], order: Comparison, all: &[Rows], own: arrow::row::Row<'_>) -> &'r [Row] {
-    let own = Some(own);
-    let value = |r: &Row| compared_row(all, *r);
-    let at = match order {
-        Comparison::Greater => rows.partition_point(|r| value(r) < own).checked_sub(1),
-        Comparison::GreaterOrEquals => rows.partition_point(|r| value(r) <= own).checked_sub(1),
-        Comparison::Less => Some(rows.partition_point(|r| value(r) <= own)),
-        Comparison::LessOrEquals => Some(rows.partition_point(|r| value(r) < own)),
-    };
-    let Some(found) = at.and_then(|i| rows.get(i)).map(value) else { return &[] };
-    let first = rows.partition_point(|r| value(r) < found);
-    rows.get(first..first + 1).unwrap_or_default()
 }

@@ -300,8 +300,8 @@ impl<'p, 's> Built<'p, 's> {
                 let args = call.args.iter().map(|arg| self.expr(arg)).collect::<DfResult<_>>()?;
                 let options = Arc::clone(self.query.state.config().options());
                 let function = Arc::clone(&call.func);
-                Ok(Arc::new(match call.func.inner().downcast_ref::<ExprUdf>() {
-                    Some(ours) => ScalarFunctionExpr::new(
+                Ok(Arc::new(match ExprUdf::of(bare(e)) {
+                    Some((ours, _)) => ScalarFunctionExpr::new(
                         call.name(),
                         function,
                         args,

@@ -1,11 +1,12 @@
 //! Joins that DataFusion has not: with one partner at most (ANY, SEMI, ASOF, PASTE) and by alternatives of keys (`ON a.k = b.k OR
-//! a.j = b.j`); and ANTI, for which its own visits every pair. Here is their place in a plan; [`super::join_table`] does the work.
+//! a.j = b.j`); and ANTI and those by ranges, for which its own visit every pair. Here is their place in a plan;
+//! [`super::join_table`] does the work.
 
 use super::QueryEnv;
-use super::join_table::{Joining, Lookup, Place, Work};
+use super::join_table::{Joining, Lookup, Place, Table, Work};
 use super::node::Env;
 use crate::plan::udf::ExprUdf;
-use crate::plan::{Join, Pick};
+use crate::plan::{Inequality, Join, Pick};
 use datafusion::common::tree_node::TreeNodeRecursion;
 use datafusion::common::{DFSchema, DFSchemaRef, DataFusionError, Result as DfResult};
 use datafusion::execution::TaskContext;
@@ -16,7 +17,9 @@ use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, Distribution, ExecutionPlan, ExecutionPlanProperties, Partitioning, PlanProperties,
     SendableRecordBatchStream,
 };
-use futures::TryStreamExt;
+use futures::future::{BoxFuture, Shared};
+use futures::{FutureExt, TryStreamExt};
+use parking_lot::Mutex;
 use std::collections::HashMap;
 use std::sync::Arc;
 
@@ -33,8 +36,9 @@ pub struct MatchJoin {
 /// An [`Alternative`](crate::plan::Alternative) over the names of columns.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Named {
-    /// The keys in both sides; of [`Pick::Closest`] the last pair is what is compared.
+    /// The keys in both sides.
     pub on: Vec<(String, String)>,
+    pub compared: Vec<Inequality<String>>,
     /// What partners must meet beside their keys, and the columns that it reads.
     pub condition: Option<(Arc<ExprUdf>, Vec<String>)>,
 }
@@ -61,12 +65,16 @@ impl MatchJoin {
         let (l, r) = (left.schema(), right.schema());
         let place = |name: &String| l.index_of(name).map(Place::Left).or_else(|_| r.index_of(name).map(Place::Right));
         let lookup = |named: &Named| {
-            let on = named.on.iter().map(|(a, b)| Ok((l.index_of(a)?, r.index_of(b)?))).collect::<DfResult<_>>()?;
+            let on = named.on.iter().map(|(a, b)| Ok([l.index_of(a)?, r.index_of(b)?])).collect::<DfResult<_>>()?;
+            let placed = |own: &Inequality<String>| {
+                Ok(Inequality { left: l.index_of(&own.left)?, order: own.order, right: r.index_of(&own.right)? })
+            };
+            let compared = named.compared.iter().map(placed).collect::<DfResult<_>>()?;
             let condition = match &named.condition {
                 Some((udf, names)) => Some((Arc::clone(udf), names.iter().map(place).collect::<Result<_, _>>()?)),
                 None => None,
             };
-            Ok(Lookup { on, condition })
+            Ok(Lookup { on, compared, condition })
         };
         let by = self.by.iter().map(lookup).collect::<DfResult<_>>()?;
         let work = Work { kind: self.kind, by, schema: Arc::clone(self.schema.inner()) };
@@ -117,7 +125,8 @@ impl UserDefinedLogicalNodeCore for MatchJoin {
             output.iter().filter_map(|i| i.checked_sub(n)).collect(),
         ];
         let read = self.by.iter().flat_map(|named| &named.condition).flat_map(|(_, names)| names);
-        for name in self.by.iter().flat_map(|named| &named.on).flat_map(|(a, b)| [a, b]).chain(read) {
+        let compared = self.by.iter().flat_map(|named| &named.compared).flat_map(|own| [&own.left, &own.right]);
+        for name in self.by.iter().flat_map(|named| &named.on).flat_map(|(a, b)| [a, b]).chain(compared).chain(read) {
             for (schema, needed) in [left, right].into_iter().zip(&mut needed) {
                 needed.extend(schema.index_of_column_by_name(None, name));
             }
@@ -130,23 +139,41 @@ impl UserDefinedLogicalNodeCore for MatchJoin {
     }
 }
 
+/// The right side, once somebody has read it.
+type Kept = Shared<BoxFuture<'static, Result<Arc<Table>, Arc<DataFusionError>>>>;
+
 #[derive(Debug)]
 pub(super) struct MatchJoinExec {
     inputs: [Arc<dyn ExecutionPlan>; 2],
     work: Arc<Work>,
     env: Env,
     properties: Arc<PlanProperties>,
+    /// One for each partition that has not begun, so that the right side's memory is free when the last has ended.
+    kept: Mutex<Vec<Kept>>,
 }
 
 impl MatchJoinExec {
     fn new(inputs: [Arc<dyn ExecutionPlan>; 2], work: Arc<Work>, env: Env) -> MatchJoinExec {
+        let partitions = if work.is_parallel() { inputs[0].output_partitioning().partition_count() } else { 1 };
         let properties = PlanProperties::new(
             EquivalenceProperties::new(Arc::clone(&work.schema)),
-            Partitioning::UnknownPartitioning(1),
+            Partitioning::UnknownPartitioning(partitions),
             inputs[0].pipeline_behavior(),
             inputs[0].boundedness(),
         );
-        MatchJoinExec { inputs, work, env, properties: Arc::new(properties) }
+        MatchJoinExec { inputs, work, env, properties: Arc::new(properties), kept: Mutex::default() }
+    }
+
+    /// The right side for one more partition of the left.
+    fn table(&self, context: Arc<TaskContext>) -> DfResult<Kept> {
+        let mut waiting = self.kept.lock();
+        if let Some(table) = waiting.pop() {
+            return Ok(table);
+        }
+        let read = Table::of(self.inputs[1].execute(0, context)?, Arc::clone(&self.work), Arc::clone(&self.env.0));
+        let table = read.map(|table| table.map(Arc::new).map_err(Arc::new)).boxed().shared();
+        *waiting = vec![table.clone(); self.properties.partitioning.partition_count().saturating_sub(1)];
+        Ok(table)
     }
 
     /// The place of one of its columns in the left side, where what a row of that gets does not depend on the others.
@@ -175,7 +202,9 @@ impl ExecutionPlan for MatchJoinExec {
         vec![false; 2]
     }
     fn required_input_distribution(&self) -> Vec<Distribution> {
-        vec![Distribution::SinglePartition; 2]
+        let left =
+            if self.work.is_parallel() { Distribution::UnspecifiedDistribution } else { Distribution::SinglePartition };
+        vec![left, Distribution::SinglePartition]
     }
     fn benefits_from_input_partitioning(&self) -> Vec<bool> {
         vec![false; 2]
@@ -194,8 +223,8 @@ impl ExecutionPlan for MatchJoinExec {
     }
     fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
         let left = self.inputs[0].execute(partition, Arc::clone(&context))?;
-        let right = self.inputs[1].execute(partition, context)?;
-        let begun = Joining::begin([left, right], Arc::clone(&self.work), Arc::clone(&self.env.0));
+        let (table, work, env) = (self.table(context)?, Arc::clone(&self.work), Arc::clone(&self.env.0));
+        let begun = async move { Joining::begin(left, table.await.map_err(DataFusionError::Shared)?, work, env) };
         let step = |mut join: Joining| async move { Ok(join.next().await?.map(|batch| (batch, join))) };
         let joined = futures::stream::once(begun).map_ok(move |join| futures::stream::try_unfold(join, step));
         Ok(Box::pin(RecordBatchStreamAdapter::new(Arc::clone(&self.work.schema), joined.try_flatten())))

@@ -20,6 +20,7 @@ mod handed;
 pub(crate) mod held;
 mod join_index;
 mod join_order;
+mod join_sorted;
 mod join_table;
 pub mod known;
 pub mod limit;

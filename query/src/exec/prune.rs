@@ -4,6 +4,7 @@
 use super::time_bounds::{self, time_of};
 use crate::expr::{Expr, ExprKind};
 use crate::func::EvalContext;
+use crate::plan::Comparison;
 use crate::plan::packed::origin;
 use crate::plan::udf::ExprUdf;
 use crate::typing::{are_exact, common_type};
@@ -152,22 +153,15 @@ impl Implied<'_> {
     }
 
     fn comparison(&self, name: &str, a: &Expr, b: &Expr, is: bool) -> Option<Prune> {
-        // Each with what holds where it is false, and with its sides exchanged.
-        const ALL: [[&str; 3]; 6] = [
-            ["equals", "notEquals", "equals"],
-            ["notEquals", "equals", "notEquals"],
-            ["less", "greaterOrEquals", "greater"],
-            ["greater", "lessOrEquals", "less"],
-            ["lessOrEquals", "greater", "greaterOrEquals"],
-            ["greaterOrEquals", "less", "lessOrEquals"],
-        ];
-        let other = |name: &str, which: usize| ALL.iter().find(|own| own[0] == name).map(|own| own[which]);
         // NaN meets neither a comparison nor its opposite.
         if !is && (a.ty.base().is_float() || b.ty.base().is_float()) {
             return None;
         }
-        let name = other(name, usize::from(!is)).filter(|name| *name != "notEquals")?;
-        let (name, e, constant) = if b.as_literal().is_some() { (name, a, b) } else { (other(name, 2)?, b, a) };
+        let (e, constant, is_turned) = if b.as_literal().is_some() { (a, b, false) } else { (b, a, true) };
+        let name = match Comparison::named(name).map(|order| if is { order } else { order.opposite() }) {
+            Some(order) => (if is_turned { order.turned() } else { order }).name(),
+            None => (name == if is { "equals" } else { "notEquals" }).then_some("equals")?,
+        };
         let (value, from) = (constant.as_literal().filter(|v| !v.is_null())?, constant.ty.base());
         if let Some((c, ty)) = self.column(e) {
             if name == "equals" && *ty.base() == Type::String && *from == Type::String {

@@ -34,12 +34,11 @@ fn note(e: &Expr, lambdas: usize, is_indexed: bool, reads: &mut Reads) {
     let captured = match &e.kind {
         ExprKind::Column(i) => Captured::Column(*i),
         ExprKind::Parameter { depth, index } if *depth >= lambdas => Captured::Parameter(depth - lambdas, *index),
-        ExprKind::Lambda { body, .. } => return note(body, lambdas + 1, false, reads),
-        ExprKind::Call { args, .. } | ExprKind::InSet { args, .. } | ExprKind::Lookup { args, .. } => {
+        kind => {
+            let lambdas = lambdas + usize::from(matches!(kind, ExprKind::Lambda { .. }));
             let indexes = e.call("arrayElement").is_some();
-            return args.iter().enumerate().for_each(|(i, arg)| note(arg, lambdas, indexes && i == 0, reads));
+            return e.children().iter().enumerate().for_each(|(i, own)| note(own, lambdas, indexes && i == 0, reads));
         }
-        ExprKind::Parameter { .. } | ExprKind::Literal(_) => return,
     };
     *reads.entry(captured).or_insert(true) &= is_indexed;
 }

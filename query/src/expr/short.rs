@@ -50,6 +50,9 @@ const SAFE: &[&str] = &[
     "identity",
 ];
 
+/// Functions whose first arguments decide which of the others count.
+const CHOOSING: [&str; 4] = ["if", "multiIf", "and", "or"];
+
 /// Whether some value may make it an error, or it is dear.
 pub(crate) fn may_fail(expr: &Expr) -> bool {
     let mut fails = false;
@@ -70,7 +73,7 @@ pub(crate) fn fails_itself(e: &Expr) -> bool {
 pub(crate) fn certain_arguments(e: &Expr) -> usize {
     match &e.kind {
         ExprKind::Call { function, .. } if function.name == "toTypeName" => 0,
-        ExprKind::Call { function, .. } if matches!(function.name, "if" | "multiIf" | "and" | "or") => 1,
+        ExprKind::Call { function, .. } if CHOOSING.contains(&function.name) => 1,
         ExprKind::Lambda { .. } => 0,
         _ => usize::MAX,
     }
@@ -86,11 +89,10 @@ pub(super) struct Place<'a> {
 
 /// The arguments of a call that decides which of them count; nothing where all may be evaluated at once.
 pub(super) fn arguments(name: &str, args: &[Expr], place: &Place<'_>) -> Result<Option<Vec<Column>>> {
-    let conditional = matches!(name, "if" | "multiIf");
-    let logical = matches!(name, "and" | "or");
-    if !(conditional || logical) || !args.iter().skip(1).any(may_fail) {
+    if !CHOOSING.contains(&name) || !args.iter().skip(1).any(may_fail) {
         return Ok(None);
     }
+    let logical = matches!(name, "and" | "or");
     let mut open = vec![true; place.rows];
     let mut out = Vec::with_capacity(args.len());
     let last = args.len() - 1;
@@ -103,7 +105,7 @@ pub(super) fn arguments(name: &str, args: &[Expr], place: &Place<'_>) -> Result<
                 "and" => truth.iter().map(|t| t == Some(false)).collect(),
                 _ => truth.iter().map(|t| t == Some(true)).collect(),
             };
-            if conditional {
+            if !logical {
                 // The value behind a condition counts where the condition holds and none before did.
                 let chosen: Vec<bool> = open.iter().zip(&decided).map(|(o, d)| *o && *d).collect();
                 out.push(value);

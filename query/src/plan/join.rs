@@ -3,7 +3,7 @@
 use super::lower::{Lower, df};
 use super::nodes::Steps;
 use super::udf::{ExprUdf, df_column, df_expr, local};
-use super::{Alternative, Col, Join, Nulls, Plan, column_name};
+use super::{Alternative, Col, Inequality, Join, Nulls, Plan, column_name};
 use crate::exec::match_join::{MatchJoin, Named};
 use crate::exec::most::Keeper;
 use crate::expr::Expr;
@@ -31,15 +31,15 @@ impl Lower<'_> {
             let plan = LogicalPlanBuilder::from(left).cross_join(right).and_then(LogicalPlanBuilder::build);
             return self.without_nulls(plan.map_err(df)?, &columns, join.nulls);
         }
-        let keys = join.by.iter().flat_map(|way| &way.on);
+        let keys = join.by.iter().flat_map(Alternative::sides);
         let (left, left_keys) = self.with_keys(left, &left_columns, keys.clone().map(|(a, _)| a))?;
         let (right, right_keys) = self.with_keys(right, &right_columns, keys.map(|(_, b)| b))?;
         // The sides are exchanged: DataFusion keeps the first one in memory where it does not know which has fewer rows, and ClickHouse
         // the right one, so that rows come in the order of the left one.
         let (join_type, only) = match (join.kind, join.by) {
-            (Join::Left, [only]) => (JoinType::Right, only),
-            (Join::Full, [only]) => (JoinType::Full, only),
-            (Join::Inner, [only]) => (JoinType::Inner, only),
+            (Join::Left, [only]) if only.compared.is_empty() => (JoinType::Right, only),
+            (Join::Full, [only]) if only.compared.is_empty() => (JoinType::Full, only),
+            (Join::Inner, [only]) if only.compared.is_empty() => (JoinType::Inner, only),
             (kind, by) => {
                 let mut keys = left_keys.into_iter().zip(right_keys);
                 let by = by.iter().map(|way| self.named(way, &mut keys)).collect();
@@ -58,13 +58,16 @@ impl Lower<'_> {
     }
 
     /// An alternative whose keys have the next of these names.
-    fn named(&self, way: &Alternative, keys: impl Iterator<Item = (String, String)>) -> Named {
+    fn named(&self, way: &Alternative, mut keys: impl Iterator<Item = (String, String)>) -> Named {
         let condition = way.residual.as_ref().map(|e| {
             let (local, read) = local(e);
             let udf = ExprUdf::new(local, read.len(), true, Arc::clone(&self.context));
             (Arc::new(udf), read.into_iter().map(column_name).collect())
         });
-        Named { on: keys.take(way.on.len()).collect(), condition }
+        let on = keys.by_ref().take(way.on.len()).collect();
+        let compared =
+            way.compared.iter().zip(keys).map(|(own, (left, right))| Inequality { left, order: own.order, right });
+        Named { on, compared: compared.collect(), condition }
     }
 
     /// The plan with its keys as columns, and their names.

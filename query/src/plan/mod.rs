@@ -129,7 +129,26 @@ impl Join {
 #[derive(Clone, Default)]
 pub struct Alternative {
     pub on: Vec<(Expr, Expr)>,
+    /// By what partners are sought among the rows of a key: the one inequality of ASOF, or two that bound a range. These two only
+    /// narrow the search, and stay among the conditions.
+    pub compared: Vec<Inequality<Expr>>,
     pub residual: Option<Expr>,
+}
+
+impl Alternative {
+    /// What is asked of both sides before partners are sought (left, right): the keys, then what is compared.
+    pub fn sides(&self) -> impl Iterator<Item = (&Expr, &Expr)> + Clone {
+        self.on.iter().map(|(a, b)| (a, b)).chain(self.compared.iter().map(|own| (&own.left, &own.right)))
+    }
+
+    /// Makes it that of the join with its sides exchanged.
+    pub fn turn(&mut self) {
+        self.on.iter_mut().for_each(|(a, b)| std::mem::swap(a, b));
+        for own in &mut self.compared {
+            std::mem::swap(&mut own.left, &mut own.right);
+            own.order = own.order.turned();
+        }
+    }
 }
 
 /// Which of the rows of the right that meet a join's conditions a row of the left gets.
@@ -138,8 +157,8 @@ pub enum Pick {
     First,
     /// The first, which no other row gets.
     Once,
-    /// The one that is closest in the last of the keys, which compares so: ASOF.
-    Closest(Comparison),
+    /// The one that is closest by [`Alternative::compared`]: ASOF.
+    Closest,
     /// The one in the same place: PASTE.
     Same,
 }
@@ -151,6 +170,54 @@ pub enum Comparison {
     LessOrEquals,
     Greater,
     GreaterOrEquals,
+}
+
+impl Comparison {
+    /// That of the function of this name.
+    pub fn named(function: &str) -> Option<Comparison> {
+        [Self::Less, Self::LessOrEquals, Self::Greater, Self::GreaterOrEquals]
+            .into_iter()
+            .find(|c| c.name() == function)
+    }
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Less => "less",
+            Self::LessOrEquals => "lessOrEquals",
+            Self::Greater => "greater",
+            Self::GreaterOrEquals => "greaterOrEquals",
+        }
+    }
+    pub fn is_less(self) -> bool {
+        matches!(self, Self::Less | Self::LessOrEquals)
+    }
+    /// The same with its sides exchanged.
+    #[must_use]
+    pub fn turned(self) -> Comparison {
+        match self {
+            Self::Less => Self::Greater,
+            Self::LessOrEquals => Self::GreaterOrEquals,
+            Self::Greater => Self::Less,
+            Self::GreaterOrEquals => Self::LessOrEquals,
+        }
+    }
+    /// What holds where this one is false, NaN aside.
+    #[must_use]
+    pub fn opposite(self) -> Comparison {
+        match self {
+            Self::Less => Self::GreaterOrEquals,
+            Self::LessOrEquals => Self::Greater,
+            Self::Greater => Self::LessOrEquals,
+            Self::GreaterOrEquals => Self::Less,
+        }
+    }
+}
+
+/// An inequality between the sides of a join: of expressions, or of columns by their names or places.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Inequality<T> {
+    pub left: T,
+    pub order: Comparison,
+    pub right: T,
 }
 
 /// Columns of a join that hold NULL where a row has no partner, each with the one that holds the type's default there. They are

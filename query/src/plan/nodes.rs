@@ -101,9 +101,7 @@ fn column_of(value: &Expr, input: &DFSchema) -> Result<(Option<TableReference>, 
             return Ok((qualifier.cloned(), Arc::clone(field)));
         }
         Expr::Alias(alias) => {
-            if let Expr::ScalarFunction(call) = &*alias.expr
-                && let Some(ours) = call.func.inner().downcast_ref::<ExprUdf>()
-            {
+            if let Some((ours, _)) = ExprUdf::of(&alias.expr) {
                 return Ok((None, ours.field(&alias.name)?));
             }
         }

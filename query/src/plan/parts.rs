@@ -31,7 +31,7 @@ impl Plan {
                     || input.any_expr(is)
             }
             Plan::Join { left, right, by, .. } => {
-                by.iter().any(|way| way.on.iter().any(|(a, b)| is(a) || is(b)) || way.residual.iter().any(&mut *is))
+                by.iter().any(|way| way.sides().any(|(a, b)| is(a) || is(b)) || way.residual.iter().any(&mut *is))
                     || left.any_expr(is)
                     || right.any_expr(is)
             }

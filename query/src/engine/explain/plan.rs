@@ -142,7 +142,10 @@ impl Steps<'_> {
                 details.push(("Type", join(*kind).to_string()));
                 let written = by.iter().map(|way| {
                     let keys = way.on.iter().map(|(a, b)| format!("{} = {}", self.expr(a), self.expr(b)));
-                    keys.chain(way.residual.iter().map(|e| self.expr(e))).collect::<Vec<_>>().join(", ")
+                    let compared = way.compared.iter().map(|own| {
+                        format!("{}({}, {})", own.order.name(), self.expr(&own.left), self.expr(&own.right))
+                    });
+                    keys.chain(compared).chain(way.residual.iter().map(|e| self.expr(e))).collect::<Vec<_>>().join(", ")
                 });
                 let all = written.collect::<Vec<_>>().join(" OR ");
                 if !all.is_empty() {
@@ -267,7 +270,7 @@ fn join(kind: Join) -> &'static str {
         Join::Full => "full",
         Join::Cross => "cross",
         Join::Anti => "left anti",
-        Join::Match { pick: Pick::Closest(_), .. } => "asof",
+        Join::Match { pick: Pick::Closest, .. } => "asof",
         Join::Match { pick: Pick::Same, .. } => "paste",
         Join::Match { .. } => "any",
     }
