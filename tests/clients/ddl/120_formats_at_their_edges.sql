@@ -9,8 +9,8 @@ SELECT 'aa' AS s FROM numbers(5) SETTINGS output_format_pretty_max_rows = 2 FORM
 
 -- Blanks in CSV, and by its rule.
 SELECT * FROM format(CSV, 'a Nullable(String), b String', '\\N ,\\N \n \\N,\\N\n');
-SELECT * FROM format(CustomSeparated, 'a String, b String', '  a ,  "b"\n') SETTINGS format_custom_escaping_rule = 'CSV', format_custom_field_delimiter = ',';
-SELECT * FROM format(CustomSeparatedIgnoreSpaces, 'a String, b String', '  a ,  "b"\n') SETTINGS format_custom_escaping_rule = 'CSV', format_custom_field_delimiter = ',';
+SELECT * FROM format(CustomSeparated, 'a String, b String', '  x ,  "y"\n') SETTINGS format_custom_escaping_rule = 'CSV', format_custom_field_delimiter = ',';
+SELECT * FROM format(CustomSeparatedIgnoreSpaces, 'a String, b String', '  x ,  "y"\n') SETTINGS format_custom_escaping_rule = 'CSV', format_custom_field_delimiter = ',';
 SELECT * FROM format(Regexp, 'a String, b String', ' a ; "b"') SETTINGS format_regexp = '(.*);(.*)', format_regexp_escaping_rule = 'CSV';
 
 -- Inferred types.
