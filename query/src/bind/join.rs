@@ -371,7 +371,10 @@ impl Binder<'_> {
                 return Err(Error::new(Code::InvalidJoinOnExpression, text));
             }
         };
-        Ok(vec![Keyed { on, compared: self.range(conditions, left, right)?, rest: Vec::new() }])
+        // The one partner of a row is the first in its table's order, which sorting would lose.
+        let is_picked = matches!(way.kind, Join::Match { .. });
+        let compared = if is_picked { Vec::new() } else { self.range(conditions, left, right)? };
+        Ok(vec![Keyed { on, compared, rest: Vec::new() }])
     }
 
     fn all(&self, conditions: Vec<Expr>) -> Option<Expr> {
