@@ -89,12 +89,9 @@ pub fn common_type(types: &[Type]) -> Result<Type> {
             }
             Ok(Type::Tuple(out.into()))
         }
-        _ if types.iter().all(|t| t.is_string() || t.is_enum()) => {
-            if types.iter().all(Type::is_enum) {
-                Err(none())
-            } else {
-                Ok(Type::String)
-            }
+        // Without a text beside them, Enums of different members are their numbers.
+        _ if types.iter().any(Type::is_string) && types.iter().all(|t| t.is_string() || t.is_enum()) => {
+            Ok(Type::String)
         }
         _ if types.iter().all(Type::is_temporal) => Ok(temporal(types)),
         _ if types.iter().all(|t| matches!(t, Type::Time(_))) => {

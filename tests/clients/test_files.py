@@ -35,6 +35,18 @@ def test_a_file_is_read_as_the_columns_that_it_fills(db, fmt, data, select, stor
     assert db.rows("SELECT * FROM filled") == [stored]
 
 
+@pytest.mark.parametrize("rest, stored", [
+    ("", [[1, 7, [1], 2], [2, None, [2], 3], [3, 1, [], 0]]), ("WHERE d = 2", [[1, 7, [1], 2]]),
+    ("SETTINGS input_format_defaults_for_omitted_fields = 0", [[1, None, [], 0], [2, None, [], 0], [3, 1, [], 0]])])
+def test_what_a_file_lacks_is_the_default_of_its_column(db, rest, stored):
+    """As chDB 26.9 stores them."""
+    db.query("CREATE OR REPLACE TABLE filled (k UInt8, n Nullable(UInt8) DEFAULT 7, a Array(UInt8) DEFAULT [k], d UInt8 DEFAULT k + 1) ENGINE = Memory")
+    data = '{"k":1} {"k":2,"n":null,"a":null,"d":null} {"k":3,"n":1,"a":[],"d":0}'
+    db.query(f"INSERT INTO FUNCTION file('lacking.raw', 'RawBLOB') SELECT '{data}'", engine_file_truncate_on_insert=1)
+    db.query(f"INSERT INTO filled SELECT * FROM file('lacking.raw', JSONEachRow) {rest}")
+    assert db.rows("SELECT * FROM filled ORDER BY k") == stored
+
+
 def test_a_pattern_reads_many_files(db):
     for number in range(3):
         db.query(f"INSERT INTO FUNCTION file('many_{number}.csv', 'CSV', 'x UInt8') VALUES ({number}), ({number + 10})", engine_file_truncate_on_insert=1)

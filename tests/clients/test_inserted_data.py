@@ -194,14 +194,12 @@ def test_a_retry_that_is_cut_in_other_places_loses_no_row(db):
 @pytest.mark.parametrize("statement, told", [
     ("ALTER TABLE t UPDATE `n.a` = [1] WHERE 1", "different array sizes"),
     ("ALTER TABLE t DELETE WHERE k = 1, UPDATE v = 9 WHERE k = (SELECT min(k) FROM t)", "a later command"),
-    ("SELECT count() FROM m SAMPLE 0.5", "SAMPLE of a table of engine Merge"),
     ("SELECT hasAllTokens(s, 'oba') FROM (SELECT s FROM t)", "index x"),
     ("SELECT hasAllTokens(other, 'oba') FROM (SELECT s AS other FROM t)", "index x"),
     ("SELECT CAST('1234567890123456789012345', 'Decimal(20, 2)') FORMAT Parquet", "more digits"),
 ])
 def test_what_would_be_wrong_is_refused(db, statement, told):
     db.query("CREATE TABLE t (k UInt8, v UInt8, s String, n Nested(a UInt8, b String), INDEX x s TYPE text(tokenizer = ngrams(3))) ENGINE = MergeTree ORDER BY k SAMPLE BY k")
-    db.query("CREATE TABLE m AS t ENGINE = Merge(currentDatabase(), '^t$')")
     db.query("INSERT INTO t VALUES (1, 1, 'foobar', [1, 2], ['a', 'b']), (2, 2, '', [1], ['a'])")
     before = db.query("SELECT * FROM t ORDER BY k")
     with pytest.raises(QueryError, match=told):

@@ -240,7 +240,10 @@ impl CustomParser {
         loop {
             let start = c.position();
             let text = d.rule.read_text(c, o)?;
-            out.push(made(text, c.since(start))?);
+            let bytes = c.since(start);
+            // Blanks behind a name without quotes are a part of it, unlike in CSV itself.
+            let is_bare = d.rule == Rule::Csv && !matches!(bytes.first(), Some(b'"' | b'\''));
+            out.push(made(if is_bare { bytes.to_vec() } else { text }, bytes)?);
             if out.len() as u64 > olly_types::limits::COLUMNS * 4 {
                 return Err(Error::new(Code::TooManyColumns, "too many names in a row of CustomSeparated"));
             }

@@ -132,10 +132,28 @@ fn tables(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     Ok(out)
 }
 
-/// The rows and bytes that a table has itself.
-fn totals_of(cx: &SystemContext<'_>, t: &TableSchema) -> Option<(u64, u64)> {
+/// The rows and bytes that a table has itself, or a Merge table in its tables; `merged`: those of the Merge tables on the way.
+fn totals_of(
+    cx: &SystemContext<'_>,
+    t: &TableSchema,
+    merged: &mut HashMap<u128, Option<(u64, u64)>>,
+) -> Option<(u64, u64)> {
     match t.engine {
         Engine::Null => Some((0, 0)),
+        Engine::Merge => {
+            if let Some(known) = merged.get(&t.uuid) {
+                return *known;
+            }
+            // One that leads back to itself has none.
+            merged.insert(t.uuid, None);
+            let mut sum = (0u64, 0u64);
+            for table in tables_of_merge(&*cx.engine.catalog, t)? {
+                let (rows, bytes) = totals_of(cx, &table, merged)?;
+                sum = (sum.0.saturating_add(rows), sum.1.saturating_add(bytes));
+            }
+            merged.insert(t.uuid, Some(sum));
+            Some(sum)
+        }
         _ if t.engine.has_rows() => cx.engine.snapshots.totals(cx.session.tenant.tenant, with_rows(cx, t)),
         _ => None,
     }
@@ -148,10 +166,7 @@ fn table_row(cx: &SystemContext<'_>, t: &TableSchema, rows: Option<&TableRows>, 
     let merge_tree = t.engine.is_merge_tree();
     let totals = match rows {
         Some(r) => Some((r.rows as u64, r.columns.iter().map(|(_, a)| olly_types::batch::value_bytes(a)).sum())),
-        None if t.engine == Engine::Merge => tables_of_merge(&*cx.engine.catalog, t).and_then(|all| {
-            all.iter().try_fold((0, 0), |sum: (u64, u64), t| totals_of(cx, t).map(|own| (sum.0 + own.0, sum.1 + own.1)))
-        }),
-        None => totals_of(cx, t),
+        None => totals_of(cx, t, &mut HashMap::new()),
     };
     let views = if rows.is_some() { Vec::new() } else { cx.engine.catalog.views_of(&t.database, &t.name) };
     let mut kinds: Vec<&str> = t.indexes.iter().filter_map(|i| i.kind.split('(').next()).collect();

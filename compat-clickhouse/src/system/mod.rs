@@ -18,7 +18,7 @@ pub use log::{Counts, Log};
 use crate::block::Block;
 use crate::format::{self, FormatOptions};
 use crate::input::{Held, Slice};
-use olly_query::engine::{Data, FileFormat, RowsEncoder, SystemContext, SystemTables};
+use olly_query::engine::{Data, FileFormat, Given, RowsEncoder, SystemContext, SystemTables};
 use olly_types::budget::Reservation;
 use olly_types::{Error, Result, Type, Value};
 use std::sync::Arc;
@@ -107,6 +107,22 @@ impl SystemTables for Tables {
         // Nothing is waited for: all bytes are there.
         let mut source = Slice(data);
         futures::executor::block_on(format::table(name, columns, &mut Held::new(&mut source, memory), &options))
+    }
+
+    fn given(
+        &self,
+        name: &str,
+        (data, columns): Data<'_>,
+        cx: &SystemContext<'_>,
+        memory: &mut Reservation,
+    ) -> Result<Given> {
+        let mut reader = format::reader(name, columns, &format_options(cx)?)?;
+        let (mut source, mut all) = (Slice(data), Vec::new());
+        let mut input = Held::new(&mut source, memory);
+        while let Some(given) = futures::executor::block_on(reader.next(&mut input))? {
+            all.push(given);
+        }
+        Ok(Given::joined(all)?.unwrap_or_default())
     }
 
     fn describe(&self, name: &str, data: &[u8], cx: &SystemContext<'_>) -> Result<Vec<(String, Type)>> {

@@ -9,7 +9,7 @@ use arrow::array::ArrayRef;
 use olly_types::{Result, Type, Value};
 
 /// Rows of a block of ClickHouse's.
-const BLOCK: usize = 65_409;
+pub(crate) const BLOCK: usize = 65_409;
 
 /// No query names it. The parameter is the limit.
 pub(super) const FIRST_GROUPS: &Aggregate = &Aggregate {

@@ -13,7 +13,7 @@ pub mod combinator;
 mod distinct;
 pub(crate) mod distributions;
 mod estimates;
-mod first_groups;
+pub(crate) mod first_groups;
 mod flame_graph;
 mod funnel;
 mod gini;

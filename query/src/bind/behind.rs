@@ -168,10 +168,7 @@ impl<'a> Binder<'a> {
         let typed = |c: &ColumnDef| self.env.context.stored_type(&c.ty);
         let columns = readable(&schema).map(|c| self.offered(c, typed(c), Target::Stored(c.id))).collect();
         let name = Some((database, Arc::clone(&schema.name)));
-        (
-            Plan::Scan(Rc::clone(&scan)),
-            Source { alias, name, columns, scan: Some(scan), using: Vec::new(), totals: None },
-        )
+        (Plan::Scan(Rc::clone(&scan)), Source { scan: Some(scan), ..Source::new(alias, name, columns) })
     }
 
     /// Rows in memory as their table.
@@ -232,7 +229,7 @@ impl<'a> Binder<'a> {
             columns.extend(own.into_iter().flatten().filter(|c| [shards::NUMBER, shards::COUNT].contains(&&*c.name)));
             return Ok((
                 plan,
-                Source { alias, name, columns, scan: source.scan, using: Vec::new(), totals: source.totals },
+                Source { scan: source.scan, totals: source.totals, ..Source::new(alias, name, columns) },
             ));
         }
         if source.totals.is_some() {
@@ -362,7 +359,11 @@ pub fn as_defined(columns: &mut [Output], view: &TableSchema) {
 
 /// The tree of a view's text.
 pub fn view_query(text: &str) -> Result<ast::Query> {
-    let parsed = parse_statement(text.as_bytes(), ParseOptions::default())
+    view_query_with(text, ParseOptions::default())
+}
+
+pub(super) fn view_query_with(text: &str, options: ParseOptions<'_>) -> Result<ast::Query> {
+    let parsed = parse_statement(text.as_bytes(), options)
         .map_err(|e| Error::new(e.error_code(), format!("the query of a view: {e}")))?;
     match parsed.kind {
         ast::StatementKind::Query(query) => Ok(query),

@@ -15,17 +15,28 @@ impl Binder<'_> {
         for a in &f.args {
             args.push(self.expr(a, s)?);
         }
-        super::literal::or_signed(f, args, s, |args| self.case_of(args))
+        super::literal::or_signed(self, f, args, s, |args| self.case_of(args))
     }
 
     fn case_of(&self, mut args: Vec<Expr>) -> Result<Expr> {
         let (value, rest) = (args.remove(0), args);
         let constant = rest.iter().all(|e| e.as_literal().is_some());
+        // The values of WHEN are looked up as an array's, unless NULL is among them; ELSE may be anything.
+        let pairs = || rest.chunks_exact(2);
+        let looks_up = pairs().flatten().all(|e| e.as_literal().is_some())
+            && pairs().all(|pair| pair[0].as_literal() != Some(&Value::Null));
+        let mixed = pairs().any(|pair| pair[0].ty.base() != rest[0].ty.base());
         let mut out = Vec::with_capacity(rest.len() + 1);
         for pair in rest.chunks(2) {
             match pair {
                 [when, then] => {
-                    out.push(self.case_holds(&value, when, constant)?);
+                    let when = match when.ty {
+                        Type::FixedString(_) if looks_up && mixed && value.ty.base().is_string() => {
+                            super::coerce(when.clone(), &Type::String, &self.env.context)?
+                        }
+                        _ => when.clone(),
+                    };
+                    out.push(self.case_holds(&value, &when, looks_up)?);
                     out.push(then.clone());
                 }
                 other => out.extend_from_slice(other),
@@ -63,6 +74,11 @@ impl Binder<'_> {
         }
         if value.ty.is_nullable() && when.ty.is_nullable() {
             return self.distinct(value.clone(), when.clone(), false);
+        }
+        let padded = matches!(when.as_literal(), Some(Value::Bytes(text)) if text.ends_with(&[0]));
+        if constant && padded && *value.ty.base() == Type::String && matches!(when.ty.base(), Type::FixedString(_)) {
+            // As in `transform` no text is found by it. The value is read, so that the choice is no constant.
+            return self.simple_call("notEquals", vec![value.clone(), value.clone()]);
         }
         let whole = |e: &Expr| match e.ty.base() {
             Type::FixedString(_) if constant => {

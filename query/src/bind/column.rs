@@ -216,7 +216,7 @@ pub(super) fn place(names: &[&str], sources: &[Source], hidden: bool) -> Result<
     for (t, source) in sources.iter().enumerate() {
         for (name, qualified) in candidates(source, names, hidden) {
             let Some(c) = source.columns.iter().position(|c| *c.name == *name) else { continue };
-            if !qualified && source.using.contains(&name) {
+            if !qualified && (source.using.contains(&name) || source.equal.contains(&name)) {
                 continue;
             }
             if let Some((other, _)) = found

@@ -179,11 +179,12 @@ impl Binder<'_> {
             let Attached { plan: own, around, found, nulls, .. } = subquery;
             plan = match self.lift(own.clone(), &around, found.is_some()) {
                 Ok((mut own, conditions)) => {
+                    let way = Way::subquery(found.is_some());
                     if let Some(found) = found {
                         let exprs = vec![(found, Expr::literal(Value::UInt(1), Type::UInt8))];
                         own = Plan::Extend { input: own.into(), exprs };
                     }
-                    self.joined(Way::subquery(), plan, own, Vec::new(), conditions, &nulls)?
+                    self.joined(way, plan, own, Vec::new(), conditions, &nulls)?
                 }
                 Err(e) if e.code == Code::NotImplemented => self.by_values(plan, own, reads, found, &nulls)?,
                 Err(e) => return Err(e),

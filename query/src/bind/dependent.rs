@@ -89,7 +89,7 @@ impl Binder<'_> {
                 conditions.push(super::call_named("equals", vec![value, own], &self.env.context)?);
             }
         }
-        self.joined(Way::subquery(), plan, own, Vec::new(), conditions, nulls)
+        self.joined(Way::subquery(domain.exists), plan, own, Vec::new(), conditions, nulls)
     }
 
     /// Equalities that hold where two values are the same; NULL is the same as NULL.

@@ -1,7 +1,8 @@
 //! Dictionaries: their rows, and the calls that look into them (`dictGet` and its like).
 
-use super::{Binder, Scope, call_named, cast, coerce, elements};
-use crate::ddl::dictionary::{definition, layout_of, lifetime};
+use super::{Binder, Scope, Source, Target, call_named, cast, coerce, elements};
+use crate::ddl::dictionary::{definition, layout_of, lifetime, open_end};
+use crate::engine::dictionaries::Lifetime;
 use crate::expr::networks::Network;
 use crate::expr::{Expr, ExprKind, KeyedRows, eval};
 use crate::func::{Column, EvalContext};
@@ -9,7 +10,7 @@ use crate::plan::cut::{Count, Cut};
 use crate::plan::{Bound, Col, Output, Plan};
 use crate::sql::ast;
 use arrow::array::{ArrayRef, AsArray, UInt32Array};
-use olly_types::schema::{Engine, TableSchema};
+use olly_types::schema::{ColumnDef, Engine, TableSchema};
 use olly_types::value::{array_of, value_at};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashSet;
@@ -51,6 +52,30 @@ fn getter(name: &str) -> Option<(Otherwise, Option<&str>)> {
 /// Whether its keys are networks, and what is looked for are addresses.
 fn is_of_networks(made_by: &ast::CreateDictionary) -> bool {
     made_by.layout.as_ref().is_some_and(|l| l.name == "IP_TRIE")
+}
+
+/// Whether it keeps no rows of its own: as a table it is its source, with all rows of a key.
+fn is_direct(made_by: &ast::CreateDictionary) -> bool {
+    layout_of(made_by).ends_with("DIRECT")
+}
+
+/// A Nullable part of a complex key, in which NULL is a value, as two that are not: whether it is NULL, and what it is otherwise.
+fn null_apart(part: Expr, ty: &Type, context: &EvalContext) -> Result<(Expr, Expr)> {
+    let part = cast(part, &Type::nullable(ty.clone()), context)?;
+    let is_null = call_named("isNull", vec![part.clone()], context)?;
+    let value = call_named("ifNull", vec![part, Expr::literal(Value::default_of(ty), ty.clone())], context)?;
+    Ok((is_null, cast(value, ty, context)?))
+}
+
+/// A part of a key in its type; NULL stays.
+fn as_key(part: Expr, ty: &Type, context: &EvalContext) -> Result<Expr> {
+    let ty = if part.ty.is_nullable() { Type::nullable(ty.clone()) } else { ty.clone() };
+    if part.ty.base().is_number() && ty.base().is_integer() && part.ty.base() != ty.base() {
+        // Cut to the key's bits it would be another key.
+        let name = Expr::literal(Value::bytes(ty.to_string()), Type::String);
+        return call_named("accurateCast", vec![part, name], context);
+    }
+    cast(part, &ty, context)
 }
 
 /// An address that a dictionary of networks is asked for, as one of IPv4 or IPv6.
@@ -214,7 +239,10 @@ impl Binder<'_> {
         let (context, mut keys) = (&self.env.context, Vec::with_capacity(dictionary.rows.keys.len() + 1));
         let mut bound = args.into_iter();
         let key = bound.next().ok_or_else(|| bad("no key"))?;
-        let n = dictionary.rows.keys.len();
+        let n = dictionary.made_by.primary_key.len();
+        let complex = layout_of(&dictionary.made_by).starts_with("COMPLEX_KEY");
+        // The value of NULL is NULL; inside of a tuple it is a part of the key.
+        let in_tuple = complex && matches!(&key.ty, Type::Tuple(e) if e.len() == n);
         let parts = match key.ty.base() {
             Type::Tuple(e) if e.len() == n => elements(&key, n, context)?,
             _ if n == 1 => vec![key],
@@ -230,17 +258,23 @@ impl Binder<'_> {
             true => parts.into_iter().map(|part| address(part, context)).collect::<Result<Vec<_>>>()?,
             false => parts,
         };
-        for (part, ty) in parts.into_iter().zip(&dictionary.rows.keys) {
-            let ty = if part.ty.is_nullable() { Type::nullable(ty.clone()) } else { ty.clone() };
-            keys.push(match part.ty.base().is_number() && ty.base().is_integer() && part.ty.base() != ty.base() {
-                // Cut to the key's bits it would be another key.
-                true => call_named(
-                    "accurateCast",
-                    vec![part, Expr::literal(Value::bytes(ty.to_string()), Type::String)],
-                    context,
-                )?,
-                false => cast(part, &ty, context)?,
-            });
+        let mut types = dictionary.rows.keys.iter();
+        for (part, name) in parts.into_iter().zip(&dictionary.made_by.primary_key) {
+            let takes_null = complex && dictionary.schema.column_named(&name.value).is_some_and(|c| c.ty.is_nullable());
+            let ty = types.nth(usize::from(takes_null)).ok_or_else(|| bad("no key"))?;
+            let part = as_key(part, ty, context)?;
+            let number = |n: u64| Expr::literal(Value::UInt(n), Type::UInt8);
+            match (in_tuple, takes_null) {
+                (true, true) => {
+                    let (is_null, value) = null_apart(part, ty, context)?;
+                    // Those that ask their source for each key do so by an equality, which no NULL meets.
+                    let mark = number(if lifetime(&dictionary.made_by) == Lifetime::Query { 2 } else { 1 });
+                    keys.extend([call_named("if", vec![is_null, mark, number(0)], context)?, value]);
+                }
+                (true, false) => keys.push(cast(part, ty, context)?),
+                (false, true) => keys.extend([number(0), part]),
+                (false, false) => keys.push(part),
+            }
         }
         if let (Some((least, _)), Some(point)) = (range, bound.next()) {
             let column = dictionary.schema.columns.iter().find(|c| *c.name == *least.value);
@@ -301,6 +335,21 @@ impl Binder<'_> {
         Ok(rows)
     }
 
+    /// The right table of a join that may look its partners up: a DIRECT dictionary has the last row of each key then.
+    pub(super) fn asked_by_key(&self, plan: Plan, source: &Source) -> Result<Plan> {
+        let table = source.name.as_ref().and_then(|(database, name)| self.env.shared.catalog.table(database, name));
+        let Some(schema) = table.filter(|t| t.engine == Engine::Dictionary) else { return Ok(plan) };
+        let (made_by, settings) = (definition(&schema)?, self.settings());
+        let asks = settings.get("join_algorithm").is_none_or(|all| all.contains("direct") || all.contains("default"));
+        let key = match made_by.primary_key.as_slice() {
+            [key] if asks && is_direct(&made_by) => source.columns.iter().find(|c| *c.name == *key.value),
+            _ => None,
+        };
+        let Some((Target::Column(id), ty)) = key.map(|c| (&c.target, &c.ty)) else { return Ok(plan) };
+        let cut = Cut { skip: Count::First(0), fetch: Some(Count::Last(1)) };
+        Ok(Plan::LimitBy { input: plan.into(), keys: vec![Expr::column(*id, ty.clone())], cut })
+    }
+
     fn load_dictionary(&self, schema: &TableSchema, made_by: &ast::CreateDictionary) -> Result<KeyedRows> {
         let internal = |e: arrow::error::ArrowError| Error::new(Code::LogicalError, format!("a dictionary: {e}"));
         let context = &self.env.context;
@@ -334,15 +383,32 @@ impl Binder<'_> {
                 return Err(bad(text));
             }
             let ty = if simple && !in_networks { Type::UInt64 } else { column.ty.base().clone() };
-            show(own(given, &ty)?);
+            if !simple && column.ty.is_nullable() {
+                let (is_null, value) = null_apart(Expr::column(given.id, given.ty.clone()), &ty, context)?;
+                show(is_null);
+                keys.push(Type::UInt8);
+                show(value);
+            } else {
+                show(own(given, &ty)?);
+            }
             keys.push(ty);
         }
-        for (c, given) in schema.columns.iter().zip(&bound.columns) {
-            show(own(given, &c.ty)?);
+        // In dictionaries of earlier builds the ends of ranges are as Nullable as they are declared.
+        let open = |c: &ColumnDef, a: &ast::DictionaryAttribute| {
+            open_end(made_by, &c.name, &Type::parse(&a.data_type.text).ok()?).filter(|_| !c.ty.is_nullable())
+        };
+        for ((c, a), given) in schema.columns.iter().zip(&made_by.attributes).zip(&bound.columns) {
+            show(match open(c, a) {
+                Some(end) => {
+                    let args = vec![own(given, &Type::nullable(c.ty.clone()))?, Expr::literal(end, c.ty.clone())];
+                    cast(call_named("ifNull", args, context)?, &c.ty, context)?
+                }
+                None => own(given, &c.ty)?,
+            });
         }
         let by = exprs.iter().take(keys.len()).map(|(col, _)| Expr::column(col.id, col.ty.clone())).collect();
         let mut plan = Plan::Project { input: bound.plan.into(), exprs };
-        if made_by.range.is_none() && !in_networks {
+        if made_by.range.is_none() && !in_networks && !is_direct(made_by) {
             // Of rows with one key hash tables keep the first.
             let fetch =
                 if layout.contains("HASHED") || layout.contains("ARRAY") { Count::First(1) } else { Count::Last(1) };
@@ -360,7 +426,7 @@ impl Binder<'_> {
             }
             let short = found.iter().all(|n| n.is_ipv4());
             let texts: Vec<Value> = found.iter().map(|n| Value::bytes(n.text(short))).collect();
-            let is_key = |c: &&olly_types::schema::ColumnDef| made_by.primary_key.iter().any(|k| *k.value == *c.name);
+            let is_key = |c: &&ColumnDef| made_by.primary_key.iter().any(|k| *k.value == *c.name);
             if let Some((_, column)) = schema.columns.iter().zip(&mut values).find(|(c, _)| is_key(c)) {
                 *column = array_of(&texts, &Type::String)?;
             }
@@ -389,7 +455,7 @@ impl Binder<'_> {
         found.push(Value::UInt(0));
         let mut columns = vec![array_of(&found, &Type::UInt8)?];
         for ((c, a), array) in schema.columns.iter().zip(&made_by.attributes).zip(&values) {
-            let default = match &a.default {
+            let default = match a.default.as_ref().filter(|_| open(c, a).is_none()) {
                 Some(e) => {
                     let e = cast(self.expr(e, &mut Scope::new(Rc::default()))?, &c.ty, context)?;
                     e.as_literal().cloned().ok_or_else(|| bad(format!("The default of {} is no constant", c.name)))?
@@ -402,6 +468,9 @@ impl Binder<'_> {
         let rows = KeyedRows::new(keys, &arrays, columns, ranges, &self.env.shared.budget)?;
         if in_networks {
             return Ok(rows.in_networks(&networks));
+        }
+        if is_direct(made_by) {
+            return rows.last_of_each(&arrays);
         }
         let strategy = made_by
             .layout

@@ -228,7 +228,7 @@ impl<'a> Binder<'a> {
             Err(args) => super::call(function, args, context),
         };
         let again = if s.constants.is_empty() { Vec::new() } else { args.clone() };
-        or_signed(f, args, s, call)
+        or_signed(self, f, args, s, call)
             .or_else(|e| s.as_constants(&again, context).and_then(|args| call(args).ok()).ok_or(e))
     }
 
@@ -329,6 +329,8 @@ impl<'a> Binder<'a> {
                 }
             }
             ("mapKeys", 1, Type::Map(k, _)) => (Access::MapKeys, Type::Array(Arc::clone(k))),
+            // The length may be a key that a set is without, where it has the column.
+            ("empty" | "notEmpty", ..) if s.has_sets => return Ok(None),
             ("length" | "empty" | "notEmpty", 1, Type::Map(..) | Type::Array(_) | Type::String) => {
                 (Access::Size, Type::UInt64)
             }

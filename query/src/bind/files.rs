@@ -2,7 +2,7 @@
 
 use super::{Binder, Source};
 use crate::engine::files::{Files, is_pattern, matching, told_by};
-use crate::engine::{Block, SystemContext};
+use crate::engine::{Block, Given, SystemContext};
 use crate::expr::{Expr, eval, repeat};
 use crate::func::Column;
 use crate::func::coerce::coerce;
@@ -20,6 +20,8 @@ pub(crate) struct NamedFile {
     pub name: String,
     pub format: String,
     pub structure: Option<Vec<(String, Type)>>,
+    /// The expressions of those of its columns that have a DEFAULT.
+    pub defaults: BTreeMap<String, String>,
     pub compression: Option<String>,
 }
 
@@ -50,8 +52,11 @@ impl Binder<'_> {
             Some(method) => Some(method.clone()).filter(|m| !m.is_empty() && m != "none"),
             None => compression.map(str::to_string),
         };
-        let structure = own(1).map(|text| crate::ddl::create::structure(self.env, text)).transpose()?;
-        Ok(NamedFile { files: self.files()?, name: name.clone(), format, structure, compression })
+        let declared = own(1).map(|text| crate::ddl::create::structure_with_defaults(self.env, text)).transpose()?;
+        let defaults =
+            declared.iter().flatten().filter_map(|c| Some((c.name.to_string(), c.default.clone()?))).collect();
+        let structure = declared.map(|all| all.into_iter().map(|c| (c.name.to_string(), c.ty)).collect());
+        Ok(NamedFile { files: self.files()?, name: name.clone(), format, structure, defaults, compression })
     }
 
     /// The function `file(path[, default])`: all that a file holds.
@@ -91,6 +96,7 @@ impl Binder<'_> {
         let names = if is_pattern(&file.name) { matching(&*file.files, &file.name)? } else { vec![file.name.clone()] };
         let mut held = self.env.memory.reserve(0)?;
         let by_folders = settings.bool_or("use_hive_partitioning", true)?;
+        let fills = !file.defaults.is_empty() && settings.bool_or("input_format_defaults_for_omitted_fields", true)?;
         // The first file says which columns are folders.
         let (mut columns, mut keys, mut blocks) = (file.structure, None, Vec::new());
         for name in &names {
@@ -120,13 +126,19 @@ impl Binder<'_> {
             if stored.is_empty() {
                 return Err(Error::new(Code::IncorrectData, format!("All columns of {path} are folders of its path")));
             }
-            let mut block = system.read(&file.format, (&data, &stored), &context, &mut held)?;
+            let Given { mut block, defaults } = match fills {
+                true => system.given(&file.format, (&data, &stored), &context, &mut held)?,
+                false => Given::from(system.read(&file.format, (&data, &stored), &context, &mut held)?),
+            };
             for (place, (key, _)) in wanted.iter().enumerate().filter(|(_, (column, _))| keys.contains(column)) {
                 let text =
                     || format!("The path {path} has no folder {key}=…, as the first one (use_hive_partitioning)");
                 let value = folders.get(key.as_str()).ok_or_else(|| Error::new(Code::IncorrectData, text()))?;
                 let values = repeat(&array_of(&[Value::bytes(*value)], &Type::String)?, block.rows)?;
-                block.columns.insert(place, (key.clone(), Type::String, values));
+                block.columns.insert(place.min(block.columns.len()), (key.clone(), Type::String, values));
+            }
+            if fills {
+                block = crate::insert::with_defaults(self.env, &Given { block, defaults }, wanted, &file.defaults)?;
             }
             self.as_wanted(&mut block, wanted)?;
             let seconds = changed.0.div_euclid(1_000_000_000).clamp(0, i64::from(u32::MAX)) as u64;
@@ -200,11 +212,7 @@ impl Binder<'_> {
                 continue;
             }
             let call = super::cast(Expr::column(0, ty.clone()), wanted, context)?;
-            *array = match eval(&call, &[Column::Array(Arc::clone(array))], block.rows, context)? {
-                Column::Array(a) => a,
-                Column::Const(a) => repeat(&a, block.rows)?,
-                Column::Lambda(_) => return Err(Error::new(Code::LogicalError, "a cast gave a lambda")),
-            };
+            *array = eval(&call, &[Column::Array(Arc::clone(array))], block.rows, context)?.into_array(block.rows)?;
             *ty = wanted.clone();
         }
         Ok(())

@@ -54,7 +54,9 @@ impl<'a> Binder<'a> {
 
     pub(super) fn table_expr(&self, t: &ast::TableExpr, outer: &Rc<Outer<'_>>) -> Result<(Plan, Source)> {
         let around = self.last.replace(t.is_final);
+        let sample = self.sample.replace(t.sample.clone());
         let bound = self.any_table(t, outer);
+        self.sample.replace(sample);
         let unseen = self.last.replace(around);
         if !unseen || bound.is_err() {
             return bound;
@@ -95,14 +97,16 @@ impl<'a> Binder<'a> {
                     }
                     None => {
                         let (plan, source) = self.named_table(name, alias)?;
-                        let (plan, source) = self.sampled(plan, source, t.sample.as_ref())?;
+                        let (plan, source) = self.sampled(plan, source)?;
                         self.filtered(plan, source)?
                     }
                 }
             }
             ast::TableExprKind::Function(f) => {
                 let (plan, source) = self.among_names_of_with(f, outer, || self.table_function(f, alias))?;
-                let (plan, source) = self.sampled(plan, source, t.sample.as_ref())?;
+                // `merge` has sampled each of its tables.
+                let is_sampled = f.name == "merge";
+                let (plan, source) = if is_sampled { (plan, source) } else { self.sampled(plan, source)? };
                 self.filtered(plan, source)?
             }
             ast::TableExprKind::Subquery(_) if t.sample.is_some() => return Err(no_sample()),
@@ -228,7 +232,7 @@ pub(crate) fn subquery_source(bound: crate::plan::Bound, alias: Option<String>) 
         .collect();
     let ids = bound.columns.iter().map(|c| c.id).collect();
     let totals = bound.totals.map(|totals| TotalsBelow { totals, columns: ids });
-    (bound.plan, Source { alias, name: None, columns, scan: None, using: Vec::new(), totals })
+    (bound.plan, Source { alias, name: None, columns, scan: None, using: Vec::new(), equal: Vec::new(), totals })
 }
 
 fn no_sample() -> Error {

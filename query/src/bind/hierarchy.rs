@@ -127,8 +127,8 @@ impl Binder<'_> {
         let mut out = BTreeMap::new();
         for (key, parent) in values(key)?.into_iter().zip(values(at)?) {
             if let Some(key) = key {
-                // Of equal keys the first counts.
-                out.entry(key).or_insert(parent);
+                // Of equal keys, as a DIRECT dictionary has them, the last counts.
+                out.insert(key, parent);
             }
         }
         Ok(Parents { by_key: out, of_roots: default.and_then(|n| u64::try_from(n).ok()) })

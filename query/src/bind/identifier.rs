@@ -5,7 +5,7 @@ use super::{Binder, Scope};
 use crate::expr::Expr;
 use crate::sql::ast;
 use crate::sql::rewrite::columns_read;
-use olly_types::{Code, Error, Result};
+use olly_types::{Code, Error, Result, Type};
 use std::collections::HashSet;
 
 /// Names of the SQL standard that are functions without parentheses.
@@ -54,6 +54,14 @@ impl Binder<'_> {
                 continue;
             }
             let Some(mut e) = self.try_identifier(head, s)? else { continue };
+            // Items of ARRAY JOIN that have no size leave it to the array that they hide.
+            if matches!(tail, ["size0"])
+                && !s.items.is_empty()
+                && !matches!(e.ty.unnamed(), Type::Array(_) | Type::Map(..))
+                && let Some(array) = self.column(head, s)?
+            {
+                e = array;
+            }
             // What a Nested does not have is an unknown name, not an unknown element.
             let nested = super::array_join::nested(head, s)?.is_some();
             for part in tail {

@@ -34,6 +34,10 @@ impl<'a> Binder<'a> {
                 self.set_of_query(left, bound, negated, false)
             }
             ast::ExprKind::Identifier(parts) if self.is_table(parts, s) => {
+                // Only by its whole name is it the same table for all who insert.
+                if self.reads_sets && parts.len() == 2 && self.is_set_table(parts, s) {
+                    return crate::engine::execute::with_binder(self.env, |b| b.membership(left, right, negated, s));
+                }
                 let query = table_query(parts);
                 self.members.set(true);
                 let bound = self.indirectly(|| self.query(&query, &subquery_outer(s)));

@@ -4,6 +4,7 @@
 //! each column holds its type's default, or NULL with join_use_nulls.
 
 use super::case::truth;
+use super::column::place;
 use super::join_on::{Keyed, constants, ids, joins, with_arrays, within};
 use super::{Binder, Scope, Source, SourceColumn, Target};
 use crate::bind::Clause;
@@ -43,18 +44,20 @@ pub(super) struct Way {
     asof: bool,
     /// Rows may meet by any condition.
     free: bool,
+    /// Nobody sees which partner a row has got.
+    any_partner: bool,
 }
 
 impl Way {
-    /// A correlated subquery: each row gets the first of its rows that meets it.
-    pub(super) fn subquery() -> Way {
+    /// A correlated subquery: each row gets the first of its rows that meets it, or for EXISTS any.
+    pub(super) fn subquery(exists: bool) -> Way {
         let kind = Join::Match { pick: Pick::First, outer: true };
-        Way { kind, swapped: false, optional: [false, true], asof: false, free: true }
+        Way { kind, swapped: false, optional: [false, true], asof: false, free: true, any_partner: exists }
     }
 
     fn of(kind: JoinKind, strictness: JoinStrictness) -> Result<Way> {
         let asof = strictness == JoinStrictness::Asof;
-        let way = |kind, swapped, optional| Way { kind, swapped, optional, asof, free: false };
+        let way = |kind, swapped, optional| Way { kind, swapped, optional, asof, free: false, any_partner: false };
         let right = kind == JoinKind::Right;
         let outer = if right { [true, false] } else { [false, true] };
         let first = |outer| Join::Match { pick: Pick::First, outer };
@@ -101,6 +104,31 @@ fn common_columns(sources: &[Source], span: crate::sql::ast::Span) -> Vec<ast::E
     named.map(|i| ast::Expr { kind: identifier(i), alias: None, span, depth: 1, parenthesized: false }).collect()
 }
 
+/// Notes the columns of a table that its ON says to be equal to what their names mean among the tables before it.
+fn note_equal(on: &ast::Expr, table: usize, s: &mut Scope<'_>) {
+    let ast::ExprKind::Function(f) = &on.kind else { return };
+    if f.name.eq_ignore_ascii_case("and") {
+        f.args.iter().for_each(|e| note_equal(e, table, s));
+    }
+    let ("equals" | "isNotDistinctFrom", [a, b]) = (f.name.as_str(), f.args.as_slice()) else { return };
+    let column = |e: &ast::Expr| {
+        let ast::ExprKind::Identifier(parts) = &e.kind else { return None };
+        let names: Vec<&str> = parts.iter().map(|p| p.value.as_str()).collect();
+        place(&names, &s.sources, false).ok().flatten()
+    };
+    let (Some(a), Some(b)) = (column(a), column(b)) else { return };
+    let (left, (t, c)) = (a.min(b), a.max(b));
+    let Some((own, before)) = s.sources.split_last_mut().filter(|_| t == table) else { return };
+    let Some(name) = own.columns.get(c).map(|c| c.name.to_string()) else { return };
+    let is_meant = match s.merged.get(&name) {
+        Some(merged) => merged.stands == [left],
+        None => place(&[name.as_str()], before, false).ok().flatten() == Some(left),
+    };
+    if is_meant {
+        own.equal.push(name);
+    }
+}
+
 impl Binder<'_> {
     pub(super) fn join<'q>(&self, mut left: Plan, join: &ast::Join, s: &mut Scope<'q>) -> Result<Plan> {
         let strictness = self.strictness(join)?;
@@ -127,6 +155,9 @@ impl Binder<'_> {
             return Err(Error::unsupported("RIGHT and FULL JOIN of a table on several shards"));
         }
         let (mut right, source) = self.table_expr(&join.table, &s.outer)?;
+        if matches!(join.kind, JoinKind::Left | JoinKind::Inner | JoinKind::Comma) {
+            right = self.asked_by_key(right, &source)?;
+        }
         let before = s.sources.len();
         let own = join.table.alias.as_ref().map(|a| a.value.as_str());
         if let Some(alias) = own.filter(|own| s.sources.iter().any(|t| t.alias.as_deref() == Some(*own))) {
@@ -153,6 +184,10 @@ impl Binder<'_> {
                     ast::JoinConstraint::Using(columns) => Cow::Borrowed(columns.as_slice()),
                     _ => Cow::Owned(common_columns(&s.sources, join.span)),
                 };
+                if way.optional[0] && common.iter().any(|c| c.alias.is_some()) {
+                    // In ClickHouse the name means another value there than `*` shows under it.
+                    return Err(Error::unsupported("an alias in USING of a RIGHT or FULL JOIN"));
+                }
                 if common.is_empty() {
                     on.push(constants(true));
                 }
@@ -168,6 +203,9 @@ impl Binder<'_> {
                 }
             }
             ast::JoinConstraint::On(e) => {
+                if join.kind == JoinKind::Inner {
+                    note_equal(e, before, s);
+                }
                 let keep = s.forbid.replace(Clause::JoinOn);
                 conditions = self.conditions(e, s)?;
                 s.forbid = keep;
@@ -241,7 +279,10 @@ impl Binder<'_> {
                 return Err(Error::unsupported("USING of anything but column names"));
             };
             let name = parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join(".");
+            // `USING (v AS id)`: the right table's is `id`.
+            let right_name = c.alias.as_ref().map_or(name.as_str(), |alias| alias.value.as_str());
             let place = |t: usize, s: &Scope<'q>| {
+                let name = if t == before { right_name } else { name.as_str() };
                 let c = s.sources.get(t)?.columns.iter().position(|c| *c.name == *name)?;
                 Some((t, c))
             };
@@ -372,7 +413,7 @@ impl Binder<'_> {
             }
         };
         // The one partner of a row is the first in its table's order, which sorting would lose.
-        let is_picked = matches!(way.kind, Join::Match { .. });
+        let is_picked = matches!(way.kind, Join::Match { .. }) && !way.any_partner;
         let compared = if is_picked { Vec::new() } else { self.range(conditions, left, right)? };
         Ok(vec![Keyed { on, compared, rest: Vec::new() }])
     }

@@ -1,8 +1,9 @@
 //! Types of literals, as ClickHouse gives them: the smallest integer that holds the number, Float64, String, arrays and
 //! tuples of these.
 
-use super::Scope;
-use crate::expr::Expr;
+use super::{Binder, Scope};
+use crate::expr::{Expr, ExprKind};
+use crate::plan::{ColId, Output};
 use crate::sql::ast::{self, Literal};
 use crate::typing::common_type;
 use olly_types::value::{array_of, value_at};
@@ -91,12 +92,17 @@ fn signed(value: &Value, ty: &Type) -> Option<(Value, Type)> {
 /// What `call` makes of the arguments of `f`. A number that is written out, and too large for UInt32, is an Int64 where it has no
 /// type in common with the others as a UInt64: `if(x, 1700000000000, -1)`.
 pub(super) fn or_signed(
+    binder: &Binder<'_>,
     f: &ast::FunctionCall,
     args: Vec<Expr>,
     s: &Scope<'_>,
     call: impl Fn(Vec<Expr>) -> Result<Expr>,
 ) -> Result<Expr> {
     let as_signed = |(e, written): (&Expr, &ast::Expr)| {
+        if let ExprKind::Column(id) = e.kind {
+            let ty = binder.signed.borrow().get(&id).cloned()?;
+            return super::coerce(e.clone(), &ty, &binder.env.context).ok();
+        }
         let (value, ty) = signed(e.as_literal()?, &e.ty)?;
         let written = match &written.kind {
             ast::ExprKind::Identifier(parts) => {
@@ -113,6 +119,33 @@ pub(super) fn or_signed(
     }
     let others = pairs().map(|pair| as_signed(pair).unwrap_or_else(|| pair.0.clone())).collect();
     call(args).or_else(|e| if e.code == Code::NoCommonType { call(others).map_err(|_| e) } else { Err(e) })
+}
+
+impl Binder<'_> {
+    /// Notes whether the column `id` of a list is such a number, written out there or in a subquery.
+    pub(super) fn note_signed(&self, id: ColId, e: &Expr, list: &[ast::Expr]) {
+        let is_written = |written: &ast::Expr| match &written.kind {
+            ast::ExprKind::Literal(l) => typed(l).is_ok_and(|(value, ty)| ty == e.ty && e.as_literal() == Some(&value)),
+            _ => false,
+        };
+        let mut known = self.signed.borrow_mut();
+        let ty = match &e.kind {
+            ExprKind::Column(of) => known.get(of).cloned(),
+            ExprKind::Literal(value) => signed(value, &e.ty).filter(|_| list.iter().any(is_written)).map(|(_, ty)| ty),
+            _ => None,
+        };
+        known.extend(ty.map(|ty| (id, ty)));
+    }
+
+    /// The common type of columns, among which such numbers are signed where there is none else.
+    pub(super) fn type_of_all(&self, columns: &[&Output]) -> Result<Type> {
+        let types: Vec<Type> = columns.iter().map(|c| c.ty.clone()).collect();
+        common_type(&types).or_else(|e| {
+            let known = self.signed.borrow();
+            let types: Vec<Type> = columns.iter().map(|c| known.get(&c.id).unwrap_or(&c.ty).clone()).collect();
+            common_type(&types).map_err(|_| e)
+        })
+    }
 }
 
 /// The value of one type in a type that holds it.

@@ -94,6 +94,7 @@ pub(crate) use in_set::integer_range;
 pub use literal::literal;
 pub(crate) use literal::literal_type;
 pub(crate) use parameter::with_parameters;
+pub(crate) use shards::inside_regexp;
 pub use shards::tables_of_merge;
 pub(crate) use star::regex;
 pub use table_function::{HERE as TABLE_FUNCTIONS, KNOWN as REFUSED_TABLE_FUNCTIONS};
@@ -119,6 +120,8 @@ pub struct Binder<'a> {
     sets: RefCell<Vec<crate::expr::SharedSet>>,
     /// Values of the scalar subqueries that were asked, by what these mean (see `subquery.rs`).
     scalars: RefCell<HashMap<u128, Expr>>,
+    /// Columns of subqueries that hold a large number that is written out, each with the signed type that it may have.
+    signed: RefCell<HashMap<ColId, Type>>,
     /// The name that was not found last: one of a query around the one that is bound makes it a correlated subquery.
     unknown: RefCell<Vec<String>>,
     /// Tables that stand for others, which are being bound.
@@ -131,6 +134,10 @@ pub struct Binder<'a> {
     masked: RefCell<Vec<String>>,
     /// Whether FINAL stands behind the table that is bound, and nobody has seen to it yet.
     last: Cell<bool>,
+    /// The SAMPLE behind the table that is bound.
+    sample: RefCell<Option<ast::Sample>>,
+    /// Whether IN may read a table of engine Set although subqueries are refused.
+    reads_sets: bool,
     /// Whether rows are read for IN, and so may be those of a table of engine Set.
     members: Cell<bool>,
     /// Whether what is bound stands behind another table, a view or IN: the rows of an INSERT are not all of their table there.
@@ -162,12 +169,15 @@ impl<'a> Binder<'a> {
             given: RefCell::default(),
             sets: RefCell::default(),
             scalars: RefCell::default(),
+            signed: RefCell::default(),
             unknown: RefCell::default(),
             open: RefCell::default(),
             around: RefCell::default(),
             borrowed: RefCell::default(),
             masked: RefCell::default(),
             last: Cell::new(false),
+            sample: RefCell::default(),
+            reads_sets: false,
             shard: Cell::new(None),
             shards: Cell::new(1),
             members: Cell::new(false),
@@ -175,6 +185,10 @@ impl<'a> Binder<'a> {
             unmade: Cell::new(false),
             scans: RefCell::default(),
         }
+    }
+    /// For defaults and constraints, which unlike keys may depend on what a table of engine Set has now.
+    pub(crate) fn of_defaults(env: &'a Arc<QueryEnv>) -> Binder<'a> {
+        Binder { reads_sets: true, ..Binder::new(env, None) }
     }
     pub(crate) fn fresh(&self) -> ColId {
         let id = self.next.get();
@@ -267,6 +281,7 @@ impl<'a> Binder<'a> {
                 .collect(),
             scan: None,
             using: Vec::new(),
+            equal: Vec::new(),
             totals: None,
         });
         self.next.set(columns.len());
@@ -316,6 +331,8 @@ pub(crate) struct Source {
     pub scan: Option<Rc<RefCell<Scan>>>,
     /// Columns merged by USING with one of a table before: no part of `*`, and never ambiguous.
     pub using: Vec<String>,
+    /// Columns that the ON of an inner join makes equal to what their names meant before: never ambiguous either.
+    pub equal: Vec<String>,
     /// Of a subquery WITH TOTALS.
     pub totals: Option<TotalsBelow>,
 }
@@ -323,7 +340,7 @@ pub(crate) struct Source {
 impl Source {
     /// A table with nothing but its columns.
     pub fn new(alias: Option<String>, name: Option<(Arc<str>, Arc<str>)>, columns: Vec<SourceColumn>) -> Source {
-        Source { alias, name, columns, scan: None, using: Vec::new(), totals: None }
+        Source { alias, name, columns, scan: None, using: Vec::new(), equal: Vec::new(), totals: None }
     }
 }
 
@@ -392,6 +409,8 @@ pub(crate) struct Scope<'q> {
     pub cyclic: bool,
     /// Aggregates seen, each with its column.
     pub aggs: Vec<(ColId, String, AggCall)>,
+    /// The query has ROLLUP, CUBE or GROUPING SETS.
+    pub has_sets: bool,
     /// Once GROUP BY is bound.
     pub grouped: Option<Grouped>,
     pub in_aggregate: bool,
@@ -449,6 +468,7 @@ impl<'q> Scope<'q> {
             cache: HashMap::new(),
             cyclic: false,
             aggs: Vec::new(),
+            has_sets: false,
             grouped: None,
             in_aggregate: false,
             plain: false,

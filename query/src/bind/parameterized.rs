@@ -1,8 +1,9 @@
 //! Views with parameters: `CREATE VIEW v AS SELECT … WHERE a = {x:UInt8}`, read as `v(x = 1)`.
 
-use super::{Binder, Source, view_query};
+use super::behind::view_query_with;
+use super::{Binder, Source};
 use crate::plan::Plan;
-use crate::sql::ast;
+use crate::sql::{ParseOptions, ast};
 use olly_types::schema::Engine;
 use olly_types::text::{TextOptions, Zone, write_escaped};
 use olly_types::{Result, Type, Value};
@@ -63,8 +64,10 @@ impl Binder<'_> {
                 values.insert(parameter.value.clone(), text);
             }
         }
+        let options = ParseOptions { identifiers: Some(&values), ..ParseOptions::default() };
+        let query = view_query_with(&view.query, options)?;
         let around = self.given.replace(Some(Rc::new(values)));
-        let bound = view_query(&view.query).and_then(|query| self.indirectly(|| self.query(&query, &Rc::default())));
+        let bound = self.indirectly(|| self.query(&query, &Rc::default()));
         self.given.replace(around);
         let (plan, mut source) = super::from::subquery_source(bound?, alias);
         source.name = Some((Arc::clone(&schema.database), Arc::clone(&schema.name)));

@@ -1,6 +1,6 @@
 //! WITH RECURSIVE: a CTE that reads itself.
 //!
-//! Its rows are made while the query is bound: those of the queries that do not read it, then again and again what the others make
+//! Its rows are made while the query is bound: those of the first query of its UNION, then again and again what the others make
 //! of the rows of the step before, until they make none. Invariant: the rows are held of the query's memory; where there are more
 //! steps than max_recursive_cte_evaluation_depth, the query ends with an error once it has read the rows that there are.
 
@@ -42,16 +42,23 @@ impl Binder<'_> {
             return Ok(None);
         }
         let all = self.settings().get("union_default_mode").is_some_and(|m| m.eq_ignore_ascii_case("ALL"));
-        let mut first = vec![&chain.first];
-        let mut again = Vec::new();
-        for (operator, query) in &chain.rest {
-            if *operator != ast::SetOperator::UnionAll && !(all && *operator == ast::SetOperator::Union) {
-                let text = format!("Recursive CTE subquery {name}: only UNION ALL union mode is supported");
-                return Err(Error::new(Code::UnsupportedMethod, text));
-            }
-            if reads(query, name) { again.push(query) } else { first.push(query) }
+        let is_all = |(operator, _): &(ast::SetOperator, ast::Query)| {
+            *operator == ast::SetOperator::UnionAll || all && *operator == ast::SetOperator::Union
+        };
+        if !chain.rest.iter().all(is_all) {
+            let text = format!("Recursive CTE subquery {name}: only UNION ALL union mode is supported");
+            return Err(Error::new(Code::UnsupportedMethod, text));
         }
-        let start = self.together(&first, outer)?;
+        // As in ClickHouse each step asks all but the first, whether they read the CTE or not, and whatever the parentheses.
+        let mut first = &chain.first;
+        let mut again: Vec<&ast::Query> = chain.rest.iter().map(|(_, query)| query).collect();
+        while let ast::Query::Set(inner) = first
+            && inner.rest.iter().all(is_all)
+        {
+            again = inner.rest.iter().map(|(_, query)| query).chain(again).collect();
+            first = &inner.first;
+        }
+        let start = self.query(first, outer)?;
         let names: Vec<String> = match cte.columns {
             [] => start.columns.iter().map(|c| c.name.clone()).collect(),
             own if own.len() == start.columns.len() => own.iter().map(|c| c.value.clone()).collect(),

@@ -6,7 +6,7 @@ use crate::bind::Clause;
 use crate::expr::Expr;
 use crate::plan::Plan;
 use crate::sql::ast;
-use olly_types::schema::{Engine, TableSchema};
+use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -70,14 +70,11 @@ impl Ratio {
 }
 
 impl Binder<'_> {
-    /// The table whose sampling key holds: a view reads all rows.
+    /// The table whose sampling key holds: a view reads all rows, and a Merge table has sampled each of its own.
     fn sampled_table(&self, source: &Source) -> Result<Option<Arc<TableSchema>>> {
         let (database, name) = source.name.clone().unwrap_or_default();
         let mut table = self.env.shared.catalog.table(&database, &name);
         while let Some(view) = table.as_ref().and_then(|t| t.view.as_ref()) {
-            if table.as_ref().is_some_and(|t| t.engine == Engine::Merge) {
-                return Err(Error::unsupported("SAMPLE of a table of engine Merge"));
-            }
             let Some(target) = &view.target else { return Ok(None) };
             table = self.env.shared.catalog.table(&target.database, &target.name);
         }
@@ -90,14 +87,9 @@ impl Binder<'_> {
         }
     }
 
-    /// The rows of a table's sample.
-    pub(super) fn sampled(
-        &self,
-        plan: Plan,
-        mut source: Source,
-        sample: Option<&ast::Sample>,
-    ) -> Result<(Plan, Source)> {
-        let Some(sample) = sample else { return Ok((plan, source)) };
+    /// The rows of a table's sample, if one is asked for.
+    pub(super) fn sampled(&self, plan: Plan, mut source: Source) -> Result<(Plan, Source)> {
+        let Some(sample) = self.sample.borrow().clone() else { return Ok((plan, source)) };
         let Some(table) = self.sampled_table(&source)? else { return Ok((plan, source)) };
         let rows = || self.env.shared.snapshots.totals(self.env.session.tenant.tenant, table.id).map_or(0, |t| t.0);
         let precise = || Error::unsupported("SAMPLE of so many digits");

@@ -18,6 +18,7 @@ const WHOLE_STATEMENT: &[&str] = &[
     "cast_ipv4_ipv6_default_on_conversion_error",
     "count_matches_stop_at_empty_match",
     "date_time_output_format",
+    "exact_rows_before_limit",
     "function_json_value_return_type_allow_complex",
     "group_by_overflow_mode",
     "max_bytes_in_distinct",

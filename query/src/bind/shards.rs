@@ -2,7 +2,7 @@
 
 use super::behind::readable;
 use super::table_function::arguments;
-use super::virtuals::is_virtual;
+use super::virtuals::{SAMPLE_FACTOR, is_virtual};
 use super::{Binder, Outer, Scope, Source, SourceColumn, Target, cast};
 use crate::engine::files::without_braces;
 use crate::exec::TableRows;
@@ -220,13 +220,9 @@ impl Binder<'_> {
     /// The rows of a table of engine Merge, in its columns.
     pub(super) fn merged_table(&self, schema: &Arc<TableSchema>, alias: Option<String>) -> Result<(Plan, Source)> {
         let name = Some((Arc::clone(&schema.database), Arc::clone(&schema.name)));
-        let call = format!("merge({})", schema.engine_arguments.as_deref().unwrap_or_default());
-        let parsed = crate::sql::expression_of(&call)?;
-        let ExprKind::Function(f) = &parsed.kind else {
-            return Err(Error::new(Code::LogicalError, "a table of engine Merge of nothing"));
-        };
+        let f = call_of(schema)?;
         // It is none of its own tables.
-        let merged = self.through(schema, || self.merge(f, None, Some(schema)));
+        let merged = self.through(schema, || self.merge(&f, None, Some(schema)));
         let (plan, source) = match merged {
             // No table matches yet.
             Err(e) if e.code == Code::CannotExtractTableStructure => {
@@ -290,24 +286,13 @@ impl Binder<'_> {
         alias: Option<String>,
         of: Option<&TableSchema>,
     ) -> Result<(Plan, Source)> {
-        let (database, tables) = match f.args.as_slice() {
-            [tables] => (None, tables),
-            [database, tables] => (Some(database), tables),
-            _ => return Err(arguments(f, "a database and a regular expression of table names")),
-        };
-        let several = database.and_then(inside_regexp);
-        let database = match several.or(database).map(|e| self.text(f, e)).transpose()? {
-            Some(text) if several.is_some() || !text.is_empty() => text,
-            _ => self.env.database.to_string(),
-        };
-        let pattern = pattern_of(&self.text(f, tables)?)?;
-        if several.is_some()
-            && pattern_of(&database)?.is_match("system")
-            && self.env.shared.system.list().iter().any(|name| pattern.is_match(name))
+        let wanted = Wanted::of(f, &self.env.database, |e| self.text(f, e))?;
+        if wanted.databases.as_ref().is_some_and(|databases| databases.is_match("system"))
+            && self.env.shared.system.list().iter().any(|name| wanted.tables.is_match(name))
         {
             return Err(Error::unsupported("table function merge over tables of database system"));
         }
-        let tables = matching(&*self.env.shared.catalog, (database.as_str(), several.is_some()), &pattern, of)?;
+        let tables = wanted.among(&*self.env.shared.catalog, of);
         if tables.is_empty() {
             let text = "There are no tables satisfied provided regexp, you must specify table structure manually";
             return Err(Error::new(Code::CannotExtractTableStructure, text));
@@ -315,17 +300,20 @@ impl Binder<'_> {
         let mut parts = Vec::with_capacity(tables.len());
         let last = self.last.get();
         for table in &tables {
-            // FINAL is each table's.
+            // FINAL and SAMPLE are each table's.
             self.last.set(last);
             let name =
                 TableName { database: Some(ast::Ident::new(&*table.database)), name: ast::Ident::new(&*table.name) };
             let (plan, source) = self.indirectly(|| self.named_table(&name, None))?;
+            let (plan, source) = self.sampled(plan, source)?;
             let part = self.part(plan, source, |c| c.asterisk || is_of_table(&c.name) || !is_virtual(&c.name))?;
             parts.push(match of {
                 Some(merge) => self.as_declared(part, merge)?,
                 None => part,
             });
         }
+        // A table that folds no rows is read as it is.
+        self.last.set(false);
         let (plan, mut source) = self.all_rows_of(parts, alias)?;
         // A column that the tables make in different ways is a plain one of them all.
         for column in source.columns.iter_mut().filter(|c| !c.asterisk) {
@@ -338,7 +326,7 @@ impl Binder<'_> {
 }
 
 /// The pattern of `REGEXP('…')`, which stands for all databases that it finds.
-fn inside_regexp(e: &ast::Expr) -> Option<&ast::Expr> {
+pub(crate) fn inside_regexp(e: &ast::Expr) -> Option<&ast::Expr> {
     match &e.kind {
         ExprKind::Function(f) if f.name.eq_ignore_ascii_case("regexp") && f.args.len() == 1 => f.args.first(),
         _ => None,
@@ -352,42 +340,65 @@ fn pattern_of(text: &str) -> Result<regex::Regex> {
     regex::Regex::new(&crate::func::re2::to_regex(text).map_err(|e| bad(&e))?).map_err(|e| bad(&e))
 }
 
-/// The tables that a pattern finds in a database, or in those that another finds, by their names and without `of`.
-fn matching(
-    catalog: &dyn CatalogView,
-    (database, is_pattern): (&str, bool),
-    pattern: &regex::Regex,
-    of: Option<&TableSchema>,
-) -> Result<Vec<Arc<TableSchema>>> {
-    let mut tables = if is_pattern {
-        let (databases, mut all) = (pattern_of(database)?, catalog.all_tables());
-        all.retain(|t| databases.is_match(&t.database));
-        all
-    } else {
-        catalog.tables(database)
-    };
-    tables.retain(|t| pattern.is_match(&t.name) && of.is_none_or(|own| own.uuid != t.uuid));
-    tables.sort_unstable_by(|a, b| (&a.database, &a.name).cmp(&(&b.database, &b.name)));
-    Ok(tables)
+/// What the arguments of `merge` ask for.
+struct Wanted {
+    database: String,
+    /// Where `database` is a pattern.
+    databases: Option<regex::Regex>,
+    tables: regex::Regex,
+}
+
+impl Wanted {
+    /// `current`: the database that is meant where none is named. `text`: what an argument says.
+    fn of(f: &ast::FunctionCall, current: &str, text: impl Fn(&ast::Expr) -> Result<String>) -> Result<Wanted> {
+        let (database, tables) = match f.args.as_slice() {
+            [tables] => (None, tables),
+            [database, tables] => (Some(database), tables),
+            _ => return Err(arguments(f, "a database and a regular expression of table names")),
+        };
+        let several = database.and_then(inside_regexp);
+        let database = match several.or(database).map(&text).transpose()? {
+            Some(name) if several.is_some() || !name.is_empty() => name,
+            _ => current.to_string(),
+        };
+        let databases = several.map(|_| pattern_of(&database)).transpose()?;
+        Ok(Wanted { database, databases, tables: pattern_of(&text(tables)?)? })
+    }
+
+    /// Those tables, by their names and without `of`.
+    fn among(&self, catalog: &dyn CatalogView, of: Option<&TableSchema>) -> Vec<Arc<TableSchema>> {
+        let mut tables = match &self.databases {
+            Some(databases) => catalog.all_tables().into_iter().filter(|t| databases.is_match(&t.database)).collect(),
+            None => catalog.tables(&self.database),
+        };
+        tables.retain(|t| self.tables.is_match(&t.name) && of.is_none_or(|own| own.uuid != t.uuid));
+        tables.sort_unstable_by(|a, b| (&a.database, &a.name).cmp(&(&b.database, &b.name)));
+        tables
+    }
+}
+
+/// The call of `merge` that a table of engine Merge stands for.
+fn call_of(merge: &TableSchema) -> Result<Box<ast::FunctionCall>> {
+    let call = format!("merge({})", merge.engine_arguments.as_deref().unwrap_or_default());
+    match crate::sql::expression_of(&call)?.kind {
+        ExprKind::Function(f) => Ok(f),
+        _ => Err(Error::new(Code::LogicalError, "a table of engine Merge of nothing")),
+    }
 }
 
 /// The tables that one of engine Merge reads now; None where its arguments are no texts.
 pub fn tables_of_merge(catalog: &dyn CatalogView, merge: &TableSchema) -> Option<Vec<Arc<TableSchema>>> {
-    let call = crate::sql::expression_of(&format!("merge({})", merge.engine_arguments.as_deref()?)).ok()?;
-    let ExprKind::Function(f) = &call.kind else { return None };
-    let [database, tables] = f.args.as_slice() else { return None };
+    let f = call_of(merge).ok()?;
     let text = |e: &ast::Expr| match &e.kind {
-        ExprKind::Literal(ast::Literal::String(text)) => Some(String::from_utf8_lossy(text).into_owned()),
-        _ => None,
+        ExprKind::Literal(ast::Literal::String(text)) => Ok(String::from_utf8_lossy(text).into_owned()),
+        _ => Err(arguments(&f, "texts")),
     };
-    let several = inside_regexp(database);
-    let (database, pattern) = (text(several.unwrap_or(database))?, pattern_of(&text(tables)?).ok()?);
-    matching(catalog, (database.as_str(), several.is_some()), &pattern, Some(merge)).ok()
+    Some(Wanted::of(&f, &merge.database, text).ok()?.among(catalog, Some(merge)))
 }
 
-/// The virtual columns that tell which of several tables a row is of.
+/// The virtual columns that tell which of several tables a row is of, and how much of that is read.
 fn is_of_table(column: &str) -> bool {
-    matches!(column, "_table" | "_database")
+    matches!(column, "_table" | "_database" | SAMPLE_FACTOR)
 }
 
 #[cfg(test)]

@@ -157,14 +157,18 @@ impl<'a> Binder<'a> {
                 out.extend(first.map(|(t, c)| (t, c, (*name).to_string())));
             }
         }
+        let is_own = |t: &Source, name: &str| t.name.as_ref().is_some_and(|(_, n)| **n == *name);
+        let goes_by = |t: &Source, name: &str| t.alias.as_deref().map_or_else(|| is_own(t, name), |a| a == name);
         for (t, source) in s.sources.iter().enumerate() {
             let here = match names.as_slice() {
                 [] => true,
-                [name] => {
-                    source.alias.as_deref() == Some(name)
-                        || (source.alias.is_none() || s.sources.len() == 1)
-                            && source.name.as_ref().is_some_and(|(_, n)| **n == **name)
+                [name] if s.sources.iter().any(|t| goes_by(t, name)) => goes_by(source, name),
+                // Where no table goes by the name, it is the own one of a table with an alias.
+                [name] if matched && is_own(source, name) => {
+                    let text = format!("JOIN: {name}.* is ambiguous: more than one table has this name");
+                    return Err(Error::new(Code::AmbiguousIdentifier, text));
                 }
+                [name] => is_own(source, name),
                 [db, name] => source.name.as_ref().is_some_and(|(d, n)| **d == **db && **n == **name),
                 _ => false,
             };

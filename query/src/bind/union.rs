@@ -6,7 +6,6 @@ use crate::exec::totals::Totals;
 use crate::expr::Expr;
 use crate::plan::{Bound, Col, Output, Plan};
 use crate::sql::ast;
-use crate::typing::common_type;
 use olly_types::{Code, Error, Result};
 use std::rc::Rc;
 
@@ -81,7 +80,7 @@ impl Binder<'_> {
         }
         let (mut outputs, mut sides) = (Vec::with_capacity(n), [Vec::with_capacity(n), Vec::with_capacity(n)]);
         for (l, r) in left.columns.iter().zip(&right.columns) {
-            let ty = common_type(&[l.ty.clone(), r.ty.clone()])?;
+            let ty = self.type_of_all(&[l, r])?;
             let output = Output { id: self.fresh(), name: l.name.clone(), ty: ty.clone() };
             for ((column, id), side) in [(l, output.id), (r, self.fresh())].into_iter().zip(&mut sides) {
                 let e = super::coerce(Expr::column(column.id, column.ty.clone()), &ty, &self.env.context)?;
@@ -104,16 +103,16 @@ impl Binder<'_> {
         let n = first.columns.len();
         let mut outputs: Vec<Output> = Vec::with_capacity(n);
         for (i, c) in first.columns.iter().enumerate() {
-            let mut types = Vec::with_capacity(bounds.len());
+            let mut all = Vec::with_capacity(bounds.len());
             for b in &bounds {
                 let Some(column) = b.columns.get(i).filter(|_| b.columns.len() == n) else {
                     let text =
                         format!("Different number of columns in UNION ALL elements: {n} and {}", b.columns.len());
                     return Err(Error::new(Code::UnionAllResultStructuresMismatch, text));
                 };
-                types.push(column.ty.clone());
+                all.push(column);
             }
-            outputs.push(Output { id: self.fresh(), name: c.name.clone(), ty: common_type(&types)? });
+            outputs.push(Output { id: self.fresh(), name: c.name.clone(), ty: self.type_of_all(&all)? });
         }
         // Those of the first query that has some.
         let totals = bounds.iter().find_map(|b| b.totals.clone());

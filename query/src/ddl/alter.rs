@@ -355,7 +355,7 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
                     format!("Cannot add constraint {}: constraint with this name already exists", wanted.name.value);
                 return if *if_not_exists { Ok(()) } else { Err(Error::new(Code::IllegalColumn, text)) };
             }
-            t.constraints.push(constraint(wanted));
+            t.constraints.push(constraint(env, wanted));
         }
         DropConstraint { if_exists, name } => {
             let before = t.constraints.len();

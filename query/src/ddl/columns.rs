@@ -6,10 +6,10 @@ use crate::agg::combinator::state::checked;
 use crate::bind::{Binder, cast};
 use crate::exec::QueryEnv;
 use crate::sql::display::format_expr;
-use crate::sql::rewrite::columns_read;
+use crate::sql::rewrite::{columns_read, qualify_part};
 use crate::sql::walk::for_each_child;
 use crate::sql::{ast, expression_of};
-use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
+use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
 use olly_types::{Code, Error, Result, Type, limits};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -105,7 +105,7 @@ pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable
     }
     let mut column = ColumnDef::plain(id(), &c.name.value, ty.unwrap_or(Type::Nothing));
     column.default_kind = kind;
-    column.default = expr.as_ref().map(format_expr);
+    column.default = expr.as_ref().map(|e| kept_text(env, e));
     column.codec = codec_of(env, c, &column)?;
     column.comment = text_of(&c.comment);
     column.ttl = c.ttl.as_ref().map(format_expr);
@@ -224,7 +224,7 @@ pub(super) fn settle(env: &Arc<QueryEnv>, columns: &mut [ColumnDef]) -> Result<(
             |i: &usize| open.iter().filter_map(|other| columns.get(*other)).any(|c| super::reads(text(i), &c.name));
         let first = open.iter().position(|i| !waits(i)).unwrap_or(0);
         let i = open.remove(first);
-        let bound = Binder::new(env, None).standalone(&expression_of(text(&i))?, &visible(columns))?;
+        let bound = Binder::of_defaults(env).standalone(&expression_of(text(&i))?, &visible(columns))?;
         if let Some(c) = columns.get_mut(i) {
             c.ty = bound.ty.in_session_zone();
         }
@@ -234,7 +234,7 @@ pub(super) fn settle(env: &Arc<QueryEnv>, columns: &mut [ColumnDef]) -> Result<(
         if let Some(text) = &c.default {
             let written = expression_of(text)?;
             of_one_row(&written)?;
-            let bound = Binder::new(env, None).standalone(&written, &all)?;
+            let bound = Binder::of_defaults(env).standalone(&written, &all)?;
             cast(bound, &c.ty, &env.context)?;
         }
         if let Some(text) = &c.ttl {
@@ -243,6 +243,14 @@ pub(super) fn settle(env: &Arc<QueryEnv>, columns: &mut [ColumnDef]) -> Result<(
         }
     }
     Ok(())
+}
+
+/// The text of a default or a constraint, in which tables of engine Set have their database.
+pub(super) fn kept_text(env: &QueryEnv, e: &ast::Expr) -> String {
+    let is_set = |name: &str| env.shared.catalog.table(&env.database, name).is_some_and(|t| t.engine == Engine::Set);
+    let mut e = e.clone();
+    qualify_part(&mut e, &env.database, &is_set);
+    format_expr(&e)
 }
 
 /// Refuses defaults that are no value of a row.

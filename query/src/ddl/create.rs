@@ -222,7 +222,7 @@ pub(super) fn definition(
         engine_arguments: made_by.arguments,
         view: made_by.view.map(Box::new),
         comment: text_of(&c.comment),
-        constraints: elements.iter().flat_map(|e| &e.constraints).map(constraint).collect(),
+        constraints: elements.iter().flat_map(|e| &e.constraints).map(|own| constraint(env, own)).collect(),
         ..TableSchema::plain(TableId(0), &c.name.name.value, Vec::new())
     };
     if made_by.engine.is_merge_tree() {
@@ -437,8 +437,8 @@ pub(super) fn index(env: &Arc<QueryEnv>, i: &ast::IndexDef, columns: &[ColumnDef
     Ok(IndexDef { name: i.name.value.clone(), expression: format_expr(&i.expr), kind, granularity })
 }
 
-pub(super) fn constraint(c: &ast::ConstraintDef) -> ConstraintDef {
-    ConstraintDef { name: c.name.value.clone(), expression: format_expr(&c.expr), assume: c.assume }
+pub(super) fn constraint(env: &QueryEnv, c: &ast::ConstraintDef) -> ConstraintDef {
+    ConstraintDef { name: c.name.value.clone(), expression: columns::kept_text(env, &c.expr), assume: c.assume }
 }
 
 pub(crate) fn plain(kind: ast::ExprKind) -> ast::Expr {
@@ -479,8 +479,13 @@ pub fn structure(env: &Arc<QueryEnv>, text: &str) -> Result<Vec<(String, Type)>>
 
 /// The same of a table function whose rows have all columns, so that no default is asked for.
 pub fn structure_of_rows(env: &Arc<QueryEnv>, text: &str) -> Result<Vec<(String, Type)>> {
+    Ok(structure_with_defaults(env, text)?.into_iter().map(|c| (c.name.to_string(), c.ty)).collect())
+}
+
+/// The same with the defaults, of a table function whose data may leave values out.
+pub(crate) fn structure_with_defaults(env: &Arc<QueryEnv>, text: &str) -> Result<Vec<ColumnDef>> {
     let columns = columns_of(env, text)?.into_iter().map(|c| match c.default_kind {
-        DefaultKind::None | DefaultKind::Default => Ok((c.name.to_string(), c.ty)),
+        DefaultKind::None | DefaultKind::Default => Ok(c),
         kind => Err(Error::unsupported(format!("{} in the structure of a table function", kind.keyword()))),
     });
     columns.collect()

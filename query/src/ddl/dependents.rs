@@ -65,9 +65,10 @@ fn needs(dependent: &TableSchema, table: &TableSchema) -> bool {
             .and_then(first_table)
             .is_some_and(|t| named(t.database.as_ref().map(|d| d.value.as_str()), &t.name.value));
     }
-    let looks_up = |text: &str| text.contains("dict") || text.contains("joinGet");
-    let defaults = dependent.columns.iter().filter_map(|c| c.default.as_deref()).filter(|text| looks_up(text));
-    defaults.filter_map(|text| expression_of(text).ok()).any(|e| {
+    let looks_up = |text: &str| text.contains("dict") || text.contains("joinGet") || text.contains(" IN ");
+    let defaults = dependent.columns.iter().filter_map(|c| c.default.as_deref());
+    let texts = defaults.chain(dependent.constraints.iter().map(|c| c.expression.as_str()));
+    texts.filter(|text| looks_up(text)).filter_map(|text| expression_of(text).ok()).any(|e| {
         let mut found = false;
         reads(&e, &mut |name| {
             found |= match name.split_once('.') {
@@ -79,7 +80,7 @@ fn needs(dependent: &TableSchema, table: &TableSchema) -> bool {
     })
 }
 
-/// Tells the names that `dictGet`, `joinGet` and their like look into.
+/// Tells the names that `dictGet`, `joinGet`, IN and their like look into.
 fn reads(e: &Expr, told: &mut dyn FnMut(&str)) {
     if let ExprKind::Function(call) = &e.kind
         && (call.name.starts_with("dict") || call.name.starts_with("joinGet"))
@@ -94,6 +95,13 @@ fn reads(e: &Expr, told: &mut dyn FnMut(&str)) {
             }
             _ => {}
         }
+    }
+    if let ExprKind::Function(call) = &e.kind
+        && matches!(call.name.as_str(), "in" | "notIn" | "globalIn" | "globalNotIn")
+        && let Some(ExprKind::Identifier(parts)) = call.args.get(1).map(|a| &a.kind)
+        && let [database, name] = parts.as_slice()
+    {
+        told(&format!("{}.{}", database.value, name.value));
     }
     for_each_child(e, &mut |child| reads(child, told));
 }

@@ -6,6 +6,7 @@
 use super::columns::text_of;
 use super::create::place;
 use super::propose;
+use crate::bind::integer_range;
 use crate::engine::dictionaries::Lifetime;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::QueryEnv;
@@ -63,6 +64,7 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
     let is_simple = !layout_of(&made).starts_with("COMPLEX_KEY");
     for (a, id) in made.attributes.iter().zip(1..) {
         let ty = Type::parse(&a.data_type.text)?;
+        let ty = if open_end(&made, &a.name.value, &ty).is_some() { ty.base().clone() } else { ty };
         // A simple key has one type, whichever integer is declared.
         let is_key = is_simple && ty.is_integer() && made.primary_key.iter().any(|k| k.value == a.name.value);
         columns.push(ColumnDef::plain(id, &a.name.value, if is_key { Type::UInt64 } else { ty }));
@@ -272,6 +274,20 @@ pub fn layout_of(d: &ast::CreateDictionary) -> &'static str {
     let is_simple = matches!(d.primary_key.as_slice(), [only] if is_integer(only));
     let complex = LAYOUTS.iter().find(|name| !is_simple && name.strip_prefix("COMPLEX_KEY_") == Some(written));
     complex.or_else(|| LAYOUTS.iter().find(|name| **name == written)).copied().unwrap_or_default()
+}
+
+/// What NULL stands for in an attribute that is declared with this type and is an end of the range: the least or the greatest value.
+/// Types that have fewer values than their bits keep the NULL.
+pub(crate) fn open_end(d: &ast::CreateDictionary, name: &str, declared: &Type) -> Option<Value> {
+    let (least, most) = d.range.as_ref().filter(|_| declared.is_nullable())?;
+    let (low, high) = match declared.base() {
+        Type::Date => integer_range(&Type::UInt16),
+        Type::DateTime(_) => integer_range(&Type::UInt32),
+        ty if ty.is_integer() => integer_range(ty),
+        _ => return None,
+    };
+    let (_, n) = [(least, low), (most, high)].into_iter().find(|(end, _)| end.value == name)?;
+    Some(if declared.base().is_signed_integer() { Value::Int(n as i64) } else { Value::UInt(n as u64) })
 }
 
 /// How long the rows stay as they were loaded.

@@ -146,7 +146,7 @@ fn settled(env: &Arc<QueryEnv>, args: &[ast::Expr], names: usize) -> Vec<ast::Ex
         let name = match &e.kind {
             ast::ExprKind::Identifier(parts) => parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join("."),
             _ if crate::sql::rewrite::is_current_database(e) => env.database.to_string(),
-            ast::ExprKind::Function(f) if !f.name.eq_ignore_ascii_case("regexp") => {
+            ast::ExprKind::Function(_) if crate::bind::inside_regexp(e).is_none() => {
                 let value = with_binder(env, |b| b.standalone(e, &[])).ok().and_then(|own| own.as_literal().cloned());
                 let Some(Value::Bytes(text)) = value else { continue };
                 String::from_utf8_lossy(&text).into_owned()

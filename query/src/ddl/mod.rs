@@ -435,7 +435,7 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
         return Ok(());
     }
     let rows = match (schema.engine, &schema.view) {
-        (engine, _) if engine == Engine::View || engine.is_function() => {
+        (engine, _) if matches!(engine, Engine::View | Engine::Buffer) || engine.is_function() => {
             let text = format!("Truncate is not supported by storage {}", engine.name());
             return Err(Error::new(Code::NotImplemented, text));
         }

@@ -52,7 +52,9 @@ impl Again {
             }
             // What was read is read once more.
             let counters = &self.env.counters;
-            [&counters.read_rows, &counters.read_bytes, &counters.total_rows].iter().for_each(|n| n.store(0, Relaxed));
+            [&counters.read_rows, &counters.counted_rows, &counters.read_bytes, &counters.total_rows]
+                .iter()
+                .for_each(|n| n.store(0, Relaxed));
             let (env, sql) = (Arc::clone(&self.env), self.sql.clone());
             let begun = self.env.shared.runtime.spawn_blocking(move || from_text(&env, &sql)).await;
             match begun.map_err(|e| Error::new(Code::LogicalError, format!("the query's thread failed: {e}")))? {

@@ -366,6 +366,10 @@ pub trait SystemTables: Send + Sync {
     fn read(&self, format: &str, _: Data<'_>, _: &SystemContext<'_>, _memory: &mut Reservation) -> Result<Block> {
         Err(Error::unsupported(format!("reading format {format}")))
     }
+    /// The same as an INSERT would be given it: with what its rows leave out.
+    fn given(&self, format: &str, _: Data<'_>, _: &SystemContext<'_>, _memory: &mut Reservation) -> Result<Given> {
+        Err(Error::unsupported(format!("reading format {format}")))
+    }
     /// The columns that data in a format shows.
     ///
     /// # Errors

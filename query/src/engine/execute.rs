@@ -22,7 +22,7 @@ use olly_types::text::TextOptions;
 use olly_types::{Code, Error, Result, TenantId, Type, UnixNanos, Value};
 use std::cell::Cell;
 use std::collections::HashMap;
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
@@ -560,7 +560,7 @@ pub(super) fn select(env: &Arc<QueryEnv>, q: &ast::Query) -> Result<(Vec<Output>
 /// A bound query as a running stream.
 pub fn stream(env: &Arc<QueryEnv>, bound: Bound) -> Result<(Vec<Output>, run::StreamSource)> {
     let header = bound.columns.clone();
-    let limit = before_limit::has_limit(&bound.plan).then(|| Arc::new(AtomicU64::new(0)));
+    let limit = before_limit::BeforeLimit::of(env, &bound.plan);
     let planned = run::Planned::new(env, &bound)?;
     drop(bound);
     Ok((header.clone(), planned.start(header, limit)?))

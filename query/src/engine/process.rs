@@ -15,6 +15,8 @@ use std::time::Duration;
 pub struct QueryCounters {
     pub read_rows: AtomicU64,
     pub read_bytes: AtomicU64,
+    /// Those of the rows that its limits count (`exec/unread.rs`).
+    pub counted_rows: AtomicU64,
     /// Rows that will be read, as far as is known.
     pub total_rows: AtomicU64,
     pub written_rows: AtomicU64,
@@ -71,7 +73,7 @@ impl QueryCounters {
     }
     /// Counts rows of a byte each: those of `system.one`, which is read where a query has no FROM.
     pub fn ones(&self, rows: u64) {
-        [&self.read_rows, &self.read_bytes, &self.total_rows].iter().for_each(|n| {
+        [&self.read_rows, &self.counted_rows, &self.read_bytes, &self.total_rows].iter().for_each(|n| {
             n.fetch_add(rows, Ordering::Relaxed);
         });
     }

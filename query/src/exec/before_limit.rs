@@ -1,12 +1,19 @@
-//! Counts the rows that reach a statement's LIMIT: `rows_before_limit_at_least` of the JSON formats, and the native
-//! protocol's profile. All of them where rows are sorted first; without a sort as many as were made before the limit ended
-//! the query.
+//! Counts the rows that reach a statement's LIMIT, or without one the outermost of its subqueries in FROM: `rows_before_limit_at_least`
+//! of the JSON formats, and the native protocol's profile. These are as many as were made before the limit had its rows; all under
+//! `exact_rows_before_limit`.
 
+use super::QueryEnv;
 use super::node::over_one_input;
+use crate::agg::first_groups::BLOCK;
+use crate::engine::Settings;
 use crate::plan::Plan;
 use crate::plan::udf::from_df;
 use datafusion::common::Result as DfResult;
 use datafusion::execution::TaskContext;
+use datafusion::physical_plan::execution_plan::replace_children_if_necessary;
+use datafusion::physical_plan::filter::FilterExec;
+use datafusion::physical_plan::limit::LocalLimitExec;
+use datafusion::physical_plan::sorts::sort::SortExec;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
@@ -21,6 +28,7 @@ pub(super) const LIMITING: &[&str] = &[
     "GlobalLimitExec",
     "LocalLimitExec",
     super::limit::NAME,
+    super::limit::NAME_OVER_SORT,
     "SortExec",
     "SortExec(TopK)",
     "SortPreservingMergeExec",
@@ -30,37 +38,79 @@ pub(super) const LIMITING: &[&str] = &[
 const PASSING: &[&str] =
     &["ProjectionExec", "ProjectExec", "CooperativeExec", "CoalesceBatchesExec", "BehindLimitExec"];
 
-/// Whether a statement ends with a LIMIT.
-pub fn has_limit(plan: &Plan) -> bool {
-    match plan {
-        Plan::Limit { fetch: Some(_), .. } | Plan::Cut { .. } => true,
-        Plan::Project { input, .. } | Plan::Limit { input, .. } => has_limit(input),
-        _ => false,
-    }
+/// Whether all rows before a limit are to be counted.
+pub fn is_exact(settings: &Settings) -> bool {
+    settings.get("exact_rows_before_limit") == Some("1")
 }
 
-/// The plan of such a statement, counting into `rows`.
-pub fn counted(plan: Arc<dyn ExecutionPlan>, rows: &Arc<AtomicU64>) -> Result<Arc<dyn ExecutionPlan>> {
-    match below(&plan, rows).map_err(from_df)? {
-        Some(plan) => Ok(plan),
-        // The limit is within the source: what it gives is all that is known.
-        None => Ok(Arc::new(CountExec { input: plan, rows: Arc::clone(rows) })),
-    }
+fn has_limit(plan: &Plan) -> bool {
+    matches!(plan, Plan::Limit { fetch: Some(_), .. } | Plan::Cut { .. }) || plan.inputs().into_iter().any(has_limit)
 }
 
-/// The plan with the input of its lowest limit counted; None where there is none on the way down.
-fn below(plan: &Arc<dyn ExecutionPlan>, rows: &Arc<AtomicU64>) -> DfResult<Option<Arc<dyn ExecutionPlan>>> {
-    let limiting = LIMITING.contains(&plan.name());
-    let children = plan.children();
-    let ([child], true) = (children.as_slice(), limiting || PASSING.contains(&plan.name())) else { return Ok(None) };
-    let limits = plan.name().ends_with("LimitExec") || limiting && plan.fetch().is_some();
-    let child = match below(child, rows)? {
-        Some(child) => child,
-        None if limits => Arc::new(CountExec { input: Arc::clone(child), rows: Arc::clone(rows) }),
-        None => return Ok(None),
-    };
-    #[allow(deprecated)]
-    Arc::clone(plan).with_new_children(vec![child]).map(Some)
+type Operator = Arc<dyn ExecutionPlan>;
+
+/// The count of one statement.
+pub struct BeforeLimit {
+    rows: Arc<AtomicU64>,
+    /// The statement reads so few rows that ClickHouse has them in one block, all of which reach its limit.
+    is_small: bool,
+}
+
+impl BeforeLimit {
+    /// None for a statement without a LIMIT.
+    pub fn of(env: &QueryEnv, plan: &Plan) -> Option<BeforeLimit> {
+        let is_small = || super::small::read(env, plan, false).is_some_and(|rows| rows <= BLOCK as u64);
+        has_limit(plan).then(|| BeforeLimit { rows: Arc::default(), is_small: is_small() })
+    }
+
+    pub(super) fn rows(&self) -> u64 {
+        self.rows.load(Ordering::Relaxed)
+    }
+
+    /// The statement's operators with those that count.
+    pub(super) fn counted(&self, plan: &Operator) -> Result<Operator> {
+        let counted = self.outermost(plan).map_err(from_df)?;
+        // A limit that was not needed has no operator.
+        Ok(if Arc::ptr_eq(&counted, plan) { self.count(counted) } else { counted })
+    }
+
+    /// Counts at the first limit on each way down.
+    fn outermost(&self, plan: &Operator) -> DfResult<Operator> {
+        if let Some(counted) = self.at_limit(plan)? {
+            return Ok(counted);
+        }
+        let inputs = plan.children().into_iter().map(|input| self.outermost(input)).collect::<DfResult<_>>()?;
+        replace_children_if_necessary(Arc::clone(plan), inputs)
+    }
+
+    /// Counts below the lowest of the operators that one limit is made of; None where none of them follows.
+    fn at_limit(&self, plan: &Operator) -> DfResult<Option<Operator>> {
+        let (name, children) = (plan.name(), plan.children());
+        let ([child], true) = (children.as_slice(), LIMITING.contains(&name) || PASSING.contains(&name)) else {
+            return Ok(plan.fetch().map(|fetch| self.within(plan, fetch)));
+        };
+        let is_lowest = name == super::limit::NAME || plan.is::<SortExec>();
+        let child = match if is_lowest { None } else { self.at_limit(child)? } {
+            Some(child) => child,
+            None if plan.fetch().is_some() || matches!(name, super::limit::NAME | super::limit::NAME_OVER_SORT) => {
+                self.count(Arc::clone(child))
+            }
+            None => return Ok(None),
+        };
+        replace_children_if_necessary(Arc::clone(plan), vec![child]).map(Some)
+    }
+
+    /// Counts at an operator that has taken a limit in. Without it a filter would wait for a whole batch.
+    fn within(&self, plan: &Operator, fetch: usize) -> Operator {
+        match (self.is_small && plan.is::<FilterExec>()).then(|| plan.with_fetch(None)).flatten() {
+            Some(filter) => Arc::new(LocalLimitExec::new(self.count(filter), fetch)),
+            None => self.count(Arc::clone(plan)),
+        }
+    }
+
+    fn count(&self, input: Operator) -> Operator {
+        Arc::new(CountExec { input, rows: Arc::clone(&self.rows) })
+    }
 }
 
 #[derive(Debug)]

@@ -10,7 +10,7 @@ use crate::expr::{Expr, ExprKind};
 use crate::sql::expression_of;
 use datafusion::logical_expr::Expr as DfExpr;
 use olly_types::port::{Access, ScanColumn};
-use olly_types::schema::TableSchema;
+use olly_types::schema::{IndexDef, TableSchema};
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -163,6 +163,9 @@ fn uses(e: &Expr, negated: bool, columns: Columns<'_>, key: &[Part]) -> bool {
                 let mut each = args.iter().filter(|a| !is_idle(a)).map(|a| uses(a, negated, columns, key));
                 if (function.name == "and") == negated { each.all(|u| u) } else { each.any(|u| u) }
             }
+            ("ifNull" | "coalesce", [a, b]) if !negated && b.as_literal().and_then(|v| v.as_i128()) == Some(0) => {
+                uses(a, false, columns, key)
+            }
             ("not", [a]) => uses(a, !negated, columns, key),
             ("isNull" | "isNotNull" | "empty" | "notEmpty", [a]) => is(a, false),
             ("like" | "notLike" | "startsWith" | "match", [a, b]) => {
@@ -201,6 +204,50 @@ fn asks(e: &Expr, ranges: bool, columns: Columns<'_>, key: &[Part]) -> bool {
     found
 }
 
+/// A key or an index of a table in ClickHouse.
+pub(super) struct Index {
+    parts: Vec<Part>,
+    /// Of one of values: whether it knows ranges. None: it has the parts' least and greatest ones.
+    ranges: Option<bool>,
+}
+
+impl Index {
+    fn primary(env: &Arc<QueryEnv>, schema: &TableSchema) -> Result<Index> {
+        Ok(Index { parts: key(env, schema, &schema.primary_key_text)?, ranges: None })
+    }
+
+    /// Partitions know the range of each column that their key reads.
+    fn of_partitions(env: &Arc<QueryEnv>, schema: &TableSchema) -> Result<Index> {
+        let mut parts = key(env, schema, &schema.partition_key_text)?;
+        parts.iter_mut().for_each(|p| p.ordered = true);
+        Ok(Index { parts, ranges: None })
+    }
+
+    /// Those for skipping data that the query's settings leave, with their names.
+    fn skipping<'s>(env: &Arc<QueryEnv>, schema: &'s TableSchema) -> Result<Vec<(&'s str, Index)>> {
+        let ignored = env.settings.get("ignore_data_skipping_indices").unwrap_or_default();
+        let is_on = env.settings.get("use_skip_indexes") != Some("0");
+        let of = |i: &'s IndexDef| {
+            let ranges = (!i.kind.starts_with("minmax")).then(|| i.kind.starts_with("set"));
+            Ok((i.name.as_str(), Index { parts: key(env, schema, &i.expression)?, ranges }))
+        };
+        schema.indexes.iter().filter(|i| is_on && !ignored.split(',').any(|n| n.trim() == i.name)).map(of).collect()
+    }
+
+    pub(super) fn all(env: &Arc<QueryEnv>, schema: &TableSchema) -> Result<Vec<Index>> {
+        let keys = [Index::primary(env, schema)?, Index::of_partitions(env, schema)?];
+        Ok(keys.into_iter().chain(Index::skipping(env, schema)?.into_iter().map(|(_, index)| index)).collect())
+    }
+
+    /// Whether it leaves out rows by a condition.
+    pub(super) fn answers(&self, e: &Expr, columns: Columns<'_>) -> bool {
+        match self.ranges {
+            Some(ranges) => asks(e, ranges, columns, &self.parts),
+            None => uses(e, false, columns, &self.parts),
+        }
+    }
+}
+
 /// Names with commas between them, each possibly in backticks.
 fn names(list: &str) -> Result<Vec<&str>> {
     let names: Vec<&str> = list.split(',').map(|n| n.trim().trim_matches('`')).collect();
@@ -227,39 +274,29 @@ pub fn check(
 ) -> Result<()> {
     let s = &env.settings;
     let conditions = predicates(filters, named);
-    let used = |key: &[Part]| conditions.iter().any(|(e, columns)| uses(e, false, columns, key));
+    let used = |index: &Index| conditions.iter().any(|(e, columns)| index.answers(e, columns));
     let unused = |code: Code, text: String| if empty()? { Ok(()) } else { Err(Error::new(code, text)) };
-    if s.bool_or("force_primary_key", false)? && !used(&key(env, schema, &schema.primary_key_text)?) {
+    if s.bool_or("force_primary_key", false)? && !used(&Index::primary(env, schema)?) {
         let text =
             format!("Primary key ({}) is not used and setting 'force_primary_key' is set", schema.primary_key_text);
         unused(Code::IndexNotUsed, text)?;
     }
-    if s.bool_or("force_index_by_date", false)? && !schema.partition_key.is_empty() {
-        let mut parts = key(env, schema, &schema.partition_key_text)?;
-        parts.iter_mut().for_each(|p| p.ordered = true);
-        if !used(&parts) {
-            let text = format!(
-                "Neither MinMax index by columns nor partition expr ({}) is used and setting 'force_index_by_date' is set",
-                schema.partition_key_text
-            );
-            unused(Code::IndexNotUsed, text)?;
-        }
+    if s.bool_or("force_index_by_date", false)?
+        && !schema.partition_key.is_empty()
+        && !used(&Index::of_partitions(env, schema)?)
+    {
+        let text = format!(
+            "Neither MinMax index by columns nor partition expr ({}) is used and setting 'force_index_by_date' is set",
+            schema.partition_key_text
+        );
+        unused(Code::IndexNotUsed, text)?;
     }
     let demanded =
         s.get("force_data_skipping_indices").filter(|l| !l.is_empty() && s.get("use_skip_indexes") != Some("0"));
     if let Some(list) = demanded {
-        let ignored = s.get("ignore_data_skipping_indices").unwrap_or_default();
+        let indexes = Index::skipping(env, schema)?;
         for name in names(list)? {
-            let index = schema.indexes.iter().find(|i| i.name == name && !ignored.split(',').any(|n| n.trim() == name));
-            let found = match index {
-                None => false,
-                Some(i) if i.kind.starts_with("minmax") => used(&key(env, schema, &i.expression)?),
-                Some(i) => {
-                    let parts = key(env, schema, &i.expression)?;
-                    conditions.iter().any(|(e, columns)| asks(e, i.kind.starts_with("set"), columns, &parts))
-                }
-            };
-            if !found {
+            if !indexes.iter().any(|(own, index)| *own == name && used(index)) {
                 let text = format!("Index `{name}` is not used and setting 'force_data_skipping_indices' contains it");
                 unused(Code::IndexNotUsed, text)?;
             }

@@ -8,7 +8,7 @@ use super::gather::Keys;
 use super::node::only;
 use super::rows::RowOperator;
 use super::source::batch_rows;
-use crate::expr::{Expr, eval, repeat};
+use crate::expr::{Expr, eval};
 use crate::func::Column;
 use crate::plan::udf::to_df;
 use arrow::array::{Array, ArrayData, ArrayRef, RecordBatch, make_array};
@@ -19,7 +19,7 @@ use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use futures::channel::mpsc;
 use futures::{SinkExt, StreamExt};
 use olly_types::value::{array_of, value_at};
-use olly_types::{Code, Error, Result, Type, Value};
+use olly_types::{Result, Type, Value};
 use std::sync::Arc;
 
 /// The operator. Columns that it names: those that are filled, those that rows of one prefix of ORDER BY have in common, those
@@ -199,8 +199,9 @@ impl<'a> Out<'a> {
 
     /// Values of the filled columns.
     fn points(&self, batch: &RecordBatch, row: usize) -> Result<Vec<Option<Point>>> {
-        let point =
-            |(place, column): (&usize, &FillColumn)| Ok(Point::of(&value_at(batch.column(*place), row, &column.ty)?));
+        let point = |(place, column): (&usize, &FillColumn)| {
+            Point::of_type(&value_at(batch.column(*place), row, &column.ty)?, &column.ty)
+        };
         self.places.filled.iter().zip(&self.what.columns).map(point).collect()
     }
 
@@ -254,11 +255,7 @@ impl<'a> Out<'a> {
         let inputs = inputs.collect::<Result<Vec<_>>>()?;
         let mut out = Vec::with_capacity(self.what.interpolate.len());
         for e in &self.what.interpolate {
-            let array = match eval(e, &inputs, 1, &self.env.context)? {
-                Column::Array(a) => a,
-                Column::Const(a) => repeat(&a, 1)?,
-                Column::Lambda(_) => return Err(Error::new(Code::LogicalError, "INTERPOLATE gave a lambda")),
-            };
+            let array = eval(e, &inputs, 1, &self.env.context)?.into_array(1)?;
             out.push(value_at(&array, 0, &e.ty)?);
         }
         Ok(out)

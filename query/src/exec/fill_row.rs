@@ -5,6 +5,7 @@
 
 use crate::expr::{Expr, eval};
 use crate::func::{Column, EvalContext};
+use arrow::datatypes::i256;
 use olly_types::value::{array_of, value_at};
 use olly_types::{Code, Error, Result, Type, Value};
 
@@ -23,6 +24,17 @@ impl Point {
             value => value.as_i128().map(Point::Int),
         }
     }
+    /// The same of a value that may be a wide integer.
+    ///
+    /// # Errors
+    /// 48 for one that an Int128 does not hold.
+    pub fn of_type(value: &Value, ty: &Type) -> Result<Option<Point>> {
+        let (Value::Bytes(carrier), Type::Wide(wide)) = (value, ty.base()) else { return Ok(Point::of(value)) };
+        match wide.get(carrier).to_i128().filter(|n| wide.is_signed() || *n >= 0) {
+            Some(n) => Ok(Some(Point::Int(n))),
+            None => Err(Error::unsupported("WITH FILL of numbers beyond the range of Int128")),
+        }
+    }
     fn is_finite(self) -> bool {
         !matches!(self, Point::Float(f) if !f.is_finite())
     }
@@ -39,6 +51,10 @@ impl Point {
             Point::Int(n) => n,
         };
         let range = match ty.base() {
+            Type::Wide(wide) => {
+                return (wide.is_signed() || n >= 0).then(|| Value::bytes(wide.carried(i256::from_i128(n))));
+            }
+            Type::Bool => 0..=1,
             Type::UInt8 => 0..=i128::from(u8::MAX),
             Type::UInt16 | Type::Date => 0..=i128::from(u16::MAX),
             Type::UInt32 | Type::DateTime(_) => 0..=i128::from(u32::MAX),

@@ -27,6 +27,8 @@ const FREE: u32 = u32::MAX;
 
 #[derive(Debug)]
 pub struct GroupOrder {
+    /// The columns of the keys.
+    keys: Vec<String>,
     types: Vec<Type>,
     /// Keys that are written here and are values of their types in ClickHouse, which leaves `toString` out.
     written: Vec<bool>,
@@ -52,11 +54,11 @@ enum Method {
 type Place = (u8, u64);
 
 impl GroupOrder {
-    /// By these keys, each with whether it is the text of such a value.
-    pub fn new(keys: Vec<(Type, bool)>) -> GroupOrder {
-        let (types, written): (Vec<Type>, Vec<bool>) = keys.into_iter().unzip();
+    /// By these columns; `types`: each with whether the key is the text of such a value.
+    pub fn new(keys: Vec<String>, types: Vec<(Type, bool)>) -> GroupOrder {
+        let (types, written): (Vec<Type>, Vec<bool>) = types.into_iter().unzip();
         let method = method(&types);
-        GroupOrder { types, written, method }
+        GroupOrder { keys, types, written, method }
     }
 
     /// Whether the groups have this order however many rows they are of.
@@ -249,6 +251,10 @@ impl RowOperator for GroupOrder {
     }
     fn prunable(&self) -> bool {
         true
+    }
+    /// ClickHouse's tables do not hold the groups that a condition on keys drops.
+    fn deciding(&self) -> &[String] {
+        &self.keys
     }
     fn run(
         self: Arc<Self>,

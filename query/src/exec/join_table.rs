@@ -18,7 +18,7 @@ use arrow::array::{
 use arrow::compute::{filter_record_batch, interleave, take};
 use arrow::datatypes::{DataType, SchemaRef};
 use arrow::row::{RowConverter, Rows, SortField};
-use datafusion::common::{DataFusionError, Result as DfResult};
+use datafusion::common::Result as DfResult;
 use datafusion::physical_plan::SendableRecordBatchStream;
 use futures::StreamExt;
 use olly_types::budget::Reservation;
@@ -369,11 +369,8 @@ impl Joining {
                 Place::Right(i) => self.table.picked(*i, &right, &mut held)?,
             }));
         }
-        let met = match eval(&condition.expr, &args, pairs.len(), &self.env.context).map_err(to_df)? {
-            Column::Array(a) => truth(&a).map_err(to_df)?,
-            Column::Const(a) => truth(&crate::expr::repeat(&a, pairs.len()).map_err(to_df)?).map_err(to_df)?,
-            Column::Lambda(_) => return Err(DataFusionError::Internal("a condition gave a lambda".into())),
-        };
+        let met = eval(&condition.expr, &args, pairs.len(), &self.env.context);
+        let met = met.and_then(|met| truth(&met.into_array(pairs.len())?)).map_err(to_df)?;
         let mut met = met.iter();
         pairs.retain(|_| met.next() == Some(Some(true)));
         Ok(pairs)

@@ -23,14 +23,18 @@ pub struct Limit {
     /// WITH TIES: rows that are equal to the last one in the keys are taken too.
     pub ties: bool,
     pub to_end: bool,
+    /// A sort below has kept only the rows that it may take.
+    pub over_sort: bool,
 }
 
 /// Its name in plans: the rows below it are those before the limit.
 pub(super) const NAME: &str = "CutLimitExec";
+/// The same where these are the rows below its sort.
+pub(super) const NAME_OVER_SORT: &str = "SortedLimitExec";
 
 impl RowOperator for Limit {
     fn name(&self) -> &'static str {
-        NAME
+        if self.over_sort { NAME_OVER_SORT } else { NAME }
     }
     fn run(
         self: Arc<Self>,

@@ -39,9 +39,15 @@ impl ReadLimits {
         Ok(ReadLimits { most, counters: Arc::clone(&env.counters) })
     }
 
-    /// Counts a batch that was read; false where reading ends before it.
-    pub fn read(&self, rows: u64, bytes: u64) -> Result<bool> {
-        let rows_before = self.counters.read_rows.fetch_add(rows, Ordering::Relaxed);
+    pub fn has_rows(&self) -> bool {
+        self.most.iter().any(|limit| limit.of_rows)
+    }
+
+    /// Counts a batch that was read; false where reading ends before it. `unread` of its rows are outside of the limits.
+    pub fn read(&self, rows: u64, unread: u64, bytes: u64) -> Result<bool> {
+        self.counters.read_rows.fetch_add(rows, Ordering::Relaxed);
+        let rows = rows.saturating_sub(unread);
+        let rows_before = self.counters.counted_rows.fetch_add(rows, Ordering::Relaxed);
         let bytes_before = self.counters.read_bytes.fetch_add(bytes, Ordering::Relaxed);
         for Limit { setting, of_rows, most: limit, stops } in &self.most {
             let (what, code, before, more) = match of_rows {

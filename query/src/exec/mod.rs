@@ -53,6 +53,7 @@ mod spill;
 mod time_bounds;
 pub mod totals;
 mod turns;
+mod unread;
 pub mod window;
 
 pub use env::{QueryEnv, TableRows};

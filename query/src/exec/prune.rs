@@ -17,7 +17,7 @@ use std::sync::Arc;
 pub type Named<'a> = &'a dyn Fn(&str) -> Option<(ScanColumn, Type)>;
 
 /// What the columns of an expression are in a scan; None: something else.
-type Columns = Vec<Option<(ScanColumn, Type)>>;
+pub type Columns = Vec<Option<(ScanColumn, Type)>>;
 
 /// Nodes of an expression that stands in the place of the column which a subquery has computed by it.
 const MOST_NODES: usize = 64;

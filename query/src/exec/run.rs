@@ -1,6 +1,7 @@
 //! Running a bound query: planning by DataFusion with the few rules that pay, and the stream of blocks.
 
 use super::QueryEnv;
+use super::before_limit::BeforeLimit;
 use super::extremes::Extremes;
 use super::handed::{Handed, charged, hand_over};
 use super::linear::Linear;
@@ -26,7 +27,6 @@ use futures::StreamExt;
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result, limits};
 use std::collections::VecDeque;
-use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, LazyLock};
 use std::time::Instant;
 use tokio::sync::mpsc;
@@ -66,12 +66,12 @@ impl Planned {
 
     /// Starts the physical plan, whose partitions run side by side. `before_limit` counts the rows that reach the statement's LIMIT.
     /// Called on a blocking thread.
-    pub fn start(mut self, header: Vec<Output>, before_limit: Option<Arc<AtomicU64>>) -> Result<StreamSource> {
+    pub fn start(mut self, header: Vec<Output>, before_limit: Option<BeforeLimit>) -> Result<StreamSource> {
         let began = Instant::now();
         let mut plan = self.physical()?;
         let Planned { state, env, .. } = self;
-        if let Some(rows) = &before_limit {
-            plan = super::before_limit::counted(plan, rows)?;
+        if let Some(count) = &before_limit {
+            plan = count.counted(&plan)?;
         }
         env.counters.ones(ones(&plan));
         let plan = super::guard::guarded(plan, &env)?;
@@ -182,7 +182,7 @@ pub struct StreamSource {
     tasks: Vec<tokio::task::JoinHandle<()>>,
     header: Vec<Output>,
     env: Arc<QueryEnv>,
-    before_limit: Option<Arc<AtomicU64>>,
+    before_limit: Option<BeforeLimit>,
     rows: u64,
     bytes: u64,
     done: bool,
@@ -211,7 +211,7 @@ impl StreamSource {
         env: Arc<QueryEnv>,
         header: Vec<Output>,
         streams: Vec<SendableRecordBatchStream>,
-        before_limit: Option<Arc<AtomicU64>>,
+        before_limit: Option<BeforeLimit>,
     ) -> StreamSource {
         let (sender, receiver) = mpsc::channel(QUEUE);
         let hand = |stream| {
@@ -354,7 +354,7 @@ impl BlockSource for StreamSource {
         self.ends.take()
     }
     fn rows_before_limit(&self) -> Option<u64> {
-        self.before_limit.as_ref().map(|rows| rows.load(Ordering::Relaxed).max(self.rows))
+        self.before_limit.as_ref().map(BeforeLimit::rows)
     }
 }
 

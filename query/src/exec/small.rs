@@ -9,11 +9,11 @@ pub(super) const SMALL: u64 = 100_000;
 
 /// Whether a plan reads so few rows.
 pub fn is_small(env: &QueryEnv, plan: &Plan) -> bool {
-    read(env, plan).is_some_and(|rows| rows <= SMALL)
+    read(env, plan, true).is_some_and(|rows| rows <= SMALL)
 }
 
-/// How many rows a plan reads at most, where that is known.
-fn read(env: &QueryEnv, plan: &Plan) -> Option<u64> {
+/// How many rows a plan reads at most, where that is known. `limited`: of what has no known end, as many as its limit takes.
+pub(super) fn read(env: &QueryEnv, plan: &Plan, limited: bool) -> Option<u64> {
     match plan {
         Plan::One => Some(1),
         Plan::Values { rows, .. } => Some(*rows as u64),
@@ -23,23 +23,7 @@ fn read(env: &QueryEnv, plan: &Plan) -> Option<u64> {
             let table = scan.borrow().snapshot.schema().id;
             env.shared.snapshots.totals(env.session.tenant.tenant, table).map(|(rows, _)| rows)
         }
-        Plan::Limit { input, fetch, .. } => read(env, input).or(fetch.map(|n| n as u64)),
-        Plan::Project { input, .. }
-        | Plan::Totals { input, .. }
-        | Plan::Cut { input, .. }
-        | Plan::Fill { input, .. }
-        | Plan::Fold { input, .. }
-        | Plan::Filter { input, .. }
-        | Plan::ArrayJoin { input, .. }
-        | Plan::Extend { input, .. }
-        | Plan::Aggregate { input, .. }
-        | Plan::Window { input, .. }
-        | Plan::LimitBy { input, .. }
-        | Plan::Sort { input, .. }
-        | Plan::Distinct { input } => read(env, input),
-        Plan::SetOperation { left, right, .. } | Plan::Join { left, right, .. } => {
-            read(env, left)?.checked_add(read(env, right)?)
-        }
-        Plan::Union { inputs, .. } => inputs.iter().try_fold(0u64, |sum, i| sum.checked_add(read(env, i)?)),
+        Plan::Limit { input, fetch, .. } => read(env, input, limited).or(fetch.filter(|_| limited).map(|n| n as u64)),
+        other => other.inputs().into_iter().try_fold(0u64, |sum, input| sum.checked_add(read(env, input, limited)?)),
     }
 }

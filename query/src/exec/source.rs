@@ -4,6 +4,7 @@
 use super::limits::ReadLimits;
 use super::merged::Merged;
 use super::numbered::Numbered;
+use super::unread::Unread;
 use super::{QueryEnv, prune};
 use crate::plan::udf::{from_df, to_df};
 use crate::plan::{Scan, column_name, lower::field};
@@ -45,7 +46,15 @@ pub struct SourceExec {
 struct Scanned {
     snapshot: Arc<dyn TableSnapshot>,
     request: ScanRequest,
-    types: Arc<[Type]>,
+    reading: Arc<Reading>,
+}
+
+/// What the streams of a scan share.
+struct Reading {
+    schema: SchemaRef,
+    types: Vec<Type>,
+    limits: ReadLimits,
+    unread: Option<Unread>,
     env: Arc<QueryEnv>,
 }
 
@@ -82,7 +91,7 @@ impl SourceExec {
         first: &dyn Fn(&ScanColumn, &Type) -> First,
     ) -> DfResult<Option<SourceExec>> {
         let Some(scan) = &self.scan else { return Ok(None) };
-        let (Some(column), Some(ty)) = (scan.request.columns.get(column), scan.types.get(column)) else {
+        let (Some(column), Some(ty)) = (scan.request.columns.get(column), scan.reading.types.get(column)) else {
             return Ok(None);
         };
         if column.access != Access::Whole || ty.is_nullable() || !ty.carrier().is_integer() {
@@ -92,9 +101,8 @@ impl SourceExec {
         let partitions = self.properties.partitioning.partition_count().max(1);
         let mut shares: Vec<Vec<Pull>> = (0..partitions).map(|_| Vec::new()).collect();
         for (i, stream) in scan.snapshot.scan(&request, partitions).map_err(to_df)?.into_iter().enumerate() {
-            let pull = pull(stream, Arc::clone(&self.schema), Arc::clone(&scan.types), Arc::clone(&scan.env));
             if let Some(share) = shares.get_mut(i % partitions) {
-                share.push(pull.map_err(to_df)?);
+                share.push(pull(stream, Arc::clone(&scan.reading)));
             }
         }
         let pulls = shares.into_iter().map(chained).collect();
@@ -282,12 +290,16 @@ impl TableProvider for ScanTable {
             read = Arc::new(Schema::new(schema.fields().iter().cloned().chain(fields).collect::<Vec<_>>()));
             types.extend(keys);
         }
-        let types: Arc<[Type]> = types.into();
-        let mut pulls: Vec<Pull> = streams
-            .into_iter()
-            .map(|s| pull(s, Arc::clone(&read), Arc::clone(&types), Arc::clone(&self.env.0)))
-            .collect::<Result<_>>()
-            .map_err(to_df)?;
+        let (env, limits) = (Arc::clone(&self.env.0), ReadLimits::of(&self.env.0).map_err(to_df)?);
+        let unread = match limits.has_rows() && !ordered {
+            true => {
+                let conditions = prune::predicates(filters, &|name| self.named(name));
+                Unread::of(&env, self.snapshot.0.schema(), &conditions, &request.columns, &plan).map_err(to_df)?
+            }
+            false => None,
+        };
+        let reading = Arc::new(Reading { schema: Arc::clone(&read), types, limits, unread, env });
+        let mut pulls: Vec<Pull> = streams.into_iter().map(|stream| pull(stream, Arc::clone(&reading))).collect();
         if pulls.is_empty() {
             pulls.push(Box::new(|| Ok(None)));
         }
@@ -307,8 +319,7 @@ impl TableProvider for ScanTable {
         let mut source = SourceExec::new(label, whole, pulls, Some(plan.rows), false);
         // Of few rows the order shows which one is taken of several that are equal.
         if !ordered && !numbered.is_wanted() && request.limit.is_none() && plan.rows > super::small::SMALL {
-            let (snapshot, env) = (Arc::clone(&self.snapshot.0), Arc::clone(&self.env.0));
-            source.scan = Some(Scanned { snapshot, request, types, env });
+            source.scan = Some(Scanned { snapshot: Arc::clone(&self.snapshot.0), request, reading });
         }
         Ok(Arc::new(source))
     }
@@ -368,22 +379,23 @@ fn describe(table: &str, request: &ScanRequest, plan: &ScanPlan, snapshot: &Arc<
 }
 
 /// The batches of a scan; one without rows where none was found for a while, so that nothing above waits with what it has.
-fn pull(mut stream: Box<dyn ScanStream>, schema: SchemaRef, types: Arc<[Type]>, env: Arc<QueryEnv>) -> Result<Pull> {
-    let limits = ReadLimits::of(&env)?;
-    Ok(Box::new(move || {
+fn pull(mut stream: Box<dyn ScanStream>, reading: Arc<Reading>) -> Pull {
+    Box::new(move || {
+        let Reading { schema, types, limits, unread, env } = &*reading;
         let began = Instant::now();
         let batch = loop {
             env.cancel.check()?;
             let Some(batch) = stream.next_batch()? else { return Ok(None) };
             let bytes = batch.arrays.iter().map(olly_types::batch::value_bytes).sum();
-            if !limits.read((batch.rows + batch.passed_over) as u64, bytes)? {
+            let unread = unread.as_ref().map_or(0, |unread| unread.among(&batch, &env.context));
+            if !limits.read((batch.rows + batch.passed_over) as u64, unread, bytes)? {
                 return Ok(None);
             }
             if batch.rows > 0 || batch.passed_over == 0 {
                 break batch;
             }
             if began.elapsed() >= super::pulled::WAIT {
-                return Ok(Some(RecordBatch::new_empty(Arc::clone(&schema))));
+                return Ok(Some(RecordBatch::new_empty(Arc::clone(schema))));
             }
         };
         let mut arrays: Vec<ArrayRef> = Vec::with_capacity(batch.arrays.len());
@@ -395,10 +407,10 @@ fn pull(mut stream: Box<dyn ScanStream>, schema: SchemaRef, types: Arc<[Type]>, 
             arrays.push(array);
         }
         let options = RecordBatchOptions::new().with_row_count(Some(batch.rows));
-        RecordBatch::try_new_with_options(Arc::clone(&schema), arrays, &options)
+        RecordBatch::try_new_with_options(Arc::clone(schema), arrays, &options)
             .map(Some)
             .map_err(|e| from_df(DataFusionError::from(e)))
-    }))
+    })
 }
 
 /// A condition of a scan for people.
@@ -529,7 +541,7 @@ impl TableProvider for NumbersTable {
                 Vec::new()
             };
             at = at.wrapping_add(n);
-            if !limits.read(n, n * 8)? {
+            if !limits.read(n, 0, n * 8)? {
                 return Ok(None);
             }
             let options = RecordBatchOptions::new().with_row_count(Some(n as usize));

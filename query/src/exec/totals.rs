@@ -8,7 +8,7 @@ use super::rows::RowOperator;
 use crate::agg::States;
 use crate::agg::combinator::Resolved;
 use crate::engine::Block;
-use crate::expr::{Expr, ExprKind, eval, internal, meter, repeat};
+use crate::expr::{Expr, ExprKind, eval, internal, meter};
 use crate::func::Column;
 use crate::plan::udf::to_df;
 use crate::plan::{AggCall, Col, ColId, Output, SortKey};
@@ -259,11 +259,7 @@ impl Totals {
                 }
                 _ => None,
             });
-            match eval(&e, inputs, 1, &env.context)? {
-                Column::Array(a) => Ok(a),
-                Column::Const(a) => repeat(&a, 1),
-                Column::Lambda(_) => Err(Error::new(Code::LogicalError, "totals gave a lambda")),
-            }
+            eval(&e, inputs, 1, &env.context)?.into_array(1)
         };
         for window in &self.windows {
             let _metered = meter::enter(&env.context);

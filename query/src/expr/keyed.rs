@@ -1,6 +1,7 @@
 //! Rows that are found by their key: dictionaries, and tables of engine Join.
 //!
-//! Invariant: of rows with equal keys and no ranges the first one counts; a key that is not there has the defaults.
+//! Invariant: of rows with equal keys and no ranges the first one counts, unless the last is asked for; a key that is not there has
+//! the defaults.
 
 use super::networks::{Network, Networks};
 use arrow::array::{Array, ArrayRef, AsArray, UInt32Array};
@@ -88,6 +89,17 @@ impl KeyedRows {
     pub fn greatest_range(mut self) -> KeyedRows {
         self.ranges.iter_mut().for_each(|r| r.greatest = true);
         self
+    }
+
+    /// The same, where of rows with equal keys the last counts; `by`: as it was made with.
+    pub fn last_of_each(mut self, by: &[ArrayRef]) -> Result<KeyedRows> {
+        let converted = self.converter.get_mut().convert_columns(by).map_err(internal)?;
+        for (key, i) in converted.iter().zip(0u32..) {
+            if let Some(place) = self.places.get_mut(key.data()) {
+                *place = i;
+            }
+        }
+        Ok(self)
     }
 
     /// How many rows there are.

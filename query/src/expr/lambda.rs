@@ -190,11 +190,7 @@ impl LambdaFn {
         let mut parameters: Vec<Vec<Column>> =
             outer.map(|(own, out)| spread(own, &|i| Captured::Parameter(out, i))).collect::<Result<_>>()?;
         parameters.push(arguments.iter().map(|a| Column::Array(Arc::clone(a))).collect());
-        match super::eval::eval_in(&self.body, &columns, &parameters, total, &self.context)? {
-            Column::Array(a) => Ok(a),
-            Column::Const(a) => super::repeat(&a, total),
-            Column::Lambda(_) => Err(Error::new(Code::LogicalError, "lambda returned a lambda")),
-        }
+        super::eval::eval_in(&self.body, &columns, &parameters, total, &self.context)?.into_array(total)
     }
 }
 

@@ -48,6 +48,8 @@ const SAFE: &[&str] = &[
     "multiIf",
     "materialize",
     "identity",
+    // Counts all rows, as in ClickHouse.
+    "rowNumberInAllBlocks",
 ];
 
 /// Functions whose first arguments decide which of the others count.

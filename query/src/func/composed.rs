@@ -1,6 +1,6 @@
 //! Functions that say nothing new: each is a call of others, and is typed and computed as that call.
 
-use super::{Arg, Call, Column, EvalContext, FUNCTION, Family, Function, LowCardinality, Nulls};
+use super::{Arg, Call, EvalContext, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::bind::call_named;
 use crate::expr::{Expr, empty_context, eval};
 use arrow::array::ArrayRef;
@@ -247,11 +247,7 @@ pub(super) fn evaluate(call: &Call<'_>, build: impl Fn(&[Expr], &EvalContext) ->
         None => Ok(Expr::column(i, ty.clone())),
     });
     let whole = build(&args.collect::<Result<Vec<_>>>()?, call.context)?;
-    match eval(&whole, call.args, call.rows, call.context)? {
-        Column::Array(a) => Ok(a),
-        Column::Const(a) => crate::expr::repeat(&a, call.rows),
-        Column::Lambda(_) => Err(Error::new(Code::LogicalError, "a value became a lambda")),
-    }
+    eval(&whole, call.args, call.rows, call.context)?.into_array(call.rows)
 }
 
 fn shifted(args: &[Expr], operator: &str, context: &EvalContext) -> Result<Expr> {

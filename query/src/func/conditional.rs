@@ -174,11 +174,6 @@ fn multi_type(args: &[Arg]) -> Result<Type> {
     }
     let mut branches: Vec<Type> = (1..last).step_by(2).map(|i| args[i].ty.clone()).collect();
     branches.push(args[last].ty.clone());
-    // Enums of different members are their numbers.
-    let mut known = branches.iter().map(Type::base).filter(|t| **t != Type::Nothing);
-    if known.all(Type::is_enum) && common_type(&branches).is_err() {
-        branches.push(Type::Int8);
-    }
     // LowCardinality is already off (both declarations ask for it), so `if` of two such columns is plain, as in ClickHouse.
     // ClickHouse makes arguments full columns before it picks among them.
     common_type(&branches).map(|t| t.without_inner_dictionaries())

@@ -85,6 +85,9 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| to_type(a, "toBool", Type::Bool),
         // Unlike CAST it knows no words of the query's settings.
         eval: |c| {
+            if c.context.formats.bool_words.is_none() {
+                return to(c, OnError::Fail);
+            }
             let context = super::EvalContext { formats: Arc::default(), ..c.context.clone() };
             convert(&c.array(0)?, &c.types[0], c.result, &context, OnError::Fail)
         },

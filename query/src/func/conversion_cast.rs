@@ -58,10 +58,16 @@ fn cast_type(args: &[Arg], or_null: bool) -> Result<Type> {
     }
     let ty = with_zone_of(ty, from.base());
     let target = if or_null && ty.can_be_nullable() { Type::nullable(ty) } else { ty };
-    if !(matches!(from, Type::Nullable(t) if **t == Type::Nothing)) {
+    let all_null = matches!(from, Type::Nullable(t) if **t == Type::Nothing) || or_null && never_fits(from, &target);
+    if !all_null {
         possible(from, &target)?;
     }
     Ok(target)
+}
+
+/// No number is a UUID or an IPv6: where CAST refuses the types, the casts that may give NULL give it.
+pub(super) fn never_fits(from: &Type, to: &Type) -> bool {
+    matches!(to.base(), Type::Uuid | Type::Ipv6) && (from.base().is_number() || from.base().is_wide_integer())
 }
 
 /// A time without a zone keeps the zone that its source names.
@@ -97,10 +103,10 @@ pub(super) fn accurate_values(
     // ClickHouse takes none of these for a Decimal here.
     let other =
         from.base().is_wide_integer() || from.base().is_enum() || matches!(from.base(), Type::Ipv4 | Type::Interval(_));
-    // Nor an Enum for a DateTime64, nor a number for an IPv6.
+    // Nor an Enum for a DateTime64.
     let never = match to.base() {
         Type::DateTime64(..) => from.base().is_enum(),
-        Type::Ipv6 => from.base().is_wide_integer(),
+        Type::Uuid | Type::Ipv6 => never_fits(from, to),
         _ => other && to.decimal_digits().is_some(),
     };
     if never {

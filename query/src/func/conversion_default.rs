@@ -1,7 +1,7 @@
 //! Conversions that give a default where the value does not fit: accurateCastOrDefault and the toXOrDefault.
 
 use super::conversion::{decimal_type, possible, texts};
-use super::conversion_cast::{accurate_values, with_zone_of};
+use super::conversion_cast::{accurate_values, never_fits, with_zone_of};
 use super::conversion_time::{datetime_type, datetime64_type};
 use super::{Arg, Call, FUNCTION, Family, Function, Nulls};
 use arrow::array::ArrayRef;
@@ -88,7 +88,7 @@ pub(super) fn or_default_type(args: &[Arg], at: usize, ty: Type) -> Result<Type>
         }
         _ => {}
     }
-    if *args[0].ty.base() != Type::Nothing {
+    if *args[0].ty.base() != Type::Nothing && !never_fits(&args[0].ty, &ty) {
         possible(&args[0].ty, &Type::nullable(ty.clone()))?;
     }
     Ok(ty)

@@ -190,7 +190,7 @@ pub(crate) use logical::truth;
 
 use crate::expr::LambdaFn;
 use arrow::array::ArrayRef;
-use olly_types::{Result, Type, UnixNanos, Value};
+use olly_types::{Code, Error, Result, Type, UnixNanos, Value};
 use std::sync::{Arc, LazyLock};
 
 /// Chapter of the documentation, and file under `func/`.
@@ -264,6 +264,17 @@ pub enum Column {
     /// The same value for every row: an array of length one.
     Const(ArrayRef),
     Lambda(LambdaFn),
+}
+
+impl Column {
+    /// With a value for each of `rows` rows. A lambda has none: the binder lets it stand only where a function takes one.
+    pub fn into_array(self, rows: usize) -> Result<ArrayRef> {
+        match self {
+            Column::Array(values) => Ok(values),
+            Column::Const(value) => crate::expr::repeat(&value, rows),
+            Column::Lambda(_) => Err(Error::new(Code::LogicalError, "a lambda stands in the place of a value")),
+        }
+    }
 }
 
 /// Settings and facts of a query that functions may look at.
@@ -435,10 +446,10 @@ pub const FUNCTION: Function = Function {
 };
 
 fn no_infer(_: &[Arg]) -> Result<Type> {
-    Err(olly_types::Error::new(olly_types::Code::LogicalError, "function declared without infer"))
+    Err(Error::new(Code::LogicalError, "function declared without infer"))
 }
 fn no_eval(_: &Call<'_>) -> Result<ArrayRef> {
-    Err(olly_types::Error::new(olly_types::Code::LogicalError, "function declared without eval"))
+    Err(Error::new(Code::LogicalError, "function declared without eval"))
 }
 
 impl Call<'_> {
@@ -474,10 +485,7 @@ impl Call<'_> {
     pub fn is_const(&self, i: usize) -> bool {
         matches!(self.args.get(i), Some(Column::Const(_)))
     }
-    fn bad(&self, i: usize) -> olly_types::Error {
-        olly_types::Error::new(
-            olly_types::Code::LogicalError,
-            format!("argument {i} of {} is missing", self.args.len()),
-        )
+    fn bad(&self, i: usize) -> Error {
+        Error::new(Code::LogicalError, format!("argument {i} of {} is missing", self.args.len()))
     }
 }

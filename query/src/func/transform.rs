@@ -111,7 +111,11 @@ fn eval(call: &Call<'_>) -> Result<ArrayRef> {
     let converter = RowConverter::new(vec![SortField::new(from.data_type().clone())]).map_err(internal)?;
     let keys = converter.convert_columns(std::slice::from_ref(&from)).map_err(internal)?;
     let mut places: HashMap<Vec<u8>, usize> = HashMap::new();
-    for (i, key) in keys.iter().enumerate() {
+    // A FixedString that loses zero bytes as a String is no such text, and none is looked up by it.
+    let cuts = *call.types[0].base() == Type::String && matches!(from_type.base(), Type::FixedString(_));
+    let texts = from.as_binary_view_opt().filter(|_| cuts);
+    let is_sought = |i: usize| texts.is_none_or(|texts| !texts.value(i).ends_with(&[0]));
+    for (i, key) in keys.iter().enumerate().filter(|(i, _)| is_sought(*i)) {
         places.entry(key.as_ref().to_vec()).or_insert(i);
     }
     let (otherwise, from_type) =

@@ -48,7 +48,7 @@ impl Completer {
         let name = |c: &ColumnDef| if c.hidden { String::new() } else { c.name.to_string() };
         let columns: Vec<(String, Type)> =
             schema.columns.iter().map(|c| (name(c), env.context.stored_type(&c.ty))).collect();
-        let binder = Binder::new(env, None);
+        let binder = Binder::of_defaults(env);
         let mut expressions = Vec::with_capacity(columns.len());
         for c in &schema.columns {
             let wanted = c.hidden
@@ -161,11 +161,7 @@ impl Completer {
                             continue;
                         }
                         let context = if def.hidden { &self.keys } else { &env.context };
-                        match eval(e, &inputs(&arrays), rows, context)? {
-                            Column::Array(a) => a,
-                            Column::Const(a) => repeat(&a, rows)?,
-                            Column::Lambda(_) => return Err(Error::new(Code::LogicalError, "a default gave a lambda")),
-                        }
+                        eval(e, &inputs(&arrays), rows, context)?.into_array(rows)?
                     }
                 };
                 let value = match (arrays.get(i).and_then(Option::as_ref), masks.get(i).and_then(Option::as_ref)) {
@@ -302,11 +298,7 @@ impl Completer {
         let context = EvalContext { modes, ..EvalContext::clone(&env.context) };
         let result = eval(&call, &[Column::Array(array)], rows, &context)
             .map_err(|e| Error { message: format!("{} (column {name})", e.message), ..e })?;
-        match result {
-            Column::Array(a) => Ok(a),
-            Column::Const(a) => repeat(&a, rows),
-            Column::Lambda(_) => Err(Error::new(Code::LogicalError, "a cast gave a lambda")),
-        }
+        result.into_array(rows)
     }
 }
 

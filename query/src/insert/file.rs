@@ -17,7 +17,11 @@ const WHOLE: &[&str] = &["Arrow", "Avro", "JSON", "Npy", "ORC", "Parquet", "XML"
 
 /// The file's columns as a table that is in no catalog: those that the call describes, or those of the query.
 pub fn table(env: &Arc<QueryEnv>, f: &ast::FunctionCall, source: &InsertSource) -> Result<Arc<TableSchema>> {
-    let columns = match (with_binder(env, |b| b.named_file(f))?.structure, source) {
+    let file = with_binder(env, |b| b.named_file(f))?;
+    if !file.defaults.is_empty() {
+        return Err(Error::unsupported("a default in the structure of a file that is written"));
+    }
+    let columns = match (file.structure, source) {
         (Some(columns), _) => columns,
         (None, InsertSource::Query(q)) => {
             let bound = with_binder(env, |b| b.query(q, &Rc::default()))?;

@@ -25,6 +25,7 @@ pub(crate) use input::INPUT;
 pub(crate) use nested::structure as nested_of;
 pub(crate) use statement::with_computed;
 pub use statement::{Pending, statement};
+pub(crate) use structure::with_defaults;
 pub use values::ValuesInput;
 pub use views::{Followed, target_of};
 pub(crate) use write::stored;

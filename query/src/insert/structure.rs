@@ -1,11 +1,16 @@
 //! `INSERT INTO t SELECT * FROM file(…)`: data without a structure of its own goes to the table's columns by their names.
 
+use super::Completer;
 use crate::bind::Binder;
 use crate::ddl::create::plain;
+use crate::engine::{Block, Given};
+use crate::exec::QueryEnv;
 use crate::sql::ast::{self, ExprKind, Literal, TableExprKind};
 use crate::sql::display::quote_ident;
-use olly_types::schema::TableSchema;
-use olly_types::{Result, Type};
+use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
+use olly_types::{Result, TableId, Type};
+use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// Changes a query that gives the columns of `file` or `format` as they are; `columns`: those of `table` that it fills.
 pub(super) fn give(
@@ -73,16 +78,42 @@ fn listed(projection: &[ast::Expr]) -> Option<Vec<&str>> {
     Some(names)
 }
 
-/// These names with the types of the columns that they fill. What the data lacks is NULL where that becomes a column's default.
+/// These names with the types and defaults of the columns that they fill. Where a default reads a column that the data has not by
+/// that name, the table has to compute them: what the data lacks is NULL then.
 fn structure(names: &[&str], table: &TableSchema, columns: &[(String, Type)]) -> String {
+    let default = |column: &str| table.column_named(column).and_then(|c| c.default.as_deref());
+    let is_there = |c: &ColumnDef| names.iter().zip(columns).any(|(name, (own, _))| *name == own && *c.name == **name);
+    let stands_alone =
+        |text: &str| table.columns.iter().all(|c| c.hidden || is_there(c) || !crate::ddl::reads(text, &c.name));
+    let in_file = columns.iter().filter_map(|(column, _)| default(column)).all(stands_alone);
     let mut out = String::new();
     for (name, (column, ty)) in names.iter().zip(columns) {
-        let has_default = table.column_named(column).is_some_and(|c| c.default.is_some());
-        let ty =
-            if has_default && ty.base().can_be_nullable() { Type::nullable(ty.base().clone()) } else { ty.clone() };
         out.push_str(if out.is_empty() { "" } else { ", " });
         quote_ident(&mut out, name);
-        out.push_str(&format!(" {ty}"));
+        out.push_str(&match default(column) {
+            Some(text) if in_file => format!(" {ty} DEFAULT {text}"),
+            Some(_) if ty.base().can_be_nullable() => format!(" {}", Type::nullable(ty.base().clone())),
+            _ => format!(" {ty}"),
+        });
     }
     out
+}
+
+/// Data in these columns, with the values of their `defaults` where it leaves some out.
+pub(crate) fn with_defaults(
+    env: &Arc<QueryEnv>,
+    given: &Given,
+    columns: &[(String, Type)],
+    defaults: &BTreeMap<String, String>,
+) -> Result<Block> {
+    let defined = columns.iter().zip(1..).map(|((name, ty), id)| {
+        let default = defaults.get(name).cloned();
+        let default_kind = if default.is_some() { DefaultKind::Default } else { DefaultKind::None };
+        ColumnDef { default, default_kind, ..ColumnDef::plain(id, name, ty.clone()) }
+    });
+    let mut completer = Completer::new(env, Arc::new(TableSchema::plain(TableId(0), "file", defined.collect())))?;
+    completer.by_table = Some(true);
+    let arrays = completer.complete(env, given)?;
+    let columns = columns.iter().zip(arrays).map(|((name, ty), (_, array))| (name.clone(), ty.clone(), array));
+    Ok(Block { columns: columns.collect(), rows: given.block.rows })
 }

@@ -75,7 +75,7 @@ impl Lower<'_> {
             _ => None,
         };
         let types = keys.iter().map(|(c, e)| written(e).map_or((c.ty.clone(), false), |ty| (ty, true)));
-        let order = GroupOrder::new(types.collect());
+        let order = GroupOrder::new(keys.iter().map(|(c, _)| column_name(c.id)).collect(), types.collect());
         let keys: Vec<Col> = keys.into_iter().map(|(c, _)| c.clone()).collect();
         if sets || keys.is_empty() || !order.is_fixed() && !crate::exec::small::is_small(self.env, input) {
             return Ok(groups);
@@ -104,7 +104,8 @@ impl Lower<'_> {
         if let Some(keys) = ties {
             rows.keys = self.sort_columns(keys, &mut rows.list)?.into_iter().map(|s| s.expr).collect();
         }
-        self.rows(Limit { cut, ties: ties.is_some(), to_end }, vec![rows])
+        let over_sort = matches!(input, Plan::Sort { fetch: Some(_), .. });
+        self.rows(Limit { cut, ties: ties.is_some(), to_end, over_sort }, vec![rows])
     }
 
     pub(super) fn fill(
@@ -156,7 +157,7 @@ impl Lower<'_> {
         self.group_columns(keys.iter().filter(|k| k.as_literal().is_none()), &mut rows)?;
         if rows.keys.is_empty() {
             // One key for all rows.
-            return self.rows(Limit { cut, ties: false, to_end: false }, vec![rows]);
+            return self.rows(Limit { cut, ties: false, to_end: false, over_sort: false }, vec![rows]);
         }
         self.rows(LimitBy(cut), vec![rows])
     }

@@ -4,6 +4,29 @@ use super::Plan;
 use crate::expr::Expr;
 
 impl Plan {
+    /// The operators that it reads.
+    pub fn inputs(&self) -> Vec<&Plan> {
+        match self {
+            Plan::One | Plan::Numbers { .. } | Plan::Values { .. } | Plan::Made { .. } | Plan::Scan(_) => Vec::new(),
+            Plan::Project { input, .. }
+            | Plan::Totals { input, .. }
+            | Plan::Limit { input, .. }
+            | Plan::Cut { input, .. }
+            | Plan::Fill { input, .. }
+            | Plan::Fold { input, .. }
+            | Plan::Filter { input, .. }
+            | Plan::ArrayJoin { input, .. }
+            | Plan::Extend { input, .. }
+            | Plan::Aggregate { input, .. }
+            | Plan::Window { input, .. }
+            | Plan::LimitBy { input, .. }
+            | Plan::Sort { input, .. }
+            | Plan::Distinct { input } => vec![input],
+            Plan::SetOperation { left, right, .. } | Plan::Join { left, right, .. } => vec![left, right],
+            Plan::Union { inputs, .. } => inputs.iter().collect(),
+        }
+    }
+
     /// Whether an expression of this operator, or of one below it, is such a one.
     pub fn any_expr(&self, is: &mut dyn FnMut(&Expr) -> bool) -> bool {
         match self {

@@ -162,11 +162,7 @@ impl ScalarUDFImpl for ExprUdf {
                 ColumnarValue::Scalar(s) => Column::Const(s.to_array()?),
             });
         }
-        let array = match eval(&self.expr, &columns, rows, &self.context).map_err(to_df)? {
-            Column::Array(a) => a,
-            Column::Const(a) => crate::expr::repeat(&a, rows).map_err(to_df)?,
-            Column::Lambda(_) => return Err(DataFusionError::Internal("an expression gave a lambda".into())),
-        };
+        let array = eval(&self.expr, &columns, rows, &self.context).map_err(to_df)?.into_array(rows).map_err(to_df)?;
         if self.predicate {
             return Ok(ColumnarValue::Array(Arc::new(truth(&array).map_err(to_df)?)));
         }

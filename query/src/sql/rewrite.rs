@@ -89,6 +89,11 @@ pub fn qualify(query: &mut Query, database: &str, is_table: &dyn Fn(&str) -> boo
     Walk { database: Some(database), is_table, ..Walk::new(&mut |_| {}) }.query(query);
 }
 
+/// The same of one expression.
+pub fn qualify_part(e: &mut Expr, database: &str, is_table: &dyn Fn(&str) -> bool) {
+    Walk { database: Some(database), is_table, ..Walk::new(&mut |_| {}) }.expr(e);
+}
+
 /// Calls `then` on each expression of a query and of its subqueries, on its parts before the whole.
 pub fn each_expression(query: &mut Query, then: &mut dyn FnMut(&mut Expr)) {
     Walk::new(then).query(query);

@@ -1,5 +1,6 @@
 //! ORDER BY … WITH FILL: from what is written to numbers of the columns' types, and INTERPOLATE over the result's columns.
 
+use super::interpolated::Name;
 use super::{Binder, Scope};
 use crate::bind::{Source, SourceColumn, Target, call_named};
 use crate::exec::fill_row::{FillColumn, Point, Step};
@@ -20,6 +21,8 @@ pub(super) struct Written {
     /// Those before the first that is filled.
     pub before: Vec<usize>,
     pub others: Vec<usize>,
+    /// What else INTERPOLATE reads.
+    pub names: Vec<Name>,
 }
 
 impl Binder<'_> {
@@ -27,7 +30,7 @@ impl Binder<'_> {
     pub(super) fn fill(
         &self,
         plan: Plan,
-        (keys, written): (&[SortKey], Written),
+        (keys, mut written): (&[SortKey], Written),
         filled: &[(usize, usize)],
         outputs: &[Output],
         sel: &ast::Select,
@@ -49,9 +52,18 @@ impl Binder<'_> {
         }
         let by_prefix = self.settings().bool_or("use_with_fill_by_sorting_prefix", true)?;
         let prefix = keys.get(..*first).filter(|_| by_prefix).unwrap_or_default().to_vec();
+        for (place, key) in keys.iter().enumerate() {
+            // INTERPOLATE may read keys that the list does not show.
+            if let ExprKind::Column(id) = key.expr.kind
+                && !outputs.iter().any(|o| o.id == id)
+            {
+                let own = if place < *first { &mut written.before } else { &mut written.others };
+                own.push(id);
+            }
+        }
         let interpolate = match interpolate {
             None => Vec::new(),
-            Some(list) => self.interpolate(list, &[&written.before[..], &written.others].concat(), outputs, sel, s)?,
+            Some(list) => self.interpolate(list, &written, outputs, sel, s)?,
         };
         let copied = if by_prefix { written.before } else { Vec::new() };
         Ok(Plan::Fill { input: plan.into(), prefix, copied, columns, interpolate })
@@ -62,7 +74,7 @@ impl Binder<'_> {
             Type::Nullable(t) => &**t,
             t => t,
         };
-        let filled = base.is_integer() && *base != Type::Bool || base.is_float() || base.is_temporal();
+        let filled = base.is_integer() || base.is_wide_integer() || base.is_float() || base.is_temporal();
         if !filled {
             return Err(incompatible(ty));
         }
@@ -76,9 +88,8 @@ impl Binder<'_> {
                 if given.is_temporal() {
                     return Ok(Point::of(&value));
                 }
-                let point = number(&value, base).ok_or_else(|| incompatible(ty))?;
-                let unsigned = matches!(base, Type::UInt8 | Type::UInt16 | Type::UInt32 | Type::UInt64);
-                if unsigned && matches!(point, Point::Int(n) if n < 0) {
+                let point = number(&value, &given, base).ok_or_else(|| incompatible(ty))?;
+                if base.is_unsigned_integer() && matches!(point, Point::Int(n) if n < 0) {
                     return Err(invalid(format!("WITH FILL bound values cannot be negative for unsigned type {base}")));
                 }
                 Ok(Some(point))
@@ -86,7 +97,7 @@ impl Binder<'_> {
         };
         let (from, to) = (point(&fill.from, "FROM")?, point(&fill.to, "TO")?);
         let step = match &fill.step {
-            None => number(&Value::Int(if descending { -1 } else { 1 }), base).map(Step::By),
+            None => number(&Value::Int(if descending { -1 } else { 1 }), &Type::Int8, base).map(Step::By),
             Some(e) => Some(self.fill_step(e, "STEP", ty, descending, s)?),
         };
         let step = step.ok_or_else(|| incompatible(ty))?;
@@ -115,7 +126,8 @@ impl Binder<'_> {
             Some(Value::Null) | None => Err(wrong()),
             Some(value) => {
                 let ty = bound.ty.base();
-                let taken = ty.is_integer() || ty.is_float() || ty.is_temporal() || matches!(ty, Type::Interval(_));
+                let is_number = ty.is_integer() || ty.is_wide_integer() || ty.is_float();
+                let taken = is_number || ty.is_temporal() || matches!(ty, Type::Interval(_));
                 if taken { Ok((value.clone(), ty.clone())) } else { Err(wrong()) }
             }
         }
@@ -130,7 +142,7 @@ impl Binder<'_> {
                 (n.signum(), self.interval(unit, n, clause, ty, base)?)
             }
             _ => {
-                let step = number(&value, base).ok_or_else(|| incompatible(ty))?;
+                let step = number(&value, &given, base).ok_or_else(|| incompatible(ty))?;
                 let sign = match step {
                     Point::Int(n) => n.signum() as i64,
                     Point::Float(0.0) => 0,
@@ -206,12 +218,12 @@ impl Binder<'_> {
     fn interpolate(
         &self,
         list: &[ast::Interpolate],
-        keys: &[usize],
+        written: &Written,
         outputs: &[Output],
         sel: &ast::Select,
         constants: &Scope<'_>,
     ) -> Result<Vec<(usize, Expr)>> {
-        let sorted = |id: usize| keys.contains(&id);
+        let sorted = |id: usize| written.before.contains(&id) || written.others.contains(&id);
         let mut out: Vec<(usize, Expr)> = Vec::new();
         if list.is_empty() {
             for o in outputs {
@@ -221,9 +233,16 @@ impl Binder<'_> {
             }
             return Ok(out);
         }
-        let mut scope = Scope::new(Rc::clone(&constants.outer));
-        scope.sources.push(named(outputs, sel));
-        for i in list {
+        for (reader, i) in list.iter().enumerate() {
+            let mut scope = Scope::new(Rc::clone(&constants.outer));
+            let mut columns = Vec::new();
+            for own in written.names.iter().filter(|name| name.reader == reader) {
+                scope.changed.insert((0, columns.len()), own.expr.clone());
+                let (name, ty) = (own.name.as_str().into(), own.expr.ty.clone());
+                columns.push(SourceColumn { name, ty, target: Target::Column(self.fresh()), asterisk: false });
+            }
+            columns.extend(named(outputs, sel));
+            scope.sources.push(Source::new(None, None, columns));
             let target = ast::Expr {
                 kind: ast::ExprKind::Identifier(vec![i.column.clone()]),
                 alias: None,
@@ -232,8 +251,10 @@ impl Binder<'_> {
                 parenthesized: false,
             };
             let column = self.expr(&target, &mut scope)?;
-            if !outputs.iter().any(|o| o.name == i.column.value) {
-                // A column that the result has under another name: nobody sees its values.
+            let value = i.expr.as_ref().map(|e| self.expr(e, &mut scope)).transpose()?;
+            let is_hidden_key = column.columns().iter().any(|id| sorted(*id) && !outputs.iter().any(|o| o.id == *id));
+            if !is_hidden_key && !outputs.iter().any(|o| o.name == i.column.value) {
+                // A column that the result has not, or under another name: nobody sees its values.
                 continue;
             }
             let ExprKind::Column(id) = column.kind else {
@@ -246,9 +267,9 @@ impl Binder<'_> {
                 );
                 return Err(invalid(text));
             }
-            let value = match &i.expr {
+            let value = match value {
                 None => column.clone(),
-                Some(e) => crate::bind::cast(self.expr(e, &mut scope)?, &column.ty, &self.env.context)?,
+                Some(e) => crate::bind::cast(e, &column.ty, &self.env.context)?,
             };
             out.push((id, value));
         }
@@ -270,7 +291,10 @@ fn same_times(a: &Type, b: &Type) -> bool {
 }
 
 /// A number as the column has it: seconds for times.
-fn number(value: &Value, ty: &Type) -> Option<Point> {
+fn number(value: &Value, given: &Type, ty: &Type) -> Option<Point> {
+    if given.is_wide_integer() && ty.is_wide_integer() {
+        return Point::of_type(value, given).ok().flatten();
+    }
     let scale = |digits: u8| 10i128.pow(u32::from(digits));
     match (value, ty) {
         (Value::Float(f), t) if t.is_float() => Some(Point::Float(*f)),
@@ -288,26 +312,14 @@ fn number(value: &Value, ty: &Type) -> Option<Point> {
 }
 
 /// The result's columns as INTERPOLATE knows them: by aliases and by names of columns, not by texts of expressions.
-fn named(outputs: &[Output], sel: &ast::Select) -> Source {
+fn named(outputs: &[Output], sel: &ast::Select) -> Vec<SourceColumn> {
     let plain = |e: &ast::Expr| e.alias.is_none() && !matches!(e.kind, ast::ExprKind::Identifier(_));
     let texts: Vec<String> = sel.projection.iter().filter(|&e| plain(e)).map(crate::sql::column_name).collect();
-    let column = |name: &str, o: &Output| SourceColumn {
-        name: name.into(),
+    let column = |o: &Output| SourceColumn {
+        name: o.name.as_str().into(),
         ty: o.ty.clone(),
         target: Target::Column(o.id),
         asterisk: true,
     };
-    let mut columns: Vec<SourceColumn> =
-        outputs.iter().filter(|o| !texts.contains(&o.name)).map(|o| column(&o.name, o)).collect();
-    // `number AS n` is `number` too.
-    for e in &sel.projection {
-        if let (ast::ExprKind::Identifier(parts), Some(alias)) = (&e.kind, &e.alias)
-            && let Some(name) = parts.last()
-            && !columns.iter().any(|c| *c.name == *name.value)
-            && let Some(o) = outputs.iter().find(|o| o.name == alias.value)
-        {
-            columns.push(column(&name.value, o));
-        }
-    }
-    Source::new(None, None, columns)
+    outputs.iter().filter(|o| !texts.contains(&o.name)).map(column).collect()
 }

@@ -9,6 +9,7 @@ mod aliases;
 mod fill;
 mod filters;
 mod group_by;
+mod interpolated;
 mod limit;
 mod list;
 mod of_keys;
@@ -42,6 +43,7 @@ struct Clauses {
     order: Vec<SortKey>,
     /// Keys of ORDER BY that are WITH FILL: their places there and in the text.
     fills: Vec<(usize, usize)>,
+    interpolated: Vec<interpolated::Name>,
     limit_by: Option<Vec<Expr>>,
 }
 
@@ -54,7 +56,8 @@ impl Clauses {
         let qualify = self.qualify.iter_mut().map(|q| (q, "QUALIFY"));
         let windows = self.windows.iter_mut().flat_map(WindowCall::exprs).map(|e| (e, "OVER"));
         let arrays = self.arrays.iter_mut().map(|(_, _, array)| (array, "arrayJoin"));
-        items.chain(order).chain(by).chain(qualify).chain(windows).chain(arrays)
+        let interpolated = self.interpolated.iter_mut().map(|name| (&mut name.expr, "INTERPOLATE"));
+        items.chain(order).chain(by).chain(qualify).chain(windows).chain(arrays).chain(interpolated)
     }
 
     /// The columns of windows, and of the calls of arrayJoin behind them.
@@ -98,6 +101,8 @@ impl Binder<'_> {
             kind => matches!(kind, ast::GroupByKind::All),
         };
         s.written = sel.group_by.as_ref().is_some_and(is_all).then(Default::default);
+        let has_sets = |g: &ast::GroupBy| !matches!(g.kind, ast::GroupByKind::All | ast::GroupByKind::Keys(_));
+        s.has_sets = sel.group_by.as_ref().is_some_and(has_sets);
         s.columns_first = self.settings().bool_or("prefer_column_name_to_alias", false)?;
         aliases::collect(sel, &with, &mut s)?;
         let plan = self.from(sel.from.as_ref(), &mut s)?;
@@ -116,10 +121,12 @@ impl Binder<'_> {
         }
         let qualify = sel.qualify.as_ref().map(|e| s.unreplaced(|s| self.expr(e, s))).transpose()?;
         let (order, fills) = self.order_by(sel, &items, &mut s)?;
+        let interpolated = self.interpolated(sel, &items, &mut s);
         let limit_by = self.limit_by(sel, &items, &mut s)?;
         self.check_windows(&mut s)?;
         let windows = s.windows.clone();
-        let mut clauses = Clauses { items, having, windows, arrays: Vec::new(), qualify, order, fills, limit_by };
+        let mut clauses =
+            Clauses { items, having, windows, arrays: Vec::new(), qualify, order, fills, interpolated, limit_by };
         let filtered = sel.prewhere.is_some() || sel.filter.is_some();
         let (plan, totals) = self.aggregation(plan, group, &mut clauses, filtered, &mut s)?;
         let late = clauses.made_late();

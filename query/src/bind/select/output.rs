@@ -3,6 +3,7 @@
 use super::fill::Written;
 use super::order::sort_keys;
 use super::{Binder, Clauses, Scope};
+use crate::exec::before_limit;
 use crate::exec::totals::Totals;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::cut::{Count, Cut};
@@ -43,6 +44,7 @@ impl Binder<'_> {
                     id
                 }
             };
+            self.note_signed(id, &item.expr, &sel.projection);
             outputs.push(Output { id, name: item.name, ty: item.expr.ty });
         }
         let listed = exprs.len();
@@ -98,6 +100,7 @@ impl Binder<'_> {
         }
         let by: Option<Vec<Expr>> =
             clauses.limit_by.map(|keys| keys.into_iter().map(|e| place(e, &mut exprs)).collect());
+        written.names = self.carried_along(clauses.interpolated, &outputs, (&known, &sorted), &mut exprs);
         let cut = self.cut(sel.offset.as_ref(), sel.limit.as_ref(), constants)?;
         let limited = sel.limit.is_some() || cut.skip != Count::First(0);
         let mut extra = exprs.len() > listed;
@@ -164,16 +167,20 @@ impl Binder<'_> {
             plan = self.fill(plan, (&keys, written), &fills, &outputs, sel, constants)?;
         }
         if limited {
+            // A sort that keeps the first rows has seen all.
+            let counts_all = before_limit::is_exact(&self.env.settings)
+                && !matches!(plan, Plan::Sort { fetch: Some(_), .. })
+                && !is_numbers(&plan);
             plan = match cut.ahead() {
                 // DataFusion's limit would go below what must see all rows.
                 Some((skip, fetch)) if !sel.with_ties && !sees_all => {
                     // A sort of which nobody wants a row reads none: then there are no totals either.
                     let unread = fetch == Some(0) && sel.order_by.is_some();
-                    limited_to(plan, skip, fetch, totals.is_some() && !unread)
+                    limited_to(plan, skip, fetch, counts_all || totals.is_some() && !unread)
                 }
                 _ => {
                     let ties = sel.with_ties.then_some(keys);
-                    Plan::Cut { input: plan.into(), cut, ties, to_end: totals.is_some() }
+                    Plan::Cut { input: plan.into(), cut, ties, to_end: counts_all || totals.is_some() }
                 }
             };
         }
@@ -207,7 +214,15 @@ fn as_they_are(exprs: &[(Col, Expr)]) -> Vec<(Col, Expr)> {
     exprs.iter().map(|(c, _)| (c.clone(), Expr::column(c.id, c.ty.clone()))).collect()
 }
 
-/// LIMIT and OFFSET of known numbers. `to_end`: totals are made of the rows behind the last one too.
+/// Whether each row is one of `numbers`, of which ClickHouse makes no more than a limit takes.
+fn is_numbers(plan: &Plan) -> bool {
+    match plan {
+        Plan::Project { input, .. } | Plan::Extend { input, .. } => is_numbers(input),
+        other => matches!(other, Plan::Numbers { .. }),
+    }
+}
+
+/// LIMIT and OFFSET of known numbers. `to_end`: the rows behind the last one are counted too, or totals are made of them.
 pub(in crate::bind) fn limited_to(plan: Plan, skip: usize, fetch: Option<usize>, to_end: bool) -> Plan {
     if !to_end || fetch.is_none() {
         return Plan::Limit { input: plan.into(), skip, fetch };

@@ -218,6 +218,7 @@ impl Parser<'_> {
         self.storage(&mut v.storage)?;
         self.view_options(&mut v)?;
         self.expect_kw("AS")?;
+        self.in_view = !materialized;
         v.query = self.query()?;
         if v.comment.is_none() && self.kw("COMMENT") {
             v.comment = Some(self.string()?);

@@ -176,6 +176,8 @@ pub(crate) struct Parser<'a> {
     scanned: usize,
     /// Inside of one command of ALTER.
     in_alter_command: bool,
+    /// In the query of a plain view, whose parameters are its own.
+    in_view: bool,
     /// Tokens at which a special construct was tried in vain.
     failed: HashSet<usize>,
     /// No `literal::Type` begins among these tokens.
@@ -202,6 +204,7 @@ impl<'a> Parser<'a> {
             parameters: Vec::new(),
             scanned: 0,
             in_alter_command: false,
+            in_view: false,
             failed: HashSet::new(),
             no_cast: 0..0,
         }

@@ -154,7 +154,9 @@ impl Parser<'_> {
         let start = self.span();
         let p = self.parameter()?;
         let span = self.span_from(start);
-        if p.data_type.text == "Identifier" {
+        let is_unset = self.options.identifiers.is_none_or(|values| !values.contains_key(&p.name));
+        let stays = self.in_view && is_unset && !self.at(TokenKind::LParen) && !self.at(TokenKind::Dot);
+        if p.data_type.text == "Identifier" && !stays {
             let first = self.resolve_identifier(p, span)?;
             if self.at(TokenKind::LParen) {
                 let name = first.value.clone();

@@ -1,0 +1,84 @@
+-- A Join table and its query agree about join_use_nulls.
+CREATE TABLE l (k UInt64) ENGINE = Memory;
+INSERT INTO l VALUES (1), (2);
+CREATE TABLE j (k UInt64, v UInt8) ENGINE = Join(ANY, LEFT, k);
+CREATE TABLE ji (k UInt64, v UInt8) ENGINE = Join(ALL, INNER, k);
+INSERT INTO ji VALUES (1, 1);
+SELECT * FROM l ANY LEFT JOIN j USING k SETTINGS join_use_nulls = 1;
+SELECT * FROM l JOIN ji USING k SETTINGS join_use_nulls = 1;
+-- FINAL and SAMPLE of a Merge table are those of each of its tables.
+CREATE TABLE a1 (k UInt8, v UInt8) ENGINE = ReplacingMergeTree ORDER BY k SAMPLE BY k;
+CREATE TABLE a2 (k UInt8, v UInt8) ENGINE = MergeTree ORDER BY v SAMPLE BY v;
+CREATE TABLE a3 (k UInt8, v UInt8) ENGINE = Memory;
+SYSTEM STOP MERGES a1;
+INSERT INTO a1 VALUES (1, 200), (200, 1);
+INSERT INTO a1 VALUES (1, 201);
+INSERT INTO a2 VALUES (2, 200), (202, 1), (202, 1);
+INSERT INTO a3 VALUES (3, 200), (203, 1);
+CREATE TABLE m (k UInt8, v UInt8) ENGINE = Merge(currentDatabase(), '^a[12]');
+CREATE TABLE mm (k UInt8, v UInt8) ENGINE = Merge(REGEXP('^ddl$'), '^(m|a3)$');
+CREATE TABLE me (k UInt8, v UInt8) ENGINE = Merge(currentDatabase(), '^none$');
+SELECT name, total_rows FROM system.tables WHERE database = currentDatabase() AND engine = 'Merge' ORDER BY name;
+SELECT * FROM m FINAL ORDER BY ALL;
+SELECT * FROM mm FINAL ORDER BY ALL;
+SELECT * FROM merge('^a3') FINAL ORDER BY ALL;
+SELECT *, _sample_factor FROM m SAMPLE 0.5 ORDER BY ALL;
+SELECT * FROM m SAMPLE 0.5 OFFSET 0.5 ORDER BY ALL;
+SELECT * FROM m FINAL SAMPLE 0.5 ORDER BY ALL;
+SELECT * FROM m SAMPLE 2 ORDER BY ALL;
+SELECT * FROM merge('^m$') SAMPLE 0.5 ORDER BY ALL;
+SELECT * FROM mm SAMPLE 0.5;
+SELECT * FROM me SAMPLE 0.5;
+SELECT count() FROM m SAMPLE 0.5 WHERE k IN (SELECT v + 2 FROM m);
+CREATE TABLE b AS a3 ENGINE = Buffer(currentDatabase(), a3, 1, 1, 1, 1, 1, 1, 1);
+TRUNCATE TABLE b;
+-- IN a Set table in defaults and constraints.
+CREATE TABLE s1 (k UInt8) ENGINE = Set;
+CREATE TABLE s2 (k UInt8) ENGINE = Set;
+INSERT INTO s1 VALUES (1);
+INSERT INTO s2 VALUES (1);
+CREATE TABLE d (k UInt8, f DEFAULT k IN s1) ENGINE = Memory;
+INSERT INTO d (k) VALUES (1), (2);
+INSERT INTO s1 VALUES (2);
+INSERT INTO d (k) VALUES (2);
+SELECT * FROM d ORDER BY ALL;
+SHOW CREATE d;
+CREATE TABLE c (k UInt8, CONSTRAINT x CHECK k IN s2) ENGINE = Memory;
+INSERT INTO c VALUES (1);
+INSERT INTO c VALUES (2);
+DROP TABLE s1;
+DROP TABLE s2;
+-- A column as the parameter of a view.
+CREATE VIEW p AS SELECT {c:Identifier} FROM a3 WHERE {c:Identifier} > {least:UInt8};
+SHOW CREATE p;
+SELECT * FROM p(c = 'k', least = 3);
+SELECT v FROM p(c = 'v', least = 3);
+SELECT * FROM p(least = 3);
+-- A DIRECT dictionary is its source, unless it is asked by its key.
+CREATE TABLE src (k UInt64, n Nullable(String), lo Nullable(Int32), hi Nullable(Int32), v String) ENGINE = Memory;
+INSERT INTO src VALUES (1, NULL, NULL, 5, 'a'), (1, '', 6, NULL, 'b'), (2, 'x', NULL, NULL, 'c');
+CREATE DICTIONARY dd (k UInt64, v String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE src)) LAYOUT(DIRECT());
+SELECT * FROM dd ORDER BY ALL;
+SELECT dictGet(dd, 'v', 1);
+SELECT * FROM l LEFT JOIN dd USING k ORDER BY ALL;
+SELECT * FROM l LEFT JOIN dd USING k ORDER BY ALL SETTINGS join_algorithm = 'hash';
+SELECT * FROM l RIGHT JOIN dd USING k ORDER BY ALL;
+-- NULL is the least or the greatest end of a range.
+CREATE DICTIONARY r1 (k UInt64, lo Nullable(Int32), hi Nullable(Int32) DEFAULT NULL, v String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE src)) LAYOUT(RANGE_HASHED()) RANGE(MIN lo MAX hi) LIFETIME(0);
+SELECT * FROM r1 ORDER BY v;
+SELECT dictGet(r1, 'v', 1, -7), dictGet(r1, 'v', 1, 7), dictGet(r1, 'v', 2, 0);
+CREATE DICTIONARY r2 (k UInt64, lo Nullable(Date), hi Nullable(Date), v String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE src)) LAYOUT(RANGE_HASHED()) RANGE(MIN lo MAX hi) LIFETIME(0);
+SELECT * FROM r2 ORDER BY v;
+CREATE DICTIONARY r3 (k UInt64, lo Nullable(DateTime('UTC')), hi Nullable(DateTime('UTC')), v String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE src)) LAYOUT(RANGE_HASHED()) RANGE(MIN lo MAX hi) LIFETIME(0);
+SELECT * FROM r3 ORDER BY v;
+-- In a complex key NULL is a value.
+CREATE DICTIONARY c1 (k UInt64, n Nullable(String), v String) PRIMARY KEY k, n SOURCE(CLICKHOUSE(TABLE src)) LAYOUT(COMPLEX_KEY_HASHED()) LIFETIME(0);
+SELECT * FROM c1 ORDER BY v;
+SELECT dictGet(c1, 'v', (1, NULL)) AS a, dictGet(c1, 'v', (1, '')) AS b, dictHas(c1, (2, NULL)) AS c, dictGetOrDefault(c1, 'v', (3, NULL), 'z') AS d;
+SELECT dictGet(c1, 'v', (toNullable(k), n)) AS a FROM src ORDER BY v;
+CREATE DICTIONARY c2 (n Nullable(String), v String) PRIMARY KEY n SOURCE(CLICKHOUSE(TABLE src)) LAYOUT(HASHED()) LIFETIME(0);
+SELECT dictGet(c2, 'v', n) AS a, dictGet(c2, 'v', tuple(n)) AS b FROM src ORDER BY v;
+CREATE DICTIONARY c3 (k UInt64, n Nullable(String), v String) PRIMARY KEY k, n SOURCE(CLICKHOUSE(TABLE src)) LAYOUT(COMPLEX_KEY_DIRECT());
+SELECT dictGet(c3, 'v', (k, n)) AS a FROM src ORDER BY v;
+CREATE DICTIONARY c4 (k UInt64, v String, lo Nullable(Int32)) PRIMARY KEY k, v SOURCE(CLICKHOUSE(TABLE src)) LAYOUT(COMPLEX_KEY_HASHED()) LIFETIME(0);
+SELECT dictHas(c4, (k, n)) FROM src;

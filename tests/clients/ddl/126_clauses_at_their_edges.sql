@@ -1,0 +1,58 @@
+-- Clauses at their edges: ROLLUP, INTERPOLATE, WITH FILL, WITH RECURSIVE, NULL in IN, names in joins, large numbers in UNION.
+CREATE TABLE t (n UInt8, x UInt8, z UInt8, s String) ENGINE = MergeTree ORDER BY n;
+INSERT INTO t VALUES (1, 10, 100, ''), (5, 40, 140, 'ab');
+-- unordered
+SELECT s, length(s), empty(s), notEmpty(s), count() FROM t GROUP BY CUBE(s, length(s));
+-- unordered
+SELECT empty(s) AS e, count() FROM t WHERE e OR n > 1 GROUP BY ROLLUP(e);
+SELECT n, x, x AS y FROM t ORDER BY n WITH FILL INTERPOLATE (x AS y + 1);
+SELECT n, x AS a, a AS b FROM t ORDER BY n WITH FILL INTERPOLATE (a AS b + 1);
+SELECT n, x AS a, x AS b FROM t ORDER BY n WITH FILL INTERPOLATE (a AS b + 1);
+SELECT n, x, z + 5 AS e, x + e + n AS d FROM t ORDER BY n WITH FILL INTERPOLATE (x AS d + 1);
+SELECT n, sum(x) AS v, v + count() AS d FROM t GROUP BY n ORDER BY n WITH FILL INTERPOLATE (v AS d + 1);
+SELECT n, x, 7 AS c FROM t ORDER BY n WITH FILL INTERPOLATE (x AS x + c);
+SELECT n, x FROM t ORDER BY n WITH FILL INTERPOLATE (z AS z + 1);
+SELECT n, x FROM t ORDER BY n WITH FILL INTERPOLATE (x AS z + 1);
+SELECT n, x AS y FROM t ORDER BY n WITH FILL INTERPOLATE (y AS x + 1);
+WITH z + 1 AS c SELECT n, x FROM t ORDER BY n WITH FILL INTERPOLATE (x AS c);
+SELECT DISTINCT n, x FROM t ORDER BY n WITH FILL INTERPOLATE (x AS z);
+SELECT x FROM t ORDER BY n WITH FILL INTERPOLATE (x AS n);
+SELECT x FROM t ORDER BY z, n WITH FILL TO 8 INTERPOLATE (x AS z + 1);
+SELECT x FROM t ORDER BY n WITH FILL INTERPOLATE (n);
+SELECT n, sum(x) AS v FROM t GROUP BY n ORDER BY n WITH FILL INTERPOLATE (v AS z);
+SELECT arrayJoin([true, NULL]) AS b ORDER BY b WITH FILL FROM false;
+SELECT arrayJoin([false]) AS b ORDER BY b WITH FILL TO 2;
+SELECT toInt256(n) AS w FROM t ORDER BY w WITH FILL FROM -2 TO 8 STEP 2;
+SELECT toUInt128(n) AS w FROM t ORDER BY w WITH FILL TO toUInt128(7);
+SELECT toInt128('100000000000000000000000') + n AS w FROM t ORDER BY w DESC WITH FILL;
+WITH RECURSIVE r AS (SELECT 1 AS n UNION ALL SELECT 10 UNION ALL SELECT n + 1 FROM r WHERE n < 3) SELECT sum(n) FROM (SELECT n FROM r LIMIT 8);
+WITH RECURSIVE r AS ((SELECT 1 AS n UNION ALL SELECT 10) UNION ALL SELECT n + 1 FROM r WHERE n < 3) SELECT count() FROM r SETTINGS max_recursive_cte_evaluation_depth = 9;
+WITH RECURSIVE r AS (SELECT * FROM (SELECT 1 AS n UNION ALL SELECT 10) UNION ALL SELECT n + 1 FROM r WHERE n < 3) SELECT count() FROM r;
+SELECT v, v IN (SELECT arrayJoin([1, NULL])) AS i FROM (SELECT arrayJoin(['1', '0', NULL]) AS v) SETTINGS transform_null_in = 1;
+SELECT v, v IN (SELECT arrayJoin(['1', NULL])) AS i FROM (SELECT arrayJoin([1, 0, NULL]) AS v) SETTINGS transform_null_in = 1;
+SELECT v, v IN (SELECT arrayJoin([toDate('2020-01-01'), NULL])) AS i FROM (SELECT arrayJoin(['2020-01-01', NULL]) AS v) SETTINGS transform_null_in = 1;
+CREATE TABLE a (id UInt8, v UInt8, arr Array(UInt8)) ENGINE = MergeTree ORDER BY id;
+CREATE TABLE b (id UInt16, w UInt8) ENGINE = MergeTree ORDER BY id;
+CREATE TABLE c (id UInt32, u UInt8) ENGINE = MergeTree ORDER BY id;
+INSERT INTO a VALUES (1, 2, [1, 2]), (2, 3, [5]), (4, 9, []);
+INSERT INTO b VALUES (2, 20), (3, 30);
+INSERT INTO c VALUES (2, 200), (7, 3);
+SELECT id FROM a JOIN b USING (id) JOIN c ON a.id = c.id;
+SELECT id FROM a JOIN b USING (id) JOIN c ON b.id = c.id;
+SELECT id FROM a RIGHT JOIN b USING (id) JOIN c ON b.id = c.id;
+SELECT id FROM a JOIN b ON a.id = b.id JOIN c ON c.id = a.id AND id > 1;
+SELECT id FROM a LEFT JOIN b ON a.id = b.id JOIN c ON c.id = a.id;
+SELECT id FROM a JOIN c ON c.id = a.id JOIN b USING (id);
+SELECT * FROM a LEFT JOIN b USING (v AS id) ORDER BY v;
+SELECT * FROM a JOIN b USING (id AS k);
+-- ours: an alias in USING
+SELECT w FROM a FULL JOIN b USING (v AS id) ORDER BY w;
+SELECT arr, arr.size0 FROM a LEFT ARRAY JOIN arr ORDER BY arr;
+SELECT b.* FROM a AS x JOIN b AS y ON x.id = y.id;
+SELECT b.* FROM b AS x JOIN b AS y ON x.id + 1 = y.id;
+SELECT v FROM (SELECT 5000000000 AS v UNION ALL SELECT -1) ORDER BY v;
+SELECT v FROM (SELECT * FROM (SELECT [5000000000] AS v) UNION ALL SELECT [-1]) ORDER BY v;
+SELECT 5000000000 AS v INTERSECT SELECT toInt64(5000000000);
+SELECT [v, -1] FROM (SELECT 5000000000 AS v);
+SELECT if(number % 2, rowNumberInAllBlocks(), 99) FROM numbers(4);
+SELECT number, EXISTS (SELECT 1 FROM (SELECT number * 3 AS a, a + 1 AS b FROM numbers(4)) WHERE a <= o.number AND o.number <= b) AS e FROM numbers(13) AS o ORDER BY number;
