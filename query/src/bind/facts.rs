@@ -88,13 +88,7 @@ impl Binder<'_> {
             ("formatrow" | "formatrownonewline", [format, values @ ..]) => {
                 let context = &self.env.context;
                 let named = text(format).is_ok_and(|format| format.eq_ignore_ascii_case(format_row::NAMED));
-                let settings = self.settings();
-                let is_set = |name: &&&str| {
-                    settings.get(name).is_some_and(|v| crate::settings::find(name).is_some_and(|s| s.default != v))
-                };
-                if let Some(name) = format_row::ignored(&text(format).unwrap_or_default()).iter().find(is_set) {
-                    return Err(Error::unsupported(format!("{} beside the setting {name}", f.name)));
-                }
+                self.rows_as_set(&f.name, &text(format).unwrap_or_default())?;
                 if !named || values.is_empty() {
                     return super::call_named(&f.name, args.clone(), context);
                 }
@@ -108,6 +102,16 @@ impl Binder<'_> {
                 Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text))
             }
         }
+    }
+
+    /// Refuses a function that writes rows in a format beside settings of that format which it does not follow.
+    pub(super) fn rows_as_set(&self, function: &str, format: &str) -> Result<()> {
+        let settings = self.settings();
+        let is_set = |name: &&&str| {
+            settings.get(name).is_some_and(|v| crate::settings::find(name).is_some_and(|s| s.default != v))
+        };
+        let ignored = format_row::ignored(format).iter().find(is_set);
+        ignored.map_or(Ok(()), |name| Err(Error::unsupported(format!("{function} beside the setting {name}"))))
     }
 
     /// A value that came with the query.

@@ -33,6 +33,7 @@ impl Binder<'_> {
             let text = "Aggregate function groupFormat requires exactly one parameter: format name";
             return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text));
         };
+        self.rows_as_set(name, &String::from_utf8_lossy(format))?;
         let context = &self.env.context;
         let values: Vec<Expr> = args.drain(..own).collect();
         let mut row = vec![Expr::literal(Value::Bytes(format.clone()), Type::String)];

@@ -27,7 +27,7 @@ SELECT kind, count() FROM t GROUP BY kind WITH TOTALS HAVING kind = 'num';
 SELECT kind, d, count() FROM t GROUP BY ROLLUP(kind, d) HAVING d < '2024-01-02' ORDER BY ALL;
 SELECT k % 50 AS r, count() FROM t GROUP BY r HAVING r > 40;
 SELECT toString(k % 50) AS r, count() FROM t GROUP BY r HAVING r > '45';
-SELECT k FROM t GROUP BY k HAVING k % 100 = 7;
+SELECT k FROM t GROUP BY k HAVING k % 100 = 7 ORDER BY k;
 SELECT * FROM (SELECT k * 1000 AS j, count() FROM t GROUP BY j) WHERE j > 990000;
 SELECT k, count() FROM t GROUP BY k HAVING k < 3 SETTINGS force_primary_key = 1;
 SELECT k FROM t WHERE ifNull(k = 5, 0) SETTINGS force_primary_key = 1;
