@@ -216,7 +216,8 @@ pub(super) fn place(names: &[&str], sources: &[Source], hidden: bool) -> Result<
     for (t, source) in sources.iter().enumerate() {
         for (name, qualified) in candidates(source, names, hidden) {
             let Some(c) = source.columns.iter().position(|c| *c.name == *name) else { continue };
-            if !qualified && (source.using.contains(&name) || source.equal.contains(&name)) {
+            // A table that stands alone here, for its own expressions, has all its names.
+            if !qualified && t > 0 && (source.using.contains(&name) || source.equal.contains(&name)) {
                 continue;
             }
             if let Some((other, _)) = found

@@ -271,9 +271,9 @@ impl Binder<'_> {
                     let mark = number(if lifetime(&dictionary.made_by) == Lifetime::Query { 2 } else { 1 });
                     keys.extend([call_named("if", vec![is_null, mark, number(0)], context)?, value]);
                 }
-                (true, false) => keys.push(cast(part, ty, context)?),
                 (false, true) => keys.extend([number(0), part]),
-                (false, false) => keys.push(part),
+                // ClickHouse refuses NULL here; stored defaults and views rely on its value being NULL.
+                (_, false) => keys.push(part),
             }
         }
         if let (Some((least, _)), Some(point)) = (range, bound.next()) {

@@ -5,7 +5,7 @@ use super::{Binder, Scope};
 use crate::expr::Expr;
 use crate::sql::ast;
 use crate::sql::rewrite::columns_read;
-use olly_types::{Code, Error, Result, Type};
+use olly_types::{Code, Error, Result};
 use std::collections::HashSet;
 
 /// Names of the SQL standard that are functions without parentheses.
@@ -57,7 +57,7 @@ impl Binder<'_> {
             // Items of ARRAY JOIN that have no size leave it to the array that they hide.
             if matches!(tail, ["size0"])
                 && !s.items.is_empty()
-                && !matches!(e.ty.unnamed(), Type::Array(_) | Type::Map(..))
+                && self.subcolumn(e.clone(), "size0").is_err()
                 && let Some(array) = self.column(head, s)?
             {
                 e = array;

@@ -104,6 +104,12 @@ fn common_columns(sources: &[Source], span: crate::sql::ast::Span) -> Vec<ast::E
     named.map(|i| ast::Expr { kind: identifier(i), alias: None, span, depth: 1, parenthesized: false }).collect()
 }
 
+/// Whether a column of USING has another name in the right table.
+fn is_renamed(column: &ast::Expr) -> bool {
+    let ast::ExprKind::Identifier(parts) = &column.kind else { return false };
+    column.alias.as_ref().is_some_and(|alias| !matches!(parts.as_slice(), [own] if own.value == alias.value))
+}
+
 /// Notes the columns of a table that its ON says to be equal to what their names mean among the tables before it.
 fn note_equal(on: &ast::Expr, table: usize, s: &mut Scope<'_>) {
     let ast::ExprKind::Function(f) = &on.kind else { return };
@@ -184,7 +190,7 @@ impl Binder<'_> {
                     ast::JoinConstraint::Using(columns) => Cow::Borrowed(columns.as_slice()),
                     _ => Cow::Owned(common_columns(&s.sources, join.span)),
                 };
-                if way.optional[0] && common.iter().any(|c| c.alias.is_some()) {
+                if way.optional[0] && common.iter().any(is_renamed) {
                     // In ClickHouse the name means another value there than `*` shows under it.
                     return Err(Error::unsupported("an alias in USING of a RIGHT or FULL JOIN"));
                 }

@@ -36,7 +36,7 @@ fn uses_nulls(schema: &TableSchema) -> bool {
 
 /// Refuses a join of another kind than the one that its right table is made for; `nulls`: the query's `join_use_nulls`.
 pub(super) fn fits(schema: &TableSchema, kind: JoinKind, strictness: JoinStrictness, nulls: bool) -> Result<()> {
-    if matches!(kind, JoinKind::Left | JoinKind::Full) && uses_nulls(schema) != nulls {
+    if matches!(kind, JoinKind::Left | JoinKind::Full) && uses_nulls(schema) && !nulls {
         let table = schema.table_ref();
         let text = format!("Table {table} needs the same join_use_nulls setting as present in LEFT or FULL JOIN");
         return Err(incompatible(text));

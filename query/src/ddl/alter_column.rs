@@ -1,7 +1,7 @@
 //! Commands of ALTER TABLE on columns.
 
 use super::codecs::codec_text;
-use super::columns::{added, default_of, refuse, settle, suspicious, text_of};
+use super::columns::{added, default_of, kept_text, refuse, settle, suspicious, text_of};
 use super::create::since_mark;
 use super::table_settings::of_column;
 use crate::agg::combinator::state::checked;
@@ -265,7 +265,7 @@ impl<'a> Columns<'a> {
         }
         if column.default.is_some() {
             let (kind, expr) = default_of(column)?;
-            (next.default_kind, next.default) = (kind, expr.as_ref().map(format_expr));
+            (next.default_kind, next.default) = (kind, expr.as_ref().map(|e| kept_text(self.env, e)));
         }
         if !column.settings.is_empty() {
             next.settings = of_column(&column.settings)?;

@@ -27,7 +27,7 @@ const FREE: u32 = u32::MAX;
 
 #[derive(Debug)]
 pub struct GroupOrder {
-    /// The columns of the keys.
+    /// The columns of those keys whose conditions may be asked before the groups are made.
     keys: Vec<String>,
     types: Vec<Type>,
     /// Keys that are written here and are values of their types in ClickHouse, which leaves `toString` out.
@@ -54,7 +54,7 @@ enum Method {
 type Place = (u8, u64);
 
 impl GroupOrder {
-    /// By these columns; `types`: each with whether the key is the text of such a value.
+    /// `types`: of all keys, each with whether the key is the text of such a value.
     pub fn new(keys: Vec<String>, types: Vec<(Type, bool)>) -> GroupOrder {
         let (types, written): (Vec<Type>, Vec<bool>) = types.into_iter().unzip();
         let method = method(&types);

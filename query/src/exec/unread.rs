@@ -22,6 +22,8 @@ const GRANULE: u64 = 8192;
 pub(super) struct Unread {
     /// The conditions that an index answers, over the columns of the scan's batches.
     conditions: Vec<Expr>,
+    /// There are no others: what the scan has passed over, an index would have too.
+    are_all: bool,
     granularity: u64,
     /// Rows that may still go uncounted.
     left: AtomicU64,
@@ -36,14 +38,15 @@ impl Unread {
         read: &[ScanColumn],
         plan: &ScanPlan,
     ) -> Result<Option<Unread>> {
-        let indexes = Index::all(env, table)?;
+        let (indexes, all) = (Index::all(env, table)?, conditions.len());
         let answered =
             conditions.iter().filter(|(e, own)| e.deterministic() && indexes.iter().any(|i| i.answers(e, own)));
         let conditions: Vec<Expr> = answered.filter_map(|(e, own)| over_batch(e, own, read)).collect();
         let granularity = table.setting("index_granularity").and_then(|n| n.parse().ok()).unwrap_or(GRANULE).max(1);
         let inner = plan.granules_read.saturating_sub(2 * plan.parts_read) * GRANULE;
         let left = AtomicU64::new(plan.rows.saturating_sub(inner));
-        Ok((!conditions.is_empty()).then_some(Unread { conditions, granularity, left }))
+        let are_all = conditions.len() == all;
+        Ok((!conditions.is_empty()).then_some(Unread { conditions, are_all, granularity, left }))
     }
 
     /// Those of the rows that were looked at for a batch.
@@ -53,9 +56,9 @@ impl Unread {
         }
         // A condition may fail for rows that others keep from it.
         let Ok(met) = self.met(batch, context) else { return 0 };
+        let passed_over = if self.are_all { batch.passed_over } else { 0 };
         let granules = (met as u64).div_ceil(self.granularity);
-        let unread =
-            ((batch.rows + batch.passed_over) as u64).saturating_sub(granules.saturating_mul(self.granularity));
+        let unread = ((batch.rows + passed_over) as u64).saturating_sub(granules.saturating_mul(self.granularity));
         unread.min(self.left.update(Ordering::Relaxed, Ordering::Relaxed, |left| left.saturating_sub(unread)))
     }
 

@@ -208,7 +208,7 @@ impl<'a> Lower<'a> {
                     return Err(Error::unsupported("setting max_rows_to_group_by with ROLLUP, CUBE or GROUPING SETS"));
                 }
                 let groups = self.aggregate(input, keys, aggs, sets.as_ref(), states, most)?;
-                self.in_order(groups, input, keys, sets.is_some())
+                self.in_order(groups, input, keys, (sets.is_some(), !states.is_empty()))
             }
             Plan::Distinct { input } => {
                 let columns = input.columns();

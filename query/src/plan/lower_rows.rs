@@ -59,14 +59,17 @@ impl Lower<'_> {
         Ok(LogicalPlan::Extension(Extension { node: Arc::new(node) }))
     }
 
-    /// The groups of few rows, in the order in which ClickHouse has them.
+    /// The groups of few rows, in the order in which ClickHouse has them. `totals`: they are summed too.
     pub(super) fn in_order(
         &self,
         groups: LogicalPlan,
         input: &Plan,
         keys: &[(Col, Expr)],
-        sets: bool,
+        (sets, totals): (bool, bool),
     ) -> Result<LogicalPlan> {
+        fn joins(plan: &Plan) -> bool {
+            matches!(plan, Plan::Join { .. }) || plan.inputs().into_iter().any(joins)
+        }
         let keys: Vec<&(Col, Expr)> = keys.iter().filter(|(_, e)| e.as_literal().is_none()).collect();
         let written = |e: &Expr| match &e.kind {
             ExprKind::Call { function, args } if function.name == "toString" => {
@@ -75,7 +78,9 @@ impl Lower<'_> {
             _ => None,
         };
         let types = keys.iter().map(|(c, e)| written(e).map_or((c.ty.clone(), false), |ty| (ty, true)));
-        let order = GroupOrder::new(keys.iter().map(|(c, _)| column_name(c.id)).collect(), types.collect());
+        // Below a join a key would be computed of rows that have no partner.
+        let passing = keys.iter().filter(|(_, e)| !(totals || crate::expr::may_fail(e) && joins(input)));
+        let order = GroupOrder::new(passing.map(|(c, _)| column_name(c.id)).collect(), types.collect());
         let keys: Vec<Col> = keys.into_iter().map(|(c, _)| c.clone()).collect();
         if sets || keys.is_empty() || !order.is_fixed() && !crate::exec::small::is_small(self.env, input) {
             return Ok(groups);

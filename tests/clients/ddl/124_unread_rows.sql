@@ -31,3 +31,8 @@ SELECT k FROM t GROUP BY k HAVING k % 100 = 7 ORDER BY k;
 SELECT * FROM (SELECT k * 1000 AS j, count() FROM t GROUP BY j) WHERE j > 990000;
 SELECT k, count() FROM t GROUP BY k HAVING k < 3 SETTINGS force_primary_key = 1;
 SELECT k FROM t WHERE ifNull(k = 5, 0) SETTINGS force_primary_key = 1;
+-- Rows that a condition on no index drops do count.
+SELECT sum(k) FROM t WHERE k > 5 AND s LIKE '%zz%' SETTINGS max_rows_to_read = 10;
+-- A key is not computed of rows that a join drops, and WITH TOTALS sees all groups.
+SELECT toUInt32(s) AS q, count() FROM t JOIN (SELECT toUInt32(8) AS k) AS r USING k GROUP BY q WITH TOTALS HAVING q > 5;
+SELECT k, count() FROM t WHERE k < 100 GROUP BY k WITH TOTALS HAVING k < 6;

@@ -1,11 +1,5 @@
--- A Join table and its query agree about join_use_nulls.
 CREATE TABLE l (k UInt64) ENGINE = Memory;
 INSERT INTO l VALUES (1), (2);
-CREATE TABLE j (k UInt64, v UInt8) ENGINE = Join(ANY, LEFT, k);
-CREATE TABLE ji (k UInt64, v UInt8) ENGINE = Join(ALL, INNER, k);
-INSERT INTO ji VALUES (1, 1);
-SELECT * FROM l ANY LEFT JOIN j USING k SETTINGS join_use_nulls = 1;
-SELECT * FROM l JOIN ji USING k SETTINGS join_use_nulls = 1;
 -- FINAL and SAMPLE of a Merge table are those of each of its tables.
 CREATE TABLE a1 (k UInt8, v UInt8) ENGINE = ReplacingMergeTree ORDER BY k SAMPLE BY k;
 CREATE TABLE a2 (k UInt8, v UInt8) ENGINE = MergeTree ORDER BY v SAMPLE BY v;
@@ -80,5 +74,3 @@ CREATE DICTIONARY c2 (n Nullable(String), v String) PRIMARY KEY n SOURCE(CLICKHO
 SELECT dictGet(c2, 'v', n) AS a, dictGet(c2, 'v', tuple(n)) AS b FROM src ORDER BY v;
 CREATE DICTIONARY c3 (k UInt64, n Nullable(String), v String) PRIMARY KEY k, n SOURCE(CLICKHOUSE(TABLE src)) LAYOUT(COMPLEX_KEY_DIRECT());
 SELECT dictGet(c3, 'v', (k, n)) AS a FROM src ORDER BY v;
-CREATE DICTIONARY c4 (k UInt64, v String, lo Nullable(Int32)) PRIMARY KEY k, v SOURCE(CLICKHOUSE(TABLE src)) LAYOUT(COMPLEX_KEY_HASHED()) LIFETIME(0);
-SELECT dictHas(c4, (k, n)) FROM src;

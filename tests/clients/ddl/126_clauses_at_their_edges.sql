@@ -56,3 +56,18 @@ SELECT 5000000000 AS v INTERSECT SELECT toInt64(5000000000);
 SELECT [v, -1] FROM (SELECT 5000000000 AS v);
 SELECT if(number % 2, rowNumberInAllBlocks(), 99) FROM numbers(4);
 SELECT number, EXISTS (SELECT 1 FROM (SELECT number * 3 AS a, a + 1 AS b FROM numbers(4)) WHERE a <= o.number AND o.number <= b) AS e FROM numbers(13) AS o ORDER BY number;
+-- Expressions of a joined table read its own keys.
+CREATE TABLE ja (id UInt32) ENGINE = MergeTree ORDER BY id;
+CREATE TABLE jb (id UInt32, e UInt32 ALIAS id * 10) ENGINE = MergeTree ORDER BY id;
+INSERT INTO ja VALUES (1);
+INSERT INTO jb VALUES (1);
+ALTER TABLE jb ADD COLUMN n UInt32 DEFAULT id * 7;
+SELECT jb.e, n FROM ja JOIN jb ON ja.id = jb.id;
+SELECT e, n FROM ja JOIN jb USING id;
+SELECT * FROM ja FULL JOIN jb USING (id AS id);
+SELECT arr.size0 FROM (SELECT [CAST(tuple(7), 'Tuple(size0 UInt8)')] AS arr) ARRAY JOIN arr;
+CREATE TABLE members (k UInt8) ENGINE = Set;
+CREATE TABLE marked (k UInt8, f UInt8 DEFAULT k IN members) ENGINE = MergeTree ORDER BY k;
+ALTER TABLE marked MODIFY COLUMN f DEFAULT k NOT IN members;
+INSERT INTO marked (k) VALUES (1);
+SELECT * FROM marked;

@@ -167,10 +167,11 @@ impl Binder<'_> {
             plan = self.fill(plan, (&keys, written), &fills, &outputs, sel, constants)?;
         }
         if limited {
-            // A sort that keeps the first rows has seen all.
+            // A sort that keeps the first rows has seen all. The limit of a correlated subquery is not counted.
             let counts_all = before_limit::is_exact(&self.env.settings)
                 && !matches!(plan, Plan::Sort { fetch: Some(_), .. })
-                && !is_numbers(&plan);
+                && !is_numbers(&plan)
+                && self.around.borrow().is_empty();
             plan = match cut.ahead() {
                 // DataFusion's limit would go below what must see all rows.
                 Some((skip, fetch)) if !sel.with_ties && !sees_all => {
