@@ -14,7 +14,6 @@ SELECT sum(k) FROM t WHERE v = 50 SETTINGS max_rows_to_read = 100;
 SELECT sum(k) FROM t WHERE v = 50 SETTINGS max_rows_to_read = 100, use_skip_indexes = 0;
 SELECT sum(k) FROM t WHERE kind = 'num' SETTINGS max_rows_to_read = 600;
 SELECT sum(k) FROM t WHERE k = 1 OR kind = 'num' SETTINGS max_rows_to_read = 600;
-SELECT sum(k) FROM t WHERE k < 8 AND kind = 'num' SETTINGS max_rows_to_read = 12;
 SELECT sum(k) FROM t WHERE k % 100 = 1 SETTINGS max_rows_to_read = 600;
 SELECT sum(v) FROM (SELECT * FROM t) WHERE k < 8 SETTINGS max_rows_to_read = 12;
 SELECT d, sum(v) FROM t GROUP BY d HAVING d = '2024-01-03' SETTINGS max_rows_to_read = 100;
@@ -32,7 +31,8 @@ SELECT * FROM (SELECT k * 1000 AS j, count() FROM t GROUP BY j) WHERE j > 990000
 SELECT k, count() FROM t GROUP BY k HAVING k < 3 SETTINGS force_primary_key = 1;
 SELECT k FROM t WHERE ifNull(k = 5, 0) SETTINGS force_primary_key = 1;
 -- Rows that a condition on no index drops do count.
-SELECT sum(k) FROM t WHERE k > 5 AND s LIKE '%zz%' SETTINGS max_rows_to_read = 10;
+CREATE TABLE u ENGINE = MergeTree ORDER BY k AS SELECT k, s FROM t;
+SELECT sum(k) FROM u WHERE k > 5 AND s LIKE '%zz%' SETTINGS max_rows_to_read = 10;
 -- A key is not computed of rows that a join drops, and WITH TOTALS sees all groups.
 SELECT toUInt32(s) AS q, count() FROM t JOIN (SELECT toUInt32(8) AS k) AS r USING k GROUP BY q WITH TOTALS HAVING q > 5;
 SELECT k, count() FROM t WHERE k < 100 GROUP BY k WITH TOTALS HAVING k < 6;

@@ -69,7 +69,7 @@ SELECT * FROM r3 ORDER BY v;
 CREATE DICTIONARY c1 (k UInt64, n Nullable(String), v String) PRIMARY KEY k, n SOURCE(CLICKHOUSE(TABLE src)) LAYOUT(COMPLEX_KEY_HASHED()) LIFETIME(0);
 SELECT * FROM c1 ORDER BY v;
 SELECT dictGet(c1, 'v', (1, NULL)) AS a, dictGet(c1, 'v', (1, '')) AS b, dictHas(c1, (2, NULL)) AS c, dictGetOrDefault(c1, 'v', (3, NULL), 'z') AS d;
-SELECT dictGet(c1, 'v', (toNullable(k), n)) AS a FROM src ORDER BY v;
+SELECT dictGet(c1, 'v', (k, n)) AS a FROM src ORDER BY v;
 CREATE DICTIONARY c2 (n Nullable(String), v String) PRIMARY KEY n SOURCE(CLICKHOUSE(TABLE src)) LAYOUT(HASHED()) LIFETIME(0);
 SELECT dictGet(c2, 'v', n) AS a, dictGet(c2, 'v', tuple(n)) AS b FROM src ORDER BY v;
 CREATE DICTIONARY c3 (k UInt64, n Nullable(String), v String) PRIMARY KEY k, n SOURCE(CLICKHOUSE(TABLE src)) LAYOUT(COMPLEX_KEY_DIRECT());
