@@ -339,10 +339,9 @@ impl Binder<'_> {
     pub(super) fn asked_by_key(&self, plan: Plan, source: &Source) -> Result<Plan> {
         let table = source.name.as_ref().and_then(|(database, name)| self.env.shared.catalog.table(database, name));
         let Some(schema) = table.filter(|t| t.engine == Engine::Dictionary) else { return Ok(plan) };
-        let (made_by, settings) = (definition(&schema)?, self.settings());
-        let asks = settings.get("join_algorithm").is_none_or(|all| all.contains("direct") || all.contains("default"));
+        let made_by = definition(&schema)?;
         let key = match made_by.primary_key.as_slice() {
-            [key] if asks && is_direct(&made_by) => source.columns.iter().find(|c| *c.name == *key.value),
+            [key] if is_direct(&made_by) => source.columns.iter().find(|c| *c.name == *key.value),
             _ => None,
         };
         let Some((Target::Column(id), ty)) = key.map(|c| (&c.target, &c.ty)) else { return Ok(plan) };
