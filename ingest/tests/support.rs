@@ -7,7 +7,7 @@ use olly_types::batch::to_carrier;
 use olly_types::budget::Budget;
 use olly_types::catalog::{CatalogCommand, CatalogEffect, Database};
 use olly_types::command::{Command, Entry, Request, Schemas};
-use olly_types::port::{CatalogView, Clock, Patience, Proposer, WriteBlock, Written};
+use olly_types::port::{CatalogView, Clock, Completed, InsertPipeline, Patience, Proposer, WriteBlock, Written};
 use olly_types::value::value_at;
 use olly_types::{Error, RequestId, Result, SchemaVersion, TableId, TableSchema, UnixNanos, Value, limits};
 use std::collections::{BTreeMap, HashSet};
@@ -31,6 +31,13 @@ pub struct FixedClock;
 impl Clock for FixedClock {
     fn now(&self) -> UnixNanos {
         UnixNanos(NOW)
+    }
+}
+
+#[async_trait]
+impl InsertPipeline for Store {
+    async fn complete(&self, blocks: Vec<WriteBlock>) -> Result<Completed> {
+        Ok(Completed { blocks, violations: Vec::new() })
     }
 }
 
@@ -159,6 +166,7 @@ pub async fn service_with(budget: u64) -> (Arc<Store>, OtlpService) {
     assert_eq!(store.tables.lock().unwrap().len(), schema::TABLES.len());
     let budget = Budget::root(budget);
     let service = OtlpService::new(
+        store.clone(),
         store.clone(),
         store.clone(),
         budget,

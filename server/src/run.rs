@@ -182,9 +182,8 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     let engine = Engine::new(shared);
     tasks.spawn(olly_query::ddl::fold_merges(engine.clone(), stop.clone().cancelled_owned()));
     let connections = Connections::new(doors::connection_limit());
-    let followed = olly_query::insert::Followed(engine.clone());
     let service = Service::new(
-        Arc::new(engine),
+        Arc::new(engine.clone()),
         config.auth.clone(),
         Arc::clone(&connections),
         budget.child("client requests", config.memory / 4),
@@ -196,7 +195,8 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     );
     let otlp_budget = budget.child("OTLP requests", config.memory / 4);
     let otlp = OtlpService::new(
-        Arc::new(followed),
+        Arc::new(engine),
+        node.proposer(),
         node.catalog(),
         Arc::clone(&otlp_budget),
         Arc::clone(&clock),

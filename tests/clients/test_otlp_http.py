@@ -13,6 +13,8 @@ import pytest
 from opentelemetry.proto.collector.logs.v1.logs_service_pb2 import ExportLogsServiceRequest, ExportLogsServiceResponse
 from opentelemetry.proto.collector.metrics.v1.metrics_service_pb2 import ExportMetricsServiceRequest
 
+from lib.server import QueryError
+
 CURL = os.environ.get("OLLY_CURL") or "curl"
 
 
@@ -235,3 +237,48 @@ def test_dropped_tables_come_back_with_the_next_request(own, service):
     assert count(server, service) == 8
     assert "toIntervalDay(5)" in server.query("SHOW CREATE TABLE default.otel_logs")
     assert len(server.query("SHOW TABLES FROM default").split()) == 8
+
+
+def send_bodies(server, service, *bodies):
+    request = logs(service, *[time.time_ns()] * len(bodies))
+    for record, body in zip(request.resource_logs[0].scope_logs[0].log_records, bodies):
+        record.body.string_value = body
+    status, answer, _ = post(server, "/v1/logs", request.SerializeToString())
+    assert status == 200, answer
+    return ExportLogsServiceResponse.FromString(answer).partial_success
+
+
+def test_a_check_keeps_its_rows_out_and_no_others(own, service):
+    server = own().start()
+    server.query("ALTER TABLE otel_logs ADD COLUMN size UInt64 ALIAS length(Body), ADD CONSTRAINT short CHECK size < 6, "
+                 "ADD CONSTRAINT clean CHECK Body NOT LIKE '%key%' AND ResourceAttributes['service.name'] != '', ADD CONSTRAINT hint ASSUME Body = ''")
+    server.query("CREATE MATERIALIZED VIEW bodies ENGINE = MergeTree ORDER BY Body AS SELECT Body FROM otel_logs")
+    told = send_bodies(server, service, "a", "far too long", "key", "b", "a long key")
+    assert (told.rejected_log_records, told.error_message) == (3, "3 rejected: a CHECK does not hold (`clean` of otel_logs) (`short` of otel_logs)")
+    assert send_bodies(server, service, "key").rejected_log_records == 1
+    for table in ("otel_logs", "bodies"):
+        assert server.query(f"SELECT Body FROM {table} ORDER BY Body").split() == ["a", "b"]
+
+
+def test_added_columns_are_stored_with_the_rows(own, service):
+    """What a default reads may change later; the rows keep what it was when they came, as those of an INSERT do."""
+    server = own().start()
+    server.query("CREATE TABLE known (b String) ENGINE = Set")
+    server.query("INSERT INTO known VALUES ('a')")
+    server.query("ALTER TABLE otel_logs ADD COLUMN is_known UInt8 DEFAULT Body IN known, ADD COLUMN lot UInt64 MATERIALIZED rand64(), "
+                 "ADD COLUMN who LowCardinality(String) MATERIALIZED ResourceAttributes['service.name'], ADD COLUMN plain Int8")
+    server.query("CREATE MATERIALIZED VIEW lots ENGINE = MergeTree ORDER BY lot AS SELECT lot FROM otel_logs")
+    send_bodies(server, service, "a", "b")
+    server.query("INSERT INTO known VALUES ('b')")
+    server.query("ALTER TABLE otel_logs MODIFY COLUMN plain DEFAULT 7")
+    assert server.query("SELECT Body, is_known, who, plain FROM otel_logs ORDER BY Body") == f"a\t1\t{service}\t0\nb\t0\t{service}\t0\n"
+    assert server.query("SELECT lot FROM otel_logs ORDER BY lot") == server.query("SELECT lot FROM lots ORDER BY lot")
+
+
+def test_a_default_that_fails_loses_no_rows(own, service):
+    server = own().start()
+    server.query("ALTER TABLE otel_logs ADD COLUMN n UInt32 MATERIALIZED toUInt32(Body)")
+    assert send_bodies(server, service, "1", "no number").rejected_log_records == 0
+    assert count(server, service) == 2
+    with pytest.raises(QueryError, match="no number"):
+        server.query("SELECT n FROM otel_logs")

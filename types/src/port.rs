@@ -68,6 +68,29 @@ pub struct WriteBlock {
     pub bytes: u64,
 }
 
+/// Rows that a constraint keeps out of a table.
+#[derive(Clone, Debug)]
+pub struct Violation {
+    pub table: Arc<str>,
+    pub constraint: String,
+    pub rows: u64,
+}
+
+/// Blocks as they are to be proposed, and what was taken out of them.
+#[derive(Debug)]
+pub struct Completed {
+    pub blocks: Vec<WriteBlock>,
+    pub violations: Vec<Violation>,
+}
+
+/// What SQL adds to the rows of a decoder, which knows only the columns of its protocol.
+#[async_trait]
+pub trait InsertPipeline: Send + Sync {
+    /// The blocks of one tenant, with all stored columns of their tables and the rows of materialized views, without the rows that
+    /// violate a constraint. Each keeps its group and id; one without rows may be left out.
+    async fn complete(&self, blocks: Vec<WriteBlock>) -> Result<Completed>;
+}
+
 /// What became of a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Written {

@@ -1,6 +1,8 @@
 //! Records that are refused while the rest of their request is kept (OTLP partial success), by reason.
 
 use super::wire::Malformed;
+use olly_types::port::Violation;
+use std::collections::BTreeSet;
 use std::fmt::Write;
 
 /// Why a record was refused.
@@ -16,10 +18,11 @@ pub enum Reason {
     RowTooLarge,
     NestedTooDeep,
     TooManyPartitions,
+    Constraint,
 }
 
 impl Reason {
-    pub const ALL: [Reason; 9] = [
+    pub const ALL: [Reason; 10] = [
         Reason::TooOld,
         Reason::TooNew,
         Reason::TimeOutOfRange,
@@ -29,6 +32,7 @@ impl Reason {
         Reason::RowTooLarge,
         Reason::NestedTooDeep,
         Reason::TooManyPartitions,
+        Reason::Constraint,
     ];
 
     /// The `reason` label of the metric.
@@ -43,6 +47,7 @@ impl Reason {
             Reason::RowTooLarge => "row_too_large",
             Reason::NestedTooDeep => "nested_too_deep",
             Reason::TooManyPartitions => "too_many_partitions",
+            Reason::Constraint => "constraint",
         }
     }
 
@@ -58,6 +63,7 @@ impl Reason {
             Reason::RowTooLarge => "the record is larger than 16 MiB",
             Reason::NestedTooDeep => "a value is nested deeper than 64 levels (about 30 in JSON)",
             Reason::TooManyPartitions => "the request has records of more than 100 days",
+            Reason::Constraint => "a CHECK does not hold",
         }
     }
 }
@@ -79,6 +85,8 @@ impl From<Malformed> for Fault {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Rejections {
     counts: [u64; Reason::ALL.len()],
+    /// Those of [`Reason::Constraint`], each with its table.
+    constraints: BTreeSet<String>,
 }
 
 impl Rejections {
@@ -86,6 +94,10 @@ impl Rejections {
         if let Some(n) = self.counts.get_mut(reason as usize) {
             *n += rows;
         }
+    }
+    pub fn add_violation(&mut self, Violation { table, constraint, rows }: Violation) {
+        self.add(Reason::Constraint, rows);
+        self.constraints.insert(format!("`{constraint}` of {table}"));
     }
     pub fn count(&self, reason: Reason) -> u64 {
         self.counts.get(reason as usize).copied().unwrap_or(0)
@@ -100,6 +112,9 @@ impl Rejections {
             let n = self.count(reason);
             if n > 0 {
                 let _ = write!(out, "{}{n} rejected: {}", if out.is_empty() { "" } else { "; " }, reason.text());
+            }
+            for constraint in self.constraints.iter().filter(|_| reason == Reason::Constraint) {
+                let _ = write!(out, " ({constraint})");
             }
         }
         out

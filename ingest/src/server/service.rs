@@ -1,4 +1,4 @@
-//! The way of a request: who → may we → read → decompress → decode → propose → answer.
+//! The way of a request: who → may we → read → decompress → decode → complete → propose → answer.
 //!
 //! Invariant: memory is reserved before it is used, and held until the proposer has answered.
 
@@ -11,7 +11,9 @@ use crate::otlp::{self, Frame, Rejections, Signal};
 use crate::schema::{self, Retention, ensure_schema};
 use bytes::Bytes;
 use olly_types::budget::{Budget, Reservation};
-use olly_types::port::{CatalogView, Clock, Patience, Proposer, TenantCtx, WriteBlock, Written};
+use olly_types::port::{
+    CatalogView, Clock, Completed, InsertPipeline, Patience, Proposer, TenantCtx, WriteBlock, Written,
+};
 use olly_types::{Code, Error};
 use std::sync::Arc;
 use tokio::sync::{Mutex, Semaphore};
@@ -52,6 +54,7 @@ pub struct Accepted {
 }
 
 pub(super) struct Inner {
+    pipeline: Arc<dyn InsertPipeline>,
     pub proposer: Arc<dyn Proposer>,
     pub catalog: Arc<dyn CatalogView>,
     pub budget: Arc<Budget>,
@@ -89,6 +92,7 @@ pub(super) fn peer_of(extensions: &http::Extensions) -> Option<std::net::SocketA
 impl OtlpService {
     /// `budget` is what all requests together may hold.
     pub fn new(
+        pipeline: Arc<dyn InsertPipeline>,
         proposer: Arc<dyn Proposer>,
         catalog: Arc<dyn CatalogView>,
         budget: Arc<Budget>,
@@ -100,6 +104,7 @@ impl OtlpService {
         let metrics = Arc::new(IngestMetrics::default());
         OtlpService {
             inner: Arc::new(Inner {
+                pipeline,
                 proposer,
                 catalog,
                 budget,
@@ -151,7 +156,7 @@ impl OtlpService {
             let (decoded, writes) = inner.decode(signal, &tenant, &body, syntax, &mut held)?;
             Ok::<_, Failure>((decoded, writes, bytes, held))
         };
-        let (decoded, writes, bytes, mut held) = if small {
+        let (mut decoded, writes, bytes, mut held) = if small {
             work()?
         } else {
             let permit = Arc::clone(&self.inner.decoders).acquire_owned().await;
@@ -160,6 +165,12 @@ impl OtlpService {
                 .await
                 .map_err(|e| Failure::from(Error::new(Code::LogicalError, e.to_string())))??
         };
+        let Completed { blocks: writes, violations } = self.inner.pipeline.complete(writes).await?;
+        // Rows of that table are made of spans, and are no records of the sender.
+        for violation in violations.into_iter().filter(|v| *v.table != *schema::TRACE_ID_TS.name) {
+            decoded.rows = decoded.rows.saturating_sub(violation.rows);
+            decoded.rejections.add_violation(violation);
+        }
         // The body is gone; what is still held are the columns and the entry made of them.
         let columns: u64 = writes.iter().map(|w| w.bytes).sum();
         let keep = held.bytes().min(columns.saturating_mul(2));

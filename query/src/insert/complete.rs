@@ -1,6 +1,7 @@
 //! Completes rows: casts to the table's types, NULL and omitted columns to their defaults, expressions of DEFAULT,
 //! MATERIALIZED and key columns.
 
+use super::nested::structure;
 use crate::bind::{Binder, cast};
 use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
@@ -8,10 +9,12 @@ use crate::expr::{Expr, eval, repeat};
 use crate::func::{BehindTimes, Column, EvalContext, Modes};
 use crate::sql::{ParseOptions, parse_expression};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
+use arrow::buffer::BooleanBuffer;
 use arrow::datatypes::UInt8Type;
+use olly_types::batch::{Batch, to_carrier};
 use olly_types::schema::{ColumnDef, ConstraintDef, DefaultKind, TableSchema};
 use olly_types::value::array_of;
-use olly_types::{Code, Error, Result, Type, Value};
+use olly_types::{Code, ColumnId, Error, Result, Type, Value};
 use std::sync::Arc;
 
 /// What a table's columns need, compiled once per statement.
@@ -98,7 +101,7 @@ impl Completer {
     }
 
     /// All stored columns of the rows, in schema order, hidden ones included.
-    pub fn complete(&self, env: &QueryEnv, given: &Given) -> Result<Vec<(olly_types::ColumnId, ArrayRef)>> {
+    pub fn complete(&self, env: &QueryEnv, given: &Given) -> Result<Vec<(ColumnId, ArrayRef)>> {
         let rows = given.block.rows;
         let n = self.schema.columns.len();
         let mut arrays: Vec<Option<ArrayRef>> = vec![None; n];
@@ -121,12 +124,68 @@ impl Completer {
             let array = self.cast(env, array, ty, &def.ty, &def.name, mask)?;
             *slot = Some(array);
         }
+        self.fill(env, rows, &mut arrays, masks, |_| true)?;
+        for (constraint, condition) in &self.constraints {
+            let holds = holds(env, constraint, condition, &arrays, rows)?;
+            let Some(row) = (!&holds).set_indices().next() else { continue };
+            let text = format!(
+                "Constraint `{}` for table {}.{} is violated at row {}. Expression: ({})",
+                constraint.name,
+                self.schema.database,
+                self.schema.name,
+                row + 1,
+                constraint.expression
+            );
+            return Err(Error::new(Code::ViolatedConstraint, text));
+        }
+        Ok(self.stored(arrays, |_| true))
+    }
+
+    /// The stored columns that a batch has not. `checked` is told for which rows each constraint holds.
+    pub(super) fn missing_of(
+        &self,
+        env: &QueryEnv,
+        batch: &Batch,
+        checked: &mut dyn FnMut(&ConstraintDef, &BooleanBuffer),
+    ) -> Result<Vec<(ColumnId, ArrayRef)>> {
+        let columns = &self.schema.columns;
+        let is_missing = |def: &ColumnDef| batch.column(def.id).is_none();
+        let computed = columns.iter().zip(&self.expressions).filter(|(def, _)| is_missing(def));
+        let all = computed.filter_map(|(_, e)| e.as_ref()).chain(self.constraints.iter().map(|(_, e)| e));
+        let read: Vec<usize> = all.flat_map(Expr::columns).collect();
+        let nested: Vec<&str> = columns.iter().filter(|def| is_missing(def)).filter_map(structure).collect();
+        // Maps leave their stored form at a cost, so only what is read does.
+        let carried = |(i, def): (usize, &ColumnDef)| {
+            let is_read = read.contains(&i) || structure(def).is_some_and(|name| nested.contains(&name));
+            batch.column(def.id).filter(|_| is_read).map(|c| to_carrier(&c.array, &def.ty)).transpose()
+        };
+        let mut arrays = columns.iter().enumerate().map(carried).collect::<Result<Vec<_>>>()?;
+        self.fill(env, batch.rows, &mut arrays, vec![None; columns.len()], is_missing)?;
+        for (constraint, condition) in &self.constraints {
+            checked(constraint, &holds(env, constraint, condition, &arrays, batch.rows)?);
+        }
+        Ok(self.stored(arrays, is_missing))
+    }
+
+    fn stored(&self, arrays: Vec<Option<ArrayRef>>, wanted: impl Fn(&ColumnDef) -> bool) -> Vec<(ColumnId, ArrayRef)> {
+        let stored = self.schema.columns.iter().zip(arrays).filter(|(def, _)| def.is_stored() && wanted(def));
+        stored.filter_map(|(def, array)| Some((def.id, array?))).collect()
+    }
+
+    /// Gives the `wanted` columns, by position, their defaults: where they have no array, and in the rows of their mask.
+    fn fill(
+        &self,
+        env: &QueryEnv,
+        rows: usize,
+        arrays: &mut [Option<ArrayRef>],
+        mut masks: Vec<Option<BooleanArray>>,
+        wanted: impl Fn(&ColumnDef) -> bool,
+    ) -> Result<()> {
         // Expressions may read each other's columns: done when nothing is missing that they read.
         loop {
             let mut progress = false;
             let mut waiting = None;
-            for i in 0..n {
-                let Some(def) = self.schema.columns.get(i) else { continue };
+            for (i, def) in self.schema.columns.iter().enumerate().filter(|(_, def)| wanted(def)) {
                 let read = matches!(def.default_kind, DefaultKind::Ephemeral)
                     || self.expressions.get(i).is_some_and(Option::is_some);
                 if !def.is_stored() && !read {
@@ -145,7 +204,7 @@ impl Completer {
                     None if self.schema.fold.as_ref().is_some_and(|f| f.arrival == def.id) => {
                         super::arrival::places(rows)
                     }
-                    None => match super::nested::like_others(&self.schema, i, &arrays)? {
+                    None => match super::nested::like_others(&self.schema, i, arrays)? {
                         Some(array) => array,
                         None => repeat(&array_of(&[omitted(&def.ty)], &def.ty)?, rows)?,
                     },
@@ -161,7 +220,7 @@ impl Completer {
                             continue;
                         }
                         let context = if def.hidden { &self.keys } else { &env.context };
-                        eval(e, &inputs(&arrays), rows, context)?.into_array(rows)?
+                        eval(e, &inputs(arrays), rows, context)?.into_array(rows)?
                     }
                 };
                 let value = match (arrays.get(i).and_then(Option::as_ref), masks.get(i).and_then(Option::as_ref)) {
@@ -188,22 +247,12 @@ impl Completer {
                 }
             }
         }
-        super::nested::check(&self.schema, &arrays)?;
-        for (constraint, condition) in &self.constraints {
-            self.check(env, constraint, condition, &inputs(&arrays), rows)?;
-        }
-        let mut out = Vec::with_capacity(n);
-        for (def, array) in self.schema.columns.iter().zip(arrays) {
-            if let (true, Some(array)) = (def.is_stored(), array) {
-                out.push((def.id, array));
-            }
-        }
-        Ok(out)
+        super::nested::check(&self.schema, arrays)
     }
 
     /// The complete rows as they are given to another table: with the columns that it takes, by their names.
     pub(super) fn passed_to(&self, env: &QueryEnv, given: &Given, table: &TableSchema) -> Result<Given> {
-        let taken = |(id, array): (olly_types::ColumnId, ArrayRef)| {
+        let taken = |(id, array): (ColumnId, ArrayRef)| {
             let own = self.schema.column(id)?;
             table
                 .column_named(&own.name)
@@ -212,36 +261,6 @@ impl Completer {
         };
         let columns = self.complete(env, given)?.into_iter().filter_map(taken).collect();
         Ok(Block { columns, rows: given.block.rows }.into())
-    }
-
-    fn check(
-        &self,
-        env: &QueryEnv,
-        constraint: &ConstraintDef,
-        condition: &Expr,
-        columns: &[Column],
-        rows: usize,
-    ) -> Result<()> {
-        if !matches!(condition.ty.base(), Type::UInt8 | Type::Bool) {
-            let text = format!("Constraint `{}` does not return a value of type UInt8", constraint.name);
-            return Err(Error::new(Code::UnsupportedMethod, text));
-        }
-        let (Column::Array(holds) | Column::Const(holds)) = eval(condition, columns, rows, &env.context)? else {
-            return Err(Error::new(Code::LogicalError, "a constraint gave a lambda"));
-        };
-        let holds = holds
-            .as_primitive_opt::<UInt8Type>()
-            .ok_or_else(|| Error::new(Code::LogicalError, "a constraint gave no truth value"))?;
-        let Some(row) = (0..holds.len()).find(|i| holds.is_null(*i) || holds.value(*i) != 1) else { return Ok(()) };
-        let text = format!(
-            "Constraint `{}` for table {}.{} is violated at row {}. Expression: ({})",
-            constraint.name,
-            self.schema.database,
-            self.schema.name,
-            row + 1,
-            constraint.expression
-        );
-        Err(Error::new(Code::ViolatedConstraint, text))
     }
 
     fn cast(
@@ -300,6 +319,24 @@ impl Completer {
             .map_err(|e| Error { message: format!("{} (column {name})", e.message), ..e })?;
         result.into_array(rows)
     }
+}
+
+/// The rows for which a constraint's condition is 1.
+fn holds(
+    env: &QueryEnv,
+    constraint: &ConstraintDef,
+    condition: &Expr,
+    arrays: &[Option<ArrayRef>],
+    rows: usize,
+) -> Result<BooleanBuffer> {
+    if !matches!(condition.ty.base(), Type::UInt8 | Type::Bool) {
+        let text = format!("Constraint `{}` does not return a value of type UInt8", constraint.name);
+        return Err(Error::new(Code::UnsupportedMethod, text));
+    }
+    let values = eval(condition, &inputs(arrays), rows, &env.context)?.into_array(rows)?;
+    let values = arrow::compute::cast(&values, &arrow::datatypes::DataType::UInt8).map_err(crate::expr::internal)?;
+    let values = values.as_primitive::<UInt8Type>();
+    Ok(BooleanBuffer::collect_bool(rows, |i| values.is_valid(i) && values.value(i) == 1))
 }
 
 /// What a column has without a value and a default. A Date32 begins in 1900 there, and only there.

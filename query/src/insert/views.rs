@@ -9,16 +9,14 @@ use super::part_order::{is_small, sorted};
 use super::partitions::Touched;
 use super::write::stored;
 use crate::bind::view_query;
-use crate::engine::execute::{server_env, with_binder};
-use crate::engine::{Block, Engine};
+use crate::engine::Block;
+use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, TableRows, run};
 use crate::sql::ast;
 use arrow::array::ArrayRef;
-use async_trait::async_trait;
 use olly_types::batch::to_carrier;
-use olly_types::catalog::{CatalogCommand, CatalogEffect};
 use olly_types::command::Section;
-use olly_types::port::{CatalogView, Patience, Proposer, WriteBlock, Written};
+use olly_types::port::{CatalogView, WriteBlock};
 use olly_types::schema::{ColumnDef, Engine as Storage, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, TableId, limits};
 use std::rc::Rc;
@@ -34,7 +32,7 @@ struct Came {
 }
 
 /// Whether a view follows any of the blocks' tables, or one of these keeps nothing.
-fn are_followed(catalog: &dyn CatalogView, blocks: &[WriteBlock]) -> bool {
+pub(super) fn are_followed(catalog: &dyn CatalogView, blocks: &[WriteBlock]) -> bool {
     let changes = |s: &Section| {
         let table = catalog.table_by_id(s.table);
         table.is_some_and(|t| t.engine == Storage::Null || !catalog.views_of(&t.database, &t.name).is_empty())
@@ -67,32 +65,6 @@ pub(super) fn is_tied_to_folding(env: &QueryEnv, table: &TableSchema, followed: 
         reached.push(target.id);
     }
     false
-}
-
-/// The write path for rows that come by OTLP: the views of their tables follow them as they do an INSERT.
-pub struct Followed(pub Engine);
-
-#[async_trait]
-impl Proposer for Followed {
-    async fn write(&self, blocks: Vec<WriteBlock>, patience: Patience<'_>) -> Result<Vec<Written>> {
-        let Some(tenant) = blocks.first().map(|b| b.tenant) else { return Ok(Vec::new()) };
-        let shared = self.0.of(tenant);
-        if !are_followed(&*shared.catalog, &blocks) {
-            return shared.proposer.write(blocks, patience).await;
-        }
-        let memory = shared.budget.child("for views of OTLP", shared.budget.limit() / 2);
-        let blocks = with_views(&server_env(&shared, tenant, Default::default(), memory)?, blocks, &[]).await?;
-        shared.proposer.write(blocks, patience).await
-    }
-    async fn ddl(&self, command: CatalogCommand) -> Result<CatalogEffect> {
-        self.0.shared().proposer.ddl(command).await
-    }
-    async fn truncate(&self, table: TableId) -> Result<()> {
-        self.0.shared().proposer.truncate(table).await
-    }
-    fn admission(&self) -> Result<()> {
-        self.0.shared().proposer.admission()
-    }
 }
 
 /// The blocks with the rows of all views that follow their tables, without those that no table keeps. `fronts`: see [`way_to_rows`].
@@ -159,18 +131,24 @@ fn with_rows_of_views(env: &Arc<QueryEnv>, mut block: WriteBlock, fronts: &[Arc<
     let kept = |s: &Section| catalog.table_by_id(s.table).is_none_or(|t| t.engine != Storage::Null);
     let sections = all.into_iter().map(|c| c.section).filter(kept).map(|s| as_part(env, s));
     block.sections = sections.collect::<Result<_>>()?;
+    weigh(&mut block)?;
+    Ok(block)
+}
+
+/// Leaves out the sections without rows, and counts the bytes of a block that has changed.
+pub(super) fn weigh(block: &mut WriteBlock) -> Result<()> {
     block.sections.retain(|s| s.batch.rows > 0);
     block.bytes = block.sections.iter().map(|s| s.batch.memory_bytes()).sum();
     // What a log entry may hold at most.
     if block.bytes > limits::REQUEST_BODY_BYTES {
         let text = format!(
-            "the views make {} bytes of one block of rows, {} are possible",
+            "views and defaults make {} bytes of one block of rows, {} are possible",
             block.bytes,
             limits::REQUEST_BODY_BYTES
         );
         return Err(Error::new(Code::TooManyRowsOrBytes, text));
     }
-    Ok(block)
+    Ok(())
 }
 
 /// The rows as a part of their table has them, folded and sorted, once all views have seen them as they came.
@@ -252,7 +230,7 @@ fn rows_of(env: &Arc<QueryEnv>, source: &Arc<TableSchema>, section: &Section) ->
     if source.stored_columns().all(|def| columns.iter().any(|(id, _)| *id == def.id)) {
         return Ok(TableRows { schema: Arc::clone(source), columns, rows });
     }
-    // OTLP gives the columns that it knows.
+    // A column has come a moment ago.
     let own = |(id, array): (ColumnId, ArrayRef)| {
         let def = source.column(id)?;
         // Its type may have changed a moment ago.
