@@ -39,8 +39,10 @@ impl ReadLimits {
         Ok(ReadLimits { most, counters: Arc::clone(&env.counters) })
     }
 
-    pub fn has_rows(&self) -> bool {
-        self.most.iter().any(|limit| limit.of_rows)
+    /// Whether a limit of rows is near for the scans that are planned so far, with as many rows again for those that follow.
+    pub fn is_near_rows(&self) -> bool {
+        let planned = self.counters.total_rows.load(Ordering::Relaxed);
+        self.most.iter().any(|limit| limit.of_rows && planned > limit.most / 2)
     }
 
     /// Counts a batch that was read; false where reading ends before it. `unread` of its rows are outside of the limits.

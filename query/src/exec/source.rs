@@ -291,7 +291,7 @@ impl TableProvider for ScanTable {
             types.extend(keys);
         }
         let (env, limits) = (Arc::clone(&self.env.0), ReadLimits::of(&self.env.0).map_err(to_df)?);
-        let unread = match limits.has_rows() && !ordered {
+        let unread = match limits.is_near_rows() && !ordered {
             true => {
                 let conditions = prune::predicates(filters, &|name| self.named(name));
                 Unread::of(&env, self.snapshot.0.schema(), &conditions, &request.columns, &plan).map_err(to_df)?
