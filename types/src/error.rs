@@ -173,6 +173,7 @@ codes! {
     DictionaryAlreadyExists = 387 "DICTIONARY_ALREADY_EXISTS",
     IncorrectDictionaryDefinition = 489 "INCORRECT_DICTIONARY_DEFINITION",
     HaveDependentObjects = 630 "HAVE_DEPENDENT_OBJECTS",
+    InfiniteLoop = 269 "INFINITE_LOOP",
     CannotDetachDictionaryAsTable = 520 "CANNOT_DETACH_DICTIONARY_AS_TABLE",
     IncompatibleTypeOfJoin = 264 "INCOMPATIBLE_TYPE_OF_JOIN",
     SamplingNotSupported = 141 "SAMPLING_NOT_SUPPORTED",

@@ -189,7 +189,7 @@ impl Import {
             let ty = Type::Tuple(to.to_vec().into());
             let default = array_of(&[Value::default_of(&ty)], &ty)?;
             self.unpack(array.len(), value_bytes(&default) as usize)?;
-            let all = take(&default, &UInt32Array::from(vec![0u32; array.len()]), None).map_err(bad)?;
+            let all = olly_query::expr::repeat(&default, array.len())?;
             let (fields, parts, _) = all.as_struct().clone().into_parts();
             let ty = optional(ty, kept.is_some());
             return Ok((ty, Arc::new(StructArray::try_new(fields, parts, kept).map_err(bad)?)));

@@ -258,6 +258,10 @@ pub fn structure(format: &Format, data: &[u8], o: &FormatOptions) -> Result<Vec<
         Ok(None) if seen.0.is_empty() => Err(failed(&"the file is empty")),
         Ok(None) => seen.columns(&o.infer).map_err(|e| failed(&e.message)),
     }?;
+    let keys = &o.json_column_for_object_name;
+    if format.kind == Kind::JsonObjectEachRow && !keys.is_empty() && columns.iter().all(|(name, _)| name != keys) {
+        columns.insert(0, (keys.clone(), Type::String));
+    }
     // Such as the index that pandas writes.
     columns.retain(|(name, _)| !name.is_empty());
     if columns.is_empty() {

@@ -55,7 +55,7 @@ mod xml;
 
 pub use options::FormatOptions;
 pub use read::{BlockReader, reader, reader_for};
-pub use table::{columns_of, table};
+pub use table::{columns_of, given, table};
 pub use write::{Summary, Writer, empty as empty_block, writer};
 
 use infer::structure;

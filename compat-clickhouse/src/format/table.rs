@@ -16,16 +16,30 @@ pub async fn table(
     options: &FormatOptions,
 ) -> Result<Block> {
     let options = FormatOptions { defaults_for_omitted_fields: false, ..options.clone() };
-    let mut blocks = reader(name, columns, &options)?;
+    Ok(given(name, columns, source, &options).await?.map_or_else(|| empty_block(columns), |given| given.block))
+}
+
+/// All rows of some data, and where they leave values out; None where there are none.
+///
+/// # Errors
+/// As the format's reader.
+pub async fn given(
+    name: &str,
+    columns: &[(String, Type)],
+    source: &mut dyn Input,
+    options: &FormatOptions,
+) -> Result<Option<Given>> {
+    let mut blocks = reader(name, columns, options)?;
     let mut all = Vec::new();
-    while let Some(Given { block: mut read, .. }) = blocks.next(source).await? {
+    while let Some(Given { block: mut read, defaults }) = blocks.next(source).await? {
         let taken = |(name, _): &(String, Type)| {
             let at = read.columns.iter().position(|(own, ..)| own == name)?;
             Some(read.columns.swap_remove(at))
         };
-        all.push(Block { columns: columns.iter().filter_map(taken).collect(), rows: read.rows });
+        let block = Block { columns: columns.iter().filter_map(taken).collect(), rows: read.rows };
+        all.push(Given { block, defaults });
     }
-    Ok(Block::joined(all)?.unwrap_or_else(|| empty_block(columns)))
+    Given::joined(all)
 }
 
 /// The columns of some data in a format that nobody described.

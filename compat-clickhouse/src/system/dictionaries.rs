@@ -83,7 +83,8 @@ fn dictionaries(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             attributes,
             attribute_types,
             u(bytes),
-            u(rows as u64),
+            // It stands for its source.
+            u(if layout.ends_with("Direct") { 0 } else { rows as u64 }),
             s(known(format!("ClickHouse: {database}.{table}"))),
             u(lifetime.0),
             u(lifetime.1),

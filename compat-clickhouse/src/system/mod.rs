@@ -116,13 +116,9 @@ impl SystemTables for Tables {
         cx: &SystemContext<'_>,
         memory: &mut Reservation,
     ) -> Result<Given> {
-        let mut reader = format::reader(name, columns, &format_options(cx)?)?;
-        let (mut source, mut all) = (Slice(data), Vec::new());
+        let (options, mut source) = (format_options(cx)?, Slice(data));
         let mut input = Held::new(&mut source, memory);
-        while let Some(given) = futures::executor::block_on(reader.next(&mut input))? {
-            all.push(given);
-        }
-        Ok(Given::joined(all)?.unwrap_or_default())
+        Ok(futures::executor::block_on(format::given(name, columns, &mut input, &options))?.unwrap_or_default())
     }
 
     fn describe(&self, name: &str, data: &[u8], cx: &SystemContext<'_>) -> Result<Vec<(String, Type)>> {

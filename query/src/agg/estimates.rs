@@ -50,11 +50,11 @@ pub const AGGREGATES: &[Aggregate] = &[
         description: "Number of distinct values, estimated with 4,096 registers.",
         examples: &["SELECT uniqHLL12(number % 7) FROM numbers(100)"],
         infer: |_, a| match a {
-            [t] if t.is_integer() || t.is_string() || matches!(t, Type::Date | Type::DateTime(_)) => Ok(Type::UInt64),
-            [Type::Float32 | Type::Float64 | Type::Uuid | Type::Tuple(_)] | [_, _, ..] => Ok(Type::UInt64),
-            // ClickHouse hashes others in ways that are not known here.
-            [t] => Err(Error::unsupported(format!("uniqHLL12 of {t} (use uniq)"))),
-            [] => Err(Error::unsupported("uniqHLL12 without arguments")),
+            // ClickHouse hashes these in ways that are not known here.
+            [t @ (Type::Time(None) | Type::AggregateFunction(_))] => {
+                Err(Error::unsupported(format!("uniqHLL12 of {t} (use uniq)")))
+            }
+            _ => Ok(Type::UInt64),
         },
         create: |_, a| {
             let spec = Spec { types: a.to_vec(), precision: 12, bits: 32, exact: 16, kind: Kind::Hll12 };
@@ -126,6 +126,7 @@ impl Spec {
 
     fn hashes(&self, args: &[ArrayRef]) -> Result<Vec<u64>> {
         let word = match (self.types.as_slice(), args) {
+            ([ty], [values]) if self.kind == Kind::Hll12 => single(ty, values)?,
             ([Type::Wide(Wide::UInt128)], _) => {
                 return Err(Error::unsupported("uniqCombined of UInt128 (convert to String)"));
             }
@@ -149,6 +150,9 @@ impl Spec {
                 }
                 // Numbers below zero have no more bits than their type.
                 let own = match self.types.as_slice() {
+                    [Type::Enum8(_)] => 8,
+                    [Type::Enum16(_)] => 16,
+                    [Type::Date32] => 32,
                     [ty] => int_shape(ty).map_or(64, |(_, bytes)| u32::from(bytes) * 8),
                     _ => 64,
                 };

@@ -186,39 +186,12 @@ pub(super) fn over_dictionary<'a>(args: impl IntoIterator<Item = &'a Expr>) -> b
 
 /// A typed call, folded where all arguments are constants.
 pub fn call(function: &'static Function, mut args: Vec<Expr>, context: &EvalContext) -> Result<Expr> {
-    let named = without_names(function.name, &mut args);
+    let named = super::kept_names::taken_off(function, &mut args);
     let mut e = call_unnamed(function, args, context)?;
     if let Some(named) = named.filter(|n| *n.unnamed() == e.ty) {
         e.ty = named;
     }
     Ok(e)
-}
-
-/// Functions whose result has the type of their first argument with its name.
-#[rustfmt::skip]
-const KEEP_NAMES: &[&str] = &[
-    "round", "roundBankers", "floor", "ceil", "trunc", "coalesce", "ifNull", "assumeNotNull", "ifNotFinite", "lower", "upper", "reverse",
-    "arrayReverse", "arraySlice", "arrayResize", "arrayPopBack", "arrayPopFront", "emptyArrayToSingle",
-];
-
-/// Takes the names of SimpleAggregateFunction and geometries off the arguments of functions that look at their types; the type
-/// of the result where it is an argument's as it stands.
-fn without_names(function: &str, args: &mut [Expr]) -> Option<Type> {
-    let told = ["toTypeName", "identity", "materialize", "array", "tuple", "map", "arrayWithConstant", "arrayMap"];
-    if !args.iter().any(|e| e.ty.is_named()) || told.contains(&function) || crate::func::of_geometries(function) {
-        return None;
-    }
-    let kept = match (function, &*args) {
-        ("if", [_, a, b]) if a.ty.unnamed() == b.ty.unnamed() => Some(a.ty.clone()),
-        ("least" | "greatest", [a, ..]) if !a.ty.base().is_number() => Some(a.ty.clone()),
-        ("arrayConcat", [a, rest @ ..]) if rest.iter().all(|b| b.ty.unnamed() == a.ty.unnamed()) => Some(a.ty.clone()),
-        (name, [a, ..]) if KEEP_NAMES.contains(&name) => Some(a.ty.clone()),
-        _ => None,
-    };
-    for a in args {
-        a.ty = a.ty.unnamed().clone();
-    }
-    kept.filter(|t| !t.is_nullable())
 }
 
 fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &EvalContext) -> Result<Expr> {
@@ -479,8 +452,10 @@ const OF_NUMBERS: &[&str] = &[
     "intDiv",
     "minus",
     "modulo",
+    "moduloOrZero",
     "multiply",
     "plus",
+    "positiveModulo",
 ];
 
 /// The argument as a number, where it is an address.

@@ -225,7 +225,7 @@ pub(super) fn place(names: &[&str], sources: &[Source], hidden: bool) -> Result<
             {
                 // A single JOIN prefers its left table, as ClickHouse does (single_join_prefer_left_table); of tables of one name
                 // the first is meant.
-                if (sources.len() == 2 || qualified) && !hidden {
+                if (sources.len() == 2 || qualified) && (!hidden || source.cte.is_some()) {
                     break;
                 }
                 let text = format!("JOIN: identifier `{}` is ambiguous: it is in more than one table", names.join("."));
@@ -245,7 +245,7 @@ pub(super) fn candidates(source: &Source, names: &[&str], hidden: bool) -> Vec<(
         && !rest.is_empty()
     {
         let named = match (&source.alias, &source.name) {
-            (Some(_), Some((_, table))) if hidden => **table == **first,
+            (Some(_), _) if hidden && source.own_name().is_some() => source.own_name() == Some(*first),
             (Some(alias), _) => alias == first,
             (None, Some((_, table))) => **table == **first,
             _ => false,

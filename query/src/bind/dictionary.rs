@@ -335,18 +335,29 @@ impl Binder<'_> {
         Ok(rows)
     }
 
-    /// The right table of a join that may look its partners up: a DIRECT dictionary has the last row of each key then.
-    pub(super) fn asked_by_key(&self, plan: Plan, source: &Source) -> Result<Plan> {
+    /// Notes the key of a join's right table that is a DIRECT dictionary.
+    pub(super) fn note_direct(&self, source: &Source) -> Result<()> {
         let table = source.name.as_ref().and_then(|(database, name)| self.env.shared.catalog.table(database, name));
-        let Some(schema) = table.filter(|t| t.engine == Engine::Dictionary) else { return Ok(plan) };
+        let Some(schema) = table.filter(|t| t.engine == Engine::Dictionary) else { return Ok(()) };
         let made_by = definition(&schema)?;
         let key = match made_by.primary_key.as_slice() {
             [key] if is_direct(&made_by) => source.columns.iter().find(|c| *c.name == *key.value),
             _ => None,
         };
-        let Some((Target::Column(id), ty)) = key.map(|c| (&c.target, &c.ty)) else { return Ok(plan) };
-        let cut = Cut { skip: Count::First(0), fetch: Some(Count::Last(1)) };
-        Ok(Plan::LimitBy { input: plan.into(), keys: vec![Expr::column(*id, ty.clone())], cut })
+        if let Some(Target::Column(id)) = key.map(|c| &c.target) {
+            self.direct.borrow_mut().push(*id);
+        }
+        Ok(())
+    }
+
+    /// The right table of a join by these keys and nothing else. A DIRECT dictionary that is joined by its own is asked for each, and
+    /// has the last row of a key then.
+    pub(super) fn asked_by_key(&self, plan: Plan, on: &[(Expr, Expr)]) -> Plan {
+        let [(_, key)] = on else { return plan };
+        match key.unwidened().kind {
+            ExprKind::Column(id) if self.direct.borrow().contains(&id) => super::join_on::last_of_keys(plan, on),
+            _ => plan,
+        }
     }
 
     fn load_dictionary(&self, schema: &TableSchema, made_by: &ast::CreateDictionary) -> Result<KeyedRows> {

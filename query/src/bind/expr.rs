@@ -214,8 +214,13 @@ impl<'a> Binder<'a> {
         if let Some(e) = super::case::foregone(&f.name, &args, s, &self.env.context)? {
             return Ok(e);
         }
-        self.keep_nullable(&f.name, function.name, &mut args)?;
         self.has_settings_of(function.name, &args)?;
+        if let Some(e) = self.keep_nullable(&f.name, function, &mut args)? {
+            return Ok(e);
+        }
+        if let Some(e) = self.of_json_paths(f, function.name, &args)? {
+            return Ok(e);
+        }
         if let Some(e) = self.by_settings(f, &mut args)? {
             return Ok(e);
         }
@@ -232,24 +237,37 @@ impl<'a> Binder<'a> {
             .or_else(|e| s.as_constants(&again, context).and_then(|args| call(args).ok()).ok_or(e))
     }
 
-    /// By the setting `cast_keep_nullable` the result of a CAST may be NULL where its argument may.
-    fn keep_nullable(&self, written: &str, name: &str, args: &mut [Expr]) -> Result<()> {
+    /// By the setting `cast_keep_nullable` the result of a CAST may be NULL where its argument may. The call, where it becomes
+    /// another one.
+    fn keep_nullable(
+        &self,
+        written: &str,
+        function: &crate::func::Function,
+        args: &mut [Expr],
+    ) -> Result<Option<Expr>> {
+        let name = function.name;
         let or_default = name.ends_with("OrDefault") && (name.starts_with("to") || name.starts_with("accurateCast"));
         let is_cast = or_default || matches!(name, "CAST" | "accurateCast") && !written.starts_with('_');
         let may_be_null = is_cast && args.first().is_some_and(|value| value.ty.is_nullable());
         if !may_be_null || !self.settings().bool_or("cast_keep_nullable", false)? {
-            return Ok(());
+            return Ok(None);
         }
+        let nullable = |ty: Type| Expr::literal(Value::bytes(format!("{:#}", Type::nullable(ty))), Type::String);
         if or_default {
-            return Err(Error::unsupported(format!("{name} of a Nullable value under cast_keep_nullable")));
+            // The default is the last argument that there can be, and is Nullable itself.
+            let mut rest = args.to_vec();
+            let default = if rest.len() == function.arity.1 { rest.pop() } else { None };
+            let ty = call_named(name, rest, &self.env.context)?.ty.base().clone();
+            let args = args.first().cloned().into_iter().chain([nullable(ty)]).chain(default).collect();
+            return call_named("accurateCastOrDefault", args, &self.env.context).map(Some);
         }
-        let [_, wanted] = args else { return Ok(()) };
-        let Some(Value::Bytes(text)) = wanted.as_literal() else { return Ok(()) };
+        let [_, wanted] = args else { return Ok(None) };
+        let Some(Value::Bytes(text)) = wanted.as_literal() else { return Ok(None) };
         let ty = Type::parse(&String::from_utf8_lossy(text))?;
         if ty.without_low_cardinality().can_be_nullable() {
-            *wanted = Expr::literal(Value::bytes(format!("{:#}", Type::nullable(ty))), Type::String);
+            *wanted = nullable(ty);
         }
-        Ok(())
+        Ok(None)
     }
 
     /// What stands for `if` of a constant condition where argument `failed`, the branch that is not taken, cannot be bound: the

@@ -59,7 +59,14 @@ impl Binder<'_> {
     /// `getSettingOrDefault('name', x)`, `hasColumnInTable('database', 'table', 'column')`, `tcpPort()`, and `formatRow` with
     /// the names of its arguments.
     pub(super) fn told<'q>(&self, name: &str, f: &ast::FunctionCall, s: &mut Scope<'q>) -> Result<Expr> {
-        let args = f.args.iter().map(|a| self.expr(a, s)).collect::<Result<Vec<_>>>()?;
+        let (mut args, mut names) = (Vec::new(), Vec::new());
+        for a in &f.args {
+            self.argument(a, s, &mut args)?;
+            match s.matched.last().filter(|_| crate::sql::is_several(a)) {
+                Some((_, matched)) => names.extend(matched.iter().cloned()),
+                None => names.push(a.alias.as_ref().map_or_else(|| column_name(a), |alias| alias.value.clone())),
+            }
+        }
         let text = |e: &Expr| match e.as_literal() {
             Some(Value::Bytes(text)) => Ok(String::from_utf8_lossy(text).into_owned()),
             _ => {
@@ -88,13 +95,11 @@ impl Binder<'_> {
             ("formatrow" | "formatrownonewline", [format, values @ ..]) => {
                 let context = &self.env.context;
                 let named = text(format).is_ok_and(|format| format.eq_ignore_ascii_case(format_row::NAMED));
-                self.rows_as_set(&f.name, &text(format).unwrap_or_default())?;
                 if !named || values.is_empty() {
-                    return super::call_named(&f.name, args.clone(), context);
+                    return self.row_as_set(&f.name, args.clone());
                 }
-                let name = |e: &ast::Expr| e.alias.as_ref().map_or_else(|| column_name(e), |alias| alias.value.clone());
                 let mut tuple = super::call_named("tuple", values.to_vec(), context)?;
-                tuple.ty = format_row::with_names(&tuple.ty, f.args.iter().skip(1).map(name).collect());
+                tuple.ty = format_row::with_names(&tuple.ty, names.into_iter().skip(1).collect());
                 super::call_named(&f.name, vec![format.clone(), tuple], context)
             }
             (_, args) => {
@@ -104,14 +109,18 @@ impl Binder<'_> {
         }
     }
 
-    /// Refuses a function that writes rows in a format beside settings of that format which it does not follow.
-    pub(super) fn rows_as_set(&self, function: &str, format: &str) -> Result<()> {
-        let settings = self.settings();
-        let is_set = |name: &&&str| {
-            settings.get(name).is_some_and(|v| crate::settings::find(name).is_some_and(|s| s.default != v))
+    /// `formatRow` or `formatRowNoNewline`, by the settings of CSV and TSV in force.
+    pub(super) fn row_as_set(&self, function: &str, mut args: Vec<Expr>) -> Result<Expr> {
+        let context = &self.env.context;
+        let usual = super::call_named(function, args.clone(), context)?;
+        let format = args.first().and_then(Expr::as_literal);
+        let Some(signs) = format_row::as_set(format, &self.settings(), function == "formatRow")? else {
+            return Ok(usual);
         };
-        let ignored = format_row::ignored(format).iter().find(is_set);
-        ignored.map_or(Ok(()), |name| Err(Error::unsupported(format!("{function} beside the setting {name}"))))
+        args.splice(1..1, signs.map(|(value, ty)| Expr::literal(value, ty)));
+        let as_set = crate::func::registry::find(format_row::AS_SET)
+            .ok_or_else(|| Error::new(Code::LogicalError, "internal function __formatRow is missing"))?;
+        super::call(as_set, args, context)
     }
 
     /// A value that came with the query.

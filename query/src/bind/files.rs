@@ -14,6 +14,9 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
+/// Columns, and the expressions of those that have a DEFAULT.
+pub(super) type Told = (Option<Vec<(String, Type)>>, BTreeMap<String, String>);
+
 /// What the arguments of `file` say.
 pub(crate) struct NamedFile {
     pub files: Arc<dyn Files>,
@@ -52,11 +55,21 @@ impl Binder<'_> {
             Some(method) => Some(method.clone()).filter(|m| !m.is_empty() && m != "none"),
             None => compression.map(str::to_string),
         };
-        let declared = own(1).map(|text| crate::ddl::create::structure_with_defaults(self.env, text)).transpose()?;
+        let (structure, defaults) = self.told_columns(own(1).map(String::as_str))?;
+        Ok(NamedFile { files: self.files()?, name: name.clone(), format, structure, defaults, compression })
+    }
+
+    /// What the structure of some data says, where one is given.
+    pub(super) fn told_columns(&self, structure: Option<&str>) -> Result<Told> {
+        let declared = structure.map(|text| crate::ddl::create::structure_with_defaults(self.env, text)).transpose()?;
         let defaults =
             declared.iter().flatten().filter_map(|c| Some((c.name.to_string(), c.default.clone()?))).collect();
-        let structure = declared.map(|all| all.into_iter().map(|c| (c.name.to_string(), c.ty)).collect());
-        Ok(NamedFile { files: self.files()?, name: name.clone(), format, structure, defaults, compression })
+        Ok((declared.map(|all| all.into_iter().map(|c| (c.name.to_string(), c.ty)).collect()), defaults))
+    }
+
+    /// Whether values that some data leaves out are computed.
+    pub(super) fn fills(&self, defaults: &BTreeMap<String, String>) -> Result<bool> {
+        Ok(!defaults.is_empty() && self.settings().bool_or("input_format_defaults_for_omitted_fields", true)?)
     }
 
     /// The function `file(path[, default])`: all that a file holds.
@@ -96,7 +109,7 @@ impl Binder<'_> {
         let names = if is_pattern(&file.name) { matching(&*file.files, &file.name)? } else { vec![file.name.clone()] };
         let mut held = self.env.memory.reserve(0)?;
         let by_folders = settings.bool_or("use_hive_partitioning", true)?;
-        let fills = !file.defaults.is_empty() && settings.bool_or("input_format_defaults_for_omitted_fields", true)?;
+        let fills = self.fills(&file.defaults)?;
         // The first file says which columns are folders.
         let (mut columns, mut keys, mut blocks) = (file.structure, None, Vec::new());
         for name in &names {

@@ -93,7 +93,12 @@ impl<'a> Binder<'a> {
                             Err(e) => Err(e),
                         };
                         self.settings.replace(here);
-                        bound?
+                        let (plan, source) = bound?;
+                        // Each reader asks it anew.
+                        if cte.materialized && plan.any_expr(&mut |e| !e.deterministic()) {
+                            return Err(Error::unsupported("a MATERIALIZED query of WITH with random functions"));
+                        }
+                        (plan, Source { cte: Some(name.clone()), ..source })
                     }
                     None => {
                         let (plan, source) = self.named_table(name, alias)?;
@@ -232,7 +237,7 @@ pub(crate) fn subquery_source(bound: crate::plan::Bound, alias: Option<String>) 
         .collect();
     let ids = bound.columns.iter().map(|c| c.id).collect();
     let totals = bound.totals.map(|totals| TotalsBelow { totals, columns: ids });
-    (bound.plan, Source { alias, name: None, columns, scan: None, using: Vec::new(), equal: Vec::new(), totals })
+    (bound.plan, Source { totals, ..Source::new(alias, None, columns) })
 }
 
 fn no_sample() -> Error {

@@ -18,6 +18,8 @@ pub(crate) struct Grouped {
     pub sets: Option<ColId>,
     /// GROUP BY ALL: the keys are not known yet.
     pub all: bool,
+    /// What stands for `grouping` of ROLLUP and CUBE until they are: a column that nobody makes, and so is no key.
+    pub untold: Option<ColId>,
     /// Keys that may become NULL are parts of others.
     pub parts: bool,
 }
@@ -43,14 +45,21 @@ impl Binder<'_> {
         for a in &f.args {
             args.push(self.expr(a, s)?);
         }
-        let grouped = s.grouped.as_ref().ok_or_else(|| found("SELECT without GROUP BY"))?;
+        let grouped = s.grouped.as_mut().ok_or_else(|| found("SELECT without GROUP BY"))?;
+        if grouped.all && s.has_sets {
+            return Ok(Expr::column(*grouped.untold.get_or_insert_with(|| self.fresh()), Type::UInt64));
+        }
         let context = &self.env.context;
         let number = |n: u64| Expr::literal(Value::UInt(n), Type::UInt64);
         let call = |name: &str, a: Expr, b: Expr| super::call_named(name, vec![a, b], context);
         let mut out = number(0);
         for a in &args {
+            // A constant that is a key may have become Nullable.
+            let plain = a.as_literal().map(|value| Expr::literal(value.clone(), a.ty.base().clone()).key());
             let own = |(key, column): &(String, Col)| {
-                *key == a.key() || matches!(a.kind, ExprKind::Column(id) if id == column.id)
+                *key == a.key()
+                    || plain.as_ref() == Some(key)
+                    || matches!(a.kind, ExprKind::Column(id) if id == column.id)
             };
             let Some(place) = grouped.keys.iter().position(own) else {
                 if grouped.all {
@@ -74,16 +83,18 @@ impl Binder<'_> {
         Ok(out)
     }
 
-    /// A key of several sets is NULL behind the aggregation where the row's set is without it (group_by_use_nulls).
+    /// A key of several sets is NULL behind the aggregation where the row's set is without it (group_by_use_nulls). A constant
+    /// gets the type and keeps its value, as in ClickHouse.
     pub(super) fn nullable_key(&self, e: Expr, s: &Scope<'_>) -> Expr {
         let Some(grouped) = s.grouped.as_ref().filter(|g| g.sets.is_some() && !s.in_aggregate && !s.plain) else {
             return e;
         };
-        if e.as_literal().is_some() || !grouped.keys.iter().any(|(_, c)| c.ty.is_nullable()) {
+        if !grouped.keys.iter().any(|(_, c)| c.ty.is_nullable()) {
             return e;
         }
         let text = e.key();
         match grouped.keys.iter().find(|(key, c)| *key == text && c.ty != e.ty) {
+            Some((_, column)) if e.as_literal().is_some() => Expr { kind: e.kind, ty: column.ty.clone() },
             Some((_, column)) => Expr::column(column.id, column.ty.clone()),
             None => e,
         }
@@ -232,7 +243,8 @@ impl Scope<'_> {
 /// has made do not count: of `CASE k WHEN 1 THEN count() END` the key is `k`, not `k = 1`.
 pub(super) fn all_keys<'q>(items: &[Item], s: &Scope<'q>) -> Vec<Expr> {
     let windows = s.windows.iter().map(|w| w.column.id);
-    let made: BTreeSet<ColId> = s.aggs.iter().map(|(id, _, _)| *id).chain(windows).collect();
+    let untold = s.grouped.as_ref().and_then(|grouped| grouped.untold);
+    let made: BTreeSet<ColId> = s.aggs.iter().map(|(id, _, _)| *id).chain(windows).chain(untold).collect();
     let is_plain = |e: &Expr| !e.columns().iter().any(|c| made.contains(c)) && !e.reads_parameters(0);
     let is_written = |e: &Expr| {
         matches!(e.kind, ExprKind::Column(_)) || s.written.as_ref().is_some_and(|written| written.contains(&e.key()))

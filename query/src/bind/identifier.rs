@@ -55,9 +55,10 @@ impl Binder<'_> {
             }
             let Some(mut e) = self.try_identifier(head, s)? else { continue };
             // Items of ARRAY JOIN that have no size leave it to the array that they hide.
-            if matches!(tail, ["size0"])
+            if let [size] = tail
+                && size.strip_prefix("size").is_some_and(|level| level.parse::<u8>().is_ok())
                 && !s.items.is_empty()
-                && self.subcolumn(e.clone(), "size0").is_err()
+                && self.subcolumn(e.clone(), size).is_err()
                 && let Some(array) = self.column(head, s)?
             {
                 e = array;

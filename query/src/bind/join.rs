@@ -5,7 +5,7 @@
 
 use super::case::truth;
 use super::column::place;
-use super::join_on::{Keyed, constants, ids, joins, with_arrays, within};
+use super::join_on::{Keyed, constants, ids, joins, last_of_keys, with_arrays, within};
 use super::{Binder, Scope, Source, SourceColumn, Target};
 use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
@@ -161,9 +161,7 @@ impl Binder<'_> {
             return Err(Error::unsupported("RIGHT and FULL JOIN of a table on several shards"));
         }
         let (mut right, source) = self.table_expr(&join.table, &s.outer)?;
-        if matches!(join.kind, JoinKind::Left | JoinKind::Inner | JoinKind::Comma) {
-            right = self.asked_by_key(right, &source)?;
-        }
+        self.note_direct(&source)?;
         let before = s.sources.len();
         let own = join.table.alias.as_ref().map(|a| a.value.as_str());
         if let Some(alias) = own.filter(|own| s.sources.iter().any(|t| t.alias.as_deref() == Some(*own))) {
@@ -371,8 +369,13 @@ impl Binder<'_> {
             true => self.without_keys(way, &mut rest, &left_ids, &right_ids)?,
             false => vec![Keyed { on, compared: Vec::from_iter(closest), rest: Vec::new() }],
         };
+        // Rows of the left look their partners up by equal keys.
+        let looks_up = !(way.optional[0] || way.free || way.asof);
         if let [only] = alternatives.as_mut_slice() {
             rest.append(&mut only.rest);
+            if looks_up && rest.is_empty() {
+                right = self.asked_by_key(right, &only.on);
+            }
             kind = if only.on.is_empty() { Join::Cross } else { kind };
         }
         // What one side alone decides is decided before partners are looked for.
@@ -382,7 +385,15 @@ impl Binder<'_> {
         if let Join::Match { pick, outer } = &mut kind {
             let of_left = |e: &mut Expr| !*outer && (within(e, &left_ids) || e.as_literal().is_some());
             left = self.filtered_by(left, rest.extract_if(.., of_left).collect());
-            *pick = picked(way, *pick, &alternatives, rest.iter().any(|e| !within(e, &left_ids)))?;
+            let is_mixed = rest.iter().any(|e| !within(e, &left_ids));
+            *pick = picked(way, *pick, &alternatives, is_mixed)?;
+            let takes_last = self.settings().bool_or("join_any_take_last_row", false)?;
+            if takes_last && looks_up && !is_mixed && *pick != Pick::Same {
+                let [only] = alternatives.as_slice() else {
+                    return Err(Error::unsupported("join_any_take_last_row in a JOIN by alternatives (OR)"));
+                };
+                right = last_of_keys(right, &only.on);
+            }
         }
         // An inner join's further conditions are a filter over it.
         let above = if matches!(kind, Join::Cross | Join::Inner) { std::mem::take(&mut rest) } else { Vec::new() };

@@ -5,6 +5,7 @@ use super::join_range::inequality;
 use super::select::join_arrays;
 use super::{Binder, Scope};
 use crate::expr::Expr;
+use crate::plan::cut::{Count, Cut};
 use crate::plan::{Inequality, Join, Pick, Plan};
 use crate::sql::ast;
 use olly_types::{Error, Result, Type, Value};
@@ -151,4 +152,10 @@ pub(super) fn joins(conditions: &[Expr], kind: Join, left: &[usize], right: &[us
     let any = matches!(kind, Join::Match { pick: Pick::Once, .. } | Join::Match { outer: true, .. });
     let ranges = conditions.iter().filter(|e| inequality(e, left, right).is_some()).count();
     !any && (ranges > 1 || kind != Join::Full && conditions.iter().all(|e| within(e, right)))
+}
+
+/// The right table of a join with only the last row of each of its keys.
+pub(super) fn last_of_keys(right: Plan, on: &[(Expr, Expr)]) -> Plan {
+    let cut = Cut { skip: Count::First(0), fetch: Some(Count::Last(1)) };
+    Plan::LimitBy { input: right.into(), keys: on.iter().map(|(_, key)| key.clone()).collect(), cut }
 }

@@ -33,7 +33,6 @@ impl Binder<'_> {
             let text = "Aggregate function groupFormat requires exactly one parameter: format name";
             return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text));
         };
-        self.rows_as_set(name, &String::from_utf8_lossy(format))?;
         let context = &self.env.context;
         let values: Vec<Expr> = args.drain(..own).collect();
         let mut row = vec![Expr::literal(Value::Bytes(format.clone()), Type::String)];
@@ -44,7 +43,7 @@ impl Binder<'_> {
         } else {
             row.extend(values.iter().cloned());
         }
-        let mut text = call_named("formatRow", row, context)?;
+        let mut text = self.row_as_set("formatRow", row)?;
         // Rows with a NULL are left out.
         for value in values.into_iter().filter(|v| v.ty.is_nullable()) {
             let null = Expr::literal(Value::Null, Type::nullable(Type::Nothing));

@@ -25,6 +25,12 @@ fn declared(schema: &TableSchema) -> Declared {
     Declared { strictness: strictness.to_uppercase(), kind: kind.to_uppercase(), keys: words.collect() }
 }
 
+/// The keys of a table of engine Join that shows one row of each; None for any other table.
+pub(crate) fn unique_keys(schema: &TableSchema) -> Option<Vec<String>> {
+    let own = (schema.engine == Engine::Join).then(|| declared(schema))?;
+    (own.strictness != "ALL" && own.kind != "RIGHT").then_some(own.keys)
+}
+
 fn incompatible(text: String) -> Error {
     Error::new(Code::IncompatibleTypeOfJoin, text)
 }
@@ -87,7 +93,7 @@ impl Binder<'_> {
         for key in keys.iter().filter(|key| key.ty.is_nullable() && !matches!(own.kind.as_str(), "RIGHT" | "FULL")) {
             plan = Plan::Filter { input: plan.into(), predicate: self.simple_call("isNotNull", vec![key.clone()])? };
         }
-        if own.strictness == "ALL" || own.kind == "RIGHT" {
+        if unique_keys(schema).is_none() {
             return Ok((plan, source));
         }
         let last = schema.setting("join_any_take_last_row").is_some_and(|v| v != "0");

@@ -137,6 +137,14 @@ impl Binder<'_> {
         known.extend(ty.map(|ty| (id, ty)));
     }
 
+    /// Notes that the column of a UNION is such a number where all of its parts are.
+    pub(super) fn note_all_signed(&self, whole: &Output, parts: &[&Output]) {
+        let mut known = self.signed.borrow_mut();
+        let are_all = parts.iter().all(|c| c.ty == whole.ty && known.contains_key(&c.id));
+        let ty = parts.first().filter(|_| are_all).and_then(|c| known.get(&c.id)).cloned();
+        known.extend(ty.map(|ty| (whole.id, ty)));
+    }
+
     /// The common type of columns, among which such numbers are signed where there is none else.
     pub(super) fn type_of_all(&self, columns: &[&Output]) -> Result<Type> {
         let types: Vec<Type> = columns.iter().map(|c| c.ty.clone()).collect();

@@ -39,6 +39,8 @@ mod join;
 mod join_on;
 mod join_range;
 mod joined_texts;
+mod json_paths;
+mod kept_names;
 mod keyed_table;
 mod lambda;
 mod legacy;
@@ -91,6 +93,7 @@ pub(crate) use files::NamedFile;
 pub(crate) use folded::{constant, map_to_sum};
 pub use hints::hint;
 pub(crate) use in_set::integer_range;
+pub(crate) use keyed_table::unique_keys;
 pub use literal::literal;
 pub(crate) use literal::literal_type;
 pub(crate) use parameter::with_parameters;
@@ -113,6 +116,8 @@ pub struct Binder<'a> {
     settings: RefCell<Rc<Settings>>,
     next: Cell<ColId>,
     depth: Cell<usize>,
+    /// Whether the rows of the outermost query are a statement's result.
+    answers: Cell<bool>,
     work: Work,
     /// Values of the parameters of a view that is bound; None: the query's own are meant.
     given: RefCell<Option<Rc<HashMap<String, String>>>>,
@@ -122,6 +127,8 @@ pub struct Binder<'a> {
     scalars: RefCell<HashMap<u128, Expr>>,
     /// Columns of subqueries that hold a large number that is written out, each with the signed type that it may have.
     signed: RefCell<HashMap<ColId, Type>>,
+    /// The key columns of DIRECT dictionaries that are right tables of joins.
+    direct: RefCell<Vec<ColId>>,
     /// The name that was not found last: one of a query around the one that is bound makes it a correlated subquery.
     unknown: RefCell<Vec<String>>,
     /// Tables that stand for others, which are being bound.
@@ -165,11 +172,13 @@ impl<'a> Binder<'a> {
             settings: RefCell::new(Rc::new(env.settings.clone().without_cut())),
             next: Cell::new(0),
             depth: Cell::new(0),
+            answers: Cell::new(false),
             work: Work::default(),
             given: RefCell::default(),
             sets: RefCell::default(),
             scalars: RefCell::default(),
             signed: RefCell::default(),
+            direct: RefCell::default(),
             unknown: RefCell::default(),
             open: RefCell::default(),
             around: RefCell::default(),
@@ -223,7 +232,12 @@ impl<'a> Binder<'a> {
     /// Binds the query whose rows are a statement's result: `limit`, `offset` and `additional_result_filter` are about these alone.
     pub fn answer(&self, query: &ast::Query) -> Result<Bound> {
         self.settings.replace(Rc::new(self.env.settings.clone()));
+        self.answers.set(true);
         self.result_filtered(self.query(query, &Rc::default())?)
+    }
+    /// Whether the query that is being bound is that one.
+    fn is_answer(&self) -> bool {
+        self.answers.get() && self.depth.get() == 1
     }
     /// Binds a query with its set operators.
     pub fn query(&self, query: &ast::Query, outer: &Rc<Outer<'_>>) -> Result<Bound> {
@@ -266,24 +280,13 @@ impl<'a> Binder<'a> {
     /// Binds an expression over the columns of a table only (defaults, keys): `columns[i]` becomes Column(i).
     pub fn standalone(&self, expr: &ast::Expr, columns: &[(String, Type)]) -> Result<Expr> {
         let mut scope = Scope::new(Rc::new(Outer::default()));
-        scope.sources.push(Source {
-            alias: None,
-            name: None,
-            columns: columns
-                .iter()
-                .enumerate()
-                .map(|(i, (name, ty))| SourceColumn {
-                    name: name.as_str().into(),
-                    ty: ty.clone(),
-                    target: Target::Column(i),
-                    asterisk: true,
-                })
-                .collect(),
-            scan: None,
-            using: Vec::new(),
-            equal: Vec::new(),
-            totals: None,
-        });
+        let column = |(i, (name, ty)): (usize, &(String, Type))| SourceColumn {
+            name: name.as_str().into(),
+            ty: ty.clone(),
+            target: Target::Column(i),
+            asterisk: true,
+        };
+        scope.sources.push(Source::new(None, None, columns.iter().enumerate().map(column).collect()));
         self.next.set(columns.len());
         scope.forbid = Some(Clause::TableExpression);
         let bound = self.expr(expr, &mut scope)?;
@@ -318,6 +321,8 @@ pub(crate) struct Cte<'q> {
     subqueries: usize,
     /// It is of a WITH RECURSIVE, and may read itself.
     recursive: bool,
+    /// All its readers are to get the same rows.
+    materialized: bool,
     /// What it means to itself.
     rows: Option<recursive::Rows>,
 }
@@ -327,6 +332,8 @@ pub(crate) struct Source {
     pub alias: Option<String>,
     /// Database and table.
     pub name: Option<(Arc<str>, Arc<str>)>,
+    /// Of a query of WITH, the name that it has there.
+    pub cte: Option<String>,
     pub columns: Vec<SourceColumn>,
     pub scan: Option<Rc<RefCell<Scan>>>,
     /// Columns merged by USING with one of a table before: no part of `*`, and never ambiguous.
@@ -340,7 +347,12 @@ pub(crate) struct Source {
 impl Source {
     /// A table with nothing but its columns.
     pub fn new(alias: Option<String>, name: Option<(Arc<str>, Arc<str>)>, columns: Vec<SourceColumn>) -> Source {
-        Source { alias, name, columns, scan: None, using: Vec::new(), equal: Vec::new(), totals: None }
+        Source { alias, name, cte: None, columns, scan: None, using: Vec::new(), equal: Vec::new(), totals: None }
+    }
+
+    /// Its name, whatever its alias is.
+    fn own_name(&self) -> Option<&str> {
+        self.name.as_ref().map(|(_, table)| &**table).or(self.cte.as_deref())
     }
 }
 

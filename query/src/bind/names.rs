@@ -44,8 +44,7 @@ impl crate::sql::Namer for Names<'_, '_> {
                 // The bare name means something else.
                 return names.join(".");
             }
-            let own_name = source.name.as_ref().map(|(_, n)| &**n);
-            if (table == Some(*first) || own_name == Some(*first))
+            if (table == Some(*first) || source.own_name() == Some(*first))
                 && source.columns.iter().any(|c| *c.name == rest.join(".") || rest.first() == Some(&&*c.name))
             {
                 return rest.join(".");
@@ -60,10 +59,11 @@ impl crate::sql::Namer for Names<'_, '_> {
         }
         if self.scope.sources.len() > 1 && names.len() > 1 {
             // With several tables the table's name stays only where another table before it has the column too.
+            let first = names.first().copied();
+            let goes_by = |source: &super::Source| source.alias.as_deref().or(source.own_name()) == first;
+            let is_hidden = !self.scope.sources.iter().any(goes_by);
             for (t, source) in self.scope.sources.iter().enumerate() {
-                let named = source.alias.as_deref() == names.first().copied()
-                    || source.alias.is_none()
-                        && source.name.as_ref().is_some_and(|(_, n)| names.first() == Some(&&**n));
+                let named = goes_by(source) || is_hidden && source.cte.as_deref() == first;
                 let in_database = match (names.as_slice(), &source.name) {
                     ([db, table, _, ..], Some((d, t))) => **d == **db && **t == **table,
                     _ => false,

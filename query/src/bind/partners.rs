@@ -1,7 +1,8 @@
 //! What WHERE tells the joins below it: rows without a partner that it would drop are not made, its equalities between tables are keys,
 //! and what it asks of a key is asked of the other table's too.
 //!
-//! Invariant: the condition stays where it is, and no row that meets it comes or goes.
+//! Invariant: the condition stays where it is, and no row that meets it comes or goes, but for those of a key that a DIRECT dictionary
+//! has twice.
 
 use super::Binder;
 use super::join_on::{equality, ids, within};
@@ -132,6 +133,9 @@ impl Binder<'_> {
             let keys = self.join_key(a.clone(), b.clone())?;
             by.iter_mut().for_each(|way| way.on.push(keys.clone()));
             *kind = Join::Inner;
+        }
+        if let (true, [only]) = (is_cross, by.as_slice()) {
+            **right = self.asked_by_key(replace(&mut **right, Plan::One), &only.on);
         }
         if let (Join::Cross, [only]) = (*kind, by.as_mut_slice()) {
             only.compared = self.range(conditions, &of_left, &of_right)?;

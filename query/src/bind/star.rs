@@ -157,7 +157,7 @@ impl<'a> Binder<'a> {
                 out.extend(first.map(|(t, c)| (t, c, (*name).to_string())));
             }
         }
-        let is_own = |t: &Source, name: &str| t.name.as_ref().is_some_and(|(_, n)| **n == *name);
+        let is_own = |t: &Source, name: &str| t.own_name() == Some(name);
         let goes_by = |t: &Source, name: &str| t.alias.as_deref().map_or_else(|| is_own(t, name), |a| a == name);
         for (t, source) in s.sources.iter().enumerate() {
             let here = match names.as_slice() {

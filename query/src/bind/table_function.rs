@@ -204,7 +204,7 @@ impl Binder<'_> {
     /// The columns of `null('…')`.
     pub(crate) fn structure_of_null(&self, f: &ast::FunctionCall) -> Result<Vec<(String, Type)>> {
         let [structure] = f.args.as_slice() else { return Err(arguments(f, "'structure'")) };
-        crate::ddl::create::structure(self.env, &self.text(f, structure)?)
+        crate::ddl::create::structure_of_rows(self.env, &self.text(f, structure)?)
     }
 
     /// `format(Name, ['structure',] 'data')`: rows of data in the query itself.
@@ -218,14 +218,20 @@ impl Binder<'_> {
         let Some(Value::Bytes(data)) = self.constant(data)?.as_literal().cloned() else {
             return Err(Error::new(Code::BadArguments, "The data of table function format must be a text"));
         };
-        let described = structure.clone().filter(|_| name.eq_ignore_ascii_case("Values"));
-        let structure = structure.map(|text| crate::ddl::create::structure(self.env, &text)).transpose()?;
+        let (columns, defaults) = self.told_columns(structure.as_deref())?;
+        let described = structure.filter(|_| name.eq_ignore_ascii_case("Values") && defaults.is_empty());
         let settings = Rc::clone(&self.settings.borrow());
         let context = SystemContext { session: &self.env.session, settings: &settings, engine: &self.env.shared };
         let mut held = self.env.memory.reserve(0)?;
         let system = &self.env.shared.system;
-        let wanted = structure.map_or_else(|| system.describe(&name, &data, &context), Ok)?;
-        match (system.read(&name, (&*data, &wanted), &context, &mut held), described) {
+        let wanted = columns.map_or_else(|| system.describe(&name, &data, &context), Ok)?;
+        let read = if self.fills(&defaults)? {
+            let given = system.given(&name, (&*data, &wanted), &context, &mut held)?;
+            crate::insert::with_defaults(self.env, &given, &wanted, &defaults)
+        } else {
+            system.read(&name, (&*data, &wanted), &context, &mut held)
+        };
+        match (read, described) {
             (Err(e), Some(structure)) if e.code == Code::CannotParseText => self.computed(&structure, &data, alias),
             (block, _) => {
                 let mut block = block?;
@@ -286,7 +292,7 @@ impl Binder<'_> {
     }
 
     /// A name, written as one or as a text.
-    pub(super) fn text(&self, f: &ast::FunctionCall, e: &ast::Expr) -> Result<String> {
+    pub(crate) fn text(&self, f: &ast::FunctionCall, e: &ast::Expr) -> Result<String> {
         if let ExprKind::Identifier(parts) = &e.kind {
             return Ok(parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join("."));
         }
@@ -442,7 +448,7 @@ impl Binder<'_> {
         };
         source.columns.clear();
         let mut exprs = Vec::new();
-        for (i, (name, ty)) in crate::ddl::create::structure(self.env, &structure)?.into_iter().enumerate() {
+        for (i, (name, ty)) in crate::ddl::create::structure_of_rows(self.env, &structure)?.into_iter().enumerate() {
             let mut args = vec![Expr::column(row, Type::UInt64)];
             let [seed, bytes, items] = constants;
             // Each column has other values.

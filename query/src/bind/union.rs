@@ -112,7 +112,9 @@ impl Binder<'_> {
                 };
                 all.push(column);
             }
-            outputs.push(Output { id: self.fresh(), name: c.name.clone(), ty: self.type_of_all(&all)? });
+            let output = Output { id: self.fresh(), name: c.name.clone(), ty: self.type_of_all(&all)? };
+            self.note_all_signed(&output, &all);
+            outputs.push(output);
         }
         // Those of the first query that has some.
         let totals = bounds.iter().find_map(|b| b.totals.clone());

@@ -19,7 +19,7 @@ use crate::sql::display::{format_alter_command, format_expr};
 use crate::sql::expression_of;
 use crate::sql::rewrite::columns_read;
 use olly_types::catalog::CatalogCommand;
-use olly_types::schema::{ColumnDef, Engine, TableSchema};
+use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
 use olly_types::{Class, Code, Error, Result};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -33,10 +33,9 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
     if a.temporary || (database.is_none() && env.session.temporary(name).is_some()) {
         return super::temporary::alter(env, name, &a.commands);
     }
-    // A new column in the place of the old would clear the partitions that are detached, too.
     let clears_rows = |command: &AlterCommand| {
-        let detached = |t: Arc<TableSchema>| env.shared.snapshots.detached_parts().iter().any(|p| p.table == t.id);
-        matches!(command, AlterCommand::ClearColumn { .. }) && find_table(env, database, name).is_ok_and(detached)
+        let AlterCommand::ClearColumn { column, .. } = command else { return false };
+        find_table(env, database, name).is_ok_and(|t| is_cleared_by_rows(env, &t, &column.value))
     };
     let all: Vec<(bool, &AlterCommand)> = a.commands.iter().map(|c| (of_rows(c) || clears_rows(c), c)).collect();
     // As in ClickHouse: those of one kind that follow each other are done together.
@@ -48,14 +47,32 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
             continue;
         }
         define(env, database, name, &commands)?;
-        if commands.iter().any(|c| sets_ttl(c)) && env.settings.bool_or("materialize_ttl_after_modify", true)? {
+        if env.settings.bool_or("materialize_ttl_after_modify", true)? {
             let after = find_table(env, database, name)?;
-            if ttl::all(&before) != ttl::all(&after) {
+            let is_new = commands.iter().any(|c| sets_ttl(c)) && ttl::all(&before) != ttl::all(&after);
+            if is_new || is_retimed(&before, &after) {
                 change_rows(env, &after, &[&AlterCommand::MaterializeTtl { partition: None }])?;
             }
         }
     }
     Ok(Outcome::Done)
+}
+
+/// Whether a new column in the place of the old will not do for CLEAR: it would clear the partitions that are detached, too, and
+/// leave what is made of the column as it is.
+fn is_cleared_by_rows(env: &QueryEnv, t: &TableSchema, column: &str) -> bool {
+    let is_made = |c: &ColumnDef| c.default_kind == DefaultKind::Materialized && !c.hidden;
+    let mut made = t.columns.iter().filter(|c| is_made(c)).filter_map(|c| c.default.as_deref());
+    let is_read = made.any(|text| super::reads(text, column)) && !ttl::reads(&t.ttl_text, column);
+    is_read && t.column_named(column).is_some_and(|c| c.is_stored())
+        || env.shared.snapshots.detached_parts().iter().any(|p| p.table == t.id)
+}
+
+/// Whether the time by which parts are dropped has got another type: they have none of it until their rows store it.
+fn is_retimed(before: &TableSchema, after: &TableSchema) -> bool {
+    before.ttl.as_ref().zip(after.ttl.as_ref()).is_some_and(|(old, new)| {
+        old.column != new.column && after.column(old.column).is_some_and(|former| former.hidden)
+    })
 }
 
 /// Commands that change rows. Where one is refused, none has changed any.
@@ -78,6 +95,7 @@ pub(super) fn of_rows(command: &AlterCommand) -> bool {
             | AlterCommand::MaterializeColumn { .. }
             | AlterCommand::MaterializeTtl { .. }
             | AlterCommand::ApplyDeletedMask { .. }
+            | AlterCommand::ApplyPatches { .. }
             | AlterCommand::ClearColumn { partition: Some(_), .. }
     ) || partition::is_one(command)
 }
@@ -225,6 +243,7 @@ fn kind(command: &AlterCommand) -> &'static str {
         AddIndex { .. } => "ADD_INDEX",
         DropIndex { .. } => "DROP_INDEX",
         AddConstraint { .. } => "ADD_CONSTRAINT",
+        ModifyConstraint { .. } => "MODIFY_CONSTRAINT",
         DropConstraint { .. } => "DROP_CONSTRAINT",
         _ => "other",
     }
@@ -238,6 +257,7 @@ fn supported(engine: Engine, command: &AlterCommand) -> Result<()> {
         "MODIFY_QUERY" => engine == Engine::MaterializedView,
         "MODIFY_SQL_SECURITY" => matches!(engine, Engine::View | Engine::MaterializedView),
         _ if engine.is_merge_tree() => true,
+        _ if engine == Engine::Merge => columns && kind != "RENAME_COLUMN",
         _ => columns && matches!(engine, Engine::Memory | Engine::Null | Engine::Distributed | Engine::Buffer),
     };
     if fits {
@@ -262,6 +282,9 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
             super::create::samples(env, expr, &expression_of(&format!("tuple({primary})"))?, &t.columns)?;
             t.sampling_key_text = format_expr(expr);
         }
+        RemoveSampleBy if t.sampling_key_text.is_empty() => {
+            return Err(Error::new(Code::BadArguments, "Table doesn't have SAMPLE BY, cannot remove"));
+        }
         RemoveSampleBy => t.sampling_key_text.clear(),
         ModifyTtl { ttl: elements } => (t.ttl, t.ttl_text) = ttl::ttl(env, elements, &t.columns)?,
         RemoveTtl if t.ttl_text.is_empty() => {
@@ -270,10 +293,7 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
         RemoveTtl => (t.ttl, t.ttl_text) = (None, String::new()),
         ModifySetting { settings: changes } => {
             for (name, value) in settings(changes)? {
-                if name == "index_granularity" {
-                    let text = "Setting 'index_granularity' is readonly for storage 'MergeTree'";
-                    return Err(Error::new(Code::ReadonlySetting, text));
-                }
+                may_change(&name)?;
                 match t.settings.iter_mut().find(|(n, _)| *n == name) {
                     Some(own) => own.1 = value,
                     None => {
@@ -294,6 +314,7 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
                 );
                 return Err(Error::new(Code::BadArguments, text));
             }
+            names.iter().try_for_each(|name| may_change(&name.value))?;
             t.settings.retain(|(n, _)| !names.iter().any(|name| name.value == *n));
         }
         AddIndex { index: wanted, .. } if wanted.index_type.is_none() && wanted.granularity.is_none() => {
@@ -331,11 +352,21 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
                 return missing("index", &name.value);
             }
         }
-        AddProjection { if_not_exists, projection, position: None } => {
+        AddProjection { if_not_exists, projection, position } => {
             if *if_not_exists && t.projections.iter().any(|p| p.name == projection.name.value) {
                 return Ok(());
             }
+            let place = match position {
+                Some(ColumnPosition::First) => Some(0),
+                Some(ColumnPosition::After(name)) => {
+                    t.projections.iter().position(|p| p.name == name.value).map(|i| i + 1)
+                }
+                None => None,
+            };
             super::projection::add(env, t, projection)?;
+            if let Some(behind) = place.and_then(|place| t.projections.get_mut(place..)) {
+                behind.rotate_right(1);
+            }
         }
         DropProjection { if_exists, name }
         | ClearProjection { if_exists, name, .. }
@@ -357,6 +388,17 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
             }
             t.constraints.push(constraint(env, wanted));
         }
+        ModifyConstraint { if_exists, constraint: wanted } => {
+            let name = &wanted.name.value;
+            match t.constraints.iter_mut().find(|c| c.name == *name) {
+                Some(own) => *own = constraint(env, wanted),
+                None if *if_exists => {}
+                None => {
+                    let text = format!("Wrong constraint name. Cannot find constraint `{name}` to modify");
+                    return Err(Error::new(Code::BadArguments, text));
+                }
+            }
+        }
         DropConstraint { if_exists, name } => {
             let before = t.constraints.len();
             t.constraints.retain(|c| c.name != name.value);
@@ -377,6 +419,14 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
         }
     }
     Ok(())
+}
+
+/// 472 for the setting by which parts are made.
+fn may_change(setting: &str) -> Result<()> {
+    if setting != "index_granularity" {
+        return Ok(());
+    }
+    Err(Error::new(Code::ReadonlySetting, "Setting 'index_granularity' is readonly for storage 'MergeTree'"))
 }
 
 /// `MODIFY ORDER BY`: the key that is shown grows by columns that are new, whose values are equal in all rows from before. Parts

@@ -102,10 +102,24 @@ impl<'a> Columns<'a> {
             DropColumn { if_exists, column } => self.drop(t, *if_exists, &column.value)?,
             ClearColumn { if_exists, column, partition } => {
                 refuse(partition.is_some(), "CLEAR COLUMN … IN PARTITION")?;
-                self.clear(t, *if_exists, &column.value)?;
+                let nested = format!("{}.", column.value);
+                let of_nested = t.columns.iter().filter(|c| !c.hidden && c.name.starts_with(&nested));
+                let parts: Vec<Arc<str>> = of_nested.map(|c| Arc::clone(&c.name)).collect();
+                if parts.is_empty() || named(t, &column.value).is_some() {
+                    self.clear(t, *if_exists, &column.value)?;
+                } else {
+                    parts.iter().try_for_each(|part| self.clear(t, false, part))?;
+                }
             }
             ModifyColumn { if_exists, column, position } => self.modify(t, *if_exists, column, position.as_ref())?,
-            ModifyColumnRemove { if_exists, column, property } => remove(t, *if_exists, &column.value, property)?,
+            ModifyColumnRemove { if_exists, column, property } => {
+                remove(t, *if_exists, &column.value, property)?;
+                // Parts have no values of what was an ALIAS.
+                if let Some(i) = named(t, &column.value).filter(|_| property == "ALIAS") {
+                    let stored = at(t, i)?.clone();
+                    self.replace(t, i, stored)?;
+                }
+            }
             ModifyColumnSetting { if_exists, column, settings } => {
                 let Some(column) = to_modify(t, *if_exists, &column.value)? else { return Ok(true) };
                 for (name, value) in of_column(settings)? {
@@ -282,13 +296,18 @@ impl<'a> Columns<'a> {
         if let Some(codec) = &column.codec {
             next.codec = Some(codec_text(self.env, codec, &next.ty)?);
         }
-        refuse(old.is_stored() && !next.is_stored(), "MODIFY of a stored column to ALIAS or EPHEMERAL")?;
+        let is_another = next.ty != old.ty || next.is_stored() != old.is_stored();
         if next.is_stored() && !old.is_stored() {
             self.replace(t, i, next)?;
+        } else if old.is_stored() && !next.is_stored() {
+            unstore(t, i, &old, next)?;
         } else if next.is_stored() && next.ty != old.ty {
             self.retype(t, i, old, next)?;
         } else {
             *at(t, i)? = next;
+        }
+        if is_another && super::ttl::reads(&t.ttl_text, name) {
+            super::ttl::follow(self.env, t)?;
         }
         if position.is_some() {
             let moved = t.columns.remove(i);
@@ -301,9 +320,10 @@ impl<'a> Columns<'a> {
     /// A column of another type is a new one; rows from before have the old one's values, converted.
     fn retype(&self, t: &mut TableSchema, i: usize, old: ColumnDef, next: ColumnDef) -> Result<()> {
         if in_key(t, &old) {
-            // More members of an Enum, which an expression may know by their names.
-            let read =
-                t.columns.iter().any(|c| c.hidden && c.default.as_deref().is_some_and(|text| reads(text, &old.name)));
+            // More members of an Enum, which an expression may know by their names, or have in its own type.
+            let differs = |c: &ColumnDef| !keeps_members(&old.ty, &next.ty) || c.ty.to_string().contains("Enum");
+            let is_made = |c: &ColumnDef| c.hidden && c.default.as_deref().is_some_and(|text| reads(text, &old.name));
+            let read = t.columns.iter().any(|c| is_made(c) && differs(c));
             // Partitions are known by the names of members.
             let renames = t.partition_key.contains(&old.id) && !keeps_members(&old.ty, &next.ty);
             if old.ty.is_stored_as(&next.ty) && !read && !renames {
@@ -317,7 +337,6 @@ impl<'a> Columns<'a> {
             return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
         }
         super::fold::keeps_order(t, &old, &next.ty)?;
-        refuse(super::ttl::reads(&t.ttl_text, &old.name), "ALTER of the type of a column that the TTL reads")?;
         let filled = old.ty.is_nullable() && !next.ty.is_nullable();
         if filled && (next.default.is_none() || next.default_kind != DefaultKind::Default) {
             let text = format!(
@@ -441,6 +460,23 @@ impl<'a> Columns<'a> {
     }
 }
 
+/// An ALIAS takes the place of a stored column, whose values go as with DROP.
+fn unstore(t: &mut TableSchema, i: usize, old: &ColumnDef, next: ColumnDef) -> Result<()> {
+    refuse(next.default_kind != DefaultKind::Alias, "MODIFY of a stored column to EPHEMERAL")?;
+    if in_key(t, old) {
+        let text = format!("Missing columns: '{}' while processing the keys of the table", old.name);
+        return Err(Error::new(Code::UnknownIdentifier, text));
+    }
+    if next.codec.is_some() {
+        return Err(Error::new(Code::BadArguments, "Cannot specify codec for column type ALIAS"));
+    }
+    super::fold::keeps(t, "DROP", &old.name)?;
+    let id = ColumnId(t.next_column());
+    t.given_ids = id.0 + 1;
+    *at(t, i)? = ColumnDef { id, since: None, former: None, role: None, ..next };
+    Ok(())
+}
+
 /// The columns that may be meant.
 fn near(t: &TableSchema, name: &str) -> String {
     crate::bind::hint(name, t.columns.iter().filter(|c| !c.hidden).map(|c| &*c.name))
@@ -459,12 +495,9 @@ fn to_modify<'t>(t: &'t mut TableSchema, if_exists: bool, name: &str) -> Result<
 fn remove(t: &mut TableSchema, if_exists: bool, name: &str, property: &str) -> Result<()> {
     let Some(column) = to_modify(t, if_exists, name)? else { return Ok(()) };
     let had = match property {
-        "DEFAULT" | "MATERIALIZED" if column.default_kind.keyword() == property => {
+        "DEFAULT" | "MATERIALIZED" | "ALIAS" if column.default_kind.keyword() == property => {
             (column.default_kind, column.default) = (DefaultKind::None, None);
             true
-        }
-        "ALIAS" | "EPHEMERAL" if column.default_kind.keyword() == property => {
-            return Err(Error::unsupported(format!("REMOVE {property}")));
         }
         "COMMENT" => !std::mem::take(&mut column.comment).is_empty(),
         "CODEC" => column.codec.take().is_some(),

@@ -1,7 +1,7 @@
 //! CREATE TABLE to a schema.
 
 use super::columns::{self, refuse, text_of};
-use super::create_as::{clone_table, copied, model, of_function};
+use super::create_as::{clone_table, copied, in_own_columns, model, of_function};
 use super::engine::{is_on, storage};
 use super::keys::{key_columns, parts};
 use super::table_settings::settings;
@@ -89,6 +89,9 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
         _ => {}
     }
     let (schema, fill) = definition(env, c, &database)?;
+    if present.is_some() {
+        super::dependents::not_its_own(&schema)?;
+    }
     let schema = super::replica::joined(env, schema)?;
     let created =
         |schema: TableSchema, if_not_exists| CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists };
@@ -199,12 +202,12 @@ pub(super) fn definition(
                 }
             }
         }
-        (None, ast::CreateSource::Function(f)) => {
+        (_, ast::CreateSource::Function(f)) => {
             refuse(c.temporary, "a temporary table of a table function")?;
-            return of_function(env, c, f, database).map(|schema| (schema, None));
+            return in_own_columns(env, c, of_function(env, c, f, database)?).map(|schema| (schema, None));
         }
-        (_, ast::CreateSource::Function(_) | ast::CreateSource::Table { .. }) => {
-            return Err(Error::unsupported("CREATE TABLE AS another table or a function, with a column list"));
+        (_, ast::CreateSource::Table { .. }) => {
+            return Err(Error::unsupported("CREATE TABLE AS another table, with a column list"));
         }
     };
     columns::check(&columns)?;
@@ -491,7 +494,7 @@ pub(crate) fn structure_with_defaults(env: &Arc<QueryEnv>, text: &str) -> Result
     columns.collect()
 }
 
-fn columns_of(env: &Arc<QueryEnv>, text: &str) -> Result<Vec<ColumnDef>> {
+pub(super) fn columns_of(env: &Arc<QueryEnv>, text: &str) -> Result<Vec<ColumnDef>> {
     let text = format!("CREATE TABLE t ({text})");
     let parsed = crate::sql::parse_statement(text.as_bytes(), Default::default())?;
     let elements = match parsed.kind {

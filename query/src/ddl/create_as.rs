@@ -119,6 +119,19 @@ pub(super) fn of_function(
     })
 }
 
+/// The table of a function with the columns that the statement lists, as that of SHOW CREATE does.
+pub(super) fn in_own_columns(env: &Arc<QueryEnv>, c: &ast::CreateTable, table: TableSchema) -> Result<TableSchema> {
+    let Some(e) = &c.elements else { return Ok(table) };
+    if !e.indexes.is_empty() || !e.constraints.is_empty() || !e.projections.is_empty() {
+        return Err(Error::new(Code::IncorrectQuery, "Indexes and constraints are not supported for table functions"));
+    }
+    let columns = super::columns::declared(env, &e.columns)?;
+    super::columns::check(&columns)?;
+    let is_given = |c: &ColumnDef| c.is_stored() && table.column_named(&c.name).is_some();
+    refuse(!columns.iter().all(is_given), "a table AS a function with a column that this does not give")?;
+    Ok(TableSchema { columns, ..table })
+}
+
 /// `ENGINE = GenerateRandom(…)`: the table function of the same name over these columns.
 pub(super) fn random_table(
     env: &Arc<QueryEnv>,

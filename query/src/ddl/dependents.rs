@@ -36,6 +36,18 @@ pub(super) fn none_of(env: &QueryEnv, table: &TableSchema) -> Result<()> {
     Err(Error::new(Code::HaveDependentObjects, text))
 }
 
+/// Refuses a table that looks into the one whose place it takes.
+///
+/// # Errors
+/// 269
+pub(super) fn not_its_own(table: &TableSchema) -> Result<()> {
+    if !needs(table, table) {
+        return Ok(());
+    }
+    let text = format!("Cannot replace {}, because it will lead to cyclic dependencies", table.table_ref());
+    Err(Error::new(Code::InfiniteLoop, text))
+}
+
 /// Whether a view, or a table that stands for another, names the table. Kept queries name each with its database.
 fn names(dependent: &TableSchema, table: &TableSchema) -> bool {
     let Some(view) = &dependent.view else { return false };
@@ -97,7 +109,7 @@ fn reads(e: &Expr, told: &mut dyn FnMut(&str)) {
         }
     }
     if let ExprKind::Function(call) = &e.kind
-        && matches!(call.name.as_str(), "in" | "notIn" | "globalIn" | "globalNotIn")
+        && crate::sql::rewrite::is_membership(&call.name)
         && let Some(ExprKind::Identifier(parts)) = call.args.get(1).map(|a| &a.kind)
         && let [database, name] = parts.as_slice()
     {

@@ -160,6 +160,7 @@ pub(super) fn inlined_table(env: &QueryEnv, table: &ast::CreateTable) -> Result<
         inline_in_query(env, query)?;
     }
     let s = &mut table.storage;
+    super::table_settings::give_values(env, &mut s.settings)?;
     let keys = [&mut s.partition_by, &mut s.primary_key, &mut s.order_by, &mut s.sample_by];
     inline(env, keys.into_iter().flatten().chain(of_ttl(&mut s.ttl)))?;
     Ok(table)
@@ -174,7 +175,10 @@ pub(super) fn inlined_alter(env: &QueryEnv, alter: &ast::AlterTable) -> Result<a
             ModifyOrderBy { expr } | ModifySampleBy { expr } => inline(env, [expr])?,
             ModifyTtl { ttl } => inline(env, of_ttl(ttl))?,
             AddIndex { index, .. } => inline(env, [&mut index.expr])?,
-            AddConstraint { constraint, .. } => inline(env, [&mut constraint.expr])?,
+            AddConstraint { constraint, .. } | ModifyConstraint { constraint, .. } => {
+                inline(env, [&mut constraint.expr])?;
+            }
+            ModifySetting { settings } => super::table_settings::give_values(env, settings)?,
             _ => {}
         }
     }

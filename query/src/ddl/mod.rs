@@ -342,6 +342,9 @@ fn drop_objects(env: &Arc<QueryEnv>, d: &ast::DropStatement) -> Result<Outcome> 
                 if is_system(db) {
                     return Err(Error::new(Code::TableIsReadOnly, format!("Database {db} cannot be dropped")));
                 }
+                if d.if_empty && env.shared.catalog.database(db).is_some() {
+                    return Err(Error::unsupported("DROP IF EMPTY of a database"));
+                }
                 env.shared.catalog.tables(db).iter().try_for_each(|t| droppable(env, t))?;
                 replica::leave_database(env, db)?;
                 propose(env, CatalogCommand::DropDatabase { name: db.as_str().into(), if_exists: d.if_exists })?;

@@ -15,7 +15,7 @@ use crate::engine::Mutation;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, run};
 use crate::sql::ast::{self, AlterCommand};
-use crate::sql::display::{format_alter_command, quote_ident};
+use crate::sql::display::{format_alter_command, format_expr, quote_ident};
 use crate::sql::expression_of;
 use olly_types::partition::Partitions;
 use olly_types::port::Settle;
@@ -63,7 +63,8 @@ pub(super) fn commands(
     commands: &[&AlterCommand],
     shown: impl Fn(&AlterCommand) -> String,
 ) -> Result<()> {
-    let own = changeable(env, table)?;
+    let deletes = commands.iter().all(|command| matches!(command, AlterCommand::Delete { .. }));
+    let own = if table.engine == Engine::Join && deletes { Arc::clone(table) } else { changeable(env, table)? };
     let env = &Arc::new(env.in_database(&table.database));
     // What is wrong with a later one is told before the first has changed anything.
     let steps = commands.iter().map(|command| Step::of(env, &own, command)).collect::<Result<Vec<_>>>()?;
@@ -135,8 +136,8 @@ impl<'a> Step<'a> {
                 return Err(Error::new(Code::IncorrectQuery, text));
             }
             MaterializeTtl { partition } => (partition, Action::Expire),
-            // Rows that were deleted are gone.
-            ApplyDeletedMask { partition } => (partition, Action::Nothing),
+            // Rows that were deleted are gone, and those that were updated have their values.
+            ApplyDeletedMask { partition } | ApplyPatches { partition } => (partition, Action::Nothing),
             _ => return Err(Error::new(Code::LogicalError, "a command that changes no rows")),
         };
         Ok(Step { meant: meant(env, table, partition)?, action })
@@ -169,13 +170,28 @@ impl<'a> Step<'a> {
     fn run(&self, env: &Arc<QueryEnv>, table: &Arc<TableSchema>) -> Result<()> {
         let meant = &self.meant;
         match &self.action {
-            Action::Change(filter, values) => mutate(env, table, meant, filter, values),
+            Action::Change(filter, values) => {
+                mutate(env, table, meant, of_whole_keys(table, filter)?.as_ref().unwrap_or(filter), values)
+            }
             Action::Materialize(column, text) => materialize(env, table, meant, column, text),
             Action::Clear(column) => clear(env, table, meant, column),
             Action::Expire => expire(env, table, meant),
             Action::Nothing => Ok(()),
         }
     }
+}
+
+/// A table for joins that shows one row of a key has the others stored: they go with that one. None for any other table.
+fn of_whole_keys(table: &TableSchema, filter: &ast::Expr) -> Result<Option<ast::Expr>> {
+    let Some(keys) = crate::bind::unique_keys(table) else { return Ok(None) };
+    let quoted = |name: &str| {
+        let mut text = String::new();
+        quote_ident(&mut text, name);
+        text
+    };
+    let keys = keys.iter().map(|key| quoted(key)).collect::<Vec<_>>().join(", ");
+    let (database, name, filter) = (quoted(&table.database), quoted(&table.name), format_expr(filter));
+    expression_of(&format!("({keys}) IN (SELECT {keys} FROM {database}.{name} WHERE {filter})")).map(Some)
 }
 
 /// 344 where a setting forbids the statement.

@@ -17,6 +17,7 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
             if r.if_exists && !env.shared.catalog.databases().iter().any(|d| d.name == from) {
                 continue;
             }
+            env.shared.catalog.tables(&from).iter().try_for_each(|table| super::dependents::none_of(env, table))?;
             propose(env, CatalogCommand::RenameDatabase { from: Arc::clone(&from), to: Arc::clone(&to) })?;
             for table in env.shared.catalog.tables(&to) {
                 let before = TableRef { database: Arc::clone(&from), name: Arc::clone(&table.name) };

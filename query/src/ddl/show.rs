@@ -53,34 +53,50 @@ pub fn describe(env: &Arc<QueryEnv>, d: &ast::Describe) -> Result<Outcome> {
                     "Cannot infer table schema for the parameterized view when no query parameters are provided.";
                 return Err(Error::new(Code::UnsupportedMethod, text));
             }
-            let rows = t
-                .columns
-                .iter()
-                .filter(|c| !c.hidden)
-                .map(|c| {
-                    let cells = vec![
-                        c.name.to_string(),
-                        c.ty.to_string(),
-                        c.default_kind.keyword().to_string(),
-                        default_text(c),
-                        c.comment.clone(),
-                        c.codec.clone().unwrap_or_default(),
-                        c.ttl.clone().unwrap_or_default(),
-                    ];
-                    (c.ty.clone(), cells)
-                })
-                .collect();
-            described(env, names, rows)
+            described(env, names, t.columns.iter().filter(|c| !c.hidden).map(description).collect())
         }
         ast::TableExprKind::Subquery(q) => {
             let bound = with_binder(env, |b| b.query(q, &Rc::default()))?;
             plain(bound.columns.into_iter().map(|c| (c.name, c.ty)).collect())
         }
         ast::TableExprKind::Function(f) => {
+            if let Some(columns) = told_columns(env, f)? {
+                return described(env, names, columns.iter().map(description).collect());
+            }
             let (_, source) = with_binder(env, |b| b.table_function(f, None))?;
             plain(source.columns.into_iter().filter(|c| c.asterisk).map(|c| (c.name.to_string(), c.ty)).collect())
         }
     }
+}
+
+/// A column's type, and its cells in [`DESCRIBE`].
+fn description(c: &ColumnDef) -> (Type, Vec<String>) {
+    let cells = vec![
+        c.name.to_string(),
+        c.ty.to_string(),
+        c.default_kind.keyword().to_string(),
+        default_text(c),
+        c.comment.clone(),
+        c.codec.clone().unwrap_or_default(),
+        c.ttl.clone().unwrap_or_default(),
+    ];
+    (c.ty.clone(), cells)
+}
+
+/// The structure among the arguments of a table function, for which no row is read.
+fn told_columns(env: &Arc<QueryEnv>, f: &ast::FunctionCall) -> Result<Option<Vec<ColumnDef>>> {
+    let is_text = |e: &ast::Expr| matches!(e.kind, ast::ExprKind::Literal(ast::Literal::String(_)));
+    let structure = match (f.name.as_str(), f.args.as_slice()) {
+        ("file", [_, _, structure] | [_, _, structure, _]) | ("null", [structure]) => structure,
+        ("generateRandom", [structure, ..]) if is_text(structure) => structure,
+        (name, [_, structure, _]) if name.eq_ignore_ascii_case("format") => structure,
+        _ => return Ok(None),
+    };
+    let text = with_binder(env, |b| b.text(f, structure))?;
+    if text.eq_ignore_ascii_case("auto") {
+        return Ok(None);
+    }
+    super::create::columns_of(env, &text).map(Some)
 }
 
 /// The expression of a column's default as it is listed.

@@ -4,6 +4,7 @@
 //! deduplication (INSERT) and `min_age_to_force_merge_seconds` (folding merges). The others decide how ClickHouse lays out, merges
 //! and throttles, are recorded, and change no answer; those that would are taken at their default only.
 
+use crate::exec::QueryEnv;
 use crate::sql::ast;
 use olly_types::{Code, Error, Result};
 use std::sync::OnceLock;
@@ -54,6 +55,22 @@ pub fn take_those_of_queries(statement: &mut ast::Statement) {
     statement.settings.extend(of_query);
 }
 
+/// Puts their values in the place of parameters.
+pub(super) fn give_values(env: &QueryEnv, changes: &mut [ast::SettingChange]) -> Result<()> {
+    for change in changes {
+        let ast::SettingValue::Parameter(p) = &change.value else { continue };
+        let Some(text) = env.parameters.get(&p.name) else {
+            return Err(Error::new(Code::UnknownQueryParameter, format!("Substitution `{}` is not set", p.name)));
+        };
+        let literal = match text.parse::<bool>() {
+            Ok(on) => ast::Literal::Bool(on),
+            Err(_) => ast::Literal::String(text.clone().into_bytes()),
+        };
+        change.value = ast::SettingValue::Literal(literal);
+    }
+    Ok(())
+}
+
 /// There is one storage policy.
 pub(super) fn policy(name: &str) -> Result<()> {
     if name == "default" {
@@ -89,6 +106,7 @@ pub(super) fn settings(changes: &[ast::SettingChange]) -> Result<Vec<(String, St
             policy(&value)?;
         }
         let same = value == known.default
+            || s.name == "disk" && value == "default"
             || value == "false" && known.default == "0"
             || value == "true" && known.default == "1";
         if !known.accepted && !same {

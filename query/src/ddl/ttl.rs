@@ -90,6 +90,16 @@ pub(super) fn ttl(
     Ok((dropped, text_of(elements)))
 }
 
+/// Finds the time that parts are dropped by anew, after a column has changed.
+pub(super) fn follow(env: &Arc<QueryEnv>, t: &mut TableSchema) -> Result<()> {
+    let broken = |e: Error| {
+        let message = format!("Cannot apply ALTER because it breaks the TTL of the table: {}", e.message);
+        Error { message, ..e }
+    };
+    t.ttl = ttl(env, &elements(&t.ttl_text)?, &t.columns).map_err(broken)?.0;
+    Ok(())
+}
+
 /// `column + interval`, `toDateTime(column) + interval`: by these parts are dropped.
 fn by_time(bound: &Expr, visible: &[(String, Type)], columns: &[ColumnDef]) -> Option<Ttl> {
     let (base, seconds) = match bound.call("plus") {

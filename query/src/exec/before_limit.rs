@@ -39,12 +39,24 @@ const PASSING: &[&str] =
     &["ProjectionExec", "ProjectExec", "CooperativeExec", "CoalesceBatchesExec", "BehindLimitExec"];
 
 /// Whether all rows before a limit are to be counted.
-pub fn is_exact(settings: &Settings) -> bool {
-    settings.get("exact_rows_before_limit") == Some("1")
+pub fn is_exact(settings: &Settings) -> Result<bool> {
+    settings.bool_or("exact_rows_before_limit", false)
+}
+
+/// Whether the rows are those that a LIMIT has left, and so few that ClickHouse has them in one block.
+pub fn is_limited(plan: &Plan) -> bool {
+    match plan {
+        Plan::Project { input, .. } | Plan::Extend { input, .. } => is_limited(input),
+        other => matches!(other, Plan::Limit { fetch: Some(n), .. } if *n <= BLOCK),
+    }
 }
 
 fn has_limit(plan: &Plan) -> bool {
-    matches!(plan, Plan::Limit { fetch: Some(_), .. } | Plan::Cut { .. }) || plan.inputs().into_iter().any(has_limit)
+    match plan {
+        Plan::Limit { fetch: Some(_), .. } => true,
+        Plan::Cut { cut, .. } if !matches!(cut.ahead(), Some((_, None))) => true,
+        other => other.inputs().into_iter().any(has_limit),
+    }
 }
 
 type Operator = Arc<dyn ExecutionPlan>;

@@ -226,7 +226,7 @@ impl Index {
     /// Those for skipping data that the query's settings leave, with their names.
     fn skipping<'s>(env: &Arc<QueryEnv>, schema: &'s TableSchema) -> Result<Vec<(&'s str, Index)>> {
         let ignored = env.settings.get("ignore_data_skipping_indices").unwrap_or_default();
-        let is_on = env.settings.get("use_skip_indexes") != Some("0");
+        let is_on = env.settings.bool_or("use_skip_indexes", true)?;
         let of = |i: &'s IndexDef| {
             let ranges = (!i.kind.starts_with("minmax")).then(|| i.kind.starts_with("set"));
             Ok((i.name.as_str(), Index { parts: key(env, schema, &i.expression)?, ranges }))
@@ -291,9 +291,9 @@ pub fn check(
         );
         unused(Code::IndexNotUsed, text)?;
     }
-    let demanded =
-        s.get("force_data_skipping_indices").filter(|l| !l.is_empty() && s.get("use_skip_indexes") != Some("0"));
-    if let Some(list) = demanded {
+    if let Some(list) = s.get("force_data_skipping_indices").filter(|l| !l.is_empty())
+        && s.bool_or("use_skip_indexes", true)?
+    {
         let indexes = Index::skipping(env, schema)?;
         for name in names(list)? {
             if !indexes.iter().any(|(own, index)| *own == name && used(index)) {

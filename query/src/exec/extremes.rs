@@ -2,11 +2,21 @@
 //!
 //! Invariant: they are those of `min` and `max`, but a tuple has them element by element.
 
+use super::QueryEnv;
+use super::node::only;
+use super::rows::RowOperator;
 use crate::agg::{States, combinator::resolve};
 use crate::engine::Block;
+use crate::plan::udf::to_df;
+use crate::plan::{ColId, Output, Plan};
 use arrow::array::{ArrayRef, AsArray, StructArray};
 use arrow::datatypes::DataType;
+use datafusion::common::Result as DfResult;
+use datafusion::physical_plan::SendableRecordBatchStream;
+use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
+use futures::StreamExt;
 use olly_types::{Code, Error, Result, Type};
+use parking_lot::Mutex;
 use std::sync::Arc;
 
 pub struct Extremes {
@@ -71,14 +81,15 @@ impl Ends {
 }
 
 impl Extremes {
-    pub fn new<'a>(header: impl Iterator<Item = (&'a str, &'a Type)>) -> Result<Extremes> {
-        let columns = header.map(|(name, ty)| Ok((name.to_string(), ty.clone(), Ends::new(ty)?)));
+    pub fn new(header: &[Output]) -> Result<Extremes> {
+        let columns = header.iter().map(|o| Ok((o.name.clone(), o.ty.clone(), Ends::new(&o.ty)?)));
         Ok(Extremes { columns: columns.collect::<Result<_>>()?, any: false })
     }
 
-    pub fn add(&mut self, block: &Block) -> Result<()> {
-        self.any |= block.rows > 0;
-        self.columns.iter_mut().zip(&block.columns).try_for_each(|((.., ends), (.., array))| ends.add(array))
+    /// The first `rows` of each column.
+    pub fn add<'a>(&mut self, columns: impl Iterator<Item = &'a ArrayRef>, rows: usize) -> Result<()> {
+        self.any |= rows > 0;
+        self.columns.iter_mut().zip(columns).try_for_each(|((.., ends), array)| ends.add(&array.slice(0, rows)))
     }
 
     /// None of a result without rows.
@@ -91,5 +102,67 @@ impl Extremes {
             Ok((name, ty, rows))
         });
         Ok(Some(Block { columns: columns.collect::<Result<_>>()?, rows: 2 }))
+    }
+}
+
+/// The extremes of the rows that reach a statement's limit, where this is more than a number of first rows. It passes them on.
+pub struct Seen {
+    /// Those of the result.
+    pub columns: Vec<ColId>,
+    /// How many of the first rows count.
+    most: usize,
+    extremes: Mutex<Option<Extremes>>,
+}
+
+impl std::fmt::Debug for Seen {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Extremes")
+    }
+}
+
+impl Seen {
+    pub fn new(header: &[Output], most: usize) -> Result<Seen> {
+        let extremes = Mutex::new(Some(Extremes::new(header)?));
+        Ok(Seen { columns: header.iter().map(|o| o.id).collect(), most, extremes })
+    }
+
+    /// That of a statement's plan.
+    pub(super) fn of(plan: &Plan) -> Option<Arc<Seen>> {
+        match plan {
+            Plan::Project { input, .. } => Seen::of(input),
+            Plan::Cut { seen, .. } => seen.clone(),
+            _ => None,
+        }
+    }
+
+    /// What they came to, once the rows have gone by.
+    pub(super) fn take(&self) -> Option<Extremes> {
+        self.extremes.lock().take()
+    }
+}
+
+impl RowOperator for Seen {
+    fn name(&self) -> &'static str {
+        "ExtremesExec"
+    }
+    fn run(
+        self: Arc<Self>,
+        inputs: Vec<SendableRecordBatchStream>,
+        keys: &[Vec<usize>],
+        _: &Arc<QueryEnv>,
+    ) -> DfResult<SendableRecordBatchStream> {
+        let input = only(inputs, "extremes")?;
+        let (schema, places) = (input.schema(), keys.first().cloned().unwrap_or_default());
+        let mut left = self.most;
+        let passed = input.map(move |batch| -> DfResult<_> {
+            let batch = batch?;
+            let rows = batch.num_rows().min(left);
+            left -= rows;
+            if let Some(extremes) = self.extremes.lock().as_mut() {
+                extremes.add(places.iter().filter_map(|place| batch.columns().get(*place)), rows).map_err(to_df)?;
+            }
+            Ok(batch)
+        });
+        Ok(Box::pin(RecordBatchStreamAdapter::new(schema, passed)))
     }
 }

@@ -56,6 +56,7 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> Result<Arc<
     let guard =
         |input, counts| -> Arc<dyn ExecutionPlan> { Arc::new(GuardExec { input, counts, env: Env(Arc::clone(env)) }) };
     let own = |input| OwnExec::over(input, env);
+    let sees_all = super::before_limit::is_exact(&env.settings)?;
     plan.transform_up(|node| {
         if let Some(projection) = node.downcast_ref::<ProjectionExec>() {
             return Ok(match ProjectExec::of(projection, env) {
@@ -71,7 +72,6 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> Result<Arc<
         if let Some(sort) = node.downcast_ref::<SortExec>() {
             let Some(rows) = sort.fetch() else { return over(node, 0, own).map(Transformed::yes) };
             if rows as u64 <= env.memory.limit() / ROW_ON_TOP && !sorts_nulls_within(sort)? {
-                let sees_all = super::before_limit::is_exact(&env.settings);
                 let over_scan = if sees_all { None } else { super::first_rows::over_scan(sort)? };
                 return Ok(over_scan.map_or_else(|| Transformed::no(Arc::clone(&node)), Transformed::yes));
             }

@@ -7,7 +7,7 @@ mod chain;
 mod conditions;
 mod demanded;
 mod env;
-mod extremes;
+pub mod extremes;
 pub mod fence;
 pub mod fill;
 pub mod fill_row;

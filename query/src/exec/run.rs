@@ -2,7 +2,7 @@
 
 use super::QueryEnv;
 use super::before_limit::BeforeLimit;
-use super::extremes::Extremes;
+use super::extremes::{Extremes, Seen};
 use super::handed::{Handed, charged, hand_over};
 use super::linear::Linear;
 use super::memory::BudgetPool;
@@ -36,6 +36,7 @@ pub struct Planned {
     plan: LogicalPlan,
     state: SessionState,
     env: Arc<QueryEnv>,
+    seen: Option<Arc<Seen>>,
 }
 
 impl Planned {
@@ -45,7 +46,7 @@ impl Planned {
         let plan = Lower::new(env).bound(bound)?;
         env.cancel.check()?;
         env.counters.spend(Phase::Logical, began.elapsed());
-        Ok(Planned { plan, state, env: Arc::clone(env) })
+        Ok(Planned { plan, state, env: Arc::clone(env), seen: Seen::of(&bound.plan) })
     }
 
     /// The logical plan after its rules.
@@ -69,7 +70,7 @@ impl Planned {
     pub fn start(mut self, header: Vec<Output>, before_limit: Option<BeforeLimit>) -> Result<StreamSource> {
         let began = Instant::now();
         let mut plan = self.physical()?;
-        let Planned { state, env, .. } = self;
+        let Planned { state, env, seen, .. } = self;
         if let Some(count) = &before_limit {
             plan = count.counted(&plan)?;
         }
@@ -88,7 +89,9 @@ impl Planned {
             Box::pin(RecordBatchStreamAdapter::new(schema, stream.inspect(note)))
         };
         let streams = streams.into_iter().map(noted).collect();
-        Ok(StreamSource::new(env, header, streams, before_limit))
+        let mut source = StreamSource::new(env, header, streams, before_limit);
+        source.seen = seen;
+        Ok(source)
     }
 }
 
@@ -191,6 +194,8 @@ pub struct StreamSource {
     /// Those of the rows so far, where they are asked for; then what they came to.
     extremes: Option<Extremes>,
     ends: Option<Block>,
+    /// In their place, those of the rows before the limit.
+    seen: Option<Arc<Seen>>,
     /// WITH TOTALS; then the row.
     totals: Option<Totals>,
     row: Option<Block>,
@@ -233,6 +238,7 @@ impl StreamSource {
             most: (0, 0),
             extremes: None,
             ends: None,
+            seen: None,
             totals: None,
             row: None,
         }
@@ -251,8 +257,8 @@ impl StreamSource {
         let most = |name| self.env.settings.u64_or(name, 0);
         self.most = (most("max_result_rows")?, most("max_result_bytes")?);
         self.totals = totals;
-        if self.env.settings.bool_or("extremes", false)? {
-            self.extremes = Some(Extremes::new(self.header.iter().map(|o| (o.name.as_str(), &o.ty)))?);
+        if self.seen.is_none() && self.env.settings.bool_or("extremes", false)? {
+            self.extremes = Some(Extremes::new(&self.header)?);
         }
         Ok(self)
     }
@@ -332,9 +338,9 @@ impl BlockSource for StreamSource {
     async fn next(&mut self) -> Result<Option<Block>> {
         let block = self.block().await?;
         match (&block, &mut self.extremes) {
-            (Some(block), Some(extremes)) => extremes.add(block)?,
+            (Some(block), Some(extremes)) => extremes.add(block.columns.iter().map(|(.., array)| array), block.rows)?,
             (None, extremes) => {
-                if let Some(extremes) = extremes.take() {
+                if let Some(extremes) = extremes.take().or_else(|| self.seen.as_deref().and_then(Seen::take)) {
                     self.ends = extremes.finish()?;
                 }
             }
@@ -343,7 +349,7 @@ impl BlockSource for StreamSource {
         if block.is_none()
             && let Some(totals) = self.totals.take()
         {
-            self.row = Some(totals.row(&self.header, &self.env)?);
+            self.row = totals.row(&self.header, &self.env)?;
         }
         Ok(block)
     }

@@ -108,6 +108,8 @@ pub struct Totals {
     sums: Arc<Sums>,
     /// The groups' columns: with the value that it has in the row, or the next aggregate.
     columns: Arc<[(Col, Option<Value>)]>,
+    /// Lengths of the arrays of arrayJoin: an empty one leaves no row.
+    lengths: Vec<Expr>,
     /// Columns of window functions. Each may read those before it.
     windows: Vec<OverTotals>,
     /// One for each column of the query.
@@ -164,6 +166,7 @@ impl Totals {
     pub fn new(
         sums: Arc<Sums>,
         columns: Vec<(Col, Option<Value>)>,
+        lengths: Vec<Expr>,
         windows: Vec<OverTotals>,
         exprs: Vec<Expr>,
     ) -> Result<Totals> {
@@ -174,7 +177,7 @@ impl Totals {
         {
             return Err(Error::unsupported("WITH TOTALS of arrayJoin"));
         }
-        Ok(Totals { sums, columns: columns.into(), windows, exprs })
+        Ok(Totals { sums, columns: columns.into(), lengths, windows, exprs })
     }
 
     /// The states that are to be merged.
@@ -220,7 +223,7 @@ impl TotalsBelow {
                 _ => None,
             });
             match missing {
-                true => Err(Error::unsupported("arrayJoin over a subquery WITH TOTALS")),
+                true => Err(Error::unsupported("arrayJoin, or what JOIN converts, over a subquery WITH TOTALS")),
                 false => Ok(e),
             }
         };
@@ -234,7 +237,7 @@ impl TotalsBelow {
 
 impl Totals {
     /// The row, once the groups have gone by.
-    pub fn row(&self, header: &[Output], env: &QueryEnv) -> Result<Block> {
+    pub fn row(&self, header: &[Output], env: &QueryEnv) -> Result<Option<Block>> {
         let mut sums = self.sums.0.lock();
         let mut states = sums.iter_mut();
         let mut inputs = Vec::with_capacity(self.columns.len());
@@ -261,6 +264,11 @@ impl Totals {
             });
             eval(&e, inputs, 1, &env.context)?.into_array(1)
         };
+        for length in &self.lengths {
+            if value(length, &inputs)?.as_primitive_opt::<UInt64Type>().is_some_and(|n| n.values().contains(&0)) {
+                return Ok(None);
+            }
+        }
         for window in &self.windows {
             let _metered = meter::enter(&env.context);
             let array = window.value(|e| value(e, &inputs))?;
@@ -271,6 +279,6 @@ impl Totals {
             let array = value(e, &inputs)?;
             columns.push((output.name.clone(), output.ty.clone(), array));
         }
-        Ok(Block { columns, rows: 1 })
+        Ok(Some(Block { columns, rows: 1 }))
     }
 }

@@ -71,7 +71,9 @@ pub fn coerce(array: &ArrayRef, from: &Type, to: &Type) -> Result<ArrayRef> {
             Ok(super::num::array(seconds.into_iter().map(|s| s as u32).collect::<Vec<u32>>()))
         }
         (Type::Date | Type::Date32, Type::DateTime64(p, _)) => {
-            ticks(&super::num::array(midnights(array, from, to)?), 1, *p)
+            // Days that the type does not hold become its first or last time, as in CAST.
+            let (seconds, factor) = (midnights(array, from, to)?, 10i64.pow(u32::from(*p)));
+            Ok(super::num::array(seconds.into_iter().map(|s| s.saturating_mul(factor)).collect::<Vec<i64>>()))
         }
         (Type::DateTime(_), Type::DateTime64(p, _)) => ticks(array, 1, *p),
         (Type::DateTime64(p, _), Type::DateTime64(q, _)) if q >= p => ticks(array, 1, q - p),

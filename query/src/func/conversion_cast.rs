@@ -65,9 +65,19 @@ fn cast_type(args: &[Arg], or_null: bool) -> Result<Type> {
     Ok(target)
 }
 
-/// No number is a UUID or an IPv6: where CAST refuses the types, the casts that may give NULL give it.
+/// Where CAST refuses the types, and the casts that may give NULL give it: no number is a UUID, no date a member of an Enum.
 pub(super) fn never_fits(from: &Type, to: &Type) -> bool {
-    matches!(to.base(), Type::Uuid | Type::Ipv6) && (from.base().is_number() || from.base().is_wide_integer())
+    let from = from.base();
+    let compound = matches!(from, Type::Array(_) | Type::Tuple(_) | Type::Map(..));
+    let no_amount =
+        compound || from.is_enum() || matches!(from, Type::Uuid | Type::Ipv4 | Type::Ipv6 | Type::Interval(_));
+    match to.base() {
+        Type::Uuid | Type::Ipv6 => is_number(from),
+        Type::Ipv4 => from.is_wide_integer(),
+        Type::DateTime64(..) => no_amount,
+        to if to.is_enum() => !(from.is_number() || from.is_string() || from.is_enum()),
+        to => to.decimal_digits().is_some() && (no_amount || from.is_wide_integer()),
+    }
 }
 
 /// A time without a zone keeps the zone that its source names.
@@ -100,16 +110,7 @@ pub(super) fn accurate_values(
         return accurate_tuples(array, from, to.base(), context);
     }
     let nullable = Type::nullable(to.clone());
-    // ClickHouse takes none of these for a Decimal here.
-    let other =
-        from.base().is_wide_integer() || from.base().is_enum() || matches!(from.base(), Type::Ipv4 | Type::Interval(_));
-    // Nor an Enum for a DateTime64.
-    let never = match to.base() {
-        Type::DateTime64(..) => from.base().is_enum(),
-        Type::Uuid | Type::Ipv6 => never_fits(from, to),
-        _ => other && to.decimal_digits().is_some(),
-    };
-    if never {
+    if never_fits(from, to) {
         return olly_types::value::array_of(&vec![olly_types::Value::Null; array.len()], &nullable);
     }
     if from.base().is_string() {

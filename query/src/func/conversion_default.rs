@@ -4,6 +4,7 @@ use super::conversion::{decimal_type, possible, texts};
 use super::conversion_cast::{accurate_values, never_fits, with_zone_of};
 use super::conversion_time::{datetime_type, datetime64_type};
 use super::{Arg, Call, FUNCTION, Family, Function, Nulls};
+use crate::expr::internal;
 use arrow::array::ArrayRef;
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -58,7 +59,7 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT accurateCastOrDefault(300, 'Int8')"],
         infer: |a| {
             let ty = with_zone_of(Type::parse(&texts(&a[1], "accurateCastOrDefault")?)?, a[0].ty.base());
-            if !ty.can_be_nullable() {
+            if !ty.can_be_nullable() && !matches!(ty, Type::Nullable(_)) {
                 return Err(Error::unsupported(format!("accurateCastOrDefault of {} to {ty}", a[0].ty)));
             }
             or_default_type(a, 2, ty)
@@ -79,7 +80,7 @@ fn of_text(args: &[Arg]) -> Vec<Arg> {
 
 /// The type, if the default in argument `at` is of it.
 pub(super) fn or_default_type(args: &[Arg], at: usize, ty: Type) -> Result<Type> {
-    let ty = ty.base().clone();
+    let ty = if matches!(ty, Type::Nullable(_)) { ty } else { ty.base().clone() };
     let zoneless = |ty: &Type| ty.with_zones(&|_| None);
     match args.get(at) {
         Some(default) if zoneless(&default.ty) != zoneless(&ty) => {
@@ -94,7 +95,7 @@ pub(super) fn or_default_type(args: &[Arg], at: usize, ty: Type) -> Result<Type>
     Ok(ty)
 }
 
-/// The value where it fits, NULL being none that does; else argument `at`, or the type's own default.
+/// The value where it fits, as NULL does in a Nullable type alone; else argument `at`, or the type's own default.
 pub(super) fn or_default(call: &Call<'_>, at: usize) -> Result<ArrayRef> {
     let otherwise = if call.args.len() > at {
         call.array(at)?
@@ -102,11 +103,18 @@ pub(super) fn or_default(call: &Call<'_>, at: usize) -> Result<ArrayRef> {
         let default = if *call.result == Type::Date32 { Value::Int(-25_567) } else { Value::default_of(call.result) };
         array_of(&vec![default; call.rows], call.result)?
     };
+    let keeps_null = call.result.is_nullable();
     if *call.types[0].base() == Type::Nothing {
-        return Ok(otherwise);
+        return if keeps_null { array_of(&vec![Value::Null; call.rows], call.result) } else { Ok(otherwise) };
     }
-    let tried = accurate_values(&call.array(0)?, &call.types[0], call.result, call.context)?;
-    let valid = arrow::compute::is_not_null(&tried).map_err(crate::expr::internal)?;
+    let values = call.array(0)?;
+    let tried = accurate_values(&values, &call.types[0], call.result.base(), call.context)?;
+    let valid = arrow::compute::is_not_null(&tried).map_err(internal)?;
+    if keeps_null {
+        let was_null = arrow::compute::is_null(&values).map_err(internal)?;
+        let kept = arrow::compute::or(&valid, &was_null).map_err(internal)?;
+        return super::blend::blend(&kept, &tried, &otherwise);
+    }
     let plain = crate::expr::without_nulls(&tried, &Type::nullable(call.result.clone()))?;
     super::blend::blend(&valid, &plain, &otherwise)
 }

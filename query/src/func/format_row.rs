@@ -2,6 +2,7 @@
 
 use super::text::build;
 use super::{Call, FUNCTION, Family, Function, Nulls};
+use crate::engine::Settings;
 use arrow::array::ArrayRef;
 use olly_types::text::{Printer, Style, TextOptions};
 use olly_types::{Code, Error, Result, Type, Value};
@@ -17,7 +18,7 @@ macro_rules! format_row {
             description: $doc,
             examples: &[concat!("SELECT ", $name, "('CSV', 1, 'good')")],
             infer: |a| layout(a.first().and_then(|a| a.constant.as_ref())).map(|_| Type::String),
-            eval: |c| rows(c, $end),
+            eval: |c| rows(c, 1, &Signs::of(&layout(c.constant(0)?.as_ref())?, &Settings::default(), $end)?),
             ..FUNCTION
         }
     };
@@ -26,20 +27,76 @@ macro_rules! format_row {
 pub const FUNCTIONS: &[Function] = &[
     format_row!("formatRow", true, "The values as a row of an output format, with the end of its line."),
     format_row!("formatRowNoNewline", false, "The values as a row of an output format, without the end of its line."),
+    Function {
+        name: AS_SET,
+        family: Family::Internal,
+        nulls: Nulls::Own,
+        arity: (6, usize::MAX),
+        syntax: "__formatRow(format, between, null, end, tuples apart, x, …)",
+        description: "formatRow with what the settings of CSV and TSV make of a row.",
+        infer: |_| Ok(Type::String),
+        eval: |c| {
+            let text = |i: usize| -> Result<Vec<u8>> {
+                Ok(c.constant(i)?.as_ref().and_then(Value::as_bytes).unwrap_or_default().to_vec())
+            };
+            let tuples_apart = c.constant(4)? == Some(Value::UInt(1));
+            rows(c, 5, &Signs { between: text(1)?, null: text(2)?, end: text(3)?, tuples_apart })
+        },
+        ..FUNCTION
+    },
 ];
+
+/// The function that takes what [`as_set`] gives behind the format.
+pub const AS_SET: &str = "__formatRow";
 
 /// The format whose rows have names: the binder makes one tuple of the arguments, that has them.
 pub const NAMED: &str = "JSONEachRow";
 
-/// The settings of a format that its rows are not written by.
-pub fn ignored(format: &str) -> &'static [&'static str] {
-    match layout(Some(&Value::bytes(format))).map(|layout| layout.style) {
-        Ok(Style::Csv) => {
-            &["format_csv_delimiter", "format_csv_null_representation", "output_format_csv_crlf_end_of_line"]
-        }
-        Ok(Style::Escaped | Style::Raw) => &["format_tsv_null_representation", "output_format_tsv_crlf_end_of_line"],
-        _ => &[],
+/// What settings may change of a row.
+#[derive(PartialEq)]
+struct Signs {
+    between: Vec<u8>,
+    /// In CSV and TSV.
+    null: Vec<u8>,
+    end: Vec<u8>,
+    tuples_apart: bool,
+}
+
+impl Signs {
+    fn of(layout: &Layout, settings: &Settings, ended: bool) -> Result<Signs> {
+        let text = |name: &str, usual: &str| settings.get(name).unwrap_or(usual).as_bytes().to_vec();
+        let (between, null, crlf) = match layout.style {
+            Style::Csv => (
+                // No character is the zero byte.
+                vec![text("format_csv_delimiter", layout.between).first().copied().unwrap_or(0)],
+                text("format_csv_null_representation", "\\N"),
+                settings.bool_or("output_format_csv_crlf_end_of_line", false)?,
+            ),
+            Style::Escaped | Style::Raw => (
+                layout.between.as_bytes().to_vec(),
+                text("format_tsv_null_representation", "\\N"),
+                settings.bool_or("output_format_tsv_crlf_end_of_line", false)?,
+            ),
+            _ => (layout.between.as_bytes().to_vec(), Vec::new(), false),
+        };
+        // formatRowNoNewline drops the last byte alone.
+        let end = [layout.end, if crlf { "\r" } else { "" }, if layout.line && ended { "\n" } else { "" }].concat();
+        let tuples_apart = layout.style == Style::Csv
+            && settings.bool_or("output_format_csv_serialize_tuple_into_separate_columns", true)?;
+        Ok(Signs { between, null, end: end.into_bytes(), tuples_apart })
     }
+}
+
+/// The constants for [`AS_SET`], where the settings change the rows of a format. `ended`: with the ends of their lines.
+pub fn as_set(format: Option<&Value>, settings: &Settings, ended: bool) -> Result<Option<[(Value, Type); 4]>> {
+    let layout = layout(format)?;
+    let signs = Signs::of(&layout, settings, ended)?;
+    if signs == Signs::of(&layout, &Settings::default(), ended)? {
+        return Ok(None);
+    }
+    let text = |bytes: Vec<u8>| (Value::bytes(bytes), Type::String);
+    let apart = (Value::UInt(u64::from(signs.tuples_apart)), Type::UInt8);
+    Ok(Some([text(signs.between), text(signs.null), text(signs.end), apart]))
 }
 
 /// Formats with rows that are not written here yet, in small letters.
@@ -105,38 +162,38 @@ fn layout(format: Option<&Value>) -> Result<Layout> {
     })
 }
 
-fn rows(call: &Call<'_>, ended: bool) -> Result<ArrayRef> {
+/// `first`: the argument at which the values begin.
+fn rows(call: &Call<'_>, first: usize, signs: &Signs) -> Result<ArrayRef> {
     let layout = layout(call.constant(0)?.as_ref())?;
     let options = TextOptions { json_named_tuples_as_objects: true, ..TextOptions::clone(&call.context.formats) };
-    let arrays = (1..call.args.len()).map(|i| call.array(i)).collect::<Result<Vec<_>>>()?;
-    let printers = arrays.iter().zip(call.types.iter().skip(1)).map(|(array, ty)| Printer::new(array, ty, &options));
-    let printers = printers.collect::<Result<Vec<_>>>()?;
+    let arrays = (first..call.args.len()).map(|i| call.array(i)).collect::<Result<Vec<_>>>()?;
+    let typed = arrays.iter().zip(call.types.iter().skip(first));
+    let printers = typed.map(|(array, ty)| Printer::new(array, ty, &options)).collect::<Result<Vec<_>>>()?;
     build(call.rows, |row, out| {
         out.extend_from_slice(layout.start.as_bytes());
         for (i, printer) in printers.iter().enumerate() {
             if i > 0 {
-                out.extend_from_slice(layout.between.as_bytes());
+                out.extend_from_slice(&signs.between);
             }
-            value(printer, row, layout.style, out);
+            value(printer, row, layout.style, signs, out);
         }
-        out.extend_from_slice(layout.end.as_bytes());
-        if layout.line && ended {
-            out.push(b'\n');
-        }
+        out.extend_from_slice(&signs.end);
         Ok(())
     })
 }
 
-fn value(printer: &Printer<'_>, row: usize, style: Style, out: &mut Vec<u8>) {
+fn value(printer: &Printer<'_>, row: usize, style: Style, signs: &Signs, out: &mut Vec<u8>) {
     match printer.tuple_parts() {
-        _ if printer.is_null(row) && style == Style::Raw => out.extend_from_slice(b"\\N"),
+        _ if printer.is_null(row) && matches!(style, Style::Csv | Style::Escaped | Style::Raw) => {
+            out.extend_from_slice(&signs.null);
+        }
         // In CSV each element is a column.
-        Some(parts) if style == Style::Csv && !printer.is_null(row) => {
+        Some(parts) if signs.tuples_apart => {
             for (i, part) in parts.iter().enumerate() {
                 if i > 0 {
-                    out.push(b',');
+                    out.extend_from_slice(&signs.between);
                 }
-                value(part, row, style, out);
+                value(part, row, style, signs, out);
             }
         }
         _ => printer.write(row, style, out),

@@ -364,15 +364,16 @@ fn readable(call: &Call<'_>, base: f64, units: &[&str], space: &str) -> Result<A
 }
 
 fn bar_type(args: &[Arg]) -> Result<Type> {
-    match args.iter().find(|a| !a.ty.is_number()) {
+    match args.iter().find(|a| !a.ty.is_number() && !a.ty.is_decimal() && !a.ty.is_wide()) {
         Some(arg) => Err(illegal(&arg.ty, "bar")),
         None => Ok(Type::String),
     }
 }
 
 fn bar(call: &Call<'_>) -> Result<ArrayRef> {
-    let (x, min, max) = (vals::<f64>(call, 0)?, vals::<f64>(call, 1)?, vals::<f64>(call, 2)?);
-    let width = if call.args.len() > 3 { vals::<f64>(call, 3)? } else { Vals::One(80.0) };
+    let number = |i: usize| super::arithmetic::float_vals(call, i);
+    let (x, min, max) = (number(0)?, number(1)?, number(2)?);
+    let width = if call.args.len() > 3 { number(3)? } else { Vals::One(80.0) };
     build(call.rows, |row, out| {
         let (x, min, max, width) = (x.get(row), min.get(row), max.get(row), width.get(row));
         if !(1.0..=1000.0).contains(&width) {

@@ -1,10 +1,14 @@
 //! `transform`: values looked up in a constant list and replaced.
 
+use super::cast::{OnError, convert};
 use super::coerce::{coerce, coerce_bytes};
-use super::{Arg, Call, Column, FUNCTION, Family, Function, LowCardinality, Nulls};
+use super::conversion_cast::accurate_values;
+use super::num::natives;
+use super::wide::is_number;
+use super::{Arg, Call, Column, EvalContext, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::expr::internal;
 use crate::typing::common_type;
-use arrow::array::{Array, ArrayRef, AsArray};
+use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use arrow::row::{RowConverter, SortField};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashMap;
@@ -23,7 +27,8 @@ pub const FUNCTIONS: &[Function] = &[Function {
     ..FUNCTION
 }];
 
-fn parts(types: &[Type]) -> Result<(Type, Type, Type)> {
+/// The type that x and the values sought have in common, if any; that of `to`; that of the result.
+fn parts(types: &[Type]) -> Result<(Option<Type>, Type, Type)> {
     let bad = || {
         Error::new(
             Code::IllegalTypeOfArgument,
@@ -32,17 +37,64 @@ fn parts(types: &[Type]) -> Result<(Type, Type, Type)> {
     };
     let (Some(Type::Array(from)), Some(Type::Array(to))) = (types.get(1), types.get(2)) else { return Err(bad()) };
     let x = types.first().map_or(&Type::Nothing, |t| t.base());
-    let key = if *x == Type::Nothing {
-        (**from).clone()
-    } else {
-        common_type(&[x.clone(), (**from).clone()]).map_err(|_| bad())?
+    let key = match x {
+        Type::Nothing => Some((**from).clone()),
+        x => common_type(&[x.clone(), (**from).clone()]).ok(),
     };
+    if key.is_none() && !is_convertible(from.base(), x) {
+        return Err(bad());
+    }
     let rest = match types.get(3) {
         Some(default) => default.clone(),
         None => types.first().cloned().ok_or_else(bad)?,
     };
     let value = common_type(&[(**to).clone(), rest]).map_err(|_| bad())?;
     Ok((key, (**to).clone(), value))
+}
+
+/// Days and seconds as the integers that they are carried in.
+fn as_number(ty: &Type) -> Type {
+    match ty {
+        Type::Date => Type::UInt16,
+        Type::Date32 => Type::Int32,
+        Type::DateTime(_) => Type::UInt32,
+        other => other.clone(),
+    }
+}
+
+/// Whether [`fitting`] knows the two types.
+fn is_convertible(from: &Type, x: &Type) -> bool {
+    match (from, x) {
+        (Type::Bool, _) | (_, Type::Bool) => false,
+        (Type::String, other) | (other, Type::String) => other.is_integer(),
+        _ if x.is_decimal() => from.is_float(),
+        _ => is_number(&as_number(from)) && is_number(&as_number(x)),
+    }
+}
+
+/// The values sought in the type of x; NULL for those that it does not hold exactly, which no row has.
+fn fitting(values: &ArrayRef, from: &Type, x: &Type, context: &EvalContext) -> Result<ArrayRef> {
+    let values = coerce(values, from, &Type::nullable(from.base().clone()))?;
+    let (from, to) = (Type::nullable(as_number(from.base())), Type::nullable(x.clone()));
+    if *x == Type::String {
+        return convert(&values, &from, &to, context, OnError::Fail);
+    }
+    if x.is_decimal() {
+        let there = convert(&values, &from, &to, context, OnError::Null)?;
+        let back = convert(&there, &to, &Type::nullable(Type::Float64), context, OnError::Null)?;
+        let pairs = natives::<f64>(&values)?.into_iter().zip(natives::<f64>(&back)?);
+        let differs: BooleanArray = pairs.map(|(a, b)| Some(a != b)).collect();
+        return arrow::compute::nullif(&there, &differs).map_err(internal);
+    }
+    if *from.base() != Type::String {
+        return accurate_values(&values, &from, &as_number(x), context);
+    }
+    let whole = Type::nullable(if x.is_signed_integer() { Type::Int64 } else { Type::UInt64 });
+    let numbers = convert(&values, &from, &whole, context, OnError::Null)?;
+    if numbers.null_count() > values.null_count() {
+        return Err(Error::new(Code::CannotParseText, format!("Cannot parse a string of function transform as {x}")));
+    }
+    accurate_values(&numbers, &whole, x, context)
 }
 
 fn result(args: &[Arg]) -> Result<Type> {
@@ -86,13 +138,23 @@ fn eval(call: &Call<'_>) -> Result<ArrayRef> {
         return Err(other_sizes());
     }
     let Type::Array(from_type) = &call.types[1] else { return Err(Error::unsupported("transform of no list")) };
-    // Texts are looked up by all of their bytes.
-    let from = coerce_bytes(&from, from_type, &key)?;
+    let first_null = |values: &ArrayRef| values.logical_nulls().and_then(|n| n.iter().position(|valid| !valid));
+    let (null_place, from, key) = match key {
+        Some(key) => {
+            // Texts are looked up by all of their bytes.
+            let from = coerce_bytes(&from, from_type, &key)?;
+            (first_null(&from), from, key)
+        }
+        None => {
+            let key = call.types[0].base().clone();
+            (first_null(&from), fitting(&from, from_type, &key, call.context)?, key)
+        }
+    };
     let to = coerce(&to, &to_type, &value)?;
     let x = call.array(0)?;
     let nulls = x.logical_nulls();
     let all_null = call.types[0].base() == &Type::Nothing;
-    let null_place = (0..from.len()).find(|i| from.is_null(*i) && !all_null);
+    let null_place = null_place.filter(|_| !all_null);
     if null_place.is_some() && !call.types[0].is_nullable() {
         return Err(Error::new(
             Code::CannotInsertNullInOrdinaryColumn,
@@ -114,7 +176,11 @@ fn eval(call: &Call<'_>) -> Result<ArrayRef> {
     // A FixedString that loses zero bytes as a String is no such text, and none is looked up by it.
     let cuts = *call.types[0].base() == Type::String && matches!(from_type.base(), Type::FixedString(_));
     let texts = from.as_binary_view_opt().filter(|_| cuts);
-    let is_sought = |i: usize| texts.is_none_or(|texts| !texts.value(i).ends_with(&[0]));
+    // NaN equals nothing, unless it is a part of a tuple or an array.
+    let floats = if from.data_type().is_floating() { natives::<f64>(&from)? } else { Vec::new() };
+    let is_sought = |i: usize| {
+        texts.is_none_or(|texts| !texts.value(i).ends_with(&[0])) && floats.get(i).is_none_or(|f| !f.is_nan())
+    };
     for (i, key) in keys.iter().enumerate().filter(|(i, _)| is_sought(*i)) {
         places.entry(key.as_ref().to_vec()).or_insert(i);
     }

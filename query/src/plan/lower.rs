@@ -232,7 +232,9 @@ impl<'a> Lower<'a> {
             Plan::Fill { input, prefix, copied, columns, interpolate } => {
                 self.fill(input, (prefix, copied), columns, interpolate)
             }
-            Plan::Cut { input, cut, ties, to_end } => self.cut(input, *cut, ties.as_deref(), *to_end),
+            Plan::Cut { input, cut, ties, to_end, seen } => {
+                self.cut(input, *cut, ties.as_deref(), *to_end, seen.clone())
+            }
             Plan::LimitBy { input, keys, cut } => self.limit_by(input, keys, *cut),
             Plan::Fold { input, fold } => self.fold(input, fold),
             Plan::SetOperation { left, right, what } => self.set_operation(left, right, *what),

@@ -5,6 +5,7 @@ use super::lower::{Lower, df};
 use super::nodes::Steps;
 use super::udf::{df_column, df_expr};
 use super::{Col, ColId, Fold, Plan, SortKey, column_name};
+use crate::exec::extremes::Seen;
 use crate::exec::fence::Fence;
 use crate::exec::fill::Fill;
 use crate::exec::fill_row::FillColumn;
@@ -104,8 +105,20 @@ impl Lower<'_> {
         Ok(())
     }
 
-    pub(super) fn cut(&self, input: &Plan, cut: Cut, ties: Option<&[SortKey]>, to_end: bool) -> Result<LogicalPlan> {
+    pub(super) fn cut(
+        &self,
+        input: &Plan,
+        cut: Cut,
+        ties: Option<&[SortKey]>,
+        to_end: bool,
+        seen: Option<Arc<Seen>>,
+    ) -> Result<LogicalPlan> {
         let mut rows = self.row_input(input)?;
+        if let Some(seen) = seen {
+            let columns: Vec<DfExpr> = seen.columns.iter().map(|id| df_column(&column_name(*id))).collect();
+            let node = Rows::new(seen, vec![(rows.plan, columns)]).map_err(df)?;
+            rows.plan = LogicalPlan::Extension(Extension { node: Arc::new(node) });
+        }
         if let Some(keys) = ties {
             rows.keys = self.sort_columns(keys, &mut rows.list)?.into_iter().map(|s| s.expr).collect();
         }

@@ -17,6 +17,7 @@ pub mod udaf;
 pub mod udf;
 
 use crate::agg::combinator::Resolved;
+use crate::exec::extremes::Seen;
 use crate::exec::fill_row::FillColumn;
 use crate::exec::fold::Stay;
 use crate::exec::set_operation::SetOperation;
@@ -379,6 +380,8 @@ pub enum Plan {
         ties: Option<Vec<SortKey>>,
         /// The rows behind the last one are read too: somebody counts them.
         to_end: bool,
+        /// Takes the extremes of the rows that come.
+        seen: Option<Arc<Seen>>,
     },
     /// The limit holds for each distinct value of the keys.
     LimitBy {
@@ -474,35 +477,19 @@ impl Plan {
             true => Width::Nested,
             false => Width::Plain,
         };
-        match self {
+        let own = match self {
             Plan::Sort { input, .. }
             | Plan::Distinct { input }
             | Plan::Window { input, .. }
-            | Plan::Fold { input, .. } => wide(input).max(input.width()),
-            Plan::Join { left, right, .. } => wide(self).max(left.width()).max(right.width()),
-            Plan::Aggregate { input, keys, aggs, .. } => {
-                let own = if keys.iter().any(|(c, _)| has_array(&c.ty)) {
-                    Width::Nested
-                } else if !keys.is_empty() && aggs.iter().any(|(_, a)| a.resolved.grows()) {
-                    Width::States
-                } else {
-                    Width::Plain
-                };
-                own.max(input.width())
+            | Plan::Fold { input, .. } => wide(input),
+            Plan::Join { .. } => wide(self),
+            Plan::Aggregate { keys, .. } if keys.iter().any(|(c, _)| has_array(&c.ty)) => Width::Nested,
+            Plan::Aggregate { keys, aggs, .. } if !keys.is_empty() && aggs.iter().any(|(_, a)| a.resolved.grows()) => {
+                Width::States
             }
-            Plan::Project { input, .. }
-            | Plan::Limit { input, .. }
-            | Plan::Cut { input, .. }
-            | Plan::Fill { input, .. }
-            | Plan::Totals { input, .. }
-            | Plan::Filter { input, .. }
-            | Plan::ArrayJoin { input, .. }
-            | Plan::Extend { input, .. }
-            | Plan::LimitBy { input, .. } => input.width(),
-            Plan::SetOperation { left, right, .. } => left.width().max(right.width()),
-            Plan::Union { inputs, .. } => inputs.iter().map(Plan::width).max().unwrap_or_default(),
-            Plan::One | Plan::Numbers { .. } | Plan::Values { .. } | Plan::Made { .. } | Plan::Scan(_) => Width::Plain,
-        }
+            _ => Width::Plain,
+        };
+        self.inputs().into_iter().map(Plan::width).fold(own, Width::max)
     }
     /// What the sorts without a limit ask for that stand below other operators.
     pub fn inner_sorts(&self) -> Order {
@@ -520,21 +507,8 @@ impl Plan {
                     below(left, above.max(Order::Kept)).max(below(right, Order::Free))
                 }
                 Plan::Fold { input, .. } => below(input, Order::Free).max(Order::Kept),
-                Plan::Filter { input, .. }
-                | Plan::ArrayJoin { input, .. }
-                | Plan::Extend { input, .. }
-                | Plan::Aggregate { input, .. }
-                | Plan::Window { input, .. }
-                | Plan::LimitBy { input, .. }
-                | Plan::Distinct { input } => below(input, Order::Alone),
                 Plan::Join { kind: Join::Match { pick: Pick::Same, .. }, .. } => Order::Alone,
-                Plan::Join { left, right, .. } => below(left, Order::Alone).max(below(right, Order::Alone)),
-                Plan::Union { inputs, .. } => {
-                    inputs.iter().map(|i| below(i, Order::Alone)).max().unwrap_or(Order::Free)
-                }
-                Plan::One | Plan::Numbers { .. } | Plan::Values { .. } | Plan::Made { .. } | Plan::Scan(_) => {
-                    Order::Free
-                }
+                other => other.inputs().into_iter().map(|i| below(i, Order::Alone)).max().unwrap_or(Order::Free),
             }
         }
         below(self, Order::Free)

@@ -29,36 +29,27 @@ impl Plan {
 
     /// Whether an expression of this operator, or of one below it, is such a one.
     pub fn any_expr(&self, is: &mut dyn FnMut(&Expr) -> bool) -> bool {
-        match self {
-            Plan::One | Plan::Numbers { .. } | Plan::Values { .. } | Plan::Made { .. } | Plan::Scan(_) => false,
-            Plan::Filter { input, predicate } => is(predicate) || input.any_expr(is),
-            Plan::Project { input, exprs }
-            | Plan::Extend { input, exprs }
-            | Plan::ArrayJoin { input, arrays: exprs, .. } => exprs.iter().any(|(_, e)| is(e)) || input.any_expr(is),
-            Plan::Aggregate { input, keys, aggs, .. } => {
-                keys.iter().any(|(_, e)| is(e))
-                    || aggs.iter().flat_map(|(_, a)| &a.args).any(&mut *is)
-                    || input.any_expr(is)
+        let own = match self {
+            Plan::Filter { predicate, .. } => is(predicate),
+            Plan::Project { exprs, .. } | Plan::Extend { exprs, .. } | Plan::ArrayJoin { arrays: exprs, .. } => {
+                exprs.iter().any(|(_, e)| is(e))
             }
-            Plan::Distinct { input } | Plan::Limit { input, .. } | Plan::Totals { input, .. } => input.any_expr(is),
-            // What a fill reads are columns of the list.
-            Plan::Cut { input, .. } | Plan::Fill { input, .. } => input.any_expr(is),
-            Plan::Fold { input, .. } => input.any_expr(is),
-            Plan::SetOperation { left, right, .. } => left.any_expr(is) || right.any_expr(is),
-            Plan::Sort { input, keys, .. } => keys.iter().any(|k| is(&k.expr)) || input.any_expr(is),
-            Plan::LimitBy { input, keys, .. } => keys.iter().any(&mut *is) || input.any_expr(is),
-            Plan::Window { input, partition, order, calls } => {
+            Plan::Aggregate { keys, aggs, .. } => {
+                keys.iter().any(|(_, e)| is(e)) || aggs.iter().flat_map(|(_, a)| &a.args).any(&mut *is)
+            }
+            Plan::Sort { keys, .. } => keys.iter().any(|k| is(&k.expr)),
+            Plan::LimitBy { keys, .. } => keys.iter().any(&mut *is),
+            Plan::Window { partition, order, calls, .. } => {
                 partition.iter().any(&mut *is)
                     || order.iter().any(|k| is(&k.expr))
                     || calls.iter().flat_map(|(_, a, _)| &a.args).any(&mut *is)
-                    || input.any_expr(is)
             }
-            Plan::Join { left, right, by, .. } => {
+            Plan::Join { by, .. } => {
                 by.iter().any(|way| way.sides().any(|(a, b)| is(a) || is(b)) || way.residual.iter().any(&mut *is))
-                    || left.any_expr(is)
-                    || right.any_expr(is)
             }
-            Plan::Union { inputs, .. } => inputs.iter().any(|input| input.any_expr(is)),
-        }
+            // What a fill reads are columns of the list.
+            _ => false,
+        };
+        own || self.inputs().into_iter().any(|input| input.any_expr(is))
     }
 }

@@ -239,7 +239,7 @@ pub const SETTINGS: &[Setting] = &[
     row("interactive_delay", UInt, "UInt64", "100000", Works, "The interval in microseconds for checking whether request execution has been canceled and sending the progress"),
     row("intersect_default_mode", Text, "SetOperationMode", "ALL", Works, "Set default mode in INTERSECT query"),
     row("join_algorithm", Text, "JoinAlgorithm", "direct,parallel_hash,hash,ie_join", Accepted, "Specifies which JOIN algorithm is used"),
-    row("join_any_take_last_row", Bool, "Bool", "0", DefaultOnly, "Changes the behaviour of join operations with ANY strictness when the right table has more than one matching row for a key"),
+    row("join_any_take_last_row", Bool, "Bool", "0", Works, "Changes the behaviour of join operations with ANY strictness when the right table has more than one matching row for a key"),
     row("join_default_strictness", Text, "JoinStrictness", "ALL", Works, "Sets default strictness for JOIN clauses"),
     row("join_overflow_mode", Text, "OverflowMode", "throw", Works, "Defines what action ClickHouse performs when a join reaches any of the following limits:"),
     row("join_use_nulls", Bool, "Bool", "0", Works, "Sets the type of JOIN behaviour"),

@@ -405,6 +405,10 @@ pub enum AlterCommand {
         if_not_exists: bool,
         constraint: ConstraintDef,
     },
+    ModifyConstraint {
+        if_exists: bool,
+        constraint: ConstraintDef,
+    },
     DropConstraint {
         if_exists: bool,
         name: Ident,

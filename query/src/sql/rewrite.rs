@@ -3,6 +3,12 @@
 use super::ast::*;
 use olly_types::{Code, Error, Result};
 
+/// Whether a function is a kind of IN, whose second argument may name a table.
+pub(crate) fn is_membership(function: &str) -> bool {
+    ["in", "notIn", "globalIn", "globalNotIn", "nullIn", "notNullIn", "globalNullIn", "globalNotNullIn"]
+        .contains(&function)
+}
+
 /// Calls `f` on each expression directly below `e`, as [`super::walk::for_each_child`] does.
 pub(crate) fn for_each_child(e: &mut Expr, f: &mut dyn FnMut(&mut Expr)) {
     match &mut e.kind {
@@ -233,7 +239,7 @@ impl<'a> Walk<'a> {
     fn expr(&mut self, e: &mut Expr) {
         match &mut e.kind {
             ExprKind::Subquery(q) => self.query(q),
-            ExprKind::Function(f) if matches!(f.name.as_str(), "in" | "notIn" | "globalIn" | "globalNotIn") => {
+            ExprKind::Function(f) if is_membership(&f.name) => {
                 if let Some(Expr { kind: ExprKind::Identifier(parts), .. }) = f.args.get_mut(1)
                     && let [name] = parts.as_slice()
                     && !self.ctes.contains(&name.value)

@@ -86,7 +86,6 @@ SELECT toDateTime('2024-01-02 03:04:05', 'UTC') SETTINGS date_time_output_format
 SELECT 10000000000 AS x FORMAT JSON SETTINGS output_format_json_quote_64bit_integers = 1, output_format_write_statistics = 0;
 SELECT x FROM (SELECT 1 AS x) JOIN (SELECT 1 AS x) USING x SETTINGS joined_subquery_requires_alias = 0;
 SELECT any(x) FROM (SELECT arrayJoin([NULL, 1]) AS x);
--- ours: setting join_any_take_last_row = '1' (only 0 is)
 SELECT k, v FROM (SELECT 1 AS k) AS l ANY LEFT JOIN (SELECT 1 AS k, arrayJoin([10, 20]) AS v) AS r USING k SETTINGS join_any_take_last_row = 1;
 SELECT count() FROM (SELECT arrayJoin([1, 1]) AS k) AS l ANY JOIN (SELECT arrayJoin([1, 1]) AS k) AS r USING k SETTINGS any_join_distinct_right_table_keys = 1;
 SELECT count() FROM numbers(10) WHERE number IN (SELECT number FROM numbers(5)) SETTINGS use_index_for_in_with_subqueries = 0;

@@ -77,7 +77,7 @@ impl Sides {
         };
         let plain = without_null(&key);
         let of_keys = matches!(&plain, Type::Tuple(all) if !all.is_empty() && all.iter().all(|(_, ty)| is_key(ty)));
-        if !is_key(&plain) && !plain.is_float() && !of_keys {
+        if !is_key(&plain) && !plain.is_float() && !plain.is_decimal() && !of_keys {
             return Err(Error::unsupported(format!("{}Map of arrays with keys of {key}", inner.name())));
         }
         let drops_zeros = inner.name().starts_with("sum");

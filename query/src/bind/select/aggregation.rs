@@ -2,16 +2,16 @@
 
 use super::filters::filter_groups;
 use super::group_by::GroupBy;
-use super::{Binder, Clauses, Scope, filter};
-use crate::bind::Target;
+use super::{Binder, Clauses, Scope, filter, with};
 use crate::bind::aggregate::by_rows;
 use crate::bind::array_join::item_type;
 use crate::bind::grouping::{all_keys, needed};
 use crate::bind::window::WindowCall;
+use crate::bind::{Target, coerce, constant_columns};
 use crate::exec::totals::{OverTotals, Sums, Totals};
 use crate::expr::Expr;
-use crate::plan::{AggCall, Col, ColId, Lengths, Plan};
-use olly_types::{Error, Result, Type, Value};
+use crate::plan::{AggCall, Col, ColId, Join, Lengths, Pick, Plan};
+use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
@@ -66,14 +66,14 @@ impl Binder<'_> {
         if group.all {
             // What subqueries give are keys, as other values are.
             plan = self.join_subqueries(plan, s)?;
-            for key in all_keys(&clauses.items, s) {
-                // Of sets `(a, b)` is two keys.
-                let parts = key.call("tuple").filter(|_| group.cube.is_some()).map(<[Expr]>::to_vec);
-                for key in parts.unwrap_or_else(|| vec![key]) {
+            if group.cube.is_none() {
+                for key in all_keys(&clauses.items, s) {
                     group.add(key, self);
                 }
             }
-            self.sets_of_all(&mut group, s)?;
+        }
+        for (column, key) in group.keys.iter().filter(|(column, key)| column.ty == key.ty) {
+            self.note_signed(column.id, key, &[]);
         }
         if group.sets.is_none() {
             self.settle_no_rows(&mut group, !s.aggs.is_empty())?;
@@ -100,7 +100,8 @@ impl Binder<'_> {
                 (Some(h), _) => filter(plan, h, "HAVING")?,
                 (None, _) => plan,
             };
-            return Ok((plan, self.totals_below(clauses, filtered, s)?));
+            let totals = self.totals_below(&plan, clauses, filtered, s)?;
+            return Ok((plan, totals));
         }
         if let Some(sets) = group.sets.as_mut().filter(|sets| !sets.of_rows)
             && s.aggs.is_empty()
@@ -137,7 +138,7 @@ impl Binder<'_> {
         allowed.extend(clauses.windows.iter().map(|w| w.column.id));
         allowed.extend(attached.iter().flat_map(|subquery| subquery.gives.iter().copied()));
         let post = |e: &Expr, name: &str| self.after_aggregation(e, name, &map, &allowed, s);
-        let after: Vec<_> =
+        let mut after: Vec<_> =
             after.iter().map(|(id, k, e)| Ok((*id, k.clone(), post(e, "arrayJoin")?))).collect::<Result<Vec<_>>>()?;
         for (e, name) in clauses.behind_having() {
             *e = post(e, name)?;
@@ -150,16 +151,20 @@ impl Binder<'_> {
         });
         let subqueries = subqueries.collect::<Result<Vec<_>>>()?;
 
-        let (mut states, mut totals) = (Vec::new(), None);
+        let (mut states, mut totals, mut behind_totals) = (Vec::new(), None, Vec::new());
         if group.totals {
-            if !after.is_empty() {
-                return Err(Error::unsupported("WITH TOTALS with arrayJoin behind the aggregation"));
+            if having.iter().flat_map(Expr::columns).any(|read| after.iter().any(|(id, ..)| *id == read)) {
+                return Err(Error::new(Code::IllegalColumn, "Having clause cannot contain arrayJoin"));
+            }
+            if !after.is_empty() && !clauses.windows.is_empty() {
+                return Err(Error::unsupported("WITH TOTALS with arrayJoin and windows behind the aggregation"));
             }
             if having.is_some() && sets.is_some() {
                 return Err(Error::unsupported("WITH TOTALS with ROLLUP or CUBE and HAVING"));
             }
             states = aggs.iter().map(|_| Col { id: self.fresh(), ty: Type::String }).collect();
-            totals = Some(totals_of(&group, &aggs, clauses)?);
+            behind_totals = std::mem::take(&mut after);
+            totals = Some(self.totals_of(&group, &aggs, &behind_totals, clauses)?);
         }
         let merged: Vec<ColId> = states.iter().map(|c| c.id).collect();
         let GroupBy { keys, sets: all_sets, .. } = group;
@@ -183,7 +188,7 @@ impl Binder<'_> {
         if !early {
             plan = add(plan, &totals);
         }
-        Ok((plan, totals))
+        Ok((join_arrays(plan, behind_totals), totals))
     }
 
     /// Without keys there is one group even of no rows, with a constant key there is none: settings choose between the two.
@@ -204,19 +209,22 @@ impl Binder<'_> {
     }
 
     /// The totals of the subquery whose rows the list is computed of.
-    fn totals_below(&self, clauses: &Clauses, filtered: bool, s: &Scope<'_>) -> Result<Option<Totals>> {
+    fn totals_below(&self, plan: &Plan, clauses: &Clauses, filtered: bool, s: &Scope<'_>) -> Result<Option<Totals>> {
         let mut below = s.sources.iter().filter_map(|source| source.totals.as_ref());
         let Some(totals) = below.next() else { return Ok(None) };
         let first = s.sources.first().is_some_and(|source| source.totals.is_some());
-        if below.next().is_some() || first && s.sources.len() > 1 {
+        if below.next().is_some() || first && !stays_left(plan, &totals.columns, s.sources.len() - 1) {
             // ClickHouse may take what the right table has for keys into the left one, whose totals are others then.
-            return Err(Error::unsupported("JOIN of a subquery WITH TOTALS as the left table"));
+            return Err(Error::unsupported("this JOIN of a subquery WITH TOTALS as the left table"));
         }
         if filtered {
             // ClickHouse may take the condition into the subquery, whose totals are others then.
             return Err(Error::unsupported("WHERE or HAVING beside a JOIN of a subquery WITH TOTALS"));
         }
         let mut others = BTreeSet::new();
+        for nulls in s.nulls.values().filter(|_| first) {
+            others.extend(nulls.borrow().iter().map(|(column, _)| column.id));
+        }
         for source in s.sources.iter().filter(|source| source.totals.is_none()) {
             others.extend(source.columns.iter().filter_map(|c| match c.target {
                 Target::Column(id) => Some(id),
@@ -228,19 +236,48 @@ impl Binder<'_> {
         }
         totals.through(clauses.items.iter().map(|item| &item.expr), &over_totals(clauses), &others).map(Some)
     }
+
+    /// The row of totals: keys have their defaults in it, and calls of arrayJoin (`arrays`) their first items.
+    fn totals_of(
+        &self,
+        group: &GroupBy,
+        aggs: &[(Col, AggCall)],
+        arrays: &[(ColId, String, Expr)],
+        clauses: &Clauses,
+    ) -> Result<Totals> {
+        let sums = Sums::new(aggs.iter().map(|(_, call)| &*call.resolved))?;
+        let mut columns: Vec<(Col, Option<Value>)> =
+            group.keys.iter().map(|(c, key)| (c.clone(), Some(Value::default_of(&key.ty)))).collect();
+        columns.extend(aggs.iter().map(|(c, _)| (c.clone(), None)));
+        // It is of no key.
+        let none = Value::UInt((1 << group.keys.len()) - 1);
+        columns.extend(group.sets.iter().map(|sets| (Col { id: sets.id, ty: Type::UInt64 }, Some(none.clone()))));
+        let (mut firsts, mut lengths) = (Vec::<(Col, Expr)>::new(), Vec::new());
+        for (id, _, array) in arrays {
+            let (ty, array) = (item_type(&array.ty), with(array, &firsts));
+            lengths.push(self.simple_call("length", vec![array.clone()])?);
+            let first = self.simple_call("arrayElement", vec![array, Expr::literal(Value::UInt(1), Type::UInt8)])?;
+            let first = coerce(first, &ty, &self.env.context)?;
+            firsts.push((Col { id: *id, ty }, first));
+        }
+        let exprs = clauses.items.iter().map(|item| with(&item.expr, &firsts)).collect();
+        Totals::new(Arc::new(sums), columns, lengths, over_totals(clauses), exprs)
+    }
 }
 
-/// The row of totals: keys have their defaults in it.
-fn totals_of(group: &GroupBy, aggs: &[(Col, AggCall)], clauses: &Clauses) -> Result<Totals> {
-    let sums = Sums::new(aggs.iter().map(|(_, call)| &*call.resolved))?;
-    let mut columns: Vec<(Col, Option<Value>)> =
-        group.keys.iter().map(|(c, key)| (c.clone(), Some(Value::default_of(&key.ty)))).collect();
-    columns.extend(aggs.iter().map(|(c, _)| (c.clone(), None)));
-    // It is of no key.
-    let none = Value::UInt((1 << group.keys.len()) - 1);
-    columns.extend(group.sets.iter().map(|sets| (Col { id: sets.id, ty: Type::UInt64 }, Some(none.clone()))));
-    let exprs = clauses.items.iter().map(|item| item.expr.clone()).collect();
-    Totals::new(Arc::new(sums), columns, over_totals(clauses), exprs)
+/// Whether so many joins, all LEFT, have added to the rows that have these columns. Constants of a right table count as another
+/// kind: ClickHouse shows them in the totals.
+fn stays_left(plan: &Plan, columns: &[ColId], joins: usize) -> bool {
+    match plan {
+        _ if joins == 0 => true,
+        Plan::Extend { input, .. } => stays_left(input, columns, joins),
+        Plan::Join { left, right, kind: Join::Left | Join::Match { pick: Pick::First, outer: true }, .. } => {
+            left.columns().iter().any(|c| columns.contains(&c.id))
+                && constant_columns::of(right).is_empty()
+                && stays_left(left, columns, joins - 1)
+        }
+        _ => false,
+    }
 }
 
 /// The window functions for the row of totals.

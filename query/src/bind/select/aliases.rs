@@ -31,10 +31,7 @@ impl Binder<'_> {
             let mut next = Outer::clone(&current);
             match item {
                 ast::WithItem::Cte { name, columns, query, materialized, .. } => {
-                    // Each reader would ask it anew.
-                    if *materialized && self.settings().bool_or("enable_materialized_cte", false)? {
-                        return Err(Error::unsupported("a MATERIALIZED query of WITH"));
-                    }
+                    let materialized = *materialized && self.settings().bool_or("enable_materialized_cte", false)?;
                     if seen.contains(&name.value.as_str()) {
                         let text = format!("CTE with name {} already exists", name.value);
                         return Err(Error::new(Code::MultipleExpressionsForAlias, text));
@@ -42,7 +39,7 @@ impl Binder<'_> {
                     seen.push(&name.value);
                     let subqueries = Subqueries::new(&current).in_query(query).saturating_add(1);
                     let (hides, settings) = (current.ctes.get(&name.value).cloned(), self.settings());
-                    let cte = Cte { query, columns, hides, settings, subqueries, recursive, rows: None };
+                    let cte = Cte { query, columns, hides, settings, subqueries, recursive, materialized, rows: None };
                     next.ctes.insert(name.value.clone(), Rc::new(cte));
                 }
                 ast::WithItem::Expr(e) => {

@@ -4,7 +4,7 @@ use super::aggregation::join_arrays;
 use super::{Binder, Scope};
 use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
-use crate::plan::{Col, ColId, Plan};
+use crate::plan::{Col, ColId, Join, Pick, Plan};
 use crate::sql::ast;
 use crate::sql::rewrite::columns_read;
 use olly_types::schema::Engine;
@@ -168,7 +168,7 @@ fn before_folding(mut plan: Plan, condition: Expr) -> Result<Plan> {
 }
 
 /// The rows of a subquery WITH TOTALS that a condition leaves. As in ClickHouse the totals are those of the groups whose keys meet it;
-/// what it asks of aggregates does not change them.
+/// what it asks of aggregates does not change them, and nothing does where the subquery has HAVING.
 pub(super) fn filter_groups(mut plan: Plan, predicate: Expr, place: &str) -> Result<Plan> {
     let all = predicate.operands("and");
     let (of_keys, others): (Vec<&Expr>, Vec<&Expr>) = all.into_iter().partition(|e| over_keys(&plan, e).is_some());
@@ -185,7 +185,14 @@ pub(super) fn filter_groups(mut plan: Plan, predicate: Expr, place: &str) -> Res
 fn over_keys(plan: &Plan, e: &Expr) -> Option<Expr> {
     match plan {
         Plan::Project { input, exprs } | Plan::Extend { input, exprs } => over_keys(input, &with(e, exprs)),
-        Plan::Sort { input, fetch: None, .. } | Plan::Filter { input, .. } | Plan::Totals { input, .. } => {
+        // HAVING, before or behind the totals.
+        Plan::Totals { input, .. } if matches!(**input, Plan::Filter { .. }) => None,
+        Plan::Filter { input, .. } if matches!(**input, Plan::Totals { .. }) => None,
+        Plan::Sort { input, fetch: None, .. }
+        | Plan::Filter { input, .. }
+        | Plan::Totals { input, .. }
+        | Plan::ArrayJoin { input, .. }
+        | Plan::Join { left: input, kind: Join::Left | Join::Match { pick: Pick::First, outer: true }, .. } => {
             over_keys(input, e)
         }
         Plan::Aggregate { keys, sets: None, .. } => {
@@ -212,6 +219,12 @@ fn below_groups(plan: Plan, e: Expr) -> Plan {
         Plan::Filter { input, predicate } => Plan::Filter { input: below_groups(*input, e).into(), predicate },
         Plan::Totals { input, sums, states, sets } => {
             Plan::Totals { input: below_groups(*input, e).into(), sums, states, sets }
+        }
+        Plan::ArrayJoin { input, arrays, lengths } => {
+            Plan::ArrayJoin { input: below_groups(*input, e).into(), arrays, lengths }
+        }
+        Plan::Join { left, right, kind, by, nulls } => {
+            Plan::Join { left: below_groups(*left, e).into(), right, kind, by, nulls }
         }
         Plan::Aggregate { input, keys, aggs, sets, states } => {
             let input = Plan::Filter { input, predicate: with(&e, &keys) };

@@ -2,8 +2,9 @@
 
 use super::{Binder, Scope};
 use crate::bind::Clause;
-use crate::bind::grouping::Grouped;
+use crate::bind::grouping::{Grouped, all_keys};
 use crate::bind::position::{item_at, position};
+use crate::bind::star::Item;
 use crate::expr::Expr;
 use crate::plan::{Col, GroupingSets};
 use crate::sql::ast;
@@ -39,6 +40,12 @@ impl GroupBy {
             self.keys.push((Col { id: binder.fresh(), ty: key.ty.clone() }, key));
             self.keys.len() - 1
         })
+    }
+
+    /// What the clauses behind it see. `all`: the list has yet to tell the keys.
+    fn grouped(&self, all: bool) -> Grouped {
+        let keys = self.keys.iter().map(|(c, k)| (k.key(), c.clone())).collect();
+        Grouped { keys, sets: self.sets.as_ref().map(|sets| sets.id), all, untold: None, parts: self.parts }
     }
 }
 
@@ -87,20 +94,32 @@ impl Binder<'_> {
         if let Some(sets) = sets {
             self.grouping_sets(sets, of_rows, &mut group, s)?;
         }
-        let keys = group.keys.iter().map(|(c, k)| (k.key(), c.clone())).collect();
-        let sets = group.sets.as_ref().map(|sets| sets.id);
-        s.grouped = Some(Grouped { keys, sets, all: group.all && group.cube.is_none(), parts: group.parts });
+        s.grouped = Some(group.grouped(group.all));
         Ok(group)
     }
 
-    /// ROLLUP or CUBE behind GROUP BY ALL, once the list has told the keys.
-    pub(super) fn sets_of_all(&self, group: &mut GroupBy, s: &mut Scope<'_>) -> Result<()> {
-        let Some(cube) = group.cube.filter(|_| !group.keys.is_empty()) else { return Ok(()) };
-        if self.settings().bool_or("group_by_use_nulls", false)? {
-            return Err(Error::unsupported("group_by_use_nulls = 1 with GROUP BY ALL"));
+    /// ROLLUP or CUBE behind GROUP BY ALL, once the list has told the keys. Whether the list is to be bound again, because what it
+    /// means depends on them.
+    pub(super) fn sets_of_all(&self, items: &[Item], group: &mut GroupBy, s: &mut Scope<'_>) -> Result<bool> {
+        let Some(cube) = group.cube.filter(|_| group.all) else { return Ok(false) };
+        for key in all_keys(items, s) {
+            // Of sets `(a, b)` is two keys.
+            let parts = key.call("tuple").map(<[Expr]>::to_vec);
+            for key in parts.unwrap_or_else(|| vec![key]) {
+                group.add(key, self);
+            }
         }
-        let keys: Vec<usize> = (0..group.keys.len()).collect();
-        self.grouping_sets(subsets(&keys, cube)?, true, group, s)
+        if !group.keys.is_empty() {
+            let keys: Vec<usize> = (0..group.keys.len()).collect();
+            self.grouping_sets(subsets(&keys, cube)?, true, group, s)?;
+        }
+        let has_asked = s.grouped.replace(group.grouped(false)).is_some_and(|before| before.untold.is_some());
+        let again = has_asked || group.sets.is_some() && self.settings().bool_or("group_by_use_nulls", false)?;
+        if again && !s.cyclic {
+            s.cache.clear();
+            s.windows.clear();
+        }
+        Ok(again)
     }
 
     /// The places of a set's keys, each once.
@@ -183,8 +202,9 @@ impl Binder<'_> {
                     within += usize::from(parts > 1 && texts.contains(&part.key()));
                 });
                 group.parts |= within > 0;
-                if key.as_literal().is_some() || s.cyclic || matches!(key.ty, Type::Tuple(_)) {
-                    return Err(Error::unsupported("group_by_use_nulls = 1 with keys that are constants or tuples"));
+                if s.cyclic || matches!(&key.ty, Type::Tuple(all) if all.is_empty() || key.as_literal().is_some()) {
+                    let what = "group_by_use_nulls = 1 with a constant tuple as a key, or aliases that name each other";
+                    return Err(Error::unsupported(what));
                 }
                 if key.ty.can_be_nullable() || matches!(key.ty, Type::LowCardinality(_)) {
                     column.ty = Type::nullable(key.ty.clone());

@@ -112,8 +112,11 @@ impl Binder<'_> {
         s.replaced.extend(replaced.iter().flatten().copied());
         let plan = self.filters(plan, sel, &mut s)?;
         // Group keys before the list: aliases they use are bound without aggregates.
-        let group = self.group_by(sel, &mut s)?;
-        let items = self.list(sel, &replaced, &mut s)?;
+        let mut group = self.group_by(sel, &mut s)?;
+        let mut items = self.list(sel, &replaced, &mut s)?;
+        if self.sets_of_all(&items, &mut group, &mut s)? {
+            items = self.list(sel, &replaced, &mut s)?;
+        }
         let having = sel.having.as_ref().map(|e| self.expr(e, &mut s)).transpose()?;
         if having.iter().flat_map(Expr::columns).any(|c| s.of_window(c)) {
             let text = "A window function is found in HAVING in query";

@@ -4,6 +4,7 @@ use super::fill::Written;
 use super::order::sort_keys;
 use super::{Binder, Clauses, Scope};
 use crate::exec::before_limit;
+use crate::exec::extremes::Seen;
 use crate::exec::totals::Totals;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::cut::{Count, Cut};
@@ -11,6 +12,7 @@ use crate::plan::{Bound, Col, ColId, Output, Plan, SortKey};
 use crate::sql::ast;
 use olly_types::{Code, Error, Result, Type};
 use std::collections::{BTreeSet, HashMap};
+use std::sync::Arc;
 
 impl Binder<'_> {
     pub(super) fn output<'q>(
@@ -103,13 +105,23 @@ impl Binder<'_> {
         written.names = self.carried_along(clauses.interpolated, &outputs, (&known, &sorted), &mut exprs);
         let cut = self.cut(sel.offset.as_ref(), sel.limit.as_ref(), constants)?;
         let limited = sel.limit.is_some() || cut.skip != Count::First(0);
+        let fetched = cut.ahead().and_then(|(_, fetch)| fetch);
+        // Only of a LIMIT of so many first rows the extremes are those of the result.
+        let extremes = self.is_answer() && self.env.settings.bool_or("extremes", false)?;
+        let is_seen = extremes && limited && fetched.is_none() && !sel.with_ties;
+        // The limit of a correlated subquery is not counted.
+        let is_exact = before_limit::is_exact(&self.env.settings)? && self.around.borrow().is_empty();
+        let is_bare =
+            keys.is_empty() && !distinct && by.is_none() && fills.is_empty() && fetched.is_some_and(|n| n > 0);
+        // DataFusion would make one limit of two, between which rows are counted.
+        let is_second = is_bare && self.is_answer() && before_limit::is_limited(&plan);
         let mut extra = exprs.len() > listed;
         let mut kept = as_they_are(&exprs[..listed]);
         let mut of_sorted: Vec<(Col, Expr)> = Vec::new();
         if !keys.is_empty() && !distinct {
             // Only a plain LIMIT comes before what depends on the order of rows.
             let is_plain = by.is_none() && fills.is_empty();
-            if !is_plain || sel.with_ties || !matches!(cut.ahead(), Some((_, Some(_)))) {
+            if !is_plain || sel.with_ties || fetched.is_none() {
                 let mut all = as_they_are(&exprs);
                 // Beside WITH FILL what reads a key is computed before the sort.
                 let reads_key = |e: &Expr| {
@@ -123,11 +135,17 @@ impl Binder<'_> {
                     of_sorted = all;
                 }
             }
-            if is_plain && of_sorted.is_empty() {
+            if is_plain && of_sorted.is_empty() && !is_seen {
                 extra |= behind_sort(&mut exprs, &mut kept, &keys, &|e| {
                     e.depends_on_order() || limited && crate::expr::may_fail(e)
                 });
             }
+        }
+        if is_second || is_bare && is_exact {
+            // Rows that are only counted are none to fail for.
+            extra |= behind_sort(&mut exprs, &mut kept, &[], &|e| {
+                crate::expr::may_fail(e) && !e.depends_on_order() && !e.columns().is_empty()
+            });
         }
         let columns = exprs.get(..listed).filter(|_| distinct).unwrap_or_default();
         let zeros = one_zero(columns, &keys)?;
@@ -167,21 +185,20 @@ impl Binder<'_> {
             plan = self.fill(plan, (&keys, written), &fills, &outputs, sel, constants)?;
         }
         if limited {
-            // A sort that keeps the first rows has seen all. The limit of a correlated subquery is not counted.
-            let counts_all = before_limit::is_exact(&self.env.settings)
-                && !matches!(plan, Plan::Sort { fetch: Some(_), .. })
-                && !is_numbers(&plan)
-                && self.around.borrow().is_empty();
+            // A sort that keeps the first rows has seen all.
+            let counts_all = is_exact && !matches!(plan, Plan::Sort { fetch: Some(_), .. }) && !is_numbers(&plan);
             plan = match cut.ahead() {
                 // DataFusion's limit would go below what must see all rows.
-                Some((skip, fetch)) if !sel.with_ties && !sees_all => {
+                Some((skip, fetch)) if !(sel.with_ties || sees_all || is_seen || is_second) => {
                     // A sort of which nobody wants a row reads none: then there are no totals either.
                     let unread = fetch == Some(0) && sel.order_by.is_some();
                     limited_to(plan, skip, fetch, counts_all || totals.is_some() && !unread)
                 }
                 _ => {
                     let ties = sel.with_ties.then_some(keys);
-                    Plan::Cut { input: plan.into(), cut, ties, to_end: counts_all || totals.is_some() }
+                    let seen = is_seen.then(|| Seen::new(&outputs, reaching(&plan, cut, distinct)).map(Arc::new));
+                    let (seen, to_end) = (seen.transpose()?, counts_all || totals.is_some());
+                    Plan::Cut { input: plan.into(), cut, ties, to_end, seen }
                 }
             };
         }
@@ -223,13 +240,22 @@ fn is_numbers(plan: &Plan) -> bool {
     }
 }
 
+/// How many rows reach a limit in ClickHouse: a sort and `numbers` give no more than `LIMIT n OFFSET -k` needs.
+fn reaching(plan: &Plan, cut: Cut, distinct: bool) -> usize {
+    let stops = !distinct && matches!(plan, Plan::Sort { .. }) || is_numbers(plan);
+    match (cut.skip, cut.fetch) {
+        (Count::Last(k), Some(Count::First(n))) if stops => n.saturating_add(k),
+        _ => usize::MAX,
+    }
+}
+
 /// LIMIT and OFFSET of known numbers. `to_end`: the rows behind the last one are counted too, or totals are made of them.
 pub(in crate::bind) fn limited_to(plan: Plan, skip: usize, fetch: Option<usize>, to_end: bool) -> Plan {
     if !to_end || fetch.is_none() {
         return Plan::Limit { input: plan.into(), skip, fetch };
     }
     let cut = Cut { skip: Count::First(skip), fetch: fetch.map(Count::First) };
-    Plan::Cut { input: plan.into(), cut, ties: None, to_end }
+    Plan::Cut { input: plan.into(), cut, ties: None, to_end, seen: None }
 }
 
 /// Takes expressions of the list that `goes` names and no sort key needs out of `exprs` and into `kept`, which is computed of the sorted rows, as in

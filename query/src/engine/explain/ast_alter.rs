@@ -59,6 +59,7 @@ pub fn command(c: &AlterCommand) -> Node {
             ("MATERIALIZE_PROJECTION", with(identifier(name), place(partition)))
         }
         AlterCommand::AddConstraint { constraint: c, .. } => ("ADD_CONSTRAINT", vec![constraint(c)]),
+        AlterCommand::ModifyConstraint { constraint: c, .. } => ("MODIFY_CONSTRAINT", vec![constraint(c)]),
         AlterCommand::DropConstraint { name, .. } => ("DROP_CONSTRAINT", vec![identifier(name)]),
         AlterCommand::Statistics { text } => return leaf(format!("AlterCommand {}", statistics(text))),
         AlterCommand::Delete { partition, filter } => {

@@ -190,6 +190,11 @@ impl Writer {
                 self.push(not_exists(*if_not_exists));
                 self.constraint(constraint);
             }
+            ModifyConstraint { if_exists, constraint } => {
+                self.push("MODIFY CONSTRAINT ");
+                self.if_exists(*if_exists);
+                self.constraint(constraint);
+            }
             DropConstraint { if_exists, name } => self.verb("DROP CONSTRAINT", *if_exists, name, &None),
             Statistics { text } => self.push(text),
             Delete { partition, filter } => {

@@ -371,7 +371,7 @@ impl Writer {
             }
         };
         if let Some(p) = &w.parent {
-            self.ident(p);
+            self.ident_beside(p, &["PARTITION", "ORDER", "ROWS", "RANGE", "GROUPS"]);
         }
         if !w.partition_by.is_empty() {
             space(self);

@@ -95,6 +95,15 @@ impl Writer {
         write_ident(&mut self.out, &i.value);
     }
 
+    /// A name in a place where these words begin something else.
+    fn ident_beside(&mut self, i: &Ident, words: &[&str]) {
+        if words.iter().any(|w| i.value.eq_ignore_ascii_case(w)) {
+            quote_ident(&mut self.out, &i.value);
+        } else {
+            self.ident(i);
+        }
+    }
+
     /// A name of several parts joined by dots, as settings and columns of Nested have: quoted as a whole if need be.
     fn dotted(&mut self, s: &str) {
         if s.split('.').all(is_plain_ident) {

@@ -107,7 +107,7 @@ impl Writer {
     fn with_item(&mut self, item: &WithItem) {
         match item {
             WithItem::Cte { name, columns, query, materialized, .. } => {
-                self.ident(name);
+                self.ident_beside(name, &["RECURSIVE"]);
                 if !columns.is_empty() {
                     self.push("(");
                     self.list(columns, |w, c| w.ident(c));

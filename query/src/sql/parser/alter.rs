@@ -270,8 +270,11 @@ impl Parser<'_> {
             let start = self.span();
             let column = self.dotted_ident()?;
             if self.kw("REMOVE") {
-                let property = self.ident()?.value.to_ascii_uppercase();
-                return Ok(ModifyColumnRemove { if_exists, column, property });
+                let known = ["DEFAULT", "MATERIALIZED", "ALIAS", "COMMENT", "CODEC", "TTL", "SETTINGS"];
+                let Some(property) = known.into_iter().find(|w| self.kw(w)) else {
+                    return self.expected("DEFAULT, MATERIALIZED, ALIAS, COMMENT, CODEC, TTL, SETTINGS");
+                };
+                return Ok(ModifyColumnRemove { if_exists, column, property: property.to_string() });
             }
             if self.kw("MODIFY SETTING") {
                 return Ok(ModifyColumnSetting { if_exists, column, settings: self.settings_list()? });
@@ -303,6 +306,9 @@ impl Parser<'_> {
         }
         if self.kw("COMMENT") {
             return Ok(ModifyComment { comment: self.string()? });
+        }
+        if self.kw("CONSTRAINT") {
+            return Ok(ModifyConstraint { if_exists: self.kw("IF EXISTS"), constraint: self.constraint_def()? });
         }
         if self.kw("REFRESH") {
             return Ok(ModifyRefresh { text: self.rest_of_statement() });
