@@ -104,6 +104,8 @@ fn settings(kind: Kind) -> &'static [&'static str] {
             "output_format_pretty_max_value_width",
             "output_format_pretty_max_value_width_apply_for_single_value",
             "output_format_pretty_max_column_pad_width",
+            "output_format_pretty_max_column_name_width_cut_to",
+            "output_format_pretty_max_column_name_width_min_chars_to_cut",
             "output_format_pretty_row_numbers",
             "output_format_pretty_color",
             "output_format_pretty_grid_charset",

@@ -1,7 +1,7 @@
 //! Tables for people: Pretty, PrettyCompact, PrettySpace.
 
 use super::FormatOptions;
-use super::pretty_options::PrettyOptions;
+use super::pretty_options::{PrettyOptions, Title};
 use super::upright::Vertical;
 use super::write::{Summary, Writer, printers};
 use crate::block::{Block, bytes_of, slice};
@@ -97,7 +97,6 @@ impl Pretty {
     fn table(&mut self, block: &Block, all: u64, cut: Option<(usize, u64)>, out: &mut Vec<u8>) -> Result<()> {
         let o = &self.options.pretty;
         let columns = printers(block, &self.options)?;
-        let names: Vec<String> = block.columns.iter().map(|(n, ..)| n.replace('\n', "\\n")).collect();
         let right: Vec<bool> = block.columns.iter().map(|(_, t, _)| right_aligned(t)).collect();
         // A value alone is shown whole.
         let alone = all == 1 && block.columns.len() == 1 && !o.cut_single_value;
@@ -108,16 +107,19 @@ impl Pretty {
         };
         let numbers = all.to_string().len() + 2;
         let margin = if o.row_numbers { numbers } else { 0 };
-        let mut widths: Vec<usize> = names.iter().map(|n| text_width(n, 0).min(o.max_pad_width)).collect();
+        let (mut names, mut widths) = (Vec::new(), vec![0; columns.len()]);
         let mut cells: Vec<Vec<Cell>> = (0..block.rows).map(|_| Vec::with_capacity(columns.len())).collect();
         // Tabs are measured as if there were row numbers.
         let mut from = numbers + if self.look == Look::Space { 1 } else { 2 };
-        for (column, w) in columns.iter().zip(&mut widths) {
+        for ((column, (name, ..)), w) in columns.iter().zip(&block.columns).zip(&mut widths) {
             for (row, cells) in cells.iter_mut().enumerate() {
                 let cell = Cell::new(column, row, o, most, from);
                 *w = cell.width().min(o.max_pad_width).min(o.max_value_width).max(*w);
                 cells.push(cell);
             }
+            let name = o.title(&name.replace('\n', "\\n"), *w);
+            *w = name.width.min(o.max_pad_width).max(*w);
+            names.push(name);
             from += *w + 3;
         }
         let several_lines = cells.iter().flatten().any(|cell| cell.lines.len() > 1);
@@ -304,8 +306,8 @@ impl Pen<'_> {
         self.text("\n");
     }
     /// A name with what fills its column: before those of numbers, behind others.
-    fn name(&mut self, name: &str, w: usize, right: bool, fill: &str) {
-        let pad = w.saturating_sub(text_width(name, 0));
+    fn name(&mut self, Title { text: name, width }: &Title, w: usize, right: bool, fill: &str) {
+        let pad = w.saturating_sub(*width);
         let blank = fill == " ";
         let pad_if = |pen: &mut Self, wanted: bool| match wanted {
             true if blank => pen.spaces(pad),
@@ -316,7 +318,7 @@ impl Pen<'_> {
         self.text(&if self.options.color { format!("\x1b[1m{name}\x1b[0m") } else { name.to_string() });
         pad_if(self, !right);
     }
-    fn names(&mut self, names: &[String], right: &[bool], fill: &str, edges: [&str; 3]) {
+    fn names(&mut self, names: &[Title], right: &[bool], fill: &str, edges: [&str; 3]) {
         self.indent();
         self.put(edges[0]);
         let edge = |pen: &mut Self| if fill == " " { pen.spaces(1) } else { pen.put(fill) };
@@ -331,7 +333,7 @@ impl Pen<'_> {
         self.put(edges[2]);
         self.text("\n");
     }
-    fn head(&mut self, names: &[String], right: &[bool]) {
+    fn head(&mut self, names: &[Title], right: &[bool]) {
         match self.look {
             Look::Full => {
                 self.rule(["┏", "━", "┳", "┓"]);
@@ -363,7 +365,7 @@ impl Pen<'_> {
         (0..wide).for_each(|i| self.put(if i & 1 == 0 { "─" } else { " " }));
         self.text("\n");
     }
-    fn foot(&mut self, names: &[String], right: &[bool]) {
+    fn foot(&mut self, names: &[Title], right: &[bool]) {
         if self.look == Look::Compact {
             return self.names(names, right, "─", ["└", "┴", "┘"]);
         }

@@ -1,7 +1,9 @@
 //! What the settings say of tables for people.
 
 use olly_query::engine::Settings;
+use olly_query::sql::display::is_plain_ident;
 use olly_types::Result;
+use olly_types::text::text_width;
 
 /// Settings `output_format_pretty_…`.
 #[derive(Clone, Debug)]
@@ -11,6 +13,9 @@ pub struct PrettyOptions {
     /// A value that is the only one is cut, too.
     pub cut_single_value: bool,
     pub max_pad_width: usize,
+    /// Names that are no identifiers are cut to this width, 0 for none, if that saves more than `name_slack`.
+    pub name_width: usize,
+    pub name_slack: usize,
     pub row_numbers: bool,
     /// Sequences of terminals.
     pub color: bool,
@@ -35,6 +40,8 @@ impl Default for PrettyOptions {
             max_value_width: 10_000,
             cut_single_value: false,
             max_pad_width: 250,
+            name_width: 24,
+            name_slack: 4,
             row_numbers: true,
             color: false,
             ascii: false,
@@ -50,7 +57,32 @@ impl Default for PrettyOptions {
     }
 }
 
+/// A column's name as it is shown.
+pub(super) struct Title {
+    pub text: String,
+    /// What it counts for: a cut between wide letters may leave one column more or less, in ClickHouse too.
+    pub width: usize,
+}
+
 impl PrettyOptions {
+    /// A long name loses its middle, but stays as wide as the `values` below it.
+    pub(super) fn title(&self, name: &str, values: usize) -> Title {
+        let (width, most) = (text_width(name, 0), self.name_width.max(values));
+        if self.name_width == 0 || width <= most.saturating_add(self.name_slack) || is_plain_ident(name) {
+            return Title { text: name.to_string(), width };
+        }
+        let split = |columns: usize| {
+            let mut taken = 0;
+            let beyond = name.char_indices().find(|(_, c)| {
+                taken += text_width(c.encode_utf8(&mut [0; 4]), taken);
+                taken > columns
+            });
+            name.split_at(beyond.map_or(name.len(), |(at, _)| at))
+        };
+        let (head, tail) = (split(most / 2).0, split(width - (most - 1 - most / 2)).1);
+        Title { text: format!("{head}{}{tail}", if self.ascii { '~' } else { '⋯' }), width: most }
+    }
+
     /// # Errors
     /// When a setting's value cannot be read.
     pub fn read(s: &Settings) -> Result<PrettyOptions> {
@@ -66,6 +98,8 @@ impl PrettyOptions {
             max_value_width: number("max_value_width", d.max_value_width)?,
             cut_single_value: flag("max_value_width_apply_for_single_value", false)?,
             max_pad_width: number("max_column_pad_width", d.max_pad_width)?,
+            name_width: number("max_column_name_width_cut_to", d.name_width)?,
+            name_slack: number("max_column_name_width_min_chars_to_cut", d.name_slack)?,
             row_numbers: flag("row_numbers", true)?,
             color: s.get(&name("color")).is_some_and(|v| v != "0" && v != "auto"),
             ascii: s.get(&name("grid_charset")) == Some("ASCII"),

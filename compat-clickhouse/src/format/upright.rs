@@ -2,9 +2,10 @@
 
 use super::FormatOptions;
 use super::pretty::{highlight, is_time, readable, right_aligned, tip};
+use super::pretty_options::Title;
 use super::write::{Summary, Writer, printers};
 use crate::block::Block;
-use olly_types::text::{Printer, Style, text_width};
+use olly_types::text::{Printer, Style};
 use olly_types::{Result, Type};
 
 /// One value a line.
@@ -25,12 +26,13 @@ impl Vertical {
         let next = title.strip_prefix("Row ").map_or(title.len(), |_| format!("Row {}:", self.rows + 1).len());
         out.extend_from_slice("─".repeat(next).as_bytes());
         out.push(b'\n');
-        let widest = block.columns.iter().map(|(n, ..)| text_width(n, 0)).max().unwrap_or(0);
         let o = &self.options.pretty;
-        for (c, (name, ty, _)) in columns.iter().zip(&block.columns) {
+        let names: Vec<Title> = block.columns.iter().map(|(name, ..)| o.title(name, 0)).collect();
+        let widest = names.iter().map(|name| name.width).max().unwrap_or(0);
+        for ((c, (_, ty, _)), Title { text: name, width }) in columns.iter().zip(&block.columns).zip(&names) {
             let label = if o.color { format!("\x1b[1m{name}:\x1b[0m ") } else { format!("{name}: ") };
             out.extend_from_slice(label.as_bytes());
-            out.resize(out.len() + widest - text_width(name, 0), b' ');
+            out.resize(out.len() + widest - width, b' ');
             let start = out.len();
             if c.is_null(row) && o.ascii {
                 out.extend_from_slice(b"NULL")

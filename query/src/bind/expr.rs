@@ -232,6 +232,9 @@ impl<'a> Binder<'a> {
             Ok(pair) => super::call(function, pair.into(), context),
             Err(args) => super::call(function, args, context),
         };
+        if function.name == "isConstant" {
+            args = s.as_constants(&args, context).unwrap_or(args);
+        }
         let again = if s.constants.is_empty() { Vec::new() } else { args.clone() };
         or_signed(self, f, args, s, call)
             .or_else(|e| s.as_constants(&again, context).and_then(|args| call(args).ok()).ok_or(e))

@@ -127,7 +127,13 @@ impl Binder<'_> {
         let whole = names.join(".");
         if (s.columns_first || names.len() > 1)
             && s.item(&whole)?.is_none()
-            && let Some(found) = self.column(names, s)?
+            && let Some(found) = match self.column(names, s) {
+                // An alias comes behind a column, but before a choice among several.
+                Err(e) if e.code == Code::AmbiguousIdentifier && names.len() == 1 && s.aliases.contains_key(&whole) => {
+                    None
+                }
+                found => found?,
+            }
         {
             return s.shown(found).map(Some);
         }

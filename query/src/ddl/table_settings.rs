@@ -88,8 +88,7 @@ pub(super) fn settings(changes: &[ast::SettingChange]) -> Result<Vec<(String, St
             let text = format!("Unknown setting '{}' of engine MergeTree{near}", s.name);
             return Err(Error::new(Code::UnknownSetting, text));
         };
-        let bool = matches!(s.value, ast::SettingValue::Literal(ast::Literal::Bool(_)));
-        let value = match &s.value {
+        let mut value = match &s.value {
             ast::SettingValue::Literal(ast::Literal::Bool(b)) => b.to_string(),
             ast::SettingValue::Literal(l) => crate::engine::execute::setting_text(l),
             ast::SettingValue::Default => continue,
@@ -98,9 +97,16 @@ pub(super) fn settings(changes: &[ast::SettingChange]) -> Result<Vec<(String, St
         let number = ["Bool", "Float", "Int", "Milliseconds", "NonZeroUInt64", "Seconds", "UInt32", "UInt64"]
             .iter()
             .any(|t| known.type_name.starts_with(t) && known.type_name != "UInt64Auto");
-        if number && !bool && value.parse::<f64>().is_err() {
-            let text = format!("Cannot parse value '{value}' of setting {} as a number", s.name);
-            return Err(Error::new(Code::BadArguments, text));
+        if number && value.parse::<f64>().is_err() {
+            let Some(size) = crate::settings::size(&value) else {
+                let text = format!("Cannot parse value '{value}' of setting {} as a number", s.name);
+                return Err(Error::new(Code::CannotParseInputAssertionFailed, text));
+            };
+            // Who reads these knows no suffixes; the others are shown as they were written.
+            let read = ["index_granularity", "min_age_to_force_merge_seconds"];
+            if read.contains(&s.name.as_str()) || s.name.contains("deduplication_window") {
+                value = size.to_string();
+            }
         }
         if s.name == "storage_policy" {
             policy(&value)?;

@@ -274,7 +274,7 @@ fn same(setting: &Setting, value: &str) -> bool {
 }
 
 /// A whole number with ClickHouse's suffixes (`10K`, `2Gi`), `true` and `false`, or a float that is whole.
-fn size(text: &str) -> Option<u64> {
+pub(crate) fn size(text: &str) -> Option<u64> {
     match text {
         "true" => return Some(1),
         "false" => return Some(0),

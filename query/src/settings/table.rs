@@ -384,6 +384,8 @@ pub const SETTINGS: &[Setting] = &[
     row("output_format_pretty_fallback_to_vertical_min_table_width", UInt, "UInt64", "250", Works, "The fallback to Vertical format will be activated only if the sum of lengths of columns in a table is at least the specified value"),
     row("output_format_pretty_grid_charset", Text, "String", "UTF-8", Works, "Charset for printing grid borders"),
     row("output_format_pretty_highlight_digit_groups", Bool, "Bool", "1", Works, "If enabled and if output is a terminal, highlight every digit corresponding to the number of thousands, millions, etc"),
+    row("output_format_pretty_max_column_name_width_cut_to", UInt, "UInt64", "24", Works, "The width that long names of columns, other than identifiers, are cut to; 0: none is cut"),
+    row("output_format_pretty_max_column_name_width_min_chars_to_cut", UInt, "UInt64", "4", Works, "A name is cut only if that saves more than so many characters"),
     row("output_format_pretty_max_column_pad_width", UInt, "UInt64", "250", Works, "Maximum width to pad all values in a column in Pretty formats"),
     row("output_format_pretty_max_rows", UInt, "UInt64", "1000", Works, "Rows limit for Pretty formats"),
     row("output_format_pretty_max_value_width", UInt, "UInt64", "10000", Works, "Maximum width of value to display in Pretty formats"),

@@ -165,7 +165,7 @@ fn function(f: &FunctionCall, namer: &mut dyn Namer, out: &mut String) {
         return;
     }
     out.push_str(&f.name);
-    if let Some(p) = &f.parameters {
+    if let Some(p) = f.parameters.as_ref().filter(|p| !p.is_empty()) {
         out.push('(');
         names(p, namer, out);
         out.push(')');

@@ -328,7 +328,6 @@ CREATE TABLE x1_9 (a Int8, b Int8) ENGINE = MergeTree ORDER BY a PRIMARY KEY b;
 CREATE TABLE x1_10 (a Int8, b Int8) ENGINE = MergeTree ORDER BY (a, b) PRIMARY KEY b;
 CREATE TABLE x1_11 (a Int8) ENGINE = MergeTree ORDER BY a TTL a;
 CREATE TABLE x1_12 (a Int8) ENGINE = MergeTree ORDER BY a SETTINGS index_granularity = 0;
--- code: 36
 CREATE TABLE x1_13 (a Int8) ENGINE = MergeTree ORDER BY a SETTINGS index_granularity = 'x';
 CREATE TABLE x1_14 (a Int8) ENGINE = MergeTree(1, 2, 3, 4, 5) ORDER BY a;
 CREATE TABLE x1_15 (a Int8) ENGINE = Memory ORDER BY a;
