@@ -130,6 +130,12 @@ impl CatalogState {
             CatalogCommand::AlterTable { table } => self.alter_table(table),
             CatalogCommand::RenameTables { moves, exchange } => self.all_or_none(|next| next.rename(moves, *exchange)),
             CatalogCommand::RenameDatabase { from, to } => self.rename_database(from, to),
+            CatalogCommand::CommentDatabase { name, comment } => {
+                refuse_reserved(name)?;
+                let database = self.databases.get_mut(name).ok_or_else(|| unknown_database(name))?;
+                *database = Arc::new(Database { comment: comment.clone(), ..Database::clone(database) });
+                Ok(CatalogEffect::Database)
+            }
             CatalogCommand::DetachTable { table, back } => self.detach(table, *back),
             CatalogCommand::CreateFunction { name, lambda, if_not_exists, or_replace } => {
                 check::name("function", name)?;

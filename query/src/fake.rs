@@ -152,6 +152,7 @@ impl State {
                 Ok(CatalogEffect::Database)
             }
             CatalogCommand::RenameDatabase { .. } => Err(Error::unsupported("RENAME DATABASE here")),
+            CatalogCommand::CommentDatabase { .. } => Err(Error::unsupported("ALTER DATABASE here")),
             CatalogCommand::DetachTable { .. } => Err(Error::unsupported("DETACH TABLE here")),
             CatalogCommand::Together(commands) => {
                 commands.into_iter().map(|c| self.apply(c)).collect::<Result<_>>().map(CatalogEffect::Several)

@@ -6,8 +6,7 @@
 use crate::agg::combinator::state::same_states;
 use crate::func::num::int_shape;
 use crate::func::wide::{integer, shape};
-use olly_types::ty::StateOf;
-use olly_types::ty::Wide;
+use olly_types::ty::{IntervalUnit, StateOf, Wide};
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -96,6 +95,15 @@ pub fn common_type(types: &[Type]) -> Result<Type> {
         _ if types.iter().all(Type::is_temporal) => Ok(temporal(types)),
         _ if types.iter().all(|t| matches!(t, Type::Time(_))) => {
             Ok(Type::Time(types.iter().filter_map(Type::scale).max()))
+        }
+        Type::Interval(own) => {
+            // A month has no fixed number of days.
+            let of_months = |unit: IntervalUnit| unit >= IntervalUnit::Month;
+            let units = each(types, |t| match t {
+                Type::Interval(unit) if of_months(*unit) == of_months(*own) => Some(*unit),
+                _ => None,
+            });
+            units.and_then(|units| units.into_iter().min()).map(Type::Interval).ok_or_else(none)
         }
         _ if types.contains(&Type::Bool) && types.iter().all(|t| matches!(t, Type::Bool | Type::UInt8)) => {
             Ok(first.clone())

@@ -264,7 +264,7 @@ fn settings_that_work_are_read() {
     }
     sources(&root.join("compat-clickhouse/src"), &mut text);
     for setting in all() {
-        let read = text.contains(&format!("\"{}\"", setting.name));
+        let read = text.contains(&format!("\"{}\"", olly_query::settings::kept_name(setting.name)));
         match setting.effect {
             Effect::Works => assert!(read, "{} works, but nothing reads it", setting.name),
             Effect::Accepted if OF_TABLES_TOO.contains(&setting.name) => {}

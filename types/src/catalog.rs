@@ -29,7 +29,7 @@ pub struct Database {
     pub uuid: u128,
     #[serde(default)]
     pub comment: String,
-    /// As it was asked for, and is shown: all work as one. Empty: Atomic.
+    /// As it was asked for, and is shown: all work as one. Empty: Atomic. Its SETTINGS follow the name.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub engine: String,
 }
@@ -77,6 +77,10 @@ pub enum CatalogCommand {
     RenameDatabase {
         from: Arc<str>,
         to: Arc<str>,
+    },
+    CommentDatabase {
+        name: Arc<str>,
+        comment: String,
     },
     /// Hides a table, or shows it again (`back`).
     DetachTable {

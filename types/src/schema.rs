@@ -394,6 +394,12 @@ pub struct ProjectionDef {
     pub name: String,
     /// The SELECT on one line, without FROM.
     pub query: String,
+    /// Of `INDEX keys TYPE basic` the keys; `query` has the SELECT that it stands for.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub index: String,
+    /// Of `WITH SETTINGS (…)`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub settings: Vec<(String, String)>,
 }
 
 /// `CONSTRAINT name CHECK expression`: an INSERT of a row without it fails. With `assume` it is taken for true.

@@ -3,6 +3,7 @@
 //! Invariant: what a batch may unpack to is bounded.
 
 use super::FormatOptions;
+use super::options::ColumnRules;
 use crate::block::{Block, Given};
 use arrow::array::{
     Array, ArrayRef, AsArray, FixedSizeBinaryArray, ListArray, MapArray, RecordBatch, StructArray, UInt32Array,
@@ -41,12 +42,32 @@ pub(super) struct Wanted {
     null_as_default: bool,
     /// `input_format_defaults_for_omitted_fields`
     by_table: bool,
+    rules: ColumnRules,
 }
 
 impl Wanted {
-    pub fn new(columns: &[(String, Type)], options: &FormatOptions) -> Wanted {
+    pub fn new(columns: &[(String, Type)], options: &FormatOptions, rules: ColumnRules) -> Wanted {
         let (null_as_default, by_table) = (options.text.null_as_default, options.defaults_for_omitted_fields);
-        Wanted { columns: columns.to_vec(), null_as_default, by_table }
+        Wanted { columns: columns.to_vec(), null_as_default, by_table, rules }
+    }
+
+    /// The name of the column that a field of a batch fills, or its own.
+    fn name_of<'a>(&'a self, field: &'a Field, batch: &RecordBatch) -> Result<&'a String> {
+        if !self.rules.any_case {
+            return Ok(field.name());
+        }
+        let same = |name: &str| name.eq_ignore_ascii_case(field.name());
+        let mut meant = self.columns.iter().map(|(name, _)| name).filter(|name| same(name));
+        let first = meant.next();
+        let is_twice = meant.next().is_some() || batch.schema().fields().iter().filter(|f| same(f.name())).count() > 1;
+        if first.is_some() && is_twice {
+            return Err(Error::unsupported(format!("matching in any case of several columns `{}`", field.name())));
+        }
+        let is_part = |(name, _): &(String, Type)| name.split_once('.').is_some_and(|(head, _)| same(head));
+        if has_struct(field.data_type()) && (first.is_some() || self.columns.iter().any(is_part)) {
+            return Err(Error::unsupported(format!("matching in any case of the fields of `{}`", field.name())));
+        }
+        Ok(first.unwrap_or(field.name()))
     }
 
     /// [`Wanted::block`], where a struct that is NULL stands for the default of its column: so in Arrow, not in Parquet.
@@ -71,14 +92,19 @@ impl Wanted {
         let mut out = Block { columns: Vec::new(), rows: batch.num_rows() };
         let mut import = Import { null_as_default: self.null_as_default, ..Import::default() };
         for (field, array) in batch.schema().fields().iter().zip(batch.columns()) {
-            let own = self.columns.iter().find(|(name, _)| name == field.name()).map(|(_, ty)| ty.clone());
+            let called = self.name_of(field, batch)?;
+            let own = self.columns.iter().find(|(name, _)| name == called).map(|(_, ty)| ty.clone());
             import.is_whole = own.is_some();
             if let Some(wanted) = own.or_else(|| self.of_fields(field)) {
                 let (ty, array) = import.column(array, field, Some(&wanted))?;
-                out.columns.push((field.name().clone(), ty, array));
+                out.columns.push((called.clone(), ty, array));
             }
         }
         super::flatten::flatten(&mut out, &names)?;
+        let lacks = |name: &&String| self.rules.needs_all && !out.columns.iter().any(|(own, ..)| own == *name);
+        if let Some(name) = names.iter().find(lacks) {
+            return Err(Error::new(Code::ThereIsNoColumn, format!("Column '{name}' is not present in the data")));
+        }
         Ok(out)
     }
 
@@ -95,6 +121,19 @@ impl Wanted {
         let fields: Vec<_> = self.columns.iter().filter_map(field).collect();
         let tuple = (!fields.is_empty()).then(|| Type::Tuple(fields.into()))?;
         Some(if listed { Type::array(tuple) } else { tuple })
+    }
+}
+
+/// Whether values have fields with names of their own; those of a map's entries are none.
+fn has_struct(ty: &DataType) -> bool {
+    match ty {
+        DataType::List(item) | DataType::LargeList(item) | DataType::FixedSizeList(item, _) => {
+            has_struct(item.data_type())
+        }
+        DataType::Map(entry, _) => {
+            matches!(entry.data_type(), DataType::Struct(pair) if pair.iter().any(|f| has_struct(f.data_type())))
+        }
+        other => other.is_nested(),
     }
 }
 

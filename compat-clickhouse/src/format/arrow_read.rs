@@ -49,7 +49,7 @@ impl ArrowReader {
     /// `columns`: those of the table.
     pub fn new(file: bool, columns: &[(String, Type)], options: &FormatOptions) -> ArrowReader {
         let kind = if file { Kind::File } else { Kind::Begins };
-        ArrowReader { kind, wanted: Wanted::new(columns, options) }
+        ArrowReader { kind, wanted: Wanted::new(columns, options, options.arrow_columns) }
     }
 
     pub async fn next(&mut self, input: &mut dyn Input) -> Result<Option<Given>> {

@@ -8,6 +8,7 @@ use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes::UInt32Type;
 use olly_types::text::{Style, print};
 use olly_types::{Code, Error, Result, Type};
+use regex::bytes::Regex;
 use serde_json::{Value as Json, json};
 use std::io::Write;
 
@@ -89,21 +90,22 @@ fn bytes(b: &[u8], out: &mut Vec<u8>) {
     out.extend_from_slice(b);
 }
 
-/// The schema of a type. `count`: types so far, which make names of their own.
-fn schema(name: &str, ty: &Type, count: &mut u32) -> Result<Json> {
+/// The schema of a type. `count`: types so far, which make names of their own. `texts`: the names of
+/// Strings that are no bytes.
+fn schema(name: &str, ty: &Type, texts: &Regex, count: &mut u32) -> Result<Json> {
     *count += 1;
     let n = *count;
     let decimal = |precision: u8, scale: u8| json!({"type": "bytes", "logicalType": "decimal", "precision": precision, "scale": scale});
     Ok(match ty.carried() {
-        Type::Nullable(t) => json!(["null", schema(name, t, count)?]),
-        Type::LowCardinality(t) => schema(name, t, count)?,
-        Type::Array(t) => json!({"type": "array", "items": schema(name, t, count)?}),
-        Type::Map(_, v) => json!({"type": "map", "values": schema(name, v, count)?}),
+        Type::Nullable(t) => json!(["null", schema(name, t, texts, count)?]),
+        Type::LowCardinality(t) => schema(name, t, texts, count)?,
+        Type::Array(t) => json!({"type": "array", "items": schema(name, t, texts, count)?}),
+        Type::Map(_, v) => json!({"type": "map", "values": schema(name, v, texts, count)?}),
         Type::Tuple(elements) => {
             let mut fields = Vec::new();
             for (i, (element, t)) in elements.iter().enumerate() {
                 let element = element.as_deref().map_or_else(|| (i + 1).to_string(), str::to_string);
-                fields.push(json!({"name": element, "type": schema(&element, t, count)?}));
+                fields.push(json!({"name": element, "type": schema(&element, t, texts, count)?}));
             }
             json!({"type": "record", "name": format!("{name}_{n}"), "fields": fields})
         }
@@ -111,7 +113,8 @@ fn schema(name: &str, ty: &Type, count: &mut u32) -> Result<Json> {
         Type::Float32 => json!("float"),
         Type::Float64 => json!("double"),
         Type::Int64 | Type::UInt64 => json!("long"),
-        Type::String => json!("string"),
+        Type::String if texts.is_match(name.as_bytes()) => json!("string"),
+        Type::String => json!("bytes"),
         Type::FixedString(size) => json!({"type": "fixed", "name": format!("fixed_{n}"), "size": size}),
         Type::Ipv6 => json!({"type": "fixed", "name": format!("ipv6_{n}"), "size": 16}),
         Type::Uuid => json!({"type": "string", "logicalType": "uuid"}),
@@ -146,8 +149,10 @@ fn schema(name: &str, ty: &Type, count: &mut u32) -> Result<Json> {
 
 impl Avro {
     /// # Errors
-    /// 44 for types that Avro has not, 36 for names that cannot be a field's.
+    /// 44 for types that Avro has not, 36 for names that cannot be a field's, 427 for a wrong pattern.
     pub fn new(header: &[(String, Type)], options: FormatOptions) -> Result<Avro> {
+        let texts = Regex::new(&options.avro_texts)
+            .map_err(|e| Error::new(Code::CannotParseRegexp, format!("Avro: cannot compile the pattern: {e}")))?;
         let mut count = 0;
         let mut fields = Vec::new();
         for (name, ty) in header {
@@ -155,7 +160,7 @@ impl Avro {
             if !name.chars().all(letter) || name.starts_with(|c: char| c.is_ascii_digit()) || name.is_empty() {
                 return Err(Error::new(Code::BadArguments, format!("Invalid name of an Avro field: {name}")));
             }
-            fields.push(json!({"name": name, "type": schema(name, ty, &mut count)?}));
+            fields.push(json!({"name": name, "type": schema(name, ty, &texts, &mut count)?}));
         }
         let schema = json!({"type": "record", "name": "row", "fields": fields}).to_string();
         Ok(Avro { options, schema, rows: 0, values: Vec::new() })

@@ -4,6 +4,7 @@ use super::avro::Codec;
 use super::csv_read::CsvInput;
 use super::custom::Delimiters;
 use super::guess::{InferOptions, Nullable, hints};
+use super::hive_text::Separators;
 use super::message_pack::UuidForm;
 use super::names::Matching;
 use super::parquet_write::{ParquetOptions, compression};
@@ -15,6 +16,14 @@ use super::template::Patterns;
 use olly_query::engine::Settings;
 use olly_types::text::{TextOptions, Zone};
 use olly_types::{Code, Error, Result};
+
+/// How the columns that are asked for are found among those of Arrow or Parquet.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct ColumnRules {
+    pub any_case: bool,
+    /// One that the data lacks is an error.
+    pub needs_all: bool,
+}
 
 /// Settings of formats, read once per query.
 #[derive(Clone, Debug)]
@@ -44,6 +53,8 @@ pub struct FormatOptions {
     pub json_pretty_print: bool,
     pub arrow_string_as_string: bool,
     pub arrow_fixed_string_as_fixed_byte_array: bool,
+    pub arrow_columns: ColumnRules,
+    pub parquet_columns: ColumnRules,
     pub custom: Delimiters,
     pub custom_detect_header: bool,
     pub sql_insert: SqlInsertOptions,
@@ -66,6 +77,9 @@ pub struct FormatOptions {
     pub avro_codec: Codec,
     pub avro_missing_fields: bool,
     pub avro_null_as_default: bool,
+    /// A regular expression for the names of the String columns that are texts in Avro; the others are bytes.
+    pub avro_texts: String,
+    pub hive: Separators,
     pub markdown_escape: bool,
     pub pretty: PrettyOptions,
     pub parquet: ParquetOptions,
@@ -111,6 +125,8 @@ impl Default for FormatOptions {
             json_pretty_print: true,
             arrow_string_as_string: true,
             arrow_fixed_string_as_fixed_byte_array: true,
+            arrow_columns: ColumnRules::default(),
+            parquet_columns: ColumnRules::default(),
             custom: Delimiters::default(),
             custom_detect_header: true,
             sql_insert: SqlInsertOptions::default(),
@@ -130,6 +146,8 @@ impl Default for FormatOptions {
             avro_codec: Codec::default(),
             avro_missing_fields: false,
             avro_null_as_default: false,
+            avro_texts: String::new(),
+            hive: Separators::default(),
             markdown_escape: false,
             pretty: PrettyOptions::default(),
             parquet: ParquetOptions::default(),
@@ -188,6 +206,14 @@ impl FormatOptions {
             arrow_fixed_string_as_fixed_byte_array: s
                 .bool_or("output_format_arrow_fixed_string_as_fixed_byte_array", true)?,
             arrow_string_as_string: s.bool_or("output_format_arrow_string_as_string", d.arrow_string_as_string)?,
+            arrow_columns: ColumnRules {
+                any_case: s.bool_or("input_format_arrow_case_insensitive_column_matching", false)?,
+                needs_all: !s.bool_or("input_format_arrow_allow_missing_columns", true)?,
+            },
+            parquet_columns: ColumnRules {
+                any_case: s.bool_or("input_format_parquet_case_insensitive_column_matching", false)?,
+                needs_all: !s.bool_or("input_format_parquet_allow_missing_columns", true)?,
+            },
             custom: custom(s)?,
             custom_detect_header: s.bool_or("input_format_custom_detect_header", true)?,
             sql_insert: sql_insert(s)?,
@@ -211,6 +237,8 @@ impl FormatOptions {
             avro_codec: chosen(s, "output_format_avro_codec", Codec::named)?,
             avro_missing_fields: s.bool_or("input_format_avro_allow_missing_fields", false)?,
             avro_null_as_default: s.bool_or("input_format_avro_null_as_default", false)?,
+            avro_texts: s.get("output_format_avro_string_column_pattern").unwrap_or_default().to_string(),
+            hive: Separators::read(s)?,
             markdown_escape: s.bool_or("output_format_markdown_escape_special_characters", false)?,
             pretty: PrettyOptions::read(s)?,
             parquet: parquet(s)?,

@@ -47,12 +47,24 @@ const INFERENCE: &[&str] = &[
 /// Settings of one kind alone.
 fn settings(kind: Kind) -> &'static [&'static str] {
     match kind {
-        Kind::Arrow | Kind::ArrowStream => {
-            &["output_format_arrow_string_as_string", "output_format_arrow_fixed_string_as_fixed_byte_array"]
-        }
-        Kind::Avro => {
-            &["output_format_avro_codec", "input_format_avro_allow_missing_fields", "input_format_avro_null_as_default"]
-        }
+        Kind::Arrow | Kind::ArrowStream => &[
+            "output_format_arrow_string_as_string",
+            "output_format_arrow_fixed_string_as_fixed_byte_array",
+            "input_format_arrow_allow_missing_columns",
+            "input_format_arrow_case_insensitive_column_matching",
+        ],
+        Kind::Avro => &[
+            "output_format_avro_codec",
+            "output_format_avro_string_column_pattern",
+            "input_format_avro_allow_missing_fields",
+            "input_format_avro_null_as_default",
+        ],
+        Kind::HiveText => &[
+            "input_format_hive_text_fields_delimiter",
+            "input_format_hive_text_collection_items_delimiter",
+            "input_format_hive_text_map_keys_delimiter",
+            "format_hive_text_rows_delimiter",
+        ],
         Kind::Bson => &["output_format_bson_string_as_string"],
         Kind::MessagePack => &["output_format_msgpack_uuid_representation"],
         Kind::Csv => &[
@@ -98,7 +110,12 @@ fn settings(kind: Kind) -> &'static [&'static str] {
         Kind::JsonEachRow { .. } => &["output_format_json_array_of_rows", "input_format_import_nested_json"],
         Kind::JsonObjectEachRow => &["format_json_object_each_row_column_for_object_name"],
         Kind::Markdown => &["output_format_markdown_escape_special_characters"],
-        Kind::Parquet => &["output_format_parquet_row_group_size", "output_format_parquet_compression_method"],
+        Kind::Parquet => &[
+            "output_format_parquet_row_group_size",
+            "output_format_parquet_compression_method",
+            "input_format_parquet_allow_missing_columns",
+            "input_format_parquet_case_insensitive_column_matching",
+        ],
         Kind::Pretty(_) => &[
             "output_format_pretty_max_rows",
             "output_format_pretty_max_value_width",

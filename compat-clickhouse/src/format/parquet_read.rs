@@ -39,7 +39,7 @@ const ROWS: usize = 65_409;
 impl ParquetReader {
     /// `columns`: those of the table.
     pub fn new(columns: &[(String, Type)], options: &FormatOptions) -> ParquetReader {
-        ParquetReader { rows: None, wanted: Wanted::new(columns, options) }
+        ParquetReader { rows: None, wanted: Wanted::new(columns, options, options.parquet_columns) }
     }
 
     pub async fn next(&mut self, input: &mut dyn Input) -> Result<Option<Block>> {

@@ -128,7 +128,8 @@ fn carriage_return() -> Error {
 /// One field of a TabSeparated row.
 fn tsv_value(field: &[u8], raw: bool, ty: &Type, o: &FormatOptions, out: &mut ColumnBuilder) -> Result<()> {
     let base = ty.base();
-    if field.is_empty() && !raw && base.is_integer() && *base != Type::Bool {
+    let no_digits = field.is_empty() || field == b"-" && base.is_signed_integer();
+    if no_digits && !raw && base.is_integer() && *base != Type::Bool {
         return out.append_int(0);
     }
     // Nested values hold their escapes inside their own quotes.

@@ -70,7 +70,8 @@ fn databases(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         .map(|(name, id, comment, engine)| {
             let usual = if information_schema::is_standard(&name) { "Memory" } else { "Atomic" };
             let engine = if engine.is_empty() { usual } else { engine.as_str() };
-            vec![s(name), s(engine), s(""), s(""), uuid(id), s(engine), s(comment), flag(false)]
+            let alone = engine.split(' ').next().unwrap_or_default();
+            vec![s(name), s(alone), s(""), s(""), uuid(id), s(engine), s(comment), flag(false)]
         })
         .collect())
 }
@@ -165,6 +166,7 @@ fn table_row(cx: &SystemContext<'_>, t: &TableSchema, rows: Option<&TableRows>, 
     let count = |n: Option<u64>| n.map_or(Value::Null, Value::UInt);
     let merge_tree = t.engine.is_merge_tree();
     let totals = match rows {
+        Some(_) if t.engine == Engine::View => None,
         Some(r) => Some((r.rows as u64, r.columns.iter().map(|(_, a)| olly_types::batch::value_bytes(a)).sum())),
         None => totals_of(cx, t, &mut HashMap::new()),
     };
@@ -186,7 +188,7 @@ fn table_row(cx: &SystemContext<'_>, t: &TableSchema, rows: Option<&TableRows>, 
         t.defined_at.map_or(u(0u64), seconds),
         list(views.iter().map(|v| s(&v.database)).collect()),
         list(views.iter().map(|v| s(&v.name)).collect()),
-        s(olly_query::ddl::create_table_line(t)),
+        s(olly_query::ddl::with_uuids(olly_query::ddl::create_table_line(t), t, cx.settings, &*cx.engine.catalog)),
         s(olly_query::ddl::engine_full(t)),
         s(view
             .filter(|_| matches!(t.engine, Engine::View | Engine::MaterializedView))
@@ -393,6 +395,14 @@ fn without_directions(query: &str) -> String {
     }
 }
 
+fn as_number(setting: &str) -> &str {
+    match setting {
+        "true" => "1",
+        "false" => "0",
+        other => other,
+    }
+}
+
 fn projections(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let mut out = Vec::new();
     for t in schemas(cx) {
@@ -404,8 +414,8 @@ fn projections(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
                 s(&p.name),
                 Value::Int(i64::from(aggregates)),
                 Value::Array(keys.into_iter().map(s).collect()),
-                s(without_directions(&p.query)),
-                Value::Map(Vec::new().into()),
+                s(if p.index.is_empty() { without_directions(&p.query) } else { p.index.clone() }),
+                Value::Map(p.settings.iter().map(|(name, value)| (s(name), s(as_number(value)))).collect()),
             ]);
         }
     }

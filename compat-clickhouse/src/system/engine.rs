@@ -55,7 +55,7 @@ fn settings(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     Ok(olly_query::settings::all()
         .iter()
         .map(|r| {
-            let changed = cx.settings.get(r.name);
+            let changed = cx.settings.get(olly_query::settings::kept_name(r.name));
             let default = if r.default == "auto" && r.type_name == "MaxThreads" {
                 format!("auto({})", cx.engine.facts.threads)
             } else {

@@ -39,6 +39,17 @@ impl Binder<'_> {
             Ok(Expr::column(id, ty))
         };
         for e in &clause.exprs {
+            if is_matcher(e) {
+                let mut matched = Vec::new();
+                self.expand(e, s, &mut matched)?;
+                for super::star::Item { name, expr } in matched {
+                    // What APPLY has made of a column does not hide it.
+                    let column = place(&name.split('.').collect::<Vec<_>>(), &s.sources, false).ok().flatten();
+                    let array = column.is_some().then(|| expr.key());
+                    items.push(Item { alias: None, array, column, part: None, expr: join(expr)? });
+                }
+                continue;
+            }
             let written: Vec<&str> = match &e.kind {
                 ast::ExprKind::Identifier(parts) => parts.iter().map(|p| p.value.as_str()).collect(),
                 _ => Vec::new(),
@@ -77,6 +88,9 @@ impl Binder<'_> {
             let args = tuple.into_iter().map(|(_, e)| e).collect();
             let whole = super::call::typed_call("tuple", args, ty, &self.env.context)?;
             items.push(Item { alias: alias.or(Some(nested)), array: None, column: None, part: None, expr: whole });
+        }
+        if arrays.is_empty() {
+            return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, "ARRAY JOIN requires at least one array"));
         }
         s.forbid = forbidden;
         s.items.extend(items);
@@ -123,6 +137,16 @@ impl Scope<'_> {
         }
         Ok(item.expr.clone())
     }
+}
+
+/// `*` or `COLUMNS(…)`, without REPLACE.
+fn is_matcher(e: &ast::Expr) -> bool {
+    let transformers = match &e.kind {
+        ast::ExprKind::Asterisk(star) => &star.transformers,
+        ast::ExprKind::Columns(matcher) => &matcher.transformers,
+        _ => return false,
+    };
+    !transformers.iter().any(|t| matches!(t, ast::Transformer::Replace { .. }))
 }
 
 /// The array whose items are a value's: a map is one of tuples.

@@ -16,6 +16,15 @@ impl Binder<'_> {
             None => place(names, &s.sources, true)?,
         };
         let Some((t, c)) = place else { return self.whole_nested(names, s) };
+        if let (0, [_, right]) = (t, s.sources.as_slice())
+            && self.forbids("single_join_prefer_left_table")
+        {
+            let name = names.join(".");
+            let is_key = right.using.contains(&name) || right.equal.contains(&name);
+            if !is_key && right.columns.iter().any(|c| *c.name == *name) {
+                return Err(ambiguous(names));
+            }
+        }
         if let Some(merged) = s.merged.get(&names.join(".")) {
             let of_table = |source: &Source| {
                 let column = |name: &str| source.columns.iter().any(|c| *c.name == *name);
@@ -171,12 +180,13 @@ impl Binder<'_> {
             }
             (Type::Map(..) | Type::Array(_), "size0") => call_named("length", vec![e], context),
             (Type::Array(item), _)
-                if matches!(**item, Type::Array(_))
+                if matches!(item.unnamed(), Type::Array(_))
                     && part.strip_prefix("size").is_some_and(|n| n.parse::<u8>().is_ok()) =>
             {
                 self.inner_sizes(e, part.trim_start_matches("size").parse().unwrap_or(0))
             }
             (Type::String, "size") => call_named("length", vec![e], context),
+            (Type::Nullable(t), "size") if **t == Type::String => call_named("length", vec![e], context),
             (Type::Nullable(_), "null") => call_named("isNull", vec![e], context),
             (Type::Array(item), _) if !part.starts_with("size") || part == "size" => {
                 let item = (**item).clone();
@@ -193,7 +203,7 @@ impl Binder<'_> {
         let context = &self.env.context;
         let item = match e.ty.unnamed() {
             _ if level == 0 => return call_named("length", vec![e], context),
-            Type::Array(item) if matches!(**item, Type::Array(_)) => (**item).clone(),
+            Type::Array(item) if matches!(item.unnamed(), Type::Array(_)) => (**item).clone(),
             ty => return Err(Error::new(Code::UnknownIdentifier, format!("Type {ty} has no subcolumn `size{level}`"))),
         };
         self.of_each(e, item, |inner| self.inner_sizes(inner, level - 1))
@@ -228,14 +238,18 @@ pub(super) fn place(names: &[&str], sources: &[Source], hidden: bool) -> Result<
                 if (sources.len() == 2 || qualified) && (!hidden || source.cte.is_some()) {
                     break;
                 }
-                let text = format!("JOIN: identifier `{}` is ambiguous: it is in more than one table", names.join("."));
-                return Err(Error::new(Code::AmbiguousIdentifier, text));
+                return Err(ambiguous(names));
             }
             found = Some((t, c));
             break;
         }
     }
     Ok(found)
+}
+
+fn ambiguous(names: &[&str]) -> Error {
+    let text = format!("JOIN: identifier `{}` is ambiguous: it is in more than one table", names.join("."));
+    Error::new(Code::AmbiguousIdentifier, text)
 }
 
 /// Names of a source's columns that these names may mean, and whether they say the table.

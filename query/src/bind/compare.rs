@@ -67,7 +67,9 @@ pub(super) fn read_literal(
     }
     // Nothing of the type is equal to the literal, and nothing compares with it either.
     let name = match function.name {
-        "notEquals" if ty.is_enum() => return Err(olly_types::near::unknown_member(&text, &ty)),
+        name if ty.is_enum() && (name == "notEquals" || context.modes.wants_members) => {
+            return Err(olly_types::near::unknown_member(&text, &ty));
+        }
         "notEquals" => "greaterOrEquals",
         _ => "less",
     };
@@ -92,6 +94,13 @@ fn as_text(fixed: &mut Expr) {
 /// A call of two arguments. An equality of tuples one of which is written out is one of their elements, as ClickHouse's
 /// analyzer has it.
 pub(super) fn by_element(function: &'static Function, a: Expr, b: Expr, context: &EvalContext) -> Result<Expr> {
+    let (a, b) = if NAMES.contains(&function.name) {
+        let a = read_texts(a, &b, context)?;
+        let b = read_texts(b, &a, context)?;
+        (a, b)
+    } else {
+        (a, b)
+    };
     let written = a.call("tuple").is_some() || b.call("tuple").is_some() || decimals(&a.ty) || decimals(&b.ty);
     let joined = match function.name {
         "equals" => "and",
@@ -114,6 +123,27 @@ pub(super) fn by_element(function: &'static Function, a: Expr, b: Expr, context:
         Ok([only]) => Ok(only),
         Err(parts) => super::call_named(joined, parts, context),
     }
+}
+
+/// A literal of a tuple beside one that is not written out, with each text as the other one's element has it.
+fn read_texts(literal: Expr, other: &Expr, context: &EvalContext) -> Result<Expr> {
+    let (Some(Value::Tuple(_)), Type::Tuple(types)) = (literal.as_literal(), other.ty.base()) else {
+        return Ok(literal);
+    };
+    let own = elements(&literal).unwrap_or_default();
+    let has_texts = own.iter().zip(types.iter()).any(|(e, (_, ty))| text(e).is_some() && !ty.base().is_string());
+    if !has_texts || own.len() != types.len() || other.call("tuple").is_some() {
+        return Ok(literal);
+    }
+    let equals = named("equals")?;
+    let mut out = Vec::with_capacity(own.len());
+    for (x, y) in own.into_iter().zip(super::elements(other, types.len(), context)?) {
+        let mut pair = [y, x.clone()];
+        let read = text(&x).is_some() && read_literal(equals, &mut pair, context).is_ok_and(|f| f.name == "equals");
+        let [_, value] = pair;
+        out.push(if read { value } else { x });
+    }
+    super::call_named("tuple", out, context)
 }
 
 /// Tuples whose order is asked, with each text literal as the other one's element has it.
@@ -212,6 +242,11 @@ fn text(e: &Expr) -> Option<Vec<u8>> {
         Some(Value::Bytes(b)) if *e.ty.base() == Type::String => Some(b.to_vec()),
         _ => None,
     }
+}
+
+/// What a set gets of a constant that its Enum has not: nothing, or 691 under `validate_enum_literals_in_operators`.
+pub(super) fn no_member(text: &[u8], ty: &Type, context: &EvalContext) -> Result<Option<Value>> {
+    if context.modes.wants_members { Err(olly_types::near::unknown_member(text, ty)) } else { Ok(None) }
 }
 
 /// Whether an Enum has a member of this name or number.

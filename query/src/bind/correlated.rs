@@ -82,6 +82,10 @@ impl Binder<'_> {
         let own = self.around.borrow_mut().split_off(known);
         let mut around: BTreeSet<ColId> = own.iter().flat_map(|(_, e)| e.columns()).collect();
         let mut bound = bound?;
+        if !around.is_empty() && self.forbids("allow_correlated_subqueries") {
+            let text = "A subquery reads columns of the query around it, and 'allow_correlated_subqueries' is set to 0";
+            return Err(Error::new(Code::UnsupportedMethod, text));
+        }
         if !around.is_empty() {
             // Conditions that hold for all rows, or for none, read nothing.
             bound.plan = self.decided(bound.plan);

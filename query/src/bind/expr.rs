@@ -80,6 +80,10 @@ impl<'a> Binder<'a> {
                 let name = "toTimeWithFixedDate".to_string();
                 return self.function(&ast::FunctionCall { name, ..f.clone() }, s);
             }
+            // What EXTRACT computes decades and centuries of.
+            "__toyearcalendaronly" => {
+                return self.function(&ast::FunctionCall { name: "toYear".to_string(), ..f.clone() }, s);
+            }
             "exists" => {
                 if let Some(q) = super::names::exists(f) {
                     return self.exists(q, s);

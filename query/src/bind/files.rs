@@ -127,6 +127,10 @@ impl Binder<'_> {
             if let Some(compression) = &file.compression {
                 data = self.env.shared.system.unpack(compression, &data, &mut held)?;
             }
+            // An empty file tells no structure; a later one may.
+            if data.is_empty() && columns.is_none() && names.last() != Some(name) {
+                continue;
+            }
             let system = &self.env.shared.system;
             let folders = if by_folders { partition_keys(name) } else { BTreeMap::new() };
             if keys.is_none() {

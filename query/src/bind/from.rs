@@ -122,7 +122,7 @@ impl<'a> Binder<'a> {
             }
         };
         // Of tables ClickHouse reads these names, and forgets them.
-        let rows = |f: &ast::FunctionCall| f.name.eq_ignore_ascii_case("values");
+        let rows = |f: &ast::FunctionCall| f.name.eq_ignore_ascii_case("values") || f.name == "SQLStandardValues";
         if matches!(&t.kind, ast::TableExprKind::Subquery(_))
             || matches!(&t.kind, ast::TableExprKind::Function(f) if rows(f))
         {

@@ -292,7 +292,7 @@ impl<'a> Binder<'a> {
                 return super::compare::exact_time(text, to, &self.env.context).map(Some);
             }
             if to.is_enum() && !super::compare::has_member(to, text) {
-                return Ok(None);
+                return super::compare::no_member(text, to, &self.env.context);
             }
             if crate::func::num::int_shape(to).is_some() && *to != Type::Bool {
                 return super::compare::integer(text, to);
@@ -305,7 +305,10 @@ impl<'a> Binder<'a> {
                 Type::Enum16(m) => m.iter().any(|(_, v)| i128::from(*v) == n),
                 _ => false,
             };
-            return Ok(known.then_some(Value::Int(n as i64)));
+            if !known {
+                return super::compare::no_member(n.to_string().as_bytes(), to, &self.env.context);
+            }
+            return Ok(Some(Value::Int(n as i64)));
         }
         let literal = Expr::literal(value.clone(), from.clone());
         let context = &self.env.context;

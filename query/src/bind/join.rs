@@ -5,7 +5,7 @@
 
 use super::case::truth;
 use super::column::place;
-use super::join_on::{Keyed, constants, ids, joins, last_of_keys, with_arrays, within};
+use super::join_on::{Keyed, constants, ids, joins, last_of_keys, narrower, with_arrays, within};
 use super::{Binder, Scope, Source, SourceColumn, Target};
 use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
@@ -31,6 +31,8 @@ struct Using {
     /// The place among the items of ARRAY JOIN of the one that the name means on the left.
     item: Option<usize>,
     sides: [(Expr, Vec<(usize, usize)>); 2],
+    /// What is compared: the sides as they were, where that type does not hold all of their values.
+    keys: (Expr, Expr),
 }
 
 /// How a join is done.
@@ -169,6 +171,10 @@ impl Binder<'_> {
             return Err(Error::new(Code::MultipleExpressionsForAlias, text));
         }
         s.sources.push(source);
+        // NATURAL JOIN without a common column is an inner one, whichever it says.
+        let natural = join.constraint == ast::JoinConstraint::Natural && join.strictness.is_none() && !old;
+        let is_inner = natural && common_columns(&s.sources, join.span).is_empty();
+        let way = if is_inner { Way::of(JoinKind::Inner, strictness)? } else { way };
         if way.optional[0] {
             left = self.alias_columns(left, 0..before, s);
         }
@@ -196,10 +202,10 @@ impl Binder<'_> {
                     on.push(constants(true));
                 }
                 let mut typed = [Vec::new(), Vec::new()];
-                using = self.using(&common, before, &mut typed, s)?;
+                using = self.using(&common, way, before, &mut typed, s)?;
                 let [of_left, of_right] = typed;
                 (left, right) = (extended(left, of_left), extended(right, of_right));
-                for Using { sides: [(l, _), (r, _)], .. } in &using {
+                for Using { keys: (l, r), .. } in &using {
                     on.push(self.join_key(l.clone(), r.clone())?);
                 }
                 if way.swapped {
@@ -273,10 +279,13 @@ impl Binder<'_> {
     fn using<'q>(
         &self,
         columns: &[ast::Expr],
+        way: Way,
         before: usize,
         [of_left, of_right]: &mut [Vec<(Col, Expr)>; 2],
         s: &mut Scope<'q>,
     ) -> Result<Vec<Using>> {
+        // Each row that is given has equal keys in both tables.
+        let all_meet = !way.asof && matches!(way.kind, Join::Inner | Join::Match { outer: false, .. });
         let mut out = Vec::new();
         for c in columns {
             let ast::ExprKind::Identifier(parts) = &c.kind else {
@@ -306,27 +315,30 @@ impl Binder<'_> {
             let right = self.source_column(s, r.0, r.1)?;
             let column = |s: &mut Scope<'q>| own.ok_or_else(unknown).and_then(|(t, c)| self.source_column(s, t, c));
             let left = known.clone().map_or_else(|| column(s), Ok)?;
-            let ty =
-                if left.ty == right.ty { left.ty.clone() } else { common_type(&[left.ty.clone(), right.ty.clone()])? };
+            let narrow = narrower(&left.ty, &right.ty).filter(|_| all_meet);
+            let keys = narrow.is_some().then(|| (left.clone(), right.clone()));
+            let ty = narrow.map_or_else(|| common_type(&[left.ty.clone(), right.ty.clone()]), Ok)?;
+            let cut = |e: Expr, ty: &Type| if keys.is_some() { super::cast(e, ty, &self.env.context) } else { Ok(e) };
             for &(t, c) in &stands {
                 let e = self.source_column(s, t, c)?;
                 // An earlier join may have no row of its table.
                 let own = if e.ty.is_nullable() && !ty.is_nullable() { Type::nullable(ty.clone()) } else { ty.clone() };
                 if e.ty != own {
-                    let e = self.column_of(e, &own, of_left)?;
+                    let e = self.column_of(cut(e, &own)?, &own, of_left)?;
                     s.changed.insert((t, c), e);
                 }
             }
             let left = match known {
-                Some(value) => self.column_of(value, &ty, of_left)?,
+                Some(value) => self.column_of(cut(value, &ty)?, &ty, of_left)?,
                 None => column(s)?,
             };
-            let right = if right.ty == ty { right } else { self.column_of(right, &ty, of_right)? };
+            let right = if right.ty == ty { right } else { self.column_of(cut(right, &ty)?, &ty, of_right)? };
             s.changed.insert(r, right.clone());
             if let Some(source) = s.sources.last_mut() {
                 source.using.push(name.clone());
             }
-            out.push(Using { name, item, sides: [(left, stands), (right, vec![r])] });
+            let keys = keys.unwrap_or_else(|| (left.clone(), right.clone()));
+            out.push(Using { name, item, sides: [(left, stands), (right, vec![r])], keys });
         }
         Ok(out)
     }
@@ -464,7 +476,7 @@ impl Binder<'_> {
                 }
             }
         }
-        for Using { name, item, sides: [(l, of_left), (r, of_right)] } in using {
+        for Using { name, item, sides: [(l, of_left), (r, of_right)], .. } in using {
             let shown = |e: Expr, optional| if use_nulls && optional { self.or_null(e, nulls) } else { Ok(e) };
             let (l, r) = (shown(l, left)?, shown(r, right)?);
             let (value, stands) = match way.optional {

@@ -10,6 +10,16 @@ use crate::plan::{Inequality, Join, Pick, Plan};
 use crate::sql::ast;
 use olly_types::{Error, Result, Type, Value};
 
+/// Of UInt64 and a signed integer, which have no common type, the one that shows the values which both have.
+pub(super) fn narrower(a: &Type, b: &Type) -> Option<Type> {
+    let ty = match (a.base(), b.base()) {
+        (Type::UInt64, Type::Int64) | (Type::Int64, Type::UInt64) => Type::UInt64,
+        (Type::UInt64, signed) | (signed, Type::UInt64) if signed.is_signed_integer() => signed.clone(),
+        _ => return None,
+    };
+    Some(if a.is_nullable() || b.is_nullable() { Type::nullable(ty) } else { ty })
+}
+
 /// Conditions that must all hold: the equalities between the tables (left, right), and the others.
 #[derive(Default)]
 pub(super) struct Keyed {

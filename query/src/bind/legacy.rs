@@ -1,6 +1,6 @@
 //! Calls that settings give another meaning.
 
-use super::call::{over_dictionary, typed_call};
+use super::call::{cast, element, over_dictionary, typed_call};
 use super::{Binder, call_named, coerce};
 use crate::expr::Expr;
 use crate::sql::ast;
@@ -26,6 +26,19 @@ impl Binder<'_> {
                 let value = call_named(&f.name, args.to_vec(), context)?;
                 let null = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
                 call_named("if", vec![there, value, null], context).map(Some)
+            }
+            "geotoh3" if self.settings().get("geotoh3_argument_order") == Some("lon_lat") => {
+                if let [lon, lat, _] = args {
+                    std::mem::swap(lon, lat);
+                }
+                Ok(None)
+            }
+            "h3togeo" if on("h3togeo_lon_lat_result_order", false)? => self.longitude_first(args).map(Some),
+            name if (name.starts_with("multimatch") || name.starts_with("multifuzzymatch"))
+                && self.forbids("allow_hyperscan") =>
+            {
+                let text = "Hyperscan functions are disabled, because setting 'allow_hyperscan' is set to 0";
+                Err(Error::new(Code::FunctionNotAllowed, text))
             }
             "_cast" => self.cast_as_written(args),
             "least" | "greatest" if on("least_greatest_legacy_null_behavior", false)? => self.null_of_any(f, args),
@@ -60,6 +73,17 @@ impl Binder<'_> {
             }
             _ => Ok(None),
         }
+    }
+
+    /// `h3ToGeo` with its elements the other way round.
+    fn longitude_first(&self, args: &[Expr]) -> Result<Expr> {
+        let context = &self.env.context;
+        let usual = call_named("h3ToGeo", args.to_vec(), context)?;
+        let Type::Tuple(named) = &usual.ty else {
+            return Err(Error::unsupported("h3ToGeo of a Nullable under h3togeo_lon_lat_result_order"));
+        };
+        let turned = call_named("tuple", vec![element(&usual, 2, context)?, element(&usual, 1, context)?], context)?;
+        cast(turned, &Type::Tuple(named.iter().rev().cloned().collect()), context)
     }
 
     /// The start of a unit as a Date32 or a DateTime64, where the time is one.

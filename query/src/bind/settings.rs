@@ -42,6 +42,7 @@ const WHOLE_STATEMENT: &[&str] = &[
     "output_format_json_skip_null_value_in_named_tuples",
     "read_overflow_mode",
     "splitby_max_substrings_includes_remaining_string",
+    "validate_enum_literals_in_operators",
 ];
 
 /// More of them, which only some functions look at: how the names of these begin, and their settings.
@@ -57,6 +58,11 @@ const OF_FUNCTIONS: &[(&[&str], &[&str])] = &[
     ),
     (&["parseDateTime"], &["parsedatetime_e_requires_space_padding", "parsedatetime_parse_without_leading_zeros"]),
     (&["toDate"], &["date_time_overflow_behavior"]),
+    (&["extractAllGroupsHorizontal"], &["regexp_max_matches_per_row"]),
+    (&["extractKeyValuePairs"], &["extract_key_value_pairs_max_pairs_per_row"]),
+    (&["h3"], &["functions_h3_default_if_invalid"]),
+    (&["highlight"], &["highlight_max_matches_per_row"]),
+    (&["visibleWidth"], &["function_visible_width_behavior"]),
 ];
 
 /// The settings `offset` and `limit` of a query.
@@ -88,6 +94,12 @@ impl Binder<'_> {
     /// The settings in force where the binder is.
     pub(super) fn settings(&self) -> Rc<Settings> {
         Rc::clone(&self.settings.borrow())
+    }
+
+    /// Whether a setting that does nothing but allow something is off. It must be so for the statement too: the SETTINGS of a
+    /// stored view alone stop no insert.
+    pub(super) fn forbids(&self, setting: &str) -> bool {
+        self.env.settings.get(setting) == Some("0") && self.settings().get(setting) == Some("0")
     }
 
     /// Refuses other values of these settings than the statement has.

@@ -59,6 +59,9 @@ impl<'a> Binder<'a> {
         if database.is_none()
             && let Some(rows) = self.env.session.temporary(name)
         {
+            if rows.schema.engine == olly_types::schema::Engine::View {
+                return self.catalog_table(&rows.schema, alias);
+            }
             let (plan, source) = self.memory_source(&rows, alias, Some(("".into(), name.into())))?;
             let is_join = rows.schema.engine == olly_types::schema::Engine::Join;
             return if is_join { self.rows_of_join(&rows.schema, plan, source) } else { Ok((plan, source)) };

@@ -1,5 +1,9 @@
 //! Table functions: `FROM name(…)`.
 
+mod names;
+
+pub use names::{HERE, KNOWN};
+
 use super::hints::hint;
 use super::{Binder, Scope, Source, SourceColumn, Target};
 use crate::engine::{Block, SystemContext};
@@ -13,69 +17,6 @@ use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// The table functions that are here.
-pub const HERE: &[&str] = &[
-    "cluster",
-    "clusterAllReplicas",
-    "dictionary",
-    "file",
-    "format",
-    "generateRandom",
-    "generateSeries",
-    "generate_series",
-    "input",
-    "merge",
-    "null",
-    "numbers",
-    "numbers_mt",
-    "primes",
-    "remote",
-    "values",
-    "view",
-    "viewExplain",
-    "zeros",
-    "zeros_mt",
-];
-
-/// ClickHouse's table functions that are not here.
-pub const KNOWN: &[&str] = &[
-    "azureBlobStorage",
-    "azureBlobStorageCluster",
-    "deltaLake",
-    "executable",
-    "fileCluster",
-    "fuzzJSON",
-    "fuzzQuery",
-    "gcs",
-    "hdfs",
-    "hdfsCluster",
-    "hudi",
-    "iceberg",
-    "jdbc",
-    "loop",
-    "mergeTreeIndex",
-    "mergeTreeProjection",
-    "mongodb",
-    "mysql",
-    "odbc",
-    "postgresql",
-    "prometheusQuery",
-    "prometheusQueryRange",
-    "redis",
-    "remoteSecure",
-    "s3",
-    "s3Cluster",
-    "sqlite",
-    "timeSeriesData",
-    "timeSeriesMetrics",
-    "timeSeriesSelector",
-    "timeSeriesTags",
-    "url",
-    "urlCluster",
-    "viewIfPermitted",
-    "ytsaurus",
-];
-
 /// The one cluster that there is: this node, as in ClickHouse's own configuration.
 pub(super) const CLUSTER: &str = "default";
 
@@ -85,7 +26,8 @@ impl Binder<'_> {
             return Err(Error::unsupported(format!("SETTINGS of table function {}", f.name)));
         }
         // These are known in any case.
-        let name = ["values", "format", "view"].into_iter().find(|n| f.name.eq_ignore_ascii_case(n)).unwrap_or(&f.name);
+        let any_case = ["values", "format", "view", "viewIfPermitted"];
+        let name = any_case.into_iter().find(|n| f.name.eq_ignore_ascii_case(n)).unwrap_or(&f.name);
         match name {
             "numbers" | "numbers_mt" => self.numbers_function(f, alias),
             "generate_series" | "generateSeries" => self.series(f, alias),
@@ -105,6 +47,7 @@ impl Binder<'_> {
                 Ok(self.zeros(count, alias, None))
             }
             "values" => self.values(&f.args, alias, true),
+            "SQLStandardValues" => self.rows_of_values(None, &f.args, alias, true),
             "null" => {
                 let columns = self
                     .structure_of_null(f)?
@@ -126,6 +69,7 @@ impl Binder<'_> {
                 }
                 _ => Err(Error::new(Code::BadArguments, "Table function 'view' requires a query argument.")),
             },
+            "viewIfPermitted" => self.view_if_permitted(f, alias),
             "viewExplain" => {
                 let [text] = f.args.as_slice() else { return Err(arguments(f, "a statement")) };
                 let block = crate::engine::explain_text(self.env, &self.text(f, text)?)?;
@@ -153,6 +97,25 @@ impl Binder<'_> {
                 Err(Error::new(Code::UnknownFunction, text))
             }
         }
+    }
+
+    /// `viewIfPermitted(query ELSE function(…))`: the function's rows are for who may not read those of the query.
+    fn view_if_permitted(&self, f: &ast::FunctionCall, alias: Option<String>) -> Result<(Plan, Source)> {
+        let kinds: Vec<&ExprKind> = f.args.iter().map(|e| &e.kind).collect();
+        let [ExprKind::Subquery(query), ExprKind::Function(other)] = kinds.as_slice() else {
+            return Err(arguments(f, "a query, and a table function behind ELSE"));
+        };
+        let other = self.table_function(other, alias.clone())?;
+        let bound = match self.indirectly(|| self.query(query, &Rc::default())) {
+            Err(e) if e.code == Code::AccessDenied => return Ok(other),
+            bound => bound?,
+        };
+        let wanted = other.1.columns.iter().filter(|c| c.asterisk).map(|c| (&*c.name, &c.ty));
+        if !wanted.eq(bound.columns.iter().map(|o| (o.name.as_str(), &o.ty))) {
+            let text = "Table function 'viewIfPermitted' requires a query with the columns of the function behind ELSE";
+            return Err(Error::new(Code::BadArguments, text));
+        }
+        Ok(super::from::subquery_source(bound, alias))
     }
 
     /// The names of a table function's columns.
@@ -396,17 +359,30 @@ impl Binder<'_> {
 
     /// `generate_series(first, last[, step])`, both ends included.
     fn series(&self, f: &ast::FunctionCall, alias: Option<String>) -> Result<(Plan, Source)> {
-        let (first, last, step) = match f.args.as_slice() {
-            [first, last] => (self.count(f, first)?, self.count(f, last)?, 1),
-            [first, last, step] => (self.count(f, first)?, self.count(f, last)?, self.count(f, step)?),
+        let (first, last, (step, down)) = match f.args.as_slice() {
+            [first, last] => (self.count(f, first)?, self.count(f, last)?, (1, false)),
+            [first, last, step] => (self.count(f, first)?, self.count(f, last)?, self.step_of_series(f, step)?),
             _ => return Err(arguments(f, "'length' or 'offset, length'")),
         };
-        let Some(steps) = last.checked_sub(first).map_or(Some(None), |n| n.checked_div(step).map(Some)) else {
+        if step == 0 {
             let text = format!("Table function '{}' requires step to be a non-zero number", f.name);
             return Err(Error::new(Code::BadArguments, text));
-        };
-        let count = steps.map_or(0, |n| n.saturating_add(1));
-        self.steps("generate_series", (first, Some(count), step), alias)
+        }
+        let way = if down { first.checked_sub(last) } else { last.checked_sub(first) };
+        let count = way.map_or(0, |n| (n / step).saturating_add(1));
+        // Sums wrap around.
+        self.steps("generate_series", (first, Some(count), if down { step.wrapping_neg() } else { step }), alias)
+    }
+
+    /// The length of a step, and whether it goes down.
+    fn step_of_series(&self, f: &ast::FunctionCall, e: &ast::Expr) -> Result<(u64, bool)> {
+        match self.constant(e)?.as_literal() {
+            Some(Value::Int(n)) if *n < 0 => Ok((n.unsigned_abs(), true)),
+            Some(Value::Float(n)) if n.fract() == 0.0 && (i64::MIN as f64..0.0).contains(n) => {
+                Ok((n.abs() as u64, true))
+            }
+            _ => Ok((self.count(f, e)?, false)),
+        }
     }
 
     pub(super) fn zeros(
@@ -472,13 +448,23 @@ impl Binder<'_> {
             [ast::Expr { kind: ExprKind::Literal(Literal::String(text)), .. }, _, ..] => {
                 crate::ddl::create::structure_of_rows(self.env, &String::from_utf8_lossy(text)).ok()
             }
-            [] => {
-                let text = "Table function 'values' requires at least 1 argument.";
-                return Err(Error::new(Code::TooFewArgumentsForFunction, text));
-            }
             _ => None,
         };
         let rows = args.get(usize::from(structure.is_some())..).unwrap_or_default();
+        self.rows_of_values(structure, rows, alias, exact)
+    }
+
+    fn rows_of_values(
+        &self,
+        structure: Option<Vec<(String, Type)>>,
+        rows: &[ast::Expr],
+        alias: Option<String>,
+        exact: bool,
+    ) -> Result<(Plan, Source)> {
+        if rows.is_empty() {
+            let text = "Table function 'values' requires at least 1 argument.";
+            return Err(Error::new(Code::TooFewArgumentsForFunction, text));
+        }
         let whole = structure.as_ref().is_some_and(|columns| columns.len() == 1);
         // Column by column.
         let mut given: Vec<Vec<Expr>> = Vec::new();

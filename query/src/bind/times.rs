@@ -11,7 +11,8 @@ pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result
     let is_time = |e: &Expr| matches!(e.ty.base(), Type::DateTime(_) | Type::DateTime64(..));
     let is_date = |e: &Expr| matches!(e.ty.base(), Type::Date | Type::Date32);
     let is_zone = |e: &Expr| matches!(e.as_literal(), Some(Value::Bytes(_)));
-    let shifts = || name.strip_prefix("add").or_else(|| name.strip_prefix("subtract")).and_then(unit_named).is_some();
+    let unit = || name.strip_prefix("add").or_else(|| name.strip_prefix("subtract")).and_then(unit_named);
+    let shifts = || unit().is_some();
     Ok(Some(match (name, args) {
         // `time - time % 300`
         ("modulo" | "positiveModulo", [time, by]) if by.ty.base().is_number() => {
@@ -31,6 +32,17 @@ pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result
             let sum = call("toDateTime64", &[&seconds, &scale])?;
             let narrow = matches!((day.ty.base(), time.ty.base()), (Type::Date, Type::Time(None)));
             if narrow { call("toDateTime", &[&sum])? } else { sum }
+        }
+        ("plus" | "minus", [moment, time]) | ("plus", [time, moment])
+            if is_time(moment) && *time.ty.base() == Type::Time(None) =>
+        {
+            call(name, &[moment, &call("toIntervalSecond", &[&call("toInt64", &[time])?])?])?
+        }
+        // `addHours(time, 1)`
+        (_, [time, n]) if matches!(time.ty.base(), Type::Time(_)) && n.ty.base().is_integer() && shifts() => {
+            let Some(unit) = unit() else { return Ok(None) };
+            let interval = call(&format!("toInterval{unit:?}"), &[n])?;
+            call(if name.starts_with("add") { "plus" } else { "minus" }, &[time, &interval])?
         }
         // Among times a day is its midnight, as `has` knows.
         ("mapContains" | "mapContainsValue", [map, x]) if x.ty.base().is_temporal() => {

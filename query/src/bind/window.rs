@@ -78,6 +78,11 @@ impl Binder<'_> {
         if args.iter().chain(keys).flat_map(Expr::columns).any(|c| s.of_window(c)) {
             return Err(misplaced("inside another window function"));
         }
+        if ["rank", "denseRank", "dense_rank"].iter().any(|rank| rank.eq_ignore_ascii_case(&name))
+            && self.settings().bool_or("allow_rank_dense_rank_arguments", false)?
+        {
+            args.clear();
+        }
         self.prepared(&name, &mut args)?;
         let resolved = self.over_window(&name, parameters, &mut args)?;
         let frame = frame_of(&resolved, &window)?;

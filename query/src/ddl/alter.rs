@@ -33,6 +33,9 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
     if a.temporary || (database.is_none() && env.session.temporary(name).is_some()) {
         return super::temporary::alter(env, name, &a.commands);
     }
+    if !env.settings.bool_or("allow_non_metadata_alters", true)? {
+        only_definition(env, &find_table(env, database, name)?, &a.commands)?;
+    }
     let clears_rows = |command: &AlterCommand| {
         let AlterCommand::ClearColumn { column, .. } = command else { return false };
         find_table(env, database, name).is_ok_and(|t| is_cleared_by_rows(env, &t, &column.value))
@@ -56,6 +59,36 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
         }
     }
     Ok(Outcome::Done)
+}
+
+/// 524 where ClickHouse would write parts anew for a change of the definition.
+fn only_definition(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[AlterCommand]) -> Result<()> {
+    use AlterCommand::*;
+    if !table.engine.is_merge_tree() {
+        return Ok(());
+    }
+    let own: Vec<&AlterCommand> = commands.iter().filter(|c| !of_rows(c)).collect();
+    let next = altered(env, table, &own)?;
+    let drops = |c: &AlterCommand| {
+        matches!(
+            c,
+            ClearColumn { .. } | ClearIndex { .. } | ClearProjection { .. } | DropIndex { .. } | DropProjection { .. }
+        )
+    };
+    let expires = own.iter().any(|c| sets_ttl(c))
+        && ttl::all(table) != ttl::all(&next)
+        && env.settings.bool_or("materialize_ttl_after_modify", true)?;
+    if expires || commands.iter().any(drops) || !changed_columns(table, &next).is_empty() {
+        let text = "The commands will modify data on disk, but setting `allow_non_metadata_alters` is disabled";
+        return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
+    }
+    Ok(())
+}
+
+/// Columns that have gone, or have another name or type: that is a mutation in ClickHouse.
+fn changed_columns<'t>(table: &'t TableSchema, next: &TableSchema) -> Vec<&'t ColumnDef> {
+    let differs = |c: &ColumnDef| next.column(c.id).is_none_or(|now| now.hidden || now.name != c.name);
+    table.stored_columns().filter(|c| !c.hidden && differs(c)).collect()
 }
 
 /// Whether a new column in the place of the old will not do for CLEAR: it would clear the partitions that are detached, too, and
@@ -96,6 +129,7 @@ pub(super) fn of_rows(command: &AlterCommand) -> bool {
             | AlterCommand::MaterializeTtl { .. }
             | AlterCommand::ApplyDeletedMask { .. }
             | AlterCommand::ApplyPatches { .. }
+            | AlterCommand::RewriteParts { .. }
             | AlterCommand::ClearColumn { partition: Some(_), .. }
     ) || partition::is_one(command)
 }
@@ -123,9 +157,7 @@ fn define(env: &Arc<QueryEnv>, database: Option<&str>, name: &str, commands: &[&
                 unread_by_views(env, &table, &next, &column.value)?;
             }
         }
-        // A column that has gone, or has another name or type, is a mutation in ClickHouse.
-        let differs = |c: &ColumnDef| next.column(c.id).is_none_or(|now| now.hidden || now.name != c.name);
-        let changed: Vec<&ColumnDef> = table.stored_columns().filter(|c| !c.hidden && differs(c)).collect();
+        let changed = changed_columns(&table, &next);
         match propose(env, CatalogCommand::AlterTable { table: Box::new(next) }) {
             Err(e) if e.code == Code::Aborted && e.class == Class::Retry && attempt < ATTEMPTS => continue,
             done => {
@@ -228,7 +260,7 @@ fn kind(command: &AlterCommand) -> &'static str {
     match command {
         AddColumn { .. } => "ADD_COLUMN",
         DropColumn { .. } | ClearColumn { .. } => "DROP_COLUMN",
-        ModifyColumn { .. } | ModifyColumnRemove { .. } => "MODIFY_COLUMN",
+        ModifyColumn { .. } | ModifyColumnRemove { .. } | AddEnumValues { .. } => "MODIFY_COLUMN",
         ModifyColumnSetting { .. } | ModifyColumnResetSetting { .. } => "MODIFY_COLUMN",
         RenameColumn { .. } => "RENAME_COLUMN",
         CommentColumn { .. } => "COMMENT_COLUMN",
@@ -242,6 +274,7 @@ fn kind(command: &AlterCommand) -> &'static str {
         ResetSetting { .. } => "RESET_SETTING",
         AddIndex { .. } => "ADD_INDEX",
         DropIndex { .. } => "DROP_INDEX",
+        ModifyProjection { .. } => "MODIFY_PROJECTION",
         AddConstraint { .. } => "ADD_CONSTRAINT",
         ModifyConstraint { .. } => "MODIFY_CONSTRAINT",
         DropConstraint { .. } => "DROP_CONSTRAINT",
@@ -286,7 +319,10 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
             return Err(Error::new(Code::BadArguments, "Table doesn't have SAMPLE BY, cannot remove"));
         }
         RemoveSampleBy => t.sampling_key_text.clear(),
-        ModifyTtl { ttl: elements } => (t.ttl, t.ttl_text) = ttl::ttl(env, elements, &t.columns)?,
+        ModifyTtl { ttl: elements } => {
+            elements.iter().try_for_each(|e| ttl::declared(env, &e.expr))?;
+            (t.ttl, t.ttl_text) = ttl::ttl(env, elements, &t.columns)?;
+        }
         RemoveTtl if t.ttl_text.is_empty() => {
             return Err(Error::new(Code::BadArguments, "Table doesn't have any table TTL expression, cannot remove"));
         }
@@ -368,13 +404,13 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
                 behind.rotate_right(1);
             }
         }
+        ModifyProjection { if_exists, projection } => super::projection::modify(env, t, *if_exists, projection)?,
         DropProjection { if_exists, name }
         | ClearProjection { if_exists, name, .. }
         | MaterializeProjection { if_exists, name, .. } => {
             let known = t.projections.iter().any(|p| p.name == name.value);
             if !known && !if_exists {
-                let text = format!("There is no projection {} in table.", name.value);
-                return Err(Error::new(Code::NoSuchProjectionInTable, text));
+                return Err(super::projection::unknown(&name.value));
             }
             if matches!(command, DropProjection { .. }) {
                 t.projections.retain(|p| p.name != name.value);
@@ -407,7 +443,7 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
             }
         }
         ModifyQuery { query } => modify_query(env, t, query)?,
-        Statistics { text } => super::statistics::alter(t, text)?,
+        Statistics { text } => super::statistics::alter(env, t, text)?,
         ModifySqlSecurity { text } => {
             let security = view::security(env, text)?;
             t.view.iter_mut().for_each(|v| v.security.clone_from(&security));
@@ -472,11 +508,19 @@ fn order_by(env: &Arc<QueryEnv>, t: &mut TableSchema, expr: &ast::Expr, added: &
 
 /// `MODIFY QUERY` of a materialized view.
 fn modify_query(env: &Arc<QueryEnv>, t: &mut TableSchema, query: &ast::Query) -> Result<()> {
-    let (made, given) = view::view_of(&Arc::new(env.in_database(&t.database)), &mut query.clone(), true)?;
+    let env = &Arc::new(env.in_database(&t.database));
+    let (made, given) = view::view_of(env, &mut query.clone(), view::Kind::Materialized)?;
     let Some(own) = t.view.as_mut() else { return Err(Error::new(Code::LogicalError, "a view without a query")) };
     let target = own.target.as_ref().and_then(|t| env.shared.catalog.table(&t.database, &t.name));
     if let Some(target) = target {
-        view::takes(&target, &given)?;
+        // ClickHouse asks for the columns only of the table that was made for the view; another leaves out what it has not.
+        let (known, others): (Vec<ColumnDef>, Vec<ColumnDef>) =
+            given.iter().cloned().partition(|c| target.column_named(&c.name).is_some());
+        if let Some(c) = others.first().filter(|_| own.inner_engine.is_some()) {
+            let text = format!("Column {} does not exist in the materialized view's inner table", c.name);
+            return Err(Error::new(Code::NoSuchColumnInTable, text));
+        }
+        view::takes(&target, &known)?;
     }
     (own.query, own.source) = (made.query, made.source);
     // The table that was made for the view keeps its columns.

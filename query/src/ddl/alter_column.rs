@@ -120,6 +120,7 @@ impl<'a> Columns<'a> {
                     self.replace(t, i, stored)?;
                 }
             }
+            AddEnumValues { if_exists, column, members } => self.add_members(t, *if_exists, &column.value, members)?,
             ModifyColumnSetting { if_exists, column, settings } => {
                 let Some(column) = to_modify(t, *if_exists, &column.value)? else { return Ok(true) };
                 for (name, value) in of_column(settings)? {
@@ -285,9 +286,10 @@ impl<'a> Columns<'a> {
             next.settings = of_column(&column.settings)?;
         }
         if let Some(kinds) = &column.statistics {
-            next.statistics = Some(super::statistics::kinds(kinds)?);
+            next.statistics = Some(super::statistics::kinds(self.env, kinds)?);
         }
         if let Some(ttl) = &column.ttl {
+            super::ttl::declared(self.env, ttl)?;
             next.ttl = Some(format_expr(ttl));
         }
         if let Some(comment) = &column.comment {
@@ -315,6 +317,17 @@ impl<'a> Columns<'a> {
             t.columns.insert(place, moved);
         }
         settle(self.env, &mut t.columns)
+    }
+
+    fn add_members(&self, t: &mut TableSchema, if_exists: bool, name: &str, members: &[ast::Expr]) -> Result<()> {
+        let Some(old) = to_modify(t, if_exists, name)?.cloned() else { return Ok(()) };
+        let Some(i) = named(t, name) else { return Ok(()) };
+        let next = ColumnDef { ty: super::enums::with_members(&old, members)?, ..old.clone() };
+        if old.is_stored() && (in_key(t, &old) || !old.ty.is_stored_as(&next.ty)) {
+            return self.retype(t, i, old, next);
+        }
+        *at(t, i)? = next;
+        Ok(())
     }
 
     /// A column of another type is a new one; rows from before have the old one's values, converted.
@@ -418,6 +431,9 @@ impl<'a> Columns<'a> {
         if from.contains('.') != to.contains('.') {
             let text = "Cannot rename column from nested struct to normal column and vice versa";
             return Err(Error::new(Code::BadArguments, text));
+        }
+        if from.contains('.') && from.split('.').next() != to.split('.').next() {
+            return Err(Error::new(Code::BadArguments, "Cannot rename column from one nested name to another"));
         }
         let column = at(t, i)?.clone();
         if in_key(t, &column) {

@@ -1,4 +1,4 @@
-//! CHECK TABLE: reads the parts of tables through.
+//! CHECK TABLE, which reads the parts of tables through, and CHECK GRANT.
 
 use crate::bind::table::find_table;
 use crate::engine::execute::{Outcome, value_block};
@@ -78,4 +78,14 @@ pub(super) fn check(
 fn row(table: &TableSchema, named: bool, part: String, passed: bool, message: String) -> Vec<Value> {
     let names = [Value::bytes(&*table.database), Value::bytes(&*table.name)].into_iter().filter(|_| named);
     names.chain([Value::bytes(part), Value::UInt(u64::from(passed)), Value::bytes(message)]).collect()
+}
+
+/// An account may read all that it sees. What it may change depends on the table, and on whether its tenant shares that with others.
+pub(super) fn grant(privileges: &[String]) -> Result<Outcome> {
+    const READING: [&str; 7] =
+        ["SELECT", "DICTGET", "SHOW", "SHOW DATABASES", "SHOW TABLES", "SHOW COLUMNS", "SHOW DICTIONARIES"];
+    match privileges.iter().find(|name| !READING.contains(&name.as_str())) {
+        Some(other) => Err(Error::unsupported(format!("CHECK GRANT {other}"))),
+        None => value_block(&[("result", Type::UInt8)], &[vec![Value::UInt(1)]]).map(Outcome::Block),
+    }
 }

@@ -108,8 +108,9 @@ pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable
     column.default = expr.as_ref().map(|e| kept_text(env, e));
     column.codec = codec_of(env, c, &column)?;
     column.comment = text_of(&c.comment);
+    c.ttl.iter().try_for_each(|time| super::ttl::declared(env, time))?;
     column.ttl = c.ttl.as_ref().map(format_expr);
-    column.statistics = c.statistics.as_deref().map(super::statistics::kinds).transpose()?;
+    column.statistics = c.statistics.as_deref().map(|list| super::statistics::kinds(env, list)).transpose()?;
     column.settings = settings;
     Ok(vec![column])
 }
@@ -119,11 +120,13 @@ pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable
 /// # Errors
 /// 455 without `allow_suspicious_low_cardinality_types`, 44 without `allow_suspicious_fixed_string_types`.
 pub(super) fn suspicious(env: &QueryEnv, ty: &Type) -> Result<()> {
+    let inside = env.settings.bool_or("validate_experimental_and_suspicious_types_inside_nested_types", true)?;
+    let part = |what: &dyn Fn(&Type) -> bool| part_of(ty, what).filter(|_| inside || what(ty));
     let found = |what: &dyn Fn(&Type) -> bool, setting: &str| {
         let allowed = env.settings.get(setting) == Some("1");
-        part_of(ty, what).filter(|_| !allowed)
+        part(what).filter(|_| !allowed)
     };
-    if let Some(time) = part_of(ty, &|t| matches!(t, Type::Time(_)))
+    if let Some(time) = part(&|t| matches!(t, Type::Time(_)))
         && env.settings.get("enable_time_time64_type") == Some("0")
     {
         let text = format!(

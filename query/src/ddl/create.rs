@@ -306,6 +306,11 @@ fn merge_tree(
     }
     let marked = (!marked.is_empty()).then(|| tuple_expr(marked));
     let primary = primary.or(marked.as_ref());
+    let has_key = c.storage.order_by.is_some() || primary.is_some();
+    if !has_key && !env.settings.bool_or("create_table_empty_primary_key_by_default", true)? {
+        let text = "You must provide an ORDER BY or PRIMARY KEY expression in the table definition, or ORDER BY ()";
+        return Err(Error::new(Code::BadArguments, text));
+    }
     let none = tuple_expr(Vec::new());
     let order = c.storage.order_by.as_ref().or(primary).unwrap_or(&none);
     for key in primary.into_iter().chain(&c.storage.sample_by) {
@@ -332,6 +337,7 @@ fn merge_tree(
         samples(env, e, primary.unwrap_or(order), columns)?;
     }
     schema.sampling_key_text = c.storage.sample_by.as_ref().map(format_expr).unwrap_or_default();
+    c.storage.ttl.iter().try_for_each(|e| super::ttl::declared(env, &e.expr))?;
     (schema.ttl, schema.ttl_text) = ttl(env, &c.storage.ttl, columns)?;
     schema.sort_key_text = key_text(order);
     schema.primary_key_text = primary.map_or_else(|| key_text(order), key_text);
@@ -421,6 +427,9 @@ pub(super) fn index(env: &Arc<QueryEnv>, i: &ast::IndexDef, columns: &[ColumnDef
     }
     if kind.name == "hypothesis" {
         return Err(Error::new(Code::IllegalIndex, "Index of type 'hypothesis' is no longer supported"));
+    }
+    if kind.name == "text" && !env.settings.bool_or("enable_full_text_index", true)? {
+        return Err(Error::new(Code::SupportIsDisabled, "Text indexes are disabled by 'enable_full_text_index'"));
     }
     if i.granularity == Some(0) {
         return Err(Error::new(Code::BadArguments, "Index GRANULARITY must be a positive integer"));

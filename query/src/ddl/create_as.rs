@@ -56,7 +56,8 @@ pub(super) fn copied(env: &Arc<QueryEnv>, c: &ast::CreateTable, other: &TableSch
     let own = super::text::create_statement(other)?;
     let mut c = ast::CreateTable { source: ast::CreateSource::None, ..c.clone() };
     let s = &mut c.storage;
-    if s.engine.is_none() {
+    // A temporary table takes no engine over: it has that of `default_temporary_table_engine`.
+    if s.engine.is_none() && !c.temporary {
         s.engine = own.storage.engine;
         let given = s.settings.clone();
         s.settings.extend(own.storage.settings.into_iter().filter(|own| !given.iter().any(|g| g.name == own.name)));
@@ -106,7 +107,7 @@ pub(super) fn of_function(
         "numbers" | "numbers_mt" | "generate_series" | "generateSeries" => Engine::SystemNumbers,
         "zeros" | "zeros_mt" => Engine::SystemZeros,
         "generateRandom" => Engine::GenerateRandom,
-        "values" | "VALUES" => Engine::Values,
+        "values" | "VALUES" | "SQLStandardValues" => Engine::Values,
         _ => Engine::Proxy,
     };
     Ok(TableSchema {

@@ -67,6 +67,10 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
         let ty = if open_end(&made, &a.name.value, &ty).is_some() { ty.base().clone() } else { ty };
         // A simple key has one type, whichever integer is declared.
         let is_key = is_simple && ty.is_integer() && made.primary_key.iter().any(|k| k.value == a.name.value);
+        if is_key && ty != Type::UInt64 && env.settings.bool_or("dictionary_validate_primary_key_type", false)? {
+            let text = format!("Incorrect type of ID column: must be UInt64, but it is {ty}");
+            return Err(Error::new(Code::BadArguments, text));
+        }
         columns.push(ColumnDef::plain(id, &a.name.value, if is_key { Type::UInt64 } else { ty }));
     }
     // As in ClickHouse the key comes first, and then the range.

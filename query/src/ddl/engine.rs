@@ -10,25 +10,60 @@ use std::sync::Arc;
 
 /// Engines of ClickHouse that are refused by name; any other name is unknown.
 pub const REFUSED: &[&str] = &[
+    "Alias",
+    "ArrowStream",
     "AzureBlobStorage",
+    "AzureQueue",
+    "BigQuery",
+    "COSN",
+    "DeltaLake",
+    "DeltaLakeAzure",
+    "DeltaLakeLocal",
+    "DeltaLakeS3",
     "EmbeddedRocksDB",
     "Executable",
     "ExecutablePool",
+    "FileLog",
     "FuzzJSON",
+    "FuzzQuery",
+    "GCS",
     "GraphiteMergeTree",
-    "KeeperMap",
+    "HDFS",
+    "Hudi",
+    "Iceberg",
+    "IcebergAzure",
+    "IcebergHDFS",
+    "IcebergLocal",
+    "IcebergS3",
+    "JDBC",
     "Kafka",
+    "KeeperMap",
     "Loop",
+    "MaterializedPostgreSQL",
+    "MongoDB",
     "MySQL",
     "NATS",
+    "ODBC",
+    "OSS",
+    "Paimon",
+    "PaimonAzure",
+    "PaimonHDFS",
+    "PaimonLocal",
+    "PaimonS3",
     "PostgreSQL",
+    "QueryRunner",
     "RabbitMQ",
+    "Redis",
+    "Remote",
+    "RemoteSecure",
     "ReplicatedGraphiteMergeTree",
     "S3",
     "S3Queue",
+    "SQLite",
     "TimeSeries",
     "URL",
     "WindowView",
+    "YTsaurus",
 ];
 
 /// What ENGINE says.
@@ -46,10 +81,12 @@ pub(super) struct Storage {
 const OF_MEMORY: [&str; 5] =
     ["compress", "max_bytes_to_keep", "max_rows_to_keep", "min_bytes_to_keep", "min_rows_to_keep"];
 
-/// The engine of a table, by the setting `default_table_engine` where the statement names none.
+/// The engine of a table, by the settings where the statement names none.
 pub(super) fn storage(env: &Arc<QueryEnv>, e: Option<&ast::Engine>, temporary: bool) -> Result<Storage> {
-    let usual = env.settings.get("default_table_engine").unwrap_or("MergeTree");
-    let default = if temporary { "Memory" } else { usual };
+    let default = match temporary {
+        true => env.settings.get("default_temporary_table_engine").unwrap_or("Memory"),
+        false => env.settings.get("default_table_engine").unwrap_or("MergeTree"),
+    };
     let name = e.map_or(default, |e| e.name.as_str());
     if name == "None" && e.is_none() {
         return Err(Error::new(Code::EngineRequired, "Table engine is not specified in CREATE query"));

@@ -8,9 +8,11 @@ mod codecs;
 mod columns;
 pub mod create;
 mod create_as;
+mod database;
 mod dependents;
 pub mod dictionary;
 mod engine;
+mod enums;
 mod fold;
 mod fold_merges;
 mod function;
@@ -56,14 +58,14 @@ pub use function::create_function_text;
 pub use keys::{is_volatile, parts as key_parts};
 pub use projection::projection_keys;
 pub use show::default_text;
-pub use text::{create_database_text, create_table_line, create_table_text, engine_full, key_list};
+pub use text::{create_database_text, create_table_line, create_table_text, engine_full, key_list, with_uuids};
 
 /// Runs a statement that is no query, INSERT, EXPLAIN, USE or SET.
 pub fn statement(env: &Arc<QueryEnv>, kind: &StatementKind, readonly: impl Fn(&str) -> Result<()>) -> Result<Outcome> {
     match kind {
         StatementKind::CreateDatabase(c) => {
             readonly("CREATE DATABASE query")?;
-            on_cluster(env, &c.on_cluster, create_database(env, c)?)
+            on_cluster(env, &c.on_cluster, database::create(env, c)?)
         }
         StatementKind::CreateTable(c) => {
             readonly("CREATE TABLE query")?;
@@ -97,6 +99,10 @@ pub fn statement(env: &Arc<QueryEnv>, kind: &StatementKind, readonly: impl Fn(&s
             readonly("ALTER query")?;
             on_cluster(env, &a.on_cluster, alter::alter(env, &function::inlined_alter(env, a)?)?)
         }
+        StatementKind::CommentDatabase { name, on_cluster: cluster, comment } => {
+            readonly("ALTER query")?;
+            on_cluster(env, cluster, database::comment(env, &name.value, comment)?)
+        }
         StatementKind::Optimize(o) => {
             readonly("OPTIMIZE query")?;
             on_cluster(env, &o.on_cluster, optimize::optimize(env, o)?)
@@ -116,6 +122,8 @@ pub fn statement(env: &Arc<QueryEnv>, kind: &StatementKind, readonly: impl Fn(&s
             on_cluster(env, &u.on_cluster, mutate::update(env, u)?)
         }
         StatementKind::Check { name, partition } => check::check(env, name.as_ref(), partition.as_ref()),
+        StatementKind::CheckDatabase { name } => database::check(env, &name.value),
+        StatementKind::CheckGrant { privileges, .. } => check::grant(privileges),
         StatementKind::Transaction { verb } => Err(Error::unsupported(format!("{verb} of transactions"))),
         StatementKind::Unsupported { name, text } if name == "SET ROLE" => set_role(text),
         StatementKind::Unsupported { name, .. } => Err(Error::unsupported(name)),
@@ -248,65 +256,6 @@ fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
     }
 }
 
-/// Engines of databases that ClickHouse has.
-const DATABASE_ENGINES: &[&str] = &[
-    "Atomic",
-    "Backup",
-    "DataLakeCatalog",
-    "Dictionary",
-    "Filesystem",
-    "HDFS",
-    "Lazy",
-    "MaterializedPostgreSQL",
-    "Memory",
-    "MySQL",
-    "Ordinary",
-    "Overlay",
-    "PostgreSQL",
-    "Replicated",
-    "S3",
-    "Shared",
-    "SQLite",
-];
-
-fn create_database(env: &Arc<QueryEnv>, c: &ast::CreateDatabase) -> Result<Outcome> {
-    let engine = c.engine.as_ref().map_or("Atomic", |e| e.name.as_str());
-    if engine == "Ordinary" && !env.settings.bool_or("allow_deprecated_database_ordinary", false)? {
-        let text = "Ordinary database engine is deprecated (see also allow_deprecated_database_ordinary setting)";
-        return Err(Error::new(Code::UnknownDatabaseEngine, text));
-    }
-    if let Some(e) = &c.engine
-        && (!["Atomic", "Memory", "Ordinary"].contains(&engine) || e.args.as_ref().is_some_and(|a| !a.is_empty()))
-    {
-        if DATABASE_ENGINES.contains(&e.name.as_str()) {
-            return Err(Error::unsupported(format!("database engine {}", e.name)));
-        }
-        let near = crate::bind::hint(&e.name, DATABASE_ENGINES.iter().copied());
-        return Err(Error::new(Code::UnknownDatabaseEngine, format!("Unknown database engine {}{near}", e.name)));
-    }
-    if let Some(s) = c.settings.first() {
-        return Err(Error::new(Code::UnknownSetting, format!("Unknown database setting {}", s.name)));
-    }
-    let name = &c.name.value;
-    if is_system(name) {
-        if c.if_not_exists {
-            return Ok(Outcome::Done);
-        }
-        return Err(Error::new(Code::DatabaseAlreadyExists, format!("Database {name} already exists")));
-    }
-    propose(
-        env,
-        CatalogCommand::CreateDatabase {
-            name: name.as_str().into(),
-            uuid: uuid::Uuid::new_v4().as_u128(),
-            if_not_exists: c.if_not_exists,
-            comment: c.comment.as_ref().map(|c| String::from_utf8_lossy(c).into_owned()).unwrap_or_default(),
-            engine: Some(engine).filter(|e| *e != "Atomic").unwrap_or_default().to_string(),
-        },
-    )?;
-    Ok(Outcome::Done)
-}
-
 pub(crate) fn is_system(name: &str) -> bool {
     name.eq_ignore_ascii_case("system") || name.eq_ignore_ascii_case("information_schema")
 }
@@ -389,6 +338,9 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
         if action == DropAction::Detach {
             return Err(Error::unsupported("DETACH of a temporary table"));
         }
+        if action == DropAction::Truncate && rows.schema.engine == Engine::View {
+            return Err(Error::new(Code::NotImplemented, "Truncate is not supported by storage View"));
+        }
         if action == DropAction::Truncate {
             let empty = TableRows { columns: Vec::new(), rows: 0, ..rows };
             env.session.set_temporary(empty, env.shared.budget.empty());
@@ -438,7 +390,7 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
         return Ok(());
     }
     let rows = match (schema.engine, &schema.view) {
-        (engine, _) if matches!(engine, Engine::View | Engine::Buffer) || engine.is_function() => {
+        (engine, _) if matches!(engine, Engine::View | Engine::Buffer | Engine::Null) || engine.is_function() => {
             let text = format!("Truncate is not supported by storage {}", engine.name());
             return Err(Error::new(Code::NotImplemented, text));
         }

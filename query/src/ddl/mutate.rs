@@ -51,6 +51,7 @@ pub(super) fn meant(env: &Arc<QueryEnv>, table: &TableSchema, named: &Option<ast
             ));
         }
         Some(ast::Partition::Part(_)) => return Err(Error::unsupported("a part by its name here")),
+        Some(ast::Partition::Several(_)) => return Err(Error::unsupported("several partitions here")),
         Some(id @ ast::Partition::Id(_)) => Meant { by_id: Some(which(env, table, id)?), ..Meant::default() },
         Some(ast::Partition::Expr(e)) => Meant { values: partition_of(env, table, e)?, by_id: None },
     })
@@ -68,6 +69,7 @@ pub(super) fn commands(
     let env = &Arc::new(env.in_database(&table.database));
     // What is wrong with a later one is told before the first has changed anything.
     let steps = commands.iter().map(|command| Step::of(env, &own, command)).collect::<Result<Vec<_>>>()?;
+    let steps: Vec<Step<'_>> = steps.into_iter().flatten().collect();
     steps
         .iter()
         .enumerate()
@@ -105,18 +107,20 @@ struct Step<'a> {
     action: Action<'a>,
 }
 
+#[derive(Clone)]
 enum Action<'a> {
     /// The rows that satisfy the condition get these values, or go where there are none.
     Change(&'a ast::Expr, Vec<(ColumnId, &'a ast::Expr)>),
     Materialize(&'a ColumnDef, &'a str),
     Clear(&'a ColumnDef),
     Expire,
+    StoreDefaults,
     Nothing,
 }
 
 impl<'a> Step<'a> {
-    /// Fails where a command names what there is not, or may not be changed.
-    fn of(env: &Arc<QueryEnv>, table: &'a TableSchema, command: &'a AlterCommand) -> Result<Step<'a>> {
+    /// One for each partition of a list. Fails where a command names what there is not, or may not be changed.
+    fn of(env: &Arc<QueryEnv>, table: &'a TableSchema, command: &'a AlterCommand) -> Result<Vec<Step<'a>>> {
         use AlterCommand::*;
         let (partition, action) = match command {
             Delete { partition, filter } => (partition, Action::Change(filter, Vec::new())),
@@ -138,9 +142,23 @@ impl<'a> Step<'a> {
             MaterializeTtl { partition } => (partition, Action::Expire),
             // Rows that were deleted are gone, and those that were updated have their values.
             ApplyDeletedMask { partition } | ApplyPatches { partition } => (partition, Action::Nothing),
+            // Of new parts a query sees only that they have all columns.
+            RewriteParts { partition } => (partition, Action::StoreDefaults),
             _ => return Err(Error::new(Code::LogicalError, "a command that changes no rows")),
         };
-        Ok(Step { meant: meant(env, table, partition)?, action })
+        let Some(ast::Partition::Several(all)) = partition else {
+            return Ok(vec![Step { meant: meant(env, table, partition)?, action }]);
+        };
+        let (mut steps, mut seen) = (Vec::new(), Vec::new());
+        for one in all {
+            let (own, name) = (meant(env, table, &Some(one.clone()))?, which(env, table, one)?);
+            // One that is named twice is changed once.
+            if !seen.contains(&name) {
+                seen.push(name);
+                steps.push(Step { meant: own, action: action.clone() });
+            }
+        }
+        Ok(steps)
     }
 
     /// Of a later command: fails where its expressions have no meaning, or would see what the earlier ones have done to other rows.
@@ -176,6 +194,7 @@ impl<'a> Step<'a> {
             Action::Materialize(column, text) => materialize(env, table, meant, column, text),
             Action::Clear(column) => clear(env, table, meant, column),
             Action::Expire => expire(env, table, meant),
+            Action::StoreDefaults => store_defaults(env, table, meant),
             Action::Nothing => Ok(()),
         }
     }

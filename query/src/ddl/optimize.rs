@@ -27,11 +27,15 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
         && let Some(rows) = env.session.temporary(&o.name.name.value)
         && rows.schema.engine.is_merge_tree()
     {
+        super::columns::refuse(!o.dry_run.is_empty(), "OPTIMIZE … DRY RUN of a temporary table")?;
         let changes = o.deduplicate || !super::ttl::all(&rows.schema).is_empty();
         super::columns::refuse(changes, "OPTIMIZE of a temporary table with DEDUPLICATE or a TTL")?;
         return Ok(Outcome::Done);
     }
     let table = find_table(env, o.name.database.as_ref().map(|d| d.value.as_str()), &o.name.name.value)?;
+    if !o.dry_run.is_empty() {
+        can_run_dry(env, &table, o)?;
+    }
     if table.engine == Engine::Buffer {
         return Ok(Outcome::Done);
     }
@@ -40,11 +44,18 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
         return Err(Error::new(Code::NotImplemented, text));
     }
     let own = changeable(env, &table)?;
+    if o.cleanup && o.dry_run.is_empty() && !matches!(own.engine.folding(), Some(Folding::Replacing)) {
+        let text = "Cannot OPTIMIZE with CLEANUP table: only ReplacingMergeTree can be CLEANUP";
+        return Err(Error::new(Code::CannotAssignOptimize, text));
+    }
     if o.cleanup && !super::engine::is_on(&own.settings, "allow_experimental_replacing_merge_with_cleanup") {
         return Err(Error::new(Code::SupportIsDisabled, "Experimental merges with CLEANUP are not allowed"));
     }
     let partition = meant(env, &own, &o.partition)?;
     let by = if o.deduplicate { beyond_folding(&own, compared(env, &own, &o.deduplicate_by)?)? } else { None };
+    if !o.dry_run.is_empty() {
+        return Ok(Outcome::Done);
+    }
     if o.is_final || has_parts_to_merge(env, &own) {
         store_defaults(env, &own, &partition)?;
     }
@@ -64,6 +75,35 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
         }
     }
     Err(Error::retry(Code::Aborted, "Parts of the table were dropped or merged again and again. Try again"))
+}
+
+/// `DRY RUN PARTS`, a merge whose result is thrown away, tells only whether these parts could be merged.
+fn can_run_dry(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, o: &ast::Optimize) -> Result<()> {
+    let bad = |what: &str| Err(Error::new(Code::BadArguments, format!("OPTIMIZE DRY RUN {what}")));
+    if !table.engine.is_merge_tree() {
+        return bad("is only supported for MergeTree family tables");
+    }
+    if o.is_final || o.partition.is_some() {
+        return bad("is incompatible with FINAL and PARTITION");
+    }
+    let id = changeable(env, table)?.id;
+    // Names and partitions, as `system.parts` has them.
+    let parts: Vec<(String, String)> = match env.shown_parts(id) {
+        Some(shown) => shown.iter().map(|p| (p.name(), p.rows.partition.to_string())).collect(),
+        None => {
+            let own = env.shared.snapshots.parts().into_iter().filter(|p| p.table == id);
+            own.map(|p| (p.id.to_string(), p.partition)).collect()
+        }
+    };
+    let mut partitions = HashSet::new();
+    for name in o.dry_run.iter().map(|name| String::from_utf8_lossy(name)) {
+        let Some((_, partition)) = parts.iter().find(|(own, _)| *own == name) else {
+            let code = if name.split('_').count() < 4 { Code::BadDataPartName } else { Code::NoSuchDataPart };
+            return Err(Error::new(code, format!("Part {name} not found in table {}", table.table_ref())));
+        };
+        partitions.insert(partition);
+    }
+    if partitions.len() > 1 { bad("takes parts of one partition") } else { Ok(()) }
 }
 
 /// Whether ClickHouse may have several parts of one partition.

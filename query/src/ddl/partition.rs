@@ -17,7 +17,7 @@ use arrow::array::{ArrayRef, RecordBatch, UInt32Array};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::port::{Settle, Settled};
 use olly_types::rows::Place;
-use olly_types::schema::TableSchema;
+use olly_types::schema::{IndexDef, ProjectionDef, TableSchema};
 use olly_types::{Code, Error, GroupId, Result, Type};
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
@@ -178,11 +178,14 @@ fn shown(partition: &ast::Partition) -> String {
         ast::Partition::Expr(e) => crate::sql::display::format_expr(e),
         ast::Partition::Id(name) | ast::Partition::Part(name) => String::from_utf8_lossy(name).into_owned(),
         ast::Partition::All => "all".to_string(),
+        ast::Partition::Several(all) => all.iter().map(shown).collect::<Vec<_>>().join(", "),
     }
 }
 
 /// The table that ATTACH and REPLACE PARTITION … FROM name.
 fn source(env: &Arc<QueryEnv>, name: &ast::TableName, into: &TableSchema) -> Result<Arc<TableSchema>> {
+    let is_temporary = name.database.is_none() && env.session.temporary(&name.name.value).is_some();
+    super::columns::refuse(is_temporary, "a partition FROM a temporary table")?;
     let from = find_table(env, name.database.as_ref().map(|d| d.value.as_str()), &name.name.value)?;
     if !from.engine.is_merge_tree() {
         let (own, other) = (from.table_ref(), into.table_ref());
@@ -208,7 +211,27 @@ fn same_structure(from: &TableSchema, into: &TableSchema) -> Result<()> {
     if !is_same_key(&from.partition_key_text, &into.partition_key_text) {
         return Err(Error::new(Code::BadArguments, "Tables have different partition key."));
     }
+    if !is_same_key(primary_key(from), primary_key(into)) {
+        return Err(Error::new(Code::BadArguments, "Tables have different primary key."));
+    }
+    // The table that gets the rows may have more of them.
+    let exact = super::engine::is_on(&into.settings, "enforce_index_structure_match_on_partition_manipulation");
+    let has_index = |i: &IndexDef| {
+        let same = |own: &IndexDef| is_same_key(&own.expression, &i.expression) && is_same_key(&own.kind, &i.kind);
+        into.indexes.iter().any(|own| own.name == i.name && own.granularity == i.granularity && same(own))
+    };
+    if !from.indexes.iter().all(has_index) || exact && from.indexes.len() != into.indexes.len() {
+        return Err(Error::new(Code::BadArguments, "Tables have different secondary indices."));
+    }
+    let has_projection = |p: &ProjectionDef| into.projections.iter().any(|o| o.name == p.name && o.query == p.query);
+    if !from.projections.iter().all(has_projection) || exact && from.projections.len() != into.projections.len() {
+        return Err(Error::new(Code::BadArguments, "Tables have different projections."));
+    }
     Ok(())
+}
+
+fn primary_key(t: &TableSchema) -> &str {
+    if t.primary_key_text.is_empty() { &t.sort_key_text } else { &t.primary_key_text }
 }
 
 /// What becomes of the rows that are there, and of those that are copied.

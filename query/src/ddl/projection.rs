@@ -2,10 +2,11 @@
 //!
 //! Invariant: a projection's query binds over the table's columns, also after an ALTER.
 
+use super::columns::refuse;
 use crate::engine::execute::with_binder;
 use crate::exec::QueryEnv;
-use crate::sql::ast;
 use crate::sql::display::{format_expr, format_query, write_string};
+use crate::sql::{ast, column_name};
 use olly_types::schema::{ProjectionDef, TableSchema};
 use olly_types::{Code, Error, Result};
 use std::rc::Rc;
@@ -24,15 +25,51 @@ pub(super) fn add(env: &Arc<QueryEnv>, t: &mut TableSchema, p: &ast::ProjectionD
     if t.projections.iter().any(|own| own.name == *name) {
         return Err(illegal(format!("Cannot add projection {name}: projection with this name already exists.")));
     }
-    let mut query = ast::Query::Select(p.query.clone());
-    super::function::inline_in_query(env, &mut query)?;
-    let made = ProjectionDef { name: name.clone(), query: format_query(&query, false) };
-    if p.query.group_by.is_some() && p.query.order_by.is_some() {
-        return Err(illegal("When aggregation is used in projection, ORDER BY cannot be specified.".to_string()));
-    }
+    let made = recorded(env, p)?;
     bind(env, t, &made)?;
     t.projections.push(made);
     Ok(())
+}
+
+/// `MODIFY PROJECTION`: it is said again, with other settings.
+pub(super) fn modify(env: &Arc<QueryEnv>, t: &mut TableSchema, if_exists: bool, p: &ast::ProjectionDef) -> Result<()> {
+    let name = &p.name.value;
+    let Some(own) = t.projections.iter_mut().find(|own| own.name == *name) else {
+        return if if_exists { Ok(()) } else { Err(unknown(name)) };
+    };
+    let made = recorded(env, p)?;
+    if made.query != own.query || made.index != own.index {
+        let text = format!("Cannot modify projection {name}: only the WITH SETTINGS clause may be changed");
+        return Err(Error::new(Code::BadArguments, text));
+    }
+    *own = made;
+    Ok(())
+}
+
+pub(super) fn unknown(name: &str) -> Error {
+    Error::new(Code::NoSuchProjectionInTable, format!("There is no projection {name} in table."))
+}
+
+/// What the catalog keeps of a projection.
+fn recorded(env: &QueryEnv, p: &ast::ProjectionDef) -> Result<ProjectionDef> {
+    let (mut query, index) = match &p.body {
+        ast::ProjectionBody::Query(select) if select.group_by.is_some() && select.order_by.is_some() => {
+            return Err(illegal("When aggregation is used in projection, ORDER BY cannot be specified.".to_string()));
+        }
+        ast::ProjectionBody::Query(select) => (ast::Query::Select(select.clone()), String::new()),
+        ast::ProjectionBody::Index { keys, kind } => {
+            refuse(kind.value == "commit_order", "a projection of TYPE commit_order")?;
+            if kind.value != "basic" {
+                let text = format!("Unknown projection index type '{}'. Available: basic", kind.value);
+                return Err(Error::new(Code::IncorrectQuery, text));
+            }
+            let keys = keys.iter().map(format_expr).collect::<Vec<_>>().join(", ");
+            (crate::bind::view_query(&format!("SELECT _part_offset ORDER BY {keys}"))?, keys)
+        }
+    };
+    super::function::inline_in_query(env, &mut query)?;
+    let settings = super::table_settings::of_projection(&p.settings)?;
+    Ok(ProjectionDef { name: p.name.value.clone(), query: format_query(&query, false), index, settings })
 }
 
 /// Whether a projection aggregates, and by what its rows are sorted.
@@ -40,13 +77,16 @@ pub fn projection_keys(query: &str) -> (bool, Vec<String>) {
     let Ok(ast::Query::Select(select)) = crate::bind::view_query(query) else { return (false, Vec::new()) };
     if let Some(group) = &select.group_by {
         let keys: &[ast::Expr] = if let ast::GroupByKind::Keys(keys) = &group.kind { keys } else { &[] };
-        return (true, keys.iter().map(format_expr).collect());
+        return (true, keys.iter().map(column_name).collect());
     }
-    let keys: &[ast::OrderItem] = match &select.order_by {
-        Some(ast::OrderBy::Items { items, .. }) => items,
-        _ => &[],
+    let keys: Vec<&ast::Expr> = match &select.order_by {
+        Some(ast::OrderBy::Items { items, .. }) => match items.as_slice() {
+            [one] => super::keys::parts(&one.expr),
+            several => several.iter().map(|k| &k.expr).collect(),
+        },
+        _ => Vec::new(),
     };
-    (false, keys.iter().map(|k| format_expr(&k.expr)).collect())
+    (false, keys.into_iter().map(column_name).collect())
 }
 
 /// Whether the projections of a table fit its columns.

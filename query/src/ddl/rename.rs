@@ -6,8 +6,8 @@ use crate::engine::execute::Outcome;
 use crate::exec::QueryEnv;
 use crate::sql::ast::{ObjectKind, RenameStatement, TableName};
 use olly_types::catalog::CatalogCommand;
-use olly_types::schema::TableRef;
-use olly_types::{Error, Result};
+use olly_types::schema::{Engine, TableRef};
+use olly_types::{Code, Error, Result};
 use std::sync::Arc;
 
 pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
@@ -39,6 +39,10 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
         let present = env.shared.catalog.table(&from.database, &from.name);
         if r.if_exists && present.is_none() {
             continue;
+        }
+        if r.kind == ObjectKind::Dictionary && present.as_ref().is_some_and(|t| t.engine != Engine::Dictionary) {
+            let text = "Use RENAME/EXCHANGE TABLE (instead of RENAME/EXCHANGE DICTIONARY) for tables";
+            return Err(Error::new(Code::IncorrectQuery, text));
         }
         if let Some(table) = present.as_ref().filter(|_| !r.exchange) {
             super::dependents::none_of(env, table)?;

@@ -26,6 +26,10 @@ pub fn describe(env: &Arc<QueryEnv>, d: &ast::Describe) -> Result<Outcome> {
     };
     match &d.target {
         ast::TableExprKind::Table(name) => {
+            if d.temporary && env.session.temporary(&name.name.value).is_none() {
+                let text = format!("Temporary table `{}` doesn't exist", name.name.value);
+                return Err(Error::new(Code::UnknownTable, text));
+            }
             let db = name.database.as_ref().map_or_else(|| env.database.to_string(), |d| d.value.clone());
             if information_schema::is_standard(&db) {
                 let columns = information_schema::columns(&name.name.value);
@@ -282,12 +286,13 @@ pub fn show(env: &Arc<QueryEnv>, s: &Show) -> Result<Outcome> {
                 let text = format!("`{}`.`{}` is not a {wanted}", t.database, t.name);
                 return Err(Error::new(Code::BadArguments, text));
             }
-            Ok(Outcome::Block(text_block(&["statement"], &[vec![create_table_text(&t)]])?))
+            let text = super::with_uuids(create_table_text(&t), &t, &env.settings, &*env.shared.catalog);
+            Ok(Outcome::Block(text_block(&["statement"], &[vec![text]])?))
         }
         Show::Create { kind: ObjectKind::Database, name, .. } => {
             let db = &name.name.value;
             let found = env.shared.catalog.database(db).ok_or_else(|| unknown_table(env, db, ""))?;
-            Ok(Outcome::Block(text_block(&["statement"], &[vec![create_database_text(&found)]])?))
+            Ok(Outcome::Block(text_block(&["statement"], &[vec![create_database_text(&found, &env.settings)]])?))
         }
         Show::Create { kind, .. } => Err(Error::unsupported(format!("SHOW CREATE {kind:?}").to_uppercase())),
         // EXTENDED adds columns that MySQL hides: there are none.

@@ -1,5 +1,6 @@
 //! STATISTICS of columns: recorded and shown. The plan of a query does not depend on them, and its answer never does.
 
+use crate::exec::QueryEnv;
 use crate::sql::ast;
 use crate::sql::display::format_expr;
 use olly_types::schema::TableSchema;
@@ -16,13 +17,20 @@ fn known(kind: &str) -> Result<String> {
     found.map(|k| k.to_string()).ok_or_else(wrong)
 }
 
+fn allowed(env: &QueryEnv) -> Result<()> {
+    let text = "Statistics are disabled. Turn on allow_statistics";
+    if env.settings.bool_or("allow_statistics", true)? { Ok(()) } else { Err(Error::new(Code::IncorrectQuery, text)) }
+}
+
 /// The arguments of STATISTICS(…).
-pub(super) fn kinds(list: &[ast::Expr]) -> Result<String> {
+pub(super) fn kinds(env: &QueryEnv, list: &[ast::Expr]) -> Result<String> {
+    allowed(env)?;
     Ok(list.iter().map(|e| known(&format_expr(e))).collect::<Result<Vec<_>>>()?.join(", "))
 }
 
 /// `ADD|MODIFY|DROP|CLEAR|MATERIALIZE STATISTICS [IF [NOT] EXISTS] a, b [TYPE kind, …]`
-pub(super) fn alter(t: &mut TableSchema, text: &str) -> Result<()> {
+pub(super) fn alter(env: &QueryEnv, t: &mut TableSchema, text: &str) -> Result<()> {
+    allowed(env)?;
     let words: Vec<&str> = text.split_whitespace().collect();
     let verb = words.first().copied().unwrap_or_default();
     let rest = words.get(2..).unwrap_or_default();

@@ -39,19 +39,20 @@ pub fn all() -> &'static [TableSetting] {
 /// Moves what is a setting of queries alone from the SETTINGS of a new table to the statement's, as ClickHouse does:
 /// `… ENGINE = MergeTree ORDER BY a SETTINGS flatten_nested = 0`.
 pub fn take_those_of_queries(statement: &mut ast::Statement) {
-    let storage = match &mut statement.kind {
-        ast::StatementKind::CreateTable(c) => &mut c.storage,
-        ast::StatementKind::CreateView(c) => &mut c.storage,
+    let (engine, settings) = match &mut statement.kind {
+        ast::StatementKind::CreateTable(c) => (&c.storage.engine, &mut c.storage.settings),
+        ast::StatementKind::CreateView(c) => (&c.storage.engine, &mut c.storage.settings),
+        ast::StatementKind::CreateDatabase(c) => (&c.engine, &mut c.settings),
         _ => return,
     };
     // Join's own settings have names of those of queries.
-    if storage.engine.as_ref().is_some_and(|e| e.name == "Join") {
+    if engine.as_ref().is_some_and(|e| e.name == "Join") {
         return;
     }
-    let (of_table, of_query): (Vec<_>, Vec<_>) = std::mem::take(&mut storage.settings)
+    let (of_table, of_query): (Vec<_>, Vec<_>) = std::mem::take(settings)
         .into_iter()
         .partition(|s| all().iter().any(|k| k.name == s.name) || crate::settings::find(&s.name).is_none());
-    storage.settings = of_table;
+    *settings = of_table;
     statement.settings.extend(of_query);
 }
 
@@ -135,6 +136,25 @@ pub(super) fn of_column(changes: &[ast::SettingChange]) -> Result<Vec<(String, S
         let (name, known) = (&other.name, KNOWN.join(", "));
         let text = format!("Setting {name} is unknown or not supported at column level, supported settings: {known}");
         return Err(Error::new(Code::UnknownSetting, text));
+    }
+    settings(changes)
+}
+
+/// WITH SETTINGS of a projection: those of a table that say how a part is laid out.
+pub(super) fn of_projection(changes: &[ast::SettingChange]) -> Result<Vec<(String, String)>> {
+    const FAMILIES: [&str; 6] = [
+        "index_granularity",
+        "_compress_block_size",
+        "_for_wide_part",
+        "serialization",
+        "add_minmax_index_for_",
+        "write_marks_for_substreams",
+    ];
+    let is_meant =
+        |name: &str| name == "replace_long_file_name_to_hash" || FAMILIES.iter().any(|family| name.contains(family));
+    let is_known = |name: &str| all().iter().any(|known| known.name == name);
+    if let Some(other) = changes.iter().find(|s| is_known(&s.name) && !is_meant(&s.name)) {
+        return Err(Error::new(Code::BadArguments, format!("Setting {} is not allowed for projections", other.name)));
     }
     settings(changes)
 }

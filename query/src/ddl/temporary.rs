@@ -28,11 +28,17 @@ fn existing(env: &QueryEnv, name: &str) -> Result<TableRows> {
     env.session.temporary(name).ok_or_else(gone)
 }
 
-pub(super) fn create(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome> {
-    if c.name.database.is_some() {
+/// What is under a name; fails where nothing temporary can be made.
+pub(super) fn place(env: &QueryEnv, name: &ast::TableName) -> Result<Option<Arc<TableSchema>>> {
+    if name.database.is_some() {
         let text = "Temporary objects (tables/views) cannot be inside a database. You should not specify a database for a temporary objects.";
         return Err(Error::new(Code::BadDatabaseForTemporaryTable, text));
     }
+    Ok(env.session.temporary(&name.name.value).map(|rows| rows.schema))
+}
+
+pub(super) fn create(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome> {
+    place(env, &c.name)?;
     let name = &c.name.name.value;
     match existing(env, name) {
         Ok(_) if c.if_not_exists => return Ok(Outcome::Done),
@@ -71,6 +77,7 @@ fn put(
 
 pub(super) fn alter(env: &Arc<QueryEnv>, name: &str, commands: &[AlterCommand]) -> Result<Outcome> {
     let before = existing(env, name)?;
+    refuse(before.schema.engine == Engine::View, "ALTER of a temporary view")?;
     let held = env.shared.budget.reserve(before.columns.iter().map(|(_, a)| value_bytes(a)).sum())?;
     let done = commands.iter().try_for_each(|command| apply(env, &existing(env, name)?.schema, command));
     if done.is_err() {

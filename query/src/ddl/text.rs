@@ -3,11 +3,14 @@
 //! Invariant: the text of a table parses, and makes the same table.
 
 use super::create::key_text;
+use crate::engine::Settings;
 use crate::sql::display::{format_statement, quote_ident, write_ident, write_string};
 use crate::sql::{ParseOptions, ast, expression_of, parse_statement};
 use olly_types::catalog::Database;
+use olly_types::port::CatalogView;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableRef, TableSchema, ViewDef};
 use olly_types::{Code, Error, Result};
+use uuid::Uuid;
 
 /// With a table function behind it the query of a table that is what that gives.
 pub(super) const OF_FUNCTION: &str = "SELECT * FROM ";
@@ -21,7 +24,26 @@ pub fn create_table_text(t: &TableSchema) -> String {
     parse_statement(line.as_bytes(), ParseOptions::default()).map_or(line, |parsed| format_statement(&parsed, true))
 }
 
-/// The same on one line, as `system.tables` has it.
+/// The text of a table with its UUID, and that of a view's own table, where a setting wants them.
+pub fn with_uuids(text: String, t: &TableSchema, settings: &Settings, catalog: &dyn CatalogView) -> String {
+    if t.database.is_empty() || t.uuid == 0 || !shows_uuids(settings) {
+        return text;
+    }
+    let mut named = String::from(" ");
+    name(&mut named, &t.table_ref());
+    let mut told = format!("{named} UUID '{}'", Uuid::from_u128(t.uuid));
+    let own = t.view.as_deref().filter(|v| v.inner_engine.is_some()).and_then(|v| v.target.as_ref());
+    if let Some(inner) = own.and_then(|own| catalog.table(&own.database, &own.name)) {
+        told.push_str(&format!(" TO INNER UUID '{}'", Uuid::from_u128(inner.uuid)));
+    }
+    text.replacen(&named, &told, 1)
+}
+
+fn shows_uuids(settings: &Settings) -> bool {
+    settings.get("show_table_uuid_in_table_create_query_if_not_nil") == Some("1")
+}
+
+/// The text of `create_table_text` on one line, as `system.tables` has it.
 pub fn create_table_line(t: &TableSchema) -> String {
     if t.engine == Engine::Dictionary {
         return super::dictionary::text(t, false);
@@ -109,7 +131,8 @@ fn elements(out: &mut String, t: &TableSchema) {
     let projections = t.projections.iter().map(|p| {
         let mut text = String::from("PROJECTION ");
         write_ident(&mut text, &p.name);
-        text + &format!(" ({})", p.query)
+        text += &if p.index.is_empty() { format!(" ({})", p.query) } else { format!(" INDEX {} TYPE basic", p.index) };
+        if p.settings.is_empty() { text } else { format!("{text} WITH SETTINGS ({})", settings_list(&p.settings)) }
     });
     out.push_str(&columns.chain(indexes).chain(constraints).chain(projections).collect::<Vec<_>>().join(", "));
 }
@@ -141,8 +164,7 @@ fn column(c: &ColumnDef) -> String {
         out.push_str(&format!(" TTL {ttl}"));
     }
     if !c.settings.is_empty() {
-        let settings: Vec<String> = c.settings.iter().map(|(n, v)| format!("{n} = {}", setting(v))).collect();
-        out.push_str(&format!(" SETTINGS ({})", settings.join(", ")));
+        out.push_str(&format!(" SETTINGS ({})", settings_list(&c.settings)));
     }
     out
 }
@@ -159,9 +181,8 @@ pub fn engine_full(t: &TableSchema) -> String {
         out.push_str(&format!("({a})"));
     }
     if !t.engine.is_merge_tree() {
-        let settings: Vec<String> = t.settings.iter().map(|(n, v)| format!("{n} = {}", setting(v))).collect();
-        if !settings.is_empty() {
-            out.push_str(&format!(" SETTINGS {}", settings.join(", ")));
+        if !t.settings.is_empty() {
+            out.push_str(&format!(" SETTINGS {}", settings_list(&t.settings)));
         }
         return out;
     }
@@ -184,7 +205,8 @@ pub fn engine_full(t: &TableSchema) -> String {
     clause("SAMPLE BY", &t.sampling_key_text);
     clause("TTL", &t.ttl_text);
     let mut settings: Vec<String> = t.settings.iter().map(|(n, v)| format!("{n} = {}", setting(v))).collect();
-    if t.setting("index_granularity").is_none() {
+    // ClickHouse writes it out in the statements that it stores, and a temporary table has none.
+    if t.setting("index_granularity").is_none() && !t.database.is_empty() {
         settings.push("index_granularity = 8192".into());
     }
     clause("SETTINGS", &settings.join(", "));
@@ -194,6 +216,10 @@ pub fn engine_full(t: &TableSchema) -> String {
 /// The expressions of a key or an index without the parentheses around several.
 pub fn key_list(text: &str) -> String {
     expression_of(text).map_or_else(|_| text.to_string(), |e| key_text(&e))
+}
+
+fn settings_list(all: &[(String, String)]) -> String {
+    all.iter().map(|(n, v)| format!("{n} = {}", setting(v))).collect::<Vec<_>>().join(", ")
 }
 
 fn setting(value: &str) -> String {
@@ -220,10 +246,14 @@ fn listed(text: &str) -> String {
 }
 
 /// `CREATE DATABASE …`
-pub fn create_database_text(d: &Database) -> String {
+pub fn create_database_text(d: &Database, settings: &Settings) -> String {
     let mut out = String::from("CREATE DATABASE ");
     write_ident(&mut out, &d.name);
-    out.push_str(&format!("\nENGINE = {}", if d.engine.is_empty() { "Atomic" } else { d.engine.as_str() }));
+    if d.uuid != 0 && shows_uuids(settings) {
+        out.push_str(&format!(" UUID '{}'", Uuid::from_u128(d.uuid)));
+    }
+    let engine = if d.engine.is_empty() { "Atomic" } else { d.engine.as_str() };
+    out.push_str(&format!("\nENGINE = {}", engine.replacen(" SETTINGS", "\nSETTINGS", 1)));
     if !d.comment.is_empty() {
         out.push_str("\nCOMMENT ");
         write_string(&mut out, d.comment.as_bytes());

@@ -4,7 +4,7 @@
 //! expressions, several of them) holds when OPTIMIZE … FINAL, MATERIALIZE TTL or a change of the TTL looks at the rows.
 
 use super::columns::refuse;
-use super::keys::expires;
+use super::keys::{expires, is_volatile};
 use crate::bind::Binder;
 use crate::bind::expiry::has_passed;
 use crate::exec::QueryEnv;
@@ -12,6 +12,7 @@ use crate::expr::{Expr, ExprKind};
 use crate::sql::ast::{self, StatementKind, TtlAction, TtlElement};
 use crate::sql::display::{format_expr, format_storage};
 use crate::sql::rewrite::{columns_read, rename_column};
+use crate::sql::walk::for_each_child;
 use crate::sql::{ParseOptions, expression_of, parse_statement};
 use olly_types::schema::{ColumnDef, TableSchema, Ttl};
 use olly_types::{Code, Error, Result, Type, Value};
@@ -45,6 +46,33 @@ fn exprs(e: &mut TtlElement) -> Vec<&mut ast::Expr> {
         out.extend(set.iter_mut().map(|(_, e)| e));
     }
     out
+}
+
+/// Checks the time of a TTL that a statement declares, not of one that a table has already.
+///
+/// # Errors
+/// 36 for a function that may give something else the next time, unless `allow_suspicious_ttl_expressions` is on.
+pub(super) fn declared(env: &QueryEnv, time: &ast::Expr) -> Result<()> {
+    let is_constant = columns_read(time).is_empty();
+    if env.settings.bool_or("allow_suspicious_ttl_expressions", false)? {
+        return refuse(is_constant, "a TTL that reads no column");
+    }
+    // One that reads no column has an error of its own.
+    volatile_call(time).filter(|_| !is_constant).map_or(Ok(()), |name| {
+        let text = format!("TTL expression cannot contain non-deterministic functions, but contains function {name}");
+        Err(Error::new(Code::BadArguments, text))
+    })
+}
+
+fn volatile_call(e: &ast::Expr) -> Option<&str> {
+    if let ast::ExprKind::Function(f) = &e.kind
+        && crate::func::registry::find(&f.name).is_some_and(is_volatile)
+    {
+        return Some(f.name.as_str());
+    }
+    let mut found = None;
+    for_each_child(e, &mut |child| found = found.or_else(|| volatile_call(child)));
+    found
 }
 
 /// What the clause TTL says, and its canonical text.

@@ -6,28 +6,59 @@ use super::{columns, propose, text};
 use crate::agg::combinator::state;
 use crate::bind::parameterized::parameters_of;
 use crate::engine::execute::{Outcome, with_binder};
-use crate::exec::QueryEnv;
+use crate::exec::{QueryEnv, TableRows};
 use crate::sql::ast;
 use crate::sql::display::format_query;
-use crate::sql::rewrite::{first_table, map_set_operators, qualify};
+use crate::sql::rewrite::{first_table, map_set_operators, qualify_but};
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{ColumnDef, Engine, TableRef, TableSchema, ViewDef};
 use olly_types::{Code, Error, Result, TableId, Type};
 use std::rc::Rc;
 use std::sync::Arc;
 
+/// The kind of a view, by which its query is read.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Kind {
+    Plain,
+    Materialized,
+    Temporary,
+}
+
+/// 62 for clauses that the view cannot have, or not together.
+fn check_clauses(v: &ast::CreateView) -> Result<()> {
+    let has_storage = v.storage != ast::Storage::default();
+    let text = if v.or_replace && v.if_not_exists {
+        "OR REPLACE and IF NOT EXISTS exclude each other"
+    } else if v.temporary && (v.or_replace || v.materialized) {
+        "A temporary view can be neither replaced nor materialized"
+    } else if !v.materialized && (v.to.is_some() || v.populate || has_storage) {
+        "Only a materialized view can have TO, ENGINE or POPULATE"
+    } else if v.to.is_some() && v.storage.engine.is_some() {
+        "When creating a materialized view you can't declare both 'TO [db].[table]' and 'ENGINE'"
+    } else {
+        return Ok(());
+    };
+    Err(Error::new(Code::SyntaxError, text))
+}
+
 pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> {
     refuse(v.attach, "ATTACH VIEW")?;
-    refuse(v.temporary, "temporary views")?;
     refuse(v.refresh.is_some(), "refreshable materialized views (REFRESH)")?;
-    let database = v.name.database.as_ref().map_or_else(|| env.database.to_string(), |d| d.value.clone());
+    check_clauses(v)?;
     let name = &v.name.name.value;
-    let present = place(env, &database, name)?;
+    let (kind, database, present) = if v.temporary {
+        (Kind::Temporary, String::new(), super::temporary::place(env, &v.name)?)
+    } else {
+        let database = v.name.database.as_ref().map_or_else(|| env.database.to_string(), |d| d.value.clone());
+        let present = place(env, &database, name)?;
+        (if v.materialized { Kind::Materialized } else { Kind::Plain }, database, present)
+    };
     if present.is_some() && (v.if_not_exists || !v.or_replace && env.settings.bool_or("create_if_not_exists", false)?) {
         return Ok(Outcome::Done);
     }
     if present.is_some() && !v.or_replace {
-        return Err(Error::new(Code::TableAlreadyExists, format!("Table {database}.{name} already exists")));
+        let whole = if v.temporary { name.clone() } else { format!("{database}.{name}") };
+        return Err(Error::new(Code::TableAlreadyExists, format!("Table {whole} already exists")));
     }
     let mut query = v.query.clone();
     name_columns(&mut query, &v.column_names)?;
@@ -38,7 +69,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
         comment: text_of(&v.comment),
         ..TableSchema::plain(TableId(0), name, Vec::new())
     };
-    let (mut view, given) = view_of(env, &mut query, v.materialized)?;
+    let (mut view, given) = view_of(env, &mut query, kind)?;
     view.security = v.sql_security.as_deref().map(|text| security(env, text)).transpose()?.unwrap_or_default();
     schema.columns = given.clone();
     let parameterized = given.is_empty();
@@ -69,6 +100,11 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     }
     let target = view.target.clone();
     schema.view = Some(Box::new(view));
+    if v.temporary {
+        let rows = TableRows { schema: Arc::new(schema), columns: Vec::new(), rows: 0 };
+        env.session.set_temporary(rows, env.shared.budget.empty());
+        return Ok(Outcome::Done);
+    }
     let made = schema.clone();
     steps.push(CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists: false });
     propose(env, CatalogCommand::Together(steps))?;
@@ -126,12 +162,12 @@ fn name_columns(query: &mut ast::Query, names: &[ast::Ident]) -> Result<()> {
 
 /// What a view's query says: its text, the table that it follows, and the columns that it gives. The query is made to mean
 /// the same to every reader: tables get their databases, set operators their modes.
-pub(super) fn view_of(
-    env: &Arc<QueryEnv>,
-    query: &mut ast::Query,
-    materialized: bool,
-) -> Result<(ViewDef, Vec<ColumnDef>)> {
-    qualify(query, &env.database, &|name| env.shared.catalog.table(&env.database, name).is_some());
+pub(super) fn view_of(env: &Arc<QueryEnv>, query: &mut ast::Query, kind: Kind) -> Result<(ViewDef, Vec<ColumnDef>)> {
+    let materialized = kind == Kind::Materialized;
+    // Only a view that ends with the session may read its tables.
+    let of_session = if kind == Kind::Temporary { env.session.temporaries() } else { Vec::new() };
+    let kept = of_session.iter().map(|rows| rows.schema.name.to_string()).collect();
+    qualify_but(query, &env.database, &|name| env.shared.catalog.table(&env.database, name).is_some(), kept);
     super::function::inline_in_query(env, query)?;
     let mut settings = env.settings.clone();
     let modes: Vec<_> =

@@ -25,6 +25,7 @@ pub(super) fn which(env: &Arc<QueryEnv>, table: &TableSchema, partition: &ast::P
         ast::Partition::All => Partitions::All,
         ast::Partition::Id(id) => by_id(env, table, &String::from_utf8_lossy(id))?,
         ast::Partition::Part(name) => Partitions::Part(String::from_utf8_lossy(name).into_owned()),
+        ast::Partition::Several(_) => return Err(Error::unsupported("several partitions here")),
         ast::Partition::Expr(e) => {
             let values: Vec<_> = partition_of(env, table, e)?.into_iter().map(|(_, v, ty)| (v, ty)).collect();
             Partitions::Named(olly_types::partition::text(&values)?)

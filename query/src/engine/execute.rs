@@ -104,7 +104,7 @@ fn kind_name(kind: &StatementKind) -> &'static str {
         | StatementKind::CreateDictionary(_) => "Create",
         StatementKind::Drop(_) | StatementKind::Undrop { .. } => "Drop",
         StatementKind::Rename(_) => "Rename",
-        StatementKind::Alter(_) => "Alter",
+        StatementKind::Alter(_) | StatementKind::CommentDatabase { .. } => "Alter",
         StatementKind::Optimize(_) => "Optimize",
         StatementKind::Delete(_) => "Delete",
         StatementKind::Update(_) => "Update",
@@ -116,7 +116,8 @@ fn kind_name(kind: &StatementKind) -> &'static str {
         StatementKind::Explain(_) => "Explain",
         StatementKind::Kill(_) => "KillQuery",
         StatementKind::System(_) => "System",
-        StatementKind::Check { .. } => "Check",
+        StatementKind::Check { .. } | StatementKind::CheckDatabase { .. } | StatementKind::CheckGrant { .. } => "Check",
+        StatementKind::Parallel(_) => "ParallelWithQuery",
         StatementKind::Transaction { .. } | StatementKind::Unsupported { .. } => "",
     }
 }
@@ -254,31 +255,7 @@ fn execute(
             return Err(e);
         }
     };
-    let mut clauses: Vec<&[ast::SettingChange]> = Vec::new();
-    match &statement.kind {
-        StatementKind::Query(q) => clauses.push(q.settings()),
-        StatementKind::Insert(i) => {
-            clauses.push(&i.settings);
-            if let ast::InsertSource::Query(q) = &i.source {
-                clauses.push(q.settings());
-            }
-            clauses.extend(i.through.iter().map(|through| through.0.settings()));
-        }
-        StatementKind::CreateTable(c) => {
-            if let ast::CreateSource::Query { query, .. } = &c.source {
-                clauses.push(query.settings());
-            }
-        }
-        StatementKind::CreateView(v) if v.materialized => clauses.push(v.query.settings()),
-        StatementKind::Explain(e) => {
-            if let StatementKind::Query(q) = &e.statement.kind {
-                clauses.push(q.settings());
-            }
-        }
-        _ => {}
-    }
-    clauses.push(&statement.settings);
-    for c in clauses {
+    for c in statement.setting_clauses() {
         settings.change(|s| apply_settings(s, c, &parameters))?;
     }
     let (time_zone, formats) = formats_of(&shared, &settings, started)?;
@@ -477,7 +454,12 @@ fn readonly(env: &QueryEnv, what: &str) -> Result<()> {
     Ok(())
 }
 
-fn statement_outcome(env: &Arc<QueryEnv>, statement: &ast::Statement, sql: &[u8], cut: bool) -> Result<Outcome> {
+pub(super) fn statement_outcome(
+    env: &Arc<QueryEnv>,
+    statement: &ast::Statement,
+    sql: &[u8],
+    cut: bool,
+) -> Result<Outcome> {
     if statement.outfile.is_some() {
         return Err(Error::unsupported("INTO OUTFILE on the server"));
     }
@@ -493,6 +475,7 @@ fn statement_outcome(env: &Arc<QueryEnv>, statement: &ast::Statement, sql: &[u8]
             crate::insert::statement(env, i, sql, cut)
         }
         StatementKind::Explain(e) => super::explain::explain(env, e),
+        StatementKind::Parallel(all) => super::parallel::run(env, all, sql),
         StatementKind::Use { database } => {
             let name = &database.value;
             if env.shared.catalog.database(name).is_none()

@@ -8,6 +8,7 @@ pub mod execute;
 mod explain;
 pub mod files;
 mod mutations;
+mod parallel;
 mod parts;
 pub mod process;
 pub mod session;

@@ -28,7 +28,7 @@ impl Settings {
         }
         let value = crate::settings::check(name, value)?;
         self.keep_prohibited(name, &value)?;
-        self.changed.insert(name.to_string(), value);
+        self.changed.insert(crate::settings::kept_name(name).to_string(), value);
         Ok(())
     }
     /// Sets one of the user's own settings to a literal, as it is written.
@@ -38,7 +38,7 @@ impl Settings {
     /// Back to the default. Errors: 392, as `set`.
     pub fn reset(&mut self, name: &str) -> Result<()> {
         self.keep_prohibited(name, "1")?;
-        self.changed.remove(name);
+        self.changed.remove(crate::settings::kept_name(name));
         Ok(())
     }
     /// Without `limit` and `offset`, for a query whose rows these do not cut.
@@ -87,7 +87,7 @@ impl Settings {
             let literal = self.get(name).ok_or_else(|| crate::settings::unknown(name))?;
             return own_value(name, literal);
         };
-        let text = self.get(name).unwrap_or(setting.default);
+        let text = self.get(crate::settings::kept_name(name)).unwrap_or(setting.default);
         Ok(match setting.kind {
             Kind::Bool => (Value::UInt(u64::from(text == "1" || text == "true")), Type::Bool),
             Kind::Text if setting.type_name != "Double" => (Value::bytes(text), Type::String),
@@ -142,6 +142,7 @@ impl Settings {
     }
     /// What settings want of functions.
     pub fn function_modes(&self) -> Result<crate::func::Modes> {
+        let given = |name: &str| self.get(name).map(|_| self.u64_or(name, 0)).transpose();
         Ok(crate::func::Modes {
             rest_in_last_part: self.bool_or("splitby_max_substrings_includes_remaining_string", false)?,
             whole_json_values: self.bool_or("function_json_value_return_type_allow_complex", false)?,
@@ -158,10 +159,7 @@ impl Settings {
             own_error_codes: self.bool_or("allow_custom_error_code_in_throwif", false)?,
             addresses_or_default: self.bool_or("cast_ipv4_ipv6_default_on_conversion_error", false)?,
             implicit_select: self.bool_or("implicit_select", false)?,
-            longest_sleep: match self.get("function_sleep_max_microseconds_per_block") {
-                Some(_) => Some(self.u64_or("function_sleep_max_microseconds_per_block", 0)?),
-                None => None,
-            },
+            longest_sleep: given("function_sleep_max_microseconds_per_block")?,
             tells_headers: self.bool_or("allow_get_client_http_header", false)?,
             matches_end_at_empty: self.bool_or("count_matches_stop_at_empty_match", false)?,
             wraps_decimals: !self.bool_or("decimal_check_overflow", true)?,
@@ -170,6 +168,12 @@ impl Settings {
                 self.u64_or("max_hyperscan_regexp_length", 0)?,
                 self.u64_or("max_hyperscan_regexp_total_length", 0)?,
             ),
+            most_matches: given("regexp_max_matches_per_row")?,
+            most_pairs: given("extract_key_value_pairs_max_pairs_per_row")?.filter(|most| *most > 0),
+            most_marks: given("highlight_max_matches_per_row")?,
+            widths_in_code_points: !self.bool_or("function_visible_width_behavior", true)?,
+            cells_or_default: self.bool_or("functions_h3_default_if_invalid", false)?,
+            wants_members: self.bool_or("validate_enum_literals_in_operators", false)?,
             times: crate::func::TimeLetters {
                 bare: self.bool_or("formatdatetime_format_without_leading_zeros", false)?,
                 spaced_day: self.bool_or("formatdatetime_e_with_space_padding", false)?,

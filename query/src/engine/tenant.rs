@@ -213,6 +213,13 @@ impl TenantView {
                 }
                 CatalogCommand::RenameDatabase { from: self.named(&from)?, to: self.named(&to)? }
             }
+            CatalogCommand::CommentDatabase { name, comment } => {
+                if !self.operator() && *name == *SHARED_DATABASE {
+                    let text = format!("Not enough privileges. Database {name} is shared by all tenants");
+                    return Err(Error::new(Code::AccessDenied, text));
+                }
+                CatalogCommand::CommentDatabase { name: self.named(&name)?, comment }
+            }
             CatalogCommand::DetachTable { table, back } => {
                 if self.is_shared(&table.database, &table.name) {
                     return Err(self.denied("detach", &table.database, &table.name));

@@ -53,7 +53,7 @@ pub fn is_limited(plan: &Plan) -> bool {
 
 fn has_limit(plan: &Plan) -> bool {
     match plan {
-        Plan::Limit { fetch: Some(_), .. } => true,
+        Plan::Limit { fetch: Some(_), .. } | Plan::Cut { ends: Some(_), .. } => true,
         Plan::Cut { cut, .. } if !matches!(cut.ahead(), Some((_, None))) => true,
         other => other.inputs().into_iter().any(has_limit),
     }

@@ -25,6 +25,7 @@ mod join_table;
 pub mod known;
 pub mod limit;
 pub mod limit_by;
+pub mod limit_range;
 mod limits;
 mod linear;
 pub mod made;

@@ -284,14 +284,20 @@ fn bounds(name: &str, ty: &Type, value: &Value, from: &Type, context: &EvalConte
             _ => Some(both(value.clone(), true)),
         };
     }
+    let integer = |n: i128| match ty.is_signed_integer() {
+        true => i64::try_from(n).ok().map(Value::Int),
+        false => u64::try_from(n).ok().map(Value::UInt),
+    };
     if ty.is_integer() && from.is_integer() {
-        let n = value.as_i128()?;
-        let value = if ty.is_signed_integer() {
-            Value::Int(i64::try_from(n).ok()?)
-        } else {
-            Value::UInt(u64::try_from(n).ok()?)
-        };
-        return Some(both(value, true));
+        return Some(both(integer(value.as_i128()?)?, true));
+    }
+    if let Value::Float(f) = value
+        && ty.is_integer()
+        && f.is_finite()
+    {
+        // They are compared exactly; a fraction is rounded away from the values that pass.
+        let whole = if matches!(name, "less" | "lessOrEquals") { f.ceil() } else { f.floor() };
+        return Some(both(integer(whole as i128)?, f.fract() == 0.0));
     }
     if let (Some(_), Some(unit)) = (unit(ty), unit(from)) {
         let n = value.as_i128()? * unit;

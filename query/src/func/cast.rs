@@ -157,7 +157,7 @@ fn convert_valid(
 
 /// Neither type is Nullable or LowCardinality.
 fn plain(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, on_error: OnError) -> Result<ArrayRef> {
-    let array = &own_items(array)?;
+    let (array, from, to) = (&own_items(array)?, from.unnamed(), to.unnamed());
     if from == to || (from.carrier() == to.carrier() && matches!((from, to), (Type::DateTime(_), Type::DateTime(_)))) {
         return Ok(Arc::clone(array));
     }

@@ -62,6 +62,7 @@ pub fn coerce(array: &ArrayRef, from: &Type, to: &Type) -> Result<ArrayRef> {
             let ticks = super::day_time::rescaled(wides(array)?, p.unwrap_or(0), *q);
             Ok(super::num::array(ticks.into_iter().map(|v| v as i64).collect::<Vec<i64>>()))
         }
+        (Type::Interval(a), Type::Interval(b)) => super::interval::in_units(array, *a, *b),
         (Type::Date, Type::Date32) => Ok(super::num::array(natives::<i32>(array)?)),
         (Type::Date | Type::Date32, Type::DateTime(_)) => {
             // Later days become the last one that a DateTime holds whole in every zone.

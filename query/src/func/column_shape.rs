@@ -89,6 +89,9 @@ fn visible_width(call: &Call<'_>) -> Result<ArrayRef> {
         if plain.is_null(row) {
             return 4;
         }
+        if call.context.modes.widths_in_code_points {
+            return texts.value(row).iter().filter(|b| **b & 0xC0 != 0x80).count() as u64;
+        }
         let text = texts.value(row).utf8_chunks().flat_map(|c| c.valid().chars());
         // A tab goes on to the next eighth column.
         text.fold(0u64, |width, c| match c {

@@ -3,9 +3,9 @@
 use super::cast::{OnError, convert as cast};
 use super::conversion::{from_text, to, to_nullable_type};
 use super::conversion_time::precision;
-use super::num::{array, decimal_array, illegal, wides};
+use super::num::{array, decimal_array, illegal, natives, wides};
 use super::{Arg, EvalContext, FUNCTION, Family, Function, Nulls};
-use crate::time::{Offsets, zone_of};
+use crate::time::{Offsets, unit_digits, zone_of};
 use arrow::array::ArrayRef;
 use olly_types::text::within_time;
 use olly_types::ty::IntervalUnit;
@@ -90,7 +90,10 @@ pub fn rescaled(values: Vec<i128>, from: u8, to: u8) -> Vec<i128> {
 
 fn carried(values: Vec<i128>, ty: &Type) -> ArrayRef {
     let scale = ty.scale().unwrap_or(0);
-    let values = values.into_iter().map(|v| within_time(v, scale));
+    ticks_as(values.into_iter().map(|v| within_time(v, scale)), ty)
+}
+
+fn ticks_as(values: impl Iterator<Item = i128>, ty: &Type) -> ArrayRef {
     match ty {
         Type::Time(None) => array(values.map(|v| v as i32).collect::<Vec<i32>>()),
         _ => array(values.map(|v| v as i64).collect::<Vec<i64>>()),
@@ -109,8 +112,12 @@ pub fn convert(
     let scale = |ty: &Type| ty.scale().unwrap_or(0);
     match (from, to) {
         (Type::Time(_), Type::Time(_)) => Ok(carried(rescaled(wides(values)?, scale(from), scale(to)), to)),
-        (Type::Time(_), Type::Date | Type::Date32 | Type::DateTime(_) | Type::DateTime64(..)) => {
-            Err(Error::unsupported(format!("conversion from {from} to {to}")))
+        // A time has no date, however many hours it has.
+        (Type::Time(_), Type::Date) => Ok(array(vec![0u16; values.len()])),
+        (Type::Time(_), Type::Date32) => Ok(array(vec![0i32; values.len()])),
+        (Type::Time(None), Type::DateTime(_)) => Ok(array(natives::<u32>(values)?)),
+        (Type::Time(_), Type::DateTime64(p, _)) => {
+            Ok(array(rescaled(wides(values)?, scale(from), *p).into_iter().map(|v| v as i64).collect::<Vec<i64>>()))
         }
         (Type::Time(_), _) if to.is_integer() => {
             let seconds: Vec<i64> = rescaled(wides(values)?, scale(from), 0).into_iter().map(|v| v as i64).collect();
@@ -149,6 +156,8 @@ fn ticks_of(unit: IntervalUnit, ty: &Type) -> Option<i128> {
     let second = 10i128.pow(u32::from(ty.scale().unwrap_or(0)));
     let part = |of: i128| Some(second / of).filter(|n| *n > 0);
     match unit {
+        IntervalUnit::Week => Some(604_800 * second),
+        IntervalUnit::Day => Some(86_400 * second),
         IntervalUnit::Hour => Some(3_600 * second),
         IntervalUnit::Minute => Some(60 * second),
         IntervalUnit::Second => Some(second),
@@ -159,12 +168,24 @@ fn ticks_of(unit: IntervalUnit, ty: &Type) -> Option<i128> {
     }
 }
 
+/// The type of a time that an interval is added to: a Time64 gets the digits that the unit needs.
+fn with_interval(time: &Type, unit: IntervalUnit) -> Option<Type> {
+    let ty = match (time, unit) {
+        (Type::Time(Some(p)), _) => Type::Time(Some(unit_digits(unit).max(*p))),
+        (_, IntervalUnit::Day | IntervalUnit::Week) => return None,
+        _ => time.clone(),
+    };
+    ticks_of(unit, &ty).is_some().then_some(ty)
+}
+
 /// The type of `time ± seconds` and `time - time`, where one side is a time.
 pub fn sum_type(a: &Type, b: &Type, name: &str) -> Result<Type> {
     match (a, b) {
         (Type::Time(_), n) if n.is_integer() => Ok(a.clone()),
-        (Type::Time(_), Type::Interval(unit)) if ticks_of(*unit, a).is_some() => Ok(a.clone()),
-        (Type::Interval(unit), Type::Time(_)) if name == "plus" && ticks_of(*unit, b).is_some() => Ok(b.clone()),
+        (Type::Time(_), Type::Interval(unit)) => with_interval(a, *unit).ok_or_else(|| illegal(b, name)),
+        (Type::Interval(unit), Type::Time(_)) if name == "plus" => {
+            with_interval(b, *unit).ok_or_else(|| illegal(a, name))
+        }
         (n, Type::Time(_)) if n.is_integer() && name == "plus" => Ok(b.clone()),
         (Type::Time(None), Type::Time(None)) if name == "minus" => Ok(Type::Int32),
         (Type::Time(_), Type::Time(_)) if name == "minus" => {
@@ -186,7 +207,8 @@ pub fn sum(call: &super::Call<'_>, sign: i8) -> Result<ArrayRef> {
     };
     let sums = side(0)?.into_iter().zip(side(1)?).map(|(x, y)| x + i128::from(sign) * y).collect::<Vec<i128>>();
     match call.result {
-        Type::Time(_) => Ok(carried(sums, call.result)),
+        // A sum may have more hours than are printed.
+        Type::Time(_) => Ok(ticks_as(sums.into_iter(), call.result)),
         Type::Decimal(..) => decimal_array(sums, call.result),
         _ => Ok(array(sums.into_iter().map(|v| v as i32).collect::<Vec<i32>>())),
     }

@@ -33,6 +33,10 @@ macro_rules! each {
                     if row % 1024 == 0 {
                         meter::tick()?;
                     }
+                    if c.context.modes.cells_or_default && is_no_cell(&[$($kind::of($arg.get(row), "").err()),*]) {
+                        out.push(of_no_cell(c.result));
+                        continue;
+                    }
                     let value: Result<Value> = $f($($kind::of($arg.get(row), stringify!($name))?),*);
                     out.push(value?);
                 }
@@ -425,6 +429,16 @@ kind!(Size, UInt8, Resolution, |n, name| {
         Error::new(Code::ArgumentOutOfBound, text)
     })
 });
+
+/// Whether all that is wrong with a row's arguments is a number that is no cell or edge.
+fn is_no_cell(errors: &[Option<Error>]) -> bool {
+    errors.iter().any(Option::is_some) && errors.iter().flatten().all(|e| e.code == Code::IncorrectData)
+}
+
+/// What is given for it under `functions_h3_default_if_invalid`. Only a distance is signed, and 0 would be one.
+fn of_no_cell(ty: &Type) -> Value {
+    if *ty.base() == Type::Int64 { Value::Int(-1) } else { Value::default_of(ty.base()) }
+}
 
 fn unsigned(n: impl Into<u64>) -> Result<Value> {
     Ok(Value::UInt(n.into()))

@@ -238,6 +238,10 @@ fn extract(call: &Call<'_>, escapes: bool) -> Result<ArrayRef> {
         } else {
             signs.pairs_of(texts.get(row), &mut found)?;
         }
+        if let Some(most) = call.context.modes.most_pairs.filter(|most| (pairs - before) as u64 > *most) {
+            let text = format!("Number of pairs produced exceeded the limit of {most}");
+            return Err(Error::new(Code::LimitExceeded, text));
+        }
         counts.push(pairs - before);
     }
     let offsets = OffsetBuffer::from_lengths(counts);

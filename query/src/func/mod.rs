@@ -346,6 +346,18 @@ pub struct Modes {
     pub most_in_range: u64,
     /// `max_hyperscan_regexp_length` and `max_hyperscan_regexp_total_length`: of the patterns of multiMatchAny and its like; 0 for any.
     pub longest_patterns: (u64, u64),
+    /// `regexp_max_matches_per_row`, where it was set: views that are stored rely on there being no limit otherwise.
+    pub most_matches: Option<u64>,
+    /// `extract_key_value_pairs_max_pairs_per_row`, likewise.
+    pub most_pairs: Option<u64>,
+    /// `highlight_max_matches_per_row`, where it was changed.
+    pub most_marks: Option<u64>,
+    /// `function_visible_width_behavior = 0`
+    pub widths_in_code_points: bool,
+    /// `functions_h3_default_if_invalid`
+    pub cells_or_default: bool,
+    /// `validate_enum_literals_in_operators`
+    pub wants_members: bool,
 }
 
 /// What a date or time becomes in a type that does not hold it.

@@ -11,8 +11,8 @@ use std::ops::Range;
 
 const BASE: Function = Function { family: Family::StringSearch, ..FUNCTION };
 
-/// Matches in one text that `highlight` marks at most (ClickHouse: `highlight_max_matches_per_row`).
-const MARKS: usize = 10_000;
+/// Matches in one text that `highlight` marks at most, unless `highlight_max_matches_per_row` says otherwise.
+const MARKS: u64 = 10_000;
 
 pub const FUNCTIONS: &[Function] = &[
     Function {
@@ -124,7 +124,7 @@ fn highlight(call: &Call<'_>) -> Result<ArrayRef> {
             s = rest;
         }
         let (mut from, mut asked) = (0, 0);
-        for place in marked(s, &terms)? {
+        for place in marked(s, &terms, call.context.modes.most_marks.unwrap_or(MARKS))? {
             out.extend_from_slice(s.get(from..place.start).unwrap_or_default());
             out.extend_from_slice(&before);
             out.extend_from_slice(s.get(place.clone()).unwrap_or_default());
@@ -138,7 +138,7 @@ fn highlight(call: &Call<'_>) -> Result<ArrayRef> {
 }
 
 /// Where terms stand, in order; those that touch are one place.
-fn marked(s: &[u8], terms: &[Vec<u8>]) -> Result<Vec<Range<usize>>> {
+fn marked(s: &[u8], terms: &[Vec<u8>], most: u64) -> Result<Vec<Range<usize>>> {
     let lower = s.to_ascii_lowercase();
     let mut places: Vec<Range<usize>> = Vec::new();
     for term in terms.iter().filter(|t| !t.is_empty()) {
@@ -148,8 +148,11 @@ fn marked(s: &[u8], terms: &[Vec<u8>]) -> Result<Vec<Range<usize>>> {
             super::text::tick_in(s, places.len())?;
             places.push(from + at..from + at + term.len());
             from += at + 1;
-            if places.len() > MARKS {
-                let text = format!("Too many highlight matches per row: {}, max: {MARKS}", places.len());
+            if places.len().is_multiple_of(1 << 16) {
+                crate::expr::meter::room(places.len() * 2 * size_of::<Range<usize>>())?;
+            }
+            if places.len() as u64 > most {
+                let text = format!("Too many highlight matches per row: {}, max: {most}", places.len());
                 return Err(Error::new(Code::LimitExceeded, text));
             }
         }

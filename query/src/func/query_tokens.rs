@@ -82,6 +82,7 @@ fn kind_of(kind: TokenKind, text: &[u8]) -> i8 {
         TokenKind::GreaterEq => 33,
         TokenKind::Spaceship => 34,
         TokenKind::Pipe => 35,
+        TokenKind::PipeOperator => 36,
         TokenKind::Concat => 37,
         TokenKind::Match => 38,
         TokenKind::MatchInsensitive => 39,

@@ -431,6 +431,10 @@ fn all_groups(call: &Call<'_>, name: &str, by_match: bool) -> Result<ArrayRef> {
             }
             matches.push(m.iter().skip(1).map(|g| g.map_or(&b""[..], |g| g.as_bytes())).collect());
         }
+        if let Some(most) = call.context.modes.most_matches.filter(|most| !by_match && matches.len() as u64 > *most) {
+            let text = format!("Too many matches per row (> {most}) in the result of function {name}");
+            return Err(Error::new(Code::TooLargeArraySize, text));
+        }
         items_made += matches.len();
         if by_match {
             outer.push(matches.len());

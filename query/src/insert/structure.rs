@@ -12,7 +12,7 @@ use olly_types::{Result, TableId, Type};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Changes a query that gives the columns of `file` or `format` as they are; `columns`: those of `table` that it fills.
+/// Changes a query that gives the columns of `file`, `format` or `generateRandom` as they are; `columns`: those of `table` that it fills.
 pub(super) fn give(
     binder: &Binder<'_>,
     query: &mut ast::Query,
@@ -39,7 +39,7 @@ pub(super) fn give(
                 select.projection = columns.iter().map(column).collect();
             }
         }
-        TableExprKind::Function(f) if f.name == "file" && !f.args.is_empty() => {
+        TableExprKind::Function(f) if f.name == "file" && !f.args.is_empty() || f.name == "generateRandom" => {
             let names = match takes_all {
                 true => Some(columns.iter().map(|(name, _)| name.as_str()).collect()),
                 // A condition may read other columns.
@@ -47,9 +47,10 @@ pub(super) fn give(
                 false => None,
             };
             let wanted = binder.env.settings.bool_or("use_structure_from_insertion_table_in_table_functions", true)?;
-            if let Some(names) = names.filter(|names| wanted && names.len() == columns.len())
-                && f.args.get(2).is_none_or(|given| given.kind == text("auto").kind)
-            {
+            let Some(names) = names.filter(|names| wanted && names.len() == columns.len()) else { return Ok(()) };
+            if f.name == "generateRandom" {
+                give_random(&mut f.args, &names, columns);
+            } else if f.args.get(2).is_none_or(|given| given.kind == text("auto").kind) {
                 f.args.resize(f.args.len().max(3), text("auto"));
                 f.args.splice(2..3, [text(&structure(&names, table, columns))]);
             }
@@ -57,6 +58,22 @@ pub(super) fn give(
         _ => {}
     }
     Ok(())
+}
+
+/// Puts a structure before the arguments of `generateRandom`, where they have none: these names with the types of the columns.
+fn give_random(args: &mut Vec<ast::Expr>, names: &[&str], columns: &[(String, Type)]) {
+    let replaced = match args.first().map(|first| &first.kind) {
+        Some(ExprKind::Literal(Literal::String(given))) if given.as_slice() == b"auto" => 1,
+        Some(ExprKind::Literal(Literal::String(_))) => return,
+        _ => 0,
+    };
+    let mut structure = String::new();
+    for (name, (_, ty)) in names.iter().zip(columns) {
+        structure.push_str(if structure.is_empty() { "" } else { ", " });
+        quote_ident(&mut structure, name);
+        structure.push_str(&format!(" {ty}"));
+    }
+    args.splice(..replaced, [text(&structure)]);
 }
 
 fn text(text: &str) -> ast::Expr {

@@ -1,5 +1,6 @@
 //! Which rows OFFSET and LIMIT leave.
 
+use super::ColId;
 use std::ops::Range;
 
 /// A number of rows, as OFFSET and LIMIT have it.
@@ -18,6 +19,15 @@ pub enum Count {
 pub struct Cut {
     pub skip: Count,
     pub fetch: Option<Count>,
+}
+
+/// AFTER and UNTIL: columns of UInt8 that say whether a row opens a range, and whether it closes one.
+#[derive(Clone, Copy, Debug)]
+pub struct Ends {
+    pub opens: ColId,
+    pub closes: ColId,
+    /// Each row that may open a range does so, not only the first.
+    pub all: bool,
 }
 
 impl Cut {

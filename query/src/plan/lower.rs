@@ -232,8 +232,8 @@ impl<'a> Lower<'a> {
             Plan::Fill { input, prefix, copied, columns, interpolate } => {
                 self.fill(input, (prefix, copied), columns, interpolate)
             }
-            Plan::Cut { input, cut, ties, to_end, seen } => {
-                self.cut(input, *cut, ties.as_deref(), *to_end, seen.clone())
+            Plan::Cut { input, cut, ties, ends, to_end, seen } => {
+                self.cut(input, (*cut, *ends), ties.as_deref(), *to_end, seen.clone())
             }
             Plan::LimitBy { input, keys, cut } => self.limit_by(input, keys, *cut),
             Plan::Fold { input, fold } => self.fold(input, fold),

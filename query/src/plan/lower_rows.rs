@@ -1,6 +1,6 @@
 //! Operators over rows in their order (`exec/rows.rs`), as nodes of the DataFusion plan.
 
-use super::cut::Cut;
+use super::cut::{Cut, Ends};
 use super::lower::{Lower, df};
 use super::nodes::Steps;
 use super::udf::{df_column, df_expr};
@@ -13,6 +13,7 @@ use crate::exec::fold::FoldRows;
 use crate::exec::group_order::GroupOrder;
 use crate::exec::limit::Limit;
 use crate::exec::limit_by::LimitBy;
+use crate::exec::limit_range::LimitRange;
 use crate::exec::most::{Keeper, Most};
 use crate::exec::rows::{RowOperator, Rows};
 use crate::exec::set_operation::SetOperation;
@@ -108,7 +109,7 @@ impl Lower<'_> {
     pub(super) fn cut(
         &self,
         input: &Plan,
-        cut: Cut,
+        (cut, ends): (Cut, Option<Ends>),
         ties: Option<&[SortKey]>,
         to_end: bool,
         seen: Option<Arc<Seen>>,
@@ -118,6 +119,11 @@ impl Lower<'_> {
             let columns: Vec<DfExpr> = seen.columns.iter().map(|id| df_column(&column_name(*id))).collect();
             let node = Rows::new(seen, vec![(rows.plan, columns)]).map_err(df)?;
             rows.plan = LogicalPlan::Extension(Extension { node: Arc::new(node) });
+        }
+        if let Some(Ends { opens, closes, all }) = ends {
+            rows.keys = vec![df_column(&column_name(opens)), df_column(&column_name(closes))];
+            let most = cut.ahead().and_then(|(_, fetch)| fetch).unwrap_or(usize::MAX);
+            return self.rows(LimitRange { most, all, to_end }, vec![rows]);
         }
         if let Some(keys) = ties {
             rows.keys = self.sort_columns(keys, &mut rows.list)?.into_iter().map(|s| s.expr).collect();

@@ -25,7 +25,7 @@ use crate::exec::totals::{Sums, Totals};
 use crate::expr::Expr;
 use crate::window::Frame;
 use arrow::array::ArrayRef;
-use cut::Cut;
+use cut::{Cut, Ends};
 use olly_types::budget::{Budget, Reservation};
 use olly_types::port::{Access, ScanColumn, TableSnapshot};
 use olly_types::{ColumnId, Error, Result, Type};
@@ -378,6 +378,8 @@ pub enum Plan {
         cut: Cut,
         /// WITH TIES: by these keys, of which the input is sorted.
         ties: Option<Vec<SortKey>>,
+        /// The limit is the length of each range between these.
+        ends: Option<Ends>,
         /// The rows behind the last one are read too: somebody counts them.
         to_end: bool,
         /// Takes the extremes of the rows that come.
@@ -502,6 +504,7 @@ impl Plan {
                 Plan::Project { input, .. } | Plan::Limit { input, .. } | Plan::Totals { input, .. } => {
                     below(input, above)
                 }
+                Plan::Cut { ends: Some(_), .. } => Order::Alone,
                 Plan::Cut { input, .. } | Plan::Fill { input, .. } => below(input, above.max(Order::Kept)),
                 Plan::SetOperation { left, right, .. } => {
                     below(left, above.max(Order::Kept)).max(below(right, Order::Free))

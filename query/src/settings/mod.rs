@@ -118,6 +118,11 @@ pub fn find(name: &str) -> Option<&'static Setting> {
     NAMES.get_or_init(|| all().iter().map(|s| (s.name, s)).collect()).get(name).copied()
 }
 
+/// The name under which a setting is kept: of an alias, that of the setting which it stands for.
+pub fn kept_name(name: &str) -> &str {
+    find(name).map(|s| s.alias_for).filter(|other| !other.is_empty()).unwrap_or(name)
+}
+
 /// Whether a name may be that of a user's own setting, which has no effect but that `getSetting` tells it. ClickHouse allows `SQL_`,
 /// which Tableau sets; `custom_` is what its documentation has in examples of the configuration.
 pub fn is_own(name: &str) -> bool {
@@ -247,6 +252,7 @@ fn modes(type_name: &str) -> Option<(Code, &'static [&'static str])> {
                 "StripeLog",
             ],
         ),
+        "GeoToH3ArgumentOrder" => (Code::BadArguments, &["lat_lon", "lon_lat"]),
         "InputFormatColumnMatchingCaseSensitivity" => (Code::BadArguments, &["auto", "ignore_case", "match_case"]),
         "IntervalOutputFormat" => (Code::BadArguments, &["kusto", "numeric"]),
         "MsgPackUUIDRepresentation" => (Code::BadArguments, &["bin", "ext", "str"]),

@@ -335,6 +335,8 @@ pub struct Select {
     pub limit: Option<Expr>,
     pub offset: Option<Expr>,
     pub with_ties: bool,
+    /// With it `limit` is the length of each range.
+    pub range: Option<Box<LimitRange>>,
     pub settings: Vec<SettingChange>,
     pub span: Span,
 }
@@ -507,6 +509,14 @@ pub struct LimitBy {
     pub offset: Option<Expr>,
     /// `None`: `LIMIT n BY ALL`.
     pub by: Option<Vec<Expr>>,
+}
+
+/// `LIMIT [n] [AFTER condition [ALL]] [UNTIL condition]`, with one of the two at least.
+#[derive(Debug, Clone, PartialEq)]
+pub struct LimitRange {
+    pub after: Option<Expr>,
+    pub all: bool,
+    pub until: Option<Expr>,
 }
 
 /// `name = value`

@@ -119,12 +119,21 @@ pub struct IndexDef {
     pub span: Span,
 }
 
-/// `PROJECTION name (SELECT … [GROUP BY …] [ORDER BY …])`
+/// `PROJECTION name … [WITH SETTINGS (…)]`
 #[derive(Debug, Clone, PartialEq)]
 pub struct ProjectionDef {
     pub name: Ident,
-    pub query: Box<Select>,
+    pub body: ProjectionBody,
+    pub settings: Vec<SettingChange>,
     pub span: Span,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub enum ProjectionBody {
+    /// `(SELECT … [GROUP BY …] [ORDER BY …])`
+    Query(Box<Select>),
+    /// `INDEX keys TYPE kind`
+    Index { keys: Vec<Expr>, kind: Ident },
 }
 
 /// `CONSTRAINT name CHECK expr`, `… ASSUME expr`
@@ -278,6 +287,8 @@ pub enum Partition {
     All,
     /// `PART '…'`
     Part(Vec<u8>),
+    /// `PARTITION 1, ID '2'`: of DELETE and UPDATE alone.
+    Several(Vec<Partition>),
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -306,6 +317,12 @@ pub enum AlterCommand {
         if_exists: bool,
         column: Ident,
         property: String,
+    },
+    /// `MODIFY COLUMN x ADD ENUM VALUES ('a' = 1, 'b')`
+    AddEnumValues {
+        if_exists: bool,
+        column: Ident,
+        members: Vec<Expr>,
     },
     ModifyColumnSetting {
         if_exists: bool,
@@ -386,6 +403,10 @@ pub enum AlterCommand {
         if_not_exists: bool,
         projection: ProjectionDef,
         position: Option<ColumnPosition>,
+    },
+    ModifyProjection {
+        if_exists: bool,
+        projection: ProjectionDef,
     },
     DropProjection {
         if_exists: bool,
@@ -468,6 +489,9 @@ pub enum AlterCommand {
         name: Vec<u8>,
     },
     ApplyDeletedMask {
+        partition: Option<Partition>,
+    },
+    RewriteParts {
         partition: Option<Partition>,
     },
     ApplyPatches {

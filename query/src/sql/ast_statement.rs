@@ -14,6 +14,37 @@ pub struct Statement {
     pub span: Span,
 }
 
+impl Statement {
+    /// The SETTINGS that hold for all of it, in the order in which they are applied.
+    pub fn setting_clauses(&self) -> Vec<&[SettingChange]> {
+        let mut clauses: Vec<&[SettingChange]> = Vec::new();
+        match &self.kind {
+            StatementKind::Query(q) => clauses.push(q.settings()),
+            StatementKind::Insert(i) => {
+                clauses.push(&i.settings);
+                if let InsertSource::Query(q) = &i.source {
+                    clauses.push(q.settings());
+                }
+                clauses.extend(i.through.iter().map(|through| through.0.settings()));
+            }
+            StatementKind::CreateTable(c) => {
+                if let CreateSource::Query { query, .. } = &c.source {
+                    clauses.push(query.settings());
+                }
+            }
+            StatementKind::CreateView(v) if v.materialized => clauses.push(v.query.settings()),
+            StatementKind::Explain(e) => {
+                if let StatementKind::Query(q) = &e.statement.kind {
+                    clauses.push(q.settings());
+                }
+            }
+            _ => {}
+        }
+        clauses.push(&self.settings);
+        clauses
+    }
+}
+
 #[derive(Debug, Clone, PartialEq)]
 pub enum StatementKind {
     Query(Query),
@@ -31,6 +62,12 @@ pub enum StatementKind {
     },
     Rename(Box<RenameStatement>),
     Alter(Box<AlterTable>),
+    /// `ALTER DATABASE db [ON CLUSTER c] MODIFY COMMENT '…'`
+    CommentDatabase {
+        name: Ident,
+        on_cluster: Option<Ident>,
+        comment: Vec<u8>,
+    },
     Optimize(Box<Optimize>),
     /// `DELETE FROM t [ON CLUSTER c] [IN PARTITION p] WHERE …`
     Delete(Box<Delete>),
@@ -58,6 +95,16 @@ pub enum StatementKind {
         name: Option<TableName>,
         partition: Option<Partition>,
     },
+    CheckDatabase {
+        name: Ident,
+    },
+    /// `CHECK GRANT …`: the privileges that it names, in upper case, and the text behind GRANT.
+    CheckGrant {
+        privileges: Vec<String>,
+        text: String,
+    },
+    /// `a PARALLEL WITH b …`: two or more, none of which is of this kind.
+    Parallel(Vec<Statement>),
     /// `BEGIN TRANSACTION`, `COMMIT`, `ROLLBACK`
     Transaction {
         verb: &'static str,
@@ -131,12 +178,14 @@ pub enum InsertSource {
     External,
 }
 
-/// `OPTIMIZE TABLE t [ON CLUSTER c] [PARTITION p] [FINAL] [DEDUPLICATE [BY …]] [CLEANUP]`
+/// `OPTIMIZE TABLE t [ON CLUSTER c] [PARTITION p] [DRY RUN PARTS '…', …] [FINAL] [DEDUPLICATE [BY …]] [CLEANUP]`
 #[derive(Debug, Clone, PartialEq)]
 pub struct Optimize {
     pub name: TableName,
     pub on_cluster: Option<Ident>,
     pub partition: Option<Partition>,
+    /// Names of parts; empty: it is no dry run.
+    pub dry_run: Vec<Vec<u8>>,
     pub is_final: bool,
     pub deduplicate: bool,
     pub deduplicate_by: Vec<Expr>,
@@ -160,9 +209,10 @@ pub struct Update {
     pub filter: Expr,
 }
 
-/// `DESCRIBE [TABLE] t | function(…) | (SELECT …)`, `DESC SELECT …`
+/// `DESCRIBE [[TEMPORARY] TABLE] t | function(…) | (SELECT …)`, `DESC SELECT …`
 #[derive(Debug, Clone, PartialEq)]
 pub struct Describe {
+    pub temporary: bool,
     pub target: TableExprKind,
 }
 

@@ -57,6 +57,8 @@ pub enum TokenKind {
     /// `<=>`
     Spaceship,
     Pipe,
+    /// `|>`
+    PipeOperator,
     /// `||`
     Concat,
     At,
@@ -210,6 +212,7 @@ impl<'a> Lexer<'a> {
             b':' if n == b':' => self.two(DoubleColon),
             b':' => self.one(Colon),
             b'|' if n == b'|' => self.two(Concat),
+            b'|' if n == b'>' => self.two(PipeOperator),
             b'|' => self.one(Pipe),
             b'^' => self.one(Caret),
             b'~' if n == b'*' => self.two(MatchInsensitive),

@@ -87,12 +87,20 @@ pub(crate) fn expressions(s: &mut Select, f: &mut dyn FnMut(&mut Expr)) {
         by.offset.iter_mut().for_each(&mut *f);
         by.by.iter_mut().flatten().for_each(&mut *f);
     }
+    if let Some(LimitRange { after, until, .. }) = s.range.as_deref_mut() {
+        [after, until].into_iter().flatten().for_each(&mut *f);
+    }
 }
 
 /// Gives each table of a query that has no database this one, as ClickHouse does with the queries of views. `is_table` tells
 /// tables from columns behind IN.
 pub fn qualify(query: &mut Query, database: &str, is_table: &dyn Fn(&str) -> bool) {
-    Walk { database: Some(database), is_table, ..Walk::new(&mut |_| {}) }.query(query);
+    qualify_but(query, database, is_table, Vec::new());
+}
+
+/// The same, but that these names stay as they are.
+pub fn qualify_but(query: &mut Query, database: &str, is_table: &dyn Fn(&str) -> bool, kept: Vec<String>) {
+    Walk { database: Some(database), is_table, ctes: kept, ..Walk::new(&mut |_| {}) }.query(query);
 }
 
 /// The same of one expression.

@@ -95,6 +95,14 @@ fn limits() {
 }
 
 #[test]
+fn copies_inside_of_copied_subqueries_count() {
+    let nested = |n| format!("SELECT {}1{}", "(SELECT ".repeat(n), ") BETWEEN 0 AND 1".repeat(n));
+    parse(&nested(5));
+    let refused = parse_statement(nested(40).as_bytes(), ParseOptions::default()).unwrap_err();
+    assert_eq!(refused.error_code(), olly_types::Code::TooBigAst);
+}
+
+#[test]
 fn inserts_leave_their_data() {
     let sql = "INSERT INTO db.t (a, `b.c`, d) SETTINGS async_insert=1 VALUES (1, 'x;', [1]), (2, 'y', [])";
     let ast::StatementKind::Insert(i) = parse(sql).kind else { panic!() };

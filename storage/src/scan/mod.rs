@@ -137,6 +137,10 @@ impl TableSnapshot for Snapshot {
     fn scan(&self, request: &ScanRequest, streams: usize) -> olly_types::Result<Vec<Box<dyn ScanStream>>> {
         let (mut units, plan) = self.units(request)?;
         let columns = stream::columns(self.schema_of(request), request)?;
+        // Who asks for one stream may want the rows in the order in which they came: those in memory are the youngest.
+        if streams <= 1 {
+            units.rotate_left(self.batches.len());
+        }
         let streams = streams.clamp(1, units.len().max(1));
         if let Some(first) = &request.first {
             // All take from one list: what one of them finds first the others need not read.

@@ -11,7 +11,6 @@ SELECT 7 DIV 2, 7 MOD 2;
 SELECT 1 XOR 0;
 SELECT TIMESTAMPDIFF(DAY, toDate('2024-01-01'), toDate('2024-01-05'));
 SELECT 'a%b' LIKE 'a\\%b', 'a%b' LIKE 'a#%b' ESCAPE '#';
--- code: 62
 (SELECT 1) PARALLEL WITH (SELECT 2);
 SELECT * FROM VALUES (1, 2), (3, 4);
 -- code: 62

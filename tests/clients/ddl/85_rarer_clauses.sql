@@ -82,7 +82,6 @@ ALTER TABLE zf FREEZE;
 CREATE TABLE zt (d DateTime, k UInt8, v UInt32) ENGINE = MergeTree ORDER BY k TTL d + INTERVAL 1 DAY GROUP BY k SET v = sum(v);
 -- ours: refreshable materialized views
 CREATE MATERIALIZED VIEW zr REFRESH EVERY 1 HOUR (x UInt8) ENGINE = MergeTree ORDER BY x AS SELECT 1 AS x;
--- ours: temporary views
 CREATE TEMPORARY VIEW zv AS SELECT 5 AS x;
 -- ours: table engine EmbeddedRocksDB
 CREATE TABLE ze (k UInt8, v String) ENGINE = EmbeddedRocksDB PRIMARY KEY k;

@@ -164,6 +164,10 @@ impl<'a> Printer<'a> {
                 })
     }
 
+    pub fn is_float(&self) -> bool {
+        self.ty.base().is_float()
+    }
+
     /// How the values are written.
     pub fn options(&self) -> &'a TextOptions {
         self.options

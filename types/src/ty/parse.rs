@@ -201,8 +201,11 @@ impl<'a> Parser<'a> {
             "Nested" => Type::Nested(Arc::new(Type::array(Type::Tuple(self.elements(depth)?.into())))),
             "DateTime" => match self.arguments()? {
                 false => Type::DateTime(None),
-                // With a number of digits it is DateTime64.
-                true if !self.next_is('\'') => self.time64()?,
+                // With digits behind the seconds it is DateTime64.
+                true if !self.next_is('\'') => match self.time64()? {
+                    Type::DateTime64(0, tz) => Type::DateTime(tz),
+                    finer => finer,
+                },
                 true => {
                     let tz = self.string()?;
                     self.want(')')?;
@@ -226,7 +229,7 @@ impl<'a> Parser<'a> {
                 true => {
                     let p = self.small("Scale", 0, 9)? as u8;
                     self.want(')')?;
-                    Type::Time(Some(p))
+                    Type::Time((p > 0 || family == "Time64").then_some(p))
                 }
             },
             "Enum" | "Enum8" | "Enum16" => self.members(family)?,
@@ -527,6 +530,8 @@ mod tests {
             ("Tuple(a bigint unsigned, b National  character varying(10))", "Tuple(a UInt64, b String)"),
             ("BINARY(3)", "FixedString(3)"),
             ("TIMESTAMP(6)", "DateTime64(6)"),
+            ("TIMESTAMP(0)", "DateTime"),
+            ("Time(0)", "Time"),
             ("NUMERIC(50,3)", "Decimal(50, 3)"),
             ("FLOAT(10, 2)", "Float32"),
             ("year", "UInt16"),

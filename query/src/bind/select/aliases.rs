@@ -101,6 +101,7 @@ pub(super) fn collect<'q>(sel: &'q ast::Select, with: &[&'q ast::Expr], s: &mut 
     if let Some(by) = sel.limit_by.as_ref().and_then(|l| l.by.as_ref()) {
         clauses.extend(by);
     }
+    clauses.extend(sel.range.iter().flat_map(|range| [&range.after, &range.until]).flatten());
     // (expression, the lambda in which it stands), the next one last.
     let mut stack: Vec<(&'q ast::Expr, Option<*const ast::Lambda>)> =
         clauses.into_iter().rev().map(|e| (e, None)).collect();

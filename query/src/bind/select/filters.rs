@@ -252,6 +252,7 @@ const MADE: &[&str] = &[
     "generate_series",
     "generateRandom",
     "values",
+    "SQLStandardValues",
     "null",
 ];
 

@@ -15,6 +15,7 @@ mod list;
 mod of_keys;
 mod order;
 mod output;
+mod range;
 mod windows;
 
 pub(in crate::bind) use aggregation::join_arrays;
@@ -45,6 +46,8 @@ struct Clauses {
     fills: Vec<(usize, usize)>,
     interpolated: Vec<interpolated::Name>,
     limit_by: Option<Vec<Expr>>,
+    /// The conditions of LIMIT AFTER and UNTIL.
+    range: Option<[Expr; 2]>,
 }
 
 impl Clauses {
@@ -53,11 +56,12 @@ impl Clauses {
         let items = self.items.iter_mut().map(|item| (&mut item.expr, item.name.as_str()));
         let order = self.order.iter_mut().map(|key| (&mut key.expr, "ORDER BY"));
         let by = self.limit_by.iter_mut().flatten().map(|key| (key, "LIMIT BY"));
+        let range = self.range.iter_mut().flatten().map(|e| (e, "LIMIT"));
         let qualify = self.qualify.iter_mut().map(|q| (q, "QUALIFY"));
         let windows = self.windows.iter_mut().flat_map(WindowCall::exprs).map(|e| (e, "OVER"));
         let arrays = self.arrays.iter_mut().map(|(_, _, array)| (array, "arrayJoin"));
         let interpolated = self.interpolated.iter_mut().map(|name| (&mut name.expr, "INTERPOLATE"));
-        items.chain(order).chain(by).chain(qualify).chain(windows).chain(arrays).chain(interpolated)
+        items.chain(order).chain(by).chain(range).chain(qualify).chain(windows).chain(arrays).chain(interpolated)
     }
 
     /// The columns of windows, and of the calls of arrayJoin behind them.
@@ -126,10 +130,12 @@ impl Binder<'_> {
         let (order, fills) = self.order_by(sel, &items, &mut s)?;
         let interpolated = self.interpolated(sel, &items, &mut s);
         let limit_by = self.limit_by(sel, &items, &mut s)?;
+        let range = self.limit_range(sel, &mut s)?;
         self.check_windows(&mut s)?;
         let windows = s.windows.clone();
+        let arrays = Vec::new();
         let mut clauses =
-            Clauses { items, having, windows, arrays: Vec::new(), qualify, order, fills, interpolated, limit_by };
+            Clauses { items, having, windows, arrays, qualify, order, fills, interpolated, limit_by, range };
         let filtered = sel.prewhere.is_some() || sel.filter.is_some();
         let (plan, totals) = self.aggregation(plan, group, &mut clauses, filtered, &mut s)?;
         let late = clauses.made_late();

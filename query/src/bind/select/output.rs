@@ -102,10 +102,13 @@ impl Binder<'_> {
         }
         let by: Option<Vec<Expr>> =
             clauses.limit_by.map(|keys| keys.into_iter().map(|e| place(e, &mut exprs)).collect());
+        let range = clauses.range.map(|both| both.map(|e| self.over_list(&e, &mut known, &mut exprs)));
         written.names = self.carried_along(clauses.interpolated, &outputs, (&known, &sorted), &mut exprs);
         let cut = self.cut(sel.offset.as_ref(), sel.limit.as_ref(), constants)?;
-        let limited = sel.limit.is_some() || cut.skip != Count::First(0);
-        let fetched = cut.ahead().and_then(|(_, fetch)| fetch);
+        let limited = sel.limit.is_some() || cut.skip != Count::First(0) || range.is_some();
+        // A range may begin at any row.
+        let ahead = cut.ahead().filter(|_| range.is_none());
+        let fetched = ahead.and_then(|(_, fetch)| fetch);
         // Only of a LIMIT of so many first rows the extremes are those of the result.
         let extremes = self.is_answer() && self.env.settings.bool_or("extremes", false)?;
         let is_seen = extremes && limited && fetched.is_none() && !sel.with_ties;
@@ -120,7 +123,7 @@ impl Binder<'_> {
         let mut of_sorted: Vec<(Col, Expr)> = Vec::new();
         if !keys.is_empty() && !distinct {
             // Only a plain LIMIT comes before what depends on the order of rows.
-            let is_plain = by.is_none() && fills.is_empty();
+            let is_plain = by.is_none() && fills.is_empty() && range.is_none();
             if !is_plain || sel.with_ties || fetched.is_none() {
                 let mut all = as_they_are(&exprs);
                 // Beside WITH FILL what reads a key is computed before the sort.
@@ -160,7 +163,7 @@ impl Binder<'_> {
             };
         }
         if !keys.is_empty() {
-            let fetch = match (&by, cut.ahead()) {
+            let fetch = match (&by, ahead) {
                 // Some clients say "all" by the largest number there is.
                 (None, Some((skip, Some(n))))
                     if zeros.is_empty() && fills.is_empty() && !sel.with_ties && n > 0 && n < usize::MAX >> 1 =>
@@ -187,7 +190,12 @@ impl Binder<'_> {
         if limited {
             // A sort that keeps the first rows has seen all.
             let counts_all = is_exact && !matches!(plan, Plan::Sort { fetch: Some(_), .. }) && !is_numbers(&plan);
-            plan = match cut.ahead() {
+            let mut ends = None;
+            if let Some(conditions) = range {
+                let (marked, own) = self.with_ends(plan, conditions, cut, sel)?;
+                (plan, ends, extra) = (marked, Some(own), true);
+            }
+            plan = match ahead {
                 // DataFusion's limit would go below what must see all rows.
                 Some((skip, fetch)) if !(sel.with_ties || sees_all || is_seen || is_second) => {
                     // A sort of which nobody wants a row reads none: then there are no totals either.
@@ -198,7 +206,7 @@ impl Binder<'_> {
                     let ties = sel.with_ties.then_some(keys);
                     let seen = is_seen.then(|| Seen::new(&outputs, reaching(&plan, cut, distinct)).map(Arc::new));
                     let (seen, to_end) = (seen.transpose()?, counts_all || totals.is_some());
-                    Plan::Cut { input: plan.into(), cut, ties, to_end, seen }
+                    Plan::Cut { input: plan.into(), cut, ties, ends, to_end, seen }
                 }
             };
         }
@@ -255,7 +263,7 @@ pub(in crate::bind) fn limited_to(plan: Plan, skip: usize, fetch: Option<usize>,
         return Plan::Limit { input: plan.into(), skip, fetch };
     }
     let cut = Cut { skip: Count::First(skip), fetch: fetch.map(Count::First) };
-    Plan::Cut { input: plan.into(), cut, ties: None, to_end, seen: None }
+    Plan::Cut { input: plan.into(), cut, ties: None, ends: None, to_end, seen: None }
 }
 
 /// Takes expressions of the list that `goes` names and no sort key needs out of `exprs` and into `kept`, which is computed of the sorted rows, as in

@@ -155,6 +155,7 @@ fn select(s: &Select, with: &[WithItem]) -> Node {
         parts.extend(by.by.as_ref().map(|by| list(by)));
     }
     parts.extend([&s.offset, &s.limit].into_iter().flatten().map(expr));
+    parts.extend(s.range.iter().flat_map(|range| [&range.after, &range.until]).flatten().map(expr));
     if !s.settings.is_empty() {
         parts.push(node("Set", Vec::new()));
     }
@@ -331,8 +332,11 @@ fn transformers(all: &[Transformer]) -> Vec<Node> {
 }
 
 pub fn call(f: &FunctionCall, alias: Option<&str>) -> Node {
-    if let ("view", [Expr { kind: ExprKind::Subquery(q), .. }]) = (f.name.as_str(), f.args.as_slice()) {
-        return node(aliased("Function view".into(), alias), vec![node("ExpressionList", vec![union(q)])]);
+    if let ("view" | "viewIfPermitted", [Expr { kind: ExprKind::Subquery(q), .. }, rest @ ..]) =
+        (f.name.as_str(), f.args.as_slice())
+    {
+        let args = std::iter::once(union(q)).chain(rest.iter().map(expr)).collect();
+        return node(aliased(format!("Function {}", f.name), alias), vec![node("ExpressionList", args)]);
     }
     let mut parts = vec![list(&f.args)];
     parts.extend(f.parameters.as_ref().map(|p| list(p)));

@@ -19,6 +19,7 @@ pub fn command(c: &AlterCommand) -> Node {
         }
         AlterCommand::ModifyColumn { column: c, position, .. } => ("MODIFY_COLUMN", with(column(c), after(position))),
         AlterCommand::ModifyColumnRemove { column, .. } => ("MODIFY_COLUMN", vec![declared(column)]),
+        AlterCommand::AddEnumValues { column, members, .. } => ("MODIFY_COLUMN", vec![declared(column), list(members)]),
         AlterCommand::ModifyColumnSetting { column, .. } => ("MODIFY_COLUMN", vec![declared(column), leaf("Set")]),
         AlterCommand::ModifyColumnResetSetting { column, names, .. } => {
             ("MODIFY_COLUMN", vec![declared(column), identifiers(names)])
@@ -51,6 +52,7 @@ pub fn command(c: &AlterCommand) -> Node {
         AlterCommand::AddProjection { projection: p, position, .. } => {
             ("ADD_PROJECTION", with(projection(p), after(position)))
         }
+        AlterCommand::ModifyProjection { projection: p, .. } => ("MODIFY_PROJECTION", vec![projection(p)]),
         AlterCommand::DropProjection { name, .. } => ("DROP_PROJECTION", vec![identifier(name)]),
         AlterCommand::ClearProjection { name, partition, .. } => {
             ("DROP_PROJECTION", with(identifier(name), place(partition)))
@@ -85,6 +87,7 @@ pub fn command(c: &AlterCommand) -> Node {
         AlterCommand::Unfreeze { partition: Some(p), .. } => ("UNFREEZE_PARTITION", vec![partition(p)]),
         AlterCommand::Unfreeze { .. } => ("UNFREEZE_ALL", Vec::new()),
         AlterCommand::ApplyDeletedMask { partition } => ("APPLY_DELETED_MASK", place(partition).into_iter().collect()),
+        AlterCommand::RewriteParts { partition } => ("REWRITE_PARTS", place(partition).into_iter().collect()),
         AlterCommand::ApplyPatches { partition } => ("APPLY_PATCHES", place(partition).into_iter().collect()),
     };
     node(format!("AlterCommand {name}"), parts)
@@ -99,6 +102,7 @@ pub fn partition(p: &Partition) -> Node {
         }
         Partition::All => leaf("Partition_ID "),
         Partition::Part(name) => texts(name),
+        Partition::Several(all) => node("ExpressionList", all.iter().map(partition).collect()),
     }
 }
 

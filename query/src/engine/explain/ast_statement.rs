@@ -33,6 +33,10 @@ pub fn tree(kind: &StatementKind) -> Result<Node> {
             let commands = node("ExpressionList", a.commands.iter().map(command).collect());
             named("AlterQuery", &a.name, "", vec![commands])
         }
+        StatementKind::CommentDatabase { name, comment, .. } => {
+            let own = node("AlterCommand MODIFY_DATABASE_COMMENT", vec![texts(comment)]);
+            node(format!("AlterQuery {} ", name.value), vec![node("ExpressionList", vec![own]), identifier(name)])
+        }
         StatementKind::Optimize(o) => {
             let mut suffix = String::new();
             if o.is_final {
@@ -44,7 +48,12 @@ pub fn tree(kind: &StatementKind) -> Result<Node> {
             if o.cleanup {
                 suffix.push_str("_cleanup");
             }
-            named("OptimizeQuery", &o.name, &suffix, o.partition.as_ref().map(partition).into_iter().collect())
+            let mut parts: Vec<Node> = o.partition.iter().map(partition).collect();
+            if !o.dry_run.is_empty() {
+                suffix.push_str("_dry_run");
+                parts.push(node("ExpressionList", o.dry_run.iter().map(|name| texts(name)).collect()));
+            }
+            named("OptimizeQuery", &o.name, &suffix, parts)
         }
         StatementKind::Delete(d) => {
             let parts = d.partition.as_ref().map(partition).into_iter().chain([expr(&d.filter)]);
@@ -85,6 +94,13 @@ pub fn tree(kind: &StatementKind) -> Result<Node> {
         StatementKind::System(_) => leaf("SYSTEM query"),
         StatementKind::Check { name: Some(name), .. } => named("CheckQuery", name, "", Vec::new()),
         StatementKind::Check { name: None, .. } => leaf("CheckAllQuery"),
+        StatementKind::CheckDatabase { name } => node(format!("CheckQuery {}", name.value), vec![identifier(name)]),
+        StatementKind::CheckGrant { .. } => leaf("CheckGrantQuery"),
+        StatementKind::Parallel(all) => {
+            let parts = all.iter().map(|one| tree(&one.kind)).collect::<Result<Vec<Node>>>()?;
+            let first = parts.first().map_or("", |part| part.label()).replace(' ', "_");
+            node(format!("ParallelWithQuery {} {first}", parts.len()), parts)
+        }
         StatementKind::Transaction { .. } => leaf("ASTTransactionControl"),
         StatementKind::Unsupported { name, .. } => return Err(Error::unsupported(name)),
         StatementKind::CreateDictionary(_) => return Err(Error::unsupported("EXPLAIN AST CREATE DICTIONARY")),
@@ -256,7 +272,17 @@ pub fn constraint(c: &ConstraintDef) -> Node {
 }
 
 pub fn projection(p: &ProjectionDef) -> Node {
-    let q = &p.query;
+    let mut parts = match &p.body {
+        ProjectionBody::Query(q) => vec![projection_query(q)],
+        ProjectionBody::Index { keys, kind } => vec![list(keys), engine(&kind.value, &[])],
+    };
+    if !p.settings.is_empty() {
+        parts.push(leaf("Set"));
+    }
+    node("Projection", parts)
+}
+
+fn projection_query(q: &Select) -> Node {
     let mut parts = vec![list(&q.projection)];
     if let Some(GroupByKind::Keys(keys)) = q.group_by.as_ref().map(|g| &g.kind) {
         parts.push(list(keys));
@@ -270,7 +296,7 @@ pub fn projection(p: &ProjectionDef) -> Node {
             }
         });
     }
-    node("Projection", vec![node("ProjectionSelectQuery", parts)])
+    node("ProjectionSelectQuery", parts)
 }
 
 /// An engine or an index's type: without arguments it has no list of them.

@@ -85,6 +85,9 @@ impl Steps<'_> {
             Plan::Totals { input, .. } => ("TotalsHaving", String::new(), vec![input]),
             Plan::Distinct { input } => ("Distinct", "DISTINCT".to_string(), vec![input]),
             Plan::Sort { input, .. } => ("Sorting", "Sorting for ORDER BY".to_string(), vec![input]),
+            Plan::Cut { input, ends: Some(_), .. } => {
+                ("LimitRange", "LIMIT range (AFTER/UNTIL)".to_string(), vec![input])
+            }
             Plan::Limit { input, .. } | Plan::Cut { input, .. } => ("Limit", "LIMIT".to_string(), vec![input]),
             Plan::Fill { input, .. } => ("Filling", String::new(), vec![input]),
             Plan::LimitBy { input, .. } => ("LimitBy", String::new(), vec![input]),

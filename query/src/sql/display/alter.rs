@@ -48,20 +48,20 @@ impl Writer {
     }
 
     pub(super) fn partition(&mut self, p: &Partition) {
+        self.push(if matches!(p, Partition::Part(_)) { "PART " } else { "PARTITION " });
+        self.partition_value(p);
+    }
+
+    fn partition_value(&mut self, p: &Partition) {
         match p {
-            Partition::Expr(e) => {
-                self.push("PARTITION ");
-                self.bare(e);
-            }
+            Partition::Expr(e) => self.bare(e),
             Partition::Id(id) => {
-                self.push("PARTITION ID ");
+                self.push("ID ");
                 self.string(id);
             }
-            Partition::All => self.push("PARTITION ALL"),
-            Partition::Part(name) => {
-                self.push("PART ");
-                self.string(name);
-            }
+            Partition::All => self.push("ALL"),
+            Partition::Part(name) => self.string(name),
+            Partition::Several(all) => self.list(all, |w, one| w.partition_value(one)),
         }
     }
 
@@ -103,6 +103,12 @@ impl Writer {
                 self.verb("MODIFY COLUMN", *if_exists, column, &None);
                 self.push(" REMOVE ");
                 self.push(property);
+            }
+            AddEnumValues { if_exists, column, members } => {
+                self.verb("MODIFY COLUMN", *if_exists, column, &None);
+                self.push(" ADD ENUM VALUES (");
+                self.list(members, |w, e| w.expr(e, false));
+                self.push(")");
             }
             ModifyColumnSetting { if_exists, column, settings } => {
                 self.verb("MODIFY COLUMN", *if_exists, column, &None);
@@ -177,6 +183,11 @@ impl Writer {
                 self.push(not_exists(*if_not_exists));
                 self.projection(projection);
                 self.position(position);
+            }
+            ModifyProjection { if_exists, projection } => {
+                self.push("MODIFY PROJECTION ");
+                self.if_exists(*if_exists);
+                self.projection(projection);
             }
             DropProjection { if_exists, name } => self.verb("DROP PROJECTION", *if_exists, name, &None),
             ClearProjection { if_exists, name, partition } => {
@@ -271,6 +282,10 @@ impl Writer {
             }
             ApplyDeletedMask { partition } => {
                 self.push("APPLY DELETED MASK");
+                self.in_partition(partition);
+            }
+            RewriteParts { partition } => {
+                self.push("REWRITE PARTS");
                 self.in_partition(partition);
             }
             ApplyPatches { partition } => {

@@ -341,10 +341,25 @@ impl Writer {
 
     pub(super) fn projection(&mut self, p: &ProjectionDef) {
         self.ident(&p.name);
-        self.line();
-        self.in_projection = true;
-        self.block(|w| w.select(&p.query));
-        self.in_projection = false;
+        match &p.body {
+            ProjectionBody::Query(query) => {
+                self.line();
+                self.in_projection = true;
+                self.block(|w| w.select(query));
+                self.in_projection = false;
+            }
+            ProjectionBody::Index { keys, kind } => {
+                self.push(" INDEX ");
+                self.list(keys, |w, key| w.bare(key));
+                self.push(" TYPE ");
+                self.ident(kind);
+            }
+        }
+        if !p.settings.is_empty() {
+            self.push(" WITH SETTINGS (");
+            self.settings_list(&p.settings);
+            self.push(")");
+        }
     }
 
     pub(super) fn storage(&mut self, s: &Storage) {

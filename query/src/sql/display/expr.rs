@@ -314,6 +314,12 @@ impl Writer {
         if let ("view", [Expr { kind: ExprKind::Subquery(q), .. }]) = (f.name.as_str(), f.args.as_slice()) {
             return self.block(|w| w.query(q));
         }
+        if f.name.eq_ignore_ascii_case("viewIfPermitted")
+            && let [query, other] = f.args.as_slice()
+            && let (ExprKind::Subquery(query), ExprKind::Function(other)) = (&query.kind, &other.kind)
+        {
+            return self.query_or_else(query, other);
+        }
         if let Some(p) = &f.parameters {
             self.push("(");
             self.exprs(p);

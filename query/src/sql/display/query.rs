@@ -272,16 +272,48 @@ impl Writer {
                 self.push("OFFSET ");
                 self.expr(offset, false);
             }
+            (None, None) if s.range.is_some() => {
+                self.line();
+                self.push("LIMIT");
+            }
             _ => {}
+        }
+        if let Some(range) = &s.range {
+            self.range(range, s.limit.is_some());
+        }
+    }
+
+    /// `counted`: a number stands before it.
+    fn range(&mut self, range: &LimitRange, counted: bool) {
+        let mut others = if counted { &[][..] } else { crate::sql::parser::BEHIND_COUNT };
+        for (word, e, all) in [(" AFTER ", &range.after, range.all), (" UNTIL ", &range.until, false)] {
+            let Some(e) = e else { continue };
+            self.line();
+            self.push(word);
+            self.expr_apart_from(e, std::mem::take(&mut others));
+            if all {
+                self.push(" ALL");
+            }
+        }
+    }
+
+    /// An expression, in parentheses where it begins with a name that would be read as one of these key words.
+    fn expr_apart_from(&mut self, e: &Expr, words: &[&str]) {
+        let start = self.out.len();
+        self.expr(e, false);
+        let first = self.out[start..].split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next().unwrap_or("");
+        if words.iter().any(|word| first.eq_ignore_ascii_case(word)) {
+            self.out.insert(start, '(');
+            self.push(")");
         }
     }
 
     fn limit_pair(&mut self, offset: &Option<Expr>, limit: &Expr) {
-        if let Some(o) = offset {
-            self.expr(o, false);
+        self.expr_apart_from(offset.as_ref().unwrap_or(limit), &["AFTER", "UNTIL"]);
+        if offset.is_some() {
             self.push(", ");
+            self.expr(limit, false);
         }
-        self.expr(limit, false);
     }
 
     fn from(&mut self, f: &From) {
@@ -383,6 +415,24 @@ impl Writer {
             TableExprKind::Function(f) => self.call(f),
             TableExprKind::Subquery(q) => self.block(|w| w.query(q)),
         }
+    }
+
+    /// The arguments of `viewIfPermitted`.
+    pub(super) fn query_or_else(&mut self, query: &Query, other: &FunctionCall) {
+        self.block(|w| {
+            w.push(if w.multiline { "    " } else { "" });
+            w.indent += 1;
+            w.query(query);
+            w.indent -= 1;
+            w.line();
+            w.push("ELSE ");
+            w.indent += 1;
+            if w.multiline {
+                w.line();
+            }
+            w.call(other);
+            w.indent -= 1;
+        });
     }
 
     pub(super) fn table_name(&mut self, name: &TableName) {

@@ -55,6 +55,17 @@ impl Writer {
             }
             StatementKind::Rename(r) => self.rename(r),
             StatementKind::Alter(a) => self.alter(a),
+            StatementKind::CommentDatabase { name, on_cluster, comment } => {
+                self.push("ALTER DATABASE ");
+                self.ident(name);
+                self.on_cluster(on_cluster);
+                self.indent += 1;
+                self.line();
+                self.indent -= 1;
+                self.push("(MODIFY COMMENT ");
+                self.string(comment);
+                self.push(")");
+            }
             StatementKind::Optimize(o) => self.optimize(o),
             StatementKind::Delete(d) => {
                 self.push("DELETE FROM ");
@@ -75,7 +86,7 @@ impl Writer {
                 self.expr(&u.filter, false);
             }
             StatementKind::Describe(d) => {
-                self.push("DESCRIBE TABLE");
+                self.push(if d.temporary { "DESCRIBE TEMPORARY TABLE" } else { "DESCRIBE TABLE" });
                 if matches!(d.target, TableExprKind::Subquery(_)) {
                     self.line();
                 } else {
@@ -136,6 +147,21 @@ impl Writer {
                 if let Some(p) = partition {
                     self.push(" ");
                     self.partition(p);
+                }
+            }
+            StatementKind::CheckDatabase { name } => {
+                self.push("CHECK DATABASE ");
+                self.ident(name);
+            }
+            StatementKind::CheckGrant { text, .. } => self.push(&format!("CHECK GRANT {text}")),
+            StatementKind::Parallel(all) => {
+                for (i, one) in all.iter().enumerate() {
+                    if i > 0 {
+                        self.line();
+                        self.push("PARALLEL WITH");
+                        self.line();
+                    }
+                    self.statement(one);
                 }
             }
             StatementKind::Transaction { verb } => {
@@ -268,6 +294,10 @@ impl Writer {
         if let Some(p) = &o.partition {
             self.push(" ");
             self.partition(p);
+        }
+        if !o.dry_run.is_empty() {
+            self.push(" DRY RUN PARTS ");
+            self.list(&o.dry_run, |w, name| w.string(name));
         }
         if o.is_final {
             self.push(" FINAL");

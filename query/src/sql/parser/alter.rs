@@ -7,6 +7,12 @@ impl Parser<'_> {
     pub(super) fn alter(&mut self) -> Parsed<StatementKind> {
         let start = self.pos;
         self.expect_kw("ALTER")?;
+        if self.at_words("DATABASE") {
+            let (save, commented) = (self.pos, self.comment_database());
+            if let Some(statement) = self.backtrack(save, commented)? {
+                return Ok(statement);
+            }
+        }
         const OTHERS: &[&str] = &[
             "USER",
             "ROLE",
@@ -29,6 +35,12 @@ impl Parser<'_> {
         self.expect_kw("TABLE")?;
         let name = self.table_name()?;
         let on_cluster = self.on_cluster()?;
+        if let Some(words) = ["EXECUTE", "UNLOCK SNAPSHOT"].into_iter().find(|words| self.at_words(words)) {
+            return Ok(self.unsupported(start, format!("ALTER TABLE … {words}")));
+        }
+        if self.at_words("MOVE PART") && self.word_at(4, "SHARD") {
+            return Ok(self.unsupported(start, "ALTER TABLE … MOVE PART TO SHARD".into()));
+        }
         let commands = self.comma_list(|p| {
             // Each command may stand in parentheses.
             let parens = p.eat(TokenKind::LParen);
@@ -42,6 +54,43 @@ impl Parser<'_> {
             Ok(c)
         })?;
         Ok(StatementKind::Alter(Box::new(AlterTable { temporary, name, on_cluster, commands })))
+    }
+
+    /// At DATABASE: `db [ON CLUSTER c] MODIFY COMMENT '…'`
+    fn comment_database(&mut self) -> Parsed<StatementKind> {
+        self.advance();
+        let (name, on_cluster) = (self.ident()?, self.on_cluster()?);
+        let parens = self.eat(TokenKind::LParen);
+        self.expect_kw("MODIFY COMMENT")?;
+        let comment = self.string()?;
+        if parens {
+            self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
+        }
+        Ok(StatementKind::CommentDatabase { name, on_cluster, comment })
+    }
+
+    /// After PROJECTION: `name (SELECT …)` or `name INDEX keys TYPE kind`, and `[WITH SETTINGS (…)]`
+    pub(super) fn projection_def(&mut self) -> Parsed<ProjectionDef> {
+        let start = self.span();
+        let name = self.ident()?;
+        let body = if self.kw("INDEX") {
+            let keys = self.comma_list(|p| p.bare_expr())?;
+            self.expect_kw("TYPE")?;
+            ProjectionBody::Index { keys, kind: self.ident()? }
+        } else {
+            self.expect(TokenKind::LParen, "OpeningRoundBracket")?;
+            let q = self.query()?;
+            self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
+            let Query::Select(query) = q else { return self.expected("SELECT") };
+            ProjectionBody::Query(query)
+        };
+        let mut settings = Vec::new();
+        if self.kw("WITH SETTINGS") {
+            self.expect(TokenKind::LParen, "OpeningRoundBracket")?;
+            settings = self.settings_list()?;
+            self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
+        }
+        Ok(ProjectionDef { name, body, settings, span: self.span_from(start) })
     }
 
     /// After FOREIGN KEY: `(a) REFERENCES t (b) [ON DELETE …]`, which is read and forgotten, as in ClickHouse.
@@ -105,6 +154,7 @@ impl Parser<'_> {
             "FREEZE",
             "UNFREEZE",
             "APPLY",
+            "REWRITE",
         ];
         self.peek_at(ahead + 1).kind == TokenKind::BareWord && VERBS.iter().any(|w| self.word_at(ahead, w))
     }
@@ -146,13 +196,13 @@ impl Parser<'_> {
             return Ok(RemoveSampleBy);
         }
         if self.kw("DELETE") {
-            let partition = self.in_partition()?;
+            let partition = self.in_partitions()?;
             self.expect_kw("WHERE")?;
             return Ok(Delete { partition, filter: self.expr()? });
         }
         if self.kw("UPDATE") {
             let assignments = self.comma_list(|p| p.assignment())?;
-            let partition = self.in_partition()?;
+            let partition = self.in_partitions()?;
             self.expect_kw("WHERE")?;
             return Ok(Update { assignments, partition, filter: self.expr()? });
         }
@@ -276,6 +326,9 @@ impl Parser<'_> {
                 };
                 return Ok(ModifyColumnRemove { if_exists, column, property: property.to_string() });
             }
+            if self.kw("ADD ENUM VALUES") {
+                return Ok(AddEnumValues { if_exists, column, members: self.arguments()? });
+            }
             if self.kw("MODIFY SETTING") {
                 return Ok(ModifyColumnSetting { if_exists, column, settings: self.settings_list()? });
             }
@@ -309,6 +362,9 @@ impl Parser<'_> {
         }
         if self.kw("CONSTRAINT") {
             return Ok(ModifyConstraint { if_exists: self.kw("IF EXISTS"), constraint: self.constraint_def()? });
+        }
+        if self.kw("PROJECTION") {
+            return Ok(ModifyProjection { if_exists: self.kw("IF EXISTS"), projection: self.projection_def()? });
         }
         if self.kw("REFRESH") {
             return Ok(ModifyRefresh { text: self.rest_of_statement() });
@@ -364,6 +420,9 @@ impl Parser<'_> {
             self.expect_kw("WITH NAME")?;
             return Ok(Unfreeze { partition, name: self.string()? });
         }
+        if self.kw("REWRITE PARTS") {
+            return Ok(RewriteParts { partition: self.in_partition()? });
+        }
         if self.kw("APPLY DELETED MASK") {
             return Ok(ApplyDeletedMask { partition: self.in_partition()? });
         }
@@ -380,12 +439,29 @@ impl Parser<'_> {
         Ok(Some(self.partition()?))
     }
 
+    /// `[IN PARTITION p, …]` before WHERE.
+    pub(super) fn in_partitions(&mut self) -> Parsed<Option<Partition>> {
+        let Some(first) = self.in_partition()? else { return Ok(None) };
+        if !self.at(TokenKind::Comma) {
+            return Ok(Some(first));
+        }
+        let mut all = vec![first];
+        while self.eat(TokenKind::Comma) {
+            all.push(self.partition_value()?);
+        }
+        Ok(Some(Partition::Several(all)))
+    }
+
     /// `PARTITION expr`, `PARTITION ID '…'`, `PARTITION ALL`, `PART '…'`
     pub(super) fn partition(&mut self) -> Parsed<Partition> {
         if self.kw("PART") {
             return Ok(Partition::Part(self.string()?));
         }
         self.expect_kw("PARTITION")?;
+        self.partition_value()
+    }
+
+    fn partition_value(&mut self) -> Parsed<Partition> {
         if self.at_words("ID") && self.peek_at(1).kind == TokenKind::String {
             self.advance();
             return Ok(Partition::Id(self.string()?));

@@ -81,10 +81,21 @@ impl Parser<'_> {
             self.pos += 2;
             *distinct = true;
         } else if self.word_at(1, "ALL")
-            && matches!(next, TokenKind::BareWord | TokenKind::QuotedIdent | TokenKind::Star | TokenKind::Number)
+            && matches!(
+                next,
+                TokenKind::BareWord
+                    | TokenKind::QuotedIdent
+                    | TokenKind::Star
+                    | TokenKind::Number
+                    | TokenKind::String
+                    | TokenKind::LParen
+            )
         {
             self.pos += 2;
         } else if self.at_subquery_at(1) && self.peek_at(1).kind == TokenKind::BareWord && takes_query(name) {
+            if name.eq_ignore_ascii_case("viewIfPermitted") {
+                return self.query_or_else();
+            }
             return Ok(vec![self.parenthesized_subquery()?]);
         } else {
             return self.arguments();

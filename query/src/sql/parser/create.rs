@@ -38,6 +38,9 @@ impl Parser<'_> {
             t.or_replace = or_replace;
             t.replace = replace;
             t.temporary = temporary;
+            if let Some(name) = self.unsupported_clause(&t) {
+                return Ok(self.unsupported(start, name.into()));
+            }
             return Ok(StatementKind::CreateTable(Box::new(t)));
         }
         if !attach && !replace && !temporary && !materialized && self.kw("FUNCTION") {
@@ -134,7 +137,10 @@ impl Parser<'_> {
             storage: Storage::default(),
             comment: None,
         };
-        if self.at(TokenKind::LParen) && !self.at_subquery_at(1) {
+        if self.at(TokenKind::LParen) && self.at_subquery_at(1) {
+            // The first column may be called `from`.
+            t.elements = self.attempt(|p| p.table_elements())?;
+        } else if self.at(TokenKind::LParen) {
             t.elements = Some(self.table_elements()?);
         }
         self.storage(&mut t.storage)?;
@@ -475,19 +481,6 @@ impl Parser<'_> {
             return Err(None);
         }
         Ok(IndexDef { name, expr, index_type, granularity, span: self.span_from(start) })
-    }
-
-    /// After PROJECTION: `name ([WITH …] SELECT … [GROUP BY …] [ORDER BY …])`
-    pub(super) fn projection_def(&mut self) -> Parsed<ProjectionDef> {
-        let start = self.span();
-        let name = self.ident()?;
-        self.expect(TokenKind::LParen, "OpeningRoundBracket")?;
-        let q = self.query()?;
-        self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
-        match q {
-            Query::Select(query) => Ok(ProjectionDef { name, query, span: self.span_from(start) }),
-            Query::Set(_) => self.expected("SELECT"),
-        }
     }
 
     /// After CONSTRAINT: `name CHECK|ASSUME expr`

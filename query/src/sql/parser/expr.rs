@@ -18,7 +18,7 @@ pub(super) mod prec {
     pub const NEGATE: u8 = 13;
 }
 
-/// Nodes that may be copied for `x BETWEEN …`, whose left side is needed twice.
+/// Nodes that may be copied for `x BETWEEN …`, whose left side is needed twice, and for pipe operators.
 const MAX_COPIED_NODES: usize = 50_000;
 
 enum Step {
@@ -59,28 +59,6 @@ impl Parser<'_> {
         Ok(e)
     }
 
-    /// An alias without AS: any name but the key words that may follow.
-    pub(super) fn implicit_alias(&mut self) -> Parsed<Option<Ident>> {
-        let t = self.peek();
-        let ok = match t.kind {
-            TokenKind::QuotedIdent => true,
-            TokenKind::BareWord => {
-                let text = self.text(t);
-                // `CREATE VIEW v AS SELECT 1 FROM t COMMENT 'x'`
-                let comment = text.eq_ignore_ascii_case(b"COMMENT") && self.peek_at(1).kind == TokenKind::String;
-                let zone = text.eq_ignore_ascii_case(b"AT") && (self.word_at(1, "TIME") || self.word_at(1, "LOCAL"));
-                let among = |words: &[&str]| words.iter().any(|w| text.eq_ignore_ascii_case(w.as_bytes()));
-                let last = matches!(
-                    self.peek_at(1).kind,
-                    TokenKind::End | TokenKind::Comma | TokenKind::RParen | TokenKind::Semicolon
-                );
-                !comment && !zone && (!among(NOT_ALIASES) || last && among(LAST_ALIASES))
-            }
-            _ => false,
-        };
-        if ok { Ok(Some(self.ident()?)) } else { Ok(None) }
-    }
-
     /// An expression without an alias of its own.
     pub(super) fn bare_expr(&mut self) -> Parsed<Expr> {
         self.binary(prec::ANY)
@@ -98,9 +76,10 @@ impl Parser<'_> {
     }
 
     pub(super) fn binary_inner(&mut self, min: u8) -> Parsed<Expr> {
+        let copied = self.copied;
         let mut e = self.operand()?;
         loop {
-            match self.operator(e, min)? {
+            match self.operator(e, min, self.copied - copied)? {
                 Step::More(next) => e = next,
                 Step::Done(e) => return Ok(e),
             }
@@ -133,6 +112,16 @@ impl Parser<'_> {
         }
         let m = format!("AST is too big. Maximum: {}", self.options.max_elements);
         self.fail(SyntaxErrorKind::TooBigAst, m)
+    }
+
+    /// # Errors
+    /// With these nodes more are copied than may be.
+    pub(super) fn count_copies(&mut self, nodes: usize) -> Parsed<()> {
+        self.copied += nodes;
+        if self.copied > MAX_COPIED_NODES {
+            return self.fail(SyntaxErrorKind::TooBigAst, format!("AST is too big. Maximum: {MAX_COPIED_NODES}"));
+        }
+        Ok(())
     }
 
     pub(super) fn literal(&mut self, value: Literal, span: Span) -> Parsed<Expr> {
@@ -171,7 +160,7 @@ impl Parser<'_> {
 
     // --- operators ---
 
-    fn operator(&mut self, lhs: Expr, min: u8) -> Parsed<Step> {
+    fn operator(&mut self, lhs: Expr, min: u8, copies: usize) -> Parsed<Step> {
         let t = self.peek();
         let (name, precedence): (&'static str, u8) = match t.kind {
             TokenKind::Dot => return self.element_access(lhs),
@@ -205,7 +194,7 @@ impl Parser<'_> {
                 }
                 return self.ternary(lhs);
             }
-            TokenKind::BareWord => return self.word_operator(lhs, min),
+            TokenKind::BareWord => return self.word_operator(lhs, min, copies),
             _ => {
                 self.note("operator");
                 return Ok(Step::Done(lhs));
@@ -354,7 +343,7 @@ impl Parser<'_> {
         Ok(Step::More(self.op("tupleElement", vec![lhs, element], span)?))
     }
 
-    fn word_operator(&mut self, lhs: Expr, min: u8) -> Parsed<Step> {
+    fn word_operator(&mut self, lhs: Expr, min: u8, copies: usize) -> Parsed<Step> {
         let t = self.peek();
         let text = self.text(t);
         let first = text.first().map_or(0, u8::to_ascii_uppercase);
@@ -373,7 +362,7 @@ impl Parser<'_> {
         let simple: Option<(&'static str, &'static str, u8)> =
             WORD_OPERATORS.iter().copied().find(|(w, ..)| self.at_words(w));
         let Some((words, name, precedence)) = simple else {
-            return self.is_or_between(lhs, min);
+            return self.is_or_between(lhs, min, copies);
         };
         if precedence < min {
             return Ok(Step::Done(lhs));
@@ -394,11 +383,11 @@ impl Parser<'_> {
         Ok(Step::More(e))
     }
 
-    fn is_or_between(&mut self, lhs: Expr, min: u8) -> Parsed<Step> {
+    fn is_or_between(&mut self, lhs: Expr, min: u8, copies: usize) -> Parsed<Step> {
         if min <= prec::BETWEEN && (self.at_words("BETWEEN") || self.at_words("NOT BETWEEN")) {
             let not = self.kw("NOT");
             self.advance();
-            return self.between(lhs, not).map(Step::More);
+            return self.between(lhs, not, copies).map(Step::More);
         }
         if min <= prec::NEGATE && self.at_words("AT TIME ZONE") {
             self.pos += 3;
@@ -438,14 +427,12 @@ impl Parser<'_> {
     }
 
     /// `a BETWEEN b AND c` is `a >= b AND a <= c`; NOT makes it `a < b OR a > c`.
-    pub(super) fn between(&mut self, lhs: Expr, not: bool) -> Parsed<Expr> {
+    /// `copies`: the nodes that were copied inside of `lhs`, which the text of a subquery does not show.
+    fn between(&mut self, lhs: Expr, not: bool, copies: usize) -> Parsed<Expr> {
         let low = self.binary(prec::BETWEEN + 1)?;
         self.expect_kw("AND")?;
         let high = self.binary(prec::COMPARE)?;
-        self.copied += super::super::walk::count_nodes(&lhs, MAX_COPIED_NODES);
-        if self.copied > MAX_COPIED_NODES {
-            return self.fail(SyntaxErrorKind::TooBigAst, format!("AST is too big. Maximum: {MAX_COPIED_NODES}"));
-        }
+        self.count_copies(super::super::walk::count_nodes(&lhs, MAX_COPIED_NODES).max(copies))?;
         let span = lhs.span.to(high.span);
         let (a, b, c) = if not { ("less", "greater", "or") } else { ("greaterOrEquals", "lessOrEquals", "and") };
         let left = self.op(a, vec![lhs.clone(), low], span)?;
@@ -496,96 +483,4 @@ const WORD_OPERATORS: &[(&str, &str, u8)] = &[
     ("REGEXP", "match", prec::COMPARE),
     ("DIV", "intDiv", prec::MULTIPLY),
     ("MOD", "modulo", prec::MULTIPLY),
-];
-
-/// Of these words those that are aliases where nothing follows them: `SELECT 1 desc`.
-const LAST_ALIASES: &[&str] = &[
-    "ASC",
-    "ASCENDING",
-    "BY",
-    "COLLATE",
-    "DATE",
-    "DESC",
-    "DESCENDING",
-    "DISTINCT",
-    "FETCH",
-    "INTERPOLATE",
-    "NULLS",
-    "SELECT",
-    "STALENESS",
-    "THEN",
-    "WHEN",
-];
-
-/// Words that may follow an expression or a table, so that they are no aliases without AS.
-pub(super) const NOT_ALIASES: &[&str] = &[
-    "ALL",
-    "AND",
-    "ANTI",
-    "ANY",
-    "APPLY",
-    "ARRAY",
-    "AS",
-    "ASC",
-    "ASCENDING",
-    "ASOF",
-    "BETWEEN",
-    "BY",
-    "COLLATE",
-    "CROSS",
-    "DATE",
-    "DESC",
-    "DESCENDING",
-    "DISTINCT",
-    "DIV",
-    "ESCAPE",
-    "EXCEPT",
-    "FETCH",
-    "FINAL",
-    "FORMAT",
-    "FROM",
-    "FULL",
-    "GLOBAL",
-    "GROUP",
-    "HAVING",
-    "ILIKE",
-    "IN",
-    "INNER",
-    "INTERPOLATE",
-    "INTERSECT",
-    "INTO",
-    "IS",
-    "JOIN",
-    "LEFT",
-    "LIKE",
-    "LIMIT",
-    "MOD",
-    "NATURAL",
-    "NOT",
-    "NULLS",
-    "OFFSET",
-    "ON",
-    "ONLY",
-    "OR",
-    "ORDER",
-    "PARALLEL",
-    "PASTE",
-    "PREWHERE",
-    "QUALIFY",
-    "REGEXP",
-    "RIGHT",
-    "SAMPLE",
-    "SELECT",
-    "SEMI",
-    "SETTINGS",
-    "STALENESS",
-    "THEN",
-    "UNION",
-    "USING",
-    "WHEN",
-    "WHERE",
-    "WINDOW",
-    "WITH",
-    "ELSE",
-    "END",
 ];

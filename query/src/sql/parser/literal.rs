@@ -121,6 +121,15 @@ impl Parser<'_> {
         self.comma_list(|p| p.setting())
     }
 
+    /// `TIME ZONE [=] 'zone'`, behind SET.
+    pub(super) fn time_zone(&mut self) -> Parsed<SettingChange> {
+        let start = self.span();
+        self.expect_kw("TIME ZONE")?;
+        self.eat(TokenKind::Eq);
+        let value = SettingValue::Literal(self.setting_literal()?);
+        Ok(SettingChange { name: "session_timezone".into(), value, span: self.span_from(start) })
+    }
+
     fn setting(&mut self) -> Parsed<SettingChange> {
         let start = self.span();
         let name = self.dotted_ident()?.value;
@@ -195,15 +204,14 @@ impl Parser<'_> {
                         out.push_str(words);
                     } else {
                         let name = p.ident()?;
-                        out.push_str(&name.value);
                         integer = is_sql_integer(&name.value);
-                        for suffix in ["UNSIGNED", "SIGNED"] {
-                            if p.at_words(suffix) && integer {
-                                p.advance();
-                                out.make_ascii_uppercase();
-                                out.push(' ');
-                                out.push_str(suffix);
-                            }
+                        if let Some(sign) = ["UNSIGNED", "SIGNED"].into_iter().find(|w| integer && p.at_words(w)) {
+                            p.advance();
+                            out.push_str(&name.value.to_ascii_uppercase());
+                            out.push(' ');
+                            out.push_str(sign);
+                        } else {
+                            out.push_str(&name.value);
                         }
                     }
                 }

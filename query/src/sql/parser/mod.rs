@@ -14,15 +14,19 @@ mod key;
 mod literal;
 mod names;
 mod operand;
+mod pipe;
 mod quantified;
 mod select;
 mod show;
 mod special;
 mod statement;
+mod system;
 mod table;
+mod words;
 
 pub(crate) use literal::number;
 pub(crate) use special::unit_of;
+pub(crate) use words::BEHIND_COUNT;
 
 pub use names::parameters_in;
 
@@ -135,6 +139,9 @@ pub fn parse_expression_prefix(sql: &[u8], options: ParseOptions<'_>) -> Result<
     }
 }
 
+/// What joins statements.
+const PARALLEL: &str = "PARALLEL WITH";
+
 /// Whether what follows the statement in the text is its data.
 fn takes_data(s: &Statement) -> bool {
     match &s.kind {
@@ -142,6 +149,7 @@ fn takes_data(s: &Statement) -> bool {
             matches!(i.source, InsertSource::Values { .. } | InsertSource::Format { .. })
         }
         StatementKind::Explain(e) => takes_data(&e.statement),
+        StatementKind::Parallel(all) => all.last().is_some_and(takes_data),
         _ => false,
     }
 }
@@ -550,7 +558,7 @@ impl<'a> Parser<'a> {
         let mut end = start;
         loop {
             let t = self.peek();
-            if t.kind == TokenKind::End || t.kind == TokenKind::Semicolon || t.kind.is_error() {
+            if matches!(t.kind, TokenKind::End | TokenKind::Semicolon) || t.kind.is_error() || self.at_words(PARALLEL) {
                 break;
             }
             end = t.end as usize;

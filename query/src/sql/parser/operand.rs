@@ -168,71 +168,19 @@ impl Parser<'_> {
         self.node(ExprKind::Parameter(Box::new(p)), span, 0)
     }
 
-    /// Whether a query begins at the token `ahead` places from here: SELECT or WITH, or FROM followed by a table.
-    pub(super) fn at_subquery_at(&mut self, ahead: usize) -> bool {
-        let mut i = ahead;
-        while self.peek_at(i).kind == TokenKind::LParen {
-            i += 1;
-        }
-        if !(self.word_at(i, "SELECT")
-            || self.word_at(i, "WITH")
-            || self.word_at(i, "FROM")
-            || self.word_at(i, "EXPLAIN"))
-        {
-            return false;
-        }
-        // `select` may be a column's name: what follows must be able to begin an expression.
-        if !matches!(
-            self.peek_at(i + 1).kind,
-            TokenKind::BareWord
-                | TokenKind::QuotedIdent
-                | TokenKind::Number
-                | TokenKind::String
-                | TokenKind::HexString
-                | TokenKind::BinString
-                | TokenKind::HereDoc
-                | TokenKind::LParen
-                | TokenKind::LBracket
-                | TokenKind::LBrace
-                | TokenKind::Star
-                | TokenKind::Minus
-                | TokenKind::Plus
-                | TokenKind::DoubleAt
-        ) {
-            return false;
-        }
-        // `((SELECT 1) + 1)`: from the inside, each parenthesis has to be followed by the end of the next or a set operator.
-        let mut open = i;
-        while open > ahead {
-            open -= 1;
-            let Some(close) = self.closing_of(self.pos + open) else { return true };
-            let save = self.pos;
-            self.pos = close + 1;
-            let last = self.at(TokenKind::RParen);
-            let goes_on = last || ["UNION", "EXCEPT", "INTERSECT"].iter().any(|w| self.at_words(w));
-            self.pos = save;
-            if !goes_on {
-                return false;
-            }
-            if !last {
-                return true;
-            }
-        }
-        true
-    }
-
     /// `(SELECT …)`, at its parenthesis.
     pub(super) fn parenthesized_subquery(&mut self) -> Parsed<Expr> {
         let start = self.span();
-        self.expect(TokenKind::LParen, "OpeningRoundBracket")?;
-        let (query, below) = self.measured(|p| p.query())?;
-        self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
+        if !self.at(TokenKind::LParen) {
+            return self.expected("OpeningRoundBracket");
+        }
+        let (query, below) = self.measured(|p| p.query_operand())?;
         let span = self.span_from(start);
         self.node(ExprKind::Subquery(Box::new(query)), span, below)
     }
 
     pub(super) fn paren(&mut self) -> Parsed<Expr> {
-        if self.at_subquery_at(1) {
+        if self.at_rows() || self.at_subquery_at(1) {
             return self.parenthesized_subquery();
         }
         if let Some(e) = self.literal_cast()? {
@@ -511,6 +459,10 @@ impl Parser<'_> {
             Transformer::ApplyFunction { name, parameters }
         };
         if parens {
+            // A prefix for the columns' names, which ClickHouse reads and does not use.
+            if self.eat(TokenKind::Comma) {
+                self.string()?;
+            }
             self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
         }
         Ok(t)

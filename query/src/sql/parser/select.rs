@@ -3,9 +3,13 @@
 use super::*;
 
 impl Parser<'_> {
-    /// A query: SELECTs with set operators between them.
+    /// A query: SELECTs with set operators between them, and pipe operators behind all.
     pub(super) fn query(&mut self) -> Parsed<Query> {
-        self.nested(|p| p.union_chain())
+        self.nested(|p| {
+            let (start, copied) = (p.span(), p.copied);
+            let (query, depth) = p.measured(|p| p.union_chain())?;
+            if p.at(TokenKind::PipeOperator) { p.pipes(query, depth, start, copied) } else { Ok(query) }
+        })
     }
 
     /// UNION and EXCEPT, left to right.
@@ -30,7 +34,7 @@ impl Parser<'_> {
         Ok(self.chain(first, rest, start))
     }
 
-    fn chain(&mut self, first: Query, rest: Vec<(SetOperator, Query)>, start: Span) -> Query {
+    pub(super) fn chain(&mut self, first: Query, rest: Vec<(SetOperator, Query)>, start: Span) -> Query {
         if rest.is_empty() {
             return first;
         }
@@ -38,7 +42,7 @@ impl Parser<'_> {
         Query::Set(Box::new(SetChain { first, rest, span }))
     }
 
-    fn set_operator(&mut self, intersect: bool) -> Option<SetOperator> {
+    pub(super) fn set_operator(&mut self, intersect: bool) -> Option<SetOperator> {
         use SetOperator::*;
         let (plain, all, distinct) = if intersect {
             if !self.kw("INTERSECT") {
@@ -61,7 +65,10 @@ impl Parser<'_> {
         })
     }
 
-    fn query_operand(&mut self) -> Parsed<Query> {
+    pub(super) fn query_operand(&mut self) -> Parsed<Query> {
+        if self.at_rows() {
+            return self.rows_query();
+        }
         if self.at(TokenKind::LParen) {
             self.advance();
             let q = self.query()?;
@@ -108,7 +115,11 @@ impl Parser<'_> {
         let start = self.span();
         if self.kw("WITH") {
             s.recursive = self.kw("RECURSIVE");
-            s.with = self.comma_list(|p| p.with_item())?;
+            s.with = vec![self.with_item()?];
+            // A comma may stand behind the last one.
+            while self.accept(TokenKind::Comma, "Comma") && (!self.at_words("SELECT") || self.word_at(1, "AS")) {
+                s.with.push(self.with_item()?);
+            }
         }
         if self.kw("FROM") {
             s.from = Some(self.tables_clause()?);
@@ -153,9 +164,7 @@ impl Parser<'_> {
         // `name [(columns)] AS [MATERIALIZED] (query)`
         let r = self.cte_head();
         if let Some((name, columns, materialized)) = self.backtrack(save, r)? {
-            self.expect(TokenKind::LParen, "OpeningRoundBracket")?;
-            let (query, _) = self.measured(|p| p.query())?;
-            self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
+            let (query, _) = self.measured(|p| p.query_operand())?;
             return Ok(WithItem::Cte { name, columns, query, materialized, span: self.span_from(start) });
         }
         Ok(WithItem::Expr(self.expr()?))
@@ -170,7 +179,8 @@ impl Parser<'_> {
         if !materialized {
             self.kw("NOT MATERIALIZED");
         }
-        if self.at(TokenKind::LParen) && self.at_subquery_at(1) { Ok((name, columns, materialized)) } else { Err(None) }
+        let is_query = self.at_rows() || self.at(TokenKind::LParen) && self.at_subquery_at(1);
+        if is_query { Ok((name, columns, materialized)) } else { Err(None) }
     }
 
     fn select_list(&mut self, s: &mut Select) -> Parsed<()> {
@@ -192,30 +202,17 @@ impl Parser<'_> {
             s.limit = None;
             s.with_ties = false;
         }
-        s.projection.push(self.expr_with_alias()?);
-        loop {
-            // `alias list directly followed by *`, as DBeaver writes, has its comma; so has a trailing one before FROM.
-            if !self.accept(TokenKind::Comma, "Comma") {
-                return Ok(());
-            }
-            if self.at(TokenKind::End)
-                || self.at(TokenKind::RParen)
-                || self.at(TokenKind::Semicolon)
-                || self.trailing_comma()
-            {
-                return Ok(());
-            }
-            s.projection.push(self.expr_with_alias()?);
-        }
+        s.projection = self.columns_of_result()?;
+        Ok(())
     }
 
-    /// FROM after a comma begins the clause, unless it is a column's name.
-    fn trailing_comma(&mut self) -> bool {
-        self.at_words("FROM")
-            && matches!(
-                self.peek_at(1).kind,
-                TokenKind::BareWord | TokenKind::QuotedIdent | TokenKind::LParen | TokenKind::LBrace
-            )
+    /// The expressions of a SELECT's list, with a comma behind the last one perhaps.
+    pub(super) fn columns_of_result(&mut self) -> Parsed<Vec<Expr>> {
+        let mut list = vec![self.expr_with_alias()?];
+        while self.accept(TokenKind::Comma, "Comma") && !self.ends_at(0) && !self.trailing_comma() {
+            list.push(self.expr_with_alias()?);
+        }
+        Ok(list)
     }
 
     fn starts_item(&mut self, ahead: usize) -> bool {
@@ -304,6 +301,11 @@ impl Parser<'_> {
 
     fn group_modifier(&mut self, s: &mut Select) -> Parsed<()> {
         self.advance();
+        // Without keys there is one group, and no subtotals.
+        let keyless = s.group_by.as_ref().is_none_or(|g| matches!(&g.kind, GroupByKind::Keys(k) if k.is_empty()));
+        if keyless && (self.kw("ROLLUP") || self.kw("CUBE")) {
+            return Ok(());
+        }
         let group = s.group_by.get_or_insert(GroupBy { kind: GroupByKind::Keys(Vec::new()), with_totals: false });
         if self.kw("TOTALS") {
             group.with_totals = true;
@@ -311,8 +313,8 @@ impl Parser<'_> {
         }
         let cube = self.at_words("CUBE");
         group.kind = match std::mem::replace(&mut group.kind, GroupByKind::All) {
-            GroupByKind::Keys(k) if cube && !k.is_empty() => GroupByKind::Cube(k),
-            GroupByKind::Keys(k) if !k.is_empty() => GroupByKind::Rollup(k),
+            GroupByKind::Keys(k) if cube => GroupByKind::Cube(k),
+            GroupByKind::Keys(k) => GroupByKind::Rollup(k),
             GroupByKind::All if cube => GroupByKind::Cube(Vec::new()),
             GroupByKind::All => GroupByKind::Rollup(Vec::new()),
             _ => return self.expected("WITH TOTALS"),
@@ -325,10 +327,10 @@ impl Parser<'_> {
         if self.kw("ORDER BY") {
             s.order_by = Some(self.order_by()?);
         }
-        while self.kw("LIMIT") {
+        while s.range.is_none() && self.kw("LIMIT") {
             self.limit(s)?;
         }
-        if s.offset.is_none() && self.at_words("OFFSET") {
+        if s.offset.is_none() && s.range.is_none() && self.at_words("OFFSET") {
             self.advance();
             s.offset = Some(self.expr()?);
             if !self.kw("ROWS") {
@@ -352,9 +354,12 @@ impl Parser<'_> {
         Ok(())
     }
 
-    /// What follows LIMIT: `n`, `m, n`, `n OFFSET m`, `ALL`, `… WITH TIES`, `… BY exprs`.
+    /// What follows LIMIT: `n`, `m, n`, `n OFFSET m`, `ALL`, `… WITH TIES`, `… BY exprs`, `[n] AFTER … UNTIL …`.
     fn limit(&mut self, s: &mut Select) -> Parsed<()> {
         let limited = s.limit.is_some();
+        if !limited && s.offset.is_none() && self.at_range() {
+            return self.range(s);
+        }
         if !limited && self.at_words("ALL") && !matches!(self.peek_at(1).kind, TokenKind::Dot | TokenKind::Comma) {
             self.advance();
             if self.kw("OFFSET") {
@@ -393,10 +398,21 @@ impl Parser<'_> {
         if offset.is_some() {
             s.offset = offset;
         }
+        self.range(s)
+    }
+
+    /// `[AFTER condition [ALL]] [UNTIL condition]`
+    fn range(&mut self, s: &mut Select) -> Parsed<()> {
+        let after = if self.kw("AFTER") { Some(self.expr()?) } else { None };
+        let all = after.is_some() && self.kw("ALL");
+        let until = if self.kw("UNTIL") { Some(self.expr()?) } else { None };
+        if after.is_some() || until.is_some() {
+            s.range = Some(Box::new(LimitRange { after, all, until }));
+        }
         Ok(())
     }
 
-    fn order_by(&mut self) -> Parsed<OrderBy> {
+    pub(super) fn order_by(&mut self) -> Parsed<OrderBy> {
         if self.at_words("ALL")
             && !matches!(self.peek_at(1).kind, TokenKind::Dot | TokenKind::LParen | TokenKind::Comma)
         {
@@ -473,7 +489,7 @@ impl Parser<'_> {
 }
 
 /// `*`
-fn everything(span: Span) -> Expr {
+pub(super) fn everything(span: Span) -> Expr {
     let kind = ExprKind::Asterisk(Box::new(Asterisk { qualifier: Vec::new(), transformers: Vec::new() }));
     Expr { kind, alias: None, span, depth: 1, parenthesized: false }
 }

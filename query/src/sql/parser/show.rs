@@ -10,6 +10,9 @@ impl Parser<'_> {
         if self.at_words("CREATE") {
             return self.show_create();
         }
+        if self.at_words("FULL DATABASES") {
+            self.advance();
+        }
         if self.kw("DATABASES") {
             // It has no WHERE.
             let like = self.like_filter()?;
@@ -173,11 +176,13 @@ impl Parser<'_> {
         if !self.kw("DESCRIBE") {
             self.expect_kw("DESC")?;
         }
+        let temporary = self.at_words("TEMPORARY TABLE");
+        self.pos += usize::from(temporary);
         if self.at_words("TABLE") && !matches!(self.peek_at(1).kind, TokenKind::Dot) {
             self.advance();
         }
         if self.at(TokenKind::BareWord) && self.at_subquery_at(0) {
-            return Ok(Describe { target: TableExprKind::Subquery(self.query()?) });
+            return Ok(Describe { temporary, target: TableExprKind::Subquery(self.query()?) });
         }
         let target = self.table_source()?;
         // An alias has no effect.
@@ -186,7 +191,7 @@ impl Parser<'_> {
         } else {
             self.implicit_alias()?;
         }
-        Ok(Describe { target })
+        Ok(Describe { temporary, target })
     }
 
     /// At EXISTS.

@@ -248,6 +248,8 @@ impl Parser<'_> {
                 "DOY" => ("toDayOfYear", None),
                 "ISODOW" => ("toDayOfWeek", None),
                 "ISOYEAR" => ("toISOYear", None),
+                "CENTURY" | "DECADE" | "MILLENNIUM" => ("__toYearCalendarOnly", None),
+                "TIMEZONE_HOUR" | "TIMEZONE_MINUTE" => ("timezoneOffset", None),
                 _ => return self.expected("part of a date"),
             },
         };
@@ -263,7 +265,33 @@ impl Parser<'_> {
         if let Some(mode) = mode {
             args.push(self.literal(Literal::UInt(mode), span)?);
         }
-        self.op(name, args, span)
+        let mut e = self.op(name, args, span)?;
+        // Parts that are computed of the year or of the zone's offset.
+        let steps: &[(&str, u64)] = match word.as_str() {
+            "DECADE" => &[("intDiv", 10)],
+            "CENTURY" => &[("minus", 1), ("intDiv", 100), ("plus", 1)],
+            "MILLENNIUM" => &[("minus", 1), ("intDiv", 1000), ("plus", 1)],
+            "TIMEZONE_HOUR" => &[("intDiv", 3600)],
+            "TIMEZONE_MINUTE" => &[("modulo", 3600), ("intDiv", 60)],
+            _ => &[],
+        };
+        for (function, by) in steps {
+            let mut by = self.literal(Literal::UInt(*by), span)?;
+            if name == "timezoneOffset" {
+                by = self.written_call("toInt64", vec![by], span)?;
+            }
+            e = self.written_call(function, vec![e, by], span)?;
+        }
+        Ok(e)
+    }
+
+    /// A call that is written as one, even where it has an operator.
+    fn written_call(&mut self, name: &str, args: Vec<Expr>, span: Span) -> Parsed<Expr> {
+        let mut e = self.op(name, args, span)?;
+        if let ExprKind::Function(f) = &mut e.kind {
+            f.form = CallForm::Call;
+        }
+        Ok(e)
     }
 
     /// `SUBSTRING(s FROM a [FOR b])`, `SUBSTRING(s, a[, b])`
@@ -380,11 +408,7 @@ impl Parser<'_> {
             self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
         }
         let span = self.span_from(start);
-        let mut e = self.op(name, args, span)?;
-        if let ExprKind::Function(f) = &mut e.kind {
-            f.form = CallForm::Call;
-        }
-        Ok(e)
+        self.written_call(name, args, span)
     }
 
     /// `DATE_DIFF(unit, a, b)`, where the unit is a bare word or any expression.

@@ -20,9 +20,42 @@ const UNSUPPORTED: &[&str] = &[
     "DEALLOCATE",
 ];
 
+/// The same of those that are too rare to be offered in a syntax error.
+const RARE: &[&str] = &[
+    "DROP ALL HYPOTHETICAL INDEXES",
+    "DROP ALL HYPOTHETICAL PROJECTIONS",
+    "DROP HYPOTHETICAL INDEX",
+    "DROP HYPOTHETICAL PROJECTION",
+    "CREATE HYPOTHETICAL PROJECTION",
+    "EXPLAIN WHATIF",
+    "CREATE HANDLER",
+    "ALTER HANDLER",
+    "DROP HANDLER",
+    "CREATE TOKEN",
+    "ALTER MASKING POLICY",
+    "SHOW CREATE MASKING POLICY",
+    "SET TRANSACTION SNAPSHOT",
+    "SNAPSHOT ALL",
+    "SNAPSHOT TABLE",
+];
+
 impl Parser<'_> {
-    /// One statement, without what separates it from the next.
+    /// One statement, or several that are joined, without what separates it from the next.
     pub(super) fn statement(&mut self) -> Parsed<Statement> {
+        let first = self.single_statement()?;
+        if takes_data(&first) || !self.at_words(PARALLEL) {
+            return Ok(first);
+        }
+        let start = first.span;
+        let mut all = vec![first];
+        while !all.last().is_some_and(takes_data) && self.kw(PARALLEL) {
+            all.push(self.single_statement()?);
+        }
+        let (kind, span) = (StatementKind::Parallel(all), self.span_from(start));
+        Ok(Statement { kind, outfile: None, format: None, settings: Vec::new(), span })
+    }
+
+    fn single_statement(&mut self) -> Parsed<Statement> {
         let start = self.span();
         let kind = self.statement_kind()?;
         let mut s = Statement { kind, outfile: None, format: None, settings: Vec::new(), span: start };
@@ -86,6 +119,9 @@ impl Parser<'_> {
         }
         let word = std::string::String::from_utf8_lossy(self.text(t)).to_ascii_uppercase();
         let start = self.pos;
+        if let Some(words) = RARE.iter().find(|words| self.at_words(words)) {
+            return Ok(self.unsupported(start, words.to_string()));
+        }
         match word.as_str() {
             _ if t.kind != TokenKind::BareWord => self.no_statement(),
             "SELECT" | "FROM" => Ok(StatementKind::Query(self.query()?)),
@@ -121,7 +157,10 @@ impl Parser<'_> {
             "CHECK" => {
                 self.advance();
                 if self.kw("GRANT") {
-                    return Ok(self.unsupported(start, "CHECK GRANT".into()));
+                    return self.check_grant();
+                }
+                if self.kw("DATABASE") {
+                    return Ok(StatementKind::CheckDatabase { name: self.ident()? });
                 }
                 if self.kw("ALL TABLES") {
                     return Ok(StatementKind::Check { name: None, partition: None });
@@ -135,6 +174,10 @@ impl Parser<'_> {
             "BEGIN" => {
                 self.advance();
                 self.kw("TRANSACTION");
+                Ok(StatementKind::Transaction { verb: "BEGIN" })
+            }
+            "START" if self.word_at(1, "TRANSACTION") => {
+                self.pos += 2;
                 Ok(StatementKind::Transaction { verb: "BEGIN" })
             }
             "COMMIT" => {
@@ -154,11 +197,50 @@ impl Parser<'_> {
                 if word == "SET" {
                     self.advance();
                     self.kw("SESSION");
+                    if self.at_words("TIME ZONE") {
+                        return Ok(StatementKind::Set { changes: vec![self.time_zone()?] });
+                    }
                     return Ok(StatementKind::Set { changes: self.settings_list()? });
                 }
                 self.no_statement()
             }
         }
+    }
+
+    /// After CHECK GRANT: `privilege [(columns)], … ON db.table, …`
+    fn check_grant(&mut self) -> Parsed<StatementKind> {
+        let (start, mut privileges) = (self.span(), Vec::new());
+        loop {
+            let mut name = self.ident()?.value;
+            while self.at(TokenKind::BareWord) && !self.at_words("ON") {
+                name = format!("{name} {}", self.ident()?.value);
+            }
+            privileges.push(name.to_ascii_uppercase());
+            if self.at(TokenKind::LParen) {
+                self.paren_list(|p| p.dotted_ident())?;
+            }
+            if self.eat(TokenKind::Comma) {
+                continue;
+            }
+            self.expect_kw("ON")?;
+            self.name_pattern()?;
+            if self.eat(TokenKind::Dot) {
+                self.name_pattern()?;
+            }
+            if !self.eat(TokenKind::Comma) {
+                let text = std::string::String::from_utf8_lossy(self.span_from(start).text(self.sql)).into_owned();
+                return Ok(StatementKind::CheckGrant { privileges, text });
+            }
+        }
+    }
+
+    /// `name`, `beginning*` or `*`
+    fn name_pattern(&mut self) -> Parsed<()> {
+        if !self.eat(TokenKind::Star) {
+            self.ident()?;
+            self.eat(TokenKind::Star);
+        }
+        Ok(())
     }
 
     fn no_statement<T>(&mut self) -> Parsed<T> {
@@ -200,6 +282,22 @@ impl Parser<'_> {
     pub(super) fn unsupported(&mut self, start: usize, name: std::string::String) -> StatementKind {
         self.pos = start;
         StatementKind::Unsupported { name, text: self.rest_of_statement() }
+    }
+
+    /// The name of a clause that follows what has been read of a table, and is refused.
+    pub(super) fn unsupported_clause(&mut self, t: &CreateTable) -> Option<&'static str> {
+        let is_series = t.storage.engine.as_ref().is_some_and(|e| e.name == "TimeSeries");
+        let inner = ["SAMPLES", "RECENT", "DATA", "TAGS", "METRIC", "METRICS"];
+        match &t.source {
+            _ if is_series && inner.iter().any(|word| self.at_words(word)) => Some("table engine TimeSeries"),
+            _ if self.at_words("UNIQUE KEY") => Some("UNIQUE KEY"),
+            // Its first word has been taken for a table's name.
+            CreateSource::Table { name, .. } if t.attach => {
+                let is_meant = name.name.value.eq_ignore_ascii_case("REPLICATED") || self.at_words("REPLICATED");
+                is_meant.then_some("ATTACH TABLE … AS [NOT] REPLICATED")
+            }
+            _ => (t.attach && self.at_words("FROM")).then_some("ATTACH TABLE … FROM"),
+        }
     }
 
     /// `WITH … SELECT`, or `WITH … INSERT INTO t SELECT …`, whose WITH goes to the SELECT.
@@ -340,15 +438,18 @@ impl Parser<'_> {
     }
 
     fn optimize(&mut self) -> Parsed<StatementKind> {
+        let start = self.pos;
         self.expect_kw("OPTIMIZE")?;
         self.expect_kw("TABLE")?;
         let name = self.table_name()?;
         let on_cluster = self.on_cluster()?;
         let partition = if self.at_words("PARTITION") { Some(self.partition()?) } else { None };
+        let dry_run = if self.kw("DRY RUN PARTS") { self.comma_list(|p| p.string())? } else { Vec::new() };
         let mut o = Optimize {
             name,
             on_cluster,
             partition,
+            dry_run,
             is_final: self.kw("FINAL") || self.kw("FORCE"),
             deduplicate: self.kw("DEDUPLICATE"),
             deduplicate_by: Vec::new(),
@@ -358,6 +459,9 @@ impl Parser<'_> {
             o.deduplicate_by = self.comma_list(|p| p.expr())?;
         }
         o.cleanup = self.kw("CLEANUP");
+        if self.at_words("MANIFEST") {
+            return Ok(self.unsupported(start, "OPTIMIZE … MANIFEST".into()));
+        }
         Ok(StatementKind::Optimize(Box::new(o)))
     }
 
@@ -365,7 +469,7 @@ impl Parser<'_> {
         self.expect_kw("DELETE FROM")?;
         let name = self.table_name()?;
         let on_cluster = self.on_cluster()?;
-        let partition = self.in_partition()?;
+        let partition = self.in_partitions()?;
         self.expect_kw("WHERE")?;
         let filter = self.expr()?;
         Ok(StatementKind::Delete(Box::new(Delete { name, on_cluster, partition, filter })))
@@ -377,7 +481,7 @@ impl Parser<'_> {
         let on_cluster = self.on_cluster()?;
         self.expect_kw("SET")?;
         let assignments = self.comma_list(|p| p.assignment())?;
-        let partition = self.in_partition()?;
+        let partition = self.in_partitions()?;
         self.expect_kw("WHERE")?;
         let filter = self.expr()?;
         Ok(StatementKind::Update(Box::new(Update { name, on_cluster, assignments, partition, filter })))
@@ -409,155 +513,12 @@ impl Parser<'_> {
             }
         }
     }
-
-    fn system(&mut self) -> Parsed<StatementKind> {
-        self.expect_kw("SYSTEM")?;
-        let known = SYSTEM_COMMANDS.iter().find(|c| self.at_words(c));
-        let mut command = std::string::String::new();
-        match known {
-            Some(c) => {
-                self.pos += c.split(' ').count();
-                command.push_str(c);
-            }
-            None if !SYSTEM_VERBS.iter().any(|verb| self.at_words(verb)) => return self.expected("SYSTEM command"),
-            None => {
-                while self.at(TokenKind::BareWord) && !self.at_words("FORMAT") {
-                    if !command.is_empty() {
-                        command.push(' ');
-                    }
-                    let t = self.peek();
-                    command.push_str(&std::string::String::from_utf8_lossy(self.text(t)).to_ascii_uppercase());
-                    self.advance();
-                }
-            }
-        }
-        if command.is_empty() {
-            return self.expected("SYSTEM command");
-        }
-        let save = self.pos;
-        self.on_cluster()?;
-        let r = self.table_name();
-        let target = self
-            .backtrack(save, r)?
-            .filter(|_| matches!(self.peek().kind, TokenKind::End | TokenKind::Semicolon | TokenKind::BareWord));
-        self.pos = save;
-        Ok(StatementKind::System(System { command, rest: self.rest_of_statement(), target }))
-    }
 }
 
 /// The first SELECT of a query, which a WITH before the whole belongs to.
-fn first_select(q: &mut Query) -> &mut Select {
+pub(super) fn first_select(q: &mut Query) -> &mut Select {
     match q {
         Query::Select(s) => s,
         Query::Set(c) => first_select(&mut c.first),
     }
 }
-
-/// With these begin the commands that ClickHouse has.
-const SYSTEM_VERBS: &[&str] = &[
-    "ALLOCATE",
-    "CANCEL",
-    "CLEAR",
-    "DISABLE",
-    "DROP",
-    "ENABLE",
-    "FLUSH",
-    "FREE",
-    "INSTRUMENT",
-    "JEMALLOC",
-    "KILL",
-    "LOAD",
-    "NOTIFY",
-    "PAUSE",
-    "PREWARM",
-    "REFRESH",
-    "RELOAD",
-    "REPLICA",
-    "RESET",
-    "RESTART",
-    "RESTORE",
-    "RESUME",
-    "SCHEDULE",
-    "SET",
-    "SHUTDOWN",
-    "START",
-    "STOP",
-    "SUSPEND",
-    "SYNC",
-    "TEST",
-    "UNFREEZE",
-    "UNLOAD",
-    "UNLOCK",
-    "WAIT",
-];
-
-/// Commands whose words are followed by a name, longest first.
-const SYSTEM_COMMANDS: &[&str] = &[
-    "START REPLICATED SENDS",
-    "STOP REPLICATED SENDS",
-    "START REPLICATION QUEUES",
-    "STOP REPLICATION QUEUES",
-    "START DISTRIBUTED SENDS",
-    "STOP DISTRIBUTED SENDS",
-    "FLUSH DISTRIBUTED",
-    "FLUSH ASYNC INSERT QUEUE",
-    "FLUSH LOGS",
-    "START TTL MERGES",
-    "STOP TTL MERGES",
-    "START PULLING REPLICATION LOG",
-    "STOP PULLING REPLICATION LOG",
-    "START CLEANUP",
-    "STOP CLEANUP",
-    "WAIT LOADING PARTS",
-    "UNLOAD PRIMARY KEY",
-    "LOAD PRIMARY KEY",
-    "START MERGES",
-    "STOP MERGES",
-    "START MOVES",
-    "STOP MOVES",
-    "START FETCHES",
-    "STOP FETCHES",
-    "START VIEWS",
-    "STOP VIEWS",
-    "START VIEW",
-    "STOP VIEW",
-    "REFRESH VIEW",
-    "WAIT VIEW",
-    "CANCEL VIEW",
-    "START LISTEN",
-    "STOP LISTEN",
-    "SYNC REPLICA",
-    "SYNC DATABASE REPLICA",
-    "RESTART REPLICAS",
-    "RESTART REPLICA",
-    "RESTORE REPLICA",
-    "DROP REPLICA",
-    "DROP MARK CACHE",
-    "DROP UNCOMPRESSED CACHE",
-    "DROP COMPILED EXPRESSION CACHE",
-    "DROP QUERY CACHE",
-    "DROP DNS CACHE",
-    "DROP FILESYSTEM CACHE",
-    "DROP SCHEMA FORMAT CACHE",
-    "DROP FORMAT SCHEMA CACHE",
-    "DROP INDEX MARK CACHE",
-    "DROP INDEX UNCOMPRESSED CACHE",
-    "DROP PRIMARY INDEX CACHE",
-    "RELOAD CONFIG",
-    "RELOAD DICTIONARIES",
-    "RELOAD DICTIONARY",
-    "RELOAD FUNCTIONS",
-    "RELOAD FUNCTION",
-    "RELOAD USERS",
-    "RELOAD SYMBOLS",
-    "RELOAD ASYNCHRONOUS METRICS",
-    "ENABLE FAILPOINT",
-    "DISABLE FAILPOINT",
-    "WAIT FAILPOINT",
-    "UNFREEZE",
-    "SHUTDOWN",
-    "KILL",
-    "SUSPEND",
-    "PREWARM MARK CACHE",
-    "PREWARM PRIMARY INDEX CACHE",
-];

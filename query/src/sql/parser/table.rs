@@ -5,7 +5,11 @@ use super::*;
 impl Parser<'_> {
     /// What follows FROM.
     pub(super) fn tables_clause(&mut self) -> Parsed<From> {
-        let first = self.table_expr()?;
+        Ok(From { first: self.table_expr()?, rest: self.joins()? })
+    }
+
+    /// What follows the first table.
+    pub(super) fn joins(&mut self) -> Parsed<Vec<FromElement>> {
         let mut rest = Vec::new();
         loop {
             let start = self.span();
@@ -21,7 +25,7 @@ impl Parser<'_> {
             }
             match self.join()? {
                 Some(j) => rest.push(FromElement::Join(Box::new(j))),
-                None => return Ok(From { first, rest }),
+                None => return Ok(rest),
             }
         }
     }
@@ -30,9 +34,6 @@ impl Parser<'_> {
         use JoinStrictness::*;
         for (word, s) in [("ANY", Any), ("ALL", All), ("ASOF", Asof), ("SEMI", Semi), ("ANTI", Anti), ("ONLY", Anti)] {
             if self.at_words(word) {
-                if word == "ONLY" {
-                    return None;
-                }
                 self.advance();
                 return Some(s);
             }
@@ -112,7 +113,7 @@ impl Parser<'_> {
         let mut t =
             TableExpr { kind, alias: None, column_aliases: Vec::new(), is_final: false, sample: None, span: start };
         t.alias = if self.kw("AS") { Some(self.ident()?) } else { self.implicit_alias()? };
-        if t.alias.is_some() && self.at(TokenKind::LParen) {
+        if (t.alias.is_some() || !matches!(t.kind, TableExprKind::Table(_))) && self.at(TokenKind::LParen) {
             t.column_aliases = self.paren_list(|p| p.ident())?;
         }
         t.is_final = self.kw("FINAL");
@@ -142,21 +143,70 @@ impl Parser<'_> {
         Ok(SampleRatio { numerator, denominator })
     }
 
-    /// `[db.]table`, `function(…)`, `(SELECT …)`
+    /// Whether `(VALUES (1, 'a'), …)` is next.
+    pub(super) fn at_rows(&mut self) -> bool {
+        self.at(TokenKind::LParen) && self.word_at(1, "VALUES") && self.peek_at(2).kind == TokenKind::LParen
+    }
+
+    /// `(VALUES …)` where a query may stand.
+    pub(super) fn rows_query(&mut self) -> Parsed<Query> {
+        self.query_of(|p| {
+            let start = p.span();
+            let kind = p.nested(|p| p.table_source())?;
+            let span = p.span_from(start);
+            let first =
+                TableExpr { kind, alias: None, column_aliases: Vec::new(), is_final: false, sample: None, span };
+            Ok(From { first, rest: Vec::new() })
+        })
+    }
+
+    /// `SELECT *` of what `tables` reads.
+    fn query_of(&mut self, tables: impl FnOnce(&mut Self) -> Parsed<From>) -> Parsed<Query> {
+        let start = self.span();
+        let from = Some(tables(self)?);
+        let span = self.span_from(start);
+        let projection = vec![super::select::everything(span)];
+        Ok(Query::Select(Box::new(Select { projection, from, span, ..Select::default() })))
+    }
+
+    /// Whether the parentheses that open here hold `a JOIN b …` or `a, b`, and no query.
+    fn at_joined_tables(&mut self) -> bool {
+        if ["SELECT", "WITH", "FROM", "EXPLAIN"].iter().any(|w| self.word_at(1, w)) || self.at_subquery_at(1) {
+            return false;
+        }
+        let Some(end) = self.closing_of(self.pos) else { return false };
+        let mut ahead = 1;
+        while self.pos + ahead < end && !self.word_at(ahead, "SELECT") {
+            let kind = self.peek_at(ahead).kind;
+            if kind == TokenKind::Comma || self.word_at(ahead, "JOIN") {
+                return true;
+            }
+            if kind == TokenKind::PipeOperator {
+                return false;
+            }
+            if kind == TokenKind::LParen {
+                ahead = self.closing_of(self.pos + ahead).unwrap_or(end) - self.pos;
+            }
+            ahead += 1;
+        }
+        false
+    }
+
+    /// `[db.]table`, `function(…)`, `(SELECT …)`, `(VALUES …)`, `(a JOIN b …)`
     pub(super) fn table_source(&mut self) -> Parsed<TableExprKind> {
         match self.peek().kind {
-            // `(VALUES (1, 'a'), …)`
-            TokenKind::LParen if self.word_at(1, "VALUES") && self.peek_at(2).kind == TokenKind::LParen => {
+            TokenKind::LParen if self.at_rows() => {
                 self.advance();
                 self.advance();
                 let rows = self.comma_list(|p| p.expr())?;
                 self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
-                Ok(TableExprKind::Function(table_call("VALUES".into(), rows, Vec::new())))
+                Ok(TableExprKind::Function(table_call("SQLStandardValues".into(), rows, Vec::new())))
             }
             TokenKind::LParen => {
+                let joined = self.at_joined_tables();
                 self.advance();
                 let (query, _) = self.measured(|p| {
-                    let q = p.query()?;
+                    let q = if joined { p.nested(|p| p.query_of(Self::tables_clause))? } else { p.query()? };
                     p.expect(TokenKind::RParen, "ClosingRoundBracket")?;
                     // A query in FROM is a level of the tree of its own.
                     p.deepest = p.deepest.saturating_add(1);
@@ -204,6 +254,9 @@ impl Parser<'_> {
     /// `name(args [SETTINGS …])`. The rows of `VALUES(…)` are ordinary arguments.
     pub(super) fn table_function(&mut self) -> Parsed<FunctionCall> {
         let name = self.ident()?.value;
+        if name.eq_ignore_ascii_case("viewIfPermitted") {
+            return Ok(table_call("viewIfPermitted".into(), self.query_or_else()?, Vec::new()));
+        }
         if self.at_subquery_at(1) && self.peek_at(1).kind == TokenKind::BareWord {
             let name = if name.eq_ignore_ascii_case("view") { "view".into() } else { name };
             let query = self.parenthesized_subquery()?;
@@ -225,6 +278,20 @@ impl Parser<'_> {
             }
         }
         Ok(table_call(name, args, settings))
+    }
+
+    /// `(query ELSE function(…))`: the arguments of `viewIfPermitted`.
+    pub(super) fn query_or_else(&mut self) -> Parsed<Vec<Expr>> {
+        self.expect(TokenKind::LParen, "OpeningRoundBracket")?;
+        let start = self.span();
+        let (query, below) = self.measured(|p| p.query())?;
+        let query = self.node(ExprKind::Subquery(Box::new(query)), self.span_from(start), below)?;
+        self.expect_kw("ELSE")?;
+        let start = self.span();
+        let (other, below) = self.measured(|p| p.nested(|p| p.table_function()))?;
+        let other = self.node(ExprKind::Function(Box::new(other)), self.span_from(start), below)?;
+        self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
+        Ok(vec![query, other])
     }
 }
 

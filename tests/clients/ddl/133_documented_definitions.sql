@@ -1,0 +1,190 @@
+-- Data definition as ClickHouse's reference describes it.
+SET mutations_sync = 2;
+
+-- More members of an Enum: in a key, Nullable, before the first.
+CREATE TABLE e (k Enum8('a' = 1), a Enum8('a' = 1, 'z' = 5), b Nullable(Enum16('a' = -3)) DEFAULT 'a' COMMENT 'c', c Array(Enum8('a' = 1))) ENGINE = MergeTree ORDER BY k;
+INSERT INTO e (k, a) VALUES ('a', 'z');
+ALTER TABLE e MODIFY COLUMN a ADD ENUM VALUES ('h' = 100, 'i');
+ALTER TABLE e MODIFY COLUMN b ADD ENUM VALUES ('h', 'i'), ALTER COLUMN k ADD ENUM VALUES ('b');
+ALTER TABLE e MODIFY COLUMN a ADD ENUM VALUES ('x', 'low' = -7, 'a' = 1);
+ALTER TABLE e MODIFY COLUMN IF EXISTS nope ADD ENUM VALUES ('x');
+INSERT INTO e (k, a, b) VALUES ('b', 'low', 'i');
+SELECT * FROM e ORDER BY k;
+SHOW CREATE TABLE e;
+ALTER TABLE e MODIFY COLUMN nope ADD ENUM VALUES ('x');
+ALTER TABLE e MODIFY COLUMN c ADD ENUM VALUES ('x');
+ALTER TABLE e MODIFY COLUMN a ADD ENUM VALUES ('a');
+ALTER TABLE e MODIFY COLUMN a ADD ENUM VALUES ('q' = 1);
+ALTER TABLE e MODIFY COLUMN a ADD ENUM VALUES ('q' = 127, 'r');
+ALTER TABLE e MODIFY COLUMN a ADD ENUM VALUES ('q' = 20, 'r', 's' = 30);
+ALTER TABLE e MODIFY COLUMN a ADD ENUM VALUES (1);
+ALTER TABLE e MODIFY COLUMN a ADD ENUM VALUES ();
+EXPLAIN AST ALTER TABLE e MODIFY COLUMN b ADD ENUM VALUES ('n' = -1, 'x');
+
+-- Several partitions in one mutation, and parts that are written anew.
+CREATE TABLE t (k UInt8, p UInt8, v Int32) ENGINE = MergeTree PARTITION BY p ORDER BY k SETTINGS enable_block_number_column = 1, enable_block_offset_column = 1;
+INSERT INTO t VALUES (1, 1, 1), (2, 2, 2), (3, 3, 3), (4, 4, 4);
+ALTER TABLE t UPDATE v = v + 10 IN PARTITION 1, ID '3', 1, ID '1' WHERE 1;
+ALTER TABLE t ADD COLUMN n UInt8 DEFAULT 5;
+ALTER TABLE t REWRITE PARTS IN PARTITION 2;
+ALTER TABLE t REWRITE PARTS;
+ALTER TABLE t MODIFY COLUMN n DEFAULT 6;
+SELECT command FROM system.mutations WHERE database = currentDatabase() AND table = 't' ORDER BY command;
+UPDATE t SET v = v + 100 IN PARTITION 2, 3 WHERE 1;
+SELECT * FROM t ORDER BY k;
+ALTER TABLE t DELETE IN PARTITION 1, 7 WHERE 1;
+DELETE FROM t IN PARTITION 2, 4 WHERE v > 50;
+SELECT * FROM t ORDER BY k;
+ALTER TABLE t DELETE IN PARTITION 3, ALL WHERE 1;
+SELECT formatQuerySingleLine('delete from t in partition 1, (7,8), id \'9\' where 1') AS q;
+EXPLAIN AST ALTER TABLE t DELETE IN PARTITION 1, 7 WHERE 1;
+
+-- Rows that come after a mutation are read behind those that it has left.
+CREATE TABLE later (x Int64, v UInt8) ENGINE = MergeTree ORDER BY x;
+INSERT INTO later VALUES (1, 1), (2, 1);
+ALTER TABLE later UPDATE v = 2 WHERE x = 1;
+SYSTEM STOP MERGES later;
+INSERT INTO later VALUES (7, 1), (6, 1);
+SELECT x, _part FROM later;
+CREATE TABLE kept (x Int64, v UInt8) ENGINE = Memory;
+INSERT INTO kept VALUES (1, 1), (2, 1);
+ALTER TABLE kept UPDATE v = 2 WHERE 1;
+INSERT INTO kept VALUES (7, 1), (6, 1);
+SELECT groupArray(x) FROM kept;
+
+-- PARALLEL WITH
+CREATE TABLE p1 (a UInt8) ENGINE = Memory PARALLEL WITH CREATE TABLE p2 (a UInt8) ENGINE = MergeTree ORDER BY tuple();
+INSERT INTO p1 SELECT 1 PARALLEL WITH INSERT INTO p2 SELECT * FROM numbers(2) PARALLEL WITH INSERT INTO p1 SELECT 1;
+SELECT (SELECT count() FROM p1) AS one, (SELECT count() FROM p2) AS two;
+CREATE TABLE p3 ENGINE = Memory AS SELECT getSetting('max_block_size') = 7 AS x SETTINGS max_block_size = 7
+PARALLEL WITH CREATE TABLE p4 ENGINE = Memory AS SELECT getSetting('max_block_size') = 7 AS x;
+SELECT (SELECT x FROM p3) AS one, (SELECT x FROM p4) AS two;
+SYSTEM START MERGES p2 PARALLEL WITH DROP TABLE p4;
+EXISTS p4;
+SELECT 1 PARALLEL WITH DROP TABLE p1;
+DROP TABLE IF EXISTS nope PARALLEL WITH INSERT INTO p1 FORMAT CSV;
+DROP TABLE nope PARALLEL WITH DROP TABLE IF EXISTS nope;
+DROP TABLE IF EXISTS nope PARALLEL WITH DROP TABLE p1 SETTINGS readonly = 1;
+EXISTS p1;
+SELECT formatQuery('drop table a settings max_threads = 1 parallel with drop table b') AS q;
+EXPLAIN AST DROP TABLE a PARALLEL WITH DROP TABLE b;
+
+-- Projections
+CREATE TABLE pr (a UInt8, b UInt8, PROJECTION p INDEX b TYPE basic, PROJECTION q (SELECT a ORDER BY b) WITH SETTINGS (index_granularity = 4, index_granularity_bytes = 10000),
+    PROJECTION r INDEX a + 1, b TYPE basic WITH SETTINGS (index_granularity = 2)) ENGINE = MergeTree ORDER BY a;
+ALTER TABLE pr ADD PROJECTION s INDEX (a, b) TYPE basic;
+ALTER TABLE pr MODIFY PROJECTION q (SELECT a ORDER BY b) WITH SETTINGS (index_granularity = 8);
+ALTER TABLE pr MODIFY PROJECTION r INDEX a + 1, b TYPE basic;
+ALTER TABLE pr MODIFY PROJECTION IF EXISTS nope (SELECT a ORDER BY a);
+SHOW CREATE TABLE pr;
+CREATE TABLE pr2 AS pr;
+SELECT name, type, sorting_key, query, settings FROM system.projections WHERE database = currentDatabase() AND table = 'pr2' ORDER BY name;
+ALTER TABLE pr MODIFY PROJECTION q (SELECT a ORDER BY a) WITH SETTINGS (index_granularity = 8);
+ALTER TABLE pr MODIFY PROJECTION nope (SELECT a ORDER BY a);
+ALTER TABLE pr ADD PROJECTION u INDEX b TYPE nope;
+ALTER TABLE pr ADD PROJECTION u INDEX nope TYPE basic;
+ALTER TABLE pr ADD PROJECTION u (SELECT a ORDER BY a) WITH SETTINGS (nope = 1);
+ALTER TABLE pr ADD PROJECTION u (SELECT a ORDER BY a) WITH SETTINGS (merge_with_ttl_timeout = 1);
+ALTER TABLE pr DROP COLUMN b;
+EXPLAIN AST ALTER TABLE pr MODIFY PROJECTION p INDEX b TYPE basic WITH SETTINGS (index_granularity = 8);
+
+-- OPTIMIZE
+CREATE TABLE o (a UInt8) ENGINE = MergeTree PARTITION BY a ORDER BY a;
+SYSTEM STOP MERGES o;
+INSERT INTO o VALUES (1), (2);
+INSERT INTO o VALUES (1);
+OPTIMIZE TABLE o DRY RUN PARTS '1_1_1_0', '1_3_3_0' DEDUPLICATE;
+SELECT name, rows FROM system.parts WHERE database = currentDatabase() AND table = 'o' AND active ORDER BY name;
+OPTIMIZE TABLE o DRY RUN PARTS '1_1_1_0', '2_2_2_0';
+OPTIMIZE TABLE o DRY RUN PARTS '1_9_9_0';
+OPTIMIZE TABLE o DRY RUN PARTS 'nope';
+OPTIMIZE TABLE o DRY RUN PARTS '1_1_1_0' FINAL;
+OPTIMIZE TABLE p1 DRY RUN PARTS '1_1_1_0';
+OPTIMIZE TABLE p2 FINAL CLEANUP;
+OPTIMIZE TABLE o MANIFEST;
+
+-- Databases
+CREATE DATABASE lazy ENGINE = Atomic SETTINGS lazy_load_tables = 1 COMMENT 'first';
+ALTER DATABASE lazy MODIFY COMMENT 'second';
+SHOW CREATE DATABASE lazy;
+SELECT engine, engine_full, comment FROM system.databases WHERE name = 'lazy';
+SHOW FULL DATABASES LIKE 'lazy';
+CHECK DATABASE lazy;
+DROP DATABASE lazy;
+CHECK DATABASE lazy;
+ALTER DATABASE lazy MODIFY COMMENT '';
+CREATE DATABASE lazy SETTINGS lazy_load_tables = 1;
+CREATE DATABASE lazy ENGINE = Memory SETTINGS lazy_load_tables = 1;
+CREATE DATABASE lazy SETTINGS max_threads = 1;
+DROP DATABASE lazy;
+SELECT formatQuery('alter database l on cluster c modify comment \'y\'') AS q;
+CHECK GRANT SELECT(a) ON p1;
+CHECK GRANT SELECT, SHOW TABLES ON ddl.*;
+
+-- Temporary views
+CREATE TEMPORARY TABLE own (a UInt8);
+CREATE TEMPORARY VIEW tv AS SELECT a + 1 AS b FROM own WHERE a IN (SELECT a FROM p2);
+INSERT INTO own VALUES (1), (9);
+SELECT tv.b, 2 IN tv AS is_in FROM tv;
+CREATE TEMPORARY VIEW tv AS SELECT 1;
+CREATE TEMPORARY VIEW IF NOT EXISTS tv AS SELECT 1;
+CREATE TEMPORARY VIEW ddl.tv AS SELECT 1;
+CREATE OR REPLACE TEMPORARY VIEW tv AS SELECT 1;
+SHOW CREATE TEMPORARY VIEW tv;
+DESCRIBE TEMPORARY TABLE tv;
+DESCRIBE TEMPORARY TABLE p1;
+SELECT engine, is_temporary, total_rows FROM system.tables WHERE name = 'tv';
+INSERT INTO tv VALUES (1);
+TRUNCATE TABLE tv;
+DROP TEMPORARY VIEW tv;
+EXISTS TEMPORARY VIEW tv;
+CREATE TEMPORARY VIEW p2 AS SELECT a * 2 AS a FROM p2;
+SELECT a FROM p2 ORDER BY a;
+DROP VIEW p2;
+CREATE TEMPORARY TABLE sorted (a UInt8) ENGINE = MergeTree ORDER BY a;
+SHOW CREATE TEMPORARY TABLE sorted;
+
+-- MODIFY QUERY asks for its columns only in a view's own table.
+CREATE TABLE src (a UInt8) ENGINE = Null;
+CREATE TABLE dst (a UInt8) ENGINE = Memory;
+CREATE MATERIALIZED VIEW into_dst TO dst AS SELECT a FROM src;
+CREATE MATERIALIZED VIEW into_own ENGINE = Memory AS SELECT a FROM src;
+ALTER TABLE into_own MODIFY QUERY SELECT a AS z FROM src;
+ALTER TABLE into_dst MODIFY QUERY SELECT a AS z FROM src;
+INSERT INTO src VALUES (4);
+ALTER TABLE into_dst MODIFY QUERY SELECT a AS z, a FROM src;
+INSERT INTO src VALUES (5);
+SELECT * FROM dst ORDER BY a;
+
+-- What cannot be.
+CREATE VIEW wrong TO dst AS SELECT 1 AS a;
+CREATE VIEW wrong ENGINE = Memory AS SELECT 1 AS a;
+CREATE OR REPLACE VIEW IF NOT EXISTS wrong AS SELECT 1;
+CREATE MATERIALIZED VIEW wrong TO dst ENGINE = Memory AS SELECT a FROM src;
+TRUNCATE TABLE src;
+RENAME DICTIONARY dst TO wrong;
+CREATE TABLE nested (k UInt8, n Nested(a UInt8)) ENGINE = MergeTree ORDER BY k;
+ALTER TABLE nested RENAME COLUMN n.a TO m.a;
+ALTER TABLE nested RENAME COLUMN n.a TO n.b;
+CREATE TABLE bare (a UInt8, b UInt8) ENGINE = MergeTree ORDER BY a;
+CREATE TABLE indexed (a UInt8, b UInt8, INDEX i b TYPE minmax) ENGINE = MergeTree ORDER BY a;
+CREATE TABLE unkeyed (a UInt8, b UInt8) ENGINE = MergeTree ORDER BY (a, b) PRIMARY KEY a;
+CREATE TABLE keyed (a UInt8, b UInt8) ENGINE = MergeTree ORDER BY (a, b);
+INSERT INTO bare VALUES (1, 1);
+ALTER TABLE indexed ATTACH PARTITION tuple() FROM bare;
+ALTER TABLE bare ATTACH PARTITION tuple() FROM indexed;
+ALTER TABLE bare ATTACH PARTITION tuple() FROM pr;
+ALTER TABLE keyed ATTACH PARTITION tuple() FROM unkeyed;
+ALTER TABLE indexed MODIFY SETTING enforce_index_structure_match_on_partition_manipulation = 1;
+ALTER TABLE indexed ATTACH PARTITION tuple() FROM bare;
+SELECT count() FROM indexed;
+
+-- Refused by name.
+-- ours: table engine Alias
+CREATE TABLE other_name ENGINE = Alias(bare);
+-- ours: CREATE HYPOTHETICAL PROJECTION
+CREATE HYPOTHETICAL PROJECTION by_b ON bare (SELECT a, b ORDER BY b);
+-- ours: DROP ALL HYPOTHETICAL PROJECTIONS
+DROP ALL HYPOTHETICAL PROJECTIONS;
+SELECT formatQuerySingleLine('ATTACH TABLE t AS NOT REPLICATED') != '' AS is_read;
+SELECT formatQuerySingleLine('CREATE TABLE t ENGINE = TimeSeries TAGS INNER COLUMNS (id UInt64)') != '' AS is_read;
