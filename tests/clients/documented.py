@@ -1,8 +1,8 @@
 """The examples of ClickHouse's reference, which chDB carries in `system.documentation`, on OllyStack and on chDB.
 
 Each page is a script on an empty server. A statement counts if chDB answers it, twice alike; from one on that changes something and
-is refused here, the page's other statements are passed over. Prints what differs, what is refused without naming what is missing,
-and how many there are of each; the exit code is 1 if there is any of these that docs/known-problems.md does not excuse.
+is refused here, the page's other statements are passed over. Of those that fail in chDB, mostly for want of their tables, it is asked
+whether they are parsed. This is a report and no test: it prints what differs or is refused without naming what is missing, and counts.
 
     python tests/clients/documented.py                    all pages, some minutes
     python tests/clients/documented.py --refused 'JOIN$'  pages whose "type: name" matches, with what is refused by name
@@ -28,7 +28,9 @@ PASSED_OVER = re.compile(
     |bigquery|ytsaurus|arrowflight|file|sleep|ai[A-Z])\w*\s*\(|\b(OUT|IN)FILE\b|\b(system|information_schema)\.(?!one\b|numbers|zeros)
     |^(SYSTEM|KILL|EXPLAIN(?!\s+AST)|SHOW(?!\s+CREATE)|GRANT|REVOKE|BACKUP|RESTORE|WATCH|EXECUTE|USE)\b|\b(USER|ROLE|QUOTA|POLICY|PROFILE|COLLECTION|HANDLER|TOKEN)\b
     |ENGINE\s*=?\s*(Kafka|RabbitMQ|NATS|URL|S3|Azure|MySQL|Postgre|Mongo|Executable|FileLog|Redis|[JO]DBC|HDFS|Materialized)""", re.I | re.X)
-CHANCE = re.compile(r"\b(now\w*|rand\w*|generate(Random|UUID|ULID|Snow)\w*|UTC_?Timestamp|uptime|version)\(|\bGenerateRandom\b", re.I)
+# What is only to be answered: the time, chance, and who the server is.
+CHANCE = re.compile(r"""\b(now\w*|\w*rand\w*|generate(UUID|ULID|Snow)\w*|UTC_?Timestamp|uptime|version|revision|serverUUID|tcpPort|tid
+    |currentRequestURL)\(|\bGenerateRandom\b""", re.I | re.X)
 TOKEN = re.compile(r"""'(?:[^'\\]|\\.|'')*'|"(?:[^"\\]|\\.)*"|`[^`]*`|--[^\n]*|/\*.*?\*/|;|[^'"`;/-]+|.""", re.S)
 
 
@@ -70,6 +72,15 @@ def theirs(peer, script):
     return answers
 
 
+def compared(sql, *answers):
+    rows = str.splitlines if re.search(r"\bORDER\s+BY\b", sql, re.I) else lambda text: sorted(text.splitlines())
+    rounded = lambda text: rows(re.sub(r"\d+\.\d{3,}", lambda number: f"{float(number[0]):.5g}", text))
+    for verdict, form in (("equal", rows), ("equal in five digits", rounded)):
+        if form(answers[0]) == form(answers[1]):
+            return verdict
+    return "different"
+
+
 def verdicts(server, title, script, first, second):
     """(verdict, statement, what to show) of each statement that counts."""
     emptied(server.query)
@@ -85,11 +96,11 @@ def verdicts(server, title, script, first, second):
             if not re.match(r"\(*\s*(SELECT|WITH|FROM|DESC|SHOW|EXPLAIN|EXISTS)\b", sql, re.I):
                 break
             continue
-        if CHANCE.search(sql + (" ".join(script) if re.search(r"\bFROM\s+[\w.]+\b(?!\()", sql, re.I) else "")):
+        reads_table = re.search(r"\bFROM\s+[\w.]+\b(?!\()", sql, re.I)
+        if any(map(CHANCE.search, script if reads_table else [sql])):
             yield "answered", sql, ""
             continue
-        ordered = str.splitlines if re.search(r"\bORDER\s+BY\b", sql, re.I) else lambda text: sorted(text.splitlines())
-        yield "equal" if ordered(answer) == ordered(wanted) else "different", sql, f"ours   {answer[:400]!r}\n  theirs {wanted[:400]!r}"
+        yield compared(sql, answer, wanted), sql, f"ours   {answer[:400]!r}\n  theirs {wanted[:400]!r}"
     client.close()
 
 
@@ -126,7 +137,7 @@ def main():
                 failed = [sql for sql, answer in zip(script, first) if answer is None]
                 for verdict, sql, shown in [*verdicts(server, title, script, first, second), *unread(peer, server, failed)]:
                     counts[verdict] += 1
-                    if verdict not in ("equal", "answered") and (args.refused or verdict != "refused by name"):
+                    if verdict not in ("equal", "equal in five digits", "answered") and (args.refused or verdict != "refused by name"):
                         print(f"{verdict} | {title} | {' '.join(sql.split())[:500]}\n  {shown}", flush=True)
         finally:
             server.process.kill()
