@@ -314,7 +314,7 @@ pub fn add(call: &Call<'_>, base: usize, amounts: &Vals<i64>, unit: Option<Inter
 pub fn temporal(ticks: Vec<i128>, ty: &Type) -> ArrayRef {
     match ty.base() {
         Type::Date => array(ticks.into_iter().map(|v| v as u16).collect()),
-        Type::Date32 => array(ticks.into_iter().map(|v| v as i32).collect()),
+        Type::Date32 | Type::Time(None) => array(ticks.into_iter().map(|v| v as i32).collect()),
         Type::DateTime(_) => array(ticks.into_iter().map(|v| v as u32).collect()),
         _ => array(ticks.into_iter().map(|v| v as i64).collect()),
     }

@@ -387,6 +387,13 @@ pub struct IndexDef {
     pub granularity: u64,
 }
 
+impl IndexDef {
+    /// Its type in small letters and without arguments: `bloom_filter`.
+    pub fn family(&self) -> String {
+        self.kind.split('(').next().unwrap_or_default().to_ascii_lowercase()
+    }
+}
+
 /// `PROJECTION name (SELECT …)`: recorded and shown.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -171,7 +171,7 @@ fn table_row(cx: &SystemContext<'_>, t: &TableSchema, rows: Option<&TableRows>, 
         None => totals_of(cx, t, &mut HashMap::new()),
     };
     let views = if rows.is_some() { Vec::new() } else { cx.engine.catalog.views_of(&t.database, &t.name) };
-    let mut kinds: Vec<&str> = t.indexes.iter().filter_map(|i| i.kind.split('(').next()).collect();
+    let mut kinds: Vec<String> = t.indexes.iter().map(|i| i.family()).collect();
     kinds.sort_unstable();
     kinds.dedup();
     let view = t.view.as_deref();
@@ -259,12 +259,11 @@ fn indexes(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let mut out = Vec::new();
     for t in schemas(cx) {
         for i in &t.indexes {
-            let kind = i.kind.split('(').next().unwrap_or_default();
             out.push(vec![
                 s(&t.database),
                 s(&t.name),
                 s(&i.name),
-                s(kind),
+                s(i.family()),
                 s(&i.kind),
                 s(olly_query::ddl::key_list(&i.expression)),
                 Value::Int(0),

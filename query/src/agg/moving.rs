@@ -239,7 +239,7 @@ impl Places {
             return Err(Error::new(Code::IllegalTypeOfArgument, text));
         }
         let default = match parameters.first() {
-            None | Some(Value::Null) => Value::default_of(&args[0]),
+            None | Some(Value::Null) => crate::func::filler(&args[0]),
             Some(given) => {
                 // Parameters have no types: a whole number would be taken for ticks.
                 if args[0].scale().is_some_and(|scale| scale > 0) && matches!(given, Value::UInt(1..) | Value::Int(..0))

@@ -55,7 +55,8 @@ pub const AGGREGATES: &[Aggregate] = &[
         description: "Arithmetic mean as Float64.",
         examples: &["SELECT avg(number) FROM numbers(10)"],
         infer: |_, a| {
-            if a[0].is_number() || a[0].is_decimal() || a[0].is_wide() || a[0].is_temporal() {
+            let time = a[0].is_temporal() || matches!(a[0], Type::Time(_));
+            if a[0].is_number() || a[0].is_decimal() || a[0].is_wide() || time {
                 Ok(avg_type(&a[0]))
             } else {
                 Err(illegal(&a[0], "avg"))

@@ -174,7 +174,7 @@ impl States for SumDecimal {
 
 pub(super) fn avg_type(ty: &Type) -> Type {
     match ty {
-        Type::Date | Type::Date32 | Type::DateTime(_) | Type::DateTime64(..) => ty.clone(),
+        Type::Date | Type::Date32 | Type::DateTime(_) | Type::DateTime64(..) | Type::Time(_) => ty.clone(),
         _ => Type::Float64,
     }
 }
@@ -251,7 +251,7 @@ impl States for Avg {
     }
     fn finish(&mut self, from: usize, to: usize) -> Result<ArrayRef> {
         self.groups.resize(to.max(self.groups.len()), (0, 0.0, 0));
-        if self.result.is_temporal() {
+        if self.result.is_temporal() || matches!(self.result, Type::Time(_)) {
             let means = self.groups[from..to].iter().map(|(sum, _, n)| nearest(*sum, i128::from(*n)));
             return Ok(crate::time::temporal(means.collect(), &self.result));
         }

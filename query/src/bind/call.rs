@@ -278,8 +278,17 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
         }
         // The three that read a text, as the best effort has it.
         "toWeek" | "toYearWeek" | "toDayOfWeek" if args.first().is_some_and(|a| *a.ty.base() == Type::String) => {
-            let time = call_named("parseDateTimeBestEffort", vec![args[0].clone()], context)?;
-            args[0] = time;
+            let digits = Expr::literal(Value::UInt(3), Type::UInt8);
+            let zone = args.get(2).filter(|zone| matches!(zone.as_literal(), Some(Value::Bytes(_)))).cloned();
+            let given = [args[0].clone(), digits].into_iter().chain(zone).collect();
+            args[0] = call_named("parseDateTime64BestEffort", given, context)?;
+        }
+        "acosh" | "asinh" | "atanh" | "atan2" | "hypot" | "max2" | "min2" | "pow" | "sigmoid" => {
+            // They compute with floats, those of one argument also of wide integers.
+            let one = args.len() == 1;
+            for arg in args.iter_mut().filter(|a| a.ty.base().is_wide() && (one || !a.ty.base().is_wide_integer())) {
+                *arg = call_named("toFloat64", vec![arg.clone()], context)?;
+            }
         }
         "ignore" => return Ok(Expr::literal(Value::UInt(0), Type::UInt8)),
         "reverse" if matches!(args.as_slice(), [Expr { ty: Type::Array(_), .. }]) => {

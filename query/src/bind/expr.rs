@@ -82,7 +82,15 @@ impl<'a> Binder<'a> {
             }
             // What EXTRACT computes decades and centuries of.
             "__toyearcalendaronly" => {
-                return self.function(&ast::FunctionCall { name: "toYear".to_string(), ..f.clone() }, s);
+                let year = self.function(&ast::FunctionCall { name: "toYear".to_string(), ..f.clone() }, s)?;
+                // That is the number of an interval, which has no century.
+                if *year.ty.base() == Type::Int64 {
+                    return Err(crate::func::num::illegal(
+                        &Type::Interval(olly_types::ty::IntervalUnit::Year),
+                        "EXTRACT",
+                    ));
+                }
+                return Ok(year);
             }
             "exists" => {
                 if let Some(q) = super::names::exists(f) {

@@ -96,7 +96,7 @@ impl Binder<'_> {
         if unique_keys(schema).is_none() {
             return Ok((plan, source));
         }
-        let last = schema.setting("join_any_take_last_row").is_some_and(|v| v != "0");
+        let last = schema.setting("join_any_take_last_row").is_some_and(|v| !matches!(v, "0" | "false"));
         let cut = Cut { skip: Count::First(0), fetch: Some(if last { Count::Last(1) } else { Count::First(1) }) };
         Ok((Plan::LimitBy { input: plan.into(), keys, cut }, source))
     }

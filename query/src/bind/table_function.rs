@@ -1,6 +1,7 @@
 //! Table functions: `FROM name(…)`.
 
 mod names;
+mod remote;
 
 pub use names::{HERE, KNOWN};
 
@@ -10,7 +11,7 @@ use crate::engine::{Block, SystemContext};
 use crate::expr::{Expr, eval};
 use crate::func::Column;
 use crate::plan::{Col, Plan};
-use crate::sql::ast::{self, ExprKind, Literal, TableName};
+use crate::sql::ast::{self, ExprKind, Literal};
 use crate::typing::common_type;
 use olly_types::value::{array_of, value_at};
 use olly_types::{Code, Error, Result, Type, Value};
@@ -49,10 +50,8 @@ impl Binder<'_> {
             "values" => self.values(&f.args, alias, true),
             "SQLStandardValues" => self.rows_of_values(None, &f.args, alias, true),
             "null" => {
-                let columns = self
-                    .structure_of_null(f)?
-                    .into_iter()
-                    .map(|(name, ty)| Ok((name, ty.clone(), array_of(&[], &ty)?)));
+                let columns = self.structure_of_null(f)?.unwrap_or_else(|| vec![("dummy".into(), Type::UInt8)]);
+                let columns = columns.into_iter().map(|(name, ty)| Ok((name, ty.clone(), array_of(&[], &ty)?)));
                 let block = Block { columns: columns.collect::<Result<_>>()?, rows: 0 };
                 Ok(self.rows_source(&block, alias, None))
             }
@@ -71,8 +70,15 @@ impl Binder<'_> {
             },
             "viewIfPermitted" => self.view_if_permitted(f, alias),
             "viewExplain" => {
-                let [text] = f.args.as_slice() else { return Err(arguments(f, "a statement")) };
-                let block = crate::engine::explain_text(self.env, &self.text(f, text)?)?;
+                let text = match f.args.as_slice() {
+                    [text] => self.text(f, text)?,
+                    [kind, options, ast::Expr { kind: ExprKind::Subquery(q), .. }] => {
+                        let query = crate::sql::display::format_query(q, false);
+                        format!("{} {} {query}", self.text(f, kind)?, self.text(f, options)?)
+                    }
+                    _ => return Err(Error::new(Code::BadArguments, "Table function 'viewExplain' requires a query.")),
+                };
+                let block = crate::engine::explain_text(self.env, &text)?;
                 Ok(self.rows_source(&block, alias, None))
             }
             "file" => self.file(f, alias),
@@ -123,51 +129,14 @@ impl Binder<'_> {
         Ok(self.table_function(f, None)?.1.columns.iter().filter(|c| c.asterisk).map(|c| c.name.to_string()).collect())
     }
 
-    /// What follows in `remote`, `cluster` and `clusterAllReplicas` what must mean this server, and how many shards that is.
-    fn behind_address<'f>(&self, f: &'f ast::FunctionCall) -> Result<(usize, &'f [ast::Expr])> {
-        if f.name == "remote" {
-            let Some((address, table)) = f.args.split_first() else {
-                return Err(arguments(f, "an address and a table"));
-            };
-            let address = self.text(f, address)?;
-            return Ok((super::shards::addresses(&address, self.env.port)?, table));
-        }
-        let (cluster, table) = match f.args.split_first() {
-            Some((cluster, table)) => (self.text(f, cluster)?, table),
-            None => (CLUSTER.to_string(), &[][..]),
+    /// The columns of `null('…')`; none where it does not tell them.
+    pub(crate) fn structure_of_null(&self, f: &ast::FunctionCall) -> Result<Option<Vec<(String, Type)>>> {
+        let structure = match f.args.as_slice() {
+            [] => None,
+            [structure] => Some(self.text(f, structure)?).filter(|text| text != "auto"),
+            _ => return Err(arguments(f, "'structure'")),
         };
-        match super::shards::of_cluster(&cluster) {
-            Some(shards) => Ok((shards, table)),
-            None => Err(Error::new(Code::ClusterDoesNotExist, format!("Requested cluster '{cluster}' not found"))),
-        }
-    }
-
-    /// The table by name that such a function writes to.
-    pub(crate) fn written_by(&self, f: &ast::FunctionCall) -> Result<TableName> {
-        match self.behind_address(f)? {
-            (1, [first, rest @ ..]) if !matches!(first.kind, ExprKind::Function(_)) => self.name_of(f, first, rest),
-            (2.., _) => Err(Error::unsupported("INSERT into several shards")),
-            _ => Err(Error::unsupported(format!("INSERT INTO FUNCTION {} of a table function", f.name))),
-        }
-    }
-
-    /// `db.table`, or `db, table`.
-    fn name_of(&self, f: &ast::FunctionCall, first: &ast::Expr, rest: &[ast::Expr]) -> Result<TableName> {
-        let first = self.text(f, first)?;
-        let (database, table) = match first.split_once('.') {
-            Some((database, table)) => (database.to_string(), table.to_string()),
-            None => match rest.first() {
-                Some(table) => (first, self.text(f, table)?),
-                None => (self.env.database.to_string(), first),
-            },
-        };
-        Ok(TableName { database: Some(ast::Ident::new(database)), name: ast::Ident::new(table) })
-    }
-
-    /// The columns of `null('…')`.
-    pub(crate) fn structure_of_null(&self, f: &ast::FunctionCall) -> Result<Vec<(String, Type)>> {
-        let [structure] = f.args.as_slice() else { return Err(arguments(f, "'structure'")) };
-        crate::ddl::create::structure_of_rows(self.env, &self.text(f, structure)?)
+        structure.map(|text| crate::ddl::create::structure_of_rows(self.env, &text)).transpose()
     }
 
     /// `format(Name, ['structure',] 'data')`: rows of data in the query itself.
@@ -263,24 +232,6 @@ impl Binder<'_> {
             Some(Value::Bytes(text)) => Ok(String::from_utf8_lossy(text).into_owned()),
             _ => Err(Error::new(Code::BadArguments, format!("Arguments of table function {} must be texts", f.name))),
         }
-    }
-
-    /// The table that `remote` and `cluster` name: `db.table`, `db, table`, or a function.
-    fn table_of(&self, f: &ast::FunctionCall, args: &[ast::Expr], alias: Option<String>) -> Result<(Plan, Source)> {
-        let (plan, mut source) = match args {
-            [ast::Expr { kind: ExprKind::Function(table), .. }] => self.table_function(table, alias)?,
-            // Behind them a user and a password may follow: whoever asks this node is known.
-            [first, rest @ ..] => {
-                let name = self.name_of(f, first, rest)?;
-                // By the table's own name: above it has none.
-                let (plan, source) = self.named_table(&name, alias)?;
-                self.filtered(plan, source)?
-            }
-            [] => self.named_table(&one(), alias)?,
-        };
-        // Only an alias names it.
-        source.name = None;
-        Ok((plan, source))
     }
 
     // ---- numbers ----
@@ -554,11 +505,6 @@ impl Binder<'_> {
 /// Whether a number is not beyond the largest one of a float's type.
 fn fits(value: &Value, float: &Type) -> bool {
     !matches!(value, Value::Float(f) if *float == Type::Float32 && f.is_finite() && f.abs() > f64::from(f32::MAX))
-}
-
-/// `system.one`
-fn one() -> TableName {
-    TableName { database: Some(ast::Ident::new("system")), name: ast::Ident::new("one") }
 }
 
 pub(super) fn arguments(f: &ast::FunctionCall, wanted: &str) -> Error {

@@ -26,7 +26,7 @@ impl TextIndex {
     }
 
     fn of(index: &IndexDef) -> Option<TextIndex> {
-        let kind = index.kind.starts_with("text(").then(|| expression_of(&index.kind).ok())??;
+        let kind = (index.family() == "text").then(|| expression_of(&index.kind).ok())??;
         let ast::ExprKind::Function(kind) = &kind.kind else { return None };
         let option = |name: &str| {
             kind.args.iter().find_map(|e| match &e.kind {
@@ -36,7 +36,12 @@ impl TextIndex {
         };
         let text = |e: &ast::Expr| match &e.kind {
             ast::ExprKind::Literal(ast::Literal::String(text)) => text.clone(),
-            _ => format_expr(e).replace('`', "").into_bytes(),
+            _ => {
+                // The name may be in backquotes; those among the parameters are theirs.
+                let written = format_expr(e);
+                let (name, parameters) = written.split_at(written.find('(').unwrap_or(written.len()));
+                (name.replace('`', "") + parameters).into_bytes()
+            }
         };
         let tokenizer = option("tokenizer").map(text).filter(|name| !name.starts_with(b"splitByNonAlpha"));
         let preprocessor = option("preprocessor").cloned();
@@ -83,7 +88,18 @@ impl Binder<'_> {
                 *arg = self.expr(preprocessor, &mut own)?;
             }
         }
-        args.extend(index.tokenizer.filter(|_| splits).map(|name| Expr::literal(Value::bytes(name), Type::String)));
+        // Elsewhere it depends on ClickHouse's plan whether the index's tokenizer holds.
+        if function == "hasPhrase" && splits && index.tokenizer.is_some() && !filters {
+            return Err(Error::unsupported(format!(
+                "hasPhrase by the tokenizer of index {} outside of WHERE",
+                index.name
+            )));
+        }
+        // A phrase is one of the usual words where the index's tokens do not follow each other.
+        let unordered =
+            |name: &[u8]| ["array", "keyword", "sparseGrams"].iter().any(|n| name.starts_with(n.as_bytes()));
+        let tokenizer = index.tokenizer.filter(|name| splits && !(function == "hasPhrase" && unordered(name)));
+        args.extend(tokenizer.map(|name| Expr::literal(Value::bytes(name), Type::String)));
         Ok(())
     }
 

@@ -3,6 +3,7 @@
 use super::call::{call_named, coerce, over_dictionary, typed_call};
 use crate::expr::Expr;
 use crate::func::{EvalContext, unit_named};
+use olly_types::ty::IntervalUnit;
 use olly_types::{Error, Result, Type, Value};
 
 /// What such a call stands for; None of any other.
@@ -53,6 +54,14 @@ pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result
             }
             call("has", &[&call(of, &[map])?, x])?
         }
+        // `EXTRACT(HOUR FROM INTERVAL 3 HOUR)`
+        (_, [x]) if matches!(x.ty.base(), Type::Interval(unit) if part_of(*unit) == name) => call("toInt64", &[x])?,
+        // Whole seconds, up to the type's ends; what is not finite fails as an integer.
+        ("toTime", [x]) if x.ty.base().is_float() && !matches!(x.ty, Type::LowCardinality(_)) => {
+            let end = |seconds: f64| Expr::literal(Value::Float(seconds), Type::Float64);
+            let near = call("least", &[&call("greatest", &[x, &end(-4e6)])?, &end(4e6)])?;
+            call(name, &[&call("toInt64", &[&call("if", &[&call("isFinite", &[x])?, &near, x])?])?])?
+        }
         ("toUnixTimestamp", [n]) if n.ty.base().is_number() || n.ty.base().is_decimal() => call("toUInt32", &[n])?,
         ("toDateTime", [x, digits, zone @ ..]) if digits.ty.is_integer() && zone.len() < 2 => {
             let whole = digits.as_literal() == Some(&Value::UInt(0));
@@ -83,6 +92,15 @@ pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result
         }
         _ => return Ok(None),
     }))
+}
+
+/// The function that gives this part of a time, and of an interval of the unit its number.
+fn part_of(unit: IntervalUnit) -> String {
+    match unit {
+        IntervalUnit::Day => "toDayOfMonth".into(),
+        IntervalUnit::Week => "toISOWeek".into(),
+        _ => format!("to{unit:?}"),
+    }
 }
 
 /// A call whose last argument, a time zone, is no constant.

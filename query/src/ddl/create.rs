@@ -421,14 +421,15 @@ pub(super) fn index(env: &Arc<QueryEnv>, i: &ast::IndexDef, columns: &[ColumnDef
     let Some(kind) = &i.index_type else {
         return Err(Error::new(Code::IncorrectQuery, "TYPE is required for index"));
     };
-    if !INDEXES.contains(&kind.name.as_str()) {
+    let family = kind.name.to_ascii_lowercase();
+    if !INDEXES.contains(&family.as_str()) {
         let text = format!("Unknown Index type '{}'. Available index types: {}", kind.name, INDEXES.join(", "));
         return Err(Error::new(Code::IncorrectQuery, text));
     }
-    if kind.name == "hypothesis" {
+    if family == "hypothesis" {
         return Err(Error::new(Code::IllegalIndex, "Index of type 'hypothesis' is no longer supported"));
     }
-    if kind.name == "text" && !env.settings.bool_or("enable_full_text_index", true)? {
+    if family == "text" && !env.settings.bool_or("enable_full_text_index", true)? {
         return Err(Error::new(Code::SupportIsDisabled, "Text indexes are disabled by 'enable_full_text_index'"));
     }
     if i.granularity == Some(0) {
@@ -443,7 +444,7 @@ pub(super) fn index(env: &Arc<QueryEnv>, i: &ast::IndexDef, columns: &[ColumnDef
     } else {
         format!("({})", kind.args.iter().map(format_expr).collect::<Vec<_>>().join(", "))
     };
-    // A text index covers a whole part, whatever is written.
+    // A text index covers a whole part, whatever is written; ClickHouse sees to that only by small letters.
     let granularity = if kind.name == "text" { 100_000_000 } else { i.granularity.unwrap_or(1) };
     let kind = format!("{}{arguments}", kind.name);
     Ok(IndexDef { name: i.name.value.clone(), expression: format_expr(&i.expr), kind, granularity })

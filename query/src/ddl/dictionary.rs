@@ -196,7 +196,9 @@ fn source(env: &Arc<QueryEnv>, d: &ast::CreateDictionary, database: &str) -> Res
     };
     const KNOWN: &[&str] =
         &["DB", "HOST", "INVALIDATE_QUERY", "PASSWORD", "PORT", "QUERY", "SECURE", "TABLE", "USER", "WHERE"];
-    if let Some((other, _)) = source.args.iter().find(|(name, _)| !KNOWN.contains(&name.as_str())) {
+    // ClickHouse does not read DATABASE, and takes the dictionary's own.
+    let is_idle = |name: &str| name == "DATABASE" && text(name).as_deref() == Some(database);
+    if let Some((other, _)) = source.args.iter().find(|(name, _)| !KNOWN.contains(&name.as_str()) && !is_idle(name)) {
         return Err(Error::unsupported(format!("{other} of a dictionary's source")));
     }
     if let Some(host) = text("HOST").filter(|h| !["localhost", "127.0.0.1", "::1", ""].contains(&h.as_str())) {

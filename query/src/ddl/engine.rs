@@ -81,6 +81,28 @@ pub(super) struct Storage {
 const OF_MEMORY: [&str; 5] =
     ["compress", "max_bytes_to_keep", "max_rows_to_keep", "min_bytes_to_keep", "min_rows_to_keep"];
 
+/// Those of Join tables that would change an answer.
+const OF_JOIN: [&str; 4] =
+    ["any_join_distinct_right_table_keys", "join_overflow_mode", "max_bytes_in_join", "max_rows_in_join"];
+
+/// Those of Distributed tables: all are of the queue of rows for other shards, of which there is none.
+const OF_DISTRIBUTED: [&str; 14] = [
+    "background_insert_batch",
+    "background_insert_max_sleep_time_ms",
+    "background_insert_sleep_time_ms",
+    "background_insert_split_batch_on_failure",
+    "bytes_to_delay_insert",
+    "bytes_to_throw_insert",
+    "flush_on_detach",
+    "fsync_after_insert",
+    "fsync_directories",
+    "max_delay_to_insert",
+    "monitor_batch_inserts",
+    "monitor_max_sleep_time_ms",
+    "monitor_sleep_time_ms",
+    "monitor_split_batch_on_failure",
+];
+
 /// The engine of a table, by the settings where the statement names none.
 pub(super) fn storage(env: &Arc<QueryEnv>, e: Option<&ast::Engine>, temporary: bool) -> Result<Storage> {
     let default = match temporary {
@@ -110,6 +132,11 @@ pub(super) fn storage(env: &Arc<QueryEnv>, e: Option<&ast::Engine>, temporary: b
         Engine::Merge => merge_arguments(env, args),
         Engine::DictionaryTable | Engine::File => settled(env, args, 1),
         Engine::Buffer => settled(env, args, 2),
+        // A path and a replica's name may be computed; a name there is a column's.
+        _ if engine.is_replicated() => {
+            let given = args.iter().take(2).take_while(|e| !matches!(e.kind, ast::ExprKind::Identifier(_)));
+            settled(env, args, given.count())
+        }
         _ => args.to_vec(),
     };
     let args = settled.as_slice();
@@ -285,15 +312,19 @@ fn join_arguments(args: &[ast::Expr]) -> Result<()> {
 /// Settings that tables of other engines have, each with its values.
 pub(super) fn own_settings(engine: Engine, changes: &[ast::SettingChange]) -> Result<Vec<(String, String)>> {
     let known: &[&str] = match engine {
-        Engine::Join => &["join_any_take_last_row", "join_use_nulls", "persistent"],
-        Engine::Set => &["persistent"],
+        Engine::Join => &["disk", "join_any_take_last_row", "join_use_nulls", "persistent"],
+        Engine::Set => &["disk", "persistent"],
+        Engine::Distributed => &OF_DISTRIBUTED,
         Engine::Memory => &["compress"],
         Engine::Log | Engine::TinyLog | Engine::StripeLog => &["disk", "storage_policy"],
         _ => &[],
     };
     let value = |s: &ast::SettingChange| match &s.value {
         ast::SettingValue::Literal(l) if known.contains(&s.name.as_str()) => {
-            let value = crate::engine::execute::setting_text(l);
+            let value = match l {
+                ast::Literal::Bool(on) => on.to_string(),
+                other => crate::engine::execute::setting_text(other),
+            };
             match s.name.as_str() {
                 "disk" if value != "default" => Err(Error::new(Code::UnknownDisk, format!("Unknown disk {value}"))),
                 "storage_policy" => super::table_settings::policy(&value).map(|()| (s.name.clone(), value)),
@@ -301,6 +332,7 @@ pub(super) fn own_settings(engine: Engine, changes: &[ast::SettingChange]) -> Re
             }
         }
         _ if OF_MEMORY.contains(&s.name.as_str())
+            || OF_JOIN.contains(&s.name.as_str())
             || super::table_settings::all().iter().any(|known| known.name == s.name) =>
         {
             Err(Error::unsupported(format!("setting {} of engine {}", s.name, engine.name())))

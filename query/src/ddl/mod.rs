@@ -180,6 +180,7 @@ fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
         None => Ok(None),
     };
     match s.command.as_str() {
+        "SYNC REPLICA" if s.if_exists && table().is_err() => Ok(Outcome::Done),
         // Logs are in memory and always up to date.
         "FLUSH LOGS" => Ok(Outcome::Done),
         // An INSERT is answered when its rows are on a quorum and seen by queries, in every mode.
@@ -232,14 +233,25 @@ fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
         "RESTART REPLICAS" | "RELOAD ASYNCHRONOUS METRICS" => Ok(Outcome::Done),
         // There are no executable functions and no cache of remote files, and unused memory is given back at once.
         "RELOAD FUNCTIONS" | "SYNC FILE CACHE" | "JEMALLOC PURGE" => Ok(Outcome::Done),
-        "RELOAD DICTIONARIES" => {
+        // There are no refreshable views, dictionaries of regions, points of failure or counters of coverage.
+        "STOP VIEWS"
+        | "START VIEWS"
+        | "RELOAD EMBEDDED DICTIONARIES"
+        | "DISABLE FAILPOINT"
+        | "STOP THREAD FUZZER"
+        | "START THREAD FUZZER"
+        | "RESET COVERAGE" => Ok(Outcome::Done),
+        "RELOAD DICTIONARIES" | "UNLOAD DICTIONARIES" => {
             env.shared.dictionaries.forget_all(env.session.tenant.tenant);
             Ok(Outcome::Done)
         }
-        "RELOAD DICTIONARY" => {
+        "RELOAD DICTIONARY" | "UNLOAD DICTIONARY" => {
             let name = s.target.as_ref().map(|t| t.name.value.as_str()).unwrap_or_default();
             let found = find_table(env, database, name)?;
             env.shared.dictionaries.forget(env.session.tenant.tenant, found.uuid);
+            if s.command == "UNLOAD DICTIONARY" {
+                return Ok(Outcome::Done);
+            }
             // It is loaded while the query is bound.
             let mut query = String::from("SELECT 1 FROM ");
             crate::sql::display::quote_ident(&mut query, &found.database);
@@ -249,6 +261,7 @@ fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
             Ok(Outcome::Done)
         }
         // No answer depends on one.
+        "DROP TEXT INDEX CACHES" | "CLEAR TEXT INDEX CACHES" => Ok(Outcome::Done),
         cache if (cache.starts_with("DROP ") || cache.starts_with("CLEAR ")) && cache.ends_with(" CACHE") => {
             Ok(Outcome::Done)
         }

@@ -139,6 +139,9 @@ impl<'a> Step<'a> {
                 let text = format!("Cannot MATERIALIZE TTL as there is no TTL set for table {}.", table.table_ref());
                 return Err(Error::new(Code::IncorrectQuery, text));
             }
+            MaterializeTtl { partition } if engine::is_on(&table.settings, "materialize_ttl_recalculate_only") => {
+                (partition, Action::Nothing)
+            }
             MaterializeTtl { partition } => (partition, Action::Expire),
             // Rows that were deleted are gone, and those that were updated have their values.
             ApplyDeletedMask { partition } | ApplyPatches { partition } => (partition, Action::Nothing),

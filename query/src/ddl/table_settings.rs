@@ -1,8 +1,9 @@
 //! The settings that a MergeTree table may be given: all names of ClickHouse's (26.9).
 //!
 //! [`olly_types::schema::TableSchema::setting`] reads `index_granularity` (parts), `allow_nullable_key` (CREATE), the windows of
-//! deduplication (INSERT) and `min_age_to_force_merge_seconds` (folding merges). The others decide how ClickHouse lays out, merges
-//! and throttles, are recorded, and change no answer; those that would are taken at their default only.
+//! deduplication (INSERT), `min_age_to_force_merge_seconds` (folding merges) and `materialize_ttl_recalculate_only` (ALTER).
+//! The others decide how ClickHouse lays out, merges and throttles, are recorded, and change no answer;
+//! those that would are taken at their default only.
 
 use crate::exec::QueryEnv;
 use crate::sql::ast;
@@ -91,10 +92,19 @@ pub(super) fn settings(changes: &[ast::SettingChange]) -> Result<Vec<(String, St
         };
         let mut value = match &s.value {
             ast::SettingValue::Literal(ast::Literal::Bool(b)) => b.to_string(),
+            // It is shown as a float: `1.`
+            ast::SettingValue::Literal(l @ ast::Literal::Float(_)) if known.type_name == "Float" => {
+                let mut text = String::new();
+                crate::sql::display::write_literal(&mut text, l);
+                text
+            }
             ast::SettingValue::Literal(l) => crate::engine::execute::setting_text(l),
             ast::SettingValue::Default => continue,
             _ => return Err(Error::unsupported(format!("setting {} that is no literal", s.name))),
         };
+        if known.type_name == "Bool" {
+            value.make_ascii_lowercase();
+        }
         let number = ["Bool", "Float", "Int", "Milliseconds", "NonZeroUInt64", "Seconds", "UInt32", "UInt64"]
             .iter()
             .any(|t| known.type_name.starts_with(t) && known.type_name != "UInt64Auto");

@@ -100,6 +100,7 @@ pub(super) fn ttl(
         e.filter.iter().try_for_each(|f| binder.standalone(f, &visible).map(|_| ()))?;
         let place = |what: &str, name: &[u8]| match name {
             b"default" => Ok(()),
+            _ if e.if_exists => Ok(()),
             name => {
                 let text = format!("No such {what} `{}` for given storage policy.", String::from_utf8_lossy(name));
                 Err(Error::new(Code::BadTtlExpression, text))

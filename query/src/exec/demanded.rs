@@ -228,7 +228,8 @@ impl Index {
         let ignored = env.settings.get("ignore_data_skipping_indices").unwrap_or_default();
         let is_on = env.settings.bool_or("use_skip_indexes", true)?;
         let of = |i: &'s IndexDef| {
-            let ranges = (!i.kind.starts_with("minmax")).then(|| i.kind.starts_with("set"));
+            let family = i.family();
+            let ranges = (family != "minmax").then_some(family == "set");
             Ok((i.name.as_str(), Index { parts: key(env, schema, &i.expression)?, ranges }))
         };
         schema.indexes.iter().filter(|i| is_on && !ignored.split(',').any(|n| n.trim() == i.name)).map(of).collect()

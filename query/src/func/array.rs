@@ -157,6 +157,15 @@ pub(super) fn with_default(items: &ArrayRef, ty: &Type) -> Result<ArrayRef> {
     followed_by(items, Value::blank_of(ty), ty)
 }
 
+/// What ClickHouse fills gaps with where it asks the type and not the column: a Date32 begins in 1900 then.
+pub(crate) fn filler(ty: &Type) -> Value {
+    match ty {
+        Type::Date32 => Value::Int(-25_567),
+        Type::Tuple(elements) => Value::Tuple(elements.iter().map(|(_, t)| filler(t)).collect()),
+        _ => Value::default_of(ty),
+    }
+}
+
 pub(super) fn followed_by(items: &ArrayRef, last: Value, ty: &Type) -> Result<ArrayRef> {
     let default = olly_types::value::array_of(&[last], ty)?;
     if matches!(ty, Type::LowCardinality(_)) {

@@ -480,7 +480,7 @@ fn shift(call: &Call<'_>, sign: i64) -> Result<ArrayRef> {
         (arrow::compute::concat(&[list.values().as_ref(), defaults.as_ref()]).map_err(internal)?, true)
     } else {
         // Of an Enum its first member here.
-        (super::array::followed_by(list.values(), olly_types::Value::default_of(&ty), &ty)?, false)
+        (super::array::followed_by(list.values(), super::filler(&ty), &ty)?, false)
     };
     let behind = list.values().len();
     let mut indices = Vec::new();

@@ -1,6 +1,8 @@
 //! Arrays in pieces and partly sorted, gaps filled, elements that may not be there.
 
-use super::array::{BASE, bounds, choose, flat, in_order, item, list_of, lists, same_array, same_lengths};
+use super::array::{
+    BASE, bounds, choose, flat, in_order, item, list_of, lists, same_array, same_lengths, with_default,
+};
 use super::array_lambda::{HIGHER, applied, chosen, decides, normal};
 use super::composed::{evaluate, type_of};
 use super::num::*;
@@ -78,7 +80,8 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| match (&a[0].ty, a[1].ty.base()) {
             (Type::Array(_) | Type::Map(..), Type::Nothing) => Ok(a[1].ty.clone()),
             (Type::Map(..), _) => type_of(a, value_or_null),
-            (Type::Array(_), i) if i.is_integer() && !a[1].ty.is_nullable() => or_null(&a[0].ty, "arrayElementOrNull"),
+            (Type::Array(t), i) if i.is_integer() && !t.base().can_be_nullable() => Ok(t.without_inner_dictionaries()),
+            (Type::Array(_), i) if i.is_integer() => or_null(&a[0].ty, "arrayElementOrNull"),
             (Type::Array(_), _) => Err(illegal(&a[1].ty, "arrayElementOrNull")),
             (other, _) => Err(illegal(other, "arrayElementOrNull")),
         },
@@ -209,17 +212,26 @@ fn element_or_null(call: &Call<'_>) -> Result<ArrayRef> {
     if *call.types[1].base() == Type::Nothing {
         return olly_types::value::array_of(&vec![Value::Null; call.rows], call.result);
     }
-    let (list, places) = (list_of(call, 0)?, wide_vals(call, 1)?);
+    let (list, given) = (list_of(call, 0)?, call.array(1)?);
+    let places = wide_vals(call, 1)?;
     let at = |row| {
         let (from, to) = bounds(&list, row);
         let (place, n) = (places.get(row), i128::from(to - from));
         match place {
+            _ if given.is_null(row) => None,
             1.. if place <= n => Some(from + place as u32 - 1),
             ..=-1 if place >= -n => Some((i128::from(to) + place) as u32),
             _ => None,
         }
     };
     let at: Vec<Option<u32>> = (0..call.rows).map(at).collect();
+    if !call.result.is_nullable() {
+        // What cannot be NULL, an array in arrays, is the default.
+        let items = super::coerce::coerce(list.values(), &item(&call.types[0], "arrayElementOrNull")?, call.result)?;
+        let at: Vec<u32> = at.into_iter().map(|at| at.unwrap_or(items.len() as u32)).collect();
+        return arrow::compute::take(&with_default(&items, call.result)?, &UInt32Array::from(at), None)
+            .map_err(internal);
+    }
     arrow::compute::take(list.values(), &UInt32Array::from(at), None).map_err(internal)
 }
 

@@ -48,6 +48,7 @@ fn mean_type(args: &[Arg]) -> Result<Type> {
     match common.base() {
         _ if beside_nulls(&types).is_some() => Ok(common),
         t if t.is_number() || t.is_decimal() || t.is_wide() || t.is_temporal() || *t == Type::Nothing => Ok(common),
+        Type::Time(_) => Ok(common),
         t => Err(illegal(t, "midpoint")),
     }
 }

@@ -1,15 +1,16 @@
 //! Bytes as texts of few letters and back: Base32 (RFC 4648) and Base58 (Bitcoin's alphabet).
 
+use super::num::illegal;
 use super::text::{Texts, build, want_string};
-use super::{Call, FUNCTION, Family, Function};
+use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::expr::meter;
 use arrow::array::ArrayRef;
-use olly_types::{Code, Error, Result, Type};
+use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Function = Function { family: Family::String, arity: (1, 1), ..FUNCTION };
 
 macro_rules! code {
-    ($name:literal, $encode:ident, $decode:ident, $decode_name:literal, $try_name:literal, $encoded:literal) => {
+    ($name:literal, $encode:ident, $decode:ident, $decode_name:literal, $try_name:literal, $encoded:literal, $most:literal) => {
         [
             Function {
                 name: concat!($name, "Encode"),
@@ -25,19 +26,21 @@ macro_rules! code {
             },
             Function {
                 name: $decode_name,
+                arity: (1, $most),
                 syntax: concat!($decode_name, "(s)"),
                 description: concat!("The bytes of a text in ", $name, "; another text is an error."),
                 examples: &[concat!("SELECT ", $decode_name, "('", $encoded, "')")],
-                infer: |a| want_string(&a[0].ty, $decode_name).map(|()| Type::String),
+                infer: |a| decoded_type(a, $decode_name),
                 eval: |c| decoded(c, $decode, Some($decode_name)),
                 ..BASE
             },
             Function {
                 name: $try_name,
+                arity: (1, $most),
                 syntax: concat!($try_name, "(s)"),
                 description: concat!("The bytes of a text in ", $name, "; nothing of another text."),
                 examples: &[concat!("SELECT ", $try_name, "('!')")],
-                infer: |a| want_string(&a[0].ty, $try_name).map(|()| Type::String),
+                infer: |a| decoded_type(a, $try_name),
                 eval: |c| decoded(c, $decode, None),
                 ..BASE
             },
@@ -46,16 +49,30 @@ macro_rules! code {
 }
 
 pub const BASE32: &[Function] =
-    &code!("base32", base32_encode, base32_decode, "base32Decode", "tryBase32Decode", "IVXGG33EMVSA====");
+    &code!("base32", base32_encode, base32_decode, "base32Decode", "tryBase32Decode", "IVXGG33EMVSA====", 1);
 pub const BASE58: &[Function] =
-    &code!("base58", base58_encode, base58_decode, "base58Decode", "tryBase58Decode", "3dc8KtHrwM");
+    &code!("base58", base58_encode, base58_decode, "base58Decode", "tryBase58Decode", "3dc8KtHrwM", 2);
+
+/// Behind the text may stand how many bytes it must give, 0 for any.
+fn decoded_type(args: &[Arg], name: &str) -> Result<Type> {
+    want_string(&args[0].ty, name)?;
+    match args.get(1) {
+        Some(size) if !size.ty.is_unsigned_integer() => Err(illegal(&size.ty, name)),
+        Some(size) if size.constant.is_none() => {
+            Err(Error::new(Code::IllegalColumn, format!("Argument at index 1 for function {name} must be constant")))
+        }
+        _ => Ok(Type::String),
+    }
+}
 
 /// `strict`: the function's name, for what cannot be decoded.
 fn decoded(call: &Call<'_>, decode: fn(&[u8], &mut Vec<u8>) -> Result<bool>, strict: Option<&str>) -> Result<ArrayRef> {
     let texts = Texts::of(call, 0)?;
+    let size = if call.args.len() > 1 { call.constant(1)? } else { None };
+    let size = size.as_ref().and_then(Value::as_i128).filter(|size| *size > 0);
     build(call.rows, |row, out| {
         let text = texts.get(row);
-        if decode(text, out)? {
+        if decode(text, out)? && size.is_none_or(|size| size == out.len() as i128) {
             return Ok(());
         }
         out.clear();

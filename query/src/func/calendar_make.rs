@@ -1,5 +1,6 @@
 //! Dates and times made of their parts.
 
+use super::arithmetic::float_vals;
 use super::num::*;
 use super::{Arg, Call};
 use crate::time::{Offsets, temporal, zone_of};
@@ -8,10 +9,19 @@ use olly_types::text::days_from_civil;
 use olly_types::{Code, Error, Result, Type};
 
 pub(super) fn numbers(args: &[Arg], to: usize, name: &str) -> Result<()> {
-    match args.iter().take(to).find(|a| !a.ty.is_number()) {
+    match args.iter().take(to).find(|a| !(a.ty.is_number() || a.ty.is_decimal() || a.ty.is_wide())) {
         Some(a) => Err(illegal(&a.ty, name)),
         None => Ok(()),
     }
+}
+
+/// Argument `i` as ClickHouse reads a part: in a float of 32 bits.
+fn part(call: &Call<'_>, i: usize) -> Result<Vals<f64>> {
+    let narrow = |n: f64| f64::from(n as f32);
+    Ok(match float_vals(call, i)? {
+        Vals::One(n) => Vals::One(narrow(n)),
+        Vals::Many(all) => Vals::Many(all.into_iter().map(narrow).collect()),
+    })
 }
 
 /// Days since the epoch, of years that a type has; others are near ones. Parts are floats, as in ClickHouse: month 12.5 is none.
@@ -21,8 +31,8 @@ fn day_of(y: f64, m: f64, d: f64) -> Option<i64> {
 }
 
 pub(super) fn make_date(call: &Call<'_>) -> Result<ArrayRef> {
-    let (y, m) = (vals::<f64>(call, 0)?, vals::<f64>(call, 1)?);
-    let d = if call.args.len() > 2 { Some(vals::<f64>(call, 2)?) } else { None };
+    let (y, m) = (part(call, 0)?, part(call, 1)?);
+    let d = if call.args.len() > 2 { Some(part(call, 2)?) } else { None };
     let years = if *call.result == Type::Date { 1970.0..=2149.0 } else { 0.0..=9999.0 };
     let last = if *call.result == Type::Date { i64::from(u16::MAX) } else { days_from_civil(9999, 12, 31) };
     let ticks = (0..call.rows).map(|r| {
@@ -40,7 +50,7 @@ pub(super) fn make_date(call: &Call<'_>) -> Result<ArrayRef> {
 
 /// Year, month, day, hour, minute and second of each row, from the first six arguments.
 fn parts(call: &Call<'_>) -> Result<impl Fn(usize) -> [f64; 6]> {
-    let [y, mo, d, h, mi, s] = [0, 1, 2, 3, 4, 5].map(|i| vals::<f64>(call, i));
+    let [y, mo, d, h, mi, s] = [0, 1, 2, 3, 4, 5].map(|i| part(call, i));
     let (y, mo, d, h, mi, s) = (y?, mo?, d?, h?, mi?, s?);
     Ok(move |r| [y.get(r), mo.get(r), d.get(r), h.get(r), mi.get(r), s.get(r)])
 }
@@ -89,7 +99,7 @@ pub(super) fn make_time64(call: &Call<'_>) -> Result<ArrayRef> {
     let Type::DateTime64(precision, _) = call.result else { return Err(illegal(call.result, "makeDateTime64")) };
     let scale = 10i128.pow(u32::from(*precision));
     let parts = parts(call)?;
-    let fraction = if call.args.len() > 6 { vals::<f64>(call, 6)? } else { Vals::One(0.0) };
+    let fraction = if call.args.len() > 6 { float_vals(call, 6)? } else { Vals::One(0.0) };
     let mut offsets = Offsets::new(zone_of(call.result, call.context)?);
     let (first, last) = ends(&mut offsets);
     let mut out = Vec::with_capacity(call.rows);

@@ -152,7 +152,7 @@ const JULIAN_EPOCH: i64 = 40_587;
 
 fn number_of(args: &[Arg], name: &str) -> Result<()> {
     match &args[0].ty {
-        ty if ty.is_number() || ty.is_decimal() => Ok(()),
+        ty if ty.is_number() || ty.is_decimal() || ty.is_wide() => Ok(()),
         ty => Err(illegal(ty, name)),
     }
 }

@@ -56,6 +56,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "mergeTreePartInfo",
+        case_insensitive: true,
         arity: (1, 1),
         nulls: Nulls::Propagate,
         syntax: "mergeTreePartInfo(part)",
@@ -78,6 +79,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "isMergeTreePartCoveredBy",
+        case_insensitive: true,
         arity: (2, 2),
         nulls: Nulls::Propagate,
         syntax: "isMergeTreePartCoveredBy(part, other)",

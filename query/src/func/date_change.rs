@@ -344,15 +344,23 @@ fn from_snowflake(call: &Call<'_>, unit: i128) -> Result<ArrayRef> {
 
 /// `make` of year, month and day, which a number has as its digits.
 fn of_digits(args: &[Expr], make: &str, context: &EvalContext) -> Result<Expr> {
-    let n = &args[0];
-    if !n.ty.base().is_integer() {
-        return Err(illegal(&n.ty, "YYYYMMDDToDate"));
-    }
+    let n = match args[0].ty.base() {
+        ty if ty.is_integer() => args[0].clone(),
+        // Rounded, halves upwards. What has more than eight digits is no date, and what is not finite fails as an integer.
+        ty if ty.is_float() || ty.is_decimal() || ty.is_wide() => {
+            let call = |name: &str, args: Vec<Expr>| call_named(name, args, context);
+            let float = |x: f64| Expr::literal(Value::Float(x), Type::Float64);
+            let x = call("plus", vec![call("toFloat64", args.to_vec())?, float(0.5)])?;
+            let near = call("least", vec![call("greatest", vec![x.clone(), float(0.0)])?, float(1e9)])?;
+            call("toInt64", vec![call("if", vec![call("isFinite", vec![x.clone()])?, near, x])?])?
+        }
+        _ => return Err(illegal(&args[0].ty, "YYYYMMDDToDate")),
+    };
     let by =
         |name: &str, n: Expr, by: u64| call_named(name, vec![n, Expr::literal(Value::UInt(by), Type::UInt16)], context);
     let month = by("modulo", by("intDiv", n.clone(), 100)?, 100)?;
     let year = by("intDiv", by("intDiv", n.clone(), 100)?, 100)?;
-    call_named(make, vec![year, month, by("modulo", n.clone(), 100)?], context)
+    call_named(make, vec![year, month, by("modulo", n, 100)?], context)
 }
 
 fn interval(args: &[Expr], context: &EvalContext) -> Result<Expr> {

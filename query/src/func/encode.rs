@@ -149,18 +149,8 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "reinterpretAsString(x)",
         description: "The value's little-endian bytes without zeroes at the end.",
         examples: &["SELECT reinterpretAsString(97)"],
-        infer: |a| bytes_of_type(a, "reinterpretAsString").map(|()| Type::String),
-        eval: |c| {
-            let bytes = Raw::of(c)?;
-            build(c.rows, |r, out| {
-                let b = bytes.get(r);
-                // A String is itself.
-                let cut = *c.types[0].base() != Type::String;
-                let n = b.iter().rposition(|b| *b != 0 || !cut).map_or(0, |at| at + 1);
-                out.extend_from_slice(b.get(..n).unwrap_or_default());
-                Ok(())
-            })
-        },
+        infer: |a| super::reinterpret::text_type(a, "reinterpretAsString"),
+        eval: super::reinterpret::text,
         ..BASE
     },
     Function {

@@ -58,8 +58,18 @@ struct Signs {
     delimiter: u8,
     pairs: Vec<u8>,
     quote: u8,
-    /// Whether a quote in the middle of a word begins a quoted one in its place.
-    promote: bool,
+    stray: Stray,
+}
+
+/// What a quote in the middle of a word is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Stray {
+    /// A character like others.
+    Accept,
+    /// The beginning of a quoted word in the place of this one.
+    Promote,
+    /// The end of what is no pair.
+    Invalid,
 }
 
 impl Signs {
@@ -86,13 +96,11 @@ impl Signs {
             delimiter: sign(0, b':')?,
             pairs: text(1).map_or_else(|| b" ,;".to_vec(), |t| t.to_vec()),
             quote: sign(2, b'"')?,
-            promote: match text(3).map(|t| &t[..]) {
-                None | Some(b"promote") => true,
-                Some(b"accept") => false,
-                Some(other) => {
-                    let name = String::from_utf8_lossy(other);
-                    return Err(Error::unsupported(format!("unexpected_quoting_character_strategy '{name}'")));
-                }
+            stray: match text(3).map(|t| t.to_ascii_lowercase()).as_deref() {
+                None | Some(b"promote") => Stray::Promote,
+                Some(b"accept") => Stray::Accept,
+                Some(b"invalid") => Stray::Invalid,
+                Some(_) => return Err(bad("Invalid unexpected_quoting_character_strategy argument")),
             },
         };
         if signs.pairs.contains(&signs.delimiter) {
@@ -102,6 +110,11 @@ impl Signs {
             return Err(bad("Invalid arguments, quoting_character conflicts with another delimiter"));
         }
         Ok(signs)
+    }
+
+    /// Whether this is a quote at which a word without quotes ends.
+    fn breaks(&self, b: &u8) -> bool {
+        *b == self.quote && self.stray != Stray::Accept
     }
 
     /// Calls `found` with each pair of a text.
@@ -114,7 +127,11 @@ impl Signs {
             rest = behind;
             let Some(key) = key else { continue };
             // The value: up to a pair's end, or in quotes.
-            let quoted = match rest.iter().position(|b| ends_pair(b) || *b == self.quote && self.promote) {
+            let quoted = match rest.iter().position(|b| ends_pair(b) || self.breaks(b)) {
+                Some(at @ 1..) if rest[at] == self.quote && self.stray == Stray::Invalid => {
+                    rest = &rest[at + 1..];
+                    None
+                }
                 Some(at) if rest[at] == self.quote => Some(at + 1),
                 _ if rest.first() == Some(&self.quote) => Some(1),
                 end => {
@@ -139,13 +156,13 @@ impl Signs {
     /// A key with its delimiter taken off what follows; no key where the word is none. None at the end of the text.
     #[allow(clippy::type_complexity)]
     fn key<'t>(&self, text: &'t [u8]) -> Option<(Option<&'t [u8]>, &'t [u8])> {
-        let stop = |b: &u8| *b == self.delimiter || self.pairs.contains(b) || *b == self.quote && self.promote;
+        let stop = |b: &u8| *b == self.delimiter || self.pairs.contains(b) || self.breaks(b);
         let at = if text.first() == Some(&self.quote) { 0 } else { text.iter().position(stop)? };
         let behind = &text[at + 1..];
         if text[at] == self.delimiter {
             return Some((Some(&text[..at]), behind));
         }
-        if text[at] != self.quote {
+        if text[at] != self.quote || at > 0 && self.stray == Stray::Invalid {
             return Some((None, behind));
         }
         let end = memchr::memchr(self.quote, behind)?;
@@ -177,7 +194,7 @@ impl Signs {
     fn escaped_pairs_of(&self, text: &[u8], found: &mut impl FnMut(&[u8], &[u8]) -> Result<()>) -> Result<()> {
         let ends_pair = |b: &u8| self.pairs.contains(b);
         let quote = |b: &u8| *b == self.quote;
-        let begins_quoted = |b: &u8| self.promote && quote(b);
+        let spoilt = |at: usize| self.stray == Stray::Invalid && text.get(at).is_some_and(quote);
         let mut at = 0;
         loop {
             let idle = |b: &&u8| ends_pair(b) || **b == self.delimiter || **b == b'\\';
@@ -187,7 +204,11 @@ impl Signs {
             }
             let (mut key, mut value) = (Vec::new(), Vec::new());
             if !quote(&text[at]) {
-                at = unescaped(text, at, |b| *b == self.delimiter || ends_pair(b) || begins_quoted(b), &mut key);
+                at = unescaped(text, at, |b| *b == self.delimiter || ends_pair(b) || self.breaks(b), &mut key);
+                if spoilt(at) {
+                    at += 1;
+                    continue;
+                }
             }
             if text.get(at).is_some_and(quote) {
                 key.clear();
@@ -202,7 +223,11 @@ impl Signs {
                 continue;
             }
             if !text.get(at).is_some_and(quote) {
-                at = unescaped(text, at, |b| ends_pair(b) || begins_quoted(b), &mut value);
+                at = unescaped(text, at, |b| ends_pair(b) || self.breaks(b), &mut value);
+                if spoilt(at) {
+                    at += 1;
+                    continue;
+                }
             }
             if text.get(at).is_some_and(quote) {
                 value.clear();

@@ -6,6 +6,9 @@ use olly_types::{Code, Error};
 /// Whether ClickHouse has a function or an aggregate of this name, which OllyStack lacks.
 pub fn is_missing(name: &str) -> bool {
     let known = |n: &str| NAMES.binary_search(&n).is_ok() || NAMES.iter().any(|k| k.eq_ignore_ascii_case(n));
+    if INTERNAL.contains(&name) {
+        return true;
+    }
     let mut rest = name;
     loop {
         if known(rest) {
@@ -35,6 +38,14 @@ pub fn error(name: &str) -> Error {
     Error::new(code, format!("{text} (function {name})"))
 }
 
+/// What ClickHouse's planner calls, and lists among its functions.
+#[rustfmt::skip]
+const INTERNAL: &[&str] = &[
+    "__actionName", "__applyFilter", "__bitBoolMaskAnd", "__bitBoolMaskOr", "__bitSwapLastTwo", "__bitWrapperFunc",
+    "__groupingForCube", "__groupingForGroupingSets", "__groupingForRollup", "__groupingOrdinary", "__patchPartitionID",
+    "__scalarSubqueryResult",
+];
+
 #[rustfmt::skip]
 pub(super) const NAMES: &[&str] = &[
     "AIClassify", "AIEmbed", "AIExtract", "AIFilter", "AIGenerate", "AIRedact", "AISimilarity", "AITranslate",
@@ -43,7 +54,7 @@ pub(super) const NAMES: &[&str] = &[
     "MGRSToGeo", "MVTBoundingBox", "MVTBoundingBoxMercator", "MVTEncode", "MVTEncodeGeom", "ST_AsMVT", "ST_AsMVTGeom",
     "ST_MPointFromWKB", "UTMToGeo", "addressToLine", "addressToLineWithInlines", "addressToSymbol", "aggThrow",
     "aiClassify", "aiEmbed", "aiExtract", "aiFilter", "aiGenerate", "aiRedact", "aiSimilarity", "aiTranslate",
-    "assignCentroid", "blockNumber", "cosineDistanceTransposed",
+    "assignCentroid", "blockNumber", "buildId", "chdb", "cosineDistanceTransposed",
     "cosineDistanceTransposedQuantized", "cutToFirstSignificantSubdomainCustom",
     "cutToFirstSignificantSubdomainCustomRFC", "cutToFirstSignificantSubdomainCustomWithWWW",
     "cutToFirstSignificantSubdomainCustomWithWWWRFC", "demangle", "dequantizeInt8ToBFloat16", "dictGetAll",

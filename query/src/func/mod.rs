@@ -181,6 +181,7 @@ pub(crate) mod wide;
 mod wide_cast;
 mod zones;
 
+pub(crate) use array::filler;
 pub(crate) use cast_time::seconds_range;
 pub(crate) use column_kind::pretty_type;
 pub(crate) use column_shape::column_name;

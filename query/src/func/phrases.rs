@@ -1,9 +1,10 @@
 //! Words of a text together: phrases searched, terms marked, the words that a LIKE pattern asks for.
 
 use super::num::{flags, illegal};
-use super::search::{is_token, tokens};
+use super::search::is_token;
 use super::text::{Texts, ask, build, want_string};
 use super::text_lists::lists;
+use super::tokenizer::Tokenizer;
 use super::{Arg, Call, FUNCTION, Family, Function};
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -33,7 +34,14 @@ pub const FUNCTIONS: &[Function] = &[
                     "The phrase of function hasPhrase must be a constant string",
                 ));
             }
-            usual_tokens(a.get(2), "hasPhrase").map(|()| Type::UInt8)
+            let Some(tokenizer) = a.get(2) else { return Ok(Type::UInt8) };
+            let Some(Value::Bytes(text)) = &tokenizer.constant else { return Err(illegal(&tokenizer.ty, "hasPhrase")) };
+            match Tokenizer::parse(text)? {
+                Tokenizer::Whole | Tokenizer::Sparse(_) => {
+                    Err(Error::new(Code::BadArguments, "Function 'hasPhrase' does not support this tokenizer"))
+                }
+                _ => Ok(Type::UInt8),
+            }
         },
         eval: has_phrase,
         ..BASE
@@ -74,21 +82,27 @@ fn usual_tokens(tokenizer: Option<&Arg>, name: &str) -> Result<()> {
 fn has_phrase(call: &Call<'_>) -> Result<ArrayRef> {
     let texts = Texts::of(call, 0)?;
     let given = call.constant(1)?;
-    let phrase: Vec<&[u8]> = tokens(given.as_ref().and_then(Value::as_bytes).unwrap_or_default()).collect();
+    let tokenizer = Tokenizer::of(call, 2)?;
+    let mut phrase: Vec<Vec<u8>> = Vec::new();
+    tokenizer.any(given.as_ref().and_then(Value::as_bytes).unwrap_or_default(), &mut |token| {
+        phrase.push(token.to_vec());
+        false
+    })?;
+    // Tokens that were found so far, of each place where the phrase may have begun.
+    let mut begun: Vec<usize> = Vec::new();
     let stands = |row| {
-        // Tokens that were found so far, of each place where the phrase may have begun.
-        let mut begun: Vec<usize> = Vec::new();
-        tokens(texts.get(row)).any(|token| {
+        begun.clear();
+        tokenizer.any(texts.get(row), &mut |token| {
             begun.push(0);
             begun.retain_mut(|found| {
-                let same = phrase.get(*found) == Some(&token);
+                let same = phrase.get(*found).is_some_and(|wanted| wanted.as_slice() == token);
                 *found += 1;
                 same
             });
             begun.first() == Some(&phrase.len())
         })
     };
-    Ok(flags((0..call.rows).map(stands).collect()))
+    Ok(flags((0..call.rows).map(stands).collect::<Result<_>>()?))
 }
 
 fn highlight_type(args: &[Arg]) -> Result<Type> {

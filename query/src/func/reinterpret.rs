@@ -1,10 +1,11 @@
 //! reinterpret: the bytes of a value in memory, read as another type's.
 
+use super::array::{bounds, flat, list_of};
 use super::encode::{Raw, bytes_of_type};
 use super::hash::fixed_array;
 use super::num::illegal;
 use super::text::build;
-use super::{Arg, Call, FUNCTION, Family, Function};
+use super::{Arg, Call, Column, FUNCTION, Family, Function};
 use arrow::array::ArrayRef;
 use olly_types::text::uuid_from_halves;
 use olly_types::value::array_of;
@@ -51,10 +52,7 @@ fn reinterpreted_type(args: &[Arg]) -> Result<Type> {
         return Err(Error::new(Code::IllegalTypeOfArgument, text));
     }
     if matches!(from, Type::Array(_)) {
-        return Err(match to {
-            Type::String => Error::unsupported(format!("reinterpret of {from} as {to}")),
-            _ => illegal(from, "reinterpret"),
-        });
+        return if to == Type::String { text_type(args, "reinterpret") } else { Err(illegal(from, "reinterpret")) };
     }
     if *from == Type::Ipv4 && !to.is_string() {
         return Err(illegal(from, "reinterpret"));
@@ -66,6 +64,42 @@ fn reinterpreted_type(args: &[Arg]) -> Result<Type> {
         ty => ty.is_number() || ty.is_decimal(),
     };
     if known { Ok(to) } else { Err(illegal(&to, "reinterpret")) }
+}
+
+/// Of a value as a String: also of an array whose elements lie side by side in ClickHouse's memory.
+pub(super) fn text_type(args: &[Arg], name: &str) -> Result<Type> {
+    let Type::Array(item) = &args[0].ty else { return bytes_of_type(args, name).map(|()| Type::String) };
+    match item.without_low_cardinality() {
+        Type::FixedString(_) | Type::Uuid | Type::Ipv4 | Type::Ipv6 | Type::Time(_) | Type::Interval(_) => {}
+        t if t.is_number() || t.is_decimal() || t.is_wide() || t.is_temporal() || t.is_enum() => {}
+        _ => return Err(illegal(&args[0].ty, name)),
+    }
+    Ok(Type::String)
+}
+
+/// See [`text_type`].
+pub(super) fn text(call: &Call<'_>) -> Result<ArrayRef> {
+    let Type::Array(item) = &call.types[0] else {
+        let (raw, whole) = (Raw::of(call)?, call.types[0] == Type::String);
+        return build(call.rows, |row, out| {
+            let bytes = raw.get(row);
+            // A number's zeroes at the end are none of the text.
+            let length = bytes.iter().rposition(|b| whole || *b != 0).map_or(0, |at| at + 1);
+            out.extend_from_slice(bytes.get(..length).unwrap_or_default());
+            Ok(())
+        });
+    };
+    let (list, plain) = (list_of(call, 0)?, item.without_low_cardinality());
+    let items = super::coerce::coerce(&flat(&list), item, plain)?;
+    let types = [if *plain == Type::Ipv6 { Type::FixedString(16) } else { plain.clone() }];
+    let (rows, args) = (items.len(), [Column::Array(items)]);
+    let raw = Raw::of(&Call { args: &args, types: &types, result: call.result, rows, context: call.context })?;
+    let mut each = (0..rows).map(|at| raw.get(at));
+    build(call.rows, |row, out| {
+        let (from, to) = bounds(&list, row);
+        each.by_ref().take((to - from) as usize).for_each(|bytes| out.extend_from_slice(bytes));
+        Ok(())
+    })
 }
 
 /// Bytes of an element in memory, where all of a type's values have as many.
@@ -92,20 +126,15 @@ fn elements(bytes: &[u8], ty: &Type) -> Result<Value> {
 }
 
 fn reinterpret(call: &Call<'_>, to: &Type) -> Result<ArrayRef> {
+    if *to == Type::String {
+        return text(call);
+    }
     let raw = Raw::of(call)?;
     match to {
         Type::Array(ty) => {
             let values = (0..call.rows).map(|row| elements(raw.get(row), ty)).collect::<Result<Vec<Value>>>()?;
             array_of(&values, to)
         }
-        // A number's zeroes at the end are none of the text.
-        Type::String => build(call.rows, |row, out| {
-            let bytes = raw.get(row);
-            let whole = call.types[0] == Type::String;
-            let length = bytes.iter().rposition(|b| whole || *b != 0).map_or(0, |at| at + 1);
-            out.extend_from_slice(bytes.get(..length).unwrap_or_default());
-            Ok(())
-        }),
         Type::FixedString(width) => {
             let value = |row| {
                 let mut bytes = raw.get(row).to_vec();

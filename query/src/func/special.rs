@@ -2,10 +2,11 @@
 
 use super::math::unary;
 use super::num::{Native, array, flags, illegal, int_of, int_shape, vals};
-use super::{Arg, Call, FUNCTION, Family, Function};
+use super::{Arg, Call, FUNCTION, Family, Function, wide};
 use crate::expr::meter;
 use crate::with_native;
 use arrow::array::ArrayRef;
+use arrow::datatypes::i256;
 use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Function = Function { family: Family::Math, arity: (1, 1), ..FUNCTION };
@@ -18,7 +19,7 @@ macro_rules! special {
             description: $doc,
             examples: &[concat!("SELECT round(", $name, "(1.5), 9)")],
             infer: |a| match &a[0].ty {
-                t if t.is_number() || t.is_decimal() => Ok(Type::Float64),
+                t if t.is_number() || t.is_decimal() || t.is_wide() => Ok(Type::Float64),
                 t => Err(illegal(t, $name)),
             },
             eval: |c| unary(c, $f),
@@ -51,7 +52,9 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Whether an unsigned integer is prime. The rounds, up to 256, are for integers above 64 bits alone.",
         examples: &["SELECT isProbablePrime(7)"],
         infer: |a| {
-            unsigned(&a[0], "isProbablePrime")?;
+            if !matches!(wide::shape(&a[0].ty), Some((false, _))) {
+                return Err(illegal(&a[0].ty, "isProbablePrime"));
+            }
             let Some(rounds) = a.get(1) else { return Ok(Type::UInt8) };
             unsigned(rounds, "isProbablePrime")?;
             let bad = |text| Err(Error::new(Code::BadArguments, text));
@@ -94,6 +97,12 @@ fn unsigned(arg: &Arg, name: &str) -> Result<()> {
 }
 
 fn primes(call: &Call<'_>) -> Result<ArrayRef> {
+    if call.types[0].is_wide() {
+        let n = wide::argument(call, 0)?;
+        let given = if call.args.len() > 1 { call.constant(1)? } else { None };
+        let rounds = given.as_ref().and_then(Value::as_i128).unwrap_or(0).max(ROUNDS);
+        return Ok(flags((0..call.rows).map(|row| is_probable_prime(n.get(row), rounds)).collect::<Result<_>>()?));
+    }
     let n = vals::<u64>(call, 0)?;
     let test = |row: usize| {
         if row.is_multiple_of(1024) {
@@ -133,6 +142,54 @@ fn is_prime(n: u64) -> bool {
                 found
             })
     })
+}
+
+/// The usual number of rounds. Fewer are not made: they would let other numbers through than ClickHouse's do.
+const ROUNDS: i128 = 25;
+
+/// The same test of 256 bits without a sign, by bases that the number gives: there are numbers made to pass any fixed ones.
+fn is_probable_prime(n: i256, rounds: i128) -> Result<bool> {
+    let (low, high) = n.to_parts();
+    if let (Ok(small), 0) = (u64::try_from(low), high) {
+        return Ok(is_prime(small));
+    }
+    if low.is_multiple_of(2) {
+        return Ok(false);
+    }
+    let bit = |x: i256, at: u32| match x.to_parts() {
+        (low, _) if at < 128 => (low >> at) & 1 == 1,
+        (_, high) => (high >> (at - 128)) & 1 == 1,
+    };
+    let bits = if high == 0 { 128 } else { 256 };
+    // Of two numbers below `n`, whose plain sum may have 257 bits.
+    let sum = |a: i256, b: i256| match n.wrapping_sub(b) {
+        room if wide::unsigned(a, room).is_lt() => a.wrapping_add(b),
+        room => a.wrapping_sub(room),
+    };
+    let product = |a: i256, b: i256| {
+        (0..bits).rev().fold(i256::ZERO, |p, at| if bit(b, at) { sum(sum(p, p), a) } else { sum(p, p) })
+    };
+    let last = n.wrapping_sub(i256::ONE);
+    let halvings = (0..bits).find(|at| bit(last, *at)).unwrap_or(0);
+    let mut seed = (low ^ (low >> 64)) as u64 ^ (high ^ (high >> 64)) as u64;
+    for _ in 0..rounds {
+        meter::tick()?;
+        // Knuth's generator of MMIX.
+        seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        let base = i256::from_i128(i128::from(seed >> 1) + 2);
+        let mut power = i256::ONE;
+        for at in (halvings..bits).rev() {
+            power = product(power, power);
+            if bit(last, at) {
+                power = product(power, base);
+            }
+        }
+        let mut squares = std::iter::successors(Some(power), |p| Some(product(*p, *p))).take(halvings as usize);
+        if power != i256::ONE && !squares.any(|square| square == last) {
+            return Ok(false);
+        }
+    }
+    Ok(true)
 }
 
 fn width_bucket(call: &Call<'_>) -> Result<ArrayRef> {

@@ -56,7 +56,7 @@ pub const FUNCTIONS: &[Function] = &[
 
 fn needles_type(args: &[Arg], name: &str) -> Result<Type> {
     match &args[0].ty {
-        Type::Array(item) => want_string(item, name)?,
+        Type::Array(item) => want_string(item.base(), name)?,
         ty => want_string(ty, name)?,
     }
     let list = |t: &Type| matches!(t, Type::Array(t) if *t.base() == Type::String || **t == Type::Nothing);

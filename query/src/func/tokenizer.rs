@@ -2,20 +2,21 @@
 
 use super::character_steps::Windows;
 use super::num::illegal;
-use super::search::tokens;
+use super::search::{regex_of, tokens};
 use super::sparse_grams::Sizes;
 use super::text::want_string;
 use super::text_lists::lists;
 use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::expr::meter;
 use olly_types::{Code, Error, Result, Type, Value};
+use regex::bytes::Regex;
 
 pub const FUNCTIONS: &[Function] = &[Function {
     name: "tokens",
     family: Family::String,
     arity: (1, 5),
     syntax: "tokens(s[, tokenizer[, parameter, …]])",
-    description: "The tokens of a text: runs of ASCII letters and digits and of bytes above 127 (splitByNonAlpha), parts between separators (splitByString), all runs of so many characters (ngrams, sparseGrams), or the whole (array).",
+    description: "The tokens of a text: runs of ASCII letters and digits and of bytes above 127 (splitByNonAlpha), parts between separators (splitByString, splitByRegexp), ASCII words and other characters one by one (asciiCJK), all runs of so many characters (ngrams, sparseGrams), or the whole (array).",
     examples: &["SELECT tokens('a b-c')"],
     infer: |a| {
         want_string(&a[0].ty, "tokens")?;
@@ -40,6 +41,12 @@ pub(super) enum Tokenizer {
     Words,
     /// What stands between any of the texts.
     Between(Vec<Vec<u8>>),
+    /// What stands between the matches of a pattern, up to the first empty one.
+    BetweenMatches(Regex),
+    /// The matches of a pattern, or their first groups.
+    Matches(Regex),
+    /// Words of ASCII, and each other character alone.
+    Characters,
     /// Every so many characters in a row.
     Runs(usize),
     Sparse(Sizes),
@@ -51,6 +58,7 @@ impl Tokenizer {
     pub fn of(call: &Call<'_>, i: usize) -> Result<Tokenizer> {
         let given = (i..call.args.len()).map(|i| call.constant(i).map(|v| v.unwrap_or(Value::Null)));
         match given.collect::<Result<Vec<_>>>()?.split_first() {
+            Some((Value::Bytes(text), [])) => Tokenizer::parse(text),
             Some((Value::Bytes(name), parameters)) => Tokenizer::named(name, parameters),
             _ => Ok(Tokenizer::Words),
         }
@@ -70,12 +78,16 @@ impl Tokenizer {
             values.push(value.clone());
         }
         let kind = values[0].as_bytes().unwrap_or_default().to_vec();
-        let fits = |arg: &Arg| match &*kind {
+        if args.len() == 2 {
+            return Tokenizer::parse(&kind);
+        }
+        let fits = |at: usize, arg: &Arg| match &*kind {
+            b"splitByRegexp" if at == 2 => arg.ty == Type::String,
             b"splitByString" => matches!(arg.ty, Type::Array(_)),
-            b"ngrams" | b"sparseGrams" => arg.ty.is_unsigned_integer(),
+            b"ngrams" | b"sparseGrams" | b"splitByRegexp" => arg.ty.is_unsigned_integer(),
             _ => true,
         };
-        if let Some(other) = args.iter().skip(2).find(|a| !fits(a)) {
+        if let Some((_, other)) = args.iter().enumerate().skip(2).find(|(at, a)| !fits(*at, a)) {
             return Err(illegal(&other.ty, "tokens"));
         }
         Tokenizer::named(&kind, values.get(1..).unwrap_or_default())
@@ -92,8 +104,20 @@ impl Tokenizer {
         let options = olly_types::text::TextOptions::default();
         let value = |text: &[u8], ty: &Type| olly_types::text::parse_value(text.trim_ascii(), ty, &options);
         let parameters = match name {
-            _ if list.is_empty() => Vec::new(),
+            _ if list.is_empty() || name == b"icu" => Vec::new(),
             b"splitByString" => vec![value(list, &Type::array(Type::String))?],
+            b"splitByRegexp" => {
+                let (pattern, rest) = list.split_at(memchr::memrchr(b'\'', list).map_or(list.len(), |at| at + 1));
+                let mut given =
+                    match value(&[b"[".as_slice(), pattern, b"]".as_slice()].concat(), &Type::array(Type::String))? {
+                        Value::Array(texts) => texts.to_vec(),
+                        _ => Vec::new(),
+                    };
+                for flag in rest.split(|b| *b == b',').skip(1) {
+                    given.push(value(flag, &Type::Bool)?);
+                }
+                given
+            }
             _ => list.split(|b| *b == b',').map(|n| value(n, &Type::UInt64)).collect::<Result<_>>()?,
         };
         Tokenizer::named(name.trim_ascii(), &parameters)
@@ -103,20 +127,20 @@ impl Tokenizer {
         let number = |i: usize| parameters.get(i).and_then(Value::as_i128).and_then(|n| usize::try_from(n).ok());
         let most = match name {
             b"splitByString" | b"ngrams" => 1,
+            b"splitByRegexp" => 2,
             b"sparseGrams" => 3,
             _ => 0,
         };
         let name = String::from_utf8_lossy(name);
         let bad = |text: String| Err(Error::new(Code::BadArguments, text));
-        if matches!(&*name, "splitByNonAlpha" | "splitByString" | "ngrams" | "sparseGrams" | "array")
-            && (parameters.len() > most || name == "sparseGrams" && parameters.len() == 1)
-        {
+        let known = most > 0 || matches!(&*name, "splitByNonAlpha" | "array" | "keyword" | "asciiCJK" | "unicodeWord");
+        if known && (parameters.len() > most || name == "sparseGrams" && parameters.len() == 1) {
             let text = format!("An incorrect number of arguments was specified for tokenizer '{name}'");
             return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text));
         }
         Ok(match &*name {
             "splitByNonAlpha" => Tokenizer::Words,
-            "array" => Tokenizer::Whole,
+            "array" | "keyword" => Tokenizer::Whole,
             "splitByString" => {
                 let separators: Vec<Vec<u8>> = match parameters.first() {
                     Some(Value::Array(list)) => {
@@ -141,18 +165,63 @@ impl Tokenizer {
                 n => Tokenizer::Runs(n.unwrap_or(3)),
             },
             "sparseGrams" => Tokenizer::Sparse(Sizes::given(parameters)?),
-            "asciiCJK" | "unicodeWord" | "splitByRegexp" => {
-                return Err(Error::unsupported(format!("the tokenizer {name}")));
+            "asciiCJK" | "unicodeWord" => Tokenizer::Characters,
+            "splitByRegexp" => {
+                let Some(pattern) = parameters.first().and_then(Value::as_bytes).filter(|p| !p.is_empty()) else {
+                    return bad("'splitByRegexp' tokenizer requires a regular expression that is not empty".into());
+                };
+                let regex = regex_of(pattern, false)?;
+                match number(1) {
+                    None | Some(0) => Tokenizer::BetweenMatches(regex),
+                    Some(_) if regex.is_match(b"") => return Err(empty_match()),
+                    Some(_) => Tokenizer::Matches(regex),
+                }
             }
+            "icu" => return Err(Error::unsupported("the tokenizer icu")),
             _ => return bad(format!("Unknown tokenizer: '{name}'")),
         })
     }
 
     /// Whether `f` holds of any token; those behind it are not looked at.
     pub fn any(&self, s: &[u8], f: &mut dyn FnMut(&[u8]) -> bool) -> Result<bool> {
+        let mut searches = 0usize;
+        // A search may read all the rest of a text.
+        let mut searched = || {
+            searches += 1;
+            if searches.is_multiple_of(16) { meter::tick() } else { Ok(()) }
+        };
         Ok(match self {
             Tokenizer::Words => tokens(s).any(f),
             Tokenizer::Whole => !s.is_empty() && f(s),
+            Tokenizer::Characters => words_and_characters(s).any(f),
+            Tokenizer::BetweenMatches(regex) => {
+                let mut at = 0;
+                while at < s.len() {
+                    searched()?;
+                    let separator = regex.find_at(s, at).filter(|m| !m.is_empty());
+                    let (end, next) = separator.map_or((s.len(), s.len()), |m| (m.start(), m.end()));
+                    if end > at && f(s.get(at..end).unwrap_or_default()) {
+                        return Ok(true);
+                    }
+                    at = next;
+                }
+                false
+            }
+            Tokenizer::Matches(regex) => {
+                let (mut groups, mut at) = (regex.capture_locations(), 0);
+                while let Some(whole) = regex.captures_read_at(&mut groups, s, at) {
+                    searched()?;
+                    if whole.is_empty() {
+                        return Err(empty_match());
+                    }
+                    let (start, end) = groups.get(usize::from(regex.captures_len() > 1)).unwrap_or_default();
+                    if end > start && f(s.get(start..end).unwrap_or_default()) {
+                        return Ok(true);
+                    }
+                    at = whole.end();
+                }
+                false
+            }
             Tokenizer::Runs(n) => {
                 for (step, run) in Windows::of(s, *n, true).enumerate() {
                     if step % 1024 == 1023 {
@@ -187,4 +256,38 @@ impl Tokenizer {
             }
         })
     }
+}
+
+fn empty_match() -> Error {
+    let text =
+        "'splitByRegexp' tokenizer: a pattern that matches an empty string cannot be used with match_tokens = true";
+    Error::new(Code::BadArguments, text)
+}
+
+/// Runs of ASCII letters, digits and underscores, through `.` and `'` between two letters or two digits and `:` between two letters;
+/// and each character above ASCII, as long as its first byte says. Underscores alone are no token.
+fn words_and_characters(s: &[u8]) -> impl Iterator<Item = &[u8]> {
+    let in_word = |b: u8| b.is_ascii_alphanumeric() || b == b'_';
+    let joins = move |at: usize| match s.get(at - 1..at + 2) {
+        Some([a, b'.' | b'\'', z]) if a.is_ascii_digit() => z.is_ascii_digit(),
+        Some([a, b'.' | b'\'' | b':', z]) => a.is_ascii_alphabetic() && z.is_ascii_alphabetic(),
+        _ => false,
+    };
+    let mut at = 0;
+    std::iter::from_fn(move || {
+        loop {
+            let (start, first) = (at, *s.get(at)?);
+            at += match first.leading_ones() {
+                length @ 2..=4 => length as usize,
+                _ => 1,
+            };
+            while in_word(first) && s.get(at).is_some_and(|b| in_word(*b) || joins(at)) {
+                at += 1;
+            }
+            let token = s.get(start..at)?;
+            if token.iter().any(|b| b.is_ascii_alphanumeric() || !b.is_ascii()) {
+                return Some(token);
+            }
+        }
+    })
 }

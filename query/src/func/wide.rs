@@ -147,7 +147,7 @@ pub(super) fn quotient(call: &Call<'_>, scale: u8) -> Result<ArrayRef> {
 }
 
 /// Order of numbers without a sign.
-fn unsigned(a: i256, b: i256) -> Ordering {
+pub(super) fn unsigned(a: i256, b: i256) -> Ordering {
     let parts = |n: i256| {
         let (low, high) = n.to_parts();
         (high as u128, low)

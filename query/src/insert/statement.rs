@@ -138,11 +138,18 @@ fn table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Destination> {
 }
 
 /// What a table function takes rows as: a table that is in no catalog.
-fn function(env: &Arc<QueryEnv>, f: &ast::FunctionCall) -> Result<Arc<TableSchema>> {
+fn function(env: &Arc<QueryEnv>, f: &ast::FunctionCall, source: &InsertSource) -> Result<Arc<TableSchema>> {
     if f.name != "null" {
         return Err(Error::unsupported(format!("INSERT INTO FUNCTION {}", f.name)));
     }
-    let columns = with_binder(env, |binder| binder.structure_of_null(f))?;
+    let columns = match (with_binder(env, |binder| binder.structure_of_null(f))?, source) {
+        (Some(columns), _) => columns,
+        (None, InsertSource::Query(q)) => {
+            let bound = with_binder(env, |b| b.query(q, &Rc::default()))?;
+            bound.columns.into_iter().map(|c| (c.name, c.ty)).collect()
+        }
+        (None, _) => vec![("dummy".to_string(), Type::UInt8)],
+    };
     let columns = columns.into_iter().zip(1..).map(|((name, ty), id)| ColumnDef::plain(id, &name, ty)).collect();
     let table = TableSchema::plain(TableId(0), "null", columns);
     Ok(Arc::new(TableSchema { engine: Engine::Null, database: "".into(), ..table }))
@@ -168,7 +175,7 @@ pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: boo
             table(env, &with_binder(env, |b| b.written_by(f))?)?
         }
         InsertTarget::Function(f) if f.name == "file" => super::file::table(env, f, &insert.source)?.into(),
-        InsertTarget::Function(f) => function(env, f)?.into(),
+        InsertTarget::Function(f) => function(env, f, &insert.source)?.into(),
     };
     let open = env.settings.bool_or("insert_allow_materialized_columns", false)?;
     let opened = |table: &Arc<TableSchema>| if open { Arc::new(with_computed(table)) } else { Arc::clone(table) };

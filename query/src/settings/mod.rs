@@ -252,6 +252,7 @@ fn modes(type_name: &str) -> Option<(Code, &'static [&'static str])> {
                 "StripeLog",
             ],
         ),
+        "ExplainQueryPlanDefault" => (Code::BadArguments, &["legacy", "pretty"]),
         "GeoToH3ArgumentOrder" => (Code::BadArguments, &["lat_lon", "lon_lat"]),
         "InputFormatColumnMatchingCaseSensitivity" => (Code::BadArguments, &["auto", "ignore_case", "match_case"]),
         "IntervalOutputFormat" => (Code::BadArguments, &["kusto", "numeric"]),

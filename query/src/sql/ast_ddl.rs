@@ -171,6 +171,8 @@ pub struct Storage {
 pub struct TtlElement {
     pub expr: Expr,
     pub action: TtlAction,
+    /// `TO DISK IF EXISTS …`, `TO VOLUME IF EXISTS …`
+    pub if_exists: bool,
     pub filter: Option<Expr>,
 }
 

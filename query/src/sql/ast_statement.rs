@@ -340,4 +340,6 @@ pub struct System {
     pub rest: String,
     /// `rest` as a table's name, if it is one.
     pub target: Option<TableName>,
+    /// Whether `IF EXISTS` follows that name.
+    pub if_exists: bool,
 }

@@ -9,7 +9,7 @@ mod settings;
 mod syntax;
 
 use super::Block;
-use super::execute::{Outcome, text_block, value_block, with_binder};
+use super::execute::{Outcome, apply_settings, text_block, value_block, with_binder};
 use crate::exec::source::scans;
 use crate::exec::{QueryEnv, run};
 use crate::plan::Bound;
@@ -33,12 +33,12 @@ pub fn explain(env: &Arc<QueryEnv>, e: &Explain) -> Result<Outcome> {
         }
         ExplainKind::Plan => {
             let query = selected(e, "Only SELECT is supported for EXPLAIN query")?;
+            let legacy = is_legacy(env, query)?;
             planned(env, query, |bound, reads| {
                 let json = settings.on("json", false);
-                let pretty = settings.on("pretty", true);
                 let options = plan::Options {
-                    pretty,
-                    compact: settings.on("compact", true),
+                    pretty: settings.on("pretty", !legacy),
+                    compact: settings.on("compact", !legacy),
                     header: settings.on("header", false),
                     description: settings.on("description", true),
                     indexes: settings.on("indexes", false) || settings.on("indices", false),
@@ -80,6 +80,15 @@ pub fn explain_text(env: &Arc<QueryEnv>, text: &str) -> Result<Block> {
         },
         _ => Err(Error::new(Code::BadArguments, "Table function viewExplain takes an EXPLAIN")),
     }
+}
+
+/// Whether plans are shown in their former way, unless EXPLAIN says otherwise.
+fn is_legacy(env: &QueryEnv, query: &Query) -> Result<bool> {
+    const NAME: &str = "explain_query_plan_default";
+    let changes: Vec<_> = query.settings().iter().filter(|s| s.name == NAME).cloned().collect();
+    let mut settings = env.settings.clone();
+    apply_settings(&mut settings, &changes, &env.parameters)?;
+    Ok(settings.get(NAME) == Some("legacy"))
 }
 
 /// One row.

@@ -419,11 +419,11 @@ impl Writer {
             match &t.action {
                 TtlAction::Delete => {}
                 TtlAction::ToDisk(d) => {
-                    w.push(" TO DISK ");
+                    w.push(if t.if_exists { " TO DISK IF EXISTS " } else { " TO DISK " });
                     w.string(d);
                 }
                 TtlAction::ToVolume(v) => {
-                    w.push(" TO VOLUME ");
+                    w.push(if t.if_exists { " TO VOLUME IF EXISTS " } else { " TO VOLUME " });
                     w.string(v);
                 }
                 TtlAction::Recompress(codecs) => {

@@ -455,16 +455,16 @@ impl Parser<'_> {
     /// `PARTITION expr`, `PARTITION ID '…'`, `PARTITION ALL`, `PART '…'`
     pub(super) fn partition(&mut self) -> Parsed<Partition> {
         if self.kw("PART") {
-            return Ok(Partition::Part(self.string()?));
+            return Ok(Partition::Part(self.string_or_parameter()?));
         }
         self.expect_kw("PARTITION")?;
         self.partition_value()
     }
 
     fn partition_value(&mut self) -> Parsed<Partition> {
-        if self.at_words("ID") && self.peek_at(1).kind == TokenKind::String {
+        if self.at_words("ID") && matches!(self.peek_at(1).kind, TokenKind::String | TokenKind::LBrace) {
             self.advance();
-            return Ok(Partition::Id(self.string()?));
+            return Ok(Partition::Id(self.string_or_parameter()?));
         }
         if self.kw("ALL") {
             return Ok(Partition::All);

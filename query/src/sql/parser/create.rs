@@ -461,7 +461,7 @@ impl Parser<'_> {
 
     /// Of an index, what follows its name.
     pub(super) fn index_rest(&mut self, name: Ident, start: Span, typed: bool) -> Parsed<IndexDef> {
-        let expr = self.expr()?;
+        let expr = if typed { self.expr()? } else { self.undirected_key()? };
         let mut index_type = None;
         if self.kw("TYPE") {
             let name = self.ident()?.value;
@@ -536,12 +536,12 @@ impl Parser<'_> {
 
     fn ttl_element(&mut self) -> Parsed<TtlElement> {
         let expr = self.bare_expr()?;
-        let mut filter = None;
+        let (mut filter, mut if_exists) = (None, false);
         let action = if self.kw("TO DISK") {
-            self.kw("IF EXISTS");
+            if_exists = self.kw("IF EXISTS");
             TtlAction::ToDisk(self.string()?)
         } else if self.kw("TO VOLUME") {
-            self.kw("IF EXISTS");
+            if_exists = self.kw("IF EXISTS");
             TtlAction::ToVolume(self.string()?)
         } else if self.kw("RECOMPRESS") {
             self.expect_kw("CODEC")?;
@@ -570,7 +570,7 @@ impl Parser<'_> {
         if self.kw("WHERE") {
             filter = Some(self.bare_expr()?);
         }
-        Ok(TtlElement { expr, action, filter })
+        Ok(TtlElement { expr, action, if_exists, filter })
     }
 
     /// `column = expr`

@@ -12,7 +12,10 @@ impl Parser<'_> {
         let name = self.table_name()?;
         let on_cluster = self.on_cluster()?;
         self.expect(TokenKind::LParen, "OpeningRoundBracket")?;
-        let attributes = self.comma_list(|p| p.dictionary_attribute())?;
+        let mut attributes = vec![self.dictionary_attribute()?];
+        while self.accept(TokenKind::Comma, "Comma") && !self.at(TokenKind::RParen) {
+            attributes.push(self.dictionary_attribute()?);
+        }
         self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
         let mut d = CreateDictionary {
             or_replace,

@@ -32,6 +32,22 @@ impl Parser<'_> {
         Ok((key, descending))
     }
 
+    /// What CREATE INDEX indexes: directions are read and forgotten.
+    pub(super) fn undirected_key(&mut self) -> Parsed<Expr> {
+        if !self.directions_follow(0) {
+            return self.expr();
+        }
+        let start = self.span();
+        self.expect(TokenKind::LParen, "OpeningRoundBracket")?;
+        let mut parts = self.comma_list(|p| p.directed().map(|(part, _)| part))?;
+        self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
+        if parts.len() == 1 {
+            return Ok(parts.remove(0));
+        }
+        let span = self.span_from(start);
+        self.op("tuple", parts, span)
+    }
+
     /// An expression, and whether it descends.
     fn directed(&mut self) -> Parsed<(Expr, bool)> {
         let part = self.bare_expr()?;

@@ -136,6 +136,7 @@ impl Parser<'_> {
         if !self.accept(TokenKind::Eq, "Equals") {
             // `SETTINGS name` alone turns a Boolean on.
             if matches!(self.peek().kind, TokenKind::End | TokenKind::Comma | TokenKind::Semicolon | TokenKind::RParen)
+                || ["AS", "COMMENT", "FORMAT", "SELECT", "VALUES", "WITH"].iter().any(|word| self.word_at(0, word))
             {
                 return Ok(SettingChange {
                     name,
@@ -164,6 +165,9 @@ impl Parser<'_> {
                 // `SET send_logs_level = trace`: a bare word is its text.
                 let word = self.ident()?.value;
                 SettingValue::Literal(Literal::String(word.into_bytes()))
+            }
+            TokenKind::QuotedIdent if name.starts_with("param_") => {
+                SettingValue::Literal(Literal::String(self.ident()?.value.into_bytes()))
             }
             _ => SettingValue::Literal(self.setting_literal()?),
         };
@@ -217,7 +221,7 @@ impl Parser<'_> {
                 }
                 TokenKind::QuotedIdent => {
                     let name = p.ident()?;
-                    super::super::display::quote_ident(out, &name.value);
+                    super::super::display::write_ident(out, &name.value);
                 }
                 _ => return p.expected("type"),
             }

@@ -50,6 +50,17 @@ impl Parser<'_> {
         }
     }
 
+    /// The name of a part or the ID of a partition: a text, or `{name:String}`.
+    pub(super) fn string_or_parameter(&mut self) -> Parsed<Vec<u8>> {
+        if !self.at(TokenKind::LBrace) {
+            return self.string();
+        }
+        let start = self.span();
+        let p = self.parameter()?;
+        let span = self.span_from(start);
+        Ok(self.resolve_identifier(p, span)?.value.into_bytes())
+    }
+
     /// `{name:Type}`
     pub(super) fn parameter(&mut self) -> Parsed<Parameter> {
         self.expect(TokenKind::LBrace, "substitution")?;

@@ -15,7 +15,7 @@ impl Parser<'_> {
             }
             None if !SYSTEM_VERBS.iter().any(|verb| self.at_words(verb)) => return self.expected("SYSTEM command"),
             None => {
-                while self.at(TokenKind::BareWord) && !self.at_words("FORMAT") && !self.at_words(PARALLEL) {
+                while self.at(TokenKind::BareWord) && !AFTER_COMMAND.iter().any(|words| self.at_words(words)) {
                     if !command.is_empty() {
                         command.push(' ');
                     }
@@ -30,14 +30,28 @@ impl Parser<'_> {
         }
         let save = self.pos;
         self.on_cluster()?;
-        let r = if self.at_words(PARALLEL) { Err(None) } else { self.table_name() };
+        let no_table = self.at_words(PARALLEL) || self.at_words("ON VOLUME");
+        let r = if no_table {
+            Err(None)
+        } else if command.ends_with(" DICTIONARY") && self.at(TokenKind::String) {
+            self.utf8_string().map(|name| match name.split_once('.') {
+                Some((database, own)) => TableName { database: Some(Ident::new(database)), name: Ident::new(own) },
+                None => TableName { database: None, name: Ident::new(name.as_str()) },
+            })
+        } else {
+            self.table_name()
+        };
         let target = self
             .backtrack(save, r)?
             .filter(|_| matches!(self.peek().kind, TokenKind::End | TokenKind::Semicolon | TokenKind::BareWord));
+        let if_exists = self.at_words("IF EXISTS");
         self.pos = save;
-        Ok(StatementKind::System(System { command, rest: self.rest_of_statement(), target }))
+        Ok(StatementKind::System(System { command, rest: self.rest_of_statement(), target, if_exists }))
     }
 }
+
+/// What ends the words of a command.
+const AFTER_COMMAND: &[&str] = &["FORMAT", "ON CLUSTER", "FOR", "TAG", PARALLEL];
 
 /// With these begin the commands that ClickHouse has.
 const SYSTEM_VERBS: &[&str] = &[
@@ -126,12 +140,14 @@ const SYSTEM_COMMANDS: &[&str] = &[
     "DROP FILESYSTEM CACHE",
     "DROP SCHEMA FORMAT CACHE",
     "DROP FORMAT SCHEMA CACHE",
+    "CLEAR FORMAT SCHEMA CACHE",
     "DROP INDEX MARK CACHE",
     "DROP INDEX UNCOMPRESSED CACHE",
     "DROP PRIMARY INDEX CACHE",
     "RELOAD CONFIG",
     "RELOAD DICTIONARIES",
     "RELOAD DICTIONARY",
+    "UNLOAD DICTIONARY",
     "RELOAD FUNCTIONS",
     "RELOAD FUNCTION",
     "RELOAD USERS",
