@@ -88,7 +88,11 @@ fn only_definition(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[Al
 /// Columns that have gone, or have another name or type: that is a mutation in ClickHouse.
 fn changed_columns<'t>(table: &'t TableSchema, next: &TableSchema) -> Vec<&'t ColumnDef> {
     let differs = |c: &ColumnDef| next.column(c.id).is_none_or(|now| now.hidden || now.name != c.name);
-    table.stored_columns().filter(|c| !c.hidden && differs(c)).collect()
+    // More members of an Enum are none.
+    let follows =
+        |c: &ColumnDef, now: &ColumnDef| now.former == Some(c.id) && now.name == c.name && c.ty.is_stored_as(&now.ty);
+    let is_kept = |c: &ColumnDef| next.columns.iter().any(|now| follows(c, now));
+    table.stored_columns().filter(|c| !c.hidden && differs(c) && !is_kept(c)).collect()
 }
 
 /// Whether a new column in the place of the old will not do for CLEAR: it would clear the partitions that are detached, too, and

@@ -112,6 +112,7 @@ SELECT toTypeName(h3ToGeo(644325524701193974) AS p) AS t, round(p.1, 5) AS x, ro
 SET functions_h3_default_if_invalid = 1;
 SELECT h3GetResolution(c), h3GetBaseCell(c), h3ToGeo(c), h3kRing(c, 1), h3Distance(c, c), h3ExactEdgeLengthM(c)
 FROM (SELECT arrayJoin([5, 9867697561555969782]) AS c);
+-- code: 117
 SELECT h3ToParent(toUInt64(5), 99);
 SET functions_h3_default_if_invalid = DEFAULT;
 
