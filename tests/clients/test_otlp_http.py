@@ -277,8 +277,15 @@ def test_added_columns_are_stored_with_the_rows(own, service):
 
 def test_a_default_that_fails_loses_no_rows(own, service):
     server = own().start()
-    server.query("ALTER TABLE otel_logs ADD COLUMN n UInt32 MATERIALIZED toUInt32(Body)")
-    assert send_bodies(server, service, "1", "no number").rejected_log_records == 0
+    server.query("ALTER TABLE otel_logs ADD COLUMN n UInt32 MATERIALIZED toUInt32(Body), ADD COLUMN size UInt64 DEFAULT length(Body), ADD CONSTRAINT c CHECK size > 0")
+    assert send_bodies(server, service, "1", "no number", "").rejected_log_records == 1
     assert count(server, service) == 2
     with pytest.raises(QueryError, match="no number"):
         server.query("SELECT n FROM otel_logs")
+
+
+def test_a_default_that_is_too_large_loses_no_rows(own, service):
+    server = own().start()
+    server.query("ALTER TABLE otel_logs ADD COLUMN much String MATERIALIZED repeat(Body, 120)")
+    assert send_bodies(server, service, *[f"{i:01000}" for i in range(700)]).rejected_log_records == 0
+    assert server.query("SELECT count(), min(length(much)) FROM otel_logs") == "700\t120000\n"

@@ -100,7 +100,7 @@ pub(super) fn or_default(call: &Call<'_>, at: usize) -> Result<ArrayRef> {
     let otherwise = if call.args.len() > at {
         call.array(at)?
     } else {
-        let default = if *call.result == Type::Date32 { Value::Int(-25_567) } else { Value::default_of(call.result) };
+        let default = super::filler(call.result);
         array_of(&vec![default; call.rows], call.result)?
     };
     let keeps_null = call.result.is_nullable();

@@ -239,7 +239,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The default of the argument's type.",
         examples: &["SELECT defaultValueOfArgumentType(1)"],
         infer: |a| Ok(a[0].ty.clone()),
-        eval: |c| array_of(&vec![default_of(c.result); c.rows], c.result),
+        eval: |c| array_of(&vec![super::filler(c.result); c.rows], c.result),
         ..OWN
     },
     Function {
@@ -253,7 +253,7 @@ pub const FUNCTIONS: &[Function] = &[
             }
             _ => Err(Error::new(Code::IllegalColumn, "The type of defaultValueOfTypeName must be a constant string")),
         },
-        eval: |c| array_of(&vec![default_of(c.result); c.rows], c.result),
+        eval: |c| array_of(&vec![super::filler(c.result); c.rows], c.result),
         ..OWN
     },
     Function {
@@ -351,15 +351,6 @@ pub const FUNCTIONS: &[Function] = &[
         ..BASE
     },
 ];
-
-/// A Date32 begins in 1900 where nothing is given for it.
-fn default_of(ty: &Type) -> Value {
-    match ty {
-        Type::Date32 => Value::Int(-25_567),
-        Type::Tuple(elements) => Value::Tuple(elements.iter().map(|(_, t)| default_of(t)).collect()),
-        other => Value::default_of(other),
-    }
-}
 
 fn seconds(args: &[Arg], name: &str) -> Result<Type> {
     if !args[0].ty.is_number() || args[0].ty.is_signed_integer() {

@@ -6,7 +6,7 @@ use crate::bind::{Binder, cast};
 use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
 use crate::expr::{Expr, eval, repeat};
-use crate::func::{BehindTimes, Column, EvalContext, Modes};
+use crate::func::{BehindTimes, Column, EvalContext, Modes, filler};
 use crate::sql::{ParseOptions, parse_expression};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use arrow::buffer::BooleanBuffer;
@@ -206,7 +206,7 @@ impl Completer {
                     }
                     None => match super::nested::like_others(&self.schema, i, arrays)? {
                         Some(array) => array,
-                        None => repeat(&array_of(&[omitted(&def.ty)], &def.ty)?, rows)?,
+                        None => repeat(&array_of(&[filler(&def.ty)], &def.ty)?, rows)?,
                     },
                     Some(e) => {
                         let needs = e.columns();
@@ -337,11 +337,6 @@ fn holds(
     let values = arrow::compute::cast(&values, &arrow::datatypes::DataType::UInt8).map_err(crate::expr::internal)?;
     let values = values.as_primitive::<UInt8Type>();
     Ok(BooleanBuffer::collect_bool(rows, |i| values.is_valid(i) && values.value(i) == 1))
-}
-
-/// What a column has without a value and a default. A Date32 begins in 1900 there, and only there.
-fn omitted(ty: &Type) -> Value {
-    if *ty == Type::Date32 { Value::Int(-25_567) } else { Value::default_of(ty) }
 }
 
 /// Whether the types are one but for the time zone they are shown in, which CAST keeps and a column has of its own.

@@ -15,8 +15,9 @@ use async_trait::async_trait;
 use olly_types::batch::Batch;
 use olly_types::command::Section;
 use olly_types::port::{CatalogView, Completed, InsertPipeline, Violation, WriteBlock};
-use olly_types::schema::TableSchema;
-use olly_types::{Class, Code, Error, Result};
+use olly_types::schema::{ColumnDef, TableSchema};
+use olly_types::{Code, Error, Result, limits};
+use std::collections::HashMap;
 use std::sync::Arc;
 
 #[async_trait]
@@ -42,36 +43,37 @@ impl InsertPipeline for Engine {
     }
 }
 
-fn has_checks(table: &TableSchema) -> bool {
-    table.constraints.iter().any(|c| !c.assume)
-}
-
 /// The section's table, if it has constraints, or columns that the section has not.
 fn altered_table(catalog: &dyn CatalogView, section: &Section) -> Option<Arc<TableSchema>> {
     let table = catalog.table_by_id(section.table)?;
-    (has_checks(&table) || table.stored_columns().count() != section.batch.columns.len()).then_some(table)
+    let has_checks = table.constraints.iter().any(|c| !c.assume);
+    (has_checks || table.stored_columns().count() != section.batch.columns.len()).then_some(table)
 }
 
 fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>) -> Result<Completed> {
-    let (mut completers, mut violations) = (Vec::new(), Vec::new());
+    let (mut completers, mut violations) = (HashMap::new(), Vec::new());
     for block in &mut blocks {
+        let room = limits::REQUEST_BODY_BYTES.saturating_sub(block.bytes) / block.sections.len().max(1) as u64;
         for section in &mut block.sections {
             let Some(table) = altered_table(&*env.shared.catalog, section) else { continue };
             if table.version != section.schema_version {
                 let text = format!("Table {} was altered while the request was read", table.table_ref());
                 return Err(Error::retry(Code::Aborted, text));
             }
-            if !completers.iter().any(|(id, _)| *id == table.id) {
-                completers.push((table.id, Completer::new(env, Arc::clone(&table))));
-            }
-            let Some((_, completer)) = completers.iter().find(|(id, _)| *id == table.id) else { continue };
-            let completer = completer.as_ref().map_err(Error::clone);
-            match completer.and_then(|c| complete(env, c, &mut section.batch, &mut violations)) {
+            let completer = completers.entry(table.id).or_insert_with(|| Completer::new(env, Arc::clone(&table)).ok());
+            let whole = completer.as_ref().and_then(|c| Completion::of(env, c, &section.batch).ok());
+            let completion = match whole.filter(|c| c.added.memory_bytes() <= room) {
+                Some(whole) => whole,
                 // A sender does not repeat what is refused. Without the columns the rows are as those from before they were added:
-                // who reads one gets the error.
-                Err(e) if is_of_the_rows(&e) && !has_checks(&table) => {}
-                done => done?,
-            }
+                // who reads one that fails gets the error.
+                None => {
+                    let checks = Completer::new(env, Arc::new(for_checks(&table)))?;
+                    let mut checked = Completion::of(env, &checks, &section.batch)?;
+                    checked.added.columns.clear();
+                    checked
+                }
+            };
+            violations.extend(completion.apply(&mut section.batch)?);
         }
         weigh(block)?;
     }
@@ -79,34 +81,54 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>) -> Result<Complet
     Ok(Completed { blocks, violations })
 }
 
-/// Whether the same rows would fail again.
-fn is_of_the_rows(e: &Error) -> bool {
-    e.class == Class::Reject && e.code != Code::MemoryLimitExceeded
+/// The table without the defaults that its constraints do not need.
+fn for_checks(table: &TableSchema) -> TableSchema {
+    let mut texts: Vec<&str> = table.constraints.iter().filter(|c| !c.assume).map(|c| &*c.expression).collect();
+    let mut unread: Vec<&ColumnDef> = table.columns.iter().collect();
+    while let Some(at) = unread.iter().position(|c| texts.iter().any(|text| crate::ddl::reads(text, &c.name))) {
+        texts.extend(unread.swap_remove(at).default.as_deref());
+    }
+    let mut checked = table.clone();
+    checked.columns.iter_mut().filter(|c| unread.iter().any(|u| u.id == c.id)).for_each(|c| c.default = None);
+    checked
 }
 
-/// Adds the missing columns and takes out the rows that violate a constraint; each is counted for the first one.
-fn complete(env: &QueryEnv, completer: &Completer, batch: &mut Batch, violations: &mut Vec<Violation>) -> Result<()> {
-    let (table, rows) = (&completer.schema, batch.rows);
-    let mut kept = BooleanBuffer::new_set(rows);
-    let added = completer.missing_of(env, batch, &mut |constraint, holds| {
-        let before = kept.count_set_bits();
-        kept &= holds;
-        let rows = (before - kept.count_set_bits()) as u64;
-        if rows > 0 {
-            violations.push(Violation {
-                table: Arc::clone(&table.name),
-                constraint: constraint.name.to_string(),
-                rows,
-            });
-        }
-    })?;
-    batch.columns.extend(stored(table, rows, &added)?.columns);
-    batch.rows = kept.count_set_bits();
-    if batch.rows < rows {
-        let kept = BooleanArray::new(kept, None);
-        for column in &mut batch.columns {
-            column.array = arrow::compute::filter(&column.array, &kept).map_err(crate::expr::internal)?;
-        }
+/// What a table makes of a batch.
+struct Completion {
+    added: Batch,
+    /// The rows for which all constraints hold. Each of the others is counted for the first that it violates.
+    kept: BooleanBuffer,
+    violations: Vec<Violation>,
+}
+
+impl Completion {
+    fn of(env: &QueryEnv, completer: &Completer, batch: &Batch) -> Result<Completion> {
+        let table = &completer.schema;
+        let (mut kept, mut violations) = (BooleanBuffer::new_set(batch.rows), Vec::new());
+        let added = completer.missing_of(env, batch, &mut |constraint, holds| {
+            let before = kept.count_set_bits();
+            kept &= holds;
+            let rows = (before - kept.count_set_bits()) as u64;
+            if rows > 0 {
+                violations.push(Violation {
+                    table: Arc::clone(&table.name),
+                    constraint: constraint.name.clone(),
+                    rows,
+                });
+            }
+        })?;
+        Ok(Completion { added: stored(table, batch.rows, &added)?, kept, violations })
     }
-    Ok(())
+
+    fn apply(self, batch: &mut Batch) -> Result<Vec<Violation>> {
+        batch.columns.extend(self.added.columns);
+        if !self.violations.is_empty() {
+            batch.rows = self.kept.count_set_bits();
+            let kept = BooleanArray::new(self.kept, None);
+            for column in &mut batch.columns {
+                column.array = arrow::compute::filter(&column.array, &kept).map_err(crate::expr::internal)?;
+            }
+        }
+        Ok(self.violations)
+    }
 }
