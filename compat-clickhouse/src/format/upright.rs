@@ -19,7 +19,13 @@ impl Vertical {
         Vertical { options, rows: 0 }
     }
 
-    fn row(&self, title: &str, block: &Block, columns: &[Printer<'_>], row: usize, out: &mut Vec<u8>) {
+    /// How each column of a block is called and printed.
+    fn columns<'b>(options: &'b FormatOptions, block: &'b Block) -> Result<Vec<(Title, Printer<'b>)>> {
+        let names = block.columns.iter().map(|(name, ..)| options.pretty.title(name, 0));
+        Ok(names.zip(printers(block, options)?).collect())
+    }
+
+    fn row(&self, title: &str, block: &Block, columns: &[(Title, Printer<'_>)], row: usize, out: &mut Vec<u8>) {
         out.extend_from_slice(title.as_bytes());
         out.push(b'\n');
         // The line is as long as the title of the next row.
@@ -27,9 +33,8 @@ impl Vertical {
         out.extend_from_slice("─".repeat(next).as_bytes());
         out.push(b'\n');
         let o = &self.options.pretty;
-        let names: Vec<Title> = block.columns.iter().map(|(name, ..)| o.title(name, 0)).collect();
-        let widest = names.iter().map(|name| name.width).max().unwrap_or(0);
-        for ((c, (_, ty, _)), Title { text: name, width }) in columns.iter().zip(&block.columns).zip(&names) {
+        let widest = columns.iter().map(|(name, _)| name.width).max().unwrap_or(0);
+        for ((Title { text: name, width }, c), (_, ty, _)) in columns.iter().zip(&block.columns) {
             let label = if o.color { format!("\x1b[1m{name}:\x1b[0m ") } else { format!("{name}: ") };
             out.extend_from_slice(label.as_bytes());
             out.resize(out.len() + widest - width, b' ');
@@ -56,7 +61,7 @@ impl Vertical {
 impl Vertical {
     /// Rows as long as there may be more, with a line between them.
     pub(super) fn rows(&mut self, block: &Block, out: &mut Vec<u8>) -> Result<()> {
-        let columns = printers(block, &self.options)?;
+        let columns = Self::columns(&self.options, block)?;
         for row in 0..block.rows {
             if self.rows >= self.options.pretty.max_rows {
                 self.rows += (block.rows - row) as u64;
@@ -85,12 +90,12 @@ impl Writer for Vertical {
             out.extend_from_slice(format!("\nShowed first {}.\n", self.options.pretty.max_rows).as_bytes());
         }
         if let Some(block) = summary.totals.as_ref().filter(|b| b.rows > 0) {
-            let columns = printers(block, &self.options)?;
+            let columns = Self::columns(&self.options, block)?;
             out.extend_from_slice(b"\n\n");
             self.row("Totals:", block, &columns, 0, out);
         }
         if let Some(block) = summary.extremes.as_ref().filter(|b| b.rows > 1) {
-            let columns = printers(block, &self.options)?;
+            let columns = Self::columns(&self.options, block)?;
             for (i, title) in ["Min:", "Max:"].into_iter().enumerate() {
                 // What comes first behind the rows has two empty lines before it.
                 out.extend_from_slice(if i == 0 && summary.totals.is_none() { b"\n\n" } else { b"\n" });

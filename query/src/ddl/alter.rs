@@ -52,8 +52,7 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
         define(env, database, name, &commands)?;
         if env.settings.bool_or("materialize_ttl_after_modify", true)? {
             let after = find_table(env, database, name)?;
-            let is_new = commands.iter().any(|c| sets_ttl(c)) && ttl::all(&before) != ttl::all(&after);
-            if is_new || is_retimed(&before, &after) {
+            if has_new_ttl(&commands, &before, &after) || is_retimed(&before, &after) {
                 change_rows(env, &after, &[&AlterCommand::MaterializeTtl { partition: None }])?;
             }
         }
@@ -75,14 +74,16 @@ fn only_definition(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[Al
             ClearColumn { .. } | ClearIndex { .. } | ClearProjection { .. } | DropIndex { .. } | DropProjection { .. }
         )
     };
-    let expires = own.iter().any(|c| sets_ttl(c))
-        && ttl::all(table) != ttl::all(&next)
-        && env.settings.bool_or("materialize_ttl_after_modify", true)?;
+    let expires = has_new_ttl(&own, table, &next) && env.settings.bool_or("materialize_ttl_after_modify", true)?;
     if expires || commands.iter().any(drops) || !changed_columns(table, &next).is_empty() {
         let text = "The commands will modify data on disk, but setting `allow_non_metadata_alters` is disabled";
         return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
     }
     Ok(())
+}
+
+fn has_new_ttl(commands: &[&AlterCommand], before: &TableSchema, after: &TableSchema) -> bool {
+    commands.iter().any(|c| sets_ttl(c)) && ttl::all(before) != ttl::all(after)
 }
 
 /// Columns that have gone, or have another name or type: that is a mutation in ClickHouse.
