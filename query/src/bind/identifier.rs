@@ -108,6 +108,7 @@ impl Binder<'_> {
         }
         let is_table = |t: &super::Source| {
             t.alias.as_deref().or(t.name.as_ref().map(|(_, name)| &**name)).is_some_and(|name| name == *first)
+                || t.cte.as_deref() == Some(*first)
         };
         let is_open = s.resolving.iter().chain(&s.inside).any(|name| name == first);
         let is_alias = s.aliases.contains_key(*first) || s.items.iter().any(|i| i.alias.as_deref() == Some(*first));
@@ -128,8 +129,13 @@ impl Binder<'_> {
         if (s.columns_first || names.len() > 1)
             && s.item(&whole)?.is_none()
             && let Some(found) = match self.column(names, s) {
-                // An alias comes behind a column, but before a choice among several.
-                Err(e) if e.code == Code::AmbiguousIdentifier && names.len() == 1 && s.aliases.contains_key(&whole) => {
+                // An alias comes behind a column, but before a choice among several of subqueries.
+                Err(e)
+                    if e.code == Code::AmbiguousIdentifier
+                        && names.len() == 1
+                        && s.aliases.contains_key(&whole)
+                        && s.sources.iter().all(|t| t.own_name().is_none()) =>
+                {
                     None
                 }
                 found => found?,

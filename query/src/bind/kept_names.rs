@@ -30,7 +30,7 @@ fn keeps_simple(function: &Function, args: &[Expr], alike: bool) -> bool {
         ("least" | "greatest", _) => alike && args.len() != 2,
         ("avg2" | "clamp" | "firstNonDefault" | "ifNotFinite" | "midpoint", _) => alike,
         ("concat", [a, _, ..]) => alike && matches!(a.ty.unnamed(), Type::Array(_)),
-        (_, [_]) if function.family == Family::Url => true,
+        (_, [a]) if function.family == Family::Url => !matches!(a.ty.unnamed(), Type::LowCardinality(_)),
         (name, _) => OF_FIRST_SIMPLE.contains(&name),
     }
 }

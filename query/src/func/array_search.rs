@@ -337,6 +337,9 @@ fn two_arrays(args: &[Arg]) -> Result<Type> {
 /// where one is looked for as a `run` in the other.
 pub(super) fn compared(call: &Call<'_>, name: &str, run: bool) -> Result<[(ListArray, Type); 2]> {
     let types = [item(&call.types[0], name)?, item(&call.types[1], name)?];
+    if matches!((types[0].base(), types[1].base()), (Type::Interval(a), Type::Interval(b)) if a != b) {
+        return Err(Error::unsupported(format!("{name} of intervals of different units")));
+    }
     let lists = [list_of(call, 0)?, list_of(call, 1)?];
     let defaults = run || types[0].is_nullable() != types[1].is_nullable();
     if !defaults || lists.iter().all(|l| l.values().null_count() == 0) {

@@ -39,6 +39,8 @@ fn parts(types: &[Type]) -> Result<(Option<Type>, Type, Type)> {
     let x = types.first().map_or(&Type::Nothing, |t| t.base());
     let key = match x {
         Type::Nothing => Some((**from).clone()),
+        // ClickHouse does not convert their units here.
+        Type::Interval(own) if matches!(from.base(), Type::Interval(other) if other != own) => return Err(bad()),
         x => common_type(&[x.clone(), (**from).clone()]).ok(),
     };
     if key.is_none() && !is_convertible(from.base(), x) {

@@ -112,3 +112,9 @@ SELECT b.size0, b.size1, b.size2 FROM deep ARRAY JOIN b;
 -- A large literal may still be signed behind GROUP BY, and behind a UNION of such.
 SELECT x FROM (SELECT x FROM (SELECT 5000000000 AS x) GROUP BY x UNION ALL SELECT -1) ORDER BY x;
 SELECT [x, -1] FROM (SELECT 5000000000 AS x UNION ALL SELECT 6000000000) ORDER BY x;
+
+-- What depends on the rows before it is computed behind both limits.
+SELECT number, rowNumberInAllBlocks() FROM (SELECT number FROM numbers(100) LIMIT 10) LIMIT 1, 2;
+SELECT intDiv(1, number - 5) + rand() * 0 AS x FROM (SELECT number FROM numbers(100) LIMIT 10) LIMIT 1, 2;
+-- An alias comes before the own name of a query of WITH.
+WITH c AS (SELECT 1 AS x) SELECT CAST(tuple(5), 'Tuple(x UInt8)') AS c, c.x AS part FROM c AS a;

@@ -117,7 +117,11 @@ impl Binder<'_> {
         let is_bare =
             keys.is_empty() && !distinct && by.is_none() && fills.is_empty() && fetched.is_some_and(|n| n > 0);
         // DataFusion would make one limit of two, between which rows are counted.
-        let is_second = is_bare && self.is_answer() && before_limit::is_limited(&plan);
+        // The list is computed between them then, which only what is deterministic does not notice.
+        let is_second = is_bare
+            && self.is_answer()
+            && before_limit::is_limited(&plan)
+            && exprs.iter().all(|(_, e)| e.deterministic());
         let mut extra = exprs.len() > listed;
         let mut kept = as_they_are(&exprs[..listed]);
         let mut of_sorted: Vec<(Col, Expr)> = Vec::new();
