@@ -230,7 +230,7 @@ fn a_table_s_window_stores_a_repeated_block_once() {
     assert_eq!(count("ReplicatedMergeTree ORDER BY a SETTINGS replicated_deduplication_window = 0", ""), "2");
     let wrong =
         "CREATE TABLE t (a UInt8) ENGINE = MergeTree ORDER BY a SETTINGS non_replicated_deduplication_window = 'x'";
-    assert_eq!(db.code(wrong), 36);
+    assert_eq!(db.code(wrong), 27);
 }
 
 /// Names that settings of tables, or a column of log packets, have too.
