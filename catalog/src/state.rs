@@ -120,9 +120,12 @@ impl CatalogState {
         match command {
             CatalogCommand::Initialize { cluster, data_groups } => self.initialize(*cluster, *data_groups),
             _ if self.cluster.is_none() => Err(Error::new(Code::LogicalError, "The catalog is not initialized")),
-            CatalogCommand::CreateDatabase { name, uuid, if_not_exists, comment, engine } => {
-                let (name, comment, engine) = (name.clone(), comment.clone(), engine.clone());
-                self.create_database(Database { name, uuid: *uuid, comment, engine }, *if_not_exists)
+            CatalogCommand::CreateDatabase { name, uuid, if_not_exists, comment, engine, settings } => {
+                let (name, comment) = (name.clone(), comment.clone());
+                let (engine, settings) = (engine.clone(), settings.clone());
+                let mut database = Database { name, uuid: *uuid, comment, engine, settings };
+                part_settings(&mut database);
+                self.create_database(database, *if_not_exists)
             }
             CatalogCommand::DropDatabase { name, if_exists } => self.drop_database(name, *if_exists),
             CatalogCommand::CreateTable { table, if_not_exists } => self.create_table(table, *if_not_exists),
@@ -197,8 +200,7 @@ impl CatalogState {
         self.next_table = 1;
         let name: Arc<str> = DEFAULT_DATABASE.into();
         let uuid = content_hash(format!("{cluster:032x}/{name}").as_bytes());
-        self.databases
-            .insert(name.clone(), Arc::new(Database { name, uuid, comment: String::new(), engine: String::new() }));
+        self.databases.insert(name.clone(), Arc::new(Database { name, uuid, ..Database::default() }));
         Ok(CatalogEffect::Database)
     }
 
@@ -419,7 +421,8 @@ impl CatalogState {
         if !(1..=15).contains(&self.data_groups) {
             return Err(format!("{} data groups", self.data_groups));
         }
-        for (name, database) in &self.databases {
+        for (name, database) in &mut self.databases {
+            part_settings(Arc::make_mut(database));
             if *name != database.name {
                 return Err(format!("database {} under the name {name}", database.name));
             }
@@ -470,4 +473,11 @@ fn unknown_table(database: &str, name: &str) -> Error {
 fn table_exists(t: &TableSchema) -> Error {
     let detached = if t.detached { " (detached)" } else { "" };
     Error::new(Code::TableAlreadyExists, format!("Table {}.{} already exists{detached}", t.database, t.name))
+}
+
+/// Earlier builds wrote a database's SETTINGS behind the name of its engine.
+fn part_settings(database: &mut Database) {
+    if let Some((engine, settings)) = database.engine.split_once(" SETTINGS ") {
+        (database.engine, database.settings) = (engine.to_string(), settings.to_string());
+    }
 }

@@ -72,9 +72,12 @@ fn commands_have_clickhouse_codes() {
         uuid: 5,
         if_not_exists,
         comment: "c".into(),
-        engine: String::new(),
+        engine: "Atomic SETTINGS lazy_load_tables = 1".into(),
+        settings: String::new(),
     };
     assert_eq!(state.apply(&database("d", false)), Ok(CatalogEffect::Database));
+    let made = state.database("d").unwrap();
+    assert_eq!((&*made.engine, &*made.settings), ("Atomic", "lazy_load_tables = 1"), "as earlier builds wrote it");
     assert_eq!(code(&mut state, &database("d", false)), Code::DatabaseAlreadyExists);
     assert_eq!(state.apply(&database("d", true)), Ok(CatalogEffect::None));
     assert_eq!(code(&mut state, &database("system", false)), Code::DatabaseAlreadyExists);
@@ -256,8 +259,9 @@ impl Naive {
             Step::CreateDatabase(d, if_not_exists) => {
                 let free = !self.databases.contains_key(&name(d));
                 self.databases.entry(name(d)).or_default();
-                let (name, comment, engine) = (arc(name(d)), String::new(), String::new());
-                let command = CatalogCommand::CreateDatabase { name, uuid: 1, if_not_exists, comment, engine };
+                let (name, comment, engine, settings) = (arc(name(d)), String::new(), String::new(), String::new());
+                let command =
+                    CatalogCommand::CreateDatabase { name, uuid: 1, if_not_exists, comment, engine, settings };
                 (free || if_not_exists, command)
             }
             Step::DropDatabase(d, if_exists) => {

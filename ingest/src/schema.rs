@@ -416,7 +416,7 @@ pub async fn ensure_schema(proposer: &dyn Proposer, catalog: &dyn CatalogView, r
     }
     if catalog.database(DATABASE).is_none() {
         let name: Arc<str> = DATABASE.into();
-        let database = Database { name, uuid: uuid_of(""), comment: String::new(), engine: String::new() };
+        let database = Database { name, uuid: uuid_of(""), ..Database::default() };
         proposer
             .ddl(CatalogCommand::CreateDatabase {
                 name: database.name,
@@ -424,6 +424,7 @@ pub async fn ensure_schema(proposer: &dyn Proposer, catalog: &dyn CatalogView, r
                 if_not_exists: true,
                 comment: database.comment,
                 engine: database.engine,
+                settings: database.settings,
             })
             .await?;
     }

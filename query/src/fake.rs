@@ -41,7 +41,7 @@ impl FakeStore {
     /// A store with database `default`.
     pub fn new() -> Arc<FakeStore> {
         let store = FakeStore::default();
-        let db = Database { name: "default".into(), uuid: 1, comment: String::new(), engine: String::new() };
+        let db = Database { name: "default".into(), uuid: 1, ..Database::default() };
         store.state.write().databases.insert("default".into(), Arc::new(db));
         Arc::new(store)
     }
@@ -79,13 +79,13 @@ impl State {
     fn apply(&mut self, command: CatalogCommand) -> Result<CatalogEffect> {
         match command {
             CatalogCommand::Initialize { .. } => Ok(CatalogEffect::None),
-            CatalogCommand::CreateDatabase { name, uuid, if_not_exists, comment, engine } => {
+            CatalogCommand::CreateDatabase { name, uuid, if_not_exists, comment, engine, settings } => {
                 if self.databases.contains_key(&*name) {
                     let text = format!("Database {name} already exists");
                     let told = Err(Error::new(Code::DatabaseAlreadyExists, text));
                     return if if_not_exists { Ok(CatalogEffect::None) } else { told };
                 }
-                self.databases.insert(name.to_string(), Arc::new(Database { name, uuid, comment, engine }));
+                self.databases.insert(name.to_string(), Arc::new(Database { name, uuid, comment, engine, settings }));
                 Ok(CatalogEffect::Database)
             }
             CatalogCommand::DropDatabase { name, if_exists } => {

@@ -44,3 +44,57 @@ def test_how_data_is_read(client, peer):
         if ours != wanted and not {ours, wanted} <= UNREADABLE:
             wrong.append(f"{sql}\n    {str(ours)[:200]!r}\n    {str(wanted)[:200]!r}")
     assert not wrong, f"{len(wrong)} differ\n" + "\n".join(wrong[:20])
+
+
+TYPED = ("SELECT 'a' AS s, toFixedString('ab', 2) AS f, CAST('x' AS Enum8('x' = 3)) AS e, CAST('x' AS Enum16('x' = 300)) AS wide, toDate(3) AS d, toDate32(3) AS d32, "
+         "toDateTime(5, 'UTC') AS t, toUUID('00112233-4455-6677-8899-aabbccddeeff') AS u, [toNullable(f)] AS fs, map(s, d) AS m")
+
+
+@pytest.mark.parametrize("name, changes", [
+    ("Parquet", ["parquet_string_as_string = 0"]),
+    ("Parquet", ["parquet_fixed_string_as_fixed_byte_array = 0"]),
+    ("Parquet", ["parquet_fixed_string_as_fixed_byte_array = 0", "parquet_string_as_string = 0"]),
+    ("Parquet", ["parquet_enum_as_byte_array = 0", "parquet_date_as_uint16 = 1", "parquet_datetime_as_uint32 = 1"]),
+    ("Parquet", ["arrow_fixed_string_as_fixed_byte_array = 0", "arrow_date_as_uint16 = 1", "arrow_uuid_as_fixed_byte_array = 1"]),
+    ("ArrowStream", ["arrow_date_as_uint16 = 1", "arrow_uuid_as_fixed_byte_array = 1"]),
+    ("ArrowStream", ["parquet_date_as_uint16 = 1", "parquet_fixed_string_as_fixed_byte_array = 0"]),
+])
+def test_types_of_parquet_and_arrow(client, peer, name, changes):
+    arrow = pytest.importorskip("pyarrow")
+    import pyarrow.parquet as parquet
+    read = (lambda b: parquet.read_table(arrow.BufferReader(b))) if name == "Parquet" else (lambda b: arrow.ipc.open_stream(b).read_all())
+    sql = f"{TYPED} SETTINGS " + ", ".join(f"output_format_{change}" for change in changes)
+    ours, wanted = read(client.raw(sql, fmt=name)), read(peer.session.query(sql, name).bytes())
+    assert ours.schema.types == wanted.schema.types
+    assert ours.to_pylist() == wanted.to_pylist()
+
+
+@pytest.mark.parametrize("name", ["Native", "Arrow", "Parquet"])
+def test_null_is_the_default_of_the_type_of_the_data(db, name):
+    db.query("CREATE TABLE t (s String, d String DEFAULT 'd', a Array(String), n Array(Nullable(UInt16))) ENGINE = Memory")
+    db.query(f"INSERT INTO t FORMAT {name}", body=db.raw("SELECT CAST(NULL AS Nullable(UInt8)) AS s, s AS d, [1, NULL] AS a, a AS n", fmt=name))
+    assert db.rows("SELECT * FROM t") == [["0", "d", ["1", "0"], [1, None]]]
+
+
+@pytest.mark.parametrize("value", ["NULL::Nullable(Enum8('ok' = 0, 'bad' = 1))", "[NULL, 'bad']::Array(Nullable(Enum8('bad' = 1)))",
+                                   "map('k', toUUID('61f0c404-5cb3-11e7-907b-a6006ad3dba0'))", "[[tuple(toUUID('61f0c404-5cb3-11e7-907b-a6006ad3dba0'))]]"])
+def test_parquet_gives_back_what_it_was_given(db, value):
+    db.query(f"CREATE TABLE t ENGINE = Memory EMPTY AS SELECT {value} AS a")
+    db.query("INSERT INTO t FORMAT Parquet", body=db.raw(f"SELECT {value} AS a", fmt="Parquet"))
+    assert db.rows("SELECT a FROM t") == db.rows(f"SELECT {value} AS a")
+
+
+def test_few_bytes_do_not_become_arrays_without_end(db):
+    wide = "Array(Nullable(FixedString(100000)))"
+    db.query(f"CREATE TABLE t (a {wide}) ENGINE = Null", allow_suspicious_fixed_string_types=1)
+    nulls = b"\x80\x80\x01" + b"\x01" * 2 ** 14
+
+    def unknown(ty):
+        return b"\x01\x01z" + bytes([len(ty)]) + ty.encode()
+
+    for name, body in [("RowBinary", nulls), ("RowBinaryWithNamesAndTypes", unknown(wide) + nulls),
+                       ("RowBinaryWithNamesAndTypes", unknown("Tuple(" + ", ".join(["Nullable(FixedString(16000000))"] * 3) + ")") + b"\x01" * 3),
+                       ("TSV", b"[" + b"NULL," * 2 ** 14 + b"NULL]"), ("JSONEachRow", b'{"a":[' + b'"",' * 2 ** 14 + b"null]}")]:
+        with pytest.raises(QueryError) as refused:
+            db.query(f"INSERT INTO t FORMAT {name}", body=body)
+        assert refused.value.code == 131, name

@@ -417,6 +417,36 @@ def test_curl_that_is_ended_cancels_its_query(server, sql, signal):
         client.stdout.close()
 
 
+def test_a_query_replaces_the_one_of_its_id(server):
+    query_id, old = uuid.uuid4().hex, server.client()
+    try:
+        old.send(ENDLESS, query_id=query_id)
+        until(lambda: running(server, query_id), what="the query in system.processes")
+        with pytest.raises(QueryError, match="Code: 216"):
+            server.query("SELECT 1 + 1", query_id=query_id)
+        assert server.query("SELECT 1 + 1", query_id=query_id, replace_running_query=1, replace_running_query_max_wait_ms=30_000) == "2\n"
+        with pytest.raises(QueryError, match="Code: 394"):
+            old.receive()
+    finally:
+        old.close()
+
+
+def test_headers_that_a_query_asks_for(curl):
+    asked = "{'Content-Type': 'image/png', 'X-Own': 'a b'}"
+    status, body, head = curl("-d", f"SELECT 1 SETTINGS http_response_headers = {asked}")
+    assert (status, body) == (200, b"1\n") and head.count("\ncontent-type:") == 1
+    assert all(line in head for line in ("content-type: image/png", "x-own: a b", "x-clickhouse-query-id: ", "content-security-policy: sandbox"))
+    path = "/?" + urllib.parse.urlencode({"http_response_headers": asked})
+    assert "x-own: a b" in curl("-d", "DROP TABLE IF EXISTS nowhere", path=path)[2]
+    assert "x-own" not in curl("-d", "SELECT nothing", path=path)[2]
+    for wrong, code in [("{'a': 'b\\r\\nc: d'}", 36), ("{'a': 'b', 'a': 'c'}", 36), ("{'a b': 'c'}", 36), ("{'Content-Length': '1'}", 48),
+                        ("{'Access-Control-Allow-Credentials': 'true'}", 48), ("{'Set-Cookie': 'a=b'}", 48)]:
+        assert curl("-d", f"SELECT 1 SETTINGS http_response_headers = {wrong}")[1].startswith(b"Code: %d." % code), wrong
+        # It is refused before anything is done.
+        assert curl("-d", "CREATE DATABASE never_made", path="/?" + urllib.parse.urlencode({"http_response_headers": wrong}))[0] != 200
+    assert curl("-d", "EXISTS DATABASE never_made")[1] == b"0\n"
+
+
 def test_console(server, db):
     db.query("CREATE TABLE t (a UInt8) ENGINE = MergeTree ORDER BY a")
     db.query("INSERT INTO t SELECT (1 + (2))")

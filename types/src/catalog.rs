@@ -22,16 +22,19 @@ pub const SHARED_TABLES: &[&str] = &[
 ];
 
 /// A database.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Database {
     pub name: Arc<str>,
     pub uuid: u128,
     #[serde(default)]
     pub comment: String,
-    /// As it was asked for, and is shown: all work as one. Empty: Atomic. Its SETTINGS follow the name.
+    /// As it was asked for, and is shown: all work as one. Empty: Atomic.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub engine: String,
+    /// What follows SETTINGS: recorded and shown.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub settings: String,
 }
 
 /// A change of the catalog. Names are checked by the state machine, ids are given by it.
@@ -50,6 +53,8 @@ pub enum CatalogCommand {
         comment: String,
         #[serde(default, skip_serializing_if = "String::is_empty")]
         engine: String,
+        #[serde(default, skip_serializing_if = "String::is_empty")]
+        settings: String,
     },
     DropDatabase {
         name: Arc<str>,

@@ -106,7 +106,7 @@ impl Writer for Arrow {
 pub(super) fn field(name: &str, ty: &Type, parquet: bool, o: &FormatOptions) -> FieldRef {
     let field = Field::new(name, target(ty, parquet, o), ty.is_nullable());
     Arc::new(match ty.base() {
-        Type::Uuid => field.with_metadata(HashMap::from([
+        Type::Uuid if parquet || !o.arrow_uuid_as_bytes => field.with_metadata(HashMap::from([
             ("ARROW:extension:name".to_string(), "arrow.uuid".to_string()),
             ("ARROW:extension:metadata".to_string(), String::new()),
             ("PARQUET:logical_type".to_string(), "UUID".to_string()),
@@ -118,16 +118,20 @@ pub(super) fn field(name: &str, ty: &Type, parquet: bool, o: &FormatOptions) -> 
 /// The Arrow type ClickHouse gives (checked with chDB 26.9).
 fn target(ty: &Type, parquet: bool, o: &FormatOptions) -> DataType {
     let strings = o.arrow_string_as_string && !parquet;
+    let fixed = if parquet { o.parquet.fixed_strings } else { o.arrow_fixed_string_as_fixed_byte_array };
+    let date_as_number = if parquet { o.parquet.date_as_number } else { o.arrow_date_as_number };
     match ty.carried() {
         Type::Nullable(t) | Type::LowCardinality(t) => target(t, parquet, o),
         Type::Bool => DataType::Boolean,
-        Type::FixedString(n) if o.arrow_fixed_string_as_fixed_byte_array => DataType::FixedSizeBinary(*n as i32),
+        Type::FixedString(n) if fixed => DataType::FixedSizeBinary(*n as i32),
         Type::String | Type::FixedString(_) if strings => DataType::Utf8,
         Type::String | Type::FixedString(_) => DataType::Binary,
+        Type::Date if date_as_number => DataType::UInt16,
         Type::Date | Type::Date32 => DataType::Date32,
+        Type::DateTime(_) if parquet && o.parquet.date_time_as_number => DataType::UInt32,
         Type::DateTime(_) if parquet => DataType::Timestamp(TimeUnit::Millisecond, Some("UTC".into())),
         Type::DateTime64(p, _) if parquet => DataType::Timestamp(unit((*p).max(1)), Some("UTC".into())),
-        Type::Enum8(_) | Type::Enum16(_) if parquet => DataType::Binary,
+        Type::Enum8(_) | Type::Enum16(_) if parquet && o.parquet.enum_names => DataType::Binary,
         // Refused with the values: Parquet files of ClickHouse have no such columns.
         Type::Time(_) if parquet => DataType::Null,
         Type::Time(p) => match unit(p.unwrap_or(0)) {
@@ -207,7 +211,7 @@ pub(super) fn convert(array: &ArrayRef, ty: &Type, to: &DataType) -> Result<Arra
             let texts = (0..a.len()).map(|i| (!a.is_null(i)).then(|| String::from_utf8_lossy(a.value(i))));
             Arc::new(texts.collect::<arrow::array::StringArray>())
         }
-        (Type::Date, _) => {
+        (Type::Date, DataType::Date32) => {
             let a = array.as_primitive_opt::<at::UInt16Type>().ok_or_else(wrong)?;
             Arc::new(a.unary::<_, at::Date32Type>(i32::from))
         }
@@ -222,7 +226,8 @@ pub(super) fn convert(array: &ArrayRef, ty: &Type, to: &DataType) -> Result<Arra
         }
         (Type::Enum8(_) | Type::Enum16(_), DataType::Binary) => {
             let options = olly_types::text::TextOptions::default();
-            arrow::compute::cast(&olly_types::text::to_text(array, ty, &options)?, to).map_err(ipc)?
+            arrow::compute::cast(&olly_types::text::to_text(array, &Type::nullable(ty.clone()), &options)?, to)
+                .map_err(ipc)?
         }
         (Type::DateTime64(p, _), DataType::Timestamp(u, _)) => {
             let a = array.as_primitive_opt::<at::Int64Type>().ok_or_else(wrong)?;

@@ -400,13 +400,12 @@ fn read(
         }
         (Schema::Bytes | Schema::Decimal(_), _) => parse_text(bytes(c)?, ty, &o.text, out),
         (Schema::Array(schema), Type::Array(t)) => {
-            let elements = out.items()?;
-            items(c, |c| read(c, schema, t, o, elements, depth + 1))?;
+            items(c, |c| read(c, schema, t, o, out.next_item()?, depth + 1))?;
             out.close_list()
         }
         (Schema::Map(schema), Type::Map(k, v)) => {
-            let (keys, values) = out.entries()?;
             items(c, |c| {
+                let (keys, values) = out.next_entry()?;
                 parse_text(bytes(c)?, k, &o.text, keys)?;
                 read(c, schema, v, o, values, depth + 1)
             })?;

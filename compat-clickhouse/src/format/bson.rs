@@ -206,11 +206,13 @@ impl RowParser for BsonParser {
                 skip(&mut c, kind)?;
                 continue;
             };
+            rows.mention(at);
             if kind == NULL && rows.takes_null_as_default(at) {
                 continue;
             }
             rows.read(at, |ty, o, out| read(&mut c, kind, ty, &o.text, out, 0)).map_err(|e| named(e, rows, at))?;
         }
+        rows.check_mentioned()?;
         Ok(Step::Row)
     }
 }
@@ -332,16 +334,15 @@ fn read(c: &mut Cursor<'_>, kind: u8, ty: &Type, o: &TextOptions, out: &mut Colu
         }
         (ARRAY, Type::Array(t)) => {
             let mut c = inside(c)?;
-            let items = out.items()?;
             while let Some((kind, _)) = field(&mut c)? {
-                read(&mut c, kind, t, o, items, depth + 1)?;
+                read(&mut c, kind, t, o, out.next_item()?, depth + 1)?;
             }
             out.close_list()?;
         }
         (DOCUMENT, Type::Map(k, v)) => {
             let mut c = inside(c)?;
-            let (keys, values) = out.entries()?;
             while let Some((kind, name)) = field(&mut c)? {
+                let (keys, values) = out.next_entry()?;
                 parse_text(name, k, o, keys)?;
                 read(&mut c, kind, v, o, values, depth + 1)?;
             }

@@ -250,7 +250,7 @@ fn nested(text: &[u8], element: &Type, o: &FormatOptions, out: &mut ColumnBuilde
             c.expect(b',')?;
         }
         first = false;
-        let items = out.items()?;
+        let items = out.next_item()?;
         let rest = c.rest();
         let whole = rest.first().is_some_and(|b| matches!(b, b'"' | b'\'')) || element.base().is_string();
         let read = if whole || matches!(element, Type::Array(_) | Type::Map(..) | Type::Tuple(_)) {
@@ -296,6 +296,7 @@ impl RowParser for Csv {
         for (n, (place, ty)) in self.order.iter().enumerate() {
             if n > 0 && !delimiter(c, &rows.options) {
                 if rows.options.csv_variable_columns {
+                    rows.check_cut(self.order.iter().skip(n).map(|(place, _)| *place))?;
                     break;
                 }
                 return Err(Error::new(

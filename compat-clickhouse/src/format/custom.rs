@@ -294,6 +294,7 @@ impl RowParser for CustomParser {
         for (i, place) in self.order.iter().enumerate() {
             if i > 0 {
                 if variable && !next(c) {
+                    rows.check_cut(self.order.iter().skip(i).copied())?;
                     break;
                 }
                 self.expect(c, &self.delimiters.field)?;

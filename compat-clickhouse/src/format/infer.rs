@@ -12,7 +12,7 @@ use super::regexp::RegexpParser;
 use super::rule::Rule;
 use super::text_read::line;
 use super::{Columns, Format, FormatOptions, Head, Kind};
-use olly_types::text::{Cursor, read_json_text, unescape};
+use olly_types::text::{Cursor, read_json_text_as, unescape};
 use olly_types::{Code, Error, Result, Type};
 
 /// A row's texts, and what each may be.
@@ -46,7 +46,7 @@ fn fields_of(c: &mut Cursor<'_>, kind: Kind, o: &FormatOptions) -> Result<Row> {
                 let mut text = c.since(start).to_vec();
                 if text.starts_with(b"\"") {
                     text.clear();
-                    read_json_text(&mut Cursor::whole(c.since(start)), &mut text)?;
+                    read_json_text_as(&mut Cursor::whole(c.since(start)), o.text.json_input, &mut text)?;
                 }
                 out.push((text, guess));
                 Ok(())

@@ -6,7 +6,7 @@ use super::guess::{Guess, InferOptions, What};
 use super::json_read::{elements, key};
 use super::rule::Rule;
 use olly_types::text::{
-    BestEffort, Cursor, Zone, civil_from_days, parse_best_effort, parse_date, read_json_text, read_quoted_string,
+    BestEffort, Cursor, Zone, civil_from_days, parse_best_effort, parse_date, read_json_text_as, read_quoted_string,
     skip_json, spells_a_day,
 };
 use olly_types::{Code, Error, Result};
@@ -203,7 +203,7 @@ pub(super) fn json(c: &mut Cursor<'_>, o: &FormatOptions, depth: usize) -> Resul
     let what = match c.peek() {
         Some(b'"') => {
             let mut text = Vec::new();
-            read_json_text(c, &mut text)?;
+            read_json_text_as(c, o.text.json_input, &mut text)?;
             let found = std::str::from_utf8(&text).ok().filter(|_| o.infer.json_numbers);
             found.and_then(|t| number(t, true)).unwrap_or_else(|| word(&text, o))
         }

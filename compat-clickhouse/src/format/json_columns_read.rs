@@ -133,6 +133,7 @@ impl JsonColumns {
     /// A block of the columns that were there: the others are omitted ones.
     fn block(&self, found: Found) -> Result<Block> {
         let rows = found.first().map_or(0, |(_, values)| values.len());
+        self.options.check_omitted(&self.columns, |at| rows > 0 && found.iter().all(|(own, _)| *own != at))?;
         let mut block = Block { columns: Vec::new(), rows };
         for (at, values) in found {
             if values.len() != rows {

@@ -4,7 +4,7 @@ use super::FormatOptions;
 use super::json::column_of_names;
 use super::read::{LineOf, RowParser, Rows, Step};
 use super::text_read::{cut_off, failed_at, one_string};
-use olly_types::text::{Cursor, parse_text, read_json, read_json_text, skip_json};
+use olly_types::text::{Cursor, parse_text, read_json, read_json_text, read_json_text_as, skip_json};
 use olly_types::{Code, Error, Result, Type};
 
 /// White space, commas and array brackets between rows; false at the end of the data. `open`: the rows stand in an array that has not
@@ -50,7 +50,7 @@ fn value(c: &mut Cursor<'_>, rows: &mut Rows, at: usize, strings: bool) -> Resul
             return read_json(c, ty, &o.text, out);
         }
         let mut text = Vec::new();
-        read_json_text(c, &mut text)?;
+        read_json_text_as(c, o.text.json_input, &mut text)?;
         if text == "ᴺᵁᴸᴸ".as_bytes() || text.eq_ignore_ascii_case(b"NULL") {
             if ty.is_nullable() {
                 out.append_null();
@@ -77,7 +77,7 @@ impl EachRow {
         EachRow { strings, open: false }
     }
 
-    fn object(&self, c: &mut Cursor<'_>, rows: &mut Rows, prefix: &str, depth: usize) -> Result<()> {
+    fn object(&self, c: &mut Cursor<'_>, rows: &mut Rows, prefix: &str) -> Result<()> {
         c.expect(b'{')?;
         let mut name = Vec::new();
         let mut first = true;
@@ -93,12 +93,13 @@ impl EachRow {
             first = false;
             name.clear();
             name.extend_from_slice(prefix.as_bytes());
-            read_json_text(c, &mut name)?;
+            read_json_text_as(c, rows.options.text.json_input, &mut name)?;
             c.skip_space();
             c.expect(b':')?;
             c.skip_space();
             let key = String::from_utf8_lossy(&name).into_owned();
             if let Some(at) = rows.meant(&key)? {
+                rows.mention(at);
                 // The same name in another case, behind the value.
                 let more = || rows.options.json_ignores_more && rows.is_whole();
                 if rows.has(at) && (rows.find(&key).is_none() || more()) {
@@ -108,11 +109,10 @@ impl EachRow {
                 }
                 continue;
             }
-            let nested = rows.options.import_nested_json && c.peek() == Some(b'{') && depth < 32;
-            if nested
-                && rows.columns.iter().any(|(n, _)| n.strip_prefix(key.as_str()).is_some_and(|r| r.starts_with('.')))
-            {
-                self.object(c, rows, &format!("{key}."), depth + 1)?;
+            // One level deep, as in ClickHouse: the name is what columns have before their first dot.
+            let is_head = |(column, _): &(String, Type)| column.split_once('.').is_some_and(|(head, _)| head == key);
+            if rows.options.import_nested_json && rows.columns.iter().any(is_head) {
+                self.object(c, rows, &format!("{key}."))?;
                 continue;
             }
             if !rows.options.skip_unknown_fields {
@@ -135,7 +135,8 @@ impl RowParser for EachRow {
         if !between(c, &mut self.open)? {
             return Ok(Step::End);
         }
-        self.object(c, rows, "", 0)?;
+        self.object(c, rows, "")?;
+        rows.check_mentioned()?;
         Ok(Step::Row)
     }
 }
@@ -282,7 +283,7 @@ impl RowParser for Json {
             check_types(&found, &rows.columns)?;
         }
         if let Some(compact) = &mut self.compact {
-            compact.order = rows.order(&found.0, None)?;
+            compact.order = rows.places(&found.0, None)?;
         }
         to_data(c)?;
         self.open = true;
@@ -306,7 +307,8 @@ impl RowParser for Json {
         match &mut self.compact {
             Some(compact) => compact.row(c, rows, last),
             None => {
-                EachRow::default().object(c, rows, "", 0)?;
+                EachRow::default().object(c, rows, "")?;
+                rows.check_mentioned()?;
                 Ok(Step::Row)
             }
         }
@@ -360,10 +362,11 @@ impl RowParser for ObjectEachRow {
             return Ok(Step::End);
         }
         let name = key(c)?;
-        EachRow::default().object(c, rows, "", 0)?;
+        EachRow::default().object(c, rows, "")?;
         if let Some(at) = self.named {
             rows.builder(at)?.append_bytes(name.as_bytes())?;
         }
+        rows.check_mentioned()?;
         Ok(Step::Row)
     }
 }
@@ -446,6 +449,7 @@ impl RowParser for CompactEachRow {
         for (i, (place, _)) in self.order.iter().enumerate() {
             c.skip_space();
             if variable && c.peek() == Some(b']') {
+                rows.check_cut(self.order.iter().skip(i).map(|(place, _)| *place))?;
                 break;
             }
             if i > 0 {

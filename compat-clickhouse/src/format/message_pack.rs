@@ -320,9 +320,8 @@ fn read(c: &mut Cursor<'_>, ty: &Type, null_as_default: bool, out: &mut ColumnBu
         Token::Extension(kind, _) => return Err(misfit(&format!("extension of type {kind}"))),
         Token::Array(n) => match inner {
             Type::Array(t) => {
-                let items = out.items()?;
                 for _ in 0..n {
-                    read(c, t, null_as_default, items, depth + 1)?;
+                    read(c, t, null_as_default, out.next_item()?, depth + 1)?;
                 }
                 out.close_list()?;
             }
@@ -336,8 +335,8 @@ fn read(c: &mut Cursor<'_>, ty: &Type, null_as_default: bool, out: &mut ColumnBu
         },
         Token::Map(n) => {
             let Type::Map(k, v) = inner else { return Err(misfit("map")) };
-            let (keys, values) = out.entries()?;
             for _ in 0..n {
+                let (keys, values) = out.next_entry()?;
                 read(c, k, null_as_default, keys, depth + 1)?;
                 read(c, v, null_as_default, values, depth + 1)?;
             }

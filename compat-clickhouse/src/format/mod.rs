@@ -10,6 +10,7 @@ mod arrow_write;
 mod avro;
 mod avro_read;
 mod bson;
+mod checks;
 mod csv;
 mod csv_read;
 mod custom;

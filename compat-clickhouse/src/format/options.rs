@@ -10,6 +10,7 @@ use super::names::Matching;
 use super::parquet_write::{ParquetOptions, compression};
 use super::pretty_options::PrettyOptions;
 use super::regexp::RegexpOptions;
+use super::row_binary::Sizes;
 use super::rule::Rule;
 use super::sql_insert::SqlInsertOptions;
 use super::template::Patterns;
@@ -43,6 +44,11 @@ pub struct FormatOptions {
     pub tsv_detect_header: bool,
     pub skip_unknown_fields: bool,
     pub defaults_for_omitted_fields: bool,
+    /// `input_format_force_null_for_omitted_fields`
+    pub omitted_as_null: bool,
+    /// `input_format_native_allow_types_conversion`
+    pub native_casts: bool,
+    pub binary_sizes: Sizes,
     pub import_nested_json: bool,
     pub with_names_use_header: bool,
     pub with_types_use_header: bool,
@@ -53,6 +59,9 @@ pub struct FormatOptions {
     pub json_pretty_print: bool,
     pub arrow_string_as_string: bool,
     pub arrow_fixed_string_as_fixed_byte_array: bool,
+    pub arrow_date_as_number: bool,
+    /// Nothing says of a UUID's bytes what they are.
+    pub arrow_uuid_as_bytes: bool,
     pub arrow_columns: ColumnRules,
     pub parquet_columns: ColumnRules,
     pub custom: Delimiters,
@@ -116,6 +125,9 @@ impl Default for FormatOptions {
             tsv_detect_header: true,
             skip_unknown_fields: true,
             defaults_for_omitted_fields: true,
+            omitted_as_null: false,
+            native_casts: true,
+            binary_sizes: Sizes { string: 1 << 30, array: 1 << 30 },
             import_nested_json: false,
             with_names_use_header: true,
             with_types_use_header: true,
@@ -125,6 +137,8 @@ impl Default for FormatOptions {
             json_pretty_print: true,
             arrow_string_as_string: true,
             arrow_fixed_string_as_fixed_byte_array: true,
+            arrow_date_as_number: false,
+            arrow_uuid_as_bytes: false,
             arrow_columns: ColumnRules::default(),
             parquet_columns: ColumnRules::default(),
             custom: Delimiters::default(),
@@ -196,6 +210,12 @@ impl FormatOptions {
             skip_unknown_fields: s.bool_or("input_format_skip_unknown_fields", d.skip_unknown_fields)?,
             defaults_for_omitted_fields: s
                 .bool_or("input_format_defaults_for_omitted_fields", d.defaults_for_omitted_fields)?,
+            omitted_as_null: s.bool_or("input_format_force_null_for_omitted_fields", d.omitted_as_null)?,
+            native_casts: s.bool_or("input_format_native_allow_types_conversion", d.native_casts)?,
+            binary_sizes: Sizes {
+                string: s.u64_or("format_binary_max_string_size", d.binary_sizes.string)?,
+                array: s.u64_or("format_binary_max_array_size", d.binary_sizes.array)?,
+            },
             import_nested_json: s.bool_or("input_format_import_nested_json", d.import_nested_json)?,
             with_names_use_header: s.bool_or("input_format_with_names_use_header", true)?,
             with_types_use_header: s.bool_or("input_format_with_types_use_header", true)?,
@@ -206,6 +226,8 @@ impl FormatOptions {
             arrow_fixed_string_as_fixed_byte_array: s
                 .bool_or("output_format_arrow_fixed_string_as_fixed_byte_array", true)?,
             arrow_string_as_string: s.bool_or("output_format_arrow_string_as_string", d.arrow_string_as_string)?,
+            arrow_date_as_number: s.bool_or("output_format_arrow_date_as_uint16", false)?,
+            arrow_uuid_as_bytes: s.bool_or("output_format_arrow_uuid_as_fixed_byte_array", false)?,
             arrow_columns: ColumnRules {
                 any_case: s.bool_or("input_format_arrow_case_insensitive_column_matching", false)?,
                 needs_all: !s.bool_or("input_format_arrow_allow_missing_columns", true)?,
@@ -373,6 +395,11 @@ fn parquet(s: &Settings) -> Result<ParquetOptions> {
             Some(name) => compression(name).ok_or_else(|| bad(method, name))?,
             None => d.compression,
         },
+        texts: s.bool_or("output_format_parquet_string_as_string", d.texts)?,
+        fixed_strings: s.bool_or("output_format_parquet_fixed_string_as_fixed_byte_array", d.fixed_strings)?,
+        enum_names: s.bool_or("output_format_parquet_enum_as_byte_array", d.enum_names)?,
+        date_as_number: s.bool_or("output_format_parquet_date_as_uint16", d.date_as_number)?,
+        date_time_as_number: s.bool_or("output_format_parquet_datetime_as_uint32", d.date_time_as_number)?,
     })
 }
 

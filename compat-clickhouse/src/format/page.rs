@@ -20,6 +20,7 @@ const JSON: &[&str] = &[
     "input_format_json_read_bools_as_strings",
     "input_format_json_read_numbers_as_strings",
     "input_format_json_read_objects_as_strings",
+    "input_format_json_throw_on_bad_escape_sequence",
 ];
 
 const INFERENCE: &[&str] = &[
@@ -50,6 +51,8 @@ fn settings(kind: Kind) -> &'static [&'static str] {
         Kind::Arrow | Kind::ArrowStream => &[
             "output_format_arrow_string_as_string",
             "output_format_arrow_fixed_string_as_fixed_byte_array",
+            "output_format_arrow_date_as_uint16",
+            "output_format_arrow_uuid_as_fixed_byte_array",
             "input_format_arrow_allow_missing_columns",
             "input_format_arrow_case_insensitive_column_matching",
         ],
@@ -65,6 +68,8 @@ fn settings(kind: Kind) -> &'static [&'static str] {
             "input_format_hive_text_map_keys_delimiter",
             "format_hive_text_rows_delimiter",
         ],
+        Kind::Native => &["input_format_native_allow_types_conversion"],
+        Kind::RowBinary { .. } => &["format_binary_max_string_size", "format_binary_max_array_size"],
         Kind::Bson => &["output_format_bson_string_as_string"],
         Kind::MessagePack => &["output_format_msgpack_uuid_representation"],
         Kind::Csv => &[
@@ -113,6 +118,11 @@ fn settings(kind: Kind) -> &'static [&'static str] {
         Kind::Parquet => &[
             "output_format_parquet_row_group_size",
             "output_format_parquet_compression_method",
+            "output_format_parquet_string_as_string",
+            "output_format_parquet_fixed_string_as_fixed_byte_array",
+            "output_format_parquet_enum_as_byte_array",
+            "output_format_parquet_date_as_uint16",
+            "output_format_parquet_datetime_as_uint32",
             "input_format_parquet_allow_missing_columns",
             "input_format_parquet_case_insensitive_column_matching",
         ],
@@ -174,6 +184,7 @@ const ALL: &[&str] = &[
     "date_time_output_format",
     "input_format_null_as_default",
     "input_format_defaults_for_omitted_fields",
+    "input_format_force_null_for_omitted_fields",
     "input_format_skip_unknown_fields",
     "input_format_allow_errors_num",
     "input_format_allow_errors_ratio",

@@ -6,7 +6,7 @@ use super::arrow_read::{guarded, whole};
 use super::parquet_bounds::{bad, check_footer, check_pages};
 use crate::block::Block;
 use crate::input::Input;
-use arrow::array::{Array, ArrayRef, RecordBatch, make_array};
+use arrow::array::{Array, ArrayData, ArrayRef, RecordBatch, make_array};
 use arrow::datatypes::{DataType, Field, FieldRef, Fields, Schema};
 use bytes::Bytes;
 use olly_types::{Result, Type};
@@ -137,15 +137,24 @@ fn marked(node: &TypePtr, field: &FieldRef) -> FieldRef {
     with_type(field, ty)
 }
 
+/// The same values in a type whose fields, at any depth, differ only by what they say of them.
+fn retyped(data: ArrayData, ty: &DataType) -> Result<ArrayData> {
+    if data.data_type() == ty {
+        return Ok(data);
+    }
+    let fields = match ty {
+        DataType::List(field) | DataType::Map(field, _) => std::slice::from_ref(field),
+        DataType::Struct(fields) => &**fields,
+        _ => return data.into_builder().data_type(ty.clone()).build().map_err(bad),
+    };
+    let children = data.child_data().iter().zip(fields).map(|(child, f)| retyped(child.clone(), f.data_type()));
+    let children = children.collect::<Result<_>>()?;
+    data.into_builder().data_type(ty.clone()).child_data(children).build().map_err(bad)
+}
+
 /// A batch whose fields say what the file says of them.
 fn described(batch: &RecordBatch, fields: &[FieldRef]) -> Result<RecordBatch> {
-    let column = |(array, field): (&ArrayRef, &FieldRef)| -> Result<ArrayRef> {
-        if array.data_type() == field.data_type() {
-            return Ok(Arc::clone(array));
-        }
-        let data = array.to_data().into_builder().data_type(field.data_type().clone());
-        Ok(make_array(data.build().map_err(bad)?))
-    };
+    let column = |(array, field): (&ArrayRef, &FieldRef)| retyped(array.to_data(), field.data_type()).map(make_array);
     let columns = batch.columns().iter().zip(fields).map(column).collect::<Result<Vec<_>>>()?;
     RecordBatch::try_new(Arc::new(Schema::new(fields.to_vec())), columns).map_err(bad)
 }

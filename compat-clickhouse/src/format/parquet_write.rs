@@ -26,11 +26,27 @@ pub struct ParquetOptions {
     /// Rows of a group.
     pub group_rows: u64,
     pub compression: Compression,
+    /// Strings say that they are texts.
+    pub texts: bool,
+    /// A FixedString has its length in its type.
+    pub fixed_strings: bool,
+    /// Enums are their names, not their numbers.
+    pub enum_names: bool,
+    pub date_as_number: bool,
+    pub date_time_as_number: bool,
 }
 
 impl Default for ParquetOptions {
     fn default() -> Self {
-        ParquetOptions { group_rows: 1_000_000, compression: Compression::ZSTD(ZstdLevel::default()) }
+        ParquetOptions {
+            group_rows: 1_000_000,
+            compression: Compression::ZSTD(ZstdLevel::default()),
+            texts: true,
+            fixed_strings: true,
+            enum_names: true,
+            date_as_number: false,
+            date_time_as_number: false,
+        }
     }
 }
 
@@ -61,7 +77,7 @@ impl Parquet {
         let schema = Arc::new(Schema::new(header.iter().map(|(n, t)| field(n, t, true, o)).collect::<Vec<_>>()));
         let plain = ArrowSchemaConverter::new().schema_root("schema").convert(&schema).map_err(failed)?;
         let columns = plain.root_schema().get_fields().iter().zip(header);
-        let columns = columns.map(|(node, (_, ty))| annotated(node, ty)).collect::<Result<Vec<_>, _>>();
+        let columns = columns.map(|(node, (_, ty))| annotated(node, ty, &o.parquet)).collect::<Result<Vec<_>, _>>();
         let root = Node::group_type_builder("schema").with_fields(columns.map_err(failed)?).build().map_err(failed)?;
         let properties = WriterProperties::builder()
             .set_created_by("OllyStack".into())
@@ -105,7 +121,7 @@ fn check_digits(values: &ArrayRef) -> Result<()> {
 }
 
 /// A column's node with what Arrow's types do not say: which bytes are texts, names of an enum, or a UUID.
-fn annotated(node: &TypePtr, ty: &Type) -> Result<TypePtr, ParquetError> {
+fn annotated(node: &TypePtr, ty: &Type, o: &ParquetOptions) -> Result<TypePtr, ParquetError> {
     let info = node.get_basic_info();
     let leaf = |logical: LogicalType| match &**node {
         Node::PrimitiveType { physical_type, type_length, .. } => {
@@ -129,18 +145,19 @@ fn annotated(node: &TypePtr, ty: &Type) -> Result<TypePtr, ParquetError> {
     // A list or map has one repeated group, whose fields are its elements.
     let repeated = |types: &[&Type]| {
         let Some(inner) = node.get_fields().first() else { return Ok(Arc::clone(node)) };
-        let parts = inner.get_fields().iter().zip(types).map(|(part, ty)| annotated(part, ty));
+        let parts = inner.get_fields().iter().zip(types).map(|(part, ty)| annotated(part, ty, o));
         let parts = parts.collect::<Result<Vec<_>, _>>()?;
         group(node, vec![group(inner, parts)?])
     };
     match ty.base().carried() {
-        Type::String => leaf(LogicalType::String),
-        Type::Enum8(_) | Type::Enum16(_) => leaf(LogicalType::Enum),
+        Type::String if o.texts => leaf(LogicalType::String),
+        Type::FixedString(_) if o.texts && !o.fixed_strings => leaf(LogicalType::String),
+        Type::Enum8(_) | Type::Enum16(_) if o.enum_names => leaf(LogicalType::Enum),
         Type::Uuid => leaf(LogicalType::Uuid),
         Type::Array(t) => repeated(&[t]),
         Type::Map(k, v) => repeated(&[k, v]),
         Type::Tuple(elements) => {
-            let parts = node.get_fields().iter().zip(elements.iter()).map(|(part, (_, t))| annotated(part, t));
+            let parts = node.get_fields().iter().zip(elements.iter()).map(|(part, (_, t))| annotated(part, t, o));
             group(node, parts.collect::<Result<Vec<_>, _>>()?)
         }
         _ => Ok(Arc::clone(node)),

@@ -63,6 +63,8 @@ pub struct Rows {
     builders: Vec<ColumnBuilder>,
     /// By column, up to the last row that omits it: whether a row does.
     omitted: Vec<Vec<bool>>,
+    /// By column: whether the row at hand names it, be it without a value. Empty where omitted columns are not refused.
+    mentioned: Vec<bool>,
     /// Whole rows.
     count: usize,
     /// Rows at which the memory taken is looked at again.
@@ -76,7 +78,8 @@ impl Rows {
         let names = Names::new(&columns, options.names);
         let builders = columns.iter().map(|(_, ty)| ColumnBuilder::new(ty)).collect();
         let omitted = vec![Vec::new(); columns.len()];
-        Rows { columns, options, names, builders, omitted, count: 0, look_at: 1, skipped: 0 }
+        let mentioned = vec![false; if options.omitted_as_null { columns.len() } else { 0 }];
+        Rows { columns, options, names, builders, omitted, mentioned, count: 0, look_at: 1, skipped: 0 }
     }
 
     /// The place of a column.
@@ -100,6 +103,23 @@ impl Rows {
     /// Whether all columns have.
     pub fn is_whole(&self) -> bool {
         self.builders.iter().all(|b| b.len() != self.count)
+    }
+
+    /// Notes that the row names a column.
+    pub fn mention(&mut self, column: usize) {
+        if let Some(mentioned) = self.mentioned.get_mut(column) {
+            *mentioned = true;
+        }
+    }
+
+    /// Error 53 where the row may not omit a column that it has not named.
+    pub fn check_mentioned(&self) -> Result<()> {
+        self.options.check_omitted(&self.columns, |at| self.mentioned.get(at) == Some(&false) && !self.has(at))
+    }
+
+    /// Error 53 where the row may not end before these columns.
+    pub fn check_cut(&self, rest: impl Iterator<Item = Option<usize>> + Clone) -> Result<()> {
+        self.options.check_omitted(&self.columns, |at| rest.clone().any(|place| place == Some(at)))
     }
 
     /// Whether NULL stands for the default of a column, which has no NULL: the row leaves it out then.
@@ -131,11 +151,18 @@ impl Rows {
         read(ty, &self.options, builder)
     }
 
+    /// [`Rows::places`], with error 53 where the header may not omit a column.
+    pub fn order(&self, names: &[String], types: Option<&[String]>) -> Result<Vec<(Option<usize>, Type)>> {
+        let order = self.places(names, types)?;
+        self.options.check_omitted(&self.columns, |at| order.iter().all(|(place, _)| *place != Some(at)))?;
+        Ok(order)
+    }
+
     /// Columns by a header's names: for each, its place (None: unknown and skipped) and type.
     ///
     /// # Errors
     /// For unknown names that may not be skipped, and for types that differ from the table's.
-    pub fn order(&self, names: &[String], types: Option<&[String]>) -> Result<Vec<(Option<usize>, Type)>> {
+    pub fn places(&self, names: &[String], types: Option<&[String]>) -> Result<Vec<(Option<usize>, Type)>> {
         let own: Vec<String>;
         let names = if self.options.with_names_use_header {
             names
@@ -189,6 +216,7 @@ impl Rows {
     /// Takes back a half-read row.
     fn rewind(&mut self) {
         self.builders.iter_mut().for_each(|b| b.truncate(self.count));
+        self.mentioned.fill(false);
     }
 
     /// Ends a row; columns that got no value are omitted ones.
@@ -200,6 +228,7 @@ impl Rows {
                 omitted.push(true);
             }
         }
+        self.mentioned.fill(false);
         self.count += 1;
     }
 
@@ -239,10 +268,7 @@ impl Rows {
 pub struct BlockReader {
     kind: Kind,
     columns: Vec<(String, Type)>,
-    /// Columns that the data lacks get the defaults of their table, not those of their types.
-    by_table: bool,
-    /// `input_format_skip_unknown_fields`
-    skips_unknown: bool,
+    options: FormatOptions,
     done: bool,
 }
 
@@ -269,13 +295,8 @@ enum Kind {
 /// # Errors
 /// As [`super::input`], and 36 for columns that the format cannot fill.
 pub fn reader(name: &str, columns: &[(String, Type)], options: &FormatOptions) -> Result<BlockReader> {
-    Ok(BlockReader {
-        kind: kind(name, columns, options)?,
-        columns: columns.to_vec(),
-        by_table: options.defaults_for_omitted_fields,
-        skips_unknown: options.skip_unknown_fields,
-        done: false,
-    })
+    let kind = kind(name, columns, options)?;
+    Ok(BlockReader { kind, columns: columns.to_vec(), options: options.clone(), done: false })
 }
 
 /// The reader of an INSERT's data.
@@ -386,30 +407,31 @@ impl BlockReader {
         Ok(None)
     }
 
-    /// Leaves out the columns of a Native block that are not asked for. Who asks for none gets all.
+    /// Leaves out the columns of a Native block that are not asked for, and checks the others. Who asks for none gets all.
     fn drop_unknown(&self, block: &mut Block) -> Result<()> {
         if !matches!(self.kind, Kind::Native(_)) || self.columns.is_empty() {
             return Ok(());
         }
         let is_known = |name: &str| self.columns.iter().any(|(own, _)| own == name);
-        if let Some((name, ..)) = block.columns.iter().find(|(name, ..)| !self.skips_unknown && !is_known(name)) {
+        let skips = self.options.skip_unknown_fields;
+        if let Some((name, ..)) = block.columns.iter().find(|(name, ..)| !skips && !is_known(name)) {
             let text = format!("Unknown column with name {name} found while reading data in Native format");
             return Err(Error::new(Code::IncorrectData, text));
         }
         block.columns.retain(|(name, ..)| is_known(name));
-        Ok(())
+        self.options.check_native(block, &self.columns)
     }
 
     /// Gives a block those of the columns that it lacks, with their types' defaults. Where the table's defaults count, it needs
     /// only a Date32, which the table would begin in 1900.
     fn add_missing(&self, given: &mut Given) -> Result<()> {
-        let rows = given.block.rows;
-        for (name, ty) in self.columns.iter().filter(|(_, ty)| !self.by_table || *ty == Type::Date32) {
+        let (rows, by_table) = (given.block.rows, self.options.defaults_for_omitted_fields);
+        for (name, ty) in self.columns.iter().filter(|(_, ty)| !by_table || *ty == Type::Date32) {
             if !given.block.columns.iter().any(|(own, ..)| own == name) {
                 let mut defaults = ColumnBuilder::new(ty);
                 (0..rows).for_each(|_| defaults.append_default());
                 given.block.columns.push((name.clone(), ty.clone(), defaults.finish()?));
-                if self.by_table {
+                if by_table {
                     given.defaults.insert(name.clone(), vec![true; rows].into());
                 }
             }
@@ -497,7 +519,8 @@ async fn fill(
                 }
                 Err(mut e) => {
                     rows.rewind();
-                    if let Some(line_of) = parser.resumes().filter(|_| rows.may_skip(*read)) {
+                    let is_omission = rows.options.omitted_as_null && e.code == Code::TypeMismatch;
+                    if let Some(line_of) = parser.resumes().filter(|_| !is_omission && rows.may_skip(*read)) {
                         let rest = bytes.get(used..).unwrap_or_default();
                         let from = if line_of == LineOf::Error { c.position() } else { 0 };
                         let line = rest.iter().skip(from).position(|b| *b == b'\n').map(|n| from + n + 1);

@@ -9,15 +9,41 @@ use arrow::datatypes::{self as at, DataType};
 use olly_types::text::{ColumnBuilder, Cursor, uuid_from_halves};
 use olly_types::{Code, Error, Result, Type};
 
+/// `format_binary_max_string_size` and `format_binary_max_array_size`; 0 for any size.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Sizes {
+    pub string: u64,
+    pub array: u64,
+}
+
+impl Sizes {
+    fn check_string(self, n: u64) -> Result<()> {
+        within(n, self.string, "string", Code::TooLargeStringSize)
+    }
+
+    fn check_array(self, n: u64) -> Result<()> {
+        within(n, self.array, "array", Code::TooLargeArraySize)
+    }
+}
+
+fn within(n: u64, most: u64, what: &str, code: Code) -> Result<()> {
+    if most == 0 || n <= most {
+        return Ok(());
+    }
+    let hint = format!("To increase the maximum, use setting format_binary_max_{what}_size");
+    Err(Error::new(code, format!("Too large {what} size: {n}. The maximum is: {most}. {hint}")))
+}
+
 pub struct RowBinary {
+    sizes: Sizes,
     header: Vec<(String, Type)>,
     names: bool,
     types: bool,
 }
 
 impl RowBinary {
-    pub fn new(header: Vec<(String, Type)>, names: bool, types: bool) -> RowBinary {
-        RowBinary { header, names, types }
+    pub fn new(header: Vec<(String, Type)>, sizes: Sizes, names: bool, types: bool) -> RowBinary {
+        RowBinary { sizes, header, names, types }
     }
 }
 
@@ -37,7 +63,7 @@ impl Writer for RowBinary {
     fn block(&mut self, block: &Block, out: &mut Vec<u8>) -> Result<()> {
         for row in 0..block.rows {
             for (_, ty, array) in &block.columns {
-                put(array, ty, row, out)?;
+                put_within(array, ty, row, self.sizes, out)?;
             }
         }
         Ok(())
@@ -45,6 +71,11 @@ impl Writer for RowBinary {
 }
 
 pub(super) fn put(array: &ArrayRef, ty: &Type, row: usize, out: &mut Vec<u8>) -> Result<()> {
+    put_within(array, ty, row, Sizes::default(), out)
+}
+
+/// Of what is written ClickHouse limits the texts alone.
+fn put_within(array: &ArrayRef, ty: &Type, row: usize, sizes: Sizes, out: &mut Vec<u8>) -> Result<()> {
     let wrong = || Error::new(Code::LogicalError, format!("type {ty} is carried as {}", array.data_type()));
     macro_rules! raw {
         ($t:ty) => {
@@ -55,7 +86,7 @@ pub(super) fn put(array: &ArrayRef, ty: &Type, row: usize, out: &mut Vec<u8>) ->
         Type::Nullable(t) => {
             out.push(u8::from(array.is_null(row)));
             if !array.is_null(row) {
-                put(array, t, row, out)?;
+                put_within(array, t, row, sizes, out)?;
             }
         }
         Type::LowCardinality(t) => {
@@ -63,7 +94,7 @@ pub(super) fn put(array: &ArrayRef, ty: &Type, row: usize, out: &mut Vec<u8>) ->
             if d.keys().is_null(row) {
                 out.push(1);
             } else {
-                put(d.values(), t, d.keys().value(row) as usize, out)?;
+                put_within(d.values(), t, d.keys().value(row) as usize, sizes, out)?;
             }
         }
         Type::Array(t) => {
@@ -71,7 +102,7 @@ pub(super) fn put(array: &ArrayRef, ty: &Type, row: usize, out: &mut Vec<u8>) ->
             let range = range(a.value_offsets(), row);
             put_varint(range.len() as u64, out);
             for i in range {
-                put(a.values(), t, i, out)?;
+                put_within(a.values(), t, i, sizes, out)?;
             }
         }
         Type::Map(k, v) => {
@@ -79,17 +110,21 @@ pub(super) fn put(array: &ArrayRef, ty: &Type, row: usize, out: &mut Vec<u8>) ->
             let range = range(a.value_offsets(), row);
             put_varint(range.len() as u64, out);
             for i in range {
-                put(a.keys(), k, i, out)?;
-                put(a.values(), v, i, out)?;
+                put_within(a.keys(), k, i, sizes, out)?;
+                put_within(a.values(), v, i, sizes, out)?;
             }
         }
         Type::Tuple(elements) => {
             let a = array.as_struct_opt().ok_or_else(wrong)?;
             for ((_, t), part) in elements.iter().zip(a.columns()) {
-                put(part, t, row, out)?;
+                put_within(part, t, row, sizes, out)?;
             }
         }
-        Type::String => put_string(array.as_binary_view_opt().ok_or_else(wrong)?.value(row), out),
+        Type::String => {
+            let text = array.as_binary_view_opt().ok_or_else(wrong)?.value(row);
+            sizes.check_string(text.len() as u64)?;
+            put_string(text, out);
+        }
         Type::FixedString(_) | Type::Ipv6 => {
             out.extend_from_slice(array.as_fixed_size_binary_opt().ok_or_else(wrong)?.value(row));
         }
@@ -176,8 +211,9 @@ fn varint(c: &mut Cursor<'_>) -> Result<u64> {
     Err(Error::new(Code::CannotReadAllData, "Cannot read a variable-length integer: more than 10 bytes"))
 }
 
-fn bytes<'a>(c: &mut Cursor<'a>) -> Result<&'a [u8]> {
+fn bytes<'a>(c: &mut Cursor<'a>, sizes: Sizes) -> Result<&'a [u8]> {
     let n = varint(c)?;
+    sizes.check_string(n)?;
     if n > olly_types::limits::ROW_BYTES {
         return Err(Error::new(Code::TooLargeStringSize, format!("Too large string size: {n}")));
     }
@@ -185,7 +221,8 @@ fn bytes<'a>(c: &mut Cursor<'a>) -> Result<&'a [u8]> {
 }
 
 fn text(c: &mut Cursor<'_>) -> Result<String> {
-    String::from_utf8(bytes(c)?.to_vec()).map_err(|_| Error::new(Code::IncorrectData, "a name is not UTF-8"))
+    let name = bytes(c, Sizes::default())?;
+    String::from_utf8(name.to_vec()).map_err(|_| Error::new(Code::IncorrectData, "a name is not UTF-8"))
 }
 
 /// The names and types that stand before the rows.
@@ -214,6 +251,13 @@ impl RowParser for RowBinaryParser {
             let text = format!("Cannot skip the unknown column {name} in RowBinaryWithNames: its type is not known");
             return Err(Error::new(Code::CannotSkipUnknownField, text));
         }
+        // What is skipped is read all the same, in a type that the sender has chosen.
+        if self.order.iter().any(|(place, ty)| place.is_none() && fixed_bytes(ty) > olly_types::limits::ROW_BYTES) {
+            return Err(Error::new(
+                Code::TooLargeStringSize,
+                "A value of an unknown column is larger than a row may be",
+            ));
+        }
         Ok(())
     }
 
@@ -221,20 +265,21 @@ impl RowParser for RowBinaryParser {
         if c.peek().is_none() {
             return Ok(Step::End);
         }
+        let sizes = rows.options.binary_sizes;
         for (place, ty) in &self.order {
             if self.defaults && c.next().ok_or_else(short)? != 0 {
                 continue;
             }
             match place {
-                Some(i) => read(c, ty, rows.builder(*i)?, 0)?,
-                None => read(c, ty, &mut ColumnBuilder::new(ty), 0)?,
+                Some(i) => read(c, ty, sizes, rows.builder(*i)?, 0)?,
+                None => read(c, ty, sizes, &mut ColumnBuilder::new(ty), 0)?,
             }
         }
         Ok(Step::Row)
     }
 }
 
-fn read(c: &mut Cursor<'_>, ty: &Type, out: &mut ColumnBuilder, depth: usize) -> Result<()> {
+fn read(c: &mut Cursor<'_>, ty: &Type, sizes: Sizes, out: &mut ColumnBuilder, depth: usize) -> Result<()> {
     if depth > 200 {
         return Err(Error::new(Code::IncorrectData, "values are nested too deeply"));
     }
@@ -245,38 +290,37 @@ fn read(c: &mut Cursor<'_>, ty: &Type, out: &mut ColumnBuilder, depth: usize) ->
     }
     match ty.carried() {
         Type::Nullable(t) => match c.next().ok_or_else(short)? {
-            0 => read(c, t, out, depth + 1),
+            0 => read(c, t, sizes, out, depth + 1),
             _ => {
                 out.append_null();
                 Ok(())
             }
         },
-        Type::LowCardinality(t) => read(c, t, out, depth + 1),
+        Type::LowCardinality(t) => read(c, t, sizes, out, depth + 1),
         Type::Array(t) => {
-            let n = count(c, &[t])?;
-            let items = out.items()?;
+            let n = count(c, &[t], sizes)?;
             for _ in 0..n {
-                read(c, t, items, depth + 1)?;
+                read(c, t, sizes, out.next_item()?, depth + 1)?;
             }
             out.close_list()
         }
         Type::Map(k, v) => {
-            let n = count(c, &[k, v])?;
-            let (keys, values) = out.entries()?;
+            let n = count(c, &[k, v], sizes)?;
             for _ in 0..n {
-                read(c, k, keys, depth + 1)?;
-                read(c, v, values, depth + 1)?;
+                let (keys, values) = out.next_entry()?;
+                read(c, k, sizes, keys, depth + 1)?;
+                read(c, v, sizes, values, depth + 1)?;
             }
             out.close_list()
         }
         Type::Tuple(elements) => {
             let parts = out.parts()?;
             for ((_, t), part) in elements.iter().zip(parts) {
-                read(c, t, part, depth + 1)?;
+                read(c, t, sizes, part, depth + 1)?;
             }
             out.close_tuple()
         }
-        Type::String => out.append_bytes(bytes(c)?),
+        Type::String => out.append_bytes(bytes(c, sizes)?),
         Type::FixedString(n) => out.append_bytes(take(c, *n as usize)?),
         Type::Ipv6 => out.append_bytes(take(c, 16)?),
         Type::Uuid => {
@@ -331,8 +375,9 @@ pub(super) fn known_member(n: i128, ty: &Type) -> Result<()> {
 }
 
 /// Elements of an array or a map of these types.
-fn count(c: &mut Cursor<'_>, elements: &[&Type]) -> Result<u64> {
+fn count(c: &mut Cursor<'_>, elements: &[&Type], sizes: Sizes) -> Result<u64> {
     let n = varint(c)?;
+    sizes.check_array(n)?;
     if n > olly_types::limits::ROW_BYTES {
         return Err(Error::new(Code::TooLargeStringSize, format!("Too large array size: {n}")));
     }
@@ -341,6 +386,17 @@ fn count(c: &mut Cursor<'_>, elements: &[&Type]) -> Result<u64> {
         return Err(Error::unsupported("an array of values that take no bytes, in RowBinary"));
     }
     Ok(n)
+}
+
+/// What the FixedStrings of one value take, with one element in each array.
+fn fixed_bytes(ty: &Type) -> u64 {
+    match ty.base().carried() {
+        Type::FixedString(n) => *n as u64,
+        Type::Array(item) => fixed_bytes(item),
+        Type::Map(key, value) => fixed_bytes(key) + fixed_bytes(value),
+        Type::Tuple(elements) => elements.iter().map(|(_, ty)| fixed_bytes(ty)).sum(),
+        _ => 0,
+    }
 }
 
 fn takes_no_bytes(ty: &Type) -> bool {

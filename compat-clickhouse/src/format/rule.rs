@@ -5,7 +5,7 @@ use super::read::Rows;
 use super::text_read::{named, tsv_field};
 use super::{FormatOptions, csv, xml};
 use olly_types::text::{
-    Cursor, Printer, Style, read_json, read_json_text, read_quoted, read_quoted_string, unescape, write_escaped,
+    Cursor, Printer, Style, read_json, read_json_text_as, read_quoted, read_quoted_string, unescape, write_escaped,
     write_json_string, write_quoted,
 };
 use olly_types::{Code, Error, Result};
@@ -113,7 +113,7 @@ impl Rule {
             Rule::Raw => text.extend_from_slice(tabbed(c)),
             Rule::Csv => return Ok(field(c, o)?.text),
             Rule::Quoted if c.peek() == Some(b'\'') => read_quoted_string(c, &mut text)?,
-            Rule::Json if c.peek() == Some(b'"') => read_json_text(c, &mut text)?,
+            Rule::Json if c.peek() == Some(b'"') => read_json_text_as(c, o.text.json_input, &mut text)?,
             Rule::Quoted | Rule::Json => {
                 let start = c.position();
                 olly_types::text::skip_json(c)?;

@@ -197,6 +197,7 @@ impl RowParser for Tsv {
         for (n, (place, _)) in self.order.iter().enumerate() {
             let Some(field) = fields.next() else {
                 if rows.options.tsv_variable_columns && n > 0 {
+                    rows.check_cut(self.order.iter().skip(n).map(|(place, _)| *place))?;
                     break;
                 }
                 return Err(Error::new(
@@ -292,8 +293,10 @@ impl RowParser for Tskv {
                     format!("Unknown field found while parsing TSKV format: {name}"),
                 ));
             };
+            rows.mention(place);
             tsv_field(rows, place, field, false)?;
         }
+        rows.check_mentioned()?;
         Ok(Step::Row)
     }
 }

@@ -77,7 +77,7 @@ pub fn writer(name: &str, header: &[(String, Type)], options: &FormatOptions) ->
         Kind::Pretty(look) => Box::new(pretty::Pretty::new(look, o, !format.name.contains("NoEscapes"))),
         Kind::Prometheus => Box::new(prometheus::Prometheus::new(&header, o)?),
         Kind::RawBlob => Box::new(whole::RawBlob),
-        Kind::RowBinary { .. } => Box::new(row_binary::RowBinary::new(header, names, types)),
+        Kind::RowBinary { .. } => Box::new(row_binary::RowBinary::new(header, options.binary_sizes, names, types)),
         Kind::SqlInsert => Box::new(sql_insert::SqlInsert::new(&header, o)),
         Kind::Template => Box::new(template::Template::new(&header, o)?),
         Kind::Tskv => Box::new(tsv::Tskv::new(o)),

@@ -6,7 +6,7 @@ use crate::service::Service;
 use bytes::Bytes;
 use hyper::header::{HeaderName, HeaderValue};
 use hyper::{HeaderMap, Response, StatusCode};
-use olly_query::engine::QueryCounters;
+use olly_query::engine::{QueryCounters, Settings};
 use olly_types::Error;
 use std::sync::atomic::AtomicU64;
 use std::sync::atomic::Ordering::Relaxed;
@@ -38,6 +38,19 @@ pub(super) fn put(headers: &mut HeaderMap, name: &'static str, value: impl AsRef
     if let Ok(value) = HeaderValue::from_str(value.as_ref()) {
         headers.insert(HeaderName::from_static(name), value);
     }
+}
+
+/// The headers of `http_response_headers`, which an answer without an error has instead of its own.
+pub(super) fn asked_headers(settings: &Settings) -> HeaderMap {
+    let header =
+        |(name, value): (String, Vec<u8>)| HeaderName::try_from(name).ok().zip(HeaderValue::try_from(value).ok());
+    let mut headers: HeaderMap = settings.response_headers().into_iter().filter_map(header).collect();
+    // A link could make a page or a script of any answer. Neither may use the password that the browser keeps, for another site.
+    if headers.contains_key("content-type") {
+        headers.append("content-security-policy", HeaderValue::from_static("sandbox allow-scripts"));
+        headers.insert("cross-origin-resource-policy", HeaderValue::from_static("same-origin"));
+    }
+    headers
 }
 
 /// What all answers to one query share.

@@ -1,6 +1,6 @@
 //! From a request to a response.
 
-use super::answer::{Answer, CORS, done, plain, put, tag};
+use super::answer::{Answer, CORS, asked_headers, done, plain, put, tag};
 use super::body::BodyInput;
 use super::encode::Encoding;
 use super::external::external_table;
@@ -249,10 +249,15 @@ async fn run(
     let started = service.backend.now().0;
     let execution = execute(service, &session, text).await?;
     let wanted_format = header(headers, "x-clickhouse-format").map(str::to_string).or(p.default_format.take());
-    match execution {
+    let asked = asked_headers(match &execution {
+        Execution::Rows(rows) => &rows.settings,
+        Execution::Insert(sink) => &sink.settings,
+        Execution::Done(d) => &d.settings,
+    });
+    let mut response = match execution {
         Execution::Rows(rows) => {
             let query = Running { service: Arc::clone(service), started, in_use, p, progress, wire: Arc::clone(wire) };
-            result::rows(rows, wanted_format, query, answer).await
+            result::rows(rows, wanted_format, query, answer).await?
         }
         Execution::Insert(sink) => {
             let (counters, memory) = (Arc::clone(&sink.counters), Arc::clone(sink.memory()));
@@ -260,10 +265,12 @@ async fn run(
             let (rows, bytes) = written.map_err(|e| counters.told(e))?;
             counters.written_rows.fetch_max(rows, Relaxed);
             counters.written_bytes.fetch_max(bytes, Relaxed);
-            Ok(done(service, &counters, memory.peak(), started, answer))
+            done(service, &counters, memory.peak(), started, answer)
         }
-        Execution::Done(d) => Ok(done(service, &d.counters, d.peak_memory, started, answer)),
-    }
+        Execution::Done(d) => done(service, &d.counters, d.peak_memory, started, answer),
+    };
+    response.headers_mut().extend(asked);
+    Ok(response)
 }
 
 /// Path and query that a query may read, and put into tables: without the password.

@@ -6,6 +6,7 @@ use olly_query::bind::{information_schema, tables_of_merge};
 use olly_query::ddl::key_reads;
 use olly_query::engine::SystemContext;
 use olly_query::exec::TableRows;
+use olly_types::catalog::Database;
 use olly_types::port::PartInfo;
 use olly_types::schema::{ColumnDef, Engine, TableSchema};
 use olly_types::ty::Wide;
@@ -59,21 +60,17 @@ partition_key sorting_key primary_key sampling_key skipping_indices_types storag
 parts active_parts comment has_own_data target_database target_table";
 
 fn databases(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
-    let own = cx.engine.catalog.databases();
-    let own = own.iter().map(|d| (d.name.to_string(), d.uuid, d.comment.clone(), d.engine.clone()));
-    let mut all: Vec<(String, u128, String, String)> = own.collect();
+    let mut all = cx.engine.catalog.databases();
     let others = ["system"].into_iter().chain(information_schema::DATABASES);
-    all.extend(others.map(|name| (name.to_string(), 0, String::new(), String::new())));
-    all.sort();
-    Ok(all
-        .into_iter()
-        .map(|(name, id, comment, engine)| {
-            let usual = if information_schema::is_standard(&name) { "Memory" } else { "Atomic" };
-            let engine = if engine.is_empty() { usual } else { engine.as_str() };
-            let alone = engine.split(' ').next().unwrap_or_default();
-            vec![s(name), s(alone), s(""), s(""), uuid(id), s(engine), s(comment), flag(false)]
-        })
-        .collect())
+    all.extend(others.map(|name| Arc::new(Database { name: name.into(), ..Database::default() })));
+    all.sort_by(|a, b| a.name.cmp(&b.name));
+    let row = |d: &Arc<Database>| {
+        let usual = if information_schema::is_standard(&d.name) { "Memory" } else { "Atomic" };
+        let engine = if d.engine.is_empty() { usual } else { d.engine.as_str() };
+        let full = if d.settings.is_empty() { engine.to_string() } else { format!("{engine} SETTINGS {}", d.settings) };
+        vec![s(&d.name), s(engine), s(""), s(""), uuid(d.uuid), s(full), s(&d.comment), flag(false)]
+    };
+    Ok(all.iter().map(row).collect())
 }
 
 /// All tables that a query sees, by database and name.
@@ -137,22 +134,22 @@ fn tables(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
 fn totals_of(
     cx: &SystemContext<'_>,
     t: &TableSchema,
-    merged: &mut HashMap<u128, Option<(u64, u64)>>,
+    merged: &mut HashMap<olly_types::TableId, Option<(u64, u64)>>,
 ) -> Option<(u64, u64)> {
     match t.engine {
         Engine::Null => Some((0, 0)),
         Engine::Merge => {
-            if let Some(known) = merged.get(&t.uuid) {
+            if let Some(known) = merged.get(&t.id) {
                 return *known;
             }
             // One that leads back to itself has none.
-            merged.insert(t.uuid, None);
+            merged.insert(t.id, None);
             let mut sum = (0u64, 0u64);
             for table in tables_of_merge(&*cx.engine.catalog, t)? {
                 let (rows, bytes) = totals_of(cx, &table, merged)?;
                 sum = (sum.0.saturating_add(rows), sum.1.saturating_add(bytes));
             }
-            merged.insert(t.uuid, Some(sum));
+            merged.insert(t.id, Some(sum));
             Some(sum)
         }
         _ if t.engine.has_rows() => cx.engine.snapshots.totals(cx.session.tenant.tenant, with_rows(cx, t)),

@@ -49,7 +49,7 @@ pub(super) const TABLES: &[Table] = &[
     Table {
         name: "data_skipping_index_types",
         filled: "name",
-        rows: |_, _| Ok(olly_query::ddl::create::INDEXES.iter().map(|name| vec![s(name)]).collect()),
+        rows: |_, _| Ok(olly_query::ddl::index::INDEXES.iter().map(|name| vec![s(name)]).collect()),
     },
     Table {
         name: "dictionary_layouts",

@@ -31,9 +31,7 @@ impl CatalogView for Catalog {
         Vec::new()
     }
     fn database(&self, name: &str) -> Option<Arc<Database>> {
-        (name == "default").then(|| {
-            Arc::new(Database { name: "default".into(), uuid: 1, comment: String::new(), engine: String::new() })
-        })
+        (name == "default").then(|| Arc::new(Database { name: "default".into(), uuid: 1, ..Database::default() }))
     }
     fn tables(&self, _: &str) -> Vec<Arc<TableSchema>> {
         Vec::new()

@@ -22,7 +22,10 @@ macro_rules! moment {
             description: $doc,
             examples: &[],
             infer: |_, a| float_result(a, $name),
-            create: |_, a| Ok(Grouped::<Moments>::boxed(Spec { result: float_result(a, $name)?, close: $f })),
+            create: |_, a| {
+                let spec = Spec { first: a[0].clone(), result: float_result(a, $name)?, close: $f };
+                Ok(Grouped::<Moments>::boxed(spec))
+            },
             enums: $n == 1,
             ..AGGREGATE
         }
@@ -83,8 +86,8 @@ pub const AGGREGATES: &[Aggregate] = &[
 ];
 
 fn float_result(args: &[Type], name: &str) -> Result<Type> {
-    // Decimals count alone, not beside another column.
-    if let Some(t) = args.iter().find(|t| !(t.is_number() || t.is_decimal() && args.len() == 1)) {
+    // Decimals and wide numbers count alone, not beside another column.
+    if let Some(t) = args.iter().find(|t| !(t.is_number() || (t.is_decimal() || t.is_wide()) && args.len() == 1)) {
         return Err(illegal(t, name));
     }
     Ok(if args.iter().all(|t| *t == Type::Float32) { Type::Float32 } else { Type::Float64 })
@@ -122,6 +125,7 @@ fn kurt(m: &Moments, variance: f64) -> f64 {
 }
 
 struct Spec {
+    first: Type,
     result: Type,
     close: fn(&Moments) -> f64,
 }
@@ -141,7 +145,10 @@ struct Moments {
 impl Group for Moments {
     type Columns = Vec<Vec<f64>>;
     type Spec = Spec;
-    fn columns(_: &Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
+    fn columns(spec: &Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
+        if spec.first.is_wide() {
+            return Ok(vec![crate::func::wide::floats(&args[0], &spec.first)?]);
+        }
         args.iter().map(decimals_as_floats).collect()
     }
     fn add(&mut self, _: &Spec, columns: &Self::Columns, row: usize) -> Result<isize> {

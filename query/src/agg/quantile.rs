@@ -103,6 +103,7 @@ fn value_type(ty: &Type, kind: Kind, name: &str) -> Result<Type> {
     let interpolates = matches!(kind, Kind::Interpolated | Kind::Inclusive | Kind::Exclusive);
     match ty {
         t if t.is_number() && interpolates => Ok(Type::Float64),
+        t if t.is_wide_integer() && kind == Kind::Interpolated => Ok(Type::Float64),
         Type::Date | Type::DateTime(_) if matches!(kind, Kind::Inclusive | Kind::Exclusive) => Ok(Type::Float64),
         t if t.is_number() || t.is_decimal() => Ok(t.clone()),
         t if t.is_temporal() && !matches!(kind, Kind::Inclusive | Kind::Exclusive) => Ok(t.clone()),
@@ -149,7 +150,7 @@ fn create(parameters: &[Value], args: &[Type], kind: Kind, many: bool) -> Result
     let result = value_type(&args[0], kind, "quantile")?;
     let spec = Spec { kind, many, levels, ty: args[0].clone(), result };
     Ok(match &args[0] {
-        t if t.is_float() => Grouped::<Floats>::boxed(spec),
+        t if t.is_float() || t.is_wide_integer() => Grouped::<Floats>::boxed(spec),
         Type::UInt64 => Grouped::<Ints<u64>>::boxed(spec),
         Type::Decimal(19.., _) => Grouped::<Ints<i128>>::boxed(spec),
         _ => Grouped::<Ints<i64>>::boxed(spec),
@@ -241,8 +242,8 @@ struct Floats(Vec<f64>);
 impl Group for Floats {
     type Columns = Vec<f64>;
     type Spec = Spec;
-    fn columns(_: &Spec, args: &[ArrayRef]) -> Result<Vec<f64>> {
-        natives::<f64>(&args[0])
+    fn columns(spec: &Spec, args: &[ArrayRef]) -> Result<Vec<f64>> {
+        if spec.ty.is_wide() { crate::func::wide::floats(&args[0], &spec.ty) } else { natives::<f64>(&args[0]) }
     }
     fn add(&mut self, _: &Spec, columns: &Vec<f64>, row: usize) -> Result<isize> {
         // NaN has no rank; ClickHouse passes over it.

@@ -359,7 +359,7 @@ pub fn as_defined(columns: &mut [Output], view: &TableSchema) {
 
 /// The tree of a view's text.
 pub fn view_query(text: &str) -> Result<ast::Query> {
-    view_query_with(text, ParseOptions::default())
+    view_query_with(text, ParseOptions::stored())
 }
 
 pub(super) fn view_query_with(text: &str, options: ParseOptions<'_>) -> Result<ast::Query> {
@@ -374,6 +374,13 @@ pub(super) fn view_query_with(text: &str, options: ParseOptions<'_>) -> Result<a
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_view_of_an_earlier_build_is_parsed() {
+        let text = "SELECT 1 FROM a ALL CROSS JOIN b";
+        assert!(view_query(text).is_ok());
+        assert!(view_query_with(text, ParseOptions::default()).is_err());
+    }
 
     #[test]
     fn a_view_of_an_earlier_build_finds_its_column() {

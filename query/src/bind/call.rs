@@ -269,12 +269,10 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
             }
         }
         "like" | "notLike" | "ilike" | "notILike" if args.len() == 3 => {
-            let escape = args.pop().and_then(|e| e.as_literal().cloned());
-            let pattern = args.pop().and_then(|e| e.as_literal().cloned());
-            let (Some(Value::Bytes(pattern)), Some(Value::Bytes(escape))) = (pattern, escape) else {
-                return Err(Error::unsupported("LIKE … ESCAPE of a pattern that is no constant"));
-            };
-            args.push(Expr::literal(Value::bytes(escaped_by(&pattern, &escape, function.name)?), Type::String));
+            let usual = registry::find("__likePattern")
+                .ok_or_else(|| Error::new(Code::LogicalError, "internal function __likePattern is missing"))?;
+            let pattern = call(usual, args.split_off(1), context)?;
+            args.push(pattern);
         }
         // The three that read a text, as the best effort has it.
         "toWeek" | "toYearWeek" | "toDayOfWeek" if args.first().is_some_and(|a| *a.ty.base() == Type::String) => {
@@ -364,35 +362,6 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
 /// A constant in the place of an expression of which only the type counts.
 fn of_type_alone(e: &Expr) -> Expr {
     Expr::literal(Value::default_of(&e.ty), e.ty.clone())
-}
-
-/// A pattern of LIKE whose escape character is another one, with the usual one.
-fn escaped_by(pattern: &[u8], escape: &[u8], function: &str) -> Result<Vec<u8>> {
-    let [escape] = escape else {
-        let text = format!("The ESCAPE argument of function {function} must be a single ASCII character");
-        return Err(Error::new(Code::BadArguments, text));
-    };
-    let bad = || {
-        let text = format!("Invalid escape sequence in LIKE pattern '{}'", String::from_utf8_lossy(pattern));
-        Error::new(Code::CannotParseEscapeSequence, text)
-    };
-    let mut out = Vec::with_capacity(pattern.len() * 2);
-    let mut bytes = pattern.iter();
-    while let Some(b) = bytes.next() {
-        if b == escape {
-            let next = *bytes.next().ok_or_else(bad)?;
-            match next {
-                b'%' | b'_' | b'\\' => out.extend([b'\\', next]),
-                _ if next == *escape => out.push(next),
-                _ => return Err(bad()),
-            }
-        } else if *b == b'\\' {
-            out.extend(b"\\\\");
-        } else {
-            out.push(*b);
-        }
-    }
-    Ok(out)
 }
 
 /// The tuple with its elements and their names in reverse order.

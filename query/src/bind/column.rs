@@ -16,6 +16,11 @@ impl Binder<'_> {
             None => place(names, &s.sources, true)?,
         };
         let Some((t, c)) = place else { return self.whole_nested(names, s) };
+        if let Some((t, c)) = holder(names, &s.sources, (t, c)) {
+            let whole = self.source_column(s, t, c)?;
+            let mut parts = names.iter().skip(1).flat_map(|name| name.split('.'));
+            return parts.try_fold(whole, |e, part| self.subcolumn(s.shown(e)?, part)).map(Some);
+        }
         if let (0, [_, right]) = (t, s.sources.as_slice())
             && self.forbids("single_join_prefer_left_table")
         {
@@ -247,14 +252,29 @@ pub(super) fn place(names: &[&str], sources: &[Source], hidden: bool) -> Result<
     Ok(found)
 }
 
+/// The column `c` of which `c.x` is a part, where the names were `found` as the column `x` of a table `c`. The part comes first in that
+/// table, and in the left one of two.
+pub(super) fn holder(names: &[&str], sources: &[Source], found: (usize, usize)) -> Option<(usize, usize)> {
+    let [first, _, ..] = names else { return None };
+    let ((table, column), whole) = (found, names.join("."));
+    if *sources.get(table)?.columns.get(column)?.name == *whole {
+        return None;
+    }
+    let has_part = |c: &SourceColumn| {
+        *c.name == **first && crate::ddl::subcolumns(first, &c.ty).iter().any(|(name, _)| *name == whole)
+    };
+    let from = if sources.len() == 2 { 0 } else { table };
+    (from..=table).find_map(|t| Some((t, sources.get(t)?.columns.iter().position(has_part)?)))
+}
+
 fn ambiguous(names: &[&str]) -> Error {
     let text = format!("JOIN: identifier `{}` is ambiguous: it is in more than one table", names.join("."));
     Error::new(Code::AmbiguousIdentifier, text)
 }
 
-/// Names of a source's columns that these names may mean, and whether they say the table.
+/// Names of a source's columns that these names may mean, the first before the others, and whether they say the table.
 pub(super) fn candidates(source: &Source, names: &[&str], hidden: bool) -> Vec<(String, bool)> {
-    let mut out = if hidden { Vec::new() } else { vec![(names.join("."), false)] };
+    let mut out = Vec::new();
     if let [first, rest @ ..] = names
         && !rest.is_empty()
     {
@@ -274,6 +294,9 @@ pub(super) fn candidates(source: &Source, names: &[&str], hidden: bool) -> Vec<(
         {
             out.insert(0, (rest.join("."), true));
         }
+    }
+    if !hidden {
+        out.insert(0, (names.join("."), false));
     }
     out
 }

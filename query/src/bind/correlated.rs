@@ -20,6 +20,8 @@ pub(crate) struct Attached {
     plan: Plan,
     /// Columns of the query around it.
     around: BTreeSet<ColId>,
+    /// See [`Subquery::nullable`].
+    nullable: BTreeSet<ColId>,
     /// Of EXISTS: the column that says so.
     found: Option<Col>,
     nulls: Nulls,
@@ -38,6 +40,8 @@ impl Attached {
 pub(super) struct Subquery {
     pub bound: Bound,
     pub around: BTreeSet<ColId>,
+    /// Those that it names itself, and that may be NULL.
+    nullable: BTreeSet<ColId>,
     /// It has no name of that query's tables at all, not even one of a constant.
     pub is_closed: bool,
 }
@@ -97,7 +101,9 @@ impl Binder<'_> {
         if around.is_empty() && !further.is_empty() && !reads(&bound.plan, &further).is_empty() {
             return Err(refused("that reads columns of a query further out"));
         }
-        Ok(Subquery { bound, around, is_closed: own.is_empty() })
+        let named = own.iter().filter(|(_, e)| matches!(e.kind, ExprKind::Column(_)) && e.ty.is_nullable());
+        let nullable = named.flat_map(|(_, e)| e.columns()).collect();
+        Ok(Subquery { bound, around, nullable, is_closed: own.is_empty() })
     }
 
     /// The plan without conditions that hold for all rows; one that holds for none is all that is left of a filter.
@@ -142,7 +148,8 @@ impl Binder<'_> {
         let nulls = Nulls::default();
         let value = self.or_null(Expr::column(column.id, column.ty.clone()), &nulls)?;
         let gives = value.columns();
-        self.attach(Attached { plan: q.bound.plan, around: q.around, found: None, nulls, gives }, s)?;
+        let (around, nullable) = (q.around, q.nullable);
+        self.attach(Attached { plan: q.bound.plan, around, nullable, found: None, nulls, gives }, s)?;
         Ok(value)
     }
 
@@ -154,7 +161,8 @@ impl Binder<'_> {
         let found = Col { id: self.fresh(), ty: Type::UInt8 };
         let (value, gives) = (Expr::column(found.id, Type::UInt8), vec![found.id]);
         let nulls = Nulls::default();
-        self.attach(Attached { plan: q.bound.plan, around: q.around, found: Some(found), nulls, gives }, s)?;
+        let (around, nullable) = (q.around, q.nullable);
+        self.attach(Attached { plan: q.bound.plan, around, nullable, found: Some(found), nulls, gives }, s)?;
         Ok(value)
     }
 
@@ -180,9 +188,15 @@ impl Binder<'_> {
             if !reads.iter().all(|(id, _)| known.contains(id)) {
                 return Err(refused("that reads columns of a query further out"));
             }
-            let Attached { plan: own, around, found, nulls, .. } = subquery;
+            let Attached { plan: own, around, nullable, found, nulls, .. } = subquery;
             plan = match self.lift(own.clone(), &around, found.is_some()) {
-                Ok((mut own, conditions)) => {
+                Ok((mut own, mut conditions)) => {
+                    // As in ClickHouse, a row with NULL among these values finds nothing. A comparison sees to that itself.
+                    for (id, value) in reads.iter().filter(|(id, _)| nullable.contains(id)) {
+                        if !conditions.iter().any(|e| compares(e, *id)) {
+                            conditions.push(self.simple_call("isNotNull", vec![value.clone()])?);
+                        }
+                    }
                     let way = Way::subquery(found.is_some());
                     if let Some(found) = found {
                         let exprs = vec![(found, Expr::literal(Value::UInt(1), Type::UInt8))];
@@ -305,6 +319,13 @@ impl Binder<'_> {
         let args = vec![key(a)?, key(b)?];
         Ok(Expr { kind: ExprKind::Call { function, args }, ty: condition.ty })
     }
+}
+
+/// Whether a condition compares the column itself, and so holds for no NULL in it.
+fn compares(condition: &Expr, id: ColId) -> bool {
+    let names = ["equals", "notEquals", "less", "lessOrEquals", "greater", "greaterOrEquals"];
+    let args = names.iter().find_map(|name| condition.call(name)).unwrap_or_default();
+    args.iter().any(|e| matches!(e.unwidened().kind, ExprKind::Column(own) if own == id))
 }
 
 /// The truth of a condition that is the same for all rows.

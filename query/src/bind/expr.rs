@@ -187,7 +187,10 @@ impl<'a> Binder<'a> {
             }
             let types: Vec<Type> = rest.iter().map(|a| a.ty.unnamed().clone()).collect();
             let types = parameters(&types)?;
-            let lambda = self.lambda(lambda, types, &f.name, s)?;
+            let lambda = match lambda.params.len() {
+                1 if function.family == crate::func::Family::Map => self.lambda_of_entries(lambda, types, s)?,
+                _ => self.lambda(lambda, types, &f.name, s)?,
+            };
             let mut args = vec![lambda];
             args.extend(rest);
             return super::call(function, args, &self.env.context);
@@ -244,7 +247,7 @@ impl<'a> Binder<'a> {
             Ok(pair) => super::call(function, pair.into(), context),
             Err(args) => super::call(function, args, context),
         };
-        if function.name == "isConstant" {
+        if function.sees_constants {
             args = s.as_constants(&args, context).unwrap_or(args);
         }
         let again = if s.constants.is_empty() { Vec::new() } else { args.clone() };

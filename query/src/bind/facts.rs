@@ -77,7 +77,7 @@ impl Binder<'_> {
         match (name, args.as_slice()) {
             ("getsettingordefault", [key, otherwise]) => match self.setting(&text(key)?) {
                 Ok(value) => Ok(value),
-                Err(e) if e.code == Code::UnknownSetting => Ok(otherwise.clone()),
+                Err(e) if e.code == Code::UnknownSetting => super::literal::by_value(otherwise),
                 Err(e) => Err(e),
             },
             ("hascolumnintable", [database, table, column]) => {

@@ -5,7 +5,7 @@ use crate::engine::files::{Files, is_pattern, matching, told_by};
 use crate::engine::{Block, Given, SystemContext};
 use crate::expr::{Expr, eval, repeat};
 use crate::func::Column;
-use crate::func::coerce::coerce;
+use crate::func::coerce::{coerce, with_nulls_of};
 use crate::plan::Plan;
 use crate::sql::ast;
 use olly_types::value::array_of;
@@ -217,12 +217,9 @@ impl Binder<'_> {
     pub(super) fn as_wanted(&self, block: &mut Block, wanted: &[(String, Type)]) -> Result<()> {
         for ((_, ty, array), (_, wanted)) in block.columns.iter_mut().zip(wanted) {
             let context = &self.env.context;
-            if context.formats.null_as_default && ty.is_nullable() && !wanted.is_nullable() {
-                let plain = if *ty.base() == Type::Nothing { wanted.clone() } else { ty.base().clone() };
-                *array = match ty.base() {
-                    Type::Nothing => repeat(&array_of(&[Value::default_of(&plain)], &plain)?, block.rows)?,
-                    _ => coerce(array, ty, &plain)?,
-                };
+            if context.formats.null_as_default {
+                let plain = with_nulls_of(ty, wanted);
+                *array = coerce(array, ty, &plain)?;
                 *ty = plain;
             }
             if ty == wanted {

@@ -41,6 +41,9 @@ impl<'a> Binder<'a> {
                 return Err(Error::new(Code::AliasRequired, text));
             }
         }
+        if self.is_asked_now() {
+            no_table_is_an_alias(from)?;
+        }
         let (mut plan, source) = self.table_expr(&from.first, &s.outer)?;
         s.sources.push(source);
         for element in &from.rest {
@@ -49,7 +52,15 @@ impl<'a> Binder<'a> {
                 ast::FromElement::ArrayJoin(clause) => self.array_join_clause(plan, clause, s)?,
             };
         }
+        if self.is_asked_now() && self.settings().bool_or("joined_subquery_requires_alias", true)? {
+            pasted_names_differ(from, s)?;
+        }
         Ok(plan)
+    }
+
+    /// Whether what is bound is a statement's own text. Stored views are spared refusals that came after they were made.
+    fn is_asked_now(&self) -> bool {
+        self.answers.get() && !self.indirect.get()
     }
 
     pub(super) fn table_expr(&self, t: &ast::TableExpr, outer: &Rc<Outer<'_>>) -> Result<(Plan, Source)> {
@@ -173,18 +184,7 @@ impl<'a> Binder<'a> {
     /// alias, its name in the query's database, or with its database.
     pub(super) fn filtered(&self, plan: Plan, source: Source) -> Result<(Plan, Source)> {
         let settings = self.settings();
-        let Some(text) = settings.get("additional_table_filters").filter(|v| !v.is_empty() && *v != "{}") else {
-            return Ok((plan, source));
-        };
-        let map = Type::map(Type::String, Type::String);
-        let filters = match olly_types::text::parse_value(text.as_bytes(), &map, &Default::default()) {
-            Ok(Value::Map(pairs)) => pairs,
-            _ => {
-                let text =
-                    format!("Cannot parse setting additional_table_filters = {text} as a map of tables and conditions");
-                return Err(Error::new(Code::BadArguments, text));
-            }
-        };
+        let filters = settings.pairs("additional_table_filters")?;
         let matches = |name: &[u8]| {
             let named = |wanted: &str| name == wanted.as_bytes();
             source.alias.as_deref().is_some_and(named)
@@ -220,6 +220,55 @@ impl Binder<'_> {
         scope.forbid = Some(Clause::ResultFilter);
         let predicate = self.expr(&parsed, &mut scope)?;
         Ok(Bound { plan: super::select::filter(plan, predicate, "additional_result_filter")?, columns, totals: None })
+    }
+}
+
+/// The name of a table that is written without its database.
+fn bare_name(t: &ast::TableExpr) -> Option<&str> {
+    match &t.kind {
+        ast::TableExprKind::Table(ast::TableName { database: None, name }) => Some(name.value.as_str()),
+        _ => None,
+    }
+}
+
+/// Refuses `FROM a, b AS a`: ClickHouse reads `b` twice, which nobody means.
+fn no_table_is_an_alias(from: &ast::From) -> Result<()> {
+    let joined = from.rest.iter().filter_map(|element| match element {
+        ast::FromElement::Join(join) => Some(&join.table),
+        ast::FromElement::ArrayJoin(_) => None,
+    });
+    let tables: Vec<&ast::TableExpr> = std::iter::once(&from.first).chain(joined).collect();
+    let names: BTreeSet<&str> = tables.iter().copied().filter_map(bare_name).collect();
+    let mut aliases = tables.iter().filter_map(|t| {
+        let alias = t.alias.as_ref()?.value.as_str();
+        let is_own = matches!(&t.kind, ast::TableExprKind::Table(table) if table.name.value == alias);
+        (!is_own).then_some(alias)
+    });
+    match aliases.find(|alias| names.contains(alias)) {
+        Some(alias) => Err(Error::unsupported(format!("an alias that is the name of another table in FROM ({alias})"))),
+        None => Ok(()),
+    }
+}
+
+/// Nothing tells equal names apart where PASTE JOIN joins two SELECTs without aliases.
+fn pasted_names_differ(from: &ast::From, s: &Scope<'_>) -> Result<()> {
+    let Some(ast::FromElement::Join(join)) = from.rest.first() else { return Ok(()) };
+    let is_bare_select = |t: &ast::TableExpr| {
+        let cte = bare_name(t).and_then(|name| s.outer.ctes.get(name));
+        t.alias.is_none()
+            && (matches!(&t.kind, ast::TableExprKind::Subquery(ast::Query::Select(_)))
+                || cte.is_some_and(|cte| matches!(cte.query, ast::Query::Select(_))))
+    };
+    if join.kind != ast::JoinKind::Paste || !is_bare_select(&from.first) || !is_bare_select(&join.table) {
+        return Ok(());
+    }
+    let mut seen = BTreeSet::new();
+    match s.sources.iter().take(2).flat_map(|source| &source.columns).find(|c| !seen.insert(c.name.to_string())) {
+        Some(twice) => {
+            let text = format!("Names of columns should be unique in a PASTE JOIN without aliases: {}", twice.name);
+            Err(Error::new(Code::BadArguments, text))
+        }
+        None => Ok(()),
     }
 }
 

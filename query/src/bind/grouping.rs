@@ -244,7 +244,15 @@ impl Scope<'_> {
 pub(super) fn all_keys<'q>(items: &[Item], s: &Scope<'q>) -> Vec<Expr> {
     let windows = s.windows.iter().map(|w| w.column.id);
     let untold = s.grouped.as_ref().and_then(|grouped| grouped.untold);
-    let made: BTreeSet<ColId> = s.aggs.iter().map(|(id, _, _)| *id).chain(windows).chain(untold).collect();
+    let mut made: BTreeSet<ColId> = s.aggs.iter().map(|(id, _, _)| *id).chain(windows).chain(untold).collect();
+    // So are the items of arrays of them, whose other parts are keys. Each call of arrayJoin stands behind those that it reads.
+    let mut arrays = Vec::new();
+    for (id, _, array) in &s.pending {
+        if array.columns().iter().any(|c| made.contains(c)) {
+            made.insert(*id);
+            arrays.push((*id, array));
+        }
+    }
     let is_plain = |e: &Expr| !e.columns().iter().any(|c| made.contains(c)) && !e.reads_parameters(0);
     let is_written = |e: &Expr| {
         matches!(e.kind, ExprKind::Column(_)) || s.written.as_ref().is_some_and(|written| written.contains(&e.key()))
@@ -255,12 +263,20 @@ pub(super) fn all_keys<'q>(items: &[Item], s: &Scope<'q>) -> Vec<Expr> {
             keys.push(item.expr.clone());
             continue;
         }
-        item.expr.rewrite(&mut |e| {
-            (is_plain(e) && is_written(e)).then(|| {
-                keys.push(e.clone());
-                e.clone()
-            })
-        });
+        let mut wholes = vec![&item.expr];
+        for (id, array) in arrays.iter().rev() {
+            if wholes.iter().any(|whole| whole.columns().contains(id)) {
+                wholes.push(array);
+            }
+        }
+        for whole in wholes {
+            whole.rewrite(&mut |e| {
+                (is_plain(e) && is_written(e)).then(|| {
+                    keys.push(e.clone());
+                    e.clone()
+                })
+            });
+        }
     }
     keys
 }

@@ -208,6 +208,8 @@ impl<'a> Binder<'a> {
                 set.add_values(&row)?;
             }
         }
+        // They are one block, which comes whole.
+        self.has_room(&set)?;
         let found = self.in_expr(positions, set, negated)?;
         if null_is_value {
             return self.null_found(found, of_null);
@@ -215,6 +217,23 @@ impl<'a> Binder<'a> {
         // A tuple of one is no NULL where its element is.
         let none = Expr::literal(Value::UInt(u64::from(negated)), Type::UInt8);
         if is_tuple { self.null_found(found, none) } else { Ok(found) }
+    }
+
+    /// Whether a set may get more members.
+    ///
+    /// # Errors
+    /// 191 beyond `max_rows_in_set` or `max_bytes_in_set`, unless `set_overflow_mode` is 'break'.
+    fn has_room(&self, set: &ValueSet) -> Result<bool> {
+        let settings = self.settings();
+        let (max_rows, max_bytes) = (settings.u64_or("max_rows_in_set", 0)?, settings.u64_or("max_bytes_in_set", 0)?);
+        for (what, limit, current) in [("rows", max_rows, set.len()), ("bytes", max_bytes, set.bytes())] {
+            if limit > 0 && current as u64 > limit {
+                let text = format!("Limit for IN-set exceeded, max {what}: {limit}, current {what}: {current}");
+                let stops = settings.get("set_overflow_mode") == Some("break");
+                return if stops { Ok(false) } else { Err(Error::new(Code::SetSizeLimitExceeded, text)) };
+            }
+        }
+        Ok(true)
     }
 
     /// A member in the left side's type; None where that type does not hold it.
@@ -444,9 +463,6 @@ impl<'a> Binder<'a> {
             args.push(p.clone());
         }
         let mut set = ValueSet::new(want.clone())?.charge(&self.env.memory)?;
-        let settings = self.settings();
-        let (max_rows, max_bytes) = (settings.u64_or("max_rows_in_set", 0)?, settings.u64_or("max_bytes_in_set", 0)?);
-        let stops = settings.get("set_overflow_mode") == Some("break");
         self.feed(bound, &mut |batch| {
             let mut columns = Vec::with_capacity(want.len());
             for ((ty, array), want) in types.iter().zip(batch.columns()).zip(&want) {
@@ -456,13 +472,7 @@ impl<'a> Binder<'a> {
             if batch.num_rows() > 0 {
                 set.add(&columns)?;
             }
-            for (what, limit, current) in [("rows", max_rows, set.len()), ("bytes", max_bytes, set.bytes())] {
-                if limit > 0 && current as u64 > limit {
-                    let text = format!("Limit for IN-set exceeded, max {what}: {limit}, current {what}: {current}");
-                    return if stops { Ok(false) } else { Err(Error::new(Code::SetSizeLimitExceeded, text)) };
-                }
-            }
-            Ok(true)
+            self.has_room(&set)
         })?;
         let found = self.in_expr(args, set, negated)?;
         let ([left], true) = (positions.as_slice(), converted) else { return Ok(found) };
@@ -552,29 +562,9 @@ fn table_query(parts: &[ast::Ident]) -> ast::Query {
         [table, ..] => (None, table.clone()),
         [] => (None, ast::Ident::new("")),
     };
-    let star = ast::Asterisk { qualifier: Vec::new(), transformers: Vec::new() };
-    let select = ast::Select {
-        projection: vec![ast::Expr {
-            kind: ast::ExprKind::Asterisk(Box::new(star)),
-            alias: None,
-            span: ast::Span::default(),
-            depth: 1,
-            parenthesized: false,
-        }],
-        from: Some(ast::From {
-            first: ast::TableExpr {
-                kind: ast::TableExprKind::Table(ast::TableName { database, name }),
-                alias: None,
-                column_aliases: Vec::new(),
-                is_final: false,
-                sample: None,
-                span: ast::Span::default(),
-            },
-            rest: Vec::new(),
-        }),
-        ..ast::Select::default()
-    };
-    ast::Query::Select(Box::new(select))
+    let span = ast::Span::default();
+    let table = ast::TableExpr::bare(ast::TableExprKind::Table(ast::TableName { database, name }), span);
+    ast::Query::Select(ast::Select::all_of(ast::From::only(table), span))
 }
 
 /// A membership without the LowCardinality around it: filters and logic take it plain, and scans prune by it.

@@ -74,9 +74,6 @@ impl Way {
             }
             (JoinKind::Left | JoinKind::Right, JoinStrictness::Any) => way(first(true), right, outer),
             (JoinKind::Full, JoinStrictness::Any) => return Err(Error::unsupported("ANY FULL JOIN")),
-            (JoinKind::Full, JoinStrictness::Semi | JoinStrictness::Anti) => {
-                return Err(Error::new(Code::SyntaxError, "SEMI|ANTI JOIN should be LEFT or RIGHT."));
-            }
             (_, JoinStrictness::Semi) => way(first(false), right, outer),
             (_, JoinStrictness::Anti) => way(Join::Anti, right, outer),
             (JoinKind::Inner | JoinKind::Left, JoinStrictness::Asof) => {

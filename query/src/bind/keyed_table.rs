@@ -37,7 +37,7 @@ fn incompatible(text: String) -> Error {
 
 /// Whether the table is made to give NULL for a key that it has not.
 fn uses_nulls(schema: &TableSchema) -> bool {
-    schema.setting("join_use_nulls").is_some_and(|v| !matches!(v, "0" | "false"))
+    schema.is_on("join_use_nulls")
 }
 
 /// Refuses a join of another kind than the one that its right table is made for; `nulls`: the query's `join_use_nulls`.
@@ -96,7 +96,7 @@ impl Binder<'_> {
         if unique_keys(schema).is_none() {
             return Ok((plan, source));
         }
-        let last = schema.setting("join_any_take_last_row").is_some_and(|v| !matches!(v, "0" | "false"));
+        let last = schema.is_on("join_any_take_last_row");
         let cut = Cut { skip: Count::First(0), fetch: Some(if last { Count::Last(1) } else { Count::First(1) }) };
         Ok((Plan::LimitBy { input: plan.into(), keys, cut }, source))
     }

@@ -167,11 +167,26 @@ impl Binder<'_> {
     /// A lambda whose parameters are the parts of each tuple.
     fn lambda_of_parts<'q>(&self, l: &ast::Lambda, types: Vec<Type>, s: &mut Scope<'q>) -> Result<Expr> {
         let Some(ty) = types.first().cloned() else { return Err(Error::new(Code::LogicalError, "no parameter")) };
-        let tuple = Expr { kind: ExprKind::Parameter { depth: 0, index: 0 }, ty: ty.clone() };
+        let tuple = Expr { kind: ExprKind::Parameter { depth: 0, index: 0 }, ty };
         let parts = super::elements(&tuple, l.params.len(), &self.env.context)?;
-        // The tuple itself has no name.
-        s.lambdas.push(vec![(String::new(), ty)]);
-        s.lets.push(Let { at: s.lambdas.len(), values: l.params.iter().map(|p| p.value.clone()).zip(parts).collect() });
+        self.lambda_by(l, types, parts, s)
+    }
+
+    /// A lambda over a map whose one parameter is the tuple of a key and its value, which are of `types`.
+    pub(super) fn lambda_of_entries<'q>(&self, l: &ast::Lambda, types: Vec<Type>, s: &mut Scope<'q>) -> Result<Expr> {
+        let side = |(index, ty): (usize, &Type)| Expr { kind: ExprKind::Parameter { depth: 0, index }, ty: ty.clone() };
+        let entry = self.simple_call("tuple", types.iter().enumerate().map(side).collect())?;
+        let named = ["keys", "values"].into_iter().zip(&types).map(|(name, ty)| (Some(Arc::from(name)), ty.clone()));
+        let entry = super::coerce(entry, &Type::Tuple(named.collect()), &self.env.context)?;
+        self.lambda_by(l, types, vec![entry], s)
+    }
+
+    /// A lambda that gets arguments of `types`, while its parameters stand for `values` that are made of these.
+    fn lambda_by<'q>(&self, l: &ast::Lambda, types: Vec<Type>, values: Vec<Expr>, s: &mut Scope<'q>) -> Result<Expr> {
+        // The arguments themselves have no names.
+        s.lambdas.push(types.iter().map(|ty| (String::new(), ty.clone())).collect());
+        let values = l.params.iter().map(|p| p.value.clone()).zip(values).collect();
+        s.lets.push(Let { at: s.lambdas.len(), values });
         let body = self.body(l, s);
         s.lets.pop();
         s.lambdas.pop();

@@ -65,6 +65,53 @@ fn typed(l: &Literal) -> Result<(Value, Type)> {
     })
 }
 
+/// A constant in the type that its value alone tells, as that of a setting has: a Date is a number then, and of the least width.
+pub(super) fn by_value(e: &Expr) -> Result<Expr> {
+    let Some(value) = e.as_literal().filter(|value| !value.is_null()) else { return Ok(e.clone()) };
+    let (value, mut ty) = retyped(value, &e.ty)?;
+    if e.ty.is_nullable() && ty.can_be_nullable() {
+        ty = Type::nullable(ty);
+    }
+    if matches!(e.ty, Type::LowCardinality(_)) && ty.can_be_low_cardinality() {
+        ty = Type::low_cardinality(ty);
+    }
+    Ok(Expr::literal(value, ty))
+}
+
+fn retyped(value: &Value, ty: &Type) -> Result<(Value, Type)> {
+    let ty = ty.base();
+    if let (Some(digits), Some(scale)) = (value.as_i128(), ty.scale()) {
+        let precision = match ty {
+            Type::Decimal(..=9, _) => 9,
+            Type::Decimal(19.., _) => 38,
+            _ => 18,
+        };
+        return Ok((Value::Decimal(digits), Type::Decimal(precision, scale)));
+    }
+    Ok(match (value, ty) {
+        (Value::Null, _) => (Value::Null, Type::nullable(Type::Nothing)),
+        (Value::UInt(n), _) if *ty != Type::Ipv4 => (value.clone(), unsigned_type(*n)),
+        (Value::Int(n), _) => (value.clone(), signed_type(*n)),
+        (Value::Float(_), _) => (value.clone(), Type::Float64),
+        (_, Type::FixedString(_)) => (value.clone(), Type::String),
+        (Value::Array(items), Type::Array(item)) => {
+            let (values, item) = in_one_type(items.iter().map(|v| retyped(v, item)).collect::<Result<_>>()?)?;
+            (Value::Array(values.into()), Type::array(item))
+        }
+        (Value::Tuple(items), Type::Tuple(types)) => {
+            let parts = items.iter().zip(types.iter()).map(|(v, (_, ty))| retyped(v, ty));
+            let (values, types): (Vec<Value>, Vec<Type>) = parts.collect::<Result<Vec<_>>>()?.into_iter().unzip();
+            (Value::Tuple(values.into()), Type::tuple(types))
+        }
+        (Value::Map(pairs), Type::Map(key, item)) => {
+            let (keys, k) = in_one_type(pairs.iter().map(|(k, _)| retyped(k, key)).collect::<Result<_>>()?)?;
+            let (values, v) = in_one_type(pairs.iter().map(|(_, v)| retyped(v, item)).collect::<Result<_>>()?)?;
+            (Value::Map(keys.into_iter().zip(values).collect()), Type::map(k, v))
+        }
+        _ => (value.clone(), ty.clone()),
+    })
+}
+
 /// Literals in their common type.
 fn in_one_type(mut parts: Vec<(Value, Type)>) -> Result<(Vec<Value>, Type)> {
     let common = |parts: &[(Value, Type)]| common_type(&parts.iter().map(|(_, ty)| ty.clone()).collect::<Vec<_>>());

@@ -100,6 +100,7 @@ pub(crate) use parameter::with_parameters;
 pub(crate) use shards::inside_regexp;
 pub use shards::tables_of_merge;
 pub(crate) use star::regex;
+pub(crate) use subquery::Scalars;
 pub use table_function::{HERE as TABLE_FUNCTIONS, KNOWN as REFUSED_TABLE_FUNCTIONS};
 pub(crate) use union::with_mode;
 
@@ -118,6 +119,8 @@ pub struct Binder<'a> {
     depth: Cell<usize>,
     /// Whether the rows of the outermost query are a statement's result.
     answers: Cell<bool>,
+    /// How many UNIONs, one in the other, that query begins with down to the one that is bound.
+    unions: Cell<usize>,
     work: Work,
     /// Values of the parameters of a view that is bound; None: the query's own are meant.
     given: RefCell<Option<Rc<HashMap<String, String>>>>,
@@ -132,7 +135,7 @@ pub struct Binder<'a> {
     /// The name that was not found last: one of a query around the one that is bound makes it a correlated subquery.
     unknown: RefCell<Vec<String>>,
     /// Tables that stand for others, which are being bound.
-    open: RefCell<Vec<u128>>,
+    open: RefCell<Vec<olly_types::TableRef>>,
     /// Names that a subquery has of the queries around it.
     around: RefCell<Vec<(Vec<String>, Expr)>>,
     /// Aliases of queries around that are being bound in a subquery: one that holds the subquery does not mean itself there.
@@ -173,6 +176,7 @@ impl<'a> Binder<'a> {
             next: Cell::new(0),
             depth: Cell::new(0),
             answers: Cell::new(false),
+            unions: Cell::new(0),
             work: Work::default(),
             given: RefCell::default(),
             sets: RefCell::default(),
@@ -239,6 +243,11 @@ impl<'a> Binder<'a> {
     fn is_answer(&self) -> bool {
         self.answers.get() && self.depth.get() == 1
     }
+    /// Whether the extremes of the query that is being bound are asked for: it is that one, or one of its UNION.
+    fn has_extremes(&self) -> Result<bool> {
+        let is_shown = self.answers.get() && self.depth.get() == self.unions.get() + 1;
+        Ok(is_shown && self.env.settings.bool_or("extremes", false)?)
+    }
     /// Binds a query with its set operators.
     pub fn query(&self, query: &ast::Query, outer: &Rc<Outer<'_>>) -> Result<Bound> {
         let bound = self.query_in_union(query, outer, &[], false).map_err(|e| match e.code {
@@ -271,11 +280,18 @@ impl<'a> Binder<'a> {
         self.depth.set(self.depth.get() + 1);
         let bound = match query {
             ast::Query::Select(select) => self.by_shards(select, outer, with),
-            ast::Query::Set(chain) => self.union(chain, outer, with),
+            ast::Query::Set(chain) => {
+                let unions = self.unions.get();
+                self.unions.set(unions + usize::from(self.depth.get() == unions + 1));
+                let bound = self.union(chain, outer, with);
+                self.unions.set(unions);
+                bound
+            }
         };
+        let bound = bound.and_then(|bound| self.cut_by_settings(bound, cut));
         self.depth.set(self.depth.get() - 1);
         self.settings.replace(outside);
-        Ok(cut.apply(bound?))
+        bound
     }
     /// Binds an expression over the columns of a table only (defaults, keys): `columns[i]` becomes Column(i).
     pub fn standalone(&self, expr: &ast::Expr, columns: &[(String, Type)]) -> Result<Expr> {

@@ -1,6 +1,6 @@
 //! Names of result columns: as written, but for tables' names that say nothing, and numbered subqueries.
 
-use super::column::place;
+use super::column::{holder, place};
 use super::parameter::{Parameters, written};
 use super::secrets::Secrets;
 use super::{Outer, Scope};
@@ -16,11 +16,25 @@ pub(super) struct Names<'s, 'q> {
 }
 
 impl Names<'_, '_> {
+    /// The column that the names are found as.
+    fn found(&self, names: &[&str]) -> Option<(usize, usize)> {
+        let at = |hidden| place(names, &self.scope.sources, hidden).ok().flatten();
+        at(false).or_else(|| at(true))
+    }
+
+    /// Whether `c.x` is a column of that name or a part of the column `c`, although a table may be called `c`.
+    fn says_no_table(&self, names: &[&str]) -> bool {
+        let sources = &self.scope.sources;
+        self.found(names).is_some_and(|(t, c)| {
+            let column = sources.get(t).and_then(|source| source.columns.get(c));
+            column.is_some_and(|own| *own.name == *names.join(".")) || holder(names, sources, (t, c)).is_some()
+        })
+    }
+
     /// Whether the names are those of an array whose items ARRAY JOIN has put in its place: they stay as they are written.
     fn hides(&self, item: &super::array_join::Item, names: &[&str]) -> bool {
-        let at = |hidden| place(names, &self.scope.sources, hidden).ok().flatten();
         let written = || names.join(".");
-        item.column.is_some_and(|c| at(false).or_else(|| at(true)) == Some(c))
+        item.column.is_some_and(|c| self.found(names) == Some(c))
             || item.part.as_ref().is_some_and(|part| written().strip_suffix(part).is_some_and(|t| t.ends_with('.')))
     }
 }
@@ -33,7 +47,7 @@ impl crate::sql::Namer for Names<'_, '_> {
         {
             return crate::sql::column_name(e);
         }
-        if self.scope.items.iter().any(|i| self.hides(i, &names)) {
+        if names.len() == 1 || self.says_no_table(&names) || self.scope.items.iter().any(|i| self.hides(i, &names)) {
             return names.join(".");
         }
         if let ([source], [first, rest @ ..]) = (self.scope.sources.as_slice(), names.as_slice())

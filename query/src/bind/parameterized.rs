@@ -64,7 +64,7 @@ impl Binder<'_> {
                 values.insert(parameter.value.clone(), text);
             }
         }
-        let options = ParseOptions { identifiers: Some(&values), ..ParseOptions::default() };
+        let options = ParseOptions { identifiers: Some(&values), ..ParseOptions::stored() };
         let query = view_query_with(&view.query, options)?;
         let around = self.given.replace(Some(Rc::new(values)));
         let bound = self.indirectly(|| self.query(&query, &Rc::default()));

@@ -6,11 +6,14 @@
 use super::Binder;
 use crate::engine::Settings;
 use crate::engine::execute::apply_settings;
+use crate::exec::extremes::Seen;
 use crate::expr::Expr;
-use crate::plan::Bound;
+use crate::plan::cut::Count;
+use crate::plan::{Bound, Plan};
 use crate::sql::ast;
 use olly_types::{Code, Error, Result, Type};
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// Limits that are kept for the whole statement, and texts that functions make: a query inside cannot have others.
 const WHOLE_STATEMENT: &[&str] = &[
@@ -80,17 +83,35 @@ impl Cut {
     fn is_none(self) -> bool {
         self.skip == 0 && self.most == 0
     }
-    /// They come after the query's own LIMIT.
-    pub(super) fn apply(self, bound: Bound) -> Bound {
-        if self.is_none() {
-            return bound;
-        }
-        let fetch = (self.most > 0).then_some(self.most);
-        Bound { plan: super::select::limited_to(bound.plan, self.skip, fetch, bound.totals.is_some()), ..bound }
-    }
 }
 
 impl Binder<'_> {
+    /// `offset` and `limit` come after the query's own LIMIT. Beside `offset` alone the extremes are those of the rows before it.
+    pub(super) fn cut_by_settings(&self, bound: Bound, cut: Cut) -> Result<Bound> {
+        if cut.is_none() {
+            return Ok(bound);
+        }
+        let (fetch, to_end) = ((cut.most > 0).then_some(cut.most), bound.totals.is_some());
+        if fetch.is_some() || !self.sees_extremes()? {
+            return Ok(Bound { plan: super::select::limited_to(bound.plan, cut.skip, fetch, to_end), ..bound });
+        }
+        let seen = Some(Arc::new(Seen::new(&bound.columns, usize::MAX)?));
+        let cut = crate::plan::cut::Cut { skip: Count::First(cut.skip), fetch: None };
+        Ok(Bound { plan: Plan::Cut { input: bound.plan.into(), cut, ties: None, ends: None, to_end, seen }, ..bound })
+    }
+
+    /// Whether a limit that is more than a number of first rows has to find the extremes of the rows that reach it.
+    ///
+    /// # Errors
+    /// 48 in a query of the result's UNION.
+    pub(super) fn sees_extremes(&self) -> Result<bool> {
+        let is_asked = self.has_extremes()?;
+        if is_asked && !self.is_answer() {
+            return Err(Error::unsupported("extremes of a UNION with a limit other than so many first rows"));
+        }
+        Ok(is_asked)
+    }
+
     /// The settings in force where the binder is.
     pub(super) fn settings(&self) -> Rc<Settings> {
         Rc::clone(&self.settings.borrow())

@@ -269,14 +269,19 @@ impl Binder<'_> {
     /// # Errors
     /// 306 where that leads back to the table.
     pub(super) fn through<T>(&self, schema: &TableSchema, bind: impl FnOnce() -> Result<T>) -> Result<T> {
-        if self.open.borrow().contains(&schema.uuid) {
+        if self.open.borrow().contains(&schema.table_ref()) {
             let text = format!("What stands behind table {} leads back to it", schema.table_ref());
             return Err(Error::new(Code::TooDeepRecursion, text));
         }
-        self.open.borrow_mut().push(schema.uuid);
+        self.open.borrow_mut().push(schema.table_ref());
         let bound = self.indirectly(bind);
         self.open.borrow_mut().pop();
         bound
+    }
+
+    /// The tables that a call of `merge` reads.
+    pub(super) fn merged_tables(&self, f: &ast::FunctionCall) -> Result<Vec<Arc<TableSchema>>> {
+        Ok(Wanted::of(f, &self.env.database, |e| self.text(f, e))?.among(&*self.env.shared.catalog, None))
     }
 
     /// `merge([database,] 'regular expression of table names')`; `of`: the table of engine Merge that it stands for.
@@ -371,7 +376,7 @@ impl Wanted {
             Some(databases) => catalog.all_tables().into_iter().filter(|t| databases.is_match(&t.database)).collect(),
             None => catalog.tables(&self.database),
         };
-        tables.retain(|t| self.tables.is_match(&t.name) && of.is_none_or(|own| own.uuid != t.uuid));
+        tables.retain(|t| self.tables.is_match(&t.name) && of.is_none_or(|own| own.table_ref() != t.table_ref()));
         tables.sort_unstable_by(|a, b| (&a.database, &a.name).cmp(&(&b.database, &b.name)));
         tables
     }

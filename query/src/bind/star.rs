@@ -203,6 +203,7 @@ impl<'a> Binder<'a> {
     ) -> Result<()> {
         let mut items = Vec::with_capacity(places.len());
         for (table, column, name) in places {
+            let column = first_of_name(s, table, column).unwrap_or(column);
             let expr = match s.merged.get(&name).filter(|_| !qualified && is_merged(s, table, &name)) {
                 Some(merged) => merged.value.clone(),
                 None => self.source_column(s, table, column)?,
@@ -315,6 +316,14 @@ impl<'a> Binder<'a> {
             None => name.to_string(),
         }
     }
+}
+
+/// ClickHouse reads a subquery's columns by their names: of several with one name and type each is the first.
+fn first_of_name(s: &Scope<'_>, table: usize, column: usize) -> Option<usize> {
+    let columns = &s.sources.get(table).filter(|source| source.scan.is_none())?.columns;
+    // Two columns that are `t.x` here, by the `*` of a join, may be `t.x` and `db.t.x` there.
+    let own = columns.get(column).filter(|own| !own.name.contains('.'))?;
+    columns.iter().position(|c| c.name == own.name && c.ty == own.ty)
 }
 
 fn replaces(transformer: &ast::Transformer, column: &str) -> bool {

@@ -10,10 +10,29 @@ use crate::sql::display::{format_expr, format_query};
 use crate::sql::lexer::{Lexer, TokenKind};
 use olly_types::hash::content_hash;
 use olly_types::{Code, Error, Result, Type, Value};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::rc::Rc;
 
+/// Values of scalar subqueries that outlast a binder: a statement binds each field of VALUES by itself.
+#[derive(Default)]
+pub(crate) struct Scalars(HashMap<u128, Expr>);
+
+/// So many of these are kept; each of a million rows may have another.
+const KEPT_SCALARS: usize = 32;
+
 impl Binder<'_> {
+    /// Binds an expression without columns, whose scalar subqueries have the values that are `known` of them.
+    pub(crate) fn field(&self, e: &ast::Expr, known: &mut Scalars) -> Result<Expr> {
+        let before: Vec<u128> = known.0.keys().copied().collect();
+        self.scalars.replace(std::mem::take(&mut known.0));
+        let bound = self.standalone(e, &[]);
+        known.0 = self.scalars.take();
+        if known.0.len() > KEPT_SCALARS {
+            known.0.retain(|meaning, _| before.contains(meaning));
+        }
+        bound
+    }
+
     /// Binds a subquery of an expression.
     ///
     /// # Errors

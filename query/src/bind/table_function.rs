@@ -1,5 +1,6 @@
 //! Table functions: `FROM name(…)`.
 
+mod declared;
 mod names;
 mod remote;
 
@@ -476,6 +477,11 @@ impl Binder<'_> {
                     bad(Code::TypeMismatch, format!("Cannot convert string '{text}' to type {ty}"))
                 });
             }
+            // ClickHouse has forgotten the type by now: the text is that of the number of days or seconds.
+            (_, to) if exact && to.is_string() && is_counted(e.ty.base()) => {
+                let number = value.as_i128().unwrap_or_default().to_string();
+                super::cast(Expr::literal(Value::bytes(number), Type::String), ty, context)?
+            }
             // By their places, where CAST goes by names.
             (Value::Tuple(_), Type::Tuple(_)) => {
                 let own = if let Type::Tuple(own) = e.ty.base() { &own[..] } else { &[] };
@@ -500,6 +506,11 @@ impl Binder<'_> {
             None => Err(Error::unsupported(format!("a value of {ty} in table function values"))),
         }
     }
+}
+
+/// Whether a type's values are whole numbers of a unit of time.
+fn is_counted(ty: &Type) -> bool {
+    matches!(ty, Type::Date | Type::Date32 | Type::DateTime(_) | Type::Time(None) | Type::Interval(_))
 }
 
 /// Whether a number is not beyond the largest one of a float's type.

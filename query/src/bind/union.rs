@@ -73,6 +73,11 @@ impl Binder<'_> {
     /// INTERSECT or EXCEPT of two queries: the left one's rows.
     fn set_operation(&self, left: Bound, right: Bound, what: SetOperation) -> Result<Bound> {
         let n = left.columns.len();
+        let is_shown = self.answers.get() && self.depth.get() == self.unions.get();
+        if is_shown && self.env.settings.bool_or("extremes", false)? {
+            // ClickHouse takes those of both queries, with the rows that are left out.
+            return Err(Error::unsupported("extremes of INTERSECT and EXCEPT"));
+        }
         if right.columns.len() != n {
             let name = if what.intersect { "INTERSECT" } else { "EXCEPT" };
             let text = format!("Different number of columns in {name} elements: {n} and {}", right.columns.len());

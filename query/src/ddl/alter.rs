@@ -6,8 +6,9 @@
 
 use super::alter_column::Columns;
 use super::columns::{self, refuse, text_of};
-use super::create::{constraint, event_time, index, is_prefix, key_text, reads};
+use super::create::{constraint, event_time, is_prefix, key_text, reads};
 use super::function::stored_key;
+use super::index::index;
 use super::table_settings::settings;
 use super::{keys, mutate, partition, propose, ttl, view};
 use crate::bind::table::find_table;
@@ -68,18 +69,19 @@ fn only_definition(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[Al
     }
     let own: Vec<&AlterCommand> = commands.iter().filter(|c| !of_rows(c)).collect();
     let next = altered(env, table, &own)?;
-    let drops = |c: &AlterCommand| {
-        matches!(
-            c,
-            ClearColumn { .. } | ClearIndex { .. } | ClearProjection { .. } | DropIndex { .. } | DropProjection { .. }
-        )
-    };
+    let drops = |c: &AlterCommand| matches!(c, ClearColumn { .. }) || drops_files(c);
     let expires = has_new_ttl(&own, table, &next) && env.settings.bool_or("materialize_ttl_after_modify", true)?;
     if expires || commands.iter().any(drops) || !changed_columns(table, &next).is_empty() {
         let text = "The commands will modify data on disk, but setting `allow_non_metadata_alters` is disabled";
         return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
     }
     Ok(())
+}
+
+/// Whether ClickHouse takes the files of an index or a projection out of its parts.
+fn drops_files(command: &AlterCommand) -> bool {
+    use AlterCommand::*;
+    matches!(command, ClearIndex { .. } | ClearProjection { .. } | DropIndex { .. } | DropProjection { .. })
 }
 
 fn has_new_ttl(commands: &[&AlterCommand], before: &TableSchema, after: &TableSchema) -> bool {
@@ -154,6 +156,7 @@ fn define(env: &Arc<QueryEnv>, database: Option<&str>, name: &str, commands: &[&
         let table = super::replica::owner(env, find_table(env, database, name)?)?;
         let next = altered(env, &table, commands)?;
         if next == *table {
+            list_mutation(env, &table, commands, &[]);
             return Ok(());
         }
         let next = TableSchema { version: olly_types::SchemaVersion(table.version.0 + 1), ..next };
@@ -168,28 +171,34 @@ fn define(env: &Arc<QueryEnv>, database: Option<&str>, name: &str, commands: &[&
             done => {
                 done?;
                 super::replica::follow(env, &table.table_ref(), &table.table_ref())?;
-                if table.engine.is_merge_tree() && !changed.is_empty() {
-                    list_mutation(env, &table, commands, &changed);
-                }
+                list_mutation(env, &table, commands, &changed);
                 return Ok(());
             }
         }
     }
 }
 
-/// Tells `system.parts` and `system.mutations` of the commands that have changed these columns.
+/// Tells `system.parts` and `system.mutations` of the commands that have changed these columns, and of those for which
+/// ClickHouse goes through the files of indexes and projections, whether there are any or not.
 fn list_mutation(env: &QueryEnv, table: &TableSchema, commands: &[&AlterCommand], changed: &[&ColumnDef]) {
     let shown = |command: &AlterCommand| {
         let name = match command {
             AlterCommand::DropColumn { column, .. } | AlterCommand::ClearColumn { column, .. } => &column.value,
             AlterCommand::RenameColumn { from, .. } => &from.value,
             AlterCommand::ModifyColumn { column, .. } if column.data_type.is_some() => &column.name.value,
-            _ => return None,
+            AlterCommand::MaterializeIndex { .. } | AlterCommand::MaterializeProjection { .. } => {
+                return Some(format_alter_command(command));
+            }
+            _ => return drops_files(command).then(|| format_alter_command(command)),
         };
         // All columns of a Nested go by its name.
         let is_meant = |own: &str| own.strip_prefix(name.as_str()).is_some_and(|r| r.is_empty() || r.starts_with('.'));
         changed.iter().any(|c| is_meant(&c.name)).then(|| format_alter_command(command))
     };
+    let commands: Vec<String> = commands.iter().copied().filter_map(shown).collect();
+    if !table.engine.is_merge_tree() || commands.is_empty() && changed.is_empty() {
+        return;
+    }
     let (parts, tenant, now) = (&env.shared.parts, env.session.tenant.tenant, env.shared.clock.now());
     let number = parts.next_mutation(tenant, table.id);
     parts.mutated(tenant, table.id, number);
@@ -197,7 +206,7 @@ fn list_mutation(env: &QueryEnv, table: &TableSchema, commands: &[&AlterCommand]
         tenant,
         table: table.id,
         number,
-        commands: commands.iter().copied().filter_map(shown).collect(),
+        commands,
         query_id: Arc::clone(&env.context.query_id),
         created: now,
         finished: None,
@@ -245,9 +254,14 @@ pub(super) fn altered(
     if !visible.iter().any(|c| c.is_stored()) && next.engine != Engine::View {
         return Err(Error::new(Code::BadArguments, "Cannot DROP or CLEAR all columns"));
     }
-    columns::check(&visible)?;
+    columns::check_names(&visible)?;
+    // Earlier builds made tables with columns of no values.
+    let is_new = |c: &&ColumnDef| next.engine != Engine::View && table.column(c.id).is_none_or(|old| old.ty != c.ty);
+    visible.iter().filter(is_new).try_for_each(columns::check_type)?;
     columns::settle(env, &mut next.columns)?;
     columns::check_ttl(&next)?;
+    // A table that an earlier build made with such a TTL can still be altered.
+    ttl::never_null(env, &next).or_else(|e| if ttl::never_null(env, table).is_ok() { Err(e) } else { Ok(()) })?;
     super::fold::check_maps(next.engine, &next.columns, |c| change.added.iter().any(|name| **name == *c.name))?;
     super::projection::check(env, &next)?;
     if next.event_time.is_none_or(|id| next.column(id).is_none_or(|c| c.hidden)) {
@@ -295,6 +309,7 @@ fn supported(engine: Engine, command: &AlterCommand) -> Result<()> {
         "MODIFY_QUERY" => engine == Engine::MaterializedView,
         "MODIFY_SQL_SECURITY" => matches!(engine, Engine::View | Engine::MaterializedView),
         _ if engine.is_merge_tree() => true,
+        "MODIFY_SETTING" => engine == Engine::Memory,
         _ if engine == Engine::Merge => columns && kind != "RENAME_COLUMN",
         _ => columns && matches!(engine, Engine::Memory | Engine::Null | Engine::Distributed | Engine::Buffer),
     };
@@ -333,12 +348,14 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
         }
         RemoveTtl => (t.ttl, t.ttl_text) = (None, String::new()),
         ModifySetting { settings: changes } => {
-            for (name, value) in settings(changes)? {
+            let merge_tree = t.engine.is_merge_tree();
+            let given = if merge_tree { settings(changes)? } else { super::engine::own_settings(t.engine, changes)? };
+            for (name, value) in given {
                 may_change(&name)?;
                 match t.settings.iter_mut().find(|(n, _)| *n == name) {
                     Some(own) => own.1 = value,
                     None => {
-                        if t.setting("index_granularity").is_none() {
+                        if merge_tree && t.setting("index_granularity").is_none() {
                             t.settings.push(("index_granularity".into(), "8192".into()));
                         }
                         t.settings.push((name, value));
@@ -450,7 +467,7 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
         ModifyQuery { query } => modify_query(env, t, query)?,
         Statistics { text } => super::statistics::alter(env, t, text)?,
         ModifySqlSecurity { text } => {
-            let security = view::security(env, text)?;
+            let security = view::security(env, t.engine, text)?;
             t.view.iter_mut().for_each(|v| v.security.clone_from(&security));
         }
         other => {
@@ -500,7 +517,7 @@ fn order_by(env: &Arc<QueryEnv>, t: &mut TableSchema, expr: &ast::Expr, added: &
         return Err(Error::new(Code::BadArguments, text));
     }
     keys::once(env, expr)?;
-    let nullable = super::engine::is_on(&t.settings, "allow_nullable_key");
+    let nullable = t.is_on("allow_nullable_key");
     for part in keys::parts(expr).into_iter().filter(|p| !old.contains(&format_expr(p))) {
         keys::key_columns(env, part, "Sorting key", nullable, &mut t.columns.clone())?;
     }

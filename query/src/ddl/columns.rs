@@ -299,8 +299,27 @@ pub(super) fn check_ttl(t: &TableSchema) -> Result<()> {
     }
 }
 
-/// What holds of any table's columns.
+/// What holds of the columns of any table but a plain view.
 pub(super) fn check(columns: &[ColumnDef]) -> Result<()> {
+    check_names(columns)?;
+    columns.iter().try_for_each(check_type)
+}
+
+/// Error 370 for a type that has no values.
+pub(super) fn check_type(c: &ColumnDef) -> Result<()> {
+    let mut item = c.ty.base();
+    while let Type::Array(inner) = item {
+        item = inner.base();
+    }
+    if *item != Type::Nothing {
+        return Ok(());
+    }
+    let text = format!("Data type {} of column '{}' cannot be used in tables", c.ty, c.name);
+    Err(Error::new(Code::DataTypeCannotBeUsedInTables, text))
+}
+
+/// What holds of those of a view too.
+pub(super) fn check_names(columns: &[ColumnDef]) -> Result<()> {
     if columns.is_empty() {
         return Err(Error::new(Code::EmptyListOfColumnsQueried, "A table must have at least one column"));
     }
@@ -315,10 +334,6 @@ pub(super) fn check(columns: &[ColumnDef]) -> Result<()> {
         if columns.iter().take(i).any(|o| o.name == c.name) {
             let text = format!("Cannot add column {}: column with this name already exists", c.name);
             return Err(Error::new(Code::IllegalColumn, text));
-        }
-        if c.ty.base() == &Type::Nothing {
-            let text = format!("Column {} cannot have type {}", c.name, c.ty);
-            return Err(Error::new(Code::IllegalTypeOfArgument, text));
         }
     }
     Ok(())

@@ -2,10 +2,12 @@
 
 use super::columns::{self, refuse, text_of};
 use super::create_as::{clone_table, copied, in_own_columns, model, of_function};
-use super::engine::{is_on, storage};
+use super::engine::storage;
+use super::index::index;
 use super::keys::{key_columns, parts};
 use super::table_settings::settings;
 use super::ttl::ttl;
+use super::uuids::new_uuid;
 use super::{is_system, propose};
 use crate::bind::table::{find_table, unknown_table};
 use crate::engine::execute::{Outcome, with_binder};
@@ -15,7 +17,7 @@ use crate::sql::rewrite::columns_read;
 use crate::sql::{ast, expression_of};
 use olly_types::catalog::{CatalogCommand, SHARED_DATABASE, SHARED_TABLES};
 use olly_types::port::{CatalogView, Proposer};
-use olly_types::schema::{ColumnDef, ConstraintDef, DefaultKind, IndexDef, TableRef, TableSchema, ViewDef};
+use olly_types::schema::{ColumnDef, ConstraintDef, DefaultKind, TableRef, TableSchema, ViewDef};
 use olly_types::{Code, ColumnId, Error, Result, TableId, Type};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -177,7 +179,7 @@ pub(super) fn definition(
             let missing = |e: Error| Error { code: if c.temporary { Code::UnknownTable } else { e.code }, ..e };
             let other = model(env, c, name).map_err(missing)?;
             if other.engine.is_function() && c.storage.engine.is_none() {
-                let (name, uuid) = (c.name.name.value.as_str().into(), uuid::Uuid::new_v4().as_u128());
+                let (name, uuid) = (c.name.name.value.as_str().into(), new_uuid(env, c.uuid.as_deref())?);
                 return Ok((TableSchema { name, uuid, database: database.into(), ..(*other).clone() }, None));
             }
             let (mut schema, fill) = definition(env, &copied(env, c, &other)?, database)?;
@@ -219,7 +221,7 @@ pub(super) fn definition(
     }
     let elements = c.elements.as_ref();
     let mut schema = TableSchema {
-        uuid: uuid::Uuid::new_v4().as_u128(),
+        uuid: new_uuid(env, c.uuid.as_deref())?,
         database: database.into(),
         engine: made_by.engine,
         engine_arguments: made_by.arguments,
@@ -265,6 +267,7 @@ pub(super) fn definition(
     }
     schema.columns = columns;
     columns::check_ttl(&schema)?;
+    super::ttl::never_null(env, &schema)?;
     for p in elements.iter().flat_map(|e| &e.projections) {
         super::projection::add(env, &mut schema, p)?;
     }
@@ -297,7 +300,7 @@ fn merge_tree(
 ) -> Result<()> {
     let elements = c.elements.as_ref();
     schema.settings = settings(&c.storage.settings)?;
-    let nullable = is_on(&schema.settings, "allow_nullable_key");
+    let nullable = schema.is_on("allow_nullable_key");
     let marked: Vec<ast::Expr> =
         elements.iter().flat_map(|e| &e.columns).filter(|c| c.primary_key).map(|c| name_expr(&c.name)).collect();
     let primary = c.storage.primary_key.as_ref().or(elements.and_then(|e| e.primary_key.as_ref()));
@@ -328,7 +331,7 @@ fn merge_tree(
         schema.partition_key_text = format_expr(e);
         let float =
             |id: &ColumnId| columns.iter().any(|c| c.id == *id && matches!(c.ty.base(), Type::Float32 | Type::Float64));
-        if schema.partition_key.iter().any(float) && !is_on(&schema.settings, "allow_floating_point_partition_key") {
+        if schema.partition_key.iter().any(float) && !schema.is_on("allow_floating_point_partition_key") {
             let text = format!("Floating point partition key is not supported: {}", format_expr(e));
             return Err(Error::new(Code::BadArguments, text));
         }
@@ -404,52 +407,6 @@ pub(super) fn bare(e: &ast::Expr) -> String {
     format_expr(&ast::Expr { parenthesized: false, ..e.clone() })
 }
 
-/// Kinds of data skipping indexes: recorded and shown.
-pub const INDEXES: &[&str] = &[
-    "bloom_filter",
-    "hypothesis",
-    "minmax",
-    "ngrambf_v1",
-    "set",
-    "sparse_grams",
-    "text",
-    "tokenbf_v1",
-    "vector_similarity",
-];
-
-pub(super) fn index(env: &Arc<QueryEnv>, i: &ast::IndexDef, columns: &[ColumnDef]) -> Result<IndexDef> {
-    let Some(kind) = &i.index_type else {
-        return Err(Error::new(Code::IncorrectQuery, "TYPE is required for index"));
-    };
-    let family = kind.name.to_ascii_lowercase();
-    if !INDEXES.contains(&family.as_str()) {
-        let text = format!("Unknown Index type '{}'. Available index types: {}", kind.name, INDEXES.join(", "));
-        return Err(Error::new(Code::IncorrectQuery, text));
-    }
-    if family == "hypothesis" {
-        return Err(Error::new(Code::IllegalIndex, "Index of type 'hypothesis' is no longer supported"));
-    }
-    if family == "text" && !env.settings.bool_or("enable_full_text_index", true)? {
-        return Err(Error::new(Code::SupportIsDisabled, "Text indexes are disabled by 'enable_full_text_index'"));
-    }
-    if i.granularity == Some(0) {
-        return Err(Error::new(Code::BadArguments, "Index GRANULARITY must be a positive integer"));
-    }
-    let visible: Vec<(String, Type)> =
-        columns.iter().filter(|c| !c.hidden).map(|c| (c.name.to_string(), c.ty.clone())).collect();
-    crate::bind::Binder::new(env, None).standalone(&i.expr, &visible)?;
-    super::keys::once(env, &i.expr)?;
-    let arguments = if kind.args.is_empty() {
-        String::new()
-    } else {
-        format!("({})", kind.args.iter().map(format_expr).collect::<Vec<_>>().join(", "))
-    };
-    // A text index covers a whole part, whatever is written; ClickHouse sees to that only by small letters.
-    let granularity = if kind.name == "text" { 100_000_000 } else { i.granularity.unwrap_or(1) };
-    let kind = format!("{}{arguments}", kind.name);
-    Ok(IndexDef { name: i.name.value.clone(), expression: format_expr(&i.expr), kind, granularity })
-}
-
 pub(super) fn constraint(env: &QueryEnv, c: &ast::ConstraintDef) -> ConstraintDef {
     ConstraintDef { name: c.name.value.clone(), expression: columns::kept_text(env, &c.expr), assume: c.assume }
 }
@@ -504,7 +461,7 @@ pub(crate) fn structure_with_defaults(env: &Arc<QueryEnv>, text: &str) -> Result
     columns.collect()
 }
 
-pub(super) fn columns_of(env: &Arc<QueryEnv>, text: &str) -> Result<Vec<ColumnDef>> {
+pub(crate) fn columns_of(env: &Arc<QueryEnv>, text: &str) -> Result<Vec<ColumnDef>> {
     let text = format!("CREATE TABLE t ({text})");
     let parsed = crate::sql::parse_statement(text.as_bytes(), Default::default())?;
     let elements = match parsed.kind {

@@ -102,7 +102,14 @@ pub(super) fn of_function(
     let query = format!("{}{text}", super::text::OF_FUNCTION);
     let bound = with_binder(env, |b| b.query(&crate::bind::view_query(&query)?, &Rc::default()))?;
     let columns = bound.columns.iter().enumerate();
-    let columns = columns.map(|(i, o)| ColumnDef::plain(i as u32 + 1, &o.name, o.ty.in_session_zone())).collect();
+    let given: Vec<_> = columns.map(|(i, o)| ColumnDef::plain(i as u32 + 1, &o.name, o.ty.in_session_zone())).collect();
+    let declared = with_binder(env, |b| b.declared_columns(f, &given))?;
+    // The table is read as `*` of the function, and has no values that expire.
+    let is_plain =
+        |c: &ColumnDef| matches!(c.default_kind, DefaultKind::None | DefaultKind::Default) && c.ttl.is_none();
+    let is_same = declared.iter().map(|c| (&c.name, &c.ty)).eq(given.iter().map(|c| (&c.name, &c.ty)));
+    let columns = if is_same && declared.iter().all(is_plain) { declared } else { given };
+    super::columns::check(&columns)?;
     let engine = match f.name.as_str() {
         "numbers" | "numbers_mt" | "generate_series" | "generateSeries" => Engine::SystemNumbers,
         "zeros" | "zeros_mt" => Engine::SystemZeros,
@@ -111,7 +118,7 @@ pub(super) fn of_function(
         _ => Engine::Proxy,
     };
     Ok(TableSchema {
-        uuid: uuid::Uuid::new_v4().as_u128(),
+        uuid: super::uuids::new_uuid(env, c.uuid.as_deref())?,
         database: database.into(),
         engine,
         view: Some(Box::new(ViewDef { query, ..ViewDef::default() })),

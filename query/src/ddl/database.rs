@@ -1,7 +1,7 @@
 //! CREATE, ALTER and CHECK DATABASE.
 
 use super::columns::text_of;
-use super::{is_system, propose};
+use super::{is_system, propose, uuids};
 use crate::bind::table::unknown_table;
 use crate::engine::execute::Outcome;
 use crate::exec::QueryEnv;
@@ -50,7 +50,10 @@ pub(super) fn create(env: &Arc<QueryEnv>, c: &ast::CreateDatabase) -> Result<Out
         let near = crate::bind::hint(&e.name, DATABASE_ENGINES.iter().copied());
         return Err(Error::new(Code::UnknownDatabaseEngine, format!("Unknown database engine {}{near}", e.name)));
     }
-    let shown = with_settings(c, engine)?;
+    let settings = settings(c, engine)?;
+    if engine != "Atomic" && uuids::wanted(c.uuid.as_deref())?.is_some() {
+        return Err(Error::new(Code::IncorrectQuery, format!("{engine} database engine does not support UUID")));
+    }
     let name = &c.name.value;
     if is_system(name) {
         if c.if_not_exists {
@@ -58,22 +61,25 @@ pub(super) fn create(env: &Arc<QueryEnv>, c: &ast::CreateDatabase) -> Result<Out
         }
         return Err(Error::new(Code::DatabaseAlreadyExists, format!("Database {name} already exists")));
     }
+    // Of a database that is there the catalog tells by its name.
+    let given = c.uuid.as_deref().filter(|_| env.shared.catalog.database(name).is_none());
     propose(
         env,
         CatalogCommand::CreateDatabase {
             name: name.as_str().into(),
-            uuid: uuid::Uuid::new_v4().as_u128(),
+            uuid: uuids::new_uuid(env, given)?,
             if_not_exists: c.if_not_exists,
             comment: text_of(&c.comment),
-            engine: if shown == "Atomic" { String::new() } else { shown },
+            engine: if engine == "Atomic" { String::new() } else { engine.to_string() },
+            settings,
         },
     )?;
     Ok(Outcome::Done)
 }
 
-/// The engine as it is shown. `lazy_load_tables` is only recorded: it decides when ClickHouse opens a table, and no answer.
-fn with_settings(c: &ast::CreateDatabase, engine: &str) -> Result<String> {
-    let mut shown = engine.to_string();
+/// SETTINGS as they are shown. `lazy_load_tables` is only recorded: it decides when ClickHouse opens a table, and no answer.
+fn settings(c: &ast::CreateDatabase, engine: &str) -> Result<String> {
+    let mut shown = String::new();
     for s in &c.settings {
         if engine == "Memory" {
             return Err(Error::new(Code::UnknownElementInAst, "Database engine `Memory` cannot have settings"));
@@ -82,7 +88,7 @@ fn with_settings(c: &ast::CreateDatabase, engine: &str) -> Result<String> {
             ("lazy_load_tables", ast::SettingValue::Literal(on @ (ast::Literal::UInt(_) | ast::Literal::Bool(_))))
                 if c.engine.is_some() =>
             {
-                shown = format!("{engine} SETTINGS lazy_load_tables = ");
+                shown = "lazy_load_tables = ".to_string();
                 write_literal(&mut shown, on);
             }
             ("lazy_load_tables" | "disk" | "max_tables", _) if c.engine.is_some() => {

@@ -319,8 +319,10 @@ pub(super) fn own_settings(engine: Engine, changes: &[ast::SettingChange]) -> Re
         Engine::Log | Engine::TinyLog | Engine::StripeLog => &["disk", "storage_policy"],
         _ => &[],
     };
+    let is_known =
+        |name: &str| known.contains(&name) || engine == Engine::File && crate::settings::find(name).is_some();
     let value = |s: &ast::SettingChange| match &s.value {
-        ast::SettingValue::Literal(l) if known.contains(&s.name.as_str()) => {
+        ast::SettingValue::Literal(l) if is_known(&s.name) => {
             let value = match l {
                 ast::Literal::Bool(on) => on.to_string(),
                 other => crate::engine::execute::setting_text(other),
@@ -343,9 +345,4 @@ pub(super) fn own_settings(engine: Engine, changes: &[ast::SettingChange]) -> Re
         }
     };
     changes.iter().map(value).collect()
-}
-
-/// Whether a recorded setting is on.
-pub(super) fn is_on(settings: &[(String, String)], name: &str) -> bool {
-    settings.iter().any(|(n, v)| n == name && v != "0" && v != "false")
 }

@@ -163,7 +163,7 @@ fn measured(schema: &TableSchema, columns: &[ColumnDef]) -> Result<()> {
     };
     // A table without any measure may have what it wants.
     let measure = |c: &ColumnDef| matches!(c.ty, Type::AggregateFunction(_) | Type::SimpleAggregateFunction(..));
-    if !columns.iter().any(measure) || super::engine::is_on(&schema.settings, "allow_dimensions_outside_sorting_key") {
+    if !columns.iter().any(measure) || schema.is_on("allow_dimensions_outside_sorting_key") {
         return Ok(());
     }
     let loose: Vec<&str> = columns.iter().filter(loose).map(|c| &*c.name).collect();

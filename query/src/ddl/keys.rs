@@ -5,6 +5,7 @@ use crate::exec::QueryEnv;
 use crate::expr::ExprKind;
 use crate::sql::ast;
 use crate::sql::display::format_expr;
+use crate::sql::walk::for_each_child;
 use olly_types::schema::{ColumnDef, DefaultKind};
 use olly_types::{Code, ColumnId, Error, Result, Type};
 use std::sync::Arc;
@@ -15,6 +16,18 @@ const VOLATILE: &[&str] = &["now", "now64", "today", "yesterday"];
 /// Whether a function may give something else in the next query.
 pub fn is_volatile(function: &crate::func::Function) -> bool {
     !function.deterministic || VOLATILE.contains(&function.name)
+}
+
+/// The name of such a function that an expression calls.
+pub(super) fn volatile_call(e: &ast::Expr) -> Option<&str> {
+    if let ast::ExprKind::Function(f) = &e.kind
+        && crate::func::registry::find(&f.name).is_some_and(is_volatile)
+    {
+        return Some(f.name.as_str());
+    }
+    let mut found = None;
+    for_each_child(e, &mut |child| found = found.or_else(|| volatile_call(child)));
+    found
 }
 
 /// The parts of a key expression: `(a, b)` and `tuple(a, b)` are two, `tuple()` none.
@@ -52,18 +65,8 @@ pub fn key_columns(
         let visible: Vec<(String, Type)> =
             columns.iter().filter(|c| !c.hidden && c.is_stored()).map(|c| (c.name.to_string(), c.ty.clone())).collect();
         let bound = Binder::new(env, None).standalone(part, &visible)?;
-        if !bound.deterministic() {
-            return Err(Error::new(
-                Code::BadArguments,
-                format!("{what} cannot contain non-deterministic functions: {}", format_expr(part)),
-            ));
-        }
-        let volatile = matches!(&part.kind, ast::ExprKind::Function(f) if VOLATILE.iter().any(|v| v.eq_ignore_ascii_case(&f.name)));
-        if volatile {
-            let text = format!(
-                "Expression must be deterministic but it contains non-deterministic part `{}`",
-                format_expr(part)
-            );
+        if !bound.deterministic() || volatile_call(part).is_some() {
+            let text = format!("{what} cannot contain non-deterministic functions: {}", format_expr(part));
             return Err(Error::new(Code::BadArguments, text));
         }
         if bound.as_literal().is_some() {
@@ -130,7 +133,12 @@ pub(super) fn expires(ty: &Type) -> Result<()> {
     if matches!(ty.base(), Type::DateTime(_) | Type::Date | Type::DateTime64(..) | Type::Date32) {
         return Ok(());
     }
+    Err(no_time(ty))
+}
+
+/// The error for a TTL of this type.
+pub(super) fn no_time(ty: &Type) -> Error {
     let text =
         format!("TTL expression result column should have Date, Date32, DateTime or DateTime64 type, but has {ty}");
-    Err(Error::new(Code::BadTtlExpression, text))
+    Error::new(Code::BadTtlExpression, text)
 }

@@ -16,6 +16,7 @@ mod enums;
 mod fold;
 mod fold_merges;
 mod function;
+pub mod index;
 mod keys;
 mod kill;
 mod mutate;
@@ -34,6 +35,7 @@ pub mod table_settings;
 mod temporary;
 mod text;
 mod ttl;
+mod uuids;
 mod view;
 mod which;
 
@@ -58,6 +60,7 @@ pub use function::create_function_text;
 pub use keys::{is_volatile, parts as key_parts};
 pub use projection::projection_keys;
 pub use show::default_text;
+pub(crate) use subcolumns::subcolumns;
 pub use text::{create_database_text, create_table_line, create_table_text, engine_full, key_list, with_uuids};
 
 /// Runs a statement that is no query, INSERT, EXPLAIN, USE or SET.

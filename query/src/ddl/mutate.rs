@@ -6,8 +6,8 @@
 use super::alter_column::{identifies_rows, in_key, to_clear};
 use super::changes::Changes;
 use super::columns::refuse;
+use super::ttl;
 use super::which::{partition_of, which};
-use super::{engine, ttl};
 use crate::bind::Binder;
 use crate::bind::changed::{Partition, Placed};
 use crate::bind::table::find_table;
@@ -139,7 +139,7 @@ impl<'a> Step<'a> {
                 let text = format!("Cannot MATERIALIZE TTL as there is no TTL set for table {}.", table.table_ref());
                 return Err(Error::new(Code::IncorrectQuery, text));
             }
-            MaterializeTtl { partition } if engine::is_on(&table.settings, "materialize_ttl_recalculate_only") => {
+            MaterializeTtl { partition } if table.is_on("materialize_ttl_recalculate_only") => {
                 (partition, Action::Nothing)
             }
             MaterializeTtl { partition } => (partition, Action::Expire),
@@ -248,7 +248,7 @@ pub fn update(env: &Arc<QueryEnv>, u: &ast::Update) -> Result<Outcome> {
     let table = find_table(env, u.name.database.as_ref().map(|d| d.value.as_str()), &u.name.name.value)?;
     enabled(env, "enable_lightweight_update")?;
     for setting in ["enable_block_number_column", "enable_block_offset_column"] {
-        if !engine::is_on(&table.settings, setting) {
+        if !table.is_on(setting) {
             let text = format!(
                 "Lightweight updates are not supported. They are for tables with setting {setting} = 1: use ALTER TABLE … UPDATE"
             );

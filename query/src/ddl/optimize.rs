@@ -48,7 +48,7 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
         let text = "Cannot OPTIMIZE with CLEANUP table: only ReplacingMergeTree can be CLEANUP";
         return Err(Error::new(Code::CannotAssignOptimize, text));
     }
-    if o.cleanup && !super::engine::is_on(&own.settings, "allow_experimental_replacing_merge_with_cleanup") {
+    if o.cleanup && !own.is_on("allow_experimental_replacing_merge_with_cleanup") {
         return Err(Error::new(Code::SupportIsDisabled, "Experimental merges with CLEANUP are not allowed"));
     }
     let partition = meant(env, &own, &o.partition)?;

@@ -215,7 +215,7 @@ fn same_structure(from: &TableSchema, into: &TableSchema) -> Result<()> {
         return Err(Error::new(Code::BadArguments, "Tables have different primary key."));
     }
     // The table that gets the rows may have more of them.
-    let exact = super::engine::is_on(&into.settings, "enforce_index_structure_match_on_partition_manipulation");
+    let exact = into.is_on("enforce_index_structure_match_on_partition_manipulation");
     let has_index = |i: &IndexDef| {
         let same = |own: &IndexDef| is_same_key(&own.expression, &i.expression) && is_same_key(&own.kind, &i.kind);
         into.indexes.iter().any(|own| own.name == i.name && own.granularity == i.granularity && same(own))

@@ -24,7 +24,7 @@ pub fn describe(env: &Arc<QueryEnv>, d: &ast::Describe) -> Result<Outcome> {
     let plain = |columns: Vec<(String, Type)>| -> Result<Outcome> {
         described(env, names, columns.into_iter().map(|(n, t)| (t.clone(), vec![n, t.to_string()])).collect())
     };
-    match &d.target {
+    match &d.target.kind {
         ast::TableExprKind::Table(name) => {
             if d.temporary && env.session.temporary(&name.name.value).is_none() {
                 let text = format!("Temporary table `{}` doesn't exist", name.name.value);
@@ -68,7 +68,10 @@ pub fn describe(env: &Arc<QueryEnv>, d: &ast::Describe) -> Result<Outcome> {
                 return described(env, names, columns.iter().map(description).collect());
             }
             let (_, source) = with_binder(env, |b| b.table_function(f, None))?;
-            plain(source.columns.into_iter().filter(|c| c.asterisk).map(|c| (c.name.to_string(), c.ty)).collect())
+            let given = source.columns.into_iter().filter(|c| c.asterisk).zip(1..);
+            let given: Vec<ColumnDef> = given.map(|(c, id)| ColumnDef::plain(id, &c.name, c.ty)).collect();
+            let columns = with_binder(env, |b| b.declared_columns(f, &given))?;
+            described(env, names, columns.iter().map(description).collect())
         }
     }
 }
@@ -209,7 +212,11 @@ fn tables_where(env: &Arc<QueryEnv>, db: Option<&str>, full: bool, f: &ShowFilte
         Some(db) => format!("database = {} AND NOT is_temporary", olly_types::text::quote(db)),
         None => "is_temporary".to_string(),
     };
-    let mut text = format!("SELECT {columns} FROM system.tables WHERE {which}");
+    names_where(env, format!("SELECT {columns} FROM system.tables WHERE {which}"), f)
+}
+
+/// Runs a query that ends with a condition, with what the filter says besides.
+fn names_where(env: &Arc<QueryEnv>, mut text: String, f: &ShowFilter) -> Result<Outcome> {
     if let Some(e) = &f.filter {
         text.push_str(&format!(" AND ({})", crate::sql::display::format_expr(e)));
     }
@@ -235,8 +242,8 @@ pub fn show(env: &Arc<QueryEnv>, s: &Show) -> Result<Outcome> {
             filtered(names, f, "name")
         }
         Show::Tables { full, temporary, from, filter } => {
-            if *temporary && *full {
-                return tables_where(env, None, true, filter);
+            if *temporary && (*full || filter.filter.is_some()) {
+                return tables_where(env, None, *full, filter);
             }
             if *temporary {
                 let names = env.session.temporaries().iter().map(|t| t.schema.name.to_string()).collect();
@@ -318,9 +325,8 @@ pub fn show(env: &Arc<QueryEnv>, s: &Show) -> Result<Outcome> {
             if env.shared.catalog.database(db).is_none() && !is_system(db) {
                 return Err(unknown_table(env, db, ""));
             }
-            let tables = env.shared.catalog.tables(db);
-            let dictionaries = tables.iter().filter(|t| t.engine == Engine::Dictionary);
-            filtered(dictionaries.map(|t| t.name.to_string()).collect(), filter, "name")
+            let db = olly_types::text::quote(db);
+            names_where(env, format!("SELECT name FROM system.dictionaries WHERE database = {db}"), filter)
         }
         Show::Functions(f) => {
             let mut text = "SELECT * FROM system.functions".to_string();

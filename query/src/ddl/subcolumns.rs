@@ -1,4 +1,4 @@
-//! The parts of columns that can be read by names of their own, for DESCRIBE.
+//! The parts of columns that can be read by names of their own, and DESCRIBE of them.
 
 use crate::engine::execute::{Outcome, value_block};
 use crate::exec::QueryEnv;
@@ -40,7 +40,7 @@ pub(super) fn described(env: &QueryEnv, names: &[&str], columns: Vec<(Type, Vec<
 }
 
 /// Name and type of each part of a column, the parts of parts included.
-fn subcolumns(name: &str, ty: &Type) -> Vec<(String, Type)> {
+pub(crate) fn subcolumns(name: &str, ty: &Type) -> Vec<(String, Type)> {
     let mut out = Vec::new();
     parts(name, ty, 0, &|t| t, &mut out);
     out

@@ -50,11 +50,13 @@ pub fn take_those_of_queries(statement: &mut ast::Statement) {
     if engine.as_ref().is_some_and(|e| e.name == "Join") {
         return;
     }
-    let (of_table, of_query): (Vec<_>, Vec<_>) = std::mem::take(settings)
-        .into_iter()
-        .partition(|s| all().iter().any(|k| k.name == s.name) || crate::settings::find(&s.name).is_none());
-    *settings = of_table;
-    statement.settings.extend(of_query);
+    let is_of_query = |s: &ast::SettingChange| {
+        all().iter().all(|known| known.name != s.name) && crate::settings::find(&s.name).is_some()
+    };
+    statement.settings.extend(settings.iter().filter(|s| is_of_query(s)).cloned());
+    // File records them too; as the statement's they are checked.
+    let is_file = engine.as_ref().is_some_and(|e| e.name == "File");
+    settings.retain(|s| !is_of_query(s) || is_file && matches!(s.value, ast::SettingValue::Literal(_)));
 }
 
 /// Puts their values in the place of parameters.

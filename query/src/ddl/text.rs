@@ -21,7 +21,7 @@ pub fn create_table_text(t: &TableSchema) -> String {
         return super::dictionary::text(t, true);
     }
     let line = create_table_line(t);
-    parse_statement(line.as_bytes(), ParseOptions::default()).map_or(line, |parsed| format_statement(&parsed, true))
+    parse_statement(line.as_bytes(), ParseOptions::stored()).map_or(line, |parsed| format_statement(&parsed, true))
 }
 
 /// The text of a table with its UUID, and that of a view's own table, where a setting wants them.
@@ -99,7 +99,7 @@ pub fn create_statement(t: &TableSchema) -> Result<ast::CreateTable> {
     if !matches!(t.engine, Engine::View | Engine::MaterializedView) && !t.engine.is_function() {
         text.push_str(&format!(" ENGINE = {}", engine_full(t)));
     }
-    let parsed = parse_statement(text.as_bytes(), ParseOptions::default())
+    let parsed = parse_statement(text.as_bytes(), ParseOptions::stored())
         .map_err(|e| Error::new(Code::LogicalError, format!("the text of table {}: {e}", t.table_ref())))?;
     match parsed.kind {
         ast::StatementKind::CreateTable(c) => Ok(*c),
@@ -233,7 +233,7 @@ fn setting(value: &str) -> String {
 
 /// The parts of a key as a clause.
 fn listed(text: &str) -> String {
-    let several = parse_statement(format!("SELECT {text}").as_bytes(), ParseOptions::default());
+    let several = parse_statement(format!("SELECT {text}").as_bytes(), ParseOptions::stored());
     let parts = match several.map(|s| s.kind) {
         Ok(ast::StatementKind::Query(ast::Query::Select(s))) => s.projection.len(),
         _ => 0,
@@ -253,7 +253,10 @@ pub fn create_database_text(d: &Database, settings: &Settings) -> String {
         out.push_str(&format!(" UUID '{}'", Uuid::from_u128(d.uuid)));
     }
     let engine = if d.engine.is_empty() { "Atomic" } else { d.engine.as_str() };
-    out.push_str(&format!("\nENGINE = {}", engine.replacen(" SETTINGS", "\nSETTINGS", 1)));
+    out.push_str(&format!("\nENGINE = {engine}"));
+    if !d.settings.is_empty() {
+        out.push_str(&format!("\nSETTINGS {}", d.settings));
+    }
     if !d.comment.is_empty() {
         out.push_str("\nCOMMENT ");
         write_string(&mut out, d.comment.as_bytes());

@@ -4,7 +4,7 @@
 //! expressions, several of them) holds when OPTIMIZE … FINAL, MATERIALIZE TTL or a change of the TTL looks at the rows.
 
 use super::columns::refuse;
-use super::keys::{expires, is_volatile};
+use super::keys::{expires, no_time, volatile_call};
 use crate::bind::Binder;
 use crate::bind::expiry::has_passed;
 use crate::exec::QueryEnv;
@@ -12,7 +12,6 @@ use crate::expr::{Expr, ExprKind};
 use crate::sql::ast::{self, StatementKind, TtlAction, TtlElement};
 use crate::sql::display::{format_expr, format_storage};
 use crate::sql::rewrite::{columns_read, rename_column};
-use crate::sql::walk::for_each_child;
 use crate::sql::{ParseOptions, expression_of, parse_statement};
 use olly_types::schema::{ColumnDef, TableSchema, Ttl};
 use olly_types::{Code, Error, Result, Type, Value};
@@ -64,17 +63,6 @@ pub(super) fn declared(env: &QueryEnv, time: &ast::Expr) -> Result<()> {
     })
 }
 
-fn volatile_call(e: &ast::Expr) -> Option<&str> {
-    if let ast::ExprKind::Function(f) = &e.kind
-        && crate::func::registry::find(&f.name).is_some_and(is_volatile)
-    {
-        return Some(f.name.as_str());
-    }
-    let mut found = None;
-    for_each_child(e, &mut |child| found = found.or_else(|| volatile_call(child)));
-    found
-}
-
 /// What the clause TTL says, and its canonical text.
 pub(super) fn ttl(
     env: &Arc<QueryEnv>,
@@ -117,6 +105,23 @@ pub(super) fn ttl(
         }
     }
     Ok((dropped, text_of(elements)))
+}
+
+/// 450 where a TTL of the table, or of one of its columns, may be NULL.
+pub(super) fn never_null(env: &Arc<QueryEnv>, t: &TableSchema) -> Result<()> {
+    let mut times: Vec<ast::Expr> = elements(&t.ttl_text)?.into_iter().map(|e| e.expr).collect();
+    for text in t.columns.iter().filter_map(|c| c.ttl.as_deref()) {
+        times.push(expression_of(text)?);
+    }
+    let visible: Vec<(String, Type)> =
+        t.columns.iter().filter(|c| !c.hidden).map(|c| (c.name.to_string(), c.ty.clone())).collect();
+    for time in &times {
+        let ty = Binder::new(env, None).standalone(time, &visible)?.ty;
+        if ty.is_nullable() {
+            return Err(no_time(&ty));
+        }
+    }
+    Ok(())
 }
 
 /// Finds the time that parts are dropped by anew, after a column has changed.

@@ -2,7 +2,7 @@
 
 use super::columns::{refuse, text_of};
 use super::create::{definition, fill_table, place};
-use super::{columns, propose, text};
+use super::{columns, propose, text, uuids};
 use crate::agg::combinator::state;
 use crate::bind::parameterized::parameters_of;
 use crate::engine::execute::{Outcome, with_binder};
@@ -27,9 +27,7 @@ pub(super) enum Kind {
 /// 62 for clauses that the view cannot have, or not together.
 fn check_clauses(v: &ast::CreateView) -> Result<()> {
     let has_storage = v.storage != ast::Storage::default();
-    let text = if v.or_replace && v.if_not_exists {
-        "OR REPLACE and IF NOT EXISTS exclude each other"
-    } else if v.temporary && (v.or_replace || v.materialized) {
+    let text = if v.temporary && (v.or_replace || v.materialized) {
         "A temporary view can be neither replaced nor materialized"
     } else if !v.materialized && (v.to.is_some() || v.populate || has_storage) {
         "Only a materialized view can have TO, ENGINE or POPULATE"
@@ -63,21 +61,24 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     let mut query = v.query.clone();
     name_columns(&mut query, &v.column_names)?;
     let mut schema = TableSchema {
-        uuid: uuid::Uuid::new_v4().as_u128(),
+        uuid: uuids::new_uuid(env, v.uuid.as_deref())?,
         database: database.as_str().into(),
         engine: if v.materialized { Engine::MaterializedView } else { Engine::View },
         comment: text_of(&v.comment),
         ..TableSchema::plain(TableId(0), name, Vec::new())
     };
     let (mut view, given) = view_of(env, &mut query, kind)?;
-    view.security = v.sql_security.as_deref().map(|text| security(env, text)).transpose()?.unwrap_or_default();
+    view.security =
+        v.sql_security.as_deref().map(|text| security(env, schema.engine, text)).transpose()?.unwrap_or_default();
     schema.columns = given.clone();
     let parameterized = given.is_empty();
     if let Some(e) = v.elements.as_ref().filter(|_| !parameterized) {
         schema.columns = columns::declared(env, &e.columns)?;
     }
-    if !parameterized {
+    if v.materialized {
         columns::check(&schema.columns)?;
+    } else if !parameterized {
+        columns::check_names(&schema.columns)?;
     }
     let mut steps = super::replaced(env, present.as_deref())?;
     if v.materialized {
@@ -119,7 +120,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
 }
 
 /// `DEFINER = user SQL SECURITY DEFINER|INVOKER|NONE` as ClickHouse writes it.
-pub(super) fn security(env: &QueryEnv, text: &str) -> Result<String> {
+pub(super) fn security(env: &QueryEnv, engine: Engine, text: &str) -> Result<String> {
     let text = text.replace('=', " = ");
     let words: Vec<&str> = text.split_whitespace().collect();
     let behind = |word: &str| {
@@ -132,10 +133,14 @@ pub(super) fn security(env: &QueryEnv, text: &str) -> Result<String> {
         return Err(Error::unsupported(format!("DEFINER = {other}, another user")));
     }
     let kind = behind("SECURITY").unwrap_or("DEFINER").to_uppercase();
-    Ok(match kind.as_str() {
-        "DEFINER" => format!("DEFINER = {own} SQL SECURITY DEFINER"),
-        kind => format!("SQL SECURITY {kind}"),
-    })
+    if kind == "INVOKER" && engine == Engine::MaterializedView {
+        let text = "SQL SECURITY INVOKER can't be specified for MATERIALIZED VIEW";
+        return Err(Error::new(Code::NotSupportedInMaterializedView, text));
+    }
+    if definer.is_none() && kind != "DEFINER" {
+        return Ok(format!("SQL SECURITY {kind}"));
+    }
+    Ok(format!("DEFINER = {own} SQL SECURITY {kind}"))
 }
 
 /// `CREATE VIEW v (a, b) AS SELECT x, y …`: the names are aliases.
@@ -218,6 +223,9 @@ pub(super) fn takes(target: &TableSchema, given: &[ColumnDef]) -> Result<()> {
 
 /// The table that a materialized view without TO has for its rows.
 fn inner_table(env: &Arc<QueryEnv>, v: &ast::CreateView, view: &TableSchema) -> Result<TableSchema> {
+    if uuids::wanted(v.inner_uuid.as_deref())? == Some(view.uuid) {
+        return Err(uuids::taken(view.uuid));
+    }
     let name = format!(".inner_id.{}", uuid::Uuid::from_u128(view.uuid));
     let elements = match &v.elements {
         Some(e) => e.clone(),
@@ -230,7 +238,7 @@ fn inner_table(env: &Arc<QueryEnv>, v: &ast::CreateView, view: &TableSchema) -> 
         temporary: false,
         if_not_exists: false,
         name: ast::TableName { database: None, name: ast::Ident::new(name) },
-        uuid: None,
+        uuid: v.inner_uuid.clone(),
         on_cluster: None,
         elements: Some(elements),
         source: ast::CreateSource::None,

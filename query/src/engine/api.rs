@@ -157,6 +157,8 @@ pub struct Done {
     pub counters: Arc<QueryCounters>,
     /// Most memory held at once.
     pub peak_memory: u64,
+    /// The settings it ran with.
+    pub settings: super::Settings,
 }
 
 /// Where blocks of a result come from.

@@ -217,6 +217,7 @@ fn execute(
             max_elements: settings.u64_or("max_ast_elements", 50_000)? as usize,
             identifiers: Some(&parameters),
             implicit_select: settings.bool_or("implicit_select", false)?,
+            stored: false,
         };
         parse_statement(&query.sql, options).map_err(Error::from)
     };
@@ -290,7 +291,12 @@ fn execute(
         cancel: cancel.clone(),
         memory: Arc::clone(&memory),
     };
-    let guard = shared.processes.enter(info, &statement.kind)?;
+    let guard = if settings.bool_or("replace_running_query", false)? {
+        let ms = settings.get("replace_running_query_max_wait_ms").and_then(|v| v.parse().ok()).unwrap_or(5000.0);
+        shared.processes.replace(&info, &statement.kind, ms, &shared.runtime)?
+    } else {
+        shared.processes.enter(info, &statement.kind)?
+    };
     let finish = Finish {
         // Also with log_queries = 0: the log counts it, and keeps nothing of it.
         record: Some(record(kind_name(&statement.kind), &counters, &settings)),
@@ -333,7 +339,7 @@ fn execute(
         Ok(Outcome::Done) => {
             let peak_memory = finish.memory.peak();
             finish.done(Ok(()));
-            Ok(Execution::Done(Done { query_id, counters, peak_memory }))
+            Ok(Execution::Done(Done { query_id, counters, peak_memory, settings }))
         }
         Ok(Outcome::Block(block)) => {
             let header = block.header();

@@ -11,6 +11,7 @@ mod mutations;
 mod parallel;
 mod parts;
 pub mod process;
+mod response_headers;
 pub mod session;
 pub mod settings;
 pub mod tenant;

@@ -1,6 +1,6 @@
 //! Running queries: their counters, and how to end them. Bounded by `limits::RUNNING_QUERIES`.
 
-use crate::expr::CancelToken;
+use crate::expr::{CancelToken, LOOK};
 use crate::sql::ast::{Show, StatementKind, TableName};
 use olly_types::budget::Budget;
 use olly_types::{Code, Error, Result, TenantId, UnixNanos, limits};
@@ -8,7 +8,7 @@ use parking_lot::Mutex;
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 /// What a query has done so far. All counts are totals since its start.
 #[derive(Debug, Default)]
@@ -156,6 +156,35 @@ impl ProcessList {
         let key = self.next.fetch_add(1, Ordering::Relaxed);
         running.insert(key, info);
         Ok(QueryGuard { list: Arc::clone(self), key })
+    }
+    /// [`ProcessList::enter`] in the place of the user's own query of this id, whose end the thread waits for, so many milliseconds at most.
+    pub(super) fn replace(
+        self: &Arc<Self>,
+        info: &ProcessInfo,
+        statement: &StatementKind,
+        most_ms: f64,
+        runtime: &tokio::runtime::Handle,
+    ) -> Result<QueryGuard> {
+        let began = Instant::now();
+        let has_id = |p: &&ProcessInfo| p.query_id == info.query_id && p.tenant == info.tenant;
+        loop {
+            let taken = match self.enter(info.clone(), statement) {
+                Err(e) if e.code == Code::QueryWithSameIdIsAlreadyRunning => e,
+                entered => return entered,
+            };
+            let old = self.running.lock().values().find(has_id).map(|p| (p.user == info.user, p.cancel.clone()));
+            match old {
+                Some((true, own)) => own.cancel(),
+                Some((false, _)) => return Err(taken),
+                None => continue,
+            }
+            if began.elapsed().as_secs_f64() * 1000.0 >= most_ms {
+                let text = format!("Query with id = {} is already running and can't be stopped", info.query_id);
+                return Err(Error::new(Code::QueryWithSameIdIsAlreadyRunning, text));
+            }
+            info.cancel.check()?;
+            runtime.block_on(tokio::time::sleep(LOOK));
+        }
     }
     /// The running queries of a tenant.
     pub fn list(&self, tenant: TenantId) -> Vec<ProcessInfo> {

@@ -1,5 +1,6 @@
 //! Settings of a session or a query: names with values as texts; typed reads where the engine uses them.
 
+use super::response_headers;
 use olly_types::text::{Cursor, read_quoted_string};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::BTreeMap;
@@ -8,6 +9,16 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Settings {
     changed: BTreeMap<String, String>,
+}
+
+pub(super) fn pairs_of(name: &str, text: &str) -> Result<Vec<(Value, Value)>> {
+    if text.is_empty() || text == "{}" {
+        return Ok(Vec::new());
+    }
+    match olly_types::text::parse_value(text.as_bytes(), &Type::map(Type::String, Type::String), &Default::default()) {
+        Ok(Value::Map(pairs)) => Ok(pairs.to_vec()),
+        _ => Err(Error::new(Code::BadArguments, format!("Cannot parse setting {name} = {text} as a map of texts"))),
+    }
 }
 
 impl Settings {
@@ -28,6 +39,9 @@ impl Settings {
         }
         let value = crate::settings::check(name, value)?;
         self.keep_prohibited(name, &value)?;
+        if name == response_headers::SETTING {
+            response_headers::parse(&value)?;
+        }
         self.changed.insert(crate::settings::kept_name(name).to_string(), value);
         Ok(())
     }
@@ -183,6 +197,10 @@ impl Settings {
                 wants_spaced_day: self.bool_or("parsedatetime_e_requires_space_padding", false)?,
             },
         })
+    }
+    /// The pairs of texts of a setting that is a map; none where it was not changed.
+    pub(crate) fn pairs(&self, name: &str) -> Result<Vec<(Value, Value)>> {
+        pairs_of(name, self.get(name).unwrap_or_default())
     }
     /// Seconds, possibly with a fraction.
     pub fn seconds(&self, name: &str) -> Result<f64> {

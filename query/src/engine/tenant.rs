@@ -155,14 +155,13 @@ impl TenantView {
             CatalogCommand::Initialize { .. } => {
                 return Err(Error::new(Code::LogicalError, "A query cannot initialize a cluster"));
             }
-            CatalogCommand::CreateDatabase { name, uuid, if_not_exists, comment, engine } => {
-                if !self.operator() && *name == *SHARED_DATABASE {
-                    if if_not_exists {
-                        return Ok(CatalogCommand::CreateDatabase { name, uuid, if_not_exists, comment, engine });
-                    }
+            CatalogCommand::CreateDatabase { name, uuid, if_not_exists, comment, engine, settings } => {
+                let is_shared = !self.operator() && *name == *SHARED_DATABASE;
+                if is_shared && !if_not_exists {
                     return Err(Error::new(Code::DatabaseAlreadyExists, format!("Database {name} already exists")));
                 }
-                CatalogCommand::CreateDatabase { name: self.named(&name)?, uuid, if_not_exists, comment, engine }
+                let name = if is_shared { name } else { self.named(&name)? };
+                CatalogCommand::CreateDatabase { name, uuid, if_not_exists, comment, engine, settings }
             }
             CatalogCommand::DropDatabase { name, if_exists } => {
                 if !self.operator() && *name == *SHARED_DATABASE {
@@ -247,8 +246,8 @@ impl TenantView {
         let name = self.named(SHARED_DATABASE)?;
         if self.catalog.database(&name).is_none() {
             let uuid = uuid::Uuid::new_v4().as_u128();
-            let (comment, engine) = (String::new(), String::new());
-            let command = CatalogCommand::CreateDatabase { name, uuid, if_not_exists: true, comment, engine };
+            let (comment, engine, settings) = (String::new(), String::new(), String::new());
+            let command = CatalogCommand::CreateDatabase { name, uuid, if_not_exists: true, comment, engine, settings };
             self.proposer.ddl(command).await?;
         }
         Ok(())

@@ -90,6 +90,7 @@ impl Settings {
             arrays_as_strings: flag("read_arrays_as_strings", true)?,
             named_tuples_as_objects: flag("named_tuples_as_objects", true)?,
             empty_as_default: flag("empty_as_default", false)?,
+            keeps_bad_escapes: !flag("throw_on_bad_escape_sequence", true)?,
         })
     }
 }

@@ -75,9 +75,12 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "arraySlice(a, offset[, length])",
         description: "Elements from an offset counted from 1.",
         examples: &["SELECT arraySlice([1, 2, 3], 2, 1)"],
-        infer: |a| match a.iter().skip(1).find(|a| !a.ty.base().is_integer() && *a.ty.base() != Type::Nothing) {
-            Some(other) => Err(illegal(&other.ty, "arraySlice")),
-            None => same_array(a, "arraySlice"),
+        infer: |a| {
+            let counts = |ty: &Type| super::wide::is_integer(ty) || *ty == Type::Nothing;
+            match a.iter().skip(1).find(|a| !counts(a.ty.base())) {
+                Some(other) => Err(illegal(&other.ty, "arraySlice")),
+                None => same_array(a, "arraySlice"),
+            }
         },
         eval: slice,
         ..BASE
@@ -246,7 +249,7 @@ fn slice(call: &Call<'_>) -> Result<ArrayRef> {
 
 /// The items and the filler in a common type.
 fn resized_type(args: &[Arg]) -> Result<Type> {
-    if !args[1].ty.is_number() {
+    if !super::wide::is_number(&args[1].ty) {
         return Err(illegal(&args[1].ty, "arrayResize"));
     }
     let item = item(&args[0].ty, "arrayResize")?;

@@ -8,6 +8,7 @@ use super::{Arg, Call, Function};
 use crate::expr::internal;
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, UInt32Array};
+use arrow::datatypes::i256;
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -23,7 +24,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "arrayZip",
-        arity: (1, usize::MAX),
+        arity: (0, usize::MAX),
         syntax: "arrayZip(a, b, …)",
         description: "Tuples of the elements at each position; lengths must agree.",
         examples: &["SELECT arrayZip([1], ['a'])"],
@@ -138,6 +139,9 @@ fn zip_type(args: &[Arg]) -> Result<Type> {
 }
 
 fn zip_arrays(call: &Call<'_>) -> Result<ArrayRef> {
+    if call.args.is_empty() {
+        return olly_types::value::array_of(&vec![olly_types::Value::default_of(call.result); call.rows], call.result);
+    }
     let sources = same_lengths(call, 0)?;
     let Type::Array(t) = call.result else { return Err(illegal(call.result, "arrayZip")) };
     let arrow::datatypes::DataType::Struct(fields) = t.carrier() else { return Err(illegal(call.result, "arrayZip")) };
@@ -280,7 +284,8 @@ fn difference_type(args: &[Arg]) -> Result<Type> {
         Type::Date => Ok(Type::array(Type::Int32)),
         Type::Date32 | Type::DateTime(_) => Ok(Type::array(Type::Int64)),
         Type::DateTime64(scale, _) => Ok(Type::array(Type::Decimal(18, scale))),
-        t @ Type::Decimal(..) => Ok(Type::array(t)),
+        Type::Wide(w) if w.is_integer() => Ok(Type::array(super::wide::integer(true, w.bytes() as u8))),
+        t @ (Type::Decimal(..) | Type::Wide(_)) => Ok(Type::array(t)),
         // The difference of two values, as minus gives it.
         t => match int_shape(&t) {
             Some((_, n)) => Ok(Type::array(int_of(true, (n * 2).min(8)))),
@@ -290,7 +295,7 @@ fn difference_type(args: &[Arg]) -> Result<Type> {
 }
 
 fn difference(call: &Call<'_>) -> Result<ArrayRef> {
-    let (list, values, _) = applied_plain(call)?;
+    let (list, values, own) = applied_plain(call)?;
     // Each element's place with that of the one before it.
     let rows = (0..call.rows).map(|row| bounds(&list, row));
     let pairs = rows.flat_map(|(s, e)| (s..e).map(move |i| (i > s).then(|| (i as usize, i as usize - 1))));
@@ -303,6 +308,13 @@ fn difference(call: &Call<'_>) -> Result<ArrayRef> {
             let v = wides(&values)?;
             let each = pairs.map(|pair| pair.map_or(Some(0), |(i, before)| v[i].checked_sub(v[before])));
             decimal_array(each.collect::<Option<_>>().ok_or_else(overflow)?, &ty)?
+        }
+        ty @ Type::Wide(_) => {
+            let v = super::wide::numbers(&values, &own)?;
+            // Integers wrap, decimals do not.
+            let step = |a: i256, b: i256| if ty.is_wide_integer() { Some(a.wrapping_sub(b)) } else { a.checked_sub(b) };
+            let each = pairs.map(|pair| pair.map_or(Some(i256::ZERO), |(i, before)| step(v[i], v[before])));
+            super::wide::column(each.collect::<Option<_>>().ok_or_else(overflow)?, &ty)?
         }
         ty => {
             let v = natives::<i64>(&values)?;

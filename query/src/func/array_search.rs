@@ -337,12 +337,12 @@ fn two_arrays(args: &[Arg]) -> Result<Type> {
 /// where one is looked for as a `run` in the other.
 pub(super) fn compared(call: &Call<'_>, name: &str, run: bool) -> Result<[(ListArray, Type); 2]> {
     let types = [item(&call.types[0], name)?, item(&call.types[1], name)?];
-    if matches!((types[0].base(), types[1].base()), (Type::Interval(a), Type::Interval(b)) if a != b) {
-        return Err(Error::unsupported(format!("{name} of intervals of different units")));
-    }
     let lists = [list_of(call, 0)?, list_of(call, 1)?];
     let defaults = run || types[0].is_nullable() != types[1].is_nullable();
-    if !defaults || lists.iter().all(|l| l.values().null_count() == 0) {
+    let defaults = defaults && lists.iter().any(|l| l.values().null_count() > 0);
+    // Intervals are counted in the smaller of their units.
+    let units = have_other_units(&types[0], &types[1]);
+    if !defaults && !units {
         let ([a, b], [ta, tb]) = (lists, types);
         return Ok([(a, ta), (b, tb)]);
     }
@@ -350,6 +350,9 @@ pub(super) fn compared(call: &Call<'_>, name: &str, run: bool) -> Result<[(ListA
     let plain = common.base().clone();
     let side = |i: usize| -> Result<(ListArray, Type)> {
         let list = super::array_union::list_as(call, i, &Type::array(common.clone()))?;
+        if !defaults {
+            return Ok((list, common.clone()));
+        }
         let items = crate::expr::without_nulls(list.values(), &common)?;
         let field = olly_types::ty::carrier_field("item", &plain);
         let list = ListArray::try_new(field, list.offsets().clone(), items, None).map_err(crate::expr::internal)?;
@@ -376,4 +379,13 @@ fn subset(call: &Call<'_>, all: bool) -> Result<ArrayRef> {
         out.push(if all { hits == e2 - s2 } else { hits > 0 });
     }
     Ok(flags(out))
+}
+
+fn have_other_units(a: &Type, b: &Type) -> bool {
+    match (a.base(), b.base()) {
+        (Type::Interval(a), Type::Interval(b)) => a != b,
+        (Type::Array(a), Type::Array(b)) => have_other_units(a, b),
+        (Type::Tuple(a), Type::Tuple(b)) => a.iter().zip(b.iter()).any(|((_, a), (_, b))| have_other_units(a, b)),
+        _ => false,
+    }
 }

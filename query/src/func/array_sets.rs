@@ -226,7 +226,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "arrayZipUnaligned",
-        arity: (1, usize::MAX),
+        arity: (0, usize::MAX),
         syntax: "arrayZipUnaligned(a, b, …)",
         description: "Tuples of the elements at each place, NULL where an array has ended.",
         examples: &["SELECT arrayZipUnaligned([1, 2], ['a'])"],

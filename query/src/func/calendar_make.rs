@@ -2,7 +2,7 @@
 
 use super::arithmetic::float_vals;
 use super::num::*;
-use super::{Arg, Call};
+use super::{Arg, Call, Column};
 use crate::time::{Offsets, temporal, zone_of};
 use arrow::array::ArrayRef;
 use olly_types::text::days_from_civil;
@@ -46,6 +46,24 @@ pub(super) fn make_date(call: &Call<'_>) -> Result<ArrayRef> {
         i128::from(days.filter(|d| *d <= last).unwrap_or(0))
     });
     Ok(temporal(ticks.collect(), call.result))
+}
+
+/// [`make_date`] of year, month and day, which a number has as its digits.
+pub(super) fn date_of_digits(call: &Call<'_>) -> Result<ArrayRef> {
+    let given = float_vals(call, 0)?;
+    let whole = (0..call.rows).map(|r| match given.get(r) {
+        // Rounded, halves upwards. What is beyond 32 bits becomes their first or last number, and neither is a date.
+        n if n.is_finite() => Ok((n + 0.5) as u32),
+        _ => Err(Error::new(
+            Code::BadArguments,
+            format!("Argument for function YYYYMMDDTo{} must be finite", call.result),
+        )),
+    });
+    let whole = whole.collect::<Result<Vec<u32>>>()?;
+    let digits = |of: fn(u32) -> u32| Column::Array(array(whole.iter().copied().map(of).collect::<Vec<u32>>()));
+    let args = [digits(|n| n / 10_000), digits(|n| n / 100 % 100), digits(|n| n % 100)];
+    let types = [Type::UInt32, Type::UInt32, Type::UInt32];
+    make_date(&Call { args: &args, types: &types, result: call.result, rows: call.rows, context: call.context })
 }
 
 /// Year, month, day, hour, minute and second of each row, from the first six arguments.

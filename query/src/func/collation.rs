@@ -32,7 +32,7 @@ fn key_type(args: &[Arg]) -> Result<Type> {
         collator(&String::from_utf8_lossy(locale))?;
     }
     match &args[0].ty {
-        Type::String | Type::FixedString(_) => Ok(Type::String),
+        Type::String => Ok(Type::String),
         Type::Array(item) if item.base() == &Type::String => Ok(args[0].ty.clone()),
         _ => Err(Error::new(
             Code::BadCollation,

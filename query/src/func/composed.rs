@@ -267,7 +267,7 @@ fn shifted(args: &[Expr], operator: &str, context: &EvalContext) -> Result<Expr>
 /// A quotient or remainder, NULL where the divisor is 0 or the type does not hold the quotient (the least number by -1).
 fn quotient(args: &[Expr], total: &str, name: &str, context: &EvalContext) -> Result<Expr> {
     let [a, b] = args else { return Err(Error::new(Code::LogicalError, "two arguments are expected")) };
-    if let Some(other) = args.iter().find(|e| !e.ty.base().is_number() && *e.ty.base() != Type::Nothing) {
+    if let Some(other) = args.iter().find(|e| !super::wide::is_number(e.ty.base()) && *e.ty.base() != Type::Nothing) {
         return Err(super::num::illegal(&other.ty, name));
     }
     let call = |name: &str, args: Vec<Expr>| call_named(name, args, context);

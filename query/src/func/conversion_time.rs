@@ -315,7 +315,7 @@ pub(super) fn best_effort(call: &Call<'_>, on_error: OnError, us: bool) -> Resul
 
 fn interval_type(args: &[Arg], unit: IntervalUnit) -> Result<Type> {
     let ty = &args[0].ty;
-    if ty.is_number() || matches!(ty, Type::String | Type::Interval(_)) {
+    if super::wide::is_number(ty) || matches!(ty, Type::String | Type::Interval(_)) {
         Ok(Type::Interval(unit))
     } else {
         Err(illegal(ty, "toInterval"))

@@ -132,9 +132,9 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "YYYYMMDDToDate(n)",
         description: "Date of a number whose digits it is.",
         examples: &["SELECT YYYYMMDDToDate(20240305)"],
-        infer: |a| type_of(a, |a, c| of_digits(a, "makeDate", c)),
-        eval: |c| evaluate(c, |a, c| of_digits(a, "makeDate", c)),
-        ..COMPOSED
+        infer: |a| super::calendar_make::numbers(a, 1, "YYYYMMDDToDate").map(|()| Type::Date),
+        eval: super::calendar_make::date_of_digits,
+        ..BASE
     },
     Function {
         name: "YYYYMMDDToDate32",
@@ -143,9 +143,9 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "YYYYMMDDToDate32(n)",
         description: "Date32 of a number whose digits it is.",
         examples: &["SELECT YYYYMMDDToDate32(20240305)"],
-        infer: |a| type_of(a, |a, c| of_digits(a, "makeDate32", c)),
-        eval: |c| evaluate(c, |a, c| of_digits(a, "makeDate32", c)),
-        ..COMPOSED
+        infer: |a| super::calendar_make::numbers(a, 1, "YYYYMMDDToDate32").map(|()| Type::Date32),
+        eval: super::calendar_make::date_of_digits,
+        ..BASE
     },
     Function {
         name: "UTCTimestamp",
@@ -340,27 +340,6 @@ fn to_snowflake(call: &Call<'_>) -> Result<ArrayRef> {
 fn from_snowflake(call: &Call<'_>, unit: i128) -> Result<ArrayRef> {
     let (ids, epoch) = (wide_vals(call, 0)?, epoch(call)?);
     Ok(temporal((0..call.rows).map(|r| ((ids.get(r) >> SEQUENCE) + epoch) / unit).collect(), call.result))
-}
-
-/// `make` of year, month and day, which a number has as its digits.
-fn of_digits(args: &[Expr], make: &str, context: &EvalContext) -> Result<Expr> {
-    let n = match args[0].ty.base() {
-        ty if ty.is_integer() => args[0].clone(),
-        // Rounded, halves upwards. What has more than eight digits is no date, and what is not finite fails as an integer.
-        ty if ty.is_float() || ty.is_decimal() || ty.is_wide() => {
-            let call = |name: &str, args: Vec<Expr>| call_named(name, args, context);
-            let float = |x: f64| Expr::literal(Value::Float(x), Type::Float64);
-            let x = call("plus", vec![call("toFloat64", args.to_vec())?, float(0.5)])?;
-            let near = call("least", vec![call("greatest", vec![x.clone(), float(0.0)])?, float(1e9)])?;
-            call("toInt64", vec![call("if", vec![call("isFinite", vec![x.clone()])?, near, x])?])?
-        }
-        _ => return Err(illegal(&args[0].ty, "YYYYMMDDToDate")),
-    };
-    let by =
-        |name: &str, n: Expr, by: u64| call_named(name, vec![n, Expr::literal(Value::UInt(by), Type::UInt16)], context);
-    let month = by("modulo", by("intDiv", n.clone(), 100)?, 100)?;
-    let year = by("intDiv", by("intDiv", n.clone(), 100)?, 100)?;
-    call_named(make, vec![year, month, by("modulo", n, 100)?], context)
 }
 
 fn interval(args: &[Expr], context: &EvalContext) -> Result<Expr> {

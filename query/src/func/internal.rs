@@ -57,6 +57,17 @@ pub const FUNCTIONS: &[Function] = &[
         ..INTERNAL
     },
     Function {
+        name: "__likePattern",
+        arity: (2, 2),
+        syntax: "__likePattern(pattern, escape)",
+        description: "A pattern of LIKE whose escape character is another one, with the usual one.",
+        nulls: Nulls::Propagate,
+        low_cardinality: LowCardinality::Dictionary,
+        infer: super::like_escape::pattern_type,
+        eval: super::like_escape::usual_pattern,
+        ..INTERNAL
+    },
+    Function {
         name: "__sortAscending",
         syntax: "__sortAscending(x)",
         description: "Integers in the order of floats, NaN last.",

@@ -228,7 +228,11 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Bits turned over, in the width of a.",
         examples: &["SELECT bitNot(1)"],
         arity: (1, 1),
-        infer: |a| bit_texts::own_type(a).map_or_else(|| shift_type(a, "bitNot"), Ok),
+        infer: |a| match a[0].ty {
+            Type::Float32 => Ok(Type::Int32),
+            Type::Float64 => Ok(Type::Int64),
+            _ => bit_texts::own_type(a).map_or_else(|| shift_type(a, "bitNot"), Ok),
+        },
         eval: bit_not,
         ..BITS
     },
@@ -519,8 +523,12 @@ fn bit_not(call: &Call<'_>) -> Result<ArrayRef> {
     if wide::takes_part(call) {
         return wide::bits(call, |x, _| !x);
     }
-    let x = vals::<u64>(call, 0)?;
-    with_native!(call.result, T => Ok(array(zip(&x, &Vals::One(()), call.rows, |x, ()| T::of_u64(!x)))))
+    // A float is made an integer of the result's width first.
+    if call.types[0] == Type::Float32 {
+        return Ok(array(zip(&vals::<i32>(call, 0)?, &Vals::One(()), call.rows, |x, ()| !x)));
+    }
+    let x = vals::<i64>(call, 0)?;
+    with_native!(call.result, T => Ok(array(zip(&x, &Vals::One(()), call.rows, |x, ()| T::of_i64(!x)))))
 }
 
 fn bit_count_type(args: &[Arg]) -> Result<Type> {

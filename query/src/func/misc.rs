@@ -167,7 +167,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "bitHammingDistance(a, b)",
         description: "Number of differing bits.",
         examples: &["SELECT bitHammingDistance(5, 1)"],
-        infer: |a| match a.iter().find(|a| !a.ty.is_integer()) {
+        infer: |a| match a.iter().find(|a| !a.ty.is_number()) {
             Some(Arg { ty: Type::String, .. }) if a.iter().all(|a| a.ty == Type::String) => Ok(Type::UInt64),
             Some(a) => Err(illegal(&a.ty, "bitHammingDistance")),
             None => Ok(Type::UInt8),

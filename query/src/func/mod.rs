@@ -99,6 +99,7 @@ mod json_path;
 mod json_simple;
 mod json_value;
 mod key_values;
+mod like_escape;
 mod logical;
 pub(crate) mod map;
 mod map_change;
@@ -429,6 +430,8 @@ pub struct Function {
     /// Queries of one value each, that work as they stand, e.g. `SELECT plus(1, 2)`.
     pub examples: &'static [&'static str],
     pub deterministic: bool,
+    /// Whether its answer depends on which arguments are constants: a subquery's constant column is given to it as one.
+    pub sees_constants: bool,
     pub nulls: Nulls,
     pub low_cardinality: LowCardinality,
     /// Fewest and most arguments; checked before `infer` (error 42).
@@ -450,6 +453,7 @@ pub const FUNCTION: Function = Function {
     description: "",
     examples: &[],
     deterministic: true,
+    sees_constants: false,
     nulls: Nulls::Propagate,
     low_cardinality: LowCardinality::Dictionary,
     arity: (0, usize::MAX),

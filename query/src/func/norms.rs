@@ -209,7 +209,7 @@ fn exponent(value: Option<&Value>, ty: &Type, name: &str) -> Result<f64> {
 fn real_of(items: &Type, name: &str) -> Result<Type> {
     match items {
         Type::Float32 => Ok(Type::Float32),
-        t if t.is_number() && *t != Type::Bool => Ok(Type::Float64),
+        t if t.is_number() => Ok(Type::Float64),
         t => Err(Error::new(Code::IllegalTypeOfArgument, format!("Arguments of function {name} have nested type {t}"))),
     }
 }
@@ -337,7 +337,7 @@ fn pairs(
 pub(super) fn product_type(v: &Type, w: &Type) -> Result<Type> {
     const NAME: &str = "arrayDotProduct";
     let (v, w) = (item(v, NAME)?, item(w, NAME)?);
-    if let Some(other) = [&v, &w].into_iter().find(|t| !t.is_number() || **t == Type::Bool) {
+    if let Some(other) = [&v, &w].into_iter().find(|t| !t.is_number()) {
         let text = format!("Function {NAME} cannot process values of type {other}");
         return Err(Error::new(Code::IllegalTypeOfArgument, text));
     }

@@ -197,7 +197,7 @@ pub(super) fn read<T: Copy>(call: &Call<'_>, i: usize, f: impl Fn(&ArrayRef) -> 
 
 /// Argument `i` as numbers of `T`.
 pub fn vals<T: Native>(call: &Call<'_>, i: usize) -> Result<Vals<T>> {
-    match call.types.get(i) {
+    match call.types.get(i).map(Type::base) {
         Some(ty) if ty.is_wide_integer() => {
             read(call, i, |a| Ok(super::wide::numbers(a, ty)?.into_iter().map(|n| T::of_i128(n.as_i128())).collect()))
         }

@@ -21,7 +21,7 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT regexpExtract('100-200', '(\\\\d+)-(\\\\d+)', 2)"],
         infer: |a| match (&a[0].ty, &a[1].ty, a.get(2)) {
             (s, p, _) if !s.is_string() || !p.is_string() => Err(illegal_pair(s, p, "regexpExtract")),
-            (_, _, Some(group)) if !group.ty.is_integer() => Err(illegal(&group.ty, "regexpExtract")),
+            (_, _, Some(group)) if !super::wide::is_integer(&group.ty) => Err(illegal(&group.ty, "regexpExtract")),
             _ => Ok(Type::String),
         },
         eval: extract_group,

@@ -220,7 +220,7 @@ pub(super) fn position_type(args: &[Arg], name: &str) -> Result<Type> {
         return Err(Error::new(Code::IllegalColumn, text));
     }
     match args.get(2) {
-        Some(start) if !start.ty.is_unsigned_integer() => Err(illegal(&start.ty, name)),
+        Some(start) if !matches!(super::wide::shape(&start.ty), Some((false, _))) => Err(illegal(&start.ty, name)),
         _ => Ok(Type::UInt64),
     }
 }

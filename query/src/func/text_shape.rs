@@ -37,7 +37,7 @@ macro_rules! padded {
             infer: |a| {
                 want_string(&a[0].ty, $name)?;
                 match (&a[1].ty, a.get(2)) {
-                    (n, _) if !n.is_integer() => Err(illegal(n, $name)),
+                    (n, _) if !super::wide::is_integer(n) => Err(illegal(n, $name)),
                     (_, Some(pad)) => want_string(&pad.ty, $name).map(|()| Type::String),
                     _ => Ok(Type::String),
                 }

@@ -181,7 +181,7 @@ pub const FUNCTIONS: &[Function] = &[
 /// The function of tuples that an operator stands for, and whether its arguments change places.
 pub(crate) fn of_operator(name: &str, types: &[&Type]) -> Option<(&'static str, bool)> {
     let tuple = |t: &Type| matches!(t, Type::Tuple(_));
-    let number = |t: &Type| t.base().is_number();
+    let number = |t: &Type| super::wide::is_number(t.base());
     Some(match (name, types) {
         ("plus", [a, b]) if tuple(a) && tuple(b) => ("tuplePlus", false),
         ("minus", [a, b]) if tuple(a) && tuple(b) => ("tupleMinus", false),
@@ -223,7 +223,9 @@ fn expand(args: &[Expr], shape: Shape, scalar: &str, name: &str, context: &super
     let left = elements(&args[0], name, context)?;
     let results: Vec<Expr> = match shape {
         Shape::Each => left.into_iter().map(|e| call_named(scalar, vec![e], context)).collect::<Result<_>>()?,
-        Shape::ByNumber if !args[1].ty.base().is_number() && !args[1].ty.base().is_decimal() => {
+        Shape::ByNumber
+            if !super::wide::is_number(args[1].ty.base()) && args[1].ty.base().decimal_digits().is_none() =>
+        {
             return Err(super::num::illegal(&args[1].ty, name));
         }
         Shape::ByNumber => {

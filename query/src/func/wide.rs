@@ -28,6 +28,11 @@ pub(super) fn is_number(ty: &Type) -> bool {
     ty.is_number() || ty.is_wide_integer()
 }
 
+/// Whether a type is an integer of any width (Bool too).
+pub(super) fn is_integer(ty: &Type) -> bool {
+    shape(ty).is_some()
+}
+
 /// The (signedness, bytes) of an integer of any width; Bool is UInt8.
 pub fn shape(ty: &Type) -> Option<(bool, u8)> {
     match ty {
@@ -430,7 +435,7 @@ pub(super) fn byte_swap(call: &Call<'_>) -> Result<ArrayRef> {
 }
 
 /// The values as Float64, rounded once.
-pub(super) fn floats(array: &ArrayRef, ty: &Type) -> Result<Vec<f64>> {
+pub(crate) fn floats(array: &ArrayRef, ty: &Type) -> Result<Vec<f64>> {
     let unit = 10f64.powi(ty.decimal_digits().map_or(0, |(_, scale)| i32::from(scale)));
     Ok(numbers(array, ty)?.into_iter().map(|n| to_float(n, ty) / unit).collect())
 }

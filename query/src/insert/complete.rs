@@ -5,8 +5,8 @@ use super::nested::structure;
 use crate::bind::{Binder, cast};
 use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
-use crate::expr::{Expr, eval, repeat};
-use crate::func::{BehindTimes, Column, EvalContext, Modes, filler};
+use crate::expr::{Expr, ExprKind, eval, may_fail, repeat};
+use crate::func::{BehindTimes, Column, EvalContext, Family, Modes, filler};
 use crate::sql::{ParseOptions, parse_expression};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use arrow::buffer::BooleanBuffer;
@@ -15,6 +15,8 @@ use olly_types::batch::{Batch, to_carrier};
 use olly_types::schema::{ColumnDef, ConstraintDef, DefaultKind, TableSchema};
 use olly_types::value::array_of;
 use olly_types::{Code, ColumnId, Error, Result, Type, Value};
+use std::collections::HashMap;
+use std::collections::hash_map::Entry;
 use std::sync::Arc;
 
 /// What a table's columns need, compiled once per statement.
@@ -45,8 +47,50 @@ fn inputs(arrays: &[Option<ArrayRef>]) -> Vec<Column> {
     arrays.iter().map(|a| Column::Array(a.as_ref().map_or_else(missing, Arc::clone))).collect()
 }
 
+/// The values of a default. Equal calls of random functions are one call, as in ClickHouse: `drawn` has those that were made.
+fn default_values(
+    e: &Expr,
+    mut columns: Vec<Column>,
+    rows: usize,
+    context: &EvalContext,
+    drawn: &mut HashMap<String, ArrayRef>,
+) -> Result<ArrayRef> {
+    let mut calls: Vec<Expr> = Vec::new();
+    let e = e.rewrite(&mut |x| match &x.kind {
+        // In a lambda each element has its own.
+        ExprKind::Lambda { .. } => Some(x.clone()),
+        // What may fail for some rows stays behind the conditions that guard it.
+        ExprKind::Call { function, .. }
+            if matches!(function.family, Family::Random | Family::Uuid)
+                && !function.deterministic
+                && (x.columns().is_empty() || !may_fail(x)) =>
+        {
+            calls.push(x.clone());
+            Some(Expr::column(columns.len() + calls.len() - 1, x.ty.clone()))
+        }
+        _ => None,
+    });
+    for call in calls {
+        let values = match drawn.entry(call.key()) {
+            Entry::Occupied(known) => Arc::clone(known.get()),
+            Entry::Vacant(new) => Arc::clone(new.insert(eval(&call, &columns, rows, context)?.into_array(rows)?)),
+        };
+        columns.push(Column::Array(values));
+    }
+    eval(&e, &columns, rows, context)?.into_array(rows)
+}
+
 impl Completer {
     pub fn new(env: &Arc<QueryEnv>, schema: Arc<TableSchema>) -> Result<Completer> {
+        Completer::computing(env, schema, |_| true)
+    }
+
+    /// With the expressions of some columns alone: the others are given, or get the default of their type.
+    pub(super) fn computing(
+        env: &Arc<QueryEnv>,
+        schema: Arc<TableSchema>,
+        is_computed: impl Fn(&ColumnDef) -> bool,
+    ) -> Result<Completer> {
         // A hidden column is called as its expression, which may be a name too: `point.x`.
         let name = |c: &ColumnDef| if c.hidden { String::new() } else { c.name.to_string() };
         let columns: Vec<(String, Type)> =
@@ -56,7 +100,7 @@ impl Completer {
         for c in &schema.columns {
             let wanted = c.hidden
                 || matches!(c.default_kind, DefaultKind::Default | DefaultKind::Materialized | DefaultKind::Ephemeral);
-            let Some(text) = c.default.as_ref().filter(|_| wanted && !schema.is_former(c.id)) else {
+            let Some(text) = c.default.as_ref().filter(|_| wanted && is_computed(c) && !schema.is_former(c.id)) else {
                 expressions.push(None);
                 continue;
             };
@@ -121,7 +165,7 @@ impl Completer {
             }
             // Without an expression the type's default stands there already.
             *mask = given.defaults.get(name).filter(|_| def.default.is_some()).cloned();
-            let array = self.cast(env, array, ty, &def.ty, &def.name, mask)?;
+            let array = self.cast(env, array, ty, def, mask)?;
             *slot = Some(array);
         }
         self.fill(env, rows, &mut arrays, masks, |_| true)?;
@@ -181,6 +225,8 @@ impl Completer {
         mut masks: Vec<Option<BooleanArray>>,
         wanted: impl Fn(&ColumnDef) -> bool,
     ) -> Result<()> {
+        // ClickHouse fills the rows that omit a column in one step, and the columns that are missing in another.
+        let (mut of_omitted, mut of_missing) = (HashMap::new(), HashMap::new());
         // Expressions may read each other's columns: done when nothing is missing that they read.
         loop {
             let mut progress = false;
@@ -220,7 +266,8 @@ impl Completer {
                             continue;
                         }
                         let context = if def.hidden { &self.keys } else { &env.context };
-                        eval(e, &inputs(arrays), rows, context)?.into_array(rows)?
+                        let drawn = if partial { &mut of_omitted } else { &mut of_missing };
+                        default_values(e, inputs(arrays), rows, context, drawn)?
                     }
                 };
                 let value = match (arrays.get(i).and_then(Option::as_ref), masks.get(i).and_then(Option::as_ref)) {
@@ -268,10 +315,10 @@ impl Completer {
         env: &QueryEnv,
         array: &ArrayRef,
         from: &Type,
-        to: &Type,
-        name: &str,
+        def: &ColumnDef,
         mask: &mut Option<BooleanArray>,
     ) -> Result<ArrayRef> {
+        let (to, name) = (&def.ty, &def.name);
         if from == to || differs_by_zone(from, to) {
             crate::agg::combinator::state::check(array, to)?;
             return Ok(Arc::clone(array));
@@ -288,11 +335,14 @@ impl Completer {
                     let text = format!("Cannot convert NULL value to non-Nullable type {to} (column {name})");
                     return Err(Error::new(Code::CannotInsertNullInOrdinaryColumn, text));
                 }
-                let both = match mask.take() {
-                    Some(m) => arrow::compute::or(&m, &nulls).map_err(crate::expr::internal)?,
-                    None => nulls,
-                };
-                *mask = Some(both);
+                // Without a DEFAULT that counts, a format's NULL is the default of the data's type, cast as its other values are.
+                if self.by_table.is_none_or(|counts| counts && def.default.is_some()) {
+                    let both = match mask.take() {
+                        Some(m) => arrow::compute::or(&m, &nulls).map_err(crate::expr::internal)?,
+                        None => nulls,
+                    };
+                    *mask = Some(both);
+                }
             }
             let inner = from.base().clone();
             array = crate::func::coerce::coerce(&array, &from, &inner)?;
@@ -304,6 +354,11 @@ impl Completer {
             if from == *to {
                 return Ok(array);
             }
+        }
+        if self.null_as_default && self.by_table.is_some() {
+            let plain = crate::func::coerce::with_nulls_of(&from, to);
+            array = crate::func::coerce::coerce(&array, &from, &plain)?;
+            from = plain;
         }
         // Texts and days are times in the table's zone.
         let call = cast(Expr::column(0, from.clone()), &env.context.stored_type(to), &env.context)?;

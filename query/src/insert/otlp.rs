@@ -16,7 +16,7 @@ use olly_types::batch::Batch;
 use olly_types::command::Section;
 use olly_types::port::{CatalogView, Completed, InsertPipeline, Violation, WriteBlock};
 use olly_types::schema::{ColumnDef, TableSchema};
-use olly_types::{Code, Error, Result, limits};
+use olly_types::{Code, ColumnId, Error, Result, limits};
 use std::collections::HashMap;
 use std::sync::Arc;
 
@@ -60,14 +60,18 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>) -> Result<Complet
                 let text = format!("Table {} was altered while the request was read", table.table_ref());
                 return Err(Error::retry(Code::Aborted, text));
             }
-            let completer = completers.entry(table.id).or_insert_with(|| Completer::new(env, Arc::clone(&table)).ok());
+            // All sections of a table's version have the same columns.
+            let is_missing = |c: &ColumnDef| section.batch.column(c.id).is_none();
+            let of_missing = || Completer::computing(env, Arc::clone(&table), is_missing).ok();
+            let completer = completers.entry(table.id).or_insert_with(of_missing);
             let whole = completer.as_ref().and_then(|c| Completion::of(env, c, &section.batch).ok());
             let completion = match whole.filter(|c| c.added.memory_bytes() <= room) {
                 Some(whole) => whole,
                 // A sender does not repeat what is refused. Without the columns the rows are as those from before they were added:
                 // who reads one that fails gets the error.
                 None => {
-                    let checks = Completer::new(env, Arc::new(for_checks(&table)))?;
+                    let read = read_by_checks(&table);
+                    let checks = Completer::computing(env, Arc::clone(&table), |c| read.contains(&c.id))?;
                     let mut checked = Completion::of(env, &checks, &section.batch)?;
                     checked.added.columns.clear();
                     checked
@@ -81,16 +85,16 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>) -> Result<Complet
     Ok(Completed { blocks, violations })
 }
 
-/// The table without the defaults that its constraints do not need.
-fn for_checks(table: &TableSchema) -> TableSchema {
+/// The columns that a table's constraints need, also by way of the defaults of others.
+fn read_by_checks(table: &TableSchema) -> Vec<ColumnId> {
     let mut texts: Vec<&str> = table.constraints.iter().filter(|c| !c.assume).map(|c| &*c.expression).collect();
-    let mut unread: Vec<&ColumnDef> = table.columns.iter().collect();
+    let (mut read, mut unread): (_, Vec<&ColumnDef>) = (Vec::new(), table.columns.iter().collect());
     while let Some(at) = unread.iter().position(|c| texts.iter().any(|text| crate::ddl::reads(text, &c.name))) {
-        texts.extend(unread.swap_remove(at).default.as_deref());
+        let column = unread.swap_remove(at);
+        texts.extend(column.default.as_deref());
+        read.push(column.id);
     }
-    let mut checked = table.clone();
-    checked.columns.iter_mut().filter(|c| unread.iter().any(|u| u.id == c.id)).for_each(|c| c.default = None);
-    checked
+    read
 }
 
 /// What a table makes of a batch.

@@ -2,7 +2,7 @@
 //!
 //! Invariant: what a row becomes does not depend on how long its data is, nor on the pieces in which that comes.
 
-use crate::bind::{cast, integer_range, literal};
+use crate::bind::{Scalars, cast, integer_range, literal};
 use crate::engine::execute::with_binder;
 use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
@@ -73,13 +73,15 @@ struct Fields {
     context: EvalContext,
     /// `input_format_values_interpret_expressions`
     converts_texts: bool,
+    scalars: Scalars,
 }
 
 impl ValuesInput {
     /// For the rows of an INSERT.
     pub(crate) fn new(env: &Arc<QueryEnv>, columns: &[(String, Type)]) -> Result<ValuesInput> {
         let converts_texts = env.settings.bool_or("input_format_values_interpret_expressions", true)?;
-        let fields = Fields { env: Some(Arc::clone(env)), context: EvalContext::clone(&env.context), converts_texts };
+        let context = EvalContext::clone(&env.context);
+        let fields = Fields { env: Some(Arc::clone(env)), context, converts_texts, scalars: Scalars::default() };
         Ok(Self::of(fields, columns, env.settings.bool_or("input_format_defaults_for_omitted_fields", true)?))
     }
 
@@ -88,7 +90,7 @@ impl ValuesInput {
         let (time_zone, formats) =
             (options.zone.name().into(), Arc::new(TextOptions { dates_alone: false, ..options.clone() }));
         let context = EvalContext { time_zone, formats, ..crate::expr::empty_context() };
-        Self::of(Fields { env: None, context, converts_texts: true }, columns, by_table)
+        Self::of(Fields { env: None, context, converts_texts: true, scalars: Scalars::default() }, columns, by_table)
     }
 
     fn of(fields: Fields, columns: &[(String, Type)], by_table: bool) -> ValuesInput {
@@ -198,7 +200,7 @@ fn unwrapped(l: Literal, ty: &Type) -> Literal {
 
 impl Fields {
     /// Appends a field's value to its column; nothing where the column's default is meant.
-    fn append(&self, field: Field, target: &mut Target) -> Result<()> {
+    fn append(&mut self, field: Field, target: &mut Target) -> Result<()> {
         match field {
             Field::Default | Field::Taken => Ok(()),
             Field::Number { value, text } => self.number(&value, &text, target),
@@ -212,7 +214,8 @@ impl Fields {
                 let env = self.env.as_ref().ok_or_else(no_literal)?;
                 env.cancel.check()?;
                 // Each by itself: equal calls of a random function have a value each.
-                self.converted(with_binder(env, |binder| binder.standalone(&e, &[]))?, target)
+                let value = with_binder(env, |binder| binder.field(&e, &mut self.scalars))?;
+                self.converted(value, target)
             }
         }
     }

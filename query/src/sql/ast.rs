@@ -365,6 +365,34 @@ pub struct TableExpr {
     pub span: Span,
 }
 
+impl TableExpr {
+    /// Without alias, FINAL or SAMPLE.
+    pub fn bare(kind: TableExprKind, span: Span) -> TableExpr {
+        TableExpr { kind, alias: None, column_aliases: Vec::new(), is_final: false, sample: None, span }
+    }
+}
+
+impl From {
+    pub fn only(first: TableExpr) -> From {
+        From { first, rest: Vec::new() }
+    }
+}
+
+impl Select {
+    /// `SELECT * FROM from`
+    pub fn all_of(from: From, span: Span) -> Box<Select> {
+        Box::new(Select { projection: vec![Expr::asterisk(span)], from: Some(from), span, ..Select::default() })
+    }
+}
+
+impl Expr {
+    /// `*`
+    pub fn asterisk(span: Span) -> Expr {
+        let kind = ExprKind::Asterisk(Box::new(Asterisk { qualifier: Vec::new(), transformers: Vec::new() }));
+        Expr { kind, alias: None, span, depth: 1, parenthesized: false }
+    }
+}
+
 #[derive(Debug, Clone, PartialEq)]
 pub enum TableExprKind {
     Table(TableName),

@@ -7,6 +7,7 @@ use super::ast::*;
 pub struct CreateDatabase {
     pub if_not_exists: bool,
     pub name: Ident,
+    pub uuid: Option<Vec<u8>>,
     pub on_cluster: Option<Ident>,
     pub engine: Option<Engine>,
     pub settings: Vec<SettingChange>,
@@ -198,6 +199,8 @@ pub struct CreateView {
     pub on_cluster: Option<Ident>,
     /// `TO db.t`
     pub to: Option<TableName>,
+    /// `TO INNER UUID '…'`: of the table that is made for the view.
+    pub inner_uuid: Option<Vec<u8>>,
     pub elements: Option<TableElements>,
     /// `CREATE VIEW v (a, b) AS …`: names only.
     pub column_names: Vec<Ident>,

@@ -213,7 +213,8 @@ pub struct Update {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Describe {
     pub temporary: bool,
-    pub target: TableExprKind,
+    /// Its alias, FINAL and SAMPLE have no effect.
+    pub target: TableExpr,
 }
 
 /// `[NOT] LIKE|ILIKE 'pattern'`

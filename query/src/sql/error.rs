@@ -24,6 +24,8 @@ pub enum SyntaxErrorKind {
     UnknownParameter,
     /// `{name:Identifier}` with a value that is no identifier: code 457.
     BadParameter,
+    /// FETCH without ORDER BY: code 628.
+    FetchWithoutOrder,
     /// No statement in the text: code 62.
     Empty,
 }
@@ -70,10 +72,11 @@ impl SyntaxError {
             SyntaxErrorKind::TooBigAst => Code::TooBigAst,
             SyntaxErrorKind::UnknownParameter => Code::UnknownQueryParameter,
             SyntaxErrorKind::BadParameter => Code::BadQueryParameter,
+            SyntaxErrorKind::FetchWithoutOrder => Code::FetchWithoutOrderBy,
         }
     }
 
-    /// The code's number: 62, 306, 167, 168, 456 or 457.
+    /// The code's number.
     pub fn code(&self) -> i32 {
         self.error_code() as i32
     }

@@ -108,5 +108,4 @@ SELECT * FROM format(TSV, 'a Int8, b Nullable(Int64)', '-\t-\n');
 SELECT [nan, inf], toFloat32(-inf), 'nan', 1 / 3, true, toDateTime(1, 'UTC') SETTINGS date_time_output_format = 'iso', bool_true_representation = 'y', output_format_float_precision = 2 FORMAT HiveText;
 SELECT number, [[[1, 2]], []], map(1, [map(2, 3), map(4, 5)]) FROM numbers(2) SETTINGS input_format_hive_text_fields_delimiter = ',', input_format_hive_text_collection_items_delimiter = ';', input_format_hive_text_map_keys_delimiter = ':', format_hive_text_rows_delimiter = '|' FORMAT HiveText;
 SELECT 1 SETTINGS input_format_hive_text_fields_delimiter = 'ab' FORMAT HiveText;
--- ours: intervals of different units
 SELECT hasAny([INTERVAL 24 HOUR], [INTERVAL 1 DAY]);

@@ -16,6 +16,9 @@ use std::sync::Arc;
 /// Most bytes of one String column in a block (views address 32 bits).
 const MAX_COLUMN_BYTES: usize = 1 << 30;
 
+/// Several times what a block of real values has, with the largest row at its end.
+const MAX_PADDED: usize = 8 * crate::limits::ROW_BYTES as usize;
+
 /// A growing column of a type.
 #[derive(Debug)]
 pub struct ColumnBuilder {
@@ -133,6 +136,38 @@ impl ColumnBuilder {
             _ => self.len() * 8,
         };
         own + self.valid.as_ref().map_or(0, Vec::len)
+    }
+
+    /// Bytes of the values that have a fixed width, which a NULL or a short text takes as well.
+    fn padded(&self) -> usize {
+        match &self.data {
+            Data::Fixed { bytes, .. } => bytes.len(),
+            Data::List { items, .. } => items.padded(),
+            Data::Map { keys, values, .. } => keys.padded() + values.padded(),
+            Data::Tuple { parts, .. } => parts.iter().map(ColumnBuilder::padded).sum(),
+            _ => 0,
+        }
+    }
+
+    /// A byte of data may stand for a whole FixedString, so that the length of the data does not bound what an array takes.
+    fn check_room(&self) -> Result<()> {
+        if self.padded() <= MAX_PADDED {
+            return Ok(());
+        }
+        let text = format!("Values of type {} take more than {MAX_PADDED} bytes in one block", self.ty);
+        Err(Error::new(Code::TooLargeStringSize, text))
+    }
+
+    /// Where the next element of an array goes; [`ColumnBuilder::close_list`] ends the row. Errors: 131 where the arrays have grown too large.
+    pub fn next_item(&mut self) -> Result<&mut ColumnBuilder> {
+        self.check_room()?;
+        self.items()
+    }
+
+    /// Likewise the next key and value of a map.
+    pub fn next_entry(&mut self) -> Result<(&mut ColumnBuilder, &mut ColumnBuilder)> {
+        self.check_room()?;
+        self.entries()
     }
 
     /// Drops the rows from `rows` on.
@@ -304,16 +339,14 @@ impl ColumnBuilder {
         Ok(())
     }
 
-    /// The builder of an array's items; [`ColumnBuilder::close_list`] ends the row.
-    pub fn items(&mut self) -> Result<&mut ColumnBuilder> {
+    fn items(&mut self) -> Result<&mut ColumnBuilder> {
         match &mut self.data {
             Data::List { items, .. } => Ok(items),
             _ => Err(Error::new(Code::TypeMismatch, format!("an array is not of type {}", self.ty))),
         }
     }
 
-    /// The builders of a map's keys and values; [`ColumnBuilder::close_list`] ends the row.
-    pub fn entries(&mut self) -> Result<(&mut ColumnBuilder, &mut ColumnBuilder)> {
+    fn entries(&mut self) -> Result<(&mut ColumnBuilder, &mut ColumnBuilder)> {
         match &mut self.data {
             Data::Map { keys, values, .. } => Ok((keys, values)),
             _ => Err(Error::new(Code::TypeMismatch, format!("a map is not of type {}", self.ty))),

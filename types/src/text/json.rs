@@ -3,7 +3,7 @@
 use super::builder::ColumnBuilder;
 use super::number::{read_decimal, read_float, read_int};
 use super::read::{Cursor, member_of_number, parse_text, ticks_in_range, time_within};
-use super::{MAX_DEPTH, TextOptions};
+use super::{JsonInput, MAX_DEPTH, TextOptions};
 use crate::error::{Code, Error, Result};
 use crate::ty::{Type, Wide};
 
@@ -54,6 +54,11 @@ fn expected(what: &str, c: &Cursor<'_>) -> Error {
 
 /// Reads a JSON string's content.
 pub fn read_json_text(c: &mut Cursor<'_>, out: &mut Vec<u8>) -> Result<()> {
+    read_json_text_as(c, JsonInput::default(), out)
+}
+
+/// [`read_json_text`] as the settings want it.
+pub fn read_json_text_as(c: &mut Cursor<'_>, input: JsonInput, out: &mut Vec<u8>) -> Result<()> {
     if !c.eat(b'"') {
         return Err(Error::new(
             Code::CannotParseQuotedString,
@@ -66,7 +71,7 @@ pub fn read_json_text(c: &mut Cursor<'_>, out: &mut Vec<u8>) -> Result<()> {
         c.advance(plain);
         match c.next() {
             Some(b'"') => return Ok(()),
-            Some(b'\\') => escape(c, out)?,
+            Some(b'\\') => escape(c, input.keeps_bad_escapes, out)?,
             _ => {
                 return Err(Error::new(
                     Code::CannotParseQuotedString,
@@ -77,42 +82,59 @@ pub fn read_json_text(c: &mut Cursor<'_>, out: &mut Vec<u8>) -> Result<()> {
     }
 }
 
-fn escape(c: &mut Cursor<'_>, out: &mut Vec<u8>) -> Result<()> {
-    let bad = || Error::new(Code::CannotParseEscapeSequence, "Cannot parse escape sequence".to_string());
-    match c.next().ok_or_else(bad)? {
+fn bad_escape() -> Error {
+    Error::new(Code::CannotParseEscapeSequence, "Cannot parse escape sequence".to_string())
+}
+
+/// What stands behind a backslash. `keeps_bad`: a character's code that is not whole stays as it is written.
+fn escape(c: &mut Cursor<'_>, keeps_bad: bool, out: &mut Vec<u8>) -> Result<()> {
+    let start = c.position().saturating_sub(1);
+    match c.next().ok_or_else(bad_escape)? {
         b'n' => out.push(b'\n'),
         b't' => out.push(b'\t'),
         b'r' => out.push(b'\r'),
         b'b' => out.push(8),
         b'f' => out.push(12),
         b @ (b'"' | b'\\' | b'/' | b'\'') => out.push(b),
-        b'u' => {
-            let first = hex4(c).ok_or_else(bad)?;
-            let mut code = first;
-            if (0xd800..0xdc00).contains(&first) {
-                if !(c.eat(b'\\') && c.eat(b'u')) {
-                    return Err(bad());
-                }
-                let low = hex4(c).ok_or_else(bad)?;
-                if !(0xdc00..0xe000).contains(&low) {
-                    return Err(bad());
-                }
-                code = 0x1_0000 + ((first - 0xd800) << 10) + (low - 0xdc00);
-            }
-            match char::from_u32(code) {
+        b'u' => match code_point(c)? {
+            Some(code) => match char::from_u32(code) {
                 Some(ch) => out.extend_from_slice(ch.encode_utf8(&mut [0; 4]).as_bytes()),
                 // A second half alone, which Python writes for bytes that are no UTF-8, is encoded as if it were a character.
                 None => out.extend([0xed, 0x80 | (code >> 6 & 0x3f) as u8, 0x80 | (code & 0x3f) as u8]),
-            }
-        }
+            },
+            None if keeps_bad => out.extend_from_slice(c.since(start)),
+            None => return Err(bad_escape()),
+        },
         // Any other character stands for itself, as ClickHouse has it.
         b => out.push(b),
     }
     Ok(())
 }
 
-fn hex4(c: &mut Cursor<'_>) -> Option<u32> {
-    (0..4).try_fold(0, |n, _| Some(n * 16 + (c.next()? as char).to_digit(16)?))
+/// The code behind `\u`; None where the string ends inside it, or a first half lacks its second.
+fn code_point(c: &mut Cursor<'_>) -> Result<Option<u32>> {
+    let first = match hex4(c)? {
+        Some(first @ 0xd800..0xdc00) => first,
+        other => return Ok(other),
+    };
+    if !(c.eat(b'\\') && c.eat(b'u')) {
+        return Ok(None);
+    }
+    let low = hex4(c)?.filter(|low| (0xdc00..0xe000).contains(low));
+    Ok(low.map(|low| 0x1_0000 + ((first - 0xd800) << 10) + (low - 0xdc00)))
+}
+
+/// Four digits; None where the string ends before.
+fn hex4(c: &mut Cursor<'_>) -> Result<Option<u32>> {
+    let start = c.position();
+    for _ in 0..4 {
+        if matches!(c.peek(), None | Some(b'"')) {
+            return Ok(None);
+        }
+        c.advance(1);
+    }
+    let code = c.since(start).iter().try_fold(0u32, |n, b| Some(n * 16 + char::from(*b).to_digit(16)?));
+    code.map(Some).ok_or_else(bad_escape)
 }
 
 /// Skips one value of any kind.
@@ -273,7 +295,7 @@ fn value(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilder
         Type::String | Type::FixedString(_) => {
             if c.peek() == Some(b'"') {
                 let mut text = Vec::new();
-                read_json_text(c, &mut text)?;
+                read_json_text_as(c, o.json_input, &mut text)?;
                 out.append_bytes(&text)
             } else {
                 let start = c.position();
@@ -300,13 +322,13 @@ fn value(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilder
                 let text = "Array does not start with '[' character";
                 return Err(Error::new(Code::CannotReadArrayFromText, text));
             }
-            elements(c, b']', true, |c| value(c, t, o, out.items()?, depth + 1))?;
+            elements(c, b']', true, |c| value(c, t, o, out.next_item()?, depth + 1))?;
             out.close_list()
         }
         Type::Map(k, v) if o.json_map_as_array_of_tuples && c.peek() == Some(b'[') => {
             c.expect(b'[')?;
             elements(c, b']', true, |c| {
-                let (keys, values) = out.entries()?;
+                let (keys, values) = out.next_entry()?;
                 let objects = o.json_input.named_tuples_as_objects;
                 c.expect(if objects { b'{' } else { b'[' })?;
                 for (name, ty, part) in [("keys", k, keys), ("values", v, values)] {
@@ -335,12 +357,12 @@ fn value(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilder
             c.expect(b'{')?;
             let mut name = Vec::new();
             elements(c, b'}', true, |c| {
-                let (keys, values) = out.entries()?;
+                let (keys, values) = out.next_entry()?;
                 name.clear();
                 if c.peek() != Some(b'"') {
                     return Err(expected("a name", c));
                 }
-                read_json_text(c, &mut name)?;
+                read_json_text_as(c, o.json_input, &mut name)?;
                 parse_text(&name, k, o, keys)?;
                 c.skip_space();
                 c.expect(b':')?;
@@ -369,7 +391,7 @@ fn value(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilder
         }
         _ if c.peek() == Some(b'"') => {
             let mut text = Vec::new();
-            read_json_text(c, &mut text)?;
+            read_json_text_as(c, o.json_input, &mut text)?;
             parse_text(&text, inner, o, out)
         }
         Type::Date | Type::Date32 => {
@@ -463,7 +485,7 @@ fn tuple(
     let mut name = Vec::new();
     elements(c, b'}', false, |c| {
         name.clear();
-        read_json_text(c, &mut name)?;
+        read_json_text_as(c, o.json_input, &mut name)?;
         c.skip_space();
         c.expect(b':')?;
         let found = types.iter().zip(parts.iter_mut()).enumerate().find(|(i, ((n, _), _))| match n {

@@ -24,7 +24,7 @@ pub use best_effort::{BestEffort, parse_best_effort, spells_a_day};
 pub use builder::ColumnBuilder;
 pub use column::to_text;
 pub use day_time::within as within_time;
-pub use json::{read_json, read_json_text, skip_json, write_json_string};
+pub use json::{read_json, read_json_text, read_json_text_as, skip_json, write_json_string};
 pub use net::{
     Uuid, parse_ipv4, parse_ipv6, parse_uuid, uuid_from_halves, uuid_to_halves, write_ipv4, write_ipv6, write_uuid,
 };
@@ -129,6 +129,8 @@ pub struct JsonInput {
     pub named_tuples_as_objects: bool,
     /// `input_format_json_empty_as_default`
     pub empty_as_default: bool,
+    /// `input_format_json_throw_on_bad_escape_sequence` is off.
+    pub keeps_bad_escapes: bool,
 }
 
 impl Default for JsonInput {
@@ -140,6 +142,7 @@ impl Default for JsonInput {
             arrays_as_strings: true,
             named_tuples_as_objects: true,
             empty_as_default: false,
+            keeps_bad_escapes: false,
         }
     }
 }

@@ -402,7 +402,7 @@ fn quoted(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilde
                 return Err(Error::new(Code::CannotReadArrayFromText, "Array does not start with '[' character"));
             }
             list(c, b']', "array", |c| {
-                let items = out.items()?;
+                let items = out.next_item()?;
                 quoted(c, t, o, items, depth + 1)
             })?;
             out.close_list()
@@ -410,7 +410,7 @@ fn quoted(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilde
         Type::Map(k, v) => {
             c.expect(b'{')?;
             list(c, b'}', "map", |c| {
-                let (keys, values) = out.entries()?;
+                let (keys, values) = out.next_entry()?;
                 quoted(c, k, o, keys, depth + 1)?;
                 c.skip_space();
                 c.expect(b':')?;

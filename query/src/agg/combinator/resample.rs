@@ -47,9 +47,13 @@ fn split<'a>(name: &str, parameters: &'a [Value], types: &'a [Type]) -> Result<(
         .checked_sub(3)
         .map(|n| parameters.split_at(n))
         .ok_or_else(|| bad(Code::NumberOfArgumentsDoesNotMatch, count))?;
-    let number = |v: &Value| {
-        v.as_i128()
-            .ok_or_else(|| bad(Code::BadArguments, "Parameters of aggregate function {}Resample should be integers"))
+    // ClickHouse reads the ends in the key's sign.
+    let is_unsigned = |t: &Type| t.is_unsigned_integer() || matches!(t, Type::Date | Type::DateTime(_));
+    let unsigned = types.last().is_some_and(|key| is_unsigned(key.unnamed()));
+    let number = |v: &Value| match v.as_i128() {
+        Some(n) if unsigned => Ok(i128::from(n as u64)),
+        Some(n) => Ok(n),
+        None => Err(bad(Code::BadArguments, "Parameters of aggregate function {}Resample should be integers")),
     };
     let (start, end, step) = (number(&ranges[0])?, number(&ranges[1])?, number(&ranges[2])?);
     if step <= 0 {

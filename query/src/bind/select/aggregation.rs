@@ -79,8 +79,8 @@ impl Binder<'_> {
             self.settle_no_rows(&mut group, !s.aggs.is_empty())?;
         }
         if s.aggs.is_empty() && group.keys.is_empty() && group.sets.is_none() {
-            if group.totals {
-                return Err(Error::unsupported("WITH TOTALS without aggregation"));
+            if group.totals || group.cube.is_some() {
+                return Err(Error::unsupported("WITH TOTALS, ROLLUP or CUBE without aggregation"));
             }
             let pending = std::mem::take(&mut s.pending);
             let arrays: Vec<ColId> = pending.iter().map(|(id, ..)| *id).collect();

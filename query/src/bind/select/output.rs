@@ -110,8 +110,7 @@ impl Binder<'_> {
         let ahead = cut.ahead().filter(|_| range.is_none());
         let fetched = ahead.and_then(|(_, fetch)| fetch);
         // Only of a LIMIT of so many first rows the extremes are those of the result.
-        let extremes = self.is_answer() && self.env.settings.bool_or("extremes", false)?;
-        let is_seen = extremes && limited && fetched.is_none() && !sel.with_ties;
+        let is_seen = limited && fetched.is_none() && !sel.with_ties && self.sees_extremes()?;
         // The limit of a correlated subquery is not counted.
         let is_exact = before_limit::is_exact(&self.env.settings)? && self.around.borrow().is_empty();
         let is_bare =

@@ -27,7 +27,7 @@ impl Binder<'_> {
     }
 
     /// The table function that an argument is. Another call gives a name: `currentDatabase()`.
-    fn function_in<'e>(&self, f: &ast::FunctionCall, e: &'e ast::Expr) -> Option<&'e ast::FunctionCall> {
+    pub(super) fn function_in<'e>(&self, f: &ast::FunctionCall, e: &'e ast::Expr) -> Option<&'e ast::FunctionCall> {
         let ExprKind::Function(call) = &e.kind else { return None };
         let is_known = HERE.iter().chain(KNOWN).any(|name| name.eq_ignore_ascii_case(&call.name));
         (is_known || self.text(f, e).is_err()).then_some(&**call)

@@ -220,7 +220,7 @@ fn from(f: &From) -> Node {
     node("TablesInSelectQuery", tables)
 }
 
-fn table(t: &TableExpr) -> Node {
+pub fn table(t: &TableExpr) -> Node {
     let alias = t.alias.as_ref().map(|a| a.value.as_str());
     let mut parts = vec![table_kind(&t.kind, alias)];
     if !t.column_aliases.is_empty() {

@@ -1,6 +1,6 @@
 //! Syntax trees of statements other than queries.
 
-use super::ast::{Node, call, expr, leaf, list, node, table_kind, union};
+use super::ast::{Node, call, expr, leaf, list, node, table, table_kind, union};
 use super::ast_alter::{assignments, command, partition, property, refresh};
 use super::ast_type;
 use crate::sql::ast::*;
@@ -65,9 +65,7 @@ pub fn tree(kind: &StatementKind) -> Result<Node> {
             parts.extend([expr(&u.filter), assignments(&u.assignments)]);
             node(label("UpdateQuery", &u.name, ""), parts)
         }
-        StatementKind::Describe(d) => {
-            node("DescribeQuery", vec![node("TableExpression", vec![table_kind(&d.target, None)])])
-        }
+        StatementKind::Describe(d) => node("DescribeQuery", vec![table(&d.target)]),
         StatementKind::Show(s) => show(s),
         StatementKind::Exists { kind, name, .. } => about("Exists", *kind, name),
         StatementKind::Use { database } => node(format!("UseQuery {}", database.value), vec![identifier(database)]),

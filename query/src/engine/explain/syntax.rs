@@ -175,7 +175,7 @@ fn select(s: &mut Select) -> Result<()> {
     result?;
     let from = s.from.get_or_insert_with(|| {
         let one = TableName { database: Some(Ident::new("system")), name: Ident::new("one") };
-        From { first: table_of(TableExprKind::Table(one)), rest: Vec::new() }
+        From::only(TableExpr::bare(TableExprKind::Table(one), Span::default()))
     });
     table(&mut from.first)?;
     for element in &mut from.rest {
@@ -200,10 +200,6 @@ fn keep(result: &mut Result<()>, next: Result<()>) {
     if result.is_ok() {
         *result = next;
     }
-}
-
-fn table_of(kind: TableExprKind) -> TableExpr {
-    TableExpr { kind, alias: None, column_aliases: Vec::new(), is_final: false, sample: None, span: Span::default() }
 }
 
 fn table(t: &mut TableExpr) -> Result<()> {

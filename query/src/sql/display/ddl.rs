@@ -24,6 +24,7 @@ impl Writer {
             self.push("IF NOT EXISTS ");
         }
         self.ident(&d.name);
+        self.uuid(&d.uuid);
         self.on_cluster(&d.on_cluster);
         if let Some(e) = &d.engine {
             self.line();
@@ -141,6 +142,10 @@ impl Writer {
         if let Some(to) = &v.to {
             self.push(" TO ");
             self.table_name(to);
+        }
+        if v.inner_uuid.is_some() {
+            self.push(" TO INNER");
+            self.uuid(&v.inner_uuid);
         }
         if let Some(e) = &v.elements {
             self.table_elements(e);

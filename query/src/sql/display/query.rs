@@ -374,7 +374,7 @@ impl Writer {
         }
     }
 
-    fn table(&mut self, t: &TableExpr) {
+    pub(super) fn table(&mut self, t: &TableExpr) {
         match &t.kind {
             TableExprKind::Subquery(q) => {
                 self.line();

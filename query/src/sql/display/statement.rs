@@ -87,12 +87,7 @@ impl Writer {
             }
             StatementKind::Describe(d) => {
                 self.push(if d.temporary { "DESCRIBE TEMPORARY TABLE" } else { "DESCRIBE TABLE" });
-                if matches!(d.target, TableExprKind::Subquery(_)) {
-                    self.line();
-                } else {
-                    self.push(" ");
-                }
-                self.table_kind(&d.target);
+                self.table(&d.target);
             }
             StatementKind::Show(s) => self.show(s),
             StatementKind::Exists { kind, temporary, name } => {

@@ -89,6 +89,10 @@ impl Parser<'_> {
                     | TokenKind::Number
                     | TokenKind::String
                     | TokenKind::LParen
+                    | TokenKind::LBracket
+                    | TokenKind::LBrace
+                    | TokenKind::Minus
+                    | TokenKind::Plus
             )
         {
             self.pos += 2;

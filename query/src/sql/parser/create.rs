@@ -25,6 +25,9 @@ impl Parser<'_> {
         }
         let temporary = self.kw("TEMPORARY");
         let materialized = self.kw("MATERIALIZED");
+        if (or_replace || replace) && !self.at_words("DICTIONARY") && self.word_at(1, "IF") && self.word_at(2, "NOT") {
+            return Err(self.message("REPLACE and IF NOT EXISTS exclude each other"));
+        }
         if self.kw("VIEW") {
             let mut v = self.create_view(materialized)?;
             v.attach = attach;
@@ -92,9 +95,10 @@ impl Parser<'_> {
     fn create_database(&mut self) -> Parsed<StatementKind> {
         let if_not_exists = self.kw("IF NOT EXISTS");
         let name = self.ident()?;
+        let uuid = self.uuid()?;
         let on_cluster = self.on_cluster()?;
         let mut d =
-            CreateDatabase { if_not_exists, name, on_cluster, engine: None, settings: Vec::new(), comment: None };
+            CreateDatabase { if_not_exists, name, uuid, on_cluster, engine: None, settings: Vec::new(), comment: None };
         if self.kw("ENGINE") {
             self.eat(TokenKind::Eq);
             d.engine = Some(self.engine()?);
@@ -201,6 +205,7 @@ impl Parser<'_> {
             uuid,
             on_cluster,
             to: None,
+            inner_uuid: None,
             elements: None,
             column_names: Vec::new(),
             storage: Storage::default(),
@@ -214,7 +219,10 @@ impl Parser<'_> {
         if self.at_words("REFRESH") {
             v.refresh = Some(self.words_until(&["TO", "EMPTY", "ENGINE", "AS", "DEFINER", "SQL"], true));
         }
-        if self.kw("TO") && !self.eat_inner_uuid() {
+        if self.at_words("TO INNER UUID") && self.peek_at(3).kind == TokenKind::String {
+            self.pos += 2;
+            v.inner_uuid = self.uuid()?;
+        } else if self.kw("TO") {
             v.to = Some(self.table_name()?);
         }
         self.view_columns(&mut v)?;
@@ -230,15 +238,6 @@ impl Parser<'_> {
             v.comment = Some(self.string()?);
         }
         Ok(v)
-    }
-
-    /// `TO INNER UUID '…'`, written by the server itself.
-    fn eat_inner_uuid(&mut self) -> bool {
-        if self.at_words("INNER UUID") && self.peek_at(2).kind == TokenKind::String {
-            self.pos += 3;
-            return true;
-        }
-        false
     }
 
     fn view_columns(&mut self, v: &mut CreateView) -> Parsed<()> {

@@ -306,16 +306,9 @@ impl Parser<'_> {
         } else {
             value = self.op(aggregate, vec![value], span)?;
         }
-        let first = TableExpr {
-            kind: TableExprKind::Subquery(*query),
-            alias: Some(Ident::new("quantified")),
-            column_aliases: vec![column],
-            is_final: false,
-            sample: None,
-            span,
-        };
-        let select =
-            Select { projection: vec![value], from: Some(From { first, rest: Vec::new() }), span, ..Select::default() };
+        let table = TableExpr::bare(TableExprKind::Subquery(*query), span);
+        let table = TableExpr { alias: Some(Ident::new("quantified")), column_aliases: vec![column], ..table };
+        let select = Select { projection: vec![value], from: Some(From::only(table)), span, ..Select::default() };
         self.node(ExprKind::Subquery(Box::new(Query::Select(Box::new(select)))), span, below)
     }
 
@@ -334,11 +327,18 @@ impl Parser<'_> {
         let span = self.span();
         let element = match t.kind {
             TokenKind::Number => Literal::UInt(self.unsigned()?),
-            TokenKind::Minus if self.peek_at(1).kind == TokenKind::Number => self.number()?,
+            TokenKind::Minus if self.peek_at(1).kind == TokenKind::Number => {
+                self.advance();
+                self.number()?
+            }
             TokenKind::BareWord | TokenKind::QuotedIdent => Literal::String(self.ident()?.value.into_bytes()),
             _ => return self.expected("tuple element"),
         };
-        let element = self.literal(element, span)?;
+        let mut element = self.literal(element, span)?;
+        // The minus is an operator here, which shows in the column's name.
+        if t.kind == TokenKind::Minus {
+            element = self.op("negate", vec![element], span)?;
+        }
         let span = self.span_from(lhs.span);
         Ok(Step::More(self.op("tupleElement", vec![lhs, element], span)?))
     }

@@ -198,7 +198,7 @@ impl Parser<'_> {
     fn data_type_text(&mut self, out: &mut String) -> Parsed<()> {
         self.nested(|p| {
             let t = p.peek();
-            let mut integer = false;
+            let (name, mut integer) = (out.len(), false);
             match t.kind {
                 TokenKind::BareWord => {
                     if let Some(words) = MULTI_WORD_TYPES.iter().find(|w| p.at_words(w)) {
@@ -249,6 +249,8 @@ impl Parser<'_> {
                     out.truncate(arguments);
                     out.push(' ');
                     out.push_str(sign);
+                } else if out.get(name..arguments).zip(out.get(arguments..)).is_some_and(|(n, a)| say_nothing(n, a)) {
+                    out.truncate(arguments);
                 }
             }
             Ok(())
@@ -338,6 +340,18 @@ fn is_sql_integer(name: &str) -> bool {
     ["TINYINT", "SMALLINT", "INT", "INTEGER", "BIGINT", "MEDIUMINT", "INT1"]
         .iter()
         .any(|n| name.eq_ignore_ascii_case(n))
+}
+
+/// Whether ClickHouse forgets the parentheses behind a name: empty ones of a type, and the width of an integer.
+fn say_nothing(name: &str, arguments: &str) -> bool {
+    let inside = arguments.trim_matches(['(', ')']);
+    let bits = name.strip_prefix('U').unwrap_or(name).strip_prefix("Int");
+    let is_integer = is_sql_integer(name) || bits.is_some_and(|bits| bits.parse::<u16>().is_ok());
+    if inside.is_empty() {
+        name != "Tuple" && name.starts_with(char::is_uppercase)
+    } else {
+        is_integer && inside.parse::<u64>().is_ok()
+    }
 }
 
 fn is_sql_integer_token(text: &[u8]) -> bool {

@@ -48,6 +48,15 @@ pub struct ParseOptions<'a> {
     pub identifiers: Option<&'a HashMap<String, String>>,
     /// A text that is no statement is the rest of a SELECT: `1 + 2`. ClickHouse's implicit_select.
     pub implicit_select: bool,
+    /// The text is one of the catalog's: earlier builds have stored some clauses that are refused now.
+    pub stored: bool,
+}
+
+impl ParseOptions<'_> {
+    /// For a definition that the catalog has.
+    pub fn stored() -> Self {
+        ParseOptions { stored: true, ..ParseOptions::default() }
+    }
 }
 
 /// ClickHouse's default of max_query_size.
@@ -63,6 +72,7 @@ impl Default for ParseOptions<'_> {
             max_elements: 0,
             identifiers: None,
             implicit_select: false,
+            stored: false,
         }
     }
 }

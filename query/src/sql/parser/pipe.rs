@@ -3,7 +3,6 @@
 //!
 //! Invariant: a chain is read in a loop, but each operator counts as the level that it adds to the tree.
 
-use super::select::everything;
 use super::statement::first_select;
 use super::*;
 
@@ -160,8 +159,5 @@ impl Parser<'_> {
 
 /// `SELECT * FROM (query) [AS alias]`
 fn over(query: Query, alias: Option<Ident>, span: Span) -> Box<Select> {
-    let kind = TableExprKind::Subquery(query);
-    let first = TableExpr { kind, alias, column_aliases: Vec::new(), is_final: false, sample: None, span };
-    let from = Some(From { first, rest: Vec::new() });
-    Box::new(Select { projection: vec![everything(span)], from, span, ..Select::default() })
+    Select::all_of(From::only(TableExpr { alias, ..TableExpr::bare(TableExprKind::Subquery(query), span) }), span)
 }

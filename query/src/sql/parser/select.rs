@@ -98,17 +98,8 @@ impl Parser<'_> {
             form: CallForm::Call,
             settings: Vec::new(),
         };
-        let first = TableExpr {
-            kind: TableExprKind::Function(call),
-            alias: None,
-            column_aliases: Vec::new(),
-            is_final: false,
-            sample: None,
-            span,
-        };
-        let mut select = Box::new(Select { from: Some(From { first, rest: Vec::new() }), span, ..Select::default() });
-        select.projection.push(everything(span));
-        Ok(Query::Select(select))
+        let from = From::only(TableExpr::bare(TableExprKind::Function(call), span));
+        Ok(Query::Select(Select::all_of(from, span)))
     }
 
     fn select(&mut self, s: &mut Select) -> Parsed<()> {
@@ -127,7 +118,7 @@ impl Parser<'_> {
                 self.select_list(s)?;
             } else {
                 // `FROM t` is all of it.
-                s.projection.push(everything(start));
+                s.projection.push(Expr::asterisk(start));
             }
         } else {
             self.expect_kw("SELECT")?;
@@ -347,6 +338,9 @@ impl Parser<'_> {
             } else {
                 self.expect_kw("ONLY")?;
             }
+            if s.order_by.is_none() {
+                return self.fail(SyntaxErrorKind::FetchWithoutOrder, "Can not use FETCH without ORDER BY");
+            }
         }
         if self.kw("SETTINGS") {
             s.settings = self.settings_list()?;
@@ -486,10 +480,4 @@ impl Parser<'_> {
         }
         Ok(OrderItem { expr, descending, nulls, collate, fill })
     }
-}
-
-/// `*`
-pub(super) fn everything(span: Span) -> Expr {
-    let kind = ExprKind::Asterisk(Box::new(Asterisk { qualifier: Vec::new(), transformers: Vec::new() }));
-    Expr { kind, alias: None, span, depth: 1, parenthesized: false }
 }

@@ -182,16 +182,11 @@ impl Parser<'_> {
             self.advance();
         }
         if self.at(TokenKind::BareWord) && self.at_subquery_at(0) {
-            return Ok(Describe { temporary, target: TableExprKind::Subquery(self.query()?) });
+            let start = self.span();
+            let kind = TableExprKind::Subquery(self.query()?);
+            return Ok(Describe { temporary, target: TableExpr::bare(kind, self.span_from(start)) });
         }
-        let target = self.table_source()?;
-        // An alias has no effect.
-        if self.kw("AS") {
-            self.ident()?;
-        } else {
-            self.implicit_alias()?;
-        }
-        Ok(Describe { temporary, target })
+        Ok(Describe { temporary, target: self.table_expr()? })
     }
 
     /// At EXISTS.

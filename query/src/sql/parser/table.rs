@@ -2,6 +2,18 @@
 
 use super::*;
 
+/// What is wrong with the words before JOIN.
+fn contradiction(natural: bool, kind: Option<JoinKind>, strictness: Option<JoinStrictness>) -> Option<&'static str> {
+    use {JoinKind::*, JoinStrictness::*};
+    match (kind, strictness) {
+        (Some(Cross | Paste), _) if natural => Some("NATURAL JOIN cannot be used with CROSS or PASTE"),
+        (_, Some(_)) if natural => Some("NATURAL JOIN cannot be combined with ANY, ALL, ASOF, SEMI or ANTI"),
+        (Some(Cross | Paste), Some(_)) => Some("CROSS and PASTE JOIN take no ANY, ALL, ASOF, SEMI or ANTI"),
+        (Some(Inner | Full), Some(Semi | Anti)) => Some("SEMI|ANTI JOIN should be LEFT or RIGHT"),
+        _ => None,
+    }
+}
+
 impl Parser<'_> {
     /// What follows FROM.
     pub(super) fn tables_clause(&mut self) -> Parsed<From> {
@@ -19,7 +31,7 @@ impl Parser<'_> {
                     self.kw("INNER");
                 }
                 self.pos += 2;
-                let exprs = self.comma_list(|p| p.expr_with_alias())?;
+                let exprs = self.comma_list(|p| p.expr())?;
                 rest.push(FromElement::ArrayJoin(ArrayJoin { left, exprs, span: self.span_from(start) }));
                 continue;
             }
@@ -61,7 +73,7 @@ impl Parser<'_> {
         }
         let natural = self.kw("NATURAL");
         let mut strictness = self.strictness();
-        let mut kind = JoinKind::Inner;
+        let mut written = None;
         for (word, k) in [
             ("INNER", JoinKind::Inner),
             ("LEFT", JoinKind::Left),
@@ -71,7 +83,7 @@ impl Parser<'_> {
             ("PASTE", JoinKind::Paste),
         ] {
             if self.kw(word) {
-                kind = k;
+                written = Some(k);
                 break;
             }
         }
@@ -87,6 +99,10 @@ impl Parser<'_> {
             self.pos = save;
             return Ok(None);
         }
+        if let Some(text) = contradiction(natural, written, strictness).filter(|_| !self.options.stored) {
+            return Err(self.message(text));
+        }
+        let kind = written.unwrap_or(JoinKind::Inner);
         let table = self.table_expr()?;
         let constraint = if natural {
             JoinConstraint::Natural
@@ -107,11 +123,10 @@ impl Parser<'_> {
     }
 
     /// A table, function or subquery with alias, FINAL and SAMPLE.
-    fn table_expr(&mut self) -> Parsed<TableExpr> {
+    pub(super) fn table_expr(&mut self) -> Parsed<TableExpr> {
         let start = self.span();
         let kind = self.table_source()?;
-        let mut t =
-            TableExpr { kind, alias: None, column_aliases: Vec::new(), is_final: false, sample: None, span: start };
+        let mut t = TableExpr::bare(kind, start);
         t.alias = if self.kw("AS") { Some(self.ident()?) } else { self.implicit_alias()? };
         if (t.alias.is_some() || !matches!(t.kind, TableExprKind::Table(_))) && self.at(TokenKind::LParen) {
             t.column_aliases = self.paren_list(|p| p.ident())?;
@@ -153,20 +168,15 @@ impl Parser<'_> {
         self.query_of(|p| {
             let start = p.span();
             let kind = p.nested(|p| p.table_source())?;
-            let span = p.span_from(start);
-            let first =
-                TableExpr { kind, alias: None, column_aliases: Vec::new(), is_final: false, sample: None, span };
-            Ok(From { first, rest: Vec::new() })
+            Ok(From::only(TableExpr::bare(kind, p.span_from(start))))
         })
     }
 
     /// `SELECT *` of what `tables` reads.
     fn query_of(&mut self, tables: impl FnOnce(&mut Self) -> Parsed<From>) -> Parsed<Query> {
         let start = self.span();
-        let from = Some(tables(self)?);
-        let span = self.span_from(start);
-        let projection = vec![super::select::everything(span)];
-        Ok(Query::Select(Box::new(Select { projection, from, span, ..Select::default() })))
+        let from = tables(self)?;
+        Ok(Query::Select(Select::all_of(from, self.span_from(start))))
     }
 
     /// Whether the parentheses that open here hold `a JOIN b …` or `a, b`, and no query.

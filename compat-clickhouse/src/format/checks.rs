@@ -1,0 +1,54 @@
+//! What settings forbid inserted data: to leave columns out, and to have other types than the table.
+
+use super::FormatOptions;
+use crate::block::Block;
+use olly_types::{Code, Error, Result, Type};
+
+impl FormatOptions {
+    /// Error 53 where the data leaves out a column that has no NULL, under `input_format_force_null_for_omitted_fields`.
+    pub(super) fn check_omitted(&self, columns: &[(String, Type)], is_omitted: impl Fn(usize) -> bool) -> Result<()> {
+        if !self.omitted_as_null {
+            return Ok(());
+        }
+        match columns.iter().enumerate().find(|(at, (_, ty))| !ty.is_nullable() && is_omitted(*at)) {
+            Some((_, (name, ty))) => {
+                let text = format!("Cannot insert NULL value into a column `{name}` of type '{ty}'");
+                Err(Error::new(Code::TypeMismatch, text))
+            }
+            None => Ok(()),
+        }
+    }
+
+    /// Looks at the types of a Native block that is to fill these columns.
+    ///
+    /// # Errors
+    /// 53 for one that needs a cast, without `input_format_native_allow_types_conversion`.
+    pub fn check_native(&self, block: &Block, columns: &[(String, Type)]) -> Result<()> {
+        if self.native_casts {
+            return Ok(());
+        }
+        for (name, own, _) in &block.columns {
+            if let Some((_, wanted)) = columns.iter().find(|(column, _)| column == name)
+                && !needs_no_cast(own, wanted, self.text.null_as_default)
+            {
+                let text = format!("Cannot convert: {own} to {wanted} (column {name})");
+                return Err(Error::new(Code::TypeMismatch, text));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Whether types differ by no more than dictionaries, zones and names, and by NULL where that stands for the default.
+fn needs_no_cast(own: &Type, wanted: &Type, null_as_default: bool) -> bool {
+    let same = |a: &Type, b: &Type| needs_no_cast(a, b, null_as_default);
+    match (own.unnamed().without_low_cardinality(), wanted.unnamed().without_low_cardinality()) {
+        (Type::Nullable(a), Type::Nullable(b)) | (Type::Array(a), Type::Array(b)) => same(a, b),
+        (Type::Nullable(a), b) => null_as_default && same(a, b),
+        (Type::Map(k, a), Type::Map(l, b)) => same(k, l) && same(a, b),
+        (Type::Tuple(a), Type::Tuple(b)) => a.len() == b.len() && a.iter().zip(b.iter()).all(|(a, b)| same(&a.1, &b.1)),
+        (Type::DateTime(_), Type::DateTime(_)) | (Type::Bool | Type::UInt8, Type::Bool | Type::UInt8) => true,
+        (Type::DateTime64(p, _), Type::DateTime64(q, _)) => p == q,
+        (a, b) => a.with_all_digits() == b.with_all_digits(),
+    }
+}

@@ -1,0 +1,191 @@
+//! Indexes for skipping data: recorded and shown, not built. Their definitions are checked as ClickHouse checks them all the same, so
+//! that a schema which works here works there.
+
+use super::keys::{once, parts, volatile_call};
+use crate::bind::Binder;
+use crate::exec::QueryEnv;
+use crate::sql::ast::{self, ExprKind, Literal};
+use crate::sql::display::format_expr;
+use olly_types::schema::{ColumnDef, IndexDef};
+use olly_types::{Code, Error, Result, Type};
+use std::ops::RangeInclusive;
+use std::sync::Arc;
+
+/// Their kinds.
+pub const INDEXES: &[&str] = &[
+    "bloom_filter",
+    "hypothesis",
+    "minmax",
+    "ngrambf_v1",
+    "set",
+    "sparse_grams",
+    "text",
+    "tokenbf_v1",
+    "vector_similarity",
+];
+
+/// Bytes of the largest filter of tokens.
+const FILTER_BYTES: u64 = 1 << 30;
+
+/// The definition of an index over a table's columns.
+///
+/// # Errors
+/// ClickHouse's, with the index's name.
+pub(super) fn index(env: &Arc<QueryEnv>, i: &ast::IndexDef, columns: &[ColumnDef]) -> Result<IndexDef> {
+    let Some(kind) = &i.index_type else {
+        return Err(Error::new(Code::IncorrectQuery, "TYPE is required for index"));
+    };
+    let family = kind.name.to_ascii_lowercase();
+    if !INDEXES.contains(&family.as_str()) {
+        let text = format!("Unknown Index type '{}'. Available index types: {}", kind.name, INDEXES.join(", "));
+        return Err(Error::new(Code::IncorrectQuery, text));
+    }
+    if family == "text" && !env.settings.bool_or("enable_full_text_index", true)? {
+        return Err(Error::new(Code::SupportIsDisabled, "Text indexes are disabled by 'enable_full_text_index'"));
+    }
+    if i.granularity == Some(0) {
+        return Err(bad("Index GRANULARITY must be a positive integer"));
+    }
+    let checked = types(env, &i.expr, columns).and_then(|types| check(&family, &kind.args, &types));
+    checked.map_err(|e| Error { message: format!("{} (index {})", e.message, i.name.value), ..e })?;
+    let arguments = if kind.args.is_empty() {
+        String::new()
+    } else {
+        format!("({})", kind.args.iter().map(format_expr).collect::<Vec<_>>().join(", "))
+    };
+    // A text index covers a whole part, whatever is written; ClickHouse sees to that only by small letters.
+    let granularity = if kind.name == "text" { 100_000_000 } else { i.granularity.unwrap_or(1) };
+    let kind = format!("{}{arguments}", kind.name);
+    Ok(IndexDef { name: i.name.value.clone(), expression: format_expr(&i.expr), kind, granularity })
+}
+
+fn bad(text: impl Into<String>) -> Error {
+    Error::new(Code::BadArguments, text.into())
+}
+
+/// The types of the values that an index is made of.
+fn types(env: &Arc<QueryEnv>, expr: &ast::Expr, columns: &[ColumnDef]) -> Result<Vec<Type>> {
+    let visible: Vec<(String, Type)> =
+        columns.iter().filter(|c| !c.hidden).map(|c| (c.name.to_string(), c.ty.clone())).collect();
+    let bound = parts(expr).into_iter().map(|part| Binder::new(env, None).standalone(part, &visible));
+    let bound = bound.collect::<Result<Vec<_>>>()?;
+    once(env, expr)?;
+    if let Some(name) = volatile_call(expr) {
+        return Err(bad(format!("An index cannot contain the non-deterministic function {name}")));
+    }
+    if bound.is_empty() || bound.iter().any(|e| e.as_literal().is_some()) {
+        return Err(Error::new(Code::IncorrectQuery, "An index must be made of columns, and cannot contain constants"));
+    }
+    Ok(bound.into_iter().map(|e| e.ty).collect())
+}
+
+/// Whether a kind of index takes these arguments, and values of these types.
+fn check(family: &str, args: &[ast::Expr], types: &[Type]) -> Result<()> {
+    let takes = |is_taken: fn(&Type) -> bool, code: Code| {
+        let other = types.iter().find(|ty| !is_taken(ty));
+        other.map_or(Ok(()), |ty| Err(Error::new(code, format!("An index of type {family} takes no {ty}"))))
+    };
+    let of_tokens = |counts| takes(has_tokens, Code::BadArguments).and_then(|()| token_filter(family, counts, args));
+    match family {
+        "hypothesis" => Err(Error::new(Code::IllegalIndex, "Index of type 'hypothesis' is no longer supported")),
+        "minmax" => takes(|ty| !matches!(ty, Type::AggregateFunction(_)), Code::BadArguments),
+        "set" => match literals(args)?.as_slice() {
+            [Some(Literal::UInt(_))] => Ok(()),
+            _ => Err(Error::new(Code::IncorrectQuery, "A set index takes one argument: the most values, or 0")),
+        },
+        "bloom_filter" => {
+            takes(|ty| !matches!(item_of(ty), Type::Array(_)), Code::BadArguments)?;
+            takes(is_hashed, Code::IllegalColumn)?;
+            match literals(args)?.as_slice() {
+                [] => Ok(()),
+                [Some(Literal::Float(share))] if (0.0..=1.0).contains(share) => Ok(()),
+                [_] => Err(bad("The share of false positives must be a float between 0 and 1")),
+                _ => Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, "A bloom_filter takes one argument at most")),
+            }
+        }
+        "tokenbf_v1" => of_tokens(3..=3),
+        "ngrambf_v1" => of_tokens(4..=4),
+        "sparse_grams" => of_tokens(5..=6),
+        "text" if types.len() > 1 => {
+            Err(Error::new(Code::IncorrectNumberOfColumns, "A text index must be made of a single column"))
+        }
+        "text" if args.is_empty() => Err(bad("A text index needs a tokenizer: text(tokenizer = splitByNonAlpha)")),
+        "text" if args.iter().any(asks_for_pairs) => takes(
+            |ty| matches!(ty, Type::Map(k, v) if k.base().is_string() && v.base().is_string()),
+            Code::BadArguments,
+        ),
+        "text" => takes(has_texts, Code::BadArguments),
+        _ => Ok(()),
+    }
+}
+
+/// Whether an argument of a text index chooses the tokenizer that takes maps.
+fn asks_for_pairs(argument: &ast::Expr) -> bool {
+    let text = format_expr(argument);
+    text.strip_prefix("tokenizer = ").is_some_and(|name| name.trim_matches(['\'', '(', ')']) == "keyValuePairs")
+}
+
+/// None stands for a name.
+fn literals(args: &[ast::Expr]) -> Result<Vec<Option<&Literal>>> {
+    let mut all = Vec::with_capacity(args.len());
+    for e in args {
+        all.push(match &e.kind {
+            ExprKind::Literal(literal) => Some(literal),
+            ExprKind::Identifier(_) => None,
+            _ => return Err(Error::new(Code::IncorrectQuery, "Only literals and names can be arguments of an index")),
+        });
+    }
+    Ok(all)
+}
+
+/// `(…, bytes, hash functions, seed)`, behind the lengths of n-grams.
+fn token_filter(family: &str, counts: RangeInclusive<usize>, args: &[ast::Expr]) -> Result<()> {
+    let number = |literal: Option<&Literal>| match literal {
+        Some(Literal::UInt(n)) => Ok(*n),
+        _ => Err(bad(format!("All arguments of {family} must be unsigned integers"))),
+    };
+    let numbers = literals(args)?.into_iter().map(number).collect::<Result<Vec<u64>>>()?;
+    match numbers.as_slice() {
+        _ if !counts.contains(&numbers.len()) => Err(bad(format!("{family} takes {} arguments", counts.start()))),
+        [0, _, _, _] => Err(bad("The length of n-grams must be at least 1")),
+        [.., bytes, _, _] if !(1..=FILTER_BYTES).contains(bytes) => {
+            Err(bad(format!("The size of the filter must be between 1 and {FILTER_BYTES} bytes")))
+        }
+        [.., 0, _] => Err(bad("The number of hash functions cannot be zero")),
+        _ => Ok(()),
+    }
+}
+
+/// Of an array the type of its items, else its own; without Nullable and LowCardinality.
+fn item_of(ty: &Type) -> &Type {
+    match ty.base() {
+        Type::Array(item) => item.base(),
+        other => other,
+    }
+}
+
+fn is_hashed(ty: &Type) -> bool {
+    if matches!(ty.base(), Type::Array(item) if matches!(**item, Type::Nullable(_))) {
+        return false;
+    }
+    match item_of(ty) {
+        Type::Wide(wide) => wide.is_integer(),
+        Type::Date | Type::DateTime(_) | Type::DateTime64(..) | Type::Uuid | Type::Ipv4 | Type::Ipv6 => true,
+        other => other.is_number() || other.is_string() || other.is_enum(),
+    }
+}
+
+fn has_tokens(ty: &Type) -> bool {
+    let value = match ty.base() {
+        Type::Array(item) => item,
+        _ => ty,
+    };
+    !value.is_nullable() && (value.base().is_string() || *value.base() == Type::Ipv6)
+}
+
+fn has_texts(ty: &Type) -> bool {
+    match ty.base() {
+        Type::Array(item) => has_texts(item),
+        other => other.is_string(),
+    }
+}
