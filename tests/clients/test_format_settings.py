@@ -98,3 +98,22 @@ def test_few_bytes_do_not_become_arrays_without_end(db):
         with pytest.raises(QueryError) as refused:
             db.query(f"INSERT INTO t FORMAT {name}", body=body)
         assert refused.value.code == 131, name
+    for values in ["arrayMap(x -> '', range(1000000))", "[" + "NULL, " * 50000 + "NULL]"]:
+        with pytest.raises(QueryError) as refused:
+            db.query("INSERT INTO t FORMAT Values", body=f"({values})".encode())
+        assert refused.value.code in (131, 168, 241), values[:20]
+
+
+def test_large_rows_behind_small_ones_are_no_swollen_array(db):
+    db.query("CREATE TABLE t (a Array(Int128)) ENGINE = Null")
+    db.query("INSERT INTO t FORMAT TSV", body=b"[]\n" * 5000 + (b"[" + b"1," * 200000 + b"1]\n") * 45)
+
+
+def test_null_of_parquet_has_the_width_of_its_type(db):
+    arrow = pytest.importorskip("pyarrow")
+    import pyarrow.parquet as parquet
+    db.query("CREATE TABLE t (b UInt8) ENGINE = Null")
+    file = arrow.BufferOutputStream()
+    parquet.write_table(arrow.table({"a": arrow.array([[None] * 300], arrow.list_(arrow.binary(1000000)))}), file)
+    with pytest.raises(QueryError, match="300 values of 1000000 bytes"):
+        db.query("INSERT INTO t FORMAT Parquet", body=file.getvalue().to_pybytes())

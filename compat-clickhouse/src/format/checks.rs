@@ -1,8 +1,27 @@
-//! What settings forbid inserted data: to leave columns out, and to have other types than the table.
+//! What inserted data may not do: be wider than a row, and by settings leave columns out, or have other types than the table.
 
 use super::FormatOptions;
 use crate::block::Block;
-use olly_types::{Code, Error, Result, Type};
+use olly_types::{Code, Error, Result, Type, limits};
+
+/// Error 131 for columns whose FixedStrings are more than a row may be, with one element in each array: defaults would fill them.
+pub(super) fn check_width<'a>(types: impl Iterator<Item = &'a Type>) -> Result<()> {
+    fn fixed_bytes(ty: &Type) -> u64 {
+        match ty.base().carried() {
+            Type::FixedString(n) => u64::from(*n),
+            Type::Array(item) => fixed_bytes(item),
+            Type::Map(key, value) => fixed_bytes(key) + fixed_bytes(value),
+            Type::Tuple(elements) => elements.iter().map(|(_, ty)| fixed_bytes(ty)).sum(),
+            _ => 0,
+        }
+    }
+    let bytes: u64 = types.map(fixed_bytes).sum();
+    if bytes <= limits::ROW_BYTES {
+        return Ok(());
+    }
+    let text = format!("The FixedStrings of a row take {bytes} bytes, more than {}", limits::ROW_BYTES);
+    Err(Error::new(Code::TooLargeStringSize, text))
+}
 
 impl FormatOptions {
     /// Error 53 where the data leaves out a column that has no NULL, under `input_format_force_null_for_omitted_fields`.

@@ -125,7 +125,15 @@ impl JsonColumns {
     fn array(&self, c: &mut Cursor<'_>, at: usize) -> Result<ColumnBuilder> {
         let (name, ty) = self.columns.get(at).ok_or_else(|| Error::new(Code::LogicalError, "no such column"))?;
         let mut values = ColumnBuilder::new(ty);
-        let read = elements(c, b'[', b']', |c| read_json(c, ty, &self.options.text, &mut values));
+        let read = elements(c, b'[', b']', |c| {
+            read_json(c, ty, &self.options.text, &mut values)?;
+            // All rows are one block here, so that no end of a block bounds what short values swell to.
+            if values.memory() > 8 * limits::ROW_BYTES as usize + 16 * c.position() {
+                let text = format!("Values of type {ty} take too much for one block: send them in a format of rows");
+                return Err(Error::new(Code::TooLargeStringSize, text));
+            }
+            Ok(())
+        });
         read.map_err(|e| named_by(e, name))?;
         Ok(values)
     }

@@ -5,6 +5,7 @@
 
 use olly_types::{Code, Error, Result, limits};
 use parquet::file::metadata::ParquetMetaData;
+use parquet::schema::types::ColumnDescriptor;
 
 /// Largest footer.
 const FOOTER: usize = 16 << 20;
@@ -191,6 +192,11 @@ pub(super) fn check_pages(file: &[u8], metadata: &ParquetMetaData) -> Result<usi
             if nested && values > NESTED.min((1 << 22) + 64 * chunk.len() as i64) {
                 return Err(bad(format!("arrays of {values} values in one row group")));
             }
+            // NULL, and a key of a dictionary, take the whole width once they are read.
+            let width = fixed_width(column.column_descr());
+            if nested && width > 32 && values.saturating_mul(width as i64) > PAGES {
+                return Err(bad(format!("arrays of {values} values of {width} bytes in one row group")));
+            }
             side_by_side += 2 * largest;
         }
         if side_by_side > PAGES {
@@ -199,6 +205,12 @@ pub(super) fn check_pages(file: &[u8], metadata: &ParquetMetaData) -> Result<usi
         most = most.max(side_by_side);
     }
     Ok(most as usize)
+}
+
+/// Bytes of each value of a column whose type says them; else 0.
+pub(super) fn fixed_width(column: &ColumnDescriptor) -> usize {
+    let is_fixed = column.physical_type() == parquet::basic::Type::FIXED_LEN_BYTE_ARRAY;
+    usize::try_from(column.type_length()).ok().filter(|_| is_fixed).unwrap_or(0)
 }
 
 /// A page's header: its size unpacked and packed, and its number of values.

@@ -3,13 +3,13 @@
 use super::FormatOptions;
 use super::arrow_import::{MARK, TIME, UUID, Wanted};
 use super::arrow_read::{guarded, whole};
-use super::parquet_bounds::{bad, check_footer, check_pages};
+use super::parquet_bounds::{bad, check_footer, check_pages, fixed_width};
 use crate::block::Block;
 use crate::input::Input;
 use arrow::array::{Array, ArrayData, ArrayRef, RecordBatch, make_array};
 use arrow::datatypes::{DataType, Field, FieldRef, Fields, Schema};
 use bytes::Bytes;
-use olly_types::{Result, Type};
+use olly_types::{Result, Type, limits};
 use parquet::arrow::arrow_reader::{
     ArrowReaderMetadata, ArrowReaderOptions, ParquetRecordBatchReader, ParquetRecordBatchReaderBuilder,
 };
@@ -84,8 +84,13 @@ fn open(file: Bytes) -> Result<Rows> {
     let options = ArrowReaderOptions::new().with_schema(Arc::new(Schema::new(viewed)));
     let rows = ArrowReaderMetadata::try_new(metadata, options).map_err(bad)?;
     let held = file.len() + pages;
+    let width: usize = plain.parquet_schema().columns().iter().map(|c| fixed_width(c)).sum();
+    let Some(fit) = Some(limits::ROW_BYTES as usize / width.max(1)).filter(|rows| *rows > 0) else {
+        return Err(bad(format!("rows of {width} bytes")));
+    };
     let builder = ParquetRecordBatchReaderBuilder::new_with_metadata(file, rows);
-    let batches = builder.with_batch_size((VALUES / fields.len().max(1)).clamp(256, ROWS)).build().map_err(bad)?;
+    let batches =
+        builder.with_batch_size((VALUES / fields.len().max(1)).clamp(256, ROWS).min(fit)).build().map_err(bad)?;
     Ok(Rows { batches, fields, held })
 }
 

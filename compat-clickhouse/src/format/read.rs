@@ -242,7 +242,8 @@ impl Rows {
         // Few bytes of input can make a large row, so the first ones are looked at, then the more the fewer fit.
         let memory: usize = self.builders.iter().map(ColumnBuilder::memory).sum();
         let of_a_row = memory / self.count.max(1) + 1;
-        self.look_at = self.count + (BLOCK_BYTES / 8 / of_a_row).clamp(1, 256);
+        let most = if self.builders.iter().any(ColumnBuilder::may_swell) { 1 } else { 256 };
+        self.look_at = self.count + (BLOCK_BYTES / 8 / of_a_row).clamp(1, most);
         memory >= BLOCK_BYTES
     }
 
@@ -295,6 +296,7 @@ enum Kind {
 /// # Errors
 /// As [`super::input`], and 36 for columns that the format cannot fill.
 pub fn reader(name: &str, columns: &[(String, Type)], options: &FormatOptions) -> Result<BlockReader> {
+    super::checks::check_width(columns.iter().map(|(_, ty)| ty))?;
     let kind = kind(name, columns, options)?;
     Ok(BlockReader { kind, columns: columns.to_vec(), options: options.clone(), done: false })
 }

@@ -252,13 +252,7 @@ impl RowParser for RowBinaryParser {
             return Err(Error::new(Code::CannotSkipUnknownField, text));
         }
         // What is skipped is read all the same, in a type that the sender has chosen.
-        if self.order.iter().any(|(place, ty)| place.is_none() && fixed_bytes(ty) > olly_types::limits::ROW_BYTES) {
-            return Err(Error::new(
-                Code::TooLargeStringSize,
-                "A value of an unknown column is larger than a row may be",
-            ));
-        }
-        Ok(())
+        super::checks::check_width(self.order.iter().map(|(_, ty)| ty))
     }
 
     fn row(&mut self, c: &mut Cursor<'_>, rows: &mut Rows, _last: bool) -> Result<Step> {
@@ -386,17 +380,6 @@ fn count(c: &mut Cursor<'_>, elements: &[&Type], sizes: Sizes) -> Result<u64> {
         return Err(Error::unsupported("an array of values that take no bytes, in RowBinary"));
     }
     Ok(n)
-}
-
-/// What the FixedStrings of one value take, with one element in each array.
-fn fixed_bytes(ty: &Type) -> u64 {
-    match ty.base().carried() {
-        Type::FixedString(n) => *n as u64,
-        Type::Array(item) => fixed_bytes(item),
-        Type::Map(key, value) => fixed_bytes(key) + fixed_bytes(value),
-        Type::Tuple(elements) => elements.iter().map(|(_, ty)| fixed_bytes(ty)).sum(),
-        _ => 0,
-    }
 }
 
 fn takes_no_bytes(ty: &Type) -> bool {

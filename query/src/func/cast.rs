@@ -9,7 +9,7 @@ use super::coerce::{coerce, own_items};
 use super::num::*;
 use crate::agg::combinator::state;
 use crate::expr::{internal, without_nulls};
-use arrow::array::{Array, ArrayRef, AsArray, ListArray, MapArray, StructArray};
+use arrow::array::{Array, ArrayRef, AsArray, FixedSizeBinaryArray, ListArray, MapArray, StructArray};
 use arrow::datatypes::DataType;
 use olly_types::text::{TextOptions, Zone, to_text};
 use olly_types::ty::carrier_field;
@@ -88,6 +88,7 @@ pub fn convert(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, 
                     format!("Cannot convert NULL to non-Nullable type {to}"),
                 ));
             }
+            hold_fixed(array.len(), to)?;
             array_of(&vec![Value::Null; array.len()], to)
         }
         (Type::Nullable(inner), Type::Nullable(outer)) => {
@@ -352,25 +353,30 @@ fn map_of(to: &Type, offsets: arrow::buffer::OffsetBuffer<i32>, keys: ArrayRef, 
     Ok(Arc::new(MapArray::try_new(entries, offsets, pairs, None, false).map_err(internal)?))
 }
 
-fn fixed(array: &ArrayRef, n: u32, on_error: OnError) -> Result<ArrayRef> {
-    let texts = array.as_binary_view();
-    let mut values = Vec::with_capacity(array.len());
-    for text in texts.iter() {
-        let text = text.unwrap_or_default();
-        if text.len() > n as usize {
-            if on_error != OnError::Fail {
-                values.push(Value::Null);
-                continue;
-            }
-            let message = format!("String too long for type FixedString({n})");
-            return Err(Error::new(Code::TooLargeStringSize, message));
-        }
-        let mut bytes = vec![0u8; n as usize];
-        bytes[..text.len()].copy_from_slice(text);
-        values.push(Value::Bytes(bytes.into()));
+/// Holds the memory of so many values where their type alone says it, however short what they are made of.
+fn hold_fixed(rows: usize, ty: &Type) -> Result<()> {
+    match ty.base() {
+        Type::FixedString(n) if *n > 32 => crate::expr::meter::more(rows.saturating_mul(*n as usize)),
+        _ => Ok(()),
     }
-    let ty = Type::FixedString(n);
-    array_of(&values, &if matches!(on_error, OnError::Null | OnError::TextOrNull) { Type::nullable(ty) } else { ty })
+}
+
+fn fixed(array: &ArrayRef, n: u32, on_error: OnError) -> Result<ArrayRef> {
+    hold_fixed(array.len(), &Type::FixedString(n))?;
+    let width = n as usize;
+    let (mut bytes, mut fits) = (Vec::with_capacity(array.len() * width), Vec::with_capacity(array.len()));
+    for text in array.as_binary_view().iter() {
+        let text = Some(text.unwrap_or_default()).filter(|text| text.len() <= width);
+        if text.is_none() && on_error == OnError::Fail {
+            return Err(Error::new(Code::TooLargeStringSize, format!("String too long for type FixedString({n})")));
+        }
+        fits.push(text.is_some());
+        bytes.extend_from_slice(text.unwrap_or_default());
+        bytes.resize(fits.len() * width, 0);
+    }
+    let has_null = matches!(on_error, OnError::Null | OnError::TextOrNull) && fits.contains(&false);
+    let values = FixedSizeBinaryArray::try_new(n as i32, bytes.into(), has_null.then(|| fits.into()));
+    Ok(Arc::new(values.map_err(internal)?))
 }
 
 pub(super) fn scale_of(ty: &Type) -> u8 {

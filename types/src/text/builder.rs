@@ -16,8 +16,8 @@ use std::sync::Arc;
 /// Most bytes of one String column in a block (views address 32 bits).
 const MAX_COLUMN_BYTES: usize = 1 << 30;
 
-/// Several times what a block of real values has, with the largest row at its end.
-const MAX_PADDED: usize = 8 * crate::limits::ROW_BYTES as usize;
+/// Memory of one array or map that is read: what the largest row takes as numbers of one byte.
+const ROW_MEMORY: usize = 8 * crate::limits::ROW_BYTES as usize;
 
 /// A growing column of a type.
 #[derive(Debug)]
@@ -26,6 +26,8 @@ pub struct ColumnBuilder {
     data: Data,
     /// Validity, where the type has NULL.
     valid: Option<Vec<bool>>,
+    /// Of arrays and maps: the memory when the row at hand began.
+    before_row: usize,
 }
 
 #[derive(Debug)]
@@ -91,7 +93,7 @@ impl ColumnBuilder {
                 _ => Data::I64(vec![]),
             },
         };
-        ColumnBuilder { ty: ty.clone(), data, valid }
+        ColumnBuilder { ty: ty.clone(), data, valid, before_row: 0 }
     }
 
     pub fn ty(&self) -> &Type {
@@ -138,27 +140,33 @@ impl ColumnBuilder {
         own + self.valid.as_ref().map_or(0, Vec::len)
     }
 
-    /// Bytes of the values that have a fixed width, which a NULL or a short text takes as well.
-    fn padded(&self) -> usize {
+    /// Whether a byte of data may become much memory in a row: `NULL` or `''` for a wide FixedString, `{}` for a tuple in an array.
+    pub fn may_swell(&self) -> bool {
+        let of_element = |b: &ColumnBuilder| b.may_swell() || matches!(b.data, Data::Tuple { .. });
         match &self.data {
-            Data::Fixed { bytes, .. } => bytes.len(),
-            Data::List { items, .. } => items.padded(),
-            Data::Map { keys, values, .. } => keys.padded() + values.padded(),
-            Data::Tuple { parts, .. } => parts.iter().map(ColumnBuilder::padded).sum(),
-            _ => 0,
+            Data::Fixed { width, .. } => *width > 32,
+            Data::List { items, .. } => of_element(items),
+            Data::Map { keys, values, .. } => of_element(keys) || of_element(values),
+            Data::Tuple { parts, .. } => parts.iter().any(ColumnBuilder::may_swell),
+            _ => false,
         }
     }
 
-    /// A byte of data may stand for a whole FixedString, so that the length of the data does not bound what an array takes.
-    fn check_room(&self) -> Result<()> {
-        if self.padded() <= MAX_PADDED {
+    /// The length of the data does not bound what an array takes ([`ColumnBuilder::may_swell`]).
+    fn check_room(&mut self) -> Result<()> {
+        let (Data::List { ends, items: first } | Data::Map { ends, keys: first, .. }) = &self.data else {
             return Ok(());
+        };
+        if first.len() == ends.last().map_or(0, |end| *end as usize) {
+            self.before_row = self.memory();
+        } else if self.memory().saturating_sub(self.before_row) > ROW_MEMORY {
+            let text = format!("A value of type {} takes more than {ROW_MEMORY} bytes", self.ty);
+            return Err(Error::new(Code::TooLargeStringSize, text));
         }
-        let text = format!("Values of type {} take more than {MAX_PADDED} bytes in one block", self.ty);
-        Err(Error::new(Code::TooLargeStringSize, text))
+        Ok(())
     }
 
-    /// Where the next element of an array goes; [`ColumnBuilder::close_list`] ends the row. Errors: 131 where the arrays have grown too large.
+    /// Where the next element of an array goes; [`ColumnBuilder::close_list`] ends the row. Errors: 131 where that has grown too large.
     pub fn next_item(&mut self) -> Result<&mut ColumnBuilder> {
         self.check_room()?;
         self.items()
@@ -429,7 +437,7 @@ impl ColumnBuilder {
 
     /// The column as its type's carrier.
     pub fn finish(self) -> Result<ArrayRef> {
-        let ColumnBuilder { ty, data, valid } = self;
+        let ColumnBuilder { ty, data, valid, .. } = self;
         let nulls = valid.map(NullBuffer::from).filter(|n| n.null_count() > 0);
         let plain = match &ty {
             Type::LowCardinality(t) => t,
