@@ -2,7 +2,8 @@
 
     scripts/bench.sh wire [--rows N]
 
-Both take turns. The figures are by the clock, and behind them by processor time, which other programs disturb little.
+Both take turns. The figures are by the clock; rates also by processor time, which other programs disturb little. That of a single small
+query is not told: the kernel books it when the thread rests, which may be after the answer has come.
 """
 import argparse
 import array
@@ -136,7 +137,7 @@ def compare(server, peer, rows):
     # The first is answered by the connection's own thread; the second, as all others, by one of the queries'.
     for sql in ("SELECT 1", "SELECT 1 + 1"):
         mine, theirs = medians(query(sql), sql)
-        print(f"{sql}, p50: {mine[1]:.3f} ms over a kept connection, {theirs[1]:.3f} ms in chDB's process; processor time {mine[0]:.3f} ms, {theirs[0]:.3f} ms")
+        print(f"{sql}, p50: {mine[1]:.3f} ms over a kept connection, {theirs[1]:.3f} ms in chDB's process")
         # Each turn above finds the processor's caches filled by the other engine.
         mine, theirs = (1e3 * statistics.median(used(time.process_time, *asked)[1] for _ in range(2000))
                         for asked in ((native.exchange, query(sql)), (peer.query, sql, "Native")))

@@ -279,7 +279,7 @@ fn quotient(args: &[Expr], total: &str, name: &str, context: &EvalContext) -> Re
     let least = match total {
         // Beside a wider dividend an unsigned divisor stays what it is.
         "intDivOrZero" => signs != [true, true] && !(signs[1] && (bytes(a) == 0 || bytes(b) < bytes(a))),
-        "moduloOrZero" => a.ty.base().is_signed_integer() && b.ty.base().is_signed_integer(),
+        "moduloOrZero" => [a, b].iter().all(|e| matches!(super::wide::shape(e.ty.base()), Some((true, _)))),
         _ => false,
     };
     if least {

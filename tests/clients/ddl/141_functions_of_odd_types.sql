@@ -182,3 +182,4 @@ SELECT formatQuery('SELECT CAST(1 AS Int128(3))') r;
 SELECT formatQuery('SELECT CAST(1 AS SIGNED(3))') r;
 SELECT formatQuery('SELECT t.-1, (t.-1).2') r;
 SELECT t.-1 + 1 FROM (SELECT (1,2) t);
+SELECT moduloOrNull(toInt8(-128), toInt128(-1)) AS a, moduloOrNull(bitShiftLeft(toInt128(1), 127), -1) AS b, moduloOrNull(toInt128(-128), -1) AS c, moduloOrNull(toUInt128(5), -1) AS d;
