@@ -113,6 +113,8 @@ pub(crate) trait Store: Schemas + Send + Sync {
     fn run_job(&self, lane: Lane) -> Result<bool, Error>;
     /// Gives up what takes long; it is done after the next start.
     fn close(&self);
+    /// Once no job runs any more: writes out that parts were given up, which the log would tell only at the next start.
+    fn persist_removals(&self) -> Result<(), Error>;
     /// The last entry that a restart would not need the log for.
     fn flushed_through(&self) -> Option<Position>;
     /// Makes a snapshot: what it covers, the membership in it, its bytes, and where its parts can be read.

@@ -211,6 +211,11 @@ impl Engine {
             tracing::error!(error = %e, "the log was closed after an error");
         }
         self.workers.close();
+        for data in self.data.iter().filter_map(|g| g.data.as_ref()).filter(|_| self.poison.check().is_ok()) {
+            if let Err(e) = data.store.persist_removals() {
+                tracing::warn!(error = %e, "parts that were given up stay until the next start");
+            }
+        }
     }
 
     /// Figures.

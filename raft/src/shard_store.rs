@@ -138,6 +138,10 @@ impl Store for ShardStore {
         self.shard.close();
     }
 
+    fn persist_removals(&self) -> Result<()> {
+        self.shard.persist_removals().map_err(error)
+    }
+
     fn flushed_through(&self) -> Option<Position> {
         self.shard.flushed_through().map(from_shard)
     }

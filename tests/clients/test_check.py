@@ -140,6 +140,16 @@ def test_a_missing_part_costs_its_table_until_it_is_back_or_given_up(stopped, tm
     assert stopped.query("SELECT * FROM default.a") == "2\ty\n"
 
 
+@pytest.mark.parametrize("statement", ["TRUNCATE TABLE default.a", "DROP TABLE default.a"])
+def test_a_table_that_is_given_up_is_no_damage_after_a_stop_at_once(stopped, statement):
+    a_part(stopped, "a").unlink()
+    stopped.start()
+    stopped.query(statement)
+    assert stopped.stop() == 0
+    code, told = check(stopped.data)
+    assert code == 0, told
+
+
 def test_a_damaged_page_costs_the_queries_that_read_it(stopped):
     part = a_part(stopped, "a")
     content = bytearray(part.read_bytes())

@@ -168,6 +168,10 @@ impl Store for Model {
         if held.bytes > 4096 { first.map(|table| Command::Flush { table }).into_iter().collect() } else { Vec::new() }
     }
 
+    fn persist_removals(&self) -> Result<()> {
+        Ok(())
+    }
+
     fn run_job(&self, lane: Lane) -> Result<bool> {
         if lane == Lane::Merge {
             return Ok(false);

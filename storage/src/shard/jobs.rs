@@ -113,6 +113,13 @@ impl Shard {
         self.commit(None, Vec::new(), |_| ()).map_err(|e| self.fatal(e))
     }
 
+    /// For a node that stops, when its jobs have ended: parts that were given up leave the manifest and the disk. The log would see
+    /// to that at the next start, but whoever checks the folder before would be told of damage that is gone.
+    pub fn persist_removals(&self) -> Result<()> {
+        let is_due = self.lock().pending.iter().any(|p| p.doom.is_some() || p.remove.is_some());
+        if is_due && !self.is_still() { self.persist() } else { Ok(()) }
+    }
+
     fn run(&self, job: &Taken) -> Result<()> {
         match &job.kind {
             JobKind::Persist => self.commit(Some(job.id), Vec::new(), |_| ()),
