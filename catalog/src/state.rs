@@ -421,8 +421,8 @@ impl CatalogState {
         if !(1..=15).contains(&self.data_groups) {
             return Err(format!("{} data groups", self.data_groups));
         }
-        for (name, database) in &mut self.databases {
-            part_settings(Arc::make_mut(database));
+        self.databases.values_mut().for_each(|database| part_settings(Arc::make_mut(database)));
+        for (name, database) in &self.databases {
             if *name != database.name {
                 return Err(format!("database {} under the name {name}", database.name));
             }

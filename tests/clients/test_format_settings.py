@@ -104,6 +104,25 @@ def test_few_bytes_do_not_become_arrays_without_end(db):
         assert refused.value.code in (131, 168, 241), values[:20]
 
 
+def test_the_columns_of_a_row_share_what_it_may_take(db):
+    names = "abcdefghijklmnop"
+    db.query(f"CREATE TABLE t ({', '.join(f'{n} Array(FixedString(100000))' for n in names)}) ENGINE = Null", allow_suspicious_fixed_string_types=1)
+    array = "[" + ",".join(['""'] * 700) + "]"
+    for name, value in [("JSONEachRow", array), ("JSONColumns", f"[{array}]")]:
+        with pytest.raises(QueryError) as refused:
+            db.query(f"INSERT INTO t FORMAT {name}", body="{" + ",".join(f'"{n}": {value}' for n in names) + "}")
+        assert refused.value.code == 131, name
+
+
+def test_omitted_values_are_reserved_before_they_are_made(own):
+    server = own().start()
+    server.query("CREATE TABLE t (k UInt8, wide FixedString(20000)) ENGINE = Null", allow_suspicious_fixed_string_types=1)
+    with pytest.raises(QueryError) as refused:
+        server.query("INSERT INTO t (k) FORMAT TSV", body=b"1\n" * 40000, max_memory_usage=100 << 20)
+    assert refused.value.code == 241
+    assert server.peak_mib() < 400
+
+
 def test_large_rows_behind_small_ones_are_no_swollen_array(db):
     db.query("CREATE TABLE t (a Array(Int128)) ENGINE = Null")
     db.query("INSERT INTO t FORMAT TSV", body=b"[]\n" * 5000 + (b"[" + b"1," * 200000 + b"1]\n") * 45)

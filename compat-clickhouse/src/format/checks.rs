@@ -2,6 +2,7 @@
 
 use super::FormatOptions;
 use crate::block::Block;
+use olly_types::text::ColumnBuilder;
 use olly_types::{Code, Error, Result, Type, limits};
 
 /// Error 131 for columns whose FixedStrings are more than a row may be, with one element in each array: defaults would fill them.
@@ -21,6 +22,29 @@ pub(super) fn check_width<'a>(types: impl Iterator<Item = &'a Type>) -> Result<(
     }
     let text = format!("The FixedStrings of a row take {bytes} bytes, more than {}", limits::ROW_BYTES);
     Err(Error::new(Code::TooLargeStringSize, text))
+}
+
+/// What the row at hand has taken, where the length of its data does not bound that ([`ColumnBuilder::may_swell`]).
+#[derive(Default)]
+pub(super) struct Swelling {
+    taken: usize,
+    /// The column that was filled last, and its memory before.
+    last: Option<(usize, usize)>,
+}
+
+impl Swelling {
+    /// Error 131 where the row is too large for another value. A single one is bounded by its builder.
+    pub(super) fn before(&mut self, column: usize, builders: &[ColumnBuilder]) -> Result<()> {
+        let memory = |at: usize| builders.get(at).map_or(0, ColumnBuilder::memory);
+        if let Some((last, before)) = self.last.replace((column, memory(column))) {
+            self.taken += memory(last).saturating_sub(before);
+        }
+        if self.taken <= ColumnBuilder::ROW_MEMORY {
+            return Ok(());
+        }
+        let text = format!("The values of a row take more than {} bytes", ColumnBuilder::ROW_MEMORY);
+        Err(Error::new(Code::TooLargeStringSize, text))
+    }
 }
 
 impl FormatOptions {

@@ -75,7 +75,7 @@ impl JsonColumns {
                         let text = format!("Input data has too many columns, expected {} columns", self.columns.len());
                         return Err(Error::new(Code::IncorrectData, text));
                     }
-                    found.push((at, self.array(c, at)?));
+                    self.array(c, at, &mut found)?;
                     at += 1;
                     Ok(())
                 })?;
@@ -109,10 +109,7 @@ impl JsonColumns {
                     Code::IncorrectData,
                     format!("Duplicate field found while parsing JSONColumns: {name}"),
                 )),
-                Some(at) => {
-                    found.push((at, self.array(c, at)?));
-                    Ok(())
-                }
+                Some(at) => self.array(c, at, found),
                 None if self.options.skip_unknown_fields => skip_json(c),
                 None => {
                     let text = format!("Unknown column found in input data: {name}");
@@ -122,20 +119,23 @@ impl JsonColumns {
         })
     }
 
-    fn array(&self, c: &mut Cursor<'_>, at: usize) -> Result<ColumnBuilder> {
+    /// Adds the values of a column to those that were found.
+    fn array(&self, c: &mut Cursor<'_>, at: usize, found: &mut Found) -> Result<()> {
         let (name, ty) = self.columns.get(at).ok_or_else(|| Error::new(Code::LogicalError, "no such column"))?;
         let mut values = ColumnBuilder::new(ty);
+        let others: usize = found.iter().map(|(_, values)| values.memory()).sum();
         let read = elements(c, b'[', b']', |c| {
             read_json(c, ty, &self.options.text, &mut values)?;
             // All rows are one block here, so that no end of a block bounds what short values swell to.
-            if values.memory() > 8 * limits::ROW_BYTES as usize + 16 * c.position() {
+            if others + values.memory() > ColumnBuilder::ROW_MEMORY + 16 * c.position() {
                 let text = format!("Values of type {ty} take too much for one block: send them in a format of rows");
                 return Err(Error::new(Code::TooLargeStringSize, text));
             }
             Ok(())
         });
         read.map_err(|e| named_by(e, name))?;
-        Ok(values)
+        found.push((at, values));
+        Ok(())
     }
 
     /// A block of the columns that were there: the others are omitted ones.

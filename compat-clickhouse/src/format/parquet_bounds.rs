@@ -3,7 +3,7 @@
 //!
 //! Invariant: nothing here allocates by a number that was read.
 
-use olly_types::{Code, Error, Result, limits};
+use olly_types::{Code, Error, Result, Type, limits};
 use parquet::file::metadata::ParquetMetaData;
 use parquet::schema::types::ColumnDescriptor;
 
@@ -194,7 +194,7 @@ pub(super) fn check_pages(file: &[u8], metadata: &ParquetMetaData) -> Result<usi
             }
             // NULL, and a key of a dictionary, take the whole width once they are read.
             let width = fixed_width(column.column_descr());
-            if nested && width > 32 && values.saturating_mul(width as i64) > PAGES {
+            if nested && width > Type::WIDEST_NUMBER && values.saturating_mul(width as i64) > PAGES {
                 return Err(bad(format!("arrays of {values} values of {width} bytes in one row group")));
             }
             side_by_side += 2 * largest;

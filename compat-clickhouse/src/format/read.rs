@@ -3,6 +3,7 @@
 //! Invariant: a row is parsed again from its start when the bytes ended inside it, so parsers keep no state between rows;
 //! memory holds one block, one row, and the row's bytes.
 
+use super::checks::Swelling;
 use super::header::{BYTE_ORDER_MARK, is_utf8};
 use super::names::Names;
 use super::values::ValuesFeeder;
@@ -71,15 +72,18 @@ pub struct Rows {
     look_at: usize,
     /// Rows left out because they could not be read.
     skipped: u64,
+    /// None where no column may swell.
+    swelling: Option<Swelling>,
 }
 
 impl Rows {
     pub(super) fn new(columns: Vec<(String, Type)>, options: FormatOptions) -> Rows {
         let names = Names::new(&columns, options.names);
-        let builders = columns.iter().map(|(_, ty)| ColumnBuilder::new(ty)).collect();
+        let builders: Vec<_> = columns.iter().map(|(_, ty)| ColumnBuilder::new(ty)).collect();
         let omitted = vec![Vec::new(); columns.len()];
         let mentioned = vec![false; if options.omitted_as_null { columns.len() } else { 0 }];
-        Rows { columns, options, names, builders, omitted, mentioned, count: 0, look_at: 1, skipped: 0 }
+        let swelling = builders.iter().any(ColumnBuilder::may_swell).then(Swelling::default);
+        Rows { columns, options, names, builders, omitted, mentioned, count: 0, look_at: 1, skipped: 0, swelling }
     }
 
     /// The place of a column.
@@ -130,6 +134,9 @@ impl Rows {
     /// The builder of a column. Errors when it has its value in this row already.
     pub fn builder(&mut self, column: usize) -> Result<&mut ColumnBuilder> {
         let missing = || Error::new(Code::LogicalError, "a column that is not there");
+        if let Some(swelling) = &mut self.swelling {
+            swelling.before(column, &self.builders)?;
+        }
         let builder = self.builders.get_mut(column).ok_or_else(missing)?;
         if builder.len() != self.count {
             let name = self.columns.get(column).map_or("", |(n, _)| n);
@@ -216,7 +223,12 @@ impl Rows {
     /// Takes back a half-read row.
     fn rewind(&mut self) {
         self.builders.iter_mut().for_each(|b| b.truncate(self.count));
+        self.begin_row();
+    }
+
+    fn begin_row(&mut self) {
         self.mentioned.fill(false);
+        self.swelling.iter_mut().for_each(|own| *own = Swelling::default());
     }
 
     /// Ends a row; columns that got no value are omitted ones.
@@ -228,7 +240,7 @@ impl Rows {
                 omitted.push(true);
             }
         }
-        self.mentioned.fill(false);
+        self.begin_row();
         self.count += 1;
     }
 
@@ -242,7 +254,7 @@ impl Rows {
         // Few bytes of input can make a large row, so the first ones are looked at, then the more the fewer fit.
         let memory: usize = self.builders.iter().map(ColumnBuilder::memory).sum();
         let of_a_row = memory / self.count.max(1) + 1;
-        let most = if self.builders.iter().any(ColumnBuilder::may_swell) { 1 } else { 256 };
+        let most = if self.swelling.is_some() { 1 } else { 256 };
         self.look_at = self.count + (BLOCK_BYTES / 8 / of_a_row).clamp(1, most);
         memory >= BLOCK_BYTES
     }

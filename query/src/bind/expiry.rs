@@ -14,8 +14,7 @@ use std::sync::Arc;
 
 /// The text of the condition that `time`, an expression over a table's columns, has passed.
 pub(crate) fn has_passed(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr) -> String {
-    let shown = table.columns.iter().filter(|c| !c.hidden);
-    let columns: Vec<(String, Type)> = shown.map(|c| (c.name.to_string(), c.ty.clone())).collect();
+    let columns = super::visible(&table.columns);
     let mut wide = time.clone();
     widen(&mut wide, &columns);
     // A few functions take no wide times.

@@ -41,7 +41,7 @@ impl<'a> Binder<'a> {
                 return Err(Error::new(Code::AliasRequired, text));
             }
         }
-        if self.is_asked_now() {
+        if !from.is_stored {
             no_table_is_an_alias(from)?;
         }
         let (mut plan, source) = self.table_expr(&from.first, &s.outer)?;
@@ -52,15 +52,10 @@ impl<'a> Binder<'a> {
                 ast::FromElement::ArrayJoin(clause) => self.array_join_clause(plan, clause, s)?,
             };
         }
-        if self.is_asked_now() && self.settings().bool_or("joined_subquery_requires_alias", true)? {
+        if !from.is_stored && self.settings().bool_or("joined_subquery_requires_alias", true)? {
             pasted_names_differ(from, s)?;
         }
         Ok(plan)
-    }
-
-    /// Whether what is bound is a statement's own text. Stored views are spared refusals that came after they were made.
-    fn is_asked_now(&self) -> bool {
-        self.answers.get() && !self.indirect.get()
     }
 
     pub(super) fn table_expr(&self, t: &ast::TableExpr, outer: &Rc<Outer<'_>>) -> Result<(Plan, Source)> {

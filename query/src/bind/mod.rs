@@ -313,6 +313,11 @@ impl<'a> Binder<'a> {
     }
 }
 
+/// The names and types of the columns that statements see, for [`Binder::standalone`].
+pub(crate) fn visible<'c>(columns: impl IntoIterator<Item = &'c olly_types::schema::ColumnDef>) -> Vec<(String, Type)> {
+    columns.into_iter().filter(|c| !c.hidden).map(|c| (c.name.to_string(), c.ty.clone())).collect()
+}
+
 /// What subqueries see of the queries around them.
 #[derive(Clone, Default)]
 pub struct Outer<'q> {

@@ -255,13 +255,17 @@ pub(super) fn altered(
         return Err(Error::new(Code::BadArguments, "Cannot DROP or CLEAR all columns"));
     }
     columns::check_names(&visible)?;
-    // Earlier builds made tables with columns of no values.
-    let is_new = |c: &&ColumnDef| next.engine != Engine::View && table.column(c.id).is_none_or(|old| old.ty != c.ty);
-    visible.iter().filter(is_new).try_for_each(columns::check_type)?;
+    // What an earlier build let into a table does not keep it from being altered.
+    let newly = |check: &dyn Fn(&TableSchema) -> Result<()>, next: &TableSchema| match check(next) {
+        Err(_) if check(table).is_err() => Ok(()),
+        checked => checked,
+    };
+    if next.engine != Engine::View {
+        newly(&|t| columns::check_types(&t.columns), &next)?;
+    }
     columns::settle(env, &mut next.columns)?;
     columns::check_ttl(&next)?;
-    // A table that an earlier build made with such a TTL can still be altered.
-    ttl::never_null(env, &next).or_else(|e| if ttl::never_null(env, table).is_ok() { Err(e) } else { Ok(()) })?;
+    newly(&|t| ttl::never_null(env, t), &next)?;
     super::fold::check_maps(next.engine, &next.columns, |c| change.added.iter().any(|name| **name == *c.name))?;
     super::projection::check(env, &next)?;
     if next.event_time.is_none_or(|id| next.column(id).is_none_or(|c| c.hidden)) {

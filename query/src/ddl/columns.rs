@@ -3,7 +3,7 @@
 use super::alter_column::{in_key, reads};
 use super::codecs::codec_of;
 use crate::agg::combinator::state::checked;
-use crate::bind::{Binder, cast};
+use crate::bind::{Binder, cast, visible};
 use crate::exec::QueryEnv;
 use crate::sql::display::format_expr;
 use crate::sql::rewrite::{columns_read, qualify_part};
@@ -214,10 +214,7 @@ fn no_circle(columns: &[ColumnDef]) -> Result<()> {
 /// Gives columns the types that their defaults tell, and binds every default over the table as it will be.
 pub(super) fn settle(env: &Arc<QueryEnv>, columns: &mut [ColumnDef]) -> Result<()> {
     no_circle(columns)?;
-    let visible = |columns: &[ColumnDef]| -> Vec<(String, Type)> {
-        let known = columns.iter().filter(|c| !c.hidden && c.ty != Type::Nothing);
-        known.map(|c| (c.name.to_string(), c.ty.clone())).collect()
-    };
+    let typed = |columns: &[ColumnDef]| visible(columns.iter().filter(|c| c.ty != Type::Nothing));
     let is_untyped = |c: &ColumnDef| c.ty == Type::Nothing && c.default.is_some();
     let mut open: Vec<usize> = columns.iter().enumerate().filter(|(_, c)| is_untyped(c)).map(|(i, _)| i).collect();
     while !open.is_empty() {
@@ -227,12 +224,12 @@ pub(super) fn settle(env: &Arc<QueryEnv>, columns: &mut [ColumnDef]) -> Result<(
             |i: &usize| open.iter().filter_map(|other| columns.get(*other)).any(|c| super::reads(text(i), &c.name));
         let first = open.iter().position(|i| !waits(i)).unwrap_or(0);
         let i = open.remove(first);
-        let bound = Binder::of_defaults(env).standalone(&expression_of(text(&i))?, &visible(columns))?;
+        let bound = Binder::of_defaults(env).standalone(&expression_of(text(&i))?, &typed(columns))?;
         if let Some(c) = columns.get_mut(i) {
             c.ty = bound.ty.in_session_zone();
         }
     }
-    let all = visible(columns);
+    let all = typed(columns);
     for c in columns.iter().filter(|c| !c.hidden) {
         if let Some(text) = &c.default {
             let written = expression_of(text)?;
@@ -302,18 +299,19 @@ pub(super) fn check_ttl(t: &TableSchema) -> Result<()> {
 /// What holds of the columns of any table but a plain view.
 pub(super) fn check(columns: &[ColumnDef]) -> Result<()> {
     check_names(columns)?;
-    columns.iter().try_for_each(check_type)
+    check_types(columns)
 }
 
 /// Error 370 for a type that has no values.
-pub(super) fn check_type(c: &ColumnDef) -> Result<()> {
-    let mut item = c.ty.base();
-    while let Type::Array(inner) = item {
-        item = inner.base();
-    }
-    if *item != Type::Nothing {
-        return Ok(());
-    }
+pub(super) fn check_types(columns: &[ColumnDef]) -> Result<()> {
+    let has_none = |c: &&ColumnDef| {
+        let mut item = c.ty.base();
+        while let Type::Array(inner) = item {
+            item = inner.base();
+        }
+        !c.hidden && *item == Type::Nothing
+    };
+    let Some(c) = columns.iter().find(has_none) else { return Ok(()) };
     let text = format!("Data type {} of column '{}' cannot be used in tables", c.ty, c.name);
     Err(Error::new(Code::DataTypeCannotBeUsedInTables, text))
 }

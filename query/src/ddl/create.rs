@@ -364,9 +364,7 @@ pub(super) fn samples(env: &Arc<QueryEnv>, e: &ast::Expr, primary: &ast::Expr, c
     if !parts(primary).iter().any(|p| bare(p) == bare(e)) {
         return Err(Error::new(Code::BadArguments, "Sampling expression must be present in the primary key"));
     }
-    let visible: Vec<(String, Type)> =
-        columns.iter().filter(|c| !c.hidden).map(|c| (c.name.to_string(), c.ty.clone())).collect();
-    let ty = crate::bind::Binder::new(env, None).standalone(e, &visible)?.ty;
+    let ty = crate::bind::Binder::new(env, None).standalone(e, &crate::bind::visible(columns))?.ty;
     if !matches!(ty, Type::UInt8 | Type::UInt16 | Type::UInt32 | Type::UInt64) {
         let text =
             format!("Invalid sampling column type in storage parameters: {ty}. Must be one unsigned integer type");

@@ -257,7 +257,7 @@ pub fn definition(t: &TableSchema) -> Result<ast::CreateDictionary> {
 
 fn as_written(t: &TableSchema) -> Result<ast::CreateDictionary> {
     let text = t.engine_arguments.as_deref().unwrap_or_default();
-    match parse_statement(text.as_bytes(), ParseOptions::default()).map(|s| s.kind) {
+    match parse_statement(text.as_bytes(), ParseOptions::stored()).map(|s| s.kind) {
         Ok(StatementKind::CreateDictionary(d)) => Ok(*d),
         _ => Err(Error::new(Code::LogicalError, format!("{} is no dictionary", t.table_ref()))),
     }

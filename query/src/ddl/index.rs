@@ -65,8 +65,7 @@ fn bad(text: impl Into<String>) -> Error {
 
 /// The types of the values that an index is made of.
 fn types(env: &Arc<QueryEnv>, expr: &ast::Expr, columns: &[ColumnDef]) -> Result<Vec<Type>> {
-    let visible: Vec<(String, Type)> =
-        columns.iter().filter(|c| !c.hidden).map(|c| (c.name.to_string(), c.ty.clone())).collect();
+    let visible = crate::bind::visible(columns);
     let bound = parts(expr).into_iter().map(|part| Binder::new(env, None).standalone(part, &visible));
     let bound = bound.collect::<Result<Vec<_>>>()?;
     once(env, expr)?;

@@ -62,8 +62,7 @@ pub fn key_columns(
 ) -> Result<Vec<ColumnId>> {
     let mut out = Vec::new();
     for part in parts(e) {
-        let visible: Vec<(String, Type)> =
-            columns.iter().filter(|c| !c.hidden && c.is_stored()).map(|c| (c.name.to_string(), c.ty.clone())).collect();
+        let visible = crate::bind::visible(columns.iter().filter(|c| c.is_stored()));
         let bound = Binder::new(env, None).standalone(part, &visible)?;
         if !bound.deterministic() || volatile_call(part).is_some() {
             let text = format!("{what} cannot contain non-deterministic functions: {}", format_expr(part));

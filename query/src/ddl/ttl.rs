@@ -23,7 +23,7 @@ fn elements(text: &str) -> Result<Vec<TtlElement>> {
         return Ok(Vec::new());
     }
     let statement = format!("CREATE TABLE t (x UInt8) ENGINE = MergeTree ORDER BY x TTL {text}");
-    let parsed = parse_statement(statement.as_bytes(), ParseOptions::default())
+    let parsed = parse_statement(statement.as_bytes(), ParseOptions::stored())
         .map_err(|e| Error::new(e.error_code(), format!("TTL {text}: {e}")))?;
     match parsed.kind {
         StatementKind::CreateTable(t) => Ok(t.storage.ttl),
@@ -69,8 +69,7 @@ pub(super) fn ttl(
     elements: &[TtlElement],
     columns: &[ColumnDef],
 ) -> Result<(Option<Ttl>, String)> {
-    let visible: Vec<(String, Type)> =
-        columns.iter().filter(|c| !c.hidden && c.is_stored()).map(|c| (c.name.to_string(), c.ty.clone())).collect();
+    let visible = crate::bind::visible(columns.iter().filter(|c| c.is_stored()));
     let binder = Binder::new(env, None);
     if elements.iter().filter(|e| e.action == TtlAction::Delete && e.filter.is_none()).count() > 1 {
         let text = "More than one DELETE TTL expression without WHERE expression is not allowed";
@@ -113,8 +112,7 @@ pub(super) fn never_null(env: &Arc<QueryEnv>, t: &TableSchema) -> Result<()> {
     for text in t.columns.iter().filter_map(|c| c.ttl.as_deref()) {
         times.push(expression_of(text)?);
     }
-    let visible: Vec<(String, Type)> =
-        t.columns.iter().filter(|c| !c.hidden).map(|c| (c.name.to_string(), c.ty.clone())).collect();
+    let visible = crate::bind::visible(&t.columns);
     for time in &times {
         let ty = Binder::new(env, None).standalone(time, &visible)?.ty;
         if ty.is_nullable() {

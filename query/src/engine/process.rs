@@ -172,11 +172,12 @@ impl ProcessList {
                 Err(e) if e.code == Code::QueryWithSameIdIsAlreadyRunning => e,
                 entered => return entered,
             };
-            let old = self.running.lock().values().find(has_id).map(|p| (p.user == info.user, p.cancel.clone()));
-            match old {
-                Some((true, own)) => own.cancel(),
-                Some((false, _)) => return Err(taken),
-                None => continue,
+            // It may have ended meanwhile.
+            if let Some(old) = self.running.lock().values().find(has_id) {
+                if old.user != info.user {
+                    return Err(taken);
+                }
+                old.cancel.cancel();
             }
             if began.elapsed().as_secs_f64() * 1000.0 >= most_ms {
                 let text = format!("Query with id = {} is already running and can't be stopped", info.query_id);

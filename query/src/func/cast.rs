@@ -355,9 +355,9 @@ fn map_of(to: &Type, offsets: arrow::buffer::OffsetBuffer<i32>, keys: ArrayRef, 
 
 /// Holds the memory of so many values where their type alone says it, however short what they are made of.
 fn hold_fixed(rows: usize, ty: &Type) -> Result<()> {
-    match ty.base() {
-        Type::FixedString(n) if *n > 32 => crate::expr::meter::more(rows.saturating_mul(*n as usize)),
-        _ => Ok(()),
+    match ty.padded_bytes() {
+        0 => Ok(()),
+        each => crate::expr::meter::more(rows.saturating_mul(each)),
     }
 }
 

@@ -36,7 +36,7 @@ pub struct Completer {
 
 /// An expression of a table's definition over its columns by position.
 fn compiled(binder: &Binder<'_>, what: &str, text: &str, columns: &[(String, Type)]) -> Result<Expr> {
-    let parsed = parse_expression(text.as_bytes(), ParseOptions::default())
+    let parsed = parse_expression(text.as_bytes(), ParseOptions::stored())
         .map_err(|e| Error::new(e.error_code(), format!("expression of {what}: {e}")))?;
     binder.standalone(&parsed, columns)
 }
@@ -225,6 +225,12 @@ impl Completer {
         mut masks: Vec<Option<BooleanArray>>,
         wanted: impl Fn(&ColumnDef) -> bool,
     ) -> Result<()> {
+        // However few bytes the rows came in, each takes the whole width of what it omits.
+        let is_open =
+            |i: usize| arrays.get(i).is_some_and(Option::is_none) || masks.get(i).is_some_and(Option::is_some);
+        let open = self.schema.columns.iter().enumerate().filter(|(i, def)| wanted(def) && is_open(*i));
+        let each: usize = open.map(|(_, def)| def.ty.padded_bytes()).sum();
+        let _held = env.memory.reserve(rows.saturating_mul(each) as u64)?;
         // ClickHouse fills the rows that omit a column in one step, and the columns that are missing in another.
         let (mut of_omitted, mut of_missing) = (HashMap::new(), HashMap::new());
         // Expressions may read each other's columns: done when nothing is missing that they read.

@@ -346,6 +346,8 @@ pub struct Select {
 pub struct From {
     pub first: TableExpr,
     pub rest: Vec<FromElement>,
+    /// Whether it is a part of a definition that the catalog has, which is spared refusals that came after it was made.
+    pub is_stored: bool,
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -374,7 +376,7 @@ impl TableExpr {
 
 impl From {
     pub fn only(first: TableExpr) -> From {
-        From { first, rest: Vec::new() }
+        From { first, rest: Vec::new(), is_stored: false }
     }
 }
 

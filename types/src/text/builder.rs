@@ -16,9 +16,6 @@ use std::sync::Arc;
 /// Most bytes of one String column in a block (views address 32 bits).
 const MAX_COLUMN_BYTES: usize = 1 << 30;
 
-/// Memory of one array or map that is read: what the largest row takes as numbers of one byte.
-const ROW_MEMORY: usize = 8 * crate::limits::ROW_BYTES as usize;
-
 /// A growing column of a type.
 #[derive(Debug)]
 pub struct ColumnBuilder {
@@ -57,6 +54,9 @@ fn too_many_bytes() -> Error {
 }
 
 impl ColumnBuilder {
+    /// Most memory of a row that is read: what the largest one takes as numbers of one byte.
+    pub const ROW_MEMORY: usize = 8 * crate::limits::ROW_BYTES as usize;
+
     pub fn new(ty: &Type) -> ColumnBuilder {
         let ty = ty.carried();
         let inner = match ty {
@@ -144,7 +144,7 @@ impl ColumnBuilder {
     pub fn may_swell(&self) -> bool {
         let of_element = |b: &ColumnBuilder| b.may_swell() || matches!(b.data, Data::Tuple { .. });
         match &self.data {
-            Data::Fixed { width, .. } => *width > 32,
+            Data::Fixed { width, .. } => *width > Type::WIDEST_NUMBER,
             Data::List { items, .. } => of_element(items),
             Data::Map { keys, values, .. } => of_element(keys) || of_element(values),
             Data::Tuple { parts, .. } => parts.iter().any(ColumnBuilder::may_swell),
@@ -159,8 +159,8 @@ impl ColumnBuilder {
         };
         if first.len() == ends.last().map_or(0, |end| *end as usize) {
             self.before_row = self.memory();
-        } else if self.memory().saturating_sub(self.before_row) > ROW_MEMORY {
-            let text = format!("A value of type {} takes more than {ROW_MEMORY} bytes", self.ty);
+        } else if self.memory().saturating_sub(self.before_row) > Self::ROW_MEMORY {
+            let text = format!("A value of type {} takes more than {} bytes", self.ty, Self::ROW_MEMORY);
             return Err(Error::new(Code::TooLargeStringSize, text));
         }
         Ok(())

@@ -5,6 +5,18 @@ use arrow::datatypes::{DataType, Field, FieldRef, Fields};
 use std::sync::Arc;
 
 impl Type {
+    /// Bytes of the widest number. Values up to this width take no more memory than a small multiple of any text of theirs.
+    pub const WIDEST_NUMBER: usize = 32;
+
+    /// Bytes that even NULL or the default takes, of FixedStrings wider than [`Type::WIDEST_NUMBER`]; arrays and maps are empty then.
+    pub fn padded_bytes(&self) -> usize {
+        match self.base() {
+            Type::FixedString(n) if *n as usize > Type::WIDEST_NUMBER => *n as usize,
+            Type::Tuple(elements) => elements.iter().map(|(_, ty)| ty.padded_bytes()).sum(),
+            _ => 0,
+        }
+    }
+
     /// The Arrow type of this type's values in a query plan ("query form"):
     ///
     /// | type | carrier |

@@ -48,7 +48,8 @@ pub struct ParseOptions<'a> {
     pub identifiers: Option<&'a HashMap<String, String>>,
     /// A text that is no statement is the rest of a SELECT: `1 + 2`. ClickHouse's implicit_select.
     pub implicit_select: bool,
-    /// The text is one of the catalog's: earlier builds have stored some clauses that are refused now.
+    /// The text is one of the catalog's. Earlier builds have stored some clauses that are refused now: the parser lets them pass, and
+    /// marks those that the binder would refuse ([`From::is_stored`](super::ast::From::is_stored)).
     pub stored: bool,
 }
 
@@ -137,7 +138,7 @@ pub fn parse_expression(sql: &[u8], options: ParseOptions<'_>) -> Result<Expr, S
 
 /// The same of a text that the catalog keeps or the server has written, with the default limits.
 pub fn expression_of(text: &str) -> olly_types::Result<Expr> {
-    Ok(parse_expression(text.as_bytes(), ParseOptions::default())?)
+    Ok(parse_expression(text.as_bytes(), ParseOptions::stored())?)
 }
 
 /// Parses the expression at the start of `sql` and returns the bytes it took: an item of a row of VALUES.

@@ -17,7 +17,7 @@ fn contradiction(natural: bool, kind: Option<JoinKind>, strictness: Option<JoinS
 impl Parser<'_> {
     /// What follows FROM.
     pub(super) fn tables_clause(&mut self) -> Parsed<From> {
-        Ok(From { first: self.table_expr()?, rest: self.joins()? })
+        Ok(From { first: self.table_expr()?, rest: self.joins()?, is_stored: self.options.stored })
     }
 
     /// What follows the first table.
