@@ -123,6 +123,11 @@ def test_omitted_values_are_reserved_before_they_are_made(own):
     assert server.peak_mib() < 400
 
 
+def test_nothing_is_reserved_for_an_alias(db):
+    db.query("CREATE TABLE t (k UInt8, wide FixedString(256) ALIAS 'a') ENGINE = Null")
+    db.query("INSERT INTO t (k) FORMAT TSV", body=b"1\n" * 400000, max_memory_usage=30 << 20)
+
+
 def test_large_rows_behind_small_ones_are_no_swollen_array(db):
     db.query("CREATE TABLE t (a Array(Int128)) ENGINE = Null")
     db.query("INSERT INTO t FORMAT TSV", body=b"[]\n" * 5000 + (b"[" + b"1," * 200000 + b"1]\n") * 45)

@@ -25,18 +25,27 @@ pub fn unknown_member(text: &[u8], ty: &Type) -> Error {
 
 /// The names that one letter of three apart may be meant, the nearest first.
 pub fn nearest<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
+    let mut near = with_distances(name, known);
+    near.sort_unstable();
+    near.dedup();
+    near.into_iter().map(|(_, k)| k).collect()
+}
+
+/// The nearest of them; of those that are equally near the one that comes first.
+pub fn first_nearest<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+    with_distances(name, known).into_iter().min_by_key(|(d, _)| *d).map(|(_, k)| k)
+}
+
+fn with_distances<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Vec<(usize, &'a str)> {
     let limit = name.len().div_ceil(3);
     let lower = name.to_ascii_lowercase();
-    let mut near: Vec<(usize, &str)> = known
+    known
         .filter(|k| k.len().abs_diff(name.len()) <= limit && !name.is_empty())
         .filter_map(|k| {
             let d = distance(&lower, &k.to_ascii_lowercase());
             (d <= limit).then_some((d, k))
         })
-        .collect();
-    near.sort_unstable();
-    near.dedup();
-    near.into_iter().map(|(_, k)| k).collect()
+        .collect()
 }
 
 /// Levenshtein distance over bytes; long texts are far from each other.

@@ -87,7 +87,13 @@ fn rows_of<'a>(blocks: impl IntoIterator<Item = &'a Block>) -> u64 {
 impl Pretty {
     /// `escapes`: there may be colors.
     pub fn new(look: Look, mut options: FormatOptions, escapes: bool) -> Pretty {
-        options.text.named_tuples_as_lines = options.pretty.tuples_as_json;
+        let text = &mut options.text;
+        text.named_tuples_as_lines = options.pretty.tuples_as_json;
+        // That JSON is for people: the settings of the JSON formats are not for it.
+        (text.json_quote_64bit_integers, text.json_quote_64bit_floats) = (false, false);
+        (text.json_quote_denormals, text.json_quote_decimals) = (true, false);
+        (text.json_named_tuples_as_objects, text.json_skip_null_in_named_tuples) = (true, false);
+        (text.json_escape_forward_slashes, text.json_map_as_array_of_tuples) = (true, false);
         let vertical = Vertical::new(options.clone());
         options.pretty.color &= escapes;
         Pretty { look, options, rows: 0, first: Vec::new(), last: VecDeque::new(), upright: None, vertical }

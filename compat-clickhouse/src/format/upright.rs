@@ -118,6 +118,14 @@ impl Markdown {
     }
 }
 
+/// The types whose special characters ClickHouse escapes in Markdown: not inside of Nullable or LowCardinality.
+fn is_escaped(ty: &Type) -> bool {
+    match ty {
+        Type::SimpleAggregateFunction(_, ty) => is_escaped(ty),
+        _ => ty.is_string() || ty.is_enum(),
+    }
+}
+
 impl Writer for Markdown {
     fn begin(&mut self, out: &mut Vec<u8>) -> Result<()> {
         for (n, _) in &self.header {
@@ -138,7 +146,7 @@ impl Writer for Markdown {
         for row in 0..block.rows {
             for (c, (_, ty, _)) in columns.iter().zip(&block.columns) {
                 out.extend_from_slice(b"| ");
-                if self.options.markdown_escape && ty.base().is_string() && !c.is_null(row) {
+                if self.options.markdown_escape && is_escaped(ty) {
                     let mut text = Vec::new();
                     c.write(row, Style::Raw, &mut text);
                     for b in text {

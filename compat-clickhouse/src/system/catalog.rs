@@ -3,7 +3,7 @@
 use super::parts::{ColumnBytes, in_memory, shown_parts};
 use super::{Table, Tables, flag, s, seconds, u, uuid};
 use olly_query::bind::{information_schema, tables_of_merge};
-use olly_query::ddl::key_reads;
+use olly_query::ddl::{key_reads, needed_tables};
 use olly_query::engine::SystemContext;
 use olly_query::exec::TableRows;
 use olly_types::catalog::Database;
@@ -57,7 +57,8 @@ pub(super) const TABLES: &[Table] = &[
 const TABLE_COLUMNS: &str = "database name uuid engine is_temporary data_paths metadata_path metadata_modification_time \
 dependencies_database dependencies_table create_table_query engine_full as_select parameterized_view_parameters \
 partition_key sorting_key primary_key sampling_key skipping_indices_types storage_policy total_rows total_bytes \
-parts active_parts comment has_own_data target_database target_table";
+parts active_parts comment has_own_data target_database target_table loading_dependencies_database \
+loading_dependencies_table loading_dependent_database loading_dependent_table";
 
 fn databases(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let mut all = cx.engine.catalog.databases();
@@ -87,14 +88,28 @@ fn tables(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         let (count, rows) = parts.entry(p.table).or_default();
         (*count, *rows) = (*count + 1, *rows + p.rows);
     }
+    let all = schemas(cx);
+    // Each table with one that it needs.
+    let mut needs: Vec<(&TableSchema, &TableSchema)> = Vec::new();
+    for t in &all {
+        let others = all.iter().map(|other| &**other).filter(|other| other.id != t.id);
+        needs.extend(needed_tables(t, others).into_iter().map(|other| (&**t, other)));
+    }
     let mut out = Vec::new();
-    for t in schemas(cx) {
+    for t in &all {
         let stored = || {
             let (count, rows) = parts.get(&t.id).copied().unwrap_or_default();
-            count + u64::from(in_memory(cx, &t, rows).is_some())
+            count + u64::from(in_memory(cx, t, rows).is_some())
         };
-        let shown = shown_parts(cx, &t).map_or_else(stored, |parts| parts.len() as u64);
-        out.push(table_row(cx, &t, None, shown));
+        let shown = shown_parts(cx, t).map_or_else(stored, |parts| parts.len() as u64);
+        let mut row = table_row(cx, t, None, shown);
+        let needed: Vec<&TableSchema> = needs.iter().filter(|pair| pair.0.id == t.id).map(|pair| pair.1).collect();
+        let needing: Vec<&TableSchema> = needs.iter().filter(|pair| pair.1.id == t.id).map(|pair| pair.0).collect();
+        for others in [needed, needing] {
+            row.push(Value::Array(others.iter().map(|other| s(&other.database)).collect()));
+            row.push(Value::Array(others.iter().map(|other| s(&other.name)).collect()));
+        }
+        out.push(row);
     }
     for rows in cx.session.temporaries() {
         out.push(table_row(cx, &rows.schema, Some(&rows), 0));
@@ -130,7 +145,8 @@ fn tables(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     Ok(out)
 }
 
-/// The rows and bytes that a table has itself, or a Merge table in its tables; `merged`: those of the Merge tables on the way.
+/// The rows and bytes that a table has itself, a view in the table that was made for it, or a Merge table in its tables; `merged`: those
+/// of the Merge tables on the way.
 fn totals_of(
     cx: &SystemContext<'_>,
     t: &TableSchema,
@@ -138,6 +154,11 @@ fn totals_of(
 ) -> Option<(u64, u64)> {
     match t.engine {
         Engine::Null => Some((0, 0)),
+        Engine::MaterializedView => {
+            let inner = t.view.as_ref().filter(|v| v.inner_engine.is_some())?.target.as_ref()?;
+            let inner = cx.engine.catalog.table(&inner.database, &inner.name)?;
+            totals_of(cx, &inner, merged)
+        }
         Engine::Merge => {
             if let Some(known) = merged.get(&t.id) {
                 return *known;
@@ -308,8 +329,11 @@ fn mentions(text: &str, c: &ColumnDef) -> bool {
 fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     use olly_query::engine::SystemTables;
     let mut out = Vec::new();
-    for t in schemas(cx) {
-        let sizes = ColumnBytes::of(cx, &t);
+    for t in schemas(cx).into_iter().chain(cx.session.temporaries().into_iter().map(|rows| rows.schema)) {
+        // Temporary tables have no database, and nothing in the store.
+        let sizes = if t.database.is_empty() { ColumnBytes::default() } else { ColumnBytes::of(cx, &t) };
+        // The version of a VersionedCollapsingMergeTree comes to the sorting key alone.
+        let primary = if t.primary_key_text.is_empty() { &t.primary_key_clause } else { &t.primary_key_text };
         for (i, c) in t.columns.iter().filter(|c| !c.hidden).enumerate() {
             let (bytes, uncompressed) = sizes.sum(&t, c, |_| true);
             // MODIFY ORDER BY changes the text alone; one with DESC is no expression.
@@ -329,7 +353,7 @@ fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
                 s(&c.comment),
                 flag(key_reads(&t, &t.partition_key, c)),
                 flag(sorted),
-                flag(sorted && (t.primary_key_clause.is_empty() || mentions(&t.primary_key_clause, c))),
+                flag(sorted && (primary.is_empty() || mentions(primary, c))),
                 flag(mentions(&t.sampling_key_text, c)),
                 s(c.codec.as_ref().map(|c| format!("CODEC({c})")).unwrap_or_default()),
             ];

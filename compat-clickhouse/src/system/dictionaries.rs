@@ -64,11 +64,19 @@ fn dictionaries(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             let found = d.source.iter().flat_map(|source| &source.args).find(|(n, _)| n == name)?;
             match &found.1.kind {
                 ExprKind::Literal(Literal::String(text)) => Some(String::from_utf8_lossy(text).into_owned()),
+                ExprKind::Identifier(parts) => {
+                    Some(parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join("."))
+                }
                 _ => None,
             }
         };
         let table = argument("TABLE").unwrap_or_default();
         let database = argument("DB").unwrap_or_else(|| t.database.to_string());
+        let source = match argument("WHERE") {
+            _ if d.source.as_ref().is_some_and(|source| source.name == "NULL") => "Null".to_string(),
+            Some(condition) => format!("ClickHouse: {database}.{table}, where: {condition}"),
+            None => format!("ClickHouse: {database}.{table}"),
+        };
         let layout = layout_name(layout_of(&d));
         let lifetime = d.lifetime.filter(|_| loaded.is_some()).unwrap_or_default();
         out.push(vec![
@@ -85,7 +93,7 @@ fn dictionaries(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             u(bytes),
             // It stands for its source.
             u(if layout.ends_with("Direct") { 0 } else { rows as u64 }),
-            s(known(format!("ClickHouse: {database}.{table}"))),
+            s(known(source)),
             u(lifetime.0),
             u(lifetime.1),
             s(&t.comment),

@@ -133,6 +133,10 @@ impl SystemTables for Tables {
     fn encoder(&self, wanted: &FileFormat<'_>, cx: &SystemContext<'_>) -> Result<Box<dyn RowsEncoder>> {
         files::encoder(wanted, cx)
     }
+
+    fn writers(&self) -> Option<olly_query::engine::Writers> {
+        Some(files::whole_writer)
+    }
 }
 
 /// Shorthands for rows.

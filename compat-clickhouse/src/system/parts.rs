@@ -75,6 +75,7 @@ impl Place {
 }
 
 /// Bytes of a table's columns, compressed and not.
+#[derive(Default)]
 pub(super) struct ColumnBytes(HashMap<ColumnId, Vec<ColumnSize>>);
 
 impl ColumnBytes {

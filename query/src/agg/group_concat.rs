@@ -45,6 +45,31 @@ const CONCAT: Aggregate = Aggregate {
     ..AGGREGATE
 };
 
+/// The types in which an aggregate gets its arguments: groupConcat gets texts, whatever the type of its states says they were made of.
+pub(crate) fn with_texts(name: &str, arguments: &[Type]) -> Vec<Type> {
+    let lower = name.to_ascii_lowercase();
+    let joins = ["groupconcat", "group_concat", "string_agg"].iter().any(|f| lower.starts_with(f));
+    let mut types = arguments.to_vec();
+    if let Some(first) = types.first_mut().filter(|first| joins && !first.base().is_string()) {
+        *first = as_text(first, name);
+    }
+    types
+}
+
+/// The type with texts in the place of the values, which suffixes may take out of arrays, maps and tuples.
+fn as_text(ty: &Type, name: &str) -> Type {
+    match ty.unnamed() {
+        Type::AggregateFunction(_) => ty.clone(),
+        Type::Array(item) if name.contains("Array") || name.contains("ForEach") => Type::array(as_text(item, name)),
+        Type::Map(key, value) if name.contains("Map") => Type::map((**key).clone(), as_text(value, name)),
+        Type::Tuple(elements) if name.contains("Tuple") => {
+            Type::Tuple(elements.iter().map(|(own, ty)| (own.clone(), as_text(ty, name))).collect())
+        }
+        ty if ty.is_nullable() => Type::nullable(Type::String),
+        _ => Type::String,
+    }
+}
+
 struct Spec {
     separator: Vec<u8>,
     limit: u64,

@@ -18,7 +18,7 @@ mod flame_graph;
 mod funnel;
 mod gini;
 mod gk_sketch;
-mod group_concat;
+pub(crate) mod group_concat;
 mod group_sample;
 mod group_tests;
 pub(crate) mod groups;

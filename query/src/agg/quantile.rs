@@ -6,10 +6,13 @@
 use super::groups::{Group, Grouped, before_growth};
 use super::{AGGREGATE, Aggregate, States};
 use crate::func::num::{array, decimal_array, illegal, natives, wides};
+use crate::func::wide;
 use crate::state::Reader;
 use crate::with_native;
 use arrow::array::{ArrayRef, ListArray};
 use arrow::buffer::OffsetBuffer;
+use arrow::datatypes::i256;
+use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::cmp::Ordering;
 use std::sync::Arc;
@@ -104,6 +107,7 @@ fn value_type(ty: &Type, kind: Kind, name: &str) -> Result<Type> {
     match ty {
         t if t.is_number() && interpolates => Ok(Type::Float64),
         t if t.is_wide_integer() && kind == Kind::Interpolated => Ok(Type::Float64),
+        Type::Wide(w) if kind == Kind::Exact || !w.is_integer() && !interpolates => Ok(ty.clone()),
         Type::Date | Type::DateTime(_) if matches!(kind, Kind::Inclusive | Kind::Exclusive) => Ok(Type::Float64),
         t if t.is_number() || t.is_decimal() => Ok(t.clone()),
         t if t.is_temporal() && !matches!(kind, Kind::Inclusive | Kind::Exclusive) => Ok(t.clone()),
@@ -150,6 +154,7 @@ fn create(parameters: &[Value], args: &[Type], kind: Kind, many: bool) -> Result
     let result = value_type(&args[0], kind, "quantile")?;
     let spec = Spec { kind, many, levels, ty: args[0].clone(), result };
     Ok(match &args[0] {
+        Type::Wide(_) if kind != Kind::Interpolated => Grouped::<Wides>::boxed(spec),
         t if t.is_float() || t.is_wide_integer() => Grouped::<Floats>::boxed(spec),
         Type::UInt64 => Grouped::<Ints<u64>>::boxed(spec),
         Type::Decimal(19.., _) => Grouped::<Ints<i128>>::boxed(spec),
@@ -185,7 +190,7 @@ fn position(kind: Kind, level: f64, n: usize) -> (usize, Option<f64>) {
 /// `a + (b - a) * share`, towards zero.
 fn between(a: i128, b: i128, share: f64) -> i128 {
     const UNIT: i128 = 1 << 60;
-    let [a, b, share, unit] = [a, b, (share * UNIT as f64) as i128, UNIT].map(arrow::datatypes::i256::from_i128);
+    let [a, b, share, unit] = [a, b, (share * UNIT as f64) as i128, UNIT].map(i256::from_i128);
     ((a * unit + (b - a) * share) / unit).as_i128()
 }
 
@@ -243,7 +248,7 @@ impl Group for Floats {
     type Columns = Vec<f64>;
     type Spec = Spec;
     fn columns(spec: &Spec, args: &[ArrayRef]) -> Result<Vec<f64>> {
-        if spec.ty.is_wide() { crate::func::wide::floats(&args[0], &spec.ty) } else { natives::<f64>(&args[0]) }
+        if spec.ty.is_wide() { wide::floats(&args[0], &spec.ty) } else { natives::<f64>(&args[0]) }
     }
     fn add(&mut self, _: &Spec, columns: &Vec<f64>, row: usize) -> Result<isize> {
         // NaN has no rank; ClickHouse passes over it.
@@ -400,5 +405,53 @@ impl<T: Whole> Group for Ints<T> {
             with_native!(spec.ty, T => Ok(array(ints.into_iter().map(<T as crate::func::num::Native>::of_i128).collect::<Vec<T>>())))?
         };
         listed(spec, groups.len(), values)
+    }
+}
+
+/// Wide numbers, between which nothing is interpolated. State: 32 bytes of each.
+#[derive(Default)]
+struct Wides(Vec<i256>);
+
+impl Wides {
+    fn push(&mut self, value: i256) -> Result<isize> {
+        let before = self.0.capacity();
+        before_growth(self.0.len(), before, size_of::<i256>())?;
+        self.0.push(value);
+        Ok(((self.0.capacity() - before) * size_of::<i256>()) as isize)
+    }
+}
+
+impl Group for Wides {
+    type Columns = Vec<i256>;
+    type Spec = Spec;
+    fn columns(spec: &Spec, args: &[ArrayRef]) -> Result<Vec<i256>> {
+        wide::numbers(&args[0], &spec.ty)
+    }
+    fn add(&mut self, _: &Spec, columns: &Vec<i256>, row: usize) -> Result<isize> {
+        self.push(columns[row])
+    }
+    fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
+        out.extend(self.0.iter().flat_map(|v| v.to_le_bytes()));
+        Ok(())
+    }
+    fn merge(&mut self, _: &Spec, state: &[u8]) -> Result<isize> {
+        let (mut r, mut grown) = (Reader(state), 0);
+        while !r.is_empty() {
+            grown += self.push(i256::from_le_bytes(r.array()?))?;
+        }
+        Ok(grown)
+    }
+    fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
+        let signless = spec.ty == Type::Wide(Wide::UInt256);
+        let order = |a: &i256, b: &i256| if signless { wide::unsigned(*a, *b) } else { a.cmp(b) };
+        let mut out = Vec::with_capacity(groups.len() * spec.levels.len());
+        for group in groups.iter_mut() {
+            place(&mut group.0, spec, order);
+            out.extend(spec.levels.iter().map(|level| match group.0.len() {
+                0 => i256::ZERO,
+                n => group.0[position(spec.kind, *level, n).0],
+            }));
+        }
+        listed(spec, groups.len(), wide::column(out, &spec.result)?)
     }
 }

@@ -1,7 +1,7 @@
 //! Aggregates of points in their order: deltaSum, boundingRatio; groupArraySorted, the smallest values; and entropy.
 
 use super::groups::{Group, Grouped, before_growth, sorted, value_heap};
-use super::stable::{is_measured, measured, unit};
+use super::stable::{is_measured, measured};
 use super::{AGGREGATE, Aggregate, AggregateNulls};
 use crate::expr::internal;
 use crate::func::num::{Native, array, illegal, natives, wides};
@@ -41,7 +41,7 @@ pub const AGGREGATES: &[Aggregate] = &[
             Some(t) => Err(illegal(t, "boundingRatio")),
             None => Ok(Type::Float64),
         },
-        create: |_, a| Ok(Grouped::<Bounds>::boxed(a.iter().map(unit).collect())),
+        create: |_, a| Ok(Grouped::<Bounds>::boxed(a.to_vec())),
         enums: true,
         ..AGGREGATE
     },
@@ -191,10 +191,10 @@ impl Bounds {
 
 impl Group for Bounds {
     type Columns = Vec<Vec<f64>>;
-    /// Units of both columns.
-    type Spec = Vec<f64>;
-    fn columns(units: &Self::Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
-        measured(args, units)
+    /// Types of both columns.
+    type Spec = Vec<Type>;
+    fn columns(types: &Self::Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
+        measured(args, types)
     }
     fn add(&mut self, _: &Self::Spec, columns: &Self::Columns, row: usize) -> Result<isize> {
         self.point((columns[0][row], columns[1][row]));

@@ -22,7 +22,7 @@ macro_rules! stable {
                 None => Ok(Type::Float64),
             },
             create: |_, a| {
-                let spec: Spec = ($f, a.iter().map(unit).collect());
+                let spec: Spec = ($f, a.to_vec());
                 let states: Box<dyn States> = Grouped::<Pairs>::boxed(spec);
                 Ok(states)
             },
@@ -97,26 +97,27 @@ fn per(sum: f64, n: f64, less: f64) -> f64 {
     }
 }
 
-/// What is made of the sums, and what each column's numbers are divided by.
-type Spec = (fn(&Pairs) -> f64, Vec<f64>);
+/// What is made of the sums, and the types of the columns.
+type Spec = (fn(&Pairs) -> f64, Vec<Type>);
 
-/// What a column's numbers are divided by: those of DateTime64 are seconds then.
-pub(super) fn unit(ty: &Type) -> f64 {
-    if let Type::DateTime64(digits, _) = ty { 10f64.powi(i32::from(*digits)) } else { 1.0 }
-}
-
-/// Columns of numbers, decimals and times as floats.
-pub(super) fn measured(args: &[ArrayRef], units: &[f64]) -> Result<Vec<Vec<f64>>> {
-    let column = |(a, unit): (&ArrayRef, &f64)| {
-        let values = decimals_as_floats(a)?;
-        Ok(if *unit == 1.0 { values } else { values.into_iter().map(|v| v / unit).collect() })
+/// Columns of numbers, decimals and times as floats; those of DateTime64 are seconds.
+pub(super) fn measured(args: &[ArrayRef], types: &[Type]) -> Result<Vec<Vec<f64>>> {
+    let column = |(a, ty): (&ArrayRef, &Type)| -> Result<Vec<f64>> {
+        match ty {
+            Type::Wide(_) => crate::func::wide::floats(a, ty),
+            Type::DateTime64(digits, _) => {
+                let unit = 10f64.powi(i32::from(*digits));
+                Ok(decimals_as_floats(a)?.into_iter().map(|v| v / unit).collect())
+            }
+            _ => decimals_as_floats(a),
+        }
     };
-    args.iter().zip(units).map(column).collect()
+    args.iter().zip(types).map(column).collect()
 }
 
 /// Whether such a column may have the type.
 pub(super) fn is_measured(ty: &Type) -> bool {
-    ty.is_number() || ty.is_decimal() || ty.is_temporal()
+    ty.is_number() || ty.is_decimal() || ty.is_wide() || ty.is_temporal()
 }
 
 /// Means, and sums of products of the distances from them.
@@ -172,8 +173,8 @@ impl Pairs {
 impl Group for Pairs {
     type Columns = Vec<Vec<f64>>;
     type Spec = Spec;
-    fn columns((_, units): &Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
-        measured(args, units)
+    fn columns((_, types): &Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
+        measured(args, types)
     }
     fn add(&mut self, _: &Self::Spec, columns: &Self::Columns, row: usize) -> Result<isize> {
         self.push(columns[0][row], columns.get(1).map_or(0.0, |y| y[row]));

@@ -3,9 +3,11 @@
 use super::expr::aggregate_name;
 use super::{Binder, Scope};
 use crate::agg::combinator::resolve;
+use crate::agg::group_concat::with_texts;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::AggCall;
 use crate::sql::ast;
+use olly_types::ty::StateOf;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
@@ -101,6 +103,7 @@ impl<'a> Binder<'a> {
         {
             args.iter_mut().for_each(|a| *a = without_injective(a));
         }
+        let given = args.first().map(|a| a.ty.clone());
         self.prepared(name, &mut args)?;
         let types: Vec<_> = args.iter().map(|a| a.ty.clone()).collect();
         let mut key = format!("{}{parameters:?}(", name);
@@ -109,23 +112,38 @@ impl<'a> Binder<'a> {
             key.push(',');
         }
         if let Some((id, _, call)) = s.aggs.iter().find(|(_, k, _)| *k == key) {
-            return Ok(Expr::column(*id, call.resolved.result.clone()));
+            return self.state_of_given(Expr::column(*id, call.resolved.result.clone()), given);
         }
         let resolved = Arc::new(resolve(name, parameters, &types)?);
         let ty = resolved.result.clone();
         let id = self.fresh();
         s.aggs.push((id, key, AggCall { resolved, args }));
-        Ok(Expr::column(id, ty))
+        self.state_of_given(Expr::column(id, ty), given)
+    }
+
+    /// An aggregate's result; a state of texts tells the type that they were made of.
+    pub(super) fn state_of_given(&self, result: Expr, given: Option<Type>) -> Result<Expr> {
+        let (Type::AggregateFunction(state), Some(given)) = (&result.ty, given) else { return Ok(result) };
+        let (own, mut arguments) = (state.arguments.to_vec(), state.arguments.to_vec());
+        if let Some(first) = arguments.first_mut() {
+            // A suffix behind -State may have taken NULL away.
+            let seen = if first.is_nullable() { &given } else { given.base() };
+            *first = seen.without_inner_dictionaries();
+        }
+        if arguments == own || with_texts(&state.function, &arguments) != own {
+            return Ok(result);
+        }
+        let ty = Type::AggregateFunction(Arc::new(StateOf::new(&state.function, &state.parameters()?, &arguments)));
+        super::cast(result, &ty, &self.env.context)
     }
 
     /// Makes of the arguments what the function takes.
     pub(super) fn prepared(&self, name: &str, args: &mut [Expr]) -> Result<()> {
-        let lower = name.to_ascii_lowercase();
-        if ["groupconcat", "group_concat", "string_agg"].iter().any(|f| lower.starts_with(f))
-            && let Some(first) = args.first_mut()
+        if let Some(first) = args.first_mut()
+            && let Some(to) = with_texts(name, std::slice::from_ref(&first.ty)).pop()
         {
-            match as_text(&first.ty, name) {
-                to if to == first.ty || first.ty.base().is_string() => {}
+            match to {
+                to if to == first.ty => {}
                 to if *to.base() == Type::String => {
                     *first = super::call_named("toString", vec![first.clone()], &self.env.context)?;
                 }
@@ -139,17 +157,6 @@ impl<'a> Binder<'a> {
             }
         }
         Ok(())
-    }
-}
-
-/// The type with texts in the place of the values that groupConcat gets, which suffixes may take out of arrays and maps.
-fn as_text(ty: &Type, name: &str) -> Type {
-    match ty {
-        Type::AggregateFunction(_) => ty.clone(),
-        Type::Array(item) if name.contains("Array") || name.contains("ForEach") => Type::array(as_text(item, name)),
-        Type::Map(key, value) if name.contains("Map") => Type::map((**key).clone(), as_text(value, name)),
-        ty if ty.is_nullable() => Type::nullable(Type::String),
-        _ => Type::String,
     }
 }
 

@@ -1,5 +1,6 @@
 //! What stands behind a table's name: rows of the store, rows in memory, a view's query, or another table.
 
+use super::virtuals::is_virtual;
 use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast, shards};
 use crate::exec::TableRows;
 use crate::expr::{Expr, repeat};
@@ -16,6 +17,11 @@ use std::sync::Arc;
 
 pub(super) fn readable(schema: &TableSchema) -> impl Iterator<Item = &ColumnDef> {
     schema.columns.iter().filter(|c| !c.hidden && c.default_kind != DefaultKind::Ephemeral)
+}
+
+/// Whether a table AS a function reads a column that `*` of the function does not show.
+fn is_read_by_name(schema: &TableSchema, c: &ColumnDef) -> bool {
+    schema.engine.is_function() && c.default_kind == DefaultKind::Materialized
 }
 
 impl<'a> Binder<'a> {
@@ -99,12 +105,21 @@ impl<'a> Binder<'a> {
             (engine, Some(view))
                 if matches!(engine, Engine::View | Engine::DictionaryTable) || engine.is_function() =>
             {
-                // ClickHouse takes it, and does nothing.
-                self.last.set(false);
-                let query = view_query(&view.query)?;
+                let named = readable(schema).filter(|c| is_read_by_name(schema, c));
+                let mut query = query_with_columns(&view.query, named)?;
+                // Of a view ClickHouse takes FINAL and SAMPLE, and does nothing; a function is given them.
+                let is_final = self.last.replace(false);
+                if let (true, ast::Query::Select(select)) = (engine.is_function(), &mut query)
+                    && let Some(from) = &mut select.from
+                {
+                    (from.first.is_final, from.first.sample) = (is_final, self.sample.borrow().clone());
+                }
                 let mut bound = self.indirectly(|| self.query(&query, &Rc::default()))?;
                 as_defined(&mut bound.columns, schema);
-                let (plan, source) = super::from::subquery_source(bound, None);
+                let (plan, mut source) = super::from::subquery_source(bound, None);
+                if engine.is_function() {
+                    self.take_own_aliases(&mut source, schema);
+                }
                 self.declared(plan, source, schema, alias)
             }
             (Engine::Merge, _) => self.merged_table(schema, alias),
@@ -126,11 +141,8 @@ impl<'a> Binder<'a> {
                     }
                     _ => table()?,
                 };
-                // A Buffer computes these itself, whatever its table has by their names.
-                let is_own = |c: &&ColumnDef| schema.engine == Engine::Buffer && c.default_kind == DefaultKind::Alias;
-                for c in readable(schema).filter(is_own) {
-                    source.columns.retain(|other| other.name != c.name);
-                    source.columns.push(self.offered(c, self.env.context.stored_type(&c.ty), Target::Stored(c.id)));
+                if schema.engine == Engine::Buffer {
+                    self.take_own_aliases(&mut source, schema);
                 }
                 self.declared(plan, source, schema, alias)
             }
@@ -148,6 +160,14 @@ impl<'a> Binder<'a> {
                 self.last.set(false);
                 self.final_source(plan, source, &own)
             }
+        }
+    }
+
+    /// Of a table that computes its ALIAS columns itself, whatever the source behind it has by their names.
+    fn take_own_aliases(&self, source: &mut Source, schema: &TableSchema) {
+        for c in readable(schema).filter(|c| c.default_kind == DefaultKind::Alias) {
+            source.columns.retain(|other| other.name != c.name);
+            source.columns.push(self.offered(c, self.env.context.stored_type(&c.ty), Target::Stored(c.id)));
         }
     }
 
@@ -208,7 +228,7 @@ impl<'a> Binder<'a> {
         for c in readable(schema) {
             let place = source.columns.iter().position(|s| s.name == c.name);
             // Its table has lost the column since; the others can be read.
-            if place.is_none() && schema.engine == Engine::MaterializedView {
+            if place.is_none() && (schema.engine == Engine::MaterializedView || is_read_by_name(schema, c)) {
                 continue;
             }
             let place = place.ok_or_else(|| {
@@ -226,7 +246,14 @@ impl<'a> Binder<'a> {
                     own.get_mut(*i)?.take().map(|s| SourceColumn { asterisk: self.in_asterisk(c), ..s })
                 })
                 .collect();
-            columns.extend(own.into_iter().flatten().filter(|c| [shards::NUMBER, shards::COUNT].contains(&&*c.name)));
+            // A materialized view has the virtual columns of its table, if it has all columns that these may be made of.
+            let is_whole =
+                schema.engine == Engine::MaterializedView && own.iter().flatten().all(|c| is_virtual(&c.name));
+            let stays = |c: &SourceColumn| match &*c.name {
+                "_table" | "_database" => false,
+                name => is_whole && !c.asterisk || [shards::NUMBER, shards::COUNT].contains(&name),
+            };
+            columns.extend(own.into_iter().flatten().filter(stays));
             return Ok((
                 plan,
                 Source { scan: source.scan, totals: source.totals, ..Source::new(alias, name, columns) },
@@ -309,13 +336,25 @@ impl<'a> Binder<'a> {
 
 /// A value in the type that is declared for it. Unlike CAST this takes a time that is out of range for the end of it.
 fn in_range(value: Expr, to: &Type, context: &EvalContext) -> Result<Expr> {
-    let from = value.ty.base();
-    let is_wider = matches!(from, Type::Date32 | Type::DateTime64(..)) || from.is_integer();
-    if !is_wider || !matches!(to.base(), Type::Date | Type::DateTime(_)) {
+    if value.ty == *to || !narrows_times(&value.ty, to) {
         return cast(value, to, context);
     }
     let ty = cast(Expr::column(0, value.ty.clone()), to, context)?.ty;
     super::call::typed_call("__inRange", vec![value], ty, context)
+}
+
+/// Whether a value, or a part of it, may be out of the range of the Date or DateTime that it becomes.
+fn narrows_times(from: &Type, to: &Type) -> bool {
+    match (from.base(), to.base()) {
+        (Type::Array(from), Type::Array(to)) => narrows_times(from, to),
+        (Type::Map(k, v), Type::Map(key, value)) => narrows_times(k, key) || narrows_times(v, value),
+        // Names may put the elements in another order.
+        (Type::Tuple(from), Type::Tuple(to)) => from.iter().any(|(_, a)| to.iter().any(|(_, b)| narrows_times(a, b))),
+        (from, Type::Date | Type::DateTime(_)) => {
+            matches!(from, Type::Date32 | Type::DateTime64(..)) || from.is_integer()
+        }
+        _ => false,
+    }
 }
 
 /// A stored value in the type that its column got later: the same for every reader, as if it had been converted then.
@@ -360,6 +399,20 @@ pub fn as_defined(columns: &mut [Output], view: &TableSchema) {
 /// The tree of a view's text.
 pub fn view_query(text: &str) -> Result<ast::Query> {
     view_query_with(text, ParseOptions::stored())
+}
+
+/// The same with more columns behind those of its list: those that the `*` of a table function does not show, as far as they are
+/// still there.
+pub(crate) fn query_with_columns<'c>(text: &str, more: impl Iterator<Item = &'c ColumnDef>) -> Result<ast::Query> {
+    let mut query = view_query(text)?;
+    if let ast::Query::Select(select) = &mut query {
+        for c in more {
+            let pattern = ast::ColumnsPattern::Regex(format!("^{}$", regex::escape(&c.name)).into_bytes());
+            let matcher = ast::ColumnsMatcher { qualifier: Vec::new(), pattern, transformers: Vec::new() };
+            select.projection.push(crate::ddl::create::plain(ast::ExprKind::Columns(Box::new(matcher))));
+        }
+    }
+    Ok(query)
 }
 
 pub(super) fn view_query_with(text: &str, options: ParseOptions<'_>) -> Result<ast::Query> {

@@ -101,6 +101,9 @@ impl Binder<'_> {
     pub(super) fn distinct(&self, a: Expr, b: Expr, differ: bool) -> Result<Expr> {
         let call = |name: &str, args: Vec<Expr>| self.simple_call(name, args);
         let constant = |yes: bool| Expr::literal(Value::UInt(u64::from(yes)), Type::UInt8);
+        // What may be NULL is asked more than once, and may be such a comparison itself.
+        let copies = [&a, &b].into_iter().filter(|e| e.ty.is_nullable()).map(super::work::nodes).sum::<usize>();
+        self.work.add(self.env, copies)?;
         let [a_null, b_null] = [call("isNull", vec![a.clone()])?, call("isNull", vec![b.clone()])?];
         let either = call("or", vec![a_null.clone(), b_null.clone()])?;
         let nulls = call(if differ { "notEquals" } else { "equals" }, vec![a_null, b_null])?;
@@ -108,6 +111,32 @@ impl Binder<'_> {
             return Ok(nulls);
         }
         let mut values = call(if differ { "notEquals" } else { "equals" }, vec![a.clone(), b.clone()])?;
+        if let (Type::Tuple(x), Type::Tuple(y)) = (a.ty.base(), b.ty.base())
+            && x.len() == y.len()
+            && !x.is_empty()
+            && values.ty.is_nullable()
+        {
+            // NULL is a value in their elements too. So it is in arrays, which need no copy of a tuple for each element; but there
+            // NaN is itself, and zero bytes may end a text.
+            let is_odd = |t: &Type| t.is_float() || matches!(t.unnamed(), Type::Tuple(_) | Type::FixedString(_));
+            let in_arrays = || {
+                let both = vec![call("array", vec![a.clone()])?, call("array", vec![b.clone()])?];
+                call(if differ { "notEquals" } else { "equals" }, both)
+            };
+            let is_plain = !x.iter().chain(y.iter()).any(|(_, t)| is_odd(t.base()));
+            values = match is_plain.then(in_arrays) {
+                Some(Ok(whole)) => whole,
+                _ => {
+                    self.work.add(self.env, x.len() * (super::work::nodes(&a) + super::work::nodes(&b)))?;
+                    let elements = |tuple: &Expr| super::elements(tuple, x.len(), &self.env.context);
+                    let mut each = vec![constant(!differ)];
+                    for (own, other) in elements(&a)?.into_iter().zip(elements(&b)?) {
+                        each.push(self.distinct(own, other, differ)?);
+                    }
+                    call(if differ { "or" } else { "and" }, each)?
+                }
+            };
+        }
         if [&a, &b].iter().all(|e| e.ty.base().is_float()) && [&a, &b].iter().any(|e| e.ty.is_nullable()) {
             // Beside a Nullable one NaN is as NULL is: not distinct from itself.
             let nans = call("and", vec![call("isNaN", vec![a])?, call("isNaN", vec![b])?])?;

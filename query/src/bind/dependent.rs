@@ -95,7 +95,9 @@ impl Binder<'_> {
     /// Equalities that hold where two values are the same; NULL is the same as NULL.
     pub(super) fn same_value(&self, a: Expr, b: Expr) -> Result<Vec<Expr>> {
         let call = |name: &str, args: Vec<Expr>| super::call_named(name, args, &self.env.context);
-        if *a.ty.base() == Type::Nothing || *b.ty.base() == Type::Nothing {
+        // Tuples that hold NULL are equal only as keys, which a constant is not.
+        let is_no_key = |e: &Expr| *e.ty.base() == Type::Nothing || matches!(e.as_literal(), Some(Value::Tuple(_)));
+        if is_no_key(&a) || is_no_key(&b) {
             return Ok(vec![self.distinct(a, b, false)?]);
         }
         let nullable = |e: &Expr| e.ty.is_nullable();

@@ -369,6 +369,12 @@ impl Binder<'_> {
         let named = schema.columns.iter().map(|c| bound.columns.iter().find(|given| *given.name == *c.name).cloned());
         if let Some(named) = named.collect() {
             bound.columns = named;
+        } else if let Some((least, _)) = &made_by.range
+            && schema.columns.first().is_some_and(|c| *c.name == *least.value)
+            && let Some(first) = bound.columns.get_mut(..made_by.primary_key.len() + 2)
+        {
+            // A source gives the key before the range, also where the dictionary shows it behind.
+            first.rotate_right(2);
         }
         if bound.columns.len() != schema.columns.len() {
             let (given, wanted) = (bound.columns.len(), schema.columns.len());

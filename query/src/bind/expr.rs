@@ -222,6 +222,12 @@ impl<'a> Binder<'a> {
                 return self.taken_branch(f, i, &args, s)?.ok_or(e);
             }
         }
+        if let ("randConstant", [written], [a]) = (function.name, f.args.as_slice(), args.as_mut_slice())
+            && a.as_literal().is_none()
+        {
+            // The argument only tells one call from another, and so does its text.
+            *a = Expr::literal(Value::bytes(format!("column {}", crate::sql::column_name(written))), Type::String);
+        }
         super::case::joins_in_vain(&f.name, &args, s)?;
         if let Some(e) = self.narrow(&f.name, &args, s)? {
             return Ok(e);

@@ -64,6 +64,12 @@ impl Binder<'_> {
             self.argument(a, s, &mut args)?;
             match s.matched.last().filter(|_| crate::sql::is_several(a)) {
                 Some((_, matched)) => names.extend(matched.iter().cloned()),
+                // As the column of a result is named: without a table's name that says nothing.
+                None if a.alias.is_none() && matches!(a.kind, ast::ExprKind::Identifier(_)) => {
+                    let (parameters, secrets) = (&self.parameters(), &super::secrets::Secrets::default());
+                    let mut known = super::names::Names { scope: s, parameters, subqueries: 0, secrets };
+                    names.push(crate::sql::column_name_with(a, &mut known));
+                }
                 None => names.push(a.alias.as_ref().map_or_else(|| column_name(a), |alias| alias.value.clone())),
             }
         }
@@ -76,8 +82,10 @@ impl Binder<'_> {
         };
         match (name, args.as_slice()) {
             ("getsettingordefault", [key, otherwise]) => match self.setting(&text(key)?) {
-                Ok(value) => Ok(value),
-                Err(e) if e.code == Code::UnknownSetting => super::literal::by_value(otherwise),
+                Ok(value) => Ok(super::literal::beside(value, otherwise)),
+                Err(e) if e.code == Code::UnknownSetting => {
+                    Ok(super::literal::beside(super::literal::by_value(otherwise)?, otherwise))
+                }
                 Err(e) => Err(e),
             },
             ("hascolumnintable", [database, table, column]) => {
@@ -94,6 +102,16 @@ impl Binder<'_> {
             }
             ("formatrow" | "formatrownonewline", [format, values @ ..]) => {
                 let context = &self.env.context;
+                let known = ["formatRow", "formatRowNoNewline"].contains(&f.name.as_str()) && !values.is_empty();
+                if known && text(format).is_ok_and(|format| format_row::is_of_writers(&format)) {
+                    let own = names.get(1..).unwrap_or_default();
+                    let given = format_row::as_result(own, &self.settings(), f.name == "formatRow");
+                    let mut all = args.clone();
+                    all.splice(1..1, given.map(|(value, ty)| Expr::literal(value, ty)));
+                    let function = crate::func::registry::find(format_row::AS_RESULT)
+                        .ok_or_else(|| Error::new(Code::LogicalError, "internal function __formatResult is missing"))?;
+                    return super::call(function, all, context);
+                }
                 let named = text(format).is_ok_and(|format| format.eq_ignore_ascii_case(format_row::NAMED));
                 if !named || values.is_empty() {
                     return self.row_as_set(&f.name, args.clone());

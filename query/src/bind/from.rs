@@ -44,7 +44,7 @@ impl<'a> Binder<'a> {
         if !from.is_stored {
             no_table_is_an_alias(from)?;
         }
-        let (mut plan, source) = self.table_expr(&from.first, &s.outer)?;
+        let (mut plan, source) = self.table_in(&from.first, s)?;
         s.sources.push(source);
         for element in &from.rest {
             plan = match element {
@@ -114,10 +114,8 @@ impl<'a> Binder<'a> {
                 }
             }
             ast::TableExprKind::Function(f) => {
-                let (plan, source) = self.among_names_of_with(f, outer, || self.table_function(f, alias))?;
-                // `merge` has sampled each of its tables.
-                let is_sampled = f.name == "merge";
-                let (plan, source) = if is_sampled { (plan, source) } else { self.sampled(plan, source)? };
+                let (plan, source) = self.table_function(f, alias)?;
+                let (plan, source) = self.sampled_call(f, plan, source)?;
                 self.filtered(plan, source)?
             }
             ast::TableExprKind::Subquery(_) if t.sample.is_some() => return Err(no_sample()),
@@ -137,21 +135,23 @@ impl<'a> Binder<'a> {
         Ok((plan, source))
     }
 
-    /// Binds a table function whose arguments may read constants that WITH names: `numbers(days)`.
-    fn among_names_of_with<T>(
-        &self,
-        f: &ast::FunctionCall,
-        outer: &Rc<Outer<'_>>,
-        bind: impl FnOnce() -> Result<T>,
-    ) -> Result<T> {
+    /// A table of a query. The arguments of a function may read constants that its aliases or WITH name: `numbers(days)`.
+    pub(super) fn table_in<'q>(&self, t: &ast::TableExpr, s: &Scope<'q>) -> Result<(Plan, Source)> {
+        let ast::TableExprKind::Function(f) = &t.kind else { return self.table_expr(t, &s.outer) };
         let known = self.around.borrow().len();
         let read: BTreeSet<String> = f.args.iter().flat_map(columns_read).collect();
-        for (name, (e, _)) in read.iter().filter_map(|name| outer.with.get_key_value(name)) {
-            // What is no constant is unknown to the function, which says so.
-            let value = self.expr(e, &mut Scope::new(Rc::clone(outer))).ok().filter(|e| e.columns().is_empty());
-            self.around.borrow_mut().extend(value.map(|value| (vec![name.clone()], value)));
+        let scope = || Scope::new(Rc::clone(&s.outer));
+        // What is no constant is unknown to the function, which says so.
+        let constant = |bound: Result<Expr>| bound.ok().filter(|e| e.columns().is_empty());
+        for name in read {
+            let of_alias = s.aliases.get(&name).and_then(|e| {
+                let mut own = Scope { aliases: s.aliases.clone(), ..scope() };
+                constant(self.bind_alias(&name, e, false, &mut own)).filter(Expr::deterministic)
+            });
+            let value = of_alias.or_else(|| constant(self.expr(s.outer.with.get(&name)?.0, &mut scope())));
+            self.around.borrow_mut().extend(value.map(|value| (vec![name], value)));
         }
-        let bound = bind();
+        let bound = self.table_expr(t, &s.outer);
         self.around.borrow_mut().truncate(known);
         bound
     }

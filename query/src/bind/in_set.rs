@@ -1,6 +1,7 @@
 //! IN: a list, a tuple, an array, or a subquery on the right becomes a set that is made before the query runs.
 
 mod computed;
+mod listed;
 mod nulls;
 
 use super::subquery::subquery_outer;
@@ -22,9 +23,20 @@ impl<'a> Binder<'a> {
             return self.membership(left, right, negated, s);
         }
         let context = &self.env.context;
-        let found =
-            self.membership(super::call_named("assumeNotNull", vec![left.clone()], context)?, right, negated, s)?;
-        null_where_missing(&[&left], found, context)
+        let tuple = super::call_named("assumeNotNull", vec![left.clone()], context)?;
+        let is_query = match &right.kind {
+            ast::ExprKind::Identifier(parts) => self.is_table(parts, s),
+            kind => matches!(kind, ast::ExprKind::Subquery(_)),
+        };
+        if is_query || !self.null_is_value()? {
+            return null_where_missing(&[&left], self.membership(tuple, right, negated, s)?, context);
+        }
+        let right = self.expr(right, s)?.unnamed();
+        let members = listed::members(&tuple.ty, &right);
+        let found = self.constant_set(tuple, right, negated)?;
+        let Some((members, _)) = members else { return null_where_missing(&[&left], found, context) };
+        let missing = super::call_named("isNull", vec![left], context)?;
+        super::call_named("if", vec![missing, listed::of_null(&members, negated), found], context)
     }
 
     fn membership<'q>(&self, left: Expr, right: &ast::Expr, negated: bool, s: &mut Scope<'q>) -> Result<Expr> {
@@ -109,6 +121,7 @@ impl<'a> Binder<'a> {
                     || self.env.external.iter().any(|(n, _)| n == table)
                     || self.env.session.temporary(table).is_some()
             }
+            ["system", table] if *table == "one" || self.env.shared.system.schema(table).is_some() => true,
             [db, table] => self.env.shared.catalog.table(db, table).is_some(),
             _ => false,
         }
@@ -132,38 +145,21 @@ impl<'a> Binder<'a> {
     }
 
     fn constant_set(&self, left: Expr, right: Expr, negated: bool) -> Result<Expr> {
-        let right = match (&right.ty, right.as_literal()) {
-            (Type::Nullable(tuple), Some(value @ Value::Tuple(_))) => Expr::literal(value.clone(), (**tuple).clone()),
-            _ => right,
-        };
-        let Some(value) = right.as_literal().cloned() else { return self.in_row(left, right, negated) };
-        // (members, type of each)
-        let (mut members, mut types): (Vec<Value>, Vec<Type>) = match (&value, &right.ty) {
-            (Value::Tuple(items), Type::Tuple(elements)) => {
-                // Of tuples that hold tuples, a right side as deep as the left one is one member.
-                if matches!(left.ty, Type::Tuple(_)) && depth(&right.ty) <= depth(&left.ty) {
-                    (vec![value.clone()], vec![right.ty.clone()])
-                } else {
-                    let plain = |t: &Type| if is_tuple_or_null(t) { t.base().clone() } else { t.clone() };
-                    (items.to_vec(), elements.iter().map(|(_, t)| plain(t)).collect())
-                }
-            }
-            (Value::Array(items), Type::Array(t)) if array_depth(&right.ty) > array_depth(&left.ty) => {
-                (items.to_vec(), vec![(**t).clone(); items.len()])
-            }
-            _ => (vec![value.clone()], vec![right.ty.clone()]),
+        let Some((mut members, mut types)) = listed::members(&left.ty, &right) else {
+            return self.in_row(left, right, negated);
         };
         let target = set_type(&left.ty);
         let null_is_value = self.null_is_value()?;
-        let of_null = Expr::literal(Value::UInt(u64::from(members.contains(&Value::Null) != negated)), Type::UInt8);
+        let of_null = listed::of_null(&members, negated);
         if target == Type::Nothing {
             let unknown = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
             return Ok(if null_is_value { of_null } else { unknown });
         }
-        let is_tuple = matches!(target, Type::Tuple(_));
+        // The empty tuple has no positions, and is one value.
+        let is_tuple = matches!(&target, Type::Tuple(elements) if !elements.is_empty());
         let mut positions: Vec<Expr>;
         let want: Vec<Type>;
-        if let Type::Tuple(elements) = &target {
+        if let (Type::Tuple(elements), true) = (&target, is_tuple) {
             positions = match elements.len() {
                 1 => super::elements(&left, 1, &self.env.context)?,
                 n => self.positions(left, n)?,
@@ -181,7 +177,7 @@ impl<'a> Binder<'a> {
             return Ok(Expr::literal(Value::UInt(u64::from(negated)), Type::UInt8));
         }
         let mut set = ValueSet::new(want.clone())?.charge(&self.env.memory)?;
-        for (member, ty) in members.iter().zip(&types) {
+        for (member, ty) in members.iter().zip(&types).filter(|(member, _)| !member.is_null()) {
             let parts: Vec<(Value, Type)> = match (member, ty) {
                 (Value::Tuple(parts), Type::Tuple(elements)) if is_tuple => {
                     parts.iter().cloned().zip(elements.iter().map(|(_, t)| t.clone())).collect()
@@ -430,7 +426,15 @@ impl<'a> Binder<'a> {
                 want.push(r);
             } else if same_moments(&l, &r) || r == Type::Nothing {
                 want.push(l);
-            } else if l.is_enum() && r.is_enum() || matches!((&l, &r), (Type::Map(..), Type::Array(_))) {
+            } else if l.is_enum() && r.is_enum() {
+                // By their numbers, in the set's width; a name that has another one there is refused as by CAST.
+                let none = arrow::array::new_empty_array(&l.carrier());
+                crate::func::cast::convert(&none, &l, &r, &self.env.context, crate::func::cast::OnError::Fail)?;
+                let number = if matches!(r, Type::Enum8(_)) { Type::Int8 } else { Type::Int16 };
+                args.push(super::call_named(&format!("to{number}"), vec![p.clone()], &self.env.context)?);
+                want.push(number);
+                continue;
+            } else if matches!((&l, &r), (Type::Map(..), Type::Array(_))) {
                 return Err(Error::unsupported(format!("{l} IN a subquery of {r}")));
             } else if let (true, Ok(common)) =
                 (plain(&l) && plain(&r), crate::typing::common_type(&[l.clone(), r.clone()]))
@@ -520,16 +524,6 @@ fn same_moments(a: &Type, b: &Type) -> bool {
         (Type::DateTime(_), Type::DateTime(_)) => true,
         (Type::DateTime64(x, _), Type::DateTime64(y, _)) => x == y,
         _ => false,
-    }
-}
-
-/// How many arrays and tuples are around the first value of a type.
-fn depth(ty: &Type) -> usize {
-    match ty {
-        Type::Nullable(t) => depth(t),
-        Type::Array(t) => 1 + depth(t),
-        Type::Tuple(elements) => 1 + elements.first().map_or(0, |(_, t)| depth(t)),
-        _ => 0,
     }
 }
 

@@ -15,6 +15,7 @@ use crate::typing::common_type;
 use olly_types::schema::Engine;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::borrow::Cow;
+use std::collections::HashSet;
 
 /// What a column of USING means without a table's name.
 pub(crate) struct Merged {
@@ -91,13 +92,11 @@ fn extended(input: Plan, exprs: Vec<(Col, Expr)>) -> Plan {
     if exprs.is_empty() { input } else { Plan::Extend { input: input.into(), exprs } }
 }
 
-/// The columns of the last table that a table before it has as well, as USING names them.
+/// The columns of the tables before the last one that this has as well, in their order, as USING names them.
 fn common_columns(sources: &[Source], span: crate::sql::ast::Span) -> Vec<ast::Expr> {
     let Some((last, before)) = sources.split_last() else { return Vec::new() };
-    let in_both = |c: &&SourceColumn| {
-        c.asterisk && before.iter().flat_map(|t| &t.columns).any(|b| b.asterisk && b.name == c.name)
-    };
-    let both = last.columns.iter().filter(in_both);
+    let mut open: HashSet<&str> = last.columns.iter().filter(|c| c.asterisk).map(|c| &*c.name).collect();
+    let both = before.iter().flat_map(|t| &t.columns).filter(|c| c.asterisk && open.remove(&*c.name));
     let named = both.map(|c| ast::Ident { value: c.name.to_string(), quoted: true, span });
     let identifier = |i| ast::ExprKind::Identifier(vec![i]);
     named.map(|i| ast::Expr { kind: identifier(i), alias: None, span, depth: 1, parenthesized: false }).collect()
@@ -159,7 +158,7 @@ impl Binder<'_> {
             // Each of them would give the right table's rows without a partner.
             return Err(Error::unsupported("RIGHT and FULL JOIN of a table on several shards"));
         }
-        let (mut right, source) = self.table_expr(&join.table, &s.outer)?;
+        let (mut right, source) = self.table_in(&join.table, s)?;
         self.note_direct(&source)?;
         let before = s.sources.len();
         let own = join.table.alias.as_ref().map(|a| a.value.as_str());
@@ -496,22 +495,22 @@ impl Binder<'_> {
     fn either(&self, l: Expr, r: Expr) -> Result<Expr> {
         let context = &self.env.context;
         let ty = l.ty.clone();
-        let none = if ty.is_nullable() {
-            super::call_named("isNull", vec![l.clone()], context)?
-        } else {
-            let default = Expr::literal(Value::default_of(&ty), ty.clone());
-            super::call_named("equals", vec![l.clone(), default], context)?
+        let default = Expr::literal(Value::default_of(&ty), ty.clone());
+        let none = match ty.unnamed() {
+            _ if ty.is_nullable() => super::call_named("isNull", vec![l.clone()], context)?,
+            // Its default may hold NULL.
+            Type::Tuple(_) => self.distinct(l.clone(), default, false)?,
+            _ => super::call_named("equals", vec![l.clone(), default], context)?,
         };
         super::coerce(super::call_named("if", vec![none, r, l], context)?, &ty, context)
     }
 
     /// The column as it is where a join has no row for it: NULL, where the type can have it.
     pub(super) fn or_null(&self, e: Expr, nulls: &Nulls) -> Result<Expr> {
-        let ty = match &e.ty {
-            Type::Array(_) | Type::Map(..) => return Ok(e),
-            ty if ty.is_nullable() => return Ok(e),
-            ty => Type::nullable(ty.clone()),
-        };
+        if e.ty.is_nullable() || matches!(e.ty.unnamed(), Type::Array(_) | Type::Map(..) | Type::AggregateFunction(_)) {
+            return Ok(e);
+        }
+        let ty = Type::nullable(e.ty.clone());
         let ExprKind::Column(of) = e.kind else { return super::coerce(e, &ty, &self.env.context) };
         let mut nulls = nulls.borrow_mut();
         if let Some((c, _)) = nulls.iter().find(|(_, known)| *known == of) {

@@ -66,16 +66,33 @@ fn typed(l: &Literal) -> Result<(Value, Type)> {
 }
 
 /// A constant in the type that its value alone tells, as that of a setting has: a Date is a number then, and of the least width.
+/// A NULL that has a type counts as that type's default.
 pub(super) fn by_value(e: &Expr) -> Result<Expr> {
-    let Some(value) = e.as_literal().filter(|value| !value.is_null()) else { return Ok(e.clone()) };
-    let (value, mut ty) = retyped(value, &e.ty)?;
-    if e.ty.is_nullable() && ty.can_be_nullable() {
+    let (value, ty) = match e.as_literal() {
+        Some(Value::Null) if *e.ty.base() != Type::Nothing => retyped(&Value::default_of(e.ty.base()), &e.ty)?,
+        Some(value) => retyped(value, &e.ty)?,
+        None => return Ok(e.clone()),
+    };
+    Ok(Expr::literal(value, ty))
+}
+
+/// A constant as the result of a call with another one: Nullable, NULL and LowCardinality where that argument is.
+pub(super) fn beside(result: Expr, argument: &Expr) -> Expr {
+    let (Some(value), Some(given)) = (result.as_literal(), argument.as_literal()) else { return result };
+    if *argument.ty.base() == Type::Nothing {
+        return argument.clone();
+    }
+    let (mut value, mut ty) = (value.clone(), result.ty.clone());
+    if argument.ty.is_nullable() && ty.can_be_nullable() {
         ty = Type::nullable(ty);
     }
-    if matches!(e.ty, Type::LowCardinality(_)) && ty.can_be_low_cardinality() {
+    if given.is_null() && ty.is_nullable() {
+        value = Value::Null;
+    }
+    if matches!(argument.ty, Type::LowCardinality(_)) && ty.can_be_low_cardinality() {
         ty = Type::low_cardinality(ty);
     }
-    Ok(Expr::literal(value, ty))
+    Expr::literal(value, ty)
 }
 
 fn retyped(value: &Value, ty: &Type) -> Result<(Value, Type)> {

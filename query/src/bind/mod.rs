@@ -87,6 +87,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 use work::Work;
 
+pub(crate) use behind::query_with_columns;
 pub use behind::{as_defined, view_query};
 pub use call::{call, call_named, cast, coerce, element, elements};
 pub(crate) use files::NamedFile;

@@ -67,7 +67,10 @@ impl Binder<'_> {
         let options = ParseOptions { identifiers: Some(&values), ..ParseOptions::stored() };
         let query = view_query_with(&view.query, options)?;
         let around = self.given.replace(Some(Rc::new(values)));
+        // The names that its arguments read mean nothing inside of it.
+        let names = self.around.take();
         let bound = self.indirectly(|| self.query(&query, &Rc::default()));
+        self.around.replace(names);
         self.given.replace(around);
         let (plan, mut source) = super::from::subquery_source(bound?, alias);
         source.name = Some((Arc::clone(&schema.database), Arc::clone(&schema.name)));

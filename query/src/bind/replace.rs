@@ -27,7 +27,7 @@ impl Binder<'_> {
                 Transformer::Replace { items, .. } => items,
                 Transformer::Except { .. } | Transformer::ExceptRegex { .. } => continue,
                 // What a function has made is no column.
-                Transformer::ApplyFunction { .. } | Transformer::ApplyLambda(_) => break,
+                Transformer::ApplyFunction { .. } | Transformer::ApplyLambda(..) => break,
             };
             let before = transformers(item).iter().take(at).filter(|t| !matches!(t, Transformer::Replace { .. }));
             let mut columns = Vec::new();

@@ -87,6 +87,14 @@ impl Binder<'_> {
         }
     }
 
+    /// The sample of what a table function gives. Those that read tables have sampled each of them.
+    pub(super) fn sampled_call(&self, f: &ast::FunctionCall, plan: Plan, source: Source) -> Result<(Plan, Source)> {
+        match f.name.as_str() {
+            "merge" | "remote" | "cluster" | "clusterAllReplicas" => Ok((plan, source)),
+            _ => self.sampled(plan, source),
+        }
+    }
+
     /// The rows of a table's sample, if one is asked for.
     pub(super) fn sampled(&self, plan: Plan, mut source: Source) -> Result<(Plan, Source)> {
         let Some(sample) = self.sample.borrow().clone() else { return Ok((plan, source)) };

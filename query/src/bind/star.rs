@@ -268,12 +268,12 @@ impl<'a> Binder<'a> {
                             column = false;
                         }
                     }
-                    ast::Transformer::ApplyFunction { name, parameters } => {
+                    ast::Transformer::ApplyFunction { name, parameters, .. } => {
                         item.name = written.take().unwrap_or(item.name);
                         item = self.applied(&super::lambda::calling(name, parameters), item, s)?;
                         column = false;
                     }
-                    ast::Transformer::ApplyLambda(l) => {
+                    ast::Transformer::ApplyLambda(l, _) => {
                         // To a lambda what was computed has the column's name, but another column its own.
                         item.name = written.take().filter(|_| renamed).unwrap_or(item.name);
                         item = self.applied(l, item, s)?;

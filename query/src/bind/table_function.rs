@@ -224,10 +224,14 @@ impl Binder<'_> {
         }
     }
 
-    /// A name, written as one or as a text.
+    /// A name, written as one or as a text. One that the query has given to a text stands for that.
     pub(crate) fn text(&self, f: &ast::FunctionCall, e: &ast::Expr) -> Result<String> {
         if let ExprKind::Identifier(parts) = &e.kind {
-            return Ok(parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join("."));
+            let names: Vec<&str> = parts.iter().map(|p| p.value.as_str()).collect();
+            let is_text = |value: &Expr| matches!(value.as_literal(), Some(Value::Bytes(_)));
+            if !self.name_around(&names).is_some_and(|(value, known)| known == names.len() && is_text(&value)) {
+                return Ok(names.join("."));
+            }
         }
         match self.constant(e)?.as_literal() {
             Some(Value::Bytes(text)) => Ok(String::from_utf8_lossy(text).into_owned()),
@@ -470,6 +474,8 @@ impl Binder<'_> {
         let bad = |code, text: String| Error::new(code, text);
         let converted = match (&value, ty.base()) {
             (Value::Null, _) if ty.is_nullable() => return Ok(value),
+            // The rows of the format Values, in which it means the same beside an expression as without.
+            (Value::Null, _) if !exact && context.formats.null_as_default => return Ok(Value::default_of(ty)),
             (Value::Null, _) => return Err(bad(Code::TypeMismatch, format!("Cannot convert NULL to {ty}"))),
             (Value::Bytes(text), to) if !to.is_string() && e.ty.base().is_string() => {
                 return olly_types::text::parse_value(text, to, &context.formats).map_err(|_| {

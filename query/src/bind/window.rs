@@ -83,6 +83,7 @@ impl Binder<'_> {
         {
             args.clear();
         }
+        let given = args.first().map(|a| a.ty.clone());
         self.prepared(&name, &mut args)?;
         let resolved = self.over_window(&name, parameters, &mut args)?;
         let frame = frame_of(&resolved, &window)?;
@@ -105,7 +106,7 @@ impl Binder<'_> {
                 id
             }
         };
-        Ok(Expr::column(id, ty))
+        self.state_of_given(Expr::column(id, ty), given)
     }
 
     /// The function for its arguments, which become what it wants.
@@ -178,9 +179,10 @@ impl Binder<'_> {
             }
         }
         for e in &spec.partition_by {
-            let key = self.expr(e, s)?;
-            if key.as_literal().is_none() {
-                window.names.push((sort_name(e, s), false));
+            let mut keys = Vec::new();
+            self.argument(e, s, &mut keys)?;
+            for (key, name) in keys.into_iter().zip(sort_names(e, s)).filter(|(key, _)| key.as_literal().is_none()) {
+                window.names.push((name, false));
                 let mut flat = Vec::new();
                 sort_keys(key.unnamed(), false, false, &mut flat, self)?;
                 window.partition.extend(flat.into_iter().map(|k| k.expr));
@@ -188,14 +190,14 @@ impl Binder<'_> {
         }
         for o in &spec.order_by {
             // WITH FILL says nothing here.
-            let mut key = self.expr(&o.expr, s)?;
+            let mut key = self.one_column(&o.expr, s)?;
             if let Some(locale) = &o.collate {
                 key = self.collated(key, locale)?;
             }
             window.written += 1;
             window.tuple |= matches!(key.ty, Type::Tuple(_));
             if key.as_literal().is_none() {
-                window.names.push((sort_name(&o.expr, s), o.descending));
+                window.names.extend(sort_names(&o.expr, s).into_iter().map(|name| (name, o.descending)));
                 let nulls_first = o.nulls == Some(ast::NullsOrder::First);
                 sort_keys(key.unnamed(), o.descending, nulls_first, &mut window.order, self)?;
             }
@@ -316,8 +318,11 @@ fn frame_of(function: &Resolved, window: &Window) -> Result<Frame> {
     }
 }
 
-/// The name of a key in ClickHouse's plans, as far as their order depends on it.
-fn sort_name<'q>(e: &ast::Expr, s: &Scope<'q>) -> String {
+/// The names in ClickHouse's plans of the keys that were just bound of an expression, as far as their order depends on them.
+fn sort_names<'q>(e: &ast::Expr, s: &Scope<'q>) -> Vec<String> {
+    if let Some((_, matched)) = s.matched.last().filter(|_| crate::sql::is_several(e)) {
+        return matched.iter().map(|name| format!("__table1.{name}")).collect();
+    }
     let e = match &e.kind {
         ast::ExprKind::Identifier(parts) => match parts.as_slice() {
             [name] => s.aliases.get(&name.value).copied().unwrap_or(e),
@@ -327,8 +332,8 @@ fn sort_name<'q>(e: &ast::Expr, s: &Scope<'q>) -> String {
     };
     match &e.kind {
         ast::ExprKind::Identifier(parts) => {
-            format!("__table1.{}", parts.last().map(|p| p.value.as_str()).unwrap_or_default())
+            vec![format!("__table1.{}", parts.last().map(|p| p.value.as_str()).unwrap_or_default())]
         }
-        _ => crate::sql::column_name(&ast::Expr { alias: None, ..e.clone() }),
+        _ => vec![crate::sql::column_name(&ast::Expr { alias: None, ..e.clone() })],
     }
 }

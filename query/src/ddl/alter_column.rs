@@ -1,6 +1,6 @@
 //! Commands of ALTER TABLE on columns.
 
-use super::codecs::codec_text;
+use super::codecs::{codec_text, still_apply};
 use super::columns::{added, default_of, kept_text, refuse, settle, suspicious, text_of};
 use super::create::since_mark;
 use super::table_settings::of_column;
@@ -297,6 +297,8 @@ impl<'a> Columns<'a> {
         }
         if let Some(codec) = &column.codec {
             next.codec = Some(codec_text(self.env, codec, &next.ty)?);
+        } else if let Some(codecs) = next.codec.as_deref().filter(|_| next.ty != old.ty) {
+            still_apply(codecs, &next.ty)?;
         }
         let is_another = next.ty != old.ty || next.is_stored() != old.is_stored();
         if next.is_stored() && !old.is_stored() {

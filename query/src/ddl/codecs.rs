@@ -46,7 +46,7 @@ pub(super) fn codec_text(env: &QueryEnv, list: &[ast::Expr], ty: &Type) -> Resul
         }
         names.push(name);
         for value in &values {
-            applies(name, args, value)?;
+            applies(name, args.is_empty(), value)?;
         }
         let whole = arguments(name, args)?;
         let width = values.first().and_then(|t| width(t)).unwrap_or(1);
@@ -134,14 +134,25 @@ fn arguments(name: &str, args: &[ast::Expr]) -> Result<Option<u64>> {
     }
 }
 
-/// Refuses a codec that cannot write values of a type.
-fn applies(name: &str, args: &[ast::Expr], ty: &Type) -> Result<()> {
+/// Refuses a type for a column whose codecs, as [`codec_text`] gave them, cannot write it.
+pub(super) fn still_apply(codecs: &str, ty: &Type) -> Result<()> {
+    let mut values = Vec::new();
+    leaves(ty, &mut values);
+    for codec in codecs.split(", ") {
+        let name = codec.split_once('(').map_or(codec, |(name, _)| name);
+        values.iter().try_for_each(|value| applies(name, name == codec, value))?;
+    }
+    Ok(())
+}
+
+/// Refuses a codec that cannot write values of a type. `bare`: it has no arguments.
+fn applies(name: &str, bare: bool, ty: &Type) -> Result<()> {
     let refused = |why: &str| {
         Err(Error::new(Code::BadArguments, format!("Codec {name} is not applicable for {ty} because {why}")))
     };
     let plain = ty.is_integer() || ty.is_decimal() || ty.is_temporal() || matches!(ty, Type::Wide(_));
     match name {
-        "Delta" | "Gorilla" | "DoubleDelta" if args.is_empty() => {
+        "Delta" | "Gorilla" | "DoubleDelta" if bare => {
             let number = plain || ty.is_float() || ty.is_enum() || matches!(ty, Type::Ipv4);
             match width(ty) {
                 _ if name == "DoubleDelta" && !number => refused("the data type is not numeric"),

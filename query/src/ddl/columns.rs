@@ -275,7 +275,8 @@ fn of_one_row(e: &ast::Expr) -> Result<()> {
 
 /// Refuses a TTL of columns that cannot have one.
 pub(super) fn check_ttl(t: &TableSchema) -> Result<()> {
-    let Some(column) = t.columns.iter().find(|c| c.ttl.is_some()) else { return Ok(()) };
+    // A table AS a function only shows the TTL of what it reads.
+    let Some(column) = t.columns.iter().find(|c| c.ttl.is_some() && !t.engine.is_function()) else { return Ok(()) };
     if !t.engine.is_merge_tree() {
         let text = format!("Engine {} doesn't support TTL clause", t.engine.name());
         return Err(Error::new(Code::BadArguments, text));

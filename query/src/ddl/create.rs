@@ -1,7 +1,7 @@
 //! CREATE TABLE to a schema.
 
 use super::columns::{self, refuse, text_of};
-use super::create_as::{clone_table, copied, in_own_columns, model, of_function};
+use super::create_as::{clone_rows, cloned, copied, in_own_columns, model, of_function};
 use super::engine::storage;
 use super::index::index;
 use super::keys::{key_columns, parts};
@@ -64,10 +64,7 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
     if !c.if_not_exists && !c.or_replace && !c.replace && env.settings.bool_or("create_if_not_exists", false)? {
         return create_table(env, &ast::CreateTable { if_not_exists: true, ..c.clone() });
     }
-    if let ast::CreateSource::Table { name, clone: true } = &c.source {
-        refuse(c.temporary, "a temporary table CLONE AS another")?;
-        return clone_table(env, c, name);
-    }
+    let original = cloned(env, c)?;
     let settled = super::old_syntax::with_clauses(env, c)?;
     let c = settled.as_ref();
     if c.temporary {
@@ -98,18 +95,21 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
     let created =
         |schema: TableSchema, if_not_exists| CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists };
     let mut steps = super::replaced(env, present.as_deref())?;
-    let Some(query) = fill else {
+    if fill.is_none() && original.is_none() {
         let create = created(schema, c.if_not_exists);
         // Commands together work on a copy of the catalog.
         let command = if steps.is_empty() { create } else { CatalogCommand::Together([steps, vec![create]].concat()) };
         return propose(env, command).map(|_| Outcome::Done);
-    };
+    }
     // Readers see the table with all of its rows, or none of it.
     let wanted = schema.table_ref();
     let unfinished = TableSchema { name: unfinished_name(), ..schema };
     propose(env, created(unfinished.clone(), false))?;
     steps.push(CatalogCommand::RenameTables { moves: vec![(unfinished.table_ref(), wanted)], exchange: false });
-    let filled = fill_table(env, &unfinished.table_ref(), ast::InsertColumns::All, query);
+    let filled = match fill {
+        Some(query) => fill_table(env, &unfinished.table_ref(), ast::InsertColumns::All, query),
+        None => original.map_or(Ok(()), |other| clone_rows(env, &unfinished, other)),
+    };
     if let Err(e) = filled.and_then(|()| propose(env, CatalogCommand::Together(steps))) {
         propose(env, CatalogCommand::Together(super::drop_commands(&unfinished)))?;
         return Err(e);
@@ -171,18 +171,19 @@ pub(super) fn definition(
             Some(view) => {
                 let target = view.target.ok_or_else(|| Error::new(Code::LogicalError, "a table of nothing"))?;
                 let other = find_table(env, Some(&target.database), &target.name)?;
-                return definition(env, &copied(env, c, &other)?, database);
+                return definition(&Arc::new(env.for_copied_columns()?), &copied(env, c, &other)?, database);
             }
             None => return Err(Error::new(Code::IncorrectQuery, "Cannot create table without column list")),
         },
-        (None, ast::CreateSource::Table { name, clone: false }) => {
+        (None, ast::CreateSource::Table { name, .. }) => {
             let missing = |e: Error| Error { code: if c.temporary { Code::UnknownTable } else { e.code }, ..e };
             let other = model(env, c, name).map_err(missing)?;
             if other.engine.is_function() && c.storage.engine.is_none() {
                 let (name, uuid) = (c.name.name.value.as_str().into(), new_uuid(env, c.uuid.as_deref())?);
                 return Ok((TableSchema { name, uuid, database: database.into(), ..(*other).clone() }, None));
             }
-            let (mut schema, fill) = definition(env, &copied(env, c, &other)?, database)?;
+            let copying = Arc::new(env.for_copied_columns()?);
+            let (mut schema, fill) = definition(&copying, &copied(env, c, &other)?, database)?;
             for c in &mut schema.columns {
                 c.role = other.column_named(&c.name).filter(|o| o.ty == c.ty).and_then(|o| o.role);
             }

@@ -1,14 +1,12 @@
 //! CREATE TABLE … AS what is there: a table function, or another table with its rows.
 
 use super::columns::{refuse, text_of};
-use super::create::{create_table, plain};
+use super::create::plain;
 use super::engine::{merge_arguments, storage};
-use super::propose;
 use crate::bind::table::find_table;
-use crate::engine::execute::{Outcome, with_binder};
+use crate::engine::execute::with_binder;
 use crate::exec::QueryEnv;
 use crate::sql::ast;
-use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema, ViewDef};
 use olly_types::{Code, Error, Result, TableId, Type};
 use std::rc::Rc;
@@ -56,6 +54,8 @@ pub(super) fn copied(env: &Arc<QueryEnv>, c: &ast::CreateTable, other: &TableSch
     let own = super::text::create_statement(other)?;
     let mut c = ast::CreateTable { source: ast::CreateSource::None, ..c.clone() };
     let s = &mut c.storage;
+    // Beside an engine of its own it gets the keys, but not the TTL.
+    let keeps_ttl = s.engine.is_none() && s.ttl.is_empty();
     // A temporary table takes no engine over: it has that of `default_temporary_table_engine`.
     if s.engine.is_none() && !c.temporary {
         s.engine = own.storage.engine;
@@ -77,7 +77,7 @@ pub(super) fn copied(env: &Arc<QueryEnv>, c: &ast::CreateTable, other: &TableSch
         s.primary_key = s.primary_key.take().or(own.storage.primary_key);
         s.partition_by = s.partition_by.take().or(own.storage.partition_by);
         s.sample_by = s.sample_by.take().or(own.storage.sample_by);
-        if s.ttl.is_empty() {
+        if keeps_ttl {
             s.ttl = own.storage.ttl;
         }
     }
@@ -100,15 +100,26 @@ pub(super) fn of_function(
     }
     let text = crate::sql::display::format_expr(&plain(ast::ExprKind::Function(Box::new(call))));
     let query = format!("{}{text}", super::text::OF_FUNCTION);
-    let bound = with_binder(env, |b| b.query(&crate::bind::view_query(&query)?, &Rc::default()))?;
-    let columns = bound.columns.iter().enumerate();
-    let given: Vec<_> = columns.map(|(i, o)| ColumnDef::plain(i as u32 + 1, &o.name, o.ty.in_session_zone())).collect();
-    let declared = with_binder(env, |b| b.declared_columns(f, &given))?;
-    // The table is read as `*` of the function, and has no values that expire.
-    let is_plain =
-        |c: &ColumnDef| matches!(c.default_kind, DefaultKind::None | DefaultKind::Default) && c.ttl.is_none();
-    let is_same = declared.iter().map(|c| (&c.name, &c.ty)).eq(given.iter().map(|c| (&c.name, &c.ty)));
-    let columns = if is_same && declared.iter().all(is_plain) { declared } else { given };
+    // The columns of `*` with some others, and all as they were declared.
+    let described = |more: &[&ColumnDef]| -> Result<(Vec<ColumnDef>, Vec<ColumnDef>)> {
+        let parsed = || crate::bind::query_with_columns(&query, more.iter().copied());
+        let bound = with_binder(env, |b| b.query(&parsed()?, &Rc::default()))?;
+        let columns = bound.columns.iter().zip(1..);
+        let given: Vec<_> = columns.map(|(o, id)| ColumnDef::plain(id, &o.name, o.ty.in_session_zone())).collect();
+        let declared = with_binder(env, |b| b.declared_columns(f, &given))?;
+        Ok((given, declared))
+    };
+    let (given, declared) = described(&[])?;
+    let shown = declared.iter().filter(|c| c.in_asterisk());
+    let is_same = shown.map(|c| (&c.name, &c.ty)).eq(given.iter().map(|c| (&c.name, &c.ty)));
+    let computed: Vec<_> =
+        declared.iter().filter(|c| matches!(c.default_kind, DefaultKind::Materialized | DefaultKind::Alias)).collect();
+    let columns = match (is_same, computed.is_empty()) {
+        (false, _) => given,
+        (true, true) => declared,
+        // Their types too are those that all tables have in common.
+        (true, false) => described(&computed)?.1,
+    };
     super::columns::check(&columns)?;
     let engine = match f.name.as_str() {
         "numbers" | "numbers_mt" | "generate_series" | "generateSeries" => Engine::SystemNumbers,
@@ -135,7 +146,11 @@ pub(super) fn in_own_columns(env: &Arc<QueryEnv>, c: &ast::CreateTable, table: T
     }
     let columns = super::columns::declared(env, &e.columns)?;
     super::columns::check(&columns)?;
-    let is_given = |c: &ColumnDef| c.is_stored() && table.column_named(&c.name).is_some();
+    // What `*` does not show is read where it is MATERIALIZED here too.
+    let is_given = |c: &ColumnDef| {
+        let is_read = |own: &ColumnDef| own.in_asterisk() || own.default_kind == c.default_kind;
+        !c.is_stored() || table.column_named(&c.name).is_some_and(is_read)
+    };
     refuse(!columns.iter().all(is_given), "a table AS a function with a column that this does not give")?;
     Ok(TableSchema { columns, ..table })
 }
@@ -166,25 +181,24 @@ pub(super) fn random_table(
     Ok(TableSchema { engine_arguments: Some(arguments), columns, ..table })
 }
 
-/// `CLONE AS other`: a table of the same definition with its rows.
-pub(super) fn clone_table(env: &Arc<QueryEnv>, c: &ast::CreateTable, other: &ast::TableName) -> Result<Outcome> {
-    let from = copied_from(env, other)?;
-    if !from.engine.is_merge_tree() {
+/// The table whose rows the statement copies by `CLONE AS other`.
+pub(super) fn cloned<'c>(env: &QueryEnv, c: &'c ast::CreateTable) -> Result<Option<&'c ast::TableName>> {
+    let ast::CreateSource::Table { name, clone: true } = &c.source else { return Ok(None) };
+    refuse(c.temporary, "a temporary table CLONE AS another")?;
+    if !copied_from(env, name)?.engine.is_merge_tree() {
         let text = "Only support CLONE AS from tables of the MergeTree family.";
         return Err(Error::new(Code::SupportIsDisabled, text));
     }
-    refuse(c.or_replace || c.replace, "CREATE OR REPLACE TABLE … CLONE AS")?;
-    let database = c.name.database.as_ref().map_or_else(|| env.database.to_string(), |d| d.value.clone());
-    if c.if_not_exists && env.shared.catalog.table(&database, &c.name.name.value).is_some() {
-        return Ok(Outcome::Done);
+    Ok(Some(name))
+}
+
+/// Gives those rows to the table that was just made.
+pub(super) fn clone_rows(env: &Arc<QueryEnv>, table: &TableSchema, other: &ast::TableName) -> Result<()> {
+    if !table.engine.is_merge_tree() {
+        let text = "Only support CLONE AS with tables of the MergeTree family.";
+        return Err(Error::new(Code::SupportIsDisabled, text));
     }
-    let source = ast::CreateSource::Table { name: other.clone(), clone: false };
-    create_table(env, &ast::CreateTable { source, if_not_exists: false, ..c.clone() })?;
-    let made = find_table(env, Some(&database), &c.name.name.value)?;
+    let made = find_table(env, Some(&*table.database), &table.name)?;
     let all = ast::AlterCommand::AttachPartition { partition: ast::Partition::All, from: Some(other.clone()) };
-    if let Err(e) = super::partition::command(env, &made, &all) {
-        propose(env, CatalogCommand::Together(super::drop_commands(&made)))?;
-        return Err(e);
-    }
-    Ok(Outcome::Done)
+    super::partition::command(env, &made, &all)
 }

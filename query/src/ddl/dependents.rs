@@ -8,6 +8,7 @@ use crate::sql::display::write_ident;
 use crate::sql::expression_of;
 use crate::sql::rewrite::first_table;
 use crate::sql::walk::for_each_child;
+use olly_types::catalog::SHARED_DATABASE;
 use olly_types::schema::{Engine, TableSchema};
 use olly_types::{Code, Error, Result};
 
@@ -51,45 +52,59 @@ pub(super) fn not_its_own(table: &TableSchema) -> Result<()> {
 /// Whether a view, or a table that stands for another, names the table. Kept queries name each with its database.
 fn names(dependent: &TableSchema, table: &TableSchema) -> bool {
     let Some(view) = &dependent.view else { return false };
+    let is_target = view.target.as_ref().is_some_and(|t| t.name == table.name && t.database == table.database);
+    let is_letter = |c: char| c.is_alphanumeric() || c == '_';
+    // `system.tables` asks this of every table: most are told apart before their name is written.
+    if is_target || !view.query.contains(table.name.split(|c| !is_letter(c)).next().unwrap_or_default()) {
+        return is_target;
+    }
     let mut name = String::new();
     write_ident(&mut name, &table.database);
     name.push('.');
     write_ident(&mut name, &table.name);
     let is_whole = |(at, _): (usize, &str)| {
-        let is_letter = |c: char| c.is_alphanumeric() || c == '_';
         let (before, behind) = (view.query.get(..at), view.query.get(at + name.len()..));
         !before.is_some_and(|t| t.ends_with(is_letter)) && !behind.is_some_and(|t| t.starts_with(is_letter))
     };
-    view.target.as_ref() == Some(&table.table_ref()) || view.query.match_indices(&name).any(is_whole)
+    view.query.match_indices(&name).any(is_whole)
 }
 
 fn needs(dependent: &TableSchema, table: &TableSchema) -> bool {
-    let named = |database: Option<&str>, name: &str| {
-        *table.name == *name && *table.database == *database.unwrap_or(&dependent.database)
+    !needed(dependent, std::iter::once(table)).is_empty()
+}
+
+/// Those of some tables that a dictionary is made of, that a table of engine Dictionary shows, or that a table's expressions look into.
+pub fn needed<'t>(dependent: &TableSchema, among: impl Iterator<Item = &'t TableSchema>) -> Vec<&'t TableSchema> {
+    let mut wanted: Vec<(String, String)> = Vec::new();
+    let mut want = |database: Option<&str>, name: &str| {
+        wanted.push((database.unwrap_or(&dependent.database).to_string(), name.to_string()));
     };
-    if dependent.engine == Engine::Dictionary {
-        // A query as the source is not looked into, in ClickHouse neither.
-        let of_table =
-            definition(dependent).is_ok_and(|d| d.source.iter().any(|s| s.args.iter().any(|(n, _)| n == "TABLE")));
-        let query = dependent.view.as_ref().filter(|_| of_table).and_then(|v| view_query(&v.query).ok());
-        return query
-            .as_ref()
-            .and_then(first_table)
-            .is_some_and(|t| named(t.database.as_ref().map(|d| d.value.as_str()), &t.name.value));
+    let of_table =
+        || definition(dependent).is_ok_and(|d| d.source.iter().any(|s| s.args.iter().any(|(n, _)| n == "TABLE")));
+    match dependent.engine {
+        // What its WHERE reads does not count.
+        Engine::Dictionary if of_table() => {
+            let query = dependent.view.as_ref().and_then(|v| view_query(&v.query).ok());
+            if let Some(table) = query.as_ref().and_then(first_table) {
+                want(table.database.as_ref().map(|d| d.value.as_str()), &table.name.value);
+            }
+        }
+        Engine::Dictionary | Engine::DictionaryTable => return among.filter(|t| names(dependent, t)).collect(),
+        _ => {}
     }
     let looks_up = |text: &str| text.contains("dict") || text.contains("joinGet") || text.contains(" IN ");
     let defaults = dependent.columns.iter().filter_map(|c| c.default.as_deref());
     let texts = defaults.chain(dependent.constraints.iter().map(|c| c.expression.as_str()));
-    texts.filter(|text| looks_up(text)).filter_map(|text| expression_of(text).ok()).any(|e| {
-        let mut found = false;
-        reads(&e, &mut |name| {
-            found |= match name.split_once('.') {
-                Some((database, name)) => named(Some(database), name),
-                None => named(None, name),
-            }
+    for e in texts.filter(|text| looks_up(text)).filter_map(|text| expression_of(text).ok()) {
+        reads(&e, &mut |name| match name.split_once('.') {
+            Some((database, name)) => want(Some(database), name),
+            None => want(None, name),
         });
-        found
-    })
+    }
+    if wanted.is_empty() {
+        return Vec::new();
+    }
+    among.filter(|t| wanted.iter().any(|(database, name)| *t.database == **database && *t.name == **name)).collect()
 }
 
 /// Tells the names that `dictGet`, `joinGet`, IN and their like look into.
@@ -97,15 +112,18 @@ fn reads(e: &Expr, told: &mut dyn FnMut(&str)) {
     if let ExprKind::Function(call) = &e.kind
         && (call.name.starts_with("dict") || call.name.starts_with("joinGet"))
     {
-        match call.args.first().map(|a| &a.kind) {
-            // Tables for joins are known by their whole names alone, in ClickHouse too.
-            Some(ExprKind::Literal(Literal::String(name))) if call.name.starts_with("dict") || name.contains(&b'.') => {
-                told(&String::from_utf8_lossy(name));
-            }
+        let name = match call.args.first().map(|a| &a.kind) {
+            Some(ExprKind::Literal(Literal::String(name))) => Some(String::from_utf8_lossy(name).into_owned()),
             Some(ExprKind::Identifier(parts)) => {
-                told(&parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join("."));
+                Some(parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join("."))
             }
-            _ => {}
+            _ => None,
+        };
+        match name {
+            Some(name) if call.name.starts_with("dict") || name.contains('.') => told(&name),
+            // ClickHouse takes a table for joins to be of the server's own database, unless another is named.
+            Some(name) => told(&format!("{SHARED_DATABASE}.{name}")),
+            None => {}
         }
     }
     if let ExprKind::Function(call) = &e.kind

@@ -59,6 +59,7 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
     }
     let mut made = ast::CreateDictionary { or_replace: false, if_not_exists: false, on_cluster: None, ..d.clone() };
     made.name = ast::TableName { database: None, name: ast::Ident::new("d") };
+    let uuid = super::uuids::new_uuid(env, made.uuid.take().as_deref())?;
     settle(env, &mut made)?;
     let mut columns = Vec::with_capacity(made.attributes.len());
     let is_simple = !layout_of(&made).starts_with("COMPLEX_KEY");
@@ -73,9 +74,12 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
         }
         columns.push(ColumnDef::plain(id, &a.name.value, if is_key { Type::UInt64 } else { ty }));
     }
-    // As in ClickHouse the key comes first, and then the range.
-    let first: Vec<&ast::Ident> =
+    // As in ClickHouse a simple key comes first, then the range, then a complex key.
+    let mut first: Vec<&ast::Ident> =
         made.primary_key.iter().chain(made.range.iter().flat_map(|(least, most)| [least, most])).collect();
+    if !is_simple {
+        first.rotate_left(made.primary_key.len());
+    }
     columns.sort_by_key(|c| first.iter().position(|k| *k.value == *c.name).unwrap_or(usize::MAX));
     super::columns::check(&columns)?;
     let has = |name: &ast::Ident| made.attributes.iter().any(|a| a.name.value == name.value);
@@ -88,7 +92,7 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
     let query = source(env, &made, &database)?;
     let comment = text_of(&made.comment);
     let schema = TableSchema {
-        uuid: uuid::Uuid::new_v4().as_u128(),
+        uuid,
         database: database.as_str().into(),
         engine: Engine::Dictionary,
         engine_arguments: Some(format_statement(&statement(made), false)),
@@ -96,6 +100,8 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
         comment,
         ..TableSchema::plain(TableId(0), name, columns)
     };
+    // One that was replaced, or went with its database, may have left its rows under this UUID.
+    env.shared.dictionaries.forget(env.session.tenant.tenant, uuid);
     let mut steps = super::replaced(env, present.as_deref())?;
     steps.push(CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists: d.if_not_exists });
     propose(env, CatalogCommand::Together(steps))?;

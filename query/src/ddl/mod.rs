@@ -54,6 +54,7 @@ use std::sync::Arc;
 
 pub(crate) use alter_column::{identifies_rows, in_key};
 pub use alter_column::{key_reads, reads};
+pub use dependents::needed as needed_tables;
 pub use engine::REFUSED as REFUSED_ENGINES;
 pub use fold_merges::{StoppedMerges, fold_merges};
 pub use function::create_function_text;

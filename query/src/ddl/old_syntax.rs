@@ -45,7 +45,8 @@ pub(super) fn with_clauses<'c>(env: &QueryEnv, c: &'c ast::CreateTable) -> Resul
     c.storage.sample_by = sample.cloned();
     if let ExprKind::Literal(rows) = &granularity.kind {
         let value = ast::SettingValue::Literal(rows.clone());
-        c.storage.settings.push(ast::SettingChange { name: "index_granularity".into(), value, span: granularity.span });
+        let name = "index_granularity".into();
+        c.storage.settings.push(ast::SettingChange { name, value, alone: false, span: granularity.span });
     }
     let left: Vec<ast::Expr> = replica.iter().chain(rest).cloned().collect();
     c.storage.engine = Some(ast::Engine { args: (!left.is_empty()).then_some(left), ..engine.clone() });

@@ -92,6 +92,11 @@ pub(super) fn settings(changes: &[ast::SettingChange]) -> Result<Vec<(String, St
             let text = format!("Unknown setting '{}' of engine MergeTree{near}", s.name);
             return Err(Error::new(Code::UnknownSetting, text));
         };
+        if s.alone && known.type_name != "Bool" {
+            let (name, ty) = (known.name, known.type_name);
+            let text = format!("Setting '{name}' has type {ty}, so it cannot be set without a value");
+            return Err(Error::new(Code::TypeMismatch, text));
+        }
         let mut value = match &s.value {
             ast::SettingValue::Literal(ast::Literal::Bool(b)) => b.to_string(),
             // It is shown as a float: `1.`

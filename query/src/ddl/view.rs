@@ -82,15 +82,21 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     }
     let mut steps = super::replaced(env, present.as_deref())?;
     if v.materialized {
+        let leaves_out = env.settings.bool_or("allow_materialized_view_with_bad_select", false)?;
+        let fits = |target: &TableSchema| {
+            let kept = given.iter().filter(|c| !leaves_out || target.column_named(&c.name).is_some());
+            takes(target, &kept.cloned().collect::<Vec<_>>())
+        };
         let target = match &v.to {
             Some(to) => {
                 let database = to.database.as_ref().map(|d| d.value.as_str());
                 let target = crate::bind::table::find_table(env, database, &to.name.value)?;
-                takes(&target, &given)?;
+                fits(&target)?;
                 target.table_ref()
             }
             None => {
                 let inner = inner_table(env, v, &schema)?;
+                fits(&inner)?;
                 view.inner_engine = Some(text::engine_full(&inner));
                 let target = inner.table_ref();
                 steps.push(CatalogCommand::CreateTable { table: Box::new(inner), if_not_exists: false });
@@ -227,9 +233,12 @@ fn inner_table(env: &Arc<QueryEnv>, v: &ast::CreateView, view: &TableSchema) -> 
         return Err(uuids::taken(view.uuid));
     }
     let name = format!(".inner_id.{}", uuid::Uuid::from_u128(view.uuid));
-    let elements = match &v.elements {
-        Some(e) => e.clone(),
-        None => super::text::create_statement(view)?.elements.unwrap_or_default(),
+    let (env, elements) = match &v.elements {
+        Some(e) => (Arc::clone(env), e.clone()),
+        None => {
+            let elements = super::text::create_statement(view)?.elements.unwrap_or_default();
+            (Arc::new(env.for_copied_columns()?), elements)
+        }
     };
     let table = ast::CreateTable {
         attach: false,
@@ -245,5 +254,5 @@ fn inner_table(env: &Arc<QueryEnv>, v: &ast::CreateView, view: &TableSchema) -> 
         storage: v.storage.clone(),
         comment: None,
     };
-    Ok(definition(env, &super::function::inlined_table(env, &table)?, &view.database)?.0)
+    Ok(definition(&env, &super::function::inlined_table(&env, &table)?, &view.database)?.0)
 }

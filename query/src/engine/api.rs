@@ -387,6 +387,10 @@ pub trait SystemTables: Send + Sync {
     fn encoder(&self, wanted: &FileFormat<'_>, _: &SystemContext<'_>) -> Result<Box<dyn RowsEncoder>> {
         Err(Error::unsupported(format!("writing format {}", wanted.format)))
     }
+    /// The formats for `formatRow`; None where there are none.
+    fn writers(&self) -> Option<super::Writers> {
+        None
+    }
 }
 
 /// Writes rows in a format.

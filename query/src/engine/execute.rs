@@ -413,6 +413,7 @@ fn context_of(shared: &Shared, session: &Session, now: UnixNanos) -> EvalContext
         cancel: CancelToken::default(),
         any_time_notation: false,
         formats: Arc::default(),
+        writers: shared.system.writers(),
         modes: crate::func::Modes::default(),
         rows: Arc::default(),
         regexes: Arc::default(),

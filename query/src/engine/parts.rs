@@ -333,6 +333,7 @@ fn field(value: &Value, ty: &Type, out: &mut Vec<u8>) {
     };
     match (value, ty.base()) {
         (Value::Null, _) => of(0, &[]),
+        (Value::UInt(n), Type::Ipv4) => of(30, &(*n as u32).to_le_bytes()),
         (Value::UInt(n), _) => of(1, &n.to_le_bytes()),
         (Value::Int(n), ty) if ty.scale().is_some() => of(20, &n.to_le_bytes()),
         (Value::Int(n), _) => of(2, &n.to_le_bytes()),

@@ -143,6 +143,14 @@ impl QueryEnv {
         env.settings.set("max_threads", "1")?;
         Ok(env)
     }
+    /// The same query for columns that are copied: no setting makes others of them, or finds fault with their codecs again.
+    pub fn for_copied_columns(&self) -> Result<QueryEnv> {
+        let mut env = self.again();
+        env.settings.set("flatten_nested", "0")?;
+        env.settings.set("data_type_default_nullable", "0")?;
+        env.settings.set("allow_suspicious_codecs", "1")?;
+        Ok(env)
+    }
     /// The same surroundings with one more table that came with the query.
     pub fn with_external(&self, name: &str, rows: Block) -> QueryEnv {
         let mut env = self.again();

@@ -252,6 +252,12 @@ impl Joining {
                 let rows = self.table.among(keys, alternative, i);
                 if pick == Pick::Same { rows.get(self.joined + i..).unwrap_or_default() } else { rows }
             };
+            if lookup.condition.is_none() {
+                for (i, row) in found.iter_mut().enumerate().filter(|(_, row)| **row == NOBODY) {
+                    *row = candidates(i).first().copied().unwrap_or(NOBODY);
+                }
+                continue;
+            }
             let open = (0..found.len()).filter(|i| found[*i] == NOBODY).map(|i| (i, candidates(i))).collect();
             self.first_met(batch, lookup, open, &mut found)?;
         }
@@ -286,7 +292,7 @@ impl Joining {
                 return Ok(());
             }
             self.env.cancel.check().map_err(to_df)?;
-            let each = if lookup.condition.is_some() { (PAIRS / open.len()).max(1) } else { 1 };
+            let each = (PAIRS / open.len()).max(1);
             let mut pairs: Vec<(usize, Row)> = Vec::with_capacity(each * open.len());
             for (i, among) in &mut open {
                 let (now, later) = among.split_at(each.min(among.len()));

@@ -106,6 +106,10 @@ impl RowOperator for AddTotals {
 #[derive(Clone)]
 pub struct Totals {
     sums: Arc<Sums>,
+    /// The states of the subqueries that are joined to these groups. Their aggregates come behind.
+    joined: Vec<Arc<Sums>>,
+    /// They have passed a FULL JOIN, or one with other totals: what ClickHouse makes of a condition above is up to its plan.
+    pub takes_no_filter: bool,
     /// The groups' columns: with the value that it has in the row, or the next aggregate.
     columns: Arc<[(Col, Option<Value>)]>,
     /// Lengths of the arrays of arrayJoin: an empty one leaves no row.
@@ -177,7 +181,15 @@ impl Totals {
         {
             return Err(Error::unsupported("WITH TOTALS of arrayJoin"));
         }
-        Ok(Totals { sums, columns: columns.into(), lengths, windows, exprs })
+        Ok(Totals {
+            sums,
+            joined: Vec::new(),
+            takes_no_filter: false,
+            columns: columns.into(),
+            lengths,
+            windows,
+            exprs,
+        })
     }
 
     /// The states that are to be merged.
@@ -195,12 +207,40 @@ impl Totals {
 }
 
 /// The totals of a subquery, by its columns.
+#[derive(Clone)]
 pub struct TotalsBelow {
     pub totals: Totals,
     pub columns: Vec<ColId>,
 }
 
 impl TotalsBelow {
+    /// Puts those of a joined subquery beside them, whatever their keys.
+    pub fn join(&mut self, other: &TotalsBelow) -> Result<()> {
+        let (own, theirs) = (&mut self.totals, &other.totals);
+        if !own.lengths.is_empty() || !theirs.lengths.is_empty() {
+            return Err(Error::unsupported("a JOIN of subqueries WITH TOTALS that have arrayJoin"));
+        }
+        own.joined.push(theirs.sums());
+        own.joined.extend(theirs.joined.iter().cloned());
+        own.columns = own.columns.iter().chain(theirs.columns.iter()).cloned().collect();
+        own.windows.extend(theirs.windows.iter().cloned());
+        for (id, e) in other.columns.iter().zip(&theirs.exprs) {
+            self.add(*id, e.clone());
+        }
+        Ok(())
+    }
+
+    /// What a column has in the row.
+    pub fn value(&self, column: ColId) -> Option<&Expr> {
+        self.columns.iter().position(|c| *c == column).and_then(|i| self.totals.exprs.get(i))
+    }
+
+    /// One more column.
+    pub fn add(&mut self, column: ColId, value: Expr) {
+        self.columns.push(column);
+        self.totals.exprs.push(value);
+    }
+
     /// Those of the query over it. `others`: columns of tables beside it, which have their defaults in the row.
     pub fn through<'e>(
         &self,
@@ -216,7 +256,7 @@ impl TotalsBelow {
                     Some(Expr::literal(Value::default_of(&x.ty), x.ty.clone()))
                 }
                 ExprKind::Column(id) => {
-                    let own = self.columns.iter().position(|c| *c == id).and_then(|i| self.totals.exprs.get(i));
+                    let own = self.value(id);
                     missing |= own.is_none();
                     own.cloned()
                 }
@@ -238,17 +278,19 @@ impl TotalsBelow {
 impl Totals {
     /// The row, once the groups have gone by.
     pub fn row(&self, header: &[Output], env: &QueryEnv) -> Result<Option<Block>> {
-        let mut sums = self.sums.0.lock();
-        let mut states = sums.iter_mut();
+        let mut finished = Vec::new();
+        for sums in std::iter::once(&self.sums).chain(&self.joined) {
+            let _metered = meter::enter(&env.context);
+            for states in sums.0.lock().iter_mut() {
+                finished.push(states.finish(0, 1)?);
+            }
+        }
+        let mut finished = finished.into_iter();
         let mut inputs = Vec::with_capacity(self.columns.len());
         for (column, value) in self.columns.iter() {
             let array: ArrayRef = match value {
                 Some(value) => array_of(std::slice::from_ref(value), &column.ty)?,
-                None => {
-                    let _metered = meter::enter(&env.context);
-                    let states = states.next();
-                    states.ok_or_else(|| Error::new(Code::LogicalError, "totals without a state"))?.finish(0, 1)?
-                }
+                None => finished.next().ok_or_else(|| Error::new(Code::LogicalError, "totals without a state"))?,
             };
             inputs.push(Column::Array(array));
         }

@@ -375,6 +375,7 @@ pub(crate) fn empty_context() -> crate::func::EvalContext {
         cancel: CancelToken::default(),
         any_time_notation: false,
         formats: std::sync::Arc::default(),
+        writers: None,
         modes: crate::func::Modes::default(),
         rows: std::sync::Arc::default(),
         regexes: std::sync::Arc::default(),

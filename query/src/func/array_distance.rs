@@ -67,14 +67,15 @@ pub const FUNCTIONS: &[Function] = &[
 /// The type of both arrays' elements.
 ///
 /// # Errors
-/// 48 where they differ in more than NULL: ClickHouse compares some of them by their bytes.
+/// 48 where they differ in more than NULL and the width of integers: to ClickHouse a signed 1 is no unsigned one.
 fn shared_type(args: &[Arg], name: &str) -> Result<Type> {
     let plain = |a: &Arg| item(&a.ty, name).map(|t| t.without_inner_dictionaries());
     let (a, b) = (plain(&args[0])?, plain(&args[1])?);
     let alike = |a: &Type, b: &Type| a.base() == b.base() || *a == Type::Nothing || *b == Type::Nothing;
     let integers = |t: &Type| t.base().is_integer() && *t.base() != Type::Bool;
     let common = common_type(&[a.clone(), b.clone()])?;
-    if alike(&a, &b) || name == "arrayJaccardIndex" && integers(&a) && integers(&b) {
+    let one_kind = int_shape(a.base()).zip(int_shape(b.base())).is_some_and(|((x, _), (y, _))| x == y);
+    if alike(&a, &b) || one_kind || name == "arrayJaccardIndex" && integers(&a) && integers(&b) {
         return Ok(common);
     }
     Err(Error::unsupported(format!("{name} of arrays of {a} and {b}")))

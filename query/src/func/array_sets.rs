@@ -6,7 +6,7 @@ use super::num::*;
 use super::{Arg, Call, Function};
 use crate::expr::internal;
 use crate::typing::common_type;
-use arrow::array::{Array, ArrayRef, AsArray, ListArray, UInt32Array};
+use arrow::array::{Array, ArrayRef, ListArray, UInt32Array};
 use olly_types::{Code, Error, Result, Type};
 use std::collections::{HashMap, HashSet};
 
@@ -84,8 +84,8 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "arrayIntersect(a, b, …)",
         description: "Distinct elements that are in all arrays, in the order of the first.",
         examples: &["SELECT arrayIntersect([1, 2], [2, 3])"],
-        infer: |a| narrowest(a, "arrayIntersect"),
-        eval: intersect,
+        infer: |a| super::array_intersect::result_type(a),
+        eval: super::array_intersect::intersect,
         ..BASE
     },
     Function {
@@ -233,7 +233,7 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| {
             let items = a
                 .iter()
-                .map(|a| match item(&a.ty, "arrayZipUnaligned")? {
+                .map(|a| match item(&a.ty, "arrayZipUnaligned")?.without_inner_dictionaries() {
                     t @ Type::Nullable(_) => Ok(t),
                     t if t.can_be_nullable() => Ok(Type::nullable(t)),
                     t => Err(illegal(&t, "arrayZipUnaligned")),
@@ -245,113 +245,6 @@ pub const FUNCTIONS: &[Function] = &[
         ..BASE
     },
 ];
-
-/// The narrowest of the element types, as what all arrays have fits each of them; of nothing where one array is.
-fn narrowest(args: &[Arg], name: &str) -> Result<Type> {
-    let items = args.iter().map(|a| item(&a.ty, name)).collect::<Result<Vec<_>>>()?;
-    if items.contains(&Type::Nothing) {
-        return Ok(Type::array(Type::Nothing));
-    }
-    let Some(first) = items.first() else { return Err(Error::unsupported(format!("{name} without arrays"))) };
-    if items.iter().all(|t| t == first) {
-        return Ok(args[0].ty.clone());
-    }
-    let plain: Vec<&Type> = items.iter().map(|t| t.without_low_cardinality()).collect();
-    let bases: Vec<&Type> = plain.iter().map(|t| t.base()).collect();
-    let base = if bases.iter().all(|t| **t == Type::String) {
-        Type::String
-    } else if bases.iter().all(|t| int_shape(t).is_some() && **t != Type::Bool || t.is_float()) {
-        let mut integers: Vec<(u8, bool)> = bases.iter().filter_map(|t| int_shape(t)).map(|(s, n)| (n, s)).collect();
-        integers.sort_unstable();
-        match integers.first() {
-            Some((bytes, signed)) => int_of(*signed, *bytes),
-            None => Type::Float32,
-        }
-    } else {
-        return Err(Error::unsupported(format!("{name} of arrays of different types")));
-    };
-    let nullable = plain.iter().all(|t| t.is_nullable());
-    Ok(Type::array(if nullable { Type::nullable(base) } else { base }))
-}
-
-/// Arrays of different element types: compared by value, taken from the first array.
-fn intersect_mixed(call: &Call<'_>, to: &Type) -> Result<ArrayRef> {
-    let mut all = (0..call.args.len()).map(|i| list_of(call, i)).collect::<Result<Vec<_>>>()?;
-    let mut types = call.types.iter().map(|t| item(t, "arrayIntersect")).collect::<Result<Vec<_>>>()?;
-    // Floats are cast to the result's type first: 1.5 among integers is 1.
-    let least = item(to, "arrayIntersect")?;
-    for (list, ty) in all.iter_mut().zip(&mut types) {
-        if ty.base().is_float() && ty.base() != least.base() {
-            let base = least.base().clone();
-            let own = if ty.is_nullable() { Type::nullable(base) } else { base };
-            let (whole, from) = (std::sync::Arc::new(list.clone()) as ArrayRef, Type::array(ty.clone()));
-            let cast = super::cast::convert(
-                &whole,
-                &from,
-                &Type::array(own.clone()),
-                call.context,
-                super::cast::OnError::Fail,
-            )?;
-            *list = cast.as_list::<i32>().clone();
-            *ty = own;
-        }
-    }
-    let (Some((first, others)), Some((ty, kinds))) = (all.split_first(), types.split_first()) else {
-        return Err(illegal(call.result, "arrayIntersect"));
-    };
-    let holds = |list: &arrow::array::ListArray, kind: &Type, range: (u32, u32), i: u32| -> Result<bool> {
-        for j in range.0..range.1 {
-            if same(first.values(), ty, i as usize, list.values(), kind, j as usize)? {
-                return Ok(true);
-            }
-        }
-        Ok(false)
-    };
-    let chosen = choose(first, &Type::array(ty.clone()), |s, e, row| {
-        let mut out: Vec<u32> = Vec::new();
-        'items: for i in s..e {
-            for (list, kind) in others.iter().zip(kinds) {
-                if !holds(list, kind, bounds(list, row), i)? {
-                    continue 'items;
-                }
-            }
-            for before in &out {
-                if same(first.values(), ty, i as usize, first.values(), ty, *before as usize)? {
-                    continue 'items;
-                }
-            }
-            out.push(i);
-        }
-        Ok(out)
-    })?;
-    super::cast::convert(&chosen, &Type::array(ty.clone()), to, call.context, super::cast::OnError::Fail)
-}
-
-fn intersect(call: &Call<'_>) -> Result<ArrayRef> {
-    let Type::Array(t) = call.result else { return Err(illegal(call.result, "arrayIntersect")) };
-    if **t == Type::Nothing {
-        return lists(call.result, vec![0; call.rows], olly_types::batch::empty_carrier(t));
-    }
-    if call.types.iter().any(|t| t != call.result) {
-        return intersect_mixed(call, call.result);
-    }
-    let all = (0..call.args.len()).map(|i| list_of(call, i)).collect::<Result<Vec<_>>>()?;
-    let rows = all.iter().map(|l| keys(l.values())).collect::<Result<Vec<_>>>()?;
-    let Some((first, others)) = all.split_first() else { return Err(illegal(call.result, "arrayIntersect")) };
-    choose(first, call.result, |s, e, row| {
-        let sets: Vec<HashSet<&[u8]>> = others
-            .iter()
-            .zip(rows.iter().skip(1))
-            .map(|(l, r)| {
-                let (from, to) = bounds(l, row);
-                (from..to).map(|i| r.row(i as usize).data()).collect()
-            })
-            .collect();
-        let mut seen = HashSet::new();
-        let key = |i: u32| rows.first().map(|r| r.row(i as usize).data()).unwrap_or_default();
-        Ok((s..e).filter(|i| sets.iter().all(|set| set.contains(key(*i))) && seen.insert(key(*i))).collect())
-    })
-}
 
 fn has_run(call: &Call<'_>) -> Result<ArrayRef> {
     let [(a, ta), (b, tb)] = super::array_search::compared(call, "hasSubstr", true)?;
@@ -502,7 +395,8 @@ fn shift(call: &Call<'_>, sign: i64) -> Result<ArrayRef> {
 
 fn zip_unaligned(call: &Call<'_>) -> Result<ArrayRef> {
     let Type::Array(t) = call.result else { return Err(illegal(call.result, "arrayZipUnaligned")) };
-    let all = (0..call.args.len()).map(|i| list_of(call, i)).collect::<Result<Vec<_>>>()?;
+    let plain = |(i, ty): (usize, &Type)| super::array_union::list_as(call, i, &ty.without_inner_dictionaries());
+    let all = call.types.iter().enumerate().map(plain).collect::<Result<Vec<_>>>()?;
     let longest: Vec<u32> =
         (0..call.rows).map(|r| all.iter().map(|l| l.value_length(r) as u32).max().unwrap_or(0)).collect();
     let arrow::datatypes::DataType::Struct(fields) = t.carrier() else { return Err(illegal(t, "arrayZipUnaligned")) };

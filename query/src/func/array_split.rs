@@ -81,7 +81,9 @@ pub const FUNCTIONS: &[Function] = &[
             (Type::Array(_) | Type::Map(..), Type::Nothing) => Ok(a[1].ty.clone()),
             (Type::Map(..), _) => type_of(a, value_or_null),
             (Type::Array(t), i) if i.is_integer() && !t.base().can_be_nullable() => Ok(t.without_inner_dictionaries()),
-            (Type::Array(_), i) if i.is_integer() => or_null(&a[0].ty, "arrayElementOrNull"),
+            (Type::Array(_), i) if i.is_integer() => {
+                or_null(&a[0].ty.without_inner_dictionaries(), "arrayElementOrNull")
+            }
             (Type::Array(_), _) => Err(illegal(&a[1].ty, "arrayElementOrNull")),
             (other, _) => Err(illegal(other, "arrayElementOrNull")),
         },
@@ -213,6 +215,7 @@ fn element_or_null(call: &Call<'_>) -> Result<ArrayRef> {
         return olly_types::value::array_of(&vec![Value::Null; call.rows], call.result);
     }
     let (list, given) = (list_of(call, 0)?, call.array(1)?);
+    let own = item(&call.types[0], "arrayElementOrNull")?;
     let places = wide_vals(call, 1)?;
     let at = |row| {
         let (from, to) = bounds(&list, row);
@@ -227,12 +230,13 @@ fn element_or_null(call: &Call<'_>) -> Result<ArrayRef> {
     let at: Vec<Option<u32>> = (0..call.rows).map(at).collect();
     if !call.result.is_nullable() {
         // What cannot be NULL, an array in arrays, is the default.
-        let items = super::coerce::coerce(list.values(), &item(&call.types[0], "arrayElementOrNull")?, call.result)?;
+        let items = super::coerce::coerce(list.values(), &own, call.result)?;
         let at: Vec<u32> = at.into_iter().map(|at| at.unwrap_or(items.len() as u32)).collect();
         return arrow::compute::take(&with_default(&items, call.result)?, &UInt32Array::from(at), None)
             .map_err(internal);
     }
-    arrow::compute::take(list.values(), &UInt32Array::from(at), None).map_err(internal)
+    let items = super::coerce::coerce(list.values(), &own, &own.without_inner_dictionaries())?;
+    arrow::compute::take(&items, &UInt32Array::from(at), None).map_err(internal)
 }
 
 /// The lambda sees the elements of the arrays, which stand behind the limit.
@@ -245,11 +249,17 @@ fn partial_type(args: &[Arg], name: &str) -> Result<Type> {
         let text = format!("Function {name} needs a limit and an array");
         return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text));
     };
-    if !limit.ty.is_integer() {
+    if !super::wide::is_integer(&limit.ty) {
         let text = format!("Illegal type {} of limit argument of function {name} (must be UInt or Int)", limit.ty);
         return Err(Error::new(Code::IllegalTypeOfArgument, text));
     }
     item(&array.ty, name).map(|_| array.ty.clone())
+}
+
+/// Argument `at` as the limits of partial sorts; of a wide integer its lowest 64 bits count.
+pub(super) fn limits_of(call: &Call<'_>, at: usize) -> Result<Vals<i128>> {
+    let Some(ty) = call.types.get(at).filter(|ty| ty.is_wide_integer()) else { return wide_vals(call, at) };
+    read(call, at, |a| Ok(super::wide::numbers(a, ty)?.into_iter().map(|n| i128::from(n.as_i128() as u64)).collect()))
 }
 
 /// The arrays, their elements' numbers in order of what they are sorted by, and the limit, for the functions that take one
@@ -263,7 +273,7 @@ pub(super) struct Limited {
 impl Limited {
     fn of(call: &Call<'_>) -> Result<Limited> {
         let at = usize::from(matches!(call.args[0], Column::Lambda(_)));
-        let limits = wide_vals(call, at)?;
+        let limits = limits_of(call, at)?;
         // The call without its limit.
         let without = |list: &[Type]| [&list[..at], &list[at + 1..]].concat();
         let args: Vec<Column> = call.args[..at].iter().chain(&call.args[at + 1..]).cloned().collect();

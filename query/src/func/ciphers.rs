@@ -107,6 +107,8 @@ enum Mode {
     Cbc,
     Ctr,
     Ofb,
+    /// With so many bits a step.
+    Cfb(usize),
     Gcm,
 }
 
@@ -140,7 +142,9 @@ impl Settings {
             "ctr" => Mode::Ctr,
             "ofb" => Mode::Ofb,
             "gcm" => Mode::Gcm,
-            "cfb" | "cfb1" | "cfb8" => return Err(Error::unsupported(format!("encryption in mode {text}"))),
+            "cfb" => Mode::Cfb(128),
+            "cfb1" => Mode::Cfb(1),
+            "cfb8" => Mode::Cfb(8),
             _ => return Err(invalid()),
         };
         if mysql && matches!(mode, Mode::Ctr | Mode::Gcm) {
@@ -260,6 +264,7 @@ fn turn<C: Aes>(mode: Mode, key: &[u8], iv: &[u8], data: &[u8], text: &[u8], sea
         Mode::Ofb => {
             ofb::OfbCore::<&C>::inner_iv_init(&cipher, &iv).apply_keystream_partial(out.as_mut_slice().into());
         }
+        Mode::Cfb(bits) => cfb(&cipher, iv, bits, &mut out, sealing)?,
         _ if sealing => {
             let fill = BLOCK - text.len() % BLOCK;
             out.resize(text.len() + fill, fill as u8);
@@ -289,6 +294,31 @@ fn turn<C: Aes>(mode: Mode, key: &[u8], iv: &[u8], data: &[u8], text: &[u8], sea
         }
     }
     Ok(out)
+}
+
+/// CFB (NIST SP 800-38A): the last 128 bits of the encrypted text, encrypted once more, are laid over the next `bits`.
+fn cfb<C: Aes>(cipher: &C, iv: Block, bits: usize, text: &mut [u8], sealing: bool) -> Result<()> {
+    let stream = |last: u128| {
+        let mut block = Block::from(last.to_be_bytes());
+        cipher.encrypt_block(&mut block);
+        u128::from_be_bytes(block.0)
+    };
+    let (mut last, mut key) = (u128::from_be_bytes(iv.0), 0u128);
+    // Bits of a byte that are turned at once.
+    let step = bits.min(8);
+    let mask = u8::MAX >> (8 - step);
+    for (at, byte) in text.iter_mut().enumerate() {
+        if at.is_multiple_of(4096) {
+            crate::expr::meter::tick()?;
+        }
+        for shift in (0..8usize).step_by(step).rev() {
+            key = if bits <= 8 || at.is_multiple_of(BLOCK) { stream(last) } else { key << 8 };
+            let (given, over) = ((*byte >> shift) & mask, (key >> (128 - step)) as u8);
+            *byte ^= over << shift;
+            last = (last << step) | u128::from(if sealing { given ^ over } else { given });
+        }
+    }
+    Ok(())
 }
 
 fn blocks(text: &mut [u8]) -> impl Iterator<Item = &mut Block> {

@@ -94,6 +94,7 @@ pub fn coerce(array: &ArrayRef, from: &Type, to: &Type) -> Result<ArrayRef> {
         }
         (Type::FixedString(_), Type::String) => Ok(trimmed(array)),
         (Type::Enum8(_) | Type::Enum16(_), Type::Enum16(_)) => Ok(super::num::array(natives::<i16>(array)?)),
+        (Type::Enum8(_), Type::Int8) | (Type::Enum16(_), Type::Int16) => Ok(Arc::clone(array)),
         (Type::Enum8(m), Type::String) => {
             enum_names(array, &m.iter().map(|(n, v)| (i64::from(*v), &**n)).collect::<Vec<_>>())
         }

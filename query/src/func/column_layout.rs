@@ -47,7 +47,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "partitionId(x, …)",
         description: "ClickHouse's name of the partition that has these values in its key.",
         examples: &["SELECT partitionId(toYYYYMM(toDate('2024-01-15')))"],
-        infer: |a| match a.iter().find(|a| !is_plain(a.ty.base())) {
+        infer: |a| match a.iter().find(|a| matches!(a.ty.base(), Type::AggregateFunction(_))) {
             Some(a) => Err(Error::unsupported(format!("partitionId of {}", a.ty))),
             None => Ok(Type::String),
         },
@@ -135,10 +135,6 @@ pub(super) fn partition_ids(key: &[ArrayRef], types: &[Type]) -> Result<ArrayRef
         names.push(Value::bytes(crate::engine::partition_id(&values.collect::<Result<Vec<_>>>()?)));
     }
     arrow::compute::take(&array_of(&names, &Type::String)?, &array(places), None).map_err(internal)
-}
-
-fn is_plain(ty: &Type) -> bool {
-    ty.is_integer() || ty.is_string() || ty.is_float() || ty.is_temporal() || ty.is_enum() || *ty == Type::Bool
 }
 
 fn part_type() -> Type {

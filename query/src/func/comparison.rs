@@ -151,7 +151,8 @@ fn result(args: &[Arg], name: &str) -> Result<Type> {
 fn compare(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
     let (a, b) = (&call.types[0], &call.types[1]);
     let n = call.rows;
-    if (holds_null(a) || holds_null(b)) && !matches!(relation, Relation::Equal | Relation::NotEqual) {
+    // Beside the literal NULL nothing is known (a tuple that is written out is compared by element before it comes here).
+    if holds_null(a) || holds_null(b) {
         return olly_types::value::array_of(&vec![Value::Null; n], call.result);
     }
     macro_rules! values {
@@ -357,16 +358,11 @@ fn nested(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
     let a = coerce_in(&call.array(0)?, &call.types[0], ta, call.context)?;
     let b = coerce_in(&call.array(1)?, &call.types[1], tb, call.context)?;
     if let (Type::Tuple(_), Type::Tuple(_)) = (ta, tb)
-        && (call.result.is_nullable() || ta != tb && !holds_nullable(ta) && !holds_nullable(tb))
+        && (ta != tb || holds_nullable(ta))
     {
-        // For an order a NULL element decides when nothing before it did; for equality when no other element differs. Beside
-        // the literal NULL nothing is known (a tuple that is written out is compared by element before it comes here).
+        // For an order a NULL element decides when nothing before it did; for equality when no other element differs.
         let equality = matches!(relation, Relation::Equal | Relation::NotEqual);
         let mut out = arrow::array::UInt8Builder::with_capacity(call.rows);
-        if holds_null(ta) || holds_null(tb) {
-            out.append_nulls(call.rows);
-            return Ok(std::sync::Arc::new(out.finish()));
-        }
         for i in 0..call.rows {
             match order_or_null((&a, ta, i), (&b, tb, i), equality)? {
                 Some(order) => out.append_value(u8::from(relation.holds(order))),
@@ -514,10 +510,10 @@ fn order_or_null(
     (b, tb, j): (&ArrayRef, &Type, usize),
     equality: bool,
 ) -> Result<Option<Option<Ordering>>> {
+    if a.is_null(i) || b.is_null(j) {
+        return Ok(None);
+    }
     let (Type::Tuple(x), Type::Tuple(y)) = (ta.base(), tb.base()) else {
-        if a.is_null(i) || b.is_null(j) {
-            return Ok(None);
-        }
         // As outside of tuples, and unlike in arrays, zero bytes end no text that stands beside a FixedString.
         if ta.base() != tb.base()
             && ta.base().is_string()

@@ -377,8 +377,8 @@ fn null_if(call: &Call<'_>) -> Result<ArrayRef> {
     let nullable = call.types.iter().any(Type::is_nullable);
     let plain: Vec<super::Arg> =
         call.types.iter().map(|t| Arg { ty: t.base().clone(), constant: None, lambda: false }).collect();
-    (equals.infer)(&plain)?;
-    let flag = if nullable { Type::nullable(Type::UInt8) } else { Type::UInt8 };
+    let flag = (equals.infer)(&plain)?;
+    let flag = if nullable { Type::nullable(flag) } else { flag };
     let same = match crate::expr::eval_call(equals, &args, call.types, &flag, call.rows, call.context)? {
         super::Column::Array(a) => truth(&a)?,
         _ => return Err(Error::new(Code::LogicalError, "comparison of columns gave a constant")),

@@ -152,7 +152,7 @@ fn digits(n: u128, offset: i128, length: Option<i128>) -> Result<u64> {
 fn decimal_string_type(args: &[Arg]) -> Result<Type> {
     const NAME: &str = "toDecimalString";
     let (value, digits) = (&args[0].ty, &args[1]);
-    if !(value.is_number() || value.is_decimal()) {
+    if !(value.is_number() || value.is_decimal() || value.is_wide()) {
         return Err(illegal(value, NAME));
     }
     if !digits.ty.is_integer() {
@@ -174,6 +174,15 @@ fn decimal_string(call: &Call<'_>) -> Result<ArrayRef> {
     if call.types[0].is_float() {
         let values = vals::<f64>(call, 0)?;
         return build(call.rows, |row, out| float_text(values.get(row), digits, out));
+    }
+    if let Type::Wide(wide) = &call.types[0] {
+        let (values, options) = (call.array(0)?, olly_types::text::TextOptions::default());
+        let printer = olly_types::text::Printer::new(&values, &call.types[0], &options)?;
+        return build(call.rows, |row, out| {
+            printer.write(row, olly_types::text::Style::Raw, out);
+            with_digits(out, digits, digits > 0 || wide.scale() > 0);
+            Ok(())
+        });
     }
     let scale = call.types[0].scale().unwrap_or(0);
     let values = wide_vals(call, 0)?;
@@ -197,6 +206,22 @@ fn decimal_string(call: &Call<'_>) -> Result<ArrayRef> {
         out.resize(out.len() + digits - behind, b'0');
         Ok(())
     })
+}
+
+/// Makes a number's exact text one with so many digits; a half goes away from zero.
+fn with_digits(text: &mut Vec<u8>, digits: usize, keeps_point: bool) {
+    if !text.contains(&b'.') {
+        text.push(b'.');
+    }
+    let end = text.iter().take_while(|b| **b != b'.').count() + 1 + digits;
+    let raised = text.get(end).is_some_and(|next| *next >= b'5');
+    text.resize(end, b'0');
+    if raised {
+        raise(text);
+    }
+    if !keeps_point {
+        text.pop();
+    }
 }
 
 /// The float's exact value with so many digits; a half goes away from zero.

@@ -1,8 +1,10 @@
 //! formatRow: the values of a row as a line of an output format.
+//!
+//! The usual formats are laid out here. The others get one of the server's writers for each row, which takes many times as long.
 
 use super::text::build;
 use super::{Call, FUNCTION, Family, Function, Nulls};
-use crate::engine::Settings;
+use crate::engine::{Block, Settings};
 use arrow::array::ArrayRef;
 use olly_types::text::{Printer, Style, TextOptions};
 use olly_types::{Code, Error, Result, Type, Value};
@@ -44,7 +46,21 @@ pub const FUNCTIONS: &[Function] = &[
         },
         ..FUNCTION
     },
+    Function {
+        name: AS_RESULT,
+        family: Family::Internal,
+        nulls: Nulls::Own,
+        arity: (5, usize::MAX),
+        syntax: "__formatResult(format, names, settings, ended, x, …)",
+        description: "formatRow of a format in which each row is written as a whole result.",
+        infer: |_| Ok(Type::String),
+        eval: results,
+        ..FUNCTION
+    },
 ];
+
+/// The function that takes what [`as_result`] gives behind the format.
+pub const AS_RESULT: &str = "__formatResult";
 
 /// The function that takes what [`as_set`] gives behind the format.
 pub const AS_SET: &str = "__formatRow";
@@ -99,32 +115,110 @@ pub fn as_set(format: Option<&Value>, settings: &Settings, ended: bool) -> Resul
     Ok(Some([text(signs.between), text(signs.null), text(signs.end), apart]))
 }
 
-/// Formats with rows that are not written here yet, in small letters.
+/// Formats that have variants with names and types before their rows, in small letters.
+const WITH_HEADS: &[&str] = &[
+    "csv",
+    "customseparated",
+    "jsoncompacteachrow",
+    "jsoncompactstringseachrow",
+    "lineasstring",
+    "raw",
+    "rowbinary",
+    "tabseparated",
+    "tabseparatedraw",
+    "tsv",
+    "tsvraw",
+];
+
+/// The other formats that the server's writers have rows of as ClickHouse's function has.
+const OF_WRITERS: &[&str] = &[
+    "bsoneachrow",
+    "customseparated",
+    "hivetext",
+    "jsoncompactstringseachrow",
+    "jsonl",
+    "jsonlines",
+    "jsonstringseachrow",
+    "lineasstring",
+    "markdown",
+    "md",
+    "msgpack",
+    "ndjson",
+    "prettyjsoneachrow",
+    "prettyjsonlines",
+    "prettyndjson",
+    "rowbinary",
+    "sqlinsert",
+    "tskv",
+    "vertical",
+];
+
+/// Formats with rows that are not written here yet: most of them end with statistics.
 const KNOWN: &[&[u8]] = &[
-    b"customseparated",
-    b"customseparatedwithnames",
-    b"csvwithnames",
-    b"csvwithnamesandtypes",
     b"json",
     b"jsoncompact",
     b"jsoncompactstrings",
-    b"jsoncompactstringseachrow",
+    b"jsonobjecteachrow",
     b"jsonstrings",
-    b"jsonstringseachrow",
-    b"markdown",
-    b"msgpack",
-    b"prettycompact",
     b"protobuf",
-    b"rowbinary",
-    b"tabseparatedwithnames",
-    b"tabseparatedwithnamesandtypes",
+    b"rawblob",
     b"template",
-    b"tskv",
-    b"tsvwithnames",
-    b"tsvwithnamesandtypes",
-    b"vertical",
     b"xml",
 ];
+
+/// Whether the rows of a format are written by [`AS_RESULT`].
+pub fn is_of_writers(format: &str) -> bool {
+    let name = format.to_ascii_lowercase();
+    match name.strip_suffix("withnamesandtypes").or_else(|| name.strip_suffix("withnames")) {
+        Some(plain) => WITH_HEADS.contains(&plain),
+        None => OF_WRITERS.contains(&name.as_str()),
+    }
+}
+
+/// The constants for [`AS_RESULT`]: the names of the values, the changed settings as names and values in turn, and `ended`.
+pub fn as_result(names: &[String], settings: &Settings, ended: bool) -> [(Value, Type); 3] {
+    let names = names.iter().map(|name| Value::bytes(name.as_bytes())).collect();
+    let changed = settings.changed().flat_map(|(name, value)| [name, value].map(Value::bytes)).collect();
+    let texts = Type::array(Type::String);
+    [(Value::Array(names), texts.clone()), (Value::Array(changed), texts), (Value::UInt(u64::from(ended)), Type::UInt8)]
+}
+
+/// Each row as a result of its own.
+fn results(call: &Call<'_>) -> Result<ArrayRef> {
+    let text = |value: &Value| String::from_utf8_lossy(value.as_bytes().unwrap_or_default()).into_owned();
+    let texts = |i: usize| -> Result<Vec<String>> {
+        let Some(Value::Array(all)) = call.constant(i)? else { return Ok(Vec::new()) };
+        Ok(all.iter().map(text).collect())
+    };
+    let format = text(&call.constant(0)?.unwrap_or(Value::Null));
+    let Some(writers) = call.context.writers else {
+        return Err(Error::unsupported(format!("formatRow with the format {format}")));
+    };
+    let (mut settings, mut changed) = (Settings::default(), texts(2)?.into_iter());
+    while let (Some(name), Some(value)) = (changed.next(), changed.next()) {
+        settings.set_own(&name, value);
+    }
+    let write = writers(&format, &settings, call.context.now)?;
+    let ended = call.constant(3)? == Some(Value::UInt(1));
+    let (mut block, mut columns) = (Block { columns: Vec::new(), rows: 1 }, Vec::new());
+    for (name, (i, ty)) in texts(1)?.into_iter().zip(call.types.iter().enumerate().skip(4)) {
+        let plain = ty.without_inner_dictionaries();
+        let column = super::coerce::coerce(&call.array(i)?, ty, &plain)?;
+        block.columns.push((name, plain, column.slice(0, 0)));
+        columns.push(column);
+    }
+    build(call.rows, |row, out| {
+        crate::expr::meter::tick()?;
+        for ((_, _, one), column) in block.columns.iter_mut().zip(&columns) {
+            *one = column.slice(row, 1);
+        }
+        write(&block, out)?;
+        if !ended && out.last() == Some(&b'\n') {
+            out.pop();
+        }
+        Ok(())
+    })
+}
 
 /// How a format writes a row.
 struct Layout {
@@ -148,14 +242,15 @@ fn layout(format: Option<&Value>) -> Result<Layout> {
         b"values" => Layout { style: Style::Quoted, start: "(", between: ",", end: ")", line: false },
         b"jsoncompacteachrow" => Layout { style: Style::Json, start: "[", between: ", ", end: "]", line: true },
         b"jsoneachrow" => plain(Style::Json, ""),
-        b"native" | b"parquet" | b"arrow" | b"arrowstream" | b"orc" | b"avro" | b"null" => {
+        b"native" | b"parquet" | b"arrow" | b"arrowstream" | b"orc" | b"avro" | b"null" | b"pretty"
+        | b"prettycompact" | b"prettyspace" => {
             let text = format!(
                 "Cannot turn rows into a {} format strings. formatRow function supports only row output formats",
                 String::from_utf8_lossy(name)
             );
             return Err(Error::new(Code::BadArguments, text));
         }
-        other if !KNOWN.contains(&other) => {
+        other if !KNOWN.contains(&other) && !is_of_writers(&String::from_utf8_lossy(other)) => {
             return Err(Error::new(Code::UnknownFormat, format!("Unknown format {}", String::from_utf8_lossy(name))));
         }
         _ => return Err(Error::unsupported(format!("formatRow with the format {}", String::from_utf8_lossy(name)))),

@@ -2,10 +2,11 @@
 
 use super::hash::{Algorithm, Sip64, Sip128, any};
 use super::hash_algorithms::sip;
-use super::num::illegal;
 use super::text::{Texts, build, want_string};
-use super::{Arg, Call, FUNCTION, Family, Function};
-use arrow::array::ArrayRef;
+use super::{Arg, Call, Column, FUNCTION, Family, Function};
+use crate::expr::internal;
+use arrow::array::{ArrayRef, AsArray, UInt32Array};
+use arrow::datatypes::UInt64Type;
 use hmac::digest::Digest;
 use hmac::digest::block_api::BlockSizeUser;
 use hmac::{KeyInit, Mac, SimpleHmac};
@@ -20,10 +21,10 @@ macro_rules! keyed {
             name: $name,
             arity: (1, usize::MAX),
             syntax: concat!($name, "((k0, k1), x, …)"),
-            description: concat!($doc, " of the values, of any types, with a constant key of two UInt64."),
+            description: concat!($doc, " of the values, of any types, with a key of two UInt64."),
             examples: &[concat!("SELECT hex(", $name, "((toUInt64(1), toUInt64(2)), 'a'))")],
-            infer: |a| key_type(a, $name).map(|()| $ty),
-            eval: |c| any(c, 1, $algorithm(key(c, $name)?)),
+            infer: |a| key_type(a).map(|()| $ty),
+            eval: |c| keyed(c, $algorithm),
             ..BASE
         }
     };
@@ -75,29 +76,37 @@ struct Key {
     given: bool,
 }
 
-fn key_type(args: &[Arg], name: &str) -> Result<()> {
+fn key_type(args: &[Arg]) -> Result<()> {
     let bad = |text: &str| Err(Error::new(Code::BadArguments, text));
     match args[0].ty.unnamed() {
-        Type::Tuple(parts) if parts.len() == 2 => {
-            if parts.iter().any(|(_, t)| *t != Type::UInt64) {
-                return bad("The elements of the key tuple are not of type UInt64");
-            }
-        }
-        _ => return bad("The key must be of type Tuple(UInt64, UInt64)"),
-    }
-    match args[0].constant {
-        Some(_) => Ok(()),
-        None => Err(Error::unsupported(format!("{name} with a key that is not constant"))),
+        Type::Tuple(parts) if parts.len() == 2 => match parts.iter().all(|(_, t)| *t == Type::UInt64) {
+            true => Ok(()),
+            false => bad("The elements of the key tuple are not of type UInt64"),
+        },
+        _ => bad("The key must be of type Tuple(UInt64, UInt64)"),
     }
 }
 
-fn key(call: &Call<'_>, name: &str) -> Result<Key> {
-    match call.constant(0)? {
-        Some(Value::Tuple(parts)) => match parts.as_ref() {
-            [Value::UInt(a), Value::UInt(b)] => Ok(Key { low: *a, high: *b, given: true }),
-            _ => Err(illegal(&call.types[0], name)),
-        },
-        _ => Err(illegal(&call.types[0], name)),
+fn keyed<A: Algorithm>(call: &Call<'_>, by: fn(Key) -> A) -> Result<ArrayRef> {
+    let keys = call.unrepeated(0)?;
+    let [low, high] = [0, 1].map(|half| keys.as_struct().column(half).as_primitive::<UInt64Type>());
+    let of = |row: usize| by(Key { low: low.value(row), high: high.value(row), given: true });
+    if call.is_const(0) {
+        return any(call, 1, of(0));
+    }
+    let alone = |row: usize| {
+        let place = UInt32Array::from(vec![row as u32]);
+        let own = |arg: &Column| match arg {
+            Column::Array(values) => arrow::compute::take(values, &place, None).map(Column::Array).map_err(internal),
+            other => Ok(other.clone()),
+        };
+        let args = call.args.iter().map(own).collect::<Result<Vec<_>>>()?;
+        any(&Call { args: &args, rows: 1, ..*call }, 1, of(row))
+    };
+    let hashes = (0..call.rows).map(alone).collect::<Result<Vec<_>>>()?;
+    match hashes.is_empty() {
+        true => A::finish(Vec::new()),
+        false => arrow::compute::concat(&hashes.iter().map(AsRef::as_ref).collect::<Vec<_>>()).map_err(internal),
     }
 }
 

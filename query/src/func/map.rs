@@ -238,7 +238,9 @@ fn from_arrays_type(args: &[Arg]) -> Result<Type> {
         _ => None,
     };
     match (item(&args[0].ty), item(&args[1].ty)) {
-        (Some(k), Some(v)) if !k.is_nullable() => Ok(Type::map(k, v)),
+        (Some(Type::LowCardinality(k)), Some(v)) => Ok(Type::map(Type::low_cardinality(k.base().clone()), v)),
+        (Some(k), Some(v)) if k.is_nullable() => Ok(Type::map(k.base().clone(), v)),
+        (Some(k), Some(v)) => Ok(Type::map(k, v)),
         _ => Err(illegal_pair(&args[0].ty, &args[1].ty, "mapFromArrays")),
     }
 }
@@ -252,6 +254,16 @@ fn from_arrays(call: &Call<'_>) -> Result<ArrayRef> {
             "Key and value arrays should have same amount of elements",
         ));
     }
+    let keys = match call.types[0].unnamed() {
+        Type::Array(own) if own.is_nullable() => {
+            if keys.logical_null_count() > 0 {
+                let text = "The nested column of first argument in function mapFromArrays must not contain NULLs";
+                return Err(Error::new(Code::BadArguments, text));
+            }
+            coerce_in(&keys, own, &k, call.context)?
+        }
+        _ => keys,
+    };
     build(call.result, OffsetBuffer::from_lengths(rows.lengths()), keys, values)
 }
 
@@ -293,26 +305,8 @@ fn element_type(args: &[Arg]) -> Result<Type> {
             "Second argument to tupleElement must be a constant UInt or String",
         ));
     };
-    if let Type::Nullable(tuple) = &args[0].ty {
-        let mut plain = args.to_vec();
-        plain[0].ty = (**tuple).clone();
-        let ty = element_type(&plain)?;
-        // The default for an element that is not there is never NULL.
-        let there = !matches!(tuple.unnamed(), Type::Tuple(elements) if position(elements, which).is_none());
-        let nullable = there && (ty.can_be_nullable() || matches!(ty, Type::LowCardinality(_)));
-        return Ok(if nullable { Type::nullable(ty) } else { ty });
-    }
-    let (elements, array) = match &args[0].ty {
-        Type::Tuple(e) => (e, false),
-        Type::Array(t) => match &**t {
-            Type::Tuple(e) => (e, true),
-            _ => return Err(illegal(&args[0].ty, "tupleElement")),
-        },
-        other => return Err(illegal(other, "tupleElement")),
-    };
-    match position(elements, which) {
-        Some(i) => Ok(if array { Type::array(elements[i].1.clone()) } else { elements[i].1.clone() }),
-        None if array && args.len() > 2 => Err(Error::unsupported("tupleElement of an array with a default")),
+    match part_type(&args[0].ty, which)? {
+        Some(ty) => Ok(ty),
         None if args.len() > 2 => Ok(args[2].ty.clone()),
         None => Err(match which {
             Value::Bytes(name) => {
@@ -327,34 +321,49 @@ fn element_type(args: &[Arg]) -> Result<Type> {
     }
 }
 
+/// The type of an element of tuples, in the arrays that they stand in; None where they have no such element.
+fn part_type(ty: &Type, which: &Value) -> Result<Option<Type>> {
+    Ok(match ty.unnamed() {
+        Type::Tuple(elements) => position(elements, which).and_then(|i| elements.get(i)).map(|(_, ty)| ty.clone()),
+        Type::Array(item) => part_type(item, which)?.map(Type::array),
+        Type::Nullable(tuple) => part_type(tuple, which)?.map(|ty| {
+            let nullable = ty.can_be_nullable() || matches!(ty, Type::LowCardinality(_));
+            if nullable { Type::nullable(ty) } else { ty }
+        }),
+        other => return Err(illegal(other, "tupleElement")),
+    })
+}
+
 fn element(call: &Call<'_>) -> Result<ArrayRef> {
     let which = call.constant(1)?.unwrap_or(Value::Null);
-    let array = call.array(0)?;
+    match part_type(&call.types[0], &which)? {
+        Some(result) => part(&call.array(0)?, &call.types[0], &which, &result),
+        // The default stands for the whole, also for arrays of tuples and for NULL.
+        None => call.array(2),
+    }
+}
+
+/// `result`: what [`part_type`] gives.
+fn part(array: &ArrayRef, ty: &Type, which: &Value, result: &Type) -> Result<ArrayRef> {
     let missing = || Error::new(Code::LogicalError, "tuple element is missing");
-    match &call.types[0] {
-        Type::Tuple(e) => match position(e, &which) {
-            Some(i) => Ok(Arc::clone(array.as_struct().column(i))),
-            None => call.array(2),
-        },
-        Type::Nullable(tuple) => {
-            let Type::Tuple(e) = tuple.unnamed() else { return Err(illegal(tuple, "tupleElement")) };
-            let Some(i) = position(e, &which) else { return call.array(2) };
+    match (ty.unnamed(), result) {
+        (Type::Tuple(e), _) => Ok(Arc::clone(array.as_struct().column(position(e, which).ok_or_else(missing)?))),
+        (Type::Nullable(tuple), _) => {
             // Elements that can have no NULL have their defaults under one.
             let plain =
-                if array.null_count() > 0 { crate::expr::without_nulls(&array, tuple)? } else { Arc::clone(&array) };
-            let column = plain.as_struct().column(i);
-            if !call.result.is_nullable() {
-                return Ok(Arc::clone(column));
+                if array.null_count() > 0 { crate::expr::without_nulls(array, tuple)? } else { Arc::clone(array) };
+            let column = part(&plain, tuple, which, result)?;
+            if !result.is_nullable() {
+                return Ok(column);
             }
-            olly_types::views::with_nulls(column, NullBuffer::union(column.nulls(), array.nulls()))
+            olly_types::views::with_nulls(&column, NullBuffer::union(column.nulls(), array.nulls()))
         }
-        Type::Array(t) => {
-            let (Type::Tuple(e), Type::Array(inner)) = (&**t, call.result) else { return Err(missing()) };
+        (Type::Array(item), Type::Array(inner)) => {
             let list = array.as_list::<i32>();
-            let items = list.values().as_struct().column(position(e, &which).ok_or_else(missing)?);
+            let items = part(list.values(), item, which, inner)?;
             let field = carrier_field("item", inner);
-            Ok(Arc::new(ListArray::try_new(field, list.offsets().clone(), Arc::clone(items), None).map_err(internal)?))
+            Ok(Arc::new(ListArray::try_new(field, list.offsets().clone(), items, None).map_err(internal)?))
         }
-        other => Err(illegal(other, "tupleElement")),
+        _ => Err(missing()),
     }
 }

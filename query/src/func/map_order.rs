@@ -1,7 +1,7 @@
 //! Maps in order, and with the keys that lack between the least and the largest.
 
 use super::array::{flat, list_of, with_default};
-use super::array_split::Limited;
+use super::array_split::{Limited, limits_of};
 use super::map::{build, sides};
 use super::map_change::entries;
 use super::num::*;
@@ -87,7 +87,7 @@ fn sorted_type(args: &[Arg], least: usize, name: &str) -> Result<Type> {
         let text = format!("Function {name} needs {least} arguments beside the lambda, passed {}", rest.len());
         return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text));
     }
-    if least == 2 && !rest[0].ty.is_integer() {
+    if least == 2 && !super::wide::is_integer(&rest[0].ty) {
         return Err(illegal(&rest[0].ty, name));
     }
     sides(&rest[least - 1].ty, name).map(|_| rest[least - 1].ty.clone())
@@ -117,7 +117,7 @@ fn sorted(call: &Call<'_>, reverse: bool, limited: bool) -> Result<ArrayRef> {
     let entries = Limited {
         list: list.map_err(internal)?,
         by: (0..by.len()).map(|i| value_at(&by, i, &ty)).collect::<Result<_>>()?,
-        limits: if limited { wide_vals(call, last - 1)? } else { Vals::One(0) },
+        limits: if limited { limits_of(call, last - 1)? } else { Vals::One(0) },
     };
     let order = entries.sorted(&Type::array(Type::UInt32), reverse)?;
     let take = |a: &ArrayRef| arrow::compute::take(a, order.as_list::<i32>().values(), None).map_err(internal);

@@ -14,6 +14,7 @@ mod array;
 mod array_change;
 mod array_distance;
 mod array_fold;
+mod array_intersect;
 mod array_lambda;
 mod array_make;
 mod array_ranked;
@@ -306,6 +307,8 @@ pub struct EvalContext {
     pub any_time_notation: bool,
     /// How the query's settings want texts of values (inside of JSON, arrays, tuples and maps).
     pub formats: Arc<olly_types::text::TextOptions>,
+    /// The server's output formats.
+    pub writers: Option<crate::engine::Writers>,
     /// How the query's settings want some functions to answer.
     pub modes: Modes,
     /// Where the numbers of rows are at.

@@ -1,8 +1,10 @@
 //! Remainders as old partition keys have them, and those that are NULL where there is none.
 
-use super::arithmetic::{float_remainder, least, least_division, modulo_type, positive_modulo_type, zero_division};
+use super::arithmetic::{
+    float_remainder, float_vals, least, least_division, modulo_type, positive_modulo_type, zero_division,
+};
 use super::num::{Native, Vals, array, illegal_pair, int_of, int_shape, try_zip, vals, wide_vals, zip};
-use super::{Arg, Call, FUNCTION, Family, Function};
+use super::{Arg, Call, FUNCTION, Family, Function, wide};
 use crate::expr::internal;
 use crate::with_native;
 use arrow::array::ArrayRef;
@@ -29,7 +31,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "positiveModulo that is NULL where the division has no result.",
         examples: &["SELECT positiveModuloOrNull(-1, 10)"],
         infer: |a| match (&a[0].ty, &a[1].ty) {
-            (x, y) if x.is_number() && y.is_number() => positive_modulo_type(a).map(Type::nullable),
+            (x, y) if wide::is_number(x) && wide::is_number(y) => positive_modulo_type(a).map(Type::nullable),
             (x, y) => Err(illegal_pair(x, y, "positiveModuloOrNull")),
         },
         eval: positive_or_null,
@@ -85,8 +87,11 @@ fn or_null<T: Native>(values: Vec<Option<T>>) -> Result<ArrayRef> {
 
 fn positive_or_null(call: &Call<'_>) -> Result<ArrayRef> {
     if call.result.base().is_float() {
-        let (x, y) = (vals::<f64>(call, 0)?, vals::<f64>(call, 1)?);
+        let (x, y) = (float_vals(call, 0)?, float_vals(call, 1)?);
         return or_null(zip(&x, &y, call.rows, |x, y| (y != 0.0).then(|| float_remainder(x, y, true))));
+    }
+    if wide::takes_part(call) {
+        return wide::positive_modulo_or_null(call);
     }
     let (x, y): (Vals<i128>, Vals<i128>) = (wide_vals(call, 0)?, wide_vals(call, 1)?);
     let lowest = least(&call.types[0]).filter(|_| least(&call.types[1]).is_some());

@@ -208,7 +208,12 @@ fn window(args: &[Expr], context: &EvalContext, name: &str, part: Option<usize>)
     match part {
         Some(1) => Ok(start),
         Some(_) => Ok(end),
-        None if start.ty.is_nullable() => Err(Error::unsupported(format!("{name} of a Nullable time"))),
+        None if start.ty.is_nullable() => {
+            let present = |e: Expr| call_named("assumeNotNull", vec![e], context);
+            let window = call_named("tuple", vec![present(start)?, present(end)?], context)?;
+            let null = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
+            call_named("if", vec![call_named("isNull", vec![time.clone()], context)?, null, window], context)
+        }
         None => call_named("tuple", vec![start, end], context),
     }
 }

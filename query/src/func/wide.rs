@@ -11,7 +11,7 @@ use super::num::*;
 use super::wide_cast::from_float;
 use super::{Arg, Call};
 use crate::with_native;
-use arrow::array::{Array, ArrayRef, AsArray, FixedSizeBinaryArray};
+use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, FixedSizeBinaryArray};
 use arrow::datatypes::i256;
 use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type};
@@ -152,7 +152,7 @@ pub(super) fn quotient(call: &Call<'_>, scale: u8) -> Result<ArrayRef> {
 }
 
 /// Order of numbers without a sign.
-pub(super) fn unsigned(a: i256, b: i256) -> Ordering {
+pub(crate) fn unsigned(a: i256, b: i256) -> Ordering {
     let parts = |n: i256| {
         let (low, high) = n.to_parts();
         (high as u128, low)
@@ -267,6 +267,15 @@ pub(super) fn modulo(call: &Call<'_>, or_zero: bool, positive: bool) -> Result<A
         })
     })?;
     column(values, call.result)
+}
+
+/// Remainders that are never below 0, and NULL where the division has no result.
+pub(super) fn positive_modulo_or_null(call: &Call<'_>) -> Result<ArrayRef> {
+    let values = modulo(&Call { result: call.result.base(), ..*call }, true, true)?;
+    let lowest = least(&call.types[0]).filter(|_| least(&call.types[1]).is_some());
+    let fails = |x: i256, y: i256| y == i256::ZERO || y == i256::MINUS_ONE && Some(x) == lowest;
+    let none = BooleanArray::from(zip(&argument(call, 0)?, &argument(call, 1)?, call.rows, fails));
+    arrow::compute::nullif(&values, &none).map_err(crate::expr::internal)
 }
 
 /// The value with the other sign, or (`absolute`) without one.

@@ -225,11 +225,15 @@ impl Completer {
         mut masks: Vec<Option<BooleanArray>>,
         wanted: impl Fn(&ColumnDef) -> bool,
     ) -> Result<()> {
+        let is_made = |(i, def): &(usize, &ColumnDef)| {
+            let read = def.default_kind == DefaultKind::Ephemeral || matches!(self.expressions.get(*i), Some(Some(_)));
+            wanted(def) && (def.is_stored() || read)
+        };
+        let made = || self.schema.columns.iter().enumerate().filter(is_made);
         // However few bytes the rows came in, each takes the whole width of what it omits.
         let is_open =
             |i: usize| arrays.get(i).is_some_and(Option::is_none) || masks.get(i).is_some_and(Option::is_some);
-        let open = self.schema.columns.iter().enumerate().filter(|(i, def)| wanted(def) && is_open(*i));
-        let each: usize = open.map(|(_, def)| def.ty.padded_bytes()).sum();
+        let each: usize = made().filter(|(i, _)| is_open(*i)).map(|(_, def)| def.ty.padded_bytes()).sum();
         let _held = env.memory.reserve(rows.saturating_mul(each) as u64)?;
         // ClickHouse fills the rows that omit a column in one step, and the columns that are missing in another.
         let (mut of_omitted, mut of_missing) = (HashMap::new(), HashMap::new());
@@ -237,12 +241,7 @@ impl Completer {
         loop {
             let mut progress = false;
             let mut waiting = None;
-            for (i, def) in self.schema.columns.iter().enumerate().filter(|(_, def)| wanted(def)) {
-                let read = matches!(def.default_kind, DefaultKind::Ephemeral)
-                    || self.expressions.get(i).is_some_and(Option::is_some);
-                if !def.is_stored() && !read {
-                    continue;
-                }
+            for (i, def) in made() {
                 let missing = arrays.get(i).is_some_and(Option::is_none);
                 let partial = masks.get(i).is_some_and(Option::is_some);
                 if !missing && !partial {

@@ -33,11 +33,14 @@ pub fn target_columns(schema: &TableSchema, columns: &InsertColumns) -> Result<V
             for n in names {
                 // An ALIAS is no column of the table here.
                 let stored = |c: &&ColumnDef| !c.hidden && c.default_kind != DefaultKind::Alias;
-                let Some(def) = schema.columns.iter().filter(stored).find(|c| *c.name == *n.value) else {
+                let named = |name: &str| schema.columns.iter().filter(stored).find(|c| *c.name == *name);
+                let bare = without_table(schema, &n.value).filter(|_| !n.quoted);
+                let Some(def) = named(&n.value).or_else(|| bare.and_then(named)) else {
                     let known = all().map(|c| &*c.name);
                     let near = crate::bind::hint(&n.value, known);
                     let text = format!("No such column {} in table {}.{}{near}", n.value, schema.database, schema.name);
-                    return Err(Error::new(Code::NoSuchColumnInTable, text));
+                    let code = if bare.is_some() { Code::UnknownIdentifier } else { Code::NoSuchColumnInTable };
+                    return Err(Error::new(code, text));
                 };
                 if !def.insertable() {
                     let text = format!(
@@ -47,67 +50,73 @@ pub fn target_columns(schema: &TableSchema, columns: &InsertColumns) -> Result<V
                     );
                     return Err(Error::new(Code::IllegalColumn, text));
                 }
-                if out.iter().any(|(o, _)| *o == n.value) {
+                if out.iter().any(|(o, _)| **o == *def.name) {
                     return Err(Error::new(
                         Code::DuplicateColumn,
                         format!("Column {} specified more than once", n.value),
                     ));
                 }
-                out.push((n.value.clone(), def.ty.clone()));
+                out.push((def.name.to_string(), def.ty.clone()));
             }
             Ok(out)
         }
         InsertColumns::Matchers(list) => {
-            let mut out: Vec<(String, Type)> = Vec::new();
+            let mut names = Vec::new();
             for e in list {
-                match &e.kind {
-                    ast::ExprKind::Asterisk(star) if star.qualifier.is_empty() => {
-                        let mut except: Vec<&str> = Vec::new();
-                        for t in &star.transformers {
-                            match t {
-                                ast::Transformer::Except { columns, .. } => {
-                                    except.extend(columns.iter().map(|c| c.value.as_str()))
-                                }
-                                _ => {
-                                    return Err(Error::unsupported(
-                                        "a transformer other than EXCEPT in INSERT's columns",
-                                    ));
-                                }
-                            }
-                        }
-                        out.extend(
-                            all()
-                                .filter(|c| c.in_asterisk() && !except.contains(&&*c.name))
-                                .map(|c| (c.name.to_string(), c.ty.clone())),
-                        );
-                    }
-                    ast::ExprKind::Identifier(parts) => {
-                        let name = parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join(".");
-                        out.extend(target_columns(schema, &InsertColumns::List(vec![ast::Ident::new(name)]))?);
-                    }
-                    ast::ExprKind::Columns(matcher)
-                        if matcher.qualifier.is_empty() && matcher.transformers.is_empty() =>
-                    {
-                        out.extend(matched(all(), matcher)?);
-                    }
-                    _ => return Err(Error::unsupported("other matchers than * and COLUMNS('…') in INSERT's columns")),
-                }
+                names.extend(matched(schema, e)?.into_iter().map(ast::Ident::new));
             }
-            Ok(out)
+            if names.is_empty() {
+                return Err(Error::new(Code::EmptyListOfColumnsPassed, "Empty list of columns to insert"));
+            }
+            target_columns(schema, &InsertColumns::List(names))
         }
     }
 }
 
-/// The columns whose names `COLUMNS('…')` means.
-fn matched<'a>(all: impl Iterator<Item = &'a ColumnDef>, matcher: &ast::ColumnsMatcher) -> Result<Vec<(String, Type)>> {
-    let own = all.filter(|c| c.in_asterisk()).map(|c| (c.name.to_string(), c.ty.clone()));
-    match &matcher.pattern {
-        ast::ColumnsPattern::Regex(pattern) => {
-            let pattern = crate::bind::regex(pattern)?;
-            Ok(own.filter(|(name, _)| pattern.is_match(name.as_bytes())).collect())
-        }
-        ast::ColumnsPattern::List(_) => Err(Error::unsupported("COLUMNS(a, b) in INSERT's columns")),
+/// What is left of `t.x` or `db.t.x`, where that is this table.
+fn without_table<'n>(schema: &TableSchema, name: &'n str) -> Option<&'n str> {
+    let behind = |name: &'n str, part: &str| name.strip_prefix(part)?.strip_prefix('.');
+    behind(name, &schema.database).and_then(|rest| behind(rest, &schema.name)).or_else(|| behind(name, &schema.name))
+}
+
+/// The names for which an item among the columns of an INSERT stands.
+fn matched(schema: &TableSchema, e: &ast::Expr) -> Result<Vec<String>> {
+    let dotted = |parts: &[ast::Ident]| parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join(".");
+    let (qualifier, pattern, transformers) = match &e.kind {
+        ast::ExprKind::Identifier(parts) => return Ok(vec![dotted(parts)]),
+        ast::ExprKind::Asterisk(star) => (&star.qualifier, None, &star.transformers),
+        ast::ExprKind::Columns(matcher) => (&matcher.qualifier, Some(&matcher.pattern), &matcher.transformers),
+        _ => return Err(Error::unsupported("an expression in INSERT's columns")),
+    };
+    if !qualifier.is_empty() && without_table(schema, &format!("{}.*", dotted(qualifier))) != Some("*") {
+        let text = format!("Unknown qualified identifier: {}", dotted(qualifier));
+        return Err(Error::new(Code::UnknownIdentifier, text));
     }
+    let mut names: Vec<String> = match pattern {
+        Some(ast::ColumnsPattern::List(list)) => list.iter().map(crate::sql::column_name).collect(),
+        _ => target_columns(schema, &InsertColumns::All)?.into_iter().map(|(name, _)| name).collect(),
+    };
+    if let Some(ast::ColumnsPattern::Regex(pattern)) = pattern {
+        let pattern = crate::bind::regex(pattern)?;
+        names.retain(|name| pattern.is_match(name.as_bytes()));
+    }
+    for transformer in transformers {
+        match transformer {
+            ast::Transformer::Except { strict, columns } => {
+                if let Some(missing) = columns.iter().find(|c| *strict && !names.contains(&c.value)) {
+                    let text = format!("Columns transformer EXCEPT expects following column(s): {}", missing.value);
+                    return Err(Error::new(Code::NoSuchColumnInTable, text));
+                }
+                names.retain(|name| columns.iter().all(|c| c.value != *name));
+            }
+            ast::Transformer::ExceptRegex { pattern } => {
+                let pattern = crate::bind::regex(pattern)?;
+                names.retain(|name| !pattern.is_match(name.as_bytes()));
+            }
+            _ => return Err(Error::unsupported("a transformer other than EXCEPT in INSERT's columns")),
+        }
+    }
+    Ok(names)
 }
 
 /// The table that takes the rows of an INSERT by name.

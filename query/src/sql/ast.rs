@@ -176,10 +176,10 @@ pub enum Transformer {
     ExceptRegex { pattern: Vec<u8> },
     /// `REPLACE [STRICT] (expr AS a, …)`
     Replace { strict: bool, items: Vec<(Expr, Ident)> },
-    /// `APPLY(f)`, `APPLY f(params)`
-    ApplyFunction { name: Ident, parameters: Option<Vec<Expr>> },
-    /// `APPLY(x -> …)`
-    ApplyLambda(Lambda),
+    /// `APPLY(f[, 'prefix'])`, `APPLY f(params)`. ClickHouse shows the prefix for the columns' names, and does not use it.
+    ApplyFunction { name: Ident, parameters: Option<Vec<Expr>>, prefix: Vec<u8> },
+    /// `APPLY(x -> …[, 'prefix'])`
+    ApplyLambda(Lambda, Vec<u8>),
 }
 
 /// A call. `name` is as written for calls, and ClickHouse's name for operators and special forms.
@@ -326,6 +326,8 @@ pub struct Select {
     pub prewhere: Option<Expr>,
     pub filter: Option<Expr>,
     pub group_by: Option<GroupBy>,
+    /// `WITH CUBE` (true) or `WITH ROLLUP` without GROUP BY: there is one group, and no subtotals.
+    pub keyless_cube: Option<bool>,
     pub having: Option<Expr>,
     pub windows: Vec<(Ident, WindowSpec)>,
     pub qualify: Option<Expr>,
@@ -554,6 +556,8 @@ pub struct LimitRange {
 pub struct SettingChange {
     pub name: String,
     pub value: SettingValue,
+    /// The name stands alone, for `name = true`.
+    pub alone: bool,
     pub span: Span,
 }
 

@@ -8,6 +8,7 @@ pub struct CreateDictionary {
     pub or_replace: bool,
     pub if_not_exists: bool,
     pub name: TableName,
+    pub uuid: Option<Vec<u8>>,
     pub on_cluster: Option<Ident>,
     pub attributes: Vec<DictionaryAttribute>,
     pub primary_key: Vec<Ident>,

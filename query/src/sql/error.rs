@@ -1,7 +1,7 @@
 //! What is wrong with a query's text, worded as ClickHouse words it.
 
 use olly_types::error::{Code, Error};
-use olly_types::near::nearest;
+use olly_types::near::first_nearest;
 use std::fmt;
 
 /// Bytes of a word that may be a misspelt keyword: a shorter one is near too many.
@@ -115,7 +115,7 @@ impl fmt::Display for SyntaxError {
             write!(f, ": {}. ", self.near)?;
         }
         let keywords = self.expected.iter().map(String::as_str).filter(|k| k.bytes().all(|c| c.is_ascii_uppercase()));
-        if let Some(keyword) = nearest(&self.token, keywords).first().filter(|_| self.token.len() >= MISSPELT) {
+        if let Some(keyword) = first_nearest(&self.token, keywords).filter(|_| self.token.len() >= MISSPELT) {
             write!(f, "Maybe you meant: {keyword}. ")?;
         }
         match &self.message {

@@ -143,8 +143,12 @@ fn lambda(l: &Lambda, namer: &mut dyn Namer, out: &mut String) {
 }
 
 fn names(list: &[Expr], namer: &mut dyn Namer, out: &mut String) {
-    for (i, e) in list.iter().enumerate() {
-        if i > 0 {
+    let start = out.len();
+    for e in list {
+        if is_several(e) && namer.columns(e).is_some_and(|columns| columns.is_empty()) {
+            continue;
+        }
+        if out.len() > start {
             out.push_str(", ");
         }
         name_of(e, namer, out);
@@ -213,10 +217,10 @@ fn window(w: &WindowSpec, namer: &mut dyn Namer, out: &mut String) {
     if let Some(parent) = &w.parent {
         parts.push(parent.value.clone());
     }
-    if !w.partition_by.is_empty() {
-        let mut p = String::from("PARTITION BY ");
-        names(&w.partition_by, namer, &mut p);
-        parts.push(p);
+    let mut keys = String::new();
+    names(&w.partition_by, namer, &mut keys);
+    if !keys.is_empty() {
+        parts.push(format!("PARTITION BY {keys}"));
     }
     if !w.order_by.is_empty() {
         let mut p = String::from("ORDER BY ");

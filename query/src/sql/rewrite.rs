@@ -48,7 +48,7 @@ fn transformers(list: &mut [Transformer], f: &mut dyn FnMut(&mut Expr)) {
         match t {
             Transformer::Replace { items, .. } => items.iter_mut().for_each(|(e, _)| f(e)),
             Transformer::ApplyFunction { parameters: Some(p), .. } => p.iter_mut().for_each(&mut *f),
-            Transformer::ApplyLambda(l) => f(&mut l.body),
+            Transformer::ApplyLambda(l, _) => f(&mut l.body),
             _ => {}
         }
     }

@@ -128,7 +128,14 @@ fn errors_read_like_clickhouse() {
         text.contains("position 10 (end of query)") && text.contains("Unmatched parentheses: '(' at position 8"),
         "{text}"
     );
-    for (text, keyword) in [("SELEC 1", "SELECT"), ("drop tabl t", "TABLE")] {
+    for (text, keyword) in [
+        ("SELEC 1", "SELECT"),
+        ("drop tabl t", "TABLE"),
+        ("SHOW TABLS", "TABLES"),
+        ("SHOW DATABASS", "DATABASES"),
+        ("SHOW SETTINS", "SETTINGS"),
+        ("SHOW INDEXS FROM t", "INDEX"),
+    ] {
         assert!(error(text).to_string().contains(&format!(". Maybe you meant: {keyword}. Expected")), "{text}");
     }
     assert!(error("SELECT 'abc").to_string().contains("Single quoted string is not closed"));

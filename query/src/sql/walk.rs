@@ -37,7 +37,7 @@ fn transformers<'a>(list: &'a [Transformer], f: &mut dyn FnMut(&'a Expr)) {
         match t {
             Transformer::Replace { items, .. } => items.iter().for_each(|(e, _)| f(e)),
             Transformer::ApplyFunction { parameters: Some(p), .. } => p.iter().for_each(&mut *f),
-            Transformer::ApplyLambda(l) => f(&l.body),
+            Transformer::ApplyLambda(l, _) => f(&l.body),
             _ => {}
         }
     }

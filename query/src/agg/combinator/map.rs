@@ -77,7 +77,10 @@ impl Sides {
         };
         let plain = without_null(&key);
         let of_keys = matches!(&plain, Type::Tuple(all) if !all.is_empty() && all.iter().all(|(_, ty)| is_key(ty)));
-        if !is_key(&plain) && !plain.is_float() && !plain.is_decimal() && !of_keys {
+        let of_numbers = plain.is_float()
+            || plain.is_decimal()
+            || matches!(plain, Type::Wide(_) | Type::Time(_) | Type::Interval(_));
+        if !is_key(&plain) && !of_numbers && !of_keys {
             return Err(Error::unsupported(format!("{}Map of arrays with keys of {key}", inner.name())));
         }
         let drops_zeros = inner.name().starts_with("sum");
@@ -94,6 +97,7 @@ impl Sides {
 
 fn is_key(ty: &Type) -> bool {
     ty.is_integer()
+        || ty.is_wide_integer()
         || ty.is_enum()
         || ty.is_string()
         || ty.is_temporal()

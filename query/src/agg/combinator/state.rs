@@ -8,6 +8,7 @@ use super::rows::{ARRAY, IF, items};
 use super::{COMBINATOR, Combinator, Combined, Resolved, resolve};
 use crate::agg::States;
 use crate::agg::bitmap::is_of_sets;
+use crate::agg::group_concat::with_texts;
 use crate::expr::meter;
 use arrow::array::{ArrayRef, AsArray, BinaryViewBuilder};
 use olly_types::ty::StateOf;
@@ -203,7 +204,7 @@ fn layout(state: &StateOf) -> Result<StateOf> {
         let levels = own.min(parameters.len())..parameters.len().saturating_sub(behind).max(own.min(parameters.len()));
         parameters.drain(levels);
     }
-    arguments = arguments.iter().map(held).collect();
+    arguments = with_texts(&function, &arguments).iter().map(held).collect();
     if function == "count" && !arguments.iter().any(Type::is_nullable) {
         arguments.clear();
     }
@@ -264,7 +265,7 @@ fn arguments(inner: &Arc<Combined>, parameters: &[Value], types: &[Type]) -> Res
             types[0], state.function, own.function
         )));
     }
-    Ok(state.arguments.to_vec())
+    Ok(with_texts(&state.function, &state.arguments))
 }
 
 /// The type with the functions in it under the names that ClickHouse gives them.
@@ -275,13 +276,14 @@ pub fn checked(ty: &Type) -> Result<Type> {
     Ok(match ty {
         Type::AggregateFunction(state) => {
             let (parameters, arguments) = (state.parameters()?, &state.arguments);
-            resolve(&state.function, parameters.clone(), arguments)?;
+            resolve(&state.function, parameters.clone(), &with_texts(&state.function, arguments))?;
             let function = Combined::find(&state.function).map_or_else(|| state.function.to_string(), |f| f.name());
             Type::AggregateFunction(Arc::new(StateOf::new(&function, &parameters, arguments)))
         }
         Type::SimpleAggregateFunction(function, inner) => {
             let (call, inner) = (StateOf::of_call(function)?, checked(inner)?);
-            let own = Combined::find(&call.function).map(|f| f.name()).filter(|_| simple(&call.function).is_err());
+            let is_alias = simple(&call.function).is_err() || call.function.ends_with("MappedArrays");
+            let own = Combined::find(&call.function).map(|f| f.name()).filter(|_| is_alias);
             let name = own.as_deref().unwrap_or(&call.function);
             simple(name)?;
             let result = resolve(name, call.parameters()?, std::slice::from_ref(&inner))?.result;

@@ -79,7 +79,7 @@ impl Binder<'_> {
             self.settle_no_rows(&mut group, !s.aggs.is_empty())?;
         }
         if s.aggs.is_empty() && group.keys.is_empty() && group.sets.is_none() {
-            if group.totals || group.cube.is_some() {
+            if group.totals || group.cube.is_some() || group.keyless_sets {
                 return Err(Error::unsupported("WITH TOTALS, ROLLUP or CUBE without aggregation"));
             }
             let pending = std::mem::take(&mut s.pending);
@@ -96,7 +96,7 @@ impl Binder<'_> {
             plan = self.join_subqueries(plan, s)?;
             let filtered = (filtered || clauses.having.is_some()) && s.sources.len() > 1;
             let plan = match (clauses.having.take(), s.sources.as_slice()) {
-                (Some(h), [only]) if only.totals.is_some() => filter_groups(plan, h, "HAVING")?,
+                (Some(h), [only]) if only.totals.is_some() => filter_groups(plan, h, "HAVING", s)?,
                 (Some(h), _) => filter(plan, h, "HAVING")?,
                 (None, _) => plan,
             };
@@ -208,12 +208,15 @@ impl Binder<'_> {
         Ok(())
     }
 
-    /// The totals of the subquery whose rows the list is computed of.
+    /// The totals of the subqueries whose rows the list is computed of.
     fn totals_below(&self, plan: &Plan, clauses: &Clauses, filtered: bool, s: &Scope<'_>) -> Result<Option<Totals>> {
         let mut below = s.sources.iter().filter_map(|source| source.totals.as_ref());
-        let Some(totals) = below.next() else { return Ok(None) };
+        let Some(mut totals) = below.next().cloned() else { return Ok(None) };
+        let joined: Vec<_> = below.collect();
         let first = s.sources.first().is_some_and(|source| source.totals.is_some());
-        if below.next().is_some() || first && !stays_left(plan, &totals.columns, s.sources.len() - 1) {
+        let alone = joined.is_empty();
+        let is_whole = if first { stays_left(plan, &totals.columns, s.sources.len() - 1, alone) } else { alone };
+        if !is_whole {
             // ClickHouse may take what the right table has for keys into the left one, whose totals are others then.
             return Err(Error::unsupported("this JOIN of a subquery WITH TOTALS as the left table"));
         }
@@ -221,10 +224,11 @@ impl Binder<'_> {
             // ClickHouse may take the condition into the subquery, whose totals are others then.
             return Err(Error::unsupported("WHERE or HAVING beside a JOIN of a subquery WITH TOTALS"));
         }
-        let mut others = BTreeSet::new();
-        for nulls in s.nulls.values().filter(|_| first) {
-            others.extend(nulls.borrow().iter().map(|(column, _)| column.id));
+        totals.totals.takes_no_filter |= !alone || first && has_full(plan, s.sources.len() - 1);
+        for other in joined {
+            totals.join(other)?;
         }
+        let mut others = BTreeSet::new();
         for source in s.sources.iter().filter(|source| source.totals.is_none()) {
             others.extend(source.columns.iter().filter_map(|c| match c.target {
                 Target::Column(id) => Some(id),
@@ -233,6 +237,15 @@ impl Binder<'_> {
             others.extend(
                 source.scan.iter().flat_map(|scan| scan.borrow().columns.iter().map(|c| c.0).collect::<Vec<_>>()),
             );
+        }
+        // Under join_use_nulls a table without totals has NULL in the row.
+        let all_without = s.nulls.keys().filter_map(|t| s.sources.get(*t)).all(|source| source.totals.is_none());
+        for (column, of) in s.nulls.values().flat_map(|nulls| nulls.borrow().clone()) {
+            if let Some(value) = totals.value(of).cloned() {
+                totals.add(column.id, coerce(value, &column.ty, &self.env.context)?);
+            } else if first && (all_without || others.contains(&of)) {
+                others.insert(column.id);
+            }
         }
         totals.through(clauses.items.iter().map(|item| &item.expr), &over_totals(clauses), &others).map(Some)
     }
@@ -265,16 +278,30 @@ impl Binder<'_> {
     }
 }
 
-/// Whether so many joins, all LEFT, have added to the rows that have these columns. Constants of a right table count as another
-/// kind: ClickHouse shows them in the totals.
-fn stays_left(plan: &Plan, columns: &[ColId], joins: usize) -> bool {
+/// Whether one of the last so many joins is FULL.
+fn has_full(plan: &Plan, joins: usize) -> bool {
+    match plan {
+        _ if joins == 0 => false,
+        Plan::Extend { input, .. } => has_full(input, joins),
+        Plan::Join { left, kind, .. } => matches!(kind, Join::Full) || has_full(left, joins - 1),
+        _ => false,
+    }
+}
+
+/// Whether so many joins, all LEFT or FULL, have added to the rows that have these columns. Constants of a right table count as another
+/// kind: ClickHouse shows them in the totals. Unless the left table is `alone` to have totals, so do conditions that are no keys, which
+/// it may take into the right one.
+fn stays_left(plan: &Plan, columns: &[ColId], joins: usize, alone: bool) -> bool {
     match plan {
         _ if joins == 0 => true,
-        Plan::Extend { input, .. } => stays_left(input, columns, joins),
-        Plan::Join { left, right, kind: Join::Left | Join::Match { pick: Pick::First, outer: true }, .. } => {
-            left.columns().iter().any(|c| columns.contains(&c.id))
+        Plan::Extend { input, .. } => stays_left(input, columns, joins, alone),
+        Plan::Join { left, right, kind, by, .. } => {
+            let constant = by.iter().flat_map(|own| &own.on).any(|(_, key)| key.as_literal().is_some());
+            matches!(kind, Join::Left | Join::Full | Join::Match { pick: Pick::First, outer: true })
+                && (alone || !constant && by.iter().all(|own| own.residual.is_none()))
+                && left.columns().iter().any(|c| columns.contains(&c.id))
                 && constant_columns::of(right).is_empty()
-                && stays_left(left, columns, joins - 1)
+                && stays_left(left, columns, joins - 1, alone)
         }
         _ => false,
     }

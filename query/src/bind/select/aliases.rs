@@ -78,6 +78,12 @@ fn with_name(item: &ast::WithItem) -> Option<&str> {
     }
 }
 
+fn join_condition(element: &ast::FromElement) -> Option<&ast::Expr> {
+    let ast::FromElement::Join(join) = element else { return None };
+    let ast::JoinConstraint::On(condition) = &join.constraint else { return None };
+    Some(condition)
+}
+
 /// All aliases of a SELECT, wherever they stand; not those of its subqueries.
 ///
 /// # Errors
@@ -125,6 +131,16 @@ pub(super) fn collect<'q>(sel: &'q ast::Select, with: &[&'q ast::Expr], s: &mut 
             _ => lambda,
         };
         for_each_child(e, &mut |c| stack.push((c, lambda)));
+    }
+    // Those of JOIN … ON give way to the others: stored views may have one name for both.
+    let mut open: Vec<&'q ast::Expr> = sel.from.iter().flat_map(|from| &from.rest).filter_map(join_condition).collect();
+    while let Some(e) = open.pop() {
+        if let Some(alias) = &e.alias {
+            s.aliases.entry(alias.value.clone()).or_insert(e);
+        }
+        if !matches!(e.kind, ast::ExprKind::Lambda(_)) {
+            for_each_child(e, &mut |c| open.push(c));
+        }
     }
     for (_, name, e) in &s.inner_aliases {
         if s.aliases.get(*name).is_some_and(|other| other.kind != e.kind) {

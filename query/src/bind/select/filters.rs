@@ -2,7 +2,7 @@
 
 use super::aggregation::join_arrays;
 use super::{Binder, Scope};
-use crate::bind::Clause;
+use crate::bind::{Clause, Target};
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Col, ColId, Join, Pick, Plan};
 use crate::sql::ast;
@@ -15,8 +15,7 @@ impl Binder<'_> {
     pub(super) fn filters<'q>(&self, mut plan: Plan, sel: &'q ast::Select, s: &mut Scope<'q>) -> Result<Plan> {
         if let Some(e) = &sel.prewhere {
             read_early(sel, s)?;
-            let is_final = sel.from.as_ref().is_some_and(|from| from.first.is_final);
-            plan = self.prewhere(plan, e, is_final, s)?;
+            plan = self.prewhere(plan, e, sel, s)?;
         }
         let Some(e) = &sel.filter else { return Ok(plan) };
         s.forbid = Some(Clause::Where);
@@ -30,13 +29,13 @@ impl Binder<'_> {
         plan = self.before_filter(plan, &mut predicate, s);
         plan = self.partnered(plan, &predicate)?;
         match s.sources.as_slice() {
-            [only] if only.totals.is_some() => filter_groups(plan, predicate, "WHERE"),
+            [only] if only.totals.is_some() => filter_groups(plan, predicate, "WHERE", s),
             _ => filter(plan, predicate, "WHERE"),
         }
     }
 
-    /// A condition on the rows of one table as they are read: before joins and FINAL. `is_final`: that stands behind the first table.
-    fn prewhere<'q>(&self, mut plan: Plan, e: &'q ast::Expr, is_final: bool, s: &mut Scope<'q>) -> Result<Plan> {
+    /// A condition on the rows of one table as they are read: before joins and FINAL.
+    fn prewhere<'q>(&self, mut plan: Plan, e: &'q ast::Expr, sel: &ast::Select, s: &mut Scope<'q>) -> Result<Plan> {
         let joined = s.sources.len() > 1;
         let above = (take(&mut s.merged), take(&mut s.changed), take(&mut s.nulls), joined.then(|| take(&mut s.cache)));
         s.forbid = Some(Clause::Prewhere);
@@ -56,18 +55,37 @@ impl Binder<'_> {
         let table = if joined { table_with(&mut plan, &read)? } else { &mut plan };
         let rows = std::mem::replace(table, Plan::One);
         let early = !self.settings().bool_or("apply_prewhere_after_final", false)?;
-        *table = if early && is_folded(&rows, &predicate.columns()) {
-            before_folding(rows, predicate)?
-        } else if early && is_final && !joined && !is_folded(&rows, &[]) && is_folded_below(&rows) {
-            return Err(Error::unsupported(
-                "PREWHERE beside FINAL of several tables, or of one whose types are changed",
-            ));
+        let is_final = self.reads_final(sel, &read, s)?;
+        *table = if early && (is_folded(&rows, &predicate.columns()) || is_final && is_folded_below(&rows)) {
+            before_final(rows, predicate)?
         } else if !joined && s.sources.iter().any(|only| only.totals.is_some()) {
-            filter_groups(rows, predicate, "PREWHERE")?
+            filter_groups(rows, predicate, "PREWHERE", s)?
         } else {
             filter(rows, predicate, "PREWHERE")?
         };
         Ok(plan)
+    }
+
+    /// Whether the query asks for FINAL, and these columns are not of a subquery or a view: the FINAL in that is its own.
+    fn reads_final(&self, sel: &ast::Select, read: &[ColId], s: &Scope<'_>) -> Result<bool> {
+        let Some(from) = &sel.from else { return Ok(false) };
+        let joined = from.rest.iter().filter_map(|element| match element {
+            ast::FromElement::Join(join) => Some(&join.table),
+            ast::FromElement::ArrayJoin(_) => None,
+        });
+        let mut is_final = self.settings().bool_or("final", false)?;
+        for (table, source) in std::iter::once(&from.first).chain(joined).zip(&s.sources) {
+            let stored = source.name.as_ref().and_then(|(db, name)| self.env.shared.catalog.table(db, name));
+            let is_query = source.cte.is_some()
+                || stored.is_some_and(|t| t.engine == Engine::View)
+                || matches!(&table.kind, ast::TableExprKind::Subquery(_))
+                || matches!(&table.kind, ast::TableExprKind::Function(f) if f.name == "view");
+            if is_query && source.columns.iter().any(|c| matches!(c.target, Target::Column(id) if read.contains(&id))) {
+                return Ok(false);
+            }
+            is_final |= table.is_final;
+        }
+        Ok(is_final)
     }
 
     /// FINAL over the partitions that a condition names by `_partition_id` or `_partition_value`: ClickHouse reads no others.
@@ -120,9 +138,10 @@ fn table_with<'p>(plan: &'p mut Plan, read: &[ColId]) -> Result<&'p mut Plan> {
 fn is_folded_below(plan: &Plan) -> bool {
     match plan {
         Plan::Union { inputs, .. } => inputs.iter().any(is_folded_below),
-        Plan::Project { input, .. } | Plan::Extend { input, .. } | Plan::Filter { input, .. } => {
-            is_folded(input, &[]) || is_folded_below(input)
-        }
+        Plan::Project { input, .. }
+        | Plan::Extend { input, .. }
+        | Plan::Filter { input, .. }
+        | Plan::ArrayJoin { input, .. } => is_folded(input, &[]) || is_folded_below(input),
         other => is_folded(other, &[]),
     }
 }
@@ -150,6 +169,33 @@ fn grouped(plan: &Plan) -> Option<&Plan> {
     }
 }
 
+/// A table with a condition on its rows as they are before FINAL, wherever that is done.
+fn before_final(plan: Plan, condition: Expr) -> Result<Plan> {
+    if is_folded(&plan, &condition.columns()) {
+        return before_folding(plan, condition);
+    }
+    if is_folded(&plan, &[]) || !is_folded_below(&plan) {
+        return filter(plan, condition, "PREWHERE");
+    }
+    Ok(match plan {
+        Plan::Union { inputs, columns } => {
+            let inputs = inputs.into_iter().map(|own| before_final(own, condition.clone())).collect::<Result<_>>()?;
+            Plan::Union { inputs, columns }
+        }
+        Plan::Project { input, exprs } => {
+            Plan::Project { input: before_final(*input, with(&condition, &exprs))?.into(), exprs }
+        }
+        Plan::Extend { input, exprs } => {
+            Plan::Extend { input: before_final(*input, with(&condition, &exprs))?.into(), exprs }
+        }
+        Plan::Filter { input, predicate } => Plan::Filter { input: before_final(*input, condition)?.into(), predicate },
+        Plan::ArrayJoin { input, arrays, lengths } if has_all(&input, &condition.columns()) => {
+            Plan::ArrayJoin { input: before_final(*input, condition)?.into(), arrays, lengths }
+        }
+        other => filter(other, condition, "PREWHERE")?,
+    })
+}
+
 /// A plan that [`is_folded`], with a condition on the rows that FINAL is given.
 fn before_folding(mut plan: Plan, condition: Expr) -> Result<Plan> {
     let mut at = &mut plan;
@@ -169,7 +215,10 @@ fn before_folding(mut plan: Plan, condition: Expr) -> Result<Plan> {
 
 /// The rows of a subquery WITH TOTALS that a condition leaves. As in ClickHouse the totals are those of the groups whose keys meet it;
 /// what it asks of aggregates does not change them, and nothing does where the subquery has HAVING.
-pub(super) fn filter_groups(mut plan: Plan, predicate: Expr, place: &str) -> Result<Plan> {
+pub(super) fn filter_groups(mut plan: Plan, predicate: Expr, place: &str, s: &Scope<'_>) -> Result<Plan> {
+    if s.sources.iter().filter_map(|source| source.totals.as_ref()).any(|below| below.totals.takes_no_filter) {
+        return Err(Error::unsupported(format!("{place} above this JOIN of a subquery WITH TOTALS")));
+    }
     let all = predicate.operands("and");
     let (of_keys, others): (Vec<&Expr>, Vec<&Expr>) = all.into_iter().partition(|e| over_keys(&plan, e).is_some());
     for e in others {

@@ -25,6 +25,8 @@ pub(super) struct GroupBy {
     pub sets: Option<GroupingSets>,
     /// True of CUBE, false of ROLLUP.
     pub cube: Option<bool>,
+    /// ROLLUP or CUBE without a GROUP BY.
+    pub keyless_sets: bool,
     pub totals: bool,
     /// Keys that may become NULL are parts of others.
     parts: bool,
@@ -63,7 +65,7 @@ fn subsets(keys: &[usize], cube: bool) -> Result<Vec<Vec<usize>>> {
 
 impl Binder<'_> {
     pub(super) fn group_by<'q>(&self, sel: &'q ast::Select, s: &mut Scope<'q>) -> Result<GroupBy> {
-        let mut group = GroupBy::default();
+        let mut group = GroupBy { keyless_sets: sel.keyless_cube.is_some(), ..GroupBy::default() };
         let Some(written) = &sel.group_by else { return Ok(group) };
         group.written = true;
         group.totals = written.with_totals;

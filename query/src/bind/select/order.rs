@@ -42,8 +42,7 @@ impl Binder<'_> {
                         Some(n) if self.settings().bool_or("enable_positional_arguments", true)? => {
                             item_at(items, n)?.expr.clone()
                         }
-                        _ if crate::sql::is_several(&o.expr) => self.one_column(&o.expr, s)?,
-                        _ => self.expr(&o.expr, s)?,
+                        _ => self.one_column(&o.expr, s)?,
                     };
                     if let Some(locale) = &o.collate {
                         expr = self.collated(expr, locale)?;
@@ -92,15 +91,15 @@ impl Binder<'_> {
         crate::bind::call(function, vec![e, locale], context)
     }
 
-    /// The column for which a matcher stands.
+    /// A key to sort by: an expression, or the column for which a matcher stands.
     ///
     /// # Errors
     /// 48 where it stands for several, as in ClickHouse.
-    fn one_column<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>) -> Result<Expr> {
-        let mut items = Vec::new();
-        self.expand(e, s, &mut items)?;
-        match (items.pop(), items.is_empty()) {
-            (Some(item), true) => Ok(item.expr),
+    pub(in crate::bind) fn one_column<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>) -> Result<Expr> {
+        let mut keys = Vec::new();
+        self.argument(e, s, &mut keys)?;
+        match (keys.pop(), keys.is_empty()) {
+            (Some(key), true) => Ok(key),
             _ => {
                 let text = format!("ORDER BY {}, a matcher of more than one column,", crate::sql::column_name(e));
                 Err(Error::unsupported(text))

@@ -66,15 +66,22 @@ impl Binder<'_> {
         let (plan, mut source) = match args {
             // Behind the table a user, a password and a sharding key may follow: whoever asks this node is known.
             [first, rest @ ..] => match self.function_in(f, first) {
-                Some(table) => self.table_function(table, alias)?,
+                Some(table) => {
+                    let (plan, source) = self.table_function(table, alias)?;
+                    self.sampled_call(table, plan, source)?
+                }
                 None => {
                     let name = self.name_of(f, first, rest)?;
                     // By the table's own name: above it has none.
                     let (plan, source) = self.named_table(&name, alias)?;
+                    let (plan, source) = self.sampled(plan, source)?;
                     self.filtered(plan, source)?
                 }
             },
-            [] => self.named_table(&one(), alias)?,
+            [] => {
+                let (plan, source) = self.named_table(&one(), alias)?;
+                self.sampled(plan, source)?
+            }
         };
         // Only an alias names it.
         source.name = None;

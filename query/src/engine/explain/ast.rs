@@ -326,7 +326,7 @@ fn transformers(all: &[Transformer]) -> Vec<Node> {
             let item = |(e, _): &(Expr, Ident)| node("ColumnsReplaceTransformer::Replacement", vec![expr(e)]);
             node("ColumnsReplaceTransformer", items.iter().map(item).collect())
         }
-        Transformer::ApplyFunction { .. } | Transformer::ApplyLambda(_) => node("ColumnsApplyTransformer", Vec::new()),
+        Transformer::ApplyFunction { .. } | Transformer::ApplyLambda(..) => node("ColumnsApplyTransformer", Vec::new()),
     };
     if all.is_empty() { Vec::new() } else { vec![node("ColumnsTransformerList", all.iter().map(one).collect())] }
 }

@@ -286,11 +286,13 @@ fn expr(e: &mut Expr, query: bool) -> Result<()> {
 
 fn transformer(t: &mut Transformer) {
     match t {
-        Transformer::ApplyFunction { parameters, .. } => {
+        Transformer::ApplyFunction { parameters, prefix, .. } => {
             parameters.get_or_insert_default();
+            prefix.clear();
         }
-        Transformer::ApplyLambda(l) => {
-            *t = Transformer::ApplyFunction { name: Ident::new("lambda"), parameters: Some(lambda(l)) };
+        Transformer::ApplyLambda(l, _) => {
+            let parameters = Some(lambda(l));
+            *t = Transformer::ApplyFunction { name: Ident::new("lambda"), parameters, prefix: Vec::new() };
         }
         _ => {}
     }

@@ -9,6 +9,7 @@ impl Writer {
             self.push("IF NOT EXISTS ");
         }
         self.table_name(&d.name);
+        self.uuid(&d.uuid);
         self.on_cluster(&d.on_cluster);
         self.line();
         self.push("(");

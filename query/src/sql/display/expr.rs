@@ -110,12 +110,14 @@ impl Writer {
 
     /// Whether the expression is written as an operator.
     fn is_operator(&self, e: &Expr) -> bool {
+        let ends_with_lambda =
+            |all: &[Transformer]| matches!(all.last(), Some(Transformer::ApplyLambda(_, prefix)) if prefix.is_empty());
         match &e.kind {
             ExprKind::Lambda(_) => true,
             ExprKind::Function(f) => operator_of(f).is_some(),
             // What follows would belong to the lambda's body.
-            ExprKind::Asterisk(a) => matches!(a.transformers.last(), Some(Transformer::ApplyLambda(_))),
-            ExprKind::Columns(c) => matches!(c.transformers.last(), Some(Transformer::ApplyLambda(_))),
+            ExprKind::Asterisk(a) => ends_with_lambda(&a.transformers),
+            ExprKind::Columns(c) => ends_with_lambda(&c.transformers),
             _ => false,
         }
     }
@@ -178,20 +180,26 @@ impl Writer {
                     });
                     self.push(")");
                 }
-                Transformer::ApplyFunction { name, parameters } => {
-                    self.push(" APPLY ");
-                    self.ident(name);
+                Transformer::ApplyFunction { name, parameters, prefix } => self.applied(prefix, |w| {
+                    w.ident(name);
                     if let Some(p) = parameters {
-                        self.push("(");
-                        self.exprs(p);
-                        self.push(")");
+                        w.push("(");
+                        w.exprs(p);
+                        w.push(")");
                     }
-                }
-                Transformer::ApplyLambda(l) => {
-                    self.push(" APPLY ");
-                    self.lambda(l);
-                }
+                }),
+                Transformer::ApplyLambda(l, prefix) => self.applied(prefix, |w| w.lambda(l)),
             }
+        }
+    }
+
+    fn applied(&mut self, prefix: &[u8], function: impl FnOnce(&mut Self)) {
+        self.push(if prefix.is_empty() { " APPLY " } else { " APPLY (" });
+        function(self);
+        if !prefix.is_empty() {
+            self.push(", ");
+            self.string(prefix);
+            self.push(")");
         }
     }
 

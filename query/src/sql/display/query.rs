@@ -70,6 +70,7 @@ impl Writer {
         }
         self.keyword_expr("PREWHERE ", &s.prewhere);
         self.keyword_expr("WHERE ", &s.filter);
+        self.group_modifiers(s.keyless_cube, false);
         if let Some(g) = &s.group_by {
             self.group_by(g);
         }
@@ -122,7 +123,7 @@ impl Writer {
     }
 
     fn group_by(&mut self, g: &GroupBy) {
-        let modifier = match &g.kind {
+        let cube = match &g.kind {
             GroupByKind::All => {
                 self.line();
                 self.push("GROUP BY ALL");
@@ -138,7 +139,7 @@ impl Writer {
                     self.push("GROUP BY ALL");
                 }
                 self.group_keys(keys);
-                Some(if matches!(g.kind, GroupByKind::Cube(_)) { "WITH CUBE" } else { "WITH ROLLUP" })
+                Some(matches!(g.kind, GroupByKind::Cube(_)))
             }
             GroupByKind::GroupingSets(sets) => {
                 self.line();
@@ -164,7 +165,13 @@ impl Writer {
                 None
             }
         };
-        for m in modifier.into_iter().chain(g.with_totals.then_some("WITH TOTALS")) {
+        self.group_modifiers(cube, g.with_totals);
+    }
+
+    /// `cube`: true of CUBE, false of ROLLUP.
+    fn group_modifiers(&mut self, cube: Option<bool>, totals: bool) {
+        let sets = cube.map(|cube| if cube { "WITH CUBE" } else { "WITH ROLLUP" });
+        for m in sets.into_iter().chain(totals.then_some("WITH TOTALS")) {
             self.indent += 1;
             self.line();
             self.push(m);
@@ -462,6 +469,9 @@ impl Writer {
     pub(super) fn settings_list(&mut self, list: &[SettingChange]) {
         self.list(list, |w, s| {
             w.dotted(&s.name);
+            if s.alone {
+                return;
+            }
             w.push(" = ");
             match &s.value {
                 SettingValue::Literal(l) => write_literal(&mut w.out, l),

@@ -114,7 +114,7 @@ impl Parser<'_> {
         }
     }
 
-    fn uuid(&mut self) -> Parsed<Option<Vec<u8>>> {
+    pub(super) fn uuid(&mut self) -> Parsed<Option<Vec<u8>>> {
         if self.at_words("UUID") && self.peek_at(1).kind == TokenKind::String {
             self.advance();
             return Ok(Some(self.string()?));

@@ -10,6 +10,7 @@ impl Parser<'_> {
     pub(super) fn create_dictionary(&mut self, or_replace: bool) -> Parsed<StatementKind> {
         let if_not_exists = self.kw("IF NOT EXISTS");
         let name = self.table_name()?;
+        let uuid = self.uuid()?;
         let on_cluster = self.on_cluster()?;
         self.expect(TokenKind::LParen, "OpeningRoundBracket")?;
         let mut attributes = vec![self.dictionary_attribute()?];
@@ -21,6 +22,7 @@ impl Parser<'_> {
             or_replace,
             if_not_exists,
             name,
+            uuid,
             on_cluster,
             attributes,
             primary_key: Vec::new(),

@@ -451,7 +451,7 @@ impl Parser<'_> {
 }
 
 /// Several columns have no one name.
-fn takes_alias(e: &Expr) -> bool {
+pub(super) fn takes_alias(e: &Expr) -> bool {
     !matches!(e.kind, ExprKind::Asterisk(_) | ExprKind::Columns(_))
 }
 

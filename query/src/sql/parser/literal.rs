@@ -127,7 +127,7 @@ impl Parser<'_> {
         self.expect_kw("TIME ZONE")?;
         self.eat(TokenKind::Eq);
         let value = SettingValue::Literal(self.setting_literal()?);
-        Ok(SettingChange { name: "session_timezone".into(), value, span: self.span_from(start) })
+        Ok(SettingChange { name: "session_timezone".into(), value, alone: false, span: self.span_from(start) })
     }
 
     fn setting(&mut self) -> Parsed<SettingChange> {
@@ -135,14 +135,9 @@ impl Parser<'_> {
         let name = self.dotted_ident()?.value;
         if !self.accept(TokenKind::Eq, "Equals") {
             // `SETTINGS name` alone turns a Boolean on.
-            if matches!(self.peek().kind, TokenKind::End | TokenKind::Comma | TokenKind::Semicolon | TokenKind::RParen)
-                || ["AS", "COMMENT", "FORMAT", "SELECT", "VALUES", "WITH"].iter().any(|word| self.word_at(0, word))
-            {
-                return Ok(SettingChange {
-                    name,
-                    value: SettingValue::Literal(Literal::Bool(true)),
-                    span: self.span_from(start),
-                });
+            if self.ends_at(0) || matches!(self.peek().kind, TokenKind::Comma | TokenKind::BareWord) {
+                let value = SettingValue::Literal(Literal::Bool(true));
+                return Ok(SettingChange { name, value, alone: true, span: self.span_from(start) });
             }
             return Err(None);
         }
@@ -179,7 +174,7 @@ impl Parser<'_> {
             }
             value => value,
         };
-        Ok(SettingChange { name, value, span: self.span_from(start) })
+        Ok(SettingChange { name, value, alone: false, span: self.span_from(start) })
     }
 
     fn at_literal_word(&mut self) -> bool {
@@ -347,11 +342,7 @@ fn say_nothing(name: &str, arguments: &str) -> bool {
     let inside = arguments.trim_matches(['(', ')']);
     let bits = name.strip_prefix('U').unwrap_or(name).strip_prefix("Int");
     let is_integer = is_sql_integer(name) || bits.is_some_and(|bits| bits.parse::<u16>().is_ok());
-    if inside.is_empty() {
-        name != "Tuple" && name.starts_with(char::is_uppercase)
-    } else {
-        is_integer && inside.parse::<u64>().is_ok()
-    }
+    if inside.is_empty() { name.starts_with(char::is_uppercase) } else { is_integer && inside.parse::<u64>().is_ok() }
 }
 
 fn is_sql_integer_token(text: &[u8]) -> bool {

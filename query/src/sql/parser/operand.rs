@@ -447,25 +447,22 @@ impl Parser<'_> {
     pub(super) fn apply(&mut self) -> Parsed<Transformer> {
         let parens = self.eat(TokenKind::LParen);
         let is_lambda = self.at(TokenKind::LParen) || self.peek_at(1).kind == TokenKind::Arrow;
-        let t = if is_lambda {
-            let e = self.bare_expr()?;
-            match e.kind {
-                ExprKind::Lambda(l) => Transformer::ApplyLambda(*l),
-                _ => return self.expected("lambda expression"),
-            }
-        } else {
-            let name = self.ident()?;
-            let parameters = if self.at(TokenKind::LParen) { Some(self.arguments()?) } else { None };
-            Transformer::ApplyFunction { name, parameters }
-        };
+        if is_lambda {
+            let ExprKind::Lambda(l) = self.bare_expr()?.kind else { return self.expected("lambda expression") };
+            return Ok(Transformer::ApplyLambda(*l, self.applied_prefix(parens)?));
+        }
+        let name = self.ident()?;
+        let parameters = if self.at(TokenKind::LParen) { Some(self.arguments()?) } else { None };
+        Ok(Transformer::ApplyFunction { name, parameters, prefix: self.applied_prefix(parens)? })
+    }
+
+    /// The end of an APPLY in parentheses, with the prefix that it may have.
+    fn applied_prefix(&mut self, parens: bool) -> Parsed<Vec<u8>> {
+        let prefix = if parens && self.eat(TokenKind::Comma) { self.string()? } else { Vec::new() };
         if parens {
-            // A prefix for the columns' names, which ClickHouse reads and does not use.
-            if self.eat(TokenKind::Comma) {
-                self.string()?;
-            }
             self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
         }
-        Ok(t)
+        Ok(prefix)
     }
 }
 

@@ -199,11 +199,31 @@ impl Parser<'_> {
 
     /// The expressions of a SELECT's list, with a comma behind the last one perhaps.
     pub(super) fn columns_of_result(&mut self) -> Parsed<Vec<Expr>> {
-        let mut list = vec![self.expr_with_alias()?];
+        let mut list = vec![self.column_of_result()?];
         while self.accept(TokenKind::Comma, "Comma") && !self.ends_at(0) && !self.trailing_comma() {
-            list.push(self.expr_with_alias()?);
+            list.push(self.column_of_result()?);
         }
         Ok(list)
+    }
+
+    /// One of them. Of a comma too many, and of an alias behind `*`, ClickHouse tells the place that follows.
+    fn column_of_result(&mut self) -> Parsed<Expr> {
+        if self.eat(TokenKind::Comma) {
+            if self.at_words("FROM") {
+                self.advance();
+            }
+            return self.expected("expression before the last comma");
+        }
+        let e = self.expr_with_alias()?;
+        if !super::expr::takes_alias(&e) {
+            let end = self.pos;
+            let alias = if self.kw("AS") { self.ident().ok() } else { self.implicit_alias().ok().flatten() };
+            if alias.is_some() {
+                self.note("FROM instead of an alias of several columns");
+            }
+            self.pos = end;
+        }
+        Ok(e)
     }
 
     fn starts_item(&mut self, ahead: usize) -> bool {
@@ -292,9 +312,10 @@ impl Parser<'_> {
 
     fn group_modifier(&mut self, s: &mut Select) -> Parsed<()> {
         self.advance();
-        // Without keys there is one group, and no subtotals.
+        let cube = self.at_words("CUBE");
         let keyless = s.group_by.as_ref().is_none_or(|g| matches!(&g.kind, GroupByKind::Keys(k) if k.is_empty()));
         if keyless && (self.kw("ROLLUP") || self.kw("CUBE")) {
+            s.keyless_cube = Some(cube);
             return Ok(());
         }
         let group = s.group_by.get_or_insert(GroupBy { kind: GroupByKind::Keys(Vec::new()), with_totals: false });
@@ -302,7 +323,6 @@ impl Parser<'_> {
             group.with_totals = true;
             return Ok(());
         }
-        let cube = self.at_words("CUBE");
         group.kind = match std::mem::replace(&mut group.kind, GroupByKind::All) {
             GroupByKind::Keys(k) if cube => GroupByKind::Cube(k),
             GroupByKind::Keys(k) => GroupByKind::Rollup(k),

@@ -10,6 +10,7 @@ impl Parser<'_> {
         if self.at_words("CREATE") {
             return self.show_create();
         }
+        self.note("CREATE");
         if self.at_words("FULL DATABASES") {
             self.advance();
         }
@@ -37,6 +38,7 @@ impl Parser<'_> {
         if self.kw("CLUSTER") {
             return Ok(Show::Cluster { name: self.name_or_string()? });
         }
+        self.note("SETTINGS");
         if self.kw("SETTING") {
             return Ok(Show::Setting { name: self.dotted_ident()?.value });
         }
@@ -81,7 +83,7 @@ impl Parser<'_> {
             let table = self.show_table()?;
             return Ok(Show::Columns { extended, full, table, filter: self.show_filter()? });
         }
-        if self.kw("INDEXES") || self.kw("INDEX") || self.kw("INDICES") || self.kw("KEYS") {
+        if self.kw("INDEX") || self.kw("INDEXES") || self.kw("INDICES") || self.kw("KEYS") {
             let table = self.show_table()?;
             let filter = if self.kw("WHERE") { Some(self.expr()?) } else { None };
             return Ok(Show::Indexes { extended, table, filter });

@@ -1,0 +1,130 @@
+//! arrayIntersect: what all arrays have, in the narrowest of their types.
+
+use super::array::{bounds, choose, item, keys, list_of, lists};
+use super::cast::{OnError, convert};
+use super::conversion_cast::accurate_values;
+use super::num::illegal;
+use super::wide::shape;
+use super::{Arg, Call};
+use arrow::array::{Array, ArrayRef, AsArray, ListArray};
+use arrow::buffer::NullBuffer;
+use arrow::row::Rows;
+use olly_types::{Error, Result, Type};
+use std::collections::HashSet;
+
+/// Of the narrowest of the element types, as what all arrays have fits each of them; of nothing where one array is.
+pub(super) fn result_type(args: &[Arg]) -> Result<Type> {
+    let items = args.iter().map(|a| item(&a.ty, "arrayIntersect")).collect::<Result<Vec<_>>>()?;
+    if items.contains(&Type::Nothing) {
+        return Ok(Type::array(Type::Nothing));
+    }
+    let Some(first) = args.first() else { return Err(Error::unsupported("arrayIntersect without arrays")) };
+    if items.iter().all(|t| Some(t) == items.first()) {
+        return Ok(first.ty.clone());
+    }
+    narrowest_of(&items, false).map(Type::array)
+}
+
+fn narrowest_of(items: &[Type], any_null: bool) -> Result<Type> {
+    let plain: Vec<Type> = items.iter().map(Type::without_inner_dictionaries).collect();
+    narrowest(&plain.iter().collect::<Vec<_>>(), any_null)
+        .ok_or_else(|| Error::unsupported("arrayIntersect of arrays of different types"))
+}
+
+/// At each depth it is Nullable where all types are; with `any_null` where one is, so that each can be cast to it.
+fn narrowest(types: &[&Type], any_null: bool) -> Option<Type> {
+    let bases: Vec<&Type> = types.iter().map(|t| t.base()).collect();
+    let first = *bases.first()?;
+    let zoneless = |ty: &Type| ty.with_zones(&|_| None);
+    let base = match first {
+        _ if bases.iter().all(|t| zoneless(t) == zoneless(first)) => first.clone(),
+        _ if bases.iter().all(|t| matches!(t, Type::Bool | Type::UInt8)) => first.clone(),
+        Type::Array(_) => {
+            let items = bases.iter().map(|t| if let Type::Array(item) = t { Some(&**item) } else { None });
+            Type::array(narrowest(&items.collect::<Option<Vec<&Type>>>()?, any_null)?)
+        }
+        Type::Tuple(own) => {
+            let mut elements = Vec::with_capacity(own.len());
+            for at in 0..own.len() {
+                let parts = bases.iter().map(|t| match t {
+                    Type::Tuple(all) if all.len() == own.len() => all.get(at).map(|(_, ty)| ty),
+                    _ => None,
+                });
+                elements.push(narrowest(&parts.collect::<Option<Vec<&Type>>>()?, any_null)?);
+            }
+            Type::tuple(elements)
+        }
+        _ if bases.iter().all(|t| shape(t).is_some() || t.is_float()) => {
+            let integers = bases.iter().filter_map(|t| shape(t).map(|(signed, bytes)| ((bytes, signed), *t)));
+            match integers.min_by_key(|(size, _)| *size) {
+                Some((_, Type::Bool)) => Type::UInt8,
+                Some((_, ty)) => ty.clone(),
+                None => Type::Float32,
+            }
+        }
+        _ => return None,
+    };
+    let with_null = types.iter().filter(|t| t.is_nullable()).count();
+    Some(if with_null == types.len() || any_null && with_null > 0 { Type::nullable(base) } else { base })
+}
+
+/// An argument, with its items as they are compared.
+struct Side {
+    list: ListArray,
+    /// The type of the items of `list`.
+    ty: Type,
+    keys: Rows,
+    /// NULL where an integer is none of the common type.
+    fitting: Option<NullBuffer>,
+}
+
+impl Side {
+    /// `common`: the narrowest type, where the arguments' types differ. Integers are compared by value; all else is cast to it: 1.5
+    /// among integers is 1.
+    fn of(call: &Call<'_>, at: usize, ty: &Type, common: Option<&Type>) -> Result<Side> {
+        let (mut list, mut ty) = (list_of(call, at)?, ty.clone());
+        if let Some(common) = common {
+            if shape(ty.base()).is_some() {
+                let number = if *common.base() == Type::Bool { &Type::UInt8 } else { common.base() };
+                let values = accurate_values(list.values(), &ty, number, call.context)?;
+                let given = list.values().logical_nulls();
+                let fitting = values.logical_nulls().map(|own| match given {
+                    Some(given) => NullBuffer::new(own.inner() | &!given.inner()),
+                    None => own,
+                });
+                return Ok(Side { list, ty, keys: keys(&values)?, fitting });
+            }
+            let (from, to) = (Type::array(ty), Type::array(common.clone()));
+            list = convert(&call.array(at)?, &from, &to, call.context, OnError::Fail)?.as_list::<i32>().clone();
+            ty = common.clone();
+        }
+        Ok(Side { keys: keys(list.values())?, list, ty, fitting: None })
+    }
+
+    /// The items of a row that may be in the result, each with its key.
+    fn items(&self, row: usize) -> impl Iterator<Item = (u32, &[u8])> {
+        let (from, to) = bounds(&self.list, row);
+        let fits = move |i: &u32| self.fitting.as_ref().is_none_or(|fitting| fitting.is_valid(*i as usize));
+        (from..to).filter(fits).map(move |i| (i, self.keys.row(i as usize).data()))
+    }
+}
+
+pub(super) fn intersect(call: &Call<'_>) -> Result<ArrayRef> {
+    let Type::Array(t) = call.result else { return Err(illegal(call.result, "arrayIntersect")) };
+    if **t == Type::Nothing {
+        return lists(call.result, vec![0; call.rows], olly_types::batch::empty_carrier(t));
+    }
+    let types = call.types.iter().map(|t| item(t, "arrayIntersect")).collect::<Result<Vec<_>>>()?;
+    let common = types.iter().any(|own| *own != **t).then(|| narrowest_of(&types, true)).transpose()?;
+    let sides = types.iter().enumerate().map(|(at, ty)| Side::of(call, at, ty, common.as_ref()));
+    let sides = sides.collect::<Result<Vec<_>>>()?;
+    let Some((first, others)) = sides.split_first() else { return Err(illegal(call.result, "arrayIntersect")) };
+    let own = Type::array(first.ty.clone());
+    let chosen = choose(&first.list, &own, |_, _, row| {
+        let sets: Vec<HashSet<&[u8]>> = others.iter().map(|s| s.items(row).map(|(_, key)| key).collect()).collect();
+        let mut seen = HashSet::new();
+        let shared = first.items(row).filter(|(_, key)| sets.iter().all(|set| set.contains(key)) && seen.insert(*key));
+        Ok(shared.map(|(i, _)| i).collect())
+    })?;
+    convert(&chosen, &own, call.result, call.context, OnError::Fail)
+}
