@@ -6,11 +6,6 @@ pub use olly_query::engine::{Block, Given};
 /// Bytes of values that are written as one piece.
 const PIECE: u64 = 1 << 20;
 
-/// Bytes of a block's values.
-pub fn bytes_of(block: &Block) -> u64 {
-    block.columns.iter().map(|(_, _, a)| olly_types::batch::value_bytes(a)).sum()
-}
-
 /// Some rows of a block.
 pub fn slice(block: &Block, from: usize, rows: usize) -> Block {
     let columns = block.columns.iter().map(|(name, ty, a)| (name.clone(), ty.clone(), a.slice(from, rows))).collect();
@@ -20,7 +15,7 @@ pub fn slice(block: &Block, from: usize, rows: usize) -> Block {
 /// As many rows of a block as make about [`PIECE`] bytes, and the others. Views of the same bytes, small in memory, are as
 /// long as ever where they are written.
 pub fn parted(block: Block) -> (Block, Option<Block>) {
-    let bytes = bytes_of(&block);
+    let bytes = block.bytes();
     let rows = (PIECE.saturating_mul(block.rows as u64) / bytes.max(1)).max(1);
     // A rest that is not much more goes with them.
     if rows.saturating_mul(2) >= block.rows as u64 {
@@ -50,7 +45,7 @@ impl Few {
 
     pub fn add(&mut self, block: Block) {
         self.rows += block.rows as u64;
-        self.bytes += bytes_of(&block);
+        self.bytes += block.bytes();
         self.blocks.push(block);
     }
 

@@ -3,6 +3,7 @@
 //! Invariant: a decoder asks for bytes and never allocates by a length it has only read: buffers grow with what arrives.
 
 use async_trait::async_trait;
+use olly_query::expr::CancelToken;
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result};
 use std::time::Duration;
@@ -30,6 +31,7 @@ pub struct Held<'a> {
     input: &'a mut dyn Input,
     memory: &'a mut Reservation,
     bytes: u64,
+    cancel: Option<&'a CancelToken>,
 }
 
 impl<'a> Held<'a> {
@@ -38,7 +40,12 @@ impl<'a> Held<'a> {
 
     pub fn new(input: &'a mut dyn Input, memory: &'a mut Reservation) -> Self {
         let bytes = memory.bytes();
-        Held { input, memory, bytes }
+        Held { input, memory, bytes, cancel: None }
+    }
+
+    /// No more is given once the query must end: for sources that never wait, so that nobody else could look.
+    pub fn until(self, cancel: &'a CancelToken) -> Self {
+        Held { cancel: Some(cancel), ..self }
     }
 }
 
@@ -59,6 +66,7 @@ impl Input for Held<'_> {
     fn hold(&mut self, bytes: usize) -> Result<()> {
         self.bytes += bytes as u64;
         if self.bytes > self.memory.bytes() {
+            self.cancel.map_or(Ok(()), CancelToken::check)?;
             self.memory.resize(self.bytes.next_multiple_of(Self::STEP))?;
         }
         Ok(())

@@ -13,7 +13,7 @@ import urllib.parse
 import pytest
 from clickhouse_driver import Client, errors
 
-from lib.hostile import BIG, ENDLESS, FAMILIES, REFUSED, SINGLE
+from lib.hostile import BIG, ENDLESS, FAMILIES, MULTIPLIED, REFUSED, SINGLE
 from lib.load import Connection, Load, Request, make_table
 from lib.server import QueryError, code_of
 from lib.wait import until
@@ -124,6 +124,13 @@ def test_other_families_four_at_once(shared, capsys):
     outcomes = judged(shared, FAMILIES, 4)
     with capsys.disabled():
         print(f"\nhostile families: {len(FAMILIES)} queries in {time.monotonic() - began:.0f} s ended as {outcomes}; peak {shared.peak_mib()} MiB")
+
+
+@pytest.mark.parametrize("sql", MULTIPLIED)
+def test_multiplied_values_are_refused_before_they_are_made(shared, sql):
+    code, _ = run(shared, sql, max_execution_time=20, allow_suspicious_fixed_string_types=1)
+    assert code == 241
+    assert shared.peak_mib() <= PEAK_MIB
 
 
 def test_sixteen_at_once(shared, capsys):

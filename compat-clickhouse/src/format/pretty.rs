@@ -4,7 +4,7 @@ use super::FormatOptions;
 use super::pretty_options::{PrettyOptions, Title};
 use super::upright::Vertical;
 use super::write::{Summary, Writer, printers};
-use crate::block::{Block, bytes_of, slice};
+use crate::block::{Block, slice};
 use olly_types::text::{Printer, Style, text_width};
 use olly_types::{Result, Type};
 use std::collections::VecDeque;
@@ -465,7 +465,7 @@ impl Writer for Pretty {
     }
 
     fn waiting(&self) -> usize {
-        self.first.iter().chain(&self.last).map(bytes_of).sum::<u64>() as usize
+        self.first.iter().chain(&self.last).map(Block::bytes).sum::<u64>() as usize
     }
 
     fn end(&mut self, summary: &Summary, out: &mut Vec<u8>) -> Result<()> {

@@ -413,7 +413,7 @@ impl BlockReader {
                 Some(given) if given.block.rows == 0 => {}
                 Some(mut given) => {
                     self.drop_unknown(&mut given.block)?;
-                    self.add_missing(&mut given)?;
+                    self.add_missing(&mut given, input)?;
                     return Ok(Some(given));
                 }
             }
@@ -438,10 +438,11 @@ impl BlockReader {
 
     /// Gives a block those of the columns that it lacks, with their types' defaults. Where the table's defaults count, it needs
     /// only a Date32, which the table would begin in 1900.
-    fn add_missing(&self, given: &mut Given) -> Result<()> {
+    fn add_missing(&self, given: &mut Given, input: &mut dyn Input) -> Result<()> {
         let (rows, by_table) = (given.block.rows, self.options.defaults_for_omitted_fields);
         for (name, ty) in self.columns.iter().filter(|(_, ty)| !by_table || *ty == Type::Date32) {
             if !given.block.columns.iter().any(|(own, ..)| own == name) {
+                input.hold(rows.saturating_mul(ty.padded_bytes()))?;
                 let mut defaults = ColumnBuilder::new(ty);
                 (0..rows).for_each(|_| defaults.append_default());
                 given.block.columns.push((name.clone(), ty.clone(), defaults.finish()?));

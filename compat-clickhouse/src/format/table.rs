@@ -3,6 +3,8 @@
 use super::{FormatOptions, empty_block, input, reader, structure};
 use crate::block::{Block, Given};
 use crate::input::Input;
+use arrow::array::{ArrayRef, AsArray};
+use olly_types::batch::value_bytes;
 use olly_types::{Result, Type};
 
 /// All rows of some data, with the defaults of their types where the data has no values.
@@ -19,7 +21,8 @@ pub async fn table(
     Ok(given(name, columns, source, &options).await?.map_or_else(|| empty_block(columns), |given| given.block))
 }
 
-/// All rows of some data, and where they leave values out; None where there are none.
+/// All rows of some data, and where they leave values out; None where there are none. What is gathered beyond the one block that any
+/// reader has is held of the source.
 ///
 /// # Errors
 /// As the format's reader.
@@ -37,9 +40,21 @@ pub async fn given(
             Some(read.columns.swap_remove(at))
         };
         let block = Block { columns: columns.iter().filter_map(taken).collect(), rows: read.rows };
+        if !all.is_empty() {
+            source.hold(block.bytes() as usize)?;
+        }
         all.push(Given { block, defaults });
     }
+    if all.len() > 1 {
+        let arrays = all.iter().flat_map(|given| &given.block.columns);
+        source.hold(arrays.map(|(_, _, array)| copied_bytes(array)).sum())?;
+    }
     Given::joined(all)
+}
+
+/// What is there a second time while arrays are joined: of texts their views alone.
+fn copied_bytes(array: &ArrayRef) -> usize {
+    array.as_binary_view_opt().map_or_else(|| value_bytes(array) as usize, |texts| 16 * texts.views().len())
 }
 
 /// The columns of some data in a format that nobody described.

@@ -4,15 +4,17 @@ use super::multipart;
 use super::request::Parameters;
 use crate::block::Block;
 use crate::format::{self, FormatOptions};
-use crate::input::Slice;
+use crate::input::{Held, Slice};
 use crate::service::Service;
+use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result, Type};
 
-/// A file of a form as a table.
+/// A file of a form as a table. `held` grows by its rows.
 pub(super) async fn external_table(
     file: multipart::Part,
     p: &Parameters,
     service: &Service,
+    held: &mut Reservation,
 ) -> Result<(String, Block)> {
     let get = |suffix: &str| {
         let wanted = format!("{}{suffix}", file.name);
@@ -42,7 +44,9 @@ pub(super) async fn external_table(
         ..Default::default()
     };
     let name = get("_format").unwrap_or("TabSeparated");
-    let block = format::table(name, &columns, &mut Slice(&file.data), &options).await.map_err(bad)?;
+    let (before, mut source) = (held.bytes(), Slice(&file.data));
+    let block = format::table(name, &columns, &mut Held::new(&mut source, held), &options).await.map_err(bad)?;
+    held.resize(before + block.bytes())?;
     Ok((file.name, block))
 }
 

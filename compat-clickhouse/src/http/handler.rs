@@ -164,7 +164,7 @@ async fn run(
             }
         }
         for file in files {
-            external.push(external_table(file, &p, service).await?);
+            external.push(external_table(file, &p, service, &mut held).await?);
         }
     }
     answer.query_id = match header(headers, "x-clickhouse-query-id") {

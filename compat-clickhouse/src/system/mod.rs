@@ -106,7 +106,8 @@ impl SystemTables for Tables {
         let options = format_options(cx)?;
         // Nothing is waited for: all bytes are there.
         let mut source = Slice(data);
-        futures::executor::block_on(format::table(name, columns, &mut Held::new(&mut source, memory), &options))
+        let mut input = Held::new(&mut source, memory).until(cx.cancel);
+        futures::executor::block_on(format::table(name, columns, &mut input, &options))
     }
 
     fn given(
@@ -117,7 +118,7 @@ impl SystemTables for Tables {
         memory: &mut Reservation,
     ) -> Result<Given> {
         let (options, mut source) = (format_options(cx)?, Slice(data));
-        let mut input = Held::new(&mut source, memory);
+        let mut input = Held::new(&mut source, memory).until(cx.cancel);
         Ok(futures::executor::block_on(format::given(name, columns, &mut input, &options))?.unwrap_or_default())
     }
 

@@ -3,10 +3,11 @@
 use super::groups::{ByBytes, Group, Grouped, before_growth, sorted, value_heap};
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats};
 use crate::expr::internal;
+use crate::expr::metered::array_of;
 use crate::state::{Reader, put_bytes, put_value, take_value};
 use arrow::array::{Array, ArrayRef};
 use arrow::row::{RowConverter, SortField};
-use olly_types::value::{array_of, value_at};
+use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Aggregate = Aggregate { nulls: AggregateNulls::SkipPlain, grows: true, keeps_type: true, ..AGGREGATE };

@@ -3,9 +3,10 @@
 
 use super::groups::{Group, Grouped, before_growth, value_heap};
 use super::{AGGREGATE, Aggregate, AggregateNulls};
+use crate::expr::metered::array_of;
 use crate::state::{Reader, put_u64, put_value, take_value};
 use arrow::array::ArrayRef;
-use olly_types::value::{array_of, value_at};
+use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
 pub const AGGREGATES: &[Aggregate] = &[Aggregate {

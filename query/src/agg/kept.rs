@@ -2,10 +2,11 @@
 
 use super::States;
 use super::groups::value_heap;
+use crate::expr::metered::array_of;
 use crate::func::num::{array, borrowed, natives, wides};
 use crate::state::{Reader, put_bytes, put_value, take_value};
 use arrow::array::ArrayRef;
-use olly_types::value::{array_of, value_at};
+use olly_types::value::value_at;
 use olly_types::{Result, Type, Value};
 use std::cmp::Ordering;
 

@@ -5,9 +5,10 @@ use super::combinator::feeding;
 use super::groups::{Group, Grouped, tuples, value_heap};
 use super::kept::{Keep, arg};
 use super::{AGGREGATE, Aggregate, AggregateNulls, States};
+use crate::expr::metered::array_of;
 use crate::state::{Reader, put_u64, put_value, take_value};
 use arrow::array::ArrayRef;
-use olly_types::value::{array_of, value_at};
+use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
 pub const AGGREGATES: &[Aggregate] = &[
@@ -115,7 +116,8 @@ impl Group for Heavy {
         Ok(self.meet(take_value(&mut r)?, ahead))
     }
     fn finish(ty: &Type, groups: &mut [Self]) -> Result<ArrayRef> {
-        let kept = |g: &mut Heavy| g.0.as_ref().map_or_else(|| Value::default_of(ty), |(v, _)| v.clone());
+        let none = Value::default_of(ty);
+        let kept = |g: &mut Heavy| g.0.as_ref().map_or(&none, |(v, _)| v).clone();
         array_of(&groups.iter_mut().map(kept).collect::<Vec<Value>>(), ty)
     }
 }

@@ -4,12 +4,13 @@ use super::groups::{Group, Grouped, before_growth, sorted, value_heap};
 use super::stable::{is_measured, measured};
 use super::{AGGREGATE, Aggregate, AggregateNulls};
 use crate::expr::internal;
+use crate::expr::metered::array_of;
 use crate::func::num::{Native, array, illegal, natives, wides};
 use crate::state::{Reader, put_bytes, put_u64, put_value, take_value};
 use crate::with_native;
 use arrow::array::ArrayRef;
 use arrow::row::{RowConverter, SortField};
-use olly_types::value::{array_of, value_at};
+use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashMap;
 

@@ -2,10 +2,10 @@
 
 use super::groups::{Group, Grouped, before_growth};
 use super::{AGGREGATE, Aggregate, AggregateNulls};
+use crate::expr::metered::array_of;
 use crate::func::num::{decimals_as_floats, illegal, natives};
 use crate::state::{Reader, put_u64};
 use arrow::array::ArrayRef;
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 
 pub const AGGREGATES: &[Aggregate] = &[

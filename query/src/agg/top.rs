@@ -6,10 +6,11 @@
 use super::collect::{ENTRY_BYTES, heap, keys};
 use super::groups::{ByBytes, Group, Grouped, before_growth, sorted};
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats};
+use crate::expr::metered::array_of;
 use crate::func::num::natives;
 use crate::state::{Reader, put_bytes, put_u64, put_value, take_value};
 use arrow::array::ArrayRef;
-use olly_types::value::{array_of, value_at};
+use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
 macro_rules! top {

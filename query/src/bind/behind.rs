@@ -2,6 +2,7 @@
 
 use super::virtuals::is_virtual;
 use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast, shards};
+use crate::ddl::create::plain;
 use crate::exec::TableRows;
 use crate::expr::{Expr, repeat};
 use crate::func::EvalContext;
@@ -22,6 +23,15 @@ pub(super) fn readable(schema: &TableSchema) -> impl Iterator<Item = &ColumnDef>
 /// Whether a table AS a function reads a column that `*` of the function does not show.
 fn is_read_by_name(schema: &TableSchema, c: &ColumnDef) -> bool {
     schema.engine.is_function() && c.default_kind == DefaultKind::Materialized
+}
+
+/// The virtual columns that tell which table a row is of.
+const ORIGIN: [&str; 2] = ["_table", "_database"];
+
+/// Whether a column is one of these, and names the table behind this one. A view tells its own name.
+fn has_origin_behind(schema: &TableSchema, column: &str) -> bool {
+    let hands_on = matches!(schema.engine, Engine::Buffer | Engine::Distributed | Engine::Proxy);
+    hands_on && ORIGIN.contains(&column) && schema.column_named(column).is_none()
 }
 
 impl<'a> Binder<'a> {
@@ -107,19 +117,25 @@ impl<'a> Binder<'a> {
             {
                 let named = readable(schema).filter(|c| is_read_by_name(schema, c));
                 let mut query = query_with_columns(&view.query, named)?;
-                // Of a view ClickHouse takes FINAL and SAMPLE, and does nothing; a function is given them.
-                let is_final = self.last.replace(false);
+                // Of a view ClickHouse takes FINAL and SAMPLE, and does nothing; other functions are given them.
+                let (is_final, mut is_unseen) = (self.last.replace(false), false);
                 if let (true, ast::Query::Select(select)) = (engine.is_function(), &mut query)
                     && let Some(from) = &mut select.from
+                    && let ast::TableExprKind::Function(f) = &from.first.kind
+                    && f.name != "view"
                 {
-                    (from.first.is_final, from.first.sample) = (is_final, self.sample.borrow().clone());
+                    // Whether FINAL of what reads no tables is an error is up to the reader: for a Merge table it is none.
+                    is_unseen = is_final && !super::sample::reads_tables(f);
+                    (from.first.is_final, from.first.sample) = (is_final && !is_unseen, self.sample.borrow().clone());
+                    if f.name == "merge" {
+                        let name = |name: &str| plain(ast::ExprKind::Identifier(vec![ast::Ident::new(name)]));
+                        select.projection.extend(ORIGIN.into_iter().filter(|c| has_origin_behind(schema, c)).map(name));
+                    }
                 }
                 let mut bound = self.indirectly(|| self.query(&query, &Rc::default()))?;
+                self.last.set(is_unseen);
                 as_defined(&mut bound.columns, schema);
-                let (plan, mut source) = super::from::subquery_source(bound, None);
-                if engine.is_function() {
-                    self.take_own_aliases(&mut source, schema);
-                }
+                let (plan, source) = super::from::subquery_source(bound, None);
                 self.declared(plan, source, schema, alias)
             }
             (Engine::Merge, _) => self.merged_table(schema, alias),
@@ -134,7 +150,7 @@ impl<'a> Binder<'a> {
                     self.last.set(is_final);
                     self.through(schema, || self.catalog_table(&target, None))
                 };
-                let (plan, mut source) = match schema.engine {
+                let (plan, source) = match schema.engine {
                     Engine::Distributed => {
                         let tables = (0..shards::of_table(schema)).map(|_| table());
                         self.of_shards(tables.collect::<Result<_>>()?, None)?
@@ -142,7 +158,8 @@ impl<'a> Binder<'a> {
                     _ => table()?,
                 };
                 if schema.engine == Engine::Buffer {
-                    self.take_own_aliases(&mut source, schema);
+                    // It takes FINAL, whether its table folds rows or not.
+                    self.last.set(false);
                 }
                 self.declared(plan, source, schema, alias)
             }
@@ -163,7 +180,7 @@ impl<'a> Binder<'a> {
         }
     }
 
-    /// Of a table that computes its ALIAS columns itself, whatever the source behind it has by their names.
+    /// A table computes its ALIAS columns itself, whatever the source behind it has by their names.
     fn take_own_aliases(&self, source: &mut Source, schema: &TableSchema) {
         for c in readable(schema).filter(|c| c.default_kind == DefaultKind::Alias) {
             source.columns.retain(|other| other.name != c.name);
@@ -219,10 +236,11 @@ impl<'a> Binder<'a> {
     fn declared(
         &self,
         plan: Plan,
-        source: Source,
+        mut source: Source,
         schema: &TableSchema,
         alias: Option<String>,
     ) -> Result<(Plan, Source)> {
+        self.take_own_aliases(&mut source, schema);
         let name = Some((Arc::clone(&schema.database), Arc::clone(&schema.name)));
         let mut places = Vec::with_capacity(schema.columns.len());
         for c in readable(schema) {
@@ -250,10 +268,10 @@ impl<'a> Binder<'a> {
             let is_whole =
                 schema.engine == Engine::MaterializedView && own.iter().flatten().all(|c| is_virtual(&c.name));
             let stays = |c: &SourceColumn| match &*c.name {
-                "_table" | "_database" => false,
+                name if ORIGIN.contains(&name) => has_origin_behind(schema, name),
                 name => is_whole && !c.asterisk || [shards::NUMBER, shards::COUNT].contains(&name),
             };
-            columns.extend(own.into_iter().flatten().filter(stays));
+            columns.extend(own.into_iter().flatten().filter(stays).map(|c| SourceColumn { asterisk: false, ..c }));
             return Ok((
                 plan,
                 Source { scan: source.scan, totals: source.totals, ..Source::new(alias, name, columns) },
@@ -262,19 +280,23 @@ impl<'a> Binder<'a> {
         if source.totals.is_some() {
             return Err(Error::unsupported("WITH TOTALS in a view whose columns have other types"));
         }
+        let mut wanted: Vec<(usize, Arc<str>, Type, bool)> =
+            places.iter().map(|(i, c)| (*i, Arc::clone(&c.name), typed(c), self.in_asterisk(c))).collect();
+        let origin = source.columns.iter().enumerate().filter(|(_, c)| has_origin_behind(schema, &c.name));
+        wanted.extend(origin.map(|(i, c)| (i, Arc::clone(&c.name), c.ty.clone(), false)));
         let mut scope = Scope::new(Rc::default());
         scope.sources.push(source);
-        let (mut exprs, mut columns) = (Vec::with_capacity(places.len()), Vec::with_capacity(places.len()));
-        for (place, c) in places {
-            let (id, ty) = (self.fresh(), typed(c));
+        let (mut exprs, mut columns) = (Vec::with_capacity(wanted.len()), Vec::with_capacity(wanted.len()));
+        for (place, name, ty, asterisk) in wanted {
+            // An ALIAS reads the columns in their declared types, and only when it is asked for.
+            if let Some(c) = schema.column_named(&name).filter(|c| c.default_kind == DefaultKind::Alias) {
+                columns.push(self.offered(c, ty, Target::Stored(c.id)));
+                continue;
+            }
+            let id = self.fresh();
             let value = in_range(self.source_column(&mut scope, 0, place)?, &ty, &self.env.context)?;
             exprs.push((Col { id, ty: ty.clone() }, value));
-            columns.push(SourceColumn {
-                name: Arc::clone(&c.name),
-                ty,
-                target: Target::Column(id),
-                asterisk: self.in_asterisk(c),
-            });
+            columns.push(SourceColumn { name, ty, target: Target::Column(id), asterisk });
         }
         let plan = Plan::Project { input: plan.into(), exprs };
         Ok((plan, Source::new(alias, name, columns)))
@@ -409,7 +431,7 @@ pub(crate) fn query_with_columns<'c>(text: &str, more: impl Iterator<Item = &'c 
         for c in more {
             let pattern = ast::ColumnsPattern::Regex(format!("^{}$", regex::escape(&c.name)).into_bytes());
             let matcher = ast::ColumnsMatcher { qualifier: Vec::new(), pattern, transformers: Vec::new() };
-            select.projection.push(crate::ddl::create::plain(ast::ExprKind::Columns(Box::new(matcher))));
+            select.projection.push(plain(ast::ExprKind::Columns(Box::new(matcher))));
         }
     }
     Ok(query)

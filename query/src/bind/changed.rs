@@ -116,6 +116,11 @@ impl Binder<'_> {
         updates: &[(ColumnId, &ast::Expr)],
     ) -> Result<Placed> {
         let context = &self.env.context;
+        // The condition and the values know each other's aliases.
+        let mut written = vec![filter.clone()];
+        written.extend(updates.iter().map(|(_, e)| ast::Expr::clone(e)));
+        crate::sql::rewrite::expand_aliases(&mut written)?;
+        let (filter, given) = written.split_first().ok_or_else(missing)?;
         let (schema, plan, scan, mut scope, place) = self.placed(table, partition)?;
         let predicate = self.expr(filter, &mut scope)?;
         let base = predicate.ty.base();
@@ -125,7 +130,7 @@ impl Binder<'_> {
             return Err(Error::new(code, text));
         }
         let mut values: BTreeMap<ColumnId, Expr> = BTreeMap::new();
-        for (id, e) in updates {
+        for ((id, _), e) in updates.iter().zip(given) {
             let def = schema.column(*id).ok_or_else(missing)?;
             let value = cast(self.expr(e, &mut scope)?, &context.stored_type(&def.ty), context)?;
             values.insert(*id, value);
@@ -268,7 +273,7 @@ impl Binder<'_> {
         let columns = columns.collect();
         let mut scope = Scope::new(Rc::default());
         scope.sources.push(Source::new(None, None, columns));
-        let parsed = crate::sql::expression_of(text)?;
+        let parsed = crate::sql::rewrite::expanded(text)?;
         self.expr(&parsed, &mut scope)
     }
 }

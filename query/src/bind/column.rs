@@ -115,7 +115,7 @@ impl Binder<'_> {
         text: &str,
         s: &mut Scope<'q>,
     ) -> Result<Expr> {
-        let parsed = crate::sql::expression_of(text)?;
+        let parsed = crate::sql::rewrite::expanded(text)?;
         if s.resolving.iter().filter(|r| **r == column).count() > 1 {
             return Err(Error::new(
                 Code::CyclicAliases,

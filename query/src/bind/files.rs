@@ -105,13 +105,14 @@ impl Binder<'_> {
     pub(super) fn file(&self, f: &ast::FunctionCall, alias: Option<String>) -> Result<(Plan, Source)> {
         let file = self.named_file(f)?;
         let settings = Rc::clone(&self.settings.borrow());
-        let context = SystemContext { session: &self.env.session, settings: &settings, engine: &self.env.shared };
+        let context = self.env.system_context(&settings);
         let names = if is_pattern(&file.name) { matching(&*file.files, &file.name)? } else { vec![file.name.clone()] };
         let mut held = self.env.memory.reserve(0)?;
         let by_folders = settings.bool_or("use_hive_partitioning", true)?;
         let fills = self.fills(&file.defaults)?;
         // The first file says which columns are folders.
         let (mut columns, mut keys, mut blocks) = (file.structure, None, Vec::new());
+        let mut kept = 0;
         for name in &names {
             self.env.cancel.check()?;
             let path = file.files.path(name);
@@ -171,6 +172,8 @@ impl Binder<'_> {
                     block.columns.push((column.to_string(), ty, array));
                 }
             }
+            kept += block.bytes();
+            held.resize(kept)?;
             blocks.push(block);
         }
         let Some(columns) = columns else {
@@ -184,7 +187,7 @@ impl Binder<'_> {
                 Block { columns: empty.collect::<Result<_>>()?, rows: 0 }
             }
         };
-        held.resize(block.columns.iter().map(|(_, _, a)| olly_types::batch::value_bytes(a)).sum())?;
+        held.resize(block.bytes())?;
         let (plan, mut source) = self.rows_source(&block, alias, None);
         // What `*` leaves out.
         source.columns.iter_mut().skip(columns.len()).for_each(|c| c.asterisk = false);

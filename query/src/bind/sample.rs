@@ -69,6 +69,11 @@ impl Ratio {
     }
 }
 
+/// Whether a table function hands FINAL and SAMPLE on to tables.
+pub(super) fn reads_tables(f: &ast::FunctionCall) -> bool {
+    matches!(f.name.as_str(), "merge" | "remote" | "cluster" | "clusterAllReplicas")
+}
+
 impl Binder<'_> {
     /// The table whose sampling key holds: a view reads all rows, and a Merge table has sampled each of its own.
     fn sampled_table(&self, source: &Source) -> Result<Option<Arc<TableSchema>>> {
@@ -89,10 +94,7 @@ impl Binder<'_> {
 
     /// The sample of what a table function gives. Those that read tables have sampled each of them.
     pub(super) fn sampled_call(&self, f: &ast::FunctionCall, plan: Plan, source: Source) -> Result<(Plan, Source)> {
-        match f.name.as_str() {
-            "merge" | "remote" | "cluster" | "clusterAllReplicas" => Ok((plan, source)),
-            _ => self.sampled(plan, source),
-        }
+        if reads_tables(f) { Ok((plan, source)) } else { self.sampled(plan, source) }
     }
 
     /// The rows of a table's sample, if one is asked for.

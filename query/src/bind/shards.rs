@@ -320,11 +320,17 @@ impl Binder<'_> {
         // A table that folds no rows is read as it is.
         self.last.set(false);
         let (plan, mut source) = self.all_rows_of(parts, alias)?;
-        // A column that the tables make in different ways is a plain one of them all.
-        for column in source.columns.iter_mut().filter(|c| !c.asterisk) {
-            let mut own = tables.iter().filter_map(|t| readable(t).find(|c| c.name == column.name));
-            let Some(first) = own.next() else { continue };
-            column.asterisk = own.any(|c| c.default_kind != first.default_kind || c.default != first.default);
+        for column in source.columns.iter_mut().filter(|_| of.is_none()) {
+            let own: Vec<&ColumnDef> =
+                tables.iter().filter_map(|t| readable(t).find(|c| c.name == column.name)).collect();
+            let Some(first) = own.first() else { continue };
+            if own.iter().any(|c| c.default_kind != first.default_kind || c.default != first.default) {
+                // A column that the tables make in different ways is a plain one of them all.
+                column.asterisk = true;
+            } else if own.len() < tables.len() {
+                // An ALIAS is computed for the tables that lack it, too.
+                column.target = self.offered(first, column.ty.clone(), column.target.clone()).target;
+            }
         }
         Ok((plan, source))
     }

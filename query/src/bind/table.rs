@@ -128,12 +128,7 @@ impl<'a> Binder<'a> {
         if self.env.shared.system.schema(name).is_none() {
             return Ok(None);
         }
-        let context = crate::engine::SystemContext {
-            session: &self.env.session,
-            settings: &self.settings(),
-            engine: &self.env.shared,
-        };
-        let mut block = self.env.shared.system.rows(name, &context)?;
+        let mut block = self.env.shared.system.rows(name, &self.env.system_context(&self.settings()))?;
         block.columns.iter_mut().for_each(|(_, ty, _)| *ty = self.env.context.stored_type(ty));
         let (plan, mut source) = self.rows_source(&block, alias, full);
         for column in &mut source.columns {

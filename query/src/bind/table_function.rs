@@ -8,7 +8,7 @@ pub use names::{HERE, KNOWN};
 
 use super::hints::hint;
 use super::{Binder, Scope, Source, SourceColumn, Target};
-use crate::engine::{Block, SystemContext};
+use crate::engine::Block;
 use crate::expr::{Expr, eval};
 use crate::func::Column;
 use crate::plan::{Col, Plan};
@@ -154,7 +154,7 @@ impl Binder<'_> {
         let (columns, defaults) = self.told_columns(structure.as_deref())?;
         let described = structure.filter(|_| name.eq_ignore_ascii_case("Values") && defaults.is_empty());
         let settings = Rc::clone(&self.settings.borrow());
-        let context = SystemContext { session: &self.env.session, settings: &settings, engine: &self.env.shared };
+        let context = self.env.system_context(&settings);
         let mut held = self.env.memory.reserve(0)?;
         let system = &self.env.shared.system;
         let wanted = columns.map_or_else(|| system.describe(&name, &data, &context), Ok)?;
@@ -169,6 +169,8 @@ impl Binder<'_> {
             (block, _) => {
                 let mut block = block?;
                 self.as_wanted(&mut block, &wanted)?;
+                held.resize(block.bytes())?;
+                self.env.hold(held);
                 Ok(self.rows_source(&block, alias, None))
             }
         }

@@ -6,7 +6,7 @@ use crate::agg::combinator::state::checked;
 use crate::bind::{Binder, cast, visible};
 use crate::exec::QueryEnv;
 use crate::sql::display::format_expr;
-use crate::sql::rewrite::{columns_read, qualify_part};
+use crate::sql::rewrite::{columns_read, expanded, qualify_part};
 use crate::sql::walk::for_each_child;
 use crate::sql::{ast, expression_of};
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
@@ -224,7 +224,7 @@ pub(super) fn settle(env: &Arc<QueryEnv>, columns: &mut [ColumnDef]) -> Result<(
             |i: &usize| open.iter().filter_map(|other| columns.get(*other)).any(|c| super::reads(text(i), &c.name));
         let first = open.iter().position(|i| !waits(i)).unwrap_or(0);
         let i = open.remove(first);
-        let bound = Binder::of_defaults(env).standalone(&expression_of(text(&i))?, &typed(columns))?;
+        let bound = Binder::of_defaults(env).standalone(&expanded(text(&i))?, &typed(columns))?;
         if let Some(c) = columns.get_mut(i) {
             c.ty = bound.ty.in_session_zone();
         }
@@ -232,7 +232,7 @@ pub(super) fn settle(env: &Arc<QueryEnv>, columns: &mut [ColumnDef]) -> Result<(
     let all = typed(columns);
     for c in columns.iter().filter(|c| !c.hidden) {
         if let Some(text) = &c.default {
-            let written = expression_of(text)?;
+            let written = expanded(text)?;
             of_one_row(&written)?;
             let bound = Binder::of_defaults(env).standalone(&written, &all)?;
             cast(bound, &c.ty, &env.context)?;

@@ -71,6 +71,11 @@ impl Block {
         self.columns.iter().map(|(n, t, _)| (n.clone(), t.clone())).collect()
     }
 
+    /// Bytes of its values.
+    pub fn bytes(&self) -> u64 {
+        self.columns.iter().map(|(_, _, a)| olly_types::batch::value_bytes(a)).sum()
+    }
+
     /// Blocks of equal columns, in any order, as one; None of none.
     pub fn joined(blocks: Vec<Block>) -> Result<Option<Block>> {
         let Some(first) = blocks.first() else { return Ok(None) };
@@ -419,6 +424,7 @@ pub struct SystemContext<'a> {
     /// The settings of the query that reads.
     pub settings: &'a super::Settings,
     pub engine: &'a crate::engine::Shared,
+    pub cancel: &'a CancelToken,
 }
 
 /// Parts of the engine that queries and system tables share.

@@ -261,10 +261,12 @@ impl Given {
     /// The next rows.
     fn next(&mut self, work: &Work, most: usize) -> DfResult<Option<RecordBatch>> {
         let (mut parts, mut rows, mut bytes) = (Vec::new(), 0, 0);
+        // The default of a wide FixedString is as long to copy as any of its values.
+        let defaults: u64 = work.arrays.iter().filter(|_| self.filled).map(|(_, default)| value_bytes(default)).sum();
         while let Some(length) = self.lengths.get(self.row).copied().filter(|_| rows < most) {
             let left = length - self.done;
             if left > 0 {
-                let each: u64 = self.nested.iter().map(|c| value_bytes(&c.slice(self.row, 1))).sum();
+                let each = defaults + self.nested.iter().map(|c| value_bytes(&c.slice(self.row, 1))).sum::<u64>();
                 let fit = TARGET.saturating_sub(bytes).checked_div(each).map_or(left, |n| n as usize);
                 let n = left.min(most - rows).min(if rows == 0 { fit.max(1) } else { fit });
                 if n == 0 {

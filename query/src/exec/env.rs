@@ -1,6 +1,6 @@
 //! One query's surroundings: who asks, settings, clock, limits, counters, and one snapshot per table.
 
-use crate::engine::{Block, QueryCounters, Session, Settings, Shared, ShownPart};
+use crate::engine::{Block, QueryCounters, Session, Settings, Shared, ShownPart, SystemContext};
 use crate::expr::CancelToken;
 use crate::func::EvalContext;
 use crate::sql::ast::SettingChange;
@@ -160,6 +160,10 @@ impl QueryEnv {
     /// Keeps memory for as long as the query goes on.
     pub fn hold(&self, memory: Reservation) {
         self.held.lock().push(memory);
+    }
+    /// What system tables and formats see of the query, under these settings.
+    pub fn system_context<'a>(&'a self, settings: &'a Settings) -> SystemContext<'a> {
+        SystemContext { session: &self.session, settings, engine: &self.shared, cancel: &self.cancel }
     }
     /// Tables are looked at anew: a statement that changes one begins with all that was there, and ends with what it did.
     pub fn renew(&self) {

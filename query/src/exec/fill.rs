@@ -18,9 +18,13 @@ use datafusion::physical_plan::SendableRecordBatchStream;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use futures::channel::mpsc;
 use futures::{SinkExt, StreamExt};
+use olly_types::batch::value_bytes;
 use olly_types::value::{array_of, value_at};
 use olly_types::{Result, Type, Value};
 use std::sync::Arc;
+
+/// Bytes of made rows at which a batch goes out before it has its rows.
+const BATCH_BYTES: u64 = 4 << 20;
 
 /// The operator. Columns that it names: those that are filled, those that rows of one prefix of ORDER BY have in common, those
 /// by which prefixes are told apart, those that are interpolated, and those that the expressions for that read.
@@ -159,6 +163,12 @@ struct Out<'a> {
     env: &'a QueryEnv,
     to: mpsc::Sender<DfResult<RecordBatch>>,
     full: usize,
+    /// What each made row takes by its types alone.
+    padded: u64,
+    /// Columns of the prefix whose values may be large, and are copied into each made row.
+    copied: Vec<usize>,
+    /// Of the made rows that wait, about.
+    bytes: u64,
     batch: Option<RecordBatch>,
     /// The last row of the batch before.
     saved: Option<RecordBatch>,
@@ -181,7 +191,15 @@ impl<'a> Out<'a> {
         let read = places.read.iter().map(|p| zero(what.types.get(*p)?, false).ok()).collect::<Option<Vec<_>>>();
         let read =
             read.ok_or_else(|| DataFusionError::Internal("WITH FILL reads a column that is not there".into()))?;
+        let is_wide = |ty: &DataType| matches!(ty, DataType::FixedSizeBinary(n) if *n as usize > Type::WIDEST_NUMBER);
+        let is_large = |place: &usize| {
+            schema.fields().get(*place).is_some_and(|f| f.data_type().is_nested() || is_wide(f.data_type()))
+        };
+        let copied = places.prefix.iter().chain(&places.order).copied().filter(is_large).collect();
         Ok(Out {
+            padded: what.types.iter().map(|ty| ty.padded_bytes() as u64).sum(),
+            copied,
+            bytes: 0,
             filled: vec![Vec::new(); places.filled.len()],
             interpolated: vec![Vec::new(); places.interpolated.len()],
             full: batch_rows(env).max(1),
@@ -228,6 +246,11 @@ impl<'a> Out<'a> {
                 });
             }
             self.read = read;
+        }
+        self.bytes += self.padded + interpolated.iter().map(bytes_of).sum::<u64>();
+        if let Some(batch) = if prefix.is_some() { &self.batch } else { &self.saved } {
+            let of_row = |place: &usize| value_bytes(&batch.column(*place).slice(prefix.unwrap_or(0), 1));
+            self.bytes += self.copied.iter().map(of_row).sum::<u64>();
         }
         self.filled.iter_mut().zip(values).for_each(|(column, value)| column.push(value));
         self.interpolated.iter_mut().zip(interpolated).for_each(|(column, value)| column.push(value));
@@ -292,7 +315,7 @@ impl<'a> Out<'a> {
     }
 
     async fn send_if_full(&mut self) -> DfResult<()> {
-        if self.picks.len() < self.full {
+        if self.picks.len() < self.full && self.bytes < BATCH_BYTES {
             return Ok(());
         }
         self.send().await
@@ -306,6 +329,7 @@ impl<'a> Out<'a> {
         }
         let batch = self.built()?;
         self.picks.clear();
+        self.bytes = 0;
         self.filled.iter_mut().chain(&mut self.interpolated).for_each(Vec::clear);
         // Nobody reads any more: whoever did drops this work too.
         let _ = self.to.send(Ok(batch)).await;
@@ -365,6 +389,17 @@ impl<'a> Out<'a> {
         }
         Ok(RecordBatch::try_new(Arc::clone(&self.schema), columns)?)
     }
+}
+
+/// What a value takes of memory.
+fn bytes_of(value: &Value) -> u64 {
+    let inside = match value {
+        Value::Bytes(bytes) => bytes.len() as u64,
+        Value::Array(all) | Value::Tuple(all) => all.iter().map(bytes_of).sum(),
+        Value::Map(pairs) => pairs.iter().map(|(key, value)| bytes_of(key) + bytes_of(value)).sum(),
+        _ => 0,
+    };
+    size_of::<Value>() as u64 + inside
 }
 
 /// One value of a column that orders prefixes; it goes nowhere.

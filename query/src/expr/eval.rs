@@ -1,5 +1,6 @@
 //! Evaluation of typed expressions, with ClickHouse's default treatment of NULL and LowCardinality around each call.
 
+use super::metered::array_of;
 use super::{Expr, ExprKind, LambdaFn, meter};
 use crate::exec::held::held_bytes;
 use crate::func::{Call, Column, EvalContext, Function, LowCardinality, Nulls};
@@ -7,12 +8,16 @@ use arrow::array::{Array, ArrayRef, AsArray, DictionaryArray, UInt32Array};
 use arrow::buffer::NullBuffer;
 use arrow::datatypes::UInt32Type;
 use olly_types::batch::value_bytes;
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
-/// An error of Arrow inside an evaluation: a fault of ours, not of the query.
+/// An error of Arrow inside an evaluation: a fault of ours, not of the query, unless it carries the meter's.
 pub(crate) fn internal(e: arrow::error::ArrowError) -> Error {
+    if let arrow::error::ArrowError::ExternalError(inner) = &e
+        && let Some(own) = inner.downcast_ref::<Error>()
+    {
+        return own.clone();
+    }
     Error::new(Code::LogicalError, format!("evaluation failed: {e}"))
 }
 
@@ -300,13 +305,13 @@ fn low_cardinality(
 /// The column that has, for each row of a dictionary, the result for its value.
 fn by_keys(results: &ArrayRef, dictionary: &DictionaryArray<UInt32Type>, ty: &Type) -> Result<ArrayRef> {
     if results.null_count() > 0 {
-        let spread = arrow::compute::take(results, dictionary.keys(), None).map_err(internal)?;
+        let spread = super::metered::take(results, dictionary.keys()).map_err(internal)?;
         return olly_types::batch::dictionary_of(&spread, ty);
     }
     // Two inputs may give one output, so the dictionary is made anew over the few values, then composed.
     let distinct = olly_types::batch::dictionary_of(results, ty)?;
     let distinct = distinct.as_dictionary::<UInt32Type>();
-    let keys = arrow::compute::take(distinct.keys(), dictionary.keys(), None).map_err(internal)?;
+    let keys = super::metered::take(distinct.keys(), dictionary.keys()).map_err(internal)?;
     let keys = keys.as_primitive::<UInt32Type>().clone();
     Ok(Arc::new(DictionaryArray::<UInt32Type>::try_new(keys, Arc::clone(distinct.values())).map_err(internal)?))
 }
@@ -428,7 +433,7 @@ fn valid_rows(
         next += u32::from(v);
         at
     });
-    arrow::compute::take(&array, &UInt32Array::from_iter_values(at), None).map_err(internal)
+    super::metered::take(&array, &UInt32Array::from_iter_values(at)).map_err(internal)
 }
 
 /// The array with the type's default where it was NULL, and no nulls.

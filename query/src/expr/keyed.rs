@@ -3,6 +3,7 @@
 //! Invariant: of rows with equal keys and no ranges the first one counts, unless the last is asked for; a key that is not there has
 //! the defaults.
 
+use super::internal;
 use super::networks::{Network, Networks};
 use arrow::array::{Array, ArrayRef, AsArray, UInt32Array};
 use arrow::row::{RowConverter, SortField};
@@ -34,10 +35,6 @@ struct Ranges {
     greatest: bool,
     next: Vec<Option<u32>>,
     ends: Vec<(i128, i128)>,
-}
-
-fn internal(e: arrow::error::ArrowError) -> Error {
-    Error::new(Code::LogicalError, format!("rows by key: {e}"))
 }
 
 impl std::fmt::Debug for KeyedRows {
@@ -129,7 +126,7 @@ impl KeyedRows {
                 networks.find(bits).unwrap_or(self.rows as u32)
             };
             let places = UInt32Array::from_iter_values((0..n).map(|i| place(addresses.value(i))));
-            return arrow::compute::take(values, &places, None).map_err(internal);
+            return super::metered::take(values, &places).map_err(internal);
         }
         let wanted = {
             let converter = self.converter.lock();
@@ -144,7 +141,7 @@ impl KeyedRows {
             }
             .unwrap_or(missing)
         });
-        arrow::compute::take(values, &UInt32Array::from_iter_values(places), None).map_err(internal)
+        super::metered::take(values, &UInt32Array::from_iter_values(places)).map_err(internal)
     }
 }
 

@@ -162,8 +162,7 @@ impl LambdaFn {
     /// The body over some elements, each of the row that `rows` says where the body reads of its row.
     fn part(&self, part: &Part, rows: Vec<u32>, arguments: &[ArrayRef], reads: &Reads) -> Result<ArrayRef> {
         let (rows, total) = (UInt32Array::from(rows), part.elements);
-        let taken =
-            |a: &ArrayRef, rows: &UInt32Array| arrow::compute::take(a, rows, None).map_err(super::eval::internal);
+        let taken = |a: &ArrayRef, rows: &UInt32Array| super::metered::take(a, rows).map_err(super::eval::internal);
         let spread = |columns: &[Column], captured: &dyn Fn(usize) -> Captured| -> Result<Vec<Column>> {
             let mut out = Vec::with_capacity(columns.len());
             for (i, c) in columns.iter().enumerate() {

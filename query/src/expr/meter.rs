@@ -134,6 +134,22 @@ pub fn more(bytes: usize) -> Result<()> {
     beside(bytes, taken)
 }
 
+/// Sees that `bytes` which are about to be taken are held beside what was taken. Unlike [`more`] it adds nothing to what was
+/// held for them already, by the caller or in an earlier turn of a loop.
+///
+/// # Errors
+/// As those of [`room`].
+pub fn ahead(bytes: usize) -> Result<()> {
+    CURRENT.with_borrow_mut(|c| match c.last_mut() {
+        Some(current) => {
+            current.cancel.check()?;
+            let wanted = taken(current).saturating_add(bytes as u64);
+            if wanted > current.held.as_ref().map_or(0, Reservation::bytes) { hold(current, wanted) } else { Ok(()) }
+        }
+        None => Ok(()),
+    })
+}
+
 /// Holds `bytes` of a value that is there already.
 ///
 /// # Errors

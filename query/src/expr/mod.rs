@@ -7,6 +7,7 @@ mod eval;
 mod keyed;
 mod lambda;
 pub mod meter;
+pub(crate) mod metered;
 pub mod networks;
 mod set;
 mod short;

@@ -3,10 +3,10 @@
 //! Invariant: members are of one type per position, without NULL (ClickHouse's `transform_null_in = 0`), and equality is
 //! that of carriers by their bits, as in ClickHouse's hash sets.
 
+use super::metered::array_of;
 use arrow::array::{Array, ArrayRef, UInt8Array};
 use arrow::row::{RowConverter, SortField};
 use olly_types::budget::{Budget, Reservation};
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashSet;
 use std::sync::Arc;

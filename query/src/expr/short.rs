@@ -2,11 +2,11 @@
 //! `if(x = 0, 0, intDiv(1, x))` does not divide by zero (ClickHouse's `short_circuit_function_evaluation = 'enable'`).
 
 use super::eval::{eval_in, internal};
+use super::metered::array_of;
 use super::{Expr, ExprKind, repeat};
 use crate::func::{Column, EvalContext, Family};
 use arrow::array::{ArrayRef, BooleanArray, UInt32Array};
 use arrow::buffer::BooleanBuffer;
-use olly_types::value::array_of;
 use olly_types::{Error, Result, Type, Value};
 
 /// Functions that are cheap and fail on no value (of any type but decimals): evaluated for all rows, which costs less than
@@ -185,5 +185,5 @@ fn at(arg: &Expr, wanted: &[bool], place: &Place<'_>) -> Result<Column> {
         })
         .collect::<Vec<u32>>()
         .into();
-    Ok(Column::Array(arrow::compute::take(&part, &indices, None).map_err(internal)?))
+    Ok(Column::Array(super::metered::take(&part, &indices).map_err(internal)?))
 }

@@ -183,7 +183,7 @@ pub(super) fn concat(call: &Call<'_>) -> Result<ArrayRef> {
         lengths.push(pairs.len() - before);
     }
     let parts: Vec<&dyn Array> = columns.iter().map(|c| c.as_ref()).collect();
-    let items = arrow::compute::interleave(&parts, &pairs).map_err(internal)?;
+    let items = crate::expr::metered::interleave(&parts, &pairs).map_err(internal)?;
     lists(call.result, lengths, items)
 }
 
@@ -265,7 +265,7 @@ fn resize(call: &Call<'_>) -> Result<ArrayRef> {
     let sizes = vals::<i64>(call, 1)?;
     let fillers = match call.args.get(2) {
         Some(_) => coerce(&call.array(2)?, &call.types[2], t)?,
-        None => olly_types::value::array_of(&vec![Value::blank_of(t); call.rows], t)?,
+        None => crate::expr::metered::array_of(&vec![Value::blank_of(t); call.rows], t)?,
     };
     let (mut pairs, mut lengths) = (Vec::new(), Vec::new());
     for row in 0..call.rows {
@@ -288,7 +288,8 @@ fn resize(call: &Call<'_>) -> Result<ArrayRef> {
         }
         lengths.push(want);
     }
-    let items = arrow::compute::interleave(&[list.values().as_ref(), fillers.as_ref()], &pairs).map_err(internal)?;
+    let items =
+        crate::expr::metered::interleave(&[list.values().as_ref(), fillers.as_ref()], &pairs).map_err(internal)?;
     lists(call.result, lengths, items)
 }
 
@@ -313,7 +314,7 @@ fn push(call: &Call<'_>, back: bool) -> Result<ArrayRef> {
         }
         lengths.push((e - s) as usize + 1);
     }
-    let items = arrow::compute::interleave(&[items.as_ref(), value.as_ref()], &pairs).map_err(internal)?;
+    let items = crate::expr::metered::interleave(&[items.as_ref(), value.as_ref()], &pairs).map_err(internal)?;
     lists(call.result, lengths, items)
 }
 

@@ -157,7 +157,7 @@ fn of_nullable(
 ) -> Result<ArrayRef> {
     let inner = ty.base();
     if *inner == Type::Nothing {
-        return olly_types::value::array_of(&vec![olly_types::Value::Null; call.rows], call.result);
+        return crate::expr::metered::array_of(&vec![olly_types::Value::Null; call.rows], call.result);
     }
     let valid = arrow::compute::is_not_null(values).map_err(crate::expr::internal)?;
     let kept = arrow::compute::filter(values, &valid).map_err(crate::expr::internal)?;

@@ -226,7 +226,7 @@ pub(super) fn first(call: &Call<'_>, last: bool) -> Result<ArrayRef> {
     let missing = list.values().len() as u32;
     let at: Vec<u32> = (0..call.rows).map(|r| first_at(&list, &yes, r, last).unwrap_or(missing)).collect();
     let items = with_default(list.values(), call.result)?;
-    arrow::compute::take(&items, &UInt32Array::from(at), None).map_err(internal)
+    crate::expr::metered::take(&items, &UInt32Array::from(at)).map_err(internal)
 }
 
 fn first_index(call: &Call<'_>, last: bool) -> Result<ArrayRef> {

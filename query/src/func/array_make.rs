@@ -62,7 +62,7 @@ pub const FUNCTIONS: &[Function] = &[
         eval: |c| {
             let list = same_lengths(c, 1)?.swap_remove(0);
             let rows = (0..c.rows).flat_map(|row| std::iter::repeat_n(row as u32, list.value_length(row) as usize));
-            let items = arrow::compute::take(&c.array(0)?, &UInt32Array::from_iter_values(rows), None);
+            let items = crate::expr::metered::take(&c.array(0)?, &UInt32Array::from_iter_values(rows));
             lists(c.result, list.offsets().lengths(), items.map_err(internal)?)
         },
         ..BASE
@@ -140,7 +140,10 @@ fn zip_type(args: &[Arg]) -> Result<Type> {
 
 fn zip_arrays(call: &Call<'_>) -> Result<ArrayRef> {
     if call.args.is_empty() {
-        return olly_types::value::array_of(&vec![olly_types::Value::default_of(call.result); call.rows], call.result);
+        return crate::expr::metered::array_of(
+            &vec![olly_types::Value::default_of(call.result); call.rows],
+            call.result,
+        );
     }
     let sources = same_lengths(call, 0)?;
     let Type::Array(t) = call.result else { return Err(illegal(call.result, "arrayZip")) };
@@ -170,7 +173,7 @@ fn transpose(call: &Call<'_>) -> Result<ArrayRef> {
         }
         columns.push(size as usize);
     }
-    let items = arrow::compute::take(inner.values(), &UInt32Array::from(picks), None).map_err(internal)?;
+    let items = crate::expr::metered::take(inner.values(), &UInt32Array::from(picks)).map_err(internal)?;
     lists(call.result, columns, lists(&inner_type, lengths, items)?)
 }
 
@@ -197,7 +200,7 @@ fn with_constant(call: &Call<'_>) -> Result<ArrayRef> {
         rows.extend(std::iter::repeat_n(row as u32, n));
         lengths.push(n);
     }
-    let items = arrow::compute::take(&call.array(1)?, &UInt32Array::from(rows), None).map_err(internal)?;
+    let items = crate::expr::metered::take(&call.array(1)?, &UInt32Array::from(rows)).map_err(internal)?;
     lists(call.result, lengths, items)
 }
 

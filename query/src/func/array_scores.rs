@@ -272,7 +272,7 @@ fn gini(call: &Call<'_>) -> Result<ArrayRef> {
 fn autocorrelation(call: &Call<'_>) -> Result<ArrayRef> {
     let list = list_of(call, 0)?;
     if item(&call.types[0], "arrayAutocorrelation")? == Type::Nothing {
-        return olly_types::value::array_of(&vec![Value::Array([].into()); call.rows], call.result);
+        return crate::expr::metered::array_of(&vec![Value::Array([].into()); call.rows], call.result);
     }
     let numbers = decimals_as_floats(list.values())?;
     let lags = if call.args.len() > 1 { Some(wide_vals(call, 1)?) } else { None };

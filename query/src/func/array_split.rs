@@ -207,12 +207,12 @@ fn end_or_null(call: &Call<'_>, last: bool) -> Result<ArrayRef> {
         if last { places.rfind(found) } else { places.find(found) }
     };
     let at: Vec<Option<u32>> = (0..call.rows).map(at).collect();
-    arrow::compute::take(list.values(), &UInt32Array::from(at), None).map_err(internal)
+    crate::expr::metered::take(list.values(), &UInt32Array::from(at)).map_err(internal)
 }
 
 fn element_or_null(call: &Call<'_>) -> Result<ArrayRef> {
     if *call.types[1].base() == Type::Nothing {
-        return olly_types::value::array_of(&vec![Value::Null; call.rows], call.result);
+        return crate::expr::metered::array_of(&vec![Value::Null; call.rows], call.result);
     }
     let (list, given) = (list_of(call, 0)?, call.array(1)?);
     let own = item(&call.types[0], "arrayElementOrNull")?;
@@ -232,11 +232,11 @@ fn element_or_null(call: &Call<'_>) -> Result<ArrayRef> {
         // What cannot be NULL, an array in arrays, is the default.
         let items = super::coerce::coerce(list.values(), &own, call.result)?;
         let at: Vec<u32> = at.into_iter().map(|at| at.unwrap_or(items.len() as u32)).collect();
-        return arrow::compute::take(&with_default(&items, call.result)?, &UInt32Array::from(at), None)
+        return crate::expr::metered::take(&with_default(&items, call.result)?, &UInt32Array::from(at))
             .map_err(internal);
     }
     let items = super::coerce::coerce(list.values(), &own, &own.without_inner_dictionaries())?;
-    arrow::compute::take(&items, &UInt32Array::from(at), None).map_err(internal)
+    crate::expr::metered::take(&items, &UInt32Array::from(at)).map_err(internal)
 }
 
 /// The lambda sees the elements of the arrays, which stand behind the limit.
@@ -416,7 +416,7 @@ fn shingles(call: &Call<'_>) -> Result<ArrayRef> {
         }
         counts.push((to - size - from + 1) as usize);
     }
-    let items = arrow::compute::take(list.values(), &UInt32Array::from(places), None).map_err(internal)?;
+    let items = crate::expr::metered::take(list.values(), &UInt32Array::from(places)).map_err(internal)?;
     lists(call.result, counts, lists(piece, lengths, items)?)
 }
 

@@ -131,7 +131,7 @@ fn members(call: &Call<'_>, wanted: impl Fn(usize, usize) -> bool) -> Result<Arr
         chosen.extend(null.filter(|_| wanted(nulls, all.len())));
         lengths.push(chosen.len() - before);
     }
-    let items = arrow::compute::take(&items, &UInt32Array::from(chosen), None).map_err(internal)?;
+    let items = crate::expr::metered::take(&items, &UInt32Array::from(chosen)).map_err(internal)?;
     lists(call.result, lengths, items)
 }
 

@@ -4,11 +4,11 @@ use super::coerce::coerce_in;
 use super::num::{Native, array, decimal_array, illegal, natives, wides};
 use super::{Arg, Call, FUNCTION, Family, Function, Nulls, wide};
 use crate::expr::internal;
+use crate::expr::metered::array_of;
 use crate::typing::common_type;
 use crate::with_native;
 use arrow::array::{Array, ArrayRef};
 use arrow::buffer::NullBuffer;
-use olly_types::value::array_of;
 use olly_types::{Result, Type, Value};
 
 const BASE: Function = Function {

@@ -4,6 +4,7 @@
 //! constant is not repeated first.
 
 use crate::expr::internal;
+use crate::expr::metered::hold_choice;
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, PrimitiveArray, Scalar, downcast_primitive_array};
 use arrow::buffer::{BooleanBuffer, NullBuffer};
 use arrow::datatypes::ArrowPrimitiveType;
@@ -24,6 +25,7 @@ pub(crate) fn blend(mask: &BooleanArray, then: &ArrayRef, otherwise: &ArrayRef) 
     downcast_primitive_array!(
         (then, otherwise) => Ok(numbers(&mask, then, otherwise)),
         _ => {
+            hold_choice(&mask, then.as_ref(), otherwise.as_ref())?;
             let rows = mask.len();
             let mask = BooleanArray::new(mask, None);
             let zip = arrow::compute::kernels::zip::zip;

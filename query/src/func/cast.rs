@@ -8,12 +8,12 @@ use super::cast_time::{from_temporal, not_finite, to_temporal};
 use super::coerce::{coerce, own_items};
 use super::num::*;
 use crate::agg::combinator::state;
+use crate::expr::metered::{array_of, hold_fixed};
 use crate::expr::{internal, without_nulls};
 use arrow::array::{Array, ArrayRef, AsArray, FixedSizeBinaryArray, ListArray, MapArray, StructArray};
 use arrow::datatypes::DataType;
 use olly_types::text::{TextOptions, Zone, to_text};
 use olly_types::ty::carrier_field;
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
@@ -68,7 +68,7 @@ pub fn convert(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, 
             if dictionary.null_count() == 0
                 && let Ok(values) = convert(dictionary.values(), inner, outer, context, on_error)
             {
-                let spread = arrow::compute::take(&values, dictionary.keys(), None).map_err(internal)?;
+                let spread = crate::expr::metered::take(&values, dictionary.keys()).map_err(internal)?;
                 return olly_types::batch::dictionary_of(&spread, outer);
             }
             let plain = arrow::compute::cast(array, &inner.carrier()).map_err(internal)?;
@@ -153,7 +153,7 @@ fn convert_valid(
     if kept.is_empty() {
         return array_of(&vec![Value::default_of(outer); array.len()], outer);
     }
-    arrow::compute::take(&kept, &spread, None).map_err(internal)
+    crate::expr::metered::take(&kept, &spread).map_err(internal)
 }
 
 /// Neither type is Nullable or LowCardinality.
@@ -351,14 +351,6 @@ fn map_of(to: &Type, offsets: arrow::buffer::OffsetBuffer<i32>, keys: ArrayRef, 
     let DataType::Struct(fields) = entries.data_type().clone() else { return Err(impossible(to, to)) };
     let pairs = StructArray::try_new(fields, vec![keys, values], None).map_err(internal)?;
     Ok(Arc::new(MapArray::try_new(entries, offsets, pairs, None, false).map_err(internal)?))
-}
-
-/// Holds the memory of so many values where their type alone says it, however short what they are made of.
-fn hold_fixed(rows: usize, ty: &Type) -> Result<()> {
-    match ty.padded_bytes() {
-        0 => Ok(()),
-        each => crate::expr::meter::more(rows.saturating_mul(each)),
-    }
 }
 
 fn fixed(array: &ArrayRef, n: u32, on_error: OnError) -> Result<ArrayRef> {

@@ -50,7 +50,7 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT firstNonDefault(0, 5, 3)"],
         infer: common,
         eval: |c| {
-            let default = olly_types::value::array_of(&vec![Value::blank_of(c.result); c.rows], c.result)?;
+            let default = crate::expr::metered::array_of(&vec![Value::blank_of(c.result); c.rows], c.result)?;
             // From the last one on, so that the first wins.
             (0..c.args.len()).rev().try_fold(default, |chosen, i| {
                 let (array, ty) = (c.array(i)?, &c.types[i]);

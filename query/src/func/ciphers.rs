@@ -6,6 +6,7 @@
 use super::num::illegal;
 use super::text::{Texts, build, want_string};
 use super::{Call, FUNCTION, Family, Function};
+use crate::expr::metered::array_of;
 use aes::cipher::consts::{U12, U16};
 use aes::cipher::{
     Array, BlockCipherDecrypt, BlockCipherEncrypt, BlockModeDecrypt, BlockModeEncrypt, BlockSizeUser, InnerIvInit,
@@ -13,7 +14,6 @@ use aes::cipher::{
 };
 use aes_gcm::{AeadInOut, AesGcm};
 use arrow::array::ArrayRef;
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Function = Function { family: Family::Other, ..FUNCTION };

@@ -5,10 +5,10 @@
 
 use super::num::{Native, decimal_array, natives, wides};
 use crate::agg::combinator::state::same_states;
+use crate::expr::metered::array_of;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, MapArray, StructArray};
 use arrow::datatypes::DataType;
 use olly_types::ty::carrier_field;
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
@@ -121,7 +121,7 @@ pub(super) fn own_items(array: &ArrayRef) -> Result<ArrayRef> {
         return Ok(Arc::clone(array));
     }
     let rows = arrow::array::UInt32Array::from_iter_values(0..array.len() as u32);
-    arrow::compute::take(array, &rows, None).map_err(internal)
+    crate::expr::metered::take(array, &rows).map_err(internal)
 }
 
 /// [`coerce`] where days may become times: they begin at midnight in the query's zone.

@@ -4,8 +4,9 @@ use super::num::{array, illegal};
 use super::text::{Texts, slices};
 use super::{Call, FUNCTION, Family, Function, LowCardinality, Nulls, column_name};
 use crate::expr::internal;
+use crate::expr::metered::array_of;
 use arrow::array::ArrayRef;
-use olly_types::value::{array_of, value_at};
+use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Function = Function { family: Family::Other, nulls: Nulls::Own, ..FUNCTION };
@@ -134,7 +135,7 @@ pub(super) fn partition_ids(key: &[ArrayRef], types: &[Type]) -> Result<ArrayRef
         places.resize(run.end, names.len() as u32);
         names.push(Value::bytes(crate::engine::partition_id(&values.collect::<Result<Vec<_>>>()?)));
     }
-    arrow::compute::take(&array_of(&names, &Type::String)?, &array(places), None).map_err(internal)
+    crate::expr::metered::take(&array_of(&names, &Type::String)?, &array(places)).map_err(internal)
 }
 
 fn part_type() -> Type {

@@ -153,7 +153,7 @@ fn compare(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
     let n = call.rows;
     // Beside the literal NULL nothing is known (a tuple that is written out is compared by element before it comes here).
     if holds_null(a) || holds_null(b) {
-        return olly_types::value::array_of(&vec![Value::Null; n], call.result);
+        return crate::expr::metered::array_of(&vec![Value::Null; n], call.result);
     }
     macro_rules! values {
         ($x:expr, $y:expr) => {{

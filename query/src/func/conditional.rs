@@ -336,7 +336,7 @@ fn coalesce_type(args: &[Arg]) -> Result<Type> {
 fn coalesce(call: &Call<'_>) -> Result<ArrayRef> {
     let used = needed(call.types);
     let Some((last, before)) = used.split_last() else {
-        return olly_types::value::array_of(&vec![olly_types::Value::Null; call.rows], call.result);
+        return crate::expr::metered::array_of(&vec![olly_types::Value::Null; call.rows], call.result);
     };
     // Of two it is `if` to ClickHouse, of more `multiIf`.
     let casts = used.len() > 2;

@@ -111,7 +111,7 @@ pub(super) fn accurate_values(
     }
     let nullable = Type::nullable(to.clone());
     if never_fits(from, to) {
-        return olly_types::value::array_of(&vec![olly_types::Value::Null; array.len()], &nullable);
+        return crate::expr::metered::array_of(&vec![olly_types::Value::Null; array.len()], &nullable);
     }
     if from.base().is_string() {
         let context = super::EvalContext { any_time_notation: true, ..context.clone() };

@@ -5,8 +5,8 @@ use super::conversion_cast::{accurate_values, never_fits, with_zone_of};
 use super::conversion_time::{datetime_type, datetime64_type};
 use super::{Arg, Call, FUNCTION, Family, Function, Nulls};
 use crate::expr::internal;
+use crate::expr::metered::array_of;
 use arrow::array::ArrayRef;
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 
 pub(super) const OR_DEFAULT: Function = Function { family: Family::Conversion, nulls: Nulls::Own, ..FUNCTION };

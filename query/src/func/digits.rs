@@ -3,9 +3,9 @@
 use super::num::*;
 use super::text::build;
 use super::{Arg, Call, FUNCTION, Family, Function, Nulls, wide};
+use crate::expr::metered::array_of;
 use arrow::array::ArrayRef;
 use arrow::datatypes::i256;
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashMap;
 use std::sync::OnceLock;

@@ -4,10 +4,10 @@
 use super::num::*;
 use super::text::{Texts, build, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
+use crate::expr::metered::array_of;
 use arrow::array::{Array, ArrayRef, AsArray};
 use olly_types::text::{uuid_from_halves, uuid_to_halves, write_uuid};
 use olly_types::ty::Wide;
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Function = Function { family: Family::String, arity: (1, 1), ..FUNCTION };

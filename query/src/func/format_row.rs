@@ -5,7 +5,9 @@
 use super::text::build;
 use super::{Call, FUNCTION, Family, Function, Nulls};
 use crate::engine::{Block, Settings};
+use crate::expr::meter;
 use arrow::array::ArrayRef;
+use olly_types::batch::value_bytes;
 use olly_types::text::{Printer, Style, TextOptions};
 use olly_types::{Code, Error, Result, Type, Value};
 
@@ -207,8 +209,9 @@ fn results(call: &Call<'_>) -> Result<ArrayRef> {
         block.columns.push((name, plain, column.slice(0, 0)));
         columns.push(column);
     }
+    check_room(&columns)?;
     build(call.rows, |row, out| {
-        crate::expr::meter::tick()?;
+        meter::tick()?;
         for ((_, _, one), column) in block.columns.iter_mut().zip(&columns) {
             *one = column.slice(row, 1);
         }
@@ -218,6 +221,13 @@ fn results(call: &Call<'_>) -> Result<ArrayRef> {
         }
         Ok(())
     })
+}
+
+/// Error 241 where the values would not fit once they are written out: a row is written in one go, and may have the same bytes many
+/// times. Nothing stays held, for [`build`] holds what is written.
+fn check_room(columns: &[ArrayRef]) -> Result<()> {
+    let _frame = meter::frame();
+    meter::more(columns.iter().map(value_bytes).sum::<u64>() as usize)
 }
 
 /// How a format writes a row.
@@ -262,6 +272,7 @@ fn rows(call: &Call<'_>, first: usize, signs: &Signs) -> Result<ArrayRef> {
     let layout = layout(call.constant(0)?.as_ref())?;
     let options = TextOptions { json_named_tuples_as_objects: true, ..TextOptions::clone(&call.context.formats) };
     let arrays = (first..call.args.len()).map(|i| call.array(i)).collect::<Result<Vec<_>>>()?;
+    check_room(&arrays)?;
     let typed = arrays.iter().zip(call.types.iter().skip(first));
     let printers = typed.map(|(array, ty)| Printer::new(array, ty, &options)).collect::<Result<Vec<_>>>()?;
     build(call.rows, |row, out| {

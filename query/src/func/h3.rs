@@ -5,9 +5,9 @@ use super::num::*;
 use super::text::{Texts, build, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::expr::meter;
+use crate::expr::metered::array_of;
 use arrow::array::ArrayRef;
 use h3o::{CellIndex, DirectedEdgeIndex, LatLng, Resolution};
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Function = Function { family: Family::Other, arity: (1, 1), ..FUNCTION };

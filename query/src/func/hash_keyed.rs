@@ -97,7 +97,7 @@ fn keyed<A: Algorithm>(call: &Call<'_>, by: fn(Key) -> A) -> Result<ArrayRef> {
     let alone = |row: usize| {
         let place = UInt32Array::from(vec![row as u32]);
         let own = |arg: &Column| match arg {
-            Column::Array(values) => arrow::compute::take(values, &place, None).map(Column::Array).map_err(internal),
+            Column::Array(values) => crate::expr::metered::take(values, &place).map(Column::Array).map_err(internal),
             other => Ok(other.clone()),
         };
         let args = call.args.iter().map(own).collect::<Result<Vec<_>>>()?;

@@ -219,10 +219,10 @@ fn default(c: &Call<'_>) -> Result<ArrayRef> {
 
 /// The array with the type's default for every null (of any carrier).
 fn fill(array: &ArrayRef, ty: &Type) -> Result<ArrayRef> {
-    let default = olly_types::value::array_of(&[olly_types::Value::default_of(ty)], ty)?;
+    let default = crate::expr::metered::array_of(&[olly_types::Value::default_of(ty)], ty)?;
     let both: Vec<&dyn Array> = vec![array.as_ref(), default.as_ref()];
     let picks: Vec<(usize, usize)> = (0..array.len()).map(|i| if array.is_null(i) { (1, 0) } else { (0, i) }).collect();
-    let out = arrow::compute::interleave(&both, &picks).map_err(crate::expr::internal)?;
+    let out = crate::expr::metered::interleave(&both, &picks).map_err(crate::expr::internal)?;
     let data = out.to_data().into_builder().nulls(None).build().map_err(crate::expr::internal)?;
     Ok(arrow::array::make_array(data))
 }

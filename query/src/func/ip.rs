@@ -3,9 +3,9 @@
 use super::num::*;
 use super::text::{Texts, build, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
+use crate::expr::metered::array_of;
 use arrow::array::ArrayRef;
 use olly_types::text::{parse_ipv4, parse_ipv6, write_ipv4, write_ipv6};
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Function = Function { family: Family::Ip, arity: (1, 1), ..FUNCTION };

@@ -7,8 +7,8 @@ use super::json_value::Json;
 use super::num::*;
 use super::text::{Texts, build, want_string};
 use super::{Arg, Call, Column, EvalContext, FUNCTION, Family, Function, LowCardinality};
+use crate::expr::metered::{array_of, hold_fixed};
 use arrow::array::ArrayRef;
-use olly_types::value::array_of;
 use olly_types::views::TextColumn;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -378,6 +378,7 @@ fn values(
     any_case: bool,
     f: impl Fn(Option<Found<'_>>, &EvalContext) -> Result<Option<Value>>,
 ) -> Result<ArrayRef> {
+    hold_fixed(call.rows, call.result)?;
     let default = Value::default_of(call.result);
     let values = each(call, to, any_case, |v| Ok(f(v, call.context)?.unwrap_or_else(|| default.clone())))?;
     array_of(&values, call.result)
@@ -488,6 +489,7 @@ fn extract_pairs(call: &Call<'_>, any_case: bool) -> Result<ArrayRef> {
     let conversions = Conversions::of(call.context)?;
     values(call, call.args.len() - 1, any_case, |v, _| {
         let Some((_, Json::Object(members))) = v else { return Ok(None) };
+        hold_fixed(members.len(), ty)?;
         let mut out = Vec::new();
         for (name, v) in members {
             if let Some(v) = convert(v, ty, &conversions)? {

@@ -4,6 +4,7 @@ use super::EvalContext;
 use super::json::content;
 use super::json_value::Json;
 use super::num::*;
+use crate::expr::metered::hold_fixed;
 use arrow::datatypes::i256;
 use olly_types::text::{BestEffort, DateTimeInput, TextOptions, parse_best_effort, parse_float, parse_value};
 use olly_types::{Error, Result, Type, Value};
@@ -112,6 +113,7 @@ pub(super) fn convert(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Val
         },
         Type::Array(inner) => match v {
             Json::Array(items) => {
+                hold_fixed(items.len(), inner)?;
                 let mut out = Vec::with_capacity(items.len());
                 let mut fits = items.is_empty();
                 for item in items {
@@ -144,6 +146,8 @@ pub(super) fn convert(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Val
         }
         Type::Map(k, inner) => match v {
             Json::Object(members) => {
+                hold_fixed(members.len(), k)?;
+                hold_fixed(members.len(), inner)?;
                 let mut out = Vec::with_capacity(members.len());
                 for (name, v) in members {
                     let value = convert(v, inner, c)?.unwrap_or_else(|| Value::default_of(inner));

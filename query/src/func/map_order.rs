@@ -120,7 +120,7 @@ fn sorted(call: &Call<'_>, reverse: bool, limited: bool) -> Result<ArrayRef> {
         limits: if limited { limits_of(call, last - 1)? } else { Vals::One(0) },
     };
     let order = entries.sorted(&Type::array(Type::UInt32), reverse)?;
-    let take = |a: &ArrayRef| arrow::compute::take(a, order.as_list::<i32>().values(), None).map_err(internal);
+    let take = |a: &ArrayRef| crate::expr::metered::take(a, order.as_list::<i32>().values()).map_err(internal);
     build(call.result, offsets, take(&keys)?, take(&values)?)
 }
 
@@ -212,7 +212,7 @@ fn series(call: &Call<'_>) -> Result<ArrayRef> {
     }
     let keys = crate::with_native!(key, T => Ok::<ArrayRef, Error>(array(out.into_iter().map(T::of_i128).collect::<Vec<T>>())))?;
     let values = with_default(&super::coerce::coerce(&values, &value_type, value)?, value)?;
-    let values = arrow::compute::take(&values, &UInt32Array::from(picks), None).map_err(internal)?;
+    let values = crate::expr::metered::take(&values, &UInt32Array::from(picks)).map_err(internal)?;
     let offsets = OffsetBuffer::from_lengths(lengths);
     if n == 1 {
         return build(call.result, offsets, keys, values);

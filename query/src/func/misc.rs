@@ -6,8 +6,8 @@ use super::spans::{span_unit, time_delta};
 use super::text::{Texts, build, want_string};
 use super::text_lists::string_lists;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
+use crate::expr::metered::array_of;
 use arrow::array::{ArrayRef, AsArray, BinaryViewBuilder};
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 

@@ -3,9 +3,10 @@
 use super::num::{array, flags, illegal};
 use super::text::{Texts, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
+use crate::expr::metered::array_of;
 use arrow::array::ArrayRef;
 use memchr::memmem::Finder;
-use olly_types::value::{array_of, value_at};
+use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::borrow::Cow;
 

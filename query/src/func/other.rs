@@ -296,7 +296,7 @@ fn uuids(call: &Call<'_>) -> Result<ArrayRef> {
             Value::bytes(olly_types::text::uuid_from_halves(high, low))
         })
         .collect();
-    olly_types::value::array_of(&values, &Type::Uuid)
+    crate::expr::metered::array_of(&values, &Type::Uuid)
 }
 
 fn throw_if(call: &Call<'_>) -> Result<ArrayRef> {

@@ -4,8 +4,8 @@ use super::num::{Vals, array, flags, illegal, illegal_pair, vals};
 use super::search::regex_of;
 use super::text::{Texts, build, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
+use crate::expr::metered::array_of;
 use arrow::array::{Array, ArrayRef, AsArray};
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use regex::bytes::Regex;
 

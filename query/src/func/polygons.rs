@@ -4,9 +4,9 @@ use super::geo_shapes::{Point, SHAPES, Shapes, kind, want};
 use super::num::*;
 use super::{Arg, Call, Column, Function};
 use crate::expr::meter;
+use crate::expr::metered::array_of;
 use arrow::array::ArrayRef;
 use olly_types::ty::Geo;
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::f64::consts::{PI, TAU};
 

@@ -2,11 +2,11 @@
 
 use super::{Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::expr::meter;
+use crate::expr::metered::array_of;
 use arrow::array::{ArrayRef, AsArray};
 use arrow::datatypes::UInt64Type;
 use olly_types::text::TextOptions;
 use olly_types::ty::Wide;
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};

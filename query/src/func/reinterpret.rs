@@ -6,9 +6,9 @@ use super::hash::fixed_array;
 use super::num::illegal;
 use super::text::build;
 use super::{Arg, Call, Column, FUNCTION, Family, Function};
+use crate::expr::metered::array_of;
 use arrow::array::ArrayRef;
 use olly_types::text::uuid_from_halves;
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Function = Function { family: Family::Conversion, ..FUNCTION };

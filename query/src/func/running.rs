@@ -6,9 +6,10 @@ use super::num::{array, illegal};
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::agg::combinator::state;
 use crate::expr::internal;
+use crate::expr::metered::interleave;
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, ArrowPrimitiveType, AsArray, PrimitiveArray};
-use arrow::compute::{cast, interleave};
+use arrow::compute::cast;
 use arrow::datatypes::{DataType, Float64Type, Int64Type};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashMap;
@@ -236,7 +237,7 @@ fn steps<T: ArrowPrimitiveType>(
 }
 
 fn blanks(ty: &Type, rows: usize) -> Result<ArrayRef> {
-    crate::expr::repeat(&olly_types::value::array_of(&[Value::blank_of(ty)], ty)?, rows)
+    crate::expr::repeat(&crate::expr::metered::array_of(&[Value::blank_of(ty)], ty)?, rows)
 }
 
 fn neighbor(c: &Call<'_>) -> Result<ArrayRef> {

@@ -5,10 +5,10 @@ use super::text::{Texts, build};
 use super::text_lists::string_lists;
 use super::{Call, FUNCTION, Family, Function, Nulls};
 use crate::expr::meter;
+use crate::expr::metered::array_of;
 use crate::sql::display::format_statement;
 use crate::sql::{ParseOptions, parse_statement};
 use arrow::array::{ArrayRef, BinaryViewBuilder};
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 

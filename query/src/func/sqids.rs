@@ -3,9 +3,9 @@
 use super::num::{illegal, int_shape, vals};
 use super::text::{Texts, build};
 use super::{Call, FUNCTION, Family, Function};
+use crate::expr::metered::array_of;
 use aho_corasick::AhoCorasick;
 use arrow::array::ArrayRef;
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::LazyLock;
 

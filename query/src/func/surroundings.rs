@@ -3,8 +3,8 @@
 use super::num::{array, illegal};
 use super::text::{Texts, build, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
+use crate::expr::metered::array_of;
 use arrow::array::ArrayRef;
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 
 const FACT: Function =

@@ -167,7 +167,7 @@ fn from_grid(call: &Call<'_>) -> Result<ArrayRef> {
         }
         lengths.push(kept.len() - before);
     }
-    let values = arrow::compute::take(values.values(), &UInt32Array::from(kept), None).map_err(internal)?;
+    let values = crate::expr::metered::take(values.values(), &UInt32Array::from(kept)).map_err(internal)?;
     let values = if nulls.is_some() { without_nulls(&values, value)? } else { values };
     let pairs = StructArray::try_new(fields, vec![times(ticks, time), values], None).map_err(internal)?;
     list(pair, lengths, Arc::new(pairs))

@@ -140,6 +140,6 @@ fn or_null(call: &Call<'_>, any_case: bool) -> Result<ArrayRef> {
         Some(Value::Bytes(needle)) if needle.is_empty() => Ok(flags(vec![false; call.rows])),
         Some(Value::Bytes(needle)) if needle.iter().all(|b| is_token(*b)) => has_token(call, any_case),
         // Beside a text that may be NULL the result is seen without it.
-        _ => olly_types::value::array_of(&vec![Value::Null; call.rows], &Type::nullable(Type::UInt8)),
+        _ => crate::expr::metered::array_of(&vec![Value::Null; call.rows], &Type::nullable(Type::UInt8)),
     }
 }

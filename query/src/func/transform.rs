@@ -209,5 +209,5 @@ fn eval(call: &Call<'_>) -> Result<ArrayRef> {
     if call.rows == 0 {
         return Ok(otherwise);
     }
-    arrow::compute::interleave(&[to.as_ref(), otherwise.as_ref()], &picks).map_err(internal)
+    crate::expr::metered::interleave(&[to.as_ref(), otherwise.as_ref()], &picks).map_err(internal)
 }

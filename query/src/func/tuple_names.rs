@@ -137,7 +137,7 @@ fn pairs(call: &Call<'_>) -> Result<ArrayRef> {
     let values = if call.rows == 0 {
         columns[0].slice(0, 0)
     } else {
-        arrow::compute::interleave(&columns, &places).map_err(internal)?
+        crate::expr::metered::interleave(&columns, &places).map_err(internal)?
     };
     super::array::lists(call.result, vec![n; call.rows], structure(pair, vec![Arc::new(names), values], places.len())?)
 }

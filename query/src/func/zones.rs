@@ -25,7 +25,7 @@ pub(super) fn each(call: &Call<'_>) -> Result<ArrayRef> {
         rows.iter().enumerate().for_each(|(i, row)| places[*row as usize] = (made.len(), i));
         let rows = UInt32Array::from(rows);
         let own = |arg: &Column| match arg {
-            Column::Array(all) => arrow::compute::take(all, &rows, None).map(Column::Array).map_err(internal),
+            Column::Array(all) => crate::expr::metered::take(all, &rows).map(Column::Array).map_err(internal),
             constant => Ok(constant.clone()),
         };
         let mut args = call.args[1..last].iter().map(own).collect::<Result<Vec<_>>>()?;
@@ -35,5 +35,6 @@ pub(super) fn each(call: &Call<'_>) -> Result<ArrayRef> {
             Column::Lambda(_) => return Err(Error::new(Code::LogicalError, "a function gave a lambda")),
         });
     }
-    arrow::compute::interleave(&made.iter().map(AsRef::as_ref).collect::<Vec<&dyn Array>>(), &places).map_err(internal)
+    crate::expr::metered::interleave(&made.iter().map(AsRef::as_ref).collect::<Vec<&dyn Array>>(), &places)
+        .map_err(internal)
 }

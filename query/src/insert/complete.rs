@@ -7,6 +7,7 @@ use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
 use crate::expr::{Expr, ExprKind, eval, may_fail, repeat};
 use crate::func::{BehindTimes, Column, EvalContext, Family, Modes, filler};
+use crate::sql::rewrite::expanded;
 use crate::sql::{ParseOptions, parse_expression};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use arrow::buffer::BooleanBuffer;
@@ -39,6 +40,22 @@ fn compiled(binder: &Binder<'_>, what: &str, text: &str, columns: &[(String, Typ
     let parsed = parse_expression(text.as_bytes(), ParseOptions::stored())
         .map_err(|e| Error::new(e.error_code(), format!("expression of {what}: {e}")))?;
     binder.standalone(&parsed, columns)
+}
+
+/// The same of a column's own expression, in its type.
+fn default_of(
+    env: &QueryEnv,
+    binder: &Binder<'_>,
+    column: &ColumnDef,
+    text: &str,
+    columns: &[(String, Type)],
+) -> Result<Expr> {
+    let bound = match column.hidden {
+        // Keys stay as earlier builds computed them, which knew no aliases here.
+        true => compiled(binder, &format!("column {}", column.name), text, columns)?,
+        false => binder.standalone(&expanded(text)?, columns)?,
+    };
+    cast(bound, &column.ty, &env.context)
 }
 
 /// Columns that are there, by position; what is missing is read by nobody.
@@ -104,8 +121,7 @@ impl Completer {
                 expressions.push(None);
                 continue;
             };
-            let bound = compiled(&binder, &format!("column {}", c.name), text, &columns)?;
-            expressions.push(Some(cast(bound, &c.ty, &env.context)?));
+            expressions.push(Some(default_of(env, &binder, c, text, &columns)?));
         }
         let mut constraints = Vec::new();
         for c in schema.constraints.iter().filter(|c| !c.assume) {
@@ -131,8 +147,7 @@ impl Completer {
             let found = alias.and_then(|i| Some((expressions.get_mut(i)?, schema.columns.get(i)?)));
             let Some((place, c)) = found else { break };
             let Some(text) = &c.default else { break };
-            let bound = compiled(&binder, &format!("column {}", c.name), text, &columns)?;
-            *place = Some(cast(bound, &c.ty, &env.context)?);
+            *place = Some(default_of(env, &binder, c, text, &columns)?);
         }
         Ok(Completer {
             schema,

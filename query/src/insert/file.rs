@@ -3,7 +3,7 @@
 use crate::bind::NamedFile;
 use crate::engine::execute::with_binder;
 use crate::engine::files::Files;
-use crate::engine::{Block, FileFormat, RowsEncoder, SystemContext};
+use crate::engine::{Block, FileFormat, RowsEncoder};
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, InsertSource};
 use arrow::array::ArrayRef;
@@ -67,7 +67,7 @@ impl FileSink {
         let header: Vec<_> = schema.columns.iter().map(|c| (c.name.to_string(), c.ty.clone())).collect();
         let wanted =
             FileFormat { format: &format, compression: compression.as_deref(), header: &header, behind_others };
-        let context = SystemContext { session: &env.session, settings: &env.settings, engine: &env.shared };
+        let context = env.system_context(&env.settings);
         let encoder = env.shared.system.encoder(&wanted, &context)?;
         Ok(FileSink { files, name, encoder, anew: !behind_others })
     }

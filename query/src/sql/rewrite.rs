@@ -308,13 +308,88 @@ pub fn first_table(query: &Query) -> Option<&TableName> {
 /// # Errors
 /// 168 where that makes too much of it.
 pub fn inline_aliases(e: &mut Expr) -> Result<()> {
-    let mut found: Vec<(String, Expr)> = Vec::new();
-    take_aliases(e, &mut found);
-    for (name, value) in &found {
-        replace_name(e, name, value);
-        check_size(e)?;
-    }
+    expand_aliases(std::slice::from_mut(e))?;
+    drop_aliases(e);
     Ok(())
+}
+
+/// The same of expressions that know each other's aliases. These stay where they are: some functions read them as names.
+///
+/// # Errors
+/// 168 where that makes too much of it.
+pub fn expand_aliases(all: &mut [Expr]) -> Result<()> {
+    let (mut known, mut added) = (Vec::new(), 0);
+    all.iter().for_each(|e| given_aliases(e, &mut known, &mut added));
+    all.iter_mut().try_for_each(|e| expand(e, &mut known, &mut added, 0))
+}
+
+/// The expression of a column's definition, in which no name means an alias any more.
+///
+/// # Errors
+/// Those of syntax and of [`expand_aliases`].
+pub fn expanded(text: &str) -> Result<Expr> {
+    let mut e = super::expression_of(text)?;
+    expand_aliases(std::slice::from_mut(&mut e))?;
+    Ok(e)
+}
+
+/// What names stand for, the nearest last. None for a lambda's parameter, and for an alias inside of its own expression.
+type Meanings = Vec<(String, Option<Expr>)>;
+
+/// What a copy takes, in parts. A long text counts as many.
+fn weight(e: &Expr) -> usize {
+    super::walk::count_nodes(e, usize::MAX).max(e.span.end.saturating_sub(e.span.start) as usize / 64)
+}
+
+/// Those in a lambda are its own.
+fn given_aliases(e: &Expr, known: &mut Meanings, added: &mut usize) {
+    if let Some(alias) = e.alias.as_ref().filter(|_| *added <= MOST_NODES) {
+        // Aliases inside of each other copy the same parts again and again; a few around a long list must pass.
+        *added += weight(e) / 16;
+        known.push((alias.value.clone(), Some(e.clone())));
+    }
+    if !matches!(e.kind, ExprKind::Lambda(_)) {
+        super::walk::for_each_child(e, &mut |c| given_aliases(c, known, added));
+    }
+}
+
+/// `added` counts the parts that came for names; `depth` is the number of levels above `e`.
+fn expand(e: &mut Expr, known: &mut Meanings, added: &mut usize, depth: usize) -> Result<()> {
+    let outside = known.len();
+    known.extend(e.alias.iter().map(|alias| (alias.value.clone(), None)));
+    let mut meant = None;
+    match &e.kind {
+        ExprKind::Identifier(parts) => {
+            let nearest = known.iter().rfind(|(name, _)| matches!(parts.as_slice(), [own] if own.value == *name));
+            meant = nearest.and_then(|(_, value)| value.clone().map(Box::new));
+        }
+        ExprKind::Lambda(l) => {
+            given_aliases(&l.body, known, added);
+            known.extend(l.params.iter().map(|p| (p.value.clone(), None)));
+        }
+        _ => {}
+    }
+    *added += meant.as_deref().map_or(0, weight);
+    let is_deep = meant.as_ref().is_some_and(|value| depth + usize::from(value.depth) > super::DEFAULT_MAX_DEPTH);
+    if *added > MOST_NODES || is_deep {
+        return Err(Error::new(Code::TooBigAst, "AST is too big after aliases are expanded"));
+    }
+    let mut done = Ok(());
+    if let Some(mut value) = meant {
+        expand(&mut value, known, added, depth + 1)?;
+        if e.alias.is_some() {
+            value.alias = e.alias.take();
+        }
+        *e = *value;
+    } else {
+        for_each_child(e, &mut |c| {
+            if done.is_ok() {
+                done = expand(c, known, added, depth + 1);
+            }
+        });
+    }
+    known.truncate(outside);
+    done
 }
 
 fn check_size(e: &Expr) -> Result<()> {
@@ -356,11 +431,9 @@ pub fn applied(lambda: &Lambda, args: &[Expr]) -> Result<Option<Expr>> {
 /// Parts of an expression whose aliases are inlined.
 const MOST_NODES: usize = 50_000;
 
-fn take_aliases(e: &mut Expr, found: &mut Vec<(String, Expr)>) {
-    for_each_child(e, &mut |c| take_aliases(c, found));
-    if let Some(alias) = e.alias.take() {
-        found.push((alias.value.clone(), e.clone()));
-    }
+fn drop_aliases(e: &mut Expr) {
+    e.alias = None;
+    for_each_child(e, &mut drop_aliases);
 }
 
 fn replace_name(e: &mut Expr, name: &str, value: &Expr) {

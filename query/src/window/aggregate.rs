@@ -7,10 +7,11 @@
 use super::{Rows, extremes, sums};
 use crate::agg::States;
 use crate::agg::combinator::{Resolved, truth};
+use crate::expr::metered::take;
 use crate::expr::{internal, meter};
 use arrow::array::{Array, ArrayRef, UInt32Array};
 use arrow::buffer::{BooleanBuffer, NullBuffer};
-use arrow::compute::{concat, take};
+use arrow::compute::concat;
 use olly_types::{Error, Result, Type};
 
 /// Rows that states are given at once.
@@ -131,7 +132,7 @@ fn by_states(call: &Resolved, rows: &Rows<'_>) -> Result<ArrayRef> {
     if made == frames.len() {
         return Ok(values);
     }
-    take(&values, &UInt32Array::from(frames), None).map_err(internal)
+    take(&values, &UInt32Array::from(frames)).map_err(internal)
 }
 
 /// Results of one frame after the other.
@@ -238,7 +239,7 @@ impl<'a> Results<'a> {
             }
             _ => {
                 let at = UInt32Array::from(std::mem::take(&mut self.at));
-                self.args.iter().map(|a| take(a, &at, None).map_err(internal)).collect::<Result<Vec<_>>>()?
+                self.args.iter().map(|a| take(a, &at).map_err(internal)).collect::<Result<Vec<_>>>()?
             }
         };
         self.states.update(&args, &self.of, self.groups)?;

@@ -6,11 +6,11 @@ use super::places::{NONE, pick};
 use super::{LOOK_ROWS, Rows};
 use crate::agg::combinator::Resolved;
 use crate::expr::meter;
+use crate::expr::metered::array_of;
 use crate::func::num::{natives, wides};
 use crate::with_native;
 use arrow::array::{Array, ArrayRef, AsArray, make_array};
 use arrow::datatypes::{DataType, Float32Type, Float64Type};
-use olly_types::value::array_of;
 use olly_types::{Result, Type, Value};
 use std::collections::VecDeque;
 

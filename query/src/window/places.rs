@@ -3,11 +3,10 @@
 use super::functions::bad;
 use super::{LOOK_ROWS, Rows};
 use crate::agg::combinator::Resolved;
+use crate::expr::metered::{array_of, interleave, take};
 use crate::expr::{internal, meter};
 use crate::func::num::natives;
 use arrow::array::{ArrayRef, UInt32Array};
-use arrow::compute::{interleave, take};
-use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Value};
 
 /// No row.
@@ -16,7 +15,7 @@ pub(super) const NONE: u32 = u32::MAX;
 /// The values at these places; where there is [`NONE`], the only one of `otherwise`, or its value of the row that asks.
 pub(super) fn pick(values: &ArrayRef, at: Vec<u32>, otherwise: &ArrayRef) -> Result<ArrayRef> {
     if !at.contains(&NONE) {
-        return take(values, &UInt32Array::from(at), None).map_err(internal);
+        return take(values, &UInt32Array::from(at)).map_err(internal);
     }
     let other = |row: usize| if otherwise.len() == 1 { 0 } else { row };
     let places: Vec<(usize, usize)> =

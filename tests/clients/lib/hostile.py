@@ -109,6 +109,31 @@ FAMILIES = [
     "SELECT groupArray(number) FROM numbers(10000000) FORMAT RowBinary",
     "SELECT number, map('a', number, 'b', number) FROM numbers(100000000) FORMAT ArrowStream",
     "SELECT * FROM (SELECT number, repeat('y', 100000) FROM numbers(1000000)) FORMAT PrettyCompact",
+    "SELECT number, repeat(toString(number), 1000000) AS f FROM numbers(1) ORDER BY number WITH FILL TO 100000 INTERPOLATE (f)",
+    "SELECT number, toFixedString('a', 1000000) AS f FROM numbers(1) ORDER BY number WITH FILL TO 100000",
+    "SELECT range(number + 100000) AS p, number FROM numbers(1) ORDER BY p, number WITH FILL TO 100000",
+    "SELECT * FROM format(JSONEachRow, 'a FixedString(256)', repeat(repeat('{}\\n', 1000), 10000))",
+    "SELECT * FROM format(JSONEachRow, 'a FixedString(1000000)', repeat('{}\\n', 10000)) SETTINGS allow_suspicious_fixed_string_types = 1",
+    """SELECT * FROM format(JSONColumns, 'a FixedString(1000000), b UInt8', concat('{"b":[', repeat('1,', 10000), '1]}')) SETTINGS allow_suspicious_fixed_string_types = 1""",
+    *(f"SELECT length(formatRow('{name}'{', a' * 20})) FROM (SELECT arrayWithConstant(50 + number, repeat('a', 1000000)) AS a FROM numbers(1))"
+      for name in ("RowBinary", "SQLInsert", "CSV")),
+]
+
+WIDE = "toFixedString('a', 1000000)"
+
+# One wide value, default or NULL in very many places: refused before the memory is taken.
+MULTIPLIED = [
+    "SELECT groupArrayInsertAt(repeat('a', 1000000))('x', number + 10000) FROM numbers(1)",
+    f"SELECT groupArrayInsertAt({WIDE}, number + 10000) FROM numbers(1)",
+    f"SELECT length(arrayResize([{WIDE}], 100000 + number)) FROM numbers(1)",
+    "SELECT length(arrayResize([range(100000)], 100000 + number, range(100000))) FROM numbers(1)",
+    "SELECT length(JSONExtract(concat('[', repeat('{},', 10000 + number), '{}]'), 'Array(Tuple(a FixedString(1000000)))')) FROM numbers(1)",
+    """SELECT JSONExtractKeysAndValues(concat('{', repeat('"a":"b",', 10000 + number), '"a":"b"}'), 'FixedString(1000000)') FROM numbers(1)""",
+    f"SELECT arrayZipUnaligned([{WIDE}], range(10000 + number)) FROM numbers(1)",
+    "SELECT arrayZipUnaligned([toFixedString('a', 200)], range(10000000 + number)) FROM numbers(1)",
+    f"SELECT anyResample(0, 100000, 1)({WIDE}, number) FROM numbers(1)",
+    f"SELECT number, anyIf({WIDE}, number = 0) FROM numbers(10000) GROUP BY number",
+    f"SELECT arrayMap(x -> if(x = 0, {WIDE}, NULL), range(10000 + number)) FROM numbers(1)",
 ]
 
 # Those that end with neither an answer nor the code of a limit, but with ClickHouse's own: (code, why).

@@ -3,10 +3,11 @@
 use super::{COMBINATOR, Combinator};
 use crate::agg::States;
 use crate::expr::internal;
+use crate::expr::metered::array_of;
 use crate::state::{Reader, put_u64, put_value, take_value};
 use arrow::array::ArrayRef;
 use arrow::row::{RowConverter, SortField};
-use olly_types::value::{array_of, value_at};
+use olly_types::value::value_at;
 use olly_types::{Result, Type, Value};
 use std::collections::HashSet;
 use std::sync::Arc;

@@ -42,7 +42,7 @@ impl Parts {
     /// Results of these parts.
     pub fn finish(&mut self, parts: Vec<u32>) -> Result<ArrayRef> {
         let results = self.states.finish(0, self.used)?;
-        arrow::compute::take(&results, &UInt32Array::from(parts), None).map_err(internal)
+        crate::expr::metered::take(&results, &UInt32Array::from(parts)).map_err(internal)
     }
     /// Forgets all parts.
     pub fn clear(&mut self) {

@@ -41,7 +41,7 @@ pub fn distinct_rows(array: &ArrayRef, groups: &[u32], total: usize) -> Result<O
         }
     }
     let codes = UInt32Array::from(codes);
-    let values = arrow::compute::take(coded.values(), &codes, None).map_err(internal)?;
+    let values = crate::expr::metered::take(coded.values(), &codes).map_err(internal)?;
     Ok(Some(DistinctRows { values, groups: own, times: Arc::new(UInt64Array::from(times)) }))
 }
 

@@ -115,7 +115,7 @@ fn spread(args: &[ArrayRef], groups: &[u32]) -> Result<(Vec<ArrayRef>, Vec<u32>)
             return Err(Error::new(Code::SizesOfArraysDoNotMatch, text));
         }
         spread.get_or_insert(out);
-        items.push(arrow::compute::take(list.values(), &UInt32Array::from(picks), None).map_err(internal)?);
+        items.push(crate::expr::metered::take(list.values(), &UInt32Array::from(picks)).map_err(internal)?);
     }
     Ok((items, spread.unwrap_or_default()))
 }

@@ -518,7 +518,7 @@ impl Parser<'_> {
                 let (key, descending) = self.sorting_key()?;
                 (s.order_by, s.descending) = (Some(key), descending);
             } else if s.sample_by.is_none() && self.kw("SAMPLE BY") {
-                s.sample_by = Some(self.expr()?);
+                s.sample_by = Some(self.bare_expr()?);
             } else if s.ttl.is_empty() && self.kw("TTL") {
                 s.ttl = self.ttl_list()?;
             } else if s.settings.is_empty() && self.kw("SETTINGS") {
