@@ -279,7 +279,15 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
             let digits = Expr::literal(Value::UInt(3), Type::UInt8);
             let zone = args.get(2).filter(|zone| matches!(zone.as_literal(), Some(Value::Bytes(_)))).cloned();
             let given = [args[0].clone(), digits].into_iter().chain(zone).collect();
+            let dictionary = over_dictionary(&args);
             args[0] = call_named("parseDateTime64BestEffort", given, context)?;
+            let number = call(function, args, context)?;
+            // The time in between cannot be LowCardinality.
+            if !dictionary || !number.ty.can_be_low_cardinality() {
+                return Ok(number);
+            }
+            let ty = Type::low_cardinality(number.ty.clone());
+            return coerce(number, &ty, context);
         }
         "acosh" | "asinh" | "atanh" | "atan2" | "hypot" | "max2" | "min2" | "pow" | "sigmoid" => {
             // They compute with floats, those of one argument also of wide integers.

@@ -67,3 +67,6 @@ SELECT formatRow('ValuesWithNames', 1);
 -- Wide numbers with so many digits.
 SELECT toDecimalString(toDecimal256('-1.255', 10), 2) a, toDecimalString(toDecimal256('9.995', 3), 2) b, toDecimalString(toDecimal256('-0.001', 3), 0) c, toDecimalString(toDecimal256('1.5', 1), 4) d, toDecimalString(toDecimal256('-9.5', 1), 0) e;
 SELECT toDecimalString(toInt256(-5), 2) a, toDecimalString(toUInt256(-1), 0) b, toDecimalString(toDecimal128('-1.255', 10), 2) c;
+-- Weeks of texts that are LowCardinality.
+SELECT toWeek(CAST(NULL, 'LowCardinality(Nullable(String))')), toYearWeek(toLowCardinality('2020-01-05')), toDayOfWeek('2020-01-05');
+SELECT toWeek(toLowCardinality(concat('2020-01-1', toString(number))), 1), toDayOfWeek(toLowCardinality(toNullable(concat('2020-01-1', toString(number))))) FROM numbers(3);
