@@ -341,7 +341,7 @@ impl TableDef {
         })?;
         let mut ids = Vec::new();
         for (column, ty) in self.all_columns().zip(self.types()?) {
-            let found = schema.column_named(column.name).filter(|c| c.ty == *ty && c.is_stored());
+            let found = schema.column_named(column.name).filter(|c| ty.is_stored_as(&c.ty) && c.is_stored());
             let found = found.ok_or_else(|| {
                 let text = format!("Table {DATABASE}.{} has no stored column {} of type {ty}", self.name, column.name);
                 Error::new(Code::NoSuchColumnInTable, text)

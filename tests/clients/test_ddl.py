@@ -7,7 +7,7 @@ import re
 import subprocess
 import sys
 import tempfile
-from concurrent.futures import ProcessPoolExecutor
+from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor
 from multiprocessing import get_context
 
 import pytest
@@ -95,6 +95,20 @@ def test_random_lives_of_tables_answer_as_clickhouse(ask, tmp_path):
         ask(f"DROP TABLE {name}")
     assert not told, "\n".join(told)
     assert equal > 4 * LIVES, "most lives ended early"
+
+
+def test_of_statements_at_once_one_gets_a_uuid(ask, server):
+    def create(n):
+        uuid = f"00000000-0000-4000-8000-{n // 4 + 1:012}"
+        try:
+            server.query(f"CREATE TABLE {DATABASE}.t{n} UUID '{uuid}' (k UInt8) ENGINE = Memory")
+        except QueryError as error:
+            return error.code
+        return 0
+
+    with ThreadPoolExecutor(4) as pool:
+        codes = list(pool.map(create, range(20)))
+    assert sorted(codes) == [0] * 5 + [57] * 15
 
 
 def main():

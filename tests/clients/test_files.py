@@ -22,6 +22,7 @@ def test_what_was_written_is_read_back(db, name):
     assert db.rows(f"SELECT * FROM file('{path}', '{fmt}') ORDER BY n") == SEEN
     assert [row[0] for row in db.rows(f"DESC file('{path}', '{fmt}')")] == ["n", "s", "f"]
     assert db.rows(f"SELECT _file, count() FROM file('{path}', '{fmt}', 'n UInt64, s String, f Nullable(Float64)') GROUP BY _file") == [[name, 5]]
+    assert db.rows(f"SELECT _row_number FROM file('{path}', '{fmt}') WHERE n > 2 ORDER BY n") == [[3], [4]]
 
 
 @pytest.mark.parametrize("fmt, data, select, stored", [

@@ -326,7 +326,7 @@ def test_table_function_with_a_structure(client):
 def test_formats_that_do_not_fit(client):
     for sql, code, told in (
         ("SELECT 1 FORMAT JSONEachRwo", 73, "JSONEachRow"), ("SELECT 1 FORMAT ORC", 48, "ORC"), ("SELECT 1 FORMAT JSONAsString", 399, "suitable for output"),
-        ("INSERT INTO FUNCTION null('a UInt8') FORMAT Pretty 1", 398, "suitable for input"),
+        ("INSERT INTO FUNCTION null('a UInt8') FORMAT Pretty 1", 85, "suitable for input"),
         ("SELECT 1 FORMAT CustomSeparated SETTINGS format_custom_escaping_rule = 'Any'", 36, "Escaped"),
     ):
         with pytest.raises(QueryError, match=told) as error:

@@ -13,7 +13,7 @@ import urllib.parse
 import pytest
 from clickhouse_driver import Client, errors
 
-from lib.hostile import BIG, ENDLESS, FAMILIES, MULTIPLIED, REFUSED, SINGLE
+from lib.hostile import BIG, ENDLESS, FAMILIES, MULTIPLIED, REFUSED, SINGLE, STREAMED
 from lib.load import Connection, Load, Request, make_table
 from lib.server import QueryError, code_of
 from lib.wait import until
@@ -131,6 +131,19 @@ def test_multiplied_values_are_refused_before_they_are_made(shared, sql):
     code, _ = run(shared, sql, max_execution_time=20, allow_suspicious_fixed_string_types=1)
     assert code == 241
     assert shared.peak_mib() <= PEAK_MIB
+
+
+@pytest.mark.parametrize("sql", STREAMED)
+def test_multiplied_values_pass_a_few_at_once(shared, sql):
+    assert shared.query(f"SELECT sum(length(identity(v))) FROM ({sql})", max_memory_usage=200_000_000).strip() == "2000000000"
+    assert shared.peak_mib() <= PEAK_MIB
+
+
+def test_a_join_gives_back_what_it_asked_for_its_pairs(shared):
+    """A gigabyte of arrays passes."""
+    arrays = "(SELECT number AS k, range(1000 + number) AS v FROM numbers(2)) b"
+    sql = f"SELECT sum(v[n % 2 + 1]) FROM (SELECT number AS n, n % 2 AS k FROM numbers(130000)) a JOIN {arrays} USING k"
+    assert shared.query(sql, max_memory_usage=100_000_000).strip() == "65000"
 
 
 def test_sixteen_at_once(shared, capsys):
@@ -289,7 +302,7 @@ def test_a_block_larger_than_memory_is_refused(own):
     server.query("CREATE TABLE t (s String) ENGINE = MergeTree ORDER BY tuple()")
     before = server.peak_mib()
     # The driver sends a compressed block as one frame, which may have 64 MiB.
-    for compression, code in ((False, 241), ("lz4", 89)):
+    for compression, code in ((False, 241), ("lz4", 39)):
         client = Client("127.0.0.1", server.port("clickhouse-native"), compression=compression)
         with pytest.raises(errors.ServerException) as refused:
             client.execute("INSERT INTO t VALUES", [["x" * 4_000_000]] * 80)

@@ -289,3 +289,11 @@ def test_a_default_that_is_too_large_loses_no_rows(own, service):
     server.query("ALTER TABLE otel_logs ADD COLUMN much String MATERIALIZED repeat(Body, 120)")
     assert send_bodies(server, service, *[f"{i:01000}" for i in range(700)]).rejected_log_records == 0
     assert server.query("SELECT count(), min(length(much)) FROM otel_logs") == "700\t120000\n"
+
+
+def test_the_time_may_get_a_zone(own, service):
+    server = own().start()
+    send_bodies(server, service, "a")
+    server.query("ALTER TABLE otel_logs MODIFY COLUMN Timestamp DateTime64(9, 'UTC')")
+    send_bodies(server, service, "b")
+    assert server.query("SELECT Body, toTypeName(Timestamp) FROM otel_logs ORDER BY Body", fmt="TSVRaw") == "".join(f"{body}\tDateTime64(9, 'UTC')\n" for body in "ab")

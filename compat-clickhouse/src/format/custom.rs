@@ -77,6 +77,7 @@ impl Custom {
 
 impl Writer for Custom {
     fn begin(&mut self, out: &mut Vec<u8>) -> Result<()> {
+        self.rows = 0;
         out.extend_from_slice(&self.options.custom.result_before);
         if self.names {
             let names: Vec<String> = self.header.iter().map(|(n, _)| n.clone()).collect();

@@ -3,7 +3,7 @@
 use super::arrow_import::{Import, optional};
 use super::arrow_read::{schema_of_file, schema_of_stream};
 use super::row_binary::named_types;
-use super::{FormatOptions, Kind, input, parquet_read, reader};
+use super::{FormatOptions, Kind, avro_read, input, parquet_read, reader};
 use crate::input::Slice;
 use arrow::array::new_empty_array;
 use arrow::datatypes::{DataType, Field};
@@ -21,6 +21,7 @@ pub(super) fn columns(name: &str, data: &[u8], options: &FormatOptions) -> Resul
         Kind::Parquet => of_fields(&parquet_read::fields(data)?),
         Kind::Arrow => of_fields(&schema_of_file(data)?.fields),
         Kind::ArrowStream => of_fields(&schema_of_stream(data)?.fields),
+        Kind::Avro => avro_read::columns(data).map(Some),
         Kind::Native => {
             let mut source = Slice(data);
             let first = futures::executor::block_on(reader(name, &[], options)?.next(&mut source))?;

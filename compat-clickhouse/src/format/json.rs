@@ -100,6 +100,7 @@ impl EachRow {
 
 impl Writer for EachRow {
     fn begin(&mut self, out: &mut Vec<u8>) -> Result<()> {
+        self.rows = 0;
         if self.options.json_array_of_rows {
             out.extend_from_slice(b"[\n");
         }
@@ -230,6 +231,7 @@ impl PrettyEachRow {
 
 impl Writer for PrettyEachRow {
     fn begin(&mut self, out: &mut Vec<u8>) -> Result<()> {
+        self.rows = 0;
         if self.options.json_array_of_rows {
             out.extend_from_slice(b"[\n");
         }
@@ -429,6 +431,7 @@ impl Json {
 
 impl Writer for Json {
     fn begin(&mut self, out: &mut Vec<u8>) -> Result<()> {
+        self.rows = 0;
         self.meta(out);
         out.extend_from_slice(b"\t[\n");
         Ok(())

@@ -15,6 +15,7 @@ mod csv;
 mod csv_read;
 mod custom;
 mod described;
+mod each_row;
 mod flatten;
 mod guess;
 mod hash;
@@ -54,6 +55,7 @@ mod whole;
 mod write;
 mod xml;
 
+pub use each_row::row_writer;
 pub use options::FormatOptions;
 pub use read::{BlockReader, reader, reader_for};
 pub use table::{columns_of, given, table};
@@ -122,6 +124,25 @@ pub enum Kind {
     Values,
     Vertical,
     Xml,
+}
+
+impl Kind {
+    /// Whether ClickHouse writes it row by row, and not by blocks or columns.
+    fn is_of_rows(self) -> bool {
+        !matches!(
+            self,
+            Kind::Arrow
+                | Kind::ArrowStream
+                | Kind::Hash
+                | Kind::JsonColumns(_)
+                | Kind::Native
+                | Kind::Npy
+                | Kind::Null
+                | Kind::Parquet
+                | Kind::Pretty(_)
+                | Kind::Template
+        )
+    }
 }
 
 /// The forms of JSON by columns.
@@ -351,7 +372,7 @@ pub fn output(name: &str) -> Result<&'static Format> {
 /// The format of a name that data is read in.
 ///
 /// # Errors
-/// As [`unknown`], and 398 for a format that is written only.
+/// As [`unknown`], and 85 for a format that is written only.
 pub fn input(name: &str) -> Result<&'static Format> {
     let format = find(name).ok_or_else(|| unknown(name))?;
     let unfit = || Error::new(Code::FormatIsNotSuitableForInput, format!("Format {name} is not suitable for input"));

@@ -192,7 +192,12 @@ impl FormatOptions {
         };
         let text = TextOptions { dates_alone: true, ..s.text_options(zone, now_seconds)? };
         let delimiter = s.get("format_csv_delimiter").unwrap_or(",");
-        let &[csv_delimiter] = delimiter.as_bytes() else { return Err(bad("format_csv_delimiter", delimiter)) };
+        let csv_delimiter = match delimiter.as_bytes() {
+            // No character is the zero byte.
+            [] => 0,
+            [one] => *one,
+            _ => return Err(bad("format_csv_delimiter", delimiter)),
+        };
         Ok(FormatOptions {
             text,
             csv_delimiter,

@@ -49,6 +49,11 @@ impl SqlInsert {
 }
 
 impl Writer for SqlInsert {
+    fn begin(&mut self, _out: &mut Vec<u8>) -> Result<()> {
+        self.rows = 0;
+        Ok(())
+    }
+
     fn block(&mut self, block: &Block, out: &mut Vec<u8>) -> Result<()> {
         let columns = printers(block, &self.options)?;
         for row in 0..block.rows {

@@ -3,8 +3,7 @@
 use super::{FormatOptions, empty_block, input, reader, structure};
 use crate::block::{Block, Given};
 use crate::input::Input;
-use arrow::array::{ArrayRef, AsArray};
-use olly_types::batch::value_bytes;
+use olly_query::expr::copies;
 use olly_types::{Result, Type};
 
 /// All rows of some data, with the defaults of their types where the data has no values.
@@ -47,14 +46,9 @@ pub async fn given(
     }
     if all.len() > 1 {
         let arrays = all.iter().flat_map(|given| &given.block.columns);
-        source.hold(arrays.map(|(_, _, array)| copied_bytes(array)).sum())?;
+        source.hold(arrays.map(|(_, _, array)| copies::whole(array)).sum())?;
     }
     Given::joined(all)
-}
-
-/// What is there a second time while arrays are joined: of texts their views alone.
-fn copied_bytes(array: &ArrayRef) -> usize {
-    array.as_binary_view_opt().map_or_else(|| value_bytes(array) as usize, |texts| 16 * texts.views().len())
 }
 
 /// The columns of some data in a format that nobody described.

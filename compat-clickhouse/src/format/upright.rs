@@ -78,6 +78,11 @@ impl Vertical {
 }
 
 impl Writer for Vertical {
+    fn begin(&mut self, _out: &mut Vec<u8>) -> Result<()> {
+        self.rows = 0;
+        Ok(())
+    }
+
     fn block(&mut self, block: &Block, out: &mut Vec<u8>) -> Result<()> {
         if self.rows > 0 && self.rows < self.options.pretty.max_rows && block.rows > 0 {
             out.push(b'\n');

@@ -20,6 +20,11 @@ impl Values {
 }
 
 impl Writer for Values {
+    fn begin(&mut self, _out: &mut Vec<u8>) -> Result<()> {
+        self.rows = 0;
+        Ok(())
+    }
+
     fn block(&mut self, block: &Block, out: &mut Vec<u8>) -> Result<()> {
         let columns = printers(block, &self.options)?;
         for row in 0..block.rows {

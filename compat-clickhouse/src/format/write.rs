@@ -26,7 +26,7 @@ pub struct Summary {
 
 /// Writes one result.
 pub trait Writer: Send {
-    /// What stands before the rows.
+    /// What stands before the rows. A writer that [`super::row_writer`] gives out begins again here, without the rows before.
     fn begin(&mut self, _out: &mut Vec<u8>) -> Result<()> {
         Ok(())
     }

@@ -118,6 +118,7 @@ impl Xml {
 
 impl Writer for Xml {
     fn begin(&mut self, out: &mut Vec<u8>) -> Result<()> {
+        self.rows = 0;
         out.extend_from_slice(b"<?xml version='1.0' encoding='UTF-8' ?>\n<result>\n\t<meta>\n\t\t<columns>\n");
         for (name, ty) in &self.header {
             line(3, &[b"<column>"], out);

@@ -57,7 +57,7 @@ fn dictionaries(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         };
         let ((keys, key_types), (attributes, attribute_types)) = (names(true), names(false));
         // Until its first use ClickHouse says of a dictionary only what its columns are.
-        let loaded = cx.engine.dictionaries.size(cx.session.tenant.tenant, t.uuid);
+        let loaded = cx.engine.dictionaries.size(cx.session.tenant.tenant, t.id);
         let (rows, bytes) = loaded.unwrap_or_default();
         let known = |text: String| if loaded.is_some() { text } else { String::new() };
         let argument = |name: &str| {

@@ -1,10 +1,10 @@
 //! Rows of files: taking compressions off, and encoding.
 
-use crate::format::{self, FormatOptions, Summary};
+use crate::format::{self, Summary};
 use crate::http::{Encoder, Encoding, unpacked};
-use olly_query::engine::{Block, FileFormat, RowsEncoder, Settings, SystemContext, WriteWhole};
+use olly_query::engine::{Block, FileFormat, RowsEncoder, SystemContext};
+use olly_types::Result;
 use olly_types::budget::Reservation;
-use olly_types::{Result, UnixNanos};
 
 pub fn unpack(compression: &str, data: &[u8], memory: &mut Reservation) -> Result<Vec<u8>> {
     match Encoding::of(compression)? {
@@ -50,16 +50,4 @@ pub fn encoder(wanted: &FileFormat<'_>, cx: &SystemContext<'_>) -> Result<Box<dy
     let writer = format::writer(wanted.format, wanted.header, &options)?;
     let encoding = wanted.compression.map_or(Ok(None), Encoding::of)?;
     Ok(Box::new(Rows { writer, encoder: Encoder::new(false, encoding, LEVEL)?, first: !wanted.behind_others }))
-}
-
-/// The settings are read once, for all the blocks that are written.
-pub fn whole_writer(name: &str, settings: &Settings, now: UnixNanos) -> Result<WriteWhole> {
-    let options = FormatOptions::read(settings, now.0.div_euclid(1_000_000_000))?;
-    let name = name.to_string();
-    Ok(Box::new(move |block: &Block, out: &mut Vec<u8>| {
-        let mut writer = format::writer(&name, &block.header(), &options)?;
-        writer.begin(out)?;
-        writer.block(block, out)?;
-        writer.end(&Summary::default(), out)
-    }))
 }

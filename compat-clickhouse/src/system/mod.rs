@@ -136,7 +136,7 @@ impl SystemTables for Tables {
     }
 
     fn writers(&self) -> Option<olly_query::engine::Writers> {
-        Some(files::whole_writer)
+        Some(format::row_writer)
     }
 }
 

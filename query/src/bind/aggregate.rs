@@ -111,17 +111,20 @@ impl<'a> Binder<'a> {
             key.push_str(&a.key());
             key.push(',');
         }
-        if let Some((id, _, call)) = s.aggs.iter().find(|(_, k, _)| *k == key) {
-            return self.state_of_given(Expr::column(*id, call.resolved.result.clone()), given);
-        }
-        let resolved = Arc::new(resolve(name, parameters, &types)?);
-        let ty = resolved.result.clone();
-        let id = self.fresh();
-        s.aggs.push((id, key, AggCall { resolved, args }));
+        let (id, ty) = match s.aggs.iter().find(|(_, k, _)| *k == key) {
+            Some((id, _, call)) => (*id, call.resolved.result.clone()),
+            None => {
+                let resolved = Arc::new(resolve(name, parameters, &types)?);
+                let (id, ty) = (self.fresh(), resolved.result.clone());
+                s.aggs.push((id, key, AggCall { resolved, args }));
+                (id, ty)
+            }
+        };
         self.state_of_given(Expr::column(id, ty), given)
     }
 
-    /// An aggregate's result; a state of texts tells the type that they were made of.
+    /// An aggregate's result; a state of texts tells the type that they were made of. The aggregate cannot say so itself: texts
+    /// depend on the query's settings, which it has not, and suffixes read their arguments by the types that it is resolved for.
     pub(super) fn state_of_given(&self, result: Expr, given: Option<Type>) -> Result<Expr> {
         let (Type::AggregateFunction(state), Some(given)) = (&result.ty, given) else { return Ok(result) };
         let (own, mut arguments) = (state.arguments.to_vec(), state.arguments.to_vec());

@@ -180,14 +180,6 @@ impl<'a> Binder<'a> {
         }
     }
 
-    /// A table computes its ALIAS columns itself, whatever the source behind it has by their names.
-    fn take_own_aliases(&self, source: &mut Source, schema: &TableSchema) {
-        for c in readable(schema).filter(|c| c.default_kind == DefaultKind::Alias) {
-            source.columns.retain(|other| other.name != c.name);
-            source.columns.push(self.offered(c, self.env.context.stored_type(&c.ty), Target::Stored(c.id)));
-        }
-    }
-
     pub(super) fn stored_source(
         &self,
         snapshot: Arc<dyn olly_types::port::TableSnapshot>,
@@ -236,14 +228,35 @@ impl<'a> Binder<'a> {
     fn declared(
         &self,
         plan: Plan,
-        mut source: Source,
+        source: Source,
         schema: &TableSchema,
         alias: Option<String>,
     ) -> Result<(Plan, Source)> {
-        self.take_own_aliases(&mut source, schema);
+        let (plan, mut source) = self.in_declared_types(plan, source, schema, alias)?;
+        let mut rest = std::mem::take(&mut source.columns);
+        for c in readable(schema) {
+            let read = rest.iter().position(|s| s.name == c.name).map(|at| rest.remove(at));
+            source.columns.extend(match c.default_kind {
+                // The table computes it of its own columns when it is asked for, whatever the source has by that name.
+                DefaultKind::Alias => Some(self.offered(c, self.env.context.stored_type(&c.ty), Target::Stored(c.id))),
+                _ => read,
+            });
+        }
+        source.columns.extend(rest);
+        Ok((plan, source))
+    }
+
+    /// The columns that such a table reads of the source, and the virtual ones that it hands on.
+    fn in_declared_types(
+        &self,
+        plan: Plan,
+        source: Source,
+        schema: &TableSchema,
+        alias: Option<String>,
+    ) -> Result<(Plan, Source)> {
         let name = Some((Arc::clone(&schema.database), Arc::clone(&schema.name)));
         let mut places = Vec::with_capacity(schema.columns.len());
-        for c in readable(schema) {
+        for c in readable(schema).filter(|c| c.default_kind != DefaultKind::Alias) {
             let place = source.columns.iter().position(|s| s.name == c.name);
             // Its table has lost the column since; the others can be read.
             if place.is_none() && (schema.engine == Engine::MaterializedView || is_read_by_name(schema, c)) {
@@ -265,8 +278,8 @@ impl<'a> Binder<'a> {
                 })
                 .collect();
             // A materialized view has the virtual columns of its table, if it has all columns that these may be made of.
-            let is_whole =
-                schema.engine == Engine::MaterializedView && own.iter().flatten().all(|c| is_virtual(&c.name));
+            let has = |c: &SourceColumn| is_virtual(&c.name) || readable(schema).any(|own| own.name == c.name);
+            let is_whole = schema.engine == Engine::MaterializedView && own.iter().flatten().all(has);
             let stays = |c: &SourceColumn| match &*c.name {
                 name if ORIGIN.contains(&name) => has_origin_behind(schema, name),
                 name => is_whole && !c.asterisk || [shards::NUMBER, shards::COUNT].contains(&name),
@@ -288,11 +301,6 @@ impl<'a> Binder<'a> {
         scope.sources.push(source);
         let (mut exprs, mut columns) = (Vec::with_capacity(wanted.len()), Vec::with_capacity(wanted.len()));
         for (place, name, ty, asterisk) in wanted {
-            // An ALIAS reads the columns in their declared types, and only when it is asked for.
-            if let Some(c) = schema.column_named(&name).filter(|c| c.default_kind == DefaultKind::Alias) {
-                columns.push(self.offered(c, ty, Target::Stored(c.id)));
-                continue;
-            }
             let id = self.fresh();
             let value = in_range(self.source_column(&mut scope, 0, place)?, &ty, &self.env.context)?;
             exprs.push((Col { id, ty: ty.clone() }, value));

@@ -460,8 +460,19 @@ pub fn element(tuple: &Expr, i: usize, context: &EvalContext) -> Result<Expr> {
     call_named("tupleElement", vec![tuple.clone(), place], context)
 }
 
+/// The elements of a tuple that is a literal.
+pub(super) fn literal_elements(tuple: &Expr) -> Option<Vec<Expr>> {
+    let (Some(Value::Tuple(values)), Type::Tuple(types)) = (tuple.as_literal(), &tuple.ty) else { return None };
+    Some(values.iter().zip(types.iter()).map(|(v, (_, ty))| Expr::literal(v.clone(), ty.clone())).collect())
+}
+
 /// All `n` elements of a tuple.
 pub fn elements(tuple: &Expr, n: usize, context: &EvalContext) -> Result<Vec<Expr>> {
+    // A literal would be copied and computed whole for each.
+    if let Some(all) = literal_elements(tuple).filter(|all| all.len() == n) {
+        return Ok(all);
+    }
+    super::work::check_copies(tuple, n)?;
     (1..=n).map(|i| element(tuple, i, context)).collect()
 }
 

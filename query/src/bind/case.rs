@@ -6,7 +6,7 @@ use crate::expr::Expr;
 use crate::func::EvalContext;
 use crate::func::coerce::with_strings;
 use crate::sql::ast;
-use olly_types::{Error, Result, Type, Value};
+use olly_types::{Code, Error, Result, Type, Value};
 
 impl Binder<'_> {
     /// `CASE x WHEN v THEN r … ELSE e END`: the first value that equals x decides.
@@ -20,6 +20,7 @@ impl Binder<'_> {
 
     fn case_of(&self, mut args: Vec<Expr>) -> Result<Expr> {
         let (value, rest) = (args.remove(0), args);
+        self.count_copies(&value, rest.len() / 2)?;
         let constant = rest.iter().all(|e| e.as_literal().is_some());
         // The values of WHEN are looked up as an array's, unless NULL is among them; ELSE may be anything.
         let pairs = || rest.chunks_exact(2);
@@ -72,7 +73,8 @@ impl Binder<'_> {
         if null(value) {
             return self.simple_call("isNull", vec![when.clone()]);
         }
-        if value.ty.is_nullable() && when.ty.is_nullable() {
+        let looks_up_null = constant && when.as_literal().is_some_and(is_or_has_null);
+        if looks_up_null || value.ty.is_nullable() && when.ty.is_nullable() {
             return self.distinct(value.clone(), when.clone(), false);
         }
         let padded = matches!(when.as_literal(), Some(Value::Bytes(text)) if text.ends_with(&[0]));
@@ -99,55 +101,65 @@ impl Binder<'_> {
 
     /// `a IS [NOT] DISTINCT FROM b`, `a <=> b`: NULL equals NULL and nothing else.
     pub(super) fn distinct(&self, a: Expr, b: Expr, differ: bool) -> Result<Expr> {
-        let call = |name: &str, args: Vec<Expr>| self.simple_call(name, args);
-        let constant = |yes: bool| Expr::literal(Value::UInt(u64::from(yes)), Type::UInt8);
-        // What may be NULL is asked more than once, and may be such a comparison itself.
-        let copies = [&a, &b].into_iter().filter(|e| e.ty.is_nullable()).map(super::work::nodes).sum::<usize>();
-        self.work.add(self.env, copies)?;
-        let [a_null, b_null] = [call("isNull", vec![a.clone()])?, call("isNull", vec![b.clone()])?];
-        let either = call("or", vec![a_null.clone(), b_null.clone()])?;
-        let nulls = call(if differ { "notEquals" } else { "equals" }, vec![a_null, b_null])?;
-        if *a.ty.base() == Type::Nothing || *b.ty.base() == Type::Nothing {
-            return Ok(nulls);
-        }
-        let mut values = call(if differ { "notEquals" } else { "equals" }, vec![a.clone(), b.clone()])?;
-        if let (Type::Tuple(x), Type::Tuple(y)) = (a.ty.base(), b.ty.base())
-            && x.len() == y.len()
-            && !x.is_empty()
-            && values.ty.is_nullable()
-        {
-            // NULL is a value in their elements too. So it is in arrays, which need no copy of a tuple for each element; but there
-            // NaN is itself, and zero bytes may end a text.
-            let is_odd = |t: &Type| t.is_float() || matches!(t.unnamed(), Type::Tuple(_) | Type::FixedString(_));
-            let in_arrays = || {
-                let both = vec![call("array", vec![a.clone()])?, call("array", vec![b.clone()])?];
-                call(if differ { "notEquals" } else { "equals" }, both)
-            };
-            let is_plain = !x.iter().chain(y.iter()).any(|(_, t)| is_odd(t.base()));
-            values = match is_plain.then(in_arrays) {
-                Some(Ok(whole)) => whole,
-                _ => {
-                    self.work.add(self.env, x.len() * (super::work::nodes(&a) + super::work::nodes(&b)))?;
-                    let elements = |tuple: &Expr| super::elements(tuple, x.len(), &self.env.context);
-                    let mut each = vec![constant(!differ)];
-                    for (own, other) in elements(&a)?.into_iter().zip(elements(&b)?) {
-                        each.push(self.distinct(own, other, differ)?);
-                    }
-                    call(if differ { "or" } else { "and" }, each)?
-                }
-            };
-        }
-        if [&a, &b].iter().all(|e| e.ty.base().is_float()) && [&a, &b].iter().any(|e| e.ty.is_nullable()) {
-            // Beside a Nullable one NaN is as NULL is: not distinct from itself.
-            let nans = call("and", vec![call("isNaN", vec![a])?, call("isNaN", vec![b])?])?;
-            values = match differ {
-                true => call("and", vec![values, call("not", vec![nans])?])?,
-                false => call("or", vec![values, nans])?,
-            };
-        }
-        let values = call("ifNull", vec![values, constant(differ)])?;
-        call("if", vec![either, nulls, values])
+        distinct_values(a, b, differ, &self.env.context)
     }
+}
+
+/// Whether a value is NULL, or a tuple with one at any depth.
+fn is_or_has_null(value: &Value) -> bool {
+    match value {
+        Value::Tuple(parts) => parts.iter().any(is_or_has_null),
+        other => *other == Value::Null,
+    }
+}
+
+fn flag(yes: bool) -> Expr {
+    Expr::literal(Value::UInt(u64::from(yes)), Type::UInt8)
+}
+
+fn distinct_values(a: Expr, b: Expr, differ: bool, context: &EvalContext) -> Result<Expr> {
+    let call = |name: &str, args: Vec<Expr>| super::call_named(name, args, context);
+    let compare = if differ { "notEquals" } else { "equals" };
+    let are_null = || Ok::<_, Error>(vec![call("isNull", vec![a.clone()])?, call("isNull", vec![b.clone()])?]);
+    if *a.ty.base() == Type::Nothing || *b.ty.base() == Type::Nothing {
+        return call(compare, are_null()?);
+    }
+    let mut values = call(compare, vec![a.clone(), b.clone()])?;
+    if let (Type::Tuple(x), Type::Tuple(y)) = (a.ty.base(), b.ty.base())
+        && x.len() == y.len()
+        && !x.is_empty()
+        && values.ty.is_nullable()
+    {
+        // NULL is a value in their elements too. They are taken apart once they are computed: here each would copy its tuple.
+        let args = vec![a.clone(), b.clone(), flag(differ)];
+        values = super::call::typed_call("__distinctElements", args, Type::UInt8, context)?;
+    }
+    if !a.ty.is_nullable() && !b.ty.is_nullable() {
+        return super::coerce(call("ifNull", vec![values, flag(differ)])?, &Type::UInt8, context);
+    }
+    if a.ty.base().is_float() && b.ty.base().is_float() {
+        // Beside a Nullable one NaN is as NULL is: not distinct from itself.
+        let nans = call("and", vec![call("isNaN", vec![a.clone()])?, call("isNaN", vec![b.clone()])?])?;
+        values = match differ {
+            true => call("and", vec![values, call("not", vec![nans])?])?,
+            false => call("or", vec![values, nans])?,
+        };
+    }
+    let values = call("ifNull", vec![values, flag(differ)])?;
+    call("if", vec![call("or", are_null()?)?, call(compare, are_null()?)?, values])
+}
+
+/// What `__distinctElements(a, b, differ)` computes: [`Binder::distinct`] of two tuples, by their elements.
+pub(crate) fn distinct_elements(args: &[Expr], context: &EvalContext) -> Result<Expr> {
+    let wrong = || Error::new(Code::LogicalError, "two tuples and a flag are expected");
+    let [a, b, differ] = args else { return Err(wrong()) };
+    let (Type::Tuple(types), Some(differ)) = (a.ty.base(), truth(differ)) else { return Err(wrong()) };
+    let elements = |tuple: &Expr| super::elements(tuple, types.len(), context);
+    let mut each = vec![flag(!differ)];
+    for (own, other) in elements(a)?.into_iter().zip(elements(b)?) {
+        each.push(distinct_values(own, other, differ, context)?);
+    }
+    super::coerce(super::call_named(if differ { "or" } else { "and" }, each, context)?, &Type::UInt8, context)
 }
 
 /// A call whose value is known without that of its arguments: whether something IS NULL that cannot be, AND beside false, OR beside

@@ -31,9 +31,12 @@ pub(super) fn read_literal(
     match (a.ty.base(), b.ty.base()) {
         (Type::Ipv4, Type::Ipv6) => *a = super::call_named("toIPv6", vec![a.clone()], context)?,
         (Type::Ipv6, Type::Ipv4) => *b = super::call_named("toIPv6", vec![b.clone()], context)?,
-        // Beside an Enum a constant FixedString names a member, with its zero bytes.
-        (Type::Enum8(_) | Type::Enum16(_), Type::FixedString(_)) => as_text(b),
-        (Type::FixedString(_), Type::Enum8(_) | Type::Enum16(_)) => as_text(a),
+        // Sixteen bytes are an address as they are.
+        (Type::FixedString(16), Type::Ipv6) => *a = super::call_named("toIPv6", vec![a.clone()], context)?,
+        (Type::Ipv6, Type::FixedString(16)) => *b = super::call_named("toIPv6", vec![b.clone()], context)?,
+        // Any other constant FixedString is read as a text is, with its zero bytes.
+        (other, Type::FixedString(_)) if !other.is_string() => as_text(b),
+        (Type::FixedString(_), other) if !other.is_string() => as_text(a),
         // An interval beside a number is its count, whatever its unit.
         (Type::Interval(_), n) if n.is_number() => *a = super::call_named("toInt64", vec![a.clone()], context)?,
         (n, Type::Interval(_)) if n.is_number() => *b = super::call_named("toInt64", vec![b.clone()], context)?,
@@ -174,12 +177,7 @@ fn elements(e: &Expr) -> Option<Vec<Expr>> {
     if let Some(args) = e.call("tuple") {
         return Some(args.to_vec());
     }
-    match (e.as_literal(), &e.ty) {
-        (Some(Value::Tuple(values)), Type::Tuple(types)) => {
-            Some(values.iter().zip(types.iter()).map(|(v, (_, t))| Expr::literal(v.clone(), t.clone())).collect())
-        }
-        _ => None,
-    }
+    super::call::literal_elements(e)
 }
 
 /// A date or time in the basic form and nothing else, as sets and comparisons of dates take it: a date has no time behind it, a

@@ -4,7 +4,7 @@ use super::{Binder, Scope, Source, Target, call_named, cast, coerce, elements};
 use crate::ddl::dictionary::{definition, layout_of, lifetime, open_end};
 use crate::engine::dictionaries::Lifetime;
 use crate::expr::networks::Network;
-use crate::expr::{Expr, ExprKind, KeyedRows, eval};
+use crate::expr::{Expr, ExprKind, KeyedRows, eval, metered};
 use crate::func::{Column, EvalContext};
 use crate::plan::cut::{Count, Cut};
 use crate::plan::{Bound, Col, Output, Plan};
@@ -319,7 +319,7 @@ impl Binder<'_> {
     ) -> Result<Arc<KeyedRows>> {
         let (loaded, tenant) = (&self.env.shared.dictionaries, self.env.session.tenant.tenant);
         let now = self.env.context.now;
-        if let Some(rows) = loaded.get(tenant, schema.uuid, lifetime(made_by), now) {
+        if let Some(rows) = loaded.get(tenant, schema.id, lifetime(made_by), now) {
             return Ok(rows);
         }
         // ClickHouse takes any name there.
@@ -331,7 +331,7 @@ impl Binder<'_> {
             loader.depth.set(self.depth.get());
             loader.load_dictionary(schema, made_by).map(Arc::new)
         })?;
-        loaded.put(tenant, schema.uuid, Arc::clone(&rows), now);
+        loaded.put(tenant, schema.id, Arc::clone(&rows), now);
         Ok(rows)
     }
 
@@ -438,7 +438,7 @@ impl Binder<'_> {
         if let Some(texts) = arrays.first().filter(|_| in_networks) {
             let (places, found) = distinct_networks(texts)?;
             for array in &mut values {
-                *array = arrow::compute::take(array, &places, None).map_err(internal)?;
+                *array = metered::take(array, &places).map_err(internal)?;
             }
             let short = found.iter().all(|n| n.is_ipv4());
             let texts: Vec<Value> = found.iter().map(|n| Value::bytes(n.text(short))).collect();

@@ -40,7 +40,9 @@ impl<'a> Binder<'a> {
         match &e.kind {
             ast::ExprKind::Literal(l) => super::literal(l),
             ast::ExprKind::Identifier(parts) => self.identifier(parts, s),
-            ast::ExprKind::Function(f) => self.function(f, s).map(|e| s.known_random(e)),
+            ast::ExprKind::Function(f) => {
+                self.work.of_call(self.env, || self.function(f, s)).map(|e| s.known_random(e))
+            }
             ast::ExprKind::Subquery(q) => self.scalar_subquery(q, s),
             ast::ExprKind::Parameter(p) => self.parameter(p),
             ast::ExprKind::Lambda(_) => Err(Error::new(

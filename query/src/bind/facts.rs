@@ -101,24 +101,15 @@ impl Binder<'_> {
                 Err(Error::unsupported("tcpPort() where the server has no port for ClickHouse's protocol"))
             }
             ("formatrow" | "formatrownonewline", [format, values @ ..]) => {
-                let context = &self.env.context;
                 let known = ["formatRow", "formatRowNoNewline"].contains(&f.name.as_str()) && !values.is_empty();
-                if known && text(format).is_ok_and(|format| format_row::is_of_writers(&format)) {
-                    let own = names.get(1..).unwrap_or_default();
-                    let given = format_row::as_result(own, &self.settings(), f.name == "formatRow");
-                    let mut all = args.clone();
-                    all.splice(1..1, given.map(|(value, ty)| Expr::literal(value, ty)));
-                    let function = crate::func::registry::find(format_row::AS_RESULT)
-                        .ok_or_else(|| Error::new(Code::LogicalError, "internal function __formatResult is missing"))?;
-                    return super::call(function, all, context);
+                match text(format) {
+                    Ok(format) if known => {
+                        let names = names.get(1..).unwrap_or_default();
+                        Ok(self.formatted(&format, names, values, f.name == "formatRow")?.0)
+                    }
+                    // For its error.
+                    _ => super::call_named(&f.name, args.clone(), &self.env.context),
                 }
-                let named = text(format).is_ok_and(|format| format.eq_ignore_ascii_case(format_row::NAMED));
-                if !named || values.is_empty() {
-                    return self.row_as_set(&f.name, args.clone());
-                }
-                let mut tuple = super::call_named("tuple", values.to_vec(), context)?;
-                tuple.ty = format_row::with_names(&tuple.ty, names.into_iter().skip(1).collect());
-                super::call_named(&f.name, vec![format.clone(), tuple], context)
             }
             (_, args) => {
                 let text = format!("Number of arguments for function {} doesn't match: passed {}", f.name, args.len());
@@ -127,18 +118,27 @@ impl Binder<'_> {
         }
     }
 
-    /// `formatRow` or `formatRowNoNewline`, by the settings of CSV and TSV in force.
-    pub(super) fn row_as_set(&self, function: &str, mut args: Vec<Expr>) -> Result<Expr> {
-        let context = &self.env.context;
-        let usual = super::call_named(function, args.clone(), context)?;
-        let format = args.first().and_then(Expr::as_literal);
-        let Some(signs) = format_row::as_set(format, &self.settings(), function == "formatRow")? else {
-            return Ok(usual);
-        };
-        args.splice(1..1, signs.map(|(value, ty)| Expr::literal(value, ty)));
-        let as_set = crate::func::registry::find(format_row::AS_SET)
-            .ok_or_else(|| Error::new(Code::LogicalError, "internal function __formatRow is missing"))?;
-        super::call(as_set, args, context)
+    /// Each row of the values in a format, by the settings in force, and what joins such texts to a result of several rows.
+    /// `ended`: with the ends of their lines.
+    pub(super) fn formatted(
+        &self,
+        format: &str,
+        names: &[String],
+        values: &[Expr],
+        ended: bool,
+    ) -> Result<(Expr, Option<&'static str>)> {
+        let (settings, context) = (self.settings(), &self.env.context);
+        let types = values.iter().map(|value| value.ty.without_inner_dictionaries());
+        let header: Vec<(String, Type)> = names.iter().cloned().zip(types).collect();
+        // A format is refused also where no row comes.
+        let writer = format_row::writer(format, &header, &settings, context)?;
+        // Names that are not written must not tell a call from the same one in GROUP BY.
+        let names = if writer.shows_names() { names.to_vec() } else { format_row::numbered(names.len()) };
+        let constants = format_row::constants(format, &names, &settings, ended).map(|(v, ty)| Expr::literal(v, ty));
+        let args = constants.into_iter().chain(values.iter().cloned()).collect();
+        let function = crate::func::registry::find(format_row::AS_RESULT.name)
+            .ok_or_else(|| Error::new(Code::LogicalError, "internal function __formatResult is missing"))?;
+        Ok((super::call(function, args, context)?, writer.between()))
     }
 
     /// A value that came with the query.

@@ -8,6 +8,7 @@ use crate::func::Column;
 use crate::func::coerce::{coerce, with_nulls_of};
 use crate::plan::Plan;
 use crate::sql::ast;
+use arrow::array::{ArrayRef, Int64Array};
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::BTreeMap;
@@ -171,6 +172,10 @@ impl Binder<'_> {
                     let array = array_of(&vec![value; block.rows], &ty)?;
                     block.columns.push((column.to_string(), ty, array));
                 }
+            }
+            if !block.columns.iter().any(|(n, ..)| n == "_row_number") {
+                let numbers: ArrayRef = Arc::new(Int64Array::from_iter_values(0..block.rows as i64));
+                block.columns.push(("_row_number".to_string(), Type::nullable(Type::Int64), numbers));
             }
             kept += block.bytes();
             held.resize(kept)?;

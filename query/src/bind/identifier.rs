@@ -54,6 +54,14 @@ impl Binder<'_> {
                 continue;
             }
             let Some(mut e) = self.try_identifier(head, s)? else { continue };
+            // An alias that has no such part leaves it to the column of its name.
+            if let ([alias], [part, ..]) = (head, tail)
+                && s.aliases.contains_key(*alias)
+                && self.subcolumn(e.clone(), part).is_err()
+                && let Some(column) = self.column(head, s)?
+            {
+                e = s.shown(column)?;
+            }
             // Items of ARRAY JOIN that have no size leave it to the array that they hide.
             if let [size] = tail
                 && size.strip_prefix("size").is_some_and(|level| level.parse::<u8>().is_ok())
@@ -165,12 +173,16 @@ impl Binder<'_> {
             return Err(Error::unsupported(format!("aliases that name each other ({})", s.resolving.join(", "))));
         }
         if let Some(item) = s.item(&whole)? {
-            return Ok(Some(item));
+            // A later ARRAY JOIN may have hidden it in turn.
+            return s.shown(item).map(Some);
         }
         if let Some(found) = self.column(names, s)? {
             return s.shown(found).map(Some);
         }
-        self.of_query_around(&whole, s).filter(|e| !lambda(e)).map(|e| self.borrow(whole, e, s)).transpose()
+        let Some(e) = self.of_query_around(&whole, s).filter(|e| !lambda(e)) else { return Ok(None) };
+        // ARRAY JOIN hides it as it does a column, but no alias of the query's own.
+        let borrowed = self.borrow(whole, e, s)?;
+        s.shown(borrowed).map(Some)
     }
 
     /// The alias or the expression of WITH that a query around has under a name, but for those that are being bound.
@@ -220,7 +232,7 @@ impl Binder<'_> {
                 let text = format!("Aggregate function in {name} is found in {place} in query");
                 return Err(Error::new(Code::IllegalAggregation, text));
             }
-            self.work.add(self.env, super::work::nodes(bound))?;
+            self.count_copies(bound, 1)?;
             return Ok(bound.clone());
         }
         self.bind_alias(name, e, cacheable, s)

@@ -167,6 +167,9 @@ impl Binder<'_> {
             return Err(Error::new(Code::MultipleExpressionsForAlias, text));
         }
         s.sources.push(source);
+        if s.sources.iter().any(|t| t.totals.is_some()) {
+            s.beside_totals.extend([&left, &right].into_iter().flat_map(super::constant_columns::of));
+        }
         // NATURAL JOIN without a common column is an inner one, whichever it says.
         let natural = join.constraint == ast::JoinConstraint::Natural && join.strictness.is_none() && !old;
         let is_inner = natural && common_columns(&s.sources, join.span).is_empty();
@@ -283,7 +286,9 @@ impl Binder<'_> {
         // Each row that is given has equal keys in both tables.
         let all_meet = !way.asof && matches!(way.kind, Join::Inner | Join::Match { outer: false, .. });
         let mut out = Vec::new();
-        for c in columns {
+        // They read the columns before any of these has another type.
+        let listed = columns.iter().map(|c| self.listed_key(c, s)).collect::<Result<Vec<_>>>()?;
+        for (c, listed) in columns.iter().zip(listed) {
             let ast::ExprKind::Identifier(parts) = &c.kind else {
                 return Err(Error::unsupported("USING of anything but column names"));
             };
@@ -298,7 +303,10 @@ impl Binder<'_> {
             let own = (0..before).find_map(|t| place(t, s));
             let item =
                 s.items.iter().rposition(|i| i.alias.as_deref() == Some(&name) || own.is_some() && i.column == own);
+            let is_listed = listed.is_some();
+            let item = item.filter(|_| !is_listed);
             let (known, stands) = match (s.merged.get(&name), item.and_then(|i| s.items.get(i))) {
+                _ if is_listed => (listed, Vec::new()),
                 (Some(merged), _) => (Some(merged.value.clone()), merged.stands.clone()),
                 (None, Some(item)) => (Some(item.expr.clone()), Vec::new()),
                 (None, None) => (None, own.into_iter().collect()),
@@ -331,7 +339,9 @@ impl Binder<'_> {
             let right = if right.ty == ty { right } else { self.column_of(cut(right, &ty)?, &ty, of_right)? };
             s.changed.insert(r, right.clone());
             if let Some(source) = s.sources.last_mut() {
-                source.using.push(name.clone());
+                // Beside a key of the list `*` shows the columns of both tables.
+                let names = if is_listed { &mut source.equal } else { &mut source.using };
+                names.push(name.clone());
             }
             let keys = keys.unwrap_or_else(|| (left.clone(), right.clone()));
             out.push(Using { name, item, sides: [(left, stands), (right, vec![r])], keys });

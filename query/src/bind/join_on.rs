@@ -3,11 +3,12 @@
 use super::case::truth;
 use super::join_range::inequality;
 use super::select::join_arrays;
-use super::{Binder, Scope};
+use super::{Binder, Clause, Scope};
 use crate::expr::Expr;
 use crate::plan::cut::{Count, Cut};
 use crate::plan::{Inequality, Join, Pick, Plan};
 use crate::sql::ast;
+use crate::sql::walk::for_each_child;
 use olly_types::{Error, Result, Type, Value};
 
 /// Of UInt64 and a signed integer, which have no common type, the one that shows the values which both have.
@@ -62,6 +63,27 @@ impl Binder<'_> {
         Ok(vec![self.logical("or", any, s)?])
     }
 
+    /// What a name of USING means on the left where a setting lets the aliases of the list come first. It sees the tables before
+    /// the last one, and no other alias.
+    pub(super) fn listed_key(&self, column: &ast::Expr, s: &mut Scope<'_>) -> Result<Option<Expr>> {
+        let ast::ExprKind::Identifier(parts) = &column.kind else { return Ok(None) };
+        let [name] = parts.as_slice() else { return Ok(None) };
+        if !self.settings().bool_or("analyzer_compatibility_join_using_top_level_identifier", false)? {
+            return Ok(None);
+        }
+        let list = s.list;
+        let Some(e) = list.iter().find_map(|e| with_alias(e, &name.value)) else { return Ok(None) };
+        let (right, aliases) = (s.sources.pop(), std::mem::take(&mut s.aliases));
+        let forbid = s.forbid.replace(Clause::JoinOn);
+        let key = self.expr(e, s);
+        s.sources.extend(right);
+        (s.aliases, s.forbid) = (aliases, forbid);
+        if !s.pending.is_empty() {
+            return Err(Error::unsupported("USING of an alias of arrayJoin"));
+        }
+        key.map(Some)
+    }
+
     /// AND or OR of one or more.
     fn logical(&self, name: &str, mut args: Vec<Expr>, s: &Scope<'_>) -> Result<Expr> {
         if args.len() == 1 {
@@ -104,6 +126,15 @@ impl Binder<'_> {
         conditions.remove(at);
         any.into_iter().map(|all| self.keyed(all, left, right)).collect()
     }
+}
+
+/// The part of an expression that has this alias, outside of lambdas.
+fn with_alias<'e>(e: &'e ast::Expr, name: &str) -> Option<&'e ast::Expr> {
+    let mut found = e.alias.as_ref().is_some_and(|alias| alias.value == name).then_some(e);
+    if !matches!(e.kind, ast::ExprKind::Lambda(_)) {
+        for_each_child(e, &mut |child| found = found.or_else(|| with_alias(child, name)));
+    }
+    found
 }
 
 /// Among alternatives the places of `a = b` and of `a IS NULL AND b IS NULL`, and the two.

@@ -2,7 +2,6 @@
 
 use super::{Binder, call_named};
 use crate::expr::Expr;
-use crate::func::format_row;
 use olly_types::{Code, Error, Result, Type, Value};
 
 /// Suffixes that leave a function's own arguments as they are.
@@ -35,24 +34,17 @@ impl Binder<'_> {
         };
         let context = &self.env.context;
         let values: Vec<Expr> = args.drain(..own).collect();
-        let mut row = vec![Expr::literal(Value::Bytes(format.clone()), Type::String)];
-        if format.eq_ignore_ascii_case(format_row::NAMED.as_bytes()) {
-            let mut tuple = call_named("tuple", values.clone(), context)?;
-            tuple.ty = format_row::with_names(&tuple.ty, (1..=own).map(|i| format!("c{i}")).collect());
-            row.push(tuple);
-        } else {
-            row.extend(values.iter().cloned());
-        }
-        let mut text = self.row_as_set("formatRow", row)?;
+        let names = crate::func::format_row::numbered(own);
+        let format = String::from_utf8_lossy(format).into_owned();
+        let (mut text, between) = self.formatted(&format, &names, &values, true)?;
+        let between = between.ok_or_else(|| Error::unsupported(format!("groupFormat with the format {format}")))?;
         // Rows with a NULL are left out.
         for value in values.into_iter().filter(|v| v.ty.is_nullable()) {
             let null = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
             text = call_named("if", vec![call_named("isNull", vec![value], context)?, null, text], context)?;
         }
         args.insert(0, text);
-        // Rows of other formats end with a line's end.
-        let between = if format.eq_ignore_ascii_case(b"values") { vec![Value::bytes(",")] } else { Vec::new() };
-        *parameters = between;
+        *parameters = vec![Value::bytes(between)];
         Ok(Some(format!("groupConcat{suffixes}")))
     }
 }

@@ -43,7 +43,7 @@ impl Binder<'_> {
             Value::Array(items) => ("array", items),
             Value::Tuple(items) => ("tuple", items),
             path => {
-                self.work.add(self.env, super::work::nodes(json))?;
+                self.count_copies(json, 1)?;
                 let mut args = vec![json.clone(), Expr::literal(path.clone(), Type::String)];
                 return match self.by_settings(f, &mut args)? {
                     Some(e) => Ok(e),

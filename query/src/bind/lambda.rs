@@ -18,12 +18,15 @@ pub(crate) struct Let {
     pub values: Vec<(String, Expr)>,
 }
 
-/// The lambda that an alias stands for, of this query or of the WITH of one around it.
+/// The lambda that a parameter or an alias stands for, of this query or of the WITH of one around it.
 pub(super) fn lambda_of<'q>(name: &str, s: &Scope<'q>) -> Option<&'q ast::Lambda> {
     let lambda = |e: &'q ast::Expr| match &e.kind {
         ast::ExprKind::Lambda(l) => Some(&**l),
         _ => None,
     };
+    if let Some((_, passed)) = s.passed.iter().rev().find(|(parameter, _)| parameter == name) {
+        return Some(*passed);
+    }
     s.aliases.get(name).copied().and_then(lambda).or_else(|| lambda(s.outer.with.get(name)?.0))
 }
 
@@ -40,6 +43,7 @@ pub(super) fn of_function(call: &ast::FunctionCall, s: &Scope<'_>) -> Option<ast
     let name = &name.value;
     let taken = s.aliases.contains_key(name)
         || s.outer.with.contains_key(name)
+        || s.passed.iter().any(|(n, _)| n == name)
         || s.lambdas.iter().flatten().any(|(n, _)| n == name)
         || s.lets.iter().flat_map(|l| &l.values).any(|(n, _)| n == name)
         || s.sources.iter().flat_map(|t| &t.columns).any(|c| *c.name == **name);
@@ -58,7 +62,7 @@ pub(super) fn of_function(call: &ast::FunctionCall, s: &Scope<'_>) -> Option<ast
         form: ast::CallForm::Call,
         settings: Vec::new(),
     };
-    Some(ast::Lambda { params, body: plain(ast::ExprKind::Function(Box::new(body))) })
+    Some(ast::Lambda { params, body: plain(ast::ExprKind::Function(Box::new(body))), as_call: None })
 }
 
 fn plain(kind: ast::ExprKind) -> ast::Expr {
@@ -77,7 +81,7 @@ pub(super) fn calling(name: &ast::Ident, parameters: &Option<Vec<ast::Expr>>) ->
         form: ast::CallForm::Call,
         settings: Vec::new(),
     };
-    ast::Lambda { params: vec![column], body: plain(ast::ExprKind::Function(Box::new(call))) }
+    ast::Lambda { params: vec![column], body: plain(ast::ExprKind::Function(Box::new(call))), as_call: None }
 }
 
 /// Names of a lambda's body with the name of its argument in the parameter's place.
@@ -219,7 +223,7 @@ impl Binder<'_> {
             // What is called by name within that many lambdas, then the parameters of the innermost of these.
             for called in s.lets.iter().rev().filter(|l| l.at == inside) {
                 if let Some((_, value)) = called.values.iter().find(|(n, _)| n == name) {
-                    self.work.add(self.env, super::work::nodes(value))?;
+                    self.count_copies(value, 1)?;
                     return Ok(Some(value.within(lambdas - inside)));
                 }
             }
@@ -248,17 +252,40 @@ impl Binder<'_> {
         if s.resolving.contains(&own) {
             return Err(Error::new(Code::UnsupportedMethod, format!("Recursive lambda {}", f.name)));
         }
-        if l.params.len() != f.args.len() {
-            let text = format!("Lambda {} expect {} arguments. Actual: {}", f.name, l.params.len(), f.args.len());
+        let (mut args, mut lambdas) = (Vec::new(), Vec::new());
+        for a in &f.args {
+            match self.named_lambda(a, s)? {
+                Some(lambda) => lambdas.push((args.len() + lambdas.len(), lambda)),
+                None => self.argument(a, s, &mut args)?,
+            }
+        }
+        let given = args.len() + lambdas.len();
+        if l.params.len() != given {
+            let text = format!("Lambda {} expect {} arguments. Actual: {given}", f.name, l.params.len());
             return Err(Error::new(Code::BadArguments, text));
         }
-        let args = f.args.iter().map(|a| self.expr(a, s)).collect::<Result<Vec<_>>>()?;
-        let values = l.params.iter().map(|p| p.value.clone()).zip(args).collect();
+        let (mut names, known) = (Vec::new(), s.passed.len());
+        for (place, p) in l.params.iter().enumerate() {
+            match lambdas.iter().find(|(at, _)| *at == place) {
+                Some((_, lambda)) => s.passed.push((p.value.clone(), *lambda)),
+                None => names.push(p.value.clone()),
+            }
+        }
+        let values = names.into_iter().zip(args).collect();
         s.lets.push(Let { at: s.lambdas.len(), values });
         s.resolving.push(own);
         let body = self.body(l, s);
         s.resolving.pop();
         s.lets.pop();
+        s.passed.truncate(known);
         body
+    }
+
+    /// The lambda that an argument names, where the name is no value's.
+    fn named_lambda<'q>(&self, argument: &ast::Expr, s: &mut Scope<'q>) -> Result<Option<&'q ast::Lambda>> {
+        let ast::ExprKind::Identifier(parts) = &argument.kind else { return Ok(None) };
+        let [name] = parts.as_slice() else { return Ok(None) };
+        let Some(lambda) = lambda_of(&name.value, s) else { return Ok(None) };
+        Ok(self.try_identifier(&[name.value.as_str()], s)?.is_none().then_some(lambda))
     }
 }

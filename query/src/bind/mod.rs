@@ -90,6 +90,7 @@ use work::Work;
 pub(crate) use behind::query_with_columns;
 pub use behind::{as_defined, view_query};
 pub use call::{call, call_named, cast, coerce, element, elements};
+pub(crate) use case::distinct_elements;
 pub(crate) use files::NamedFile;
 pub(crate) use folded::{constant, map_to_sum};
 pub use hints::hint;
@@ -414,6 +415,10 @@ pub(crate) struct Scope<'q> {
     pub nulls: HashMap<usize, crate::plan::Nulls>,
     /// Columns of FROM that are constants (see `constant_columns.rs`).
     pub constants: HashMap<ColId, Expr>,
+    /// Those of tables that are joined to rows WITH TOTALS: they have their values in that row.
+    pub beside_totals: HashMap<ColId, Expr>,
+    /// The list of SELECT.
+    pub list: &'q [ast::Expr],
     pub aliases: HashMap<String, &'q ast::Expr>,
     /// What `* REPLACE` puts in the place of columns, where their names mean that (see `replace.rs`).
     pub replaced: HashMap<&'q str, &'q ast::Expr>,
@@ -468,6 +473,8 @@ pub(crate) struct Scope<'q> {
     pub lambdas: Vec<Vec<(String, Type)>>,
     /// Calls of lambdas by name that are being bound.
     pub lets: Vec<lambda::Let>,
+    /// Their parameters whose arguments are lambdas.
+    pub passed: Vec<(String, &'q ast::Lambda)>,
     /// Aliases that stand in lambdas, each with the lambda: nobody outside of it sees them.
     pub inner_aliases: Vec<(*const ast::Lambda, &'q str, &'q ast::Expr)>,
 }
@@ -487,6 +494,8 @@ impl<'q> Scope<'q> {
             changed: HashMap::new(),
             nulls: HashMap::new(),
             constants: HashMap::new(),
+            beside_totals: HashMap::new(),
+            list: &[],
             aliases: HashMap::new(),
             replaced: HashMap::new(),
             names_virtual: false,
@@ -517,6 +526,7 @@ impl<'q> Scope<'q> {
             items: Vec::new(),
             lambdas: Vec::new(),
             lets: Vec::new(),
+            passed: Vec::new(),
             inner_aliases: Vec::new(),
         }
     }

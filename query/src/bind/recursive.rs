@@ -184,6 +184,13 @@ fn expr_reads(e: &ast::Expr, name: &str) -> bool {
     if let ast::ExprKind::Subquery(q) = &e.kind {
         return reads(q, name);
     }
+    if let ast::ExprKind::Function(f) = &e.kind
+        && crate::sql::rewrite::is_membership(&f.name)
+        && let [_, ast::Expr { kind: ast::ExprKind::Identifier(parts), .. }] = f.args.as_slice()
+        && matches!(parts.as_slice(), [table] if table.value == name)
+    {
+        return true;
+    }
     let mut found = false;
     for_each_child(e, &mut |child| found = found || expr_reads(child, name));
     found

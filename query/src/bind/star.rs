@@ -83,6 +83,7 @@ impl<'a> Binder<'a> {
                 let parameters = &self.parameters();
                 let mut names = super::names::Names { scope: s, parameters, subqueries: 0, secrets: &secrets };
                 let written = crate::sql::column_name_with(&f.args[0], &mut names);
+                self.count_copies(&tuple, elements.len())?;
                 for (i, (name, _)) in elements.iter().enumerate() {
                     let part = name.as_deref().map_or_else(|| (i + 1).to_string(), str::to_string);
                     let name = match &e.alias {
@@ -128,6 +129,7 @@ impl<'a> Binder<'a> {
         let is_tuple = |e: &Expr| matches!(e.ty.base(), Type::Tuple(_));
         let Some(tuple) = s.attempt(|s| self.expr(&tuple, s).ok().filter(is_tuple)) else { return Ok(None) };
         let Type::Tuple(elements) = tuple.ty.base().clone() else { return Ok(None) };
+        self.count_copies(&tuple, elements.len())?;
         let prefix = qualifier.iter().map(|q| q.value.as_str()).collect::<Vec<_>>().join(".");
         let of = |(i, (name, _)): (usize, &(Option<std::sync::Arc<str>>, Type))| {
             let own = name.as_deref().map_or_else(|| (i + 1).to_string(), str::to_string);

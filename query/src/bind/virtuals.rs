@@ -42,7 +42,8 @@ const OF_PARTS: &[(&str, Type)] = &[
 
 /// Whether a name is that of such a column, of any table.
 pub(super) fn is_virtual(name: &str) -> bool {
-    const OTHERS: &[&str] = &[NUMBER, ARRIVAL, shards::NUMBER, shards::COUNT, "_path", "_file", "_size", "_time"];
+    const OTHERS: &[&str] =
+        &[NUMBER, ARRIVAL, shards::NUMBER, shards::COUNT, "_path", "_file", "_size", "_time", "_row_number"];
     NAMES.contains(&name) || OTHERS.contains(&name) || OF_PARTS.iter().any(|(own, _)| *own == name)
 }
 

@@ -3,6 +3,7 @@
 //! `WITH number AS a0, a0 + a0 AS a1, a1 + a1 AS a2, …` doubles at each name, and so do CTEs that read each other twice: a short
 //! text may stand for more nodes than any memory holds. They are counted as they are made.
 
+use super::Binder;
 use crate::exec::QueryEnv;
 use crate::expr::Expr;
 use olly_types::budget::Reservation;
@@ -48,6 +49,15 @@ impl Work {
         }
         Ok(())
     }
+
+    /// Binds a call, and counts what it has become beyond the nodes that were counted meanwhile: many stand for an expression that has
+    /// an argument several times, which may be such a call itself. Who copies an argument once for each of a list counts beforehand.
+    pub fn of_call(&self, env: &QueryEnv, bind: impl FnOnce() -> Result<Expr>) -> Result<Expr> {
+        let before = self.nodes.get();
+        let bound = bind()?;
+        self.add(env, nodes(&bound).saturating_sub(self.nodes.get() - before))?;
+        Ok(bound)
+    }
 }
 
 /// Nodes of an expression.
@@ -55,4 +65,31 @@ pub(super) fn nodes(expr: &Expr) -> usize {
     let mut n = 0;
     expr.visit(&mut |_| n += 1);
     n
+}
+
+/// Nodes that the copies of one expression may have where no binder counts them: some hundred MiB.
+const COPIED: usize = 2_000_000;
+
+/// Refuses an expression that is too large to be copied so often.
+pub(super) fn check_copies(expr: &Expr, times: usize) -> Result<()> {
+    if nodes(expr).saturating_mul(times) <= COPIED {
+        return Ok(());
+    }
+    Err(Error::new(
+        Code::TooBigAst,
+        format!("Query is too big: a tuple would be computed for each of its {times} elements"),
+    ))
+}
+
+impl Binder<'_> {
+    /// Counts copies of an expression that are about to be made.
+    pub(super) fn count_copies(&self, expr: &Expr, times: usize) -> Result<()> {
+        self.work.add(self.env, nodes(expr).saturating_mul(times))
+    }
+
+    /// All `n` elements of a tuple, each of which has a copy of it.
+    pub(super) fn copied_elements(&self, tuple: &Expr, n: usize) -> Result<Vec<Expr>> {
+        self.count_copies(tuple, n)?;
+        super::elements(tuple, n, &self.env.context)
+    }
 }

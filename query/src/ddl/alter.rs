@@ -91,7 +91,7 @@ fn has_new_ttl(commands: &[&AlterCommand], before: &TableSchema, after: &TableSc
 /// Columns that have gone, or have another name or type: that is a mutation in ClickHouse.
 fn changed_columns<'t>(table: &'t TableSchema, next: &TableSchema) -> Vec<&'t ColumnDef> {
     let differs = |c: &ColumnDef| next.column(c.id).is_none_or(|now| now.hidden || now.name != c.name);
-    // More members of an Enum are none.
+    // More members of an Enum are none, nor is another zone.
     let follows =
         |c: &ColumnDef, now: &ColumnDef| now.former == Some(c.id) && now.name == c.name && c.ty.is_stored_as(&now.ty);
     let is_kept = |c: &ColumnDef| next.columns.iter().any(|now| follows(c, now));

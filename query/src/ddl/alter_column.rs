@@ -72,6 +72,12 @@ fn keeps_members(old: &Type, new: &Type) -> bool {
     }
 }
 
+/// Whether times are shown alike in both types.
+fn keeps_zone(old: &Type, new: &Type) -> bool {
+    let server = crate::time::SERVER.name();
+    old.time_zone().unwrap_or(server) == new.time_zone().unwrap_or(server)
+}
+
 fn forbidden(what: &str, name: &str) -> Error {
     let text = format!("Trying to ALTER {what} key {name} column which is a part of key expression");
     Error::new(Code::AlterOfColumnIsForbidden, text)
@@ -335,12 +341,13 @@ impl<'a> Columns<'a> {
     /// A column of another type is a new one; rows from before have the old one's values, converted.
     fn retype(&self, t: &mut TableSchema, i: usize, old: ColumnDef, next: ColumnDef) -> Result<()> {
         if in_key(t, &old) {
-            // More members of an Enum, which an expression may know by their names, or have in its own type.
-            let differs = |c: &ColumnDef| !keeps_members(&old.ty, &next.ty) || c.ty.to_string().contains("Enum");
+            // An expression may know a time by its zone, and an Enum's members by name or have them in its own type.
+            let alike = keeps_members(&old.ty, &next.ty) && keeps_zone(&old.ty, &next.ty);
+            let differs = |c: &ColumnDef| !alike || c.ty.to_string().contains("Enum");
             let is_made = |c: &ColumnDef| c.hidden && c.default.as_deref().is_some_and(|text| reads(text, &old.name));
             let read = t.columns.iter().any(|c| is_made(c) && differs(c));
-            // Partitions are known by the names of members.
-            let renames = t.partition_key.contains(&old.id) && !keeps_members(&old.ty, &next.ty);
+            // Partitions are known by their values as they are shown.
+            let renames = t.partition_key.contains(&old.id) && !alike;
             if old.ty.is_stored_as(&next.ty) && !read && !renames {
                 *at(t, i)? = next;
                 return Ok(());

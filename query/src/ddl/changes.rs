@@ -4,6 +4,7 @@
 
 use super::staged::Staged;
 use crate::exec::QueryEnv;
+use crate::expr::metered;
 use arrow::array::{ArrayRef, AsArray, BooleanArray, FixedSizeBinaryArray, RecordBatch, UInt32Array};
 use olly_types::batch::value_bytes;
 use olly_types::budget::Reservation;
@@ -99,7 +100,7 @@ impl Changes {
         for (part, rows) in of_part {
             self.coming += rows.len() as u64;
             let rows = UInt32Array::from(rows);
-            let take = |c: &ArrayRef| arrow::compute::take(c, &rows, None).map_err(crate::expr::internal);
+            let take = |c: &ArrayRef| metered::take(c, &rows).map_err(crate::expr::internal);
             let new = columns.iter().map(take).collect::<Result<Vec<_>>>()?;
             let bytes = new.iter().map(value_bytes).sum();
             self.held.grow(bytes)?;

@@ -160,20 +160,23 @@ pub(super) fn definition(
             .map(|t| (t, None));
     }
     let mut fill = None;
+    let no_columns = || Error::new(Code::IncorrectQuery, "Cannot create table without column list");
     let mut columns = match (&c.elements, &c.source) {
         (Some(e), ast::CreateSource::None) => columns::declared(env, &e.columns)?,
+        (None, ast::CreateSource::None) if c.storage.engine.as_ref().is_some_and(|e| e.name == "Dictionary") => {
+            return Err(no_columns());
+        }
         (None, ast::CreateSource::None) => match storage(env, c.storage.engine.as_ref(), c.temporary)?.view {
-            Some(ViewDef { target: None, query, .. }) => {
-                let bound = with_binder(env, |b| b.query(&crate::bind::view_query(&query)?, &Rc::default()))?;
-                let columns = bound.columns.iter().zip(1..);
-                columns.map(|(o, id)| ColumnDef::plain(id, &o.name, o.ty.in_session_zone())).collect()
-            }
+            Some(ViewDef { target: None, query, .. }) => super::create_as::columns_of_engine(env, &query)?,
             Some(view) => {
                 let target = view.target.ok_or_else(|| Error::new(Code::LogicalError, "a table of nothing"))?;
                 let other = find_table(env, Some(&target.database), &target.name)?;
-                return definition(&Arc::new(env.for_copied_columns()?), &copied(env, c, &other)?, database);
+                let mut own = copied(env, c, &other)?;
+                // They stay that table's, which checks the rows when they come to it.
+                own.elements.iter_mut().for_each(|e| e.constraints.clear());
+                return definition(&Arc::new(env.for_copied_columns()?), &own, database);
             }
-            None => return Err(Error::new(Code::IncorrectQuery, "Cannot create table without column list")),
+            None => return Err(no_columns()),
         },
         (None, ast::CreateSource::Table { name, .. }) => {
             let missing = |e: Error| Error { code: if c.temporary { Code::UnknownTable } else { e.code }, ..e };

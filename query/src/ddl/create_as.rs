@@ -84,6 +84,45 @@ pub(super) fn copied(env: &Arc<QueryEnv>, c: &ast::CreateTable, other: &TableSch
     Ok(c)
 }
 
+/// The columns of a table function; `query` reads all of it.
+fn columns_of_call(env: &Arc<QueryEnv>, f: &ast::FunctionCall, query: &str) -> Result<Vec<ColumnDef>> {
+    // The columns of `*` with some others, and all as they were declared.
+    let described = |more: &[&ColumnDef]| -> Result<(Vec<ColumnDef>, Vec<ColumnDef>)> {
+        let parsed = || crate::bind::query_with_columns(query, more.iter().copied());
+        let bound = with_binder(env, |b| b.query(&parsed()?, &Rc::default()))?;
+        let columns = bound.columns.iter().zip(1..);
+        let given: Vec<_> = columns.map(|(o, id)| ColumnDef::plain(id, &o.name, o.ty.in_session_zone())).collect();
+        let declared = with_binder(env, |b| b.declared_columns(f, &given))?;
+        Ok((given, declared))
+    };
+    let (given, declared) = described(&[])?;
+    let shown = declared.iter().filter(|c| c.in_asterisk());
+    let is_same = shown.map(|c| (&c.name, &c.ty)).eq(given.iter().map(|c| (&c.name, &c.ty)));
+    let computed: Vec<_> =
+        declared.iter().filter(|c| matches!(c.default_kind, DefaultKind::Materialized | DefaultKind::Alias)).collect();
+    Ok(match (is_same, computed.is_empty()) {
+        (false, _) => given,
+        (true, true) => declared,
+        // Their types too are those that all tables have in common.
+        (true, false) => described(&computed)?.1,
+    })
+}
+
+/// The columns of a table that lists none and whose engine stands for this query of a table function (Merge). Of what
+/// it finds ClickHouse keeps names, types and defaults.
+pub(super) fn columns_of_engine(env: &Arc<QueryEnv>, query: &str) -> Result<Vec<ColumnDef>> {
+    let call = crate::sql::expression_of(query.strip_prefix(super::text::OF_FUNCTION).unwrap_or(query))?;
+    let ast::ExprKind::Function(f) = &call.kind else {
+        return Err(Error::new(Code::LogicalError, "a table of nothing"));
+    };
+    let kept = |c: ColumnDef| ColumnDef {
+        default_kind: c.default_kind,
+        default: c.default,
+        ..ColumnDef::plain(c.id.0, &c.name, c.ty)
+    };
+    Ok(columns_of_call(env, f, query)?.into_iter().map(kept).collect())
+}
+
 /// `AS numbers(10)`: the table is what the function gives whenever it is read.
 pub(super) fn of_function(
     env: &Arc<QueryEnv>,
@@ -100,26 +139,7 @@ pub(super) fn of_function(
     }
     let text = crate::sql::display::format_expr(&plain(ast::ExprKind::Function(Box::new(call))));
     let query = format!("{}{text}", super::text::OF_FUNCTION);
-    // The columns of `*` with some others, and all as they were declared.
-    let described = |more: &[&ColumnDef]| -> Result<(Vec<ColumnDef>, Vec<ColumnDef>)> {
-        let parsed = || crate::bind::query_with_columns(&query, more.iter().copied());
-        let bound = with_binder(env, |b| b.query(&parsed()?, &Rc::default()))?;
-        let columns = bound.columns.iter().zip(1..);
-        let given: Vec<_> = columns.map(|(o, id)| ColumnDef::plain(id, &o.name, o.ty.in_session_zone())).collect();
-        let declared = with_binder(env, |b| b.declared_columns(f, &given))?;
-        Ok((given, declared))
-    };
-    let (given, declared) = described(&[])?;
-    let shown = declared.iter().filter(|c| c.in_asterisk());
-    let is_same = shown.map(|c| (&c.name, &c.ty)).eq(given.iter().map(|c| (&c.name, &c.ty)));
-    let computed: Vec<_> =
-        declared.iter().filter(|c| matches!(c.default_kind, DefaultKind::Materialized | DefaultKind::Alias)).collect();
-    let columns = match (is_same, computed.is_empty()) {
-        (false, _) => given,
-        (true, true) => declared,
-        // Their types too are those that all tables have in common.
-        (true, false) => described(&computed)?.1,
-    };
+    let columns = columns_of_call(env, f, &query)?;
     super::columns::check(&columns)?;
     let engine = match f.name.as_str() {
         "numbers" | "numbers_mt" | "generate_series" | "generateSeries" => Engine::SystemNumbers,

@@ -3,13 +3,12 @@
 use super::dictionary::definition;
 use crate::bind::view_query;
 use crate::exec::QueryEnv;
-use crate::sql::ast::{Expr, ExprKind, Literal};
-use crate::sql::display::write_ident;
+use crate::sql::ast::{Expr, ExprKind, FunctionCall, Literal, TableExprKind};
 use crate::sql::expression_of;
-use crate::sql::rewrite::first_table;
+use crate::sql::rewrite::{each_expression, each_table, first_table, is_membership};
 use crate::sql::walk::for_each_child;
 use olly_types::catalog::SHARED_DATABASE;
-use olly_types::schema::{Engine, TableSchema};
+use olly_types::schema::{Engine, TableRef, TableSchema};
 use olly_types::{Code, Error, Result};
 
 /// Refuses to take a table from those that need it, unless `check_table_dependencies` is off; with
@@ -49,24 +48,12 @@ pub(super) fn not_its_own(table: &TableSchema) -> Result<()> {
     Err(Error::new(Code::InfiniteLoop, text))
 }
 
-/// Whether a view, or a table that stands for another, names the table. Kept queries name each with its database.
+/// Whether a view, or a table that stands for another, names the table.
 fn names(dependent: &TableSchema, table: &TableSchema) -> bool {
-    let Some(view) = &dependent.view else { return false };
-    let is_target = view.target.as_ref().is_some_and(|t| t.name == table.name && t.database == table.database);
-    let is_letter = |c: char| c.is_alphanumeric() || c == '_';
-    // `system.tables` asks this of every table: most are told apart before their name is written.
-    if is_target || !view.query.contains(table.name.split(|c| !is_letter(c)).next().unwrap_or_default()) {
-        return is_target;
-    }
-    let mut name = String::new();
-    write_ident(&mut name, &table.database);
-    name.push('.');
-    write_ident(&mut name, &table.name);
-    let is_whole = |(at, _): (usize, &str)| {
-        let (before, behind) = (view.query.get(..at), view.query.get(at + name.len()..));
-        !before.is_some_and(|t| t.ends_with(is_letter)) && !behind.is_some_and(|t| t.starts_with(is_letter))
-    };
-    view.query.match_indices(&name).any(is_whole)
+    let (Some(view), name) = (&dependent.view, table.table_ref()) else { return false };
+    // `needs` has told all of a dictionary.
+    dependent.engine != Engine::Dictionary
+        && (view.target.as_ref() == Some(&name) || read_by(&view.query).contains(&name))
 }
 
 fn needs(dependent: &TableSchema, table: &TableSchema) -> bool {
@@ -75,63 +62,81 @@ fn needs(dependent: &TableSchema, table: &TableSchema) -> bool {
 
 /// Those of some tables that a dictionary is made of, that a table of engine Dictionary shows, or that a table's expressions look into.
 pub fn needed<'t>(dependent: &TableSchema, among: impl Iterator<Item = &'t TableSchema>) -> Vec<&'t TableSchema> {
-    let mut wanted: Vec<(String, String)> = Vec::new();
-    let mut want = |database: Option<&str>, name: &str| {
-        wanted.push((database.unwrap_or(&dependent.database).to_string(), name.to_string()));
-    };
+    let query = dependent.view.as_ref().map_or("", |v| v.query.as_str());
     let of_table =
         || definition(dependent).is_ok_and(|d| d.source.iter().any(|s| s.args.iter().any(|(n, _)| n == "TABLE")));
+    let mut wanted = Vec::new();
     match dependent.engine {
         // What its WHERE reads does not count.
         Engine::Dictionary if of_table() => {
-            let query = dependent.view.as_ref().and_then(|v| view_query(&v.query).ok());
-            if let Some(table) = query.as_ref().and_then(first_table) {
-                want(table.database.as_ref().map(|d| d.value.as_str()), &table.name.value);
+            if let Some(table) = view_query(query).ok().as_ref().and_then(first_table) {
+                let database = table.database.as_ref().map_or(&*dependent.database, |d| d.value.as_str());
+                wanted.push(named(database, &table.name.value));
             }
         }
-        Engine::Dictionary | Engine::DictionaryTable => return among.filter(|t| names(dependent, t)).collect(),
+        Engine::Dictionary | Engine::DictionaryTable => wanted = read_by(query),
         _ => {}
     }
     let looks_up = |text: &str| text.contains("dict") || text.contains("joinGet") || text.contains(" IN ");
     let defaults = dependent.columns.iter().filter_map(|c| c.default.as_deref());
     let texts = defaults.chain(dependent.constraints.iter().map(|c| c.expression.as_str()));
     for e in texts.filter(|text| looks_up(text)).filter_map(|text| expression_of(text).ok()) {
-        reads(&e, &mut |name| match name.split_once('.') {
-            Some((database, name)) => want(Some(database), name),
-            None => want(None, name),
-        });
+        reads(&e, &dependent.database, &mut wanted);
     }
     if wanted.is_empty() {
         return Vec::new();
     }
-    among.filter(|t| wanted.iter().any(|(database, name)| *t.database == **database && *t.name == **name)).collect()
+    among.filter(|t| wanted.iter().any(|w| t.name == w.name && t.database == w.database)).collect()
 }
 
-/// Tells the names that `dictGet`, `joinGet`, IN and their like look into.
-fn reads(e: &Expr, told: &mut dyn FnMut(&str)) {
-    if let ExprKind::Function(call) = &e.kind
-        && (call.name.starts_with("dict") || call.name.starts_with("joinGet"))
-    {
-        let name = match call.args.first().map(|a| &a.kind) {
-            Some(ExprKind::Literal(Literal::String(name))) => Some(String::from_utf8_lossy(name).into_owned()),
-            Some(ExprKind::Identifier(parts)) => {
-                Some(parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join("."))
-            }
-            _ => None,
-        };
-        match name {
-            Some(name) if call.name.starts_with("dict") || name.contains('.') => told(&name),
-            // ClickHouse takes a table for joins to be of the server's own database, unless another is named.
-            Some(name) => told(&format!("{SHARED_DATABASE}.{name}")),
-            None => {}
+fn named(database: &str, name: &str) -> TableRef {
+    TableRef { database: database.into(), name: name.into() }
+}
+
+/// What a kept query reads or looks into. As in ClickHouse the tables of `merge` and `remote` do not count.
+fn read_by(text: &str) -> Vec<TableRef> {
+    let Ok(mut query) = view_query(text) else { return Vec::new() };
+    let mut found = Vec::new();
+    each_table(&mut query, &mut |table| match table {
+        // One without a database is a name that WITH gives.
+        TableExprKind::Table(t) => found.extend(t.database.as_ref().map(|d| named(&d.value, &t.name.value))),
+        TableExprKind::Function(call) => found.extend(looked_into(call, SHARED_DATABASE)),
+        TableExprKind::Subquery(_) => {}
+    });
+    each_expression(&mut query, &mut |e| {
+        if let ExprKind::Function(call) = &e.kind {
+            found.extend(looked_into(call, SHARED_DATABASE));
         }
+    });
+    found
+}
+
+/// Adds what the calls of an expression look into.
+fn reads(e: &Expr, database: &str, found: &mut Vec<TableRef>) {
+    if let ExprKind::Function(call) = &e.kind {
+        found.extend(looked_into(call, database));
     }
-    if let ExprKind::Function(call) = &e.kind
-        && crate::sql::rewrite::is_membership(&call.name)
-        && let Some(ExprKind::Identifier(parts)) = call.args.get(1).map(|a| &a.kind)
-        && let [database, name] = parts.as_slice()
-    {
-        told(&format!("{}.{}", database.value, name.value));
+    for_each_child(e, &mut |child| reads(child, database, found));
+}
+
+/// What `dictGet`, `dictionary`, `joinGet`, IN or one of their like names; `database`: that of a dictionary which is named without.
+fn looked_into(call: &FunctionCall, database: &str) -> Option<TableRef> {
+    if is_membership(&call.name) {
+        let ExprKind::Identifier(parts) = &call.args.get(1)?.kind else { return None };
+        let [database, name] = parts.as_slice() else { return None };
+        return Some(named(&database.value, &name.value));
     }
-    for_each_child(e, &mut |child| reads(child, told));
+    let usual = match call.name.as_str() {
+        name if name.starts_with("dict") => database,
+        // ClickHouse takes a table for joins to be of the server's own database, unless another is named.
+        name if name.starts_with("joinGet") => SHARED_DATABASE,
+        _ => return None,
+    };
+    let text = match &call.args.first()?.kind {
+        ExprKind::Literal(Literal::String(name)) => String::from_utf8_lossy(name).into_owned(),
+        ExprKind::Identifier(parts) => parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join("."),
+        _ => return None,
+    };
+    let (database, name) = text.split_once('.').unwrap_or((usual, text.as_str()));
+    Some(named(database, name))
 }

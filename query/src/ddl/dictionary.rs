@@ -100,8 +100,6 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
         comment,
         ..TableSchema::plain(TableId(0), name, columns)
     };
-    // One that was replaced, or went with its database, may have left its rows under this UUID.
-    env.shared.dictionaries.forget(env.session.tenant.tenant, uuid);
     let mut steps = super::replaced(env, present.as_deref())?;
     steps.push(CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists: d.if_not_exists });
     propose(env, CatalogCommand::Together(steps))?;

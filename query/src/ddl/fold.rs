@@ -90,7 +90,6 @@ impl Arguments<'_> {
 pub(super) fn complete(schema: &mut TableSchema, own: &[ast::Expr], columns: &mut Vec<ColumnDef>) -> Result<()> {
     let Some(folding) = schema.engine.folding() else { return Ok(()) };
     let (engine, arrival) = (schema.engine.name(), super::create::next_id(columns));
-    super::columns::refuse(!schema.descending.is_empty(), &format!("a descending sorting key of engine {engine}"))?;
     let wrong = |takes: &str| {
         let text = format!("With extended storage definition syntax storage {engine} requires {takes}");
         Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text))

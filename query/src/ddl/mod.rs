@@ -44,7 +44,7 @@ use crate::engine::Block;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, TableRows};
 use crate::sql::ast::{self, DropAction, ObjectKind, StatementKind};
-use olly_types::catalog::CatalogCommand;
+use olly_types::catalog::{CatalogCommand, CatalogEffect};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::schema::{Engine, TableSchema};
 use olly_types::value::array_of;
@@ -63,9 +63,11 @@ pub use projection::projection_keys;
 pub use show::default_text;
 pub(crate) use subcolumns::subcolumns;
 pub use text::{create_database_text, create_table_line, create_table_text, engine_full, key_list, with_uuids};
+pub use uuids::UuidTurn;
 
 /// Runs a statement that is no query, INSERT, EXPLAIN, USE or SET.
 pub fn statement(env: &Arc<QueryEnv>, kind: &StatementKind, readonly: impl Fn(&str) -> Result<()>) -> Result<Outcome> {
+    let _turn = uuids::turn(env, kind)?;
     match kind {
         StatementKind::CreateDatabase(c) => {
             readonly("CREATE DATABASE query")?;
@@ -150,9 +152,20 @@ pub fn unknown_role(name: &str) -> Error {
 }
 
 /// Sends a change to the catalog and the data groups, and waits for it.
-pub(crate) fn propose(env: &Arc<QueryEnv>, command: CatalogCommand) -> Result<olly_types::catalog::CatalogEffect> {
+pub(crate) fn propose(env: &Arc<QueryEnv>, command: CatalogCommand) -> Result<CatalogEffect> {
     env.cancel.check()?;
-    env.shared.runtime.clone().block_on(env.shared.proposer.ddl(command))
+    let effect = env.shared.runtime.clone().block_on(env.shared.proposer.ddl(command))?;
+    unload_dropped(env, &effect);
+    Ok(effect)
+}
+
+/// Gives back the memory of dictionaries that were dropped, replaced, or went with their database.
+fn unload_dropped(env: &QueryEnv, effect: &CatalogEffect) {
+    match effect {
+        CatalogEffect::Dropped(tables) => env.shared.dictionaries.dropped(tables),
+        CatalogEffect::Several(effects) => effects.iter().for_each(|one| unload_dropped(env, one)),
+        _ => {}
+    }
 }
 
 /// What `ON CLUSTER` answers. Data definition holds for all nodes anyway, so there is one cluster, whatever it is called.
@@ -252,7 +265,7 @@ fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
         "RELOAD DICTIONARY" | "UNLOAD DICTIONARY" => {
             let name = s.target.as_ref().map(|t| t.name.value.as_str()).unwrap_or_default();
             let found = find_table(env, database, name)?;
-            env.shared.dictionaries.forget(env.session.tenant.tenant, found.uuid);
+            env.shared.dictionaries.forget(env.session.tenant.tenant, found.id);
             if s.command == "UNLOAD DICTIONARY" {
                 return Ok(Outcome::Done);
             }
@@ -393,6 +406,7 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
     }
     if action == DropAction::Detach {
         propose(env, CatalogCommand::DetachTable { table: schema.table_ref(), back: false })?;
+        env.shared.dictionaries.forget(env.session.tenant.tenant, schema.id);
         return Ok(());
     }
     if action != DropAction::Truncate {
@@ -402,7 +416,6 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
             return Ok(());
         }
         propose(env, CatalogCommand::Together(drop_commands(&schema)))?;
-        env.shared.dictionaries.forget(env.session.tenant.tenant, schema.uuid);
         env.shared.parts.forget(env.session.tenant.tenant, schema.id);
         return Ok(());
     }

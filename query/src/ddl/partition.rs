@@ -12,6 +12,7 @@ use crate::bind::table::find_table;
 use crate::engine::Copied;
 use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, run};
+use crate::expr::metered;
 use crate::sql::ast::{self, AlterCommand};
 use arrow::array::{ArrayRef, RecordBatch, UInt32Array};
 use olly_types::partition::{PartitionChange, Partitions};
@@ -205,7 +206,11 @@ fn same_structure(from: &TableSchema, into: &TableSchema) -> Result<()> {
     if columns(from) != columns(into) {
         return Err(Error::new(Code::IncompatibleColumns, "Tables have different structure."));
     }
-    if !is_same_key(&from.sort_key_text, &into.sort_key_text) {
+    // By places in the key: the tables number their columns differently.
+    let descending = |t: &TableSchema| -> Vec<usize> {
+        t.sort_key.iter().enumerate().filter(|(_, id)| t.descending.contains(id)).map(|(place, _)| place).collect()
+    };
+    if !is_same_key(&from.sort_key_text, &into.sort_key_text) || descending(from) != descending(into) {
         return Err(Error::new(Code::BadArguments, "Tables have different ordering."));
     }
     if !is_same_key(&from.partition_key_text, &into.partition_key_text) {
@@ -338,7 +343,7 @@ fn by_group(batch: &RecordBatch, columns: &[ArrayRef]) -> Result<BTreeMap<GroupI
     }
     let taken = rows.into_iter().map(|(group, rows)| {
         let rows = UInt32Array::from(rows);
-        let take = |c: &ArrayRef| arrow::compute::take(c, &rows, None).map_err(crate::expr::internal);
+        let take = |c: &ArrayRef| metered::take(c, &rows).map_err(crate::expr::internal);
         Ok((group, columns.iter().map(take).collect::<Result<_>>()?))
     });
     taken.collect()

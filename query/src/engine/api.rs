@@ -441,6 +441,7 @@ pub struct Shared {
     pub stopped_merges: Arc<crate::ddl::StoppedMerges>,
     pub parts: Arc<super::ShownParts>,
     pub dictionaries: Arc<super::dictionaries::Dictionaries>,
+    pub uuid_turn: Arc<crate::ddl::UuidTurn>,
     pub system: Arc<dyn SystemTables>,
     pub log: Arc<dyn QueryLog>,
     /// Folder for what sorts and aggregations spill.

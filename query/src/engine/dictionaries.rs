@@ -3,15 +3,15 @@
 //! Invariant: what one tenant has loaded no other one sees.
 
 use crate::expr::KeyedRows;
-use olly_types::{TenantId, UnixNanos};
+use olly_types::{TableId, TenantId, UnixNanos};
 use parking_lot::Mutex;
 use std::collections::HashMap;
 use std::sync::Arc;
 
-/// Loaded dictionaries of all tenants, by the UUIDs of their tables.
+/// Loaded dictionaries of all tenants, by the ids of their tables: these are given once, while a statement can choose a UUID.
 #[derive(Default)]
 pub struct Dictionaries {
-    loaded: Mutex<HashMap<(TenantId, u128), Loaded>>,
+    loaded: Mutex<HashMap<(TenantId, TableId), Loaded>>,
 }
 
 struct Loaded {
@@ -31,9 +31,9 @@ pub enum Lifetime {
 
 impl Dictionaries {
     /// The rows, unless they are too old.
-    pub fn get(&self, tenant: TenantId, uuid: u128, lifetime: Lifetime, now: UnixNanos) -> Option<Arc<KeyedRows>> {
+    pub fn get(&self, tenant: TenantId, table: TableId, lifetime: Lifetime, now: UnixNanos) -> Option<Arc<KeyedRows>> {
         let loaded = self.loaded.lock();
-        let found = loaded.get(&(tenant, uuid))?;
+        let found = loaded.get(&(tenant, table))?;
         let age = now.0.saturating_sub(found.at.0);
         let fresh = match lifetime {
             Lifetime::Query => age == 0,
@@ -43,13 +43,18 @@ impl Dictionaries {
         fresh.then(|| Arc::clone(&found.rows))
     }
 
-    pub fn put(&self, tenant: TenantId, uuid: u128, rows: Arc<KeyedRows>, at: UnixNanos) {
-        self.loaded.lock().insert((tenant, uuid), Loaded { rows, at });
+    pub fn put(&self, tenant: TenantId, table: TableId, rows: Arc<KeyedRows>, at: UnixNanos) {
+        self.loaded.lock().insert((tenant, table), Loaded { rows, at });
     }
 
     /// Forgets one; the next who asks loads it anew.
-    pub fn forget(&self, tenant: TenantId, uuid: u128) {
-        self.loaded.lock().remove(&(tenant, uuid));
+    pub fn forget(&self, tenant: TenantId, table: TableId) {
+        self.loaded.lock().remove(&(tenant, table));
+    }
+
+    /// Forgets those that were dropped, whoever has loaded them.
+    pub fn dropped(&self, tables: &[TableId]) {
+        self.loaded.lock().retain(|(_, table), _| !tables.contains(table));
     }
 
     /// Forgets all of a tenant's.
@@ -58,7 +63,7 @@ impl Dictionaries {
     }
 
     /// How many rows and bytes one has, if it is loaded.
-    pub fn size(&self, tenant: TenantId, uuid: u128) -> Option<(usize, u64)> {
-        self.loaded.lock().get(&(tenant, uuid)).map(|l| (l.rows.len(), l.rows.bytes()))
+    pub fn size(&self, tenant: TenantId, table: TableId) -> Option<(usize, u64)> {
+        self.loaded.lock().get(&(tenant, table)).map(|l| (l.rows.len(), l.rows.bytes()))
     }
 }

@@ -6,11 +6,11 @@
 use super::QueryEnv;
 use super::guard::TARGET;
 use super::node::{Env, only, over_one_input};
+use crate::expr::metered::{interleave, take};
 use crate::plan::Lengths;
 use crate::plan::lower::field;
 use crate::plan::udf::to_df;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, RecordBatch, RecordBatchOptions, UInt32Array};
-use arrow::compute::{interleave, take};
 use arrow::datatypes::{DataType, SchemaRef};
 use datafusion::common::{DFSchema, DFSchemaRef, DataFusionError, Result as DfResult};
 use datafusion::execution::TaskContext;
@@ -291,7 +291,7 @@ impl Given {
             let array = work.arrays.iter().zip(&self.lists).find(|((a, _), _)| *a == i);
             columns.push(match array {
                 Some(((_, default), list)) => self.items(list, default, &parts, rows)?,
-                None => take(column, &repeated, None)?,
+                None => take(column, &repeated)?,
             });
         }
         let options = RecordBatchOptions::new().with_row_count(Some(rows));

@@ -5,10 +5,11 @@
 use super::QueryEnv;
 use super::fill_row::{FillColumn, FillRow, Point};
 use super::gather::Keys;
+use super::guard::TARGET;
 use super::node::only;
 use super::rows::RowOperator;
 use super::source::batch_rows;
-use crate::expr::{Expr, eval};
+use crate::expr::{Expr, eval, metered};
 use crate::func::Column;
 use crate::plan::udf::to_df;
 use arrow::array::{Array, ArrayData, ArrayRef, RecordBatch, make_array};
@@ -22,9 +23,6 @@ use olly_types::batch::value_bytes;
 use olly_types::value::{array_of, value_at};
 use olly_types::{Result, Type, Value};
 use std::sync::Arc;
-
-/// Bytes of made rows at which a batch goes out before it has its rows.
-const BATCH_BYTES: u64 = 4 << 20;
 
 /// The operator. Columns that it names: those that are filled, those that rows of one prefix of ORDER BY have in common, those
 /// by which prefixes are told apart, those that are interpolated, and those that the expressions for that read.
@@ -247,7 +245,7 @@ impl<'a> Out<'a> {
             }
             self.read = read;
         }
-        self.bytes += self.padded + interpolated.iter().map(bytes_of).sum::<u64>();
+        self.bytes += self.padded;
         if let Some(batch) = if prefix.is_some() { &self.batch } else { &self.saved } {
             let of_row = |place: &usize| value_bytes(&batch.column(*place).slice(prefix.unwrap_or(0), 1));
             self.bytes += self.copied.iter().map(of_row).sum::<u64>();
@@ -279,7 +277,9 @@ impl<'a> Out<'a> {
         let mut out = Vec::with_capacity(self.what.interpolate.len());
         for e in &self.what.interpolate {
             let array = eval(e, &inputs, 1, &self.env.context)?.into_array(1)?;
-            out.push(value_at(&array, 0, &e.ty)?);
+            let value = value_at(&array, 0, &e.ty)?;
+            self.bytes += metered::bytes_of(std::slice::from_ref(&value), &e.ty)? as u64;
+            out.push(value);
         }
         Ok(out)
     }
@@ -315,7 +315,7 @@ impl<'a> Out<'a> {
     }
 
     async fn send_if_full(&mut self) -> DfResult<()> {
-        if self.picks.len() < self.full && self.bytes < BATCH_BYTES {
+        if self.picks.len() < self.full && self.bytes < TARGET {
             return Ok(());
         }
         self.send().await
@@ -385,21 +385,10 @@ impl<'a> Out<'a> {
                 })
                 .collect();
             let both: [&dyn Array; 2] = [own.as_ref(), others.as_ref()];
-            columns.push(arrow::compute::interleave(&both, &picks)?);
+            columns.push(metered::interleave(&both, &picks)?);
         }
         Ok(RecordBatch::try_new(Arc::clone(&self.schema), columns)?)
     }
-}
-
-/// What a value takes of memory.
-fn bytes_of(value: &Value) -> u64 {
-    let inside = match value {
-        Value::Bytes(bytes) => bytes.len() as u64,
-        Value::Array(all) | Value::Tuple(all) => all.iter().map(bytes_of).sum(),
-        Value::Map(pairs) => pairs.iter().map(|(key, value)| bytes_of(key) + bytes_of(value)).sum(),
-        _ => 0,
-    };
-    size_of::<Value>() as u64 + inside
 }
 
 /// One value of a column that orders prefixes; it goes nowhere.

@@ -2,7 +2,8 @@
 //!
 //! Invariant: between the two stand only operators in which no row that is left out changes what becomes of another.
 
-use super::guard::{GuardExec, PortionExec};
+use super::filter::FilterRowsExec;
+use super::guard::GuardExec;
 use super::match_join::MatchJoinExec;
 use super::own::OwnExec;
 use super::project::ProjectExec;
@@ -14,7 +15,6 @@ use datafusion::physical_expr::expressions::{BinaryExpr, Column, DynamicFilterPh
 use datafusion::physical_plan::ExecutionPlan;
 use datafusion::physical_plan::coalesce_partitions::CoalescePartitionsExec;
 use datafusion::physical_plan::coop::CooperativeExec;
-use datafusion::physical_plan::filter::FilterExec;
 use datafusion::physical_plan::joins::HashJoinExec;
 use datafusion::physical_plan::projection::ProjectionExec;
 use datafusion::physical_plan::sorts::sort::SortExec;
@@ -53,7 +53,6 @@ fn below(
         return Ok(source.with_first(column, &first)?.map(|source| Arc::new(source) as Arc<dyn ExecutionPlan>));
     }
     let passes = node.is::<GuardExec>()
-        || node.is::<PortionExec>()
         || node.is::<OwnExec>()
         || node.is::<CooperativeExec>()
         || node.is::<CoalescePartitionsExec>()
@@ -79,8 +78,8 @@ fn origin(node: &Arc<dyn ExecutionPlan>, column: usize, input: usize) -> Option<
         read(&projection.expr().get(column)?.expr)
     } else if let Some(projection) = node.downcast_ref::<ProjectExec>() {
         read(projection.exprs.get(column)?)
-    } else if let Some(filter) = node.downcast_ref::<FilterExec>() {
-        kept(filter.projection().as_deref())
+    } else if let Some(rows) = node.downcast_ref::<FilterRowsExec>() {
+        kept(rows.filter.columns.as_deref())
     } else if let Some(join) = node.downcast_ref::<HashJoinExec>() {
         // The second input is the one that goes through.
         let is_streamed = input == 1 && matches!(join.join_type(), JoinType::Inner | JoinType::Right);

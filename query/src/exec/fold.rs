@@ -7,6 +7,7 @@ use super::gather::Keys;
 use super::held::held_bytes;
 use super::node::only;
 use super::rows::RowOperator;
+use crate::expr::metered;
 use crate::plan::udf::to_df;
 use arrow::array::{Array, ArrayRef, AsArray, RecordBatch, RecordBatchOptions};
 use arrow::datatypes::Int8Type;
@@ -245,7 +246,7 @@ impl Folder {
         let mut columns: Vec<ArrayRef> = Vec::with_capacity(first.num_columns());
         for i in 0..first.num_columns() {
             let arrays: Vec<&dyn Array> = self.batches.iter().map(|b| b.column(i).as_ref()).collect();
-            columns.push(arrow::compute::interleave(&arrays, places)?);
+            columns.push(metered::interleave(&arrays, places)?);
         }
         let options = RecordBatchOptions::new().with_row_count(Some(places.len()));
         Ok(RecordBatch::try_new_with_options(first.schema(), columns, &options)?)

@@ -1,19 +1,19 @@
-//! Operators that make more than they read look at the query's end and memory at each batch, and filters work on few rows at
-//! once where rows are wide.
+//! Operators that make more than they read look at the query's end and memory at each batch.
 //!
-//! Invariant: the batch that is on its way up from a guarded operator is held of the query's memory; a filter is given as many
-//! rows at once as make about [`TARGET`] bytes. Projections are replaced by our own (`project`), and what a sort or a join keeps
-//! stands in buffers of its own (`own`).
+//! Invariant: the batch that is on its way up from a guarded operator is held of the query's memory. Projections and filters are
+//! replaced by our own (`project`, `filter`), joins ask before they repeat rows (`join_room`), and what a sort or a join keeps stands
+//! in buffers of its own (`own`).
 
 use super::QueryEnv;
+use super::filter::Filter;
 use super::held::{compact, held_bytes};
+use super::join_room::{Asking, Room, is_given_few_rows};
 use super::node::{Env, over_one_input};
 use super::number_groups::NumberGroupsExec;
-use super::own::OwnExec;
+use super::own::{OwnExec, Product};
 use super::project::ProjectExec;
 use super::turns::in_turns;
 use super::window::WindowExec;
-use crate::expr::meter;
 use crate::plan::udf::{from_df, to_df};
 use arrow::array::{Array, RecordBatch, RecordBatchOptions};
 use arrow::datatypes::{DataType, SchemaRef};
@@ -22,7 +22,7 @@ use datafusion::common::tree_node::{Transformed, TransformedResult, TreeNode};
 use datafusion::execution::TaskContext;
 use datafusion::physical_plan::aggregates::AggregateExec;
 use datafusion::physical_plan::filter::FilterExec;
-use datafusion::physical_plan::joins::{CrossJoinExec, HashJoinExec};
+use datafusion::physical_plan::joins::{CrossJoinExec, HashJoinExec, NestedLoopJoinExec};
 use datafusion::physical_plan::limit::LocalLimitExec;
 use datafusion::physical_plan::projection::ProjectionExec;
 use datafusion::physical_plan::sorts::sort::SortExec;
@@ -39,7 +39,7 @@ use std::sync::Arc;
 use std::task::{Context, Poll, ready};
 
 /// Names of the operators whose whole output is new, beside projections, filters and aggregations.
-const WATCHED: &[&str] = &["NestedLoopJoinExec", "SortMergeJoinExec", "ArrayJoinExec", "MatchJoinExec"];
+const WATCHED: &[&str] = &["SortMergeJoinExec", "ArrayJoinExec", "MatchJoinExec"];
 
 /// Bytes that an expression should take for the rows it is given at once, intermediate ones included.
 pub(super) const TARGET: u64 = 4 << 20;
@@ -55,7 +55,7 @@ const FIRST: usize = 16;
 pub fn guarded(plan: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> Result<Arc<dyn ExecutionPlan>> {
     let guard =
         |input, counts| -> Arc<dyn ExecutionPlan> { Arc::new(GuardExec { input, counts, env: Env(Arc::clone(env)) }) };
-    let own = |input| OwnExec::over(input, env);
+    let own = |input| OwnExec::over(input, Product::None, env);
     let sees_all = super::before_limit::is_exact(&env.settings)?;
     plan.transform_up(|node| {
         if let Some(projection) = node.downcast_ref::<ProjectionExec>() {
@@ -64,10 +64,8 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> Result<Arc<
                 None => Transformed::no(node),
             });
         }
-        if node.downcast_ref::<FilterExec>().is_some() {
-            let env = Env(Arc::clone(env));
-            let node = over(node, 0, |input| Arc::new(PortionExec { input, env }))?;
-            return Ok(Transformed::yes(guard(node, Counts::All)));
+        if let Some(filter) = node.downcast_ref::<FilterExec>() {
+            return Ok(Transformed::yes(guard(Filter::of(filter).over(Arc::clone(filter.input()), env), Counts::All)));
         }
         if let Some(sort) = node.downcast_ref::<SortExec>() {
             let Some(rows) = sort.fetch() else { return over(node, 0, own).map(Transformed::yes) };
@@ -82,16 +80,30 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> Result<Arc<
         if node.downcast_ref::<WindowExec>().is_some() {
             return over(node, 0, own).map(Transformed::yes);
         }
-        if node.downcast_ref::<HashJoinExec>().is_some() {
-            return Ok(Transformed::yes(guard(super::join_order::in_places(over(node, 0, own)?)?, Counts::All)));
+        if node.is::<HashJoinExec>() || node.is::<NestedLoopJoinExec>() {
+            let Asking { mut join, room, above } = Asking::of(node, env)?;
+            if is_given_few_rows(&join) {
+                join = over(join, 1, own)?;
+            }
+            if join.is::<HashJoinExec>() {
+                join = super::join_order::in_places(over(join, 0, own)?)?;
+            }
+            let join = guard(join, room.map_or(Counts::All, Counts::Asked));
+            return Ok(Transformed::yes(match above {
+                Some(filter) => guard(filter.over(join, env), Counts::All),
+                None => join,
+            }));
         }
         if let Some(stage) = node.downcast_ref::<AggregateExec>() {
             let own = NumberGroupsExec::of(stage).map(|own| Arc::new(own) as Arc<dyn ExecutionPlan>);
             return Ok(Transformed::yes(guard(own.unwrap_or(node), Counts::Buffers)));
         }
         if node.is::<CrossJoinExec>() {
-            // Each row of the first input makes a batch that stands in the buffers of the second one's.
-            return Ok(Transformed::yes(guard(over(node, 1, own)?, Counts::All)));
+            // Each row of the first input is repeated for a batch that stands in the buffers of the second one's.
+            let widest = Arc::default();
+            let node = over(node, 0, |input| OwnExec::over(input, Product::Repeated(Arc::clone(&widest)), env))?;
+            let node = over(node, 1, |input| OwnExec::over(input, Product::Beside(widest), env))?;
+            return Ok(Transformed::yes(guard(node, Counts::All)));
         }
         if WATCHED.contains(&node.name()) {
             return Ok(Transformed::yes(guard(node, Counts::All)));
@@ -136,17 +148,19 @@ fn over(
 }
 
 /// What of an operator's batch is its own.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 enum Counts {
     All,
+    /// All, and the join has asked for some of it beforehand.
+    Asked(Room),
     /// All groups become one batch, of which slices go up.
     Buffers,
 }
 
 impl Counts {
-    fn of(self, batch: &RecordBatch) -> u64 {
+    fn of(&self, batch: &RecordBatch) -> u64 {
         match self {
-            Counts::All => batch.columns().iter().map(held_bytes).sum(),
+            Counts::All | Counts::Asked(_) => batch.columns().iter().map(held_bytes).sum(),
             Counts::Buffers => batch.columns().iter().map(|c| c.get_buffer_memory_size() as u64).sum(),
         }
     }
@@ -207,7 +221,7 @@ impl DisplayAs for GuardExec {
 }
 
 impl ExecutionPlan for GuardExec {
-    over_one_input!("GuardExec", |own, input| GuardExec { input, counts: own.counts, env: own.env.clone() });
+    over_one_input!("GuardExec", |own, input| GuardExec { input, counts: own.counts.clone(), env: own.env.clone() });
     fn properties(&self) -> &Arc<PlanProperties> {
         self.input.properties()
     }
@@ -216,7 +230,7 @@ impl ExecutionPlan for GuardExec {
         let env = Arc::clone(&self.env.0);
         let held = env.memory.reserve(0).map_err(|e| to_df(e.into()))?;
         let schema = input.schema();
-        let watched = Watched { input, env, held, counts: self.counts, rest: None, rows: 0, ended: false };
+        let watched = Watched { input, env, held, counts: self.counts.clone(), rest: None, rows: 0, ended: false };
         Ok(Box::pin(RecordBatchStreamAdapter::new(schema, watched)))
     }
 }
@@ -246,6 +260,9 @@ impl Watched {
     /// Takes a batch from below; what goes up of it.
     fn taken(&mut self, batch: RecordBatch) -> DfResult<RecordBatch> {
         self.env.cancel.check().map_err(to_df)?;
+        if let Counts::Asked(room) = &self.counts {
+            room.left_by(&batch);
+        }
         let bytes = self.counts.of(&batch);
         self.held.resize(bytes).map_err(|e| to_df(e.into()))?;
         if matches!(self.counts, Counts::Buffers) {
@@ -306,78 +323,6 @@ impl Stream for Watched {
                 }
             }
         }
-    }
-}
-
-/// Gives a filter its input in portions.
-#[derive(Debug)]
-pub(super) struct PortionExec {
-    input: Arc<dyn ExecutionPlan>,
-    env: Env,
-}
-
-impl DisplayAs for PortionExec {
-    fn fmt_as(&self, _: DisplayFormatType, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Portion")
-    }
-}
-
-impl ExecutionPlan for PortionExec {
-    over_one_input!("PortionExec", |own, input| PortionExec { input, env: own.env.clone() });
-    fn properties(&self) -> &Arc<PlanProperties> {
-        self.input.properties()
-    }
-    fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
-        let input = self.input.execute(partition, context)?;
-        let schema = input.schema();
-        let env = Arc::clone(&self.env.0);
-        let portions = Portions { input, portion: Portion::default(), env, rest: None, given: 0 };
-        Ok(Box::pin(RecordBatchStreamAdapter::new(schema, portions)))
-    }
-}
-
-struct Portions {
-    input: SendableRecordBatchStream,
-    portion: Portion,
-    env: Arc<QueryEnv>,
-    /// A batch and how many of its rows were given.
-    rest: Option<(RecordBatch, usize)>,
-    /// Rows of the last portion.
-    given: usize,
-}
-
-impl Portions {
-    fn part(&mut self) -> DfResult<Option<RecordBatch>> {
-        let Some((batch, from)) = self.rest.take() else { return Ok(None) };
-        // A filter asks again on this thread as soon as it has looked at the rows before; above it nobody sees what they took,
-        // for it gathers rows of several portions.
-        self.portion.saw(self.given, meter::take_peak());
-        let left = batch.num_rows() - from;
-        let n = self.portion.of(left);
-        self.given = n;
-        if n == batch.num_rows() {
-            return Ok(Some(batch));
-        }
-        self.env.cancel.check().map_err(to_df)?;
-        let part = batch.slice(from, n);
-        if n < left {
-            self.rest = Some((batch, from + n));
-        }
-        compacted(&part).map(Some)
-    }
-}
-
-impl Stream for Portions {
-    type Item = DfResult<RecordBatch>;
-
-    fn poll_next(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Option<Self::Item>> {
-        if self.rest.is_none() {
-            match ready!(self.input.poll_next_unpin(cx)) {
-                Some(Ok(batch)) => self.rest = Some((batch, 0)),
-                other => return Poll::Ready(other),
-            }
-        }
-        Poll::Ready(self.part().transpose())
     }
 }
 

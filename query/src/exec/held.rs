@@ -1,5 +1,6 @@
 //! How much memory columns hold.
 
+use crate::expr::metered;
 use arrow::array::{Array, ArrayRef, AsArray, make_array};
 use arrow::datatypes::DataType;
 use arrow::error::ArrowError;
@@ -40,7 +41,7 @@ pub fn compact(array: &ArrayRef) -> Result<ArrayRef, ArrowError> {
         return own_bytes(array);
     }
     let rows = arrow::array::UInt32Array::from_iter_values(0..array.len() as u32);
-    own_bytes(&arrow::compute::take(array, &rows, None)?)
+    own_bytes(&metered::take(array, &rows)?)
 }
 
 /// The array with views, however deep, of bytes of their own.

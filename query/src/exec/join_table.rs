@@ -8,15 +8,14 @@ use super::join_index::{Index, Row};
 use super::join_sorted::Sorted;
 use super::own::owned;
 use crate::agg::combinator::truth;
-use crate::expr::eval;
+use crate::expr::metered::{interleave, take};
+use crate::expr::{copies, eval};
 use crate::func::Column;
 use crate::plan::udf::{ExprUdf, to_df};
 use crate::plan::{Inequality, Join, Pick};
-use arrow::array::{
-    Array, ArrayRef, AsArray, BooleanArray, RecordBatch, RecordBatchOptions, UInt32Array, new_null_array,
-};
-use arrow::compute::{filter_record_batch, interleave, take};
-use arrow::datatypes::{DataType, SchemaRef};
+use arrow::array::{Array, ArrayRef, BooleanArray, RecordBatch, RecordBatchOptions, UInt32Array, new_null_array};
+use arrow::compute::filter_record_batch;
+use arrow::datatypes::SchemaRef;
 use arrow::row::{RowConverter, Rows, SortField};
 use datafusion::common::Result as DfResult;
 use datafusion::physical_plan::SendableRecordBatchStream;
@@ -201,8 +200,8 @@ impl Table {
 
     /// Values of column `i` of kept rows.
     fn picked(&self, i: usize, picks: &[(usize, usize)], held: &mut Reservation) -> DfResult<ArrayRef> {
-        room(held, picks.iter().map(|(batch, row)| (&self.batches[*batch][i], *row)))?;
         let arrays: Vec<&dyn Array> = self.batches.iter().map(|b| &*b[i]).collect();
+        room(held, copies::interleaved(&arrays, picks))?;
         Ok(interleave(&arrays, picks)?)
     }
 }
@@ -358,8 +357,9 @@ impl Joining {
         let rows: Vec<_> = (0..taken.len()).filter(|i| taken[*i] == 0).map(|i| (self.swept, i)).collect();
         let fields = self.work.schema.fields();
         let of_left = &fields[..fields.len() - self.table.batches[0].len()];
-        let left = of_left.iter().map(|f| new_null_array(f.data_type(), rows.len())).collect();
-        self.beside(left, &rows, self.env.memory.empty()).map(Some)
+        let (mut held, first) = (self.env.memory.empty(), UInt32Array::from(vec![0; rows.len()]));
+        let left = of_left.iter().map(|f| repeated(&new_null_array(f.data_type(), 1), &first, &mut held));
+        self.beside(left.collect::<DfResult<_>>()?, &rows, held).map(Some)
     }
 
     /// The pairs, of a row of the batch and a kept one, that meet an alternative's condition.
@@ -408,43 +408,14 @@ fn sides(pairs: &[(usize, Row)]) -> (UInt32Array, Vec<(usize, usize)>) {
 
 /// Values of a column of the left at these places.
 fn repeated(column: &ArrayRef, places: &UInt32Array, held: &mut Reservation) -> DfResult<ArrayRef> {
-    room(held, places.values().iter().map(|row| (column, *row as usize)))?;
-    Ok(take(column, places, None)?)
+    room(held, copies::taken(column, places))?;
+    Ok(take(column, places)?)
 }
 
 /// Pairs of rows that a condition is given at once.
 const PAIRS: usize = 8192;
 
-/// Holds what copies of a column's values at these places take, before they are made: a wide one is copied for each row that it
-/// meets.
-fn room<'a>(held: &mut Reservation, places: impl ExactSizeIterator<Item = (&'a ArrayRef, usize)>) -> DfResult<()> {
-    let mut places = places.peekable();
-    let bytes = match places.peek().copied() {
-        Some((column, _)) if !column.data_type().is_nested() => copied(column, 0, places.len()),
-        _ => places.map(|(column, row)| copied(column, row, 1)).sum(),
-    };
-    held.grow(bytes).map_err(|e| to_df(e.into()))
-}
-
-/// Bytes that a copy of `n` rows takes. Texts are shared.
-fn copied(column: &ArrayRef, from: usize, n: usize) -> u64 {
-    let items = |offsets: &[i32]| {
-        let at = |i: usize| offsets.get(i).map_or(0, |o| *o as usize);
-        (at(from), at(from + n).saturating_sub(at(from)))
-    };
-    match column.data_type() {
-        DataType::List(_) => {
-            let list = column.as_list::<i32>();
-            let (first, n) = items(list.value_offsets());
-            copied(list.values(), first, n)
-        }
-        DataType::Map(..) => {
-            let map = column.as_map();
-            let (first, n) = items(map.value_offsets());
-            copied(map.keys(), first, n) + copied(map.values(), first, n)
-        }
-        DataType::Struct(_) => column.as_struct().columns().iter().map(|c| copied(c, from, n)).sum(),
-        DataType::FixedSizeBinary(width) => n as u64 * *width as u64,
-        other => n as u64 * other.primitive_width().unwrap_or(16) as u64,
-    }
+/// Holds what copies take before they are made: a wide value is copied for each row that it meets.
+fn room(held: &mut Reservation, bytes: usize) -> DfResult<()> {
+    held.grow(bytes as u64).map_err(|e| to_df(e.into()))
 }

@@ -157,6 +157,7 @@ fn rows_of(width: Width) -> Option<usize> {
         Width::Plain => None,
         Width::States => Some(1024),
         Width::Nested => Some(256),
+        Width::Padded(bytes) => Some((super::guard::TARGET as usize / bytes).clamp(1, 256)),
     }
 }
 

@@ -1,7 +1,7 @@
 //! Evaluation of typed expressions, with ClickHouse's default treatment of NULL and LowCardinality around each call.
 
 use super::metered::array_of;
-use super::{Expr, ExprKind, LambdaFn, meter};
+use super::{Expr, ExprKind, LambdaFn, meter, metered};
 use crate::exec::held::held_bytes;
 use crate::func::{Call, Column, EvalContext, Function, LowCardinality, Nulls};
 use arrow::array::{Array, ArrayRef, AsArray, DictionaryArray, UInt32Array};
@@ -26,13 +26,11 @@ pub fn repeat(array: &ArrayRef, rows: usize) -> Result<ArrayRef> {
     if array.len() == rows {
         return Ok(Arc::clone(array));
     }
-    // A view repeats without its bytes.
-    let one = if matches!(array.data_type(), arrow::datatypes::DataType::BinaryView) { 16 } else { value_bytes(array) };
-    let bytes = (one as usize + 4).saturating_mul(rows);
+    let bytes = (super::copies::Sizes::of(array).row(0) + 4).saturating_mul(rows);
     if bytes > LARGE {
         meter::more(bytes)?;
     }
-    arrow::compute::take(array, &UInt32Array::from(vec![0; rows]), None).map_err(internal)
+    metered::take(array, &UInt32Array::from(vec![0; rows])).map_err(internal)
 }
 
 /// Columns from this size on are held of the query's memory while they are intermediate.

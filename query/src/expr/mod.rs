@@ -3,6 +3,7 @@
 //!
 //! Invariant: every node knows its ClickHouse type; Arrow only carries it.
 
+pub mod copies;
 mod eval;
 mod keyed;
 mod lambda;

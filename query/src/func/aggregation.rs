@@ -6,7 +6,7 @@ use super::num::{array, illegal, natives, vals, wides};
 use super::{Arg, Call, Column, FUNCTION, Function, Nulls};
 use crate::agg::States;
 use crate::agg::combinator::{self, Resolved, state};
-use crate::expr::{internal, meter};
+use crate::expr::{internal, meter, metered};
 use arrow::array::{ArrayRef, AsArray, UInt32Array};
 use olly_types::{Code, Error, Result, Type, Value};
 
@@ -201,7 +201,7 @@ fn reduce_in_ranges(call: &Call<'_>) -> Result<ArrayRef> {
     let take = |states: &mut Box<dyn States>, picks: &mut Vec<u32>, groups: &mut Vec<u32>| -> Result<()> {
         meter::tick()?;
         let picked = UInt32Array::from(std::mem::take(picks));
-        let items = all.iter().map(|l| crate::expr::metered::take(l.values(), &picked).map_err(internal));
+        let items = all.iter().map(|l| metered::take(l.values(), &picked).map_err(internal));
         states.update(&items.collect::<Result<Vec<_>>>()?, &std::mem::take(groups), total)
     };
     for row in 0..call.rows {

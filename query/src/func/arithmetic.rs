@@ -3,7 +3,7 @@
 
 use super::decimal;
 use super::num::*;
-use super::{Arg, Call, FUNCTION, Family, Function, array_sums, wide};
+use super::{Arg, Call, FUNCTION, Family, Function, array_sums, state_sums, wide};
 use crate::with_native;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type};
@@ -162,6 +162,9 @@ fn sum_type(args: &[Arg], name: &str) -> Result<Type> {
         return Ok(arrays);
     }
     let (a, b) = (&args[0].ty, &args[1].ty);
+    if let Some(states) = if name == "plus" { state_sums::sum_type(a, b)? } else { None } {
+        return Ok(states);
+    }
     if matches!(a, Type::Time(_)) || matches!(b, Type::Time(_)) {
         return super::day_time::sum_type(a, b, name);
     }
@@ -195,6 +198,9 @@ fn numeric_result(
 }
 
 fn product_type(args: &[Arg]) -> Result<Type> {
+    if let Some(states) = state_sums::product_type(&args[0], &args[1])? {
+        return Ok(states);
+    }
     let (a, b) = (&args[0].ty, &args[1].ty);
     if matches!(a, Type::Interval(_)) || matches!(b, Type::Interval(_)) {
         return super::interval::product_type(a, b);
@@ -253,6 +259,9 @@ pub(super) fn positive_modulo_type(args: &[Arg]) -> Result<Type> {
 }
 
 fn sum(call: &Call<'_>, sign: i8) -> Result<ArrayRef> {
+    if state_sums::is_state(call.result) {
+        return state_sums::sum(call);
+    }
     if matches!(call.result, Type::Array(_)) {
         return array_sums::sum(call, if sign > 0 { "plus" } else { "minus" });
     }
@@ -313,6 +322,9 @@ pub(super) fn float_vals(call: &Call<'_>, i: usize) -> Result<Vals<f64>> {
 }
 
 fn product(call: &Call<'_>) -> Result<ArrayRef> {
+    if state_sums::is_state(call.result) {
+        return state_sums::product(call);
+    }
     if matches!(call.result, Type::Interval(_)) {
         let (x, y) = (vals::<i64>(call, 0)?, vals::<i64>(call, 1)?);
         return Ok(array(zip(&x, &y, call.rows, |x, y| x.wrapping_mul(y))));

@@ -5,7 +5,7 @@
 use super::coerce::{coerce, coerce_in};
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, UInt32Array};
 use arrow::buffer::OffsetBuffer;
@@ -102,7 +102,7 @@ pub(super) fn choose(
         lengths.push(chosen.len());
         indices.extend(chosen);
     }
-    let items = crate::expr::metered::take(list.values(), &UInt32Array::from(indices)).map_err(internal)?;
+    let items = metered::take(list.values(), &UInt32Array::from(indices)).map_err(internal)?;
     lists(ty, lengths, items)
 }
 
@@ -123,7 +123,7 @@ fn make(call: &Call<'_>) -> Result<ArrayRef> {
     let items = if call.rows == 0 {
         olly_types::batch::empty_carrier(t)
     } else {
-        crate::expr::metered::interleave(&parts, &pairs).map_err(internal)?
+        metered::interleave(&parts, &pairs).map_err(internal)?
     };
     lists(call.result, vec![n; call.rows], items)
 }
@@ -167,7 +167,7 @@ pub(crate) fn filler(ty: &Type) -> Value {
 }
 
 pub(super) fn followed_by(items: &ArrayRef, last: Value, ty: &Type) -> Result<ArrayRef> {
-    let default = crate::expr::metered::array_of(&[last], ty)?;
+    let default = metered::array_of(&[last], ty)?;
     if matches!(ty, Type::LowCardinality(_)) {
         let inner = ty.without_low_cardinality();
         let plain = arrow::compute::cast(items, &inner.carrier()).map_err(internal)?;
@@ -206,7 +206,7 @@ fn element(call: &Call<'_>) -> Result<ArrayRef> {
     }
     let plain = t.without_low_cardinality();
     let items = with_default(&coerce(list.values(), t, plain)?, plain)?;
-    crate::expr::metered::take(&items, &UInt32Array::from(at)).map_err(internal)
+    metered::take(&items, &UInt32Array::from(at)).map_err(internal)
 }
 
 pub(super) fn same_array(args: &[Arg], name: &str) -> Result<Type> {

@@ -6,7 +6,7 @@ use super::coerce::coerce;
 use super::num::*;
 use super::seen::Seen;
 use super::{Arg, Call, Function};
-use crate::expr::{internal, meter};
+use crate::expr::{internal, meter, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray};
 use arrow::buffer::OffsetBuffer;
@@ -183,7 +183,7 @@ pub(super) fn concat(call: &Call<'_>) -> Result<ArrayRef> {
         lengths.push(pairs.len() - before);
     }
     let parts: Vec<&dyn Array> = columns.iter().map(|c| c.as_ref()).collect();
-    let items = crate::expr::metered::interleave(&parts, &pairs).map_err(internal)?;
+    let items = metered::interleave(&parts, &pairs).map_err(internal)?;
     lists(call.result, lengths, items)
 }
 
@@ -265,7 +265,7 @@ fn resize(call: &Call<'_>) -> Result<ArrayRef> {
     let sizes = vals::<i64>(call, 1)?;
     let fillers = match call.args.get(2) {
         Some(_) => coerce(&call.array(2)?, &call.types[2], t)?,
-        None => crate::expr::metered::array_of(&vec![Value::blank_of(t); call.rows], t)?,
+        None => metered::array_of(&vec![Value::blank_of(t); call.rows], t)?,
     };
     let (mut pairs, mut lengths) = (Vec::new(), Vec::new());
     for row in 0..call.rows {
@@ -288,8 +288,7 @@ fn resize(call: &Call<'_>) -> Result<ArrayRef> {
         }
         lengths.push(want);
     }
-    let items =
-        crate::expr::metered::interleave(&[list.values().as_ref(), fillers.as_ref()], &pairs).map_err(internal)?;
+    let items = metered::interleave(&[list.values().as_ref(), fillers.as_ref()], &pairs).map_err(internal)?;
     lists(call.result, lengths, items)
 }
 
@@ -314,7 +313,7 @@ fn push(call: &Call<'_>, back: bool) -> Result<ArrayRef> {
         }
         lengths.push((e - s) as usize + 1);
     }
-    let items = crate::expr::metered::interleave(&[items.as_ref(), value.as_ref()], &pairs).map_err(internal)?;
+    let items = metered::interleave(&[items.as_ref(), value.as_ref()], &pairs).map_err(internal)?;
     lists(call.result, lengths, items)
 }
 

@@ -5,6 +5,7 @@ use super::array_lambda::{HIGHER, applied_plain};
 use super::num::*;
 use super::wide::{column, integer, numbers};
 use super::{Arg, Call, Column, Function};
+use crate::expr::metered;
 use arrow::array::{Array, ArrayRef};
 use arrow::datatypes::i256;
 use olly_types::{Code, Error, Result, Type};
@@ -157,7 +158,7 @@ fn of_nullable(
 ) -> Result<ArrayRef> {
     let inner = ty.base();
     if *inner == Type::Nothing {
-        return crate::expr::metered::array_of(&vec![olly_types::Value::Null; call.rows], call.result);
+        return metered::array_of(&vec![olly_types::Value::Null; call.rows], call.result);
     }
     let valid = arrow::compute::is_not_null(values).map_err(crate::expr::internal)?;
     let kept = arrow::compute::filter(values, &valid).map_err(crate::expr::internal)?;

@@ -3,7 +3,7 @@
 use super::array::{BASE, bounds, choose, flat, in_order, item, same_array, same_lengths, with_default};
 use super::num::*;
 use super::{Arg, Call, Column, Function};
-use crate::expr::{internal, meter};
+use crate::expr::{internal, meter, metered};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, ListArray, UInt32Array};
 use arrow::buffer::OffsetBuffer;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -226,7 +226,7 @@ pub(super) fn first(call: &Call<'_>, last: bool) -> Result<ArrayRef> {
     let missing = list.values().len() as u32;
     let at: Vec<u32> = (0..call.rows).map(|r| first_at(&list, &yes, r, last).unwrap_or(missing)).collect();
     let items = with_default(list.values(), call.result)?;
-    crate::expr::metered::take(&items, &UInt32Array::from(at)).map_err(internal)
+    metered::take(&items, &UInt32Array::from(at)).map_err(internal)
 }
 
 fn first_index(call: &Call<'_>, last: bool) -> Result<ArrayRef> {

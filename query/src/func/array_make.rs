@@ -5,7 +5,7 @@ use super::array_change::{ASK_ITEMS, MAX_ITEMS};
 use super::array_lambda::{HIGHER, applied_plain};
 use super::num::*;
 use super::{Arg, Call, Function};
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, UInt32Array};
 use arrow::datatypes::i256;
@@ -62,7 +62,7 @@ pub const FUNCTIONS: &[Function] = &[
         eval: |c| {
             let list = same_lengths(c, 1)?.swap_remove(0);
             let rows = (0..c.rows).flat_map(|row| std::iter::repeat_n(row as u32, list.value_length(row) as usize));
-            let items = crate::expr::metered::take(&c.array(0)?, &UInt32Array::from_iter_values(rows));
+            let items = metered::take(&c.array(0)?, &UInt32Array::from_iter_values(rows));
             lists(c.result, list.offsets().lengths(), items.map_err(internal)?)
         },
         ..BASE
@@ -140,10 +140,7 @@ fn zip_type(args: &[Arg]) -> Result<Type> {
 
 fn zip_arrays(call: &Call<'_>) -> Result<ArrayRef> {
     if call.args.is_empty() {
-        return crate::expr::metered::array_of(
-            &vec![olly_types::Value::default_of(call.result); call.rows],
-            call.result,
-        );
+        return metered::array_of(&vec![olly_types::Value::default_of(call.result); call.rows], call.result);
     }
     let sources = same_lengths(call, 0)?;
     let Type::Array(t) = call.result else { return Err(illegal(call.result, "arrayZip")) };
@@ -173,7 +170,7 @@ fn transpose(call: &Call<'_>) -> Result<ArrayRef> {
         }
         columns.push(size as usize);
     }
-    let items = crate::expr::metered::take(inner.values(), &UInt32Array::from(picks)).map_err(internal)?;
+    let items = metered::take(inner.values(), &UInt32Array::from(picks)).map_err(internal)?;
     lists(call.result, columns, lists(&inner_type, lengths, items)?)
 }
 
@@ -200,7 +197,7 @@ fn with_constant(call: &Call<'_>) -> Result<ArrayRef> {
         rows.extend(std::iter::repeat_n(row as u32, n));
         lengths.push(n);
     }
-    let items = crate::expr::metered::take(&call.array(1)?, &UInt32Array::from(rows)).map_err(internal)?;
+    let items = metered::take(&call.array(1)?, &UInt32Array::from(rows)).map_err(internal)?;
     lists(call.result, lengths, items)
 }
 

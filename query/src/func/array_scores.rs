@@ -4,7 +4,7 @@ use super::array::{bounds, item, list_of, lists};
 use super::array_union::ARRAYS;
 use super::num::*;
 use super::{Arg, Call, Function};
-use crate::expr::meter;
+use crate::expr::{meter, metered};
 use arrow::array::{ArrayRef, ListArray, StructArray};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -272,7 +272,7 @@ fn gini(call: &Call<'_>) -> Result<ArrayRef> {
 fn autocorrelation(call: &Call<'_>) -> Result<ArrayRef> {
     let list = list_of(call, 0)?;
     if item(&call.types[0], "arrayAutocorrelation")? == Type::Nothing {
-        return crate::expr::metered::array_of(&vec![Value::Array([].into()); call.rows], call.result);
+        return metered::array_of(&vec![Value::Array([].into()); call.rows], call.result);
     }
     let numbers = decimals_as_floats(list.values())?;
     let lags = if call.args.len() > 1 { Some(wide_vals(call, 1)?) } else { None };

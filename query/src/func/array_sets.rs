@@ -4,7 +4,7 @@ use super::array::{BASE, bounds, choose, flat, item, keys, list_of, lists, same_
 use super::comparison::same;
 use super::num::*;
 use super::{Arg, Call, Function};
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, ListArray, UInt32Array};
 use olly_types::{Code, Error, Result, Type};
@@ -73,7 +73,7 @@ pub const FUNCTIONS: &[Function] = &[
                 }
                 lengths.push((to - from).max(1) as usize);
             }
-            let items = crate::expr::metered::take(&items, &UInt32Array::from(indices)).map_err(internal)?;
+            let items = metered::take(&items, &UInt32Array::from(indices)).map_err(internal)?;
             lists(c.result, lengths, items)
         },
         ..BASE
@@ -336,7 +336,7 @@ fn places(call: &Call<'_>) -> Result<Vals<i64>> {
 
 fn rotate(call: &Call<'_>, sign: i64) -> Result<ArrayRef> {
     if *call.types[1].base() == Type::Nothing {
-        return crate::expr::metered::array_of(&vec![olly_types::Value::Null; call.rows], call.result);
+        return metered::array_of(&vec![olly_types::Value::Null; call.rows], call.result);
     }
     let places = places(call)?;
     choose(&list_of(call, 0)?, call.result, |s, e, row| {
@@ -362,7 +362,7 @@ fn shift_type(args: &[Arg], name: &str) -> Result<Type> {
 
 fn shift(call: &Call<'_>, sign: i64) -> Result<ArrayRef> {
     if *call.types[1].base() == Type::Nothing {
-        return crate::expr::metered::array_of(&vec![olly_types::Value::Null; call.rows], call.result);
+        return metered::array_of(&vec![olly_types::Value::Null; call.rows], call.result);
     }
     let places = places(call)?;
     let list = list_of(call, 0)?;
@@ -389,7 +389,7 @@ fn shift(call: &Call<'_>, sign: i64) -> Result<ArrayRef> {
         }));
         lengths.push((e - s) as usize);
     }
-    let items = crate::expr::metered::take(&items, &UInt32Array::from(indices)).map_err(internal)?;
+    let items = metered::take(&items, &UInt32Array::from(indices)).map_err(internal)?;
     lists(call.result, lengths, items)
 }
 
@@ -407,7 +407,7 @@ fn zip_unaligned(call: &Call<'_>) -> Result<ArrayRef> {
             let (s, e) = bounds(list, row);
             indices.extend((0..*n).map(|i| (s + i < e).then_some(s + i)));
         }
-        columns.push(crate::expr::metered::take(list.values(), &UInt32Array::from(indices)).map_err(internal)?);
+        columns.push(metered::take(list.values(), &UInt32Array::from(indices)).map_err(internal)?);
     }
     let total: usize = longest.iter().map(|n| *n as usize).sum();
     let items = arrow::array::StructArray::try_new_with_length(fields, columns, None, total).map_err(internal)?;
@@ -432,7 +432,7 @@ fn fold(call: &Call<'_>) -> Result<ArrayRef> {
         let mut lengths = vec![0usize; call.rows];
         rows.iter().for_each(|r| lengths[*r] = 1);
         let own = UInt32Array::from(rows.iter().map(|r| *r as u32).collect::<Vec<u32>>());
-        let take = |a: &ArrayRef, at: &UInt32Array| crate::expr::metered::take(a, at).map_err(internal);
+        let take = |a: &ArrayRef, at: &UInt32Array| metered::take(a, at).map_err(internal);
         let mut arguments = vec![take(&accumulator, &own)?];
         for list in &arrays {
             let at = UInt32Array::from(rows.iter().map(|r| bounds(list, *r).0 + step as u32).collect::<Vec<u32>>());
@@ -449,8 +449,7 @@ fn fold(call: &Call<'_>) -> Result<ArrayRef> {
                 (1, changed - 1)
             })
             .collect();
-        accumulator =
-            crate::expr::metered::interleave(&[accumulator.as_ref(), next.as_ref()], &picks).map_err(internal)?;
+        accumulator = metered::interleave(&[accumulator.as_ref(), next.as_ref()], &picks).map_err(internal)?;
     }
     Ok(accumulator)
 }

@@ -8,7 +8,7 @@ use super::composed::{evaluate, type_of};
 use super::num::*;
 use super::{Arg, Call, Column, EvalContext, Function, LowCardinality};
 use crate::bind::call_named;
-use crate::expr::{Expr, internal, meter};
+use crate::expr::{Expr, internal, meter, metered};
 use arrow::array::{Array, ArrayRef, BooleanArray, ListArray, UInt32Array};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::cmp::Ordering;
@@ -207,12 +207,12 @@ fn end_or_null(call: &Call<'_>, last: bool) -> Result<ArrayRef> {
         if last { places.rfind(found) } else { places.find(found) }
     };
     let at: Vec<Option<u32>> = (0..call.rows).map(at).collect();
-    crate::expr::metered::take(list.values(), &UInt32Array::from(at)).map_err(internal)
+    metered::take(list.values(), &UInt32Array::from(at)).map_err(internal)
 }
 
 fn element_or_null(call: &Call<'_>) -> Result<ArrayRef> {
     if *call.types[1].base() == Type::Nothing {
-        return crate::expr::metered::array_of(&vec![Value::Null; call.rows], call.result);
+        return metered::array_of(&vec![Value::Null; call.rows], call.result);
     }
     let (list, given) = (list_of(call, 0)?, call.array(1)?);
     let own = item(&call.types[0], "arrayElementOrNull")?;
@@ -232,11 +232,10 @@ fn element_or_null(call: &Call<'_>) -> Result<ArrayRef> {
         // What cannot be NULL, an array in arrays, is the default.
         let items = super::coerce::coerce(list.values(), &own, call.result)?;
         let at: Vec<u32> = at.into_iter().map(|at| at.unwrap_or(items.len() as u32)).collect();
-        return crate::expr::metered::take(&with_default(&items, call.result)?, &UInt32Array::from(at))
-            .map_err(internal);
+        return metered::take(&with_default(&items, call.result)?, &UInt32Array::from(at)).map_err(internal);
     }
     let items = super::coerce::coerce(list.values(), &own, &own.without_inner_dictionaries())?;
-    crate::expr::metered::take(&items, &UInt32Array::from(at)).map_err(internal)
+    metered::take(&items, &UInt32Array::from(at)).map_err(internal)
 }
 
 /// The lambda sees the elements of the arrays, which stand behind the limit.
@@ -416,7 +415,7 @@ fn shingles(call: &Call<'_>) -> Result<ArrayRef> {
         }
         counts.push((to - size - from + 1) as usize);
     }
-    let items = crate::expr::metered::take(list.values(), &UInt32Array::from(places)).map_err(internal)?;
+    let items = metered::take(list.values(), &UInt32Array::from(places)).map_err(internal)?;
     lists(call.result, counts, lists(piece, lengths, items)?)
 }
 

@@ -5,7 +5,7 @@ use super::coerce::{coerce_in, unpadded};
 use super::num::*;
 use super::set_order::{Keys, Members};
 use super::{Arg, Call, Function, Nulls};
-use crate::expr::{internal, meter};
+use crate::expr::{internal, meter, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, UInt32Array};
 use olly_types::value::value_at;
@@ -131,7 +131,7 @@ fn members(call: &Call<'_>, wanted: impl Fn(usize, usize) -> bool) -> Result<Arr
         chosen.extend(null.filter(|_| wanted(nulls, all.len())));
         lengths.push(chosen.len() - before);
     }
-    let items = crate::expr::metered::take(&items, &UInt32Array::from(chosen)).map_err(internal)?;
+    let items = metered::take(&items, &UInt32Array::from(chosen)).map_err(internal)?;
     lists(call.result, lengths, items)
 }
 

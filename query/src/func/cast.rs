@@ -9,7 +9,7 @@ use super::coerce::{coerce, own_items};
 use super::num::*;
 use crate::agg::combinator::state;
 use crate::expr::metered::{array_of, hold_fixed};
-use crate::expr::{internal, without_nulls};
+use crate::expr::{internal, metered, without_nulls};
 use arrow::array::{Array, ArrayRef, AsArray, FixedSizeBinaryArray, ListArray, MapArray, StructArray};
 use arrow::datatypes::DataType;
 use olly_types::text::{TextOptions, Zone, to_text};
@@ -68,7 +68,7 @@ pub fn convert(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, 
             if dictionary.null_count() == 0
                 && let Ok(values) = convert(dictionary.values(), inner, outer, context, on_error)
             {
-                let spread = crate::expr::metered::take(&values, dictionary.keys()).map_err(internal)?;
+                let spread = metered::take(&values, dictionary.keys()).map_err(internal)?;
                 return olly_types::batch::dictionary_of(&spread, outer);
             }
             let plain = arrow::compute::cast(array, &inner.carrier()).map_err(internal)?;
@@ -153,7 +153,7 @@ fn convert_valid(
     if kept.is_empty() {
         return array_of(&vec![Value::default_of(outer); array.len()], outer);
     }
-    crate::expr::metered::take(&kept, &spread).map_err(internal)
+    metered::take(&kept, &spread).map_err(internal)
 }
 
 /// Neither type is Nullable or LowCardinality.

@@ -4,7 +4,7 @@ use super::blend::blend;
 use super::coerce::coerce_in;
 use super::num::illegal;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use crate::typing::common_type;
 use arrow::array::{ArrayRef, BooleanArray};
 use arrow::compute::kernels::cmp;
@@ -50,7 +50,7 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT firstNonDefault(0, 5, 3)"],
         infer: common,
         eval: |c| {
-            let default = crate::expr::metered::array_of(&vec![Value::blank_of(c.result); c.rows], c.result)?;
+            let default = metered::array_of(&vec![Value::blank_of(c.result); c.rows], c.result)?;
             // From the last one on, so that the first wins.
             (0..c.args.len()).rev().try_fold(default, |chosen, i| {
                 let (array, ty) = (c.array(i)?, &c.types[i]);

@@ -5,6 +5,7 @@
 
 use super::num::{Native, decimal_array, natives, wides};
 use crate::agg::combinator::state::same_states;
+use crate::expr::metered;
 use crate::expr::metered::array_of;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, MapArray, StructArray};
 use arrow::datatypes::DataType;
@@ -121,7 +122,7 @@ pub(super) fn own_items(array: &ArrayRef) -> Result<ArrayRef> {
         return Ok(Arc::clone(array));
     }
     let rows = arrow::array::UInt32Array::from_iter_values(0..array.len() as u32);
-    crate::expr::metered::take(array, &rows).map_err(internal)
+    metered::take(array, &rows).map_err(internal)
 }
 
 /// [`coerce`] where days may become times: they begin at midnight in the query's zone.

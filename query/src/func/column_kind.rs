@@ -2,6 +2,7 @@
 
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
+use crate::expr::metered;
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewBuilder};
 use olly_types::{Result, Type, Value};
 use std::sync::Arc;
@@ -128,7 +129,7 @@ fn low_cardinality_keys(call: &Call<'_>) -> Result<ArrayRef> {
     let default = Value::default_of(call.result.base());
     let lead = if call.result.is_nullable() { vec![Value::Null, default.clone()] } else { vec![default.clone()] };
     if call.is_const(0) {
-        return crate::expr::metered::array_of(&vec![lead[0].clone(); call.rows], call.result);
+        return metered::array_of(&vec![lead[0].clone(); call.rows], call.result);
     }
     let mut met = vec![false; dictionary.values().len()];
     let (mut leading, mut values) = (vec![column.null_count() > 0, false], Vec::new());
@@ -153,5 +154,5 @@ fn low_cardinality_keys(call: &Call<'_>) -> Result<ArrayRef> {
     }
     out.extend(values);
     out.resize(call.rows, default);
-    crate::expr::metered::array_of(&out, call.result)
+    metered::array_of(&out, call.result)
 }

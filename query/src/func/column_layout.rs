@@ -3,8 +3,8 @@
 use super::num::{array, illegal};
 use super::text::{Texts, slices};
 use super::{Call, FUNCTION, Family, Function, LowCardinality, Nulls, column_name};
-use crate::expr::internal;
 use crate::expr::metered::array_of;
+use crate::expr::{internal, metered};
 use arrow::array::ArrayRef;
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -135,7 +135,7 @@ pub(super) fn partition_ids(key: &[ArrayRef], types: &[Type]) -> Result<ArrayRef
         places.resize(run.end, names.len() as u32);
         names.push(Value::bytes(crate::engine::partition_id(&values.collect::<Result<Vec<_>>>()?)));
     }
-    crate::expr::metered::take(&array_of(&names, &Type::String)?, &array(places)).map_err(internal)
+    metered::take(&array_of(&names, &Type::String)?, &array(places)).map_err(internal)
 }
 
 fn part_type() -> Type {

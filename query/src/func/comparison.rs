@@ -7,7 +7,7 @@ use super::arithmetic::float_vals;
 use super::coerce::{coerce, coerce_in, unpadded};
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, wide};
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use olly_types::ty::IntervalUnit;
 use olly_types::value::value_at;
@@ -153,7 +153,7 @@ fn compare(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
     let n = call.rows;
     // Beside the literal NULL nothing is known (a tuple that is written out is compared by element before it comes here).
     if holds_null(a) || holds_null(b) {
-        return crate::expr::metered::array_of(&vec![Value::Null; n], call.result);
+        return metered::array_of(&vec![Value::Null; n], call.result);
     }
     macro_rules! values {
         ($x:expr, $y:expr) => {{

@@ -6,7 +6,7 @@ use super::coerce::{coerce_bytes, coerce_elements, coerce_in};
 use super::logical::truth;
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
-use crate::expr::{internal, repeat};
+use crate::expr::{internal, metered, repeat};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, BooleanArray};
 use olly_types::ty::Wide;
@@ -336,7 +336,7 @@ fn coalesce_type(args: &[Arg]) -> Result<Type> {
 fn coalesce(call: &Call<'_>) -> Result<ArrayRef> {
     let used = needed(call.types);
     let Some((last, before)) = used.split_last() else {
-        return crate::expr::metered::array_of(&vec![olly_types::Value::Null; call.rows], call.result);
+        return metered::array_of(&vec![olly_types::Value::Null; call.rows], call.result);
     };
     // Of two it is `if` to ClickHouse, of more `multiIf`.
     let casts = used.len() > 2;

@@ -4,6 +4,7 @@ use super::cast::{OnError, convert};
 use super::conversion::{possible, texts};
 use super::wide::is_number;
 use super::{Arg, Call, Column, FUNCTION, Family, Function, LowCardinality, Nulls};
+use crate::expr::metered;
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
@@ -111,7 +112,7 @@ pub(super) fn accurate_values(
     }
     let nullable = Type::nullable(to.clone());
     if never_fits(from, to) {
-        return crate::expr::metered::array_of(&vec![olly_types::Value::Null; array.len()], &nullable);
+        return metered::array_of(&vec![olly_types::Value::Null; array.len()], &nullable);
     }
     if from.base().is_string() {
         let context = super::EvalContext { any_time_notation: true, ..context.clone() };

@@ -264,3 +264,13 @@ fn raise(text: &mut Vec<u8>) {
     let first = usize::from(text.first() == Some(&b'-'));
     text.insert(first, b'1');
 }
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn errors_have_the_numbers_that_clickhouse_gives_their_names() {
+        for code in (0..2000).filter_map(olly_types::Code::from_number) {
+            assert_eq!(super::error_names().get(&i64::from(code as i32)).copied(), Some(code.name()));
+        }
+    }
+}

@@ -7,7 +7,6 @@ use super::num::*;
 use super::text::{Texts, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function, Nulls};
 use arrow::array::{Array, ArrayRef, AsArray, FixedSizeBinaryArray};
-use arrow::datatypes::DataType;
 use olly_types::cityhash::{city_hash_64, combine, int_hash_64};
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
@@ -57,17 +56,7 @@ pub const FUNCTIONS: &[Function] = &[
     any!("sipHash64", "SipHash-2-4 with a zero key", Type::UInt64, Sip64),
     any!("sipHash128", "ClickHouse's SipHash in 128 bits", Type::FixedString(16), Sip128),
     any!("farmFingerprint64", "FarmHash's Fingerprint64", Type::UInt64, FarmFingerprint),
-    Function {
-        eval: |c| {
-            for i in 0..c.args.len() {
-                if longest(&c.array(i)?) >= farm::MOST {
-                    return Err(Error::unsupported("farmHash64 of texts from 512 bytes on"));
-                }
-            }
-            any(c, 0, FarmHash)
-        },
-        ..any!("farmHash64", "FarmHash's Hash64", Type::UInt64, FarmHash)
-    },
+    any!("farmHash64", "FarmHash's Hash64", Type::UInt64, FarmHash),
     any!("halfMD5", "The first eight bytes of MD5", Type::UInt64, HalfMd5),
     any!("murmurHash2_32", "MurmurHash2 in 32 bits", Type::UInt32, Murmur2x32),
     any!("murmurHash2_64", "MurmurHash2 in 64 bits", Type::UInt64, Murmur2x64),
@@ -365,19 +354,6 @@ algorithm!(Murmur3x128, u128, |s| {
     let (a, b) = murmur::hash3_128(s);
     u128::from(a) | u128::from(b) << 64
 });
-
-/// Bytes of the longest text in a column, at any depth.
-fn longest(values: &ArrayRef) -> usize {
-    match values.data_type() {
-        DataType::BinaryView => values.as_binary_view().iter().flatten().map(<[u8]>::len).max().unwrap_or(0),
-        DataType::FixedSizeBinary(n) => *n as usize,
-        DataType::List(_) => longest(values.as_list::<i32>().values()),
-        DataType::Map(..) => values.as_map().entries().columns().iter().map(longest).max().unwrap_or(0),
-        DataType::Struct(_) => values.as_struct().columns().iter().map(longest).max().unwrap_or(0),
-        DataType::Dictionary(..) => values.as_any_dictionary_opt().map_or(0, |d| longest(d.values())),
-        _ => 0,
-    }
-}
 
 /// The hash of the arguments from `from` on.
 pub(super) fn any<A: Algorithm>(call: &Call<'_>, from: usize, algorithm: A) -> Result<ArrayRef> {

@@ -1,11 +1,8 @@
-//! FarmHash 1.1 (Google, `farmhash.cc`): `Fingerprint64`, and `Hash64` as it is on machines with SSE 4.1 for texts below 512 bytes.
+//! FarmHash 1.1 (Google, `farmhash.cc`): `Fingerprint64`, and `Hash64` as it is on machines with SSE 4.1.
 
 const K0: u64 = 0xc3a5_c85c_97cb_3127;
-const K1: u64 = 0xb492_b66f_be98_f273;
-const K2: u64 = 0x9ae1_6a3b_2f90_404f;
-
-/// Texts from this length on are hashed by another algorithm, which is not here.
-pub(super) const MOST: usize = 512;
+pub(super) const K1: u64 = 0xb492_b66f_be98_f273;
+pub(super) const K2: u64 = 0x9ae1_6a3b_2f90_404f;
 
 /// Little-endian word at `at`; callers stay within the slice.
 fn word(s: &[u8], at: usize) -> u64 {
@@ -142,7 +139,7 @@ fn block(s: &[u8], at: usize, mul: u64, seeds: (u64, u64)) -> u64 {
     shift_mix((v ^ a).wrapping_mul(mul))
 }
 
-/// `Hash64` of fewer than [`MOST`] bytes.
+/// `Hash64`.
 pub(super) fn hash(s: &[u8]) -> u64 {
     let n = s.len();
     let none = (0, 0);
@@ -160,7 +157,8 @@ pub(super) fn hash(s: &[u8]) -> u64 {
             let c = block(s, n - 32, long, (a, b));
             c.wrapping_mul(9).wrapping_add(a >> 17).wrapping_add(b >> 21).wrapping_mul(long)
         }
-        257.. => long(s),
+        257..=511 => long(s),
+        512.. => super::hash_farm_long::by_registers(s),
         _ => fingerprint(s),
     }
 }

@@ -2,10 +2,10 @@
 
 use super::hash::{Algorithm, Sip64, Sip128, any};
 use super::hash_algorithms::sip;
+use super::split::by_keys;
 use super::text::{Texts, build, want_string};
-use super::{Arg, Call, Column, FUNCTION, Family, Function};
-use crate::expr::internal;
-use arrow::array::{ArrayRef, AsArray, UInt32Array};
+use super::{Arg, Call, FUNCTION, Family, Function};
+use arrow::array::{ArrayRef, AsArray};
 use arrow::datatypes::UInt64Type;
 use hmac::digest::Digest;
 use hmac::digest::block_api::BlockSizeUser;
@@ -68,7 +68,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
 ];
 
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
 struct Key {
     low: u64,
     high: u64,
@@ -90,24 +90,11 @@ fn key_type(args: &[Arg]) -> Result<()> {
 fn keyed<A: Algorithm>(call: &Call<'_>, by: fn(Key) -> A) -> Result<ArrayRef> {
     let keys = call.unrepeated(0)?;
     let [low, high] = [0, 1].map(|half| keys.as_struct().column(half).as_primitive::<UInt64Type>());
-    let of = |row: usize| by(Key { low: low.value(row), high: high.value(row), given: true });
+    let of = |row: usize| Key { low: low.value(row), high: high.value(row), given: true };
     if call.is_const(0) {
-        return any(call, 1, of(0));
+        return any(call, 1, by(of(0)));
     }
-    let alone = |row: usize| {
-        let place = UInt32Array::from(vec![row as u32]);
-        let own = |arg: &Column| match arg {
-            Column::Array(values) => crate::expr::metered::take(values, &place).map(Column::Array).map_err(internal),
-            other => Ok(other.clone()),
-        };
-        let args = call.args.iter().map(own).collect::<Result<Vec<_>>>()?;
-        any(&Call { args: &args, rows: 1, ..*call }, 1, of(row))
-    };
-    let hashes = (0..call.rows).map(alone).collect::<Result<Vec<_>>>()?;
-    match hashes.is_empty() {
-        true => A::finish(Vec::new()),
-        false => arrow::compute::concat(&hashes.iter().map(AsRef::as_ref).collect::<Vec<_>>()).map_err(internal),
-    }
+    by_keys(call, (0..call.rows).map(of), |key, part| any(part, 1, by(key)))
 }
 
 #[derive(Clone, Copy)]

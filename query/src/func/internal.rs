@@ -3,6 +3,7 @@
 use super::cast::{OnError, convert};
 use super::text::Texts;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
+use crate::expr::metered;
 use arrow::array::{Array, ArrayRef, AsArray, Float64Array, Int64Array, ListArray, StructArray, UInt64Array};
 use arrow::datatypes::{DataType, Float32Type, Float64Type, UInt64Type};
 use arrow::row::{RowConverter, SortField};
@@ -54,6 +55,14 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "__inZones(function, x, …, zone)",
         description: "What a function makes of each row in that row's time zone.",
         eval: super::zones::each,
+        ..INTERNAL
+    },
+    Function {
+        name: "__distinctElements",
+        arity: (3, 3),
+        syntax: "__distinctElements(tuple, other, differ)",
+        description: "Whether no element is distinct from the other tuple's; with `differ`, whether one is.",
+        eval: |c| super::composed::evaluate(c, crate::bind::distinct_elements),
         ..INTERNAL
     },
     Function {
@@ -219,10 +228,10 @@ fn default(c: &Call<'_>) -> Result<ArrayRef> {
 
 /// The array with the type's default for every null (of any carrier).
 fn fill(array: &ArrayRef, ty: &Type) -> Result<ArrayRef> {
-    let default = crate::expr::metered::array_of(&[olly_types::Value::default_of(ty)], ty)?;
+    let default = metered::array_of(&[olly_types::Value::default_of(ty)], ty)?;
     let both: Vec<&dyn Array> = vec![array.as_ref(), default.as_ref()];
     let picks: Vec<(usize, usize)> = (0..array.len()).map(|i| if array.is_null(i) { (1, 0) } else { (0, i) }).collect();
-    let out = crate::expr::metered::interleave(&both, &picks).map_err(crate::expr::internal)?;
+    let out = metered::interleave(&both, &picks).map_err(crate::expr::internal)?;
     let data = out.to_data().into_builder().nulls(None).build().map_err(crate::expr::internal)?;
     Ok(arrow::array::make_array(data))
 }

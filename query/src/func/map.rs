@@ -3,7 +3,7 @@
 use super::coerce::coerce_in;
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, MapArray, StructArray, UInt32Array};
 use arrow::buffer::{NullBuffer, OffsetBuffer};
@@ -144,7 +144,7 @@ fn make(call: &Call<'_>) -> Result<ArrayRef> {
             .collect::<Result<_>>()?;
         let parts: Vec<&dyn Array> = columns.iter().map(|c| c.as_ref()).collect();
         let pairs: Vec<(usize, usize)> = (0..call.rows).flat_map(|r| (0..n).map(move |i| (i, r))).collect();
-        crate::expr::metered::interleave(&parts, &pairs).map_err(internal)
+        metered::interleave(&parts, &pairs).map_err(internal)
     };
     build(call.result, OffsetBuffer::from_lengths(vec![n; call.rows]), column(0, &k)?, column(1, &v)?)
 }
@@ -223,12 +223,12 @@ pub(super) fn value_of(call: &Call<'_>, k: &Type, v: &Type) -> Result<ArrayRef> 
     let none = |row| none.as_ref().is_some_and(|none| none.is_null(row));
     let at = |(row, i): (usize, Option<u32>)| (!none(row)).then(|| i.unwrap_or(missing));
     let at: UInt32Array = found.into_iter().enumerate().map(at).collect();
-    let default = crate::expr::metered::array_of(&[Value::blank_of(v)], v)?;
+    let default = metered::array_of(&[Value::blank_of(v)], v)?;
     let inner = v.without_low_cardinality();
     let plain = |a: &ArrayRef| arrow::compute::cast(a, &inner.carrier()).map_err(internal);
     let (values, default) = (plain(map.values())?, plain(&default)?);
     let all = arrow::compute::concat(&[values.as_ref(), default.as_ref()]).map_err(internal)?;
-    crate::expr::metered::take(&all, &at).map_err(internal)
+    metered::take(&all, &at).map_err(internal)
 }
 
 fn from_arrays_type(args: &[Arg]) -> Result<Type> {

@@ -5,8 +5,8 @@ use super::coerce::{coerce, coerce_bytes, coerce_in};
 use super::map::{build, sides};
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
-use crate::expr::internal;
 use crate::expr::metered::array_of;
+use crate::expr::{internal, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, MapArray};
 use arrow::buffer::OffsetBuffer;
@@ -280,7 +280,7 @@ fn concat(call: &Call<'_>) -> Result<ArrayRef> {
             return Ok(olly_types::batch::empty_carrier(ty));
         }
         let parts: Vec<&dyn Array> = columns.iter().map(|c| c.as_ref()).collect();
-        crate::expr::metered::interleave(&parts, &picks).map_err(internal)
+        metered::interleave(&parts, &picks).map_err(internal)
     };
     build(call.result, OffsetBuffer::from_lengths(lengths), take(&keys, &k)?, take(&values, &v)?)
 }

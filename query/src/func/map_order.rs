@@ -6,7 +6,7 @@ use super::map::{build, sides};
 use super::map_change::entries;
 use super::num::*;
 use super::{Arg, Call, Column, FUNCTION, Family, Function, LowCardinality, Nulls};
-use crate::expr::{internal, meter};
+use crate::expr::{internal, meter, metered};
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, StructArray, UInt32Array};
 use arrow::buffer::OffsetBuffer;
 use olly_types::ty::carrier_field;
@@ -120,7 +120,7 @@ fn sorted(call: &Call<'_>, reverse: bool, limited: bool) -> Result<ArrayRef> {
         limits: if limited { limits_of(call, last - 1)? } else { Vals::One(0) },
     };
     let order = entries.sorted(&Type::array(Type::UInt32), reverse)?;
-    let take = |a: &ArrayRef| crate::expr::metered::take(a, order.as_list::<i32>().values()).map_err(internal);
+    let take = |a: &ArrayRef| metered::take(a, order.as_list::<i32>().values()).map_err(internal);
     build(call.result, offsets, take(&keys)?, take(&values)?)
 }
 
@@ -212,7 +212,7 @@ fn series(call: &Call<'_>) -> Result<ArrayRef> {
     }
     let keys = crate::with_native!(key, T => Ok::<ArrayRef, Error>(array(out.into_iter().map(T::of_i128).collect::<Vec<T>>())))?;
     let values = with_default(&super::coerce::coerce(&values, &value_type, value)?, value)?;
-    let values = crate::expr::metered::take(&values, &UInt32Array::from(picks)).map_err(internal)?;
+    let values = metered::take(&values, &UInt32Array::from(picks)).map_err(internal)?;
     let offsets = OffsetBuffer::from_lengths(lengths);
     if n == 1 {
         return build(call.result, offsets, keys, values);

@@ -3,6 +3,7 @@
 use super::num::*;
 use super::text::build;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
+use crate::expr::metered;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
 use rand::rngs::StdRng;
@@ -296,7 +297,7 @@ fn uuids(call: &Call<'_>) -> Result<ArrayRef> {
             Value::bytes(olly_types::text::uuid_from_halves(high, low))
         })
         .collect();
-    crate::expr::metered::array_of(&values, &Type::Uuid)
+    metered::array_of(&values, &Type::Uuid)
 }
 
 fn throw_if(call: &Call<'_>) -> Result<ArrayRef> {

@@ -5,8 +5,8 @@ use super::coerce::coerce;
 use super::num::{array, illegal};
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::agg::combinator::state;
-use crate::expr::internal;
 use crate::expr::metered::interleave;
+use crate::expr::{internal, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, ArrowPrimitiveType, AsArray, PrimitiveArray};
 use arrow::compute::cast;
@@ -237,7 +237,7 @@ fn steps<T: ArrowPrimitiveType>(
 }
 
 fn blanks(ty: &Type, rows: usize) -> Result<ArrayRef> {
-    crate::expr::repeat(&crate::expr::metered::array_of(&[Value::blank_of(ty)], ty)?, rows)
+    crate::expr::repeat(&metered::array_of(&[Value::blank_of(ty)], ty)?, rows)
 }
 
 fn neighbor(c: &Call<'_>) -> Result<ArrayRef> {

@@ -3,6 +3,7 @@
 
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
+use crate::expr::metered;
 use crate::typing::common_type;
 use crate::with_native;
 use arrow::array::{Array, ArrayRef, AsArray, UInt32Array};
@@ -91,7 +92,7 @@ fn sizes(values: &ArrayRef, ty: &Type, by: &Measure) -> Result<Vec<u64>> {
         Type::Nullable(inner) if **inner == Type::Nothing => vec![1 + by.nothing; values.len()],
         Type::Nullable(inner) => {
             // What stands under a NULL is the type's default.
-            let default = sizes(&crate::expr::metered::array_of(&[Value::default_of(inner)], inner)?, inner, by)?;
+            let default = sizes(&metered::array_of(&[Value::default_of(inner)], inner)?, inner, by)?;
             let default = default.first().copied().unwrap_or(0);
             let nulls = values.logical_nulls();
             let null = |i: usize| nulls.as_ref().is_some_and(|n| n.is_null(i));
@@ -162,11 +163,11 @@ fn round_down(call: &Call<'_>) -> Result<ArrayRef> {
     if bounds.is_empty() {
         return Err(Error::new(Code::BadArguments, "Empty array is illegal for boundaries in roundDown function"));
     }
-    let bounds = crate::expr::metered::array_of(&bounds, item)?;
+    let bounds = metered::array_of(&bounds, item)?;
     let bounds = super::coerce::coerce(&bounds, item, call.result)?;
     let values = super::coerce::coerce(&call.array(0)?, &call.types[0], call.result)?;
     let order = arrow::compute::sort_to_indices(&bounds, None, None).map_err(crate::expr::internal)?;
-    let bounds = crate::expr::metered::take(&bounds, &order).map_err(crate::expr::internal)?;
+    let bounds = metered::take(&bounds, &order).map_err(crate::expr::internal)?;
     macro_rules! places {
         ($read:expr) => {{
             let (bounds, values) = ($read(&bounds)?, $read(&values)?);
@@ -179,7 +180,7 @@ fn round_down(call: &Call<'_>) -> Result<ArrayRef> {
         ty if ty.is_wide() => places!(wide),
         _ => places!(wides),
     };
-    let taken = crate::expr::metered::take(&bounds, &UInt32Array::from(places)).map_err(crate::expr::internal)?;
+    let taken = metered::take(&bounds, &UInt32Array::from(places)).map_err(crate::expr::internal)?;
     if !call.result.is_float() {
         return Ok(taken);
     }

@@ -2,7 +2,7 @@
 
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality};
-use crate::expr::{internal, meter, without_nulls};
+use crate::expr::{internal, meter, metered, without_nulls};
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, StructArray, UInt32Array};
 use arrow::buffer::OffsetBuffer;
 use arrow::datatypes::DataType;
@@ -167,7 +167,7 @@ fn from_grid(call: &Call<'_>) -> Result<ArrayRef> {
         }
         lengths.push(kept.len() - before);
     }
-    let values = crate::expr::metered::take(values.values(), &UInt32Array::from(kept)).map_err(internal)?;
+    let values = metered::take(values.values(), &UInt32Array::from(kept)).map_err(internal)?;
     let values = if nulls.is_some() { without_nulls(&values, value)? } else { values };
     let pairs = StructArray::try_new(fields, vec![times(ticks, time), values], None).map_err(internal)?;
     list(pair, lengths, Arc::new(pairs))

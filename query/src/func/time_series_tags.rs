@@ -264,7 +264,7 @@ pub const FUNCTIONS: &[Function] = &[
             let text = format!(
                 "Multiple series have the same tags {tags}, duplicate series in the same result set are not allowed"
             );
-            Err(Error::new(Code::DuplicateTimeSeries, text))
+            Err(Error::new(Code::CannotExecutePromqlQuery, text))
         },
         ..BASE
     },

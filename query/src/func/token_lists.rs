@@ -5,6 +5,7 @@ use super::search::{has_token, is_token};
 use super::text::{Texts, want_string};
 use super::tokenizer::Tokenizer;
 use super::{Arg, Call, FUNCTION, Family, Function};
+use crate::expr::metered;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
 
@@ -140,6 +141,6 @@ fn or_null(call: &Call<'_>, any_case: bool) -> Result<ArrayRef> {
         Some(Value::Bytes(needle)) if needle.is_empty() => Ok(flags(vec![false; call.rows])),
         Some(Value::Bytes(needle)) if needle.iter().all(|b| is_token(*b)) => has_token(call, any_case),
         // Beside a text that may be NULL the result is seen without it.
-        _ => crate::expr::metered::array_of(&vec![Value::Null; call.rows], &Type::nullable(Type::UInt8)),
+        _ => metered::array_of(&vec![Value::Null; call.rows], &Type::nullable(Type::UInt8)),
     }
 }

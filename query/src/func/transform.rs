@@ -6,7 +6,7 @@ use super::conversion_cast::accurate_values;
 use super::num::natives;
 use super::wide::is_number;
 use super::{Arg, Call, Column, EvalContext, FUNCTION, Family, Function, LowCardinality, Nulls};
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use arrow::row::{RowConverter, SortField};
@@ -209,5 +209,5 @@ fn eval(call: &Call<'_>) -> Result<ArrayRef> {
     if call.rows == 0 {
         return Ok(otherwise);
     }
-    crate::expr::metered::interleave(&[to.as_ref(), otherwise.as_ref()], &picks).map_err(internal)
+    metered::interleave(&[to.as_ref(), otherwise.as_ref()], &picks).map_err(internal)
 }

@@ -2,7 +2,7 @@
 
 use super::num::illegal;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, ListArray, StructArray};
 use arrow::datatypes::DataType;
 use olly_types::ty::carrier_field;
@@ -137,7 +137,7 @@ fn pairs(call: &Call<'_>) -> Result<ArrayRef> {
     let values = if call.rows == 0 {
         columns[0].slice(0, 0)
     } else {
-        crate::expr::metered::interleave(&columns, &places).map_err(internal)?
+        metered::interleave(&columns, &places).map_err(internal)?
     };
     super::array::lists(call.result, vec![n; call.rows], structure(pair, vec![Arc::new(names), values], places.len())?)
 }

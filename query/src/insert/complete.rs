@@ -5,7 +5,7 @@ use super::nested::structure;
 use crate::bind::{Binder, cast};
 use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
-use crate::expr::{Expr, ExprKind, eval, may_fail, repeat};
+use crate::expr::{Expr, ExprKind, eval, may_fail, metered, repeat};
 use crate::func::{BehindTimes, Column, EvalContext, Family, Modes, filler};
 use crate::sql::rewrite::expanded;
 use crate::sql::{ParseOptions, parse_expression};
@@ -293,8 +293,7 @@ impl Completer {
                 let value = match (arrays.get(i).and_then(Option::as_ref), masks.get(i).and_then(Option::as_ref)) {
                     (Some(a), Some(mask)) if mask.true_count() < rows => {
                         let picks: Vec<(usize, usize)> = (0..rows).map(|r| (usize::from(mask.value(r)), r)).collect();
-                        arrow::compute::interleave(&[a.as_ref(), computed.as_ref()], &picks)
-                            .map_err(crate::expr::internal)?
+                        metered::interleave(&[a.as_ref(), computed.as_ref()], &picks).map_err(crate::expr::internal)?
                     }
                     _ => computed,
                 };

@@ -1,6 +1,6 @@
 //! Columns of one Nested (`n.a`, `n.b`): their arrays have the same number of elements in each row.
 
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, UInt32Array};
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::ty::carrier_field;
@@ -21,8 +21,7 @@ pub(super) fn like_others(schema: &TableSchema, at: usize, arrays: &[Option<Arra
     let mut others = schema.columns.iter().zip(arrays).filter(|(c, _)| structure(c) == Some(name));
     let Some(other) = others.find_map(|(_, a)| a.as_ref()?.as_list_opt::<i32>()) else { return Ok(None) };
     let one = array_of(&[Value::default_of(item)], item)?;
-    let items =
-        arrow::compute::take(&one, &UInt32Array::from(vec![0; other.values().len()]), None).map_err(internal)?;
+    let items = metered::take(&one, &UInt32Array::from(vec![0; other.values().len()])).map_err(internal)?;
     let list = ListArray::try_new(carrier_field("item", item), other.offsets().clone(), items, None);
     Ok(Some(Arc::new(list.map_err(internal)?)))
 }

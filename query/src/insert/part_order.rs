@@ -2,7 +2,7 @@
 //! first rows, each sorted by the table's key. Who reads them without ORDER BY sees that order.
 
 use super::partitions::Touched;
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use arrow::array::{ArrayRef, UInt32Array};
 use arrow::compute::SortOptions;
 use arrow::row::{RowConverter, SortField};
@@ -26,7 +26,7 @@ pub(super) fn sorted(
 ) -> Result<Vec<(ColumnId, ArrayRef)>> {
     let find = |id: ColumnId| columns.iter().find(|(c, _)| *c == id).map(|(_, a)| ArrayRef::clone(a));
     let Some(order) = order(schema, rows, &find, &|_| None)? else { return Ok(columns) };
-    let taken = columns.iter().map(|(id, a)| Ok((*id, arrow::compute::take(a, &order, None).map_err(internal)?)));
+    let taken = columns.iter().map(|(id, a)| Ok((*id, metered::take(a, &order).map_err(internal)?)));
     taken.collect()
 }
 

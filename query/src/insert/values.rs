@@ -11,6 +11,7 @@ use crate::func::EvalContext;
 use crate::sql::ast::Literal;
 use crate::sql::display::format_expr;
 use crate::sql::insert_values::{Field, ValuesLimits, ValuesReader};
+use crate::sql::rewrite::expand_aliases;
 use arrow::array::BooleanArray;
 use olly_types::budget::Reservation;
 use olly_types::text::{ColumnBuilder, Cursor, TextOptions, parse_text, read_quoted, to_text};
@@ -38,7 +39,7 @@ impl Target {
     /// Reads a field as the column's type does, with all its digits, where that takes all of it; so many bytes.
     fn read(&mut self, rest: &[u8], options: &TextOptions) -> Option<usize> {
         let is_number = matches!(rest.first()?, b'0'..=b'9' | b'-');
-        // A whole number for a DateTime64 is converted, and NULL may mean a default.
+        // A number for a DateTime64 may have to be converted, and NULL may mean a default.
         let is_converted = is_number && matches!(self.ty.base(), Type::DateTime64(..));
         if is_converted || !is_number && !b"'[({".contains(rest.first()?) {
             return None;
@@ -208,11 +209,12 @@ impl Fields {
                 Literal::String(text) => self.text(&text, target),
                 value => self.converted(literal(&value)?, target),
             },
-            Field::Expr(e) => {
+            Field::Expr(mut e) => {
                 let no_literal =
                     || Error::new(Code::CannotParseText, format!("Cannot parse expression here: {}", format_expr(&e)));
                 let env = self.env.as_ref().ok_or_else(no_literal)?;
                 env.cancel.check()?;
+                expand_aliases(std::slice::from_mut(e.as_mut()))?;
                 // Each by itself: equal calls of a random function have a value each.
                 let value = with_binder(env, |binder| binder.field(&e, &mut self.scalars))?;
                 self.converted(value, target)
@@ -263,7 +265,9 @@ impl Fields {
             Type::Decimal(..) | Type::Wide(Wide::Decimal(..)) | Type::Float32 | Type::Float64 => true,
             t => (t.is_integer() || t.is_wide_integer()) && digits,
         };
-        if !digits && matches!(target.ty.base(), Type::DateTime64(..)) && exactly(text.as_bytes(), target, options) {
+        // Seconds beyond the year 9999 are kept, which a conversion would not do.
+        let is_read = matches!(target.ty.base(), Type::DateTime64(..)) && (!digits || text.parse::<i64>().is_ok());
+        if is_read && exactly(text.as_bytes(), target, options) {
             return Ok(());
         }
         if !as_text {

@@ -6,6 +6,7 @@ use super::partitions::Touched;
 use super::routing::routing_hashes;
 use crate::engine::{BlockSink, Given};
 use crate::exec::{QueryEnv, TableRows};
+use crate::expr::metered;
 use crate::sql::ast;
 use arrow::array::{Array, ArrayRef, AsArray, StructArray, UInt32Array};
 use async_trait::async_trait;
@@ -115,11 +116,8 @@ fn blocks_of(
         let mut stored = Vec::with_capacity(columns.len());
         for (id, array) in columns {
             let ty = type_of(*id)?;
-            let rows = if picks.len() == rows {
-                Arc::clone(array)
-            } else {
-                arrow::compute::take(array, &picks, None).map_err(internal)?
-            };
+            let rows =
+                if picks.len() == rows { Arc::clone(array) } else { metered::take(array, &picks).map_err(internal)? };
             stored.push((*id, ty, rows));
         }
         let (count, place) = (picks.len(), (tenant, group, arrival));

@@ -331,7 +331,7 @@ impl<'a> Lower<'a> {
         states: &[Col],
         mut max_groups: u64,
     ) -> Result<LogicalPlan> {
-        if let (Plan::Scan(scan), [], [(column, call)], []) = (input, keys, aggs, states)
+        if let (Plan::Scan(scan), [], [(column, call)], None, []) = (input, keys, aggs, sets, states)
             && call.args.is_empty()
             && call.resolved.name.eq_ignore_ascii_case("count")
             && let Some(rows) = scan.borrow().snapshot.exact_rows()

@@ -268,6 +268,13 @@ pub enum Width {
     States,
     /// Arrays, tuples, maps.
     Nested,
+    /// FixedStrings of so many bytes in a row that a join repeats, more than [`Width::NARROW`].
+    Padded(usize),
+}
+
+impl Width {
+    /// Bytes of FixedStrings in a row of which a whole batch may be made before it is counted.
+    pub const NARROW: usize = 4 << 10;
 }
 
 /// Rows that are there before the query runs.
@@ -484,7 +491,11 @@ impl Plan {
             | Plan::Distinct { input }
             | Plan::Window { input, .. }
             | Plan::Fold { input, .. } => wide(input),
-            Plan::Join { .. } => wide(self),
+            Plan::Join { by, .. } => {
+                let keys = by.iter().flat_map(Alternative::sides).map(|(key, _)| key.ty.padded_bytes());
+                let bytes = keys.chain(self.columns().iter().map(|c| c.ty.padded_bytes())).sum();
+                if bytes > Width::NARROW { Width::Padded(bytes) } else { wide(self) }
+            }
             Plan::Aggregate { keys, .. } if keys.iter().any(|(c, _)| has_array(&c.ty)) => Width::Nested,
             Plan::Aggregate { keys, aggs, .. } if !keys.is_empty() && aggs.iter().any(|(_, a)| a.resolved.grows()) => {
                 Width::States

@@ -1,7 +1,7 @@
 //! Numbers of texts, in the order in which they were first met, for all threads of a query: grouping by them needs no look at the
 //! texts. A dictionary's texts are looked up once, others once for each run and batch.
 
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, UInt32Array};
 use arrow::datatypes::UInt32Type;
 use olly_types::budget::{Budget, Reservation};
@@ -138,7 +138,7 @@ impl TextNumbers {
         };
         let places: UInt32Array = numbers.map(|n| n.checked_sub(1)).collect();
         let places = if places.null_count() == 0 { UInt32Array::new(places.values().clone(), None) } else { places };
-        arrow::compute::take(&column, &places, None).map_err(internal)
+        metered::take(&column, &places).map_err(internal)
     }
 }
 

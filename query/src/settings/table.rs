@@ -58,6 +58,7 @@ pub const SETTINGS: &[Setting] = &[
     row("allow_suspicious_variant_types", Bool, "Bool", "0", Accepted, "In CREATE TABLE statement allows specifying Variant type with similar variant types (for example, with different numeric or date types)"),
     row("alter_sync", UInt, "UInt64", "1", Accepted, "Allows you to specify the wait behavior for actions that are to be executed on replicas by ALTER, OPTIMIZE or TRUNCATE queries"),
     row("alter_update_mode", Text, "AlterUpdateMode", "heavy", Only(&["heavy", "lightweight"]), "How ALTER … UPDATE changes rows, which gives the same ones either way"),
+    row("analyzer_compatibility_join_using_top_level_identifier", Bool, "Bool", "0", Works, "A name of USING means an alias of the SELECT list before a column of the left table"),
     row("any_join_distinct_right_table_keys", Bool, "Bool", "0", Works, "Enables legacy ClickHouse server behaviour in ANY INNER|LEFT JOIN operations"),
     row("apply_mutations_on_fly", Bool, "Bool", "0", Accepted, "If true, mutations (UPDATEs and DELETEs) which are not materialized in data part will be applied on SELECTs"),
     row("asterisk_include_alias_columns", Bool, "Bool", "0", Works, "Include ALIAS columns for wildcard query (SELECT *)"),

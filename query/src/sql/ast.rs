@@ -145,6 +145,8 @@ pub struct Parameter {
 pub struct Lambda {
     pub params: Vec<Ident>,
     pub body: Expr,
+    /// Where it is written `lambda(tuple(x), …)`, the form of that tuple.
+    pub as_call: Option<CallForm>,
 }
 
 #[derive(Debug, Clone, PartialEq)]

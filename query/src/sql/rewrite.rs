@@ -118,6 +118,11 @@ pub fn each_part(e: &mut Expr, then: &mut dyn FnMut(&mut Expr)) {
     Walk::new(then).expr(e);
 }
 
+/// Calls `then` on all that a query and its subqueries have in FROM and JOIN.
+pub fn each_table(query: &mut Query, then: &mut dyn FnMut(&TableExprKind)) {
+    Walk { on_table: Some(then), ..Walk::new(&mut |_| {}) }.query(query);
+}
+
 /// Puts others in the place of the set operators of a query and of its subqueries.
 pub fn map_set_operators(query: &mut Query, operator: &dyn Fn(SetOperator) -> SetOperator) {
     Walk { operator, ..Walk::new(&mut |_| {}) }.query(query);
@@ -134,6 +139,7 @@ struct Walk<'a> {
     database: Option<&'a str>,
     is_table: &'a dyn Fn(&str) -> bool,
     then: &'a mut dyn FnMut(&mut Expr),
+    on_table: Option<&'a mut dyn FnMut(&TableExprKind)>,
     operator: &'a dyn Fn(SetOperator) -> SetOperator,
     /// Names that mean queries where we are, and those that mean expressions.
     ctes: Vec<String>,
@@ -142,7 +148,8 @@ struct Walk<'a> {
 
 impl<'a> Walk<'a> {
     fn new(then: &'a mut dyn FnMut(&mut Expr)) -> Walk<'a> {
-        Walk { database: None, is_table: &|_| false, then, operator: &|op| op, ctes: Vec::new(), aliases: Vec::new() }
+        let (ctes, aliases) = (Vec::new(), Vec::new());
+        Walk { database: None, is_table: &|_| false, then, on_table: None, operator: &|op| op, ctes, aliases }
     }
 
     fn query(&mut self, q: &mut Query) {
@@ -214,6 +221,9 @@ impl<'a> Walk<'a> {
     }
 
     fn table(&mut self, t: &mut TableExpr) {
+        if let Some(then) = &mut self.on_table {
+            then(&t.kind);
+        }
         match &mut t.kind {
             TableExprKind::Table(name) => self.name(name),
             TableExprKind::Subquery(q) => self.query(q),

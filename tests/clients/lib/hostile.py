@@ -1,5 +1,7 @@
 """Queries that ask for more than there is: each must end by its deadline, or with the code of a limit."""
 
+import itertools
+
 BIG = "numbers(100000000000)"
 
 
@@ -8,7 +10,17 @@ def doubling(first, times):
     return f"{first} AS a0, " + ", ".join(f"a{i} + a{i} AS a{i + 1}" for i in range(times))
 
 
+# An expression of 16,000 nodes, and a tuple of it and 1,500 others.
+LARGE, MANY = f"WITH {doubling('number', 13)}", range(1500)
+LONG_TUPLE = f"identity((a13{', number' * len(MANY)}))"
+
 SINGLE = [
+    f"{LARGE} SELECT CASE a13 {' '.join(f'WHEN {i} THEN number' for i in MANY)} END FROM numbers(2)",
+    f"{LARGE} SELECT a13 IN ({', '.join(f'number + {i}' for i in MANY)}) FROM numbers(2)",
+    f"{LARGE} SELECT {LONG_TUPLE} IN ((0{', 1' * len(MANY)})) FROM numbers(2)",
+    f"{LARGE} SELECT untuple({LONG_TUPLE}) FROM numbers(2)",
+    f"{LARGE} SELECT number FROM numbers(2) ORDER BY {LONG_TUPLE}",
+    *(f"SELECT {'(' * 30}number{f' <=> {one})' * 30} FROM numbers(2)" for one in ("1", "toNullable(1)")),
     f"SELECT sum(sipHash64(number)) FROM {BIG}",
     f"SELECT count() FROM {BIG} WHERE number % 7 = 3",
     f"SELECT number, count() FROM {BIG} GROUP BY number",
@@ -120,6 +132,8 @@ FAMILIES = [
 ]
 
 WIDE = "toFixedString('a', 1000000)"
+ZEROS = "(SELECT number * 0 AS k FROM numbers(2000)) a"
+ONE_WIDE, ONE_ARRAY = (f"(SELECT number AS k, materialize({value}) AS v FROM numbers(1)) b" for value in (WIDE, "range(1000000)"))
 
 # One wide value, default or NULL in very many places: refused before the memory is taken.
 MULTIPLIED = [
@@ -134,6 +148,18 @@ MULTIPLIED = [
     f"SELECT anyResample(0, 100000, 1)({WIDE}, number) FROM numbers(1)",
     f"SELECT number, anyIf({WIDE}, number = 0) FROM numbers(10000) GROUP BY number",
     f"SELECT arrayMap(x -> if(x = 0, {WIDE}, NULL), range(10000 + number)) FROM numbers(1)",
+    *(f"SELECT * FROM {first} {kind} JOIN {second} USING k" for kind in ("INNER", "LEFT", "FULL") for first, second in itertools.permutations([ZEROS, ONE_ARRAY])),
+    f"SELECT v FROM {ZEROS} JOIN {ONE_ARRAY} ON a.k <= b.k",
+    f"SELECT count() FROM {ZEROS}, {ONE_ARRAY} WHERE length(v) > a.k",
+    f"SELECT count() FROM {ZEROS} JOIN {ONE_ARRAY} ON a.k = b.k WHERE has(v, a.k)",
+]
+# Others that multiply a value, a few copies at a time: each gives 2,000 rows with a `v` of a million bytes or elements.
+STREAMED = [
+    *(f"SELECT * FROM {first}, {second}" for one in (ONE_WIDE, ONE_ARRAY) for first, second in itertools.permutations([ZEROS, one])),
+    *(f"SELECT * FROM {first} {kind} JOIN {second} USING k" for kind in ("INNER", "LEFT", "FULL") for first, second in itertools.permutations([ZEROS, ONE_WIDE])),
+    f"SELECT * FROM (SELECT number AS k FROM numbers(2000)) a LEFT JOIN {ONE_WIDE} USING k",
+    f"SELECT * FROM {ZEROS} JOIN {ONE_WIDE} ON a.k <= b.k",
+    f"SELECT * FROM {ONE_ARRAY} ARRAY JOIN range(2000) AS e WHERE v[e + 1] = e",
 ]
 
 # Those that end with neither an answer nor the code of a limit, but with ClickHouse's own: (code, why).

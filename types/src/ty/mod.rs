@@ -146,7 +146,7 @@ impl Type {
         }
     }
     /// Whether stored values of this type are those of the other one too: an Enum may have more members there and other names, but the
-    /// same default.
+    /// same default; a time may have another zone.
     pub fn is_stored_as(&self, other: &Type) -> bool {
         fn within<N: PartialEq + Copy>(own: &[(Arc<str>, N)], other: &[(Arc<str>, N)]) -> bool {
             let known = |n: N| other.iter().any(|(_, o)| *o == n);
@@ -155,6 +155,8 @@ impl Type {
         match (self, other) {
             (Type::Enum8(own), Type::Enum8(other)) => within(own, other),
             (Type::Enum16(own), Type::Enum16(other)) => within(own, other),
+            (Type::DateTime(_), Type::DateTime(_)) => true,
+            (Type::DateTime64(own, _), Type::DateTime64(other, _)) => own == other,
             _ => self == other,
         }
     }

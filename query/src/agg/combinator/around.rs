@@ -3,8 +3,8 @@
 use super::repeats::distinct_rows;
 use super::rows::{filter_rows, truth};
 use crate::agg::{Repeats, States};
-use crate::expr::internal;
 use crate::expr::metered::array_of;
+use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, BooleanArray};
 use arrow::buffer::NullBuffer;
 use olly_types::{Result, Type, Value};
@@ -189,7 +189,7 @@ impl States for Marked {
                 let default = array_of(&[Value::blank_of(ty)], ty)?;
                 let picks: Vec<(usize, usize)> =
                     seen.iter().enumerate().map(|(i, s)| if *s { (0, i) } else { (1, 0) }).collect();
-                crate::expr::metered::interleave(&[array.as_ref(), default.as_ref()], &picks).map_err(internal)
+                metered::interleave(&[array.as_ref(), default.as_ref()], &picks).map_err(internal)
             }
         }
     }

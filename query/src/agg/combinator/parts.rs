@@ -1,7 +1,7 @@
 //! States of a function for parts of groups: the places of arrays, the keys of maps.
 
 use crate::agg::States;
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use crate::state::{Reader, put_bytes};
 use arrow::array::{ArrayRef, UInt32Array};
 use olly_types::Result;
@@ -42,7 +42,7 @@ impl Parts {
     /// Results of these parts.
     pub fn finish(&mut self, parts: Vec<u32>) -> Result<ArrayRef> {
         let results = self.states.finish(0, self.used)?;
-        crate::expr::metered::take(&results, &UInt32Array::from(parts)).map_err(internal)
+        metered::take(&results, &UInt32Array::from(parts)).map_err(internal)
     }
     /// Forgets all parts.
     pub fn clear(&mut self) {

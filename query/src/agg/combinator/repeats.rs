@@ -1,6 +1,6 @@
 //! Columns of few values: the rows of a group that have the same one are taken together.
 
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, AsArray, UInt32Array, UInt64Array};
 use arrow::datatypes::UInt32Type;
 use olly_types::Result;
@@ -41,7 +41,7 @@ pub fn distinct_rows(array: &ArrayRef, groups: &[u32], total: usize) -> Result<O
         }
     }
     let codes = UInt32Array::from(codes);
-    let values = crate::expr::metered::take(coded.values(), &codes).map_err(internal)?;
+    let values = metered::take(coded.values(), &codes).map_err(internal)?;
     Ok(Some(DistinctRows { values, groups: own, times: Arc::new(UInt64Array::from(times)) }))
 }
 

@@ -2,7 +2,7 @@
 
 use super::around::{Empty, Marked, feeding};
 use super::{AggregateNulls, COMBINATOR, Combinator, count_error, or_null};
-use crate::expr::internal;
+use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, UInt32Array};
 use olly_types::{Code, Error, Result, Type};
 
@@ -115,7 +115,7 @@ fn spread(args: &[ArrayRef], groups: &[u32]) -> Result<(Vec<ArrayRef>, Vec<u32>)
             return Err(Error::new(Code::SizesOfArraysDoNotMatch, text));
         }
         spread.get_or_insert(out);
-        items.push(crate::expr::metered::take(list.values(), &UInt32Array::from(picks)).map_err(internal)?);
+        items.push(metered::take(list.values(), &UInt32Array::from(picks)).map_err(internal)?);
     }
     Ok((items, spread.unwrap_or_default()))
 }

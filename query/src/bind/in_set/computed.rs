@@ -1,7 +1,7 @@
 //! IN of what is computed for each row (`x IN (y, 1)`, `x IN array`): there is no set, and each member is compared.
 
 use super::{Binder, array_depth, set_type};
-use crate::bind::{call_named, cast, elements};
+use crate::bind::{call_named, cast};
 use crate::expr::{Expr, ExprKind};
 use crate::typing::common_type;
 use olly_types::{Result, Type, Value};
@@ -20,15 +20,16 @@ impl Binder<'_> {
             ty => {
                 let tuple = |ty: &Type| matches!(ty.base(), Type::Tuple(_));
                 let members = match ty {
-                    Type::Tuple(e) if !tuple(&left.ty) || e.iter().any(|(_, t)| tuple(t)) => {
-                        elements(&right, e.len(), context)?
-                    }
+                    Type::Tuple(e) if !tuple(&left.ty) || e.iter().any(|(_, t)| tuple(t)) => right
+                        .call("tuple")
+                        .map_or_else(|| self.copied_elements(&right, e.len()), |written| Ok(written.to_vec()))?,
                     _ => vec![right],
                 };
                 // Where no type holds them all, members become values of the left side's, as by CAST.
                 let types: Vec<Type> = [&left].into_iter().chain(&members).map(|e| e.ty.clone()).collect();
                 let wanted = set_type(&common_type(&types).unwrap_or_else(|_| left.ty.clone()));
                 let own = self.as_member(left.clone(), &wanted)?;
+                self.count_copies(&own, members.len())?;
                 let mut found = Expr::literal(Value::UInt(0), Type::UInt8);
                 for member in members {
                     let equal = self.equal_in_row(&own, self.as_member(member, &wanted)?, null_is_value)?;
@@ -65,7 +66,7 @@ impl Binder<'_> {
             && a.len() == b.len()
         {
             let mut equal = Expr::literal(Value::UInt(1), Type::UInt8);
-            for (l, m) in elements(left, a.len(), context)?.iter().zip(elements(&member, b.len(), context)?) {
+            for (l, m) in self.copied_elements(left, a.len())?.iter().zip(self.copied_elements(&member, b.len())?) {
                 equal = call_named("and", vec![equal, self.equal_in_row(l, m, null_is_value)?], context)?;
             }
             return Ok(equal);

@@ -7,7 +7,7 @@ use crate::bind::aggregate::by_rows;
 use crate::bind::array_join::item_type;
 use crate::bind::grouping::{all_keys, needed};
 use crate::bind::window::WindowCall;
-use crate::bind::{Target, coerce, constant_columns};
+use crate::bind::{Target, coerce};
 use crate::exec::totals::{OverTotals, Sums, Totals};
 use crate::expr::Expr;
 use crate::plan::{AggCall, Col, ColId, Join, Lengths, Pick, Plan};
@@ -238,6 +238,11 @@ impl Binder<'_> {
                 source.scan.iter().flat_map(|scan| scan.borrow().columns.iter().map(|c| c.0).collect::<Vec<_>>()),
             );
         }
+        for (id, value) in &s.beside_totals {
+            if others.remove(id) {
+                totals.add(*id, value.clone());
+            }
+        }
         // Under join_use_nulls a table without totals has NULL in the row.
         let all_without = s.nulls.keys().filter_map(|t| s.sources.get(*t)).all(|source| source.totals.is_none());
         for (column, of) in s.nulls.values().flat_map(|nulls| nulls.borrow().clone()) {
@@ -288,19 +293,17 @@ fn has_full(plan: &Plan, joins: usize) -> bool {
     }
 }
 
-/// Whether so many joins, all LEFT or FULL, have added to the rows that have these columns. Constants of a right table count as another
-/// kind: ClickHouse shows them in the totals. Unless the left table is `alone` to have totals, so do conditions that are no keys, which
-/// it may take into the right one.
+/// Whether so many joins, all LEFT or FULL, have added to the rows that have these columns. Unless the left table is `alone` to have
+/// totals, conditions that are no keys count as another kind: ClickHouse may take them into the right one.
 fn stays_left(plan: &Plan, columns: &[ColId], joins: usize, alone: bool) -> bool {
     match plan {
         _ if joins == 0 => true,
         Plan::Extend { input, .. } => stays_left(input, columns, joins, alone),
-        Plan::Join { left, right, kind, by, .. } => {
+        Plan::Join { left, kind, by, .. } => {
             let constant = by.iter().flat_map(|own| &own.on).any(|(_, key)| key.as_literal().is_some());
             matches!(kind, Join::Left | Join::Full | Join::Match { pick: Pick::First, outer: true })
                 && (alone || !constant && by.iter().all(|own| own.residual.is_none()))
                 && left.columns().iter().any(|c| columns.contains(&c.id))
-                && constant_columns::of(right).is_empty()
                 && stays_left(left, columns, joins - 1, alone)
         }
         _ => false,

@@ -164,7 +164,10 @@ impl Binder<'_> {
                 continue;
             }
             match (&e.kind, e.alias.is_none()) {
-                (ast::ExprKind::Function(f), true) if f.name == "tuple" && f.parameters.is_none() => {
+                // Of sets `()` is a key as any other constant.
+                (ast::ExprKind::Function(f), true)
+                    if f.name == "tuple" && f.parameters.is_none() && !(named && f.args.is_empty()) =>
+                {
                     for part in &f.args {
                         out.push(self.expr(part, s)?);
                     }

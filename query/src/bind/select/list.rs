@@ -55,7 +55,7 @@ impl Binder<'_> {
         // Who names it gets the columns as they are.
         let shared = !s.cyclic && s.replaced.is_empty();
         if shared && let Some(bound) = s.cache.get(name) {
-            self.work.add(self.env, crate::bind::work::nodes(bound))?;
+            self.count_copies(bound, 1)?;
             return Ok(bound.clone());
         }
         self.bind_alias(name, e, shared, s)

@@ -100,6 +100,7 @@ impl Binder<'_> {
         let (outer, with) = self.with((sel.recursive, &sel.with), with, outer)?;
         let mut s = Scope::new(outer);
         s.definitions = &sel.windows;
+        s.list = &sel.projection;
         let is_all = |g: &ast::GroupBy| match &g.kind {
             ast::GroupByKind::Rollup(keys) | ast::GroupByKind::Cube(keys) => keys.is_empty(),
             kind => matches!(kind, ast::GroupByKind::All),

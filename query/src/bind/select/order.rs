@@ -81,7 +81,7 @@ impl Binder<'_> {
             let text = |part: Expr| {
                 if *part.ty.base() == Type::String { self.collated(part, locale) } else { Ok(part) }
             };
-            let parts = crate::bind::elements(&e, elements.len(), context)?;
+            let parts = self.copied_elements(&e, elements.len())?;
             let parts = parts.into_iter().map(text).collect::<Result<Vec<_>>>()?;
             return crate::bind::call_named("tuple", parts, context);
         }
@@ -119,7 +119,7 @@ pub(in crate::bind) fn sort_keys(
     if let Type::Tuple(elements) = &e.ty {
         let parts: Vec<Expr> = match &e.kind {
             ExprKind::Call { function, args } if function.name == "tuple" => args.clone(),
-            _ => crate::bind::elements(&e, elements.len(), &binder.env.context)?,
+            _ => binder.copied_elements(&e, elements.len())?,
         };
         for part in parts {
             sort_keys(part, descending, nulls_first, out, binder)?;

@@ -113,7 +113,7 @@ impl Writer {
         let ends_with_lambda =
             |all: &[Transformer]| matches!(all.last(), Some(Transformer::ApplyLambda(_, prefix)) if prefix.is_empty());
         match &e.kind {
-            ExprKind::Lambda(_) => true,
+            ExprKind::Lambda(l) => l.as_call.is_none(),
             ExprKind::Function(f) => operator_of(f).is_some(),
             // What follows would belong to the lambda's body.
             ExprKind::Asterisk(a) => ends_with_lambda(&a.transformers),
@@ -127,6 +127,15 @@ impl Writer {
     }
 
     fn lambda(&mut self, l: &Lambda) {
+        if let Some(form) = l.as_call {
+            let is_bare = matches!(form, CallForm::Operator) && l.params.len() > 1;
+            self.push(if is_bare { "lambda((" } else { "lambda(tuple(" });
+            self.list(&l.params, |w, p| w.ident(p));
+            self.push("), ");
+            self.expr(&l.body, false);
+            self.push(")");
+            return;
+        }
         match l.params.as_slice() {
             [one] => self.ident(one),
             params => {

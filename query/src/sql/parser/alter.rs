@@ -340,6 +340,9 @@ impl Parser<'_> {
                 self.advance();
             }
             let column = self.column_rest(column, start)?;
+            if column.nullable.is_some() && column.data_type.is_none() {
+                return self.expected("data type before NULL or NOT NULL");
+            }
             return Ok(ModifyColumn { if_exists, column, position: self.position_clause()? });
         }
         if self.kw("ORDER BY") {

@@ -18,6 +18,7 @@ impl Parser<'_> {
             // `arrayMap(x, y -> x + y, …)`: the names before the arrow are parameters all.
             if let ExprKind::Lambda(lambda) = &mut argument.kind
                 && bare
+                && lambda.as_call.is_none()
                 && !args.is_empty()
                 && args.iter().all(is_name)
             {
@@ -33,8 +34,11 @@ impl Parser<'_> {
     /// A call, at its first parenthesis.
     pub(super) fn call(&mut self, name: String, start: Span) -> Parsed<Expr> {
         let (call, below) = self.measured(|p| p.call_parts(name))?;
+        if lambda_tuple(&call).is_some_and(|tuple| !is_plain(tuple)) {
+            return self.expected("parameters of a lambda");
+        }
         let span = self.span_from(start);
-        self.node(ExprKind::Function(Box::new(call)), span, below)
+        self.node(lambda_or_call(call), span, below)
     }
 
     pub(super) fn call_parts(&mut self, mut name: String) -> Parsed<FunctionCall> {
@@ -168,6 +172,31 @@ impl Parser<'_> {
         self.expect_kw("FOLLOWING")?;
         Ok(FrameBound::Following(e))
     }
+}
+
+fn is_plain(call: &FunctionCall) -> bool {
+    call.parameters.is_none() && call.nulls.is_none() && call.over.is_none()
+}
+
+/// The tuple of `lambda(tuple(…), …)`.
+fn lambda_tuple(call: &FunctionCall) -> Option<&FunctionCall> {
+    let [Expr { kind: ExprKind::Function(tuple), .. }, _] = call.args.as_slice() else { return None };
+    (call.name == "lambda" && tuple.name == "tuple").then_some(tuple.as_ref())
+}
+
+/// `lambda(tuple(x, y), x + y)` is `(x, y) -> x + y`.
+fn lambda_or_call(mut call: FunctionCall) -> ExprKind {
+    if is_plain(&call)
+        && let Some(tuple) = lambda_tuple(&call)
+        && let Some(params) =
+            tuple.args.iter().cloned().map(super::operand::lambda_parameter).collect::<Option<Vec<_>>>()
+    {
+        let as_call = Some(tuple.form);
+        if let Some(body) = call.args.pop() {
+            return ExprKind::Lambda(Box::new(Lambda { params, body, as_call }));
+        }
+    }
+    ExprKind::Function(Box::new(call))
 }
 
 /// Names of the aggregate that joins texts.

@@ -256,7 +256,7 @@ impl Parser<'_> {
         let body = self.binary(prec::ANY)?;
         let below = body.depth;
         let span = self.span_from(start);
-        self.node(ExprKind::Lambda(Box::new(Lambda { params, body })), span, below)
+        self.node(ExprKind::Lambda(Box::new(Lambda { params, body, as_call: None })), span, below)
     }
 
     pub(super) fn word_operand(&mut self) -> Parsed<Expr> {
@@ -446,7 +446,8 @@ impl Parser<'_> {
 
     pub(super) fn apply(&mut self) -> Parsed<Transformer> {
         let parens = self.eat(TokenKind::LParen);
-        let is_lambda = self.at(TokenKind::LParen) || self.peek_at(1).kind == TokenKind::Arrow;
+        let is_call = self.word_at(0, "lambda") && self.peek_at(1).kind == TokenKind::LParen;
+        let is_lambda = is_call || self.at(TokenKind::LParen) || self.peek_at(1).kind == TokenKind::Arrow;
         if is_lambda {
             let ExprKind::Lambda(l) = self.bare_expr()?.kind else { return self.expected("lambda expression") };
             return Ok(Transformer::ApplyLambda(*l, self.applied_prefix(parens)?));

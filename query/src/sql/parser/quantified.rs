@@ -34,7 +34,8 @@ impl Parser<'_> {
         let element = self.node(ExprKind::Identifier(vec![parameter.clone()]), span, 0)?;
         let body = self.op(name, vec![lhs, element], span)?;
         let below = body.depth;
-        let lambda = self.node(ExprKind::Lambda(Box::new(Lambda { params: vec![parameter], body })), span, below)?;
+        let lambda = Lambda { params: vec![parameter], body, as_call: None };
+        let lambda = self.node(ExprKind::Lambda(Box::new(lambda)), span, below)?;
         self.op(if all { "arrayAll" } else { "arrayExists" }, vec![lambda, array], span)
     }
 }

@@ -1,0 +1,171 @@
+//! Filters: a condition is given few rows at once where they take much, and the rows that it leaves are put together.
+//!
+//! DataFusion's own operator gathers a batch by its rows, however wide they are. Invariant: a condition is given as many rows as make
+//! about [`TARGET`] bytes, as far as those before tell, and gathered rows go up when they have as many.
+
+use super::QueryEnv;
+use super::guard::{Portion, TARGET, compacted};
+use super::held::held_bytes;
+use super::node::{Env, over_one_input};
+use crate::expr::meter;
+use crate::plan::udf::to_df;
+use arrow::array::RecordBatch;
+use arrow::compute::{BatchCoalescer, filter_record_batch};
+use datafusion::common::Result as DfResult;
+use datafusion::common::cast::as_boolean_array;
+use datafusion::execution::TaskContext;
+use datafusion::physical_expr::PhysicalExpr;
+use datafusion::physical_plan::filter::FilterExec;
+use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
+use datafusion::physical_plan::{
+    DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
+};
+use futures::{Stream, StreamExt};
+use std::pin::Pin;
+use std::sync::Arc;
+use std::task::{Context, Poll, ready};
+
+/// What a filter does.
+#[derive(Clone, Debug)]
+pub(super) struct Filter {
+    pub condition: Arc<dyn PhysicalExpr>,
+    /// Places of the columns that go up; None for all.
+    pub columns: Option<Arc<[usize]>>,
+    /// The rows after which it ends.
+    pub fetch: Option<usize>,
+    pub properties: Arc<PlanProperties>,
+}
+
+impl Filter {
+    /// The same as a filter of DataFusion's.
+    pub(super) fn of(filter: &FilterExec) -> Filter {
+        Filter {
+            condition: Arc::clone(filter.predicate()),
+            columns: filter.projection().clone(),
+            fetch: filter.fetch(),
+            properties: Arc::clone(filter.properties()),
+        }
+    }
+
+    pub(super) fn over(self, input: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> Arc<dyn ExecutionPlan> {
+        Arc::new(FilterRowsExec { input, filter: self, env: Env(Arc::clone(env)) })
+    }
+}
+
+#[derive(Debug)]
+pub(super) struct FilterRowsExec {
+    input: Arc<dyn ExecutionPlan>,
+    pub(super) filter: Filter,
+    env: Env,
+}
+
+impl DisplayAs for FilterRowsExec {
+    fn fmt_as(&self, _: DisplayFormatType, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "Filter: {}", self.filter.condition)
+    }
+}
+
+impl ExecutionPlan for FilterRowsExec {
+    over_one_input!("FilterRowsExec", |own, input| FilterRowsExec {
+        input,
+        filter: own.filter.clone(),
+        env: own.env.clone()
+    });
+    fn properties(&self) -> &Arc<PlanProperties> {
+        &self.filter.properties
+    }
+    fn fetch(&self) -> Option<usize> {
+        self.filter.fetch
+    }
+    fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
+        let rows = context.session_config().batch_size().max(1);
+        let filtered = Filtered {
+            input: Some(self.input.execute(partition, context)?),
+            filter: self.filter.clone(),
+            env: Arc::clone(&self.env.0),
+            portion: Portion::default(),
+            rest: None,
+            // A batch that is half full goes up as it is.
+            gathered: BatchCoalescer::new(self.schema(), rows).with_biggest_coalesce_batch_size(Some(rows / 2)),
+            bytes: 0,
+            wanted: self.filter.fetch.unwrap_or(usize::MAX),
+        };
+        Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), filtered)))
+    }
+}
+
+struct Filtered {
+    /// None when no more of it is read.
+    input: Option<SendableRecordBatchStream>,
+    filter: Filter,
+    env: Arc<QueryEnv>,
+    portion: Portion,
+    /// A batch, and how many of its rows the condition has seen.
+    rest: Option<(RecordBatch, usize)>,
+    gathered: BatchCoalescer,
+    /// Of the rows that were gathered since some went up.
+    bytes: u64,
+    /// Rows that may still go up.
+    wanted: usize,
+}
+
+impl Filtered {
+    /// Gathers what the condition leaves of the next portion of a batch.
+    fn look_at(&mut self, batch: RecordBatch, from: usize) -> DfResult<()> {
+        self.env.cancel.check().map_err(to_df)?;
+        let left = batch.num_rows() - from;
+        let rows = self.portion.of(left);
+        let part = if rows == batch.num_rows() { batch.clone() } else { compacted(&batch.slice(from, rows))? };
+        self.rest = (rows < left).then_some((batch, from + rows));
+        meter::take_peak();
+        let holds = self.filter.condition.evaluate(&part)?.into_array(rows)?;
+        self.portion.saw(rows, meter::take_peak());
+        let part = match &self.filter.columns {
+            Some(columns) => part.project(columns)?,
+            None => part,
+        };
+        let mut kept = filter_record_batch(&part, as_boolean_array(&holds)?)?;
+        if kept.num_rows() > self.wanted {
+            kept = kept.slice(0, self.wanted);
+        }
+        if kept.num_rows() > 0 {
+            self.wanted -= kept.num_rows();
+            self.bytes += kept.columns().iter().map(held_bytes).sum::<u64>();
+            self.gathered.push_batch(kept)?;
+        }
+        if self.wanted == 0 {
+            return self.end();
+        }
+        if self.bytes >= TARGET {
+            self.gathered.finish_buffered_batch()?;
+        }
+        Ok(())
+    }
+
+    fn end(&mut self) -> DfResult<()> {
+        (self.input, self.rest) = (None, None);
+        Ok(self.gathered.finish_buffered_batch()?)
+    }
+}
+
+impl Stream for Filtered {
+    type Item = DfResult<RecordBatch>;
+
+    fn poll_next(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+        loop {
+            if let Some(batch) = self.gathered.next_completed_batch() {
+                self.bytes = 0;
+                return Poll::Ready(Some(Ok(batch)));
+            }
+            if let Some((batch, from)) = self.rest.take() {
+                self.look_at(batch, from)?;
+                continue;
+            }
+            let Some(input) = &mut self.input else { return Poll::Ready(None) };
+            match ready!(input.poll_next_unpin(cx)).transpose()? {
+                Some(batch) => self.rest = Some((batch, 0)),
+                None => self.end()?,
+            }
+        }
+    }
+}
