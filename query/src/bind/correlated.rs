@@ -92,7 +92,7 @@ impl Binder<'_> {
         }
         if !around.is_empty() {
             // Conditions that hold for all rows, or for none, read nothing.
-            bound.plan = self.decided(bound.plan);
+            bound.plan = self.decided(bound.plan)?;
             if reads(&bound.plan, &around).is_empty() {
                 around.clear();
             }
@@ -107,25 +107,26 @@ impl Binder<'_> {
     }
 
     /// The plan without conditions that hold for all rows; one that holds for none is all that is left of a filter.
-    fn decided(&self, plan: Plan) -> Plan {
-        let below = |input: Box<Plan>| Box::new(self.decided(*input));
-        match plan {
+    fn decided(&self, plan: Plan) -> Result<Plan> {
+        let below = |input: Box<Plan>| self.decided(*input).map(Box::new);
+        Ok(match plan {
             Plan::Filter { input, predicate } => {
                 let conjuncts = predicate.operands("and");
-                let input = self.decided(*input);
+                let input = self.decided(*input)?;
                 if conjuncts.iter().any(|e| constant(e) == Some(false)) || super::contradictions::excluded(&conjuncts) {
-                    return Plan::Filter { input: input.into(), predicate: Expr::literal(Value::UInt(0), Type::UInt8) };
+                    let predicate = Expr::literal(Value::UInt(0), Type::UInt8);
+                    return Ok(Plan::Filter { input: input.into(), predicate });
                 }
                 let open = conjuncts.into_iter().filter(|e| constant(e) != Some(true)).cloned().collect();
-                self.filtered_by(input, open)
+                self.filtered_by(input, open)?
             }
-            Plan::Project { input, exprs } => Plan::Project { input: below(input), exprs },
-            Plan::Extend { input, exprs } => Plan::Extend { input: below(input), exprs },
+            Plan::Project { input, exprs } => Plan::Project { input: below(input)?, exprs },
+            Plan::Extend { input, exprs } => Plan::Extend { input: below(input)?, exprs },
             Plan::Aggregate { input, keys, aggs, sets, states } => {
-                Plan::Aggregate { input: below(input), keys, aggs, sets, states }
+                Plan::Aggregate { input: below(input)?, keys, aggs, sets, states }
             }
             plan => plan,
-        }
+        })
     }
 
     /// What a name means in the query around, where that is looked for.
@@ -235,7 +236,7 @@ impl Binder<'_> {
                 let conjuncts = predicate.operands("and");
                 let (of_both, own): (Vec<&Expr>, Vec<&Expr>) = conjuncts.into_iter().partition(|e| free(e));
                 lifted.extend(of_both.into_iter().cloned());
-                (self.filtered_by(input, own.into_iter().cloned().collect()), lifted)
+                (self.filtered_by(input, own.into_iter().cloned().collect())?, lifted)
             }
             Plan::Project { input, mut exprs } => {
                 let (input, lifted) = self.lift(*input, around, exists)?;

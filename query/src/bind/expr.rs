@@ -39,7 +39,7 @@ impl<'a> Binder<'a> {
     pub(super) fn unnamed<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>) -> Result<Expr> {
         match &e.kind {
             ast::ExprKind::Literal(l) => super::literal(l),
-            ast::ExprKind::Identifier(parts) => self.identifier(parts, s),
+            ast::ExprKind::Identifier(parts) => self.count_type(self.identifier(parts, s)?),
             ast::ExprKind::Function(f) => {
                 self.work.of_call(self.env, || self.function(f, s)).map(|e| s.known_random(e))
             }
@@ -69,12 +69,12 @@ impl<'a> Binder<'a> {
         let lower = f.name.to_ascii_lowercase();
         match lower.as_str() {
             "in" | "notin" | "globalin" | "globalnotin" if f.args.len() == 2 => {
-                return self.in_call(f, lower.contains("not"), s);
+                return self.in_call(f, lower.contains("not"), false, s);
             }
-            // Sets have no NULL, and these say so instead of NULL.
+            // Sets have no NULL, and these say so instead of NULL. Among members that are computed it is a value.
             "nullin" | "notnullin" | "globalnullin" | "globalnotnullin" if f.args.len() == 2 => {
                 let negated = lower.contains("not");
-                let found = self.in_call(f, negated, s)?;
+                let found = self.in_call(f, negated, true, s)?;
                 let otherwise = Expr::literal(Value::UInt(u64::from(negated)), Type::UInt8);
                 return call_named("ifNull", vec![found, otherwise], &self.env.context);
             }
@@ -423,6 +423,7 @@ impl<'a> Binder<'a> {
         if let Some((id, _, ty)) = s.joined.iter().find(|(_, k, _)| *k == key) {
             return Ok(Expr::column(*id, ty.clone()));
         }
+        self.count_step(s.joined.len())?;
         let (id, item) = (self.fresh(), item_type(&array.ty));
         s.joined.push((id, key.clone(), item.clone()));
         s.pending.push((id, key, array));

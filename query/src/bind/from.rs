@@ -47,6 +47,7 @@ impl<'a> Binder<'a> {
         let (mut plan, source) = self.table_in(&from.first, s)?;
         s.sources.push(source);
         for element in &from.rest {
+            self.count_step(s.items.len())?;
             plan = match element {
                 ast::FromElement::Join(join) => self.join(plan, join, s)?,
                 ast::FromElement::ArrayJoin(clause) => self.array_join_clause(plan, clause, s)?,

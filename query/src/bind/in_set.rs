@@ -14,13 +14,20 @@ use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
 impl<'a> Binder<'a> {
-    pub(crate) fn in_call<'q>(&self, f: &ast::FunctionCall, negated: bool, s: &mut Scope<'q>) -> Result<Expr> {
+    /// `null_in`: the call is one of nullIn's family.
+    pub(crate) fn in_call<'q>(
+        &self,
+        f: &ast::FunctionCall,
+        negated: bool,
+        null_in: bool,
+        s: &mut Scope<'q>,
+    ) -> Result<Expr> {
         let [left, right] = f.args.as_slice() else {
             return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, "IN takes two arguments"));
         };
         let left = self.expr(left, s)?.unnamed();
         if !is_tuple_or_null(&left.ty) {
-            return self.membership(left, right, negated, s);
+            return self.membership(left, right, negated, null_in, s);
         }
         let context = &self.env.context;
         let tuple = super::call_named("assumeNotNull", vec![left.clone()], context)?;
@@ -29,17 +36,24 @@ impl<'a> Binder<'a> {
             kind => matches!(kind, ast::ExprKind::Subquery(_)),
         };
         if is_query || !self.null_is_value()? {
-            return null_where_missing(&[&left], self.membership(tuple, right, negated, s)?, context);
+            return null_where_missing(&[&left], self.membership(tuple, right, negated, null_in, s)?, context);
         }
         let right = self.expr(right, s)?.unnamed();
         let members = listed::members(&tuple.ty, &right);
-        let found = self.constant_set(tuple, right, negated)?;
+        let found = self.constant_set(tuple, right, negated, null_in)?;
         let Some((members, _)) = members else { return null_where_missing(&[&left], found, context) };
         let missing = super::call_named("isNull", vec![left], context)?;
         super::call_named("if", vec![missing, listed::of_null(&members, negated), found], context)
     }
 
-    fn membership<'q>(&self, left: Expr, right: &ast::Expr, negated: bool, s: &mut Scope<'q>) -> Result<Expr> {
+    fn membership<'q>(
+        &self,
+        left: Expr,
+        right: &ast::Expr,
+        negated: bool,
+        null_in: bool,
+        s: &mut Scope<'q>,
+    ) -> Result<Expr> {
         match &right.kind {
             ast::ExprKind::Subquery(q) => {
                 let bound = self.subquery(q, s)?;
@@ -48,7 +62,9 @@ impl<'a> Binder<'a> {
             ast::ExprKind::Identifier(parts) if self.is_table(parts, s) => {
                 // Only by its whole name is it the same table for all who insert.
                 if self.reads_sets && parts.len() == 2 && self.is_set_table(parts, s) {
-                    return crate::engine::execute::with_binder(self.env, |b| b.membership(left, right, negated, s));
+                    return crate::engine::execute::with_binder(self.env, |b| {
+                        b.membership(left, right, negated, null_in, s)
+                    });
                 }
                 let query = table_query(parts);
                 self.members.set(true);
@@ -59,7 +75,7 @@ impl<'a> Binder<'a> {
             }
             _ => {
                 let right = self.expr(right, s)?.unnamed();
-                self.constant_set(left, right, negated)
+                self.constant_set(left, right, negated, null_in)
             }
         }
     }
@@ -144,9 +160,9 @@ impl<'a> Binder<'a> {
         }
     }
 
-    fn constant_set(&self, left: Expr, right: Expr, negated: bool) -> Result<Expr> {
+    fn constant_set(&self, left: Expr, right: Expr, negated: bool, null_in: bool) -> Result<Expr> {
         let Some((mut members, mut types)) = listed::members(&left.ty, &right) else {
-            return self.in_row(left, right, negated);
+            return self.in_row(left, right, negated, null_in);
         };
         let target = set_type(&left.ty);
         let null_is_value = self.null_is_value()?;

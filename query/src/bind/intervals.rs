@@ -14,7 +14,9 @@ pub(super) fn sum(name: &str, args: &[Expr], context: &EvalContext) -> Result<Op
         _ => call("minus", Expr::literal(Value::Int(0), e.ty.clone()), e.clone()),
     };
     let added = |time: &Expr, tuple: &Expr| -> Result<Expr> {
-        parts(tuple, context)?.into_iter().try_fold(time.clone(), |time, part| call(name, time, part))
+        let parts = parts(tuple, context)?;
+        super::work::check_depth(parts.len())?;
+        parts.into_iter().try_fold(time.clone(), |time, part| call(name, time, part))
     };
     match (&a.ty, &b.ty) {
         (Type::Interval(x), Type::Interval(y)) if x != y => {

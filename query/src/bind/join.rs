@@ -398,11 +398,11 @@ impl Binder<'_> {
         }
         // What one side alone decides is decided before partners are looked for.
         if matches!(kind, Join::Match { .. } | Join::Anti) {
-            right = self.filtered_by(right, rest.extract_if(.., |e| within(e, &right_ids)).collect());
+            right = self.filtered_by(right, rest.extract_if(.., |e| within(e, &right_ids)).collect())?;
         }
         if let Join::Match { pick, outer } = &mut kind {
             let of_left = |e: &mut Expr| !*outer && (within(e, &left_ids) || e.as_literal().is_some());
-            left = self.filtered_by(left, rest.extract_if(.., of_left).collect());
+            left = self.filtered_by(left, rest.extract_if(.., of_left).collect())?;
             let is_mixed = rest.iter().any(|e| !within(e, &left_ids));
             *pick = picked(way, *pick, &alternatives, is_mixed)?;
             let takes_last = self.settings().bool_or("join_any_take_last_row", false)?;
@@ -416,13 +416,13 @@ impl Binder<'_> {
         // An inner join's further conditions are a filter over it.
         let above = if matches!(kind, Join::Cross | Join::Inner) { std::mem::take(&mut rest) } else { Vec::new() };
         let whole = |own: Keyed| {
-            let residual = self.all([own.rest, rest.clone()].concat());
-            Alternative { on: own.on, compared: own.compared, residual }
+            let residual = self.all([own.rest, rest.clone()].concat())?;
+            Ok(Alternative { on: own.on, compared: own.compared, residual })
         };
-        let by = alternatives.into_iter().map(whole).collect();
+        let by = alternatives.into_iter().map(whole).collect::<Result<_>>()?;
         let mut join = Plan::Join { left: left.into(), right: right.into(), kind, by, nulls: Nulls::clone(nulls) };
         super::join_range::without_crossing(&mut join);
-        Ok(self.filtered_by(join, above))
+        self.filtered_by(join, above)
     }
 
     /// How rows meet where no equality must hold for all: by alternatives, which are taken out of the conditions, within a range,
@@ -453,16 +453,15 @@ impl Binder<'_> {
         Ok(vec![Keyed { on, compared, rest: Vec::new() }])
     }
 
-    fn all(&self, conditions: Vec<Expr>) -> Option<Expr> {
-        let and = |a: Expr, b| super::call_named("and", vec![a.clone(), b], &self.env.context).unwrap_or(a);
-        conditions.into_iter().reduce(and)
+    fn all(&self, mut conditions: Vec<Expr>) -> Result<Option<Expr>> {
+        if conditions.len() < 2 { Ok(conditions.pop()) } else { self.simple_call("and", conditions).map(Some) }
     }
 
-    pub(super) fn filtered_by(&self, plan: Plan, conditions: Vec<Expr>) -> Plan {
-        match self.all(conditions) {
+    pub(super) fn filtered_by(&self, plan: Plan, conditions: Vec<Expr>) -> Result<Plan> {
+        Ok(match self.all(conditions)? {
             Some(predicate) => Plan::Filter { input: plan.into(), predicate },
             None => plan,
-        }
+        })
     }
 
     /// What columns mean above the join.

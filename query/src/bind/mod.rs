@@ -280,7 +280,7 @@ impl<'a> Binder<'a> {
         let (inside, cut) = self.settings_of(query, last)?;
         let outside = self.settings.replace(inside);
         self.depth.set(self.depth.get() + 1);
-        let bound = match query {
+        let bound = self.work.of_query(|| match query {
             ast::Query::Select(select) => self.by_shards(select, outer, with),
             ast::Query::Set(chain) => {
                 let unions = self.unions.get();
@@ -289,7 +289,7 @@ impl<'a> Binder<'a> {
                 self.unions.set(unions);
                 bound
             }
-        };
+        });
         let bound = bound.and_then(|bound| self.cut_by_settings(bound, cut));
         self.depth.set(self.depth.get() - 1);
         self.settings.replace(outside);

@@ -118,7 +118,7 @@ impl Binder<'_> {
             if has_join(side) {
                 self.tell(side, carried.iter().chain(conditions.iter().filter(|_| takes_all)).cloned().collect())?;
             }
-            **side = self.filtered_by(replace(side, Plan::One), carried);
+            **side = self.filtered_by(replace(side, Plan::One), carried)?;
         }
         Ok(())
     }

@@ -4,6 +4,12 @@ use super::{Binder, Scope, Source, Target};
 use crate::expr::Expr;
 use crate::sql::ast;
 use olly_types::{Code, Error, Result, Type};
+use std::collections::HashMap;
+
+/// Nodes that the copies of a written tuple may have, one for each of its elements.
+const FEW_COPIED: usize = 10_000;
+/// Bytes of names that count as a node.
+const NAME_BYTES: usize = 64;
 
 /// A column of the SELECT list.
 pub(crate) struct Item {
@@ -83,14 +89,15 @@ impl<'a> Binder<'a> {
                 let parameters = &self.parameters();
                 let mut names = super::names::Names { scope: s, parameters, subqueries: 0, secrets: &secrets };
                 let written = crate::sql::column_name_with(&f.args[0], &mut names);
-                self.count_copies(&tuple, elements.len())?;
-                for (i, (name, _)) in elements.iter().enumerate() {
+                if e.alias.is_none() {
+                    self.work.add(self.env, written.len().saturating_mul(elements.len()) / NAME_BYTES)?;
+                }
+                for (i, ((name, _), expr)) in elements.iter().zip(self.untupled(&tuple)?).enumerate() {
                     let part = name.as_deref().map_or_else(|| (i + 1).to_string(), str::to_string);
                     let name = match &e.alias {
                         Some(alias) => format!("{}.{part}", alias.value),
                         None => format!("tupleElement({written}, {})", olly_types::text::quote(&part)),
                     };
-                    let expr = super::element(&tuple, i + 1, &self.env.context)?;
                     out.push(Item { name, expr });
                 }
                 Ok(true)
@@ -129,14 +136,37 @@ impl<'a> Binder<'a> {
         let is_tuple = |e: &Expr| matches!(e.ty.base(), Type::Tuple(_));
         let Some(tuple) = s.attempt(|s| self.expr(&tuple, s).ok().filter(is_tuple)) else { return Ok(None) };
         let Type::Tuple(elements) = tuple.ty.base().clone() else { return Ok(None) };
-        self.count_copies(&tuple, elements.len())?;
         let prefix = qualifier.iter().map(|q| q.value.as_str()).collect::<Vec<_>>().join(".");
-        let of = |(i, (name, _)): (usize, &(Option<std::sync::Arc<str>>, Type))| {
+        let mut out = Vec::with_capacity(elements.len());
+        for (i, ((name, _), expr)) in elements.iter().zip(self.untupled(&tuple)?).enumerate() {
             let own = name.as_deref().map_or_else(|| (i + 1).to_string(), str::to_string);
-            let expr = super::element(&tuple, i + 1, &self.env.context)?;
-            Ok((own.clone(), Item { name: format!("{prefix}.{own}"), expr }))
-        };
-        elements.iter().enumerate().map(of).collect::<Result<Vec<_>>>().map(Some)
+            out.push((own.clone(), Item { name: format!("{prefix}.{own}"), expr }));
+        }
+        Ok(Some(out))
+    }
+
+    /// A tuple's elements, each taken of the whole, which may be a key of GROUP BY. A long one gives its arguments.
+    fn untupled(&self, tuple: &Expr) -> Result<Vec<Expr>> {
+        let Type::Tuple(types) = tuple.ty.base() else { return Ok(Vec::new()) };
+        let context = &self.env.context;
+        let is_long = super::work::nodes(tuple).saturating_mul(types.len()) > FEW_COPIED;
+        let written = tuple.call("tuple").filter(|_| is_long).unwrap_or_default();
+        let mut out = Vec::with_capacity(types.len());
+        for (i, (_, ty)) in types.iter().enumerate() {
+            let own = match written.get(i).cloned() {
+                // No element is a constant unless all are.
+                Some(e) if e.as_literal().is_some() => Some(super::call_named("materialize", vec![e], context)?),
+                own => own,
+            };
+            out.push(match own.filter(|e| e.ty == *ty) {
+                Some(e) => e,
+                None => {
+                    self.count_copies(tuple, 1)?;
+                    super::element(tuple, i + 1, context)?
+                }
+            });
+        }
+        Ok(out)
     }
 
     /// (table, column, name) of what `*` shows, or of all columns that the tables declare.
@@ -203,15 +233,17 @@ impl<'a> Binder<'a> {
         s: &mut Scope<'q>,
         out: &mut Vec<Item>,
     ) -> Result<()> {
+        self.work.add(self.env, places.len())?;
+        let firsts: Vec<Vec<usize>> = s.sources.iter().map(first_of_names).collect();
         let mut items = Vec::with_capacity(places.len());
         for (table, column, name) in places {
-            let column = first_of_name(s, table, column).unwrap_or(column);
+            let column = firsts.get(table).and_then(|of| of.get(column)).copied().unwrap_or(column);
             let expr = match s.merged.get(&name).filter(|_| !qualified && is_merged(s, table, &name)) {
                 Some(merged) => merged.value.clone(),
                 None => self.source_column(s, table, column)?,
             };
             // `t.*` shows what the table has.
-            let expr = if qualified { expr } else { s.shown(expr)? };
+            let expr = self.count_type(if qualified { expr } else { s.shown(expr)? })?;
             // Beside `x + 1 AS x` the column is `t.x`, and who reads `x` of this query gets the alias.
             let is_hidden = s.aliases.contains_key(&name) && !transformers.iter().any(|t| replaces(t, &name));
             let shown = self.star_name(s, table, &name, qualified, is_hidden);
@@ -321,11 +353,22 @@ impl<'a> Binder<'a> {
 }
 
 /// ClickHouse reads a subquery's columns by their names: of several with one name and type each is the first.
-fn first_of_name(s: &Scope<'_>, table: usize, column: usize) -> Option<usize> {
-    let columns = &s.sources.get(table).filter(|source| source.scan.is_none())?.columns;
-    // Two columns that are `t.x` here, by the `*` of a join, may be `t.x` and `db.t.x` there.
-    let own = columns.get(column).filter(|own| !own.name.contains('.'))?;
-    columns.iter().position(|c| c.name == own.name && c.ty == own.ty)
+fn first_of_names(source: &Source) -> Vec<usize> {
+    if source.scan.is_some() {
+        return Vec::new();
+    }
+    let mut known: HashMap<&str, Vec<(usize, &Type)>> = HashMap::new();
+    let mut out = Vec::with_capacity(source.columns.len());
+    for (i, column) in source.columns.iter().enumerate() {
+        let same = known.entry(&*column.name).or_default();
+        let first = same.iter().find(|(_, ty)| **ty == column.ty).map(|(at, _)| *at);
+        // Two columns that are `t.x` here, by the `*` of a join, may be `t.x` and `db.t.x` there.
+        if first.is_none() && !column.name.contains('.') {
+            same.push((i, &column.ty));
+        }
+        out.push(first.unwrap_or(i));
+    }
+    out
 }
 
 fn replaces(transformer: &ast::Transformer, column: &str) -> bool {

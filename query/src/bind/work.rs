@@ -7,19 +7,27 @@ use super::Binder;
 use crate::exec::QueryEnv;
 use crate::expr::Expr;
 use olly_types::budget::Reservation;
-use olly_types::{Code, Error, Result};
+use olly_types::{Code, Error, Result, Type};
 use std::cell::{Cell, RefCell};
 
 /// Nodes after which the query's end and memory are looked at.
 const LOOK: usize = 256;
 /// Bytes that a node takes here and in the plans that are made of it.
 const NODE_BYTES: u64 = 256;
+/// Levels that a call may become: whatever reads an expression takes some of the stack for each.
+const DEEPEST: usize = 3_000;
+/// Joins, ARRAY JOINs and windows that may stand on each other in a plan, for the same reason.
+const MOST_STEPS: usize = 1_000;
+/// Parts of a type after which no more are counted: more nodes than a statement may have.
+const MOST_PARTS: usize = 1 << 23;
 
 /// Counts the nodes of one statement.
 #[derive(Default)]
 pub(super) struct Work {
     nodes: Cell<usize>,
     looked: Cell<usize>,
+    /// Those on each other in the query that is being bound.
+    steps: Cell<usize>,
     held: RefCell<Option<Reservation>>,
 }
 
@@ -52,12 +60,62 @@ impl Work {
 
     /// Binds a call, and counts what it has become beyond the nodes that were counted meanwhile: many stand for an expression that has
     /// an argument several times, which may be such a call itself. Who copies an argument once for each of a list counts beforehand.
+    /// Its type counts where that is larger: `(x, x)` doubles one with three nodes.
     pub fn of_call(&self, env: &QueryEnv, bind: impl FnOnce() -> Result<Expr>) -> Result<Expr> {
         let before = self.nodes.get();
         let bound = bind()?;
-        self.add(env, nodes(&bound).saturating_sub(self.nodes.get() - before))?;
+        let mut made = 0;
+        check_depth(depth(&bound, &mut made))?;
+        self.add(env, made.max(parts(&bound.ty)).saturating_sub(self.nodes.get() - before))?;
         Ok(bound)
     }
+
+    /// Binds a query, whose steps stand beside those of the queries before it.
+    pub fn of_query<T>(&self, bind: impl FnOnce() -> T) -> T {
+        let beside = self.steps.take();
+        let bound = bind();
+        self.steps.set(beside.max(self.steps.get()));
+        bound
+    }
+}
+
+/// Levels of an expression; its nodes are added to `nodes`.
+fn depth(expr: &Expr, nodes: &mut usize) -> usize {
+    *nodes += 1;
+    1 + expr.children().iter().map(|child| depth(child, nodes)).max().unwrap_or(0)
+}
+
+/// Refuses an expression of so many levels.
+pub(super) fn check_depth(levels: usize) -> Result<()> {
+    if levels <= DEEPEST {
+        return Ok(());
+    }
+    Err(Error::new(Code::TooDeepAst, format!("AST is too deep after calls are expanded. Maximum: {DEEPEST}")))
+}
+
+/// The types within a type, as often as each stands there. Here they are shared, but not in what is made of them.
+fn parts(ty: &Type) -> usize {
+    fn count(ty: &Type, n: &mut usize) {
+        if *n >= MOST_PARTS {
+            return;
+        }
+        let mut part = |ty: &Type| {
+            *n += 1;
+            count(ty, n);
+        };
+        match ty.base() {
+            Type::Array(item) => part(item),
+            Type::Map(key, value) => {
+                part(key);
+                part(value);
+            }
+            Type::Tuple(elements) => elements.iter().for_each(|(_, ty)| part(ty)),
+            _ => {}
+        }
+    }
+    let mut n = 0;
+    count(ty, &mut n);
+    n
 }
 
 /// Nodes of an expression.
@@ -85,6 +143,22 @@ impl Binder<'_> {
     /// Counts copies of an expression that are about to be made.
     pub(super) fn count_copies(&self, expr: &Expr, times: usize) -> Result<()> {
         self.work.add(self.env, nodes(expr).saturating_mul(times))
+    }
+
+    /// Counts the type of what a name stands for. Only in part: each element of a wide tuple may be read by it.
+    pub(super) fn count_type(&self, expr: Expr) -> Result<Expr> {
+        self.work.add(self.env, parts(&expr.ty) / 8).map(|()| expr)
+    }
+
+    /// Counts a step that is about to be put on the plan, and hands on so many columns.
+    pub(super) fn count_step(&self, columns: usize) -> Result<()> {
+        let steps = self.work.steps.get() + 1;
+        if steps > MOST_STEPS {
+            let text = format!("Too many joins, ARRAY JOINs and windows on each other. Maximum: {MOST_STEPS}");
+            return Err(Error::new(Code::TooDeepAst, text));
+        }
+        self.work.steps.set(steps);
+        self.work.add(self.env, columns)
     }
 
     /// All `n` elements of a tuple, each of which has a copy of it.

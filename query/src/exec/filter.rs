@@ -25,70 +25,59 @@ use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
 
-/// What a filter does.
 #[derive(Clone, Debug)]
-pub(super) struct Filter {
-    pub condition: Arc<dyn PhysicalExpr>,
+pub(super) struct FilterRowsExec {
+    input: Arc<dyn ExecutionPlan>,
+    condition: Arc<dyn PhysicalExpr>,
     /// Places of the columns that go up; None for all.
-    pub columns: Option<Arc<[usize]>>,
+    pub(super) columns: Option<Arc<[usize]>>,
     /// The rows after which it ends.
-    pub fetch: Option<usize>,
-    pub properties: Arc<PlanProperties>,
+    fetch: Option<usize>,
+    properties: Arc<PlanProperties>,
+    env: Env,
 }
 
-impl Filter {
+impl FilterRowsExec {
     /// The same as a filter of DataFusion's.
-    pub(super) fn of(filter: &FilterExec) -> Filter {
-        Filter {
+    pub(super) fn of(filter: &FilterExec, env: &Arc<QueryEnv>) -> FilterRowsExec {
+        FilterRowsExec {
+            input: Arc::clone(filter.input()),
             condition: Arc::clone(filter.predicate()),
             columns: filter.projection().clone(),
             fetch: filter.fetch(),
             properties: Arc::clone(filter.properties()),
+            env: Env(Arc::clone(env)),
         }
     }
-
-    pub(super) fn over(self, input: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> Arc<dyn ExecutionPlan> {
-        Arc::new(FilterRowsExec { input, filter: self, env: Env(Arc::clone(env)) })
-    }
-}
-
-#[derive(Debug)]
-pub(super) struct FilterRowsExec {
-    input: Arc<dyn ExecutionPlan>,
-    pub(super) filter: Filter,
-    env: Env,
 }
 
 impl DisplayAs for FilterRowsExec {
     fn fmt_as(&self, _: DisplayFormatType, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Filter: {}", self.filter.condition)
+        write!(f, "Filter: {}", self.condition)
     }
 }
 
 impl ExecutionPlan for FilterRowsExec {
-    over_one_input!("FilterRowsExec", |own, input| FilterRowsExec {
-        input,
-        filter: own.filter.clone(),
-        env: own.env.clone()
-    });
+    over_one_input!("FilterRowsExec", |own, input| FilterRowsExec { input, ..own.clone() });
     fn properties(&self) -> &Arc<PlanProperties> {
-        &self.filter.properties
+        &self.properties
     }
     fn fetch(&self) -> Option<usize> {
-        self.filter.fetch
+        self.fetch
     }
     fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
         let rows = context.session_config().batch_size().max(1);
         let filtered = Filtered {
             input: Some(self.input.execute(partition, context)?),
-            filter: self.filter.clone(),
+            condition: Arc::clone(&self.condition),
+            columns: self.columns.clone(),
             env: Arc::clone(&self.env.0),
             portion: Portion::default(),
             rest: None,
             // A batch that is half full goes up as it is.
             gathered: BatchCoalescer::new(self.schema(), rows).with_biggest_coalesce_batch_size(Some(rows / 2)),
             bytes: 0,
-            wanted: self.filter.fetch.unwrap_or(usize::MAX),
+            wanted: self.fetch.unwrap_or(usize::MAX),
         };
         Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), filtered)))
     }
@@ -97,7 +86,8 @@ impl ExecutionPlan for FilterRowsExec {
 struct Filtered {
     /// None when no more of it is read.
     input: Option<SendableRecordBatchStream>,
-    filter: Filter,
+    condition: Arc<dyn PhysicalExpr>,
+    columns: Option<Arc<[usize]>>,
     env: Arc<QueryEnv>,
     portion: Portion,
     /// A batch, and how many of its rows the condition has seen.
@@ -118,9 +108,9 @@ impl Filtered {
         let part = if rows == batch.num_rows() { batch.clone() } else { compacted(&batch.slice(from, rows))? };
         self.rest = (rows < left).then_some((batch, from + rows));
         meter::take_peak();
-        let holds = self.filter.condition.evaluate(&part)?.into_array(rows)?;
+        let holds = self.condition.evaluate(&part)?.into_array(rows)?;
         self.portion.saw(rows, meter::take_peak());
-        let part = match &self.filter.columns {
+        let part = match &self.columns {
             Some(columns) => part.project(columns)?,
             None => part,
         };

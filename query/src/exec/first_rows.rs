@@ -78,8 +78,8 @@ fn origin(node: &Arc<dyn ExecutionPlan>, column: usize, input: usize) -> Option<
         read(&projection.expr().get(column)?.expr)
     } else if let Some(projection) = node.downcast_ref::<ProjectExec>() {
         read(projection.exprs.get(column)?)
-    } else if let Some(rows) = node.downcast_ref::<FilterRowsExec>() {
-        kept(rows.filter.columns.as_deref())
+    } else if let Some(filter) = node.downcast_ref::<FilterRowsExec>() {
+        kept(filter.columns.as_deref())
     } else if let Some(join) = node.downcast_ref::<HashJoinExec>() {
         // The second input is the one that goes through.
         let is_streamed = input == 1 && matches!(join.join_type(), JoinType::Inner | JoinType::Right);

@@ -5,9 +5,9 @@
 //! in buffers of its own (`own`).
 
 use super::QueryEnv;
-use super::filter::Filter;
+use super::filter::FilterRowsExec;
 use super::held::{compact, held_bytes};
-use super::join_room::{Asking, Room, is_given_few_rows};
+use super::join_room::{self, Room};
 use super::node::{Env, over_one_input};
 use super::number_groups::NumberGroupsExec;
 use super::own::{OwnExec, Product};
@@ -51,8 +51,8 @@ const FULL_ROWS: usize = 8192;
 /// Rows of the first portion, before it is known how wide they become.
 const FIRST: usize = 16;
 
-/// The plan with its growing operators watched. Called last: no rule sees the watchers.
-pub fn guarded(plan: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> Result<Arc<dyn ExecutionPlan>> {
+/// The plan with its growing operators watched. Called last: no rule sees the watchers. `batch_rows`: of the query's batches.
+pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryEnv>) -> Result<Arc<dyn ExecutionPlan>> {
     let guard =
         |input, counts| -> Arc<dyn ExecutionPlan> { Arc::new(GuardExec { input, counts, env: Env(Arc::clone(env)) }) };
     let own = |input| OwnExec::over(input, Product::None, env);
@@ -65,7 +65,7 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> Result<Arc<
             });
         }
         if let Some(filter) = node.downcast_ref::<FilterExec>() {
-            return Ok(Transformed::yes(guard(Filter::of(filter).over(Arc::clone(filter.input()), env), Counts::All)));
+            return Ok(Transformed::yes(guard(Arc::new(FilterRowsExec::of(filter, env)), Counts::All)));
         }
         if let Some(sort) = node.downcast_ref::<SortExec>() {
             let Some(rows) = sort.fetch() else { return over(node, 0, own).map(Transformed::yes) };
@@ -81,18 +81,15 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> Result<Arc<
             return over(node, 0, own).map(Transformed::yes);
         }
         if node.is::<HashJoinExec>() || node.is::<NestedLoopJoinExec>() {
-            let Asking { mut join, room, above } = Asking::of(node, env)?;
-            if is_given_few_rows(&join) {
+            let (asking, room) = join_room::asking(&node, batch_rows, env)?.unzip();
+            let mut join = asking.unwrap_or(node);
+            if join_room::is_given_few_rows(&join, room.is_some()) {
                 join = over(join, 1, own)?;
             }
             if join.is::<HashJoinExec>() {
                 join = super::join_order::in_places(over(join, 0, own)?)?;
             }
-            let join = guard(join, room.map_or(Counts::All, Counts::Asked));
-            return Ok(Transformed::yes(match above {
-                Some(filter) => guard(filter.over(join, env), Counts::All),
-                None => join,
-            }));
+            return Ok(Transformed::yes(guard(join, room.map_or(Counts::All, Counts::Asked))));
         }
         if let Some(stage) = node.downcast_ref::<AggregateExec>() {
             let own = NumberGroupsExec::of(stage).map(|own| Arc::new(own) as Arc<dyn ExecutionPlan>);

@@ -5,7 +5,7 @@ use super::rows::Rows;
 use crate::expr::may_fail;
 use crate::plan::udf::ExprUdf;
 use datafusion::common::Result;
-use datafusion::common::tree_node::Transformed;
+use datafusion::common::tree_node::{Transformed, TreeNode, TreeNodeRecursion};
 use datafusion::logical_expr::utils::{conjunction, split_conjunction};
 use datafusion::logical_expr::{Expr as DfExpr, Extension, Filter, LogicalPlan, UserDefinedLogicalNode};
 use datafusion::optimizer::push_down_filter::PushDownFilter;
@@ -24,8 +24,41 @@ impl OptimizerRule for PushDown {
         self.0.apply_order()
     }
     fn rewrite(&self, plan: LogicalPlan, config: &dyn OptimizerConfig) -> Result<Transformed<LogicalPlan>> {
+        if has_too_many_copies(&plan)? {
+            return Ok(Transformed::no(plan));
+        }
         self.0.rewrite(plan, config)?.transform_data(through_ours)
     }
+}
+
+/// Nodes that the copies of a condition may have in all queries of a UNION.
+const COPIED: usize = 200_000;
+
+/// Whether it is a condition that stays above a UNION.
+fn has_too_many_copies(plan: &LogicalPlan) -> Result<bool> {
+    // DataFusion makes one of those that stand on each other, and moves it at once.
+    let (mut below, mut conditions) = (plan, Vec::new());
+    while let LogicalPlan::Filter(filter) = below {
+        conditions.push(&filter.predicate);
+        below = &*filter.input;
+    }
+    if conditions.is_empty() || !matches!(below, LogicalPlan::Union(_)) {
+        return Ok(false);
+    }
+    let (mut nodes, mut copies) = (0_usize, 0_usize);
+    for condition in conditions {
+        condition.apply(|_| {
+            nodes += 1;
+            Ok(TreeNodeRecursion::Continue)
+        })?;
+    }
+    below.apply(|node| {
+        if let LogicalPlan::Union(union) = node {
+            copies += union.inputs.len();
+        }
+        Ok(TreeNodeRecursion::Continue)
+    })?;
+    Ok(nodes.saturating_mul(copies) > COPIED)
 }
 
 fn through_ours(plan: LogicalPlan) -> Result<Transformed<LogicalPlan>> {

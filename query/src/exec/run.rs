@@ -75,7 +75,7 @@ impl Planned {
             plan = count.counted(&plan)?;
         }
         env.counters.ones(ones(&plan));
-        let plan = super::guard::guarded(plan, &env)?;
+        let plan = super::guard::guarded(plan, state.config().batch_size(), &env)?;
         env.counters.spend(Phase::Physical, began.elapsed());
         let streams = {
             // Some operators start tasks at once.

@@ -82,3 +82,10 @@ SET analyzer_compatibility_join_using_top_level_identifier = 0;
 SELECT arrayMap(lambda(tuple(x) OVER (), x), [1]);
 SELECT arrayMap(lambda(tuple(1)(x), x), [1]);
 SELECT arrayMap(lambda(tuple(x) IGNORE NULLS, x), [1]);
+
+-- To nullIn NULL is a value among members that are computed, but not among constants.
+SELECT nullIn(z, (n, NULL)), notNullIn(z, (n, NULL)), nullIn(z, (n, 5)), nullIn(n, (z, NULL)), nullIn(z, (z, 7)), nullIn((z, 1), ((n, 1), (NULL, 1))), nullIn(z, [n, NULL]), nullIn(z, z) FROM (SELECT number AS n, nullIf(number, 1) AS z FROM numbers(3)) ORDER BY n;
+SELECT nullIn(z, (1, NULL)), z IN (n, NULL), n IN (1, 1, n + 1), (n, 1) IN ((1, n), (2, 1)) FROM (SELECT number AS n, nullIf(number, 1) AS z FROM numbers(3)) ORDER BY n;
+
+-- The elements of a long tuple have the types that those of a short one have.
+SELECT untuple((1, NULL, toLowCardinality('a'), toLowCardinality(toString(n)), n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n, n)) AS t FROM (SELECT number AS n FROM numbers(1));

@@ -3,13 +3,14 @@
 use super::{Binder, array_depth, set_type};
 use crate::bind::{call_named, cast};
 use crate::expr::{Expr, ExprKind};
+use crate::func::EvalContext;
 use crate::typing::common_type;
 use olly_types::{Result, Type, Value};
 
 impl Binder<'_> {
-    pub(super) fn in_row(&self, left: Expr, right: Expr, negated: bool) -> Result<Expr> {
+    pub(super) fn in_row(&self, left: Expr, right: Expr, negated: bool, null_in: bool) -> Result<Expr> {
         let context = &self.env.context;
-        let null_is_value = self.null_is_value()?;
+        let null_is_value = null_in || self.null_is_value()?;
         // Beside the result of one call only a left side that can be NULL makes the answer Nullable.
         let is_one =
             matches!(right.kind, ExprKind::Call { .. }) && !matches!(right.ty.base(), Type::Array(_) | Type::Tuple(_));
@@ -30,12 +31,11 @@ impl Binder<'_> {
                 let wanted = set_type(&common_type(&types).unwrap_or_else(|_| left.ty.clone()));
                 let own = self.as_member(left.clone(), &wanted)?;
                 self.count_copies(&own, members.len())?;
-                let mut found = Expr::literal(Value::UInt(0), Type::UInt8);
+                let mut any = vec![Expr::literal(Value::UInt(0), Type::UInt8)];
                 for member in members {
-                    let equal = self.equal_in_row(&own, self.as_member(member, &wanted)?, null_is_value)?;
-                    found = call_named("or", vec![found, equal], context)?;
+                    any.push(self.equal_in_row(&own, self.as_member(member, &wanted)?, null_is_value)?);
                 }
-                found
+                connected("or", any, context)?
             }
         };
         let found = if negated { call_named("not", vec![found], context)? } else { found };
@@ -65,16 +65,24 @@ impl Binder<'_> {
         if let (Type::Tuple(a), Type::Tuple(b)) = (left.ty.base(), member.ty.base())
             && a.len() == b.len()
         {
-            let mut equal = Expr::literal(Value::UInt(1), Type::UInt8);
+            let mut all = vec![Expr::literal(Value::UInt(1), Type::UInt8)];
             for (l, m) in self.copied_elements(left, a.len())?.iter().zip(self.copied_elements(&member, b.len())?) {
-                equal = call_named("and", vec![equal, self.equal_in_row(l, m, null_is_value)?], context)?;
+                all.push(self.equal_in_row(l, m, null_is_value)?);
             }
-            return Ok(equal);
+            return connected("and", all, context);
         }
         if null_is_value {
             return self.distinct(left.clone(), member, false);
         }
         let no = Expr::literal(Value::UInt(0), Type::UInt8);
         call_named("ifNull", vec![call_named("equals", vec![left.clone(), member], context)?, no], context)
+    }
+}
+
+/// One call of AND or OR, however many the terms are; of one, that term.
+fn connected(name: &str, terms: Vec<Expr>, context: &EvalContext) -> Result<Expr> {
+    match <[Expr; 1]>::try_from(terms) {
+        Ok([only]) => Ok(only),
+        Err(terms) => call_named(name, terms, context),
     }
 }

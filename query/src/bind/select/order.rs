@@ -40,7 +40,9 @@ impl Binder<'_> {
                 for (written, o) in list.iter().enumerate() {
                     let mut expr = match position(&o.expr) {
                         Some(n) if self.settings().bool_or("enable_positional_arguments", true)? => {
-                            item_at(items, n)?.expr.clone()
+                            let item = item_at(items, n)?;
+                            self.count_copies(&item.expr, 1)?;
+                            item.expr.clone()
                         }
                         _ => self.one_column(&o.expr, s)?,
                     };

@@ -32,7 +32,10 @@ impl Binder<'_> {
             (Some(a), Some(b)) => order(&a.window.names, &b.window.names),
             _ => Ordering::Equal,
         });
+        let mut columns = if windows.is_empty() { 0 } else { plan.columns().len() };
         for (_, calls) in windows {
+            columns += calls.len();
+            self.count_step(columns)?;
             let Some(window) = calls.first().map(|c| c.window.clone()) else { continue };
             plan = Plan::Window {
                 input: plan.into(),
