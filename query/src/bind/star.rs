@@ -7,7 +7,7 @@ use olly_types::{Code, Error, Result, Type};
 use std::collections::HashMap;
 
 /// Nodes that the copies of a written tuple may have, one for each of its elements.
-const FEW_COPIED: usize = 10_000;
+const FEW_COPIED: usize = 250_000;
 /// Bytes of names that count as a node.
 const NAME_BYTES: usize = 64;
 

@@ -18,6 +18,8 @@ const NODE_BYTES: u64 = 256;
 const DEEPEST: usize = 3_000;
 /// Joins, ARRAY JOINs and windows that may stand on each other in a plan, for the same reason.
 const MOST_STEPS: usize = 1_000;
+/// Parts of a type that are not counted: each element of a wide tuple may be read by an expression that has the whole.
+const FEW_PARTS: usize = 10_000;
 /// Parts of a type after which no more are counted: more nodes than a statement may have.
 const MOST_PARTS: usize = 1 << 23;
 
@@ -93,7 +95,7 @@ pub(super) fn check_depth(levels: usize) -> Result<()> {
     Err(Error::new(Code::TooDeepAst, format!("AST is too deep after calls are expanded. Maximum: {DEEPEST}")))
 }
 
-/// The types within a type, as often as each stands there. Here they are shared, but not in what is made of them.
+/// The types within a type beyond [`FEW_PARTS`], as often as each stands there. Here they are shared, but not in what is made of them.
 fn parts(ty: &Type) -> usize {
     fn count(ty: &Type, n: &mut usize) {
         if *n >= MOST_PARTS {
@@ -115,7 +117,7 @@ fn parts(ty: &Type) -> usize {
     }
     let mut n = 0;
     count(ty, &mut n);
-    n
+    n.saturating_sub(FEW_PARTS)
 }
 
 /// Nodes of an expression.
@@ -145,9 +147,9 @@ impl Binder<'_> {
         self.work.add(self.env, nodes(expr).saturating_mul(times))
     }
 
-    /// Counts the type of what a name stands for. Only in part: each element of a wide tuple may be read by it.
+    /// Counts the type of what a name stands for.
     pub(super) fn count_type(&self, expr: Expr) -> Result<Expr> {
-        self.work.add(self.env, parts(&expr.ty) / 8).map(|()| expr)
+        self.work.add(self.env, parts(&expr.ty)).map(|()| expr)
     }
 
     /// Counts a step that is about to be put on the plan, and hands on so many columns.
