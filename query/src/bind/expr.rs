@@ -342,6 +342,14 @@ impl<'a> Binder<'a> {
         call_named(name, args, &self.env.context)
     }
 
+    /// One call of AND or OR, however many the terms are; of one, that term.
+    pub(super) fn connective(&self, name: &str, terms: Vec<Expr>) -> Result<Expr> {
+        match <[Expr; 1]>::try_from(terms) {
+            Ok([only]) => Ok(only),
+            Err(terms) => self.simple_call(name, terms),
+        }
+    }
+
     /// Calls that read less of a stored column than the whole: a map's value, keys, or a size.
     fn narrow<'q>(&self, name: &str, args: &[Expr], s: &Scope<'q>) -> Result<Option<Expr>> {
         let Some((ExprKind::Column(id), map)) = args.first().map(|a| (&a.kind, &a.ty)) else { return Ok(None) };

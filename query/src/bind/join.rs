@@ -453,8 +453,8 @@ impl Binder<'_> {
         Ok(vec![Keyed { on, compared, rest: Vec::new() }])
     }
 
-    fn all(&self, mut conditions: Vec<Expr>) -> Result<Option<Expr>> {
-        if conditions.len() < 2 { Ok(conditions.pop()) } else { self.simple_call("and", conditions).map(Some) }
+    fn all(&self, conditions: Vec<Expr>) -> Result<Option<Expr>> {
+        if conditions.is_empty() { Ok(None) } else { self.connective("and", conditions).map(Some) }
     }
 
     pub(super) fn filtered_by(&self, plan: Plan, conditions: Vec<Expr>) -> Result<Plan> {

@@ -1,19 +1,16 @@
 //! The UUIDs of new tables and databases.
 
 use crate::exec::QueryEnv;
+use crate::expr::LOOK;
 use crate::sql::ast::StatementKind;
 use olly_types::{Code, Error, Result};
 use parking_lot::{Mutex, MutexGuard};
-use std::time::Duration;
 use uuid::Uuid;
 
 /// A tenant's statements that give a UUID run one after the other, or two could find the same one free. The catalog cannot refuse
 /// the second: logs of earlier builds may have both.
 #[derive(Default)]
 pub struct UuidTurn(Mutex<()>);
-
-/// How often one that waits looks whether it was cancelled.
-const LOOK: Duration = Duration::from_millis(50);
 
 /// Waits for the turn of a statement that gives a UUID; others need none.
 pub(super) fn turn<'e>(env: &'e QueryEnv, kind: &StatementKind) -> Result<Option<MutexGuard<'e, ()>>> {

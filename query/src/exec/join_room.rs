@@ -65,8 +65,7 @@ impl Room {
 
     /// Rows of a side are about to come, of which the condition reads these columns.
     fn coming(&self, side: usize, rows: usize, read: &[ArrayRef]) -> DfResult<()> {
-        let sizes = Sizes::of_columns(read);
-        let widest = (0..rows).map(|row| sizes.row(row)).max().unwrap_or(0);
+        let widest = Sizes::of_columns(read).widest(rows);
         let held = &mut *self.0.lock();
         held.rows[side] = held.rows[side].saturating_add(rows);
         held.widest[side] = held.widest[side].max(widest);

@@ -102,8 +102,7 @@ impl Own {
         match &self.product {
             Product::None => {}
             Product::Repeated(widest) => {
-                let sizes = Sizes::of_columns(batch.columns());
-                widest.fetch_max((0..n).map(|row| sizes.row(row)).max().unwrap_or(0), Ordering::Relaxed);
+                widest.fetch_max(Sizes::of_columns(batch.columns()).widest(n), Ordering::Relaxed);
             }
             Product::Beside(widest) => n = n.min((self.share / widest.load(Ordering::Relaxed).max(1)).max(1)),
         }

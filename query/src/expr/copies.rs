@@ -50,6 +50,13 @@ impl<'a> Sizes<'a> {
         self.rows(row, row + 1)
     }
 
+    /// Bytes of the largest of the first `rows`; 0 of none.
+    pub fn widest(&self, rows: usize) -> usize {
+        // Without lists all are alike.
+        let unlike = if self.lists.is_empty() { rows.min(1) } else { rows };
+        (0..unlike).map(|row| self.row(row)).max().unwrap_or(0)
+    }
+
     /// Bytes of the rows from `from` on and before `to`.
     pub fn rows(&self, from: usize, to: usize) -> usize {
         let inside = self

@@ -3,7 +3,6 @@
 use super::{Binder, array_depth, set_type};
 use crate::bind::{call_named, cast};
 use crate::expr::{Expr, ExprKind};
-use crate::func::EvalContext;
 use crate::typing::common_type;
 use olly_types::{Result, Type, Value};
 
@@ -35,7 +34,7 @@ impl Binder<'_> {
                 for member in members {
                     any.push(self.equal_in_row(&own, self.as_member(member, &wanted)?, null_is_value)?);
                 }
-                connected("or", any, context)?
+                self.connective("or", any)?
             }
         };
         let found = if negated { call_named("not", vec![found], context)? } else { found };
@@ -69,20 +68,12 @@ impl Binder<'_> {
             for (l, m) in self.copied_elements(left, a.len())?.iter().zip(self.copied_elements(&member, b.len())?) {
                 all.push(self.equal_in_row(l, m, null_is_value)?);
             }
-            return connected("and", all, context);
+            return self.connective("and", all);
         }
         if null_is_value {
             return self.distinct(left.clone(), member, false);
         }
         let no = Expr::literal(Value::UInt(0), Type::UInt8);
         call_named("ifNull", vec![call_named("equals", vec![left.clone(), member], context)?, no], context)
-    }
-}
-
-/// One call of AND or OR, however many the terms are; of one, that term.
-fn connected(name: &str, terms: Vec<Expr>, context: &EvalContext) -> Result<Expr> {
-    match <[Expr; 1]>::try_from(terms) {
-        Ok([only]) => Ok(only),
-        Err(terms) => call_named(name, terms, context),
     }
 }
