@@ -87,6 +87,12 @@ def settle(server, tables, limit, quiet):
     return last
 
 
+def lookups(client, kind):
+    """What the questions seek in this set, by its place in them."""
+    trace = client.query(f"SELECT max(TraceId) FROM {TABLES[kind][0]} WHERE TraceId < '8'").strip() if kind in ("logs", "spans") else ""
+    return {"{trace}": f"'{trace}'", "{user}": "'u17'"}
+
+
 def questions(kind, end, rows, lookup):
     """(name, sql) of this set, places filled."""
     span = {"logs": 6 * 3600, "spans": 6 * 3600}.get(kind)
@@ -171,10 +177,7 @@ def one_set(kind, rows, options, work):
         visible = sum(client.one(f"SELECT count() FROM {t}") for t in TABLES[kind] if t != "otel_traces_trace_id_ts")
         if visible != done["all_rows"]:
             failures.append(f"{kind}: {done['all_rows']} rows acknowledged, {visible} visible")
-        lookup = {"{trace}": "''", "{user}": "'u17'"}
-        if kind in ("logs", "spans"):
-            lookup["{trace}"] = "'" + client.query(f"SELECT max(TraceId) FROM {TABLES[kind][0]} WHERE TraceId < '8'").strip() + "'"
-        asked = questions(kind, end, rows, lookup)
+        asked = questions(kind, end, rows, lookups(client, kind))
         ours = ask(client, asked)
         client.close()
         extra = inserts(server, options) if kind == "logs" else []
@@ -291,4 +294,5 @@ def main():
     sys.exit(1 if failures else 0)
 
 
-main()
+if __name__ == "__main__":
+    main()

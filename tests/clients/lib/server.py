@@ -44,14 +44,15 @@ class QueryError(Exception):
 
 
 class Server:
-    def __init__(self, data, *flags, env=None, prefix=()):
+    def __init__(self, data, *flags, env=None, prefix=(), program=None):
         self.data, self.flags, self.env, self.prefix = pathlib.Path(data), list(flags), env or {}, list(prefix)
+        self.program = program or binary()
         self.process, self.address, self.log = None, {}, []
 
     def command(self):
         """The command line, on free ports."""
         listeners = (part for name in LISTENERS for part in (f"--{name}", "127.0.0.1:0"))
-        return [str(binary()), "server", "--data", str(self.data), *listeners, *self.flags]
+        return [str(self.program), "server", "--data", str(self.data), *listeners, *self.flags]
 
     def start(self, ready=True):
         """Returns when the listeners are bound and, unless told otherwise, the node is ready for writes."""
