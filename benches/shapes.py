@@ -15,6 +15,7 @@ from functions import TARGET, TURNS, Server, engine, load, used
 BRANCHES = ", ".join(f"e = '{i}', {i}" for i in range(30))
 # `{f}` is the table.
 HISTOGRAMS = "(SELECT range(u, u + 41) AS counts, range(id % 2, 40 + id % 2) AS bounds FROM {f} WHERE id < 100000)"
+SPANS = "(SELECT id, intHash64(id) AS r, toLowCardinality(concat('operation ', toString(u % 3000))) AS op, m FROM {f})"
 SHAPES = {
     "join by alternatives": "SELECT count() FROM {f} a JOIN {f} b ON a.id = b.id * 2 OR a.id * 3 = b.id",
     "comma join": "SELECT sum(b.u) FROM {f} a, {f} b WHERE a.id = b.id",
@@ -32,6 +33,13 @@ SHAPES = {
     "buckets by their numbers": f"SELECT if(n > length(bounds), inf, bounds[n]) AS le, sum(counts[n]) FROM {HISTOGRAMS} ARRAY JOIN arrayEnumerate(counts) AS n GROUP BY le ORDER BY le",
     "the bucket of a quantile": f"SELECT sum(arrayFirstIndex(x -> x >= arraySum(counts) * 0.9, arrayCumSum(counts))) FROM {HISTOGRAMS}",
     "attributes changed and sorted": "SELECT sum(cityHash64(mapSort(mapUpdate(m, map('env', toString(k)))))) FROM {f}",
+    "the last row of each service": "SELECT sum(cityHash64(*)) FROM (SELECT k, m FROM {f} ORDER BY k, id DESC LIMIT 1 BY k)",
+    "a window over each series": "SELECT sum(d) FROM (SELECT id - lagInFrame(id) OVER (PARTITION BY m ORDER BY id) AS d FROM {f})",
+    "groups by attributes": "SELECT sum(cityHash64(*)) FROM (SELECT m, count() FROM {f} GROUP BY m)",
+    "operations sorted": f"SELECT sum(cityHash64(*)) FROM (SELECT * FROM {SPANS} ORDER BY r LIMIT 1 BY id % 1000)",
+    "the first 5,000 operations": f"SELECT sum(cityHash64(*)) FROM (SELECT * FROM {SPANS} ORDER BY r LIMIT 5000)",
+    "calls between operations": f"SELECT a.op, b.op, count() AS n FROM {SPANS} a JOIN {SPANS} b ON a.id = intDiv(b.id, 2) GROUP BY ALL ORDER BY n DESC, 1, 2 LIMIT 5",
+    "arrays sorted and distinct": f"SELECT sum(cityHash64(arraySort(x -> x % 7, counts), arrayDistinct(counts))) FROM {HISTOGRAMS}",
     "an alias thirty times": f"WITH extract(s, 'took ([0-9]+)') AS e SELECT sum(multiIf({BRANCHES}, 0)) FROM {{f}}",
 }
 

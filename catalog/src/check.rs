@@ -75,7 +75,7 @@ pub(crate) fn schema(table: &TableSchema) -> Result<()> {
     if let Some(ttl) = &table.ttl {
         stored("TTL", ttl.column)?;
     }
-    Ok(())
+    table.earlier_ttls.iter().try_for_each(|earlier| stored("earlier TTL", earlier.since))
 }
 
 /// A schema as the next version of another: `unused` is the smallest column id never used in the table.

@@ -9,6 +9,17 @@ const PIECE: u64 = 1 << 20;
 /// And at most, where the first rows are wider than the others or have the wide values of a dictionary.
 const LARGEST_PIECE: u64 = 16 << 20;
 
+/// What a column of a block takes beside its name, its type and its values.
+const COLUMN: usize = 512;
+/// What a byte of a type's text may become: each element of a tuple is an array, even of no rows.
+pub const TYPE_FACTOR: usize = 64;
+
+/// Memory of a block that a client has sent under a name: without a single row it may be mostly names and types.
+pub fn sent_bytes(name: &str, block: &Block) -> u64 {
+    let heads = block.columns.iter().map(|(name, ty, _)| COLUMN + name.len() + TYPE_FACTOR * ty.to_string().len());
+    (name.len() + heads.sum::<usize>()) as u64 + block.bytes()
+}
+
 /// Some rows of a block.
 pub fn slice(block: &Block, from: usize, rows: usize) -> Block {
     let columns = block.columns.iter().map(|(name, ty, a)| (name.clone(), ty.clone(), a.slice(from, rows))).collect();

@@ -24,9 +24,10 @@ pub trait Input: Send {
     fn hold(&mut self, _bytes: usize) -> Result<()> {
         Ok(())
     }
-    /// Room for all that a decoder works with just now: it takes the place of what was kept before. Errors: as [`Input::hold`].
-    fn keep(&mut self, bytes: usize) -> Result<()> {
-        self.hold(bytes)
+    /// Room for all that a decoder works with just now. Calls do not add up, and none gives back: the most that one has asked for
+    /// stays held. Errors: as [`Input::hold`].
+    fn keep(&mut self, _bytes: usize) -> Result<()> {
+        Ok(())
     }
     /// Nothing yet of the same memory, for a decoder that cannot ask its source; None where there is no bound.
     fn memory(&self) -> Option<Reservation> {
@@ -40,14 +41,14 @@ pub fn asked_for(bytes: usize) -> usize {
 }
 
 /// What a decoder works with for one block, kept of its source.
-pub struct Room<'a> {
+pub struct BlockMemory<'a> {
     pub input: &'a mut dyn Input,
     bytes: usize,
 }
 
-impl<'a> Room<'a> {
+impl<'a> BlockMemory<'a> {
     pub fn new(input: &'a mut dyn Input) -> Self {
-        Room { input, bytes: 0 }
+        BlockMemory { input, bytes: 0 }
     }
 
     /// So much more. Errors: 241 where there is none.
@@ -63,7 +64,7 @@ pub struct Held<'a> {
     input: &'a mut dyn Input,
     memory: &'a mut Reservation,
     bytes: u64,
-    /// Those of them that the decoder works with.
+    /// Those of them that are for the decoder to work with: the most that it has asked to keep.
     kept: usize,
     cancel: Option<&'a CancelToken>,
 }

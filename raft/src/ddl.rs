@@ -69,6 +69,11 @@ impl Engine {
             turn = self.turn(table) => Some(turn),
             () = full => None,
         };
+        // What was detached is no row of the table, also if that was while this waited.
+        let aside: Vec<_> = self.data.iter().filter_map(|g| g.data.as_ref()).flat_map(|d| d.store.aside()).collect();
+        if aside.iter().any(|(label, part)| *label == 0 && part.table == table) {
+            return self.run_take_partitions(table, &Partitions::All, PartitionChange::Drop).await;
+        }
         let _one_at_a_time = self.ddl.lock().await;
         if self.published.state().table_by_id(table).is_none() {
             return Err(unknown_table(table));

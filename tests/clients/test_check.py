@@ -110,6 +110,8 @@ def test_a_missing_part_costs_its_table_until_it_is_back_or_given_up(stopped, tm
     assert code == 1 and f"damaged: {name} at byte 0: expected a part file, got no such file (a part of default.a with" in told
     assert "DAMAGE FOUND: docs/operate/damage.md" in told
     stopped.start()
+    error = refused(stopped, "OPTIMIZE TABLE default.a FINAL")
+    assert error.code == 246 and name in error.body, error.body
     for sql in ("SELECT count() FROM default.a", "SELECT max(n) FROM default.a"):
         error = refused(stopped, sql)
         assert error.code == 246 and name in error.body and "TRUNCATE TABLE or DROP TABLE" in error.body, error.body
@@ -150,6 +152,27 @@ def test_a_table_that_is_given_up_is_no_damage_after_a_stop_at_once(stopped, sta
     assert code == 0, told
 
 
+def test_truncate_takes_a_lost_part_and_leaves_those_that_are_detached(own):
+    server = own().start()
+    server.query("CREATE TABLE a (n UInt8) ENGINE = MergeTree PARTITION BY n ORDER BY n")
+    parts = lambda: set(server.data.glob("groups/*/parts/*.part"))
+    server.query("INSERT INTO a VALUES (1)")
+    server.query("ALTER TABLE a DETACH PARTITION 1")
+    others = parts()
+    server.query("INSERT INTO a VALUES (2)")
+    server.query("DELETE FROM a WHERE n = 0")  # Flushes it.
+    assert server.stop() == 0
+    (lost,) = parts() - others
+    lost.unlink()
+    server.start()
+    assert refused(server, "SELECT * FROM a").code == 246
+    server.query("TRUNCATE TABLE a")
+    server.query("ALTER TABLE a ATTACH PARTITION 1")
+    assert server.query("SELECT * FROM a") == "1\n"
+    assert server.stop() == 0
+    assert check(server.data)[0] == 0
+
+
 def test_a_damaged_page_costs_the_queries_that_read_it(stopped):
     part = a_part(stopped, "a")
     content = bytearray(part.read_bytes())
@@ -159,6 +182,9 @@ def test_a_damaged_page_costs_the_queries_that_read_it(stopped):
     assert code == 1 and f"damaged: {part.relative_to(stopped.data)} at byte" in told and "a part of default.a" in told
     stopped.start()
     assert stopped.query("SELECT count() FROM default.a") == "3000\n", "rows are counted by the footer"
+    error = refused(stopped, "OPTIMIZE TABLE default.a FINAL")
+    assert error.code == 246 and part.name in error.body, error.body
+    stopped.query("OPTIMIZE TABLE default.b FINAL")
     error = refused(stopped, "SELECT sum(n), sum(length(s)) FROM default.a")
     assert error.code == 246 and part.name in error.body and "docs/operate/damage.md" in error.body, error.body
     stopped.query("DROP TABLE default.a")

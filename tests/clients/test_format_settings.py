@@ -92,7 +92,9 @@ def test_few_bytes_do_not_become_arrays_without_end(db):
     def unknown(ty):
         return b"\x01\x01z" + bytes([len(ty)]) + ty.encode()
 
-    for name, body in [("RowBinary", nulls), ("RowBinaryWithNamesAndTypes", unknown(wide) + nulls),
+    # Of a column that is skipped no array is made.
+    db.query("INSERT INTO t FORMAT RowBinaryWithNamesAndTypes", body=unknown(wide) + nulls)
+    for name, body in [("RowBinary", nulls),
                        ("RowBinaryWithNamesAndTypes", unknown("Tuple(" + ", ".join(["Nullable(FixedString(16000000))"] * 3) + ")") + b"\x01" * 3),
                        ("TSV", b"[" + b"NULL," * 2 ** 14 + b"NULL]"), ("JSONEachRow", b'{"a":[' + b'"",' * 2 ** 14 + b"null]}")]:
         with pytest.raises(QueryError) as refused:

@@ -1,7 +1,10 @@
 """Small compressed requests in ClickHouse's own formats and in OTLP: each ends in time, and the process keeps within its memory."""
+import bz2
 import concurrent.futures
 import contextlib
 import http.client
+import select
+import socket
 import struct
 import time
 
@@ -15,6 +18,7 @@ from test_hostile_bodies import NO_MEMORY, TAKEN, TOO_LARGE, varint
 
 MIB = 1 << 20
 TIMEOUT, TOO_MANY_COLUMNS, NOT_UNPACKED = 159, 161, 271
+MISFIT, MISSING, UNKNOWN_TYPE, NO_PATTERN, NO_STRUCTURE = 44, 48, 50, 427, 636
 
 
 @pytest.fixture(scope="module")
@@ -70,6 +74,13 @@ BODIES = {
         5 * MIB, (b"UInt8", bytes(5 * MIB))), NO_MEMORY),
     "long types of no rows": ("a UInt8", "Native", lambda: native(0, *[(tuple_of(13_000), b"")] * 400), NO_MEMORY),
     "a long type": ("a UInt8", "RowBinaryWithNamesAndTypes", lambda: b"\x01" + sized(b"z") + sized(tuple_of(3_000_000)), TOO_LARGE),
+    "empty arrays of a long type": ("a UInt8", "RowBinaryWithNamesAndTypes", lambda: (
+        b"\x01" + sized(b"z") + sized(b"Array(" + tuple_of(12_000) + b")") + bytes(200_000)), TAKEN),
+    "tuples of empty tuples": ("a UInt8", "RowBinaryWithNamesAndTypes", lambda: (
+        b"\x01" + sized(b"z") + sized(b"Array(Tuple(" + b"Tuple()," * 7000 + b"Int8))") + sized(bytes(MIB))), MISSING),
+    "fields behind a document's end": ("a Int32", "BSONEachRow", lambda: bytes.fromhex("0d000000001061000100000000"), UNKNOWN_TYPE),
+    "a fraction for an integer": ("a Int32", "BSONEachRow", lambda: bytes.fromhex("10000000016100000000000000f83f00"), MISFIT),
+    "an integer for a long decimal": ("a Decimal(30, 2)", "MsgPack", lambda: b"\x05", MISFIT),
     "a header of commas": ("a UInt8", "CSVWithNames", lambda: b"," * (30 * MIB) + b"\n", TOO_MANY_COLUMNS),
     "a header of tabs": ("a UInt8", "TSVWithNames", lambda: b"\t" * (15 * MIB) + b"\n", TOO_MANY_COLUMNS),
     "a row of empty texts": ("a Array(String)", "RowBinary", lambda: varint(8_000_000) + bytes(8_000_000), NO_MEMORY),
@@ -114,11 +125,113 @@ def test_long_statements_at_once(shared, encoding, pack, settings):
     assert shared.peak_mib() <= PEAK_MIB
 
 
+def test_senders_that_pause_inside_a_block_of_bzip2(own):
+    server = own("--memory", f"{BUDGET_MIB}MiB").start()
+    request = b"POST /?query=SELECT HTTP/1.1\r\nHost: x\r\nContent-Encoding: bz2\r\nContent-Length: 1000\r\n\r\n"
+    request += bz2.compress(b"ab" * 440_000)[:-12]
+    with contextlib.ExitStack() as stack:
+        peers = [stack.enter_context(socket.create_connection(("127.0.0.1", server.port("clickhouse-http")))) for _ in range(400)]
+        for peer in peers:
+            peer.sendall(request)
+        wait_for = select.poll()
+        for peer in peers:
+            wait_for.register(peer, select.POLLIN)
+        assert wait_for.poll(20_000), "none is refused"
+        assert server.query("SELECT 1") == "1\n"
+    assert server.peak_mib() <= PEAK_MIB
+
+
 def test_inference_looks_at_no_endless_row(shared):
     with pytest.raises(QueryError):
         shared.query("DESCRIBE format(CSV, repeat(repeat(',', 1000000), 15))")
     long = """DESCRIBE format(JSONEachRow, '{"a":[0.5,' || repeat('1,', 100000) || '1]}')"""
     assert shared.query(long).split("\t")[1] == "Array(Nullable(Float64))"
+    assert shared.peak_mib() <= PEAK_MIB
+
+
+KEYS = """arrayStringConcat(arrayMap(i -> '"k' || toString(i) || '":1', range(30000)), ',')"""
+# name: the format, its data, how it may end beside the deadline
+INFERRED = {
+    "dashes": ("TSV", "repeat(repeat('-', 1000000), 50)", {TOO_LARGE}),
+    "tuples of tuples": ("Values", "'(' || repeat('(' || repeat('1,', 30000) || '1),', 500) || '1)'", {NO_STRUCTURE}),
+    "fields of tuples": ("TSV", "repeat('(' || repeat('1,', 30000) || '1)\\t', 500)", {NO_STRUCTURE}),
+    "large objects to merge": ("JSONEachRow", f"""repeat('{{"a":{{' || {KEYS} || '}}}}{{"a":{{"z":1}}}}', 20)""", {TAKEN}),
+    "empty objects behind a large one": ("JSONColumns", f"""'{{"a":[{{' || {KEYS} || '}}' || repeat(',{{}}', 1000000) || ']}}'""", {TAKEN}),
+    "long types": ("RowBinaryWithNamesAndTypes", f"""unhex('e807') || repeat('\\x01a', 1000) || repeat(
+        unhex('{varint(len(tuple_of(6000))).hex()}') || 'Tuple(' || repeat('Int8,', 6000) || 'Int8)', 1000)""", {TOO_LARGE}),
+    "a block of empty texts": ("Native", f"""unhex('01{varint(50_000_000).hex()}') || '\\x01a\\x06String' || repeat(
+        repeat('\\0', 1000000), 50)""", {NO_MEMORY}),
+}
+
+
+@pytest.mark.parametrize("name", INFERRED)
+def test_inference_ends_with_its_query(shared, name):
+    form, data, ends = INFERRED[name]
+    assert ending(shared, f"DESCRIBE format({form}, {data})", b"", "identity", max_execution_time=DEADLINE) in ends | {TIMEOUT}
+    # The answer comes at the deadline, whether the work has ended or not.
+    for _ in range(20):
+        before = shared.cpu_seconds()
+        time.sleep(0.25)
+        if shared.cpu_seconds() - before < 0.03:
+            break
+    else:
+        pytest.fail("the work goes on")
+    assert shared.peak_mib() <= PEAK_MIB
+
+
+def test_a_pattern_of_thousands_of_groups_is_refused(shared):
+    shared.query("CREATE OR REPLACE TABLE t (a String) ENGINE = Null")
+    assert ending(shared, "INSERT INTO t FORMAT Regexp", zstd(b"a" * 5000), format_regexp="(a?)" * 5000) == NO_PATTERN
+    assert ending(shared, "SELECT", zstd(b"extractGroups(repeat('a', 5000), repeat('(a?)', 5000))")) == NO_PATTERN
+    assert shared.query("SELECT length(extractGroups(repeat('a,', 100), repeat('([^,]*),', 100)))") == "100\n"
+
+
+def test_unknown_columns_of_row_binary_are_skipped(shared):
+    shared.query("CREATE OR REPLACE TABLE t (a UInt8) ENGINE = Memory")
+    head = b"\x02" + sized(b"z") + sized(b"a") + sized(b"Map(LowCardinality(String), Tuple(Array(Nullable(Int16)), Tuple()))") + sized(b"UInt8")
+    rows = b"\x01" + sized(b"key") + b"\x02\x01\x00\x05\x00" + b"\x07" + b"\x00\x08"
+    assert ending(shared, "INSERT INTO t FORMAT RowBinaryWithNamesAndTypes", zstd(head + rows)) is TAKEN
+    assert shared.query("SELECT a FROM t ORDER BY a") == "7\n8\n"
+
+
+@pytest.mark.parametrize("piece, times, tables, end", [
+    (b",", 30 * MIB, 1, TOO_LARGE), (b"Int8,", 100_000, 1, TOO_MANY_COLUMNS), (b"Int8,", 999, 9000, NO_MEMORY)])
+def test_structures_of_a_form(shared, piece, times, tables, end):
+    parts = [(b"t_types", piece * times + b"Int8")] + [(b"t", b"")] * tables
+    body = b"".join(b'--X\r\nContent-Disposition: form-data; name="%s"\r\n\r\n%s\r\n' % part for part in parts) + b"--X--\r\n"
+    with contextlib.closing(shared.client()) as client, pytest.raises(QueryError) as refused:
+        client.raw("SELECT 1", zstd(body), headers={"Content-Encoding": "zstd", "Content-Type": "multipart/form-data; boundary=X"})
+    assert refused.value.code == end
+    assert shared.peak_mib() <= PEAK_MIB
+
+
+def packet(kind, name, *columns):
+    """A Data or Scalar packet of no rows."""
+    heads = b"".join(sized(column) + sized(ty) + b"\x00" for column, ty in columns)
+    return bytes([kind]) + sized(name) + frame(b"\x00" + varint(len(columns)) + b"\x00" + heads)
+
+
+QUERY = b"\x01\x00\x00\x00\x00\x02\x01" + sized(b"SELECT 1") + b"\x00"
+# name: what comes first, what is repeated, how often
+PACKETS = {
+    "the status of long names": (b"\x05" + varint(10_000), lambda: sized(b"system") + sized(b"x" * 65_536), 10_000),
+    "scalars of long names": (QUERY, lambda: packet(7, b"x" * 65_536), 10_000),
+    "columns of long names": (QUERY, lambda: packet(2, b"t", *[(b"n" * 65_000, b"Int8")] * 200), 200),
+    "columns of long types": (QUERY, lambda: packet(2, b"t", *[(b"n", tuple_of(12_000))] * 5), 2000),
+}
+
+
+@pytest.mark.parametrize("name", PACKETS)
+def test_names_in_packets_count_as_memory(shared, name):
+    first, make, times = PACKETS[name]
+    piece = make()
+    with socket.create_connection(("127.0.0.1", shared.port("clickhouse-native")), timeout=120) as peer:
+        peer.sendall(b"\x00" + sized(b"test") + b"\x01\x01" + varint(54_460) + sized(b"") + sized(b"default") + sized(b""))
+        assert peer.recv(4096)[0] == 0
+        peer.sendall(b"\x00" + first)
+        for _ in range(times):
+            peer.sendall(piece)
+        assert peer.recv(4096)[:5] == b"\x02" + struct.pack("<I", NO_MEMORY)
     assert shared.peak_mib() <= PEAK_MIB
 
 

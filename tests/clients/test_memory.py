@@ -106,3 +106,24 @@ def test_single_queries_take_what_they_may(servers, capsys):
     unexpected = {name: outcome for name, _, outcome, *_ in rows
                   if not (outcome == "done" or name in TOO_MUCH and outcome.startswith("241 ") or name in LONG and outcome.startswith("159 "))}
     assert not unexpected, unexpected
+
+
+# Each keeps the batches that a sort or a join gives out, and so counts their dictionaries.
+OVER_DICTIONARIES = [
+    "SELECT k, m FROM {t} ORDER BY r LIMIT -300000",
+    "SELECT y.k, y.m FROM numbers(300000) x LEFT JOIN {t} y ON x.number = y.id WHERE y.id < 300000 OR x.number > 0 LIMIT -300000",
+    "SELECT y.k, y.m FROM numbers(300000) x ANY LEFT JOIN {t} y ON x.number = y.id LIMIT -300000",
+    "SELECT k, m FROM {t} FINAL LIMIT -600000",
+]
+
+
+def test_dictionaries_do_not_grow_with_the_batches_that_are_put_together(own):
+    """Each batch of a sort or a join had the dictionaries of all that went into it: LowCardinality ended with 241, or took minutes, where
+    String did not."""
+    server = own("--memory", "1GiB").start()
+    for table, text in (("coded", "LowCardinality(String)"), ("plain", "String")):
+        server.query(f"""CREATE TABLE {table} (id UInt64, r UInt64, k {text}, m Map({text}, UInt8)) ENGINE = ReplacingMergeTree ORDER BY id AS
+                         SELECT number, intHash64(number) AS r, concat('operation-', toString(r % 6000)) AS k, map(k, 1) FROM numbers(600000)""")
+    for sql in OVER_DICTIONARIES:
+        coded, plain = (server.query(f"SELECT count(), sum(cityHash64(*)) FROM ({sql.format(t=table)})") for table in ("coded", "plain"))
+        assert coded == plain, sql

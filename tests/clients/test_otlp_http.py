@@ -239,6 +239,16 @@ def test_dropped_tables_come_back_with_the_next_request(own, service):
     assert len(server.query("SHOW TABLES FROM default").split()) == 8
 
 
+def test_a_ttl_that_was_not_applied_holds_for_what_comes_later(own, service):
+    server = own("--retention-logs", "30d").start()
+    send = lambda body: post(server, "/v1/logs", logs(service, time.time_ns() - 3 * 86400 * 10**9, body=body).SerializeToString())[0]
+    assert send("before") == 200
+    server.query("ALTER TABLE otel_logs MODIFY TTL toDateTime(Timestamp) + INTERVAL 1 DAY SETTINGS materialize_ttl_after_modify = 0")
+    assert send("after") == 200
+    server.query("OPTIMIZE TABLE otel_logs FINAL")
+    assert server.query("SELECT Body FROM otel_logs") == "before\n"
+
+
 def send_bodies(server, service, *bodies):
     request = logs(service, *[time.time_ns()] * len(bodies))
     for record, body in zip(request.resource_logs[0].scope_logs[0].log_records, bodies):

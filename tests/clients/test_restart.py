@@ -344,6 +344,79 @@ def test_an_update_finds_a_column_that_gets_another_type(own):
     assert server.query("SELECT v FROM x") == "111\n"
 
 
+def running(server, pool, sql):
+    """A statement that the server has begun."""
+    done = pool.submit(server.query, sql)
+    while not done.done() and server.query("SELECT count() FROM system.processes WHERE query = {q:String}", params={"q": sql}) == "0\n":
+        pass
+    return done
+
+
+def test_a_statement_that_waits_for_a_mutation_goes_by_the_table_as_it_is_then(own):
+    """Each answer is the same whether it runs before, among or behind the statements that follow it."""
+    server = own().start()
+    plain = "(k UInt8, v UInt32) ENGINE = MergeTree ORDER BY k"
+    timed = "(k UInt8, d DateTime, e DateTime DEFAULT 1000) ENGINE = MergeTree ORDER BY k TTL d + INTERVAL 1 DAY"
+    made = "(k UInt8, a UInt8, b UInt8 DEFAULT 20, m UInt8 MATERIALIZED a + 1) ENGINE = MergeTree ORDER BY k"
+    cases = [
+        (timed, "(k, d) VALUES (1, now())", "OPTIMIZE TABLE x FINAL", ["ALTER TABLE x REMOVE TTL", "INSERT INTO x VALUES (2, 1000, 1000)"], "count()", 2),
+        (timed, "(k, d) VALUES (1, now())", "ALTER TABLE x MATERIALIZE TTL", ["ALTER TABLE x RENAME COLUMN d TO c", "ALTER TABLE x RENAME COLUMN e TO d"], "count()", 1),
+        (plain, "VALUES (1, 1)", "OPTIMIZE TABLE x DEDUPLICATE", ["ALTER TABLE x ADD COLUMN w UInt8", "INSERT INTO x VALUES (1, 1, 1), (1, 1, 2)"], "count()", 3),
+        (plain, "VALUES (1, 1)", "OPTIMIZE TABLE x DEDUPLICATE BY k, v", ["ALTER TABLE x MODIFY COLUMN v UInt64", "INSERT INTO x VALUES (1, 2), (1, 3)"], "count()", 3),
+        (made, "(k, a) VALUES (1, 10)", "ALTER TABLE x MATERIALIZE COLUMN m", ["ALTER TABLE x RENAME COLUMN a TO c", "ALTER TABLE x RENAME COLUMN b TO a"], "sum(m)", 11),
+    ]
+    with concurrent.futures.ThreadPoolExecutor(2) as pool:
+        for table, rows, waiting, meanwhile, asked, expected in cases:
+            server.query(f"CREATE OR REPLACE TABLE x {table}")
+            server.query(f"INSERT INTO x {rows}")
+            begun = [running(server, pool, sql) for sql in ("ALTER TABLE x DELETE WHERE sleepEachRow(0.7)", waiting)]
+            for sql in meanwhile:
+                server.query(sql)
+            for done in begun:
+                done.result()
+            assert server.query(f"SELECT {asked} FROM x") == f"{expected}\n", (waiting, meanwhile)
+
+
+def test_cleanup_takes_no_mark_before_the_row_that_it_hides(own):
+    server = own().start()
+    server.query("CREATE TABLE x (k UInt8, version UInt8, gone UInt8) ENGINE = ReplacingMergeTree(version, gone) ORDER BY k "
+                 "SETTINGS allow_experimental_replacing_merge_with_cleanup = 1")
+    server.query("SYSTEM STOP MERGES x")
+    server.query("INSERT INTO x VALUES (1, 1, 0)")
+    slow = "ALTER TABLE x DELETE WHERE sleepEachRow({})".format
+    with concurrent.futures.ThreadPoolExecutor(3) as pool:
+        first, *others = [running(server, pool, sql) for sql in (slow(0.5), "OPTIMIZE TABLE x FINAL CLEANUP", slow(1))]
+        first.result()
+        server.query("SELECT sleep(0.4)")
+        server.query("INSERT INTO x VALUES (1, 2, 1)")
+        for done in others:
+            done.result()
+    assert server.query("SELECT count() FROM x FINAL") == "0\n"
+
+
+def test_a_table_that_is_filled_while_its_database_is_renamed_is_not_left_behind(own):
+    server = own().start()
+    server.query("CREATE DATABASE a")
+    with concurrent.futures.ThreadPoolExecutor(1) as pool:
+        slow = pool.submit(server.query, "CREATE TABLE a.t ENGINE = Log AS SELECT sleepEachRow(0.7) AS n FROM numbers(1)")
+        while not slow.done() and server.query("SHOW TABLES FROM a") == "":
+            pass
+        server.query("RENAME DATABASE a TO b")
+    assert server.query("SHOW TABLES FROM b") == ("" if slow.exception() else "t\n")
+
+
+def test_a_token_is_of_the_table_that_was_named(own):
+    """More tables than groups, so that some meet."""
+    server = own().start()
+    server.query("CREATE TABLE x (i UInt8) ENGINE = MergeTree ORDER BY i")
+    for i in range(9):
+        server.query(f"CREATE TABLE n{i} (i UInt8) ENGINE = Null")
+        server.query(f"CREATE MATERIALIZED VIEW v{i} TO x AS SELECT i FROM n{i}")
+        for _ in range(2):
+            server.query(f"INSERT INTO n{i} VALUES ({i})", insert_deduplication_token="a")
+    assert server.query("SELECT count(), uniqExact(i) FROM x") == "9\t9\n"
+
+
 def test_truncate_takes_no_half_of_a_partition_that_is_moved_to_its_table(own):
     server = own().start()
     for table in "xy":

@@ -250,6 +250,19 @@ pub struct Ttl {
     pub seconds: i64,
 }
 
+/// The TTL that a table had when it got another one that was not applied to its rows (`materialize_ttl_after_modify = 0`). Rows
+/// from before stay until both have passed.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct EarlierTtl {
+    /// The hidden column that is 1 in the rows written since, and 0 (that is, missing) in those from before.
+    pub since: ColumnId,
+    /// None: no part with such rows is dropped.
+    pub ttl: Option<Ttl>,
+    /// Empty: the table had none.
+    pub text: String,
+}
+
 fn is_zero(n: &u32) -> bool {
     *n == 0
 }
@@ -291,6 +304,9 @@ pub struct TableSchema {
     pub routing: Vec<ColumnId>,
     #[serde(default)]
     pub ttl: Option<Ttl>,
+    /// The oldest first. MATERIALIZE TTL of the whole table ends them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub earlier_ttls: Vec<EarlierTtl>,
     /// Of an OpenTelemetry table: the seconds that the configuration last gave it. A statement may have changed `ttl` since.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub retention: Option<i64>,
@@ -354,6 +370,7 @@ impl TableSchema {
             event_time: None,
             routing: Vec::new(),
             ttl: None,
+            earlier_ttls: Vec::new(),
             retention: None,
             sort_key_text: String::new(),
             partition_key_text: String::new(),
@@ -406,6 +423,10 @@ impl TableSchema {
     /// Whether rows from before another column have their values here: nothing is written to it any more.
     pub fn is_former(&self, id: ColumnId) -> bool {
         self.columns.iter().any(|c| c.former == Some(id))
+    }
+    /// Whether a hidden column tells the rows that were written since an ALTER from those before.
+    pub fn is_mark(&self, id: ColumnId) -> bool {
+        self.columns.iter().any(|c| c.since == Some(id)) || self.earlier_ttls.iter().any(|e| e.since == id)
     }
     /// Columns that parts and batches hold, in schema order.
     pub fn stored_columns(&self) -> impl Iterator<Item = &ColumnDef> {

@@ -2,7 +2,7 @@
 
 use super::names::{without_low_cardinality, without_states};
 use super::{native_read, native_write, put_string, put_varint};
-use crate::block::Block;
+use crate::block::{Block, TYPE_FACTOR};
 use crate::input::{Input, at_end, read_array, read_string, read_u8, read_varint};
 use olly_types::{Code, Error, Result, Type, limits};
 
@@ -17,8 +17,6 @@ const CUSTOM_SERIALIZATION: u64 = 54_454;
 const MAX_ROWS: u64 = 1 << 27;
 /// Longest name or type text.
 const MAX_NAME: u64 = 1 << 16;
-/// What a byte of a type's text may become: each element of a tuple is an array, even of no rows.
-const TYPE_FACTOR: usize = 64;
 
 /// How blocks are framed. Revision 0 is the format outside the protocol: no framing, LowCardinality kept.
 #[derive(Clone, Copy, Debug)]

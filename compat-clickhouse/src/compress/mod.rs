@@ -166,6 +166,9 @@ impl Input for Frames<'_> {
     fn hold(&mut self, bytes: usize) -> Result<()> {
         self.input.hold(bytes)
     }
+    fn keep(&mut self, bytes: usize) -> Result<()> {
+        self.input.keep(bytes)
+    }
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@
 use super::FormatOptions;
 use super::options::ColumnRules;
 use crate::block::{Block, Given};
-use crate::input::Room;
+use crate::input::BlockMemory;
 use arrow::array::{
     Array, ArrayData, ArrayRef, AsArray, FixedSizeBinaryArray, ListArray, MapArray, RecordBatch, StructArray,
     UInt32Array,
@@ -73,7 +73,7 @@ impl Wanted {
     }
 
     /// [`Wanted::block`], where a struct that is NULL stands for the default of its column: so in Arrow, not in Parquet.
-    pub fn given(&self, batch: &RecordBatch, pinned: usize, room: Room<'_>) -> Result<Given> {
+    pub fn given(&self, batch: &RecordBatch, pinned: usize, room: BlockMemory<'_>) -> Result<Given> {
         let mut given = Given::from(self.block(batch, pinned, room)?);
         for (name, ty) in self.columns.iter().filter(|_| self.null_as_default && self.by_table) {
             if let (Type::Tuple(_), Some(array)) = (ty, batch.column_by_name(name))
@@ -86,7 +86,7 @@ impl Wanted {
     }
 
     /// What a batch has of them; its other columns are not looked at. `pinned`: the memory that its arrays are parts of.
-    pub fn block(&self, batch: &RecordBatch, pinned: usize, room: Room<'_>) -> Result<Block> {
+    pub fn block(&self, batch: &RecordBatch, pinned: usize, room: BlockMemory<'_>) -> Result<Block> {
         if batch.num_columns() == 0 && batch.num_rows() > 0 || batch.num_rows() > MAX_ROWS {
             return Err(bad(format!("a batch of {} rows in {} columns", batch.num_rows(), batch.num_columns())));
         }
@@ -167,7 +167,7 @@ fn to_copy(data: &ArrayData) -> usize {
 #[derive(Default)]
 pub(super) struct Import<'a> {
     /// None for a batch without rows.
-    room: Option<Room<'a>>,
+    room: Option<BlockMemory<'a>>,
     unpacked: usize,
     null_as_default: bool,
     /// The column at hand fills one of the table's, not one for each of its fields.

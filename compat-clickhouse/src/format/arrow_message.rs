@@ -4,7 +4,7 @@
 
 use super::arrow_import::bad;
 use super::arrow_read::{guarded, unpacks_beyond};
-use crate::input::Room;
+use crate::input::BlockMemory;
 use arrow::array::{ArrayRef, RecordBatch};
 use arrow::buffer::Buffer;
 use arrow::datatypes::{DataType, FieldRef, Schema, SchemaRef};
@@ -46,7 +46,7 @@ impl Decoder {
         &mut self,
         message: Message<'_>,
         (body, own): (&Buffer, usize),
-        room: &mut Room<'_>,
+        room: &mut BlockMemory<'_>,
     ) -> Result<Option<(RecordBatch, usize)>> {
         let version = message.version();
         if let Some(batch) = message.header_as_record_batch() {
@@ -78,7 +78,7 @@ impl Decoder {
 }
 
 /// Makes room for a batch; gives the bytes that its buffers unpack to.
-fn reserve(batch: arrow_ipc::RecordBatch<'_>, body: &[u8], room: &mut Room<'_>) -> Result<usize> {
+fn reserve(batch: arrow_ipc::RecordBatch<'_>, body: &[u8], room: &mut BlockMemory<'_>) -> Result<usize> {
     let size = |n: i64| usize::try_from(n).map_err(|_| bad(format!("a size of {n}")));
     let codec = batch.compression().map(|compression| compression.codec());
     let (mut left, mut unpacked, mut beside, mut frames) = (body.len(), 0usize, 0usize, Vec::new());

@@ -7,7 +7,7 @@ use super::FormatOptions;
 use super::arrow_import::{Wanted, bad};
 use super::arrow_message::Decoder;
 use crate::block::Given;
-use crate::input::{Input, Room, Slice, at_end, need, read_array, unexpected_end};
+use crate::input::{BlockMemory, Input, Slice, at_end, need, read_array, unexpected_end};
 use arrow::array::RecordBatch;
 use arrow::buffer::Buffer;
 use arrow::datatypes::SchemaRef;
@@ -73,7 +73,7 @@ impl ArrowReader {
             self.kind = Kind::Stream(decoder);
         }
         loop {
-            let mut room = Room::new(input);
+            let mut room = BlockMemory::new(input);
             let found = match &mut self.kind {
                 Kind::Begins | Kind::File => return Ok(None),
                 Kind::Stream(decoder) => {
@@ -101,7 +101,7 @@ fn cut(e: Error) -> Error {
 }
 
 /// The metadata and the body of a stream's next message; None at the end.
-async fn next_message(room: &mut Room<'_>) -> Result<Option<(Vec<u8>, Vec<u8>)>> {
+async fn next_message(room: &mut BlockMemory<'_>) -> Result<Option<(Vec<u8>, Vec<u8>)>> {
     if at_end(room.input).await? {
         return Ok(None);
     }
@@ -125,7 +125,7 @@ async fn next_message(room: &mut Room<'_>) -> Result<Option<(Vec<u8>, Vec<u8>)>>
 }
 
 /// So many bytes, with room for them as they come.
-async fn arriving(room: &mut Room<'_>, length: usize) -> Result<Vec<u8>> {
+async fn arriving(room: &mut BlockMemory<'_>, length: usize) -> Result<Vec<u8>> {
     let mut all = Vec::new();
     while all.len() < length {
         if at_end(room.input).await? {
@@ -158,7 +158,7 @@ async fn begin(input: &mut dyn Input) -> Result<Option<Decoder>> {
         return Ok(None);
     }
     need(input, 8).await?;
-    let mut room = Room::new(input);
+    let mut room = BlockMemory::new(input);
     let Some((metadata, _)) = next_message(&mut room).await? else { return Ok(None) };
     let schema = message(&metadata)?.header_as_schema().ok_or_else(|| bad("the stream has no schema"))?;
     Decoder::new(schema).map(Some)
@@ -234,7 +234,7 @@ fn of_block(
     decoder: &mut Decoder,
     file: &Buffer,
     b: &arrow_ipc::Block,
-    room: &mut Room<'_>,
+    room: &mut BlockMemory<'_>,
 ) -> Result<Option<(RecordBatch, usize)>> {
     let outside = || bad("a block lies outside of the file");
     let offset = usize::try_from(b.offset()).map_err(|_| outside())?;

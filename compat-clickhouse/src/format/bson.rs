@@ -229,7 +229,9 @@ fn inside<'a>(c: &mut Cursor<'a>) -> Result<Cursor<'a>> {
 fn field<'a>(c: &mut Cursor<'a>) -> Result<Option<(u8, &'a [u8])>> {
     let kind = c.next().ok_or_else(short)?;
     if kind == 0 {
-        return Ok(None);
+        // Before the last byte it would hide the fields that follow.
+        let early = || Error::new(Code::UnknownType, "Unknown BSON type: 0x00");
+        return if c.rest().is_empty() { Ok(None) } else { Err(early()) };
     }
     let end = c.rest().iter().position(|b| *b == 0).ok_or_else(short)?;
     let name = take(c, end)?;
@@ -303,14 +305,7 @@ fn read(c: &mut Cursor<'_>, kind: u8, ty: &Type, o: &TextOptions, out: &mut Colu
     match (kind, inner) {
         (NULL, _) if ty.is_nullable() => out.append_null(),
         (NULL, _) if o.null_as_default => out.append_default(),
-        (DOUBLE, t) => {
-            let f = f64::from_le_bytes(fixed(c)?);
-            match t {
-                t if t.is_float() => out.append_float(f)?,
-                t if t.is_integer() => out.append_int(f as i128)?,
-                _ => return Err(misfit()),
-            }
-        }
+        (DOUBLE, t) if t.is_float() => out.append_float(f64::from_le_bytes(fixed(c)?))?,
         (BINARY | TEXT | 0x0d | 0x0e, t) => {
             let b = bytes(c, kind)?;
             match t {

@@ -2,6 +2,7 @@
 
 use super::FormatOptions;
 use crate::block::Block;
+use olly_query::engine::Settings;
 use olly_types::text::ColumnBuilder;
 use olly_types::{Code, Error, Result, Type, limits};
 
@@ -81,18 +82,37 @@ impl FormatOptions {
             None => Ok(()),
         }
     }
+}
 
-    /// Looks at the types of a Native block that is to fill these columns.
+/// The types that a Native block may have.
+#[derive(Clone, Copy, Debug)]
+pub enum NativeTypes {
+    Any,
+    /// Those that need no cast: without `input_format_native_allow_types_conversion`.
+    Same {
+        null_as_default: bool,
+    },
+}
+
+impl NativeTypes {
+    /// # Errors
+    /// When a setting's value cannot be read.
+    pub fn read(s: &Settings) -> Result<NativeTypes> {
+        if s.bool_or("input_format_native_allow_types_conversion", true)? {
+            return Ok(NativeTypes::Any);
+        }
+        Ok(NativeTypes::Same { null_as_default: s.bool_or("input_format_null_as_default", true)? })
+    }
+
+    /// Looks at a block that is to fill these columns.
     ///
     /// # Errors
-    /// 53 for one that needs a cast, without `input_format_native_allow_types_conversion`.
-    pub fn check_native(&self, block: &Block, columns: &[(String, Type)]) -> Result<()> {
-        if self.native_casts {
-            return Ok(());
-        }
+    /// 53 for a type that it may not have.
+    pub fn check(self, block: &Block, columns: &[(String, Type)]) -> Result<()> {
+        let NativeTypes::Same { null_as_default } = self else { return Ok(()) };
         for (name, own, _) in &block.columns {
             if let Some((_, wanted)) = columns.iter().find(|(column, _)| column == name)
-                && !needs_no_cast(own, wanted, self.text.null_as_default)
+                && !needs_no_cast(own, wanted, null_as_default)
             {
                 let text = format!("Cannot convert: {own} to {wanted} (column {name})");
                 return Err(Error::new(Code::TypeMismatch, text));

@@ -2,7 +2,7 @@
 
 use super::FormatOptions;
 use super::checks::check_fields;
-use super::header::{Header, detect};
+use super::header::read_header;
 use super::read::{LineOf, RowParser, Rows, Step};
 use super::text_read::{cut_off, failed_at, line, trailing_lines};
 use olly_types::text::{ColumnBuilder, Cursor, parse_text};
@@ -278,16 +278,11 @@ impl RowParser for Csv {
     fn header(&mut self, c: &mut Cursor<'_>, rows: &mut Rows) -> Result<()> {
         (0..rows.options.csv_skip_lines).try_for_each(|_| line(c).map(|_| ()));
         let texts = |c: &mut Cursor<'_>| Csv::texts(c, &rows.options);
-        let (mut names, mut types): Header = if self.names {
-            (texts(c)?, if self.types { Some(texts(c)?) } else { None })
-        } else {
-            match rows.options.csv_detect_header.then(|| detect(c, rows, texts)).flatten() {
-                Some(found) => found,
-                None => return Ok(()),
-            }
-        };
-        fold_tuples(&mut names, types.as_mut(), &rows.columns);
-        self.order = rows.order(&names, types.as_deref())?;
+        let detects = rows.options.csv_detect_header;
+        if let Some((mut names, mut types)) = read_header(c, rows, (self.names, self.types), detects, texts)? {
+            fold_tuples(&mut names, types.as_mut(), &rows.columns);
+            self.order = rows.order(&names, types.as_deref())?;
+        }
         Ok(())
     }
 

@@ -1,7 +1,7 @@
 //! CustomSeparated, written and read: fields and rows between delimiters that settings give.
 
 use super::FormatOptions;
-use super::header::detect;
+use super::header::read_header;
 use super::read::{RowParser, Rows, Step};
 use super::rule::Rule;
 use super::text_read::trailing_lines;
@@ -265,15 +265,8 @@ impl RowParser for CustomParser {
             return Ok(());
         }
         self.expect(c, &self.delimiters.result_before)?;
-        let found = if self.names {
-            let names = self.texts(c, &rows.options)?;
-            Some((names, if self.types { Some(self.texts(c, &rows.options)?) } else { None }))
-        } else if self.detect {
-            detect(c, rows, |c| self.texts(c, &rows.options))
-        } else {
-            None
-        };
-        if let Some((names, types)) = found {
+        let texts = |c: &mut Cursor<'_>| self.texts(c, &rows.options);
+        if let Some((names, types)) = read_header(c, rows, (self.names, self.types), self.detect, texts)? {
             self.order = rows.order(&names, types.as_deref())?.into_iter().map(|(place, _)| place).collect();
         }
         Ok(())

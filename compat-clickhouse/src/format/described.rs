@@ -4,14 +4,20 @@ use super::arrow_import::{Import, optional};
 use super::arrow_read::{schema_of_file, schema_of_stream};
 use super::row_binary::named_types;
 use super::{FormatOptions, Kind, avro_read, input, parquet_read, reader};
-use crate::input::Slice;
+use crate::input::{Held, Slice};
 use arrow::array::new_empty_array;
 use arrow::datatypes::{DataType, Field};
+use olly_types::budget::Reservation;
 use olly_types::text::Cursor;
 use olly_types::{Code, Error, Result, Type};
 
-/// Names and types of the columns; None: the format does not say them.
-pub(super) fn columns(name: &str, data: &[u8], options: &FormatOptions) -> Result<Option<Vec<(String, Type)>>> {
+/// Names and types of the columns; None: the format does not say them. `memory` grows by a block that must be read for them.
+pub(super) fn columns(
+    name: &str,
+    data: &[u8],
+    options: &FormatOptions,
+    memory: &mut Reservation,
+) -> Result<Option<Vec<(String, Type)>>> {
     let of_fields = |fields: &[std::sync::Arc<Field>]| {
         let columns = fields.iter().map(|f| Ok((f.name().clone(), of_field(f)?)));
         columns.collect::<Result<Vec<_>>>().map(Some)
@@ -23,7 +29,8 @@ pub(super) fn columns(name: &str, data: &[u8], options: &FormatOptions) -> Resul
         Kind::ArrowStream => of_fields(&schema_of_stream(data)?.fields),
         Kind::Avro => avro_read::columns(data).map(Some),
         Kind::Native => {
-            let mut source = Slice(data);
+            let mut bytes = Slice(data);
+            let mut source = Held::new(&mut bytes, memory).until(&options.infer.cancel);
             let first = futures::executor::block_on(reader(name, &[], options)?.next(&mut source))?;
             let first = first.ok_or_else(|| {
                 Error::new(

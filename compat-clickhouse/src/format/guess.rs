@@ -1,5 +1,7 @@
 //! What the values of a column may be, where nobody described them: one guess for each, and what holds them all.
 
+use super::checks::check_fields;
+use olly_query::expr::CancelToken;
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -88,6 +90,8 @@ pub struct InferOptions {
     pub rows: u64,
     /// Bytes that are looked at, up to the end of a row.
     pub bytes: usize,
+    /// Of the query that asks. Once it must end, guesses fail, and what is made of them does not count.
+    pub cancel: CancelToken,
 }
 
 impl Default for InferOptions {
@@ -116,6 +120,7 @@ impl Default for InferOptions {
             names: Vec::new(),
             rows: 25_000,
             bytes: 32 << 20,
+            cancel: CancelToken::default(),
         }
     }
 }
@@ -168,6 +173,7 @@ impl What {
             (Tuple(a), Tuple(b)) if o.or_texts && a.len() != b.len() => return None,
             (Tuple(mut a), Tuple(b)) => {
                 for (i, (name, guess)) in b.into_iter().enumerate() {
+                    o.cancel.check().ok()?;
                     let same = |(at, (n, _)): (usize, &(Option<std::string::String>, Guess))| match &name {
                         Some(_) => *n == name,
                         None => at == i,
@@ -202,6 +208,16 @@ impl Guess {
         let text = |g: &Guess| g.what.is_text();
         let number = |g: &Guess| g.what == What::Bool || g.what.is_number();
         if text(&self) && number(&other) || number(&self) && text(&other) { None } else { self.with(other, o) }
+    }
+
+    /// How many guesses it is made of, itself included: its memory goes by that.
+    pub fn fields(&self) -> usize {
+        1 + match &self.what {
+            What::Array(inner) => inner.fields(),
+            What::Map(key, value) => key.fields() + value.fields(),
+            What::Tuple(parts) => parts.iter().map(|(_, g)| g.fields()).sum::<usize>(),
+            _ => 0,
+        }
     }
 
     /// Whether every part is known.
@@ -244,18 +260,20 @@ impl Guess {
     }
 }
 
-/// The columns seen so far, in their order.
+/// The columns seen so far, in their order, and the sum of their [`Guess::fields`].
 #[derive(Default)]
-pub struct Seen(pub Vec<(String, Guess)>);
+pub struct Seen(pub Vec<(String, Guess)>, usize);
 
 impl Seen {
     pub fn see(&mut self, name: &str, guess: Guess, o: &InferOptions) -> Result<()> {
+        o.cancel.check()?;
         let Some((_, known)) = self.0.iter_mut().find(|(n, _)| n == name) else {
             if self.0.len() as u64 >= olly_types::limits::COLUMNS {
                 return Err(Error::new(Code::TooManyColumns, "too many columns in data without a structure"));
             }
+            self.1 += guess.fields();
             self.0.push((name.to_string(), guess));
-            return Ok(());
+            return check_fields(self.1);
         };
         if o.hints.iter().any(|(hinted, _)| hinted == name) {
             return Ok(());
@@ -270,7 +288,8 @@ impl Seen {
             );
             Error::new(Code::TypeMismatch, text)
         })?;
-        Ok(())
+        self.1 = self.1 + known.fields() - before.fields();
+        check_fields(self.1)
     }
 
     /// A row of values without names of their own.

@@ -1,4 +1,4 @@
-//! What may stand before the rows of a text though its format has no header: a byte-order mark, and the columns' names.
+//! What may stand before the rows of a text, whether its format has a header or not: a byte-order mark, and the columns' names.
 
 use super::read::Rows;
 use super::{Format, Head, Kind};
@@ -31,9 +31,24 @@ pub(super) fn may_be_marked(format: &Format, first: Option<&Type>) -> bool {
 /// A header's names, and its types where it has them.
 pub type Header = (Vec<String>, Option<Vec<String>>);
 
+/// The header before the rows. `names`, `types`: the format has a row of them; `detects`: where it has none, the data may.
+/// `texts` reads a row.
+pub fn read_header(
+    c: &mut Cursor<'_>,
+    rows: &Rows,
+    (names, types): (bool, bool),
+    detects: bool,
+    mut texts: impl FnMut(&mut Cursor<'_>) -> Result<Vec<String>>,
+) -> Result<Option<Header>> {
+    if !names {
+        return Ok(if detects { detect(c, rows, texts) } else { None });
+    }
+    Ok(Some((texts(c)?, if types { Some(texts(c)?) } else { None })))
+}
+
 /// The header that a format without one begins with, by ClickHouse's rule: the first row's texts are all names of columns, or all
-/// columns are among them; a second row of nothing but types belongs to it. `texts` reads a row.
-pub fn detect(
+/// columns are among them; a second row of nothing but types belongs to it.
+fn detect(
     c: &mut Cursor<'_>,
     rows: &Rows,
     mut texts: impl FnMut(&mut Cursor<'_>) -> Result<Vec<String>>,

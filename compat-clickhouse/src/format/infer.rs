@@ -14,9 +14,22 @@ use super::text_read::line;
 use super::{Columns, Format, FormatOptions, Head, Kind};
 use olly_types::text::{Cursor, read_json_text_as, unescape};
 use olly_types::{Code, Error, Result, Type};
+use std::cell::Cell;
+use std::collections::HashSet;
 
 /// A row's texts, and what each may be.
 type Row = Vec<(Vec<u8>, Guess)>;
+
+/// The guesses of a row so far, with those of which they are made.
+#[derive(Default)]
+struct Counted(Cell<usize>);
+
+impl Counted {
+    /// Error 161 where this one is too many.
+    fn add(&self, guess: Guess) -> Result<Guess> {
+        check_fields(self.0.replace(self.0.get() + guess.fields())).map(|()| guess)
+    }
+}
 
 /// The next row of fields; None at the end.
 fn fields(c: &mut Cursor<'_>, kind: Kind, o: &FormatOptions) -> Result<Option<Row>> {
@@ -27,12 +40,11 @@ fn fields(c: &mut Cursor<'_>, kind: Kind, o: &FormatOptions) -> Result<Option<Ro
 }
 
 fn fields_of(c: &mut Cursor<'_>, kind: Kind, o: &FormatOptions) -> Result<Row> {
-    let mut out = Row::new();
+    let (mut out, counted) = (Row::new(), Counted::default());
     match kind {
         Kind::Csv => loop {
-            check_fields(out.len())?;
             let f = field(c, o)?;
-            let guess = text(&f.text, f.quoted, Fields::Csv, o);
+            let guess = counted.add(text(&f.text, f.quoted, Fields::Csv, o))?;
             out.push((f.text, guess));
             if !delimiter(c, o) {
                 line_end(c, o)?;
@@ -43,13 +55,12 @@ fn fields_of(c: &mut Cursor<'_>, kind: Kind, o: &FormatOptions) -> Result<Row> {
             elements(c, b'[', b']', |c| {
                 c.skip_space();
                 let start = c.position();
-                let guess = json(c, o, 0)?;
+                let guess = counted.add(json(c, o, 0)?)?;
                 let mut text = c.since(start).to_vec();
                 if text.starts_with(b"\"") {
                     text.clear();
                     read_json_text_as(&mut Cursor::whole(c.since(start)), o.text.json_input, &mut text)?;
                 }
-                check_fields(out.len())?;
                 out.push((text, guess));
                 Ok(())
             })?;
@@ -61,14 +72,13 @@ fn fields_of(c: &mut Cursor<'_>, kind: Kind, o: &FormatOptions) -> Result<Row> {
         _ => {
             let row = line(c).unwrap_or_default();
             for part in row.strip_suffix(b"\r").unwrap_or(row).split(|b| *b == b'\t') {
-                check_fields(out.len())?;
                 let mut plain = Vec::new();
                 if kind == (Kind::Tsv { raw: true }) {
                     plain.extend_from_slice(part)
                 } else {
                     unescape(part, &mut plain)?
                 }
-                out.push((plain, text(part, false, Fields::Tsv, o)));
+                out.push((plain, counted.add(text(part, false, Fields::Tsv, o))?));
             }
             Ok(out)
         }
@@ -81,7 +91,8 @@ fn custom_fields(c: &mut Cursor<'_>, o: &FormatOptions) -> Result<Option<Row>> {
         return Ok(None);
     }
     let o = &super::custom::of_fields(o);
-    parser.fields(c, o, |text, bytes| Ok((text, ruled(o.custom.rule, bytes, o)))).map(Some)
+    let counted = Counted::default();
+    parser.fields(c, o, |text, bytes| Ok((text, counted.add(ruled(o.custom.rule, bytes, o))?))).map(Some)
 }
 
 fn texts(row: &Row) -> Vec<String> {
@@ -123,7 +134,9 @@ fn of_fields(
         _ => 0,
     };
     for _ in 0..skipped {
-        line(c);
+        if line(c).is_none() {
+            break;
+        }
     }
     if format.kind == Kind::Custom && c.rest().starts_with(&o.custom.result_before) {
         c.advance(o.custom.result_before.len());
@@ -155,7 +168,8 @@ fn of_fields(
         (head, _) => head != Head::None,
     };
     let names = if named { texts(&first) } else { Vec::new() };
-    if let Some(name) = names.iter().enumerate().find_map(|(i, n)| names.iter().take(i).any(|m| m == n).then_some(n)) {
+    let mut distinct = HashSet::new();
+    if let Some(name) = names.iter().find(|name| !distinct.insert(*name)) {
         let text = format!("Duplicate column name found while schema inference: \"{name}\"");
         return Err(Error::new(Code::IncorrectData, text));
     }
@@ -321,7 +335,8 @@ fn found(
         Kind::Regexp => {
             let parser = RegexpParser::new(o).map_err(|e| Error { code: Code::IncorrectData, ..e })?;
             while let Some(row) = parser.texts(c)? {
-                let row = row.iter().map(|t| ruled(o.regexp.rule, t, o)).collect();
+                let counted = Counted::default();
+                let row = row.iter().map(|t| counted.add(ruled(o.regexp.rule, t, o))).collect::<Result<_>>()?;
                 seen.row(&[], row, &o.infer)?;
             }
         }

@@ -38,7 +38,7 @@ fn number(text: &str, exponents: bool) -> Option<What> {
 
 /// A text: a time, or only a text.
 fn word(text: &[u8], o: &FormatOptions) -> What {
-    let parts: Vec<&[u8]> = text.split(|b| matches!(b, b'-' | b'/')).collect();
+    let parts: Vec<&[u8]> = text.splitn(4, |b| matches!(b, b'-' | b'/')).collect();
     let all_digits = |part: &&[u8]| !part.is_empty() && part.iter().all(u8::is_ascii_digit);
     if let [year, month, day] = parts.as_slice()
         && parts.iter().all(all_digits)
@@ -143,7 +143,7 @@ fn simple(text: &str, o: &FormatOptions) -> Option<What> {
 
 /// A value in ClickHouse's notation; None: it is none.
 pub(super) fn literal(c: &mut Cursor<'_>, o: &FormatOptions, depth: usize) -> Option<Guess> {
-    if depth > DEPTH {
+    if depth > DEPTH || o.infer.cancel.check().is_err() {
         return None;
     }
     c.skip_space();
@@ -167,6 +167,7 @@ pub(super) fn literal(c: &mut Cursor<'_>, o: &FormatOptions, depth: usize) -> Op
     };
     c.advance(1);
     let (mut parts, mut keys, mut inner) = (Vec::new(), Guess::from(What::Nothing), Guess::from(What::Nothing));
+    let mut fields = 0;
     loop {
         c.skip_space();
         if c.eat(close) {
@@ -179,11 +180,13 @@ pub(super) fn literal(c: &mut Cursor<'_>, o: &FormatOptions, depth: usize) -> Op
         }
         let found = literal(c, o, depth + 1)?;
         if close == b')' {
-            check_fields(parts.len()).ok()?;
-            parts.push((None, found))
+            fields += found.fields();
+            parts.push((None, found));
         } else {
-            inner = inner.beside(found, &o.infer)?
+            inner = inner.beside(found, &o.infer)?;
+            fields = keys.fields() + inner.fields();
         }
+        check_fields(fields).ok()?;
         c.skip_space();
         if !c.eat(b',') && c.peek() != Some(close) {
             return None;
@@ -201,6 +204,7 @@ pub(super) fn json(c: &mut Cursor<'_>, o: &FormatOptions, depth: usize) -> Resul
     if depth > DEPTH {
         return Err(Error::new(Code::IncorrectData, "JSON is nested too deeply"));
     }
+    o.infer.cancel.check()?;
     c.skip_space();
     let what = match c.peek() {
         Some(b'"') => {
@@ -210,12 +214,13 @@ pub(super) fn json(c: &mut Cursor<'_>, o: &FormatOptions, depth: usize) -> Resul
             found.and_then(|t| number(t, true)).unwrap_or_else(|| word(&text, o))
         }
         Some(b'{') => {
-            let mut parts = Vec::new();
+            let (mut parts, mut fields) = (Vec::new(), 0);
             elements(c, b'{', b'}', |c| {
                 let name = key(c)?;
-                check_fields(parts.len())?;
-                parts.push((Some(name), json(c, o, depth + 1)?));
-                Ok(())
+                let guess = json(c, o, depth + 1)?;
+                fields += guess.fields();
+                parts.push((Some(name), guess));
+                check_fields(fields)
             })?;
             if o.infer.named_tuples {
                 What::Tuple(parts)
@@ -229,15 +234,20 @@ pub(super) fn json(c: &mut Cursor<'_>, o: &FormatOptions, depth: usize) -> Resul
         }
         Some(b'[') => {
             let mut found: Vec<Guess> = Vec::new();
+            let mut fields = 0;
             elements(c, b'[', b']', |c| {
                 // So many are no tuple: one guess stands for them.
-                if found.len() == MAX_FIELDS {
+                if fields >= MAX_FIELDS {
                     match array(std::mem::take(&mut found), o)? {
                         What::Array(inner) => found.push(*inner),
                         _ => check_fields(MAX_FIELDS)?,
                     }
+                    fields = found.iter().map(Guess::fields).sum();
+                    check_fields(fields)?;
                 }
-                found.push(json(c, o, depth + 1)?);
+                let guess = json(c, o, depth + 1)?;
+                fields += guess.fields();
+                found.push(guess);
                 Ok(())
             })?;
             array(found, o)?

@@ -2,6 +2,7 @@
 
 use super::FormatOptions;
 use super::checks::check_fields;
+use super::header::read_header;
 use super::json::column_of_names;
 use super::read::{LineOf, RowParser, Rows, Step};
 use super::text_read::{cut_off, failed_at, one_string};
@@ -429,12 +430,9 @@ impl RowParser for CompactEachRow {
     }
 
     fn header(&mut self, c: &mut Cursor<'_>, rows: &mut Rows) -> Result<()> {
-        if !self.names {
-            return Ok(());
+        if let Some((names, types)) = read_header(c, rows, (self.names, self.types), false, Self::texts)? {
+            self.order = rows.order(&names, types.as_deref())?;
         }
-        let names = Self::texts(c)?;
-        let types = if self.types { Some(Self::texts(c)?) } else { None };
-        self.order = rows.order(&names, types.as_deref())?;
         Ok(())
     }
 

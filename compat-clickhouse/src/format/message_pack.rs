@@ -274,10 +274,10 @@ fn read(c: &mut Cursor<'_>, ty: &Type, null_as_default: bool, out: &mut ColumnBu
         Error::new(Code::IllegalColumn, format!("Cannot insert MessagePack {what} into column with type {ty}"))
     };
     let integral = inner.is_integer()
-        || inner.is_decimal()
         || matches!(
             inner,
             Type::Bool
+                | Type::Decimal(0..=18, _)
                 | Type::Date
                 | Type::Date32
                 | Type::DateTime(_)

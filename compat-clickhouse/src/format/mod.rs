@@ -59,6 +59,7 @@ mod whole;
 mod write;
 mod xml;
 
+pub use checks::NativeTypes;
 pub use each_row::row_writer;
 pub use options::FormatOptions;
 pub use read::{BlockReader, reader, reader_for};

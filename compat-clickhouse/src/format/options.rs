@@ -1,6 +1,7 @@
 //! What the settings say about formats.
 
 use super::avro::Codec;
+use super::checks::NativeTypes;
 use super::csv_read::CsvInput;
 use super::custom::Delimiters;
 use super::guess::{InferOptions, Nullable, hints};
@@ -46,8 +47,7 @@ pub struct FormatOptions {
     pub defaults_for_omitted_fields: bool,
     /// `input_format_force_null_for_omitted_fields`
     pub omitted_as_null: bool,
-    /// `input_format_native_allow_types_conversion`
-    pub native_casts: bool,
+    pub native_types: NativeTypes,
     pub binary_sizes: Sizes,
     pub import_nested_json: bool,
     pub with_names_use_header: bool,
@@ -126,7 +126,7 @@ impl Default for FormatOptions {
             skip_unknown_fields: true,
             defaults_for_omitted_fields: true,
             omitted_as_null: false,
-            native_casts: true,
+            native_types: NativeTypes::Any,
             binary_sizes: Sizes { string: 1 << 30, array: 1 << 30 },
             import_nested_json: false,
             with_names_use_header: true,
@@ -216,7 +216,7 @@ impl FormatOptions {
             defaults_for_omitted_fields: s
                 .bool_or("input_format_defaults_for_omitted_fields", d.defaults_for_omitted_fields)?,
             omitted_as_null: s.bool_or("input_format_force_null_for_omitted_fields", d.omitted_as_null)?,
-            native_casts: s.bool_or("input_format_native_allow_types_conversion", d.native_casts)?,
+            native_types: NativeTypes::read(s)?,
             binary_sizes: Sizes {
                 string: s.u64_or("format_binary_max_string_size", d.binary_sizes.string)?,
                 array: s.u64_or("format_binary_max_array_size", d.binary_sizes.array)?,
@@ -338,6 +338,7 @@ fn infer(s: &Settings) -> Result<InferOptions> {
         names: names.split(',').map(str::trim).filter(|n| !n.is_empty()).map(str::to_string).collect(),
         rows: s.u64_or("input_format_max_rows_to_read_for_schema_inference", d.rows)?,
         bytes: s.u64_or("input_format_max_bytes_to_read_for_schema_inference", d.bytes as u64)? as usize,
+        cancel: d.cancel,
     })
 }
 

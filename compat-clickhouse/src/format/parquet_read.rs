@@ -6,7 +6,7 @@ use super::arrow_read::{guarded, whole};
 use super::parquet_bounds::{bad, check_footer, check_pages, fixed_width};
 use super::parquet_pages::{Meter, Source};
 use crate::block::Block;
-use crate::input::{Input, Room};
+use crate::input::{BlockMemory, Input};
 use arrow::array::{Array, ArrayData, ArrayRef, RecordBatch, make_array};
 use arrow::datatypes::{DataType, Field, FieldRef, Fields, Schema};
 use bytes::Bytes;
@@ -62,7 +62,7 @@ impl ParquetReader {
             }
         };
         let Rows { batches, fields, held, meter } = rows;
-        let mut room = Room::new(input);
+        let mut room = BlockMemory::new(input);
         room.take(*held)?;
         guarded(|| {
             let Some(batch) = batches.next() else { return Ok(None) };

@@ -446,7 +446,7 @@ impl BlockReader {
             return Err(Error::new(Code::IncorrectData, text));
         }
         block.columns.retain(|(name, ..)| is_known(name));
-        self.options.check_native(block, &self.columns)
+        self.options.native_types.check(block, &self.columns)
     }
 
     /// Gives a block those of the columns that it lacks, with their types' defaults. Where the table's defaults count, it needs

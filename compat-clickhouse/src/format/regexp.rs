@@ -6,7 +6,7 @@ use super::rule::Rule;
 use super::text_read::{line, tsv_field};
 use olly_types::text::Cursor;
 use olly_types::{Code, Error, Result};
-use regex::bytes::Regex;
+use regex::bytes::{Regex, RegexBuilder};
 
 /// Settings `format_regexp…`.
 #[derive(Clone, Debug)]
@@ -41,7 +41,8 @@ impl RegexpParser {
         }
         let bad = |e: String| Error::new(Code::CannotParseRegexp, format!("Cannot compile regexp {}: {e}", o.pattern));
         let pattern = olly_query::func::re2::to_regex(&o.pattern).map_err(bad)?;
-        let regex = Regex::new(&format!("^(?:{pattern})$")).map_err(|e| bad(e.to_string()))?;
+        let mut builder = RegexBuilder::new(&format!("^(?:{pattern})$"));
+        let regex = olly_query::func::re2::compiled(&mut builder).map_err(|e| bad(e.to_string()))?;
         Ok(RegexpParser { regex, pattern: o.pattern.clone(), rule: o.rule.for_input()?, skip: o.skip_unmatched })
     }
 

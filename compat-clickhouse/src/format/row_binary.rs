@@ -232,7 +232,9 @@ pub(super) fn named_types(c: &mut Cursor<'_>) -> Result<Vec<(String, Type)>> {
         return Err(Error::new(Code::TooManyColumns, format!("{n} columns in RowBinary")));
     }
     let names = (0..n).map(|_| text(c)).collect::<Result<Vec<_>>>()?;
-    names.into_iter().map(|name| Ok((name, Type::parse(&text(c)?)?))).collect()
+    let types = (0..n).map(|_| text(c)).collect::<Result<Vec<_>>>()?;
+    super::checks::check_type_texts(&types)?;
+    names.into_iter().zip(types).map(|(name, ty)| Ok((name, Type::parse(&ty)?))).collect()
 }
 
 impl RowParser for RowBinaryParser {
@@ -252,6 +254,11 @@ impl RowParser for RowBinaryParser {
             return Err(Error::new(Code::CannotSkipUnknownField, text));
         }
         // What is skipped is read all the same, in a type that the sender has chosen.
+        let skipped = self.order.iter().filter(|(place, _)| place.is_none());
+        if skipped.map(|(_, ty)| empty_tuples(ty)).sum::<usize>() > MAX_EMPTY_TUPLES {
+            let what = format!("skipping columns with more than {MAX_EMPTY_TUPLES} empty tuples, in RowBinary");
+            return Err(Error::unsupported(what));
+        }
         super::checks::check_width(self.order.iter().map(|(_, ty)| ty))
     }
 
@@ -266,10 +273,44 @@ impl RowParser for RowBinaryParser {
             }
             match place {
                 Some(i) => read(c, ty, sizes, rows.builder(*i)?, 0)?,
-                None => read(c, ty, sizes, &mut ColumnBuilder::new(ty), 0)?,
+                None => skip(c, ty, sizes)?,
             }
         }
         Ok(Step::Row)
+    }
+}
+
+/// Of the columns that are skipped: each takes time in every row, and no byte of it.
+const MAX_EMPTY_TUPLES: usize = 16;
+
+fn empty_tuples(ty: &Type) -> usize {
+    match ty.carried() {
+        Type::Nullable(t) | Type::LowCardinality(t) | Type::Array(t) => empty_tuples(t),
+        Type::Map(k, v) => empty_tuples(k) + empty_tuples(v),
+        Type::Tuple(e) if e.is_empty() => 1,
+        Type::Tuple(e) => e.iter().map(|(_, t)| empty_tuples(t)).sum(),
+        _ => 0,
+    }
+}
+
+/// Reads a value and keeps none of it: the time goes by its bytes, not by the size of its type.
+fn skip(c: &mut Cursor<'_>, ty: &Type, sizes: Sizes) -> Result<()> {
+    match ty.carried() {
+        Type::Nullable(t) => match c.next().ok_or_else(short)? {
+            0 => skip(c, t, sizes),
+            _ => Ok(()),
+        },
+        Type::LowCardinality(t) => skip(c, t, sizes),
+        Type::Array(t) => {
+            let n = count(c, &[t], sizes)?;
+            (0..n).try_for_each(|_| skip(c, t, sizes))
+        }
+        Type::Map(k, v) => {
+            let n = count(c, &[k, v], sizes)?;
+            (0..n).try_for_each(|_| skip(c, k, sizes).and_then(|()| skip(c, v, sizes)))
+        }
+        Type::Tuple(elements) => elements.iter().try_for_each(|(_, t)| skip(c, t, sizes)),
+        _ => read(c, ty, sizes, &mut ColumnBuilder::new(ty), 0),
     }
 }
 
@@ -361,7 +402,7 @@ fn read(c: &mut Cursor<'_>, ty: &Type, sizes: Sizes, out: &mut ColumnBuilder, de
 pub(super) fn known_member(n: i128, ty: &Type) -> Result<()> {
     let known = match ty.base() {
         Type::Enum8(m) => m.iter().any(|(_, v)| i128::from(*v) == n),
-        Type::Enum16(m) => m.iter().any(|(_, v)| i128::from(*v) == n),
+        Type::Enum16(m) => m.binary_search_by_key(&n, |(_, v)| i128::from(*v)).is_ok(),
         _ => true,
     };
     let unknown = || Error::new(Code::UnknownElementOfEnum, format!("Unexpected value {n} in enum {ty}"));

@@ -4,6 +4,7 @@ use super::{FormatOptions, empty_block, input, reader, structure};
 use crate::block::{Block, Given};
 use crate::input::Input;
 use olly_query::expr::copies;
+use olly_types::budget::Reservation;
 use olly_types::{Result, Type};
 
 /// All rows of some data, with the defaults of their types where the data has no values.
@@ -55,8 +56,13 @@ pub async fn given(
 ///
 /// # Errors
 /// As [`structure`].
-pub fn columns_of(name: &str, data: &[u8], options: &FormatOptions) -> Result<Vec<(String, Type)>> {
-    match super::described::columns(name, data, options)? {
+pub fn columns_of(
+    name: &str,
+    data: &[u8],
+    options: &FormatOptions,
+    memory: &mut Reservation,
+) -> Result<Vec<(String, Type)>> {
+    match super::described::columns(name, data, options, memory)? {
         Some(columns) => Ok(columns),
         None => structure(input(name)?, data, options),
     }

@@ -2,7 +2,7 @@
 
 use super::FormatOptions;
 use super::checks::{MAX_FIELDS, check_fields};
-use super::header::{Header, detect};
+use super::header::read_header;
 use super::read::{LineOf, RowParser, Rows, Step};
 use olly_types::text::{ColumnBuilder, Cursor, parse_text, unescape};
 use olly_types::{Code, Error, Result, Type};
@@ -172,15 +172,10 @@ impl RowParser for Tsv {
     fn header(&mut self, c: &mut Cursor<'_>, rows: &mut Rows) -> Result<()> {
         (0..rows.options.tsv_skip_lines).try_for_each(|_| line(c).map(|_| ()));
         let texts = |c: &mut Cursor<'_>| self.texts(c, &rows.options);
-        let (names, types): Header = if self.names {
-            (texts(c)?, if self.types { Some(texts(c)?) } else { None })
-        } else {
-            match rows.options.tsv_detect_header.then(|| detect(c, rows, texts)).flatten() {
-                Some(found) => found,
-                None => return Ok(()),
-            }
-        };
-        self.order = rows.order(&names, types.as_deref())?;
+        let detects = rows.options.tsv_detect_header;
+        if let Some((names, types)) = read_header(c, rows, (self.names, self.types), detects, texts)? {
+            self.order = rows.order(&names, types.as_deref())?;
+        }
         Ok(())
     }
 

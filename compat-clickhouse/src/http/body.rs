@@ -25,7 +25,9 @@ fn window(encoding: Encoding, unpacked: usize) -> usize {
         Encoding::Zstd => unpacked.min(1 << ZSTD_WINDOW_LOG),
         Encoding::Xz => unpacked.min(XZ_MEMORY as usize),
         Encoding::Brotli if unpacked >= CHUNK => 16 << 20,
-        Encoding::Lz4 | Encoding::Bzip2 if unpacked >= CHUNK => 4 << 20,
+        Encoding::Lz4 if unpacked >= CHUNK => 4 << 20,
+        // A few bytes fill the table of a block, of which nothing is given before its end.
+        Encoding::Bzip2 => 4 << 20,
         _ => 0,
     }
 }
@@ -175,7 +177,10 @@ impl Input for BodyInput {
                     }
                     Err(e) if e.kind() == ErrorKind::Interrupted => {}
                     Err(e) if e.kind() == ErrorKind::WouldBlock => match frame(body).await? {
-                        Some(data) => feed.push(data),
+                        Some(data) => {
+                            self.held.resize(asked_for(window(*encoding, self.unpacked)) as u64)?;
+                            feed.push(data);
+                        }
                         None => feed.end(),
                     },
                     Err(e) => {

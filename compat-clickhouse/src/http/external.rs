@@ -2,12 +2,12 @@
 
 use super::multipart;
 use super::request::Parameters;
-use crate::block::Block;
+use crate::block::{Block, sent_bytes};
 use crate::format::{self, FormatOptions};
 use crate::input::{Held, Slice};
 use crate::service::Service;
 use olly_types::budget::Reservation;
-use olly_types::{Code, Error, Result, Type};
+use olly_types::{Code, Error, Result, Type, limits};
 
 /// A file of a form as a table. `held` grows by its rows.
 pub(super) async fn external_table(
@@ -23,6 +23,7 @@ pub(super) async fn external_table(
     let bad = |e: Error| Error::new(e.code, format!("external table {}: {}", file.name, e.message));
     let columns: Vec<(String, Type)> = if let Some(structure) = get("_structure") {
         split_types(structure)
+            .map_err(bad)?
             .iter()
             .map(|c| {
                 let (name, ty) = c.trim().split_once(' ').unwrap_or((c, ""));
@@ -32,7 +33,7 @@ pub(super) async fn external_table(
             .map_err(bad)?
     } else if let Some(types) = get("_types") {
         let parse = |(i, t): (usize, &String)| Ok((format!("_{}", i + 1), Type::parse(t.trim())?));
-        split_types(types).iter().enumerate().map(parse).collect::<Result<_>>().map_err(bad)?
+        split_types(types).map_err(bad)?.iter().enumerate().map(parse).collect::<Result<_>>().map_err(bad)?
     } else {
         return Err(Error::new(
             Code::BadArguments,
@@ -46,12 +47,16 @@ pub(super) async fn external_table(
     let name = get("_format").unwrap_or("TabSeparated");
     let (before, mut source) = (held.bytes(), Slice(&file.data));
     let block = format::table(name, &columns, &mut Held::new(&mut source, held), &options).await.map_err(bad)?;
-    held.resize(before + block.bytes())?;
+    held.resize(before + sent_bytes(&file.name, &block))?;
     Ok((file.name, block))
 }
 
-/// Splits at commas outside of brackets.
-fn split_types(text: &str) -> Vec<String> {
+/// Splits at commas outside of brackets. Errors: 131 for a text longer than a type may be, 161 for more columns than a block may have.
+fn split_types(text: &str) -> Result<Vec<String>> {
+    if text.len() > Type::LONGEST_TEXT {
+        let text = format!("its structure is longer than {} bytes", Type::LONGEST_TEXT);
+        return Err(Error::new(Code::TooLargeStringSize, text));
+    }
     let (mut depth, mut out, mut current) = (0i32, Vec::new(), String::new());
     for c in text.chars() {
         match c {
@@ -66,5 +71,8 @@ fn split_types(text: &str) -> Vec<String> {
         current.push(c);
     }
     out.push(current);
-    out
+    if out.len() as u64 > limits::COLUMNS * 4 {
+        return Err(Error::new(Code::TooManyColumns, format!("a structure of {} columns", out.len())));
+    }
+    Ok(out)
 }

@@ -123,8 +123,11 @@ impl SystemTables for Tables {
     }
 
     fn describe(&self, name: &str, data: &[u8], cx: &SystemContext<'_>) -> Result<Vec<(String, Type)>> {
-        let options = format_options(cx)?;
-        format::columns_of(name, data, &options)
+        let mut options = format_options(cx)?;
+        options.infer.cancel = cx.cancel.clone();
+        let columns = format::columns_of(name, data, &options, &mut cx.engine.budget.empty());
+        cx.cancel.check()?;
+        columns
     }
 
     fn unpack(&self, compression: &str, data: &[u8], memory: &mut Reservation) -> Result<Vec<u8>> {

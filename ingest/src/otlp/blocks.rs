@@ -105,13 +105,13 @@ pub struct Decoded {
 
 /// Memory for closed blocks. The body does not bound them: an empty record is a whole row, and each block has its own copy of a
 /// resource.
-pub struct Room<'m> {
+pub struct BlocksMemory<'m> {
     pub held: &'m mut Reservation,
     /// Bytes of it that no block has taken yet.
     pub spare: u64,
 }
 
-impl Room<'_> {
+impl BlocksMemory<'_> {
     fn take(&mut self, bytes: u64) -> std::result::Result<(), DecodeError> {
         let (more, own) = (bytes.saturating_sub(self.spare), self.held.bytes());
         self.spare = self.spare.saturating_sub(bytes);
@@ -123,7 +123,7 @@ impl Room<'_> {
 
 /// The open block of every group.
 pub struct Splitter<'m, B> {
-    room: Room<'m>,
+    room: BlocksMemory<'m>,
     open: Vec<(B, u32)>,
     pub done: Decoded,
     /// Days with accepted rows, at most [`limits::INSERT_PARTITIONS`].
@@ -131,7 +131,7 @@ pub struct Splitter<'m, B> {
 }
 
 impl<'m, B: BlockBuilder> Splitter<'m, B> {
-    pub fn new(groups: u32, room: Room<'m>) -> Self {
+    pub fn new(groups: u32, room: BlocksMemory<'m>) -> Self {
         let open = (0..groups.max(1)).map(|_| (B::default(), 0)).collect();
         Splitter { room, open, done: Decoded::default(), days: Vec::new() }
     }

@@ -1,7 +1,7 @@
 //! Logs: ExportLogsServiceRequest to rows of `otel_logs`.
 
 use super::any::{read_attribute, write_text};
-use super::blocks::{BlockBuilder, Decoded, Frame, Room, Splitter, TableRows};
+use super::blocks::{BlockBuilder, BlocksMemory, Decoded, Frame, Splitter, TableRows};
 use super::context::{Context, ContextCols, Levels, each_item, hex_id, id_bytes, nanos};
 use super::reject::{Fault, Reason};
 use super::wire::Walk;
@@ -50,7 +50,7 @@ struct Scratch {
 }
 
 /// Decodes a request.
-pub fn decode(body: &[u8], frame: &Frame, room: Room<'_>) -> Result<Decoded, DecodeError> {
+pub fn decode(body: &[u8], frame: &Frame, room: BlocksMemory<'_>) -> Result<Decoded, DecodeError> {
     const LEVELS: Levels = Levels { request: "ExportLogsServiceRequest", resource: "ResourceLogs", scope: "ScopeLogs" };
     let mut splitter = Splitter::<Logs>::new(frame.groups, room);
     let mut scratch = Scratch::default();

@@ -1,6 +1,6 @@
 //! Metrics: ExportMetricsServiceRequest to rows of the five metrics tables, one row a data point.
 
-use super::blocks::{Decoded, Frame, Room, Splitter};
+use super::blocks::{BlocksMemory, Decoded, Frame, Splitter};
 use super::context::{Context, Levels, each_item, nanos};
 use super::metric_tables::{Metrics, Series};
 use super::points::{self, Scratch};
@@ -57,7 +57,7 @@ pub struct Descriptor<'a> {
 }
 
 /// Decodes a request.
-pub fn decode(body: &[u8], frame: &Frame, room: Room<'_>) -> Result<Decoded, DecodeError> {
+pub fn decode(body: &[u8], frame: &Frame, room: BlocksMemory<'_>) -> Result<Decoded, DecodeError> {
     const LEVELS: Levels =
         Levels { request: "ExportMetricsServiceRequest", resource: "ResourceMetrics", scope: "ScopeMetrics" };
     let mut decoder = Decoder {

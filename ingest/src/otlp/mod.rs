@@ -81,7 +81,7 @@ pub fn decode_within(
     held: &mut Reservation,
     reserved: u64,
 ) -> Result<Decoded, DecodeError> {
-    let room = blocks::Room { held, spare: reserved };
+    let room = blocks::BlocksMemory { held, spare: reserved };
     match signal {
         Signal::Logs => logs::decode(body, frame, room),
         Signal::Traces => traces::decode(body, frame, room),

@@ -1,7 +1,7 @@
 //! Traces: ExportTraceServiceRequest to rows of `otel_traces`, and of `otel_traces_trace_id_ts` beside them.
 
 use super::any::read_attribute;
-use super::blocks::{BlockBuilder, Decoded, Frame, Room, Splitter, TableRows};
+use super::blocks::{BlockBuilder, BlocksMemory, Decoded, Frame, Splitter, TableRows};
 use super::context::{Context, ContextCols, Levels, each_item, hex_id, id_bytes, nanos};
 use super::reject::{Fault, Reason, check_items};
 use super::wire::Walk;
@@ -79,7 +79,7 @@ struct Scratch<'a> {
 }
 
 /// Decodes a request.
-pub fn decode(body: &[u8], frame: &Frame, room: Room<'_>) -> Result<Decoded, DecodeError> {
+pub fn decode(body: &[u8], frame: &Frame, room: BlocksMemory<'_>) -> Result<Decoded, DecodeError> {
     const LEVELS: Levels =
         Levels { request: "ExportTraceServiceRequest", resource: "ResourceSpans", scope: "ScopeSpans" };
     let mut splitter = Splitter::<Spans>::new(frame.groups, room);

@@ -161,6 +161,21 @@ fn made_of(result: &Type, given: &Type, texts: &Type) -> Result<Type> {
     let state = match result {
         Type::Array(item) => return Ok(Type::array(made_of(item, given, texts)?)),
         Type::Map(key, value) => return Ok(Type::map((**key).clone(), made_of(value, given, texts)?)),
+        Type::Tuple(parts) => {
+            return match (given.base(), texts.base()) {
+                (Type::Tuple(given), Type::Tuple(texts)) if given.len() == parts.len() => {
+                    let mut made = Vec::with_capacity(parts.len());
+                    for ((name, part), ((_, given), (_, texts))) in parts.iter().zip(given.iter().zip(texts.iter())) {
+                        made.push((name.clone(), made_of(part, given, texts)?));
+                    }
+                    Ok(Type::Tuple(made.into()))
+                }
+                (Type::Array(given), Type::Array(texts)) | (Type::Map(_, given), Type::Map(_, texts)) => {
+                    made_of(result, given, texts)
+                }
+                _ => Ok(result.clone()),
+            };
+        }
         Type::AggregateFunction(state) => state,
         _ => return Ok(result.clone()),
     };

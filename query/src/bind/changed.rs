@@ -40,7 +40,7 @@ fn missing() -> Error {
 
 /// The column that stands now for one of the table as a statement found it. An ALTER meanwhile may have put another in its place, and
 /// what is written to the former is not read of rows that have the new one.
-fn successor(found: &TableSchema, now: &TableSchema, id: ColumnId) -> Result<ColumnId> {
+pub(crate) fn successor(found: &TableSchema, now: &TableSchema, id: ColumnId) -> Result<ColumnId> {
     let before = found.column(id).ok_or_else(missing)?;
     if now.column(id).is_some_and(|c| c.hidden == before.hidden) {
         return Ok(id);

@@ -22,11 +22,10 @@ impl Binder<'_> {
         let mut order = Vec::new();
         for def in into.stored_columns().filter(|c| !into.is_former(c.id)) {
             let ty = context.stored_type(&def.ty);
-            let is_mark = into.columns.iter().any(|c| c.since == Some(def.id));
             let value = if !def.hidden {
                 let at = own.iter().position(|c| c.name == def.name).ok_or_else(|| missing(def))?;
                 self.source_column(&mut scope, 0, at)?
-            } else if is_mark {
+            } else if into.is_mark(def.id) {
                 Expr::literal(Value::UInt(1), Type::UInt8)
             } else if into.fold.as_ref().is_some_and(|f| f.arrival == def.id) {
                 let (own, id) = (schema.fold.as_ref().and_then(|f| schema.column(f.arrival)), self.fresh());

@@ -7,7 +7,7 @@
 use super::aggregate::by_rows;
 use super::dependent::reads;
 use super::join::Way;
-use super::{Binder, Scope};
+use super::{Binder, Scope, Target};
 use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Bound, Col, ColId, Nulls, Plan};
@@ -40,8 +40,10 @@ impl Attached {
 pub(super) struct Subquery {
     pub bound: Bound,
     pub around: BTreeSet<ColId>,
-    /// Those that it names itself, and that may be NULL.
+    /// Those that it names itself, or an ALIAS column that it names: a row with NULL in one finds nothing.
     nullable: BTreeSet<ColId>,
+    /// It has a row whatever there is.
+    always_one: bool,
     /// It has no name of that query's tables at all, not even one of a constant.
     pub is_closed: bool,
 }
@@ -101,9 +103,22 @@ impl Binder<'_> {
         if around.is_empty() && !further.is_empty() && !reads(&bound.plan, &further).is_empty() {
             return Err(refused("that reads columns of a query further out"));
         }
-        let named = own.iter().filter(|(_, e)| matches!(e.kind, ExprKind::Column(_)) && e.ty.is_nullable());
-        let nullable = named.flat_map(|(_, e)| e.columns()).collect();
-        Ok(Subquery { bound, around, nullable, is_closed: own.is_empty() })
+        let (always_one, mut nullable) = (always_one(&bound.plan), BTreeSet::new());
+        for (names, e) in own.iter().filter(|_| !around.is_empty()) {
+            let is_column = matches!(e.kind, ExprKind::Column(_));
+            let mut columns = s.sources.iter().flat_map(|source| &source.columns);
+            let is_alias =
+                columns.any(|c| matches!(c.target, Target::Alias(_)) && names.last().is_some_and(|n| **n == *c.name));
+            if is_column || is_alias {
+                nullable.extend(e.columns());
+            }
+            if is_alias && !is_column && e.ty.is_nullable() {
+                // Its own value counts as well.
+                let predicate = self.simple_call("isNotNull", vec![e.clone()])?;
+                bound.plan = Plan::Filter { input: bound.plan.into(), predicate };
+            }
+        }
+        Ok(Subquery { bound, around, nullable, always_one, is_closed: own.is_empty() })
     }
 
     /// The plan without conditions that hold for all rows; one that holds for none is all that is left of a filter.
@@ -156,7 +171,7 @@ impl Binder<'_> {
 
     /// Whether the subquery has a row for each row.
     pub(super) fn exists_attached<'q>(&self, q: Subquery, s: &mut Scope<'q>) -> Result<Expr> {
-        if always_one(&q.bound.plan) {
+        if q.always_one {
             return Ok(Expr::literal(Value::UInt(1), Type::UInt8));
         }
         let found = Col { id: self.fresh(), ty: Type::UInt8 };
@@ -193,7 +208,7 @@ impl Binder<'_> {
             plan = match self.lift(own.clone(), &around, found.is_some()) {
                 Ok((mut own, mut conditions)) => {
                     // As in ClickHouse, a row with NULL among these values finds nothing. A comparison sees to that itself.
-                    for (id, value) in reads.iter().filter(|(id, _)| nullable.contains(id)) {
+                    for (id, value) in reads.iter().filter(|(id, e)| nullable.contains(id) && e.ty.is_nullable()) {
                         if !conditions.iter().any(|e| compares(e, *id)) {
                             conditions.push(self.simple_call("isNotNull", vec![value.clone()])?);
                         }

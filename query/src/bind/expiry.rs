@@ -23,6 +23,12 @@ pub(super) fn moment(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr)
     let columns = super::visible(&table.columns);
     let mut wide = time.clone();
     widen(&mut wide, &columns);
+    if *env.context.time_zone != *crate::time::SERVER.name()
+        && let Ok(server) = env.as_of_server()
+    {
+        let server = Arc::new(server);
+        begin_days(&Binder::new(&server, None), &mut wide, &columns);
+    }
     // A few functions take no wide times.
     let is_typed = Binder::new(env, None).standalone(&wide, &columns).is_ok();
     let time = format_expr(if is_typed { &wide } else { time });
@@ -42,6 +48,25 @@ fn widen(e: &mut ast::Expr, columns: &[(String, Type)]) {
     if let Ok(wide) = expression_of(&text) {
         *e = wide;
     }
+}
+
+/// Gives the days of which an expression makes times (`toDateTime(d)`, `d + INTERVAL 1 HOUR`) their beginning in the server's zone,
+/// unless it names another. `binder`: one without the session's zone.
+fn begin_days(binder: &Binder<'_>, e: &mut ast::Expr, columns: &[(String, Type)]) {
+    for_each_child(e, &mut |child| begin_days(binder, child, columns));
+    let server = crate::time::SERVER.name();
+    let ty = |e: &ast::Expr| binder.standalone(e, columns).ok().map(|bound| bound.ty.base().clone());
+    let is_time = |ty: &Type| matches!(ty, Type::DateTime(_) | Type::DateTime64(..));
+    if !ty(e).is_some_and(|ty| is_time(&ty) && ty.time_zone().is_none_or(|zone| zone == server)) {
+        return;
+    }
+    for_each_child(e, &mut |child| {
+        if matches!(ty(child), Some(Type::Date | Type::Date32))
+            && let Ok(time) = expression_of(&format!("toDateTime64({}, 0, '{server}')", format_expr(child)))
+        {
+            *child = time;
+        }
+    });
 }
 
 impl Binder<'_> {

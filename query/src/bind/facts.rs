@@ -2,7 +2,7 @@
 
 use super::{Binder, Scope, Target};
 use crate::expr::Expr;
-use crate::func::format_row;
+use crate::func::{Function, format_row};
 use crate::sql::ast;
 use crate::sql::name::column_name;
 use olly_types::value::value_at;
@@ -104,14 +104,14 @@ impl Binder<'_> {
                 let known = ["formatRow", "formatRowNoNewline"].contains(&f.name.as_str()) && !values.is_empty();
                 match text(format) {
                     Ok(format) if known => {
-                        let mut names = names.get(1..).unwrap_or_default().to_vec();
-                        // An ALIAS column is not its expression: see `format_row::idle_names`.
+                        let names = names.get(1..).unwrap_or_default();
+                        // Parameters of lambdas go by their names, and so does an ALIAS column: it is not its expression.
                         let mut columns = s.sources.iter().flat_map(|source| &source.columns);
-                        if columns.any(|c| matches!(c.target, Target::Alias(_)) && names.iter().any(|n| *n == *c.name))
-                        {
-                            names.push(String::new());
-                        }
-                        Ok(self.formatted(&format, &names, values, f.name == "formatRow")?.0)
+                        let by_name = values.iter().any(|value| value.reads_parameters(0))
+                            || columns
+                                .any(|c| matches!(c.target, Target::Alias(_)) && names.iter().any(|n| *n == *c.name));
+                        let function = if by_name { &format_row::AS_RESULT } else { &format_row::BY_ANY_NAMES };
+                        Ok(self.formatted(function, &format, names, values, f.name == "formatRow")?.0)
                     }
                     // For its error.
                     _ => super::call_named(&f.name, args.clone(), &self.env.context),
@@ -125,9 +125,10 @@ impl Binder<'_> {
     }
 
     /// Each row of the values in a format, by the settings in force, and what joins such texts to a result of several rows.
-    /// `names`: none for values that are numbered. `ended`: with the ends of their lines.
+    /// `function`: `AS_RESULT` or its like. `names`: none for values that are numbered. `ended`: with the ends of their lines.
     pub(super) fn formatted(
         &self,
+        function: &'static Function,
         format: &str,
         names: &[String],
         values: &[Expr],
@@ -140,8 +141,6 @@ impl Binder<'_> {
         let writer = format_row::writer(format, &header, &settings, context)?;
         let constants = format_row::constants(format, names, &settings, ended).map(|(v, ty)| Expr::literal(v, ty));
         let args = constants.into_iter().chain(values.iter().cloned()).collect();
-        let function = crate::func::registry::find(format_row::AS_RESULT.name)
-            .ok_or_else(|| Error::new(Code::LogicalError, "internal function __formatResult is missing"))?;
         Ok((super::call(function, args, context)?, writer.between()))
     }
 

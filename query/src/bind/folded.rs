@@ -171,8 +171,18 @@ impl Binder<'_> {
         let (schema, plan, scan, mut scope, place) = rows(self, table, partition)?;
         if let Some(by) = by {
             let apart = schema.partition_key.iter().filter(|id| !by.contains(id));
-            let keys = by.iter().chain(apart).map(|id| Ok(self.raw(&scan, schema.column(*id).ok_or_else(missing)?)));
-            let keys = keys.collect::<Result<Vec<Col>>>()?;
+            let (mut keys, mut exprs) = (Vec::<Col>::new(), vec![(place.clone(), column(&place))]);
+            for id in by.iter().chain(apart) {
+                // Rows from before a column came, or got its type, store nothing there.
+                let value = match readable(&schema).position(|c| c.id == *id && c.since.is_some()) {
+                    Some(i) => self.source_column(&mut scope, 0, i)?,
+                    None => column(&self.raw(&scan, schema.column(*id).ok_or_else(missing)?)),
+                };
+                let col = Col { id: self.fresh(), ty: value.ty.clone() };
+                exprs.push((col.clone(), value));
+                keys.push(col);
+            }
+            let plan = Plan::Project { input: plan.into(), exprs };
             // Rows are the same where their bits are: 0 is not -0.
             let key = |c: &Col| match c.ty.unnamed() {
                 Type::Float32 | Type::Float64 => call_named("reinterpretAsUInt64", vec![column(c)], &self.env.context),

@@ -28,26 +28,32 @@ impl<'a> Binder<'a> {
         let left = self.expr(left, s)?.unnamed();
         let context = &self.env.context;
         // A tuple that may be NULL is looked for as one that is not.
-        let (left, whole) = match is_tuple_or_null(&left.ty) {
+        let (left, mut whole) = match is_tuple_or_null(&left.ty) {
             true => (super::call_named("assumeNotNull", vec![left.clone()], context)?, Some(left)),
             false => (left, None),
         };
-        let mut of_null = None;
+        let (null_is_value, mut of_null) = (self.null_is_value()?, None);
+        // Where NULL is a value, queries and computed members are asked for the tuple as it is.
+        let mut sought = |left: Expr, as_it_is: bool| whole.take_if(|_| as_it_is).unwrap_or(left);
         let found = match &right.kind {
             ast::ExprKind::Subquery(q) => {
                 let bound = self.subquery(q, s)?;
-                self.set_of_query(left, bound, negated, false)?
+                self.set_of_query(sought(left, null_is_value), bound, negated, false)?
             }
-            ast::ExprKind::Identifier(parts) if self.is_table(parts, s) => self.in_table(left, parts, negated, s)?,
+            ast::ExprKind::Identifier(parts) if self.is_table(parts, s) => {
+                self.in_table(sought(left, null_is_value), parts, negated, s)?
+            }
             _ => {
                 let right = self.expr(right, s)?.unnamed();
-                let null_is_value = self.null_is_value()?;
                 match listed::members(&left.ty, &right) {
                     Some((members, types)) => {
                         of_null = null_is_value.then(|| listed::of_null(&members, negated));
                         self.constant_set(left, members, types, negated)?
                     }
-                    None => self.in_row(left, right, negated, null_in || null_is_value)?,
+                    None => {
+                        let null_is_value = null_in || null_is_value;
+                        self.in_row(sought(left, null_is_value), right, negated, null_is_value)?
+                    }
                 }
             }
         };
@@ -80,7 +86,13 @@ impl<'a> Binder<'a> {
             (only.id, only.ty) = (self.fresh(), super::array_join::item_type(&only.ty));
             bound.plan = super::select::join_arrays(bound.plan, vec![(only.id, String::new(), array)]);
         }
-        if let (Type::Tuple(parts), [only]) = (&left.ty, bound.columns.as_slice())
+        if is_tuple_or_null(&left.ty) && bound.columns.len() > 1 {
+            // NULL is no row of several columns.
+            let call = |name: &str, args| super::call_named(name, args, &self.env.context);
+            let found = self.set_of_query(call("assumeNotNull", vec![left.clone()])?, bound, negated, is_set)?;
+            return call("if", vec![call("isNull", vec![left])?, listed::of_null(&[], negated), found]);
+        }
+        if let (Type::Tuple(parts), [only]) = (left.ty.base(), bound.columns.as_slice())
             && parts.len() > 1
             && !matches!(only.ty.base(), Type::Tuple(_))
         {

@@ -2,6 +2,7 @@
 
 use super::{Binder, call_named};
 use crate::expr::Expr;
+use crate::func::format_row::AS_RESULT;
 use olly_types::{Code, Error, Result, Type, Value};
 
 /// Suffixes that leave a function's own arguments as they are.
@@ -35,7 +36,7 @@ impl Binder<'_> {
         let context = &self.env.context;
         let values: Vec<Expr> = args.drain(..own).collect();
         let format = String::from_utf8_lossy(format).into_owned();
-        let (mut text, between) = self.formatted(&format, &[], &values, true)?;
+        let (mut text, between) = self.formatted(&AS_RESULT, &format, &[], &values, true)?;
         let between = between.ok_or_else(|| Error::unsupported(format!("groupFormat with the format {format}")))?;
         // Rows with a NULL are left out.
         for value in values.into_iter().filter(|v| v.ty.is_nullable()) {

@@ -23,16 +23,10 @@ use std::sync::Arc;
 /// The one cluster that there is: this node, as in ClickHouse's own configuration.
 pub(super) const CLUSTER: &str = "default";
 
-/// Whether `_table` is the function's own name.
-fn is_own_origin(name: &str) -> bool {
-    matches!(name, "numbers" | "numbers_mt" | "zeros" | "zeros_mt" | "generate_series" | "generateSeries" | "primes")
-        || matches!(name, "view" | "generateRandom" | "dictionary")
-}
-
 impl Binder<'_> {
     pub(crate) fn table_function(&self, f: &ast::FunctionCall, alias: Option<String>) -> Result<(Plan, Source)> {
         let (plan, mut source) = self.rows_of_function(f, alias)?;
-        if is_own_origin(&f.name) {
+        if names::OWN_ORIGIN.contains(&f.name.as_str()) {
             source = super::virtuals::with_origin(source, "_table_function", &f.name);
         }
         Ok((plan, source))

@@ -124,7 +124,16 @@ fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&Alter
     let later = usize::from(mutations.is_empty());
     partitions.iter().skip(later).try_for_each(|command| partition::check(env, table, command))?;
     if !mutations.is_empty() {
+        let own = mutate::with_rows(env, table);
         mutate::commands(env, table, &mutations, format_alter_command)?;
+        let whole = mutations.iter().copied().find(|c| matches!(c, AlterCommand::MaterializeTtl { partition: None }));
+        if let (Some(command), Ok(own)) = (whole, own)
+            && !own.earlier_ttls.is_empty()
+            && find_table(env, Some(&*own.database), &own.name)?.earlier_ttls == own.earlier_ttls
+        {
+            // The TTL holds for all rows now, unless another has come meanwhile.
+            define(env, Some(&*own.database), &own.name, &[command])?;
+        }
     }
     partitions.iter().try_for_each(|command| partition::command(env, table, command))
 }
@@ -345,14 +354,12 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
             return Err(Error::new(Code::BadArguments, "Table doesn't have SAMPLE BY, cannot remove"));
         }
         RemoveSampleBy => t.sampling_key_text.clear(),
-        ModifyTtl { ttl: elements } => {
-            elements.iter().try_for_each(|e| ttl::declared(env, &e.expr))?;
-            (t.ttl, t.ttl_text) = ttl::ttl(env, elements, &t.columns)?;
-        }
+        ModifyTtl { ttl: elements } => ttl::modify(env, t, elements)?,
+        MaterializeTtl { .. } => t.earlier_ttls.clear(),
         RemoveTtl if t.ttl_text.is_empty() => {
             return Err(Error::new(Code::BadArguments, "Table doesn't have any table TTL expression, cannot remove"));
         }
-        RemoveTtl => (t.ttl, t.ttl_text) = (None, String::new()),
+        RemoveTtl => (t.ttl, t.ttl_text, t.earlier_ttls) = (None, String::new(), Vec::new()),
         ModifySetting { settings: changes } => {
             let merge_tree = t.engine.is_merge_tree();
             let given = if merge_tree { settings(changes)? } else { super::engine::own_settings(t.engine, changes)? };
@@ -479,9 +486,7 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
 /// Changes settings. Those by which parts are made may only be said again as they are written (472).
 fn with_settings(t: &mut TableSchema, change: impl FnOnce(&mut TableSchema)) -> Result<()> {
     const FIXED: [&str; 3] = ["index_granularity", "index_granularity_bytes", "enable_mixed_granularity_parts"];
-    if t.engine.is_merge_tree() && t.setting("index_granularity").is_none() {
-        t.settings.push(("index_granularity".into(), "8192".into()));
-    }
+    super::table_settings::note_granularity(t);
     let written = |t: &TableSchema, name: &str| {
         t.written_settings.get(name).cloned().or_else(|| t.setting(name).map(str::to_string))
     };

@@ -471,6 +471,7 @@ impl<'a> Columns<'a> {
         t.columns.iter_mut().filter_map(|c| c.ttl.as_mut()).try_for_each(renamed)?;
         t.indexes.iter_mut().map(|i| &mut i.expression).try_for_each(renamed)?;
         t.constraints.iter_mut().map(|c| &mut c.expression).try_for_each(renamed)?;
+        t.earlier_ttls.iter_mut().try_for_each(|earlier| super::ttl::rename(&mut earlier.text, from, to))?;
         super::ttl::rename(&mut t.ttl_text, from, to)
     }
 
@@ -481,7 +482,8 @@ impl<'a> Columns<'a> {
                 let keys = t.sort_key.iter().chain(&t.partition_key).chain(&t.routing).chain(&t.event_time);
                 keys.copied().any(|id| id == c.id)
                     || t.fold.as_ref().is_some_and(|f| f.arrival == c.id)
-                    || t.columns.iter().any(|o| o.since == Some(c.id) || o.former == Some(c.id))
+                    || t.is_mark(c.id)
+                    || t.is_former(c.id)
             };
             let kept: Vec<ColumnDef> = t.columns.iter().filter(|c| !c.hidden || read(c)).cloned().collect();
             if kept.len() == t.columns.len() {

@@ -54,8 +54,11 @@ pub(super) fn finish(
         propose(env, CatalogCommand::Together(steps))
     });
     if named.is_err() {
+        // Its database may have another name by now.
+        let found = env.shared.catalog.all_tables().into_iter().find(|t| t.name == unfinished.name);
+        let steps = super::drop_commands(found.as_deref().unwrap_or(unfinished));
         // Also for a query that was cancelled, which may propose nothing.
-        let dropped = env.shared.proposer.ddl(CatalogCommand::Together(super::drop_commands(unfinished)));
+        let dropped = env.shared.proposer.ddl(CatalogCommand::Together(steps));
         env.shared.runtime.block_on(dropped)?;
     }
     named.map(|_| Outcome::Done)

@@ -45,7 +45,7 @@ use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, TableRows};
 use crate::sql::ast::{self, DropAction, ObjectKind, StatementKind};
 use olly_types::catalog::{CatalogCommand, CatalogEffect};
-use olly_types::partition::{PartitionChange, Partitions};
+use olly_types::partition::Partitions;
 use olly_types::schema::{Engine, TableSchema};
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -447,12 +447,7 @@ fn truncate(env: &Arc<QueryEnv>, table: &TableSchema) -> Result<()> {
     droppable(env, table)?;
     env.shared.mutations.merged(env.session.tenant.tenant, table.id, 0);
     env.shared.parts.dropped(env.session.tenant.tenant, table.id, &Partitions::All, false);
-    let (handle, proposer) = (env.shared.runtime.clone(), &env.shared.proposer);
-    // What was detached is no row of the table.
-    if env.shared.snapshots.detached_parts().iter().any(|p| p.table == table.id) {
-        return handle.block_on(proposer.change_partitions(table.id, Partitions::All, PartitionChange::Drop));
-    }
-    handle.block_on(proposer.truncate(table.id))
+    env.shared.runtime.clone().block_on(env.shared.proposer.truncate(table.id))
 }
 
 /// Refuses to drop what is larger than `max_table_size_to_drop` (0: no limit).

@@ -1,7 +1,8 @@
 //! DELETE and UPDATE: the rows that are meant are found first, then the log is told which they are and what comes in their place
 //! (`changes.rs`).
 //!
-//! Invariant: rows that come while a statement runs are not meant.
+//! Invariants: rows that come while a statement runs are not meant. What it takes from the table's definition (a TTL, a default) is of
+//! the moment at which it reads the rows: ALTERs do not wait for it, and it may have waited long for its turn.
 
 use super::alter_column::{identifies_rows, in_key, to_clear};
 use super::changes::Changes;
@@ -9,7 +10,7 @@ use super::columns::refuse;
 use super::ttl;
 use super::which::{partition_of, which};
 use crate::bind::Binder;
-use crate::bind::changed::{Partition, Placed};
+use crate::bind::changed::{Partition, Placed, successor};
 use crate::bind::table::find_table;
 use crate::engine::Mutation;
 use crate::engine::execute::{Outcome, with_binder};
@@ -19,7 +20,7 @@ use crate::sql::display::{format_alter_command, format_expr, quote_ident};
 use crate::sql::expression_of;
 use olly_types::partition::Partitions;
 use olly_types::port::Settle;
-use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
+use olly_types::schema::{ColumnDef, DefaultKind, EarlierTtl, Engine, TableSchema};
 use olly_types::text::quote;
 use olly_types::{Code, ColumnId, Error, Result};
 use std::sync::Arc;
@@ -113,7 +114,7 @@ struct Step<'a> {
 enum Action<'a> {
     /// The rows that satisfy the condition get these values, or go where there are none.
     Change(&'a ast::Expr, Vec<(ColumnId, &'a ast::Expr)>),
-    Materialize(&'a ColumnDef, &'a str),
+    Materialize(&'a ColumnDef),
     Clear(&'a ColumnDef),
     Expire,
     StoreDefaults,
@@ -130,8 +131,7 @@ impl<'a> Step<'a> {
                 (partition, Action::Change(filter, updates(table, assignments)?))
             }
             MaterializeColumn { column, partition } => {
-                let (column, text) = to_materialize(table, &column.value)?;
-                (partition, Action::Materialize(column, text))
+                (partition, Action::Materialize(to_materialize(table, &column.value)?))
             }
             ClearColumn { if_exists, column, partition } => {
                 let found = to_clear(table, *if_exists, &column.value)?;
@@ -200,9 +200,9 @@ impl<'a> Step<'a> {
             Action::Change(filter, values) => {
                 mutate(env, table, meant, of_whole_keys(table, filter)?.as_ref().unwrap_or(filter), values)
             }
-            Action::Materialize(column, text) => materialize(env, table, meant, column, text),
+            Action::Materialize(column) => materialize(env, table, meant, column),
             Action::Clear(column) => clear(env, table, meant, column),
-            Action::Expire => expire(env, table, meant),
+            Action::Expire => expire(env, table, meant, &[]),
             Action::StoreDefaults => store_defaults(env, table, meant),
             Action::Nothing => Ok(()),
         }
@@ -332,8 +332,8 @@ pub(crate) fn wait<T>(env: &QueryEnv, call: impl Future<Output = Result<T>>) -> 
     })
 }
 
-/// The column that MATERIALIZE COLUMN names, and its expression.
-fn to_materialize<'t>(table: &'t TableSchema, name: &str) -> Result<(&'t ColumnDef, &'t str)> {
+/// The column that MATERIALIZE COLUMN names.
+fn to_materialize<'t>(table: &'t TableSchema, name: &str) -> Result<&'t ColumnDef> {
     let Some(column) = table.columns.iter().find(|c| !c.hidden && *c.name == *name) else {
         return Err(Error::new(Code::NoSuchColumnInTable, format!("There is no column {name} in table.")));
     };
@@ -343,54 +343,63 @@ fn to_materialize<'t>(table: &'t TableSchema, name: &str) -> Result<(&'t ColumnD
         );
         return Err(Error::new(Code::CannotUpdateColumn, text));
     }
-    let Some(text) = &column.default else {
+    if column.default.is_none() {
         let text = format!("Cannot materialize column `{name}` because it doesn't have default expression.");
         return Err(Error::new(Code::BadArguments, text));
-    };
-    Ok((column, text))
+    }
+    Ok(column)
 }
 
 /// Gives a MATERIALIZED column what its expression has now. One with a DEFAULT keeps what was inserted. Rows from before either
 /// came store what they were read with.
-fn materialize(
-    env: &Arc<QueryEnv>,
-    table: &Arc<TableSchema>,
-    meant: &Meant,
-    column: &ColumnDef,
-    text: &str,
-) -> Result<()> {
+fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, column: &ColumnDef) -> Result<()> {
     let env = &Arc::new(env.as_of_server()?);
-    store_as_read(env, table, meant, |c| c.id == column.id && is_computed(table, c))?;
+    let is_it = |now: &TableSchema, c: &ColumnDef| successor(table, now, column.id).is_ok_and(|id| id == c.id);
+    store_as_read(env, table, meant, |now, c| is_it(now, c) && is_computed(now, c))?;
     if column.default_kind != DefaultKind::Materialized {
         return Ok(());
     }
-    let mut own = String::new();
-    quote_ident(&mut own, &column.name);
-    let filter = expression_of(&format!("CAST({text}, {}) IS DISTINCT FROM {own}", quote(&column.ty.to_string())))?;
-    mutate(env, table, meant, &filter, &[(column.id, &expression_of(text)?)])
+    rewrite(env, table, meant, |b, now| {
+        let found = now.stored_columns().find(|c| is_it(now, c) && c.default_kind == DefaultKind::Materialized);
+        let Some((column, text)) = found.and_then(|c| Some((c, c.default.as_deref()?))) else { return Ok(None) };
+        let mut own = String::new();
+        quote_ident(&mut own, &column.name);
+        let ty = quote(&column.ty.to_string());
+        let filter = expression_of(&format!("CAST({text}, {ty}) IS DISTINCT FROM {own}"))?;
+        let value = expression_of(text)?;
+        b.changed(now, &meant.values, &filter, &[(column.id, &value)]).map(Some)
+    })
 }
 
 /// Gives a column its default in all rows of a partition.
 fn clear(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, column: &ColumnDef) -> Result<()> {
-    let of_type = || format!("defaultValueOfTypeName({})", quote(&column.ty.to_string()));
-    let value = expression_of(&column.default.clone().unwrap_or_else(of_type))?;
-    mutate(env, table, meant, &expression_of("1")?, &[(column.id, &value)])
-}
-
-/// Takes the rows away that are marked as deleted (OPTIMIZE … CLEANUP).
-pub(super) fn delete_marked(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, column: &str) -> Result<()> {
-    let mut filter = String::new();
-    quote_ident(&mut filter, column);
-    mutate(env, table, meant, &expression_of(&filter)?, &[])
+    let all = expression_of("1")?;
+    rewrite(env, table, meant, |b, now| {
+        let Some(column) = now.column(successor(table, now, column.id)?) else { return Ok(None) };
+        let of_type = || format!("defaultValueOfTypeName({})", quote(&column.ty.to_string()));
+        let value = expression_of(&column.default.clone().unwrap_or_else(of_type))?;
+        b.changed(now, &meant.values, &all, &[(column.id, &value)]).map(Some)
+    })
 }
 
 /// Takes the rows and values away whose time has passed: parts go only as a whole, once all their rows may, and values are only hidden.
-pub(super) fn expire(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant) -> Result<()> {
+/// `earlier`: TTLs that must have passed too, of the rows that were written under them.
+pub(super) fn expire(
+    env: &Arc<QueryEnv>,
+    table: &Arc<TableSchema>,
+    meant: &Meant,
+    earlier: &[EarlierTtl],
+) -> Result<()> {
     let env = &Arc::new(env.as_of_server()?);
-    if let Some(gone) = ttl::over(env, table)? {
-        mutate(env, table, meant, &gone, &[])?;
+    for nth in 0..ttl::over(env, table, earlier)?.len() {
+        rewrite(env, table, meant, |b, now| {
+            let earlier = if now.earlier_ttls == table.earlier_ttls { earlier } else { now.earlier_ttls.as_slice() };
+            let Some((mut values, gone)) = ttl::over(env, now, earlier)?.into_iter().nth(nth) else { return Ok(None) };
+            values.extend(meant.values.iter().cloned());
+            b.changed(now, &values, &gone, &[]).map(Some)
+        })?;
     }
-    store_as_read(env, table, meant, |c| c.ttl.is_some() || is_young_time(table, c))
+    store_as_read(env, table, meant, |now, c| c.ttl.is_some() || is_young_time(now, c))
 }
 
 /// Whether parts are dropped by a column that rows may be older than: the store tells by stored times alone that a part may go.
@@ -402,14 +411,14 @@ fn is_young_time(table: &TableSchema, column: &ColumnDef) -> bool {
 pub(super) fn store_times(env: &Arc<QueryEnv>, table: &Arc<TableSchema>) -> Result<()> {
     let own = changeable(env, table)?;
     let env = &Arc::new(env.in_database(&table.database).as_of_server()?);
-    store_as_read(env, &own, &Meant::default(), |c| is_young_time(&own, c))?;
+    store_as_read(env, &own, &Meant::default(), is_young_time)?;
     crate::exec::merged::note(env, &own);
     Ok(())
 }
 
 /// Stores the defaults of columns in the rows from before these came, as a merge does in ClickHouse.
 pub(super) fn store_defaults(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant) -> Result<()> {
-    store_as_read(&Arc::new(env.as_of_server()?), table, meant, |c| is_computed(table, c))
+    store_as_read(&Arc::new(env.as_of_server()?), table, meant, is_computed)
 }
 
 /// Whether rows may be older than a column, of whatever type it was, and are read with its expression.
@@ -424,13 +433,18 @@ fn store_as_read(
     env: &Arc<QueryEnv>,
     table: &Arc<TableSchema>,
     meant: &Meant,
-    wanted: impl Fn(&ColumnDef) -> bool,
+    wanted: impl Fn(&TableSchema, &ColumnDef) -> bool,
 ) -> Result<()> {
-    let ids: Vec<ColumnId> = table.stored_columns().filter(|c| !c.hidden && wanted(c)).map(|c| c.id).collect();
-    if ids.is_empty() {
+    let ids = |t: &TableSchema| -> Vec<ColumnId> {
+        t.stored_columns().filter(|c| !c.hidden && wanted(t, c)).map(|c| c.id).collect()
+    };
+    if ids(table).is_empty() {
         return Ok(());
     }
-    rewrite(env, table, meant, |b| b.as_read(table, &meant.values, &ids))
+    rewrite(env, table, meant, |b, now| {
+        let ids = ids(now);
+        if ids.is_empty() { Ok(None) } else { b.as_read(now, &meant.values, &ids).map(Some) }
+    })
 }
 
 /// The rows that satisfy `filter` get the values `found`, or go where there are none.
@@ -441,20 +455,24 @@ fn mutate(
     filter: &ast::Expr,
     found: &[(ColumnId, &ast::Expr)],
 ) -> Result<()> {
-    rewrite(env, table, meant, |b| b.changed(table, &meant.values, filter, found))
+    rewrite(env, table, meant, |b, _| b.changed(table, &meant.values, filter, found).map(Some))
 }
 
-/// Tells the log of the rows that `rows` finds, and of what comes in their place.
+/// Tells the log of the rows that `rows` finds, and of what comes in their place. That is given the table as it is by then.
 fn rewrite(
     env: &Arc<QueryEnv>,
     table: &Arc<TableSchema>,
     meant: &Meant,
-    rows: impl Fn(&Binder<'_>) -> Result<Placed>,
+    rows: impl Fn(&Binder<'_>, &TableSchema) -> Result<Option<Placed>>,
 ) -> Result<()> {
     for _ in 0..ATTEMPTS {
         let _settled = wait(env, env.shared.proposer.settle(table.id, Settle::AllRows))?;
         env.renew();
-        let Placed { schema, bound, stored } = with_binder(env, &rows)?;
+        let now = Arc::clone(env.snapshot(table.id)?.schema());
+        let Some(Placed { schema, bound, stored }) = with_binder(env, |b| rows(b, &now))? else {
+            env.renew();
+            return Ok(());
+        };
         let mut changes = Changes::new(env, table, meant.by_id.as_ref())?;
         changes.bring(env, &schema, &stored);
         run::feed(env, bound, &mut |batch| changes.add(&batch).map(|()| true))?;

@@ -8,7 +8,8 @@ use super::mutate::{Meant, changeable, expire, meant, store_defaults, wait};
 use crate::bind::table::find_table;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, run};
-use crate::sql::ast;
+use crate::sql::display::quote_ident;
+use crate::sql::{ast, expression_of};
 use arrow::array::{AsArray, BooleanArray, RecordBatch};
 use arrow::datatypes::UInt64Type;
 use olly_types::partition::Partitions;
@@ -52,29 +53,48 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
         return Err(Error::new(Code::SupportIsDisabled, "Experimental merges with CLEANUP are not allowed"));
     }
     let partition = meant(env, &own, &o.partition)?;
-    let by = if o.deduplicate { beyond_folding(&own, compared(env, &own, &o.deduplicate_by)?)? } else { None };
+    let by = o.deduplicate.then_some(o.deduplicate_by.as_slice());
+    let deduplicates = same_by(env, &own, by)?.is_some();
     if !o.dry_run.is_empty() {
         return Ok(Outcome::Done);
+    }
+    if o.is_final {
+        undamaged(env, &own, &partitions(env, &own, o)?)?;
     }
     if o.is_final || has_parts_to_merge(env, &own) {
         store_defaults(env, &own, &partition)?;
     }
     if o.is_final {
-        expire(env, &own, &partition)?;
+        expire(env, &own, &partition, &own.earlier_ttls)?;
     }
-    if by.is_none() && own.fold.is_none() {
+    if !deduplicates && own.fold.is_none() {
         return done(env, &own, o);
     }
     for _ in 0..ATTEMPTS {
         let settled = wait(env, env.shared.proposer.settle(own.id, Settle::AllRows))?;
-        if fold(env, &own, &partition, by.as_deref())?.is_some() {
+        if fold(env, &own, &partition, by)?.is_some() && (!o.cleanup || clean_up(env, &own, &partition)?) {
             drop(settled);
-            let deleted = own.fold.as_ref().and_then(|f| f.deleted.as_deref()).filter(|_| o.cleanup);
-            deleted.iter().try_for_each(|column| super::mutate::delete_marked(env, &own, &partition, column))?;
             return done(env, &own, o);
         }
     }
     Err(Error::retry(Code::Aborted, "Parts of the table were dropped or merged again and again. Try again"))
+}
+
+fn partitions(env: &Arc<QueryEnv>, table: &TableSchema, o: &ast::Optimize) -> Result<Partitions> {
+    o.partition.as_ref().map_or(Ok(Partitions::All), |p| super::which::which(env, table, p))
+}
+
+/// Reads the parts through, as a merge of them all would: the error names the first that is damaged.
+fn undamaged(env: &QueryEnv, table: &TableSchema, which: &Partitions) -> Result<()> {
+    let tenant = env.session.tenant.tenant;
+    let parts = env.shared.snapshots.parts().into_iter();
+    let own = parts.filter(|p| p.table == table.id && p.tenant.is_none_or(|t| t == tenant));
+    // Nobody knows the partition of one that is lost.
+    for part in own.filter(|p| p.lost || which.has(&p.partition, p.id)) {
+        env.cancel.check()?;
+        env.shared.snapshots.verify_part(part.id)?;
+    }
+    Ok(())
 }
 
 /// `DRY RUN PARTS`, a merge whose result is thrown away, tells only whether these parts could be merged.
@@ -115,7 +135,7 @@ fn has_parts_to_merge(env: &QueryEnv, table: &TableSchema) -> bool {
 /// Notes what became of the table's parts.
 fn done(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, o: &ast::Optimize) -> Result<Outcome> {
     crate::exec::merged::note(env, table);
-    let which = o.partition.as_ref().map_or(Ok(Partitions::All), |p| super::which::which(env, table, p))?;
+    let which = partitions(env, table, o)?;
     let count = || env.shown_parts(table.id).map(|parts| parts.len());
     let before = count();
     env.shared.parts.joined(env.session.tenant.tenant, table.id, &which, o.is_final);
@@ -126,6 +146,11 @@ fn done(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, o: &ast::Optimize) -> Res
     }
     super::partition::recount(env, table);
     Ok(Outcome::Done)
+}
+
+/// The columns of `DEDUPLICATE BY`, where that takes rows which folding leaves.
+fn same_by(env: &Arc<QueryEnv>, table: &TableSchema, by: Option<&[ast::Expr]>) -> Result<Option<Vec<ColumnId>>> {
+    by.map_or(Ok(None), |by| beyond_folding(table, compared(env, table, by)?))
 }
 
 /// Columns by which rows are told to be the same.
@@ -170,20 +195,51 @@ pub(super) fn fold(
     env: &Arc<QueryEnv>,
     table: &TableSchema,
     partition: &Meant,
-    by: Option<&[ColumnId]>,
+    by: Option<&[ast::Expr]>,
 ) -> Result<Option<u64>> {
+    let (changes, schema, stored) = folded(env, table, partition, by)?;
+    let fewer = changes.fewer();
+    let done = changes.propose(env, &schema, &stored, true)?;
+    env.renew();
+    Ok(done.then_some(fewer))
+}
+
+/// What folding changes; the table as it is by now, and the columns of the rows that come.
+fn folded(
+    env: &Arc<QueryEnv>,
+    table: &TableSchema,
+    partition: &Meant,
+    by: Option<&[ast::Expr]>,
+) -> Result<(Changes, Arc<TableSchema>, Vec<ColumnId>)> {
     env.renew();
     // All rows go but those that are left as they are.
     let mut changes = Changes::new(env, table, partition.by_id.as_ref())?;
+    // Rows may differ in a column that has come while the statement waited for its turn.
+    let now = Arc::clone(env.snapshot(table.id)?.schema());
+    let by = same_by(env, &now, by)?;
     let all = with_binder(env, |b| b.all_places(table, &partition.values))?;
     run::feed(env, all, &mut |batch| changes.add(&batch).map(|()| true))?;
-    let left = with_binder(env, |b| b.remaining(table, &partition.values, by))?;
+    let left = with_binder(env, |b| b.remaining(table, &partition.values, by.as_deref()))?;
     changes.bring(env, &left.schema, &left.stored);
     run::feed(env, left.bound, &mut |batch| stays(&mut changes, &batch).map(|()| true))?;
-    let fewer = changes.fewer();
-    let done = changes.propose(env, &left.schema, &left.stored, true)?;
+    Ok((changes, left.schema, left.stored))
+}
+
+/// Takes the rows away that are marked as deleted, from parts that were folded. False: others have come or gone since, and nothing was
+/// changed. A mark that went before the rows that it hides would bring these back.
+fn clean_up(env: &Arc<QueryEnv>, table: &TableSchema, partition: &Meant) -> Result<bool> {
+    let (mut changes, schema, _) = folded(env, table, partition, None)?;
+    let mut done = changes.fewer() == 0;
+    if let Some(column) = schema.fold.as_ref().and_then(|f| f.deleted.as_deref()).filter(|_| done) {
+        let mut name = String::new();
+        quote_ident(&mut name, column);
+        let is_marked = expression_of(&name)?;
+        let marked = with_binder(env, |b| b.changed(&schema, &partition.values, &is_marked, &[]))?;
+        run::feed(env, marked.bound, &mut |batch| changes.add(&batch).map(|()| true))?;
+        done = changes.propose(env, &schema, &[], true)?;
+    }
     env.renew();
-    Ok(done.then_some(fewer))
+    Ok(done)
 }
 
 /// Rows that are left: the place of each, and where new ones are made, of how many rows, and its columns.

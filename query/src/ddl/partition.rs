@@ -236,6 +236,14 @@ fn same_structure(from: &TableSchema, into: &TableSchema) -> Result<()> {
     if !from.projections.iter().all(has_projection) || exact && from.projections.len() != into.projections.len() {
         return Err(Error::new(Code::BadArguments, "Tables have different projections."));
     }
+    // The rows would be new there, and go by that TTL at once.
+    if !from.earlier_ttls.is_empty() && !into.ttl_text.is_empty() {
+        let from = from.table_ref();
+        let what = format!(
+            "Taking rows to a table with a TTL before ALTER TABLE {from} MATERIALIZE TTL has applied their own"
+        );
+        return Err(Error::unsupported(what));
+    }
     Ok(())
 }
 

@@ -161,6 +161,13 @@ pub(super) fn settings(changes: &[ast::SettingChange]) -> Result<Vec<(String, St
     Ok(out)
 }
 
+/// Gives a MergeTree table the `index_granularity` that ClickHouse writes out, where it has none.
+pub(super) fn note_granularity(table: &mut TableSchema) {
+    if table.engine.is_merge_tree() && table.setting("index_granularity").is_none() {
+        table.settings.push(("index_granularity".into(), "8192".into()));
+    }
+}
+
 /// Notes how settings of a table are written, where their values do not tell it.
 pub(super) fn note_written(table: &mut TableSchema, changes: &[ast::SettingChange]) {
     for s in changes {

@@ -121,9 +121,7 @@ fn apply(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCommand) 
             };
             let mut next = altered(env, table, &[command])?;
             // From now on ClickHouse shows it, as in the statements that it stores.
-            if next.engine.is_merge_tree() && next.setting("index_granularity").is_none() {
-                next.settings.push(("index_granularity".into(), "8192".into()));
-            }
+            super::table_settings::note_granularity(&mut next);
             remake(env, &next, &value, "1")
         }
     }

@@ -2,10 +2,15 @@
 //!
 //! `time + interval` alone is what parts are dropped by, once all their rows may go. All that a TTL says besides (conditions, other
 //! expressions, several of them) holds when OPTIMIZE … FINAL, MATERIALIZE TTL or a change of the TTL looks at the rows.
+//!
+//! Invariant: a TTL that was not applied to the rows that were there takes none of them before the one that they were written under
+//! would have, since ClickHouse keeps with each part when its rows are to go.
 
 use super::columns::refuse;
+use super::create::since_mark;
 use super::keys::{expires, no_time, volatile_call};
 use crate::bind::Binder;
+use crate::bind::changed::Partition;
 use crate::bind::expiry::has_passed;
 use crate::exec::QueryEnv;
 use crate::expr::{Expr, ExprKind};
@@ -13,8 +18,8 @@ use crate::sql::ast::{self, StatementKind, TtlAction, TtlElement};
 use crate::sql::display::{format_expr, format_storage};
 use crate::sql::rewrite::{columns_read, rename_column};
 use crate::sql::{ParseOptions, expression_of, parse_statement};
-use olly_types::schema::{ColumnDef, TableSchema, Ttl};
-use olly_types::{Code, Error, Result, Type, Value};
+use olly_types::schema::{ColumnDef, EarlierTtl, TableSchema, Ttl};
+use olly_types::{Code, ColumnId, Error, Result, Type, Value};
 use std::sync::Arc;
 
 /// The elements of a TTL's text.
@@ -106,6 +111,19 @@ pub(super) fn ttl(
     Ok((dropped, text_of(elements)))
 }
 
+/// `MODIFY TTL`
+pub(super) fn modify(env: &Arc<QueryEnv>, t: &mut TableSchema, elements: &[TtlElement]) -> Result<()> {
+    elements.iter().try_for_each(|e| declared(env, &e.expr))?;
+    let (next, text) = ttl(env, elements, &t.columns)?;
+    if text != t.ttl_text && !env.settings.bool_or("materialize_ttl_after_modify", true)? {
+        let since = ColumnId(t.next_column());
+        t.columns.push(since_mark(since, "TTL"));
+        t.earlier_ttls.push(EarlierTtl { since, ttl: t.ttl.clone(), text: t.ttl_text.clone() });
+    }
+    (t.ttl, t.ttl_text) = (next, text);
+    Ok(())
+}
+
 /// 450 where a TTL of the table, or of one of its columns, may be NULL.
 pub(super) fn never_null(env: &Arc<QueryEnv>, t: &TableSchema) -> Result<()> {
     let mut times: Vec<ast::Expr> = elements(&t.ttl_text)?.into_iter().map(|e| e.expr).collect();
@@ -183,7 +201,10 @@ fn interval_seconds(e: &Expr) -> Option<i64> {
         Hour => 3600,
         Day => 86_400,
         Week => 7 * 86_400,
-        // The longest there is: rows are never dropped before their time.
+        // The longest there is, or backwards the shortest: rows are never dropped before their time.
+        Month if *n < 0 => 28 * 86_400,
+        Quarter if *n < 0 => 89 * 86_400,
+        Year if *n < 0 => 365 * 86_400,
         Month => 31 * 86_400,
         Quarter => 92 * 86_400,
         Year => 366 * 86_400,
@@ -198,17 +219,43 @@ pub(crate) fn time_of_all_rows(table: &TableSchema) -> Option<ast::Expr> {
     all.find(|e| e.action == TtlAction::Delete && e.filter.is_none()).map(|e| e.expr)
 }
 
-/// The condition of the rows that a TTL takes away now.
-pub(super) fn over(env: &Arc<QueryEnv>, table: &TableSchema) -> Result<Option<ast::Expr>> {
+/// The rows that the table's TTL takes away now, by the time in which they were written: what they have in the marks of the `earlier`
+/// TTLs, and their condition.
+pub(super) fn over(
+    env: &Arc<QueryEnv>,
+    table: &TableSchema,
+    earlier: &[EarlierTtl],
+) -> Result<Vec<(Partition, ast::Expr)>> {
+    let Some(now) = condition(env, table, &table.ttl_text)? else { return Ok(Vec::new()) };
+    let visible = crate::bind::visible(&table.columns);
+    let mut out: Vec<(Partition, ast::Expr)> = Vec::new();
+    let mut since = Partition::new();
+    for e in earlier {
+        let mark = |value| (e.since, Value::UInt(value), Type::UInt8);
+        // Where no time was set for the rows, a merge looks at them.
+        let then = condition(env, table, &e.text)?.unwrap_or_else(|| "1".into());
+        let both = expression_of(&format!("({now}) AND ({then})"))?;
+        // Its columns may have gone: then the rows stay.
+        if Binder::new(env, None).standalone(&expression_of(&then)?, &visible).is_ok() {
+            out.push((since.into_iter().chain([mark(0)]).collect(), both));
+        }
+        since = vec![mark(1)];
+    }
+    out.push((since, expression_of(&now)?));
+    Ok(out)
+}
+
+/// The text of the condition of the rows that a TTL takes away now.
+fn condition(env: &Arc<QueryEnv>, table: &TableSchema, text: &str) -> Result<Option<String>> {
     let mut conditions = Vec::new();
-    for e in elements(&table.ttl_text)?.iter().filter(|e| e.action == TtlAction::Delete) {
+    for e in elements(text)?.iter().filter(|e| e.action == TtlAction::Delete) {
         let mut one = has_passed(env, table, &e.expr);
         if let Some(filter) = &e.filter {
             one = format!("{one} AND ({})", format_expr(filter));
         }
         conditions.push(format!("({one})"));
     }
-    if conditions.is_empty() { Ok(None) } else { expression_of(&conditions.join(" OR ")).map(Some) }
+    Ok((!conditions.is_empty()).then(|| conditions.join(" OR ")))
 }
 
 /// The texts of a table's TTLs: its own, and those of its columns.

@@ -193,6 +193,21 @@ fn max_depth(settings: &Settings) -> Result<usize> {
     Ok(limit("max_parser_depth")?.min(limit("max_ast_depth")?) as usize)
 }
 
+/// An error of the parser; what is too deep for the stacks, and maybe not for the setting, is refused by name.
+fn beyond_stacks(e: Error, settings: &Settings) -> Error {
+    let name = match e.code {
+        Code::TooDeepRecursion => "max_parser_depth",
+        Code::TooDeepAst => "max_ast_depth",
+        _ => return e,
+    };
+    let most = crate::sql::DEFAULT_MAX_DEPTH;
+    let is_raised = settings.u64_or(name, most as u64).is_ok_and(|n| n == 0 || n > most as u64);
+    match is_raised && max_depth(settings).is_ok_and(|depth| depth == most) {
+        true => Error::unsupported(format!("a query that is nested deeper than {most}, whatever {name} allows")),
+        false => e,
+    }
+}
+
 fn execute(
     shared: Arc<Shared>,
     session: Arc<Session>,
@@ -219,7 +234,7 @@ fn execute(
             implicit_select: settings.bool_or("implicit_select", false)?,
             stored: false,
         };
-        parse_statement(&query.sql, options).map_err(Error::from)
+        parse_statement(&query.sql, options).map_err(|e| beyond_stacks(e.into(), &settings))
     };
     counters.spend(Phase::Parse, began.elapsed());
     let sql_text: Arc<str> = shorten(without_rows(&query.sql, parsed.as_ref().ok())).into();

@@ -22,7 +22,7 @@ use datafusion::physical_plan::{
     SendableRecordBatchStream,
 };
 use futures::{Stream, StreamExt};
-use olly_types::batch::value_bytes;
+use olly_types::batch::{spread_bytes, value_bytes};
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Type, Value};
 use std::collections::{HashMap, HashSet};
@@ -266,7 +266,8 @@ impl Given {
         while let Some(length) = self.lengths.get(self.row).copied().filter(|_| rows < most) {
             let left = length - self.done;
             if left > 0 {
-                let each = defaults + self.nested.iter().map(|c| value_bytes(&c.slice(self.row, 1))).sum::<u64>();
+                let nested = self.nested.iter().map(|c| spread_bytes(c.as_ref(), self.row, self.row + 1));
+                let each = defaults + nested.sum::<u64>();
                 let fit = TARGET.saturating_sub(bytes).checked_div(each).map_or(left, |n| n as usize);
                 let n = left.min(most - rows).min(if rows == 0 { fit.max(1) } else { fit });
                 if n == 0 {

@@ -6,12 +6,14 @@
 
 use super::QueryEnv;
 use super::filter::FilterRowsExec;
-use super::held::{compact, held_bytes};
-use super::join_room::{self, Room};
+use super::held::{compact, has_dictionaries, held_bytes, shortened};
+use super::join_room::{self, PairMemory};
+use super::kept_side::KeptSideExec;
 use super::node::{Env, over_one_input};
 use super::number_groups::NumberGroupsExec;
 use super::own::{OwnExec, Product};
 use super::project::ProjectExec;
+use super::recoded::without_dictionaries;
 use super::turns::in_turns;
 use super::wide_sort::WideSortExec;
 use super::window::WindowExec;
@@ -27,6 +29,7 @@ use datafusion::physical_plan::joins::{CrossJoinExec, HashJoinExec, NestedLoopJo
 use datafusion::physical_plan::limit::LocalLimitExec;
 use datafusion::physical_plan::projection::ProjectionExec;
 use datafusion::physical_plan::sorts::sort::SortExec;
+use datafusion::physical_plan::sorts::sort_preserving_merge::SortPreservingMergeExec;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
@@ -69,12 +72,13 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
             return Ok(Transformed::yes(guard(Arc::new(FilterRowsExec::of(filter, env)), Counts::All)));
         }
         if let Some(sort) = node.downcast_ref::<SortExec>() {
-            let Some(rows) = sort.fetch() else { return Ok(Transformed::yes(WideSortExec::of(sort, env))) };
+            let of_all = || without_dictionaries(WideSortExec::of(sort, env));
+            let Some(rows) = sort.fetch() else { return of_all().map(Transformed::yes) };
             if rows as u64 <= env.memory.limit() / ROW_ON_TOP && !sorts_nulls_within(sort)? {
                 let over_scan = if sees_all { None } else { super::first_rows::over_scan(sort)? };
-                return Ok(over_scan.map_or_else(|| Transformed::no(Arc::clone(&node)), Transformed::yes));
+                return without_dictionaries(over_scan.unwrap_or_else(|| Arc::clone(&node))).map(Transformed::yes);
             }
-            let limited = LocalLimitExec::new(WideSortExec::of(sort, env), rows);
+            let limited = LocalLimitExec::new(of_all()?, rows);
             return Ok(Transformed::yes(Arc::new(limited) as Arc<dyn ExecutionPlan>));
         }
         if node.downcast_ref::<WindowExec>().is_some() {
@@ -87,8 +91,9 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
                 join = over(join, 1, own)?;
             }
             if join.is::<HashJoinExec>() {
-                join = super::join_order::in_places(over(join, 0, own)?)?;
+                join = over(join, 0, own)?;
             }
+            let join = super::join_order::in_places(KeptSideExec::below(join, env)?)?;
             return Ok(Transformed::yes(guard(join, room.map_or(Counts::All, Counts::Asked))));
         }
         if let Some(stage) = node.downcast_ref::<AggregateExec>() {
@@ -100,15 +105,21 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
             let widest = Arc::default();
             let node = over(node, 0, |input| OwnExec::over(input, Product::Repeated(Arc::clone(&widest)), env))?;
             let node = over(node, 1, |input| OwnExec::over(input, Product::Beside(widest), env))?;
-            return Ok(Transformed::yes(guard(node, Counts::All)));
+            return Ok(Transformed::yes(guard(KeptSideExec::below(node, env)?, Counts::All)));
         }
-        if WATCHED.contains(&node.name()) {
+        if WATCHED.contains(&node.name()) || merges_dictionaries(&node) {
             return Ok(Transformed::yes(guard(node, Counts::All)));
         }
         Ok(Transformed::no(node))
     })
     .data()
     .map_err(from_df)
+}
+
+/// Whether it gives many batches, each with the dictionaries of all that it has merged.
+fn merges_dictionaries(node: &Arc<dyn ExecutionPlan>) -> bool {
+    let gives_many = node.fetch().is_none_or(|rows| rows > FULL_ROWS);
+    node.is::<SortPreservingMergeExec>() && gives_many && has_dictionaries(&node.schema())
 }
 
 /// Whether rows are sorted by arrays or tuples that may hold NULL. A sort for a LIMIT compares what comes with the worst row that
@@ -149,7 +160,7 @@ pub(super) fn over(
 enum Counts {
     All,
     /// All, and the join has asked for some of it beforehand.
-    Asked(Room),
+    Asked(PairMemory),
     /// All groups become one batch, of which slices go up.
     Buffers,
 }
@@ -262,6 +273,7 @@ impl Watched {
         if let Counts::Asked(room) = &self.counts {
             room.left_by(&batch);
         }
+        let batch = shortened(batch)?;
         let bytes = self.counts.of(&batch);
         self.held.resize(bytes).map_err(|e| to_df(e.into()))?;
         if matches!(self.counts, Counts::Buffers) {

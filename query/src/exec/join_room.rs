@@ -33,7 +33,7 @@ const BYTES: &str = "__row_bytes";
 
 /// What the pairs take that are inside of a join, in all of its partitions.
 #[derive(Clone)]
-pub(super) struct Room(Arc<Mutex<Held>>);
+pub(super) struct PairMemory(Arc<Mutex<Held>>);
 
 struct Held {
     /// Pairs that have met the condition.
@@ -47,13 +47,13 @@ struct Held {
     widest: [usize; 2],
 }
 
-impl std::fmt::Debug for Room {
+impl std::fmt::Debug for PairMemory {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("room")
     }
 }
 
-impl Room {
+impl PairMemory {
     /// These rows have left the join.
     pub(super) fn left_by(&self, batch: &RecordBatch) {
         let bytes = Sizes::of_columns(batch.columns()).rows(0, batch.num_rows()) as u64;
@@ -104,7 +104,7 @@ impl Room {
 }
 
 /// The join that asks, and the room that it asks of. None where it copies no nested values. A batch has `batch_rows`.
-pub(super) fn asking(join: &Operator, batch_rows: usize, env: &QueryEnv) -> DfResult<Option<(Operator, Room)>> {
+pub(super) fn asking(join: &Operator, batch_rows: usize, env: &QueryEnv) -> DfResult<Option<(Operator, PairMemory)>> {
     let (hash, looped) = (join.downcast_ref::<HashJoinExec>(), join.downcast_ref::<NestedLoopJoinExec>());
     let (kind, condition, projection) = match (hash, looped) {
         (Some(own), _) => (*own.join_type(), own.filter(), &own.projection),
@@ -120,7 +120,7 @@ pub(super) fn asking(join: &Operator, batch_rows: usize, env: &QueryEnv) -> DfRe
     let widths = [0, 1].map(|side| sides[side].schema().fields().len());
     let all = || (0..widths[0] + widths[1]).collect();
     let given: Vec<usize> = projection.as_ref().map_or_else(all, |own| own.to_vec());
-    let room = Room(Arc::new(Mutex::new(Held {
+    let room = PairMemory(Arc::new(Mutex::new(Held {
         met: env.memory.empty(),
         tried: env.memory.empty(),
         pairs: batch_rows * sides[1].output_partitioning().partition_count(),
@@ -160,7 +160,7 @@ fn with_sizes(
     input: &Operator,
     given: impl Iterator<Item = usize>,
     read: impl Iterator<Item = usize>,
-    room: Room,
+    room: PairMemory,
     side: usize,
 ) -> DfResult<Operator> {
     let schema = input.schema();

@@ -20,6 +20,7 @@ use arrow::row::{RowConverter, Rows, SortField};
 use datafusion::common::Result as DfResult;
 use datafusion::physical_plan::SendableRecordBatchStream;
 use futures::StreamExt;
+use olly_types::batch::{packed, unpacked, unpacked_type};
 use olly_types::budget::Reservation;
 use std::sync::Arc;
 
@@ -91,8 +92,9 @@ const RIGHT: usize = 1;
 pub(super) struct Table {
     /// For each alternative.
     indexes: Vec<(Index, Sorted)>,
-    /// Columns of kept rows, and before them those of [`NOBODY`].
+    /// Columns of kept rows, and before them those of [`NOBODY`]. They are [`unpacked`]: partners are picked among all batches.
     batches: Vec<Vec<ArrayRef>>,
+    schema: SchemaRef,
     held: Reservation,
 }
 
@@ -131,8 +133,9 @@ impl Table {
         env: Arc<QueryEnv>,
     ) -> DfResult<Table> {
         let empty = RecordBatch::new_empty(right.schema());
-        let nobody = empty.columns().iter().map(|c| new_null_array(c.data_type(), 1)).collect();
-        let mut table = Table { indexes: Vec::new(), batches: vec![nobody], held: env.memory.empty() };
+        let nobody = empty.columns().iter().map(|c| new_null_array(&unpacked_type(c.data_type()), 1)).collect();
+        let mut table =
+            Table { indexes: Vec::new(), batches: vec![nobody], schema: right.schema(), held: env.memory.empty() };
         for lookup in &work.by {
             let keys = lookup.on.iter().map(|places| SortField::new(empty.column(places[RIGHT]).data_type().clone()));
             table
@@ -186,9 +189,11 @@ impl Table {
         for (_, sorted) in &mut self.indexes {
             bytes += sorted.add(&kept)?;
         }
-        bytes += kept.columns().iter().map(|c| c.get_buffer_memory_size() as u64).sum::<u64>();
+        let kept = kept.columns().iter().zip(&self.batches[0]).map(|(own, nobody)| unpacked(own, nobody.data_type()));
+        let kept = kept.collect::<olly_types::Result<Vec<_>>>().map_err(to_df)?;
+        bytes += kept.iter().map(|c| c.get_buffer_memory_size() as u64).sum::<u64>();
         self.held.grow(bytes).map_err(|e| to_df(e.into()))?;
-        self.batches.push(kept.columns().to_vec());
+        self.batches.push(kept);
         Ok(())
     }
 
@@ -202,7 +207,7 @@ impl Table {
     fn picked(&self, i: usize, picks: &[(usize, usize)], held: &mut Reservation) -> DfResult<ArrayRef> {
         let arrays: Vec<&dyn Array> = self.batches.iter().map(|b| &*b[i]).collect();
         room(held, copies::interleaved(&arrays, picks))?;
-        Ok(interleave(&arrays, picks)?)
+        packed(&interleave(&arrays, picks)?, self.schema.field(i).data_type()).map_err(to_df)
     }
 }
 

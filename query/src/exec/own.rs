@@ -7,12 +7,11 @@
 
 use super::QueryEnv;
 use super::guard::{TARGET, compacted};
-use super::held::held_bytes;
+use super::held::{held_bytes, shortened};
 use super::node::{Env, over_one_input};
 use crate::expr::copies::Sizes;
 use crate::plan::udf::to_df;
-use arrow::array::{Array, ArrayRef, AsArray, RecordBatch};
-use arrow::datatypes::DataType;
+use arrow::array::{Array, RecordBatch};
 use datafusion::common::Result as DfResult;
 use datafusion::execution::TaskContext;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
@@ -20,8 +19,7 @@ use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
 };
 use futures::{Stream, StreamExt};
-use olly_types::Type;
-use olly_types::batch::{dictionary_of, value_bytes};
+use olly_types::batch::value_bytes;
 use olly_types::budget::Reservation;
 use std::pin::Pin;
 use std::sync::Arc;
@@ -151,27 +149,12 @@ impl Own {
         if n < rows {
             self.rest = Some(batch.slice(n, rows - n));
         }
-        let part = owned(with_short_dictionaries(batch.slice(0, n))?)?;
+        let part = owned(shortened(batch.slice(0, n))?)?;
         if let Some(spill) = &mut self.spill {
             spill.saw(&part, self.most, &self.env)?;
         }
         Ok(part)
     }
-}
-
-/// The batch without dictionaries that are longer than it is. Arrow puts those of texts one behind the other where it sorts or joins batches,
-/// and gives each batch all of that: from sort to sort they would grow by the number of batches.
-fn with_short_dictionaries(batch: RecordBatch) -> DfResult<RecordBatch> {
-    let is_long = |c: &ArrayRef| {
-        let values = c.as_any_dictionary_opt().map(|dictionary| dictionary.values());
-        values.is_some_and(|values| values.len() > c.len() && *values.data_type() == DataType::BinaryView)
-    };
-    if !batch.columns().iter().any(is_long) {
-        return Ok(batch);
-    }
-    let short =
-        |c: &ArrayRef| if is_long(c) { dictionary_of(c, &Type::String).map_err(to_df) } else { Ok(Arc::clone(c)) };
-    Ok(RecordBatch::try_new(batch.schema(), batch.columns().iter().map(short).collect::<DfResult<_>>()?)?)
 }
 
 /// The batch in buffers of its own, where those it stands in are larger.
@@ -203,8 +186,8 @@ impl Stream for Own {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use olly_types::Value;
     use olly_types::value::array_of;
+    use olly_types::{Type, Value};
 
     #[test]
     fn a_slice_of_a_large_batch_stands_alone_and_a_whole_one_is_not_copied() {

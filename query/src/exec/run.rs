@@ -394,10 +394,11 @@ pub fn joined(batches: &[RecordBatch], header: &[Output], rows: usize) -> Result
     for (i, o) in header.iter().enumerate() {
         let parts: Vec<&dyn arrow::array::Array> =
             batches.iter().filter_map(|b| b.columns().get(i)).map(|a| a.as_ref()).collect();
-        let array = if parts.is_empty() {
-            arrow::array::new_empty_array(&o.ty.carrier())
-        } else {
-            arrow::compute::concat(&parts).map_err(crate::expr::internal)?
+        let whole = || arrow::compute::concat(&parts).map_err(crate::expr::internal);
+        let array = match parts.len() {
+            0 => arrow::array::new_empty_array(&o.ty.carrier()),
+            1 => whole()?,
+            _ => olly_types::batch::with_distinct_values(&whole()?)?,
         };
         columns.push((o.name.clone(), o.ty.clone(), array));
     }

@@ -1,13 +1,15 @@
 //! A sort whose batches are as long as its rows allow.
 //!
 //! DataFusion's sort spills, reads back and merges batches of the query's number of rows, each with a copy of its texts. Types do not
-//! tell how wide texts are, so the first rows are looked at before the sort begins.
+//! tell how wide texts are, so the first rows are looked at before the sort begins. Nor may batches be shorter than they have to: for
+//! each that it gives out the sort goes through all that it was given.
 
 use super::QueryEnv;
 use super::guard::{TARGET, over};
 use super::node::{Env, over_one_input};
 use super::own::{OwnExec, owned};
 use arrow::array::{AsArray, RecordBatch};
+use arrow::compute::concat_batches;
 use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::execution::TaskContext;
 use datafusion::physical_plan::sorts::sort::SortExec;
@@ -15,17 +17,19 @@ use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
 };
-use futures::{StreamExt, TryStreamExt, stream};
+use futures::{Stream, StreamExt, TryStreamExt, stream};
 use olly_types::batch::{held_bytes, value_bytes};
 use parking_lot::Mutex;
 use std::sync::Arc;
 
 /// Bytes of a batch of the sort, and of the rows that are looked at at most.
 const BYTES: u64 = 2 * TARGET;
+/// Batches that are made longer take one part in so many of what is looked at: later rows may be wider.
+const RUNS: u64 = 4;
 
 #[derive(Debug)]
 pub(super) struct WideSortExec {
-    sort: Arc<dyn ExecutionPlan>,
+    sort: Arc<SortExec>,
     input: Arc<dyn ExecutionPlan>,
     env: Env,
 }
@@ -33,8 +37,13 @@ pub(super) struct WideSortExec {
 impl WideSortExec {
     /// In the place of `sort`, without its LIMIT.
     pub(super) fn of(sort: &SortExec, env: &Arc<QueryEnv>) -> Arc<dyn ExecutionPlan> {
-        let (sort, input) = (Arc::new(sort.with_fetch(None)), Arc::clone(sort.input()));
-        Arc::new(WideSortExec { sort, input, env: Env(Arc::clone(env)) })
+        Arc::new(WideSortExec::over(sort, Arc::clone(sort.input()), env))
+    }
+
+    fn over(sort: &SortExec, input: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> WideSortExec {
+        let sort = SortExec::new(sort.expr().clone(), Arc::clone(&input))
+            .with_preserve_partitioning(sort.preserve_partitioning());
+        WideSortExec { sort: Arc::new(sort), input, env: Env(Arc::clone(env)) }
     }
 }
 
@@ -45,11 +54,7 @@ impl DisplayAs for WideSortExec {
 }
 
 impl ExecutionPlan for WideSortExec {
-    over_one_input!(
-        "SortExec",
-        |own, input| WideSortExec { sort: Arc::clone(&own.sort), input, env: own.env.clone() },
-        |_| false
-    );
+    over_one_input!("SortExec", |own, input| WideSortExec::over(&own.sort, input, &own.env.0), |_| false);
     fn properties(&self) -> &Arc<PlanProperties> {
         self.sort.properties()
     }
@@ -70,11 +75,14 @@ impl ExecutionPlan for WideSortExec {
                     break;
                 }
             }
-            let context = fitted(context, row_bytes(&first));
-            let rest = stream::iter((!has_ended).then_some(rows)).flatten();
-            let all = RecordBatchStreamAdapter::new(input.schema(), stream::iter(first).map(Ok).chain(rest));
+            let run_bytes = most / RUNS;
+            let batch_rows = fitting(&context, row_bytes(&first), run_bytes, &env.0);
+            let first = stream::iter(first).map(Ok);
+            let all = if has_ended { first.boxed() } else { in_runs(first.chain(rows), batch_rows, run_bytes).boxed() };
+            let all = RecordBatchStreamAdapter::new(input.schema(), all);
             let begun = Arc::new(Begun { input, rows: Mutex::new(Some(Box::pin(all))) });
-            over(sort, 0, |_| OwnExec::below_sort(begun, &env.0))?.execute(partition, context)
+            over(sort, 0, |_| OwnExec::below_sort(begun, &env.0))?
+                .execute(partition, with_batch_rows(context, batch_rows))
         });
         Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), sorted.try_flatten())))
     }
@@ -87,14 +95,44 @@ fn row_bytes(batches: &[RecordBatch]) -> u64 {
     bytes / batches.iter().map(RecordBatch::num_rows).sum::<usize>().max(1) as u64
 }
 
-/// The context in which batches of such rows take [`BYTES`] at most.
-fn fitted(context: Arc<TaskContext>, row_bytes: u64) -> Arc<TaskContext> {
-    let rows = (BYTES / row_bytes.max(1)).max(1) as usize;
-    if rows >= context.session_config().batch_size() {
+/// Rows of a batch: no more than take [`BYTES`]. Where the query's batches are short for what its types may hold, as many as take
+/// `run_bytes`.
+fn fitting(context: &TaskContext, row_bytes: u64, run_bytes: u64, env: &QueryEnv) -> usize {
+    let within = |bytes: u64| (bytes / row_bytes.max(1)).max(1) as usize;
+    let narrow = within(run_bytes).min(super::source::batch_rows(env));
+    context.session_config().batch_size().max(narrow).min(within(BYTES))
+}
+
+fn with_batch_rows(context: Arc<TaskContext>, rows: usize) -> Arc<TaskContext> {
+    if rows == context.session_config().batch_size() {
         return context;
     }
     let config = context.session_config().clone().with_batch_size(rows);
     Arc::new(TaskContext::default().with_session_config(config).with_runtime(context.runtime_env()))
+}
+
+/// The same rows, with batches put together until they have half of `rows` or of `bytes`.
+fn in_runs(
+    input: impl Stream<Item = DfResult<RecordBatch>> + Unpin,
+    rows: usize,
+    bytes: u64,
+) -> impl Stream<Item = DfResult<RecordBatch>> {
+    stream::try_unfold(input.fuse(), move |mut input| async move {
+        let (mut run, mut run_rows, mut run_bytes) = (Vec::new(), 0, 0);
+        while 2 * run_rows < rows
+            && 2 * run_bytes <= bytes
+            && let Some(batch) = input.try_next().await?
+        {
+            run_rows += batch.num_rows();
+            run_bytes += batch.columns().iter().map(held_bytes).sum::<u64>();
+            run.push(batch);
+        }
+        let joined = match run.as_slice() {
+            [first, _, ..] => Some(concat_batches(first.schema_ref(), &run)?),
+            _ => run.pop(),
+        };
+        Ok(joined.map(|batch| (batch, input)))
+    })
 }
 
 /// One partition of an input that has been started.

@@ -8,6 +8,16 @@ use arrow::datatypes::{DataType, UInt32Type};
 /// Bytes of a text's view.
 const VIEW: usize = 16;
 
+/// Bytes of every row of a type, without the elements of its lists. An offset and a dictionary's key have 4.
+fn width(ty: &DataType) -> usize {
+    match ty {
+        DataType::Struct(fields) => fields.iter().map(|field| width(field.data_type())).sum(),
+        DataType::FixedSizeBinary(bytes) => *bytes as usize,
+        DataType::BinaryView => VIEW,
+        other => other.primitive_width().unwrap_or(4),
+    }
+}
+
 /// The sizes of the rows of one array, or of several side by side.
 #[derive(Default)]
 pub struct Sizes<'a> {
@@ -19,16 +29,13 @@ pub struct Sizes<'a> {
 
 impl<'a> Sizes<'a> {
     pub fn of(array: &'a dyn Array) -> Sizes<'a> {
-        let flat = |each: usize| Sizes { each, lists: Vec::new() };
         let list =
             |offsets: &'a [i32], items: &'a dyn Array| Sizes { each: 4, lists: vec![(offsets, Sizes::of(items))] };
         match array.data_type() {
             DataType::List(_) => list(array.as_list::<i32>().value_offsets(), array.as_list::<i32>().values().as_ref()),
             DataType::Map(..) => list(array.as_map().value_offsets(), array.as_map().entries()),
             DataType::Struct(_) => Sizes::of_columns(array.as_struct().columns()),
-            DataType::FixedSizeBinary(width) => flat(*width as usize),
-            DataType::BinaryView => flat(VIEW),
-            other => flat(other.primitive_width().unwrap_or(4)),
+            other => Sizes { each: width(other), lists: Vec::new() },
         }
     }
 
@@ -74,7 +81,7 @@ pub fn whole(array: &dyn Array) -> usize {
 
 /// Bytes that a row takes which has the default of a type.
 pub fn of_default(ty: &olly_types::Type) -> usize {
-    Sizes::of(olly_types::batch::empty_carrier(ty).as_ref()).least().max(ty.padded_bytes())
+    width(&ty.carrier()).max(ty.padded_bytes())
 }
 
 /// Bytes of what Arrow's `take` gives.

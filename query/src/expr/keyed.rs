@@ -125,8 +125,7 @@ impl KeyedRows {
                 let bits = <[u8; 16]>::try_from(address).map_or(0, u128::from_be_bytes);
                 networks.find(bits).unwrap_or(self.rows as u32)
             };
-            let places = UInt32Array::from_iter_values((0..n).map(|i| place(addresses.value(i))));
-            return super::metered::take(values, &places).map_err(internal);
+            return taken(values, (0..n).map(|i| place(addresses.value(i))));
         }
         let wanted = {
             let converter = self.converter.lock();
@@ -141,8 +140,14 @@ impl KeyedRows {
             }
             .unwrap_or(missing)
         });
-        super::metered::take(values, &UInt32Array::from_iter_values(places)).map_err(internal)
+        taken(values, places)
     }
+}
+
+/// Some rows of a column, without the dictionaries of all: with these they would seem so wide that they are asked for one by one.
+fn taken(values: &ArrayRef, places: impl Iterator<Item = u32>) -> Result<ArrayRef> {
+    let rows = super::metered::take(values, &UInt32Array::from_iter_values(places)).map_err(internal)?;
+    olly_types::batch::with_short_dictionaries(&rows)
 }
 
 impl Ranges {

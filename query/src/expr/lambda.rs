@@ -4,7 +4,7 @@ use super::{Expr, ExprKind};
 use crate::func::{Column, EvalContext};
 use arrow::array::{Array, ArrayRef, DictionaryArray, UInt32Array};
 use arrow::datatypes::DataType;
-use olly_types::batch::value_bytes;
+use olly_types::batch::{spread_bytes, value_bytes};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -200,7 +200,7 @@ fn pieces(elements: usize, most: usize) -> impl Iterator<Item = usize> {
 fn by_bytes(lengths: &[usize], arrays: &[&ArrayRef]) -> Vec<usize> {
     let (mut parts, mut open, mut bytes) = (Vec::new(), 0, 0u64);
     for (row, length) in lengths.iter().copied().enumerate().filter(|(_, length)| *length > 0) {
-        let each: u64 = arrays.iter().map(|a| value_bytes(&a.slice(row, 1))).sum();
+        let each: u64 = arrays.iter().map(|a| spread_bytes(a.as_ref(), row, row + 1)).sum();
         let copies = each.saturating_mul(length as u64);
         if bytes.saturating_add(copies) > PART_BYTES {
             parts.extend(pieces(std::mem::take(&mut open), PART_ELEMENTS));

@@ -121,9 +121,10 @@ pub fn cast(array: &dyn Array, to: &DataType) -> std::result::Result<ArrayRef, A
     arrow::compute::cast(array, to)
 }
 
-/// [`arrow::compute::interleave`], or the meter's error.
+/// [`arrow::compute::interleave`] with short dictionaries, or the meter's error.
 #[allow(clippy::disallowed_methods)]
 pub fn interleave(arrays: &[&dyn Array], picks: &[(usize, usize)]) -> std::result::Result<ArrayRef, ArrowError> {
     ask_for_arrow(copies::interleaved(arrays, picks))?;
-    arrow::compute::interleave(arrays, picks)
+    let made = arrow::compute::interleave(arrays, picks)?;
+    olly_types::batch::with_short_dictionaries(&made).map_err(|e| ArrowError::ExternalError(Box::new(e)))
 }

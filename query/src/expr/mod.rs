@@ -21,7 +21,7 @@ pub use lambda::LambdaFn;
 pub use set::{SharedSet, ValueSet};
 pub(crate) use short::{certain_arguments, fails_itself, may_fail};
 
-use crate::func::{Function, format_row};
+use crate::func::Function;
 use olly_types::{Code, Error, Result, Type, UnixNanos, Value};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -76,7 +76,7 @@ impl Expr {
             _ => self,
         }
     }
-    /// A text that two expressions share exactly when they compute the same thing in the same way, but for `format_row::idle_names`.
+    /// A text that two expressions share exactly when they compute the same thing in the same way, but for [`Function::idle_argument`].
     pub fn key(&self) -> String {
         let mut out = String::new();
         self.write_key(&mut out);
@@ -90,9 +90,8 @@ impl Expr {
             ExprKind::Parameter { depth, index } => write!(out, "^{depth}.{index}"),
             ExprKind::Call { function, args } => {
                 let _ = write!(out, "{}:{}(", function.name, self.ty);
-                let idle = format_row::idle_names(function, args);
                 for (place, a) in args.iter().enumerate() {
-                    if idle != Some(place) {
+                    if function.idle_argument != Some(place) {
                         a.write_key(out);
                     }
                     out.push(',');

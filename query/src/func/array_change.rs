@@ -190,10 +190,12 @@ pub(super) fn concat(call: &Call<'_>) -> Result<ArrayRef> {
 fn distinct(call: &Call<'_>) -> Result<ArrayRef> {
     let list = list_of(call, 0)?;
     let rows = keys(list.values())?;
+    let (mut seen, nulls) = (Seen::of(&rows), list.values().nulls());
     let chosen = choose(&list, &call.types[0], |s, e, _| {
-        let (mut seen, mut chosen) = (Seen::of(&rows), Vec::new());
+        let mut chosen = Vec::with_capacity((e - s).min(64) as usize);
+        seen.clear();
         for i in s..e {
-            if list.values().is_valid(i as usize) && seen.first(i)? {
+            if nulls.is_none_or(|nulls| nulls.is_valid(i as usize)) && seen.first(i)? {
                 chosen.push(i);
             }
         }
@@ -205,10 +207,10 @@ fn distinct(call: &Call<'_>) -> Result<ArrayRef> {
 fn uniq(call: &Call<'_>) -> Result<ArrayRef> {
     let list = list_of(call, 0)?;
     let rows = keys(list.values())?;
-    let mut counts = Vec::with_capacity(call.rows);
+    let (mut seen, mut counts) = (Seen::of(&rows), Vec::with_capacity(call.rows));
     for row in 0..call.rows {
         let (s, e) = bounds(&list, row);
-        let mut seen = Seen::of(&rows);
+        seen.clear();
         for i in s..e {
             seen.first(i)?;
         }

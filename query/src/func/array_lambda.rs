@@ -251,7 +251,7 @@ fn sort(call: &Call<'_>, reverse: bool) -> Result<ArrayRef> {
     let by = By::of(&by, &ty)?;
     choose(&list, call.result, |s, e, _| {
         let mut order: Vec<u32> = (s..e).collect();
-        super::order::sort(&mut order, |a, b| by.order(a, b, reverse))?;
+        by.sort(&mut order, reverse)?;
         Ok(order)
     })
 }

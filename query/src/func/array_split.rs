@@ -297,10 +297,10 @@ impl Limited {
                 Ok(n) if n > 0 && n < order.len() => {
                     select(&mut order, n - 1, &less);
                     let rest = order.split_off(n);
-                    super::order::sort(&mut order, |a, b| self.by.order(a, b, reverse))?;
+                    self.by.sort(&mut order, reverse)?;
                     order.extend(rest);
                 }
-                _ => super::order::sort(&mut order, |a, b| self.by.order(a, b, reverse))?,
+                _ => self.by.sort(&mut order, reverse)?,
             }
             Ok(order)
         })
@@ -330,7 +330,7 @@ fn first_of_order(call: &Call<'_>, reverse: bool, name: &str) -> Result<ArrayRef
         })?;
         let known = |i: &u32| !sorted.by.is_null(*i) && sorted.list.values().is_valid(*i as usize);
         let mut order: Vec<u32> = (from..to).filter(known).collect();
-        super::order::sort(&mut order, |a, b| sorted.by.order(a, b, reverse))?;
+        sorted.by.sort(&mut order, reverse)?;
         order.truncate(limit);
         Ok(order)
     })?;

@@ -131,8 +131,8 @@ fn between(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext) -> R
             (false, true) => {
                 // Half a second before 1970 is of the first Date, and of the last Date32 before.
                 let seconds = if *to == Type::Date { v / own } else { v.div_euclid(own) };
-                let day = offsets.local(seconds as i64).div_euclid(86_400);
-                i128::from(day)
+                // The calendar ends there, also for a day that then wraps.
+                i128::from(offsets.local(seconds as i64).div_euclid(86_400)).clamp(DAYS.0, DAYS.1)
             }
             (false, false) if result >= own => {
                 let raised = v.saturating_mul(result / own);

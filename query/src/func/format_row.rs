@@ -3,7 +3,7 @@
 use super::text::build;
 use super::{Call, EvalContext, FUNCTION, Family, Function, Nulls};
 use crate::engine::{Block, RowResult, RowWriter, Settings};
-use crate::expr::{Expr, meter};
+use crate::expr::meter;
 use arrow::array::ArrayRef;
 use olly_types::batch::value_bytes;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -31,6 +31,7 @@ pub const FUNCTIONS: &[Function] = &[
     format_row!("formatRow", "The values as a row of an output format, with the end of its line."),
     format_row!("formatRowNoNewline", "The values as a row of an output format, without the end of its line."),
     AS_RESULT,
+    BY_ANY_NAMES,
 ];
 
 /// The function that takes what [`constants`] gives before the values.
@@ -46,6 +47,10 @@ pub const AS_RESULT: Function = Function {
     ..FUNCTION
 };
 
+/// [`AS_RESULT`] whose names do not tell it from another call: as in ClickHouse, a key of GROUP BY is found however its arguments are
+/// spelled, and has the names that it has there.
+pub const BY_ANY_NAMES: Function = Function { name: "__formatResultByAnyNames", idle_argument: Some(1), ..AS_RESULT };
+
 /// The format, the names of the values, the changed settings as names and values in turn, and whether the line's end stays.
 pub fn constants(format: &str, names: &[String], settings: &Settings, ended: bool) -> [(Value, Type); 4] {
     let names = names.iter().map(|name| Value::bytes(name.as_bytes())).collect();
@@ -57,15 +62,6 @@ pub fn constants(format: &str, names: &[String], settings: &Settings, ended: boo
         (Value::Array(changed), texts),
         (Value::UInt(u64::from(ended)), Type::UInt8),
     ]
-}
-
-/// The place of the names that a query has given the values, if they do not tell the call from another. As in ClickHouse, a key of
-/// GROUP BY is found however its arguments are spelled, and has the names that it has there; but parameters of lambdas go by theirs,
-/// and so do ALIAS columns, of which a name more than there are values tells.
-pub fn idle_names(function: &Function, args: &[Expr]) -> Option<usize> {
-    let names = args.get(1).filter(|_| function.name == AS_RESULT.name)?;
-    let are_given = matches!(names.as_literal(), Some(Value::Array(all)) if all.len() + 4 == args.len());
-    (are_given && !args.iter().any(|value| value.reads_parameters(0))).then_some(1)
 }
 
 /// The name of the value at a place: `c1`, `c2`, … where they have none.

@@ -182,13 +182,23 @@ fn find(call: &Call<'_>, maps: &Containers, key_type: &Type, whole: bool) -> Res
     let texts = keys.as_binary_view_opt().zip(needle.as_binary_view_opt());
     let types = [key_type, &call.types[1]].map(Type::without_low_cardinality);
     let same = super::array_search::sameness((&keys, types[0]), (&needle, types[1]))?;
+    let entries = |row: usize| {
+        let own = maps.of_row(row);
+        map.value_offsets()[own] as usize..map.value_offsets()[own + 1] as usize
+    };
+    // A few keys are compared faster than one is hashed, and a few rows faster than all keys are.
+    let is_table = call.is_const(0) && !constant && call.rows >= 16 && entries(0).len() >= 16;
+    if let Some((keys, needle)) = texts.filter(|(_, needle)| is_table && needle.null_count() == 0) {
+        crate::expr::meter::room(entries(0).len() * 64)?;
+        // From the last to the first, which stays.
+        let known: hashbrown::HashMap<&[u8], u32> = entries(0).rev().map(|i| (keys.value(i), i as u32)).collect();
+        return Ok((0..call.rows).map(|row| known.get(needle.value(row)).copied()).collect());
+    }
     let mut out = Vec::with_capacity(call.rows);
     for row in 0..call.rows {
-        let own = maps.of_row(row);
-        let (s, e) = (map.value_offsets()[own] as usize, map.value_offsets()[own + 1] as usize);
         let at = if constant { 0 } else { row };
         let mut hit = None;
-        for i in s..e {
+        for i in entries(row) {
             let equal = match texts {
                 // Among columns NULL is ''.
                 Some((keys, needle)) => {

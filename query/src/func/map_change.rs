@@ -312,23 +312,6 @@ fn pairs_of(call: &Call<'_>, i: usize) -> Result<Vec<Vec<(Value, Value)>>> {
         .collect()
 }
 
-/// A map per row, of the entries that `f` makes of the arguments' entries.
-fn by_entries(call: &Call<'_>, f: impl Fn(&[Vec<(Value, Value)>]) -> Vec<(Value, Value)>) -> Result<ArrayRef> {
-    let all = (0..call.args.len()).map(|i| pairs_of(call, i)).collect::<Result<Vec<_>>>()?;
-    let values: Vec<Value> = (0..call.rows)
-        .map(|row| {
-            let maps: Vec<Vec<(Value, Value)>> = all.iter().map(|m| m.get(row).cloned().unwrap_or_default()).collect();
-            let entries = f(&maps);
-            if matches!(call.result, Type::Map(..)) {
-                return Value::Map(entries.into());
-            }
-            let (keys, values): (Vec<Value>, Vec<Value>) = entries.into_iter().unzip();
-            Value::Tuple([Value::Array(keys.into()), Value::Array(values.into())].into())
-        })
-        .collect();
-    array_of(&values, call.result)
-}
-
 fn contains_value(call: &Call<'_>) -> Result<ArrayRef> {
     let (_, v) = sides(&call.types[0], "mapContainsValue")?;
     let array = call.array(0)?;
@@ -389,10 +372,11 @@ fn sum_type(args: &[Arg], name: &str) -> Result<Type> {
 }
 
 fn sums(call: &Call<'_>, minus: bool) -> Result<ArrayRef> {
-    by_entries(call, |maps| {
+    let all = (0..call.args.len()).map(|i| pairs_of(call, i)).collect::<Result<Vec<_>>>()?;
+    let of_row = |row: usize| {
         let mut out: Vec<(Value, Value)> = Vec::new();
-        for (at, map) in maps.iter().enumerate() {
-            for (k, v) in map {
+        for (at, maps) in all.iter().enumerate() {
+            for (k, v) in maps.get(row).into_iter().flatten() {
                 let v = match v {
                     Value::UInt(n) if minus && at > 0 => Value::UInt(n.wrapping_neg()),
                     Value::Int(n) if minus && at > 0 => Value::Int(n.wrapping_neg()),
@@ -418,8 +402,14 @@ fn sums(call: &Call<'_>, minus: bool) -> Result<ArrayRef> {
             }
         }
         out.sort_by(|a, b| in_order(&a.0, &b.0, false));
-        out
-    })
+        if matches!(call.result, Type::Map(..)) {
+            return Value::Map(out.into());
+        }
+        let (keys, values): (Vec<Value>, Vec<Value>) = out.into_iter().unzip();
+        Value::Tuple([Value::Array(keys.into()), Value::Array(values.into())].into())
+    };
+    let rows: Vec<Value> = (0..call.rows).map(of_row).collect();
+    array_of(&rows, call.result)
 }
 
 /// Keys or values must be texts.

@@ -438,6 +438,8 @@ pub struct Function {
     pub deterministic: bool,
     /// Whether its answer depends on which arguments are constants: a subquery's constant column is given to it as one.
     pub sees_constants: bool,
+    /// The place of an argument that does not tell a call from another, as a key of GROUP BY and the like.
+    pub idle_argument: Option<usize>,
     pub nulls: Nulls,
     pub low_cardinality: LowCardinality,
     /// Fewest and most arguments; checked before `infer` (error 42).
@@ -460,6 +462,7 @@ pub const FUNCTION: Function = Function {
     examples: &[],
     deterministic: true,
     sees_constants: false,
+    idle_argument: None,
     nulls: Nulls::Propagate,
     low_cardinality: LowCardinality::Dictionary,
     arity: (0, usize::MAX),

@@ -46,6 +46,20 @@ impl By {
         matches!(self, By::Values(all) if all[i as usize].is_null())
     }
 
+    /// Sorts places of elements; equal ones keep their order.
+    ///
+    /// # Errors
+    /// 159 or 394 where the query must end; the order is lost then.
+    pub fn sort(&self, places: &mut Vec<u32>, descending: bool) -> Result<()> {
+        // Numbers are compared in less time than it takes to ask what they are.
+        match self {
+            By::Unsigned(all) => sort(places, |a, b| of_numbers(all, a, b, descending)),
+            By::Signed(all) => sort(places, |a, b| of_numbers(all, a, b, descending)),
+            By::Floats(all) => sort(places, |a, b| of_numbers(all, a, b, descending)),
+            _ => sort(places, |a, b| self.order(a, b, descending)),
+        }
+    }
+
     /// As [`in_order`] has their values.
     #[inline]
     pub fn order(&self, a: u32, b: u32, descending: bool) -> Ordering {
@@ -53,11 +67,9 @@ impl By {
         let (i, j) = (a as usize, b as usize);
         match self {
             By::Texts(all) => turned(all.value(i).cmp(all.value(j))),
-            By::Unsigned(all) => turned(all[i].cmp(&all[j])),
-            By::Signed(all) => turned(all[i].cmp(&all[j])),
-            By::Floats(all) => {
-                all[i].partial_cmp(&all[j]).map_or_else(|| all[i].is_nan().cmp(&all[j].is_nan()), turned)
-            }
+            By::Unsigned(all) => of_numbers(all, a, b, descending),
+            By::Signed(all) => of_numbers(all, a, b, descending),
+            By::Floats(all) => of_numbers(all, a, b, descending),
             By::Tuples(parts) => {
                 parts.iter().map(|part| part.order(a, b, descending)).find(|o| o.is_ne()).unwrap_or(Ordering::Equal)
             }
@@ -66,11 +78,16 @@ impl By {
     }
 }
 
-/// Sorts indices; equal ones keep their order.
-///
-/// # Errors
-/// 159 or 394 where the query must end; the order is lost then.
-pub fn sort(order: &mut Vec<u32>, mut compare: impl FnMut(u32, u32) -> Ordering) -> Result<()> {
+/// NaN is the last in both directions.
+#[inline]
+fn of_numbers<T: PartialOrd>(all: &[T], a: u32, b: u32, descending: bool) -> Ordering {
+    let (a, b) = (&all[a as usize], &all[b as usize]);
+    let is_nan = |x: &T| x.partial_cmp(x).is_none();
+    let order = if descending { b.partial_cmp(a) } else { a.partial_cmp(b) };
+    order.unwrap_or_else(|| is_nan(a).cmp(&is_nan(b)))
+}
+
+fn sort(order: &mut Vec<u32>, mut compare: impl FnMut(u32, u32) -> Ordering) -> Result<()> {
     for run in order.chunks_mut(RUN) {
         tick()?;
         run.sort_by(|a, b| compare(*a, *b));

@@ -268,14 +268,9 @@ fn regex_in(pattern: &str, bytes: bool, any_case: bool) -> Result<Regex> {
         let byte = |c: char| if c.is_ascii() { c.to_string() } else { format!("\\x{:02X}", u32::from(c)) };
         read = read.chars().map(byte).collect();
     }
-    // The size limit bounds memory.
-    RegexBuilder::new(&read)
-        .dot_matches_new_line(true)
-        .case_insensitive(any_case)
-        .unicode(!bytes)
-        .size_limit(16 << 20)
-        .build()
-        .map_err(|e| bad(&e))
+    let mut builder = RegexBuilder::new(&read);
+    builder.dot_matches_new_line(true).case_insensitive(any_case).unicode(!bytes);
+    super::re2::compiled(&mut builder).map_err(|e| bad(&e))
 }
 
 fn compile(pattern: &[u8]) -> Result<Regex> {

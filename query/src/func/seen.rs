@@ -12,7 +12,9 @@ const ENTRY: usize = size_of::<u32>() + 1;
 const LOOK: u32 = 8192;
 
 /// Distinct rows up to which they are compared with each: most arrays are short, and need no table.
-const FEW: usize = 16;
+const FEW: usize = 8;
+/// Rows for which an emptied table keeps room.
+const KEPT: usize = 400;
 
 /// Distinct rows of some.
 pub struct Seen<'a> {
@@ -26,6 +28,12 @@ pub struct Seen<'a> {
 impl<'a> Seen<'a> {
     pub fn of(rows: &'a Rows) -> Seen<'a> {
         Seen { rows, few: Vec::new(), table: HashTable::new(), hasher: DefaultHashBuilder::default() }
+    }
+    /// Forgets them. A small table stays for the next ones: to empty a large one would take long each time.
+    pub fn clear(&mut self) {
+        self.few.clear();
+        self.table.clear();
+        self.table.shrink_to(KEPT, |_| 0);
     }
     /// How many distinct ones were met.
     pub fn len(&self) -> usize {
@@ -79,5 +87,7 @@ mod tests {
             assert_eq!(seen.first(i).unwrap(), i < 70_001, "row {i}");
         }
         assert_eq!(seen.len(), 70_001);
+        seen.clear();
+        assert!((5..100).all(|i| seen.first(i).unwrap()) && !seen.first(70_006).unwrap());
     }
 }

@@ -28,6 +28,8 @@ pub struct Completer {
     /// What each row must satisfy.
     constraints: Vec<(ConstraintDef, Expr)>,
     pub null_as_default: bool,
+    /// The rows are those of `INSERT … SELECT`: a Nullable is converted first, and what is NULL then becomes the default.
+    pub(super) of_query: bool,
     /// For rows of a format, whose NULL is the type's own default unless the column has one: whether that counts
     /// (`input_format_defaults_for_omitted_fields`).
     pub(super) by_table: Option<bool>,
@@ -154,6 +156,7 @@ impl Completer {
             expressions,
             constraints,
             null_as_default: env.settings.bool_or("input_format_null_as_default", true)?,
+            of_query: false,
             by_table: None,
             keys: env.context.as_of_server()?,
         })
@@ -342,6 +345,11 @@ impl Completer {
             crate::agg::combinator::state::check(array, to)?;
             return Ok(Arc::clone(array));
         }
+        if self.of_query && self.null_as_default && from.is_nullable() && !to.is_nullable() && is_parsed(from, to) {
+            let nullable = ColumnDef { ty: Type::nullable(to.base().clone()), ..def.clone() };
+            let converted = self.cast(env, array, from, &nullable, mask)?;
+            return self.cast(env, &converted, &nullable.ty, def, mask);
+        }
         let metering = meter::enter(&env.context);
         let (mut array, mut from) = (Arc::clone(array), from.clone());
         if from.is_nullable() && !to.is_nullable() {
@@ -395,6 +403,13 @@ impl Completer {
             .map_err(|e| Error { message: format!("{} (column {name})", e.message), ..e })?;
         result.into_array(rows)
     }
+}
+
+/// Whether a conversion looks values up or reads texts, so that it may fail for what stands in the place of NULL.
+fn is_parsed(from: &Type, to: &Type) -> bool {
+    let (from, to) = (from.base(), to.base());
+    let is_single = to.can_be_nullable() && !matches!(to, Type::Tuple(_));
+    from != to && *from != Type::Nothing && is_single && (to.is_enum() || *from == Type::String)
 }
 
 /// The rows for which a constraint's condition is 1.

@@ -9,8 +9,8 @@ use crate::expr::internal;
 use crate::sql::ast;
 use arrow::array::ArrayRef;
 use olly_types::hash::ContentHasher;
-use olly_types::schema::TableSchema;
-use olly_types::{Code, Error, RequestId, Result, TenantId, limits};
+use olly_types::schema::{Engine, TableSchema};
+use olly_types::{Code, Error, RequestId, Result, TableId, TenantId, limits};
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
@@ -26,6 +26,8 @@ const PIECE_ROWS: usize = 65_536;
 pub(super) struct Ids {
     /// Tenants share tables, so an id is of one of them.
     tenant: TenantId,
+    /// A table that keeps no rows: its ids are remembered among those of a view's table, which others fill too.
+    passing: Option<TableId>,
     /// `insert_deduplication_token`
     token: Option<String>,
     /// Blocks are known by their rows, beside the token if there is one.
@@ -62,7 +64,8 @@ impl Ids {
         };
         let possible = query.map_or(Ok(true), |query| is_repeatable(env, query, token.is_some()))?;
         let tenant = env.session.tenant.tenant;
-        Ok((wanted && possible).then(|| Ids { tenant, by_rows: token.is_none(), token, seen: HashMap::new() }))
+        let (passing, by_rows) = ((table.engine == Engine::Null).then_some(table.id), token.is_none());
+        Ok((wanted && possible).then(|| Ids { tenant, passing, by_rows, token, seen: HashMap::new() }))
     }
 
     /// The statement has several blocks. Sent again it may have other rows in the block of a number, which would be lost if that were
@@ -75,6 +78,9 @@ impl Ids {
     pub fn next(&mut self, given: &Given) -> Result<BlockId> {
         let mut h = ContentHasher::default();
         h.field(&self.tenant.0.to_le_bytes());
+        if let Some(table) = self.passing {
+            h.field(&table.0.to_le_bytes());
+        }
         h.field(self.token.as_deref().unwrap_or_default().as_bytes());
         if self.by_rows {
             hash_rows(given, &mut h)?;

@@ -16,6 +16,7 @@ mod partitions;
 mod routing;
 mod statement;
 mod structure;
+mod temporary;
 mod values;
 mod views;
 mod write;

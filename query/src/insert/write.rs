@@ -4,8 +4,9 @@ use super::complete::Completer;
 use super::ids::{BlockId, Ids, PIECE_BYTES};
 use super::partitions::Touched;
 use super::routing::routing_hashes;
+use super::temporary::Added;
 use crate::engine::{BlockSink, Given};
-use crate::exec::{QueryEnv, TableRows};
+use crate::exec::QueryEnv;
 use crate::expr::metered;
 use crate::sql::ast;
 use arrow::array::{Array, ArrayRef, AsArray, StructArray, UInt32Array};
@@ -271,7 +272,8 @@ pub struct Writer {
     fronts: Vec<Arc<TableSchema>>,
     /// See [`super::views::is_tied_to_folding`].
     tied: bool,
-    temporary: bool,
+    /// The rows so far, where the table is a session's.
+    temporary: Option<Added>,
     /// What takes the rows in place of a table.
     pub(super) file: Option<super::file::FileSink>,
     rows: u64,
@@ -295,6 +297,7 @@ impl Writer {
         };
         let differs = super::views::is_front(&named) && !named.columns.iter().all(is_alike);
         let first = differs.then(|| Completer::new(&env, named)).transpose()?;
+        let temporary = (temporary && schema.engine.has_rows()).then(|| Added::new(&env));
         let completer = Completer::new(&env, schema)?;
         Ok(Writer {
             env,
@@ -312,9 +315,10 @@ impl Writer {
         })
     }
 
-    /// Whether a NULL for a column that has none becomes its default.
+    /// Whether a query's NULL for a column that has none becomes its default.
     pub fn takes_nulls(&mut self, takes: bool) {
         self.completer.null_as_default = takes;
+        self.completer.of_query = true;
     }
 
     /// Completes and proposes rows.
@@ -346,8 +350,8 @@ impl Writer {
         let partitions = Touched::within_limit(&self.env, &schema, rows, &columns)?;
         let bytes = if rows == 0 {
             0
-        } else if self.temporary && schema.engine.has_rows() {
-            self.keep(&schema, columns, rows)?
+        } else if let Some(added) = &mut self.temporary {
+            added.push(columns, rows)?
         } else if schema.database.is_empty() {
             // The table of a function: `null` looks at rows and throws them away.
             if let Some(file) = &mut self.file {
@@ -397,28 +401,11 @@ impl Writer {
         Ok(())
     }
 
-    /// Adds complete rows to the session's table; answers their bytes.
-    fn keep(&self, schema: &Arc<TableSchema>, columns: Vec<(ColumnId, ArrayRef)>, rows: usize) -> Result<u64> {
-        let session = &self.env.session;
-        let Some(old) = session.temporary(&schema.name) else {
-            return Err(Error::new(Code::UnknownTable, format!("Table {} does not exist", schema.name)));
-        };
-        let added = columns.iter().map(|(_, a)| value_bytes(a)).sum();
-        let mut all = Vec::with_capacity(columns.len());
-        for (id, array) in columns {
-            let joined = match old.columns.iter().find(|(own, _)| *own == id) {
-                Some((_, before)) => arrow::compute::concat(&[before.as_ref(), array.as_ref()]).map_err(internal)?,
-                None => array,
-            };
-            all.push((id, joined));
-        }
-        let held = self.env.shared.budget.reserve(all.iter().map(|(_, a)| value_bytes(a)).sum())?;
-        session.set_temporary(TableRows { schema: Arc::clone(schema), columns: all, rows: old.rows + rows }, held);
-        Ok(added)
-    }
-
     /// Nothing follows.
     pub fn end(&mut self) -> Result<()> {
+        if let Some(added) = self.temporary.take() {
+            added.store(&self.env, &self.completer.schema)?;
+        }
         self.file.take().map_or(Ok(()), super::file::FileSink::end)
     }
 

@@ -390,7 +390,8 @@ impl Runner {
             }
             Op::Truncate { table } => {
                 let Some(schema) = self.table(table) else { return Ok(false) };
-                self.engine.run_truncate(schema.id).await?;
+                // The command itself: beside detached parts `run_truncate` takes several steps, and waits for their jobs.
+                self.engine.everywhere(|| Command::Truncate(schema.id)).await?;
                 self.jobs().await?;
             }
             Op::Purge { group } => {

@@ -29,13 +29,13 @@ use std::sync::Arc;
 pub(crate) const MAX_PAGE: usize = 512 << 20;
 
 /// Memory that a page may still take while it is decoded.
-pub(crate) struct Room {
+pub(crate) struct Allowance {
     left: usize,
 }
 
-impl Room {
-    pub fn new(bytes: usize) -> Room {
-        Room { left: bytes }
+impl Allowance {
+    pub fn new(bytes: usize) -> Allowance {
+        Allowance { left: bytes }
     }
     /// Accounts for `n` items of `bytes` each.
     pub fn take(&mut self, n: usize, bytes: usize) -> Result<()> {
@@ -272,7 +272,7 @@ fn primitive<T: ArrowPrimitiveType>(values: Vec<T::Native>) -> ArrayRef {
 }
 
 /// Reads a carrier array of `rows` values of type `ty`.
-pub(crate) fn decode_array(get: &mut Get<'_>, ty: &Type, rows: usize, room: &mut Room) -> Result<ArrayRef> {
+pub(crate) fn decode_array(get: &mut Get<'_>, ty: &Type, rows: usize, room: &mut Allowance) -> Result<ArrayRef> {
     room.take(rows, 16)?;
     if !ty.is_nullable() {
         return decode_present(get, ty, rows, room);
@@ -301,7 +301,7 @@ pub(crate) fn decode_array(get: &mut Get<'_>, ty: &Type, rows: usize, room: &mut
     }
 }
 
-fn decode_present(get: &mut Get<'_>, ty: &Type, rows: usize, room: &mut Room) -> Result<ArrayRef> {
+fn decode_present(get: &mut Get<'_>, ty: &Type, rows: usize, room: &mut Allowance) -> Result<ArrayRef> {
     let ty = ty.carried();
     match ty {
         Type::Nullable(t) => decode_present(get, t, rows, room),
@@ -392,13 +392,13 @@ pub(crate) fn map_array(ty: &Type, offsets: OffsetBuffer<i32>, keys: ArrayRef, v
     Ok(Arc::new(MapArray::try_new(entries, offsets, pairs, None, false).map_err(arrow)?))
 }
 
-fn get_lengths(get: &mut Get<'_>, rows: usize, room: &mut Room) -> Result<(OffsetBuffer<i32>, usize)> {
+fn get_lengths(get: &mut Get<'_>, rows: usize, room: &mut Allowance) -> Result<(OffsetBuffer<i32>, usize)> {
     let lengths = ints::decode(get, rows)?;
     offsets_of(&lengths, room)
 }
 
 /// Offsets of lengths whose sum is bounded by `room` (a byte an item at least).
-pub(crate) fn offsets_of(lengths: &[u64], room: &mut Room) -> Result<(OffsetBuffer<i32>, usize)> {
+pub(crate) fn offsets_of(lengths: &[u64], room: &mut Allowance) -> Result<(OffsetBuffer<i32>, usize)> {
     let mut total = 0u64;
     let mut offsets = Vec::with_capacity(lengths.len() + 1);
     offsets.push(0);
@@ -438,7 +438,7 @@ pub fn fuzz_page(bytes: &[u8]) {
     let name = FUZZED_TYPES.get(usize::from(*kind) % FUZZED_TYPES.len());
     let Some(Ok(ty)) = name.map(|t| Type::parse(t)) else { return };
     for rows in [0usize, 1, 7, 1024, 8192] {
-        let _ = decode_array(&mut Get::new(rest), &ty, rows, &mut Room::new(16 << 20));
+        let _ = decode_array(&mut Get::new(rest), &ty, rows, &mut Allowance::new(16 << 20));
     }
     let _ = compress::decompress(rest, 1 << 20);
 }

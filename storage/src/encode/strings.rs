@@ -11,7 +11,7 @@
 //!
 //! Invariant: byte exact: "007", "1e3", "-0" and the like are no canonical numbers and stay text.
 
-use super::{Room, ints};
+use super::{Allowance, ints};
 use crate::bytes::{Get, Put};
 use crate::error::{Error, Result};
 use arrow::array::BinaryViewArray;
@@ -179,11 +179,11 @@ impl Strings {
 }
 
 /// Reads a page of `n` values; the caller has bounded `n`, `room` bounds the bytes.
-pub(crate) fn decode(get: &mut Get<'_>, n: usize, room: &mut Room) -> Result<Strings> {
+pub(crate) fn decode(get: &mut Get<'_>, n: usize, room: &mut Allowance) -> Result<Strings> {
     decode_with(get, n, room, true)
 }
 
-fn decode_with(get: &mut Get<'_>, n: usize, room: &mut Room, nested: bool) -> Result<Strings> {
+fn decode_with(get: &mut Get<'_>, n: usize, room: &mut Allowance, nested: bool) -> Result<Strings> {
     room.take(n, 24)?;
     let tag = get.u8()?;
     match tag {
@@ -250,7 +250,7 @@ fn decode_with(get: &mut Get<'_>, n: usize, room: &mut Room, nested: bool) -> Re
 }
 
 /// Those of a page's `n` values that stand at `rows`, in order; None where a value is not to be had without the others.
-pub(crate) fn decode_few(get: &mut Get<'_>, n: usize, rows: &[u32], room: &mut Room) -> Result<Option<Strings>> {
+pub(crate) fn decode_few(get: &mut Get<'_>, n: usize, rows: &[u32], room: &mut Allowance) -> Result<Option<Strings>> {
     let tag = get.u8()?;
     if !matches!(tag, 1 | 2) {
         return Ok(None);
@@ -281,11 +281,11 @@ pub(crate) fn decode_few(get: &mut Get<'_>, n: usize, rows: &[u32], room: &mut R
 }
 
 /// Bytes of each value of a page of `n`, whose values are passed over.
-pub(crate) fn lengths(get: &mut Get<'_>, n: usize, room: &mut Room) -> Result<Vec<u64>> {
+pub(crate) fn lengths(get: &mut Get<'_>, n: usize, room: &mut Allowance) -> Result<Vec<u64>> {
     lengths_with(get, n, room, true)
 }
 
-fn lengths_with(get: &mut Get<'_>, n: usize, room: &mut Room, nested: bool) -> Result<Vec<u64>> {
+fn lengths_with(get: &mut Get<'_>, n: usize, room: &mut Allowance, nested: bool) -> Result<Vec<u64>> {
     room.take(n, 16)?;
     match get.u8()? {
         0 => Ok(vec![get.blob()?.len() as u64; n]),

@@ -88,12 +88,12 @@ proptest! {
         let refs: Vec<&[u8]> = texts.iter().map(|t| &t[..]).collect();
         let mut page = Vec::new();
         strings::encode(&refs, &mut page);
-        let back = strings::decode(&mut Get::new(&page), refs.len(), &mut Room::new(1 << 26)).unwrap().array();
+        let back = strings::decode(&mut Get::new(&page), refs.len(), &mut Allowance::new(1 << 26)).unwrap().array();
         for (i, want) in refs.iter().enumerate() {
             prop_assert_eq!(&back.value(i), want);
         }
         let rows: Vec<u32> = (0..refs.len() as u32).filter(|i| i % 7 == 2).collect();
-        let room = &mut Room::new(1 << 26);
+        let room = &mut Allowance::new(1 << 26);
         if let Some(few) = strings::decode_few(&mut Get::new(&page), refs.len(), &rows, room).unwrap() {
             let few = few.array();
             let few: Vec<&[u8]> = (0..few.len()).map(|i| few.value(i)).collect();
@@ -101,7 +101,7 @@ proptest! {
         }
         page.push(77);
         let mut get = Get::new(&page);
-        let lengths = strings::lengths(&mut get, refs.len(), &mut Room::new(1 << 26)).unwrap();
+        let lengths = strings::lengths(&mut get, refs.len(), &mut Allowance::new(1 << 26)).unwrap();
         prop_assert_eq!(lengths, refs.iter().map(|t| t.len() as u64).collect::<Vec<_>>());
         prop_assert_eq!(get.bytes, [77], "what stands behind the texts is next");
     }
@@ -135,8 +135,8 @@ proptest! {
         strings::encode(&texts.iter().map(|t| &t[..]).collect::<Vec<_>>(), &mut page);
         let at = at % page.len();
         page[at] = byte;
-        let _ = strings::decode(&mut Get::new(&page), values.len(), &mut Room::new(1 << 24));
-        let _ = strings::lengths(&mut Get::new(&page), values.len(), &mut Room::new(1 << 24));
+        let _ = strings::decode(&mut Get::new(&page), values.len(), &mut Allowance::new(1 << 24));
+        let _ = strings::lengths(&mut Get::new(&page), values.len(), &mut Allowance::new(1 << 24));
     }
 }
 

@@ -4,7 +4,7 @@ use super::column::KIND_VALUES;
 use super::format::ColumnMeta;
 use super::reader::{Holds, PartReader};
 use super::source::Source;
-use crate::encode::{MAX_PAGE, Room, strings};
+use crate::encode::{Allowance, MAX_PAGE, strings};
 use crate::error::Result;
 use olly_types::Type;
 use std::sync::Arc;
@@ -31,7 +31,7 @@ impl PartReader {
         if kind != KIND_VALUES {
             return Ok(None);
         }
-        let texts = self.at(page, strings::decode_few(&mut get, all, rows, &mut Room::new(MAX_PAGE)))?;
+        let texts = self.at(page, strings::decode_few(&mut get, all, rows, &mut Allowance::new(MAX_PAGE)))?;
         Ok(texts.map(|texts| Source::Plain(Arc::new(texts.array()))))
     }
 }

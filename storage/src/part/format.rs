@@ -4,7 +4,7 @@
 //! page of another file or place never passes for this one.
 
 use crate::bytes::{Get, Put};
-use crate::encode::{self, Room, ints};
+use crate::encode::{self, Allowance, ints};
 use crate::error::{Error, Result};
 use arrow::array::ArrayRef;
 use olly_types::{ColumnId, GroupId, LogIndex, PartId, SchemaVersion, TableId, TenantId, Type};
@@ -327,7 +327,7 @@ impl Footer {
     /// As [`Footer::decode`], in at most about `memory` bytes.
     fn decode_within(bytes: &[u8], memory: usize) -> Result<Footer> {
         let get = &mut Get::new(bytes);
-        let mut room = Room::new(memory);
+        let mut room = Allowance::new(memory);
         let id = PartId { group: GroupId(get.u32()?), index: LogIndex(get.u64()?), ordinal: get.u32()? };
         let table = TableId(get.u32()?);
         let schema_version = SchemaVersion(get.u32()?);
@@ -419,7 +419,7 @@ impl Footer {
     }
 }
 
-fn take_column(get: &mut Get<'_>, granules: usize, most: usize, room: &mut Room) -> Result<ColumnMeta> {
+fn take_column(get: &mut Get<'_>, granules: usize, most: usize, room: &mut Allowance) -> Result<ColumnMeta> {
     let id = ColumnId(get.u32()?);
     let text = take_text(get)?;
     let ty = Type::parse_stored(&text).map_err(|e| Error::damaged("a type", e.message))?;

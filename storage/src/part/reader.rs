@@ -12,7 +12,7 @@ use super::source::{MapDict, MapRows, NULL, Source};
 use super::writer::file_name;
 use crate::bytes::Get;
 use crate::cache::{Form, PageCache, PageKey};
-use crate::encode::{self, MAX_PAGE, Room, compress, ints};
+use crate::encode::{self, Allowance, MAX_PAGE, compress, ints};
 use crate::error::{DAMAGE, Error, Result, arrow};
 use arrow::array::{Array, ArrayRef, UInt64Array};
 use olly_env::{Disk, File, Open, disk};
@@ -219,7 +219,7 @@ impl PartReader {
         let start = n as u64 * u64::from(dict.page_values);
         let rows = dict.values.saturating_sub(start).min(u64::from(dict.page_values)) as usize;
         let raw = self.page(page, holds)?;
-        self.at(page, encode::decode_array(&mut Get::new(&raw), column.ty.base(), rows, &mut Room::new(MAX_PAGE)))
+        self.at(page, encode::decode_array(&mut Get::new(&raw), column.ty.base(), rows, &mut Allowance::new(MAX_PAGE)))
     }
 
     fn dict_values(&self, column: &ColumnMeta, holds: &mut Holds) -> Result<ArrayRef> {
@@ -241,7 +241,7 @@ impl PartReader {
         let (_, mut get) = self.parts(map.shapes, &raw)?;
         let get = &mut get;
         let result = (|| {
-            let mut room = Room::new(MAX_PAGE);
+            let mut room = Allowance::new(MAX_PAGE);
             let n = get.count_upto(MAX_PAGE / 16)?;
             let keys = encode::decode_array(get, key_type.base(), n, &mut room)?;
             let shapes = get.count_upto(MAX_PAGE / 16)?;
@@ -268,7 +268,7 @@ impl PartReader {
         let (kind, mut get) = self.parts(page, &raw)?;
         match kind {
             KIND_VALUES => {
-                let array = encode::decode_array(&mut get, &column.ty, rows, &mut Room::new(MAX_PAGE));
+                let array = encode::decode_array(&mut get, &column.ty, rows, &mut Allowance::new(MAX_PAGE));
                 Ok(Source::Plain(self.at(page, array)?))
             }
             KIND_CODES => {
@@ -381,7 +381,7 @@ impl PartReader {
         }
         let raw = self.page(page, holds)?;
         let (_, mut get) = self.parts(page, &raw)?;
-        self.at(page, encode::decode_array(&mut get, ty, count, &mut Room::new(MAX_PAGE)))
+        self.at(page, encode::decode_array(&mut get, ty, count, &mut Allowance::new(MAX_PAGE)))
     }
 
     /// Values of the keys without a sub-column: all values, and (key, first, number) of each.
@@ -394,7 +394,7 @@ impl PartReader {
         let (_, mut get) = self.parts(page, &raw)?;
         let get = &mut get;
         let result = (|| {
-            let mut room = Room::new(MAX_PAGE);
+            let mut room = Allowance::new(MAX_PAGE);
             let n = get.count_upto(MAX_PAGE / 64)?;
             room.take(n, 64)?;
             let keys = ints::decode(get, n)?;

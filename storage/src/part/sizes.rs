@@ -5,7 +5,7 @@ use super::format::ColumnMeta;
 use super::reader::{Holds, PartReader};
 use super::source::Source;
 use crate::cache::Form;
-use crate::encode::{MAX_PAGE, Room, strings};
+use crate::encode::{Allowance, MAX_PAGE, strings};
 use crate::error::Result;
 use arrow::array::{ArrayRef, AsArray, UInt64Array};
 use arrow::buffer::OffsetBuffer;
@@ -27,7 +27,7 @@ impl PartReader {
         if kind != KIND_VALUES {
             return Ok(None);
         }
-        let sizes = self.at(page, strings::lengths(&mut get, rows, &mut Room::new(MAX_PAGE)))?;
+        let sizes = self.at(page, strings::lengths(&mut get, rows, &mut Allowance::new(MAX_PAGE)))?;
         self.cache.put(key, &Arc::new(narrowed(&sizes)));
         Ok(Some(Source::Plain(Arc::new(UInt64Array::from(sizes)))))
     }

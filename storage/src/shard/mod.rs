@@ -205,7 +205,10 @@ impl Shard {
         let busy = inner.busy(table);
         let parts = inner.tables.get(&table).into_iter().flat_map(|t| t.parts.values());
         let own = parts.filter(|p| which.has(&p.reader.footer.partition_text, p.entry.id)).map(|p| p.entry.id);
-        let (taken, free): (Vec<PartId>, Vec<PartId>) = own.partition(|id| busy.contains(id));
+        // Nobody knows the partition of a part that is lost: it goes with all of them.
+        let whole = inner.tables.get(&table).filter(|_| *which == Partitions::All);
+        let lost = whole.into_iter().flat_map(|t| t.lost.keys().copied());
+        let (taken, free): (Vec<PartId>, Vec<PartId>) = own.chain(lost).partition(|id| busy.contains(id));
         let flushes = |j: &Job| j.table == table && matches!(j.kind, JobKind::Flush { .. }) && j.index <= until.0;
         (free, !taken.is_empty() || inner.jobs.iter().any(flushes))
     }

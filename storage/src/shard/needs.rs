@@ -11,6 +11,7 @@ use crate::build::merge;
 use crate::part::stats;
 use crate::part::writer::nanos;
 use olly_types::command::Command;
+use olly_types::schema::{TableSchema, Ttl};
 use olly_types::{ColumnId, PartId, TableId, UnixNanos, Value, limits};
 use std::collections::{BTreeMap, HashMap};
 
@@ -163,13 +164,22 @@ fn range_of(part: &OpenPart, id: ColumnId) -> Option<(Value, Value)> {
     Some((ends(&s.min)?.0, ends(&s.max)?.1))
 }
 
-/// Whether every row of the part is past its TTL.
+/// Whether all rows of the part were written since the ALTER that made this column.
+fn is_marked(part: &OpenPart, mark: ColumnId) -> bool {
+    range_of(part, mark).is_some_and(|(least, _)| least.as_i128() == Some(1))
+}
+
+/// Whether every row of the part is past the table's TTL, and past those that it may have been written under.
 fn is_expired(table: &Table, part: &OpenPart, now: i64) -> bool {
-    let Some((schema, ttl)) = table.schema().and_then(|s| s.ttl.as_ref().map(|t| (s, t))) else { return false };
+    let Some(schema) = table.schema() else { return false };
+    let has_passed = |ttl: &Option<Ttl>| ttl.as_ref().is_some_and(|ttl| is_past(schema, ttl, part, now));
+    has_passed(&schema.ttl) && schema.earlier_ttls.iter().all(|e| is_marked(part, e.since) || has_passed(&e.ttl))
+}
+
+fn is_past(schema: &TableSchema, ttl: &Ttl, part: &OpenPart, now: i64) -> bool {
     let Some(def) = schema.column(ttl.column) else { return false };
     // Rows from before the column came, or got its type, store no time there: queries compute it.
-    let is_marked = |mark| range_of(part, mark).is_some_and(|(least, _)| least.as_i128() == Some(1));
-    if !def.since.is_none_or(is_marked) {
+    if def.since.is_some_and(|mark| !is_marked(part, mark)) {
         return false;
     }
     let Some((min, max)) = range_of(part, ttl.column) else { return false };

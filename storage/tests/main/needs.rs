@@ -162,6 +162,21 @@ fn a_part_with_rows_from_before_the_column_of_its_ttl_stays() {
 }
 
 #[test]
+fn a_part_with_rows_from_before_its_ttl_waits_for_the_earlier_one_too() {
+    use olly_types::schema::{EarlierTtl, Ttl};
+    let after = |seconds| Ttl { column: ColumnId(1), seconds };
+    let cases = [(0, None, false), (0, Some(1 << 40), false), (0, Some(120), true), (1, None, true)];
+    for (mark, earlier, goes) in cases {
+        let columns = vec![column(1, "t", "DateTime"), column(2, "since", "UInt8")];
+        let mut table = (*schema(1, columns, &[1], &[], None)).clone();
+        table.ttl = Some(after(60));
+        table.earlier_ttls = vec![EarlierTtl { since: ColumnId(2), ttl: earlier.map(after), text: String::new() }];
+        let rows = [mark, 1].map(|mark| vec![Value::UInt(5), Value::UInt(mark)]);
+        assert_eq!(expires(&Env::sim(16), table, &rows), goes, "{mark}, {earlier:?}");
+    }
+}
+
+#[test]
 fn a_dropped_table_is_known_as_long_as_the_log_names_it() {
     let env = Env::sim(11);
     let (gone, kept, new) = (logs(1), logs(2), logs(3));

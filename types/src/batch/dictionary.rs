@@ -8,26 +8,32 @@ use crate::error::Result;
 use crate::ty::Type;
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, DictionaryArray, UInt32Array};
 use arrow::datatypes::{DataType, UInt32Type};
-use std::collections::HashMap;
+use hashbrown::HashMap;
 use std::sync::Arc;
 
 /// LowCardinality carrier of a carrier array of `inner`, or of one that has a dictionary whose values may be unused or
 /// repeated: each distinct value once, in order of first use.
 pub fn dictionary_of(array: &ArrayRef, inner: &Type) -> Result<ArrayRef> {
+    let made = encoded(array)?;
+    debug_assert_eq!(made.as_any_dictionary().values().data_type(), &inner.carrier());
+    Ok(made)
+}
+
+/// The same, for who does not know the type.
+pub(super) fn encoded(array: &ArrayRef) -> Result<ArrayRef> {
     if let Some(dictionary) = array.as_dictionary_opt::<UInt32Type>() {
-        return distinct(dictionary, inner);
+        return distinct(dictionary);
     }
     let (firsts, keys) = match array.data_type() {
         DataType::BinaryView => texts(array.as_binary_view()),
         _ => others(array)?,
     };
     let values = arrow::compute::take(array, &UInt32Array::from(firsts), None).map_err(invalid)?;
-    debug_assert_eq!(values.data_type(), &inner.carrier());
     Ok(Arc::new(DictionaryArray::<UInt32Type>::try_new(UInt32Array::from(keys), values).map_err(invalid)?))
 }
 
 /// By the values that are used; each is looked at once, however many rows have it.
-fn distinct(dictionary: &DictionaryArray<UInt32Type>, inner: &Type) -> Result<ArrayRef> {
+fn distinct(dictionary: &DictionaryArray<UInt32Type>) -> Result<ArrayRef> {
     let mut places: Vec<Option<u32>> = vec![None; dictionary.values().len()];
     let mut used: Vec<u32> = Vec::new();
     for key in dictionary.keys().iter().flatten() {
@@ -37,7 +43,7 @@ fn distinct(dictionary: &DictionaryArray<UInt32Type>, inner: &Type) -> Result<Ar
         }
     }
     let values = arrow::compute::take(dictionary.values(), &UInt32Array::from(used), None).map_err(invalid)?;
-    let once = dictionary_of(&values, inner)?;
+    let once = encoded(&values)?;
     let once = once.as_dictionary::<UInt32Type>();
     let place = |key: u32| places.get(key as usize).copied().flatten();
     let keys = UInt32Array::from_iter(dictionary.keys().iter().map(|key| key.and_then(place)));
@@ -51,6 +57,8 @@ fn distinct(dictionary: &DictionaryArray<UInt32Type>, inner: &Type) -> Result<Ar
 fn texts(array: &BinaryViewArray) -> (Vec<u32>, Vec<Option<u32>>) {
     /// Longest text that a view holds itself (Arrow columnar format, variable-size binary view layout).
     const INLINE: u32 = 12;
+    /// Longest text that is hashed for each row: that costs less than to keep its view.
+    const SHORT: u32 = 128;
     // Equal views are equal texts without a look at their bytes; of long ones that differ the bytes may be equal.
     let mut views: HashMap<u128, u32> = HashMap::new();
     let mut long: HashMap<&[u8], u32> = HashMap::new();
@@ -61,14 +69,16 @@ fn texts(array: &BinaryViewArray) -> (Vec<u32>, Vec<Option<u32>>) {
             keys.push(None);
             continue;
         }
-        let mut next = || {
+        let next = || {
             firsts.push(i as u32);
             firsts.len() as u32 - 1
         };
-        let key = *views.entry(*view).or_insert_with(|| {
-            // The length is the view's lowest four bytes.
-            if *view as u32 <= INLINE { next() } else { *long.entry(array.value(i)).or_insert_with(next) }
-        });
+        // The length is the view's lowest four bytes.
+        let key = match *view as u32 {
+            ..=INLINE => *views.entry(*view).or_insert_with(next),
+            length if length <= SHORT => *long.entry(array.value(i)).or_insert_with(next),
+            _ => *views.entry(*view).or_insert_with(|| *long.entry(array.value(i)).or_insert_with(next)),
+        };
         keys.push(Some(key));
     }
     (firsts, keys)

@@ -16,6 +16,7 @@ mod codec;
 mod defaults;
 mod dictionary;
 mod floats;
+mod gathering;
 mod input;
 mod ints;
 mod sizes;
@@ -24,6 +25,7 @@ mod texts;
 
 pub use defaults::stored_defaults;
 pub use dictionary::dictionary_of;
+pub use gathering::{packed, unpacked, unpacked_type, with_distinct_values, with_short_dictionaries};
 pub use sizes::{coded_bytes, fitting_rows, held_bytes, spread_bytes};
 pub use stored::{empty_carrier, interned, is_interned, stored_type, to_carrier, to_stored, to_stored_values};
 
@@ -193,8 +195,9 @@ fn element_bytes(array: &ArrayRef) -> u64 {
     let (n, values) = (array.len() as u64, dictionary.values());
     match values.as_binary_view_opt() {
         Some(texts) => {
-            let lengths: Vec<u32> = texts.lengths().collect();
-            let length = |key: u32| lengths.get(key as usize).copied().unwrap_or(0);
+            // By the keys: a few elements may have a long dictionary. A text's length is its view's lowest four bytes.
+            let views: &[u128] = texts.views();
+            let length = |key: u32| views.get(key as usize).map_or(0, |view| *view as u32);
             16 * n + dictionary.keys().iter().flatten().map(length).filter(|l| *l > 12).map(u64::from).sum::<u64>()
         }
         None => n * (value_bytes(values) / (values.len() as u64).max(1)),

@@ -11,7 +11,7 @@
 use super::input::{Input, damaged, offsets_of, put_varint};
 use super::ints;
 use crate::error::Result;
-use std::collections::HashMap;
+use hashbrown::HashMap;
 
 const PLAIN: u8 = 0;
 const HEX: u8 = 1;

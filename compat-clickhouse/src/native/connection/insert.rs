@@ -40,8 +40,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         self.input.patience(Some(self.service.options.waits.receive));
         let method = Self::method(compressed);
         self.obey(&sink.settings)?;
-        // A setting of texts that cannot be read keeps no blocks out.
-        let options = self.service.format_options(&sink.settings).ok();
+        let types = format::NativeTypes::read(&sink.settings)?;
         self.block(server::DATA, &format::empty_block(&sink.columns), method)?;
         self.flush().await?;
         let mut sink = Some(sink);
@@ -106,8 +105,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                 return Ok(After::Go);
             }
             if let Some(open) = sink.as_mut() {
-                let checked = options.as_ref().map_or(Ok(()), |o| o.check_native(&block, &open.columns));
-                let written = match checked {
+                let written = match types.check(&block, &open.columns) {
                     Ok(()) if block.rows > 0 => open.write(block.into()).await,
                     other => other,
                 };

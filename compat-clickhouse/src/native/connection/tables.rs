@@ -1,7 +1,7 @@
 //! What comes with a query (external tables, and the scalars of another server), and what other servers ask before theirs.
 
 use super::Connection;
-use crate::block::Block;
+use crate::block::{Block, sent_bytes};
 use crate::codec::{put_string, put_varint};
 use crate::input::{Held, Input, read_utf8, read_varint};
 use crate::native::packet::{self, MAX_NAME, client, server};
@@ -15,8 +15,6 @@ const MAX_EXTERNAL: usize = 100;
 const MAX_SCALARS: usize = 10_000;
 /// Most bytes of all of them, in memory.
 const MAX_EXTERNAL_BYTES: u64 = 256 << 20;
-/// What a column of a block takes beside its values.
-const COLUMN: u64 = 512;
 
 /// What came with a query.
 pub(super) struct Sent {
@@ -55,7 +53,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                 }
                 return Ok(Sent { tables: all, scalars, _held: held });
             }
-            bytes += block.columns.iter().map(|(_, _, a)| COLUMN + olly_types::batch::value_bytes(a)).sum::<u64>();
+            bytes += sent_bytes(&name, &block);
             held.resize(bytes)?;
             if id == client::SCALAR {
                 scalars.push((name, block));
@@ -81,14 +79,18 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         }
         let catalog = self.service.backend.catalog(session.tenant.tenant);
         let mut found = Vec::new();
+        let mut held = self.service.budget.empty();
+        let mut input = Held::new(&mut self.input, &mut held);
         for _ in 0..n {
-            let database = read_utf8(&mut self.input, MAX_NAME).await?;
-            let table = read_utf8(&mut self.input, MAX_NAME).await?;
+            let database = read_utf8(&mut input, MAX_NAME).await?;
+            let table = read_utf8(&mut input, MAX_NAME).await?;
             // Of the server's own databases a query says itself what is missing.
             let known = database == "system"
                 || olly_query::bind::information_schema::is_standard(&database)
                 || catalog.table(&database, &table).is_some();
             if known {
+                // The answer has the names again.
+                input.hold(database.len() + table.len())?;
                 found.push((database, table));
             }
         }

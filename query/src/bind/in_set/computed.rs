@@ -62,6 +62,7 @@ impl Binder<'_> {
         let context = &self.env.context;
         if let (Type::Tuple(a), Type::Tuple(b)) = (left.ty.base(), member.ty.base())
             && a.len() == b.len()
+            && !(null_is_value && (left.ty.is_nullable() || member.ty.is_nullable()))
         {
             let mut all = vec![Expr::literal(Value::UInt(1), Type::UInt8)];
             for (l, m) in self.copied_elements(left, a.len())?.iter().zip(self.copied_elements(&member, b.len())?) {

@@ -2,7 +2,7 @@
 
 use super::aggregation::join_arrays;
 use super::{Binder, Scope};
-use crate::bind::{Clause, Target};
+use crate::bind::{Clause, Source, Target};
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Col, ColId, Join, Pick, Plan};
 use crate::sql::ast;
@@ -42,6 +42,7 @@ impl Binder<'_> {
         let predicate = self.expr(e, s)?;
         s.forbid = None;
         let mut read = predicate.columns();
+        self.check_table(sel, e, &read, s)?;
         if read.is_empty() && joined {
             // A constant is about the first table.
             read = self.source_column(s, 0, 0)?.columns();
@@ -66,21 +67,32 @@ impl Binder<'_> {
         Ok(plan)
     }
 
+    /// Refuses PREWHERE where the table that it is about cannot have one; stored views keep theirs, which does what WHERE does.
+    fn check_table(&self, sel: &ast::Select, e: &ast::Expr, read: &[ColId], s: &Scope<'_>) -> Result<()> {
+        let Some(from) = sel.from.as_ref().filter(|from| !from.is_stored) else { return Ok(()) };
+        let is_first = s.sources.len() == 1 || columns_read(e).is_empty();
+        match tables(from).zip(&s.sources).find(|(_, source)| is_first || has_any(source, read)) {
+            Some((table, source)) if self.is_query(table, source) => refused("A view or a subquery"),
+            Some((table, source)) => table_reads_early(table, Some(source), s),
+            None => Ok(()),
+        }
+    }
+
+    /// Whether a table of FROM is a subquery or a view.
+    fn is_query(&self, table: &ast::TableExpr, source: &Source) -> bool {
+        let stored = source.name.as_ref().and_then(|(db, name)| self.env.shared.catalog.table(db, name));
+        source.cte.is_some()
+            || stored.is_some_and(|t| t.engine == Engine::View)
+            || matches!(&table.kind, ast::TableExprKind::Subquery(_))
+            || matches!(&table.kind, ast::TableExprKind::Function(f) if f.name == "view")
+    }
+
     /// Whether the query asks for FINAL, and these columns are not of a subquery or a view: the FINAL in that is its own.
     fn reads_final(&self, sel: &ast::Select, read: &[ColId], s: &Scope<'_>) -> Result<bool> {
         let Some(from) = &sel.from else { return Ok(false) };
-        let joined = from.rest.iter().filter_map(|element| match element {
-            ast::FromElement::Join(join) => Some(&join.table),
-            ast::FromElement::ArrayJoin(_) => None,
-        });
         let mut is_final = self.settings().bool_or("final", false)?;
-        for (table, source) in std::iter::once(&from.first).chain(joined).zip(&s.sources) {
-            let stored = source.name.as_ref().and_then(|(db, name)| self.env.shared.catalog.table(db, name));
-            let is_query = source.cte.is_some()
-                || stored.is_some_and(|t| t.engine == Engine::View)
-                || matches!(&table.kind, ast::TableExprKind::Subquery(_))
-                || matches!(&table.kind, ast::TableExprKind::Function(f) if f.name == "view");
-            if is_query && source.columns.iter().any(|c| matches!(c.target, Target::Column(id) if read.contains(&id))) {
+        for (table, source) in tables(from).zip(&s.sources) {
+            if self.is_query(table, source) && has_any(source, read) {
                 return Ok(false);
             }
             is_final |= table.is_final;
@@ -104,6 +116,19 @@ impl Binder<'_> {
         let fits = condition.deterministic() && is_folded(&plan, &condition.columns());
         if fits { before_folding(plan, condition) } else { Ok(plan) }
     }
+}
+
+/// The tables of a FROM, in the order of its sources.
+fn tables(from: &ast::From) -> impl Iterator<Item = &ast::TableExpr> {
+    let joined = from.rest.iter().filter_map(|element| match element {
+        ast::FromElement::Join(join) => Some(&join.table),
+        ast::FromElement::ArrayJoin(_) => None,
+    });
+    std::iter::once(&from.first).chain(joined)
+}
+
+fn has_any(source: &Source, read: &[ColId]) -> bool {
+    source.columns.iter().any(|c| matches!(c.target, Target::Column(id) if read.contains(&id)))
 }
 
 fn has_all(plan: &Plan, read: &[ColId]) -> bool {
@@ -307,12 +332,16 @@ const MADE: &[&str] = &[
 
 /// Whether PREWHERE may stand here: it is for tables that read some columns before the others.
 fn read_early(sel: &ast::Select, s: &Scope<'_>) -> Result<()> {
-    let refused = |what: &str| Err(Error::new(Code::IllegalPrewhere, format!("{what} does not support PREWHERE")));
     let Some(from) = &sel.from else { return refused("Storage SystemOne") };
-    if !from.rest.is_empty() {
-        return Ok(());
-    }
-    match &from.first.kind {
+    if from.rest.is_empty() { table_reads_early(&from.first, s.sources.first(), s) } else { Ok(()) }
+}
+
+fn refused(what: &str) -> Result<()> {
+    Err(Error::new(Code::IllegalPrewhere, format!("{what} does not support PREWHERE")))
+}
+
+fn table_reads_early(table: &ast::TableExpr, source: Option<&Source>, s: &Scope<'_>) -> Result<()> {
+    match &table.kind {
         ast::TableExprKind::Subquery(_) => refused("A subquery"),
         ast::TableExprKind::Function(f) if MADE.iter().any(|name| f.name.eq_ignore_ascii_case(name)) => {
             refused("The rows of a table function")
@@ -324,7 +353,7 @@ fn read_early(sel: &ast::Select, s: &Scope<'_>) -> Result<()> {
             refused("A subquery")
         }
         _ => {
-            let engine = s.sources.first().and_then(|t| Some(t.scan.as_ref()?.borrow().snapshot.schema().engine));
+            let engine = source.and_then(|t| Some(t.scan.as_ref()?.borrow().snapshot.schema().engine));
             match engine {
                 Some(Engine::Memory | Engine::Log | Engine::TinyLog | Engine::StripeLog) => refused("The table"),
                 _ => Ok(()),

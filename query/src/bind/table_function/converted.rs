@@ -17,6 +17,9 @@ impl Binder<'_> {
         if exact && let Some(whole) = self.by_parts(&value, e.ty.base(), ty.base())? {
             return Ok(whole);
         }
+        if exact && let Some(ticks) = ticks_of(&value, e.ty.base(), ty.base()) {
+            return Ok(Value::Int(ticks));
+        }
         let bad = |code, text: String| Error::new(code, text);
         let converted = match (&value, ty.base()) {
             (Value::Null, _) if ty.is_nullable() => return Ok(value),
@@ -97,6 +100,18 @@ impl Binder<'_> {
             converted.ok().and_then(|e| e.as_literal().cloned()).ok_or(error)
         })
     }
+}
+
+/// Seconds as a DateTime64, also beyond the years 0 to 9999, where CAST ends. None of other types, and where there is no room.
+fn ticks_of(value: &Value, from: &Type, to: &Type) -> Option<i64> {
+    let Type::DateTime64(precision, _) = to else { return None };
+    let (number, scale) = match (value, from) {
+        (Value::Int(n), _) if from.is_integer() => (i128::from(*n), 0),
+        (Value::UInt(n), _) if from.is_integer() => (i128::from(*n as i64), 0),
+        (Value::Decimal(n), Type::Decimal(_, scale)) => (*n, u32::from(*scale)),
+        _ => return None,
+    };
+    i64::try_from(number.checked_mul(10i128.pow(u32::from(*precision)))? / 10i128.checked_pow(scale)?).ok()
 }
 
 /// A text as it is, and anything else as its literal is written: `1.`, `[1, 2]`, a date's number, a decimal in quotes.

@@ -26,6 +26,20 @@ pub const HERE: &[&str] = &[
     "zeros_mt",
 ];
 
+/// Those of them whose `_table` is their own name.
+pub const OWN_ORIGIN: &[&str] = &[
+    "dictionary",
+    "generateRandom",
+    "generateSeries",
+    "generate_series",
+    "numbers",
+    "numbers_mt",
+    "primes",
+    "view",
+    "zeros",
+    "zeros_mt",
+];
+
 /// Those of ClickHouse that are not here.
 pub const KNOWN: &[&str] = &[
     "arrowstream",

@@ -1,6 +1,7 @@
 //! The arguments of `remote`, `cluster` and `clusterAllReplicas`.
 
-use super::{CLUSTER, HERE, KNOWN, arguments, is_own_origin};
+use super::names::{HERE, KNOWN, OWN_ORIGIN};
+use super::{CLUSTER, arguments};
 use crate::bind::{Binder, Source, shards};
 use crate::plan::Plan;
 use crate::sql::ast::{self, ExprKind, TableName};
@@ -40,7 +41,7 @@ impl Binder<'_> {
         }
         let Ok((_, [first, rest @ ..])) = self.behind_address(f) else { return true };
         match self.function_in(f, first) {
-            Some(inner) => is_own_origin(&inner.name) || self.hands_origin_on(inner),
+            Some(inner) => OWN_ORIGIN.contains(&inner.name.as_str()) || self.hands_origin_on(inner),
             None => self.name_of(f, first, rest).is_ok_and(|name| {
                 name.database.is_some_and(|d| !crate::bind::information_schema::is_standard(&d.value))
             }),

@@ -1,0 +1,63 @@
+//! The side that one of DataFusion's joins keeps in memory, as one batch with one dictionary for each column.
+//!
+//! The join would put the batches together itself, and give each batch of its own the dictionaries of them all
+//! (`types/src/batch/gathering.rs`). Invariant: the batches are held of the query's memory until the join gets, and counts, the one.
+
+use super::QueryEnv;
+use super::gather::Gathered;
+use super::guard::over;
+use super::held::{changed, has_dictionaries};
+use super::node::{Env, over_one_input};
+use arrow::array::RecordBatch;
+use arrow::compute::concat_batches;
+use datafusion::common::Result as DfResult;
+use datafusion::execution::TaskContext;
+use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
+use datafusion::physical_plan::{
+    DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
+};
+use futures::{TryStreamExt, stream};
+use olly_types::batch::with_distinct_values;
+use std::sync::Arc;
+
+#[derive(Debug)]
+pub(super) struct KeptSideExec {
+    input: Arc<dyn ExecutionPlan>,
+    env: Env,
+}
+
+impl KeptSideExec {
+    /// The join with this operator as its first input, where that has dictionaries.
+    pub(super) fn below(join: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> DfResult<Arc<dyn ExecutionPlan>> {
+        if !join.children().first().is_some_and(|kept| has_dictionaries(&kept.schema())) {
+            return Ok(join);
+        }
+        over(join, 0, |input| Arc::new(KeptSideExec { input, env: Env(Arc::clone(env)) }))
+    }
+}
+
+impl DisplayAs for KeptSideExec {
+    fn fmt_as(&self, _: DisplayFormatType, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("KeptSide")
+    }
+}
+
+impl ExecutionPlan for KeptSideExec {
+    over_one_input!("KeptSideExec", |own, input| KeptSideExec { input, env: own.env.clone() });
+    fn properties(&self) -> &Arc<PlanProperties> {
+        self.input.properties()
+    }
+    fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
+        let (mut input, mut all) = (self.input.execute(partition, context)?, Gathered::new(&self.env.0));
+        let whole = stream::once(async move {
+            while let Some(batch) = input.try_next().await? {
+                all.push(batch)?;
+            }
+            let (schema, rows) = (input.schema(), all.rows);
+            let mut held = all.slice(0..rows);
+            let whole = concat_batches(&schema, &held.by_ref().collect::<Vec<RecordBatch>>())?;
+            changed(&whole, &schema, |column, _| with_distinct_values(column))
+        });
+        Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), whole)))
+    }
+}
