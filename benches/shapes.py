@@ -39,7 +39,7 @@ SHAPES = {
     "operations sorted": f"SELECT sum(cityHash64(*)) FROM (SELECT * FROM {SPANS} ORDER BY r LIMIT 1 BY id % 1000)",
     "the first 5,000 operations": f"SELECT sum(cityHash64(*)) FROM (SELECT * FROM {SPANS} ORDER BY r LIMIT 5000)",
     "calls between operations": f"SELECT a.op, b.op, count() AS n FROM {SPANS} a JOIN {SPANS} b ON a.id = intDiv(b.id, 2) GROUP BY ALL ORDER BY n DESC, 1, 2 LIMIT 5",
-    "arrays sorted and distinct": f"SELECT sum(cityHash64(arraySort(x -> x % 7, counts), arrayDistinct(counts))) FROM {HISTOGRAMS}",
+    "arrays sorted and distinct": f"SELECT sum(cityHash64(arraySort(x -> intHash64(x), counts), arrayDistinct(counts))) FROM {HISTOGRAMS}",
     "an alias thirty times": f"WITH extract(s, 'took ([0-9]+)') AS e SELECT sum(multiIf({BRANCHES}, 0)) FROM {{f}}",
 }
 

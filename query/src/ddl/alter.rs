@@ -275,6 +275,7 @@ pub(super) fn altered(
         newly(&|t| columns::check_types(&t.columns), &next)?;
     }
     columns::settle(env, &mut next.columns)?;
+    super::keys::stay_apart(table, &next)?;
     columns::check_ttl(&next)?;
     newly(&|t| ttl::never_null(env, t), &next)?;
     super::fold::check_maps(next.engine, &next.columns, |c| change.added.iter().any(|name| **name == *c.name))?;

@@ -6,7 +6,7 @@ use crate::expr::ExprKind;
 use crate::sql::ast;
 use crate::sql::display::format_expr;
 use crate::sql::walk::for_each_child;
-use olly_types::schema::{ColumnDef, DefaultKind};
+use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, Type};
 use std::sync::Arc;
 
@@ -48,6 +48,22 @@ pub(super) fn once(env: &QueryEnv, key: &ast::Expr) -> Result<()> {
     if twice && !env.settings.bool_or("allow_suspicious_indices", false)? {
         let text = "Primary key or secondary index contains a duplicate expression. To suppress this exception, rerun the command with setting 'allow_suspicious_indices = 1'";
         return Err(Error::new(Code::BadArguments, text));
+    }
+    Ok(())
+}
+
+/// Refuses an ALTER by which rows from before a column joined the key would be read with another value there, and be folded with rows
+/// of that key.
+pub(super) fn stay_apart(before: &TableSchema, after: &TableSchema) -> Result<()> {
+    let young = before.sort_key.iter().filter_map(|id| before.column(*id)).filter(|c| c.since.is_some() && !c.hidden);
+    for column in young.filter(|_| before.fold.is_some()) {
+        if after.column(column.id).is_some_and(|now| now.default.is_some() && column.default.is_none()) {
+            let what = format!(
+                "A default for {}, which MODIFY ORDER BY has added to the key of a table that folds rows,",
+                column.name
+            );
+            return Err(Error::unsupported(what));
+        }
     }
     Ok(())
 }

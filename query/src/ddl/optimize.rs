@@ -61,20 +61,33 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
     if o.is_final {
         undamaged(env, &own, &partitions(env, &own, o)?)?;
     }
-    if o.is_final || has_parts_to_merge(env, &own) {
+    let merges = o.is_final || has_parts_to_merge(env, &own);
+    // First, as in ClickHouse: a row that has expired still replaces or cancels earlier ones. And rows that are written anew lose
+    // their places, by which the first of repeated ones is told.
+    if deduplicates || own.fold.is_some() {
+        fold_all(env, &own, &partition, by, o.cleanup)?;
+    }
+    if merges {
         store_defaults(env, &own, &partition)?;
     }
     if o.is_final {
         expire(env, &own, &partition, &own.earlier_ttls)?;
     }
-    if !deduplicates && own.fold.is_none() {
-        return done(env, &own, o);
-    }
+    done(env, &own, o)
+}
+
+/// Folds all rows that the table has by now. `cleanup`: those that are marked as deleted go too.
+fn fold_all(
+    env: &Arc<QueryEnv>,
+    table: &TableSchema,
+    partition: &Meant,
+    by: Option<&[ast::Expr]>,
+    cleanup: bool,
+) -> Result<()> {
     for _ in 0..ATTEMPTS {
-        let settled = wait(env, env.shared.proposer.settle(own.id, Settle::AllRows))?;
-        if fold(env, &own, &partition, by)?.is_some() && (!o.cleanup || clean_up(env, &own, &partition)?) {
-            drop(settled);
-            return done(env, &own, o);
+        let _settled = wait(env, env.shared.proposer.settle(table.id, Settle::AllRows))?;
+        if fold(env, table, partition, by)?.is_some() && (!cleanup || clean_up(env, table, partition)?) {
+            return Ok(());
         }
     }
     Err(Error::retry(Code::Aborted, "Parts of the table were dropped or merged again and again. Try again"))
