@@ -55,8 +55,8 @@ pub(super) fn once(env: &QueryEnv, key: &ast::Expr) -> Result<()> {
 /// Refuses an ALTER by which rows from before a column joined the key would be read with another value there, and be folded with rows
 /// of that key.
 pub(super) fn stay_apart(before: &TableSchema, after: &TableSchema) -> Result<()> {
-    let young = before.sort_key.iter().filter_map(|id| before.column(*id)).filter(|c| c.since.is_some() && !c.hidden);
-    for column in young.filter(|_| before.fold.is_some()) {
+    let added = before.fold.iter().flat_map(|fold| &fold.added_keys);
+    for column in added.filter_map(|name| before.column_named(name)) {
         if after.column(column.id).is_some_and(|now| now.default.is_some() && column.default.is_none()) {
             let what = format!(
                 "A default for {}, which MODIFY ORDER BY has added to the key of a table that folds rows,",
