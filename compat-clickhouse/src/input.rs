@@ -36,8 +36,9 @@ pub trait Input: Send {
 }
 
 /// What is reserved for buffers of so many bytes. Small ones need nothing: a short statement is read however full the memory is.
+/// Each of thousands of connections may have as much.
 pub fn asked_for(bytes: usize) -> usize {
-    bytes.saturating_sub(2 << 20)
+    bytes.saturating_sub(128 << 10)
 }
 
 /// What a decoder works with for one block, kept of its source.

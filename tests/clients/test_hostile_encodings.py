@@ -125,14 +125,14 @@ def test_long_statements_at_once(shared, encoding, pack, settings):
     assert shared.peak_mib() <= PEAK_MIB
 
 
-def test_senders_that_pause_inside_a_block_of_bzip2(own):
+@pytest.mark.parametrize("encoding, body, senders", [("bz2", bz2.compress(b"ab" * 440_000)[:-12], 400), ("identity", b" " * 600_000, 600)], ids=["bzip2", "SQL"])
+def test_senders_that_pause(own, encoding, body, senders):
     server = own("--memory", f"{BUDGET_MIB}MiB").start()
-    request = b"POST /?query=SELECT HTTP/1.1\r\nHost: x\r\nContent-Encoding: bz2\r\nContent-Length: 1000\r\n\r\n"
-    request += bz2.compress(b"ab" * 440_000)[:-12]
+    head = f"POST /?query=SELECT HTTP/1.1\r\nHost: x\r\nContent-Encoding: {encoding}\r\nContent-Length: {len(body) + 1}\r\n\r\n"
     with contextlib.ExitStack() as stack:
-        peers = [stack.enter_context(socket.create_connection(("127.0.0.1", server.port("clickhouse-http")))) for _ in range(400)]
+        peers = [stack.enter_context(socket.create_connection(("127.0.0.1", server.port("clickhouse-http")))) for _ in range(senders)]
         for peer in peers:
-            peer.sendall(request)
+            peer.sendall(head.encode() + body)
         wait_for = select.poll()
         for peer in peers:
             wait_for.register(peer, select.POLLIN)

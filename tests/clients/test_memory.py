@@ -127,3 +127,10 @@ def test_dictionaries_do_not_grow_with_the_batches_that_are_put_together(own):
     for sql in OVER_DICTIONARIES:
         coded, plain = (server.query(f"SELECT count(), sum(cityHash64(*)) FROM ({sql.format(t=table)})") for table in ("coded", "plain"))
         assert coded == plain, sql
+
+
+def test_a_join_with_one_partner_keeps_the_keys_of_dictionaries(own):
+    """With a view of its text for each element the table would take 380 MB."""
+    server = own("--memory", f"{BUDGET_MIB}MiB").start()
+    kept = "SELECT number, CAST(arrayMap(i -> toString(i), range(120)), 'Array(LowCardinality(String))') AS tags FROM numbers(200000)"
+    assert server.query(f"SELECT countIf(tags[120] = '119') FROM numbers(1000) a ANY LEFT JOIN ({kept}) b ON a.number * 7 = b.number") == "1000\n"

@@ -78,3 +78,16 @@ def test_wide_rows_are_sorted(small, rows, value):
     """More than the server's memory where each has its own."""
     sort = f"SELECT number, {value} AS v FROM numbers({rows}) ORDER BY number DESC"
     assert small.query(f"SELECT count(), any(number) FROM ({sort}) WHERE NOT ignore(v)") == f"{rows}\t{rows - 1}\n"
+
+
+TEXT = "concat(toString(number), repeat('x', 200000)) AS s"
+
+
+@pytest.mark.parametrize("streamed, kept, on, pairs", [
+    (f"SELECT number, {TEXT} FROM numbers(4000)", "SELECT number FROM numbers(4000)", "a.number = b.number", 4000),
+    ("SELECT number FROM numbers(4000000)", f"SELECT number, {TEXT} FROM numbers(100)", "if(a.number % 1000 = 0, a.number % 7, 100) = b.number", 4000),
+], ids=["streamed", "kept"])
+def test_wide_rows_are_joined(small, streamed, kept, on, pairs):
+    """Few of a batch find a partner, and a batch of those would take more than the server's memory."""
+    join = f"({streamed} WHERE number < 1e9) a JOIN ({kept} WHERE number < 1e9) b ON {on}"
+    assert small.query(f"SELECT countIf(length(s) > 200000) FROM {join}") == f"{pairs}\n"

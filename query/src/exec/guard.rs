@@ -15,6 +15,7 @@ use super::own::{OwnExec, Product};
 use super::project::ProjectExec;
 use super::recoded::without_dictionaries;
 use super::turns::in_turns;
+use super::wide_join::Sides;
 use super::wide_sort::WideSortExec;
 use super::window::WindowExec;
 use crate::plan::udf::{from_df, to_df};
@@ -93,7 +94,8 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
             if join.is::<HashJoinExec>() {
                 join = over(join, 0, own)?;
             }
-            let join = super::join_order::in_places(KeptSideExec::below(join, env)?)?;
+            let (join, sides) = Sides::of(join)?;
+            let join = sides.sizing(super::join_order::in_places(KeptSideExec::below(join, env)?)?);
             return Ok(Transformed::yes(guard(join, room.map_or(Counts::All, Counts::Asked))));
         }
         if let Some(stage) = node.downcast_ref::<AggregateExec>() {

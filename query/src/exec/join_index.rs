@@ -7,8 +7,8 @@ use hashbrown::{DefaultHashBuilder, HashTable};
 use std::hash::BuildHasher;
 use std::ops::Range;
 
-/// A kept row: its batch, and its place there.
-pub(super) type Row = (u32, u32);
+/// A kept row, by its place among all.
+pub(super) type Row = u32;
 
 /// Keys have numbers, in the order in which they came.
 pub(super) struct Index {

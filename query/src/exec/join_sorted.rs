@@ -15,18 +15,14 @@ use std::ops::Range;
 struct Compared {
     of: Inequality<usize>,
     converter: RowConverter,
-    /// The right side's values, batch by batch.
-    kept: Vec<Rows>,
+    /// The right side's values.
+    kept: Rows,
 }
 
 impl Compared {
-    fn value(&self, (batch, row): Row) -> Bytes<'_> {
-        // The first batch is the one without values, which no key has.
-        self.kept[batch as usize - 1].row(row as usize)
-    }
-
-    fn bytes_of(&self, batch: &RecordBatch, column: usize) -> DfResult<Rows> {
-        Ok(self.converter.convert_columns(&batch.columns()[column..=column])?)
+    fn value(&self, row: Row) -> Bytes<'_> {
+        // The first row is the one without values, which no key has.
+        self.kept.row(row as usize - 1)
     }
 
     /// Whether a kept row meets the inequality with this value of the left.
@@ -51,21 +47,23 @@ impl Sorted {
         let compared = |of: &Inequality<usize>| {
             let options = SortOptions::default().with_descending(of.order.is_less());
             let field = SortField::new_with_options(right.column(of.right).data_type().clone(), options);
-            Ok(Compared { of: of.clone(), converter: RowConverter::new(vec![field])?, kept: Vec::new() })
+            let converter = RowConverter::new(vec![field])?;
+            Ok(Compared { of: of.clone(), kept: converter.empty_rows(0, 0), converter })
         };
         Ok(Sorted { by: inequalities.iter().map(compared).collect::<DfResult<_>>()?, best: Vec::new() })
     }
 
-    /// Notes the next batch of kept rows; the bytes that this takes.
-    pub(super) fn add(&mut self, kept: &RecordBatch) -> DfResult<u64> {
-        let mut bytes = 0;
-        for compared in &mut self.by {
-            let values = compared.bytes_of(kept, compared.of.right)?;
-            // A row's place is there once more while they are sorted, and in `best`.
-            bytes += values.size() + kept.num_rows() * size_of::<Row>();
-            compared.kept.push(values);
+    /// Notes the next batch of kept rows.
+    pub(super) fn add(&mut self, batch: &RecordBatch) -> DfResult<()> {
+        for Compared { of, converter, kept } in &mut self.by {
+            converter.append(kept, &batch.columns()[of.right..=of.right])?;
         }
-        Ok(bytes as u64)
+        Ok(())
+    }
+
+    /// What it takes, at the time of [`Sorted::close`]: a row's place is there once more while they are sorted, and in `best`.
+    pub(super) fn bytes(&self) -> u64 {
+        self.by.iter().map(|own| (own.kept.size() + own.kept.num_rows() * size_of::<Row>()) as u64).sum()
     }
 
     /// When all rows have come.
@@ -83,7 +81,8 @@ impl Sorted {
 
     /// What a batch of the left compares.
     pub(super) fn sought(&self, left: &RecordBatch) -> DfResult<Vec<Rows>> {
-        self.by.iter().map(|compared| compared.bytes_of(left, compared.of.left)).collect()
+        let of = |own: &Compared| Ok(own.converter.convert_columns(&left.columns()[own.of.left..=own.of.left])?);
+        self.by.iter().map(of).collect()
     }
 
     /// Of the rows of a key, at these places of the index, the candidates for row `i` of what is sought. By one inequality that is

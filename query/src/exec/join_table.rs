@@ -4,24 +4,26 @@
 //! than the one of the left that it is made of and [`PAIRS`].
 
 use super::QueryEnv;
+use super::held::shortened;
 use super::join_index::{Index, Row};
 use super::join_sorted::Sorted;
 use super::own::owned;
 use crate::agg::combinator::truth;
-use crate::expr::metered::{interleave, take};
+use crate::expr::metered::take;
 use crate::expr::{copies, eval};
 use crate::func::Column;
 use crate::plan::udf::{ExprUdf, to_df};
 use crate::plan::{Inequality, Join, Pick};
 use arrow::array::{Array, ArrayRef, BooleanArray, RecordBatch, RecordBatchOptions, UInt32Array, new_null_array};
-use arrow::compute::filter_record_batch;
+use arrow::compute::{concat, filter_record_batch};
 use arrow::datatypes::SchemaRef;
 use arrow::row::{RowConverter, Rows, SortField};
 use datafusion::common::Result as DfResult;
 use datafusion::physical_plan::SendableRecordBatchStream;
 use futures::StreamExt;
-use olly_types::batch::{packed, unpacked, unpacked_type};
+use olly_types::batch::{with_distinct_values, with_short_dictionaries};
 use olly_types::budget::Reservation;
+use olly_types::{Code, Error};
 use std::sync::Arc;
 
 /// A join whose columns are known by their places.
@@ -73,7 +75,7 @@ impl Work {
 }
 
 /// The row without values, which stands for no partner.
-const NOBODY: Row = (0, 0);
+const NOBODY: Row = 0;
 
 /// The keys of a batch for one alternative.
 struct Keys {
@@ -92,9 +94,9 @@ const RIGHT: usize = 1;
 pub(super) struct Table {
     /// For each alternative.
     indexes: Vec<(Index, Sorted)>,
-    /// Columns of kept rows, and before them those of [`NOBODY`]. They are [`unpacked`]: partners are picked among all batches.
-    batches: Vec<Vec<ArrayRef>>,
-    schema: SchemaRef,
+    /// Columns of the kept rows, of which the first is [`NOBODY`]: each in one piece, with one dictionary.
+    columns: Vec<ArrayRef>,
+    rows: Row,
     held: Reservation,
 }
 
@@ -117,12 +119,12 @@ pub(super) struct Joining {
     /// Rows in the batches of the left that are done.
     joined: usize,
     /// For each kept row the number, from 1, of the last row of the left that has got it, where somebody asks.
-    taken: Vec<Vec<usize>>,
+    taken: Vec<usize>,
     _taken_held: Reservation,
     /// The number of the last row of the left that has got any.
     partnered: usize,
-    /// Of FULL: the last kept batch whose rows without a partner have been given.
-    swept: usize,
+    /// Of FULL: the last kept row that has been given if it had no partner.
+    swept: Row,
 }
 
 impl Table {
@@ -133,9 +135,8 @@ impl Table {
         env: Arc<QueryEnv>,
     ) -> DfResult<Table> {
         let empty = RecordBatch::new_empty(right.schema());
-        let nobody = empty.columns().iter().map(|c| new_null_array(&unpacked_type(c.data_type()), 1)).collect();
-        let mut table =
-            Table { indexes: Vec::new(), batches: vec![nobody], schema: right.schema(), held: env.memory.empty() };
+        let mut pieces: Vec<_> = empty.columns().iter().map(|c| vec![new_null_array(c.data_type(), 1)]).collect();
+        let mut table = Table { indexes: Vec::new(), columns: Vec::new(), rows: 1, held: env.memory.empty() };
         for lookup in &work.by {
             let keys = lookup.on.iter().map(|places| SortField::new(empty.column(places[RIGHT]).data_type().clone()));
             table
@@ -144,7 +145,16 @@ impl Table {
         }
         while let Some(batch) = right.next().await {
             env.cancel.check().map_err(to_df)?;
-            table.add(&batch?, &work)?;
+            if let Some(kept) = table.add(&batch?, &work)? {
+                pieces.iter_mut().zip(kept.columns()).for_each(|(all, own)| all.push(Arc::clone(own)));
+            }
+        }
+        for pieces in pieces {
+            let pieces: Vec<&dyn Array> = pieces.iter().map(AsRef::as_ref).collect();
+            // The pieces of one column at a time stand beside their copy.
+            let mut copy = env.memory.empty();
+            room(&mut copy, pieces.iter().map(|piece| copies::whole(*piece)).sum())?;
+            table.columns.push(with_distinct_values(&concat(&pieces)?).map_err(to_df)?);
         }
         for (index, sorted) in &mut table.indexes {
             index.close();
@@ -168,33 +178,33 @@ impl Table {
         work.by.iter().zip(&self.indexes).map(of).collect()
     }
 
-    fn add(&mut self, batch: &RecordBatch, work: &Work) -> DfResult<()> {
+    /// Notes the rows of a batch that can be shown, and gives them.
+    fn add(&mut self, batch: &RecordBatch, work: &Work) -> DfResult<Option<RecordBatch>> {
+        if batch.num_rows() > (Row::MAX - self.rows) as usize {
+            return Err(to_df(Error::new(
+                Code::SetSizeLimitExceeded,
+                "The right table of this JOIN has more than 2^32 rows",
+            )));
+        }
         let keys = self.keys(batch, work, RIGHT)?;
         let any_will_do = matches!(work.pick(), Some(Pick::First | Pick::Once));
-        let indexed = |indexes: &[(Index, Sorted)]| indexes.iter().map(|(index, _)| index.bytes()).sum::<u64>();
-        let (number, mut n, before) = (self.batches.len() as u32, 0, indexed(&self.indexes));
+        let indexed = |all: &[(Index, Sorted)]| all.iter().map(|own| own.0.bytes() + own.1.bytes()).sum::<u64>();
+        let (first, before) = (self.rows, indexed(&self.indexes));
         let mut keep = vec![work.kind == Join::Full; batch.num_rows()];
         for (i, keep) in keep.iter_mut().enumerate() {
             for ((keys, (index, _)), lookup) in keys.iter().zip(&mut self.indexes).zip(&work.by) {
                 let first_only = any_will_do && lookup.condition.is_none();
-                *keep |= keys.complete[i] && index.add(keys.rows.row(i), (number, n), first_only);
+                *keep |= keys.complete[i] && index.add(keys.rows.row(i), self.rows, first_only);
             }
-            n += u32::from(*keep);
+            self.rows += Row::from(*keep);
         }
-        if n == 0 {
-            return Ok(());
+        if self.rows == first {
+            return Ok(None);
         }
-        let mut bytes = indexed(&self.indexes).saturating_sub(before);
-        let kept = owned(filter_record_batch(batch, &BooleanArray::from(keep))?)?;
-        for (_, sorted) in &mut self.indexes {
-            bytes += sorted.add(&kept)?;
-        }
-        let kept = kept.columns().iter().zip(&self.batches[0]).map(|(own, nobody)| unpacked(own, nobody.data_type()));
-        let kept = kept.collect::<olly_types::Result<Vec<_>>>().map_err(to_df)?;
-        bytes += kept.iter().map(|c| c.get_buffer_memory_size() as u64).sum::<u64>();
-        self.held.grow(bytes).map_err(|e| to_df(e.into()))?;
-        self.batches.push(kept);
-        Ok(())
+        let kept = owned(shortened(filter_record_batch(batch, &BooleanArray::from(keep))?)?)?;
+        self.indexes.iter_mut().try_for_each(|(_, sorted)| sorted.add(&kept))?;
+        let bytes = indexed(&self.indexes).saturating_sub(before) as usize + kept.get_array_memory_size();
+        room(&mut self.held, bytes).map(|()| Some(kept))
     }
 
     /// The kept rows among which row `i` of the left has its partners by an alternative.
@@ -204,10 +214,8 @@ impl Table {
     }
 
     /// Values of column `i` of kept rows.
-    fn picked(&self, i: usize, picks: &[(usize, usize)], held: &mut Reservation) -> DfResult<ArrayRef> {
-        let arrays: Vec<&dyn Array> = self.batches.iter().map(|b| &*b[i]).collect();
-        room(held, copies::interleaved(&arrays, picks))?;
-        packed(&interleave(&arrays, picks)?, self.schema.field(i).data_type()).map_err(to_df)
+    fn picked(&self, i: usize, rows: &UInt32Array, held: &mut Reservation) -> DfResult<ArrayRef> {
+        with_short_dictionaries(&repeated(&self.columns[i], rows, held)?).map_err(to_df)
     }
 }
 
@@ -218,15 +226,12 @@ impl Joining {
         work: Arc<Work>,
         env: Arc<QueryEnv>,
     ) -> DfResult<Joining> {
-        let (mut taken, mut _taken_held) = (Vec::new(), env.memory.empty());
-        if work.notes_partners() {
-            for rows in table.batches.iter().map(|columns| columns.first().map_or(0, Array::len)) {
-                _taken_held.grow((rows * size_of::<usize>()) as u64).map_err(|e| to_df(e.into()))?;
-                taken.push(vec![0; rows]);
-            }
-        }
+        let (noted, mut _taken_held) =
+            (if work.notes_partners() { table.rows as usize } else { 0 }, env.memory.empty());
+        room(&mut _taken_held, noted * size_of::<usize>())?;
+        let taken = vec![0; noted];
         let left = Some(left);
-        Ok(Joining { work, env, table, left, open: None, joined: 0, taken, _taken_held, partnered: 0, swept: 0 })
+        Ok(Joining { work, env, table, left, open: None, joined: 0, taken, _taken_held, partnered: 0, swept: NOBODY })
     }
 
     /// The next rows, which may be none.
@@ -267,7 +272,7 @@ impl Joining {
         }
         if pick == Pick::Once {
             for row in found.iter_mut().filter(|row| **row != NOBODY) {
-                if std::mem::replace(&mut self.taken[row.0 as usize][row.1 as usize], 1) != 0 {
+                if std::mem::replace(&mut self.taken[*row as usize], 1) != 0 {
                     *row = NOBODY;
                 }
             }
@@ -279,7 +284,7 @@ impl Joining {
         };
         let batch = filter_record_batch(batch, &found.iter().map(|row| Some(stays(row))).collect())?;
         found.retain(stays);
-        self.beside(batch.columns().to_vec(), &places(found.into_iter()), self.env.memory.empty())
+        self.beside(batch.columns().to_vec(), &found.into(), self.env.memory.empty())
     }
 
     /// Looks for the first candidate of each open row that meets the condition, over about a batch of pairs at a time.
@@ -336,7 +341,7 @@ impl Joining {
         for i in first..=at.row {
             let number = self.joined + i + 1;
             while let Some((_, row)) = met.next_if(|(own, _)| *own == i) {
-                let last = self.taken.get_mut(row.0 as usize).map(|rows| &mut rows[row.1 as usize]);
+                let last = self.taken.get_mut(row as usize);
                 if last.is_none_or(|last| std::mem::replace(last, number) != number) {
                     pairs.push((i, row));
                     self.partnered = number;
@@ -355,13 +360,16 @@ impl Joining {
         self.beside(left, &right, held)
     }
 
-    /// Of FULL, when the left has ended: the rows of the next kept batch that nobody has got.
+    /// Of FULL, when the left has ended: those of the next kept rows that nobody has got.
     fn unpartnered(&mut self) -> DfResult<Option<RecordBatch>> {
-        self.swept += 1;
-        let Some(taken) = self.taken.get(self.swept).filter(|_| self.work.kind == Join::Full) else { return Ok(None) };
-        let rows: Vec<_> = (0..taken.len()).filter(|i| taken[*i] == 0).map(|i| (self.swept, i)).collect();
+        let next = self.swept + 1..self.table.rows.min(self.swept.saturating_add(PAIRS as Row));
+        if self.work.kind != Join::Full || next.is_empty() {
+            return Ok(None);
+        }
+        self.swept = next.end - 1;
+        let rows = UInt32Array::from_iter_values(next.filter(|row| self.taken[*row as usize] == 0));
         let fields = self.work.schema.fields();
-        let of_left = &fields[..fields.len() - self.table.batches[0].len()];
+        let of_left = &fields[..fields.len() - self.table.columns.len()];
         let (mut held, first) = (self.env.memory.empty(), UInt32Array::from(vec![0; rows.len()]));
         let left = of_left.iter().map(|f| repeated(&new_null_array(f.data_type(), 1), &first, &mut held));
         self.beside(left.collect::<DfResult<_>>()?, &rows, held).map(Some)
@@ -391,10 +399,10 @@ impl Joining {
     fn beside(
         &self,
         mut columns: Vec<ArrayRef>,
-        partners: &[(usize, usize)],
+        partners: &UInt32Array,
         mut held: Reservation,
     ) -> DfResult<RecordBatch> {
-        for i in 0..self.table.batches[0].len() {
+        for i in 0..self.table.columns.len() {
             columns.push(self.table.picked(i, partners, &mut held)?);
         }
         let options = RecordBatchOptions::new().with_row_count(Some(partners.len()));
@@ -402,16 +410,12 @@ impl Joining {
     }
 }
 
-/// Kept rows as Arrow picks them.
-fn places(rows: impl Iterator<Item = Row>) -> Vec<(usize, usize)> {
-    rows.map(|(batch, row)| (batch as usize, row as usize)).collect()
+fn sides(pairs: &[(usize, Row)]) -> (UInt32Array, UInt32Array) {
+    let left = UInt32Array::from_iter_values(pairs.iter().map(|(i, _)| *i as u32));
+    (left, UInt32Array::from_iter_values(pairs.iter().map(|(_, row)| *row)))
 }
 
-fn sides(pairs: &[(usize, Row)]) -> (UInt32Array, Vec<(usize, usize)>) {
-    (UInt32Array::from_iter_values(pairs.iter().map(|(i, _)| *i as u32)), places(pairs.iter().map(|(_, row)| *row)))
-}
-
-/// Values of a column of the left at these places.
+/// Values of a column at these places.
 fn repeated(column: &ArrayRef, places: &UInt32Array, held: &mut Reservation) -> DfResult<ArrayRef> {
     room(held, copies::taken(column, places))?;
     Ok(take(column, places)?)

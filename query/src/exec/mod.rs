@@ -2,6 +2,7 @@
 
 pub mod array_join;
 pub mod before_limit;
+mod begun;
 mod behind_limit;
 mod chain;
 mod conditions;
@@ -59,6 +60,7 @@ mod time_bounds;
 pub mod totals;
 mod turns;
 mod unread;
+mod wide_join;
 mod wide_sort;
 pub mod window;
 

@@ -5,12 +5,13 @@
 //! each that it gives out the sort goes through all that it was given.
 
 use super::QueryEnv;
-use super::guard::{TARGET, over};
+use super::begun::{BYTES, Begun, row_bytes, rows_within, with_batch_rows};
+use super::guard::over;
 use super::node::{Env, over_one_input};
 use super::own::{OwnExec, owned};
-use arrow::array::{AsArray, RecordBatch};
+use arrow::array::RecordBatch;
 use arrow::compute::concat_batches;
-use datafusion::common::{DataFusionError, Result as DfResult};
+use datafusion::common::Result as DfResult;
 use datafusion::execution::TaskContext;
 use datafusion::physical_plan::sorts::sort::SortExec;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
@@ -18,12 +19,9 @@ use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
 };
 use futures::{Stream, StreamExt, TryStreamExt, stream};
-use olly_types::batch::{held_bytes, value_bytes};
-use parking_lot::Mutex;
+use olly_types::batch::held_bytes;
 use std::sync::Arc;
 
-/// Bytes of a batch of the sort, and of the rows that are looked at at most.
-const BYTES: u64 = 2 * TARGET;
 /// Batches that are made longer take one part in so many of what is looked at: later rows may be wider.
 const RUNS: u64 = 4;
 
@@ -79,8 +77,8 @@ impl ExecutionPlan for WideSortExec {
             let batch_rows = fitting(&context, row_bytes(&first), run_bytes, &env.0);
             let first = stream::iter(first).map(Ok);
             let all = if has_ended { first.boxed() } else { in_runs(first.chain(rows), batch_rows, run_bytes).boxed() };
-            let all = RecordBatchStreamAdapter::new(input.schema(), all);
-            let begun = Arc::new(Begun { input, rows: Mutex::new(Some(Box::pin(all))) });
+            let begun = Arc::new(Begun::over(input));
+            begun.hand_over(partition, all);
             over(sort, 0, |_| OwnExec::below_sort(begun, &env.0))?
                 .execute(partition, with_batch_rows(context, batch_rows))
         });
@@ -88,27 +86,11 @@ impl ExecutionPlan for WideSortExec {
     }
 }
 
-/// Bytes of the average row, as it is spilled.
-fn row_bytes(batches: &[RecordBatch]) -> u64 {
-    let columns = batches.iter().flat_map(RecordBatch::columns);
-    let bytes: u64 = columns.filter(|column| column.as_any_dictionary_opt().is_none()).map(value_bytes).sum();
-    bytes / batches.iter().map(RecordBatch::num_rows).sum::<usize>().max(1) as u64
-}
-
 /// Rows of a batch: no more than take [`BYTES`]. Where the query's batches are short for what its types may hold, as many as take
 /// `run_bytes`.
 fn fitting(context: &TaskContext, row_bytes: u64, run_bytes: u64, env: &QueryEnv) -> usize {
-    let within = |bytes: u64| (bytes / row_bytes.max(1)).max(1) as usize;
-    let narrow = within(run_bytes).min(super::source::batch_rows(env));
-    context.session_config().batch_size().max(narrow).min(within(BYTES))
-}
-
-fn with_batch_rows(context: Arc<TaskContext>, rows: usize) -> Arc<TaskContext> {
-    if rows == context.session_config().batch_size() {
-        return context;
-    }
-    let config = context.session_config().clone().with_batch_size(rows);
-    Arc::new(TaskContext::default().with_session_config(config).with_runtime(context.runtime_env()))
+    let narrow = rows_within(run_bytes, row_bytes).min(super::source::batch_rows(env));
+    context.session_config().batch_size().max(narrow).min(rows_within(BYTES, row_bytes))
 }
 
 /// The same rows, with batches put together until they have half of `rows` or of `bytes`.
@@ -133,32 +115,4 @@ fn in_runs(
         };
         Ok(joined.map(|batch| (batch, input)))
     })
-}
-
-/// One partition of an input that has been started.
-struct Begun {
-    input: Arc<dyn ExecutionPlan>,
-    rows: Mutex<Option<SendableRecordBatchStream>>,
-}
-
-impl std::fmt::Debug for Begun {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Begun")
-    }
-}
-
-impl DisplayAs for Begun {
-    fn fmt_as(&self, _: DisplayFormatType, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Begun")
-    }
-}
-
-impl ExecutionPlan for Begun {
-    over_one_input!("Begun", |own, input| Begun { input, rows: Mutex::new(own.rows.lock().take()) });
-    fn properties(&self) -> &Arc<PlanProperties> {
-        self.input.properties()
-    }
-    fn execute(&self, _: usize, _: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
-        self.rows.lock().take().ok_or_else(|| DataFusionError::Internal("rows that are read twice".into()))
-    }
 }

@@ -1,0 +1,84 @@
+//! Inputs whose first rows have been looked at before the operator that reads them begins.
+//!
+//! DataFusion's operators take the number of rows of their batches when they begin, and types do not tell how wide texts are.
+//! Invariant: each partition of the input is executed once.
+
+use super::node::over_one_input;
+use arrow::array::{AsArray, RecordBatch};
+use datafusion::common::Result as DfResult;
+use datafusion::execution::TaskContext;
+use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
+use datafusion::physical_plan::{
+    DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
+};
+use futures::Stream;
+use olly_types::batch::value_bytes;
+use parking_lot::Mutex;
+use std::collections::HashMap;
+use std::sync::Arc;
+
+/// Bytes of a batch that an operator puts together.
+pub(super) const BYTES: u64 = 2 * super::guard::TARGET;
+
+/// An input, of which some partitions may have been started.
+pub(super) struct Begun {
+    pub input: Arc<dyn ExecutionPlan>,
+    started: Mutex<HashMap<usize, SendableRecordBatchStream>>,
+}
+
+impl Begun {
+    pub(super) fn over(input: Arc<dyn ExecutionPlan>) -> Begun {
+        Begun { input, started: Mutex::default() }
+    }
+
+    /// Who executes this partition gets `rows`, which are all that it has.
+    pub(super) fn hand_over(&self, partition: usize, rows: impl Stream<Item = DfResult<RecordBatch>> + Send + 'static) {
+        self.started.lock().insert(partition, Box::pin(RecordBatchStreamAdapter::new(self.input.schema(), rows)));
+    }
+}
+
+impl std::fmt::Debug for Begun {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Begun")
+    }
+}
+
+impl DisplayAs for Begun {
+    fn fmt_as(&self, _: DisplayFormatType, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Begun")
+    }
+}
+
+impl ExecutionPlan for Begun {
+    over_one_input!("Begun", |own, input| Begun {
+        input,
+        started: Mutex::new(std::mem::take(&mut own.started.lock()))
+    });
+    fn properties(&self) -> &Arc<PlanProperties> {
+        self.input.properties()
+    }
+    fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
+        let started = self.started.lock().remove(&partition);
+        started.map_or_else(|| self.input.execute(partition, context), Ok)
+    }
+}
+
+/// Bytes of the average row, with a copy of its texts. Those of a dictionary are not copied for a row.
+pub(super) fn row_bytes(batches: &[RecordBatch]) -> u64 {
+    let columns = batches.iter().flat_map(RecordBatch::columns);
+    let bytes: u64 = columns.filter(|column| column.as_any_dictionary_opt().is_none()).map(value_bytes).sum();
+    bytes / batches.iter().map(RecordBatch::num_rows).sum::<usize>().max(1) as u64
+}
+
+/// How many such rows take `bytes`; one at least.
+pub(super) fn rows_within(bytes: u64, row_bytes: u64) -> usize {
+    (bytes / row_bytes.max(1)).max(1) as usize
+}
+
+pub(super) fn with_batch_rows(context: Arc<TaskContext>, rows: usize) -> Arc<TaskContext> {
+    if rows == context.session_config().batch_size() {
+        return context;
+    }
+    let config = context.session_config().clone().with_batch_size(rows);
+    Arc::new(TaskContext::default().with_session_config(config).with_runtime(context.runtime_env()))
+}
