@@ -16,6 +16,8 @@ BRANCHES = ", ".join(f"e = '{i}', {i}" for i in range(30))
 # `{f}` is the table.
 HISTOGRAMS = "(SELECT range(u, u + 41) AS counts, range(id % 2, 40 + id % 2) AS bounds FROM {f} WHERE id < 100000)"
 SPANS = "(SELECT id, intHash64(id) AS r, toLowCardinality(concat('operation ', toString(u % 3000))) AS op, m FROM {f})"
+# Attributes as the OpenTelemetry exporter's tables have them.
+POINTS = "(SELECT id, t, f, CAST(m, 'Map(LowCardinality(String), String)') AS attributes FROM {f})"
 SHAPES = {
     "join by alternatives": "SELECT count() FROM {f} a JOIN {f} b ON a.id = b.id * 2 OR a.id * 3 = b.id",
     "comma join": "SELECT sum(b.u) FROM {f} a, {f} b WHERE a.id = b.id",
@@ -36,6 +38,12 @@ SHAPES = {
     "the last row of each service": "SELECT sum(cityHash64(*)) FROM (SELECT k, m FROM {f} ORDER BY k, id DESC LIMIT 1 BY k)",
     "a window over each series": "SELECT sum(d) FROM (SELECT id - lagInFrame(id) OVER (PARTITION BY m ORDER BY id) AS d FROM {f})",
     "groups by attributes": "SELECT sum(cityHash64(*)) FROM (SELECT m, count() FROM {f} GROUP BY m)",
+    "series": f"SELECT sum(cityHash64(*)) FROM (SELECT attributes, toStartOfMinute(t), max(f) FROM {POINTS} GROUP BY 1, 2)",
+    "the points of each series as a list": "SELECT sum(cityHash64(points)) FROM (SELECT arraySort(groupArray((id, t, f))) AS points FROM {f} GROUP BY u % 1000)",
+    "lists of maps": "SELECT sum(length(maps[1])) FROM (SELECT groupArray(m) AS maps FROM {f} GROUP BY intDiv(id, 20))",
+    "series with a label": "SELECT sum(cityHash64(*)) FROM (SELECT m, count() FROM {f} GROUP BY m) WHERE m['host.name'] = 'host_7'",
+    "distinct points of series": f"SELECT sum(cityHash64(*)) FROM (SELECT DISTINCT * FROM {POINTS})",
+    "the last point of each series": f"SELECT sum(cityHash64(*)) FROM (SELECT * FROM {POINTS} ORDER BY id DESC LIMIT 1 BY attributes)",
     "operations sorted": f"SELECT sum(cityHash64(*)) FROM (SELECT * FROM {SPANS} ORDER BY r LIMIT 1 BY id % 1000)",
     "the first 5,000 operations": f"SELECT sum(cityHash64(*)) FROM (SELECT * FROM {SPANS} ORDER BY r LIMIT 5000)",
     "calls between operations": f"SELECT a.op, b.op, count() AS n FROM {SPANS} a JOIN {SPANS} b ON a.id = intDiv(b.id, 2) GROUP BY ALL ORDER BY n DESC, 1, 2 LIMIT 5",

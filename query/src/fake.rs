@@ -437,7 +437,7 @@ pub fn engine_with(
         stopped_merges: Arc::default(),
         parts: Arc::default(),
         dictionaries: Arc::default(),
-        uuid_turn: Arc::default(),
+        turns: Arc::default(),
         system,
         log: Arc::new(NoSystem),
         spill,

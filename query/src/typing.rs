@@ -16,7 +16,10 @@ pub fn common_type(types: &[Type]) -> Result<Type> {
     if types.iter().all(|t| t == first || same_storage(t, first)) {
         return Ok(first.clone());
     }
-    if types.iter().any(Type::is_named) {
+    // Beside a Nullable, the name of a SimpleAggregateFunction goes inside of it.
+    let goes_inside =
+        |t: &Type| t.simple().is_some() && t.can_be_nullable() && types.iter().any(|t| matches!(t, Type::Nullable(_)));
+    if types.iter().any(|t| t.is_named() && !goes_inside(t)) {
         let plain: Vec<Type> = types.iter().map(|t| t.unnamed().clone()).collect();
         // Where types differ by such names alone, the first one's stays.
         return if plain.iter().all(|t| t == first.unnamed()) { Ok(first.clone()) } else { common_type(&plain) };

@@ -64,7 +64,7 @@ fn parts_of(db: &Db) -> (Engine, Arc<Session>) {
         stopped_merges: Arc::default(),
         parts: Arc::default(),
         dictionaries: Arc::default(),
-        uuid_turn: Arc::default(),
+        turns: Arc::default(),
         processes: Arc::clone(&s.processes),
         system: Arc::clone(&s.system),
         log: Arc::clone(&s.log),

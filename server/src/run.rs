@@ -162,7 +162,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         stopped_merges: Arc::default(),
         parts: Arc::default(),
         dictionaries: Arc::default(),
-        uuid_turn: Arc::default(),
+        turns: Arc::default(),
         processes: Arc::clone(&processes),
         system,
         log: Arc::clone(&log) as Arc<_>,

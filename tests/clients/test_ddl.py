@@ -111,6 +111,47 @@ def test_of_statements_at_once_one_gets_a_uuid(ask, server):
     assert sorted(codes) == [0] * 5 + [57] * 15
 
 
+def at_once(server, all_of_them):
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(lambda sql: server.query(sql, database=DATABASE), all_of_them))
+
+
+@pytest.mark.parametrize("sql, tables", [
+    ("CREATE TABLE IF NOT EXISTS made ENGINE = Log AS SELECT k FROM given", 3),
+    ("CREATE OR REPLACE TABLE made ENGINE = Log AS SELECT k FROM given", 3),
+    ("CREATE OR REPLACE VIEW made AS SELECT k FROM given", 3),
+    ("CREATE MATERIALIZED VIEW IF NOT EXISTS made TO target POPULATE AS SELECT k FROM given", 3),
+    ("CREATE OR REPLACE MATERIALIZED VIEW made ENGINE = Memory POPULATE AS SELECT k FROM given", 4),
+])
+def test_creates_of_one_name_at_once(ask, server, sql, tables):
+    ask("CREATE TABLE given ENGINE = Memory AS SELECT number AS k FROM numbers(10)")
+    ask("CREATE TABLE target (k UInt64) ENGINE = Memory")
+    at_once(server, [sql] * 4)
+    assert server.query(f"SELECT count() FROM {DATABASE}.made") == "10\n"
+    assert server.query(f"SELECT count() FROM system.tables WHERE database = '{DATABASE}'") == f"{tables}\n"
+
+
+def test_replicas_that_are_made_at_once_have_the_same_rows(ask, server):
+    at_once(server, [f"CREATE TABLE r{n} (k UInt8) ENGINE = ReplicatedMergeTree('/at_once/{n // 4}', '{n}') ORDER BY k" for n in range(20)])
+    at_once(server, [f"INSERT INTO r{n} VALUES (1)" for n in range(0, 20, 4)])
+    assert [server.query(f"SELECT count() FROM {DATABASE}.r{n}") for n in range(20)] == ["1\n"] * 20
+
+
+def test_alters_of_one_table_at_once(ask, server):
+    ask("CREATE TABLE t (k UInt8) ENGINE = Memory")
+    at_once(server, [f"ALTER TABLE t ADD COLUMN c{n} UInt8" for n in range(40)])
+    assert server.query(f"SELECT count() FROM system.columns WHERE database = '{DATABASE}'") == "41\n"
+
+
+def test_a_cleared_column_of_a_memory_table_has_its_default(db):
+    """ClickHouse leaves the values."""
+    db.query("CREATE OR REPLACE TABLE cleared (k UInt8, a UInt8 DEFAULT 5) ENGINE = Memory")
+    db.query("ALTER TABLE cleared ADD COLUMN b UInt8 DEFAULT 6")
+    db.query("INSERT INTO cleared VALUES (1, 9, 9)")
+    db.query("ALTER TABLE cleared CLEAR COLUMN a, CLEAR COLUMN b")
+    assert db.rows("SELECT * FROM cleared") == [[1, 5, 6]]
+
+
 def main():
     target = pathlib.Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target"))
     program = os.environ.get("OLLY_RUN", target / "debug" / "examples" / "run")

@@ -1,4 +1,12 @@
 """The table function `file`: files below `user_files` in the data folder are written, described and read."""
+import lzma
+import socket
+import time
+import urllib.parse
+import zlib
+from concurrent.futures import ThreadPoolExecutor
+
+import pyarrow as pa
 import pytest
 
 from lib.server import QueryError
@@ -95,3 +103,77 @@ def test_links_lead_to_no_file_outside(db, server, tmp_path):
         assert not list(tmp_path.iterdir())
     finally:
         link.unlink()
+
+
+def given(server, name, data):
+    """`file` of a column of numbers that somebody has put there."""
+    (server.data / "user_files").mkdir(exist_ok=True)
+    (server.data / "user_files" / name).write_bytes(data)
+    return f"file('{name}', TSV, 'n UInt64')"
+
+
+@pytest.mark.parametrize("ending", ["gz", "deflate", "zst", "xz", "lz4", "bz2", "snappy"])
+def test_rows_follow_others_in_a_compressed_file(db, server, ending):
+    file = given(server, f"follow.{ending}", b"")
+    assert db.one(f"SELECT count() FROM {file}") == 0
+    for n in (1, 2):
+        db.query(f"INSERT INTO FUNCTION {file} VALUES ({n})")
+    assert db.rows(f"SELECT n FROM {file} ORDER BY n") == [[1], [2]]
+    data = (server.data / "user_files" / f"follow.{ending}").read_bytes()
+    assert refused(db, f"SELECT * FROM {given(server, f'cut.{ending}', data + data[:4])}") == 271
+
+
+def test_nothing_follows_brotli(db, server):
+    one = pa.compress(b"1\n", "brotli", asbytes=True)
+    assert refused(db, f"INSERT INTO FUNCTION {given(server, 'one.br', one)} VALUES (2)") == 641
+    assert refused(db, f"SELECT * FROM {given(server, 'two.br', one + one)}") == 271
+
+
+def test_a_file_may_have_a_larger_window_than_a_body(db, server):
+    data = lzma.compress(b"1\n", filters=[{"id": lzma.FILTER_LZMA2, "preset": 0, "dict_size": 64 << 20}])
+    assert db.rows(f"SELECT * FROM {given(server, 'nine.xz', data)}") == [[1]]
+
+
+def test_bodies_of_several_streams_and_of_none(db):
+    db.query("CREATE OR REPLACE TABLE streams (n UInt8) ENGINE = Memory")
+    for body in (b"", zlib.compress(b"1\n") + zlib.compress(b"2\n")):
+        db.raw("INSERT INTO streams FORMAT TSV", body, headers={"Content-Encoding": "deflate"})
+    assert db.rows("SELECT n FROM streams ORDER BY n") == [[1], [2]]
+
+
+def test_an_insert_that_fails_leaves_the_file_as_it_was(db, server):
+    file = given(server, "failed.zst", b"")
+    db.query(f"INSERT INTO FUNCTION {file} VALUES (7)")
+    assert refused(db, f"INSERT INTO FUNCTION {file} SELECT throwIf(number = 1300000) FROM numbers(1400000)", max_block_size=1000) == 395
+    db.query(f"INSERT INTO FUNCTION {file} VALUES (8)")
+    assert db.rows(f"SELECT n FROM {file} ORDER BY n") == [[7], [8]]
+
+
+def test_an_insert_that_fails_leaves_what_another_wrote(db, server):
+    file, path = given(server, "replaced.tsv", b"1\n2\n3\n"), server.data / "user_files" / "replaced.tsv"
+    query = urllib.parse.quote(f"INSERT INTO FUNCTION {file} FORMAT TSV")
+    with socket.create_connection(("127.0.0.1", server.port("clickhouse-http"))) as peer:
+        peer.sendall(f"POST /?query={query} HTTP/1.1\r\nHost: x\r\nContent-Length: 9000000\r\n\r\n".encode() + b"0\n" * 1_200_000)
+        deadline = time.monotonic() + 60
+        while path.stat().st_size < 2 << 20:
+            assert time.monotonic() < deadline
+            time.sleep(0.01)
+        path.unlink()
+        path.write_bytes(b"5\n")
+    db.query(f"INSERT INTO FUNCTION {file} VALUES (6)")
+    assert db.rows(f"SELECT n FROM {file} ORDER BY n") == [[5], [6]]
+
+
+def test_inserts_into_one_file_at_once(db, server):
+    file = "file('at_once.gz', TSVWithNames, 'n UInt64')"
+    with ThreadPoolExecutor(3) as pool:
+        list(pool.map(server.query, [f"INSERT INTO FUNCTION {file} SELECT number FROM numbers(100000)"] * 3))
+    assert db.one(f"SELECT count() FROM {file}") == 300000
+
+
+def test_the_name_beside_a_taken_one_has_one_writer(db, server):
+    insert = "INSERT INTO FUNCTION file('beside/{}.parquet') SELECT number FROM numbers(10) WHERE NOT sleepEachRow(0.02)".format
+    db.query(insert("a"))
+    with ThreadPoolExecutor(2) as pool:
+        list(pool.map(lambda name: server.query(insert(name), engine_file_allow_create_multiple_files=1), ["a", "a.1"]))
+    assert db.one("SELECT count() FROM file('beside/*.parquet')") == 30

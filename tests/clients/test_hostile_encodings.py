@@ -128,7 +128,7 @@ def test_long_statements_at_once(shared, encoding, pack, settings):
 @pytest.mark.parametrize("encoding, body, senders", [("bz2", bz2.compress(b"ab" * 440_000)[:-12], 400), ("identity", b" " * 600_000, 600)], ids=["bzip2", "SQL"])
 def test_senders_that_pause(own, encoding, body, senders):
     server = own("--memory", f"{BUDGET_MIB}MiB").start()
-    head = f"POST /?query=SELECT HTTP/1.1\r\nHost: x\r\nContent-Encoding: {encoding}\r\nContent-Length: {len(body) + 1}\r\n\r\n"
+    head = f"POST /?query=SELECT&max_query_size=0 HTTP/1.1\r\nHost: x\r\nContent-Encoding: {encoding}\r\nContent-Length: {len(body) + 1}\r\n\r\n"
     with contextlib.ExitStack() as stack:
         peers = [stack.enter_context(socket.create_connection(("127.0.0.1", server.port("clickhouse-http")))) for _ in range(senders)]
         for peer in peers:

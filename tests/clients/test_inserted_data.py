@@ -1,5 +1,6 @@
 """What tables hold after INSERT … FORMAT of data that leaves fields out, has NULLs, more columns or other types, beside chDB."""
 import datetime
+import gzip
 import io
 
 import pytest
@@ -30,6 +31,8 @@ TEXTS = [
     ("a Int8, b String", "TSKV", "a=1\tb=hello\na=2\tb=hel"),
     ("a Int8", "JSONEachRow", '[{"a":1},{"a":2}'),
     ("a Int8", "JSONEachRow", '[{"a":1},{"a":2}]'),
+    ("a Int8", "JSON", '[{"a":1},{"a":2}'),
+    ("a Int8", "JSON", '[{"a":1},{"a":2}]'),
     ("a Int8", "JSONObjectEachRow", '{"x":{"a":4},'),
     ("x String", "JSONEachRow", '{"x":"a\\udc80"}'),
     ("x Enum8('a' = 1, '2' = 3, 'b' = 2)", "JSONEachRow", '{"x":2}{"x":"2"}'),
@@ -166,6 +169,45 @@ def test_nulls_and_unknown_columns_by_settings(check, peer, name, setting):
 def test_other_types_than_were_written(check, peer, case):
     columns, name, query = case
     check(columns, name, peer.session.query(query, name).bytes())
+
+
+@pytest.mark.parametrize("version", ["1.0", "2.0"])
+def test_checksums_of_parquet(check, version):
+    file = io.BytesIO()
+    parquet.write_table(pa.table({"x": ["one", None, "two"]}), file, compression="none", write_page_checksum=True, write_statistics=False, data_page_version=version)
+    damaged = file.getvalue().replace(b"two", b"twa")
+    check("x String", "Parquet", file.getvalue())
+    check("x String", "Parquet", damaged)
+    check("x String", "Parquet", damaged, "input_format_parquet_verify_checksums = 0")
+
+
+@pytest.mark.parametrize("five, fewer", [(b"\x16\x0a\x19\x1c", b"\x16\x00\x19\x1c"), (b"\x15\x0a\x15\x00", b"\x15\x04\x15\x00")], ids=["footer", "page"])
+def test_parquet_that_tells_of_fewer_rows_than_its_groups(check, five, fewer):
+    file = io.BytesIO()
+    parquet.write_table(pa.table({"a": pa.array(range(5), pa.int32())}), file, compression="none", write_statistics=False, use_dictionary=False, store_schema=False)
+    assert five in file.getvalue()
+    check("a Int32", "Parquet", file.getvalue().replace(five, fewer, 1))
+
+
+def test_damaged_avro(check, peer):
+    data = peer.session.query("SELECT 'two' AS x SETTINGS output_format_avro_codec = 'snappy'", "Avro").bytes()
+    count = data.index(data[-16:]) + 16
+    check("x String", "Avro", data)
+    check("x String", "Avro", data.replace(b"two", b"twa"))
+    check("x String", "Avro", data[:count] + b"\x01" + data[count + 1:])  # -1 rows
+
+
+def test_one_arrow_file_behind_another(check, peer):
+    files = (peer.session.query(f"SELECT toInt32(number) AS a, 'xy' || toString(a + 10) AS b FROM numbers({n})", "Arrow").bytes() for n in (2, 20))
+    check("a Int32, b String", "Arrow", b"".join(files))
+
+
+def test_the_body_is_read_behind_the_end_of_a_document(db):
+    db.query("CREATE TABLE t (a Int8) ENGINE = Memory")
+    packed = gzip.compress(b'{"meta": [{"name": "a", "type": "Int8"}], "data": [{"a": 1}]}' + b" " * 600_000)
+    with pytest.raises(QueryError, match="Cannot decode"):
+        db.raw("INSERT INTO t FORMAT JSON", packed[:-8] + bytes(4) + packed[-4:], headers={"Content-Encoding": "gzip"})
+    db.raw("INSERT INTO t FORMAT JSON", packed, headers={"Content-Encoding": "gzip"})
 
 
 @pytest.mark.parametrize("name, row", [("CSV", "{},{}\n"), ("JSONEachRow", '{{"id":{},"s":"{}"}}\n')])

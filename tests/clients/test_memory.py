@@ -134,3 +134,12 @@ def test_a_join_with_one_partner_keeps_the_keys_of_dictionaries(own):
     server = own("--memory", f"{BUDGET_MIB}MiB").start()
     kept = "SELECT number, CAST(arrayMap(i -> toString(i), range(120)), 'Array(LowCardinality(String))') AS tags FROM numbers(200000)"
     assert server.query(f"SELECT countIf(tags[120] = '119') FROM numbers(1000) a ANY LEFT JOIN ({kept}) b ON a.number * 7 = b.number") == "1000\n"
+
+
+def test_the_sides_of_a_join_do_not_hold_their_memory_at_once(own):
+    """Each takes 105 MB while it is read."""
+    server = own("--memory", f"{BUDGET_MIB}MiB").start()
+    side = """(SELECT x.number AS k, toString(y.number) AS s FROM numbers(2000000) x JOIN numbers(2000000) y ON intHash64(x.number) = intHash64(y.number)
+               WHERE (x.number + y.number) % 200 = 0)"""
+    sql = f"SELECT count(), max(a.s), max(b.s) FROM {side} a JOIN {side} b ON a.k = b.k SETTINGS max_threads = 1, max_memory_usage = 160000000"
+    assert server.query(sql) == "20000\t999900\t999900\n"

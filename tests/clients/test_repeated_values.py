@@ -91,3 +91,8 @@ def test_wide_rows_are_joined(small, streamed, kept, on, pairs):
     """Few of a batch find a partner, and a batch of those would take more than the server's memory."""
     join = f"({streamed} WHERE number < 1e9) a JOIN ({kept} WHERE number < 1e9) b ON {on}"
     assert small.query(f"SELECT countIf(length(s) > 200000) FROM {join}") == f"{pairs}\n"
+
+
+def test_wide_rows_pass_an_outer_join_with_no_rows(small):
+    join = f"(SELECT number, {TEXT} FROM numbers(4000) WHERE number < 1e9) a LEFT JOIN (SELECT number FROM numbers(4000) WHERE number > 1e9) b USING number"
+    assert small.query(f"SELECT countIf(length(s) > 200000) FROM {join}") == "4000\n"

@@ -469,6 +469,20 @@ def test_a_view_gets_its_name_when_it_is_populated(own):
     assert (server.query("SHOW TABLES"), server.query("SELECT count() FROM v")) == (tables, "2\n")
 
 
+def test_a_dictionary_that_was_being_loaded_does_not_undo_a_reload(own):
+    server = own().start()
+    server.query("CREATE TABLE x ENGINE = Memory AS SELECT 1 AS k, 1 AS v")
+    server.query("CREATE DICTIONARY d (k UInt64, v UInt64) PRIMARY KEY k LAYOUT(HASHED()) LIFETIME(0) "
+                 "SOURCE(CLICKHOUSE(QUERY 'SELECT k, v + sleepEachRow(0.5) AS v FROM default.x'))")
+    asked = "SELECT dictGet(d, 'v', 1)"
+    with concurrent.futures.ThreadPoolExecutor(1) as pool:
+        slow = running(server, pool, asked)
+        server.query("TRUNCATE TABLE x")
+        server.query("SYSTEM RELOAD DICTIONARY d")
+        slow.result()
+    assert server.query(asked) == "0\n"
+
+
 def test_a_type_longer_than_anyone_may_write_is_stored(own):
     server = own().start()
     members = ", ".join(f"'{i:0200}'" for i in range(1000))

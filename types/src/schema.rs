@@ -80,6 +80,9 @@ pub struct ColumnDef {
     /// missing) in those from before. These have the value of `former` in its place, or else the default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub since: Option<ColumnId>,
+    /// Rows from before have what the type has, whatever the default: as ClickHouse reads those of a Memory table.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub blank: bool,
     /// The hidden column that this one was before its type changed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub former: Option<ColumnId>,
@@ -99,6 +102,9 @@ pub struct ColumnDef {
     /// Its own SETTINGS, each with its value: recorded and shown.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub settings: Vec<(String, String)>,
+    /// As [`TableSchema::written_settings`].
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub written_settings: BTreeMap<String, String>,
 }
 
 impl ColumnDef {
@@ -115,12 +121,14 @@ impl ColumnDef {
             role: None,
             hidden: false,
             since: None,
+            blank: false,
             former: None,
             undone: false,
             kept: None,
             ttl: None,
             statistics: None,
             settings: Vec::new(),
+            written_settings: BTreeMap::new(),
         }
     }
     /// The type in which parts are written.
@@ -231,6 +239,9 @@ pub struct ProjectionDef {
     /// Of `WITH SETTINGS (…)`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub settings: Vec<(String, String)>,
+    /// As [`TableSchema::written_settings`].
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub written_settings: BTreeMap<String, String>,
 }
 
 /// `CONSTRAINT name CHECK expression`: an INSERT of a row without it fails. With `assume` it is taken for true.
@@ -408,10 +419,13 @@ impl TableSchema {
     pub fn column_named(&self, name: &str) -> Option<&ColumnDef> {
         self.columns.iter().find(|c| &*c.name == name)
     }
+    /// The columns that MODIFY ORDER BY has added to the key of a table that folds rows.
+    pub fn added_keys(&self) -> impl Iterator<Item = &ColumnDef> {
+        self.fold.iter().flat_map(|fold| &fold.added_keys).filter_map(|name| self.column_named(name))
+    }
     /// The columns in which rows are equal that merges fold.
     pub fn folding_key(&self) -> Vec<ColumnId> {
-        let added = self.fold.iter().flat_map(|fold| &fold.added_keys).filter_map(|name| self.column_named(name));
-        self.sort_key.iter().copied().chain(added.map(|c| c.id)).collect()
+        self.sort_key.iter().copied().chain(self.added_keys().map(|c| c.id)).collect()
     }
     pub fn column_with_role(&self, role: Role) -> Option<&ColumnDef> {
         self.columns.iter().find(|c| c.role == Some(role))

@@ -243,5 +243,10 @@ fn of_block(
     let rest = file.get(offset..).and_then(|rest| rest.split_at_checked(head));
     let (metadata, _) = rest.filter(|(_, body)| length <= body.len()).ok_or_else(outside)?;
     let metadata = metadata.get(if metadata.starts_with(&CONTINUATION) { 8 } else { 4 }..).ok_or_else(outside)?;
-    decoder.decode(message(metadata)?, (&file.slice_with_length(offset + head, length), 0), room)
+    let message = message(metadata)?;
+    // As where one file follows another: the last index points into the first file.
+    if message.header_as_record_batch().is_some() && message.bodyLength() != b.bodyLength() {
+        return Err(bad("a record batch is not as long as the footer says"));
+    }
+    decoder.decode(message, (&file.slice_with_length(offset + head, length), 0), room)
 }

@@ -53,9 +53,7 @@ impl Codec {
             }
             Codec::Snappy => {
                 let mut packed = snap::raw::Encoder::new().compress_vec(bytes).map_err(|e| failed(&e))?;
-                let mut sum = flate2::Crc::new();
-                sum.update(bytes);
-                packed.extend_from_slice(&sum.sum().to_be_bytes());
+                packed.extend_from_slice(&super::checks::crc32(bytes).to_be_bytes());
                 packed
             }
             Codec::Zstd => zstd::bulk::compress(bytes, 0).map_err(|e| failed(&e))?,

@@ -5,6 +5,7 @@
 use super::FormatOptions;
 use super::avro::Codec;
 use super::avro_schema::{Schema, bad};
+use super::checks::crc32;
 use super::read::Rows;
 use super::text_read::named_by;
 use crate::block::Given;
@@ -166,6 +167,9 @@ impl AvroReader {
 
 async fn block(input: &mut dyn Input, head: &Head) -> Result<Rest> {
     let rows = unzigzag(read_varint(input).await?);
+    if rows < 0 {
+        return Err(bad(format!("a block of {rows} rows")));
+    }
     let packed = sized(input, MAX_BLOCK).await?;
     if read_array::<16>(input).await? != head.mark {
         return Err(bad("Sync mark does not match"));
@@ -194,11 +198,15 @@ fn unpack(codec: Codec, packed: Vec<u8>) -> Result<Vec<u8>> {
         Codec::Deflate => bounded(&mut flate2::read::DeflateDecoder::new(&*packed)),
         Codec::Zstd => bounded(&mut zstd::Decoder::new(&*packed).map_err(bad)?),
         Codec::Snappy => {
-            let body = packed.get(..packed.len().saturating_sub(4)).unwrap_or_default();
+            let (body, told) = packed.split_last_chunk::<4>().ok_or_else(|| bad("a block has no checksum"))?;
             if snap::raw::decompress_len(body).map_err(bad)? > MAX_BLOCK {
                 return Err(bad("a block is too large"));
             }
-            snap::raw::Decoder::new().decompress_vec(body).map_err(bad)
+            let values = snap::raw::Decoder::new().decompress_vec(body).map_err(bad)?;
+            if crc32(&values) != u32::from_be_bytes(*told) {
+                return Err(bad("Checksum did not match for Snappy compression"));
+            }
+            Ok(values)
         }
     }
 }
@@ -328,7 +336,7 @@ fn read(
         }
         (Schema::Null, Type::Nothing) => Err(Error::unsupported("values of the type Nothing in Avro")),
         (Schema::Null, _) if o.avro_null_as_default || o.text.null_as_default => {
-            out.append_default();
+            out.append_blank();
             Ok(())
         }
         (Schema::Null, _) => Err(misfit()),

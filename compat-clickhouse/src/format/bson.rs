@@ -304,7 +304,7 @@ fn read(c: &mut Cursor<'_>, kind: u8, ty: &Type, o: &TextOptions, out: &mut Colu
     }
     match (kind, inner) {
         (NULL, _) if ty.is_nullable() => out.append_null(),
-        (NULL, _) if o.null_as_default => out.append_default(),
+        (NULL, _) if o.null_as_default => out.append_blank(),
         (DOUBLE, t) if t.is_float() => out.append_float(f64::from_le_bytes(fixed(c)?))?,
         (BINARY | TEXT | 0x0d | 0x0e, t) => {
             let b = bytes(c, kind)?;

@@ -135,3 +135,10 @@ fn needs_no_cast(own: &Type, wanted: &Type, null_as_default: bool) -> bool {
         (a, b) => a.with_all_digits() == b.with_all_digits(),
     }
 }
+
+/// The checksum of Avro's blocks and Parquet's pages.
+pub(super) fn crc32(bytes: &[u8]) -> u32 {
+    let mut sum = flate2::Crc::new();
+    sum.update(bytes);
+    sum.sum()
+}

@@ -182,7 +182,7 @@ pub(super) fn csv_value(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, out: &
                 return Err(Error::new(Code::IncorrectData, "a tuple has too few columns"));
             }
             if !csv_value(c, t, o, part)? {
-                part.append_default();
+                part.append_blank();
             }
         }
         out.close_tuple()?;
@@ -263,7 +263,7 @@ fn nested(text: &[u8], element: &Type, o: &FormatOptions, out: &mut ColumnBuilde
             csv_value(&mut Cursor::whole(rest.get(..n).unwrap_or_default()), element, o, items)?
         };
         if !read {
-            items.append_default();
+            items.append_blank();
         }
         blanks(&mut c, o);
     }

@@ -251,15 +251,15 @@ pub(super) fn rest(c: &mut Cursor<'_>) -> Result<()> {
 /// JSON and JSONCompact: rows in the field `data`, behind `meta`. Without `meta` JSON's rows are read as JSONEachRow.
 pub struct Json {
     compact: Option<CompactEachRow>,
-    /// There is no `meta`.
-    bare: bool,
+    /// Where there is no `meta`.
+    bare: Option<EachRow>,
     /// The rows stand in an array, which must end.
     open: bool,
 }
 
 impl Json {
     pub fn new(columns: &[(String, Type)], compact: bool) -> Json {
-        Json { compact: compact.then(|| CompactEachRow::new(columns, false, false, false)), bare: false, open: false }
+        Json { compact: compact.then(|| CompactEachRow::new(columns, false, false, false)), bare: None, open: false }
     }
 }
 
@@ -273,8 +273,8 @@ impl RowParser for Json {
         let object = c.eat(b'{');
         c.skip_space();
         let first = if object && c.peek() == Some(b'"') { key(c)? } else { String::new() };
-        self.bare = first != "meta";
-        if self.bare {
+        self.bare = (first != "meta").then(EachRow::default);
+        if self.bare.is_some() {
             if self.compact.is_some() {
                 return Err(no_meta(&first));
             }
@@ -294,8 +294,8 @@ impl RowParser for Json {
     }
 
     fn row(&mut self, c: &mut Cursor<'_>, rows: &mut Rows, last: bool) -> Result<Step> {
-        if self.bare {
-            return EachRow::default().row(c, rows, last);
+        if let Some(bare) = &mut self.bare {
+            return bare.row(c, rows, last);
         }
         c.skip_space();
         if c.eat(b',') {

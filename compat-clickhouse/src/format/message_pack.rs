@@ -289,7 +289,7 @@ fn read(c: &mut Cursor<'_>, ty: &Type, null_as_default: bool, out: &mut ColumnBu
         );
     match token(c)? {
         Token::Nil if ty.is_nullable() => out.append_null(),
-        Token::Nil if null_as_default => out.append_default(),
+        Token::Nil if null_as_default => out.append_blank(),
         Token::Nil => return Err(misfit("nil")),
         Token::Bool(b) if matches!(inner, Type::Bool | Type::UInt8) => out.append_int(i128::from(b))?,
         Token::Bool(_) => return Err(misfit("bool")),

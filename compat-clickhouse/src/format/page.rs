@@ -125,6 +125,7 @@ fn settings(kind: Kind) -> &'static [&'static str] {
             "output_format_parquet_datetime_as_uint32",
             "input_format_parquet_allow_missing_columns",
             "input_format_parquet_case_insensitive_column_matching",
+            "input_format_parquet_verify_checksums",
         ],
         Kind::Pretty(_) => &[
             "output_format_pretty_max_rows",

@@ -3,6 +3,7 @@
 //!
 //! Invariant: nothing here allocates by a number that was read.
 
+use super::checks::crc32;
 use super::parquet_thrift::{Compact, DEPTH, FILE, Item, PAGE_HEADER};
 use olly_types::{Code, Error, Result, Type, limits};
 use parquet::basic::Type as Physical;
@@ -102,11 +103,11 @@ pub(super) struct Sizes {
     pub values: usize,
 }
 
-/// Looks at the headers of all pages.
+/// Looks at the headers of all pages. `verify`: also at the checksums of those that have one.
 ///
 /// # Errors
-/// 117 for pages that lie outside of the file, or unpack to more than the bounds.
-pub(super) fn check_pages(file: &[u8], metadata: &ParquetMetaData) -> Result<Sizes> {
+/// 117 for pages that lie outside of the file, are damaged, lack rows, or unpack to more than the bounds.
+pub(super) fn check_pages(file: &[u8], metadata: &ParquetMetaData, verify: bool) -> Result<Sizes> {
     let (mut sizes, mut left) = (Sizes::default(), file.len());
     for group in metadata.row_groups() {
         let mut side_by_side = 0;
@@ -117,6 +118,9 @@ pub(super) fn check_pages(file: &[u8], metadata: &ParquetMetaData) -> Result<Siz
             let (mut c, mut largest, mut values, mut of_a_word) = (Compact::new(chunk), 0, 0usize, 0);
             while !c.bytes.is_empty() {
                 let page = Header::read(&mut c)?;
+                if verify && page.checksum.is_some_and(|told| told != crc32(page.stored)) {
+                    return Err(bad("Page CRC checksum verification failed"));
+                }
                 largest = page.size.max(largest);
                 if page.is_dictionary {
                     of_a_word = page.size / page.values.max(1);
@@ -126,6 +130,10 @@ pub(super) fn check_pages(file: &[u8], metadata: &ParquetMetaData) -> Result<Siz
                     let beside = page.values * of_nested(column.column_descr());
                     sizes.values = sizes.values.saturating_add(unpacked + beside);
                 }
+            }
+            // The library ends where the pages do, whatever rows the group has.
+            if (values as i64) < group.num_rows() {
+                return Err(bad(format!("{values} values in a row group of {} rows", group.num_rows())));
             }
             // Runs of equal values take no bytes; without them there are not many more values than bits.
             if nested && values > NESTED.min((1 << 22) + 64 * chunk.len()) {
@@ -184,6 +192,10 @@ pub(super) struct Header<'a> {
     pub size: usize,
     values: usize,
     is_dictionary: bool,
+    /// CRC-32 of `stored`.
+    checksum: Option<u32>,
+    /// All bytes behind its header.
+    stored: &'a [u8],
     /// Those of its bytes that the codec reads.
     pub packed: &'a [u8],
 }
@@ -203,6 +215,7 @@ impl<'a> Header<'a> {
             },
             2 => c.size().map(|n| page.size = n),
             3 => c.size().map(|n| length = n),
+            4 => c.int().map(|n| page.checksum = Some(n as u32)),
             5 | 7 | 8 => {
                 if id == 8 {
                     (levels, is_packed) = ([0; 2], true);
@@ -223,8 +236,8 @@ impl<'a> Header<'a> {
         if page.size > PAGE || page.is_dictionary && page.values > page.size {
             return Err(bad(format!("a page of {} values in {} bytes", page.values, page.size)));
         }
-        let bytes = c.take(length as u64)?;
-        page.packed = bytes.get(levels[0] + levels[1]..).filter(|_| is_packed).unwrap_or_default();
+        page.stored = c.take(length as u64)?;
+        page.packed = page.stored.get(levels[0] + levels[1]..).filter(|_| is_packed).unwrap_or_default();
         Ok(page)
     }
 }

@@ -22,6 +22,7 @@ use std::sync::Arc;
 pub struct ParquetReader {
     rows: Option<Rows>,
     wanted: Wanted,
+    verify: bool,
 }
 
 struct Rows {
@@ -43,7 +44,8 @@ const BYTES: usize = 32 << 20;
 impl ParquetReader {
     /// `columns`: those of the table.
     pub fn new(columns: &[(String, Type)], options: &FormatOptions) -> ParquetReader {
-        ParquetReader { rows: None, wanted: Wanted::new(columns, options, options.parquet_columns) }
+        let wanted = Wanted::new(columns, options, options.parquet_columns);
+        ParquetReader { rows: None, wanted, verify: options.parquet_checksums }
     }
 
     pub async fn next(&mut self, input: &mut dyn Input) -> Result<Option<Block>> {
@@ -57,7 +59,8 @@ impl ParquetReader {
                 let held = file.len() + check_footer(&file)?;
                 input.keep(held)?;
                 let meter = Meter::new(input.memory());
-                let rows = guarded(|| open(file.into(), held, meter))?;
+                let verify = self.verify;
+                let rows = guarded(|| open(file.into(), held, meter, verify))?;
                 self.rows.insert(rows)
             }
         };
@@ -78,15 +81,15 @@ impl ParquetReader {
 /// The columns that a file describes.
 pub(super) fn fields(file: &[u8]) -> Result<Vec<FieldRef>> {
     check_footer(file)?;
-    guarded(|| open(Bytes::copy_from_slice(file), 0, Meter::default())).map(|rows| rows.fields)
+    guarded(|| open(Bytes::copy_from_slice(file), 0, Meter::default(), false)).map(|rows| rows.fields)
 }
 
 /// `held`: the memory of the file and its footer. No page is read yet.
-fn open(file: Bytes, held: usize, meter: Meter) -> Result<Rows> {
+fn open(file: Bytes, held: usize, meter: Meter, verify: bool) -> Result<Rows> {
     let plain =
         ArrowReaderMetadata::load(&file, ArrowReaderOptions::new().with_skip_arrow_metadata(true)).map_err(bad)?;
     let metadata = Arc::clone(plain.metadata());
-    let sizes = check_pages(&file, &metadata)?;
+    let sizes = check_pages(&file, &metadata, verify)?;
     // Texts of a dictionary are not repeated: views of its page.
     let viewed: Fields = plain.schema().fields().iter().map(viewed).collect();
     let schema = plain.parquet_schema();
@@ -98,10 +101,11 @@ fn open(file: Bytes, held: usize, meter: Meter) -> Result<Rows> {
         return Err(bad(format!("rows of {fixed} bytes")));
     };
     let rows = (VALUES / schema.num_columns().max(1)).clamp(256, ROWS).min(fit);
-    let rows = rows.min(metadata.file_metadata().num_rows() as usize);
+    let told = metadata.file_metadata().num_rows() as usize;
     let mut source = Source { file, metadata, meter: Arc::new(Mutex::new(meter)), rows };
     let of_a_row = sizes.values / source.num_rows().max(1);
-    source.rows = rows.min((BYTES / of_a_row.max(1)).max(1));
+    // A footer may say 0 of groups that have rows, and a batch of 0 rows would be the end.
+    source.rows = rows.min(told.max(source.num_rows())).min((BYTES / of_a_row.max(1)).max(1));
     let batches =
         ParquetRecordBatchReader::try_new_with_row_groups(&levels, &source, source.rows, None).map_err(bad)?;
     Ok(Rows { batches, fields, held: held + sizes.largest, meter: source.meter })

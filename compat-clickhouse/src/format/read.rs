@@ -67,7 +67,7 @@ pub struct Rows {
     builders: Vec<ColumnBuilder>,
     /// By column, up to the last row that omits it: whether a row does.
     omitted: Vec<Vec<bool>>,
-    /// By column: whether the row at hand names it, be it without a value. Empty where omitted columns are not refused.
+    /// By column: whether the row at hand names it, be it without a value. Empty where rows have no names.
     mentioned: Vec<bool>,
     /// Whole rows.
     count: usize,
@@ -84,7 +84,7 @@ impl Rows {
         let names = Names::new(&columns, options.names);
         let builders: Vec<_> = columns.iter().map(|(_, ty)| ColumnBuilder::new(ty)).collect();
         let omitted = vec![Vec::new(); columns.len()];
-        let mentioned = vec![false; if options.omitted_as_null { columns.len() } else { 0 }];
+        let mentioned = Vec::new();
         let swelling = builders.iter().any(ColumnBuilder::may_swell).then(Swelling::default);
         Rows { columns, options, names, builders, omitted, mentioned, count: 0, look_at: 1, skipped: 0, swelling }
     }
@@ -114,13 +114,15 @@ impl Rows {
 
     /// Notes that the row names a column.
     pub fn mention(&mut self, column: usize) {
+        self.mentioned.resize(self.columns.len(), false);
         if let Some(mentioned) = self.mentioned.get_mut(column) {
             *mentioned = true;
         }
     }
 
     /// Error 53 where the row may not omit a column that it has not named.
-    pub fn check_mentioned(&self) -> Result<()> {
+    pub fn check_mentioned(&mut self) -> Result<()> {
+        self.mentioned.resize(self.columns.len(), false);
         self.options.check_omitted(&self.columns, |at| self.mentioned.get(at) == Some(&false) && !self.has(at))
     }
 
@@ -235,11 +237,13 @@ impl Rows {
         self.swelling.iter_mut().for_each(|own| *own = Swelling::default());
     }
 
-    /// Ends a row; columns that got no value are omitted ones.
+    /// Ends a row; columns that got no value are omitted ones. In an Enum that is 0, unless a row of names lacks it.
     pub(super) fn commit(&mut self) {
-        for (builder, omitted) in self.builders.iter_mut().zip(&mut self.omitted) {
+        for (at, (builder, omitted)) in self.builders.iter_mut().zip(&mut self.omitted).enumerate() {
             if builder.len() == self.count {
-                builder.append_default();
+                let unnamed = self.mentioned.get(at) == Some(&false);
+                let append = if unnamed { ColumnBuilder::append_default } else { ColumnBuilder::append_blank };
+                append(builder);
                 omitted.resize(self.count, false);
                 omitted.push(true);
             }

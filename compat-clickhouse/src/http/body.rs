@@ -3,7 +3,7 @@
 //! Invariant: a body that comes slowly holds no thread, and one that unpacks to much holds no more than a chunk of it.
 
 use super::encode::Encoding;
-use super::feed::{Feed, Lz4Frames};
+use super::feed::{BrotliStream, Feed, Lz4Frames, ZlibStreams};
 use super::guard::Guarded;
 use crate::input::{Input, asked_for};
 use async_trait::async_trait;
@@ -18,6 +18,8 @@ const CHUNK: usize = 64 << 10;
 const ZSTD_WINDOW_LOG: u32 = 23;
 /// Memory that an xz decoder may take: enough for what all presets up to 7 make.
 const XZ_MEMORY: u64 = 20 << 20;
+/// The largest window of either in a file, as a power of two: that of `zstd --long`, and enough for `xz -9`.
+const FILE_WINDOW_LOG: u32 = 27;
 
 /// What the decoder of an encoding has filled of its window, once it gave so many bytes. Some fill it before they give any.
 fn window(encoding: Encoding, unpacked: usize) -> usize {
@@ -38,6 +40,8 @@ pub struct BodyInput {
     /// For the decoder's window.
     held: Reservation,
     unpacked: usize,
+    /// The decoder was given bytes. A body without any is empty in every encoding.
+    begun: bool,
     buffer: Vec<u8>,
     from: usize,
 }
@@ -65,12 +69,12 @@ impl BodyInput {
                 Source::Encoded(body, encoding, feed, decoder)
             }
         };
-        Ok(BodyInput { source, held, unpacked: 0, buffer: Vec::new(), from: 0 })
+        Ok(BodyInput { source, held, unpacked: 0, begun: false, buffer: Vec::new(), from: 0 })
     }
 
     /// A body that was read already.
     pub fn read(bytes: Vec<u8>, held: Reservation) -> BodyInput {
-        BodyInput { source: Source::Empty, held, unpacked: 0, buffer: bytes, from: 0 }
+        BodyInput { source: Source::Empty, held, unpacked: 0, begun: false, buffer: bytes, from: 0 }
     }
 
     /// Reads up to `most` bytes ahead; true when the body ended before. `held` is made twice what is there: a copy of it
@@ -88,19 +92,23 @@ impl BodyInput {
 
 /// The decoder of a content encoding; it answers `WouldBlock` where its feed is empty, and goes on from there.
 pub(super) fn decoder(encoding: Encoding, feed: Feed) -> std::io::Result<Box<dyn Read + Send>> {
+    decoder_within(encoding, feed, ZSTD_WINDOW_LOG, XZ_MEMORY)
+}
+
+fn decoder_within(encoding: Encoding, feed: Feed, zstd_log: u32, xz: u64) -> std::io::Result<Box<dyn Read + Send>> {
     Ok(match encoding {
         Encoding::Zstd => {
             let mut decoder = zstd::stream::read::Decoder::new(feed)?;
-            decoder.window_log_max(ZSTD_WINDOW_LOG)?;
+            decoder.window_log_max(zstd_log)?;
             Box::new(decoder)
         }
-        Encoding::Brotli => Box::new(brotli::Decompressor::new(feed, 4096)),
+        Encoding::Brotli => Box::new(BrotliStream::new(feed)),
         Encoding::Lz4 => Box::new(Lz4Frames::new(feed)),
         Encoding::Snappy => Box::new(snap::read::FrameDecoder::new(feed)),
         Encoding::Gzip => Box::new(flate2::read::MultiGzDecoder::new(feed)),
-        Encoding::Deflate => Box::new(flate2::read::ZlibDecoder::new(feed)),
+        Encoding::Deflate => Box::new(ZlibStreams::new(feed)),
         Encoding::Xz => {
-            let stream = liblzma::stream::Stream::new_stream_decoder(XZ_MEMORY, liblzma::stream::CONCATENATED)?;
+            let stream = liblzma::stream::Stream::new_stream_decoder(xz, liblzma::stream::CONCATENATED)?;
             Box::new(liblzma::read::XzDecoder::new_stream(feed, stream))
         }
         Encoding::Bzip2 => Box::new(bzip2::read::MultiBzDecoder::new(feed)),
@@ -110,10 +118,14 @@ pub(super) fn decoder(encoding: Encoding, feed: Feed) -> std::io::Result<Box<dyn
 /// All of an encoding's data at once.
 pub(crate) fn unpacked(encoding: Encoding, packed: &[u8], held: &mut Reservation) -> Result<Vec<u8>> {
     let bad = |e: std::io::Error| Error::new(Code::CannotDecompress, format!("Cannot decompress: {e}"));
+    if packed.is_empty() {
+        return Ok(Vec::new());
+    }
     let feed = Feed::new(encoding);
     feed.push(bytes::Bytes::copy_from_slice(packed));
     feed.end();
-    let mut decoder = decoder(encoding, feed).map_err(bad)?;
+    let mut decoder = decoder_within(encoding, feed, FILE_WINDOW_LOG, 1 << FILE_WINDOW_LOG).map_err(bad)?;
+    let mut filled = held.sibling();
     let (mut out, mut chunk) = (Vec::new(), vec![0; CHUNK]);
     loop {
         let n = decoder.read(&mut chunk).map_err(bad)?;
@@ -121,6 +133,9 @@ pub(crate) fn unpacked(encoding: Encoding, packed: &[u8], held: &mut Reservation
         // The vector doubles.
         held.grow(2 * n as u64)?;
         out.extend_from_slice(read);
+        if matches!(encoding, Encoding::Zstd | Encoding::Xz) {
+            filled.resize(out.len().min(1 << FILE_WINDOW_LOG) as u64)?;
+        }
     }
 }
 
@@ -179,8 +194,10 @@ impl Input for BodyInput {
                     Err(e) if e.kind() == ErrorKind::WouldBlock => match frame(body).await? {
                         Some(data) => {
                             self.held.resize(asked_for(window(*encoding, self.unpacked)) as u64)?;
+                            self.begun |= !data.is_empty();
                             feed.push(data);
                         }
+                        None if !self.begun => break None,
                         None => feed.end(),
                     },
                     Err(e) => {

@@ -8,10 +8,10 @@ use super::encode::Encoding;
 use bytes::Bytes;
 use parking_lot::Mutex;
 use std::collections::VecDeque;
-use std::io::{ErrorKind, Read};
+use std::io::{BufRead, BufReader, ErrorKind, Read};
 use std::sync::Arc;
 
-/// The largest block that an LZ4 frame may declare is 4 MiB; a size beyond this is no size, and the decoder says so.
+/// The largest block that an LZ4 frame may declare is 4 MiB; a size beyond this is no size.
 const LZ4_BLOCK: usize = 8 << 20;
 const LZ4_MAGIC: u32 = 0x184D_2204;
 /// A frame's header without its optional fields.
@@ -43,12 +43,15 @@ struct Units {
     whole: usize,
     /// In a frame: bytes behind each block, and behind the frame.
     frame: Option<(usize, usize)>,
+    /// The last whole unit ends an LZ4 frame: what follows is for the next decoder.
+    closed: bool,
 }
 
 impl Feed {
     pub fn new(encoding: Encoding) -> Feed {
         let snappy = encoding == Encoding::Snappy;
-        let units = (snappy || encoding == Encoding::Lz4).then_some(Units { snappy, whole: 0, frame: None });
+        let framed = snappy || encoding == Encoding::Lz4;
+        let units = framed.then_some(Units { snappy, whole: 0, frame: None, closed: false });
         let at_window = encoding == Encoding::Brotli;
         Feed(Arc::new(Mutex::new(Queue { bytes: VecDeque::new(), ended: false, units, at_window })))
     }
@@ -67,9 +70,87 @@ impl Feed {
         self.0.lock().ended = true;
     }
 
-    fn is_exhausted(&self) -> bool {
-        let queue = self.0.lock();
-        queue.ended && queue.bytes.is_empty()
+    /// Whether all was read; `WouldBlock` while that is not known.
+    fn is_exhausted(&self) -> std::io::Result<bool> {
+        Ok(self.0.lock().readable()? == 0)
+    }
+
+    /// Goes on behind an LZ4 frame, if one was read to its end just now.
+    fn next_frame(&self) -> bool {
+        let mut queue = self.0.lock();
+        let Queue { bytes, units, .. } = &mut *queue;
+        let Some(units) = units.as_mut().filter(|units| units.closed && units.whole == 0) else { return false };
+        units.closed = false;
+        units.look(bytes);
+        true
+    }
+}
+
+impl Queue {
+    /// How many bytes a decoder may have now; 0 at the end alone.
+    fn readable(&self) -> std::io::Result<usize> {
+        // The decoder of LZ4 takes an end of input for the end of the frame, also behind four bytes that begin none.
+        if self.units.as_ref().is_some_and(|units| units.whole == usize::MAX) {
+            return Err(invalid("the bytes are no frame"));
+        }
+        let most = self.units.as_ref().map_or(usize::MAX, |units| units.whole).min(self.bytes.len());
+        let open = self.units.as_ref().is_some_and(|units| units.frame.is_some());
+        match most {
+            0 if !self.ended => Err(ErrorKind::WouldBlock.into()),
+            0 if open || !self.bytes.is_empty() => Err(invalid("the frame ends early")),
+            most => Ok(most),
+        }
+    }
+}
+
+fn invalid(text: &'static str) -> std::io::Error {
+    std::io::Error::new(ErrorKind::InvalidData, text)
+}
+
+/// Streams of zlib one after the other, as one body; the decoder alone ends with the first.
+pub struct ZlibStreams(flate2::bufread::ZlibDecoder<BufReader<Feed>>);
+
+impl ZlibStreams {
+    pub fn new(feed: Feed) -> ZlibStreams {
+        ZlibStreams(flate2::bufread::ZlibDecoder::new(BufReader::new(feed)))
+    }
+}
+
+impl Read for ZlibStreams {
+    fn read(&mut self, out: &mut [u8]) -> std::io::Result<usize> {
+        loop {
+            let n = self.0.read(out)?;
+            if n > 0 || out.is_empty() || self.0.get_mut().fill_buf()?.is_empty() {
+                return Ok(n);
+            }
+            // The decoder begins anew only in exchange for its reader, which has bytes of the next stream.
+            let other = BufReader::with_capacity(0, self.0.get_ref().get_ref().clone());
+            let rest = self.0.reset(other);
+            self.0.reset(rest);
+        }
+    }
+}
+
+/// A brotli stream behind which nothing may stand; the decoder alone ends with it in silence.
+pub struct BrotliStream(brotli::Decompressor<Feed>);
+
+impl BrotliStream {
+    pub fn new(feed: Feed) -> BrotliStream {
+        BrotliStream(brotli::Decompressor::new(feed, 4096))
+    }
+}
+
+impl Read for BrotliStream {
+    fn read(&mut self, out: &mut [u8]) -> std::io::Result<usize> {
+        let n = self.0.read(out)?;
+        if n > 0 || out.is_empty() {
+            return Ok(n);
+        }
+        // Asked once more, the decoder fails if it has taken bytes that it had no use for.
+        if self.0.read(out).is_err() || !self.0.get_ref().is_exhausted()? {
+            return Err(invalid("bytes follow the brotli stream"));
+        }
+        Ok(0)
     }
 }
 
@@ -89,10 +170,16 @@ impl Lz4Frames {
 impl Read for Lz4Frames {
     fn read(&mut self, out: &mut [u8]) -> std::io::Result<usize> {
         loop {
-            // Nothing read without the end of the input: a frame was taken in up to its end mark.
-            match self.decoder.read(out)? {
-                0 if !out.is_empty() && !self.feed.is_exhausted() => {}
-                n => return Ok(n),
+            let n = self.decoder.read(out)?;
+            if n > 0 || out.is_empty() {
+                return Ok(n);
+            }
+            // A frame's end mark, an empty block, or the end of all. A decoder expects no frame of smaller blocks than its last.
+            if self.feed.next_frame() {
+                self.decoder = lz4_flex::frame::FrameDecoder::new(self.feed.clone());
+            }
+            if self.feed.is_exhausted()? {
+                return Ok(0);
             }
         }
     }
@@ -110,9 +197,9 @@ impl Units {
         }
     }
 
-    /// Length of the next unit, when it is complete; `usize::MAX` where the bytes are no frame: the decoder will tell.
+    /// Length of the next unit, when it is complete; `usize::MAX` where the bytes are no frame.
     fn next(&mut self, bytes: &VecDeque<u8>) -> Option<usize> {
-        if self.whole == usize::MAX {
+        if self.whole == usize::MAX || self.closed {
             return None;
         }
         let byte = |at: usize| bytes.get(self.whole + at).copied();
@@ -144,7 +231,7 @@ impl Units {
                 if there < 4 + behind {
                     return None;
                 }
-                self.frame = None;
+                (self.frame, self.closed) = (None, true);
                 Some(4 + behind)
             }
             Some((behind, _)) => {
@@ -162,28 +249,13 @@ impl Units {
 impl Read for Feed {
     fn read(&mut self, out: &mut [u8]) -> std::io::Result<usize> {
         let mut queue = self.0.lock();
-        let Queue { bytes, ended, units, at_window } = &mut *queue;
-        if *at_window && bytes.front() == Some(&LARGE_WINDOW) {
-            return Err(std::io::Error::new(ErrorKind::InvalidData, "the brotli window is larger than 16 MiB"));
-        }
-        *at_window &= bytes.is_empty();
-        let most = match units {
-            Some(units) if !*ended => units.whole.min(bytes.len()),
-            _ => bytes.len(),
-        };
-        if most == 0 {
-            // The decoder takes an end of input (UnexpectedEof) for the end of the frame.
-            let open = units.as_ref().is_some_and(|u| u.whole != usize::MAX && u.frame.is_some());
-            return match *ended {
-                true if open => Err(std::io::Error::new(ErrorKind::InvalidData, "the LZ4 frame ends early")),
-                true => Ok(0),
-                false => Err(ErrorKind::WouldBlock.into()),
-            };
+        let most = queue.readable()?;
+        let Queue { bytes, units, at_window, .. } = &mut *queue;
+        if std::mem::take(at_window) && bytes.front() == Some(&LARGE_WINDOW) {
+            return Err(invalid("the brotli window is larger than 16 MiB"));
         }
         let n = bytes.read(out.get_mut(..most.min(out.len())).unwrap_or_default())?;
-        if let Some(units) = units
-            && units.whole != usize::MAX
-        {
+        if let Some(units) = units {
             units.whole = units.whole.saturating_sub(n);
         }
         Ok(n)
@@ -209,8 +281,11 @@ mod tests {
             e.write_all(d).unwrap();
             e.finish().unwrap()
         };
-        let mut zlib = flate2::write::ZlibEncoder::new(Vec::new(), flate2::Compression::fast());
-        zlib.write_all(data).unwrap();
+        let zlib = |d: &[u8]| {
+            let mut e = flate2::write::ZlibEncoder::new(Vec::new(), flate2::Compression::fast());
+            e.write_all(d).unwrap();
+            e.finish().unwrap()
+        };
         let half = data.len() / 2;
         let zstd = |d: &[u8]| zstd::encode_all(d, 1).unwrap();
         let linked = FrameInfo::new().block_mode(BlockMode::Linked).block_size(BlockSize::Max64KB);
@@ -219,11 +294,13 @@ mod tests {
         let mut all = vec![
             (Encoding::Gzip, gzip(data)),
             (Encoding::Gzip, [gzip(&data[..half]), gzip(&data[half..])].concat()),
-            (Encoding::Deflate, zlib.finish().unwrap()),
+            (Encoding::Deflate, zlib(data)),
+            (Encoding::Deflate, [zlib(&data[..half]), zlib(&[]), zlib(&data[half..])].concat()),
             (Encoding::Zstd, zstd(data)),
             (Encoding::Zstd, [zstd(&data[..half]), zstd(&data[half..])].concat()),
             (Encoding::Lz4, lz4(data, linked.clone())),
             (Encoding::Lz4, lz4(data, summed)),
+            (Encoding::Lz4, [lz4(&data[..half], linked.clone()), lz4(&data[half..], FrameInfo::new())].concat()),
             (Encoding::Lz4, [lz4(&data[..half], linked.clone()), lz4(&data[half..], linked)].concat()),
         ];
         // What answers are encoded by, flushed in the middle.
@@ -267,6 +344,18 @@ mod tests {
             for cut in [1, 3, packed.len() / 2, packed.len() - 1] {
                 let got = decode(name, &packed[..cut], 1000);
                 assert!(got.is_err(), "{name:?} cut at {cut}: {:?}", got.map(|b| b.len()));
+            }
+        }
+    }
+
+    #[test]
+    fn the_beginning_of_another_stream_is_no_end() {
+        for (name, packed) in encoded(b"1,2,3,4") {
+            for (more, step) in (1..=5).flat_map(|more| [(more, 1), (more, packed.len()), (more, 1000)]) {
+                let got = decode(name, &[&packed[..], &packed[..more]].concat(), step);
+                assert!(got.is_err(), "{name:?} and {more} bytes in steps of {step}");
+                let got = decode(name, &[&packed[..], &b"abcde"[..more]].concat(), step);
+                assert!(got.is_err(), "{name:?} and {more} letters in steps of {step}");
             }
         }
     }

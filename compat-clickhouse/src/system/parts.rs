@@ -7,7 +7,7 @@ use olly_types::partition::shown;
 use olly_types::port::{ColumnSize, PartInfo};
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{ColumnId, PartId, Result, TableId, Type, UnixNanos, Value};
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 
 pub(super) const TABLES: &[Table] = &[
@@ -23,7 +23,7 @@ pub(super) const TABLES: &[Table] = &[
                  data_uncompressed_bytes marks_bytes modification_time min_date max_date min_time max_time \
                  partition_id level database table engine disk_name path \
                  part_storage_type refcount visible min_block_number max_block_number data_version \
-                 delete_ttl_info_min delete_ttl_info_max",
+                 delete_ttl_info_min delete_ttl_info_max default_compression_codec projections",
         rows: parts,
     },
     Table {
@@ -151,6 +151,8 @@ struct Listed {
     level: u32,
     blocks: (u64, u64),
     version: u64,
+    /// Projections of the table that it has not.
+    lacks: BTreeSet<String>,
 }
 
 impl Listed {
@@ -174,6 +176,7 @@ impl Listed {
             level: p.level,
             blocks: (p.id.index.0, p.id.index.0),
             version: p.id.index.0,
+            lacks: BTreeSet::new(),
         }
     }
 
@@ -204,6 +207,7 @@ impl Listed {
             level: p.level,
             blocks: p.blocks,
             version: p.data_version(),
+            lacks: p.rows.lacks.clone(),
         }
     }
 }
@@ -246,6 +250,17 @@ fn time(seconds: i64) -> Value {
     Value::UInt(seconds.clamp(0, u32::MAX.into()) as u64)
 }
 
+/// The codec of columns that name none, as it was asked for. Pages choose their own.
+fn default_codec(t: &TableSchema) -> String {
+    let asked = t.setting("default_compression_codec").unwrap_or_default().to_ascii_uppercase();
+    match asked.as_str() {
+        "" => "LZ4".to_string(),
+        "ZSTD" => "ZSTD(1)".to_string(),
+        "LZ4HC" => "LZ4HC(0)".to_string(),
+        _ => asked,
+    }
+}
+
 fn parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let day = |seconds: i64| Value::UInt(seconds.div_euclid(86_400).clamp(0, u16::MAX.into()) as u64);
     let row = |t: &TableSchema, p: &Listed| {
@@ -265,7 +280,9 @@ fn parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         ]);
         row.extend([Value::Int(p.blocks.0 as i64), Value::Int(p.blocks.1 as i64), u(p.version)]);
         let expiry = p.expiry.unwrap_or_default();
-        row.extend([time(expiry.0), time(expiry.1)]);
+        row.extend([time(expiry.0), time(expiry.1), s(default_codec(t))]);
+        let projections: BTreeSet<&String> = t.projections.iter().map(|own| &own.name).collect();
+        row.push(Value::Array(projections.into_iter().filter(|name| !p.lacks.contains(*name)).map(s).collect()));
         row
     };
     Ok(listed(cx).iter().flat_map(|(t, parts)| parts.iter().map(|p| row(t, p))).collect())

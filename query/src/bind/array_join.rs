@@ -20,7 +20,7 @@ pub(crate) struct Item {
     pub array: Option<String>,
     /// That array's table and place there, where it is a column.
     pub column: Option<(usize, usize)>,
-    /// How that array is written where it is a part of a column: `map.keys`.
+    /// How that array is written where it is a part of a column (`map.keys`), or all of a Nested.
     pub part: Option<String>,
     pub expr: Expr,
 }
@@ -87,7 +87,10 @@ impl Binder<'_> {
             let ty = Type::Tuple(tuple.iter().map(|(n, e)| (Some(n.as_str().into()), e.ty.clone())).collect());
             let args = tuple.into_iter().map(|(_, e)| e).collect();
             let whole = super::call::typed_call("tuple", args, ty, &self.env.context)?;
-            items.push(Item { alias: alias.or(Some(nested)), array: None, column: None, part: None, expr: whole });
+            // `t.nested` is hidden as well.
+            let hidden = if alias.is_none() { self.whole_nested(&written, s).ok().flatten() } else { None };
+            let (array, part) = hidden.map(|array| (array.key(), nested.clone())).unzip();
+            items.push(Item { alias: alias.or(Some(nested)), array, column: None, part, expr: whole });
         }
         if arrays.is_empty() {
             return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, "ARRAY JOIN requires at least one array"));
@@ -183,7 +186,7 @@ pub(super) fn nested(names: &[&str], s: &Scope<'_>) -> Result<Option<(String, Ve
     if names.is_empty() || s.aliases.contains_key(&names.join(".")) || place(names, &s.sources, false)?.is_some() {
         return Ok(None);
     }
-    for (t, source) in s.sources.iter().enumerate() {
+    for (t, source) in s.sources.iter().enumerate().filter(|(_, source)| !source.yields(names, &s.sources)) {
         for (name, _) in candidates(source, names, false) {
             let part = |n: &str| n.strip_prefix(&*name)?.strip_prefix('.').map(str::to_string);
             let columns = source.columns.iter().enumerate().filter(|(_, c)| matches!(c.ty, Type::Array(_)));

@@ -350,7 +350,7 @@ impl<'a> Binder<'a> {
             chain.push((c, c.since.and_then(|id| schema.column(id))));
             next = c.former.and_then(|id| schema.column(id));
         }
-        let given = matches!(column.default_kind, DefaultKind::Default | DefaultKind::Materialized);
+        let given = matches!(column.default_kind, DefaultKind::Default | DefaultKind::Materialized) && !column.blank;
         let text = if given { column.default.clone() } else { without_default(schema, column) };
         let mut value = match &text {
             Some(text) => cast(self.table_expression(table, &column.name, text, s)?, &typed(column), context)?,
@@ -430,17 +430,28 @@ fn without_default(schema: &TableSchema, column: &ColumnDef) -> Option<String> {
 }
 
 /// Gives the columns of a view's query the names that its definition has for them. Beside an alias `s`, `*` calls a column `t.s`; in
-/// views of earlier builds it is `s`.
+/// views of earlier builds it is `s`. These also differ in the tables and databases that stand in a name.
 pub fn as_defined(columns: &mut [Output], view: &TableSchema) {
-    for own in &view.columns {
+    for (at, own) in view.columns.iter().enumerate() {
         if columns.iter().any(|c| *c.name == *own.name) {
             continue;
         }
         let is_it = |name: &str| name.strip_suffix(&*own.name).is_some_and(|table| table.ends_with('.'));
-        if let Some(column) = columns.iter_mut().find(|c| is_it(&c.name) && view.column_named(&c.name).is_none()) {
+        let is_unknown = |c: &Output| view.column_named(&c.name).is_none();
+        let is_twice = |c: &Output| columns.iter().filter(|other| other.name == c.name).count() > 1;
+        let is_alike = |c: &Output| c.ty == own.ty && unqualified(&c.name) == unqualified(&own.name);
+        let in_its_place = columns.get(at).is_some_and(|c| is_alike(c) && (is_unknown(c) || is_twice(c)));
+        let found = columns.iter().position(|c| is_it(&c.name) && is_unknown(c)).or(in_its_place.then_some(at));
+        if let Some(column) = found.and_then(|at| columns.get_mut(at)) {
             column.name = own.name.to_string();
         }
     }
+}
+
+/// A column's name without the words that stand before dots.
+fn unqualified(name: &str) -> String {
+    let in_word = |c: char| c.is_alphanumeric() || c == '_';
+    name.split_inclusive('.').map(|p| p.strip_suffix('.').map_or(p, |p| p.trim_end_matches(in_word))).collect()
 }
 
 /// The tree of a view's text.
@@ -489,5 +500,16 @@ mod tests {
         let mut columns = ["t.s", "t.n"].map(|name| Output { id: 0, name: name.to_string(), ty: Type::String });
         as_defined(&mut columns, &view);
         assert_eq!(columns.map(|c| c.name), ["s", "t.n"]);
+    }
+
+    #[test]
+    fn a_view_of_an_earlier_build_has_other_qualifiers() {
+        let names = ["k", "w.k", "f(db.u.id)", "other", "g(a)", "db.u.a", "u.a"];
+        let defined = names.iter().zip(1..).map(|(name, id)| ColumnDef::plain(id, name, Type::String));
+        let view = TableSchema::plain(olly_types::TableId(1), "v", defined.collect());
+        let output = |name: &str| Output { id: 0, name: name.to_string(), ty: Type::String };
+        let mut columns = ["k", "k", "f(u.id)", "x", "g(t.a)", "u.a", "u.a"].map(output);
+        as_defined(&mut columns, &view);
+        assert_eq!(columns.map(|c| c.name), ["k", "w.k", "f(db.u.id)", "x", "g(a)", "db.u.a", "u.a"]);
     }
 }

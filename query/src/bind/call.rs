@@ -188,7 +188,7 @@ pub(super) fn over_dictionary<'a>(args: impl IntoIterator<Item = &'a Expr>) -> b
 pub fn call(function: &'static Function, mut args: Vec<Expr>, context: &EvalContext) -> Result<Expr> {
     let named = super::kept_names::taken_off(function, &mut args);
     let mut e = call_unnamed(function, args, context)?;
-    if let Some(named) = named.filter(|n| *n.unnamed() == e.ty) {
+    if let Some(named) = named.and_then(|named| super::kept_names::given_back(named, &e.ty)) {
         e.ty = named;
     }
     Ok(e)

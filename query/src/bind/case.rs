@@ -191,13 +191,43 @@ pub(super) fn branches(args: &[Expr]) -> Option<(usize, usize)> {
     Some(if holds { (1, 2) } else { (2, 1) })
 }
 
-/// Refuses an arrayJoin in the branch that a constant condition never takes: in ClickHouse it repeats no rows there.
-pub(super) fn joins_in_vain(function: &str, args: &[Expr], s: &Scope<'_>) -> Result<()> {
-    let other = branches(args).filter(|_| function.eq_ignore_ascii_case("if"));
-    match other.is_some_and(|(_, other)| is_repeated(&args[other], s)) {
-        true => Err(Error::unsupported("arrayJoin in a branch that a constant condition never takes")),
-        false => Ok(()),
+/// How many calls of arrayJoin wait to be done, and how many aggregates, windows and subqueries, which may read their items.
+pub(super) fn asked(s: &Scope<'_>) -> (usize, usize) {
+    (s.pending.len(), s.aggs.len() + s.windows.len() + s.attached.len())
+}
+
+/// The branch that a constant condition takes, where the other one has an arrayJoin. ClickHouse puts a branch that has the call's type
+/// in its place, so that those of the other repeat no rows. `before`: [`asked`] before the arguments were bound.
+pub(super) fn without_idle_joins(
+    function: &str,
+    args: &[Expr],
+    before: (usize, usize),
+    s: &mut Scope<'_>,
+    context: &EvalContext,
+) -> Result<Option<Expr>> {
+    let ("if" | "multiIf", [condition, then, otherwise]) = (function, args) else { return Ok(None) };
+    let Some(holds) = truth(condition) else { return Ok(None) };
+    let (taken, other) = if holds { (then, otherwise) } else { (otherwise, then) };
+    if !is_repeated(other, s) || !super::call_named(function, args.to_vec(), context).is_ok_and(|e| e.ty == taken.ty) {
+        return Ok(None);
     }
+    if asked(s).1 != before.1 {
+        let text = "arrayJoin in a branch that a constant condition never takes, beside aggregates or subqueries";
+        // Stored views may have such a multiIf.
+        return if function == "if" { Err(Error::unsupported(text)) } else { Ok(None) };
+    }
+    let (mut read, mut idle) = (taken.columns(), Vec::new());
+    // Each stands behind those that it reads.
+    for (id, _, array) in s.pending.iter().skip(before.0).rev() {
+        match read.contains(id) {
+            true => read.extend(array.columns()),
+            false => idle.push(*id),
+        }
+    }
+    s.pending.retain(|(id, ..)| !idle.contains(id));
+    s.joined.retain(|(id, ..)| !idle.contains(id));
+    s.cache.retain(|_, e| !e.columns().iter().any(|id| idle.contains(id)));
+    Ok(Some(taken.clone()))
 }
 
 /// Whether it reads an item of an arrayJoin.

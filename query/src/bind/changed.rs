@@ -240,8 +240,14 @@ impl Binder<'_> {
     }
 
     /// The rows in which one of the columns `ids` is computed when it is read, being younger than the row or expired: all stored
-    /// columns, with these as they are read.
-    pub(crate) fn as_read(&self, table: &TableSchema, partition: &Partition, ids: &[ColumnId]) -> Result<Placed> {
+    /// columns, with these as they are read. `all`: the other rows too.
+    pub(crate) fn as_read(
+        &self,
+        table: &TableSchema,
+        partition: &Partition,
+        ids: &[ColumnId],
+        all: bool,
+    ) -> Result<Placed> {
         let call = |name: &str, args: Vec<Expr>| call_named(name, args, &self.env.context);
         let (schema, plan, scan, mut scope, place) = self.placed(table, partition)?;
         let (mut values, mut computed) = (BTreeMap::new(), Expr::literal(Value::UInt(0), Type::UInt8));
@@ -258,9 +264,62 @@ impl Binder<'_> {
         let mut exprs = vec![(place.clone(), column(&place))];
         exprs.extend(schema.stored_columns().map(|def| self.rewritten(&scan, def, values.remove(&def.id))));
         let columns = outputs(exprs.iter().map(|(col, _)| col));
-        let plan = Plan::Project { input: super::select::filter(plan, computed, "WHERE")?.into(), exprs };
+        let plan = if all { plan } else { super::select::filter(plan, computed, "WHERE")? };
+        let plan = Plan::Project { input: plan.into(), exprs };
         let stored = schema.stored_columns().map(|c| c.id).collect();
         Ok(Placed { bound: Bound { plan, columns, totals: None }, stored, schema })
+    }
+
+    /// The place of each row, and for each of the columns `ids` whether the row was written with it, in whatever type.
+    pub(crate) fn written(&self, table: &TableSchema, partition: &Partition, ids: &[ColumnId]) -> Result<Bound> {
+        let (schema, plan, scan, _, place) = self.placed(table, partition)?;
+        let mut exprs = vec![(place.clone(), column(&place))];
+        for id in ids {
+            let has = self.was_written(&scan, &schema, *id)?;
+            exprs.push((Col { id: self.fresh(), ty: has.ty.clone() }, has));
+        }
+        let columns = outputs(exprs.iter().map(|(col, _)| col));
+        Ok(Bound { plan: Plan::Project { input: plan.into(), exprs }, columns, totals: None })
+    }
+
+    /// Whether a row has a value of a column that came to its table later.
+    fn was_written(&self, scan: &Rc<RefCell<Scan>>, schema: &TableSchema, id: ColumnId) -> Result<Expr> {
+        let formers = std::iter::successors(schema.column(id), |c| schema.column(c.former?));
+        let mut has = Expr::literal(Value::UInt(0), Type::UInt8);
+        for mark in formers.filter_map(|c| schema.column(c.since?)) {
+            has = call_named("or", vec![has, column(&self.raw(scan, mark))], &self.env.context)?;
+        }
+        Ok(has)
+    }
+
+    /// The values of a stored column in another type, without NULL where that has none. Unless `all`, those of the rows that were
+    /// written with it.
+    pub(crate) fn in_other_type(&self, table: &TableSchema, id: ColumnId, ty: &Type, all: bool) -> Result<Bound> {
+        let context = &self.env.context;
+        // A session's tables are in no database.
+        let (schema, (mut plan, source)) = if table.database.is_empty() {
+            let rows = self.env.session.temporary(&table.name).ok_or_else(missing)?;
+            (Arc::clone(&rows.schema), self.memory_source(&rows, None, None)?)
+        } else {
+            let snapshot = self.env.snapshot(table.id)?;
+            (Arc::clone(snapshot.schema()), self.stored_source(snapshot, Arc::clone(&table.database), None))
+        };
+        let id = successor(table, &schema, id)?;
+        if let Some(scan) = source.scan.as_ref().filter(|_| !all) {
+            plan = super::select::filter(plan, self.was_written(scan, &schema, id)?, "WHERE")?;
+        }
+        let mut scope = Scope::new(Rc::default());
+        scope.sources.push(source);
+        let place = readable(&schema).position(|c| c.id == id).ok_or_else(missing)?;
+        let mut value = self.source_column(&mut scope, 0, place)?;
+        if value.ty.is_nullable() && !ty.is_nullable() {
+            plan = super::select::filter(plan, call_named("isNotNull", vec![value.clone()], context)?, "WHERE")?;
+            value = call_named("assumeNotNull", vec![value], context)?;
+        }
+        let value = cast(value, ty, context)?;
+        let col = Col { id: self.fresh(), ty: value.ty.clone() };
+        let columns = outputs([&col].into_iter());
+        Ok(Bound { plan: Plan::Project { input: plan.into(), exprs: vec![(col, value)] }, columns, totals: None })
     }
 
     /// A column of a row that is written anew: with this value, or as it is stored.

@@ -42,8 +42,23 @@ impl Binder<'_> {
         self.source_column(s, t, c).map(Some)
     }
 
+    /// `c.x` where several tables have a column `c`, and that of one alone has such a part.
+    pub(super) fn part_of_one<'q>(&self, names: &[&str], s: &mut Scope<'q>) -> Result<Option<Expr>> {
+        let [first, parts @ ..] = names else { return Ok(None) };
+        let tables = s.sources.iter().filter(|source| source.columns.iter().any(|c| *c.name == **first));
+        let means_more = s.aliases.contains_key(*first) || s.merged.contains_key(*first) || !s.items.is_empty();
+        if parts.is_empty() || means_more || tables.count() < 2 {
+            return Ok(None);
+        }
+        let of = |(t, source): (usize, &Source)| Some((t, source.columns.iter().position(|c| has_part(c, names))?));
+        let holders: Vec<(usize, usize)> = s.sources.iter().enumerate().filter_map(of).collect();
+        let &[(t, c)] = holders.as_slice() else { return Ok(None) };
+        let whole = self.source_column(s, t, c)?;
+        parts.iter().try_fold(whole, |e, part| self.subcolumn(e, part)).map(Some)
+    }
+
     /// All columns of a Nested as one array of tuples, where the names mean one.
-    fn whole_nested<'q>(&self, names: &[&str], s: &mut Scope<'q>) -> Result<Option<Expr>> {
+    pub(super) fn whole_nested<'q>(&self, names: &[&str], s: &mut Scope<'q>) -> Result<Option<Expr>> {
         let Some((_, parts)) = super::array_join::nested(names, s)? else { return Ok(None) };
         let mut arrays = Vec::with_capacity(parts.len());
         let mut types: Vec<(Option<Arc<str>>, Type)> = Vec::with_capacity(parts.len());
@@ -158,16 +173,12 @@ impl Binder<'_> {
                     let text = format!("Tuple {} doesn't contain element `{part}`", e.ty);
                     return Err(Error::new(Code::UnknownIdentifier, text));
                 }
-                let key = match part.parse::<u64>() {
-                    Ok(n) if !elements.iter().any(|(name, _)| name.as_deref() == Some(part)) => {
-                        Expr::literal(Value::UInt(n), super::literal::unsigned_type(n))
-                    }
-                    _ => Expr::literal(Value::bytes(part), Type::String),
-                };
+                let key = element_key(e.ty.base().unnamed(), part);
                 call_named("tupleElement", vec![e, key], context)
             }
             (Type::Array(t), _) if matches!(t.unnamed(), Type::Tuple(_)) && part != "size0" => {
-                call_named("tupleElement", vec![e, Expr::literal(Value::bytes(part), Type::String)], context)
+                let key = element_key(t.unnamed(), part);
+                call_named("tupleElement", vec![e, key], context)
             }
             // Unlike the results of the functions, the subcolumns keep LowCardinality.
             (Type::Map(k, _), "keys") => {
@@ -189,13 +200,13 @@ impl Binder<'_> {
             }
             (Type::Map(..) | Type::Array(_), "size0") => call_named("length", vec![e], context),
             (Type::Array(item), _)
-                if matches!(item.unnamed(), Type::Array(_))
+                if matches!(item.unnamed(), Type::Array(_) | Type::Map(..))
                     && part.strip_prefix("size").is_some_and(|n| n.parse::<u8>().is_ok()) =>
             {
                 self.inner_sizes(e, part.trim_start_matches("size").parse().unwrap_or(0))
             }
             (Type::String, "size") => call_named("length", vec![e], context),
-            (Type::Nullable(t), "size") if **t == Type::String => call_named("length", vec![e], context),
+            (Type::Nullable(t), "size") if *t.unnamed() == Type::String => call_named("length", vec![e], context),
             (Type::Nullable(_), "null") => call_named("isNull", vec![e], context),
             (Type::Array(item), _) if !part.starts_with("size") || part == "size" => {
                 let item = (**item).clone();
@@ -207,12 +218,12 @@ impl Binder<'_> {
 }
 
 impl Binder<'_> {
-    /// Lengths of the arrays so many levels inside of an array.
+    /// Lengths of the arrays or maps so many levels inside of an array.
     fn inner_sizes(&self, e: Expr, level: u8) -> Result<Expr> {
         let context = &self.env.context;
         let item = match e.ty.unnamed() {
             _ if level == 0 => return call_named("length", vec![e], context),
-            Type::Array(item) if matches!(item.unnamed(), Type::Array(_)) => (**item).clone(),
+            Type::Array(item) if matches!(item.unnamed(), Type::Array(_) | Type::Map(..)) => (**item).clone(),
             ty => return Err(Error::new(Code::UnknownIdentifier, format!("Type {ty} has no subcolumn `size{level}`"))),
         };
         self.of_each(e, item, |inner| self.inner_sizes(inner, level - 1))
@@ -228,11 +239,34 @@ impl Binder<'_> {
     }
 }
 
+/// What `tupleElement` takes for a part of a tuple: its name, or else its number.
+fn element_key(tuple: &Type, part: &str) -> Expr {
+    let is_name = matches!(tuple, Type::Tuple(elements) if elements.iter().any(|(n, _)| n.as_deref() == Some(part)));
+    match part.parse::<u64>() {
+        Ok(n) if !is_name => Expr::literal(Value::UInt(n), super::literal::unsigned_type(n)),
+        _ => Expr::literal(Value::bytes(part), Type::String),
+    }
+}
+
+impl Source {
+    /// Whether the names are `db.t.x`, with its database and table.
+    pub(super) fn is_in_database(&self, names: &[&str]) -> bool {
+        matches!((names, &self.name), ([db, table, _, ..], Some((d, t))) if **d == **db && **t == **table)
+    }
+
+    /// Whether it has an alias, and leaves `db.t.x` to the same table without one.
+    pub(super) fn yields(&self, names: &[&str], sources: &[Source]) -> bool {
+        self.alias.is_some()
+            && self.is_in_database(names)
+            && sources.iter().any(|other| other.alias.is_none() && other.is_in_database(names))
+    }
+}
+
 /// Source and column that a name means. `hidden`: tables that have an alias go by their
 /// own names too.
 pub(super) fn place(names: &[&str], sources: &[Source], hidden: bool) -> Result<Option<(usize, usize)>> {
     let mut found: Option<(usize, usize)> = None;
-    for (t, source) in sources.iter().enumerate() {
+    for (t, source) in sources.iter().enumerate().filter(|(_, source)| !source.yields(names, sources)) {
         for (name, qualified) in candidates(source, names, hidden) {
             let Some(c) = source.columns.iter().position(|c| *c.name == *name) else { continue };
             // A table that stands alone here, for its own expressions, has all its names.
@@ -259,16 +293,21 @@ pub(super) fn place(names: &[&str], sources: &[Source], hidden: bool) -> Result<
 /// The column `c` of which `c.x` is a part, where the names were `found` as the column `x` of a table `c`. The part comes first in that
 /// table, and in the left one of two.
 pub(super) fn holder(names: &[&str], sources: &[Source], found: (usize, usize)) -> Option<(usize, usize)> {
-    let [first, _, ..] = names else { return None };
-    let ((table, column), whole) = (found, names.join("."));
-    if *sources.get(table)?.columns.get(column)?.name == *whole {
+    let (table, column) = found;
+    if names.len() < 2 || *sources.get(table)?.columns.get(column)?.name == *names.join(".") {
         return None;
     }
-    let has_part = |c: &SourceColumn| {
-        *c.name == **first && crate::ddl::subcolumns(first, &c.ty).iter().any(|(name, _)| *name == whole)
-    };
     let from = if sources.len() == 2 { 0 } else { table };
-    (from..=table).find_map(|t| Some((t, sources.get(t)?.columns.iter().position(has_part)?)))
+    (from..=table).find_map(|t| Some((t, sources.get(t)?.columns.iter().position(|c| has_part(c, names))?)))
+}
+
+/// Whether the names are those of a column and of a part of it.
+fn has_part(column: &SourceColumn, names: &[&str]) -> bool {
+    if names.first() != Some(&&*column.name) {
+        return false;
+    }
+    let whole = names.join(".");
+    crate::ddl::subcolumns(&column.name, &column.ty).iter().any(|(name, _)| *name == whole)
 }
 
 fn ambiguous(names: &[&str]) -> Error {

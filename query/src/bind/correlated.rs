@@ -7,7 +7,7 @@
 use super::aggregate::by_rows;
 use super::dependent::reads;
 use super::join::Way;
-use super::{Binder, Scope, Target};
+use super::{Binder, Scope};
 use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Bound, Col, ColId, Nulls, Plan};
@@ -106,9 +106,7 @@ impl Binder<'_> {
         let (always_one, mut nullable) = (always_one(&bound.plan), BTreeSet::new());
         for (names, e) in own.iter().filter(|_| !around.is_empty()) {
             let is_column = matches!(e.kind, ExprKind::Column(_));
-            let mut columns = s.sources.iter().flat_map(|source| &source.columns);
-            let is_alias =
-                columns.any(|c| matches!(c.target, Target::Alias(_)) && names.last().is_some_and(|n| **n == *c.name));
+            let is_alias = names.last().is_some_and(|name| s.has_alias_column(name));
             if is_column || is_alias {
                 nullable.extend(e.columns());
             }

@@ -1,6 +1,6 @@
 //! Calls of functions that CREATE FUNCTION has made: each binds the lambda's body with the arguments in place of the parameters.
 
-use super::{Binder, Scope};
+use super::{Binder, Clause, Scope};
 use crate::expr::Expr;
 use crate::func::registry;
 use crate::sql::rewrite::inline_aliases;
@@ -10,16 +10,36 @@ use olly_types::{Code, Error, Result};
 impl Binder<'_> {
     /// The call, if the name is that of such a function.
     pub(super) fn created(&self, f: &ast::FunctionCall, s: &mut Scope<'_>) -> Result<Option<Expr>> {
-        if registry::find(&f.name).is_some() || f.parameters.is_some() {
+        if f.parameters.is_some() {
             return Ok(None);
         }
-        let Some(text) = self.env.shared.catalog.function(&f.name) else { return Ok(None) };
-        let mut parsed = parse_expression(text.as_bytes(), Default::default())
-            .map_err(|e| Error::new(e.error_code(), format!("function {}: {e}", f.name)))?;
-        let ast::ExprKind::Lambda(lambda) = &mut parsed.kind else {
-            return Err(Error::new(Code::LogicalError, format!("function {} is no lambda", f.name)));
-        };
+        let Some(mut lambda) = self.lambda_created(&f.name)? else { return Ok(None) };
         inline_aliases(&mut lambda.body)?;
-        self.called(lambda, f, s).map(Some)
+        self.called(&lambda, f, s).map(Some)
+    }
+
+    /// Notes such a function where a call has its name in the place of a lambda: `arrayMap(twice, a)`. Not in a table's expression,
+    /// which must not change with the function.
+    pub(super) fn note_referred(&self, f: &ast::FunctionCall, s: &mut Scope<'_>) -> Result<()> {
+        if s.forbid != Some(Clause::TableExpression)
+            && let Some(name) = super::lambda::name_for_lambda(f)
+            && let Some(lambda) = self.lambda_created(name)?
+        {
+            s.referred.insert(name.to_string(), lambda.params.len());
+        }
+        Ok(())
+    }
+
+    fn lambda_created(&self, name: &str) -> Result<Option<ast::Lambda>> {
+        if registry::find(name).is_some() {
+            return Ok(None);
+        }
+        let Some(text) = self.env.shared.catalog.function(name) else { return Ok(None) };
+        let parsed = parse_expression(text.as_bytes(), Default::default())
+            .map_err(|e| Error::new(e.error_code(), format!("function {name}: {e}")))?;
+        match parsed.kind {
+            ast::ExprKind::Lambda(lambda) => Ok(Some(*lambda)),
+            _ => Err(Error::new(Code::LogicalError, format!("function {name} is no lambda"))),
+        }
     }
 }

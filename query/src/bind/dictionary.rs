@@ -317,9 +317,9 @@ impl Binder<'_> {
         schema: &TableSchema,
         made_by: &ast::CreateDictionary,
     ) -> Result<Arc<KeyedRows>> {
-        let (loaded, tenant) = (&self.env.shared.dictionaries, self.env.session.tenant.tenant);
+        let slot = self.env.shared.dictionaries.slot(self.env.session.tenant.tenant, schema.id);
         let now = self.env.context.now;
-        if let Some(rows) = loaded.get(tenant, schema.id, lifetime(made_by), now) {
+        if let Some(rows) = slot.get(lifetime(made_by), now) {
             return Ok(rows);
         }
         // ClickHouse takes any name there.
@@ -331,7 +331,7 @@ impl Binder<'_> {
             loader.depth.set(self.depth.get());
             loader.load_dictionary(schema, made_by).map(Arc::new)
         })?;
-        loaded.put(tenant, schema.id, Arc::clone(&rows), now);
+        slot.put(Arc::clone(&rows), now);
         Ok(rows)
     }
 

@@ -51,22 +51,23 @@ fn widen(e: &mut ast::Expr, columns: &[(String, Type)]) {
 }
 
 /// Gives the days of which an expression makes times (`toDateTime(d)`, `d + INTERVAL 1 HOUR`) their beginning in the server's zone,
-/// unless it names another. `binder`: one without the session's zone.
-fn begin_days(binder: &Binder<'_>, e: &mut ast::Expr, columns: &[(String, Type)]) {
-    for_each_child(e, &mut |child| begin_days(binder, child, columns));
-    let server = crate::time::SERVER.name();
-    let ty = |e: &ast::Expr| binder.standalone(e, columns).ok().map(|bound| bound.ty.base().clone());
-    let is_time = |ty: &Type| matches!(ty, Type::DateTime(_) | Type::DateTime64(..));
-    if !ty(e).is_some_and(|ty| is_time(&ty) && ty.time_zone().is_none_or(|zone| zone == server)) {
-        return;
+/// unless it names another. Answers whether the expression itself is a day. `binder`: one without the session's zone.
+fn begin_days(binder: &Binder<'_>, e: &mut ast::Expr, columns: &[(String, Type)]) -> bool {
+    let mut days = Vec::new();
+    for_each_child(e, &mut |child| days.push(begin_days(binder, child, columns)));
+    let Ok(bound) = binder.standalone(e, columns) else { return false };
+    let (ty, server) = (bound.ty.base(), crate::time::SERVER.name());
+    if matches!(ty, Type::DateTime(_) | Type::DateTime64(..)) && ty.time_zone().is_none_or(|zone| zone == server) {
+        let mut days = days.into_iter();
+        for_each_child(e, &mut |child| {
+            if days.next() == Some(true)
+                && let Ok(time) = expression_of(&format!("toDateTime64({}, 0, '{server}')", format_expr(child)))
+            {
+                *child = time;
+            }
+        });
     }
-    for_each_child(e, &mut |child| {
-        if matches!(ty(child), Some(Type::Date | Type::Date32))
-            && let Ok(time) = expression_of(&format!("toDateTime64({}, 0, '{server}')", format_expr(child)))
-        {
-            *child = time;
-        }
-    });
+    matches!(ty, Type::Date | Type::Date32)
 }
 
 impl Binder<'_> {

@@ -156,6 +156,7 @@ impl<'a> Binder<'a> {
         if f.nulls.is_some() {
             return Err(Error::unsupported(format!("RESPECT or IGNORE NULLS of function {}", f.name)));
         }
+        self.note_referred(f, s)?;
         let reference = super::lambda::of_function(f, s);
         let lambda = reference.as_ref().or_else(|| {
             f.args.first().and_then(|a| match &a.kind {
@@ -173,7 +174,7 @@ impl<'a> Binder<'a> {
         if let (Some(lambda), Some(function)) = (lambda, scalar) {
             let mut rest = Vec::with_capacity(f.args.len());
             for a in f.args.iter().skip(1) {
-                rest.push(self.expr(a, s)?);
+                self.argument(a, s, &mut rest)?;
             }
             let Some(parameters) = function.lambda_parameters else {
                 let text = format!("function {} does not take a lambda", f.name);
@@ -211,6 +212,7 @@ impl<'a> Binder<'a> {
             return Err(Error::unsupported(format!("function {} ({why})", f.name)));
         }
         let Some(function) = scalar else { return Err(unknown_function(&f.name)) };
+        let before = super::case::asked(s);
         let mut args = Vec::with_capacity(f.args.len());
         for (i, a) in f.args.iter().enumerate() {
             if let Err(e) = self.argument(a, s, &mut args) {
@@ -230,7 +232,9 @@ impl<'a> Binder<'a> {
             // The argument only tells one call from another, and so does its text.
             *a = Expr::literal(Value::bytes(format!("column {}", crate::sql::column_name(written))), Type::String);
         }
-        super::case::joins_in_vain(&f.name, &args, s)?;
+        if let Some(e) = super::case::without_idle_joins(function.name, &args, before, s, &self.env.context)? {
+            return Ok(e);
+        }
         if let Some(e) = self.narrow(&f.name, &args, s)? {
             return Ok(e);
         }
@@ -238,6 +242,7 @@ impl<'a> Binder<'a> {
             return Ok(e);
         }
         self.has_settings_of(function.name, &args)?;
+        casts_to_nullable(f, &args)?;
         if let Some(e) = self.keep_nullable(&f.name, function, &mut args)? {
             return Ok(e);
         }
@@ -415,14 +420,17 @@ impl<'a> Binder<'a> {
     }
 
     fn array_join<'q>(&self, f: &ast::FunctionCall, s: &mut Scope<'q>) -> Result<Expr> {
-        let [arg] = f.args.as_slice() else {
+        let not_one = || {
             let text = "Number of arguments for function arrayJoin doesn't match: should be 1";
-            return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text));
+            Error::new(Code::NumberOfArgumentsDoesNotMatch, text)
         };
+        let [arg] = f.args.as_slice() else { return Err(not_one()) };
         if s.in_aggregate && s.forbid.is_some() {
             return Err(Error::unsupported("arrayJoin inside of an aggregate function here"));
         }
-        let array = self.expr(arg, s)?;
+        let mut given = Vec::new();
+        self.argument(arg, s, &mut given)?;
+        let [array] = <[Expr; 1]>::try_from(given).map_err(|_| not_one())?;
         if array.reads_parameters(0) {
             return Err(Error::unsupported("arrayJoin of a lambda's parameter"));
         }
@@ -447,4 +455,18 @@ pub(crate) fn aggregate_name(f: &ast::FunctionCall) -> String {
         Some(rest) if !rest.contains("State") && !rest.contains("Merge") => format!("uniqExact{rest}"),
         _ => f.name.clone(),
     }
+}
+
+/// 43 for `accurateCastOrNull` to a type without NULL. The function itself converts as CAST does then: IN and stored texts rely on it.
+fn casts_to_nullable(f: &ast::FunctionCall, args: &[Expr]) -> Result<()> {
+    if f.name != "accurateCastOrNull" || matches!(f.form, ast::CallForm::Stored) {
+        return Ok(());
+    }
+    let Some(Value::Bytes(text)) = args.get(1).and_then(Expr::as_literal) else { return Ok(()) };
+    let ty = Type::parse(&String::from_utf8_lossy(text))?;
+    if ty.is_nullable() || ty.can_be_nullable() {
+        return Ok(());
+    }
+    let text = format!("Type {ty} is not supported for accurateCastOrNull because it cannot be inside Nullable");
+    Err(Error::new(Code::IllegalTypeOfArgument, text))
 }

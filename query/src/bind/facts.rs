@@ -1,6 +1,6 @@
 //! Calls that are answered while they are bound, from the query's settings and from what another server sent with its query.
 
-use super::{Binder, Scope, Target};
+use super::{Binder, Scope};
 use crate::expr::Expr;
 use crate::func::{Function, format_row};
 use crate::sql::ast;
@@ -106,10 +106,8 @@ impl Binder<'_> {
                     Ok(format) if known => {
                         let names = names.get(1..).unwrap_or_default();
                         // Parameters of lambdas go by their names, and so does an ALIAS column: it is not its expression.
-                        let mut columns = s.sources.iter().flat_map(|source| &source.columns);
                         let by_name = values.iter().any(|value| value.reads_parameters(0))
-                            || columns
-                                .any(|c| matches!(c.target, Target::Alias(_)) && names.iter().any(|n| *n == *c.name));
+                            || names.iter().any(|name| s.has_alias_column(name));
                         let function = if by_name { &format_row::AS_RESULT } else { &format_row::BY_ANY_NAMES };
                         Ok(self.formatted(function, &format, names, values, f.name == "formatRow")?.0)
                     }

@@ -6,9 +6,9 @@ use crate::exec::totals::TotalsBelow;
 use crate::expr::Expr;
 use crate::plan::{Bound, Col, Plan};
 use crate::sql::ast;
-use crate::sql::rewrite::columns_read;
+use crate::sql::rewrite::{columns_read, is_membership};
 use olly_types::{Code, Error, Result, Type, Value};
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 use std::rc::Rc;
 
 impl<'a> Binder<'a> {
@@ -137,11 +137,19 @@ impl<'a> Binder<'a> {
     }
 
     /// A table of a query. The arguments of a function may read constants that its aliases or WITH name: `numbers(days)`.
+    /// Their scalar subqueries may read all of WITH.
     pub(super) fn table_in<'q>(&self, t: &ast::TableExpr, s: &Scope<'q>) -> Result<(Plan, Source)> {
         let ast::TableExprKind::Function(f) = &t.kind else { return self.table_expr(t, &s.outer) };
         let known = self.around.borrow().len();
         let read: BTreeSet<String> = f.args.iter().flat_map(columns_read).collect();
         let scope = || Scope::new(Rc::clone(&s.outer));
+        let (mut subqueries, mut values) = (Vec::new(), HashMap::new());
+        if !s.outer.ctes.is_empty() || !s.outer.with.is_empty() {
+            scalar_subqueries(f, &mut subqueries);
+        }
+        for q in subqueries {
+            values.insert(std::ptr::from_ref(q), self.scalar_subquery(q, &mut scope()));
+        }
         // What is no constant is unknown to the function, which says so.
         let constant = |bound: Result<Expr>| bound.ok().filter(|e| e.columns().is_empty());
         for name in read {
@@ -152,7 +160,9 @@ impl<'a> Binder<'a> {
             let value = of_alias.or_else(|| constant(self.expr(s.outer.with.get(&name)?.0, &mut scope())));
             self.around.borrow_mut().extend(value.map(|value| (vec![name], value)));
         }
+        let before = self.of_arguments.replace(values);
         let bound = self.table_expr(t, &s.outer);
+        self.of_arguments.replace(before);
         self.around.borrow_mut().truncate(known);
         bound
     }
@@ -216,6 +226,19 @@ impl Binder<'_> {
         scope.forbid = Some(Clause::ResultFilter);
         let predicate = self.expr(&parsed, &mut scope)?;
         Ok(Bound { plan: super::select::filter(plan, predicate, "additional_result_filter")?, columns, totals: None })
+    }
+}
+
+/// The subqueries in a call's arguments that stand for a value; not those of views, IN and EXISTS.
+fn scalar_subqueries<'e>(f: &'e ast::FunctionCall, out: &mut Vec<&'e ast::Query>) {
+    let is_view = super::sample::is_view(f) || f.name == "viewExplain";
+    let reads_rows = is_view || is_membership(&f.name) || super::names::exists(f).is_some();
+    for arg in &f.args {
+        match &arg.kind {
+            ast::ExprKind::Subquery(q) if !reads_rows => out.push(q),
+            ast::ExprKind::Function(call) => scalar_subqueries(call, out),
+            _ => {}
+        }
     }
 }
 

@@ -130,7 +130,7 @@ impl Binder<'_> {
             }
             let (id, ty) = keys.get(&x.key())?;
             // What functions see of a column that an engine folds.
-            if matches!(ty, Type::SimpleAggregateFunction(_, plain) if **plain == x.ty) {
+            if ty.without_simple() == x.ty {
                 return Some(Expr::column(*id, x.ty.clone()));
             }
             retyped.set(retyped.get() || *ty != x.ty);

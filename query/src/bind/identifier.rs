@@ -44,6 +44,9 @@ impl Binder<'_> {
         }
         // `t.a.b`: the longest prefix that is a name; the rest are parts of its value. So it is where all of it is quoted.
         let steps: Vec<&str> = names.iter().flat_map(|name| name.split('.')).collect();
+        if let Some(e) = self.part_of_one(&steps, s)? {
+            return Ok(e);
+        }
         let around = self.name_around(&names);
         for cut in (1..steps.len()).rev() {
             let (head, tail) = steps.split_at(cut);
@@ -95,6 +98,9 @@ impl Binder<'_> {
         {
             return super::call_named(function, Vec::new(), &self.env.context);
         }
+        if let Some(e) = self.with_database(&steps, s)? {
+            return Ok(e);
+        }
         let whole = names.join(".");
         *self.unknown.borrow_mut() = names.iter().map(|n| n.to_string()).collect();
         *self.masked.borrow_mut() = self.borrowed.borrow().iter().map(|(_, name)| name.clone()).collect();
@@ -102,6 +108,18 @@ impl Binder<'_> {
             return Err(Error::new(Code::CyclicAliases, format!("{}{}", super::CIRCLE, s.resolving.join(" -> "))));
         }
         Err(unknown_name(&names, s))
+    }
+
+    /// A subquery's column `t.x` as `db.t.x`. Earlier builds gave it that name, by which stored views may read it.
+    fn with_database<'q>(&self, names: &[&str], s: &mut Scope<'q>) -> Result<Option<Expr>> {
+        let [database, table, column] = names else { return Ok(None) };
+        let name = format!("{table}.{column}");
+        let mut subqueries = s.sources.iter().enumerate().filter(|(_, source)| source.name.is_none());
+        let found = subqueries.find_map(|(t, source)| Some((t, source.columns.iter().position(|c| *c.name == *name)?)));
+        match found.filter(|_| self.env.shared.catalog.table(database, table).is_some()) {
+            Some((t, c)) => self.source_column(s, t, c).map(Some),
+            None => Ok(None),
+        }
     }
 
     /// `v.k` of a lambda's parameter or an alias `v`: these come before a table of that name, and before a column `v.k`.

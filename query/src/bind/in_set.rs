@@ -44,7 +44,7 @@ impl<'a> Binder<'a> {
                 self.in_table(sought(left, null_is_value), parts, negated, s)?
             }
             _ => {
-                let right = self.expr(right, s)?.unnamed();
+                let (written, right) = (right, self.expr(right, s)?.unnamed());
                 match listed::members(&left.ty, &right) {
                     Some((members, types)) => {
                         of_null = null_is_value.then(|| listed::of_null(&members, negated));
@@ -52,7 +52,8 @@ impl<'a> Binder<'a> {
                     }
                     None => {
                         let null_is_value = null_in || null_is_value;
-                        self.in_row(sought(left, null_is_value), right, negated, null_is_value)?
+                        let is_call = computed::is_call(written, &right, s);
+                        self.in_row(sought(left, null_is_value), right, is_call, negated, null_is_value)?
                     }
                 }
             }

@@ -88,8 +88,8 @@ impl Binder<'_> {
     fn sorted(&self, Inequality { left, order, right }: Inequality<Expr>) -> Result<Inequality<Expr>> {
         let plain = |e: Expr| match e.ty.base().is_float() {
             true => {
-                let ty = crate::func::internal::sort_type(&e.ty);
-                typed_call("__sortAscending", vec![e], ty, &self.env.context)
+                let ty = crate::func::internal::sort_type(&e.ty.without_simple());
+                typed_call("__sortAscending", vec![e.unnamed()], ty, &self.env.context)
             }
             false => Ok(e),
         };

@@ -2,7 +2,8 @@
 //! type of their first argument as it stands get the name back. Which these are follows no rule but for the parts of URLs.
 
 use crate::expr::Expr;
-use crate::func::{Family, Function};
+use crate::func::{Family, Function, Nulls};
+use crate::typing::common_type;
 use olly_types::Type;
 
 /// Functions whose result has the type of their first argument with its name.
@@ -21,6 +22,7 @@ const OF_FIRST_SIMPLE: &[&str] = &[
     "translateUTF8", "basename", "firstLine", "soundex", "naturalSortKey", "normalizeQuery", "normalizeQueryKeepNames",
     "normalizeUTF8NFC", "normalizeUTF8NFD", "normalizeUTF8NFKC", "normalizeUTF8NFKD", "normalizeUTF8NFKCCasefold",
     "removeDiacriticsUTF8", "decodeHTMLComponent", "decodeXMLComponent", "encodeXMLComponent", "extractTextFromHTML",
+    "nullIf", "toNullable",
 ];
 
 /// Whether the result has the first argument's SimpleAggregateFunction. `alike`: all arguments are of its type.
@@ -35,29 +37,50 @@ fn keeps_simple(function: &Function, args: &[Expr], alike: bool) -> bool {
     }
 }
 
-/// Takes the names off the arguments of functions that look at their types; the type of the result where it is an argument's as it
-/// stands.
+/// Takes the names off the arguments of functions that look at their types; the type whose name the result may get back.
 pub(super) fn taken_off(function: &Function, args: &mut [Expr]) -> Option<Type> {
     let name = function.name;
     let told = ["toTypeName", "identity", "materialize", "array", "tuple", "map", "arrayWithConstant", "arrayMap"];
-    if !args.iter().any(|e| e.ty.is_named()) || told.contains(&name) || crate::func::of_geometries(name) {
+    let any_named = args.iter().any(|e| e.ty.is_named() || e.ty.simple().is_some());
+    if !any_named || told.contains(&name) || crate::func::of_geometries(name) {
         return None;
     }
-    let alike = args.windows(2).all(|pair| pair[0].ty.unnamed() == pair[1].ty.unnamed());
     let kept = match (name, &*args) {
-        ("if", [_, a, b]) => (a.ty.unnamed() == b.ty.unnamed()).then_some(a),
-        ("least" | "greatest", [a, ..]) if !a.ty.base().is_number() => Some(a),
-        ("arrayConcat", [a, ..]) => alike.then_some(a),
-        ("reverse", [a]) => (!matches!(a.ty.unnamed(), Type::Tuple(_))).then_some(a),
-        (_, all @ [a, ..]) => {
-            let simple = matches!(a.ty, Type::SimpleAggregateFunction(..));
-            (OF_FIRST.contains(&name) || simple && keeps_simple(function, all, alike)).then_some(a)
+        ("if" | "multiIf", [.., last]) => {
+            let results = args.iter().skip(1).step_by(2).chain([last]);
+            common_type(&results.map(|e| e.ty.clone()).collect::<Vec<_>>()).ok()
         }
+        ("coalesce" | "ifNull", [first, _, ..]) if first.ty.is_nullable() => {
+            let values = args.iter().map(|e| if let Type::Nullable(t) = e.ty.unnamed() { &**t } else { &e.ty });
+            common_type(&values.filter(|t| **t != Type::Nothing).cloned().collect::<Vec<_>>()).ok()
+        }
+        (_, [first, ..]) if keeps_first(function, first, args) => Some(first.ty.clone()),
         _ => None,
     };
-    let kept = kept.map(|a| a.ty.clone());
     for a in args {
-        a.ty = a.ty.unnamed().clone();
+        a.ty = a.ty.without_simple().unnamed().clone();
     }
-    kept.filter(|t| !t.is_nullable())
+    // A name around Nullable goes with it, where the function does not see that.
+    kept.filter(|t| function.nulls == Nulls::Own || !t.is_named() || !t.is_nullable())
+}
+
+/// Whether the result has the name of the first of the arguments.
+fn keeps_first(function: &Function, first: &Expr, args: &[Expr]) -> bool {
+    let plain = first.ty.without_simple();
+    let alike = args.iter().all(|a| a.ty.without_simple().unnamed() == plain.unnamed());
+    match function.name {
+        "least" | "greatest" if !plain.base().is_number() => true,
+        "arrayConcat" => alike,
+        "reverse" => !matches!(plain.unnamed(), Type::Tuple(_)),
+        name => OF_FIRST.contains(&name) || first.ty.simple().is_some() && keeps_simple(function, args, alike),
+    }
+}
+
+/// The type of a result under the name that `named` has, where it is of that type or may be NULL instead.
+pub(super) fn given_back(named: Type, result: &Type) -> Option<Type> {
+    match (named.simple(), result) {
+        (Some(simple), _) if simple.unnamed() == result => Some(simple.clone()),
+        (Some(simple), Type::Nullable(t)) if *simple.unnamed() == **t => Some(Type::nullable(simple.clone())),
+        _ => (named.is_named() && named.unnamed() == result).then_some(named),
+    }
 }

@@ -155,7 +155,9 @@ impl Binder<'_> {
         let plain = args.iter().map(|key| call_named("assumeNotNull", vec![key.clone()], context));
         let value = self.looked_up(&rows, 1, ty.clone(), plain.collect::<Result<_>>()?)?;
         let found = self.looked_up(&rows, 0, Type::UInt8, args)?;
-        if f.name != "joinGet" || (uses_nulls(&schema) && (ty.is_nullable() || ty.can_be_nullable())) {
+        // Arrays and maps have no NULL: they are empty.
+        let or_null = f.name != "joinGet" && ty.base().can_be_nullable();
+        if or_null || (uses_nulls(&schema) && (ty.is_nullable() || ty.can_be_nullable())) {
             let null = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
             return call_named("if", vec![found, value, null], context);
         }

@@ -30,31 +30,35 @@ pub(super) fn lambda_of<'q>(name: &str, s: &Scope<'q>) -> Option<&'q ast::Lambda
     s.aliases.get(name).copied().and_then(lambda).or_else(|| lambda(s.outer.with.get(name)?.0))
 }
 
-/// The lambda that a function's name stands for in the place of one: `arrayMap(toString, a)` calls it with an element of each array.
-/// What the query has under that name comes first.
-pub(super) fn of_function(call: &ast::FunctionCall, s: &Scope<'_>) -> Option<ast::Lambda> {
-    let [ast::Expr { kind: ast::ExprKind::Identifier(parts), .. }, arrays @ ..] = call.args.as_slice() else {
-        return None;
-    };
+/// The name that a call has where its function takes a lambda.
+pub(super) fn name_for_lambda(call: &ast::FunctionCall) -> Option<&str> {
+    let [ast::Expr { kind: ast::ExprKind::Identifier(parts), .. }, _, ..] = call.args.as_slice() else { return None };
     let [name] = parts.as_slice() else { return None };
-    let find = crate::func::registry::find;
-    find(&call.name).filter(|f| f.lambda_parameters.is_some() && !arrays.is_empty())?;
-    find(&name.value).filter(|f| f.family != crate::func::Family::Internal)?;
-    let name = &name.value;
+    crate::func::registry::find(&call.name)?.lambda_parameters.is_some().then_some(name.value.as_str())
+}
+
+/// The lambda that a function's name stands for in the place of one: `arrayMap(toString, a)`. It has as many parameters as the
+/// function, or one for each array where that number is open. What the query has under that name comes first.
+pub(super) fn of_function(call: &ast::FunctionCall, s: &Scope<'_>) -> Option<ast::Lambda> {
+    let name = name_for_lambda(call)?;
+    let count = match crate::func::registry::find(name).filter(|f| f.family != crate::func::Family::Internal) {
+        Some(f) if f.arity.0 == f.arity.1 && f.arity.0 > 0 => f.arity.0,
+        Some(_) => call.args.len() - 1,
+        None => *s.referred.get(name)?,
+    };
     let taken = s.aliases.contains_key(name)
         || s.outer.with.contains_key(name)
         || s.passed.iter().any(|(n, _)| n == name)
         || s.lambdas.iter().flatten().any(|(n, _)| n == name)
         || s.lets.iter().flat_map(|l| &l.values).any(|(n, _)| n == name)
-        || s.sources.iter().flat_map(|t| &t.columns).any(|c| *c.name == **name);
+        || s.sources.iter().flat_map(|t| &t.columns).any(|c| *c.name == *name);
     if taken {
         return None;
     }
-    let params: Vec<ast::Ident> =
-        (0..arrays.len()).map(|i| ast::Ident::new(format!("__function_ref_arg_{i}"))).collect();
+    let params: Vec<ast::Ident> = (0..count).map(|i| ast::Ident::new(format!("__function_ref_arg_{i}"))).collect();
     let args = params.iter().map(|p| plain(ast::ExprKind::Identifier(vec![p.clone()]))).collect();
     let body = ast::FunctionCall {
-        name: name.clone(),
+        name: name.to_string(),
         parameters: None,
         args,
         nulls: None,

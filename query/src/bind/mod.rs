@@ -130,6 +130,8 @@ pub struct Binder<'a> {
     sets: RefCell<Vec<crate::expr::SharedSet>>,
     /// Values of the scalar subqueries that were asked, by what these mean (see `subquery.rs`).
     scalars: RefCell<HashMap<u128, Expr>>,
+    /// What those in the arguments of the table function that is bound have given: they see the WITH around it.
+    of_arguments: RefCell<HashMap<*const ast::Query, Result<Expr>>>,
     /// Columns of subqueries that hold a large number that is written out, each with the signed type that it may have.
     signed: RefCell<HashMap<ColId, Type>>,
     /// The key columns of DIRECT dictionaries that are right tables of joins.
@@ -183,6 +185,7 @@ impl<'a> Binder<'a> {
             given: RefCell::default(),
             sets: RefCell::default(),
             scalars: RefCell::default(),
+            of_arguments: RefCell::default(),
             signed: RefCell::default(),
             direct: RefCell::default(),
             unknown: RefCell::default(),
@@ -477,6 +480,8 @@ pub(crate) struct Scope<'q> {
     pub lets: Vec<lambda::Let>,
     /// Their parameters whose arguments are lambdas.
     pub passed: Vec<(String, &'q ast::Lambda)>,
+    /// Functions of CREATE FUNCTION whose names stand in the place of a lambda, each with the number of its parameters.
+    pub referred: HashMap<String, usize>,
     /// Aliases that stand in lambdas, each with the lambda: nobody outside of it sees them.
     pub inner_aliases: Vec<(*const ast::Lambda, &'q str, &'q ast::Expr)>,
 }
@@ -486,6 +491,12 @@ impl<'q> Scope<'q> {
     pub fn without_tables(mut self) -> Scope<'q> {
         self.cache.retain(|_, value| value.as_literal().is_some());
         Scope { aliases: self.aliases, cache: self.cache, ..Scope::new(self.outer) }
+    }
+
+    /// Whether a table of FROM has an ALIAS column of this name.
+    pub fn has_alias_column(&self, name: &str) -> bool {
+        let mut columns = self.sources.iter().flat_map(|source| &source.columns);
+        columns.any(|c| matches!(c.target, Target::Alias(_)) && *c.name == *name)
     }
 
     pub fn new(outer: Rc<Outer<'q>>) -> Scope<'q> {
@@ -529,6 +540,7 @@ impl<'q> Scope<'q> {
             lambdas: Vec::new(),
             lets: Vec::new(),
             passed: Vec::new(),
+            referred: HashMap::new(),
             inner_aliases: Vec::new(),
         }
     }

@@ -37,6 +37,29 @@ impl Names<'_, '_> {
         item.column.is_some_and(|c| self.found(names) == Some(c))
             || item.part.as_ref().is_some_and(|part| written().strip_suffix(part).is_some_and(|t| t.ends_with('.')))
     }
+
+    /// Names that keep their table, which is the source `t`: its database stays only where the table's name means something else too.
+    fn qualified(&self, names: &[&str], t: usize) -> String {
+        let sources = &self.scope.sources;
+        let [_, rest @ ..] = names else { return String::new() };
+        let table = rest.first().copied();
+        let is_named = |other: &super::Source| other.alias.as_deref() == table || other.own_name() == table;
+        let is_taken = table.is_some_and(|table| self.scope.aliases.contains_key(table))
+            || sources.iter().enumerate().any(|(o, other)| o != t && is_named(other));
+        let is_spare = !is_taken && sources.get(t).is_some_and(|source| source.is_in_database(names));
+        if is_spare { rest.join(".") } else { names.join(".") }
+    }
+}
+
+/// Whether the names are those of a table's column, of a part of one, or of a Nested.
+fn has(source: &super::Source, names: &[&str]) -> bool {
+    let whole = names.join(".");
+    source.columns.iter().any(|c| {
+        let rest = c.name.strip_prefix(whole.as_str());
+        let is_array = matches!(c.ty, olly_types::Type::Array(_));
+        rest.is_some_and(|rest| rest.is_empty() || is_array && rest.starts_with('.'))
+            || names.first() == Some(&&*c.name)
+    })
 }
 
 impl crate::sql::Namer for Names<'_, '_> {
@@ -58,17 +81,12 @@ impl crate::sql::Namer for Names<'_, '_> {
                 // The bare name means something else.
                 return names.join(".");
             }
-            if (table == Some(*first) || source.own_name() == Some(*first))
-                && source.columns.iter().any(|c| *c.name == rest.join(".") || rest.first() == Some(&&*c.name))
-            {
+            if (table == Some(*first) || source.own_name() == Some(*first)) && has(source, rest) {
                 return rest.join(".");
             }
-            if let ([db, table, rest @ ..], Some((d, t))) = (names.as_slice(), &source.name)
-                && !rest.is_empty()
-                && **d == **db
-                && **t == **table
-            {
-                return rest.join(".");
+            if source.is_in_database(&names) {
+                let bare = rest.get(1..).unwrap_or_default().join(".");
+                return if self.scope.aliases.contains_key(&bare) { self.qualified(&names, 0) } else { bare };
             }
         }
         if self.scope.sources.len() > 1 && names.len() > 1 {
@@ -78,26 +96,19 @@ impl crate::sql::Namer for Names<'_, '_> {
             let is_hidden = !self.scope.sources.iter().any(goes_by);
             for (t, source) in self.scope.sources.iter().enumerate() {
                 let named = goes_by(source) || is_hidden && source.cte.as_deref() == first;
-                let in_database = match (names.as_slice(), &source.name) {
-                    ([db, table, _, ..], Some((d, t))) => **d == **db && **t == **table,
-                    _ => false,
-                };
+                let in_database = source.is_in_database(&names) && !source.yields(&names, &self.scope.sources);
                 let rest = names.get(if in_database { 2 } else { 1 }..).unwrap_or_default();
-                // A column, or a subcolumn of one.
-                let has = |source: &super::Source| {
-                    source.columns.iter().any(|c| *c.name == *rest.join(".") || rest.first() == Some(&&*c.name))
-                };
-                if !(named || in_database) || !has(source) {
+                if !(named || in_database) || !has(source, rest) {
                     continue;
                 }
                 let others = || self.scope.sources.iter().enumerate().filter(|(o, _)| *o != t);
-                let taken = (t > 0 || self.scope.sources.len() > 2) && others().any(|(_, other)| has(other));
+                let taken = (t > 0 || self.scope.sources.len() > 2) && others().any(|(_, other)| has(other, rest));
                 let rest = rest.join(".");
                 // The bare name may mean something else.
                 let taken = taken
                     || self.scope.aliases.contains_key(&rest)
                     || self.scope.merged.get(&rest).is_some_and(|m| m.right);
-                return if taken { names.join(".") } else { rest };
+                return if taken { self.qualified(&names, t) } else { rest };
             }
         }
         names.join(".")

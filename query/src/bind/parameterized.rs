@@ -51,6 +51,8 @@ impl Binder<'_> {
         if parameters_of(&view.query).is_empty() {
             return Ok(None);
         }
+        // ClickHouse takes FINAL of a view, and does nothing.
+        self.last.set(false);
         let mut values = HashMap::new();
         for arg in &f.args {
             let ast::ExprKind::Function(equals) = &arg.kind else { continue };

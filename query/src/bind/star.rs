@@ -4,7 +4,7 @@ use super::{Binder, Scope, Source, Target};
 use crate::expr::Expr;
 use crate::sql::ast;
 use olly_types::{Code, Error, Result, Type};
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 /// Nodes that the copies of a written tuple may have, one for each of its elements.
 const FEW_COPIED: usize = 250_000;
@@ -46,36 +46,24 @@ impl<'a> Binder<'a> {
                     return Ok(true);
                 }
                 let places = self.places(&star.qualifier, s, false)?;
-                self.matched(places, !star.qualifier.is_empty(), transformers, s, out)?;
+                let items = self.matched(places, !star.qualifier.is_empty(), s)?;
+                self.transformed(items, transformers, s, out)?;
                 Ok(true)
             }
             ast::ExprKind::Columns(m) => {
-                let mut places = self.places(&m.qualifier, s, true)?;
-                match &m.pattern {
+                let items = match &m.pattern {
                     ast::ColumnsPattern::Regex(re) => {
                         let re = regex(re)?;
-                        places.retain(|(_, _, name)| re.is_match(name.as_bytes()));
+                        self.picked_columns(&m.qualifier, &|name| re.is_match(name.as_bytes()), s)?
                     }
+                    ast::ColumnsPattern::List(list) if m.qualifier.is_empty() => self.listed_columns(list, s)?,
+                    // Behind a table's name the list is a pattern too: it gives no order, and may name what is not there.
                     ast::ColumnsPattern::List(list) => {
-                        let mut picked = Vec::new();
-                        for e in list {
-                            let name = crate::sql::column_name(e);
-                            let meant = match &e.kind {
-                                ast::ExprKind::Identifier(parts) if parts.len() > 1 => {
-                                    let names: Vec<&str> = parts.iter().map(|p| p.value.as_str()).collect();
-                                    super::column::place(&names, &s.sources, false)?
-                                }
-                                _ => None,
-                            };
-                            let found = places.iter().find(|(t, c, n)| meant.map_or(*n == name, |at| at == (*t, *c)));
-                            picked.push(found.cloned().ok_or_else(|| {
-                                Error::new(Code::UnknownIdentifier, format!("Unknown column {name} in COLUMNS"))
-                            })?);
-                        }
-                        places = picked;
+                        let names: HashSet<String> = list.iter().map(crate::sql::column_name).collect();
+                        self.picked_columns(&m.qualifier, &|name| names.contains(name), s)?
                     }
-                }
-                self.matched(places, !m.qualifier.is_empty(), transformers.unwrap_or(&m.transformers), s, out)?;
+                };
+                self.transformed(items, transformers.unwrap_or(&m.transformers), s, out)?;
                 Ok(true)
             }
             ast::ExprKind::Function(f) if f.name == "untuple" && f.args.len() == 1 && f.parameters.is_none() => {
@@ -119,7 +107,70 @@ impl<'a> Binder<'a> {
         Ok(())
     }
 
-    /// `t.*` of a tuple: its elements, each with the name that it has there. None: there is no such tuple.
+    /// The columns of the tables, or else the elements of what the qualifier names, whose names fit.
+    fn picked_columns<'q>(
+        &self,
+        qualifier: &[ast::Ident],
+        fits: &dyn Fn(&str) -> bool,
+        s: &mut Scope<'q>,
+    ) -> Result<Vec<(String, Item)>> {
+        match self.places(qualifier, s, true) {
+            Ok(mut places) => {
+                places.retain(|(_, _, name)| fits(name));
+                self.matched(places, !qualifier.is_empty(), s)
+            }
+            Err(no_table) => {
+                let mut elements = self.elements(qualifier, s)?.ok_or(no_table)?;
+                elements.retain(|(name, _)| fits(name));
+                Ok(elements)
+            }
+        }
+    }
+
+    /// `COLUMNS(a, t.b)`, in the order of the list.
+    fn listed_columns<'q>(&self, list: &[ast::Expr], s: &mut Scope<'q>) -> Result<Vec<(String, Item)>> {
+        let places = self.places(&[], s, true)?;
+        let mut found = Vec::with_capacity(list.len());
+        for e in list {
+            let name = crate::sql::column_name(e);
+            let meant = match &e.kind {
+                ast::ExprKind::Identifier(parts) if parts.len() > 1 => {
+                    let names: Vec<&str> = parts.iter().map(|p| p.value.as_str()).collect();
+                    super::column::place(&names, &s.sources, false)?
+                }
+                _ => None,
+            };
+            let place = places.iter().find(|(t, c, n)| meant.map_or(*n == name, |at| at == (*t, *c)));
+            if place.is_none() && s.aliases.contains_key(&name) {
+                return Err(Error::new(Code::UnknownIdentifier, format!("Unknown column {name} in COLUMNS")));
+            }
+            found.push(place.cloned());
+        }
+        let mut declared = self.matched(found.iter().flatten().cloned().collect(), false, s)?.into_iter();
+        let mut out = Vec::with_capacity(list.len());
+        for (e, place) in list.iter().zip(found) {
+            if place.is_some() {
+                out.extend(declared.next());
+                continue;
+            }
+            // A part of a column, a virtual one, the items of ARRAY JOIN, or a table's own key of USING.
+            let expr = s.unreplaced(|s| self.expr(e, s))?;
+            let name = self.unreplaced_name(e, s);
+            out.push((name.clone(), Item { name, expr }));
+        }
+        Ok(out)
+    }
+
+    /// The name of an expression in which names mean their columns.
+    fn unreplaced_name<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>) -> String {
+        let (parameters, secrets) = (&self.parameters(), &super::secrets::Secrets::default());
+        s.unreplaced(|scope| {
+            let mut names = super::names::Names { scope, parameters, subqueries: 0, secrets };
+            crate::sql::column_name_with(e, &mut names)
+        })
+    }
+
+    /// `t.*` of a tuple, a map or arrays of these: its elements, each with the name that it has there. None: there is no such value.
     fn elements<'q>(&self, qualifier: &[ast::Ident], s: &mut Scope<'q>) -> Result<Option<Vec<(String, Item)>>> {
         let Some(span) = qualifier.first().map(|q| q.span) else { return Ok(None) };
         let names: Vec<&str> = qualifier.iter().map(|q| q.value.as_str()).collect();
@@ -132,17 +183,25 @@ impl<'a> Binder<'a> {
             return parts.into_iter().map(of).collect::<Result<Vec<_>>>().map(Some);
         }
         let kind = ast::ExprKind::Identifier(qualifier.to_vec());
-        let tuple = ast::Expr { kind, alias: None, span, depth: 1, parenthesized: false };
+        let value = ast::Expr { kind, alias: None, span, depth: 1, parenthesized: false };
+        // Other values than tuples leave their name to a table, on which stored views may rely.
+        let is_table = self.places(qualifier, s, false).is_ok();
         let is_tuple = |e: &Expr| matches!(e.ty.base(), Type::Tuple(_));
-        let Some(tuple) = s.attempt(|s| self.expr(&tuple, s).ok().filter(is_tuple)) else { return Ok(None) };
-        let Type::Tuple(elements) = tuple.ty.base().clone() else { return Ok(None) };
-        let prefix = qualifier.iter().map(|q| q.value.as_str()).collect::<Vec<_>>().join(".");
-        let mut out = Vec::with_capacity(elements.len());
-        for (i, ((name, _), expr)) in elements.iter().zip(self.untupled(&tuple)?).enumerate() {
-            let own = name.as_deref().map_or_else(|| (i + 1).to_string(), str::to_string);
-            out.push((own.clone(), Item { name: format!("{prefix}.{own}"), expr }));
-        }
-        Ok(Some(out))
+        let fits = |e: &Expr| is_tuple(e) || !is_table && !element_names(&e.ty).is_empty();
+        let Some(value) = s.attempt(|s| self.expr(&value, s).ok().filter(fits)) else { return Ok(None) };
+        let own = element_names(&value.ty);
+        let exprs = if is_tuple(&value) {
+            self.untupled(&value)?
+        } else {
+            self.count_copies(&value, own.len())?;
+            own.iter().map(|part| self.subcolumn(value.clone(), part)).collect::<Result<Vec<_>>>()?
+        };
+        let prefix = names.join(".");
+        let item = |(own, expr): (String, Expr)| {
+            let name = format!("{prefix}.{own}");
+            (own, Item { name, expr })
+        };
+        Ok(Some(own.into_iter().zip(exprs).map(item).collect()))
     }
 
     /// A tuple's elements, each taken of the whole, which may be a key of GROUP BY. A long one gives its arguments.
@@ -225,14 +284,13 @@ impl<'a> Binder<'a> {
         Ok(out)
     }
 
+    /// The columns at these places, each with the name that it has in its table.
     fn matched<'q>(
         &self,
         places: Vec<(usize, usize, String)>,
         qualified: bool,
-        transformers: &[ast::Transformer],
         s: &mut Scope<'q>,
-        out: &mut Vec<Item>,
-    ) -> Result<()> {
+    ) -> Result<Vec<(String, Item)>> {
         self.work.add(self.env, places.len())?;
         let firsts: Vec<Vec<usize>> = s.sources.iter().map(first_of_names).collect();
         let mut items = Vec::with_capacity(places.len());
@@ -245,11 +303,11 @@ impl<'a> Binder<'a> {
             // `t.*` shows what the table has.
             let expr = self.count_type(if qualified { expr } else { s.shown(expr)? })?;
             // Beside `x + 1 AS x` the column is `t.x`, and who reads `x` of this query gets the alias.
-            let is_hidden = s.aliases.contains_key(&name) && !transformers.iter().any(|t| replaces(t, &name));
+            let is_hidden = s.aliases.contains_key(&name);
             let shown = self.star_name(s, table, &name, qualified, is_hidden);
             items.push((name, Item { expr, name: shown }));
         }
-        self.transformed(items, transformers, s, out)
+        Ok(items)
     }
 
     /// Columns by their names after EXCEPT, REPLACE and APPLY, one behind the other. What was replaced or applied to is no column any
@@ -293,11 +351,8 @@ impl<'a> Binder<'a> {
                     ast::Transformer::Replace { items, .. } if column => {
                         if let Some((e, _)) = items.iter().find(|(_, n)| n.value == name) {
                             item.expr = s.unreplaced(|s| self.expr(e, s))?;
-                            let (parameters, secrets) = (&self.parameters(), &super::secrets::Secrets::default());
-                            written = Some(s.unreplaced(|scope| {
-                                let mut names = super::names::Names { scope, parameters, subqueries: 0, secrets };
-                                crate::sql::column_name_with(e, &mut names)
-                            }));
+                            item.name.clone_from(&name);
+                            written = Some(self.unreplaced_name(e, s));
                             renamed = matches!(e.kind, ast::ExprKind::Identifier(_));
                             column = false;
                         }
@@ -371,8 +426,17 @@ fn first_of_names(source: &Source) -> Vec<usize> {
     out
 }
 
-fn replaces(transformer: &ast::Transformer, column: &str) -> bool {
-    matches!(transformer, ast::Transformer::Replace { items, .. } if items.iter().any(|(_, name)| name.value == column))
+/// The names of the elements of a tuple or a map, also inside of arrays.
+fn element_names(ty: &Type) -> Vec<String> {
+    match ty.base().unnamed() {
+        Type::Array(item) => element_names(item),
+        Type::Map(..) => vec!["keys".to_string(), "values".to_string()],
+        Type::Tuple(elements) => {
+            let names = elements.iter().map(|(name, _)| name.as_deref());
+            names.enumerate().map(|(i, name)| name.map_or_else(|| (i + 1).to_string(), str::to_string)).collect()
+        }
+        _ => Vec::new(),
+    }
 }
 
 /// Whether a column of USING stands for a table's own: that of its JOIN, or of a later one.

@@ -62,6 +62,9 @@ impl Binder<'_> {
     }
 
     pub(super) fn scalar_subquery<'q>(&self, q: &ast::Query, s: &mut Scope<'q>) -> Result<Expr> {
+        if let Some(value) = self.of_arguments.borrow().get(&std::ptr::from_ref(q)) {
+            return value.clone();
+        }
         let meaning = self.meaning(q, &subquery_outer(s));
         if let Some(value) = meaning.and_then(|meaning| self.scalars.borrow().get(&meaning).cloned()) {
             return Ok(value);

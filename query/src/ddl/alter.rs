@@ -10,6 +10,7 @@ use super::create::{constraint, event_time, is_prefix, key_text, reads};
 use super::function::stored_key;
 use super::index::index;
 use super::table_settings::settings;
+use super::turns::{self, Subject};
 use super::{keys, mutate, partition, propose, ttl, view};
 use crate::bind::table::find_table;
 use crate::engine::Mutation;
@@ -25,7 +26,7 @@ use olly_types::{Class, Code, Error, Result};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// How often an ALTER begins anew where another was faster.
+/// How often an ALTER begins anew where a statement of another kind or tenant was faster.
 const ATTEMPTS: usize = 10;
 
 pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
@@ -48,9 +49,11 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
         let before = find_table(env, database, name)?;
         if some.iter().all(|(of_rows, _)| *of_rows) {
             change_rows(env, &before, &commands)?;
+            super::projection::note(env, &before, &commands);
             continue;
         }
         define(env, database, name, &commands)?;
+        super::projection::note(env, &before, &commands);
         if env.settings.bool_or("materialize_ttl_after_modify", true)? {
             let after = find_table(env, database, name)?;
             if has_new_ttl(&commands, &before, &after) {
@@ -164,10 +167,12 @@ fn sets_ttl(command: &AlterCommand) -> bool {
 
 /// Commands that change the table's definition.
 fn define(env: &Arc<QueryEnv>, database: Option<&str>, name: &str, commands: &[&AlterCommand]) -> Result<()> {
+    let present = || super::replica::owner(env, find_table(env, database, name)?);
+    let _turn = turns::wait(env, Subject::Definition(present()?.id))?;
     let mut attempt = 0;
     loop {
         attempt += 1;
-        let table = super::replica::owner(env, find_table(env, database, name)?)?;
+        let table = present()?;
         let next = altered(env, &table, commands)?;
         if next == *table {
             list_mutation(env, &table, commands, &[]);
@@ -265,7 +270,10 @@ pub(super) fn altered(
     if !visible.iter().any(|c| c.is_stored()) && next.engine != Engine::View {
         return Err(Error::new(Code::BadArguments, "Cannot DROP or CLEAR all columns"));
     }
-    columns::check_names(&visible)?;
+    // A view with parameters has none.
+    if !visible.is_empty() {
+        columns::check_names(&visible)?;
+    }
     // What an earlier build let into a table does not keep it from being altered.
     let newly = |check: &dyn Fn(&TableSchema) -> Result<()>, next: &TableSchema| match check(next) {
         Err(_) if check(table).is_err() => Ok(()),
@@ -277,7 +285,9 @@ pub(super) fn altered(
     columns::settle(env, &mut next.columns)?;
     super::keys::stay_apart(table, &next)?;
     columns::check_ttl(&next)?;
-    newly(&|t| ttl::never_null(env, t), &next)?;
+    if next.columns != table.columns || next.ttl_text != table.ttl_text {
+        newly(&|t| ttl::never_null(env, t), &next)?;
+    }
     super::fold::check_maps(next.engine, &next.columns, |c| change.added.iter().any(|name| **name == *c.name))?;
     super::projection::check(env, &next)?;
     if next.event_time.is_none_or(|id| next.column(id).is_none_or(|c| c.hidden)) {
@@ -371,7 +381,7 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
                         None => t.settings.push((name, value)),
                     }
                 }
-                super::table_settings::note_written(t, changes);
+                super::table_settings::note_written(&mut t.written_settings, &t.settings, changes);
             })?;
         }
         ResetSetting { names } => {

@@ -3,17 +3,17 @@
 use super::codecs::{codec_text, still_apply};
 use super::columns::{added, default_of, kept_text, refuse, settle, suspicious, text_of};
 use super::create::since_mark;
-use super::table_settings::of_column;
+use super::table_settings::{note_written, of_column};
 use crate::agg::combinator::state::checked;
 use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, run};
 use crate::sql::ast::{self, AlterCommand, ColumnPosition};
-use crate::sql::display::{format_expr, quote_ident, write_string};
+use crate::sql::display::format_expr;
 use crate::sql::expression_of;
 use crate::sql::rewrite::{columns_read, rename_column};
-use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
+use olly_types::catalog::{SHARED_DATABASE, SHARED_TABLES};
+use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, Type};
-use std::rc::Rc;
 use std::sync::Arc;
 
 /// Changes of one statement.
@@ -78,6 +78,11 @@ fn keeps_zone(old: &Type, new: &Type) -> bool {
     old.time_zone().unwrap_or(server) == new.time_zone().unwrap_or(server)
 }
 
+/// Whether columns that come to a table are [`ColumnDef::blank`]. Not where OTLP fills it, whose new rows may lack columns too.
+fn adds_blank(t: &TableSchema) -> bool {
+    t.engine == Engine::Memory && !(&*t.database == SHARED_DATABASE && SHARED_TABLES.contains(&&*t.name))
+}
+
 fn forbidden(what: &str, name: &str) -> Error {
     let text = format!("Trying to ALTER {what} key {name} column which is a part of key expression");
     Error::new(Code::AlterOfColumnIsForbidden, text)
@@ -135,13 +140,17 @@ impl<'a> Columns<'a> {
                         None => column.settings.push((name, value)),
                     }
                 }
+                note_written(&mut column.written_settings, &column.settings, settings);
             }
             ModifyColumnResetSetting { if_exists, column, names } => {
                 let Some(column) = to_modify(t, *if_exists, &column.value)? else { return Ok(true) };
                 column.settings.retain(|(own, _)| !names.iter().any(|name| name.value == *own));
+                column.written_settings.retain(|own, _| !names.iter().any(|name| name.value == *own));
             }
             RenameColumn { if_exists, from, to } => self.rename(t, *if_exists, &from.value, &to.value)?,
             CommentColumn { if_exists, column, comment } => match named(t, &column.value) {
+                // A view shows the columns of the table that was made for it, in ClickHouse with their comments.
+                Some(_) if t.view.as_ref().is_some_and(|view| view.inner_engine.is_some()) => {}
                 Some(i) => at(t, i)?.comment = text_of(&Some(comment.clone())),
                 None if *if_exists => {}
                 None => return Err(not_found(t, &column.value, "comment")),
@@ -176,9 +185,9 @@ impl<'a> Columns<'a> {
             c.default.as_deref().is_some_and(|text| inputs.clone().any(|e| reads(text, &e.name)))
         };
         refuse(made.iter().any(ephemeral), "ADD COLUMN with a default that reads an EPHEMERAL column")?;
-        // A Memory table's rows from before have the type's default, in ClickHouse too.
-        if t.engine.is_merge_tree() {
+        if t.engine.is_merge_tree() || adds_blank(t) {
             for c in made.iter_mut().filter(|c| c.is_stored()) {
+                c.blank = adds_blank(t);
                 self.mark(t, c);
             }
         }
@@ -251,7 +260,7 @@ impl<'a> Columns<'a> {
         let made = |c: &ColumnDef| c.default_kind == DefaultKind::Materialized && !c.hidden;
         let made = t.columns.iter().any(|c| made(c) && c.default.as_deref().is_some_and(|text| reads(text, name)));
         refuse(made, "CLEAR of a column that a MATERIALIZED one reads")?;
-        self.replace(t, i, ColumnDef { since: None, former: None, ..old })
+        self.replace(t, i, ColumnDef { since: None, blank: false, former: None, ..old })
     }
 
     /// Puts a new column in the place of one of its name.
@@ -275,6 +284,10 @@ impl<'a> Columns<'a> {
             let text = format!("Wrong column. Cannot find column `{name}` to modify{}", near(t, name));
             return if if_exists { Ok(()) } else { Err(Error::new(Code::NotFoundColumnInBlock, text)) };
         };
+        if self.renamed.contains(name) {
+            let text = format!("Cannot rename and modify the same column `{name}` in a single ALTER query");
+            return Err(Error::new(Code::NotImplemented, text));
+        }
         let old = at(t, i)?.clone();
         let mut next = old.clone();
         if let Some(ty) = &column.data_type {
@@ -290,6 +303,8 @@ impl<'a> Columns<'a> {
         }
         if !column.settings.is_empty() {
             next.settings = of_column(&column.settings)?;
+            next.written_settings.clear();
+            note_written(&mut next.written_settings, &next.settings, &column.settings);
         }
         if let Some(kinds) = &column.statistics {
             next.statistics = Some(super::statistics::kinds(self.env, kinds)?);
@@ -308,6 +323,7 @@ impl<'a> Columns<'a> {
         }
         let is_another = next.ty != old.ty || next.is_stored() != old.is_stored();
         if next.is_stored() && !old.is_stored() {
+            next.blank = adds_blank(t);
             self.replace(t, i, next)?;
         } else if old.is_stored() && !next.is_stored() {
             unstore(t, i, &old, next)?;
@@ -381,7 +397,9 @@ impl<'a> Columns<'a> {
             "a DEFAULT that reads columns in the place of NULL",
         )?;
         let has_rows = self.table.columns.iter().any(|c| c.id == old.id) && t.engine.has_rows();
-        let undone = match has_rows.then(|| self.convertible(&old, &next.ty)) {
+        // Rows from before the column have no value to convert, but for that of a default which stays.
+        let all = old.default.is_some() && old.default == next.default && !old.blank;
+        let undone = match has_rows.then(|| self.convertible(&old, &next.ty, all)) {
             Some(Err(_)) if self.takes_back(&old, &next.ty) => true,
             Some(Err(e)) => return Err(e),
             Some(Ok(())) => false,
@@ -406,30 +424,14 @@ impl<'a> Columns<'a> {
         let of_values =
             |e: Error| !matches!(e.code, Code::MemoryLimitExceeded | Code::TimeoutExceeded | Code::QueryWasCancelled);
         column.former.and_then(|id| self.table.column(id)).is_some_and(|former| former.ty == *ty)
-            && self.convertible(column, &column.ty).is_err_and(of_values)
+            && self.convertible(column, &column.ty, true).is_err_and(of_values)
     }
 
-    /// Fails with the error that a value of the column gives in the other type.
-    fn convertible(&self, column: &ColumnDef, ty: &Type) -> Result<()> {
-        let mut name = String::new();
-        quote_ident(&mut name, &column.name);
-        let filled = column.ty.is_nullable() && !ty.is_nullable();
-        let mut text =
-            if filled { format!("SELECT CAST(assumeNotNull({name}), ") } else { format!("SELECT CAST({name}, ") };
-        write_string(&mut text, ty.to_string().as_bytes());
-        text.push_str(") FROM ");
-        // A session's tables are in none.
-        if !self.table.database.is_empty() {
-            quote_ident(&mut text, &self.table.database);
-            text.push('.');
-        }
-        quote_ident(&mut text, &self.table.name);
-        if filled {
-            text.push_str(&format!(" WHERE isNotNull({name})"));
-        }
-        let query = crate::bind::view_query(&text)?;
+    /// Fails with the error that a value of the column gives in the other type. `all`: also what rows from before it are read with.
+    fn convertible(&self, column: &ColumnDef, ty: &Type, all: bool) -> Result<()> {
+        let all = all || !super::mutate::is_young(self.table, column);
         let env = Arc::new(self.env.as_of_server()?);
-        let bound = with_binder(&env, |b| b.query(&query, &Rc::default()))?;
+        let bound = with_binder(&env, |b| b.in_other_type(self.table, column.id, ty, all))?;
         run::feed(&env, bound, &mut |_| Ok(true))
     }
 
@@ -508,7 +510,7 @@ fn unstore(t: &mut TableSchema, i: usize, old: &ColumnDef, next: ColumnDef) -> R
     super::fold::keeps(t, "DROP", &old.name)?;
     let id = ColumnId(t.next_column());
     t.given_ids = id.0 + 1;
-    *at(t, i)? = ColumnDef { id, since: None, former: None, kept: None, role: None, ..next };
+    *at(t, i)? = ColumnDef { id, since: None, blank: false, former: None, kept: None, role: None, ..next };
     Ok(())
 }
 
@@ -539,6 +541,7 @@ fn remove(t: &mut TableSchema, if_exists: bool, name: &str, property: &str) -> R
         "TTL" => column.ttl.take().is_some(),
         "SETTINGS" => {
             column.settings.clear();
+            column.written_settings.clear();
             true
         }
         _ => false,

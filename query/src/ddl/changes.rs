@@ -6,7 +6,7 @@ use super::staged::Staged;
 use crate::exec::QueryEnv;
 use crate::expr::metered;
 use arrow::array::{ArrayRef, AsArray, BooleanArray, FixedSizeBinaryArray, RecordBatch, UInt32Array};
-use olly_types::batch::value_bytes;
+use olly_types::batch::{concatenated, value_bytes};
 use olly_types::budget::Reservation;
 use olly_types::command::{Rewrite, Section, Staging};
 use olly_types::partition::Partitions;
@@ -166,7 +166,7 @@ impl Changes {
                 for (i, id) in stored.iter().enumerate() {
                     let all: Vec<&dyn arrow::array::Array> =
                         change.rows.iter().filter_map(|r| r.get(i)).map(|a| a.as_ref()).collect();
-                    columns.push((*id, arrow::compute::concat(&all).map_err(crate::expr::internal)?));
+                    columns.push((*id, concatenated(&all)?));
                 }
                 let batch = crate::insert::stored(schema, rows, &columns)?;
                 sections.push(Section { table: schema.id, schema_version: schema.version, batch });

@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 /// Whether the tables of an engine can be checked.
 fn can_be(engine: Engine) -> bool {
-    engine.has_rows() && engine != Engine::Memory
+    engine.has_rows() && !matches!(engine, Engine::Memory | Engine::Join | Engine::Set | Engine::File)
 }
 
 /// `name`: None means all tables.

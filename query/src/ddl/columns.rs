@@ -95,6 +95,7 @@ pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable
             column.codec = codec_of(env, c, &column)?;
             column.comment = text_of(&c.comment);
             column.settings.clone_from(&settings);
+            super::table_settings::note_written(&mut column.written_settings, &settings, &c.settings);
             out.push(column);
         }
         return Ok(out);
@@ -111,6 +112,7 @@ pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable
     c.ttl.iter().try_for_each(|time| super::ttl::declared(env, time))?;
     column.ttl = c.ttl.as_ref().map(format_expr);
     column.statistics = c.statistics.as_deref().map(|list| super::statistics::kinds(env, list)).transpose()?;
+    super::table_settings::note_written(&mut column.written_settings, &settings, &c.settings);
     column.settings = settings;
     Ok(vec![column])
 }

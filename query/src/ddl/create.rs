@@ -7,6 +7,7 @@ use super::index::index;
 use super::keys::{key_columns, parts};
 use super::table_settings::settings;
 use super::ttl::ttl;
+use super::turns::{self, Subject};
 use super::uuids::new_uuid;
 use super::{is_system, propose};
 use crate::bind::table::{find_table, unknown_table};
@@ -115,6 +116,8 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
     if present.is_some() {
         super::dependents::not_its_own(&schema)?;
     }
+    let path = super::replica::place_of(&schema).map(|(path, _)| Subject::ReplicaPath(path));
+    let _turn = path.map(|path| turns::wait(env, path)).transpose()?;
     let schema = super::replica::joined(env, schema)?;
     let created =
         |schema: TableSchema, if_not_exists| CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists };
@@ -276,7 +279,7 @@ pub(super) fn definition(
         }
         schema.settings = super::engine::own_settings(made_by.engine, &s.settings)?;
     }
-    super::table_settings::note_written(&mut schema, &c.storage.settings);
+    super::table_settings::note_written(&mut schema.written_settings, &schema.settings, &c.storage.settings);
     // Rows that OTLP brings lack the columns that only this table has: they have their defaults.
     if database == SHARED_DATABASE && SHARED_TABLES.contains(&&*schema.name) {
         for i in 0..columns.len() {

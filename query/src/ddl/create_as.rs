@@ -41,8 +41,9 @@ pub(super) fn model(env: &QueryEnv, c: &ast::CreateTable, name: &ast::TableName)
     let other = copied_from(env, name)?;
     match &other.view {
         Some(view) if view.inner_engine.is_some() && wants_engine => crate::insert::target_of(env, &other),
-        _ if matches!(other.engine, Engine::View | Engine::MaterializedView) && wants_engine => {
-            let text = format!("Cannot CREATE a table AS {}, it is a View: name an ENGINE", other.table_ref());
+        _ if matches!(other.engine, Engine::View | Engine::MaterializedView | Engine::Dictionary) && wants_engine => {
+            let what = if other.engine == Engine::Dictionary { "Dictionary" } else { "View" };
+            let text = format!("Cannot CREATE a table AS {}, it is a {what}: name an ENGINE", other.table_ref());
             Err(Error::new(Code::IncorrectQuery, text))
         }
         _ => Ok(other),
@@ -62,7 +63,8 @@ pub(super) fn copied(env: &Arc<QueryEnv>, c: &ast::CreateTable, other: &TableSch
         let given = s.settings.clone();
         s.settings.extend(own.storage.settings.into_iter().filter(|own| !given.iter().any(|g| g.name == own.name)));
     }
-    let merge_tree = storage(env, s.engine.as_ref(), c.temporary)?.engine.is_merge_tree();
+    let is_random = s.engine.as_ref().is_some_and(|e| e.name == "GenerateRandom");
+    let merge_tree = !is_random && storage(env, s.engine.as_ref(), c.temporary)?.engine.is_merge_tree();
     let mut elements = own.elements.unwrap_or_default();
     if !merge_tree {
         elements.indexes.clear();

@@ -55,8 +55,7 @@ pub(super) fn once(env: &QueryEnv, key: &ast::Expr) -> Result<()> {
 /// Refuses an ALTER by which rows from before a column joined the key would be read with another value there, and be folded with rows
 /// of that key.
 pub(super) fn stay_apart(before: &TableSchema, after: &TableSchema) -> Result<()> {
-    let added = before.fold.iter().flat_map(|fold| &fold.added_keys);
-    for column in added.filter_map(|name| before.column_named(name)) {
+    for column in before.added_keys() {
         if after.column(column.id).is_some_and(|now| now.default.is_some() && column.default.is_none()) {
             let what = format!(
                 "A default for {}, which MODIFY ORDER BY has added to the key of a table that folds rows,",

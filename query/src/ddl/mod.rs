@@ -19,6 +19,7 @@ mod function;
 pub mod index;
 mod keys;
 mod kill;
+mod mixed;
 mod mutate;
 mod old_syntax;
 mod optimize;
@@ -35,6 +36,7 @@ pub mod table_settings;
 mod temporary;
 mod text;
 mod ttl;
+mod turns;
 mod uuids;
 mod view;
 mod which;
@@ -64,11 +66,11 @@ pub use show::default_text;
 pub(crate) use subcolumns::subcolumns;
 pub use text::{create_database_text, create_table_line, create_table_text, engine_full, key_list, with_uuids};
 pub(crate) use ttl::time_of_all_rows;
-pub use uuids::UuidTurn;
+pub use turns::Turns;
 
 /// Runs a statement that is no query, INSERT, EXPLAIN, USE or SET.
 pub fn statement(env: &Arc<QueryEnv>, kind: &StatementKind, readonly: impl Fn(&str) -> Result<()>) -> Result<Outcome> {
-    let _turn = uuids::turn(env, kind)?;
+    let _turns = turns::of_statement(env, kind)?;
     match kind {
         StatementKind::CreateDatabase(c) => {
             readonly("CREATE DATABASE query")?;
@@ -393,6 +395,9 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
     let Some(schema) = found else {
         return if d.if_exists { Ok(()) } else { Err(unknown_table(env, &db, table)) };
     };
+    if action == DropAction::Truncate && matches!(schema.engine, Engine::Dictionary | Engine::DictionaryTable) {
+        return Err(Error::new(Code::SyntaxError, "Cannot TRUNCATE dictionary"));
+    }
     if (d.kind == ObjectKind::Dictionary) != (schema.engine == Engine::Dictionary) {
         if d.kind == ObjectKind::Dictionary {
             return Err(Error::new(Code::IncorrectQuery, format!("Table {db}.{table} is not a Dictionary")));
@@ -426,7 +431,10 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
         return Ok(());
     }
     let rows = match (schema.engine, &schema.view) {
-        (engine, _) if matches!(engine, Engine::View | Engine::Buffer | Engine::Null) || engine.is_function() => {
+        (engine, _)
+            if matches!(engine, Engine::View | Engine::Buffer | Engine::Null | Engine::Merge)
+                || engine.is_function() =>
+        {
             let text = format!("Truncate is not supported by storage {}", engine.name());
             return Err(Error::new(Code::NotImplemented, text));
         }

@@ -421,10 +421,15 @@ pub(super) fn store_defaults(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, mean
     store_as_read(&Arc::new(env.as_of_server()?), table, meant, is_computed)
 }
 
-/// Whether rows may be older than a column, of whatever type it was, and are read with its expression.
-fn is_computed(table: &TableSchema, column: &ColumnDef) -> bool {
+/// Whether rows may be older than a column, of whatever type it was.
+pub(super) fn is_young(table: &TableSchema, column: &ColumnDef) -> bool {
     let formers = std::iter::successors(Some(column), |c| table.column(c.former?));
-    column.default.is_some() && formers.last().is_some_and(|first| first.since.is_some())
+    formers.last().is_some_and(|first| first.since.is_some())
+}
+
+/// Whether such rows are read with its expression.
+pub(super) fn is_computed(table: &TableSchema, column: &ColumnDef) -> bool {
+    column.default.is_some() && is_young(table, column)
 }
 
 /// Stores what some columns are read as, in the rows where that is computed. From then on it does not follow the table's definition,
@@ -443,7 +448,7 @@ fn store_as_read(
     }
     rewrite(env, table, meant, |b, now| {
         let ids = ids(now);
-        if ids.is_empty() { Ok(None) } else { b.as_read(now, &meant.values, &ids).map(Some) }
+        if ids.is_empty() { Ok(None) } else { b.as_read(now, &meant.values, &ids, false).map(Some) }
     })
 }
 
@@ -459,7 +464,7 @@ fn mutate(
 }
 
 /// Tells the log of the rows that `rows` finds, and of what comes in their place. That is given the table as it is by then.
-fn rewrite(
+pub(super) fn rewrite(
     env: &Arc<QueryEnv>,
     table: &Arc<TableSchema>,
     meant: &Meant,

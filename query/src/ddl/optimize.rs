@@ -4,6 +4,7 @@
 //! Invariant: rows that others were made of go with the command that brings these.
 
 use super::changes::Changes;
+use super::mixed::Mixed;
 use super::mutate::{Meant, changeable, expire, meant, store_defaults, wait};
 use crate::bind::table::find_table;
 use crate::engine::execute::{Outcome, with_binder};
@@ -37,7 +38,9 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
     if !o.dry_run.is_empty() {
         can_run_dry(env, &table, o)?;
     }
-    if table.engine == Engine::Buffer {
+    // Of a Join table ClickHouse only packs the memory anew.
+    let packs = table.engine == Engine::Join;
+    if table.engine == Engine::Buffer || packs && !(o.is_final || o.deduplicate || o.cleanup || o.partition.is_some()) {
         return Ok(Outcome::Done);
     }
     if !table.engine.is_merge_tree() && table.engine != Engine::MaterializedView {
@@ -58,22 +61,30 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
     if !o.dry_run.is_empty() {
         return Ok(Outcome::Done);
     }
+    let which = match (&o.partition, &partition.by_id) {
+        (None, _) => Partitions::All,
+        (_, Some(by_id)) => by_id.clone(),
+        _ => super::which::of_values(&partition.values)?,
+    };
     if o.is_final {
-        undamaged(env, &own, &partitions(env, &own, o)?)?;
+        undamaged(env, &own, &which)?;
     }
     let merges = o.is_final || has_parts_to_merge(env, &own);
+    // Rows that folding takes away count too.
+    let mixed = if merges { Mixed::of(env, &own, &partition)? } else { Mixed::default() };
     // First, as in ClickHouse: a row that has expired still replaces or cancels earlier ones. And rows that are written anew lose
     // their places, by which the first of repeated ones is told.
     if deduplicates || own.fold.is_some() {
         fold_all(env, &own, &partition, by, o.cleanup)?;
     }
     if merges {
+        mixed.store(env, &own)?;
         store_defaults(env, &own, &partition)?;
     }
     if o.is_final {
         expire(env, &own, &partition, &own.earlier_ttls)?;
     }
-    done(env, &own, o)
+    done(env, &own, &which, o.is_final)
 }
 
 /// Folds all rows that the table has by now. `cleanup`: those that are marked as deleted go too.
@@ -91,10 +102,6 @@ fn fold_all(
         }
     }
     Err(Error::retry(Code::Aborted, "Parts of the table were dropped or merged again and again. Try again"))
-}
-
-fn partitions(env: &Arc<QueryEnv>, table: &TableSchema, o: &ast::Optimize) -> Result<Partitions> {
-    o.partition.as_ref().map_or(Ok(Partitions::All), |p| super::which::which(env, table, p))
 }
 
 /// Reads the parts through, as a merge of them all would: the error names the first that is damaged.
@@ -146,13 +153,12 @@ fn has_parts_to_merge(env: &QueryEnv, table: &TableSchema) -> bool {
 }
 
 /// Notes what became of the table's parts.
-fn done(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, o: &ast::Optimize) -> Result<Outcome> {
+fn done(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, which: &Partitions, is_final: bool) -> Result<Outcome> {
     crate::exec::merged::note(env, table);
-    let which = partitions(env, table, o)?;
     let count = || env.shown_parts(table.id).map(|parts| parts.len());
     let before = count();
-    env.shared.parts.joined(env.session.tenant.tenant, table.id, &which, o.is_final);
-    let same = before.is_some() && before == count() && (!o.is_final || before == Some(0));
+    env.shared.parts.joined(env.session.tenant.tenant, table.id, which, is_final);
+    let same = before.is_some() && before == count() && (!is_final || before == Some(0));
     if same && env.settings.bool_or("optimize_throw_if_noop", false)? {
         let text = "Cannot OPTIMIZE table: There are no parts that can be merged.";
         return Err(Error::new(Code::CannotAssignOptimize, text));

@@ -7,6 +7,7 @@ use crate::engine::execute::with_binder;
 use crate::exec::QueryEnv;
 use crate::sql::display::{format_expr, format_query, write_string};
 use crate::sql::{ast, column_name};
+use olly_types::partition::Partitions;
 use olly_types::schema::{ProjectionDef, TableSchema};
 use olly_types::{Code, Error, Result};
 use std::rc::Rc;
@@ -17,6 +18,26 @@ const OF_PARTS: &str = "_part_offset UInt64, _part_index UInt64";
 
 fn illegal(text: String) -> Error {
     Error::new(Code::IllegalProjection, text)
+}
+
+/// Tells `system.parts` which parts have which projections after these commands. `table`: as it was before them.
+pub(super) fn note(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&ast::AlterCommand]) {
+    use ast::AlterCommand::{AddProjection, ClearProjection, MaterializeProjection};
+    let is_known = |name: &ast::Ident| table.projections.iter().any(|p| p.name == name.value);
+    for command in commands {
+        let (name, partition, has) = match command {
+            AddProjection { if_not_exists: true, projection, .. } if is_known(&projection.name) => continue,
+            AddProjection { projection, .. } => (&projection.name, None, false),
+            ClearProjection { name, partition, .. } => (name, partition.as_ref(), false),
+            MaterializeProjection { name, partition, .. } => (name, partition.as_ref(), true),
+            _ => continue,
+        };
+        let Ok(own) = super::mutate::with_rows(env, table) else { return };
+        // The commands are done: what cannot be told of them is no error.
+        if let Ok(which) = partition.map_or(Ok(Partitions::All), |p| super::which::which(env, &own, p)) {
+            env.shared.parts.projected(env.session.tenant.tenant, own.id, &which, &name.value, has);
+        }
+    }
 }
 
 /// Adds a projection to a table.
@@ -69,7 +90,10 @@ fn recorded(env: &QueryEnv, p: &ast::ProjectionDef) -> Result<ProjectionDef> {
     };
     super::function::inline_in_query(env, &mut query)?;
     let settings = super::table_settings::of_projection(&p.settings)?;
-    Ok(ProjectionDef { name: p.name.value.clone(), query: format_query(&query, false), index, settings })
+    let mut written_settings = std::collections::BTreeMap::new();
+    super::table_settings::note_written(&mut written_settings, &settings, &p.settings);
+    let (name, query) = (p.name.value.clone(), format_query(&query, false));
+    Ok(ProjectionDef { name, query, index, settings, written_settings })
 }
 
 /// Whether a projection aggregates, and by what its rows are sorted.

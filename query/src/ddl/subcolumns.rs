@@ -58,12 +58,12 @@ fn parts(name: &str, ty: &Type, depth: usize, around: &dyn Fn(Type) -> Type, out
         }
         Type::Array(t) => {
             own(format!("size{depth}"), Type::UInt64);
-            if let Type::Tuple(_) | Type::Array(_) | Type::Nullable(_) | Type::String = t.unnamed() {
+            if let Type::Tuple(_) | Type::Array(_) | Type::Map(..) | Type::Nullable(_) | Type::String = t.unnamed() {
                 parts(name, t, depth + 1, &|t| around(Type::array(t)), out);
             }
         }
         Type::Map(k, v) => {
-            own("size0".into(), Type::UInt64);
+            own(format!("size{depth}"), Type::UInt64);
             for (part, t) in [("keys", k), ("values", v)] {
                 let (name, ty) = (format!("{name}.{part}"), Type::Array(std::sync::Arc::clone(t)));
                 out.push((name.clone(), around(ty)));

@@ -9,6 +9,7 @@ use crate::exec::QueryEnv;
 use crate::sql::ast;
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, Result, Type};
+use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 /// A setting of a table.
@@ -168,19 +169,23 @@ pub(super) fn note_granularity(table: &mut TableSchema) {
     }
 }
 
-/// Notes how settings of a table are written, where their values do not tell it.
-pub(super) fn note_written(table: &mut TableSchema, changes: &[ast::SettingChange]) {
+/// Notes how settings are written, where their values as they are `kept` do not tell it.
+pub(super) fn note_written(
+    written: &mut BTreeMap<String, String>,
+    kept: &[(String, String)],
+    changes: &[ast::SettingChange],
+) {
     for s in changes {
         let ast::SettingValue::Literal(value) = &s.value else { continue };
-        table.written_settings.remove(&s.name);
+        written.remove(&s.name);
         let mut text = s.name.clone();
         if !s.alone {
             text.push_str(" = ");
             crate::sql::display::write_literal(&mut text, value);
         }
-        let differs = table.setting(&s.name).is_some_and(|kept| text != super::text::setting(&s.name, kept));
+        let differs = kept.iter().any(|(name, own)| *name == s.name && text != super::text::setting(name, own));
         if differs && (s.alone || matches!(value, ast::Literal::String(_))) {
-            table.written_settings.insert(s.name.clone(), text);
+            written.insert(s.name.clone(), text);
         }
     }
 }

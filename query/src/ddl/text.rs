@@ -10,6 +10,7 @@ use olly_types::catalog::Database;
 use olly_types::port::CatalogView;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableRef, TableSchema, ViewDef};
 use olly_types::{Code, Error, Result};
+use std::collections::BTreeMap;
 use uuid::Uuid;
 
 /// With a table function behind it the query of a table that is what that gives.
@@ -91,12 +92,12 @@ pub fn create_table_line(t: &TableSchema) -> String {
     out
 }
 
-/// The tree of the statement that would make a table of the same columns, engine and clauses; of a view its columns alone.
+/// The tree of the statement that would make a table of the same columns, engine and clauses; of a view or a dictionary its columns alone.
 pub fn create_statement(t: &TableSchema) -> Result<ast::CreateTable> {
     let mut text = String::from("CREATE TABLE t (");
     elements(&mut text, t);
     text.push(')');
-    if !matches!(t.engine, Engine::View | Engine::MaterializedView) && !t.engine.is_function() {
+    if !matches!(t.engine, Engine::View | Engine::MaterializedView | Engine::Dictionary) && !t.engine.is_function() {
         text.push_str(&format!(" ENGINE = {}", engine_full(t)));
     }
     let parsed = parse_statement(text.as_bytes(), ParseOptions::stored())
@@ -132,7 +133,8 @@ fn elements(out: &mut String, t: &TableSchema) {
         let mut text = String::from("PROJECTION ");
         write_ident(&mut text, &p.name);
         text += &if p.index.is_empty() { format!(" ({})", p.query) } else { format!(" INDEX {} TYPE basic", p.index) };
-        if p.settings.is_empty() { text } else { format!("{text} WITH SETTINGS ({})", settings_list(&p.settings)) }
+        let settings = as_written(&p.settings, &p.written_settings).join(", ");
+        if settings.is_empty() { text } else { format!("{text} WITH SETTINGS ({settings})") }
     });
     out.push_str(&columns.chain(indexes).chain(constraints).chain(projections).collect::<Vec<_>>().join(", "));
 }
@@ -164,7 +166,7 @@ fn column(c: &ColumnDef) -> String {
         out.push_str(&format!(" TTL {ttl}"));
     }
     if !c.settings.is_empty() {
-        out.push_str(&format!(" SETTINGS ({})", settings_list(&c.settings)));
+        out.push_str(&format!(" SETTINGS ({})", as_written(&c.settings, &c.written_settings).join(", ")));
     }
     out
 }
@@ -182,7 +184,7 @@ pub fn engine_full(t: &TableSchema) -> String {
     }
     if !t.engine.is_merge_tree() {
         if !t.settings.is_empty() {
-            out.push_str(&format!(" SETTINGS {}", own_settings(t).join(", ")));
+            out.push_str(&format!(" SETTINGS {}", as_written(&t.settings, &t.written_settings).join(", ")));
         }
         return out;
     }
@@ -204,7 +206,7 @@ pub fn engine_full(t: &TableSchema) -> String {
     }
     clause("SAMPLE BY", &t.sampling_key_text);
     clause("TTL", &t.ttl_text);
-    let mut settings = own_settings(t);
+    let mut settings = as_written(&t.settings, &t.written_settings);
     // ClickHouse writes it out in the statements that it stores, and a temporary table has none.
     if t.setting("index_granularity").is_none() && !t.database.is_empty() {
         settings.push("index_granularity = 8192".into());
@@ -218,13 +220,9 @@ pub fn key_list(text: &str) -> String {
     expression_of(text).map_or_else(|_| text.to_string(), |e| key_text(&e))
 }
 
-fn settings_list(all: &[(String, String)]) -> String {
-    all.iter().map(|(n, v)| setting(n, v)).collect::<Vec<_>>().join(", ")
-}
-
-/// The settings of a table, each as it was written.
-fn own_settings(t: &TableSchema) -> Vec<String> {
-    t.settings.iter().map(|(n, v)| t.written_settings.get(n).cloned().unwrap_or_else(|| setting(n, v))).collect()
+/// Settings, each as it was written.
+fn as_written(all: &[(String, String)], written: &BTreeMap<String, String>) -> Vec<String> {
+    all.iter().map(|(n, v)| written.get(n).cloned().unwrap_or_else(|| setting(n, v))).collect()
 }
 
 /// `name = value`, with quotes where the value needs them.

@@ -1,36 +1,8 @@
 //! The UUIDs of new tables and databases.
 
 use crate::exec::QueryEnv;
-use crate::expr::LOOK;
-use crate::sql::ast::StatementKind;
 use olly_types::{Code, Error, Result};
-use parking_lot::{Mutex, MutexGuard};
 use uuid::Uuid;
-
-/// A tenant's statements that give a UUID run one after the other, or two could find the same one free. The catalog cannot refuse
-/// the second: logs of earlier builds may have both.
-#[derive(Default)]
-pub struct UuidTurn(Mutex<()>);
-
-/// Waits for the turn of a statement that gives a UUID; others need none.
-pub(super) fn turn<'e>(env: &'e QueryEnv, kind: &StatementKind) -> Result<Option<MutexGuard<'e, ()>>> {
-    let gives = match kind {
-        StatementKind::CreateDatabase(c) => c.uuid.is_some(),
-        StatementKind::CreateTable(c) => c.uuid.is_some(),
-        StatementKind::CreateView(v) => v.uuid.is_some() || v.inner_uuid.is_some(),
-        StatementKind::CreateDictionary(d) => d.uuid.is_some(),
-        _ => false,
-    };
-    if !gives {
-        return Ok(None);
-    }
-    loop {
-        if let Some(turn) = env.shared.uuid_turn.0.try_lock_for(LOOK) {
-            return Ok(Some(turn));
-        }
-        env.cancel.check()?;
-    }
-}
 
 /// The one that a statement gives; a random one where it gives none, or zeros.
 ///

@@ -26,11 +26,14 @@ pub(super) fn which(env: &Arc<QueryEnv>, table: &TableSchema, partition: &ast::P
         ast::Partition::Id(id) => by_id(env, table, &String::from_utf8_lossy(id))?,
         ast::Partition::Part(name) => Partitions::Part(String::from_utf8_lossy(name).into_owned()),
         ast::Partition::Several(_) => return Err(Error::unsupported("several partitions here")),
-        ast::Partition::Expr(e) => {
-            let values: Vec<_> = partition_of(env, table, e)?.into_iter().map(|(_, v, ty)| (v, ty)).collect();
-            Partitions::Named(olly_types::partition::text(&values)?)
-        }
+        ast::Partition::Expr(e) => of_values(&partition_of(env, table, e)?)?,
     })
+}
+
+/// The partition whose rows have these values in the columns of its key.
+pub(super) fn of_values(values: &Partition) -> Result<Partitions> {
+    let values: Vec<_> = values.iter().map(|(_, value, ty)| (value.clone(), ty.clone())).collect();
+    Ok(Partitions::Named(olly_types::partition::text(&values)?))
 }
 
 /// The partition of an ID, which may be a hash of its values: it is sought among those that there are.

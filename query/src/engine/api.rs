@@ -91,9 +91,7 @@ impl Block {
                 })?;
                 parts.push(found.2.as_ref());
             }
-            let joined = arrow::compute::concat(&parts)
-                .map_err(|e| Error::new(Code::LogicalError, format!("blocks cannot be joined: {e}")))?;
-            columns.push((name.clone(), ty.clone(), joined));
+            columns.push((name.clone(), ty.clone(), olly_types::batch::concatenated(&parts)?));
         }
         Ok(Some(Block { columns, rows: blocks.iter().map(|b| b.rows).sum() }))
     }
@@ -441,7 +439,7 @@ pub struct Shared {
     pub stopped_merges: Arc<crate::ddl::StoppedMerges>,
     pub parts: Arc<super::ShownParts>,
     pub dictionaries: Arc<super::dictionaries::Dictionaries>,
-    pub uuid_turn: Arc<crate::ddl::UuidTurn>,
+    pub turns: Arc<crate::ddl::Turns>,
     pub system: Arc<dyn SystemTables>,
     pub log: Arc<dyn QueryLog>,
     /// Folder for what sorts and aggregations spill.

@@ -11,8 +11,13 @@ use std::sync::Arc;
 /// Loaded dictionaries of all tenants, by the ids of their tables: these are given once, while a statement can choose a UUID.
 #[derive(Default)]
 pub struct Dictionaries {
-    loaded: Mutex<HashMap<(TenantId, TableId), Loaded>>,
+    loaded: Mutex<HashMap<(TenantId, TableId), Arc<Slot>>>,
 }
+
+/// Where a dictionary's rows are kept until it is forgotten. Who loads them takes it first: so rows that were read before a RELOAD
+/// do not take the place of later ones.
+#[derive(Default)]
+pub struct Slot(Mutex<Option<Loaded>>);
 
 struct Loaded {
     rows: Arc<KeyedRows>,
@@ -29,11 +34,11 @@ pub enum Lifetime {
     Ever,
 }
 
-impl Dictionaries {
+impl Slot {
     /// The rows, unless they are too old.
-    pub fn get(&self, tenant: TenantId, table: TableId, lifetime: Lifetime, now: UnixNanos) -> Option<Arc<KeyedRows>> {
-        let loaded = self.loaded.lock();
-        let found = loaded.get(&(tenant, table))?;
+    pub fn get(&self, lifetime: Lifetime, now: UnixNanos) -> Option<Arc<KeyedRows>> {
+        let loaded = self.0.lock();
+        let found = loaded.as_ref()?;
         let age = now.0.saturating_sub(found.at.0);
         let fresh = match lifetime {
             Lifetime::Query => age == 0,
@@ -43,8 +48,14 @@ impl Dictionaries {
         fresh.then(|| Arc::clone(&found.rows))
     }
 
-    pub fn put(&self, tenant: TenantId, table: TableId, rows: Arc<KeyedRows>, at: UnixNanos) {
-        self.loaded.lock().insert((tenant, table), Loaded { rows, at });
+    pub fn put(&self, rows: Arc<KeyedRows>, at: UnixNanos) {
+        *self.0.lock() = Some(Loaded { rows, at });
+    }
+}
+
+impl Dictionaries {
+    pub fn slot(&self, tenant: TenantId, table: TableId) -> Arc<Slot> {
+        Arc::clone(self.loaded.lock().entry((tenant, table)).or_default())
     }
 
     /// Forgets one; the next who asks loads it anew.
@@ -64,6 +75,8 @@ impl Dictionaries {
 
     /// How many rows and bytes one has, if it is loaded.
     pub fn size(&self, tenant: TenantId, table: TableId) -> Option<(usize, u64)> {
-        self.loaded.lock().get(&(tenant, table)).map(|l| (l.rows.len(), l.rows.bytes()))
+        let slot = self.loaded.lock().get(&(tenant, table)).cloned()?;
+        let loaded = slot.0.lock();
+        loaded.as_ref().map(|l| (l.rows.len(), l.rows.bytes()))
     }
 }

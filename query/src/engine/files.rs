@@ -13,6 +13,11 @@ pub trait Files: Send + Sync + std::fmt::Debug {
     fn read(&self, name: &str) -> Result<Vec<u8>>;
     /// Writes behind what the file has, or in place of it.
     fn write(&self, name: &str, data: &[u8], anew: bool) -> Result<()>;
+    /// Takes away what stands behind so many bytes.
+    fn cut(&self, name: &str, size: u64) -> Result<()>;
+    /// Makes the caller the only one who writes to a name, until `release`; false: another one still is, after a short wait.
+    fn claim(&self, name: &str) -> bool;
+    fn release(&self, name: &str);
 }
 
 /// Patterns that braces stand for: `{a,b}` and `{1..3}`.
@@ -118,6 +123,7 @@ pub fn told_by(name: &str) -> (Option<&'static str>, Option<&'static str>) {
     let (rest, ending) = last.rsplit_once('.').unwrap_or((last, ""));
     let compression = match ending.to_ascii_lowercase().as_str() {
         "gz" | "gzip" => Some("gzip"),
+        "deflate" => Some("deflate"),
         "zst" | "zstd" => Some("zstd"),
         "xz" | "lzma" => Some("xz"),
         "br" | "brotli" => Some("br"),

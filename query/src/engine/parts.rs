@@ -10,7 +10,7 @@ use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::ty::Wide;
 use olly_types::{Result, TableId, TenantId, Type, Value};
 use parking_lot::Mutex;
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fmt::Write as _;
 use std::sync::Arc;
 
@@ -31,6 +31,8 @@ pub struct Came {
     pub times: Option<(i64, i64)>,
     /// When the last of them came, in seconds since 1970.
     pub at: i64,
+    /// Projections that came to the table later, or were cleared.
+    pub lacks: BTreeSet<String>,
 }
 
 impl Came {
@@ -40,6 +42,7 @@ impl Came {
         self.arrival = self.arrival.min(more.arrival);
         self.times = self.times.zip(more.times).map(|(a, b)| (a.0.min(b.0), a.1.max(b.1)));
         self.at = self.at.max(more.at);
+        self.lacks.extend(more.lacks.iter().cloned());
     }
 }
 
@@ -157,6 +160,19 @@ impl ShownParts {
     /// A mutation is done.
     pub fn mutated(&self, tenant: TenantId, table: TableId, mutation: u64) {
         self.with(tenant, table, |known| known.parts.iter_mut().for_each(|p| p.mutation = mutation));
+    }
+
+    /// The parts of these partitions have a projection from now on, or have it not.
+    pub fn projected(&self, tenant: TenantId, table: TableId, which: &Partitions, name: &str, has: bool) {
+        self.with(tenant, table, |known| {
+            for p in known.parts.iter_mut().filter(|p| p.is_meant(which)) {
+                if has {
+                    p.rows.lacks.remove(name);
+                } else {
+                    p.rows.lacks.insert(name.to_string());
+                }
+            }
+        });
     }
 
     /// Parts of partitions were joined: of all that are meant, or of the one that has the most.

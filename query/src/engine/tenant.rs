@@ -43,7 +43,7 @@ impl TenantView {
     pub(super) fn of(tenant: TenantId, shared: &Shared) -> Shared {
         let view = Arc::new(TenantView::new(tenant, Arc::clone(&shared.catalog), Arc::clone(&shared.proposer)));
         let (catalog, proposer) = (Arc::clone(&view) as Arc<dyn CatalogView>, view as Arc<dyn Proposer>);
-        Shared { catalog, proposer, uuid_turn: Arc::default(), ..shared.clone() }
+        Shared { catalog, proposer, turns: Arc::default(), ..shared.clone() }
     }
 
     fn operator(&self) -> bool {

@@ -3,15 +3,16 @@
 //! DataFusion's operators take the number of rows of their batches when they begin, and types do not tell how wide texts are.
 //! Invariant: each partition of the input is executed once.
 
-use super::node::over_one_input;
 use arrow::array::{AsArray, RecordBatch};
-use datafusion::common::Result as DfResult;
+use datafusion::common::tree_node::TreeNodeRecursion;
+use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::execution::TaskContext;
+use datafusion::physical_expr::PhysicalExpr;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
 };
-use futures::Stream;
+use futures::stream::BoxStream;
 use olly_types::batch::value_bytes;
 use parking_lot::Mutex;
 use std::collections::HashMap;
@@ -20,20 +21,29 @@ use std::sync::Arc;
 /// Bytes of a batch that an operator puts together.
 pub(super) const BYTES: u64 = 2 * super::guard::TARGET;
 
-/// An input, of which some partitions may have been started.
+/// The started partitions of an input. It has not the input itself: a join's table is in memory as long as its operator is.
 pub(super) struct Begun {
-    pub input: Arc<dyn ExecutionPlan>,
-    started: Mutex<HashMap<usize, SendableRecordBatchStream>>,
+    properties: Arc<PlanProperties>,
+    started: Mutex<HashMap<usize, Batches>>,
 }
 
+pub(super) type Batches = BoxStream<'static, DfResult<RecordBatch>>;
+
 impl Begun {
-    pub(super) fn over(input: Arc<dyn ExecutionPlan>) -> Begun {
-        Begun { input, started: Mutex::default() }
+    pub(super) fn of(input: &Arc<dyn ExecutionPlan>) -> Arc<Begun> {
+        Arc::new(Begun { properties: Arc::clone(input.properties()), started: Mutex::default() })
     }
 
-    /// Who executes this partition gets `rows`, which are all that it has.
-    pub(super) fn hand_over(&self, partition: usize, rows: impl Stream<Item = DfResult<RecordBatch>> + Send + 'static) {
-        self.started.lock().insert(partition, Box::pin(RecordBatchStreamAdapter::new(self.input.schema(), rows)));
+    /// Who takes or executes this partition gets `rows`, which are all that it has.
+    pub(super) fn hand_over(&self, partition: usize, rows: Batches) {
+        self.started.lock().insert(partition, rows);
+    }
+
+    pub(super) fn take(&self, partition: usize) -> DfResult<Batches> {
+        self.started
+            .lock()
+            .remove(&partition)
+            .ok_or_else(|| DataFusionError::Internal("rows that are read twice".into()))
     }
 }
 
@@ -50,16 +60,27 @@ impl DisplayAs for Begun {
 }
 
 impl ExecutionPlan for Begun {
-    over_one_input!("Begun", |own, input| Begun {
-        input,
-        started: Mutex::new(std::mem::take(&mut own.started.lock()))
-    });
-    fn properties(&self) -> &Arc<PlanProperties> {
-        self.input.properties()
+    fn name(&self) -> &str {
+        "Begun"
     }
-    fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
-        let started = self.started.lock().remove(&partition);
-        started.map_or_else(|| self.input.execute(partition, context), Ok)
+    fn properties(&self) -> &Arc<PlanProperties> {
+        &self.properties
+    }
+    fn children(&self) -> Vec<&Arc<dyn ExecutionPlan>> {
+        Vec::new()
+    }
+    fn apply_expressions(
+        &self,
+        _: &mut dyn FnMut(&Arc<dyn PhysicalExpr>) -> DfResult<TreeNodeRecursion>,
+    ) -> DfResult<TreeNodeRecursion> {
+        Ok(TreeNodeRecursion::Continue)
+    }
+    #[allow(deprecated)]
+    fn with_new_children(self: Arc<Self>, _: Vec<Arc<dyn ExecutionPlan>>) -> DfResult<Arc<dyn ExecutionPlan>> {
+        Ok(self)
+    }
+    fn execute(&self, partition: usize, _: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
+        Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), self.take(partition)?)))
     }
 }
 

@@ -6,7 +6,7 @@
 
 use super::QueryEnv;
 use super::filter::FilterRowsExec;
-use super::held::{compact, has_dictionaries, held_bytes, shortened};
+use super::held::{changed, compact, has_dictionaries, held_bytes, shortened};
 use super::join_room::{self, PairMemory};
 use super::kept_side::KeptSideExec;
 use super::node::{Env, over_one_input};
@@ -18,6 +18,7 @@ use super::turns::in_turns;
 use super::wide_join::Sides;
 use super::wide_sort::WideSortExec;
 use super::window::WindowExec;
+use crate::expr::internal;
 use crate::plan::udf::{from_df, to_df};
 use arrow::array::{Array, RecordBatch, RecordBatchOptions};
 use arrow::datatypes::{DataType, SchemaRef};
@@ -94,7 +95,7 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
             if join.is::<HashJoinExec>() {
                 join = over(join, 0, own)?;
             }
-            let (join, sides) = Sides::of(join)?;
+            let (join, sides) = Sides::of(join, &env.memory)?;
             let join = sides.sizing(super::join_order::in_places(KeptSideExec::below(join, env)?)?);
             return Ok(Transformed::yes(guard(join, room.map_or(Counts::All, Counts::Asked))));
         }
@@ -295,9 +296,7 @@ impl Watched {
 }
 
 pub(super) fn compacted(batch: &RecordBatch) -> DfResult<RecordBatch> {
-    let columns = batch.columns().iter().map(compact).collect::<std::result::Result<Vec<_>, _>>()?;
-    let options = RecordBatchOptions::new().with_row_count(Some(batch.num_rows()));
-    Ok(RecordBatch::try_new_with_options(batch.schema(), columns, &options)?)
+    changed(batch, batch.schema_ref(), |column, _| compact(column).map_err(internal))
 }
 
 impl Stream for Watched {

@@ -3,15 +3,12 @@
 use crate::expr::metered;
 use crate::plan::udf::to_df;
 use arrow::array::{
-    Array, ArrayRef, AsArray, BinaryViewArray, ListArray, MapArray, RecordBatch, RecordBatchOptions, StructArray,
-    make_array,
+    Array, ArrayRef, AsArray, ListArray, MapArray, RecordBatch, RecordBatchOptions, StructArray, make_array,
 };
-use arrow::buffer::{Buffer, OffsetBuffer};
 use arrow::datatypes::{DataType, Schema, SchemaRef};
 use arrow::error::ArrowError;
 use datafusion::common::Result as DfResult;
-use olly_types::batch::with_short_dictionaries;
-use std::collections::HashMap;
+use olly_types::batch::{has_dictionary, shares_bytes, trimmed, with_distinct_buffers, with_short_dictionaries};
 use std::sync::Arc;
 
 pub use olly_types::batch::held_bytes;
@@ -29,11 +26,14 @@ pub(super) fn changed(
 }
 
 pub(super) fn has_dictionaries(schema: &Schema) -> bool {
-    schema.flattened_fields().iter().any(|field| matches!(field.data_type(), DataType::Dictionary(..)))
+    schema.fields().iter().any(|field| has_dictionary(field.data_type()))
 }
 
 /// The batch without the dictionaries of all others that it was put together with.
 pub(super) fn shortened(batch: RecordBatch) -> DfResult<RecordBatch> {
+    if !has_dictionaries(batch.schema_ref()) {
+        return Ok(batch);
+    }
     changed(&batch, batch.schema_ref(), |column, _| with_short_dictionaries(column))
 }
 
@@ -49,21 +49,17 @@ pub fn compact(array: &ArrayRef) -> Result<ArrayRef, ArrowError> {
 /// The same rows in the same buffers, with no elements but theirs. A slice of arrays or maps has those of the whole: who changes its
 /// elements changes all of these, and Arrow's `take` makes room for them.
 pub(super) fn with_own_elements(array: &ArrayRef) -> Result<ArrayRef, ArrowError> {
-    fn inside(offsets: &[i32], all: &dyn Array) -> Result<(OffsetBuffer<i32>, ArrayRef), ArrowError> {
-        let (from, to) = (offsets.first().copied().unwrap_or(0), offsets.last().copied().unwrap_or(0));
-        let elements = with_own_elements(&all.slice(from as usize, (to - from) as usize))?;
-        Ok((OffsetBuffer::new(offsets.iter().map(|offset| offset - from).collect()), elements))
-    }
     let nulls = array.nulls().cloned();
     match array.data_type() {
         _ if !has_other_elements(array.as_ref()) => Ok(Arc::clone(array)),
         DataType::List(item) => {
             let list = array.as_list::<i32>();
-            let (offsets, items) = inside(list.value_offsets(), list.values().as_ref())?;
-            Ok(Arc::new(ListArray::try_new(Arc::clone(item), offsets, items, nulls)?))
+            let (items, offsets) = trimmed(list.values(), list.offsets());
+            Ok(Arc::new(ListArray::try_new(Arc::clone(item), offsets, with_own_elements(&items)?, nulls)?))
         }
         DataType::Map(entry, sorted) => {
-            let (offsets, entries) = inside(array.as_map().value_offsets(), array.as_map().entries())?;
+            let (entries, offsets) = trimmed(array.as_map().entries(), array.as_map().offsets());
+            let entries = with_own_elements(&entries)?;
             Ok(Arc::new(MapArray::try_new(Arc::clone(entry), offsets, entries.as_struct().clone(), nulls, *sorted)?))
         }
         DataType::Struct(fields) => {
@@ -85,41 +81,6 @@ fn has_other_elements(array: &dyn Array) -> bool {
         DataType::Struct(_) => array.as_struct().columns().iter().any(|part| has_other_elements(part.as_ref())),
         _ => false,
     }
-}
-
-/// Whether a copy of each text would take more than the buffers that they stand in.
-fn shares_bytes(texts: &BinaryViewArray) -> bool {
-    texts.total_buffer_bytes_used() > distinct_buffers(texts).0.iter().map(Buffer::capacity).sum::<usize>()
-}
-
-/// Each buffer once, and the place there of each that the array names: one that was put together names them for each part.
-fn distinct_buffers(texts: &BinaryViewArray) -> (Vec<Buffer>, Vec<u32>) {
-    let (mut distinct, mut places) = (Vec::new(), Vec::new());
-    let mut seen: HashMap<(*const u8, usize), u32> = HashMap::new();
-    for buffer in texts.data_buffers() {
-        let next = distinct.len() as u32;
-        let place = *seen.entry((buffer.as_ptr(), buffer.len())).or_insert(next);
-        if place == next {
-            distinct.push(buffer.clone());
-        }
-        places.push(place);
-    }
-    (distinct, places)
-}
-
-/// The same texts in the same bytes, with each buffer named once.
-fn with_distinct_buffers(texts: &BinaryViewArray) -> Result<BinaryViewArray, ArrowError> {
-    let (buffers, places) = distinct_buffers(texts);
-    if buffers.len() == places.len() {
-        return Ok(texts.clone());
-    }
-    // The view of a text of more than 12 bytes has its buffer's number in its third word.
-    let moved = |view: &u128| match places.get((*view >> 64) as u32 as usize) {
-        Some(place) if (*view as u32) > 12 => (*view & !(u128::from(u32::MAX) << 64)) | (u128::from(*place) << 64),
-        _ => *view,
-    };
-    let views: Vec<u128> = texts.views().iter().map(moved).collect();
-    BinaryViewArray::try_new(views.into(), buffers, texts.nulls().cloned())
 }
 
 /// The array with views, however deep, of bytes of their own, unless they share fewer.

@@ -15,13 +15,13 @@ use crate::func::Column;
 use crate::plan::udf::{ExprUdf, to_df};
 use crate::plan::{Inequality, Join, Pick};
 use arrow::array::{Array, ArrayRef, BooleanArray, RecordBatch, RecordBatchOptions, UInt32Array, new_null_array};
-use arrow::compute::{concat, filter_record_batch};
+use arrow::compute::filter_record_batch;
 use arrow::datatypes::SchemaRef;
 use arrow::row::{RowConverter, Rows, SortField};
 use datafusion::common::Result as DfResult;
 use datafusion::physical_plan::SendableRecordBatchStream;
 use futures::StreamExt;
-use olly_types::batch::{with_distinct_values, with_short_dictionaries};
+use olly_types::batch::{concatenated, with_short_dictionaries};
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error};
 use std::sync::Arc;
@@ -154,7 +154,7 @@ impl Table {
             // The pieces of one column at a time stand beside their copy.
             let mut copy = env.memory.empty();
             room(&mut copy, pieces.iter().map(|piece| copies::whole(*piece)).sum())?;
-            table.columns.push(with_distinct_values(&concat(&pieces)?).map_err(to_df)?);
+            table.columns.push(concatenated(&pieces).map_err(to_df)?);
         }
         for (index, sorted) in &mut table.indexes {
             index.close();

@@ -6,10 +6,10 @@
 use super::QueryEnv;
 use super::gather::Gathered;
 use super::guard::over;
-use super::held::{changed, has_dictionaries};
+use super::held::has_dictionaries;
 use super::node::{Env, over_one_input};
+use crate::plan::udf::to_df;
 use arrow::array::RecordBatch;
-use arrow::compute::concat_batches;
 use datafusion::common::Result as DfResult;
 use datafusion::execution::TaskContext;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
@@ -17,7 +17,7 @@ use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
 };
 use futures::{TryStreamExt, stream};
-use olly_types::batch::with_distinct_values;
+use olly_types::batch::concatenated_batches;
 use std::sync::Arc;
 
 #[derive(Debug)]
@@ -55,8 +55,7 @@ impl ExecutionPlan for KeptSideExec {
             }
             let (schema, rows) = (input.schema(), all.rows);
             let mut held = all.slice(0..rows);
-            let whole = concat_batches(&schema, &held.by_ref().collect::<Vec<RecordBatch>>())?;
-            changed(&whole, &schema, |column, _| with_distinct_values(column))
+            concatenated_batches(&schema, &held.by_ref().collect::<Vec<RecordBatch>>()).map_err(to_df)
         });
         Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), whole)))
     }

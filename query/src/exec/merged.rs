@@ -8,8 +8,9 @@ use crate::engine::ShownPart;
 use crate::expr::{copies, internal};
 use crate::insert::part_order;
 use arrow::array::{ArrayRef, RecordBatch};
-use arrow::compute::{concat_batches, take_record_batch};
+use arrow::compute::take_record_batch;
 use arrow::datatypes::SchemaRef;
+use olly_types::batch::concatenated_batches;
 use olly_types::port::{Access, ScanColumn, ScanRequest};
 use olly_types::schema::TableSchema;
 use olly_types::{ColumnId, Error, Result};
@@ -99,7 +100,7 @@ impl Merged {
                     batches.push(batch);
                 }
                 ready = Some(if bytes <= MOST_BYTES {
-                    let whole = concat_batches(&read, &batches).map_err(internal)?;
+                    let whole = concatenated_batches(&read, &batches)?;
                     (self.batches(&whole, &schema, rows)?, false)
                 } else if numbered {
                     return Err(Error::unsupported("the parts of rows that are too wide to be read in their order"));

@@ -3,7 +3,7 @@
 use super::match_join::MatchJoin;
 use super::rows::Rows;
 use crate::expr::may_fail;
-use crate::plan::udf::ExprUdf;
+use crate::plan::udf::{ExprUdf, without_row_bytes};
 use datafusion::common::Result;
 use datafusion::common::tree_node::{Transformed, TreeNode, TreeNodeRecursion};
 use datafusion::logical_expr::utils::{conjunction, split_conjunction};
@@ -27,8 +27,21 @@ impl OptimizerRule for PushDown {
         if has_too_many_copies(&plan)? {
             return Ok(Transformed::no(plan));
         }
-        self.0.rewrite(plan, config)?.transform_data(through_ours)
+        of_plain_keys(plan)?.transform_data(|plan| self.0.rewrite(plan, config))?.transform_data(through_ours)
     }
+}
+
+/// A condition that has moved below groups by an array or a map asks the value itself, and not its copy out of the key's bytes.
+fn of_plain_keys(plan: LogicalPlan) -> Result<Transformed<LogicalPlan>> {
+    if !matches!(plan, LogicalPlan::Filter(_)) {
+        return Ok(Transformed::no(plan));
+    }
+    plan.map_expressions(|condition| {
+        condition.transform_up(|e| match without_row_bytes(&e) {
+            Some(plain) => Ok(Transformed::yes(plain)),
+            None => Ok(Transformed::no(e)),
+        })
+    })
 }
 
 /// Nodes that the copies of a condition may have in all queries of a UNION.

@@ -394,11 +394,10 @@ pub fn joined(batches: &[RecordBatch], header: &[Output], rows: usize) -> Result
     for (i, o) in header.iter().enumerate() {
         let parts: Vec<&dyn arrow::array::Array> =
             batches.iter().filter_map(|b| b.columns().get(i)).map(|a| a.as_ref()).collect();
-        let whole = || arrow::compute::concat(&parts).map_err(crate::expr::internal);
-        let array = match parts.len() {
-            0 => arrow::array::new_empty_array(&o.ty.carrier()),
-            1 => whole()?,
-            _ => olly_types::batch::with_distinct_values(&whole()?)?,
+        let array = match parts.as_slice() {
+            [] => arrow::array::new_empty_array(&o.ty.carrier()),
+            [only] => only.slice(0, only.len()),
+            several => olly_types::batch::concatenated(several)?,
         };
         columns.push((o.name.clone(), o.ty.clone(), array));
     }

@@ -2,51 +2,85 @@
 //!
 //! DataFusion's hash and nested-loop joins gather their rows until these fill a batch, with a copy of their texts or with all the
 //! batches that those came in, and count neither. So the first rows of both sides are looked at before the join begins.
+//! Invariant: as without this, the kept side has ended, and its operators have let go of their memory, before the other one starts.
 
-use super::begun::{BYTES, Begun, row_bytes, rows_within, with_batch_rows};
+use super::begun::{BYTES, Batches, Begun, row_bytes, rows_within, with_batch_rows};
+use super::held::held_bytes;
 use super::node::over_one_input;
+use crate::plan::udf::to_df;
 use arrow::datatypes::DataType;
-use datafusion::common::Result as DfResult;
+use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::execution::TaskContext;
+use datafusion::physical_plan::joins::HashJoinExec;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, ExecutionPlanProperties, PlanProperties, SendableRecordBatchStream,
 };
 use futures::future::{BoxFuture, Shared, ready};
 use futures::{FutureExt, StreamExt, TryStreamExt, stream};
-use std::sync::{Arc, OnceLock};
+use olly_types::budget::Budget;
+use parking_lot::Mutex;
+use std::collections::HashMap;
+use std::sync::Arc;
 
 type Operator = Arc<dyn ExecutionPlan>;
 
-/// The bytes of the first rows of a partition, each; none where it has no rows, or fails.
+/// The bytes of the first rows of a partition, each; none where the join need not read on: it fails, or will have no rows.
 type Width = Shared<BoxFuture<'static, Option<u64>>>;
 
 #[derive(Debug)]
 struct Side {
+    input: Operator,
+    /// What the join reads in its place.
     rows: Arc<Begun>,
     /// Of each partition that somebody has asked for. All partitions of a join may share one of its kept side.
-    widths: Vec<OnceLock<Width>>,
+    widths: Mutex<HashMap<usize, Width>>,
+    /// Of the kept side: what its rows are held of until the join takes them.
+    kept_in: Option<Arc<Budget>>,
+    /// Beside none of its rows the join gives those of the other side.
+    may_lack: bool,
+}
+
+/// The same batches, of which the first comes when all have been read. Each is held until it is taken.
+fn read_whole(rows: Batches, memory: Arc<Budget>) -> Batches {
+    let rows = rows.and_then(move |batch| {
+        let held = memory.reserve(batch.columns().iter().map(held_bytes).sum());
+        ready(held.map(|held| (batch, held)).map_err(|e| to_df(e.into())))
+    });
+    let whole = stream::once(rows.try_collect::<Vec<_>>());
+    whole.map_ok(|all| stream::iter(all).map(|(batch, _)| Ok::<_, DataFusionError>(batch))).try_flatten().boxed()
 }
 
 impl Side {
-    fn of(input: &Operator) -> Side {
-        let widths = vec![OnceLock::new(); input.output_partitioning().partition_count()];
-        Side { rows: Arc::new(Begun::over(Arc::clone(input))), widths }
+    fn of(input: &Operator, kept_in: Option<Arc<Budget>>, may_lack: bool) -> Side {
+        Side { input: Arc::clone(input), rows: Begun::of(input), widths: Mutex::default(), kept_in, may_lack }
     }
 
-    /// Starts what this partition of the join reads. An error is left to the join to find.
-    async fn width(&self, partition: usize, context: &Arc<TaskContext>) -> Option<u64> {
-        let partition = if self.widths.len() == 1 { 0 } else { partition };
-        let (side, context) = (Arc::clone(&self.rows), Arc::clone(context));
+    /// Executes what this partition of the join reads; no row is read before the width is awaited. An error among the rows is left
+    /// to the join to find.
+    fn start(&self, partition: usize, context: &Arc<TaskContext>) -> DfResult<Width> {
+        let partition = if self.input.output_partitioning().partition_count() == 1 { 0 } else { partition };
+        let mut widths = self.widths.lock();
+        if let Some(width) = widths.get(&partition) {
+            return Ok(width.clone());
+        }
+        self.rows.hand_over(partition, self.input.execute(partition, Arc::clone(context))?.boxed());
+        let (side, kept_in, may_lack) = (Arc::clone(&self.rows), self.kept_in.clone(), self.may_lack);
         let look = async move {
-            let all = stream::once(ready(side.input.execute(partition, context))).try_flatten();
-            let mut all = all.try_skip_while(|batch| ready(Ok(batch.num_rows() == 0))).boxed().fuse();
+            let mut all = side.take(partition).ok()?.try_skip_while(|batch| ready(Ok(batch.num_rows() == 0))).boxed();
+            if let Some(memory) = kept_in {
+                all = read_whole(all, memory);
+            }
+            let mut all = all.fuse();
             let first = all.next().await;
-            let width = first.iter().flatten().next().map(|batch| row_bytes(std::slice::from_ref(batch)));
-            side.hand_over(partition, stream::iter(first).chain(all));
+            let width = match &first {
+                Some(batch) => batch.as_ref().ok().map(|batch| row_bytes(std::slice::from_ref(batch))),
+                None => may_lack.then_some(0),
+            };
+            side.hand_over(partition, stream::iter(first).chain(all).boxed());
             width
         };
-        self.widths.get(partition)?.get_or_init(|| look.boxed().shared()).clone().await
+        Ok(widths.entry(partition).or_insert(look.boxed().shared()).clone())
     }
 }
 
@@ -56,10 +90,14 @@ pub(super) struct Sides(Option<Arc<[Side; 2]>>);
 
 impl Sides {
     /// The join over sides that can be looked at.
-    pub(super) fn of(join: Operator) -> DfResult<(Operator, Sides)> {
+    pub(super) fn of(join: Operator, memory: &Arc<Budget>) -> DfResult<(Operator, Sides)> {
         let gives_texts = join.schema().flattened_fields().iter().any(|f| *f.data_type() == DataType::BinaryView);
+        let hashed = join.downcast_ref::<HashJoinExec>();
+        let is_outer = hashed.is_some_and(|own| !own.join_type().empty_build_side_produces_empty_result());
         let sides = match join.children()[..] {
-            [kept, streamed] if gives_texts => [kept, streamed].map(Side::of),
+            [kept, streamed] if gives_texts => {
+                [Side::of(kept, Some(Arc::clone(memory)), is_outer), Side::of(streamed, None, false)]
+            }
             _ => return Ok((join, Sides(None))),
         };
         #[allow(deprecated)]
@@ -94,12 +132,11 @@ impl ExecutionPlan for WideJoinExec {
         self.input.properties()
     }
     fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
-        let (join, sides) = (Arc::clone(&self.input), Arc::clone(&self.sides));
+        let (join, [kept, streamed]) = (Arc::clone(&self.input), &*self.sides);
+        let (kept, streamed) = (kept.start(partition, &context)?, streamed.start(partition, &context)?);
         let joined = stream::once(async move {
-            let [kept, streamed] = &*sides;
-            // Beside no kept rows a join may not read the other side at all.
-            let Some(kept) = kept.width(partition, &context).await else { return join.execute(partition, context) };
-            let pair = kept + streamed.width(partition, &context).await.unwrap_or(0);
+            let Some(kept) = kept.await else { return join.execute(partition, context) };
+            let pair = kept + streamed.await.unwrap_or(0);
             let rows = rows_within(BYTES, pair).min(context.session_config().batch_size());
             join.execute(partition, with_batch_rows(context, rows))
         });

@@ -58,7 +58,7 @@ impl ExecutionPlan for WideSortExec {
     }
     fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
         let mut rows = self.input.execute(partition, Arc::clone(&context))?;
-        let (sort, input, env) = (Arc::clone(&self.sort), Arc::clone(&self.input), self.env.clone());
+        let (sort, begun, env) = (Arc::clone(&self.sort), Begun::of(&self.input), self.env.clone());
         let sorted = stream::once(async move {
             let (mut first, mut held, mut has_ended) = (Vec::new(), env.0.memory.empty(), false);
             // The sorts of other partitions may have begun, and need the memory.
@@ -77,7 +77,6 @@ impl ExecutionPlan for WideSortExec {
             let batch_rows = fitting(&context, row_bytes(&first), run_bytes, &env.0);
             let first = stream::iter(first).map(Ok);
             let all = if has_ended { first.boxed() } else { in_runs(first.chain(rows), batch_rows, run_bytes).boxed() };
-            let begun = Arc::new(Begun::over(input));
             begun.hand_over(partition, all);
             over(sort, 0, |_| OwnExec::below_sort(begun, &env.0))?
                 .execute(partition, with_batch_rows(context, batch_rows))

@@ -1,6 +1,7 @@
 //! What copies of an array's rows take, known before they are made.
 //!
 //! Texts and dictionaries are not copied with their rows. Invariant: where the type alone says the size, no row is looked at for it.
+//! For what a column holds, or takes where it is stored or written, see `types/src/batch/sizes.rs`.
 
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes::{DataType, UInt32Type};

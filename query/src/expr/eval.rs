@@ -194,8 +194,8 @@ pub fn eval_call(
     let constant = all && function.deterministic && function.name != "materialize";
     let rows = if constant { 1 } else { rows };
     // `round` and its like keep the name that an argument's type has; they compute with the type.
-    let result = if let Type::SimpleAggregateFunction(_, plain) = result { plain } else { result };
-    let array = in_parts(function, args, types, result, rows, context)?;
+    let plain = result.simple().map(|_| result.without_simple());
+    let array = in_parts(function, args, types, plain.as_ref().unwrap_or(result), rows, context)?;
     if array.len() != rows {
         let text = format!("function {} returned {} rows of {rows}", function.name, array.len());
         return Err(Error::new(Code::LogicalError, text));

@@ -71,10 +71,7 @@ impl Expr {
     /// The same values without the name that SimpleAggregateFunction gives their type.
     #[must_use]
     pub fn unnamed(self) -> Expr {
-        match &self.ty {
-            Type::SimpleAggregateFunction(_, plain) => Expr { ty: Type::clone(plain), ..self },
-            _ => self,
-        }
+        Expr { ty: self.ty.without_simple(), ..self }
     }
     /// A text that two expressions share exactly when they compute the same thing in the same way, but for [`Function::idle_argument`].
     pub fn key(&self) -> String {
@@ -89,7 +86,7 @@ impl Expr {
             ExprKind::Literal(v) => write!(out, "{v:?}:{}", self.ty),
             ExprKind::Parameter { depth, index } => write!(out, "^{depth}.{index}"),
             ExprKind::Call { function, args } => {
-                let _ = write!(out, "{}:{}(", function.name, self.ty);
+                let _ = write!(out, "{}:{}(", function.name, self.ty.without_simple());
                 for (place, a) in args.iter().enumerate() {
                     if function.idle_argument != Some(place) {
                         a.write_key(out);
@@ -187,7 +184,8 @@ impl Expr {
     /// The expression with each part that `f` answers replaced by the answer, from the top.
     pub fn rewrite(&self, f: &mut dyn FnMut(&Expr) -> Option<Expr>) -> Expr {
         if let Some(e) = f(self) {
-            return e;
+            // A function that was not shown the name of a SimpleAggregateFunction does not get it this way.
+            return if e.ty.simple().is_some() && self.ty.simple().is_none() { e.unnamed() } else { e };
         }
         let kind = match &self.kind {
             ExprKind::Call { function, args } => {

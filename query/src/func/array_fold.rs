@@ -86,7 +86,7 @@ pub(super) fn value_type(args: &[Arg], name: &str) -> Result<Type> {
 }
 
 fn sum_type(ty: &Type) -> Result<Type> {
-    match ty {
+    match ty.unnamed() {
         Type::Wide(w) => Ok(crate::agg::wide::sum_type(*w)),
         t if t.is_unsigned_integer() => Ok(Type::UInt64),
         t if t.is_integer() => Ok(Type::Int64),

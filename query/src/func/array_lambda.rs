@@ -159,10 +159,10 @@ pub(super) fn applied(call: &Call<'_>) -> Result<(ListArray, ArrayRef, Type)> {
     Ok((first, values, lambda.result.clone()))
 }
 
-/// As [`applied`], without LowCardinality.
+/// As [`applied`], without LowCardinality and the name of a SimpleAggregateFunction.
 pub(super) fn applied_plain(call: &Call<'_>) -> Result<(ListArray, ArrayRef, Type)> {
     let (list, values, ty) = applied(call)?;
-    let plain = ty.without_low_cardinality().clone();
+    let plain = ty.without_simple().without_low_cardinality().clone();
     let values = super::coerce::coerce(&values, &ty, &plain)?;
     Ok((list, values, plain))
 }

@@ -279,7 +279,7 @@ fn string_concat(call: &Call<'_>) -> Result<ArrayRef> {
 }
 
 fn difference_type(args: &[Arg]) -> Result<Type> {
-    match super::array_fold::value_type(args, "arrayDifference")? {
+    match super::array_fold::value_type(args, "arrayDifference")?.without_simple() {
         t if t.is_float() => Ok(Type::array(Type::Float64)),
         Type::Date => Ok(Type::array(Type::Int32)),
         Type::Date32 | Type::DateTime(_) => Ok(Type::array(Type::Int64)),

@@ -154,7 +154,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "arrayProduct([f, ]a, …)",
         description: "Product of the elements, or of what the lambda gives.",
         examples: &["SELECT arrayProduct([1, 2, 3])"],
-        infer: |a| match super::array_fold::value_type(a, "arrayProduct")? {
+        infer: |a| match super::array_fold::value_type(a, "arrayProduct")?.without_simple() {
             t if t.is_number() || t.is_decimal() => Ok(Type::Float64),
             t => Err(illegal(&t, "arrayProduct")),
         },

@@ -20,6 +20,7 @@ pub(super) fn week_type(args: &[Arg], name: &str) -> Result<()> {
 }
 
 /// Year and week by MySQL's modes 0 to 7 (`calc_week` of MySQL's sources); modes 8 and 9 count from the week of January 1st.
+/// Other modes are read by the same four bits.
 fn week_of(m: &Moment, mode: u8, with_year: bool) -> (i64, i64) {
     let monday_first = mode & 1 == 1;
     if mode & 8 == 8 {
@@ -69,9 +70,6 @@ fn week_of(m: &Moment, mode: u8, with_year: bool) -> (i64, i64) {
 
 pub(super) fn week(call: &Call<'_>, with_year: bool) -> Result<ArrayRef> {
     let mode = if call.args.len() > 1 { vals::<u8>(call, 1)?.get(0) } else { 0 };
-    if mode > 9 {
-        return Err(Error::new(Code::BadArguments, format!("mode {mode} of weeks is not one of 0 to 9")));
-    }
     let instants = Instants::of(call, 0)?;
     let years = i128::from(days_from_civil(0, 1, 1))..i128::from(days_from_civil(10_000, 1, 1));
     if instants.is_days() && (0..call.rows).any(|row| !years.contains(&instants.ticks(row))) {

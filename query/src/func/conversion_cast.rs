@@ -191,6 +191,10 @@ fn unfit(array: &ArrayRef, from: &Type, to: &Type, context: &super::EvalContext)
 fn accurate_or_null(call: &Call<'_>) -> Result<ArrayRef> {
     match call.result {
         Type::Nullable(t) => accurate_values(&call.array(0)?, &call.types[0], t, call.context),
+        Type::LowCardinality(t) if t.is_nullable() => {
+            let values = accurate_values(&call.array(0)?, &call.types[0], t.base(), call.context)?;
+            super::coerce::coerce(&values, t, call.result)
+        }
         other => convert(&call.array(0)?, &call.types[0], other, call.context, OnError::Fail),
     }
 }

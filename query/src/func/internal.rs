@@ -6,7 +6,6 @@ use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::expr::metered;
 use arrow::array::{Array, ArrayRef, AsArray, Float64Array, Int64Array, ListArray, StructArray, UInt64Array};
 use arrow::datatypes::{DataType, Float32Type, Float64Type, UInt64Type};
-use arrow::row::{RowConverter, SortField};
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -108,7 +107,7 @@ pub const FUNCTIONS: &[Function] = &[
         name: "__row",
         syntax: "__row(x)",
         description: "A nested value as bytes, which are equal where it is: a key of groups.",
-        eval: row,
+        eval: |c| super::row_keys::written(&c.array(0)?, &c.types[0]),
         ..INTERNAL
     },
     Function {
@@ -116,6 +115,13 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "__fromRow(s)",
         description: "The value of such bytes.",
         eval: from_row,
+        ..INTERNAL
+    },
+    Function {
+        name: "__fromRows",
+        syntax: "__fromRows(a)",
+        description: "The values of an array of such bytes.",
+        eval: from_rows,
         ..INTERNAL
     },
     Function {
@@ -195,22 +201,23 @@ fn in_range(c: &Call<'_>) -> Result<ArrayRef> {
     convert(&c.array(0)?, c.types.first().unwrap_or(&Type::Nothing), c.result, &context, OnError::Fail)
 }
 
-fn converter(ty: &Type) -> Result<RowConverter> {
-    RowConverter::new(vec![SortField::new(ty.carrier())]).map_err(crate::expr::internal)
-}
-
-fn row(c: &Call<'_>) -> Result<ArrayRef> {
-    let rows = super::array::keys(&c.array(0)?)?;
-    super::text::slices(c.rows, |i| rows.row(i).data())
-}
-
 fn from_row(c: &Call<'_>) -> Result<ArrayRef> {
-    let converter = converter(c.result)?;
-    let parser = converter.parser();
-    let texts = Texts::of(c, 0)?;
-    let rows = (0..c.rows).map(|i| parser.parse(texts.get(i)));
-    let mut columns = converter.convert_rows(rows).map_err(crate::expr::internal)?;
-    columns.pop().ok_or_else(|| Error::new(Code::LogicalError, "a key of a group is no value"))
+    let keys = Texts::of(c, 0)?;
+    super::row_keys::read((0..c.rows).map(|row| keys.get(row)), c.result)
+}
+
+fn from_rows(c: &Call<'_>) -> Result<ArrayRef> {
+    let bad = || Error::new(Code::LogicalError, "not an array of texts");
+    let array = c.array(0)?;
+    let (lists, DataType::List(field), Type::Array(item)) =
+        (array.as_list_opt::<i32>(), c.result.carrier(), c.result.base())
+    else {
+        return Err(bad());
+    };
+    let (keys, offsets) =
+        lists.map(|lists| olly_types::batch::trimmed(lists.values(), lists.offsets())).ok_or_else(bad)?;
+    let values = super::row_keys::read(keys.as_binary_view_opt().ok_or_else(bad)?.bytes_iter(), item)?;
+    Ok(Arc::new(ListArray::try_new(field, offsets, values, None).map_err(crate::expr::internal)?))
 }
 
 fn default(c: &Call<'_>) -> Result<ArrayRef> {

@@ -54,14 +54,16 @@ pub(super) fn start(call: &Call<'_>, unit: IntervalUnit) -> Result<ArrayRef> {
         let text = format!("Argument at index 2 for function {NAME} must be constant");
         return Err(Error::new(Code::IllegalColumn, text));
     }
-    let per_second = Instants::of(call, 0)?.per_second();
     let digits = |ty: &Type| if let Type::DateTime64(digits, _) = ty.base() { u32::from(*digits) } else { 0 };
     let (own, wanted) = (digits(&call.types[0]), digits(call.result));
+    // Intervals that are finer than the time's ticks are counted in their own.
+    let finer = 10i128.pow(wanted.saturating_sub(own));
+    let per_second = Instants::of(call, 0)?.per_second() * finer;
     let days = matches!(call.types[0].base(), Type::Date | Type::Date32);
     let mut offsets = Offsets::new(call_zone(call, 3)?);
     let mut out = Vec::with_capacity(call.rows);
     for row in 0..call.rows {
-        let (t, origin, n) = (times.get(row), origins.get(row), amounts.get(row));
+        let (t, origin, n) = (times.get(row) * finer, origins.get(row) * finer, amounts.get(row));
         if origin > t {
             return Err(Error::new(Code::BadArguments, "The origin must be before the end date / date with time"));
         }
@@ -120,11 +122,7 @@ pub(super) fn start(call: &Call<'_>, unit: IntervalUnit) -> Result<ArrayRef> {
                 }
             }
         };
-        out.push(if wanted < own {
-            value.div_euclid(10i128.pow(own - wanted))
-        } else {
-            value * 10i128.pow(wanted - own)
-        });
+        out.push(value.div_euclid(10i128.pow(own.saturating_sub(wanted))));
     }
     Ok(time::temporal(out, call.result))
 }

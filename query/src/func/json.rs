@@ -379,7 +379,7 @@ fn values(
     f: impl Fn(Option<Found<'_>>, &EvalContext) -> Result<Option<Value>>,
 ) -> Result<ArrayRef> {
     hold_fixed(call.rows, call.result)?;
-    let default = Value::default_of(call.result);
+    let default = super::json_convert::missing(call.result);
     let values = each(call, to, any_case, |v| Ok(f(v, call.context)?.unwrap_or_else(|| default.clone())))?;
     array_of(&values, call.result)
 }

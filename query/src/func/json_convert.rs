@@ -66,7 +66,14 @@ pub(super) fn convert(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Val
         },
         // Here no time may follow a date.
         Type::Date | Type::Date32 if matches!(v, Json::Text(s) if s.len() > "2020-01-01".len()) => None,
-        Type::Date | Type::Date32 | Type::Time(_) | Type::Uuid | Type::Ipv4 | Type::Ipv6 => match v {
+        // Whole numbers are ticks, others seconds.
+        Type::Time(digits) => match (v, digits) {
+            (Json::Text(s), _) => parse_value(s, ty, &c.options).ok(),
+            (Json::Int(n), _) if digits.is_some() || i32::try_from(*n).is_ok() => Some(Value::Int(*n)),
+            (Json::Double(f), Some(digits)) => Some(Value::Int((f * 10f64.powi(i32::from(*digits))) as i64)),
+            _ => None,
+        },
+        Type::Date | Type::Date32 | Type::Uuid | Type::Ipv4 | Type::Ipv6 => match v {
             Json::Text(s) => parse_value(s, ty, &c.options).ok(),
             _ => None,
         },
@@ -79,19 +86,29 @@ pub(super) fn convert(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Val
             Json::Double(f) => Some(Value::Decimal(as_written(*f, *p, *s).ok_or_else(overflow)?)),
             _ => None,
         },
-        Type::Wide(w) => {
-            let unit = 10i128.checked_pow(u32::from(w.scale()));
-            let number = |n: i128| match unit.and_then(|unit| n.checked_mul(unit)) {
-                Some(n) if n >= 0 || w.is_signed() => Ok(Some(Value::Bytes(w.carried(i256::from_i128(n)).into()))),
-                Some(_) => Ok(None),
-                None => Err(Error::unsupported(format!("a number of JSON as {ty} (send it as text)"))),
-            };
+        Type::Wide(w) if !w.is_integer() => {
+            let written = |number: String| parse_value(number.as_bytes(), ty, &c.options).ok();
             match v {
                 Json::Text(s) => parse_value(s, ty, &c.options).ok(),
-                Json::Bool(b) if w.is_integer() => number(i128::from(*b))?,
-                Json::Int(n) => number(i128::from(*n))?,
-                Json::UInt(n) => number(i128::from(*n))?,
-                Json::Double(f) if w.is_integer() && f.abs() < 9e15 => number(*f as i128)?,
+                Json::Int(n) => Some(written(n.to_string()).ok_or_else(overflow)?),
+                Json::UInt(n) => Some(written(n.to_string()).ok_or_else(overflow)?),
+                Json::Double(f) => Some(written(f.to_string()).ok_or_else(overflow)?),
+                _ => None,
+            }
+        }
+        Type::Wide(w) => {
+            let number =
+                |n: i128| (n >= 0 || w.is_signed()).then(|| Value::Bytes(w.carried(i256::from_i128(n)).into()));
+            let has_digits = |f: &f64| f.abs() < 9e15;
+            let cut = |f: f64| if f < 0.0 && !w.is_signed() { None } else { number(f as i128) };
+            match v {
+                Json::Text(s) => {
+                    parse_value(s, ty, &c.options).ok().or_else(|| parse_float(s).filter(has_digits).and_then(cut))
+                }
+                Json::Bool(b) => number(i128::from(*b)),
+                Json::Int(n) => number(i128::from(*n)),
+                Json::UInt(n) => number(i128::from(*n)),
+                Json::Double(f) if has_digits(f) => cut(*f),
                 // Its digits are gone.
                 Json::Double(_) => {
                     return Err(Error::unsupported(format!("a number of JSON as {ty} (send it as text)")));
@@ -99,18 +116,8 @@ pub(super) fn convert(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Val
                 _ => None,
             }
         }
-        Type::Enum8(_) | Type::Enum16(_) => match v {
-            Json::Text(s) => parse_value(s, ty, &c.options).ok(),
-            Json::Int(n) => {
-                let members: Vec<i64> = match ty {
-                    Type::Enum8(m) => m.iter().map(|(_, v)| i64::from(*v)).collect(),
-                    Type::Enum16(m) => m.iter().map(|(_, v)| i64::from(*v)).collect(),
-                    _ => Vec::new(),
-                };
-                members.contains(n).then_some(Value::Int(*n))
-            }
-            _ => None,
-        },
+        Type::Enum8(members) => member(v, members.iter().map(|(name, n)| (name.as_bytes(), i64::from(*n)))),
+        Type::Enum16(members) => member(v, members.iter().map(|(name, n)| (name.as_bytes(), i64::from(*n)))),
         Type::Array(inner) => match v {
             Json::Array(items) => {
                 hold_fixed(items.len(), inner)?;
@@ -119,7 +126,7 @@ pub(super) fn convert(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Val
                 for item in items {
                     let value = convert(item, inner, c)?;
                     fits |= value.is_some();
-                    out.push(value.unwrap_or_else(|| Value::default_of(inner)));
+                    out.push(value.unwrap_or_else(|| missing(inner)));
                 }
                 fits.then(|| Value::Array(out.into()))
             }
@@ -140,7 +147,7 @@ pub(super) fn convert(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Val
                     None => None,
                 };
                 fits |= value.is_some();
-                out.push(value.unwrap_or_else(|| Value::default_of(ty)));
+                out.push(value.unwrap_or_else(|| missing(ty)));
             }
             fits.then(|| Value::Tuple(out.into()))
         }
@@ -150,8 +157,8 @@ pub(super) fn convert(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Val
                 hold_fixed(members.len(), inner)?;
                 let mut out = Vec::with_capacity(members.len());
                 for (name, v) in members {
-                    let value = convert(v, inner, c)?.unwrap_or_else(|| Value::default_of(inner));
-                    let key = convert(&Json::Text(name.clone()), k, c)?.unwrap_or_else(|| Value::default_of(k));
+                    let value = convert(v, inner, c)?.unwrap_or_else(|| missing(inner));
+                    let key = convert(&Json::Text(name.clone()), k, c)?.unwrap_or_else(|| missing(k));
                     out.push((key, value));
                 }
                 Some(Value::Map(out.into()))
@@ -162,6 +169,21 @@ pub(super) fn convert(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Val
     })
 }
 
+/// What stands for a value that is not there or does not fit: the type's default, but of an Enum the member that is 0, if any.
+pub(super) fn missing(ty: &Type) -> Value {
+    Value::zero_of(ty).unwrap_or_else(|_| Value::default_of(ty))
+}
+
+/// A member of an Enum by its name or number. A text is never a number here.
+fn member<'a>(v: &Json, mut members: impl Iterator<Item = (&'a [u8], i64)>) -> Option<Value> {
+    let found = members.find(|(name, number)| match v {
+        Json::Text(s) => s[..] == **name,
+        Json::Int(n) => n == number,
+        _ => false,
+    });
+    found.map(|(_, number)| Value::Int(number))
+}
+
 fn scaled(n: i128, precision: u8, scale: u8) -> Result<i128> {
     let n = n.checked_mul(10i128.pow(u32::from(scale))).ok_or_else(overflow)?;
     if n.unsigned_abs() >= 10u128.pow(u32::from(precision)) { Err(overflow()) } else { Ok(n) }
@@ -170,7 +192,11 @@ fn scaled(n: i128, precision: u8, scale: u8) -> Result<i128> {
 /// A whole number in the range of an integer type; fractions are cut.
 fn whole(v: &Json, ty: &Type) -> Option<i128> {
     let (signed, bytes) = int_shape(ty)?;
-    let cut = |f: f64| (f.is_finite() && f.abs() < 3e38).then_some(f as i128);
+    let bits = u32::from(bytes) * 8;
+    let range = if signed { -(1i128 << (bits - 1))..(1i128 << (bits - 1)) } else { 0..(1i128 << bits) };
+    // With its fraction it must be in the range too: 255.5 is no UInt8.
+    let holds = |f: f64| range.contains(&(f as i128));
+    let cut = |f: f64| (f.is_finite() && holds(f.floor()) && holds(f.ceil())).then_some(f as i128);
     let n = match v {
         Json::Bool(b) => i128::from(*b),
         Json::Int(n) => i128::from(*n),
@@ -183,8 +209,6 @@ fn whole(v: &Json, ty: &Type) -> Option<i128> {
         },
         _ => return None,
     };
-    let bits = u32::from(bytes) * 8;
-    let range = if signed { -(1i128 << (bits - 1))..(1i128 << (bits - 1)) } else { 0..(1i128 << bits) };
     range.contains(&n).then_some(n)
 }
 
@@ -211,11 +235,9 @@ fn moment(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Value>> {
                 Err(_) => return Ok(None),
             }
         }
-        Json::Int(n) if *n >= 0 || digits.is_some() => (i128::from(*n)) * factor as i128,
+        Json::Int(n) if *n >= 0 || digits.is_some() || !c.options.times_as_ticks => (i128::from(*n)) * factor as i128,
         Json::UInt(n) => i128::from(*n) * factor as i128,
-        Json::Double(f) if *f >= 0.0 || digits.is_some() => {
-            as_written(*f, 38, digits.unwrap_or(0)).unwrap_or(i128::MAX)
-        }
+        Json::Double(f) => as_written(*f, 38, digits.unwrap_or(0)).unwrap_or(*f as i128),
         _ => return Ok(None),
     };
     Ok(Some(if digits.is_some() {

@@ -1,6 +1,7 @@
-//! JSONPath as ClickHouse's SQL/JSON functions take it: `$`, `.name`, `."name"`, `['name']`, `[0]`, `[0 to 2]`, `[0, 2]`, `[*]`.
+//! JSONPath as ClickHouse's SQL/JSON functions take it: `$`, `.name`, `."name"`, `['name']`, `[name]`, `[0]`, `[0 to 2]`, `[0, 2]`, `[*]`.
 
 use super::json_value::Json;
+use crate::sql::lexer::{Lexer, TokenKind, unquote};
 use olly_types::{Code, Error, Result};
 
 pub enum Step {
@@ -45,7 +46,7 @@ impl Path {
 }
 
 fn name_byte(b: u8) -> bool {
-    b.is_ascii_alphanumeric() || b == b'_' || b >= 0x80
+    b.is_ascii_alphanumeric() || matches!(b, b'_' | b'$' | 0x80..)
 }
 
 fn space(s: &mut &[u8]) {
@@ -54,15 +55,22 @@ fn space(s: &mut &[u8]) {
     }
 }
 
+/// A name in quotes, with the escapes of SQL.
 fn quoted(s: &mut &[u8]) -> Option<Vec<u8>> {
-    let (quote, rest) = s.split_first()?;
-    let end = rest.iter().position(|b| b == quote)?;
-    let name = rest.get(..end)?;
-    if name.is_empty() || name.contains(&b'\\') {
+    let token = Lexer::new(s, 0, 0).next_token();
+    if !matches!(token.kind, TokenKind::String | TokenKind::QuotedIdent) {
         return None;
     }
-    *s = rest.get(end + 1..)?;
-    Some(name.to_vec())
+    let (name, rest) = s.split_at_checked(token.end as usize)?;
+    *s = rest;
+    Some(unquote(name)).filter(|name| !name.is_empty())
+}
+
+fn bare(s: &mut &[u8]) -> Option<Vec<u8>> {
+    let end = s.iter().position(|b| !name_byte(*b)).unwrap_or(s.len());
+    let (name, rest) = s.split_at(end);
+    *s = rest;
+    (!name.is_empty()).then(|| name.to_vec())
 }
 
 fn number(s: &mut &[u8]) -> Option<usize> {
@@ -86,17 +94,8 @@ fn parse(text: &[u8]) -> Option<Vec<Step>> {
             Some((b'.', rest)) => {
                 s = rest;
                 space(&mut s);
-                if matches!(s.first(), Some(b'"' | b'`')) {
-                    steps.push(Step::Member(quoted(&mut s)?));
-                    continue;
-                }
-                let end = s.iter().position(|b| !name_byte(*b)).unwrap_or(s.len());
-                let (name, rest) = s.split_at(end);
-                if name.first().is_none_or(u8::is_ascii_digit) {
-                    return None;
-                }
-                steps.push(Step::Member(name.to_vec()));
-                s = rest;
+                let name = if matches!(s.first(), Some(b'"' | b'`')) { quoted(&mut s) } else { bare(&mut s) };
+                steps.push(Step::Member(name?));
             }
             Some((b'[', rest)) => {
                 s = rest;
@@ -106,13 +105,14 @@ fn parse(text: &[u8]) -> Option<Vec<Step>> {
                         s = s.get(1..)?;
                         steps.push(Step::Every);
                     }
-                    b'"' | b'\'' => steps.push(Step::Member(quoted(&mut s)?)),
+                    b'"' | b'\'' | b'`' => steps.push(Step::Member(quoted(&mut s)?)),
+                    b if !b.is_ascii_digit() => steps.push(Step::Member(bare(&mut s)?)),
                     _ => {
                         let mut ranges = Vec::new();
                         loop {
                             let from = number(&mut s)?;
                             let mut range = (from, from + 1);
-                            if let Some(rest) = s.strip_prefix(b"to") {
+                            if let [b't' | b'T', b'o' | b'O', rest @ ..] = s {
                                 s = rest;
                                 range.1 = number(&mut s)?;
                                 if range.1 <= from {

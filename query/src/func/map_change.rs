@@ -373,11 +373,18 @@ fn sum_type(args: &[Arg], name: &str) -> Result<Type> {
 
 fn sums(call: &Call<'_>, minus: bool) -> Result<ArrayRef> {
     let all = (0..call.args.len()).map(|i| pairs_of(call, i)).collect::<Result<Vec<_>>>()?;
+    let floats = match call.result {
+        Type::Tuple(halves) => halves.last().is_some_and(|(_, ty)| *ty == Type::array(Type::Float64)),
+        ty => matches!(ty, Type::Map(_, values) if values.is_float()),
+    };
     let of_row = |row: usize| {
         let mut out: Vec<(Value, Value)> = Vec::new();
         for (at, maps) in all.iter().enumerate() {
             for (k, v) in maps.get(row).into_iter().flatten() {
+                let sign = if minus && at > 0 { -1.0 } else { 1.0 };
                 let v = match v {
+                    Value::UInt(n) if floats => Value::Float(sign * *n as f64),
+                    Value::Int(n) if floats => Value::Float(sign * *n as f64),
                     Value::UInt(n) if minus && at > 0 => Value::UInt(n.wrapping_neg()),
                     Value::Int(n) if minus && at > 0 => Value::Int(n.wrapping_neg()),
                     Value::Float(f) if minus && at > 0 => Value::Float(-f),

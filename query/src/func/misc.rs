@@ -2,7 +2,7 @@
 
 use super::character_steps::Windows;
 use super::num::*;
-use super::spans::{span_unit, time_delta};
+use super::spans::{SECONDS, span_unit, time_delta};
 use super::text::{Texts, build, want_string};
 use super::text_lists::string_lists;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
@@ -75,8 +75,8 @@ pub const FUNCTIONS: &[Function] = &[
                 ty if ty.is_number() || ty.is_decimal() || ty.is_wide() || matches!(ty, Type::Interval(_)) => {}
                 ty => return Err(illegal(ty, "formatReadableTimeDelta")),
             }
-            let (largest, smallest) = (span_unit(a.get(1), 0)?, span_unit(a.get(2), 5)?);
-            if largest > smallest {
+            let largest = span_unit(a.get(1), 0)?;
+            if largest > span_unit(a.get(2), SECONDS.max(largest))? {
                 return Err(Error::new(
                     Code::BadArguments,
                     "Explicit minimum unit value must be less than the maximum unit of function formatReadableTimeDelta",

@@ -140,6 +140,7 @@ pub mod registry;
 mod reinterpret;
 mod remainders;
 mod replaced;
+mod row_keys;
 mod running;
 pub use running::depends_on_order;
 mod search;
@@ -418,6 +419,7 @@ pub struct Call<'a> {
     pub args: &'a [Column],
     /// Types as `infer` saw them.
     pub types: &'a [Type],
+    /// Of a plain type the one that stands in the expression, and no copy: `rowNumberInAllBlocks` knows its place by the address.
     pub result: &'a Type,
     pub rows: usize,
     pub context: &'a EvalContext,

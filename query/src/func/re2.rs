@@ -79,7 +79,7 @@ fn lazy(chars: &mut Peekable<Chars<'_>>, out: &mut String) {
 /// `n}`, `n,}` or `n,m}` after an opening brace.
 fn repetition(chars: &Peekable<Chars<'_>>) -> Option<String> {
     let text: String = chars.clone().take_while(|c| *c != '}').collect();
-    let number = |s: &str| !s.is_empty() && s.bytes().all(|b| b.is_ascii_digit());
+    let number = |s: &str| s == "0" || s.starts_with(|c: char| c != '0') && s.bytes().all(|b| b.is_ascii_digit());
     let fine = match text.split_once(',') {
         None => number(&text),
         Some((low, high)) => number(low) && (high.is_empty() || number(high)),
@@ -176,6 +176,9 @@ fn named(chars: &mut Peekable<Chars<'_>>) -> Result<Named, String> {
             let mut text = format!("\\{c}");
             match chars.next() {
                 Some('{') => {
+                    if chars.next_if_eq(&'^').is_some() {
+                        text = String::from(if c == 'p' { r"\P" } else { r"\p" });
+                    }
                     text.push('{');
                     for c in chars.by_ref() {
                         text.push(c);

@@ -18,11 +18,12 @@ const SPANS: &[(&str, f64)] = &[
 ];
 
 /// Place of the seconds.
-const SECONDS: usize = 5;
+pub(super) const SECONDS: usize = 5;
 
 pub(super) fn span_unit(arg: Option<&Arg>, default: usize) -> Result<usize> {
     match arg.map(|a| &a.constant) {
         None => Ok(default),
+        Some(Some(Value::Bytes(name))) if name.is_empty() => Ok(default),
         Some(Some(Value::Bytes(name))) => {
             let place = SPANS.iter().position(|(n, _)| n.as_bytes() == &**name);
             place.ok_or_else(|| {
@@ -89,9 +90,10 @@ pub(super) fn time_delta(call: &Call<'_>) -> Result<ArrayRef> {
         // In whole numbers of the smallest unit, so that no fraction is lost on the way.
         let scale = SPANS.get(smallest).map_or(1.0, |(_, s)| *s);
         let per = |i: usize| SPANS.get(i).map_or(1.0, |(_, s)| (s / scale).round()) as i128;
-        // Below a second in whole nanoseconds first, so that 0.29 seconds are 290 milliseconds; what lacks the last bit is whole.
+        // Below a second in the nearest nanoseconds first, so that 0.29 seconds are 290 milliseconds. ClickHouse carries none over.
+        let fraction = (value.abs().fract() * 1e9).round() as i128 % 1_000_000_000;
         let mut left = match scale < 1.0 {
-            true => (value.abs() * 1e9).next_up() as i128 / (scale * 1e9).round() as i128,
+            true => (value.abs() as i128 * 1_000_000_000 + fraction) / (scale * 1e9).round() as i128,
             false => (value.abs() / scale).floor() as i128,
         };
         let mut parts = Vec::new();

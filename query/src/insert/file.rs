@@ -1,4 +1,7 @@
 //! `INSERT INTO FUNCTION file('name')`.
+//!
+//! Invariant: a file has one writer at a time, and one that fails takes back what it added: half of a compressed stream would
+//! make the rows before and behind it unreadable.
 
 use crate::bind::NamedFile;
 use crate::engine::execute::with_binder;
@@ -37,39 +40,76 @@ pub fn table(env: &Arc<QueryEnv>, f: &ast::FunctionCall, source: &InsertSource) 
     Ok(Arc::new(TableSchema { engine: Engine::Null, database: "".into(), ..table }))
 }
 
-/// Encodes rows and puts them behind those that the file has.
-pub struct FileSink {
+/// Keeps other writers from a name.
+struct Claim {
     files: Arc<dyn Files>,
     name: String,
+}
+
+impl Claim {
+    fn wait(env: &QueryEnv, files: &Arc<dyn Files>, name: &str) -> Result<Claim> {
+        while !files.claim(name) {
+            env.cancel.check()?;
+        }
+        Ok(Claim { files: Arc::clone(files), name: name.to_string() })
+    }
+}
+
+impl Drop for Claim {
+    fn drop(&mut self) {
+        self.files.release(&self.name);
+    }
+}
+
+/// Encodes rows and puts them behind those that the file has.
+pub struct FileSink {
+    claim: Claim,
     encoder: Box<dyn RowsEncoder>,
-    /// The file begins with what is written next.
-    anew: bool,
+    /// Bytes of the file that stay before the rows.
+    kept: u64,
+    /// The file's size, while some of the rows are in it and their end is not.
+    unfinished: Option<u64>,
+}
+
+impl Drop for FileSink {
+    fn drop(&mut self) {
+        // At another size somebody else has written too: through a link, or from outside.
+        if self.unfinished.is_some_and(|size| size > self.kept && self.size() == Some(size)) {
+            // The statement has failed already, and tells why.
+            let _ = self.claim.files.cut(&self.claim.name, self.kept);
+        }
+    }
 }
 
 impl FileSink {
     pub fn open(env: &Arc<QueryEnv>, f: &ast::FunctionCall, schema: &TableSchema) -> Result<FileSink> {
-        let NamedFile { files, mut name, format, compression, .. } = with_binder(env, |b| b.named_file(f))?;
+        let NamedFile { files, name, format, compression, .. } = with_binder(env, |b| b.named_file(f))?;
         let setting = |name| env.settings.bool_or(name, false);
         let anew = setting("engine_file_truncate_on_insert")?;
-        let mut behind_others = !anew && files.look(&name)?.is_some_and(|(size, _)| size > 0);
+        let mut claim = Claim::wait(env, &files, &name)?;
+        let mut kept = if anew { 0 } else { files.look(&name)?.map_or(0, |(size, _)| size) };
         let whole = |format: &str| WHOLE.contains(&format) || format.starts_with("JSON") && !format.contains("EachRow");
-        if behind_others && whole(&format) {
+        // Nothing may follow a stream of brotli.
+        let brotli = compression.as_ref().is_some_and(|c| matches!(c.to_ascii_lowercase().as_str(), "br" | "brotli"));
+        if kept > 0 && (brotli || whole(&format)) {
             if !setting("engine_file_allow_create_multiple_files")? {
+                let format = if brotli { "brotli" } else { format.as_str() };
                 let text = format!(
                     "File {} already exists and data cannot be appended to this file as the {format} format doesn't support appends. You can enable truncate on insertion with the `engine_file_truncate_on_insert` setting or creation of another file with `engine_file_allow_create_multiple_files`",
                     files.path(&name)
                 );
                 return Err(Error::new(Code::CannotAppendToFile, text));
             }
-            name = free_name(&*files, &name)?;
-            behind_others = false;
+            claim = free_name(env, &files, &name)?;
+            kept = 0;
         }
+        let behind_others = kept > 0;
         let header: Vec<_> = schema.columns.iter().map(|c| (c.name.to_string(), c.ty.clone())).collect();
         let wanted =
             FileFormat { format: &format, compression: compression.as_deref(), header: &header, behind_others };
         let context = env.system_context(&env.settings);
         let encoder = env.shared.system.encoder(&wanted, &context)?;
-        Ok(FileSink { files, name, encoder, anew: !behind_others })
+        Ok(FileSink { claim, encoder, kept, unfinished: None })
     }
 
     pub fn write(&mut self, schema: &TableSchema, rows: usize, columns: Vec<(ColumnId, ArrayRef)>) -> Result<()> {
@@ -83,23 +123,33 @@ impl FileSink {
     }
 
     fn put(&mut self, data: &[u8]) -> Result<()> {
-        self.files.write(&self.name, data, std::mem::take(&mut self.anew))
+        let written = self.claim.files.write(&self.claim.name, data, self.unfinished.is_none() && self.kept == 0);
+        let size = self.unfinished.unwrap_or(self.kept) + data.len() as u64;
+        // A write that fails may have added some of its bytes.
+        self.unfinished = if written.is_ok() { Some(size) } else { self.size() };
+        written
+    }
+
+    fn size(&self) -> Option<u64> {
+        self.claim.files.look(&self.claim.name).ok().flatten().map(|(size, _)| size)
     }
 
     pub fn end(mut self) -> Result<()> {
         let mut out = Vec::new();
         self.encoder.end(&mut out)?;
-        self.put(&out)
+        self.put(&out)?;
+        self.unfinished = None;
+        Ok(())
     }
 }
 
-/// `a.1.parquet`, where `a.parquet` is taken.
-fn free_name(files: &dyn Files, name: &str) -> Result<String> {
+/// `a.1.parquet`, where `a.parquet` is taken. One that another writer has claimed may have no file yet.
+fn free_name(env: &QueryEnv, files: &Arc<dyn Files>, name: &str) -> Result<Claim> {
     let folder = name.rfind('/').map_or(0, |at| at + 1);
     let dot = name[folder..].find('.').map_or(name.len(), |at| folder + at);
     for n in 1u64.. {
-        let next = format!("{}.{n}{}", &name[..dot], &name[dot..]);
-        if files.look(&next)?.is_none() {
+        let next = Claim::wait(env, files, &format!("{}.{n}{}", &name[..dot], &name[dot..]))?;
+        if files.look(&next.name)?.is_none() {
             return Ok(next);
         }
     }

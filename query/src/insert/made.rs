@@ -84,6 +84,7 @@ fn partitions(table: &TableSchema, batch: &Batch, now: UnixNanos) -> Result<Vec<
             arrival: arrivals.map(|_| u64::MAX),
             times: times.as_ref().map(|_| (i64::MAX, i64::MIN)),
             at: now.0.div_euclid(1_000_000_000),
+            ..Came::default()
         })
     };
     let mut all = touched.values().map(empty).collect::<Result<Vec<_>>>()?;

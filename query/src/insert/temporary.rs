@@ -4,9 +4,8 @@
 //! that, not for each block.
 
 use crate::exec::{QueryEnv, TableRows};
-use crate::expr::internal;
 use arrow::array::{Array, ArrayRef};
-use olly_types::batch::{value_bytes, with_distinct_values};
+use olly_types::batch::{concatenated, value_bytes};
 use olly_types::budget::Reservation;
 use olly_types::schema::TableSchema;
 use olly_types::{Code, ColumnId, Error, Result};
@@ -48,7 +47,7 @@ impl Added {
         for (id, parts) in added {
             let before = old.columns.iter().filter(|(own, _)| *own == id).map(|(_, array)| array);
             let parts: Vec<&dyn Array> = before.chain(&parts).map(AsRef::as_ref).collect();
-            columns.push((id, with_distinct_values(&arrow::compute::concat(&parts).map_err(internal)?)?));
+            columns.push((id, concatenated(&parts)?));
         }
         held.resize(columns.iter().map(|(_, array)| value_bytes(array)).sum())?;
         env.session.set_temporary(TableRows { schema: Arc::clone(schema), columns, rows: old.rows + rows }, held);

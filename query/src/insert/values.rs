@@ -157,10 +157,14 @@ impl ValuesInput {
         for (field, target) in fields.into_iter().zip(&mut self.targets) {
             let placed =
                 |e: Error, name| Error { message: format!("{} (column {name}, row {number})", e.message), ..e };
+            // ClickHouse takes NULL for an Enum as an expression, and gives that the first member.
+            let is_converted = target.ty.is_enum() && !matches!(field, Field::Default);
             self.fields.append(field, target).map_err(|e| placed(e, &target.name))?;
             let omitted = target.builder.len() == self.rows;
-            if omitted {
+            if omitted && is_converted {
                 target.builder.append_default();
+            } else if omitted {
+                target.builder.append_blank();
             }
             target.defaults.push(omitted && self.by_table);
         }

@@ -48,10 +48,9 @@ pub(super) struct Key {
     pub ty: Type,
 }
 
-/// Whether a key of this type is held as bytes: where an array makes it long. What has a dictionary inside is left to
-/// DataFusion.
+/// Whether a key of this type is held as bytes: where an array makes it long.
 fn as_row(ty: &Type) -> bool {
-    super::has_array(ty) && *ty == ty.without_inner_dictionaries()
+    super::has_array(ty)
 }
 
 impl<'a> Lower<'a> {
@@ -103,7 +102,7 @@ impl<'a> Lower<'a> {
         plan.project(exprs)
     }
 
-    fn call(&self, name: &str, arg: Expr, ty: Type) -> Result<Expr> {
+    pub(super) fn call(&self, name: &str, arg: Expr, ty: Type) -> Result<Expr> {
         let function = registry::find(name)
             .ok_or_else(|| Error::new(Code::LogicalError, format!("internal function {name} is missing")))?;
         Ok(Expr { kind: ExprKind::Call { function, args: vec![arg] }, ty })
@@ -212,7 +211,8 @@ impl<'a> Lower<'a> {
                 if most > 0 && sets.is_some() {
                     return Err(Error::unsupported("setting max_rows_to_group_by with ROLLUP, CUBE or GROUPING SETS"));
                 }
-                let groups = self.aggregate(input, keys, aggs, sets.as_ref(), states, most)?;
+                let groups = |aggs: &[(Col, AggCall)]| self.aggregate(input, keys, aggs, sets.as_ref(), states, most);
+                let groups = if states.is_empty() { self.with_lists_of_bytes(aggs, groups) } else { groups(aggs) }?;
                 self.in_order(groups, input, keys, (sets.is_some(), !states.is_empty()))
             }
             Plan::Distinct { input } => {
@@ -286,7 +286,7 @@ impl<'a> Lower<'a> {
     /// A value as a key of groups. DataFusion's table of groups holds nested values as rows, and gives out all of them as
     /// columns at once, which stand beside the rows; of bytes it gives out what it holds, and a batch is made values at a time.
     /// Answers the type of the key too, as it is if it stands for itself.
-    fn as_group(&self, e: &Expr) -> Result<(Expr, Type)> {
+    pub(super) fn as_group(&self, e: &Expr) -> Result<(Expr, Type)> {
         let key = self.as_key(e)?;
         let ty = key.ty.clone();
         Ok((if as_row(&ty) { self.call("__row", key, Type::String)? } else { key }, ty))

@@ -1,12 +1,15 @@
-//! What aggregations have beside keys and results: sets of keys, and states that are merged further up.
+//! What aggregations have beside keys and results: sets of keys, lists of nested values, and states that are merged further up.
 
 use super::lower::{Key, Lower};
+use super::nodes::Steps;
 use super::udf::{df_column, df_expr};
 use super::{AggCall, Col, GroupingSets, column_name};
+use crate::agg::combinator::resolve;
 use crate::expr::Expr;
 use arrow::datatypes::DataType;
-use datafusion::logical_expr::{Aggregate, Expr as DfExpr, GroupingSet, cast};
+use datafusion::logical_expr::{Aggregate, Expr as DfExpr, GroupingSet, LogicalPlan, cast};
 use olly_types::{Result, Type};
+use std::sync::Arc;
 
 /// The sets over the keys' columns.
 pub(super) fn grouping_sets(keys: &[DfExpr], sets: &GroupingSets) -> DfExpr {
@@ -14,7 +17,43 @@ pub(super) fn grouping_sets(keys: &[DfExpr], sets: &GroupingSets) -> DfExpr {
     DfExpr::GroupingSet(GroupingSet::GroupingSets(sets.sets.iter().map(columns).collect()))
 }
 
+/// Whether it is `groupArray` of arrays, maps or tuples, with or without a condition. Not of the first few alone: the bytes of
+/// all rows would be made for them.
+fn lists_nested_values(call: &AggCall) -> bool {
+    let is_nested = |x: &Expr| matches!(x.ty, Type::Array(_) | Type::Map(..) | Type::Tuple(_));
+    let of_all = call.resolved.parameters.is_empty();
+    of_all && call.args.first().is_some_and(is_nested) && matches!(call.resolved.plain(), Some(("groupArray", _)))
+}
+
 impl Lower<'_> {
+    /// The groups that `aggregate` makes, where `groupArray` gathers each nested value as one text (`func/row_keys.rs`). As a
+    /// [`Value`](olly_types::Value) it takes an allocation for each element, in both stages of the aggregation.
+    pub(super) fn with_lists_of_bytes(
+        &self,
+        aggs: &[(Col, AggCall)],
+        aggregate: impl FnOnce(&[(Col, AggCall)]) -> Result<LogicalPlan>,
+    ) -> Result<LogicalPlan> {
+        if !aggs.iter().any(|(_, call)| lists_nested_values(call)) {
+            return aggregate(aggs);
+        }
+        let (mut aggs, mut lists, of_bytes) = (aggs.to_vec(), Vec::new(), Type::array(Type::String));
+        for (column, AggCall { resolved, args }) in aggs.iter_mut().filter(|(_, call)| lists_nested_values(call)) {
+            let mut types = resolved.types.clone();
+            for (value, ty) in args.iter_mut().zip(&mut types).take(1) {
+                (*value, *ty) = (self.call("__row", value.clone(), Type::String)?, Type::String);
+            }
+            *resolved = Arc::new(resolve(&resolved.name, resolved.parameters.clone(), &types)?);
+            lists.push((column_name(column.id), std::mem::replace(&mut column.ty, of_bytes.clone())));
+        }
+        let groups = aggregate(&aggs)?;
+        let value = |name: &String| match lists.iter().find(|(own, _)| own == name) {
+            Some((_, ty)) => Ok(self.over("__fromRows", name, &of_bytes, ty)?.alias(name)),
+            None => Ok(df_column(name)),
+        };
+        let values = groups.schema().fields().iter().map(|field| value(field.name())).collect::<Result<_>>()?;
+        groups.project(values)
+    }
+
     /// The columns behind an aggregation over sets: keys that a set is without are NULL there, which some types have not.
     pub(super) fn without_masks<'k>(
         &self,

@@ -100,7 +100,7 @@ impl Lower<'_> {
     fn group_columns<'e>(&self, keys: impl Iterator<Item = &'e Expr>, input: &mut RowInput) -> Result<()> {
         for key in keys {
             let name = self.temporary();
-            input.list.push(df_expr(&self.as_key(key)?, &self.context).alias(&name));
+            input.list.push(df_expr(&self.as_group(key)?.0, &self.context).alias(&name));
             input.keys.push(df_column(&name));
         }
         Ok(())

@@ -183,6 +183,23 @@ pub fn df_predicate(expr: &Expr, place: u32, context: &Arc<EvalContext>) -> DfEx
     as_call(expr, Some(place), context)
 }
 
+/// The same value without the way there and back, where a key of groups is read out of the bytes that it was just written as.
+pub fn without_row_bytes(e: &DfExpr) -> Option<DfExpr> {
+    fn argument<'e>(e: &'e Expr, of: &str) -> Option<&'e Expr> {
+        match &e.kind {
+            ExprKind::Call { function, args } if function.name == of => args.first(),
+            _ => None,
+        }
+    }
+    let (back, [bytes]) = ExprUdf::of(e)? else { return None };
+    let (there, args) = ExprUdf::of(bytes)?;
+    let key = argument(&there.expr, "__row")?;
+    argument(argument(&back.expr, "__fromEntries").unwrap_or(&back.expr), "__fromRow")?;
+    let value = back.expr.rewrite(&mut |part| argument(part, "__fromRow").map(|_| key.clone()));
+    let udf = ExprUdf::new(value, args.len(), false, Arc::clone(&back.context));
+    Some(Arc::new(ScalarUDF::new_from_impl(udf)).call(args.to_vec()))
+}
+
 pub fn df_column(name: &str) -> DfExpr {
     DfExpr::Column(datafusion::common::Column::new_unqualified(name))
 }

@@ -233,6 +233,7 @@ pub const SETTINGS: &[Setting] = &[
     row("input_format_parallel_parsing", Bool, "Bool", "1", Accepted, "Enables or disables order-preserving parallel parsing of data formats"),
     row("input_format_parquet_allow_missing_columns", Bool, "Bool", "1", Works, "Data in Parquet may lack columns that are asked for"),
     row("input_format_parquet_case_insensitive_column_matching", Bool, "Bool", "0", Works, "Columns of Parquet are found by their names in any case"),
+    row("input_format_parquet_verify_checksums", Bool, "Bool", "1", Works, "Pages of Parquet that have a checksum must match it"),
     row("input_format_skip_unknown_fields", Bool, "Bool", "1", Works, "Enables or disables skipping insertion of extra data"),
     row("input_format_try_infer_dates", Bool, "Bool", "1", Works, "If enabled, ClickHouse will try to infer type Date from string fields in schema inference for text formats"),
     row("input_format_try_infer_datetimes", Bool, "Bool", "1", Works, "If enabled, ClickHouse will try to infer type DateTime64 from string fields in schema inference for text formats"),

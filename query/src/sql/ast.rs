@@ -211,6 +211,8 @@ pub enum CallForm {
     /// `f(x)`
     #[default]
     Call,
+    /// The same in a text of the catalog, where an earlier build may have let pass what is refused now.
+    Stored,
     /// An operator, `[…]`, `(…)`, `CASE`, `INTERVAL`, `EXTRACT(… FROM …)`, …
     Operator,
     /// Operators that stand for another syntax (BETWEEN): written as operators, not merged with a neighbouring AND.

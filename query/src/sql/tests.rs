@@ -131,6 +131,9 @@ fn errors_read_like_clickhouse() {
     for (text, keyword) in [
         ("SELEC 1", "SELECT"),
         ("drop tabl t", "TABLE"),
+        ("SELECT 1 WHERE 1 LIKT 1", "LIKE"),
+        ("SELECT 1 WHERE 1 BETWEN 1 AND 2", "BETWEEN"),
+        ("SELECT 1 WHERE 1 LIMT 1", "LIMIT"),
         ("SHOW TABLS", "TABLES"),
         ("SHOW DATABASS", "DATABASES"),
         ("SHOW SETTINS", "SETTINGS"),

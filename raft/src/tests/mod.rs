@@ -12,3 +12,4 @@ mod node;
 mod rows;
 mod script;
 mod suite;
+mod turns;

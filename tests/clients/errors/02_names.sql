@@ -258,6 +258,5 @@ SELECT * REPLACE STRICT (1 AS nope) FROM services;
 SELECT services.*, nope.* FROM services;
 SELECT sum(1) OVER w;
 SELECT * FROM services ARRAY JOIN nope;
--- code: 62
 SELECT 1 COLLATE 'x';
 SELECT name FROM services ORDER BY name COLLATE 'nope';

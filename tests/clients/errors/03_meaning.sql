@@ -196,14 +196,12 @@ SELECT t.a FROM t LEFT JOIN s ON t.a > s.a;
 SELECT t.a FROM t JOIN s ON t.a = s.z;
 SELECT t.a FROM t JOIN s;
 SELECT t.a FROM t LEFT JOIN s;
--- code: 62
 SELECT t.a FROM t CROSS JOIN s ON t.a = s.a;
 SELECT t.a FROM t ASOF JOIN s ON t.a = s.a;
 SELECT t.a FROM t ASOF JOIN s ON t.a > s.a;
 SELECT t.a FROM t ASOF JOIN s ON t.a = s.a AND t.b > s.z;
 SELECT t.a FROM t SEMI JOIN s ON t.a = s.a;
 SELECT t.a FROM t ANY FULL JOIN s ON t.a = s.a;
--- code: 62
 SELECT t.a FROM t PASTE JOIN s ON t.a = s.a;
 SELECT t.a FROM t JOIN s USING (b);
 -- unordered

@@ -2,16 +2,17 @@
 //!
 //! Arrow's `concat` and `interleave` do not merge dictionaries of views or of fixed-size texts: the result has those of all sources, one
 //! behind the other. Each batch that is cut from it has all of that again, and who works by a dictionary's values works through it for
-//! each: time by the square of the rows. So who interleaves many batches keeps them [`unpacked`] and gives them out [`packed`], and
-//! what was put together otherwise goes through [`with_short_dictionaries`].
+//! each: time by the square of the rows. So who interleaves many batches keeps them [`unpacked`] and gives them out [`packed`], who
+//! makes one of them all has them [`concatenated`], and what was put together otherwise goes through [`with_short_dictionaries`].
 //!
 //! Invariant: the rows stay the same, and no text is copied.
 
 use super::dictionary::encoded;
 use super::stored::invalid;
-use crate::error::Result;
-use arrow::array::{Array, ArrayRef, AsArray, make_array};
-use arrow::datatypes::{DataType, FieldRef};
+use crate::error::{Code, Error, Result};
+use arrow::array::{Array, ArrayRef, AsArray, RecordBatch, RecordBatchOptions, make_array};
+use arrow::datatypes::{DataType, FieldRef, SchemaRef};
+use arrow::error::ArrowError;
 use std::sync::Arc;
 
 /// Widest value of a fixed size that each row may get a copy of.
@@ -62,8 +63,35 @@ pub fn with_short_dictionaries(array: &ArrayRef) -> Result<ArrayRef> {
 pub fn with_distinct_values(array: &ArrayRef) -> Result<ArrayRef> {
     match array.data_type() {
         DataType::Dictionary(..) => encoded(array),
-        ty if ty.is_nested() => with_children(array, ty, |child, _| with_distinct_values(child)),
+        ty if has_dictionary(ty) => with_children(array, ty, |child, _| with_distinct_values(child)),
         _ => Ok(Arc::clone(array)),
+    }
+}
+
+/// Carriers of one type, at least one, behind each other: as Arrow's `concat`, with each value once in each dictionary.
+pub fn concatenated(parts: &[&dyn Array]) -> Result<ArrayRef> {
+    with_distinct_values(&arrow::compute::concat(parts).map_err(not_joined)?)
+}
+
+/// The same of each column of some batches.
+pub fn concatenated_batches(schema: &SchemaRef, batches: &[RecordBatch]) -> Result<RecordBatch> {
+    let whole = arrow::compute::concat_batches(schema, batches).map_err(not_joined)?;
+    let columns = whole.columns().iter().map(with_distinct_values).collect::<Result<Vec<_>>>()?;
+    let options = RecordBatchOptions::new().with_row_count(Some(whole.num_rows()));
+    RecordBatch::try_new_with_options(Arc::clone(schema), columns, &options).map_err(not_joined)
+}
+
+fn not_joined(e: ArrowError) -> Error {
+    Error::new(Code::LogicalError, format!("rows cannot be put together: {e}"))
+}
+
+/// Whether a carrier is a dictionary or has one, however deep.
+pub fn has_dictionary(ty: &DataType) -> bool {
+    match ty {
+        DataType::Dictionary(..) => true,
+        DataType::List(field) | DataType::Map(field, _) => has_dictionary(field.data_type()),
+        DataType::Struct(fields) => fields.iter().any(|field| has_dictionary(field.data_type())),
+        _ => false,
     }
 }
 
@@ -150,6 +178,8 @@ mod tests {
             let twice = arrow::compute::interleave(&sources[..2], &[(0, 0), (1, 0), (1, 50)]).unwrap();
             let once = with_distinct_values(&twice).unwrap();
             assert!(once == twice && longest_dictionary(&once.to_data()) <= 2);
+            let whole = concatenated(&[short.as_ref(), column.as_ref()]).unwrap();
+            assert_eq!((longest_dictionary(&whole.to_data()), &whole.slice(100, 100)), (50, &column));
         }
     }
 }

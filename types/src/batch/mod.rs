@@ -12,6 +12,7 @@
 //!
 //! Invariant: all columns have `rows` values; `to_carrier(to_stored(a)) == a` byte for byte, order and duplicates included.
 
+mod buffers;
 mod codec;
 mod defaults;
 mod dictionary;
@@ -23,20 +24,23 @@ mod sizes;
 mod stored;
 mod texts;
 
+pub use buffers::{shares_bytes, with_distinct_buffers};
 pub use defaults::stored_defaults;
 pub use dictionary::dictionary_of;
-pub use gathering::{packed, unpacked, unpacked_type, with_distinct_values, with_short_dictionaries};
-pub use sizes::{coded_bytes, fitting_rows, held_bytes, spread_bytes};
-pub use stored::{empty_carrier, interned, is_interned, stored_type, to_carrier, to_stored, to_stored_values};
+pub use gathering::{
+    concatenated, concatenated_batches, has_dictionary, packed, unpacked, unpacked_type, with_distinct_values,
+    with_short_dictionaries,
+};
+pub use sizes::{coded_bytes, fitting_rows, held_bytes, spread_bytes, value_bytes};
+pub use stored::{empty_carrier, interned, is_interned, stored_type, to_carrier, to_stored, to_stored_values, trimmed};
 
 use crate::error::{Code, Error, Result};
 use crate::ids::ColumnId;
 use crate::schema::TableSchema;
 use crate::ty::Type;
-use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray};
-use arrow::datatypes::{DataType, UInt32Type};
+use arrow::array::{Array, ArrayRef};
 use input::{Input, damaged, put_varint};
-use stored::{stored_field, trimmed};
+use stored::stored_field;
 
 /// One column of a batch in stored form.
 #[derive(Clone, Debug)]
@@ -149,61 +153,6 @@ fn missing(id: ColumnId) -> Error {
     damaged(format!("column {id} is not in the table's schema"))
 }
 
-/// Bytes of the values of an array, without the unused rest of its buffers.
-pub fn value_bytes(array: &ArrayRef) -> u64 {
-    let n = array.len() as u64;
-    match array.data_type() {
-        DataType::Binary => {
-            let a = array.as_binary::<i32>();
-            let offsets = a.value_offsets();
-            let span = offsets.last().copied().unwrap_or(0) - offsets.first().copied().unwrap_or(0);
-            span as u64 + 4 * n
-        }
-        DataType::BinaryView => {
-            let a: &BinaryViewArray = array.as_binary_view();
-            // Without buffers all texts stand in their views.
-            let views = if a.data_buffers().is_empty() { &[] } else { &a.views()[..] };
-            16 * n + views.iter().map(|view| *view as u32).map(|l| if l > 12 { u64::from(l) } else { 0 }).sum::<u64>()
-        }
-        DataType::Dictionary(..) => match array.as_dictionary_opt::<UInt32Type>() {
-            Some(d) => 4 * n + value_bytes(d.values()),
-            None => 8 * n,
-        },
-        DataType::List(_) => {
-            let a = array.as_list::<i32>();
-            let (values, _) = trimmed(a.values(), a.offsets());
-            4 * n + element_bytes(&values)
-        }
-        DataType::Map(..) => {
-            let a = array.as_map();
-            let (keys, _) = trimmed(a.keys(), a.offsets());
-            let (values, _) = trimmed(a.values(), a.offsets());
-            4 * n + element_bytes(&keys) + element_bytes(&values)
-        }
-        DataType::Struct(_) => array.as_struct().columns().iter().map(value_bytes).sum(),
-        DataType::FixedSizeBinary(w) => n * *w as u64,
-        other => n * other.primitive_width().unwrap_or(1) as u64,
-    }
-}
-
-/// The same inside of a list, where nothing is a dictionary once it is stored: each element counts with its own value.
-fn element_bytes(array: &ArrayRef) -> u64 {
-    if let DataType::Struct(_) = array.data_type() {
-        return array.as_struct().columns().iter().map(element_bytes).sum();
-    }
-    let Some(dictionary) = array.as_dictionary_opt::<UInt32Type>() else { return value_bytes(array) };
-    let (n, values) = (array.len() as u64, dictionary.values());
-    match values.as_binary_view_opt() {
-        Some(texts) => {
-            // By the keys: a few elements may have a long dictionary. A text's length is its view's lowest four bytes.
-            let views: &[u128] = texts.views();
-            let length = |key: u32| views.get(key as usize).map_or(0, |view| *view as u32);
-            16 * n + dictionary.keys().iter().flatten().map(length).filter(|l| *l > 12).map(u64::from).sum::<u64>()
-        }
-        None => n * (value_bytes(values) / (values.len() as u64).max(1)),
-    }
-}
-
 #[cfg(test)]
 pub(crate) mod tests {
     use super::*;
@@ -292,8 +241,9 @@ pub(crate) mod tests {
 
     #[test]
     fn a_block_that_could_not_be_read_back_is_refused() {
-        use arrow::array::{DictionaryArray, ListArray, UInt32Array};
+        use arrow::array::{AsArray, DictionaryArray, ListArray, UInt32Array};
         use arrow::buffer::OffsetBuffer;
+        use arrow::datatypes::{DataType, UInt32Type};
         use std::sync::Arc;
         let (schema, _, mut batch) = sample();
         batch.rows = MOST_ROWS as usize + 1;

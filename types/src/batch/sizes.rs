@@ -1,11 +1,19 @@
-//! What columns take where rows share their bytes: in memory, and where each row is written or copied by itself.
+//! The measures of a column's bytes. They differ where rows share theirs: one text or map may stand in thousands of rows.
 //!
-//! One text or map may stand in thousands of rows. Invariant: neither size is found by making the rows. [`value_bytes`] lies between
-//! them: a text counts for each row, a dictionary once. What a copy of rows takes, which shares their texts, is `query/src/expr/copies.rs`.
+//! | to know | ask | a shared text counts | a dictionary counts |
+//! |---|---|---|---|
+//! | what memory keeping the column takes | [`held_bytes`] | once | once |
+//! | what it takes in an entry, a memtable or a block | [`value_bytes`] | for each row | once |
+//! | what a format writes of it | [`spread_bytes`] | for each row | by each row's value |
+//! | what a copy of rows takes besides | `query/src/expr/copies.rs` | not at all | not at all |
+//!
+//! Arrow's own sizes count whole buffers, however small the slice: they tell what DataFusion's operators will count.
+//!
+//! Invariant: no size is found by making the rows.
 
-use super::value_bytes;
+use super::buffers::distinct_buffers;
+use super::stored::trimmed;
 use arrow::array::{Array, ArrayRef, AsArray};
-use arrow::buffer::Buffer;
 use arrow::datatypes::{DataType, UInt32Type};
 
 /// Where no text of a dictionary is longer, all rows count as the longest, and none of them is looked at.
@@ -21,7 +29,7 @@ pub fn held_bytes(array: &ArrayRef) -> u64 {
     let n = array.len() as u64;
     match array.data_type() {
         DataType::BinaryView => {
-            let buffers = buffer_bytes(array.as_binary_view().data_buffers());
+            let buffers: u64 = distinct_buffers(array.as_binary_view()).iter().map(|b| b.len() as u64).sum();
             // Buffers that are no more than the views are not worth a look at each of these.
             if buffers <= 16 * n { 16 * n + buffers } else { value_bytes(array).min(16 * n + buffers) }
         }
@@ -43,12 +51,60 @@ pub fn held_bytes(array: &ArrayRef) -> u64 {
     }
 }
 
-/// Arrays that were put together name a buffer once for each of them that had it.
-fn buffer_bytes(buffers: &[Buffer]) -> u64 {
-    let mut places: Vec<(*const u8, usize)> = buffers.iter().map(|b| (b.as_ptr(), b.len())).collect();
-    places.sort_unstable();
-    places.dedup();
-    places.iter().map(|(_, bytes)| *bytes as u64).sum()
+/// Bytes of the values of an array as they are stored: a text counts for each row, a dictionary once, and the unused rest of
+/// its buffers not at all.
+pub fn value_bytes(array: &ArrayRef) -> u64 {
+    let n = array.len() as u64;
+    match array.data_type() {
+        DataType::Binary => {
+            let a = array.as_binary::<i32>();
+            let offsets = a.value_offsets();
+            let span = offsets.last().copied().unwrap_or(0) - offsets.first().copied().unwrap_or(0);
+            span as u64 + 4 * n
+        }
+        DataType::BinaryView => {
+            let a = array.as_binary_view();
+            // Without buffers all texts stand in their views.
+            let views = if a.data_buffers().is_empty() { &[] } else { &a.views()[..] };
+            16 * n + views.iter().map(beside_view).sum::<u64>()
+        }
+        DataType::Dictionary(..) => match array.as_dictionary_opt::<UInt32Type>() {
+            Some(d) => 4 * n + value_bytes(d.values()),
+            None => 8 * n,
+        },
+        DataType::List(_) => {
+            let a = array.as_list::<i32>();
+            let (values, _) = trimmed(a.values(), a.offsets());
+            4 * n + element_bytes(&values)
+        }
+        DataType::Map(..) => {
+            let a = array.as_map();
+            let (keys, _) = trimmed(a.keys(), a.offsets());
+            let (values, _) = trimmed(a.values(), a.offsets());
+            4 * n + element_bytes(&keys) + element_bytes(&values)
+        }
+        DataType::Struct(_) => array.as_struct().columns().iter().map(value_bytes).sum(),
+        DataType::FixedSizeBinary(w) => n * *w as u64,
+        other => n * other.primitive_width().unwrap_or(1) as u64,
+    }
+}
+
+/// The same inside of a list, where nothing is a dictionary once it is stored: each element counts with its own value.
+fn element_bytes(array: &ArrayRef) -> u64 {
+    if let DataType::Struct(_) = array.data_type() {
+        return array.as_struct().columns().iter().map(element_bytes).sum();
+    }
+    let Some(dictionary) = array.as_dictionary_opt::<UInt32Type>() else { return value_bytes(array) };
+    let (n, values) = (array.len() as u64, dictionary.values());
+    match values.as_binary_view_opt() {
+        Some(texts) => {
+            // By the keys: a few elements may have a long dictionary. A text's length is its view's lowest four bytes.
+            let views: &[u128] = texts.views();
+            let length = |key: u32| views.get(key as usize).map_or(0, |view| *view as u32);
+            16 * n + dictionary.keys().iter().flatten().map(length).filter(|l| *l > 12).map(u64::from).sum::<u64>()
+        }
+        None => n * (value_bytes(values) / (values.len() as u64).max(1)),
+    }
 }
 
 /// Bytes of a carrier's rows from `from` on and before `to`, about, where each has its own: as a format writes them.

@@ -168,7 +168,7 @@ fn convert(array: &ArrayRef, ty: &Type, form: Form) -> Result<ArrayRef> {
 }
 
 /// The child values that the offsets cover, with offsets starting at 0.
-pub(super) fn trimmed(values: &ArrayRef, offsets: &OffsetBuffer<i32>) -> (ArrayRef, OffsetBuffer<i32>) {
+pub fn trimmed(values: &dyn Array, offsets: &OffsetBuffer<i32>) -> (ArrayRef, OffsetBuffer<i32>) {
     let first = offsets.first().copied().unwrap_or(0);
     let last = offsets.last().copied().unwrap_or(0);
     let values = values.slice(first as usize, (last - first) as usize);

@@ -236,6 +236,22 @@ impl ColumnBuilder {
         if self.valid.is_some() { self.append_null() } else { self.append_zero() }
     }
 
+    /// What ClickHouse's readers put for a field without a value: the type's default, but of an enum the member that is 0, if any.
+    pub fn append_blank(&mut self) {
+        if self.valid.is_some() {
+            return self.append_null();
+        }
+        match (&mut self.data, self.ty.base()) {
+            (Data::I8(v), Type::Enum8(m)) if m.binary_search_by_key(&0, |(_, n)| *n).is_ok() => v.push(0),
+            (Data::I16(v), Type::Enum16(m)) if m.binary_search_by_key(&0, |(_, n)| *n).is_ok() => v.push(0),
+            (Data::Tuple { rows, parts }, _) => {
+                *rows += 1;
+                parts.iter_mut().for_each(ColumnBuilder::append_blank);
+            }
+            _ => self.append_zero(),
+        }
+    }
+
     /// Zero, empty, or the first member of an enum; validity is not touched.
     fn append_zero(&mut self) {
         match &mut self.data {

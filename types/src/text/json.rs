@@ -270,7 +270,7 @@ fn value(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilder
             out.append_null();
         } else if o.null_as_default || ty.base().is_number() && *ty.base() != Type::Bool {
             // Numbers take null for zero whatever the setting says, as in ClickHouse.
-            out.append_default();
+            out.append_blank();
         } else {
             return Err(Error::new(
                 Code::CannotInsertNullInOrdinaryColumn,
@@ -288,7 +288,7 @@ fn value(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilder
     }
     if o.json_input.empty_as_default && !inner.is_string() && c.rest().starts_with(b"\"\"") {
         c.advance(2);
-        out.append_default();
+        out.append_blank();
         return Ok(());
     }
     match inner {
@@ -507,7 +507,7 @@ fn tuple(
                     format!("JSON object doesn't contain tuple element {}", n.as_deref().unwrap_or("")),
                 ));
             }
-            part.append_default();
+            part.append_blank();
         }
     }
     out.close_tuple()

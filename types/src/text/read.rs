@@ -404,7 +404,7 @@ fn quoted(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilde
             if ty.is_nullable() {
                 out.append_null();
             } else {
-                out.append_default();
+                out.append_blank();
             }
             return Ok(());
         }

@@ -188,6 +188,23 @@ impl Type {
             t => t,
         }
     }
+    /// The SimpleAggregateFunction that the type is, or that its Nullable holds.
+    pub fn simple(&self) -> Option<&Type> {
+        match self {
+            Type::SimpleAggregateFunction(..) => Some(self),
+            Type::Nullable(t) => t.simple(),
+            _ => None,
+        }
+    }
+    /// The type without the name of that one.
+    #[must_use]
+    pub fn without_simple(&self) -> Type {
+        match self {
+            Type::SimpleAggregateFunction(_, t) => t.without_simple(),
+            Type::Nullable(t) if t.simple().is_some() => Type::nullable(t.without_simple()),
+            t => t.clone(),
+        }
+    }
     /// The type without such names at any depth. Its values are carried alike.
     #[must_use]
     pub fn without_names(&self) -> Type {

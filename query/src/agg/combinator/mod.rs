@@ -270,7 +270,7 @@ impl Combined {
         match result {
             Type::Array(_) if t.never => Ok(Type::nullable(Type::Nothing)),
             Type::Tuple(_) if t.conditional => Ok(result),
-            result if t.null_result => or_null(result),
+            result if t.null_result => Ok(or_null(result)),
             result => Ok(result),
         }
     }
@@ -343,14 +343,8 @@ impl Combined {
 }
 
 /// The type of a result that is NULL for a group without rows, where it can be.
-fn or_null(result: Type) -> Result<Type> {
-    match result {
-        Type::SimpleAggregateFunction(function, ty) => {
-            Ok(Type::SimpleAggregateFunction(function, or_null((*ty).clone())?.into()))
-        }
-        result if result.can_be_nullable() => Ok(Type::nullable(result)),
-        result => Ok(result),
-    }
+fn or_null(result: Type) -> Type {
+    if result.can_be_nullable() { Type::nullable(result) } else { result }
 }
 
 /// The type without LowCardinality.
@@ -463,7 +457,8 @@ pub fn is_aggregate(name: &str) -> bool {
     Combined::find(name).is_some()
 }
 
-/// The aggregate that is NULL for a group without rows, by the setting `aggregate_functions_null_for_empty`: counts stay 0.
+/// The aggregate that is NULL for a group without rows, by the setting `aggregate_functions_null_for_empty`: counts stay 0, and
+/// lists keep their lengths. The states of those get -OrNull all the same, for stored views have columns of that type.
 pub fn null_for_empty(name: String) -> String {
     const COUNTS: &[&str] = &[
         "count",
@@ -478,11 +473,15 @@ pub fn null_for_empty(name: String) -> String {
     ];
     let Some(function) = Combined::find(&name) else { return name };
     let base = function.base();
+    // ClickHouse has left that one out.
+    let of_quantiles = base.name.starts_with("quantiles") && base.name != "quantilesBFloat16Weighted";
+    let is_list = of_quantiles || base.name == "categoricalInformationValue";
     if base.window.is_some() || COUNTS.contains(&base.name) || function.ends_with(rows::OR_NULL.name) {
         return name;
     }
     match name.strip_suffix(state::STATE.name) {
         Some(rest) => format!("{rest}{}{}", rows::OR_NULL.name, state::STATE.name),
+        None if is_list => name,
         None => name + rows::OR_NULL.name,
     }
 }

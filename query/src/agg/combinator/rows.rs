@@ -52,7 +52,7 @@ pub const ARRAY: Combinator = Combinator {
 pub const OR_NULL: Combinator = Combinator {
     name: "OrNull",
     description: "NULL where there are no rows.",
-    infer: |inner, parameters, types| or_null(inner.infer(parameters, types)?),
+    infer: |inner, parameters, types| inner.infer(parameters, types).map(or_null),
     create: |inner, parameters, types| {
         let result = inner.infer(parameters, types)?;
         let nullable = result.can_be_nullable();

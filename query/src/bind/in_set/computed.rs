@@ -1,17 +1,37 @@
 //! IN of what is computed for each row (`x IN (y, 1)`, `x IN array`): there is no set, and each member is compared.
 
-use super::{Binder, array_depth, set_type};
+use super::{Binder, Scope, array_depth, set_type};
 use crate::bind::{call_named, cast};
 use crate::expr::{Expr, ExprKind};
+use crate::sql::ast;
 use crate::typing::common_type;
 use olly_types::{Result, Type, Value};
 
+/// Whether the right side is a call to ClickHouse, as it is written: aggregates are, and parts of columns (`t.a`) are not.
+pub(super) fn is_call(written: &ast::Expr, bound: &Expr, s: &Scope<'_>) -> bool {
+    let mut e = written;
+    // Aliases may name each other.
+    for _ in 0..=s.aliases.len() {
+        let ast::ExprKind::Identifier(parts) = &e.kind else { return matches!(e.kind, ast::ExprKind::Function(_)) };
+        let [name] = parts.as_slice() else { return false };
+        let Some(meant) = s.aliases.get(&name.value).copied() else { break };
+        e = meant;
+    }
+    matches!(bound.kind, ExprKind::Call { .. })
+}
+
 impl Binder<'_> {
-    pub(super) fn in_row(&self, left: Expr, right: Expr, negated: bool, null_is_value: bool) -> Result<Expr> {
+    pub(super) fn in_row(
+        &self,
+        left: Expr,
+        right: Expr,
+        is_call: bool,
+        negated: bool,
+        null_is_value: bool,
+    ) -> Result<Expr> {
         let context = &self.env.context;
         // Beside the result of one call only a left side that can be NULL makes the answer Nullable.
-        let is_one =
-            matches!(right.kind, ExprKind::Call { .. }) && !matches!(right.ty.base(), Type::Array(_) | Type::Tuple(_));
+        let is_one = is_call && !matches!(right.ty.base(), Type::Array(_) | Type::Tuple(_));
         let found = match right.ty.base() {
             Type::Array(_) if array_depth(&right.ty) > array_depth(&left.ty) => {
                 call_named("has", vec![right, left.clone()], context)?

@@ -48,7 +48,7 @@ impl Binder<'_> {
             if columns.iter().any(|(known, _)| *known == id) {
                 return Err(invalid("WITH FILL stands twice at one column of ORDER BY".into()));
             }
-            columns.push((id, self.fill_column(fill, key.expr.ty.unnamed(), key.descending, s)?));
+            columns.push((id, self.fill_column(fill, &key.expr.ty.without_simple(), key.descending, s)?));
         }
         let by_prefix = self.settings().bool_or("use_with_fill_by_sorting_prefix", true)?;
         let prefix = keys.get(..*first).filter(|_| by_prefix).unwrap_or_default().to_vec();

@@ -9,20 +9,24 @@ use crate::sql::ast;
 use crate::sql::rewrite::columns_read;
 use olly_types::schema::Engine;
 use olly_types::{Code, Error, Result, Type, Value};
+use std::collections::HashSet;
 use std::mem::take;
 
 impl Binder<'_> {
     pub(super) fn filters<'q>(&self, mut plan: Plan, sel: &'q ast::Select, s: &mut Scope<'q>) -> Result<Plan> {
         if let Some(e) = &sel.prewhere {
-            read_early(sel, s)?;
             plan = self.prewhere(plan, e, sel, s)?;
         }
         let Some(e) = &sel.filter else { return Ok(plan) };
         s.forbid = Some(Clause::Where);
-        if s.sources.len() == 1 && is_folded(&plan, &[]) {
-            plan = self.in_partitions(plan, e, s)?;
-        }
         let mut predicate = self.expr(e, s)?;
+        // Under FINAL it matters that ClickHouse reads no other partitions than those that the condition names.
+        if s.sources.len() == 1
+            && is_folded(&plan, &[])
+            && let Some(condition) = self.of_partition(&plan, e, true, s)?
+        {
+            plan = before_folding(plan, condition)?;
+        }
         s.forbid = None;
         plan = join_arrays(plan, take(&mut s.pending));
         plan = self.join_subqueries(plan, s)?;
@@ -67,13 +71,17 @@ impl Binder<'_> {
         Ok(plan)
     }
 
-    /// Refuses PREWHERE where the table that it is about cannot have one; stored views keep theirs, which does what WHERE does.
+    /// Refuses PREWHERE where the table that it is about cannot have one. Stored views keep theirs beside a join or of another view,
+    /// where it does what WHERE does.
     fn check_table(&self, sel: &ast::Select, e: &ast::Expr, read: &[ColId], s: &Scope<'_>) -> Result<()> {
-        let Some(from) = sel.from.as_ref().filter(|from| !from.is_stored) else { return Ok(()) };
+        let Some(from) = &sel.from else { return refused("Storage SystemOne") };
+        if from.is_stored && !from.rest.is_empty() {
+            return Ok(());
+        }
         let is_first = s.sources.len() == 1 || columns_read(e).is_empty();
         match tables(from).zip(&s.sources).find(|(_, source)| is_first || has_any(source, read)) {
-            Some((table, source)) if self.is_query(table, source) => refused("A view or a subquery"),
-            Some((table, source)) => table_reads_early(table, Some(source), s),
+            Some((table, source)) if !from.is_stored && self.is_query(table, source) => refused("A view or a subquery"),
+            Some((table, source)) => reads_early(table, source, s),
             None => Ok(()),
         }
     }
@@ -100,22 +108,70 @@ impl Binder<'_> {
         Ok(is_final)
     }
 
-    /// FINAL over the partitions that a condition names by `_partition_id` or `_partition_value`: ClickHouse reads no others.
-    fn in_partitions<'q>(&self, plan: Plan, e: &'q ast::Expr, s: &mut Scope<'q>) -> Result<Plan> {
-        if let ast::ExprKind::Function(call) = &e.kind
-            && call.name == "and"
-        {
-            return call.args.iter().try_fold(plan, |plan, e| self.in_partitions(plan, e, s));
+    /// What `_partition_id` and `_partition_value` meet in all rows for which a condition `holds`, or else is false.
+    fn of_partition<'q>(&self, plan: &Plan, e: &'q ast::Expr, holds: bool, s: &mut Scope<'q>) -> Result<Option<Expr>> {
+        let read = columns_behind(e, s);
+        let is_meant = |name: &String| name.split('.').any(|n| matches!(n, "_partition_id" | "_partition_value"));
+        if !read.iter().any(is_meant) {
+            return Ok(None);
         }
-        let of_partition = |name: &String| name.split('.').any(|n| matches!(n, "_partition_id" | "_partition_value"));
-        let read = columns_read(e);
-        if read.is_empty() || !read.iter().all(of_partition) {
-            return Ok(plan);
+        if read.iter().all(is_meant) {
+            let condition = self.expr(e, s)?;
+            if condition.deterministic() && is_folded(plan, &condition.columns()) {
+                return Ok(Some(if holds { condition } else { self.simple_call("not", vec![condition])? }));
+            }
         }
-        let condition = self.expr(e, s)?;
-        let fits = condition.deterministic() && is_folded(&plan, &condition.columns());
-        if fits { before_folding(plan, condition) } else { Ok(plan) }
+        match &e.kind {
+            ast::ExprKind::Identifier(parts) => {
+                let [name] = parts.as_slice() else { return Ok(None) };
+                let Some(meant) = alias(&name.value, s) else { return Ok(None) };
+                s.resolving.push(name.value.clone());
+                let condition = self.of_partition(plan, meant, holds, s);
+                s.resolving.pop();
+                condition
+            }
+            ast::ExprKind::Function(call) => match (call.name.as_str(), call.args.as_slice()) {
+                ("not", [inner]) => self.of_partition(plan, inner, !holds, s),
+                (name @ ("and" | "or"), terms) => {
+                    let mut known = Vec::new();
+                    for term in terms {
+                        known.extend(self.of_partition(plan, term, holds, s)?);
+                    }
+                    // Of alternatives each has to say something.
+                    let (name, least) = if (name == "and") == holds { ("and", 1) } else { ("or", terms.len()) };
+                    (known.len() >= least).then(|| self.connective(name, known)).transpose()
+                }
+                _ => Ok(None),
+            },
+            _ => Ok(None),
+        }
     }
+}
+
+/// The expression that a name stands for, where it is no column's.
+fn alias<'q>(name: &str, s: &Scope<'q>) -> Option<&'q ast::Expr> {
+    let is_column = s.sources.iter().flat_map(|source| &source.columns).any(|c| *c.name == *name);
+    let own = s.aliases.get(name).copied().filter(|_| !is_column || !s.columns_first);
+    let around = s.outer.with.get(name).map(|(e, _)| *e).filter(|_| !is_column);
+    own.or(around).filter(|_| !s.resolving.iter().any(|open| open == name))
+}
+
+/// The names of the columns that an expression reads, itself or through aliases.
+fn columns_behind(e: &ast::Expr, s: &Scope<'_>) -> Vec<String> {
+    let (mut open, mut seen, mut columns) = (columns_read(e), HashSet::new(), Vec::new());
+    while let Some(name) = open.pop() {
+        let Some(meant) = alias(&name, s) else {
+            columns.push(name);
+            continue;
+        };
+        if seen.insert(name.clone()) {
+            // In its own expression an alias means the column.
+            let (own, others): (Vec<_>, Vec<_>) = columns_read(meant).into_iter().partition(|read| *read == name);
+            columns.extend(own);
+            open.extend(others);
+        }
+    }
+    columns
 }
 
 /// The tables of a FROM, in the order of its sources.
@@ -330,17 +386,12 @@ const MADE: &[&str] = &[
     "null",
 ];
 
-/// Whether PREWHERE may stand here: it is for tables that read some columns before the others.
-fn read_early(sel: &ast::Select, s: &Scope<'_>) -> Result<()> {
-    let Some(from) = &sel.from else { return refused("Storage SystemOne") };
-    if from.rest.is_empty() { table_reads_early(&from.first, s.sources.first(), s) } else { Ok(()) }
-}
-
 fn refused(what: &str) -> Result<()> {
     Err(Error::new(Code::IllegalPrewhere, format!("{what} does not support PREWHERE")))
 }
 
-fn table_reads_early(table: &ast::TableExpr, source: Option<&Source>, s: &Scope<'_>) -> Result<()> {
+/// PREWHERE is for tables that read some columns before the others.
+fn reads_early(table: &ast::TableExpr, source: &Source, s: &Scope<'_>) -> Result<()> {
     match &table.kind {
         ast::TableExprKind::Subquery(_) => refused("A subquery"),
         ast::TableExprKind::Function(f) if MADE.iter().any(|name| f.name.eq_ignore_ascii_case(name)) => {
@@ -353,7 +404,7 @@ fn table_reads_early(table: &ast::TableExpr, source: Option<&Source>, s: &Scope<
             refused("A subquery")
         }
         _ => {
-            let engine = source.and_then(|t| Some(t.scan.as_ref()?.borrow().snapshot.schema().engine));
+            let engine = source.scan.as_ref().map(|scan| scan.borrow().snapshot.schema().engine);
             match engine {
                 Some(Engine::Memory | Engine::Log | Engine::TinyLog | Engine::StripeLog) => refused("The table"),
                 _ => Ok(()),

@@ -328,7 +328,8 @@ fn one_zero(exprs: &[(Col, Expr)], keys: &[SortKey]) -> Result<Vec<Expr>> {
         if !sorted.contains(&c.id) || !c.ty.base().is_float() || matches!(c.ty, Type::LowCardinality(_)) {
             return column;
         }
-        Expr { kind: ExprKind::Call { function, args: vec![column] }, ty: crate::func::internal::sort_type(&c.ty) }
+        let ty = crate::func::internal::sort_type(&c.ty.without_simple());
+        Expr { kind: ExprKind::Call { function, args: vec![column.unnamed()] }, ty }
     };
     Ok(exprs.iter().map(|(c, _)| key(c)).collect())
 }

@@ -15,6 +15,7 @@ use arrow::datatypes::SchemaRef;
 use datafusion::common::Result as DfResult;
 use datafusion::physical_plan::SendableRecordBatchStream;
 use futures::{Stream, StreamExt};
+use olly_types::batch::concatenated;
 use olly_types::budget::Reservation;
 use olly_types::value::array_of;
 use olly_types::{Error, Result, Type};
@@ -209,7 +210,7 @@ impl Columns<'_> {
             [only] => Arc::clone(only.column(i)),
             several => {
                 let parts: Vec<&dyn Array> = several.iter().map(|b| b.column(i).as_ref()).collect();
-                concat(&parts).map_err(internal)?
+                concatenated(&parts)?
             }
         };
         meter::tick()?;

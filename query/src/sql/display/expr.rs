@@ -310,7 +310,7 @@ impl Writer {
     }
 
     pub(super) fn call(&mut self, f: &FunctionCall) {
-        let operator = !matches!(f.form, CallForm::Call) && f.over.is_none();
+        let operator = !matches!(f.form, CallForm::Call | CallForm::Stored) && f.over.is_none();
         if operator && f.name == "array" {
             self.push("[");
             self.exprs(&f.args);
@@ -459,7 +459,7 @@ fn is_scalar(e: Option<&Expr>) -> bool {
 }
 
 fn operator_of(f: &FunctionCall) -> Option<Operator> {
-    if matches!(f.form, CallForm::Call) || f.parameters.is_some() || f.over.is_some() {
+    if matches!(f.form, CallForm::Call | CallForm::Stored) || f.parameters.is_some() || f.over.is_some() {
         return None;
     }
     match (f.name.as_str(), f.args.len()) {

@@ -76,7 +76,8 @@ impl Parser<'_> {
             None
         };
         let over = if self.kw("OVER") { Some(Box::new(self.over()?)) } else { None };
-        Ok(FunctionCall { name, parameters, args, nulls, over, form: CallForm::Call, settings: Vec::new() })
+        let form = if self.options.stored { CallForm::Stored } else { CallForm::Call };
+        Ok(FunctionCall { name, parameters, args, nulls, over, form, settings: Vec::new() })
     }
 
     pub(super) fn call_arguments(&mut self, name: &str, distinct: &mut bool) -> Parsed<Vec<Expr>> {

@@ -485,3 +485,9 @@ const WORD_OPERATORS: &[(&str, &str, u8)] = &[
     ("DIV", "intDiv", prec::MULTIPLY),
     ("MOD", "modulo", prec::MULTIPLY),
 ];
+
+/// What was expected, and behind "operator" those that are words long enough to be told from others when they are misspelt.
+pub(super) fn spelt_out(expected: &'static str) -> impl Iterator<Item = &'static str> {
+    let words = WORD_OPERATORS.iter().map(|(word, ..)| *word).chain(["BETWEEN"]);
+    std::iter::once(expected).chain(words.filter(move |w| expected == "operator" && w.len() > 2 && !w.contains(' ')))
+}

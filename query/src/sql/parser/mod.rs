@@ -49,7 +49,7 @@ pub struct ParseOptions<'a> {
     /// A text that is no statement is the rest of a SELECT: `1 + 2`. ClickHouse's implicit_select.
     pub implicit_select: bool,
     /// The text is one of the catalog's. Earlier builds have stored some clauses that are refused now: the parser lets them pass, and
-    /// marks those that the binder would refuse ([`From::is_stored`](super::ast::From::is_stored)).
+    /// marks those that the binder would refuse ([`From::is_stored`](super::ast::From::is_stored), [`CallForm::Stored`]).
     pub stored: bool,
 }
 
@@ -368,6 +368,14 @@ impl<'a> Parser<'a> {
         }
     }
 
+    /// Remembers that the word here was read before it was given up: ClickHouse tells the place behind it.
+    fn note_behind(&mut self) {
+        if self.furthest <= self.pos {
+            self.furthest = self.pos + 1;
+            self.expected.clear();
+        }
+    }
+
     fn expected<T>(&mut self, what: &'static str) -> Parsed<T> {
         self.note(what);
         Err(None)
@@ -439,7 +447,7 @@ impl<'a> Parser<'a> {
         {
             e.0.message = Some(format!("Unmatched parentheses: {open}"));
         }
-        e.0.expected = self.expected.iter().map(|s| s.to_string()).collect();
+        e.0.expected = self.expected.iter().copied().flat_map(expr::spelt_out).map(str::to_string).collect();
         e
     }
 

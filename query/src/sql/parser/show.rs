@@ -227,13 +227,15 @@ impl Parser<'_> {
             self.kw("PLAN");
             ExplainKind::Plan
         };
-        let settings = if matches!(self.peek().kind, TokenKind::BareWord | TokenKind::QuotedIdent)
-            && self.peek_at(1).kind == TokenKind::Eq
-        {
-            self.settings_list()?
-        } else {
-            Vec::new()
-        };
+        let is_name = matches!(self.peek().kind, TokenKind::BareWord | TokenKind::QuotedIdent);
+        if is_name {
+            // Any word may be a setting's name, so that the text is wrong behind it at the earliest.
+            self.pos += 1;
+            self.note("Equals");
+            self.pos -= 1;
+        }
+        let settings =
+            if is_name && self.peek_at(1).kind == TokenKind::Eq { self.settings_list()? } else { Vec::new() };
         let statement = self.nested(|p| p.statement())?;
         Ok(Explain { kind, settings, statement })
     }

@@ -112,7 +112,14 @@ impl Parser<'_> {
                 _ => self.expected("interval"),
             };
         }
-        let value = self.bare_expr()?;
+        let mut value = self.bare_expr()?;
+        if self.kw("AS") {
+            self.set_alias(&mut value)?;
+        } else if !self.unit_at(0)
+            && let Some(alias) = self.implicit_alias()?
+        {
+            value.alias = Some(Box::new(alias));
+        }
         let t = self.peek();
         let Some(unit) = unit_of(self.text(t)).filter(|_| t.kind == TokenKind::BareWord) else {
             return self.expected("interval unit");

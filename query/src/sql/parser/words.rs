@@ -45,10 +45,21 @@ impl Parser<'_> {
             && !self.among(ahead + 1, &["WHERE", "SELECT", "AS"])
     }
 
-    /// An alias without AS: any name but the key words that may follow.
+    /// An alias without AS, if one is next.
     pub(super) fn implicit_alias(&mut self) -> Parsed<Option<Ident>> {
+        if self.at_alias() {
+            return self.ident().map(Some);
+        }
+        if self.at(TokenKind::BareWord) {
+            self.note_behind();
+        }
+        Ok(None)
+    }
+
+    /// Whether one is: any name but the key words that may follow.
+    pub(super) fn at_alias(&mut self) -> bool {
         let t = self.peek();
-        let ok = match t.kind {
+        match t.kind {
             TokenKind::QuotedIdent => true,
             TokenKind::BareWord => {
                 let text = self.text(t);
@@ -59,8 +70,7 @@ impl Parser<'_> {
                 !comment && !zone && (!among(NOT_ALIASES) || among(LAST_ALIASES) && self.at_last_word())
             }
             _ => false,
-        };
-        if ok { Ok(Some(self.ident()?)) } else { Ok(None) }
+        }
     }
 
     /// Whether the word that is next is the last one of an item or of a clause.
