@@ -15,7 +15,7 @@ use super::own::{OwnExec, Product};
 use super::project::ProjectExec;
 use super::recoded::without_dictionaries;
 use super::turns::in_turns;
-use super::wide_join::Sides;
+use super::wide_join::WideJoinExec;
 use super::wide_sort::WideSortExec;
 use super::window::WindowExec;
 use crate::expr::internal;
@@ -95,8 +95,7 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
             if join.is::<HashJoinExec>() {
                 join = over(join, 0, own)?;
             }
-            let (join, sides) = Sides::of(join, &env.memory)?;
-            let join = sides.sizing(super::join_order::in_places(KeptSideExec::below(join, env)?)?);
+            let join = super::join_order::in_places(KeptSideExec::below(join, env)?)?;
             return Ok(Transformed::yes(guard(join, room.map_or(Counts::All, Counts::Asked))));
         }
         if let Some(stage) = node.downcast_ref::<AggregateExec>() {
@@ -116,6 +115,8 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
         Ok(Transformed::no(node))
     })
     .data()
+    // Afterwards: a sort for a LIMIT looks through joins for its scan, and would find none below this operator.
+    .and_then(|plan| plan.transform_up(|node| WideJoinExec::of(node, &env.memory)).data())
     .map_err(from_df)
 }
 

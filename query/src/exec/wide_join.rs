@@ -9,9 +9,10 @@ use super::held::held_bytes;
 use super::node::over_one_input;
 use crate::plan::udf::to_df;
 use arrow::datatypes::DataType;
+use datafusion::common::tree_node::Transformed;
 use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::execution::TaskContext;
-use datafusion::physical_plan::joins::HashJoinExec;
+use datafusion::physical_plan::joins::{HashJoinExec, NestedLoopJoinExec};
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, ExecutionPlanProperties, PlanProperties, SendableRecordBatchStream,
@@ -84,40 +85,29 @@ impl Side {
     }
 }
 
-/// The kept side of a join and the other one, where it gives texts.
 #[derive(Debug)]
-pub(super) struct Sides(Option<Arc<[Side; 2]>>);
-
-impl Sides {
-    /// The join over sides that can be looked at.
-    pub(super) fn of(join: Operator, memory: &Arc<Budget>) -> DfResult<(Operator, Sides)> {
-        let gives_texts = join.schema().flattened_fields().iter().any(|f| *f.data_type() == DataType::BinaryView);
-        let hashed = join.downcast_ref::<HashJoinExec>();
-        let is_outer = hashed.is_some_and(|own| !own.join_type().empty_build_side_produces_empty_result());
-        let sides = match join.children()[..] {
-            [kept, streamed] if gives_texts => {
-                [Side::of(kept, Some(Arc::clone(memory)), is_outer), Side::of(streamed, None, false)]
-            }
-            _ => return Ok((join, Sides(None))),
-        };
-        #[allow(deprecated)]
-        let join = join.with_new_children(sides.iter().map(|side| Arc::clone(&side.rows) as Operator).collect())?;
-        Ok((join, Sides(Some(Arc::new(sides)))))
-    }
-
-    /// That join, with batches that fit these sides.
-    pub(super) fn sizing(self, join: Operator) -> Operator {
-        match self.0 {
-            Some(sides) => Arc::new(WideJoinExec { input: join, sides }),
-            None => join,
-        }
-    }
-}
-
-#[derive(Debug)]
-struct WideJoinExec {
+pub(super) struct WideJoinExec {
+    /// The join, over the [`Side::rows`] of its kept side and of the other one.
     input: Operator,
     sides: Arc<[Side; 2]>,
+}
+
+impl WideJoinExec {
+    /// In the place of a hash or nested-loop join that gives texts.
+    pub(super) fn of(node: Operator, memory: &Arc<Budget>) -> DfResult<Transformed<Operator>> {
+        let hashed = node.downcast_ref::<HashJoinExec>();
+        let gives_texts = || node.schema().flattened_fields().iter().any(|f| *f.data_type() == DataType::BinaryView);
+        let is_outer = hashed.is_some_and(|own| !own.join_type().empty_build_side_produces_empty_result());
+        let sides = match node.children()[..] {
+            [kept, streamed] if (hashed.is_some() || node.is::<NestedLoopJoinExec>()) && gives_texts() => {
+                [Side::of(kept, Some(Arc::clone(memory)), is_outer), Side::of(streamed, None, false)]
+            }
+            _ => return Ok(Transformed::no(node)),
+        };
+        #[allow(deprecated)]
+        let input = node.with_new_children(sides.iter().map(|side| Arc::clone(&side.rows) as Operator).collect())?;
+        Ok(Transformed::yes(Arc::new(WideJoinExec { input, sides: Arc::new(sides) })))
+    }
 }
 
 impl DisplayAs for WideJoinExec {

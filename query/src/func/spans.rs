@@ -20,6 +20,13 @@ const SPANS: &[(&str, f64)] = &[
 /// Place of the seconds.
 pub(super) const SECONDS: usize = 5;
 
+/// The whole number nearest to a fraction's exact nanoseconds: the product alone may be rounded up to a half (1.5e-9 is less).
+fn nanoseconds(fraction: f64) -> i128 {
+    let product = fraction * 1e9;
+    let is_less = fraction.mul_add(1e9, -product) < 0.0;
+    (if is_less { product.next_down() } else { product }).round() as i128
+}
+
 pub(super) fn span_unit(arg: Option<&Arg>, default: usize) -> Result<usize> {
     match arg.map(|a| &a.constant) {
         None => Ok(default),
@@ -91,7 +98,7 @@ pub(super) fn time_delta(call: &Call<'_>) -> Result<ArrayRef> {
         let scale = SPANS.get(smallest).map_or(1.0, |(_, s)| *s);
         let per = |i: usize| SPANS.get(i).map_or(1.0, |(_, s)| (s / scale).round()) as i128;
         // Below a second in the nearest nanoseconds first, so that 0.29 seconds are 290 milliseconds. ClickHouse carries none over.
-        let fraction = (value.abs().fract() * 1e9).round() as i128 % 1_000_000_000;
+        let fraction = nanoseconds(value.abs().fract()) % 1_000_000_000;
         let mut left = match scale < 1.0 {
             true => (value.abs() as i128 * 1_000_000_000 + fraction) / (scale * 1e9).round() as i128,
             false => (value.abs() / scale).floor() as i128,

@@ -12,7 +12,7 @@ SELECT toDate('2020-12-28') + arrayJoin([0, 4, 6, 7, 368]) AS d, toWeek(d, 10), 
 
 -- Spans of time: units that are left out, and fractions.
 SELECT formatReadableTimeDelta(100, ''), formatReadableTimeDelta(100.5, 'minutes', ''), formatReadableTimeDelta(1.5, '', 'milliseconds'), formatReadableTimeDelta(1.5, 'milliseconds'), formatReadableTimeDelta(1.5, 'microseconds', '');
-SELECT arrayJoin([0.29, 2 / 3, 1 / 1024, 6e-10, 4e-10, 2.9999999999, 1700000000.123, -1.1]) AS x, formatReadableTimeDelta(x, 'days', 'nanoseconds'), formatReadableTimeDelta(x, 'days', 'milliseconds');
+SELECT arrayJoin([0.29, 2 / 3, 1 / 1024, 6e-10, 4e-10, 2.5e-9, 3.5e-9, 2.9999999999, 1700000000.123, -1.1]) AS x, formatReadableTimeDelta(x, 'days', 'nanoseconds'), formatReadableTimeDelta(x, 'days', 'milliseconds');
 SELECT formatReadableTimeDelta(1, 'milliseconds', 'seconds');
 
 -- JSON values as types.
