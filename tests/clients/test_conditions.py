@@ -200,7 +200,7 @@ def test_functions_of_times_leave_granules_out(parts, rest, count):
     ("a JOIN b ON a.k = b.k OR a.id = b.id WHERE a.k = 5 AND b.k < 9", 1),
     ("a WHERE k = 5 AND EXISTS (SELECT 1 FROM b WHERE b.k = a.k)", 1),
     ("(SELECT k FROM a LEFT JOIN numbers(9) AS n ON g = number ORDER BY k DESC LIMIT 5)", 5),
-    ("(SELECT k, id FROM a LEFT JOIN numbers(9) AS n ON g = number ORDER BY k DESC LIMIT 5) WHERE NOT ignore(id)", 5),
+    ("(SELECT k, id FROM a LEFT JOIN numbers(9) AS n ON g = number ORDER BY k DESC LIMIT 5) WHERE cityHash64(id) != 0", 5),
     ("(SELECT k FROM a ANY LEFT JOIN numbers(9) AS n ON g = number ORDER BY k LIMIT 5)", 5),
     ("(SELECT k FROM merge('^[ar]$') ORDER BY k LIMIT 5)", 5),
 ])
