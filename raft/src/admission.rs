@@ -86,7 +86,10 @@ impl Gate {
         self.free.store(free, Ordering::Relaxed);
         let full = free < self.reserved_disk_bytes || (wanted && free < 2 * self.reserved_disk_bytes);
         if self.full.swap(full, Ordering::AcqRel) != full {
-            tracing::warn!(free, full, "the data disk's free space passed the reserve");
+            match full {
+                true => tracing::warn!(free, "the data disk is down to its reserve: writes are refused"),
+                false => tracing::info!(free, "the data disk has room again"),
+            }
         }
         Ok(())
     }

@@ -55,9 +55,14 @@ pub fn check_folder(env: &Env) -> Result<CheckReport> {
         Err(e) if e.is_not_found() => Vec::new(),
         Err(e) => return Err(disk_error(&e)),
     };
-    if identity.is_none() && report.damage.is_empty() && log.records > 0 {
-        report.damage.push("IDENTITY: no such file, but the log holds records".to_string());
-    }
+    // A wrong path, or a copy that was cut off early, must not pass for a backup.
+    let lacks = match identity {
+        _ if !report.damage.is_empty() => None,
+        None if log.records > 0 => Some("IDENTITY: no such file, but the log holds records"),
+        None => Some("IDENTITY: no such file; this is no data folder, or not all of one"),
+        Some(_) => (log.segments == 0).then_some("wal: expected a log, got no segment"),
+    };
+    report.damage.extend(lacks.map(str::to_string));
     // Without an identity, the groups that are there.
     let last = identity.map_or_else(|| groups.iter().copied().max().unwrap_or(0), |i| i.data_groups);
     if identity.is_some() || groups.contains(&0) {

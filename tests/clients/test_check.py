@@ -231,6 +231,16 @@ def test_a_damaged_log_is_refused_and_a_copy_brings_it_back(own, tmp_path):
     assert server.query("SELECT count() FROM load.t") == "0\n"
 
 
+def test_the_beginning_of_a_copy_is_no_backup(stopped, tmp_path):
+    copy = tmp_path / "begun"
+    (copy / "wal").mkdir(parents=True)
+    code, said = check(copy)
+    assert code != 0 and "IDENTITY: no such file" in said, said
+    (copy / "IDENTITY").write_bytes((stopped.data / "IDENTITY").read_bytes())
+    code, said = check(copy)
+    assert code != 0 and "expected a log, got no segment" in said, said
+
+
 def test_a_folder_of_another_format_is_refused_and_left_alone(stopped):
     identity = stopped.data / "IDENTITY"
     identity.write_text(identity.read_text().replace("format 1", "format 2"))
