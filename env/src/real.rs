@@ -29,9 +29,17 @@ pub fn total_space(folder: &Path) -> Option<u64> {
 }
 
 impl RealDisk {
-    /// Opens `root`, creating it and its parents when missing.
+    /// Opens `root`, creating it and its parents when missing, each durable in the one above.
     pub fn open(root: &Path) -> Result<RealDisk> {
-        fs::create_dir_all(root).map_err(|e| DiskError::from_io("create_dir", &root.display().to_string(), &e))?;
+        let error = |e| DiskError::from_io("create_dir", &root.display().to_string(), &e);
+        let missing = root.ancestors().take_while(|folder| !folder.as_os_str().is_empty() && !folder.exists()).count();
+        fs::create_dir_all(root).map_err(error)?;
+        for above in root.ancestors().skip(1).take(missing) {
+            // One that may be written and not read cannot be synced.
+            if let Ok(above) = fs::File::open(Path::new(".").join(above)) {
+                above.sync_all().map_err(error)?;
+            }
+        }
         Ok(RealDisk { root: root.to_path_buf() })
     }
 

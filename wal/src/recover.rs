@@ -5,7 +5,7 @@
 //! durable is unacknowledged tail and is cut, whatever follows it; damage below is corruption and refused. Invariant:
 //! reading changes nothing, so recovery can be repeated and its result is the same.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use olly_env::{Disk, disk};
 
@@ -14,7 +14,7 @@ use crate::frame::{self, FrameHeader, NoFrame};
 use crate::record::{BadRecord, Kind, Lsn, RecordView};
 use crate::scan::{ChainEnd, Scanner};
 use crate::segment::{Name, SEGMENT_HEADER, SegmentHeader};
-use crate::state::{Groups, Place, StateView, decode_state};
+use crate::state::{Group, Groups, Place, StateView, decode_state};
 
 /// An unacknowledged tail that was cut.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,6 +47,8 @@ pub(crate) struct FoundSegment {
 pub(crate) struct Found {
     pub(crate) groups: Groups,
     pub(crate) segments: Vec<FoundSegment>,
+    /// Groups that are older than the last segment and have no state in it.
+    pub(crate) unstated: BTreeSet<u32>,
     /// Names in reserve.
     pub(crate) spares: Vec<u64>,
     /// Names that were being prefilled.
@@ -127,13 +129,14 @@ pub(crate) fn recover(disk: &dyn Disk, dir: &str) -> Result<Found> {
         scanners.push(scanner);
     }
     let bases: Vec<Lsn> = scanners.iter().map(|s| s.header.base).collect();
-    let mut replay = Replay { found: &mut found, live: BTreeMap::new(), first_sequence: 0 };
-    replay.first_sequence = sequences.first().copied().unwrap_or(0);
+    let whole = sequences.first() == Some(&1);
+    let mut replay = Replay { found: &mut found, whole, stated: BTreeSet::new(), early: BTreeMap::new() };
     let mut chain_epoch = 0;
     for (i, scanner) in scanners.iter_mut().enumerate() {
         let stop = bases.get(i + 1).copied();
         let sequence = scanner.header.sequence;
         let path = scanner.path.clone();
+        replay.found.unstated = replay.found.groups.groups.keys().copied().collect();
         replay.found.epoch = replay.found.epoch.max(scanner.header.epoch);
         replay.found.claimed = replay.found.claimed.max(scanner.header.base);
         let end = scanner
@@ -148,11 +151,15 @@ pub(crate) fn recover(disk: &dyn Disk, dir: &str) -> Result<Found> {
         let (header, end) = (scanner.header, end.offset);
         replay.found.segments.push(FoundSegment { path, header, end, live: 0 });
     }
-    let live = replay.live;
-    for segment in &mut found.segments {
-        segment.live = live.get(&segment.header.sequence).copied().unwrap_or(0);
+    if let Some(broken) = replay.early.into_values().find_map(|early| early.broken) {
+        return Err(broken);
     }
     settle(&mut found)?;
+    for place in found.groups.groups.values().flat_map(|g| &g.places) {
+        if let Some(segment) = found.segments.iter_mut().find(|s| s.header.sequence == place.segment) {
+            segment.live += place.bytes();
+        }
+    }
     Ok(found)
 }
 
@@ -208,10 +215,23 @@ fn tail(scanner: &mut Scanner, end: &ChainEnd, found: &mut Found) -> Result<()> 
     Ok(())
 }
 
+/// A group's records ahead of its first state. Earlier builds left a segment without states when they had been killed
+/// right after its activation: once that is the oldest, its records follow others that are gone.
+#[derive(Default)]
+struct Early {
+    /// The last place of each index.
+    places: BTreeMap<u64, Place>,
+    /// The first record that did not fit: corruption, unless a state follows.
+    broken: Option<WalError>,
+}
+
 struct Replay<'a> {
     found: &'a mut Found,
-    live: BTreeMap<u64, u64>,
-    first_sequence: u64,
+    /// No segment has left the log yet.
+    whole: bool,
+    /// Groups of which all is known since a state or their removal.
+    stated: BTreeSet<u32>,
+    early: BTreeMap<u32, Early>,
 }
 
 impl Replay<'_> {
@@ -234,35 +254,44 @@ impl Replay<'_> {
         }
     }
 
+    /// Says that all is known of a group from here on. If that was not so before, what came of it until here.
+    fn state_known(&mut self, group: u32) -> Option<Early> {
+        self.found.unstated.remove(&group);
+        (!self.whole && self.stated.insert(group)).then(|| self.early.remove(&group).unwrap_or_default())
+    }
+
     fn record(&mut self, path: &str, sequence: u64, offset: u64, r: RecordView<'_>) -> Result<()> {
         self.found.records += 1;
         if r.kind == Kind::GroupState {
-            return self.group_state(path, sequence, offset, r);
+            return self.group_state(path, offset, r);
+        }
+        if r.kind == Kind::Remove {
+            self.state_known(r.group);
         }
         // Segments are at most 2 GiB, so offsets and lengths fit.
         let place = Place { segment: sequence, offset: offset as u32, len: r.payload.len() as u32 };
-        let live = &mut self.live;
-        if matches!(r.kind, Kind::Entry | Kind::Moved) {
-            *live.entry(sequence).or_default() += place.bytes();
+        let applied = self.found.groups.apply(r.group, r.kind, r.index, r.payload, place, &mut |_| ());
+        let applied = applied.map_err(|got| WalError::corrupt(path, offset, "a record that fits the ones before", got));
+        if self.whole || self.stated.contains(&r.group) {
+            return applied;
         }
-        let mut gone = |p: Place| {
-            let n = live.entry(p.segment).or_default();
-            *n = n.saturating_sub(p.bytes());
-        };
-        self.found
-            .groups
-            .apply(r.group, r.kind, r.index, r.payload, place, &mut gone)
-            .map_err(|broken| WalError::corrupt(path, offset, "a record that fits the ones before", broken))
+        let early = self.early.entry(r.group).or_default();
+        if matches!(r.kind, Kind::Entry | Kind::Moved) {
+            early.places.insert(r.index, place);
+        }
+        early.broken = early.broken.take().or(applied.err());
+        Ok(())
     }
 
-    fn group_state(&mut self, path: &str, sequence: u64, offset: u64, r: RecordView<'_>) -> Result<()> {
+    fn group_state(&mut self, path: &str, offset: u64, r: RecordView<'_>) -> Result<()> {
         let expected = format!("the state of group {}", r.group);
         let view = decode_state(r.payload).map_err(|got| WalError::corrupt(path, offset, expected.as_str(), got))?;
+        if let Some(Early { mut places, .. }) = self.state_known(r.group) {
+            places.retain(|index, _| (view.first..view.next).contains(index));
+            self.found.groups.groups.insert(r.group, Group { moved: places, ..view.into_group() });
+            return Ok(());
+        }
         match self.found.groups.groups.get(&r.group) {
-            None if sequence == self.first_sequence => {
-                self.found.groups.groups.insert(r.group, view.into_group());
-                Ok(())
-            }
             None => Err(WalError::corrupt(path, offset, format!("no state of unknown group {}", r.group), "one")),
             Some(known) if StateView::of(known) == view => Ok(()),
             Some(known) => {
@@ -270,6 +299,84 @@ impl Replay<'_> {
                 let expected = format!("{expected}: entries {}..{}", known.first, known.next);
                 Err(WalError::corrupt(path, offset, expected, format!("entries {}..{}", view.first, view.next)))
             }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+
+    use olly_env::sim::{CrashPolicy, SimClock, SimDisk};
+    use olly_env::{AlignedBuf, Env};
+
+    use super::*;
+    use crate::frame::FrameBuilder;
+    use crate::options::WalOptions;
+    use crate::segment::MIN_SEGMENT;
+    use crate::state::encode_state;
+    use crate::wal::Wal;
+
+    /// Kind, index and payload of records of group 0.
+    type Records<'a> = &'a [(Kind, u64, &'a str)];
+
+    /// Segments of one frame each. A state is that of the records before it; the first `gone` segments are left out.
+    fn planted(segments: &[Records<'_>], gone: u64) -> SimDisk {
+        let (disk, mut groups, mut base) = (SimDisk::new(), Groups::default(), 0);
+        for (sequence, records) in (1u64..).zip(segments) {
+            let mut frame = FrameBuilder::new(7, base, AlignedBuf::with_capacity(4096));
+            for &(kind, index, payload) in *records {
+                if kind == Kind::GroupState {
+                    frame.push(0, kind, index, &encode_state(&groups.groups[&0]));
+                } else {
+                    let place = Place { segment: sequence, offset: 0, len: 0 };
+                    groups.apply(0, kind, index, payload.as_bytes(), place, &mut |_| ()).unwrap();
+                    frame.push(0, kind, index, payload.as_bytes());
+                }
+            }
+            let header = SegmentHeader { log_id: 7, sequence, base, size: MIN_SEGMENT, block: 512, epoch: 1 };
+            let sealed = frame.seal(sequence, base, 1, 512);
+            base += sealed.len() as u64;
+            let mut image = header.encode().to_vec();
+            image.extend_from_slice(sealed.as_slice());
+            image.resize(MIN_SEGMENT as usize, 0);
+            if sequence > gone {
+                disk.plant(&format!("wal/{}", Name::Segment(sequence).file()), &image);
+            }
+        }
+        disk
+    }
+
+    fn open(disk: &SimDisk) -> Result<Wal> {
+        let env = Env::sim_with(1, Arc::new(disk.clone()), Arc::new(SimClock::new()));
+        Wal::open(&env, "wal", WalOptions::for_tests()).map(|(wal, _)| wal)
+    }
+
+    #[test]
+    fn a_segment_that_an_earlier_build_left_without_states_can_be_the_oldest() {
+        use Kind::{Entry, GroupState, HardState, Moved, Purge, Truncate};
+        let first: Records<'_> = &[(HardState, 0, "vote"), (Entry, 0, "a"), (Entry, 1, "b"), (Entry, 2, "c")];
+        let bare: Records<'_> =
+            &[(Purge, 0, ""), (Entry, 3, "cut"), (Truncate, 3, ""), (Entry, 3, "d"), (Moved, 1, "b")];
+        let check = |wal: &Wal| {
+            let group = wal.group(0).unwrap();
+            assert_eq!((group.entries, group.hard_state.as_deref()), (1..4, Some(&b"vote"[..])));
+            let read = wal.read(0, 1..4, usize::MAX).unwrap();
+            assert_eq!(read.iter().flat_map(|(_, payload)| payload.to_vec()).collect::<Vec<u8>>(), b"bcd");
+        };
+        check(&open(&planted(&[first, bare, &[(GroupState, 0, ""), (Moved, 2, "c")]], 1)).unwrap());
+        // An entry that is nowhere is missed as ever, and so is the state.
+        assert!(matches!(open(&planted(&[first, bare, &[(GroupState, 0, "")]], 1)), Err(WalError::Corrupt(_))));
+        assert!(matches!(open(&planted(&[first, bare], 1)), Err(WalError::Corrupt(_))));
+        // While it is the last one it gets its states, behind its records.
+        let bare = [bare, &[(Moved, 2, "c")]].concat();
+        let mut disk = planted(&[first, &bare], 0);
+        for segments in [2, 1] {
+            let wal = open(&disk).unwrap();
+            assert_eq!(wal.metrics().segments, segments);
+            check(&wal);
+            wal.run();
+            disk = disk.after_crash(CrashPolicy::DropAll, 0);
         }
     }
 }

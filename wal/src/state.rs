@@ -241,7 +241,7 @@ impl StateView {
 }
 
 impl StateView {
-    /// The group as it is known at the start of the oldest segment: all its entries are hidden.
+    /// The group as it is known by its first state: all its entries are hidden.
     pub(crate) fn into_group(self) -> Group {
         Group {
             hard_state: self.hard_state,

@@ -412,11 +412,11 @@ impl Drop for Wal {
 /// Reads the folder, makes what was read durable, and tidies up.
 fn load(env: &Env, folder: &Folder, options: &WalOptions) -> Result<Found> {
     let disk = &*env.disk;
-    if !disk.exists(&folder.dir)? {
-        if !options.create {
-            return Err(no_log(folder));
-        }
+    if options.create {
+        // Also where it is there: who made it may have been killed before it was durable.
         disk::create_dir_durably(disk, &folder.dir)?;
+    } else if !disk.exists(&folder.dir)? {
+        return Err(no_log(folder));
     }
     // A write that a killed process had under way may be in the page cache and not on the device: what is going to be
     // believed must be durable first. Older segments were durable before the last one was put into use.

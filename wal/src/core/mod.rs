@@ -231,7 +231,13 @@ impl Core {
             None => core.add_segment(1),
             // The folder has moved to a device with larger blocks: the rest of the segment cannot be written there.
             Some(last) if last.block < block => core.add_segment(last.sequence + 1),
-            Some(_) => {}
+            // A crash may have come between its activation and its first write: it will be the oldest one day.
+            Some(_) => core.put_states(|id| found.unstated.contains(&id)),
+        }
+        if !found.unstated.is_empty() {
+            // The states may have gone into a new segment: none of the old ones stands for them before they are durable.
+            let opened = core.end();
+            core.segments.iter_mut().for_each(|s| s.opened = opened);
         }
         core
     }
@@ -457,7 +463,13 @@ impl Core {
             opened: self.end,
             dead_at: self.end,
         });
-        let states: Vec<(u32, Vec<u8>)> = self.groups.groups.iter().map(|(id, g)| (*id, encode_state(g))).collect();
+        self.put_states(|_| true);
+    }
+
+    /// Puts the states of the groups that are `wanted` at the end.
+    fn put_states(&mut self, wanted: impl Fn(u32) -> bool) {
+        let groups = self.groups.groups.iter().filter(|(id, _)| wanted(**id));
+        let states: Vec<(u32, Vec<u8>)> = groups.map(|(id, g)| (*id, encode_state(g))).collect();
         for (id, state) in states {
             self.put(id, Kind::GroupState, 0, &state);
         }

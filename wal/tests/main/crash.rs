@@ -1,9 +1,9 @@
-//! Crashes at every disk operation, in every way, also while recovering.
+//! Crashes at every disk operation, in every way, also while recovering; and the life after them.
 
 use olly_env::sim::{CrashPolicy, Fault, SimDisk};
 use olly_wal::{Record, Wal, WalMetrics, WalOptions};
 
-use crate::script::{Model, Op, apply, crash_at, held, open_sink, run, script};
+use crate::script::{Model, Op, apply, crash_at, held, live_on, open_sink, run, script};
 use crate::support::{env_on, noted, open};
 
 /// Changes that the disk sees when the script runs to its end, and the log's figures then.
@@ -37,6 +37,9 @@ fn acknowledged_records_survive_a_crash_at_every_operation() {
                 };
                 let what = format!("script {seed}, crash at {at}, {policy:?} {n}");
                 let image = disk.after_crash(policy, at * 31 + n);
+                if n == at % 6 {
+                    live_on(&image, &what);
+                }
                 let (wal, recovered) = open(&image);
                 let mut expected = held(&wal).unwrap();
                 outcome.check(&expected, &what);
@@ -82,7 +85,11 @@ fn a_crash_while_recovering_changes_nothing() {
             }
             let policy = [CrashPolicy::DropAll, CrashPolicy::KeepAll, CrashPolicy::Sampled][second as usize % 3];
             let third = disk.after_crash(policy, second);
-            assert_eq!(held(&open(&third).0).unwrap(), first, "crash at {at}, then at {second} of recovery");
+            let what = format!("crash at {at}, then at {second} of recovery");
+            if second % 4 == at % 4 {
+                live_on(&third, &what);
+            }
+            assert_eq!(held(&open(&third).0).unwrap(), first, "{what}");
             cases += 1;
         }
     }
@@ -97,6 +104,7 @@ fn what_a_killed_process_left_in_the_page_cache_is_made_durable_before_it_is_bel
     for at in 0..total {
         let (disk, outcome) = crash_at(&ops, at, deep, 512);
         let killed = disk.after_kill();
+        live_on(&killed, &format!("killed at {at}"));
         let (wal, _) = open(&killed);
         let seen = held(&wal).unwrap();
         outcome.check(&seen, &format!("killed at {at}"));
@@ -140,7 +148,8 @@ fn read_errors_stop_the_log_too() {
 }
 
 /// The last live entry of a segment dies just before the next one begins: the old one may go only when the group states
-/// at the start of the next one are durable, because nothing else holds them.
+/// at the start of the next one are durable, because nothing else holds them. Where a crash came before they were written,
+/// the next opening writes them.
 #[test]
 fn a_segment_stays_until_the_states_behind_it_are_durable() {
     let disk = SimDisk::new();
@@ -158,9 +167,21 @@ fn a_segment_stays_until_the_states_behind_it_are_durable() {
     assert_eq!(wal.metrics().segments, 2);
     while wal.step_prepare() {}
     drop_without_closing(wal, &disk);
-    let (wal, _) = open(&disk.after_crash(CrashPolicy::DropAll, 0));
-    assert_eq!(wal.group(2).unwrap().hard_state.as_deref(), Some(&b"vote"[..]));
-    assert_eq!(wal.group(1).unwrap().entries, next..next);
+    // With larger blocks they go into one more segment.
+    for block in [512, 4096] {
+        let mut image = disk.after_crash(CrashPolicy::DropAll, 0);
+        image.set_block(block);
+        for _ in 0..2 {
+            let (wal, recovered) = open(&image);
+            assert_eq!(recovered.segments, 2);
+            assert_eq!(wal.group(2).unwrap().hard_state.as_deref(), Some(&b"vote"[..]));
+            assert_eq!(wal.group(1).unwrap().entries, next..next);
+            while wal.step_prepare() {}
+            drop_without_closing(wal, &image);
+            image = image.after_crash(CrashPolicy::DropAll, 0);
+        }
+        live_on(&image, &format!("blocks of {block}"));
+    }
 }
 
 /// Ends a log as a crash does.

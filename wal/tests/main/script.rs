@@ -9,11 +9,11 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use olly_env::Rng;
 use olly_env::rng::seeded;
-use olly_env::sim::SimDisk;
+use olly_env::sim::{CrashPolicy, SimDisk};
 use olly_wal::{GroupInfo, Kind, PhysicalWrite, Record, Sink, SyncSink, Wal, WalError, WalOptions, Written};
 use rand::Rng as _;
 
-use crate::support::{env_on, payload};
+use crate::support::{entry, env_on, open, payload};
 
 /// What a group must hold.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -269,4 +269,36 @@ pub fn crash_at(ops: &[Op], at: u64, deep: bool, block: usize) -> (SimDisk, Outc
         Err(_) => Outcome { states: vec![Model::new()], acked: 0 },
     };
     (disk, outcome)
+}
+
+/// Goes on in a copy of what a crash left until all its segments are recycled. What a crash did to the last one may show only
+/// when that is the oldest, or gone: then power is lost again, and the log must hold what the model does.
+pub fn live_on(image: &SimDisk, what: &str) {
+    let disk = image.after_kill();
+    let (wal, recovered) = open(&disk);
+    let mut expected = held(&wal).unwrap();
+    let (old, mut recycled) = (recovered.segments as u64, 0);
+    for round in 0..100 {
+        while wal.step() {
+            let now = wal.metrics().recycled;
+            if now > recycled && (old - 1..=old).contains(&now) {
+                let what = format!("{what}, with {now} of its {old} segments recycled");
+                let again = open_sink(&disk.after_crash(CrashPolicy::DropAll, 0), false);
+                let (again, _) = again.unwrap_or_else(|e| panic!("{what}: {e}"));
+                assert!(held(&again).unwrap() == expected, "{what}");
+            }
+            recycled = now;
+        }
+        if recycled >= old {
+            return;
+        }
+        // Each group keeps its last entry, which has to be moved; one of its own fills the segments.
+        let long = expected.iter().filter(|(_, g)| g.entries.len() > 1);
+        let mut batch: Vec<Record> =
+            long.map(|(id, g)| Record::purge(*id, g.info.entries.end - 2, &b"p"[..])).collect();
+        batch.extend([entry(9, round, 12_000), Record::purge(9, round, &b"p"[..])]);
+        batch.iter().for_each(|r| apply(&mut expected, r));
+        wal.append_sync(batch).unwrap();
+    }
+    panic!("{what}: {recycled} of its {old} segments were recycled");
 }
