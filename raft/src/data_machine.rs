@@ -10,7 +10,7 @@ use bytes::Bytes;
 use olly_storage::shard::{Lane, Standing};
 use olly_types::command::{Command, Entry, Schemas};
 use olly_types::partition::Partitions;
-use olly_types::port::{ColumnSize, PartInfo, TableSnapshot, Written};
+use olly_types::port::{ColumnSize, PartInfo, TableSnapshot, Verify, Written};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, LogIndex, PartId, SchemaVersion, TableId, TenantId, UnixNanos};
 
@@ -80,6 +80,8 @@ pub(crate) struct StoreFigures {
     pub(crate) memtable_oldest: Option<i64>,
     pub(crate) manifest_bytes: u64,
     pub(crate) remembered_ids: u64,
+    /// First index that the log would have to keep if the manifest were written now.
+    pub(crate) needed_from: u64,
     /// A job waits for space.
     pub(crate) disk_full: bool,
     /// Parts that wait for merges: most in one partition, and in one table.
@@ -127,8 +129,8 @@ pub(crate) trait Store: Schemas + Send + Sync {
     fn parts(&self) -> Vec<PartInfo>;
     /// Parts that are set aside, each with its label: 0 of those that were detached.
     fn aside(&self) -> Vec<(u128, PartInfo)>;
-    /// Reads a part through; `rows`: and decodes them.
-    fn verify(&self, part: PartId, rows: bool) -> Result<(), Error>;
+    /// Reads a part through; the error says what is damaged.
+    fn verify(&self, part: PartId, depth: Verify) -> Result<(), Error>;
     /// Tables that have rows under labels.
     fn staged(&self) -> Vec<TableId>;
     /// Parts of some partitions that can be dropped now, and whether there will be more of what was applied up to `until`.

@@ -28,6 +28,9 @@ const JOBS_AT_ONCE: usize = 64;
 /// Parts that are dead and only pinned by a snapshot are let go when they are this share of the live ones, however small.
 const PINNED_DEAD_SHARE: u64 = 16;
 
+/// How long a snapshot is waited for before it is asked for again.
+const ASK_AGAIN: Duration = Duration::from_secs(1);
+
 /// What tells the driver's loops that there may be something to do.
 #[derive(Default)]
 pub(crate) struct Wakes {
@@ -199,7 +202,8 @@ impl Engine {
     }
 
     /// Takes a snapshot where enough of the log is no longer needed, and purges what it covers; takes one as well where
-    /// the present one pins parts that are dead otherwise. A snapshot is a manifest: it costs a few kilobytes.
+    /// the present one pins parts that are dead otherwise, or the manifest lags. A snapshot is a manifest: it costs a few
+    /// kilobytes.
     async fn snapshot_and_purge(&self, group: &Arc<Group>, pressure: bool) -> Result<()> {
         let store = &group.data()?.store;
         if let Some(through) = store.flushed_through() {
@@ -211,7 +215,11 @@ impl Engine {
         }
         let figures = store.figures();
         let dead = figures.pinned_dead_bytes;
-        if dead >= limits::PINNED_DEAD_BYTES || dead * PINNED_DEAD_SHARE > figures.part_bytes {
+        // Requests that come again fill the log and no memtable: no flush would ever tell the manifest of them.
+        let flushed = store.flushed_through().map_or(0, |through| through.index.0 + 1);
+        let untold = group.log.bytes_below(figures.needed_from).saturating_sub(group.log.bytes_below(flushed));
+        let lags = untold >= self.options.purge_bytes.max(limits::ENTRY_BYTES);
+        if lags || dead >= limits::PINNED_DEAD_BYTES || dead * PINNED_DEAD_SHARE > figures.part_bytes {
             // Not waited for: where it covers no more of the log than the present one, nothing tells of it.
             group.raft.trigger().snapshot().await.map_err(|e| group.fatal(e))?;
         }
@@ -234,16 +242,18 @@ impl Engine {
             Some(data) => data.store.flushed_through().map(|p| p.index.0),
             None => group.raft.metrics().borrow_watched().last_applied.map(|a| a.index),
         };
-        self.snapshot_through(group, through).await
+        while !self.snapshot_through(group, through).await? {}
+        Ok(())
     }
 
-    /// Takes a snapshot that covers `through`, if the present one does not, and purges up to it.
-    async fn snapshot_through(&self, group: &Arc<Group>, through: Option<u64>) -> Result<()> {
-        let Some(through) = through else { return Ok(()) };
+    /// Takes a snapshot that covers `through`, if the present one does not, and purges up to it. False: it is left to the next
+    /// round.
+    async fn snapshot_through(&self, group: &Arc<Group>, through: Option<u64>) -> Result<bool> {
+        let Some(through) = through else { return Ok(true) };
         let covered = |at: Option<u64>| at.is_some_and(|at| at >= through);
         let mut metrics = group.raft.metrics();
-        let now = metrics.borrow_watched().snapshot.map(|s| s.index);
-        if !covered(now) {
+        let mut now = metrics.borrow_watched().snapshot.map(|s| s.index);
+        while !covered(now) {
             group.raft.trigger().snapshot().await.map_err(|e| group.fatal(e))?;
             let made = async {
                 while !covered(metrics.borrow_watched().snapshot.map(|s| s.index)) {
@@ -255,12 +265,20 @@ impl Engine {
             tokio::select! {
                 biased;
                 error = self.poison.wait() => return Err(error),
-                () = made => {}
+                () = made => break,
+                // Asking has no effect while another is being made, which may cover less.
+                () = tokio::time::sleep(ASK_AGAIN) => {}
             }
+            // The catalog's may have found no room, and the drops that would make some run in this loop.
+            if group.data.is_none() {
+                return Ok(false);
+            }
+            now = metrics.borrow_watched().snapshot.map(|s| s.index);
         }
         let kept = if self.lone || self.gate.is_short() { 0 } else { self.options.kept_log_bytes };
         let upto = keep_some(group, through, kept);
-        group.raft.trigger().purge_log(upto).await.map_err(|e| group.fatal(e))
+        group.raft.trigger().purge_log(upto).await.map_err(|e| group.fatal(e))?;
+        Ok(true)
     }
 
     /// Drives until the node fails or closes.

@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use futures::{Stream, StreamExt};
+use olly_env::DiskError;
 use olly_storage::shard::Lane;
 use openraft::storage::{EntryResponder, RaftStateMachine};
 use openraft::type_config::alias::SnapshotOf;
@@ -85,8 +86,14 @@ impl Machine {
                     let write = machine.writer(frozen.1.clone());
                     (frozen, write)
                 };
-                self.workers.run(Lane::Flush, write).await.map_err(io::Error::other)??;
-                machine.lock().keep(meta.clone(), bytes.clone());
+                match self.workers.run(Lane::Flush, write).await.map_err(io::Error::other)? {
+                    Ok(()) => machine.lock().keep(meta, bytes),
+                    // The one before stays in force, and the log that it does not cover.
+                    Err(e) if passes(&e) => tracing::warn!(error = %e, "the catalog's snapshot waits"),
+                    Err(e) => return Err(e),
+                }
+                let none = || SnapshotMeta { last_log_id: None, last_membership: StoredMembership::default() };
+                let (meta, bytes) = machine.lock().current().unwrap_or_else(|| (none(), Bytes::new()));
                 Ok(Snapshot { meta, snapshot: SnapshotBody { bytes, parts: None } })
             }
             Kind::Data(machine) => {
@@ -97,6 +104,11 @@ impl Machine {
             }
         }
     }
+}
+
+/// Whether a file was not written for lack of space or descriptors.
+fn passes(e: &io::Error) -> bool {
+    e.get_ref().and_then(|e| e.downcast_ref::<DiskError>()).is_some_and(|e| e.is_full() || e.no_descriptor())
 }
 
 impl RaftSnapshotBuilder<Types> for Machine {

@@ -10,7 +10,7 @@ use olly_env::Env;
 use olly_storage::shard::{Export, Lane, LogHeld, LogPosition, Shard, ShardOptions, Standing};
 use olly_types::command::{Command, Entry, Schemas};
 use olly_types::partition::Partitions;
-use olly_types::port::{ColumnSize, PartInfo, TableSnapshot};
+use olly_types::port::{ColumnSize, PartInfo, TableSnapshot, Verify};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, GroupId, LogIndex, PartId, Result, SchemaVersion, TableId, TenantId, UnixNanos};
 use parking_lot::Mutex;
@@ -209,8 +209,8 @@ impl Store for ShardStore {
         self.shard.aside()
     }
 
-    fn verify(&self, part: PartId, rows: bool) -> Result<()> {
-        self.shard.verify(part, rows).map_err(Error::from)
+    fn verify(&self, part: PartId, depth: Verify) -> Result<()> {
+        self.shard.verify(part, depth).map_err(Error::from)
     }
 
     fn staged(&self) -> Vec<TableId> {
@@ -254,6 +254,7 @@ impl Store for ShardStore {
             memtable_oldest: m.memtable_oldest,
             manifest_bytes: m.manifest_bytes,
             remembered_ids: m.remembered_ids,
+            needed_from: m.needed_from,
             disk_full: m.disk_full,
             partition_debt: m.partition_debt,
             table_debt: m.table_debt,

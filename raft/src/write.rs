@@ -10,7 +10,8 @@ use olly_types::catalog::{CatalogCommand, CatalogEffect};
 use olly_types::command::{Aside, Move, Request, Rewrite, Section};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::port::{
-    ColumnSize, PartInfo, Patience, Proposer, Settle, Settled, SnapshotSource, TableSnapshot, WriteBlock, Written,
+    ColumnSize, PartInfo, Patience, Proposer, Settle, Settled, SnapshotSource, TableSnapshot, Verify, WriteBlock,
+    Written,
 };
 use olly_types::{Code, Error, GroupId, PartId, Result, TableId, TenantId};
 
@@ -238,8 +239,8 @@ impl SnapshotSource for Ports {
         self.engine.data.iter().filter_map(|g| g.data.as_ref()).flat_map(|d| d.store.parts()).collect()
     }
 
-    fn verify_part(&self, part: PartId, rows: bool) -> Result<()> {
-        self.engine.group(part.group)?.data()?.store.verify(part, rows)
+    fn verify_part(&self, part: PartId, depth: Verify) -> Result<()> {
+        self.engine.group(part.group)?.data()?.store.verify(part, depth)
     }
 
     fn detached_parts(&self) -> Vec<PartInfo> {

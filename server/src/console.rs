@@ -16,7 +16,7 @@ use olly_compat_clickhouse::auth::Auth;
 use olly_compat_clickhouse::connections::Connections;
 use olly_ingest::{Authenticator, IngestMetrics};
 use olly_query::engine::ProcessList;
-use olly_raft::{FlushMemory, Identity, Node};
+use olly_raft::{FlushMemory, Identity, Node, OpenFiles};
 use olly_types::TenantId;
 use olly_types::budget::Budget;
 use parking_lot::RwLock;
@@ -44,6 +44,7 @@ pub struct Parts {
     pub memtable_bytes: u64,
     /// What flushes work with.
     pub flushes: FlushMemory,
+    pub part_files: Arc<OpenFiles>,
     pub log: Arc<olly_compat_clickhouse::system::Log>,
     /// What OTLP requests hold.
     pub otlp_budget: Arc<Budget>,

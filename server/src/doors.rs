@@ -13,8 +13,14 @@ use tokio::net::{TcpListener, TcpSocket};
 /// File descriptors that are left to parts, segments and spills when clients take theirs.
 const FILES: u64 = 1024;
 
-/// Raises the process' own limit of open files as far as it may, and says how many client connections it leaves room for.
-pub fn connection_limit() -> usize {
+/// How the process' file descriptors are shared out. What these leave is for the log, manifests, spills and listeners.
+pub struct Descriptors {
+    pub connections: usize,
+    pub part_files: u64,
+}
+
+/// Raises the process' own limit of open files as far as it may, and says what that leaves room for.
+pub fn descriptors() -> Descriptors {
     use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
     let most = limits::CONNECTIONS;
     let now = getrlimit(Resource::Nofile);
@@ -23,14 +29,14 @@ pub fn connection_limit() -> usize {
         // What it cannot be raised to is no error: the connections are fewer then.
         let _ = setrlimit(Resource::Nofile, Rlimit { current: wanted, maximum: wanted });
     }
-    let Some(files) = getrlimit(Resource::Nofile).current else { return most as usize };
+    let files = getrlimit(Resource::Nofile).current.unwrap_or(u64::MAX);
     let room = files.saturating_sub(FILES).max(files / 2).min(most);
     if room < most {
         tracing::warn!(
             "this process may open {files} files (ulimit -n), so it takes {room} client connections instead of {most}"
         );
     }
-    room as usize
+    Descriptors { connections: room as usize, part_files: ((files - room) / 2).min(limits::OPEN_PART_FILES) }
 }
 
 /// Connections that wait to be taken.

@@ -159,6 +159,7 @@ fn fills(out: &mut String, budget: &Budget, parts: &Parts, node: &NodeMetrics) {
         ("pinned_dead_bytes", share(most(|g| g.pinned_dead_bytes), limits::PINNED_DEAD_BYTES)),
         ("deduplication_ids", share(most(|g| g.remembered_ids), limits::DEDUPLICATION_IDS)),
         ("connections", share(parts.connections.open() as u64, parts.connections.limit() as u64)),
+        ("open_part_files", share(parts.part_files.fill().0, parts.part_files.fill().1)),
         ("running_queries", share(parts.processes.len() as u64, limits::RUNNING_QUERIES)),
         ("long_evaluations", share(olly_query::expr::turn::aside(), limits::LONG_EVALUATIONS)),
         ("merge_percent", share(seen::MERGE_BYTES.get(), budget.limit() * limits::MERGE_PERCENT / 100)),
@@ -184,6 +185,7 @@ fn fills(out: &mut String, budget: &Budget, parts: &Parts, node: &NodeMetrics) {
             "memory_budget" => budget.limit(),
             "memtable_bytes" => parts.memtable_bytes,
             "connections" => parts.connections.limit() as u64,
+            "open_part_files" => parts.part_files.fill().1,
             _ => limit.value,
         };
         let _ = writeln!(out, "ollystack_limit{{limit=\"{name}\",unit=\"{}\"}} {value}", limit.unit);

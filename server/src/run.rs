@@ -15,7 +15,7 @@ use olly_compat_clickhouse::service::{ListenerOptions, Service};
 use olly_compat_clickhouse::system;
 use olly_ingest::OtlpService;
 use olly_query::engine::{Disk, Engine, Facts, ProcessList, Shared, Space};
-use olly_raft::{Node, Options, ShardOptions};
+use olly_raft::{Node, OpenFiles, Options, ShardOptions};
 use olly_types::budget::Budget;
 use olly_types::port::Clock;
 use olly_types::{Code, Error, UnixNanos};
@@ -109,7 +109,9 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
 
     let spill = config.data.join("tmp").join("spill");
     let memtable_bytes = config.memtable;
-    let shards = ShardOptions { memtable_bytes, ..ShardOptions::new(&budget) };
+    let descriptors = doors::descriptors();
+    let part_files = OpenFiles::new(descriptors.part_files);
+    let shards = ShardOptions { memtable_bytes, files: Arc::clone(&part_files), ..ShardOptions::new(&budget) };
     let flushes = shards.flushes.clone();
     watch.stays(Arc::clone(&shards.memtables), flushes.clone());
     let options = Options { budget: Arc::clone(&budget), shards: Some(shards), ..Options::default() };
@@ -182,7 +184,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     };
     let engine = Engine::new(shared);
     tasks.spawn(olly_query::ddl::fold_merges(engine.clone(), stop.clone().cancelled_owned()));
-    let connections = Connections::new(doors::connection_limit());
+    let connections = Connections::new(descriptors.connections);
     let service = Service::new(
         Arc::new(engine.clone()),
         config.auth.clone(),
@@ -244,6 +246,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         otlp_budget,
         memtable_bytes,
         flushes,
+        part_files,
         log,
         connections,
         processes: Arc::clone(&processes),

@@ -5,6 +5,7 @@
 use crate::cache::PageCache;
 use crate::error::{Error, Result};
 use crate::manifest::{self, PartEntry};
+use crate::part::files::OpenFiles;
 use crate::part::hash::{self, RowsHash};
 use crate::part::reader::{Holds, PartReader};
 use crate::part::writer::file_name;
@@ -88,6 +89,7 @@ pub fn check_group(env: &Env, dir: &str) -> Report {
         }
     };
     let cache = Arc::new(PageCache::new(Budget::root(16 << 20)));
+    let files = OpenFiles::new(1);
     let mut known = Vec::new();
     let mut lost_end = None;
     for (table, entry) in state.tables.values().flat_map(|t| t.files().map(move |p| (t, p))) {
@@ -97,7 +99,7 @@ pub fn check_group(env: &Env, dir: &str) -> Report {
             table.schemas.last().map_or_else(|| "a table".to_string(), |s| format!("{}.{}", s.database, s.name));
         let path = disk::join(&parts_dir, &name);
         known.push(name.clone());
-        let reader = match PartReader::open(&env.disk, &parts_dir, entry.id, &cache) {
+        let reader = match PartReader::open(&env.disk, &parts_dir, entry.id, &cache, &files) {
             Ok(r) => r,
             Err(e) => {
                 let gone = !matches!(e, Error::Disk(_)) && !present.contains(&name);

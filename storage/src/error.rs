@@ -18,7 +18,7 @@ pub enum Error {
     /// Bytes on disk are not what was written.
     #[error("{file} is damaged at offset {offset}: expected {expected}, got {got}")]
     Corrupt { file: String, offset: u64, expected: String, got: String },
-    /// Memory for the work is not to be had now; it is tried again later.
+    /// Memory for the work, or a descriptor, is not to be had now; it is tried again later.
     #[error("{0}")]
     Memory(String),
     /// The work was given up half-way because the node closes; it is done after the next start.
@@ -86,6 +86,14 @@ impl From<ClientError> for Error {
 impl From<olly_types::budget::Exceeded> for Error {
     fn from(e: olly_types::budget::Exceeded) -> Error {
         Error::Memory(e.to_string())
+    }
+}
+
+/// Without descriptors a part cannot be made or opened now, and nothing has changed: the work can be tried again.
+pub(crate) fn later(e: Error) -> Error {
+    match e {
+        Error::Disk(e) if e.no_descriptor() => Error::Memory(e.to_string()),
+        e => e,
     }
 }
 

@@ -7,6 +7,7 @@ use crate::cache::PageCache;
 use crate::check::rows_hash;
 use crate::encode::{self, FUZZED_TYPES, compress};
 use crate::manifest;
+use crate::part::files::OpenFiles;
 use crate::part::format::{self, FRAME_BYTES, HEADER_BYTES, TRAILER_BYTES};
 use crate::part::reader::PartReader;
 use crate::part::writer::file_name;
@@ -27,7 +28,7 @@ pub fn fuzz_part(bytes: &[u8]) {
     disk.plant(&format!("d/{}", file_name(PART)), &file);
     let disk: Arc<dyn Disk> = Arc::new(disk);
     let cache = Arc::new(PageCache::new(Budget::root(4 << 20)));
-    if let Ok(part) = PartReader::open(&disk, "d", PART, &cache) {
+    if let Ok(part) = PartReader::open(&disk, "d", PART, &cache, &OpenFiles::new(1)) {
         let _ = part.verify_pages();
         let _ = rows_hash(&part);
     }
@@ -123,6 +124,10 @@ fn sample(ty: &Type, n: u64) -> Value {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::shard::{Shard, ShardOptions};
+    use olly_env::Env;
+    use olly_env::sim::SimClock;
+    use olly_types::port::Verify;
 
     #[test]
     fn the_seeds_are_what_they_should_be() {
@@ -149,5 +154,27 @@ mod tests {
         }
         fuzz_part(part);
         fuzz_manifest(manifest);
+    }
+
+    #[test]
+    fn damage_behind_right_checksums_is_found_where_rows_are_verified() {
+        let verified = |part: &[u8], depth: Verify| {
+            let disk = SimDisk::new();
+            disk.plant("g/CURRENT", include_bytes!("../tests/fixtures/v1/CURRENT"));
+            disk.plant("g/MANIFEST-1", include_bytes!("../tests/fixtures/v1/MANIFEST-1"));
+            disk.plant("g/parts/4-0.part", include_bytes!("../tests/fixtures/v1/4-0.part"));
+            disk.plant("g/parts/2-0.part", part);
+            let env = Env::sim_with(1, Arc::new(disk), Arc::new(SimClock::new()));
+            let shard = Shard::open(&env, "g", PART.group, ShardOptions::new(&Budget::root(512 << 20))).unwrap();
+            shard.verify(PART, depth)
+        };
+        let mut part = include_bytes!("../tests/fixtures/v1/2-0.part").to_vec();
+        assert_eq!(verified(&part, Verify::Rows), Ok(()));
+        // The first page is not compressed: its kind follows the byte that says so.
+        part[HEADER_BYTES + FRAME_BYTES + 1] = 0xff;
+        seal_part(&mut part);
+        assert_eq!(verified(&part, Verify::Checksums), Ok(()));
+        let found = verified(&part, Verify::Rows).unwrap_err().to_string();
+        assert!(found.contains("2-0.part") && found.contains("a page kind"), "{found}");
     }
 }

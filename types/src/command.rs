@@ -101,7 +101,7 @@ pub enum Aside {
     Detach,
     Attach,
     Drop,
-    /// Whatever is staged goes: who staged it is no more. No parts are named.
+    /// Whatever earlier entries have staged goes: who staged it is no more. No parts are named.
     Forget,
 }
 

@@ -59,6 +59,8 @@ limits! {
     SQL_BYTES = 262_144, "bytes";
     /// Open client connections.
     CONNECTIONS = 4_096, "connections";
+    /// Files of parts that are open at once; others are opened when they are read.
+    OPEN_PART_FILES = 65_536, "files";
     /// Queries running at once.
     RUNNING_QUERIES = 100, "queries";
     /// Long evaluations of functions that run beside the threads of the query runtime, for other queries to have those.

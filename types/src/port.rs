@@ -341,14 +341,23 @@ pub struct ColumnSize {
     pub uncompressed_bytes: u64,
 }
 
+/// How deep a part is looked into.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verify {
+    /// Each page is read from the disk and compared with its checksum.
+    Checksums,
+    /// The rows are decoded too, and compared with the part's hash.
+    Rows,
+}
+
 /// Reads of a consistent state. A snapshot of a table taken for one query is used for all its reads of that table.
 pub trait SnapshotSource: Send + Sync {
     fn snapshot(&self, tenant: TenantId, table: TableId) -> Result<Arc<dyn TableSnapshot>>;
     /// All parts of all tables on this node.
     fn parts(&self) -> Vec<PartInfo>;
-    /// Reads a part through; the error says what is damaged. Parts that are no more are no error. `rows`: beyond the
-    /// checksums of its pages its rows are decoded, which ends with 241 where there is no memory for that.
-    fn verify_part(&self, _part: PartId, _rows: bool) -> Result<()> {
+    /// Reads a part through; the error says what is damaged. Parts that are no more are no error. 241 says nothing of the
+    /// part: there is no memory to decode it, or no descriptor to open it.
+    fn verify_part(&self, _part: PartId, _depth: Verify) -> Result<()> {
         Ok(())
     }
     /// Parts that were detached from their tables.

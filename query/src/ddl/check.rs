@@ -5,6 +5,7 @@ use crate::engine::execute::{Outcome, value_block};
 use crate::exec::QueryEnv;
 use crate::sql::ast;
 use olly_types::partition::Partitions;
+use olly_types::port::Verify;
 use olly_types::schema::{Engine, TableSchema};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -53,7 +54,7 @@ pub(super) fn check(
         let (first, mut sound) = (rows.len(), true);
         for part in own {
             env.cancel.check()?;
-            let found = match env.shared.snapshots.verify_part(part.id, true) {
+            let found = match env.shared.snapshots.verify_part(part.id, Verify::Rows) {
                 // That says nothing of the part.
                 Err(e) if e.code == Code::MemoryLimitExceeded => return Err(e),
                 found => found,

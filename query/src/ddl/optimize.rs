@@ -14,7 +14,7 @@ use crate::sql::{ast, expression_of};
 use arrow::array::{AsArray, BooleanArray, RecordBatch};
 use arrow::datatypes::UInt64Type;
 use olly_types::partition::Partitions;
-use olly_types::port::Settle;
+use olly_types::port::{Settle, Verify};
 use olly_types::rows::Place;
 use olly_types::schema::{Engine, Folding, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result};
@@ -112,7 +112,7 @@ fn undamaged(env: &QueryEnv, table: &TableSchema, which: &Partitions) -> Result<
     // Nobody knows the partition of one that is lost.
     for part in own.filter(|p| p.lost || which.has(&p.partition, p.id)) {
         env.cancel.check()?;
-        env.shared.snapshots.verify_part(part.id, false)?;
+        env.shared.snapshots.verify_part(part.id, Verify::Checksums)?;
     }
     Ok(())
 }

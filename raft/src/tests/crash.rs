@@ -17,8 +17,10 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use olly_env::sim::{CrashPolicy, Fault, Lie, SimDisk};
 use olly_env::{Env, Priority};
+use olly_types::command::Command;
 use olly_types::port::Patience;
 use olly_types::{Class, Result};
+use olly_wal::Record;
 use parking_lot::Mutex;
 
 use super::rows::{batch, block, create};
@@ -250,6 +252,66 @@ fn a_new_folder_survives_a_crash_while_it_is_made() {
                 engine.run_ddl(create("t")).await.unwrap();
             });
         }
+    }
+}
+
+/// Goes on after a crash until all segments of before are recycled. What the crash did to the last one may show only when
+/// that is the oldest, or gone: then power is lost, and nothing may have changed.
+async fn live_on(disk: &SimDisk, what: &str) {
+    let old = disk.files().iter().filter(|f| f.ends_with(".seg")).count() as u64;
+    let engine = open(disk).await.unwrap_or_else(|e| panic!("{what}: {e}"));
+    engine.run_ddl(create("later")).await.unwrap();
+    let state = engine.published.state();
+    let later = state.table("default", "later").unwrap();
+    let mut unflushed: Vec<_> = state.tables().map(|t| t.id).collect();
+    let mut checked = None;
+    for round in 0..100u64 {
+        for group in &engine.data {
+            let row = batch((1 << 40) + 2 * round + u64::from(group.id.0), 1, 100);
+            engine.run_write(vec![block(group.id.0, later, None, row)], Patience::Short).await.unwrap();
+            for table in &unflushed {
+                group.command(Command::Flush { table: *table }).await.unwrap();
+            }
+        }
+        unflushed = vec![later.id];
+        // A group that nobody has fills the segments at less cost than rows do.
+        let filler = vec![Record::entry(99, round, vec![0u8; 12_000]), Record::purge(99, round, &b""[..])];
+        engine.wal.append_sync(filler).unwrap();
+        engine.drive().await.unwrap();
+        engine.wal.run();
+        let recycled = engine.wal.metrics().recycled;
+        if recycled + 1 >= old && checked.replace(recycled) != Some(recycled) {
+            let what = format!("{what}, with {recycled} of its {old} segments recycled");
+            let again = open(&disk.after_crash(CrashPolicy::DropAll, 0)).await;
+            let again = again.unwrap_or_else(|e| panic!("{what}: {e}"));
+            assert_eq!((seen(&again).catalog, rows(&again)), (seen(&engine).catalog, rows(&engine)), "{what}");
+        }
+        if recycled >= old {
+            return;
+        }
+    }
+    panic!("{what}: its {old} segments are not recycled");
+}
+
+#[test]
+fn a_node_lives_on_after_a_crash() {
+    let disk = SimDisk::new();
+    disk.keep_moments();
+    runtime().block_on(async {
+        let mut runner = Runner::new(open(&disk).await.unwrap());
+        for op in script(20_260, 80) {
+            runner.step(op).await.unwrap();
+        }
+    });
+    // A life costs many openings: where a name of the log, a manifest or a snapshot came or went, and a sample of the rest.
+    let mut before = Vec::new();
+    for (n, (_, moment)) in disk.take_moments().into_iter().enumerate() {
+        let mut names = moment.files();
+        names.retain(|f| ![".part", ".tmp", ".new", ".spare"].iter().any(|end| f.ends_with(end)));
+        if names != before || n.is_multiple_of(64) {
+            runtime().block_on(live_on(&moment.after_kill(), &format!("killed at moment {n}")));
+        }
+        before = names;
     }
 }
 

@@ -1,6 +1,6 @@
 //! What the node refuses, and that it goes on afterwards: a full disk (DESIGN D24), too many writes under way, merge debt.
 
-use olly_env::sim::{CrashPolicy, SimDisk};
+use olly_env::sim::{CrashPolicy, Fault, SimDisk};
 use olly_storage::shard::Lane;
 use olly_types::catalog::CatalogCommand;
 use olly_types::command::{Command, Entry, Request};
@@ -154,6 +154,45 @@ fn on_a_small_disk_the_log_makes_room() {
         }
         assert!(refused > 0, "the disk was never short");
         assert_eq!(read(&engine).unwrap()[&runner.table(0).unwrap().id.0], known);
+    });
+}
+
+/// Nothing is flushed of them, so nothing purged the log: it grew until the disk was full.
+#[test]
+fn requests_that_come_again_do_not_fill_the_log() {
+    let disk = SimDisk::new();
+    runtime().block_on(async {
+        let runner = Runner::new(open(&disk).await.unwrap());
+        let engine = runner.engine.clone();
+        engine.run_ddl(create("t0")).await.unwrap();
+        let schema = runner.table(0).unwrap();
+        let group = engine.group(olly_types::GroupId(1)).unwrap();
+        let send = || engine.run_write(vec![block(1, &schema, Some(1), batch(0, 800, 4))], Patience::Short);
+        send().await.unwrap();
+        group.command(Command::Flush { table: schema.id }).await.unwrap();
+        while group.metrics().entry_bytes < 3 * limits::ENTRY_BYTES {
+            engine.drive().await.unwrap();
+            assert_eq!(send().await.unwrap(), [olly_types::port::Written::Duplicate]);
+        }
+        let held = group.metrics().log_bytes;
+        assert!(held < 2 * limits::ENTRY_BYTES, "{held} bytes");
+        let again = open(&disk.after_crash(CrashPolicy::DropAll, 0)).await.unwrap();
+        assert_eq!(read(&again).unwrap()[&schema.id.0], (0..800).collect::<Vec<u64>>());
+    });
+}
+
+#[test]
+fn a_snapshot_of_the_catalog_that_finds_no_room_is_made_later() {
+    let disk = SimDisk::new();
+    runtime().block_on(async {
+        let engine = open(&disk).await.unwrap();
+        engine.run_ddl(create("t0")).await.unwrap();
+        engine.wal.run();
+        disk.set_fault(Some(Fault::enospc(disk.counts().mutations)));
+        engine.snapshot_group_now(&engine.catalog).await.unwrap();
+        engine.run_ddl(create("t1")).await.unwrap();
+        let again = open(&disk.after_crash(CrashPolicy::DropAll, 0)).await.unwrap();
+        assert_eq!(seen(&again), seen(&engine));
     });
 }
 

@@ -9,7 +9,7 @@ use olly_storage::shard::{Lane, Standing};
 use olly_types::command::{Command, Entry, Schemas};
 use olly_types::hash::content_hash;
 use olly_types::partition::Partitions;
-use olly_types::port::{ColumnSize, PartInfo, TableSnapshot, Written};
+use olly_types::port::{ColumnSize, PartInfo, TableSnapshot, Verify, Written};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, LogIndex, PartId, RequestId, Result, SchemaVersion, TableId, TenantId, UnixNanos};
 use parking_lot::Mutex;
@@ -221,7 +221,7 @@ impl Store for Model {
     fn aside(&self) -> Vec<(u128, PartInfo)> {
         Vec::new()
     }
-    fn verify(&self, _: PartId, _: bool) -> Result<()> {
+    fn verify(&self, _: PartId, _: Verify) -> Result<()> {
         Ok(())
     }
     fn staged(&self) -> Vec<TableId> {

@@ -112,7 +112,7 @@ fn flush_into(disk: &dyn Disk, dir: &str, spec: &FlushSpec<'_>, built: &mut Vec<
             }
             hashes.push(h);
         }
-        let mut plan = plan::of_rows(&def.ty, &sources.iter().collect::<Vec<_>>(), &hashes)?;
+        let mut plan = plan::of_rows(&def.ty, &sources.iter().collect::<Vec<_>>(), &hashes);
         // Settle forms once, not in each granule.
         if !plan.dict && !matches!(def.ty, Type::LowCardinality(_)) {
             for s in &mut sources {
@@ -123,11 +123,9 @@ fn flush_into(disk: &dyn Disk, dir: &str, spec: &FlushSpec<'_>, built: &mut Vec<
                     *s = Source::Plain(crate::part::column::spread(codes.clone(), values, &def.ty)?);
                 }
             }
-            let dicts = sources.iter().filter_map(|s| match s {
-                Source::Map(maps) => Some(Arc::clone(&maps.dict)),
-                _ => None,
-            });
-            plan.whole = plan::has_too_many_keys(&def.ty, &dicts.collect::<Vec<_>>())?;
+            if let Type::Map(key_type, _) = &def.ty {
+                plan = plan::of_maps(key_type.base(), &sources)?;
+            }
         }
         plans.push(plan);
         columns.push(sources);

@@ -28,22 +28,16 @@ pub(crate) fn absent(schema: &TableSchema, id: ColumnId, mut inputs: impl Iterat
     (!asked && !inputs.any(|has| has)).then(|| ColumnPlan { absent: true, ..ColumnPlan::default() })
 }
 
-/// For a flush. `hashes`: value hashes of each source.
-pub(crate) fn of_rows(ty: &Type, sources: &[&Source], hashes: &[Vec<u64>]) -> Result<ColumnPlan> {
+/// For a flush. `hashes`: value hashes of each source. Maps that get no dictionary are then planned by [`of_maps`].
+pub(crate) fn of_rows(ty: &Type, sources: &[&Source], hashes: &[Vec<u64>]) -> ColumnPlan {
     let mut plan = ColumnPlan::default();
     let rows: usize = sources.iter().map(|s| s.rows()).sum();
-    if let Type::Map(k, _) = ty
-        && sources.iter().any(|s| matches!(s, Source::Map(_)))
-    {
-        plan.keys = frequent_keys(sources, k.base())?;
-        return Ok(plan);
-    }
     if sources.iter().all(|s| matches!(s, Source::Dict { .. } | Source::Missing(_))) {
         let distinct = distinct_values(sources, hashes);
         plan.dict = distinct * 3 <= rows || distinct <= 16;
     }
     if *ty != Type::String {
-        return Ok(plan);
+        return plan;
     }
     let (mut sampled, mut distinct) = (0usize, HashSet::new());
     for h in hashes.iter().flatten().filter(|h| **h != 0 && **h & SAMPLE_MASK == 0) {
@@ -54,14 +48,14 @@ pub(crate) fn of_rows(ty: &Type, sources: &[&Source], hashes: &[Vec<u64>]) -> Re
     let present = hashes.iter().flatten().filter(|h| **h != 0).count().max(1);
     let average = bytes as f64 / present as f64;
     if sampled < SAMPLE_LEAST {
-        return Ok(plan);
+        return plan;
     }
     let ratio = distinct.len() as f64 / sampled as f64;
     // A value compresses to about half; a dictionary must save a fifth.
     let plain = average / 2.0;
     plan.dict = plan.dict || (average >= 12.0 && ratio * plain + CODE_COST < 0.8 * plain);
     plan.filter = (8.0..=64.0).contains(&average) && ratio >= 0.02;
-    Ok(plan)
+    plan
 }
 
 /// Distinct values of dictionaries and missing columns, by their hashes: each value of a dictionary is looked up once, not for
@@ -98,12 +92,11 @@ fn text_bytes(source: &Source) -> u64 {
     }
 }
 
-/// Keys by number of rows; only needed where there are more than sub-columns.
-fn frequent_keys(sources: &[&Source], key_type: &Type) -> Result<Vec<Vec<u8>>> {
-    let mut counts: HashMap<Vec<u8>, u64> = HashMap::new();
+/// For a flush of maps by shapes.
+pub(crate) fn of_maps(key_type: &Type, sources: &[Source]) -> Result<ColumnPlan> {
+    let mut keys = MapKeys::default();
     for source in sources {
         let Source::Map(m) = source else { continue };
-        let canon = Canon::new(&m.dict.keys, key_type)?;
         let mut by_shape = vec![0u64; m.dict.shapes.len()];
         for s in &m.shape {
             if let Some(n) = by_shape.get_mut(*s as usize) {
@@ -118,55 +111,55 @@ fn frequent_keys(sources: &[&Source], key_type: &Type) -> Result<Vec<Vec<u8>>> {
                 }
             }
         }
-        for (k, n) in by_key.into_iter().enumerate().filter(|(_, n)| *n > 0) {
-            let mut bytes = Vec::new();
-            canon.put(k, &mut bytes);
-            *counts.entry(bytes).or_default() += n;
-        }
+        keys.add(&m.dict, key_type, |key| by_key.get(key).copied().unwrap_or(0))?;
     }
-    Ok(ordered(counts))
+    Ok(ColumnPlan { whole: keys.are_too_many(), keys: keys.frequent(), ..ColumnPlan::default() })
 }
 
-fn ordered(counts: HashMap<Vec<u8>, u64>) -> Vec<Vec<u8>> {
-    if counts.len() <= olly_types::limits::MAP_SUBCOLUMNS as usize {
-        return Vec::new();
-    }
-    let mut keys: Vec<(Vec<u8>, u64)> = counts.into_iter().collect();
-    keys.sort_unstable_by(|a, b| b.1.cmp(&a.1).then_with(|| a.0.cmp(&b.0)));
-    keys.into_iter().map(|(k, _)| k).collect()
+/// The keys of all maps of a column.
+#[derive(Default)]
+struct MapKeys {
+    /// Values of each, by its canonical bytes.
+    counts: HashMap<Vec<u8>, u64>,
+    /// Bytes of their orders. One counts in each dictionary that has it.
+    shapes: usize,
 }
 
-/// Whether the keys of these maps and their orders may be more than a reader takes of the one page that has them all. An order
-/// counts in each dictionary that has it.
-pub(crate) fn has_too_many_keys(ty: &Type, dicts: &[Arc<MapDict>]) -> Result<bool> {
-    let Type::Map(key_type, _) = ty else { return Ok(false) };
-    let (mut bytes, mut own) = (0usize, Vec::new());
-    let mut seen: HashSet<Vec<u8>> = HashSet::new();
-    for dict in dicts {
-        bytes += shapes_bytes(&dict.shapes);
-        let canon = Canon::new(&dict.keys, key_type.base())?;
+impl MapKeys {
+    /// `count`: the values of a key, by its number in the dictionary.
+    fn add(&mut self, dict: &MapDict, key_type: &Type, count: impl Fn(usize) -> u64) -> Result<()> {
+        self.shapes += shapes_bytes(&dict.shapes);
+        let canon = Canon::new(&dict.keys, key_type)?;
         for key in 0..dict.keys.len() {
-            own.clear();
-            canon.put(key, &mut own);
-            if !seen.contains(&own) {
-                bytes += key_bytes(&own);
-                seen.insert(own.clone());
-            }
+            let mut bytes = Vec::new();
+            canon.put(key, &mut bytes);
+            *self.counts.entry(bytes).or_default() += count(key);
         }
-        if bytes > MAX_PAGE {
-            return Ok(true);
-        }
+        Ok(())
     }
-    Ok(false)
+
+    /// Whether they and their orders may be more than a reader takes of the one page that has them all.
+    fn are_too_many(&self) -> bool {
+        self.shapes + self.counts.keys().map(|key| key_bytes(key)).sum::<usize>() > MAX_PAGE
+    }
+
+    /// The most frequent first; only needed where there are more than sub-columns.
+    fn frequent(self) -> Vec<Vec<u8>> {
+        if self.counts.len() <= olly_types::limits::MAP_SUBCOLUMNS as usize {
+            return Vec::new();
+        }
+        let mut keys: Vec<(Vec<u8>, u64)> = self.counts.into_iter().collect();
+        keys.sort_unstable_by(|a, b| b.1.cmp(&a.1).then_with(|| a.0.cmp(&b.0)));
+        keys.into_iter().map(|(k, _)| k).collect()
+    }
 }
 
 /// For a merge.
 pub(crate) fn of_parts(def: &ColumnDef, parts: &[Arc<PartReader>]) -> Result<ColumnPlan> {
     let mut plan = ColumnPlan::default();
     let (mut rows, mut with, mut values) = (0u64, 0u64, 0u64);
-    let mut counts: HashMap<Vec<u8>, u64> = HashMap::new();
+    let mut keys = MapKeys::default();
     let (mut by_keys, mut plain) = (false, false);
-    let mut dicts = Vec::new();
     for p in parts {
         let footer: &Footer = &p.footer;
         rows += footer.rows;
@@ -183,14 +176,7 @@ pub(crate) fn of_parts(def: &ColumnDef, parts: &[Arc<PartReader>]) -> Result<Col
         if let (Some(m), Type::Map(k, _)) = (&c.map, &def.ty) {
             by_keys = true;
             if let Some(dict) = p.map_keys(c, &mut Holds::default())? {
-                let canon = Canon::new(&dict.keys, k.base())?;
-                for key in 0..dict.keys.len() {
-                    let count = m.subs.iter().find(|s| s.key as usize == key).map_or(0, |s| s.count);
-                    let mut bytes = Vec::new();
-                    canon.put(key, &mut bytes);
-                    *counts.entry(bytes).or_default() += count;
-                }
-                dicts.push(dict);
+                keys.add(&dict, k.base(), |key| m.subs.iter().find(|s| s.key as usize == key).map_or(0, |s| s.count))?;
             }
         }
     }
@@ -199,8 +185,8 @@ pub(crate) fn of_parts(def: &ColumnDef, parts: &[Arc<PartReader>]) -> Result<Col
     plan.dict =
         if maps { !by_keys && with == rows } else { with * 2 > rows && (values * 3 <= rows * 2 || values <= 64) };
     // Of maps that are whole no footer says how many keys they have.
-    plan.whole = (maps && plain) || has_too_many_keys(&def.ty, &dicts)?;
-    plan.keys = ordered(counts);
+    plan.whole = (maps && plain) || keys.are_too_many();
+    plan.keys = keys.frequent();
     Ok(plan)
 }
 
@@ -220,9 +206,12 @@ mod tests {
         let rows = [map(&["a", "b"]), map(&["c"]), map(&["b", "a", "b"])];
         let maps = Source::Plain(value::array_of(&rows, &ty).unwrap()).into_map(&ty).unwrap();
         let shape: Arc<[u32]> = vec![0; 1_000_000].into();
-        let wide = Arc::new(MapDict { shapes: vec![shape; 25], keys: Arc::clone(&maps.dict.keys) });
-        assert!(!has_too_many_keys(&ty, &[Arc::clone(&maps.dict), Arc::clone(&wide)]).unwrap());
-        assert!(has_too_many_keys(&ty, &[Arc::clone(&wide), wide]).unwrap());
+        let wide = MapDict { shapes: vec![shape; 25], keys: Arc::clone(&maps.dict.keys) };
+        let mut keys = MapKeys::default();
+        for (dict, too_many) in [(&*maps.dict, false), (&wide, false), (&wide, true)] {
+            keys.add(dict, &Type::String, |_| 1).unwrap();
+            assert_eq!(keys.are_too_many(), too_many);
+        }
 
         let (source, missing) = (Source::Map(maps), Source::Missing(5));
         let array = gather(&[&source, &missing, &source, &source], &[(0, 2), (1, 4), (2, 1), (0, 0)], &ty).unwrap();

@@ -33,7 +33,7 @@ pub(crate) const MAX_PAGE: usize = 512 << 20;
 pub(crate) fn page_room(ty: &Type) -> Option<u64> {
     match ty.base().carrier() {
         DataType::BinaryView | DataType::FixedSizeBinary(_) => Some(MAX_PAGE as u64 / 2),
-        // A reader reckons with up to 22 bytes for an item of one.
+        // A reader reckons with up to 18 bytes for an item of one.
         carrier => carrier.primitive_width().is_none().then_some(MAX_PAGE as u64 / 24),
     }
 }
@@ -283,10 +283,11 @@ fn primitive<T: ArrowPrimitiveType>(values: Vec<T::Native>) -> ArrayRef {
 
 /// Reads a carrier array of `rows` values of type `ty`.
 pub(crate) fn decode_array(get: &mut Get<'_>, ty: &Type, rows: usize, room: &mut Allowance) -> Result<ArrayRef> {
-    // The elements of a tuple pay for themselves.
-    let each = match ty.base().carried() {
-        Type::Tuple(elements) => 4 * usize::from(ty.is_nullable()) + usize::from(elements.is_empty()),
-        _ => 16,
+    // The elements of a tuple pay for its rows that are not NULL, so that `page_room` holds at any depth.
+    let (each, of_null) = match ty.base().carried() {
+        Type::Tuple(elements) if !elements.is_empty() => (0, 4),
+        Type::Tuple(_) => (1 + 4 * usize::from(ty.is_nullable()), 0),
+        _ => (16, 0),
     };
     room.take(rows, each)?;
     if !ty.is_nullable() {
@@ -298,6 +299,7 @@ pub(crate) fn decode_array(get: &mut Get<'_>, ty: &Type, rows: usize, room: &mut
             let mut valid = BooleanBufferBuilder::new(rows);
             bits::unpack(get.take(rows.div_ceil(8))?, 1, rows, |b| valid.append(b == 1))?;
             let nulls = NullBuffer::new(valid.finish());
+            room.take(nulls.null_count(), of_null)?;
             let present = decode_present(get, ty, rows - nulls.null_count(), room)?;
             let mut next = 0u32;
             let index: UInt32Array = nulls
@@ -311,7 +313,7 @@ pub(crate) fn decode_array(get: &mut Get<'_>, ty: &Type, rows: usize, room: &mut
                 .collect();
             compute::take(&present, &index, None).map_err(arrow)
         }
-        2 => Ok(::arrow::array::new_null_array(&ty.carrier(), rows)),
+        2 => room.take(rows, of_null).map(|()| ::arrow::array::new_null_array(&ty.carrier(), rows)),
         n => Err(Error::damaged("a null marker of at most 2", n.to_string())),
     }
 }

@@ -147,3 +147,16 @@ fn a_constant_stride_costs_nothing() {
     ints::encode(&times, &mut page);
     assert!(page.len() < 64, "{}", page.len());
 }
+
+#[test]
+fn nested_tuples_take_no_more_of_a_reader_than_their_writer_reckons() {
+    use olly_types::{Value, batch::spread_bytes, value::array_of};
+    let ty = (0..8).fold(Type::UInt8, |inner, _| Type::Nullable(Arc::new(Type::tuple([inner]))));
+    let value = (0..8).fold(Value::UInt(1), |inner, _| Value::Tuple([inner].into()));
+    let array = array_of(&[value.clone(), Value::Null, value], &ty).unwrap();
+    let mut page = Vec::new();
+    encode_array(&array, &ty, &mut page).unwrap();
+    let room = spread_bytes(&*array, 0, 3) * MAX_PAGE as u64 / page_room(&ty).unwrap();
+    let back = decode_array(&mut Get::new(&page), &ty, 3, &mut Allowance::new(room as usize)).unwrap();
+    assert_eq!((back.len(), back.null_count()), (3, 1));
+}

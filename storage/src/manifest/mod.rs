@@ -331,7 +331,12 @@ impl Manifest {
                     // If this fails the next open removes it.
                     let _ = self.disk.remove(&old);
                 }
-                Err(e) if e.is_full() => {}
+                Err(e) if e.is_full() => {
+                    // Where it was the last sync that found no room, CURRENT names the new file: edits of this one would be lost.
+                    if read_current(&*self.disk, &disk::join(&self.dir, "CURRENT"))? != self.number {
+                        return Err(Error::Poisoned(e.to_string()));
+                    }
+                }
                 Err(e) => return Err(e),
             }
         }
@@ -467,4 +472,31 @@ pub(crate) fn resealed(bytes: &[u8]) -> Vec<u8> {
         at = behind + SEAL_BYTES;
     }
     out
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::shard::LogPosition;
+    use olly_env::sim::{Fault, SimDisk};
+    use olly_types::{GroupId, LogIndex};
+
+    #[test]
+    fn a_rewrite_without_room_goes_on_only_in_the_file_that_counts() {
+        let position = LogPosition { index: LogIndex(1), term: 1, leader: 0 };
+        let large = Op::Membership(position, vec![0u8; REWRITE_BYTES as usize].into());
+        let mut stopped = 0;
+        for at in 0..20 {
+            let sim = SimDisk::new();
+            let disk: Arc<dyn Disk> = Arc::new(sim.clone());
+            disk.create_dir_all("g").unwrap();
+            let mut manifest = Manifest::open(&disk, "g", GroupId(1)).unwrap();
+            sim.set_fault(Some(Fault::enospc(sim.counts().mutations + at)));
+            match manifest.commit(vec![large.clone()]) {
+                Err(e) if e.is_fatal() => stopped += 1,
+                _ => assert_eq!(read_current(&*disk, "g/CURRENT").unwrap(), manifest.number, "ENOSPC at {at}"),
+            }
+        }
+        assert_eq!(stopped, 1);
+    }
 }

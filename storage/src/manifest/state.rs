@@ -80,7 +80,8 @@ pub(crate) struct State {
     pub ids: BTreeMap<TableId, VecDeque<IdEntry>>,
     /// Requests of entries below this are decided: they were stored, but for those in `refused`.
     pub decided: u64,
-    /// Duplicates among the requests of entries that may be replayed: (entry, request in it).
+    /// Duplicates among the requests of entries that may be replayed: (entry, request in it). With 0 for the request also
+    /// those of these entries whose command about parts is carried out or refused.
     pub refused: Vec<(u64, u32)>,
     /// As earlier builds wrote it: of entries from `decided` on, `ids` has every request that was stored below this.
     pub ids_through: u64,

@@ -6,6 +6,7 @@
 pub(crate) mod access;
 pub(crate) mod column;
 mod few;
+pub(crate) mod files;
 pub mod format;
 pub(crate) mod hash;
 mod holds;

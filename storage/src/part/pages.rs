@@ -24,7 +24,7 @@ impl PartReader {
         })
     }
 
-    /// Every page of the file, checked from disk: their number, and the errors of the damaged ones.
+    /// Every page of the file, checked from disk: their number, and the errors of the damaged ones, or why the file cannot be opened.
     pub fn verify_pages(&self) -> (u64, Vec<Error>) {
         let mut seen = std::collections::BTreeMap::new();
         for p in self.footer.columns.iter().flat_map(column_pages) {
@@ -32,9 +32,13 @@ impl PartReader {
         }
         seen.retain(|_, p| p.len > 0);
         let n = seen.len() as u64;
+        let file = match self.file.get() {
+            Ok(file) => file,
+            Err(e) => return (n, vec![e]),
+        };
         let errors = seen
             .into_values()
-            .filter_map(|p| read_page(&*self.file, &self.path, self.footer.id, self.bytes, p).err())
+            .filter_map(|p| read_page(&*file, &self.path, self.footer.id, self.bytes, p).err())
             .collect();
         (n, errors)
     }

@@ -4,6 +4,7 @@
 
 use super::access;
 use super::column::{KIND_CODES, KIND_SHAPES, KIND_VALUES};
+use super::files::{Handle, OpenFiles};
 use super::format::{self, ColumnMeta, FRAME_BYTES, Footer, HEADER_BYTES, MapMeta, PageRef, TRAILER_BYTES};
 use super::holds::is_large;
 pub(crate) use super::holds::{DictHold, Holds};
@@ -15,7 +16,7 @@ use crate::cache::{Form, PageCache, PageKey};
 use crate::encode::{self, Allowance, MAX_PAGE, compress, ints};
 use crate::error::{DAMAGE, Error, Result, arrow};
 use arrow::array::{Array, ArrayRef, UInt64Array};
-use olly_env::{Disk, File, Open, disk};
+use olly_env::{Disk, File, disk};
 use olly_types::port::Access;
 use olly_types::port::ColumnSize;
 use olly_types::{ColumnId, PartId, Type};
@@ -27,13 +28,12 @@ use std::sync::{Arc, OnceLock, Weak};
 /// Numbers open part files, so that cache keys are never reused.
 static NEXT: AtomicU64 = AtomicU64::new(1);
 
-/// An open part.
+/// An open part; its file need not be.
 pub(crate) struct PartReader {
     pub footer: Footer,
     pub path: String,
     pub bytes: u64,
-    pub(super) file: Arc<dyn File>,
-    disk: Arc<dyn Disk>,
+    pub file: Handle,
     pub(super) cache: Arc<PageCache>,
     number: u64,
     dicts: Mutex<HashMap<ColumnId, Weak<DictHold>>>,
@@ -61,20 +61,24 @@ impl Drop for PartReader {
         self.cache.forget(self.number);
         let doomed = self.doom.0.lock();
         if *doomed {
-            // If this fails the file is an orphan, which the next open removes.
-            let _ = self.disk.remove(&self.path);
+            self.file.remove();
         }
     }
 }
 
 impl PartReader {
     /// Opens a part file; reads header and footer.
-    pub fn open(env_disk: &Arc<dyn Disk>, dir: &str, id: PartId, cache: &Arc<PageCache>) -> Result<Arc<PartReader>> {
+    pub fn open(
+        env_disk: &Arc<dyn Disk>,
+        dir: &str,
+        id: PartId,
+        cache: &Arc<PageCache>,
+        files: &Arc<OpenFiles>,
+    ) -> Result<Arc<PartReader>> {
         let path = disk::join(dir, &file_name(id));
-        let file = match env_disk.open(&path, Open::READ) {
-            Err(e) if e.is_not_found() => return Err(Error::damaged("a part file", "no such file").at(&path, 0)),
-            opened => opened?,
-        };
+        let number = NEXT.fetch_add(1, Ordering::Relaxed);
+        let handle = Handle::new(files, env_disk, &path, number);
+        let file = handle.open()?;
         let bytes = file.len()?;
         let place = |offset: u64| {
             let path = path.clone();
@@ -101,10 +105,9 @@ impl PartReader {
             footer,
             path,
             bytes,
-            file,
-            disk: Arc::clone(env_disk),
+            file: handle,
             cache: Arc::clone(cache),
-            number: NEXT.fetch_add(1, Ordering::Relaxed),
+            number,
             dicts: Mutex::new(HashMap::new()),
             doom: Arc::default(),
             damaged: AtomicBool::new(false),
@@ -148,7 +151,7 @@ impl PartReader {
 
     /// Copies raw bytes of the file, for transfers; the number of bytes read.
     pub fn read_raw(&self, offset: u64, buf: &mut [u8]) -> Result<usize> {
-        Ok(self.file.read_at(offset, buf)?)
+        Ok(self.file.get()?.read_at(offset, buf)?)
     }
 
     pub(super) fn key(&self, page: PageRef, form: Form) -> PageKey {
@@ -161,7 +164,7 @@ impl PartReader {
         if let Some(raw) = self.cache.get(&key) {
             return Ok(raw);
         }
-        let read = read_page(&*self.file, &self.path, self.footer.id, self.bytes, page);
+        let read = self.file.get().and_then(|file| read_page(&*file, &self.path, self.footer.id, self.bytes, page));
         let raw = Arc::new(read.inspect_err(|e| self.blame(e))?);
         self.cache.put(key, &raw);
         Ok(raw)

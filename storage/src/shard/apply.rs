@@ -26,7 +26,11 @@ impl Shard {
         advance(&mut inner, at)?;
         let index = at.index.0;
         let mut out = Applied::default();
+        let over = inner.dedup.is_over(index);
         match &entry.command {
+            // That it is done may not have reached the manifest's list of merges.
+            Command::Merge { .. } if over => inner.pending.push(Pending::from(Op::Merged(index))),
+            Command::DropParts { .. } | Command::SetAside { .. } if over => {}
             Command::Write { requests } => {
                 for (ordinal, request) in requests.iter().enumerate() {
                     let written = self.write(&mut inner, index, ordinal as u32, entry, request)?;
@@ -92,15 +96,21 @@ impl Shard {
                 }
             }
             Command::Move(moved) => {
-                out.queued = inner.accept(index, entry.proposed_at.0, moved);
+                out.queued = !over && inner.accept(index, entry.proposed_at.0, moved);
                 out.refused = !out.queued;
             }
             Command::ForgetIds { table, partition: None } => inner.dedup.clear(index, *table),
             Command::ForgetIds { table, partition: Some(name) } => inner.dedup.clear_partition(index, *table, name),
             Command::Rewrite(rewrite) => {
-                out.queued = self.rewrite(&mut inner, index, entry, rewrite);
+                if let Some(t) = inner.tables.get_mut(&rewrite.table) {
+                    t.named = index;
+                }
+                out.queued = !over && self.rewrite(&mut inner, index, entry, rewrite);
                 out.refused = !out.queued;
             }
+        }
+        if out.refused && !over {
+            inner.dedup.pass_over(index);
         }
         Ok(out)
     }
@@ -153,9 +163,6 @@ impl Shard {
     /// Queues a rewrite. False: one of its parts is no more, or will not be.
     fn rewrite(&self, inner: &mut Inner, index: u64, entry: &Entry, rewrite: &Rewrite) -> bool {
         let (parts, taken): (Vec<PartId>, Vec<RowSet>) = rewrite.taken.iter().cloned().unzip();
-        if let Some(t) = inner.tables.get_mut(&rewrite.table) {
-            t.named = index;
-        }
         let live = inner.tables.get(&rewrite.table).filter(|t| t.dropped.is_none());
         let done = live.is_some_and(|t| index < t.staged.max(t.truncated));
         let Some(schema) = live.and_then(Table::schema).cloned() else { return false };

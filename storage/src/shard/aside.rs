@@ -6,13 +6,13 @@
 
 use super::Shard;
 use super::inner::{AsidePart, LostPart, OpenPart, Table};
-use super::jobs::{Change, Taken, later};
+use super::jobs::{Change, Taken};
 use crate::build::merge;
 use crate::check::rows_hash;
-use crate::error::{Error, Result};
+use crate::error::{Error, Result, later};
 use crate::manifest::Op;
 use crate::part::reader::PartReader;
-use olly_types::port::PartInfo;
+use olly_types::port::{PartInfo, Verify};
 use olly_types::{LogIndex, PartId, TableId, TableSchema, UnixNanos};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -84,8 +84,8 @@ impl Shard {
         out
     }
 
-    /// Reads a part through; what is damaged in it is the error. `rows`: they are decoded too, which may find no memory.
-    pub fn verify(&self, part: PartId, rows: bool) -> Result<()> {
+    /// Reads a part through; what is damaged in it is the error.
+    pub fn verify(&self, part: PartId, depth: Verify) -> Result<()> {
         let (reader, lost) = {
             let inner = self.lock();
             let reader = inner.tables.values().find_map(|t| t.parts.get(&part)).map(|p| Arc::clone(&p.reader));
@@ -94,7 +94,7 @@ impl Shard {
         if let Some(e) = lost.or_else(|| reader.as_ref()?.verify_pages().1.into_iter().next()) {
             return Err(e);
         }
-        let Some(reader) = reader.filter(|_| rows) else { return Ok(()) };
+        let Some(reader) = reader.filter(|_| depth == Verify::Rows) else { return Ok(()) };
         let budget = &self.options.budget;
         let _held = budget.reserve(merge::input_bytes(&reader).min(budget.limit()))?;
         let (want, (got, _)) = (reader.footer.hash, rows_hash(&reader).map_err(|e| e.at(&reader.path, 0))?);
@@ -118,16 +118,21 @@ impl Shard {
 
     /// Writes detached parts anew, as parts of the table. What cannot be read stays where it is.
     pub(super) fn attach(&self, job: &Taken, schema: &Arc<TableSchema>, parts: &[PartId]) -> Result<()> {
-        let readers: Vec<Arc<PartReader>> = {
+        let readers: Vec<Option<Arc<PartReader>>> = {
             let inner = self.lock();
-            let aside = inner.tables.get(&job.table).map(|t| &t.aside);
-            let own = |id: &PartId| aside?.get(id).filter(|p| p.label == 0)?.reader.clone();
-            parts.iter().filter_map(own).collect()
+            let Some(t) = inner.tables.get(&job.table) else { return Ok(()) };
+            // An earlier build has done it, and not noted that: what stayed must not be written over what came.
+            if t.parts.keys().chain(t.lost.keys()).chain(t.aside.keys()).any(|id| id.index.0 == job.index) {
+                return Ok(());
+            }
+            let own = |id: &PartId| t.aside.get(id).filter(|p| p.label == 0)?.reader.clone();
+            parts.iter().map(own).collect()
         };
         let (mut built, mut dropped) = (Vec::with_capacity(readers.len()), Vec::with_capacity(readers.len()));
-        for reader in &readers {
-            let id = PartId { group: self.group, index: LogIndex(job.index), ordinal: built.len() as u32 };
-            self.vacate(id)?;
+        for (place, reader) in readers.iter().enumerate() {
+            let Some(reader) = reader else { continue };
+            // Named by its place in the command, whichever others cannot be read.
+            let id = PartId { group: self.group, index: LogIndex(job.index), ordinal: place as u32 };
             match self.merged(id, schema, std::slice::from_ref(reader), None) {
                 Ok(new) => {
                     built.push(new);

@@ -2,6 +2,9 @@
 //!
 //! Invariants: what is remembered is a function of the entries applied, whenever the manifest is written; replaying an entry
 //! gives the decision that was taken when it was first applied, wherever the replay starts.
+//!
+//! Commands about parts are remembered in the same way once they are carried out or refused: when they come again they are
+//! duplicates. Else they would meet the parts as later commands have left them.
 
 use crate::manifest::{IdEntry, Op, State};
 use olly_types::{RequestId, TableId, limits};
@@ -74,6 +77,16 @@ impl Dedup {
         index < self.decided.max(self.listed)
     }
 
+    /// Whether the entry's command about parts was carried out or refused before the start. Earlier builds did not note it.
+    pub fn is_over(&self, index: u64) -> bool {
+        self.refused_before.contains(&(index, 0))
+    }
+
+    /// The entry's command about parts has had no effect, and shall have none in a replay.
+    pub fn pass_over(&mut self, index: u64) {
+        self.refused.push((index, 0));
+    }
+
     /// Whether the request is new; if so it is remembered.
     pub fn accept(&mut self, e: IdEntry) -> bool {
         let place = (e.index, e.ordinal);
@@ -143,8 +156,8 @@ impl Dedup {
     }
 
     /// Operations that bring the manifest up to date, `applied` being the first index not applied yet; and what to tell
-    /// [`Dedup::written`] when they are durable.
-    pub fn ops(&self, applied: u64) -> (Vec<Op>, Written) {
+    /// [`Dedup::written`] when they are durable. `done`: the entry whose command the same edit carries out.
+    pub fn ops(&self, applied: u64, done: Option<u64>) -> (Vec<Op>, Written) {
         let (mut ops, mut fresh) = (Vec::new(), Vec::new());
         let mut windows = Vec::with_capacity(self.windows.len());
         for (table, w) in &self.windows {
@@ -159,7 +172,8 @@ impl Dedup {
         if !fresh.is_empty() {
             ops.push(Op::Ids(fresh));
         }
-        ops.push(Op::Decided(applied.max(self.decided), self.refused.clone()));
+        let refused = self.refused.iter().copied().chain(done.map(|index| (index, 0)));
+        ops.push(Op::Decided(applied.max(self.decided), refused.collect()));
         (ops, Written { windows, refused: self.refused.len() })
     }
 
@@ -210,7 +224,7 @@ mod tests {
 
     /// An edit of the manifest.
     fn save(d: &mut Dedup, state: &mut State, applied: u64, through: u64) {
-        let (ops, written) = d.ops(applied);
+        let (ops, written) = d.ops(applied, None);
         ops.into_iter().chain([Op::Through(through)]).for_each(|op| state.apply(op));
         state.trim();
         d.written(written);

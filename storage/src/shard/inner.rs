@@ -341,9 +341,10 @@ impl Inner {
         through
     }
 
-    /// Parts that a queued job will take away.
+    /// Parts that a queued job will take away. A drop of what is set aside takes none that queries see, whichever it names.
     pub fn busy(&self, table: TableId) -> HashSet<PartId> {
-        self.jobs.iter().filter(|j| j.concerns(table)).flat_map(|j| j.kind.takes()).copied().collect()
+        let takes = |j: &&Job| j.concerns(table) && !matches!(j.kind, JobKind::SetAside { aside: Aside::Drop, .. });
+        self.jobs.iter().filter(takes).flat_map(|j| j.kind.takes()).copied().collect()
     }
 
     /// Whether the rows that wait under a label are to come by a command that was not done yet.

@@ -5,7 +5,7 @@ use super::inner::{AsidePart, Inner, JobKind, OpenPart, Pending};
 use super::types::Lane;
 use crate::build::flush::{Built, FlushSpec, flush};
 use crate::build::merge::{MergeSpec, merge};
-use crate::error::{Error, Result};
+use crate::error::{Error, Result, later};
 use crate::manifest::{Op, PartEntry};
 use crate::memtable::MemBatch;
 use crate::part::reader::PartReader;
@@ -42,14 +42,6 @@ pub(super) struct Change<'a> {
     pub dropped: &'a [PartId],
     /// What waits under this label comes.
     pub claimed: Option<u128>,
-}
-
-/// Without descriptors a part cannot be made or opened now, and nothing has changed: the job is tried again.
-pub(super) fn later(e: Error) -> Error {
-    match e {
-        Error::Disk(e) if e.no_descriptor() => Error::Memory(e.to_string()),
-        e => e,
-    }
 }
 
 impl Shard {
@@ -121,6 +113,7 @@ impl Shard {
     }
 
     fn run(&self, job: &Taken) -> Result<()> {
+        self.vacate(job.index)?;
         match &job.kind {
             JobKind::Persist => self.commit(Some(job.id), Vec::new(), |_| ()),
             JobKind::Flush { schema } => {
@@ -147,14 +140,17 @@ impl Shard {
             }
             JobKind::Merge { schema, parts } => {
                 // A part that is gone makes the command void, on every replica alike.
-                let Some(readers) = self.readers(job.table, parts).filter(|r| r.len() > 1) else { return Ok(()) };
+                let Some(readers) = self.readers(job.table, parts).filter(|r| r.len() > 1) else {
+                    self.lock().dedup.pass_over(job.index);
+                    return Ok(());
+                };
                 let id = PartId { group: self.group, index: LogIndex(job.index), ordinal: 0 };
-                self.vacate(id)?;
                 match self.merged(id, schema, &readers, None) {
                     Ok(built) => self.install(job, Change { built: vec![built], old: parts, ..Change::default() }),
                     Err(e @ (Error::Corrupt { .. } | Error::Rejected(_))) => {
                         tracing::error!(error = %e, group = %self.group, "merge failed; its parts are left as they are");
                         self.set_aside(job.table, &readers, &e);
+                        self.lock().dedup.pass_over(job.index);
                         Ok(())
                     }
                     Err(e) => Err(later(e)),
@@ -169,13 +165,17 @@ impl Shard {
             }
             JobKind::SetAside { aside: Aside::Forget, .. } => {
                 let all = self.aside().into_iter().filter(|(label, part)| *label != 0 && part.table == job.table);
-                let dropped: Vec<PartId> = all.map(|(_, part)| part.id).collect();
+                // Replayed over a manifest of an earlier build it finds what later entries have staged, and will claim.
+                let dropped: Vec<PartId> = all.map(|(_, part)| part.id).filter(|id| id.index.0 < job.index).collect();
                 self.install(job, Change { dropped: &dropped, ..Change::default() })
             }
             JobKind::SetAside { schema, parts, aside: Aside::Attach } => self.attach(job, schema, parts),
             JobKind::Move { from, parts, label } => self.move_parts(job, *from, parts, *label),
             JobKind::Rewrite { schema, parts, taken, rows, staging } => {
-                let Some(readers) = self.readers(job.table, parts) else { return Ok(()) };
+                let Some(readers) = self.readers(job.table, parts) else {
+                    self.lock().dedup.pass_over(job.index);
+                    return Ok(());
+                };
                 let (under, claimed) = match staging {
                     Staging::None => (None, None),
                     Staging::Under(label) => (Some(*label), None),
@@ -189,10 +189,10 @@ impl Shard {
                         if !matches!(e, Error::Corrupt { .. } | Error::Rejected(_)) {
                             return Err(later(e));
                         }
-                        // Who asked for it finds the parts as they were.
+                        // Who asked for it finds the parts as they were, also after a start with the file put back.
                         tracing::error!(error = %e, group = %self.group, "rows were not taken out of a damaged part");
                         self.set_aside(job.table, &readers, &e);
-                        Ok(())
+                        self.commit(Some(job.id), Vec::new(), |_| ())
                     }
                 }
             }
@@ -245,9 +245,7 @@ impl Shard {
         for (reader, taken) in readers.iter().zip(taken) {
             // Of a part that loses all rows nothing is written, so that this works on a full disk.
             if taken.len() < reader.footer.rows {
-                let next = id(built.len());
-                self.vacate(next)?;
-                built.push(self.merged(next, schema, std::slice::from_ref(reader), Some(taken))?);
+                built.push(self.merged(id(built.len()), schema, std::slice::from_ref(reader), Some(taken))?);
             }
         }
         if rows.is_empty() {
@@ -294,8 +292,7 @@ impl Shard {
         let mut opened = Vec::with_capacity(change.built.len());
         let mut ops = Vec::new();
         for b in &change.built {
-            let reader = PartReader::open(&self.env.disk, &self.parts_dir, b.footer.id, &self.options.cache);
-            let reader = reader.map_err(later)?;
+            let reader = self.options.open_part(&self.env.disk, &self.parts_dir, b.footer.id).map_err(later)?;
             let entry = PartEntry {
                 id: b.footer.id,
                 bytes: b.bytes,
@@ -319,8 +316,6 @@ impl Shard {
         if change.under.is_some() {
             ops.push(Op::Staged(job.table, job.index + 1));
         }
-        ops.extend(change.old.iter().map(|id| Op::RemovePart(job.table, *id)));
-        ops.extend(change.dropped.iter().map(|id| Op::RemoveAside(job.table, *id)));
         {
             let inner = self.lock();
             if void(&inner) {
@@ -328,6 +323,11 @@ impl Shard {
                 return self.discard(&change.built);
             }
             if let Some(t) = inner.tables.get(&job.table) {
+                // The manifest removes a part wherever it is: one that has changed sides since it was named must stay there too.
+                let old = change.old.iter().filter(|id| !t.aside.contains_key(*id));
+                ops.extend(old.map(|id| Op::RemovePart(job.table, *id)));
+                let dropped = change.dropped.iter().filter(|id| t.aside.contains_key(*id));
+                ops.extend(dropped.map(|id| Op::RemoveAside(job.table, *id)));
                 ops.extend(t.moves(job.table, &change));
             }
         }
@@ -425,7 +425,10 @@ impl Shard {
             // Earlier changes first: the job's own follow from later commands of the same table only when it was not void.
             let mut edit: Vec<Op> = inner.pending.iter().map(|p| p.op.clone()).collect();
             edit.append(&mut ops);
-            let (ids, written) = inner.dedup.ops(inner.next_index());
+            // Where the log keeps the job's command, a replay must pass over it. (Of flushes the table knows that.)
+            let own = inner.jobs.iter().find(|j| Some(j.id) == job);
+            let own = own.filter(|j| j.index >= through && !matches!(j.kind, JobKind::Flush { .. } | JobKind::Persist));
+            let (ids, written) = inner.dedup.ops(inner.next_index(), own.map(|j| j.index));
             edit.extend(ids);
             edit.push(Op::Through(through));
             (inner.pending.len(), written, through, edit)

@@ -16,6 +16,7 @@ mod needs;
 mod snapshot;
 pub mod types;
 
+pub use crate::part::files::OpenFiles;
 pub use snapshot::{Export, Install};
 pub use types::{
     Applied, FlushMemory, Lane, LogHeld, LogPosition, PartFile, ShardMetrics, ShardOptions, SnapshotMeta, Standing,
@@ -33,8 +34,8 @@ use olly_types::port::{ColumnSize, PartInfo};
 use olly_types::{GroupId, LogIndex, PartId, SchemaVersion, TableId, TableSchema, TenantId, UnixNanos};
 use parking_lot::{Condvar, Mutex, MutexGuard};
 use std::collections::HashMap;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, Ordering};
+use std::sync::{Arc, Weak};
 
 /// The state of a data group on this node.
 pub struct Shard {
@@ -55,7 +56,7 @@ pub struct Shard {
     /// Told when a job has ended.
     ended: Condvar,
     /// Parts that are gone, and whose files somebody may still read.
-    doomed: Mutex<HashMap<PartId, Arc<Doom>>>,
+    doomed: Mutex<HashMap<PartId, (Arc<Doom>, Weak<PartReader>)>>,
 }
 
 /// While it stands no job runs: whoever holds it may replace the parts and their files.
@@ -77,7 +78,7 @@ impl Shard {
         let present: Vec<String> = env.disk.list(&parts_dir)?.into_iter().map(|e| e.name).collect();
         let (path, end) = (manifest.path(), manifest.bytes());
         let inner = Inner::of_state(&manifest.state, |id| {
-            PartReader::open(&env.disk, &parts_dir, id, &options.cache).map_err(|e| {
+            options.open_part(&env.disk, &parts_dir, id).map_err(|e| {
                 let gone = Some(file_name(id)).filter(|name| !present.contains(name));
                 gone.and_then(|name| lost_end(&manifest.state, &path, end, &name, &present)).unwrap_or(e)
             })
@@ -307,6 +308,7 @@ impl Shard {
         m.memtable_oldest = inner.tables.values().filter_map(|t| t.active.oldest()).min();
         m.applied = inner.next_index();
         m.flushed = inner.durable.map_or(0, |p| p.index.0 + 1);
+        m.needed_from = inner.through(None);
         m.disk_full = inner.full.is_some();
         m.remembered_ids = inner.dedup.most();
         m.manifest_bytes = self.manifest_bytes.load(Ordering::Relaxed);
@@ -339,29 +341,38 @@ impl Shard {
     }
 
     /// Removes a part's file once nobody reads it.
-    fn doom(&self, part: &PartReader) {
+    fn doom(&self, part: &Arc<PartReader>) {
         part.doom.set(true);
         let mut doomed = self.doomed.lock();
-        doomed.retain(|_, doom| Arc::strong_count(doom) > 1);
-        doomed.insert(part.footer.id, Arc::clone(&part.doom));
+        doomed.retain(|_, (doom, _)| Arc::strong_count(doom) > 1);
+        doomed.insert(part.footer.id, (Arc::clone(&part.doom), Arc::downgrade(part)));
     }
 
-    /// Leaves a file of the part's name alone, whoever reads the one that was doomed: another takes its place.
-    fn spare(&self, part: PartId) {
-        if let Some(doom) = self.doomed.lock().remove(&part) {
-            doom.set(false);
+    /// Leaves a file of the part's name alone, for another takes its place: who reads the one that was doomed holds it open from now
+    /// on.
+    fn spare(&self, part: PartId) -> Result<()> {
+        let mut doomed = self.doomed.lock();
+        let Some((doom, reader)) = doomed.get(&part) else { return Ok(()) };
+        if let Some(reader) = reader.upgrade() {
+            reader.file.keep()?;
         }
-    }
-
-    /// Frees the name of a part that is made once more, as after a snapshot from before its merge: who still reads the old
-    /// file keeps it, without a name.
-    fn vacate(&self, part: PartId) -> Result<()> {
-        let Some(doom) = self.doomed.lock().remove(&part) else { return Ok(()) };
         doom.set(false);
-        match self.env.disk.remove(&disk::join(&self.parts_dir, &file_name(part))) {
-            Err(e) if !e.is_not_found() => Err(e.into()),
-            _ => Ok(()),
+        doomed.remove(&part);
+        Ok(())
+    }
+
+    /// Frees the names of the parts of a log entry, which are made once more after a snapshot from before it: who still reads an
+    /// old file keeps it, without a name.
+    fn vacate(&self, index: u64) -> Result<()> {
+        let parts: Vec<PartId> = self.doomed.lock().keys().filter(|part| part.index.0 == index).copied().collect();
+        for part in parts {
+            self.spare(part)?;
+            match self.env.disk.remove(&disk::join(&self.parts_dir, &file_name(part))) {
+                Err(e) if !e.is_not_found() => return Err(e.into()),
+                _ => {}
+            }
         }
+        Ok(())
     }
 
     /// Remembers an error after which nothing may go on.

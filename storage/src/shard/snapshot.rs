@@ -14,7 +14,7 @@ use crate::part::writer::file_name;
 use crate::part::{hash, source};
 use olly_env::{File, Open, disk};
 use olly_types::{PartId, TableSchema};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
@@ -50,7 +50,10 @@ pub struct Install<'a> {
     state: State,
     /// Part files that must be written before [`Install::commit`].
     pub missing: Vec<PartFile>,
-    files: BTreeMap<PartId, Arc<dyn File>>,
+    /// Those that were begun.
+    files: BTreeSet<PartId>,
+    /// The only one that is open: they may be more than the process has descriptors. The others are synced.
+    writing: Option<(PartId, Arc<dyn File>)>,
     _still: Still<'a>,
 }
 
@@ -126,7 +129,7 @@ impl Shard {
                 }
             }
         }
-        Ok(Install { shard: self, state, missing, files: BTreeMap::new(), _still: still })
+        Ok(Install { shard: self, state, missing, files: BTreeSet::new(), writing: None, _still: still })
     }
 
     /// Tables with parts that cannot be read at all, and why.
@@ -186,14 +189,24 @@ impl Install<'_> {
         if offset.saturating_add(bytes.len() as u64) > wanted.bytes {
             return Err(Error::damaged(format!("a part of {} bytes", wanted.bytes), "more").at(&file_name(id), offset));
         }
-        let disk = &self.shard.env.disk;
-        if !self.files.contains_key(&id) {
-            let file = disk.open(&incoming(&self.shard.parts_dir, id), Open::REPLACE)?;
-            self.files.insert(id, file);
+        if self.writing.as_ref().is_none_or(|(open, _)| *open != id) {
+            self.close().map_err(|e| self.shard.fatal(e))?;
+            let how = if self.files.contains(&id) { Open::WRITE } else { Open::REPLACE };
+            self.writing = Some((id, self.shard.env.disk.open(&incoming(&self.shard.parts_dir, id), how)?));
+            self.files.insert(id);
         }
-        if let Some(file) = self.files.get(&id) {
+        if let Some((_, file)) = &self.writing {
             file.write_at(offset, bytes)?;
         }
+        Ok(())
+    }
+
+    /// Syncs and closes the file that is being written.
+    fn close(&mut self) -> Result<()> {
+        if let Some((_, file)) = &self.writing {
+            file.sync_all()?;
+        }
+        self.writing = None;
         Ok(())
     }
 
@@ -207,28 +220,33 @@ impl Install<'_> {
     fn take_over(&mut self) -> Result<()> {
         let shard = self.shard;
         let disk = &shard.env.disk;
-        for file in self.files.values() {
-            file.sync_all()?;
-        }
+        self.close()?;
         let mut manifest = shard.manifest.lock();
+        let (present, leaving) = {
+            let inner = shard.lock();
+            let named = |r: &Arc<PartReader>| (r.footer.id, Arc::clone(r));
+            let present: BTreeMap<_, _> = inner.tables.values().flat_map(|t| t.readers()).map(named).collect();
+            let leaving: BTreeMap<_, _> = inner.pending.iter().filter_map(|p| p.doom.as_ref()).map(named).collect();
+            (present, leaving)
+        };
         for f in &self.missing {
-            if !self.files.contains_key(&f.id) {
+            if !self.files.contains(&f.id) {
                 return Err(unknown(f.id));
             }
             // A merge here took it before, and somebody still reads the file: that one goes with the name.
-            shard.spare(f.id);
+            shard.spare(f.id)?;
+            // So does one that is not doomed yet.
+            if let Some(reader) = present.get(&f.id).or_else(|| leaving.get(&f.id)) {
+                reader.file.keep()?;
+            }
             disk.rename(&incoming(&shard.parts_dir, f.id), &disk::join(&shard.parts_dir, &file_name(f.id)))?;
         }
         disk.sync_dir(&shard.parts_dir)?;
-        let present: BTreeMap<PartId, Arc<PartReader>> = {
-            let inner = shard.lock();
-            inner.tables.values().flat_map(|t| t.readers()).map(|r| (r.footer.id, Arc::clone(r))).collect()
-        };
         let received = |id: PartId| self.missing.iter().any(|f| f.id == id);
         let next = Inner::of_state(&self.state, |id| match present.get(&id).filter(|_| !received(id)) {
             Some(reader) => Ok(Arc::clone(reader)),
             None => {
-                let reader = PartReader::open(disk, &shard.parts_dir, id, &shard.options.cache)?;
+                let reader = shard.options.open_part(disk, &shard.parts_dir, id)?;
                 match reader.verify_pages().1.into_iter().next() {
                     Some(e) => Err(e),
                     None => Ok(reader),
@@ -263,7 +281,7 @@ impl Install<'_> {
 impl Drop for Install<'_> {
     fn drop(&mut self) {
         // Left over where the commit was not reached; the next open would remove them too.
-        for id in self.files.keys() {
+        for id in &self.files {
             let path = incoming(&self.shard.parts_dir, *id);
             if self.shard.env.disk.exists(&path).unwrap_or(false) {
                 let _ = self.shard.env.disk.remove(&path);

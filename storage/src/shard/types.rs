@@ -1,6 +1,9 @@
 //! The words in which a shard speaks with the Raft state machine above it.
 
 use crate::cache::PageCache;
+use crate::part::files::OpenFiles;
+use crate::part::reader::PartReader;
+use olly_env::Disk;
 use olly_types::budget::{Budget, Exceeded, Reservation};
 use olly_types::port::Written;
 use olly_types::{GroupId, LogIndex, PartId, TableSchema, limits};
@@ -55,6 +58,8 @@ pub struct ShardOptions {
     pub memtables: Arc<Budget>,
     /// Shared between shards; a child of `budget`.
     pub cache: Arc<PageCache>,
+    /// The part files that are open; shared between shards.
+    pub files: Arc<OpenFiles>,
     /// What flushes work with; shared between shards.
     pub flushes: FlushMemory,
     /// A table's memtable is flushed when it holds this much.
@@ -103,6 +108,7 @@ impl ShardOptions {
             memtable_bytes: limits::MEMTABLE_BYTES.min(ShardOptions::largest_memtable(total)),
             memtables,
             cache,
+            files: OpenFiles::new(limits::OPEN_PART_FILES),
             flush_age_seconds: limits::FLUSH_AGE_SECONDS,
             held_bytes: limits::WAL_HELD_BYTES,
             granule_rows: 8192,
@@ -111,6 +117,11 @@ impl ShardOptions {
             merge_memory: total / 100 * limits::MERGE_PERCENT,
             reserved_disk_bytes: limits::DISK_RESERVED_BYTES,
         }
+    }
+
+    /// Opens a part with the node's cache, and among its open files.
+    pub(super) fn open_part(&self, disk: &Arc<dyn Disk>, dir: &str, id: PartId) -> crate::Result<Arc<PartReader>> {
+        PartReader::open(disk, dir, id, &self.cache, &self.files)
     }
 
     /// Rows of a granule in a part of `rows` rows: what the table's `index_granularity` asks for, where that is less than
@@ -213,6 +224,8 @@ pub struct ShardMetrics {
     /// First index not applied, and first index that the log must keep.
     pub applied: u64,
     pub flushed: u64,
+    /// What `flushed` would be if the manifest were written now.
+    pub needed_from: u64,
     pub manifest_bytes: u64,
     /// Request ids of the table that has the most.
     pub remembered_ids: u64,

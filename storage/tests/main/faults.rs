@@ -11,28 +11,28 @@ use olly_types::rows::RowSet;
 use olly_types::{GroupId, PartId, TableSchema};
 use std::sync::Arc;
 
-fn env(disk: &SimDisk) -> Env {
+pub fn env(disk: &SimDisk) -> Env {
     Env::sim_with(1, Arc::new(disk.clone()), Arc::new(SimClock::new()))
 }
 
-fn rows(range: std::ops::Range<u64>) -> Vec<Vec<olly_types::Value>> {
+pub fn rows(range: std::ops::Range<u64>) -> Vec<Vec<olly_types::Value>> {
     range.map(log_row).collect()
 }
 
-fn rewrite(table: &Arc<TableSchema>, part: PartId, taken: &[u64], new: &[Vec<olly_types::Value>]) -> Rewrite {
+pub fn rewrite(table: &Arc<TableSchema>, part: PartId, taken: &[u64], new: &[Vec<olly_types::Value>]) -> Rewrite {
     let mut set = RowSet::default();
     taken.iter().for_each(|row| set.insert(*row));
     let section = Section { table: table.id, schema_version: table.version, batch: batch(table, new) };
     Rewrite { table: table.id, taken: vec![(part, set)], rows: vec![section], staging: Staging::None }
 }
 
-fn staged(table: &Arc<TableSchema>, staging: Staging, new: &[Vec<olly_types::Value>]) -> Command {
+pub fn staged(table: &Arc<TableSchema>, staging: Staging, new: &[Vec<olly_types::Value>]) -> Command {
     let section = Section { table: table.id, schema_version: table.version, batch: batch(table, new) };
     let rows = if new.is_empty() { Vec::new() } else { vec![section] };
     Command::Rewrite(Rewrite { table: table.id, taken: Vec::new(), rows, staging })
 }
 
-fn moved(from: &TableSchema, part: PartId, into: &TableSchema, label: u128) -> Command {
+pub fn moved(from: &TableSchema, part: PartId, into: &TableSchema, label: u128) -> Command {
     Command::Move(Move { from: from.id, parts: vec![part], into: into.id, label })
 }
 
@@ -406,4 +406,105 @@ fn a_manifest_that_lost_its_end_is_named_and_not_the_part_that_it_still_names() 
         assert!(named.iter().all(|w| e.message.contains(w)), "{e}");
         assert!(disk.files().contains(&"groups/1/parts/9-0.part".to_string()));
     }
+}
+
+/// A log with two parts of the first table, `4-0` and `6-0`, and then `more`. A row of a third stays in memory, so that each start
+/// replays all of it.
+fn held_back(more: Vec<Command>) -> Vec<Entry> {
+    let (table, idle) = (logs(1), logs(3));
+    let first = [
+        Command::RegisterSchema(table.clone()),
+        Command::RegisterSchema(idle.clone()),
+        write(&idle, None, &rows(0..1)),
+        write(&table, None, &rows(0..100)),
+        Command::Flush { table: table.id },
+        write(&table, None, &rows(100..200)),
+        Command::Flush { table: table.id },
+    ];
+    first.into_iter().chain(more).enumerate().map(|(i, c)| entry(0, i as u64, c)).collect()
+}
+
+fn made_by(index: u64) -> PartId {
+    PartId { group: GroupId(1), index: olly_types::LogIndex(index), ordinal: 0 }
+}
+
+#[test]
+fn a_start_that_is_replayed_forgets_nothing_that_was_staged_after_it() {
+    let (table, e) = (logs(1), env(&SimDisk::new()));
+    let claim = Rewrite { staging: Staging::Claim(2), ..rewrite(&table, made_by(4), &[0], &rows(400..401)) };
+    let log = held_back(vec![
+        staged(&table, Staging::Under(1), &rows(900..910)),
+        Command::SetAside { table: table.id, parts: Vec::new(), aside: Aside::Forget },
+        staged(&table, Staging::Under(2), &rows(200..400)),
+        Command::Rewrite(claim),
+    ]);
+    // The claim is in the log, and its job not done.
+    drop(replay(&e, &log[..log.len() - 1]).unwrap());
+    let shard = replay(&e, &log).unwrap();
+    assert_eq!(ordered(read(&shard, 0, &table)), ordered(rows(1..401)));
+    assert!(shard.aside().is_empty());
+}
+
+#[test]
+fn a_part_that_stayed_detached_does_not_take_the_name_of_one_that_came() {
+    for (damaged, came) in [("4-0", 100..200), ("6-0", 0..100)] {
+        let (table, disk) = (logs(1), SimDisk::new());
+        let both = |aside| Command::SetAside { table: table.id, parts: vec![made_by(4), made_by(6)], aside };
+        let log = held_back(vec![both(Aside::Detach), both(Aside::Attach)]);
+        drop(replay(&env(&disk), &log[..log.len() - 1]).unwrap());
+        assert!(disk.flip_bit(&format!("groups/1/parts/{damaged}.part"), 200, 3));
+        for _ in 0..3 {
+            let shard = replay(&env(&disk), &log).unwrap();
+            assert_eq!(ordered(read(&shard, 0, &table)), ordered(rows(came.clone())), "{damaged}");
+            assert_eq!(shard.aside().len(), 1);
+        }
+    }
+}
+
+#[test]
+fn a_part_that_has_changed_sides_since_it_was_named_stays() {
+    let (from, into, e) = (logs(1), logs(2), env(&SimDisk::new()));
+    let log = held_back(vec![
+        Command::RegisterSchema(into.clone()),
+        staged(&into, Staging::Under(1), &rows(0..100)),
+        // The statement is cancelled while its move is on the way into the log, and drops what it has staged.
+        moved(&from, made_by(4), &into, 1),
+        Command::SetAside { table: into.id, parts: vec![made_by(8)], aside: Aside::Drop },
+        // A part expires while it is detached.
+        Command::SetAside { table: from.id, parts: vec![made_by(6)], aside: Aside::Detach },
+        Command::DropParts { table: from.id, parts: vec![made_by(6)] },
+    ]);
+    for _ in 0..2 {
+        let shard = replay(&e, &log).unwrap();
+        assert_eq!(ordered(read(&shard, 0, &into)), ordered(rows(0..100)));
+        assert_eq!((read(&shard, 0, &from).len(), shard.aside().len()), (0, 1));
+    }
+}
+
+#[test]
+fn a_drop_that_came_too_late_does_not_take_the_part_when_it_is_detached() {
+    let (table, e) = (logs(1), env(&SimDisk::new()));
+    let own = |aside| Command::SetAside { table: table.id, parts: vec![made_by(7)], aside };
+    let log = held_back(vec![
+        staged(&table, Staging::Under(1), &rows(200..300)),
+        staged(&table, Staging::Claim(1), &[]),
+        own(Aside::Drop),
+        own(Aside::Detach),
+    ]);
+    for _ in 0..2 {
+        let shard = replay(&e, &log).unwrap();
+        assert_eq!((read(&shard, 0, &table).len(), shard.aside().len()), (200, 1));
+    }
+}
+
+#[test]
+fn a_rewrite_that_failed_is_not_done_when_the_file_is_put_back() {
+    let (table, disk) = (logs(1), SimDisk::new());
+    let log = held_back(vec![Command::Rewrite(rewrite(&table, made_by(4), &[0], &rows(400..401)))]);
+    drop(replay(&env(&disk), &log[..log.len() - 1]).unwrap());
+    assert!(disk.flip_bit("groups/1/parts/4-0.part", 200, 3));
+    drop(replay(&env(&disk), &log).unwrap());
+    assert!(disk.flip_bit("groups/1/parts/4-0.part", 200, 3));
+    let shard = replay(&env(&disk), &log).unwrap();
+    assert_eq!(ordered(read(&shard, 0, &table)), ordered(rows(0..200)));
 }

@@ -4,8 +4,10 @@
 use crate::common::*;
 use olly_env::sim::{Gated, SimClock, SimDisk};
 use olly_env::{Env, Priority};
+use olly_storage::cache::PageCache;
 use olly_storage::check::check_group;
-use olly_storage::shard::{Export, Lane, Shard};
+use olly_storage::shard::{Export, Lane, OpenFiles, PartFile, Shard, ShardOptions};
+use olly_types::budget::Budget;
 use olly_types::command::{Command, Entry};
 use olly_types::{GroupId, LogIndex, PartId, TableSchema, TenantId};
 use std::sync::Arc;
@@ -103,6 +105,38 @@ fn a_part_that_is_merged_again_outlives_who_reads_the_old_one() {
     let shard = open(&env(&disk));
     assert_eq!(parts(&shard), [5]);
     assert_eq!(ordered(read(&shard, 0, &table)), ordered((0..90).map(log_row).collect()));
+}
+
+#[test]
+fn who_reads_old_parts_needs_no_open_file_of_them() {
+    let (table, disk) = (logs(1), SimDisk::new());
+    let log = log(&table);
+    let files = OpenFiles::new(1);
+    // Without a cache every read goes to a file.
+    let cache = Arc::new(PageCache::new(Budget::root(1)));
+    let options = ShardOptions { files: Arc::clone(&files), cache, ..options() };
+    let shard = Shard::open(&env(&disk), "groups/1", GroupId(1), options).unwrap();
+    let whole = |export: &Export| {
+        let read = |file: &PartFile| {
+            let mut bytes = vec![0; file.bytes as usize];
+            assert_eq!(export.read(file.id, 0, &mut bytes).unwrap(), bytes.len());
+            bytes
+        };
+        export.files.iter().map(read).collect::<Vec<_>>()
+    };
+    flushed(&shard, &log);
+    let old = shard.export().unwrap().unwrap();
+    let bytes = whole(&old);
+    run_all(&shard);
+    assert_eq!(parts(&shard), [5]);
+    assert!(whole(&old) == bytes, "merged away");
+    // Their names go to the files that come, and with those when they are merged.
+    install(&shard, &sent(&log));
+    run_all(&shard);
+    assert_eq!(parts(&shard), [5]);
+    assert_eq!(ordered(read(&shard, 0, &table)), ordered((0..90).map(log_row).collect()));
+    assert!(whole(&old) == bytes, "without a name");
+    assert_eq!(files.fill(), (1, 1));
 }
 
 #[test]

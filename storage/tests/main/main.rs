@@ -9,5 +9,6 @@ mod incoming;
 mod lanes;
 mod memory;
 mod needs;
+mod replays;
 mod rewrites;
 mod shard;

@@ -3,7 +3,7 @@
 use crate::common::*;
 use olly_env::Env;
 use olly_types::command::{Command, Entry, Rewrite, Section, Staging};
-use olly_types::port::{Access, ScanColumn, ScanRequest, TableSnapshot};
+use olly_types::port::{Access, ScanColumn, ScanRequest, TableSnapshot, Verify};
 use olly_types::rows::{Place, RowSet};
 use olly_types::{ColumnId, PartId, TenantId, Value};
 use std::collections::BTreeMap;
@@ -70,7 +70,7 @@ fn rows_go_and_others_come_at_once() {
     assert_eq!(ordered(read(&shard, 0, &table)), want);
     assert_eq!(ordered(read(&shard, 7, &table)), ordered(rows(0..700)), "another tenant's rows");
     for part in places(&*shard.snapshot(TenantId(0), table.id).unwrap(), |_| true).into_keys() {
-        shard.verify(part, true).unwrap();
+        shard.verify(part, Verify::Rows).unwrap();
     }
     // Who reads goes on with what it had.
     assert_eq!(places(&*before, |_| true).values().map(RowSet::len).sum::<u64>(), 3000);

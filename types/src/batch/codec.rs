@@ -127,7 +127,7 @@ pub(super) fn decode(input: &mut Input<'_>, data: &DataType, rows: usize) -> Res
     let nulls = match input.u8()? {
         NO_NULLS => None,
         NULLS => {
-            input.room(rows, 1)?;
+            input.room(rows.div_ceil(8), 1)?;
             let mut valid = BooleanBufferBuilder::new(rows);
             unpack(input, rows, 1, |bit| valid.append(bit == 1))?;
             Some(NullBuffer::new(valid.finish()))

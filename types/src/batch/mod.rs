@@ -240,6 +240,16 @@ pub(crate) mod tests {
         assert!(Batch::decode(&schema, &bytes).is_err());
     }
 
+    /// Each of many nested tuples may have them, and `SAFE_BYTES` does not count them.
+    #[test]
+    fn nulls_are_paid_for_by_their_bits() {
+        let array: ArrayRef = std::sync::Arc::new(arrow::array::UInt8Array::new_null(800));
+        let mut bytes = Vec::new();
+        codec::encode(&mut bytes, &array, &mut Vec::new()).unwrap();
+        let back = codec::decode(&mut Input::new(&bytes, 1000), array.data_type(), 800).unwrap();
+        assert_eq!(back.null_count(), 800);
+    }
+
     #[test]
     fn a_block_that_could_not_be_read_back_is_refused() {
         use arrow::array::{AsArray, DictionaryArray, ListArray, UInt32Array};

@@ -287,6 +287,16 @@ impl Type {
     pub fn in_session_zone(&self) -> Type {
         self.with_zones(&|zone| zone.clone().filter(|z| **z != *SERVER_ZONE))
     }
+    /// Whether `is` holds for the type, or for that of an element at any depth.
+    pub fn is_or_holds(&self, is: fn(&Type) -> bool) -> bool {
+        is(self)
+            || match self.base() {
+                Type::Array(item) => item.is_or_holds(is),
+                Type::Map(key, value) => key.is_or_holds(is) || value.is_or_holds(is),
+                Type::Tuple(elements) => elements.iter().any(|(_, own)| own.is_or_holds(is)),
+                _ => false,
+            }
+    }
     /// Digits of a decimal's or ticks' scale, where the carrier is a scaled integer.
     pub fn scale(&self) -> Option<u8> {
         match self {
