@@ -88,13 +88,19 @@ async fn json_that_is_nested_too_deeply_is_refused_by_record() {
 }
 
 #[tokio::test]
-async fn json_of_another_signal_gets_a_warning() {
+async fn json_of_another_signal_or_shape_gets_a_warning() {
     let (store, service) = service().await;
     let own = format!(r#""resourceLogs":[{{"scopeLogs":[{{"logRecords":[{{"timeUnixNano":"{NOW}"}}]}}]}}]"#);
     for (json, path) in [
         (r#"{"resourceSpans":[{}]}"#.to_string(), Some("go to /v1/traces")),
         (format!(r#"{{{own},"resource_metrics":[{{}}]}}"#), Some("go to /v1/metrics")),
-        (r#"{"later":1,"resourceLogs":[{"resourceSpans":[]}]}"#.to_string(), None),
+        (
+            r#"{"logs":[{}]}"#.to_string(),
+            Some("`logs` is no field of ExportLogsServiceRequest, which has resourceLogs"),
+        ),
+        (r#"{"resourceLogs":[{"resourceSpans":[]}]}"#.to_string(), Some("which has resource, scopeLogs, schemaUrl")),
+        (format!(r#"{{"later":1,{own}}}"#), None),
+        (r#"{"resourceLogs":[]}"#.to_string(), None),
     ] {
         let (parts, body, _) = send(&service.http_router(), post("application/json", json)).await;
         let body = String::from_utf8_lossy(&body).into_owned();
@@ -104,7 +110,7 @@ async fn json_of_another_signal_gets_a_warning() {
             None => assert_eq!(body, "{}"),
         }
     }
-    assert_eq!(store.rows("otel_logs").len(), 1);
+    assert_eq!(store.rows("otel_logs").len(), 2);
 }
 
 #[tokio::test]

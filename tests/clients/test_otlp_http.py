@@ -185,7 +185,8 @@ def test_malformed_bodies(server):
 
 
 def test_wrong_content_type_and_method(server):
-    assert post(server, "/v1/logs", b"x", {"Content-Type": "text/plain"})[0] == 415
+    status, body, _ = post(server, "/v1/logs", b"x", {"Content-Type": "text/plain"})
+    assert (status, json.loads(body)["message"]) == (415, 'content type "text/plain" is not supported (application/x-protobuf and application/json are)')
     assert post(server, "/v1/logs", None, method="GET")[0] == 405
     assert post(server, "/v1/nothing", b"")[0] == 404
 
@@ -209,6 +210,20 @@ def test_records_out_of_time_are_partial_success(server, service):
     answer = ExportLogsServiceResponse.FromString(body)
     assert answer.partial_success.rejected_log_records == 2 and answer.partial_success.error_message
     assert count(server, service) == 2
+
+
+def test_seconds_for_nanoseconds_are_plain_to_see(server, service):
+    _, body, _ = post(server, "/v1/logs", logs(service, 1767225600, 1767225601).SerializeToString())
+    assert ExportLogsServiceResponse.FromString(body).partial_success.error_message == (
+        "2 rejected: the time is older than the retention of the table (the first has 1767225600 nanoseconds since 1970: 1970-01-01 00:00:01 UTC)")
+
+
+def test_a_severity_beyond_a_byte_is_none(server, service):
+    request = logs(service, *[time.time_ns()] * 3)
+    for record, number in zip(request.resource_logs[0].scope_logs[0].log_records, (255, 273, -1)):
+        record.severity_number = number
+    assert post(server, "/v1/logs", request.SerializeToString())[:2] == (200, b"")
+    assert server.query(f"SELECT SeverityNumber FROM default.otel_logs WHERE ServiceName = '{service}' ORDER BY 1") == "0\n0\n255\n"
 
 
 def test_browsers_may_send(server):

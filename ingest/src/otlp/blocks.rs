@@ -163,7 +163,7 @@ impl<'m, B: BlockBuilder> Splitter<'m, B> {
         let reason = frame.refuses(nanos).or_else(|| self.new_day(nanos));
         match reason {
             None => self.done.accepted += 1,
-            Some(reason) => self.done.rejections.add(reason, 1),
+            Some(reason) => self.done.rejections.add_timed(reason, nanos),
         }
         reason.is_none()
     }

@@ -43,6 +43,20 @@ impl Message {
     }
 }
 
+impl FieldDef {
+    /// Its key in JSON.
+    pub fn key(&self) -> std::string::String {
+        let mut words = self.name.split('_');
+        let mut key = words.next().unwrap_or_default().to_string();
+        for word in words {
+            let mut letters = word.chars();
+            key.extend(letters.next().map(|first| first.to_ascii_uppercase()));
+            key.push_str(letters.as_str());
+        }
+        key
+    }
+}
+
 fn is_camel_of(name: &str, key: &str) -> bool {
     let mut key = key.bytes();
     let mut upper = false;

@@ -12,8 +12,20 @@ use serde::de::{Deserialize, DeserializeSeed, Deserializer, Error, IgnoredAny, M
 use serde_json::value::RawValue;
 use std::fmt;
 
-/// The protobuf form of a JSON body, and another signal whose records it has: these are ignored as all unknown keys are.
-pub fn to_protobuf(signal: Signal, body: &[u8]) -> Result<(Vec<u8>, Option<Signal>), DecodeError> {
+/// Keys of a body that are no fields: ignored as the protocol wants, though their sender may have meant something by them.
+#[derive(Clone, Debug, Default)]
+pub struct Ignored {
+    /// The first other signal whose key the outermost object has.
+    pub signal: Option<Signal>,
+    /// The first of all, in words, with those that may stand in its place.
+    pub first: Option<String>,
+}
+
+/// Characters of an unknown key that its sender is told.
+const KEY_CHARS: usize = 100;
+
+/// The protobuf form of a JSON body, and what it leaves out.
+pub fn to_protobuf(signal: Signal, body: &[u8]) -> Result<(Vec<u8>, Ignored), DecodeError> {
     let message = request_of(signal);
     let mut out = Out { bytes: Vec::with_capacity(body.len() / 2), ..Out::default() };
     let mut json = serde_json::Deserializer::from_slice(body);
@@ -37,8 +49,7 @@ struct Out {
     named: bool,
     /// Objects and arrays that are open.
     depth: usize,
-    /// The first other signal whose key the outermost object has.
-    ignored: Option<Signal>,
+    ignored: Ignored,
 }
 
 /// An AnyValue takes up to four levels to the next one in it: `{"kvlistValue":{"values":[{"value":`. serde_json opens 127.
@@ -127,10 +138,20 @@ impl Visitor<'_> for KeySeed<'_> {
     }
     fn visit_str<E: Error>(self, key: &str) -> Result<Self::Value, E> {
         let field = self.message.field_of_key(key);
-        if field.is_none() && self.out.depth == 1 && self.out.ignored.is_none() {
-            self.out.ignored = Signal::ALL.into_iter().find(|other| request_of(*other).field_of_key(key).is_some());
+        if field.is_some() {
+            return Ok(field);
         }
-        Ok(field)
+        let ignored = &mut self.out.ignored;
+        if self.out.depth == 1 && ignored.signal.is_none() {
+            ignored.signal = Signal::ALL.into_iter().find(|other| request_of(*other).field_of_key(key).is_some());
+        }
+        if ignored.first.is_none() {
+            let key: String = key.chars().take(KEY_CHARS).collect();
+            let known: Vec<String> = self.message.fields.iter().map(FieldDef::key).collect();
+            ignored.first =
+                Some(format!("`{key}` is no field of {}, which has {}", self.message.name, known.join(", ")));
+        }
+        Ok(None)
     }
 }
 

@@ -102,7 +102,8 @@ fn read<'a>(context: &Context, bytes: &'a [u8], scratch: &mut Scratch) -> Result
                 Ok(())
             }
             2 => {
-                // Beyond what the column holds is no severity: 0, as where there is none.
+                // Beyond what the column holds is no severity: 0, as where there is none. The Collector's exporter keeps the lowest
+                // byte, which makes an ERROR of 273.
                 record.severity_number = u8::try_from(f.varint()?).unwrap_or(0);
                 Ok(())
             }

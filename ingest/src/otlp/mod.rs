@@ -14,7 +14,7 @@ mod traces;
 mod wire;
 
 pub use blocks::{Block, Decoded, Frame, TableRows, request_id};
-pub use json::to_protobuf as json_to_protobuf;
+pub use json::{Ignored, to_protobuf as json_to_protobuf};
 pub use reject::{Reason, Rejections};
 pub use wire::Malformed;
 

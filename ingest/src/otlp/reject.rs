@@ -2,6 +2,7 @@
 
 use super::wire::Malformed;
 use olly_types::port::Violation;
+use olly_types::text::Civil;
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
@@ -92,6 +93,8 @@ impl From<Malformed> for Fault {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Rejections {
     counts: [u64; Reason::ALL.len()],
+    /// The time of the first one, in nanoseconds, where that is the reason.
+    times: [Option<i64>; Reason::ALL.len()],
     /// Those of [`Reason::Constraint`], each with its table.
     constraints: BTreeSet<String>,
 }
@@ -100,6 +103,13 @@ impl Rejections {
     pub fn add(&mut self, reason: Reason, rows: u64) {
         if let Some(n) = self.counts.get_mut(reason as usize) {
             *n += rows;
+        }
+    }
+    /// One that is refused for its time. The sender is told how that was read: seconds sent for nanoseconds are in 1970.
+    pub fn add_timed(&mut self, reason: Reason, nanos: i64) {
+        self.add(reason, 1);
+        if let Some(first) = self.times.get_mut(reason as usize) {
+            *first = first.or(Some(nanos));
         }
     }
     pub fn add_violation(&mut self, Violation { table, constraint, rows }: Violation) {
@@ -119,6 +129,12 @@ impl Rejections {
             let n = self.count(reason);
             if n > 0 {
                 let _ = write!(out, "{}{n} rejected: {}", if out.is_empty() { "" } else { "; " }, reason.text());
+            }
+            if let Some(nanos) = self.times.get(reason as usize).copied().flatten() {
+                let Civil { year, month, day, hour, minute, second } =
+                    Civil::from_seconds(nanos.div_euclid(1_000_000_000));
+                let time = format!("{year}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02} UTC");
+                let _ = write!(out, " (the first has {nanos} nanoseconds since 1970: {time})");
             }
             for constraint in self.constraints.iter().filter(|_| reason == Reason::Constraint) {
                 let _ = write!(out, " ({constraint})");

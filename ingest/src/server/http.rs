@@ -76,7 +76,11 @@ impl OtlpService {
         let _in_flight = self.inner.metrics.begin();
         let peer = peer_of(request.extensions());
         let Some(syntax) = syntax_of(request.headers()) else {
-            let text = format!("the content type is neither {PROTOBUF} nor {JSON}");
+            let came = match request.headers().get(header::CONTENT_TYPE) {
+                Some(value) => format!("content type {value:?}"),
+                None => "a request without a content type".to_string(),
+            };
+            let text = format!("{came} is not supported ({PROTOBUF} and {JSON} are)");
             let failure =
                 Failure::malformed(text).with(StatusCode::UNSUPPORTED_MEDIA_TYPE, tonic::Code::InvalidArgument);
             self.refused(signal, peer, &failure);
@@ -165,15 +169,23 @@ pub(super) fn response_message(signal: Signal, accepted: &Accepted) -> Vec<u8> {
     }
 }
 
+/// What the sender of JSON would miss otherwise: it is at the wrong path, or all that it has sent is under unknown keys.
+fn warning(signal: Signal, accepted: &Accepted) -> Option<String> {
+    if let Some(other) = accepted.ignored.signal.map(Signal::name) {
+        let own = signal.name();
+        return Some(format!("the {other} in this request are not stored: they go to /v1/{other}, not to /v1/{own}"));
+    }
+    let first = accepted.ignored.first.as_ref().filter(|_| accepted.rows == 0 && accepted.rejections.total() == 0)?;
+    Some(format!("no {} were found in this request: {first}", signal.name()))
+}
+
 fn response_json(signal: Signal, accepted: &Accepted) -> Vec<u8> {
     let rejected = accepted.rejections.total();
-    if rejected == 0 && accepted.ignored.is_none() {
+    // With nothing rejected, a partial success is OTLP's way to warn.
+    let warning = warning(signal, accepted);
+    if rejected == 0 && warning.is_none() {
         return b"{}".to_vec();
     }
-    // With nothing rejected, a partial success is OTLP's way to warn.
-    let warning = accepted.ignored.map(Signal::name).map(|other| {
-        format!("the {other} in this request are not stored: they go to /v1/{other}, not to /v1/{}", signal.name())
-    });
     let told: Vec<String> = (rejected > 0).then(|| accepted.rejections.message()).into_iter().chain(warning).collect();
     let message = told.join("; ");
     let field = match signal {

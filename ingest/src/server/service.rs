@@ -7,7 +7,7 @@ use super::failure::Failure;
 use super::refusals::Refusals;
 use crate::auth::Authenticator;
 use crate::counters::{IngestMetrics, Outcome};
-use crate::otlp::{self, Frame, Rejections, Signal};
+use crate::otlp::{self, Frame, Ignored, Rejections, Signal};
 use crate::schema::{self, Retention, ensure_schema};
 use bytes::Bytes;
 use olly_types::budget::{Budget, Reservation};
@@ -51,8 +51,8 @@ impl Default for Config {
 pub struct Accepted {
     pub rows: u64,
     pub rejections: Rejections,
-    /// Another signal whose records a body in JSON had: it was sent to the wrong path.
-    pub ignored: Option<Signal>,
+    /// Unknown keys of a body in JSON.
+    pub ignored: Ignored,
 }
 
 pub(super) struct Inner {
@@ -221,7 +221,7 @@ impl Inner {
         let frame = self.frame(signal, tenant);
         let transcoded;
         let (message, ignored) = match syntax {
-            Syntax::Protobuf => (body, None),
+            Syntax::Protobuf => (body, Ignored::default()),
             Syntax::Json => {
                 let before = held.bytes();
                 held.grow((body.len() as u64).saturating_mul(JSON_FACTOR))?;
