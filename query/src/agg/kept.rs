@@ -2,10 +2,12 @@
 
 use super::States;
 use super::groups::value_heap;
+use crate::expr::internal;
 use crate::expr::metered::array_of;
-use crate::func::num::{array, borrowed, natives, wides};
+use crate::func::num::{Native, array, borrowed};
 use crate::state::{Reader, put_bytes, put_value, take_value};
-use arrow::array::ArrayRef;
+use arrow::array::{ArrayRef, make_comparator};
+use arrow::compute::SortOptions;
 use olly_types::value::value_at;
 use olly_types::{Result, Type, Value};
 use std::cmp::Ordering;
@@ -76,10 +78,14 @@ pub(super) fn one(args: &[Type], keep: Keep) -> Result<Box<dyn States>> {
     // Numbers have a state without allocation.
     Ok(match ty.carrier() {
         c if c.is_integer() && !ty.is_nullable() && !matches!(ty, Type::LowCardinality(_)) => {
-            Box::new(Scalars::<i128> { ty, keep, groups: Vec::new() })
+            if c.is_signed_integer() {
+                Scalars::<i64>::boxed(ty, keep)
+            } else {
+                Scalars::<u64>::boxed(ty, keep)
+            }
         }
-        c if c.is_floating() && !ty.is_nullable() => Box::new(Scalars::<f64> { ty, keep, groups: Vec::new() }),
-        _ => Box::new(Kept { value: ty.clone(), by: None, keep, groups: Vec::new(), heap: 0 }),
+        c if c.is_floating() && !ty.is_nullable() => Scalars::<f64>::boxed(ty, keep),
+        _ => Kept::boxed(ty, None, keep),
     })
 }
 
@@ -89,55 +95,39 @@ pub(super) fn arg(args: &[Type], keep: Keep) -> Result<Box<dyn States>> {
         let signed = by.carrier().is_signed_integer();
         return Ok(Box::new(ByNumber::new(value, signed, keep)));
     }
-    Ok(Box::new(Kept { value, by: Some(by), keep, groups: Vec::new(), heap: 0 }))
+    Ok(Kept::boxed(value, Some(by), keep))
 }
 
-/// Numbers as they are kept: integers of every width, or floats.
-trait Scalar: Copy + Send + 'static {
-    fn read(array: &ArrayRef) -> Result<Vec<Self>>;
-    fn order(self, kept: Self) -> Option<Ordering>;
-    fn is_nan(self) -> bool;
+/// Numbers as they are kept: in 64 bits, whatever their width.
+trait Scalar: Native {
     fn put(self, out: &mut Vec<u8>);
     fn take(state: &[u8]) -> Result<Self>;
     /// What a group without a row gives.
     fn none(ty: &Type) -> Self;
-    fn column(values: Vec<Self>, ty: &Type) -> Result<ArrayRef>;
+    fn narrowed<T: Native>(self) -> T;
 }
 
-impl Scalar for i128 {
-    fn read(array: &ArrayRef) -> Result<Vec<i128>> {
-        wides(array)
-    }
-    fn order(self, kept: i128) -> Option<Ordering> {
-        Some(self.cmp(&kept))
-    }
-    fn is_nan(self) -> bool {
-        false
-    }
-    fn put(self, out: &mut Vec<u8>) {
-        out.extend_from_slice(&self.to_le_bytes());
-    }
-    fn take(state: &[u8]) -> Result<i128> {
-        Ok(i128::from_le_bytes(Reader(state).array()?))
-    }
-    fn none(ty: &Type) -> i128 {
-        Value::default_of(ty).as_i128().unwrap_or(0)
-    }
-    fn column(values: Vec<i128>, ty: &Type) -> Result<ArrayRef> {
-        crate::with_native!(ty, T => Ok(array(values.into_iter().map(<T as crate::func::num::Native>::of_i128).collect::<Vec<T>>())))
-    }
+macro_rules! integer_scalar {
+    ($($t:ty),*) => {$(
+        impl Scalar for $t {
+            fn put(self, out: &mut Vec<u8>) {
+                out.extend_from_slice(&i128::from(self).to_le_bytes());
+            }
+            fn take(state: &[u8]) -> Result<$t> {
+                Ok(i128::from_le_bytes(Reader(state).array()?) as $t)
+            }
+            fn none(ty: &Type) -> $t {
+                Value::default_of(ty).as_i128().unwrap_or(0) as $t
+            }
+            fn narrowed<T: Native>(self) -> T {
+                T::of_i128(self.into())
+            }
+        }
+    )*};
 }
+integer_scalar!(i64, u64);
 
 impl Scalar for f64 {
-    fn read(array: &ArrayRef) -> Result<Vec<f64>> {
-        natives(array)
-    }
-    fn order(self, kept: f64) -> Option<Ordering> {
-        self.partial_cmp(&kept)
-    }
-    fn is_nan(self) -> bool {
-        self.is_nan()
-    }
     fn put(self, out: &mut Vec<u8>) {
         out.extend_from_slice(&self.to_le_bytes());
     }
@@ -147,8 +137,8 @@ impl Scalar for f64 {
     fn none(_: &Type) -> f64 {
         0.0
     }
-    fn column(values: Vec<f64>, ty: &Type) -> Result<ArrayRef> {
-        crate::with_native!(ty, T => Ok(array(values.into_iter().map(<T as crate::func::num::Native>::of_f64).collect::<Vec<T>>())))
+    fn narrowed<T: Native>(self) -> T {
+        T::of_f64(self)
     }
 }
 
@@ -159,23 +149,38 @@ struct Scalars<T> {
 }
 
 impl<T: Scalar> Scalars<T> {
-    fn offer(&mut self, group: usize, v: T) {
-        let slot = &mut self.groups[group];
-        match slot {
-            // A number always replaces NaN, as min and max pass over it.
-            Some(kept) if kept.is_nan() && !matches!(self.keep, Keep::First | Keep::Last) => *slot = Some(v),
-            Some(kept) if !self.keep.takes(v.order(*kept)) => {}
-            _ => *slot = Some(v),
+    fn boxed(ty: Type, keep: Keep) -> Box<dyn States> {
+        Box::new(Scalars::<T> { ty, keep, groups: Vec::new() })
+    }
+
+    fn offer(&mut self, values: &[T], groups: &[u32], total: usize) {
+        self.groups.resize(total.max(self.groups.len()), None);
+        // Anything replaces NaN, as min and max pass over it.
+        let is_nan = |kept: T| kept.partial_cmp(&kept).is_none();
+        match self.keep {
+            Keep::Least | Keep::LeastByRows => self.offer_by(values, groups, |kept, v| v < kept || is_nan(kept)),
+            Keep::Greatest | Keep::GreatestByRows => self.offer_by(values, groups, |kept, v| v > kept || is_nan(kept)),
+            Keep::First => self.offer_by(values, groups, |_, _| false),
+            Keep::Last => self.offer_by(values, groups, |_, _| true),
+        }
+    }
+
+    fn offer_by(&mut self, values: &[T], groups: &[u32], takes: impl Fn(T, T) -> bool) {
+        let better = |kept, v| if takes(kept, v) { v } else { kept };
+        if let [only] = &mut self.groups[..] {
+            *only = only.iter().chain(values).copied().reduce(better);
+            return;
+        }
+        for (group, v) in groups.iter().zip(values) {
+            let slot = &mut self.groups[*group as usize];
+            *slot = Some(slot.map_or(*v, |kept| better(kept, *v)));
         }
     }
 }
 
 impl<T: Scalar> States for Scalars<T> {
     fn update(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
-        self.groups.resize(total.max(self.groups.len()), None);
-        for (g, v) in groups.iter().zip(T::read(&args[0])?) {
-            self.offer(*g as usize, v);
-        }
+        self.offer(&borrowed(&args[0])?, groups, total);
         Ok(())
     }
     fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
@@ -185,16 +190,15 @@ impl<T: Scalar> States for Scalars<T> {
         Ok(())
     }
     fn merge(&mut self, state: &[u8], group: usize, total: usize) -> Result<()> {
-        self.groups.resize(total.max(self.groups.len()), None);
-        if !state.is_empty() {
-            self.offer(group, T::take(state)?);
-        }
+        let value = (!state.is_empty()).then(|| T::take(state)).transpose()?;
+        self.offer(value.as_slice(), &[group as u32], total);
         Ok(())
     }
     fn finish(&mut self, from: usize, to: usize) -> Result<ArrayRef> {
         self.groups.resize(to.max(self.groups.len()), None);
         let none = T::none(&self.ty);
-        T::column(self.groups[from..to].iter().map(|v| v.unwrap_or(none)).collect(), &self.ty)
+        let values = self.groups[from..to].iter().map(|v| v.unwrap_or(none));
+        crate::with_native!(self.ty, N => Ok(array(values.map(T::narrowed::<N>).collect())))
     }
     fn drop_first(&mut self, n: usize) {
         self.groups.drain(..n.min(self.groups.len()));
@@ -210,6 +214,8 @@ struct Kept {
     by: Option<Type>,
     keep: Keep,
     groups: Vec<Option<(Value, Option<Value>)>>,
+    /// Of each group, while a batch is gone through: its best row there.
+    best: Vec<Option<u32>>,
     heap: usize,
 }
 
@@ -218,6 +224,47 @@ fn heap(kept: &(Value, Option<Value>)) -> usize {
 }
 
 impl Kept {
+    fn boxed(value: Type, by: Option<Type>, keep: Keep) -> Box<dyn States> {
+        Box::new(Kept { value, by, keep, groups: Vec::new(), best: Vec::new(), heap: 0 })
+    }
+
+    /// The rows of a batch that may be kept: one of each group, where rows can be compared without becoming values.
+    fn contenders(&mut self, args: &[ArrayRef], groups: &[u32]) -> Result<Vec<u32>> {
+        let (column, ty) = self.by.as_ref().map_or((&args[0], &self.value), |by| (&args[1], by));
+        let keep = self.keep;
+        if matches!(keep, Keep::First | Keep::Last) {
+            return Ok(self.best_rows(groups, |_, _| keep == Keep::Last));
+        }
+        if ty.is_float() {
+            let floats = borrowed::<f64>(column)?;
+            let order =
+                |new: usize, best: usize| compare(&Value::Float(floats[new]), &Value::Float(floats[best]), keep);
+            return Ok(self.best_rows(groups, |new, best| keep.takes(order(new, best))));
+        }
+        // Arrow has other places for NULL, NaN and -0. A frame that grows comes row by row, and needs no comparator for each.
+        if groups.len() < 2 || ty.is_or_holds(|own| own.is_nullable() || own.base().is_float() || *own == Type::Nothing)
+        {
+            return Ok((0..groups.len() as u32).collect());
+        }
+        let order = make_comparator(column, column, SortOptions::default()).map_err(internal)?;
+        Ok(self.best_rows(groups, |new, best| keep.takes(Some(order(new, best)))))
+    }
+
+    fn best_rows(&mut self, groups: &[u32], replaces: impl Fn(usize, usize) -> bool) -> Vec<u32> {
+        self.best.resize(self.groups.len(), None);
+        let mut met = Vec::new();
+        for (row, group) in groups.iter().enumerate() {
+            let best = &mut self.best[*group as usize];
+            match *best {
+                None => met.push(*group),
+                Some(best) if !replaces(row, best as usize) => continue,
+                Some(_) => {}
+            }
+            *best = Some(row as u32);
+        }
+        met.into_iter().filter_map(|group| self.best[group as usize].take()).collect()
+    }
+
     fn offer(&mut self, group: usize, value: impl FnOnce() -> Result<Value>, by: Option<Value>) -> Result<()> {
         let mut value = Some(value);
         let mut own = None;
@@ -254,15 +301,10 @@ impl States for Kept {
     fn update(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
         self.groups.resize(total.max(self.groups.len()), None);
         let (ty, by) = (self.value.clone(), self.by.clone());
-        for (row, g) in groups.iter().enumerate() {
-            if self.keep == Keep::First && self.groups[*g as usize].is_some() {
-                continue;
-            }
-            let by = match &by {
-                Some(by) => Some(value_at(&args[1], row, by)?),
-                None => None,
-            };
-            self.offer(*g as usize, || value_at(&args[0], row, &ty), by)?;
+        for row in self.contenders(args, groups)? {
+            let row = row as usize;
+            let by = by.as_ref().map(|by| value_at(&args[1], row, by)).transpose()?;
+            self.offer(groups[row] as usize, || value_at(&args[0], row, &ty), by)?;
         }
         Ok(())
     }
@@ -304,7 +346,9 @@ impl States for Kept {
         self.heap -= gone;
     }
     fn bytes(&self) -> usize {
-        self.groups.capacity() * size_of::<Option<(Value, Option<Value>)>>() + self.heap
+        self.groups.capacity() * size_of::<Option<(Value, Option<Value>)>>()
+            + self.best.capacity() * size_of::<Option<u32>>()
+            + self.heap
     }
 }
 

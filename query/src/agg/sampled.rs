@@ -1,7 +1,7 @@
 //! Quantiles of samples and of rounded values, which equal ClickHouse's to the last bit: quantileTiming, quantileTimingWeighted and
 //! quantileDeterministic.
 
-use super::groups::{Group, Grouped, before_growth};
+use super::groups::{Group, Grouped, Seeded, before_growth, sorted};
 use super::quantile::{levels, listed_as, result_type};
 use super::weighted::whole_weight;
 use super::whole::{Number, Word};
@@ -12,7 +12,7 @@ use crate::state::Reader;
 use arrow::array::ArrayRef;
 use arrow::datatypes::DataType;
 use olly_types::{Code, Error, Result, Type, Value};
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 macro_rules! sampled {
     ($name:literal, $many:literal, $median:literal, $args:literal, $n:literal, $doc:literal, $infer:expr, $create:expr) => {
@@ -137,22 +137,23 @@ const LITTLE: u64 = 31;
 /// How often each time was met. State: pairs by ascending time.
 #[derive(Default)]
 struct Timings {
-    counts: BTreeMap<u64, u64>,
+    counts: HashMap<u64, u64, Seeded>,
     all: u64,
     weighted: bool,
 }
 
 impl Timings {
     fn count(&mut self, time: u64, times: u64) -> isize {
-        let before = self.counts.len();
+        let before = self.counts.capacity();
         let count = self.counts.entry(time.min(LONGEST)).or_default();
         // Both wrap in ClickHouse, the sums below do not.
         *count = count.wrapping_add(times);
         self.all = self.all.wrapping_add(times);
-        (self.counts.len() - before) as isize * 24
+        (self.counts.capacity() - before) as isize * 20
     }
 
-    fn at(&self, level: f64) -> f64 {
+    /// `counts`: its own, by ascending time.
+    fn at(&self, counts: &[(&u64, &u64)], level: f64) -> f64 {
         let rounds = self.all > if self.weighted { LITTLE } else { FEW };
         // The place from 1: of the rounded ones the level is reached, of the others it is passed.
         let place = if rounds {
@@ -162,7 +163,7 @@ impl Timings {
         };
         let mut sum = 0u128;
         let mut last_bin = None;
-        for (time, count) in &self.counts {
+        for &(time, count) in counts {
             sum += u128::from(*count);
             last_bin = Some(*time);
             if sum >= u128::from(place) {
@@ -205,7 +206,7 @@ impl Group for Timings {
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
         u8::from(self.weighted).put(out);
-        self.counts.iter().for_each(|(time, count)| (*time, *count).put(out));
+        sorted(&self.counts).into_iter().for_each(|(time, count)| (*time, *count).put(out));
         Ok(())
     }
     fn merge(&mut self, _: &Spec, state: &[u8]) -> Result<isize> {
@@ -219,7 +220,12 @@ impl Group for Timings {
         Ok(grown)
     }
     fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
-        spec.listed(groups.iter().flat_map(|g| spec.levels.iter().map(|level| g.at(*level))).collect())
+        let mut out = Vec::with_capacity(groups.len() * spec.levels.len());
+        for group in groups.iter() {
+            let counts = sorted(&group.counts);
+            out.extend(spec.levels.iter().map(|level| group.at(&counts, *level)));
+        }
+        spec.listed(out)
     }
 }
 

@@ -5,11 +5,12 @@
 //! and several arguments: CityHash of the bytes, combined, where every value is one run of bytes; SipHash of all of them where
 //! some is not (Nullable or arrays of texts inside, maps, tuples in tuples).
 
-use crate::expr::{internal, without_nulls};
-use crate::func::hash::{each_raw, sip128};
+use crate::expr::internal;
+use crate::func::hash::{raw, sip128};
 use crate::func::hash_algorithms::murmur_mix;
 use crate::func::num::natives;
 use arrow::array::{Array, ArrayRef, AsArray};
+use arrow::buffer::OffsetBuffer;
 use arrow::datatypes::DataType;
 use olly_types::cityhash::{city_hash_64, combine};
 use olly_types::ty::Wide;
@@ -35,38 +36,36 @@ pub fn combined(types: &[Type], args: &[ArrayRef]) -> Result<Vec<u64>> {
         _ => (args.to_vec(), types.to_vec()),
     };
     let rows = args.first().map_or(0, |a| a.len());
-    if kinds.iter().all(contiguous) {
-        let mut out: Option<Vec<u64>> = None;
-        for (column, ty) in columns.iter().zip(&kinds) {
-            let words = bytes_of(column, ty, false)?.into_iter().map(|b| city_hash_64(&b));
-            out = Some(match out {
-                None => words.collect(),
-                Some(old) => words.zip(old).map(|(w, h)| combine(w, h)).collect(),
-            });
-        }
-        return Ok(out.unwrap_or_else(|| vec![0; rows]));
+    if !kinds.iter().all(contiguous) {
+        return Ok(each_hashed(rows, &all_of(columns.iter().zip(&kinds), true)?, sip128));
     }
-    let mut all = vec![Vec::new(); rows];
+    let mut out: Option<Vec<u64>> = None;
     for (column, ty) in columns.iter().zip(&kinds) {
-        append(column, ty, true, &mut all)?;
+        let words = city_hashes(column, ty)?;
+        out = Some(match out {
+            None => words,
+            Some(old) => words.into_iter().zip(old).map(|(w, h)| combine(w, h)).collect(),
+        });
     }
-    Ok(all.into_iter().map(|b| sip128(&b)).collect())
+    Ok(out.unwrap_or_else(|| vec![0; rows]))
+}
+
+fn city_hashes(values: &ArrayRef, ty: &Type) -> Result<Vec<u64>> {
+    Ok(match (ty, values.as_binary_view_opt()) {
+        (Type::String, Some(texts)) => texts.bytes_iter().map(city_hash_64).collect(),
+        _ => each_hashed(values.len(), &writer(values, ty, false)?, city_hash_64),
+    })
 }
 
 /// The word that goes into the finalizer, of the types that have one.
 pub fn single(ty: &Type, values: &ArrayRef) -> Result<Option<Vec<u64>>> {
     Ok(Some(match ty {
-        Type::String | Type::FixedString(_) | Type::Ipv6 => {
-            bytes_of(values, ty, false)?.into_iter().map(|b| city_hash_64(&b)).collect()
-        }
-        Type::Uuid => bytes_of(values, ty, false)?
-            .into_iter()
-            .map(|b| {
-                let half = |s: &[u8]| s.iter().rev().fold(0u64, |n, b| n << 8 | u64::from(*b));
-                let (first, second) = b.split_at(b.len() / 2);
-                murmur_mix(half(first) ^ half(second))
-            })
-            .collect(),
+        Type::String | Type::FixedString(_) | Type::Ipv6 => city_hashes(values, ty)?,
+        Type::Uuid => each_hashed(values.len(), &writer(values, ty, false)?, |b| {
+            let half = |s: &[u8]| s.iter().rev().fold(0u64, |n, b| n << 8 | u64::from(*b));
+            let (first, second) = b.split_at(b.len() / 2);
+            murmur_mix(half(first) ^ half(second))
+        }),
         Type::Wide(w) if w.is_integer() => folded(values, *w).into_iter().map(murmur_mix).collect(),
         Type::Wide(_) | Type::DateTime64(..) | Type::Decimal(..) | Type::Interval(_) => return Ok(None),
         _ => match values.data_type() {
@@ -104,47 +103,50 @@ fn contiguous(ty: &Type) -> bool {
     }
 }
 
-/// The bytes of each row.
-fn bytes_of(values: &ArrayRef, ty: &Type, counted: bool) -> Result<Vec<Vec<u8>>> {
-    let mut out = vec![Vec::new(); values.len()];
-    append(values, ty, counted, &mut out)?;
-    Ok(out)
+/// Appends the bytes of one row's value.
+type Writer = Box<dyn Fn(usize, &mut Vec<u8>)>;
+
+fn each_hashed(rows: usize, write: &Writer, hash: impl Fn(&[u8]) -> u64) -> Vec<u64> {
+    let mut bytes = Vec::new();
+    let of_row = |row| {
+        bytes.clear();
+        write(row, &mut bytes);
+        hash(&bytes)
+    };
+    (0..rows).map(of_row).collect()
 }
 
-/// Adds the bytes of each row's value to `out`. `counted`: with the sizes of texts (which then end in a zero byte) and arrays.
-fn append(values: &ArrayRef, ty: &Type, counted: bool, out: &mut [Vec<u8>]) -> Result<()> {
-    match ty {
+/// `counted`: with the sizes of texts (which then end in a zero byte) and arrays.
+fn writer(values: &ArrayRef, ty: &Type, counted: bool) -> Result<Writer> {
+    Ok(match ty {
         Type::Tuple(elements) => {
-            for (column, (_, ty)) in values.as_struct().columns().iter().zip(elements.iter()) {
-                append(column, ty, counted, out)?;
-            }
+            all_of(values.as_struct().columns().iter().zip(elements.iter().map(|(_, ty)| ty)), counted)?
         }
         Type::LowCardinality(inner) => {
-            let plain = crate::expr::metered::cast(values, &inner.carrier()).map_err(internal)?;
-            append(&plain, inner, counted, out)?;
+            writer(&crate::expr::metered::cast(values, &inner.carrier()).map_err(internal)?, inner, counted)?
         }
         Type::Nullable(inner) => {
-            let plain = bytes_of(&without_nulls(values, ty)?, inner, counted)?;
-            for (row, (to, bytes)) in out.iter_mut().zip(plain).enumerate() {
+            let (plain, values) = (writer(values, inner, counted)?, Arc::clone(values));
+            Box::new(move |row, to| {
                 to.push(u8::from(values.is_null(row)));
                 if !values.is_null(row) {
-                    to.extend(bytes);
+                    plain(row, to);
                 }
-            }
+            })
         }
         Type::Array(inner) => {
             let list = values.as_list::<i32>();
-            append_lists(list.offsets(), list.values(), inner, counted, out)?;
+            lists(list.offsets(), list.values(), inner, counted)?
         }
         Type::Map(k, v) => {
             let map = values.as_map();
             let pairs: ArrayRef = Arc::new(map.entries().clone());
-            append_lists(map.offsets(), &pairs, &Type::tuple([(**k).clone(), (**v).clone()]), counted, out)?;
+            lists(map.offsets(), &pairs, &Type::tuple([(**k).clone(), (**v).clone()]), counted)?
         }
-        Type::Nothing => {}
+        Type::Nothing => Box::new(|_, _| {}),
         Type::String => {
-            let texts = values.as_binary_view();
-            for (row, to) in out.iter_mut().enumerate() {
+            let texts = values.as_binary_view().clone();
+            Box::new(move |row, to| {
                 let text = texts.value(row);
                 if counted {
                     to.extend_from_slice(&(text.len() as u64 + 1).to_le_bytes());
@@ -153,51 +155,43 @@ fn append(values: &ArrayRef, ty: &Type, counted: bool, out: &mut [Vec<u8>]) -> R
                 if counted {
                     to.push(0);
                 }
-            }
+            })
         }
-        Type::FixedString(_) | Type::Ipv6 | Type::Uuid => {
-            let texts = values.as_fixed_size_binary();
-            for (row, to) in out.iter_mut().enumerate() {
-                // A UUID is kept as two little-endian halves, the first half first: the carrier's bytes backwards.
-                if *ty == Type::Uuid {
-                    to.extend(texts.value(row).iter().rev());
-                } else {
-                    to.extend_from_slice(texts.value(row));
-                }
-            }
+        Type::FixedString(_) | Type::Ipv6 => {
+            let texts = values.as_fixed_size_binary().clone();
+            Box::new(move |row, to| to.extend_from_slice(texts.value(row)))
         }
-        Type::Wide(w) => {
-            let numbers = values.as_fixed_size_binary();
-            out.iter_mut().enumerate().for_each(|(row, to)| w.put_wire(numbers.value(row), to));
+        // Two little-endian halves, the first half first: the carrier's bytes backwards.
+        Type::Uuid => {
+            let ids = values.as_fixed_size_binary().clone();
+            Box::new(move |row, to| to.extend(ids.value(row).iter().rev()))
+        }
+        &Type::Wide(wide) => {
+            let numbers = values.as_fixed_size_binary().clone();
+            Box::new(move |row, to| wide.put_wire(numbers.value(row), to))
         }
         t => {
             let width = t.carrier().primitive_width().unwrap_or(1);
-            each_raw(values, width, |row, bytes| {
-                if let Some(to) = out.get_mut(row) {
-                    to.extend_from_slice(bytes);
-                }
-            })?;
+            let bytes = raw(values, width)?;
+            Box::new(move |row, to| to.extend_from_slice(&bytes[row * width..][..width]))
         }
-    }
-    Ok(())
+    })
 }
 
-fn append_lists(
-    offsets: &arrow::buffer::OffsetBuffer<i32>,
-    items: &ArrayRef,
-    ty: &Type,
-    counted: bool,
-    out: &mut [Vec<u8>],
-) -> Result<()> {
-    let (from, to) = (offsets.first().copied().unwrap_or(0) as usize, offsets.last().copied().unwrap_or(0) as usize);
-    let bytes = bytes_of(&items.slice(from, to - from), ty, counted)?;
-    let mut bytes = bytes.into_iter();
-    for (to, range) in out.iter_mut().zip(offsets.windows(2)) {
-        let length = (range[1] - range[0]) as usize;
+/// One column's value after the other's.
+fn all_of<'a>(columns: impl Iterator<Item = (&'a ArrayRef, &'a Type)>, counted: bool) -> Result<Writer> {
+    let each = columns.map(|(column, ty)| writer(column, ty, counted)).collect::<Result<Vec<_>>>()?;
+    Ok(Box::new(move |row, to| each.iter().for_each(|write| write(row, to))))
+}
+
+fn lists(offsets: &OffsetBuffer<i32>, items: &ArrayRef, ty: &Type, counted: bool) -> Result<Writer> {
+    let (offsets, first) = (offsets.clone(), offsets[0] as usize);
+    let item = writer(&items.slice(first, offsets[offsets.len() - 1] as usize - first), ty, counted)?;
+    Ok(Box::new(move |row, to| {
+        let items = offsets[row] as usize - first..offsets[row + 1] as usize - first;
         if counted {
-            to.extend_from_slice(&(length as u64).to_le_bytes());
+            to.extend_from_slice(&(items.len() as u64).to_le_bytes());
         }
-        bytes.by_ref().take(length).for_each(|b| to.extend(b));
-    }
-    Ok(())
+        items.for_each(|i| item(i, to));
+    }))
 }

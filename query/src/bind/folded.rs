@@ -478,12 +478,7 @@ pub(crate) fn map_to_sum<'a>(all: &'a [ColumnDef], def: &ColumnDef) -> Option<(V
 }
 
 fn has_floats(ty: &Type) -> bool {
-    match ty.base() {
-        Type::Array(item) => has_floats(item),
-        Type::Map(key, value) => has_floats(key) || has_floats(value),
-        Type::Tuple(elements) => elements.iter().any(|(_, own)| has_floats(own)),
-        base => base.is_float(),
-    }
+    ty.is_or_holds(|own| own.base().is_float())
 }
 
 fn is_summable(base: &Type) -> bool {

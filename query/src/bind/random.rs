@@ -135,8 +135,7 @@ impl Draws<'_> {
         let (uses, call) = self.all.entry(e.key()).or_default();
         *uses += 1;
         // `randomString(n)` fails for some values; `rand(n)` does not look at them.
-        let looks = function.family != Family::Uuid && !["rand", "rand64", "randCanonical"].contains(&function.name);
-        if guarded && args.iter().any(|arg| may_fail(arg) || looks && arg.as_literal().is_none()) {
+        if guarded && args.iter().any(|arg| may_fail(arg) || !function.takes_any_value && arg.as_literal().is_none()) {
             return Chance::Enclosed;
         }
         call.get_or_insert_with(|| e.clone());

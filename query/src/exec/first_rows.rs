@@ -68,12 +68,8 @@ pub(super) fn first_rows(sort: &SortExec, wanted: usize, env: &Arc<QueryEnv>) ->
         return first_of_all(order, Arc::clone(input), wanted, env);
     };
     let threshold = Arc::new(Threshold::new(order.iter().map(|key| key.options).collect()));
-    let told = match places.first() {
-        Some(key) if !super::before_limit::is_exact(&env.settings).map_err(to_df)? => {
-            over_scan(input, *key, wanted, &threshold)?
-        }
-        _ => None,
-    };
+    let counts_all = super::before_limit::is_exact(&env.settings).map_err(to_df)?;
+    let told = if counts_all { None } else { over_scan(input, places[0], wanted, &threshold)? };
     let own =
         Arc::new(Wanted { order: order.clone(), places, ordered, rows: wanted, threshold, env: Env(Arc::clone(env)) });
     let input = told.unwrap_or_else(|| Arc::clone(input));
@@ -282,13 +278,12 @@ impl Kept {
         let (order, mut rows) = (self.comparator()?, (0..self.rows as u32).collect::<Vec<_>>());
         rows.sort_by(|a, b| order.compare(*a as usize, *b as usize));
         let (rows, most) = (UInt32Array::from(rows), most.min(rows_within(BYTES, row_bytes(&self.batches))).max(1));
-        let held = self.held;
-        let parts = (0..rows.len()).step_by(most).map(move |from| {
-            let _held = &held;
-            let own = rows.slice(from, most.min(rows.len() - from));
-            let columns = all.columns().iter().map(|column| metered::take(column.as_ref(), &own));
-            // A merge above counts the buffers of each batch that it gets.
-            owned(shortened(RecordBatch::try_new(all.schema(), columns.collect::<Result<Vec<ArrayRef>, _>>()?)?)?)
+        // The rows go with their last batch: a merge above asks for what follows that only when it has passed it on.
+        let mut kept = Some((all, self.held));
+        let parts = (0..rows.len()).step_by(most).map_while(move |from| {
+            let last = kept.take_if(|_| from + most >= rows.len());
+            let (all, _) = last.as_ref().or(kept.as_ref())?;
+            Some(in_order(all, &rows.slice(from, most.min(rows.len() - from))))
         });
         Ok(stream::iter(parts).boxed())
     }
@@ -320,6 +315,12 @@ impl Kept {
     }
 }
 
+/// These rows, in buffers of their own: a merge above counts those of each batch that it gets.
+fn in_order(all: &RecordBatch, rows: &UInt32Array) -> DfResult<RecordBatch> {
+    let columns = all.columns().iter().map(|column| metered::take(column.as_ref(), rows));
+    owned(shortened(RecordBatch::try_new(all.schema(), columns.collect::<Result<Vec<ArrayRef>, _>>()?)?)?)
+}
+
 /// The rows without what their buffers and dictionaries have of others.
 fn alone(batch: &RecordBatch) -> DfResult<RecordBatch> {
     let distinct = |column: &ArrayRef, ty: &DataType| match has_dictionary(ty) {
@@ -327,4 +328,21 @@ fn alone(batch: &RecordBatch) -> DfResult<RecordBatch> {
         false => Ok(Arc::clone(column)),
     };
     owned(changed(batch, batch.schema_ref(), distinct)?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use arrow::array::{AsArray, BinaryViewArray, DictionaryArray};
+
+    #[test]
+    fn kept_rows_hold_no_texts_of_others() {
+        let texts = BinaryViewArray::from_iter_values((0..100u8).map(|i| [i; 1000]));
+        let coded = DictionaryArray::new(UInt32Array::from(vec![7, 3, 7, 50]), Arc::new(texts));
+        let batch = RecordBatch::try_from_iter([("text", Arc::new(coded) as ArrayRef)]).unwrap().slice(0, 3);
+        let kept = alone(&batch).unwrap();
+        assert_eq!(kept, batch);
+        assert_eq!(kept.column(0).as_any_dictionary().values().len(), 2);
+        assert!(kept.get_array_memory_size() < 10_000, "{}", kept.get_array_memory_size());
+    }
 }

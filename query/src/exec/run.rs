@@ -55,8 +55,13 @@ impl Planned {
         self.state.optimizer().optimize(std::mem::take(&mut self.plan), &self.state, |_, _| {}).map_err(from_df)
     }
 
-    /// The physical plan. Called on a blocking thread.
-    pub fn physical(&mut self) -> Result<Arc<dyn ExecutionPlan>> {
+    /// The operators as they would run. Called on a blocking thread.
+    pub fn operators(&mut self) -> Result<Arc<dyn ExecutionPlan>> {
+        super::guard::guarded(self.physical()?, self.state.config().batch_size(), &self.env)
+    }
+
+    /// DataFusion's physical plan.
+    fn physical(&mut self) -> Result<Arc<dyn ExecutionPlan>> {
         if let Some(linear) = Linear::of(&self.plan) {
             return self.env.shared.runtime.block_on(linear.operators(&self.state, &self.env)).map_err(from_df);
         }

@@ -1,5 +1,6 @@
 //! Evaluation of typed expressions, with ClickHouse's default treatment of NULL and LowCardinality around each call.
 
+use super::hoist::hoisted;
 use super::metered::array_of;
 use super::{Expr, ExprKind, LambdaFn, meter, metered};
 use crate::exec::held::held_bytes;
@@ -60,7 +61,9 @@ pub(super) fn eval_in(
             frame.and_then(|p| p.get(*index)).cloned().ok_or_else(|| missing("lambda parameter"))
         }
         ExprKind::Lambda { parameters: types, body } => {
-            let (body, columns) = match super::in_order::ahead(body, |_| true, columns, rows, context)? {
+            // Among the elements of arrays a row has other neighbours.
+            let ahead = body.depends_on_order().then(|| hoisted(body, |e, _| e.is_of_order(), columns, rows, context));
+            let (body, columns) = match ahead.unwrap_or(Ok(None))? {
                 Some((rest, all)) => (Arc::new(rest), Arc::<[Column]>::from(all)),
                 None => (Arc::clone(body), Arc::<[Column]>::from(columns)),
             };

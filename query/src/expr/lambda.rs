@@ -1,5 +1,6 @@
 //! Lambdas as functions see them: a body over the elements of arrays, with the row's own columns in reach.
 
+use super::hoist::hoisted;
 use super::{Expr, ExprKind};
 use crate::func::{Column, EvalContext};
 use arrow::array::{Array, ArrayRef, DictionaryArray, UInt32Array};
@@ -40,17 +41,10 @@ fn note(e: &Expr, lambdas: usize, is_indexed: bool, reads: &mut Reads) {
     *reads.entry(captured).or_insert(true) &= is_indexed;
 }
 
-/// An expression with columns, from `first` on, in the places of the calls that read no parameter, which `calls` gets. An array stays
-/// unless it is only indexed: it would be copied for each element.
-fn hoisted(e: &Expr, is_indexed: bool, first: usize, calls: &mut Vec<Expr>) -> Expr {
-    let is_call = matches!(e.kind, ExprKind::Call { .. });
-    let is_wanted = is_call && (is_indexed || !matches!(e.ty, Type::Array(_) | Type::Map(..)));
-    if is_wanted && !e.reads_parameters(0) && e.deterministic() && !e.columns().is_empty() {
-        calls.push(e.clone());
-        return Expr::column(first + calls.len() - 1, e.ty.clone());
-    }
-    let indexes = e.call("arrayElement").is_some();
-    e.with_children(&mut |i, child| hoisted(child, indexes && i == 0, first, calls))
+/// Whether a call that reads no parameter is better made once for each row. An array stays unless it is only indexed: it would be
+/// copied for each element.
+fn is_worth_a_column(e: &Expr, is_indexed: bool) -> bool {
+    (is_indexed || !matches!(e.ty, Type::Array(_) | Type::Map(..))) && e.deterministic() && !e.columns().is_empty()
 }
 
 /// A lambda bound to the columns of the rows it is used on.
@@ -137,15 +131,9 @@ impl LambdaFn {
     /// The same with the calls that read no parameter made once for each row: `x -> x / arraySum(a)`. None where there are none, or one
     /// fails, maybe for a row that would not have asked for it.
     fn with_hoisted(&self) -> Option<LambdaFn> {
-        let mut calls = Vec::new();
-        let body = Arc::new(hoisted(&self.body, false, self.columns.len(), &mut calls));
-        let mut columns = self.columns.to_vec();
-        for e in &calls {
-            let column = super::eval::eval_in(e, &self.columns, &[], self.rows, &self.context).ok()?;
-            super::eval::hold(&column).ok()?;
-            columns.push(column);
-        }
-        (!calls.is_empty()).then(|| LambdaFn { body, columns: columns.into(), ..self.clone() })
+        let (body, columns) =
+            hoisted(&self.body, is_worth_a_column, &self.columns, self.rows, &self.context).ok()??;
+        Some(LambdaFn { body: Arc::new(body), columns: columns.into(), ..self.clone() })
     }
 
     /// The body over some elements, each of the row that `rows` says where the body reads of its row.

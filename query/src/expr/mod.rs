@@ -5,7 +5,7 @@
 
 pub mod copies;
 mod eval;
-mod in_order;
+mod hoist;
 mod keyed;
 mod lambda;
 pub mod meter;
@@ -221,13 +221,12 @@ impl Expr {
     }
     /// Whether its value for a row depends on the rows before.
     pub fn depends_on_order(&self) -> bool {
-        let mut yes = false;
-        self.visit(&mut |e| {
-            if let ExprKind::Call { function, .. } = &e.kind {
-                yes |= !function.deterministic && crate::func::depends_on_order(function.name);
-            }
-        });
-        yes
+        self.is_of_order() || self.children().iter().any(Expr::depends_on_order)
+    }
+    /// Whether this is a call of a function of the rows' order (`runningDifference`, `neighbor`).
+    fn is_of_order(&self) -> bool {
+        let ExprKind::Call { function, .. } = &self.kind else { return false };
+        !function.deterministic && crate::func::depends_on_order(function.name)
     }
     /// Whether this is a call of the function of this name.
     pub fn call(&self, name: &str) -> Option<&[Expr]> {

@@ -2,6 +2,7 @@
 //! `if(x = 0, 0, intDiv(1, x))` does not divide by zero (ClickHouse's `short_circuit_function_evaluation = 'enable'`).
 
 use super::eval::{eval_in, internal};
+use super::hoist::hoisted;
 use super::metered::array_of;
 use super::{Expr, ExprKind, repeat};
 use crate::func::{Column, EvalContext, Family};
@@ -157,7 +158,10 @@ fn at(arg: &Expr, wanted: &[bool], place: &Place<'_>) -> Result<Column> {
     if count == place.rows || !may_fail(arg) {
         return eval_in(arg, place.columns, place.parameters, place.rows, place.context);
     }
-    if let Some((rest, columns)) = super::in_order::ahead(arg, sees_all_rows, place.columns, place.rows, place.context)?
+    // Among the rows that a condition chose a row has other neighbours.
+    if arg.depends_on_order()
+        && let Some((rest, columns)) =
+            hoisted(arg, |e, _| e.is_of_order() && sees_all_rows(e), place.columns, place.rows, place.context)?
     {
         let place = Place { columns: &columns, parameters: place.parameters, rows: place.rows, context: place.context };
         return at(&rest, wanted, &place);

@@ -460,12 +460,17 @@ fn add<A: Algorithm>(algorithm: A, values: &ArrayRef, ty: &Type, out: &mut [A::W
 
 /// `f` of each row and its value's little-endian bytes, for carriers of a fixed width.
 pub(crate) fn each_raw(values: &ArrayRef, width: usize, mut f: impl FnMut(usize, &[u8])) -> Result<()> {
-    let data = values.to_data();
-    let missing = || Error::new(Code::LogicalError, "a column without values");
-    let from = data.offset() * width;
-    let bytes = data.buffers().first().and_then(|b| b.as_slice().get(from..from + values.len() * width));
-    bytes.ok_or_else(missing)?.chunks_exact(width).enumerate().for_each(|(r, b)| f(r, b));
+    raw(values, width)?.chunks_exact(width).enumerate().for_each(|(r, b)| f(r, b));
     Ok(())
+}
+
+/// These bytes of all rows.
+pub(crate) fn raw(values: &ArrayRef, width: usize) -> Result<arrow::buffer::Buffer> {
+    let data = values.to_data();
+    let (from, length) = (data.offset() * width, values.len() * width);
+    let bytes = data.buffers().first().filter(|all| from + length <= all.len());
+    let bytes = bytes.ok_or_else(|| Error::new(Code::LogicalError, "a column without values"))?;
+    Ok(bytes.slice_with_length(from, length))
 }
 
 /// The length of each list, then its items' hashes in order.

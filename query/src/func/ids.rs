@@ -15,6 +15,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 const MADE: Function = Function {
     family: Family::Uuid,
     deterministic: false,
+    takes_any_value: true,
     nulls: Nulls::Own,
     low_cardinality: LowCardinality::Own,
     ..FUNCTION

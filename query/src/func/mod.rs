@@ -438,6 +438,8 @@ pub struct Function {
     /// Queries of one value each, that work as they stand, e.g. `SELECT plus(1, 2)`.
     pub examples: &'static [&'static str],
     pub deterministic: bool,
+    /// Of a random function: no value of an argument makes it fail, so it may be called for rows that a condition keeps from it.
+    pub takes_any_value: bool,
     /// Whether its answer depends on which arguments are constants: a subquery's constant column is given to it as one.
     pub sees_constants: bool,
     /// The place of an argument that does not tell a call from another, as a key of GROUP BY and the like.
@@ -463,6 +465,7 @@ pub const FUNCTION: Function = Function {
     description: "",
     examples: &[],
     deterministic: true,
+    takes_any_value: false,
     sees_constants: false,
     idle_argument: None,
     nulls: Nulls::Propagate,

@@ -14,6 +14,7 @@ const RANDOM: Function = Function {
     family: Family::Random,
     arity: (0, 1),
     deterministic: false,
+    takes_any_value: true,
     nulls: Nulls::Own,
     low_cardinality: LowCardinality::Own,
     ..FUNCTION

@@ -5,6 +5,7 @@ use super::parts::Parts;
 use super::rows::{filter_rows, truth};
 use super::{COMBINATOR, Combinator, Combined, without_null};
 use crate::agg::States;
+use crate::agg::groups::Seeded;
 use crate::expr::internal;
 use crate::expr::metered::array_of;
 use crate::func::num::wides;
@@ -173,7 +174,7 @@ struct ByKey {
     /// 0 and -0 in the row format, where keys are floats: they are one key, the one that came first.
     zeros: Vec<Vec<u8>>,
     /// Of each group: the part of each key, which is in the row format.
-    groups: Vec<HashMap<Box<[u8]>, u32>>,
+    groups: Vec<HashMap<Box<[u8]>, u32, Seeded>>,
     heap: usize,
 }
 
@@ -183,7 +184,7 @@ type Sorted = (ArrayRef, Vec<u32>, Vec<usize>);
 impl ByKey {
     fn grow(&mut self, total: usize) {
         if self.groups.len() < total {
-            self.groups.resize_with(total, HashMap::new);
+            self.groups.resize_with(total, HashMap::default);
         }
     }
     fn part(&mut self, group: usize, key: &[u8]) -> Result<u32> {
@@ -203,7 +204,7 @@ impl ByKey {
         self.heap += key.len() + 48;
         Ok(part)
     }
-    fn sorted<'a>(&self, groups: impl Iterator<Item = &'a HashMap<Box<[u8]>, u32>>) -> Result<Sorted> {
+    fn sorted<'a>(&self, groups: impl Iterator<Item = &'a HashMap<Box<[u8]>, u32, Seeded>>) -> Result<Sorted> {
         let parser = self.converter.parser();
         let (mut keys, mut parts, mut lengths) = (Vec::new(), Vec::new(), Vec::new());
         for group in groups {

@@ -56,7 +56,7 @@ pub fn explain(env: &Arc<QueryEnv>, e: &Explain) -> Result<Outcome> {
             let query = selected(e, "Only SELECT and INSERT is supported for EXPLAIN PIPELINE query")?;
             with_binder(env, |binder| {
                 let bound = binder.query(query, &Rc::default())?;
-                let plan = run::Planned::new(env, &bound)?.physical()?;
+                let plan = run::Planned::new(env, &bound)?.operators()?;
                 lines(&displayable(plan.as_ref()).indent(settings.on("header", false)).to_string())
             })
         }
