@@ -1,13 +1,18 @@
 """clickhouse-driver: the native protocol at revision 54468 down to ours, plain, LZ4 and ZSTD."""
+import contextlib
 import datetime as dt
 import decimal
 import ipaddress
 import math
+import socket
 import threading
+import time
 import uuid
 
 import pytest
 from clickhouse_driver import Client, errors
+from clickhouse_driver.block import RowOrientedBlock
+from clickhouse_driver.protocol import ServerPacketTypes
 
 from lib.wait import ENDLESS, running, until
 
@@ -138,6 +143,28 @@ def test_a_refused_insert_leaves_the_connection_usable(client):
     assert client.execute("SELECT count() FROM t") == [(0,)]
 
 
+@pytest.mark.parametrize("cancels", [False, True])
+def test_an_exception_is_the_last_answer_of_an_insert(client, cancels):
+    client.execute("CREATE TABLE t (a UInt8) ENGINE = MergeTree ORDER BY a")
+    connection = client.connection
+    connection.send_query("INSERT INTO t VALUES")
+    connection.send_external_tables(None)
+    client.receive_sample_block()
+    connection.send_data(RowOrientedBlock([("other", "UInt8")], [(1,)]))
+    assert connection.receive_packet().type == ServerPacketTypes.EXCEPTION
+    if cancels:
+        connection.send_cancel()
+    # Not by `execute`, which would connect again where its Ping fails.
+    assert client.process_ordinary_query("SELECT 7") == [(7,)]
+
+
+@pytest.mark.parametrize("end", [";", " ;\n", " -- why", " /* why */;"])
+def test_blocks_follow_values_that_have_no_rows(client, end):
+    client.execute("CREATE TABLE t (a UInt8) ENGINE = MergeTree ORDER BY a")
+    assert client.execute(f"INSERT INTO t VALUES{end}", [(1,), (2,)]) == 2
+    assert client.execute("SELECT sum(a) FROM t") == [(3,)]
+
+
 def test_unknown_settings_are_named(client):
     with pytest.raises(errors.ServerException) as raised:
         client.execute("SELECT 1 SETTINGS no_such_setting = 1")
@@ -172,6 +199,27 @@ def test_a_cancel_packet_ends_the_query(server, db, sql):
     client.cancel(with_column_types=False)
     until(lambda: running(server, query_id) == 0, 15, "the end of a cancelled query")
     del progress
+    client.disconnect()
+
+
+def test_a_client_that_reads_slowly_can_cancel(server):
+    client, query_id = Client("127.0.0.1", server.port("clickhouse-native")), str(uuid.uuid4())
+    client.execute_with_progress("SELECT repeat(toString(number), 20) FROM system.numbers", query_id=query_id)
+    connection = client.connection
+    connection.socket.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1 << 18)
+    until(lambda: running(server, query_id), what="the query in system.processes")
+    # Until the server is ahead of the client, which is what slow means.
+    began = time.monotonic()
+    until(lambda: connection.socket.recv(1 << 16) and time.monotonic() > began + 1)
+    connection.send_cancel()
+    connection.socket.settimeout(0.1)
+
+    def ended():
+        with contextlib.suppress(TimeoutError):
+            connection.socket.recv(1 << 19)
+        return running(server, query_id) == 0
+
+    until(ended, what="the end of a cancelled query")
     client.disconnect()
 
 

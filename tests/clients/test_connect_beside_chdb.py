@@ -82,7 +82,8 @@ ASKED = {
     "aware": lambda c: c.query("SELECT t, berlin, t64, tokyo, nt FROM kinds ORDER BY id", tz_mode="aware"),
     "schema": lambda c: c.query("SELECT t, berlin, t64, tokyo, nt FROM kinds ORDER BY id", tz_mode="schema"),
     "settings": lambda c: c.query("SELECT getSetting('max_block_size') AS b, getSetting('max_result_rows') AS r", settings={"max_block_size": 777, "max_result_rows": 10}),
-    "session_timezone": lambda c: c.query("SELECT toString(t) AS s, t, toDateTime('2026-07-01 00:00:00') AS u FROM kinds ORDER BY id", settings={"session_timezone": "America/Lima"}),
+    "session_timezone": lambda c: c.query("SELECT toString(t) AS s, t, toDateTime('2026-07-01 00:00:00') AS u FROM kinds ORDER BY id", settings={"session_timezone": "America/Lima"},
+                                          query_tz="America/Lima"),  # chDB has no header that would tell the client
     "comments": lambda c: c.query("-- why\nSELECT /* what */ 1 AS a # so"),
     "describe": lambda c: c.query("DESCRIBE TABLE kinds"),
     "show": lambda c: c.query("SHOW TABLES"),

@@ -40,6 +40,13 @@ def test_sessions(server, plain):
         client.close()
 
 
+def test_times_are_shown_in_the_zone_of_the_session(plain):
+    sql = "SELECT toDateTime('2026-07-01 00:00:00')"
+    assert plain.query(sql, settings={"session_timezone": "America/Lima"}).first_row[0].isoformat() == "2026-07-01T00:00:00-05:00"
+    plain.command("SET session_timezone = 'Asia/Tokyo'")
+    assert plain.query(sql).first_row[0].isoformat() == "2026-07-01T00:00:00+09:00"
+
+
 def test_external_data(plain):
     data = ExternalData(file_name="films.csv", data=b"1,Alien\n2,Brazil\n", fmt="CSV", structure=["id UInt8", "name String"])
     data.add_file(file_name="marks", data=b"2\t9\n", fmt="TSV", structure="id UInt8, mark UInt8")

@@ -314,6 +314,74 @@ def test_sessions(server):
     client.close()
 
 
+def test_the_database_of_a_request_is_not_its_session_s(server, db):
+    session, sql = uuid.uuid4().hex, "SELECT currentDatabase()"
+    assert db.query(sql, session_id=session) == f"{db.database}\n"
+    assert server.query(sql, session_id=session) == "default\n"
+    db.query("USE system", session_id=session)
+    assert db.query(sql, session_id=session) == f"{db.database}\n"
+    assert server.query(sql, session_id=session) == "system\n"
+
+
+def test_a_session_says_how_it_is_answered(db):
+    session, packed = uuid.uuid4().hex, {"Accept-Encoding": "gzip"}
+    db.query("SET enable_http_compression = 0, http_wait_end_of_query = 1, param_t = 't'", session_id=session)
+    assert db.raw("SELECT 1", headers=packed, session_id=session) == b"1\n"
+    assert gzip.decompress(db.raw("SELECT 1", headers=packed, session_id=session, enable_http_compression=True)) == b"1\n"
+    for held_back in ({"session_id": session}, {"buffer_size": 100_000}):
+        with pytest.raises(QueryError) as raised:
+            db.query("SELECT throwIf(number = 100) FROM numbers(200)", max_block_size=10, **held_back)
+        assert raised.value.code == 395
+    db.query("CREATE TABLE t (a UInt8) ENGINE = MergeTree ORDER BY a")
+    db.query("INSERT INTO {t:Identifier} FORMAT TSV", "1\n" * 200_000, session_id=session)
+    assert db.one("SELECT count() FROM t") == 200_000
+
+
+def test_a_session_whose_time_is_over_gives_its_memory_back(own):
+    server, session = own().start(), {"session_id": uuid.uuid4().hex}
+
+    def reserved():
+        """Without what the allocator has not returned yet."""
+        figures = dict(re.findall(r"^ollystack_memory_(\w+)_bytes (\d+)$", server.console("/metrics")[1], re.M))
+        return int(figures["reserved"]) - int(figures["unreserved"])
+
+    before = reserved()
+    server.query("CREATE TEMPORARY TABLE big AS SELECT number FROM numbers(8000000)", **session)
+    until(lambda: reserved() > before + (50 << 20), what="the memory of a temporary table")
+    server.query("SELECT 1", session_timeout=0, **session)
+    until(lambda: reserved() < before + (20 << 20), what="the end of a temporary table")
+
+
+def test_headers_that_are_empty_or_no_ascii(server, db, curl):
+    name = f"{db.database}_ä"
+    server.query(f"CREATE DATABASE `{name}`")
+    assert server.query("SELECT currentDatabase()", headers={"X-ClickHouse-Database": name.encode()}) == f"{name}\n"
+    for header, code in [("X-ClickHouse-Database", 81), ("X-ClickHouse-User", 516)]:
+        with pytest.raises(QueryError) as raised:
+            server.query("SELECT 1", headers={header: name.encode("latin-1")})
+        assert raised.value.code == code
+    server.query(f"DROP DATABASE `{name}`")
+    empty = {f"X-ClickHouse-{name}": "" for name in ("Format", "Query-Id", "User", "Key")}
+    for authorization in ("never", "Basic ZGVmYXVsdDo="):
+        assert db.query("SELECT 1", headers={**empty, "Authorization": authorization}, default_format="", **{"": "x"}) == "1\n"
+        assert db.headers["x-clickhouse-query-id"]
+    assert curl("-X", "GET", "-d", "SELECT 'a'", path="/?default_format=CSV")[:2] == (200, b'"a"\n')
+
+
+@pytest.mark.parametrize("sql,fields,url,answer", [
+    ("SELECT", [("query", " 1")], {}, "1\n"),
+    ("SELECT toDateTime(0)", [("param_x", "1")], {"date_time_output_format": "iso"}, "1970-01-01T00:00:00Z\n"),
+    ("SELECT * FROM e", [("e", "1;2\n")], {"e_types": "UInt8, UInt8", "e_format": "CSV", "format_csv_delimiter": ";"}, "1\t2\n"),
+    ("SELECT toUnixTimestamp(t) FROM e", [("e", "1970-01-02 09:00:00\n")], {"e_structure": "t DateTime", "session_timezone": "Asia/Tokyo"}, "86400\n"),
+    ("SELECT `a, b`, c, d FROM e", [("e", "x)\t2\t3\n")], {"e_structure": "`a, b` Enum8('x)' = 1), \"c\" UInt8, d\tUInt8"}, "x)\t2\t3\n"),
+    ("SELECT sum(a) FROM e", [("e", "1\n"), ("e", "2\n")], {"e_structure": "a UInt8"}, "3\n"),
+    ("SELECT * FROM log_types", [("log_types", "1\n")], {"log_types_structure": "a UInt8"}, "1\n"),
+])
+def test_forms(db, sql, fields, url, answer):
+    body = "".join(f'--X\r\nContent-Disposition: form-data; name="{name}"\r\n\r\n{data}\r\n' for name, data in fields) + "--X--\r\n"
+    assert db.query(sql, body, headers={"Content-Type": "multipart/form-data; boundary=X"}, **url) == answer
+
+
 def test_an_insert_with_a_token_is_stored_once(db):
     db.query("CREATE TABLE t (a UInt8) ENGINE = MergeTree ORDER BY a")
     for _ in range(3):
@@ -381,6 +449,7 @@ def test_system_tables(server, db):
         ["a", "UInt8", 1], ["m", "Map(LowCardinality(String), String)", 2]]
     assert db.one("SELECT count() FROM system.databases WHERE name IN ('default', 'system')") == 2
     assert db.one("SELECT count() FROM system.functions") >= 140
+    assert db.one("SELECT count() = uniqExact(metric) FROM system.metrics") == 1
     assert db.one("SELECT count() FROM system.settings WHERE name IN ('max_execution_time', 'send_progress_in_http_headers', 'max_threads')") == 3
     assert db.one("SELECT count() FROM system.formats WHERE name IN ('Native', 'JSON', 'TabSeparated')") == 3
     for table in ("one", "parts", "processes", "query_log", "build_options", "metrics", "events"):

@@ -1,13 +1,14 @@
 //! What answers have in common: headers, errors, summaries.
 
 use super::encode::{Encoder, Encoding};
+use super::request::header;
 use super::{Body, full, status};
 use crate::service::Service;
 use bytes::Bytes;
 use hyper::header::{HeaderName, HeaderValue};
 use hyper::{HeaderMap, Response, StatusCode};
 use olly_query::engine::{QueryCounters, Settings};
-use olly_types::Error;
+use olly_types::{Error, Result};
 use std::sync::atomic::AtomicU64;
 use std::sync::atomic::Ordering::Relaxed;
 
@@ -70,6 +71,17 @@ pub(super) struct Answer {
 }
 
 impl Answer {
+    /// Takes what settings say of the answer to a request with these headers.
+    pub fn obey(&mut self, request: &HeaderMap, settings: &Settings) -> Result<()> {
+        self.cors = request.contains_key("origin") && settings.bool_or("add_http_cors_header", false)?;
+        self.encoding = match header(request, "accept-encoding") {
+            Some(accept) if settings.bool_or("enable_http_compression", true)? => Encoding::choose(&accept),
+            _ => None,
+        };
+        self.level = settings.get("http_zlib_compression_level").and_then(|v| v.parse().ok()).unwrap_or(3);
+        Ok(())
+    }
+
     pub fn headers(&self, headers: &mut HeaderMap) {
         put(headers, "x-clickhouse-query-id", &self.query_id);
         put(headers, "x-clickhouse-timezone", &self.zone);

@@ -1,36 +1,77 @@
 //! External tables: files of a form that a query reads as tables.
 
 use super::multipart;
-use super::request::Parameters;
+use super::request::{PARAMETER, Parameters, described};
 use crate::block::{Block, sent_bytes};
 use crate::format::{self, FormatOptions};
-use crate::input::{Held, Slice};
-use crate::service::Service;
+use crate::input::{Held, Slice, parameter_text};
+use olly_query::sql::lexer::{Lexer, TokenKind, unquote};
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result, Type, limits};
+use std::collections::{BTreeMap, HashSet};
 
-/// A file of a form as a table. `held` grows by its rows.
-pub(super) async fn external_table(
-    file: multipart::Part,
+/// The files of a form; its other fields go to `p`.
+pub(super) fn files(fields: Vec<multipart::Part>, p: &mut Parameters) -> Result<Vec<multipart::Part>> {
+    // A table's own name may end as those of descriptions do: `log_types`.
+    let names = fields.iter().map(|field| field.name.as_str()).chain(p.external.iter().map(|(name, _)| name.as_str()));
+    let tables: HashSet<String> = names.filter_map(described).map(str::to_string).collect();
+    let mut files = Vec::new();
+    for field in fields {
+        if field.name.starts_with(PARAMETER) {
+            p.set(&field.name, parameter_text(field.data), true)?;
+        } else if field.name == "query" || (described(&field.name).is_some() && !tables.contains(&field.name)) {
+            let text = String::from_utf8(field.data)
+                .map_err(|_| Error::new(Code::BadArguments, "a field of the form is not UTF-8"))?;
+            p.set(&field.name, text, true)?;
+        } else {
+            files.push(field);
+        }
+    }
+    // So may a setting's: `date_time_output_format`.
+    let sent: HashSet<&str> = files.iter().map(|file| file.name.as_str()).collect();
+    for (name, value) in &p.external {
+        if olly_query::settings::find(name).is_some() && described(name).is_none_or(|table| !sent.contains(table)) {
+            p.settings.push((name.clone(), value.clone()));
+        }
+    }
+    Ok(files)
+}
+
+/// Files as tables; those of one name are one table. `held` grows by their rows.
+pub(super) async fn tables(
+    files: Vec<multipart::Part>,
     p: &Parameters,
-    service: &Service,
+    options: &FormatOptions,
     held: &mut Reservation,
-) -> Result<(String, Block)> {
+) -> Result<Vec<(String, Block)>> {
+    let mut named: BTreeMap<String, Vec<Block>> = BTreeMap::new();
+    for file in files {
+        let block = rows_of(&file, p, options, held).await?;
+        named.entry(file.name).or_default().push(block);
+    }
+    let mut tables = Vec::with_capacity(named.len());
+    for (name, blocks) in named {
+        if blocks.len() > 1 {
+            held.grow(blocks.iter().map(Block::bytes).sum())?;
+        }
+        tables.extend(Block::joined(blocks)?.map(|table| (name, table)));
+    }
+    Ok(tables)
+}
+
+async fn rows_of(
+    file: &multipart::Part,
+    p: &Parameters,
+    options: &FormatOptions,
+    held: &mut Reservation,
+) -> Result<Block> {
     let get = |suffix: &str| {
         let wanted = format!("{}{suffix}", file.name);
         p.external.iter().find(|(n, _)| *n == wanted).map(|(_, v)| v.as_str())
     };
     let bad = |e: Error| Error::new(e.code, format!("external table {}: {}", file.name, e.message));
     let columns: Vec<(String, Type)> = if let Some(structure) = get("_structure") {
-        split_types(structure)
-            .map_err(bad)?
-            .iter()
-            .map(|c| {
-                let (name, ty) = c.trim().split_once(' ').unwrap_or((c, ""));
-                Ok((name.trim_matches('`').to_string(), Type::parse(ty.trim())?))
-            })
-            .collect::<Result<_>>()
-            .map_err(bad)?
+        split_types(structure).map_err(bad)?.iter().map(|c| column(c.trim())).collect::<Result<_>>().map_err(bad)?
     } else if let Some(types) = get("_types") {
         let parse = |(i, t): (usize, &String)| Ok((format!("_{}", i + 1), Type::parse(t.trim())?));
         split_types(types).map_err(bad)?.iter().enumerate().map(parse).collect::<Result<_>>().map_err(bad)?
@@ -40,26 +81,42 @@ pub(super) async fn external_table(
             format!("Neither {0}_structure nor {0}_types have not been provided for external table {0}", file.name),
         ));
     };
-    let options = FormatOptions {
-        text: olly_types::text::TextOptions { now_seconds: service.now_seconds(), ..Default::default() },
-        ..Default::default()
-    };
     let name = get("_format").unwrap_or("TabSeparated");
     let (before, mut source) = (held.bytes(), Slice(&file.data));
-    let block = format::table(name, &columns, &mut Held::new(&mut source, held), &options).await.map_err(bad)?;
+    let block = format::table(name, &columns, &mut Held::new(&mut source, held), options).await.map_err(bad)?;
     held.resize(before + sent_bytes(&file.name, &block))?;
-    Ok((file.name, block))
+    Ok(block)
 }
 
-/// Splits at commas outside of brackets. Errors: 131 for a text longer than a type may be, 161 for more columns than a block may have.
+/// `name Type`; the name may be quoted.
+fn column(text: &str) -> Result<(String, Type)> {
+    let first = Lexer::new(text.as_bytes(), 0, 0).next_token();
+    let (name, ty) = match text.split_at_checked(first.end as usize) {
+        Some((name, ty)) if first.kind == TokenKind::QuotedIdent && first.start == 0 => {
+            (String::from_utf8_lossy(&unquote(name.as_bytes())).into_owned(), ty)
+        }
+        _ => {
+            let (name, ty) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
+            (name.to_string(), ty)
+        }
+    };
+    Ok((name, Type::parse(ty.trim())?))
+}
+
+/// Splits at commas outside of brackets and quotes. Errors: 131 for a text longer than a type may be, 161 for more columns than a block may have.
 fn split_types(text: &str) -> Result<Vec<String>> {
     if text.len() > Type::LONGEST_TEXT {
         let text = format!("its structure is longer than {} bytes", Type::LONGEST_TEXT);
         return Err(Error::new(Code::TooLargeStringSize, text));
     }
     let (mut depth, mut out, mut current) = (0i32, Vec::new(), String::new());
+    let (mut quote, mut escaped) = (None, false);
     for c in text.chars() {
         match c {
+            _ if escaped => escaped = false,
+            _ if quote == Some(c) => quote = None,
+            _ if quote.is_some() => escaped = c == '\\',
+            '\'' | '"' | '`' => quote = Some(c),
             '(' => depth += 1,
             ')' => depth -= 1,
             ',' if depth == 0 => {

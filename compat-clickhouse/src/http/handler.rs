@@ -2,25 +2,24 @@
 
 use super::answer::{Answer, CORS, asked_headers, done, plain, put, tag};
 use super::body::BodyInput;
-use super::encode::Encoding;
-use super::external::external_table;
 use super::guard::{Fate, Guarded};
 use super::insert::{insert, statement};
-use super::request::{PARAMETER, Parameters, credentials, header};
+use super::request::{Parameters, credentials, header};
 use super::result::{self, Running};
 use super::session::{self, Wanted};
 use super::wire::Wire;
-use super::{Body, full, multipart, play};
+use super::{Body, external, full, multipart, play};
 use crate::compress::Frames;
-use crate::input::{Input, parameter_text};
+use crate::input::Input;
 use crate::service::Service;
 use bytes::Bytes;
 use hyper::body::Incoming;
 use hyper::http::request::Parts;
 use hyper::{HeaderMap, Method, Request, Response, StatusCode, Uri, Version};
-use olly_query::engine::{ClientInfo, Execution, QueryText, Session};
+use olly_query::engine::{ClientInfo, Execution, QueryText, Session, Settings};
 use olly_query::sql::Effect;
 use olly_types::{Code, Error, Result, limits};
+use std::borrow::Cow;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::atomic::Ordering::Relaxed;
@@ -64,7 +63,9 @@ async fn route(
     wire: &Arc<Wire>,
 ) -> Response<Body> {
     let get = matches!(parts.method, Method::GET | Method::HEAD);
-    let has_query = parts.uri.query().is_some_and(|q| q.split('&').any(|p| p.starts_with("query=")));
+    let has_body = parts.headers.contains_key("transfer-encoding")
+        || header(&parts.headers, "content-length").is_some_and(|n| n != "0");
+    let has_query = parts.uri.query().is_some_and(|q| has_body || q.split('&').any(|p| p.starts_with("query=")));
     match parts.uri.path() {
         _ if parts.method == Method::OPTIONS => {
             let mut r = Response::new(full(Bytes::new()));
@@ -126,10 +127,18 @@ async fn run(
 ) -> Result<Response<Body>> {
     let headers = &parts.headers;
     let get = matches!(parts.method, Method::GET | Method::HEAD);
-    let boundary = header(headers, "content-type").and_then(multipart::boundary);
+    let boundary = header(headers, "content-type").as_deref().and_then(multipart::boundary);
     let mut p = Parameters::read(parts.uri.query().unwrap_or(""), boundary.is_some())?;
     let (user, password) = credentials(headers, &p)?;
     let tenant = service.auth.check(&user, &password, peer.ip())?;
+    answer.query_id = match header(headers, "x-clickhouse-query-id") {
+        Some(id) if p.query_id.is_empty() => id.into_owned(),
+        _ if p.query_id.is_empty() => uuid::Uuid::new_v4().to_string(),
+        _ => p.query_id.clone(),
+    };
+    answer.frames = p.compress;
+    // For errors that come before there is a session.
+    answer.obey(headers, &p.over(Settings::default()))?;
     if parts.method == Method::POST
         && !headers.contains_key("content-length")
         && !headers.contains_key("transfer-encoding")
@@ -139,8 +148,8 @@ async fn run(
             "The Transfer-Encoding is not chunked and there is no Content-Length header for POST request",
         ));
     }
-    let mut raw = BodyInput::new(body, header(headers, "content-encoding"), service.budget.empty())?;
-    let mut external = Vec::new();
+    let mut raw = BodyInput::new(body, header(headers, "content-encoding").as_deref(), service.budget.empty())?;
+    let mut files = Vec::new();
     // Kept until the query has run.
     let mut held = service.budget.reserve(0)?;
     if let Some(boundary) = &boundary {
@@ -149,44 +158,9 @@ async fn run(
         }
         let fields = multipart::parse(raw.buffered(), boundary)?;
         raw = BodyInput::read(Vec::new(), service.budget.empty());
-        let mut files = Vec::new();
-        for field in fields {
-            if field.name.starts_with(PARAMETER) {
-                p.set(&field.name, parameter_text(field.data), true)?;
-            } else if field.name == "query"
-                || ["_format", "_types", "_structure"].iter().any(|s| field.name.ends_with(s))
-            {
-                let text = String::from_utf8(field.data)
-                    .map_err(|_| Error::new(Code::BadArguments, "a field of the form is not UTF-8"))?;
-                p.set(&field.name, text, true)?;
-            } else {
-                files.push(field);
-            }
-        }
-        for file in files {
-            external.push(external_table(file, &p, service, &mut held).await?);
-        }
+        files = external::files(fields, &mut p)?;
     }
-    answer.query_id = match header(headers, "x-clickhouse-query-id") {
-        Some(id) if p.query_id.is_empty() => id.to_string(),
-        _ if p.query_id.is_empty() => uuid::Uuid::new_v4().to_string(),
-        _ => p.query_id.clone(),
-    };
-    let database = match header(headers, "x-clickhouse-database") {
-        Some(d) if !d.is_empty() => d.to_string(),
-        _ => p.database.clone(),
-    };
-    answer.frames = p.compress;
-    p.wait_end_of_query |= on_setting(&p, "http_wait_end_of_query");
-    let on = |name: &str, default: bool| match p.setting(name) {
-        Some(v) => matches!(v, "1" | "true"),
-        None => default,
-    };
-    answer.cors = headers.contains_key("origin") && on("add_http_cors_header", false);
-    if on("enable_http_compression", true) {
-        answer.encoding = header(headers, "accept-encoding").and_then(Encoding::choose);
-        answer.level = p.setting("http_zlib_compression_level").and_then(|v| v.parse().ok()).unwrap_or(3);
-    }
+    let database = header(headers, "x-clickhouse-database").map_or_else(|| p.database.clone(), Cow::into_owned);
     if !database.is_empty()
         && !matches!(database.to_ascii_lowercase().as_str(), "system" | "information_schema")
         && service.backend.catalog(tenant.tenant).database(&database).is_none()
@@ -197,24 +171,32 @@ async fn run(
     let in_use = match p.session_id.take() {
         Some(id) => {
             let wanted = Wanted { id, timeout: p.session_timeout, check: p.session_check, close: p.close_session };
-            Some(session::take(service, &tenant, &database, wanted)?)
+            Some(session::take(service, &tenant, wanted)?)
         }
         None => None,
     };
     let session = match &in_use {
         Some(s) => Arc::clone(&s.session),
-        None => Arc::new(Session::new(tenant, &database)),
+        None => Arc::new(Session::new(tenant, "")),
+    };
+    let settings = p.over(session.settings());
+    answer.obey(headers, &settings)?;
+    p.wait_end_of_query |= settings.bool_or("http_wait_end_of_query", false)?;
+    let external = if files.is_empty() {
+        Vec::new()
+    } else {
+        let options = service.format_options(&settings)?;
+        external::tables(files, &p, &options, &mut held).await?
     };
 
     // Early header lines are no part of HTTP/1.0's or a HEAD's answer.
-    let tells = on_setting(&p, "send_progress_in_http_headers")
+    let tells = settings.bool_or("send_progress_in_http_headers", false)?
         && parts.version == Version::HTTP_11
         && parts.method != Method::HEAD;
     let progress = tells.then(|| {
-        let ms = p.setting("http_headers_progress_interval_ms").and_then(|v| v.parse().ok()).unwrap_or(100);
+        let ms = settings.get("http_headers_progress_interval_ms").and_then(|v| v.parse().ok()).unwrap_or(100);
         Duration::from_millis(u64::clamp(ms, 10, 3_600_000))
     });
-    let settings = std::mem::take(&mut p.settings);
     let mut frames;
     let input: &mut dyn Input = if p.decompress {
         frames = Frames::new(&mut raw);
@@ -223,20 +205,22 @@ async fn run(
         &mut raw
     };
     let prefix = if p.query.is_empty() { Vec::new() } else { format!("{}\n", p.query).into_bytes() };
-    let most = largest_sql(&settings, &session)?;
-    let (sql, cut) = statement(&prefix, input, most, &p.parameters, &mut held).await?;
+    let most = largest_sql(&settings)?;
+    let identifiers = || session.parameters().into_iter().chain(p.parameters.iter().cloned()).collect();
+    let (sql, cut) = statement(&prefix, input, most, identifiers, &mut held).await?;
     let text = QueryText {
         sql: sql.clone(),
         cut,
         parameters: std::mem::take(&mut p.parameters),
         query_id: answer.query_id.clone(),
-        settings,
+        database,
+        settings: std::mem::take(&mut p.settings),
         // A link must not change anything.
         read_only: get,
         external,
         scalars: Vec::new(),
         client: ClientInfo {
-            name: header(headers, "user-agent").unwrap_or("").to_string(),
+            name: header(headers, "user-agent").unwrap_or_default().into_owned(),
             address: peer.to_string(),
             interface: "HTTP",
             initial: None,
@@ -249,12 +233,17 @@ async fn run(
     };
     let started = service.backend.now().0;
     let execution = execute(service, &session, text).await?;
-    let wanted_format = header(headers, "x-clickhouse-format").map(str::to_string).or(p.default_format.take());
-    let asked = asked_headers(match &execution {
+    let wanted_format = header(headers, "x-clickhouse-format").map(Cow::into_owned).or(p.default_format.take());
+    let in_force = match &execution {
         Execution::Rows(rows) => &rows.settings,
         Execution::Insert(sink) => &sink.settings,
         Execution::Done(d) => &d.settings,
-    });
+    };
+    let asked = asked_headers(in_force);
+    // Clients of binary formats show times without a zone of their own in this one.
+    if let Some(zone) = in_force.get("session_timezone").filter(|zone| !zone.is_empty()) {
+        answer.zone = zone.to_string();
+    }
     let mut response = match execution {
         Execution::Rows(rows) => {
             let query = Running { service: Arc::clone(service), started, in_use, p, progress, wire: Arc::clone(wire) };
@@ -288,10 +277,6 @@ fn told_headers(headers: &HeaderMap) -> Vec<(String, String)> {
     told.map(|(name, value)| (name.to_string(), String::from_utf8_lossy(value.as_bytes()).into_owned())).collect()
 }
 
-fn on_setting(p: &Parameters, name: &str) -> bool {
-    matches!(p.setting(name), Some("1" | "true"))
-}
-
 /// Runs a statement on a task of its own: one that changes something ends even when the client goes away.
 async fn execute(service: &Arc<Service>, session: &Arc<Session>, text: QueryText) -> Result<Execution> {
     struct AbortOnDrop(tokio::task::AbortHandle, bool);
@@ -310,11 +295,7 @@ async fn execute(service: &Arc<Service>, session: &Arc<Session>, text: QueryText
 }
 
 /// The longest text of SQL that a request may have: `max_query_size`, of which 0 is the most that a body may have.
-fn largest_sql(given: &[(String, String)], session: &Session) -> Result<usize> {
-    let mut settings = session.settings();
-    for (name, value) in given.iter().filter(|(name, _)| name == "max_query_size") {
-        settings.set(name, value)?;
-    }
+fn largest_sql(settings: &Settings) -> Result<usize> {
     let most = limits::REQUEST_BODY_BYTES;
     let asked = settings.u64_or("max_query_size", limits::SQL_BYTES)?;
     Ok(if asked == 0 { most } else { asked.min(most) } as usize)

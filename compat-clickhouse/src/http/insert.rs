@@ -13,15 +13,17 @@ use olly_query::sql::ParseOptions;
 use olly_query::sql::ast::{InsertSource, StatementKind};
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result, limits};
+use std::collections::HashMap;
 use std::sync::Arc;
 
 /// The text of a request: the `query` parameter and the body, or as much of the body as can be SQL where data follows. Of SQL
-/// at most `most` bytes. True: more data follows behind the text. `held` grows by a long one.
+/// at most `most` bytes. True: more data follows behind the text. `held` grows by a long one, for which the query's
+/// parameters are asked of `identifiers`.
 pub(super) async fn statement(
     prefix: &[u8],
     input: &mut dyn Input,
     most: usize,
-    parameters: &[(String, String)],
+    identifiers: impl FnOnce() -> HashMap<String, String>,
     held: &mut Reservation,
 ) -> Result<(Vec<u8>, bool)> {
     let (mut ended, before) = (false, held.bytes());
@@ -48,7 +50,7 @@ pub(super) async fn statement(
             ),
         )
     };
-    let identifiers = parameters.iter().cloned().collect();
+    let identifiers = identifiers();
     let options = ParseOptions { max_query_size: most, identifiers: Some(&identifiers), ..ParseOptions::default() };
     let parsed = olly_query::sql::parse_statement(&sql, options).map_err(|_| too_large())?;
     match parsed.kind {

@@ -60,8 +60,12 @@ pub fn refusal(reason: &str) -> Vec<u8> {
 pub async fn serve(listener: TcpListener, service: Arc<Service>, stop: CancellationToken) {
     let connections = Arc::clone(&service.connections);
     let refusal = say(refusal(&connections.reason()));
+    let swept = Arc::clone(&service);
     let serve = move |socket, peer, stop| serve_one(socket, peer, Arc::clone(&service), stop);
-    connections.accept("clickhouse-http", listener, refusal, stop, serve).await;
+    tokio::select! {
+        () = connections.accept("clickhouse-http", listener, refusal, stop, serve) => {}
+        () = session::sweep(&swept) => {}
+    }
 }
 
 async fn serve_one(socket: TcpStream, peer: SocketAddr, service: Arc<Service>, stop: CancellationToken) {

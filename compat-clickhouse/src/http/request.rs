@@ -2,7 +2,9 @@
 
 use crate::input::parameter_text;
 use hyper::HeaderMap;
+use olly_query::engine::Settings;
 use olly_types::{Code, Error, Result};
+use std::borrow::Cow;
 
 /// A request's parameters, sorted by what they are for.
 #[derive(Clone, Debug, Default)]
@@ -20,6 +22,8 @@ pub struct Parameters {
     pub compress: bool,
     pub decompress: bool,
     pub wait_end_of_query: bool,
+    /// Bytes of a result that are held back before its status is sent.
+    pub buffer_size: usize,
     pub client_protocol_version: u64,
     /// `param_<name>`: TabSeparated texts.
     pub parameters: Vec<(String, String)>,
@@ -30,6 +34,11 @@ pub struct Parameters {
 
 /// How names of the query's own parameters begin.
 pub const PARAMETER: &str = "param_";
+
+/// The external table that a parameter of this name would describe.
+pub fn described(name: &str) -> Option<&str> {
+    ["_format", "_types", "_structure"].into_iter().find_map(|suffix| name.strip_suffix(suffix))
+}
 
 /// Most parameters of a request.
 const MAX_PARAMETERS: usize = 10_000;
@@ -90,9 +99,11 @@ impl Parameters {
             })
         };
         match name {
+            // It may begin in the URL and go on in the fields of a form.
+            "query" if multipart => self.query.push_str(&value),
             "query" => self.query = value,
             "database" => self.database = value,
-            "default_format" => self.default_format = Some(value),
+            "default_format" => self.default_format = Some(value).filter(|v| !v.is_empty()),
             "query_id" => self.query_id = value,
             "session_id" => self.session_id = Some(value).filter(|v| !v.is_empty()),
             "session_timeout" => self.session_timeout = Some(number(name)?),
@@ -104,13 +115,14 @@ impl Parameters {
             "decompress" => self.decompress = flag(&value),
             "wait_end_of_query" => self.wait_end_of_query = flag(&value),
             "client_protocol_version" => self.client_protocol_version = number(name)?.max(0) as u64,
-            "buffer_size" | "quota_key" | "stacktrace" => {}
+            "buffer_size" => self.buffer_size = number(name)?.max(0) as usize,
+            "" | "quota_key" | "stacktrace" => {}
             "role" if value.is_empty() => {}
             "role" => return Err(olly_query::ddl::unknown_role(&value)),
             _ => {
                 if let Some(parameter) = name.strip_prefix(PARAMETER) {
                     self.parameters.push((parameter.to_string(), value));
-                } else if multipart && ["_format", "_types", "_structure"].iter().any(|s| name.ends_with(s)) {
+                } else if multipart && described(name).is_some() {
                     self.external.push((name.to_string(), value));
                 } else {
                     self.settings.push((name.to_string(), value));
@@ -120,15 +132,18 @@ impl Parameters {
         Ok(())
     }
 
-    /// The last value given for a setting.
-    pub fn setting(&self, name: &str) -> Option<&str> {
-        self.settings.iter().rev().find(|(n, _)| n == name).map(|(_, v)| v.as_str())
+    /// The request's settings over those of its session. One that is wrong is left to the engine to refuse.
+    pub fn over(&self, mut settings: Settings) -> Settings {
+        for (name, value) in self.settings.iter().filter(|(name, _)| olly_query::settings::find(name).is_some()) {
+            let _ = settings.set(name, value);
+        }
+        settings
     }
 }
 
-/// A header's text.
-pub fn header<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
-    headers.get(name).and_then(|v| v.to_str().ok())
+/// A header's text; an empty one is none. One that is no UTF-8 is there all the same: without it another user or database is meant.
+pub fn header<'a>(headers: &'a HeaderMap, name: &str) -> Option<Cow<'a, str>> {
+    headers.get(name).filter(|v| !v.is_empty()).map(|v| String::from_utf8_lossy(v.as_bytes()))
 }
 
 /// User and password of a request.
@@ -142,16 +157,18 @@ pub fn credentials(headers: &HeaderMap, p: &Parameters) -> Result<(String, Strin
             "Invalid authentication: it is not allowed to use several ways of authentication simultaneously",
         )
     };
-    let in_headers = headers.contains_key("x-clickhouse-user") || headers.contains_key("x-clickhouse-key");
+    let (user, key) = (header(headers, "x-clickhouse-user"), header(headers, "x-clickhouse-key"));
+    let in_headers = user.is_some() || key.is_some();
     let in_url = p.user.is_some() || p.password.is_some();
     if header(headers, "x-clickhouse-ssl-certificate-auth").is_some_and(|v| v == "on") {
         return Err(Error::unsupported("authentication by certificate"));
     }
-    if let Some(value) = header(headers, "authorization") {
+    // `never` keeps a browser from sending the password that it remembers.
+    if let Some(value) = header(headers, "authorization").filter(|v| v != "never") {
         if in_headers || in_url {
             return Err(mixed());
         }
-        let (scheme, rest) = value.split_once(' ').unwrap_or((value, ""));
+        let (scheme, rest) = value.split_once(' ').unwrap_or((&*value, ""));
         if !scheme.eq_ignore_ascii_case("basic") {
             return Err(Error::new(
                 Code::AuthenticationFailed,
@@ -165,8 +182,7 @@ pub fn credentials(headers: &HeaderMap, p: &Parameters) -> Result<(String, Strin
         if in_url {
             return Err(mixed());
         }
-        let get = |n| header(headers, n).unwrap_or("").to_string();
-        return Ok((get("x-clickhouse-user"), get("x-clickhouse-key")));
+        return Ok((user.unwrap_or_default().into_owned(), key.unwrap_or_default().into_owned()));
     }
     Ok((p.user.clone().unwrap_or_default(), p.password.clone().unwrap_or_default()))
 }

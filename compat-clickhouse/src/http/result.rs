@@ -23,7 +23,7 @@ use std::task::{Context, Poll, ready};
 use std::time::Duration;
 use tokio::sync::mpsc;
 
-/// Bytes of a result held back by `wait_end_of_query`; what is larger is streamed.
+/// Bytes of a result held back by `wait_end_of_query`, and at most by `buffer_size`; what is larger is streamed.
 const WAIT_BYTES: usize = 64 << 20;
 
 /// Room for text that is kept from block to block.
@@ -102,17 +102,16 @@ pub(super) async fn rows(
         query: q,
     };
     let mut early = Piece { bytes: Vec::new(), held: pump.rows.hold(0)? };
-    if pump.query.p.wait_end_of_query {
-        while early.bytes.len() < WAIT_BYTES {
-            match telling(pump.step(), progress, &wire, told).await {
-                Ok(Some(piece)) => {
-                    early.held.grow(piece.held.bytes())?;
-                    early.bytes.extend_from_slice(&piece.bytes);
-                }
-                Ok(None) => break,
-                // Nothing was sent yet: the error has a status of its own.
-                Err(e) => return Err(e),
+    let held_back = if pump.query.p.wait_end_of_query { WAIT_BYTES } else { pump.query.p.buffer_size.min(WAIT_BYTES) };
+    while early.bytes.len() < held_back {
+        match telling(pump.step(), progress, &wire, told).await {
+            Ok(Some(piece)) => {
+                early.held.grow(piece.held.bytes())?;
+                early.bytes.extend_from_slice(&piece.bytes);
             }
+            Ok(None) => break,
+            // Nothing was sent yet: the error has a status of its own.
+            Err(e) => return Err(e),
         }
     }
     let body = if pump.ended { full(Bytes::from_owner(early)) } else { stream(early, pump, answer.version) };

@@ -8,11 +8,14 @@ use olly_types::{Code, Error, Result, TenantId};
 use parking_lot::Mutex;
 use std::collections::HashMap;
 use std::sync::Arc;
+use std::time::Duration;
 
 /// Sessions kept at once.
 const MAX: usize = 10_000;
 /// Longest time a session may ask for, in seconds.
 const MAX_TIMEOUT: i64 = 3600;
+/// How often sessions whose time is over are looked for.
+const SWEEP: Duration = Duration::from_secs(1);
 
 type Key = (TenantId, Arc<str>, String);
 
@@ -50,6 +53,15 @@ impl Drop for InUse {
     }
 }
 
+/// Drops sessions whose time is over, for ever: their temporary tables hold memory though nobody asks for them again.
+pub async fn sweep(service: &crate::service::Service) {
+    loop {
+        tokio::time::sleep(SWEEP).await;
+        let now = service.now_seconds();
+        service.sessions.kept.lock().retain(|_, k| k.busy || k.until >= now);
+    }
+}
+
 /// What a request says of its session.
 pub struct Wanted {
     pub id: String,
@@ -64,12 +76,7 @@ pub struct Wanted {
 ///
 /// # Errors
 /// 373 while another request runs in it, 372 where it must exist and does not.
-pub fn take(
-    service: &Arc<crate::service::Service>,
-    tenant: &TenantCtx,
-    database: &str,
-    wanted: Wanted,
-) -> Result<InUse> {
+pub fn take(service: &Arc<crate::service::Service>, tenant: &TenantCtx, wanted: Wanted) -> Result<InUse> {
     let now = service.now_seconds();
     let timeout = wanted.timeout.unwrap_or(60);
     if !(0..=MAX_TIMEOUT).contains(&timeout) {
@@ -93,9 +100,6 @@ pub fn take(
         k.busy = true;
         k.timeout = timeout;
         let session = Arc::clone(&k.session);
-        if !database.is_empty() {
-            session.set_database(database);
-        }
         return Ok(InUse { session, key, service: Arc::clone(service), close: wanted.close });
     }
     if wanted.check {
@@ -104,7 +108,7 @@ pub fn take(
     if kept.len() >= MAX {
         return Err(Error::retry(Code::LimitExceeded, format!("more than {MAX} sessions")));
     }
-    let session = Arc::new(Session::new(tenant.clone(), database));
+    let session = Arc::new(Session::new(tenant.clone(), ""));
     kept.insert(key.clone(), Kept { session: Arc::clone(&session), busy: true, until: now + timeout, timeout });
     Ok(InUse { session, key, service: Arc::clone(service), close: wanted.close })
 }

@@ -13,6 +13,7 @@ use crate::compress::Method;
 use crate::format;
 use crate::input::{Held, Input, at_end, read_varint};
 use crate::service::Service;
+use futures::FutureExt;
 use olly_query::engine::{ClientInfo, Execution, QueryText, RowStream, Session, Settings};
 use olly_query::expr::CancelToken;
 use olly_query::sql::Effect;
@@ -343,6 +344,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             cut: false,
             parameters: q.parameters,
             query_id,
+            database: String::new(),
             settings: q.settings,
             read_only: false,
             external: sent.tables,
@@ -456,7 +458,16 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         let mut cancelled = false;
         // Few rows come as one block, though several threads found them: there are clients that take no more.
         let mut few = Few::new(rows.settings.u64_or("max_block_size", FEW as u64)?, TOGETHER as u64);
+        let mut look = heard_from;
         'blocks: loop {
+            // For a client that reads slowly the next block is always there, so nothing below waits and hears its Cancel.
+            if Instant::now() >= look {
+                look = Instant::now() + PROGRESS;
+                if let Some(Heard::Cancel) = heard(&mut self.input, heard_from).now_or_never() {
+                    cancelled = true;
+                    break;
+                }
+            }
             let block = {
                 let next = rows.next();
                 tokio::pin!(next);

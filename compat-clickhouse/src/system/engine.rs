@@ -314,8 +314,6 @@ fn metrics(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     )];
     // The node's own figures tell of other tenants' load: the operator sees them.
     if tenant.0 == 0 {
-        let used = cx.engine.budget.used() as i64;
-        all.push(("MemoryTracking".to_string(), used, "Bytes reserved from the memory budget".to_string()));
         all.extend((t.metrics)());
     }
     all.sort();

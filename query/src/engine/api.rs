@@ -24,6 +24,8 @@ pub struct QueryText {
     pub parameters: Vec<(String, String)>,
     /// Empty: one is made.
     pub query_id: String,
+    /// Current database of this query alone; empty: the session's.
+    pub database: String,
     /// Settings of this query, over the session's.
     pub settings: Vec<(String, String)>,
     /// It may not change anything, whatever its settings say: `readonly = 2` before them.
@@ -76,17 +78,18 @@ impl Block {
         self.columns.iter().map(|(_, _, a)| olly_types::batch::value_bytes(a)).sum()
     }
 
-    /// Blocks of equal columns, in any order, as one; None of none.
+    /// Blocks of equal columns, in any order but mostly in the same, as one; None of none.
     pub fn joined(blocks: Vec<Block>) -> Result<Option<Block>> {
         let Some(first) = blocks.first() else { return Ok(None) };
         if blocks.len() == 1 {
             return Ok(blocks.into_iter().next());
         }
         let mut columns = Vec::with_capacity(first.columns.len());
-        for (name, ty, _) in &first.columns {
+        for (at, (name, ty, _)) in first.columns.iter().enumerate() {
             let mut parts: Vec<&dyn Array> = Vec::with_capacity(blocks.len());
             for b in &blocks {
-                let found = b.columns.iter().find(|(n, t, _)| n == name && t == ty).ok_or_else(|| {
+                let mut places = b.columns.get(at).into_iter().chain(&b.columns);
+                let found = places.find(|(n, t, _)| n == name && t == ty).ok_or_else(|| {
                     Error::new(Code::NotFoundColumnInBlock, format!("Not found column {name} {ty} in block"))
                 })?;
                 parts.push(found.2.as_ref());

@@ -243,11 +243,13 @@ fn execute(
     } else {
         query.query_id.as_str().into()
     };
+    let database: Arc<str> =
+        if query.database.is_empty() { session.database() } else { query.database.as_str().into() };
     let record = |kind: &'static str, counters: &Arc<QueryCounters>, settings: &Settings| QueryRecord {
         query_id: Arc::clone(&query_id),
         tenant: session.tenant.tenant,
         user: Arc::clone(&session.tenant.user),
-        database: session.database(),
+        database: Arc::clone(&database),
         query: Arc::clone(&sql_text),
         kind,
         started,
@@ -297,7 +299,7 @@ fn execute(
         tenant: session.tenant.tenant,
         user: Arc::clone(&session.tenant.user),
         query: Arc::clone(&sql_text),
-        database: session.database(),
+        database: Arc::clone(&database),
         kind: kind_name(&statement.kind),
         client: query.client.clone(),
         settings: settings.changed().map(|(n, v)| (n.to_string(), v.to_string())).collect(),
@@ -322,6 +324,7 @@ fn execute(
     let context = EvalContext {
         time_zone,
         formats,
+        database: Arc::clone(&database),
         modes: settings.function_modes()?,
         query_id: Arc::clone(&query_id),
         client: Arc::new(query.client.clone()),

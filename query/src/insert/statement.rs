@@ -7,6 +7,7 @@ use crate::engine::execute::{Outcome, stream, with_binder};
 use crate::engine::{Block, BlockSink, BlockSource};
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, InsertColumns, InsertSource, InsertTarget};
+use crate::sql::lexer::{Lexer, TokenKind};
 use olly_types::schema::{ColumnDef, Engine, TableSchema};
 use olly_types::{Code, DefaultKind, Error, Result, TableId, Type};
 use std::ops::Range;
@@ -212,8 +213,11 @@ pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: boo
         InsertSource::External => pending(None, writer),
         InsertSource::Values { data } => {
             let text = data.text(sql);
-            if cut || text.iter().all(|b| b.is_ascii_whitespace() || *b == b';') {
+            if cut {
                 return pending(Some(("Values", *data)), writer);
+            }
+            if has_no_rows(text) {
+                return pending(Some(("Values", ast::Span::new(sql.len(), sql.len()))), writer);
             }
             with_values(env, TableSink::new(writer, columns.clone())?, &columns, text)
         }
@@ -221,6 +225,13 @@ pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: boo
         InsertSource::Infile { .. } => Err(Error::unsupported("FROM INFILE on the server")),
         InsertSource::Query(q) => select(env, &mut writer, &columns, q),
     }
+}
+
+/// Whether only comments and semicolons follow VALUES: a client of the native protocol then sends its rows as blocks.
+fn has_no_rows(text: &[u8]) -> bool {
+    let mut lexer = Lexer::new(text, 0, 0);
+    let mut kinds = std::iter::repeat_with(|| lexer.next_token().kind);
+    kinds.find(|kind| *kind != TokenKind::Semicolon) == Some(TokenKind::End)
 }
 
 fn with_values(env: &Arc<QueryEnv>, mut sink: TableSink, columns: &[(String, Type)], text: &[u8]) -> Result<Outcome> {

@@ -58,6 +58,13 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                 sink = None;
                 self.fail(&counters.told(error)).await?;
             }
+            // The exception was the INSERT's last answer. Who has heard it may send no more blocks, and an end of the stream for its
+            // Cancel would be taken for that of its next query.
+            if sink.is_none()
+                && (at_end(&mut self.input).await? || self.input.buffered().first() != Some(&(client::DATA as u8)))
+            {
+                return Ok(After::Go);
+            }
             let id = read_varint(&mut self.input).await?;
             match id {
                 client::DATA => {}
