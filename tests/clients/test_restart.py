@@ -10,6 +10,8 @@ import pytest
 from lib import load as loads
 from lib.load import Connection, Load, Request, make_table
 from lib.server import QueryError, binary
+from lib.stored import held, of_groups
+from lib.wait import until
 
 
 def count(server, kind):
@@ -86,6 +88,23 @@ def test_partitions_functions_and_views_are_there_after_a_kill(own):
     server.kill()
     server.start()
     assert server.query("SELECT p, count(), sum(x) FROM a GROUP BY p ORDER BY p").split() == ["0", "100", "14850", "2", "100", "15050"]
+
+
+def test_a_part_that_is_detached_hides_none_from_before_the_start(own):
+    server = own().start()
+    server.query("CREATE TABLE t (p UInt8, x UInt8) ENGINE = MergeTree PARTITION BY p ORDER BY x")
+    server.query("INSERT INTO t VALUES (1, 1), (2, 2)")
+    server.query("ALTER TABLE t DETACH PARTITION ALL")
+    server.kill()
+    server.start()
+    before = set(server.query("SELECT name FROM system.detached_parts").split())
+    server.query("INSERT INTO t VALUES (1, 3)")
+    server.query("ALTER TABLE t DETACH PARTITION 1")
+    names = set(server.query("SELECT name FROM system.detached_parts").split())
+    assert before < names and len(names) == 3
+    server.query(f"ALTER TABLE t DROP DETACHED PART '{(names - before).pop()}'", allow_drop_detached=1)
+    server.query("ALTER TABLE t ATTACH PARTITION ALL")
+    assert server.query("SELECT x FROM t ORDER BY x").split() == ["1", "2"]
 
 
 def test_a_repeat_is_known_after_restarts_and_kills(own):
@@ -532,3 +551,30 @@ def test_keys_that_no_flush_has_memory_for_are_refused(own, key):
         server.query("INSERT INTO w FORMAT Native", body=b"\1\xf0\x2e\1c" + bytes([len(ty)]) + ty + column)
     server.query("INSERT INTO w VALUES (tuple('a'))")
     assert server.query("SELECT c.1 FROM w") == "a\n"
+
+
+def test_more_parts_than_the_process_may_open_files(own):
+    server = own("--memtable", "1KiB", prefix=["prlimit", "--nofile=128:128", "--"]).start()
+    server.query("CREATE TABLE t (p UInt8, x UInt64) ENGINE = MergeTree PARTITION BY p ORDER BY x")
+    asked = "SELECT count(), sum(x), uniqExact(p) FROM t"
+
+    def flush():
+        """Another part in each of 140 partitions."""
+        for first in (0, 70):
+            server.query(f"INSERT INTO t SELECT {first} + number % 70, number FROM numbers(700)")
+        until(lambda: held(server, "memtable") == 0, 60, "the flush")
+
+    flush()
+    server.kill()
+    server.start()
+    assert server.query(asked) == "1400\t489300\t140\n"
+    metrics = server.console("/metrics")[1]
+    assert 'ollystack_limit{limit="open_part_files",unit="files"} 32\n' in metrics
+    assert 'ollystack_limit_fill{limit="open_part_files"} 1\n' in metrics
+    for _ in range(3):
+        flush()
+    until(lambda: of_groups(server, "parts", "jobs") == [140, 0], 120, "the merges")
+    assert server.query(asked) == "5600\t1957200\t140\n"
+    assert server.query("CHECK TABLE t SETTINGS check_query_single_value_result = 1") == "1\n"
+    assert server.stop() == 0, server.tail()
+    assert not [line for line in server.log if "Too many open files" in line]

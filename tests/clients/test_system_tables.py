@@ -3,6 +3,8 @@ import collections
 
 import pytest
 
+from lib.wait import until
+
 QUERY = """SELECT database, table, name, type, default_kind, default_expression FROM system.columns
 WHERE lower(database) IN ('system', 'information_schema') ORDER BY database, table, position"""
 # The logs of a server, which chDB has not.
@@ -79,3 +81,12 @@ def test_a_table_keeps_the_time_of_its_definition(own):
     assert int(server.query(sql).split()[0]) == made
     server.query("ALTER TABLE t ADD COLUMN b UInt8")
     assert int(server.query(sql).split()[0]) > made
+
+
+def test_the_log_shows_no_keys(db):
+    asked = {"query_id": "keys-" + db.database}
+    db.query("SELECT length(encrypt('aes-128-ecb', 'a', 'sixteen bytes ..'))", **asked)
+    log = f"SELECT DISTINCT query FROM system.query_log WHERE query_id = '{asked['query_id']}'"
+    until(lambda: db.query(log), what="the query in query_log")
+    logged = db.query(log, fmt="TSVRaw")
+    assert logged.startswith("SELECT length(encrypt('aes-128-ecb', '[HIDDEN]'))"), logged

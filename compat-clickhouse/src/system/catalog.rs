@@ -3,9 +3,10 @@
 use super::parts::{ColumnBytes, in_memory, marks_of_shown, marks_of_stored, shown_parts};
 use super::{Table, Tables, flag, s, seconds, u, uuid};
 use olly_query::bind::{information_schema, tables_of_merge};
-use olly_query::ddl::{key_reads, needed_tables};
+use olly_query::ddl::{inner_of, key_reads, needed_tables};
 use olly_query::engine::SystemContext;
 use olly_query::exec::TableRows;
+use olly_query::sql::without_secrets;
 use olly_types::catalog::Database;
 use olly_types::port::PartInfo;
 use olly_types::schema::{ColumnDef, Engine, TableSchema};
@@ -58,7 +59,7 @@ const TABLE_COLUMNS: &str = "database name uuid engine is_temporary data_paths m
 dependencies_database dependencies_table create_table_query engine_full as_select parameterized_view_parameters \
 partition_key sorting_key primary_key sampling_key skipping_indices_types storage_policy total_rows total_bytes \
 parts active_parts total_marks comment has_own_data target_database target_table loading_dependencies_database \
-loading_dependencies_table loading_dependent_database loading_dependent_table";
+loading_dependencies_table loading_dependent_database loading_dependent_table total_bytes_uncompressed";
 
 fn databases(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let mut all = cx.engine.catalog.databases();
@@ -84,7 +85,10 @@ pub(super) fn schemas(cx: &SystemContext<'_>) -> Vec<Arc<TableSchema>> {
 fn tables(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     use olly_query::engine::SystemTables;
     let mut parts: HashMap<TableId, (u64, u64, u64)> = HashMap::new();
+    let mut sizes: HashMap<TableId, (u64, u64)> = HashMap::new();
     for p in own_parts(cx, &cx.engine.snapshots.parts()) {
+        let (on_disk, uncompressed) = sizes.entry(p.table).or_default();
+        (*on_disk, *uncompressed) = (*on_disk + p.bytes_on_disk, *uncompressed + p.uncompressed_bytes);
         let (count, rows, marks) = parts.entry(p.table).or_default();
         (*count, *rows, *marks) = (*count + 1, *rows + p.rows, *marks + marks_of_stored(p));
     }
@@ -110,13 +114,14 @@ fn tables(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             row.push(Value::Array(others.iter().map(|other| s(&other.database)).collect()));
             row.push(Value::Array(others.iter().map(|other| s(&other.name)).collect()));
         }
+        row.push(uncompressed_bytes(cx, t, &sizes).map_or(Value::Null, Value::UInt));
         out.push(row);
     }
     for rows in cx.session.temporaries() {
         out.push(table_row(cx, &rows.schema, Some(&rows), (0, 0)));
     }
     let system = t.list().into_iter().map(|name| {
-        let engine = format!("System{}", name.split('_').map(capital).collect::<String>());
+        let engine = format!("System{}", name.trim_end_matches("_mt").split('_').map(capital).collect::<String>());
         ("system", name, engine)
     });
     let standard = information_schema::names().map(|(database, name)| (database, name, "View".to_string()));
@@ -147,6 +152,16 @@ fn tables(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     Ok(out)
 }
 
+/// Of a MergeTree, or of the one that was made for a view. `sizes`: the bytes of each table's parts, on disk and uncompressed.
+fn uncompressed_bytes(cx: &SystemContext<'_>, t: &TableSchema, sizes: &HashMap<TableId, (u64, u64)>) -> Option<u64> {
+    let inner = inner_of(&*cx.engine.catalog, t);
+    let id = with_rows(cx, Some(inner.as_deref().unwrap_or(t)).filter(|t| t.engine.is_merge_tree())?);
+    let (_, bytes) = cx.engine.snapshots.totals(cx.session.tenant.tenant, id)?;
+    let (on_disk, uncompressed) = sizes.get(&id).copied().unwrap_or_default();
+    // The rest is in memory, where nothing is compressed.
+    Some(uncompressed + bytes.saturating_sub(on_disk))
+}
+
 /// The rows and bytes that a table has itself, a view in the table that was made for it, or a Merge table in its tables; `merged`: those
 /// of the Merge tables on the way.
 fn totals_of(
@@ -157,8 +172,7 @@ fn totals_of(
     match t.engine {
         Engine::Null => Some((0, 0)),
         Engine::MaterializedView => {
-            let inner = t.view.as_ref().filter(|v| v.inner_engine.is_some())?.target.as_ref()?;
-            let inner = cx.engine.catalog.table(&inner.database, &inner.name)?;
+            let inner = inner_of(&*cx.engine.catalog, t)?;
             totals_of(cx, &inner, merged)
         }
         Engine::Merge => {
@@ -189,7 +203,9 @@ fn table_row(
 ) -> Vec<Value> {
     let list = |all: Vec<Value>| Value::Array(all.into());
     let count = |n: Option<u64>| n.map_or(Value::Null, Value::UInt);
-    let merge_tree = t.engine.is_merge_tree();
+    // The rows of a temporary table are in memory, whatever its engine.
+    let merge_tree = t.engine.is_merge_tree() && rows.is_none();
+    let own_data = t.engine.has_rows() && t.engine != Engine::Memory && rows.is_none();
     let totals = match rows {
         Some(_) if t.engine == Engine::View => None,
         Some(r) => Some((r.rows as u64, r.columns.iter().map(|(_, a)| olly_types::batch::value_bytes(a)).sum())),
@@ -201,6 +217,8 @@ fn table_row(
     kinds.dedup();
     let view = t.view.as_deref();
     let target = view.and_then(|v| v.target.as_ref()).filter(|_| t.engine == Engine::MaterializedView);
+    let query =
+        view.filter(|_| matches!(t.engine, Engine::View | Engine::MaterializedView)).map_or("", |v| v.query.as_str());
     vec![
         s(&t.database),
         s(&t.name),
@@ -208,16 +226,14 @@ fn table_row(
         s(t.engine.name()),
         flag(rows.is_some()),
         // By this tools tell tables from those of other servers.
-        list(if merge_tree { vec![s("groups/")] } else { Vec::new() }),
+        list(if own_data { vec![s("groups/")] } else { Vec::new() }),
         s(""),
         t.defined_at.map_or(u(0u64), seconds),
         list(views.iter().map(|v| s(&v.database)).collect()),
         list(views.iter().map(|v| s(&v.name)).collect()),
-        s(olly_query::ddl::with_uuids(olly_query::ddl::create_table_line(t), t, cx.settings, &*cx.engine.catalog)),
-        s(olly_query::ddl::engine_full(t)),
-        s(view
-            .filter(|_| matches!(t.engine, Engine::View | Engine::MaterializedView))
-            .map_or("", |v| v.query.as_str())),
+        s(without_secrets(&olly_query::ddl::create_table_text(t, false, cx.settings, &*cx.engine.catalog))),
+        s(without_secrets(&olly_query::ddl::engine_full(t))),
+        s(without_secrets(query)),
         list(view.map_or(Vec::new(), |v| {
             let all = olly_query::bind::parameterized::parameters_of(&v.query).into_iter();
             all.map(|(name, ty)| Value::Tuple(vec![s(name), s(ty)].into())).collect()
@@ -234,7 +250,7 @@ fn table_row(
         count(merge_tree.then_some(parts)),
         count(merge_tree.then_some(marks)),
         s(&t.comment),
-        flag(t.engine.has_rows() && !matches!(t.engine, Engine::Memory)),
+        flag(own_data),
         s(target.map_or("", |t| &*t.database)),
         s(target.map_or("", |t| &*t.name)),
     ]
@@ -364,7 +380,7 @@ fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
                 s(c.ty.to_string()),
                 u(i as u64 + 1),
                 s(c.default_kind.keyword()),
-                s(olly_query::ddl::default_text(c)),
+                s(without_secrets(&olly_query::ddl::default_text(c))),
                 u(bytes),
                 u(uncompressed),
                 u(0u64),
@@ -427,14 +443,6 @@ fn detached(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     Ok(all.map(|t| vec![s(&t.database), s(&t.name), uuid(t.uuid), s(""), flag(true)]).collect())
 }
 
-/// A projection's query without the directions of its sort keys, which it does not have.
-fn without_directions(query: &str) -> String {
-    match query.rsplit_once(" ORDER BY ") {
-        Some((before, keys)) => format!("{before} ORDER BY {}", keys.replace(" ASC", "")),
-        None => query.to_string(),
-    }
-}
-
 fn as_number(setting: &str) -> &str {
     match setting {
         "true" => "1",
@@ -454,7 +462,7 @@ fn projections(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
                 s(&p.name),
                 Value::Int(i64::from(aggregates)),
                 Value::Array(keys.into_iter().map(s).collect()),
-                s(if p.index.is_empty() { without_directions(&p.query) } else { p.index.clone() }),
+                s(if p.index.is_empty() { olly_query::ddl::projection_text(p) } else { p.index.clone() }),
                 Value::Map(p.settings.iter().map(|(name, value)| (s(name), s(as_number(value)))).collect()),
             ]);
         }
@@ -481,7 +489,7 @@ fn mutations(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
                 s(&t.database),
                 s(&t.name),
                 s(format!("mutation_{}.txt", m.number)),
-                s(command),
+                s(without_secrets(command)),
                 seconds(m.created),
                 m.finished.map_or(u(0u64), seconds),
                 list(vec![s("")]),

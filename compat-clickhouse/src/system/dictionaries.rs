@@ -1,7 +1,7 @@
 //! `system.dictionaries`: what their definitions say, and of loaded ones how much they hold.
 
 use super::catalog::schemas;
-use super::{Table, Tables, s, u, uuid};
+use super::{Table, Tables, s, seconds, u, uuid};
 use olly_query::ddl::dictionary::{definition, layout_of};
 use olly_query::engine::SystemContext;
 use olly_query::sql::ast::{ExprKind, Literal};
@@ -11,7 +11,8 @@ use olly_types::{Result, Value};
 pub(super) const TABLES: &[Table] = &[Table {
     name: "dictionaries",
     filled: "database name uuid status origin type key.names key.types attribute.names attribute.types \
-             bytes_allocated element_count source lifetime_min lifetime_max comment",
+             bytes_allocated element_count source lifetime_min lifetime_max comment loading_start_time \
+             last_successful_update_time error_count last_exception",
     rows: dictionaries,
 }];
 
@@ -57,8 +58,9 @@ fn dictionaries(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         };
         let ((keys, key_types), (attributes, attribute_types)) = (names(true), names(false));
         // Until its first use ClickHouse says of a dictionary only what its columns are.
-        let loaded = cx.engine.dictionaries.size(cx.session.tenant.tenant, t.id);
-        let (rows, bytes) = loaded.unwrap_or_default();
+        let status = cx.engine.dictionaries.status(cx.session.tenant.tenant, t.id);
+        let (loaded, failed) = (status.loaded, status.failed);
+        let (rows, bytes, at) = loaded.map_or((0, 0, u(0u64)), |(rows, bytes, at)| (rows, bytes, seconds(at)));
         let known = |text: String| if loaded.is_some() { text } else { String::new() };
         let argument = |name: &str| {
             let found = d.source.iter().flat_map(|source| &source.args).find(|(n, _)| n == name)?;
@@ -83,7 +85,8 @@ fn dictionaries(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             s(&t.database),
             s(&t.name),
             uuid(t.uuid),
-            Value::Int(i64::from(loaded.is_some())),
+            // LOADED; else FAILED or NOT_LOADED.
+            Value::Int(if loaded.is_some() { 1 } else { 2 * i64::from(failed.is_some()) }),
             s(::uuid::Uuid::from_u128(t.uuid).to_string()),
             s(known(layout.to_string())),
             keys,
@@ -97,6 +100,10 @@ fn dictionaries(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             u(lifetime.0),
             u(lifetime.1),
             s(&t.comment),
+            at.clone(),
+            at,
+            u(failed.as_ref().map_or(0, |(count, _)| *count)),
+            s(failed.map(|(_, error)| error.to_string()).unwrap_or_default()),
         ]);
     }
     Ok(out)

@@ -3,6 +3,7 @@
 use super::{Table, Tables, flag, s, seconds, u};
 use olly_query::engine::{ClientInfo, Phase, QueryCounters, QueryRecord, SystemContext};
 use olly_query::settings::{Effect, Tier};
+use olly_query::sql::without_secrets;
 use olly_types::{Result, Value};
 use std::net::{IpAddr, SocketAddr};
 use std::sync::atomic::Ordering::Relaxed;
@@ -52,6 +53,8 @@ exception stack_trace is_initial_query user query_id address port initial_user i
 client_name http_user_agent log_comment ProfileEvents Settings";
 
 fn settings(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
+    // 1 lets nothing change, 2 all but itself.
+    let readonly = cx.settings.u64_or("readonly", 0)?;
     Ok(olly_query::settings::all()
         .iter()
         .map(|r| {
@@ -75,7 +78,7 @@ fn settings(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
                 Value::Null,
                 Value::Null,
                 Value::Array([].into()),
-                flag(false),
+                flag(readonly == 1 || (readonly > 1 && r.name == "readonly")),
                 s(r.type_name),
                 s(&default),
                 s(r.alias_for),
@@ -183,7 +186,7 @@ fn processes(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
                 n(&c.written_bytes),
                 Value::Int(p.memory.used() as i64),
                 Value::Int(p.memory.peak() as i64),
-                s(&p.query),
+                s(without_secrets(&p.query)),
                 u(olly_query::func::normalize::hash(p.query.as_bytes(), false)),
                 s(p.kind),
                 pairs(&p.settings),
@@ -242,7 +245,7 @@ fn query_log(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             n(&c.result_bytes),
             u(if began { 0 } else { r.peak_memory }),
             s(&r.database),
-            s(&r.query),
+            s(without_secrets(&r.query)),
             u(olly_query::func::normalize::hash(r.query.as_bytes(), false)),
             s(r.kind),
             list(databases),
@@ -326,13 +329,14 @@ fn slow_metrics(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let databases = catalog.databases();
     let tables: Vec<_> = databases.iter().flat_map(|d| catalog.tables(&d.name)).collect();
     let tenant = cx.session.tenant.tenant;
-    let totals: Vec<(u64, u64)> = tables.iter().filter_map(|t| cx.engine.snapshots.totals(tenant, t.id)).collect();
+    let merge_trees = tables.iter().filter(|t| t.engine.is_merge_tree());
+    let totals: Vec<(u64, u64)> = merge_trees.filter_map(|t| cx.engine.snapshots.totals(tenant, t.id)).collect();
     let uptime = (cx.engine.clock.now().0 - cx.engine.facts.started.0).max(0) as f64 / 1e9;
     let rows = [
         ("NumberOfDatabases", databases.len() as f64, "Total number of databases"),
         ("NumberOfTables", tables.len() as f64, "Total number of tables"),
-        ("TotalBytesOfMergeTreeTables", totals.iter().map(|t| t.1 as f64).sum(), "Bytes stored in all tables"),
-        ("TotalRowsOfMergeTreeTables", totals.iter().map(|t| t.0 as f64).sum(), "Rows stored in all tables"),
+        ("TotalBytesOfMergeTreeTables", totals.iter().map(|t| t.1 as f64).sum(), "Bytes stored in MergeTree tables"),
+        ("TotalRowsOfMergeTreeTables", totals.iter().map(|t| t.0 as f64).sum(), "Rows stored in MergeTree tables"),
         ("Uptime", uptime, "Seconds since the server started"),
     ];
     Ok(rows.into_iter().map(|(name, value, text)| vec![s(name), Value::Float(value), s(text)]).collect())

@@ -15,7 +15,11 @@ pub(super) const TABLES: &[Table] = &[
     },
     Table { name: "table_functions", filled: "name description allow_readonly", rows: table_functions },
     Table { name: "aggregate_function_combinators", filled: "name is_internal description", rows: combinators },
-    Table { name: "database_engines", filled: "name", rows: |_, _| Ok(vec![vec![s("Atomic")]]) },
+    Table {
+        name: "database_engines",
+        filled: "name",
+        rows: |_, _| Ok(["Atomic", "Memory", "Ordinary"].map(|name| vec![s(name)]).to_vec()),
+    },
     Table { name: "time_zones", filled: "time_zone", rows: time_zones },
     Table {
         name: "keywords",
@@ -136,8 +140,13 @@ fn table_engines(_: &Tables, _: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let row = |engine: &Engine| {
         let merge_tree = engine.is_merge_tree();
         let replicated = engine.is_replicated();
+        let settings = engine.has_rows() || *engine == Engine::Distributed;
+        let parallel =
+            merge_tree || matches!(engine, Engine::Buffer | Engine::Distributed | Engine::Memory | Engine::Null);
         let mut row = vec![s(engine.name())];
-        row.extend([merge_tree, merge_tree, false, merge_tree, merge_tree, replicated, replicated, true].map(flag));
+        row.extend(
+            [settings, merge_tree, merge_tree, merge_tree, merge_tree, replicated, replicated, parallel].map(flag),
+        );
         row
     };
     Ok(Engine::ALL.iter().map(row).collect())

@@ -3,6 +3,7 @@
 use super::catalog::{own_parts, schemas, with_rows};
 use super::{Table, Tables, flag, s, seconds, u, uuid};
 use olly_query::engine::{Came, ShownPart, SystemContext, partition_id_of, time_column};
+use olly_query::sql::without_secrets;
 use olly_types::partition::shown;
 use olly_types::port::{ColumnSize, PartInfo};
 use olly_types::schema::{ColumnDef, TableSchema};
@@ -31,7 +32,8 @@ pub(super) const TABLES: &[Table] = &[
         filled: "partition name part_type active rows partition_id min_block_number max_block_number level data_version \
                  database table engine disk_name column type column_position default_kind default_expression \
                  serialization_kind bytes_on_disk data_compressed_bytes data_uncompressed_bytes modification_time marks \
-                 column_bytes_on_disk column_data_compressed_bytes column_data_uncompressed_bytes",
+                 column_bytes_on_disk column_data_compressed_bytes column_data_uncompressed_bytes \
+                 min_date max_date min_time max_time refcount",
         rows: parts_columns,
     },
 ];
@@ -250,6 +252,10 @@ fn time(seconds: i64) -> Value {
     Value::UInt(seconds.clamp(0, u32::MAX.into()) as u64)
 }
 
+fn day(seconds: i64) -> Value {
+    Value::UInt(seconds.div_euclid(86_400).clamp(0, u16::MAX.into()) as u64)
+}
+
 /// The codec of columns that name none, as it was asked for. Pages choose their own.
 fn default_codec(t: &TableSchema) -> String {
     let asked = t.setting("default_compression_codec").unwrap_or_default().to_ascii_uppercase();
@@ -262,7 +268,6 @@ fn default_codec(t: &TableSchema) -> String {
 }
 
 fn parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
-    let day = |seconds: i64| Value::UInt(seconds.div_euclid(86_400).clamp(0, u16::MAX.into()) as u64);
     let row = |t: &TableSchema, p: &Listed| {
         let (days, times) = (p.days.unwrap_or_default(), p.times.unwrap_or_default());
         let mut row = vec![s(&p.partition), s(&p.name), uuid(0), s(p.kind), flag(true), u(p.marks), u(p.rows)];
@@ -316,7 +321,7 @@ fn detached_parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>>
     };
     let mut known: HashSet<TableId> = HashSet::new();
     for t in by_id.values() {
-        for p in cx.engine.parts.detached(cx.session.tenant.tenant, t.id) {
+        for p in cx.engine.parts.detached(cx.session.tenant.tenant, t.id, &stored) {
             known.insert(t.id);
             let names = (&*p.rows.partition_id, p.name());
             out.push(row(t, names, bytes(t, &p), time(p.rows.at), p.blocks, p.level));
@@ -337,6 +342,7 @@ fn parts_columns(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> 
     for (t, parts) in listed(cx) {
         let sizes = ColumnBytes::of(cx, &t);
         for p in parts {
+            let (days, times) = (p.days.unwrap_or_default(), p.times.unwrap_or_default());
             for (i, c) in t.columns.iter().filter(|c| !c.hidden && c.is_stored()).enumerate() {
                 let stored = sizes.sum(&t, c, |part| part.is_some_and(|id| p.place.parts.contains(&id)));
                 let memory = sizes.sum(&t, c, |part| part.is_none());
@@ -360,7 +366,7 @@ fn parts_columns(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> 
                     s(c.ty.to_string()),
                     u(i as u64 + 1),
                     s(c.default_kind.keyword()),
-                    s(olly_query::ddl::default_text(c)),
+                    s(without_secrets(&olly_query::ddl::default_text(c))),
                     s("Default"),
                     u(p.bytes),
                     u(p.bytes),
@@ -370,6 +376,11 @@ fn parts_columns(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> 
                     u(bytes),
                     u(bytes),
                     u(uncompressed),
+                    day(days.0),
+                    day(days.1),
+                    time(times.0),
+                    time(times.1),
+                    u(1u64),
                 ]);
             }
         }

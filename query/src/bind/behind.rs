@@ -359,8 +359,10 @@ impl<'a> Binder<'a> {
         }
         let given = matches!(column.default_kind, DefaultKind::Default | DefaultKind::Materialized) && !column.blank;
         let text = if given { column.default.clone() } else { without_default(schema, column) };
-        let mut value = match &text {
-            Some(text) => cast(self.table_expression(table, &column.name, text, s)?, &typed(column), context)?,
+        // Where the column has only changed its type, no row is without a value.
+        let is_young = chain.last().is_some_and(|(_, since)| since.is_some());
+        let mut value = match text.as_deref().filter(|_| is_young) {
+            Some(text) => cast(self.stored_default(schema, table, &column.name, text, s)?, &typed(column), context)?,
             // What a part without the column gives.
             _ if chain.len() == 1 => return Ok(read(column)),
             _ => Expr::literal(Value::default_of(&column.ty), typed(column)),
@@ -385,6 +387,31 @@ impl<'a> Binder<'a> {
             };
         }
         if value.ty == typed(column) { Ok(value) } else { cast(value, &typed(column), context) }
+    }
+
+    /// A column's default for rows that are stored. What was given for EPHEMERAL columns is gone: they have their own defaults.
+    pub(super) fn stored_default(
+        &self,
+        schema: &TableSchema,
+        table: usize,
+        column: &str,
+        text: &str,
+        s: &mut Scope<'_>,
+    ) -> Result<Expr> {
+        let own = s.sources.get(table).map_or(0, |source| source.columns.len());
+        for c in schema.columns.iter().filter(|c| c.default_kind == DefaultKind::Ephemeral) {
+            let lacks = |source: &&mut Source| source.columns.iter().all(|other| other.name != c.name);
+            let Some(source) = s.sources.get_mut(table).filter(lacks) else { continue };
+            // No constant: what fails for it must do so only in rows that need the default.
+            let target = Target::Alias(format!("materialize({})", crate::ddl::default_text(c)).into());
+            let ty = self.env.context.stored_type(&c.ty);
+            source.columns.push(SourceColumn { name: Arc::clone(&c.name), ty, target, asterisk: false });
+        }
+        let bound = self.table_expression(table, column, text, s);
+        if let Some(source) = s.sources.get_mut(table) {
+            source.columns.truncate(own);
+        }
+        bound
     }
 }
 

@@ -7,7 +7,7 @@ use super::behind::readable;
 use super::star::Item;
 use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast};
 use crate::bind::Clause;
-use crate::ddl::{identifies_rows, reads};
+use crate::ddl::{identifies_rows, reads_column};
 use crate::expr::Expr;
 use crate::insert::nested_of;
 use crate::plan::{Bound, Col, Output, Plan, Scan};
@@ -359,7 +359,9 @@ impl Binder<'_> {
 /// MATERIALIZED columns that an update of others changes, each behind those that it reads. Those that read an EPHEMERAL column keep
 /// what they have, since its values are gone; and so do those that read one which is materialized anew.
 pub(crate) fn made_of(schema: &TableSchema, updated: impl Iterator<Item = ColumnId>) -> Vec<&ColumnDef> {
-    let reads = |c: &ColumnDef, other: &ColumnDef| c.default.as_ref().is_some_and(|text| reads(text, &other.name));
+    let reads = |c: &ColumnDef, other: &ColumnDef| {
+        c.default.as_ref().is_some_and(|text| reads_column(&schema.columns, text, other))
+    };
     let visible = || schema.columns.iter().filter(|c| !c.hidden);
     let is_computed = |c: &&ColumnDef| {
         matches!(c.default_kind, DefaultKind::Materialized | DefaultKind::Alias)

@@ -327,10 +327,19 @@ impl Binder<'_> {
             made_by.settings.iter().filter(|own| crate::settings::find(&own.name).is_some()).cloned().collect();
         // All who read it later get these rows: nothing of this query may have a part in them.
         let env = Arc::new(self.env.of_server_with(&known)?);
-        let rows = crate::engine::execute::with_binder(&env, |loader| {
+        let loaded = crate::engine::execute::with_binder(&env, |loader| {
             loader.depth.set(self.depth.get());
             loader.load_dictionary(schema, made_by).map(Arc::new)
-        })?;
+        });
+        let rows = match loaded.inspect_err(|e| slot.fail(e)) {
+            Ok(rows) => rows,
+            // As in ClickHouse the rows outlive their LIFETIME while the source fails; not where it is this query that does.
+            Err(e) if lifetime(made_by) != Lifetime::Query && e.code != Code::MemoryLimitExceeded => {
+                self.env.cancel.check()?;
+                return slot.get(Lifetime::Ever, now).ok_or(e);
+            }
+            Err(e) => return Err(e),
+        };
         slot.put(Arc::clone(&rows), now);
         Ok(rows)
     }
@@ -364,7 +373,9 @@ impl Binder<'_> {
         let internal = |e: arrow::error::ArrowError| Error::new(Code::LogicalError, format!("a dictionary: {e}"));
         let context = &self.env.context;
         let text = schema.view.as_ref().map(|v| v.query.as_str()).unwrap_or_default();
-        let mut bound = self.query(&super::view_query(text)?, &Rc::default())?;
+        // `limit`, `offset` and `additional_result_filter` among its own SETTINGS are about these rows.
+        self.settings.replace(Rc::new(self.env.settings.clone()));
+        let mut bound = self.result_filtered(self.query(&super::view_query(text)?, &Rc::default())?)?;
         // By their names where the query has all of these, else by their places.
         let named = schema.columns.iter().map(|c| bound.columns.iter().find(|given| *given.name == *c.name).cloned());
         if let Some(named) = named.collect() {

@@ -96,7 +96,7 @@ impl Binder<'_> {
         let (context, ty) = (&self.env.context, value.ty.clone());
         let given = matches!(column.default_kind, DefaultKind::Default | DefaultKind::Materialized);
         let default = match column.default.as_ref().filter(|_| given) {
-            Some(text) => cast(self.table_expression(table, &column.name, text, s)?, &ty, context)?,
+            Some(text) => cast(self.stored_default(schema, table, &column.name, text, s)?, &ty, context)?,
             None => Expr::literal(Value::default_of(&column.ty), ty.clone()),
         };
         let value = call_named("if", vec![gone, default, value], context)?;

@@ -118,8 +118,7 @@ fn keys_of(env: &Arc<QueryEnv>, t: &TableSchema) -> Option<Vec<Value>> {
             format!("{} FROM {} WHERE {}", keys.join(", "), name_of(t), is_key.join(" AND "))
         }
         Engine::MaterializedView => {
-            let inner = t.view.as_ref().filter(|v| v.inner_engine.is_some())?.target.as_ref()?;
-            let inner = env.shared.catalog.table(&inner.database, &inner.name).filter(|t| t.engine.has_rows())?;
+            let inner = crate::ddl::inner_of(&*env.shared.catalog, t).filter(|t| t.engine.has_rows())?;
             return keys_of(env, &inner);
         }
         _ => return None,

@@ -3,8 +3,8 @@
 
 use super::{Binder, Scope};
 use crate::expr::ExprKind;
-use crate::sql::ast;
 use crate::sql::walk::for_each_child;
+use crate::sql::{ast, shown_arguments};
 
 /// What is known of a list's secrets.
 #[derive(Default)]
@@ -30,21 +30,12 @@ enum Seen {
     Open,
 }
 
-/// How many arguments of a function may be seen, where some may not.
-fn shown(function: &str) -> Option<usize> {
-    match function {
-        "encrypt" | "decrypt" | "tryDecrypt" | "aes_encrypt_mysql" | "aes_decrypt_mysql" => Some(1),
-        name if name.eq_ignore_ascii_case("hmac") => Some(2),
-        _ => None,
-    }
-}
-
 impl Binder<'_> {
     /// Finds the secrets in an expression of the list.
     pub(super) fn find_secrets<'e>(&self, e: &'e ast::Expr, s: &mut Scope<'_>, found: &mut Secrets<'e>) {
         for_each_child(e, &mut |c| self.find_secrets(c, s, found));
         if let ast::ExprKind::Function(f) = &e.kind
-            && let Some(first) = shown(&f.name)
+            && let Some(first) = shown_arguments(&f.name)
         {
             for argument in f.args.iter().skip(first) {
                 let text = match self.number_constants(argument, s, found) {

@@ -24,7 +24,7 @@ pub fn unknown_table(env: &QueryEnv, db: &str, name: &str) -> Error {
     let catalog = &env.shared.catalog;
     let standard = |name: &str| name == "system" || super::information_schema::is_standard(name);
     let databases: Vec<Arc<str>> = catalog.databases().iter().map(|d| Arc::clone(&d.name)).collect();
-    if catalog.database(db).is_none() && !standard(&db.to_ascii_lowercase()) {
+    if catalog.database(db).is_none() && !standard(db) && !db.eq_ignore_ascii_case("system") {
         let known = databases.iter().map(|d| &**d).chain(["system"]);
         let near = nearest(db, known).first().map(|near| format!(". Maybe you meant {near}?")).unwrap_or_default();
         return Error::new(Code::UnknownDatabase, format!("Database {db} does not exist{near}"));

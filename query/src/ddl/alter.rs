@@ -19,7 +19,7 @@ use crate::exec::{QueryEnv, TableRows};
 use crate::sql::ast::{self, AlterCommand, ColumnPosition};
 use crate::sql::display::{format_alter_command, format_expr};
 use crate::sql::expression_of;
-use crate::sql::rewrite::columns_read;
+use crate::sql::rewrite::{columns_read, is_within};
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
 use olly_types::{Class, Code, Error, Result};
@@ -208,8 +208,7 @@ fn list_mutation(env: &QueryEnv, table: &TableSchema, commands: &[&AlterCommand]
             _ => return drops_files(command).then(|| format_alter_command(command)),
         };
         // All columns of a Nested go by its name.
-        let is_meant = |own: &str| own.strip_prefix(name.as_str()).is_some_and(|r| r.is_empty() || r.starts_with('.'));
-        changed.iter().any(|c| is_meant(&c.name)).then(|| format_alter_command(command))
+        changed.iter().any(|c| is_within(&c.name, name)).then(|| format_alter_command(command))
     };
     let commands: Vec<String> = commands.iter().copied().filter_map(shown).collect();
     if !table.engine.is_merge_tree() || commands.is_empty() && changed.is_empty() {
@@ -265,6 +264,7 @@ pub(super) fn altered(
     if next == **table {
         return Ok(next);
     }
+    change.breaks_nothing(&next)?;
     change.sweep(&mut next);
     let visible: Vec<_> = next.columns.iter().filter(|c| !c.hidden).cloned().collect();
     if !visible.iter().any(|c| c.is_stored()) && next.engine != Engine::View {
@@ -289,6 +289,9 @@ pub(super) fn altered(
         newly(&|t| ttl::never_null(env, t), &next)?;
     }
     super::fold::check_maps(next.engine, &next.columns, |c| change.added.iter().any(|name| **name == *c.name))?;
+    if next.columns != table.columns {
+        super::index::still_fit(env, table, &next)?;
+    }
     super::projection::check(env, &next)?;
     if next.event_time.is_none_or(|id| next.column(id).is_none_or(|c| c.hidden)) {
         next.event_time = event_time(&next.columns, &next);
@@ -311,7 +314,7 @@ fn kind(command: &AlterCommand) -> &'static str {
         CommentColumn { .. } => "COMMENT_COLUMN",
         ModifyComment { .. } => "COMMENT_TABLE",
         ModifyQuery { .. } => "MODIFY_QUERY",
-        ModifySqlSecurity { .. } => "MODIFY_SQL_SECURITY",
+        ModifySqlSecurity(_) => "MODIFY_SQL_SECURITY",
         ModifyOrderBy { .. } => "MODIFY_ORDER_BY",
         ModifyTtl { .. } => "MODIFY_TTL",
         RemoveTtl => "REMOVE_TTL",
@@ -384,13 +387,7 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
             let merge_tree = t.engine.is_merge_tree();
             let given = if merge_tree { settings(changes)? } else { super::engine::own_settings(t.engine, changes)? };
             with_settings(t, |t| {
-                for (name, value) in given {
-                    match t.settings.iter_mut().find(|(n, _)| *n == name) {
-                        Some(own) => own.1 = value,
-                        None => t.settings.push((name, value)),
-                    }
-                }
-                super::table_settings::note_written(&mut t.written_settings, &t.settings, changes);
+                super::table_settings::modify(&mut t.settings, &mut t.written_settings, given, changes)
             })?;
         }
         ResetSetting { names } => {
@@ -489,9 +486,9 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
             }
         }
         ModifyQuery { query } => modify_query(env, t, query)?,
-        Statistics { text } => super::statistics::alter(env, t, text)?,
-        ModifySqlSecurity { text } => {
-            let security = view::security(env, t.engine, text)?;
+        Statistics(s) => super::statistics::alter(env, t, s)?,
+        ModifySqlSecurity(given) => {
+            let security = view::security(env, t.engine, given)?;
             t.view.iter_mut().for_each(|v| v.security.clone_from(&security));
         }
         other => {

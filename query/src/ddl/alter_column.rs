@@ -1,16 +1,17 @@
 //! Commands of ALTER TABLE on columns.
 
-use super::codecs::{codec_text, still_apply};
-use super::columns::{added, default_of, kept_text, refuse, settle, suspicious, text_of};
+use super::codecs::{codec_of, still_apply};
+use super::columns::{added, default_of, kept_text, refuse, says_null_once, settle, suspicious, text_of};
 use super::create::since_mark;
-use super::table_settings::{note_written, of_column};
+use super::readers::{namesakes, readers, reads_column};
+use super::table_settings::{self, note_written, of_column};
 use crate::agg::combinator::state::checked;
 use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, run};
 use crate::sql::ast::{self, AlterCommand, ColumnPosition};
 use crate::sql::display::format_expr;
 use crate::sql::expression_of;
-use crate::sql::rewrite::{columns_read, rename_column};
+use crate::sql::rewrite::{columns_read, is_within, rename_column};
 use olly_types::catalog::{SHARED_DATABASE, SHARED_TABLES};
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, Type};
@@ -25,6 +26,8 @@ pub(super) struct Columns<'a> {
     pub added: Vec<String>,
     /// Names that it gave to columns there were.
     renamed: Vec<String>,
+    /// Columns that it dropped, each with what read it then.
+    dropped: Vec<(ColumnDef, Vec<String>)>,
 }
 
 fn not_found(t: &TableSchema, name: &str, to: &str) -> Error {
@@ -39,12 +42,13 @@ pub fn reads(text: &str, column: &str) -> bool {
         return false;
     }
     let read = expression_of(text).map(|e| columns_read(&e)).unwrap_or_default();
-    read.iter().any(|c| c == column || c.strip_prefix(column).is_some_and(|rest| rest.starts_with('.')))
+    read.iter().any(|name| is_within(name, column))
 }
 
 /// Whether a key holds the column, itself or in an expression.
 pub fn key_reads(t: &TableSchema, key: &[ColumnId], column: &ColumnDef) -> bool {
-    let is_made_of = |k: &ColumnDef| k.hidden && k.default.as_deref().is_some_and(|text| reads(text, &column.name));
+    let is_read = |text: &str| reads_column(&t.columns, text, column);
+    let is_made_of = |k: &ColumnDef| k.hidden && k.default.as_deref().is_some_and(is_read);
     key.iter().filter_map(|id| t.column(*id)).any(|k| k.id == column.id || is_made_of(k))
 }
 
@@ -54,7 +58,9 @@ pub(crate) fn in_key(t: &TableSchema, column: &ColumnDef) -> bool {
     // MODIFY ORDER BY adds to the key that is shown alone.
     let shown = || expression_of(&format!("tuple({})", t.sort_key_text)).map(|e| columns_read(&e)).unwrap_or_default();
     let is_shown = t.sort_key_text.contains(&*column.name) && shown().iter().any(|name| **name == *column.name);
-    keys.iter().any(|key| key_reads(t, key, column)) || is_shown || reads(&t.sampling_key_text, &column.name)
+    keys.iter().any(|key| key_reads(t, key, column))
+        || is_shown
+        || reads_column(&t.columns, &t.sampling_key_text, column)
 }
 
 /// Whether a column tells where a row is, or which of several stays: no UPDATE may change it.
@@ -107,13 +113,17 @@ pub(super) fn to_clear<'t>(t: &'t TableSchema, if_exists: bool, name: &str) -> R
 
 impl<'a> Columns<'a> {
     pub fn new(env: &'a Arc<QueryEnv>, table: &'a TableSchema) -> Columns<'a> {
-        Columns { env, table, added: Vec::new(), renamed: Vec::new() }
+        Columns { env, table, added: Vec::new(), renamed: Vec::new(), dropped: Vec::new() }
     }
 
     /// Does a command; false where it is none on columns.
     pub fn apply(&mut self, t: &mut TableSchema, command: &AlterCommand) -> Result<bool> {
         use AlterCommand::*;
         match command {
+            AddColumn { column, .. } | ModifyColumn { column, .. } if column.primary_key => {
+                let text = "Cannot specify PRIMARY KEY in ALTER: it can only be defined when the table is created";
+                return Err(Error::new(Code::BadArguments, text));
+            }
             AddColumn { if_not_exists, column, position } => self.add(t, *if_not_exists, column, position.as_ref())?,
             DropColumn { if_exists, column } => self.drop(t, *if_exists, &column.value)?,
             ClearColumn { if_exists, column, partition } => {
@@ -139,13 +149,8 @@ impl<'a> Columns<'a> {
             AddEnumValues { if_exists, column, members } => self.add_members(t, *if_exists, &column.value, members)?,
             ModifyColumnSetting { if_exists, column, settings } => {
                 let Some(column) = to_modify(t, *if_exists, &column.value)? else { return Ok(true) };
-                for (name, value) in of_column(settings)? {
-                    match column.settings.iter_mut().find(|(own, _)| *own == name) {
-                        Some(own) => own.1 = value,
-                        None => column.settings.push((name, value)),
-                    }
-                }
-                note_written(&mut column.written_settings, &column.settings, settings);
+                let given = of_column(settings)?;
+                table_settings::modify(&mut column.settings, &mut column.written_settings, given, settings);
             }
             ModifyColumnResetSetting { if_exists, column, names } => {
                 let Some(column) = to_modify(t, *if_exists, &column.value)? else { return Ok(true) };
@@ -184,11 +189,6 @@ impl<'a> Columns<'a> {
         let mut next = t.next_column();
         let mut made = added(self.env, column, &mut next, false)?;
         t.given_ids = next;
-        let ephemeral = |c: &ColumnDef| {
-            let inputs = t.columns.iter().filter(|e| e.default_kind == DefaultKind::Ephemeral);
-            c.default.as_deref().is_some_and(|text| inputs.clone().any(|e| reads(text, &e.name)))
-        };
-        refuse(made.iter().any(ephemeral), "ADD COLUMN with a default that reads an EPHEMERAL column")?;
         if t.engine.is_merge_tree() || adds_blank(t) {
             for c in made.iter_mut().filter(|c| c.is_stored()) {
                 c.blank = adds_blank(t);
@@ -212,47 +212,40 @@ impl<'a> Columns<'a> {
         t.columns.push(since_mark(mark, &column.name));
     }
 
-    fn drop(&self, t: &mut TableSchema, if_exists: bool, name: &str) -> Result<()> {
-        let nested = format!("{name}.");
-        let gone: Vec<ColumnDef> = t
-            .columns
-            .iter()
-            .filter(|c| !c.hidden && (*c.name == *name || c.name.starts_with(&nested)))
-            .cloned()
-            .collect();
+    fn drop(&mut self, t: &mut TableSchema, if_exists: bool, name: &str) -> Result<()> {
+        let gone: Vec<ColumnDef> = meant(t, name).iter().filter_map(|i| t.columns.get(*i)).cloned().collect();
         if gone.is_empty() {
             return if if_exists { Ok(()) } else { Err(not_found(t, name, "drop")) };
+        }
+        // Who drops `http` in case it is there does not mean `http.method`, which is no array of a Nested.
+        if if_exists && gone.iter().any(|c| *c.name != *name && !matches!(c.ty, Type::Array(_))) {
+            return Ok(());
         }
         for c in &gone {
             super::fold::keeps(t, "DROP", &c.name)?;
             let mut others = t.columns.iter().filter(|o| !o.hidden && !gone.iter().any(|g| g.id == o.id));
-            if let Some(other) = others.find(|o| o.default.as_deref().is_some_and(|d| reads(d, &c.name))) {
+            if let Some(other) = others.find(|o| o.default.as_deref().is_some_and(|d| reads_column(&t.columns, d, c))) {
                 let text = format!("Cannot drop column `{}`, because column `{}` depends on it", c.name, other.name);
                 return Err(Error::new(Code::IllegalColumn, text));
             }
             if in_key(t, c) {
                 return Err(forbidden("DROP", &c.name));
             }
-            let breaks = |what: String| {
-                let text = format!("Cannot apply ALTER because it breaks {what}: Missing columns: '{}'", c.name);
-                Err(Error::new(Code::UnknownIdentifier, text))
-            };
-            if super::ttl::reads(&t.ttl_text, &c.name) {
-                return breaks("the TTL of the table".into());
-            }
-            let kept = t.columns.iter().filter(|o| !gone.iter().any(|g| g.id == o.id));
-            if let Some(o) = kept.into_iter().find(|o| o.ttl.as_deref().is_some_and(|ttl| reads(ttl, &c.name))) {
-                return breaks(format!("the TTL of column `{}`", o.name));
-            }
-            if let Some(i) = t.indexes.iter().find(|i| reads(&i.expression, &c.name)) {
-                return breaks(format!("skip index {}", i.name));
-            }
-            if let Some(k) = t.constraints.iter().find(|k| reads(&k.expression, &c.name)) {
-                return breaks(format!("constraint {}", k.name));
-            }
+            self.dropped.push((c.clone(), readers(t, c)));
         }
         t.given_ids = t.next_column();
         t.columns.retain(|c| !gone.iter().any(|g| g.id == c.id));
+        Ok(())
+    }
+
+    /// Refuses a statement that has dropped a column, and left what read it. Its commands may come in any order.
+    pub fn breaks_nothing(&self, t: &TableSchema) -> Result<()> {
+        for (column, before) in self.dropped.iter().filter(|(_, before)| !before.is_empty()) {
+            if let Some(what) = readers(t, column).iter().find(|what| before.contains(what)) {
+                let text = format!("Cannot apply ALTER because it breaks {what}: Missing columns: '{}'", column.name);
+                return Err(Error::new(Code::UnknownIdentifier, text));
+            }
+        }
         Ok(())
     }
 
@@ -297,6 +290,7 @@ impl<'a> Columns<'a> {
         if let Some(ty) = &column.data_type {
             next.ty = checked(&Type::parse(&ty.text)?)?;
             suspicious(self.env, &next.ty)?;
+            says_null_once(column, &next.ty)?;
         }
         if column.nullable == Some(true) {
             next.ty = Type::nullable(next.ty);
@@ -320,8 +314,8 @@ impl<'a> Columns<'a> {
         if let Some(comment) = column.comment.as_ref().filter(|_| !keeps_comments(t)) {
             next.comment = text_of(&Some(comment.clone()));
         }
-        if let Some(codec) = &column.codec {
-            next.codec = Some(codec_text(self.env, codec, &next.ty)?);
+        if column.codec.is_some() {
+            next.codec = codec_of(self.env, column, &next)?;
         } else if let Some(codecs) = next.codec.as_deref().filter(|_| next.ty != old.ty) {
             still_apply(codecs, &next.ty)?;
         }
@@ -339,12 +333,12 @@ impl<'a> Columns<'a> {
         if is_another && super::ttl::reads(&t.ttl_text, name) {
             super::ttl::follow(self.env, t)?;
         }
-        if position.is_some() {
+        if position.is_some_and(|p| !matches!(p, ColumnPosition::After(other) if other.value == *name)) {
             let moved = t.columns.remove(i);
             let place = place(t, position)?;
             t.columns.insert(place, moved);
         }
-        settle(self.env, &mut t.columns)
+        Ok(())
     }
 
     fn add_members(&self, t: &mut TableSchema, if_exists: bool, name: &str, members: &[ast::Expr]) -> Result<()> {
@@ -412,7 +406,8 @@ impl<'a> Columns<'a> {
         };
         let mut former = ColumnDef { hidden: true, undone, role: None, codec: None, ttl: None, ..old };
         if filled {
-            // What NULL becomes in rows from before.
+            // What NULL becomes in rows from before, whatever later commands make of the default.
+            settle(self.env, &mut [ColumnDef { ttl: None, ..next.clone() }])?;
             former.default.clone_from(&next.default);
         }
         former.name = format!("before column {}", t.next_column()).into();
@@ -463,12 +458,13 @@ impl<'a> Columns<'a> {
             return Err(forbidden("RENAME", from));
         }
         super::fold::keeps(t, "RENAME", from)?;
+        let others = namesakes(&t.columns, &column);
         self.renamed.push(to.to_string());
         at(t, i)?.name = to.into();
         let renamed = |text: &mut String| -> Result<()> {
             if reads(text, from) {
                 let mut e = expression_of(text)?;
-                rename_column(&mut e, from, to);
+                rename_column(&mut e, from, to, &others);
                 *text = format_expr(&e);
             }
             Ok(())
@@ -477,8 +473,8 @@ impl<'a> Columns<'a> {
         t.columns.iter_mut().filter_map(|c| c.ttl.as_mut()).try_for_each(renamed)?;
         t.indexes.iter_mut().map(|i| &mut i.expression).try_for_each(renamed)?;
         t.constraints.iter_mut().map(|c| &mut c.expression).try_for_each(renamed)?;
-        t.earlier_ttls.iter_mut().try_for_each(|earlier| super::ttl::rename(&mut earlier.text, from, to))?;
-        super::ttl::rename(&mut t.ttl_text, from, to)
+        t.earlier_ttls.iter_mut().try_for_each(|earlier| super::ttl::rename(&mut earlier.text, from, to, &others))?;
+        super::ttl::rename(&mut t.ttl_text, from, to, &others)
     }
 
     /// Takes hidden columns away that nothing reads any more.
@@ -561,6 +557,12 @@ fn named(t: &TableSchema, name: &str) -> Option<usize> {
     t.columns.iter().position(|c| !c.hidden && *c.name == *name)
 }
 
+/// The place of the column of that name, or else those of a Nested that is called so.
+fn meant(t: &TableSchema, name: &str) -> Vec<usize> {
+    let parts = t.columns.iter().enumerate().filter(|(_, c)| !c.hidden && is_within(&c.name, name));
+    named(t, name).map_or_else(|| parts.map(|(i, _)| i).collect(), |own| vec![own])
+}
+
 fn at(t: &mut TableSchema, i: usize) -> Result<&mut ColumnDef> {
     t.columns.get_mut(i).ok_or_else(|| Error::new(Code::LogicalError, "a column is gone"))
 }
@@ -571,13 +573,9 @@ fn place(t: &TableSchema, position: Option<&ColumnPosition>) -> Result<usize> {
     match position {
         None => Ok(behind(t.columns.iter().rposition(|c| !c.hidden)).unwrap_or(0)),
         Some(ColumnPosition::First) => Ok(0),
-        Some(ColumnPosition::After(name)) => {
-            let nested = format!("{}.", name.value);
-            let found = |c: &ColumnDef| !c.hidden && (*c.name == *name.value || c.name.starts_with(&nested));
-            behind(t.columns.iter().rposition(found)).ok_or_else(|| {
-                let text = format!("Wrong column name. Cannot find column {} to insert after", name.value);
-                Error::new(Code::NoSuchColumnInTable, text)
-            })
-        }
+        Some(ColumnPosition::After(name)) => behind(meant(t, &name.value).pop()).ok_or_else(|| {
+            let text = format!("Wrong column name. Cannot find column {} to insert after", name.value);
+            Error::new(Code::NoSuchColumnInTable, text)
+        }),
     }
 }

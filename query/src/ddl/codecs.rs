@@ -27,7 +27,7 @@ pub(super) fn codec_of(env: &QueryEnv, c: &ast::ColumnDef, column: &ColumnDef) -
 /// # Errors
 /// 432 for a codec that does not exist, 36, 378, 431 and 433 for one that cannot be used with the type or its arguments, 36 for a
 /// combination without sense where `allow_suspicious_codecs` is off.
-pub(super) fn codec_text(env: &QueryEnv, list: &[ast::Expr], ty: &Type) -> Result<String> {
+fn codec_text(env: &QueryEnv, list: &[ast::Expr], ty: &Type) -> Result<String> {
     let mut values = Vec::new();
     leaves(ty, &mut values);
     let mut names = Vec::with_capacity(list.len());

@@ -1,7 +1,8 @@
 //! Columns as CREATE and ALTER declare them.
 
-use super::alter_column::{in_key, reads};
+use super::alter_column::in_key;
 use super::codecs::codec_of;
+use super::readers::{is_among, reads_column};
 use crate::agg::combinator::state::checked;
 use crate::bind::{Binder, cast, visible};
 use crate::exec::QueryEnv;
@@ -49,6 +50,15 @@ fn or_null(ty: Type) -> Result<Type> {
     Ok(Type::nullable(ty))
 }
 
+/// Refuses NULL and NOT NULL behind a type that is Nullable.
+pub(super) fn says_null_once(c: &ast::ColumnDef, ty: &Type) -> Result<()> {
+    if c.nullable.is_some() && matches!(ty, Type::Nullable(_)) {
+        let text = "Can't use [NOT] NULL modifier with Nullable type.";
+        return Err(Error::new(Code::IllegalSyntaxForDataType, text));
+    }
+    Ok(())
+}
+
 /// A column; one of type Nested is an array for each of its elements. Where only the default tells the type, it is Nothing until
 /// [`settle`]. Ids are given from `next` on. `nullable`: the column is so unless it says NOT NULL.
 pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable: bool) -> Result<Vec<ColumnDef>> {
@@ -73,10 +83,7 @@ pub(super) fn added(env: &QueryEnv, c: &ast::ColumnDef, next: &mut u32, nullable
         None => None,
     };
     ty.iter().try_for_each(|ty| suspicious(env, ty))?;
-    if c.nullable.is_some() && matches!(ty, Some(Type::Nullable(_))) {
-        let text = "Can't use [NOT] NULL modifier with Nullable type.";
-        return Err(Error::new(Code::IllegalSyntaxForDataType, text));
-    }
+    ty.iter().try_for_each(|ty| says_null_once(c, ty))?;
     refuse(c.nullable == Some(true) && ty.is_none(), "NULL of a column without a type")?;
     if c.nullable.unwrap_or(nullable) {
         ty = ty.map(or_null).transpose()?;
@@ -192,9 +199,7 @@ fn no_circle(columns: &[ColumnDef]) -> Result<()> {
         let Some(text) = &c.default else { continue };
         let read = columns_read(&expression_of(text)?);
         let others = columns.iter().filter(|o| !o.hidden && o.default.is_some());
-        // `t.a` is an element of column `t`, if there is no column of that name.
-        let own = |name: &str| read.iter().any(|r| r == name || r.starts_with(&format!("{name}.")));
-        needs.insert(&c.name, others.map(|o| &*o.name).filter(|name| own(name)).collect());
+        needs.insert(&c.name, others.filter(|o| is_among(columns, &read, o)).map(|o| &*o.name).collect());
     }
     // Who needs nobody that is left goes; a circle stays.
     while let Some(free) = needs.iter().find(|(_, of)| !of.iter().any(|n| needs.contains_key(n))).map(|(n, _)| *n) {
@@ -292,7 +297,7 @@ pub(super) fn check_ttl(t: &TableSchema) -> Result<()> {
     match t.columns.iter().find(|c| c.ttl.is_some() && in_key(t, c)) {
         Some(key) => Err(Error::new(Code::IllegalColumn, format!("Trying to set TTL for key column {}", key.name))),
         None => {
-            let own = |c: &ColumnDef| c.ttl.as_deref().is_some_and(|text| reads(text, &c.name));
+            let own = |c: &ColumnDef| c.ttl.as_deref().is_some_and(|text| reads_column(&t.columns, text, c));
             refuse(t.columns.iter().any(own), "TTL of a column by its own values")?;
             refuse(!column.is_stored(), "TTL of a column that is not stored")
         }

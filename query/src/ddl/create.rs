@@ -104,9 +104,7 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
         Some(_) if !replace => {
             return Err(Error::new(Code::TableAlreadyExists, format!("Table {database}.{name} already exists")));
         }
-        None if c.if_not_exists && env.shared.catalog.detached(&database).iter().any(|t| *t.name == **name) => {
-            return Ok(Outcome::Done);
-        }
+        None if c.if_not_exists && is_detached(env, &database, name) => return Ok(Outcome::Done),
         None if c.replace => {
             return Err(Error::new(Code::UnknownTable, format!("Table `{database}`.`{name}` doesn't exist")));
         }
@@ -114,7 +112,7 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
     }
     let (schema, fill) = definition(env, c, &database)?;
     if present.is_some() {
-        super::dependents::not_its_own(&schema)?;
+        super::dependents::not_its_own(env, &schema)?;
     }
     let path = super::replica::place_of(&schema).map(|(path, _)| Subject::ReplicaPath(path));
     let _turn = path.map(|path| turns::wait(env, path)).transpose()?;
@@ -148,6 +146,11 @@ pub(super) fn place(env: &Arc<QueryEnv>, database: &str, name: &str) -> Result<O
         return Err(unknown_table(env, database, name));
     }
     Ok(env.shared.catalog.table(database, name))
+}
+
+/// Whether a table that was detached has the name.
+pub(super) fn is_detached(env: &QueryEnv, database: &str, name: &str) -> bool {
+    env.shared.catalog.detached(database).iter().any(|t| *t.name == *name)
 }
 
 /// Inserts a query's rows.
@@ -205,7 +208,8 @@ pub(super) fn definition(
             let other = model(env, c, name).map_err(missing)?;
             if other.engine.is_function() && c.storage.engine.is_none() {
                 let (name, uuid) = (c.name.name.value.as_str().into(), new_uuid(env, c.uuid.as_deref())?);
-                return Ok((TableSchema { name, uuid, database: database.into(), ..(*other).clone() }, None));
+                let comment = if c.comment.is_some() { text_of(&c.comment) } else { other.comment.clone() };
+                return Ok((TableSchema { name, uuid, comment, database: database.into(), ..(*other).clone() }, None));
             }
             let copying = Arc::new(env.for_copied_columns()?);
             let (mut schema, fill) = definition(&copying, &copied(env, c, &other)?, database)?;

@@ -10,58 +10,76 @@ use crate::sql::walk::for_each_child;
 use olly_types::catalog::SHARED_DATABASE;
 use olly_types::schema::{Engine, TableRef, TableSchema};
 use olly_types::{Code, Error, Result};
+use std::collections::BTreeSet;
+use std::sync::Arc;
 
-/// Refuses to take a table from those that need it, unless `check_table_dependencies` is off; with
+/// Refuses to take tables from others that need them, unless `check_table_dependencies` is off; with
 /// `check_referential_table_dependencies` views count too.
 ///
 /// # Errors
 /// 630 with their names.
-pub(super) fn none_of(env: &QueryEnv, table: &TableSchema) -> Result<()> {
+pub(super) fn none_of(env: &QueryEnv, tables: &[Arc<TableSchema>]) -> Result<()> {
     let referential = env.settings.bool_or("check_referential_table_dependencies", false)?;
     if !referential && !env.settings.bool_or("check_table_dependencies", true)? {
         return Ok(());
     }
-    let all = env.shared.catalog.all_tables().into_iter();
-    let depends = |t: &TableSchema| needs(t, table) || referential && names(t, table);
-    let dependents: Vec<String> =
-        all.filter(|t| t.id != table.id && depends(t)).map(|t| t.table_ref().to_string()).collect();
-    if dependents.is_empty() {
-        return Ok(());
+    let others = env.shared.catalog.all_tables().into_iter().filter(|t| tables.iter().all(|own| own.id != t.id));
+    let others: Vec<(TableRef, Vec<TableRef>)> =
+        others.map(|t| (t.table_ref(), if referential { named_by(&t) } else { needed_by(&t) })).collect();
+    for table in tables.iter().map(|t| t.table_ref()) {
+        let dependents = others.iter().filter(|(_, wanted)| wanted.contains(&table));
+        let dependents: Vec<String> = dependents.map(|(name, _)| name.to_string()).collect();
+        if !dependents.is_empty() {
+            let dependents = dependents.join(", ");
+            let text = format!("Cannot drop or rename {table}, because some tables depend on it: {dependents}");
+            return Err(Error::new(Code::HaveDependentObjects, text));
+        }
     }
-    let text = format!(
-        "Cannot drop or rename {}, because some tables depend on it: {}",
-        table.table_ref(),
-        dependents.join(", ")
-    );
-    Err(Error::new(Code::HaveDependentObjects, text))
+    Ok(())
 }
 
-/// Refuses a table that looks into the one whose place it takes.
+/// Refuses what reads or looks into the table whose place it takes, itself or through others: that would go with its rows.
 ///
 /// # Errors
 /// 269
-pub(super) fn not_its_own(table: &TableSchema) -> Result<()> {
-    if !needs(table, table) {
-        return Ok(());
+pub(super) fn not_its_own(env: &QueryEnv, table: &TableSchema) -> Result<()> {
+    let (own, mut open, mut seen) = (table.table_ref(), named_by(table), BTreeSet::new());
+    while let Some(name) = open.pop() {
+        if name == own {
+            let text = format!("Cannot replace {own}, because it will lead to cyclic dependencies");
+            return Err(Error::new(Code::InfiniteLoop, text));
+        }
+        if let Some(other) = env.shared.catalog.table(&name.database, &name.name)
+            && seen.insert(other.id)
+        {
+            open.extend(named_by(&other));
+        }
     }
-    let text = format!("Cannot replace {}, because it will lead to cyclic dependencies", table.table_ref());
-    Err(Error::new(Code::InfiniteLoop, text))
+    Ok(())
 }
 
-/// Whether a view, or a table that stands for another, names the table.
-fn names(dependent: &TableSchema, table: &TableSchema) -> bool {
-    let (Some(view), name) = (&dependent.view, table.table_ref()) else { return false };
-    // `needs` has told all of a dictionary.
-    dependent.engine != Engine::Dictionary
-        && (view.target.as_ref() == Some(&name) || read_by(&view.query).contains(&name))
-}
-
-fn needs(dependent: &TableSchema, table: &TableSchema) -> bool {
-    !needed(dependent, std::iter::once(table)).is_empty()
+/// What a table needs, and what a view, or a table that stands for another, names.
+fn named_by(dependent: &TableSchema) -> Vec<TableRef> {
+    let mut found = needed_by(dependent);
+    // That is all of a dictionary.
+    if let Some(view) = dependent.view.as_ref().filter(|_| dependent.engine != Engine::Dictionary) {
+        found.extend(view.target.clone());
+        found.extend(read_by(&view.query));
+    }
+    found
 }
 
 /// Those of some tables that a dictionary is made of, that a table of engine Dictionary shows, or that a table's expressions look into.
 pub fn needed<'t>(dependent: &TableSchema, among: impl Iterator<Item = &'t TableSchema>) -> Vec<&'t TableSchema> {
+    let wanted = needed_by(dependent);
+    if wanted.is_empty() {
+        return Vec::new();
+    }
+    among.filter(|t| wanted.iter().any(|w| t.name == w.name && t.database == w.database)).collect()
+}
+
+/// Their names, also of those that are not there.
+fn needed_by(dependent: &TableSchema) -> Vec<TableRef> {
     let query = dependent.view.as_ref().map_or("", |v| v.query.as_str());
     let of_table =
         || definition(dependent).is_ok_and(|d| d.source.iter().any(|s| s.args.iter().any(|(n, _)| n == "TABLE")));
@@ -83,10 +101,7 @@ pub fn needed<'t>(dependent: &TableSchema, among: impl Iterator<Item = &'t Table
     for e in texts.filter(|text| looks_up(text)).filter_map(|text| expression_of(text).ok()) {
         reads(&e, &dependent.database, &mut wanted);
     }
-    if wanted.is_empty() {
-        return Vec::new();
-    }
-    among.filter(|t| wanted.iter().any(|w| t.name == w.name && t.database == w.database)).collect()
+    wanted
 }
 
 fn named(database: &str, name: &str) -> TableRef {

@@ -4,19 +4,22 @@
 //! attribute. Passwords are not kept: a source is always this server.
 
 use super::columns::text_of;
-use super::create::place;
+use super::create::{is_detached, place};
 use super::propose;
 use crate::bind::integer_range;
 use crate::engine::dictionaries::Lifetime;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, StatementKind};
-use crate::sql::display::{format_expr, format_query, format_statement, quote_ident, write_ident, write_string};
+use crate::sql::display::{
+    format_bare, format_expr, format_query, format_statement, quote_ident, write_ident, write_string,
+};
 use crate::sql::rewrite::qualify;
 use crate::sql::{ParseOptions, parse_statement};
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{ColumnDef, Engine, TableSchema, ViewDef};
 use olly_types::{Code, Error, Result, TableId, Type, Value};
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// Layouts whose rows are found by equal keys, or by a range behind them.
@@ -48,16 +51,30 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
     let present = place(env, &database, name)?;
     match &present {
         Some(_) if d.if_not_exists => return Ok(Outcome::Done),
-        Some(t) if !d.or_replace => {
+        Some(t) if !d.or_replace && !d.replace => {
             let (code, what) = match t.engine {
                 Engine::Dictionary => (Code::DictionaryAlreadyExists, "Dictionary"),
                 _ => (Code::TableAlreadyExists, "Table"),
             };
             return Err(Error::new(code, format!("{what} {database}.{name} already exists")));
         }
+        Some(t) if t.engine != Engine::Dictionary => {
+            let text = format!("Cannot replace {database}.{name} by a dictionary: it is none");
+            return Err(Error::new(Code::IncorrectQuery, text));
+        }
+        None if d.if_not_exists && is_detached(env, &database, name) => return Ok(Outcome::Done),
+        None if d.replace => {
+            return Err(Error::new(Code::UnknownTable, format!("Table `{database}`.`{name}` doesn't exist")));
+        }
         _ => {}
     }
-    let mut made = ast::CreateDictionary { or_replace: false, if_not_exists: false, on_cluster: None, ..d.clone() };
+    let mut made = ast::CreateDictionary {
+        or_replace: false,
+        replace: false,
+        if_not_exists: false,
+        on_cluster: None,
+        ..d.clone()
+    };
     made.name = ast::TableName { database: None, name: ast::Ident::new("d") };
     let uuid = super::uuids::new_uuid(env, made.uuid.take().as_deref())?;
     settle(env, &mut made)?;
@@ -100,10 +117,35 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
         comment,
         ..TableSchema::plain(TableId(0), name, columns)
     };
+    if present.is_some() {
+        super::dependents::not_its_own(env, &schema)?;
+    }
     let mut steps = super::replaced(env, present.as_deref())?;
     steps.push(CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists: d.if_not_exists });
     propose(env, CatalogCommand::Together(steps))?;
     Ok(Outcome::Done)
+}
+
+/// Loads dictionaries anew. Those that fail keep the rows which they had; the first error is told.
+pub(super) fn reload(env: &Arc<QueryEnv>, all: &[Arc<TableSchema>]) -> Result<Outcome> {
+    let (dictionaries, tenant) = (&env.shared.dictionaries, env.session.tenant.tenant);
+    // All at once: one may be made of another.
+    let before: Vec<_> = all.iter().map(|t| dictionaries.forget(tenant, t.id)).collect();
+    let mut done = Ok(Outcome::Done);
+    for (t, before) in all.iter().zip(before) {
+        // It is loaded while the query is bound.
+        let mut query = String::from("SELECT 1 FROM ");
+        quote_ident(&mut query, &t.database);
+        query.push('.');
+        quote_ident(&mut query, &t.name);
+        if let Err(e) = with_binder(env, |b| b.query(&crate::bind::view_query(&query)?, &Rc::default())) {
+            if let Some(before) = before {
+                dictionaries.slot(tenant, t.id).fall_back_to(&before);
+            }
+            done = done.and(Err(e));
+        }
+    }
+    done
 }
 
 /// Puts values in the place of calls (`PORT tcpPort()`), and nothing in that of passwords.
@@ -191,12 +233,14 @@ fn source(env: &Arc<QueryEnv>, d: &ast::CreateDictionary, database: &str) -> Res
     if source.name != "CLICKHOUSE" {
         return Err(not_here("source", &source.name, OTHER_SOURCES));
     }
+    // An empty one is as good as none.
     let text = |name: &str| {
-        source.args.iter().find(|(n, _)| n == name).map(|(_, e)| match &e.kind {
+        let given = source.args.iter().find(|(n, _)| n == name).map(|(_, e)| match &e.kind {
             ast::ExprKind::Literal(ast::Literal::String(text)) => String::from_utf8_lossy(text).into_owned(),
             ast::ExprKind::Identifier(parts) => parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join("."),
             _ => format_expr(e),
-        })
+        });
+        given.filter(|text| !text.is_empty())
     };
     const KNOWN: &[&str] =
         &["DB", "HOST", "INVALIDATE_QUERY", "PASSWORD", "PORT", "QUERY", "SECURE", "TABLE", "USER", "WHERE"];
@@ -205,23 +249,30 @@ fn source(env: &Arc<QueryEnv>, d: &ast::CreateDictionary, database: &str) -> Res
     if let Some((other, _)) = source.args.iter().find(|(name, _)| !KNOWN.contains(&name.as_str()) && !is_idle(name)) {
         return Err(Error::unsupported(format!("{other} of a dictionary's source")));
     }
-    if let Some(host) = text("HOST").filter(|h| !["localhost", "127.0.0.1", "::1", ""].contains(&h.as_str())) {
+    if let Some(host) = text("HOST").filter(|h| !["localhost", "127.0.0.1", "::1"].contains(&h.as_str())) {
         return Err(Error::unsupported(format!("a dictionary of another server ({host})")));
     }
     let query = match (text("QUERY"), text("TABLE")) {
-        (Some(query), _) => query,
+        (Some(_), _) if text("WHERE").is_some() => {
+            return Err(Error::new(
+                Code::UnsupportedMethod,
+                "WHERE of a dictionary's source cannot be used with QUERY",
+            ));
+        }
+        // There ClickHouse names the keys that it asks for; here all are loaded.
+        (Some(query), _) => query.replace("{condition}", "1"),
         (None, Some(table)) => {
             let mut out = String::from("SELECT ");
             for (i, a) in d.attributes.iter().enumerate() {
                 out.push_str(if i > 0 { ", " } else { "" });
                 if let Some(e) = &a.expression {
-                    out.push_str(&format_expr(e));
+                    out.push_str(&format_bare(e));
                     out.push_str(" AS ");
                 }
                 quote_ident(&mut out, &a.name.value);
             }
             out.push_str(" FROM ");
-            let (database, table) = match text("DB").filter(|db| !db.is_empty()) {
+            let (database, table) = match text("DB") {
                 Some(db) => (db, table),
                 None => match table.split_once('.') {
                     Some((db, table)) => (db.to_string(), table.to_string()),

@@ -6,7 +6,8 @@ use crate::bind::Binder;
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, ExprKind, Literal};
 use crate::sql::display::format_expr;
-use olly_types::schema::{ColumnDef, IndexDef};
+use crate::sql::expression_of;
+use olly_types::schema::{ColumnDef, IndexDef, TableSchema};
 use olly_types::{Code, Error, Result, Type};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -48,15 +49,35 @@ pub(super) fn index(env: &Arc<QueryEnv>, i: &ast::IndexDef, columns: &[ColumnDef
     }
     let checked = types(env, &i.expr, columns).and_then(|types| check(&family, &kind.args, &types));
     checked.map_err(|e| Error { message: format!("{} (index {})", e.message, i.name.value), ..e })?;
-    let arguments = if kind.args.is_empty() {
-        String::new()
-    } else {
+    let arguments = if i.is_called {
         format!("({})", kind.args.iter().map(format_expr).collect::<Vec<_>>().join(", "))
+    } else {
+        String::new()
     };
-    // A text index covers a whole part, whatever is written; ClickHouse sees to that only by small letters.
-    let granularity = if kind.name == "text" { 100_000_000 } else { i.granularity.unwrap_or(1) };
     let kind = format!("{}{arguments}", kind.name);
-    Ok(IndexDef { name: i.name.value.clone(), expression: format_expr(&i.expr), kind, granularity })
+    Ok(IndexDef { name: i.name.value.clone(), expression: format_expr(&i.expr), kind, granularity: i.granules() })
+}
+
+/// Refuses an ALTER after which an index does not take its columns, so that the table could not be made again by its definition.
+pub(super) fn still_fit(env: &Arc<QueryEnv>, before: &TableSchema, after: &TableSchema) -> Result<()> {
+    for i in &after.indexes {
+        let Err(e) = fits(env, i, &after.columns) else { continue };
+        // What an earlier build, or a setting, let into the table stays.
+        if !before.indexes.iter().any(|old| old.name == i.name && fits(env, old, &before.columns).is_err()) {
+            let message = format!("Cannot apply ALTER because it breaks skip index {}: {}", i.name, e.message);
+            return Err(Error { message, ..e });
+        }
+    }
+    Ok(())
+}
+
+/// Whether an index of the catalog takes these columns.
+fn fits(env: &Arc<QueryEnv>, i: &IndexDef, columns: &[ColumnDef]) -> Result<()> {
+    let args = match expression_of(&i.kind)?.kind {
+        ExprKind::Function(f) => f.args,
+        _ => Vec::new(),
+    };
+    check(&i.family(), &args, &types(env, &expression_of(&i.expression)?, columns)?)
 }
 
 fn bad(text: impl Into<String>) -> Error {

@@ -1,12 +1,14 @@
 //! KILL QUERY, KILL MUTATION: the condition is looked at for each that the tenant has.
 
 use crate::bind::Binder;
+use crate::engine::ProcessInfo;
 use crate::engine::execute::{Outcome, readonly, text_block, with_binder};
 use crate::exec::{QueryEnv, run};
 use crate::expr::{LOOK, eval};
 use crate::func::Column;
-use crate::sql::ast::{Kill, KillKind};
+use crate::sql::ast::{Expr, Kill, KillKind};
 use crate::sql::display::format_expr;
+use crate::sql::without_secrets;
 use olly_types::value::{array_of, value_at};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
@@ -22,43 +24,10 @@ pub fn kill(env: &Arc<QueryEnv>, k: &Kill) -> Result<Outcome> {
     let tenant = env.session.tenant.tenant;
     let running: Vec<_> =
         env.shared.processes.list(tenant).into_iter().filter(|p| p.query_id != env.context.query_id).collect();
-    let columns: Vec<(String, Type)> = [
-        ("query_id", Type::String),
-        ("user", Type::String),
-        ("query", Type::String),
-        ("current_database", Type::String),
-        ("initial_query_id", Type::String),
-        ("initial_user", Type::String),
-        ("elapsed", Type::Float64),
-    ]
-    .into_iter()
-    .map(|(n, t)| (n.to_string(), t))
-    .collect();
-    let condition = Binder::new(env, None).standalone(&k.filter, &columns)?;
-    let now = env.shared.clock.now();
+    let meant = meant(env, &k.filter, &running)?;
     let own_only = readonly(env, "KILL query").is_err();
     let (mut rows, mut denied) = (Vec::new(), false);
-    for p in &running {
-        let values = [
-            Value::bytes(p.query_id.as_bytes()),
-            Value::bytes(p.user.as_bytes()),
-            Value::bytes(p.query.as_bytes()),
-            Value::bytes(p.database.as_bytes()),
-            Value::bytes(p.query_id.as_bytes()),
-            Value::bytes(p.user.as_bytes()),
-            Value::Float((now.0 - p.started.0) as f64 / 1e9),
-        ];
-        let mut arrays = Vec::new();
-        for (v, (_, t)) in values.iter().zip(&columns) {
-            arrays.push(Column::Array(array_of(std::slice::from_ref(v), t)?));
-        }
-        let answer = match eval(&condition, &arrays, 1, &env.context)? {
-            Column::Array(a) | Column::Const(a) => a,
-            Column::Lambda(_) => return Err(Error::new(Code::IllegalTypeOfArgument, "the condition is a lambda")),
-        };
-        if !crate::agg::combinator::truth(&answer)?.value(0) {
-            continue;
-        }
+    for p in meant {
         if own_only && p.user != env.session.tenant.user {
             denied = true;
             continue;
@@ -71,7 +40,7 @@ pub fn kill(env: &Arc<QueryEnv>, k: &Kill) -> Result<Outcome> {
             (false, true) => "finished",
             (false, false) => "waiting",
         };
-        rows.push(vec![status.to_string(), p.query_id.to_string(), p.user.to_string(), p.query.to_string()]);
+        rows.push(vec![status.to_string(), p.query_id.to_string(), p.user.to_string(), without_secrets(&p.query)]);
     }
     if denied && rows.is_empty() {
         return Err(Error::new(Code::AccessDenied, "Not allowed to kill a query of another user in readonly mode"));
@@ -85,16 +54,60 @@ pub fn kill(env: &Arc<QueryEnv>, k: &Kill) -> Result<Outcome> {
     Ok(if rows.is_empty() { Outcome::Done } else { Outcome::Block(text_block(&header, &rows)?) })
 }
 
+/// Those of the queries that meet a condition. The usual ones need no plan, so that they are answered however busy the server is.
+fn meant<'p>(env: &Arc<QueryEnv>, filter: &Expr, running: &'p [ProcessInfo]) -> Result<Vec<&'p ProcessInfo>> {
+    let columns: Vec<(String, Type)> = [
+        ("query_id", Type::String),
+        ("user", Type::String),
+        ("query", Type::String),
+        ("current_database", Type::String),
+        ("initial_query_id", Type::String),
+        ("initial_user", Type::String),
+        ("elapsed", Type::Float64),
+    ]
+    .into_iter()
+    .map(|(n, t)| (n.to_string(), t))
+    .collect();
+    let Ok(condition) = Binder::new(env, None).standalone(filter, &columns) else {
+        let ids = texts(env, "query_id", "processes", filter)?;
+        return Ok(running.iter().filter(|p| ids.iter().flatten().any(|id| **id == *p.query_id)).collect());
+    };
+    let now = env.shared.clock.now();
+    let mut found = Vec::new();
+    for p in running {
+        let values = [
+            Value::bytes(p.query_id.as_bytes()),
+            Value::bytes(p.user.as_bytes()),
+            Value::bytes(without_secrets(&p.query).as_bytes()),
+            Value::bytes(p.database.as_bytes()),
+            Value::bytes(p.query_id.as_bytes()),
+            Value::bytes(p.user.as_bytes()),
+            Value::Float((now.0 - p.started.0) as f64 / 1e9),
+        ];
+        let mut arrays = Vec::new();
+        for (v, (_, t)) in values.iter().zip(&columns) {
+            arrays.push(Column::Array(array_of(std::slice::from_ref(v), t)?));
+        }
+        let answer = match eval(&condition, &arrays, 1, &env.context)? {
+            Column::Array(a) | Column::Const(a) => a,
+            Column::Lambda(_) => return Err(Error::new(Code::IllegalTypeOfArgument, "the condition is a lambda")),
+        };
+        if crate::agg::combinator::truth(&answer)?.value(0) {
+            found.push(p);
+        }
+    }
+    Ok(found)
+}
+
 /// Whether none of the queries that were killed runs any more; their ids are in the second column.
 fn ended(env: &QueryEnv, killed: &[Vec<String>]) -> bool {
     let running = env.shared.processes.list(env.session.tenant.tenant);
     !running.iter().any(|p| killed.iter().filter_map(|row| row.get(1)).any(|id| **id == *p.query_id))
 }
 
-/// Takes mutations off the list; one that runs ends with its query, if the log has not heard of it yet.
-fn mutations(env: &Arc<QueryEnv>, k: &Kill) -> Result<Outcome> {
-    let names = ["database", "table", "mutation_id", "command"];
-    let text = format!("SELECT {} FROM system.mutations WHERE {}", names.join(", "), format_expr(&k.filter));
+/// Columns of texts of those rows of a table of `system` that meet a condition.
+fn texts(env: &Arc<QueryEnv>, columns: &str, table: &str, filter: &Expr) -> Result<Vec<Vec<String>>> {
+    let text = format!("SELECT {columns} FROM system.{table} WHERE {}", format_expr(filter));
     let bound = with_binder(env, |b| b.query(&crate::bind::view_query(&text)?, &Rc::default()))?;
     let mut rows: Vec<Vec<String>> = Vec::new();
     run::feed(env, bound, &mut |batch| {
@@ -107,6 +120,13 @@ fn mutations(env: &Arc<QueryEnv>, k: &Kill) -> Result<Outcome> {
         }
         Ok(true)
     })?;
+    Ok(rows)
+}
+
+/// Takes mutations off the list; one that runs ends with its query, if the log has not heard of it yet.
+fn mutations(env: &Arc<QueryEnv>, k: &Kill) -> Result<Outcome> {
+    let names = ["database", "table", "mutation_id", "command"];
+    let mut rows = texts(env, &names.join(", "), "mutations", &k.filter)?;
     if !k.test && !rows.is_empty() && readonly(env, "KILL query").is_err() {
         return Err(Error::new(Code::AccessDenied, "Not allowed to kill mutation in readonly mode"));
     }

@@ -25,6 +25,7 @@ mod old_syntax;
 mod optimize;
 mod partition;
 mod projection;
+mod readers;
 mod rename;
 pub mod replica;
 mod show;
@@ -43,15 +44,15 @@ mod which;
 
 use crate::bind::table::{find_table, unknown_table};
 use crate::engine::Block;
-use crate::engine::execute::{Outcome, with_binder};
+use crate::engine::execute::Outcome;
 use crate::exec::{QueryEnv, TableRows};
 use crate::sql::ast::{self, DropAction, ObjectKind, StatementKind};
 use olly_types::catalog::{CatalogCommand, CatalogEffect};
 use olly_types::partition::Partitions;
+use olly_types::port::CatalogView;
 use olly_types::schema::{Engine, TableSchema};
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
-use std::rc::Rc;
 use std::sync::Arc;
 
 pub(crate) use alter_column::{identifies_rows, in_key};
@@ -61,10 +62,11 @@ pub use engine::REFUSED as REFUSED_ENGINES;
 pub use fold_merges::{StoppedMerges, fold_merges};
 pub use function::create_function_text;
 pub use keys::{is_volatile, parts as key_parts};
-pub use projection::projection_keys;
+pub use projection::{projection_keys, projection_text};
+pub(crate) use readers::reads_column;
 pub use show::default_text;
 pub(crate) use subcolumns::subcolumns;
-pub use text::{create_database_text, create_table_line, create_table_text, engine_full, key_list, with_uuids};
+pub use text::{create_database_text, create_table_text, engine_full, key_list};
 pub(crate) use ttl::time_of_all_rows;
 pub use turns::Turns;
 
@@ -266,23 +268,22 @@ fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
         | "STOP THREAD FUZZER"
         | "START THREAD FUZZER"
         | "RESET COVERAGE" => Ok(Outcome::Done),
-        "RELOAD DICTIONARIES" | "UNLOAD DICTIONARIES" => {
+        "UNLOAD DICTIONARIES" => {
             env.shared.dictionaries.forget_all(env.session.tenant.tenant);
             Ok(Outcome::Done)
+        }
+        "RELOAD DICTIONARIES" => {
+            let mut loaded = env.shared.catalog.all_tables();
+            loaded.retain(|t| env.shared.dictionaries.status(env.session.tenant.tenant, t.id).loaded.is_some());
+            dictionary::reload(env, &loaded)
         }
         "RELOAD DICTIONARY" | "UNLOAD DICTIONARY" => {
             let name = s.target.as_ref().map(|t| t.name.value.as_str()).unwrap_or_default();
             let found = find_table(env, database, name)?;
-            env.shared.dictionaries.forget(env.session.tenant.tenant, found.id);
-            if s.command == "UNLOAD DICTIONARY" {
-                return Ok(Outcome::Done);
+            if s.command == "RELOAD DICTIONARY" {
+                return dictionary::reload(env, &[found]);
             }
-            // It is loaded while the query is bound.
-            let mut query = String::from("SELECT 1 FROM ");
-            crate::sql::display::quote_ident(&mut query, &found.database);
-            query.push('.');
-            crate::sql::display::quote_ident(&mut query, &found.name);
-            with_binder(env, |b| b.query(&crate::bind::view_query(&query)?, &Rc::default()))?;
+            env.shared.dictionaries.forget(env.session.tenant.tenant, found.id);
             Ok(Outcome::Done)
         }
         // No answer depends on one.
@@ -307,10 +308,22 @@ pub(crate) fn drop_commands(table: &TableSchema) -> Vec<CatalogCommand> {
     names.map(drop).collect()
 }
 
+/// The table that was made for a materialized view; not what that stands for, if it is a Distributed or a Buffer table.
+pub fn inner_of(catalog: &dyn CatalogView, table: &TableSchema) -> Option<Arc<TableSchema>> {
+    let inner = table.view.as_ref().filter(|v| v.inner_engine.is_some())?.target.as_ref()?;
+    catalog.table(&inner.database, &inner.name)
+}
+
+/// The table that has the rows which are this one's own: that of a materialized view, the first of replicas, or itself.
+fn holder(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Arc<TableSchema>> {
+    replica::owner(env, inner_of(&*env.shared.catalog, table).unwrap_or_else(|| Arc::clone(table)))
+}
+
 /// What takes away the table in whose place CREATE OR REPLACE puts another.
 fn replaced(env: &QueryEnv, present: Option<&TableSchema>) -> Result<Vec<CatalogCommand>> {
     let Some(table) = present else { return Ok(Vec::new()) };
     replica::alone(env, &table.table_ref(), "CREATE OR REPLACE")?;
+    droppable(env, table)?;
     Ok(drop_commands(table))
 }
 
@@ -332,14 +345,21 @@ fn drop_objects(env: &Arc<QueryEnv>, d: &ast::DropStatement) -> Result<Outcome> 
                 if d.if_empty && env.shared.catalog.database(db).is_some() {
                     return Err(Error::unsupported("DROP IF EMPTY of a database"));
                 }
-                env.shared.catalog.tables(db).iter().try_for_each(|t| droppable(env, t))?;
-                replica::leave_database(env, db)?;
+                before_emptying(env, db)?;
                 propose(env, CatalogCommand::DropDatabase { name: db.as_str().into(), if_exists: d.if_exists })?;
             }
             (kind, action) => return Err(Error::unsupported(format!("{action:?} of {kind:?}").to_uppercase())),
         }
     }
     Ok(Outcome::Done)
+}
+
+/// Fails where a table of a database may not go, and gives replicas elsewhere their rows.
+fn before_emptying(env: &Arc<QueryEnv>, database: &str) -> Result<()> {
+    let tables = env.shared.catalog.tables(database);
+    tables.iter().try_for_each(|t| droppable(env, t))?;
+    dependents::none_of(env, &tables)?;
+    replica::leave_database(env, database)
 }
 
 /// `TRUNCATE DATABASE` takes its tables away, `TRUNCATE ALL TABLES FROM` their rows.
@@ -349,8 +369,7 @@ fn truncate_database(env: &Arc<QueryEnv>, d: &ast::DropStatement, database: &str
     }
     let tables = env.shared.catalog.tables(database);
     let Some(wanted) = &d.all_tables else {
-        tables.iter().try_for_each(|t| droppable(env, t))?;
-        replica::leave_database(env, database)?;
+        before_emptying(env, database)?;
         let drop = |t: &Arc<TableSchema>| CatalogCommand::DropTable {
             database: Arc::clone(&t.database),
             name: Arc::clone(&t.name),
@@ -360,9 +379,10 @@ fn truncate_database(env: &Arc<QueryEnv>, d: &ast::DropStatement, database: &str
         return Ok(());
     };
     for t in tables.iter().filter(|t| wanted.as_ref().is_none_or(|like| show::like(like, &t.name))) {
+        let own = holder(env, t)?;
         // Views have the rows of others.
-        if t.view.is_none() {
-            truncate(env, t)?;
+        if own.view.is_none() {
+            truncate(env, &own)?;
         }
     }
     Ok(())
@@ -388,6 +408,9 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
         return Ok(());
     }
     let db = name.database.as_ref().map_or_else(|| Arc::clone(&env.database), |d| d.value.as_str().into());
+    if d.if_exists && &*db == "system" && env.shared.system.schema(table).is_none() {
+        return Ok(());
+    }
     if is_system(&db) {
         return Err(Error::new(Code::TableIsReadOnly, "Tables of database system cannot be dropped"));
     }
@@ -410,19 +433,24 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
     if d.kind == ObjectKind::View && !matches!(schema.engine, Engine::View | Engine::MaterializedView) {
         return Err(Error::new(Code::IncorrectQuery, format!("Table {db}.{table} is not a View")));
     }
-    let own =
-        |schema: &TableSchema| env.shared.snapshots.totals(env.session.tenant.tenant, schema.id).map(|(rows, _)| rows);
-    if d.if_empty && schema.engine.has_rows() && own(&schema) != Some(0) {
-        return Err(Error::new(Code::TableNotEmpty, format!("Table {table} is not empty")));
+    if d.if_empty {
+        let own = holder(env, &schema)?;
+        let rows = env.shared.snapshots.totals(env.session.tenant.tenant, own.id).map(|(rows, _)| rows);
+        if own.engine.has_rows() && rows != Some(0) {
+            return Err(Error::new(Code::TableNotEmpty, format!("Table {table} is not empty")));
+        }
     }
     if action == DropAction::Detach {
+        if d.permanently {
+            dependents::none_of(env, std::slice::from_ref(&schema))?;
+        }
         propose(env, CatalogCommand::DetachTable { table: schema.table_ref(), back: false })?;
         env.shared.dictionaries.forget(env.session.tenant.tenant, schema.id);
         return Ok(());
     }
     if action != DropAction::Truncate {
         droppable(env, &schema)?;
-        dependents::none_of(env, &schema)?;
+        dependents::none_of(env, std::slice::from_ref(&schema))?;
         if replica::left_to_others(env, &schema)? {
             return Ok(());
         }
@@ -430,20 +458,12 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
         env.shared.parts.forget(env.session.tenant.tenant, schema.id);
         return Ok(());
     }
-    let rows = match (schema.engine, &schema.view) {
-        (engine, _)
-            if matches!(engine, Engine::View | Engine::Buffer | Engine::Null | Engine::Merge)
-                || engine.is_function() =>
-        {
-            let text = format!("Truncate is not supported by storage {}", engine.name());
-            return Err(Error::new(Code::NotImplemented, text));
-        }
-        // A view has the rows that were made for it alone.
-        (engine, Some(view)) if view.inner_engine.is_some() || engine.is_replicated() => {
-            crate::insert::target_of(env, &schema)?
-        }
-        _ => Arc::clone(&schema),
-    };
+    let rows = holder(env, &schema)?;
+    if matches!(rows.engine, Engine::View | Engine::Buffer | Engine::Null | Engine::Merge) || rows.engine.is_function()
+    {
+        let text = format!("Truncate is not supported by storage {}", rows.engine.name());
+        return Err(Error::new(Code::NotImplemented, text));
+    }
     if rows.engine.has_rows() { truncate(env, &rows) } else { Ok(()) }
 }
 
@@ -461,7 +481,8 @@ fn truncate(env: &Arc<QueryEnv>, table: &TableSchema) -> Result<()> {
 /// Refuses to drop what is larger than `max_table_size_to_drop` (0: no limit).
 fn droppable(env: &QueryEnv, table: &TableSchema) -> Result<()> {
     let most = env.settings.u64_or("max_table_size_to_drop", 50_000_000_000)?;
-    let bytes = env.shared.snapshots.totals(env.session.tenant.tenant, table.id).map_or(0, |(_, bytes)| bytes);
+    let id = inner_of(&*env.shared.catalog, table).map_or(table.id, |inner| inner.id);
+    let bytes = env.shared.snapshots.totals(env.session.tenant.tenant, id).map_or(0, |(_, bytes)| bytes);
     if most > 0 && bytes > most {
         let text = format!(
             "Table {}.{} was not dropped: its size ({bytes} bytes) is greater than max_table_size_to_drop ({most}); 0 is no limit",

@@ -279,13 +279,11 @@ pub fn update(env: &Arc<QueryEnv>, u: &ast::Update) -> Result<Outcome> {
 
 /// The table that has the rows of which a statement on this one is about. A view with TO does not stand for its table.
 pub(super) fn with_rows(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Arc<TableSchema>> {
-    if table.engine != Engine::MaterializedView {
-        return super::replica::owner(env, Arc::clone(table));
+    let own = super::holder(env, table)?;
+    if own.engine != Engine::MaterializedView {
+        return Ok(own);
     }
     let target = crate::insert::target_of(env, table)?;
-    if table.view.as_ref().is_some_and(|view| view.inner_engine.is_some()) {
-        return Ok(target);
-    }
     let text = format!(
         "MATERIALIZED VIEW targets existing table {}. Execute the statement directly on it.",
         target.table_ref()

@@ -40,7 +40,9 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
     }
     // Of a Join table ClickHouse only packs the memory anew.
     let packs = table.engine == Engine::Join;
-    if table.engine == Engine::Buffer || packs && !(o.is_final || o.deduplicate || o.cleanup || o.partition.is_some()) {
+    let is_buffer =
+        super::inner_of(&*env.shared.catalog, &table).map_or(table.engine, |inner| inner.engine) == Engine::Buffer;
+    if is_buffer || packs && !(o.is_final || o.deduplicate || o.cleanup || o.partition.is_some()) {
         return Ok(Outcome::Done);
     }
     if !table.engine.is_merge_tree() && table.engine != Engine::MaterializedView {

@@ -6,6 +6,7 @@
 use super::changes::{Changes, places};
 use super::function::is_same_key;
 use super::mutate::{Meant, meant, wait, with_rows};
+use super::projection::projection_text;
 use super::staged::Staged;
 use super::which::which;
 use crate::bind::changed::Placed;
@@ -125,7 +126,7 @@ pub(super) fn recount(env: &QueryEnv, table: &TableSchema) {
 fn by_part(env: &QueryEnv, table: &TableSchema, which: Partitions, detached: bool) -> Result<Partitions> {
     let Partitions::Part(name) = &which else { return Ok(which) };
     let parts = match detached {
-        true => env.shared.parts.detached(env.session.tenant.tenant, table.id),
+        true => env.shared.parts.detached(env.session.tenant.tenant, table.id, &env.shared.snapshots.detached_parts()),
         false => env.shown_parts(table.id).unwrap_or_default(),
     };
     let Some(part) = parts.iter().find(|p| p.name() == *name) else { return Ok(which) };
@@ -150,6 +151,9 @@ fn change(env: &Arc<QueryEnv>, table: &TableSchema, partition: &ast::Partition, 
             });
         }
     }
+    if live {
+        droppable(env, table, &which)?;
+    }
     // A mutation must find a partition in all groups or in none. What is dropped waits for nobody: it makes room on a full disk.
     let stays = matches!(change, PartitionChange::Detach | PartitionChange::Attach);
     let _settled = stays.then(|| wait(env, env.shared.proposer.settle(table.id, Settle::Parts))).transpose()?;
@@ -163,6 +167,33 @@ fn change(env: &Arc<QueryEnv>, table: &TableSchema, partition: &ast::Partition, 
         }
         PartitionChange::Attach => parts.attached(tenant, table.id, &which),
         PartitionChange::DropDetached => parts.dropped_detached(tenant, table.id, &which),
+    }
+    Ok(())
+}
+
+/// Refuses to take partitions away that are larger than `max_partition_size_to_drop` (0: no limit). The caller has not settled the table.
+fn droppable(env: &QueryEnv, table: &TableSchema, which: &Partitions) -> Result<()> {
+    let most = env.settings.u64_or("max_partition_size_to_drop", 50_000_000_000)?;
+    let all = env.shared.snapshots.totals(env.session.tenant.tenant, table.id).map_or(0, |(_, bytes)| bytes);
+    if most == 0 || all <= most {
+        return Ok(());
+    }
+    let stored = |which: &Partitions| -> u64 {
+        let parts = env.shared.snapshots.parts().into_iter();
+        parts.filter(|p| p.table == table.id && which.has(&p.partition, p.id)).map(|p| p.bytes_on_disk).sum()
+    };
+    let mut bytes = stored(which);
+    // Rows in memory have no partition yet. They are waited for only where they may decide: a DROP makes room on a full disk.
+    if bytes <= most && bytes + all.saturating_sub(stored(&Partitions::All)) > most {
+        wait(env, env.shared.proposer.settle(table.id, Settle::AllRows))?;
+        bytes = stored(which);
+    }
+    if bytes > most {
+        let text = format!(
+            "A partition of {} was not dropped: its size ({bytes} bytes) is greater than max_partition_size_to_drop ({most}); 0 is no limit",
+            table.table_ref()
+        );
+        return Err(Error::new(Code::TableSizeExceedsMaxDropSizeLimit, text));
     }
     Ok(())
 }
@@ -226,13 +257,17 @@ fn same_structure(from: &TableSchema, into: &TableSchema) -> Result<()> {
     // The table that gets the rows may have more of them.
     let exact = into.is_on("enforce_index_structure_match_on_partition_manipulation");
     let has_index = |i: &IndexDef| {
-        let same = |own: &IndexDef| is_same_key(&own.expression, &i.expression) && is_same_key(&own.kind, &i.kind);
+        // Earlier builds kept `minmax()` as `minmax`.
+        let kind = |own: &IndexDef| own.kind.trim_end_matches("()").to_string();
+        let same = |own: &IndexDef| is_same_key(&own.expression, &i.expression) && is_same_key(&kind(own), &kind(i));
         into.indexes.iter().any(|own| own.name == i.name && own.granularity == i.granularity && same(own))
     };
     if !from.indexes.iter().all(has_index) || exact && from.indexes.len() != into.indexes.len() {
         return Err(Error::new(Code::BadArguments, "Tables have different secondary indices."));
     }
-    let has_projection = |p: &ProjectionDef| into.projections.iter().any(|o| o.name == p.name && o.query == p.query);
+    let has_projection = |p: &ProjectionDef| {
+        into.projections.iter().any(|o| o.name == p.name && projection_text(o) == projection_text(p))
+    };
     if !from.projections.iter().all(has_projection) || exact && from.projections.len() != into.projections.len() {
         return Err(Error::new(Code::BadArguments, "Tables have different projections."));
     }
@@ -271,6 +306,9 @@ fn copy(
     if *partition == ast::Partition::All && how != How::Attach {
         let text = "Only support DROP/DETACH/ATTACH PARTITION ALL currently.";
         return Err(Error::new(Code::SupportIsDisabled, text));
+    }
+    if how == How::Replace {
+        droppable(env, into, &which(env, into, partition)?)?;
     }
     let which = which(env, from, partition)?;
     let named = Some(partition.clone()).filter(|p| *p != ast::Partition::All);

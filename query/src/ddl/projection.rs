@@ -5,7 +5,7 @@
 use super::columns::refuse;
 use crate::engine::execute::with_binder;
 use crate::exec::QueryEnv;
-use crate::sql::display::{format_expr, format_query, write_string};
+use crate::sql::display::{format_expr, format_projection, format_query, write_string};
 use crate::sql::{ast, column_name};
 use olly_types::partition::Partitions;
 use olly_types::schema::{ProjectionDef, TableSchema};
@@ -59,7 +59,7 @@ pub(super) fn modify(env: &Arc<QueryEnv>, t: &mut TableSchema, if_exists: bool, 
         return if if_exists { Ok(()) } else { Err(unknown(name)) };
     };
     let made = recorded(env, p)?;
-    if made.query != own.query || made.index != own.index {
+    if projection_text(&made) != projection_text(own) || made.index != own.index {
         let text = format!("Cannot modify projection {name}: only the WITH SETTINGS clause may be changed");
         return Err(Error::new(Code::BadArguments, text));
     }
@@ -94,6 +94,11 @@ fn recorded(env: &QueryEnv, p: &ast::ProjectionDef) -> Result<ProjectionDef> {
     super::table_settings::note_written(&mut written_settings, &settings, &p.settings);
     let (name, query) = (p.name.value.clone(), format_query(&query, false));
     Ok(ProjectionDef { name, query, index, settings, written_settings })
+}
+
+/// A projection's query as it is shown: its ORDER BY is a key, of which ClickHouse would read no directions.
+pub fn projection_text(p: &ProjectionDef) -> String {
+    crate::bind::view_query(&p.query).map_or_else(|_| p.query.clone(), |query| format_projection(&query))
 }
 
 /// Whether a projection aggregates, and by what its rows are sorted.

@@ -6,21 +6,21 @@ use crate::engine::execute::Outcome;
 use crate::exec::QueryEnv;
 use crate::sql::ast::{ObjectKind, RenameStatement, TableName};
 use olly_types::catalog::CatalogCommand;
-use olly_types::schema::{Engine, TableRef};
+use olly_types::schema::{Engine, TableRef, TableSchema};
 use olly_types::{Code, Error, Result};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
     if r.kind == ObjectKind::Database && !r.exchange {
-        for (from, to) in &r.pairs {
+        for (place, (from, to)) in r.pairs.iter().enumerate() {
             let (from, to): (Arc<str>, Arc<str>) = (from.name.value.as_str().into(), to.name.value.as_str().into());
-            if r.if_exists && !env.shared.catalog.databases().iter().any(|d| d.name == from) {
+            if r.if_exists.contains(&place) && !env.shared.catalog.databases().iter().any(|d| d.name == from) {
                 continue;
             }
             let mut following = Vec::new();
             for table in env.shared.catalog.tables(&from) {
-                super::dependents::none_of(env, &table)?;
+                super::dependents::none_of(env, std::slice::from_ref(&table))?;
                 let name = TableRef { database: Arc::clone(&to), name: Arc::clone(&table.name) };
                 following.extend(replica::following(env, &table.table_ref(), &replica::named(&table, &name)));
             }
@@ -36,10 +36,14 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
         TableRef { database, name: t.name.value.as_str().into() }
     };
     let mut moves = Vec::with_capacity(r.pairs.len());
-    for (from, to) in &r.pairs {
+    // What the pairs before have left under their names.
+    let mut moved: BTreeMap<TableRef, Option<Arc<TableSchema>>> = BTreeMap::new();
+    for (place, (from, to)) in r.pairs.iter().enumerate() {
         let (from, to) = (named(from), named(to));
-        let present = env.shared.catalog.table(&from.database, &from.name);
-        if r.if_exists && present.is_none() {
+        let under =
+            |t: &TableRef| moved.get(t).cloned().unwrap_or_else(|| env.shared.catalog.table(&t.database, &t.name));
+        let (present, other) = (under(&from), under(&to).filter(|_| r.exchange));
+        if r.if_exists.contains(&place) && present.is_none() {
             continue;
         }
         if r.kind == ObjectKind::Dictionary && present.as_ref().is_some_and(|t| t.engine != Engine::Dictionary) {
@@ -47,16 +51,17 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
             return Err(Error::new(Code::IncorrectQuery, text));
         }
         if let Some(table) = present.as_ref().filter(|_| !r.exchange) {
-            super::dependents::none_of(env, table)?;
+            super::dependents::none_of(env, std::slice::from_ref(table))?;
         }
         if r.exchange {
             [&from, &to].into_iter().try_for_each(|table| replica::alone(env, table, "EXCHANGE"))?;
         }
-        let inner = present.and_then(|t| t.view.as_ref().map(|v| v.inner_engine.is_some())).unwrap_or(false);
+        let inner = present.iter().chain(&other).any(|t| t.view.as_ref().is_some_and(|v| v.inner_engine.is_some()));
         refuse(
             inner && from.database != to.database,
             "RENAME of a materialized view with a table of its own into another database",
         )?;
+        moved.extend([(from.clone(), other), (to.clone(), present)]);
         moves.push((from, to));
     }
     if !moves.is_empty() {

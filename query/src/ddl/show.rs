@@ -8,7 +8,8 @@ use crate::engine::Block;
 use crate::engine::execute::{Outcome, stream, text_block, with_binder};
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, LikeFilter, ObjectKind, Show, ShowFilter};
-use crate::sql::{ParseOptions, parse_statement};
+use crate::sql::{ParseOptions, parse_statement, without_secrets};
+use olly_types::catalog::Database;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -35,7 +36,7 @@ pub fn describe(env: &Arc<QueryEnv>, d: &ast::Describe) -> Result<Outcome> {
                 let columns = information_schema::columns(&name.name.value);
                 return plain(columns.ok_or_else(|| unknown_table(env, &db, &name.name.value))?);
             }
-            if is_system(&db) && env.shared.catalog.table(&db, &name.name.value).is_none() {
+            if db.eq_ignore_ascii_case("system") && env.shared.catalog.table(&db, &name.name.value).is_none() {
                 let columns = match name.name.value.as_str() {
                     "one" => Some(vec![("dummy".to_string(), Type::UInt8)]),
                     "numbers" | "numbers_mt" => Some(vec![("number".to_string(), Type::UInt64)]),
@@ -82,7 +83,7 @@ fn description(c: &ColumnDef) -> (Type, Vec<String>) {
         c.name.to_string(),
         c.ty.to_string(),
         c.default_kind.keyword().to_string(),
-        default_text(c),
+        without_secrets(&default_text(c)),
         c.comment.clone(),
         c.codec.clone().unwrap_or_default(),
         c.ttl.clone().unwrap_or_default(),
@@ -123,6 +124,42 @@ fn named_table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Arc<TableSc
         Some(rows) => Ok(rows.schema),
         None => find_table(env, name.database.as_ref().map(|d| d.value.as_str()), &name.name.value),
     }
+}
+
+fn is_system_table(env: &QueryEnv, db: &str, name: &str) -> bool {
+    db.eq_ignore_ascii_case("system")
+        && (env.shared.system.schema(name).is_some() || name == "one" || name == "numbers")
+}
+
+fn is_standard_table(db: &str, name: &str) -> bool {
+    information_schema::is_standard(db) && information_schema::columns(name).is_some()
+}
+
+/// A database of the catalog, or one that is always there.
+fn database(env: &QueryEnv, name: &str) -> Result<Arc<Database>> {
+    let standard = information_schema::is_standard(name);
+    if standard || name.eq_ignore_ascii_case("system") {
+        let engine = if standard { "Memory".to_string() } else { String::new() };
+        return Ok(Arc::new(Database { name: name.into(), engine, ..Database::default() }));
+    }
+    env.shared.catalog.database(name).ok_or_else(|| unknown_table(env, name, ""))
+}
+
+/// The table of SHOW CREATE: a detached one has its definition too.
+fn defined_table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Arc<TableSchema>> {
+    let missing = match named_table(env, name) {
+        Err(e) if e.code == Code::UnknownTable => e,
+        other => return other,
+    };
+    let (db, table) = (name.database.as_ref().map_or(&*env.database, |d| d.value.as_str()), name.name.value.as_str());
+    if is_standard_table(db, table) {
+        return Err(Error::unsupported(format!("SHOW CREATE of a table of {db}")));
+    }
+    if is_system_table(env, db, table) {
+        return Err(Error::new(Code::UnknownTable, format!("There is no metadata of table {table} in database {db}")));
+    }
+    let detached = env.shared.catalog.detached(db).into_iter().find(|t| *t.name == *table);
+    detached.ok_or(Error { code: Code::CannotGetCreateTableQuery, ..missing })
 }
 
 pub(super) fn like(f: &LikeFilter, name: &str) -> bool {
@@ -166,14 +203,15 @@ fn matches(pattern: &[char], text: &[char]) -> bool {
     pattern.get(p..).unwrap_or_default().iter().all(|c| *c == '%')
 }
 
-fn filtered(names: Vec<String>, f: &ShowFilter, column: &str) -> Result<Outcome> {
+fn filtered(env: &Arc<QueryEnv>, names: Vec<String>, f: &ShowFilter, column: &str) -> Result<Outcome> {
     if f.filter.is_some() {
         return Err(Error::unsupported("SHOW … WHERE"));
     }
     let mut names: Vec<String> = names.into_iter().filter(|n| f.like.as_ref().is_none_or(|l| like(l, n))).collect();
     names.sort();
     if let Some(limit) = &f.limit {
-        let ast::ExprKind::Literal(ast::Literal::UInt(n)) = &limit.kind else {
+        let limit = with_binder(env, |b| b.standalone(limit, &[]))?;
+        let Some(Value::UInt(n)) = limit.as_literal() else {
             return Err(Error::new(Code::BadArguments, "LIMIT of SHOW must be a number"));
         };
         names.truncate(*n as usize);
@@ -239,7 +277,7 @@ pub fn show(env: &Arc<QueryEnv>, s: &Show) -> Result<Outcome> {
         Show::Databases(f) => {
             let mut names: Vec<String> = env.shared.catalog.databases().iter().map(|d| d.name.to_string()).collect();
             names.extend(information_schema::DATABASES.into_iter().chain(["system"]).map(str::to_string));
-            filtered(names, f, "name")
+            filtered(env, names, f, "name")
         }
         Show::Tables { full, temporary, from, filter } => {
             if *temporary && (*full || filter.filter.is_some()) {
@@ -247,9 +285,10 @@ pub fn show(env: &Arc<QueryEnv>, s: &Show) -> Result<Outcome> {
             }
             if *temporary {
                 let names = env.session.temporaries().iter().map(|t| t.schema.name.to_string()).collect();
-                return filtered(names, filter, "name");
+                return filtered(env, names, filter, "name");
             }
             let db = from.as_ref().map_or_else(|| env.database.to_string(), |d| d.value.clone());
+            database(env, &db)?;
             if *full || filter.filter.is_some() {
                 return tables_where(env, Some(&db), *full, filter);
             }
@@ -264,12 +303,9 @@ pub fn show(env: &Arc<QueryEnv>, s: &Show) -> Result<Outcome> {
                 }
                 names
             } else {
-                if env.shared.catalog.database(&db).is_none() {
-                    return Err(unknown_table(env, &db, ""));
-                }
                 env.shared.catalog.tables(&db).iter().map(|t| t.name.to_string()).collect()
             };
-            filtered(names, filter, "name")
+            filtered(env, names, filter, "name")
         }
         Show::Create {
             kind: kind @ (ObjectKind::Table | ObjectKind::View | ObjectKind::Dictionary),
@@ -280,10 +316,7 @@ pub fn show(env: &Arc<QueryEnv>, s: &Show) -> Result<Outcome> {
                 let text = format!("Temporary table `{}` doesn't exist", name.name.value);
                 return Err(Error::new(Code::UnknownTable, text));
             }
-            let t = named_table(env, name).map_err(|e| match e.code {
-                Code::UnknownTable => Error { code: Code::CannotGetCreateTableQuery, ..e },
-                _ => e,
-            })?;
+            let t = defined_table(env, name)?;
             let other = match kind {
                 ObjectKind::View if !matches!(t.engine, Engine::View | Engine::MaterializedView) => Some("VIEW"),
                 ObjectKind::Dictionary if t.engine != Engine::Dictionary => Some("DICTIONARY"),
@@ -293,12 +326,11 @@ pub fn show(env: &Arc<QueryEnv>, s: &Show) -> Result<Outcome> {
                 let text = format!("`{}`.`{}` is not a {wanted}", t.database, t.name);
                 return Err(Error::new(Code::BadArguments, text));
             }
-            let text = super::with_uuids(create_table_text(&t), &t, &env.settings, &*env.shared.catalog);
-            Ok(Outcome::Block(text_block(&["statement"], &[vec![text]])?))
+            let text = create_table_text(&t, true, &env.settings, &*env.shared.catalog);
+            Ok(Outcome::Block(text_block(&["statement"], &[vec![without_secrets(&text)]])?))
         }
         Show::Create { kind: ObjectKind::Database, name, .. } => {
-            let db = &name.name.value;
-            let found = env.shared.catalog.database(db).ok_or_else(|| unknown_table(env, db, ""))?;
+            let found = database(env, &name.name.value)?;
             Ok(Outcome::Block(text_block(&["statement"], &[vec![create_database_text(&found, &env.settings)]])?))
         }
         Show::Create { kind, .. } => Err(Error::unsupported(format!("SHOW CREATE {kind:?}").to_uppercase())),
@@ -315,16 +347,15 @@ pub fn show(env: &Arc<QueryEnv>, s: &Show) -> Result<Outcome> {
             select(env, text)
         }
         Show::Setting { name } => {
-            let value = crate::settings::find(name).map(|s| env.settings.get(name).unwrap_or(s.default));
+            let changed = env.settings.get(crate::settings::kept_name(name));
+            let value = crate::settings::find(name).map(|s| changed.unwrap_or(s.default));
             let rows: Vec<Vec<String>> = value.into_iter().map(|v| vec![v.to_string()]).collect();
             Ok(Outcome::Block(text_block(&["value"], &rows)?))
         }
         Show::Engines => select(env, "SELECT * FROM system.table_engines ORDER BY name".into()),
         Show::Dictionaries { from, filter } => {
             let db = from.as_ref().map_or(&*env.database, |d| d.value.as_str());
-            if env.shared.catalog.database(db).is_none() && !is_system(db) {
-                return Err(unknown_table(env, db, ""));
-            }
+            database(env, db)?;
             let db = olly_types::text::quote(db);
             names_where(env, format!("SELECT name FROM system.dictionaries WHERE database = {db}"), filter)
         }
@@ -368,12 +399,11 @@ pub fn exists(env: &Arc<QueryEnv>, kind: ObjectKind, temporary: bool, name: &ast
     let view = |t: &Arc<TableSchema>| matches!(t.engine, Engine::View | Engine::MaterializedView);
     let found = match kind {
         _ if temporary => env.session.temporary(table).is_some(),
+        // The tables of the standard are views.
+        ObjectKind::View | ObjectKind::Table if is_standard_table(&db, table) => true,
         ObjectKind::View => env.shared.catalog.table(&db, table).as_ref().is_some_and(view),
-        ObjectKind::Table => {
-            env.shared.catalog.table(&db, table).is_some()
-                || is_system(&db) && (env.shared.system.schema(table).is_some() || table == "one" || table == "numbers")
-        }
-        ObjectKind::Database => env.shared.catalog.database(table).is_some() || is_system(table),
+        ObjectKind::Table => env.shared.catalog.table(&db, table).is_some() || is_system_table(env, &db, table),
+        ObjectKind::Database => database(env, table).is_ok(),
         ObjectKind::Dictionary => env.shared.catalog.table(&db, table).is_some_and(|t| t.engine == Engine::Dictionary),
         other => return Err(Error::unsupported(format!("EXISTS {other:?}").to_uppercase())),
     };

@@ -6,7 +6,8 @@ use crate::sql::display::format_expr;
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, Result};
 
-const KINDS: &[&str] = &["basic", "countmin", "minmax", "tdigest", "uniq"];
+/// In the order in which they are shown.
+const KINDS: &[&str] = &["tdigest", "uniq", "countmin", "minmax", "basic"];
 
 fn known(kind: &str) -> Result<String> {
     let found = KINDS.iter().find(|k| k.eq_ignore_ascii_case(kind.trim()));
@@ -17,6 +18,11 @@ fn known(kind: &str) -> Result<String> {
     found.map(|k| k.to_string()).ok_or_else(wrong)
 }
 
+/// Kinds as a column keeps them.
+fn listed(kinds: &[String]) -> String {
+    KINDS.iter().copied().filter(|k| kinds.iter().any(|own| own == k)).collect::<Vec<_>>().join(", ")
+}
+
 fn allowed(env: &QueryEnv) -> Result<()> {
     let text = "Statistics are disabled. Turn on allow_statistics";
     if env.settings.bool_or("allow_statistics", true)? { Ok(()) } else { Err(Error::new(Code::IncorrectQuery, text)) }
@@ -25,37 +31,36 @@ fn allowed(env: &QueryEnv) -> Result<()> {
 /// The arguments of STATISTICS(…).
 pub(super) fn kinds(env: &QueryEnv, list: &[ast::Expr]) -> Result<String> {
     allowed(env)?;
-    Ok(list.iter().map(|e| known(&format_expr(e))).collect::<Result<Vec<_>>>()?.join(", "))
+    Ok(listed(&list.iter().map(|e| known(&format_expr(e))).collect::<Result<Vec<_>>>()?))
 }
 
-/// `ADD|MODIFY|DROP|CLEAR|MATERIALIZE STATISTICS [IF [NOT] EXISTS] a, b [TYPE kind, …]`
-pub(super) fn alter(env: &QueryEnv, t: &mut TableSchema, text: &str) -> Result<()> {
+/// `ADD|MODIFY|DROP|CLEAR|MATERIALIZE STATISTICS`
+pub(super) fn alter(env: &QueryEnv, t: &mut TableSchema, s: &ast::AlterStatistics) -> Result<()> {
     allowed(env)?;
-    let words: Vec<&str> = text.split_whitespace().collect();
-    let verb = words.first().copied().unwrap_or_default();
-    let rest = words.get(2..).unwrap_or_default();
-    let is = |at: usize, word: &str| rest.get(at).is_some_and(|w| w.eq_ignore_ascii_case(word));
-    let skipped = if is(0, "IF") { if is(1, "NOT") { 3 } else { 2 } } else { 0 };
-    let rest = rest.get(skipped..).unwrap_or_default();
-    let end = rest.iter().position(|w| w.eq_ignore_ascii_case("TYPE")).unwrap_or(rest.len());
-    let joined = |words: &[&str]| words.concat().split(',').map(str::to_string).collect::<Vec<_>>();
-    let names = joined(rest.get(..end).unwrap_or_default());
-    let listed = joined(rest.get(end + 1..).unwrap_or_default());
-    let kinds = listed.iter().filter(|k| !k.is_empty()).map(|k| known(k)).collect::<Result<Vec<_>>>()?;
-    for name in names.iter().map(|n| n.trim_matches('`')) {
+    let kinds = s.kinds.iter().map(|k| known(&k.value)).collect::<Result<Vec<_>>>()?;
+    for name in s.columns.iter().map(|c| c.value.as_str()) {
+        let illegal = |why: &str| {
+            let text = format!("Cannot {} statistics for column {name}: {why}", s.verb.to_lowercase());
+            Error::new(Code::IllegalStatistics, text)
+        };
         let Some(column) = t.columns.iter_mut().find(|c| !c.hidden && *c.name == *name) else {
-            if name == "ALL" {
+            if s.conditional && matches!(s.verb, "DROP" | "CLEAR") {
                 continue;
             }
-            let text = format!("Cannot {} statistics for column {name}: this column is not found", verb.to_lowercase());
-            return Err(Error::new(Code::IllegalStatistics, text));
+            return Err(illegal("this column is not found"));
         };
-        match verb {
-            "ADD" | "MODIFY" => column.statistics = Some(kinds.join(", ")),
-            "DROP" if column.statistics.is_none() && skipped == 0 => {
-                let text = format!("Cannot drop statistics for column {name}: it has none");
-                return Err(Error::new(Code::IllegalStatistics, text));
+        match s.verb {
+            "ADD" => {
+                let own = column.statistics.as_deref().unwrap_or_default();
+                let mut all: Vec<String> = own.split(", ").map(str::to_string).collect();
+                if !s.conditional && kinds.iter().any(|k| all.contains(k)) {
+                    return Err(illegal("it has some of this type"));
+                }
+                all.extend_from_slice(&kinds);
+                column.statistics = Some(listed(&all));
             }
+            "MODIFY" => column.statistics = Some(listed(&kinds)),
+            "DROP" if column.statistics.is_none() && !s.conditional => return Err(illegal("it has none")),
             "DROP" => column.statistics = None,
             // There is nothing to make or to forget.
             _ => {}

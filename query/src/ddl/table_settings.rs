@@ -190,6 +190,26 @@ pub(super) fn note_written(
     }
 }
 
+/// `MODIFY SETTING` of a table or a column. `given`: the values of the `changes`; one that is made DEFAULT goes, as with RESET.
+pub(super) fn modify(
+    kept: &mut Vec<(String, String)>,
+    written: &mut BTreeMap<String, String>,
+    given: Vec<(String, String)>,
+    changes: &[ast::SettingChange],
+) {
+    for reset in changes.iter().filter(|s| matches!(s.value, ast::SettingValue::Default)) {
+        kept.retain(|(name, _)| *name != reset.name);
+        written.remove(&reset.name);
+    }
+    for (name, value) in given {
+        match kept.iter_mut().find(|(own, _)| *own == name) {
+            Some(own) => own.1 = value,
+            None => kept.push((name, value)),
+        }
+    }
+    note_written(written, kept, changes);
+}
+
 /// SETTINGS of a column, as those of a table.
 pub(super) fn of_column(changes: &[ast::SettingChange]) -> Result<Vec<(String, String)>> {
     const KNOWN: [&str; 2] = ["max_compress_block_size", "min_compress_block_size"];

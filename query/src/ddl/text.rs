@@ -3,8 +3,9 @@
 //! Invariant: the text of a table parses, and makes the same table.
 
 use super::create::key_text;
+use super::projection::projection_text;
 use crate::engine::Settings;
-use crate::sql::display::{format_statement, quote_ident, write_ident, write_string};
+use crate::sql::display::{format_bare, format_statement, quote_ident, write_ident, write_string};
 use crate::sql::{ParseOptions, ast, expression_of, parse_statement};
 use olly_types::catalog::Database;
 use olly_types::port::CatalogView;
@@ -16,25 +17,29 @@ use uuid::Uuid;
 /// With a table function behind it the query of a table that is what that gives.
 pub(super) const OF_FUNCTION: &str = "SELECT * FROM ";
 
-/// `CREATE TABLE …` as SHOW CREATE prints it, a line to each column and clause.
-pub fn create_table_text(t: &TableSchema) -> String {
-    if t.engine == Engine::Dictionary {
-        return super::dictionary::text(t, true);
-    }
-    let line = create_table_line(t);
-    parse_statement(line.as_bytes(), ParseOptions::stored()).map_or(line, |parsed| format_statement(&parsed, true))
+/// `CREATE TABLE …` as SHOW CREATE prints it, a line to each column and clause, or on one line as `system.tables` has it.
+pub fn create_table_text(t: &TableSchema, multiline: bool, settings: &Settings, catalog: &dyn CatalogView) -> String {
+    let inner = super::inner_of(catalog, t);
+    let text = if t.engine == Engine::Dictionary {
+        super::dictionary::text(t, multiline)
+    } else if multiline {
+        let line = create_table_line(t, inner.as_deref());
+        parse_statement(line.as_bytes(), ParseOptions::stored()).map_or(line, |parsed| format_statement(&parsed, true))
+    } else {
+        create_table_line(t, inner.as_deref())
+    };
+    with_uuids(text, t, inner.as_deref(), settings)
 }
 
 /// The text of a table with its UUID, and that of a view's own table, where a setting wants them.
-pub fn with_uuids(text: String, t: &TableSchema, settings: &Settings, catalog: &dyn CatalogView) -> String {
+fn with_uuids(text: String, t: &TableSchema, inner: Option<&TableSchema>, settings: &Settings) -> String {
     if t.database.is_empty() || t.uuid == 0 || !shows_uuids(settings) {
         return text;
     }
     let mut named = String::from(" ");
     name(&mut named, &t.table_ref());
     let mut told = format!("{named} UUID '{}'", Uuid::from_u128(t.uuid));
-    let own = t.view.as_deref().filter(|v| v.inner_engine.is_some()).and_then(|v| v.target.as_ref());
-    if let Some(inner) = own.and_then(|own| catalog.table(&own.database, &own.name)) {
+    if let Some(inner) = inner {
         told.push_str(&format!(" TO INNER UUID '{}'", Uuid::from_u128(inner.uuid)));
     }
     text.replacen(&named, &told, 1)
@@ -44,11 +49,8 @@ fn shows_uuids(settings: &Settings) -> bool {
     settings.get("show_table_uuid_in_table_create_query_if_not_nil") == Some("1")
 }
 
-/// The text of `create_table_text` on one line, as `system.tables` has it.
-pub fn create_table_line(t: &TableSchema) -> String {
-    if t.engine == Engine::Dictionary {
-        return super::dictionary::text(t, false);
-    }
+/// `inner`: the table that was made for a materialized view, which has got its indexes, constraints and projections.
+fn create_table_line(t: &TableSchema, inner: Option<&TableSchema>) -> String {
     let view = t.view.as_deref().filter(|_| matches!(t.engine, Engine::View | Engine::MaterializedView));
     let mut out = String::from("CREATE ");
     if t.database.is_empty() {
@@ -66,7 +68,7 @@ pub fn create_table_line(t: &TableSchema) -> String {
     }
     if t.columns.iter().any(|c| !c.hidden) {
         out.push_str(" (");
-        elements(&mut out, t);
+        elements(&mut out, &t.columns, inner.unwrap_or(t));
         out.push(')');
     }
     let function = t.view.as_deref().filter(|_| t.engine.is_function());
@@ -95,7 +97,7 @@ pub fn create_table_line(t: &TableSchema) -> String {
 /// The tree of the statement that would make a table of the same columns, engine and clauses; of a view or a dictionary its columns alone.
 pub fn create_statement(t: &TableSchema) -> Result<ast::CreateTable> {
     let mut text = String::from("CREATE TABLE t (");
-    elements(&mut text, t);
+    elements(&mut text, &t.columns, t);
     text.push(')');
     if !matches!(t.engine, Engine::View | Engine::MaterializedView | Engine::Dictionary) && !t.engine.is_function() {
         text.push_str(&format!(" ENGINE = {}", engine_full(t)));
@@ -116,23 +118,33 @@ fn name(out: &mut String, t: &TableRef) {
     write_ident(out, &t.name);
 }
 
-/// Columns, indexes and constraints.
-fn elements(out: &mut String, t: &TableSchema) {
-    let columns = t.columns.iter().filter(|c| !c.hidden).map(column);
+/// A kept expression as a clause has it: an alias at its end comes into parentheses.
+fn enclosed(text: &str) -> String {
+    let named = text.contains(" AS ").then(|| expression_of(text).ok()).flatten().filter(|e| e.alias.is_some());
+    named.map_or_else(|| text.to_string(), |e| format_bare(&e))
+}
+
+/// Columns, and a table's indexes, constraints and projections.
+fn elements(out: &mut String, columns: &[ColumnDef], t: &TableSchema) {
+    let columns = columns.iter().filter(|c| !c.hidden).map(column);
     let indexes = t.indexes.iter().map(|i| {
         let mut text = String::from("INDEX ");
         write_ident(&mut text, &i.name);
-        text + &format!(" {} TYPE {} GRANULARITY {}", i.expression, i.kind, i.granularity)
+        text + &format!(" {} TYPE {} GRANULARITY {}", enclosed(&i.expression), i.kind, i.granularity)
     });
     let constraints = t.constraints.iter().map(|c| {
         let mut text = String::from("CONSTRAINT ");
         write_ident(&mut text, &c.name);
-        text + &format!(" {} {}", if c.assume { "ASSUME" } else { "CHECK" }, c.expression)
+        text + &format!(" {} {}", if c.assume { "ASSUME" } else { "CHECK" }, enclosed(&c.expression))
     });
     let projections = t.projections.iter().map(|p| {
         let mut text = String::from("PROJECTION ");
         write_ident(&mut text, &p.name);
-        text += &if p.index.is_empty() { format!(" ({})", p.query) } else { format!(" INDEX {} TYPE basic", p.index) };
+        text += &if p.index.is_empty() {
+            format!(" ({})", projection_text(p))
+        } else {
+            format!(" INDEX {} TYPE basic", p.index)
+        };
         let settings = as_written(&p.settings, &p.written_settings).join(", ");
         if settings.is_empty() { text } else { format!("{text} WITH SETTINGS ({settings})") }
     });
@@ -149,7 +161,7 @@ fn column(c: &ColumnDef) -> String {
         out.push_str(c.default_kind.keyword());
         if let Some(d) = &c.default {
             out.push(' ');
-            out.push_str(d);
+            out.push_str(&enclosed(d));
         }
     }
     if !c.comment.is_empty() {
@@ -163,7 +175,7 @@ fn column(c: &ColumnDef) -> String {
         out.push_str(&format!(" STATISTICS({kinds})"));
     }
     if let Some(ttl) = &c.ttl {
-        out.push_str(&format!(" TTL {ttl}"));
+        out.push_str(&format!(" TTL {}", enclosed(ttl)));
     }
     if !c.settings.is_empty() {
         out.push_str(&format!(" SETTINGS ({})", as_written(&c.settings, &c.written_settings).join(", ")));
@@ -193,7 +205,7 @@ pub fn engine_full(t: &TableSchema) -> String {
             out.push_str(&format!(" {word} {text}"));
         }
     };
-    clause("PARTITION BY", &t.partition_key_text);
+    clause("PARTITION BY", &enclosed(&t.partition_key_text));
     if t.order_by_clause.is_empty() {
         // A table that no statement made.
         if t.primary_key_text != t.sort_key_text {
@@ -201,10 +213,10 @@ pub fn engine_full(t: &TableSchema) -> String {
         }
         clause("ORDER BY", &listed(&t.sort_key_text));
     } else {
-        clause("PRIMARY KEY", &t.primary_key_clause);
-        clause("ORDER BY", &t.order_by_clause);
+        clause("PRIMARY KEY", &enclosed(&t.primary_key_clause));
+        clause("ORDER BY", &enclosed(&t.order_by_clause));
     }
-    clause("SAMPLE BY", &t.sampling_key_text);
+    clause("SAMPLE BY", &enclosed(&t.sampling_key_text));
     clause("TTL", &t.ttl_text);
     let mut settings = as_written(&t.settings, &t.written_settings);
     // ClickHouse writes it out in the statements that it stores, and a temporary table has none.

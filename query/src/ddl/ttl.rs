@@ -16,7 +16,7 @@ use crate::exec::QueryEnv;
 use crate::expr::{Expr, ExprKind};
 use crate::sql::ast::{self, StatementKind, TtlAction, TtlElement};
 use crate::sql::display::{format_expr, format_storage};
-use crate::sql::rewrite::{columns_read, rename_column};
+use crate::sql::rewrite::{columns_read, is_within, rename_column};
 use crate::sql::{ParseOptions, expression_of, parse_statement};
 use olly_types::schema::{ColumnDef, EarlierTtl, TableSchema, Ttl};
 use olly_types::{Code, ColumnId, Error, Result, Type, Value};
@@ -264,17 +264,21 @@ pub(super) fn all(table: &TableSchema) -> Vec<&str> {
     own.into_iter().chain(table.columns.iter().filter_map(|c| c.ttl.as_deref())).collect()
 }
 
-/// Whether a TTL reads a column.
-pub(super) fn reads(text: &str, column: &str) -> bool {
-    let inside = |c: &String| c == column || c.strip_prefix(column).is_some_and(|rest| rest.starts_with('.'));
+/// The names that a TTL reads.
+pub(super) fn names(text: &str) -> Vec<String> {
     let mut all = elements(text).unwrap_or_default();
-    all.iter_mut().flat_map(exprs).any(|e| columns_read(e).iter().any(inside))
+    all.iter_mut().flat_map(exprs).flat_map(|e| columns_read(e)).collect()
 }
 
-/// Gives a column another name in a TTL.
-pub(super) fn rename(text: &mut String, from: &str, to: &str) -> Result<()> {
+/// Whether a TTL reads a column.
+pub(super) fn reads(text: &str, column: &str) -> bool {
+    names(text).iter().any(|name| is_within(name, column))
+}
+
+/// Gives a column another name in a TTL. `others`: see [`rename_column`].
+pub(super) fn rename(text: &mut String, from: &str, to: &str, others: &[Arc<str>]) -> Result<()> {
     let mut all = elements(text)?;
-    all.iter_mut().flat_map(exprs).for_each(|e| rename_column(e, from, to));
+    all.iter_mut().flat_map(exprs).for_each(|e| rename_column(e, from, to, others));
     if !all.is_empty() {
         *text = text_of(&all);
     }

@@ -1,14 +1,14 @@
 //! CREATE VIEW and CREATE MATERIALIZED VIEW.
 
 use super::columns::{refuse, text_of};
-use super::create::{definition, fill_table, finish, place, unfinished_name};
+use super::create::{definition, fill_table, finish, is_detached, place, unfinished_name};
 use super::{columns, propose, text, uuids};
 use crate::agg::combinator::state;
 use crate::bind::parameterized::parameters_of;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, TableRows};
 use crate::sql::ast;
-use crate::sql::display::format_query;
+use crate::sql::display::{format_query, write_ident};
 use crate::sql::rewrite::{first_table, map_set_operators, qualify_but};
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{ColumnDef, Engine, TableRef, TableSchema, ViewDef};
@@ -26,12 +26,13 @@ pub(super) enum Kind {
 
 /// 62 for clauses that the view cannot have, or not together.
 fn check_clauses(v: &ast::CreateView) -> Result<()> {
-    let has_storage = v.storage != ast::Storage::default();
+    let has_key = |e: &ast::TableElements| e.primary_key.is_some() || e.columns.iter().any(|c| c.primary_key);
+    let has_storage = v.storage != ast::Storage::default() || v.elements.as_ref().is_some_and(has_key);
     let text = if v.temporary && (v.or_replace || v.materialized) {
         "A temporary view can be neither replaced nor materialized"
     } else if !v.materialized && (v.to.is_some() || v.populate || has_storage) {
         "Only a materialized view can have TO, ENGINE or POPULATE"
-    } else if v.to.is_some() && v.storage.engine.is_some() {
+    } else if v.to.is_some() && has_storage {
         "When creating a materialized view you can't declare both 'TO [db].[table]' and 'ENGINE'"
     } else {
         return Ok(());
@@ -54,6 +55,9 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     if present.is_some() && (v.if_not_exists || !v.or_replace && env.settings.bool_or("create_if_not_exists", false)?) {
         return Ok(Outcome::Done);
     }
+    if v.if_not_exists && is_detached(env, &database, name) {
+        return Ok(Outcome::Done);
+    }
     if present.is_some() && !v.or_replace {
         let whole = if v.temporary { name.clone() } else { format!("{database}.{name}") };
         return Err(Error::new(Code::TableAlreadyExists, format!("Table {whole} already exists")));
@@ -68,8 +72,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
         ..TableSchema::plain(TableId(0), name, Vec::new())
     };
     let (mut view, given) = view_of(env, &mut query, kind)?;
-    view.security =
-        v.sql_security.as_deref().map(|text| security(env, schema.engine, text)).transpose()?.unwrap_or_default();
+    view.security = v.sql_security.as_ref().map(|s| security(env, schema.engine, s)).transpose()?.unwrap_or_default();
     schema.columns = given.clone();
     let parameterized = given.is_empty();
     if let Some(e) = v.elements.as_ref().filter(|_| !parameterized) {
@@ -107,6 +110,9 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     }
     let target = view.target.clone();
     schema.view = Some(Box::new(view));
+    if present.is_some() {
+        super::dependents::not_its_own(env, &schema)?;
+    }
     if v.temporary {
         let rows = TableRows { schema: Arc::new(schema), columns: Vec::new(), rows: 0 };
         env.session.set_temporary(rows, env.shared.budget.empty());
@@ -134,27 +140,21 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
 }
 
 /// `DEFINER = user SQL SECURITY DEFINER|INVOKER|NONE` as ClickHouse writes it.
-pub(super) fn security(env: &QueryEnv, engine: Engine, text: &str) -> Result<String> {
-    let text = text.replace('=', " = ");
-    let words: Vec<&str> = text.split_whitespace().collect();
-    let behind = |word: &str| {
-        let at = words.iter().position(|w| w.eq_ignore_ascii_case(word))?;
-        words.get(at + 1).map(|w| w.trim_matches(['`', '\'', '"']))
-    };
-    let own = &*env.session.tenant.user;
-    let definer = behind("=").map(|name| if name.eq_ignore_ascii_case("CURRENT_USER") { own } else { name });
-    if let Some(other) = definer.filter(|name| *name != own) {
-        return Err(Error::unsupported(format!("DEFINER = {other}, another user")));
+pub(super) fn security(env: &QueryEnv, engine: Engine, s: &ast::SqlSecurity) -> Result<String> {
+    let (own, kind) = (&*env.session.tenant.user, s.kind);
+    if let Some(other) = s.definer.as_ref().filter(|name| name.value != own && name.value != "CURRENT_USER") {
+        return Err(Error::unsupported(format!("DEFINER = {}, another user", other.value)));
     }
-    let kind = behind("SECURITY").unwrap_or("DEFINER").to_uppercase();
     if kind == "INVOKER" && engine == Engine::MaterializedView {
         let text = "SQL SECURITY INVOKER can't be specified for MATERIALIZED VIEW";
         return Err(Error::new(Code::NotSupportedInMaterializedView, text));
     }
-    if definer.is_none() && kind != "DEFINER" {
+    if s.definer.is_none() {
         return Ok(format!("SQL SECURITY {kind}"));
     }
-    Ok(format!("DEFINER = {own} SQL SECURITY {kind}"))
+    let mut definer = String::new();
+    write_ident(&mut definer, own);
+    Ok(format!("DEFINER = {definer} SQL SECURITY {kind}"))
 }
 
 /// `CREATE VIEW v (a, b) AS SELECT x, y …`: the names are aliases.

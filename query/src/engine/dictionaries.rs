@@ -3,7 +3,7 @@
 //! Invariant: what one tenant has loaded no other one sees.
 
 use crate::expr::KeyedRows;
-use olly_types::{TableId, TenantId, UnixNanos};
+use olly_types::{Error, TableId, TenantId, UnixNanos};
 use parking_lot::Mutex;
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -17,7 +17,23 @@ pub struct Dictionaries {
 /// Where a dictionary's rows are kept until it is forgotten. Who loads them takes it first: so rows that were read before a RELOAD
 /// do not take the place of later ones.
 #[derive(Default)]
-pub struct Slot(Mutex<Option<Loaded>>);
+pub struct Slot(Mutex<Held>);
+
+#[derive(Default)]
+struct Held {
+    loaded: Option<Loaded>,
+    /// How many loads have failed since the last good one, and the last one's error.
+    failed: Option<(u64, Error)>,
+}
+
+/// What `system.dictionaries` tells of one.
+#[derive(Default)]
+pub struct Status {
+    /// Its rows and bytes, and when they were loaded.
+    pub loaded: Option<(usize, u64, UnixNanos)>,
+    /// How many loads have failed since, and the last one's error.
+    pub failed: Option<(u64, Error)>,
+}
 
 struct Loaded {
     rows: Arc<KeyedRows>,
@@ -37,8 +53,8 @@ pub enum Lifetime {
 impl Slot {
     /// The rows, unless they are too old.
     pub fn get(&self, lifetime: Lifetime, now: UnixNanos) -> Option<Arc<KeyedRows>> {
-        let loaded = self.0.lock();
-        let found = loaded.as_ref()?;
+        let held = self.0.lock();
+        let found = held.loaded.as_ref()?;
         let age = now.0.saturating_sub(found.at.0);
         let fresh = match lifetime {
             Lifetime::Query => age == 0,
@@ -49,7 +65,21 @@ impl Slot {
     }
 
     pub fn put(&self, rows: Arc<KeyedRows>, at: UnixNanos) {
-        *self.0.lock() = Some(Loaded { rows, at });
+        *self.0.lock() = Held { loaded: Some(Loaded { rows, at }), failed: None };
+    }
+
+    /// Notes a load that has failed.
+    pub fn fail(&self, error: &Error) {
+        let mut held = self.0.lock();
+        let before = held.failed.as_ref().map_or(0, |(count, _)| *count);
+        held.failed = Some((before + 1, error.clone()));
+    }
+
+    /// Takes the rows of one that was forgotten, unless somebody has loaded others meanwhile.
+    pub fn fall_back_to(&self, before: &Slot) {
+        let rows = before.0.lock().loaded.take();
+        let mut own = self.0.lock();
+        own.loaded = own.loaded.take().or(rows);
     }
 }
 
@@ -58,9 +88,9 @@ impl Dictionaries {
         Arc::clone(self.loaded.lock().entry((tenant, table)).or_default())
     }
 
-    /// Forgets one; the next who asks loads it anew.
-    pub fn forget(&self, tenant: TenantId, table: TableId) {
-        self.loaded.lock().remove(&(tenant, table));
+    /// Forgets one, and gives what it had; the next who asks loads it anew.
+    pub fn forget(&self, tenant: TenantId, table: TableId) -> Option<Arc<Slot>> {
+        self.loaded.lock().remove(&(tenant, table))
     }
 
     /// Forgets those that were dropped, whoever has loaded them.
@@ -73,10 +103,10 @@ impl Dictionaries {
         self.loaded.lock().retain(|(t, _), _| *t != tenant);
     }
 
-    /// How many rows and bytes one has, if it is loaded.
-    pub fn size(&self, tenant: TenantId, table: TableId) -> Option<(usize, u64)> {
-        let slot = self.loaded.lock().get(&(tenant, table)).cloned()?;
-        let loaded = slot.0.lock();
-        loaded.as_ref().map(|l| (l.rows.len(), l.rows.bytes()))
+    pub fn status(&self, tenant: TenantId, table: TableId) -> Status {
+        let Some(slot) = self.loaded.lock().get(&(tenant, table)).cloned() else { return Status::default() };
+        let held = slot.0.lock();
+        let loaded = held.loaded.as_ref().map(|l| (l.rows.len(), l.rows.bytes(), l.at));
+        Status { loaded, failed: held.failed.clone() }
     }
 }

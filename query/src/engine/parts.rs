@@ -6,6 +6,7 @@
 
 use crate::func::hash_algorithms::sip;
 use olly_types::partition::{self, Partitions};
+use olly_types::port::PartInfo;
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::ty::Wide;
 use olly_types::{Result, TableId, TenantId, Type, Value};
@@ -256,9 +257,22 @@ impl ShownParts {
         });
     }
 
-    /// Those that were detached and not brought back.
-    pub fn detached(&self, tenant: TenantId, table: TableId) -> Vec<ShownPart> {
-        self.0.lock().get(&(tenant, table)).map(|known| known.detached.clone()).unwrap_or_default()
+    /// Those that were detached and not brought back, where they have the rows of `stored`, the store's detached parts of all tables.
+    /// Else none: a name stands for all that is detached of its partition, and must not for rows that it never had.
+    pub fn detached(&self, tenant: TenantId, table: TableId, stored: &[PartInfo]) -> Vec<ShownPart> {
+        let known = self.0.lock().get(&(tenant, table)).map(|known| known.detached.clone()).unwrap_or_default();
+        if known.is_empty() {
+            return known;
+        }
+        let mut rows: HashMap<&str, (u64, u64)> = HashMap::new();
+        for p in &known {
+            rows.entry(&*p.rows.partition).or_default().0 += p.rows.rows;
+        }
+        for p in stored.iter().filter(|p| p.table == table) {
+            rows.entry(p.partition.as_str()).or_default().1 += p.rows;
+        }
+        let same = rows.into_values().all(|(told, there)| told == there);
+        if same { known } else { Vec::new() }
     }
 
     /// Parts of one table's partitions came to another, in the place of its own, or left the first.

@@ -296,10 +296,19 @@ impl Fields {
         }
     }
 
-    fn converted(&self, e: Expr, target: &mut Target) -> Result<()> {
+    fn converted(&self, mut e: Expr, target: &mut Target) -> Result<()> {
         let options = &*self.context.formats;
+        // Only its value tells whether the default is meant.
+        if e.ty.is_nullable() && !target.ty.is_nullable() && e.as_literal().is_none() {
+            e = Expr::literal(self.evaluated(&e, &e.ty)?, e.ty.clone());
+        }
         if matches!(e.as_literal(), Some(Value::Null)) {
             return null(target, options);
+        }
+        // CAST makes no FixedString of a number.
+        if matches!(target.ty.base(), Type::FixedString(_)) && e.ty.base().is_number() {
+            let text = if e.ty.is_nullable() { Type::nullable(Type::String) } else { Type::String };
+            e = cast(e, &text, &self.context)?;
         }
         let e = match cast(e.clone(), &target.ty, &self.context) {
             // NULL inside of an array, a tuple or a map is the default there, as texts have it.
@@ -312,12 +321,16 @@ impl Fields {
         if let Some(v) = e.as_literal() {
             return target.builder.append_value(v);
         }
-        // Not a constant to the binder (rand(), generateUUIDv4(), …): evaluated for this row.
-        let array = match crate::expr::eval(&e, &[], 1, &self.context)? {
+        target.builder.append_value(&self.evaluated(&e, &target.ty)?)
+    }
+
+    /// What is no constant to the binder (rand(), generateUUIDv4(), …), for one row.
+    fn evaluated(&self, e: &Expr, ty: &Type) -> Result<Value> {
+        let array = match crate::expr::eval(e, &[], 1, &self.context)? {
             crate::func::Column::Array(a) | crate::func::Column::Const(a) => a,
             crate::func::Column::Lambda(_) => return Err(Error::new(Code::LogicalError, "a value is a lambda")),
         };
-        target.builder.append_value(&value_at(&array, 0, &target.ty)?)
+        value_at(&array, 0, ty)
     }
 }
 

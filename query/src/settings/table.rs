@@ -311,7 +311,7 @@ pub const SETTINGS: &[Setting] = &[
     row("max_network_bandwidth", UInt, "UInt64", "0", Accepted, "Limits the speed of the data exchange over the network in bytes per second"),
     row("max_parallel_replicas", UInt, "NonZeroUInt64", "1000", Accepted, "The maximum number of replicas for each shard when executing a query"),
     row("max_parser_depth", UInt, "UInt64", "1000", Works, "Limits maximum recursion depth in the recursive descent parser"),
-    row("max_partition_size_to_drop", UInt, "UInt64", "50000000000", DefaultOnly, "Restriction on dropping partitions in query time"),
+    row("max_partition_size_to_drop", UInt, "UInt64", "50000000000", Works, "Restriction on dropping partitions in query time"),
     row("max_partitions_per_insert_block", UInt, "UInt64", "100", Works, "Limits the maximum number of partitions in a single inserted block"),
     row("max_partitions_to_read", Int, "Int64", "-1", DefaultOnly, "Limits the maximum number of partitions that can be accessed in a single query"),
     row("max_query_size", UInt, "UInt64", "262144", Works, "The maximum number of bytes of a query string parsed by the SQL parser"),

@@ -116,8 +116,21 @@ pub struct IndexDef {
     pub name: Ident,
     pub expr: Expr,
     pub index_type: Option<FunctionCall>,
+    /// Whether parentheses follow the type, which are shown also where they are empty.
+    pub is_called: bool,
     pub granularity: Option<u64>,
     pub span: Span,
+}
+
+impl IndexDef {
+    /// The GRANULARITY that holds. A text index covers a whole part whatever is written, and one of vectors unless something is;
+    /// ClickHouse sees to that only by small letters.
+    pub fn granules(&self) -> u64 {
+        match (self.index_type.as_ref().map(|t| t.name.as_str()), self.granularity) {
+            (Some("text"), _) | (Some("vector_similarity"), None) => 100_000_000,
+            (_, written) => written.unwrap_or(1),
+        }
+    }
 }
 
 /// `PROJECTION name … [WITH SETTINGS (…)]`
@@ -209,10 +222,31 @@ pub struct CreateView {
     pub empty: bool,
     /// `REFRESH …`: the clause's text; such views are named so that they can be refused.
     pub refresh: Option<String>,
-    /// `DEFINER = …`, `SQL SECURITY …`: text.
-    pub sql_security: Option<String>,
+    pub sql_security: Option<SqlSecurity>,
     pub query: Query,
     pub comment: Option<Vec<u8>>,
+}
+
+/// `[DEFINER = user] [SQL SECURITY kind]`
+#[derive(Debug, Clone, PartialEq)]
+pub struct SqlSecurity {
+    /// A name or `CURRENT_USER`; always there where the kind is DEFINER.
+    pub definer: Option<Ident>,
+    /// `DEFINER`, `INVOKER` or `NONE`
+    pub kind: &'static str,
+}
+
+/// `verb STATISTICS [IF [NOT] EXISTS] columns [TYPE kinds] [IN PARTITION p]`
+#[derive(Debug, Clone, PartialEq)]
+pub struct AlterStatistics {
+    /// `ADD`, `MODIFY`, `DROP`, `CLEAR` or `MATERIALIZE`
+    pub verb: &'static str,
+    /// `IF NOT EXISTS` of ADD, `IF EXISTS` of the others.
+    pub conditional: bool,
+    /// Empty for `ALL`.
+    pub columns: Vec<Ident>,
+    pub kinds: Vec<Ident>,
+    pub partition: Option<Partition>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -261,7 +295,8 @@ pub struct DropStatement {
 pub struct RenameStatement {
     pub kind: ObjectKind,
     pub exchange: bool,
-    pub if_exists: bool,
+    /// Places of the pairs that have `IF EXISTS`.
+    pub if_exists: Vec<usize>,
     pub pairs: Vec<(TableName, TableName)>,
     pub on_cluster: Option<Ident>,
 }
@@ -379,9 +414,7 @@ pub enum AlterCommand {
     ModifyQuery {
         query: Query,
     },
-    ModifySqlSecurity {
-        text: String,
-    },
+    ModifySqlSecurity(SqlSecurity),
     ModifyRefresh {
         text: String,
     },
@@ -439,10 +472,7 @@ pub enum AlterCommand {
         if_exists: bool,
         name: Ident,
     },
-    /// `ADD|DROP|CLEAR|MODIFY|MATERIALIZE STATISTICS …`: text.
-    Statistics {
-        text: String,
-    },
+    Statistics(AlterStatistics),
     Delete {
         partition: Option<Partition>,
         filter: Expr,

@@ -6,6 +6,8 @@ use super::ast::{Expr, Ident, SettingChange, TableName, TypeName};
 #[derive(Debug, Clone, PartialEq)]
 pub struct CreateDictionary {
     pub or_replace: bool,
+    /// `REPLACE DICTIONARY` (it has to exist)
+    pub replace: bool,
     pub if_not_exists: bool,
     pub name: TableName,
     pub uuid: Option<Vec<u8>>,
@@ -39,4 +41,6 @@ pub struct DictionaryPart {
     /// In upper case.
     pub name: String,
     pub args: Vec<(String, Expr)>,
+    /// Whether parentheses follow the name.
+    pub is_called: bool,
 }

@@ -7,6 +7,7 @@ pub fn fuzz(data: &[u8]) {
     for span in split_statements(data) {
         assert!(span.end as usize <= data.len() && span.start <= span.end);
     }
+    let _ = super::without_secrets(&String::from_utf8_lossy(data));
     let options = ParseOptions { max_query_size: 65_536, ..ParseOptions::default() };
     let mut start = 0;
     for _ in 0..16 {

@@ -16,6 +16,7 @@ pub mod lexer;
 pub mod name;
 mod parser;
 pub mod rewrite;
+mod secrets;
 mod split;
 pub mod walk;
 
@@ -27,6 +28,8 @@ pub use parser::{
     DEFAULT_MAX_DEPTH, DEFAULT_MAX_QUERY_SIZE, ParseOptions, expression_of, parameters_in, parse_expression,
     parse_expression_prefix, parse_next, parse_statement,
 };
+pub(crate) use secrets::shown_arguments;
+pub use secrets::without_secrets;
 pub use split::split_statements;
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 use super::ast::*;
 use super::display::format_expr;
 use olly_types::{Code, Error, Result};
+use std::sync::Arc;
 
 /// Whether a function is a kind of IN, whose second argument may name a table.
 pub(crate) fn is_membership(function: &str) -> bool {
@@ -480,14 +481,20 @@ fn drop_aliases(e: &mut Expr) {
     for_each_child(e, &mut drop_aliases);
 }
 
-/// Gives a column another name wherever the expression reads it; parameters of lambdas of that name are left alone.
-pub fn rename_column(e: &mut Expr, from: &str, to: &str) {
+/// Whether a name is that of a column, or goes on behind it with a dot.
+pub fn is_within(name: &str, column: &str) -> bool {
+    name.strip_prefix(column).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+}
+
+/// Gives a column another name wherever the expression reads it; parameters of lambdas of that name are left alone, and so are the
+/// `others`: columns whose names begin with it.
+pub fn rename_column(e: &mut Expr, from: &str, to: &str, others: &[Arc<str>]) {
     match &mut e.kind {
         ExprKind::Identifier(parts) => {
             let names: Vec<&str> = parts.iter().map(|p| p.value.as_str()).collect();
             // `n`, or `n.x` of a tuple or a subcolumn; a column's own name may have dots.
             let taken = (1..=names.len()).rev().find(|n| names.get(..*n).is_some_and(|p| p.join(".") == from));
-            if let Some(n) = taken {
+            if let Some(n) = taken.filter(|_| !others.iter().any(|other| is_within(&names.join("."), other))) {
                 let rest = parts.split_off(n);
                 *parts = vec![Ident::new(to)];
                 parts.extend(rest);
@@ -497,7 +504,7 @@ pub fn rename_column(e: &mut Expr, from: &str, to: &str) {
         ExprKind::Lambda(l) if l.params.iter().any(|p| p.value == from) => return,
         _ => {}
     }
-    for_each_child(e, &mut |c| rename_column(c, from, to));
+    for_each_child(e, &mut |c| rename_column(c, from, to, others));
 }
 
 /// Names of columns that an expression reads, dotted ones whole.
@@ -570,7 +577,7 @@ mod tests {
     fn columns_are_renamed_where_they_are_read() {
         let mut e = parse_expression(b"concat(s, s.size, arrayMap(s -> s, x), t.s)", ParseOptions::default()).unwrap();
         assert_eq!(columns_read(&e), ["s", "s.size", "x", "t.s"]);
-        rename_column(&mut e, "s", "z");
+        rename_column(&mut e, "s", "z", &[]);
         assert_eq!(display::format_expr(&e), "concat(z, z.size, arrayMap(s -> s, x), t.s)");
     }
 }

@@ -41,7 +41,7 @@ pub fn command(c: &AlterCommand) -> Node {
         AlterCommand::ModifySetting { .. } => ("MODIFY_SETTING", vec![leaf("Set")]),
         AlterCommand::ResetSetting { names } => ("RESET_SETTING", vec![identifiers(names)]),
         AlterCommand::ModifyQuery { query } => ("MODIFY_QUERY", vec![union(query)]),
-        AlterCommand::ModifySqlSecurity { .. } => ("MODIFY_SQL_SECURITY", vec![leaf("View SQL Security")]),
+        AlterCommand::ModifySqlSecurity(_) => ("MODIFY_SQL_SECURITY", vec![leaf("View SQL Security")]),
         AlterCommand::ModifyRefresh { .. } => ("MODIFY_REFRESH", vec![refresh()]),
         AlterCommand::AddIndex { index: i, position, .. } => ("ADD_INDEX", with(index(i), after(position))),
         AlterCommand::DropIndex { name, .. } => ("DROP_INDEX", vec![identifier(name)]),
@@ -63,7 +63,7 @@ pub fn command(c: &AlterCommand) -> Node {
         AlterCommand::AddConstraint { constraint: c, .. } => ("ADD_CONSTRAINT", vec![constraint(c)]),
         AlterCommand::ModifyConstraint { constraint: c, .. } => ("MODIFY_CONSTRAINT", vec![constraint(c)]),
         AlterCommand::DropConstraint { name, .. } => ("DROP_CONSTRAINT", vec![identifier(name)]),
-        AlterCommand::Statistics { text } => return leaf(format!("AlterCommand {}", statistics(text))),
+        AlterCommand::Statistics(s) => return statistics(s),
         AlterCommand::Delete { partition, filter } => {
             ("DELETE", place(partition).into_iter().chain([expr(filter)]).collect())
         }
@@ -123,9 +123,17 @@ fn identifiers(names: &[Ident]) -> Node {
     node("ExpressionList", names.iter().map(identifier).collect())
 }
 
-/// `ADD STATISTICS …` by its verb.
-fn statistics(text: &str) -> String {
-    format!("{}_STATISTICS", text.split_whitespace().next().unwrap_or_default().to_ascii_uppercase())
+fn statistics(s: &AlterStatistics) -> Node {
+    let mut lists = vec![identifiers(&s.columns)];
+    if !s.kinds.is_empty() {
+        lists.push(node("ExpressionList", s.kinds.iter().map(|k| leaf(format!("Function {}", k.value))).collect()));
+    }
+    let named = (!s.columns.is_empty()).then(|| node("Stat", lists));
+    let verb = if s.verb == "CLEAR" { "DROP" } else { s.verb };
+    node(
+        format!("AlterCommand {verb}_STATISTICS"),
+        named.into_iter().chain(s.partition.as_ref().map(partition)).collect(),
+    )
 }
 
 /// `CODEC(…)` and `STATISTICS(…)` of a column.

@@ -261,7 +261,10 @@ pub fn column(c: &ColumnDef) -> Node {
 
 pub fn index(i: &IndexDef) -> Node {
     let mut parts = vec![expr(&i.expr)];
-    parts.extend(i.index_type.as_ref().map(|t| engine(&t.name, &t.args)));
+    let kind = |t: &FunctionCall| {
+        node(format!("Function {}", t.name), i.is_called.then(|| list(&t.args)).into_iter().collect())
+    };
+    parts.extend(i.index_type.as_ref().map(kind));
     node("Index", parts)
 }
 

@@ -81,6 +81,29 @@ impl Writer {
         self.in_partition(partition);
     }
 
+    fn modify_column(&mut self, if_exists: bool, column: &Ident) {
+        self.push("MODIFY COLUMN ");
+        self.if_exists(if_exists);
+        quote_ident(&mut self.out, &column.value);
+    }
+
+    fn statistics(&mut self, s: &AlterStatistics) {
+        self.push(s.verb);
+        self.push(" STATISTICS ");
+        if s.conditional {
+            self.push(if s.verb == "ADD" { "IF NOT EXISTS " } else { "IF EXISTS " });
+        }
+        if s.columns.is_empty() {
+            self.push("ALL");
+        }
+        self.list(&s.columns, |w, c| w.ident(c));
+        if !s.kinds.is_empty() {
+            self.push(" TYPE ");
+            self.list(&s.kinds, |w, kind| w.ident(kind));
+        }
+        self.in_partition(&s.partition);
+    }
+
     pub(super) fn alter_command(&mut self, c: &AlterCommand) {
         use AlterCommand::*;
         let not_exists = |b: bool| if b { "IF NOT EXISTS " } else { "" };
@@ -100,23 +123,23 @@ impl Writer {
                 self.position(position);
             }
             ModifyColumnRemove { if_exists, column, property } => {
-                self.verb("MODIFY COLUMN", *if_exists, column, &None);
+                self.modify_column(*if_exists, column);
                 self.push(" REMOVE ");
                 self.push(property);
             }
             AddEnumValues { if_exists, column, members } => {
-                self.verb("MODIFY COLUMN", *if_exists, column, &None);
+                self.modify_column(*if_exists, column);
                 self.push(" ADD ENUM VALUES (");
                 self.list(members, |w, e| w.expr(e, false));
                 self.push(")");
             }
             ModifyColumnSetting { if_exists, column, settings } => {
-                self.verb("MODIFY COLUMN", *if_exists, column, &None);
+                self.modify_column(*if_exists, column);
                 self.push(" MODIFY SETTING ");
                 self.settings_list(settings);
             }
             ModifyColumnResetSetting { if_exists, column, names } => {
-                self.verb("MODIFY COLUMN", *if_exists, column, &None);
+                self.modify_column(*if_exists, column);
                 self.push(" RESET SETTING ");
                 self.list(names, |w, n| w.ident(n));
             }
@@ -162,10 +185,14 @@ impl Writer {
                 self.list(names, |w, n| w.ident(n));
             }
             ModifyQuery { query } => {
-                self.push("MODIFY QUERY ");
+                self.push("MODIFY QUERY");
+                self.line();
                 self.query(query);
             }
-            ModifySqlSecurity { text } => self.push(&format!("MODIFY {text}")),
+            ModifySqlSecurity(security) => {
+                self.push("MODIFY ");
+                self.sql_security(security);
+            }
             ModifyRefresh { text } => self.push(&format!("MODIFY REFRESH {text}")),
             AddIndex { if_not_exists, index, position } => {
                 self.push("ADD INDEX ");
@@ -207,7 +234,7 @@ impl Writer {
                 self.constraint(constraint);
             }
             DropConstraint { if_exists, name } => self.verb("DROP CONSTRAINT", *if_exists, name, &None),
-            Statistics { text } => self.push(text),
+            Statistics(s) => self.statistics(s),
             Delete { partition, filter } => {
                 self.push("DELETE");
                 self.in_partition(partition);

@@ -1,6 +1,7 @@
 //! CREATE and what tables are made of, written back.
 
 use super::*;
+use std::borrow::Cow;
 
 impl Writer {
     pub(super) fn on_cluster(&mut self, c: &Option<Ident>) {
@@ -79,13 +80,8 @@ impl Writer {
         self.table_name(&t.name);
         self.uuid(&t.uuid);
         self.on_cluster(&t.on_cluster);
-        // A PRIMARY KEY among the columns is written with the table's clauses.
-        let mut storage = std::borrow::Cow::Borrowed(&t.storage);
         if let Some(e) = &t.elements {
             self.table_elements(e);
-            if storage.primary_key.is_none() && e.primary_key.is_some() {
-                storage.to_mut().primary_key = e.primary_key.clone();
-            }
         }
         match &t.source {
             CreateSource::Table { name, clone } => {
@@ -98,12 +94,12 @@ impl Writer {
             }
             _ => {}
         }
-        self.storage(&storage);
+        self.storage(&with_key(&t.storage, t.elements.as_ref()));
+        if matches!(t.source, CreateSource::Query { empty: true, .. }) {
+            self.push(" EMPTY");
+        }
         self.comment(&t.comment);
-        if let CreateSource::Query { query, empty } = &t.source {
-            if *empty {
-                self.push(" EMPTY");
-            }
+        if let CreateSource::Query { query, .. } = &t.source {
             self.line();
             self.push("AS ");
             self.query(query);
@@ -156,7 +152,7 @@ impl Writer {
             self.list(&v.column_names, |w, c| w.ident(c));
             self.push(")");
         }
-        self.storage(&v.storage);
+        self.storage(&with_key(&v.storage, v.elements.as_ref()));
         if v.populate {
             self.push(" POPULATE");
         }
@@ -165,12 +161,22 @@ impl Writer {
         }
         if let Some(s) = &v.sql_security {
             self.line();
-            self.push(s);
+            self.sql_security(s);
         }
         self.comment(&v.comment);
         self.line();
         self.push("AS ");
         self.query(&v.query);
+    }
+
+    pub(super) fn sql_security(&mut self, s: &SqlSecurity) {
+        if let Some(definer) = &s.definer {
+            self.push("DEFINER = ");
+            self.ident(definer);
+            self.push(" ");
+        }
+        self.push("SQL SECURITY ");
+        self.push(s.kind);
     }
 
     pub(super) fn table_elements(&mut self, e: &TableElements) {
@@ -247,7 +253,7 @@ impl Writer {
         }
         if let Some(ttl) = &c.ttl {
             self.push(" TTL ");
-            self.expr(ttl, false);
+            self.bare(ttl);
         }
         if let Some(collate) = &c.collate {
             self.push(" COLLATE ");
@@ -322,26 +328,23 @@ impl Writer {
     pub(super) fn index(&mut self, i: &IndexDef) {
         self.ident(&i.name);
         self.push(" ");
-        self.expr(&i.expr, false);
+        self.bare(&i.expr);
         if let Some(t) = &i.index_type {
             self.push(" TYPE ");
-            self.push(&t.name);
-            if !t.args.is_empty() {
+            write_ident(&mut self.out, &t.name);
+            if i.is_called {
                 self.push("(");
                 self.list(&t.args, |w, e| w.expr(e, false));
                 self.push(")");
             }
         }
-        // A text index covers a whole part, whatever is written.
-        let whole = i.index_type.as_ref().is_some_and(|t| t.name == "text");
-        let n = if whole { 100_000_000 } else { i.granularity.unwrap_or(1) };
-        self.push(&format!(" GRANULARITY {n}"));
+        self.push(&format!(" GRANULARITY {}", i.granules()));
     }
 
     pub(super) fn constraint(&mut self, c: &ConstraintDef) {
         self.ident(&c.name);
         self.push(if c.assume { " ASSUME " } else { " CHECK " });
-        self.expr(&c.expr, false);
+        self.bare(&c.expr);
     }
 
     pub(super) fn projection(&mut self, p: &ProjectionDef) {
@@ -450,6 +453,14 @@ impl Writer {
                 w.bare(f);
             }
         });
+    }
+}
+
+/// A PRIMARY KEY among the columns is written with the table's clauses.
+fn with_key<'s>(storage: &'s Storage, elements: Option<&TableElements>) -> Cow<'s, Storage> {
+    match elements.and_then(|e| e.primary_key.as_ref()).filter(|_| storage.primary_key.is_none()) {
+        Some(key) => Cow::Owned(Storage { primary_key: Some(key.clone()), ..storage.clone() }),
+        None => Cow::Borrowed(storage),
     }
 }
 

@@ -4,7 +4,13 @@ use super::*;
 
 impl Writer {
     pub(super) fn create_dictionary(&mut self, d: &CreateDictionary) {
-        self.push(if d.or_replace { "CREATE OR REPLACE DICTIONARY " } else { "CREATE DICTIONARY " });
+        self.push(if d.replace {
+            "REPLACE DICTIONARY "
+        } else if d.or_replace {
+            "CREATE OR REPLACE DICTIONARY "
+        } else {
+            "CREATE DICTIONARY "
+        });
         if d.if_not_exists {
             self.push("IF NOT EXISTS ");
         }
@@ -26,7 +32,7 @@ impl Writer {
             for (word, e) in [(" DEFAULT ", &a.default), (" EXPRESSION ", &a.expression)] {
                 if let Some(e) = e {
                     self.push(word);
-                    self.expr(e, false);
+                    self.bare(e);
                 }
             }
             for flag in &a.flags {
@@ -66,7 +72,11 @@ impl Writer {
     fn dictionary_part(&mut self, clause: &str, part: &Option<DictionaryPart>) {
         let Some(part) = part else { return };
         self.line();
-        self.push(&format!("{clause}({}(", part.name));
+        self.push(&format!("{clause}({}", part.name));
+        if !part.is_called {
+            return self.push(")");
+        }
+        self.push("(");
         for (i, (name, value)) in part.args.iter().enumerate() {
             self.push(if i > 0 { " " } else { "" });
             self.push(name);

@@ -31,6 +31,20 @@ pub fn format_expr(e: &Expr) -> String {
     w.out
 }
 
+/// The same where no alias may follow, as in the clauses of CREATE TABLE: `(a AS b)`.
+pub fn format_bare(e: &Expr) -> String {
+    let mut w = Writer::new(false);
+    w.bare(e);
+    w.out
+}
+
+/// The query of a projection in one line.
+pub fn format_projection(q: &Query) -> String {
+    let mut w = Writer { in_projection: true, ..Writer::new(false) };
+    w.query(q);
+    w.out
+}
+
 /// A sorting key; `descending`: places of the parts that do.
 pub fn format_sorting_key(key: &Expr, descending: &[usize]) -> String {
     let mut w = Writer::new(false);

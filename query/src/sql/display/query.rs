@@ -214,7 +214,10 @@ impl Writer {
                 self.nulls_order(*nulls);
             }
             OrderBy::Items { items, interpolate } => {
-                self.clause_list(items, false, |w, i| w.order_item(i));
+                match key_parts(items).filter(|_| self.in_projection) {
+                    Some(parts) => self.clause_list(parts, false, |w, e| w.expr(e, false)),
+                    None => self.clause_list(items, false, |w, i| w.order_item(i)),
+                }
                 if let Some(list) = interpolate {
                     self.line();
                     self.push("INTERPOLATE");
@@ -498,5 +501,16 @@ impl Writer {
                 SettingValue::Function(f) => w.call(f),
             }
         });
+    }
+}
+
+/// Of `ORDER BY (a, b)` the parts, which a projection has without the parentheses.
+fn key_parts(items: &[OrderItem]) -> Option<&[Expr]> {
+    let [OrderItem { expr, descending: false, nulls: None, collate: None, fill: None }] = items else { return None };
+    match &expr.kind {
+        ExprKind::Function(f) if f.name == "tuple" && f.args.len() > 1 && expr.alias.is_none() => {
+            Some(f.args.as_slice())
+        }
+        _ => None,
     }
 }

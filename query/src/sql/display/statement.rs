@@ -195,6 +195,14 @@ impl Writer {
                 self.push(")");
             }
         }
+        if let InsertSource::Infile { file, compression, .. } = &i.source {
+            self.push(" FROM INFILE ");
+            self.string(file);
+            if let Some(c) = compression {
+                self.push(" COMPRESSION ");
+                self.string(c);
+            }
+        }
         if !i.settings.is_empty() {
             self.line();
             self.push("SETTINGS ");
@@ -212,23 +220,13 @@ impl Writer {
         match &i.source {
             InsertSource::Query(q) => self.query(q),
             InsertSource::Values { .. } => self.push("FORMAT Values"),
-            InsertSource::Format { name, .. } => {
+            InsertSource::Format { name, .. } | InsertSource::Infile { format: Some(name), .. } => {
                 self.push("FORMAT ");
                 self.ident(name);
             }
-            InsertSource::Infile { file, compression, format } => {
-                self.push("FROM INFILE ");
-                self.string(file);
-                if let Some(c) = compression {
-                    self.push(" COMPRESSION ");
-                    self.string(c);
-                }
-                if let Some(f) = format {
-                    self.push(" FORMAT ");
-                    self.ident(f);
-                }
+            InsertSource::External | InsertSource::Infile { format: None, .. } => {
+                self.out.truncate(self.out.trim_end().len())
             }
-            InsertSource::External => self.out.truncate(self.out.trim_end().len()),
         }
     }
 
@@ -270,15 +268,13 @@ impl Writer {
             (false, ObjectKind::Dictionary) => "RENAME DICTIONARY ",
             _ => "RENAME TABLE ",
         });
-        if r.if_exists {
-            self.push("IF EXISTS ");
+        for (place, (a, b)) in r.pairs.iter().enumerate() {
+            self.push(if place > 0 { ", " } else { "" });
+            self.if_exists(r.if_exists.contains(&place));
+            self.table_name(a);
+            self.push(if r.exchange { " AND " } else { " TO " });
+            self.table_name(b);
         }
-        let between = if r.exchange { " AND " } else { " TO " };
-        self.list(&r.pairs, |w, (a, b)| {
-            w.table_name(a);
-            w.push(between);
-            w.table_name(b);
-        });
         self.on_cluster(&r.on_cluster);
     }
 

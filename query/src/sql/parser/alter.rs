@@ -130,33 +130,26 @@ impl Parser<'_> {
         Ok(StatementKind::Alter(Box::new(AlterTable { temporary: false, name, on_cluster, commands })))
     }
 
-    /// Whether a command begins `ahead` places from here: its verb and another word.
+    /// Whether a command begins `ahead` places from here: its verb and a word that may follow that, since a verb alone may be a
+    /// column's name (`GROUP BY a, comment HAVING …`).
     pub(super) fn alter_command_at(&mut self, ahead: usize) -> bool {
-        const VERBS: &[&str] = &[
-            "ADD",
-            "DROP",
-            "CLEAR",
-            "MATERIALIZE",
-            "MODIFY",
-            "ALTER",
-            "RENAME",
-            "COMMENT",
-            "RESET",
-            "REMOVE",
-            "DELETE",
-            "UPDATE",
-            "DETACH",
-            "ATTACH",
-            "FORGET",
-            "REPLACE",
-            "MOVE",
-            "FETCH",
-            "FREEZE",
-            "UNFREEZE",
-            "APPLY",
-            "REWRITE",
+        // Verbs, and the words behind them.
+        const COMMANDS: &[(&str, &str)] = &[
+            ("ADD DROP CLEAR MATERIALIZE MODIFY ALTER", "COLUMN INDEX PROJECTION CONSTRAINT STATISTICS TTL"),
+            ("MODIFY ALTER", "ORDER SAMPLE SETTING SETTINGS QUERY COMMENT REFRESH SQL DEFINER"),
+            ("DROP DETACH ATTACH FORGET REPLACE MOVE FETCH FREEZE UNFREEZE", "PARTITION PART DETACHED"),
+            ("FREEZE UNFREEZE", "WITH"),
+            ("RENAME COMMENT", "COLUMN"),
+            ("RESET REMOVE", "SETTING TTL SAMPLE"),
+            ("DELETE", "WHERE IN"),
+            ("APPLY REWRITE", "DELETED PATCHES PARTS"),
         ];
-        self.peek_at(ahead + 1).kind == TokenKind::BareWord && VERBS.iter().any(|w| self.word_at(ahead, w))
+        if self.word_at(ahead, "UPDATE") {
+            return matches!(self.peek_at(ahead + 1).kind, TokenKind::BareWord | TokenKind::QuotedIdent)
+                && matches!(self.peek_at(ahead + 2).kind, TokenKind::Eq | TokenKind::Dot);
+        }
+        let mut is = |place: usize, words: &str| words.split(' ').any(|w| self.word_at(place, w));
+        COMMANDS.iter().any(|&(verbs, words)| is(ahead, verbs) && is(ahead + 1, words))
     }
 
     fn alter_command(&mut self) -> Parsed<AlterCommand> {
@@ -233,9 +226,55 @@ impl Parser<'_> {
         self.statistics("ADD")
     }
 
-    fn statistics(&mut self, verb: &str) -> Parsed<AlterCommand> {
+    fn statistics(&mut self, verb: &'static str) -> Parsed<AlterCommand> {
         self.expect_kw("STATISTICS")?;
-        Ok(AlterCommand::Statistics { text: format!("{verb} STATISTICS {}", self.rest_of_statement()) })
+        let of_parts = matches!(verb, "CLEAR" | "MATERIALIZE");
+        let mut s =
+            AlterStatistics { verb, conditional: false, columns: Vec::new(), kinds: Vec::new(), partition: None };
+        if of_parts && self.kw("ALL") {
+            return Ok(AlterCommand::Statistics(s));
+        }
+        s.conditional = self.kw(if verb == "ADD" { "IF NOT EXISTS" } else { "IF EXISTS" });
+        s.columns = self.comma_list(|p| p.dotted_ident())?;
+        if of_parts {
+            s.partition = self.in_partition()?;
+        } else if verb != "DROP" {
+            self.expect_kw("TYPE")?;
+            s.kinds = self.comma_list(|p| p.ident())?;
+        }
+        Ok(AlterCommand::Statistics(s))
+    }
+
+    pub(super) fn at_sql_security(&mut self) -> bool {
+        self.at_words("DEFINER") || self.at_words("SQL SECURITY")
+    }
+
+    /// `DEFINER [=] user` and `SQL SECURITY kind` of a view, in any order, if one of them is next.
+    pub(super) fn sql_security(&mut self) -> Parsed<Option<SqlSecurity>> {
+        if !self.at_sql_security() {
+            return Ok(None);
+        }
+        let (mut definer, mut kind) = (None, None);
+        loop {
+            if definer.is_none() && self.kw("DEFINER") {
+                self.eat(TokenKind::Eq);
+                let name = if self.kw("CURRENT_USER") { "CURRENT_USER".to_string() } else { self.name_or_string()? };
+                if name.is_empty() {
+                    return self.expected("not empty identifier");
+                }
+                definer = Some(Ident::new(name));
+            } else if kind.is_none() && self.kw("SQL SECURITY") {
+                kind = ["DEFINER", "INVOKER", "NONE"].into_iter().find(|w| self.kw(w));
+                if kind.is_none() {
+                    return Err(None);
+                }
+            } else {
+                break;
+            }
+        }
+        let kind = kind.unwrap_or("DEFINER");
+        let definer = definer.or_else(|| (kind == "DEFINER").then(|| Ident::new("CURRENT_USER")));
+        Ok(Some(SqlSecurity { definer, kind }))
     }
 
     fn position_clause(&mut self) -> Parsed<Option<ColumnPosition>> {
@@ -372,8 +411,8 @@ impl Parser<'_> {
         if self.kw("REFRESH") {
             return Ok(ModifyRefresh { text: self.rest_of_statement() });
         }
-        if self.at_words("SQL SECURITY") || self.at_words("DEFINER") {
-            return Ok(ModifySqlSecurity { text: self.rest_of_statement() });
+        if let Some(security) = self.sql_security()? {
+            return Ok(ModifySqlSecurity(security));
         }
         self.statistics("MODIFY")
     }

@@ -17,23 +17,27 @@ impl Parser<'_> {
                 replace = true;
             }
         }
-        if self.kw("DATABASE") {
+        if !or_replace && !replace && self.kw("DATABASE") {
             if attach {
                 return Ok(self.unsupported(start, "ATTACH DATABASE".into()));
             }
             return self.create_database();
         }
+        let security = self.sql_security()?;
         let temporary = self.kw("TEMPORARY");
         let materialized = self.kw("MATERIALIZED");
         if (or_replace || replace) && !self.at_words("DICTIONARY") && self.word_at(1, "IF") && self.word_at(2, "NOT") {
             return Err(self.message("REPLACE and IF NOT EXISTS exclude each other"));
         }
-        if self.kw("VIEW") {
-            let mut v = self.create_view(materialized)?;
+        if !replace && self.kw("VIEW") {
+            let mut v = self.create_view(materialized, security)?;
             v.attach = attach;
             v.or_replace = or_replace;
             v.temporary = temporary;
             return Ok(StatementKind::CreateView(Box::new(v)));
+        }
+        if security.is_some() {
+            return Err(None);
         }
         if !materialized && self.kw("TABLE") {
             let mut t = self.create_table()?;
@@ -58,9 +62,9 @@ impl Parser<'_> {
         if !attach && !replace && !temporary && !materialized && self.kw("INDEX") {
             return self.create_index();
         }
-        if !replace && !temporary && !materialized && self.kw("DICTIONARY") {
+        if !temporary && !materialized && self.kw("DICTIONARY") {
             if !attach {
-                return self.create_dictionary(or_replace);
+                return self.create_dictionary(or_replace, replace);
             }
             let table = self.create_table()?;
             return Ok(StatementKind::CreateTable(Box::new(CreateTable { attach, ..table })));
@@ -148,22 +152,21 @@ impl Parser<'_> {
             t.elements = Some(self.table_elements()?);
         }
         self.storage(&mut t.storage)?;
+        let mut empty = self.word_at(1, "COMMENT") && self.kw("EMPTY");
         if self.kw("COMMENT") {
             t.comment = Some(self.string()?);
         }
-        let clone = self.kw("CLONE");
+        empty |= self.word_at(1, "AS") && self.kw("EMPTY");
+        let clone = !empty && self.kw("CLONE");
         if self.kw("AS") {
-            t.source = self.create_source(clone)?;
+            t.source = self.create_source(clone, empty)?;
             // The storage may follow the source: `CREATE TABLE a AS b ENGINE = Memory`.
             self.storage(&mut t.storage)?;
             if t.comment.is_none() && self.kw("COMMENT") {
                 t.comment = Some(self.string()?);
             }
-        } else if clone {
+        } else if clone || empty {
             return Err(None);
-        } else if self.at_words("EMPTY AS") {
-            self.pos += 2;
-            t.source = CreateSource::Query { query: self.query()?, empty: true };
         } else if self.at(TokenKind::LParen) && self.at_subquery_at(1) {
             t.source = CreateSource::Query { query: self.query()?, empty: false };
         }
@@ -173,24 +176,27 @@ impl Parser<'_> {
         if t.storage.primary_key.is_some() && t.elements.as_ref().is_some_and(|e| e.primary_key.is_some()) {
             return Err(self.message("Multiple primary keys are not allowed"));
         }
+        if matches!(t.source, CreateSource::Function(_)) && t.storage.engine.is_some() {
+            return Err(self.message("A table AS a table function cannot have an ENGINE"));
+        }
         Ok(t)
     }
 
-    fn create_source(&mut self, clone: bool) -> Parsed<CreateSource> {
+    fn create_source(&mut self, clone: bool, empty: bool) -> Parsed<CreateSource> {
         if clone {
             return Ok(CreateSource::Table { name: self.table_name()?, clone });
         }
         if self.at_subquery_at(0) {
-            return Ok(CreateSource::Query { query: self.query()?, empty: false });
+            return Ok(CreateSource::Query { query: self.query()?, empty });
         }
         match self.table_source()? {
             TableExprKind::Table(name) => Ok(CreateSource::Table { name, clone: false }),
             TableExprKind::Function(f) => Ok(CreateSource::Function(f)),
-            TableExprKind::Subquery(query) => Ok(CreateSource::Query { query, empty: false }),
+            TableExprKind::Subquery(query) => Ok(CreateSource::Query { query, empty }),
         }
     }
 
-    fn create_view(&mut self, materialized: bool) -> Parsed<CreateView> {
+    fn create_view(&mut self, materialized: bool, sql_security: Option<SqlSecurity>) -> Parsed<CreateView> {
         let if_not_exists = self.kw("IF NOT EXISTS");
         let name = self.table_name()?;
         let uuid = self.uuid()?;
@@ -212,7 +218,7 @@ impl Parser<'_> {
             populate: false,
             empty: false,
             refresh: None,
-            sql_security: None,
+            sql_security,
             query: Query::Select(Box::default()),
             comment: None,
         };
@@ -272,8 +278,8 @@ impl Parser<'_> {
                 v.populate = true;
             } else if self.kw("EMPTY") {
                 v.empty = true;
-            } else if self.at_words("DEFINER") || self.at_words("SQL SECURITY") {
-                v.sql_security = Some(self.words_until(&["AS", "COMMENT"], false));
+            } else if v.sql_security.is_none() && self.at_sql_security() {
+                v.sql_security = self.sql_security()?;
             } else if v.comment.is_none() && self.kw("COMMENT") {
                 v.comment = Some(self.string()?);
             } else {
@@ -441,7 +447,7 @@ impl Parser<'_> {
             let none = matches!(
                 self.peek().kind,
                 TokenKind::Comma | TokenKind::RParen | TokenKind::End | TokenKind::Semicolon
-            ) || self.at_column_property();
+            ) || (self.at_column_property() && !self.at_words("NULL"));
             let expr = if none { None } else { Some(self.expr()?) };
             return Ok(ColumnDefault { kind: DefaultKind::Ephemeral, expr });
         } else {
@@ -461,10 +467,11 @@ impl Parser<'_> {
     /// Of an index, what follows its name.
     pub(super) fn index_rest(&mut self, name: Ident, start: Span, typed: bool) -> Parsed<IndexDef> {
         let expr = if typed { self.expr()? } else { self.undirected_key()? };
-        let mut index_type = None;
+        let (mut index_type, mut is_called) = (None, false);
         if self.kw("TYPE") {
             let name = self.ident()?.value;
-            let args = if self.at(TokenKind::LParen) { self.arguments()? } else { Vec::new() };
+            is_called = self.at(TokenKind::LParen);
+            let args = if is_called { self.arguments()? } else { Vec::new() };
             index_type = Some(FunctionCall {
                 name,
                 parameters: None,
@@ -479,7 +486,7 @@ impl Parser<'_> {
         if typed && index_type.is_none() && granularity.is_none() {
             return Err(None);
         }
-        Ok(IndexDef { name, expr, index_type, granularity, span: self.span_from(start) })
+        Ok(IndexDef { name, expr, index_type, is_called, granularity, span: self.span_from(start) })
     }
 
     /// After CONSTRAINT: `name CHECK|ASSUME expr`

@@ -2,12 +2,12 @@
 
 use super::*;
 
-/// What an attribute may be beside its type.
-const FLAGS: &[&str] = &["HIERARCHICAL", "INJECTIVE", "IS_OBJECT_ID", "BIDIRECTIONAL"];
+/// What an attribute may be beside its type, in the order in which it is shown.
+const FLAGS: &[&str] = &["HIERARCHICAL", "BIDIRECTIONAL", "INJECTIVE", "IS_OBJECT_ID"];
 
 impl Parser<'_> {
     /// Behind DICTIONARY.
-    pub(super) fn create_dictionary(&mut self, or_replace: bool) -> Parsed<StatementKind> {
+    pub(super) fn create_dictionary(&mut self, or_replace: bool, replace: bool) -> Parsed<StatementKind> {
         let if_not_exists = self.kw("IF NOT EXISTS");
         let name = self.table_name()?;
         let uuid = self.uuid()?;
@@ -20,6 +20,7 @@ impl Parser<'_> {
         self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
         let mut d = CreateDictionary {
             or_replace,
+            replace,
             if_not_exists,
             name,
             uuid,
@@ -83,6 +84,7 @@ impl Parser<'_> {
                 self.advance();
                 a.flags.push(flag);
             } else {
+                a.flags = FLAGS.iter().copied().filter(|flag| a.flags.contains(flag)).collect();
                 return Ok(a);
             }
         }
@@ -93,14 +95,15 @@ impl Parser<'_> {
         self.expect(TokenKind::LParen, "OpeningRoundBracket")?;
         let name = self.ident()?.value.to_uppercase();
         let mut args = Vec::new();
-        if self.eat(TokenKind::LParen) {
+        let is_called = self.eat(TokenKind::LParen);
+        if is_called {
             while !self.at(TokenKind::RParen) {
                 args.push((self.ident()?.value.to_uppercase(), self.operand()?));
             }
             self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
         }
         self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
-        Ok(DictionaryPart { name, args })
+        Ok(DictionaryPart { name, args, is_called })
     }
 
     /// `(n)`, `(MIN a MAX b)`

@@ -11,7 +11,12 @@ impl Parser<'_> {
         let called = self.at_words("tuple") && self.directions_follow(1);
         if !called && !self.directions_follow(0) {
             let (key, descends) = self.directed()?;
-            return Ok((key, if descends { vec![0] } else { Vec::new() }));
+            // `(a, b) DESC`: a tuple descends where each of its parts does.
+            let parts = match &key.kind {
+                ExprKind::Function(f) if f.name == "tuple" => f.args.len(),
+                _ => 1,
+            };
+            return Ok((key, if descends { (0..parts).collect() } else { Vec::new() }));
         }
         let start = self.span();
         if called {

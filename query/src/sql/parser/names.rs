@@ -110,6 +110,14 @@ impl Parser<'_> {
         Ok(TableName { database: None, name: first })
     }
 
+    /// The same, but a database is in no other.
+    pub(super) fn object_name(&mut self, kind: ObjectKind) -> Parsed<TableName> {
+        if kind == ObjectKind::Database {
+            return Ok(TableName { database: None, name: self.ident()? });
+        }
+        self.table_name()
+    }
+
     /// `ON CLUSTER c`
     pub(super) fn on_cluster(&mut self) -> Parsed<Option<Ident>> {
         if !self.kw("ON CLUSTER") {

@@ -126,11 +126,11 @@ impl Parser<'_> {
     }
 
     fn show_object(&mut self, kind: ObjectKind, temporary: bool) -> Parsed<Show> {
-        let name = self.table_name()?;
+        let name = self.object_name(kind)?;
         Ok(Show::Create { kind, temporary, name })
     }
 
-    fn name_or_string(&mut self) -> Parsed<String> {
+    pub(super) fn name_or_string(&mut self) -> Parsed<String> {
         if self.at(TokenKind::String) { self.utf8_string() } else { Ok(self.ident()?.value) }
     }
 
@@ -203,7 +203,7 @@ impl Parser<'_> {
                 break;
             }
         }
-        Ok(StatementKind::Exists { kind, temporary, name: self.table_name()? })
+        Ok(StatementKind::Exists { kind, temporary, name: self.object_name(kind)? })
     }
 
     /// At EXPLAIN.

@@ -395,7 +395,7 @@ impl Parser<'_> {
             }
             d.if_exists = self.kw("IF EXISTS");
             d.if_empty = self.kw("IF EMPTY");
-            d.names = self.comma_list(|p| p.table_name())?;
+            d.names = self.comma_list(|p| p.object_name(d.kind))?;
         }
         d.on_cluster = self.on_cluster()?;
         loop {
@@ -426,12 +426,16 @@ impl Parser<'_> {
             // `RENAME a TO b`
             ObjectKind::Table
         };
-        let if_exists = self.kw("IF EXISTS");
+        let (mut if_exists, mut place) = (Vec::new(), 0usize);
         let between = if exchange { "AND" } else { "TO" };
         let pairs = self.comma_list(|p| {
-            let from = p.table_name()?;
+            if p.kw("IF EXISTS") {
+                if_exists.push(place);
+            }
+            place += 1;
+            let from = p.object_name(kind)?;
             p.expect_kw(between)?;
-            Ok((from, p.table_name()?))
+            Ok((from, p.object_name(kind)?))
         })?;
         let on_cluster = self.on_cluster()?;
         Ok(StatementKind::Rename(Box::new(RenameStatement { kind, exchange, if_exists, pairs, on_cluster })))

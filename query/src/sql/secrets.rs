@@ -1,0 +1,129 @@
+//! Statements as others may read them, in the log and in definitions: with `'[HIDDEN]'` for passwords and keys, as in ClickHouse.
+//! By tokens, since the log also has texts that are cut or cannot be parsed.
+
+use super::lexer::{Lexer, Token, TokenKind};
+
+/// How many arguments of a function may be seen, where some may not.
+pub(crate) fn shown_arguments(function: &str) -> Option<usize> {
+    match function {
+        "encrypt" | "decrypt" | "tryDecrypt" | "aes_encrypt_mysql" | "aes_decrypt_mysql" => Some(1),
+        name if name.eq_ignore_ascii_case("hmac") => Some(2),
+        _ => None,
+    }
+}
+
+/// What must not be seen between two brackets.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Secret {
+    Nothing,
+    /// The arguments from this one on.
+    From(usize),
+    /// The password of `remote`, if there is a text in this place.
+    At(usize),
+}
+
+/// The text without its secrets.
+pub fn without_secrets(text: &str) -> String {
+    let of = |t: Token| text.get(t.start as usize..t.end as usize).unwrap_or_default();
+    let mut lexer = Lexer::new(text.as_bytes(), 0, 0);
+    let (mut out, mut copied) = (String::new(), 0);
+    // Brackets that are open, each with the number of its argument.
+    let mut open: Vec<(Secret, usize)> = Vec::new();
+    let mut identified = false;
+    let mut last = lexer.next_token();
+    while last.kind != TokenKind::End {
+        let mut token = lexer.next_token();
+        let start = token.start as usize;
+        let behind = |word: &str| of(last).eq_ignore_ascii_case(word);
+        identified |= behind("IDENTIFIED");
+        let is_text = matches!(token.kind, TokenKind::String | TokenKind::HereDoc | TokenKind::ErrUnclosedString);
+        let mut hidden = is_text && (behind("PASSWORD") || (identified && behind("BY")));
+        if let Some((secret, argument)) = open.last_mut() {
+            // A table in one argument: `db.table`, or a table function.
+            let whole = token.kind == TokenKind::Dot
+                || (is_text && of(token).contains('.'))
+                || (token.kind == TokenKind::LParen && !behind("currentDatabase"));
+            if whole && *argument == 1 && matches!(secret, Secret::At(_)) {
+                *secret = Secret::At(3);
+            }
+            if last.kind == TokenKind::Comma && *secret == Secret::From(*argument) && !closes(token.kind) {
+                token = last_of_arguments(&mut lexer, token);
+                // Brackets among them are closed.
+                token.kind = TokenKind::String;
+                hidden = true;
+            }
+            hidden |= is_text && *secret == Secret::At(*argument);
+            *argument += usize::from(token.kind == TokenKind::Comma);
+        }
+        if opens(token.kind) {
+            // A mode or an address comes first: the columns of a table of such a name are no call.
+            let is_call = token.kind == TokenKind::LParen && lexer.clone().next_token().kind == TokenKind::String;
+            let secret = match of(last) {
+                _ if !is_call => Secret::Nothing,
+                "remote" | "remoteSecure" => Secret::At(4),
+                name => shown_arguments(name).map_or(Secret::Nothing, Secret::From),
+            };
+            open.push((secret, 0));
+        } else if closes(token.kind) {
+            open.pop();
+        }
+        if hidden {
+            out.push_str(text.get(copied..start).unwrap_or_default());
+            out.push_str("'[HIDDEN]'");
+            copied = token.end as usize;
+        }
+        last = token;
+    }
+    out.push_str(text.get(copied..).unwrap_or_default());
+    out
+}
+
+fn opens(kind: TokenKind) -> bool {
+    matches!(kind, TokenKind::LParen | TokenKind::LBracket | TokenKind::LBrace)
+}
+
+fn closes(kind: TokenKind) -> bool {
+    matches!(kind, TokenKind::RParen | TokenKind::RBracket | TokenKind::RBrace)
+}
+
+/// Goes on from `token` to the one before the bracket that ends its call.
+fn last_of_arguments(lexer: &mut Lexer<'_>, mut token: Token) -> Token {
+    let mut depth = 0usize;
+    loop {
+        depth = (depth + usize::from(opens(token.kind))).saturating_sub(usize::from(closes(token.kind)));
+        let next = lexer.clone().next_token().kind;
+        if next == TokenKind::End || (depth == 0 && closes(next)) {
+            return token;
+        }
+        token = lexer.next_token();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::without_secrets;
+
+    #[test]
+    fn passwords_and_keys_are_hidden() {
+        for (text, shown) in [
+            ("SOURCE(CLICKHOUSE(USER 'u' password 'é'))", "SOURCE(CLICKHOUSE(USER 'u' password @))"),
+            (
+                "CREATE USER u IDENTIFIED WITH sha256_password BY 'x'",
+                "CREATE USER u IDENTIFIED WITH sha256_password BY @",
+            ),
+            ("FROM remote('h', d, t, 'u', 'x', rand())", "FROM remote('h', d, t, 'u', @, rand())"),
+            ("FROM remote('h', currentDatabase(), 't', 'u', 'x')", "FROM remote('h', currentDatabase(), 't', 'u', @)"),
+            ("FROM remote('h', d.t, 'u', 'x')", "FROM remote('h', d.t, 'u', @)"),
+            ("FROM remote('h', 'd.t', 'u', 'x')", "FROM remote('h', 'd.t', 'u', @)"),
+            ("FROM remote('h', numbers(1, 2), 'u', 'x')", "FROM remote('h', numbers(1, 2), 'u', @)"),
+            ("SELECT f(encrypt('m', s, unhex('00')), 1), 2", "SELECT f(encrypt('m', @), 1), 2"),
+            ("SELECT HMAC('m', [a, b][1], 'x') AS h", "SELECT HMAC('m', [a, b][1], @) AS h"),
+            ("SELECT decrypt('m', s, 'cut", "SELECT decrypt('m', @"),
+        ] {
+            assert_eq!(without_secrets(text), shown.replace('@', "'[HIDDEN]'"));
+        }
+        for text in ["", "CREATE TABLE hmac (a Int8, b Int8, c Int8)", "SELECT password = 'x' ORDER BY 'é' ) § /*"] {
+            assert_eq!(without_secrets(text), text);
+        }
+    }
+}
