@@ -106,7 +106,7 @@ impl Engine {
         }
         let partition = match which {
             Partitions::None => return Ok(()),
-            Partitions::Named(name) => Some(name),
+            Partitions::Named(name) | Partitions::Within(name, _) => Some(name),
             Partitions::All | Partitions::Part(_) => None,
         };
         self.everywhere(|| Command::Flush { table }).await?;

@@ -131,6 +131,21 @@ def test_creates_of_one_name_at_once(ask, server, sql, tables):
     assert server.query(f"SELECT count() FROM system.tables WHERE database = '{DATABASE}'") == f"{tables}\n"
 
 
+@pytest.mark.parametrize("sql", ["EXCHANGE TABLES given AND other", "RENAME TABLE given TO old, other TO given"])
+def test_an_insert_keeps_its_views_when_its_table_is_renamed(ask, server, sql):
+    for name in ["given", "other", "target"]:
+        ask(f"CREATE TABLE {name} (k UInt64) ENGINE = MergeTree ORDER BY k")
+    ask("CREATE MATERIALIZED VIEW follower TO target AS SELECT k FROM given")
+    insert = "INSERT INTO given SELECT number + sleepEachRow(0.1) FROM numbers(10)"
+    with ThreadPoolExecutor(1) as pool:
+        done = pool.submit(server.query, insert, database=DATABASE, query_id="renamed")
+        while not done.done() and server.query("SELECT count() FROM system.processes WHERE query_id = 'renamed' AND elapsed > 0.2") == "0\n":
+            pass
+        server.query(sql, database=DATABASE)
+        done.result()
+    assert server.query(f"SELECT count() FROM {DATABASE}.target") == "10\n"
+
+
 def test_replicas_that_are_made_at_once_have_the_same_rows(ask, server):
     at_once(server, [f"CREATE TABLE r{n} (k UInt8) ENGINE = ReplicatedMergeTree('/at_once/{n // 4}', '{n}') ORDER BY k" for n in range(20)])
     at_once(server, [f"INSERT INTO r{n} VALUES (1)" for n in range(0, 20, 4)])

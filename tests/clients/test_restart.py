@@ -107,6 +107,21 @@ def test_a_part_that_is_detached_hides_none_from_before_the_start(own):
     assert server.query("SELECT x FROM t ORDER BY x").split() == ["1", "2"]
 
 
+def test_a_part_that_is_shown_takes_no_rows_from_before_the_start(own):
+    server = own().start()
+    server.query("CREATE TABLE t (p UInt8, x UInt8) ENGINE = MergeTree PARTITION BY p ORDER BY x")
+    server.query("INSERT INTO t VALUES (1, 1), (1, 2)")
+    server.kill()
+    server.start()
+    server.query("INSERT INTO t VALUES (1, 3), (2, 4), (2, 5)")
+    server.query("ALTER TABLE t DROP PARTITION 9")  # flushes
+    for name in server.query("SELECT name FROM system.parts WHERE table = 't' AND partition = '2'").split():
+        server.query(f"ALTER TABLE t DROP PART '{name}'")
+    with pytest.raises(QueryError, match="No part"):
+        server.query("ALTER TABLE t DROP PART '1_1_1_0'")
+    assert server.query("SELECT x FROM t ORDER BY x").split() == ["1", "2", "3"]
+
+
 def test_a_repeat_is_known_after_restarts_and_kills(own):
     server = own("--memory", "256MiB").start()
     make_table(server)
@@ -569,7 +584,7 @@ def test_more_parts_than_the_process_may_open_files(own):
     server.start()
     assert server.query(asked) == "1400\t489300\t140\n"
     metrics = server.console("/metrics")[1]
-    assert 'ollystack_limit{limit="open_part_files",unit="files"} 32\n' in metrics
+    assert 'ollystack_limit{limit="open_part_files",unit="files"} 20\n' in metrics
     assert 'ollystack_limit_fill{limit="open_part_files"} 1\n' in metrics
     for _ in range(3):
         flush()

@@ -78,6 +78,8 @@ pub enum Partitions {
     None,
     /// The part of this name alone.
     Part(String),
+    /// These parts of the partition of this name, and none that come to it later.
+    Within(String, Vec<PartId>),
 }
 
 impl Partitions {
@@ -88,6 +90,7 @@ impl Partitions {
             Partitions::Named(name) => name == partition,
             Partitions::None => false,
             Partitions::Part(name) => *name == part.to_string(),
+            Partitions::Within(_, parts) => parts.contains(&part),
         }
     }
 }

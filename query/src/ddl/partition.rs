@@ -137,10 +137,31 @@ fn by_part(env: &QueryEnv, table: &TableSchema, which: Partitions, detached: boo
     Ok(Partitions::Named(partition.to_string()))
 }
 
+/// The store's parts with the rows of the part that is shown as `name`, alone in its partition. The caller has settled all rows.
+///
+/// Parts are shown while their rows add up to the table's, which they may by chance. And the partition may have rows of other
+/// tenants, or get more while the part is taken.
+fn stored_of(env: &QueryEnv, table: &TableSchema, name: &str) -> Result<Partitions> {
+    let tenant = env.session.tenant.tenant;
+    let shown = env.shown_parts(table.id).unwrap_or_default();
+    let Some(part) = shown.iter().find(|p| p.name() == name) else {
+        return Err(Error::new(Code::NoSuchDataPart, format!("No part {name} in committed state.")));
+    };
+    let mut stored = env.shared.snapshots.parts();
+    stored.retain(|p| p.table == table.id && p.tenant == Some(tenant) && *p.partition == *part.rows.partition);
+    if stored.iter().map(|p| p.rows).sum::<u64>() != part.rows.rows {
+        env.shared.parts.lose(tenant, table.id);
+        let text = format!("No part {name} in committed state: its partition has other rows by now. See system.parts");
+        return Err(Error::new(Code::NoSuchDataPart, text));
+    }
+    Ok(Partitions::Within(part.rows.partition.to_string(), stored.iter().map(|p| p.id).collect()))
+}
+
 /// Changes whole partitions of one table.
 fn change(env: &Arc<QueryEnv>, table: &TableSchema, partition: &ast::Partition, change: PartitionChange) -> Result<()> {
     let live = matches!(change, PartitionChange::Drop | PartitionChange::Detach);
-    let which = by_part(env, table, which(env, table, partition)?, !live)?;
+    let named = which(env, table, partition)?;
+    let which = by_part(env, table, named.clone(), !live)?;
     if let Partitions::Part(name) = &which {
         let snapshots = &env.shared.snapshots;
         let known = if live { snapshots.parts() } else { snapshots.detached_parts() };
@@ -154,16 +175,29 @@ fn change(env: &Arc<QueryEnv>, table: &TableSchema, partition: &ast::Partition, 
     if live {
         droppable(env, table, &which)?;
     }
-    // A mutation must find a partition in all groups or in none. What is dropped waits for nobody: it makes room on a full disk.
+    let shown_name = match (&named, &which) {
+        (Partitions::Part(name), Partitions::Named(_)) if live => Some(name.as_str()),
+        _ => None,
+    };
+    // A mutation must find a partition in all groups or in none. One that is dropped waits for nobody: it makes room on a full disk.
     let stays = matches!(change, PartitionChange::Detach | PartitionChange::Attach);
-    let _settled = stays.then(|| wait(env, env.shared.proposer.settle(table.id, Settle::Parts))).transpose()?;
+    let rows = if shown_name.is_some() { Some(Settle::AllRows) } else { stays.then_some(Settle::Parts) };
+    let _settled = rows.map(|rows| wait(env, env.shared.proposer.settle(table.id, rows))).transpose()?;
+    let taken = match shown_name {
+        Some(name) => stored_of(env, table, name)?,
+        None => which.clone(),
+    };
     env.cancel.check()?;
-    let done = env.shared.proposer.change_partitions(table.id, which.clone(), change);
+    let done = env.shared.proposer.change_partitions(table.id, taken, change);
     env.shared.runtime.clone().block_on(done)?;
     let (parts, tenant) = (&env.shared.parts, env.session.tenant.tenant);
     match change {
+        // One of the store's own may have rows of any part that is shown.
+        PartitionChange::Drop | PartitionChange::Detach if matches!(which, Partitions::Part(_)) => {
+            parts.lose(tenant, table.id);
+        }
         PartitionChange::Drop | PartitionChange::Detach => {
-            parts.dropped(tenant, table.id, &which, change == PartitionChange::Detach);
+            parts.dropped(tenant, table.id, &named, change == PartitionChange::Detach);
         }
         PartitionChange::Attach => parts.attached(tenant, table.id, &which),
         PartitionChange::DropDetached => parts.dropped_detached(tenant, table.id, &which),

@@ -107,9 +107,12 @@ impl Staged {
             }
             parts.entry(part.group).or_default().push(*part);
         }
+        // A query that must end does so before the first move. One that nobody waits for goes on, and could take the parts away when
+        // the rows that were staged for them are dropped.
+        self.env.cancel.check()?;
         for (group, parts) in parts {
             let moved = Move { from: from.id, parts, into: self.schema.id, label: self.label };
-            if !wait(&self.env, self.env.shared.proposer.move_parts(group, moved))? {
+            if !self.env.shared.runtime.block_on(self.env.shared.proposer.move_parts(group, moved))? {
                 return Ok(false);
             }
         }

@@ -87,7 +87,7 @@ impl ShownPart {
         match which {
             Partitions::All => true,
             Partitions::Named(name) => **name == *self.rows.partition,
-            Partitions::None => false,
+            Partitions::None | Partitions::Within(..) => false,
             Partitions::Part(name) => *name == self.name(),
         }
     }
@@ -297,6 +297,11 @@ impl ShownParts {
                 None => known.lose(),
             }
         });
+    }
+
+    /// Nobody knows any more which of the table's rows are whose.
+    pub fn lose(&self, tenant: TenantId, table: TableId) {
+        self.with(tenant, table, Known::lose);
     }
 
     /// The table is gone.

@@ -17,7 +17,7 @@ use arrow::array::ArrayRef;
 use olly_types::batch::to_carrier;
 use olly_types::command::Section;
 use olly_types::port::{CatalogView, WriteBlock};
-use olly_types::schema::{ColumnDef, Engine as Storage, TableSchema};
+use olly_types::schema::{ColumnDef, Engine as Storage, TableRef, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, TableId, limits};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -29,6 +29,27 @@ struct Came {
     from: Vec<TableId>,
     /// Distributed and Buffer tables that they were given to: these have views of their own.
     fronts: Vec<Arc<TableSchema>>,
+}
+
+/// The name that the table of an INSERT had when that began, and its views then. Views follow a name: a statement whose table is
+/// renamed or exchanged meanwhile goes on with these, or they would miss rows that were given to their source.
+#[derive(Clone)]
+pub(super) struct Began {
+    name: TableRef,
+    views: Vec<TableId>,
+}
+
+impl Began {
+    /// None where the table has no views.
+    pub(super) fn of(catalog: &dyn CatalogView, table: &TableSchema) -> Option<Began> {
+        let views: Vec<TableId> = catalog.views_of(&table.database, &table.name).iter().map(|view| view.id).collect();
+        (!views.is_empty()).then(|| Began { name: table.table_ref(), views })
+    }
+
+    /// Those that are still there.
+    fn left(&self, catalog: &dyn CatalogView) -> Vec<Arc<TableSchema>> {
+        self.views.iter().filter_map(|id| catalog.table_by_id(*id)).filter(|view| !view.detached).collect()
+    }
 }
 
 /// Whether a view follows any of the blocks' tables, or one of these keeps nothing.
@@ -68,21 +89,29 @@ pub(super) fn is_tied_to_folding(env: &QueryEnv, table: &TableSchema, followed: 
 }
 
 /// The blocks with the rows of all views that follow their tables, without those that no table keeps. `fronts`: see [`way_to_rows`].
-pub async fn with_views(
+pub(super) async fn with_views(
     env: &Arc<QueryEnv>,
     blocks: Vec<WriteBlock>,
     fronts: &[Arc<TableSchema>],
+    began: Option<Began>,
 ) -> Result<Vec<WriteBlock>> {
-    if fronts.is_empty() && !are_followed(&*env.shared.catalog, &blocks) {
+    if fronts.is_empty() && began.is_none() && !are_followed(&*env.shared.catalog, &blocks) {
         return Ok(blocks);
     }
     let (runtime, env, fronts) = (env.shared.runtime.clone(), Arc::clone(env), fronts.to_vec());
-    let work = move || blocks.into_iter().map(|b| with_rows_of_views(&env, b, &fronts)).collect::<Result<Vec<_>>>();
+    let work = move || {
+        blocks.into_iter().map(|b| with_rows_of_views(&env, b, &fronts, began.as_ref())).collect::<Result<Vec<_>>>()
+    };
     let done = runtime.spawn_blocking(work).await;
     done.map_err(|e| Error::new(Code::LogicalError, format!("a view's thread failed: {e}")))?
 }
 
-fn with_rows_of_views(env: &Arc<QueryEnv>, mut block: WriteBlock, fronts: &[Arc<TableSchema>]) -> Result<WriteBlock> {
+fn with_rows_of_views(
+    env: &Arc<QueryEnv>,
+    mut block: WriteBlock,
+    fronts: &[Arc<TableSchema>],
+    began: Option<&Began>,
+) -> Result<WriteBlock> {
     let catalog = Arc::clone(&env.shared.catalog);
     // OTLP fills some tables itself as views would.
     let given: Vec<TableId> = block.sections.iter().map(|s| s.table).filter(|_| fronts.is_empty()).collect();
@@ -98,7 +127,12 @@ fn with_rows_of_views(env: &Arc<QueryEnv>, mut block: WriteBlock, fronts: &[Arc<
             let id = t.id;
             catalog.views_of(&t.database, &t.name).into_iter().map(move |view| (id, view))
         };
-        let views: Vec<_> = fronts.iter().chain([&source]).flat_map(of_table).collect();
+        let own = match began.filter(|began| from.is_empty() && began.name != source.table_ref()) {
+            Some(began) => began.left(&*catalog),
+            None => catalog.views_of(&source.database, &source.name),
+        };
+        let own = own.into_iter().map(|view| (source.id, view));
+        let views: Vec<_> = fronts.iter().flat_map(of_table).chain(own).collect();
         if views.is_empty() {
             continue;
         }

@@ -5,6 +5,7 @@ use super::ids::{BlockId, Ids, PIECE_BYTES};
 use super::partitions::{Touched, check_keys};
 use super::routing::routing_hashes;
 use super::temporary::Added;
+use super::views::Began;
 use crate::engine::{BlockSink, Given};
 use crate::exec::QueryEnv;
 use crate::expr::metered;
@@ -268,6 +269,7 @@ pub struct Writer {
     spread: Spread,
     /// The table has materialized views.
     followed: bool,
+    began: Option<Began>,
     /// See [`super::views::way_to_rows`].
     fronts: Vec<Arc<TableSchema>>,
     /// See [`super::views::is_tied_to_folding`].
@@ -288,7 +290,8 @@ impl Writer {
         query: Option<&ast::Query>,
     ) -> Result<Writer> {
         let ids = Ids::of(&env, &schema, query)?;
-        let followed = !fronts.is_empty() || !env.shared.catalog.views_of(&schema.database, &schema.name).is_empty();
+        let began = Began::of(&*env.shared.catalog, &schema);
+        let followed = !fronts.is_empty() || began.is_some();
         let spread = Spread::of(&schema, followed);
         // Tables of telemetry keep their own routing.
         let tied = schema.routing == schema.sort_key && super::views::is_tied_to_folding(&env, &schema, followed);
@@ -306,6 +309,7 @@ impl Writer {
             ids,
             spread,
             followed,
+            began,
             fronts,
             tied,
             temporary,
@@ -373,7 +377,7 @@ impl Writer {
             }
             let blocks = blocks_of(&schema, rows, &columns, id.as_ref(), place)?;
             drop(columns);
-            let mut blocks = super::views::with_views(&self.env, blocks, &self.fronts).await?;
+            let mut blocks = super::views::with_views(&self.env, blocks, &self.fronts, self.began.clone()).await?;
             blocks.retain(|b| !b.sections.is_empty());
             let bytes: u64 = blocks.iter().map(|b| b.bytes).sum();
             held.resize(bytes)?;
