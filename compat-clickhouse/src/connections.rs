@@ -14,9 +14,12 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
-/// Clients that are told of a refusal at the same time; further ones are cut.
-const REFUSING: usize = 64;
-/// Time for it, and bytes of a request that are read to its end for it: a socket closed over unread bytes is reset, and
+/// Clients that are told of a refusal at the same time, of those beyond `limit`; further ones are cut. Each holds a descriptor.
+pub fn refusing(limit: usize) -> usize {
+    (limit / 8).clamp(4, 64)
+}
+
+/// Time for a refusal, and bytes of a request that are read to its end for it: a socket closed over unread bytes is reset, and
 /// what it was told is lost.
 const REFUSAL: Duration = Duration::from_secs(2);
 const REFUSAL_BYTES: usize = 64 << 10;
@@ -64,7 +67,7 @@ impl Connections {
         Arc::new(Connections {
             limit,
             free: Arc::new(Semaphore::new(limit)),
-            refusing: Arc::new(Semaphore::new(REFUSING)),
+            refusing: Arc::new(Semaphore::new(refusing(limit))),
             refused: AtomicU64::new(0),
             told: AtomicBool::new(false),
         })

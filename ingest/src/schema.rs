@@ -330,30 +330,31 @@ impl TableDef {
     /// Ids of the columns in the catalog's table of this name.
     ///
     /// # Errors
-    /// When the table was dropped, or replaced by one that lacks a column of the exporter's schema.
+    /// When the table was dropped or detached, or lacks a column of the exporter's schema. All may be tried again: the sender is not at
+    /// fault, and keeps its rows while somebody mends the table.
     pub fn resolve(&'static self, catalog: &dyn CatalogView) -> Result<(Arc<TableSchema>, Vec<ColumnId>)> {
         let schema = catalog.table(DATABASE, self.name).ok_or_else(|| {
             // Dropped a moment ago: it is made again when the sender comes back.
             Error::retry(
                 Code::UnknownTable,
-                format!("Table {DATABASE}.{} does not exist, so OTLP has no target", self.name),
+                format!("Table {DATABASE}.{} does not exist or is detached, so OTLP has no target", self.name),
             )
         })?;
+        let unfit = |why: String| {
+            let mend = "Change it back, or rename it: the next request makes a new one";
+            Error::retry(Code::NoSuchColumnInTable, format!("Table {DATABASE}.{} {why}. {mend}", self.name))
+        };
         let mut ids = Vec::new();
         for (column, ty) in self.all_columns().zip(self.types()?) {
             let fits = |c: &ColumnDef| ty.is_stored_as(&c.ty) || ty == c.kept_type();
             let found = schema.column_named(column.name).filter(|c| fits(c) && c.is_stored());
-            let found = found.ok_or_else(|| {
-                let text = format!("Table {DATABASE}.{} has no stored column {} of type {ty}", self.name, column.name);
-                Error::new(Code::NoSuchColumnInTable, text)
-            })?;
+            let found = found.ok_or_else(|| unfit(format!("has no stored column {} of type {ty}", column.name)))?;
             ids.push(found.id);
         }
         // Rows without a key's value would lie in a partition that is not theirs.
         let keys = schema.sort_key.iter().chain(&schema.partition_key).filter(|id| !ids.contains(id));
         if let Some(key) = keys.filter_map(|id| schema.column(*id)).next() {
-            let text = format!("Table {DATABASE}.{} has the key {}, which OTLP does not give", self.name, key.name);
-            return Err(Error::new(Code::NoSuchColumnInTable, text));
+            return Err(unfit(format!("has the key {}, which OTLP does not give", key.name)));
         }
         Ok((schema, ids))
     }
@@ -408,7 +409,10 @@ pub async fn ensure_schema(proposer: &dyn Proposer, catalog: &dyn CatalogView, r
     for def in TABLES {
         let wanted = def.schema(retention)?;
         let Some(present) = catalog.table(DATABASE, def.name) else {
-            missing.push(wanted);
+            // One that was detached keeps its name, and its signal waits for it.
+            if catalog.detached(DATABASE).iter().all(|t| *t.name != *def.name) {
+                missing.push(wanted);
+            }
             continue;
         };
         if let Some(table) = retained(&present, wanted) {

@@ -60,9 +60,6 @@ impl ConsoleState {
     }
 }
 
-/// Connections of a page's own: it must be there when clients have taken all of theirs.
-const CONNECTIONS: usize = 128;
-
 /// Pages for the operator, where the listener's address is open to others.
 fn for_operators<S: Clone + Send + Sync + 'static>(pages: Router<S>, listener: &TcpListener, auth: Auth) -> Router<S> {
     if listener.local_addr().is_ok_and(|a| a.ip().is_loopback()) {
@@ -85,8 +82,14 @@ fn for_operators<S: Clone + Send + Sync + 'static>(pages: Router<S>, listener: &
     }))
 }
 
-/// Serves until `stop`.
-pub async fn serve(listener: TcpListener, state: Arc<ConsoleState>, auth: Auth, stop: CancellationToken) {
+/// Serves `places` connections at once, until `stop`.
+pub async fn serve(
+    listener: TcpListener,
+    places: usize,
+    state: Arc<ConsoleState>,
+    auth: Auth,
+    stop: CancellationToken,
+) {
     let pages = Router::new()
         .route("/", get(|| async { "OllyStack. See /health, /ready and /metrics.\n" }))
         .route("/metrics", get(figures));
@@ -94,7 +97,7 @@ pub async fn serve(listener: TcpListener, state: Arc<ConsoleState>, auth: Auth, 
         .route("/health", get(|| async { "ok\n" }))
         .route("/ready", get(ready))
         .with_state(state);
-    web::serve("console", listener, app, Speaks::Http, Connections::new(CONNECTIONS), stop).await;
+    web::serve("console", listener, app, Speaks::Http, Connections::new(places), stop).await;
 }
 
 async fn ready(State(state): State<Arc<ConsoleState>>) -> Response {
@@ -114,12 +117,18 @@ async fn figures(State(state): State<Arc<ConsoleState>>) -> Response {
 }
 
 /// The cluster listener, until replication: who this node is and which build it runs.
-pub async fn serve_identity(listener: TcpListener, identity: Identity, auth: Auth, stop: CancellationToken) {
+pub async fn serve_identity(
+    listener: TcpListener,
+    places: usize,
+    identity: Identity,
+    auth: Auth,
+    stop: CancellationToken,
+) {
     let page =
         format!("cluster {:032x}\nnode {}\nversion {}\n", identity.cluster, identity.node, env!("CARGO_PKG_VERSION"));
     let pages = Router::new().route("/identity", get(move || async move { page.clone() }));
     let app = for_operators(pages, &listener, auth);
-    web::serve("cluster", listener, app, Speaks::Http, Connections::new(CONNECTIONS), stop).await;
+    web::serve("cluster", listener, app, Speaks::Http, Connections::new(places), stop).await;
 }
 
 #[cfg(test)]
@@ -141,7 +150,7 @@ mod tests {
             let listener = TcpListener::bind(address).await.unwrap();
             let port = listener.local_addr().unwrap().port();
             let state = Arc::new(ConsoleState::new(Arc::clone(&budget), Watch::new(&budget)));
-            tokio::spawn(serve(listener, state, auth.clone(), stop.clone()));
+            tokio::spawn(serve(listener, 128, state, auth.clone(), stop.clone()));
             let status = async |path: &str, credentials: &str| {
                 let mut socket = tokio::net::TcpStream::connect(("127.0.0.1", port)).await.unwrap();
                 let head = format!("GET {path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n{credentials}\r\n");

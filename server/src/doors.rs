@@ -4,6 +4,7 @@
 
 use crate::config::Listen;
 use anyhow::{Context, Result, anyhow, bail};
+use olly_compat_clickhouse::connections::refusing;
 use olly_env::{DiskError, Env};
 use olly_types::{Code, Error, limits};
 use std::net::SocketAddr;
@@ -16,6 +17,8 @@ const FILES: u64 = 1024;
 /// How the process' file descriptors are shared out. What these leave is for the log, manifests, spills and listeners.
 pub struct Descriptors {
     pub connections: usize,
+    /// Connections of the console, and as many of the cluster listener: they must be there when clients have taken all of theirs.
+    pub pages: usize,
     pub part_files: u64,
 }
 
@@ -36,7 +39,13 @@ pub fn descriptors() -> Descriptors {
             "this process may open {files} files (ulimit -n), so it takes {room} client connections instead of {most}"
         );
     }
-    Descriptors { connections: room as usize, part_files: ((files - room) / 2).min(limits::OPEN_PART_FILES) }
+    let (connections, pages) = (room as usize, (files / 32).clamp(4, 128) as usize);
+    let sockets: usize = [connections, pages, pages].map(|places| places + refusing(places)).iter().sum();
+    Descriptors {
+        connections,
+        pages,
+        part_files: (files.saturating_sub(sockets as u64) / 2).min(limits::OPEN_PART_FILES),
+    }
 }
 
 /// Connections that wait to be taken.

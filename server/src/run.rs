@@ -103,13 +103,19 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     let watch = memory::Watch::new(&budget);
     let console_state = Arc::new(ConsoleState::new(Arc::clone(&budget), Arc::clone(&watch)));
     tasks.spawn(Arc::clone(&watch).keep(stop.clone()));
+    let descriptors = doors::descriptors();
     if let Some(listener) = open(console_door, &mut addresses, print)? {
-        tasks.spawn(console::serve(listener, Arc::clone(&console_state), config.auth.clone(), stop.clone()));
+        tasks.spawn(console::serve(
+            listener,
+            descriptors.pages,
+            Arc::clone(&console_state),
+            config.auth.clone(),
+            stop.clone(),
+        ));
     }
 
     let spill = config.data.join("tmp").join("spill");
     let memtable_bytes = config.memtable;
-    let descriptors = doors::descriptors();
     let part_files = OpenFiles::new(descriptors.part_files);
     let shards = ShardOptions { memtable_bytes, files: Arc::clone(&part_files), ..ShardOptions::new(&budget) };
     let flushes = shards.flushes.clone();
@@ -232,7 +238,13 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         tasks.spawn(web::serve("otlp-http", listener, otlp.http_router(), Speaks::Http, connections, stop.clone()));
     }
     if let Some(listener) = open(cluster_door, &mut addresses, print)? {
-        tasks.spawn(console::serve_identity(listener, node.identity(), config.auth.clone(), stop.clone()));
+        tasks.spawn(console::serve_identity(
+            listener,
+            descriptors.pages,
+            node.identity(),
+            config.auth.clone(),
+            stop.clone(),
+        ));
     }
     let metrics = node.metrics();
     tracing::info!(sink = metrics.wal_sink, direct = metrics.wal_direct, "write-ahead log");

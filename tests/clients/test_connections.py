@@ -341,3 +341,19 @@ def test_queries_that_take_all_places_can_be_seen_and_killed(server):
         server.query("KILL QUERY WHERE query_id LIKE 'paused%'")
         until(lambda: server.query(running, fmt="TSV") == "0\n")
     server.query("DROP TABLE default.paused")
+
+
+def test_connections_leave_the_log_its_descriptors(own):
+    server = own(prefix=["prlimit", "--nofile=256:256", "--"]).start()
+    client = server.client(database="default")
+    client.query("CREATE TABLE t (s String) ENGINE = MergeTree ORDER BY ()")
+    held = [connect(server, name, b"") for name in ("otlp-http", "console") for _ in range(200)]
+    try:
+        # More than a segment of the log.
+        for _ in range(8):
+            client.query("INSERT INTO t SELECT randomString(10000) FROM numbers(1000)")
+        assert client.query("SELECT count() FROM t") == "8000\n"
+    finally:
+        for sock in held:
+            sock.close()
+    assert not [line for line in server.log if "Too many open files" in line]

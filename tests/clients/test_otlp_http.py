@@ -14,6 +14,7 @@ from opentelemetry.proto.collector.logs.v1.logs_service_pb2 import ExportLogsSer
 from opentelemetry.proto.collector.metrics.v1.metrics_service_pb2 import ExportMetricsServiceRequest
 
 from lib.server import QueryError
+from lib.wait import until
 
 CURL = os.environ.get("OLLY_CURL") or "curl"
 
@@ -366,3 +367,19 @@ def test_the_time_may_get_a_zone(own, service):
     server.query("ALTER TABLE otel_logs MODIFY COLUMN Timestamp DateTime64(9, 'UTC')")
     send_bodies(server, service, "b")
     assert server.query("SELECT Body, toTypeName(Timestamp) FROM otel_logs ORDER BY Body", fmt="TSVRaw") == "".join(f"{body}\tDateTime64(9, 'UTC')\n" for body in "ab")
+
+
+@pytest.mark.parametrize("broken,mended", [("ALTER TABLE otel_logs RENAME COLUMN Body TO Text", "ALTER TABLE otel_logs RENAME COLUMN Text TO Body"),
+                                           ("ALTER TABLE otel_logs DROP COLUMN SeverityText", "RENAME TABLE otel_logs TO earlier"),
+                                           ("DETACH TABLE otel_logs PERMANENTLY", "ATTACH TABLE otel_logs")], ids=["renamed", "dropped", "detached"])
+def test_senders_keep_their_rows_while_the_table_does_not_fit(own, service, broken, mended):
+    server = own().start()
+    server.query(broken)
+    server.kill()
+    server.start()
+    body = logs(service, time.time_ns()).SerializeToString()
+    assert post(server, "/v1/logs", body)[0] == 503
+    until(lambda: any("refused OTLP" in line and "otel_logs" in line for line in server.log), what="a line in the log")
+    server.query(mended)
+    assert post(server, "/v1/logs", body)[0] == 200
+    assert count(server, service) == 1

@@ -1,4 +1,4 @@
-//! Lines of the node's log about requests that no retry will mend: their senders may show nobody what is wrong.
+//! Lines of the node's log about requests that no retry alone will mend: their senders may show nobody what is wrong.
 
 use super::failure::Failure;
 use super::service::OtlpService;
@@ -35,7 +35,7 @@ impl OtlpService {
     /// Counts a refused request, and says in the log what is wrong with it.
     pub(super) fn refused(&self, signal: Signal, peer: Option<SocketAddr>, failure: &Failure) {
         self.inner.metrics.ended(signal, failure.outcome);
-        if !matches!(failure.outcome, Outcome::Malformed | Outcome::TooLarge) {
+        if !matches!(failure.outcome, Outcome::Malformed | Outcome::TooLarge | Outcome::Failed) {
             return;
         }
         if let Some(passed) = self.inner.refusals.next(self.inner.clock.now().0) {
