@@ -360,6 +360,9 @@ impl TableDef {
     }
 }
 
+/// The longest retention that is added to a DateTime, which ends in 2106: a sum beyond that wraps into the past, and its row would go.
+const NARROW_RETENTION: i64 = 30 * 365 * 86_400;
+
 /// `TTL` as the exporter writes it.
 fn ttl_text(column: &str, seconds: i64) -> String {
     let (unit, n) = match seconds {
@@ -368,7 +371,9 @@ fn ttl_text(column: &str, seconds: i64) -> String {
         s if s % 60 == 0 => ("Minute", s / 60),
         s => ("Second", s),
     };
-    format!("toDateTime({column}) + toInterval{unit}({n})")
+    let time =
+        if seconds > NARROW_RETENTION { format!("toDateTime64({column}, 0)") } else { format!("toDateTime({column})") };
+    format!("{time} + toInterval{unit}({n})")
 }
 
 /// A table's UUID, the same in every cluster: a hash of the name in the form of version 8 (RFC 9562).
@@ -380,7 +385,10 @@ fn uuid_of(name: &str) -> u128 {
 
 /// A default table with the retention of `wanted`; None where it has been given that already, or was made by hand.
 fn retained(present: &TableSchema, wanted: TableSchema) -> Option<TableSchema> {
-    if present.uuid != wanted.uuid || present.retention == wanted.retention {
+    // Earlier versions added any retention to a DateTime.
+    let narrow = wanted.ttl_text.replace("toDateTime64(", "toDateTime(").replace(", 0)", ")");
+    let wraps = narrow != wanted.ttl_text && narrow == present.ttl_text;
+    if present.uuid != wanted.uuid || present.retention == wanted.retention && !wraps {
         return None;
     }
     let ttl = Ttl { column: present.event_time?, seconds: wanted.ttl?.seconds };
@@ -462,6 +470,15 @@ mod tests {
         assert_eq!((seconds(&kept), &kept.ttl_text), ((900, Some(60)), &earlier.ttl_text));
         assert!(retained(&kept, of(60)).is_none());
         assert_eq!(seconds(&retained(&kept, of(120)).unwrap()), (120, Some(120)));
+    }
+
+    #[test]
+    fn a_retention_that_an_earlier_version_let_wrap_is_written_anew() {
+        let wanted = || LOGS.schema(&Retention { logs: 36_500 * 86_400, ..Default::default() }).unwrap();
+        let earlier = TableSchema { ttl_text: "toDateTime(Timestamp) + toIntervalDay(36500)".into(), ..wanted() };
+        let anew = retained(&earlier, wanted()).unwrap();
+        assert_eq!(anew.ttl_text, "toDateTime64(Timestamp, 0) + toIntervalDay(36500)");
+        assert!(retained(&anew, wanted()).is_none());
     }
 
     #[test]

@@ -80,6 +80,10 @@ pub fn check_folder(env: &Env) -> Result<CheckReport> {
             continue;
         }
         let found = olly_storage::check::check_group(env, &dir);
+        let before = report.damage.len();
+        if let Some(other) = found.group.filter(|group| *group != id) {
+            report.damage.push(format!("{} at byte 0: expected group {id}, got {other}", found.manifest));
+        }
         if !found.manifest.is_empty()
             && let Some(index) = purged.filter(|index| **index >= found.through)
         {
@@ -88,6 +92,7 @@ pub fn check_folder(env: &Env) -> Result<CheckReport> {
                 "{manifest}: it ends before entry {needed}, but the log is purged up to {index}: the manifest has lost its end"
             ));
         }
+        let is_refused = report.damage.len() > before;
         for f in &found.findings {
             let told = if f.unread { &mut report.unread } else { &mut report.damage };
             told.push(format!("{} at byte {}: {}", f.file, f.offset, f.message));
@@ -105,7 +110,11 @@ pub fn check_folder(env: &Env) -> Result<CheckReport> {
                 Err(e) => report.damage.push(format!("{}: {e}", found.manifest)),
             }
         }
-        let next = if found.missing == 0 { "the next start removes it" } else { "kept as long as a part is missing" };
+        let next = match found.missing {
+            _ if is_refused => "kept as long as the manifest is refused",
+            0 => "the next start removes it",
+            _ => "kept as long as a part is missing",
+        };
         let orphan = |name: &String| format!("{name} is named by nothing; {next}");
         report.notes.extend(found.orphans.iter().map(orphan));
         let looked_at = format!("group {id}: {} parts, {} pages, {} rows", found.parts, found.pages, found.rows);

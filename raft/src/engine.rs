@@ -30,8 +30,8 @@ use crate::types::Raft;
 use crate::workers::Workers;
 use openraft::storage::RaftStateMachine as _;
 
-/// What opens the store of a data group: (environment, folder, group).
-pub(crate) type OpenStore = dyn Fn(&Env, &str, GroupId) -> Result<Arc<dyn Store>> + Send + Sync;
+/// What opens the store of a data group: (environment, folder, group, the last entry that its log has purged).
+pub(crate) type OpenStore = dyn Fn(&Env, &str, GroupId, Option<u64>) -> Result<Arc<dyn Store>> + Send + Sync;
 
 /// How an engine runs; the node uses threads, deterministic tests none.
 pub(crate) struct Setup {
@@ -124,7 +124,8 @@ impl Engine {
         let catalog = opener.group(&identity, GroupId::CATALOG, Part::Catalog(machine)).await?;
         let mut data = Vec::new();
         for id in (1..=identity.data_groups).map(GroupId) {
-            let store = (setup.open_store)(env, &group_dir(id), id)?;
+            let purged = found.groups.get(&id.0).and_then(|g| g.purged.as_ref()).map(|(index, _)| *index);
+            let store = (setup.open_store)(env, &group_dir(id), id, purged)?;
             data.push(opener.group(&identity, id, Part::Data(store)).await?);
         }
         let gate = Gate::new(Arc::clone(&wal), Arc::clone(&env.disk), poison.clone(), &setup.options);

@@ -24,7 +24,9 @@ const FETCH_BYTES: usize = 1 << 20;
 
 /// What opens the shards of a node; they share one set of budgets and one cache.
 pub(crate) fn opener(shards: ShardOptions) -> Arc<OpenStore> {
-    Arc::new(move |env, dir, group| Ok(Arc::new(ShardStore::open(env, dir, group, shards.clone())?) as Arc<dyn Store>))
+    Arc::new(move |env, dir, group, purged| {
+        Ok(Arc::new(ShardStore::open(env, dir, group, purged, shards.clone())?) as Arc<dyn Store>)
+    })
 }
 
 /// The last snapshot, and what it pins.
@@ -42,8 +44,14 @@ pub(crate) struct ShardStore {
 }
 
 impl ShardStore {
-    pub(crate) fn open(env: &Env, dir: &str, group: GroupId, options: ShardOptions) -> Result<ShardStore> {
-        let shard = Shard::open(env, dir, group, options).map_err(error)?;
+    pub(crate) fn open(
+        env: &Env,
+        dir: &str,
+        group: GroupId,
+        purged: Option<u64>,
+        options: ShardOptions,
+    ) -> Result<ShardStore> {
+        let shard = Shard::open_behind(env, dir, group, purged, options).map_err(error)?;
         Ok(ShardStore { shard, current: Mutex::new(None) })
     }
 }

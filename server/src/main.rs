@@ -21,6 +21,7 @@ use clap::{Parser, Subcommand};
 use config::{Config, ServerArgs};
 use std::path::PathBuf;
 use std::process::ExitCode;
+use tracing_subscriber::filter::{EnvFilter, LevelFilter};
 
 /// OllyStack: logs, metrics and traces in one store, queried with ClickHouse SQL.
 #[derive(Parser)]
@@ -107,10 +108,18 @@ fn block_on(future: impl Future<Output = Result<ExitCode>>) -> Result<ExitCode> 
 }
 
 fn log() {
-    let filter = tracing_subscriber::EnvFilter::try_from_env("OLLYSTACK_LOG")
-        .unwrap_or_else(|_| tracing_subscriber::EnvFilter::new("info,openraft=warn,openraft::core::raft_core=error"));
+    let given = std::env::var("OLLYSTACK_LOG").ok().filter(|text| !text.is_empty());
+    // A word that is no level would be taken for the one module that may speak: even errors would go untold.
+    let has_levels =
+        |text: &&str| text.split(',').all(|part| part.contains('=') || part.parse::<LevelFilter>().is_ok());
+    let filter = given.as_deref().filter(has_levels).and_then(|text| EnvFilter::try_new(text).ok());
+    let unknown = given.filter(|_| filter.is_none());
+    let filter = filter.unwrap_or_else(|| EnvFilter::new("info,openraft=warn,openraft::core::raft_core=error"));
     let ansi = std::io::IsTerminal::is_terminal(&std::io::stderr());
     tracing_subscriber::fmt().with_env_filter(filter).with_ansi(ansi).with_writer(std::io::stderr).init();
+    if let Some(text) = unknown {
+        tracing::warn!("OLLYSTACK_LOG is '{text}', which is none of error, warn, info, debug and trace; info holds");
+    }
 }
 
 async fn server(args: ServerArgs) -> Result<ExitCode> {

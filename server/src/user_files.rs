@@ -38,8 +38,10 @@ impl UserFiles {
         let path = self.0.join(within);
         // Links count as what they lead to; of what is new the folder that is there does, and a link to nothing could be to anywhere.
         let mut within = path.ancestors().take_while(|part| part.starts_with(&self.0));
+        // The folder itself may be a link, to another disk.
+        let root = self.0.canonicalize().unwrap_or_else(|_| self.0.clone());
         match within.find_map(|part| part.canonicalize().ok()) {
-            Some(known) if !known.starts_with(&self.0) => Err(outside()),
+            Some(known) if !known.starts_with(&root) => Err(outside()),
             _ if path.is_symlink() && !path.exists() => Err(outside()),
             // Who opens a pipe waits for its other end.
             _ if path.metadata().is_ok_and(|found| !found.is_file() && !found.is_dir()) => {
@@ -61,10 +63,16 @@ impl Files for UserFiles {
             Err(e) if e.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
             entries => entries.map_err(|e| failed(&path, &e))?,
         };
+        let way = path.ancestors().take_while(|part| part.starts_with(&self.0));
+        let way: Vec<PathBuf> = way.filter_map(|part| part.canonicalize().ok()).collect();
         let mut names = Vec::new();
         for entry in entries {
             let entry = entry.map_err(|e| failed(&path, &e))?;
             let folder = entry.path().is_dir();
+            // By a link back to a folder on the way here, `**` would find the same files again and again.
+            if folder && entry.path().canonicalize().is_ok_and(|to| way.contains(&to)) {
+                continue;
+            }
             if let Ok(name) = entry.file_name().into_string() {
                 names.push(if folder { name + "/" } else { name });
             }

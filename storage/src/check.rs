@@ -10,6 +10,7 @@ use crate::part::hash::{self, RowsHash};
 use crate::part::reader::{Holds, PartReader};
 use crate::part::writer::file_name;
 use olly_env::{Env, disk};
+use olly_types::GroupId;
 use olly_types::budget::Budget;
 use std::fmt::Write as _;
 use std::sync::Arc;
@@ -35,7 +36,9 @@ pub struct Report {
     /// First log index that the manifest still needs; 0 where it could not be read.
     pub through: u64,
     pub findings: Vec<Finding>,
-    /// Files that nothing names. The next start removes them, if every part that is named is there.
+    /// The group that the manifest is of; None where it could not be read.
+    pub group: Option<GroupId>,
+    /// Part files that nothing names. The next start removes them, if every part that is named is there.
     pub orphans: Vec<String>,
     /// Part files that are named and not there.
     pub missing: u64,
@@ -79,6 +82,7 @@ pub fn check_group(env: &Env, dir: &str) -> Report {
         report.add(f, dir);
     }
     report.through = state.through;
+    report.group = Some(state.group);
     report.membership = state.memberships.iter().rev().find(|(p, _)| p.index.0 < state.through).map(|m| m.1.clone());
     let parts_dir = disk::join(dir, "parts");
     let present: Vec<String> = match env.disk.list(&parts_dir) {
@@ -141,7 +145,7 @@ pub fn check_group(env: &Env, dir: &str) -> Report {
     if let Some(e) = lost_end {
         report.add(e, &manifest);
     }
-    let orphans = present.iter().filter(|n| !known.contains(n));
+    let orphans = present.iter().filter(|n| !known.contains(n) && (n.ends_with(".part") || n.ends_with(".incoming")));
     report.orphans = orphans.map(|n| disk::join(&parts_dir, n)).collect();
     report.manifest = manifest;
     report

@@ -181,6 +181,35 @@ def test_truncate_takes_a_lost_part_and_leaves_those_that_are_detached(own):
     assert check(server.data)[0] == 0
 
 
+def test_a_partition_is_not_told_to_be_whole_beside_a_lost_part(own):
+    server = own().start()
+    server.query("CREATE TABLE a (n UInt8) ENGINE = MergeTree PARTITION BY n ORDER BY n")
+    server.query("INSERT INTO a VALUES (1), (2)")
+    server.query("ALTER TABLE a DETACH PARTITION 1")
+    lost = list(server.data.glob("groups/*/parts/*.part"))
+    server.query("INSERT INTO a VALUES (3), (4)")
+    server.query("DELETE FROM a WHERE n = 0")  # Flushes them.
+    assert server.stop() == 0
+    put_aside = [path.rename(path.with_suffix(".damaged")) for path in lost]
+    server.start()
+    assert len(put_aside) == 2 and all(path.exists() for path in put_aside)
+    for command in ("ATTACH PARTITION 1", "DROP PARTITION 2", "DETACH PARTITION 2", "DROP PARTITION 3"):
+        error = refused(server, f"ALTER TABLE a {command}")
+        assert error.code == 246 and "is lost" in error.body, error.body
+    ((name, passed, _),) = server.client().rows("CHECK TABLE a PARTITION 2", check_query_single_value_result=0)
+    assert not passed
+    server.query(f"ALTER TABLE a DROP PART '{name}'")
+    assert server.query("SELECT * FROM a") == "4\n"
+
+
+def test_folders_of_groups_that_are_swapped_are_found(stopped):
+    groups = stopped.data / "groups"
+    for old, new in ("1x", "21", "x2"):
+        (groups / old).rename(groups / new)
+    code, told = check(stopped.data)
+    assert code == 1 and "expected group 1, got 2" in told, told
+
+
 def test_a_damaged_page_costs_the_queries_that_read_it(stopped):
     part = a_part(stopped, "a")
     content = bytearray(part.read_bytes())

@@ -160,3 +160,15 @@ def test_a_reader_that_goes_away_is_no_error(own):
 
 def test_a_wrong_command_line_has_a_code_of_its_own():
     assert [run(*arguments).returncode for arguments in (["server"], ["server", "--dta", "x"], ["server", "--data", "x", "--memory", "lots"])] == [2, 2, 2]
+
+
+def test_a_word_that_is_no_level_does_not_silence_the_log(own):
+    server = own(env={"OLLYSTACK_LOG": "warning"}).start()
+    assert "OLLYSTACK_LOG is 'warning'" in "".join(server.log)
+
+
+def test_a_retention_beyond_2106_keeps_its_rows(own):
+    server = own("--retention-logs", "36500d").start()
+    server.query("INSERT INTO otel_logs (Timestamp) VALUES (now())")
+    server.query("OPTIMIZE TABLE otel_logs FINAL")
+    assert server.query("SELECT count() FROM otel_logs") == "1\n"

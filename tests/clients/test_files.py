@@ -105,6 +105,16 @@ def test_links_lead_to_no_file_outside(db, server, tmp_path):
         link.unlink()
 
 
+def test_the_folder_may_be_a_link_and_links_back_are_not_followed_round(own, tmp_path):
+    server = own().start()
+    volume = tmp_path / "volume"
+    volume.mkdir()
+    (volume / "a.csv").write_text("1\n")
+    (volume / "again").symlink_to(".")
+    (server.data / "user_files").symlink_to(volume)
+    assert server.query("SELECT * FROM file('**/*.csv')") == "1\n"
+
+
 def given(server, name, data):
     """`file` of a column of numbers that somebody has put there."""
     (server.data / "user_files").mkdir(exist_ok=True)

@@ -44,7 +44,9 @@ pub(super) fn check(
         let parts = env.shared.snapshots.parts().into_iter();
         // Of a part with rows of several tenants all are told what is damaged.
         let own = parts.filter(|p| p.table == table.id && p.tenant.is_none_or(|t| t == tenant));
-        let own: Vec<_> = own.filter(|p| which.has(&p.partition, p.id)).collect();
+        // Nobody knows the partition of one that is lost.
+        let by_name = matches!(which, Partitions::Part(_));
+        let own: Vec<_> = own.filter(|p| p.lost && !by_name || which.has(&p.partition, p.id)).collect();
         // Of a small table those that ClickHouse would have, while nothing is damaged.
         let mut shown = env.shown_parts(table.id).filter(|_| table.engine.is_merge_tree());
         shown.iter_mut().for_each(|parts| parts.retain(|p| p.is_meant(&which)));

@@ -202,7 +202,19 @@ fn change(env: &Arc<QueryEnv>, table: &TableSchema, partition: &ast::Partition, 
         PartitionChange::Attach => parts.attached(tenant, table.id, &which),
         PartitionChange::DropDetached => parts.dropped_detached(tenant, table.id, &which),
     }
-    Ok(())
+    if matches!(named, Partitions::All | Partitions::Part(_)) { Ok(()) } else { none_lost(env, table, live) }
+}
+
+/// 246 where the table has a lost part, among its `live` or its detached ones: nobody knows whether that is of a partition.
+fn none_lost(env: &QueryEnv, table: &TableSchema, live: bool) -> Result<()> {
+    let parts = if live { env.shared.snapshots.parts() } else { env.shared.snapshots.detached_parts() };
+    let Some(part) = parts.iter().find(|p| p.table == table.id && p.lost) else { return Ok(()) };
+    let (name, rows, detached) = (part.id, part.rows, if live { "" } else { " DETACHED" });
+    let text = format!(
+        "It is done with the parts that can be read, but part {name} of {rows} rows is lost and may be of this partition: put its file \
+         back and do it again, or give it up with DROP{detached} PART '{name}' (docs/operate/damage.md)"
+    );
+    Err(Error::new(Code::CorruptedData, text))
 }
 
 /// Refuses to take partitions away that are larger than `max_partition_size_to_drop` (0: no limit). The caller has not settled the table.

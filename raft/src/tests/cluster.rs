@@ -292,7 +292,7 @@ fn run(open_store: Arc<OpenStore>) {
 
 #[test]
 fn four_replicas_of_the_model_agree() {
-    run(Arc::new(|env, dir, _| Ok(Arc::new(Model::open(env, dir)?) as Arc<dyn Store>)));
+    run(Arc::new(|env, dir, _, _| Ok(Arc::new(Model::open(env, dir)?) as Arc<dyn Store>)));
 }
 
 #[test]

@@ -201,6 +201,8 @@ fn a_file_that_is_gone_is_found() {
             match open(&damaged).await {
                 Err(e) => {
                     assert!(!path.ends_with(".part") && named(std::slice::from_ref(&e.message)), "{path} is gone: {e}");
+                    let parts = |disk: &SimDisk| disk.files().iter().filter(|f| f.ends_with(".part")).count();
+                    assert_eq!(parts(&damaged), parts(&disk), "{path} is gone, and a start has removed parts");
                     refused += 1;
                 }
                 // One part that is lost keeps no node from starting: who reads its table is told.

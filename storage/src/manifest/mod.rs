@@ -168,10 +168,20 @@ fn read(bytes: &[u8], number: u64, path: &str) -> Result<(State, u64, u64)> {
 }
 
 impl Manifest {
-    /// Opens the group's manifest, or makes one for a new group.
-    pub fn open(env_disk: &Arc<dyn Disk>, dir: &str, group: olly_types::GroupId) -> Result<Manifest> {
+    /// Opens the group's manifest, or makes one for a new group. `purged`: the last entry that the log has no more. A manifest that
+    /// does not cover it is refused before anything is written: files that it does not name may be all that is left of their rows.
+    pub fn open(
+        env_disk: &Arc<dyn Disk>,
+        dir: &str,
+        group: olly_types::GroupId,
+        purged: Option<u64>,
+    ) -> Result<Manifest> {
+        let wanted = |purged: u64| format!("a manifest with the entries up to {purged}, which the log has purged");
         let current = disk::join(dir, "CURRENT");
         if !env_disk.exists(&current)? {
+            if let Some(purged) = purged {
+                return Err(Error::damaged(wanted(purged), "no such file").at(&current, 0));
+            }
             // A crash before the first CURRENT leaves at most files that nothing names.
             let state = State { group, ..State::default() };
             let mut manifest = Manifest::start(env_disk, dir, 1, state)?;
@@ -184,6 +194,10 @@ impl Manifest {
         let (state, end, base) = read(&bytes, number, &path)?;
         if state.group != group {
             return Err(Error::damaged(format!("group {group}"), state.group.to_string()).at(&path, 0));
+        }
+        if let Some(purged) = purged.filter(|purged| *purged >= state.through) {
+            let got = format!("one that has lost its end before entry {}", state.through);
+            return Err(Error::damaged(wanted(purged), got).at(&path, end));
         }
         let file = env_disk.open(&path, Open::WRITE)?;
         let (disk, dir) = (Arc::clone(env_disk), dir.to_string());
@@ -490,7 +504,7 @@ mod tests {
             let sim = SimDisk::new();
             let disk: Arc<dyn Disk> = Arc::new(sim.clone());
             disk.create_dir_all("g").unwrap();
-            let mut manifest = Manifest::open(&disk, "g", GroupId(1)).unwrap();
+            let mut manifest = Manifest::open(&disk, "g", GroupId(1), None).unwrap();
             sim.set_fault(Some(Fault::enospc(sim.counts().mutations + at)));
             match manifest.commit(vec![large.clone()]) {
                 Err(e) if e.is_fatal() => stopped += 1,

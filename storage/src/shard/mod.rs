@@ -72,9 +72,20 @@ impl Shard {
     /// Opens the group's folder (made when missing): reads the manifest, opens its parts, removes files that nothing names.
     /// What the manifest does not cover is then replayed from the log: entries after [`Shard::applied`].
     pub fn open(env: &Env, dir: &str, group: GroupId, options: ShardOptions) -> Result<Arc<Shard>> {
+        Shard::open_behind(env, dir, group, None, options)
+    }
+
+    /// The same where the log has purged the entries up to `purged`: a manifest that lacks any of them is damage, and all files stay.
+    pub fn open_behind(
+        env: &Env,
+        dir: &str,
+        group: GroupId,
+        purged: Option<u64>,
+        options: ShardOptions,
+    ) -> Result<Arc<Shard>> {
         let parts_dir = disk::join(dir, "parts");
         disk::create_dir_durably(&*env.disk, &parts_dir)?;
-        let manifest = Manifest::open(&env.disk, dir, group)?;
+        let manifest = Manifest::open(&env.disk, dir, group, purged)?;
         let present: Vec<String> = env.disk.list(&parts_dir)?.into_iter().map(|e| e.name).collect();
         let (path, end) = (manifest.path(), manifest.bytes());
         let inner = Inner::of_state(&manifest.state, |id| {
@@ -89,7 +100,8 @@ impl Shard {
         // Where a file is gone, one that nothing names may have its rows.
         let whole = known.iter().all(|name| present.contains(name));
         for name in present.iter().filter(|name| !known.contains(*name)) {
-            if whole || !name.ends_with(".part") {
+            // What somebody has put beside the parts, such as a damaged one under another name, is theirs.
+            if name.ends_with(".incoming") || whole && name.ends_with(".part") {
                 env.disk.remove(&disk::join(&parts_dir, name))?;
             }
         }
@@ -206,9 +218,9 @@ impl Shard {
         let busy = inner.busy(table);
         let parts = inner.tables.get(&table).into_iter().flat_map(|t| t.parts.values());
         let own = parts.filter(|p| which.has(&p.reader.footer.partition_text, p.entry.id)).map(|p| p.entry.id);
-        // Nobody knows the partition of a part that is lost: it goes with all of them.
-        let whole = inner.tables.get(&table).filter(|_| *which == Partitions::All);
-        let lost = whole.into_iter().flat_map(|t| t.lost.keys().copied());
+        // Nobody knows the partition of a part that is lost: it goes with all of them, or by its name.
+        let known = inner.tables.get(&table).filter(|_| matches!(which, Partitions::All | Partitions::Part(_)));
+        let lost = known.into_iter().flat_map(|t| t.lost.keys().copied()).filter(|id| which.has("", *id));
         let (taken, free): (Vec<PartId>, Vec<PartId>) = own.chain(lost).partition(|id| busy.contains(id));
         let flushes = |j: &Job| j.table == table && matches!(j.kind, JobKind::Flush { .. }) && j.index <= until.0;
         (free, !taken.is_empty() || inner.jobs.iter().any(flushes))

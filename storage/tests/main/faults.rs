@@ -408,6 +408,28 @@ fn a_manifest_that_lost_its_end_is_named_and_not_the_part_that_it_still_names() 
     }
 }
 
+#[test]
+fn a_manifest_that_lacks_what_the_log_has_purged_costs_no_file() {
+    let (disk, table, shard) = four_parts();
+    let before = disk.peek("groups/1/MANIFEST-1").unwrap().len();
+    shard.apply(at(9), &entry(0, 9, write(&table, None, &rows(400..500)))).unwrap();
+    shard.apply(at(10), &entry(0, 10, Command::Flush { table: table.id })).unwrap();
+    run_all(&shard);
+    drop(shard);
+    let opened = || Shard::open_behind(&env(&disk), "groups/1", GroupId(1), Some(10), options()).map(drop);
+    opened().unwrap();
+    let refused = |named: &str| {
+        let state = || (disk.files(), disk.peek("groups/1/MANIFEST-1"));
+        let found = state();
+        assert!(matches!(opened(), Err(Error::Corrupt { file, .. }) if file == named), "{named}");
+        assert!(state() == found, "{named}: files were changed");
+    };
+    disk.open("groups/1/MANIFEST-1", olly_env::Open::WRITE).unwrap().set_len(before as u64 + 5).unwrap();
+    refused("groups/1/MANIFEST-1");
+    disk.remove("groups/1/CURRENT").unwrap();
+    refused("groups/1/CURRENT");
+}
+
 /// A log with two parts of the first table, `4-0` and `6-0`, and then `more`. A row of a third stays in memory, so that each start
 /// replays all of it.
 fn held_back(more: Vec<Command>) -> Vec<Entry> {
