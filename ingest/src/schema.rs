@@ -340,24 +340,42 @@ impl TableDef {
                 format!("Table {DATABASE}.{} does not exist or is detached, so OTLP has no target", self.name),
             )
         })?;
-        let unfit = |why: String| {
+        let ids = self.ids_in(&schema, self.types()?).map_err(|why| {
             let mend = "Change it back, or rename it: the next request makes a new one";
             Error::retry(Code::NoSuchColumnInTable, format!("Table {DATABASE}.{} {why}. {mend}", self.name))
-        };
+        })?;
+        Ok((schema, ids))
+    }
+
+    /// Ids of the columns in a table, or why OTLP cannot fill it. `types`: of [`TableDef::types`].
+    fn ids_in(&self, schema: &TableSchema, types: &[Type]) -> std::result::Result<Vec<ColumnId>, String> {
         let mut ids = Vec::new();
-        for (column, ty) in self.all_columns().zip(self.types()?) {
+        for (column, ty) in self.all_columns().zip(types) {
             let fits = |c: &ColumnDef| ty.is_stored_as(&c.ty) || ty == c.kept_type();
             let found = schema.column_named(column.name).filter(|c| fits(c) && c.is_stored());
-            let found = found.ok_or_else(|| unfit(format!("has no stored column {} of type {ty}", column.name)))?;
-            ids.push(found.id);
+            ids.push(found.ok_or_else(|| format!("has no stored column {} of type {ty}", column.name))?.id);
         }
         // Rows without a key's value would lie in a partition that is not theirs.
         let keys = schema.sort_key.iter().chain(&schema.partition_key).filter(|id| !ids.contains(id));
         if let Some(key) = keys.filter_map(|id| schema.column(*id)).next() {
-            return Err(unfit(format!("has the key {}, which OTLP does not give", key.name)));
+            return Err(format!("has the key {}, which OTLP does not give", key.name));
         }
-        Ok((schema, ids))
+        Ok(ids)
     }
+}
+
+/// Refuses (524) a new definition for a table that OTLP fills, if it could not fill that one. Who made the table does not matter; one
+/// that only has the name, with other columns or keys, is left to its owner.
+pub fn check_alter(table: &TableSchema, next: &TableSchema) -> Result<()> {
+    let named = TABLES.iter().copied().find(|def| &*table.database == DATABASE && &*table.name == def.name);
+    let Some(def) = named else { return Ok(()) };
+    let types = def.types()?;
+    if let (Ok(_), Err(why)) = (def.ids_in(table, types), def.ids_in(next, types)) {
+        let mend = "Add a column beside it, or rename the table first: the next request makes a new one";
+        let text = format!("OTLP fills {DATABASE}.{}, and cannot fill a table that {why}. {mend}", def.name);
+        return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
+    }
+    Ok(())
 }
 
 /// The longest retention that is added to a DateTime, which ends in 2106: a sum beyond that wraps into the past, and its row would go.

@@ -161,7 +161,7 @@ pub fn traces(request: &ExportTraceServiceRequest) -> Expected {
                 }
                 let status = r.status.clone().unwrap_or_default();
                 let kinds = ["Unspecified", "Internal", "Server", "Client", "Producer", "Consumer", ""];
-                let duration = r.end_time_unix_nano.saturating_sub(r.start_time_unix_nano);
+                let duration = if r.start_time_unix_nano == 0 { 0 } else { r.end_time_unix_nano.saturating_sub(start) };
                 out.extend(row([
                     ("Timestamp", Value::Int(start as i64)),
                     ("TraceId", trace),

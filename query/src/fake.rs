@@ -452,6 +452,7 @@ pub fn engine_with(
             kernel: "Linux".into(),
             disk: crate::engine::Disk(Arc::new(|| crate::engine::Space { free: 1 << 30, total: 2 << 30 })),
             files: None,
+            check_alter: None,
         },
     })
 }

@@ -116,7 +116,9 @@ fn log() {
     let unknown = given.filter(|_| filter.is_none());
     let filter = filter.unwrap_or_else(|| EnvFilter::new("info,openraft=warn,openraft::core::raft_core=error"));
     let ansi = std::io::IsTerminal::is_terminal(&std::io::stderr());
-    tracing_subscriber::fmt().with_env_filter(filter).with_ansi(ansi).with_writer(std::io::stderr).init();
+    // A line that cannot be written (a full disk, a pipe without a reader) is lost. To tell of that, again on standard error, is a panic.
+    let lines = tracing_subscriber::fmt().log_internal_errors(false);
+    lines.with_env_filter(filter).with_ansi(ansi).with_writer(std::io::stderr).init();
     if let Some(text) = unknown {
         tracing::warn!("OLLYSTACK_LOG is '{text}', which is none of error, warn, info, debug and trace; info holds");
     }
@@ -136,8 +138,10 @@ async fn server(args: ServerArgs) -> Result<ExitCode> {
     }
     let mut terminate = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate())?;
     let mut interrupt = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::interrupt())?;
+    // Not dropped at a signal: that would wait for the node's jobs, and hear no second one.
+    let mut starting = std::pin::pin!(run::start(&config, true));
     let running = tokio::select! {
-        running = run::start(&config, true) => running?,
+        running = &mut starting => running?,
         // Nothing is acknowledged yet; a recovery that was left begins anew.
         _ = terminate.recv() => std::process::exit(0),
         _ = interrupt.recv() => std::process::exit(0),

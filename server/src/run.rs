@@ -160,6 +160,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     let disk = olly_env::real::total_space(&config.data).unwrap_or(0);
     let disk_node = Arc::clone(&node);
     let system = system::Tables::new(Arc::clone(&log), move || gauges(&metrics_node.metrics(), &metrics_budget, disk));
+    let takes_otlp = grpc_door.is_some() || otlp_door.is_some();
     let shared = Shared {
         catalog: node.catalog(),
         proposer: node.proposer(),
@@ -186,6 +187,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
             kernel: kernel().into(),
             disk: Disk(Arc::new(move || Space { free: disk_node.metrics().disk_free_bytes, total: disk })),
             files: Some(UserFiles::of(&config.data)),
+            check_alter: if takes_otlp { Some(olly_ingest::schema::check_alter) } else { None },
         },
     };
     let engine = Engine::new(shared);

@@ -298,6 +298,9 @@ def test_a_body_that_never_fits_is_refused_before_it_is_decoded(own):
     server = own("--memory", "256MiB").start()
     status, body, _ = post_otlp(server, b"\0" * (30 * MIB))
     assert status == 413 and b"memory" in body, (status, body)
+    # No step of these asks for more than requests may hold, but all steps together do.
+    assert post_otlp(server, b"\0" * (20 * MIB))[0] == 413
+    assert post_otlp(server, gzip.compress(b"\0" * (70 * MIB), 1), **{"Content-Encoding": "gzip"})[0] == 413
     assert serves(server)
 
 

@@ -12,6 +12,7 @@ import grpc
 import pytest
 from opentelemetry.proto.collector.logs.v1.logs_service_pb2 import ExportLogsServiceRequest, ExportLogsServiceResponse
 from opentelemetry.proto.collector.metrics.v1.metrics_service_pb2 import ExportMetricsServiceRequest
+from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest, ExportTraceServiceResponse
 
 from lib.server import QueryError
 from lib.wait import until
@@ -369,12 +370,73 @@ def test_the_time_may_get_a_zone(own, service):
     assert server.query("SELECT Body, toTypeName(Timestamp) FROM otel_logs ORDER BY Body", fmt="TSVRaw") == "".join(f"{body}\tDateTime64(9, 'UTC')\n" for body in "ab")
 
 
-@pytest.mark.parametrize("broken,mended", [("ALTER TABLE otel_logs RENAME COLUMN Body TO Text", "ALTER TABLE otel_logs RENAME COLUMN Text TO Body"),
-                                           ("ALTER TABLE otel_logs DROP COLUMN SeverityText", "RENAME TABLE otel_logs TO earlier"),
-                                           ("DETACH TABLE otel_logs PERMANENTLY", "ATTACH TABLE otel_logs")], ids=["renamed", "dropped", "detached"])
-def test_senders_keep_their_rows_while_the_table_does_not_fit(own, service, broken, mended):
+def test_an_alter_that_would_stop_a_signal_is_refused(own, service):
     server = own().start()
-    server.query(broken)
+    for command, column in [("DROP COLUMN SeverityText", "SeverityText"), ("RENAME COLUMN Body TO Text", "Body"), ("ADD COLUMN more UInt8, MODIFY COLUMN TraceFlags UInt32", "TraceFlags")]:
+        with pytest.raises(QueryError, match=f"Code: 524.*OTLP fills default.otel_logs.* column {column} of type"):
+            server.query(f"ALTER TABLE otel_logs {command}")
+    for command in ("ADD COLUMN more UInt8", "MODIFY COLUMN more UInt16", "DROP COLUMN more", "CLEAR COLUMN EventName"):
+        server.query(f"ALTER TABLE otel_logs {command}")
+    send_bodies(server, service, "a")
+    assert count(server, service) == 1
+    # One that only has the name is its owner's.
+    server.query("DROP TABLE otel_logs")
+    server.query("CREATE TABLE otel_logs (Timestamp DateTime64(9), Body String) ENGINE = MergeTree ORDER BY Timestamp")
+    server.query("ALTER TABLE otel_logs DROP COLUMN Body")
+
+
+def send_spans(server, *spans):
+    """Each is (the byte of its trace, name, start, end); answers how many were rejected."""
+    request = ExportTraceServiceRequest()
+    scope = request.resource_spans.add().scope_spans.add()
+    for trace, name, start, end in spans:
+        scope.spans.add(trace_id=bytes([trace]) * 16, span_id=b"12345678", name=name, start_time_unix_nano=start, end_time_unix_nano=end)
+    status, answer, _ = post(server, "/v1/traces", request.SerializeToString())
+    assert status == 200, answer
+    return ExportTraceServiceResponse.FromString(answer).partial_success.rejected_spans
+
+
+def test_a_span_without_a_start_has_no_duration(server, service):
+    assert send_spans(server, (0xD7, service, 0, time.time_ns())) == 0
+    assert server.query(f"SELECT Duration FROM default.otel_traces WHERE SpanName = '{service}'") == "0\n"
+
+
+def test_the_times_of_traces_are_those_of_the_spans_that_a_check_lets_in(own):
+    server, now = own().start(), int(time.time())
+    server.query("ALTER TABLE otel_traces ADD CONSTRAINT c CHECK SpanName != 'no'")
+    span = lambda trace, name, ago: (trace, name, (now - ago) * 10**9, now * 10**9)
+    assert send_spans(server, span(1, "no", 2 * 86400), span(1, "a", 9), span(1, "b", 5), span(1, "no", 1), span(2, "no", 3), span(3, "c", 4)) == 3
+    assert send_spans(server, span(4, "no", 0)) == 1
+    times = f"SELECT left(TraceId, 2), {now} - toUInt32(Start), {now} - toUInt32(End) FROM otel_traces_trace_id_ts"
+    assert server.query(f"{times} ORDER BY TraceId") == "01\t9\t5\n03\t4\t4\n"
+    assert server.query(f"{times} WHERE toDate(Start) = toDate(toDateTime({now - 9})) AND TraceId LIKE '01%'") == "01\t9\t5\n"
+
+
+def test_a_view_may_fill_a_table_that_the_same_request_fills(own):
+    server, request = own().start(), ExportMetricsServiceRequest()
+    server.query("CREATE MATERIALIZED VIEW copies TO otel_metrics_gauge AS SELECT 'copy' AS MetricName, TimeUnix, Value FROM otel_metrics_sum")
+    metrics = request.resource_metrics.add().scope_metrics.add().metrics
+    # Of one name, so that they are in one group.
+    metrics.add(name="m").sum.data_points.add(time_unix_nano=time.time_ns(), as_double=1)
+    metrics.add(name="m").gauge.data_points.add(time_unix_nano=time.time_ns(), as_double=2)
+    assert post(server, "/v1/metrics", request.SerializeToString())[0] == 200
+    assert server.query("SELECT MetricName, Value FROM otel_metrics_gauge ORDER BY Value") == "copy\t1\nm\t2\n"
+
+
+UNFIT = {
+    "renamed": ("RENAME TABLE otel_logs TO t; ALTER TABLE t RENAME COLUMN Body TO Text; RENAME TABLE t TO otel_logs", "ALTER TABLE otel_logs RENAME COLUMN Text TO Body"),
+    "dropped": ("RENAME TABLE otel_logs TO t; ALTER TABLE t DROP COLUMN SeverityText; RENAME TABLE t TO otel_logs", "RENAME TABLE otel_logs TO earlier"),
+    "detached": ("DETACH TABLE otel_logs PERMANENTLY", "ATTACH TABLE otel_logs"),
+    "a view's": ("CREATE TABLE otel_logs_copy (Body String) ENGINE = MergeTree ORDER BY Body; CREATE MATERIALIZED VIEW v TO otel_logs_copy AS SELECT Body FROM otel_logs; "
+                 "DETACH TABLE otel_logs_copy PERMANENTLY", "ATTACH TABLE otel_logs_copy"),
+}
+
+
+@pytest.mark.parametrize("case", UNFIT)
+def test_senders_keep_their_rows_while_the_table_does_not_fit(own, service, case):
+    server, (broken, mended) = own().start(), UNFIT[case]
+    for statement in broken.split("; "):
+        server.query(statement)
     server.kill()
     server.start()
     body = logs(service, time.time_ns()).SerializeToString()

@@ -91,6 +91,12 @@ def test_a_second_signal_ends_it_at_once(own, second):
     assert server.query("SELECT count() FROM load.t") == "0\n"
 
 
+def test_a_log_that_cannot_be_written_stops_nothing(own):
+    server = own(prefix=["sh", "-c", 'exec "$@" 2>/dev/full', "sh"]).start()
+    assert server.query("SELECT 1") == "1\n"
+    assert stop(server)[0] == 0
+
+
 def test_a_signal_while_it_starts(own):
     """A node with much to recover is told to stop before it listens."""
     server = own("--memory", "512MiB").start()

@@ -113,12 +113,16 @@ pub struct BlocksMemory<'m> {
 
 impl BlocksMemory<'_> {
     fn take(&mut self, bytes: u64) -> std::result::Result<(), DecodeError> {
-        let (more, own) = (bytes.saturating_sub(self.spare), self.held.bytes());
+        let more = bytes.saturating_sub(self.spare);
         self.spare = self.spare.saturating_sub(bytes);
-        // Whether another try is worth it depends on all that the request needs.
-        let whole = |e: Exceeded| Exceeded { requested: own + more, used: e.used.saturating_sub(own), ..e };
-        self.held.grow(more).map_err(whole).map_err(DecodeError::Memory)
+        hold_more(self.held, more).map_err(DecodeError::Memory)
     }
+}
+
+/// Adds to the memory of a request. A refusal tells all that the request needs: on that it depends whether another try is worth it.
+pub(crate) fn hold_more(held: &mut Reservation, more: u64) -> std::result::Result<(), Exceeded> {
+    let own = held.bytes();
+    held.grow(more).map_err(|e| Exceeded { requested: own.saturating_add(more), used: e.used.saturating_sub(own), ..e })
 }
 
 /// The open block of every group.

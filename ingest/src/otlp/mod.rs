@@ -13,6 +13,7 @@ mod reject;
 mod traces;
 mod wire;
 
+pub(crate) use blocks::hold_more;
 pub use blocks::{Block, Decoded, Frame, TableRows, request_id};
 pub use json::{Ignored, to_protobuf as json_to_protobuf};
 pub use reject::{Reason, Rejections};

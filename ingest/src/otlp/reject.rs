@@ -2,7 +2,7 @@
 
 use super::wire::Malformed;
 use olly_types::port::Violation;
-use olly_types::text::Civil;
+use olly_types::text::{DateTimeOutput, Zone, write_datetime};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
@@ -131,10 +131,10 @@ impl Rejections {
                 let _ = write!(out, "{}{n} rejected: {}", if out.is_empty() { "" } else { "; " }, reason.text());
             }
             if let Some(nanos) = self.times.get(reason as usize).copied().flatten() {
-                let Civil { year, month, day, hour, minute, second } =
-                    Civil::from_seconds(nanos.div_euclid(1_000_000_000));
-                let time = format!("{year}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02} UTC");
-                let _ = write!(out, " (the first has {nanos} nanoseconds since 1970: {time})");
+                let mut time = Vec::new();
+                write_datetime(nanos.div_euclid(1_000_000_000), Zone::Utc, DateTimeOutput::Simple, &mut time);
+                let time = String::from_utf8_lossy(&time);
+                let _ = write!(out, " (the first has {nanos} nanoseconds since 1970: {time} UTC)");
             }
             for constraint in self.constraints.iter().filter(|_| reason == Reason::Constraint) {
                 let _ = write!(out, " ({constraint})");

@@ -281,8 +281,9 @@ impl Spans {
         self.name.push(record.name);
         self.kind.push(kind_name(record.kind));
         self.attributes.push(&scratch.attributes);
-        // A span that ended before it started (clocks, or no end at all) has no duration.
-        self.duration.push(record.end.saturating_sub(record.start).max(0) as u64);
+        // A span without a start has no duration, nor has one that ended before it started (clocks, or no end at all).
+        let duration = if record.start == 0 { 0 } else { record.end.saturating_sub(record.start) };
+        self.duration.push(duration.max(0) as u64);
         self.status_code.push(status_name(record.status_code));
         self.status_message.push(record.status_message);
         if !scratch.events.is_empty() {

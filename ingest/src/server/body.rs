@@ -4,6 +4,7 @@
 //! before more than one chunk beyond it is produced.
 
 use super::failure::Failure;
+use crate::otlp::hold_more;
 use axum::body::Body;
 use bytes::{Bytes, BytesMut};
 use http::StatusCode;
@@ -85,7 +86,8 @@ pub async fn read(
             return Err(too_large());
         }
         if length > reservation.bytes() {
-            reservation.resize((2 * length).min(expected).max(length))?;
+            let more = (2 * length).min(expected).max(length) - reservation.bytes();
+            hold_more(&mut reservation, more)?;
         }
         if first.is_empty() && rest.is_empty() {
             first = data;
@@ -124,7 +126,7 @@ fn expand(mut from: impl Read, name: &str, packed: usize, reservation: &mut Rese
     loop {
         // Growing by half keeps copies few and the reservation close to what is used.
         let room = CHUNK.max(out.len() / 2).max(packed.min(CHUNK));
-        reservation.grow(room as u64)?;
+        hold_more(reservation, room as u64)?;
         out.try_reserve_exact(room).map_err(|_| Failure::overloaded("no memory for the body"))?;
         let wanted = out.len() + room;
         let read = from

@@ -120,6 +120,8 @@ impl From<Error> for Failure {
                 Failure::overloaded(e.to_string())
             }
             (Class::Retry | Class::Fatal, _) => Failure::unavailable(e.to_string()),
+            // Dropped a moment ago, or a view's table that is away: the sender is not at fault, and keeps its rows.
+            (Class::Reject, Code::UnknownTable) => Failure::unavailable(e.to_string()),
             (Class::Reject, Code::LogicalError) => Failure {
                 outcome: Outcome::Failed,
                 ..Failure::malformed(e.to_string()).with(StatusCode::INTERNAL_SERVER_ERROR, tonic::Code::Internal)

@@ -7,7 +7,7 @@ use super::failure::Failure;
 use super::refusals::Refusals;
 use crate::auth::Authenticator;
 use crate::counters::{IngestMetrics, Outcome};
-use crate::otlp::{self, Frame, Ignored, Rejections, Signal};
+use crate::otlp::{self, Frame, Ignored, Rejections, Signal, hold_more};
 use crate::schema::{self, Retention, ensure_schema};
 use bytes::Bytes;
 use olly_types::budget::{Budget, Reservation};
@@ -162,7 +162,12 @@ impl OtlpService {
             work()?
         } else {
             let permit = Arc::clone(&self.inner.decoders).acquire_owned().await;
-            let _permit = permit.map_err(|_| Failure::overloaded("the server is stopping"))?;
+            let permit = permit.map_err(|_| Failure::overloaded("the server is stopping"))?;
+            // The place goes with the work, which runs on when its sender has gone.
+            let work = move || {
+                let _permit = permit;
+                work()
+            };
             tokio::task::spawn_blocking(work)
                 .await
                 .map_err(|e| Failure::from(Error::new(Code::LogicalError, e.to_string())))??
@@ -179,11 +184,7 @@ impl OtlpService {
         held.resize(keep)?;
         let mut outcome = Outcome::Stored;
         if !writes.is_empty() {
-            let written = self.inner.proposer.write(writes, Patience::Short).await.map_err(|e| match e.code {
-                // Dropped a moment ago: it is there when the sender comes back.
-                Code::UnknownTable => Error::retry(e.code, e.message),
-                _ => e,
-            })?;
+            let written = self.inner.proposer.write(writes, Patience::Short).await?;
             if written.iter().all(|w| *w == Written::Duplicate) {
                 outcome = Outcome::Duplicate;
             }
@@ -224,7 +225,7 @@ impl Inner {
             Syntax::Protobuf => (body, Ignored::default()),
             Syntax::Json => {
                 let before = held.bytes();
-                held.grow((body.len() as u64).saturating_mul(JSON_FACTOR))?;
+                hold_more(held, (body.len() as u64).saturating_mul(JSON_FACTOR))?;
                 let (bytes, ignored) = otlp::json_to_protobuf(signal, body)?;
                 transcoded = bytes;
                 held.resize(before + transcoded.len() as u64)?;
@@ -232,7 +233,7 @@ impl Inner {
             }
         };
         let reserved = (message.len() as u64).saturating_mul(DECODE_FACTOR);
-        held.grow(reserved)?;
+        hold_more(held, reserved)?;
         let decoded = otlp::decode_within(signal, message, &frame, held, reserved)?;
         let accepted = Accepted { rows: decoded.accepted, rejections: decoded.rejections.clone(), ignored };
         let id = otlp::request_id(tenant.tenant, signal.name(), body);

@@ -178,6 +178,9 @@ fn define(env: &Arc<QueryEnv>, database: Option<&str>, name: &str, commands: &[&
             list_mutation(env, &table, commands, &[]);
             return Ok(());
         }
+        if let Some(check) = env.shared.facts.check_alter {
+            check(&table, &next)?;
+        }
         let next = TableSchema { version: olly_types::SchemaVersion(table.version.0 + 1), ..next };
         for command in commands {
             if let AlterCommand::DropColumn { column, .. } = command {

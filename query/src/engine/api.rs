@@ -2,11 +2,12 @@
 //!
 //! Invariant: no protocol, format or listener is named here; blocks are named, typed Arrow carriers.
 
-use super::{ProcessList, QueryCounters, QueryGuard, Session};
+use super::{Disk, ProcessList, QueryCounters, QueryGuard, Session};
 use crate::expr::CancelToken;
 use arrow::array::{Array, ArrayRef, BooleanArray, BooleanBufferBuilder};
 use async_trait::async_trait;
 use olly_types::budget::{Budget, Reservation};
+use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, Result, Type, UnixNanos};
 use std::collections::HashMap;
 use std::ops::Range;
@@ -452,35 +453,6 @@ pub struct Shared {
     pub facts: Facts,
 }
 
-/// Tells how much room the disk of the data folder has.
-#[derive(Clone)]
-pub struct Disk(pub Arc<dyn Fn() -> Space + Send + Sync>);
-
-/// Bytes of a disk.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Space {
-    pub free: u64,
-    pub total: u64,
-}
-
-impl Disk {
-    pub fn space(&self) -> Space {
-        (self.0)()
-    }
-}
-
-impl Default for Disk {
-    fn default() -> Disk {
-        Disk(Arc::new(Space::default))
-    }
-}
-
-impl std::fmt::Debug for Disk {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        self.space().fmt(f)
-    }
-}
-
 impl Facts {
     /// What a tenant is told: the disk's room tells of others' load, the kernel's version how the machine may be attacked, and files are
     /// no tenant's, so the operator sees them alone.
@@ -509,6 +481,8 @@ pub struct Facts {
     pub disk: Disk,
     /// Where `file('name')` looks; None: nowhere.
     pub files: Option<Arc<dyn super::files::Files>>,
+    /// Given a table and what an ALTER would make of it: refuses what would stop those who fill it without SQL.
+    pub check_alter: Option<fn(&TableSchema, &TableSchema) -> Result<()>>,
 }
 
 /// Receives one record per finished query.

@@ -4,6 +4,7 @@ mod again;
 pub mod api;
 mod cached;
 pub mod dictionaries;
+mod disk;
 pub mod execute;
 mod explain;
 pub mod files;
@@ -19,6 +20,7 @@ pub mod tenant;
 mod texts;
 
 pub use api::*;
+pub use disk::{Disk, Space};
 pub(crate) use explain::explain_text;
 pub use mutations::{Mutation, Mutations};
 pub use parts::{Came, Copied, ShownPart, ShownParts, partition_id, partition_id_of, time_column};

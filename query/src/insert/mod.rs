@@ -17,6 +17,7 @@ mod routing;
 mod statement;
 mod structure;
 mod temporary;
+mod trace_times;
 mod values;
 mod views;
 mod write;

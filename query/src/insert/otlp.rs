@@ -4,6 +4,7 @@
 //! Invariant: a table that is as OTLP made it costs nothing here.
 
 use super::complete::Completer;
+use super::trace_times;
 use super::views::{are_followed, weigh, with_views};
 use super::write::stored;
 use crate::engine::Engine;
@@ -50,15 +51,26 @@ fn altered_table(catalog: &dyn CatalogView, section: &Section) -> Option<Arc<Tab
     (has_checks || table.stored_columns().count() != section.batch.columns.len()).then_some(table)
 }
 
+pub(super) fn altered_meanwhile(table: &TableSchema) -> Error {
+    Error::retry(Code::Aborted, format!("Table {} was altered while the request was read", table.table_ref()))
+}
+
 fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>) -> Result<Completed> {
     let (mut completers, mut violations) = (HashMap::new(), Vec::new());
     for block in &mut blocks {
         let room = limits::REQUEST_BODY_BYTES.saturating_sub(block.bytes) / block.sections.len().max(1) as u64;
+        // What a CHECK has left of a section, for the one behind it.
+        let mut left: Option<(Arc<TableSchema>, Batch)> = None;
         for section in &mut block.sections {
+            if let Some(spans) = left.take() {
+                trace_times::narrow(&*env.shared.catalog, section, &spans)?;
+                if section.batch.rows == 0 {
+                    continue;
+                }
+            }
             let Some(table) = altered_table(&*env.shared.catalog, section) else { continue };
             if table.version != section.schema_version {
-                let text = format!("Table {} was altered while the request was read", table.table_ref());
-                return Err(Error::retry(Code::Aborted, text));
+                return Err(altered_meanwhile(&table));
             }
             // All sections of a table's version have the same columns.
             let is_missing = |c: &ColumnDef| section.batch.column(c.id).is_none();
@@ -77,7 +89,9 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>) -> Result<Complet
                     checked
                 }
             };
-            violations.extend(completion.apply(&mut section.batch)?);
+            let violated = completion.apply(&mut section.batch)?;
+            left = (!violated.is_empty()).then(|| (table, section.batch.clone()));
+            violations.extend(violated);
         }
         weigh(block)?;
     }

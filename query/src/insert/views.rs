@@ -113,8 +113,9 @@ fn with_rows_of_views(
     began: Option<&Began>,
 ) -> Result<WriteBlock> {
     let catalog = Arc::clone(&env.shared.catalog);
-    // OTLP fills some tables itself as views would.
-    let given: Vec<TableId> = block.sections.iter().map(|s| s.table).filter(|_| fronts.is_empty()).collect();
+    // OTLP brings the rows of this table behind the spans, as the exporter's view would make them.
+    let is_given = |id: &TableId| catalog.table_by_id(*id).is_some_and(|t| &*t.name == super::trace_times::TABLE);
+    let given = block.sections.iter().skip(1).map(|s| s.table).find(is_given);
     let came = |section| Came { section, from: Vec::new(), fronts: fronts.to_vec() };
     let mut all: Vec<Came> = std::mem::take(&mut block.sections).into_iter().map(came).collect();
     let ignores = env.settings.bool_or("materialized_views_ignore_errors", false)?;
@@ -147,7 +148,7 @@ fn with_rows_of_views(
                 let text = format!("Dependencies of the table {} are cyclic: {}", source.table_ref(), view.table_ref());
                 return Err(Error::new(Code::TooDeepRecursion, text));
             }
-            if given.contains(&target.id) {
+            if given == Some(target.id) {
                 continue;
             }
             let told =
