@@ -259,6 +259,16 @@ pub static TABLES: [&TableDef; 8] =
     [&LOGS, &TRACES, &TRACE_ID_TS, &GAUGE, &SUM, &HISTOGRAM, &EXPONENTIAL_HISTOGRAM, &SUMMARY];
 
 impl TableDef {
+    /// For how many seconds after their own time the table of this name keeps rows. None where its TTL does not say, as one by another
+    /// column.
+    pub(crate) fn kept(&self, table: &TableSchema) -> Option<i64> {
+        let ttl = table.ttl.as_ref()?;
+        let column = table.column(ttl.column)?;
+        // As the exporter's `TimestampTime`.
+        let copy = format!("toDateTime({})", self.event_time);
+        (*column.name == *self.event_time || column.default.as_deref() == Some(copy.as_str())).then_some(ttl.seconds)
+    }
+
     /// Visible, then hidden columns.
     pub fn all_columns(&self) -> impl Iterator<Item = &'static Column> {
         self.columns.iter().flat_map(|part| part.iter()).chain(self.hidden)

@@ -105,8 +105,15 @@ impl Engine {
 
     async fn propose_needs(&self, group: &Arc<Group>, pressure: bool) -> Result<()> {
         let held = Held { room: Some(self.gate.room()), short: self.gate.is_short(), ..group.held(pressure) };
+        // Read first: what is found to have expired before the wait ends may have done so by a TTL that is no more.
+        let expiry_waits = self.expiry_waits.load(Ordering::SeqCst);
         let commands = group.data()?.store.needs(held, group.now());
         for command in commands {
+            if let Command::DropParts { table, .. } = &command
+                && (expiry_waits || group.data()?.store.keeps_expired(*table))
+            {
+                continue;
+            }
             // Asked for before a mutation wanted the parts to stay.
             if let Command::Merge { table, .. } | Command::DropParts { table, .. } = &command
                 && group.data()?.store.standing(*table, &[]).settled

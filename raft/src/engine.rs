@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use olly_env::{Env, disk};
 use olly_types::catalog::CatalogCommand;
@@ -77,6 +77,8 @@ pub(crate) struct Engine {
     pub(crate) mutations: Mutex<BTreeMap<TableId, Arc<tokio::sync::Mutex<()>>>>,
     /// Whether all groups have one voter: this node.
     pub(crate) lone: bool,
+    /// See [`Options::expiry_waits`].
+    pub(crate) expiry_waits: AtomicBool,
     _lock: Box<dyn olly_env::disk::LockGuard>,
 }
 
@@ -132,6 +134,7 @@ impl Engine {
         gate.look_at_disk(false)?;
         Ok(Engine {
             identity,
+            expiry_waits: AtomicBool::new(setup.options.expiry_waits),
             options: setup.options,
             wal,
             poison,

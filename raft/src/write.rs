@@ -221,6 +221,15 @@ impl Proposer for Ports {
         self.detached(async move { engine.run_move(group, moved).await }).await
     }
 
+    fn keep_expired(&self, table: TableId, keep: bool) -> Result<()> {
+        self.engine.data.iter().filter_map(|g| g.data.as_ref()).for_each(|d| d.store.keep_expired(table, keep));
+        Ok(())
+    }
+
+    fn keeps_expired(&self, table: TableId) -> bool {
+        self.engine.data.iter().filter_map(|g| g.data.as_ref()).any(|d| d.store.keeps_expired(table))
+    }
+
     fn admission(&self) -> Result<()> {
         self.engine.gate.admission()
     }

@@ -120,7 +120,8 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     let shards = ShardOptions { memtable_bytes, files: Arc::clone(&part_files), ..ShardOptions::new(&budget) };
     let flushes = shards.flushes.clone();
     watch.stays(Arc::clone(&shards.memtables), flushes.clone());
-    let options = Options { budget: Arc::clone(&budget), shards: Some(shards), ..Options::default() };
+    let options =
+        Options { budget: Arc::clone(&budget), shards: Some(shards), expiry_waits: true, ..Options::default() };
     let began = std::time::Instant::now();
     let node_env = env.clone();
     let refused = |e: Error| doors::not_opened(&config.data, &e);
@@ -138,6 +139,8 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         Err(e) if e.code == Code::NotEnoughSpace => tracing::warn!(error = %e, "default tables are missing"),
         made => made.map_err(|e| anyhow!("{e}"))?,
     }
+    // Not earlier: the retention of the last start would take rows that this one's keeps.
+    node.begin_expiry();
 
     olly_query::ddl::create::drop_unfinished(&*node.proposer(), &*node.catalog()).await.map_err(|e| anyhow!("{e}"))?;
 

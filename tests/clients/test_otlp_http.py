@@ -299,6 +299,56 @@ def test_a_ttl_that_was_not_applied_holds_for_what_comes_later(own, service):
     assert server.query("SELECT Body FROM otel_logs") == "before\n"
 
 
+def test_a_longer_retention_holds_before_anything_expires(own):
+    server = own("--retention-logs", "1h", "--retention-traces", "1h", "--retention-metrics", "1h").start()
+    server.query("SYSTEM STOP TTL MERGES")
+    # The last table that gets its retention.
+    server.query("INSERT INTO otel_metrics_summary (TimeUnix) SELECT now() - 7200")
+    server.query("ALTER TABLE otel_metrics_summary DELETE WHERE Count = 7")
+    server.stop()
+    server.flags = [flag.replace("1h", "30d") for flag in server.flags]
+    server.start()
+    expired(server, "witness", "t + INTERVAL 1 DAY")
+    until(lambda: server.query("SELECT count() FROM witness") == "0\n", what="the first drop")
+    assert server.query("SELECT count() FROM otel_metrics_summary") == "1\n"
+
+
+def expired(server, name, ttl, stopped=False):
+    """A table with one part, whose row is of 2020."""
+    server.query(f"CREATE TABLE {name} (k UInt8, t DateTime) ENGINE = MergeTree ORDER BY k TTL {ttl}")
+    if stopped:
+        server.query(f"SYSTEM STOP TTL MERGES {name}")
+    server.query(f"INSERT INTO {name} VALUES (1, '2020-01-01 00:00:00')")
+    server.query(f"ALTER TABLE {name} DELETE WHERE k = 7")
+
+
+def test_parts_go_by_the_usual_forms_of_a_ttl_unless_that_is_stopped(own):
+    server = own().start()
+    rows = lambda name: int(server.query(f"SELECT count() FROM {name}"))
+    expired(server, "stopped", "t + INTERVAL 1 DAY", stopped=True)
+    stay = ["toDate(t) + 36500", "t + 2000000000", "t + INTERVAL 1 DAY WHERE k = 2, t + INTERVAL 80 YEAR"]
+    go = ["t + 60", "toDate(t) + 30", "toStartOfHour(t) + INTERVAL 1 DAY", "t + INTERVAL 1 HOUR RECOMPRESS CODEC(ZSTD), t + INTERVAL 1 DAY"]
+    for n, ttl in enumerate(stay + go):
+        expired(server, f"t{n}", ttl)
+    left = lambda: [rows(f"t{n}") for n in range(len(stay + go))]
+    until(lambda: left() == [1] * len(stay) + [0] * len(go), what="the drops")
+    assert rows("stopped") == 1
+    server.query("SYSTEM START TTL MERGES stopped")
+    until(lambda: rows("stopped") == 0, what="the drop")
+
+
+def test_rows_are_too_old_by_their_own_time_and_table_alone(own, service):
+    server = own().start()
+    hour_ago = time.time_ns() - 3600 * 10**9
+    server.query("ALTER TABLE otel_logs ADD COLUMN Until DateTime DEFAULT toDateTime(Timestamp) + INTERVAL 90 DAY")
+    server.query("ALTER TABLE otel_logs MODIFY TTL Until")
+    assert post(server, "/v1/logs", logs(service, hour_ago).SerializeToString())[:2] == (200, b"")
+    server.query("ALTER TABLE otel_metrics_gauge MODIFY TTL toDateTime(TimeUnix) + INTERVAL 1 MINUTE")
+    request = ExportMetricsServiceRequest()
+    request.resource_metrics.add().scope_metrics.add().metrics.add(name="m").sum.data_points.add(time_unix_nano=hour_ago, as_int=1)
+    assert post(server, "/v1/metrics", request.SerializeToString())[:2] == (200, b"")
+
+
 def send_bodies(server, service, *bodies):
     request = logs(service, *[time.time_ns()] * len(bodies))
     for record, body in zip(request.resource_logs[0].scope_logs[0].log_records, bodies):

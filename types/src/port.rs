@@ -162,6 +162,16 @@ pub trait Proposer: Send + Sync {
         Ok(())
     }
 
+    /// Sees to it that parts of a table stay although they have expired, until it is called with `false` or the next start.
+    fn keep_expired(&self, _table: TableId, _keep: bool) -> Result<()> {
+        Ok(())
+    }
+
+    /// What [`Proposer::keep_expired`] was last told of the table.
+    fn keeps_expired(&self, _table: TableId) -> bool {
+        false
+    }
+
     /// Whether a write would be refused now (full disk, overload, merge debt), and why. Called before a body is read.
     fn admission(&self) -> Result<()>;
 }

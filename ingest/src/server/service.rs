@@ -243,9 +243,12 @@ impl Inner {
 
     fn frame(&self, signal: Signal, tenant: &TenantCtx) -> Frame {
         let now = self.clock.now().0;
-        let table = signal.tables().first().and_then(|t| self.catalog.table(schema::DATABASE, t.name));
-        let ttl = table.and_then(|t| t.ttl.as_ref().map(|t| t.seconds));
-        let kept = ttl.map_or(i64::MAX, |seconds| seconds.saturating_mul(1_000_000_000));
+        // Too old is only what none of the signal's tables would keep.
+        let seconds = signal.tables().iter().map(|def| {
+            let table = self.catalog.table(schema::DATABASE, def.name);
+            table.and_then(|table| def.kept(&table)).unwrap_or(i64::MAX)
+        });
+        let kept = seconds.max().unwrap_or(i64::MAX).saturating_mul(1_000_000_000);
         Frame {
             tenant: tenant.tenant,
             groups: self.catalog.data_groups(),

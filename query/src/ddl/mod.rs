@@ -235,8 +235,17 @@ fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
             }
             Ok(Outcome::Done)
         }
-        // Parts expire as a whole, without a merge.
-        "STOP TTL MERGES" | "START TTL MERGES" => table().map(|_| Outcome::Done),
+        "STOP TTL MERGES" | "START TTL MERGES" => {
+            for named in table()?.map_or_else(|| env.shared.catalog.all_tables(), |table| vec![table]) {
+                let Ok(own) = mutate::changeable(env, &named) else { continue };
+                let told = env.shared.proposer.keep_expired(own.id, s.command == "STOP TTL MERGES");
+                // Without a name the tables are meant that the user may change.
+                if s.target.is_some() {
+                    told?;
+                }
+            }
+            Ok(Outcome::Done)
+        }
         // There are none: tables have one place each, and no node fetches parts of another.
         "STOP MOVES"
         | "START MOVES"

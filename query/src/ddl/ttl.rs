@@ -1,7 +1,7 @@
 //! TTL of a table: when its rows go.
 //!
-//! `time + interval` alone is what parts are dropped by, once all their rows may go. All that a TTL says besides (conditions, other
-//! expressions, several of them) holds when OPTIMIZE … FINAL, MATERIALIZE TTL or a change of the TTL looks at the rows.
+//! `time + interval` without a condition is what parts are dropped by, once all their rows may go. All that a TTL says besides
+//! (conditions, other expressions) holds when OPTIMIZE … FINAL, MATERIALIZE TTL or a change of the TTL looks at the rows.
 //!
 //! Invariant: a TTL that was not applied to the rows that were there takes none of them before the one that they were written under
 //! would have, since ClickHouse keeps with each part when its rows are to go.
@@ -102,7 +102,7 @@ pub(super) fn ttl(
             TtlAction::ToDisk(name) => place("disk", name)?,
             TtlAction::ToVolume(name) => place("volume", name)?,
             TtlAction::GroupBy { .. } => refuse(true, "TTL … GROUP BY")?,
-            TtlAction::Delete if elements.len() == 1 && e.filter.is_none() => {
+            TtlAction::Delete if e.filter.is_none() => {
                 dropped = by_time(&bound, &visible, columns);
             }
             TtlAction::Delete | TtlAction::Recompress(_) => {}
@@ -150,22 +150,22 @@ pub(super) fn follow(env: &Arc<QueryEnv>, t: &mut TableSchema) -> Result<()> {
     Ok(())
 }
 
-/// `column + interval`, `toDateTime(column) + interval`: by these parts are dropped.
+/// Functions of a time that give no later one, but for what [`delay_by_zone`] tells.
+const NO_LATER: [&str; 7] =
+    ["toDateTime", "toDate", "CAST", "toDateTime64", "toStartOfDay", "toStartOfHour", "toStartOfMinute"];
+
+/// `column + interval`, `toDateTime(column) + interval`, `column + 30`: by these parts are dropped.
 fn by_time(bound: &Expr, visible: &[(String, Type)], columns: &[ColumnDef]) -> Option<Ttl> {
     let (base, seconds) = match bound.call("plus") {
-        Some([base, interval]) => (base, interval_seconds(interval)?),
+        Some([base, interval]) => (base, interval_seconds(&base.ty, interval)?),
         _ => (bound, 0),
     };
     let column = match &base.kind {
         ExprKind::Column(i) => *i,
-        ExprKind::Call { function, args }
-            if matches!(function.name, "toDateTime" | "toDate" | "CAST" | "toDateTime64") =>
-        {
-            match args.first().map(|a| &a.kind) {
-                Some(ExprKind::Column(i)) => *i,
-                _ => return None,
-            }
-        }
+        ExprKind::Call { function, args } if NO_LATER.contains(&function.name) => match args.first().map(|a| &a.kind) {
+            Some(ExprKind::Column(i)) => *i,
+            _ => return None,
+        },
         _ => return None,
     };
     let (name, _) = visible.get(column)?;
@@ -192,8 +192,14 @@ fn delay_by_zone(time: &Expr, stored: &Type, interval: i64) -> i64 {
     }
 }
 
-fn interval_seconds(e: &Expr) -> Option<i64> {
+/// The seconds that `e` adds to a time of this type, at most.
+fn interval_seconds(time: &Type, e: &Expr) -> Option<i64> {
     use olly_types::ty::IntervalUnit::*;
+    if e.ty.is_integer() {
+        let unit = if matches!(time.base(), Type::Date | Type::Date32) { 86_400 } else { 1 };
+        let Some(Value::UInt(n)) = e.as_literal() else { return None };
+        return i64::try_from(*n).ok()?.checked_mul(unit);
+    }
     let (Type::Interval(unit), Some(Value::Int(n))) = (&e.ty, e.as_literal()) else { return None };
     let unit = match unit {
         Second => 1,

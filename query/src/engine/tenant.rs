@@ -371,6 +371,17 @@ impl Proposer for TenantView {
         self.proposer.move_parts(group, moved).await.map_err(|e| self.strip(e))
     }
 
+    fn keep_expired(&self, table: TableId, keep: bool) -> Result<()> {
+        if let Some(t) = self.table_by_id(table).filter(|t| self.is_shared(&t.database, &t.name)) {
+            return Err(self.denied("stop or start the TTL of", &t.database, &t.name));
+        }
+        self.proposer.keep_expired(table, keep)
+    }
+
+    fn keeps_expired(&self, table: TableId) -> bool {
+        self.proposer.keeps_expired(table)
+    }
+
     fn admission(&self) -> Result<()> {
         self.proposer.admission()
     }

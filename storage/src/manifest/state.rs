@@ -78,11 +78,11 @@ pub(crate) struct State {
     pub tables: BTreeMap<TableId, TableState>,
     /// Remembered requests of each table, in log order.
     pub ids: BTreeMap<TableId, VecDeque<IdEntry>>,
-    /// Requests of entries below this are decided: they were stored, but for those in `refused`.
+    /// Requests of entries below this are decided: they were stored, but for those in `passed_over`.
     pub decided: u64,
-    /// Duplicates among the requests of entries that may be replayed: (entry, request in it). With 0 for the request also
-    /// those of these entries whose command about parts is carried out or refused.
-    pub refused: Vec<(u64, u32)>,
+    /// What a replay passes over: duplicates among the requests, as (entry, request in it), and with 0 for the request the entries
+    /// whose command about parts is carried out or refused.
+    pub passed_over: Vec<(u64, u32)>,
     /// As earlier builds wrote it: of entries from `decided` on, `ids` has every request that was stored below this.
     pub ids_through: u64,
     pub positions: BTreeMap<(String, u32), u64>,
@@ -120,7 +120,7 @@ pub(crate) enum Op {
     Through(u64),
     /// So many ids of the table are gone, its oldest.
     ForgetIds(TableId, u64),
-    /// Requests of entries below this are decided; more of them that were refused.
+    /// Requests of entries below this are decided; more of [`State::passed_over`].
     Decided(u64, Vec<(u64, u32)>),
     /// A merge to be done.
     Merge(MergeEntry),
@@ -256,11 +256,11 @@ impl Op {
                 put_position(*p, out);
                 out.blob(blob);
             }
-            Op::Decided(n, refused) => {
+            Op::Decided(n, places) => {
                 out.u8(16);
                 out.u64(*n);
-                out.var(refused.len() as u64);
-                for (index, ordinal) in refused {
+                out.var(places.len() as u64);
+                for (index, ordinal) in places {
                     out.u64(*index);
                     out.u32(*ordinal);
                 }
@@ -316,8 +316,8 @@ impl Op {
             15 => Op::ForgetIds(TableId(get.u32()?), get.u64()?),
             16 => {
                 let (decided, n) = (get.u64()?, get.count(12)?);
-                let refused = (0..n).map(|_| Ok((get.u64()?, get.u32()?))).collect::<Result<_>>()?;
-                Op::Decided(decided, refused)
+                let places = (0..n).map(|_| Ok((get.u64()?, get.u32()?))).collect::<Result<_>>()?;
+                Op::Decided(decided, places)
             }
             17 => Op::Merge(MergeEntry {
                 table: TableId(get.u32()?),
@@ -420,9 +420,9 @@ impl State {
                     }
                 }
             }
-            Op::Decided(n, refused) => {
+            Op::Decided(n, places) => {
                 self.decided = n;
-                self.refused.extend(refused);
+                self.passed_over.extend(places);
             }
             Op::Merge(m) => {
                 self.merges.insert(m.index, m);
@@ -471,7 +471,7 @@ impl State {
         if self.ids_through > self.decided {
             ops.push(Op::IdsThrough(self.ids_through));
         }
-        ops.push(Op::Decided(self.decided, self.refused.clone()));
+        ops.push(Op::Decided(self.decided, self.passed_over.clone()));
         ops.extend(self.positions.iter().map(|((source, partition), offset)| {
             Op::Position(SourcePosition { source: source.clone(), partition: *partition, offset: *offset })
         }));
@@ -489,14 +489,14 @@ impl State {
         Some(LogPosition { index: LogIndex(index), ..*term })
     }
 
-    /// Leaderships, memberships and refused requests that entries from `through` on do not need are forgotten.
+    /// Leaderships, memberships and places to pass over that entries from `through` on do not need are forgotten.
     pub fn trim(&mut self) {
         let last = self.through.saturating_sub(1);
         let keep = self.terms.partition_point(|p| p.index.0 <= last).saturating_sub(1);
         self.terms.drain(..keep);
         let keep = self.memberships.partition_point(|(p, _)| p.index.0 <= last).saturating_sub(1);
         self.memberships.drain(..keep);
-        self.refused.retain(|(index, _)| *index >= self.through);
+        self.passed_over.retain(|(index, _)| *index >= self.through);
     }
 }
 

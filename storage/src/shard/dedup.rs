@@ -3,7 +3,7 @@
 //! Invariants: what is remembered is a function of the entries applied, whenever the manifest is written; replaying an entry
 //! gives the decision that was taken when it was first applied, wherever the replay starts.
 //!
-//! Commands about parts are remembered in the same way once they are carried out or refused: when they come again they are
+//! Commands about parts are remembered in the same way once they are carried out or refused: a replay passes over them, as over
 //! duplicates. Else they would meet the parts as later commands have left them.
 
 use crate::manifest::{IdEntry, Op, State};
@@ -11,6 +11,11 @@ use olly_types::{RequestId, TableId, limits};
 use std::collections::{BTreeMap, HashMap, HashSet, VecDeque};
 
 const WINDOW_NANOS: i64 = limits::DEDUPLICATION_SECONDS as i64 * 1_000_000_000;
+
+/// The place of an entry's command about parts. Such an entry has no requests, so that of the first is free.
+fn command_at(index: u64) -> (u64, u32) {
+    (index, 0)
+}
 
 /// The ids of a table, oldest first. They are numbered as they come.
 #[derive(Default)]
@@ -32,7 +37,7 @@ impl Window {
 pub(crate) struct Written {
     /// First number and end of each table's window.
     windows: Vec<(TableId, std::ops::Range<u64>)>,
-    refused: usize,
+    passed_over: usize,
 }
 
 #[derive(Default)]
@@ -40,11 +45,12 @@ pub(crate) struct Dedup {
     windows: BTreeMap<TableId, Window>,
     /// Entry and time of each id that is remembered.
     last: HashMap<(TableId, RequestId), (u64, i64)>,
-    /// Duplicates that the manifest does not have: (entry, request in it).
-    refused: Vec<(u64, u32)>,
-    /// Requests of entries below this were decided before the start: stored, but for the ones in `refused_before`.
+    /// What a replay must pass over and the manifest does not have: duplicates as (entry, request in it), and commands about parts
+    /// that are over ([`command_at`]).
+    passed_over: Vec<(u64, u32)>,
+    /// Requests of entries below this were decided before the start: stored, but for the ones in `passed_over_before`.
     decided: u64,
-    refused_before: HashSet<(u64, u32)>,
+    passed_over_before: HashSet<(u64, u32)>,
     /// The same as earlier manifests say it: requests of entries from `decided` on and below this were stored if listed.
     listed: u64,
     stored_before: HashSet<(u64, u32)>,
@@ -55,7 +61,7 @@ impl Dedup {
     pub fn restore(state: &State) -> Dedup {
         let mut d = Dedup {
             decided: state.decided,
-            refused_before: state.refused.iter().copied().collect(),
+            passed_over_before: state.passed_over.iter().copied().collect(),
             listed: state.ids_through,
             ..Dedup::default()
         };
@@ -79,19 +85,19 @@ impl Dedup {
 
     /// Whether the entry's command about parts was carried out or refused before the start. Earlier builds did not note it.
     pub fn is_over(&self, index: u64) -> bool {
-        self.refused_before.contains(&(index, 0))
+        self.passed_over_before.contains(&command_at(index))
     }
 
     /// The entry's command about parts has had no effect, and shall have none in a replay.
     pub fn pass_over(&mut self, index: u64) {
-        self.refused.push((index, 0));
+        self.passed_over.push(command_at(index));
     }
 
     /// Whether the request is new; if so it is remembered.
     pub fn accept(&mut self, e: IdEntry) -> bool {
         let place = (e.index, e.ordinal);
         if e.index < self.decided {
-            return !self.refused_before.contains(&place);
+            return !self.passed_over_before.contains(&place);
         }
         let duplicate = if e.index < self.listed {
             !self.stored_before.contains(&place)
@@ -100,7 +106,7 @@ impl Dedup {
             last.is_some_and(|(_, time)| e.time.saturating_sub(*time) <= WINDOW_NANOS)
         };
         if duplicate {
-            self.refused.push(place);
+            self.passed_over.push(place);
         } else if !self.is_replay(e.index) {
             self.last.insert((e.table, e.id), (e.index, e.time));
             let window = self.windows.entry(e.table).or_default();
@@ -172,9 +178,9 @@ impl Dedup {
         if !fresh.is_empty() {
             ops.push(Op::Ids(fresh));
         }
-        let refused = self.refused.iter().copied().chain(done.map(|index| (index, 0)));
-        ops.push(Op::Decided(applied.max(self.decided), refused.collect()));
-        (ops, Written { windows, refused: self.refused.len() })
+        let passed_over = self.passed_over.iter().copied().chain(done.map(command_at));
+        ops.push(Op::Decided(applied.max(self.decided), passed_over.collect()));
+        (ops, Written { windows, passed_over: self.passed_over.len() })
     }
 
     /// The manifest has what [`Dedup::ops`] gave.
@@ -187,7 +193,7 @@ impl Dedup {
                 }
             }
         }
-        self.refused.drain(..written.refused.min(self.refused.len()));
+        self.passed_over.drain(..written.passed_over.min(self.passed_over.len()));
     }
 
     /// Ids remembered of the table with the most.

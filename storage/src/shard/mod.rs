@@ -33,7 +33,7 @@ use olly_types::partition::Partitions;
 use olly_types::port::{ColumnSize, PartInfo};
 use olly_types::{GroupId, LogIndex, PartId, SchemaVersion, TableId, TableSchema, TenantId, UnixNanos};
 use parking_lot::{Condvar, Mutex, MutexGuard};
-use std::collections::HashMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, Ordering};
 use std::sync::{Arc, Weak};
 
@@ -56,7 +56,9 @@ pub struct Shard {
     /// Told when a job has ended.
     ended: Condvar,
     /// Parts that are gone, and whose files somebody may still read.
-    doomed: Mutex<HashMap<PartId, (Arc<Doom>, Weak<PartReader>)>>,
+    doomed: Mutex<BTreeMap<PartId, (Arc<Doom>, Weak<PartReader>)>>,
+    /// Tables whose parts stay although they have expired. No other lock is taken while it is held.
+    keeping: Mutex<BTreeSet<TableId>>,
 }
 
 /// While it stands no job runs: whoever holds it may replace the parts and their files.
@@ -117,6 +119,7 @@ impl Shard {
             still: AtomicU32::new(0),
             ended: Condvar::new(),
             doomed: Mutex::default(),
+            keeping: Mutex::default(),
         }))
     }
 
@@ -234,6 +237,22 @@ impl Shard {
         if *asking == 0 {
             inner.settled.remove(&table);
         }
+    }
+
+    /// Sees to it that the table's parts are merged, not dropped, when they have expired; until it is called with `false` or the
+    /// next start.
+    pub fn keep_expired(&self, table: TableId, keep: bool) {
+        let mut keeping = self.keeping.lock();
+        if keep {
+            keeping.insert(table);
+        } else {
+            keeping.remove(&table);
+        }
+    }
+
+    /// What [`Shard::keep_expired`] was last told of the table.
+    pub fn keeps_expired(&self, table: TableId) -> bool {
+        self.keeping.lock().contains(&table)
     }
 
     /// What stands of some parts of a table.
@@ -376,7 +395,8 @@ impl Shard {
     /// Frees the names of the parts of a log entry, which are made once more after a snapshot from before it: who still reads an
     /// old file keeps it, without a name.
     fn vacate(&self, index: u64) -> Result<()> {
-        let parts: Vec<PartId> = self.doomed.lock().keys().filter(|part| part.index.0 == index).copied().collect();
+        let id = |ordinal| PartId { group: self.group, index: LogIndex(index), ordinal };
+        let parts: Vec<PartId> = self.doomed.lock().range(id(0)..=id(u32::MAX)).map(|(part, _)| *part).collect();
         for part in parts {
             self.spare(part)?;
             match self.env.disk.remove(&disk::join(&self.parts_dir, &file_name(part))) {

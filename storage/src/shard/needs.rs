@@ -83,11 +83,11 @@ impl Shard {
         let merging = inner.jobs.iter().filter(|j| matches!(j.kind, JobKind::Merge { .. })).count();
         for (id, table) in inner.tables.iter().filter(|(id, t)| t.dropped.is_none() && !inner.settled.contains_key(*id))
         {
-            let busy = inner.busy(*id);
+            let (busy, keeps) = (inner.busy(*id), self.keeps_expired(*id));
             let mut families: BTreeMap<(&[u8], i64), Vec<&OpenPart>> = BTreeMap::new();
             let mut expired = Vec::new();
             for p in table.parts.values().filter(|p| !busy.contains(&p.entry.id)) {
-                if is_expired(table, p, now.0) {
+                if !keeps && is_expired(table, p, now.0) {
                     expired.push(p.entry.id);
                 } else if !p.reader.is_damaged() && !p.unmerged {
                     families.entry(family(table, p)).or_default().push(p);

@@ -43,6 +43,9 @@ fn needs_flush_merge_and_drop_what_is_due() {
         step(m);
     }
     assert!(shard.parts().len() <= 2);
+    shard.keep_expired(table.id, true);
+    assert!(!shard.needs(day(3), LogHeld::default()).iter().any(|c| matches!(c, Command::DropParts { .. })));
+    shard.keep_expired(table.id, false);
     let due = shard.needs(day(3), LogHeld::default());
     let drops: Vec<_> = due.into_iter().filter(|c| matches!(c, Command::DropParts { .. })).collect();
     assert_eq!(drops.len(), 1);
