@@ -411,6 +411,11 @@ fn read(
             Ok(())
         }
         (Schema::Null, _) => Err(misfit()),
+        // 5 would be 0.05. ClickHouse takes ticks for narrower decimals alone.
+        (
+            Schema::Bool | Schema::Int | Schema::Long | Schema::Date,
+            Type::Decimal(19.., 1..) | Type::Wide(Wide::Decimal(_, 1..)),
+        ) => Err(misfit()),
         (Schema::Bool, _) => number(i128::from(fixed::<1>(c)?[0]), ty, out),
         (Schema::Date, Type::DateTime(_) | Type::DateTime64(..)) => {
             let (year, month, day) = civil_from_days(days(c, inner)?);

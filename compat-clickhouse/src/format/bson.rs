@@ -9,6 +9,7 @@ use crate::block::Block;
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes::UInt32Type;
 use olly_types::text::{ColumnBuilder, Cursor, Style, TextOptions, parse_text, print, uuid_from_halves};
+use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type};
 
 const DOUBLE: u8 = 0x01;
@@ -296,6 +297,10 @@ fn read(c: &mut Cursor<'_>, kind: u8, ty: &Type, o: &TextOptions, out: &mut Colu
         return match inner {
             // Milliseconds are no seconds or days.
             Type::Date | Type::Date32 | Type::DateTime(_) if kind == TIME => Err(misfit()),
+            // Ticks come in the integer of the decimal's own width. Another one is an amount: 5 must not become 0.05.
+            Type::Decimal(..=9, _) if kind == INT32 => out.append_int(n),
+            Type::Decimal(10..=18, _) if kind == INT64 => out.append_int(n),
+            Type::Decimal(_, 1..) | Type::Wide(Wide::Decimal(_, 1..)) => Err(misfit()),
             t if t.is_float() => out.append_float(n as f64),
             Type::Bool => out.append_int(i128::from(n != 0)),
             t if !t.is_string() && *t != Type::Uuid && *t != Type::Ipv6 => out.append_int(n),

@@ -15,8 +15,10 @@ const UUID: u8 = 2;
 /// `output_format_msgpack_uuid_representation`
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum UuidForm {
+    /// Sixteen bytes in the text's order.
     #[default]
     Extension,
+    /// Two halves, each with its lowest byte first.
     Binary,
     Text,
 }
@@ -144,13 +146,12 @@ fn put(array: &ArrayRef, ty: &Type, row: usize, uuid: UuidForm, out: &mut Vec<u8
         Type::Uuid => {
             let value = array.as_fixed_size_binary_opt().ok_or_else(wrong)?.value(row);
             let (high, low) = uuid_to_halves(value);
-            let bytes = [high.to_be_bytes(), low.to_be_bytes()].concat();
             match uuid {
                 UuidForm::Extension => {
                     out.extend_from_slice(&[0xd8, UUID]);
-                    out.extend_from_slice(&bytes);
+                    out.extend_from_slice(&[high.to_be_bytes(), low.to_be_bytes()].concat());
                 }
-                UuidForm::Binary => binary(&bytes, out),
+                UuidForm::Binary => binary(&[high.to_le_bytes(), low.to_le_bytes()].concat(), out),
                 UuidForm::Text => {
                     let mut text = Vec::with_capacity(36);
                     write_uuid(value, &mut text);
@@ -287,6 +288,7 @@ fn read(c: &mut Cursor<'_>, ty: &Type, null_as_default: bool, out: &mut ColumnBu
                 | Type::Ipv4
                 | Type::Interval(_)
         );
+    let is_binary = matches!(c.peek(), Some(0xc4..=0xc6));
     match token(c)? {
         Token::Nil if ty.is_nullable() => out.append_null(),
         Token::Nil if null_as_default => out.append_blank(),
@@ -305,7 +307,8 @@ fn read(c: &mut Cursor<'_>, ty: &Type, null_as_default: bool, out: &mut ColumnBu
         Token::Bytes(b) => match inner {
             Type::String | Type::FixedString(_) => out.append_bytes(b)?,
             Type::Ipv6 if b.len() == 16 => out.append_bytes(b)?,
-            Type::Uuid => out.append_bytes(&uuid(b)?)?,
+            Type::Uuid if is_binary && b.len() == 16 => out.append_bytes(&uuid(b, u64::from_le_bytes)?)?,
+            Type::Uuid => out.append_bytes(&parse_uuid(b)?)?,
             Type::Wide(w) if b.len() == w.bytes() => {
                 let mut value = b.to_vec();
                 w.from_wire(&mut value);
@@ -316,7 +319,9 @@ fn read(c: &mut Cursor<'_>, ty: &Type, null_as_default: bool, out: &mut ColumnBu
             }
             _ => return Err(misfit("string")),
         },
-        Token::Extension(UUID, b) if *inner == Type::Uuid && b.len() == 16 => out.append_bytes(&uuid(b)?)?,
+        Token::Extension(UUID, b) if *inner == Type::Uuid && b.len() == 16 => {
+            out.append_bytes(&uuid(b, u64::from_be_bytes)?)?
+        }
         Token::Extension(kind, _) => return Err(misfit(&format!("extension of type {kind}"))),
         Token::Array(n) => match inner {
             Type::Array(t) => {
@@ -346,12 +351,10 @@ fn read(c: &mut Cursor<'_>, ty: &Type, null_as_default: bool, out: &mut ColumnBu
     Ok(())
 }
 
-/// Sixteen bytes in the text's order, or the text.
-fn uuid(b: &[u8]) -> Result<olly_types::text::Uuid> {
-    match <[u8; 16]>::try_from(b).map(u128::from_be_bytes) {
-        Ok(n) => Ok(uuid_from_halves((n >> 64) as u64, n as u64)),
-        Err(_) => parse_uuid(b),
-    }
+/// Sixteen bytes, of which `half` reads each eight (see [`UuidForm`]).
+fn uuid(b: &[u8], half: fn([u8; 8]) -> u64) -> Result<olly_types::text::Uuid> {
+    let mut c = Cursor::whole(b);
+    Ok(uuid_from_halves(half(fixed(&mut c)?), half(fixed(&mut c)?)))
 }
 
 impl RowParser for MessagePackParser {

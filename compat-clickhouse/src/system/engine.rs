@@ -73,7 +73,7 @@ fn settings(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             vec![
                 s(r.name),
                 s(changed.unwrap_or(&default)),
-                flag(changed.is_some_and(|v| v != r.default)),
+                flag(changed.is_some()),
                 s(format!("{}{effect}", r.description).trim_start()),
                 Value::Null,
                 Value::Null,

@@ -99,8 +99,11 @@ fn own_types(name: &str, types: &[Type]) -> Result<Type> {
         return Err(Error::new(Code::IllegalTypeOfArgument, format!("{name} takes keys and values")));
     };
     let own = items.into_iter().zip(wide.iter()).enumerate().map(|(i, (item, (_, wide)))| {
-        let item = if let Type::Nullable(t) = item { (*t).clone() } else { item };
-        if i > 0 && item.is_number() { Type::array(item) } else { wide.clone() }
+        let item = match item.unnamed() {
+            Type::Nullable(t) => (**t).clone(),
+            _ => item.clone(),
+        };
+        if i > 0 && item.unnamed().is_number() { Type::array(item) } else { wide.clone() }
     });
     Ok(Type::tuple(own))
 }

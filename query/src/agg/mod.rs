@@ -136,6 +136,8 @@ pub struct Aggregate {
     /// Whether the result, or what the arrays in it hold, is of the first argument's own type, with the name that
     /// SimpleAggregateFunction gave it.
     pub keeps_type: bool,
+    /// Whether numbers give a float of the function's own choice, which has no such name even where it is the argument's type.
+    pub own_float: bool,
     /// Whether an Enum's values count as their numbers.
     pub enums: bool,
     /// Type of the result from parameters and argument types (without Nullable, unless `nulls` is Own).
@@ -172,6 +174,7 @@ pub const AGGREGATE: Aggregate = Aggregate {
     grows: false,
     sees_order: false,
     keeps_type: false,
+    own_float: false,
     enums: false,
     infer: |_, _| Err(olly_types::Error::new(olly_types::Code::LogicalError, "aggregate declared without infer")),
     create: |_, _| Err(olly_types::Error::new(olly_types::Code::LogicalError, "aggregate declared without create")),

@@ -30,7 +30,8 @@ macro_rules! quantile {
                 infer: |p, a| infer(p, a, Kind::$kind, false, $name),
                 create: |p, a| create(p, a, Kind::$kind, false),
                 grows: true,
-                keeps_type: matches!(Kind::$kind, Kind::Exact | Kind::Low | Kind::High),
+                keeps_type: true,
+                own_float: !matches!(Kind::$kind, Kind::Exact | Kind::Low | Kind::High),
                 ..AGGREGATE
             },
             Aggregate {
@@ -42,7 +43,8 @@ macro_rules! quantile {
                 infer: |p, a| infer(p, a, Kind::$kind, true, $many),
                 create: |p, a| create(p, a, Kind::$kind, true),
                 grows: true,
-                keeps_type: matches!(Kind::$kind, Kind::Exact | Kind::Low | Kind::High),
+                keeps_type: true,
+                own_float: !matches!(Kind::$kind, Kind::Exact | Kind::Low | Kind::High),
                 ..AGGREGATE
             },
         ]

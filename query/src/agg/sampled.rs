@@ -25,6 +25,8 @@ macro_rules! sampled {
                 syntax: concat!($name, "[(level)]", $args),
                 description: $doc,
                 grows: true,
+                keeps_type: true,
+                own_float: true,
                 infer: |p, a| result_type(p, false, $infer($name, a)),
                 create: |p, a| Ok($create(Spec::of(p, false, $infer($name, a)?)?)),
                 ..AGGREGATE
@@ -36,6 +38,8 @@ macro_rules! sampled {
                 syntax: concat!($many, "(level, …)", $args),
                 description: $doc,
                 grows: true,
+                keeps_type: true,
+                own_float: true,
                 infer: |p, a| result_type(p, true, $infer($many, a)),
                 create: |p, a| Ok($create(Spec::of(p, true, $infer($many, a)?)?)),
                 ..AGGREGATE

@@ -13,7 +13,7 @@ use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::BTreeMap;
 
 macro_rules! sketch {
-    ($name:literal, $many:literal, $median:literal, $accuracy:literal, $doc:literal, $read:expr, $infer:expr, $create:expr) => {
+    ($name:literal, $many:literal, $median:literal, $accuracy:literal, $doc:literal, $own_float:literal, $read:expr, $infer:expr, $create:expr) => {
         [
             Aggregate {
                 name: $name,
@@ -23,6 +23,8 @@ macro_rules! sketch {
                 description: $doc,
                 examples: &[concat!("SELECT ", $name, "(", $accuracy, ", 0.5)(number) FROM numbers(10)")],
                 grows: true,
+                keeps_type: true,
+                own_float: $own_float,
                 infer: |p, a| result_type(split($name, p, false, $read)?.1, false, $infer($name, &a[0])),
                 create: |p, a| {
                     let (accuracy, levels) = split($name, p, false, $read)?;
@@ -37,6 +39,8 @@ macro_rules! sketch {
                 description: $doc,
                 examples: &[concat!("SELECT ", $many, "(", $accuracy, ", 0.5, 0.9)(number) FROM numbers(10)")],
                 grows: true,
+                keeps_type: true,
+                own_float: $own_float,
                 infer: |p, a| result_type(split($many, p, true, $read)?.1, true, $infer($many, &a[0])),
                 create: |p, a| {
                     let (accuracy, levels) = split($many, p, true, $read)?;
@@ -54,6 +58,7 @@ const DD: [Aggregate; 2] = sketch!(
     "medianDD",
     "0.01",
     "Value at a level, off by the given share of it at most (DDSketch).",
+    true,
     relative,
     dd_type,
     |_: &Type, spec| Grouped::<Dd>::boxed(spec)
@@ -64,6 +69,7 @@ const GK: [Aggregate; 2] = sketch!(
     "medianGK",
     "100",
     "Value at a level that is off by one part of as many as are given (Greenwald and Khanna's algorithm).",
+    false,
     parts,
     gk_type,
     |ty: &Type, spec| if ty.is_float() {

@@ -24,6 +24,8 @@ macro_rules! digest {
             infer: |p, a| infer(p, a, $many, $name),
             create: |p, a| create(p, a, $many),
             grows: true,
+            keeps_type: true,
+            own_float: true,
             ..AGGREGATE
         }
     };

@@ -20,6 +20,7 @@ macro_rules! weighted {
                 examples: &[concat!("SELECT ", $name, "(0.5)(number, number) FROM numbers(10)")],
                 infer: |p, a| result_type(p, false, value_type($name, Kind::$kind, a)),
                 create: |p, a| create($name, Kind::$kind, p, a, false),
+                own_float: matches!(Kind::$kind, Kind::Linear),
                 ..WEIGHTED
             },
             Aggregate {
@@ -30,13 +31,14 @@ macro_rules! weighted {
                 examples: &[concat!("SELECT ", $many, "(0.5, 0.9)(number, number) FROM numbers(10)")],
                 infer: |p, a| result_type(p, true, value_type($many, Kind::$kind, a)),
                 create: |p, a| create($many, Kind::$kind, p, a, true),
+                own_float: matches!(Kind::$kind, Kind::Linear),
                 ..WEIGHTED
             },
         ]
     };
 }
 
-const WEIGHTED: Aggregate = Aggregate { arity: (2, 2), grows: true, ..AGGREGATE };
+const WEIGHTED: Aggregate = Aggregate { arity: (2, 2), grows: true, keeps_type: true, ..AGGREGATE };
 
 const EXACT: [Aggregate; 2] = weighted!(
     "quantileExactWeighted",

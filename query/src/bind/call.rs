@@ -525,7 +525,9 @@ pub fn cast(expr: Expr, to: &Type, context: &EvalContext) -> Result<Expr> {
     if expr.ty == *to || expr.ty.in_session_zone() == *to {
         return Ok(expr);
     }
-    call_named("CAST", vec![expr, Expr::literal(Value::bytes(format!("{to:#}")), Type::String)], context)
+    let e = call_named("CAST", vec![expr, Expr::literal(Value::bytes(format!("{to:#}")), Type::String)], context)?;
+    // A query's CAST gives up the name of a SimpleAggregateFunction for the zone of a time; a column that has it needs it.
+    Ok(if to.simple().is_some() && e.ty.simple().is_none() { Expr { ty: to.clone(), ..e } } else { e })
 }
 
 /// Unsigned seconds as ClickHouse prints them: those beyond 63 bits are before 1970, and what is not in the years 1900 to 2299 has the

@@ -336,10 +336,14 @@ pub fn partition_id(values: &[(Value, Type)]) -> String {
     if values.is_empty() {
         return "all".to_string();
     }
-    let number = |(value, ty): &(Value, Type)| match (value, ty) {
+    let number = |(value, ty): &(Value, Type)| match (value, ty.unnamed()) {
         (Value::UInt(_), Type::Date) => {
             let day = partition::text(&[(value.clone(), Type::Date)]).ok()?;
             Some(day.replace('-', ""))
+        }
+        // ClickHouse looks at the outer type alone, and else writes the value as a literal.
+        (Value::UInt(n), Type::Nullable(_) | Type::LowCardinality(_)) if *ty.base() == Type::Ipv4 => {
+            Some(format!("'{}'", std::net::Ipv4Addr::from(*n as u32)))
         }
         (Value::Int(_), ty) if ty.base().scale().is_some() => None,
         (Value::UInt(n), _) => Some(n.to_string()),

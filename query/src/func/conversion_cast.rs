@@ -89,6 +89,11 @@ pub(super) fn with_zone_of(ty: Type, from: &Type) -> Type {
         Type::DateTime(None) => Type::DateTime(zone),
         Type::DateTime64(p, None) => Type::DateTime64(p, zone),
         Type::Nullable(inner) => Type::nullable(with_zone_of((*inner).clone(), from)),
+        // With a zone it is not the type that has the name.
+        Type::SimpleAggregateFunction(function, inner) => {
+            let zoned = with_zone_of((*inner).clone(), from);
+            if zoned == *inner { Type::SimpleAggregateFunction(function, inner) } else { zoned }
+        }
         other => other,
     }
 }

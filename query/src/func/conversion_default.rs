@@ -62,7 +62,8 @@ pub const FUNCTIONS: &[Function] = &[
             if !ty.can_be_nullable() && !matches!(ty, Type::Nullable(_)) {
                 return Err(Error::unsupported(format!("accurateCastOrDefault of {} to {ty}", a[0].ty)));
             }
-            or_default_type(a, 2, ty)
+            let plain = or_default_type(a, 2, ty.clone())?;
+            Ok(if *ty.unnamed() == plain { ty } else { plain })
         },
         eval: |c| or_default(c, 2),
         ..OR_DEFAULT
@@ -97,24 +98,25 @@ pub(super) fn or_default_type(args: &[Arg], at: usize, ty: Type) -> Result<Type>
 
 /// The value where it fits, as NULL does in a Nullable type alone; else argument `at`, or the type's own default.
 pub(super) fn or_default(call: &Call<'_>, at: usize) -> Result<ArrayRef> {
+    let result = call.result.unnamed();
     let otherwise = if call.args.len() > at {
         call.array(at)?
     } else {
-        let default = super::filler(call.result);
-        array_of(&vec![default; call.rows], call.result)?
+        let default = super::filler(result);
+        array_of(&vec![default; call.rows], result)?
     };
-    let keeps_null = call.result.is_nullable();
+    let keeps_null = result.is_nullable();
     if *call.types[0].base() == Type::Nothing {
-        return if keeps_null { array_of(&vec![Value::Null; call.rows], call.result) } else { Ok(otherwise) };
+        return if keeps_null { array_of(&vec![Value::Null; call.rows], result) } else { Ok(otherwise) };
     }
     let values = call.array(0)?;
-    let tried = accurate_values(&values, &call.types[0], call.result.base(), call.context)?;
+    let tried = accurate_values(&values, &call.types[0], result.base(), call.context)?;
     let valid = arrow::compute::is_not_null(&tried).map_err(internal)?;
     if keeps_null {
         let was_null = arrow::compute::is_null(&values).map_err(internal)?;
         let kept = arrow::compute::or(&valid, &was_null).map_err(internal)?;
         return super::blend::blend(&kept, &tried, &otherwise);
     }
-    let plain = crate::expr::without_nulls(&tried, &Type::nullable(call.result.clone()))?;
+    let plain = crate::expr::without_nulls(&tried, &Type::nullable(result.clone()))?;
     super::blend::blend(&valid, &plain, &otherwise)
 }

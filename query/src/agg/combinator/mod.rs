@@ -321,8 +321,9 @@ impl Combined {
         let plain: Vec<Type> = types.iter().map(|t| base.seen(t)).collect();
         let result = (base.infer)(parameters, &plain)?;
         // What gives the argument's own type gives it with its name.
+        let keeps = |ty: &Type| base.keeps_type && !(base.own_float && ty.is_float());
         Ok(match (types.first(), plain.first()) {
-            (Some(named), Some(plain)) if base.keeps_type && named != plain => match &result {
+            (Some(named), Some(plain)) if keeps(plain) && named != plain => match &result {
                 t if t == plain => named.clone(),
                 Type::Array(t) if **t == *plain => Type::array(named.clone()),
                 _ => result,
