@@ -12,7 +12,7 @@ use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
 use hyper_util::server::conn::auto;
 use hyper_util::service::TowerToHyperService;
 use olly_compat_clickhouse::connections::{Connections, Refusal, say};
-use olly_compat_clickhouse::http::{Guarded, Patience};
+use olly_compat_clickhouse::http::{Guarded, Patience, with_send_timeout};
 use olly_ingest::Failure;
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -25,6 +25,8 @@ use tokio_util::sync::CancellationToken;
 const HEAD: Duration = Duration::from_secs(30);
 /// Time for a body: senders of telemetry have it ready before they send.
 const BODY: Patience = Patience { idle: Duration::from_secs(20), whole: Some(Duration::from_secs(60)) };
+/// Time for a client to take some of what it is sent.
+const SEND: Duration = Duration::from_secs(60);
 /// How often a silent HTTP/2 client is asked whether it is there, and the time it has to answer.
 const ALIVE: Duration = Duration::from_secs(60);
 const ANSWER: Duration = Duration::from_secs(20);
@@ -62,7 +64,7 @@ pub async fn serve(
     let serve = move |socket, peer, stop| {
         let (builder, router) = (Arc::clone(&builder), TowerToHyperService::new(router.clone()));
         async move {
-            if let Err(e) = one(&builder, socket, peer, router, stop).await {
+            if let Err(e) = one(&builder, socket, peer, router, SEND, stop).await {
                 tracing::debug!("{name}: connection of {peer} ended: {e}");
             }
         }
@@ -91,6 +93,7 @@ async fn one(
     socket: TcpStream,
     peer: SocketAddr,
     router: TowerToHyperService<Router>,
+    send: Duration,
     stop: CancellationToken,
 ) -> Result<(), Box<dyn std::error::Error + Send + Sync>> {
     let asked = Arc::new(AtomicBool::new(false));
@@ -111,7 +114,7 @@ async fn one(
             Ok::<_, std::convert::Infallible>(response)
         }
     });
-    let connection = builder.serve_connection(TokioIo::new(socket), service);
+    let connection = builder.serve_connection(TokioIo::new(with_send_timeout(socket, send)), service);
     tokio::pin!(connection);
     let first = tokio::time::sleep(HEAD);
     tokio::pin!(first);
@@ -147,4 +150,23 @@ fn exhausted(reason: String, builder: Arc<auto::Builder<TokioExecutor>>) -> Refu
             let _ = builder.serve_connection(TokioIo::new(socket), service).await;
         })
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use tokio::io::AsyncWriteExt;
+
+    #[tokio::test]
+    async fn a_client_that_does_not_listen_loses_its_place() {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let mut client = TcpStream::connect(listener.local_addr().unwrap()).await.unwrap();
+        client.write_all(b"GET / HTTP/1.1\r\nHost: x\r\n\r\n").await.unwrap();
+        let (socket, peer) = listener.accept().await.unwrap();
+        // More than the sockets hold.
+        let router: Router = Router::new().route("/", axum::routing::get(|| async { vec![0u8; 64 << 20] }));
+        let (builder, router, send) = (builder(), TowerToHyperService::new(router), Duration::from_millis(50));
+        let served = one(&builder, socket, peer, router, send, CancellationToken::new());
+        assert!(tokio::time::timeout(HEAD / 2, served).await.unwrap().is_err());
+    }
 }

@@ -118,7 +118,7 @@ def test_silent_clients_are_let_go(server, db):
         "console": ("console", b"GET /he", b""), "half-hello": ("clickhouse-native", HALF_HELLO, b""), "no-hello": ("clickhouse-native", b"", b""),
         "body": ("clickhouse-http", (head.format(insert, 1000) + "1\n2\n").encode(), b"Code: 209"),
         "packed-body": ("clickhouse-http", gzipped.encode() + gzip.compress(b"1\n" * 500)[:20], b"Code: 209"),
-        "otlp-body": ("otlp-http", (head.format("/v1/logs", 60 * MIB) + "xx").encode(), b"HTTP/1.1 408"),
+        "otlp-body": ("otlp-http", (head.format("/v1/logs", 60 * MIB) + "xx").encode(), b"HTTP/1.1 503"),
     }
     began = time.monotonic()
     socks = {name: connect(server, port, data) for name, (port, data, _) in silent.items()}

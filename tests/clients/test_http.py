@@ -537,6 +537,16 @@ def test_the_url_that_a_query_sees_has_no_password(db):
     assert "user=default&password=[HIDDEN]&" in url, url
 
 
+def test_a_password_under_an_encoded_name_is_hidden_too(curl):
+    assert curl("-d", "SELECT currentRequestURL()", path="/?pass%77ord=")[1] == b"/?password=[HIDDEN]\n"
+
+
+def test_an_answer_is_no_script_of_another_site(curl):
+    for more in ({}, {"http_response_headers": "{'X-Content-Type-Options': 'none'}"}):
+        head = curl(path="/?" + urllib.parse.urlencode({"query": "SELECT 'alert(1)' FORMAT RawBLOB", **more}))[2]
+        assert "x-content-type-options: nosniff" in head
+
+
 def test_wrong_user_is_refused(server):
     client = server.client(user="nobody", password="x")
     with pytest.raises(QueryError) as raised:

@@ -3,6 +3,7 @@ import collections
 
 import pytest
 
+from lib.server import QueryError
 from lib.wait import until
 
 QUERY = """SELECT database, table, name, type, default_kind, default_expression FROM system.columns
@@ -90,3 +91,13 @@ def test_the_log_shows_no_keys(db):
     until(lambda: db.query(log), what="the query in query_log")
     logged = db.query(log, fmt="TSVRaw")
     assert logged.startswith("SELECT length(encrypt('aes-128-ecb', '[HIDDEN]'))"), logged
+
+
+def test_the_log_shows_no_password_in_an_error(db):
+    query_id = "password-" + db.database
+    with pytest.raises(QueryError, match="hunter2"):
+        db.query("CREATE DICTIONARY d (a UInt64) PRIMARY KEY a SOURCE(CLICKHOUSE(TABLE , PASSWORD 'hunter2'))", query_id=query_id)
+    log = f"SELECT exception FROM system.query_log WHERE query_id = '{query_id}' AND exception_code = 62"
+    until(lambda: db.query(log), what="the query in query_log")
+    logged = db.query(log, fmt="TSVRaw")
+    assert "PASSWORD '[HIDDEN]'" in logged and "hunter2" not in logged, logged

@@ -158,6 +158,26 @@ def test_writes_reach_one_s_own_only(node):
     assert {user: int(ask(node, user, "SELECT count() FROM otel_logs")) - 1 for user in USERS} == before
 
 
+def test_otlp_takes_no_sender_for_the_operator(own, tmp_path):
+    config = tmp_path / "server.toml"
+    config.write_text(f'[[users]]\nname = "zoë"\npassword-sha256 = "{hashlib.sha256("é".encode()).hexdigest()}"\ntenant = 7\n', encoding="utf-8")
+    node = own("--config", str(config)).start()
+    user, key = "zoë".encode(), "é".encode()
+    for n, (headers, taken) in enumerate((({"X-ClickHouse-User": user, "X-ClickHouse-Key": key}, True),
+                                          ({"Authorization": b"basic " + base64.b64encode(user + b":" + key)}, True),
+                                          ({"X-ClickHouse-User": user, "X-ClickHouse-Key": key + key}, False), ({"Authorization": b"Basic \xff"}, False))):
+        request = ExportLogsServiceRequest()
+        request.resource_logs.add().scope_logs.add().log_records.add(time_unix_nano=time.time_ns()).body.string_value = str(n)
+        connection = http.client.HTTPConnection(node.address["otlp-http"], timeout=30)
+        connection.request("POST", "/v1/logs", request.SerializeToString(), {"Content-Type": "application/x-protobuf", **headers})
+        assert (connection.getresponse().status == 200) == taken, headers
+        connection.close()
+    assert node.query("SELECT count() FROM otel_logs") == "0\n"
+    client = node.client(user=user, password=key)
+    assert client.query("SELECT Body FROM otel_logs ORDER BY Body") == "0\n1\n"
+    client.close()
+
+
 def test_running_queries_are_one_s_own(node):
     with concurrent.futures.ThreadPoolExecutor(1) as pool:
         running = pool.submit(refusal, node, "ann", "SELECT count() AS annsecret FROM numbers(1000000000000) WHERE number % 7 = 3", query_id="annsecret-query")

@@ -4,7 +4,7 @@ use super::answer::{Answer, CORS, asked_headers, done, plain, put, tag};
 use super::body::BodyInput;
 use super::guard::{Fate, Guarded};
 use super::insert::{insert, statement};
-use super::request::{Parameters, credentials, header};
+use super::request::{Parameters, credentials, decode, header};
 use super::result::{self, Running};
 use super::session::{self, Wanted};
 use super::wire::Wire;
@@ -42,6 +42,8 @@ pub async fn handle(
     close_unread(&mut response, &fate);
     put(response.headers_mut(), "x-clickhouse-server-display-name", &service.display_name);
     put(response.headers_mut(), "keep-alive", format!("timeout={}", super::KEEP_ALIVE.as_secs()));
+    // Or a page of another site could load an answer as its script, with the password that the browser keeps.
+    put(response.headers_mut(), "x-content-type-options", "nosniff");
     if head {
         *response.body_mut() = full(Bytes::new());
     }
@@ -137,8 +139,8 @@ async fn run(
         _ => p.query_id.clone(),
     };
     answer.frames = p.compress;
-    // For errors that come before there is a session.
-    answer.obey(headers, &p.over(Settings::default()))?;
+    let mut settings = p.over(Settings::default());
+    answer.obey(headers, &settings)?;
     if parts.method == Method::POST
         && !headers.contains_key("content-length")
         && !headers.contains_key("transfer-encoding")
@@ -179,8 +181,11 @@ async fn run(
         Some(s) => Arc::clone(&s.session),
         None => Arc::new(Session::new(tenant, "")),
     };
-    let settings = p.over(session.settings());
-    answer.obey(headers, &settings)?;
+    // A kept session has settings of its own, and a form may have brought more.
+    if in_use.is_some() || boundary.is_some() {
+        settings = p.over(session.settings());
+        answer.obey(headers, &settings)?;
+    }
     p.wait_end_of_query |= settings.bool_or("http_wait_end_of_query", false)?;
     let external = if files.is_empty() {
         Vec::new()
@@ -266,7 +271,8 @@ async fn run(
 /// Path and query that a query may read, and put into tables: without the password.
 fn told_url(uri: &Uri) -> String {
     let Some(query) = uri.query() else { return uri.path().to_string() };
-    let told = query.split('&').map(|part| if part.starts_with("password=") { "password=[HIDDEN]" } else { part });
+    let is_secret = |part: &str| part.split_once('=').is_some_and(|(name, _)| decode(name) == b"password");
+    let told = query.split('&').map(|part| if is_secret(part) { "password=[HIDDEN]" } else { part });
     format!("{}?{}", uri.path(), told.collect::<Vec<&str>>().join("&"))
 }
 

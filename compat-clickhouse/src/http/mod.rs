@@ -29,12 +29,13 @@ use hyper::body::{Bytes, Incoming};
 use hyper::{Request, Response};
 use hyper_util::rt::{TokioIo, TokioTimer};
 use olly_types::{Code, Error};
-pub use request::basic_credentials;
+pub use request::{basic_credentials, header};
 use std::convert::Infallible;
 use std::io;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
+use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::{TcpListener, TcpStream};
 use tokio_util::sync::CancellationToken;
 
@@ -54,6 +55,11 @@ pub fn refusal(reason: &str) -> Vec<u8> {
     let code = Code::TooManySimultaneousQueries.number();
     format!("{head}\r\nX-ClickHouse-Exception-Code: {code}\r\nContent-Length: {}\r\n\r\n{text}\n", text.len() + 1)
         .into_bytes()
+}
+
+/// A socket whose writes fail when its client has taken nothing for so long.
+pub fn with_send_timeout(socket: TcpStream, patience: Duration) -> impl AsyncRead + AsyncWrite + Send + Unpin {
+    wire::split(socket, patience).0
 }
 
 /// Serves connections until `stop`; requests that run are finished.

@@ -3,8 +3,8 @@
 use super::{Table, Tables, flag, s, seconds, u};
 use olly_query::engine::{ClientInfo, Phase, QueryCounters, QueryRecord, SystemContext};
 use olly_query::settings::{Effect, Tier};
-use olly_query::sql::without_secrets;
-use olly_types::{Result, Value};
+use olly_query::sql::{error_without_secrets, without_secrets};
+use olly_types::{Error, Result, Value};
 use std::net::{IpAddr, SocketAddr};
 use std::sync::atomic::Ordering::Relaxed;
 
@@ -223,6 +223,7 @@ fn query_log(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         let duration = if began { 0 } else { r.duration_ns };
         let end = olly_types::UnixNanos(r.started.0.saturating_add(duration as i64));
         let error = r.error.as_ref().filter(|_| !began);
+        let told = |e: &Error| Error::new(e.code, error_without_secrets(&e.message, &r.query)).to_string();
         let used = c.tables();
         let list = |names: Vec<String>| Value::Array(names.iter().map(s).collect());
         let mut databases: Vec<String> = used.iter().map(|(database, _)| database.to_string()).collect();
@@ -251,7 +252,7 @@ fn query_log(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             list(databases),
             list(used.iter().map(|(database, table)| format!("{database}.{table}")).collect()),
             Value::Int(error.map_or(0, |e| i64::from(e.code.number()))),
-            s(error.map(|e| e.to_string()).unwrap_or_default()),
+            s(error.map(told).unwrap_or_default()),
             s(""),
         ];
         row.extend(client(&r.client, &r.user, &r.query_id));

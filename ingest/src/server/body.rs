@@ -54,7 +54,8 @@ fn broken(e: axum::Error) -> Failure {
     let mut cause: Option<&(dyn std::error::Error + 'static)> = Some(&e);
     while let Some(at) = cause {
         if at.downcast_ref::<std::io::Error>().is_some_and(|e| e.kind() == std::io::ErrorKind::TimedOut) {
-            return Failure::malformed(text).with(StatusCode::REQUEST_TIMEOUT, tonic::Code::DeadlineExceeded);
+            // Not 408: OTLP's senders drop what is answered so, and it may be the network that was slow.
+            return Failure::malformed(text).with(StatusCode::SERVICE_UNAVAILABLE, tonic::Code::DeadlineExceeded);
         }
         cause = at.source();
     }

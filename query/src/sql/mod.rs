@@ -29,7 +29,7 @@ pub use parser::{
     parse_expression_prefix, parse_next, parse_statement,
 };
 pub(crate) use secrets::shown_arguments;
-pub use secrets::without_secrets;
+pub use secrets::{error_without_secrets, without_secrets};
 pub use split::split_statements;
 
 #[cfg(test)]

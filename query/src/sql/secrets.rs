@@ -2,6 +2,13 @@
 //! By tokens, since the log also has texts that are cut or cannot be parsed.
 
 use super::lexer::{Lexer, Token, TokenKind};
+use std::ops::Range;
+
+const HIDDEN: &str = "'[HIDDEN]'";
+
+/// Table functions and engines that take a password or key somewhere behind their address. They are refused, but logged.
+const ELSEWHERE: &[&str] =
+    &["mysql", "postgresql", "mongodb", "redis", "s3", "s3Queue", "gcs", "azureBlobStorage", "iceberg", "deltaLake"];
 
 /// How many arguments of a function may be seen, where some may not.
 pub(crate) fn shown_arguments(function: &str) -> Option<usize> {
@@ -24,9 +31,41 @@ enum Secret {
 
 /// The text without its secrets.
 pub fn without_secrets(text: &str) -> String {
+    let (mut out, mut copied) = (String::new(), 0);
+    for secret in secrets(text) {
+        out.push_str(text.get(copied..secret.start).unwrap_or_default());
+        out.push_str(HIDDEN);
+        copied = secret.end;
+    }
+    out.push_str(text.get(copied..).unwrap_or_default());
+    out
+}
+
+/// The message of a statement's error, up to where it begins to quote a secret text of the statement. Quotations are cut
+/// anywhere, so a text is known by its beginning.
+pub fn error_without_secrets(message: &str, statement: &str) -> String {
+    let mut shown = message;
+    for secret in secrets(statement).into_iter().filter_map(|at| statement.get(at)) {
+        let mut lexer = Lexer::new(secret.as_bytes(), 0, 0);
+        let tokens = std::iter::repeat_with(|| lexer.next_token()).take_while(|t| t.kind != TokenKind::End);
+        for token in tokens.filter(|t| is_text(t.kind)) {
+            let text = secret.get(token.start as usize..token.end as usize).unwrap_or_default();
+            let beginning: String = text.chars().take(4).collect();
+            shown = shown.split_once(beginning.as_str()).map_or(shown, |(before, _)| before);
+        }
+    }
+    format!("{shown}{}", if shown.len() < message.len() { HIDDEN } else { "" })
+}
+
+fn is_text(kind: TokenKind) -> bool {
+    matches!(kind, TokenKind::String | TokenKind::HereDoc | TokenKind::ErrUnclosedString)
+}
+
+/// Where the secrets of a text are, in their order.
+fn secrets(text: &str) -> Vec<Range<usize>> {
     let of = |t: Token| text.get(t.start as usize..t.end as usize).unwrap_or_default();
     let mut lexer = Lexer::new(text.as_bytes(), 0, 0);
-    let (mut out, mut copied) = (String::new(), 0);
+    let mut found = Vec::new();
     // Brackets that are open, each with the number of its argument.
     let mut open: Vec<(Secret, usize)> = Vec::new();
     let mut identified = false;
@@ -36,7 +75,7 @@ pub fn without_secrets(text: &str) -> String {
         let start = token.start as usize;
         let behind = |word: &str| of(last).eq_ignore_ascii_case(word);
         identified |= behind("IDENTIFIED");
-        let is_text = matches!(token.kind, TokenKind::String | TokenKind::HereDoc | TokenKind::ErrUnclosedString);
+        let is_text = is_text(token.kind);
         let mut hidden = is_text && (behind("PASSWORD") || (identified && behind("BY")));
         if let Some((secret, argument)) = open.last_mut() {
             // A table in one argument: `db.table`, or a table function.
@@ -61,6 +100,7 @@ pub fn without_secrets(text: &str) -> String {
             let secret = match of(last) {
                 _ if !is_call => Secret::Nothing,
                 "remote" | "remoteSecure" => Secret::At(4),
+                name if ELSEWHERE.iter().any(|known| known.eq_ignore_ascii_case(name)) => Secret::From(1),
                 name => shown_arguments(name).map_or(Secret::Nothing, Secret::From),
             };
             open.push((secret, 0));
@@ -68,14 +108,11 @@ pub fn without_secrets(text: &str) -> String {
             open.pop();
         }
         if hidden {
-            out.push_str(text.get(copied..start).unwrap_or_default());
-            out.push_str("'[HIDDEN]'");
-            copied = token.end as usize;
+            found.push(start..token.end as usize);
         }
         last = token;
     }
-    out.push_str(text.get(copied..).unwrap_or_default());
-    out
+    found
 }
 
 fn opens(kind: TokenKind) -> bool {
@@ -101,7 +138,19 @@ fn last_of_arguments(lexer: &mut Lexer<'_>, mut token: Token) -> Token {
 
 #[cfg(test)]
 mod tests {
-    use super::without_secrets;
+    use super::{error_without_secrets, without_secrets};
+
+    #[test]
+    fn errors_end_where_they_quote_a_secret() {
+        for (statement, message, shown) in [
+            ("SOURCE(CLICKHOUSE(TABLE , PASSWORD 'secret'))", "at (,): , PASSWORD 'secr", "at (,): , PASSWORD @"),
+            ("SELECT encrypt('m', s 'ééé')", "at ('ééé'): 'ééé')", "at (@"),
+            ("SELECT encrypt('m', s, 'secret')", "Unknown identifier s, mode 'm'", "Unknown identifier s, mode 'm'"),
+            ("SELECT 'open' )", "near 'open'", "near 'open'"),
+        ] {
+            assert_eq!(error_without_secrets(message, statement), shown.replace('@', "'[HIDDEN]'"));
+        }
+    }
 
     #[test]
     fn passwords_and_keys_are_hidden() {
@@ -118,6 +167,7 @@ mod tests {
             ("FROM remote('h', numbers(1, 2), 'u', 'x')", "FROM remote('h', numbers(1, 2), 'u', @)"),
             ("SELECT f(encrypt('m', s, unhex('00')), 1), 2", "SELECT f(encrypt('m', @), 1), 2"),
             ("SELECT HMAC('m', [a, b][1], 'x') AS h", "SELECT HMAC('m', [a, b][1], @) AS h"),
+            ("ENGINE = MySQL('h', 'd', 't', 'u', 'x')", "ENGINE = MySQL('h', @)"),
             ("SELECT decrypt('m', s, 'cut", "SELECT decrypt('m', @"),
         ] {
             assert_eq!(without_secrets(text), shown.replace('@', "'[HIDDEN]'"));
