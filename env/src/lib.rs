@@ -10,6 +10,7 @@ pub mod clock;
 pub mod disk;
 pub mod real;
 pub mod rng;
+pub mod scratch;
 pub mod sim;
 pub mod threads;
 pub mod watched;

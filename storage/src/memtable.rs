@@ -47,7 +47,7 @@ impl MemBatch {
         MemBatch { tenant, version, index, ingest, batch, bytes, held }
     }
 
-    /// Counts what a flush makes of its sort key, too: that has the keys of all rows at once, and none of them shares a value.
+    /// Counts what a flush makes of its sort key, too: that has the keys of all rows at once, and none of them shares the keys of a map.
     fn with_keys(mut self, schema: &TableSchema) -> MemBatch {
         let keys = schema.sort_key.iter().filter_map(|id| self.batch.column(*id));
         let more: u64 = keys.map(|c| shared_bytes(&c.array)).sum();
@@ -59,10 +59,11 @@ impl MemBatch {
     }
 }
 
-/// Bytes of the wide values that rows of a stored tuple or map share, once for each row.
+/// Bytes of the wide lists of keys that the maps of a stored column share, once for each row. A LowCardinality value is compared by
+/// its rank, in a tuple too.
 fn shared_bytes(array: &ArrayRef) -> u64 {
     let of_element = |element: &ArrayRef| match element.as_dictionary_opt::<UInt32Type>() {
-        Some(d) if value_bytes(d.values()) > NARROW_KEY => {
+        Some(d) if d.values().as_list_opt::<i32>().is_some() && value_bytes(d.values()) > NARROW_KEY => {
             let sizes: Vec<u64> = (0..d.values().len()).map(|i| value_bytes(&d.values().slice(i, 1))).collect();
             let of_rows = d.keys().iter().flatten().filter_map(|key| sizes.get(key as usize).copied());
             of_rows.filter(|size| *size > NARROW_KEY).sum::<u64>()
@@ -168,6 +169,10 @@ mod tests {
         let ty = Type::parse("Tuple(LowCardinality(String), UInt8)").unwrap();
         let row = |width: usize| Value::Tuple([Value::bytes("x".repeat(width)), Value::UInt(1)].into());
         let rows = array_of(&[row(2000), row(5), row(2000), row(2000)], &ty).unwrap();
-        assert_eq!(shared_bytes(&to_stored(&rows, &ty).unwrap()), 3 * 2004);
+        assert_eq!(shared_bytes(&to_stored(&rows, &ty).unwrap()), 0, "it is ranked");
+        let ty = Type::parse("Map(String, UInt8)").unwrap();
+        let row = |width: usize| Value::Map([(Value::bytes("x".repeat(width)), Value::UInt(1))].into());
+        let rows = array_of(&[row(2000), row(5), row(2000), row(2000)], &ty).unwrap();
+        assert_eq!(shared_bytes(&to_stored(&rows, &ty).unwrap()), 3 * 2008);
     }
 }

@@ -183,3 +183,23 @@ def test_first_rows_that_fit_are_not_given_to_a_sort_that_does_not(own):
                     SELECT number, repeat(toString(intHash32(number)), 10) FROM numbers(120000)""")
     sql = "SELECT count() FROM (SELECT * FROM u ORDER BY s, n LIMIT 20000) SETTINGS max_threads = 1, max_memory_usage = 20000000, max_temporary_data_on_disk_size_for_query = 1"
     assert server.query(sql) == "20000\n"
+
+
+@pytest.mark.parametrize("key", ["(s, n)", "t"])
+def test_keys_that_share_a_long_text_are_compared_without_a_copy_for_each_row(own, key):
+    """By the INSERT, the flush and the merge: the copies of one INSERT would be 300 MB."""
+    server = own("--memory", "256MiB").start()
+    server.query(f"CREATE TABLE w (s LowCardinality(String), n UInt32, t Tuple(LowCardinality(String), UInt32)) ENGINE = MergeTree ORDER BY {key}")
+    for odd in (0, 1):
+        for letter in "ba":
+            server.query(f"INSERT INTO w SELECT toLowCardinality(repeat('{letter}', 100000)) AS s, 5998 + {odd} - 2 * number AS n, (s, n) FROM numbers(3000)")
+        server.query("OPTIMIZE TABLE w FINAL")
+    assert server.peak_mib() < 256
+    assert server.query("SELECT count(), sum(n), sum(t.2) FROM w") == f"12000\t{5999 * 6000}\t{5999 * 6000}\n"
+
+
+def test_spilled_files_keep_no_descriptors(own):
+    server = own(prefix=["prlimit", "--nofile=64:64", "--"]).start()
+    rows = "SELECT number AS n, repeat('x', 100) AS s FROM numbers(600000) ORDER BY s, n DESC"
+    sql = f"SELECT count(), max(n) FROM ({rows}) SETTINGS max_threads = 1, max_block_size = 1000, max_memory_usage = 1000000"
+    assert server.query(sql) == "600000\t599999\n"

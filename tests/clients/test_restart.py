@@ -555,11 +555,10 @@ def test_a_part_of_long_arrays_that_pack_into_nothing_is_read_again(own):
     assert server.query("SELECT sum(length(c[1]) + length(c)) FROM a") == f"{8191 * 1700}\n"
 
 
-@pytest.mark.parametrize("key", ["ORDER BY c", "PARTITION BY c ORDER BY ()"])
-def test_keys_that_no_flush_has_memory_for_are_refused(own, key):
+def test_keys_that_no_flush_has_memory_for_are_refused(own):
     server = own("--memory", "256MiB").start()
     ty = b"Tuple(LowCardinality(String))"
-    server.query(f"CREATE TABLE w (c {ty.decode()}) ENGINE = MergeTree {key}")
+    server.query(f"CREATE TABLE w (c {ty.decode()}) ENGINE = MergeTree PARTITION BY c ORDER BY ()")
     # 6,000 rows that share a text of 100,000 bytes.
     column = struct.pack("<QQQ", 1, 0x600, 1) + b"\xa0\x8d\x06" + b"x" * 100_000 + struct.pack("<Q", 6000) + bytes(6000)
     with pytest.raises(QueryError, match="Code: 241"):

@@ -233,6 +233,7 @@ codes! {
     DeduplicationIsNotPossible = 764 "DEDUPLICATION_IS_NOT_POSSIBLE",
     CannotExecutePromqlQuery = 768 "CANNOT_EXECUTE_PROMQL_QUERY",
     FileDoesNotExist = 107 "FILE_DOESNT_EXIST",
+    CannotOpenFile = 76 "CANNOT_OPEN_FILE",
     CannotStat = 400 "CANNOT_STAT",
     CannotAppendToFile = 641 "CANNOT_APPEND_TO_FILE",
     CannotDetectFormat = 715 "CANNOT_DETECT_FORMAT",

@@ -1,15 +1,25 @@
 //! Where a query's sorts and aggregations spill: a folder of its own, made with the first file.
 //!
 //! Invariant: a query that spills nothing touches no disk, and its files share one limit, whichever of its subqueries wrote them.
+//! They keep no descriptors, which the log may need.
 
-use crate::plan::udf::{from_df, to_df};
-use datafusion::common::Result as DfResult;
+use crate::plan::udf::{SPILL_LIMIT, from_df, to_df};
+use bytes::Bytes;
+use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::execution::disk_manager::{DiskManager, DiskManagerBuilder, DiskManagerMode};
-use datafusion::execution::{SpillFile, TempFileFactory};
-use olly_types::Result;
+use datafusion::execution::{SpillFile, SpillWriter, TempFileFactory};
+use futures::Stream;
+use olly_storage::ScratchFile;
+use olly_types::{Code, Error, Result};
 use parking_lot::Mutex;
+use std::io::{self, Write};
 use std::path::PathBuf;
+use std::pin::Pin;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+/// Bytes that are read at once.
+const READ_BYTES: u64 = 128 << 10;
 
 /// The spilled files of one query.
 #[derive(Debug)]
@@ -18,33 +28,118 @@ pub struct Spill {
     folder: PathBuf,
     /// Bytes that the query may have there at once.
     limit: u64,
-    disk: Mutex<Option<Arc<DiskManager>>>,
+    own: Mutex<Option<Arc<Folder>>>,
+}
+
+/// The query's folder.
+#[derive(Debug)]
+struct Folder {
+    /// Has made it, and removes it. Its own files are not used: each stays open for as long as it is there.
+    _maker: DiskManager,
+    path: PathBuf,
+    limit: u64,
+    used: AtomicU64,
+    /// Files so far.
+    made: AtomicU64,
 }
 
 impl Spill {
     pub fn new(folder: PathBuf, limit: u64) -> Spill {
-        Spill { folder, limit, disk: Mutex::new(None) }
+        Spill { folder, limit, own: Mutex::new(None) }
     }
 
     /// Bytes that lie there now.
     pub fn used(&self) -> u64 {
-        self.disk.lock().as_ref().map_or(0, |disk| disk.used_disk_space())
+        self.own.lock().as_ref().map_or(0, |folder| folder.used.load(Ordering::Relaxed))
     }
 
-    fn disk(&self) -> Result<Arc<DiskManager>> {
-        let mut disk = self.disk.lock();
-        if let Some(made) = &*disk {
+    fn own(&self) -> Result<Arc<Folder>> {
+        let mut own = self.own.lock();
+        if let Some(made) = &*own {
             return Ok(Arc::clone(made));
         }
-        let builder = DiskManagerBuilder::default()
-            .with_mode(DiskManagerMode::Directories(vec![self.folder.clone()]))
-            .with_max_temp_directory_size(self.limit);
-        Ok(Arc::clone(disk.insert(Arc::new(builder.build().map_err(from_df)?))))
+        let builder = DiskManagerBuilder::default().with_mode(DiskManagerMode::Directories(vec![self.folder.clone()]));
+        let maker = builder.build().map_err(from_df)?;
+        let path =
+            maker.temp_dir_paths().pop().ok_or_else(|| Error::new(Code::LogicalError, "no folder to spill to"))?;
+        let (used, made) = (AtomicU64::new(0), AtomicU64::new(0));
+        Ok(Arc::clone(own.insert(Arc::new(Folder { _maker: maker, path, limit: self.limit, used, made }))))
     }
 }
 
 impl TempFileFactory for Spill {
-    fn create_temp_file(&self, description: &str) -> DfResult<Arc<dyn SpillFile>> {
-        self.disk().map_err(to_df)?.create_tmp_file(description)
+    fn create_temp_file(&self, _description: &str) -> DfResult<Arc<dyn SpillFile>> {
+        let folder = self.own().map_err(to_df)?;
+        let file = ScratchFile::at(folder.path.join(folder.made.fetch_add(1, Ordering::Relaxed).to_string()));
+        Ok(Arc::new(Handle(Arc::new(Spilled { file, folder, bytes: AtomicU64::new(0) }))))
+    }
+}
+
+/// A file, from its first write until its last handle goes.
+struct Spilled {
+    file: ScratchFile,
+    folder: Arc<Folder>,
+    bytes: AtomicU64,
+}
+
+impl Spilled {
+    fn append(&self, data: &[u8]) -> io::Result<()> {
+        let (more, limit) = (data.len() as u64, self.folder.limit);
+        let written = if self.folder.used.fetch_add(more, Ordering::Relaxed) + more > limit {
+            Err(io::Error::other(format!("the {SPILL_LIMIT} would be more than {limit} bytes")))
+        } else {
+            self.file.append(data)
+        };
+        if written.is_ok() {
+            self.bytes.fetch_add(more, Ordering::Release);
+        } else {
+            self.folder.used.fetch_sub(more, Ordering::Relaxed);
+        }
+        written
+    }
+}
+
+impl Drop for Spilled {
+    fn drop(&mut self) {
+        self.folder.used.fetch_sub(self.bytes.load(Ordering::Relaxed), Ordering::Relaxed);
+    }
+}
+
+struct Handle(Arc<Spilled>);
+
+impl SpillFile for Handle {
+    fn size(&self) -> Option<u64> {
+        Some(self.0.bytes.load(Ordering::Acquire))
+    }
+
+    fn read_stream(&self) -> DfResult<Pin<Box<dyn Stream<Item = DfResult<Bytes>> + Send>>> {
+        let (spilled, mut at) = (Arc::clone(&self.0), 0u64);
+        let pieces = std::iter::from_fn(move || {
+            // A repartition reads a file while it grows.
+            let (from, length) = (at, spilled.bytes.load(Ordering::Acquire).saturating_sub(at).min(READ_BYTES));
+            at += length;
+            (length > 0).then(|| spilled.file.read(from, length as usize).map(Bytes::from).map_err(DataFusionError::IoError))
+        });
+        Ok(Box::pin(futures::stream::iter(pieces)))
+    }
+
+    fn open_writer(&self) -> DfResult<Box<dyn SpillWriter>> {
+        Ok(Box::new(Handle(Arc::clone(&self.0))))
+    }
+}
+
+impl Write for Handle {
+    fn write(&mut self, data: &[u8]) -> io::Result<usize> {
+        self.0.append(data).map(|()| data.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+impl SpillWriter for Handle {
+    fn finish(&mut self) -> DfResult<()> {
+        Ok(())
     }
 }

@@ -36,6 +36,7 @@ pub(super) fn wanted(env: &QueryEnv, schema: &TableSchema, columns: &[(ColumnId,
         return Ok(true);
     }
     let internal = |e| Error::new(Code::LogicalError, format!("insert: {e}"));
+    let keys = super::part_order::to_compare(&keys)?;
     let fields = keys.iter().map(|a| SortField::new(a.data_type().clone())).collect();
     let rows = RowConverter::new(fields).and_then(|c| c.convert_columns(&keys)).map_err(internal)?;
     let mut seen: HashSet<&[u8]> = HashSet::with_capacity(rows.num_rows());

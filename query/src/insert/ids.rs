@@ -8,6 +8,7 @@ use crate::exec::QueryEnv;
 use crate::expr::internal;
 use crate::sql::ast;
 use arrow::array::ArrayRef;
+use olly_types::batch::{fitting_rows, spread_bytes};
 use olly_types::hash::ContentHasher;
 use olly_types::schema::{Engine, TableSchema};
 use olly_types::{Code, Error, RequestId, Result, TableId, TenantId, limits};
@@ -16,6 +17,8 @@ use std::sync::Arc;
 
 /// Rows that are hashed at a time, so that their canonical bytes take little memory.
 const HASHED_ROWS: usize = 4096;
+/// And their bytes, where each has a copy of what they share.
+const HASHED_BYTES: u64 = 16 << 20;
 
 /// Bytes of rows that go into one entry.
 pub(super) const PIECE_BYTES: u64 = limits::ENTRY_BYTES * 3 / 4;
@@ -146,8 +149,11 @@ fn hash_rows(given: &Given, h: &mut ContentHasher) -> Result<()> {
         for array in [Arc::clone(array)].into_iter().chain(omitted.map(|mask| Arc::new(mask.clone()) as ArrayRef)) {
             let field = arrow::row::SortField::new(array.data_type().clone());
             let converter = arrow::row::RowConverter::new(vec![field]).map_err(internal)?;
-            for at in (0..array.len()).step_by(HASHED_ROWS) {
-                let some = array.slice(at, HASHED_ROWS.min(array.len() - at));
+            let mut at = 0;
+            while at < array.len() {
+                let bytes = |from: usize, to: usize| spread_bytes(array.as_ref(), at + from, at + to);
+                let some = array.slice(at, fitting_rows(HASHED_ROWS.min(array.len() - at), HASHED_BYTES, bytes));
+                at += some.len();
                 converter.convert_columns(&[some]).map_err(internal)?.iter().for_each(|row| h.field(row.data()));
             }
         }

@@ -6,6 +6,7 @@ use crate::expr::{internal, metered};
 use arrow::array::{ArrayRef, UInt32Array};
 use arrow::compute::SortOptions;
 use arrow::row::{RowConverter, SortField};
+use olly_types::batch::ranked;
 use olly_types::schema::TableSchema;
 use olly_types::{ColumnId, Result};
 
@@ -30,6 +31,15 @@ pub(super) fn sorted(
     taken.collect()
 }
 
+/// Columns of a key whose rows compare alike, without a copy for each of a value that they share.
+pub(super) fn to_compare(key: &[ArrayRef]) -> Result<Vec<ArrayRef>> {
+    let mut out = Vec::with_capacity(key.len());
+    for column in key {
+        out.extend(ranked(std::slice::from_ref(column))?);
+    }
+    Ok(out)
+}
+
 /// The numbers of the rows in that order; None where they stand in it, or it is not known. `column` gives those of the keys, `rank`
 /// the place of a partition by its name, where that is not the one of its first row.
 pub(crate) fn order(
@@ -44,17 +54,18 @@ pub(crate) fn order(
         return Ok(None);
     }
     let touched = Touched::of(schema, rows, column)?;
-    let ranked = |(number, values): (usize, Result<Vec<_>>)| {
+    let rank_of = |(number, values): (usize, Result<Vec<_>>)| {
         let name = values.and_then(|values| olly_types::partition::text(&values));
         // Those without a place of their own are behind the others.
         name.ok().and_then(|name| rank(&name)).unwrap_or(usize::MAX / 2 + number)
     };
-    let ranks: Vec<usize> = touched.values().enumerate().map(ranked).collect();
+    let ranks: Vec<usize> = touched.values().enumerate().map(rank_of).collect();
     let place = |row: &u32| touched.of_rows.get(*row as usize).and_then(|number| ranks.get(*number as usize));
     let mut order: Vec<u32> = (0..rows as u32).collect();
     if key.is_empty() {
         order.sort_by_key(place);
     } else {
+        let key = to_compare(&key)?;
         let field = |(array, id): (&ArrayRef, &ColumnId)| {
             let descending = schema.descending.contains(id);
             SortField::new_with_options(array.data_type().clone(), SortOptions { descending, nulls_first: descending })

@@ -76,11 +76,11 @@ impl Touched {
     }
 }
 
-/// 241 where the tuples in the keys of these rows do not fit into memory once no two rows share a value. A flush needs them so,
-/// and cannot refuse: it would end the process, at each start again.
+/// 241 where the tuples in the partition key of these rows do not fit into memory once no two rows share a value. A flush needs them
+/// so, and cannot refuse: it would end the process, at each start again.
 pub(super) fn check_keys(env: &QueryEnv, table: &TableSchema, columns: &[(ColumnId, ArrayRef)]) -> Result<()> {
-    let is_key = |id: &ColumnId| table.sort_key.contains(id) || table.partition_key.contains(id);
-    let tuples = columns.iter().filter(|(id, array)| array.as_struct_opt().is_some() && is_key(id));
+    let tuples =
+        columns.iter().filter(|(id, array)| array.as_struct_opt().is_some() && table.partition_key.contains(id));
     let bytes: u64 = tuples.map(|(_, array)| spread_bytes(array.as_ref(), 0, array.len())).sum();
     if bytes > 0 {
         drop(env.memory.reserve(bytes)?);

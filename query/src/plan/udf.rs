@@ -46,6 +46,13 @@ fn known(e: &(dyn std::error::Error + 'static)) -> Option<olly_types::Error> {
         {
             return Some(Error::new(Code::NotEnoughSpace, format!("Cannot spill, the disk is full: {io}")));
         }
+        // ENFILE, EMFILE.
+        if let Some(io) = s.downcast_ref::<std::io::Error>()
+            && matches!(io.raw_os_error(), Some(23 | 24))
+        {
+            let text = format!("Cannot spill, no file descriptor is left: {io}. Raise the server's `ulimit -n`");
+            return Some(Error::retry(Code::CannotOpenFile, text));
+        }
         // What was wrapped whole may be one of DataFusion's own, whose cause is below its root.
         if let Some(inner) = s.downcast_ref::<DataFusionError>() {
             let root = inner.find_root();
@@ -60,8 +67,8 @@ fn known(e: &(dyn std::error::Error + 'static)) -> Option<olly_types::Error> {
     None
 }
 
-/// DataFusion's words for the limit of spilled bytes.
-const SPILL_LIMIT: &str = "used disk space during the spilling";
+/// Words by which the limit of spilled bytes is known, however DataFusion has wrapped its error.
+pub(crate) const SPILL_LIMIT: &str = "used disk space during the spilling";
 
 /// Memory, or the disk for what was spilled, is used up.
 fn exhausted(text: &str) -> olly_types::Error {

@@ -131,7 +131,10 @@ fn flush_into(disk: &dyn Disk, dir: &str, spec: &FlushSpec<'_>, built: &mut Vec<
         columns.push(sources);
     }
     let by_column: Vec<Vec<&Source>> = columns.iter().map(|c| c.iter().collect()).collect();
-    let by_batch = |b: usize| -> Vec<&Source> { columns.iter().filter_map(|c| c.get(b)).collect() };
+    let ranked = defs.iter().zip(&columns).map(|(def, sources)| sort::ranked_tuples(spec.schema, def, sources));
+    let ranked = ranked.collect::<Result<Vec<_>>>()?;
+    let compared: Vec<&Vec<Source>> = ranked.iter().zip(&columns).map(|(r, own)| r.as_ref().unwrap_or(own)).collect();
+    let by_batch = |b: usize| -> Vec<&Source> { compared.iter().filter_map(|c| c.get(b)).collect() };
     let keys = sort::Keys::new(spec.schema, &by_column)?;
     let mut rows = Vec::with_capacity(spec.batches.len());
     for (i, b) in spec.batches.iter().enumerate() {

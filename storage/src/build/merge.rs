@@ -20,6 +20,7 @@ use olly_types::rows::RowSet;
 use olly_types::{ColumnDef, PartId, TableSchema, TenantId};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
+use std::ops::Range;
 use std::sync::Arc;
 
 pub(crate) struct MergeSpec<'a> {
@@ -42,11 +43,32 @@ struct Loaded {
     first: u64,
     sources: Vec<Source>,
     hashes: Vec<u64>,
+    /// Of the rows `keyed`.
     keys: Option<Rows>,
+    keyed: Range<u32>,
     tenant: TenantId,
     rows: u32,
     /// Bytes of a row, about.
     per_row: u64,
+}
+
+impl Loaded {
+    /// Makes the keys from this row on, unless its own is there. Rows are asked for in their order.
+    fn make_keys(&mut self, keys: &sort::Keys, row: u32) -> Result<()> {
+        if row < self.keyed.end {
+            return Ok(());
+        }
+        let rows = keys.fitting(&self.sources, row as usize, self.rows.saturating_sub(row) as usize);
+        let some: Vec<Source> = self.sources.iter().map(|source| source.slice(row as usize, rows)).collect();
+        self.keys = keys.rows(&some.iter().collect::<Vec<_>>(), rows)?;
+        self.keyed = row..row + rows as u32;
+        Ok(())
+    }
+
+    /// The key of a row for which it was made.
+    fn key(&self, row: u32) -> &[u8] {
+        self.keys.as_ref().map(|keys| keys.row((row - self.keyed.start) as usize).data()).unwrap_or_default()
+    }
 }
 
 /// An input and where it stands: the granule is split at tenant borders, so that a loaded piece has one tenant.
@@ -234,9 +256,9 @@ fn rows(disk: &dyn Disk, writer: &mut PartWriter, spec: &MergeSpec<'_>, defs: &[
                 break;
             }
             let Some(input) = inputs.get(i) else { break };
-            let Some(Some(piece)) = loaded.get(input.piece) else { break };
-            let key = piece.keys.as_ref().map(|k| k.row(input.row as usize));
-            let key = key.as_ref().map(|k| k.data()).unwrap_or_default();
+            let Some(Some(piece)) = loaded.get_mut(input.piece) else { break };
+            piece.make_keys(&keys, input.row)?;
+            let key = piece.key(input.row);
             let before = rival.as_ref().is_none_or(|(t, k, j)| (piece.tenant, key, i) < (*t, &k[..], *j));
             if !before {
                 push(&mut heap, &inputs, i, &loaded);
@@ -258,8 +280,7 @@ fn push(
 ) {
     let Some(input) = inputs.get(i) else { return };
     let Some(Some(piece)) = loaded.get(input.piece) else { return };
-    let key = piece.keys.as_ref().map(|k| k.row(input.row as usize).data().to_vec()).unwrap_or_default();
-    heap.push(Reverse((piece.tenant, key, i)));
+    heap.push(Reverse((piece.tenant, piece.key(input.row).to_vec(), i)));
 }
 
 /// Loads the next piece of an input: the rest of a granule, or of a tenant in it. False at the end of the part.
@@ -308,17 +329,18 @@ fn load(
         sources.push(source);
     }
     *read = hashes.iter().fold(*read, |sum, h| sum.wrapping_add(u128::from(hash::row_hash(tenant.0, *h))));
-    let rows = keys.rows(&sources.iter().collect::<Vec<_>>(), to - from)?;
     let raw: u64 = footer.columns.iter().map(|c| c.raw_bytes).sum();
-    let piece = Loaded {
+    let mut piece = Loaded {
         first: input.next,
         sources,
         hashes,
-        keys: rows,
+        keys: None,
+        keyed: 0..0,
         tenant,
         rows: (to - from) as u32,
         per_row: raw / footer.rows.max(1) + 1,
     };
+    piece.make_keys(keys, 0)?;
     input.next = end;
     input.row = 0;
     input.piece = match loaded.iter().position(Option::is_none) {

@@ -10,9 +10,14 @@ use crate::part::source::{NULL, Source};
 use arrow::array::{ArrayRef, UInt32Array, UInt64Array};
 use arrow::datatypes::DataType;
 use arrow::row::{RowConverter, Rows, SortField};
-use olly_types::{Role, TableSchema, TenantId, Type};
+use olly_types::batch::{coded_bytes, fitting_rows, ranked, spread_bytes};
+use olly_types::port::Access;
+use olly_types::{ColumnDef, Role, TableSchema, TenantId, Type};
 use std::collections::HashMap;
 use std::sync::Arc;
+
+/// Bytes of keys that a merge has of one input at once, about.
+const KEY_BYTES: u64 = 2 << 20;
 
 /// What a row is compared by, in turn.
 enum KeyColumn {
@@ -25,7 +30,6 @@ enum KeyColumn {
 /// Turns key columns into comparable rows. Built from all dictionaries that will take part.
 pub(crate) struct Keys {
     columns: Vec<KeyColumn>,
-    converter: RowConverter,
     /// By key column; None: it is compared by its values.
     ranks: Vec<Option<Ranks>>,
 }
@@ -47,7 +51,6 @@ impl Keys {
     pub fn new(schema: &TableSchema, sources: &[Vec<&Source>]) -> Result<Keys> {
         let stored: Vec<_> = schema.stored_columns().collect();
         let mut columns = Vec::new();
-        let mut fields = Vec::new();
         let mut ranks = Vec::new();
         for id in &schema.sort_key {
             let Some(i) = stored.iter().position(|c| c.id == *id) else { continue };
@@ -57,20 +60,31 @@ impl Keys {
                 && let Some(series) = series_columns(schema)
             {
                 ranks.push(None);
-                fields.push(SortField::new(DataType::UInt64));
                 columns.push(KeyColumn::Series(series));
             }
             if matches!(def.ty, Type::LowCardinality(_)) {
                 ranks.push(Some(rank(own, &def.ty)?));
-                fields.push(SortField::new(DataType::UInt32));
             } else {
                 ranks.push(None);
-                fields.push(SortField::new(flat_type(&def.ty)));
             }
             columns.push(KeyColumn::Stored(i, def.ty.clone()));
         }
-        let converter = RowConverter::new(fields).map_err(arrow)?;
-        Ok(Keys { columns, converter, ranks })
+        Ok(Keys { columns, ranks })
+    }
+
+    /// How many of `rows` rows from `first` on have their keys made at once: each key has a copy of what they share.
+    pub fn fitting(&self, sources: &[Source], first: usize, rows: usize) -> usize {
+        let copied = self.columns.iter().zip(&self.ranks).filter_map(|(column, ranks)| match (column, ranks) {
+            (KeyColumn::Stored(i, _), None) => sources.get(*i),
+            _ => None,
+        });
+        let copied: Vec<&Source> = copied.collect();
+        let bytes = |source: &Source, from: usize, to: usize| match source {
+            Source::Plain(array) => spread_bytes(&**array, from, to),
+            Source::Dict { codes, values } => coded_bytes(&**values, codes.get(from..to).unwrap_or_default()),
+            Source::Map(_) | Source::Missing(_) => 0,
+        };
+        fitting_rows(rows, KEY_BYTES, |from, to| copied.iter().map(|s| bytes(s, first + from, first + to)).sum::<u64>())
     }
 
     /// Keys of the rows of one batch: `sources` by stored column.
@@ -101,13 +115,26 @@ impl Keys {
                 }
                 (_, Some(_)) => return Err(Error::damaged("a dictionary column", "another")),
                 (source, None) => {
-                    let whole = crate::part::access::read(source, ty, &olly_types::port::Access::Whole)?;
+                    let whole = crate::part::access::read(source, ty, &Access::Whole)?;
                     flat(&whole)?
                 }
             });
         }
-        Ok(Some(self.converter.convert_columns(&arrays).map_err(arrow)?))
+        let fields = arrays.iter().map(|array| SortField::new(array.data_type().clone())).collect();
+        Ok(Some(RowConverter::new(fields).and_then(|c| c.convert_columns(&arrays)).map_err(arrow)?))
     }
+}
+
+/// What a flush, which has the keys of all rows at once, makes them of in place of a column's sources: of a tuple in the sort key,
+/// tuples with ranks for their dictionaries. None: the sources themselves.
+pub(crate) fn ranked_tuples(schema: &TableSchema, def: &ColumnDef, sources: &[Source]) -> Result<Option<Vec<Source>>> {
+    // Columns with a role may make a series, which is hashed by their values.
+    if !schema.sort_key.contains(&def.id) || def.role.is_some() || !matches!(def.ty.carrier(), DataType::Struct(_)) {
+        return Ok(None);
+    }
+    let whole = sources.iter().map(|source| crate::part::access::read(source, &def.ty, &Access::Whole));
+    let whole = whole.collect::<Result<Vec<ArrayRef>>>()?;
+    Ok(Some(ranked(&whole)?.into_iter().map(Source::Plain).collect()))
 }
 
 /// Columns that tell series of a metric apart; None: the table holds no metrics.
