@@ -360,3 +360,31 @@ def test_connections_leave_the_log_its_descriptors(own):
         for sock in held:
             sock.close()
     assert not [line for line in server.log if "Too many open files" in line]
+
+
+@pytest.mark.parametrize("protocol", ["clickhouse-native", "clickhouse-http"])
+def test_a_partition_that_is_moved_for_a_client_that_goes_is_whole_in_one_table(own, protocol):
+    server = own().start()
+    for table in "xy":
+        server.query(f"CREATE TABLE {table} (i UInt32, v String) ENGINE = MergeTree ORDER BY i")
+    server.query("INSERT INTO x SELECT number, repeat(toString(number + 10000000), 20) FROM numbers(70000)")  # For all groups.
+    server.query("DELETE FROM x WHERE 0")  # Flushes it.
+    files = lambda: {name for _, _, names in os.walk(server.data) for name in names if name.endswith(".part")}
+    before, move = files(), "ALTER TABLE x MOVE PARTITION tuple() TO TABLE y"
+    if protocol == "clickhouse-http":
+        leave = connect(server, protocol, f"POST / HTTP/1.1\r\nHost: x\r\nContent-Length: {len(move)}\r\n\r\n{move}".encode()).close
+    else:
+        client = Client("127.0.0.1", server.port(protocol))
+        client.execute_with_progress(move)  # Only sends it.
+        leave = client.disconnect
+    until(lambda: files() - before, what="rows that are staged")
+    leave()
+    until(lambda: server.query("SELECT count() FROM system.processes WHERE query LIKE 'ALTER%'") == "0\n", what="the end of the statement")
+    counts = lambda: [server.query(f"SELECT count(), uniqExact(i) FROM {table}") for table in "xy"]
+    found = counts()
+    assert sorted(found) == ["0\t0\n", "70000\t70000\n"]
+    server.kill()
+    server.start()
+    assert counts() == found
+    server.query(move)
+    assert counts() == ["0\t0\n", "70000\t70000\n"]

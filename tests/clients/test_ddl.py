@@ -16,6 +16,7 @@ from lib import statements
 from lib.lives import Life
 from lib.peer import Peer, PeerError
 from lib.server import ROOT, QueryError
+from lib.stored import held
 
 DATABASE = "ddl"
 START = [f"CREATE DATABASE {DATABASE}", f"USE {DATABASE}"]
@@ -165,6 +166,45 @@ def test_a_cleared_column_of_a_memory_table_has_its_default(db):
     db.query("INSERT INTO cleared VALUES (1, 9, 9)")
     db.query("ALTER TABLE cleared CLEAR COLUMN a, CLEAR COLUMN b")
     assert db.rows("SELECT * FROM cleared") == [[1, 5, 6]]
+
+
+@pytest.mark.parametrize("text, code, told", [("", 32, "an empty or incomplete text"), ("x", 6, "'x'")])
+def test_a_value_that_has_no_other_type_is_told_with_its_column(ask, text, code, told):
+    ask(f"CREATE TABLE t ENGINE = MergeTree ORDER BY () AS SELECT '{text}' AS s")
+    _, error = ask("ALTER TABLE t MODIFY COLUMN s UInt32")
+    assert statements.code_of(error) == code and told in error and "column `s` from String to UInt32" in error, error
+
+
+def test_a_query_sees_one_load_of_a_dictionary(ask, server):
+    ask("CREATE TABLE given ENGINE = Memory AS SELECT toUInt64(1) AS k, 'old' AS v")
+    ask("CREATE DICTIONARY d (k UInt64, v String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 'given')) LAYOUT(HASHED()) LIFETIME(0)")
+    slow = "SELECT dictGet('d', 'v', 1), (SELECT sleep(1)), dictGet('d', 'v', toUInt64(1))"
+    with ThreadPoolExecutor(1) as pool:
+        done = pool.submit(server.query, slow, database=DATABASE, query_id="reloaded")
+        while not done.done() and server.query("SELECT count() FROM system.processes WHERE query_id = 'reloaded' AND elapsed > 0.2") == "0\n":
+            pass
+        for sql in ("ALTER TABLE given UPDATE v = 'new' WHERE 1", "SYSTEM RELOAD DICTIONARY d"):
+            server.query(sql, database=DATABASE)
+        first, _, second = done.result().split()
+    assert first == second
+    assert server.query("SELECT dictGet('d', 'v', 1)", database=DATABASE) == "new\n"
+
+
+def test_drop_part_leaves_other_rows_that_are_in_memory(own):
+    server = own().start()
+    server.query("CREATE TABLE t (p UInt8, x UInt8) ENGINE = MergeTree PARTITION BY p ORDER BY x")
+    server.query("INSERT INTO t VALUES (1, 1), (1, 2), (2, 3)")
+    assert (held(server, "part"), held(server, "memtable")) == (0, 3)
+    server.query("ALTER TABLE t DROP PART '1_1_1_0'")
+    assert server.query("SELECT x FROM t") == "3\n"
+    # One of the partition that is in memory makes a second part, and the first cannot go alone.
+    server.query("INSERT INTO t VALUES (2, 4)")
+    assert (held(server, "part"), held(server, "memtable")) == (1, 1)
+    with pytest.raises(QueryError, match="beside others of its partition"):
+        server.query("ALTER TABLE t DROP PART '2_2_2_0'")
+    server.kill()
+    server.start()
+    assert server.query("SELECT x FROM t ORDER BY x").split() == ["3", "4"]
 
 
 def main():

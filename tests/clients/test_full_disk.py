@@ -83,8 +83,11 @@ def test_full_disk(own, disk, capsys):
     assert b"Code: 243" in refusals["sql"][1], refusals
     assert server.process.poll() is None
 
-    # Reads go on.
+    # Reads go on, and so does what writes to no disk.
     load.check()
+    for sql in ("CREATE TEMPORARY TABLE kept ENGINE = Memory AS SELECT 1 AS k", "INSERT INTO kept VALUES (2)"):
+        server.query(sql, session_id="full")
+    assert server.query("SELECT sum(k) FROM kept", session_id="full") == "3\n"
     assert server.console("/health")[0] == 200
     status, why = server.console("/ready")
     assert status == 503 and "disk is full" in str(why), (status, why)

@@ -178,6 +178,22 @@ def test_otlp_takes_no_sender_for_the_operator(own, tmp_path):
     client.close()
 
 
+def test_drop_part_takes_one_s_own_only(node):
+    now = time.time_ns()
+    for user in ("ann", "bob"):
+        ask(node, user, "CREATE TABLE mine ENGINE = MergeTree ORDER BY x AS SELECT 1 AS x")
+    ask(node, "bob", "ALTER TABLE mine DROP PART 'all_1_1_0'")
+    assert [ask(node, user, "SELECT count() FROM mine") for user in ("ann", "bob")] == ["1\n", "0\n"]
+    # In a shared table so many resources that each group has rows of all: no part of the store is one tenant's.
+    users = ("ann", "bob", "default")
+    for user in users:
+        ask(node, user, f"INSERT INTO otel_logs (Timestamp, TraceId, ResourceAttributes) SELECT fromUnixTimestamp64Nano({now}), hex(number) AS n, map(n, n) FROM numbers(200)")
+    (name,) = ask(node, "default", "SELECT name FROM system.parts WHERE table = 'otel_logs'").split()
+    for user in ("default", "bob"):
+        assert refusal(node, user, f"ALTER TABLE otel_logs DROP PART '{name}'").code == 232
+        assert [ask(node, each, "SELECT count() FROM otel_logs") for each in users] == ["200\n"] * 3
+
+
 def test_running_queries_are_one_s_own(node):
     with concurrent.futures.ThreadPoolExecutor(1) as pool:
         running = pool.submit(refusal, node, "ann", "SELECT count() AS annsecret FROM numbers(1000000000000) WHERE number % 7 = 3", query_id="annsecret-query")

@@ -11,6 +11,11 @@ pub fn hint<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> String {
     if names.is_empty() { String::new() } else { format!(". Maybe you meant: [{}]", names.join(",")) }
 }
 
+/// The same with one name, as ClickHouse has it for columns: short names are all near each other.
+pub fn column_hint<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> String {
+    hint(name, first_nearest(name, known).into_iter())
+}
+
 /// That a text names no member of an enum, and the member it may mean.
 pub fn unknown_member(text: &[u8], ty: &Type) -> Error {
     let text = String::from_utf8_lossy(text);
@@ -40,7 +45,7 @@ fn with_distances<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Vec<(
     let limit = name.len().div_ceil(3);
     let lower = name.to_ascii_lowercase();
     known
-        .filter(|k| k.len().abs_diff(name.len()) <= limit && !name.is_empty())
+        .filter(|k| k.len().abs_diff(name.len()) <= name.len() / 3 && !name.is_empty())
         .filter_map(|k| {
             let d = distance(&lower, &k.to_ascii_lowercase());
             (d <= limit).then_some((d, k))
@@ -85,5 +90,12 @@ mod tests {
         assert_eq!(hint("jsoneachro"), ". Maybe you meant: ['JSONEachRow']");
         assert_eq!(hint("quantile"), "");
         assert_eq!(hint(""), "");
+    }
+
+    #[test]
+    fn few_names_are_told() {
+        assert_eq!(hint("MergeTre", ["Merge", "MergeTree"].into_iter()), ". Maybe you meant: ['MergeTree']");
+        assert_eq!(hint("a", ["ab", "ac"].into_iter()), "");
+        assert_eq!(column_hint("lame", ["lime2", "name", "game"].into_iter()), ". Maybe you meant: ['name']");
     }
 }

@@ -60,7 +60,8 @@ fn dictionaries(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         // Until its first use ClickHouse says of a dictionary only what its columns are.
         let status = cx.engine.dictionaries.status(cx.session.tenant.tenant, t.id);
         let (loaded, failed) = (status.loaded, status.failed);
-        let (rows, bytes, at) = loaded.map_or((0, 0, u(0u64)), |(rows, bytes, at)| (rows, bytes, seconds(at)));
+        let (rows, bytes, at) =
+            loaded.as_ref().map_or((0, 0, u(0u64)), |l| (l.rows.len(), l.rows.bytes(), seconds(l.at)));
         let known = |text: String| if loaded.is_some() { text } else { String::new() };
         let argument = |name: &str| {
             let found = d.source.iter().flat_map(|source| &source.args).find(|(n, _)| n == name)?;

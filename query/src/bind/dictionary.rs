@@ -311,12 +311,22 @@ impl Binder<'_> {
             .try_fold(found, |found, is_null| call_named("if", vec![is_null, null.clone(), found], context))
     }
 
-    /// A dictionary's rows as they were loaded, or are loaded now.
+    /// A dictionary's rows as this query sees them; the same at every use.
     pub(super) fn dictionary_rows(
         &self,
         schema: &TableSchema,
         made_by: &ast::CreateDictionary,
     ) -> Result<Arc<KeyedRows>> {
+        if let Some(rows) = self.dictionaries.borrow().get(&schema.id) {
+            return Ok(Arc::clone(rows));
+        }
+        let rows = self.latest_rows(schema, made_by)?;
+        self.dictionaries.borrow_mut().insert(schema.id, Arc::clone(&rows));
+        Ok(rows)
+    }
+
+    /// A dictionary's rows as they were loaded, or are loaded now.
+    fn latest_rows(&self, schema: &TableSchema, made_by: &ast::CreateDictionary) -> Result<Arc<KeyedRows>> {
         let slot = self.env.shared.dictionaries.slot(self.env.session.tenant.tenant, schema.id);
         let now = self.env.context.now;
         if let Some(rows) = slot.get(lifetime(made_by), now) {

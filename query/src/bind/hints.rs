@@ -1,6 +1,7 @@
 //! Errors for unknown names, with the known ones near them.
 
 use super::Scope;
+use olly_types::near::column_hint;
 pub use olly_types::near::{hint, nearest};
 use olly_types::{Code, Error};
 
@@ -8,13 +9,15 @@ use olly_types::{Code, Error};
 pub(super) fn unknown_name(names: &[&str], s: &Scope<'_>) -> Error {
     let whole = names.join(".");
     let known = names_of(s, names.len() > 1);
-    let near = hint(&whole, known.iter().map(String::as_str));
+    let near = column_hint(&whole, known.iter().map(String::as_str));
     Error::new(Code::UnknownIdentifier, format!("Unknown expression or function identifier `{whole}`{near}"))
 }
 
 /// Names that an expression may have: columns, aliases, parameters of lambdas; `whole`: columns behind their tables' names too.
 fn names_of(s: &Scope<'_>, whole: bool) -> Vec<String> {
     let mut out: Vec<String> = s.aliases.keys().cloned().collect();
+    // The first of equally near ones is told, which must be the same each time.
+    out.sort_unstable();
     out.extend(s.lambdas.iter().flatten().map(|(name, _)| name.to_string()));
     for t in &s.sources {
         let columns = || t.columns.iter().map(|c| c.name.to_string());

@@ -77,7 +77,7 @@ mod work;
 use crate::engine::Settings;
 use crate::exec::QueryEnv;
 use crate::exec::totals::TotalsBelow;
-use crate::expr::Expr;
+use crate::expr::{Expr, KeyedRows};
 use crate::plan::{AggCall, Bound, ColId, Scan};
 use crate::sql::ast;
 use clause::Clause;
@@ -136,6 +136,8 @@ pub struct Binder<'a> {
     of_arguments: RefCell<HashMap<*const ast::Query, Result<Expr>>>,
     /// Columns of subqueries that hold a large number that is written out, each with the signed type that it may have.
     signed: RefCell<HashMap<ColId, Type>>,
+    /// Dictionaries as the query has found them first: all its calls see one load, whatever is reloaded meanwhile.
+    dictionaries: RefCell<HashMap<olly_types::TableId, Arc<KeyedRows>>>,
     /// The key columns of DIRECT dictionaries that are right tables of joins.
     direct: RefCell<Vec<ColId>>,
     /// The name that was not found last: one of a query around the one that is bound makes it a correlated subquery.
@@ -189,6 +191,7 @@ impl<'a> Binder<'a> {
             scalars: RefCell::default(),
             of_arguments: RefCell::default(),
             signed: RefCell::default(),
+            dictionaries: RefCell::default(),
             direct: RefCell::default(),
             unknown: RefCell::default(),
             open: RefCell::default(),

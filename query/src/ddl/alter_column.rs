@@ -399,7 +399,7 @@ impl<'a> Columns<'a> {
         let all = old.default.is_some() && old.default == next.default && !old.blank;
         let undone = match has_rows.then(|| self.convertible(&old, &next.ty, all)) {
             Some(Err(_)) if self.takes_back(&old, &next.ty) => true,
-            Some(Err(e)) => return Err(e),
+            Some(Err(e)) => return Err(not_converted(e, &old, &next.ty)),
             Some(Ok(())) => false,
             // Of several types in one statement the last counts.
             None => old.former.is_some(),
@@ -514,9 +514,16 @@ fn unstore(t: &mut TableSchema, i: usize, old: &ColumnDef, next: ColumnDef) -> R
     Ok(())
 }
 
-/// The columns that may be meant.
+/// The error of a value with its column. Other errors than that of a text's end show the value themselves.
+fn not_converted(e: Error, column: &ColumnDef, to: &Type) -> Error {
+    let value = if e.code == Code::AttemptToReadAfterEof { "an empty or incomplete text in " } else { "" };
+    let message = format!("{}: while converting {value}column `{}` from {} to {to}", e.message, column.name, column.ty);
+    Error { message, ..e }
+}
+
+/// The column that may be meant.
 fn near(t: &TableSchema, name: &str) -> String {
-    crate::bind::hint(name, t.columns.iter().filter(|c| !c.hidden).map(|c| &*c.name))
+    olly_types::near::column_hint(name, t.columns.iter().filter(|c| !c.hidden).map(|c| &*c.name))
 }
 
 /// The column that MODIFY names; None where it need not exist and does not.

@@ -487,17 +487,36 @@ fn truncate(env: &Arc<QueryEnv>, table: &TableSchema) -> Result<()> {
     env.shared.runtime.clone().block_on(env.shared.proposer.truncate(table.id))
 }
 
-/// Refuses to drop what is larger than `max_table_size_to_drop` (0: no limit).
+/// Refuses to drop what is larger than `max_table_size_to_drop`.
 fn droppable(env: &QueryEnv, table: &TableSchema) -> Result<()> {
-    let most = env.settings.u64_or("max_table_size_to_drop", 50_000_000_000)?;
     let id = inner_of(&*env.shared.catalog, table).map_or(table.id, |inner| inner.id);
     let bytes = env.shared.snapshots.totals(env.session.tenant.tenant, id).map_or(0, |(_, bytes)| bytes);
-    if most > 0 && bytes > most {
-        let text = format!(
-            "Table {}.{} was not dropped: its size ({bytes} bytes) is greater than max_table_size_to_drop ({most}); 0 is no limit",
-            table.database, table.name
-        );
-        return Err(Error::new(Code::TableSizeExceedsMaxDropSizeLimit, text));
+    DropLimit::of(env, "max_table_size_to_drop")?.check(&format!("Table {}.{}", table.database, table.name), bytes)
+}
+
+/// A setting with the bytes that may be dropped at once; 0 is no limit.
+struct DropLimit {
+    setting: &'static str,
+    most: u64,
+}
+
+impl DropLimit {
+    fn of(env: &QueryEnv, setting: &'static str) -> Result<DropLimit> {
+        Ok(DropLimit { setting, most: env.settings.u64_or(setting, 50_000_000_000)? })
     }
-    Ok(())
+
+    fn allows(&self, bytes: u64) -> bool {
+        self.most == 0 || bytes <= self.most
+    }
+
+    fn check(&self, what: &str, bytes: u64) -> Result<()> {
+        if self.allows(bytes) {
+            return Ok(());
+        }
+        let DropLimit { setting, most } = self;
+        let text = format!(
+            "{what} was not dropped: its size ({bytes} bytes) is greater than {setting} ({most}); 0 is no limit"
+        );
+        Err(Error::new(Code::TableSizeExceedsMaxDropSizeLimit, text))
+    }
 }

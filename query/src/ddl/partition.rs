@@ -3,6 +3,7 @@
 //! Invariant: each group's part of a partition is changed at once: its rows are in the old or in the new table, whatever happens.
 //! Rows that replace others come no later than these go.
 
+use super::DropLimit;
 use super::changes::{Changes, places};
 use super::function::is_same_key;
 use super::mutate::{Meant, meant, wait, with_rows};
@@ -11,8 +12,8 @@ use super::staged::Staged;
 use super::which::which;
 use crate::bind::changed::Placed;
 use crate::bind::table::find_table;
-use crate::engine::Copied;
 use crate::engine::execute::with_binder;
+use crate::engine::{Copied, ShownPart};
 use crate::exec::{QueryEnv, run};
 use crate::expr::metered;
 use crate::sql::ast::{self, AlterCommand};
@@ -122,73 +123,77 @@ pub(super) fn recount(env: &QueryEnv, table: &TableSchema) {
     }
 }
 
-/// The partition of a part by the name that `system.parts` shows, where it is the only one there.
-fn by_part(env: &QueryEnv, table: &TableSchema, which: Partitions, detached: bool) -> Result<Partitions> {
-    let Partitions::Part(name) = &which else { return Ok(which) };
+/// The part that `system.parts` or `system.detached_parts` shows as `name`. It must be the only one of its partition.
+fn shown_part(env: &QueryEnv, table: &TableSchema, name: &str, detached: bool) -> Result<Option<ShownPart>> {
     let parts = match detached {
         true => env.shared.parts.detached(env.session.tenant.tenant, table.id, &env.shared.snapshots.detached_parts()),
         false => env.shown_parts(table.id).unwrap_or_default(),
     };
-    let Some(part) = parts.iter().find(|p| p.name() == *name) else { return Ok(which) };
-    let partition = &part.rows.partition;
-    if parts.iter().filter(|p| p.rows.partition == *partition).count() > 1 {
+    let Some(part) = parts.iter().find(|p| p.name() == name) else { return Ok(None) };
+    if parts.iter().filter(|p| p.rows.partition == part.rows.partition).count() > 1 {
         return Err(Error::unsupported(format!("part {name} alone, beside others of its partition")));
     }
-    Ok(Partitions::Named(partition.to_string()))
+    Ok(Some(part.clone()))
 }
 
-/// The store's parts with the rows of the part that is shown as `name`, alone in its partition. The caller has settled all rows.
+fn no_part(name: &str, detached: bool) -> Error {
+    match detached {
+        true => Error::new(Code::BadDataPartName, format!("Detached part \"{name}\" not found.")),
+        false => Error::new(Code::NoSuchDataPart, format!("No part {name} in committed state.")),
+    }
+}
+
+/// Drops or detaches the store's parts with the rows of the part that is shown as `name`, alone in its partition.
 ///
 /// Parts are shown while their rows add up to the table's, which they may by chance. And the partition may have rows of other
 /// tenants, or get more while the part is taken.
-fn stored_of(env: &QueryEnv, table: &TableSchema, name: &str) -> Result<Partitions> {
+fn take_shown(env: &QueryEnv, table: &TableSchema, name: &str, partition: &str, change: PartitionChange) -> Result<()> {
     let tenant = env.session.tenant.tenant;
+    droppable(env, table, &Partitions::Named(partition.to_string()))?;
+    let _settled = wait(env, env.shared.proposer.settle(table.id, Settle::AllRows))?;
+    // During that wait the part may have gone, and as many other rows may have come.
     let shown = env.shown_parts(table.id).unwrap_or_default();
-    let Some(part) = shown.iter().find(|p| p.name() == name) else {
-        return Err(Error::new(Code::NoSuchDataPart, format!("No part {name} in committed state.")));
-    };
+    let part = shown.iter().find(|p| p.name() == name).ok_or_else(|| no_part(name, false))?;
     let mut stored = env.shared.snapshots.parts();
-    stored.retain(|p| p.table == table.id && p.tenant == Some(tenant) && *p.partition == *part.rows.partition);
+    stored.retain(|p| p.table == table.id && p.tenant == Some(tenant) && p.partition == partition);
     if stored.iter().map(|p| p.rows).sum::<u64>() != part.rows.rows {
         env.shared.parts.lose(tenant, table.id);
         let text = format!("No part {name} in committed state: its partition has other rows by now. See system.parts");
         return Err(Error::new(Code::NoSuchDataPart, text));
     }
-    Ok(Partitions::Within(part.rows.partition.to_string(), stored.iter().map(|p| p.id).collect()))
+    let taken = Partitions::Within(partition.to_string(), stored.iter().map(|p| p.id).collect());
+    env.cancel.check()?;
+    env.shared.runtime.clone().block_on(env.shared.proposer.change_partitions(table.id, taken, change))?;
+    env.shared.parts.dropped(tenant, table.id, &Partitions::Part(name.to_string()), change == PartitionChange::Detach);
+    Ok(())
 }
 
 /// Changes whole partitions of one table.
 fn change(env: &Arc<QueryEnv>, table: &TableSchema, partition: &ast::Partition, change: PartitionChange) -> Result<()> {
     let live = matches!(change, PartitionChange::Drop | PartitionChange::Detach);
-    let named = which(env, table, partition)?;
-    let which = by_part(env, table, named.clone(), !live)?;
+    let mut which = which(env, table, partition)?;
+    let is_exact = matches!(which, Partitions::All | Partitions::Part(_));
     if let Partitions::Part(name) = &which {
-        let snapshots = &env.shared.snapshots;
-        let known = if live { snapshots.parts() } else { snapshots.detached_parts() };
-        if !known.iter().any(|p| p.table == table.id && p.id.to_string() == *name) {
-            return Err(match live {
-                true => Error::new(Code::NoSuchDataPart, format!("No part {name} in committed state.")),
-                false => Error::new(Code::BadDataPartName, format!("Detached part \"{name}\" not found.")),
-            });
+        match shown_part(env, table, name, !live)? {
+            Some(part) if live => return take_shown(env, table, name, &part.rows.partition, change),
+            Some(part) => which = Partitions::Named(part.rows.partition.to_string()),
+            None => {
+                let snapshots = &env.shared.snapshots;
+                let known = if live { snapshots.parts() } else { snapshots.detached_parts() };
+                if !known.iter().any(|p| p.table == table.id && p.id.to_string() == *name) {
+                    return Err(no_part(name, !live));
+                }
+            }
         }
     }
     if live {
         droppable(env, table, &which)?;
     }
-    let shown_name = match (&named, &which) {
-        (Partitions::Part(name), Partitions::Named(_)) if live => Some(name.as_str()),
-        _ => None,
-    };
     // A mutation must find a partition in all groups or in none. One that is dropped waits for nobody: it makes room on a full disk.
     let stays = matches!(change, PartitionChange::Detach | PartitionChange::Attach);
-    let rows = if shown_name.is_some() { Some(Settle::AllRows) } else { stays.then_some(Settle::Parts) };
-    let _settled = rows.map(|rows| wait(env, env.shared.proposer.settle(table.id, rows))).transpose()?;
-    let taken = match shown_name {
-        Some(name) => stored_of(env, table, name)?,
-        None => which.clone(),
-    };
+    let _settled = stays.then(|| wait(env, env.shared.proposer.settle(table.id, Settle::Parts))).transpose()?;
     env.cancel.check()?;
-    let done = env.shared.proposer.change_partitions(table.id, taken, change);
+    let done = env.shared.proposer.change_partitions(table.id, which.clone(), change);
     env.shared.runtime.clone().block_on(done)?;
     let (parts, tenant) = (&env.shared.parts, env.session.tenant.tenant);
     match change {
@@ -197,12 +202,12 @@ fn change(env: &Arc<QueryEnv>, table: &TableSchema, partition: &ast::Partition, 
             parts.lose(tenant, table.id);
         }
         PartitionChange::Drop | PartitionChange::Detach => {
-            parts.dropped(tenant, table.id, &named, change == PartitionChange::Detach);
+            parts.dropped(tenant, table.id, &which, change == PartitionChange::Detach);
         }
         PartitionChange::Attach => parts.attached(tenant, table.id, &which),
         PartitionChange::DropDetached => parts.dropped_detached(tenant, table.id, &which),
     }
-    if matches!(named, Partitions::All | Partitions::Part(_)) { Ok(()) } else { none_lost(env, table, live) }
+    if is_exact { Ok(()) } else { none_lost(env, table, live) }
 }
 
 /// 246 where the table has a lost part, among its `live` or its detached ones: nobody knows whether that is of a partition.
@@ -217,11 +222,11 @@ fn none_lost(env: &QueryEnv, table: &TableSchema, live: bool) -> Result<()> {
     Err(Error::new(Code::CorruptedData, text))
 }
 
-/// Refuses to take partitions away that are larger than `max_partition_size_to_drop` (0: no limit). The caller has not settled the table.
+/// Refuses to take partitions away that are larger than `max_partition_size_to_drop`. The caller has not settled the table.
 fn droppable(env: &QueryEnv, table: &TableSchema, which: &Partitions) -> Result<()> {
-    let most = env.settings.u64_or("max_partition_size_to_drop", 50_000_000_000)?;
+    let limit = DropLimit::of(env, "max_partition_size_to_drop")?;
     let all = env.shared.snapshots.totals(env.session.tenant.tenant, table.id).map_or(0, |(_, bytes)| bytes);
-    if most == 0 || all <= most {
+    if limit.allows(all) {
         return Ok(());
     }
     let stored = |which: &Partitions| -> u64 {
@@ -230,18 +235,11 @@ fn droppable(env: &QueryEnv, table: &TableSchema, which: &Partitions) -> Result<
     };
     let mut bytes = stored(which);
     // Rows in memory have no partition yet. They are waited for only where they may decide: a DROP makes room on a full disk.
-    if bytes <= most && bytes + all.saturating_sub(stored(&Partitions::All)) > most {
+    if limit.allows(bytes) && !limit.allows(bytes + all.saturating_sub(stored(&Partitions::All))) {
         wait(env, env.shared.proposer.settle(table.id, Settle::AllRows))?;
         bytes = stored(which);
     }
-    if bytes > most {
-        let text = format!(
-            "A partition of {} was not dropped: its size ({bytes} bytes) is greater than max_partition_size_to_drop ({most}); 0 is no limit",
-            table.table_ref()
-        );
-        return Err(Error::new(Code::TableSizeExceedsMaxDropSizeLimit, text));
-    }
-    Ok(())
+    limit.check(&format!("A partition of {}", table.table_ref()), bytes)
 }
 
 /// There is one disk.

@@ -124,9 +124,11 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
         return propose(env, CatalogCommand::Together([gone, steps].concat())).map(|_| Outcome::Done);
     };
     let names = ast::InsertColumns::List(given.iter().map(|c| ast::Ident::new(&*c.name)).collect());
+    // It reads the snapshots that `view_of` took: later ones have rows that the view gets by itself.
+    let filling = Arc::new(env.for_populate()?);
     // Beside the view that it replaces it would bring each new row to their table once more.
     if v.to.is_some() && present.is_some() {
-        fill_table(env, &target, names, query)?;
+        fill_table(&filling, &target, names, query)?;
         let mut steps = super::replaced(env, place(env, &database, name)?.as_deref())?;
         steps.push(created(schema));
         return propose(env, CatalogCommand::Together(steps)).map(|_| Outcome::Done);
@@ -136,7 +138,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     let unfinished = TableSchema { name: unfinished_name(), ..schema };
     steps.push(created(unfinished.clone()));
     propose(env, CatalogCommand::Together(steps))?;
-    finish(env, &unfinished, wanted, v.or_replace, fill_table(env, &target, names, query))
+    finish(env, &unfinished, wanted, v.or_replace, fill_table(&filling, &target, names, query))
 }
 
 /// `DEFINER = user SQL SECURITY DEFINER|INVOKER|NONE` as ClickHouse writes it.
@@ -208,10 +210,12 @@ pub(super) fn view_of(env: &Arc<QueryEnv>, query: &mut ast::Query, kind: Kind) -
     if materialized && matches!(&*query, ast::Query::Select(select) if is_final(select)) {
         return Err(Error::unsupported("FINAL of the table that a materialized view follows"));
     }
+    let mut bound = with_binder(env, |b| b.query(query, &Rc::default()))?;
     // Told now: a view that needs this setting, and has it not in its own SETTINGS, would fail the INSERTs of other sessions.
-    let is_lossy = materialized && env.settings.bool_or("allow_lossy_numeric_supertype", false)?;
-    let env = if is_lossy { Arc::new(env.with_exact_supertypes()?) } else { Arc::clone(env) };
-    let bound = with_binder(&env, |b| b.query(query, &Rc::default()))?;
+    if materialized && env.settings.bool_or("allow_lossy_numeric_supertype", false)? {
+        let exact = Arc::new(env.with_exact_supertypes()?);
+        bound = with_binder(&exact, |b| b.query(query, &Rc::default()))?;
+    }
     let columns = bound.columns.iter().enumerate();
     let columns = columns.map(|(i, o)| ColumnDef::plain(i as u32 + 1, &o.name, o.ty.in_session_zone())).collect();
     Ok((ViewDef { query: format_query(query, false), source, ..ViewDef::default() }, columns))

@@ -17,28 +17,22 @@ pub struct Dictionaries {
 /// Where a dictionary's rows are kept until it is forgotten. Who loads them takes it first: so rows that were read before a RELOAD
 /// do not take the place of later ones.
 #[derive(Default)]
-pub struct Slot(Mutex<Held>);
+pub struct Slot(Mutex<Status>);
 
-#[derive(Default)]
-struct Held {
-    loaded: Option<Loaded>,
-    /// How many loads have failed since the last good one, and the last one's error.
-    failed: Option<(u64, Error)>,
-}
-
-/// What `system.dictionaries` tells of one.
-#[derive(Default)]
+/// How the loads of a dictionary have ended.
+#[derive(Clone, Default)]
 pub struct Status {
-    /// Its rows and bytes, and when they were loaded.
-    pub loaded: Option<(usize, u64, UnixNanos)>,
-    /// How many loads have failed since, and the last one's error.
+    pub loaded: Option<Loaded>,
+    /// How many loads have failed since the last good one, and the last one's error.
     pub failed: Option<(u64, Error)>,
 }
 
-struct Loaded {
-    rows: Arc<KeyedRows>,
+/// The last good load.
+#[derive(Clone)]
+pub struct Loaded {
+    pub rows: Arc<KeyedRows>,
     /// The query that has loaded it began then.
-    at: UnixNanos,
+    pub at: UnixNanos,
 }
 
 /// How long a dictionary stays as it was loaded.
@@ -65,7 +59,7 @@ impl Slot {
     }
 
     pub fn put(&self, rows: Arc<KeyedRows>, at: UnixNanos) {
-        *self.0.lock() = Held { loaded: Some(Loaded { rows, at }), failed: None };
+        *self.0.lock() = Status { loaded: Some(Loaded { rows, at }), failed: None };
     }
 
     /// Notes a load that has failed.
@@ -104,9 +98,7 @@ impl Dictionaries {
     }
 
     pub fn status(&self, tenant: TenantId, table: TableId) -> Status {
-        let Some(slot) = self.loaded.lock().get(&(tenant, table)).cloned() else { return Status::default() };
-        let held = slot.0.lock();
-        let loaded = held.loaded.as_ref().map(|l| (l.rows.len(), l.rows.bytes(), l.at));
-        Status { loaded, failed: held.failed.clone() }
+        let slot = self.loaded.lock().get(&(tenant, table)).cloned();
+        slot.map(|slot| slot.0.lock().clone()).unwrap_or_default()
     }
 }

@@ -143,6 +143,13 @@ impl QueryEnv {
         env.settings.set("max_threads", "1")?;
         Ok(env)
     }
+    /// The same query for POPULATE: tables as it has seen them, and its rows are no repeat of others, whatever token there is.
+    pub fn for_populate(&self) -> Result<QueryEnv> {
+        let snapshots = Mutex::new(self.snapshots.lock().clone());
+        let mut env = QueryEnv { snapshots, ..self.again() };
+        env.settings.set("deduplicate_insert", "disable")?;
+        Ok(env)
+    }
     /// The same query for columns that are copied: no setting makes others of them, or finds fault with their codecs again.
     pub fn for_copied_columns(&self) -> Result<QueryEnv> {
         let mut env = self.again();

@@ -39,7 +39,7 @@ impl InsertPipeline for Engine {
             let work = shared.runtime.spawn_blocking(move || completed(&env, blocks)).await;
             done = work.map_err(|e| Error::new(Code::LogicalError, format!("an insert's thread failed: {e}")))??;
         }
-        done.blocks = with_views(&env, done.blocks, &[], None).await?;
+        done.blocks = with_views(&env, done.blocks, &Arc::default()).await?;
         Ok(done)
     }
 }

@@ -38,7 +38,7 @@ pub fn target_columns(schema: &TableSchema, columns: &InsertColumns) -> Result<V
                 let bare = without_table(schema, &n.value).filter(|_| !n.quoted);
                 let Some(def) = named(&n.value).or_else(|| bare.and_then(named)) else {
                     let known = all().map(|c| &*c.name);
-                    let near = crate::bind::hint(&n.value, known);
+                    let near = olly_types::near::column_hint(&n.value, known);
                     let text = format!("No such column {} in table {}.{}{near}", n.value, schema.database, schema.name);
                     let code = if bare.is_some() { Code::UnknownIdentifier } else { Code::NoSuchColumnInTable };
                     return Err(Error::new(code, text));
@@ -192,7 +192,10 @@ pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: boo
     let (named, schema) = (opened(&to.named), opened(&to.schema));
     let listed = matches!(insert.columns, InsertColumns::List(_));
     let columns = target_columns(if listed { &named } else { &to.named }, &insert.columns)?;
-    env.shared.proposer.admission()?;
+    // A session's table is in memory, where a full disk and merges are no hindrance.
+    if !to.temporary {
+        env.shared.proposer.admission()?;
+    }
     if let Some(through) = &insert.through {
         return super::input::pending(env, insert, through);
     }

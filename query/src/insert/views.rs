@@ -31,17 +31,35 @@ struct Came {
     fronts: Vec<Arc<TableSchema>>,
 }
 
+/// What an INSERT knows of its views when it begins.
+#[derive(Default)]
+pub(super) struct Followers {
+    /// See [`way_to_rows`].
+    fronts: Vec<Arc<TableSchema>>,
+    began: Option<Began>,
+}
+
+impl Followers {
+    pub(super) fn of(catalog: &dyn CatalogView, table: &TableSchema, fronts: Vec<Arc<TableSchema>>) -> Followers {
+        Followers { fronts, began: Began::of(catalog, table) }
+    }
+
+    /// Whether there are any.
+    pub(super) fn exist(&self) -> bool {
+        !self.fronts.is_empty() || self.began.is_some()
+    }
+}
+
 /// The name that the table of an INSERT had when that began, and its views then. Views follow a name: a statement whose table is
 /// renamed or exchanged meanwhile goes on with these, or they would miss rows that were given to their source.
-#[derive(Clone)]
-pub(super) struct Began {
+struct Began {
     name: TableRef,
     views: Vec<TableId>,
 }
 
 impl Began {
     /// None where the table has no views.
-    pub(super) fn of(catalog: &dyn CatalogView, table: &TableSchema) -> Option<Began> {
+    fn of(catalog: &dyn CatalogView, table: &TableSchema) -> Option<Began> {
         let views: Vec<TableId> = catalog.views_of(&table.database, &table.name).iter().map(|view| view.id).collect();
         (!views.is_empty()).then(|| Began { name: table.table_ref(), views })
     }
@@ -88,35 +106,28 @@ pub(super) fn is_tied_to_folding(env: &QueryEnv, table: &TableSchema, followed: 
     false
 }
 
-/// The blocks with the rows of all views that follow their tables, without those that no table keeps. `fronts`: see [`way_to_rows`].
+/// The blocks with the rows of all views that follow their tables, without those that no table keeps.
 pub(super) async fn with_views(
     env: &Arc<QueryEnv>,
     blocks: Vec<WriteBlock>,
-    fronts: &[Arc<TableSchema>],
-    began: Option<Began>,
+    followers: &Arc<Followers>,
 ) -> Result<Vec<WriteBlock>> {
-    if fronts.is_empty() && began.is_none() && !are_followed(&*env.shared.catalog, &blocks) {
+    if !followers.exist() && !are_followed(&*env.shared.catalog, &blocks) {
         return Ok(blocks);
     }
-    let (runtime, env, fronts) = (env.shared.runtime.clone(), Arc::clone(env), fronts.to_vec());
-    let work = move || {
-        blocks.into_iter().map(|b| with_rows_of_views(&env, b, &fronts, began.as_ref())).collect::<Result<Vec<_>>>()
-    };
+    let (runtime, env, followers) = (env.shared.runtime.clone(), Arc::clone(env), Arc::clone(followers));
+    let work = move || blocks.into_iter().map(|b| with_rows_of_views(&env, b, &followers)).collect::<Result<Vec<_>>>();
     let done = runtime.spawn_blocking(work).await;
     done.map_err(|e| Error::new(Code::LogicalError, format!("a view's thread failed: {e}")))?
 }
 
-fn with_rows_of_views(
-    env: &Arc<QueryEnv>,
-    mut block: WriteBlock,
-    fronts: &[Arc<TableSchema>],
-    began: Option<&Began>,
-) -> Result<WriteBlock> {
+fn with_rows_of_views(env: &Arc<QueryEnv>, mut block: WriteBlock, followers: &Followers) -> Result<WriteBlock> {
+    let Followers { fronts, began } = followers;
     let catalog = Arc::clone(&env.shared.catalog);
     // OTLP brings the rows of this table behind the spans, as the exporter's view would make them.
     let is_given = |id: &TableId| catalog.table_by_id(*id).is_some_and(|t| &*t.name == super::trace_times::TABLE);
     let given = block.sections.iter().skip(1).map(|s| s.table).find(is_given);
-    let came = |section| Came { section, from: Vec::new(), fronts: fronts.to_vec() };
+    let came = |section| Came { section, from: Vec::new(), fronts: fronts.clone() };
     let mut all: Vec<Came> = std::mem::take(&mut block.sections).into_iter().map(came).collect();
     let ignores = env.settings.bool_or("materialized_views_ignore_errors", false)?;
     let dropped = ignores || env.settings.bool_or("ignore_materialized_views_with_dropped_target_table", false)?;
@@ -128,7 +139,7 @@ fn with_rows_of_views(
             let id = t.id;
             catalog.views_of(&t.database, &t.name).into_iter().map(move |view| (id, view))
         };
-        let own = match began.filter(|began| from.is_empty() && began.name != source.table_ref()) {
+        let own = match began.as_ref().filter(|began| from.is_empty() && began.name != source.table_ref()) {
             Some(began) => began.left(&*catalog),
             None => catalog.views_of(&source.database, &source.name),
         };

@@ -5,7 +5,7 @@ use super::ids::{BlockId, Ids, PIECE_BYTES};
 use super::partitions::{Touched, check_keys};
 use super::routing::routing_hashes;
 use super::temporary::Added;
-use super::views::Began;
+use super::views::Followers;
 use crate::engine::{BlockSink, Given};
 use crate::exec::QueryEnv;
 use crate::expr::metered;
@@ -267,11 +267,7 @@ pub struct Writer {
     completer: Completer,
     ids: Option<Ids>,
     spread: Spread,
-    /// The table has materialized views.
-    followed: bool,
-    began: Option<Began>,
-    /// See [`super::views::way_to_rows`].
-    fronts: Vec<Arc<TableSchema>>,
+    followers: Arc<Followers>,
     /// See [`super::views::is_tied_to_folding`].
     tied: bool,
     /// The rows so far, where the table is a session's.
@@ -290,8 +286,8 @@ impl Writer {
         query: Option<&ast::Query>,
     ) -> Result<Writer> {
         let ids = Ids::of(&env, &schema, query)?;
-        let began = Began::of(&*env.shared.catalog, &schema);
-        let followed = !fronts.is_empty() || began.is_some();
+        let followers = Arc::new(Followers::of(&*env.shared.catalog, &schema, fronts));
+        let followed = followers.exist();
         let spread = Spread::of(&schema, followed);
         // Tables of telemetry keep their own routing.
         let tied = schema.routing == schema.sort_key && super::views::is_tied_to_folding(&env, &schema, followed);
@@ -302,21 +298,7 @@ impl Writer {
         let first = differs.then(|| Completer::new(&env, named)).transpose()?;
         let temporary = (temporary && schema.engine.has_rows()).then(|| Added::new(&env));
         let completer = Completer::new(&env, schema)?;
-        Ok(Writer {
-            env,
-            first,
-            completer,
-            ids,
-            spread,
-            followed,
-            began,
-            fronts,
-            tied,
-            temporary,
-            file: None,
-            rows: 0,
-            bytes: 0,
-        })
+        Ok(Writer { env, first, completer, ids, spread, followers, tied, temporary, file: None, rows: 0, bytes: 0 })
     }
 
     /// Whether a query's NULL for a column that has none becomes its default.
@@ -344,10 +326,10 @@ impl Writer {
             super::fold::check_marks(&schema, &columns)?;
         }
         // Views see the rows as they were given.
-        if !self.followed && super::fold::wanted(&self.env, &schema, &columns)? {
+        if !self.followers.exist() && super::fold::wanted(&self.env, &schema, &columns)? {
             (columns, rows) = super::fold::folded(&self.env, &schema, columns, rows).await?;
         }
-        if !self.followed && super::part_order::is_small(&schema, rows) {
+        if !self.followers.exist() && super::part_order::is_small(&schema, rows) {
             columns = super::part_order::sorted(&schema, rows, columns)?;
         }
         // Casts and defaults can make much of little.
@@ -377,7 +359,7 @@ impl Writer {
             }
             let blocks = blocks_of(&schema, rows, &columns, id.as_ref(), place)?;
             drop(columns);
-            let mut blocks = super::views::with_views(&self.env, blocks, &self.fronts, self.began.clone()).await?;
+            let mut blocks = super::views::with_views(&self.env, blocks, &self.followers).await?;
             blocks.retain(|b| !b.sections.is_empty());
             let bytes: u64 = blocks.iter().map(|b| b.bytes).sum();
             held.resize(bytes)?;
