@@ -1,4 +1,4 @@
-//! Aliases that need each other: `SELECT a AS b, b AS a FROM t`.
+//! Aliases that need each other: `SELECT a AS b, b AS a FROM t`, `WITH sum(a) AS total SELECT total AS a FROM t`.
 //!
 //! Inside of an alias' expression its own name is the column, and so are those of the aliases that led to it. What an alias means
 //! to others is settled where the first of them asks, and ClickHouse binds the list before all other clauses; so does
@@ -14,16 +14,11 @@ impl Binder<'_> {
     /// Binds the list ahead of all other clauses if some aliases need each other.
     ///
     /// # Errors
-    /// 48 where one of them stands elsewhere than in the list, or needs an arrayJoin: their order is another one.
+    /// 48 where the list has an arrayJoin: their order is another one.
     pub(super) fn settle_aliases<'q>(&self, sel: &'q ast::Select, s: &mut Scope<'q>) -> Result<()> {
         let cycle = name_each_other(&s.aliases);
         if cycle.is_empty() {
             return Ok(());
-        }
-        let listed = |e: &ast::Expr| sel.projection.iter().any(|p| std::ptr::eq(p, e));
-        let refused = || Error::unsupported(format!("aliases that name each other ({})", cycle.join(", ")));
-        if !cycle.iter().all(|name| s.aliases.get(name).is_some_and(|e| listed(e))) {
-            return Err(refused());
         }
         s.cyclic = true;
         for e in &sel.projection {
@@ -31,7 +26,10 @@ impl Binder<'_> {
                 self.list_expr(e, s)?;
             }
         }
-        if s.pending.is_empty() { Ok(()) } else { Err(refused()) }
+        if !s.pending.is_empty() {
+            return Err(Error::unsupported(format!("aliases that name each other ({})", cycle.join(", "))));
+        }
+        Ok(())
     }
 }
 

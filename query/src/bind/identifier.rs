@@ -104,7 +104,7 @@ impl Binder<'_> {
         let whole = names.join(".");
         *self.unknown.borrow_mut() = names.iter().map(|n| n.to_string()).collect();
         *self.masked.borrow_mut() = self.borrowed.borrow().iter().map(|(_, name)| name.clone()).collect();
-        if names.len() == 1 && s.resolving.iter().any(|r| r == &whole) {
+        if names.len() == 1 && (s.resolving.contains(&whole) || s.cyclic && s.inside.contains(&whole)) {
             return Err(Error::new(Code::CyclicAliases, format!("{}{}", super::CIRCLE, s.resolving.join(" -> "))));
         }
         Err(unknown_name(&names, s))
@@ -170,6 +170,10 @@ impl Binder<'_> {
                 && matches!(e.kind, ast::ExprKind::Identifier(_))
                 && matches!(&found, Err(e) if e.code == Code::CyclicAliases);
             if circle && let Some(column) = self.column(names, s)? {
+                // So it is for all who name it later, or the other alias would be bound over its own value.
+                if s.shares_aliases() {
+                    s.cache.insert(whole, column.clone());
+                }
                 return Ok(Some(column));
             }
             return found.map(Some);
@@ -231,7 +235,7 @@ impl Binder<'_> {
             let text = format!("Multiple expressions for alias {name}");
             return Err(Error::new(Code::MultipleExpressionsForAlias, text));
         }
-        let cacheable = !s.plain && s.lambdas.is_empty() && s.lets.is_empty() && (!s.in_aggregate || s.cyclic);
+        let cacheable = s.shares_aliases();
         if cacheable && let Some(bound) = s.cache.get(name) {
             let aggregated = || bound.columns().iter().any(|c| s.aggs.iter().any(|(id, ..)| id == c));
             if let Some(place) = s.forbid.filter(|_| s.cyclic && aggregated()) {
@@ -267,6 +271,11 @@ impl Binder<'_> {
 }
 
 impl Scope<'_> {
+    /// Whether an alias means here what it means in the rest of the query.
+    fn shares_aliases(&self) -> bool {
+        !self.plain && self.lambdas.is_empty() && self.lets.is_empty() && (!self.in_aggregate || self.cyclic)
+    }
+
     /// Whether an alias of this query is made of a name of a query around that is being bound. That cannot mean the alias in turn: in
     /// `WITH 2 AS n, n + 1 AS m SELECT * FROM (SELECT m AS n)` `m` is 3.
     fn needs_borrowed(&self, alias: &ast::Expr) -> bool {

@@ -375,9 +375,6 @@ impl<'a> Lower<'a> {
             Some("any") => Some(Value::UInt(std::mem::take(&mut max_groups))),
             _ => None,
         };
-        if first.is_some() && !states.is_empty() {
-            return Err(Error::unsupported("setting group_by_overflow_mode = 'any' with WITH TOTALS"));
-        }
         if first.is_some() || max_groups > 0 && aggs.is_empty() || sets.is_some_and(|s| s.of_rows) {
             // Groups are counted where an aggregate sees them.
             let name = if first.is_some() { "__first_groups" } else { "count" };

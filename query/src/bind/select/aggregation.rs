@@ -169,6 +169,17 @@ impl Binder<'_> {
             if having.is_some() && sets.is_some() {
                 return Err(Error::unsupported("WITH TOTALS with ROLLUP or CUBE and HAVING"));
             }
+            let settings = self.settings();
+            // The other modes add the rows of groups that came too late, and these are gone before the totals are made.
+            if !aggs.is_empty()
+                && !group.keys.is_empty()
+                && settings.get("group_by_overflow_mode") == Some("any")
+                && settings.u64_or("max_rows_to_group_by", 0)? > 0
+                && let Some(mode) = settings.get("totals_mode").filter(|mode| *mode != "after_having_exclusive")
+            {
+                let what = format!("setting group_by_overflow_mode = 'any' with totals_mode = '{mode}'");
+                return Err(Error::unsupported(what));
+            }
             states = aggs.iter().map(|_| Col { id: self.fresh(), ty: Type::String }).collect();
             behind_totals = std::mem::take(&mut after);
             totals = Some(self.totals_of(&group, &aggs, &behind_totals, clauses)?);
