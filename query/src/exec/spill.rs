@@ -118,7 +118,8 @@ impl SpillFile for Handle {
             // A repartition reads a file while it grows.
             let (from, length) = (at, spilled.bytes.load(Ordering::Acquire).saturating_sub(at).min(READ_BYTES));
             at += length;
-            (length > 0).then(|| spilled.file.read(from, length as usize).map(Bytes::from).map_err(DataFusionError::IoError))
+            (length > 0)
+                .then(|| spilled.file.read(from, length as usize).map(Bytes::from).map_err(DataFusionError::IoError))
         });
         Ok(Box::pin(futures::stream::iter(pieces)))
     }
