@@ -12,7 +12,7 @@ use futures::Stream;
 use olly_storage::ScratchFile;
 use olly_types::{Code, Error, Result};
 use parking_lot::Mutex;
-use std::io::{self, Write};
+use std::io::{self, BufWriter, Write};
 use std::path::PathBuf;
 use std::pin::Pin;
 use std::sync::Arc;
@@ -20,6 +20,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 /// Bytes that are read at once.
 const READ_BYTES: u64 = 128 << 10;
+/// Bytes that are gathered for a write. Arrow gives each buffer of a batch and each padding by itself, and each write opens the file.
+const WRITE_BYTES: usize = 64 << 10;
 
 /// The spilled files of one query.
 #[derive(Debug)]
@@ -125,7 +127,7 @@ impl SpillFile for Handle {
     }
 
     fn open_writer(&self) -> DfResult<Box<dyn SpillWriter>> {
-        Ok(Box::new(Handle(Arc::clone(&self.0))))
+        Ok(Box::new(Writer(BufWriter::with_capacity(WRITE_BYTES, Handle(Arc::clone(&self.0))))))
     }
 }
 
@@ -139,8 +141,21 @@ impl Write for Handle {
     }
 }
 
-impl SpillWriter for Handle {
+/// Readers see what is flushed: a repartition does that before it tells them of a batch.
+struct Writer(BufWriter<Handle>);
+
+impl Write for Writer {
+    fn write(&mut self, data: &[u8]) -> io::Result<usize> {
+        self.0.write(data)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.0.flush()
+    }
+}
+
+impl SpillWriter for Writer {
     fn finish(&mut self) -> DfResult<()> {
-        Ok(())
+        self.flush().map_err(DataFusionError::IoError)
     }
 }

@@ -62,11 +62,7 @@ impl Keys {
                 ranks.push(None);
                 columns.push(KeyColumn::Series(series));
             }
-            if matches!(def.ty, Type::LowCardinality(_)) {
-                ranks.push(Some(rank(own, &def.ty)?));
-            } else {
-                ranks.push(None);
-            }
+            ranks.push(matches!(def.ty, Type::LowCardinality(_)).then(|| rank(own, &def.ty)).transpose()?);
             columns.push(KeyColumn::Stored(i, def.ty.clone()));
         }
         Ok(Keys { columns, ranks })

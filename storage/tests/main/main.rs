@@ -9,6 +9,7 @@ mod incoming;
 mod lanes;
 mod memory;
 mod needs;
+mod order;
 mod replays;
 mod rewrites;
 mod shard;
