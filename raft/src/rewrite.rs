@@ -61,7 +61,13 @@ impl Engine {
             self.everywhere(|| Command::Flush { table }).await?;
         }
         for store in &quiet.stores {
-            self.until(|| !store.standing(table, &[]).jobs, LOOKS_WITHOUT_ROOM).await?;
+            let tried = || {
+                let standing = store.standing(table, &[]);
+                !standing.jobs || standing.no_room
+            };
+            self.until(tried, LOOKS_WITHOUT_ROOM).await?;
+            // Jobs may fit into the reserve of a full disk. A flush that did not is not waited for.
+            self.until(|| !store.standing(table, &[]).jobs, 0).await?;
         }
         Ok(quiet)
     }

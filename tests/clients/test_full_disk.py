@@ -11,6 +11,7 @@ import subprocess
 import pytest
 
 from lib.load import Connection, Load, Request, make_table
+from lib.server import QueryError
 from lib.wait import until
 
 SIZE = "700m"
@@ -128,3 +129,21 @@ def test_full_disk(own, disk, capsys):
         connection.close()
     with capsys.disabled():
         print(f"\nfull disk: {load.total()} acknowledged rows, refused with {refusals['logs'][0]} and code 243, resumed, 0 lost")
+
+
+def test_a_mutation_whose_flush_has_no_room_is_refused_and_changes_nothing(own, disk):
+    pid, folder = disk
+    server = own("--memory", "256MiB", data=folder / "data", prefix=["nsenter", "-t", str(pid), "-U", "-m", "--preserve-credentials", "--"]).start()
+    server.query("CREATE TABLE t ENGINE = MergeTree ORDER BY k AS SELECT number AS k FROM numbers(1000)")
+    filler = pathlib.Path(f"/proc/{pid}/root{folder}/filler")
+    fill(filler)
+    until(lambda: not server.ready(), 10, "the full disk in /ready")
+    fill(filler)
+    with pytest.raises(QueryError) as refused:
+        server.query("DELETE FROM t WHERE k = 1")
+    assert refused.value.code == 243
+    filler.unlink()
+    until(server.ready, 10, "readiness after space returned")
+    assert server.query("SELECT count() FROM t") == "1000\n"
+    server.query("DELETE FROM t WHERE k = 1")
+    assert server.query("SELECT count() FROM t") == "999\n"

@@ -177,6 +177,28 @@ def test_the_same_request_is_stored_once(server, service):
     assert count(server, service) == 2
 
 
+def test_each_table_of_metrics_knows_a_retry_by_itself(own):
+    server, request, now = own().start(), ExportMetricsServiceRequest(), time.time_ns()
+    metrics = request.resource_metrics.add().scope_metrics.add().metrics
+    # Of one name, so that they are in one group.
+    metrics.add(name="m").gauge.data_points.add(time_unix_nano=now - 7200 * 10**9, as_double=1)
+    metrics.add(name="m").sum.data_points.add(time_unix_nano=now, as_double=2)
+
+    def sent():
+        assert post(server, "/v1/metrics", request.SerializeToString())[0] == 200
+        return [int(server.query(f"SELECT count() FROM otel_metrics_{kind}")) for kind in ("gauge", "sum")]
+
+    assert sent() == [1, 1]
+    for sql in ("SELECT 1", "TRUNCATE otel_metrics_gauge", "TRUNCATE otel_metrics_sum", "DROP TABLE otel_metrics_gauge"):
+        server.query(sql)
+        assert sent() == [1, 1], sql
+    # The gauge's point is too old now.
+    assert server.stop() == 0
+    server.flags += ["--retention-metrics", "1h"]
+    server.start()
+    assert sent()[1] == 1
+
+
 def test_malformed_bodies(server):
     assert post(server, "/v1/logs", b"\xff\xff\xff\xff\x07")[0] == 400
     assert post(server, "/v1/traces", b"\x0a\x7f")[0] == 400

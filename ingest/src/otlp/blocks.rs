@@ -6,7 +6,7 @@
 
 use super::DecodeError;
 use super::reject::{Reason, Rejections};
-use crate::schema::TableDef;
+use crate::schema::{TRACE_ID_TS, TableDef};
 use arrow::array::{ArrayRef, BooleanArray};
 use arrow::datatypes::DataType;
 use olly_types::batch::{Batch, BatchColumn, to_carrier, to_stored, value_bytes};
@@ -217,11 +217,15 @@ pub fn request_id(tenant: TenantId, signal: &str, body: &[u8]) -> RequestId {
     RequestId(hasher.finish())
 }
 
-fn block_id(request: RequestId, group: GroupId, number: u32) -> RequestId {
+/// `place`: of the table in its block. The first has the id that earlier builds gave the whole block.
+fn write_id(request: RequestId, group: GroupId, number: u32, place: usize) -> RequestId {
     let mut hasher = hash::ContentHasher::default();
     hasher.field(&request.0.to_le_bytes());
     hasher.field(&group.0.to_le_bytes());
     hasher.field(&number.to_le_bytes());
+    if place > 0 {
+        hasher.field(&(place as u64).to_le_bytes());
+    }
     RequestId(hasher.finish())
 }
 
@@ -236,7 +240,10 @@ fn column_of(schema: &TableSchema, id: ColumnId, array: ArrayRef) -> Result<Batc
 }
 
 impl Decoded {
-    /// The blocks as the proposer takes them. A block whose rows were all refused is left out.
+    /// The blocks as the proposer takes them, without the tables whose rows were all refused.
+    ///
+    /// An id is remembered and forgotten with the first table of its write. So each table of a block is a write of its own, and a
+    /// retry is known there whatever has become of the others. The times of traces stay with the spans that they are made of.
     pub fn into_writes(
         self,
         tenant: TenantId,
@@ -245,28 +252,33 @@ impl Decoded {
     ) -> Result<Vec<WriteBlock>> {
         let mut out = Vec::with_capacity(self.blocks.len());
         for block in self.blocks {
-            let mut sections = Vec::with_capacity(block.tables.len());
-            let mut bytes = 0;
-            for rows in block.tables {
+            let mut writes: Vec<WriteBlock> = Vec::with_capacity(block.tables.len());
+            for (place, rows) in block.tables.into_iter().enumerate() {
                 if rows.rows == 0 {
                     continue;
                 }
+                let follows = rows.table.name == TRACE_ID_TS.name;
                 let (schema, ids) = rows.table.resolve(catalog)?;
                 let columns = ids.into_iter().zip(rows.arrays).map(|(id, array)| column_of(&schema, id, array));
                 let batch = Batch { rows: rows.rows, columns: columns.collect::<Result<_>>()? };
-                bytes += batch.memory_bytes();
-                sections.push(Section { table: schema.id, schema_version: schema.version, batch });
+                let bytes = batch.memory_bytes();
+                let section = Section { table: schema.id, schema_version: schema.version, batch };
+                match writes.last_mut() {
+                    Some(spans) if follows => {
+                        spans.sections.push(section);
+                        spans.bytes += bytes;
+                    }
+                    _ => writes.push(WriteBlock {
+                        group: block.group,
+                        tenant,
+                        id: Some(write_id(request, block.group, block.number, place)),
+                        sections: vec![section],
+                        positions: Vec::new(),
+                        bytes,
+                    }),
+                }
             }
-            if !sections.is_empty() {
-                out.push(WriteBlock {
-                    group: block.group,
-                    tenant,
-                    id: Some(block_id(request, block.group, block.number)),
-                    sections,
-                    positions: Vec::new(),
-                    bytes,
-                });
-            }
+            out.extend(writes);
         }
         Ok(out)
     }

@@ -263,6 +263,8 @@ impl Shard {
         Standing {
             settled: inner.settled.contains_key(&table),
             jobs: inner.jobs.iter().any(|j| j.concerns(table)),
+            no_room: inner.full.is_some()
+                && inner.jobs.iter().any(|j| j.table == table && matches!(j.kind, JobKind::Flush { .. })),
             taken: parts.iter().any(|p| busy.contains(p)),
             changes: inner.jobs.iter().any(|j| j.concerns(table) && j.changes_rows()),
             there: parts.iter().any(|p| known.is_some_and(|t| t.parts.contains_key(p))),
