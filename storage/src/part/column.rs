@@ -371,7 +371,7 @@ pub(crate) fn spread(codes: ScalarBuffer<u32>, values: &ArrayRef, ty: &Type) -> 
         false => UInt32Array::new(codes, None),
         true => codes.iter().map(|c| (*c != NULL).then_some(*c)).collect(),
     };
-    if matches!(ty, Type::LowCardinality(_)) {
+    if matches!(ty.unnamed(), Type::LowCardinality(_)) {
         return encode::dictionary(keys, Arc::clone(values));
     }
     take(values, &keys, None).map_err(arrow)
