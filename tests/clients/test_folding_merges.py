@@ -125,8 +125,8 @@ def test_an_update_that_is_killed_changes_all_rows_or_none(own):
 
 def test_stopped_merges_fold_nothing_until_they_are_started(own):
     server = own("--memtable", "1KiB").start()
-    for name in ("stopped", "other"):
-        server.query(f"CREATE TABLE {name} (k UInt32) ENGINE = ReplacingMergeTree ORDER BY k {SOON}")
+    for name, more in (("stopped", ""), ("limited", ", max_bytes_to_merge_at_max_space_in_pool = 1"), ("other", "")):
+        server.query(f"CREATE TABLE {name} (k UInt32) ENGINE = ReplacingMergeTree ORDER BY k {SOON}{more}")
         if name == "stopped":
             server.query("SYSTEM STOP MERGES")
         for _ in range(3):
@@ -134,7 +134,7 @@ def test_stopped_merges_fold_nothing_until_they_are_started(own):
         until(lambda: held(server, "memtable") == 0, what="parts")
     # Partitions are folded in the order in which they became due.
     until(lambda: server.query("SELECT count() FROM other") == "1000\n", what="the folding of the table that came later")
-    assert server.query("SELECT count() FROM stopped") == "3000\n"
+    assert server.query("SELECT count() FROM stopped") == server.query("SELECT count() FROM limited") == "3000\n"
     server.query("SYSTEM START MERGES stopped")
     until(lambda: server.query("SELECT count() FROM stopped") == "1000\n", what="the folding")
 

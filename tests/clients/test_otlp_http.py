@@ -335,11 +335,11 @@ def test_a_longer_retention_holds_before_anything_expires(own):
     assert server.query("SELECT count() FROM otel_metrics_summary") == "1\n"
 
 
-def expired(server, name, ttl, stopped=False):
+def expired(server, name, ttl, stopped=None):
     """A table with one part, whose row is of 2020."""
     server.query(f"CREATE TABLE {name} (k UInt8, t DateTime) ENGINE = MergeTree ORDER BY k TTL {ttl}")
     if stopped:
-        server.query(f"SYSTEM STOP TTL MERGES {name}")
+        server.query(f"SYSTEM STOP {stopped} {name}")
     server.query(f"INSERT INTO {name} VALUES (1, '2020-01-01 00:00:00')")
     server.query(f"ALTER TABLE {name} DELETE WHERE k = 7")
 
@@ -347,16 +347,21 @@ def expired(server, name, ttl, stopped=False):
 def test_parts_go_by_the_usual_forms_of_a_ttl_unless_that_is_stopped(own):
     server = own().start()
     rows = lambda name: int(server.query(f"SELECT count() FROM {name}"))
-    expired(server, "stopped", "t + INTERVAL 1 DAY", stopped=True)
+    expired(server, "stopped", "t + INTERVAL 1 DAY", stopped="TTL MERGES")
+    expired(server, "unmerged", "t + INTERVAL 1 DAY", stopped="MERGES")
+    server.query("SYSTEM START MERGES stopped")
+    server.query("SYSTEM START TTL MERGES unmerged")
     stay = ["toDate(t) + 36500", "t + 2000000000", "t + INTERVAL 1 DAY WHERE k = 2, t + INTERVAL 80 YEAR"]
+    stay += [f"t + 60 SETTINGS {limit} = 0" for limit in ("max_number_of_merges_with_ttl_in_pool", "max_bytes_to_merge_at_max_space_in_pool")]
     go = ["t + 60", "toDate(t) + 30", "toStartOfHour(t) + INTERVAL 1 DAY", "t + INTERVAL 1 HOUR RECOMPRESS CODEC(ZSTD), t + INTERVAL 1 DAY"]
     for n, ttl in enumerate(stay + go):
         expired(server, f"t{n}", ttl)
     left = lambda: [rows(f"t{n}") for n in range(len(stay + go))]
     until(lambda: left() == [1] * len(stay) + [0] * len(go), what="the drops")
-    assert rows("stopped") == 1
+    assert rows("stopped") == rows("unmerged") == 1
     server.query("SYSTEM START TTL MERGES stopped")
-    until(lambda: rows("stopped") == 0, what="the drop")
+    server.query("SYSTEM START MERGES unmerged")
+    until(lambda: rows("stopped") == rows("unmerged") == 0, what="the drops")
 
 
 def test_rows_are_too_old_by_their_own_time_and_table_alone(own, service):

@@ -462,6 +462,15 @@ impl TableSchema {
     pub fn is_on(&self, setting: &str) -> bool {
         self.setting(setting).is_some_and(|value| !matches!(value, "0" | "false"))
     }
+    /// Whether ClickHouse merges the table's parts without OPTIMIZE: 0 and 1 as the size of a merge are the ways to forbid that.
+    pub fn merges_by_itself(&self) -> bool {
+        !matches!(self.setting("max_bytes_to_merge_at_max_space_in_pool"), Some("0" | "1"))
+    }
+    /// Whether expired parts go without a statement. They do whatever their size, if there is room for any such merge.
+    pub fn expires_by_itself(&self) -> bool {
+        let limits = ["max_bytes_to_merge_at_max_space_in_pool", "max_number_of_merges_with_ttl_in_pool"];
+        limits.iter().all(|limit| self.setting(limit) != Some("0"))
+    }
     /// Whether the table was told to store repeated blocks once, or each of them: the window that its engine has in ClickHouse,
     /// where it was given. (How far back it looks is one limit for all tables, DESIGN D22.)
     pub fn deduplicates(&self) -> Option<bool> {

@@ -15,6 +15,8 @@ pub(super) const TABLES: &[Table] = &[Table {
 const WORKS: &[&str] = &[
     "allow_nullable_key",
     "index_granularity",
+    "max_bytes_to_merge_at_max_space_in_pool",
+    "max_number_of_merges_with_ttl_in_pool",
     "min_age_to_force_merge_seconds",
     "non_replicated_deduplication_window",
     "replicated_deduplication_window",

@@ -30,22 +30,33 @@ const REST: i64 = 19;
 /// The store merges no parts of a table that is being folded. So many more of them end a folding, long before writes would be slowed.
 const MORE_PARTS: usize = limits::PARTS_PER_PARTITION as usize / 4;
 
-/// Tables of which SYSTEM STOP MERGES was said since the server's start.
+/// What SYSTEM STOP is said of. Each is started by its own command alone.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Merges {
+    All,
+    OfTtl,
+}
+
+/// Tables whose merges were stopped since the server's start.
 #[derive(Debug, Default)]
-pub struct StoppedMerges(Mutex<HashSet<TableId>>);
+pub struct StoppedMerges(Mutex<HashSet<(TableId, Merges)>>);
 
 impl StoppedMerges {
-    pub(super) fn set(&self, table: TableId, stopped: bool) {
+    /// Expired rows go with merges in ClickHouse, so they stay while either kind is stopped.
+    pub(super) fn set(&self, env: &QueryEnv, table: TableId, which: Merges, stopped: bool) -> Result<()> {
         let mut all = self.0.lock();
+        let other = if which == Merges::All { Merges::OfTtl } else { Merges::All };
+        env.shared.proposer.keep_expired(table, stopped || all.contains(&(table, other)))?;
         if stopped {
-            all.insert(table)
+            all.insert((table, which));
         } else {
-            all.remove(&table)
-        };
+            all.remove(&(table, which));
+        }
+        Ok(())
     }
 
     fn has(&self, table: TableId) -> bool {
-        self.0.lock().contains(&table)
+        self.0.lock().contains(&(table, Merges::All))
     }
 }
 
@@ -133,14 +144,14 @@ pub async fn fold_merges(engine: Engine, stop: impl Future<Output = ()>) {
     }
 }
 
-/// The partitions of all tables that fold rows.
+/// The partitions of all tables that fold rows in the background.
 fn seen(all: &Shared) -> BTreeMap<Key, Seen> {
     let delay = |table: &TableSchema| {
         let own = table.setting("min_age_to_force_merge_seconds").and_then(|n| n.parse::<i64>().ok());
         own.filter(|n| *n > 0).unwrap_or(DELAY_SECONDS).saturating_mul(SECOND)
     };
-    let tables = all.catalog.all_tables().into_iter();
-    let delays: BTreeMap<TableId, i64> = tables.filter(|t| t.fold.is_some()).map(|t| (t.id, delay(&t))).collect();
+    let tables = all.catalog.all_tables().into_iter().filter(|t| t.fold.is_some() && t.merges_by_itself());
+    let delays: BTreeMap<TableId, i64> = tables.map(|t| (t.id, delay(&t))).collect();
     let mut out: BTreeMap<Key, Seen> = BTreeMap::new();
     if delays.is_empty() {
         return out;

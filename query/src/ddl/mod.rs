@@ -226,19 +226,12 @@ fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
             }
             Ok(Outcome::Done)
         }
-        // Those that fold rows. The store's own go on: no answer depends on them.
-        "STOP MERGES" | "START MERGES" => {
-            for named in table()?.map_or_else(|| env.shared.catalog.all_tables(), |table| vec![table]) {
-                if let Some(own) = mutate::changeable(env, &named).ok().filter(|own| own.fold.is_some()) {
-                    env.shared.stopped_merges.set(own.id, s.command == "STOP MERGES");
-                }
-            }
-            Ok(Outcome::Done)
-        }
-        "STOP TTL MERGES" | "START TTL MERGES" => {
+        // Those that fold rows or take expired ones. The store's own go on: no answer depends on them.
+        "STOP MERGES" | "START MERGES" | "STOP TTL MERGES" | "START TTL MERGES" => {
+            let which = if s.command.contains(" TTL ") { fold_merges::Merges::OfTtl } else { fold_merges::Merges::All };
             for named in table()?.map_or_else(|| env.shared.catalog.all_tables(), |table| vec![table]) {
                 let Ok(own) = mutate::changeable(env, &named) else { continue };
-                let told = env.shared.proposer.keep_expired(own.id, s.command == "STOP TTL MERGES");
+                let told = env.shared.stopped_merges.set(env, own.id, which, s.command.starts_with("STOP "));
                 // Without a name the tables are meant that the user may change.
                 if s.target.is_some() {
                     told?;

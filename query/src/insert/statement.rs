@@ -142,6 +142,13 @@ fn table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Destination> {
         return Err(Error::new(Code::NotImplemented, text));
     }
     let (schema, fronts) = super::views::way_to_rows(env, &named)?;
+    // The rows are in the store, where no INSERT takes any away.
+    if schema.engine == Engine::File && env.settings.bool_or("engine_file_truncate_on_insert", false)? {
+        let totals = env.shared.snapshots.totals(env.session.tenant.tenant, schema.id);
+        if of_session || totals.is_some_and(|(rows, _)| rows > 0) {
+            return Err(Error::unsupported("setting engine_file_truncate_on_insert for a File table with rows"));
+        }
+    }
     // The names of a replicated table have one definition.
     let has_own = super::views::is_front(&named) || named.engine == Engine::MaterializedView;
     Ok(Destination { named: if has_own { named } else { Arc::clone(&schema) }, schema, fronts, temporary: of_session })

@@ -83,7 +83,8 @@ impl Shard {
         let merging = inner.jobs.iter().filter(|j| matches!(j.kind, JobKind::Merge { .. })).count();
         for (id, table) in inner.tables.iter().filter(|(id, t)| t.dropped.is_none() && !inner.settled.contains_key(*id))
         {
-            let (busy, keeps) = (inner.busy(*id), self.keeps_expired(*id));
+            let busy = inner.busy(*id);
+            let keeps = self.keeps_expired(*id) || table.schema().is_some_and(|s| !s.expires_by_itself());
             let mut families: BTreeMap<(&[u8], i64), Vec<&OpenPart>> = BTreeMap::new();
             let mut expired = Vec::new();
             for p in table.parts.values().filter(|p| !busy.contains(&p.entry.id)) {
