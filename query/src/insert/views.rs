@@ -7,7 +7,7 @@
 use super::complete::Completer;
 use super::part_order::{is_small, sorted};
 use super::partitions::{Touched, check_keys};
-use super::write::stored;
+use super::write::{env_folds, stored};
 use crate::bind::view_query;
 use crate::engine::Block;
 use crate::engine::execute::with_binder;
@@ -17,7 +17,7 @@ use arrow::array::ArrayRef;
 use olly_types::batch::to_carrier;
 use olly_types::command::Section;
 use olly_types::port::{CatalogView, WriteBlock};
-use olly_types::schema::{ColumnDef, Engine as Storage, TableRef, TableSchema};
+use olly_types::schema::{ColumnDef, DefaultKind, Engine as Storage, Folding, TableRef, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, TableId, limits};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -326,8 +326,8 @@ fn section_of(
         return Ok(None);
     }
     let mut block = run::joined(&batches, &header, found)?;
-    // One that the table has lost since the view was made.
-    block.columns.retain(|(name, ..)| target.column_named(name).is_some());
+    // One that the table has lost since the view was made, or has only as an ALIAS now.
+    block.columns.retain(|(name, ..)| target.column_named(name).is_some_and(|c| c.default_kind != DefaultKind::Alias));
     drop(batches);
     let env = of_insert;
     // Or that it has come to compute itself: it takes the view's values all the same.
@@ -336,6 +336,10 @@ fn section_of(
     let completer = Completer::new(&env, open.unwrap_or_else(|| Arc::clone(target)))?;
     let mut columns = completer.complete(&env, &block.into())?;
     check_keys(&env, target, &columns)?;
+    // Of a table with versions ClickHouse takes any sign, on which stored views may rely.
+    if matches!(target.engine.folding(), Some(Folding::Replacing | Folding::Collapsing)) && env_folds(&env)? {
+        super::fold::check_marks(target, &columns)?;
+    }
     Touched::within_limit(&env, target, found, &columns)?;
     super::arrival::stamp(target, &mut columns, super::arrival::numbers(env.shared.clock.now(), found))?;
     let batch = stored(target, found, &columns)?;

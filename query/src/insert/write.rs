@@ -237,7 +237,7 @@ fn dictionary_values(array: &ArrayRef) -> usize {
 }
 
 /// Whether blocks are folded as merges would fold them.
-fn env_folds(env: &QueryEnv) -> Result<bool> {
+pub(super) fn env_folds(env: &QueryEnv) -> Result<bool> {
     env.settings.bool_or("optimize_on_insert", true)
 }
 
