@@ -3,7 +3,7 @@
 //!
 //! Invariant: the order of a table's columns here is the order in which its decoder gives arrays.
 
-use olly_types::catalog::{CatalogCommand, Database};
+use olly_types::catalog::{CatalogCommand, Database, TRACE_TIMES_TABLE};
 use olly_types::port::{CatalogView, Proposer};
 use olly_types::schema::{ColumnDef, Role, TableSchema, Ttl};
 use olly_types::{Code, ColumnId, Error, Result, SchemaVersion, TableId, Type, hash};
@@ -131,7 +131,7 @@ pub static TRACES: TableDef = TableDef {
 };
 
 pub static TRACE_ID_TS: TableDef = TableDef {
-    name: "otel_traces_trace_id_ts",
+    name: TRACE_TIMES_TABLE,
     columns: &[&[
         role("TraceId", "String", Role::TraceId),
         Column { name: "Start", ty: "DateTime", codec: DELTA4, role: Some(Role::EventTime) },
@@ -393,15 +393,26 @@ const NARROW_RETENTION: i64 = 30 * 365 * 86_400;
 
 /// `TTL` as the exporter writes it.
 fn ttl_text(column: &str, seconds: i64) -> String {
+    let time =
+        if seconds > NARROW_RETENTION { format!("toDateTime64({column}, 0)") } else { format!("toDateTime({column})") };
+    format!("{time} + {}", interval_text(seconds))
+}
+
+fn interval_text(seconds: i64) -> String {
     let (unit, n) = match seconds {
         s if s % 86_400 == 0 => ("Day", s / 86_400),
         s if s % 3_600 == 0 => ("Hour", s / 3_600),
         s if s % 60 == 0 => ("Minute", s / 60),
         s => ("Second", s),
     };
-    let time =
-        if seconds > NARROW_RETENTION { format!("toDateTime64({column}, 0)") } else { format!("toDateTime({column})") };
-    format!("{time} + toInterval{unit}({n})")
+    format!("toInterval{unit}({n})")
+}
+
+/// Whether a table has the long retention of `wanted` as earlier versions wrote it: added to a DateTime, where it may wrap.
+fn wraps(present: &TableSchema, wanted: &TableSchema) -> bool {
+    let Some(ttl) = wanted.ttl.as_ref().filter(|ttl| ttl.seconds > NARROW_RETENTION) else { return false };
+    let Some(time) = wanted.column(ttl.column) else { return false };
+    present.ttl_text == format!("toDateTime({}) + {}", time.name, interval_text(ttl.seconds))
 }
 
 /// A table's UUID, the same in every cluster: a hash of the name in the form of version 8 (RFC 9562).
@@ -413,10 +424,7 @@ fn uuid_of(name: &str) -> u128 {
 
 /// A default table with the retention of `wanted`; None where it has been given that already, or was made by hand.
 fn retained(present: &TableSchema, wanted: TableSchema) -> Option<TableSchema> {
-    // Earlier versions added any retention to a DateTime.
-    let narrow = wanted.ttl_text.replace("toDateTime64(", "toDateTime(").replace(", 0)", ")");
-    let wraps = narrow != wanted.ttl_text && narrow == present.ttl_text;
-    if present.uuid != wanted.uuid || present.retention == wanted.retention && !wraps {
+    if present.uuid != wanted.uuid || present.retention == wanted.retention && !wraps(present, &wanted) {
         return None;
     }
     let ttl = Ttl { column: present.event_time?, seconds: wanted.ttl?.seconds };

@@ -139,6 +139,7 @@ pub(crate) trait Store: Schemas + Send + Sync {
     fn settle(&self, table: TableId, settled: bool);
     /// Whether the table's parts shall stay although they have expired.
     fn keep_expired(&self, table: TableId, keep: bool);
+    /// What [`Store::keep_expired`] was last told of the table.
     fn keeps_expired(&self, table: TableId) -> bool;
     /// What stands of some parts.
     fn standing(&self, table: TableId, parts: &[PartId]) -> Standing;

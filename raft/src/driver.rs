@@ -105,10 +105,11 @@ impl Engine {
 
     async fn propose_needs(&self, group: &Arc<Group>, pressure: bool) -> Result<()> {
         let held = Held { room: Some(self.gate.room()), short: self.gate.is_short(), ..group.held(pressure) };
-        // Read first: what is found to have expired before the wait ends may have done so by a TTL that is no more.
+        // Read before the store is asked: while expiry waits, it may judge parts by a TTL that is about to be made longer.
         let expiry_waits = self.expiry_waits.load(Ordering::SeqCst);
         let commands = group.data()?.store.needs(held, group.now());
         for command in commands {
+            // The store asks for no drops in a table that keeps its parts, but that may have begun during the commands before this one.
             if let Command::DropParts { table, .. } = &command
                 && (expiry_waits || group.data()?.store.keeps_expired(*table))
             {

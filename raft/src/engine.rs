@@ -330,7 +330,8 @@ impl Opener<'_> {
         };
         let mut machine = Machine::new(kind, log.clone(), Arc::clone(self.workers), self.poison.clone());
         // What was purged must be in the state machine: a manifest or snapshot that went missing would otherwise look like
-        // a new group, and its rows would silently be gone.
+        // a new group, and its rows would silently be gone. A shard has checked that for itself, before it removed any file;
+        // the catalog has only this check.
         let applied = machine.applied_state().await.map_err(|e| fatal(&e))?.0.map(|a| a.index);
         if let Some(purged) = log.purged().filter(|purged| applied.is_none_or(|a| a < *purged)) {
             let has = applied.map_or("nothing".to_string(), |a| format!("entries up to {a}"));

@@ -40,7 +40,7 @@ pub struct Options {
     /// Bytes of disk that stay free: below it writes are refused (code 243). At least what the log needs to fill its reserve
     /// again and go on (three segments), so that what is refused is refused before the log itself runs short.
     pub reserved_disk_bytes: u64,
-    /// No part is dropped for its TTL before [`crate::Node::begin_expiry`]: who opens the node may have longer ones to give.
+    /// No part is dropped for its TTL before [`crate::Node::begin_expiry`]: who opens the node may first make TTLs longer.
     pub expiry_waits: bool,
 }
 

@@ -65,8 +65,9 @@ impl Engine {
                 let standing = store.standing(table, &[]);
                 !standing.jobs || standing.no_room
             };
+            // Jobs may fit into the reserve of a full disk, so they get some time.
             self.until(tried, LOOKS_WITHOUT_ROOM).await?;
-            // Jobs may fit into the reserve of a full disk. A flush that did not is not waited for.
+            // A flush that did not fit is waited for only if there is room by now.
             self.until(|| !store.standing(table, &[]).jobs, 0).await?;
         }
         Ok(quiet)

@@ -226,10 +226,6 @@ impl Proposer for Ports {
         Ok(())
     }
 
-    fn keeps_expired(&self, table: TableId) -> bool {
-        self.engine.data.iter().filter_map(|g| g.data.as_ref()).any(|d| d.store.keeps_expired(table))
-    }
-
     fn admission(&self) -> Result<()> {
         self.engine.gate.admission()
     }

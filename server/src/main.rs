@@ -116,7 +116,7 @@ fn log() {
     let unknown = given.filter(|_| filter.is_none());
     let filter = filter.unwrap_or_else(|| EnvFilter::new("info,openraft=warn,openraft::core::raft_core=error"));
     let ansi = std::io::IsTerminal::is_terminal(&std::io::stderr());
-    // A line that cannot be written (a full disk, a pipe without a reader) is lost. To tell of that, again on standard error, is a panic.
+    // A line that cannot be written (a full disk, a pipe without a reader) is lost: to report that on standard error would panic.
     let lines = tracing_subscriber::fmt().log_internal_errors(false);
     lines.with_env_filter(filter).with_ansi(ansi).with_writer(std::io::stderr).init();
     if let Some(text) = unknown {

@@ -47,7 +47,7 @@ impl MemBatch {
         MemBatch { tenant, version, index, ingest, batch, bytes, held }
     }
 
-    /// Counts what a flush makes of its sort key, too: that has the keys of all rows at once, and none of them shares the keys of a map.
+    /// Counts what a flush makes of its sort key, too: that has the sort keys of all rows at once, each with a copy of a map's keys.
     fn with_keys(mut self, schema: &TableSchema) -> MemBatch {
         let keys = schema.sort_key.iter().filter_map(|id| self.batch.column(*id));
         let more: u64 = keys.map(|c| shared_bytes(&c.array)).sum();

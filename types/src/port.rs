@@ -167,11 +167,6 @@ pub trait Proposer: Send + Sync {
         Ok(())
     }
 
-    /// What [`Proposer::keep_expired`] was last told of the table.
-    fn keeps_expired(&self, _table: TableId) -> bool {
-        false
-    }
-
     /// Whether a write would be refused now (full disk, overload, merge debt), and why. Called before a body is read.
     fn admission(&self) -> Result<()>;
 }

@@ -466,7 +466,7 @@ impl TableSchema {
     pub fn merges_by_itself(&self) -> bool {
         !matches!(self.setting("max_bytes_to_merge_at_max_space_in_pool"), Some("0" | "1"))
     }
-    /// Whether expired parts go without a statement. They do whatever their size, if there is room for any such merge.
+    /// Whether expired parts go without a statement. ClickHouse drops them whatever their size, unless one of these limits is 0.
     pub fn expires_by_itself(&self) -> bool {
         let limits = ["max_bytes_to_merge_at_max_space_in_pool", "max_number_of_merges_with_ttl_in_pool"];
         limits.iter().all(|limit| self.setting(limit) != Some("0"))

@@ -119,7 +119,7 @@ impl BlocksMemory<'_> {
     }
 }
 
-/// Adds to the memory of a request. A refusal tells all that the request needs: on that it depends whether another try is worth it.
+/// Adds to the memory of a request. A refusal names all that it needs, not this step alone: that decides whether a retry can help.
 pub(crate) fn hold_more(held: &mut Reservation, more: u64) -> std::result::Result<(), Exceeded> {
     let own = held.bytes();
     held.grow(more).map_err(|e| Exceeded { requested: own.saturating_add(more), used: e.used.saturating_sub(own), ..e })
@@ -217,7 +217,8 @@ pub fn request_id(tenant: TenantId, signal: &str, body: &[u8]) -> RequestId {
     RequestId(hasher.finish())
 }
 
-/// `place`: of the table in its block. The first has the id that earlier builds gave the whole block.
+/// `place` is the table's in its block, where tables whose rows were all refused count too: so a retry finds the same. The first keeps
+/// the id that earlier builds gave the whole block.
 fn write_id(request: RequestId, group: GroupId, number: u32, place: usize) -> RequestId {
     let mut hasher = hash::ContentHasher::default();
     hasher.field(&request.0.to_le_bytes());

@@ -136,7 +136,8 @@ pub struct Aggregate {
     /// Whether the result, or what the arrays in it hold, is of the first argument's own type, with the name that
     /// SimpleAggregateFunction gave it.
     pub keeps_type: bool,
-    /// Whether numbers give a float of the function's own choice, which has no such name even where it is the argument's type.
+    /// The exception to `keeps_type`: the function gives a float for any number, so a result that is a float has no such name, even
+    /// where the argument is the same float.
     pub own_float: bool,
     /// Whether an Enum's values count as their numbers.
     pub enums: bool,

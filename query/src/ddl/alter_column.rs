@@ -514,7 +514,7 @@ fn unstore(t: &mut TableSchema, i: usize, old: &ColumnDef, next: ColumnDef) -> R
     Ok(())
 }
 
-/// The error of a value with its column. Other errors than that of a text's end show the value themselves.
+/// Adds the column to the error of a conversion. That of a text which ends too early shows no value, so it is described.
 fn not_converted(e: Error, column: &ColumnDef, to: &Type) -> Error {
     let value = if e.code == Code::AttemptToReadAfterEof { "an empty or incomplete text in " } else { "" };
     let message = format!("{}: while converting {value}column `{}` from {} to {to}", e.message, column.name, column.ty);

@@ -42,7 +42,7 @@ pub(super) enum Merges {
 pub struct StoppedMerges(Mutex<HashSet<(TableId, Merges)>>);
 
 impl StoppedMerges {
-    /// Expired rows go with merges in ClickHouse, so they stay while either kind is stopped.
+    /// Also tells the store, which drops expired parts by itself, what [`StoppedMerges::keeps_expired`] says from now on.
     pub(super) fn set(&self, env: &QueryEnv, table: TableId, which: Merges, stopped: bool) -> Result<()> {
         let mut all = self.0.lock();
         let other = if which == Merges::All { Merges::OfTtl } else { Merges::All };
@@ -55,7 +55,13 @@ impl StoppedMerges {
         Ok(())
     }
 
-    fn has(&self, table: TableId) -> bool {
+    /// Expired rows go with merges in ClickHouse, so they stay while either kind is stopped.
+    pub(super) fn keeps_expired(&self, table: TableId) -> bool {
+        let all = self.0.lock();
+        all.contains(&(table, Merges::All)) || all.contains(&(table, Merges::OfTtl))
+    }
+
+    fn stops_folding(&self, table: TableId) -> bool {
         self.0.lock().contains(&(table, Merges::All))
     }
 }
@@ -126,7 +132,7 @@ pub async fn fold_merges(engine: Engine, stop: impl Future<Output = ()>) {
     let work = async {
         loop {
             let began = all.clock.now();
-            let Some(key) = picker.next(&seen(&all), began, |key| !all.stopped_merges.has(key.table)) else {
+            let Some(key) = picker.next(&seen(&all), began, |key| !all.stopped_merges.stops_folding(key.table)) else {
                 tokio::time::sleep(LOOK).await;
                 continue;
             };
@@ -193,7 +199,7 @@ async fn watched(shared: &Arc<Shared>, key: &Key) -> Result<u64> {
             return done
                 .map_err(|e| Error::new(Code::LogicalError, format!("the thread that folds rows failed: {e}")))?;
         }
-        if shared.stopped_merges.has(key.table) || parts_of(shared, key.table).count() > parts + MORE_PARTS {
+        if shared.stopped_merges.stops_folding(key.table) || parts_of(shared, key.table).count() > parts + MORE_PARTS {
             env.0.cancel.cancel();
         }
     }

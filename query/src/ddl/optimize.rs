@@ -83,7 +83,7 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
         mixed.store(env, &own)?;
         store_defaults(env, &own, &partition)?;
     }
-    if o.is_final && !env.shared.proposer.keeps_expired(own.id) {
+    if o.is_final && !env.shared.stopped_merges.keeps_expired(own.id) {
         expire(env, &own, &partition, &own.earlier_ttls)?;
     }
     done(env, &own, &which, o.is_final)

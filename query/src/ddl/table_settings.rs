@@ -2,9 +2,9 @@
 //!
 //! [`olly_types::schema::TableSchema::setting`] reads `index_granularity` (parts), `allow_nullable_key` (CREATE), the windows of
 //! deduplication (INSERT), `min_age_to_force_merge_seconds` (folding merges), `materialize_ttl_recalculate_only` (ALTER),
-//! and the limits that forbid merges in the background: `max_bytes_to_merge_at_max_space_in_pool`, `max_number_of_merges_with_ttl_in_pool`.
-//! The others decide how ClickHouse lays out, merges and throttles, are recorded, and change no answer;
-//! those that would are taken at their default only.
+//! and the limits that forbid merges in the background: `max_bytes_to_merge_at_max_space_in_pool`,
+//! `max_number_of_merges_with_ttl_in_pool`. The others decide how ClickHouse lays out, merges and throttles, are recorded, and change
+//! no answer; those that would are taken at their default only.
 
 use crate::exec::QueryEnv;
 use crate::sql::ast;

@@ -210,6 +210,7 @@ pub(super) fn view_of(env: &Arc<QueryEnv>, query: &mut ast::Query, kind: Kind) -
     if materialized && matches!(&*query, ast::Query::Select(select) if is_final(select)) {
         return Err(Error::unsupported("FINAL of the table that a materialized view follows"));
     }
+    // With `env` in any case: it keeps the snapshots that binding takes, and POPULATE reads them.
     let mut bound = with_binder(env, |b| b.query(query, &Rc::default()))?;
     // Told now: a view that needs this setting, and has it not in its own SETTINGS, would fail the INSERTs of other sessions.
     if materialized && env.settings.bool_or("allow_lossy_numeric_supertype", false)? {

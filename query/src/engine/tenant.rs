@@ -378,10 +378,6 @@ impl Proposer for TenantView {
         self.proposer.keep_expired(table, keep)
     }
 
-    fn keeps_expired(&self, table: TableId) -> bool {
-        self.proposer.keeps_expired(table)
-    }
-
     fn admission(&self) -> Result<()> {
         self.proposer.admission()
     }

@@ -36,7 +36,7 @@ pub struct Spill {
 /// The query's folder.
 #[derive(Debug)]
 struct Folder {
-    /// Has made it, and removes it. Its own files are not used: each stays open for as long as it is there.
+    /// Makes the folder, and removes it when it is dropped. It is asked for no files: it would keep each of them open.
     _maker: DiskManager,
     path: PathBuf,
     limit: u64,
@@ -107,6 +107,7 @@ impl Drop for Spilled {
     }
 }
 
+/// A file as DataFusion holds it. Its readers and writers may outlive that, so they share what is inside.
 struct Handle(Arc<Spilled>);
 
 impl SpillFile for Handle {
@@ -141,7 +142,7 @@ impl Write for Handle {
     }
 }
 
-/// Readers see what is flushed: a repartition does that before it tells them of a batch.
+/// A `BufWriter` that can be a [`SpillWriter`]. Readers see what is flushed: a repartition flushes before it tells them of a batch.
 struct Writer(BufWriter<Handle>);
 
 impl Write for Writer {

@@ -17,7 +17,7 @@ use std::sync::Arc;
 
 /// Rows that are hashed at a time, so that their canonical bytes take little memory.
 const HASHED_ROWS: usize = 4096;
-/// And their bytes, where each has a copy of what they share.
+/// The same in bytes, where a value that rows share counts for each of them.
 const HASHED_BYTES: u64 = 16 << 20;
 
 /// Bytes of rows that go into one entry.

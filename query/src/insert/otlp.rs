@@ -59,7 +59,7 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>) -> Result<Complet
     let (mut completers, mut violations) = (HashMap::new(), Vec::new());
     for block in &mut blocks {
         let room = limits::REQUEST_BODY_BYTES.saturating_sub(block.bytes) / block.sections.len().max(1) as u64;
-        // What a CHECK has left of a section, for the one behind it.
+        // The spans that a CHECK has let in, where it kept some out: the times of their traces are in the next section.
         let mut left: Option<(Arc<TableSchema>, Batch)> = None;
         for section in &mut block.sections {
             if let Some(spans) = left.take() {

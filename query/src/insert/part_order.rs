@@ -31,7 +31,7 @@ pub(super) fn sorted(
     taken.collect()
 }
 
-/// Columns of a key whose rows compare alike, without a copy for each of a value that they share.
+/// The key with ranks in place of dictionaries: its rows compare as before, and a long value that they share is not copied for each.
 pub(super) fn to_compare(key: &[ArrayRef]) -> Result<Vec<ArrayRef>> {
     let mut out = Vec::with_capacity(key.len());
     for column in key {

@@ -1,12 +1,13 @@
 //! First and last start of each trace: OTLP brings them in the section behind a block's spans (`ingest/src/otlp/traces.rs`).
 //!
-//! Invariant: they are those of the spans that are stored.
+//! Invariant: they are those of the spans that are stored. Columns are named here as in `ingest/src/schema.rs`.
 
 use super::otlp::altered_meanwhile;
 use crate::expr::internal;
 use arrow::array::{ArrayRef, AsArray, BinaryArray, BooleanArray, UInt16Array, UInt32Array};
 use arrow::datatypes::{DataType, UInt32Type};
 use olly_types::batch::Batch;
+use olly_types::catalog::TRACE_TIMES_TABLE;
 use olly_types::command::Section;
 use olly_types::port::CatalogView;
 use olly_types::schema::TableSchema;
@@ -14,15 +15,15 @@ use olly_types::{Code, Error, Result};
 use std::collections::HashMap;
 use std::sync::Arc;
 
-pub(super) const TABLE: &str = "otel_traces_trace_id_ts";
-
-/// Makes a section of [`TABLE`] that of the spans that constraints have left of its block. Any other stays as it is.
+/// Computes a section of [`TRACE_TIMES_TABLE`] anew from the `spans` that constraints have let in. One of another table stays as it is.
 pub(super) fn narrow(
     catalog: &dyn CatalogView,
     section: &mut Section,
     spans: &(Arc<TableSchema>, Batch),
 ) -> Result<()> {
-    let Some(table) = catalog.table_by_id(section.table).filter(|t| &*t.name == TABLE) else { return Ok(()) };
+    let Some(table) = catalog.table_by_id(section.table).filter(|t| &*t.name == TRACE_TIMES_TABLE) else {
+        return Ok(());
+    };
     if table.version != section.schema_version {
         return Err(altered_meanwhile(&table));
     }

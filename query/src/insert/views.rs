@@ -15,6 +15,7 @@ use crate::exec::{QueryEnv, TableRows, run};
 use crate::sql::ast;
 use arrow::array::ArrayRef;
 use olly_types::batch::to_carrier;
+use olly_types::catalog::TRACE_TIMES_TABLE;
 use olly_types::command::Section;
 use olly_types::port::{CatalogView, WriteBlock};
 use olly_types::schema::{ColumnDef, DefaultKind, Engine as Storage, Folding, TableRef, TableSchema};
@@ -125,7 +126,7 @@ fn with_rows_of_views(env: &Arc<QueryEnv>, mut block: WriteBlock, followers: &Fo
     let Followers { fronts, began } = followers;
     let catalog = Arc::clone(&env.shared.catalog);
     // OTLP brings the rows of this table behind the spans, as the exporter's view would make them.
-    let is_given = |id: &TableId| catalog.table_by_id(*id).is_some_and(|t| &*t.name == super::trace_times::TABLE);
+    let is_given = |id: &TableId| catalog.table_by_id(*id).is_some_and(|t| &*t.name == TRACE_TIMES_TABLE);
     let given = block.sections.iter().skip(1).map(|s| s.table).find(is_given);
     let came = |section| Came { section, from: Vec::new(), fronts: fronts.clone() };
     let mut all: Vec<Came> = std::mem::take(&mut block.sections).into_iter().map(came).collect();
@@ -336,7 +337,7 @@ fn section_of(
     let completer = Completer::new(&env, open.unwrap_or_else(|| Arc::clone(target)))?;
     let mut columns = completer.complete(&env, &block.into())?;
     check_keys(&env, target, &columns)?;
-    // Of a table with versions ClickHouse takes any sign, on which stored views may rely.
+    // Not for VersionedCollapsingMergeTree: there ClickHouse takes any sign from a view, and stored views may rely on that.
     if matches!(target.engine.folding(), Some(Folding::Replacing | Folding::Collapsing)) && env_folds(&env)? {
         super::fold::check_marks(target, &columns)?;
     }

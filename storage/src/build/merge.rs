@@ -53,7 +53,7 @@ struct Loaded {
 }
 
 impl Loaded {
-    /// Makes the keys from this row on, unless its own is there. Rows are asked for in their order.
+    /// Sees to it that this row has its key, by making as many as fit from it on. Rows must be asked for in their order.
     fn make_keys(&mut self, keys: &sort::Keys, row: u32) -> Result<()> {
         if row < self.keyed.end {
             return Ok(());

@@ -68,7 +68,7 @@ impl Keys {
         Ok(Keys { columns, ranks })
     }
 
-    /// How many of `rows` rows from `first` on have their keys made at once: each key has a copy of what they share.
+    /// How many of `rows` rows from `first` on have keys that fit into [`KEY_BYTES`]. A shared value counts for each row.
     pub fn fitting(&self, sources: &[Source], first: usize, rows: usize) -> usize {
         let copied = self.columns.iter().zip(&self.ranks).filter_map(|(column, ranks)| match (column, ranks) {
             (KeyColumn::Stored(i, _), None) => sources.get(*i),
@@ -121,8 +121,8 @@ impl Keys {
     }
 }
 
-/// What a flush, which has the keys of all rows at once, makes them of in place of a column's sources: of a tuple in the sort key,
-/// tuples with ranks for their dictionaries. None: the sources themselves.
+/// The sources of a tuple in the sort key, with ranks in place of their dictionaries' values; None for any other column. A flush has
+/// the keys of all rows at once, and each would have a copy of a text that they share.
 pub(crate) fn ranked_tuples(schema: &TableSchema, def: &ColumnDef, sources: &[Source]) -> Result<Option<Vec<Source>>> {
     // Columns with a role may make a series, which is hashed by their values.
     if !schema.sort_key.contains(&def.id) || def.role.is_some() || !matches!(def.ty.carrier(), DataType::Struct(_)) {

@@ -149,9 +149,9 @@ pub struct Standing {
     pub settled: bool,
     /// Some job of the table waits or runs.
     pub jobs: bool,
-    /// One is a flush, and the last that was tried in the group found no room.
+    /// A flush of the table waits or runs, and the last flush that was tried in the group found no room.
     pub no_room: bool,
-    /// One that takes any of the parts.
+    /// Some job takes any of the parts.
     pub taken: bool,
     /// One that changes the table's rows: a rewrite, or of what is set aside.
     pub changes: bool,
