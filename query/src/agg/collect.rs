@@ -1,7 +1,7 @@
 //! groupArray, groupUniqArray: groups that hold values.
 
 use super::groups::{ByBytes, Group, Grouped, before_growth, sorted, value_heap};
-use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats};
+use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, TypeName};
 use crate::expr::internal;
 use crate::expr::metered::array_of;
 use crate::state::{Reader, put_bytes, put_value, take_value};
@@ -10,7 +10,8 @@ use arrow::row::{RowConverter, SortField};
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
-const BASE: Aggregate = Aggregate { nulls: AggregateNulls::SkipPlain, grows: true, keeps_type: true, ..AGGREGATE };
+const BASE: Aggregate =
+    Aggregate { nulls: AggregateNulls::SkipPlain, grows: true, type_name: TypeName::Kept, ..AGGREGATE };
 
 pub const AGGREGATES: &[Aggregate] = &[
     Aggregate {

@@ -2,7 +2,7 @@
 //! R over O'Neill's "PCG", of 32 bits).
 
 use super::groups::{Group, Grouped, before_growth, value_heap};
-use super::{AGGREGATE, Aggregate, AggregateNulls};
+use super::{AGGREGATE, Aggregate, AggregateNulls, TypeName};
 use crate::expr::metered::array_of;
 use crate::state::{Reader, put_u64, put_value, take_value};
 use arrow::array::ArrayRef;
@@ -19,7 +19,7 @@ pub const AGGREGATES: &[Aggregate] = &[Aggregate {
                   one it is the same each time too.",
     examples: &["SELECT groupArraySample(3, 123456)(number) FROM numbers(20)"],
     grows: true,
-    keeps_type: true,
+    type_name: TypeName::Kept,
     infer: |p, a| size_and_seed(p).map(|_| Type::array(a[0].clone())),
     create: |p, a| {
         let (size, seed) = size_and_seed(p)?;

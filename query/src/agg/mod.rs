@@ -105,6 +105,16 @@ pub enum AggregateNulls {
     Own,
 }
 
+/// What becomes of the name that SimpleAggregateFunction gave the first argument's type, where the result, or what the arrays in it
+/// hold, is of that type.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TypeName {
+    Lost,
+    Kept,
+    /// The function gives a float for any number: that is its own, also where the argument is the same float.
+    KeptUnlessFloat,
+}
+
 /// What it means to a function of one argument that a group has a value several times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Repeats {
@@ -133,12 +143,7 @@ pub struct Aggregate {
     pub grows: bool,
     /// Whether the order of the rows is part of what it tells, so that folding must give them to it as they were inserted.
     pub sees_order: bool,
-    /// Whether the result, or what the arrays in it hold, is of the first argument's own type, with the name that
-    /// SimpleAggregateFunction gave it.
-    pub keeps_type: bool,
-    /// The exception to `keeps_type`: the function gives a float for any number, so a result that is a float has no such name, even
-    /// where the argument is the same float.
-    pub own_float: bool,
+    pub type_name: TypeName,
     /// Whether an Enum's values count as their numbers.
     pub enums: bool,
     /// Type of the result from parameters and argument types (without Nullable, unless `nulls` is Own).
@@ -174,8 +179,7 @@ pub const AGGREGATE: Aggregate = Aggregate {
     repeats: Repeats::Count,
     grows: false,
     sees_order: false,
-    keeps_type: false,
-    own_float: false,
+    type_name: TypeName::Lost,
     enums: false,
     infer: |_, _| Err(olly_types::Error::new(olly_types::Code::LogicalError, "aggregate declared without infer")),
     create: |_, _| Err(olly_types::Error::new(olly_types::Code::LogicalError, "aggregate declared without create")),

@@ -4,7 +4,7 @@
 use super::groups::{Group, Grouped, before_growth, sorted, value_heap};
 use super::sums::sum_type;
 use super::whole::{Number, Whole};
-use super::{AGGREGATE, Aggregate, AggregateNulls, States};
+use super::{AGGREGATE, Aggregate, AggregateNulls, States, TypeName};
 use crate::expr::internal;
 use crate::expr::metered::array_of;
 use crate::func::num::{illegal, wides};
@@ -50,7 +50,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         name: "groupArrayLast",
         sees_order: true,
         parameters: (1, 1),
-        keeps_type: true,
+        type_name: TypeName::Kept,
         syntax: "groupArrayLast(n)(x)",
         description: "The last n values; where there were more, each takes the place of the one n before it.",
         examples: &["SELECT groupArrayLast(2)(number) FROM numbers(5)"],
@@ -63,7 +63,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         sees_order: true,
         arity: (2, 2),
         parameters: (0, 2),
-        keeps_type: true,
+        type_name: TypeName::Kept,
         syntax: "groupArrayInsertAt[(default[, size])](x, place)",
         description: "Values at their places, counted from 0; the first one that comes stays.",
         examples: &["SELECT groupArrayInsertAt(number, number) FROM numbers(3)"],
@@ -73,7 +73,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     },
     Aggregate {
         name: "groupArrayIntersect",
-        keeps_type: true,
+        type_name: TypeName::Kept,
         syntax: "groupArrayIntersect(a)",
         description: "Elements that all arrays have, each once.",
         examples: &["SELECT groupArrayIntersect([1, number]) FROM numbers(3)"],

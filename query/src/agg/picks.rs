@@ -4,7 +4,7 @@
 use super::combinator::feeding;
 use super::groups::{Group, Grouped, tuples, value_heap};
 use super::kept::{Keep, arg};
-use super::{AGGREGATE, Aggregate, AggregateNulls, States};
+use super::{AGGREGATE, Aggregate, AggregateNulls, States, TypeName};
 use crate::expr::metered::array_of;
 use crate::state::{Reader, put_u64, put_value, take_value};
 use arrow::array::ArrayRef;
@@ -20,7 +20,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         examples: &["SELECT anyHeavy(if(number < 7, 5, number)) FROM numbers(10)"],
         infer: |_, a| Ok(a[0].clone()),
         create: |_, a| Ok(Grouped::<Heavy>::boxed(a[0].clone())),
-        keeps_type: true,
+        type_name: TypeName::Kept,
         ..AGGREGATE
     },
     Aggregate {

@@ -4,7 +4,7 @@
 //! approximates (docs/differences.md).
 
 use super::groups::{Group, Grouped, before_growth};
-use super::{AGGREGATE, Aggregate, States};
+use super::{AGGREGATE, Aggregate, States, TypeName};
 use crate::func::num::{array, decimal_array, illegal, natives, wides};
 use crate::func::wide;
 use crate::state::Reader;
@@ -30,8 +30,7 @@ macro_rules! quantile {
                 infer: |p, a| infer(p, a, Kind::$kind, false, $name),
                 create: |p, a| create(p, a, Kind::$kind, false),
                 grows: true,
-                keeps_type: true,
-                own_float: !matches!(Kind::$kind, Kind::Exact | Kind::Low | Kind::High),
+                type_name: Kind::$kind.type_name(),
                 ..AGGREGATE
             },
             Aggregate {
@@ -43,8 +42,7 @@ macro_rules! quantile {
                 infer: |p, a| infer(p, a, Kind::$kind, true, $many),
                 create: |p, a| create(p, a, Kind::$kind, true),
                 grows: true,
-                keeps_type: true,
-                own_float: !matches!(Kind::$kind, Kind::Exact | Kind::Low | Kind::High),
+                type_name: Kind::$kind.type_name(),
                 ..AGGREGATE
             },
         ]
@@ -94,6 +92,12 @@ enum Kind {
     High,
     Inclusive,
     Exclusive,
+}
+
+impl Kind {
+    const fn type_name(self) -> TypeName {
+        if matches!(self, Kind::Exact | Kind::Low | Kind::High) { TypeName::Kept } else { TypeName::KeptUnlessFloat }
+    }
 }
 
 struct Spec {

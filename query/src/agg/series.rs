@@ -2,7 +2,7 @@
 
 use super::groups::{Group, Grouped, before_growth, sorted, value_heap};
 use super::stable::{is_measured, measured};
-use super::{AGGREGATE, Aggregate, AggregateNulls};
+use super::{AGGREGATE, Aggregate, AggregateNulls, TypeName};
 use crate::expr::internal;
 use crate::expr::metered::array_of;
 use crate::func::num::{Native, array, illegal, natives, wides};
@@ -59,7 +59,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     Aggregate {
         name: "groupArraySorted",
         nulls: AggregateNulls::SkipPlain,
-        keeps_type: true,
+        type_name: TypeName::Kept,
         parameters: (0, 1),
         syntax: "groupArraySorted(n)(x)",
         description: "The n smallest values, in order.",

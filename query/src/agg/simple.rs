@@ -2,7 +2,7 @@
 
 use super::kept::{Keep, arg, one};
 use super::sums::{Avg, AvgWeighted, avg_type, sum_states, sum_type};
-use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, States};
+use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, States, TypeName};
 use crate::func::num::{array, illegal};
 use crate::state::Reader;
 use arrow::array::{ArrayRef, BooleanArray};
@@ -90,7 +90,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         infer: |_, a| Ok(a[0].clone()),
         create: |_, a| one(a, Keep::Least),
         repeats: Repeats::Idle,
-        keeps_type: true,
+        type_name: TypeName::Kept,
         ..AGGREGATE
     },
     Aggregate {
@@ -102,7 +102,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         infer: |_, a| Ok(a[0].clone()),
         create: |_, a| one(a, Keep::Greatest),
         repeats: Repeats::Idle,
-        keeps_type: true,
+        type_name: TypeName::Kept,
         ..AGGREGATE
     },
     Aggregate {
@@ -116,7 +116,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         infer: |_, a| Ok(a[0].clone()),
         create: |_, a| one(a, Keep::First),
         repeats: Repeats::Idle,
-        keeps_type: true,
+        type_name: TypeName::Kept,
         ..AGGREGATE
     },
     Aggregate {
@@ -129,7 +129,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         examples: &["SELECT anyLast(number) FROM numbers(1)"],
         infer: |_, a| Ok(a[0].clone()),
         create: |_, a| one(a, Keep::Last),
-        keeps_type: true,
+        type_name: TypeName::Kept,
         ..AGGREGATE
     },
     Aggregate {
@@ -148,7 +148,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         examples: &["SELECT any_respect_nulls(number) FROM numbers(1)"],
         infer: |_, a| Ok(a[0].clone()),
         create: |_, a| one(a, Keep::First),
-        keeps_type: true,
+        type_name: TypeName::Kept,
         ..AGGREGATE
     },
     Aggregate {
@@ -161,7 +161,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         examples: &["SELECT anyLast_respect_nulls(number) FROM numbers(1)"],
         infer: |_, a| Ok(a[0].clone()),
         create: |_, a| one(a, Keep::Last),
-        keeps_type: true,
+        type_name: TypeName::Kept,
         ..AGGREGATE
     },
     Aggregate {
@@ -173,7 +173,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         examples: &["SELECT argMin(number, -toInt64(number)) FROM numbers(10)"],
         infer: |_, a| Ok(a[0].clone()),
         create: |_, a| arg(a, Keep::Least),
-        keeps_type: true,
+        type_name: TypeName::Kept,
         ..AGGREGATE
     },
     Aggregate {
@@ -185,7 +185,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         examples: &["SELECT argMax(number, number) FROM numbers(10)"],
         infer: |_, a| Ok(a[0].clone()),
         create: |_, a| arg(a, Keep::Greatest),
-        keeps_type: true,
+        type_name: TypeName::Kept,
         ..AGGREGATE
     },
 ];
@@ -199,7 +199,7 @@ const BY_ROWS: &[Aggregate] = &[
         arity: (2, 2),
         infer: |_, a| Ok(a[0].clone()),
         create: |_, a| arg(a, Keep::LeastByRows),
-        keeps_type: true,
+        type_name: TypeName::Kept,
         ..AGGREGATE
     },
     Aggregate {
@@ -207,7 +207,7 @@ const BY_ROWS: &[Aggregate] = &[
         arity: (2, 2),
         infer: |_, a| Ok(a[0].clone()),
         create: |_, a| arg(a, Keep::GreatestByRows),
-        keeps_type: true,
+        type_name: TypeName::Kept,
         ..AGGREGATE
     },
 ];

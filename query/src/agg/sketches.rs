@@ -5,7 +5,7 @@ use super::groups::{Group, Grouped, before_growth};
 use super::quantile::{listed_as, result_type};
 use super::sampled::{Spec, is_taken};
 use super::whole::{Number, Word};
-use super::{AGGREGATE, Aggregate};
+use super::{AGGREGATE, Aggregate, TypeName};
 use crate::func::num::{illegal, natives};
 use crate::state::Reader;
 use arrow::array::ArrayRef;
@@ -13,7 +13,7 @@ use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::BTreeMap;
 
 macro_rules! sketch {
-    ($name:literal, $many:literal, $median:literal, $accuracy:literal, $doc:literal, $own_float:literal, $read:expr, $infer:expr, $create:expr) => {
+    ($name:literal, $many:literal, $median:literal, $accuracy:literal, $doc:literal, $type_name:ident, $read:expr, $infer:expr, $create:expr) => {
         [
             Aggregate {
                 name: $name,
@@ -23,8 +23,7 @@ macro_rules! sketch {
                 description: $doc,
                 examples: &[concat!("SELECT ", $name, "(", $accuracy, ", 0.5)(number) FROM numbers(10)")],
                 grows: true,
-                keeps_type: true,
-                own_float: $own_float,
+                type_name: TypeName::$type_name,
                 infer: |p, a| result_type(split($name, p, false, $read)?.1, false, $infer($name, &a[0])),
                 create: |p, a| {
                     let (accuracy, levels) = split($name, p, false, $read)?;
@@ -39,8 +38,7 @@ macro_rules! sketch {
                 description: $doc,
                 examples: &[concat!("SELECT ", $many, "(", $accuracy, ", 0.5, 0.9)(number) FROM numbers(10)")],
                 grows: true,
-                keeps_type: true,
-                own_float: $own_float,
+                type_name: TypeName::$type_name,
                 infer: |p, a| result_type(split($many, p, true, $read)?.1, true, $infer($many, &a[0])),
                 create: |p, a| {
                     let (accuracy, levels) = split($many, p, true, $read)?;
@@ -58,7 +56,7 @@ const DD: [Aggregate; 2] = sketch!(
     "medianDD",
     "0.01",
     "Value at a level, off by the given share of it at most (DDSketch).",
-    true,
+    KeptUnlessFloat,
     relative,
     dd_type,
     |_: &Type, spec| Grouped::<Dd>::boxed(spec)
@@ -69,7 +67,7 @@ const GK: [Aggregate; 2] = sketch!(
     "medianGK",
     "100",
     "Value at a level that is off by one part of as many as are given (Greenwald and Khanna's algorithm).",
-    false,
+    Kept,
     parts,
     gk_type,
     |ty: &Type, spec| if ty.is_float() {

@@ -5,7 +5,7 @@
 
 use super::groups::{Group, Grouped, before_growth};
 use super::quantile::{levels, listed_as};
-use super::{AGGREGATE, Aggregate, States};
+use super::{AGGREGATE, Aggregate, States, TypeName};
 use crate::func::num::{array, illegal, natives};
 use crate::state::{Reader, put_u64};
 use arrow::array::ArrayRef;
@@ -24,8 +24,7 @@ macro_rules! digest {
             infer: |p, a| infer(p, a, $many, $name),
             create: |p, a| create(p, a, $many),
             grows: true,
-            keeps_type: true,
-            own_float: true,
+            type_name: TypeName::KeptUnlessFloat,
             ..AGGREGATE
         }
     };

@@ -5,7 +5,7 @@
 
 use super::collect::{ENTRY_BYTES, heap, keys};
 use super::groups::{ByBytes, Group, Grouped, before_growth, sorted};
-use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats};
+use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, TypeName};
 use crate::expr::metered::array_of;
 use crate::func::num::natives;
 use crate::state::{Reader, put_bytes, put_u64, put_value, take_value};
@@ -26,7 +26,7 @@ macro_rules! top {
             nulls: AggregateNulls::SkipPlain,
             repeats: if $weights == 0 { Repeats::Weigh } else { Repeats::Count },
             grows: true,
-            keeps_type: true,
+            type_name: TypeName::Kept,
             infer: |p, a| Spec::of($name, p, a, $counts).map(|s| s.result()),
             create: |p, a| Ok(Grouped::<Counts>::boxed(Spec::of($name, p, a, $counts)?)),
             ..AGGREGATE

@@ -2,7 +2,7 @@
 
 use super::quantile::{levels, listed_as, result_type};
 use super::whole::{Number, Whole};
-use super::{AGGREGATE, Aggregate, States};
+use super::{AGGREGATE, Aggregate, States, TypeName};
 use crate::func::num::{decimal_array, illegal, natives};
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -20,7 +20,7 @@ macro_rules! weighted {
                 examples: &[concat!("SELECT ", $name, "(0.5)(number, number) FROM numbers(10)")],
                 infer: |p, a| result_type(p, false, value_type($name, Kind::$kind, a)),
                 create: |p, a| create($name, Kind::$kind, p, a, false),
-                own_float: matches!(Kind::$kind, Kind::Linear),
+                type_name: Kind::$kind.type_name(),
                 ..WEIGHTED
             },
             Aggregate {
@@ -31,14 +31,14 @@ macro_rules! weighted {
                 examples: &[concat!("SELECT ", $many, "(0.5, 0.9)(number, number) FROM numbers(10)")],
                 infer: |p, a| result_type(p, true, value_type($many, Kind::$kind, a)),
                 create: |p, a| create($many, Kind::$kind, p, a, true),
-                own_float: matches!(Kind::$kind, Kind::Linear),
+                type_name: Kind::$kind.type_name(),
                 ..WEIGHTED
             },
         ]
     };
 }
 
-const WEIGHTED: Aggregate = Aggregate { arity: (2, 2), grows: true, keeps_type: true, ..AGGREGATE };
+const WEIGHTED: Aggregate = Aggregate { arity: (2, 2), grows: true, ..AGGREGATE };
 
 const EXACT: [Aggregate; 2] = weighted!(
     "quantileExactWeighted",
@@ -69,6 +69,12 @@ enum Kind {
     Exact,
     Centres,
     Linear,
+}
+
+impl Kind {
+    const fn type_name(self) -> TypeName {
+        if matches!(self, Kind::Linear) { TypeName::KeptUnlessFloat } else { TypeName::Kept }
+    }
 }
 
 struct Spec {

@@ -198,7 +198,8 @@ fn on_cluster(env: &QueryEnv, on: &Option<ast::Ident>, outcome: Outcome) -> Resu
 fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
     if let Err(refused) = crate::engine::execute::readonly(env, "SYSTEM query") {
         // Without a name these mean the tables that the user may change: none.
-        let of_all = s.target.is_none() && matches!(s.command.as_str(), "STOP MERGES" | "START MERGES" | "STOP TTL MERGES" | "START TTL MERGES");
+        let of_all = s.target.is_none()
+            && matches!(s.command.as_str(), "STOP MERGES" | "START MERGES" | "STOP TTL MERGES" | "START TTL MERGES");
         return if of_all { Ok(Outcome::Done) } else { Err(refused) };
     }
     let database = s.target.as_ref().and_then(|t| t.database.as_ref()).map(|d| d.value.as_str());

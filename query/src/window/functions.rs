@@ -2,7 +2,7 @@
 
 use super::{FramesOf, Only, Rows, decay, places};
 use crate::agg::combinator::Resolved;
-use crate::agg::{AGGREGATE, Aggregate, AggregateNulls};
+use crate::agg::{AGGREGATE, Aggregate, AggregateNulls, TypeName};
 use crate::func::num::{array, natives};
 use crate::typing::common_type;
 use arrow::array::ArrayRef;
@@ -100,7 +100,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         description: "x of the n-th row of the frame; the type's default where it has fewer.",
         examples: &["SELECT nth_value(number, 2) OVER (ORDER BY number) FROM numbers(3)"],
         infer: |p, a| moving_type("nth_value", p, a),
-        keeps_type: true,
+        type_name: TypeName::Kept,
         window: Some(&Only { compute: places::nth, ..ONLY }),
         ..WINDOW
     },
@@ -110,7 +110,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         description: "x of the row that stands so many rows before this one, if the frame has it.",
         examples: &["SELECT lagInFrame(number) OVER (ORDER BY number) FROM numbers(3)"],
         infer: |p, a| moving_type("lagInFrame", p, a),
-        keeps_type: true,
+        type_name: TypeName::Kept,
         window: Some(&Only { default: true, compute: places::before, ..ONLY }),
         ..WINDOW
     },
@@ -120,7 +120,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         description: "x of the row that stands so many rows behind this one, if the frame has it.",
         examples: &["SELECT leadInFrame(number) OVER (ROWS BETWEEN CURRENT ROW AND 1 FOLLOWING) FROM numbers(3)"],
         infer: |p, a| moving_type("leadInFrame", p, a),
-        keeps_type: true,
+        type_name: TypeName::Kept,
         window: Some(&Only { default: true, compute: places::behind, ..ONLY }),
         ..WINDOW
     },
@@ -131,7 +131,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         description: "x of the row that stands so many rows before this one in the partition.",
         examples: &["SELECT lag(number, 1, 100) OVER (ORDER BY number) FROM numbers(3)"],
         infer: |p, a| moving_type("lag", p, a),
-        keeps_type: true,
+        type_name: TypeName::Kept,
         window: Some(&Only { frames: FramesOf::Partition, default: true, compute: places::before, ..ONLY }),
         ..WINDOW
     },
@@ -142,7 +142,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         description: "x of the row that stands so many rows behind this one in the partition.",
         examples: &["SELECT lead(number) OVER (ORDER BY number) FROM numbers(3)"],
         infer: |p, a| moving_type("lead", p, a),
-        keeps_type: true,
+        type_name: TypeName::Kept,
         window: Some(&Only { frames: FramesOf::Partition, default: true, compute: places::behind, ..ONLY }),
         ..WINDOW
     },

@@ -20,7 +20,7 @@ pub(super) use around::{Never, feeding, finishing};
 pub(super) use rows::filter_rows;
 pub use rows::truth;
 
-use super::{Aggregate, AggregateNulls, Repeats, States};
+use super::{Aggregate, AggregateNulls, Repeats, States, TypeName};
 use around::{Empty, Marked, unpacking};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -321,7 +321,11 @@ impl Combined {
         let plain: Vec<Type> = types.iter().map(|t| base.seen(t)).collect();
         let result = (base.infer)(parameters, &plain)?;
         // What gives the argument's own type gives it with its name.
-        let keeps = |ty: &Type| base.keeps_type && !(base.own_float && ty.is_float());
+        let keeps = |ty: &Type| match base.type_name {
+            TypeName::Lost => false,
+            TypeName::Kept => true,
+            TypeName::KeptUnlessFloat => !ty.is_float(),
+        };
         Ok(match (types.first(), plain.first()) {
             (Some(named), Some(plain)) if keeps(plain) && named != plain => match &result {
                 t if t == plain => named.clone(),
