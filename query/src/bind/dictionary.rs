@@ -2,6 +2,7 @@
 
 use super::{Binder, Scope, Source, Target, call_named, cast, coerce, elements};
 use crate::ddl::dictionary::{definition, layout_of, lifetime, open_end};
+use crate::engine::Session;
 use crate::engine::dictionaries::Lifetime;
 use crate::expr::networks::Network;
 use crate::expr::{Expr, ExprKind, KeyedRows, eval, metered};
@@ -335,8 +336,10 @@ impl Binder<'_> {
         // ClickHouse takes any name there.
         let known: Vec<_> =
             made_by.settings.iter().filter(|own| crate::settings::find(&own.name).is_some()).cloned().collect();
-        // All who read it later get these rows: nothing of this query may have a part in them.
-        let env = Arc::new(self.env.of_server_with(&known)?);
+        // All who read it later get these rows: nothing of this query may have a part in them, nor the temporary tables of its session.
+        let mut env = self.env.of_server_with(&known)?;
+        env.session = Arc::new(Session::new(self.env.session.tenant.clone(), &self.env.session.database()));
+        let env = Arc::new(env);
         let loaded = crate::engine::execute::with_binder(&env, |loader| {
             loader.depth.set(self.depth.get());
             loader.load_dictionary(schema, made_by).map(Arc::new)

@@ -149,7 +149,14 @@ impl Binder<'_> {
         if let ast::TableExprKind::Table(name) = &join.table.kind {
             let database = name.database.as_ref().map_or(&*self.env.database, |d| d.value.as_str());
             let table = self.env.shared.catalog.table(database, &name.name.value);
-            if let Some(table) = table.filter(|t| t.engine == Engine::Join) {
+            // These come before a table of the database.
+            let is_other = |own: &str| {
+                s.outer.ctes.contains_key(own)
+                    || self.env.external.iter().any(|(n, _)| n == own)
+                    || self.env.session.temporary(own).is_some()
+            };
+            let is_meant = || name.database.is_some() || !is_other(&name.name.value);
+            if let Some(table) = table.filter(|t| t.engine == Engine::Join && is_meant()) {
                 let nulls = self.settings().bool_or("join_use_nulls", false)?;
                 super::keyed_table::fits(&table, join.kind, strictness, nulls)?;
             }

@@ -20,9 +20,27 @@ struct Declared {
 
 fn declared(schema: &TableSchema) -> Declared {
     let text = schema.engine_arguments.as_deref().unwrap_or_default();
-    let mut words = text.split(", ").map(|w| w.trim_matches('`').to_string());
-    let (strictness, kind) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
-    Declared { strictness: strictness.to_uppercase(), kind: kind.to_uppercase(), keys: words.collect() }
+    let mut words = text.splitn(3, ", ");
+    let mut word = || words.next().unwrap_or_default().trim_matches('`').to_uppercase();
+    let (strictness, kind) = (word(), word());
+    let keys = words.next().unwrap_or_default();
+    let plain = || keys.split(", ").map(|key| key.trim_matches('`').to_string()).collect();
+    Declared { strictness, kind, keys: quoted_names(keys).unwrap_or_else(plain) }
+}
+
+/// The names of a list in which some are quoted: these may hold commas and escapes.
+fn quoted_names(list: &str) -> Option<Vec<String>> {
+    if !list.contains('`') {
+        return None;
+    }
+    let ast::ExprKind::Function(call) = crate::sql::expression_of(&format!("f({list})")).ok()?.kind else {
+        return None;
+    };
+    let name = |e: &ast::Expr| match &e.kind {
+        ast::ExprKind::Identifier(parts) => Some(parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join(".")),
+        _ => None,
+    };
+    call.args.iter().map(name).collect()
 }
 
 /// The keys of a table of engine Join.
@@ -106,6 +124,37 @@ impl Binder<'_> {
         Ok((Plan::LimitBy { input: plan.into(), keys, cut }, source))
     }
 
+    /// A name that `joinGet` is given: a constant text, or a bare word, which is an alias of one unless it `is_known` itself.
+    fn name_given<'q>(
+        &self,
+        f: &ast::FunctionCall,
+        e: &ast::Expr,
+        is_known: impl Fn(&str) -> bool,
+        s: &mut Scope<'q>,
+    ) -> Result<String> {
+        let text = |e: Expr| e.as_literal()?.as_bytes().map(|text| String::from_utf8_lossy(text).into_owned());
+        let ast::ExprKind::Identifier(parts) = &e.kind else {
+            let illegal =
+                || Error::new(Code::IllegalTypeOfArgument, format!("Illegal argument of function {}", f.name));
+            return text(self.expr(e, s)?).ok_or_else(illegal);
+        };
+        let names: Vec<&str> = parts.iter().map(|p| p.value.as_str()).collect();
+        let written = names.join(".");
+        if is_known(&written) {
+            return Ok(written);
+        }
+        Ok(self.try_identifier(&names, s)?.and_then(text).unwrap_or(written))
+    }
+
+    /// The table that `joinGet` names. One of the session comes before that of the database, and has no database.
+    fn table_to_get_from(&self, text: &str) -> Result<Arc<TableSchema>> {
+        if let Some(rows) = self.env.session.temporary(text).filter(|rows| rows.schema.engine == Engine::Join) {
+            return Ok(rows.schema);
+        }
+        let (database, name) = text.split_once('.').unwrap_or((&*self.env.context.database, text));
+        super::table::find_table(self.env, Some(database), name)
+    }
+
     /// `joinGet(table, 'column', key, …)`, `joinGetOrNull(…)`
     pub(super) fn join_get<'q>(&self, f: &ast::FunctionCall, s: &mut Scope<'q>) -> Result<Expr> {
         let context = &self.env.context;
@@ -113,18 +162,9 @@ impl Binder<'_> {
             let text = format!("Number of arguments for function {} doesn't match: should be at least 3", f.name);
             return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text));
         };
-        let text = |e: &ast::Expr, s: &mut Scope<'q>| match &e.kind {
-            ast::ExprKind::Identifier(parts) => {
-                Ok(parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join("."))
-            }
-            _ => match self.expr(e, s)?.as_literal() {
-                Some(Value::Bytes(text)) => Ok(String::from_utf8_lossy(text).into_owned()),
-                _ => Err(Error::new(Code::IllegalTypeOfArgument, format!("Illegal argument of function {}", f.name))),
-            },
-        };
-        let (table, column) = (text(table, s)?, text(column, s)?);
-        let (database, name) = table.split_once('.').unwrap_or((&*self.env.context.database, table.as_str()));
-        let schema = super::table::find_table(self.env, Some(database), name)?;
+        let table = self.name_given(f, table, |name| self.table_to_get_from(name).is_ok(), s)?;
+        let schema = self.table_to_get_from(&table)?;
+        let column = self.name_given(f, column, |name| schema.column_named(name).is_some(), s)?;
         let own = declared(&schema);
         if schema.engine != Engine::Join || own.strictness != "ANY" || own.kind != "LEFT" {
             return Err(incompatible(format!("{} only supports StorageJoin of type Left Any", f.name)));
@@ -170,7 +210,10 @@ impl Binder<'_> {
 
     /// Whether a key is there, and a column, by the table's key.
     fn rows_by_key(&self, schema: &Arc<TableSchema>, keys: &[String], column: &str) -> Result<Arc<KeyedRows>> {
-        let (plan, source) = self.catalog_table(schema, None)?;
+        let (plan, source) = match schema.database.is_empty() {
+            true => self.named_table(&ast::TableName { database: None, name: ast::Ident::new(&*schema.name) }, None)?,
+            false => self.catalog_table(schema, None)?,
+        };
         let mut scope = Scope::new(Rc::default());
         scope.sources.push(source);
         let (mut exprs, mut columns, mut types) = (Vec::new(), Vec::new(), Vec::new());

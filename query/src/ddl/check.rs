@@ -1,6 +1,5 @@
 //! CHECK TABLE, which reads the parts of tables through, and CHECK GRANT.
 
-use crate::bind::table::find_table;
 use crate::engine::execute::{Outcome, value_block};
 use crate::exec::QueryEnv;
 use crate::sql::ast;
@@ -28,7 +27,7 @@ pub(super) fn check(
                 let text = format!("Check query is not supported for System{} storage.", name.name.value);
                 return Err(Error::new(Code::NotImplemented, text));
             }
-            let table = find_table(env, database, &name.name.value)?;
+            let table = super::show::named_table(env, name)?;
             if !can_be(table.engine) {
                 let text = format!("Check query is not supported for {} storage.", table.engine.name());
                 return Err(Error::new(Code::NotImplemented, text));

@@ -119,7 +119,7 @@ pub fn default_text(c: &ColumnDef) -> String {
 }
 
 /// A temporary table of the session, or one of the catalog.
-fn named_table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Arc<TableSchema>> {
+pub(super) fn named_table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Arc<TableSchema>> {
     match env.session.temporary(&name.name.value).filter(|_| name.database.is_none()) {
         Some(rows) => Ok(rows.schema),
         None => find_table(env, name.database.as_ref().map(|d| d.value.as_str()), &name.name.value),

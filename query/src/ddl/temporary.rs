@@ -90,7 +90,9 @@ fn apply(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCommand) 
     let same = |c: &ColumnDef| Some(quoted(&c.name));
     match command {
         AlterCommand::Delete { partition: None, filter } => {
-            changeable(table)?;
+            if table.engine != Engine::Join {
+                changeable(table)?;
+            }
             let filter = format_expr(filter);
             // ClickHouse stores all columns of the rows that stay.
             let value = |c: &ColumnDef| same(c).filter(|_| !table.is_mark(c.id));
