@@ -58,7 +58,7 @@ impl Binder<'_> {
         let known = self.around.borrow().len();
         let read = self.scans.borrow().len();
         let bound = loop {
-            let unknown = match self.query(q, &super::subquery::subquery_outer(s)) {
+            let unknown = match self.query(q, &super::subquery::correlated_outer(s)) {
                 Err(e) if e.code == Code::UnknownIdentifier => e,
                 other => break other,
             };

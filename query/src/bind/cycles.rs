@@ -9,6 +9,7 @@ use crate::sql::ast;
 use crate::sql::walk::for_each_child;
 use olly_types::{Error, Result};
 use std::collections::HashMap;
+use std::rc::Rc;
 
 impl Binder<'_> {
     /// Binds the list ahead of all other clauses if some aliases need each other.
@@ -16,7 +17,11 @@ impl Binder<'_> {
     /// # Errors
     /// 48 where the list has an arrayJoin: their order is another one.
     pub(super) fn settle_aliases<'q>(&self, sel: &'q ast::Select, s: &mut Scope<'q>) -> Result<()> {
-        let cycle = name_each_other(&s.aliases);
+        let is_column =
+            |name: &str| s.sources.iter().flat_map(|t| &t.columns).filter(|c| *c.name == *name).count() == 1;
+        // Nobody can name an alias that a column comes before.
+        let names = s.aliases.keys().map(String::as_str).filter(|name| !s.columns_first || !is_column(name));
+        let cycle = name_each_other(&names.collect::<Vec<_>>(), &s.aliases);
         if cycle.is_empty() {
             return Ok(());
         }
@@ -33,24 +38,28 @@ impl Binder<'_> {
     }
 }
 
-/// The aliases that need themselves through others, and those that need such.
-fn name_each_other(aliases: &HashMap<String, &ast::Expr>) -> Vec<String> {
-    let names: Vec<&str> = aliases.keys().map(String::as_str).collect();
+/// Those of `names` that need themselves through others, and those that need such.
+fn name_each_other(names: &[&str], aliases: &HashMap<String, &ast::Expr>) -> Vec<String> {
     let places: HashMap<&str, usize> = names.iter().enumerate().map(|(i, n)| (*n, i)).collect();
     // For each alias: who needs it, and how many it still needs.
     let (mut users, mut open) = (vec![Vec::new(); names.len()], vec![0usize; names.len()]);
+    let none: Rc<[usize]> = Rc::from(Vec::new());
     for (i, name) in names.iter().enumerate() {
-        let mut stack: Vec<(&ast::Expr, bool)> = aliases.get(*name).map(|e| (*e, true)).into_iter().collect();
-        while let Some((e, whole)) = stack.pop() {
+        // Each part with the places of the aliases that parameters of lambdas hide there.
+        let mut stack: Vec<(&ast::Expr, bool, Rc<[usize]>)> =
+            aliases.get(*name).map(|e| (*e, true, Rc::clone(&none))).into_iter().collect();
+        while let Some((e, whole, mut hidden)) = stack.pop() {
             // An alias that stands in it is looked into for itself.
             let inner = e.alias.as_ref().filter(|_| !whole).and_then(|a| places.get(a.value.as_str()));
-            if let Some(needed) = inner.or_else(|| named(e, &places)) {
+            if let Some(needed) = inner.or_else(|| named(e, &places).filter(|place| !hidden.contains(place))) {
                 users[*needed].push(i);
             }
-            // Parameters hide aliases. A cycle through such a lambda is refused where it is met.
-            let hidden = |l: &ast::Lambda| l.params.iter().any(|p| places.contains_key(p.value.as_str()));
-            if inner.is_none() && !matches!(&e.kind, ast::ExprKind::Lambda(l) if hidden(l)) {
-                for_each_child(e, &mut |c| stack.push((c, false)));
+            if let ast::ExprKind::Lambda(l) = &e.kind {
+                let own = l.params.iter().filter_map(|p| places.get(p.value.as_str()));
+                hidden = hidden.iter().chain(own).copied().collect();
+            }
+            if inner.is_none() {
+                for_each_child(e, &mut |c| stack.push((c, false, Rc::clone(&hidden))));
             }
         }
     }

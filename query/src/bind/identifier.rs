@@ -124,9 +124,8 @@ impl Binder<'_> {
             t.alias.as_deref().or(t.name.as_ref().map(|(_, name)| &**name)).is_some_and(|name| name == *first)
                 || t.cte.as_deref() == Some(*first)
         };
-        let is_open = s.resolving.iter().chain(&s.inside).any(|name| name == first);
         let is_alias = s.aliases.contains_key(*first) || s.items.iter().any(|i| i.alias.as_deref() == Some(*first));
-        if !is_alias || is_open || s.columns_first || !s.sources.iter().any(is_table) {
+        if !is_alias || s.is_open(first) || s.columns_first || !s.sources.iter().any(is_table) {
             return Ok(None);
         }
         // What has no such part, or no meaning in this clause, leaves the name to the table.
@@ -140,6 +139,11 @@ impl Binder<'_> {
             return Ok(Some(found));
         }
         let whole = names.join(".");
+        if s.columns_first
+            && let Some(item) = s.item(&whole)?
+        {
+            return s.shown(item).map(Some);
+        }
         if (s.columns_first || names.len() > 1)
             && s.item(&whole)?.is_none()
             && let Some(found) = match self.column(names, s) {
@@ -271,6 +275,11 @@ impl Binder<'_> {
 }
 
 impl Scope<'_> {
+    /// Whether the expression of this alias is being bound: there the name means something else.
+    pub(super) fn is_open(&self, alias: &str) -> bool {
+        self.resolving.iter().chain(&self.inside).any(|name| name == alias)
+    }
+
     /// Whether an alias means here what it means in the rest of the query.
     fn shares_aliases(&self) -> bool {
         !self.plain && self.lambdas.is_empty() && self.lets.is_empty() && (!self.in_aggregate || self.cyclic)

@@ -3,6 +3,7 @@
 //! Invariant: a scalar subquery is asked once, however often a statement names or writes it. A random one has one value so.
 
 use super::correlated::Subquery;
+use super::lambda::lambda_of;
 use super::{Binder, Outer, Scope};
 use crate::expr::Expr;
 use crate::plan::{Bound, Col, Plan};
@@ -65,7 +66,7 @@ impl Binder<'_> {
         if let Some(value) = self.of_arguments.borrow().get(&std::ptr::from_ref(q)) {
             return value.clone();
         }
-        let meaning = self.meaning(q, &subquery_outer(s));
+        let meaning = self.meaning(q, &correlated_outer(s));
         if let Some(value) = meaning.and_then(|meaning| self.scalars.borrow().get(&meaning).cloned()) {
             return Ok(value);
         }
@@ -220,6 +221,31 @@ pub(crate) fn subquery_outer<'q>(s: &Scope<'q>) -> Rc<Outer<'q>> {
         return Rc::clone(&s.outer);
     }
     let mut outer = Outer::clone(&s.outer);
-    outer.aliases.extend(s.aliases.iter().map(|(name, e)| (name.clone(), *e)));
+    for (name, e) in &s.aliases {
+        if !s.is_open(name) {
+            outer.aliases.insert(name.clone(), *e);
+        } else if let Some((_, before)) = s.outer.with.get(name).filter(|(own, _)| std::ptr::eq(*own, *e)) {
+            // In `WITH (SELECT n + 1) AS n` the name means what it did before.
+            outer.with.remove(name);
+            outer.with.extend(before.with.get(name).map(|earlier| (name.clone(), earlier.clone())));
+        }
+    }
     Rc::new(outer)
+}
+
+/// What a subquery sees that may read the rows around it. A name that means a column there hides the expressions of that name: it is
+/// unknown in the subquery, and so [`Binder::correlated`] finds the column.
+pub(super) fn correlated_outer<'q>(s: &Scope<'q>) -> Rc<Outer<'q>> {
+    let mut outer = subquery_outer(s);
+    let columns = s.sources.iter().flat_map(|source| &source.columns).map(|c| &*c.name);
+    for name in columns.chain(s.items.iter().filter_map(|item| item.alias.as_deref())) {
+        let is_known = outer.aliases.contains_key(name) || outer.with.contains_key(name);
+        let is_alias = || s.aliases.contains_key(name) && !s.columns_first && !s.is_open(name);
+        if is_known && !is_alias() && lambda_of(name, s).is_none() {
+            let outer = Rc::make_mut(&mut outer);
+            outer.aliases.remove(name);
+            outer.with.remove(name);
+        }
+    }
+    outer
 }
