@@ -75,7 +75,9 @@ pub fn check_folder(env: &Env) -> Result<CheckReport> {
             // A crash before the group's first start leaves none; then nothing was purged for it either.
             match purged {
                 Some(index) => report.damage.push(format!("{dir}/CURRENT: no such file, but entry {index} is purged")),
-                None => report.notes.push(format!("{dir}: not started yet")),
+                None => report
+                    .notes
+                    .push(format!("{dir}: not there; the log has all its entries, and the next start makes it")),
             }
             continue;
         }

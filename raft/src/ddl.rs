@@ -14,11 +14,19 @@ use olly_types::{Code, Error, LogIndex, Result, TableId};
 
 use crate::engine::Engine;
 use crate::group::unknown_table;
+use crate::rewrite::LOOKS_WITHOUT_ROOM;
 use crate::types::{Outcome, Proposal};
 
 /// How often a dropped partition is looked at, and how many times at most: a minute.
 const DROP_LOOK_MS: u64 = 5;
 const DROP_LOOKS: u32 = 12_000;
+
+/// Tells what has become of a partition that could not be waited for.
+fn not_whole(why: Error) -> Error {
+    let done =
+        "The partition's parts are gone, but not rows of it that are in memory or being merged: say it again later";
+    Error { message: format!("{done}. {}", why.message), ..why }
+}
 
 impl Engine {
     /// Proposes to the catalog group alone.
@@ -109,31 +117,41 @@ impl Engine {
             Partitions::Named(name) | Partitions::Within(name, _) => Some(name),
             Partitions::All | Partitions::Part(_) => None,
         };
+        // It gives no room back, and would stop half done where rows in memory find none.
+        if change == PartitionChange::Detach {
+            self.gate.has_space()?;
+        }
         self.everywhere(|| Command::Flush { table }).await?;
-        for group in &self.data {
-            let store = &group.data()?.store;
-            let until = store.applied().0.map_or(LogIndex(0), |at| at.index);
-            let mut looks = 0;
-            loop {
-                self.poison.check()?;
-                let (parts, more) = store.partition(table, which, until);
-                if parts.is_empty() && !more {
-                    break;
-                }
+        let applied = self.data.iter().map(|g| Ok(g.data()?.store.applied().0.map_or(LogIndex(0), |at| at.index)));
+        let flushed_up_to = applied.collect::<Result<Vec<_>>>()?;
+        let mut last_taken = 0;
+        for look in 0.. {
+            self.poison.check()?;
+            let mut whole = true;
+            // All groups at each look: on a full disk the parts of one make the room that the flush of another waits for.
+            for (group, until) in self.data.iter().zip(&flushed_up_to) {
+                let (parts, more) = group.data()?.store.partition(table, which, *until);
+                whole &= parts.is_empty() && !more;
                 if !parts.is_empty() {
                     let command = match change {
                         PartitionChange::Detach => Command::SetAside { table, parts, aside: Aside::Detach },
                         _ => Command::DropParts { table, parts },
                     };
                     group.command(command).await?;
+                    last_taken = look;
                 }
-                looks += 1;
-                if looks > DROP_LOOKS {
-                    let text = "The partition is not gone whole yet: flushes or merges of it take long. Try again";
-                    return Err(Error::retry(Code::TimeoutExceeded, text));
-                }
-                tokio::time::sleep(Duration::from_millis(DROP_LOOK_MS)).await;
             }
+            if whole {
+                break;
+            }
+            // All other DDL waits meanwhile, also that which would make room.
+            if look - last_taken > LOOKS_WITHOUT_ROOM {
+                self.gate.has_space().map_err(not_whole)?;
+            }
+            if look > DROP_LOOKS {
+                return Err(not_whole(Error::retry(Code::TimeoutExceeded, "Flushes or merges of the table take long")));
+            }
+            tokio::time::sleep(Duration::from_millis(DROP_LOOK_MS)).await;
         }
         // Last, so that no row goes whose request is still known: who loads the partition again would store nothing.
         self.everywhere(|| Command::ForgetIds { table, partition: partition.cloned() }).await

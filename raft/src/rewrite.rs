@@ -21,7 +21,7 @@ use crate::types::Outcome;
 const LOOK_MS: u64 = 5;
 const LOOKS: u32 = 720_000;
 /// The same while nothing is changed yet and the disk is full: what expires is not dropped meanwhile, and would make room.
-const LOOKS_WITHOUT_ROOM: u32 = 1_000;
+pub(crate) const LOOKS_WITHOUT_ROOM: u32 = 1_000;
 
 /// While it is there the table's parts stay.
 pub(crate) struct Quiet {

@@ -48,11 +48,26 @@ def fill(path, leave=0):
     return written
 
 
-def test_full_disk(own, disk, capsys):
+def started_on(own, disk):
     pid, folder = disk
     assert shutil.which("nsenter"), "nsenter belongs to util-linux"
     prefix = ["nsenter", "-t", str(pid), "-U", "-m", "--preserve-credentials", "--"]
-    server = own("--memory", "256MiB", data=folder / "data", prefix=prefix).start()
+    return own("--memory", "256MiB", data=folder / "data", prefix=prefix).start()
+
+
+def filled(server, disk):
+    """The file that has taken all room, also what the server gave up when it noticed."""
+    pid, folder = disk
+    filler = pathlib.Path(f"/proc/{pid}/root{folder}/filler")
+    fill(filler)
+    until(lambda: not server.ready(), 10, "the full disk in /ready")
+    fill(filler)
+    return filler
+
+
+def test_full_disk(own, disk, capsys):
+    pid, folder = disk
+    server = started_on(own, disk)
     inside = pathlib.Path(f"/proc/{pid}/root{folder}")
     make_table(server)
     server.query("CREATE TABLE spare (s String) ENGINE = MergeTree ORDER BY tuple()")
@@ -132,13 +147,9 @@ def test_full_disk(own, disk, capsys):
 
 
 def test_a_mutation_whose_flush_has_no_room_is_refused_and_changes_nothing(own, disk):
-    pid, folder = disk
-    server = own("--memory", "256MiB", data=folder / "data", prefix=["nsenter", "-t", str(pid), "-U", "-m", "--preserve-credentials", "--"]).start()
+    server = started_on(own, disk)
     server.query("CREATE TABLE t ENGINE = MergeTree ORDER BY k AS SELECT number AS k FROM numbers(1000)")
-    filler = pathlib.Path(f"/proc/{pid}/root{folder}/filler")
-    fill(filler)
-    until(lambda: not server.ready(), 10, "the full disk in /ready")
-    fill(filler)
+    filler = filled(server, disk)
     with pytest.raises(QueryError) as refused:
         server.query("DELETE FROM t WHERE k = 1")
     assert refused.value.code == 243
@@ -147,3 +158,22 @@ def test_a_mutation_whose_flush_has_no_room_is_refused_and_changes_nothing(own, 
     assert server.query("SELECT count() FROM t") == "1000\n"
     server.query("DELETE FROM t WHERE k = 1")
     assert server.query("SELECT count() FROM t") == "999\n"
+
+
+def test_drop_partition_takes_the_parts_of_all_groups_and_keeps_nobody_waiting(own, disk):
+    server = started_on(own, disk)
+    server.query("CREATE TABLE t ENGINE = MergeTree PARTITION BY day ORDER BY k AS SELECT 1 AS day, number AS k FROM numbers(200000)")
+    server.query("DELETE FROM t WHERE day = 0")  # Flushes them.
+    # These need more room than the others give.
+    server.query("INSERT INTO t SELECT 2, cityHash64(number) FROM numbers(200000)")
+    filler = filled(server, disk)
+    days = lambda: server.query("SELECT day, count() FROM t GROUP BY day ORDER BY day")
+    for command, left in (("DETACH", "1\t200000\n2\t200000\n"), ("DROP", "2\t200000\n")):
+        with pytest.raises(QueryError) as refused:
+            server.query(f"ALTER TABLE t {command} PARTITION 1")
+        assert refused.value.code == 243
+        assert days() == left
+    filler.unlink()
+    until(server.ready, 10, "readiness after space returned")
+    server.query("ALTER TABLE t DROP PARTITION 1")
+    assert days() == "2\t200000\n"
