@@ -5,7 +5,7 @@ use super::groups::{Group, Grouped, Seeded, before_growth, sorted};
 use super::quantile::{levels, listed_as, result_type};
 use super::weighted::whole_weight;
 use super::whole::{Number, Word};
-use super::{AGGREGATE, Aggregate, TypeName};
+use super::{AGGREGATE, Aggregate};
 use crate::func::hash_algorithms::{murmur_mix, wang_mix};
 use crate::func::num::{illegal, natives};
 use crate::state::Reader;
@@ -25,7 +25,7 @@ macro_rules! sampled {
                 syntax: concat!($name, "[(level)]", $args),
                 description: $doc,
                 grows: true,
-                type_name: TypeName::KeptUnlessFloat,
+                type_name: $crate::agg::TypeName::KeptUnlessFloat,
                 infer: |p, a| result_type(p, false, $infer($name, a)),
                 create: |p, a| Ok($create(Spec::of(p, false, $infer($name, a)?)?)),
                 ..AGGREGATE
@@ -37,7 +37,7 @@ macro_rules! sampled {
                 syntax: concat!($many, "(level, …)", $args),
                 description: $doc,
                 grows: true,
-                type_name: TypeName::KeptUnlessFloat,
+                type_name: $crate::agg::TypeName::KeptUnlessFloat,
                 infer: |p, a| result_type(p, true, $infer($many, a)),
                 create: |p, a| Ok($create(Spec::of(p, true, $infer($many, a)?)?)),
                 ..AGGREGATE
