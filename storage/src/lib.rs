@@ -18,5 +18,3 @@ pub(crate) mod scan;
 pub mod shard;
 
 pub use error::{Error, Result};
-/// For the rows that queries spill.
-pub use olly_env::scratch::ScratchFile;

@@ -9,7 +9,7 @@ use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::execution::disk_manager::{DiskManager, DiskManagerBuilder, DiskManagerMode};
 use datafusion::execution::{SpillFile, SpillWriter, TempFileFactory};
 use futures::Stream;
-use olly_storage::ScratchFile;
+use olly_env::scratch::ScratchFile;
 use olly_types::{Code, Error, Result};
 use parking_lot::Mutex;
 use std::io::{self, BufWriter, Write};
