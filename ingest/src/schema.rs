@@ -3,7 +3,7 @@
 //!
 //! Invariant: the order of a table's columns here is the order in which its decoder gives arrays.
 
-use olly_types::catalog::{CatalogCommand, Database, TRACE_TIMES_TABLE};
+use olly_types::catalog::{CatalogCommand, Database};
 use olly_types::port::{CatalogView, Proposer};
 use olly_types::schema::{ColumnDef, Role, TableSchema, Ttl};
 use olly_types::{Code, ColumnId, Error, Result, SchemaVersion, TableId, Type, hash};
@@ -131,7 +131,7 @@ pub static TRACES: TableDef = TableDef {
 };
 
 pub static TRACE_ID_TS: TableDef = TableDef {
-    name: TRACE_TIMES_TABLE,
+    name: "otel_traces_trace_id_ts",
     columns: &[&[
         role("TraceId", "String", Role::TraceId),
         Column { name: "Start", ty: "DateTime", codec: DELTA4, role: Some(Role::EventTime) },
@@ -265,8 +265,8 @@ impl TableDef {
         let ttl = table.ttl.as_ref()?;
         let column = table.column(ttl.column)?;
         // As the exporter's `TimestampTime`.
-        let copy = format!("toDateTime({})", self.event_time);
-        (*column.name == *self.event_time || column.default.as_deref() == Some(copy.as_str())).then_some(ttl.seconds)
+        let copied = column.default.as_deref().and_then(|text| text.strip_prefix("toDateTime(")?.strip_suffix(')'));
+        (*column.name == *self.event_time || copied == Some(self.event_time)).then_some(ttl.seconds)
     }
 
     /// Visible, then hidden columns.

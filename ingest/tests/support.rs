@@ -7,7 +7,9 @@ use olly_types::batch::to_carrier;
 use olly_types::budget::Budget;
 use olly_types::catalog::{CatalogCommand, CatalogEffect, Database};
 use olly_types::command::{Command, Entry, Request, Schemas};
-use olly_types::port::{CatalogView, Clock, Completed, InsertPipeline, Patience, Proposer, WriteBlock, Written};
+use olly_types::port::{
+    CatalogView, Clock, Completed, Derive, InsertPipeline, Patience, Proposer, WriteBlock, Written,
+};
 use olly_types::value::value_at;
 use olly_types::{Error, RequestId, Result, SchemaVersion, TableId, TableSchema, UnixNanos, Value, limits};
 use std::collections::{BTreeMap, HashSet};
@@ -36,7 +38,7 @@ impl Clock for FixedClock {
 
 #[async_trait]
 impl InsertPipeline for Store {
-    async fn complete(&self, blocks: Vec<WriteBlock>) -> Result<Completed> {
+    async fn complete(&self, blocks: Vec<WriteBlock>, _: Derive) -> Result<Completed> {
         Ok(Completed { blocks, violations: Vec::new() })
     }
 }

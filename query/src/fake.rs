@@ -434,7 +434,6 @@ pub fn engine_with(
         budget: Budget::root(1 << 30),
         processes: Arc::new(ProcessList::default()),
         mutations: Arc::default(),
-        stopped_merges: Arc::default(),
         parts: Arc::default(),
         dictionaries: Arc::default(),
         turns: Arc::default(),

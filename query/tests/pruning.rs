@@ -61,7 +61,6 @@ fn parts_of(db: &Db) -> (Engine, Arc<Session>) {
         clock: Arc::clone(&s.clock),
         budget: Arc::clone(&s.budget),
         mutations: Arc::default(),
-        stopped_merges: Arc::default(),
         parts: Arc::default(),
         dictionaries: Arc::default(),
         turns: Arc::default(),

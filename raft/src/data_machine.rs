@@ -137,10 +137,6 @@ pub(crate) trait Store: Schemas + Send + Sync {
     fn partition(&self, table: TableId, which: &Partitions, until: LogIndex) -> (Vec<PartId>, bool);
     /// Whether merges and drops of the table's parts are left out for now; asked for as often as it is taken back.
     fn settle(&self, table: TableId, settled: bool);
-    /// Whether the table's parts shall stay although they have expired.
-    fn keep_expired(&self, table: TableId, keep: bool);
-    /// What [`Store::keep_expired`] was last told of the table.
-    fn keeps_expired(&self, table: TableId) -> bool;
     /// What stands of some parts.
     fn standing(&self, table: TableId, parts: &[PartId]) -> Standing;
     fn column_sizes(&self, tenant: TenantId, table: TableId) -> Vec<ColumnSize>;

@@ -4,7 +4,6 @@
 //! difference between the two, and is proposed again at the next start.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
 
 use olly_catalog::{Stamped, decode_command, encode_command};
 use olly_types::catalog::{CatalogCommand, CatalogEffect};
@@ -14,12 +13,8 @@ use olly_types::{Code, Error, LogIndex, Result, TableId};
 
 use crate::engine::Engine;
 use crate::group::unknown_table;
-use crate::rewrite::LOOKS_WITHOUT_ROOM;
+use crate::rewrite::{LOOK, LOOKS_OF_DDL, LOOKS_WITHOUT_ROOM};
 use crate::types::{Outcome, Proposal};
-
-/// How often a dropped partition is looked at, and how many times at most: a minute.
-const DROP_LOOK_MS: u64 = 5;
-const DROP_LOOKS: u32 = 12_000;
 
 /// Tells what has become of a partition that could not be waited for.
 fn not_whole(why: Error) -> Error {
@@ -81,7 +76,7 @@ impl Engine {
         // Behind a mutation, which would else bring only the rows that it stages later. On a full disk that may be waiting for this.
         let full = async {
             while self.gate.has_space().is_ok() {
-                tokio::time::sleep(Duration::from_millis(DROP_LOOK_MS)).await;
+                tokio::time::sleep(LOOK).await;
             }
         };
         let _turn = tokio::select! {
@@ -126,7 +121,6 @@ impl Engine {
         let flushed_up_to = applied.collect::<Result<Vec<_>>>()?;
         let mut last_taken = 0;
         for look in 0.. {
-            self.poison.check()?;
             let mut whole = true;
             // All groups at each look: on a full disk the parts of one make the room that the flush of another waits for.
             for (group, until) in self.data.iter().zip(&flushed_up_to) {
@@ -145,13 +139,7 @@ impl Engine {
                 break;
             }
             // All other DDL waits meanwhile, also that which would make room.
-            if look - last_taken > LOOKS_WITHOUT_ROOM {
-                self.gate.has_space().map_err(not_whole)?;
-            }
-            if look > DROP_LOOKS {
-                return Err(not_whole(Error::retry(Code::TimeoutExceeded, "Flushes or merges of the table take long")));
-            }
-            tokio::time::sleep(Duration::from_millis(DROP_LOOK_MS)).await;
+            self.pause(look, last_taken + LOOKS_WITHOUT_ROOM, LOOKS_OF_DDL).await.map_err(not_whole)?;
         }
         // Last, so that no row goes whose request is still known: who loads the partition again would store nothing.
         self.everywhere(|| Command::ForgetIds { table, partition: partition.cloned() }).await

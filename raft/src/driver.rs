@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use olly_storage::shard::Lane;
 use olly_types::command::Command;
+use olly_types::port::Merges;
 use olly_types::{Class, Result, limits};
 use openraft::async_runtime::watch::WatchReceiver as _;
 use tokio::sync::Notify;
@@ -105,13 +106,11 @@ impl Engine {
 
     async fn propose_needs(&self, group: &Arc<Group>, pressure: bool) -> Result<()> {
         let held = Held { room: Some(self.gate.room()), short: self.gate.is_short(), ..group.held(pressure) };
-        // Read before the store is asked: while expiry waits, it may judge parts by a TTL that is about to be made longer.
-        let expiry_waits = self.expiry_waits.load(Ordering::SeqCst);
         let commands = group.data()?.store.needs(held, group.now());
         for command in commands {
             // The store asks for no drops in a table that keeps its parts, but that may have begun during the commands before this one.
             if let Command::DropParts { table, .. } = &command
-                && (expiry_waits || group.data()?.store.keeps_expired(*table))
+                && self.stopped.has(*table, Merges::OfTtl)
             {
                 continue;
             }

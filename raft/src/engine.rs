@@ -5,9 +5,10 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::Ordering;
 
 use olly_env::{Env, disk};
+use olly_storage::shard::StoppedMerges;
 use olly_types::catalog::CatalogCommand;
 use olly_types::{Code, Error, GroupId, NodeId, Result, TableId};
 use olly_wal::{CompletionOrder, Drive, Wal, WalError, WalOptions};
@@ -77,8 +78,8 @@ pub(crate) struct Engine {
     pub(crate) mutations: Mutex<BTreeMap<TableId, Arc<tokio::sync::Mutex<()>>>>,
     /// Whether all groups have one voter: this node.
     pub(crate) lone: bool,
-    /// See [`Options::expiry_waits`].
-    pub(crate) expiry_waits: AtomicBool,
+    /// The one that the shards have.
+    pub(crate) stopped: Arc<StoppedMerges>,
     _lock: Box<dyn olly_env::disk::LockGuard>,
 }
 
@@ -134,7 +135,7 @@ impl Engine {
         gate.look_at_disk(false)?;
         Ok(Engine {
             identity,
-            expiry_waits: AtomicBool::new(setup.options.expiry_waits),
+            stopped: setup.options.shards.as_ref().map(|s| Arc::clone(&s.stopped)).unwrap_or_default(),
             options: setup.options,
             wal,
             poison,

@@ -3,7 +3,6 @@
 //! Invariant: all Raft tasks run on the node's one thread; callers come from any runtime.
 
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
 
 use olly_env::watched::{Heard, Watched};
 use olly_env::{Env, Priority, Thread};
@@ -105,11 +104,6 @@ impl Node {
             Some(recovered) => recovered.clone()?,
         }
         self.ports.engine.gate.serves_writes()
-    }
-
-    /// Ends the wait of [`Options::expiry_waits`].
-    pub fn begin_expiry(&self) {
-        self.ports.engine.expiry_waits.store(false, Ordering::SeqCst);
     }
 
     /// The one write path.

@@ -40,8 +40,6 @@ pub struct Options {
     /// Bytes of disk that stay free: below it writes are refused (code 243). At least what the log needs to fill its reserve
     /// again and go on (three segments), so that what is refused is refused before the log itself runs short.
     pub reserved_disk_bytes: u64,
-    /// No part is dropped for its TTL before [`crate::Node::begin_expiry`]: who opens the node may first make TTLs longer.
-    pub expiry_waits: bool,
 }
 
 impl Default for Options {
@@ -61,7 +59,6 @@ impl Default for Options {
             workers: 1,
             driver_interval_ms: 200,
             reserved_disk_bytes: limits::DISK_RESERVED_BYTES,
-            expiry_waits: false,
         }
     }
 }

@@ -117,7 +117,7 @@ impl Queue {
 }
 
 impl Group {
-    /// Queues a request.
+    /// Queues a request. The caller pumps once it has queued those that shall go with it.
     pub(crate) fn submit(
         self: &Arc<Self>,
         tenant: TenantId,
@@ -127,7 +127,6 @@ impl Group {
     ) -> Ticket {
         let (answer, rx) = oneshot::channel();
         self.queue.state.lock().waiting.push_back(Waiting { tenant, request, bytes, permit, answer });
-        self.pump();
         Ticket { group: Arc::clone(self), answer: rx }
     }
 

@@ -18,8 +18,10 @@ use crate::group::unknown_table;
 use crate::types::Outcome;
 
 /// How often jobs are looked at, and how many times at most: an hour, which a merge may take.
-const LOOK_MS: u64 = 5;
+pub(crate) const LOOK: Duration = Duration::from_millis(5);
 const LOOKS: u32 = 720_000;
+/// The same while all other DDL waits: a minute.
+pub(crate) const LOOKS_OF_DDL: u32 = 12_000;
 /// The same while nothing is changed yet and the disk is full: what expires is not dropped meanwhile, and would make room.
 pub(crate) const LOOKS_WITHOUT_ROOM: u32 = 1_000;
 
@@ -157,16 +159,25 @@ impl Engine {
 
     /// Looks until it is done; after `patience` looks no longer on a full disk, where jobs wait for room.
     async fn until(&self, done: impl Fn() -> bool, patience: u32) -> Result<()> {
-        for look in 0..LOOKS {
-            self.poison.check()?;
-            if done() {
-                return Ok(());
-            }
-            if look >= patience {
-                self.gate.has_space()?;
-            }
-            tokio::time::sleep(Duration::from_millis(LOOK_MS)).await;
+        self.poison.check()?;
+        let mut look = 0;
+        while !done() {
+            self.pause(look, patience, LOOKS).await?;
+            look += 1;
         }
-        Err(Error::retry(Code::TimeoutExceeded, "The table's flushes, merges or mutations take too long. Try again"))
+        Ok(())
+    }
+
+    /// Waits for the look after this one. There is none from look `most` on, and on a full disk none from `patience` on.
+    pub(crate) async fn pause(&self, look: u32, patience: u32, most: u32) -> Result<()> {
+        if look >= patience {
+            self.gate.has_space()?;
+        }
+        if look >= most {
+            let text = "The table's flushes, merges or mutations take too long. Try again";
+            return Err(Error::retry(Code::TimeoutExceeded, text));
+        }
+        tokio::time::sleep(LOOK).await;
+        self.poison.check()
     }
 }

@@ -233,14 +233,6 @@ impl Store for ShardStore {
         self.shard.settle(table, settled);
     }
 
-    fn keep_expired(&self, table: TableId, keep: bool) {
-        self.shard.keep_expired(table, keep);
-    }
-
-    fn keeps_expired(&self, table: TableId) -> bool {
-        self.shard.keeps_expired(table)
-    }
-
     fn standing(&self, table: TableId, parts: &[PartId]) -> Standing {
         self.shard.standing(table, parts)
     }

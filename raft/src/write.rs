@@ -10,10 +10,10 @@ use olly_types::catalog::{CatalogCommand, CatalogEffect};
 use olly_types::command::{Aside, Move, Request, Rewrite, Section};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::port::{
-    ColumnSize, PartInfo, Patience, Proposer, Settle, Settled, SnapshotSource, TableSnapshot, Verify, WriteBlock,
-    Written,
+    ColumnSize, Merges, PartInfo, Patience, Proposer, Settle, Settled, SnapshotSource, TableSnapshot, Verify,
+    WriteBlock, Written,
 };
-use olly_types::{Code, Error, GroupId, PartId, Result, TableId, TenantId};
+use olly_types::{Code, Error, GroupId, PartId, Result, TableId, TenantId, limits};
 
 use crate::engine::Engine;
 use crate::group::{Group, unknown_table};
@@ -120,10 +120,16 @@ impl Engine {
             self.prepare(self.group(block.group)?, block).await?;
         }
         let mut tickets = Vec::with_capacity(blocks.len());
-        for block in blocks {
-            let WriteBlock { group, tenant, id, sections, positions, bytes } = block;
-            let request = Request { id, sections, positions };
-            tickets.push(self.group(group)?.submit(tenant, request, bytes, Arc::clone(&permit)));
+        let (mut blocks, mut gathered) = (blocks.into_iter().peekable(), 0);
+        while let Some(WriteBlock { group, tenant, id, sections, positions, bytes }) = blocks.next() {
+            let group = self.group(group)?;
+            tickets.push(group.submit(tenant, Request { id, sections, positions }, bytes, Arc::clone(&permit)));
+            gathered += bytes;
+            // Blocks that fit one entry go together: each table of metrics is a block, and an entry costs more than a request in it.
+            if blocks.peek().is_none_or(|next| next.group != group.id || gathered + next.bytes > limits::ENTRY_BYTES) {
+                group.pump();
+                gathered = 0;
+            }
         }
         drop(permit);
         let mut written = Vec::with_capacity(tickets.len());
@@ -221,9 +227,13 @@ impl Proposer for Ports {
         self.detached(async move { engine.run_move(group, moved).await }).await
     }
 
-    fn keep_expired(&self, table: TableId, keep: bool) -> Result<()> {
-        self.engine.data.iter().filter_map(|g| g.data.as_ref()).for_each(|d| d.store.keep_expired(table, keep));
+    fn stop_merges(&self, table: TableId, which: Merges, stopped: bool) -> Result<()> {
+        self.engine.stopped.set(Some(table), which, stopped);
         Ok(())
+    }
+
+    fn are_stopped(&self, table: TableId, which: Merges) -> bool {
+        self.engine.stopped.has(table, which)
     }
 
     fn admission(&self) -> Result<()> {

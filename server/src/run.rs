@@ -17,7 +17,7 @@ use olly_ingest::OtlpService;
 use olly_query::engine::{Disk, Engine, Facts, ProcessList, Shared, Space};
 use olly_raft::{Node, OpenFiles, Options, ShardOptions};
 use olly_types::budget::Budget;
-use olly_types::port::Clock;
+use olly_types::port::{Clock, Merges};
 use olly_types::{Code, Error, UnixNanos};
 use std::io::ErrorKind;
 use std::net::SocketAddr;
@@ -120,8 +120,10 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     let shards = ShardOptions { memtable_bytes, files: Arc::clone(&part_files), ..ShardOptions::new(&budget) };
     let flushes = shards.flushes.clone();
     watch.stays(Arc::clone(&shards.memtables), flushes.clone());
-    let options =
-        Options { budget: Arc::clone(&budget), shards: Some(shards), expiry_waits: true, ..Options::default() };
+    // Until the tables have this start's retention: that of the last one would take rows that this one's keeps.
+    let stopped = Arc::clone(&shards.stopped);
+    stopped.set(None, Merges::OfTtl, true);
+    let options = Options { budget: Arc::clone(&budget), shards: Some(shards), ..Options::default() };
     let began = std::time::Instant::now();
     let node_env = env.clone();
     let refused = |e: Error| doors::not_opened(&config.data, &e);
@@ -139,8 +141,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         Err(e) if e.code == Code::NotEnoughSpace => tracing::warn!(error = %e, "default tables are missing"),
         made => made.map_err(|e| anyhow!("{e}"))?,
     }
-    // Not earlier: the retention of the last start would take rows that this one's keeps.
-    node.begin_expiry();
+    stopped.set(None, Merges::OfTtl, false);
 
     olly_query::ddl::create::drop_unfinished(&*node.proposer(), &*node.catalog()).await.map_err(|e| anyhow!("{e}"))?;
 
@@ -171,7 +172,6 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         clock: Arc::clone(&clock),
         budget: Arc::clone(&budget),
         mutations: Arc::default(),
-        stopped_merges: Arc::default(),
         parts: Arc::default(),
         dictionaries: Arc::default(),
         turns: Arc::default(),

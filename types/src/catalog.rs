@@ -8,15 +8,12 @@ use std::sync::Arc;
 /// The database that every tenant has, with the tables that OTLP fills.
 pub const SHARED_DATABASE: &str = "default";
 
-/// The table with the first and last start of each trace. OTLP writes its rows together with the spans that they are made of.
-pub const TRACE_TIMES_TABLE: &str = "otel_traces_trace_id_ts";
-
 /// Tables of [`SHARED_DATABASE`] that OTLP fills: one physical table each for all tenants, who see their own rows (DESIGN D10,
 /// D21).
 pub const SHARED_TABLES: &[&str] = &[
     "otel_logs",
     "otel_traces",
-    TRACE_TIMES_TABLE,
+    "otel_traces_trace_id_ts",
     "otel_metrics_gauge",
     "otel_metrics_sum",
     "otel_metrics_histogram",

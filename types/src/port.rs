@@ -83,12 +83,27 @@ pub struct Completed {
     pub violations: Vec<Violation>,
 }
 
+/// Makes the second section of a decoder's block from its first, whose columns begin with those that the decoder gave.
+pub type Derive = fn(&dyn CatalogView, &Section) -> Result<Section>;
+
 /// What SQL adds to the rows of a decoder, which knows only the columns of its protocol.
 #[async_trait]
 pub trait InsertPipeline: Send + Sync {
     /// The blocks of one tenant, with all stored columns of their tables and the rows of materialized views, without the rows that
     /// violate a constraint. Each keeps its group and id; one without rows may be left out.
-    async fn complete(&self, blocks: Vec<WriteBlock>) -> Result<Completed>;
+    ///
+    /// A block has one section, or a second that is made of the first, as by a view: no view adds to that one, and `derive` makes it
+    /// anew where the first loses rows.
+    async fn complete(&self, blocks: Vec<WriteBlock>, derive: Derive) -> Result<Completed>;
+}
+
+/// What SYSTEM STOP is said of. Each is started by its own command alone.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Merges {
+    /// Those that fold rows too. The store's own go on: no answer depends on them.
+    All,
+    /// Expired rows and parts stay.
+    OfTtl,
 }
 
 /// What became of a write.
@@ -162,9 +177,14 @@ pub trait Proposer: Send + Sync {
         Ok(())
     }
 
-    /// Sees to it that parts of a table stay although they have expired, until it is called with `false` or the next start.
-    fn keep_expired(&self, _table: TableId, _keep: bool) -> Result<()> {
+    /// Stops merges of a table until they are started, or until the next start of the node.
+    fn stop_merges(&self, _table: TableId, _which: Merges, _stopped: bool) -> Result<()> {
         Ok(())
+    }
+
+    /// Whether these merges of a table are stopped. Those of TTL are also while all are.
+    fn are_stopped(&self, _table: TableId, _which: Merges) -> bool {
+        false
     }
 
     /// Whether a write would be refused now (full disk, overload, merge debt), and why. Called before a body is read.

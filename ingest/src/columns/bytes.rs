@@ -213,12 +213,10 @@ impl DictCol {
         let key = self.values.intern(bytes).0;
         self.keys.push(key);
     }
-    /// Appends a value; gives its key and whether it is new.
+    /// How many different values it has.
     #[inline]
-    pub fn push_new(&mut self, bytes: &[u8]) -> (u32, bool) {
-        let (key, new) = self.values.intern(bytes);
-        self.keys.push(key);
-        (key, new)
+    pub fn distinct(&self) -> usize {
+        self.values.len()
     }
     /// The value of a key.
     pub fn value(&self, key: u32) -> &[u8] {

@@ -76,6 +76,14 @@ impl TableRows {
         self.rows -= refused.len();
         Ok(self)
     }
+
+    /// The rows for the catalog's table of this name.
+    pub(super) fn into_section(self, catalog: &dyn CatalogView) -> Result<Section> {
+        let (schema, ids) = self.table.resolve(catalog)?;
+        let columns = ids.into_iter().zip(self.arrays).map(|(id, array)| column_of(&schema, id, array));
+        let batch = Batch { rows: self.rows, columns: columns.collect::<Result<_>>()? };
+        Ok(Section { table: schema.id, schema_version: schema.version, batch })
+    }
 }
 
 /// Columns of one group's open block.
@@ -259,11 +267,8 @@ impl Decoded {
                     continue;
                 }
                 let follows = rows.table.name == TRACE_ID_TS.name;
-                let (schema, ids) = rows.table.resolve(catalog)?;
-                let columns = ids.into_iter().zip(rows.arrays).map(|(id, array)| column_of(&schema, id, array));
-                let batch = Batch { rows: rows.rows, columns: columns.collect::<Result<_>>()? };
-                let bytes = batch.memory_bytes();
-                let section = Section { table: schema.id, schema_version: schema.version, batch };
+                let section = rows.into_section(catalog)?;
+                let bytes = section.batch.memory_bytes();
                 match writes.last_mut() {
                     Some(spans) if follows => {
                         spans.sections.push(section);

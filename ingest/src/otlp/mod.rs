@@ -17,6 +17,7 @@ pub(crate) use blocks::hold_more;
 pub use blocks::{Block, Decoded, Frame, TableRows, request_id};
 pub use json::{Ignored, to_protobuf as json_to_protobuf};
 pub use reject::{Reason, Rejections};
+pub(crate) use traces::trace_times_anew;
 pub use wire::Malformed;
 
 use crate::schema::{self, TableDef};

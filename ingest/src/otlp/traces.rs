@@ -8,8 +8,11 @@ use super::wire::Walk;
 use super::{DecodeError, settle};
 use crate::columns::{AttrBuf, BinaryCol, DictCol, MapCol, NestedMaps, PrimitiveLists, TextLists, primitive};
 use crate::{keys, schema};
+use arrow::array::{ArrayRef, AsArray};
 use arrow::datatypes as at;
-use olly_types::{Result, hash, limits, route};
+use olly_types::command::Section;
+use olly_types::port::CatalogView;
+use olly_types::{Code, Error, Result, hash, limits, route};
 
 /// Fixed bytes of a row: times, duration, dictionary keys, offsets.
 const ROW_BYTES: usize = 130;
@@ -19,8 +22,6 @@ struct Spans {
     context: ContextCols,
     time: Vec<i64>,
     trace_id: DictCol,
-    /// First and last start of every trace with rows taken, by its key in `trace_id`.
-    traces: Vec<Option<(i64, i64)>>,
     span_id: BinaryCol,
     parent_span_id: BinaryCol,
     trace_state: DictCol,
@@ -263,17 +264,9 @@ impl Spans {
         let row = self.time.len();
         self.context.enter(context, row);
         self.time.push(time);
-        let (trace, new) = self.trace_id.push_new(trace_id);
-        if new {
-            self.traces.push(None);
-        }
+        self.trace_id.push(trace_id);
         if !taken {
             self.refused.push(row as u32);
-        } else if !trace_id.is_empty()
-            && let Some(range) = self.traces.get_mut(trace as usize)
-        {
-            let (first, last) = range.unwrap_or((time, time));
-            *range = Some((first.min(time), last.max(time)));
         }
         self.span_id.push(hex_id(record.span_id, &mut scratch.hex));
         self.parent_span_id.push(hex_id(record.parent_span_id, &mut scratch.hex));
@@ -324,27 +317,46 @@ impl Spans {
         self.link_trace_state.close();
         self.link_attributes.close();
     }
+}
 
-    /// What the exporter's materialized view makes of the spans: first and last start of every trace.
-    fn trace_times(&self) -> Result<TableRows> {
-        let (mut ids, mut starts, mut ends) = (BinaryCol::default(), Vec::new(), Vec::new());
-        for (key, range) in self.traces.iter().enumerate() {
-            if let Some((first, last)) = range {
-                ids.push(self.trace_id.value(key as u32));
-                starts.push(keys::to_date_time(*first));
-                ends.push(keys::to_date_time(*last));
-            }
+/// What the exporter's materialized view makes of spans, given by their columns: first and last start of every trace.
+fn trace_times(spans: &[ArrayRef]) -> Result<TableRows> {
+    let unlike = || Error::new(Code::LogicalError, "spans do not begin with their times and trace ids");
+    let [times, traces, ..] = spans else { return Err(unlike()) };
+    let times = times.as_primitive_opt::<at::Int64Type>().ok_or_else(unlike)?;
+    let traces = traces.as_dictionary_opt::<at::UInt32Type>().ok_or_else(unlike)?;
+    let texts = traces.values().as_binary_opt::<i32>().ok_or_else(unlike)?;
+    // By key. A trace whose spans were all taken out is still in the dictionary.
+    let mut ranges: Vec<Option<(i64, i64)>> = vec![None; traces.values().len()];
+    for (key, time) in traces.keys().values().iter().zip(times.values().iter().copied()) {
+        if let Some(range) = ranges.get_mut(*key as usize) {
+            let (first, last) = range.unwrap_or((time, time));
+            *range = Some((first.min(time), last.max(time)));
         }
-        let dates = starts.iter().map(|s| keys::date_of_seconds(*s)).collect();
-        let rows = starts.len();
-        let arrays = vec![
-            ids.finish()?,
-            primitive::<at::UInt32Type>(starts),
-            primitive::<at::UInt32Type>(ends),
-            primitive::<at::UInt16Type>(dates),
-        ];
-        Ok(TableRows { table: &schema::TRACE_ID_TS, rows, arrays })
     }
+    let (mut ids, mut starts, mut ends) = (BinaryCol::default(), Vec::new(), Vec::new());
+    for (id, range) in texts.iter().zip(ranges) {
+        if let Some((id, (first, last))) = id.filter(|id| !id.is_empty()).zip(range) {
+            ids.push(id);
+            starts.push(keys::to_date_time(first));
+            ends.push(keys::to_date_time(last));
+        }
+    }
+    let dates = starts.iter().map(|s| keys::date_of_seconds(*s)).collect();
+    let rows = starts.len();
+    let arrays = vec![
+        ids.finish()?,
+        primitive::<at::UInt32Type>(starts),
+        primitive::<at::UInt32Type>(ends),
+        primitive::<at::UInt16Type>(dates),
+    ];
+    Ok(TableRows { table: &schema::TRACE_ID_TS, rows, arrays })
+}
+
+/// The same of the spans that constraints have let in: an [`olly_types::port::Derive`].
+pub(crate) fn trace_times_anew(catalog: &dyn CatalogView, spans: &Section) -> Result<Section> {
+    let columns: Vec<ArrayRef> = spans.batch.columns.iter().map(|c| c.array.clone()).collect();
+    trace_times(&columns)?.into_section(catalog)
 }
 
 impl BlockBuilder for Spans {
@@ -352,7 +364,7 @@ impl BlockBuilder for Spans {
     fn size(&self) -> usize {
         ROW_BYTES * self.time.len()
             // A trace is a row of the second table too.
-            + 64 * self.traces.len()
+            + 64 * self.trace_id.distinct()
             + self.context.size()
             + self.trace_id.size()
             + self.span_id.size()
@@ -374,7 +386,6 @@ impl BlockBuilder for Spans {
     }
     fn finish(self) -> Result<Vec<TableRows>> {
         let rows = self.time.len();
-        let trace_times = self.trace_times()?;
         let c = self.context.finish(rows)?;
         let dates = self.time.iter().map(|t| keys::to_date(*t)).collect();
         let seconds = self.time.iter().map(|t| keys::to_date_time(*t)).collect();
@@ -405,6 +416,7 @@ impl BlockBuilder for Spans {
             primitive::<at::UInt32Type>(seconds),
         ];
         let spans = TableRows { table: &schema::TRACES, rows, arrays }.without(&self.refused)?;
-        Ok(vec![spans, trace_times])
+        let times = trace_times(&spans.arrays)?;
+        Ok(vec![spans, times])
     }
 }

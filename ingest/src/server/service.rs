@@ -172,7 +172,8 @@ impl OtlpService {
                 .await
                 .map_err(|e| Failure::from(Error::new(Code::LogicalError, e.to_string())))??
         };
-        let Completed { blocks: writes, violations } = self.inner.pipeline.complete(writes).await?;
+        let Completed { blocks: writes, violations } =
+            self.inner.pipeline.complete(writes, otlp::trace_times_anew).await?;
         // Rows of that table are made of spans, and are no records of the sender.
         for violation in violations.into_iter().filter(|v| *v.table != *schema::TRACE_ID_TS.name) {
             decoded.rows = decoded.rows.saturating_sub(violation.rows);

@@ -12,11 +12,10 @@ use crate::engine::execute::server_env;
 use crate::engine::{Engine, Settings, Shared};
 use crate::exec::QueryEnv;
 use olly_types::partition::{self, Partitions};
-use olly_types::port::{PartInfo, Settle};
+use olly_types::port::{Merges, PartInfo, Settle};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, Result, TableId, TenantId, UnixNanos, limits};
-use parking_lot::Mutex;
-use std::collections::{BTreeMap, HashSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -29,42 +28,6 @@ const DELAY_SECONDS: i64 = 30;
 const REST: i64 = 19;
 /// The store merges no parts of a table that is being folded. So many more of them end a folding, long before writes would be slowed.
 const MORE_PARTS: usize = limits::PARTS_PER_PARTITION as usize / 4;
-
-/// What SYSTEM STOP is said of. Each is started by its own command alone.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Merges {
-    All,
-    OfTtl,
-}
-
-/// Tables whose merges were stopped since the server's start.
-#[derive(Debug, Default)]
-pub struct StoppedMerges(Mutex<HashSet<(TableId, Merges)>>);
-
-impl StoppedMerges {
-    /// Also tells the store, which drops expired parts by itself, what [`StoppedMerges::keeps_expired`] says from now on.
-    pub(super) fn set(&self, env: &QueryEnv, table: TableId, which: Merges, stopped: bool) -> Result<()> {
-        let mut all = self.0.lock();
-        let other = if which == Merges::All { Merges::OfTtl } else { Merges::All };
-        env.shared.proposer.keep_expired(table, stopped || all.contains(&(table, other)))?;
-        if stopped {
-            all.insert((table, which));
-        } else {
-            all.remove(&(table, which));
-        }
-        Ok(())
-    }
-
-    /// Expired rows go with merges in ClickHouse, so they stay while either kind is stopped.
-    pub(super) fn keeps_expired(&self, table: TableId) -> bool {
-        let all = self.0.lock();
-        all.contains(&(table, Merges::All)) || all.contains(&(table, Merges::OfTtl))
-    }
-
-    fn stops_folding(&self, table: TableId) -> bool {
-        self.0.lock().contains(&(table, Merges::All))
-    }
-}
 
 /// A tenant's partition of a table, by its text.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -132,7 +95,8 @@ pub async fn fold_merges(engine: Engine, stop: impl Future<Output = ()>) {
     let work = async {
         loop {
             let began = all.clock.now();
-            let Some(key) = picker.next(&seen(&all), began, |key| !all.stopped_merges.stops_folding(key.table)) else {
+            let Some(key) = picker.next(&seen(&all), began, |key| !all.proposer.are_stopped(key.table, Merges::All))
+            else {
                 tokio::time::sleep(LOOK).await;
                 continue;
             };
@@ -199,7 +163,9 @@ async fn watched(shared: &Arc<Shared>, key: &Key) -> Result<u64> {
             return done
                 .map_err(|e| Error::new(Code::LogicalError, format!("the thread that folds rows failed: {e}")))?;
         }
-        if shared.stopped_merges.stops_folding(key.table) || parts_of(shared, key.table).count() > parts + MORE_PARTS {
+        if shared.proposer.are_stopped(key.table, Merges::All)
+            || parts_of(shared, key.table).count() > parts + MORE_PARTS
+        {
             env.0.cancel.cancel();
         }
     }

@@ -49,7 +49,7 @@ use crate::exec::{QueryEnv, TableRows};
 use crate::sql::ast::{self, DropAction, ObjectKind, StatementKind};
 use olly_types::catalog::{CatalogCommand, CatalogEffect};
 use olly_types::partition::Partitions;
-use olly_types::port::CatalogView;
+use olly_types::port::{CatalogView, Merges};
 use olly_types::schema::{Engine, TableSchema};
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -59,7 +59,7 @@ pub(crate) use alter_column::{identifies_rows, in_key};
 pub use alter_column::{key_reads, reads};
 pub use dependents::needed as needed_tables;
 pub use engine::REFUSED as REFUSED_ENGINES;
-pub use fold_merges::{StoppedMerges, fold_merges};
+pub use fold_merges::fold_merges;
 pub use function::create_function_text;
 pub use keys::{is_volatile, parts as key_parts};
 pub use projection::{projection_keys, projection_text};
@@ -229,10 +229,10 @@ fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
         }
         // Those that fold rows or take expired ones. The store's own go on: no answer depends on them.
         "STOP MERGES" | "START MERGES" | "STOP TTL MERGES" | "START TTL MERGES" => {
-            let which = if s.command.contains(" TTL ") { fold_merges::Merges::OfTtl } else { fold_merges::Merges::All };
+            let which = if s.command.contains(" TTL ") { Merges::OfTtl } else { Merges::All };
             for named in table()?.map_or_else(|| env.shared.catalog.all_tables(), |table| vec![table]) {
                 let Ok(own) = mutate::changeable(env, &named) else { continue };
-                let told = env.shared.stopped_merges.set(env, own.id, which, s.command.starts_with("STOP "));
+                let told = env.shared.proposer.stop_merges(own.id, which, s.command.starts_with("STOP "));
                 // Without a name the tables are meant that the user may change.
                 if s.target.is_some() {
                     told?;

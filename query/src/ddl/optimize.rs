@@ -13,7 +13,7 @@ use crate::sql::{ast, expression_of};
 use arrow::array::{AsArray, BooleanArray, RecordBatch};
 use arrow::datatypes::UInt64Type;
 use olly_types::partition::Partitions;
-use olly_types::port::{Settle, Verify};
+use olly_types::port::{Merges, Settle, Verify};
 use olly_types::rows::Place;
 use olly_types::schema::{Engine, Folding, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result};
@@ -82,7 +82,7 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
         mixed.store(env, &own)?;
         store_defaults(env, &own, &partition)?;
     }
-    if o.is_final && !env.shared.stopped_merges.keeps_expired(own.id) {
+    if o.is_final && !env.shared.proposer.are_stopped(own.id, Merges::OfTtl) {
         expire(env, &own, &partition, &own.earlier_ttls)?;
     }
     done(env, &own, &which, o.is_final)

@@ -440,7 +440,6 @@ pub struct Shared {
     pub budget: Arc<Budget>,
     pub processes: Arc<ProcessList>,
     pub mutations: Arc<super::Mutations>,
-    pub stopped_merges: Arc<crate::ddl::StoppedMerges>,
     pub parts: Arc<super::ShownParts>,
     pub dictionaries: Arc<super::dictionaries::Dictionaries>,
     pub turns: Arc<crate::ddl::Turns>,

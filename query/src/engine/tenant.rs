@@ -10,7 +10,7 @@ use async_trait::async_trait;
 use olly_types::catalog::{CatalogCommand, CatalogEffect, Database, SHARED_DATABASE, SHARED_TABLES};
 use olly_types::command::{Move, Rewrite};
 use olly_types::partition::{PartitionChange, Partitions};
-use olly_types::port::{CatalogView, Patience, Proposer, Settle, Settled, WriteBlock, Written};
+use olly_types::port::{CatalogView, Merges, Patience, Proposer, Settle, Settled, WriteBlock, Written};
 use olly_types::schema::{TableRef, TableSchema};
 use olly_types::{Code, Error, GroupId, Result, SchemaVersion, TableId, TenantId};
 use parking_lot::Mutex;
@@ -371,11 +371,15 @@ impl Proposer for TenantView {
         self.proposer.move_parts(group, moved).await.map_err(|e| self.strip(e))
     }
 
-    fn keep_expired(&self, table: TableId, keep: bool) -> Result<()> {
+    fn stop_merges(&self, table: TableId, which: Merges, stopped: bool) -> Result<()> {
         if let Some(t) = self.table_by_id(table).filter(|t| self.is_shared(&t.database, &t.name)) {
             return Err(self.denied("stop or start the TTL of", &t.database, &t.name));
         }
-        self.proposer.keep_expired(table, keep)
+        self.proposer.stop_merges(table, which, stopped)
+    }
+
+    fn are_stopped(&self, table: TableId, which: Merges) -> bool {
+        self.proposer.are_stopped(table, which)
     }
 
     fn admission(&self) -> Result<()> {

@@ -17,7 +17,6 @@ mod routing;
 mod statement;
 mod structure;
 mod temporary;
-mod trace_times;
 mod values;
 mod views;
 mod write;

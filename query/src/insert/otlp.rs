@@ -4,7 +4,6 @@
 //! Invariant: a table that is as OTLP made it costs nothing here.
 
 use super::complete::Completer;
-use super::trace_times;
 use super::views::{are_followed, weigh, with_views};
 use super::write::stored;
 use crate::engine::Engine;
@@ -15,7 +14,7 @@ use arrow::buffer::BooleanBuffer;
 use async_trait::async_trait;
 use olly_types::batch::Batch;
 use olly_types::command::Section;
-use olly_types::port::{CatalogView, Completed, InsertPipeline, Violation, WriteBlock};
+use olly_types::port::{CatalogView, Completed, Derive, InsertPipeline, Violation, WriteBlock};
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, limits};
 use std::collections::HashMap;
@@ -23,7 +22,7 @@ use std::sync::Arc;
 
 #[async_trait]
 impl InsertPipeline for Engine {
-    async fn complete(&self, blocks: Vec<WriteBlock>) -> Result<Completed> {
+    async fn complete(&self, blocks: Vec<WriteBlock>, derive: Derive) -> Result<Completed> {
         let mut done = Completed { blocks, violations: Vec::new() };
         let Some(tenant) = done.blocks.first().map(|b| b.tenant) else { return Ok(done) };
         let shared = self.of(tenant);
@@ -36,7 +35,7 @@ impl InsertPipeline for Engine {
         let env = server_env(&shared, tenant, Default::default(), memory)?;
         if is_altered {
             let (env, blocks) = (Arc::clone(&env), done.blocks);
-            let work = shared.runtime.spawn_blocking(move || completed(&env, blocks)).await;
+            let work = shared.runtime.spawn_blocking(move || completed(&env, blocks, derive)).await;
             done = work.map_err(|e| Error::new(Code::LogicalError, format!("an insert's thread failed: {e}")))??;
         }
         done.blocks = with_views(&env, done.blocks, &Arc::default()).await?;
@@ -51,31 +50,28 @@ fn altered_table(catalog: &dyn CatalogView, section: &Section) -> Option<Arc<Tab
     (has_checks || table.stored_columns().count() != section.batch.columns.len()).then_some(table)
 }
 
-pub(super) fn altered_meanwhile(table: &TableSchema) -> Error {
-    Error::retry(Code::Aborted, format!("Table {} was altered while the request was read", table.table_ref()))
-}
-
-fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>) -> Result<Completed> {
+fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -> Result<Completed> {
     let (mut completers, mut violations) = (HashMap::new(), Vec::new());
     for block in &mut blocks {
         let room = limits::REQUEST_BODY_BYTES.saturating_sub(block.bytes) / block.sections.len().max(1) as u64;
-        // The spans that a CHECK has let in, where it kept some out: the times of their traces are in the next section.
-        let mut left: Option<(Arc<TableSchema>, Batch)> = None;
+        // The section before, where a CHECK kept rows out of it.
+        let mut left: Option<Section> = None;
         for section in &mut block.sections {
-            if let Some(spans) = left.take() {
-                trace_times::narrow(&*env.shared.catalog, section, &spans)?;
+            if let Some(left) = left.take() {
+                *section = derive(&*env.shared.catalog, &left)?;
                 if section.batch.rows == 0 {
                     continue;
                 }
             }
             let Some(table) = altered_table(&*env.shared.catalog, section) else { continue };
             if table.version != section.schema_version {
-                return Err(altered_meanwhile(&table));
+                let text = format!("Table {} was altered while the request was read", table.table_ref());
+                return Err(Error::retry(Code::Aborted, text));
             }
             // All sections of a table's version have the same columns.
             let is_missing = |c: &ColumnDef| section.batch.column(c.id).is_none();
             let of_missing = || Completer::computing(env, Arc::clone(&table), is_missing).ok();
-            let completer = completers.entry(table.id).or_insert_with(of_missing);
+            let completer = completers.entry((table.id, table.version)).or_insert_with(of_missing);
             let whole = completer.as_ref().and_then(|c| Completion::of(env, c, &section.batch).ok());
             let completion = match whole.filter(|c| c.added.memory_bytes() <= room) {
                 Some(whole) => whole,
@@ -90,7 +86,7 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>) -> Result<Complet
                 }
             };
             let violated = completion.apply(&mut section.batch)?;
-            left = (!violated.is_empty()).then(|| (table, section.batch.clone()));
+            left = (!violated.is_empty()).then(|| section.clone());
             violations.extend(violated);
         }
         weigh(block)?;

@@ -15,7 +15,6 @@ use crate::exec::{QueryEnv, TableRows, run};
 use crate::sql::ast;
 use arrow::array::ArrayRef;
 use olly_types::batch::to_carrier;
-use olly_types::catalog::TRACE_TIMES_TABLE;
 use olly_types::command::Section;
 use olly_types::port::{CatalogView, WriteBlock};
 use olly_types::schema::{ColumnDef, DefaultKind, Engine as Storage, Folding, TableRef, TableSchema};
@@ -125,9 +124,8 @@ pub(super) async fn with_views(
 fn with_rows_of_views(env: &Arc<QueryEnv>, mut block: WriteBlock, followers: &Followers) -> Result<WriteBlock> {
     let Followers { fronts, began } = followers;
     let catalog = Arc::clone(&env.shared.catalog);
-    // OTLP brings the rows of this table behind the spans, as the exporter's view would make them.
-    let is_given = |id: &TableId| catalog.table_by_id(*id).is_some_and(|t| &*t.name == TRACE_TIMES_TABLE);
-    let given = block.sections.iter().skip(1).map(|s| s.table).find(is_given);
+    // What a decoder has made of the first section already, as a view would: see `InsertPipeline::complete`.
+    let given = block.sections.get(1).map(|s| s.table);
     let came = |section| Came { section, from: Vec::new(), fronts: fronts.clone() };
     let mut all: Vec<Came> = std::mem::take(&mut block.sections).into_iter().map(came).collect();
     let ignores = env.settings.bool_or("materialized_views_ignore_errors", false)?;

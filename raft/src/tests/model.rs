@@ -231,12 +231,6 @@ impl Store for Model {
         (Vec::new(), false)
     }
     fn settle(&self, _: TableId, _: bool) {}
-
-    fn keep_expired(&self, _: TableId, _: bool) {}
-
-    fn keeps_expired(&self, _: TableId) -> bool {
-        false
-    }
     fn standing(&self, _: TableId, _: &[PartId]) -> Standing {
         Standing::default()
     }

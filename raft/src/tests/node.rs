@@ -91,6 +91,22 @@ fn writes_are_there_after_a_restart_and_stored_once() {
     });
 }
 
+#[test]
+fn small_blocks_of_a_write_are_one_entry() {
+    let dir = tempfile::tempdir().unwrap();
+    runtime().block_on(async {
+        let node = open(&dir);
+        node.wait_for_recovery().await.unwrap();
+        let table = create_table(&node, "t").await;
+        let entries = || node.metrics().groups.iter().map(|g| g.entries).sum::<u64>();
+        let before = entries();
+        let blocks = (0..5u64).map(|i| block(1, &table, Some(u128::from(i) + 1), batch(i * 10, 10, 20))).collect();
+        assert_eq!(node.proposer().write(blocks, Patience::Short).await.unwrap(), [Written::Stored; 5]);
+        assert_eq!(entries() - before, 1);
+        node.shutdown().await;
+    });
+}
+
 fn state_hashes(node: &Node) -> Vec<u128> {
     node.ports().engine.data.iter().map(|g| g.data().unwrap().store.state_hash().unwrap()).collect()
 }

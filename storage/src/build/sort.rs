@@ -154,42 +154,27 @@ fn series_hashes(columns: &[(usize, Type)], sources: &[&Source], rows: usize) ->
 }
 
 fn rank(sources: &[&Source], ty: &Type) -> Result<Ranks> {
-    let mut dictionaries: HashMap<usize, ArrayRef> = HashMap::new();
+    let mut dictionaries: Vec<ArrayRef> = Vec::new();
     for s in sources {
         if let Source::Dict { values, .. } = s {
-            dictionaries.insert(address(values), Arc::clone(values));
+            dictionaries.push(Arc::clone(values));
         }
     }
+    dictionaries.sort_unstable_by_key(address);
+    dictionaries.dedup_by_key(|values| address(values));
     let base = ty.base();
-    let converter = RowConverter::new(vec![SortField::new(flat_type(base))]).map_err(arrow)?;
-    let mut all: Vec<Vec<u8>> = Vec::new();
-    let mut rows: Vec<(usize, ArrayRef, Rows)> = Vec::new();
-    for (at, values) in dictionaries {
-        let r = converter.convert_columns(&[flat(&values)?]).map_err(arrow)?;
-        all.extend(r.iter().map(|row| row.data().to_vec()));
-        rows.push((at, values, r));
-    }
     let default = olly_types::value::array_of(&[olly_types::Value::default_of(base)], base)?;
-    let default = converter.convert_columns(&[flat(&default)?]).map_err(arrow)?;
-    all.push(default.row(0).data().to_vec());
-    all.sort_unstable();
-    all.dedup();
-    let place = |data: &[u8]| all.binary_search_by(|v| v[..].cmp(data)).unwrap_or(0) as u32;
-    let by_dictionary = rows
-        .into_iter()
-        .map(|(at, values, rows)| (at, (values, rows.iter().map(|row| place(row.data())).collect())))
-        .collect();
-    Ok(Ranks { by_dictionary, default: place(default.row(0).data()) })
+    let all = dictionaries.iter().chain([&default]).map(flat).collect::<Result<Vec<_>>>()?;
+    let mut each = olly_types::batch::ranks(&all)?;
+    let default = each.pop().and_then(|own| own.first().copied()).unwrap_or_default();
+    let by_dictionary =
+        dictionaries.into_iter().zip(each).map(|(values, own)| (address(&values), (values, own))).collect();
+    Ok(Ranks { by_dictionary, default })
 }
 
 /// Key columns as the row format takes them: dictionaries and maps spread out.
 fn flat(array: &ArrayRef) -> Result<ArrayRef> {
     crate::part::source::spread_maps(array)
-}
-
-fn flat_type(ty: &Type) -> DataType {
-    let empty = crate::encode::empty(ty);
-    crate::part::source::spread_maps(&empty).map_or_else(|_| ty.carrier(), |a| a.data_type().clone())
 }
 
 /// Words of a key that stand in the entry itself: those of a metric (37 bytes) fit, so that no other memory is read.

@@ -14,10 +14,12 @@ mod jobs;
 mod moves;
 mod needs;
 mod snapshot;
+mod stopped;
 pub mod types;
 
 pub use crate::part::files::OpenFiles;
 pub use snapshot::{Export, Install};
+pub use stopped::StoppedMerges;
 pub use types::{
     Applied, FlushMemory, Lane, LogHeld, LogPosition, PartFile, ShardMetrics, ShardOptions, SnapshotMeta, Standing,
 };
@@ -33,7 +35,7 @@ use olly_types::partition::Partitions;
 use olly_types::port::{ColumnSize, PartInfo};
 use olly_types::{GroupId, LogIndex, PartId, SchemaVersion, TableId, TableSchema, TenantId, UnixNanos};
 use parking_lot::{Condvar, Mutex, MutexGuard};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, Ordering};
 use std::sync::{Arc, Weak};
 
@@ -57,8 +59,6 @@ pub struct Shard {
     ended: Condvar,
     /// Parts that are gone, and whose files somebody may still read.
     doomed: Mutex<BTreeMap<PartId, (Arc<Doom>, Weak<PartReader>)>>,
-    /// Tables whose parts stay although they have expired. No other lock is taken while it is held.
-    keeping: Mutex<BTreeSet<TableId>>,
 }
 
 /// While it stands no job runs: whoever holds it may replace the parts and their files.
@@ -119,7 +119,6 @@ impl Shard {
             still: AtomicU32::new(0),
             ended: Condvar::new(),
             doomed: Mutex::default(),
-            keeping: Mutex::default(),
         }))
     }
 
@@ -237,22 +236,6 @@ impl Shard {
         if *asking == 0 {
             inner.settled.remove(&table);
         }
-    }
-
-    /// Sees to it that the table's parts are merged, not dropped, when they have expired; until it is called with `false` or the
-    /// next start.
-    pub fn keep_expired(&self, table: TableId, keep: bool) {
-        let mut keeping = self.keeping.lock();
-        if keep {
-            keeping.insert(table);
-        } else {
-            keeping.remove(&table);
-        }
-    }
-
-    /// What [`Shard::keep_expired`] was last told of the table.
-    pub fn keeps_expired(&self, table: TableId) -> bool {
-        self.keeping.lock().contains(&table)
     }
 
     /// What stands of some parts of a table.

@@ -11,6 +11,7 @@ use crate::build::merge;
 use crate::part::stats;
 use crate::part::writer::nanos;
 use olly_types::command::Command;
+use olly_types::port::Merges;
 use olly_types::schema::{TableSchema, Ttl};
 use olly_types::{ColumnId, PartId, TableId, UnixNanos, Value, limits};
 use std::collections::{BTreeMap, HashMap};
@@ -84,7 +85,8 @@ impl Shard {
         for (id, table) in inner.tables.iter().filter(|(id, t)| t.dropped.is_none() && !inner.settled.contains_key(*id))
         {
             let busy = inner.busy(*id);
-            let keeps = self.keeps_expired(*id) || table.schema().is_some_and(|s| !s.expires_by_itself());
+            let keeps =
+                self.options.stopped.has(*id, Merges::OfTtl) || table.schema().is_some_and(|s| !s.expires_by_itself());
             let mut families: BTreeMap<(&[u8], i64), Vec<&OpenPart>> = BTreeMap::new();
             let mut expired = Vec::new();
             for p in table.parts.values().filter(|p| !busy.contains(&p.entry.id)) {

@@ -1,5 +1,6 @@
 //! The words in which a shard speaks with the Raft state machine above it.
 
+use super::StoppedMerges;
 use crate::cache::PageCache;
 use crate::part::files::OpenFiles;
 use crate::part::reader::PartReader;
@@ -62,6 +63,8 @@ pub struct ShardOptions {
     pub files: Arc<OpenFiles>,
     /// What flushes work with; shared between shards.
     pub flushes: FlushMemory,
+    /// Parts of a table whose merges of TTL are stopped are merged, not dropped, when they have expired; shared between shards.
+    pub stopped: Arc<StoppedMerges>,
     /// A table's memtable is flushed when it holds this much.
     pub memtable_bytes: u64,
     /// ... or when its oldest row is this old.
@@ -105,6 +108,7 @@ impl ShardOptions {
         ShardOptions {
             budget: Arc::clone(budget),
             flushes: FlushMemory::new(budget),
+            stopped: Arc::default(),
             memtable_bytes: limits::MEMTABLE_BYTES.min(ShardOptions::largest_memtable(total)),
             memtables,
             cache,

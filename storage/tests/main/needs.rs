@@ -2,8 +2,9 @@
 
 use crate::common::*;
 use olly_env::Env;
-use olly_storage::shard::{LogHeld, Shard, ShardOptions};
+use olly_storage::shard::{LogHeld, Shard, ShardOptions, StoppedMerges};
 use olly_types::command::{Command, Schemas as _};
+use olly_types::port::Merges;
 use olly_types::{ColumnId, GroupId, TableSchema, UnixNanos, Value};
 use std::sync::Arc;
 
@@ -17,7 +18,9 @@ fn needs_flush_merge_and_drop_what_is_due() {
     let mut table = (*logs(1)).clone();
     table.ttl = Some(olly_types::schema::Ttl { column: ColumnId(2), seconds: 3600 });
     let table = Arc::new(table);
-    let shard = open(&env);
+    let stopped = Arc::new(StoppedMerges::default());
+    let own = ShardOptions { stopped: Arc::clone(&stopped), ..options() };
+    let shard = Shard::open(&env, "groups/1", GroupId(1), own).unwrap();
     shard.apply(at(0), &entry(0, 0, Command::RegisterSchema(table.clone()))).unwrap();
     let mut index = 1;
     let mut step = |command| {
@@ -43,9 +46,11 @@ fn needs_flush_merge_and_drop_what_is_due() {
         step(m);
     }
     assert!(shard.parts().len() <= 2);
-    shard.keep_expired(table.id, true);
-    assert!(!shard.needs(day(3), LogHeld::default()).iter().any(|c| matches!(c, Command::DropParts { .. })));
-    shard.keep_expired(table.id, false);
+    for (of, which) in [(Some(table.id), Merges::OfTtl), (Some(table.id), Merges::All), (None, Merges::OfTtl)] {
+        stopped.set(of, which, true);
+        assert!(!shard.needs(day(3), LogHeld::default()).iter().any(|c| matches!(c, Command::DropParts { .. })));
+        stopped.set(of, which, false);
+    }
     let due = shard.needs(day(3), LogHeld::default());
     let drops: Vec<_> = due.into_iter().filter(|c| matches!(c, Command::DropParts { .. })).collect();
     assert_eq!(drops.len(), 1);

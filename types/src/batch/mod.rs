@@ -32,7 +32,7 @@ pub use gathering::{
     concatenated, concatenated_batches, has_dictionary, packed, unpacked, unpacked_type, with_distinct_values,
     with_short_dictionaries,
 };
-pub use ranks::ranked;
+pub use ranks::{ranked, ranks};
 pub use sizes::{coded_bytes, fitting_rows, held_bytes, spread_bytes, value_bytes};
 pub use stored::{empty_carrier, interned, is_interned, stored_type, to_carrier, to_stored, to_stored_values, trimmed};
 

@@ -17,7 +17,7 @@ use std::sync::Arc;
 pub fn ranked(arrays: &[ArrayRef]) -> Result<Vec<ArrayRef>> {
     let Some(first) = arrays.first() else { return Ok(Vec::new()) };
     match first.data_type() {
-        DataType::Dictionary(_, values) => of_dictionaries(arrays, values),
+        DataType::Dictionary(..) => of_dictionaries(arrays),
         ty @ DataType::Struct(fields) if has_dictionary(ty) => of_tuples(arrays, fields.len()),
         _ => Ok(arrays.to_vec()),
     }
@@ -27,24 +27,32 @@ fn unlike() -> Error {
     Error::new(Code::LogicalError, "keys of different types are compared")
 }
 
-fn of_dictionaries(arrays: &[ArrayRef], values: &DataType) -> Result<Vec<ArrayRef>> {
-    let converter = RowConverter::new(vec![SortField::new(values.clone())]).map_err(invalid)?;
-    let mut each: Vec<(UInt32Array, Rows)> = Vec::with_capacity(arrays.len());
+/// For each value of these arrays of one type, how many distinct values of them all are before it in Arrow's row order.
+pub fn ranks(arrays: &[ArrayRef]) -> Result<Vec<Vec<u32>>> {
+    let Some(first) = arrays.first() else { return Ok(Vec::new()) };
+    let converter = RowConverter::new(vec![SortField::new(first.data_type().clone())]).map_err(invalid)?;
+    let each = arrays.iter().map(|array| converter.convert_columns(std::slice::from_ref(array)).map_err(invalid));
+    let each = each.collect::<Result<Vec<Rows>>>()?;
+    let mut all: Vec<&[u8]> = each.iter().flat_map(|rows| rows.iter().map(|row| row.data())).collect();
+    all.sort_unstable();
+    all.dedup();
+    let rank = |data: &[u8]| all.partition_point(|value| *value < data) as u32;
+    Ok(each.iter().map(|rows| rows.iter().map(|row| rank(row.data())).collect()).collect())
+}
+
+fn of_dictionaries(arrays: &[ArrayRef]) -> Result<Vec<ArrayRef>> {
+    let (mut keys, mut values) = (Vec::new(), Vec::new());
     for array in arrays {
         // Only the values that are used, and NULL in the keys alone.
         let used = encoded(array)?;
         let used = used.as_dictionary_opt::<UInt32Type>().ok_or_else(unlike)?;
-        let rows = converter.convert_columns(std::slice::from_ref(used.values())).map_err(invalid)?;
-        each.push((used.keys().clone(), rows));
+        keys.push(used.keys().clone());
+        values.push(Arc::clone(used.values()));
     }
-    let mut all: Vec<&[u8]> = each.iter().flat_map(|(_, rows)| rows.iter().map(|row| row.data())).collect();
-    all.sort_unstable();
-    all.dedup();
-    let mut out: Vec<ArrayRef> = Vec::with_capacity(each.len());
-    for (keys, rows) in &each {
-        let ranks: Vec<u32> = rows.iter().map(|row| all.partition_point(|value| *value < row.data()) as u32).collect();
-        let ranks: UInt32Array = keys.iter().map(|key| key.and_then(|key| ranks.get(key as usize).copied())).collect();
-        out.push(Arc::new(ranks));
+    let mut out: Vec<ArrayRef> = Vec::with_capacity(arrays.len());
+    for (keys, by_key) in keys.iter().zip(ranks(&values)?) {
+        let own: UInt32Array = keys.iter().map(|key| key.and_then(|key| by_key.get(key as usize).copied())).collect();
+        out.push(Arc::new(own));
     }
     Ok(out)
 }
