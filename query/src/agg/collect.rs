@@ -1,14 +1,16 @@
 //! groupArray, groupUniqArray: groups that hold values.
 
-use super::groups::{ByBytes, Group, Grouped, before_growth, sorted, value_heap};
+use super::encoded::{Builder, arrays, put_row, room_for};
+use super::groups::{Group, Grouped, Seeded, before_growth, value_heap};
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, TypeName};
-use crate::expr::internal;
-use crate::expr::metered::array_of;
-use crate::state::{Reader, put_bytes, put_value, take_value};
+use crate::expr::{internal, meter};
+use crate::state::{Reader, put_bytes, value_bytes};
 use arrow::array::{Array, ArrayRef};
 use arrow::row::{RowConverter, SortField};
-use olly_types::value::value_at;
+use hashbrown::HashTable;
 use olly_types::{Code, Error, Result, Type, Value};
+use std::cell::RefCell;
+use std::hash::BuildHasher;
 
 const BASE: Aggregate =
     Aggregate { nulls: AggregateNulls::SkipPlain, grows: true, type_name: TypeName::Kept, ..AGGREGATE };
@@ -61,48 +63,92 @@ pub(super) fn heap(v: &Value) -> isize {
     (size_of::<Value>() + value_heap(v)) as isize
 }
 
-#[derive(Default)]
-struct List(Vec<Value>);
+/// Where a row's bytes are put together, so that the meter is asked for them before a state takes them.
+type Scratch = RefCell<Vec<u8>>;
 
-impl List {
-    /// Bytes by which the heap use grew: what the value holds, and the room that the list made for more.
-    fn push(&mut self, value: Value) -> Result<isize> {
-        let (before, bytes) = (self.0.capacity(), heap(&value) - size_of::<Value>() as isize);
-        before_growth(self.0.len(), before, size_of::<Value>())?;
-        self.0.push(value);
-        Ok(bytes + ((self.0.capacity() - before) * size_of::<Value>()) as isize)
+/// Appends to a state; by how many bytes its heap use grew.
+fn append(state: &mut Vec<u8>, bytes: &[u8]) -> Result<isize> {
+    let (before, all) = (state.capacity(), state.len() + bytes.len());
+    if all > before {
+        // It doubles, or gets just the room that it needs.
+        let half = before.max(all / 2);
+        before_growth(half, half, 1)?;
+    }
+    state.extend_from_slice(bytes);
+    Ok((state.capacity() - before) as isize)
+}
+
+/// Values after which the meter is told what they took.
+const TICK: usize = 4096;
+
+/// The items of results on their way out of states.
+struct Items<'a> {
+    builder: Builder<'a>,
+    taken: usize,
+}
+
+impl<'a> Items<'a> {
+    /// For arrays of these lengths, from states of so many bytes: their texts take no more.
+    fn new(ty: &'a Type, lengths: &[usize], bytes: usize) -> Result<Items<'a>> {
+        let builder = Builder::new(ty, lengths.iter().sum())?;
+        meter::ahead(bytes)?;
+        Ok(Items { builder, taken: 0 })
+    }
+    fn take(&mut self, state: &mut Reader<'_>) -> Result<()> {
+        self.taken += 1;
+        if self.taken.is_multiple_of(TICK) {
+            meter::tick()?;
+        }
+        self.builder.take(state)
     }
 }
 
+/// Held as its state: the values one after the other.
+#[derive(Default)]
+struct List {
+    state: Vec<u8>,
+    len: usize,
+}
+
 impl Group for List {
-    type Columns = ArrayRef;
+    type Columns = (ArrayRef, Scratch);
     type Spec = Spec;
-    fn columns(_: &Spec, args: &[ArrayRef]) -> Result<ArrayRef> {
-        Ok(args[0].clone())
+    fn columns(_: &Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
+        Ok((args[0].clone(), Scratch::default()))
     }
-    fn add(&mut self, spec: &Spec, column: &ArrayRef, row: usize) -> Result<isize> {
-        if self.0.len() >= spec.0 {
+    fn add(&mut self, spec: &Spec, (column, scratch): &Self::Columns, row: usize) -> Result<isize> {
+        if self.len >= spec.0 {
             return Ok(0);
         }
-        let value = value_at(column, row, &spec.1)?;
-        self.push(value)
+        let mut value = scratch.borrow_mut();
+        value.clear();
+        put_row(&mut value, column, row, &spec.1)?;
+        let grown = append(&mut self.state, &value)?;
+        self.len += 1;
+        Ok(grown)
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
-        self.0.iter().for_each(|v| put_value(out, v));
+        out.extend_from_slice(&self.state);
         Ok(())
     }
     fn merge(&mut self, spec: &Spec, state: &[u8]) -> Result<isize> {
-        let mut r = Reader(state);
-        let mut grown = 0;
-        while !r.is_empty() && self.0.len() < spec.0 {
-            let value = take_value(&mut r)?;
-            grown += self.push(value)?;
+        let (mut r, mut len, mut bytes) = (Reader(state), self.len, 0);
+        while !r.is_empty() && len < spec.0 {
+            bytes += value_bytes(&mut r)?.len();
+            len += 1;
         }
+        let grown = append(&mut self.state, Reader(state).take(bytes)?)?;
+        self.len = len;
         Ok(grown)
     }
     fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
-        let lists: Vec<Value> = groups.iter().map(|g| Value::Array(g.0.as_slice().into())).collect();
-        array_of(&lists, &Type::array(spec.1.clone()))
+        let lengths: Vec<usize> = groups.iter().map(|g| g.len).collect();
+        let mut items = Items::new(&spec.1, &lengths, groups.iter().map(|g| g.state.len()).sum())?;
+        for group in groups.iter() {
+            let mut r = Reader(&group.state);
+            (0..group.len).try_for_each(|_| items.take(&mut r))?;
+        }
+        arrays(&spec.1, lengths, items.builder.finish()?)
     }
 }
 
@@ -112,49 +158,115 @@ pub(super) fn keys(column: &ArrayRef) -> Result<arrow::row::Rows> {
         .map_err(internal)
 }
 
-/// Distinct values by their row-format bytes.
+/// Distinct values by their row-format bytes. State: each such key with its value, by ascending keys.
 #[derive(Default)]
-struct Distinct(ByBytes<Value>);
+struct Distinct {
+    /// Those of the state, in the order in which they came.
+    entries: Vec<u8>,
+    /// The hash of each key, and where its entry begins.
+    starts: HashTable<(u64, usize)>,
+}
+
+/// Bytes of these in their table, its free places included.
+const START_BYTES: usize = 20;
+
+impl Distinct {
+    fn entry(&self, start: usize) -> Reader<'_> {
+        Reader(self.entries.get(start..).unwrap_or_default())
+    }
+    fn key(&self, start: usize) -> &[u8] {
+        self.entry(start).bytes().unwrap_or_default()
+    }
+    /// The hash of a key that is to be added.
+    fn lacks(&self, spec: &Spec, key: &[u8]) -> Option<u64> {
+        if self.starts.len() >= spec.0 {
+            return None;
+        }
+        let hash = Seeded.hash_one(key);
+        self.starts.find(hash, |(own, start)| *own == hash && self.key(*start) == key).is_none().then_some(hash)
+    }
+    /// Adds such a key with its value; by how many bytes the heap use grew.
+    fn insert(&mut self, hash: u64, entry: &[u8]) -> Result<isize> {
+        let (before, start) = (self.starts.capacity(), self.entries.len());
+        before_growth(self.starts.len(), before, START_BYTES)?;
+        let grown = append(&mut self.entries, entry)?;
+        self.starts.insert_unique(hash, (hash, start), |(hash, _)| *hash);
+        Ok(grown + ((self.starts.capacity() - before) * START_BYTES) as isize)
+    }
+    /// Where the entries begin, by ascending keys.
+    fn sorted(&self) -> Result<Vec<usize>> {
+        // The first bytes of keys decide nearly always, and are compared without a look into the entries.
+        let head = |key: &[u8]| {
+            let mut head = [0; 16];
+            head.iter_mut().zip(key).for_each(|(to, from)| *to = *from);
+            u128::from_be_bytes(head)
+        };
+        let mut all: Vec<(u128, usize)> = room_for(self.starts.len())?;
+        all.extend(self.starts.iter().map(|(_, start)| (head(self.key(*start)), *start)));
+        all.sort_unstable_by(|a, b| a.0.cmp(&b.0).then_with(|| self.key(a.1).cmp(self.key(b.1))));
+        Ok(all.into_iter().map(|(_, start)| start).collect())
+    }
+}
+
+/// The next key of a state, and the bytes of its whole entry.
+fn take_entry<'a>(r: &mut Reader<'a>) -> Result<(&'a [u8], &'a [u8])> {
+    let mut rest = Reader(r.0);
+    let key = rest.bytes()?;
+    value_bytes(&mut rest)?;
+    Ok((key, r.take(r.0.len() - rest.0.len())?))
+}
 
 impl Group for Distinct {
-    type Columns = (ArrayRef, arrow::row::Rows);
+    type Columns = (ArrayRef, arrow::row::Rows, Scratch);
     type Spec = Spec;
     fn columns(_: &Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
-        Ok((args[0].clone(), keys(&args[0])?))
+        Ok((args[0].clone(), keys(&args[0])?, Scratch::default()))
     }
-    fn add(&mut self, spec: &Spec, (column, rows): &Self::Columns, row: usize) -> Result<isize> {
-        let key = rows.row(row);
-        if self.0.len() >= spec.0 || self.0.contains_key(key.data()) {
-            return Ok(0);
-        }
-        let value = value_at(column, row, &spec.1)?;
-        let grown = heap(&value) + key.data().len() as isize + 48;
-        before_growth(self.0.len(), self.0.capacity(), ENTRY_BYTES)?;
-        self.0.insert(key.data().to_vec(), value);
-        Ok(grown)
+    fn add(&mut self, spec: &Spec, (column, rows, scratch): &Self::Columns, row: usize) -> Result<isize> {
+        let key = rows.row(row).data();
+        let Some(hash) = self.lacks(spec, key) else { return Ok(0) };
+        let mut entry = scratch.borrow_mut();
+        entry.clear();
+        put_bytes(&mut entry, key);
+        put_row(&mut entry, column, row, &spec.1)?;
+        self.insert(hash, &entry)
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
-        for (key, value) in sorted(&self.0) {
-            put_bytes(out, key);
-            put_value(out, value);
+        for start in self.sorted()? {
+            out.extend_from_slice(take_entry(&mut self.entry(start))?.1);
         }
         Ok(())
     }
+    fn pass(&self, spec: &Spec, out: &mut Vec<u8>) -> Result<()> {
+        // Under a limit the order says which values stay.
+        if spec.0 < usize::MAX {
+            return self.save(spec, out);
+        }
+        out.extend_from_slice(&self.entries);
+        Ok(())
+    }
     fn merge(&mut self, spec: &Spec, state: &[u8]) -> Result<isize> {
-        let mut r = Reader(state);
+        let (mut r, mut grown) = (Reader(state), 0);
         while !r.is_empty() {
-            let key = r.bytes()?.to_vec();
-            let value = take_value(&mut r)?;
-            if self.0.len() < spec.0 {
-                self.0.entry(key).or_insert(value);
+            let (key, entry) = take_entry(&mut r)?;
+            if let Some(hash) = self.lacks(spec, key) {
+                grown += self.insert(hash, entry)?;
             }
         }
-        Ok(state.len() as isize)
+        Ok(grown)
     }
     fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
-        // In key order, so that equal inputs give equal answers whatever the threads did.
-        let list = |g: &Distinct| Value::Array(sorted(&g.0).into_iter().map(|(_, v)| v.clone()).collect());
-        let lists: Vec<Value> = groups.iter().map(list).collect();
-        array_of(&lists, &Type::array(spec.1.clone()))
+        let lengths: Vec<usize> = groups.iter().map(|g| g.starts.len()).collect();
+        // A key is at least as long as its text.
+        let mut items = Items::new(&spec.1, &lengths, groups.iter().map(|g| g.entries.len() / 2).sum())?;
+        for group in groups.iter() {
+            // In key order, so that equal inputs give equal answers whatever the threads did.
+            for start in group.sorted()? {
+                let mut entry = group.entry(start);
+                entry.bytes()?;
+                items.take(&mut entry)?;
+            }
+        }
+        arrays(&spec.1, lengths, items.builder.finish()?)
     }
 }

@@ -6,7 +6,7 @@ use crate::expr::internal;
 use crate::expr::metered::array_of;
 use crate::func::num::{Native, array, borrowed};
 use crate::state::{Reader, put_bytes, put_value, take_value};
-use arrow::array::{ArrayRef, make_comparator};
+use arrow::array::{Array, ArrayRef, AsArray, make_comparator};
 use arrow::compute::SortOptions;
 use olly_types::value::value_at;
 use olly_types::{Result, Type, Value};
@@ -70,6 +70,37 @@ pub(super) fn compare(new: &Value, kept: &Value, keep: Keep) -> Option<Ordering>
             lists(&flat(a), &flat(b))
         }
         (a, b) => Some(a.as_i128()?.cmp(&b.as_i128()?)),
+    }
+}
+
+type RowOrder = Box<dyn Fn(usize, usize) -> Option<Ordering>>;
+
+/// [`compare`] for two rows of a column; None where they have to become values for it.
+fn row_order(column: &ArrayRef, ty: &Type, keep: Keep) -> Result<Option<RowOrder>> {
+    // Arrow has other places for NULL, NaN and -0.
+    if !ty.is_or_holds(|own| own.is_nullable() || own.base().is_float() || *own == Type::Nothing) {
+        let order = make_comparator(column, column, SortOptions::default()).map_err(internal)?;
+        return Ok(Some(Box::new(move |new, kept| Some(order(new, kept)))));
+    }
+    match ty.carried() {
+        _ if column.null_count() > 0 => Ok(None),
+        Type::Nullable(plain) => row_order(column, plain, keep),
+        Type::Float32 | Type::Float64 => {
+            let floats = borrowed::<f64>(column)?.into_owned();
+            let order =
+                move |new: usize, kept: usize| compare(&Value::Float(floats[new]), &Value::Float(floats[kept]), keep);
+            Ok(Some(Box::new(order)))
+        }
+        Type::Tuple(elements) if let Some(tuple) = column.as_struct_opt() => {
+            let parts = tuple.columns().iter().zip(elements.iter()).map(|(part, (_, ty))| row_order(part, ty, keep));
+            let Some(parts) = parts.collect::<Result<Option<Vec<RowOrder>>>>()? else { return Ok(None) };
+            let equal = Some(Ordering::Equal);
+            let order = move |new: usize, kept: usize| {
+                parts.iter().map(|part| part(new, kept)).find(|order| *order != equal).unwrap_or(equal)
+            };
+            Ok(Some(Box::new(order)))
+        }
+        _ => Ok(None),
     }
 }
 
@@ -241,13 +272,10 @@ impl Kept {
                 |new: usize, best: usize| compare(&Value::Float(floats[new]), &Value::Float(floats[best]), keep);
             return Ok(self.best_rows(groups, |new, best| keep.takes(order(new, best))));
         }
-        // Arrow has other places for NULL, NaN and -0. A frame that grows comes row by row, and needs no comparator for each.
-        if groups.len() < 2 || ty.is_or_holds(|own| own.is_nullable() || own.base().is_float() || *own == Type::Nothing)
-        {
-            return Ok((0..groups.len() as u32).collect());
-        }
-        let order = make_comparator(column, column, SortOptions::default()).map_err(internal)?;
-        Ok(self.best_rows(groups, |new, best| keep.takes(Some(order(new, best)))))
+        // A frame that grows comes row by row, and needs no comparator for each.
+        let order = if groups.len() < 2 { None } else { row_order(column, ty, keep)? };
+        let Some(order) = order else { return Ok((0..groups.len() as u32).collect()) };
+        Ok(self.best_rows(groups, |new, best| keep.takes(order(new, best))))
     }
 
     fn best_rows(&mut self, groups: &[u32], replaces: impl Fn(usize, usize) -> bool) -> Vec<u32> {

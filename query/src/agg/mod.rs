@@ -12,6 +12,7 @@ mod collect;
 pub mod combinator;
 mod distinct;
 pub(crate) mod distributions;
+mod encoded;
 mod estimates;
 pub(crate) mod first_groups;
 mod flame_graph;

@@ -7,10 +7,9 @@ use super::weighted::whole_weight;
 use super::whole::{Number, Word};
 use super::{AGGREGATE, Aggregate};
 use crate::func::hash_algorithms::{murmur_mix, wang_mix};
-use crate::func::num::{illegal, natives};
+use crate::func::num::{borrowed, illegal, natives};
 use crate::state::Reader;
 use arrow::array::ArrayRef;
-use arrow::datatypes::DataType;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashMap;
 
@@ -135,27 +134,57 @@ const STEP: u64 = 16;
 /// So many single values, and so much weight, are still kept as they are.
 const FEW: u64 = 5672;
 const LITTLE: u64 = 31;
+/// A table of so many different times is half as large as a list of all.
+const SPARSE: usize = 4096;
+/// Of a row that does not count.
+const NO_TIME: u16 = u16::MAX;
 
 /// How often each time was met. State: pairs by ascending time.
 #[derive(Default)]
 struct Timings {
+    /// Beside `dense` it has only the times whose count was 0 once: they were met all the same.
     counts: HashMap<u64, u64, Seeded>,
+    /// The counts of all times, once more than [`SPARSE`] were met.
+    dense: Vec<u64>,
     all: u64,
     weighted: bool,
 }
 
 impl Timings {
+    #[inline]
     fn count(&mut self, time: u64, times: u64) -> isize {
-        let before = self.counts.capacity();
-        let count = self.counts.entry(time.min(LONGEST)).or_default();
+        let time = time.min(LONGEST);
         // Both wrap in ClickHouse, the sums below do not.
-        *count = count.wrapping_add(times);
         self.all = self.all.wrapping_add(times);
-        (self.counts.capacity() - before) as isize * 20
+        let Some(count) = self.dense.get_mut(time as usize) else { return self.count_sparse(time, times) };
+        *count = count.wrapping_add(times);
+        if *count == 0 { self.count_sparse(time, 0) } else { 0 }
+    }
+
+    fn count_sparse(&mut self, time: u64, times: u64) -> isize {
+        let bytes = |own: &Timings| (own.counts.capacity() * 20 + own.dense.len() * 8) as isize;
+        let before = bytes(self);
+        let count = self.counts.entry(time).or_default();
+        *count = count.wrapping_add(times);
+        if self.counts.len() > SPARSE && self.dense.is_empty() {
+            self.dense = (0..=LONGEST).map(|time| self.counts.get(&time).copied().unwrap_or(0)).collect();
+            self.counts.retain(|_, count| *count == 0);
+            self.counts.shrink_to_fit();
+        }
+        bytes(self) - before
+    }
+
+    /// The times that were met with their counts, by ascending time.
+    fn ascending(&self) -> Vec<(u64, u64)> {
+        if self.dense.is_empty() {
+            return sorted(&self.counts).into_iter().map(|(time, count)| (*time, *count)).collect();
+        }
+        let all = (0u64..).zip(self.dense.iter().copied());
+        all.filter(|(time, count)| *count > 0 || self.counts.contains_key(time)).collect()
     }
 
     /// `counts`: its own, by ascending time.
-    fn at(&self, counts: &[(&u64, &u64)], level: f64) -> f64 {
+    fn at(&self, counts: &[(u64, u64)], level: f64) -> f64 {
         let rounds = self.all > if self.weighted { LITTLE } else { FEW };
         // The place from 1: of the rounded ones the level is reached, of the others it is passed.
         let place = if rounds {
@@ -166,8 +195,8 @@ impl Timings {
         let mut sum = 0u128;
         let mut last_bin = None;
         for &(time, count) in counts {
-            sum += u128::from(*count);
-            last_bin = Some(*time);
+            sum += u128::from(count);
+            last_bin = Some(time);
             if sum >= u128::from(place) {
                 break;
             }
@@ -185,30 +214,29 @@ impl Timings {
 }
 
 impl Group for Timings {
-    type Columns = (Vec<f64>, Option<Vec<u64>>);
+    type Columns = (Vec<u16>, Option<Vec<u64>>);
     type Spec = Spec;
     fn columns(_: &Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
-        let times = match args[0].data_type() {
-            // What 63 bits do not hold is negative in ClickHouse, and left out.
-            DataType::UInt64 | DataType::Int64 => {
-                natives::<i64>(&args[0])?.into_iter().map(|time| time as f64).collect()
-            }
-            _ => {
-                let times = natives::<f64>(&args[0])?.into_iter();
-                times.map(|time| if time < 2f64.powi(63) { time } else { f64::NAN }).collect()
-            }
+        // What 63 bits do not hold is negative in ClickHouse, and left out.
+        let times: Vec<u16> = if args[0].data_type().is_integer() {
+            let time = |n: &i64| if *n >= 0 { (*n as u64).min(LONGEST) as u16 } else { NO_TIME };
+            borrowed::<i64>(&args[0])?.iter().map(time).collect()
+        } else {
+            let time = |f: &f64| if (0.0..2f64.powi(63)).contains(f) { f.min(LONGEST as f64) as u16 } else { NO_TIME };
+            borrowed::<f64>(&args[0])?.iter().map(time).collect()
         };
         Ok((times, args.get(1).map(natives::<u64>).transpose()?))
     }
+    #[inline]
     fn add(&mut self, _: &Spec, (times, weights): &Self::Columns, row: usize) -> Result<isize> {
         self.weighted = weights.is_some();
         let weight = weights.as_ref().map_or(1, |w| w[row]);
         let time = times[row];
-        Ok(if time >= 0.0 && time.is_finite() && weight > 0 { self.count(time as u64, weight) } else { 0 })
+        Ok(if time != NO_TIME && weight > 0 { self.count(u64::from(time), weight) } else { 0 })
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
         u8::from(self.weighted).put(out);
-        sorted(&self.counts).into_iter().for_each(|(time, count)| (*time, *count).put(out));
+        self.ascending().into_iter().for_each(|pair| pair.put(out));
         Ok(())
     }
     fn merge(&mut self, _: &Spec, state: &[u8]) -> Result<isize> {
@@ -224,7 +252,7 @@ impl Group for Timings {
     fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
         let mut out = Vec::with_capacity(groups.len() * spec.levels.len());
         for group in groups.iter() {
-            let counts = sorted(&group.counts);
+            let counts = group.ascending();
             out.extend(spec.levels.iter().map(|level| group.at(&counts, *level)));
         }
         spec.listed(out)
