@@ -520,14 +520,14 @@ pub fn coerce(expr: Expr, to: &Type, context: &EvalContext) -> Result<Expr> {
     typed_call("__coerce", vec![expr], to.clone(), context)
 }
 
-/// `CAST(expr, 'type')`.
+/// `_CAST(expr, 'type')`: the value in the type as it is declared.
 pub fn cast(expr: Expr, to: &Type, context: &EvalContext) -> Result<Expr> {
     if expr.ty == *to || expr.ty.in_session_zone() == *to {
         return Ok(expr);
     }
     let e = call_named("CAST", vec![expr, Expr::literal(Value::bytes(format!("{to:#}")), Type::String)], context)?;
-    // A query's CAST gives up the name of a SimpleAggregateFunction for the zone of a time; a column that has it needs it.
-    Ok(if to.simple().is_some() && e.ty.simple().is_none() { Expr { ty: to.clone(), ..e } } else { e })
+    // A query's CAST keeps the zone of a time where the type names none, and gives up the name of a SimpleAggregateFunction for it.
+    Ok(if e.ty.base().time_zone() == to.base().time_zone() { e } else { Expr { ty: to.clone(), ..e } })
 }
 
 /// Unsigned seconds as ClickHouse prints them: those beyond 63 bits are before 1970, and what is not in the years 1900 to 2299 has the

@@ -119,9 +119,7 @@ impl Binder<'_> {
             }
             Target::Alias(text) => {
                 let (text, ty, name) = (Arc::clone(text), ty.clone(), Arc::clone(name));
-                let e = super::cast(self.table_expression(table, &name, &text, s)?, &ty, &self.env.context)?;
-                // CAST keeps the zone of a time where the type names none; the column is as it is declared.
-                Ok(if e.ty.base().time_zone() == ty.base().time_zone() { e } else { Expr { ty, ..e } })
+                super::cast(self.table_expression(table, &name, &text, s)?, &ty, &self.env.context)
             }
         }
     }

@@ -7,13 +7,14 @@
 use super::aggregate::by_rows;
 use super::dependent::reads;
 use super::join::Way;
-use super::{Binder, Scope};
+use super::{Binder, Outer, Scope};
 use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Bound, Col, ColId, Nulls, Plan};
 use crate::sql::ast;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 /// A subquery that is joined before the next operator.
 pub(crate) struct Attached {
@@ -53,12 +54,12 @@ pub(super) fn refused(what: &str) -> Error {
 }
 
 impl Binder<'_> {
-    /// Binds a subquery of an expression. Names that it does not know are looked for in the query around it.
-    pub(super) fn correlated<'q>(&self, q: &ast::Query, s: &mut Scope<'q>) -> Result<Subquery> {
+    /// Binds a subquery of an expression. Names that neither it nor `outer` knows are looked for in the query around it.
+    pub(super) fn correlated<'q>(&self, q: &ast::Query, outer: &Rc<Outer<'q>>, s: &mut Scope<'q>) -> Result<Subquery> {
         let known = self.around.borrow().len();
         let read = self.scans.borrow().len();
         let bound = loop {
-            let unknown = match self.query(q, &super::subquery::correlated_outer(s)) {
+            let unknown = match self.query(q, outer) {
                 Err(e) if e.code == Code::UnknownIdentifier => e,
                 other => break other,
             };

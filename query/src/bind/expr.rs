@@ -242,7 +242,11 @@ impl<'a> Binder<'a> {
             return Ok(e);
         }
         self.has_settings_of(function.name, &args)?;
-        casts_to_nullable(f, &args)?;
+        // The functions themselves take these arguments: stored texts rely on it.
+        if !matches!(f.form, ast::CallForm::Stored) {
+            casts_to_nullable(f, &args)?;
+            has_digits(function.name, &args)?;
+        }
         if let Some(e) = self.keep_nullable(&f.name, function, &mut args)? {
             return Ok(e);
         }
@@ -457,9 +461,20 @@ pub(crate) fn aggregate_name(f: &ast::FunctionCall) -> String {
     }
 }
 
-/// 43 for `accurateCastOrNull` to a type without NULL. The function itself converts as CAST does then: IN and stored texts rely on it.
+/// Refuses `hex` and `bin` of the times that ClickHouse has no digits for.
+fn has_digits(function: &str, args: &[Expr]) -> Result<()> {
+    let ("hex" | "bin", [arg]) = (function, args) else { return Ok(()) };
+    let code = match arg.ty.base() {
+        Type::Date32 => Code::IllegalTypeOfArgument,
+        Type::DateTime64(..) => Code::IllegalColumn,
+        _ => return Ok(()),
+    };
+    Err(Error::new(code, format!("Illegal type {} of argument of function {function}", arg.ty.base())))
+}
+
+/// 43 for `accurateCastOrNull` to a type without NULL. The function itself converts as CAST does then: IN relies on it.
 fn casts_to_nullable(f: &ast::FunctionCall, args: &[Expr]) -> Result<()> {
-    if f.name != "accurateCastOrNull" || matches!(f.form, ast::CallForm::Stored) {
+    if f.name != "accurateCastOrNull" {
         return Ok(());
     }
     let Some(Value::Bytes(text)) = args.get(1).and_then(Expr::as_literal) else { return Ok(()) };

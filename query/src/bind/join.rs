@@ -146,26 +146,18 @@ impl Binder<'_> {
             }
             kind => Way::of(kind, strictness)?,
         };
-        if let ast::TableExprKind::Table(name) = &join.table.kind {
-            let database = name.database.as_ref().map_or(&*self.env.database, |d| d.value.as_str());
-            let table = self.env.shared.catalog.table(database, &name.name.value);
-            // These come before a table of the database.
-            let is_other = |own: &str| {
-                s.outer.ctes.contains_key(own)
-                    || self.env.external.iter().any(|(n, _)| n == own)
-                    || self.env.session.temporary(own).is_some()
-            };
-            let is_meant = || name.database.is_some() || !is_other(&name.name.value);
-            if let Some(table) = table.filter(|t| t.engine == Engine::Join && is_meant()) {
-                let nulls = self.settings().bool_or("join_use_nulls", false)?;
-                super::keyed_table::fits(&table, join.kind, strictness, nulls)?;
-            }
+        let (mut right, source) = self.table_in(&join.table, s)?;
+        // Only a table of the catalog has a database in its source's name.
+        if let (ast::TableExprKind::Table(_), Some((database, name))) = (&join.table.kind, &source.name)
+            && let Some(table) = self.env.shared.catalog.table(database, name).filter(|t| t.engine == Engine::Join)
+        {
+            let nulls = self.settings().bool_or("join_use_nulls", false)?;
+            super::keyed_table::fits(&table, join.kind, strictness, nulls)?;
         }
         if way.optional[0] && self.shard.get().is_none() && s.sources.first().is_some_and(super::shards::has_several) {
             // Each of them would give the right table's rows without a partner.
             return Err(Error::unsupported("RIGHT and FULL JOIN of a table on several shards"));
         }
-        let (mut right, source) = self.table_in(&join.table, s)?;
         self.note_direct(&source)?;
         let before = s.sources.len();
         let own = join.table.alias.as_ref().map(|a| a.value.as_str());

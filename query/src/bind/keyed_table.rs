@@ -5,6 +5,7 @@ use crate::expr::{Expr, KeyedRows};
 use crate::plan::cut::{Count, Cut};
 use crate::plan::{Bound, Col, Output, Plan};
 use crate::sql::ast::{self, JoinKind, JoinStrictness};
+use crate::sql::lexer::{Lexer, Token, TokenKind, unquote};
 use olly_types::schema::{Engine, TableSchema};
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -18,29 +19,19 @@ struct Declared {
     keys: Vec<String>,
 }
 
+/// By tokens: names like `not` and `interval` are kept without quotes, and would be no expressions.
 fn declared(schema: &TableSchema) -> Declared {
-    let text = schema.engine_arguments.as_deref().unwrap_or_default();
-    let mut words = text.splitn(3, ", ");
-    let mut word = || words.next().unwrap_or_default().trim_matches('`').to_uppercase();
+    let text = schema.engine_arguments.as_deref().unwrap_or_default().as_bytes();
+    let mut lexer = Lexer::new(text, 0, 0);
+    let tokens = std::iter::repeat_with(|| lexer.next_token()).take_while(|t| t.kind != TokenKind::End);
+    let tokens: Vec<Token> = tokens.collect();
+    let value = |t: &Token| unquote(text.get(t.start as usize..t.end as usize).unwrap_or_default());
+    let name =
+        |parts: &[Token]| String::from_utf8_lossy(&parts.iter().flat_map(value).collect::<Vec<u8>>()).into_owned();
+    let mut names = tokens.split(|t| t.kind == TokenKind::Comma).map(name);
+    let mut word = || names.next().unwrap_or_default().to_uppercase();
     let (strictness, kind) = (word(), word());
-    let keys = words.next().unwrap_or_default();
-    let plain = || keys.split(", ").map(|key| key.trim_matches('`').to_string()).collect();
-    Declared { strictness, kind, keys: quoted_names(keys).unwrap_or_else(plain) }
-}
-
-/// The names of a list in which some are quoted: these may hold commas and escapes.
-fn quoted_names(list: &str) -> Option<Vec<String>> {
-    if !list.contains('`') {
-        return None;
-    }
-    let ast::ExprKind::Function(call) = crate::sql::expression_of(&format!("f({list})")).ok()?.kind else {
-        return None;
-    };
-    let name = |e: &ast::Expr| match &e.kind {
-        ast::ExprKind::Identifier(parts) => Some(parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join(".")),
-        _ => None,
-    };
-    call.args.iter().map(name).collect()
+    Declared { strictness, kind, keys: names.collect() }
 }
 
 /// The keys of a table of engine Join.

@@ -178,9 +178,7 @@ impl Binder<'_> {
         let (Some(_), Some(Value::Bytes(text))) = (value.ty.base().time_zone(), wanted.as_literal()) else {
             return Ok(None);
         };
-        let usual = call_named("CAST", args.to_vec(), &self.env.context)?;
-        let ty = Type::parse(&String::from_utf8_lossy(text))?;
-        if ty.base().is_temporal() { coerce(usual, &ty, &self.env.context).map(Some) } else { Ok(Some(usual)) }
+        cast(value.clone(), &Type::parse(&String::from_utf8_lossy(text))?, &self.env.context).map(Some)
     }
 }
 

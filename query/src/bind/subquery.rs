@@ -66,11 +66,12 @@ impl Binder<'_> {
         if let Some(value) = self.of_arguments.borrow().get(&std::ptr::from_ref(q)) {
             return value.clone();
         }
-        let meaning = self.meaning(q, &correlated_outer(s));
+        let outer = correlated_outer(s);
+        let meaning = self.meaning(q, &outer);
         if let Some(value) = meaning.and_then(|meaning| self.scalars.borrow().get(&meaning).cloned()) {
             return Ok(value);
         }
-        let subquery = self.of_value(q, s)?;
+        let subquery = self.of_value(q, &outer, s)?;
         if !subquery.around.is_empty() {
             return self.value_attached(subquery, s);
         }
@@ -83,10 +84,10 @@ impl Binder<'_> {
 
     /// Binds a scalar subquery or that of EXISTS. One that is asked by itself reads the inserted rows of the table that a
     /// materialized view follows, also where it stands in a plain view; a correlated one is a part of that view's plan.
-    fn of_value<'q>(&self, q: &ast::Query, s: &mut Scope<'q>) -> Result<Subquery> {
+    fn of_value<'q>(&self, q: &ast::Query, outer: &Rc<Outer<'q>>, s: &mut Scope<'q>) -> Result<Subquery> {
         if self.env.inserted.is_some() && self.indirect.replace(false) {
             let read = self.scans.borrow().len();
-            let alone = self.correlated(q, s);
+            let alone = self.correlated(q, outer, s);
             self.indirect.set(true);
             let alone = alone?;
             if alone.around.is_empty() {
@@ -94,7 +95,7 @@ impl Binder<'_> {
             }
             self.scans.borrow_mut().truncate(read);
         }
-        self.correlated(q, s)
+        self.correlated(q, outer, s)
     }
 
     /// A hash of all that decides a subquery's answer: its text, what its words may stand for here, and the settings. None where
@@ -181,7 +182,7 @@ impl Binder<'_> {
     }
 
     pub(super) fn exists<'q>(&self, q: &ast::Query, s: &mut Scope<'q>) -> Result<Expr> {
-        let subquery = self.of_value(q, s)?;
+        let subquery = self.of_value(q, &correlated_outer(s), s)?;
         if !subquery.around.is_empty() {
             return self.exists_attached(subquery, s);
         }
@@ -235,7 +236,7 @@ pub(crate) fn subquery_outer<'q>(s: &Scope<'q>) -> Rc<Outer<'q>> {
 
 /// What a subquery sees that may read the rows around it. A name that means a column there hides the expressions of that name: it is
 /// unknown in the subquery, and so [`Binder::correlated`] finds the column.
-pub(super) fn correlated_outer<'q>(s: &Scope<'q>) -> Rc<Outer<'q>> {
+fn correlated_outer<'q>(s: &Scope<'q>) -> Rc<Outer<'q>> {
     let mut outer = subquery_outer(s);
     let columns = s.sources.iter().flat_map(|source| &source.columns).map(|c| &*c.name);
     for name in columns.chain(s.items.iter().filter_map(|item| item.alias.as_deref())) {

@@ -19,6 +19,14 @@ pub fn find_table(env: &QueryEnv, database: Option<&str>, name: &str) -> Result<
     Err(unknown_table(env, db, name))
 }
 
+/// [`find_table`], but a temporary table of the session comes first.
+pub fn find_any_table(env: &QueryEnv, name: &ast::TableName) -> Result<Arc<TableSchema>> {
+    match env.session.temporary(&name.name.value).filter(|_| name.database.is_none()) {
+        Some(rows) => Ok(rows.schema),
+        None => find_table(env, name.database.as_ref().map(|d| d.value.as_str()), &name.name.value),
+    }
+}
+
 /// 81 for an unknown database, 60 for an unknown table.
 pub fn unknown_table(env: &QueryEnv, db: &str, name: &str) -> Error {
     let catalog = &env.shared.catalog;

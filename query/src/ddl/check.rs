@@ -1,5 +1,6 @@
 //! CHECK TABLE, which reads the parts of tables through, and CHECK GRANT.
 
+use crate::bind::table::find_any_table;
 use crate::engine::execute::{Outcome, value_block};
 use crate::exec::QueryEnv;
 use crate::sql::ast;
@@ -27,7 +28,7 @@ pub(super) fn check(
                 let text = format!("Check query is not supported for System{} storage.", name.name.value);
                 return Err(Error::new(Code::NotImplemented, text));
             }
-            let table = super::show::named_table(env, name)?;
+            let table = find_any_table(env, name)?;
             if !can_be(table.engine) {
                 let text = format!("Check query is not supported for {} storage.", table.engine.name());
                 return Err(Error::new(Code::NotImplemented, text));

@@ -5,7 +5,7 @@ use crate::sql::ast;
 use crate::sql::display::format_expr;
 use crate::sql::rewrite::columns_read;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, FoldDef, Folding, TableSchema};
-use olly_types::{Code, Error, Result, Type};
+use olly_types::{Code, ColumnId, Error, Result, Type};
 use std::sync::Arc;
 
 /// The name of a column that is an argument.
@@ -63,6 +63,10 @@ impl Arguments<'_> {
 
     /// `a` or `(a, b)`: what is summed, or has its last value.
     fn measures(&self, e: &ast::Expr, schema: &TableSchema) -> Result<Vec<Arc<str>>> {
+        let may_be_keys = schema.is_on(match schema.engine.folding() {
+            Some(Folding::Summing) => "allow_summing_columns_in_partition_or_order_key",
+            _ => "allow_coalescing_columns_in_partition_or_order_key",
+        });
         let mut out: Vec<Arc<str>> = Vec::new();
         for part in super::keys::parts(e) {
             let name = name(part)?;
@@ -73,7 +77,7 @@ impl Arguments<'_> {
             let missing = format!("Column {name} listed in columns to sum does not exist in table declaration.");
             let column = self.column(&name, &missing)?;
             for (what, key) in [("sorting", &schema.sort_key), ("partition", &schema.partition_key)] {
-                if key.contains(&column.id) {
+                if !may_be_keys && is_of_key(column, key, self.columns) {
                     let text = format!(
                         "Columns: {name} listed both in columns to sum and in {what} key. That is not allowed."
                     );
@@ -144,21 +148,21 @@ pub(super) fn check_maps(engine: Engine, columns: &[ColumnDef], new: impl Fn(&Co
     refuse(is_summed && columns.iter().any(several), "several keys of a Nested table …Map in a SummingMergeTree")
 }
 
+/// Whether a column is a part of a key, or one of its expressions reads it.
+fn is_of_key(column: &ColumnDef, key: &[ColumnId], columns: &[ColumnDef]) -> bool {
+    let hidden = columns.iter().filter(|c| c.hidden && key.contains(&c.id));
+    let exprs = hidden.filter_map(|c| crate::sql::expression_of(c.default.as_deref()?).ok());
+    key.contains(&column.id) || exprs.flat_map(|e| columns_read(&e)).any(|name| *name == *column.name)
+}
+
 /// 36 for columns of an AggregatingMergeTree that would have any value of those of a key.
 fn measured(schema: &TableSchema, columns: &[ColumnDef]) -> Result<()> {
-    let keys = || schema.sort_key.iter().chain(&schema.partition_key);
-    let read: Vec<String> = columns
-        .iter()
-        .filter(|c| c.hidden && keys().any(|id| *id == c.id))
-        .filter_map(|c| crate::sql::expression_of(c.default.as_deref()?).ok())
-        .flat_map(|e| columns_read(&e))
-        .collect();
     let loose = |c: &&ColumnDef| {
         !c.hidden
             && matches!(c.default_kind, DefaultKind::None | DefaultKind::Default)
             && !matches!(c.ty, Type::AggregateFunction(_) | Type::SimpleAggregateFunction(..))
-            && !keys().any(|id| *id == c.id)
-            && !read.iter().any(|name| **name == *c.name)
+            && !is_of_key(c, &schema.sort_key, columns)
+            && !is_of_key(c, &schema.partition_key, columns)
     };
     // A table without any measure may have what it wants.
     let measure = |c: &ColumnDef| matches!(c.ty, Type::AggregateFunction(_) | Type::SimpleAggregateFunction(..));

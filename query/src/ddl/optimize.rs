@@ -6,6 +6,7 @@
 use super::changes::Changes;
 use super::mixed::Mixed;
 use super::mutate::{Meant, changeable, expire, meant, store_defaults, wait};
+use crate::bind::table::find_any_table;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, run};
 use crate::sql::display::quote_ident;
@@ -33,7 +34,7 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
         super::columns::refuse(changes, "OPTIMIZE of a temporary table with DEDUPLICATE or a TTL")?;
         return Ok(Outcome::Done);
     }
-    let table = super::show::named_table(env, &o.name)?;
+    let table = find_any_table(env, &o.name)?;
     if !o.dry_run.is_empty() {
         can_run_dry(env, &table, o)?;
     }

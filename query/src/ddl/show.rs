@@ -3,7 +3,7 @@
 use super::subcolumns::described;
 use super::{create_database_text, create_table_text, is_system, show_system};
 use crate::bind::information_schema;
-use crate::bind::table::{find_table, unknown_table};
+use crate::bind::table::{find_any_table, unknown_table};
 use crate::engine::Block;
 use crate::engine::execute::{Outcome, stream, text_block, with_binder};
 use crate::exec::QueryEnv;
@@ -52,7 +52,7 @@ pub fn describe(env: &Arc<QueryEnv>, d: &ast::Describe) -> Result<Outcome> {
                 };
                 return described(env, names, columns.into_iter().map(row).collect());
             }
-            let t = named_table(env, name)?;
+            let t = find_any_table(env, name)?;
             if t.columns.is_empty() {
                 let text =
                     "Cannot infer table schema for the parameterized view when no query parameters are provided.";
@@ -118,14 +118,6 @@ pub fn default_text(c: &ColumnDef) -> String {
     }
 }
 
-/// A temporary table of the session, or one of the catalog.
-pub(super) fn named_table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Arc<TableSchema>> {
-    match env.session.temporary(&name.name.value).filter(|_| name.database.is_none()) {
-        Some(rows) => Ok(rows.schema),
-        None => find_table(env, name.database.as_ref().map(|d| d.value.as_str()), &name.name.value),
-    }
-}
-
 fn is_system_table(env: &QueryEnv, db: &str, name: &str) -> bool {
     db.eq_ignore_ascii_case("system")
         && (env.shared.system.schema(name).is_some() || name == "one" || name == "numbers")
@@ -147,7 +139,7 @@ fn database(env: &QueryEnv, name: &str) -> Result<Arc<Database>> {
 
 /// The table of SHOW CREATE: a detached one has its definition too.
 fn defined_table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Arc<TableSchema>> {
-    let missing = match named_table(env, name) {
+    let missing = match find_any_table(env, name) {
         Err(e) if e.code == Code::UnknownTable => e,
         other => return other,
     };

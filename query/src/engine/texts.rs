@@ -83,15 +83,14 @@ impl Settings {
     }
 
     fn json_input(&self) -> Result<JsonInput> {
-        let flag = |name: &str, default| self.bool_or(&format!("input_format_json_{name}"), default);
         Ok(JsonInput {
-            bools_as_strings: flag("read_bools_as_strings", true)?,
-            numbers_as_strings: flag("read_numbers_as_strings", true)?,
-            objects_as_strings: flag("read_objects_as_strings", true)?,
-            arrays_as_strings: flag("read_arrays_as_strings", true)?,
-            named_tuples_as_objects: flag("named_tuples_as_objects", true)?,
-            empty_as_default: flag("empty_as_default", false)?,
-            keeps_bad_escapes: !flag("throw_on_bad_escape_sequence", true)?,
+            bools_as_strings: self.bool_or("input_format_json_read_bools_as_strings", true)?,
+            numbers_as_strings: self.bool_or("input_format_json_read_numbers_as_strings", true)?,
+            objects_as_strings: self.bool_or("input_format_json_read_objects_as_strings", true)?,
+            arrays_as_strings: self.bool_or("input_format_json_read_arrays_as_strings", true)?,
+            named_tuples_as_objects: self.bool_or("input_format_json_named_tuples_as_objects", true)?,
+            empty_as_default: self.bool_or("input_format_json_empty_as_default", false)?,
+            keeps_bad_escapes: !self.bool_or("input_format_json_throw_on_bad_escape_sequence", true)?,
         })
     }
 }

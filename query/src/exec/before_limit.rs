@@ -3,6 +3,7 @@
 //! `exact_rows_before_limit`.
 
 use super::QueryEnv;
+use super::filter::FilterRowsExec;
 use super::node::over_one_input;
 use crate::agg::first_groups::BLOCK;
 use crate::engine::Settings;
@@ -114,7 +115,8 @@ impl BeforeLimit {
 
     /// Counts at an operator that has taken a limit in. Without it a filter would wait for a whole batch.
     fn within(&self, plan: &Operator, fetch: usize) -> Operator {
-        match (self.is_small && plan.is::<FilterExec>()).then(|| plan.with_fetch(None)).flatten() {
+        let is_filter = plan.is::<FilterExec>() || plan.is::<FilterRowsExec>();
+        match (self.is_small && is_filter).then(|| plan.with_fetch(None)).flatten() {
             Some(filter) => Arc::new(LocalLimitExec::new(self.count(filter), fetch)),
             None => self.count(Arc::clone(plan)),
         }

@@ -6,7 +6,7 @@
 use super::QueryEnv;
 use super::guard::{Portion, TARGET, compacted};
 use super::held::held_bytes;
-use super::node::{Env, over_one_input};
+use super::node::{Env, over_one_input, plain_properties};
 use crate::expr::meter;
 use crate::plan::udf::to_df;
 use arrow::array::RecordBatch;
@@ -49,6 +49,22 @@ impl FilterRowsExec {
             env: Env(Arc::clone(env)),
         }
     }
+
+    /// For a plan that no rule will see: it tells nothing of its rows, which DataFusion's filter is long to find out.
+    pub(super) fn new(
+        input: Arc<dyn ExecutionPlan>,
+        condition: Arc<dyn PhysicalExpr>,
+        columns: Option<Arc<[usize]>>,
+        fetch: Option<usize>,
+        env: &Arc<QueryEnv>,
+    ) -> DfResult<FilterRowsExec> {
+        let schema = match &columns {
+            Some(columns) => Arc::new(input.schema().project(columns)?),
+            None => input.schema(),
+        };
+        let properties = plain_properties(schema, &input);
+        Ok(FilterRowsExec { input, condition, columns, fetch, properties, env: Env(Arc::clone(env)) })
+    }
 }
 
 impl DisplayAs for FilterRowsExec {
@@ -64,6 +80,9 @@ impl ExecutionPlan for FilterRowsExec {
     }
     fn fetch(&self) -> Option<usize> {
         self.fetch
+    }
+    fn with_fetch(&self, fetch: Option<usize>) -> Option<Arc<dyn ExecutionPlan>> {
+        Some(Arc::new(FilterRowsExec { fetch, ..self.clone() }))
     }
     fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
         let rows = context.session_config().batch_size().max(1);

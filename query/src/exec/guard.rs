@@ -44,8 +44,8 @@ use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
 
-/// Names of the operators whose whole output is new, beside projections, filters and aggregations.
-const WATCHED: &[&str] = &["SortMergeJoinExec", "ArrayJoinExec", "MatchJoinExec"];
+/// Names of the operators whose whole output is new, beside DataFusion's projections, filters and aggregations.
+const WATCHED: &[&str] = &["FilterRowsExec", "SortMergeJoinExec", "ArrayJoinExec", "MatchJoinExec"];
 
 /// Bytes that an expression should take for the rows it is given at once, intermediate ones included.
 pub(super) const TARGET: u64 = 4 << 20;

@@ -7,6 +7,7 @@
 
 use super::QueryEnv;
 use super::array_join::ArrayJoin;
+use super::filter::FilterRowsExec;
 use super::project::ProjectExec;
 use super::rows::{Rows, extension};
 use crate::plan::udf::{ExprUdf, to_df};
@@ -22,7 +23,6 @@ use datafusion::physical_expr::expressions::{Column, lit};
 use datafusion::physical_expr::{LexOrdering, PhysicalExpr, PhysicalSortExpr, ScalarFunctionExpr, conjunction};
 use datafusion::physical_plan::aggregates::{AggregateExec, AggregateMode, PhysicalGroupBy};
 use datafusion::physical_plan::coalesce_partitions::CoalescePartitionsExec;
-use datafusion::physical_plan::filter::FilterExecBuilder;
 use datafusion::physical_plan::limit::GlobalLimitExec;
 use datafusion::physical_plan::repartition::RepartitionExec;
 use datafusion::physical_plan::sorts::sort::SortExec;
@@ -245,11 +245,9 @@ impl<'p> Source<'p> {
         let all = super::conditions::guarded(&all, &scan.operator.schema())?.unwrap_or(all);
         let (places, columns): (Vec<usize>, Vec<&str>) =
             columns.into_iter().enumerate().filter(|(_, name)| self.wanted.contains(name)).unzip();
-        let filter = FilterExecBuilder::new(all, scan.operator)
-            .apply_projection((self.wanted.len() < self.read.len()).then_some(places))?
-            .with_batch_size(query.state.config().batch_size())
-            .with_fetch(self.fetch);
-        Ok(Built::new(Arc::new(filter.build()?), columns, query))
+        let places = (self.wanted.len() < self.read.len()).then(|| places.into());
+        let filter = FilterRowsExec::new(scan.operator, all, places, self.fetch, query.env)?;
+        Ok(Built::new(Arc::new(filter), columns, query))
     }
 }
 

@@ -1,7 +1,10 @@
 //! What our own physical operators of one input, and of none, have in common.
 
 use super::QueryEnv;
+use arrow::datatypes::SchemaRef;
 use datafusion::common::{DataFusionError, Result as DfResult};
+use datafusion::physical_expr::EquivalenceProperties;
+use datafusion::physical_plan::{ExecutionPlan, ExecutionPlanProperties, Partitioning, PlanProperties};
 use std::sync::Arc;
 
 /// The query that an operator belongs to.
@@ -23,6 +26,16 @@ pub(super) fn only<T>(mut inputs: Vec<T>, operator: &str) -> DfResult<T> {
         (Some(input), true) => Ok(input),
         _ => Err(DataFusionError::Internal(format!("{operator} has one input"))),
     }
+}
+
+/// Of an operator with the partitions of its input that tells nothing of the order or the values of its rows.
+pub(super) fn plain_properties(schema: SchemaRef, input: &Arc<dyn ExecutionPlan>) -> Arc<PlanProperties> {
+    Arc::new(PlanProperties::new(
+        EquivalenceProperties::new(schema),
+        Partitioning::UnknownPartitioning(input.output_partitioning().partition_count()),
+        input.pipeline_behavior(),
+        input.boundedness(),
+    ))
 }
 
 /// The method of an operator that has no expressions that a rule may change.

@@ -7,7 +7,7 @@
 use super::QueryEnv;
 use super::guard::{Portion, compacted, parted};
 use super::held::held_bytes;
-use super::node::{Env, over_one_input};
+use super::node::{Env, over_one_input, plain_properties};
 use super::turns::in_turns;
 use crate::expr::meter;
 use crate::plan::udf::{from_df, to_df};
@@ -15,13 +15,12 @@ use arrow::array::{ArrayRef, RecordBatch, RecordBatchOptions};
 use arrow::datatypes::{Schema, SchemaRef};
 use datafusion::common::Result as DfResult;
 use datafusion::execution::TaskContext;
+use datafusion::physical_expr::PhysicalExpr;
 use datafusion::physical_expr::expressions::Column;
-use datafusion::physical_expr::{EquivalenceProperties, PhysicalExpr};
 use datafusion::physical_plan::projection::ProjectionExec;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use datafusion::physical_plan::{
-    DisplayAs, DisplayFormatType, ExecutionPlan, ExecutionPlanProperties, Partitioning, PlanProperties,
-    SendableRecordBatchStream,
+    DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
 };
 use futures::{Stream, StreamExt};
 use olly_types::batch::value_bytes;
@@ -62,13 +61,8 @@ impl ProjectExec {
         let field =
             |(name, e): &(&str, Arc<dyn PhysicalExpr>)| Ok(e.return_field(&below)?.as_ref().clone().with_name(*name));
         let schema = Schema::new(values.iter().map(field).collect::<DfResult<Vec<_>>>()?);
-        let properties = PlanProperties::new(
-            EquivalenceProperties::new(Arc::new(schema)),
-            Partitioning::UnknownPartitioning(input.output_partitioning().partition_count()),
-            input.pipeline_behavior(),
-            input.boundedness(),
-        );
-        Ok(ProjectExec::with(values.into_iter().map(|(_, e)| e).collect(), input, Arc::new(properties), env))
+        let properties = plain_properties(Arc::new(schema), &input);
+        Ok(ProjectExec::with(values.into_iter().map(|(_, e)| e).collect(), input, properties, env))
     }
 
     fn with(

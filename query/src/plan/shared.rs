@@ -27,6 +27,7 @@ const MOST_WIDE: usize = 8;
 #[derive(PartialEq, Eq, Hash)]
 enum Own {
     Name(&'static str),
+    Column(usize),
     Key(String),
     /// Something large, by its address, and a number that goes with it.
     At(usize, usize),
@@ -42,7 +43,9 @@ impl Own {
             ExprKind::Literal(Value::Array(items) | Value::Tuple(items)) => Own::At(items.as_ptr().addr(), 0),
             ExprKind::Literal(Value::Map(pairs)) => Own::At(pairs.as_ptr().addr(), 0),
             ExprKind::Literal(Value::Bytes(text)) if text.len() > 1024 => Own::At(text.as_ptr().addr(), 0),
-            ExprKind::Literal(_) | ExprKind::Column(_) | ExprKind::Parameter { .. } => Own::Key(e.key()),
+            ExprKind::Literal(value) => Own::Key(format!("{value:?}")),
+            ExprKind::Column(id) => Own::Column(*id),
+            ExprKind::Parameter { .. } => Own::Key(e.key()),
         }
     }
 }
@@ -66,7 +69,7 @@ type Readable<'a> = Option<&'a HashSet<usize>>;
 #[derive(Default)]
 struct Graph<'e> {
     nodes: Vec<Node<'e>>,
-    numbers: HashMap<(Own, &'e Type, Vec<usize>), usize>,
+    numbers: hashbrown::HashMap<(Own, &'e Type, Vec<usize>), usize>,
     /// What stands for nodes that were written, and how many steps that needs below it.
     written: HashMap<usize, (Expr, usize)>,
     /// The shared values, each with the step that computes it, from 0.
