@@ -128,6 +128,7 @@ impl Connections {
         F: Future<Output = ()> + Send + 'static,
     {
         let tasks = TaskTracker::new();
+        let mut failing = false;
         loop {
             let accepted = tokio::select! {
                 () = stop.cancelled() => break,
@@ -136,12 +137,15 @@ impl Connections {
             let (socket, peer) = match accepted {
                 Ok(both) => both,
                 Err(e) => {
-                    tracing::warn!("{name}: cannot accept a connection: {e}");
+                    if !std::mem::replace(&mut failing, true) {
+                        tracing::warn!("{name}: clients wait, since no connection can be accepted: {e}");
+                    }
                     // Out of file descriptors, usually: leave the others time to end.
                     tokio::time::sleep(Duration::from_millis(100)).await;
                     continue;
                 }
             };
+            failing = false;
             let Some(permit) = self.enter() else {
                 self.refuse(name, socket, peer, &refusal);
                 continue;

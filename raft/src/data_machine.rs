@@ -234,7 +234,7 @@ impl DataMachine {
 
     /// For a worker.
     pub(crate) fn install_snapshot(&self, body: &SnapshotBody) -> io::Result<()> {
-        self.store.install(body).map_err(|e| failed(&e))
+        self.store.install(body).map_err(io::Error::other)
     }
 
     /// Runs one job of the lane, if there is one; for a worker.

@@ -5,11 +5,11 @@
 
 use std::collections::BTreeMap;
 
-use olly_catalog::{Stamped, decode_command, encode_command};
+use olly_catalog::{CatalogState, Stamped, decode_command, encode_command};
 use olly_types::catalog::{CatalogCommand, CatalogEffect};
 use olly_types::command::{Aside, Command};
 use olly_types::partition::{PartitionChange, Partitions};
-use olly_types::{Code, Error, LogIndex, Result, TableId};
+use olly_types::{Code, Error, LogIndex, Result, TableId, TableSchema};
 
 use crate::engine::Engine;
 use crate::group::unknown_table;
@@ -21,6 +21,18 @@ fn not_whole(why: Error) -> Error {
     let done =
         "The partition's parts are gone, but not rows of it that are in memory or being merged: say it again later";
     Error { message: format!("{done}. {}", why.message), ..why }
+}
+
+/// Tables that a command gives a window of deduplication while they have none. As in ClickHouse it begins empty.
+fn windows_opened(state: &CatalogState, command: &CatalogCommand) -> Vec<TableId> {
+    let has_window = |table: &TableSchema| table.deduplicates().unwrap_or(table.engine.is_replicated());
+    match command {
+        CatalogCommand::AlterTable { table } if has_window(table) => {
+            state.table_by_id(table.id).filter(|before| !has_window(before)).map(|t| t.id).into_iter().collect()
+        }
+        CatalogCommand::Together(commands) => commands.iter().flat_map(|c| windows_opened(state, c)).collect(),
+        _ => Vec::new(),
+    }
 }
 
 impl Engine {
@@ -50,6 +62,10 @@ impl Engine {
     /// One DDL command, through the catalog and all data groups.
     pub(crate) async fn run_ddl(&self, command: CatalogCommand) -> Result<CatalogEffect> {
         let _one_at_a_time = self.ddl.lock().await;
+        // Before the catalog, so that no crash leaves a window with what it must not know.
+        for table in windows_opened(&self.published.state(), &command) {
+            self.everywhere(|| Command::ForgetIds { table, partition: None }).await?;
+        }
         let effect = self.propose_catalog(command).await?;
         let mut told = vec![&effect];
         while let Some(effect) = told.pop() {

@@ -208,6 +208,7 @@ impl Engine {
     pub(crate) async fn close(&self) {
         self.gate.close();
         for group in self.groups() {
+            group.closed.send_replace(true);
             if let Err(e) = group.raft.shutdown().await {
                 tracing::warn!(group = %group.id, error = %e, "a group did not end in order");
             }
@@ -364,6 +365,7 @@ impl Opener<'_> {
             counters: Default::default(),
             poison: self.poison.clone(),
             clock: Arc::clone(&self.env.clock),
+            closed: tokio::sync::watch::Sender::new(false),
         }))
     }
 }

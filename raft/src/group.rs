@@ -9,6 +9,7 @@ use olly_types::command::{Command, Entry, too_large};
 use olly_types::{Code, Error, GroupId, Result, TableId, TenantId, UnixNanos};
 use openraft::errors::{ClientWriteError, InitializeError, RaftError};
 use openraft::{Config, SnapshotPolicy};
+use tokio::sync::watch;
 
 use crate::data_machine::{DataMachine, Held, StoreSchemas};
 use crate::log_store::LogStore;
@@ -38,6 +39,13 @@ pub(crate) struct Group {
     pub(crate) counters: Counters,
     pub(crate) poison: Poison,
     pub(crate) clock: Arc<dyn Clock>,
+    /// True from just before its Raft is shut down.
+    pub(crate) closed: watch::Sender<bool>,
+}
+
+/// The node stopped before a command had ended.
+pub(crate) fn shutting_down() -> Error {
+    Error::retry(Code::Aborted, "The server is shutting down")
 }
 
 /// The table does not exist, or does not any more.
@@ -115,7 +123,14 @@ impl Group {
     /// Proposes and waits until it is applied here.
     pub(crate) async fn propose(&self, proposal: Proposal) -> Result<Outcome> {
         self.poison.check()?;
-        match self.raft.client_write(proposal).await {
+        let mut closed = self.closed.subscribe();
+        // DDL goes on when its client has gone, and openraft logs an error for whoever calls or awaits a Raft that has stopped.
+        let answer = tokio::select! {
+            biased;
+            _ = closed.wait_for(|closed| *closed) => return Err(shutting_down()),
+            answer = self.raft.client_write(proposal) => answer,
+        };
+        match answer {
             // Nothing is acknowledged after the first error, wherever it was.
             Ok(response) => self.poison.check().map(|()| response.data),
             Err(RaftError::APIError(ClientWriteError::ForwardToLeader(_))) => Err(not_leader()),

@@ -5,11 +5,13 @@
 
 use std::io;
 use std::sync::Arc;
+use std::time::Duration;
 
 use bytes::Bytes;
 use futures::{Stream, StreamExt};
 use olly_env::DiskError;
 use olly_storage::shard::Lane;
+use olly_types::{Code, Error};
 use openraft::storage::{EntryResponder, RaftStateMachine};
 use openraft::type_config::alias::SnapshotOf;
 use openraft::{OptionalSend, RaftSnapshotBuilder};
@@ -21,6 +23,10 @@ use crate::log_store::LogStore;
 use crate::poison::Poison;
 use crate::types::{LogId, Outcome, Payload, SnapshotMeta, StoredMembership, Types};
 use crate::workers::Workers;
+
+/// How often a snapshot is taken in again for lack of descriptors, and the time in between.
+const INSTALL_TRIES: u32 = 60;
+const INSTALL_PAUSE: Duration = Duration::from_secs(1);
 
 /// A snapshot as it goes to another node: the catalog's state or a shard's manifest, and where its parts can be read.
 #[derive(Clone)]
@@ -77,6 +83,24 @@ impl Machine {
         e
     }
 
+    async fn install(&self, body: &SnapshotBody) -> io::Result<()> {
+        match &self.kind {
+            Kind::Catalog(machine) => {
+                let write = machine.lock().writer(body.bytes.clone());
+                match self.workers.run(Lane::Flush, write).await {
+                    Ok(Ok(())) => machine.lock().load(&body.bytes),
+                    Ok(Err(e)) => Err(e),
+                    Err(unanswered) => Err(io::Error::other(unanswered)),
+                }
+            }
+            Kind::Data(machine) => {
+                let (machine, body) = (machine.clone(), body.clone());
+                let made = self.workers.run(Lane::Flush, move || machine.install_snapshot(&body)).await;
+                made.unwrap_or_else(|unanswered| Err(io::Error::other(unanswered)))
+            }
+        }
+    }
+
     async fn snapshot(&self) -> io::Result<Snapshot> {
         match &self.kind {
             Kind::Catalog(machine) => {
@@ -109,6 +133,14 @@ impl Machine {
 /// Whether a file was not written for lack of space or descriptors.
 fn passes(e: &io::Error) -> bool {
     e.get_ref().and_then(|e| e.downcast_ref::<DiskError>()).is_some_and(|e| e.is_full() || e.no_descriptor())
+}
+
+/// Whether the catalog's file or a shard found no descriptor.
+fn lacks_descriptor(e: &io::Error) -> bool {
+    e.get_ref().is_some_and(|e| {
+        e.downcast_ref::<DiskError>().is_some_and(DiskError::no_descriptor)
+            || e.downcast_ref::<Error>().is_some_and(|e| e.code == Code::CannotOpenFile)
+    })
 }
 
 impl RaftSnapshotBuilder<Types> for Machine {
@@ -149,21 +181,15 @@ impl RaftStateMachine<Types> for Machine {
     }
 
     async fn install_snapshot(&mut self, meta: &SnapshotMeta, body: SnapshotBody) -> Result<(), io::Error> {
-        let installed = match &self.kind {
-            Kind::Catalog(machine) => {
-                let write = machine.lock().writer(body.bytes.clone());
-                match self.workers.run(Lane::Flush, write).await {
-                    Ok(Ok(())) => machine.lock().load(&body.bytes),
-                    Ok(Err(e)) => Err(e),
-                    Err(unanswered) => Err(io::Error::other(unanswered)),
-                }
+        let mut installed = self.install(&body).await;
+        // To openraft every error is the end of the group.
+        for _ in 0..INSTALL_TRIES {
+            if !installed.as_ref().is_err_and(lacks_descriptor) {
+                break;
             }
-            Kind::Data(machine) => {
-                let machine = machine.clone();
-                let made = self.workers.run(Lane::Flush, move || machine.install_snapshot(&body)).await;
-                made.unwrap_or_else(|unanswered| Err(io::Error::other(unanswered)))
-            }
-        };
+            tokio::time::sleep(INSTALL_PAUSE).await;
+            installed = self.install(&body).await;
+        }
         installed.map_err(|e| self.fail(e))?;
         if let Some(id) = &meta.last_log_id {
             self.log.applied(id.index);

@@ -16,7 +16,7 @@ use olly_types::port::{
 use olly_types::{Code, Error, GroupId, PartId, Result, TableId, TenantId, limits};
 
 use crate::engine::Engine;
-use crate::group::{Group, unknown_table};
+use crate::group::{Group, shutting_down, unknown_table};
 use crate::queue::Permit;
 
 /// How long a write of short patience waits for room in the memtables before it is refused, and how often a write looks.
@@ -158,8 +158,7 @@ fn makes(command: &CatalogCommand) -> bool {
 impl Ports {
     /// Runs on the Raft thread, to the end even when the caller goes away.
     async fn detached<T: Send + 'static>(&self, call: impl Future<Output = Result<T>> + Send + 'static) -> Result<T> {
-        let stopped = || Error::retry(Code::Aborted, "The server is shutting down");
-        self.runtime.spawn(call).await.map_err(|_| stopped())?
+        self.runtime.spawn(call).await.map_err(|_| shutting_down())?
     }
 }
 

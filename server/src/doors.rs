@@ -13,6 +13,12 @@ use tokio::net::{TcpListener, TcpSocket};
 
 /// File descriptors that are left to parts, segments and spills when clients take theirs.
 const FILES: u64 = 1024;
+/// Those that neither sockets nor the readers of parts get, however few there are: some 25 that a node always holds, and room for
+/// what the log, flushes, merges and spills open.
+const OWN_FILES: u64 = 64;
+/// The fewest that a node starts with, and the client connections that it takes then.
+const FEWEST_FILES: u64 = 128;
+const FEWEST_CONNECTIONS: u64 = 16;
 
 /// How the process' file descriptors are shared out. What these leave is for the log, manifests, spills and listeners.
 pub struct Descriptors {
@@ -23,9 +29,12 @@ pub struct Descriptors {
 }
 
 /// Raises the process' own limit of open files as far as it may, and says what that leaves room for.
-pub fn descriptors() -> Descriptors {
+///
+/// # Errors
+/// Where it leaves too little: a log that cannot begin its next segment would end the node.
+pub fn descriptors() -> Result<Descriptors> {
     use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
-    let most = limits::CONNECTIONS;
+    const FIX: &str = "raise the hard limit (`ulimit -n`, systemd's LimitNOFILE, Docker's --ulimit nofile) to 65536";
     let now = getrlimit(Resource::Nofile);
     let wanted = now.maximum;
     if now.current != wanted {
@@ -33,19 +42,27 @@ pub fn descriptors() -> Descriptors {
         let _ = setrlimit(Resource::Nofile, Rlimit { current: wanted, maximum: wanted });
     }
     let files = getrlimit(Resource::Nofile).current.unwrap_or(u64::MAX);
-    let room = files.saturating_sub(FILES).max(files / 2).min(most);
+    let Some(shares) = share(files) else {
+        bail!("this process may open {files} files, and a node needs {FEWEST_FILES} at least: {FIX}");
+    };
+    let (room, most) = (shares.connections as u64, limits::CONNECTIONS);
     if room < most {
         tracing::warn!(
-            "this process may open {files} files (ulimit -n), so it takes {room} client connections instead of {most}"
+            "this process may open {files} files, so it takes {room} client connections instead of {most}: {FIX}"
         );
     }
+    Ok(shares)
+}
+
+/// None where `files` are too few.
+fn share(files: u64) -> Option<Descriptors> {
+    let possible = FEWEST_CONNECTIONS + files.checked_sub(FEWEST_FILES)?;
+    let room = files.saturating_sub(FILES).max(files / 2).min(possible).min(limits::CONNECTIONS);
     let (connections, pages) = (room as usize, (files / 32).clamp(4, 128) as usize);
     let sockets: usize = [connections, pages, pages].map(|places| places + refusing(places)).iter().sum();
-    Descriptors {
-        connections,
-        pages,
-        part_files: (files.saturating_sub(sockets as u64) / 2).min(limits::OPEN_PART_FILES),
-    }
+    let left = files.saturating_sub(sockets as u64);
+    let part_files = (left / 2).min(left.saturating_sub(OWN_FILES)).min(limits::OPEN_PART_FILES);
+    Some(Descriptors { connections, pages, part_files })
 }
 
 /// Connections that wait to be taken.
@@ -134,5 +151,20 @@ pub fn folder(data: &Path) -> Result<Env> {
         Err(e) => Err(anyhow!("{e}")).with_context(|| {
             format!("--data {shown}: the folder cannot be written; give it to this user (chown), or choose another")
         }),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn sockets_and_parts_leave_a_node_its_own_descriptors() {
+        assert!(share(FEWEST_FILES - 1).is_none());
+        for files in (FEWEST_FILES..10_000).chain([u64::MAX]) {
+            let Descriptors { connections, pages, part_files } = share(files).unwrap();
+            let sockets = connections + refusing(connections) + 2 * (pages + refusing(pages));
+            assert!(part_files >= 8 && sockets as u64 + part_files + OWN_FILES <= files, "of {files}");
+        }
     }
 }

@@ -91,6 +91,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     let mut addresses = Addresses::new();
     let budget = Budget::root(config.memory);
     memory::compare_with_machine(config.memory);
+    let descriptors = doors::descriptors()?;
     let console_door = doors::reserve("console", config.console)?;
     let native_door = doors::reserve("clickhouse-native", config.clickhouse_native)?;
     let http_door = doors::reserve("clickhouse-http", config.clickhouse_http)?;
@@ -103,7 +104,6 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     let watch = memory::Watch::new(&budget);
     let console_state = Arc::new(ConsoleState::new(Arc::clone(&budget), Arc::clone(&watch)));
     tasks.spawn(Arc::clone(&watch).keep(stop.clone()));
-    let descriptors = doors::descriptors();
     if let Some(listener) = open(console_door, &mut addresses, print)? {
         tasks.spawn(console::serve(
             listener,

@@ -18,9 +18,12 @@ pub enum Error {
     /// Bytes on disk are not what was written.
     #[error("{file} is damaged at offset {offset}: expected {expected}, got {got}")]
     Corrupt { file: String, offset: u64, expected: String, got: String },
-    /// Memory for the work, or a descriptor, is not to be had now; it is tried again later.
+    /// Memory for the work is not to be had now; it is tried again later.
     #[error("{0}")]
     Memory(String),
+    /// The same of a file descriptor.
+    #[error("No file descriptor is left: {0}. Raise the server's `ulimit -n`")]
+    Descriptor(DiskError),
     /// The work was given up half-way because the node closes; it is done after the next start.
     #[error("the node is closing")]
     Closing,
@@ -69,6 +72,7 @@ impl From<Error> for ClientError {
         match e {
             Error::Rejected(e) => e,
             Error::Memory(m) => ClientError::new(Code::MemoryLimitExceeded, m),
+            Error::Descriptor(_) => ClientError::retry(Code::CannotOpenFile, e.to_string()),
             Error::Closing => ClientError::retry(Code::Aborted, e.to_string()),
             Error::Corrupt { .. } => ClientError::new(Code::CorruptedData, format!("{e} (how to go on: {DAMAGE})")),
             Error::Disk(ref d) if d.is_full() => ClientError::retry(Code::NotEnoughSpace, e.to_string()),
@@ -92,7 +96,7 @@ impl From<olly_types::budget::Exceeded> for Error {
 /// Without descriptors a part cannot be made or opened now, and nothing has changed: the work can be tried again.
 pub(crate) fn later(e: Error) -> Error {
     match e {
-        Error::Disk(e) if e.no_descriptor() => Error::Memory(e.to_string()),
+        Error::Disk(e) if e.no_descriptor() => Error::Descriptor(e),
         e => e,
     }
 }

@@ -388,3 +388,19 @@ def test_a_partition_that_is_moved_for_a_client_that_goes_is_whole_in_one_table(
     assert counts() == found
     server.query(move)
     assert counts() == ["0\t0\n", "70000\t70000\n"]
+
+
+def test_too_few_descriptors_are_told_at_start(own):
+    server = own(prefix=["prlimit", "--nofile=40:40", "--"])
+    done = subprocess.run([*server.prefix, *server.command()], capture_output=True, text=True, timeout=60)
+    assert done.returncode == 1 and "may open 40 files" in done.stderr and "ulimit -n" in done.stderr, done
+
+
+def test_with_the_fewest_descriptors_the_one_too_many_is_told(own):
+    server = own(prefix=["prlimit", "--nofile=128:128", "--"]).start()
+    with contextlib.ExitStack() as held:
+        for _ in range(16):
+            held.enter_context(connect(server, "clickhouse-http", b""))
+        until(lambda: "\nollystack_connections_open 16\n" in server.console("/metrics")[1], what="16 open connections")
+        with pytest.raises(QueryError, match="16 are open"):
+            server.query("SELECT 1")

@@ -6,6 +6,7 @@ import contextlib
 import http.client
 import os
 import re
+import resource
 import time
 
 import pytest
@@ -199,7 +200,8 @@ def test_keys_that_share_a_long_text_are_compared_without_a_copy_for_each_row(ow
 
 
 def test_spilled_files_keep_no_descriptors(own):
-    server = own(prefix=["prlimit", "--nofile=64:64", "--"]).start()
+    server = own().start()
+    resource.prlimit(server.pid, resource.RLIMIT_NOFILE, (64, 64))
     rows = "SELECT number AS n, repeat('x', 100) AS s FROM numbers(600000) ORDER BY s, n DESC"
     sql = f"SELECT count(), max(n) FROM ({rows}) SETTINGS max_threads = 1, max_block_size = 1000, max_memory_usage = 1000000"
     assert server.query(sql) == "600000\t599999\n"

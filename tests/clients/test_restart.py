@@ -583,7 +583,7 @@ def test_more_parts_than_the_process_may_open_files(own):
     server.start()
     assert server.query(asked) == "1400\t489300\t140\n"
     metrics = server.console("/metrics")[1]
-    assert 'ollystack_limit{limit="open_part_files",unit="files"} 20\n' in metrics
+    assert 'ollystack_limit{limit="open_part_files",unit="files"} 28\n' in metrics
     assert 'ollystack_limit_fill{limit="open_part_files"} 1\n' in metrics
     for _ in range(3):
         flush()

@@ -77,6 +77,23 @@ def test_an_idle_server_stops_at_once(own):
     assert code == 0 and seconds < 3, (code, seconds)
 
 
+def test_a_stop_in_the_middle_of_ddl_logs_no_error(own):
+    server = own().start()
+    server.query("CREATE DATABASE many")
+    for i in range(100):
+        server.query(f"CREATE TABLE many.t{i} (a UInt8) ENGINE = MergeTree ORDER BY a")
+    # The data groups are told of each table after the catalog, also when the client has gone.
+    with socket.create_connection(("127.0.0.1", server.port("clickhouse-http"))) as sock:
+        sock.sendall(b"POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 18\r\n\r\nDROP DATABASE many")
+        deadline = time.monotonic() + LIMIT
+        while server.query("EXISTS DATABASE many") != "0\n":
+            assert time.monotonic() < deadline
+    assert stop(server)[0] == 0, server.tail()
+    server.start()
+    assert server.query("EXISTS DATABASE many") == "0\n"
+    assert not [line for line in server.log if " ERROR " in line]
+
+
 @pytest.mark.parametrize("second", [signal.SIGINT, signal.SIGTERM], ids=["SIGINT", "SIGTERM"])
 def test_a_second_signal_ends_it_at_once(own, second):
     server = own().start()

@@ -1,6 +1,7 @@
 """Two tenants of one server, over every listener: neither sees anything of the other, in rows, names, sizes, errors or logs."""
 import base64
 import concurrent.futures
+import contextlib
 import hashlib
 import http.client
 import time
@@ -264,3 +265,26 @@ def test_readonly_stops_nothing_of_others(own, tmp_path):
         assert ask(node, "bob", "SYSTEM STOP MERGES", **how) == ask(node, "bob", "KILL MUTATION WHERE 0", **how) == ""
         assert "unknown_status" in ask(node, "bob", "KILL MUTATION WHERE 1 TEST", **how)
     ask(node, "bob", "SYSTEM START MERGES t", allow_ddl=0)
+
+
+def test_a_tenant_that_has_all_places_shuts_no_other_out(node):
+    def listed(user):
+        return int(ask(node, user, "SELECT count() FROM system.processes WHERE query_kind = 'Insert'"))
+
+    def pause(user):
+        """An INSERT that waits for the rest of its body."""
+        connection = held.enter_context(contextlib.closing(http.client.HTTPConnection(node.address["clickhouse-http"], timeout=30)))
+        connection.request("POST", "/?max_query_size=100", b"INSERT INTO t FORMAT TSV\n" + b"1\n" * 200,
+                           {"X-ClickHouse-User": user, "X-ClickHouse-Key": USERS[user][0], "Content-Length": "9999"})
+
+    for user in ("ann", "bob"):
+        ask(node, user, "CREATE TABLE t (a UInt8) ENGINE = MergeTree ORDER BY a")
+    with contextlib.ExitStack() as held:
+        for user, places, fill in (("ann", 100, "1"), ("bob", 10, "1.1")):
+            for _ in range(places):
+                pause(user)
+            # A query that counted them would take a place itself.
+            until(lambda: f'ollystack_limit_fill{{limit="running_queries"}} {fill}\n' in node.console("/metrics")[1], what=f"{user}'s queries")
+            assert refusal(node, user, "SELECT 1").code == 202
+        assert (listed("ann"), listed("bob")) == (100, 10)
+        assert ask(node, "zoe", "SELECT 1") == "1\n"

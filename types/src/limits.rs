@@ -106,3 +106,9 @@ pub mod seen {
     }
     marks!(ENTRY_BYTES ROW_BYTES ATTRIBUTE_KEY_BYTES MAP_SUBCOLUMNS INSERT_PARTITIONS SQL_DEPTH SQL_BYTES QUERY_SPILL_BYTES MERGE_BYTES);
 }
+
+/// Whether a tenant gets one more of `limit` places, of which all tenants have `taken` and it has `own`. A tenant that is alone may
+/// have them all; so that it shuts nobody out, each is sure of a tenth, beyond the limit if need be.
+pub fn has_place(limit: u64, taken: usize, own: impl FnOnce() -> usize) -> bool {
+    (taken as u64) < limit || (own() as u64) < limit / 10
+}

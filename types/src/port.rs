@@ -380,7 +380,7 @@ pub trait SnapshotSource: Send + Sync {
     fn snapshot(&self, tenant: TenantId, table: TableId) -> Result<Arc<dyn TableSnapshot>>;
     /// All parts of all tables on this node.
     fn parts(&self) -> Vec<PartInfo>;
-    /// Reads a part through; the error says what is damaged. Parts that are no more are no error. 241 says nothing of the
+    /// Reads a part through; the error says what is damaged. Parts that are no more are no error. 241 and 76 say nothing of the
     /// part: there is no memory to decode it, or no descriptor to open it.
     fn verify_part(&self, _part: PartId, _depth: Verify) -> Result<()> {
         Ok(())

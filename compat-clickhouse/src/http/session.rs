@@ -1,10 +1,10 @@
 //! Sessions by name: settings and database kept between requests, one request at a time.
 //!
-//! Invariant: at most [`MAX`] sessions; a session is dropped when its time is over and nothing runs in it.
+//! Invariant: at most [`MAX`] sessions, and those that each tenant is sure of; a session is dropped when its time is over and nothing runs in it.
 
 use olly_query::engine::Session;
 use olly_types::port::TenantCtx;
-use olly_types::{Code, Error, Result, TenantId};
+use olly_types::{Code, Error, Result, TenantId, limits};
 use parking_lot::Mutex;
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -62,6 +62,11 @@ pub async fn sweep(service: &crate::service::Service) {
     }
 }
 
+/// Whether the tenant may begin another session.
+fn has_place<T>(kept: &HashMap<Key, T>, tenant: TenantId) -> bool {
+    limits::has_place(MAX as u64, kept.len(), || kept.keys().filter(|key| key.0 == tenant).count())
+}
+
 /// What a request says of its session.
 pub struct Wanted {
     pub id: String,
@@ -105,10 +110,26 @@ pub fn take(service: &Arc<crate::service::Service>, tenant: &TenantCtx, wanted: 
     if wanted.check {
         return Err(Error::new(Code::SessionNotFound, format!("Session {} not found", key.2)));
     }
-    if kept.len() >= MAX {
+    if !has_place(&kept, tenant.tenant) {
         return Err(Error::retry(Code::LimitExceeded, format!("more than {MAX} sessions")));
     }
     let session = Arc::new(Session::new(tenant.clone(), ""));
     kept.insert(key.clone(), Kept { session: Arc::clone(&session), busy: true, until: now + timeout, timeout });
     Ok(InUse { session, key, service: Arc::clone(service), close: wanted.close })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_tenant_that_has_all_sessions_shuts_no_other_out() {
+        let mut kept: HashMap<Key, ()> = HashMap::new();
+        for (tenant, places) in [(TenantId(7), MAX), (TenantId(8), MAX / 10)] {
+            kept.extend((1..places).map(|n| ((tenant, Arc::from("user"), n.to_string()), ())));
+            assert!(has_place(&kept, tenant));
+            kept.insert((tenant, Arc::from("user"), "last".to_string()), ());
+            assert!(!has_place(&kept, tenant));
+        }
+    }
 }

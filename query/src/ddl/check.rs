@@ -58,7 +58,7 @@ pub(super) fn check(
             env.cancel.check()?;
             let found = match env.shared.snapshots.verify_part(part.id, Verify::Rows) {
                 // That says nothing of the part.
-                Err(e) if e.code == Code::MemoryLimitExceeded => return Err(e),
+                Err(e) if matches!(e.code, Code::MemoryLimitExceeded | Code::CannotOpenFile) => return Err(e),
                 found => found,
             };
             let message = found.as_ref().err().map_or(String::new(), |e| e.message.clone());

@@ -301,6 +301,7 @@ fn execute(
         query: Arc::clone(&sql_text),
         database: Arc::clone(&database),
         kind: kind_name(&statement.kind),
+        about_queries: super::process::is_about_queries(&statement.kind),
         client: query.client.clone(),
         settings: settings.changed().map(|(n, v)| (n.to_string(), v.to_string())).collect(),
         started,
@@ -310,9 +311,9 @@ fn execute(
     };
     let guard = if settings.bool_or("replace_running_query", false)? {
         let ms = settings.get("replace_running_query_max_wait_ms").and_then(|v| v.parse().ok()).unwrap_or(5000.0);
-        shared.processes.replace(&info, &statement.kind, ms, &shared.runtime)?
+        shared.processes.replace(&info, ms, &shared.runtime)?
     } else {
-        shared.processes.enter(info, &statement.kind)?
+        shared.processes.enter(info)?
     };
     let finish = Finish {
         // Also with log_queries = 0: the log counts it, and keeps nothing of it.

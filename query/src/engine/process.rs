@@ -1,4 +1,4 @@
-//! Running queries: their counters, and how to end them. Bounded by `limits::RUNNING_QUERIES`.
+//! Running queries: their counters, and how to end them. Bounded by `limits::RUNNING_QUERIES`, and what each tenant is sure of.
 
 use crate::expr::{CancelToken, LOOK};
 use crate::sql::ast::{Show, StatementKind, TableName};
@@ -107,6 +107,8 @@ pub struct ProcessInfo {
     pub database: Arc<str>,
     /// `Select`, `Insert`, `Create`, …
     pub kind: &'static str,
+    /// It shows or ends running queries.
+    pub about_queries: bool,
     pub client: super::ClientInfo,
     /// Settings that differ from their defaults.
     pub settings: Vec<(String, String)>,
@@ -126,11 +128,11 @@ pub struct ProcessList {
     turn: Arc<tokio::sync::Mutex<()>>,
 }
 
-/// For who would see or end the queries that take all others.
-const SPARE_PLACES: u64 = 10;
+/// For who would see or end the queries that take all others: of each tenant.
+const SPARE_PLACES: usize = 10;
 
 /// Whether a statement shows or ends running queries.
-fn is_about_queries(statement: &StatementKind) -> bool {
+pub(super) fn is_about_queries(statement: &StatementKind) -> bool {
     let is_list =
         |t: &TableName| t.name.value == "processes" && t.database.as_ref().is_some_and(|db| db.value == "system");
     match statement {
@@ -142,10 +144,12 @@ fn is_about_queries(statement: &StatementKind) -> bool {
 
 impl ProcessList {
     /// Enters a query; it leaves when the guard is dropped. Errors: 202 when too many run, 216 for an id in use.
-    pub fn enter(self: &Arc<Self>, info: ProcessInfo, statement: &StatementKind) -> Result<QueryGuard> {
+    pub fn enter(self: &Arc<Self>, info: ProcessInfo) -> Result<QueryGuard> {
         let mut running = self.running.lock();
-        if running.len() as u64 >= limits::RUNNING_QUERIES + if is_about_queries(statement) { SPARE_PLACES } else { 0 }
-        {
+        let own = || running.values().filter(|p| p.tenant == info.tenant);
+        let has_place = limits::has_place(limits::RUNNING_QUERIES, running.len(), || own().count())
+            || info.about_queries && own().filter(|p| p.about_queries).count() < SPARE_PLACES;
+        if !has_place {
             let text = format!("Too many simultaneous queries. Maximum: {}", limits::RUNNING_QUERIES);
             return Err(Error::retry(Code::TooManySimultaneousQueries, text));
         }
@@ -161,14 +165,13 @@ impl ProcessList {
     pub(super) fn replace(
         self: &Arc<Self>,
         info: &ProcessInfo,
-        statement: &StatementKind,
         most_ms: f64,
         runtime: &tokio::runtime::Handle,
     ) -> Result<QueryGuard> {
         let began = Instant::now();
         let has_id = |p: &&ProcessInfo| p.query_id == info.query_id && p.tenant == info.tenant;
         loop {
-            let taken = match self.enter(info.clone(), statement) {
+            let taken = match self.enter(info.clone()) {
                 Err(e) if e.code == Code::QueryWithSameIdIsAlreadyRunning => e,
                 entered => return entered,
             };

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use olly_env::Env;
-use olly_env::sim::{CrashPolicy, Fault, SimDisk};
+use olly_env::sim::{CrashPolicy, Fault, FaultKind, SimDisk};
 use olly_types::command::Command;
 use olly_types::port::Written;
 use openraft::async_runtime::watch::WatchReceiver as _;
@@ -63,6 +63,13 @@ async fn script() {
     let operations = whole.counts().mutations - base;
     let wanted = state(&newcomer);
     newcomer.close().await;
+
+    // A lack of descriptors is waited out.
+    let short = fresh.after_kill();
+    let node = cluster.open(4, &short).await.unwrap();
+    short.set_fault(Some(Fault { at: short.counts().reads, reads: true, kind: FaultKind::Emfile }));
+    assert!(install(&node, &snapshots).await && state(&node) == wanted);
+    node.close().await;
 
     let (mut cases, mut ahead) = (0, 0);
     for at in 0..operations {

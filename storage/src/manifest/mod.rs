@@ -167,6 +167,12 @@ fn read(bytes: &[u8], number: u64, path: &str) -> Result<(State, u64, u64)> {
     Ok((state, at, base))
 }
 
+/// Whether [`Manifest::start`] found no descriptor for one of its files, so that CURRENT is as it was. Where it found none to sync
+/// the folder, CURRENT may name either.
+fn is_unopened(e: &DiskError) -> bool {
+    e.no_descriptor() && matches!(e, DiskError::Io { op: "open", .. })
+}
+
 impl Manifest {
     /// Opens the group's manifest, or makes one for a new group. `purged`: the last entry that the log has no more. A manifest that
     /// does not cover it is refused before anything is written: files that it does not name may be all that is left of their rows.
@@ -351,6 +357,8 @@ impl Manifest {
                         return Err(Error::Poisoned(e.to_string()));
                     }
                 }
+                // The next edit tries again.
+                Err(Error::Disk(e)) if is_unopened(&e) => {}
                 Err(e) => return Err(e),
             }
         }
@@ -359,7 +367,10 @@ impl Manifest {
 
     /// Replaces everything by another state (a snapshot from elsewhere), durably.
     pub fn replace(&mut self, state: State) -> Result<()> {
-        let next = Manifest::start(&self.disk, &self.dir, self.number + 1, state)?;
+        let next = match Manifest::start(&self.disk, &self.dir, self.number + 1, state) {
+            Err(Error::Disk(e)) if is_unopened(&e) => return Err(Error::Descriptor(e)),
+            started => started?,
+        };
         let old = disk::join(&self.dir, &file_name(self.number));
         *self = Manifest { reserve: self.reserve, ..next };
         let _ = self.disk.remove(&old);

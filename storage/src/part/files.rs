@@ -175,7 +175,9 @@ mod tests {
     fn a_lack_of_descriptors_passes_and_a_missing_file_is_damage() {
         let (sim, _, handles) = handles(2);
         sim.set_fault(Some(Fault { at: 0, reads: true, kind: FaultKind::Emfile }));
-        assert!(matches!(byte(&handles[0]), Err(Error::Memory(_))));
+        let told = olly_types::Error::from(byte(&handles[0]).unwrap_err());
+        assert_eq!((told.code, told.class), (olly_types::Code::CannotOpenFile, olly_types::Class::Retry));
+        assert!(told.message.contains("d/0") && told.message.contains("ulimit -n"), "{told}");
         assert_eq!(byte(&handles[0]), Ok(0));
         handles[1].remove();
         assert!(matches!(byte(&handles[1]), Err(Error::Corrupt { .. })));

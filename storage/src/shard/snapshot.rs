@@ -6,7 +6,7 @@
 use super::inner::Inner;
 use super::types::{PartFile, SnapshotMeta};
 use super::{Shard, Still};
-use crate::error::{Error, Result};
+use crate::error::{Error, Result, later};
 use crate::manifest::{State, state};
 use crate::memtable::MemBatch;
 use crate::part::reader::PartReader;
@@ -192,7 +192,8 @@ impl Install<'_> {
         if self.writing.as_ref().is_none_or(|(open, _)| *open != id) {
             self.close().map_err(|e| self.shard.fatal(e))?;
             let how = if self.files.contains(&id) { Open::WRITE } else { Open::REPLACE };
-            self.writing = Some((id, self.shard.env.disk.open(&incoming(&self.shard.parts_dir, id), how)?));
+            let file = self.shard.env.disk.open(&incoming(&self.shard.parts_dir, id), how);
+            self.writing = Some((id, file.map_err(|e| later(e.into()))?));
             self.files.insert(id);
         }
         if let Some((_, file)) = &self.writing {
@@ -241,12 +242,12 @@ impl Install<'_> {
             }
             disk.rename(&incoming(&shard.parts_dir, f.id), &disk::join(&shard.parts_dir, &file_name(f.id)))?;
         }
-        disk.sync_dir(&shard.parts_dir)?;
+        disk.sync_dir(&shard.parts_dir).map_err(|e| later(e.into()))?;
         let received = |id: PartId| self.missing.iter().any(|f| f.id == id);
         let next = Inner::of_state(&self.state, |id| match present.get(&id).filter(|_| !received(id)) {
             Some(reader) => Ok(Arc::clone(reader)),
             None => {
-                let reader = shard.options.open_part(disk, &shard.parts_dir, id)?;
+                let reader = shard.options.open_part(disk, &shard.parts_dir, id).map_err(later)?;
                 match reader.verify_pages().1.into_iter().next() {
                     Some(e) => Err(e),
                     None => Ok(reader),

@@ -221,7 +221,7 @@ fn a_lack_of_descriptors_passes() {
                         Ok(true) => {}
                         Ok(false) => break,
                         Err(e) => {
-                            assert!(matches!(e, Error::Memory(_)), "operation {at}: {e}");
+                            assert!(matches!(e, Error::Descriptor(_)), "operation {at}: {e}");
                             failed += 1;
                         }
                     }

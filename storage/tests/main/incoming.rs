@@ -2,7 +2,7 @@
 //! same on every node, so whoever makes, takes or still reads one here must not touch the file that came.
 
 use crate::common::*;
-use olly_env::sim::{Gated, SimClock, SimDisk};
+use olly_env::sim::{Fault, FaultKind, Gated, SimClock, SimDisk};
 use olly_env::{Env, Priority};
 use olly_storage::cache::PageCache;
 use olly_storage::check::check_group;
@@ -47,13 +47,17 @@ fn sent(log: &[Entry]) -> Export {
 }
 
 fn install(shard: &Shard, export: &Export) {
-    let mut install = shard.begin_install(&export.manifest).unwrap();
+    try_install(shard, export).unwrap();
+}
+
+fn try_install(shard: &Shard, export: &Export) -> olly_storage::Result<()> {
+    let mut install = shard.begin_install(&export.manifest)?;
     for file in install.missing.clone() {
         let mut bytes = vec![0; file.bytes as usize];
         assert_eq!(export.read(file.id, 0, &mut bytes).unwrap(), bytes.len());
-        install.write(file.id, 0, &bytes).unwrap();
+        install.write(file.id, 0, &bytes)?;
     }
-    install.commit().unwrap();
+    install.commit()
 }
 
 fn parts(shard: &Shard) -> Vec<u64> {
@@ -170,4 +174,25 @@ fn a_snapshot_waits_for_the_merge_that_runs() {
     merge.join().unwrap();
     install.join().unwrap();
     is_whole(shard, &disk, &table);
+}
+
+#[test]
+fn a_snapshot_that_finds_no_descriptor_can_come_again() {
+    let table = logs(1);
+    let export = sent(&log(&table));
+    for reads in [false, true] {
+        for step in 0.. {
+            let disk = SimDisk::new();
+            let shard = open(&env(&disk));
+            let seen = if reads { disk.counts().reads } else { disk.counts().mutations };
+            disk.set_fault(Some(Fault { at: seen + step, reads, kind: FaultKind::Emfile }));
+            let Err(e) = try_install(&shard, &export) else {
+                assert!(step > 0, "no open failed");
+                break;
+            };
+            assert!(matches!(e, olly_storage::Error::Descriptor(_)), "operation {step}: {e}");
+            install(&shard, &export);
+            is_whole(shard, &disk, &table);
+        }
+    }
 }
