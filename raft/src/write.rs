@@ -267,6 +267,15 @@ impl SnapshotSource for Ports {
         stores.flat_map(|d| d.store.column_sizes(tenant, table)).collect()
     }
 
+    fn only_group(&self, tenant: TenantId, table: TableId) -> Option<GroupId> {
+        // Rows are not counted where they share a part with another tenant's.
+        let mut with_rows = self.engine.data.iter().filter(|group| {
+            group.data.as_ref().is_some_and(|d| d.store.totals(tenant, table).is_none_or(|(rows, _)| rows > 0))
+        });
+        let first = with_rows.next()?.id;
+        with_rows.next().is_none().then_some(first)
+    }
+
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)> {
         let (mut rows, mut bytes) = (0, 0);
         for group in &self.engine.data {

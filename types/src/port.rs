@@ -393,6 +393,10 @@ pub trait SnapshotSource: Send + Sync {
     fn column_sizes(&self, _tenant: TenantId, _table: TableId) -> Vec<ColumnSize> {
         Vec::new()
     }
+    /// The data group that has all of a tenant's rows of a table; None where it has no rows, or several groups have some.
+    fn only_group(&self, _tenant: TenantId, _table: TableId) -> Option<GroupId> {
+        None
+    }
     /// Rows and bytes of a table (parts and memtables), for system.tables; None where tenants are mixed.
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)>;
 }

@@ -8,7 +8,7 @@ use super::complete::Completer;
 use super::part_order::{is_small, sorted};
 use super::partitions::{Touched, check_keys};
 use super::write::{env_folds, stored};
-use crate::bind::view_query;
+use crate::bind::{unique_keys, view_query};
 use crate::engine::Block;
 use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, TableRows, run};
@@ -16,9 +16,10 @@ use crate::sql::ast;
 use arrow::array::ArrayRef;
 use olly_types::batch::to_carrier;
 use olly_types::command::Section;
+use olly_types::hash::hash64;
 use olly_types::port::{CatalogView, WriteBlock};
 use olly_types::schema::{ColumnDef, DefaultKind, Engine as Storage, Folding, TableRef, TableSchema};
-use olly_types::{Code, ColumnId, Error, Result, TableId, limits};
+use olly_types::{Code, ColumnId, Error, GroupId, Result, TableId, limits, route};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -79,13 +80,15 @@ pub(super) fn are_followed(catalog: &dyn CatalogView, blocks: &[WriteBlock]) -> 
     blocks.iter().flat_map(|b| &b.sections).any(changes)
 }
 
-/// Whether views bring rows of this table into one that folds rows, or it is such a one and a view fills or follows it. Rows of views
-/// stay in their block, so the keys of that table meet in one group only if all these tables are written there.
-pub(super) fn is_tied_to_folding(env: &QueryEnv, table: &TableSchema, followed: bool) -> bool {
-    if !followed && table.fold.is_none() {
-        return false;
+/// The one group for all rows of this table, where it needs one. Rows of views stay in their block, so equal keys of a table that
+/// folds rows meet only if all tables that views tie to it are written to one group; and a Join table knows the first or the last
+/// row of a key only by their order in a group.
+pub(super) fn home_of(env: &QueryEnv, table: &Arc<TableSchema>, followed: bool) -> Option<GroupId> {
+    if !followed && table.fold.is_none() && table.engine != Storage::Join {
+        return None;
     }
-    let catalog = &env.shared.catalog;
+    let (catalog, tenant) = (&env.shared.catalog, env.session.tenant.tenant);
+    let of_tenant = route::group_of(hash64(&tenant.0.to_le_bytes(), 0), catalog.data_groups());
     let ends = |view: &Arc<TableSchema>| {
         let source = view.follows()?;
         let source = target_of(env, &catalog.table(&source.database, &source.name)?).ok()?;
@@ -93,17 +96,20 @@ pub(super) fn is_tied_to_folding(env: &QueryEnv, table: &TableSchema, followed: 
     };
     let mut views: Vec<(TableId, Arc<TableSchema>)> = catalog.all_tables().iter().filter_map(ends).collect();
     if table.fold.is_some() {
-        return followed || views.iter().any(|(_, target)| target.id == table.id);
+        return (followed || views.iter().any(|(_, target)| target.id == table.id)).then_some(of_tenant);
     }
-    let mut reached = vec![table.id];
-    while let Some(at) = views.iter().position(|(source, _)| reached.contains(source)) {
+    let mut reached = vec![Arc::clone(table)];
+    while let Some(at) = views.iter().position(|(source, _)| reached.iter().any(|t| t.id == *source)) {
         let (_, target) = views.swap_remove(at);
         if target.fold.is_some() {
-            return true;
+            return Some(of_tenant);
         }
-        reached.push(target.id);
+        reached.push(target);
     }
-    false
+    reached.retain(|t| unique_keys(t).is_some());
+    // Earlier builds chose other groups: later rows go where these are.
+    let present = reached.iter().find_map(|t| env.shared.snapshots.only_group(tenant, t.id));
+    (!reached.is_empty()).then_some(present.unwrap_or(of_tenant))
 }
 
 /// The blocks with the rows of all views that follow their tables, without those that no table keeps.

@@ -74,8 +74,8 @@ struct Place {
     /// Where rows without a routing key go: a number per request.
     seed: u64,
     spread: Spread,
-    /// All rows go to one group that is the tenant's.
-    tied: bool,
+    /// The group that gets all rows, where they need one.
+    home: Option<GroupId>,
     /// The first number of the rows' arrival.
     arrival: u64,
 }
@@ -88,25 +88,24 @@ fn blocks_of(
     block: Option<&BlockId>,
     place: Place,
 ) -> Result<Vec<WriteBlock>> {
-    let Place { tenant, groups, seed, spread, tied, arrival } = place;
+    let Place { tenant, groups, seed, spread, home, arrival } = place;
     let column = |id: &ColumnId| columns.iter().find(|(c, _)| c == id).map(|(_, a)| Arc::clone(a));
     let type_of = |id: ColumnId| type_of(schema, id);
     let mut routing: Vec<(Type, ArrayRef)> = Vec::with_capacity(schema.routing.len());
     // Tables whose merges fold rows have equal keys in one group, however many rows come with them.
     let small = super::part_order::is_small(schema, rows) && schema.fold.is_none();
-    for id in schema.routing.iter().filter(|_| spread == Spread::Rows && !small && !tied) {
+    for id in schema.routing.iter().filter(|_| spread == Spread::Rows && !small && home.is_none()) {
         let array = column(id).ok_or_else(|| Error::new(Code::LogicalError, "a routing column is not stored"))?;
         routing.push((type_of(*id)?, array));
     }
     let mut by_group: BTreeMap<GroupId, Vec<u32>> = BTreeMap::new();
     if routing.is_empty() {
         let hash = match block {
-            _ if tied => hash64(&tenant.0.to_le_bytes(), 0),
             _ if !schema.engine.is_merge_tree() || small => hash64(&schema.id.0.to_le_bytes(), 0),
             Some(block) => block.hash as u64,
             None => seed,
         };
-        by_group.insert(route::group_of(hash, groups), (0..rows as u32).collect());
+        by_group.insert(home.unwrap_or(route::group_of(hash, groups)), (0..rows as u32).collect());
     } else {
         for (i, hash) in routing_hashes(tenant, &routing, rows)?.into_iter().enumerate() {
             by_group.entry(route::group_of(hash, groups)).or_default().push(i as u32);
@@ -268,8 +267,8 @@ pub struct Writer {
     ids: Option<Ids>,
     spread: Spread,
     followers: Arc<Followers>,
-    /// See [`super::views::is_tied_to_folding`].
-    tied: bool,
+    /// See [`super::views::home_of`].
+    home: Option<GroupId>,
     /// The rows so far, where the table is a session's.
     temporary: Option<Added>,
     /// What takes the rows in place of a table.
@@ -290,7 +289,8 @@ impl Writer {
         let followed = followers.exist();
         let spread = Spread::of(&schema, followed);
         // Tables of telemetry keep their own routing.
-        let tied = schema.routing == schema.sort_key && super::views::is_tied_to_folding(&env, &schema, followed);
+        let home =
+            if schema.routing == schema.sort_key { super::views::home_of(&env, &schema, followed) } else { None };
         let is_alike = |c: &ColumnDef| {
             schema.column_named(&c.name).is_some_and(|own| (&own.ty, &own.default) == (&c.ty, &c.default))
         };
@@ -298,7 +298,7 @@ impl Writer {
         let first = differs.then(|| Completer::new(&env, named)).transpose()?;
         let temporary = (temporary && schema.engine.has_rows()).then(|| Added::new(&env));
         let completer = Completer::new(&env, schema)?;
-        Ok(Writer { env, first, completer, ids, spread, followers, tied, temporary, file: None, rows: 0, bytes: 0 })
+        Ok(Writer { env, first, completer, ids, spread, followers, home, temporary, file: None, rows: 0, bytes: 0 })
     }
 
     /// Whether a query's NULL for a column that has none becomes its default.
@@ -351,7 +351,7 @@ impl Writer {
                 groups: self.env.shared.catalog.data_groups(),
                 seed: self.env.context.seed,
                 spread: self.spread,
-                tied: self.tied,
+                home: self.home,
                 arrival: super::arrival::numbers(self.env.shared.clock.now(), given),
             };
             if let Some(id) = &mut id {
