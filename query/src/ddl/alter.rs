@@ -268,6 +268,9 @@ pub(super) fn altered(
         return Ok(next);
     }
     change.breaks_nothing(&next)?;
+    if next.order_by_clause != table.order_by_clause {
+        keys::without_defaults(&next, &change.added)?;
+    }
     change.sweep(&mut next);
     let visible: Vec<_> = next.columns.iter().filter(|c| !c.hidden).cloned().collect();
     if !visible.iter().any(|c| c.is_stored()) && next.engine != Engine::View {
@@ -284,6 +287,9 @@ pub(super) fn altered(
     };
     if next.engine != Engine::View {
         newly(&|t| columns::check_types(&t.columns), &next)?;
+    }
+    if next.engine.is_merge_tree() {
+        newly(&|t| columns::check_reserved(&t.columns), &next)?;
     }
     columns::settle(env, &mut next.columns)?;
     super::keys::stay_apart(table, &next)?;
@@ -373,7 +379,7 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
         ModifySampleBy { expr } => {
             reads(expr, &t.columns)?;
             let primary = if t.primary_key_text.is_empty() { &t.sort_key_text } else { &t.primary_key_text };
-            super::create::samples(env, expr, &expression_of(&format!("tuple({primary})"))?, &t.columns)?;
+            super::create::samples(env, t, expr, &expression_of(&format!("tuple({primary})"))?, &t.columns)?;
             t.sampling_key_text = format_expr(expr);
         }
         RemoveSampleBy if t.sampling_key_text.is_empty() => {
@@ -539,15 +545,6 @@ fn order_by(env: &Arc<QueryEnv>, t: &mut TableSchema, expr: &ast::Expr, added: &
             );
             return Err(Error::new(Code::BadArguments, text));
         }
-    }
-    let made = |c: &&ColumnDef| added.iter().any(|name| **name == *c.name) && c.default.is_some();
-    let names: Vec<String> = keys::parts(expr).iter().flat_map(|p| columns_read(p)).collect();
-    if let Some(column) = t.columns.iter().filter(made).find(|c| names.iter().any(|name| **name == *c.name)) {
-        let text = format!(
-            "Newly added column {} has a default expression, so adding expressions that use it to the sorting key is forbidden",
-            column.name
-        );
-        return Err(Error::new(Code::BadArguments, text));
     }
     keys::once(env, expr)?;
     let nullable = t.is_on("allow_nullable_key");

@@ -1,7 +1,7 @@
 //! Commands of ALTER TABLE on columns.
 
 use super::codecs::{codec_of, still_apply};
-use super::columns::{added, default_of, kept_text, refuse, says_null_once, settle, suspicious, text_of};
+use super::columns::{added, default_of, kept_text, or_null, refuse, says_null_once, settle, suspicious, text_of};
 use super::create::since_mark;
 use super::readers::{namesakes, readers, reads_column};
 use super::table_settings::{self, note_written, of_column};
@@ -99,16 +99,19 @@ fn forbidden(what: &str, name: &str) -> Error {
     Error::new(Code::AlterOfColumnIsForbidden, text)
 }
 
-/// The column that CLEAR names, and its place; None where it need not exist and does not.
-pub(super) fn to_clear<'t>(t: &'t TableSchema, if_exists: bool, name: &str) -> Result<Option<(usize, &'t ColumnDef)>> {
-    let Some((i, column)) = named(t, name).and_then(|i| Some((i, t.columns.get(i)?))) else {
-        return if if_exists { Ok(None) } else { Err(not_found(t, name, "drop")) };
-    };
-    if in_key(t, column) {
-        return Err(forbidden("DROP", name));
+/// The column that CLEAR names, or those of a Nested, each with its place; none where it need not exist and does not.
+pub(super) fn to_clear(t: &TableSchema, if_exists: bool, name: &str) -> Result<Vec<(usize, ColumnDef)>> {
+    let found: Vec<_> = meant(t, name).into_iter().filter_map(|i| Some((i, t.columns.get(i)?.clone()))).collect();
+    if found.is_empty() && !if_exists {
+        return Err(not_found(t, name, "drop"));
     }
-    super::fold::keeps_values(t, name)?;
-    Ok(Some((i, column)))
+    for (_, column) in &found {
+        if in_key(t, column) {
+            return Err(forbidden("DROP", &column.name));
+        }
+        super::fold::keeps_values(t, &column.name)?;
+    }
+    Ok(found)
 }
 
 impl<'a> Columns<'a> {
@@ -124,17 +127,15 @@ impl<'a> Columns<'a> {
                 let text = "Cannot specify PRIMARY KEY in ALTER: it can only be defined when the table is created";
                 return Err(Error::new(Code::BadArguments, text));
             }
+            AddColumn { column, .. } | ModifyColumn { column, .. } if column.collate.is_some() => {
+                return Err(Error::unsupported("COLLATE in ALTER"));
+            }
             AddColumn { if_not_exists, column, position } => self.add(t, *if_not_exists, column, position.as_ref())?,
             DropColumn { if_exists, column } => self.drop(t, *if_exists, &column.value)?,
             ClearColumn { if_exists, column, partition } => {
                 refuse(partition.is_some(), "CLEAR COLUMN … IN PARTITION")?;
-                let nested = format!("{}.", column.value);
-                let of_nested = t.columns.iter().filter(|c| !c.hidden && c.name.starts_with(&nested));
-                let parts: Vec<Arc<str>> = of_nested.map(|c| Arc::clone(&c.name)).collect();
-                if parts.is_empty() || named(t, &column.value).is_some() {
-                    self.clear(t, *if_exists, &column.value)?;
-                } else {
-                    parts.iter().try_for_each(|part| self.clear(t, false, part))?;
+                for (i, old) in to_clear(t, *if_exists, &column.value)? {
+                    self.clear(t, i, old)?;
                 }
             }
             ModifyColumn { if_exists, column, position } => self.modify(t, *if_exists, column, position.as_ref())?,
@@ -221,6 +222,8 @@ impl<'a> Columns<'a> {
         if if_exists && gone.iter().any(|c| *c.name != *name && !matches!(c.ty, Type::Array(_))) {
             return Ok(());
         }
+        // A Nested may be summed by its own name.
+        super::fold::keeps(t, "DROP", name)?;
         for c in &gone {
             super::fold::keeps(t, "DROP", &c.name)?;
             let mut others = t.columns.iter().filter(|o| !o.hidden && !gone.iter().any(|g| g.id == o.id));
@@ -250,8 +253,8 @@ impl<'a> Columns<'a> {
     }
 
     /// All rows have the column's default: it is a new one of the same name.
-    fn clear(&self, t: &mut TableSchema, if_exists: bool, name: &str) -> Result<()> {
-        let Some((i, old)) = to_clear(t, if_exists, name)?.map(|(i, old)| (i, old.clone())) else { return Ok(()) };
+    fn clear(&self, t: &mut TableSchema, i: usize, old: ColumnDef) -> Result<()> {
+        let name: &str = &old.name;
         refuse(!old.is_stored(), "CLEAR of a column that is not stored")?;
         refuse(super::ttl::reads(&t.ttl_text, name), "CLEAR of a column that the TTL reads")?;
         let made = |c: &ColumnDef| c.default_kind == DefaultKind::Materialized && !c.hidden;
@@ -293,7 +296,7 @@ impl<'a> Columns<'a> {
             says_null_once(column, &next.ty)?;
         }
         if column.nullable == Some(true) {
-            next.ty = Type::nullable(next.ty);
+            next.ty = or_null(next.ty)?;
         }
         if column.default.is_some() {
             let (kind, expr) = default_of(column)?;
@@ -436,6 +439,7 @@ impl<'a> Columns<'a> {
 
     fn rename(&mut self, t: &mut TableSchema, if_exists: bool, from: &str, to: &str) -> Result<()> {
         let Some(i) = named(t, from) else {
+            refuse(!meant(t, from).is_empty(), "RENAME of a whole Nested")?;
             return if if_exists { Ok(()) } else { Err(not_found(t, from, "rename")) };
         };
         if self.renamed.iter().any(|n| n == from) {
@@ -460,6 +464,7 @@ impl<'a> Columns<'a> {
         super::fold::keeps(t, "RENAME", from)?;
         let others = namesakes(&t.columns, &column);
         self.renamed.push(to.to_string());
+        self.added.iter_mut().filter(|name| name.as_str() == from).for_each(|name| *name = to.to_string());
         at(t, i)?.name = to.into();
         let renamed = |text: &mut String| -> Result<()> {
             if reads(text, from) {

@@ -21,15 +21,19 @@ pub(super) fn codec_of(env: &QueryEnv, c: &ast::ColumnDef, column: &ColumnDef) -
         let text = format!("Cannot specify codec for column type {}", column.default_kind.keyword());
         return Err(Error::new(Code::BadArguments, text));
     }
-    codec_text(env, list, &column.ty).map(Some)
+    codec_text(env, list, Some(&column.ty)).map(Some)
 }
 
+/// `ty`: None where they are for all columns of a table.
+///
 /// # Errors
 /// 432 for a codec that does not exist, 36, 378, 431 and 433 for one that cannot be used with the type or its arguments, 36 for a
 /// combination without sense where `allow_suspicious_codecs` is off.
-fn codec_text(env: &QueryEnv, list: &[ast::Expr], ty: &Type) -> Result<String> {
+pub(super) fn codec_text(env: &QueryEnv, list: &[ast::Expr], ty: Option<&Type>) -> Result<String> {
     let mut values = Vec::new();
-    leaves(ty, &mut values);
+    if let Some(ty) = ty {
+        leaves(ty, &mut values);
+    }
     let mut names = Vec::with_capacity(list.len());
     let mut texts = Vec::with_capacity(list.len());
     for e in list {
@@ -67,7 +71,7 @@ fn codec_text(env: &QueryEnv, list: &[ast::Expr], ty: &Type) -> Result<String> {
         return Err(Error::new(Code::BadArguments, text));
     }
     if !env.settings.bool_or("allow_suspicious_codecs", false)? {
-        sensible(&names, &text, values.iter().any(|t| t.is_float()))?;
+        sensible(&names, &text, ty.is_none() || values.iter().any(|t| t.is_float()))?;
     }
     Ok(text)
 }

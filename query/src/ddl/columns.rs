@@ -40,7 +40,7 @@ pub(super) fn declared(env: &Arc<QueryEnv>, list: &[ast::ColumnDef]) -> Result<V
 }
 
 /// The type of a column that is declared NULL.
-fn or_null(ty: Type) -> Result<Type> {
+pub(super) fn or_null(ty: Type) -> Result<Type> {
     if !ty.is_nullable() && (!ty.can_be_nullable() || matches!(ty, Type::LowCardinality(_))) {
         return Err(Error::new(
             Code::IllegalTypeOfArgument,
@@ -322,6 +322,14 @@ pub(super) fn check_types(columns: &[ColumnDef]) -> Result<()> {
     let Some(c) = columns.iter().find(has_none) else { return Ok(()) };
     let text = format!("Data type {} of column '{}' cannot be used in tables", c.ty, c.name);
     Err(Error::new(Code::DataTypeCannotBeUsedInTables, text))
+}
+
+/// 44 for a name under which ClickHouse stores values of its own in the parts of a MergeTree.
+pub(super) fn check_reserved(columns: &[ColumnDef]) -> Result<()> {
+    const RESERVED: [&str; 3] = ["_block_number", "_block_offset", "_row_exists"];
+    let Some(c) = columns.iter().find(|c| !c.hidden && RESERVED.contains(&&*c.name)) else { return Ok(()) };
+    let text = format!("The column name '{}' is reserved for a persistent virtual column of MergeTree engines", c.name);
+    Err(Error::new(Code::IllegalColumn, text))
 }
 
 /// What holds of those of a view too.

@@ -18,7 +18,7 @@ use crate::sql::rewrite::columns_read;
 use crate::sql::{ast, expression_of};
 use olly_types::catalog::{CatalogCommand, SHARED_DATABASE, SHARED_TABLES};
 use olly_types::port::{CatalogView, Proposer};
-use olly_types::schema::{ColumnDef, ConstraintDef, DefaultKind, TableRef, TableSchema, ViewDef};
+use olly_types::schema::{ColumnDef, ConstraintDef, DefaultKind, Engine, TableRef, TableSchema, ViewDef};
 use olly_types::{Code, ColumnId, Error, Result, TableId, Type};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -265,6 +265,7 @@ pub(super) fn definition(
         let folds = made_by.engine.folding().is_some();
         refuse(folds && shared, &format!("engine {} of a table that OTLP fills", made_by.engine.name()))?;
         refuse(folds && c.temporary, &format!("engine {} of a temporary table", made_by.engine.name()))?;
+        columns::check_reserved(&columns)?;
         merge_tree(env, c, &mut schema, &mut columns)?;
         super::fold::complete(&mut schema, &made_by.own, &mut columns)?;
     } else {
@@ -272,7 +273,7 @@ pub(super) fn definition(
         let s = &c.storage;
         let keys = [&s.order_by, &s.primary_key, &s.partition_by, &s.sample_by].iter().any(|k| k.is_some());
         let unfit = |what: &str| Err(Error::new(Code::BadArguments, format!("Engine {name} doesn't support {what}")));
-        if keys || elements.is_some_and(|e| e.primary_key.is_some()) {
+        if keys || elements.is_some_and(|e| e.primary_key.is_some() || e.columns.iter().any(|c| c.primary_key)) {
             return unfit("PARTITION_BY, PRIMARY_KEY, ORDER_BY or SAMPLE_BY clauses");
         }
         if !s.ttl.is_empty() {
@@ -280,6 +281,9 @@ pub(super) fn definition(
         }
         if elements.is_some_and(|e| !e.indexes.is_empty() || !e.projections.is_empty()) {
             return unfit("skipping indices or projections");
+        }
+        if made_by.engine == Engine::Join {
+            super::engine::join_keys(&made_by.own, &columns)?;
         }
         schema.settings = super::engine::own_settings(made_by.engine, &s.settings)?;
     }
@@ -331,6 +335,9 @@ fn merge_tree(
 ) -> Result<()> {
     let elements = c.elements.as_ref();
     schema.settings = settings(&c.storage.settings)?;
+    let lenient = schema.is_on("allow_suspicious_indices").then(|| env.with_suspicious_indices().map(Arc::new));
+    let lenient = lenient.transpose()?;
+    let env = lenient.as_ref().unwrap_or(env);
     let nullable = schema.is_on("allow_nullable_key");
     let marked: Vec<ast::Expr> =
         elements.iter().flat_map(|e| &e.columns).filter(|c| c.primary_key).map(|c| name_expr(&c.name)).collect();
@@ -368,10 +375,10 @@ fn merge_tree(
         }
     }
     if let Some(e) = &c.storage.sample_by {
-        samples(env, e, primary.unwrap_or(order), columns)?;
+        samples(env, schema, e, primary.unwrap_or(order), columns)?;
     }
     schema.sampling_key_text = c.storage.sample_by.as_ref().map(format_expr).unwrap_or_default();
-    c.storage.ttl.iter().try_for_each(|e| super::ttl::declared(env, &e.expr))?;
+    super::ttl::all_declared(env, &c.storage.ttl)?;
     (schema.ttl, schema.ttl_text) = ttl(env, &c.storage.ttl, columns)?;
     schema.sort_key_text = key_text(order);
     schema.primary_key_text = primary.map_or_else(|| key_text(order), key_text);
@@ -390,13 +397,21 @@ fn merge_tree(
     Ok(())
 }
 
-/// A sampling key is a part of the primary key, and an unsigned number.
-pub(super) fn samples(env: &Arc<QueryEnv>, e: &ast::Expr, primary: &ast::Expr, columns: &[ColumnDef]) -> Result<()> {
-    if !parts(primary).iter().any(|p| bare(p) == bare(e)) {
+/// A sampling key is a part of the primary key, and an unsigned number, unless the table's settings say otherwise.
+pub(super) fn samples(
+    env: &Arc<QueryEnv>,
+    t: &TableSchema,
+    e: &ast::Expr,
+    primary: &ast::Expr,
+    columns: &[ColumnDef],
+) -> Result<()> {
+    let anywhere = t.is_on("compatibility_allow_sampling_expression_not_in_primary_key");
+    if !anywhere && !parts(primary).iter().any(|p| bare(p) == bare(e)) {
         return Err(Error::new(Code::BadArguments, "Sampling expression must be present in the primary key"));
     }
     let ty = crate::bind::Binder::new(env, None).standalone(e, &crate::bind::visible(columns))?.ty;
-    if !matches!(ty, Type::UInt8 | Type::UInt16 | Type::UInt32 | Type::UInt64) {
+    let any_type = matches!(t.setting("check_sample_column_is_correct"), Some("0" | "false"));
+    if !any_type && !matches!(ty, Type::UInt8 | Type::UInt16 | Type::UInt32 | Type::UInt64) {
         let text =
             format!("Invalid sampling column type in storage parameters: {ty}. Must be one unsigned integer type");
         return Err(Error::new(Code::IllegalTypeOfColumnForFilter, text));

@@ -4,7 +4,8 @@ use crate::engine::execute::with_binder;
 use crate::exec::QueryEnv;
 use crate::sql::ast;
 use crate::sql::display::format_expr;
-use olly_types::schema::{Engine, TableRef, ViewDef};
+use crate::sql::rewrite::columns_read;
+use olly_types::schema::{ColumnDef, Engine, TableRef, ViewDef};
 use olly_types::{Code, Error, Result, Value};
 use std::sync::Arc;
 
@@ -174,7 +175,8 @@ pub(super) fn storage(env: &Arc<QueryEnv>, e: Option<&ast::Engine>, temporary: b
             let text = format!("With extended storage definition syntax storage {name} requires no parameters");
             return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text));
         }
-        return Err(Error::unsupported(format!("arguments of engine {name}")));
+        let text = format!("Engine {name} doesn't support any arguments ({} given)", own.len());
+        return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text));
     }
     let own = if view.is_none() { own.to_vec() } else { Vec::new() };
     let arguments = (!args.is_empty()).then(|| args.iter().map(format_expr).collect::<Vec<_>>().join(", "));
@@ -191,7 +193,7 @@ fn distributed(env: &QueryEnv, args: &[ast::Expr]) -> Result<ViewDef> {
         }
         _ => None,
     };
-    let [_, database, table, ..] = args else {
+    let ([_, database, table, ..], ..=5) = (args, args.len()) else {
         let text = "Storage Distributed requires from 3 to 5 parameters: cluster, database, table and perhaps a sharding key and a policy";
         return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text));
     };
@@ -313,6 +315,13 @@ fn join_arguments(args: &[ast::Expr]) -> Result<()> {
         }
         None => Ok(()),
     }
+}
+
+/// 16 for a key among the arguments of a Join table that is none of its columns.
+pub(super) fn join_keys(args: &[ast::Expr], columns: &[ColumnDef]) -> Result<()> {
+    let is_missing = |key: &String| !columns.iter().any(|c| *c.name == **key);
+    let Some(key) = args.iter().skip(2).flat_map(columns_read).find(is_missing) else { return Ok(()) };
+    Err(Error::new(Code::NoSuchColumnInTable, format!("Key column ({key}) does not exist in table declaration.")))
 }
 
 /// Settings that tables of other engines have, each with its values.

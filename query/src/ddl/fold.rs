@@ -70,6 +70,10 @@ impl Arguments<'_> {
         let mut out: Vec<Arc<str>> = Vec::new();
         for part in super::keys::parts(e) {
             let name = name(part)?;
+            if out.contains(&name) {
+                let text = format!("Column {name} is listed multiple times in the list of columns to sum.");
+                return Err(Error::new(Code::BadArguments, text));
+            }
             if self.columns.iter().any(|c| crate::insert::nested_of(c) == Some(&name)) {
                 out.push(name);
                 continue;
@@ -77,6 +81,7 @@ impl Arguments<'_> {
             let missing = format!("Column {name} listed in columns to sum does not exist in table declaration.");
             let column = self.column(&name, &missing)?;
             for (what, key) in [("sorting", &schema.sort_key), ("partition", &schema.partition_key)] {
+                // Where a setting allows it, the column keeps its value.
                 if !may_be_keys && is_of_key(column, key, self.columns) {
                     let text = format!(
                         "Columns: {name} listed both in columns to sum and in {what} key. That is not allowed."
@@ -123,6 +128,10 @@ pub(super) fn complete(schema: &mut TableSchema, own: &[ast::Expr], columns: &mu
         (Folding::VersionedCollapsing, [sign, version]) => {
             fold.sign = Some(args.of_type(sign, "Sign", &Type::Int8)?);
             let version = args.version(version)?;
+            if fold.sign.as_ref() == Some(&version) {
+                let text = format!("The version and sign column cannot be the same column ({version}).");
+                return Err(Error::new(Code::BadArguments, text));
+            }
             // Rows of one version are equal rows.
             if let Some(id) = columns.iter().find(|c| c.name == version).map(|c| c.id)
                 && !schema.sort_key.contains(&id)

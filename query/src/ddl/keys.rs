@@ -5,6 +5,7 @@ use crate::exec::QueryEnv;
 use crate::expr::ExprKind;
 use crate::sql::ast;
 use crate::sql::display::format_expr;
+use crate::sql::rewrite::columns_read;
 use crate::sql::walk::for_each_child;
 use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, Type};
@@ -50,6 +51,18 @@ pub(super) fn once(env: &QueryEnv, key: &ast::Expr) -> Result<()> {
         return Err(Error::new(Code::BadArguments, text));
     }
     Ok(())
+}
+
+/// 36 where one of the columns that an ALTER has `added` is in the sorting key, and has a default when the statement ends: rows from
+/// before would not be equal in it.
+pub(super) fn without_defaults(t: &TableSchema, added: &[String]) -> Result<()> {
+    let read = columns_read(&super::function::stored_key(&t.order_by_clause)?);
+    let has_default = |name: &str| t.column_named(name).is_some_and(|c| c.default.is_some());
+    let Some(name) = added.iter().find(|name| read.contains(name) && has_default(name)) else { return Ok(()) };
+    let text = format!(
+        "Newly added column {name} has a default expression, so adding expressions that use it to the sorting key is forbidden"
+    );
+    Err(Error::new(Code::BadArguments, text))
 }
 
 /// Refuses an ALTER by which rows from before a column joined the key would be read with another value there, and be folded with rows

@@ -15,6 +15,7 @@ use crate::bind::table::find_table;
 use crate::engine::Mutation;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, run};
+use crate::insert::nested_of;
 use crate::sql::ast::{self, AlterCommand};
 use crate::sql::display::{format_alter_command, format_expr, quote_ident};
 use crate::sql::expression_of;
@@ -22,7 +23,7 @@ use olly_types::partition::Partitions;
 use olly_types::port::Settle;
 use olly_types::schema::{ColumnDef, DefaultKind, EarlierTtl, Engine, TableSchema};
 use olly_types::text::quote;
-use olly_types::{Code, ColumnId, Error, Result, Value};
+use olly_types::{Code, ColumnId, Error, Result, Type, Value};
 use std::sync::Arc;
 
 /// How often a mutation begins anew where its parts were dropped or merged meanwhile.
@@ -126,7 +127,7 @@ enum Action<'a> {
     /// The rows that satisfy the condition get these values, or go where there are none.
     Change(&'a ast::Expr, Vec<(ColumnId, &'a ast::Expr)>),
     Materialize(&'a ColumnDef),
-    Clear(&'a ColumnDef),
+    Clear(Vec<ColumnId>),
     Expire,
     StoreDefaults,
     Nothing,
@@ -146,7 +147,8 @@ impl<'a> Step<'a> {
             }
             ClearColumn { if_exists, column, partition } => {
                 let found = to_clear(table, *if_exists, &column.value)?;
-                (partition, found.map_or(Action::Nothing, |(_, column)| Action::Clear(column)))
+                let ids: Vec<ColumnId> = found.iter().map(|(_, column)| column.id).collect();
+                (partition, if ids.is_empty() { Action::Nothing } else { Action::Clear(ids) })
             }
             MaterializeTtl { .. } if ttl::all(table).is_empty() => {
                 let text = format!("Cannot MATERIALIZE TTL as there is no TTL set for table {}.", table.table_ref());
@@ -212,7 +214,7 @@ impl<'a> Step<'a> {
                 mutate(env, table, meant, of_whole_keys(table, filter)?.as_ref().unwrap_or(filter), values)
             }
             Action::Materialize(column) => materialize(env, table, meant, column),
-            Action::Clear(column) => clear(env, table, meant, column),
+            Action::Clear(ids) => clear(env, table, meant, ids),
             Action::Expire => expire(env, table, meant, &[]),
             Action::StoreDefaults => store_defaults(env, table, meant),
             Action::Nothing => Ok(()),
@@ -380,15 +382,35 @@ fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, col
     })
 }
 
-/// Gives a column its default in all rows of a partition.
-fn clear(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, column: &ColumnDef) -> Result<()> {
+/// Gives columns their defaults in all rows of a partition.
+fn clear(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, ids: &[ColumnId]) -> Result<()> {
     let all = expression_of("1")?;
     rewrite(env, table, meant, |b, now| {
-        let Some(column) = now.column(successor(table, now, column.id)?) else { return Ok(None) };
-        let of_type = || format!("defaultValueOfTypeName({})", quote(&column.ty.to_string()));
-        let value = expression_of(&column.default.clone().unwrap_or_else(of_type))?;
-        b.changed(now, &meant.values, &all, &[(column.id, &value)]).map(Some)
+        let ids = ids.iter().map(|id| successor(table, now, *id)).collect::<Result<Vec<_>>>()?;
+        let mut values = Vec::with_capacity(ids.len());
+        for column in ids.iter().filter_map(|id| now.column(*id)) {
+            values.push((column.id, expression_of(&cleared_value(now, column, &ids))?));
+        }
+        if values.is_empty() {
+            return Ok(None);
+        }
+        let values: Vec<(ColumnId, &ast::Expr)> = values.iter().map(|(id, value)| (*id, value)).collect();
+        b.changed(now, &meant.values, &all, &values).map(Some)
     })
+}
+
+/// What a column has once these are `cleared`. An array of a Nested is as long as those that stay.
+fn cleared_value(table: &TableSchema, column: &ColumnDef, cleared: &[ColumnId]) -> String {
+    if let Some(default) = &column.default {
+        return default.clone();
+    }
+    let of_type = |ty: &Type| format!("defaultValueOfTypeName({})", quote(&ty.to_string()));
+    let stays = |c: &&ColumnDef| !c.hidden && !cleared.contains(&c.id) && nested_of(c) == nested_of(column);
+    let other = nested_of(column).and_then(|_| table.stored_columns().find(stays));
+    let (Some(other), Type::Array(item)) = (other, &column.ty) else { return of_type(&column.ty) };
+    let mut name = String::new();
+    quote_ident(&mut name, &other.name);
+    format!("arrayWithConstant(length({name}), {})", of_type(item))
 }
 
 /// Takes the rows and values away whose time has passed: parts go only as a whole, once all their rows may, and values are only hidden.

@@ -1,7 +1,7 @@
 //! The settings that a MergeTree table may be given: all names of ClickHouse's (26.9).
 //!
-//! [`olly_types::schema::TableSchema::setting`] reads `index_granularity` (parts), `allow_nullable_key` (CREATE), the windows of
-//! deduplication (INSERT), `min_age_to_force_merge_seconds` (folding merges), `materialize_ttl_recalculate_only` (ALTER),
+//! [`olly_types::schema::TableSchema::setting`] reads `index_granularity` (parts), those that loosen the checks of keys (CREATE), the
+//! windows of deduplication (INSERT), `min_age_to_force_merge_seconds` (folding merges), `materialize_ttl_recalculate_only` (ALTER),
 //! and the limits that forbid merges in the background: `max_bytes_to_merge_at_max_space_in_pool`,
 //! `max_number_of_merges_with_ttl_in_pool`. The others decide how ClickHouse lays out, merges and throttles, are recorded, and change
 //! no answer; those that would are taken at their default only.
@@ -129,6 +129,7 @@ pub(super) fn settings(changes: &[ast::SettingChange]) -> Result<Vec<(String, St
         if known.type_name == "Bool" {
             value.make_ascii_lowercase();
         }
+        in_range(known, &value, matches!(s.value, ast::SettingValue::Literal(ast::Literal::String(_))))?;
         let number = ["Bool", "Float", "Int", "Milliseconds", "NonZeroUInt64", "Seconds", "UInt32", "UInt64"]
             .iter()
             .any(|t| known.type_name.starts_with(t) && known.type_name != "UInt64Auto");
@@ -161,6 +162,26 @@ pub(super) fn settings(changes: &[ast::SettingChange]) -> Result<Vec<(String, St
         out.push((s.name.clone(), value));
     }
     Ok(out)
+}
+
+/// Refuses a value that the setting's type does not have. ClickHouse reads one that is `quoted`, and converts another.
+fn in_range(setting: &TableSetting, value: &str, quoted: bool) -> Result<()> {
+    let size = crate::settings::size(value);
+    let code = match setting.type_name {
+        "Bool" if matches!(value, "0" | "1" | "false" | "true") => return Ok(()),
+        "Bool" if quoted => Code::CannotParseBool,
+        "Bool" => Code::CannotConvertType,
+        "NonZeroUInt64" if size == Some(0) => Code::BadArguments,
+        "NonZeroUInt64" | "UInt32" | "UInt64" if size.is_none() => match value.parse::<f64>() {
+            Ok(_) if quoted && value.starts_with('-') => Code::CannotParseNumber,
+            Ok(_) if quoted => Code::CannotParseInputAssertionFailed,
+            Ok(number) if !(0.0..1.8e19).contains(&number) => Code::CannotConvertType,
+            _ => return Ok(()),
+        },
+        "LightweightMutationProjectionMode" if !matches!(value, "drop" | "rebuild" | "throw") => Code::BadArguments,
+        _ => return Ok(()),
+    };
+    Err(Error::new(code, format!("Value '{value}' of setting {} is no {}", setting.name, setting.type_name)))
 }
 
 /// Gives a MergeTree table the `index_granularity` that ClickHouse writes out, where it has none.

@@ -68,6 +68,17 @@ pub(super) fn declared(env: &QueryEnv, time: &ast::Expr) -> Result<()> {
     })
 }
 
+/// The same for the elements of a table's TTL, with their codecs.
+pub(super) fn all_declared(env: &QueryEnv, elements: &[TtlElement]) -> Result<()> {
+    for e in elements {
+        declared(env, &e.expr)?;
+        if let TtlAction::Recompress(codecs) = &e.action {
+            super::codecs::codec_text(env, codecs, None)?;
+        }
+    }
+    Ok(())
+}
+
 /// What the clause TTL says, and its canonical text.
 pub(super) fn ttl(
     env: &Arc<QueryEnv>,
@@ -113,7 +124,7 @@ pub(super) fn ttl(
 
 /// `MODIFY TTL`
 pub(super) fn modify(env: &Arc<QueryEnv>, t: &mut TableSchema, elements: &[TtlElement]) -> Result<()> {
-    elements.iter().try_for_each(|e| declared(env, &e.expr))?;
+    all_declared(env, elements)?;
     let (next, text) = ttl(env, elements, &t.columns)?;
     if text != t.ttl_text && !env.settings.bool_or("materialize_ttl_after_modify", true)? {
         let since = ColumnId(t.next_column());

@@ -158,6 +158,12 @@ impl QueryEnv {
         env.settings.set("allow_suspicious_codecs", "1")?;
         Ok(env)
     }
+    /// The same query for a new table that has `allow_suspicious_indices` among its own settings.
+    pub fn with_suspicious_indices(&self) -> Result<QueryEnv> {
+        let mut env = self.again();
+        env.settings.set("allow_suspicious_indices", "1")?;
+        Ok(env)
+    }
     /// The same query without `allow_lossy_numeric_supertype`, for what must hold for sessions that have not set it.
     pub fn with_exact_supertypes(&self) -> Result<QueryEnv> {
         let mut env = self.again();

@@ -330,7 +330,6 @@ CREATE TABLE x1_13 (a Int8) ENGINE = MergeTree ORDER BY a SETTINGS index_granula
 CREATE TABLE x1_14 (a Int8) ENGINE = MergeTree(1, 2, 3, 4, 5) ORDER BY a;
 CREATE TABLE x1_15 (a Int8) ENGINE = Memory ORDER BY a;
 CREATE TABLE x1_16 (a Int8) ENGINE = Memory PARTITION BY a;
--- code: 48
 CREATE TABLE x1_17 (a Int8) ENGINE = Memory(1);
 CREATE TABLE x1_18 (a String) ENGINE = SummingMergeTree(a) ORDER BY a;
 CREATE TABLE x1_19 (a String) ENGINE = SummingMergeTree(nope) ORDER BY a;
