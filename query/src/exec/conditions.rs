@@ -89,7 +89,7 @@ pub(super) fn guarded(predicate: &Arc<dyn PhysicalExpr>, schema: &SchemaRef) -> 
     Ok(all)
 }
 
-fn ours(e: &Arc<dyn PhysicalExpr>) -> Option<&ExprUdf> {
+pub(super) fn ours(e: &Arc<dyn PhysicalExpr>) -> Option<&ExprUdf> {
     let call = e.downcast_ref::<ScalarFunctionExpr>()?;
     call.fun().inner().downcast_ref::<ExprUdf>()
 }

@@ -10,9 +10,11 @@
 
 use super::QueryEnv;
 use super::begun::{BYTES, Batches, Begun, row_bytes, rows_within};
+use super::guard::over;
 use super::held::{changed, shortened, with_own_elements};
 use super::node::{Env, over_one_input};
 use super::own::owned;
+use super::project::ProjectExec;
 use super::recoded::without_dictionaries;
 use super::threshold::{Threshold, over_scan};
 use super::wide_sort::WideSortExec;
@@ -72,8 +74,52 @@ pub(super) fn first_rows(sort: &SortExec, wanted: usize, env: &Arc<QueryEnv>) ->
     let told = if counts_all { None } else { over_scan(input, places[0], wanted, &threshold)? };
     let own =
         Arc::new(Wanted { order: order.clone(), places, ordered, rows: wanted, threshold, env: Env(Arc::clone(env)) });
-    let input = told.unwrap_or_else(|| Arc::clone(input));
+    let input = match told {
+        Some(told) => told,
+        None => keys_ahead(input, &own)?.unwrap_or_else(|| Arc::clone(input)),
+    };
     Ok(Arc::new(FirstRowsExec { input, wanted: own, properties: Arc::clone(sort.properties()) }))
+}
+
+/// The input of a sort, where that computes its keys and other values: these only for the rows that stand before the threshold, as
+/// they are where a scan is told it.
+fn keys_ahead(input: &Operator, wanted: &Wanted) -> DfResult<Option<Operator>> {
+    // All rows go on being counted for the statement's LIMIT.
+    let count = (input.name() == "CountExec").then_some(input);
+    let below = count.and_then(|count| count.children().pop()).unwrap_or(input);
+    let Some(projection) = below.downcast_ref::<ProjectExec>() else { return Ok(None) };
+    projection.in_two(&wanted.places, |keys, places| {
+        let input = match count {
+            Some(count) => over(Arc::clone(count), 0, |_| keys)?,
+            None => keys,
+        };
+        let within: Operator = Arc::new(WithinExec { input, wanted: Arc::new(Wanted { places, ..wanted.clone() }) });
+        Ok(within)
+    })
+}
+
+/// Leaves out the rows behind the threshold of a sort further up.
+#[derive(Debug)]
+struct WithinExec {
+    input: Operator,
+    wanted: Arc<Wanted>,
+}
+
+impl DisplayAs for WithinExec {
+    fn fmt_as(&self, _: DisplayFormatType, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "Rows that may be among the first {}", self.wanted.rows)
+    }
+}
+
+impl ExecutionPlan for WithinExec {
+    over_one_input!("WithinExec", |own, input| WithinExec { input, wanted: Arc::clone(&own.wanted) });
+    fn properties(&self) -> &Arc<PlanProperties> {
+        self.input.properties()
+    }
+    fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
+        let rows = within_threshold(self.input.execute(partition, context)?, Arc::clone(&self.wanted));
+        Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), rows)))
+    }
 }
 
 /// The first rows of each partition, by a sort of them all.
@@ -89,7 +135,7 @@ struct FirstRowsExec {
 }
 
 /// What all partitions have in common.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Wanted {
     order: LexOrdering,
     /// Of the keys among the columns.

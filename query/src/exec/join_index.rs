@@ -1,22 +1,57 @@
 //! The rows of a join's kept side by their keys, in the order in which partners are looked for among them. Nothing is allocated for a
 //! single key.
+//!
+//! A large table is in no cache, and to wait for it key after key is most of what a join takes. So the table is our own, and the
+//! slots of a whole batch are read ahead, which the processor does many at a time.
 
-use arrow::row::{RowConverter, Rows};
-use hashbrown::hash_table::Entry;
-use hashbrown::{DefaultHashBuilder, HashTable};
-use std::hash::BuildHasher;
+use arrow::array::{Array, ArrayRef, AsArray};
+use arrow::datatypes::{self as at, DataType};
+use arrow::error::ArrowError;
+use arrow::row::{RowConverter, Rows, SortField};
+use hashbrown::DefaultHashBuilder;
+use std::hash::{BuildHasher, Hash};
 use std::ops::Range;
 
 /// A kept row, by its place among all.
 pub(super) type Row = u32;
 
+/// The keys of a batch, as one [`Index`] compares them.
+pub(super) struct Hashed {
+    values: Values,
+    hashes: Vec<u32>,
+}
+
+enum Values {
+    /// Of one column of integers.
+    Integers(Vec<u64>),
+    Bytes(Rows),
+}
+
+/// A key's number with its hash, so that the table grows without a look at the keys.
+#[derive(Clone, Copy)]
+struct Slot {
+    hash: u32,
+    number: u32,
+}
+
+impl Slot {
+    const FREE: Slot = Slot { hash: u32::MAX, number: u32::MAX };
+
+    fn is_free(self) -> bool {
+        self.number == Slot::FREE.number
+    }
+}
+
 /// Keys have numbers, in the order in which they came.
 pub(super) struct Index {
-    pub converter: RowConverter,
+    types: Vec<DataType>,
+    converter: RowConverter,
     hasher: DefaultHashBuilder,
-    /// Each number with its key's hash, so that the table grows without a look at the keys.
-    numbers: HashTable<(u32, u32)>,
-    keys: Rows,
+    /// A power of two of them, at least a third free. A key has the first from [`Index::home`] on that was free.
+    slots: Vec<Slot>,
+    /// The keys by their numbers are in one of the two, as they are in [`Values`].
+    integers: Vec<u64>,
+    bytes: Rows,
     rows: Vec<Row>,
     /// While rows come: the key of each.
     of_rows: Vec<u32>,
@@ -25,39 +60,119 @@ pub(super) struct Index {
 }
 
 impl Index {
-    pub(super) fn new(converter: RowConverter) -> Index {
-        let (keys, hasher, numbers) = (converter.empty_rows(0, 0), DefaultHashBuilder::default(), HashTable::new());
-        Index { converter, hasher, numbers, keys, rows: Vec::new(), of_rows: Vec::new(), starts: Vec::new() }
+    /// `types`: of the columns of a key.
+    pub(super) fn new(types: Vec<DataType>) -> Result<Index, ArrowError> {
+        let converter = RowConverter::new(types.iter().cloned().map(SortField::new).collect())?;
+        Ok(Index {
+            types,
+            bytes: converter.empty_rows(0, 0),
+            converter,
+            hasher: DefaultHashBuilder::default(),
+            slots: vec![Slot::FREE; 8],
+            integers: Vec::new(),
+            rows: Vec::new(),
+            of_rows: Vec::new(),
+            starts: Vec::new(),
+        })
     }
 
-    /// Notes a row, unless only the first of a key is wanted and it is not that.
-    pub(super) fn add(&mut self, key: arrow::row::Row<'_>, row: Row, first_only: bool) -> bool {
-        let (hash, keys) = (self.hasher.hash_one(key.data()) as u32, &mut self.keys);
-        let is_it = |(n, own): &(u32, u32)| *own == hash && keys.row(*n as usize) == key;
-        let number = match self.numbers.entry(spread(hash), is_it, |(_, own)| spread(*own)) {
-            Entry::Occupied(_) if first_only => return false,
-            Entry::Occupied(known) => known.get().0,
-            Entry::Vacant(place) => {
-                let number = place.insert((keys.num_rows() as u32, hash)).get().0;
-                keys.push(key);
-                number
+    /// The keys of rows that are about to be added or sought.
+    pub(super) fn hashed(&self, columns: &[ArrayRef]) -> Result<Hashed, ArrowError> {
+        let numbers = match (columns, self.types.as_slice()) {
+            ([column], [ty]) if column.data_type() == ty => integers(column),
+            _ => None,
+        };
+        let (hashes, values): (Vec<u32>, Values) = match numbers {
+            Some(numbers) => (numbers.iter().map(|key| self.hash(*key)).collect(), Values::Integers(numbers)),
+            None => {
+                let rows = self.converter.convert_columns(columns)?;
+                (rows.iter().map(|key| self.hash(key.data())).collect(), Values::Bytes(rows))
             }
         };
+        std::hint::black_box(hashes.iter().fold(0, |all, hash| all ^ self.slots[self.home(*hash)].number));
+        Ok(Hashed { values, hashes })
+    }
+
+    fn hash(&self, key: impl Hash) -> u32 {
+        // Mixed once more, by the golden ratio: with some seeds numbers that follow each other would crowd in few places.
+        let hash = self.hasher.hash_one(key);
+        ((hash ^ (hash >> 32)).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32) as u32
+    }
+
+    /// By the highest bits, so that a table that grows is filled from its start to its end.
+    fn home(&self, hash: u32) -> usize {
+        ((u128::from(hash) * self.slots.len() as u128) >> 32) as usize
+    }
+
+    /// The place of the slot with this hash whose number `is_it`, or else of the free one that it would get.
+    #[inline]
+    fn place(&self, hash: u32, is_it: impl Fn(usize) -> bool) -> usize {
+        let mut place = self.home(hash);
+        loop {
+            let slot = self.slots[place];
+            if slot.is_free() || (slot.hash == hash && is_it(slot.number as usize)) {
+                return place;
+            }
+            place = (place + 1) & (self.slots.len() - 1);
+        }
+    }
+
+    #[inline]
+    fn place_of(&self, keys: &Hashed, i: usize) -> usize {
+        match &keys.values {
+            Values::Integers(own) => self.place(keys.hashes[i], |number| self.integers[number] == own[i]),
+            Values::Bytes(own) => self.place(keys.hashes[i], |number| self.bytes.row(number) == own.row(i)),
+        }
+    }
+
+    /// How many keys there are.
+    fn count(&self) -> usize {
+        self.integers.len() + self.bytes.num_rows()
+    }
+
+    /// Notes a row with key `i`, unless only the first of a key is wanted and it is not that.
+    #[inline]
+    pub(super) fn add(&mut self, keys: &Hashed, i: usize, row: Row, first_only: bool) -> bool {
+        let place = self.place_of(keys, i);
+        let mut slot = self.slots[place];
+        if slot.is_free() {
+            slot = Slot { hash: keys.hashes[i], number: self.count() as u32 };
+            self.slots[place] = slot;
+            match &keys.values {
+                Values::Integers(own) => self.integers.push(own[i]),
+                Values::Bytes(own) => self.bytes.push(own.row(i)),
+            }
+            if 3 * self.count() > 2 * self.slots.len() {
+                self.grow();
+            }
+        } else if first_only {
+            return false;
+        }
         self.rows.push(row);
-        self.of_rows.push(number);
+        self.of_rows.push(slot.number);
         true
+    }
+
+    #[cold]
+    fn grow(&mut self) {
+        let more = vec![Slot::FREE; 2 * self.slots.len()];
+        for slot in std::mem::replace(&mut self.slots, more).into_iter().filter(|slot| !slot.is_free()) {
+            let place = self.place(slot.hash, |_| false);
+            self.slots[place] = slot;
+        }
     }
 
     /// What it takes, at the time of [`Index::close`].
     pub(super) fn bytes(&self) -> u64 {
         let of_rows = self.rows.capacity() * (size_of::<Row>() + size_of::<u32>()) + size_of_val(&self.rows[..]);
-        (self.keys.size() + self.numbers.allocation_size() + self.numbers.len() * size_of::<u32>() + of_rows) as u64
+        let keys = self.bytes.size() + self.integers.capacity() * size_of::<u64>();
+        (keys + size_of_val(&self.slots[..]) + self.count() * size_of::<u32>() + of_rows) as u64
     }
 
     /// Sorts the rows by their keys, by counting.
     pub(super) fn close(&mut self) {
         let of_rows = std::mem::take(&mut self.of_rows);
-        self.starts = vec![0; self.numbers.len() + 1];
+        self.starts = vec![0; self.count() + 1];
         of_rows.iter().for_each(|key| self.starts[*key as usize] += 1);
         let mut end = 0;
         for count in &mut self.starts {
@@ -78,11 +193,14 @@ impl Index {
         self.starts.windows(2).filter_map(move |ends| rest.split_off_mut(..(ends[1] - ends[0]) as usize))
     }
 
-    /// Where the rows of a key are.
-    pub(super) fn places_of(&self, key: arrow::row::Row<'_>) -> Range<usize> {
-        let hash = self.hasher.hash_one(key.data()) as u32;
-        let found = self.numbers.find(spread(hash), |(n, own)| *own == hash && self.keys.row(*n as usize) == key);
-        found.map_or(0..0, |(n, _)| self.starts[*n as usize] as usize..self.starts[*n as usize + 1] as usize)
+    /// Where the rows of key `i` are.
+    #[inline]
+    pub(super) fn places_of(&self, keys: &Hashed, i: usize) -> Range<usize> {
+        let slot = self.slots[self.place_of(keys, i)];
+        if slot.is_free() {
+            return 0..0;
+        }
+        self.starts[slot.number as usize] as usize..self.starts[slot.number as usize + 1] as usize
     }
 
     pub(super) fn rows(&self, places: Range<usize>) -> &[Row] {
@@ -90,7 +208,44 @@ impl Index {
     }
 }
 
-/// The table takes a place from the low bits of a hash, and a tag from the highest.
-fn spread(hash: u32) -> u64 {
-    u64::from(hash) << 32 | u64::from(hash)
+/// The bits of a column's values, if these are integers.
+fn integers(column: &ArrayRef) -> Option<Vec<u64>> {
+    macro_rules! widened {
+        ($($t:ty),*) => {$(
+            if let Some(keys) = column.as_primitive_opt::<$t>() {
+                return Some(keys.values().iter().map(|key| *key as u64).collect());
+            }
+        )*};
+    }
+    widened!(at::UInt64Type, at::UInt32Type, at::UInt16Type, at::UInt8Type);
+    widened!(at::Int64Type, at::Int32Type, at::Int16Type, at::Int8Type);
+    None
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use arrow::array::{BinaryViewArray, Int32Array};
+    use std::sync::Arc;
+
+    #[test]
+    fn keys_with_one_hash_keep_their_own_rows_while_the_table_grows() {
+        let numbers: ArrayRef = Arc::new(Int32Array::from_iter_values(-50..50));
+        let texts: ArrayRef = Arc::new(BinaryViewArray::from_iter_values((0..100u8).map(|i| [i; 20])));
+        for column in [numbers, texts] {
+            let mut index = Index::new(vec![column.data_type().clone()]).unwrap();
+            let mut keys = index.hashed(&[column]).unwrap();
+            // That of the last slot, behind which comes the first.
+            keys.hashes.fill(u32::MAX);
+            for row in 0..180 {
+                assert!(index.add(&keys, row as usize % 90, row, false));
+            }
+            assert!(!index.add(&keys, 7, 180, true));
+            index.close();
+            for i in 0..100u32 {
+                let expected = if i < 90 { vec![i, i + 90] } else { Vec::new() };
+                assert_eq!(index.rows(index.places_of(&keys, i as usize)), expected);
+            }
+        }
+    }
 }

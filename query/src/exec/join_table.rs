@@ -5,7 +5,7 @@
 
 use super::QueryEnv;
 use super::held::shortened;
-use super::join_index::{Index, Row};
+use super::join_index::{Hashed, Index, Row};
 use super::join_sorted::Sorted;
 use super::own::owned;
 use crate::agg::combinator::truth;
@@ -15,9 +15,10 @@ use crate::func::Column;
 use crate::plan::udf::{ExprUdf, to_df};
 use crate::plan::{Inequality, Join, Pick};
 use arrow::array::{Array, ArrayRef, BooleanArray, RecordBatch, RecordBatchOptions, UInt32Array, new_null_array};
+use arrow::buffer::BooleanBuffer;
 use arrow::compute::filter_record_batch;
 use arrow::datatypes::SchemaRef;
-use arrow::row::{RowConverter, Rows, SortField};
+use arrow::row::Rows;
 use datafusion::common::Result as DfResult;
 use datafusion::physical_plan::SendableRecordBatchStream;
 use futures::StreamExt;
@@ -79,7 +80,7 @@ const NOBODY: Row = 0;
 
 /// The keys of a batch for one alternative.
 struct Keys {
-    rows: Rows,
+    hashed: Hashed,
     /// Which rows have all of them: NULL has no partner.
     complete: Vec<bool>,
     /// Of a batch of the left: what it compares.
@@ -138,10 +139,8 @@ impl Table {
         let mut pieces: Vec<_> = empty.columns().iter().map(|c| vec![new_null_array(c.data_type(), 1)]).collect();
         let mut table = Table { indexes: Vec::new(), columns: Vec::new(), rows: 1, held: env.memory.empty() };
         for lookup in &work.by {
-            let keys = lookup.on.iter().map(|places| SortField::new(empty.column(places[RIGHT]).data_type().clone()));
-            table
-                .indexes
-                .push((Index::new(RowConverter::new(keys.collect())?), Sorted::new(&lookup.compared, &empty)?));
+            let keys = lookup.on.iter().map(|places| empty.column(places[RIGHT]).data_type().clone());
+            table.indexes.push((Index::new(keys.collect())?, Sorted::new(&lookup.compared, &empty)?));
         }
         while let Some(batch) = right.next().await {
             env.cancel.check().map_err(to_df)?;
@@ -173,7 +172,7 @@ impl Table {
                 complete.iter_mut().zip(nulls.iter()).for_each(|(complete, valid)| *complete &= valid);
             }
             let sought = if side == LEFT { sorted.sought(batch)? } else { Vec::new() };
-            Ok(Keys { rows: index.converter.convert_columns(&keys)?, complete, sought })
+            Ok(Keys { hashed: index.hashed(&keys)?, complete, sought })
         };
         work.by.iter().zip(&self.indexes).map(of).collect()
     }
@@ -194,7 +193,7 @@ impl Table {
         for (i, keep) in keep.iter_mut().enumerate() {
             for ((keys, (index, _)), lookup) in keys.iter().zip(&mut self.indexes).zip(&work.by) {
                 let first_only = any_will_do && lookup.condition.is_none();
-                *keep |= keys.complete[i] && index.add(keys.rows.row(i), self.rows, first_only);
+                *keep |= keys.complete[i] && index.add(&keys.hashed, i, self.rows, first_only);
             }
             self.rows += Row::from(*keep);
         }
@@ -210,7 +209,7 @@ impl Table {
     /// The kept rows among which row `i` of the left has its partners by an alternative.
     fn among(&self, keys: &[Keys], alternative: usize, i: usize) -> &[Row] {
         let (keys, (index, sorted)) = (&keys[alternative], &self.indexes[alternative]);
-        if keys.complete[i] { sorted.among(index, index.places_of(keys.rows.row(i)), &keys.sought, i) } else { &[] }
+        if keys.complete[i] { sorted.among(index, index.places_of(&keys.hashed, i), &keys.sought, i) } else { &[] }
     }
 
     /// Values of column `i` of kept rows.
@@ -282,7 +281,8 @@ impl Joining {
             Join::Anti => *row == NOBODY,
             kind => kind.keeps_left() || *row != NOBODY,
         };
-        let batch = filter_record_batch(batch, &found.iter().map(|row| Some(stays(row))).collect())?;
+        let staying = BooleanBuffer::collect_bool(found.len(), |i| stays(&found[i]));
+        let batch = filter_record_batch(batch, &BooleanArray::new(staying, None))?;
         found.retain(stays);
         self.beside(batch.columns().to_vec(), &found.into(), self.env.memory.empty())
     }

@@ -5,6 +5,7 @@
 //! of the query's memory.
 
 use super::QueryEnv;
+use super::conditions::ours;
 use super::guard::{Portion, compacted, parted};
 use super::held::held_bytes;
 use super::node::{Env, over_one_input, plain_properties};
@@ -14,6 +15,7 @@ use crate::plan::udf::{from_df, to_df};
 use arrow::array::{ArrayRef, RecordBatch, RecordBatchOptions};
 use arrow::datatypes::{Schema, SchemaRef};
 use datafusion::common::Result as DfResult;
+use datafusion::common::tree_node::TreeNode;
 use datafusion::execution::TaskContext;
 use datafusion::physical_expr::PhysicalExpr;
 use datafusion::physical_expr::expressions::Column;
@@ -63,6 +65,38 @@ impl ProjectExec {
         let schema = Schema::new(values.iter().map(field).collect::<DfResult<Vec<_>>>()?);
         let properties = plain_properties(Arc::new(schema), &input);
         Ok(ProjectExec::with(values.into_iter().map(|(_, e)| e).collect(), input, properties, env))
+    }
+
+    /// The same in two steps, of which the first makes the columns at the places `early` and the second all others. `between` is given
+    /// the first, with the places of these columns in it, and may leave out rows. None where a step would make nothing, or where a value
+    /// depends on more than its row.
+    pub(super) fn in_two(
+        &self,
+        early: &[usize],
+        between: impl FnOnce(Arc<dyn ExecutionPlan>, Vec<usize>) -> DfResult<Arc<dyn ExecutionPlan>>,
+    ) -> DfResult<Option<Arc<dyn ExecutionPlan>>> {
+        let is_early = |place: &usize| early.contains(place);
+        if !self.made.iter().any(is_early) || self.made.iter().all(is_early) {
+            return Ok(None);
+        }
+        for e in self.exprs.iter() {
+            if e.exists(|e| Ok(ours(e).is_some_and(|udf| !udf.expr.deterministic())))? {
+                return Ok(None);
+            }
+        }
+        let (below, schema) = (self.input.schema(), self.schema());
+        let column = |name: &str, place: usize| -> Arc<dyn PhysicalExpr> { Arc::new(Column::new(name, place)) };
+        // The columns of the input keep their places, by which the second step's expressions know them.
+        let names = below.fields().iter().map(|field| field.name().as_str());
+        let mut first: Vec<_> = names.enumerate().map(|(place, name)| (name, column(name, place))).collect();
+        let (mut second, places) = (self.exprs.to_vec(), (first.len()..first.len() + early.len()).collect());
+        for place in early {
+            let name = schema.field(*place).name().as_str();
+            second[*place] = column(name, first.len());
+            first.push((name, Arc::clone(&self.exprs[*place])));
+        }
+        let input = between(Arc::new(ProjectExec::new(first, Arc::clone(&self.input), &self.env.0)?), places)?;
+        Ok(Some(Arc::new(ProjectExec::with(second.into(), input, Arc::clone(&self.properties), &self.env.0))))
     }
 
     fn with(
