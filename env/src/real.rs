@@ -34,10 +34,15 @@ impl RealDisk {
         let error = |e| DiskError::from_io("create_dir", &root.display().to_string(), &e);
         let missing = root.ancestors().take_while(|folder| !folder.as_os_str().is_empty() && !folder.exists()).count();
         fs::create_dir_all(root).map_err(error)?;
-        for above in root.ancestors().skip(1).take(missing) {
-            // One that may be written and not read cannot be synced.
-            if let Ok(above) = fs::File::open(Path::new(".").join(above)) {
-                above.sync_all().map_err(error)?;
+        // Also those that were there: an earlier run may have ended between the two steps.
+        for (level, above) in root.ancestors().skip(1).enumerate() {
+            // One that may be written and not read cannot be synced. An error counts only where something was made:
+            // the others may be on a file system that knows no sync.
+            if let Ok(above) = fs::File::open(Path::new(".").join(above))
+                && let Err(e) = above.sync_all()
+                && level < missing
+            {
+                return Err(error(e));
             }
         }
         Ok(RealDisk { root: root.to_path_buf() })

@@ -255,7 +255,7 @@ impl Engine {
 
     /// Takes a snapshot that covers `through`, if the present one does not, and purges up to it. False: it is left to the next
     /// round.
-    async fn snapshot_through(&self, group: &Arc<Group>, through: Option<u64>) -> Result<bool> {
+    pub(crate) async fn snapshot_through(&self, group: &Arc<Group>, through: Option<u64>) -> Result<bool> {
         let Some(through) = through else { return Ok(true) };
         let covered = |at: Option<u64>| at.is_some_and(|at| at >= through);
         let mut metrics = group.raft.metrics();

@@ -13,6 +13,7 @@ from multiprocessing import get_context
 import pytest
 
 from lib import statements
+from lib.holds import held_file
 from lib.lives import Life
 from lib.peer import Peer, PeerError
 from lib.server import ROOT, QueryError
@@ -178,16 +179,29 @@ def test_a_value_that_has_no_other_type_is_told_with_its_column(ask, text, code,
 def test_a_query_sees_one_load_of_a_dictionary(ask, server):
     ask("CREATE TABLE given ENGINE = Memory AS SELECT toUInt64(1) AS k, 'old' AS v")
     ask("CREATE DICTIONARY d (k UInt64, v String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 'given')) LAYOUT(HASHED()) LIFETIME(0)")
-    slow = "SELECT dictGet('d', 'v', 1), (SELECT sleep(1)), dictGet('d', 'v', toUInt64(1))"
-    with ThreadPoolExecutor(1) as pool:
-        done = pool.submit(server.query, slow, database=DATABASE, query_id="reloaded")
-        while not done.done() and server.query("SELECT count() FROM system.processes WHERE query_id = 'reloaded' AND elapsed > 0.2") == "0\n":
-            pass
-        for sql in ("ALTER TABLE given UPDATE v = 'new' WHERE 1", "SYSTEM RELOAD DICTIONARY d"):
-            server.query(sql, database=DATABASE)
-        first, _, second = done.result().split()
-    assert first == second
+    sql = "SELECT dictGet('d', 'v', 1), (SELECT k FROM file('between.csv', CSV, 'k UInt8')), dictGet('d', 'v', toUInt64(1))"
+    with ThreadPoolExecutor(1) as pool, held_file(server, "between.csv") as opened:
+        done = pool.submit(server.query, sql, database=DATABASE)
+        opened()
+        assert server.query("SELECT status FROM system.dictionaries WHERE database = currentDatabase()", database=DATABASE) == "LOADED\n"
+        for change in ("ALTER TABLE given UPDATE v = 'new' WHERE 1", "SYSTEM RELOAD DICTIONARY d"):
+            server.query(change, database=DATABASE)
+    assert done.result() == "old\t1\told\n"
     assert server.query("SELECT dictGet('d', 'v', 1)", database=DATABASE) == "new\n"
+
+
+@pytest.mark.parametrize("lossy", [0, 1], ids=["bound once", "bound twice"])
+def test_populate_reads_its_table_as_it_was_before_the_view(ask, server, lossy):
+    """A later look could find rows that the view has got by itself, and bring them twice."""
+    ask("CREATE TABLE given ENGINE = MergeTree ORDER BY k AS SELECT 1 AS k")
+    sql = "CREATE MATERIALIZED VIEW v ENGINE = Memory POPULATE AS SELECT k FROM given WHERE k >= (SELECT n FROM file('least.csv', CSV, 'n UInt8'))"
+    with ThreadPoolExecutor(1) as pool, held_file(server, "least.csv") as opened:
+        done = pool.submit(server.query, sql, database=DATABASE, allow_lossy_numeric_supertype=lossy)
+        opened()
+        server.query("INSERT INTO given VALUES (2)", database=DATABASE)
+    done.result()
+    server.query("INSERT INTO given VALUES (3)", database=DATABASE)
+    assert server.query("SELECT k FROM v ORDER BY k", database=DATABASE).split() == ["1", "3"]
 
 
 def test_drop_part_leaves_other_rows_that_are_in_memory(own):

@@ -12,6 +12,7 @@ import pytest
 
 from lib.load import Connection, Load, Request, make_table
 from lib.server import QueryError
+from lib.stored import held
 from lib.wait import until
 
 SIZE = "700m"
@@ -153,6 +154,7 @@ def test_a_mutation_whose_flush_has_no_room_is_refused_and_changes_nothing(own, 
     with pytest.raises(QueryError) as refused:
         server.query("DELETE FROM t WHERE k = 1")
     assert refused.value.code == 243
+    assert held(server, "memtable") == 1000
     filler.unlink()
     until(server.ready, 10, "readiness after space returned")
     assert server.query("SELECT count() FROM t") == "1000\n"

@@ -12,6 +12,7 @@ import time
 import pytest
 
 from lib.heavy import FILL, HEAVY, TABLE
+from lib.holds import hooked
 from lib.memory import Peak, resident
 from lib.server import QueryError, Server
 from lib.stored import of_groups
@@ -205,3 +206,14 @@ def test_spilled_files_keep_no_descriptors(own):
     rows = "SELECT number AS n, repeat('x', 100) AS s FROM numbers(600000) ORDER BY s, n DESC"
     sql = f"SELECT count(), max(n) FROM ({rows}) SETTINGS max_threads = 1, max_block_size = 1000, max_memory_usage = 1000000"
     assert server.query(sql) == "600000\t599999\n"
+
+
+def test_a_spill_without_a_descriptor_ends_its_query_alone(own, tmp_path):
+    """Not by a limit of the process, which would meet the log too."""
+    server = own(env=hooked(tmp_path, opens='if (strstr(path, "/tmp/spill/") && flags & O_CREAT) { errno = EMFILE; return -1; }')).start()
+    rows = "SELECT number AS n, repeat('x', 100) AS s FROM numbers(50000) ORDER BY s, n DESC"
+    sql = f"SELECT count(), max(n) FROM ({rows}) SETTINGS max_threads = 1, max_block_size = 1000"
+    with pytest.raises(QueryError, match="ulimit -n") as refused:
+        server.query(f"{sql}, max_memory_usage = 1000000")
+    assert refused.value.code == 76
+    assert server.query(sql) == "50000\t49999\n"

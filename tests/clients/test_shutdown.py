@@ -10,6 +10,7 @@ import time
 
 import pytest
 
+from lib.holds import hooked
 from lib.load import Load, make_table
 from lib.wait import ENDLESS, running, until
 
@@ -133,6 +134,23 @@ def test_a_signal_while_it_starts(own):
     server.start()
     load.settle()
     load.check()
+
+
+def test_a_signal_while_it_starts_waits_for_no_job(own, tmp_path):
+    """The first job of a new node, which has seven more tables to make, gives the signal and never ends."""
+    stuck = 'if (strncmp(thread, "flush", 5) == 0) { kill(getpid(), SIGTERM); for (;;) pause(); }'
+    done = subprocess.run(own().command(), env={**os.environ, **hooked(tmp_path, syncs=stuck)}, capture_output=True, timeout=LIMIT)
+    assert done.returncode == 0, done
+    assert own().start().query("SELECT count() FROM otel_metrics_summary") == "0\n"
+
+
+@pytest.mark.parametrize("made", [False, True], ids=["new", "left by a start that was killed"])
+def test_the_data_folder_is_durable_in_those_above(own, tmp_path, made):
+    data = tmp_path.resolve() / "a" / "b" / "data"
+    if made:
+        data.mkdir(parents=True)
+    server = own(data=data, env=hooked(tmp_path, syncs='dprintf(2, "synced %s\\n", path);')).start()
+    assert {f"synced {above}\n" for above in data.parents[:3]} <= set(server.log)
 
 
 def test_the_first_io_error_ends_the_process(own, capsys):

@@ -3,6 +3,7 @@
 mod cluster;
 mod crash;
 mod damage;
+mod driver;
 mod golden;
 mod install;
 mod lanes;

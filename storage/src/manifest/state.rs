@@ -91,7 +91,8 @@ pub(crate) struct State {
     pub memberships: Vec<(LogPosition, Arc<[u8]>)>,
     /// Entries below this are not needed any more.
     pub through: u64,
-    /// Merges to be done, by the index of their command. (One that is done is also void: its parts are gone.)
+    /// Merges to be done, by the index of their command. (One that is done is also void: its parts are gone.) An entry without
+    /// parts is no merge: it keeps the schema version of another job, which a newer version has overtaken.
     pub merges: BTreeMap<u64, MergeEntry>,
     /// Entries whose moves from table to table are to be done.
     pub accepted: BTreeSet<u64>,
@@ -435,7 +436,11 @@ impl State {
                 self.accepted.insert(index);
             }
             Op::IdsThrough(n) => self.ids_through = n,
-            Op::Through(n) => self.through = n,
+            Op::Through(n) => {
+                self.through = n;
+                // A job's version is of use only while the log has its command.
+                self.merges.retain(|index, m| *index >= n || !m.parts.is_empty());
+            }
             Op::Position(p) => {
                 let offset = self.positions.entry((p.source, p.partition)).or_default();
                 *offset = (*offset).max(p.offset);

@@ -43,6 +43,7 @@ impl Shard {
                     let table = inner.tables.entry(schema.id).or_insert_with(Table::empty);
                     table.schemas.push(Arc::clone(schema));
                     table.schemas.sort_by_key(|s| s.version);
+                    inner.note_versions(schema.id);
                     inner.pending.push(Pending::from(Op::Schema(Arc::clone(schema))));
                     self.persist_later(&mut inner, index, entry);
                     out.queued = true;
@@ -72,9 +73,9 @@ impl Shard {
                 out.queued = freeze(&mut inner, *table, index, entry.proposed_at.0);
             }
             Command::Merge { table, parts } => {
-                if let Some(schema) = inner.tables.get(table).filter(|t| t.dropped.is_none()).and_then(|t| t.schema()) {
+                if let Some(schema) = inner.schema_at(*table, index) {
                     let (time, version) = (entry.proposed_at.0, schema.version);
-                    let kind = JobKind::Merge { schema: Arc::clone(schema), parts: parts.clone() };
+                    let kind = JobKind::Merge { schema, parts: parts.clone() };
                     let merge = MergeEntry { table: *table, index, time, version, parts: parts.clone() };
                     inner.pending.push(Pending::from(Op::Merge(merge)));
                     inner.queue(index, time, *table, kind);
@@ -89,8 +90,8 @@ impl Shard {
                 }
             }
             Command::SetAside { table, parts, aside } => {
-                if let Some(schema) = inner.tables.get(table).filter(|t| t.dropped.is_none()).and_then(|t| t.schema()) {
-                    let kind = JobKind::SetAside { schema: Arc::clone(schema), parts: parts.clone(), aside: *aside };
+                if let Some(schema) = inner.schema_at(*table, index) {
+                    let kind = JobKind::SetAside { schema, parts: parts.clone(), aside: *aside };
                     inner.queue(index, entry.proposed_at.0, *table, kind);
                     out.queued = true;
                 }
@@ -165,7 +166,7 @@ impl Shard {
         let (parts, taken): (Vec<PartId>, Vec<RowSet>) = rewrite.taken.iter().cloned().unzip();
         let live = inner.tables.get(&rewrite.table).filter(|t| t.dropped.is_none());
         let done = live.is_some_and(|t| index < t.staged.max(t.truncated));
-        let Some(schema) = live.and_then(Table::schema).cloned() else { return false };
+        let Some(schema) = inner.schema_at(rewrite.table, index) else { return false };
         let some = match rewrite.staging {
             Staging::None => !parts.is_empty(),
             Staging::Under(_) => !done,
@@ -252,8 +253,8 @@ fn clear(inner: &mut Inner, table: TableId, index: u64) -> bool {
 
 /// Closes the memtable for a flush.
 fn freeze(inner: &mut Inner, table: TableId, index: u64, time: i64) -> bool {
-    let Some(t) = inner.tables.get_mut(&table).filter(|t| t.dropped.is_none()) else { return false };
-    let Some(schema) = t.schema().cloned() else { return false };
+    let Some(schema) = inner.schema_at(table, index) else { return false };
+    let Some(t) = inner.tables.get_mut(&table) else { return false };
     if t.active.batches.is_empty() {
         return false;
     }

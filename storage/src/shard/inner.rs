@@ -4,7 +4,7 @@ use super::dedup::Dedup;
 use super::types::{Lane, LogPosition};
 use crate::build::merge;
 use crate::error::{Error, Result};
-use crate::manifest::{Op, PartEntry, State};
+use crate::manifest::{MergeEntry, Op, PartEntry, State};
 use crate::memtable::{MemBatch, Memtable};
 use crate::part::reader::PartReader;
 use olly_types::command::{Aside, Staging};
@@ -240,12 +240,12 @@ pub(crate) struct Inner {
     pub poisoned: Option<String>,
     /// The last flush, drop or edit that found the disk full.
     pub full: Option<String>,
-    /// The last job that found no memory.
-    pub starved: Option<String>,
     /// Tables whose parts must stay, and how many ask for it: no merge and no drop of them is begun.
     pub settled: BTreeMap<TableId, u32>,
     /// Entries whose moves from table to table are to be done.
     pub accepted: BTreeSet<u64>,
+    /// The schema versions that the jobs of some entries had before the start. The manifest may know newer ones.
+    pub versions: BTreeMap<u64, SchemaVersion>,
     /// Flushes and merges done since the shard was opened.
     pub flushes: u64,
     pub merges: u64,
@@ -308,6 +308,7 @@ impl Inner {
             inner.tables.insert(*id, table);
         }
         // Later ones come again with the log.
+        inner.versions = state.merges.range(state.through..).map(|(index, m)| (*index, m.version)).collect();
         for m in state.merges.range(..state.through).map(|(_, m)| m) {
             let schema = inner.tables.get(&m.table).and_then(|t| t.version(m.version)).cloned();
             if let Some(schema) = schema {
@@ -320,6 +321,26 @@ impl Inner {
         let last = inner.applied.map(|p| p.index);
         inner.membership = state.memberships.iter().rev().find(|(p, _)| last.is_some_and(|l| p.index <= l)).cloned();
         Ok(inner)
+    }
+
+    /// The schema that the job of an entry writes parts in: the newest of its time, in a replay too, so that the parts are the same
+    /// on every replica. None: the table is dropped, or never was.
+    pub fn schema_at(&self, table: TableId, index: u64) -> Option<Arc<TableSchema>> {
+        let table = self.tables.get(&table).filter(|t| t.dropped.is_none())?;
+        self.versions.get(&index).and_then(|version| table.version(*version)).or(table.schema()).cloned()
+    }
+
+    /// Tells the manifest the schema versions of the table's jobs, ahead of a newer one. Merges have told theirs.
+    pub fn note_versions(&mut self, table: TableId) {
+        for job in self.jobs.iter().filter(|j| j.table == table) {
+            if let JobKind::Flush { schema } | JobKind::Rewrite { schema, .. } | JobKind::SetAside { schema, .. } =
+                &job.kind
+            {
+                let noted =
+                    MergeEntry { table, index: job.index, time: job.time, version: schema.version, parts: Vec::new() };
+                self.pending.push(Pending::from(Op::Merge(noted)));
+            }
+        }
     }
 
     /// First index that is not applied.

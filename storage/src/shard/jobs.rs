@@ -72,7 +72,6 @@ impl Shard {
                 if lane == Lane::Flush {
                     inner.full = None;
                 }
-                inner.starved = None;
                 inner.flushes += u64::from(matches!(taken.kind, JobKind::Flush { .. }));
                 if let JobKind::Merge { .. } = taken.kind {
                     inner.merges += 1;
@@ -81,11 +80,9 @@ impl Shard {
                 inner.jobs.retain(|j| j.id != taken.id);
             }
             Err(e) => {
-                match e {
-                    // A merge that finds no room says nothing about smaller things.
-                    e if e.is_full() && lane == Lane::Flush => inner.full = Some(e.to_string()),
-                    Error::Memory(m) => inner.starved = Some(m.clone()),
-                    _ => {}
+                // A merge that finds no room says nothing about smaller things.
+                if e.is_full() && lane == Lane::Flush {
+                    inner.full = Some(e.to_string());
                 }
                 if let Some(job) = inner.jobs.iter_mut().find(|j| j.id == taken.id) {
                     job.running = false;

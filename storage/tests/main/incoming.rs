@@ -112,6 +112,24 @@ fn a_part_that_is_merged_again_outlives_who_reads_the_old_one() {
 }
 
 #[test]
+fn a_part_that_is_flushed_again_outlives_who_reads_the_old_one() {
+    let (table, disk) = (logs(1), SimDisk::new());
+    let log = log(&table);
+    let shard = open(&env(&disk));
+    flushed(&shard, &log);
+    let reader = shard.snapshot(TenantId(0), table.id).unwrap();
+    // From before the second flush, which comes once more with the log.
+    install(&shard, &sent(&log[..3]));
+    assert_eq!(parts(&shard), [2]);
+    for (i, e) in (0..).zip(&log).skip(3) {
+        shard.apply(at(i), e).unwrap();
+    }
+    while shard.run_job(Lane::Flush).unwrap() {}
+    drop(reader);
+    is_whole(shard, &disk, &table);
+}
+
+#[test]
 fn who_reads_old_parts_needs_no_open_file_of_them() {
     let (table, disk) = (logs(1), SimDisk::new());
     let log = log(&table);

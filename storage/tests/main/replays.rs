@@ -9,7 +9,7 @@ use olly_env::sim::{CrashPolicy, SimDisk};
 use olly_storage::check::check_group;
 use olly_storage::shard::{Lane, Shard};
 use olly_types::command::{Aside, Command, Entry, Rewrite, Staging};
-use olly_types::{PartId, SchemaVersion, TableId, TableSchema};
+use olly_types::{GroupId, LogIndex, PartId, SchemaVersion, TableId, TableSchema};
 use rand::Rng as _;
 use std::sync::Arc;
 
@@ -183,4 +183,52 @@ fn a_log_that_is_replayed_again_and_again_changes_nothing() {
         assert_eq!(check_group(&env(&disk), "groups/1").findings, [], "seed {seed}");
     }
     assert!(replayed > SEEDS as usize * LIVES * ENTRIES, "{replayed} entries were replayed");
+}
+
+#[test]
+fn jobs_that_a_newer_schema_overtook_keep_their_own_in_a_replay() {
+    let table = logs(1);
+    let mut newer = TableSchema::clone(&table);
+    newer.version = SchemaVersion(newer.version.0 + 1);
+    newer.columns.pop();
+    let part = |index| PartId { group: GroupId(1), index: LogIndex(index), ordinal: 0 };
+    let commands = [
+        Command::RegisterSchema(Arc::clone(&table)),
+        write(&table, None, &rows(0..10)),
+        Command::Flush { table: table.id },
+        write(&table, None, &rows(10..20)),
+        Command::Flush { table: table.id },
+        // The jobs of those that follow wait.
+        Command::Rewrite(rewrite(&table, part(2), &[0], &rows(20..30))),
+        Command::Merge { table: table.id, parts: vec![part(4), part(5)] },
+        write(&table, None, &rows(30..40)),
+        Command::Flush { table: table.id },
+        Command::RegisterSchema(Arc::new(newer)),
+    ];
+    let log: Vec<Entry> = (0..).zip(commands).map(|(i, c)| entry(0, i, c)).collect();
+    let after = |lives: usize| {
+        let disk = SimDisk::new();
+        let live = || {
+            let shard = open(&env(&disk));
+            let from = shard.applied().map_or(0, |p| p.index.0 as usize + 1);
+            for (i, e) in log.iter().enumerate().skip(from) {
+                shard.apply(at(i as u64), e).unwrap();
+                if i < 5 {
+                    run_all(&shard);
+                }
+            }
+            shard.persist().unwrap();
+            shard
+        };
+        for _ in 1..lives {
+            drop(live());
+        }
+        let shard = live();
+        run_all(&shard);
+        // The hash is also of the column that was dropped, in the parts that have it.
+        (held(&shard), shard.state_hash().unwrap())
+    };
+    let steady = after(1);
+    assert_eq!(after(2), steady);
+    assert_eq!(after(3), steady);
 }

@@ -1,0 +1,62 @@
+"""Ways to hold a server at a known point, or to fail it there, so that what happens is a function of the test."""
+import contextlib
+import fcntl
+import signal
+import subprocess
+
+from lib.wait import until
+
+
+@contextlib.contextmanager
+def held_file(server, name):
+    """Makes a CSV file of one row for `file()`. Whoever opens it waits until the block ends (the kernel's lease); the function that
+    is given returns when somebody does."""
+    path = server.data / "user_files" / name
+    path.parent.mkdir(exist_ok=True)
+    path.write_text("1\n")
+    with open(path) as file:
+        # The holder is told by a signal; this one does nothing.
+        fcntl.fcntl(file, fcntl.F_SETSIG, signal.SIGURG)
+        fcntl.fcntl(file, fcntl.F_SETLEASE, fcntl.F_WRLCK)
+        yield lambda: until(lambda: fcntl.fcntl(file, fcntl.F_GETLEASE) != fcntl.F_WRLCK, what=f"a reader of {name}")
+
+
+HOOKS = """
+#define _GNU_SOURCE
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+static void before_sync(int fd) {
+    char link[32], path[4096] = "", thread[16] = "";
+    snprintf(link, sizeof link, "/proc/self/fd/%%d", fd);
+    readlink(link, path, sizeof path - 1);
+    prctl(PR_GET_NAME, thread);
+    %s
+}
+int fsync(int fd) { before_sync(fd); return syscall(SYS_fsync, fd); }
+int fdatasync(int fd) { before_sync(fd); return syscall(SYS_fdatasync, fd); }
+
+int open64(const char *path, int flags, ...) {
+    va_list more;
+    va_start(more, flags);
+    int mode = va_arg(more, int);
+    va_end(more);
+    %s
+    return syscall(SYS_openat, AT_FDCWD, path, flags, mode);
+}
+"""
+
+
+def hooked(folder, syncs="", opens=""):
+    """The environment of a server that runs some C ahead of each sync and each open. It has the file's `path`, and of a sync the name
+    of the `thread`."""
+    library = folder / "hooks.so"
+    subprocess.run(["cc", "-shared", "-fPIC", "-w", "-x", "c", "-o", library, "-"], input=HOOKS % (syncs, opens), text=True, check=True)
+    return {"LD_PRELOAD": str(library)}
