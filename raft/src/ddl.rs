@@ -95,7 +95,7 @@ impl Engine {
                 tokio::time::sleep(LOOK).await;
             }
         };
-        let _turn = tokio::select! {
+        let turn = tokio::select! {
             biased;
             turn = self.turn(table) => Some(turn),
             () = full => None,
@@ -108,6 +108,9 @@ impl Engine {
         let _one_at_a_time = self.ddl.lock().await;
         if self.published.state().table_by_id(table).is_none() {
             return Err(unknown_table(table));
+        }
+        if turn.is_none() {
+            self.overtaken.lock().insert(table);
         }
         self.everywhere(|| Command::Truncate(table)).await
     }

@@ -3,7 +3,7 @@
 //!
 //! Invariant: opened from what is on disk alone; a folder that was opened once can be opened again after any crash.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
@@ -76,6 +76,8 @@ pub(crate) struct Engine {
     pub(crate) ddl: tokio::sync::Mutex<()>,
     /// Held while a mutation of the table runs.
     pub(crate) mutations: Mutex<BTreeMap<TableId, Arc<tokio::sync::Mutex<()>>>>,
+    /// Tables that a TRUNCATE has emptied out of turn, until their next mutation begins: what was staged for them is not whole.
+    pub(crate) overtaken: Mutex<BTreeSet<TableId>>,
     /// Whether all groups have one voter: this node.
     pub(crate) lone: bool,
     /// The one that the shards have.
@@ -147,6 +149,7 @@ impl Engine {
             gate,
             ddl: tokio::sync::Mutex::new(()),
             mutations: Mutex::default(),
+            overtaken: Mutex::default(),
             lone,
             _lock: lock,
         })

@@ -50,12 +50,21 @@ impl Engine {
         turn.lock_owned().await
     }
 
+    fn is_overtaken(&self, table: TableId) -> bool {
+        self.overtaken.lock().contains(&table)
+    }
+
     /// Waits until rows of a table are in parts that nothing takes.
     pub(crate) async fn run_settle(&self, table: TableId, rows: Settle) -> Result<Quiet> {
         if self.published.state().table_by_id(table).is_none() {
             return Err(unknown_table(table));
         }
         let turn = self.turn(table).await;
+        if self.is_overtaken(table) {
+            // That TRUNCATE has the lock until it has reached all groups.
+            let _ended = self.ddl.lock().await;
+            self.overtaken.lock().remove(&table);
+        }
         let stores = self.data.iter().map(|g| Ok(Arc::clone(&g.data()?.store))).collect::<Result<Vec<_>>>()?;
         stores.iter().for_each(|store| store.settle(table, true));
         let quiet = Quiet { stores, table, _turn: turn };
@@ -75,10 +84,13 @@ impl Engine {
         Ok(quiet)
     }
 
-    /// Does a rewrite. False: a part of it is no more, and nothing has changed.
+    /// Does a rewrite. False: a part of it or what was staged for it is no more, and nothing has changed.
     pub(crate) async fn run_rewrite(&self, tenant: TenantId, group: GroupId, rewrite: Rewrite) -> Result<bool> {
         let group = self.group(group)?;
         let staging = rewrite.staging;
+        if staging != Staging::None && self.is_overtaken(rewrite.table) {
+            return Ok(false);
+        }
         // What only drops whole parts gives space back; all else must fit before it is in the log.
         let known = group.data()?.store.parts();
         let whole = |(id, rows): &(PartId, RowSet)| known.iter().any(|p| p.id == *id && rows.len() >= p.rows);
@@ -102,10 +114,13 @@ impl Engine {
         Ok(true)
     }
 
-    /// Does a move from table to table. False: a part of it is no more, and nothing has changed.
+    /// Does a move from table to table. False: a part of it or what was staged for it is no more, and nothing has changed.
     pub(crate) async fn run_move(&self, group: GroupId, moved: Move) -> Result<bool> {
         let group = self.group(group)?;
         let (from, into, parts) = (moved.from, moved.into, moved.parts.clone());
+        if self.is_overtaken(into) {
+            return Ok(false);
+        }
         if let Outcome::Refused(_) = group.command(Command::Move(moved)).await? {
             return Ok(false);
         }

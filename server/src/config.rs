@@ -184,7 +184,7 @@ impl Config {
             let (name, hash) = text
                 .rsplit_once(':')
                 .filter(|(name, _)| !name.is_empty())
-                .ok_or_else(|| anyhow!("--user: '{text}' is not NAME:HASH"))?;
+                .ok_or_else(|| anyhow!("--user: the value is not NAME:HASH"))?;
             users.push(User::new(name, hash, TenantId(0)).map_err(|e| anyhow!("--user: {e}"))?);
         }
         for u in &file.users {

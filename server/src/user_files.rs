@@ -13,8 +13,12 @@ use std::time::UNIX_EPOCH;
 pub struct UserFiles(PathBuf);
 
 fn failed(path: &Path, e: &std::io::Error) -> Error {
-    let code = if e.kind() == ErrorKind::NotFound { Code::FileDoesNotExist } else { Code::CannotStat };
-    Error::new(code, format!("Cannot open file {}: {e}", path.display()))
+    let (code, what) = match e.kind() {
+        ErrorKind::NotFound => (Code::FileDoesNotExist, "open"),
+        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => (Code::NotEnoughSpace, "write"),
+        _ => (Code::CannotStat, "open"),
+    };
+    Error::new(code, format!("Cannot {what} file {}: {e}", path.display()))
 }
 
 impl UserFiles {

@@ -179,3 +179,33 @@ def test_drop_partition_takes_the_parts_of_all_groups_and_keeps_nobody_waiting(o
     until(server.ready, 10, "readiness after space returned")
     server.query("ALTER TABLE t DROP PARTITION 1")
     assert days() == "2\t200000\n"
+
+
+def test_parts_are_dropped_while_a_new_definition_waits_for_room(own, disk):
+    server = started_on(own, disk)
+    server.query("CREATE TABLE t ENGINE = MergeTree PARTITION BY day ORDER BY k AS SELECT 1 AS day, number AS k FROM numbers(1000)")
+    server.query("DELETE FROM t WHERE day = 0")  # Flushes them.
+    filled(server, disk)
+    # More than the last page of a manifest has left.
+    server.query(f"ALTER TABLE t MODIFY COMMENT '{'x' * 100_000}'")
+    server.query("ALTER TABLE t DROP PARTITION 1")
+    assert server.query("SELECT count() FROM t") == "0\n"
+
+
+def test_errors_tell_of_the_disk_and_of_what_has_changed(own, disk):
+    _, folder = disk
+    server = started_on(own, disk)
+    server.query("CREATE TABLE t ENGINE = MergeTree ORDER BY k AS SELECT number AS k, toDate('2020-01-01') AS day FROM numbers(10)")
+    # The file fills a disk of its own, so that the node goes on taking writes.
+    files = folder / "data" / "user_files"
+    script = f'mkdir -p "{files}" && mount -t tmpfs -o size=64k none "{files}"'
+    subprocess.run([*server.prefix, "sh", "-c", script], check=True)
+    server.query("INSERT INTO FUNCTION file('a.csv') SELECT 1")
+    with pytest.raises(QueryError) as refused:
+        server.query("INSERT INTO FUNCTION file('a.csv') SELECT number FROM numbers(100000)")
+    assert refused.value.code == 243
+    assert server.query("SELECT count() FROM file('a.csv')") == "1\n"
+    filled(server, disk)
+    with pytest.raises(QueryError, match="The table has the new TTL") as refused:
+        server.query("ALTER TABLE t MODIFY TTL day + INTERVAL 1 DAY")
+    assert refused.value.code == 243

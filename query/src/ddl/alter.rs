@@ -57,13 +57,22 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
         if env.settings.bool_or("materialize_ttl_after_modify", true)? {
             let after = find_table(env, database, name)?;
             if has_new_ttl(&commands, &before, &after) {
-                change_rows(env, &after, &[&AlterCommand::MaterializeTtl { partition: None }])?;
+                change_rows(env, &after, &[&AlterCommand::MaterializeTtl { partition: None }]).map_err(ttl_stays)?;
             } else if is_retimed(&before, &after) {
                 mutate::store_times(env, &after)?;
             }
         }
     }
     Ok(Outcome::Done)
+}
+
+/// A full disk tells that writes are refused, as if nothing had changed; and to say the ALTER again would do nothing.
+fn ttl_stays(e: Error) -> Error {
+    if e.code != Code::NotEnoughSpace {
+        return e;
+    }
+    let done = "The table has the new TTL, but it was not applied to all rows: MATERIALIZE TTL does that";
+    Error { message: format!("{done}. {}", e.message), ..e }
 }
 
 /// 524 where ClickHouse would write parts anew for a change of the definition.

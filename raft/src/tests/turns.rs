@@ -2,11 +2,13 @@
 
 use futures::FutureExt as _;
 use olly_env::sim::SimDisk;
-use olly_types::command::Aside;
+use olly_types::command::{Aside, Rewrite, Section, Staging};
 use olly_types::partition::{PartitionChange, Partitions};
+use olly_types::port::Settle;
+use olly_types::{GroupId, TenantId};
 
-use super::rows::ids;
-use super::script::{Op, Runner, open, runtime};
+use super::rows::{batch, block, ids};
+use super::script::{Op, Runner, open, open_with, runtime};
 use crate::write::Ports;
 
 #[test]
@@ -34,6 +36,53 @@ fn truncate_behind_a_detach_leaves_what_was_detached() {
             assert!(ids(&ports, table).is_empty());
             engine.run_aside(table, &Partitions::All, Aside::Attach).await.unwrap();
             assert_eq!(ids(&ports, table), [0, 1, 2, 3, 4, 5]);
+        };
+        let jobs = async {
+            loop {
+                driver.jobs().await.unwrap();
+                tokio::task::yield_now().await;
+            }
+        };
+        tokio::select! {
+            biased;
+            () = statements => {}
+            () = jobs => {}
+        }
+    });
+}
+
+#[test]
+fn rows_are_not_staged_in_part_where_truncate_does_not_wait() {
+    let disk = SimDisk::new();
+    runtime().block_on(async {
+        let engine = open_with(&disk, |o| o.reserved_disk_bytes = 8 << 20).await.unwrap();
+        let ports = Ports { engine: engine.clone(), runtime: tokio::runtime::Handle::current() };
+        let (mut client, driver) = (Runner::new(engine.clone()), Runner::new(engine.clone()));
+        client.step(Op::Create { table: 0 }).await.unwrap();
+        let schema = client.table(0).unwrap();
+        let table = schema.id;
+        let tell = async |rows: Vec<Section>, staging: Staging| {
+            let rewrite = Rewrite { table, taken: Vec::new(), rows, staging };
+            engine.run_rewrite(TenantId(0), GroupId(1), rewrite).await.unwrap()
+        };
+        let rows = |from: u64| block(1, &schema, None, batch(from, 2, 10)).sections;
+        let leave = |bytes: u64| {
+            disk.set_capacity(Some(disk.used() + bytes));
+            engine.gate.look_at_disk(false).unwrap();
+        };
+        let statements = async {
+            let quiet = engine.run_settle(table, Settle::AllRows).await.unwrap();
+            assert!(tell(rows(0), Staging::Under(1)).await);
+            leave(4 << 20);
+            engine.run_truncate(table).await.unwrap();
+            leave(64 << 20);
+            assert!(!tell(rows(2), Staging::Under(1)).await);
+            assert!(!tell(Vec::new(), Staging::Claim(1)).await);
+            drop(quiet);
+            let _quiet = engine.run_settle(table, Settle::AllRows).await.unwrap();
+            assert!(tell(rows(4), Staging::Under(2)).await);
+            assert!(tell(Vec::new(), Staging::Claim(2)).await);
+            assert_eq!(ids(&ports, table), [4, 5]);
         };
         let jobs = async {
             loop {

@@ -41,7 +41,7 @@ pub struct Endpoints {
 
 #[derive(clap::Args, Clone, Debug)]
 pub struct DemoArgs {
-    /// Data folder [default: a temporary one, removed at the end]
+    /// Data folder; telemetry in it that is older than 30 days goes [default: a temporary one, removed at the end]
     #[arg(long, value_name = "DIR")]
     pub data: Option<std::path::PathBuf>,
     /// End after the last answer

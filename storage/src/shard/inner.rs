@@ -446,8 +446,9 @@ impl Inner {
     /// end it from running, and small merges before large ones.
     fn weight(&self, job: &Job) -> u64 {
         match &job.kind {
-            JobKind::Persist => 0,
-            JobKind::DropParts { .. } | JobKind::SetAside { .. } | JobKind::Move { .. } => 1,
+            JobKind::DropParts { .. } | JobKind::SetAside { .. } | JobKind::Move { .. } => 0,
+            // Only an edit that takes parts away gets the manifest's reserve; it takes along what waits to be persisted.
+            JobKind::Persist => 1,
             JobKind::Flush { .. } => 2,
             JobKind::Merge { parts, .. } | JobKind::Rewrite { parts, .. } => {
                 let open = self.tables.get(&job.table).map(|t| &t.parts);
