@@ -13,7 +13,12 @@ impl Binder<'_> {
     pub(super) fn case<'q>(&self, f: &ast::FunctionCall, s: &mut Scope<'q>) -> Result<Expr> {
         let mut args = Vec::with_capacity(f.args.len());
         for a in &f.args {
-            args.push(self.expr(a, s)?);
+            self.argument(a, s, &mut args)?;
+        }
+        if args.len() < 4 || !args.len().is_multiple_of(2) {
+            let text =
+                format!("Function {} expects an even number of arguments: (expr, when1, then1, ..., else)", f.name);
+            return Err(Error::new(Code::BadArguments, text));
         }
         super::literal::or_signed(self, f, args, s, |args| self.case_of(args))
     }

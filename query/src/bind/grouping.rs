@@ -27,9 +27,10 @@ pub(crate) struct Grouped {
 impl Binder<'_> {
     /// `grouping(a, b)`: a bit for each argument, the last one's the lowest: 1 where the row's set of keys is without it.
     pub(super) fn grouping<'q>(&self, f: &ast::FunctionCall, s: &mut Scope<'q>) -> Result<Expr> {
+        let too_few =
+            || Error::new(Code::TooFewArgumentsForFunction, "Function GROUPING expects at least one argument");
         if f.args.is_empty() {
-            let text = "Function GROUPING expects at least one argument";
-            return Err(Error::new(Code::TooFewArgumentsForFunction, text));
+            return Err(too_few());
         }
         let found = |place: &str| {
             let text = format!("GROUPING function is found in {place} in query");
@@ -43,7 +44,10 @@ impl Binder<'_> {
         }
         let mut args = Vec::with_capacity(f.args.len());
         for a in &f.args {
-            args.push(self.expr(a, s)?);
+            self.argument(a, s, &mut args)?;
+        }
+        if args.is_empty() {
+            return Err(too_few());
         }
         let grouped = s.grouped.as_mut().ok_or_else(|| found("SELECT without GROUP BY"))?;
         if grouped.all && s.has_sets {

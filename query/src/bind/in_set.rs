@@ -27,7 +27,7 @@ impl<'a> Binder<'a> {
         let [left, right] = f.args.as_slice() else {
             return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, "IN takes two arguments"));
         };
-        let left = self.expr(left, s)?.unnamed();
+        let left = self.side_of_in(left, s)?;
         let context = &self.env.context;
         // A tuple that may be NULL is looked for as one that is not.
         let (left, mut whole) = match is_tuple_or_null(&left.ty) {
@@ -46,7 +46,7 @@ impl<'a> Binder<'a> {
                 self.in_table(sought(left, null_is_value), parts, negated, s)?
             }
             _ => {
-                let (written, right) = (right, self.expr(right, s)?.unnamed());
+                let (written, right) = (right, self.side_of_in(right, s)?);
                 match listed::members(&left.ty, &right) {
                     Some((members, types)) => {
                         of_null = null_is_value.then(|| listed::of_null(&members, negated));
@@ -64,6 +64,17 @@ impl<'a> Binder<'a> {
         let Some(of_null) = of_null else { return null_where_missing(&[&whole], found, context) };
         let missing = super::call_named("isNull", vec![whole], context)?;
         super::call_named("if", vec![missing, of_null, found], context)
+    }
+
+    /// `*` and COLUMNS(…) must stand for one column there.
+    fn side_of_in<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>) -> Result<Expr> {
+        if !matches!(e.kind, ast::ExprKind::Asterisk(_) | ast::ExprKind::Columns(_)) {
+            return Ok(self.expr(e, s)?.unnamed());
+        }
+        let mut all = Vec::new();
+        self.argument(e, s, &mut all)?;
+        let only = all.pop().filter(|_| all.is_empty());
+        Ok(only.ok_or_else(|| Error::new(Code::NumberOfArgumentsDoesNotMatch, "IN takes two arguments"))?.unnamed())
     }
 
     fn in_table<'q>(&self, left: Expr, parts: &[ast::Ident], negated: bool, s: &mut Scope<'q>) -> Result<Expr> {

@@ -152,6 +152,8 @@ pub struct Binder<'a> {
     masked: RefCell<Vec<String>>,
     /// Whether FINAL stands behind the table that is bound, and nobody has seen to it yet.
     last: Cell<bool>,
+    /// [`Scope::names_place`] of the SELECT whose FROM is bound.
+    names_place: Cell<bool>,
     /// The SAMPLE behind the table that is bound.
     sample: RefCell<Option<ast::Sample>>,
     /// Whether IN may read a table of engine Set although subqueries are refused.
@@ -199,6 +201,7 @@ impl<'a> Binder<'a> {
             borrowed: RefCell::default(),
             masked: RefCell::default(),
             last: Cell::new(false),
+            names_place: Cell::new(false),
             sample: RefCell::default(),
             reads_sets: false,
             shard: Cell::new(None),
@@ -437,6 +440,8 @@ pub(crate) struct Scope<'q> {
     pub replaced: HashMap<&'q str, &'q ast::Expr>,
     /// Some name is that of a virtual column.
     pub names_virtual: bool,
+    /// Some name is `_part` or `_partition_id`.
+    pub names_place: bool,
     /// Of GROUP BY ALL: [`Expr::key`] of the calls that are written outside of aggregates.
     pub written: Option<HashSet<String>>,
     /// A name is a column's before it is an alias (`prefer_column_name_to_alias`).
@@ -520,6 +525,7 @@ impl<'q> Scope<'q> {
             aliases: HashMap::new(),
             replaced: HashMap::new(),
             names_virtual: false,
+            names_place: false,
             written: None,
             columns_first: false,
             twice: Vec::new(),

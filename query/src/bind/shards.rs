@@ -2,7 +2,7 @@
 
 use super::behind::readable;
 use super::table_function::arguments;
-use super::virtuals::{SAMPLE_FACTOR, is_virtual};
+use super::virtuals::{PLACES, SAMPLE_FACTOR, is_virtual};
 use super::{Binder, Outer, Scope, Source, SourceColumn, Target, cast};
 use crate::engine::files::without_braces;
 use crate::exec::TableRows;
@@ -11,7 +11,7 @@ use crate::plan::{Bound, Col, Plan};
 use crate::sql::ast::{self, ExprKind, TableName};
 use crate::typing::common_type;
 use olly_types::port::CatalogView;
-use olly_types::schema::{ColumnDef, TableSchema};
+use olly_types::schema::{ColumnDef, Engine, TableSchema};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -242,14 +242,13 @@ impl Binder<'_> {
             )
         };
         let mut columns: Vec<SourceColumn> = readable(schema).map(offered).collect();
-        columns.extend(
-            source.columns.into_iter().filter(|c| is_of_table(&c.name) && schema.column_named(&c.name).is_none()),
-        );
+        // Those that it does not declare are the virtual ones of its tables.
+        columns.extend(source.columns.into_iter().filter(|c| schema.column_named(&c.name).is_none()));
         Ok((plan, Source::new(alias, name, columns)))
     }
 
-    /// A table of a Merge table in the stored columns that this declares.
-    fn as_declared(&self, (plan, mut own): Part, merge: &TableSchema) -> Result<Part> {
+    /// A table of a Merge table in the stored columns that this declares, and the virtual ones that are handed on: with `places`.
+    fn as_declared(&self, (plan, mut own): Part, merge: &TableSchema, places: &[&str]) -> Result<Part> {
         let mut all = Vec::new();
         for c in merge.stored_columns() {
             let ty = self.env.context.stored_type(&c.ty);
@@ -260,7 +259,7 @@ impl Binder<'_> {
             // CAST keeps the zone that a time has.
             all.push((Arc::clone(&c.name), super::coerce(value, &ty, &self.env.context)?, true));
         }
-        all.extend(own.into_iter().filter(|(name, ..)| is_of_table(name)));
+        all.extend(own.into_iter().filter(|(name, ..)| is_of_table(name) || places.contains(&&**name)));
         Ok((plan, all))
     }
 
@@ -299,11 +298,22 @@ impl Binder<'_> {
         }
         let tables = wanted.among(&*self.env.shared.catalog, of);
         if tables.is_empty() {
+            if wanted.lacks_database(&*self.env.shared.catalog) {
+                // `system` is in no catalog either.
+                let unknown = super::table::unknown_table(self.env, &wanted.database, "");
+                if unknown.code == Code::UnknownDatabase {
+                    return Err(unknown);
+                }
+            }
             let text = "There are no tables satisfied provided regexp, you must specify table structure manually";
             return Err(Error::new(Code::CannotExtractTableStructure, text));
         }
-        let mut parts = Vec::with_capacity(tables.len());
+        let mut parts: Vec<Part> = Vec::with_capacity(tables.len());
         let last = self.last.get();
+        // They take a look at each table's parts, and so are made only for a SELECT that names one.
+        let mut places = if self.names_place.get() { PLACES.to_vec() } else { Vec::new() };
+        places.retain(|name| tables.iter().map(|t| &**t).chain(of).all(|t| t.column_named(name).is_none()));
+        let mut untold: Vec<&str> = Vec::new();
         for table in &tables {
             // FINAL and SAMPLE are each table's.
             self.last.set(last);
@@ -311,14 +321,25 @@ impl Binder<'_> {
                 TableName { database: Some(ast::Ident::new(&*table.database)), name: ast::Ident::new(&*table.name) };
             let (plan, source) = self.indirectly(|| self.named_table(&name, None))?;
             let (plan, source) = self.sampled(plan, source)?;
-            let part = self.part(plan, source, |c| c.asterisk || is_of_table(&c.name) || !is_virtual(&c.name))?;
+            let is_handed_on = |name: &str| is_of_table(name) || places.contains(&name) || !is_virtual(name);
+            let part = self.part(plan, source, |c| c.asterisk || is_handed_on(&c.name))?;
+            // They are empty for a table without parts, but not for one that cannot tell them. As in ClickHouse, no Merge table does
+            // to another.
+            if table.engine.is_merge_tree() || !table.engine.has_rows() {
+                let tells =
+                    |place: &str| table.engine != Engine::Merge && part.1.iter().any(|(name, ..)| **name == *place);
+                untold.extend(places.iter().copied().filter(|place| !tells(place)));
+            }
             parts.push(match of {
-                Some(merge) => self.as_declared(part, merge)?,
+                Some(merge) => self.as_declared(part, merge, &places)?,
                 None => part,
             });
         }
         // A table that folds no rows is read as it is.
         self.last.set(false);
+        for (_, own) in &mut parts {
+            own.retain(|(name, ..)| !untold.contains(&&**name));
+        }
         let (plan, mut source) = self.all_rows_of(parts, alias)?;
         for column in source.columns.iter_mut().filter(|_| of.is_none()) {
             let own: Vec<&ColumnDef> =
@@ -376,6 +397,11 @@ impl Wanted {
         Ok(Wanted { database, databases, tables: pattern_of(&text(tables)?)? })
     }
 
+    /// Whether it names one database, which is not there.
+    fn lacks_database(&self, catalog: &dyn CatalogView) -> bool {
+        self.databases.is_none() && catalog.database(&self.database).is_none()
+    }
+
     /// Those tables, by their names and without `of`.
     fn among(&self, catalog: &dyn CatalogView, of: Option<&TableSchema>) -> Vec<Arc<TableSchema>> {
         let mut tables = match &self.databases {
@@ -397,14 +423,15 @@ fn call_of(merge: &TableSchema) -> Result<Box<ast::FunctionCall>> {
     }
 }
 
-/// The tables that one of engine Merge reads now; None where its arguments are no texts.
+/// The tables that one of engine Merge reads now; None where its arguments are no texts, or name a database that is not there.
 pub fn tables_of_merge(catalog: &dyn CatalogView, merge: &TableSchema) -> Option<Vec<Arc<TableSchema>>> {
     let f = call_of(merge).ok()?;
     let text = |e: &ast::Expr| match &e.kind {
         ExprKind::Literal(ast::Literal::String(text)) => Ok(String::from_utf8_lossy(text).into_owned()),
         _ => Err(arguments(&f, "texts")),
     };
-    Some(Wanted::of(&f, &merge.database, text).ok()?.among(catalog, Some(merge)))
+    let wanted = Wanted::of(&f, &merge.database, text).ok()?;
+    (!wanted.lacks_database(catalog)).then(|| wanted.among(catalog, Some(merge)))
 }
 
 /// The virtual columns that tell which of several tables a row is of, and how much of that is read.

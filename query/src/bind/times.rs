@@ -1,6 +1,7 @@
 //! Forms of the functions of dates and times that are calls of others.
 
 use super::call::{call_named, coerce, over_dictionary, typed_call};
+use super::tuple_or_null::null_where_missing;
 use crate::expr::Expr;
 use crate::func::{EvalContext, unit_named};
 use olly_types::ty::IntervalUnit;
@@ -93,7 +94,7 @@ pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result
             call(name, &[&call("toTimeZone", &[time, zone])?, n])?
         }
         ("toString", [time, zone]) | ("formatDateTime" | "formatDateTimeInJodaSyntax", [time, _, zone])
-            if is_time(time) && zone.as_literal().is_none() && *zone.ty.without_low_cardinality() == Type::String =>
+            if is_time(time) && zone.as_literal().is_none() && *zone.ty.base() == Type::String =>
         {
             in_zones(name, args, context)?
         }
@@ -117,7 +118,19 @@ fn in_zones(name: &str, args: &[Expr], context: &EvalContext) -> Result<Expr> {
     let mut all = std::iter::once(Ok(text(name))).chain(args.iter().map(plain)).collect::<Result<Vec<_>>>()?;
     let zone = all.pop();
     let ty = call_named(name, all.iter().skip(1).cloned().chain([text("UTC")]).collect(), context)?.ty;
-    all.extend(zone);
-    let texts = typed_call("__inZones", all, ty.clone(), context)?;
-    if over_dictionary(args) { coerce(texts, &Type::low_cardinality(ty), context) } else { Ok(texts) }
+    let texts = match zone {
+        Some(zone) if zone.ty.is_nullable() => {
+            all.push(call_named("ifNull", vec![zone.clone(), text("UTC")], context)?);
+            null_where_missing(&[&zone], typed_call("__inZones", all, ty, context)?, context)?
+        }
+        zone => {
+            all.extend(zone);
+            typed_call("__inZones", all, ty, context)?
+        }
+    };
+    if !over_dictionary(args) {
+        return Ok(texts);
+    }
+    let ty = Type::low_cardinality(texts.ty.clone());
+    coerce(texts, &ty, context)
 }

@@ -29,6 +29,9 @@ pub(super) const NAMES: &[&str] = &[
 /// The factor by which sums over a sample are smaller than those over all rows.
 pub(super) const SAMPLE_FACTOR: &str = "_sample_factor";
 
+/// Those that tell where a row is stored, and that a Merge table has of its tables.
+pub(super) const PLACES: [&str; 2] = ["_part", "_partition_id"];
+
 /// What a row's part tells, for tables whose parts are known ([`crate::engine::ShownParts`]).
 const OF_PARTS: &[(&str, Type)] = &[
     ("_part", Type::String),

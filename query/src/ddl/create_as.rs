@@ -24,7 +24,7 @@ fn copied_from(env: &QueryEnv, name: &ast::TableName) -> Result<Arc<TableSchema>
 }
 
 /// What `AS other` copies. Views and tables of `system` give their columns alone; where no engine is said, a materialized view gives
-/// the table that was made for it.
+/// the table that was made for it, and its own comment.
 pub(super) fn model(env: &QueryEnv, c: &ast::CreateTable, name: &ast::TableName) -> Result<Arc<TableSchema>> {
     let of_system = name.database.as_ref().map_or(&*env.database, |d| d.value.as_str()) == "system";
     let (table, wants_engine) = (&name.name.value, c.storage.engine.is_none() && !c.temporary);
@@ -40,7 +40,10 @@ pub(super) fn model(env: &QueryEnv, c: &ast::CreateTable, name: &ast::TableName)
     }
     let other = copied_from(env, name)?;
     match &other.view {
-        Some(view) if view.inner_engine.is_some() && wants_engine => crate::insert::target_of(env, &other),
+        Some(view) if view.inner_engine.is_some() && wants_engine => {
+            let inner = crate::insert::target_of(env, &other)?;
+            Ok(Arc::new(TableSchema { comment: other.comment.clone(), ..(*inner).clone() }))
+        }
         _ if matches!(other.engine, Engine::View | Engine::MaterializedView | Engine::Dictionary) && wants_engine => {
             let what = if other.engine == Engine::Dictionary { "Dictionary" } else { "View" };
             let text = format!("Cannot CREATE a table AS {}, it is a {what}: name an ENGINE", other.table_ref());

@@ -346,22 +346,17 @@ fn contains_value(call: &Call<'_>) -> Result<ArrayRef> {
 
 /// Maps, or their keys and values in a tuple of arrays.
 fn sum_type(args: &[Arg], name: &str) -> Result<Type> {
-    let halves = |ty: &Type| match ty {
-        Type::Tuple(e) => match &**e {
-            [(_, Type::Array(k)), (_, Type::Array(v))] => Ok(((**k).clone(), (**v).clone())),
-            _ => Err(illegal(ty, name)),
-        },
-        _ => sides(ty, name),
-    };
     let tuples = args.iter().filter(|a| matches!(a.ty, Type::Tuple(_))).count();
     if tuples > 0 && tuples < args.len() {
         return Err(illegal(&args[0].ty, name));
     }
-    let both = args.iter().map(|a| halves(&a.ty)).collect::<Result<Vec<_>>>()?;
+    let both = args.iter().map(|a| halves(&a.ty, name)).collect::<Result<Vec<_>>>()?;
     let (k, v): (Vec<Type>, Vec<Type>) = both.into_iter().unzip();
     let value = common_type(&v)?;
     let wide = match &value {
         t if t.is_float() => Type::Float64,
+        // No other type becomes one of these.
+        Type::Wide(w) if w.is_integer() && v.iter().all(|own| *own == value) => value.clone(),
         t => match int_shape(t) {
             Some((true, _)) => Type::Int64,
             Some((false, _)) => Type::UInt64,
@@ -372,24 +367,41 @@ fn sum_type(args: &[Arg], name: &str) -> Result<Type> {
     Ok(if tuples > 0 { Type::tuple([Type::array(key), Type::array(wide)]) } else { Type::map(key, wide) })
 }
 
+/// The types of the keys and values of a map, or of a pair of arrays.
+fn halves(ty: &Type, name: &str) -> Result<(Type, Type)> {
+    match ty {
+        Type::Tuple(e) => match &**e {
+            [(_, Type::Array(k)), (_, Type::Array(v))] => Ok(((**k).clone(), (**v).clone())),
+            _ => Err(illegal(ty, name)),
+        },
+        _ => sides(ty, name),
+    }
+}
+
 fn sums(call: &Call<'_>, minus: bool) -> Result<ArrayRef> {
+    let (_, of_values) = halves(call.result, "a sum of maps")?;
     let all = (0..call.args.len()).map(|i| pairs_of(call, i)).collect::<Result<Vec<_>>>()?;
     let of_row = |row: usize| -> Result<Value> {
         let mut out: Vec<(Value, Value)> = Vec::new();
         for (at, maps) in all.iter().enumerate() {
             for (k, v) in maps.get(row).into_iter().flatten() {
-                let v = match v {
-                    Value::UInt(n) if minus && at > 0 => Value::UInt(n.wrapping_neg()),
-                    Value::Int(n) if minus && at > 0 => Value::Int(n.wrapping_neg()),
-                    Value::Float(f) if minus && at > 0 => Value::Float(-f),
-                    v => v.clone(),
+                let v = match (v, &of_values) {
+                    _ if !minus || at == 0 => v.clone(),
+                    (Value::UInt(n), _) => Value::UInt(n.wrapping_neg()),
+                    (Value::Int(n), _) => Value::Int(n.wrapping_neg()),
+                    (Value::Float(f), _) => Value::Float(-f),
+                    (Value::Bytes(n), Type::Wide(w)) => Value::bytes(w.carried(w.get(n).wrapping_neg())),
+                    _ => v.clone(),
                 };
                 match out.iter_mut().find(|(key, _)| key == k) {
                     Some((_, sum)) => {
-                        *sum = match (&*sum, &v) {
-                            (Value::UInt(a), Value::UInt(b)) => Value::UInt(a.wrapping_add(*b)),
-                            (Value::Int(a), Value::Int(b)) => Value::Int(a.wrapping_add(*b)),
-                            (Value::Float(a), Value::Float(b)) => Value::Float(a + b),
+                        *sum = match (&*sum, &v, &of_values) {
+                            (Value::UInt(a), Value::UInt(b), _) => Value::UInt(a.wrapping_add(*b)),
+                            (Value::Int(a), Value::Int(b), _) => Value::Int(a.wrapping_add(*b)),
+                            (Value::Float(a), Value::Float(b), _) => Value::Float(a + b),
+                            (Value::Bytes(a), Value::Bytes(b), Type::Wide(w)) => {
+                                Value::bytes(w.carried(w.get(a).wrapping_add(w.get(b))))
+                            }
                             _ => return Err(Error::new(Code::LogicalError, "values of two types in one sum")),
                         }
                     }

@@ -3,7 +3,7 @@
 use super::{Binder, Outer, Scope};
 use crate::bind::Cte;
 use crate::bind::names::Subqueries;
-use crate::bind::virtuals::is_virtual;
+use crate::bind::virtuals::{PLACES, is_virtual};
 use crate::sql::ast;
 use crate::sql::walk::for_each_child;
 use olly_types::{Code, Error, Result};
@@ -123,8 +123,11 @@ pub(super) fn collect<'q>(sel: &'q ast::Select, with: &[&'q ast::Expr], s: &mut 
             }
             (None, _) => {}
         }
-        if let ast::ExprKind::Identifier(parts) = &e.kind {
-            s.names_virtual |= parts.last().is_some_and(|name| is_virtual(&name.value));
+        if let ast::ExprKind::Identifier(parts) = &e.kind
+            && let Some(name) = parts.last().filter(|name| is_virtual(&name.value))
+        {
+            s.names_virtual = true;
+            s.names_place |= PLACES.contains(&name.value.as_str());
         }
         let lambda = match &e.kind {
             ast::ExprKind::Lambda(l) => Some(&**l as *const ast::Lambda),

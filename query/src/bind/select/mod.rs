@@ -110,7 +110,10 @@ impl Binder<'_> {
         s.has_sets = sel.group_by.as_ref().is_some_and(has_sets);
         s.columns_first = self.settings().bool_or("prefer_column_name_to_alias", false)?;
         aliases::collect(sel, &with, &mut s)?;
-        let plan = self.from(sel.from.as_ref(), &mut s)?;
+        let around = self.names_place.replace(s.names_place);
+        let plan = self.from(sel.from.as_ref(), &mut s);
+        self.names_place.set(around);
+        let plan = plan?;
         s.constants = super::constant_columns::of(&plan);
         self.settle_aliases(sel, &mut s)?;
         let replaced = sel.projection.iter().map(|e| self.replacements(e, &mut s)).collect::<Result<Vec<_>>>()?;

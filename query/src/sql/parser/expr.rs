@@ -402,6 +402,7 @@ impl Parser<'_> {
             self.note("operator");
             return Ok(Step::Done(lhs));
         }
+        let at_is = self.pos;
         self.advance();
         let not = self.kw("NOT");
         if self.kw("NULL") || self.kw("UNKNOWN") {
@@ -420,8 +421,12 @@ impl Parser<'_> {
             true
         } else if self.kw("FALSE") {
             false
-        } else {
+        } else if not {
             return Err(None);
+        } else {
+            // It may be an alias: `SELECT 1 is`.
+            self.pos = at_is;
+            return Ok(Step::Done(lhs));
         };
         let truth = self.literal(Literal::Bool(truth), span)?;
         let name = if not { "isDistinctFrom" } else { "isNotDistinctFrom" };
