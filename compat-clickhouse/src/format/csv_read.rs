@@ -169,11 +169,29 @@ pub(super) fn field(c: &mut Cursor<'_>, o: &FormatOptions) -> Result<Field> {
     }
 }
 
+/// Whether the field that begins here has no byte.
+fn is_empty(c: &mut Cursor<'_>, o: &FormatOptions) -> bool {
+    c.peek().is_none_or(|b| b == o.csv_delimiter || matches!(b, b'\n' | b'\r'))
+}
+
 /// Whether a tuple under a name, such as Point, is left out or stands in its own notation. `first`: the type of its first element.
 fn is_one_field(c: &mut Cursor<'_>, first: &Type, o: &FormatOptions) -> bool {
-    let is_empty = c.peek().is_none_or(|b| b == o.csv_delimiter || matches!(b, b'\n' | b'\r'));
+    let empty = is_empty(c, o);
     let text = c.rest().trim_ascii_start();
-    is_empty || text.strip_prefix(b"\"").unwrap_or(text).starts_with(b"(") && !first.base().is_string()
+    empty || text.strip_prefix(b"\"").unwrap_or(text).starts_with(b"(") && !first.base().is_string()
+}
+
+/// Reads a column of a row. One empty field stands for its default, however many fields a value of it takes.
+fn column_value(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, out: &mut ColumnBuilder) -> Result<()> {
+    if matches!(ty.unnamed(), Type::Tuple(_)) && o.csv_empty_as_default {
+        if o.csv_trim_whitespaces && !o.csv.leading_blanks {
+            blanks(c, o);
+        }
+        if is_empty(c, o) {
+            return Ok(());
+        }
+    }
+    csv_value(c, ty, o, out).map(|_| ())
 }
 
 /// Reads a value; false where the field stands for the column's default.
@@ -321,13 +339,13 @@ impl RowParser for Csv {
             match place {
                 Some(at) => {
                     let start = c.position();
-                    let read = rows.read(*at, |ty, o, out| csv_value(c, ty, o, out).map(|_| ()));
+                    let read = rows.read(*at, |ty, o, out| column_value(c, ty, o, out));
                     read.map_err(|e| failed_at(e, rows, *at, c, start))?;
                 }
                 None => {
                     let mut skipped = ColumnBuilder::new(ty);
                     skipped.within(&rows.room);
-                    csv_value(c, ty, &rows.options, &mut skipped)?;
+                    column_value(c, ty, &rows.options, &mut skipped)?;
                 }
             }
         }

@@ -23,6 +23,12 @@ impl Binder<'_> {
 /// Gives the columns of a view's query the names that its definition has for them. Beside an alias `s`, `*` calls a column `t.s`; in
 /// views of earlier builds it is `s`. These also differ in the tables and databases that stand in a name.
 pub fn as_defined(columns: &mut [Output], view: &TableSchema) {
+    // The numbers of subqueries depend on the build, and on whether the text is a stored one.
+    for (column, own) in columns.iter_mut().zip(view.columns.iter()) {
+        if own.name.contains(SUBQUERY) && unnumbered(&column.name).eq(unnumbered(&own.name)) {
+            column.name = own.name.to_string();
+        }
+    }
     for (at, own) in view.columns.iter().enumerate() {
         if columns.iter().any(|c| *c.name == *own.name) {
             continue;
@@ -37,6 +43,14 @@ pub fn as_defined(columns: &mut [Output], view: &TableSchema) {
             column.name = own.name.to_string();
         }
     }
+}
+
+/// What stands before the number of a subquery in a column's name.
+const SUBQUERY: &str = "_subquery_";
+
+/// The parts of a column's name around its subqueries.
+fn unnumbered(name: &str) -> impl Iterator<Item = &str> {
+    name.split(SUBQUERY).map(|part| part.trim_start_matches(|c: char| c.is_ascii_digit()))
 }
 
 /// A column's name without the words that stand before dots.
@@ -58,6 +72,17 @@ mod tests {
         let mut columns = ["t.s", "t.n"].map(|name| Output { id: 0, name: name.to_string(), ty: Type::String });
         as_defined(&mut columns, &view);
         assert_eq!(columns.map(|c| c.name), ["s", "t.n"]);
+    }
+
+    #[test]
+    fn a_view_has_other_numbers_of_subqueries() {
+        let names = ["_subquery_2", "_subquery_3", "in(a, _subquery_4)"];
+        let defined = names.iter().zip(1..).map(|(name, id)| ColumnDef::plain(id, name, Type::String));
+        let view = TableSchema::plain(olly_types::TableId(1), "v", defined.collect());
+        let output = |name: &str| Output { id: 0, name: name.to_string(), ty: Type::String };
+        let mut columns = ["_subquery_1", "_subquery_2", "in(a, _subquery_3)"].map(output);
+        as_defined(&mut columns, &view);
+        assert_eq!(columns.map(|c| c.name), names);
     }
 
     #[test]

@@ -246,6 +246,7 @@ impl<'a> Binder<'a> {
         if !matches!(f.form, ast::CallForm::Stored) {
             casts_to_nullable(f, &args)?;
             has_digits(function.name, &args)?;
+            seeks_numbers(function.name, &args, &self.env.context)?;
         }
         if let Some(e) = self.keep_nullable(&f.name, function, &mut args)? {
             return Ok(e);
@@ -470,6 +471,19 @@ fn has_digits(function: &str, args: &[Expr]) -> Result<()> {
         _ => return Ok(()),
     };
     Err(Error::new(code, format!("Illegal type {} of argument of function {function}", arg.ty.base())))
+}
+
+/// The error of CAST, where `transform` seeks a float that cannot become a value of its first argument's type.
+fn seeks_numbers(function: &str, args: &[Expr], context: &crate::func::EvalContext) -> Result<()> {
+    let ("transform", [x, from, ..]) = (function, args) else { return Ok(()) };
+    let (ty, Some(Value::Array(sought))) = (x.ty.base(), from.as_literal()) else { return Ok(()) };
+    let is_whole = ty.is_integer() && *ty != Type::Bool || ty.is_wide() || matches!(ty, Type::Date | Type::DateTime(_));
+    for value in sought.iter() {
+        if matches!(value, Value::Float(f) if ty.is_decimal() || is_whole && !f.is_finite()) {
+            super::cast(Expr::literal(value.clone(), Type::Float64), ty, context)?;
+        }
+    }
+    Ok(())
 }
 
 /// 43 for `accurateCastOrNull` to a type without NULL. The function itself converts as CAST does then: IN relies on it.

@@ -1,5 +1,6 @@
 //! FROM: tables, subqueries, table functions and joins.
 
+use super::names::Subqueries;
 use super::{Binder, Outer, Scope, Source, SourceColumn, Target};
 use crate::bind::Clause;
 use crate::exec::totals::TotalsBelow;
@@ -13,6 +14,7 @@ use std::rc::Rc;
 
 impl<'a> Binder<'a> {
     pub(crate) fn from<'q>(&self, from: Option<&ast::From>, s: &mut Scope<'q>) -> Result<Plan> {
+        s.subqueries = self.numbered.take();
         let Some(from) = from else {
             // As ClickHouse has it: a query without FROM reads `system.one`.
             let dummy = SourceColumn {
@@ -44,19 +46,41 @@ impl<'a> Binder<'a> {
         if !from.is_stored {
             no_table_is_an_alias(from)?;
         }
-        let (mut plan, source) = self.table_in(&from.first, s)?;
+        let (mut plan, source) = self.numbering(from, &from.first, s, |s| self.table_in(&from.first, s))?;
         s.sources.push(source);
         for element in &from.rest {
             self.count_step(s.items.len())?;
             plan = match element {
-                ast::FromElement::Join(join) => self.join(plan, join, s)?,
-                ast::FromElement::ArrayJoin(clause) => self.array_join_clause(plan, clause, s)?,
+                ast::FromElement::Join(join) => self.numbering(from, &join.table, s, |s| self.join(plan, join, s))?,
+                ast::FromElement::ArrayJoin(clause) => {
+                    let own = clause.exprs.iter().map(|e| Subqueries::new(&s.outer).in_expr(e));
+                    let all = own.fold(s.subqueries, usize::saturating_add);
+                    s.subqueries = all;
+                    self.array_join_clause(plan, clause, s)?
+                }
             };
         }
         if !from.is_stored && self.settings().bool_or("joined_subquery_requires_alias", true)? {
             pasted_names_differ(from, s)?;
         }
         Ok(plan)
+    }
+
+    /// Binds a table of FROM. If it is a query, the subqueries in it have the numbers behind its own; in stored texts, which may name
+    /// their columns, they begin anew.
+    fn numbering<'q, T>(
+        &self,
+        from: &ast::From,
+        table: &ast::TableExpr,
+        s: &mut Scope<'q>,
+        bind: impl FnOnce(&mut Scope<'q>) -> T,
+    ) -> T {
+        let (before, own) = (s.subqueries, Subqueries::new(&s.outer).in_table(table));
+        self.numbered.set(if own == 0 || from.is_stored { 0 } else { before.saturating_add(1) });
+        let bound = bind(s);
+        self.numbered.set(0);
+        s.subqueries = before.saturating_add(own);
+        bound
     }
 
     pub(super) fn table_expr(&self, t: &ast::TableExpr, outer: &Rc<Outer<'_>>) -> Result<(Plan, Source)> {

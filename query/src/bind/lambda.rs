@@ -128,7 +128,9 @@ impl Binder<'_> {
         s.lets.pop();
         let expr = body?;
         let secrets = Secrets::default();
-        let names = Names { scope: s, parameters: &self.parameters(), subqueries: 0, secrets: &secrets };
+        let subqueries = s.subqueries;
+        s.subqueries = subqueries.saturating_add(super::names::Subqueries::new(&s.outer).in_expr(&l.body));
+        let names = Names { scope: s, parameters: &self.parameters(), subqueries, secrets: &secrets };
         let mut names = Applied { names, parameter: &parameter.value, argument: &item.name };
         Ok(Item { name: column_name_with(&l.body, &mut names), expr })
     }

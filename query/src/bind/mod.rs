@@ -125,6 +125,8 @@ pub struct Binder<'a> {
     answers: Cell<bool>,
     /// How many UNIONs, one in the other, that query begins with down to the one that is bound.
     unions: Cell<usize>,
+    /// How many subqueries have their numbers before those in the query of FROM that is bound next.
+    numbered: Cell<usize>,
     work: Work,
     /// Values of the parameters of a view that is bound; None: the query's own are meant.
     given: RefCell<Option<Rc<HashMap<String, String>>>>,
@@ -187,6 +189,7 @@ impl<'a> Binder<'a> {
             depth: Cell::new(0),
             answers: Cell::new(false),
             unions: Cell::new(0),
+            numbered: Cell::new(0),
             work: Work::default(),
             given: RefCell::default(),
             sets: RefCell::default(),
@@ -454,6 +457,8 @@ pub(crate) struct Scope<'q> {
     pub matched: Vec<(*const ast::Expr, Vec<String>)>,
     /// Calls of `if` that one of their branches stands for, by its place.
     pub branches: Vec<(*const ast::FunctionCall, usize)>,
+    /// How many subqueries have their numbers, by which columns are named (see [`names::Subqueries`]).
+    pub subqueries: usize,
     pub resolving: Vec<String>,
     /// Aliases in the middle of an expression, around the one that is bound: `(a + 1 AS a) * 2` reads the column.
     pub inside: Vec<String>,
@@ -532,6 +537,7 @@ impl<'q> Scope<'q> {
             exists: Vec::new(),
             matched: Vec::new(),
             branches: Vec::new(),
+            subqueries: 0,
             resolving: Vec::new(),
             inside: Vec::new(),
             borrowing: Vec::new(),

@@ -180,7 +180,7 @@ impl<'o, 'q> Subqueries<'o, 'q> {
         }
     }
 
-    pub fn in_from(&mut self, from: &ast::From) -> usize {
+    fn in_from(&mut self, from: &ast::From) -> usize {
         from.rest.iter().fold(self.in_table(&from.first), |n, element| {
             n.saturating_add(match element {
                 ast::FromElement::Join(j) => self.in_table(&j.table),
@@ -191,7 +191,7 @@ impl<'o, 'q> Subqueries<'o, 'q> {
         })
     }
 
-    fn in_table(&mut self, t: &ast::TableExpr) -> usize {
+    pub fn in_table(&mut self, t: &ast::TableExpr) -> usize {
         match &t.kind {
             ast::TableExprKind::Subquery(q) => self.in_query(q).saturating_add(1),
             ast::TableExprKind::Table(ast::TableName { database: None, name }) => {

@@ -199,7 +199,7 @@ fn formatting_is_chdbs() {
 #[test]
 fn a_key_that_is_a_tuple_descends_in_all_its_parts() {
     let written = display::format_statement(&parse("CREATE TABLE t AS u ORDER BY (a, b) DESC"), false);
-    assert_eq!(written, "CREATE TABLE t AS u ORDER BY tuple(a DESC, b DESC)");
+    assert_eq!(written, "CREATE TABLE t AS u ORDER BY (a, b) DESC");
 }
 
 #[test]

@@ -19,21 +19,23 @@ impl Binder<'_> {
     ) -> Result<Vec<Item>> {
         let mut items: Vec<Item> = Vec::new();
         let mut secrets = Secrets::default();
-        let mut subqueries = sel.from.as_ref().map_or(0, |f| Subqueries::new(&s.outer).in_from(f));
+        let of_from = s.subqueries;
         s.replaced.clear();
         for (e, replaced) in sel.projection.iter().zip(replaced) {
             if self.expand(e, s, &mut items)? {
                 s.replaced.extend(replaced.iter().copied());
             } else {
+                let subqueries = s.subqueries;
                 let expr = self.list_expr(e, s)?;
                 self.find_secrets(e, s, &mut secrets);
                 let mut names = Names { scope: s, parameters: &self.parameters(), subqueries, secrets: &secrets };
-                let before = names.subqueries;
                 let name = crate::sql::column_name_with(e, &mut names);
-                subqueries = before.saturating_add(Subqueries::new(&s.outer).in_expr(e));
+                s.subqueries = subqueries.saturating_add(Subqueries::new(&s.outer).in_expr(e));
                 items.push(Item { name, expr });
             }
         }
+        // The list may be bound once more.
+        s.subqueries = of_from;
         if items.is_empty() {
             return Err(Error::new(Code::EmptyListOfColumnsQueried, "Empty list of columns in SELECT query"));
         }

@@ -403,7 +403,12 @@ impl Writer {
     /// `descending`: places of the parts that do.
     pub(super) fn sorting_key(&mut self, key: &Expr, descending: &[usize]) {
         let parts = match &key.kind {
-            ExprKind::Function(f) if f.name == "tuple" && !descending.is_empty() => &f.args,
+            // `(a, b) DESC` stays as it is written; a key whose parts have directions is a call.
+            ExprKind::Function(f)
+                if f.name == "tuple" && !descending.is_empty() && !matches!(f.form, CallForm::Operator) =>
+            {
+                &f.args
+            }
             _ => {
                 self.bare(key);
                 if !descending.is_empty() {
