@@ -286,3 +286,16 @@ def test_an_insert_whose_client_has_paused_is_killed(client, db):
         client.execute("INSERT INTO paused VALUES", rows(), query_id="paused", settings={"insert_block_size": 1000})
     assert told.value.code == 394
     assert db.query("SELECT count() FROM paused", fmt="TSV") == "0\n"
+
+
+def test_format_null_sends_no_rows(client):
+    assert client.execute("SELECT number FROM numbers(100000) FORMAT Null", with_column_types=True) == ([], [("number", "UInt64")])
+    assert client.last_query.progress.rows == 100000
+    assert client.execute("SELECT 1 FORMAT JSON") == [(1,)]
+
+
+def test_the_process_list_tells_who_asks(server):
+    client = Client("127.0.0.1", server.port("clickhouse-native"), settings={"quota_key": "mine"})
+    told = "SELECT client_hostname, client_version_major > 0, client_revision >= 54460, quota_key, http_method FROM system.processes WHERE query_id = queryID()"
+    assert client.execute(told) == [(socket.gethostname(), 1, 1, "mine", "UNKNOWN")]
+    client.disconnect()

@@ -55,6 +55,20 @@ def test_get_is_read_only(curl, db):
     assert db.query("EXISTS TABLE t") == "1\n"
 
 
+def test_the_log_tells_who_asked(curl, db):
+    name = uuid.uuid4().hex
+    curl("-H", "Referer: http://a/b", "-H", "X-Forwarded-For: 10.0.0.1", path=f"/?query=SELECT+1&query_id={name}-1&quota_key=k")
+    curl("-H", "X-ClickHouse-Quota: h", "-d", "SELECT 1", path=f"/?query_id={name}-2")
+    log = f"SELECT http_method, http_referer, forwarded_for, quota_key FROM system.query_log WHERE query_id LIKE '{name}%' AND type = 'QueryFinish' ORDER BY query_id"
+    until(lambda: len(db.rows(log)) == 2, what="the queries in the log")
+    assert db.rows(log) == [["GET", "http://a/b", "10.0.0.1", "k"], ["POST", "", "", "h"]]
+
+
+@pytest.mark.parametrize("timeout", ["3601", "soon"])
+def test_a_session_timeout_that_is_none(curl, timeout):
+    assert b"Code: 374" in curl("-d", "SELECT 1", path=f"/?session_id=never&session_timeout={timeout}")[1]
+
+
 def test_headers(curl):
     status, _, head = curl("-H", "X-ClickHouse-Query-Id: my-id-1", "-H", "X-ClickHouse-Format: JSONCompact", "-d", "SELECT 1 AS a", path="/?wait_end_of_query=1")
     assert status == 200

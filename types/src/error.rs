@@ -191,6 +191,7 @@ codes! {
     SessionNotFound = 372 "SESSION_NOT_FOUND",
     UnknownRole = 511 "UNKNOWN_ROLE",
     SessionIsLocked = 373 "SESSION_IS_LOCKED",
+    InvalidSessionTimeout = 374 "INVALID_SESSION_TIMEOUT",
     DecimalOverflow = 407 "DECIMAL_OVERFLOW",
     IllegalSyntaxForDataType = 377 "ILLEGAL_SYNTAX_FOR_DATA_TYPE",
     DataTypeCannotHaveArguments = 378 "DATA_TYPE_CANNOT_HAVE_ARGUMENTS",

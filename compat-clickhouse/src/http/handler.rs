@@ -228,12 +228,18 @@ async fn run(
             name: header(headers, "user-agent").unwrap_or_default().into_owned(),
             address: peer.to_string(),
             interface: "HTTP",
-            initial: None,
             port: service.options.native_port.unwrap_or(0),
             http_port: service.options.http_port.unwrap_or(0),
-            connection: 0,
+            quota_key: header(headers, "x-clickhouse-quota").map_or_else(|| p.quota_key.clone(), Cow::into_owned),
+            http_method: match parts.method {
+                Method::GET => 1,
+                Method::POST => 2,
+                Method::HEAD => 6,
+                _ => 0,
+            },
             url: told_url(&parts.uri),
             headers: told_headers(headers),
+            ..ClientInfo::default()
         },
     };
     let started = service.backend.now().0;

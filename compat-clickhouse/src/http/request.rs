@@ -13,6 +13,7 @@ pub struct Parameters {
     pub database: String,
     pub default_format: Option<String>,
     pub query_id: String,
+    pub quota_key: String,
     pub session_id: Option<String>,
     pub session_timeout: Option<i64>,
     pub session_check: bool,
@@ -106,7 +107,10 @@ impl Parameters {
             "default_format" => self.default_format = Some(value).filter(|v| !v.is_empty()),
             "query_id" => self.query_id = value,
             "session_id" => self.session_id = Some(value).filter(|v| !v.is_empty()),
-            "session_timeout" => self.session_timeout = Some(number(name)?),
+            "session_timeout" => {
+                self.session_timeout =
+                    Some(number(name).map_err(|e| Error { code: Code::InvalidSessionTimeout, ..e })?);
+            }
             "session_check" => self.session_check = flag(&value),
             "close_session" => self.close_session = flag(&value),
             "user" => self.user = Some(value),
@@ -116,7 +120,8 @@ impl Parameters {
             "wait_end_of_query" => self.wait_end_of_query = flag(&value),
             "client_protocol_version" => self.client_protocol_version = number(name)?.max(0) as u64,
             "buffer_size" => self.buffer_size = number(name)?.max(0) as usize,
-            "" | "quota_key" | "stacktrace" => {}
+            "quota_key" => self.quota_key = value,
+            "" | "stacktrace" => {}
             "role" if value.is_empty() => {}
             "role" => return Err(olly_query::ddl::unknown_role(&value)),
             _ => {

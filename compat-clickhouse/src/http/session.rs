@@ -86,7 +86,7 @@ pub fn take(service: &Arc<crate::service::Service>, tenant: &TenantCtx, wanted: 
     let timeout = wanted.timeout.unwrap_or(60);
     if !(0..=MAX_TIMEOUT).contains(&timeout) {
         return Err(Error::new(
-            Code::BadArguments,
+            Code::InvalidSessionTimeout,
             format!("Session timeout '{timeout}' is larger than max_session_timeout: {MAX_TIMEOUT}"),
         ));
     }

@@ -357,6 +357,10 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                 port: self.port,
                 http_port: self.service.options.http_port.unwrap_or(0),
                 connection: self.number,
+                os_user: q.os_user,
+                hostname: q.hostname,
+                version: q.version,
+                quota_key: q.quota_key,
                 ..ClientInfo::default()
             },
         };
@@ -459,6 +463,8 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         // Few rows come as one block, though several threads found them: there are clients that take no more.
         let mut few = Few::new(rows.settings.u64_or("max_block_size", FEW as u64)?, TOGETHER as u64);
         let mut look = heard_from;
+        // Other formats are the client's business; of this one ClickHouse sends no rows.
+        let discards = rows.format.as_deref().is_some_and(|name| name.eq_ignore_ascii_case("Null"));
         'blocks: loop {
             // For a client that reads slowly the next block is always there, so nothing below waits and hears its Cancel.
             if Instant::now() >= look {
@@ -507,6 +513,9 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                 }
             };
             total += block.rows as u64;
+            if discards {
+                continue;
+            }
             if block.rows >= FEW || !few.has_room(&block) {
                 blocks += self.send(few.take()?, method, &memory, &cancel).await?;
             }

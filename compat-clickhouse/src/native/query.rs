@@ -11,6 +11,11 @@ use olly_types::{Code, Error, Result};
 pub struct ClientQuery {
     pub query_id: String,
     pub client_name: String,
+    pub os_user: String,
+    pub hostname: String,
+    /// The client's revision, major, minor and patch.
+    pub version: [u32; 4],
+    pub quota_key: String,
     /// User and id of the query that this one is a part of, where another server asks.
     pub initial: Option<(String, String)>,
     /// The span that asks, as W3C's `traceparent` writes it.
@@ -95,6 +100,11 @@ fn known(all: Vec<(String, u64, Vec<u8>)>) -> Result<Vec<(String, String)>> {
     all.into_iter().filter(|(name, flags, _)| counts(name, *flags)).map(text).collect()
 }
 
+/// A name that is only shown, and so need not be UTF-8.
+async fn any_name(input: &mut dyn Input) -> Result<String> {
+    Ok(String::from_utf8_lossy(&read_string(input, MAX_NAME).await?).into_owned())
+}
+
 /// Reads what the client says of itself and of why it asks.
 async fn client_info(input: &mut dyn Input, revision: u64, q: &mut ClientQuery) -> Result<()> {
     let kind = read_u8(input).await?;
@@ -110,17 +120,15 @@ async fn client_info(input: &mut dyn Input, revision: u64, q: &mut ClientQuery) 
     let interface = read_u8(input).await?;
     match interface {
         1 => {
-            // os_user, hostname
-            read_string(input, MAX_NAME).await?;
-            read_string(input, MAX_NAME).await?;
-            q.client_name = String::from_utf8_lossy(&read_string(input, MAX_NAME).await?).into_owned();
-            for _ in 0..3 {
-                read_varint(input).await?;
-            }
+            q.os_user = any_name(input).await?;
+            q.hostname = any_name(input).await?;
+            q.client_name = any_name(input).await?;
+            let (major, minor) = (read_varint(input).await? as u32, read_varint(input).await? as u32);
+            q.version = [read_varint(input).await? as u32, major, minor, 0];
         }
         2 => {
             read_u8(input).await?;
-            q.client_name = String::from_utf8_lossy(&read_string(input, MAX_NAME).await?).into_owned();
+            q.client_name = any_name(input).await?;
             if revision >= 54_443 {
                 read_string(input, MAX_NAME).await?;
             }
@@ -131,13 +139,13 @@ async fn client_info(input: &mut dyn Input, revision: u64, q: &mut ClientQuery) 
         _ => {}
     }
     if revision >= 54_060 {
-        read_string(input, MAX_NAME).await?;
+        q.quota_key = any_name(input).await?;
     }
     if revision >= 54_448 {
         read_varint(input).await?;
     }
     if interface == 1 && revision >= 54_401 {
-        read_varint(input).await?;
+        q.version[3] = read_varint(input).await? as u32;
     }
     if revision >= 54_442 && read_u8(input).await? != 0 {
         let high = u64::from_le_bytes(read_array(input).await?);

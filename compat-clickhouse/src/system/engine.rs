@@ -43,14 +43,18 @@ pub(super) const TABLES: &[Table] = &[
 ];
 
 const PROCESSES: &str = "is_initial_query user query_id address port initial_user initial_query_id interface \
-client_name http_user_agent elapsed is_cancelled read_rows read_bytes total_rows_approx written_rows written_bytes \
+client_name http_user_agent os_user client_hostname client_revision client_version_major client_version_minor \
+client_version_patch http_method http_referer forwarded_for quota_key \
+elapsed is_cancelled read_rows read_bytes total_rows_approx written_rows written_bytes \
 memory_usage peak_memory_usage query normalized_query_hash query_kind Settings current_database";
 
 const QUERY_LOG: &str = "hostname type event_date event_time event_time_microseconds query_start_time \
 query_start_time_microseconds query_duration_ms read_rows read_bytes written_rows written_bytes result_rows \
 result_bytes memory_usage current_database query normalized_query_hash query_kind databases tables exception_code \
 exception stack_trace is_initial_query user query_id address port initial_user initial_query_id interface \
-client_name http_user_agent log_comment ProfileEvents Settings";
+client_name http_user_agent os_user client_hostname client_revision client_version_major client_version_minor \
+client_version_patch http_method http_referer forwarded_for quota_key \
+log_comment ProfileEvents Settings";
 
 fn settings(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     // 1 lets nothing change, 2 all but itself.
@@ -264,9 +268,8 @@ fn query_log(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     Ok(records.iter().flat_map(|r| happened(r).into_iter().map(|event| row(r, event)).collect::<Vec<_>>()).collect())
 }
 
-/// Who asked, as the process list and the log have it: `is_initial_query`, `user`, `query_id`, `address`, `port`, `initial_user`,
-/// `initial_query_id`, `interface`, `client_name`, `http_user_agent`.
-fn client(c: &ClientInfo, user: &str, query_id: &str) -> [Value; 10] {
+/// Who asked, as the process list and the log have it: their columns from `is_initial_query` to `quota_key`.
+fn client(c: &ClientInfo, user: &str, query_id: &str) -> [Value; 20] {
     let address: Option<SocketAddr> = c.address.parse().ok();
     let bytes = address.map_or([0; 16], |a| match a.ip() {
         IpAddr::V4(ip) => ip.to_ipv6_mapped().octets(),
@@ -275,6 +278,9 @@ fn client(c: &ClientInfo, user: &str, query_id: &str) -> [Value; 10] {
     let http = c.interface == "HTTP";
     let (initial_user, initial_id) =
         c.initial.as_ref().map_or((user, query_id), |(user, id)| (user.as_str(), id.as_str()));
+    let [revision, major, minor, patch] = c.version.map(|n| Value::UInt(u64::from(n)));
+    let header = |wanted: &str| s(c.headers.iter().find(|(name, _)| name == wanted).map_or("", |(_, v)| v.as_str()));
+    let [referer, forwarded_for] = super::log::SHOWN_HEADERS.map(header);
     [
         flag(c.initial.is_none()),
         s(user),
@@ -286,6 +292,16 @@ fn client(c: &ClientInfo, user: &str, query_id: &str) -> [Value; 10] {
         Value::Int(if http { 2 } else { i64::from(c.interface == "TCP") }),
         s(if http { "" } else { &c.name }),
         s(if http { &c.name } else { "" }),
+        s(&c.os_user),
+        s(&c.hostname),
+        revision,
+        major,
+        minor,
+        patch,
+        Value::Int(i64::from(c.http_method)),
+        referer,
+        forwarded_for,
+        s(&c.quota_key),
     ]
 }
 

@@ -14,6 +14,8 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 const MAX_TEXT: usize = 100_000;
 /// Bytes of the texts of all records together.
 const MAX_TEXTS: usize = 32 << 20;
+/// The headers that are `http_referer` and `forwarded_for`.
+pub(super) const SHOWN_HEADERS: [&str; 2] = ["referer", "x-forwarded-for"];
 
 #[derive(Default)]
 struct Records {
@@ -29,7 +31,9 @@ fn cut(text: &str, most: usize) -> &str {
 /// Bytes of a record's texts.
 fn text_bytes(r: &QueryRecord) -> usize {
     let settings: usize = r.settings.iter().map(|(name, value)| name.len() + value.len()).sum();
-    let client = r.client.name.len() + r.client.address.len();
+    let c = &r.client;
+    let said = [&c.name, &c.address, &c.os_user, &c.hostname, &c.quota_key];
+    let client: usize = said.into_iter().chain(c.headers.iter().map(|(_, value)| value)).map(String::len).sum();
     let error = r.error.as_ref().map_or(0, |e| e.message.len());
     r.query.len() + r.query_id.len() + r.user.len() + r.database.len() + client + settings + error
 }
@@ -125,8 +129,10 @@ impl QueryLog for Log {
         if !wanted(&r) {
             return;
         }
-        // The log does not show them, and each may be as long as a request's head.
-        (r.client.url, r.client.headers) = Default::default();
+        // What the log does not show may be as long as a request's head.
+        r.client.url = String::new();
+        r.client.headers.retain(|(name, _)| SHOWN_HEADERS.contains(&name.as_str()));
+        r.client.headers.shrink_to_fit();
         if r.query.len() > MAX_TEXT {
             r.query = cut(&r.query, MAX_TEXT).into();
         }

@@ -14,7 +14,7 @@ use super::turns::{self, Subject};
 use super::{keys, mutate, partition, propose, ttl, view};
 use crate::bind::table::find_table;
 use crate::engine::Mutation;
-use crate::engine::execute::{Outcome, with_binder};
+use crate::engine::execute::{Outcome, readonly, with_binder};
 use crate::exec::{QueryEnv, TableRows};
 use crate::sql::ast::{self, AlterCommand, ColumnPosition};
 use crate::sql::display::{format_alter_command, format_expr};
@@ -35,6 +35,8 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
     if a.temporary || (database.is_none() && env.session.temporary(name).is_some()) {
         return super::temporary::alter(env, name, &a.commands);
     }
+    // The statement may have been let in for a temporary table that has gone since.
+    readonly(env, "ALTER query")?;
     if !env.settings.bool_or("allow_non_metadata_alters", true)? {
         only_definition(env, &find_table(env, database, name)?, &a.commands)?;
     }

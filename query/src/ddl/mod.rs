@@ -66,6 +66,7 @@ pub use projection::{projection_keys, projection_text};
 pub(crate) use readers::reads_column;
 pub use show::default_text;
 pub(crate) use subcolumns::subcolumns;
+pub(crate) use temporary::is_of_session;
 pub use text::{create_database_text, create_table_text, engine_full, key_list};
 pub(crate) use ttl::time_of_all_rows;
 pub use turns::Turns;
@@ -421,6 +422,8 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
     let Some(schema) = found else {
         return if d.if_exists { Ok(()) } else { Err(unknown_table(env, &db, table)) };
     };
+    // The statement may have been let in for a temporary table that has gone since.
+    crate::engine::execute::readonly(env, "DROP query")?;
     if action == DropAction::Truncate && matches!(schema.engine, Engine::Dictionary | Engine::DictionaryTable) {
         return Err(Error::new(Code::SyntaxError, "Cannot TRUNCATE dictionary"));
     }

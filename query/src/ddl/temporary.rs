@@ -9,7 +9,7 @@ use super::mutate::updates;
 use crate::bind::changed::made_of;
 use crate::engine::execute::Outcome;
 use crate::exec::{QueryEnv, TableRows};
-use crate::sql::ast::{self, AlterCommand};
+use crate::sql::ast::{self, AlterCommand, ObjectKind, StatementKind};
 use crate::sql::display::{format_expr, quote_ident};
 use olly_types::batch::value_bytes;
 use olly_types::schema::{ColumnDef, Engine, TableSchema};
@@ -26,6 +26,21 @@ fn quoted(name: &str) -> String {
 fn existing(env: &QueryEnv, name: &str) -> Result<TableRows> {
     let gone = || Error::new(Code::UnknownTable, format!("Temporary table {name} doesn't exist"));
     env.session.temporary(name).ok_or_else(gone)
+}
+
+/// Whether a statement changes only its session's tables, which `readonly` and `allow_ddl` do not guard; but under `readonly = 1` none is made.
+pub(crate) fn is_of_session(env: &QueryEnv, kind: &StatementKind) -> Result<bool> {
+    let is_own = |name: &ast::TableName| name.database.is_none() && env.session.temporary(&name.name.value).is_some();
+    Ok(match kind {
+        StatementKind::CreateTable(c) => c.temporary && env.settings.u64_or("readonly", 0)? != 1,
+        StatementKind::CreateView(v) => v.temporary,
+        StatementKind::Alter(a) => a.temporary || is_own(&a.name),
+        // Of `t, t` the second is the stored table that the first has hidden.
+        StatementKind::Drop(d) if matches!(d.kind, ObjectKind::Table | ObjectKind::View) => {
+            matches!(d.names.as_slice(), [name] if d.temporary || is_own(name))
+        }
+        _ => false,
+    })
 }
 
 /// What is under a name; fails where nothing temporary can be made.
@@ -49,7 +64,7 @@ pub(super) fn create(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcom
         _ => {}
     }
     let (schema, fill) = definition(env, c, "")?;
-    refuse(schema.view.is_some(), "a temporary Distributed table")?;
+    refuse(schema.view.is_some(), &format!("a temporary {} table", schema.engine.name()))?;
     put(env, schema.clone(), schema, fill.map(|query| (ast::InsertColumns::All, query)))?;
     Ok(Outcome::Done)
 }

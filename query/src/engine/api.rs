@@ -54,6 +54,14 @@ pub struct ClientInfo {
     pub http_port: u16,
     /// Number of the connection; 0 over HTTP.
     pub connection: u64,
+    /// What a native client says of its user and its machine.
+    pub os_user: String,
+    pub hostname: String,
+    /// Revision, major, minor and patch of a native client.
+    pub version: [u32; 4],
+    pub quota_key: String,
+    /// The method of an HTTP request, as `system.query_log` numbers it; 0: none.
+    pub http_method: u8,
     /// Path and query of an HTTP request.
     pub url: String,
     /// Names and values of the headers of an HTTP request, without those that say who asks.

@@ -348,7 +348,9 @@ fn execute(
     env.port = query.client.port;
     let env = Arc::new(env);
     let outcome = statement_outcome(&env, &statement, &query.sql, query.cut);
-    let format = statement.format.as_ref().map(|f| f.value.clone());
+    // ClickHouse's `ignore_format_null_for_explain`: EXPLAIN put before a query that is timed so still tells its plan.
+    let ignored = |name: &str| matches!(statement.kind, StatementKind::Explain(_)) && name.eq_ignore_ascii_case("Null");
+    let format = statement.format.as_ref().map(|f| f.value.clone()).filter(|name| !ignored(name));
     match outcome {
         Err(e) => {
             let e = counters.told(e);
@@ -496,10 +498,7 @@ pub(super) fn statement_outcome(
             let (header, source) = Patient::new(env, sql, select(env, q))?;
             Ok(Outcome::Stream(header, Box::new(source)))
         }
-        StatementKind::Insert(i) => {
-            readonly(env, "INSERT query")?;
-            crate::insert::statement(env, i, sql, cut)
-        }
+        StatementKind::Insert(i) => crate::insert::statement(env, i, sql, cut),
         StatementKind::Explain(e) => super::explain::explain(env, e),
         StatementKind::Parallel(all) => super::parallel::run(env, all, sql),
         StatementKind::Use { database } => {
@@ -530,6 +529,9 @@ pub(super) fn statement_outcome(
             Ok(Outcome::Done)
         }
         other => crate::ddl::statement(env, other, |what| {
+            if crate::ddl::is_of_session(env, other)? {
+                return Ok(());
+            }
             readonly(env, what)?;
             if !env.settings.bool_or("allow_ddl", true)? {
                 let text = "Cannot execute query. DDL queries are prohibited for the user (setting allow_ddl = 0)";

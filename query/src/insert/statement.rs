@@ -3,7 +3,7 @@
 use super::ValuesInput;
 use super::write::{Destination, GATHER_BYTES, GATHER_ROWS, TableSink, Writer};
 use crate::bind::table::find_table;
-use crate::engine::execute::{Outcome, stream, with_binder};
+use crate::engine::execute::{Outcome, readonly, stream, with_binder};
 use crate::engine::{Block, BlockSink, BlockSource};
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, InsertColumns, InsertSource, InsertTarget};
@@ -130,7 +130,10 @@ fn table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Destination> {
     let of_session = temporary.is_some();
     let named = match temporary {
         Some(rows) => rows.schema,
-        None => find_table(env, database, &name.name.value)?,
+        None => {
+            readonly(env, "INSERT query")?;
+            find_table(env, database, &name.name.value)?
+        }
     };
     if !of_session {
         env.counters.uses(&named.database, &named.name);
@@ -183,6 +186,10 @@ pub(crate) fn with_computed(schema: &TableSchema) -> TableSchema {
 
 /// Runs or prepares an INSERT. `cut`: there is more data than `sql` holds, so none of it is read here.
 pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: bool) -> Result<Outcome> {
+    // Of a table this is asked once it is known to be none of the session's.
+    if matches!(insert.target, InsertTarget::Function(_)) {
+        readonly(env, "INSERT query")?;
+    }
     if insert.partition_by.is_some() {
         return Err(Error::unsupported("INSERT … PARTITION BY"));
     }
