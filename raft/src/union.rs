@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use olly_types::port::{ScanColumn, ScanPlan, ScanRequest, ScanStream, TableSnapshot};
 use olly_types::schema::TableSchema;
-use olly_types::{Code, Error, Result};
+use olly_types::{Code, ColumnId, Error, Result};
 
 /// The union of one table's snapshots, in group order.
 struct Union {
@@ -38,6 +38,11 @@ impl TableSnapshot for Union {
 
     fn distinct(&self, column: &ScanColumn) -> Option<u64> {
         self.shards.iter().map(|s| s.distinct(column)).sum()
+    }
+
+    fn with_extremes(&self, columns: &[ColumnId]) -> Option<Arc<dyn TableSnapshot>> {
+        let shards = self.shards.iter().map(|s| s.with_extremes(columns).unwrap_or_else(|| Arc::clone(s))).collect();
+        Some(Arc::new(Union { schema: Arc::clone(&self.schema), shards }))
     }
 
     fn plan(&self, request: &ScanRequest) -> Result<ScanPlan> {

@@ -207,3 +207,23 @@ def test_functions_of_times_leave_granules_out(parts, rest, count):
 def test_conditions_reach_the_scans(parts, rest, count):
     text, read = asked(parts, f"SELECT count() FROM {rest}")
     assert int(text) == count and read < ROWS / 3
+
+
+@pytest.mark.parametrize("table, values", [("a", "min(k), max(k)"), ("b", "max(k) + 1"), ("days", "min(ts), max(ts)")])
+def test_extremes_of_a_key_read_few_granules(parts, table, values):
+    text, read = asked(parts, f"SELECT {values} FROM {table}")
+    assert text.split() == parts.query(f"SELECT {values}, count() FROM default.{table}").split()[:-1] and read < ROWS / 3
+
+
+def test_searches_find_texts_however_their_pages_are_kept(parts):
+    """Plain, repeated, constant, and as hex digits, numbers and UUIDs, whose pages do not have the bytes that are sought."""
+    kinds = {"plain": "concat('request ', toString(number), ' took a while')", "repeated": "concat('the same line ', toString(intDiv(number, 4)))",
+             "constant": "concat('granule ', toString(intDiv(number, 50000) + 1234))", "digits": "lower(hex(cityHash64(number)))", "whole": "toString(number * 7)",
+             "id": "toString(reinterpretAsUUID(sipHash128(number)))"}
+    columns = ", ".join(f"{value} AS {name}" for name, value in kinds.items())
+    parts.query(f"CREATE TABLE default.searched ENGINE = MergeTree ORDER BY k AS SELECT number AS k, {columns} FROM numbers(100000)")
+    until(lambda: held(parts, "memtable") == 0, what="parts of all rows")
+    for name in kinds:
+        conditions = [f"{name} LIKE '%{needle}%'" for needle in ["1234", "23", "whilerequest", "9 took a while", "ab-"]]
+        true = parts.query(f"SELECT {', '.join(f'countIf({own})' for own in conditions)} FROM default.searched").split()
+        assert [parts.query(f"SELECT count() FROM default.searched WHERE {own}").strip() for own in conditions] == true, name

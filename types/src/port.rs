@@ -327,6 +327,11 @@ pub trait TableSnapshot: Send + Sync {
     fn distinct(&self, _column: &ScanColumn) -> Option<u64> {
         None
     }
+    /// The table with fewer rows for its scans, among which each of these columns has the same least and greatest value. None where
+    /// it cannot leave any out.
+    fn with_extremes(&self, _columns: &[ColumnId]) -> Option<Arc<dyn TableSnapshot>> {
+        None
+    }
     /// What a scan would read.
     fn plan(&self, request: &ScanRequest) -> Result<ScanPlan>;
     /// Splits a scan into at most `streams` streams of about equal work. Every row of the tenant that can match is in

@@ -4,7 +4,7 @@
 //! `src/AggregateFunctions/UniquesHashSet.h`): exact up to 65,536 distinct hashes, then each doubling keeps one in two.
 //! The hashes of each type are in `uniq_hash`.
 
-use super::groups::{Group, Grouped, before_growth};
+use super::groups::{Group, Grouped, TOUCHED, before_growth};
 use super::number_set::NumberSet;
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats};
 use crate::expr::internal;
@@ -123,7 +123,12 @@ fn plain_hashes(array: &ArrayRef) -> Option<Vec<u128>> {
     }
     if let Some(texts) = array.as_binary_view_opt() {
         let mut row = Vec::new();
-        let hash = |i| {
+        let hash = |i: usize| {
+            // Texts of a large dictionary are seldom in a cache: the waits for several overlap so.
+            if i.is_multiple_of(TOUCHED) {
+                let last_byte = |ahead: usize| texts.value(ahead).last().copied().unwrap_or(0);
+                std::hint::black_box((i..texts.len().min(i + TOUCHED)).map(last_byte).fold(0, |a, b| a ^ b));
+            }
             row.clear();
             put_text(texts.value(i), &mut row);
             content_hash(&row)

@@ -33,7 +33,7 @@ pub trait Group: Default + Send {
 }
 
 /// Rows that are touched before the first of them is added.
-const TOUCHED: usize = 64;
+pub(super) const TOUCHED: usize = 64;
 
 /// [`States`] of any [`Group`].
 pub struct Grouped<G: Group> {

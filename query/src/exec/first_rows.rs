@@ -287,10 +287,16 @@ impl Kept {
         if self.rows >= wanted {
             let order = self.comparator()?;
             let by_order = |a: &u32, b: &u32| order.compare(*a as usize, *b as usize).then(a.cmp(b));
-            let row = *first.select_nth_unstable_by(wanted - 1, by_order).1;
-            first.truncate(wanted);
-            first.sort_unstable();
-            last = first.binary_search(&row).ok();
+            // Rows that are stored in this order come so; of others the first few tell that they do not.
+            if first.is_sorted_by(|a, b| by_order(a, b).is_le()) {
+                first.truncate(wanted);
+                last = Some(wanted - 1);
+            } else {
+                let row = *first.select_nth_unstable_by(wanted - 1, by_order).1;
+                first.truncate(wanted);
+                first.sort_unstable();
+                last = first.binary_search(&row).ok();
+            }
         }
         let picks = self.picks(&first);
         let columns = (0..schema.fields().len()).map(|place| metered::interleave(&self.column(place), &picks));

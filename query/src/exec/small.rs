@@ -5,7 +5,7 @@ use super::QueryEnv;
 use crate::plan::Plan;
 
 /// Rows that one partition reads.
-pub(super) const SMALL: u64 = 100_000;
+pub(crate) const SMALL: u64 = 100_000;
 
 /// Whether a plan reads so few rows.
 pub fn is_small(env: &QueryEnv, plan: &Plan) -> bool {

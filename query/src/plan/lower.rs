@@ -5,6 +5,7 @@
 mod window;
 
 use super::join::Parts;
+use super::lower_groups::with_extremes;
 use super::nodes::{self, Steps};
 use super::udaf::AggUdf;
 use super::udf::{df_column, df_expr, df_predicate};
@@ -344,6 +345,8 @@ impl<'a> Lower<'a> {
             let count = olly_types::value::array_of(&[Value::UInt(rows)], &Type::UInt64)?;
             return self.plan(&Plan::Values { columns: vec![column.clone()], arrays: vec![count], rows: 1 });
         }
+        let extremes = if keys.is_empty() && sets.is_none() { with_extremes(input, aggs) } else { None };
+        let input = extremes.as_ref().unwrap_or(input);
         let below = input;
         let (mut plan, values) =
             self.shared(self.plan(input)?, aggs.iter().flat_map(|(_, call)| &call.args).collect())?;

@@ -3,12 +3,16 @@
 use super::lower::{Key, Lower};
 use super::nodes::Steps;
 use super::udf::{df_column, df_expr};
-use super::{AggCall, Col, GroupingSets, column_name};
+use super::{AggCall, Col, GroupingSets, Plan, Scan, column_name};
 use crate::agg::combinator::resolve;
-use crate::expr::Expr;
+use crate::exec::small::SMALL;
+use crate::expr::{Expr, ExprKind};
 use arrow::datatypes::DataType;
 use datafusion::logical_expr::{Aggregate, Expr as DfExpr, GroupingSet, LogicalPlan, cast};
+use olly_types::port::Access;
 use olly_types::{Result, Type};
+use std::cell::RefCell;
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// The sets over the keys' columns.
@@ -23,6 +27,35 @@ fn lists_nested_values(call: &AggCall) -> bool {
     let is_nested = |x: &Expr| matches!(x.ty, Type::Array(_) | Type::Map(..) | Type::Tuple(_));
     let of_all = call.resolved.parameters.is_empty();
     of_all && call.args.first().is_some_and(is_nested) && matches!(call.resolved.plain(), Some(("groupArray", _)))
+}
+
+/// A large table without the granules that do not matter, where all that is asked of it is `min` and `max` of numbers and times in its
+/// keys. None for other inputs and aggregates.
+pub(super) fn with_extremes(input: &Plan, aggs: &[(Col, AggCall)]) -> Option<Plan> {
+    let Plan::Scan(scan) = input else { return None };
+    let scan = scan.borrow();
+    let table = scan.snapshot.schema();
+    let mut columns = Vec::new();
+    for (_, call) in aggs {
+        let (Some(("min" | "max", false)), [arg]) = (call.resolved.plain(), call.args.as_slice()) else { return None };
+        let ExprKind::Column(id) = arg.kind else { return None };
+        let (_, read, ty) = scan.columns.iter().find(|(own, _, _)| *own == id)?;
+        let mut keys = table.sort_key.iter().chain(&table.partition_key).chain(&table.event_time);
+        if read.access != Access::Whole || !ty.carrier().is_integer() || !keys.any(|key| *key == read.column) {
+            return None;
+        }
+        columns.push(read.column);
+    }
+    if columns.is_empty() || scan.snapshot.exact_rows()? <= SMALL {
+        return None;
+    }
+    let fewer = Scan {
+        snapshot: scan.snapshot.with_extremes(&columns)?,
+        database: Arc::clone(&scan.database),
+        table: Arc::clone(&scan.table),
+        columns: scan.columns.clone(),
+    };
+    Some(Plan::Scan(Rc::new(RefCell::new(fewer))))
 }
 
 impl Lower<'_> {

@@ -331,10 +331,11 @@ fn decode_with<T: Word>(get: &mut Get<'_>, n: usize, nested: bool) -> Result<Vec
         5 if nested => {
             let k = get.count_upto(DICTIONARY_MOST)?;
             let distinct: Vec<T> = decode_with(&mut Get::new(get.blob()?), k, false)?;
-            let mut codes: Vec<u64> = Vec::with_capacity(n);
+            let mut codes: Vec<u32> = Vec::with_capacity(n);
             get_blocks(get, n, &mut codes)?;
-            if let Some(bad) = codes.iter().max().filter(|most| **most >= k as u64) {
-                return Err(Error::damaged(format!("a code below {k}"), bad.to_string()));
+            let most = codes.iter().fold(0u32, |most, code| most.max(*code));
+            if most as usize >= k && !codes.is_empty() {
+                return Err(Error::damaged(format!("a code below {k}"), most.to_string()));
             }
             Ok(codes.into_iter().map(|code| distinct.get(code as usize).copied().unwrap_or_default()).collect())
         }

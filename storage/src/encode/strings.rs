@@ -280,6 +280,16 @@ pub(crate) fn decode_few(get: &mut Get<'_>, n: usize, rows: &[u32], room: &mut A
     if rows.next().is_some() { Ok(None) } else { Strings::lengths(own.into_iter(), data, found).map(Some) }
 }
 
+/// Whether each value of a page stands in it byte for byte.
+pub(crate) fn is_verbatim(page: &[u8]) -> bool {
+    let mut get = Get::new(page);
+    match get.u8() {
+        Ok(0 | 1) => true,
+        Ok(4) => get.var().is_ok() && matches!(get.u8(), Ok(0 | 1)),
+        _ => false,
+    }
+}
+
 /// Bytes of each value of a page of `n`, whose values are passed over.
 pub(crate) fn lengths(get: &mut Get<'_>, n: usize, room: &mut Allowance) -> Result<Vec<u64>> {
     lengths_with(get, n, room, true)

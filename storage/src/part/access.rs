@@ -60,13 +60,31 @@ pub(crate) fn accessed(source: &Source, ty: &Type, access: &Access) -> Result<So
                 let texts = a.as_binary_view_opt().ok_or_else(|| wrong(ty))?;
                 Arc::new(UInt64Array::from_iter_values(texts.lengths().map(u64::from)))
             }
-            _ => map_access(&*source.clone().into_map(ty)?, ty, access)?,
+            _ => match plain_value(a, ty, access) {
+                Some(values) => values?,
+                None => map_access(&*source.clone().into_map(ty)?, ty, access)?,
+            },
         }),
         Source::Map(m) => Source::Plain(map_access(m, ty, access)?),
         Source::Dict { codes, values } => {
             coded(codes, read(&Source::Plain(Arc::clone(values)), ty.base(), access)?, &access_type(ty, access)?)?
         }
     })
+}
+
+/// `m[key]` of maps whose keys are texts, as the resources of a part are: to find their shapes would take longer than to look for the
+/// key in each. None for other maps and accesses.
+fn plain_value(array: &ArrayRef, ty: &Type, access: &Access) -> Option<Result<ArrayRef>> {
+    let (Access::MapValue(key), Type::Map(_, v)) = (access, ty) else { return None };
+    let maps = array.as_map_opt()?;
+    let coded = maps.keys().as_dictionary_opt::<UInt32Type>();
+    let texts = coded.map_or(maps.keys(), |d| d.values()).as_binary_view_opt()?;
+    let is_key = |pair: &usize| {
+        let text = texts.value(coded.map_or(*pair, |d| d.keys().value(*pair) as usize));
+        *text == **key
+    };
+    let picks = maps.value_offsets().windows(2).map(|own| (own[0] as usize..own[1] as usize).find(is_key));
+    Some(pick_or_default(maps.values(), picks, v))
 }
 
 /// `m[key]` of a stored column of interned maps: the key is looked for in each distinct map, and no map is made. None where the

@@ -3,6 +3,7 @@
 //! Invariant: every row of the tenant that can match is in exactly one stream; rows of other tenants in none.
 
 mod distinct;
+mod extremes;
 mod numbers;
 mod pieces;
 mod prune;
@@ -14,7 +15,8 @@ use crate::memtable::MemBatch;
 use crate::part::reader::PartReader;
 use crate::shard::Shard;
 use olly_types::port::{ScanColumn, ScanPlan, ScanRequest, ScanStream, TableSnapshot};
-use olly_types::{Code, TableId, TableSchema, TenantId};
+use olly_types::{Code, ColumnId, TableId, TableSchema, TenantId};
+use std::collections::HashSet;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -24,6 +26,8 @@ pub(crate) struct Snapshot {
     tenant: TenantId,
     batches: Vec<Arc<MemBatch>>,
     parts: Vec<Arc<PartReader>>,
+    /// The granules that are read, by the place of their part and their own; None for all.
+    only: Option<HashSet<(usize, usize)>>,
 }
 
 /// Work of a stream.
@@ -74,6 +78,7 @@ impl Shard {
             tenant,
             batches: batches.filter(|b| b.tenant == tenant).cloned().collect(),
             parts,
+            only: None,
         }))
     }
 }
@@ -88,7 +93,7 @@ impl Snapshot {
     fn units(&self, request: &ScanRequest) -> Result<(Vec<Unit>, ScanPlan)> {
         let mut plan = ScanPlan { parts_total: self.parts.len() as u64, ..ScanPlan::default() };
         let mut units: Vec<Unit> = self.batches.iter().map(|b| Unit::Memory(Arc::clone(b))).collect();
-        for part in &self.parts {
+        for (place, part) in self.parts.iter().enumerate() {
             let own = part.footer.tenant_rows(self.tenant);
             let first = part.starts().partition_point(|s| *s <= own.start).saturating_sub(1);
             let before = units.len();
@@ -99,7 +104,9 @@ impl Snapshot {
                     break;
                 }
                 plan.granules_total += 1;
-                if pruner.may_match(granule)? {
+                if self.only.as_ref().is_none_or(|only| only.contains(&(place, granule)))
+                    && pruner.may_match(granule)?
+                {
                     let rows = all.start.max(own.start) - all.start..all.end.min(own.end) - all.start;
                     let rows = rows.start as usize..rows.end as usize;
                     units.push(Unit::Granule { part: Arc::clone(part), granule, rows });
@@ -129,6 +136,20 @@ impl TableSnapshot for Snapshot {
         let memory = self.batches.iter().map(|b| distinct::of_batch(&b.batch, column));
         let parts = self.parts.iter().map(|p| distinct::of_part(p, column));
         memory.chain(parts).sum()
+    }
+
+    fn with_extremes(&self, columns: &[ColumnId]) -> Option<Arc<dyn TableSnapshot>> {
+        let mut only = HashSet::new();
+        for column in columns {
+            only.extend(extremes::granules(&self.parts, self.tenant, self.schema.column(*column)?));
+        }
+        Some(Arc::new(Snapshot {
+            schema: Arc::clone(&self.schema),
+            tenant: self.tenant,
+            batches: self.batches.clone(),
+            parts: self.parts.clone(),
+            only: Some(only),
+        }))
     }
 
     fn plan(&self, request: &ScanRequest) -> olly_types::Result<ScanPlan> {

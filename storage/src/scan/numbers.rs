@@ -15,6 +15,7 @@ use std::ops::RangeInclusive;
 pub(crate) struct Numbers {
     /// The request's column that it is about.
     pub column: usize,
+    pub is_time: bool,
     wanted: Wanted,
 }
 
@@ -41,7 +42,7 @@ fn float(bound: Option<&Bound>, none: f64) -> Option<f64> {
 
 /// Those of the rows that are wanted. Each is written down, and the next over it if it is not: nothing is guessed, where guesses
 /// would be wrong as often as a column has no order.
-pub(super) fn kept(rows: &[u32], wanted: impl Fn(u32) -> bool) -> Vec<u32> {
+fn kept(rows: &[u32], wanted: impl Fn(u32) -> bool) -> Vec<u32> {
     let mut out = vec![0; rows.len()];
     let mut n = 0;
     for row in rows {
@@ -51,6 +52,36 @@ pub(super) fn kept(rows: &[u32], wanted: impl Fn(u32) -> bool) -> Vec<u32> {
         n += usize::from(wanted(*row));
     }
     out.truncate(n);
+    out
+}
+
+/// Rows that are judged as one where they have one code.
+const RUN: usize = 32;
+
+/// Those of the rows, which are in order, whose codes are wanted. Parts are sorted, so a service or a series has many rows in a run.
+pub(super) fn kept_by_code(rows: &[u32], codes: &[u32], mut wanted: impl FnMut(u32) -> bool) -> Vec<u32> {
+    let mut out = Vec::with_capacity(rows.len());
+    let mut own = [0u32; RUN];
+    for some in rows.chunks(RUN) {
+        let (Some(first), Some(last)) = (some.first(), some.last()) else { continue };
+        if let Some([code, others @ ..]) = codes.get(*first as usize..*last as usize + 1)
+            && others.len() < 2 * RUN
+            && others.iter().fold(0u32, |differ, other| differ | (*other ^ *code)) == 0
+        {
+            if wanted(*code) {
+                out.extend_from_slice(some);
+            }
+            continue;
+        }
+        let mut n = 0usize;
+        for row in some {
+            if let Some(place) = own.get_mut(n) {
+                *place = *row;
+            }
+            n += usize::from(wanted(codes.get(*row as usize).copied().unwrap_or(NULL)));
+        }
+        out.extend_from_slice(own.get(..n).unwrap_or_default());
+    }
     out
 }
 
@@ -110,8 +141,9 @@ impl Numbers {
         let conditions = request.prune.iter().filter_map(|p| {
             let Prune::Range { column, low, high, domain: None } = p else { return None };
             let at = request.columns.iter().position(|c| c == column)?;
-            let wanted = Wanted::of(type_of(column)?.base(), low.as_ref(), high.as_ref())?;
-            Some(Numbers { column: at, wanted })
+            let ty = type_of(column)?;
+            let wanted = Wanted::of(ty.base(), low.as_ref(), high.as_ref())?;
+            Some(Numbers { column: at, is_time: ty.base().is_temporal(), wanted })
         });
         conditions.collect()
     }
@@ -128,8 +160,7 @@ impl Numbers {
                         *known = true;
                     }
                 }
-                let code = |r: u32| codes.get(r as usize).copied().unwrap_or(NULL) as usize;
-                kept(rows, |r| matching.get(code(r)).copied().unwrap_or(false))
+                kept_by_code(rows, codes, |code| matching.get(code as usize).copied().unwrap_or(false))
             }
             Source::Missing(_) | Source::Map(_) => return None,
         };
@@ -232,6 +263,19 @@ mod tests {
         assert_eq!([last(1, true), last(2, true), last(3, true)], [Some(9), Some(9), Some(5)]);
         assert_eq!([last(1, false), last(4, false)], [Some(-1), Some(9)]);
         assert_eq!([last(0, true), last(5, true), last(6, false)], [None; 3]);
+    }
+
+    #[test]
+    fn runs_of_a_code_keep_the_rows_that_each_alone_would() {
+        for run in [1, 7, 31, 32, 33, 200, 1000] {
+            let codes: Vec<u32> = (0..1000u32).map(|row| if row == 500 { NULL } else { row / run % 3 }).collect();
+            for step in [1, 2, 3, 90] {
+                // The last rows have no code.
+                let rows: Vec<u32> = (5..1100).step_by(step).collect();
+                let wanted = kept(&rows, |row| codes.get(row as usize) == Some(&0));
+                assert_eq!(kept_by_code(&rows, &codes, |code| code == 0), wanted, "runs of {run}, one row in {step}");
+            }
+        }
     }
 
     #[test]

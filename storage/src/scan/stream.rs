@@ -11,6 +11,7 @@ use crate::part::reader::{Holds, PartReader};
 use crate::part::source::{self, Source};
 use crate::part::{access, sizes};
 use arrow::array::FixedSizeBinaryArray;
+use memchr::memmem::Finder;
 use olly_types::batch::value_bytes;
 use olly_types::budget::{Budget, Reservation};
 use olly_types::port::{Access, Prune, ScanBatch, ScanColumn, ScanRequest, ScanStream};
@@ -108,7 +109,7 @@ impl Stream {
                 let decoded: u64 = stored.map(|s| 2 * value_bytes(&s.array)).sum();
                 self.reserve(decoded)?;
                 let (rows, mut read_bytes) = (b.batch.rows, 0);
-                let passed = self.sources(0..rows, |c, def, _| match b.batch.column(def.id) {
+                let passed = self.sources(0..rows, false, |c, def, _| match b.batch.column(def.id) {
                     _ if c.access == Access::Place => places(rows, |_| NOWHERE),
                     Some(stored) => {
                         read_bytes += value_bytes(&stored.array);
@@ -140,14 +141,17 @@ impl Stream {
                 self.reserve(holds.memory_bytes() + decoded)?;
                 let all = part.footer.granules.get(granule).copied().unwrap_or(0) as usize;
                 let given = rows.len();
-                let passed = self.sources(rows, |c, def, few| {
-                    if let (Some(few), Access::Whole, Some(meta)) = (few, &c.access, part.footer.column(def.id))
-                        && meta.ty == def.ty
-                        && let Some(texts) = part.few_texts(meta, granule, few, &mut holds)?
-                    {
-                        return Ok(texts);
+                let passed = self.sources(rows, true, |c, def, needed| {
+                    let meta = part.footer.column(def.id).filter(|meta| c.access == Access::Whole && meta.ty == def.ty);
+                    let texts = match (meta, needed) {
+                        (Some(meta), Needed::Rows(few)) => part.few_texts(meta, granule, few, &mut holds)?,
+                        (Some(meta), Needed::With(needle)) => part.texts_with(meta, granule, needle, &mut holds)?,
+                        _ => None,
+                    };
+                    match texts {
+                        Some(texts) => Ok(texts),
+                        None => column(&part, granule, all, c, def, &mut holds),
                     }
-                    column(&part, granule, all, c, def, &mut holds)
                 })?;
                 if let Some(missed) = passed.missed.as_ref().filter(|_| given == all) {
                     part.misses.note(missed, granule, part.footer.granules.len());
@@ -183,24 +187,31 @@ impl Stream {
         }
     }
 
-    /// All columns of those of the rows that the conditions let pass. `read` may give the rows that it is told of alone.
+    /// All columns of those of the rows that the conditions let pass. `is_pruned`: their least and greatest times were looked at.
     fn sources(
         &mut self,
         rows: Range<usize>,
-        mut read: impl FnMut(&ScanColumn, &ColumnDef, Option<&[u32]>) -> Result<Source>,
+        is_pruned: bool,
+        mut read: impl FnMut(&ScanColumn, &ColumnDef, Needed<'_>) -> Result<Source>,
     ) -> Result<Passed> {
         let columns = Arc::clone(&self.columns);
         let mut done: Vec<Option<Source>> = vec![None; columns.len()];
         let mut left: Option<Vec<u32>> = None;
         let Stream { behind, numbers, texts, .. } = self;
         let behind = behind.iter().map(|behind| (behind.column, Condition::Behind(behind)));
-        let numbers = numbers.iter().map(|numbers| (numbers.column, Condition::Numbers(numbers)));
+        // Times that have not left a granule out seldom leave out all its rows; a text often does, and then they are not decoded.
+        let numbers = numbers.as_slice();
+        let ranges = |late: bool| {
+            let own = numbers.iter().filter(move |numbers| (is_pruned && numbers.is_time) == late);
+            own.map(|numbers| (numbers.column, Condition::Numbers(numbers)))
+        };
         let texts = texts.iter_mut().map(|texts| (texts.column, Condition::Texts(texts)));
-        for (column, condition) in behind.chain(numbers).chain(texts) {
+        for (column, condition) in behind.chain(ranges(false)).chain(texts).chain(ranges(true)) {
             let (Some((c, def)), Some(slot)) = (columns.get(column), done.get_mut(column)) else { continue };
-            let source = match slot.take() {
-                Some(source) => source,
-                None => read(c, def, None)?,
+            let source = match (slot.take(), &condition) {
+                (Some(source), _) => source,
+                (None, Condition::Texts(texts)) => read(c, def, texts.needle().map_or(Needed::All, Needed::With))?,
+                (None, _) => read(c, def, Needed::All)?,
             };
             let tried = left.get_or_insert_with(|| (rows.start as u32..rows.end as u32).collect());
             match condition {
@@ -223,7 +234,7 @@ impl Stream {
         let all = done.into_iter().zip(columns.iter()).map(|(source, (c, def))| {
             let source = match source {
                 Some(source) => source,
-                None => read(c, def, left.as_deref())?,
+                None => read(c, def, left.as_deref().map_or(Needed::All, Needed::Rows))?,
             };
             let source = match &left {
                 // Fewer than there are: who has as many has these.
@@ -236,6 +247,15 @@ impl Stream {
         let all = all.collect::<Result<_>>()?;
         Ok(Passed { rows: left.as_ref().map_or(rows.len(), Vec::len), columns: all, missed: None })
     }
+}
+
+/// What is needed of a column; who reads it may give all the same.
+enum Needed<'a> {
+    All,
+    /// These rows alone.
+    Rows(&'a [u32]),
+    /// Nothing, unless a text contains this.
+    With(&'a Finder<'static>),
 }
 
 enum Condition<'a> {

@@ -202,6 +202,33 @@ fn pruning_skips_granules_and_never_rows() {
 }
 
 #[test]
+fn extremes_are_in_few_granules_and_not_those_of_other_tenants() {
+    let env = Env::sim(4);
+    let table = logs(1);
+    let shard = open(&env);
+    let own = [(0, 1000..4000), (1, 0..5000), (2, 2000..2010)];
+    shard.apply(at(0), &entry(0, 0, Command::RegisterSchema(table.clone()))).unwrap();
+    for (i, (tenant, range)) in (1..).zip(own.clone()) {
+        shard.apply(at(i), &entry(tenant, i, write(&table, None, &rows(range)))).unwrap();
+    }
+    shard.apply(at(4), &entry(0, 4, Command::Flush { table: table.id })).unwrap();
+    run_all(&shard);
+    let request = ScanRequest { columns: vec![scan_column(2, Access::Whole)], ..ScanRequest::default() };
+    for (tenant, range) in own {
+        let fewer = shard.snapshot(TenantId(tenant), table.id).unwrap().with_extremes(&[ColumnId(2)]).unwrap();
+        assert!(fewer.plan(&request).unwrap().granules_read <= 4, "tenant {tenant}");
+        let (mut stream, mut times) = (fewer.scan(&request, 1).unwrap().remove(0), Vec::new());
+        while let Some(batch) = stream.next_batch().unwrap() {
+            let time = |row| olly_types::value::value_at(&batch.arrays[0], row, &table.columns[1].ty).unwrap();
+            times.extend((0..batch.rows).map(|row| time(row).as_i128()));
+        }
+        times.sort_unstable();
+        let ends = [range.start, range.end - 1].map(|row| log_row(row)[1].as_i128());
+        assert_eq!([times[0], times[times.len() - 1]], ends, "tenant {tenant}");
+    }
+}
+
+#[test]
 fn one_key_of_a_map_reads_its_own_column() {
     let env = Env::sim(5);
     let table = schema(1, vec![column(1, "m", "Map(LowCardinality(String), String)")], &[], &[], None);
