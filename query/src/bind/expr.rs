@@ -242,11 +242,8 @@ impl<'a> Binder<'a> {
             return Ok(e);
         }
         self.has_settings_of(function.name, &args)?;
-        // The functions themselves take these arguments: stored texts rely on it.
         if !matches!(f.form, ast::CallForm::Stored) {
-            casts_to_nullable(f, &args)?;
-            has_digits(function.name, &args)?;
-            seeks_numbers(function.name, &args, &self.env.context)?;
+            super::refused_calls::check(function.name, &args, &self.env.context)?;
         }
         if let Some(e) = self.keep_nullable(&f.name, function, &mut args)? {
             return Ok(e);
@@ -460,42 +457,4 @@ pub(crate) fn aggregate_name(f: &ast::FunctionCall) -> String {
         Some(rest) if !rest.contains("State") && !rest.contains("Merge") => format!("uniqExact{rest}"),
         _ => f.name.clone(),
     }
-}
-
-/// Refuses `hex` and `bin` of the times that ClickHouse has no digits for.
-fn has_digits(function: &str, args: &[Expr]) -> Result<()> {
-    let ("hex" | "bin", [arg]) = (function, args) else { return Ok(()) };
-    let code = match arg.ty.base() {
-        Type::Date32 => Code::IllegalTypeOfArgument,
-        Type::DateTime64(..) => Code::IllegalColumn,
-        _ => return Ok(()),
-    };
-    Err(Error::new(code, format!("Illegal type {} of argument of function {function}", arg.ty.base())))
-}
-
-/// The error of CAST, where `transform` seeks a float that cannot become a value of its first argument's type.
-fn seeks_numbers(function: &str, args: &[Expr], context: &crate::func::EvalContext) -> Result<()> {
-    let ("transform", [x, from, ..]) = (function, args) else { return Ok(()) };
-    let (ty, Some(Value::Array(sought))) = (x.ty.base(), from.as_literal()) else { return Ok(()) };
-    let is_whole = ty.is_integer() && *ty != Type::Bool || ty.is_wide() || matches!(ty, Type::Date | Type::DateTime(_));
-    for value in sought.iter() {
-        if matches!(value, Value::Float(f) if ty.is_decimal() || is_whole && !f.is_finite()) {
-            super::cast(Expr::literal(value.clone(), Type::Float64), ty, context)?;
-        }
-    }
-    Ok(())
-}
-
-/// 43 for `accurateCastOrNull` to a type without NULL. The function itself converts as CAST does then: IN relies on it.
-fn casts_to_nullable(f: &ast::FunctionCall, args: &[Expr]) -> Result<()> {
-    if f.name != "accurateCastOrNull" {
-        return Ok(());
-    }
-    let Some(Value::Bytes(text)) = args.get(1).and_then(Expr::as_literal) else { return Ok(()) };
-    let ty = Type::parse(&String::from_utf8_lossy(text))?;
-    if ty.is_nullable() || ty.can_be_nullable() {
-        return Ok(());
-    }
-    let text = format!("Type {ty} is not supported for accurateCastOrNull because it cannot be inside Nullable");
-    Err(Error::new(Code::IllegalTypeOfArgument, text))
 }

@@ -56,6 +56,7 @@ mod partners;
 mod position;
 mod random;
 mod recursive;
+mod refused_calls;
 mod replace;
 mod sample;
 mod secrets;

@@ -395,9 +395,14 @@ fn copied(
         let all = with_binder(env, |b| b.all_places(into, &target.values))?;
         run::feed(env, all, &mut |batch| gone.add(&batch).map(|()| true))?;
     }
-    // Where one group has all that is replaced it gets all that comes, and one command does it. But rows that are folded
-    // stay in the groups of their keys.
-    let home = gone.only_group().filter(|_| into.fold.is_none());
+    let home = match how {
+        // One command takes a group's rows from one table and gives them to the other.
+        How::Move => None,
+        // Where one group has all that is replaced it gets all that comes, and one command does it.
+        _ if into.fold.is_none() => gone.only_group(),
+        // Rows that are folded stay in the groups of their keys, unless views bring all others to one.
+        _ => crate::insert::home_of(env, into, !env.shared.catalog.views_of(&into.database, &into.name).is_empty()),
+    };
     let Placed { bound, stored, .. } = with_binder(env, |b| b.copied(from, &source.values, into))?;
     let mut staged = Staged::new(env, into, &stored);
     let mut left = Changes::new(env, from, source.by_id.as_ref())?;

@@ -29,6 +29,7 @@ pub(crate) use statement::with_computed;
 pub use statement::{Pending, statement};
 pub(crate) use structure::with_defaults;
 pub use values::ValuesInput;
+pub(crate) use views::home_of;
 pub use views::target_of;
 pub(crate) use write::stored;
 pub use write::{TableSink, Writer};

@@ -80,11 +80,17 @@ pub(super) fn are_followed(catalog: &dyn CatalogView, blocks: &[WriteBlock]) -> 
     blocks.iter().flat_map(|b| &b.sections).any(changes)
 }
 
+/// Whether a table's rows are read in the order in which they came.
+pub(super) fn keeps_order(table: &TableSchema) -> bool {
+    use Storage::{File, Join, Log, Memory, Set, StripeLog, TinyLog};
+    matches!(table.engine, Memory | Log | TinyLog | StripeLog | File | Set | Join)
+}
+
 /// The one group for all rows of this table, where it needs one. Rows of views stay in their block, so equal keys of a table that
-/// folds rows meet only if all tables that views tie to it are written to one group; and a Join table knows the first or the last
-/// row of a key only by their order in a group.
-pub(super) fn home_of(env: &QueryEnv, table: &Arc<TableSchema>, followed: bool) -> Option<GroupId> {
-    if !followed && table.fold.is_none() && table.engine != Storage::Join {
+/// folds rows meet only if all tables that views tie to it are written to one group; and the order of rows, by which a Join table
+/// knows the first or the last of a key, is kept only within a group.
+pub(crate) fn home_of(env: &QueryEnv, table: &Arc<TableSchema>, followed: bool) -> Option<GroupId> {
+    if !followed && table.fold.is_none() && !keeps_order(table) {
         return None;
     }
     let (catalog, tenant) = (&env.shared.catalog, env.session.tenant.tenant);
@@ -106,10 +112,16 @@ pub(super) fn home_of(env: &QueryEnv, table: &Arc<TableSchema>, followed: bool) 
         }
         reached.push(target);
     }
-    reached.retain(|t| unique_keys(t).is_some());
-    // Earlier builds chose other groups: later rows go where these are.
-    let present = reached.iter().find_map(|t| env.shared.snapshots.only_group(tenant, t.id));
-    (!reached.is_empty()).then_some(present.unwrap_or(of_tenant))
+    let mut tied: Vec<TableId> = reached.iter().filter(|t| unique_keys(t).is_some()).map(|t| t.id).collect();
+    if tied.is_empty() && reached.iter().any(|t| keeps_order(t)) {
+        // Order alone moves no table away from its rows: these have their order too, and retries are known in their group.
+        tied.push(table.id);
+        tied.extend(reached.iter().filter(|t| keeps_order(t)).map(|t| t.id));
+        tied.extend(views.iter().filter(|(_, target)| target.id == table.id).map(|(source, _)| *source));
+    }
+    // Earlier builds chose other groups, and so do tables before they have views: later rows go where these are.
+    let present = tied.iter().find_map(|id| env.shared.snapshots.only_group(tenant, *id));
+    (!tied.is_empty()).then_some(present.unwrap_or(of_tenant))
 }
 
 /// The blocks with the rows of all views that follow their tables, without those that no table keeps.

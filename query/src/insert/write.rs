@@ -16,7 +16,7 @@ use olly_types::batch::{Batch, BatchColumn, dictionary_of, to_stored, value_byte
 use olly_types::command::Section;
 use olly_types::hash::hash64;
 use olly_types::port::{Patience, WriteBlock};
-use olly_types::schema::{ColumnDef, Engine, TableSchema};
+use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{Code, ColumnId, Error, GroupId, Result, TenantId, Type, limits, route};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -47,21 +47,13 @@ enum Spread {
 impl Spread {
     /// `followed`: the table has materialized views.
     fn of(schema: &TableSchema, followed: bool) -> Spread {
-        match schema.engine {
-            Engine::Memory
-            | Engine::Log
-            | Engine::TinyLog
-            | Engine::StripeLog
-            | Engine::File
-            | Engine::Set
-            | Engine::Join
-                if !followed =>
-            {
-                Spread::Table
-            }
+        if !followed && super::views::keeps_order(schema) {
+            Spread::Table
+        } else if followed && schema.routing == schema.sort_key {
+            Spread::Whole
+        } else {
             // Tables of telemetry keep a trace, a series, a resource together.
-            _ if followed && schema.routing == schema.sort_key => Spread::Whole,
-            _ => Spread::Rows,
+            Spread::Rows
         }
     }
 }

@@ -107,7 +107,8 @@ impl Shard {
             let mut candidates: Vec<Vec<&OpenPart>> = families.into_values().collect();
             candidates.sort_by_key(|p| std::cmp::Reverse(p.len()));
             let largest = self.options.merge_bytes.min(held.room.unwrap_or(u64::MAX));
-            let picked = candidates.iter().find_map(|p| pick(p, &self.options, largest, now.0));
+            let in_order = table.schema().is_some_and(|s| !s.engine.is_merge_tree());
+            let picked = candidates.iter().find_map(|p| pick(p, in_order, &self.options, largest, now.0));
             out.extend(picked.map(|parts| Command::Merge { table: *id, parts }));
         }
         out
@@ -193,21 +194,32 @@ fn is_past(schema: &TableSchema, ttl: &Ttl, part: &OpenPart, now: i64) -> bool {
     last <= i128::from(now) && !may_have_none
 }
 
-/// Parts of one [`family`] that should become one, of at most `largest` bytes.
-fn pick(parts: &[&OpenPart], options: &ShardOptions, largest: u64, now: i64) -> Option<Vec<PartId>> {
+/// Parts in the order in which their rows came, as scans read them: one that was merged or rewritten is younger than its rows.
+fn arrival(part: &OpenPart) -> (u64, PartId) {
+    (part.reader.footer.index.0, part.entry.id)
+}
+
+/// Parts of one [`family`] that should become one, of at most `largest` bytes. `in_order`: the table's rows are read as they came
+/// (Log, Memory, Join), so that only neighbours may, unless writes would be held back for that.
+fn pick(parts: &[&OpenPart], in_order: bool, options: &ShardOptions, largest: u64, now: i64) -> Option<Vec<PartId>> {
     let newest = parts.iter().map(|p| p.entry.created_at).max()?;
     let quiet = now.saturating_sub(newest) >= QUIET_NANOS;
-    let mut by_size: Vec<&OpenPart> = parts.iter().copied().filter(|p| is_small(p, options)).collect();
+    let mut queue: Vec<&OpenPart> = parts.iter().copied().filter(|p| is_small(p, options)).collect();
     // Then the smallest two are merged, whatever their sizes: that they fit together is what makes them small.
-    let crowded = by_size.len() > limits::PARTS_PER_PARTITION as usize / 2;
+    let crowded = queue.len() > limits::PARTS_PER_PARTITION as usize / 2;
     if !crowded {
-        by_size = parts.to_vec();
+        queue = parts.to_vec();
     }
     let least = if quiet || crowded { 2 } else { MERGE_LEAST };
-    by_size.sort_by_key(|p| (p.entry.bytes, p.entry.id));
-    for start in 0..by_size.len() {
+    if in_order && !crowded {
+        // The newest first: as a rule they are the smallest.
+        queue.sort_by_key(|p| std::cmp::Reverse(arrival(p)));
+    } else {
+        queue.sort_by_key(|p| (p.entry.bytes, p.entry.id));
+    }
+    for start in 0..queue.len() {
         let (mut sum, mut memory, mut picked) = (0u64, merge::working_bytes(std::iter::empty()), Vec::new());
-        for p in by_size.get(start..).unwrap_or_default() {
+        for p in queue.get(start..).unwrap_or_default() {
             let fits = picked.is_empty() || p.entry.bytes <= RATIO * sum || (crowded && picked.len() < least);
             let large = sum + p.entry.bytes > largest;
             if !fits || large || memory + p.merge_memory > options.merge_memory || picked.len() >= options.merge_fan {
@@ -215,12 +227,12 @@ fn pick(parts: &[&OpenPart], options: &ShardOptions, largest: u64, now: i64) -> 
             }
             sum += p.entry.bytes;
             memory += p.merge_memory;
-            picked.push(p.entry.id);
+            picked.push(arrival(p));
         }
         if picked.len() >= least {
             // Rows of equal key keep their order of arrival.
             picked.sort_unstable();
-            return Some(picked);
+            return Some(picked.into_iter().map(|(_, id)| id).collect());
         }
     }
     None

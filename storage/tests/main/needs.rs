@@ -1,11 +1,13 @@
 //! What is due and what is forgotten: flushes, merges, merge debt, rows past their TTL, dropped tables.
 
 use crate::common::*;
+use arrow::array::AsArray;
+use arrow::datatypes::UInt64Type;
 use olly_env::Env;
 use olly_storage::shard::{LogHeld, Shard, ShardOptions, StoppedMerges};
 use olly_types::command::{Command, Schemas as _};
-use olly_types::port::Merges;
-use olly_types::{ColumnId, GroupId, TableSchema, UnixNanos, Value};
+use olly_types::port::{Access, Merges, ScanColumn, ScanRequest};
+use olly_types::{ColumnId, GroupId, TableSchema, TenantId, UnixNanos, Value};
 use std::sync::Arc;
 
 fn rows(range: std::ops::Range<u64>) -> Vec<Vec<Value>> {
@@ -97,6 +99,44 @@ fn parts_of_full_size_are_no_debt_and_not_merged_again() {
     assert_eq!(shard.metrics().partition_debt, 2);
     let due = merges(&shard);
     assert!(matches!(&due[..], [Command::Merge { parts, .. }] if parts.len() == 2), "{due:?}");
+}
+
+#[test]
+fn merges_keep_the_order_of_a_table_that_is_read_as_it_came() {
+    let env = Env::sim(14);
+    let mut table = (*schema(1, vec![column(1, "n", "UInt64")], &[], &[], None)).clone();
+    table.engine = olly_types::schema::Engine::Log;
+    let table = Arc::new(table);
+    let shard = open(&env);
+    let mut index = 0;
+    let mut step = |command| {
+        shard.apply(at(index), &entry(0, index, command)).unwrap();
+        run_all(&shard);
+        index += 1;
+    };
+    step(Command::RegisterSchema(table.clone()));
+    let random = |i: u64| i.wrapping_mul(0x9E37_79B9_7F4A_7C15);
+    let mut all = 0u64;
+    // Small parts on both sides of large ones.
+    for count in [3, 16_000, 3, 3, 3, 3, 3, 16_000, 3, 3] {
+        step(write(&table, None, &(all..all + count).map(|i| vec![Value::UInt(random(i))]).collect::<Vec<_>>()));
+        step(Command::Flush { table: table.id });
+        all += count;
+        if all > 16_010 {
+            shard.needs(UnixNanos(TIME + 3_600_000_000_000), LogHeld::default()).into_iter().for_each(&mut step);
+        }
+    }
+    assert!(shard.parts().len() < 5);
+    let columns = vec![ScanColumn { column: ColumnId(1), access: Access::Whole }];
+    let request = ScanRequest { columns, ..ScanRequest::default() };
+    let snapshot = shard.snapshot(TenantId(0), table.id).unwrap();
+    let mut found: Vec<u64> = Vec::new();
+    for mut stream in snapshot.scan(&request, 1).unwrap() {
+        while let Some(batch) = stream.next_batch().unwrap() {
+            found.extend(batch.arrays[0].as_primitive::<UInt64Type>().values().iter().copied());
+        }
+    }
+    assert!(found.into_iter().eq((0..all).map(random)));
 }
 
 #[test]
