@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use olly_catalog::{CatalogState, Stamped, decode_command, encode_command};
-use olly_types::catalog::{CatalogCommand, CatalogEffect};
+use olly_types::catalog::{CatalogCommand, CatalogEffect, SHARED_DATABASE, SHARED_TABLES};
 use olly_types::command::{Aside, Command};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::{Code, Error, LogIndex, Result, TableId, TableSchema};
@@ -26,8 +26,10 @@ fn not_whole(why: Error) -> Error {
 /// Tables that a command gives a window of deduplication while they have none. As in ClickHouse it begins empty.
 fn windows_opened(state: &CatalogState, command: &CatalogCommand) -> Vec<TableId> {
     let has_window = |table: &TableSchema| table.deduplicates().unwrap_or(table.engine.is_replicated());
+    // Requests of OTLP are known without a window, and some are always about to be sent again.
+    let is_of_otlp = |table: &TableSchema| &*table.database == SHARED_DATABASE && SHARED_TABLES.contains(&&*table.name);
     match command {
-        CatalogCommand::AlterTable { table } if has_window(table) => {
+        CatalogCommand::AlterTable { table } if has_window(table) && !is_of_otlp(table) => {
             state.table_by_id(table.id).filter(|before| !has_window(before)).map(|t| t.id).into_iter().collect()
         }
         CatalogCommand::Together(commands) => commands.iter().flat_map(|c| windows_opened(state, c)).collect(),

@@ -8,7 +8,7 @@ use olly_env::sim::SimDisk;
 use olly_types::batch::BatchColumn;
 use olly_types::catalog::CatalogCommand;
 use olly_types::command::Command;
-use olly_types::port::{Merges, Patience};
+use olly_types::port::{Merges, Patience, Written};
 use olly_types::schema::{ColumnDef, Ttl};
 use olly_types::{ColumnId, GroupId, Type};
 use openraft::async_runtime::watch::WatchReceiver as _;
@@ -62,5 +62,23 @@ fn a_snapshot_that_covers_too_little_is_asked_for_again() {
         let both = async { tokio::join!(engine.snapshot_through(&group, written), flush).0 };
         let is_made = tokio::time::timeout(Duration::from_secs(30), both).await.expect("a second snapshot");
         assert!(is_made.unwrap() && covered() >= written);
+    });
+}
+
+#[test]
+fn a_request_of_otlp_is_known_after_its_table_has_got_a_window() {
+    runtime().block_on(async {
+        let engine = open(&SimDisk::new()).await.unwrap();
+        for (name, again) in [("t", Written::Stored), ("otel_logs", Written::Duplicate)] {
+            engine.run_ddl(create(name)).await.unwrap();
+            let schema = engine.published.state().table("default", name).cloned().unwrap();
+            let request = || vec![block(1, &schema, Some(7), batch(0, 3, 4))];
+            engine.run_write(request(), Patience::Short).await.unwrap();
+            let mut next = (*schema).clone();
+            next.version.0 += 1;
+            next.settings.push(("non_replicated_deduplication_window".into(), "100".into()));
+            engine.run_ddl(CatalogCommand::AlterTable { table: Box::new(next) }).await.unwrap();
+            assert_eq!(engine.run_write(request(), Patience::Short).await.unwrap(), [again], "{name}");
+        }
     });
 }
