@@ -54,9 +54,18 @@ pub fn put_row(out: &mut Vec<u8>, column: &ArrayRef, row: usize, ty: &Type) -> R
     Ok(())
 }
 
+/// Of lists of these lengths; 128 where they have more items together than one column holds.
+fn offsets_of(lengths: Vec<usize>) -> Result<OffsetBuffer<i32>> {
+    let items: usize = lengths.iter().sum();
+    if i32::try_from(items).is_err() {
+        return Err(Error::new(Code::TooLargeArraySize, format!("Too large arrays: {items} elements in one block")));
+    }
+    Ok(OffsetBuffer::from_lengths(lengths))
+}
+
 /// Arrays of these lengths.
 pub fn arrays(item: &Type, lengths: Vec<usize>, items: ArrayRef) -> Result<ArrayRef> {
-    let offsets = OffsetBuffer::from_lengths(lengths);
+    let offsets = offsets_of(lengths)?;
     Ok(Arc::new(ListArray::try_new(carrier_field("item", item), offsets, items, None).map_err(internal)?))
 }
 
@@ -185,7 +194,7 @@ impl<'a> Builder<'a> {
             Held::Lists { lengths, sides, .. } => match (self.ty, columns(sides)?.as_slice()) {
                 (Type::Array(item), [items]) => arrays(item, lengths, Arc::clone(items)),
                 (_, [keys, values]) => {
-                    let offsets = OffsetBuffer::from_lengths(lengths);
+                    let offsets = offsets_of(lengths)?;
                     crate::func::map::build(self.ty, offsets, Arc::clone(keys), Arc::clone(values))
                 }
                 _ => Err(Error::new(Code::LogicalError, format!("lists as {}", self.ty))),
@@ -237,6 +246,11 @@ mod tests {
         assert_eq!(state, bytes(&values[3..4]));
         assert_eq!(value_bytes(&mut Reader(&bytes(&values[3..]))).unwrap(), state);
         assert!((0..state.len()).all(|end| value_bytes(&mut Reader(&state[..end])).is_err()));
+    }
+
+    #[test]
+    fn more_items_than_a_column_holds_are_an_error() {
+        assert_eq!(offsets_of(vec![1 << 30; 2]).unwrap_err().code, Code::TooLargeArraySize);
     }
 
     #[test]

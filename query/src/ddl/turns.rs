@@ -61,8 +61,9 @@ pub(crate) fn wait(env: &QueryEnv, subject: Subject) -> Result<Turn> {
 pub(super) fn of_statement(env: &QueryEnv, kind: &StatementKind) -> Result<Vec<Turn>> {
     let (name, gives_uuid) = match kind {
         StatementKind::CreateDatabase(c) => (None, c.uuid.is_some()),
-        StatementKind::CreateTable(c) => ((!c.temporary).then_some(&c.name), c.uuid.is_some()),
-        StatementKind::CreateView(v) => ((!v.temporary).then_some(&v.name), v.uuid.is_some() || v.inner_uuid.is_some()),
+        // Temporary ones are in no catalog; and a user who may only read would keep others waiting while one is filled.
+        StatementKind::CreateTable(c) if !c.temporary => (Some(&c.name), c.uuid.is_some()),
+        StatementKind::CreateView(v) if !v.temporary => (Some(&v.name), v.uuid.is_some() || v.inner_uuid.is_some()),
         StatementKind::CreateDictionary(d) => (Some(&d.name), d.uuid.is_some()),
         _ => (None, false),
     };
