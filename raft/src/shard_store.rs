@@ -1,6 +1,6 @@
 //! The real shards as stores of the data groups.
 //!
-//! Invariant: an error that passes (a full disk, no memory for a job) is `Class::Retry`; everything else ends the node.
+//! Invariant: an error that passes (a full disk, no memory or descriptor for a job) is `Class::Retry`; everything else ends the node.
 
 use std::io;
 use std::sync::Arc;

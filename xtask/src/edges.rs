@@ -16,8 +16,8 @@ pub const TABLE: &[(&str, &[&str], &[&str])] = &[
     ("catalog", &["types"], &[]),
     // The state machines hold shards and write the log.
     ("raft", &["types", "env", "wal", "storage", "catalog"], &[]),
-    // Reads encoded pages; writes only through the ports of `types`, but for the scratch files that it spills to.
-    ("query", &["types", "env", "storage"], &[]),
+    // Reads and writes only through the ports of `types`, but for the scratch files that it spills to.
+    ("query", &["types", "env"], &["storage"]),
     // The insert pipeline lives in `query`.
     ("ingest", &["types", "query"], &[]),
     ("compat-clickhouse", &["types", "query"], &[]),

@@ -1,7 +1,7 @@
 //! groupArray, groupUniqArray: groups that hold values.
 
 use super::encoded::{Builder, arrays, put_row, room_for};
-use super::groups::{Group, Grouped, Seeded, before_growth, value_heap};
+use super::groups::{Group, Grouped, Seeded, before_growth};
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, TypeName};
 use crate::expr::{internal, meter};
 use crate::state::{Reader, put_bytes, value_bytes};
@@ -55,13 +55,6 @@ fn limit(parameters: &[Value]) -> Result<usize> {
 }
 
 type Spec = (usize, Type);
-
-/// Bytes of an entry in a table of distinct values, without what key and value hold.
-pub(super) const ENTRY_BYTES: usize = 80;
-
-pub(super) fn heap(v: &Value) -> isize {
-    (size_of::<Value>() + value_heap(v)) as isize
-}
 
 /// Where a row's bytes are put together, so that the meter is asked for them before a state takes them.
 type Scratch = RefCell<Vec<u8>>;

@@ -3,8 +3,8 @@
 //! ClickHouse counts a few times as many values as are asked for, and guesses when there are more; ours counts them all, so that
 //! its answers are the ones that those guesses approximate, and their errors 0 (docs/differences.md).
 
-use super::collect::{ENTRY_BYTES, heap, keys};
-use super::groups::{ByBytes, Group, Grouped, before_growth, sorted};
+use super::collect::keys;
+use super::groups::{ByBytes, Group, Grouped, before_growth, sorted, value_heap};
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, TypeName};
 use crate::expr::metered::array_of;
 use crate::func::num::natives;
@@ -12,6 +12,9 @@ use crate::state::{Reader, put_bytes, put_u64, put_value, take_value};
 use arrow::array::ArrayRef;
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
+
+/// Bytes of an entry in a table of distinct values, without what key and value hold.
+const ENTRY_BYTES: usize = 80;
 
 macro_rules! top {
     ($name:literal, $aliases:expr, $args:literal, $weights:literal, $counts:literal, $doc:literal, $example:literal) => {
@@ -147,7 +150,7 @@ impl Group for Counts {
             return Ok(0);
         }
         let value = value_at(column, row, &spec.item)?;
-        let grown = heap(&value) + key.data().len() as isize + 64;
+        let grown = (size_of::<Value>() + value_heap(&value) + key.data().len() + 64) as isize;
         before_growth(self.0.len(), self.0.capacity(), ENTRY_BYTES)?;
         let order = self.0.len() as u64;
         self.0.insert(key.data().to_vec(), Entry { count, order, value });

@@ -5,7 +5,7 @@
 
 use super::QueryEnv;
 use super::guard::TARGET;
-use super::node::{Env, only, over_one_input};
+use super::node::{Env, only, over_one_input, plain_properties};
 use crate::expr::metered::{interleave, take};
 use crate::plan::Lengths;
 use crate::plan::lower::field;
@@ -15,11 +15,9 @@ use arrow::datatypes::{DataType, SchemaRef};
 use datafusion::common::{DFSchema, DFSchemaRef, DataFusionError, Result as DfResult};
 use datafusion::execution::TaskContext;
 use datafusion::logical_expr::{Expr as DfExpr, LogicalPlan, UserDefinedLogicalNodeCore};
-use datafusion::physical_expr::EquivalenceProperties;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use datafusion::physical_plan::{
-    DisplayAs, DisplayFormatType, ExecutionPlan, ExecutionPlanProperties, Partitioning, PlanProperties,
-    SendableRecordBatchStream,
+    DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
 };
 use futures::{Stream, StreamExt};
 use olly_types::batch::{spread_bytes, value_bytes};
@@ -134,13 +132,8 @@ struct ArrayJoinExec {
 
 impl ArrayJoinExec {
     fn new(input: Arc<dyn ExecutionPlan>, work: Arc<Work>, env: Env) -> ArrayJoinExec {
-        let properties = PlanProperties::new(
-            EquivalenceProperties::new(Arc::clone(&work.schema)),
-            Partitioning::UnknownPartitioning(input.output_partitioning().partition_count()),
-            input.pipeline_behavior(),
-            input.boundedness(),
-        );
-        ArrayJoinExec { input, work, env, properties: Arc::new(properties) }
+        let properties = plain_properties(Arc::clone(&work.schema), &input);
+        ArrayJoinExec { input, work, env, properties }
     }
 }
 

@@ -4,8 +4,9 @@
 //! A large table is in no cache, and to wait for it key after key is most of what a join takes. So the table is our own, and the
 //! slots of a whole batch are read ahead, which the processor does many at a time.
 
-use arrow::array::{Array, ArrayRef, AsArray};
-use arrow::datatypes::{self as at, DataType};
+use crate::func::num::bits;
+use arrow::array::{Array, ArrayRef};
+use arrow::datatypes::DataType;
 use arrow::error::ArrowError;
 use arrow::row::{RowConverter, Rows, SortField};
 use hashbrown::DefaultHashBuilder;
@@ -79,7 +80,7 @@ impl Index {
     /// The keys of rows that are about to be added or sought.
     pub(super) fn hashed(&self, columns: &[ArrayRef]) -> Result<Hashed, ArrowError> {
         let numbers = match (columns, self.types.as_slice()) {
-            ([column], [ty]) if column.data_type() == ty => integers(column),
+            ([column], [ty]) if column.data_type() == ty && ty.is_integer() => bits(column).ok(),
             _ => None,
         };
         let (hashes, values): (Vec<u32>, Values) = match numbers {
@@ -206,20 +207,6 @@ impl Index {
     pub(super) fn rows(&self, places: Range<usize>) -> &[Row] {
         &self.rows[places]
     }
-}
-
-/// The bits of a column's values, if these are integers.
-fn integers(column: &ArrayRef) -> Option<Vec<u64>> {
-    macro_rules! widened {
-        ($($t:ty),*) => {$(
-            if let Some(keys) = column.as_primitive_opt::<$t>() {
-                return Some(keys.values().iter().map(|key| *key as u64).collect());
-            }
-        )*};
-    }
-    widened!(at::UInt64Type, at::UInt32Type, at::UInt16Type, at::UInt8Type);
-    widened!(at::Int64Type, at::Int32Type, at::Int16Type, at::Int8Type);
-    None
 }
 
 #[cfg(test)]

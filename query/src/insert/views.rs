@@ -80,48 +80,66 @@ pub(super) fn are_followed(catalog: &dyn CatalogView, blocks: &[WriteBlock]) -> 
     blocks.iter().flat_map(|b| &b.sections).any(changes)
 }
 
-/// Whether a table's rows are read in the order in which they came.
-pub(super) fn keeps_order(table: &TableSchema) -> bool {
-    use Storage::{File, Join, Log, Memory, Set, StripeLog, TinyLog};
-    matches!(table.engine, Memory | Log | TinyLog | StripeLog | File | Set | Join)
-}
-
 /// The one group for all rows of this table, where it needs one. Rows of views stay in their block, so equal keys of a table that
 /// folds rows meet only if all tables that views tie to it are written to one group; and the order of rows, by which a Join table
 /// knows the first or the last of a key, is kept only within a group.
 pub(crate) fn home_of(env: &QueryEnv, table: &Arc<TableSchema>, followed: bool) -> Option<GroupId> {
-    if !followed && table.fold.is_none() && !keeps_order(table) {
+    if !followed && table.fold.is_none() && !table.engine.keeps_order() {
         return None;
     }
-    let (catalog, tenant) = (&env.shared.catalog, env.session.tenant.tenant);
-    let of_tenant = route::group_of(hash64(&tenant.0.to_le_bytes(), 0), catalog.data_groups());
-    let ends = |view: &Arc<TableSchema>| {
-        let source = view.follows()?;
-        let source = target_of(env, &catalog.table(&source.database, &source.name)?).ok()?;
-        Some((source.id, target_of(env, view).ok()?))
-    };
-    let mut views: Vec<(TableId, Arc<TableSchema>)> = catalog.all_tables().iter().filter_map(ends).collect();
+    let tenant = env.session.tenant.tenant;
+    let of_tenant = route::group_of(hash64(&tenant.0.to_le_bytes(), 0), env.shared.catalog.data_groups());
+    let mut ties = Ties::of(env);
     if table.fold.is_some() {
-        return (followed || views.iter().any(|(_, target)| target.id == table.id)).then_some(of_tenant);
+        return (followed || ties.sources_of(table.id).next().is_some()).then_some(of_tenant);
     }
-    let mut reached = vec![Arc::clone(table)];
-    while let Some(at) = views.iter().position(|(source, _)| reached.iter().any(|t| t.id == *source)) {
-        let (_, target) = views.swap_remove(at);
-        if target.fold.is_some() {
-            return Some(of_tenant);
-        }
-        reached.push(target);
-    }
-    let mut tied: Vec<TableId> = reached.iter().filter(|t| unique_keys(t).is_some()).map(|t| t.id).collect();
-    if tied.is_empty() && reached.iter().any(|t| keeps_order(t)) {
-        // Order alone moves no table away from its rows: these have their order too, and retries are known in their group.
-        tied.push(table.id);
-        tied.extend(reached.iter().filter(|t| keeps_order(t)).map(|t| t.id));
-        tied.extend(views.iter().filter(|(_, target)| target.id == table.id).map(|(source, _)| *source));
+    let reached = ties.take_reached(table);
+    if reached.iter().any(|t| t.fold.is_some()) {
+        return Some(of_tenant);
     }
     // Earlier builds chose other groups, and so do tables before they have views: later rows go where these are.
-    let present = tied.iter().find_map(|id| env.shared.snapshots.only_group(tenant, *id));
-    (!tied.is_empty()).then_some(present.unwrap_or(of_tenant))
+    let beside = |tables: Vec<TableId>| {
+        tables.into_iter().find_map(|id| env.shared.snapshots.only_group(tenant, id)).unwrap_or(of_tenant)
+    };
+    let joins: Vec<TableId> = reached.iter().filter(|t| unique_keys(t).is_some()).map(|t| t.id).collect();
+    if !joins.is_empty() {
+        return Some(beside(joins));
+    }
+    let ordered: Vec<TableId> = reached.iter().filter(|t| t.engine.keeps_order()).map(|t| t.id).collect();
+    if ordered.is_empty() {
+        return None;
+    }
+    // Order alone moves no table away from its rows: these have their order too, and retries are known in their group.
+    Some(beside([table.id].into_iter().chain(ordered).chain(ties.sources_of(table.id)).collect()))
+}
+
+/// Of each materialized view the table whose rows it follows, and the one that stores what it makes of them.
+struct Ties(Vec<(TableId, Arc<TableSchema>)>);
+
+impl Ties {
+    fn of(env: &QueryEnv) -> Ties {
+        let catalog = &env.shared.catalog;
+        let ends = |view: &Arc<TableSchema>| {
+            let source = view.follows()?;
+            let source = target_of(env, &catalog.table(&source.database, &source.name)?).ok()?;
+            Some((source.id, target_of(env, view).ok()?))
+        };
+        Ties(catalog.all_tables().iter().filter_map(ends).collect())
+    }
+
+    /// The tables whose views fill this one.
+    fn sources_of(&self, table: TableId) -> impl Iterator<Item = TableId> {
+        self.0.iter().filter(move |(_, target)| target.id == table).map(|(source, _)| *source)
+    }
+
+    /// The table and all that its rows come to. The ties on their way are taken out, so that a cycle ends.
+    fn take_reached(&mut self, table: &Arc<TableSchema>) -> Vec<Arc<TableSchema>> {
+        let mut reached = vec![Arc::clone(table)];
+        while let Some(at) = self.0.iter().position(|(source, _)| reached.iter().any(|t| t.id == *source)) {
+            reached.push(self.0.swap_remove(at).1);
+        }
+        reached
+    }
 }
 
 /// The blocks with the rows of all views that follow their tables, without those that no table keeps.

@@ -47,7 +47,7 @@ enum Spread {
 impl Spread {
     /// `followed`: the table has materialized views.
     fn of(schema: &TableSchema, followed: bool) -> Spread {
-        if !followed && super::views::keeps_order(schema) {
+        if !followed && schema.engine.keeps_order() {
             Spread::Table
         } else if followed && schema.routing == schema.sort_key {
             Spread::Whole
@@ -280,9 +280,10 @@ impl Writer {
         let followers = Arc::new(Followers::of(&*env.shared.catalog, &schema, fronts));
         let followed = followers.exist();
         let spread = Spread::of(&schema, followed);
-        // Tables of telemetry keep their own routing.
-        let home =
-            if schema.routing == schema.sort_key { super::views::home_of(&env, &schema, followed) } else { None };
+        // Tables of telemetry keep their own routing, and those of a session are in no group. One that folds rows may have its version
+        // behind the key.
+        let may_be_tied = !temporary && (schema.routing == schema.sort_key || schema.fold.is_some());
+        let home = if may_be_tied { super::views::home_of(&env, &schema, followed) } else { None };
         let is_alike = |c: &ColumnDef| {
             schema.column_named(&c.name).is_some_and(|own| (&own.ty, &own.default) == (&c.ty, &c.default))
         };

@@ -59,8 +59,9 @@ pub(super) fn with_extremes(input: &Plan, aggs: &[(Col, AggCall)]) -> Option<Pla
 }
 
 impl Lower<'_> {
-    /// The groups that `aggregate` makes, where `groupArray` gathers each nested value as one text (`func/row_keys.rs`). As a
-    /// [`Value`](olly_types::Value) it takes an allocation for each element, in both stages of the aggregation.
+    /// The groups that `aggregate` makes, where `groupArray` gathers each nested value as one text (`func/row_keys.rs`). In the
+    /// form of states (`agg/encoded.rs`) each number and length in it would take nine bytes, and each Nullable or LowCardinality element
+    /// a [`Value`](olly_types::Value).
     pub(super) fn with_lists_of_bytes(
         &self,
         aggs: &[(Col, AggCall)],

@@ -307,7 +307,7 @@ impl Inner {
             };
             inner.tables.insert(*id, table);
         }
-        // Later ones come again with the log.
+        // Jobs from `through` on come again with the log; earlier merges are queued here.
         inner.versions = state.merges.range(state.through..).map(|(index, m)| (*index, m.version)).collect();
         for m in state.merges.range(..state.through).map(|(_, m)| m) {
             let schema = inner.tables.get(&m.table).and_then(|t| t.version(m.version)).cloned();

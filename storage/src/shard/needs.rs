@@ -107,7 +107,7 @@ impl Shard {
             let mut candidates: Vec<Vec<&OpenPart>> = families.into_values().collect();
             candidates.sort_by_key(|p| std::cmp::Reverse(p.len()));
             let largest = self.options.merge_bytes.min(held.room.unwrap_or(u64::MAX));
-            let in_order = table.schema().is_some_and(|s| !s.engine.is_merge_tree());
+            let in_order = table.schema().is_some_and(|s| s.engine.keeps_order());
             let picked = candidates.iter().find_map(|p| pick(p, in_order, &self.options, largest, now.0));
             out.extend(picked.map(|parts| Command::Merge { table: *id, parts }));
         }

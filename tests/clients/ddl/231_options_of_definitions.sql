@@ -55,12 +55,6 @@ SHOW CREATE TABLE grown;
 CREATE TABLE twice (k Int8, INDEX i (k, k) TYPE minmax) ENGINE = MergeTree ORDER BY (k, k) SETTINGS allow_suspicious_indices = 1;
 CREATE TABLE outside (k Int8, s UInt8) ENGINE = MergeTree ORDER BY k SAMPLE BY s SETTINGS compatibility_allow_sampling_expression_not_in_primary_key = 1;
 CREATE TABLE signed (k Int8) ENGINE = MergeTree ORDER BY k SAMPLE BY k SETTINGS check_sample_column_is_correct = 0;
-CREATE TABLE sums (k Int8, s Int8, z Int8) ENGINE = SummingMergeTree((s, z)) ORDER BY (k, s) SETTINGS allow_summing_columns_in_partition_or_order_key = 1;
-INSERT INTO sums VALUES (1, 2, 3), (1, 2, 3);
-SELECT * FROM sums FINAL;
-CREATE TABLE last_values (k Int8, s Int8, z Int8) ENGINE = CoalescingMergeTree((s, z)) ORDER BY (k, s) SETTINGS allow_coalescing_columns_in_partition_or_order_key = 1;
-INSERT INTO last_values VALUES (1, 2, 3), (1, 2, 4);
-SELECT * FROM last_values FINAL;
 
 -- Arguments of engines.
 CREATE TABLE refused (k Int8, s Int8) ENGINE = SummingMergeTree(s) ORDER BY (k, -s);

@@ -45,3 +45,12 @@ ALTER TABLE sums REPLACE PARTITION tuple() FROM backfill;
 INSERT INTO counted SELECT number, 2 FROM numbers(20);
 OPTIMIZE TABLE sums FINAL;
 SELECT n, count() FROM sums GROUP BY n ORDER BY n;
+
+-- Rows that a view brings are cancelled by those of an INSERT, also where the key does not name the version.
+CREATE TABLE changes (k UInt64, s Int8, v UInt8) ENGINE = Null;
+CREATE TABLE versioned (k UInt64, s Int8, v UInt8) ENGINE = VersionedCollapsingMergeTree(s, v) ORDER BY k;
+CREATE MATERIALIZED VIEW m7 TO versioned AS SELECT * FROM changes;
+INSERT INTO changes SELECT number, 1, 1 FROM numbers(20);
+INSERT INTO versioned SELECT number, -1, 1 FROM numbers(20);
+OPTIMIZE TABLE versioned FINAL;
+SELECT count() FROM versioned;

@@ -164,6 +164,11 @@ impl Engine {
     pub fn is_merge_tree(self) -> bool {
         self.name().ends_with("MergeTree")
     }
+    /// Whether its tables' rows are read in the order in which they came.
+    pub fn keeps_order(self) -> bool {
+        use Engine::{File, Join, Log, Memory, Set, StripeLog, TinyLog};
+        matches!(self, Memory | Log | TinyLog | StripeLog | File | Set | Join)
+    }
     /// Whether its tables know blocks that they were given before, and its arguments begin with a path and a name.
     pub fn is_replicated(self) -> bool {
         let name = self.name();
