@@ -128,6 +128,9 @@ fn conditions_read_fewer_granules_and_columns() {
         ("ServiceName = 'nobody'", 0),
         ("ServiceName IN ('nobody', 'none')", 0),
         ("ResourceAttributes['k'] = 'never'", 400),
+        ("ResourceAttributes['k'] != ''", 400),
+        ("notEmpty(ResourceAttributes['k'])", 400),
+        ("empty(ResourceAttributes['k'])", 1300),
         ("mapContains(ResourceAttributes, 'missing')", 1250),
         ("ResourceAttributes['missing'] = 'x'", 0),
         // Filters let one in a hundred granules pass that hold no such text.
@@ -190,6 +193,80 @@ fn rounded_times_of_other_zones_and_centuries_are_found() {
         skipped += usize::from(read < of);
     }
     assert!(skipped > 300, "granules were left out for {skipped} conditions");
+}
+
+/// Each granule has one value a column, so each value is a border.
+fn borders() -> Db {
+    let db = Db::new();
+    db.ok("CREATE TABLE b (k UInt8, f Float64, g Float32, d Decimal(18, 2), u UInt64, i Nullable(Int64), \
+           e Enum8('a' = -1, 'b' = 2), yes Bool, s String, m Map(String, String), t DateTime64(3)) ENGINE = MergeTree ORDER BY k");
+    db.ok("INSERT INTO b SELECT intDiv(number, 16) + 1 AS k, \
+           [nan, -inf, -0., 0., 0.1, 90., 9007199254740992., 9007199254740994., 18446744073709551616., inf][k] AS f, f, \
+           ['-90', '-0.01', '0', '0.01', '0.1', '0.29', '89.99', '90', '90.01', '9007199254740993.01'][k], \
+           [0, 1, 999, 1000, 1999, 2000, 90000, 9007199254740993, 18446744073709551614, 18446744073709551615][k], \
+           [NULL, -9007199254740993, -2000, -1999, -1000, -999, 0, 999, 1000, 90000][k], if(k < 5, 'a', 'b'), k > 8, \
+           if(k = 3, 'x', ''), if(k = 3, map('k', 'x'), map('a', '')), toDateTime64(1700000000 + k, 3) FROM numbers(160)");
+    db
+}
+
+#[test]
+fn numbers_of_other_types_lose_no_row_at_the_borders() {
+    let db = borders();
+    let (engine, session) = parts_of(&db);
+    let quotients = "0 -1 1 0.999 90 9007199254740.993";
+    for (e, constants) in [
+        ("f", "0 -0. 90 nan inf 9007199254740992 9007199254740993 9007199254740995 18446744073709551615"),
+        ("g", "0 0.1 toFloat32(0.1) 9007199254740993"),
+        ("d", "0 90 -90 0.1 0.29 -0.01 nan inf 9007199254740993. toDecimal32('0.1',1) toDecimal64('0.011',3)"),
+        ("u", "-1 -0.5"),
+        ("i", "18446744073709551615"),
+        ("e", "-1 2 300"),
+        ("u / 1000", quotients),
+        ("i / 1e3", quotients),
+        ("intDiv(u, 1000)", "0 1 1.5 18446744073709551"),
+        ("intDiv(i, 1000)", "0 -1 1"),
+        ("intDiv(u, toInt8(2))", "0"),
+        ("(i, k)", "(-1000,5) (0,0) (0,9)"),
+        ("(t, f)", "(toDateTime(1700000001),0) (toDateTime64(1700000005.5,1),0)"),
+        ("s", "''"),
+        ("m['k']", "''"),
+    ] {
+        for constant in constants.split(' ') {
+            let mut all = ["=", "!=", "<", "<=", ">", ">="].map(|op| format!("{e} {op} {constant}")).to_vec();
+            all.push(format!("NOT ({constant} < {e})"));
+            let counts = all.iter().map(|own| format!("countIf({own})")).collect::<Vec<_>>().join(", ");
+            let wanted = db.ok(&format!("SELECT arrayJoin([{counts}]) FROM b"));
+            let count = |own: &String| run(&db, &engine, &session, &format!("SELECT count() FROM b WHERE {own}"));
+            let counted: Vec<String> = all.iter().flat_map(|own| count(own).unwrap()).collect();
+            assert_eq!(counted, wanted, "{all:?}");
+        }
+    }
+}
+
+#[test]
+fn numbers_of_other_types_flags_and_empty_texts_leave_granules_out() {
+    let db = borders();
+    let (engine, session) = parts_of(&db);
+    for (condition, most) in [
+        ("f > 90", 4),
+        ("f = 0", 2),
+        ("g BETWEEN 1 AND 100", 1),
+        ("d > 90", 2),
+        ("d < 0.05", 4),
+        ("u = -1", 0),
+        ("e = -1", 4),
+        ("u / 1e3 > 50", 4),
+        ("intDiv(u, 1000) = 90", 1),
+        ("(k, s) > (9, '')", 2),
+        ("yes", 2),
+        ("NOT yes", 8),
+        ("s != ''", 1),
+    ] {
+        let sql = format!("SELECT count(), sum(k) FROM b WHERE {condition}");
+        let (read, of, line) = granules(&db, &engine, &session, &sql);
+        assert!(of == 10 && read <= most, "{condition}: {line}");
+        assert_eq!(run(&db, &engine, &session, &sql).unwrap(), db.ok(&sql), "{condition}");
+    }
 }
 
 const COLUMNS: &[&str] = &["i", "u", "f", "s", "l", "ni", "ns", "t", "d", "b", "fs", "dt", "e", "m['k']"];

@@ -9,7 +9,7 @@ use crate::plan::packed::origin;
 use crate::plan::udf::ExprUdf;
 use crate::typing::{are_exact, common_type};
 use datafusion::logical_expr::Expr as DfExpr;
-use olly_types::port::{Access, Bound, Prune, ScanColumn};
+use olly_types::port::{Bound, Prune, ScanColumn};
 use olly_types::{Type, Value};
 use std::sync::Arc;
 
@@ -91,10 +91,11 @@ impl Implied<'_> {
                 let own = args.iter().zip(&set.types).enumerate().filter(|(_, (arg, ty))| arg.ty.base() == *ty);
                 return own.filter_map(|(i, (arg, _))| self.among(arg, at(i))).collect();
             }
-            ExprKind::Column(_) if is => {
-                let flag = self.column(e).filter(|(c, _)| matches!(c.access, Access::MapContains(_)));
-                let low = Some(Bound { value: Value::UInt(1), inclusive: true });
-                let one = flag.map(|(c, _)| Prune::Range { column: c.clone(), low, high: None, domain: None });
+            ExprKind::Column(_) => {
+                let flag = self.column(e).filter(|(_, ty)| ty.base().is_unsigned_integer());
+                let bound = Some(Bound { value: Value::UInt(u64::from(is)), inclusive: true });
+                let (low, high) = if is { (bound, None) } else { (None, bound) };
+                let one = flag.map(|(c, _)| Prune::Range { column: c.clone(), low, high, domain: None });
                 return one.into_iter().collect();
             }
             _ => return Vec::new(),
@@ -109,6 +110,12 @@ impl Implied<'_> {
             },
             ("like" | "hasToken" | "startsWith" | "endsWith", [text, needle]) if is => self.search(name, text, needle),
             ("has", [list, own]) if is => self.listed(list, own).into_iter().collect(),
+            ("empty" | "notEmpty", [text]) => {
+                let nothing = Expr::literal(Value::bytes(""), Type::String);
+                let is_text = *text.ty.base() == Type::String;
+                let is_empty = is == (name == "empty");
+                is_text.then(|| self.comparison("equals", text, &nothing, is_empty)).flatten().into_iter().collect()
+            }
             (_, [a, b]) => self.comparison(name, a, b, is).into_iter().collect(),
             _ => Vec::new(),
         }
@@ -158,11 +165,20 @@ impl Implied<'_> {
             return None;
         }
         let (e, constant, is_turned) = if b.as_literal().is_some() { (a, b, false) } else { (b, a, true) };
+        let (value, from) = (constant.as_literal().filter(|v| !v.is_null())?, constant.ty.base());
+        let is_empty_text = *e.ty.base() == Type::String && *from == Type::String && value.as_bytes()?.is_empty();
         let name = match Comparison::named(name).map(|order| if is { order } else { order.opposite() }) {
             Some(order) => (if is_turned { order.turned() } else { order }).name(),
-            None => (name == if is { "equals" } else { "notEquals" }).then_some("equals")?,
+            None if !matches!(name, "equals" | "notEquals") => return None,
+            None if is == (name == "equals") => "equals",
+            None => is_empty_text.then_some("greater")?,
         };
-        let (value, from) = (constant.as_literal().filter(|v| !v.is_null())?, constant.ty.base());
+        if let Some(items) = e.call("tuple") {
+            return self.leading(name, items.first()?, constant);
+        }
+        if let Some(range) = self.quotient(name, e, constant) {
+            return Some(range);
+        }
         if let Some((c, ty)) = self.column(e) {
             if name == "equals" && *ty.base() == Type::String && *from == Type::String {
                 // A list of one: filters over texts know values, not ranges.
@@ -175,6 +191,33 @@ impl Implied<'_> {
         let both = [("greaterOrEquals", constant), ("lessOrEquals", constant)];
         let inequalities: &[_] = if name == "equals" { &both } else { &[(name, constant)] };
         time_bounds::range(e, &self.column(time_of(e)?)?.0, inequalities, self.context)
+    }
+
+    /// Of `(first, …) < (x, …)`, as pages are asked for: the first elements are in that order, or equal.
+    fn leading(&self, name: &str, first: &Expr, tuple: &Expr) -> Option<Prune> {
+        let (Some(Value::Tuple(values)), Type::Tuple(types)) = (tuple.as_literal(), &tuple.ty) else { return None };
+        let other = Expr::literal(values.first()?.clone(), types.first()?.1.clone());
+        // Other pairs of types are compared in tuples in ways of their own.
+        let alike = are_exact(&first.ty, &other.ty) || unit(first.ty.base()).and(unit(other.ty.base())).is_some();
+        let name = if Comparison::named(name)?.is_less() { "lessOrEquals" } else { "greaterOrEquals" };
+        alike.then(|| self.comparison(name, first, &other, true)).flatten()
+    }
+
+    /// Of `Duration / 1e6 > 500` and `intDiv(k, 1000) = 5`: a column of integers in a larger unit.
+    fn quotient(&self, name: &str, e: &Expr, constant: &Expr) -> Option<Prune> {
+        let [own, by] = e.call("divide").or_else(|| e.call("intDiv"))? else { return None };
+        let (c, _) = self.column(own).filter(|(_, ty)| ty.base().is_integer())?;
+        let (ty, by_ty) = (own.ty.base(), by.ty.base());
+        let divisor = float(by.as_literal()?, by_ty).filter(|divisor| (1.0..=1e18).contains(divisor))?;
+        // Beside a signed operand intDiv reads an unsigned one as signed.
+        let keeps_signs = by_ty.is_unsigned_integer() && (ty.is_unsigned_integer() || *ty == Type::Int64);
+        let cut = match e.call("intDiv") {
+            Some(_) => keeps_signs.then_some(divisor)?,
+            None => (*e.ty.base() == Type::Float64).then_some(0.0)?,
+        };
+        let (least, most) = dividends(float(constant.as_literal()?, constant.ty.base())?, divisor, cut)?;
+        let (low, high) = around(name, integer(least, ty), integer(most, ty));
+        Some(Prune::Range { column: c.clone(), low, high, domain: None })
     }
 }
 
@@ -260,6 +303,36 @@ fn parsed(value: &Value, from: &Type, to: &Type, context: &EvalContext) -> Optio
 
 type Bounds = (Option<Bound>, Option<Bound>);
 
+/// Bounds from `column op x`, where x is known to be between two values.
+fn around(name: &str, least: Option<Value>, most: Option<Value>) -> Bounds {
+    let bound = |value: Option<Value>| value.map(|value| Bound { value, inclusive: true });
+    let low = least.filter(|_| matches!(name, "equals" | "greater" | "greaterOrEquals"));
+    let high = most.filter(|_| matches!(name, "equals" | "less" | "lessOrEquals"));
+    (bound(low), bound(high))
+}
+
+/// A number as a bound of a column of integers, which need not be able to hold it.
+fn integer(n: i128, ty: &Type) -> Option<Value> {
+    let (signed, unsigned) = (i64::try_from(n).ok().map(Value::Int), u64::try_from(n).ok().map(Value::UInt));
+    if ty.is_unsigned_integer() { unsigned.or(signed) } else { signed.or(unsigned) }
+}
+
+/// The float nearest to an integer or a float; None for NaN and for other types.
+fn float(value: &Value, ty: &Type) -> Option<f64> {
+    match value {
+        Value::Float(f) if ty.is_float() => (!f.is_nan()).then_some(*f),
+        _ => value.as_i128().filter(|_| ty.is_integer()).map(|n| n as f64),
+    }
+}
+
+/// Whole numbers between which are all that give a quotient, where the division may cut off a rest below `cut`. They leave far more room
+/// than the roundings of floats take, here and in the query.
+fn dividends(quotient: f64, divisor: f64, cut: f64) -> Option<(i128, i128)> {
+    let middle = quotient * divisor;
+    let room = cut + (middle.abs() + cut) * 1e-12;
+    middle.is_finite().then(|| ((middle - room).floor() as i128, (middle + room).ceil() as i128))
+}
+
 /// Bounds of a column from `column op value`.
 fn bounds(name: &str, ty: &Type, value: &Value, from: &Type, context: &EvalContext) -> Option<Bounds> {
     let both = |value: Value, exact: bool| -> Bounds {
@@ -273,23 +346,30 @@ fn bounds(name: &str, ty: &Type, value: &Value, from: &Type, context: &EvalConte
             _ => (weak, None),
         }
     };
+    if ty.is_float() {
+        // No float is between an integer and the float nearest to it. Scans take -0 for 0, as comparisons do.
+        let nearest = float(value, from)?;
+        return Some(both(Value::Float(nearest), value.as_i128().is_none_or(|n| n == nearest as i128)));
+    }
+    if let Type::Decimal(digits, scale) = ty {
+        if from.is_float() {
+            let (least, most) = dividends(float(value, from)?, 10f64.powi(i32::from(*scale)), 0.0)?;
+            return Some(around(name, Some(Value::Decimal(least)), Some(Value::Decimal(most))));
+        }
+        // With more digits than the column's, before or behind the point, the comparison may overflow.
+        let power = |digits: u8| 10i128.checked_pow(u32::from(digits));
+        let own = value.as_i128().filter(|_| from.is_integer() || from.is_decimal())?;
+        let n = own.checked_mul(power(scale.checked_sub(from.scale().unwrap_or(0))?)?)?;
+        return (n.checked_abs()? < power(*digits)?).then(|| both(Value::Decimal(n), true));
+    }
     if ty == from {
         return match ty {
-            Type::Float32 => None,
-            Type::Float64 => match value {
-                Value::Float(f) if f.is_nan() || *f == 0.0 => None,
-                v => Some(both(v.clone(), true)),
-            },
-            Type::Array(_) | Type::Map(..) | Type::Tuple(_) | Type::Decimal(..) => None,
+            Type::Array(_) | Type::Map(..) | Type::Tuple(_) => None,
             _ => Some(both(value.clone(), true)),
         };
     }
-    let integer = |n: i128| match ty.is_signed_integer() {
-        true => i64::try_from(n).ok().map(Value::Int),
-        false => u64::try_from(n).ok().map(Value::UInt),
-    };
-    if ty.is_integer() && from.is_integer() {
-        return Some(both(integer(value.as_i128()?)?, true));
+    if (ty.is_integer() || ty.is_enum()) && from.is_integer() {
+        return Some(both(integer(value.as_i128()?, ty)?, true));
     }
     if let Value::Float(f) = value
         && ty.is_integer()
@@ -297,14 +377,11 @@ fn bounds(name: &str, ty: &Type, value: &Value, from: &Type, context: &EvalConte
     {
         // They are compared exactly; a fraction is rounded away from the values that pass.
         let whole = if matches!(name, "less" | "lessOrEquals") { f.ceil() } else { f.floor() };
-        return Some(both(integer(whole as i128)?, f.fract() == 0.0));
+        return Some(both(integer(whole as i128, ty)?, f.fract() == 0.0));
     }
     if let (Some(_), Some(unit)) = (unit(ty), unit(from)) {
         let n = value.as_i128()? * unit;
-        let low = matches!(name, "equals" | "greater" | "greaterOrEquals").then(|| ticks(n, ty, false)).flatten();
-        let high = matches!(name, "equals" | "less" | "lessOrEquals").then(|| ticks(n, ty, true)).flatten();
-        let bound = |v: Option<Value>| v.map(|value| Bound { value, inclusive: true });
-        return Some((bound(low), bound(high)));
+        return Some(around(name, ticks(n, ty, false), ticks(n, ty, true)));
     }
     let parsed = parsed(value, from, ty, context)?;
     Some(both(parsed, false))

@@ -162,8 +162,8 @@ fn above(max: &Value, low: Option<&Bound>) -> bool {
     let Some(low) = low else { return true };
     match stats::compare(max, &low.value) {
         Some(Ordering::Less) => false,
-        // Text maxima are rounded up, so an equal one proves nothing.
-        Some(Ordering::Equal) => low.inclusive || matches!(max, Value::Bytes(_)),
+        // Text maxima are rounded up, so an equal one proves nothing, but for the empty one.
+        Some(Ordering::Equal) => low.inclusive || matches!(max, Value::Bytes(text) if !text.is_empty()),
         _ => true,
     }
 }

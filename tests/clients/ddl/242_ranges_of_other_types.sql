@@ -1,0 +1,26 @@
+-- Conditions that give a scan a range in another type than the constant's, by which rows in memory are sifted too.
+CREATE TABLE b (k UInt8, f Float64, g Float32, d Decimal(18, 2), u UInt64, i Nullable(Int64), e Enum8('a' = -1, 'b' = 2), yes Bool, s String, m Map(String, String), t DateTime64(3)) ENGINE = MergeTree ORDER BY k;
+INSERT INTO b SELECT intDiv(number, 16) + 1 AS k, [nan, -inf, -0., 0., 0.1, 90., 9007199254740992., 9007199254740994., 18446744073709551616., inf][k] AS f, f, ['-90', '-0.01', '0', '0.01', '0.1', '0.29', '89.99', '90', '90.01', '9007199254740993.01'][k], [0, 1, 999, 1000, 1999, 2000, 90000, 9007199254740993, 18446744073709551614, 18446744073709551615][k], [NULL, -9007199254740993, -2000, -1999, -1000, -999, 0, 999, 1000, 90000][k], if(k < 5, 'a', 'b'), k > 8, if(k = 3, 'x', ''), if(k = 3, map('k', 'x'), map('a', '')), toDateTime64(1700000000 + k, 3) FROM numbers(160);
+SELECT count(), sum(k) FROM b WHERE f > 90;
+SELECT count(), sum(k) FROM b WHERE f = 0;
+SELECT count(), sum(k) FROM b WHERE g BETWEEN 1 AND 100;
+SELECT count(), sum(k) FROM b WHERE d > 90;
+SELECT count(), sum(k) FROM b WHERE d < 0.05;
+SELECT count(), sum(k) FROM b WHERE u = -1;
+SELECT count(), sum(k) FROM b WHERE e = -1;
+SELECT count(), sum(k) FROM b WHERE u / 1e3 > 50;
+SELECT count(), sum(k) FROM b WHERE intDiv(u, 1000) = 90;
+SELECT count(), sum(k) FROM b WHERE (k, s) > (9, '');
+SELECT count(), sum(k) FROM b WHERE yes;
+SELECT count(), sum(k) FROM b WHERE NOT yes;
+SELECT count(), sum(k) FROM b WHERE s != '';
+SELECT count(), sum(k) FROM b WHERE m['k'] != '';
+SELECT count(), sum(k) FROM b WHERE notEmpty(m['k']);
+SELECT count(), sum(k) FROM b WHERE empty(m['k']);
+SELECT count(), sum(k) FROM b WHERE f >= 9007199254740993;
+SELECT count(), sum(k) FROM b WHERE f < 9007199254740993;
+SELECT count(), sum(k) FROM b WHERE f <= -0.;
+SELECT count(), sum(k) FROM b WHERE u > -1;
+SELECT count(), sum(k) FROM b WHERE intDiv(i, 1000) = -1;
+SELECT count(), sum(k) FROM b WHERE NOT (i, k) > (0, 7);
+SELECT number FROM numbers(100) WHERE intDiv(number, 3) = 5 ORDER BY number;
