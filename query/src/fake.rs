@@ -426,12 +426,14 @@ pub fn engine_with(
     clock: Arc<dyn Clock>,
     system: Arc<dyn SystemTables>,
 ) -> Engine {
+    let budget = Budget::root(1 << 30);
     Engine::new(Shared {
         catalog: Arc::clone(store) as Arc<dyn CatalogView>,
         proposer: Arc::clone(store) as Arc<dyn Proposer>,
         snapshots: Arc::clone(store) as Arc<dyn SnapshotSource>,
         clock,
-        budget: Budget::root(1 << 30),
+        sessions: crate::engine::session::share(&budget),
+        budget,
         processes: Arc::new(ProcessList::default()),
         mutations: Arc::default(),
         parts: Arc::default(),

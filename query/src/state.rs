@@ -141,7 +141,7 @@ fn value_at_depth(r: &mut Reader<'_>, depth: usize) -> Result<Value> {
 }
 
 /// The bytes of the next value, which [`take_value`] would take without an error.
-pub fn value_bytes<'a>(r: &mut Reader<'a>) -> Result<&'a [u8]> {
+pub fn take_encoded<'a>(r: &mut Reader<'a>) -> Result<&'a [u8]> {
     let mut rest = Reader(r.0);
     skip_at_depth(&mut rest, 0)?;
     r.take(r.0.len() - rest.0.len())

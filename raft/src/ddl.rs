@@ -25,12 +25,12 @@ fn not_whole(why: Error) -> Error {
 
 /// Tables that a command gives a window of deduplication while they have none. As in ClickHouse it begins empty.
 fn windows_opened(state: &CatalogState, command: &CatalogCommand) -> Vec<TableId> {
-    let has_window = |table: &TableSchema| table.deduplicates().unwrap_or(table.engine.is_replicated());
     // Requests of OTLP are known without a window, and some are always about to be sent again.
     let is_of_otlp = |table: &TableSchema| &*table.database == SHARED_DATABASE && SHARED_TABLES.contains(&&*table.name);
     match command {
-        CatalogCommand::AlterTable { table } if has_window(table) && !is_of_otlp(table) => {
-            state.table_by_id(table.id).filter(|before| !has_window(before)).map(|t| t.id).into_iter().collect()
+        CatalogCommand::AlterTable { table } if table.has_deduplication_window() && !is_of_otlp(table) => {
+            let before = state.table_by_id(table.id);
+            before.filter(|t| !t.has_deduplication_window()).map(|t| t.id).into_iter().collect()
         }
         CatalogCommand::Together(commands) => commands.iter().flat_map(|c| windows_opened(state, c)).collect(),
         _ => Vec::new(),
@@ -81,6 +81,8 @@ impl Engine {
                 CatalogEffect::Dropped(tables) => {
                     for table in tables {
                         self.everywhere(|| Command::DropTable(*table)).await?;
+                        self.stopped.forget(*table);
+                        self.overtaken.lock().remove(table);
                     }
                 }
                 CatalogEffect::Several(effects) => told.extend(effects.iter().rev()),

@@ -171,6 +171,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         snapshots: node.snapshots(),
         clock: Arc::clone(&clock),
         budget: Arc::clone(&budget),
+        sessions: olly_query::engine::session::share(&budget),
         mutations: Arc::default(),
         parts: Arc::default(),
         dictionaries: Arc::default(),

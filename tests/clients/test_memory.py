@@ -217,3 +217,41 @@ def test_a_spill_without_a_descriptor_ends_its_query_alone(own, tmp_path):
         server.query(f"{sql}, max_memory_usage = 1000000")
     assert refused.value.code == 76
     assert server.query(sql) == "50000\t49999\n"
+
+
+def test_what_sessions_keep_has_a_share_beside_which_queries_go_on(own):
+    server, long = own("--memory", "256MiB").start(), "x" * 200_000
+
+    def taken(sql, session, most):
+        """How many such statements pass before the share is full."""
+        for n in range(most):
+            try:
+                server.query(sql.format(n=n, long=long), session_id=session, session_timeout=600)
+            except QueryError as refused:
+                assert refused.code == 241 and "of sessions" in refused.body, refused
+                return n
+        return most
+
+    table = "CREATE TEMPORARY TABLE t{n} (a UInt8 COMMENT '{long}')"
+    view = "CREATE TEMPORARY VIEW v{n} AS SELECT length('{long}') AS a"
+    setting = "SET log_comment = '{long}'"
+    assert taken(table, "tables", 5) == 5
+    # Each in a session of its own, or all would be copied for the next.
+    kept = [n for n in range(45) if taken("SET param_p = '{long}'", f"s{n}", 1)]
+    assert 30 < len(kept) < 45
+    assert taken(setting, "other", 1) == 0
+    assert server.query("SELECT length(getSetting('log_comment'))", session_id="other") == "0\n"
+    assert taken(view, "views", 10) < 10
+    assert taken(table, "other", 10) < 10
+    assert server.query("SELECT length({p:String})", session_id="s0") == "200000\n"
+    # What needs no more passes, and gives room.
+    server.query("TRUNCATE TABLE t0", session_id="tables")
+    for n in range(5):
+        server.query(f"DROP TABLE t{n}", session_id="tables")
+    assert taken(setting, "other", 1) == 1
+    server.query("SET param_p = ''", session_id="s0")
+    assert taken(setting, "s0", 1) == 1
+    server.query("SELECT 1", session_id="s1", close_session=1)
+    until(lambda: taken(setting, "last", 1), 10, "the room of a session that has ended")
+    with pytest.raises(QueryError, match="at most 1024"):
+        server.query("SELECT 1", session_id="x" * 1025)

@@ -480,4 +480,8 @@ impl TableSchema {
         };
         self.setting(window).map(|n| n != "0")
     }
+    /// Whether it has such a window: where it was told nothing, a replicated table has one.
+    pub fn has_deduplication_window(&self) -> bool {
+        self.deduplicates().unwrap_or(self.engine.is_replicated())
+    }
 }

@@ -16,7 +16,7 @@ use bytes::Bytes;
 use hyper::body::Incoming;
 use hyper::http::request::Parts;
 use hyper::{HeaderMap, Method, Request, Response, StatusCode, Uri, Version};
-use olly_query::engine::{ClientInfo, Execution, QueryText, Session, Settings};
+use olly_query::engine::{ClientInfo, Execution, HttpMethod, QueryText, Session, Settings};
 use olly_query::sql::Effect;
 use olly_types::{Code, Error, Result, limits};
 use std::borrow::Cow;
@@ -232,10 +232,10 @@ async fn run(
             http_port: service.options.http_port.unwrap_or(0),
             quota_key: header(headers, "x-clickhouse-quota").map_or_else(|| p.quota_key.clone(), Cow::into_owned),
             http_method: match parts.method {
-                Method::GET => 1,
-                Method::POST => 2,
-                Method::HEAD => 6,
-                _ => 0,
+                Method::GET => HttpMethod::Get,
+                Method::POST => HttpMethod::Post,
+                Method::HEAD => HttpMethod::Head,
+                _ => HttpMethod::Unknown,
             },
             url: told_url(&parts.uri),
             headers: told_headers(headers),

@@ -12,6 +12,8 @@ use std::time::Duration;
 
 /// Sessions kept at once.
 const MAX: usize = 10_000;
+/// Longest id, in bytes: it is kept as long as its session, and held of no budget.
+const MAX_ID: usize = 1024;
 /// Longest time a session may ask for, in seconds.
 const MAX_TIMEOUT: i64 = 3600;
 /// How often sessions whose time is over are looked for.
@@ -80,7 +82,7 @@ pub struct Wanted {
 /// Takes a session for a request.
 ///
 /// # Errors
-/// 373 while another request runs in it, 372 where it must exist and does not.
+/// 373 while another request runs in it, 372 where it must exist and does not, 36 for an id that is too long.
 pub fn take(service: &Arc<crate::service::Service>, tenant: &TenantCtx, wanted: Wanted) -> Result<InUse> {
     let now = service.now_seconds();
     let timeout = wanted.timeout.unwrap_or(60);
@@ -89,6 +91,10 @@ pub fn take(service: &Arc<crate::service::Service>, tenant: &TenantCtx, wanted: 
             Code::InvalidSessionTimeout,
             format!("Session timeout '{timeout}' is larger than max_session_timeout: {MAX_TIMEOUT}"),
         ));
+    }
+    if wanted.id.len() > MAX_ID {
+        let text = format!("The session_id has {} bytes, at most {MAX_ID} are possible", wanted.id.len());
+        return Err(Error::new(Code::BadArguments, text));
     }
     let key = (tenant.tenant, Arc::clone(&tenant.user), wanted.id);
     let mut kept = service.sessions.kept.lock();

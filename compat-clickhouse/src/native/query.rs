@@ -2,6 +2,7 @@
 
 use super::packet::{MAX_NAME, MAX_TEXT};
 use crate::input::{Input, parameter_text, read_array, read_string, read_u8, read_utf8, read_varint};
+use olly_query::engine::ClientVersion;
 use olly_query::settings::{self, Kind};
 use olly_types::text::{Cursor, read_quoted_string};
 use olly_types::{Code, Error, Result};
@@ -13,8 +14,7 @@ pub struct ClientQuery {
     pub client_name: String,
     pub os_user: String,
     pub hostname: String,
-    /// The client's revision, major, minor and patch.
-    pub version: [u32; 4],
+    pub version: ClientVersion,
     pub quota_key: String,
     /// User and id of the query that this one is a part of, where another server asks.
     pub initial: Option<(String, String)>,
@@ -124,7 +124,7 @@ async fn client_info(input: &mut dyn Input, revision: u64, q: &mut ClientQuery) 
             q.hostname = any_name(input).await?;
             q.client_name = any_name(input).await?;
             let (major, minor) = (read_varint(input).await? as u32, read_varint(input).await? as u32);
-            q.version = [read_varint(input).await? as u32, major, minor, 0];
+            q.version = ClientVersion { revision: read_varint(input).await? as u32, major, minor, patch: 0 };
         }
         2 => {
             read_u8(input).await?;
@@ -145,7 +145,7 @@ async fn client_info(input: &mut dyn Input, revision: u64, q: &mut ClientQuery) 
         read_varint(input).await?;
     }
     if interface == 1 && revision >= 54_401 {
-        q.version[3] = read_varint(input).await? as u32;
+        q.version.patch = read_varint(input).await? as u32;
     }
     if revision >= 54_442 && read_u8(input).await? != 0 {
         let high = u64::from_le_bytes(read_array(input).await?);

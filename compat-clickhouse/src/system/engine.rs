@@ -1,7 +1,7 @@
 //! Settings, functions, formats, running and finished queries, metrics.
 
 use super::{Table, Tables, flag, s, seconds, u};
-use olly_query::engine::{ClientInfo, Phase, QueryCounters, QueryRecord, SystemContext};
+use olly_query::engine::{ClientInfo, HttpMethod, Phase, QueryCounters, QueryRecord, SystemContext};
 use olly_query::settings::{Effect, Tier};
 use olly_query::sql::{error_without_secrets, without_secrets};
 use olly_types::{Error, Result, Value};
@@ -278,7 +278,13 @@ fn client(c: &ClientInfo, user: &str, query_id: &str) -> [Value; 20] {
     let http = c.interface == "HTTP";
     let (initial_user, initial_id) =
         c.initial.as_ref().map_or((user, query_id), |(user, id)| (user.as_str(), id.as_str()));
-    let [revision, major, minor, patch] = c.version.map(|n| Value::UInt(u64::from(n)));
+    // Members of the column's Enum.
+    let method = match c.http_method {
+        HttpMethod::Unknown => 0,
+        HttpMethod::Get => 1,
+        HttpMethod::Post => 2,
+        HttpMethod::Head => 6,
+    };
     let header = |wanted: &str| s(c.headers.iter().find(|(name, _)| name == wanted).map_or("", |(_, v)| v.as_str()));
     let [referer, forwarded_for] = super::log::SHOWN_HEADERS.map(header);
     [
@@ -294,11 +300,11 @@ fn client(c: &ClientInfo, user: &str, query_id: &str) -> [Value; 20] {
         s(if http { &c.name } else { "" }),
         s(&c.os_user),
         s(&c.hostname),
-        revision,
-        major,
-        minor,
-        patch,
-        Value::Int(i64::from(c.http_method)),
+        u(c.version.revision),
+        u(c.version.major),
+        u(c.version.minor),
+        u(c.version.patch),
+        Value::Int(method),
         referer,
         forwarded_for,
         s(&c.quota_key),

@@ -4,7 +4,7 @@ use super::encoded::{Builder, arrays, put_row, room_for};
 use super::groups::{Group, Grouped, Seeded, before_growth};
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, TypeName};
 use crate::expr::{internal, meter};
-use crate::state::{Reader, put_bytes, value_bytes};
+use crate::state::{Reader, put_bytes, take_encoded};
 use arrow::array::{Array, ArrayRef};
 use arrow::row::{RowConverter, SortField};
 use hashbrown::HashTable;
@@ -127,7 +127,7 @@ impl Group for List {
     fn merge(&mut self, spec: &Spec, state: &[u8]) -> Result<isize> {
         let (mut r, mut len, mut bytes) = (Reader(state), self.len, 0);
         while !r.is_empty() && len < spec.0 {
-            bytes += value_bytes(&mut r)?.len();
+            bytes += take_encoded(&mut r)?.len();
             len += 1;
         }
         let grown = append(&mut self.state, Reader(state).take(bytes)?)?;
@@ -205,7 +205,7 @@ impl Distinct {
 fn take_entry<'a>(r: &mut Reader<'a>) -> Result<(&'a [u8], &'a [u8])> {
     let mut rest = Reader(r.0);
     let key = rest.bytes()?;
-    value_bytes(&mut rest)?;
+    take_encoded(&mut rest)?;
     Ok((key, r.take(r.0.len() - rest.0.len())?))
 }
 

@@ -207,7 +207,7 @@ impl<'a> Builder<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::value_bytes;
+    use crate::state::take_encoded;
 
     fn bytes(values: &[Value]) -> Vec<u8> {
         let mut out = Vec::new();
@@ -244,8 +244,8 @@ mod tests {
         let mut state = Vec::new();
         put_row(&mut state, &column.slice(2, 2), 1, &ty).unwrap();
         assert_eq!(state, bytes(&values[3..4]));
-        assert_eq!(value_bytes(&mut Reader(&bytes(&values[3..]))).unwrap(), state);
-        assert!((0..state.len()).all(|end| value_bytes(&mut Reader(&state[..end])).is_err()));
+        assert_eq!(take_encoded(&mut Reader(&bytes(&values[3..]))).unwrap(), state);
+        assert!((0..state.len()).all(|end| take_encoded(&mut Reader(&state[..end])).is_err()));
     }
 
     #[test]

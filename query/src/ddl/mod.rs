@@ -165,10 +165,13 @@ pub(crate) fn propose(env: &Arc<QueryEnv>, command: CatalogCommand) -> Result<Ca
     Ok(effect)
 }
 
-/// Gives back the memory of dictionaries that were dropped, replaced, or went with their database.
+/// Gives back what is kept of dictionaries and tables that were dropped, replaced, or went with their database.
 fn unload_dropped(env: &QueryEnv, effect: &CatalogEffect) {
     match effect {
-        CatalogEffect::Dropped(tables) => env.shared.dictionaries.dropped(tables),
+        CatalogEffect::Dropped(tables) => {
+            env.shared.dictionaries.dropped(tables);
+            env.shared.mutations.dropped(tables);
+        }
         CatalogEffect::Several(effects) => effects.iter().for_each(|one| unload_dropped(env, one)),
         _ => {}
     }

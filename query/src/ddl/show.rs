@@ -235,7 +235,7 @@ fn where_like(text: &mut String, filter: &ShowFilter, what: &str) -> Result<()> 
     Ok(())
 }
 
-/// SHOW TABLES with a condition or with engines; without a database the session's temporary ones.
+/// SHOW TABLES as a SELECT; without a database the session's temporary ones.
 fn tables_where(env: &Arc<QueryEnv>, db: Option<&str>, full: bool, f: &ShowFilter) -> Result<Outcome> {
     let columns = if full { "name, engine" } else { "name" };
     let which = match db {
@@ -264,15 +264,24 @@ fn names_where(env: &Arc<QueryEnv>, mut text: String, f: &ShowFilter) -> Result<
     select(env, text)
 }
 
+/// Whether settings cut, limit or add to an answer, which a SELECT does for a SHOW. Without them the catalog's names are enough:
+/// `system.tables` writes the definitions of all tables of all databases first.
+fn is_shaped(env: &QueryEnv) -> bool {
+    let shaping = ["limit", "offset", "extremes", "max_result_rows", "max_result_bytes", "additional_result_filter"];
+    shaping.into_iter().filter_map(|name| env.settings.get(name)).any(|value| !matches!(value, "" | "0"))
+}
+
 pub fn show(env: &Arc<QueryEnv>, s: &Show) -> Result<Outcome> {
     match s {
+        Show::Databases(f) if is_shaped(env) => names_where(env, "SELECT name FROM system.databases WHERE 1".into(), f),
         Show::Databases(f) => {
             let mut names: Vec<String> = env.shared.catalog.databases().iter().map(|d| d.name.to_string()).collect();
             names.extend(information_schema::DATABASES.into_iter().chain(["system"]).map(str::to_string));
             filtered(env, names, f, "name")
         }
         Show::Tables { full, temporary, from, filter } => {
-            if *temporary && (*full || filter.filter.is_some()) {
+            let is_selected = *full || filter.filter.is_some() || is_shaped(env);
+            if *temporary && is_selected {
                 return tables_where(env, None, *full, filter);
             }
             if *temporary {
@@ -281,7 +290,7 @@ pub fn show(env: &Arc<QueryEnv>, s: &Show) -> Result<Outcome> {
             }
             let db = from.as_ref().map_or_else(|| env.database.to_string(), |d| d.value.clone());
             database(env, &db)?;
-            if *full || filter.filter.is_some() {
+            if is_selected {
                 return tables_where(env, Some(&db), *full, filter);
             }
             let names: Vec<String> = if information_schema::is_standard(&db) {

@@ -78,8 +78,7 @@ fn put(
 ) -> Result<()> {
     let taking = TableSchema { name: unfinished_name(), ..taking };
     let unfinished = taking.table_ref();
-    let empty = TableRows { schema: Arc::new(taking), columns: Vec::new(), rows: 0 };
-    env.session.set_temporary(empty, env.shared.budget.empty());
+    env.session.create_temporary(taking, &env.shared.sessions)?;
     if let Some((columns, query)) = fill
         && let Err(e) = fill_table(env, &unfinished, columns, query)
     {

@@ -6,7 +6,7 @@ use super::{columns, propose, text, uuids};
 use crate::agg::combinator::state;
 use crate::bind::parameterized::parameters_of;
 use crate::engine::execute::{Outcome, with_binder};
-use crate::exec::{QueryEnv, TableRows};
+use crate::exec::QueryEnv;
 use crate::sql::ast;
 use crate::sql::display::{format_query, write_ident};
 use crate::sql::rewrite::{first_table, map_set_operators, qualify_but};
@@ -114,8 +114,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
         super::dependents::not_its_own(env, &schema)?;
     }
     if v.temporary {
-        let rows = TableRows { schema: Arc::new(schema), columns: Vec::new(), rows: 0 };
-        env.session.set_temporary(rows, env.shared.budget.empty());
+        env.session.create_temporary(schema, &env.shared.sessions)?;
         return Ok(Outcome::Done);
     }
     let created = |view: TableSchema| CatalogCommand::CreateTable { table: Box::new(view), if_not_exists: false };

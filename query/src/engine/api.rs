@@ -2,7 +2,7 @@
 //!
 //! Invariant: no protocol, format or listener is named here; blocks are named, typed Arrow carriers.
 
-use super::{Disk, ProcessList, QueryCounters, QueryGuard, Session};
+use super::{ClientInfo, Disk, ProcessList, QueryCounters, QueryGuard, Session};
 use crate::expr::CancelToken;
 use arrow::array::{Array, ArrayRef, BooleanArray, BooleanBufferBuilder};
 use async_trait::async_trait;
@@ -37,35 +37,6 @@ pub struct QueryText {
     pub scalars: Vec<(String, Block)>,
     /// What the client says of itself, for the query log.
     pub client: ClientInfo,
-}
-
-/// The client's side of the query log.
-#[derive(Clone, Debug, Default)]
-pub struct ClientInfo {
-    pub name: String,
-    pub address: String,
-    /// `TCP` or `HTTP`.
-    pub interface: &'static str,
-    /// User and id of another server's query that this one is a part of.
-    pub initial: Option<(String, String)>,
-    /// The port of this server's native protocol, by which `remote` knows the server; 0: none.
-    pub port: u16,
-    /// That of its HTTP interface; 0: none.
-    pub http_port: u16,
-    /// Number of the connection; 0 over HTTP.
-    pub connection: u64,
-    /// What a native client says of its user and its machine.
-    pub os_user: String,
-    pub hostname: String,
-    /// Revision, major, minor and patch of a native client.
-    pub version: [u32; 4],
-    pub quota_key: String,
-    /// The method of an HTTP request, as `system.query_log` numbers it; 0: none.
-    pub http_method: u8,
-    /// Path and query of an HTTP request.
-    pub url: String,
-    /// Names and values of the headers of an HTTP request, without those that say who asks.
-    pub headers: Vec<(String, String)>,
 }
 
 /// Columns of equal length, in carrier form.
@@ -446,6 +417,8 @@ pub struct Shared {
     pub clock: Arc<dyn olly_types::port::Clock>,
     /// Budget from which each query's is made.
     pub budget: Arc<Budget>,
+    /// Its [`super::session::share`].
+    pub sessions: Arc<Budget>,
     pub processes: Arc<ProcessList>,
     pub mutations: Arc<super::Mutations>,
     pub parts: Arc<super::ShownParts>,

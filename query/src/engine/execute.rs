@@ -514,18 +514,20 @@ pub(super) fn statement_outcome(
         }
         StatementKind::Set { changes } => {
             let (own, changes): (Vec<_>, Vec<_>) = changes.iter().cloned().partition(|c| c.name.starts_with(PARAMETER));
+            let apply = |s: &mut Settings| apply_settings(s, &changes, &env.parameters);
             // A request may be held to less than its session.
-            env.settings.clone().change(|s| apply_settings(s, &changes, &env.parameters))?;
-            env.session.change_settings(|s| s.change(|s| apply_settings(s, &changes, &env.parameters)))?;
+            env.settings.clone().change(apply)?;
+            let mut pairs = Vec::new();
             for change in own {
                 match (change.name.strip_prefix(PARAMETER), &change.value) {
                     (None | Some(""), _) => {
                         return Err(Error::new(Code::BadArguments, "Parameter name cannot be empty."));
                     }
-                    (Some(name), ast::SettingValue::Literal(l)) => env.session.set_parameter(name, &setting_text(l)),
+                    (Some(name), ast::SettingValue::Literal(l)) => pairs.push((name.to_string(), setting_text(l))),
                     _ => return Err(Error::unsupported(format!("setting {} to no literal", change.name))),
                 }
             }
+            env.session.set(|s| s.change(apply), pairs, &env.shared.sessions)?;
             Ok(Outcome::Done)
         }
         other => crate::ddl::statement(env, other, |what| {

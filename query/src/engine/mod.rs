@@ -3,6 +3,7 @@
 mod again;
 pub mod api;
 mod cached;
+mod client;
 pub mod dictionaries;
 mod disk;
 pub mod execute;
@@ -20,6 +21,7 @@ pub mod tenant;
 mod texts;
 
 pub use api::*;
+pub use client::{ClientInfo, ClientVersion, HttpMethod};
 pub use disk::{Disk, Space};
 pub(crate) use explain::explain_text;
 pub use mutations::{Mutation, Mutations};

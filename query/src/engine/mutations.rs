@@ -7,6 +7,8 @@ use std::sync::Arc;
 
 /// So many are kept that are done, the newest.
 const KEPT: usize = 1000;
+/// Bytes of their texts together.
+const KEPT_BYTES: usize = 16 << 20;
 
 /// A mutation.
 #[derive(Clone, Debug)]
@@ -24,6 +26,12 @@ pub struct Mutation {
     pub finished: Option<UnixNanos>,
 }
 
+impl Mutation {
+    fn text_bytes(&self) -> usize {
+        self.query_id.len() + self.commands.iter().map(String::len).sum::<usize>()
+    }
+}
+
 /// By their numbers, which grow.
 #[derive(Debug, Default)]
 pub struct Mutations(Mutex<(u64, BTreeMap<u64, Mutation>)>, Mutex<BTreeMap<(TenantId, TableId), u64>>);
@@ -35,10 +43,11 @@ impl Mutations {
         all.0 += 1;
         let number = all.0;
         all.1.insert(number, mutation);
-        while all.1.len() > KEPT
+        let mut bytes: usize = all.1.values().map(Mutation::text_bytes).sum();
+        while (all.1.len() > KEPT || bytes > KEPT_BYTES)
             && let Some(oldest) = all.1.iter().find(|(_, m)| m.finished.is_some()).map(|(n, _)| *n)
         {
-            all.1.remove(&oldest);
+            bytes -= all.1.remove(&oldest).map_or(0, |m| m.text_bytes());
         }
         Running { all: Arc::clone(self), number }
     }
@@ -50,6 +59,10 @@ impl Mutations {
         } else {
             self.1.lock().insert((tenant, table), rows);
         }
+    }
+    /// Forgets what was noted of tables that were dropped.
+    pub fn dropped(&self, tables: &[TableId]) {
+        self.1.lock().retain(|(_, table), _| !tables.contains(table));
     }
     /// As many as were noted.
     pub fn merged_rows(&self, tenant: TenantId, table: TableId) -> u64 {
@@ -91,5 +104,24 @@ impl Drop for Running {
         if all.1.get(&self.number).is_some_and(|m| m.finished.is_none()) {
             all.1.remove(&self.number);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn long_texts_and_dropped_tables_are_not_kept() {
+        let (all, tenant, table) = (Arc::new(Mutations::default()), TenantId(0), TableId(1));
+        for number in 0..6 {
+            let (commands, created) = (vec!["x".repeat(KEPT_BYTES / 4)], UnixNanos(0));
+            let mutation = Mutation { tenant, table, number, commands, query_id: "".into(), created, finished: None };
+            all.begin(mutation).finish(created);
+        }
+        assert_eq!(all.list(tenant).iter().map(|(_, m)| m.number).collect::<Vec<_>>(), [2, 3, 4, 5]);
+        all.merged(tenant, table, 7);
+        all.dropped(&[table]);
+        assert_eq!(all.merged_rows(tenant, table), 0);
     }
 }

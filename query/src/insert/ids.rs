@@ -63,7 +63,7 @@ impl Ids {
         let wanted = match table.deduplicates() {
             Some(false) => false,
             // Without a window of its own a plain MergeTree table knows only tokens.
-            own => token.is_some() || by_rows && own.unwrap_or(table.engine.is_replicated()),
+            _ => token.is_some() || by_rows && table.has_deduplication_window(),
         };
         let possible = query.map_or(Ok(true), |query| is_repeatable(env, query, token.is_some()))?;
         let tenant = env.session.tenant.tenant;

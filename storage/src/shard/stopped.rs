@@ -22,6 +22,11 @@ impl StoppedMerges {
         }
     }
 
+    /// Of a table that was dropped.
+    pub fn forget(&self, table: TableId) {
+        self.0.lock().retain(|(of, _)| *of != Some(table));
+    }
+
     /// Expired rows go with merges in ClickHouse, so those of TTL are stopped while all are.
     pub fn has(&self, table: TableId, which: Merges) -> bool {
         let all = self.0.lock();

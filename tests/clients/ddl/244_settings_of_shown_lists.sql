@@ -1,0 +1,23 @@
+-- SHOW TABLES and its like are SELECTs of a system table: the settings of an answer hold for them.
+CREATE TABLE a (x UInt8) ENGINE = Memory;
+CREATE TABLE b (x UInt8) ENGINE = Memory;
+CREATE TABLE c (x UInt8, y UInt8) ENGINE = Memory;
+SHOW TABLES SETTINGS limit = 2;
+SHOW TABLES SETTINGS offset = 1;
+SHOW TABLES NOT LIKE 'a' LIMIT 1 SETTINGS offset = 1;
+SHOW TABLES LIMIT 2 SETTINGS limit = 1, offset = 1;
+SHOW FULL TABLES SETTINGS limit = 1;
+SHOW TABLES WHERE name != 'a' SETTINGS limit = 1;
+SHOW TABLES SETTINGS extremes = 1;
+SHOW TABLES SETTINGS max_result_rows = 2;
+SHOW TABLES SETTINGS max_result_rows = 3;
+SHOW COLUMNS FROM c SETTINGS limit = 1;
+SHOW COLUMNS FROM c SETTINGS max_result_rows = 1;
+SHOW DATABASES LIKE 'system' SETTINGS offset = 1;
+SHOW DATABASES LIKE 'system' SETTINGS extremes = 1;
+SHOW TABLES SETTINGS additional_result_filter = 'name > \'a\'';
+CREATE TEMPORARY TABLE t (x UInt8);
+CREATE TEMPORARY TABLE u (x UInt8);
+SHOW TEMPORARY TABLES SETTINGS offset = 1;
+SHOW CREATE TABLE a SETTINGS offset = 1;
+DESCRIBE c SETTINGS limit = 1;
