@@ -302,7 +302,7 @@ impl ScanStream for FakeStream {
         for c in &self.columns {
             if c.access == Access::Place {
                 let part = PartId { group: GroupId(1), index: LogIndex(number as u64), ordinal: 0 };
-                let places = (0..batch.rows as u64).map(|row| Place { part, row }.to_bytes());
+                let places = (0..batch.rows as u64).map(|row| Place { part, row }.to_bytes(part.index));
                 let array = FixedSizeBinaryArray::try_new(
                     PLACE_BYTES as i32,
                     places.flatten().collect::<Vec<u8>>().into(),

@@ -3,7 +3,9 @@
 use crate::ids::{GroupId, LogIndex, PartId};
 
 /// Bytes of a [`Place`].
-pub const PLACE_BYTES: usize = 28;
+pub const PLACE_BYTES: usize = 32;
+/// Those of them that name its group.
+pub const GROUP_BYTES: usize = 4;
 
 /// A row of a part. Parts never change, so it is the same row as long as there is the part, on every replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -13,22 +15,26 @@ pub struct Place {
 }
 
 impl Place {
-    /// Its bytes, which begin with those of the group.
-    pub fn to_bytes(self) -> [u8; PLACE_BYTES] {
+    /// Its bytes, which begin with those of the group and then compare as rows are read: by `arrival`, the entry that brought the
+    /// part's first rows, since one that was merged or rewritten is younger than its rows.
+    pub fn to_bytes(self, arrival: LogIndex) -> [u8; PLACE_BYTES] {
         let mut out = [0; PLACE_BYTES];
-        let numbers =
-            [u64::from(self.part.group.0).to_be_bytes(), self.part.index.0.to_be_bytes(), self.row.to_be_bytes()];
-        let bytes = numbers.into_iter().flatten().chain(self.part.ordinal.to_be_bytes());
+        let PartId { group, index, ordinal } = self.part;
+        let bytes = group.0.to_be_bytes().into_iter().chain(arrival.0.to_be_bytes()).chain(index.0.to_be_bytes());
+        let bytes = bytes.chain(ordinal.to_be_bytes()).chain(self.row.to_be_bytes());
         out.iter_mut().zip(bytes).for_each(|(to, from)| *to = from);
         out
     }
 
     /// The place of these bytes; None of a row that is in no part yet ([`NOWHERE`]).
     pub fn from_bytes(bytes: &[u8]) -> Option<Place> {
-        let number = |from: usize| bytes.get(from..from + 8)?.try_into().ok().map(u64::from_be_bytes);
-        let ordinal = bytes.get(24..PLACE_BYTES)?.try_into().ok().map(u32::from_be_bytes)?;
-        let group = GroupId(u32::try_from(number(0)?).ok()?);
-        Some(Place { part: PartId { group, index: LogIndex(number(8)?), ordinal }, row: number(16)? })
+        if bytes == NOWHERE.as_slice() {
+            return None;
+        }
+        let short = |from: usize| bytes.get(from..from + 4)?.try_into().ok().map(u32::from_be_bytes);
+        let long = |from: usize| bytes.get(from..from + 8)?.try_into().ok().map(u64::from_be_bytes);
+        let part = PartId { group: GroupId(short(0)?), index: LogIndex(long(12)?), ordinal: short(20)? };
+        Some(Place { part, row: long(24)? })
     }
 }
 
@@ -79,7 +85,9 @@ mod tests {
     fn places_and_sets_come_back() {
         let part = PartId { group: GroupId(2), index: LogIndex(1 << 40), ordinal: 7 };
         let place = Place { part, row: 12_345 };
-        assert_eq!(Place::from_bytes(&place.to_bytes()), Some(place));
+        assert_eq!(Place::from_bytes(&place.to_bytes(LogIndex(5))), Some(place));
+        let older = Place { part: PartId { index: LogIndex(9), ..part }, row: 0 };
+        assert!(place.to_bytes(LogIndex(5)) < older.to_bytes(LogIndex(8)), "its rows came first");
         assert_eq!(Place::from_bytes(&NOWHERE), None);
         let mut set = RowSet::default();
         [0, 9, 63].into_iter().for_each(|row| set.insert(row));

@@ -16,14 +16,11 @@ use crate::sql::rewrite::columns_read;
 use crate::window::{Frame, Unit};
 use arrow::array::ArrayRef;
 use olly_types::port::Access;
-use olly_types::rows::PLACE_BYTES;
+use olly_types::rows::{GROUP_BYTES, PLACE_BYTES};
 use olly_types::schema::{ColumnDef, FoldDef, Folding, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, Type, Value};
 use std::rc::Rc;
 use std::sync::Arc;
-
-/// Bytes of a place that name its group.
-const GROUP_BYTES: usize = 8;
 
 /// For whom rows are folded.
 #[derive(Clone, Copy, PartialEq, Eq)]

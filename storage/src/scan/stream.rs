@@ -16,7 +16,7 @@ use olly_types::batch::value_bytes;
 use olly_types::budget::{Budget, Reservation};
 use olly_types::port::{Access, Prune, ScanBatch, ScanColumn, ScanRequest, ScanStream};
 use olly_types::rows::{NOWHERE, PLACE_BYTES, Place};
-use olly_types::{Code, ColumnDef, TableSchema, Type};
+use olly_types::{Code, ColumnDef, LogIndex, TableSchema, Type};
 use parking_lot::Mutex;
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -289,7 +289,8 @@ fn column(
 ) -> Result<Source> {
     if c.access == Access::Place {
         let (id, first) = (part.footer.id, part.granule_rows(granule).start);
-        return places(rows, |row| Place { part: id, row: first + row as u64 }.to_bytes());
+        let arrival = LogIndex(part.footer.index.0);
+        return places(rows, |row| Place { part: id, row: first + row as u64 }.to_bytes(arrival));
     }
     match part.footer.column(def.id) {
         Some(meta) if meta.ty.is_stored_as(&def.ty) => part.accessed(meta, granule, &c.access, holds),
