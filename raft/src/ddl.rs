@@ -18,8 +18,8 @@ use crate::types::{Outcome, Proposal};
 
 /// Tells what has become of a partition that could not be waited for.
 fn not_whole(why: Error) -> Error {
-    let done =
-        "The partition's parts are gone, but not rows of it that are in memory or being merged: say it again later";
+    // Parts stay too, while the manifest has no room for the edit that takes them away.
+    let done = "Rows of the partition may be gone, but not all of them are yet: say it again later";
     Error { message: format!("{done}. {}", why.message), ..why }
 }
 

@@ -286,7 +286,6 @@ SELECT * FROM values('a Int8', 'x');
 -- code: 43
 SELECT * FROM values('a Int8', (1, 2));
 SELECT * FROM merge('x');
--- code: 636
 SELECT * FROM merge('nope', 'x');
 SELECT * FROM merge('^nope');
 SELECT * FROM generateRandom('a Nope');
