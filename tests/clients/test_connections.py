@@ -19,6 +19,7 @@ import pytest
 from backports import zstd
 from clickhouse_driver import Client, errors
 
+from lib.holds import hooked
 from lib.load import Request
 from lib.memory import Peak
 from lib.server import QueryError
@@ -404,3 +405,14 @@ def test_with_the_fewest_descriptors_the_one_too_many_is_told(own):
         until(lambda: "\nollystack_connections_open 16\n" in server.console("/metrics")[1], what="16 open connections")
         with pytest.raises(QueryError, match="16 are open"):
             server.query("SELECT 1")
+
+
+def test_a_statement_past_its_deadline_is_answered_when_it_has_cleaned_up(own, tmp_path):
+    """On a slow disk: the table that was being filled is dropped through the log."""
+    slow = tmp_path / "slow"
+    server = own(env=hooked(tmp_path, syncs=f'if (strstr(path, "/wal/") && !access("{slow}", F_OK)) usleep(400000);')).start()
+    tables = server.query("SHOW TABLES")
+    slow.touch()
+    with pytest.raises(QueryError, match="max_execution_time"):
+        server.query("CREATE TABLE y ENGINE = Log AS SELECT number FROM numbers(3) WHERE NOT sleepEachRow(1)", max_execution_time=0.1)
+    assert server.query("SHOW TABLES") == tables

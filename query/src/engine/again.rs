@@ -71,7 +71,8 @@ impl Again {
             self.turn = Some(shared.processes.turn().await);
         }
         let wanted = own.wanted().saturating_mul(2).min(own.limit());
-        while shared.budget.limit().saturating_sub(shared.budget.used()) < wanted {
+        // Asked for, not worked out: only so does the cache give way, and do freed pages stop counting.
+        while shared.budget.reserve(wanted).is_err() {
             if shared.processes.memory_beside(own) == 0 {
                 return false;
             }

@@ -2,6 +2,7 @@
 
 use super::again::Patient;
 use super::api::Finish;
+use super::caller::{Started, answer_of};
 use super::{
     BlockSource, Done, Engine, Execution, InsertSink, Phase, ProcessInfo, QueryCounters, QueryRecord, QueryText,
     RowStream, Session, Settings, Shared,
@@ -10,7 +11,7 @@ use crate::bind::Binder;
 use crate::ddl::table_settings::take_those_of_queries;
 use crate::engine::Block;
 use crate::exec::{QueryEnv, before_limit, known, run};
-use crate::expr::{CancelToken, LOOK};
+use crate::expr::CancelToken;
 use crate::func::EvalContext;
 use crate::plan::{Bound, Output};
 use crate::sql::ast::{self, StatementKind};
@@ -22,8 +23,7 @@ use olly_types::text::TextOptions;
 use olly_types::{Code, Error, Result, TenantId, Type, UnixNanos, Value};
 use std::cell::Cell;
 use std::collections::HashMap;
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 /// A finished block as a stream.
@@ -122,33 +122,6 @@ fn kind_name(kind: &StatementKind) -> &'static str {
     }
 }
 
-/// How long a thread has for its own words, once its query must end.
-const GRACE: Duration = Duration::from_millis(200);
-
-/// What the caller of [`Engine::execute`] knows of the thread that works for it.
-#[derive(Default)]
-struct Started {
-    token: OnceLock<CancelToken>,
-    /// The caller left before there was a token.
-    abandoned: AtomicBool,
-}
-
-struct Asker {
-    started: Arc<Started>,
-    answered: bool,
-}
-
-impl Drop for Asker {
-    fn drop(&mut self) {
-        if !self.answered {
-            self.started.abandoned.store(true, Ordering::SeqCst);
-            if let Some(token) = self.started.token.get() {
-                token.cancel();
-            }
-        }
-    }
-}
-
 impl Engine {
     /// Runs one statement for a session. Rows are not computed before they are asked for; DDL and INSERT … SELECT are
     /// done when this returns. Everything heavy runs on [`Shared::runtime`].
@@ -156,33 +129,10 @@ impl Engine {
         let (shared, session) = (self.of(session.tenant.tenant), Arc::clone(session));
         // Waking a thread and being woken by it take longer than a ping. Settings could give it any work (`additional_result_filter`).
         if is_ping(&query.sql) && query.settings.is_empty() && session.settings().changed().next().is_none() {
-            return execute(shared, session, query, &OnceLock::new(), &AtomicBool::new(false));
+            return execute(shared, session, query, &Started::default());
         }
         let runtime = shared.runtime.clone();
-        // Dropped before its end (a closed connection), or past its deadline inside of one long step, the query ends too;
-        // its thread leaves at the next step.
-        let mut asker = Asker { started: Arc::default(), answered: false };
-        let started = Arc::clone(&asker.started);
-        let mut work =
-            runtime.spawn_blocking(move || execute(shared, session, query, &started.token, &started.abandoned));
-        let answer = loop {
-            match tokio::time::timeout(LOOK, &mut work).await {
-                Ok(done) => {
-                    break done
-                        .map_err(|e| Error::new(Code::LogicalError, format!("the query's thread failed: {e}")))?;
-                }
-                Err(_) => {
-                    if let Some(Err(e)) = asker.started.token.get().map(CancelToken::check) {
-                        match tokio::time::timeout(GRACE, &mut work).await {
-                            Ok(Ok(answer)) => break answer,
-                            _ => break Err(e),
-                        }
-                    }
-                }
-            }
-        };
-        asker.answered = true;
-        answer
+        answer_of(&runtime, move |started| execute(shared, session, query, started)).await
     }
 }
 
@@ -208,13 +158,7 @@ fn beyond_stacks(e: Error, settings: &Settings) -> Error {
     }
 }
 
-fn execute(
-    shared: Arc<Shared>,
-    session: Arc<Session>,
-    query: QueryText,
-    token: &OnceLock<CancelToken>,
-    abandoned: &AtomicBool,
-) -> Result<Execution> {
+fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller: &Started) -> Result<Execution> {
     let started = shared.clock.now();
     let mut settings = session.settings();
     if query.read_only && settings.u64_or("readonly", 0)? == 0 {
@@ -284,10 +228,7 @@ fn execute(
     } else {
         CancelToken::default()
     };
-    let _ = token.set(cancel.clone());
-    if abandoned.load(Ordering::SeqCst) {
-        cancel.cancel();
-    }
+    caller.tell(&statement.kind, &cancel);
     let given = ["max_memory_usage", "max_memory_usage_for_user"].map(|name| settings.u64_or(name, 0));
     let limit = match given.into_iter().collect::<Result<Vec<_>>>()?.into_iter().filter(|n| *n > 0).min() {
         None => shared.budget.limit() / 2,

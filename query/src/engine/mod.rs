@@ -3,6 +3,7 @@
 mod again;
 pub mod api;
 mod cached;
+mod caller;
 mod client;
 pub mod dictionaries;
 mod disk;
