@@ -100,7 +100,8 @@ pub trait InsertPipeline: Send + Sync {
 /// What SYSTEM STOP is said of. Each is started by its own command alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Merges {
-    /// Those that fold rows too. The store's own go on: no answer depends on them.
+    /// Those that fold rows too. The store's own go on: they keep every row, though not always the order in which rows came, by which
+    /// DEDUPLICATE BY chooses (docs/known-problems.md).
     All,
     /// Expired rows and parts stay.
     OfTtl,

@@ -1,9 +1,10 @@
 //! groupArray, groupUniqArray: groups that hold values.
 
-use super::encoded::{Builder, arrays, put_row, room_for};
+use super::encoded::{Builder, put_row, room_for};
 use super::groups::{Group, Grouped, Seeded, before_growth};
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, TypeName};
 use crate::expr::{internal, meter};
+use crate::func::array::lists;
 use crate::state::{Reader, put_bytes, take_encoded};
 use arrow::array::{Array, ArrayRef};
 use arrow::row::{RowConverter, SortField};
@@ -141,7 +142,7 @@ impl Group for List {
             let mut r = Reader(&group.state);
             (0..group.len).try_for_each(|_| items.take(&mut r))?;
         }
-        arrays(&spec.1, lengths, items.builder.finish()?)
+        lists(&Type::array(spec.1.clone()), lengths, items.builder.finish()?)
     }
 }
 
@@ -260,6 +261,6 @@ impl Group for Distinct {
                 items.take(&mut entry)?;
             }
         }
-        arrays(&spec.1, lengths, items.builder.finish()?)
+        lists(&Type::array(spec.1.clone()), lengths, items.builder.finish()?)
     }
 }

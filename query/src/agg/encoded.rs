@@ -4,13 +4,12 @@
 //! Invariant: the bytes are those of [`put_value`], and the columns those that [`array_of`] makes of what [`take_value`] reads.
 
 use super::groups::{before_growth, tuples};
+use crate::expr::meter;
 use crate::expr::metered::array_of;
-use crate::expr::{internal, meter};
+use crate::func::array::{lists, offsets_of};
 use crate::func::num::of_bits;
 use crate::state::{Reader, kind, put_bytes, put_u64, put_value, take_value};
-use arrow::array::{Array, ArrayRef, AsArray, BinaryViewBuilder, ListArray};
-use arrow::buffer::OffsetBuffer;
-use olly_types::ty::carrier_field;
+use arrow::array::{Array, ArrayRef, AsArray, BinaryViewBuilder};
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -52,21 +51,6 @@ pub fn put_row(out: &mut Vec<u8>, column: &ArrayRef, row: usize, ty: &Type) -> R
         _ => put_value(out, &value_at(column, row, ty)?),
     }
     Ok(())
-}
-
-/// Of lists of these lengths; 128 where they have more items together than one column holds.
-fn offsets_of(lengths: Vec<usize>) -> Result<OffsetBuffer<i32>> {
-    let items: usize = lengths.iter().sum();
-    if i32::try_from(items).is_err() {
-        return Err(Error::new(Code::TooLargeArraySize, format!("Too large arrays: {items} elements in one block")));
-    }
-    Ok(OffsetBuffer::from_lengths(lengths))
-}
-
-/// Arrays of these lengths.
-pub fn arrays(item: &Type, lengths: Vec<usize>, items: ArrayRef) -> Result<ArrayRef> {
-    let offsets = offsets_of(lengths)?;
-    Ok(Arc::new(ListArray::try_new(carrier_field("item", item), offsets, items, None).map_err(internal)?))
 }
 
 /// Makes a column of values in states.
@@ -192,9 +176,9 @@ impl<'a> Builder<'a> {
             Held::Texts(mut texts) => Ok(Arc::new(texts.finish())),
             Held::Tuples(parts) => tuples(self.ty, columns(parts)?),
             Held::Lists { lengths, sides, .. } => match (self.ty, columns(sides)?.as_slice()) {
-                (Type::Array(item), [items]) => arrays(item, lengths, Arc::clone(items)),
+                (Type::Array(_), [items]) => lists(self.ty, lengths, Arc::clone(items)),
                 (_, [keys, values]) => {
-                    let offsets = offsets_of(lengths)?;
+                    let offsets = offsets_of(lengths, keys.len())?;
                     crate::func::map::build(self.ty, offsets, Arc::clone(keys), Arc::clone(values))
                 }
                 _ => Err(Error::new(Code::LogicalError, format!("lists as {}", self.ty))),
@@ -250,7 +234,7 @@ mod tests {
 
     #[test]
     fn more_items_than_a_column_holds_are_an_error() {
-        assert_eq!(offsets_of(vec![1 << 30; 2]).unwrap_err().code, Code::TooLargeArraySize);
+        assert_eq!(offsets_of([1 << 30; 2], 1 << 31).unwrap_err().code, Code::TooLargeArraySize);
     }
 
     #[test]

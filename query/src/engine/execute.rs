@@ -220,6 +220,11 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
     for c in statement.setting_clauses() {
         settings.change(|s| apply_settings(s, c, &parameters))?;
     }
+    // EXPLAIN put before a query that is timed with FORMAT Null still tells its plan.
+    let tells_plan = matches!(statement.kind, StatementKind::Explain(_))
+        && settings.bool_or("ignore_format_null_for_explain", true)?;
+    let ignored = |name: &str| tells_plan && name.eq_ignore_ascii_case("Null");
+    let format = statement.format.as_ref().map(|f| f.value.clone()).filter(|name| !ignored(name));
     let (time_zone, formats) = formats_of(&shared, &settings, started)?;
     let seconds = settings.seconds("max_execution_time")?;
     let cancel = if seconds > 0.0 {
@@ -289,9 +294,6 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
     env.port = query.client.port;
     let env = Arc::new(env);
     let outcome = statement_outcome(&env, &statement, &query.sql, query.cut);
-    // ClickHouse's `ignore_format_null_for_explain`: EXPLAIN put before a query that is timed so still tells its plan.
-    let ignored = |name: &str| matches!(statement.kind, StatementKind::Explain(_)) && name.eq_ignore_ascii_case("Null");
-    let format = statement.format.as_ref().map(|f| f.value.clone()).filter(|name| !ignored(name));
     match outcome {
         Err(e) => {
             let e = counters.told(e);

@@ -128,7 +128,7 @@ impl BeforeLimit {
 }
 
 #[derive(Debug)]
-struct CountExec {
+pub(super) struct CountExec {
     input: Arc<dyn ExecutionPlan>,
     rows: Arc<AtomicU64>,
 }

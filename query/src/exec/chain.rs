@@ -46,7 +46,7 @@ impl PhysicalOptimizerRule for Chains {
 }
 
 #[derive(Debug)]
-struct ChainExec {
+pub(super) struct ChainExec {
     inputs: Vec<Arc<dyn ExecutionPlan>>,
     threads: usize,
     properties: Arc<PlanProperties>,

@@ -9,6 +9,7 @@
 //! of equal rows is promised: the sort that spills and the merge of partitions have their own.
 
 use super::QueryEnv;
+use super::before_limit::{CountExec, is_exact};
 use super::begun::{BYTES, Batches, Begun, row_bytes, rows_within};
 use super::guard::over;
 use super::held::{changed, shortened, with_own_elements};
@@ -70,7 +71,7 @@ pub(super) fn first_rows(sort: &SortExec, wanted: usize, env: &Arc<QueryEnv>) ->
         return first_of_all(order, Arc::clone(input), wanted, env);
     };
     let threshold = Arc::new(Threshold::new(order.iter().map(|key| key.options).collect()));
-    let counts_all = super::before_limit::is_exact(&env.settings).map_err(to_df)?;
+    let counts_all = is_exact(&env.settings).map_err(to_df)?;
     let told = if counts_all { None } else { over_scan(input, places[0], wanted, &threshold)? };
     let own =
         Arc::new(Wanted { order: order.clone(), places, ordered, rows: wanted, threshold, env: Env(Arc::clone(env)) });
@@ -85,7 +86,7 @@ pub(super) fn first_rows(sort: &SortExec, wanted: usize, env: &Arc<QueryEnv>) ->
 /// they are where a scan is told it.
 fn keys_ahead(input: &Operator, wanted: &Wanted) -> DfResult<Option<Operator>> {
     // All rows go on being counted for the statement's LIMIT.
-    let count = (input.name() == "CountExec").then_some(input);
+    let count = input.is::<CountExec>().then_some(input);
     let below = count.and_then(|count| count.children().pop()).unwrap_or(input);
     let Some(projection) = below.downcast_ref::<ProjectExec>() else { return Ok(None) };
     projection.in_two(&wanted.places, |keys, places| {

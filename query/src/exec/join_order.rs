@@ -96,7 +96,7 @@ pub(super) fn in_places(join: Arc<dyn ExecutionPlan>) -> DfResult<Arc<dyn Execut
 
 /// Its input, with other things known of it.
 #[derive(Debug)]
-struct ToldExec {
+pub(super) struct ToldExec {
     input: Arc<dyn ExecutionPlan>,
     properties: Arc<PlanProperties>,
 }

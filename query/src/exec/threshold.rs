@@ -4,8 +4,11 @@
 //! Invariant: some partition has as many rows as are wanted that do not stand behind it. Between the sort and a scan that is told stand
 //! only operators in which no row that is left out changes what becomes of another.
 
+use super::before_limit::CountExec;
+use super::chain::ChainExec;
 use super::filter::FilterRowsExec;
 use super::guard::GuardExec;
+use super::join_order::ToldExec;
 use super::match_join::MatchJoinExec;
 use super::own::OwnExec;
 use super::project::ProjectExec;
@@ -131,7 +134,9 @@ fn below(
         || node.is::<OwnExec>()
         || node.is::<CooperativeExec>()
         || node.is::<CoalescePartitionsExec>()
-        || matches!(node.name(), "ChainExec" | "CountExec" | "ToldExec");
+        || node.is::<ChainExec>()
+        || node.is::<CountExec>()
+        || node.is::<ToldExec>();
     let all = all && (passes || node.is::<ProjectionExec>() || node.is::<ProjectExec>());
     let (mut inputs, mut is_told) = (Vec::new(), false);
     for (i, input) in node.children().into_iter().enumerate() {

@@ -66,9 +66,18 @@ pub(super) fn constant_list<'a>(call: &Call<'a>, i: usize) -> Option<&'a ListArr
     if let super::Column::Const(one) = call.args.get(i)? { one.as_list_opt() } else { None }
 }
 
-pub(super) fn lists(ty: &Type, lengths: impl IntoIterator<Item = usize>, items: ArrayRef) -> Result<ArrayRef> {
+/// Of lists of these lengths, which have so many `items` together; 128 where that is more than one column holds.
+pub(crate) fn offsets_of(lengths: impl IntoIterator<Item = usize>, items: usize) -> Result<OffsetBuffer<i32>> {
+    if i32::try_from(items).is_err() {
+        return Err(Error::new(Code::TooLargeArraySize, format!("Too large arrays: {items} elements in one block")));
+    }
+    Ok(OffsetBuffer::from_lengths(lengths))
+}
+
+/// Arrays of this type and these lengths.
+pub(crate) fn lists(ty: &Type, lengths: impl IntoIterator<Item = usize>, items: ArrayRef) -> Result<ArrayRef> {
     let Type::Array(t) = ty else { return Err(illegal(ty, "an array function")) };
-    let list = ListArray::try_new(carrier_field("item", t), OffsetBuffer::from_lengths(lengths), items, None);
+    let list = ListArray::try_new(carrier_field("item", t), offsets_of(lengths, items.len())?, items, None);
     Ok(Arc::new(list.map_err(internal)?))
 }
 

@@ -10,7 +10,7 @@
 
 mod aggregation;
 mod arithmetic;
-mod array;
+pub(crate) mod array;
 mod array_change;
 mod array_distance;
 mod array_fold;

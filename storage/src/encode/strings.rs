@@ -19,6 +19,14 @@ use arrow::buffer::{Buffer, ScalarBuffer};
 use olly_types::views::view;
 use std::collections::HashMap;
 
+/// The byte that a page begins with.
+const CONSTANT: u8 = 0;
+const PLAIN: u8 = 1;
+const HEX: u8 = 2;
+const NUMBER: u8 = 3;
+const DICTIONARY: u8 = 4;
+const UUID: u8 = 5;
+
 /// Appends the page of `n` values.
 pub(crate) fn encode(values: &[&[u8]], out: &mut Vec<u8>) {
     encode_with(values, out, true);
@@ -26,43 +34,43 @@ pub(crate) fn encode(values: &[&[u8]], out: &mut Vec<u8>) {
 
 fn encode_with(values: &[&[u8]], out: &mut Vec<u8>, nested: bool) {
     let Some(&first) = values.first() else {
-        out.u8(0);
+        out.u8(CONSTANT);
         out.blob(b"");
         return;
     };
     if values.iter().all(|v| *v == first) {
-        out.u8(0);
+        out.u8(CONSTANT);
         out.blob(first);
         return;
     }
     if nested && let Some((distinct, codes)) = few_distinct(values) {
-        out.u8(4);
+        out.u8(DICTIONARY);
         out.var(distinct.len() as u64);
         encode_with(&distinct, out, false);
         ints::encode(&codes, out);
         return;
     }
     if let Some(numbers) = values.iter().map(|v| canonical_number(v)).collect::<Option<Vec<u64>>>() {
-        out.u8(3);
+        out.u8(NUMBER);
         ints::encode(&numbers, out);
         return;
     }
     if values.iter().all(|v| is_uuid(v)) {
-        out.u8(5);
+        out.u8(UUID);
         for v in values {
             out.extend(v.split(|b| *b == b'-').flat_map(unhex));
         }
         return;
     }
     if values.iter().all(|v| v.len() % 2 == 0 && v.iter().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'))) {
-        out.u8(2);
+        out.u8(HEX);
         ints::encode(&values.iter().map(|v| v.len() as u64 / 2).collect::<Vec<_>>(), out);
         for v in values {
             out.extend(unhex(v));
         }
         return;
     }
-    out.u8(1);
+    out.u8(PLAIN);
     ints::encode(&values.iter().map(|v| v.len() as u64).collect::<Vec<_>>(), out);
     for v in values {
         out.extend_from_slice(v);
@@ -187,20 +195,20 @@ fn decode_with(get: &mut Get<'_>, n: usize, room: &mut Allowance, nested: bool) 
     room.take(n, 24)?;
     let tag = get.u8()?;
     match tag {
-        0 => {
+        CONSTANT => {
             let v = get.blob()?;
             room.take(v.len(), 1)?;
             let data = if v.len() > 12 { v.to_vec() } else { Vec::new() };
             Ok(Strings { views: vec![view(v, 0, 0); n], data })
         }
-        1 => {
+        PLAIN => {
             let lengths = ints::decode(get, n)?;
             let total = sum(&lengths)?;
             room.take(total, 1)?;
             let data = get.take(total)?.to_vec();
             Strings::lengths(lengths.iter().map(|l| *l as usize), data, n)
         }
-        2 => {
+        HEX => {
             let lengths = ints::decode(get, n)?;
             let total = sum(&lengths)?;
             room.take(total, 2)?;
@@ -208,7 +216,7 @@ fn decode_with(get: &mut Get<'_>, n: usize, room: &mut Allowance, nested: bool) 
             push_hex(get.take(total)?, &mut data);
             Strings::lengths(lengths.iter().map(|l| *l as usize * 2), data, n)
         }
-        3 => {
+        NUMBER => {
             let numbers = ints::decode(get, n)?;
             room.take(n, 20)?;
             let mut data = Vec::new();
@@ -220,7 +228,7 @@ fn decode_with(get: &mut Get<'_>, n: usize, room: &mut Allowance, nested: bool) 
             }
             Strings::lengths(lengths.into_iter(), data, n)
         }
-        4 if nested => {
+        DICTIONARY if nested => {
             let k = get.count_upto(n)?;
             let values = decode_with(get, k, room, false)?;
             let codes = ints::decode(get, n)?;
@@ -231,7 +239,7 @@ fn decode_with(get: &mut Get<'_>, n: usize, room: &mut Allowance, nested: bool) 
             }
             Ok(Strings { views, data: values.data })
         }
-        5 => {
+        UUID => {
             room.take(n, 36)?;
             let raw = get.take(n.saturating_mul(16))?;
             let mut data = Vec::with_capacity(n * 36);
@@ -252,7 +260,7 @@ fn decode_with(get: &mut Get<'_>, n: usize, room: &mut Allowance, nested: bool) 
 /// Those of a page's `n` values that stand at `rows`, in order; None where a value is not to be had without the others.
 pub(crate) fn decode_few(get: &mut Get<'_>, n: usize, rows: &[u32], room: &mut Allowance) -> Result<Option<Strings>> {
     let tag = get.u8()?;
-    if !matches!(tag, 1 | 2) {
+    if !matches!(tag, PLAIN | HEX) {
         return Ok(None);
     }
     room.take(n, 16)?;
@@ -266,7 +274,7 @@ pub(crate) fn decode_few(get: &mut Get<'_>, n: usize, rows: &[u32], room: &mut A
         if rows.next_if(|wanted| **wanted as usize == row).is_some() {
             let (value, before) = (bytes.get(at..end).unwrap_or_default(), data.len());
             room.take(value.len(), 2)?;
-            if tag == 2 {
+            if tag == HEX {
                 push_hex(value, &mut data)
             } else {
                 data.extend_from_slice(value)
@@ -284,8 +292,8 @@ pub(crate) fn decode_few(get: &mut Get<'_>, n: usize, rows: &[u32], room: &mut A
 pub(crate) fn is_verbatim(page: &[u8]) -> bool {
     let mut get = Get::new(page);
     match get.u8() {
-        Ok(0 | 1) => true,
-        Ok(4) => get.var().is_ok() && matches!(get.u8(), Ok(0 | 1)),
+        Ok(CONSTANT | PLAIN) => true,
+        Ok(DICTIONARY) => get.var().is_ok() && matches!(get.u8(), Ok(CONSTANT | PLAIN)),
         _ => false,
     }
 }
@@ -298,24 +306,24 @@ pub(crate) fn lengths(get: &mut Get<'_>, n: usize, room: &mut Allowance) -> Resu
 fn lengths_with(get: &mut Get<'_>, n: usize, room: &mut Allowance, nested: bool) -> Result<Vec<u64>> {
     room.take(n, 16)?;
     match get.u8()? {
-        0 => Ok(vec![get.blob()?.len() as u64; n]),
-        tag @ (1 | 2) => {
+        CONSTANT => Ok(vec![get.blob()?.len() as u64; n]),
+        tag @ (PLAIN | HEX) => {
             let stored = ints::decode(get, n)?;
             get.take(sum(&stored)?)?;
-            Ok(if tag == 1 { stored } else { stored.into_iter().map(|l| 2 * l).collect() })
+            Ok(if tag == PLAIN { stored } else { stored.into_iter().map(|l| 2 * l).collect() })
         }
-        3 => {
+        NUMBER => {
             let digits = |v: i64| u64::from(v.unsigned_abs().checked_ilog10().unwrap_or(0)) + 1 + u64::from(v < 0);
             Ok(ints::decode(get, n)?.into_iter().map(|v| digits(v as i64)).collect())
         }
-        4 if nested => {
+        DICTIONARY if nested => {
             let k = get.count_upto(n)?;
             let own = lengths_with(get, k, room, false)?;
             let of = |code: u64| usize::try_from(code).ok().and_then(|c| own.get(c)).copied();
             let codes = ints::decode(get, n)?.into_iter();
             codes.map(|c| of(c).ok_or_else(|| Error::damaged(format!("a code below {k}"), c.to_string()))).collect()
         }
-        5 => {
+        UUID => {
             get.take(n.saturating_mul(16))?;
             Ok(vec![36; n])
         }

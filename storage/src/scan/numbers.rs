@@ -40,10 +40,10 @@ fn float(bound: Option<&Bound>, none: f64) -> Option<f64> {
     }
 }
 
-/// Those of the rows that are wanted. Each is written down, and the next over it if it is not: nothing is guessed, where guesses
-/// would be wrong as often as a column has no order.
-fn kept(rows: &[u32], wanted: impl Fn(u32) -> bool) -> Vec<u32> {
-    let mut out = vec![0; rows.len()];
+/// Puts those of the rows that are wanted at the front of `out`, which has room for all, and counts them. Each is written down, and the
+/// next over it if it is not: nothing is guessed, where guesses would be wrong as often as a column has no order.
+#[inline(always)]
+fn put_wanted(rows: &[u32], out: &mut [u32], mut wanted: impl FnMut(u32) -> bool) -> usize {
     let mut n = 0;
     for row in rows {
         if let Some(place) = out.get_mut(n) {
@@ -51,6 +51,13 @@ fn kept(rows: &[u32], wanted: impl Fn(u32) -> bool) -> Vec<u32> {
         }
         n += usize::from(wanted(*row));
     }
+    n
+}
+
+/// Those of the rows that are wanted.
+fn kept(rows: &[u32], wanted: impl Fn(u32) -> bool) -> Vec<u32> {
+    let mut out = vec![0; rows.len()];
+    let n = put_wanted(rows, &mut out, wanted);
     out.truncate(n);
     out
 }
@@ -73,13 +80,7 @@ pub(super) fn kept_by_code(rows: &[u32], codes: &[u32], mut wanted: impl FnMut(u
             }
             continue;
         }
-        let mut n = 0usize;
-        for row in some {
-            if let Some(place) = own.get_mut(n) {
-                *place = *row;
-            }
-            n += usize::from(wanted(codes.get(*row as usize).copied().unwrap_or(NULL)));
-        }
+        let n = put_wanted(some, &mut own, |row| wanted(codes.get(row as usize).copied().unwrap_or(NULL)));
         out.extend_from_slice(own.get(..n).unwrap_or_default());
     }
     out
@@ -272,7 +273,7 @@ mod tests {
             for step in [1, 2, 3, 90] {
                 // The last rows have no code.
                 let rows: Vec<u32> = (5..1100).step_by(step).collect();
-                let wanted = kept(&rows, |row| codes.get(row as usize) == Some(&0));
+                let wanted: Vec<u32> = rows.iter().copied().filter(|r| codes.get(*r as usize) == Some(&0)).collect();
                 assert_eq!(kept_by_code(&rows, &codes, |code| code == 0), wanted, "runs of {run}, one row in {step}");
             }
         }
