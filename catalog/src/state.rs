@@ -95,6 +95,11 @@ impl CatalogState {
         views.into_iter().flatten().filter_map(|id| self.tables.get(id)).filter(|t| !t.detached)
     }
 
+    /// The materialized views of all tables.
+    pub fn all_views(&self) -> impl Iterator<Item = &Arc<TableSchema>> {
+        self.views.values().flatten().filter_map(|id| self.tables.get(id)).filter(|t| !t.detached)
+    }
+
     /// A table by id.
     pub fn table_by_id(&self, id: TableId) -> Option<&Arc<TableSchema>> {
         self.tables.get(&id)

@@ -139,6 +139,8 @@ pub(crate) trait Store: Schemas + Send + Sync {
     fn settle(&self, table: TableId, settled: bool);
     /// What stands of some parts.
     fn standing(&self, table: TableId, parts: &[PartId]) -> Standing;
+    /// Whether parts could still be dropped on a disk without a free byte, were these definitions registered.
+    fn reserve_holds(&self, tables: &[Arc<TableSchema>]) -> bool;
     fn column_sizes(&self, tenant: TenantId, table: TableId) -> Vec<ColumnSize>;
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)>;
     fn figures(&self) -> StoreFigures;

@@ -4,9 +4,10 @@
 //! difference between the two, and is proposed again at the next start.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use olly_catalog::{CatalogState, Stamped, decode_command, encode_command};
-use olly_types::catalog::{CatalogCommand, CatalogEffect, SHARED_DATABASE, SHARED_TABLES};
+use olly_types::catalog::{CatalogCommand, CatalogEffect, is_shared_table};
 use olly_types::command::{Aside, Command};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::{Code, Error, LogIndex, Result, TableId, TableSchema};
@@ -19,14 +20,13 @@ use crate::types::{Outcome, Proposal};
 /// Tells what has become of a partition that could not be waited for.
 fn not_whole(why: Error) -> Error {
     // Parts stay too, while the manifest has no room for the edit that takes them away.
-    let done = "Rows of the partition may be gone, but not all of them are yet: say it again later";
-    Error { message: format!("{done}. {}", why.message), ..why }
+    why.after("Rows of the partition may be gone, but not all of them are yet: say it again later")
 }
 
 /// Tables that a command gives a window of deduplication while they have none. As in ClickHouse it begins empty.
 fn windows_opened(state: &CatalogState, command: &CatalogCommand) -> Vec<TableId> {
     // Requests of OTLP are known without a window, and some are always about to be sent again.
-    let is_of_otlp = |table: &TableSchema| &*table.database == SHARED_DATABASE && SHARED_TABLES.contains(&&*table.name);
+    let is_of_otlp = |table: &TableSchema| is_shared_table(&table.database, &table.name);
     match command {
         CatalogCommand::AlterTable { table } if table.has_deduplication_window() && !is_of_otlp(table) => {
             let before = state.table_by_id(table.id);
@@ -37,7 +37,27 @@ fn windows_opened(state: &CatalogState, command: &CatalogCommand) -> Vec<TableId
     }
 }
 
+/// The new versions of tables that the data groups are told of.
+fn new_versions(effect: CatalogEffect) -> Vec<Arc<TableSchema>> {
+    match effect {
+        CatalogEffect::Altered(table) if table.engine.has_rows() => vec![table],
+        CatalogEffect::Several(effects) => effects.into_iter().flat_map(new_versions).collect(),
+        _ => Vec::new(),
+    }
+}
+
 impl Engine {
+    /// On a full disk refuses a command whose definitions would keep parts from being dropped: they wait to be written with that.
+    fn check_definitions(&self, command: &CatalogCommand) -> Result<()> {
+        let Err(full) = self.gate.has_space() else { return Ok(()) };
+        let present = self.published.state();
+        let mut tables = CatalogState::clone(&present).apply(command).map(new_versions).unwrap_or_default();
+        // A retention comes once, at the start, and may be what makes room.
+        tables.retain(|table| present.table_by_id(table.id).is_none_or(|before| before.retention == table.retention));
+        let mut stores = self.data.iter().filter_map(|group| group.data.as_ref());
+        if tables.is_empty() || stores.all(|data| data.store.reserve_holds(&tables)) { Ok(()) } else { Err(full) }
+    }
+
     /// Proposes to the catalog group alone.
     pub(crate) async fn propose_catalog(&self, mut command: CatalogCommand) -> Result<CatalogEffect> {
         let proposed_at = self.catalog.now();
@@ -64,6 +84,7 @@ impl Engine {
     /// One DDL command, through the catalog and all data groups.
     pub(crate) async fn run_ddl(&self, command: CatalogCommand) -> Result<CatalogEffect> {
         let _one_at_a_time = self.ddl.lock().await;
+        self.check_definitions(&command)?;
         // Before the catalog, so that no crash leaves a window with what it must not know.
         for table in windows_opened(&self.published.state(), &command) {
             self.everywhere(|| Command::ForgetIds { table, partition: None }).await?;

@@ -237,6 +237,10 @@ impl Store for ShardStore {
         self.shard.standing(table, parts)
     }
 
+    fn reserve_holds(&self, tables: &[Arc<TableSchema>]) -> bool {
+        self.shard.reserve_holds(tables)
+    }
+
     fn column_sizes(&self, tenant: TenantId, table: TableId) -> Vec<ColumnSize> {
         self.shard.column_sizes(tenant, table)
     }

@@ -160,6 +160,16 @@ def test_alters_of_one_table_at_once(ask, server):
     assert server.query(f"SELECT count() FROM system.columns WHERE database = '{DATABASE}'") == "41\n"
 
 
+def test_sharding_keys_that_clickhouse_takes(ask):
+    """chDB says of each that the cluster is missing, which it looks for last."""
+    ask("CREATE TABLE t (k UInt64, s LowCardinality(String), day Date, e Enum8('a'), wide Int128, ip IPv4, pair Tuple(x UInt8), m UInt8 MATERIALIZED 1) ENGINE = Memory")
+    ask("CREATE OR REPLACE FUNCTION shard_of AS x -> x % 2")
+    keys = ["k", "rand()", "cityHash64(s)", "day", "e", "wide", "ip", "pair.x", "m", "shard_of(k)", "k IN (SELECT 1)", "k, 'default'"]
+    errors = [ask(f"CREATE OR REPLACE TABLE d AS t ENGINE = Distributed(default, currentDatabase(), t, {key})")[1] for key in keys]
+    ask("DROP FUNCTION shard_of")
+    assert not any(errors), errors
+
+
 def test_a_cleared_column_of_a_memory_table_has_its_default(db):
     """ClickHouse leaves the values."""
     db.query("CREATE OR REPLACE TABLE cleared (k UInt8, a UInt8 DEFAULT 5) ENGINE = Memory")

@@ -7,6 +7,7 @@ import os
 import pathlib
 import shutil
 import subprocess
+import time
 
 import pytest
 
@@ -151,9 +152,12 @@ def test_a_mutation_whose_flush_has_no_room_is_refused_and_changes_nothing(own, 
     server = started_on(own, disk)
     server.query("CREATE TABLE t ENGINE = MergeTree ORDER BY k AS SELECT number AS k FROM numbers(1000)")
     filler = filled(server, disk)
+    began = time.monotonic()
     with pytest.raises(QueryError) as refused:
         server.query("DELETE FROM t WHERE k = 1")
     assert refused.value.code == 243
+    # A flush that has failed is not given the five seconds of jobs that may still fit.
+    assert time.monotonic() - began < 4
     assert held(server, "memtable") == 1000
     filler.unlink()
     until(server.ready, 10, "readiness after space returned")
@@ -181,13 +185,19 @@ def test_drop_partition_takes_the_parts_of_all_groups_and_keeps_nobody_waiting(o
     assert days() == "2\t200000\n"
 
 
-def test_parts_are_dropped_while_a_new_definition_waits_for_room(own, disk):
+def test_parts_are_dropped_while_new_definitions_wait_for_room(own, disk):
     server = started_on(own, disk)
     server.query("CREATE TABLE t ENGINE = MergeTree PARTITION BY day ORDER BY k AS SELECT 1 AS day, number AS k FROM numbers(1000)")
     server.query("DELETE FROM t WHERE day = 0")  # Flushes them.
     filled(server, disk)
     # More than the last page of a manifest has left.
     server.query(f"ALTER TABLE t MODIFY COMMENT '{'x' * 100_000}'")
+    # More than a manifest's reserve holds.
+    with pytest.raises(QueryError) as refused:
+        for letter in "abcdefghijklmnop":
+            server.query(f"ALTER TABLE t MODIFY COMMENT '{letter * 100_000}'")
+    assert refused.value.code == 243
+    assert server.query("SELECT left(comment, 1) FROM system.tables WHERE name = 't'") != f"{letter}\n"
     server.query("ALTER TABLE t DROP PARTITION 1")
     assert server.query("SELECT count() FROM t") == "0\n"
 

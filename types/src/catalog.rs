@@ -21,6 +21,11 @@ pub const SHARED_TABLES: &[&str] = &[
     "otel_metrics_summary",
 ];
 
+/// Whether a name is that of one of [`SHARED_TABLES`].
+pub fn is_shared_table(database: &str, name: &str) -> bool {
+    database == SHARED_DATABASE && SHARED_TABLES.contains(&name)
+}
+
 /// A database.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -318,6 +318,11 @@ impl Error {
     pub fn unsupported(what: impl fmt::Display) -> Self {
         Error::new(Code::NotImplemented, format!("{what} is not supported"))
     }
+    /// The same error of a statement that has changed something all the same: that is told first.
+    #[must_use]
+    pub fn after(self, done: &str) -> Self {
+        Error { message: format!("{done}. {}", self.message), ..self }
+    }
 }
 
 impl fmt::Display for Error {

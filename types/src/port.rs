@@ -43,6 +43,10 @@ pub trait CatalogView: Send + Sync {
         all.sort_by_key(|t| t.id);
         all
     }
+    /// The materialized views of all tables, by database and name.
+    fn all_views(&self) -> Vec<Arc<TableSchema>> {
+        self.all_tables().into_iter().filter(|t| t.follows().is_some()).collect()
+    }
     /// Functions that CREATE FUNCTION has made, by name: each a lambda's text.
     fn functions(&self) -> Vec<(Arc<str>, Arc<str>)> {
         Vec::new()

@@ -159,12 +159,10 @@ impl Shared {
     pub(crate) fn prepare_once(&self) -> bool {
         let now = self.now();
         let Some(work) = self.core.lock().poll_prepare(now) else { return false };
+        let was_full = self.core.lock().is_full();
         let (fired, error) = match work {
             Prepare::Prefill { number, size } => {
                 let result = self.folder.prefill(number, size);
-                if let Err(e) = &result {
-                    tracing::warn!(error = %e, "no log segment could be prepared");
-                }
                 let now = self.now();
                 self.core.lock().prefilled(number, result, now)
             }
@@ -181,6 +179,13 @@ impl Shared {
                 self.core.lock().moved(read)
             }
         };
+        // It is tried again and again while the disk is full.
+        let is_full = self.core.lock().is_full();
+        match (was_full, is_full) {
+            (false, true) => tracing::warn!("no log segment can be prepared: the disk is full"),
+            (true, false) => tracing::info!("the log has its spare segments again"),
+            _ => {}
+        }
         self.fire(fired, error);
         self.io_wake.notify_all();
         true

@@ -20,7 +20,7 @@ use crate::format::{self, FormatOptions};
 use crate::input::{Held, Slice};
 use olly_query::engine::{Data, FileFormat, Given, RowsEncoder, SystemContext, SystemTables};
 use olly_types::budget::Reservation;
-use olly_types::{Error, Result, Type, Value};
+use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
 /// A metric of the server: name, value, description.
@@ -76,7 +76,7 @@ impl SystemTables for Tables {
 
     fn rows(&self, name: &str, context: &SystemContext<'_>) -> Result<Block> {
         let Some(header) = columns::of(name) else {
-            return Err(Error::new(olly_types::Code::UnknownTable, format!("Table system.{name} does not exist")));
+            return Err(Error::new(Code::UnknownTable, format!("Table system.{name} does not exist")));
         };
         let table = all().find(|t| t.name == name);
         let filled: Vec<&str> = table.map(|t| t.filled.split(' ').collect()).unwrap_or_default();
@@ -132,6 +132,11 @@ impl SystemTables for Tables {
 
     fn unpack(&self, compression: &str, data: &[u8], memory: &mut Reservation) -> Result<Vec<u8>> {
         files::unpack(compression, data, memory)
+    }
+
+    fn check_format(&self, name: &str) -> Result<()> {
+        let unknown = format::find(name).is_none().then(|| format::unknown(name));
+        unknown.filter(|e| e.code == Code::UnknownFormat).map_or(Ok(()), Err)
     }
 
     fn encoder(&self, wanted: &FileFormat<'_>, cx: &SystemContext<'_>) -> Result<Box<dyn RowsEncoder>> {

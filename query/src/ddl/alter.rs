@@ -73,8 +73,7 @@ fn ttl_stays(e: Error) -> Error {
     if e.code != Code::NotEnoughSpace {
         return e;
     }
-    let done = "The table has the new TTL, but it was not applied to all rows: MATERIALIZE TTL does that";
-    Error { message: format!("{done}. {}", e.message), ..e }
+    e.after("The table has the new TTL, but it was not applied to all rows: MATERIALIZE TTL does that")
 }
 
 /// 524 where ClickHouse would write parts anew for a change of the definition.

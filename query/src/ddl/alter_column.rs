@@ -12,7 +12,7 @@ use crate::sql::ast::{self, AlterCommand, ColumnPosition};
 use crate::sql::display::format_expr;
 use crate::sql::expression_of;
 use crate::sql::rewrite::{columns_read, is_within, rename_column};
-use olly_types::catalog::{SHARED_DATABASE, SHARED_TABLES};
+use olly_types::catalog::is_shared_table;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, Type};
 use std::sync::Arc;
@@ -86,7 +86,7 @@ fn keeps_zone(old: &Type, new: &Type) -> bool {
 
 /// Whether columns that come to a table are [`ColumnDef::blank`]. Not where OTLP fills it, whose new rows may lack columns too.
 fn adds_blank(t: &TableSchema) -> bool {
-    t.engine == Engine::Memory && !(&*t.database == SHARED_DATABASE && SHARED_TABLES.contains(&&*t.name))
+    t.engine == Engine::Memory && !is_shared_table(&t.database, &t.name)
 }
 
 /// A view shows the columns of the table that was made for it, in ClickHouse with their comments.

@@ -16,7 +16,7 @@ use crate::exec::QueryEnv;
 use crate::sql::display::{format_expr, format_sorting_key};
 use crate::sql::rewrite::columns_read;
 use crate::sql::{ast, expression_of};
-use olly_types::catalog::{CatalogCommand, SHARED_DATABASE, SHARED_TABLES};
+use olly_types::catalog::{CatalogCommand, is_shared_table};
 use olly_types::port::{CatalogView, Proposer};
 use olly_types::schema::{ColumnDef, ConstraintDef, DefaultKind, Engine, TableRef, TableSchema, ViewDef};
 use olly_types::{Code, ColumnId, Error, Result, TableId, Type};
@@ -111,6 +111,7 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
         _ => {}
     }
     let (schema, fill) = definition(env, c, &database)?;
+    super::engine::idle_arguments(env, c, &schema)?;
     if present.is_some() {
         super::dependents::not_its_own(env, &schema)?;
     }
@@ -261,7 +262,7 @@ pub(super) fn definition(
         ..TableSchema::plain(TableId(0), &c.name.name.value, Vec::new())
     };
     if made_by.engine.is_merge_tree() {
-        let shared = database == SHARED_DATABASE && SHARED_TABLES.contains(&&*schema.name);
+        let shared = is_shared_table(database, &schema.name);
         let folds = made_by.engine.folding().is_some();
         refuse(folds && shared, &format!("engine {} of a table that OTLP fills", made_by.engine.name()))?;
         refuse(folds && c.temporary, &format!("engine {} of a temporary table", made_by.engine.name()))?;
@@ -289,7 +290,7 @@ pub(super) fn definition(
     }
     super::table_settings::note_written(&mut schema.written_settings, &schema.settings, &c.storage.settings);
     // Rows that OTLP brings lack the columns that only this table has: they have their defaults.
-    if database == SHARED_DATABASE && SHARED_TABLES.contains(&&*schema.name) {
+    if is_shared_table(database, &schema.name) {
         for i in 0..columns.len() {
             let given = |c: &&mut ColumnDef| !c.hidden && c.default.is_some() && c.is_stored();
             let next = next_id(&columns);

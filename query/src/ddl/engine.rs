@@ -5,8 +5,8 @@ use crate::exec::QueryEnv;
 use crate::sql::ast;
 use crate::sql::display::format_expr;
 use crate::sql::rewrite::columns_read;
-use olly_types::schema::{ColumnDef, Engine, TableRef, ViewDef};
-use olly_types::{Code, Error, Result, Value};
+use olly_types::schema::{ColumnDef, Engine, TableRef, TableSchema, ViewDef};
+use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
 /// Engines of ClickHouse that are refused by name; any other name is unknown.
@@ -203,6 +203,66 @@ fn distributed(env: &QueryEnv, args: &[ast::Expr]) -> Result<ViewDef> {
     let database = if database.is_empty() { env.database.to_string() } else { database };
     let target = TableRef { database: database.as_str().into(), name: name.as_str().into() };
     Ok(ViewDef { target: Some(target), ..ViewDef::default() })
+}
+
+/// Refuses, as ClickHouse does, wrong ones among the arguments that are only shown here. Only those that the statement itself has
+/// are looked at: earlier builds took any, and their tables may be copied.
+pub(super) fn idle_arguments(env: &Arc<QueryEnv>, c: &ast::CreateTable, table: &TableSchema) -> Result<()> {
+    let args = c.storage.engine.as_ref().and_then(|e| e.args.as_deref()).unwrap_or_default();
+    match (table.engine, args) {
+        (Engine::Distributed, [_, _, _, key, ..]) => sharding_key(env, key, table),
+        (Engine::Buffer, [_, _, buckets, limits @ ..]) => {
+            if buffer_limit(buckets)? == 0 {
+                return Err(Error::new(Code::BadArguments, "Argument 'num_buckets' must be a positive integer"));
+            }
+            limits.iter().try_for_each(|limit| buffer_limit(limit).map(drop))
+        }
+        (Engine::File, [_]) => match settled(env, args, 1).pop().map(|e| e.kind) {
+            Some(ast::ExprKind::Literal(ast::Literal::String(name))) => {
+                env.shared.system.check_format(&String::from_utf8_lossy(&name))
+            }
+            _ => Err(Error::new(Code::BadArguments, "Argument 'format_name' must be a literal with type String")),
+        },
+        _ => Ok(()),
+    }
+}
+
+/// A sharding key is made of stored columns, and its values are whole numbers underneath.
+fn sharding_key(env: &Arc<QueryEnv>, key: &ast::Expr, table: &TableSchema) -> Result<()> {
+    let mut key = key.clone();
+    super::function::inline(env, [&mut key])?;
+    let stored = crate::bind::visible(table.columns.iter().filter(|c| c.is_stored()));
+    let ty = match with_binder(env, |b| b.standalone(&key, &stored)) {
+        // It is never computed.
+        Err(e) if e.code == Code::NotImplemented => return Ok(()),
+        bound => bound?.ty,
+    };
+    let is_whole = match ty.base() {
+        Type::Date | Type::Date32 | Type::DateTime(_) | Type::Time(None) | Type::Ipv4 | Type::Interval(_) => true,
+        Type::Wide(wide) => wide.is_integer(),
+        base => base.is_integer() || base.is_enum(),
+    };
+    if is_whole && !ty.is_nullable() {
+        return Ok(());
+    }
+    Err(Error::new(Code::TypeMismatch, format!("Sharding expression has type {ty}, but should be one of integer type")))
+}
+
+/// One of the numbers of a Buffer table, without its fraction.
+fn buffer_limit(e: &ast::Expr) -> Result<u64> {
+    let wrong = |code: Code| {
+        let text = format!("Storage Buffer expects a literal number that is not negative, got {}", format_expr(e));
+        Error::new(code, text)
+    };
+    let number = match &e.kind {
+        ast::ExprKind::Literal(ast::Literal::Bool(b)) => i128::from(*b),
+        ast::ExprKind::Literal(ast::Literal::UInt(n)) => i128::from(*n),
+        ast::ExprKind::Literal(ast::Literal::Int(n)) => i128::from(*n),
+        ast::ExprKind::Literal(ast::Literal::Float(f)) if f.abs() < u64::MAX as f64 => *f as i128,
+        ast::ExprKind::Literal(_) => return Err(wrong(Code::CannotConvertType)),
+        _ => return Err(wrong(Code::BadArguments)),
+    };
+    u64::try_from(number).map_err(|_| wrong(Code::BadArguments))
 }
 
 /// Arguments, the first of which are names: as texts, where they are written in another way.

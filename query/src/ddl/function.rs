@@ -130,7 +130,7 @@ pub(super) fn is_same_key(a: &str, b: &str) -> bool {
     a == b || usual(a).is_ok_and(|a| usual(b).is_ok_and(|b| a == b))
 }
 
-fn inline<'e>(env: &QueryEnv, all: impl IntoIterator<Item = &'e mut ast::Expr>) -> Result<()> {
+pub(super) fn inline<'e>(env: &QueryEnv, all: impl IntoIterator<Item = &'e mut ast::Expr>) -> Result<()> {
     let mut inliner = Inliner { env, failed: Ok(()) };
     all.into_iter().for_each(|e| each_part(e, &mut |part| inliner.call(part, 0)));
     inliner.failed

@@ -171,6 +171,7 @@ fn unload_dropped(env: &QueryEnv, effect: &CatalogEffect) {
         CatalogEffect::Dropped(tables) => {
             env.shared.dictionaries.dropped(tables);
             env.shared.mutations.dropped(tables);
+            env.shared.parts.forget(tables);
         }
         CatalogEffect::Several(effects) => effects.iter().for_each(|one| unload_dropped(env, one)),
         _ => {}
@@ -464,7 +465,6 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
             return Ok(());
         }
         propose(env, CatalogCommand::Together(drop_commands(&schema)))?;
-        env.shared.parts.forget(env.session.tenant.tenant, schema.id);
         return Ok(());
     }
     let rows = holder(env, &schema)?;

@@ -269,5 +269,7 @@ fn inner_table(env: &Arc<QueryEnv>, v: &ast::CreateView, view: &TableSchema) -> 
         storage: v.storage.clone(),
         comment: None,
     };
-    Ok(definition(&env, &super::function::inlined_table(&env, &table)?, &view.database)?.0)
+    let (schema, _) = definition(&env, &super::function::inlined_table(&env, &table)?, &view.database)?;
+    super::engine::idle_arguments(&env, &table, &schema)?;
+    Ok(schema)
 }

@@ -365,6 +365,10 @@ pub trait SystemTables: Send + Sync {
     fn describe(&self, format: &str, _: &[u8], _: &SystemContext<'_>) -> Result<Vec<(String, Type)>> {
         Err(Error::unsupported(format!("reading format {format}")))
     }
+    /// 73 for a name that no format of ClickHouse has.
+    fn check_format(&self, _name: &str) -> Result<()> {
+        Ok(())
+    }
     /// Data without its compression.
     fn unpack(&self, compression: &str, _: &[u8], _memory: &mut Reservation) -> Result<Vec<u8>> {
         Err(Error::unsupported(format!("compression {compression}")))

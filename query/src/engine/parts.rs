@@ -18,6 +18,8 @@ use std::sync::Arc;
 /// So many parts of a table are known at most, and of so many tables.
 const MOST_PARTS: usize = 1000;
 const MOST_TABLES: usize = 10_000;
+/// Bytes of all parts together: a partition's name may be a long text. Beyond them the tables that take the most are lost.
+const MOST_BYTES: usize = 16 << 20;
 
 /// Rows of an INSERT in one partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -82,6 +84,11 @@ impl ShownPart {
     pub fn data_version(&self) -> u64 {
         if self.mutation > 0 { self.mutation } else { self.blocks.0 }
     }
+    /// About the memory that it takes.
+    fn bytes(&self) -> usize {
+        let lacks: usize = self.rows.lacks.iter().map(|name| size_of::<String>() + name.len()).sum();
+        size_of::<ShownPart>() + self.rows.partition.len() + self.rows.partition_id.len() + lacks
+    }
     /// Whether a statement about partitions is about it.
     pub fn is_meant(&self, which: &Partitions) -> bool {
         match which {
@@ -102,11 +109,13 @@ struct Known {
     detached: Vec<ShownPart>,
     /// There were too many, or nobody knows which rows are whose.
     lost: bool,
+    /// Of its parts, as [`All::bytes`] has them.
+    bytes: usize,
 }
 
 impl Known {
     fn lose(&mut self) {
-        self.parts.clear();
+        self.parts = Vec::new();
         self.lost = true;
     }
     fn add(&mut self, rows: Came, level: u32) {
@@ -118,22 +127,40 @@ impl Known {
     }
 }
 
+#[derive(Debug, Default)]
+struct All {
+    tables: BTreeMap<(TenantId, TableId), Known>,
+    bytes: usize,
+}
+
 /// Of all tables.
 #[derive(Debug, Default)]
-pub struct ShownParts(Mutex<BTreeMap<(TenantId, TableId), Known>>);
+pub struct ShownParts(Mutex<All>);
 
 impl ShownParts {
     fn with<T>(&self, tenant: TenantId, table: TableId, change: impl FnOnce(&mut Known) -> T) -> T {
-        let mut all = self.0.lock();
-        if all.len() > MOST_TABLES {
-            all.clear();
+        let mut guard = self.0.lock();
+        let all = &mut *guard;
+        if all.tables.len() > MOST_TABLES {
+            *all = All::default();
         }
-        change(all.entry((tenant, table)).or_default())
+        let known = all.tables.entry((tenant, table)).or_default();
+        let answer = change(known);
+        all.bytes -= known.bytes;
+        known.bytes = known.parts.iter().chain(&known.detached).map(ShownPart::bytes).sum();
+        all.bytes += known.bytes;
+        while all.bytes > MOST_BYTES
+            && let Some(largest) = all.tables.values_mut().max_by_key(|known| known.bytes)
+        {
+            all.bytes -= largest.bytes;
+            *largest = Known { last: largest.last, lost: true, ..Known::default() };
+        }
+        answer
     }
 
     /// Whether what an INSERT brings is to be told.
     pub fn wants(&self, tenant: TenantId, table: TableId) -> bool {
-        self.0.lock().get(&(tenant, table)).is_none_or(|known| !known.lost)
+        self.0.lock().tables.get(&(tenant, table)).is_none_or(|known| !known.lost)
     }
 
     /// An INSERT brought rows, `merged` or as they came; None: nobody knows how many in which partition.
@@ -260,7 +287,7 @@ impl ShownParts {
     /// Those that were detached and not brought back, where they have the rows of `stored`, the store's detached parts of all tables.
     /// Else none: a name stands for all that is detached of its partition, and must not for rows that it never had.
     pub fn detached(&self, tenant: TenantId, table: TableId, stored: &[PartInfo]) -> Vec<ShownPart> {
-        let known = self.0.lock().get(&(tenant, table)).map(|known| known.detached.clone()).unwrap_or_default();
+        let known = self.0.lock().tables.get(&(tenant, table)).map(|known| known.detached.clone()).unwrap_or_default();
         if known.is_empty() {
             return known;
         }
@@ -304,15 +331,17 @@ impl ShownParts {
         self.with(tenant, table, Known::lose);
     }
 
-    /// The table is gone.
-    pub fn forget(&self, tenant: TenantId, table: TableId) {
-        self.0.lock().remove(&(tenant, table));
+    /// The tables are gone.
+    pub fn forget(&self, tables: &[TableId]) {
+        let mut all = self.0.lock();
+        all.tables.retain(|(_, table), _| !tables.contains(table));
+        all.bytes = all.tables.values().map(|known| known.bytes).sum();
     }
 
     /// The parts of a table that has so many rows, in the order in which these are read; None: they are not known.
     pub fn of(&self, tenant: TenantId, table: TableId, rows: u64) -> Option<Vec<ShownPart>> {
         let all = self.0.lock();
-        let Some(known) = all.get(&(tenant, table)) else { return (rows == 0).then(Vec::new) };
+        let Some(known) = all.tables.get(&(tenant, table)) else { return (rows == 0).then(Vec::new) };
         let sum: u64 = known.parts.iter().map(|p| p.rows.rows).sum();
         (sum == rows).then(|| known.parts.clone())
     }
@@ -455,6 +484,19 @@ mod tests {
         assert!(!parts.wants(tenant, table));
         parts.dropped(tenant, table, &Partitions::All, false);
         assert_eq!((names(0).as_str(), parts.wants(tenant, table)), ("", true));
+    }
+
+    #[test]
+    fn the_table_whose_parts_take_the_most_memory_is_lost() {
+        let (tenant, large, small, parts) = (TenantId(0), TableId(1), TableId(2), ShownParts::default());
+        let insert = |table, bytes| parts.inserted(tenant, table, Some(vec![came(&"x".repeat(bytes), 1)]), false);
+        insert(large, MOST_BYTES * 3 / 8);
+        assert!(parts.of(tenant, large, 1).is_some());
+        insert(small, MOST_BYTES / 4);
+        assert!(parts.of(tenant, large, 1).is_none() && !parts.wants(tenant, large));
+        assert!(parts.of(tenant, small, 1).is_some());
+        parts.forget(&[small]);
+        assert_eq!(parts.0.lock().bytes, 0);
     }
 
     #[test]

@@ -7,7 +7,7 @@
 
 use super::Shared;
 use async_trait::async_trait;
-use olly_types::catalog::{CatalogCommand, CatalogEffect, Database, SHARED_DATABASE, SHARED_TABLES};
+use olly_types::catalog::{CatalogCommand, CatalogEffect, Database, SHARED_DATABASE, is_shared_table};
 use olly_types::command::{Move, Rewrite};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::port::{CatalogView, Merges, Patience, Proposer, Settle, Settled, WriteBlock, Written};
@@ -60,7 +60,7 @@ impl TenantView {
     }
 
     fn is_shared(&self, database: &str, name: &str) -> bool {
-        !self.operator() && database == SHARED_DATABASE && SHARED_TABLES.contains(&name)
+        !self.operator() && is_shared_table(database, name)
     }
 
     /// A table as this tenant sees it, if it does.
@@ -311,6 +311,10 @@ impl CatalogView for TenantView {
         // Of a shared table each tenant has views of its own.
         let own = |t: &Arc<TableSchema>| self.own_name(&t.database).is_some();
         self.catalog.views_of(&full.database, &full.name).into_iter().filter(own).filter_map(|t| self.seen(t)).collect()
+    }
+
+    fn all_views(&self) -> Vec<Arc<TableSchema>> {
+        self.catalog.all_views().into_iter().filter_map(|t| self.seen(t)).collect()
     }
 
     fn functions(&self) -> Vec<(Arc<str>, Arc<str>)> {

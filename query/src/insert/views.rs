@@ -124,7 +124,7 @@ impl Ties {
             let source = target_of(env, &catalog.table(&source.database, &source.name)?).ok()?;
             Some((source.id, target_of(env, view).ok()?))
         };
-        Ties(catalog.all_tables().iter().filter_map(ends).collect())
+        Ties(catalog.all_views().iter().filter_map(ends).collect())
     }
 
     /// The tables whose views fill this one.

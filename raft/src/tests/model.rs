@@ -234,6 +234,9 @@ impl Store for Model {
     fn standing(&self, _: TableId, _: &[PartId]) -> Standing {
         Standing::default()
     }
+    fn reserve_holds(&self, _: &[Arc<TableSchema>]) -> bool {
+        true
+    }
     fn column_sizes(&self, _: TenantId, _: TableId) -> Vec<ColumnSize> {
         Vec::new()
     }

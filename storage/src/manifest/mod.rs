@@ -309,6 +309,11 @@ impl Manifest {
         })
     }
 
+    /// Whether these operations leave half of the reserve to the removal of parts that takes them along.
+    pub(crate) fn reserve_holds(ops: &[Op]) -> bool {
+        state::encode(ops).is_ok_and(|body| body.len() as u64 <= RESERVE_BYTES / 2)
+    }
+
     /// Writes an edit's bytes behind the others.
     fn append(&self, bytes: &[u8]) -> olly_env::Result<()> {
         self.file.write_at(self.end, bytes).and_then(|()| self.file.sync_data())

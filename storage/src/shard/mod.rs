@@ -25,7 +25,7 @@ pub use types::{
 };
 
 use crate::error::{Error, Result};
-use crate::manifest::{Manifest, lost_end};
+use crate::manifest::{Manifest, Op, lost_end};
 use crate::part::reader::{Doom, PartReader};
 use crate::part::writer::file_name;
 use inner::{Inner, Job, JobKind};
@@ -252,6 +252,13 @@ impl Shard {
             changes: inner.jobs.iter().any(|j| j.concerns(table) && j.changes_rows()),
             there: parts.iter().any(|p| known.is_some_and(|t| t.parts.contains_key(p))),
         }
+    }
+
+    /// Whether the manifest's reserve would hold these definitions and those that are not written yet.
+    pub fn reserve_holds(&self, tables: &[Arc<TableSchema>]) -> bool {
+        let mut ops: Vec<Op> = tables.iter().cloned().map(Op::Schema).collect();
+        ops.extend(self.lock().pending.iter().map(|p| &p.op).filter(|op| matches!(op, Op::Schema(_))).cloned());
+        Manifest::reserve_holds(&ops)
     }
 
     /// Rows and bytes of a tenant's table in parts and memtables; None where a part's bytes belong to several tenants.
