@@ -19,7 +19,7 @@ import pytest
 from backports import zstd
 from clickhouse_driver import Client, errors
 
-from lib.holds import hooked
+from lib.holds import held_file, hooked
 from lib.load import Request
 from lib.memory import Peak
 from lib.server import QueryError
@@ -408,11 +408,60 @@ def test_with_the_fewest_descriptors_the_one_too_many_is_told(own):
 
 
 def test_a_statement_past_its_deadline_is_answered_when_it_has_cleaned_up(own, tmp_path):
-    """On a slow disk: the table that was being filled is dropped through the log."""
-    slow = tmp_path / "slow"
-    server = own(env=hooked(tmp_path, syncs=f'if (strstr(path, "/wal/") && !access("{slow}", F_OK)) usleep(400000);')).start()
+    """The file is opened to learn the columns, and again to fill the table: that outlasts the wait for the thread of a query."""
+    server = own(env=hooked(tmp_path, opens='static int opened; if (strstr(path, "one.csv") && opened++ == 1) sleep(2);')).start()
+    (server.data / "user_files").mkdir(exist_ok=True)
+    (server.data / "user_files" / "one.csv").write_text("1\n")
     tables = server.query("SHOW TABLES")
-    slow.touch()
     with pytest.raises(QueryError, match="max_execution_time"):
-        server.query("CREATE TABLE y ENGINE = Log AS SELECT number FROM numbers(3) WHERE NOT sleepEachRow(1)", max_execution_time=0.1)
+        server.query("CREATE TABLE y ENGINE = Log AS SELECT * FROM file('one.csv', CSV, 'x UInt8')", max_execution_time=1)
     assert server.query("SHOW TABLES") == tables
+
+
+def test_a_cancelled_statement_is_answered_when_it_has_cleaned_up(own):
+    server = own().start()
+    tables = server.query("SHOW TABLES")
+    client = Client("127.0.0.1", server.port("clickhouse-native"))
+    client.execute_with_progress("CREATE TABLE y ENGINE = Log AS SELECT number FROM system.numbers WHERE sleep(0.01)")
+    until(lambda: server.query("SHOW TABLES") != tables, what="the table that is being filled")
+    with pytest.raises(errors.ServerException, match="cancelled"):
+        client.cancel()
+    assert server.query("SHOW TABLES") == tables
+    client.disconnect()
+
+
+def test_a_statement_that_outlasts_its_answer_says_so(server, db):
+    with held_file(server, "outlasts.csv"), pytest.raises(QueryError, match="may still take effect"):
+        db.query("CREATE TABLE y ENGINE = Log AS SELECT * FROM file('outlasts.csv')", max_execution_time=0.3)
+
+
+def test_a_statement_that_ends_early_tells_what_stays(db):
+    def error(sql):
+        with pytest.raises(QueryError) as refused:
+            db.query(sql)
+        assert refused.value.code == 395, refused.value
+        return refused.value.body
+
+    db.query("CREATE TABLE t ENGINE = MergeTree ORDER BY k AS SELECT 1 AS k, 0 AS a, toDate('2020-01-01') AS day")
+    assert "done: the first 1 of 2" in error("ALTER TABLE t UPDATE a = a + 1 WHERE 1, DELETE WHERE throwIf(k = 1)")
+    assert db.query("SELECT a FROM t") == "1\n"
+    assert "has the new TTL" in error("ALTER TABLE t MODIFY TTL day + INTERVAL 1 DAY WHERE throwIf(k = 1)")
+    # More rows than are gathered come before the error.
+    rows = "SELECT 1 AS x FROM numbers(1500000) WHERE NOT throwIf(number = 1400000) SETTINGS max_threads = 1"
+    db.query("CREATE TABLE kept (x UInt8) ENGINE = Log")
+    assert "stored before" in error(f"INSERT INTO kept {rows}")
+    assert "stored before" not in error(f"CREATE TABLE gone ENGINE = Log AS {rows}")
+    assert "stored before" not in error(f"INSERT INTO FUNCTION null('x UInt8') {rows}")
+    assert "stored before" not in error("INSERT INTO kept SELECT 1 PARALLEL WITH INSERT INTO kept SELECT throwIf(number = 0) FROM numbers(1)")
+
+
+def test_an_insert_outlives_a_view_that_is_dropped_meanwhile(server, db):
+    db.query("CREATE TABLE t (x UInt8) ENGINE = MergeTree ORDER BY x")
+    db.query("INSERT INTO FUNCTION file('of_view.csv') SELECT 1")
+    db.query("CREATE MATERIALIZED VIEW v ENGINE = MergeTree ORDER BY x AS SELECT x FROM t WHERE file('of_view.csv') != ''")
+    with held_file(server, "of_view.csv") as is_read:
+        db.send("INSERT INTO t VALUES (1)")
+        is_read()
+        server.query(f"DROP VIEW {db.database}.v")
+    db.receive()
+    assert db.query("SELECT x FROM t") == "1\n"

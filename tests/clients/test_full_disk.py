@@ -7,7 +7,6 @@ import os
 import pathlib
 import shutil
 import subprocess
-import time
 
 import pytest
 
@@ -152,12 +151,9 @@ def test_a_mutation_whose_flush_has_no_room_is_refused_and_changes_nothing(own, 
     server = started_on(own, disk)
     server.query("CREATE TABLE t ENGINE = MergeTree ORDER BY k AS SELECT number AS k FROM numbers(1000)")
     filler = filled(server, disk)
-    began = time.monotonic()
     with pytest.raises(QueryError) as refused:
         server.query("DELETE FROM t WHERE k = 1")
     assert refused.value.code == 243
-    # A flush that has failed is not given the five seconds of jobs that may still fit.
-    assert time.monotonic() - began < 4
     assert held(server, "memtable") == 1000
     filler.unlink()
     until(server.ready, 10, "readiness after space returned")

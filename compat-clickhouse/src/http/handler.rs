@@ -224,6 +224,7 @@ async fn run(
         read_only: get,
         external,
         scalars: Vec::new(),
+        cancel: None,
         client: ClientInfo {
             name: header(headers, "user-agent").unwrap_or_default().into_owned(),
             address: peer.to_string(),

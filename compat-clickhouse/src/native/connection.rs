@@ -339,6 +339,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         if let Some(traceparent) = &q.traceparent {
             self.log.traced(traceparent, started, &mut self.out)?;
         }
+        let cancel = CancelToken::default();
         let text = QueryText {
             sql: q.sql.clone(),
             cut: false,
@@ -349,6 +350,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             read_only: false,
             external: sent.tables,
             scalars: sent.scalars,
+            cancel: Some(cancel.clone()),
             client: ClientInfo {
                 name,
                 address: self.peer.to_string(),
@@ -368,11 +370,17 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         // While a query runs there is nothing to hear, for as long as it takes.
         self.input.patience(None);
         let (mut cancelled, heard_from) = (false, Instant::now() + PROGRESS);
+        let was_cancelled = || Error::new(Code::QueryWasCancelled, "Query was cancelled");
         // The client may cancel or go away while the query is planned, too.
         let ended = async {
             if let Heard::Cancel = heard(&mut self.input, heard_from).await {
                 cancelled = true;
-                return Error::new(Code::QueryWasCancelled, "Query was cancelled");
+                if Effect::of(&q.sql) == Effect::Reads {
+                    return was_cancelled();
+                }
+                // A change may be taken back or seen through: its own answer tells which.
+                cancel.cancel();
+                return std::future::pending().await;
             }
             // Nobody waits for a long subquery or INSERT SELECT any more; a short one ends as it was asked for, and so does DDL.
             match Effect::of(&q.sql) {
@@ -386,7 +394,19 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             done = service.backend.execute(session, text) => done,
             error = ended => Err(error),
         };
+        let is_over = match &execution {
+            Ok(Execution::Rows(_)) => cancelled,
+            // For other statements the end of the stream would say that they were done.
+            Err(_) => cancelled && Effect::of(&q.sql) == Effect::Reads,
+            Ok(_) => false,
+        };
         let result = match execution {
+            // As once its rows come.
+            _ if is_over => {
+                self.out.push(server::END_OF_STREAM);
+                self.flush().await
+            }
+            Ok(Execution::Insert(_)) if cancelled => Err(was_cancelled()),
             Ok(Execution::Rows(rows)) => self.rows(rows, q.compressed, started, heard_from).await,
             Ok(Execution::Insert(sink)) => return self.insert(sink, &q.sql, q.compressed).await,
             Ok(Execution::Done(done)) => {
@@ -396,11 +416,6 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                     packet::Progress::default().write(&done.counters, elapsed, self.revision, &mut self.out);
                 }
                 self.log.ends(&done.counters, elapsed, started + elapsed as i64, &mut self.out)?;
-                self.out.push(server::END_OF_STREAM);
-                self.flush().await
-            }
-            // As once its rows come. For other statements the end of the stream would say that they were done.
-            Err(_) if cancelled && Effect::of(&q.sql) == Effect::Reads => {
                 self.out.push(server::END_OF_STREAM);
                 self.flush().await
             }

@@ -59,21 +59,20 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
         if env.settings.bool_or("materialize_ttl_after_modify", true)? {
             let after = find_table(env, database, name)?;
             if has_new_ttl(&commands, &before, &after) {
-                change_rows(env, &after, &[&AlterCommand::MaterializeTtl { partition: None }]).map_err(ttl_stays)?;
+                change_rows(env, &after, &[&AlterCommand::MaterializeTtl { partition: None }])
+                    .map_err(|e| stays("TTL", e))?;
             } else if is_retimed(&before, &after) {
-                mutate::store_times(env, &after)?;
+                mutate::store_times(env, &after).map_err(|e| stays("type of the time of its TTL", e))?;
             }
         }
     }
     Ok(Outcome::Done)
 }
 
-/// A full disk tells that writes are refused, as if nothing had changed; and to say the ALTER again would do nothing.
-fn ttl_stays(e: Error) -> Error {
-    if e.code != Code::NotEnoughSpace {
-        return e;
-    }
-    e.after("The table has the new TTL, but it was not applied to all rows: MATERIALIZE TTL does that")
+/// Without it the error would read as if nothing had changed; and to say the ALTER again would do nothing.
+fn stays(what: &str, e: Error) -> Error {
+    let done = format!("The table has the new {what}, but it was not applied to all rows: MATERIALIZE TTL does that");
+    super::not_again(&done, e)
 }
 
 /// 524 where ClickHouse would write parts anew for a change of the definition.
@@ -148,7 +147,7 @@ fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&Alter
             define(env, Some(&*own.database), &own.name, &[command])?;
         }
     }
-    partitions.iter().try_for_each(|command| partition::command(env, table, command))
+    super::one_by_one(&partitions, |command| partition::command(env, table, command))
 }
 
 /// Whether a command changes rows, not the definition.

@@ -22,6 +22,7 @@ use olly_types::schema::{ColumnDef, ConstraintDef, DefaultKind, Engine, TableRef
 use olly_types::{Code, ColumnId, Error, Result, TableId, Type};
 use std::rc::Rc;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 /// Tables that are being filled before they take their name begin with it; a crash may leave one behind.
 const UNFINISHED: &str = "_tmp_replace_";
@@ -61,6 +62,10 @@ pub(super) fn finish(
         // Also for a query that was cancelled, which may propose nothing.
         let dropped = env.shared.proposer.ddl(CatalogCommand::Together(steps));
         env.shared.runtime.block_on(dropped)?;
+        // The rows went with it, unless they were given to a table that was there before.
+        if unfinished.view.as_ref().is_none_or(|v| v.inner_engine.is_some()) {
+            env.counters.stored_rows.store(0, Ordering::Relaxed);
+        }
     }
     named.map(|_| Outcome::Done)
 }

@@ -109,7 +109,7 @@ pub fn statement(env: &Arc<QueryEnv>, kind: &StatementKind, readonly: impl Fn(&s
         }
         StatementKind::Alter(a) => {
             readonly("ALTER query")?;
-            on_cluster(env, &a.on_cluster, alter::alter(env, &function::inlined_alter(env, a)?)?)
+            on_cluster(env, &a.on_cluster, alter::alter(&env.without_limits(), &function::inlined_alter(env, a)?)?)
         }
         StatementKind::CommentDatabase { name, on_cluster: cluster, comment } => {
             readonly("ALTER query")?;
@@ -117,7 +117,7 @@ pub fn statement(env: &Arc<QueryEnv>, kind: &StatementKind, readonly: impl Fn(&s
         }
         StatementKind::Optimize(o) => {
             readonly("OPTIMIZE query")?;
-            on_cluster(env, &o.on_cluster, optimize::optimize(env, o)?)
+            on_cluster(env, &o.on_cluster, optimize::optimize(&env.without_limits(), o)?)
         }
         StatementKind::Describe(d) => show::describe(env, d),
         StatementKind::Show(s) => show::show(env, s),
@@ -127,11 +127,11 @@ pub fn statement(env: &Arc<QueryEnv>, kind: &StatementKind, readonly: impl Fn(&s
         StatementKind::Undrop { .. } => Err(Error::unsupported("UNDROP TABLE")),
         StatementKind::Delete(d) => {
             readonly("DELETE query")?;
-            on_cluster(env, &d.on_cluster, mutate::delete(env, d)?)
+            on_cluster(env, &d.on_cluster, mutate::delete(&env.without_limits(), d)?)
         }
         StatementKind::Update(u) => {
             readonly("UPDATE query")?;
-            on_cluster(env, &u.on_cluster, mutate::update(env, u)?)
+            on_cluster(env, &u.on_cluster, mutate::update(&env.without_limits(), u)?)
         }
         StatementKind::Check { name, partition } => check::check(env, name.as_ref(), partition.as_ref()),
         StatementKind::CheckDatabase { name } => database::check(env, &name.value),
@@ -163,6 +163,22 @@ pub(crate) fn propose(env: &Arc<QueryEnv>, command: CatalogCommand) -> Result<Ca
     let effect = env.shared.runtime.clone().block_on(env.shared.proposer.ddl(command))?;
     unload_dropped(env, &effect);
     Ok(effect)
+}
+
+/// The error of a statement that has changed something all the same, and must not simply be sent again.
+fn not_again(done: &str, e: Error) -> Error {
+    Error { class: olly_types::Class::Reject, ..e.after(done) }
+}
+
+/// Makes changes in their order. Who repeats a statement that has ended among them must know that the first are done.
+fn one_by_one<T>(changes: &[T], make: impl Fn(&T) -> Result<()>) -> Result<()> {
+    for (done, change) in changes.iter().enumerate() {
+        make(change).map_err(|e| match done {
+            0 => e,
+            _ => not_again(&format!("Changes that are done: the first {done} of {}", changes.len()), e),
+        })?;
+    }
+    Ok(())
 }
 
 /// Gives back what is kept of dictionaries and tables that were dropped, replaced, or went with their database.
@@ -232,7 +248,7 @@ fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
             }
             Ok(Outcome::Done)
         }
-        // Those that fold rows or take expired ones. The store's own go on: no answer depends on them.
+        // Those that fold rows or take expired ones. The store's own go on.
         "STOP MERGES" | "START MERGES" | "STOP TTL MERGES" | "START TTL MERGES" => {
             let which = if s.command.contains(" TTL ") { Merges::OfTtl } else { Merges::All };
             for named in table()?.map_or_else(|| env.shared.catalog.all_tables(), |table| vec![table]) {

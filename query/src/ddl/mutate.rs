@@ -101,7 +101,7 @@ pub(super) fn commands(
     };
     // As in ClickHouse, where other tables do them at once.
     let listed = own.engine.is_merge_tree().then(|| env.shared.mutations.begin(mutation));
-    if let Err(e) = steps.iter().try_for_each(|step| step.run(env, &own)) {
+    if let Err(e) = super::one_by_one(&steps, |step| step.run(env, &own)) {
         env.shared.parts.give_back(tenant, own.id, number);
         return Err(e);
     }

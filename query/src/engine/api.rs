@@ -37,6 +37,8 @@ pub struct QueryText {
     pub scalars: Vec<(String, Block)>,
     /// What the client says of itself, for the query log.
     pub client: ClientInfo,
+    /// By which the client ends the statement as KILL QUERY does, and goes on waiting for what has become of it.
+    pub cancel: Option<CancelToken>,
 }
 
 /// Columns of equal length, in carrier form.

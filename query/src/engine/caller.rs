@@ -20,9 +20,9 @@ const GRACE_OF_CHANGES: Duration = Duration::from_secs(5);
 /// What the caller and the thread know of each other.
 #[derive(Default)]
 pub(super) struct Started {
-    /// What ends the statement, and its grace.
-    end: OnceLock<(CancelToken, Duration)>,
-    /// The caller has left, maybe before there was a token.
+    /// What ends the statement, and whether that is a query.
+    end: OnceLock<(CancelToken, bool)>,
+    /// The caller has left or cancelled, maybe before there was a token.
     abandoned: AtomicBool,
 }
 
@@ -30,8 +30,15 @@ impl Started {
     /// For the thread, as soon as it knows its statement.
     pub(super) fn tell(&self, kind: &StatementKind, token: &CancelToken) {
         let is_query = matches!(kind, StatementKind::Query(_) | StatementKind::Explain(_) | StatementKind::Describe(_));
-        let _ = self.end.set((token.clone(), if is_query { GRACE_OF_QUERIES } else { GRACE_OF_CHANGES }));
+        let _ = self.end.set((token.clone(), is_query));
         if self.abandoned.load(Ordering::SeqCst) {
+            token.cancel();
+        }
+    }
+
+    fn abandon(&self) {
+        self.abandoned.store(true, Ordering::SeqCst);
+        if let Some((token, _)) = self.end.get() {
             token.cancel();
         }
     }
@@ -45,20 +52,18 @@ struct Caller {
 impl Drop for Caller {
     fn drop(&mut self) {
         if !self.answered {
-            self.started.abandoned.store(true, Ordering::SeqCst);
-            if let Some((token, _)) = self.started.end.get() {
-                token.cancel();
-            }
+            self.started.abandon();
         }
     }
 }
 
-/// What `work` comes to on a blocking thread of `runtime`.
+/// What `work` comes to on a blocking thread of `runtime`. `cancel`: the caller's own way to end it.
 ///
 /// # Errors
 /// Its own; why the statement must end, where the thread outlasts its grace.
 pub(super) async fn answer_of<T: Send + 'static>(
     runtime: &Handle,
+    cancel: Option<CancelToken>,
     work: impl FnOnce(&Started) -> Result<T> + Send + 'static,
 ) -> Result<T> {
     let mut caller = Caller { started: Arc::default(), answered: false };
@@ -68,10 +73,17 @@ pub(super) async fn answer_of<T: Send + 'static>(
         if let Ok(done) = tokio::time::timeout(LOOK, &mut work).await {
             break done.map_err(|e| Error::new(Code::LogicalError, format!("the query's thread failed: {e}")))?;
         }
-        if let Some((token, grace)) = caller.started.end.get()
-            && let Err(why) = token.check()
+        if cancel.as_ref().is_some_and(CancelToken::is_cancelled) {
+            caller.started.abandon();
+        }
+        if let Some((token, is_query)) = caller.started.end.get()
+            && let Err(mut why) = token.check()
         {
-            break tokio::time::timeout(*grace, &mut work).await.ok().and_then(|done| done.ok()).unwrap_or(Err(why));
+            let grace = if *is_query { GRACE_OF_QUERIES } else { GRACE_OF_CHANGES };
+            if !is_query {
+                why.message.push_str(". The statement has not ended yet, and may still take effect");
+            }
+            break tokio::time::timeout(grace, &mut work).await.ok().and_then(|done| done.ok()).unwrap_or(Err(why));
         }
     };
     caller.answered = true;

@@ -132,7 +132,7 @@ impl Engine {
             return execute(shared, session, query, &Started::default());
         }
         let runtime = shared.runtime.clone();
-        answer_of(&runtime, move |started| execute(shared, session, query, started)).await
+        answer_of(&runtime, query.cancel.clone(), move |started| execute(shared, session, query, started)).await
     }
 }
 

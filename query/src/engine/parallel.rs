@@ -9,6 +9,7 @@ use crate::sql::ast::{InsertSource, Statement, StatementKind};
 use crate::sql::display::format_statement;
 use olly_types::{Code, Error, Result};
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 /// Settings that are read once, when the whole begins.
 const OF_THE_WHOLE: [&str; 4] =
@@ -17,6 +18,8 @@ const OF_THE_WHOLE: [&str; 4] =
 /// `sql`: the text of them all.
 pub(super) fn run(env: &Arc<QueryEnv>, all: &[Statement], sql: &[u8]) -> Result<Outcome> {
     for statement in all {
+        // An error tells of the rows of its own statement.
+        env.counters.stored_rows.store(0, Ordering::Relaxed);
         env.cancel.check()?;
         let has = match &statement.kind {
             // In ClickHouse they change a copy of the session, which nobody else sees.

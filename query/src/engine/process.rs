@@ -21,6 +21,8 @@ pub struct QueryCounters {
     pub total_rows: AtomicU64,
     pub written_rows: AtomicU64,
     pub written_bytes: AtomicU64,
+    /// Those of the written rows that stay if the statement fails now.
+    pub stored_rows: AtomicU64,
     pub result_rows: AtomicU64,
     pub result_bytes: AtomicU64,
     /// It calls a function that may give something else the next time.
@@ -90,7 +92,7 @@ impl QueryCounters {
     }
     /// The error of an INSERT, which says how much of it is stored all the same.
     pub fn told(&self, e: Error) -> Error {
-        match self.written_rows.load(Ordering::Relaxed) {
+        match self.stored_rows.load(Ordering::Relaxed) {
             0 => e,
             n => Error { message: format!("{} ({n} rows of this INSERT were stored before)", e.message), ..e },
         }

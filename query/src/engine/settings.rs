@@ -11,6 +11,24 @@ pub struct Settings {
     changed: BTreeMap<String, String>,
 }
 
+/// Limits of what a query reads and keeps. Beyond one it fails, or goes on with a part of its rows.
+const LIMITS: [&str; 14] = [
+    "max_bytes_in_distinct",
+    "max_bytes_in_join",
+    "max_bytes_in_set",
+    "max_bytes_to_read",
+    "max_bytes_to_read_leaf",
+    "max_bytes_to_sort",
+    "max_columns_to_read",
+    "max_rows_in_distinct",
+    "max_rows_in_join",
+    "max_rows_in_set",
+    "max_rows_to_group_by",
+    "max_rows_to_read",
+    "max_rows_to_read_leaf",
+    "max_rows_to_sort",
+];
+
 pub(super) fn pairs_of(name: &str, text: &str) -> Result<Vec<(Value, Value)>> {
     if text.is_empty() || text == "{}" {
         return Ok(Vec::new());
@@ -59,6 +77,15 @@ impl Settings {
     pub(crate) fn without_cut(mut self) -> Settings {
         self.changed.retain(|name, _| !matches!(&**name, "limit" | "offset"));
         self
+    }
+    /// Without the limits of what a query reads and keeps; None where there are none.
+    pub(crate) fn without_limits(&self) -> Option<Settings> {
+        let is_limit = |name: &String| LIMITS.contains(&name.as_str());
+        self.changed.keys().any(is_limit).then(|| {
+            let mut left = self.clone();
+            left.changed.retain(|name, _| !is_limit(name));
+            left
+        })
     }
     fn keep_prohibited(&self, name: &str, value: &str) -> Result<()> {
         if name == "allow_ddl" && value != "0" && self.get(name) == Some("0") {

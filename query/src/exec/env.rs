@@ -137,6 +137,14 @@ impl QueryEnv {
     pub fn in_database(&self, database: &Arc<str>) -> QueryEnv {
         QueryEnv { database: Arc::clone(database), ..self.again() }
     }
+    /// The same query for what ClickHouse does by merges, mutations and links to parts, which no limit of rows or bytes holds back.
+    /// Rows that take the place of others must be all: an overflow mode would lose the rest.
+    pub fn without_limits(self: &Arc<Self>) -> Arc<QueryEnv> {
+        match self.settings.without_limits() {
+            Some(settings) => Arc::new(QueryEnv { settings, ..self.again() }),
+            None => Arc::clone(self),
+        }
+    }
     /// The same query with `max_threads` 1.
     pub fn on_one_thread(&self) -> Result<QueryEnv> {
         let mut env = self.again();

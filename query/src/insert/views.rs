@@ -166,6 +166,8 @@ fn with_rows_of_views(env: &Arc<QueryEnv>, mut block: WriteBlock, followers: &Fo
     let mut all: Vec<Came> = std::mem::take(&mut block.sections).into_iter().map(came).collect();
     let ignores = env.settings.bool_or("materialized_views_ignore_errors", false)?;
     let dropped = ignores || env.settings.bool_or("ignore_materialized_views_with_dropped_target_table", false)?;
+    // A view that is dropped meanwhile, as after a POPULATE that has failed, takes its own rows away and no others.
+    let is_gone = |table: TableId| catalog.table_by_id(table).is_none();
     let mut at = 0;
     while let Some(Came { section, from, fronts }) = all.get(at).cloned() {
         at += 1;
@@ -187,7 +189,7 @@ fn with_rows_of_views(env: &Arc<QueryEnv>, mut block: WriteBlock, followers: &Fo
         for (followed, view) in views {
             let from: Vec<TableId> = from.iter().copied().chain([followed]).collect();
             let (target, fronts) = match way_to_rows(env, &view) {
-                Err(e) if dropped && e.code == Code::UnknownTable => continue,
+                Err(e) if e.code == Code::UnknownTable && (dropped || is_gone(view.id)) => continue,
                 way => way?,
             };
             if fronts.iter().chain([&target]).any(|t| from.contains(&t.id)) {
@@ -209,6 +211,7 @@ fn with_rows_of_views(env: &Arc<QueryEnv>, mut block: WriteBlock, followers: &Fo
             }
         }
     }
+    all.retain(|c| c.from.is_empty() || !is_gone(c.section.table));
     let kept = |s: &Section| catalog.table_by_id(s.table).is_none_or(|t| t.engine != Storage::Null);
     let sections = all.into_iter().map(|c| c.section).filter(kept).map(|s| as_part(env, s));
     block.sections = sections.collect::<Result<_>>()?;

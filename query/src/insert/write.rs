@@ -364,13 +364,16 @@ impl Writer {
                 let written = self.env.shared.proposer.write(blocks, patience).await.map_err(|e| match e.code {
                     // The store knows tables by their ids.
                     Code::UnknownTable => {
+                        let is_there = self.env.shared.catalog.table_by_id(schema.id).is_some();
+                        let which = if is_there { "The table of a view of" } else { "Table" };
                         let message =
-                            format!("Table {}.{} was dropped during this INSERT", schema.database, schema.name);
+                            format!("{which} {}.{} was dropped during this INSERT", schema.database, schema.name);
                         Error { message, ..e }
                     }
                     _ => e,
                 })?;
                 super::made::note(&self.env, made, &written);
+                self.env.counters.stored_rows.fetch_add(given as u64, Ordering::Relaxed);
             }
             bytes
         };

@@ -1,0 +1,38 @@
+-- Limits of what a query reads or keeps do not hold for merges, mutations and partitions: where they end the reading, rows would be lost.
+CREATE TABLE r (k UInt32, a UInt32) ENGINE = SummingMergeTree ORDER BY k;
+CREATE TABLE m AS r;
+CREATE TABLE e (k UInt32, a UInt32) ENGINE = MergeTree ORDER BY k;
+INSERT INTO r SELECT number, 1 FROM numbers(100);
+INSERT INTO r SELECT number, 1 FROM numbers(100);
+OPTIMIZE TABLE r FINAL SETTINGS max_rows_to_read = 5, read_overflow_mode = 'break', max_block_size = 2;
+SELECT count(), sum(a) FROM r;
+INSERT INTO r SELECT number, 1 FROM numbers(100);
+OPTIMIZE TABLE r FINAL SETTINGS max_rows_to_sort = 5, sort_overflow_mode = 'break', max_block_size = 2;
+SELECT count(), sum(a) FROM r;
+INSERT INTO r SELECT number, 1 FROM numbers(100);
+OPTIMIZE TABLE r FINAL SETTINGS max_rows_to_group_by = 5, group_by_overflow_mode = 'any', max_columns_to_read = 1;
+SELECT count(), sum(a) FROM r;
+ALTER TABLE e ATTACH PARTITION tuple() FROM r SETTINGS max_rows_to_sort = 5, sort_overflow_mode = 'break', max_block_size = 2;
+SELECT count(), sum(a) FROM e;
+ALTER TABLE e REPLACE PARTITION tuple() FROM r SETTINGS max_bytes_to_read = 5, read_overflow_mode = 'break', max_block_size = 2;
+SELECT count(), sum(a) FROM e;
+ALTER TABLE r MOVE PARTITION tuple() TO TABLE m SETTINGS max_rows_to_read = 5;
+SELECT count(), sum(a) FROM m;
+ALTER TABLE e UPDATE a = a + 1 WHERE 1 SETTINGS mutations_sync = 1, max_rows_to_read_leaf = 5;
+SELECT count(), sum(a) FROM e;
+ALTER TABLE e DELETE WHERE k NOT IN (SELECT toUInt32(number) FROM numbers(90)) SETTINGS mutations_sync = 1, max_rows_in_set = 5, set_overflow_mode = 'break', max_block_size = 2;
+SELECT count(), sum(a) FROM e;
+DELETE FROM e WHERE k >= 80 SETTINGS max_rows_to_read = 5;
+SELECT count(), sum(a) FROM e;
+ALTER TABLE e MODIFY COLUMN a UInt8 SETTINGS max_rows_to_read = 5;
+SELECT count(), sum(a) FROM e;
+-- Nor for the folding of a block on its way in.
+CREATE TABLE f (k UInt32, a UInt32) ENGINE = ReplacingMergeTree ORDER BY k;
+INSERT INTO f SELECT intDiv(number, 2), 1 FROM numbers(100);
+SELECT count(), sum(a) FROM f FINAL;
+TRUNCATE TABLE r;
+INSERT INTO r SELECT intDiv(number, 2), 1 FROM numbers(100) SETTINGS max_rows_to_group_by = 5;
+SELECT count(), sum(a) FROM r FINAL;
+SET max_rows_to_sort = 5, sort_overflow_mode = 'break', max_block_size = 2;
+CREATE TABLE c CLONE AS f;
+SELECT count(), sum(a) FROM c;
