@@ -299,6 +299,7 @@ pub(super) fn altered(
     }
     if next.engine.is_merge_tree() {
         newly(&|t| columns::check_reserved(&t.columns), &next)?;
+        newly(&|t| super::statistics::check(&t.columns), &next)?;
     }
     columns::settle(env, &mut next.columns)?;
     super::keys::stay_apart(table, &next)?;
@@ -360,7 +361,8 @@ fn supported(engine: Engine, command: &AlterCommand) -> Result<()> {
     let kind = kind(command);
     let columns = matches!(kind, "ADD_COLUMN" | "DROP_COLUMN" | "MODIFY_COLUMN" | "RENAME_COLUMN");
     let fits = match kind {
-        "COMMENT_COLUMN" | "COMMENT_TABLE" => true,
+        "COMMENT_TABLE" => true,
+        "COMMENT_COLUMN" => engine != Engine::Dictionary,
         "MODIFY_QUERY" => engine == Engine::MaterializedView,
         "MODIFY_SQL_SECURITY" => matches!(engine, Engine::View | Engine::MaterializedView),
         _ if engine.is_merge_tree() => true,

@@ -272,6 +272,7 @@ pub(super) fn definition(
         refuse(folds && shared, &format!("engine {} of a table that OTLP fills", made_by.engine.name()))?;
         refuse(folds && c.temporary, &format!("engine {} of a temporary table", made_by.engine.name()))?;
         columns::check_reserved(&columns)?;
+        super::statistics::check(&columns)?;
         merge_tree(env, c, &mut schema, &mut columns)?;
         super::fold::complete(&mut schema, &made_by.own, &mut columns)?;
     } else {

@@ -43,13 +43,25 @@ pub(super) fn none_of(env: &QueryEnv, tables: &[Arc<TableSchema>]) -> Result<()>
 /// # Errors
 /// 269
 pub(super) fn not_its_own(env: &QueryEnv, table: &TableSchema) -> Result<()> {
-    let (own, mut open, mut seen) = (table.table_ref(), named_by(table), BTreeSet::new());
+    no_cycle(table, &table.table_ref(), &|name| env.shared.catalog.table(&name.database, &name.name))
+}
+
+/// Refuses a table that would read or look into itself under the name `own`; `under`: the table that a name would mean.
+///
+/// # Errors
+/// 269
+pub(super) fn no_cycle(
+    table: &TableSchema,
+    own: &TableRef,
+    under: &dyn Fn(&TableRef) -> Option<Arc<TableSchema>>,
+) -> Result<()> {
+    let (mut open, mut seen) = (named_by(table), BTreeSet::new());
     while let Some(name) = open.pop() {
-        if name == own {
+        if name == *own {
             let text = format!("Cannot replace {own}, because it will lead to cyclic dependencies");
             return Err(Error::new(Code::InfiniteLoop, text));
         }
-        if let Some(other) = env.shared.catalog.table(&name.database, &name.name)
+        if let Some(other) = under(&name)
             && seen.insert(other.id)
         {
             open.extend(named_by(&other));

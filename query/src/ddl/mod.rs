@@ -53,6 +53,7 @@ use olly_types::port::{CatalogView, Merges};
 use olly_types::schema::{Engine, TableSchema};
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 pub(crate) use alter_column::{identifies_rows, in_key};
@@ -303,7 +304,9 @@ fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
         }
         "RELOAD DICTIONARY" | "UNLOAD DICTIONARY" => {
             let name = s.target.as_ref().map(|t| t.name.value.as_str()).unwrap_or_default();
-            let found = find_table(env, database, name)?;
+            let found = find_table(env, database, name).ok().filter(|t| t.engine == Engine::Dictionary);
+            let found =
+                found.ok_or_else(|| Error::new(Code::BadArguments, format!("Dictionary (`{name}`) not found")))?;
             if s.command == "RELOAD DICTIONARY" {
                 return dictionary::reload(env, &[found]);
             }
@@ -459,12 +462,8 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
     if d.kind == ObjectKind::View && !matches!(schema.engine, Engine::View | Engine::MaterializedView) {
         return Err(Error::new(Code::IncorrectQuery, format!("Table {db}.{table} is not a View")));
     }
-    if d.if_empty {
-        let own = holder(env, &schema)?;
-        let rows = env.shared.snapshots.totals(env.session.tenant.tenant, own.id).map(|(rows, _)| rows);
-        if own.engine.has_rows() && rows != Some(0) {
-            return Err(Error::new(Code::TableNotEmpty, format!("Table {table} is not empty")));
-        }
+    if d.if_empty && is_filled(env, &schema)? {
+        return Err(Error::new(Code::TableNotEmpty, format!("Table {table} is not empty")));
     }
     if action == DropAction::Detach {
         if d.permanently {
@@ -490,6 +489,32 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
         return Err(Error::new(Code::NotImplemented, text));
     }
     if rows.engine.has_rows() { truncate(env, &rows) } else { Ok(()) }
+}
+
+/// Whether a table has rows, or those that a Merge or Buffer table stands for. As in ClickHouse none count where one of these cannot
+/// tell without a query.
+fn is_filled(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<bool> {
+    let catalog = &*env.shared.catalog;
+    let (mut open, mut seen, mut any) = (vec![Arc::clone(table)], BTreeSet::new(), false);
+    while let Some(next) = open.pop() {
+        let own = holder(env, &next)?;
+        if !seen.insert(own.id) {
+            continue;
+        }
+        match own.engine {
+            Engine::Null => {}
+            Engine::Merge => open.extend(crate::bind::tables_of_merge(catalog, &own).unwrap_or_default()),
+            Engine::Buffer => {
+                let target = own.view.as_ref().and_then(|v| v.target.as_ref());
+                open.extend(target.and_then(|t| catalog.table(&t.database, &t.name)));
+            }
+            engine if engine.has_rows() => {
+                any |= env.shared.snapshots.totals(env.session.tenant.tenant, own.id).is_none_or(|(rows, _)| rows > 0);
+            }
+            _ => return Ok(false),
+        }
+    }
+    Ok(any)
 }
 
 fn truncate(env: &Arc<QueryEnv>, table: &TableSchema) -> Result<()> {

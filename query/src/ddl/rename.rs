@@ -38,6 +38,8 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
     let mut moves = Vec::with_capacity(r.pairs.len());
     // What the pairs before have left under their names.
     let mut moved: BTreeMap<TableRef, Option<Arc<TableSchema>>> = BTreeMap::new();
+    // Of a name that is taken the catalog tells.
+    let mut is_taken = false;
     for (place, (from, to)) in r.pairs.iter().enumerate() {
         let (from, to) = (named(from), named(to));
         let under =
@@ -61,8 +63,19 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
             inner && from.database != to.database,
             "RENAME of a materialized view with a table of its own into another database",
         )?;
+        is_taken |= !r.exchange && under(&to).is_some();
         moved.extend([(from.clone(), other), (to.clone(), present)]);
         moves.push((from, to));
+    }
+    // Replicas follow the first of them to its new name, and so lead to nothing that takes its old one.
+    let under = |t: &TableRef| {
+        let table = moved.get(t).cloned().unwrap_or_else(|| env.shared.catalog.table(&t.database, &t.name));
+        table.filter(|t| !t.engine.is_replicated())
+    };
+    for name in moved.keys().filter(|_| !is_taken) {
+        if let Some(table) = under(name) {
+            super::dependents::no_cycle(&table, name, &under)?;
+        }
     }
     if !moves.is_empty() {
         let mut following = Vec::new();

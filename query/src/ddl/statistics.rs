@@ -3,8 +3,8 @@
 use crate::exec::QueryEnv;
 use crate::sql::ast;
 use crate::sql::display::format_expr;
-use olly_types::schema::TableSchema;
-use olly_types::{Code, Error, Result};
+use olly_types::schema::{ColumnDef, TableSchema};
+use olly_types::{Code, Error, Result, Type};
 
 /// In the order in which they are shown.
 const KINDS: &[&str] = &["tdigest", "uniq", "countmin", "minmax", "basic"];
@@ -32,6 +32,31 @@ fn allowed(env: &QueryEnv) -> Result<()> {
 pub(super) fn kinds(env: &QueryEnv, list: &[ast::Expr]) -> Result<String> {
     allowed(env)?;
     Ok(listed(&list.iter().map(|e| known(&format_expr(e))).collect::<Result<Vec<_>>>()?))
+}
+
+/// Whether ClickHouse makes statistics of a kind for values of a type.
+fn suits(kind: &str, ty: &Type) -> bool {
+    let is_counted = ty.is_number()
+        || ty.is_temporal()
+        || ty.is_enum()
+        || matches!(ty, Type::Decimal(..) | Type::Wide(_) | Type::Time(_) | Type::Interval(_));
+    match kind {
+        "tdigest" => is_counted,
+        "minmax" => is_counted || *ty == Type::Ipv4,
+        "uniq" => is_counted || *ty == Type::Ipv4 || ty.is_string(),
+        _ => true,
+    }
+}
+
+/// 708 for a column of a MergeTree with statistics that do not suit its type.
+pub(super) fn check(columns: &[ColumnDef]) -> Result<()> {
+    for c in columns.iter().filter(|c| !c.hidden) {
+        if let Some(kind) = c.statistics.as_deref().unwrap_or_default().split(", ").find(|k| !suits(k, c.ty.base())) {
+            let text = format!("Statistics of type '{kind}' does not support data type {} of column {}", c.ty, c.name);
+            return Err(Error::new(Code::IllegalStatistics, text));
+        }
+    }
+    Ok(())
 }
 
 /// `ADD|MODIFY|DROP|CLEAR|MATERIALIZE STATISTICS`

@@ -4,7 +4,7 @@ use super::EvalContext;
 use super::cast::{OnError, text_options};
 use super::num::*;
 use arrow::array::{ArrayRef, AsArray};
-use olly_types::text::{ColumnBuilder, parse_text};
+use olly_types::text::{ColumnBuilder, parse_float, parse_text};
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -68,6 +68,13 @@ pub(super) fn parse(
         };
         if let Err(e) = parsed {
             out.truncate(rows);
+            // Unlike the formats, conversions take `nan(ind)`.
+            if to.base().is_float()
+                && let Some(nan) = parse_float(text).filter(|f| f.is_nan())
+            {
+                out.append_float(nan)?;
+                continue;
+            }
             match on_error {
                 OnError::Fail if context.modes.addresses_or_default && matches!(to, Type::Ipv4 | Type::Ipv6) => {
                     out.append_default();

@@ -66,7 +66,14 @@ pub(super) fn to_temporal(array: &ArrayRef, from: &Type, to: &Type, context: &Ev
         if *to != Type::Date32 && values.iter().any(|v| !v.is_finite()) {
             return Err(not_finite());
         }
-        values.into_iter().map(|v| if v.is_nan() { i128::MIN } else { v as i128 }).collect()
+        let is_date = *to == Type::Date;
+        let whole = |v: f64| match v {
+            _ if v.is_nan() => i128::MIN,
+            // Behind the last day by a fraction alone it is seconds, too.
+            _ if is_date && v > 65_535.0 => (v as i128).max(65_536),
+            _ => v as i128,
+        };
+        values.into_iter().map(whole).collect()
     } else {
         let (unit, values) = (10i128.pow(u32::from(scale_of(from))), wides(array)?);
         if unit == 1 { values } else { values.into_iter().map(|v| v / unit).collect() }

@@ -115,9 +115,12 @@ impl Fields {
         };
         let hour = self.hour + if self.half && self.afternoon { 12 } else { 0 };
         let local = days * 86_400 + hour * 3600 + self.minute * 60 + self.second;
-        Some(match self.offset {
-            Some(offset) => local - offset,
-            None => self.zone.unwrap_or(zone).to_utc(local),
+        Some(match (self.offset, self.zone) {
+            (Some(offset), _) => local - offset,
+            // ClickHouse finds the offset of a text's own zone in two steps. East of Greenwich a time that is skipped or repeated
+            // is so the later of the two that it may be.
+            (None, Some(told)) => local - told.offset_at(local - told.offset_at(local)),
+            (None, None) => zone.to_utc(local),
         })
     }
 }

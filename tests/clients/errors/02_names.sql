@@ -239,7 +239,6 @@ CHECK TABLE nope;
 -- code: 390
 ATTACH TABLE nope;
 DETACH TABLE nope;
--- code: 60
 SYSTEM RELOAD DICTIONARY nope;
 SELECT dictGet('nope', 'a', 1);
 SELECT joinGet('nope', 'a', 1);

@@ -103,12 +103,20 @@ pub fn read_float(c: &mut Cursor<'_>) -> Result<f64> {
     Ok(value)
 }
 
-/// A whole text as a float.
+/// A whole text as a float. As for C's `strtod`, NaN may tell its kind: `-nan(ind)`.
 pub fn parse_float(b: &[u8]) -> Option<f64> {
-    if b.is_empty() || float_prefix(b) != b.len() {
+    let (number, rest) = b.split_at_checked(float_prefix(b))?;
+    let is_whole = match rest {
+        [] => true,
+        [b'(', kind @ .., b')'] => {
+            matches!(number, [.., b'n' | b'N']) && kind.iter().all(|c| c.is_ascii_alphanumeric() || *c == b'_')
+        }
+        _ => false,
+    };
+    if !is_whole {
         return None;
     }
-    std::str::from_utf8(b).ok()?.parse().ok()
+    std::str::from_utf8(number).ok()?.parse().ok()
 }
 
 /// The words of a Bool.
