@@ -160,3 +160,17 @@ fn each_row_has_its_own_arguments() {
         assert_eq!(db.ok(&format!("SELECT {value} FROM numbers(3)")), want, "{value}");
     }
 }
+
+/// ClickHouse refuses these; stored views may have them.
+#[test]
+fn numbers_are_not_cut_to_be_members() {
+    let db = Db::new();
+    for condition in [
+        "[1.5] IN (SELECT [1])",
+        "[0.1] IN (SELECT [toFloat32(0.1)])",
+        "map(1, 257) IN (SELECT map(1, 1))",
+        "toIPv4(1) IN (4294967297, 2)",
+    ] {
+        assert_eq!(db.ok(&format!("SELECT {condition}")), ["0"], "{condition}");
+    }
+}

@@ -79,6 +79,14 @@ fn as_key(part: Expr, ty: &Type, context: &EvalContext) -> Result<Expr> {
     cast(part, &ty, context)
 }
 
+/// A call's default or point of a range in the dictionary's type: a number has to fit an integer, as a key has. Stored texts may
+/// rely on its being cut.
+fn fitted(f: &ast::FunctionCall, e: Expr, ty: &Type, context: &EvalContext) -> Result<Expr> {
+    let is_whole = ty.base().is_integer() && *ty.base() != Type::Bool;
+    let must_fit = is_whole && e.ty.base().is_number() && !matches!(f.form, ast::CallForm::Stored);
+    cast(if must_fit { as_key(e, ty.base(), context)? } else { e }, ty, context)
+}
+
 /// An address that a dictionary of networks is asked for, as one of IPv4 or IPv6.
 fn address(e: Expr, context: &EvalContext) -> Result<Expr> {
     match e.ty.base() {
@@ -163,7 +171,7 @@ impl Binder<'_> {
             let other = match otherwise {
                 Otherwise::Default => None,
                 Otherwise::Argument => match defaults.next() {
-                    Some(default) => Some(cast(default, &ty, &self.env.context)?),
+                    Some(default) => Some(fitted(f, default, &ty, &self.env.context)?),
                     None => return Err(bad(format!("Function {} lacks a default for {name}", f.name))),
                 },
                 Otherwise::Null => Some(Expr::literal(Value::Null, Type::nullable(Type::Nothing))),
@@ -280,7 +288,7 @@ impl Binder<'_> {
         if let (Some((least, _)), Some(point)) = (range, bound.next()) {
             let column = dictionary.schema.columns.iter().find(|c| *c.name == *least.value);
             let ty = column.map_or(Type::Int64, |c| c.ty.base().clone());
-            keys.push(cast(point, &ty, context)?);
+            keys.push(fitted(f, point, &ty, context)?);
         }
         Ok(keys)
     }

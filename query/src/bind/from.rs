@@ -45,6 +45,7 @@ impl<'a> Binder<'a> {
         }
         if !from.is_stored {
             no_table_is_an_alias(from)?;
+            column_aliases_differ(from)?;
         }
         let (mut plan, source) = self.numbering(from, &from.first, s, |s| self.table_in(&from.first, s))?;
         s.sources.push(source);
@@ -150,11 +151,7 @@ impl<'a> Binder<'a> {
                 self.own_columns(plan, source)
             }
         };
-        // Of tables ClickHouse reads these names, and forgets them.
-        let rows = |f: &ast::FunctionCall| f.name.eq_ignore_ascii_case("values") || f.name == "SQLStandardValues";
-        if matches!(&t.kind, ast::TableExprKind::Subquery(_))
-            || matches!(&t.kind, ast::TableExprKind::Function(f) if rows(f))
-        {
+        if takes_aliases(t) {
             rename(&mut source, &t.column_aliases)?;
         }
         Ok((plan, source))
@@ -353,4 +350,28 @@ fn rename(source: &mut Source, names: &[ast::Ident]) -> Result<()> {
         c.name = n.value.as_str().into();
     }
     Ok(())
+}
+
+/// Error 36 for `(SELECT 1, 2) AS t (a, a)`, whose second column no name would reach.
+fn column_aliases_differ(from: &ast::From) -> Result<()> {
+    let joined = from.rest.iter().filter_map(|element| match element {
+        ast::FromElement::Join(join) => Some(&join.table),
+        ast::FromElement::ArrayJoin(_) => None,
+    });
+    for table in std::iter::once(&from.first).chain(joined).filter(|t| takes_aliases(t)) {
+        let mut seen = std::collections::BTreeSet::new();
+        if let Some(twice) =
+            table.column_aliases.iter().map(|name| name.value.as_str()).find(|name| !seen.insert(*name))
+        {
+            let text = format!("Duplicate column alias '{twice}' in table expression column list");
+            return Err(Error::new(Code::BadArguments, text));
+        }
+    }
+    Ok(())
+}
+
+/// Of tables ClickHouse reads the aliases of columns, and forgets them.
+fn takes_aliases(t: &ast::TableExpr) -> bool {
+    let rows = |f: &ast::FunctionCall| f.name.eq_ignore_ascii_case("values") || f.name == "SQLStandardValues";
+    matches!(&t.kind, ast::TableExprKind::Subquery(_)) || matches!(&t.kind, ast::TableExprKind::Function(f) if rows(f))
 }

@@ -10,7 +10,7 @@ use super::tuple_or_null::{is_tuple_or_null, null_where_missing};
 use super::{Binder, Scope};
 use crate::expr::{Expr, ExprKind, SharedSet, ValueSet};
 use crate::sql::ast;
-use kinds::{array_depth, counts_by_number, is_numeric, is_time, is_whole, same_moments};
+use kinds::{array_depth, counts_by_number, is_numeric, is_time, is_whole, numbers_differ, same_moments};
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -310,7 +310,7 @@ impl<'a> Binder<'a> {
                 }
                 Type::Date => return Ok(u16::try_from(n).ok().map(|n| Value::UInt(n.into()))),
                 Type::DateTime(_) if from.is_signed_integer() => return mismatch("Int64"),
-                Type::DateTime(_) if n > 0xFFFF_FFFF => return Ok(None),
+                Type::DateTime(_) | Type::Ipv4 if n > 0xFFFF_FFFF => return Ok(None),
                 _ => {}
             }
         }
@@ -469,9 +469,10 @@ impl<'a> Binder<'a> {
                 continue;
             } else if matches!((&l, &r), (Type::Map(..), Type::Array(_))) {
                 return Err(Error::unsupported(format!("{l} IN a subquery of {r}")));
-            } else if let (true, Ok(common)) =
-                (is_whole(&l) && is_whole(&r), crate::typing::common_type(&[l.clone(), r.clone()]))
-            {
+            } else if let (true, Ok(common)) = (
+                is_whole(&l) && is_whole(&r) || numbers_differ(&l, &r),
+                crate::typing::common_type(&[l.clone(), r.clone()]),
+            ) {
                 want.push(common);
             } else {
                 // The left side becomes the set's type; what does not fit is no member.

@@ -508,6 +508,11 @@ impl Binder<'_> {
             _ if ty.is_nullable() => super::call_named("isNull", vec![l.clone()], context)?,
             // Its default may hold NULL.
             Type::Tuple(_) => self.distinct(l.clone(), default, false)?,
+            // -0 equals the default, but comes of a row.
+            Type::Float32 | Type::Float64 => {
+                let bits = super::call_named("reinterpretAsUInt64", vec![l.clone()], context)?;
+                super::call_named("equals", vec![bits, Expr::literal(Value::UInt(0), Type::UInt64)], context)?
+            }
             _ => super::call_named("equals", vec![l.clone(), default], context)?,
         };
         super::coerce(super::call_named("if", vec![none, r, l], context)?, &ty, context)

@@ -24,8 +24,15 @@ fn has_digits(function: &str, ty: &Type) -> Result<()> {
     Err(Error::new(code, format!("Illegal type {ty} of argument of function {function}")))
 }
 
-/// The error of CAST for a float that cannot become a value of `ty`.
+/// The error of CAST for a float that cannot become a value of `ty`, and for an Enum whose names have other numbers there.
 fn can_be_found(sought: &Expr, ty: &Type, context: &EvalContext) -> Result<()> {
+    if let Type::Array(item) = sought.ty.base()
+        && item.base().is_enum()
+        && ty.is_enum()
+    {
+        let none = arrow::array::new_empty_array(&item.base().carrier());
+        crate::func::cast::convert(&none, item.base(), ty, context, crate::func::cast::OnError::Fail)?;
+    }
     let Some(Value::Array(sought)) = sought.as_literal() else { return Ok(()) };
     let is_whole = ty.is_integer() && *ty != Type::Bool || ty.is_wide() || matches!(ty, Type::Date | Type::DateTime(_));
     for value in sought.iter() {

@@ -83,6 +83,7 @@ impl Binder<'_> {
         {
             args.clear();
         }
+        let parameters = self.parameter_values(f, &name, &parameters, &args)?;
         let given = args.first().map(|a| a.ty.clone());
         self.prepared(&name, &mut args)?;
         let given = given.zip(args.first().map(|a| a.ty.clone()));

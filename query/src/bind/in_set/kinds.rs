@@ -47,3 +47,16 @@ pub(super) fn is_whole(ty: &Type) -> bool {
         t => (t.is_integer() || t.is_wide_integer()) && *t != Type::Bool,
     }
 }
+
+/// Arrays or maps that differ in the types of their numbers alone: CAST of one to the other would cut these without a word.
+pub(super) fn numbers_differ(a: &Type, b: &Type) -> bool {
+    let is_number = |t: &Type| t.base().is_number() && *t.base() != Type::Bool;
+    let same = |a: &Type, b: &Type| a.base() == b.base();
+    let differ = |a: &Type, b: &Type| if is_number(a) && is_number(b) { !same(a, b) } else { numbers_differ(a, b) };
+    match (a.base(), b.base()) {
+        (Type::Array(a), Type::Array(b)) => differ(a, b),
+        (Type::Map(key, a), Type::Map(other, b)) if same(key, other) => differ(a, b),
+        (Type::Map(key, a), Type::Map(other, b)) => differ(key, other) && (same(a, b) || differ(a, b)),
+        _ => false,
+    }
+}
