@@ -246,6 +246,11 @@ impl SnapshotSource for FakeStore {
         let mine = state.rows.get(&table.0).into_iter().flatten().filter(|(t, _)| *t == tenant);
         Some(mine.fold((0, 0), |(r, b), (_, batch)| (r + batch.rows as u64, b + batch.memory_bytes())))
     }
+    fn totals_of_all(&self, table: TableId) -> Option<(u64, u64)> {
+        let state = self.state.read();
+        let all = state.rows.get(&table.0).into_iter().flatten();
+        Some(all.fold((0, 0), |(r, b), (_, batch)| (r + batch.rows as u64, b + batch.memory_bytes())))
+    }
 }
 
 /// A batch with its number, which is its part's.

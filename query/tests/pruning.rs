@@ -24,6 +24,9 @@ impl SnapshotSource for Parts {
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)> {
         self.0.totals(tenant, table)
     }
+    fn totals_of_all(&self, table: TableId) -> Option<(u64, u64)> {
+        self.0.totals_of_all(table)
+    }
 }
 
 /// Rows per granule.

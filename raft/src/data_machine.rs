@@ -143,6 +143,7 @@ pub(crate) trait Store: Schemas + Send + Sync {
     fn reserve_holds(&self, tables: &[Arc<TableSchema>]) -> bool;
     fn column_sizes(&self, tenant: TenantId, table: TableId) -> Vec<ColumnSize>;
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)>;
+    fn totals_of_all(&self, table: TableId) -> Option<(u64, u64)>;
     fn figures(&self) -> StoreFigures;
     /// A hash over all decoded rows and the ids of retries: equal on replicas that applied the same entries.
     #[cfg(test)]

@@ -249,6 +249,10 @@ impl Store for ShardStore {
         self.shard.totals(tenant, table)
     }
 
+    fn totals_of_all(&self, table: TableId) -> Option<(u64, u64)> {
+        self.shard.totals_of_all(table)
+    }
+
     fn figures(&self) -> StoreFigures {
         let m = self.shard.metrics();
         StoreFigures {

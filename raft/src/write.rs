@@ -285,4 +285,11 @@ impl SnapshotSource for Ports {
         }
         Some((rows, bytes))
     }
+
+    fn totals_of_all(&self, table: TableId) -> Option<(u64, u64)> {
+        self.engine.data.iter().try_fold((0u64, 0u64), |(rows, bytes), group| {
+            let (r, b) = group.data.as_ref()?.store.totals_of_all(table)?;
+            Some((rows + r, bytes + b))
+        })
+    }
 }

@@ -245,6 +245,59 @@ def test_what_is_skipped_tells_no_value_of_another(node):
     assert estimate("Timestamp < now() - INTERVAL 2 DAY") == ""
 
 
+def test_shortcuts_over_shared_parts(node):
+    """Ann has rows enough for `min` and `max` to go by granules. Her first and her last one have rows of the others too, whose times lie beyond hers."""
+    noon = (int(time.time()) // 86400 - 1) * 86400 + 43200
+    rows = {user: [(noon * 1000 + first + n * step, n % 7 + len(user), f"{user} {n % 1000}") for n in range(count)]
+            for user, count, first, step in (("default", 50, -90_000, 9_000), ("ann", 101_000, 0, 2), ("bob", 50, -80_000, 8_000))}
+    for user, own in rows.items():
+        first, step = own[0][0], own[1][0] - own[0][0]
+        ask(node, user, f"INSERT INTO otel_logs (Timestamp, SeverityNumber, Body, ResourceAttributes) SELECT fromUnixTimestamp64Milli(toInt64({first} + number * {step})), "
+                        f"number % 7 + {len(user)}, '{user} ' || toString(number % 1000), map('host', toString(number % 50)) FROM numbers({len(own)})")
+    ask(node, "bob", "DELETE FROM otel_logs WHERE Body = 'bob 7'")
+    del rows["bob"][7]
+    assert ask(node, "ann", "SELECT total_bytes IS NULL FROM system.tables WHERE name = 'otel_logs'") == "1\n", "parts are shared"
+    conditions = {"1": lambda t, n, body: True, "Body LIKE '%bob%'": lambda t, n, body: "bob" in body, "Body = 'ann 999'": lambda t, n, body: body == "ann 999",
+                  "SeverityNumber > 9": lambda t, n, body: n > 9, f"Timestamp < toDateTime({noon + 1})": lambda t, n, body: t < (noon + 1) * 1000}
+    for again in range(2):  # what a search has not found for one tenant must not hide another's rows
+        for user, own in rows.items():
+            def numbers(what, rest=""):
+                return [int(n) for n in ask(node, user, f"SELECT {what} FROM otel_logs {rest}").split()]
+            assert numbers("count()") == [len(own)]
+            assert numbers("toUnixTimestamp64Milli(min(Timestamp)), toUnixTimestamp64Milli(max(Timestamp))") == [own[0][0], own[-1][0]]
+            for condition, holds in conditions.items():
+                times = [row[0] for row in own if holds(*row)]
+                assert numbers("count()", f"WHERE {condition}") == [len(times)], (user, condition)
+                first = numbers("toUnixTimestamp64Milli(Timestamp)", f"WHERE {condition} ORDER BY Timestamp {'DESC' * again} LIMIT 3")
+                assert first == sorted(times, reverse=bool(again))[:3], (user, condition)
+
+
+def test_the_operator_s_drops_count_the_rows_of_all(node):
+    now = time.time_ns()
+    day = ask(node, "default", f"SELECT toYYYYMMDD(fromUnixTimestamp64Nano({now}))").strip()
+    drop_day = f"ALTER TABLE otel_logs DROP PARTITION ID '{day}'"
+    # Where the partition's only rows are another's, in memory.
+    assert send_log(node, "ann", "same", "early", now) == 200
+    assert refusal(node, "default", "DROP TABLE IF EMPTY otel_logs").code == 705
+    ask(node, "default", drop_day)
+    assert ask(node, "ann", "SELECT count() FROM otel_logs") == "0\n"
+    # So many resources that each group has rows of both.
+    for user in ("ann", "bob"):
+        for n in range(20):
+            assert send_log(node, user, f"service-{n}", user, now) == 200
+    for _ in ("in memory", "in a part of both"):
+        assert refusal(node, "default", "TRUNCATE TABLE otel_logs", max_table_size_to_drop=1).code == 359
+        assert refusal(node, "default", "DROP DATABASE default", max_table_size_to_drop=1).code == 359
+        assert refusal(node, "default", drop_day, max_partition_size_to_drop=1).code == 359
+    # A tenant is told no size of theirs, and such a part is not taken for none.
+    assert refusal(node, "zoe", "TRUNCATE TABLE otel_logs", max_table_size_to_drop=1).code == 497
+    assert refusal(node, "ann", "SELECT _part FROM otel_logs").code == 48
+    # It may apply a TTL to its own rows that the operator has not.
+    ask(node, "default", "ALTER TABLE otel_logs MODIFY TTL toDateTime(Timestamp) - INTERVAL 1 DAY", materialize_ttl_after_modify=0)
+    ask(node, "ann", "ALTER TABLE otel_logs MATERIALIZE TTL")
+    assert [ask(node, user, "SELECT count() FROM otel_logs") for user in ("ann", "bob")] == ["0\n", "20\n"]
+
+
 def test_readonly_stops_nothing_of_others(own, tmp_path):
     config = tmp_path / "server.toml"
     config.write_text("".join(f'[[users]]\nname = "{name}"\npassword-sha256 = "{hashlib.sha256(USERS[name][0].encode()).hexdigest()}"\ntenant = 7\n'

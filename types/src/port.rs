@@ -409,6 +409,8 @@ pub trait SnapshotSource: Send + Sync {
     }
     /// Rows and bytes of a table (parts and memtables), for system.tables; None where tenants are mixed.
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)>;
+    /// The same of all tenants together; None where a part is lost.
+    fn totals_of_all(&self, table: TableId) -> Option<(u64, u64)>;
 }
 
 /// Who is asking. Only the authenticator makes one (DESIGN D21).

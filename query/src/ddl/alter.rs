@@ -144,7 +144,9 @@ fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&Alter
             && find_table(env, Some(&*own.database), &own.name)?.earlier_ttls == own.earlier_ttls
         {
             // The TTL holds for all rows now, unless another has come meanwhile.
-            define(env, Some(&*own.database), &own.name, &[command])?;
+            let noted = define(env, Some(&*own.database), &own.name, &[command]);
+            // Of a shared table that is for the operator to say: a tenant's own rows are done.
+            noted.or_else(|e| if e.code == Code::AccessDenied { Ok(()) } else { Err(e) })?;
         }
     }
     super::one_by_one(&partitions, |command| partition::command(env, table, command))

@@ -52,7 +52,7 @@ use olly_types::partition::Partitions;
 use olly_types::port::{CatalogView, Merges};
 use olly_types::schema::{Engine, TableSchema};
 use olly_types::value::array_of;
-use olly_types::{Code, Error, Result, Type, Value};
+use olly_types::{Code, Error, Result, TableId, Type, Value};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -509,7 +509,7 @@ fn is_filled(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<bool> {
                 open.extend(target.and_then(|t| catalog.table(&t.database, &t.name)));
             }
             engine if engine.has_rows() => {
-                any |= env.shared.snapshots.totals(env.session.tenant.tenant, own.id).is_none_or(|(rows, _)| rows > 0);
+                any |= at_stake(env, own.id).is_none_or(|(rows, _)| rows > 0);
             }
             _ => return Ok(false),
         }
@@ -528,10 +528,16 @@ fn truncate(env: &Arc<QueryEnv>, table: &TableSchema) -> Result<()> {
     env.shared.runtime.clone().block_on(env.shared.proposer.truncate(table.id))
 }
 
+/// Rows and bytes that would go with a table. The operator takes those of all tenants; another neither may, nor is told of them.
+fn at_stake(env: &QueryEnv, table: TableId) -> Option<(u64, u64)> {
+    let (snapshots, tenant) = (&env.shared.snapshots, env.session.tenant.tenant);
+    if tenant.0 == 0 { snapshots.totals_of_all(table) } else { snapshots.totals(tenant, table) }
+}
+
 /// Refuses to drop what is larger than `max_table_size_to_drop`.
 fn droppable(env: &QueryEnv, table: &TableSchema) -> Result<()> {
     let id = inner_of(&*env.shared.catalog, table).map_or(table.id, |inner| inner.id);
-    let bytes = env.shared.snapshots.totals(env.session.tenant.tenant, id).map_or(0, |(_, bytes)| bytes);
+    let bytes = at_stake(env, id).map_or(0, |(_, bytes)| bytes);
     DropLimit::of(env, "max_table_size_to_drop")?.check(&format!("Table {}.{}", table.database, table.name), bytes)
 }
 

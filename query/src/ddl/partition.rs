@@ -225,12 +225,13 @@ fn none_lost(env: &QueryEnv, table: &TableSchema, live: bool) -> Result<()> {
 /// Refuses to take partitions away that are larger than `max_partition_size_to_drop`. The caller has not settled the table.
 fn droppable(env: &QueryEnv, table: &TableSchema, which: &Partitions) -> Result<()> {
     let limit = DropLimit::of(env, "max_partition_size_to_drop")?;
-    let all = env.shared.snapshots.totals(env.session.tenant.tenant, table.id).map_or(0, |(_, bytes)| bytes);
+    let all = super::at_stake(env, table.id).map_or(0, |(_, bytes)| bytes);
     if limit.allows(all) {
         return Ok(());
     }
+    let tenant = env.session.tenant.tenant;
     let stored = |which: &Partitions| -> u64 {
-        let parts = env.shared.snapshots.parts().into_iter();
+        let parts = env.shared.snapshots.parts().into_iter().filter(|p| tenant.0 == 0 || p.tenant == Some(tenant));
         parts.filter(|p| p.table == table.id && which.has(&p.partition, p.id)).map(|p| p.bytes_on_disk).sum()
     };
     let mut bytes = stored(which);

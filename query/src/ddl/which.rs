@@ -43,8 +43,9 @@ fn by_id(env: &QueryEnv, table: &TableSchema, id: &str) -> Result<Partitions> {
         return Err(Error::new(Code::InvalidPartitionValue, text));
     }
     let shown = env.shown_parts(table.id);
-    if shown.is_none() {
-        // Rows in memory have no partition yet.
+    let rows = shown.as_ref().map(|parts| parts.iter().map(|p| p.rows.rows).sum::<u64>());
+    if rows.is_none() || rows != super::at_stake(env, table.id).map(|(all, _)| all) {
+        // Rows in memory have no partition yet, and those of other tenants are in no part that is shown.
         wait(env, env.shared.proposer.settle(table.id, Settle::AllRows))?;
     }
     let stored = env.shared.snapshots.parts().into_iter().chain(env.shared.snapshots.detached_parts());

@@ -207,7 +207,7 @@ impl QueryEnv {
     /// The parts that ClickHouse would have of a table now; None: they are not known.
     pub fn shown_parts(&self, table: TableId) -> Option<Vec<ShownPart>> {
         let tenant = self.session.tenant.tenant;
-        let rows = self.shared.snapshots.totals(tenant, table).map_or(0, |(rows, _)| rows);
+        let (rows, _) = self.shared.snapshots.totals(tenant, table)?;
         self.shared.parts.of(tenant, table, rows)
     }
 }

@@ -243,6 +243,9 @@ impl Store for Model {
     fn totals(&self, _: TenantId, _: TableId) -> Option<(u64, u64)> {
         None
     }
+    fn totals_of_all(&self, _: TableId) -> Option<(u64, u64)> {
+        None
+    }
     fn figures(&self) -> StoreFigures {
         StoreFigures::default()
     }

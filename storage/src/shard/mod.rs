@@ -286,6 +286,16 @@ impl Shard {
         Some((rows, bytes))
     }
 
+    /// The same of all tenants together; None where a part is lost.
+    pub fn totals_of_all(&self, table: TableId) -> Option<(u64, u64)> {
+        let inner = self.inner.lock();
+        let t = inner.tables.get(&table).filter(|t| t.dropped.is_none() && t.lost.is_empty())?;
+        let parts = t.parts.values().map(|p| (p.entry.rows, p.entry.bytes));
+        let memory = t.frozen.iter().flat_map(|f| &f.batches).chain(&t.active.batches);
+        let all = parts.chain(memory.map(|b| (b.batch.rows as u64, b.bytes)));
+        Some(all.fold((0, 0), |(rows, bytes), (r, b)| (rows + r, bytes + b)))
+    }
+
     /// What each column takes in the parts that are a tenant's alone, and in each batch that it has in memory.
     pub fn column_sizes(&self, tenant: TenantId, table: TableId) -> Vec<ColumnSize> {
         let inner = self.inner.lock();
