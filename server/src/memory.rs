@@ -11,15 +11,11 @@ use olly_types::budget::{Audited, Budget, Reservation};
 use parking_lot::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use tokio_util::sync::CancellationToken;
 
-/// How often the resident set is looked at, whoever reserves; and how often the allocator is asked for freed pages
-/// while little is freed.
+/// How often the resident set is looked at, whoever reserves.
 const LOOK: Duration = Duration::from_millis(50);
-
-/// One part in so many of the budget is worth asking the allocator again at once.
-const FREED_SHARE: u64 = 64;
 
 /// One part in so many of the budget is never recorded away: small requests are served beside one that takes more than it
 /// reserved. Beyond the budget it is what all requests together may have, so that it does not grow look by look.
@@ -61,8 +57,8 @@ pub struct Watch {
     /// Bytes recorded, for whoever shows them.
     seen: AtomicU64,
     stays: OnceLock<Stays>,
-    /// When freed pages last went back, and what [`Watch::beyond`] was then.
-    purged: Mutex<Option<(Instant, i64)>>,
+    /// Held while freed pages go back.
+    purging: Mutex<()>,
 }
 
 impl Watch {
@@ -73,7 +69,7 @@ impl Watch {
             record: Mutex::new(budget.child("unreserved", u64::MAX).empty()),
             seen: AtomicU64::new(0),
             stays: OnceLock::new(),
-            purged: Mutex::new(None),
+            purging: Mutex::new(()),
         });
         let own = Arc::downgrade(&watch);
         budget.audit_with(Box::new(move |why| {
@@ -101,22 +97,12 @@ impl Watch {
         self.look();
     }
 
-    /// Freed pages back to the system, unless that was done a moment ago and little was given back since. A sort that spills frees
-    /// half of its query's memory within that moment.
+    /// Freed pages back to the system, also where that was done a moment ago: a sort that spills frees half of its query's memory
+    /// within that moment. The budget does not tell of it, for the sort gives its reservation back before it writes its rows.
     fn purge(&self) {
         // Who finds another at it waits for what comes of it.
-        let mut purged = self.purged.lock();
-        let much = (self.budget.limit() / FREED_SHARE).cast_signed();
-        if purged.is_none_or(|(at, left)| at.elapsed() >= LOOK || self.beyond() - left > much) {
-            allocator::purge();
-            *purged = Some((Instant::now(), self.beyond()));
-        }
-    }
-
-    /// Bytes of the resident set beyond all reservations but the record; fewer than none where these are not all taken.
-    fn beyond(&self) -> i64 {
-        let reserved = self.budget.used().saturating_sub(self.unreserved());
-        Resident::read().now.cast_signed() - reserved.cast_signed()
+        let _alone = self.purging.lock();
+        allocator::purge();
     }
 
     fn look(&self) {
@@ -211,17 +197,17 @@ mod tests {
 
     #[test]
     fn freed_pages_go_back_before_memory_is_refused() {
-        let budget = Budget::root(1 << 30);
+        let budget = Budget::root(1 << 40);
         let watch = Watch::new(&budget);
         // Of several sizes below those that the allocator gives back at once by itself.
-        let freed: Vec<Vec<u8>> = (0..64).map(|i| vec![1; (1 << 20) + (i << 10)]).collect();
-        let held = budget.reserve(64 << 20).unwrap();
+        let freed: Vec<Vec<u8>> = (0..256).map(|i| vec![1; (1 << 20) + ((i % 64) << 10)]).collect();
         // Also where they were asked for a moment before.
         watch.audit(Audited::Short);
         let full = Resident::read().now;
-        drop((freed, held));
+        drop(freed);
         watch.audit(Audited::Short);
         let after = watch.unreserved();
-        assert!(after + (48 << 20) < full, "{after} of {full} bytes are resident");
+        // Other tests of this process take memory meanwhile.
+        assert!(after + (192 << 20) < full, "{after} of {full} bytes are resident");
     }
 }

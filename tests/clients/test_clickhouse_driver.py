@@ -82,7 +82,8 @@ def test_few_rows_come_as_one_block(client):
     """ch-go takes no second block where it was given no function for it, and rows with a key are spread over groups."""
     client.execute("CREATE TABLE t (id UInt8) ENGINE = MergeTree ORDER BY id")
     client.execute("INSERT INTO t VALUES", [(n,) for n in range(1, 41)])
-    assert sorted(client.execute("SELECT * FROM t")) == [(n,) for n in range(1, 41)]
+    # What is there goes out with each report of progress.
+    assert sorted(client.execute("SELECT * FROM t", settings={"interactive_delay": 60_000_000})) == [(n,) for n in range(1, 41)]
     assert client.last_query.profile_info.blocks == 1
     client.execute("SELECT number FROM numbers(100)", settings={"max_block_size": 10})
     assert client.last_query.profile_info.blocks == 10
@@ -224,12 +225,12 @@ def test_a_client_that_reads_slowly_can_cancel(server):
 
 
 def test_a_short_query_gives_its_rows_though_it_is_cancelled_at_once(server):
-    """Short is a tenth of a second, which a busy machine may miss: so of most."""
-    client, answers = Client("127.0.0.1", server.port("clickhouse-native")), []
+    """Short is a tenth of a second, which a busy machine may miss."""
+    client = Client("127.0.0.1", server.port("clickhouse-native"))
     for _ in range(20):
+        began = time.monotonic()
         client.execute_with_progress("SELECT toInt32(2) AS x")
-        answers.append(client.cancel(with_column_types=True))
-    assert answers.count(([(2,)], [("x", "Int32")])) > 10, answers
+        assert client.cancel(with_column_types=True) == ([(2,)], [("x", "Int32")]) or time.monotonic() - began >= 0.1
     client.disconnect()
 
 

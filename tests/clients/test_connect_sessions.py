@@ -32,7 +32,8 @@ def test_sessions(server, plain):
     with pytest.raises(DatabaseError, match="UNKNOWN_TABLE"):
         plain.query("SELECT * FROM both")
     # A second query in a session that is at work is refused. (The client reads a stream to its end when it closes it.)
-    with other.query_row_block_stream("SELECT repeat('x', 1000000) FROM numbers(30)", settings={"max_block_size": 1}) as stream:
+    # The client, both sockets and the server may hold some 60 MB of it that nobody has asked for yet.
+    with other.query_row_block_stream("SELECT repeat('x', 1000000) FROM numbers(150)", settings={"max_block_size": 1}) as stream:
         next(iter(stream))
         with pytest.raises(DatabaseError, match="373"):
             again.query("SELECT 1")

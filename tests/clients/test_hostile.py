@@ -283,12 +283,11 @@ def test_spilling_on_a_full_disk_is_an_error_of_that_query(own, disk, capsys):
     until(lambda: not any(p.is_file() for p in spilled.rglob("*")), 10, "what was spilled is gone")
     (inside / "filler").unlink()
     until(lambda: Connection(server).send(Request("sql")) == 200, 10, "a write is taken")
-    # What a crash leaves of spills goes at the next start.
-    pending = threading.Thread(target=run, args=(server, sort), kwargs={"max_execution_time": 30, "max_memory_usage": 64_000_000})
-    pending.start()
-    until(lambda: any(p.is_file() and p.stat().st_size for p in spilled.rglob("*")), 20, "it spills")
-    server.kill()
-    pending.join(60)
+    # What a crash leaves of spills goes at the next start. A sort keeps its files while nobody reads its rows.
+    with contextlib.closing(server.client()) as client:
+        client.send(sort.replace("100000000", "300000"), max_memory_usage=64_000_000)
+        assert client.connection.sock.recv(12) == b"HTTP/1.1 200"
+        server.kill()
     assert any(p.is_file() for p in spilled.rglob("*")), "the crash left its files"
     server.start()
     assert not any(p.is_file() for p in spilled.rglob("*")), "tmp/ is emptied at start"

@@ -414,7 +414,9 @@ def test_a_table_that_is_dropped_during_an_insert_is_named(server, db):
     def rows():
         # An INSERT begins when more has come than the text of a query may have.
         yield b"1\n" * 200_000
-        until(lambda: running(server, query_id), what="the INSERT in system.processes")
+        # It is in the list before it has looked for its table; rows it holds only after that.
+        reading = f"SELECT count() FROM system.processes WHERE query_id = '{query_id}' AND memory_usage > 0"
+        until(lambda: server.query(reading) == "1\n", what="the first rows of the INSERT")
         server.query(f"DROP TABLE {table}")
         yield b"2\n"
 

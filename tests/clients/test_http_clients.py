@@ -63,15 +63,13 @@ def test_javascript_queries(send):
 
 
 def test_javascript_has_time_to_read_of_an_error(server):
-    """Node throws away what a stream has not looked at yet when the connection breaks."""
+    """Node throws away what a stream has not looked at yet when the connection breaks. The time is taken from before the request, which
+    needs next to none: when this process reads of the error is not when it was sent."""
     with socket.create_connection(("127.0.0.1", server.port("clickhouse-http")), timeout=60) as connection:
-        sql = b"SELECT number, throwIf(number = 200000) FROM numbers(300000)"
-        connection.sendall(b"POST /?max_block_size=1000&default_format=JSONEachRow HTTP/1.1\r\nHost: a\r\nContent-Length: %d\r\n\r\n%s" % (len(sql), sql))
-        tail, told = b"", None
-        while data := connection.recv(1 << 16):
-            tail = (tail + data)[-200:]
-            told = told or (time.monotonic() if b"\r\n__exception__\r\n\r\n" in tail else None)
-    assert told and time.monotonic() - told > 0.1
+        sql, began = b"SELECT number, throwIf(number = 2) FROM numbers(3)", time.monotonic()
+        connection.sendall(b"POST /?max_block_size=1&default_format=JSONEachRow HTTP/1.1\r\nHost: a\r\nContent-Length: %d\r\n\r\n%s" % (len(sql), sql))
+        answer = b"".join(iter(lambda: connection.recv(1 << 16), b""))
+    assert answer.endswith(b"\r\n__exception__\r\n\r\n") and time.monotonic() - began > 0.1, answer
 
 
 def test_javascript_inserts(send, db):

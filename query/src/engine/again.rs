@@ -21,6 +21,8 @@ use tokio::sync::OwnedMutexGuard;
 /// How long a query waits for memory each time, and how often it begins anew.
 const PATIENCE: Duration = Duration::from_secs(20);
 const TIMES: u32 = 3;
+/// For so many looks what it holds itself is taken to be on its way back: its tasks end at their next step, and files stay.
+const LEAVING: u32 = 60;
 
 /// A query that may begin anew.
 struct Again {
@@ -64,21 +66,27 @@ impl Again {
         }
     }
 
-    /// Waits for this query's turn, and until what it wanted is free twice over. False: no other query will give any back.
+    /// Waits for this query's turn, and until what it wanted is free twice over. False: no query will give any back.
     async fn room(&mut self) -> bool {
         let (own, shared) = (&self.env.memory, &self.env.shared);
         if self.turn.is_none() {
             self.turn = Some(shared.processes.turn().await);
         }
         let wanted = own.wanted().saturating_mul(2).min(own.limit());
-        // Asked for, not worked out: only so does the cache give way, and do freed pages stop counting.
-        while shared.budget.reserve(wanted).is_err() {
-            if shared.processes.memory_beside(own) == 0 {
+        let mut looks = 0;
+        loop {
+            // Before asking: who has gone by then has given back.
+            let comes = shared.processes.memory_beside(own) > 0 || (own.used() > 0 && looks < LEAVING);
+            // Asked for, not worked out: only so does the cache give way, and do freed pages stop counting.
+            if shared.budget.reserve(wanted).is_ok() {
+                return true;
+            }
+            if !comes {
                 return false;
             }
+            looks += 1;
             tokio::time::sleep(LOOK).await;
         }
-        true
     }
 }
 

@@ -11,17 +11,40 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::runtime::Handle;
 
-/// How long the thread of a query has for its own words, once that must end.
-const GRACE_OF_QUERIES: Duration = Duration::from_millis(200);
-/// How long that of another statement has. It may have to take something back through the log, or see a change through: who is
-/// answered before that finds tables that still change.
-const GRACE_OF_CHANGES: Duration = Duration::from_secs(5);
+/// What a statement does, as far as the wait for its end goes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Work {
+    Reads,
+    Inserts,
+    Changes,
+}
+
+impl Work {
+    fn of(kind: &StatementKind) -> Work {
+        match kind {
+            StatementKind::Query(_) | StatementKind::Explain(_) | StatementKind::Describe(_) => Work::Reads,
+            StatementKind::Insert(_) => Work::Inserts,
+            _ => Work::Changes,
+        }
+    }
+
+    /// How long its thread has for its own words, once the statement must end.
+    fn grace(self) -> Duration {
+        match self {
+            // An INSERT takes nothing back, and one of its blocks may take seconds.
+            Work::Reads | Work::Inserts => Duration::from_millis(200),
+            // It may have to take something back through the log, or see a change through: who is answered before that finds tables
+            // that still change.
+            Work::Changes => Duration::from_secs(5),
+        }
+    }
+}
 
 /// What the caller and the thread know of each other.
 #[derive(Default)]
 pub(super) struct Started {
-    /// What ends the statement, and whether that is a query.
-    end: OnceLock<(CancelToken, bool)>,
+    /// What ends the statement, and what that does.
+    end: OnceLock<(CancelToken, Work)>,
     /// The caller has left or cancelled, maybe before there was a token.
     abandoned: AtomicBool,
 }
@@ -29,8 +52,7 @@ pub(super) struct Started {
 impl Started {
     /// For the thread, as soon as it knows its statement.
     pub(super) fn tell(&self, kind: &StatementKind, token: &CancelToken) {
-        let is_query = matches!(kind, StatementKind::Query(_) | StatementKind::Explain(_) | StatementKind::Describe(_));
-        let _ = self.end.set((token.clone(), is_query));
+        let _ = self.end.set((token.clone(), Work::of(kind)));
         if self.abandoned.load(Ordering::SeqCst) {
             token.cancel();
         }
@@ -76,14 +98,13 @@ pub(super) async fn answer_of<T: Send + 'static>(
         if cancel.as_ref().is_some_and(CancelToken::is_cancelled) {
             caller.started.abandon();
         }
-        if let Some((token, is_query)) = caller.started.end.get()
+        if let Some((token, does)) = caller.started.end.get()
             && let Err(mut why) = token.check()
         {
-            let grace = if *is_query { GRACE_OF_QUERIES } else { GRACE_OF_CHANGES };
-            if !is_query {
+            if *does != Work::Reads {
                 why.message.push_str(". The statement has not ended yet, and may still take effect");
             }
-            break tokio::time::timeout(grace, &mut work).await.ok().and_then(|done| done.ok()).unwrap_or(Err(why));
+            break tokio::time::timeout(does.grace(), &mut work).await.ok().and_then(|done| done.ok()).unwrap_or(Err(why));
         }
     };
     caller.answered = true;
