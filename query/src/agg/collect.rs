@@ -5,8 +5,10 @@ use super::groups::{Group, Grouped, Seeded, before_growth};
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, TypeName};
 use crate::expr::{internal, meter};
 use crate::func::array::lists;
-use crate::state::{Reader, put_bytes, take_encoded};
+use crate::func::num::bits;
+use crate::state::{Reader, kind, put_bytes, take_encoded};
 use arrow::array::{Array, ArrayRef};
+use arrow::datatypes::DataType;
 use arrow::row::{RowConverter, SortField};
 use hashbrown::HashTable;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -61,6 +63,7 @@ type Spec = (usize, Type);
 type Scratch = RefCell<Vec<u8>>;
 
 /// Appends to a state; by how many bytes its heap use grew.
+#[inline]
 fn append(state: &mut Vec<u8>, bytes: &[u8]) -> Result<isize> {
     let (before, all) = (state.capacity(), state.len() + bytes.len());
     if all > before {
@@ -104,15 +107,35 @@ struct List {
     len: usize,
 }
 
+/// A column that has nothing but numbers as states have them: their kind, and the bits of each.
+type Numbers = (u8, Vec<u64>);
+
 impl Group for List {
-    type Columns = (ArrayRef, Scratch);
+    type Columns = (ArrayRef, Option<Numbers>, Scratch);
     type Spec = Spec;
     fn columns(_: &Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
-        Ok((args[0].clone(), Scratch::default()))
+        let column = &args[0];
+        let numbers = match column.data_type() {
+            _ if column.null_count() > 0 => None,
+            DataType::Float64 => Some((kind::FLOAT, bits(column)?)),
+            ty if ty.is_signed_integer() => Some((kind::INT, bits(column)?)),
+            ty if ty.is_unsigned_integer() => Some((kind::UINT, bits(column)?)),
+            _ => None,
+        };
+        Ok((column.clone(), numbers, Scratch::default()))
     }
-    fn add(&mut self, spec: &Spec, (column, scratch): &Self::Columns, row: usize) -> Result<isize> {
+    fn add(&mut self, spec: &Spec, (column, numbers, scratch): &Self::Columns, row: usize) -> Result<isize> {
         if self.len >= spec.0 {
             return Ok(0);
+        }
+        if let Some((of, all)) = numbers
+            && let Some(number) = all.get(row)
+        {
+            let mut value = [*of; 9];
+            value[1..].copy_from_slice(&number.to_le_bytes());
+            let grown = append(&mut self.state, &value)?;
+            self.len += 1;
+            return Ok(grown);
         }
         let mut value = scratch.borrow_mut();
         value.clear();

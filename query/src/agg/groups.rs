@@ -35,6 +35,16 @@ pub trait Group: Default + Send {
 /// Rows that are touched before the first of them is added.
 pub(super) const TOUCHED: usize = 64;
 
+/// Rows that are taken as one where they have one key. Parts are sorted, so a service or a series has many rows in a run.
+pub const RUN: usize = 64;
+
+/// Whether all are equal. The ends tell of most that they are not; the others are compared without a branch, many at once.
+#[inline]
+pub fn is_run<T: PartialEq>(some: &[T]) -> bool {
+    let [first, between @ .., last] = some else { return true };
+    first == last && between.iter().fold(true, |all, own| all & (own == first))
+}
+
 /// [`States`] of any [`Group`].
 pub struct Grouped<G: Group> {
     spec: G::Spec,

@@ -1,5 +1,6 @@
 //! count, sum, avg, min, max, any, anyLast, argMin, argMax: one small value per group.
 
+use super::groups::{RUN, is_run};
 use super::kept::{Keep, arg, one};
 use super::sums::{Avg, AvgWeighted, avg_type, sum_states, sum_type};
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, States, TypeName};
@@ -223,8 +224,11 @@ pub(super) struct Count(Vec<u64>);
 impl States for Count {
     fn update(&mut self, _: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
         self.0.resize(total.max(self.0.len()), 0);
-        for g in groups {
-            self.0[*g as usize] += 1;
+        for some in groups.chunks(RUN) {
+            match some {
+                [g, ..] if is_run(some) => self.0[*g as usize] += some.len() as u64,
+                _ => some.iter().for_each(|g| self.0[*g as usize] += 1),
+            }
         }
         Ok(())
     }

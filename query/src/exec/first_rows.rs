@@ -20,6 +20,7 @@ use super::recoded::without_dictionaries;
 use super::threshold::{Threshold, over_scan};
 use super::wide_sort::WideSortExec;
 use crate::expr::{internal, metered};
+use crate::func::num::bits;
 use crate::plan::udf::to_df;
 use arrow::array::{Array, ArrayRef, RecordBatch, UInt32Array};
 use arrow::compute::kernels::sort::{LexicographicalComparator, SortColumn};
@@ -38,6 +39,7 @@ use datafusion::physical_plan::{
 use futures::{StreamExt, TryStreamExt, stream};
 use olly_types::batch::{has_dictionary, with_distinct_values};
 use olly_types::budget::Reservation;
+use std::cmp::Ordering;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
@@ -216,6 +218,38 @@ fn within_threshold(input: SendableRecordBatchStream, wanted: Arc<Wanted>) -> Ba
     stream::try_unfold((input, wanted, Vec::new()), next).boxed()
 }
 
+/// Compares rows by their places.
+struct Order {
+    /// The first key where it is an integer, as a time is, turned so that less stands first; else empty. Arrow's comparator makes two
+    /// calls for each pair of rows.
+    numbers: Vec<u64>,
+    /// The keys that are not among the numbers.
+    others: Option<LexicographicalComparator>,
+}
+
+impl Order {
+    fn of(keys: &[SortColumn]) -> DfResult<Order> {
+        let (numbers, others) = match keys {
+            [first, others @ ..] if first.values.data_type().is_integer() && first.values.null_count() == 0 => {
+                let sign = u64::from(first.values.data_type().is_signed_integer()) << 63;
+                let turn = if first.options.is_some_and(|own| own.descending) { !sign } else { sign };
+                let mut numbers = bits(&first.values).map_err(to_df)?;
+                numbers.iter_mut().for_each(|number| *number ^= turn);
+                (numbers, others)
+            }
+            _ => (Vec::new(), keys),
+        };
+        let others = if others.is_empty() { None } else { Some(LexicographicalComparator::try_new(others)?) };
+        Ok(Order { numbers, others })
+    }
+
+    #[inline]
+    fn compare(&self, a: usize, b: usize) -> Ordering {
+        let by_others = || self.others.as_ref().map_or(Ordering::Equal, |others| others.compare(a, b));
+        self.numbers.get(a).cmp(&self.numbers.get(b)).then_with(by_others)
+    }
+}
+
 /// The rows of one partition that may be among the first.
 struct Kept {
     wanted: Arc<Wanted>,
@@ -268,12 +302,12 @@ impl Kept {
     }
 
     /// Compares rows by their places in all batches together.
-    fn comparator(&self) -> DfResult<LexicographicalComparator> {
+    fn comparator(&self) -> DfResult<Order> {
         let mut keys = Vec::with_capacity(self.places.len());
         for (place, key) in self.places.iter().zip(self.wanted.order.iter()) {
             keys.push(SortColumn { values: concat(&self.column(*place))?, options: Some(key.options) });
         }
-        Ok(LexicographicalComparator::try_new(&keys)?)
+        Order::of(&keys)
     }
 
     /// Leaves one batch, with the first rows, and tells the threshold the last of them if they are as many as are wanted. False, and
@@ -386,7 +420,25 @@ fn alone(batch: &RecordBatch) -> DfResult<RecordBatch> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use arrow::array::{AsArray, BinaryViewArray, DictionaryArray};
+    use arrow::array::{AsArray, BinaryViewArray, DictionaryArray, Int8Array, Int64Array, UInt64Array};
+    use arrow::compute::SortOptions;
+
+    #[test]
+    fn numbers_stand_in_the_order_that_arrow_gives_them() {
+        let columns: [ArrayRef; 4] = [
+            Arc::new(Int8Array::from(vec![0, -128, 127, -1, 0])),
+            Arc::new(Int64Array::from(vec![i64::MAX, 1, i64::MIN, 1, -1])),
+            Arc::new(UInt64Array::from(vec![u64::MAX, 0, 1 << 63, 7, 7])),
+            Arc::new(Int64Array::from(vec![Some(1), None, Some(-1), None, Some(0)])),
+        ];
+        for (first, descending, count) in (0..16usize).map(|n| (n % 4, n & 4 != 0, 1 + n / 8)) {
+            let options = Some(SortOptions::default().with_descending(descending));
+            let key = |i: usize| SortColumn { values: Arc::clone(&columns[i % 4]), options };
+            let keys: Vec<SortColumn> = (first..first + count).map(key).collect();
+            let (ours, theirs) = (Order::of(&keys).unwrap(), LexicographicalComparator::try_new(&keys).unwrap());
+            assert!((0..25usize).all(|n| ours.compare(n / 5, n % 5) == theirs.compare(n / 5, n % 5)), "{keys:?}");
+        }
+    }
 
     #[test]
     fn kept_rows_hold_no_texts_of_others() {

@@ -2,7 +2,7 @@
 //! single key.
 //!
 //! A large table is in no cache, and to wait for it key after key is most of what a join takes. So the table is our own, and the
-//! slots of a whole batch are read ahead, which the processor does many at a time.
+//! slots of some keys are read ahead, which the processor does many at a time.
 
 use crate::func::num::bits;
 use arrow::array::{Array, ArrayRef};
@@ -15,6 +15,15 @@ use std::ops::Range;
 
 /// A kept row, by its place among all.
 pub(super) type Row = u32;
+
+/// The number of a key that no kept row has.
+const UNKNOWN: u32 = u32::MAX;
+
+/// Keys whose slots are read ahead together. Of a whole batch the first would have left the nearest caches when their turn comes.
+const AHEAD: usize = 64;
+
+/// Fewer slots than these are mostly free: while they fit a cache, what takes time is a key that is not at its first place.
+const ROOMY: usize = 4096;
 
 /// The keys of a batch, as one [`Index`] compares them.
 pub(super) struct Hashed {
@@ -36,7 +45,7 @@ struct Slot {
 }
 
 impl Slot {
-    const FREE: Slot = Slot { hash: u32::MAX, number: u32::MAX };
+    const FREE: Slot = Slot { hash: u32::MAX, number: UNKNOWN };
 
     fn is_free(self) -> bool {
         self.number == Slot::FREE.number
@@ -90,8 +99,13 @@ impl Index {
                 (rows.iter().map(|key| self.hash(key.data())).collect(), Values::Bytes(rows))
             }
         };
-        std::hint::black_box(hashes.iter().fold(0, |all, hash| all ^ self.slots[self.home(*hash)].number));
         Ok(Hashed { values, hashes })
+    }
+
+    fn read_ahead(&self, hashes: &[u32]) {
+        if self.slots.len() > ROOMY {
+            std::hint::black_box(hashes.iter().fold(0, |all, hash| all ^ self.slots[self.home(*hash)].number));
+        }
     }
 
     fn hash(&self, key: impl Hash) -> u32 {
@@ -106,7 +120,7 @@ impl Index {
     }
 
     /// The place of the slot with this hash whose number `is_it`, or else of the free one that it would get.
-    #[inline]
+    #[inline(always)]
     fn place(&self, hash: u32, is_it: impl Fn(usize) -> bool) -> usize {
         let mut place = self.home(hash);
         loop {
@@ -118,7 +132,7 @@ impl Index {
         }
     }
 
-    #[inline]
+    #[inline(always)]
     fn place_of(&self, keys: &Hashed, i: usize) -> usize {
         match &keys.values {
             Values::Integers(own) => self.place(keys.hashes[i], |number| self.integers[number] == own[i]),
@@ -131,9 +145,23 @@ impl Index {
         self.integers.len() + self.bytes.num_rows()
     }
 
-    /// Notes a row with key `i`, unless only the first of a key is wanted and it is not that.
-    #[inline]
-    pub(super) fn add(&mut self, keys: &Hashed, i: usize, row: Row, first_only: bool) -> bool {
+    /// Notes the rows of a batch whose keys are `complete`, or only the first of each key, and gives their places in the batch.
+    /// [`Index::name`] must follow.
+    pub(super) fn add(&mut self, keys: &Hashed, complete: &[bool], first_only: bool) -> Vec<usize> {
+        let mut noted = Vec::with_capacity(complete.len());
+        for (from, hashes) in (0..).step_by(AHEAD).zip(keys.hashes.chunks(AHEAD)) {
+            self.read_ahead(hashes);
+            for i in from..from + hashes.len() {
+                if complete.get(i) == Some(&true) && self.add_one(keys, i, first_only) {
+                    noted.push(i);
+                }
+            }
+        }
+        noted
+    }
+
+    #[inline(always)]
+    fn add_one(&mut self, keys: &Hashed, i: usize, first_only: bool) -> bool {
         let place = self.place_of(keys, i);
         let mut slot = self.slots[place];
         if slot.is_free() {
@@ -143,15 +171,21 @@ impl Index {
                 Values::Integers(own) => self.integers.push(own[i]),
                 Values::Bytes(own) => self.bytes.push(own.row(i)),
             }
-            if 3 * self.count() > 2 * self.slots.len() {
+            let most = if self.slots.len() < ROOMY { self.slots.len() / 8 } else { 2 * self.slots.len() / 3 };
+            if self.count() > most {
                 self.grow();
             }
         } else if first_only {
             return false;
         }
-        self.rows.push(row);
         self.of_rows.push(slot.number);
         true
+    }
+
+    /// Tells which kept rows those are that were noted last: that depends on the other alternatives too.
+    pub(super) fn name(&mut self, rows: impl Iterator<Item = Row>) {
+        // One by one, so that both lists have the same room.
+        rows.for_each(|row| self.rows.push(row));
     }
 
     #[cold]
@@ -173,6 +207,11 @@ impl Index {
     /// Sorts the rows by their keys, by counting.
     pub(super) fn close(&mut self) {
         let of_rows = std::mem::take(&mut self.of_rows);
+        if of_rows.len() == self.count() {
+            // Each key has one row, and they came in the order of their numbers.
+            self.starts = (0..=self.count() as u32).collect();
+            return;
+        }
         self.starts = vec![0; self.count() + 1];
         of_rows.iter().for_each(|key| self.starts[*key as usize] += 1);
         let mut end = 0;
@@ -194,16 +233,30 @@ impl Index {
         self.starts.windows(2).filter_map(move |ends| rest.split_off_mut(..(ends[1] - ends[0]) as usize))
     }
 
-    /// Where the rows of key `i` are.
-    #[inline]
-    pub(super) fn places_of(&self, keys: &Hashed, i: usize) -> Range<usize> {
-        let slot = self.slots[self.place_of(keys, i)];
-        if slot.is_free() {
-            return 0..0;
+    /// The number of the key of each row of a batch, for [`Index::places_of`].
+    pub(super) fn numbers(&self, keys: &Hashed, complete: &[bool]) -> Vec<u32> {
+        let mut numbers = vec![UNKNOWN; complete.len()];
+        for (from, hashes) in (0..).step_by(AHEAD).zip(keys.hashes.chunks(AHEAD)) {
+            self.read_ahead(hashes);
+            for (i, number) in numbers.iter_mut().enumerate().skip(from).take(hashes.len()) {
+                if complete[i] {
+                    *number = self.slots[self.place_of(keys, i)].number;
+                }
+            }
         }
-        self.starts[slot.number as usize] as usize..self.starts[slot.number as usize + 1] as usize
+        numbers
     }
 
+    /// Where the rows of a key are.
+    #[inline]
+    pub(super) fn places_of(&self, number: u32) -> Range<usize> {
+        if number == UNKNOWN {
+            return 0..0;
+        }
+        self.starts[number as usize] as usize..self.starts[number as usize + 1] as usize
+    }
+
+    #[inline]
     pub(super) fn rows(&self, places: Range<usize>) -> &[Row] {
         &self.rows[places]
     }
@@ -224,15 +277,18 @@ mod tests {
             let mut keys = index.hashed(&[column]).unwrap();
             // That of the last slot, behind which comes the first.
             keys.hashes.fill(u32::MAX);
-            for row in 0..180 {
-                assert!(index.add(&keys, row as usize % 90, row, false));
+            let complete: Vec<bool> = (0..100).map(|i| i < 90).collect();
+            for first in [0, 90] {
+                assert_eq!(index.add(&keys, &complete, false), (0..90).collect::<Vec<usize>>());
+                index.name(first..first + 90);
             }
-            assert!(!index.add(&keys, 7, 180, true));
+            assert!(index.add(&keys, &complete, true).is_empty());
             index.close();
-            for i in 0..100u32 {
+            for (i, number) in (0..100u32).zip(index.numbers(&keys, &[true; 100])) {
                 let expected = if i < 90 { vec![i, i + 90] } else { Vec::new() };
-                assert_eq!(index.rows(index.places_of(&keys, i as usize)), expected);
+                assert_eq!(index.rows(index.places_of(number)), expected);
             }
+            assert_eq!(index.numbers(&keys, &[false; 100]), [UNKNOWN; 100]);
         }
     }
 }

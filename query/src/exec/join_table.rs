@@ -5,7 +5,7 @@
 
 use super::QueryEnv;
 use super::held::shortened;
-use super::join_index::{Hashed, Index, Row};
+use super::join_index::{Index, Row};
 use super::join_sorted::Sorted;
 use super::own::owned;
 use crate::agg::combinator::truth;
@@ -44,6 +44,19 @@ pub(super) struct Lookup {
     pub condition: Option<(Arc<ExprUdf>, Vec<Place>)>,
 }
 
+impl Lookup {
+    /// The keys of a batch of one side, and which rows have all of them: NULL has no partner.
+    fn keys(&self, batch: &RecordBatch, side: usize) -> (Vec<ArrayRef>, Vec<bool>) {
+        let keys: Vec<ArrayRef> = self.on.iter().map(|places| Arc::clone(batch.column(places[side]))).collect();
+        let compared = self.compared.iter().map(|own| batch.column([own.left, own.right][side]));
+        let mut complete = vec![true; batch.num_rows()];
+        for nulls in keys.iter().chain(compared).filter_map(|k| k.logical_nulls()) {
+            complete.iter_mut().zip(nulls.iter()).for_each(|(complete, valid)| *complete &= valid);
+        }
+        (keys, complete)
+    }
+}
+
 /// Where a column that a condition reads is.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Place {
@@ -78,12 +91,11 @@ impl Work {
 /// The row without values, which stands for no partner.
 const NOBODY: Row = 0;
 
-/// The keys of a batch for one alternative.
+/// The keys of a batch of the left for one alternative.
 struct Keys {
-    hashed: Hashed,
-    /// Which rows have all of them: NULL has no partner.
-    complete: Vec<bool>,
-    /// Of a batch of the left: what it compares.
+    /// As the index has them.
+    numbers: Vec<u32>,
+    /// What it compares.
     sought: Vec<Rows>,
 }
 
@@ -162,17 +174,11 @@ impl Table {
         Ok(table)
     }
 
-    /// The keys of a batch of one side by each alternative.
-    fn keys(&self, batch: &RecordBatch, work: &Work, side: usize) -> DfResult<Vec<Keys>> {
+    /// The keys of a batch of the left by each alternative.
+    fn keys(&self, batch: &RecordBatch, work: &Work) -> DfResult<Vec<Keys>> {
         let of = |(lookup, (index, sorted)): (&Lookup, &(Index, Sorted))| {
-            let keys: Vec<ArrayRef> = lookup.on.iter().map(|places| Arc::clone(batch.column(places[side]))).collect();
-            let compared = lookup.compared.iter().map(|own| batch.column([own.left, own.right][side]));
-            let mut complete = vec![true; batch.num_rows()];
-            for nulls in keys.iter().chain(compared).filter_map(|k| k.logical_nulls()) {
-                complete.iter_mut().zip(nulls.iter()).for_each(|(complete, valid)| *complete &= valid);
-            }
-            let sought = if side == LEFT { sorted.sought(batch)? } else { Vec::new() };
-            Ok(Keys { hashed: index.hashed(&keys)?, complete, sought })
+            let (keys, complete) = lookup.keys(batch, LEFT);
+            Ok(Keys { numbers: index.numbers(&index.hashed(&keys)?, &complete), sought: sorted.sought(batch)? })
         };
         work.by.iter().zip(&self.indexes).map(of).collect()
     }
@@ -185,31 +191,42 @@ impl Table {
                 "The right table of this JOIN has more than 2^32 rows",
             )));
         }
-        let keys = self.keys(batch, work, RIGHT)?;
         let any_will_do = matches!(work.pick(), Some(Pick::First | Pick::Once));
         let indexed = |all: &[(Index, Sorted)]| all.iter().map(|own| own.0.bytes() + own.1.bytes()).sum::<u64>();
-        let (first, before) = (self.rows, indexed(&self.indexes));
+        let before = indexed(&self.indexes);
         let mut keep = vec![work.kind == Join::Full; batch.num_rows()];
-        for (i, keep) in keep.iter_mut().enumerate() {
-            for ((keys, (index, _)), lookup) in keys.iter().zip(&mut self.indexes).zip(&work.by) {
-                let first_only = any_will_do && lookup.condition.is_none();
-                *keep |= keys.complete[i] && index.add(&keys.hashed, i, self.rows, first_only);
-            }
-            self.rows += Row::from(*keep);
+        let mut noted = Vec::with_capacity(work.by.len());
+        for (lookup, (index, _)) in work.by.iter().zip(&mut self.indexes) {
+            let (keys, complete) = lookup.keys(batch, RIGHT);
+            let hashed = index.hashed(&keys)?;
+            let places = index.add(&hashed, &complete, any_will_do && lookup.condition.is_none());
+            places.iter().for_each(|i| keep[*i] = true);
+            noted.push(places);
         }
-        if self.rows == first {
+        if !keep.contains(&true) {
             return Ok(None);
         }
-        let kept = owned(shortened(filter_record_batch(batch, &BooleanArray::from(keep))?)?)?;
+        let mut rows = vec![NOBODY; keep.len()];
+        for (row, keep) in rows.iter_mut().zip(&keep) {
+            *row = self.rows;
+            self.rows += Row::from(*keep);
+        }
+        for ((index, _), places) in self.indexes.iter_mut().zip(noted) {
+            index.name(places.into_iter().map(|i| rows[i]));
+        }
+        let keep = BooleanArray::new(BooleanBuffer::collect_bool(keep.len(), |i| keep[i]), None);
+        let kept = owned(shortened(filter_record_batch(batch, &keep)?)?)?;
         self.indexes.iter_mut().try_for_each(|(_, sorted)| sorted.add(&kept))?;
         let bytes = indexed(&self.indexes).saturating_sub(before) as usize + kept.get_array_memory_size();
         room(&mut self.held, bytes).map(|()| Some(kept))
     }
 
     /// The kept rows among which row `i` of the left has its partners by an alternative.
+    #[inline]
     fn among(&self, keys: &[Keys], alternative: usize, i: usize) -> &[Row] {
         let (keys, (index, sorted)) = (&keys[alternative], &self.indexes[alternative]);
-        if keys.complete[i] { sorted.among(index, index.places_of(&keys.hashed, i), &keys.sought, i) } else { &[] }
+        let places = index.places_of(keys.numbers[i]);
+        if keys.sought.is_empty() { index.rows(places) } else { sorted.among(index, places, &keys.sought, i) }
     }
 
     /// Values of column `i` of kept rows.
@@ -244,7 +261,7 @@ impl Joining {
             self.left = None;
             return self.unpartnered();
         };
-        let keys = self.table.keys(&batch, &self.work, LEFT)?;
+        let keys = self.table.keys(&batch, &self.work)?;
         match self.work.pick() {
             Some(pick) => self.with_one(&batch, &keys, pick),
             None => self.with_all(Open { batch, keys, row: 0, alternative: 0, partner: 0 }),
@@ -277,10 +294,9 @@ impl Joining {
             }
         }
         self.joined += found.len();
-        let stays = |row: &Row| match self.work.kind {
-            Join::Anti => *row == NOBODY,
-            kind => kind.keeps_left() || *row != NOBODY,
-        };
+        let is_anti = self.work.kind == Join::Anti;
+        let (alone, partnered) = (is_anti || self.work.kind.keeps_left(), !is_anti);
+        let stays = move |row: &Row| if *row == NOBODY { alone } else { partnered };
         let staying = BooleanBuffer::collect_bool(found.len(), |i| stays(&found[i]));
         let batch = filter_record_batch(batch, &BooleanArray::new(staying, None))?;
         found.retain(stays);

@@ -4,7 +4,7 @@
 //! Invariant: what goes up is what DataFusion's stage would give: each key with its states, several times where memory was short.
 
 use super::node::over_one_input;
-use crate::agg::groups::Seeded;
+use crate::agg::groups::{RUN, Seeded, is_run};
 use crate::func::num::of_bits;
 use crate::plan::udaf::{AggUdf, GroupStates};
 use crate::plan::udf::to_df;
@@ -207,7 +207,7 @@ impl Groups {
         macro_rules! find {
             ($($t:ty),*) => {$(
                 if let Some(keys) = keys.as_primitive_opt::<$t>() {
-                    self.find_all(keys.values().iter().map(|key| *key as u64));
+                    self.find_all(&keys.values()[..], |key| key as u64);
                     return Ok(());
                 }
             )*};
@@ -217,20 +217,29 @@ impl Groups {
         Err(DataFusionError::Internal(format!("{} for a key that is a number", keys.data_type())))
     }
 
-    fn find_all(&mut self, keys: impl ExactSizeIterator<Item = u64>) {
+    fn find_all<T: Copy + PartialEq>(&mut self, keys: &[T], number: impl Fn(T) -> u64) {
         let mut rows = std::mem::take(&mut self.rows);
         rows.clear();
-        let mut last = None;
-        rows.extend(keys.map(|key| match (self.small.get(key as usize).copied(), last) {
-            (Some(group), _) if group != FREE => group,
-            // Rows lie in some order: many a key is that of the row before.
-            (_, Some((same, group))) if same == key => group,
-            _ => {
-                let group = self.group(key);
-                last = Some((key, group));
-                group
-            }
-        }));
+        rows.reserve(keys.len());
+        let mut last: Option<(u64, u32)> = None;
+        for some in keys.chunks(RUN) {
+            let (end, sought) = (rows.len() + some.len(), if is_run(some) { &some[..1] } else { some });
+            rows.extend(sought.iter().map(|key| {
+                let key = number(*key);
+                match (self.small.get(key as usize).copied(), last) {
+                    (Some(group), _) if group != FREE => group,
+                    // Rows lie in some order: many a key is that of the row before.
+                    (_, Some((same, group))) if same == key => group,
+                    _ => {
+                        let group = self.group(key);
+                        last = Some((key, group));
+                        group
+                    }
+                }
+            }));
+            let group = rows.last().copied().unwrap_or(FREE);
+            rows.resize(end, group);
+        }
         self.rows = rows;
     }
 

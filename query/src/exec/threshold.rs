@@ -15,7 +15,7 @@ use super::project::ProjectExec;
 use super::source::SourceExec;
 use arrow::array::{Array, ArrayRef, BooleanArray, BooleanBufferBuilder, DynComparator, Scalar, make_comparator};
 use arrow::compute::SortOptions;
-use arrow::compute::kernels::cmp::{gt_eq, lt_eq};
+use arrow::compute::kernels::cmp::{gt, gt_eq, lt, lt_eq};
 use datafusion::common::Result as DfResult;
 use datafusion::logical_expr::JoinType;
 use datafusion::physical_expr::PhysicalExpr;
@@ -79,12 +79,16 @@ impl Threshold {
     pub(super) fn before(&self, keys: &[ArrayRef]) -> DfResult<Option<BooleanArray>> {
         let Some(last) = self.last() else { return Ok(None) };
         let ([key, ..], [known, ..], [order, ..]) = (keys, &*last, self.order.as_slice()) else { return Ok(None) };
+        // Most keys begin with a number or a time, which tells of most rows, and many at once.
+        let is_plain = key.data_type().is_primitive() && key.null_count() + known.null_count() == 0;
+        let known = Scalar::new(known);
+        if is_plain && keys.len() == 1 {
+            return Ok(Some(if order.descending { gt(key, &known) } else { lt(key, &known) }?));
+        }
         let (against, mut before) = (self.against(keys, &last)?, BooleanBufferBuilder::new(key.len()));
         before.append_n(key.len(), false);
         let look = |row| before.set_bit(row, against.of(row).is_lt());
-        // Most keys begin with a number or a time, which tells of most rows, and many at once.
-        if key.data_type().is_primitive() && key.null_count() + known.null_count() == 0 {
-            let known = Scalar::new(known);
+        if is_plain {
             let may = if order.descending { gt_eq(key, &known) } else { lt_eq(key, &known) }?;
             may.values().set_indices().for_each(look);
         } else {

@@ -478,6 +478,10 @@ fn modulo(call: &Call<'_>, mode: Modulo) -> Result<ArrayRef> {
         && let Vals::Many(x) = vals::<u64>(call, 0)?
     {
         let m = m as u64;
+        if call.types[0] != Type::UInt64 && m <= u64::from(u32::MAX) {
+            let rest = short_remainder(m);
+            return with_native!(call.result, T => Ok(array(x.iter().map(|x| T::of_u64(rest(*x))).collect::<Vec<T>>())));
+        }
         return with_native!(call.result, T => Ok(array(x.into_iter().map(|x| T::of_u64(x % m)).collect::<Vec<T>>())));
     }
     let (x, y) = (wide_vals(call, 0)?, wide_vals(call, 1)?);

@@ -222,6 +222,13 @@ pub fn scaled_vals(call: &Call<'_>, i: usize, scale: u8) -> Result<Vals<i128>> {
     })
 }
 
+/// `x % m` without a division, for numbers below 2³² and an `m` above 0 (source: Lemire, Kaser and Kurz, "Faster Remainder by Direct
+/// Computation", 2019).
+pub(super) fn short_remainder(m: u64) -> impl Fn(u64) -> u64 {
+    let inverse = (u64::MAX / m).wrapping_add(1);
+    move |x| ((u128::from(inverse.wrapping_mul(x)) * u128::from(m)) >> 64) as u64
+}
+
 pub fn overflow() -> Error {
     Error::new(Code::DecimalOverflow, "Decimal math overflow")
 }

@@ -1,6 +1,7 @@
 //! Numbers of texts, in the order in which they were first met, for all threads of a query: grouping by them needs no look at the
 //! texts. A dictionary's texts are looked up once, others once for each run and batch.
 
+use crate::agg::groups::{RUN, is_run};
 use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, UInt32Array};
 use arrow::datatypes::UInt32Type;
@@ -65,7 +66,14 @@ impl TextNumbers {
         let number = |key: &u32| u64::from(numbers.get(*key as usize).copied().unwrap_or(0)) << shift;
         let keys = coded.keys();
         match keys.nulls() {
-            None => out.iter_mut().zip(keys.values().iter()).for_each(|(out, key)| *out |= number(key)),
+            None => {
+                for (out, some) in out.chunks_mut(RUN).zip(keys.values().chunks(RUN)) {
+                    match some.first().filter(|_| is_run(some)).map(number) {
+                        Some(same) => out.iter_mut().for_each(|out| *out |= same),
+                        None => out.iter_mut().zip(some).for_each(|(out, key)| *out |= number(key)),
+                    }
+                }
+            }
             Some(valid) => {
                 let rows = out.iter_mut().zip(keys.values().iter()).zip(valid);
                 rows.filter(|(_, valid)| *valid).for_each(|((out, key), _)| *out |= number(key));

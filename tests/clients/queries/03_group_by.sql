@@ -30,3 +30,5 @@ SELECT MetricName, count(), round(avg(Value), 6) FROM otel_metrics_gauge GROUP B
 SELECT max(c) FROM (SELECT ServiceName, count() AS c FROM otel_logs GROUP BY ServiceName);
 SELECT IsMonotonic, MetricName, max(Value), min(Value) FROM otel_metrics_sum GROUP BY IsMonotonic, MetricName ORDER BY ALL;
 SELECT ServiceName, StatusCode, count() AS n FROM otel_traces GROUP BY ALL ORDER BY n DESC, ServiceName, StatusCode LIMIT 8;
+SELECT if(number % 1000 = 500, 77, intDiv(number, 300) % 5 * 40000) AS k, count(), sum(number) FROM numbers(300000) GROUP BY k ORDER BY k;
+SELECT groupArray(toInt8(number) - 2), groupArray(2)(-number / 2), groupArray(toFloat32(number) / 4), groupArray(nullIf(number, 1)), groupArray(number > 1) FROM numbers(4);

@@ -40,3 +40,4 @@ SELECT sum(number), count(), max(number), min(number) FROM numbers(1000);
 SELECT number FROM numbers(10, 5);
 SELECT number FROM system.numbers LIMIT 4;
 SELECT dummy FROM system.one;
+SELECT x % 1, x % 3, x % 100, x % 65536, x % 2147483649, x % 4294967295, x % 4294967296 FROM (SELECT toUInt32(arrayJoin([0, 1, 99, 2147483649, 4294967294, 4294967295])) AS x) ORDER BY x;
