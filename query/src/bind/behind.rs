@@ -192,6 +192,7 @@ impl<'a> Binder<'a> {
             database: Arc::clone(&database),
             table: Arc::clone(&schema.name),
             columns: Vec::new(),
+            is_lookup: false,
         }));
         self.scans.borrow_mut().push(Rc::clone(&scan));
         let typed = |c: &ColumnDef| self.env.context.stored_type(&c.ty);

@@ -82,11 +82,11 @@ impl<'a> Binder<'a> {
         if self.reads_sets && parts.len() == 2 && self.is_set_table(parts, s) {
             return crate::engine::execute::with_binder(self.env, |b| b.in_table(left, parts, negated, s));
         }
-        let query = table_query(parts);
+        let (query, is_set) = (table_query(parts), self.is_set_table(parts, s));
+        let members = || self.indirectly(|| self.query(&query, &subquery_outer(s)));
         self.members.set(true);
-        let bound = self.indirectly(|| self.query(&query, &subquery_outer(s)));
+        let bound = if is_set { self.for_lookup(members) } else { members() };
         self.members.set(false);
-        let is_set = self.is_set_table(parts, s);
         self.set_of_query(left, bound?, negated, is_set)
     }
 
@@ -122,7 +122,7 @@ impl<'a> Binder<'a> {
             (positions, bound) = self.nulls_apart(positions, bound)?;
         }
         let types: Vec<Type> = bound.columns.iter().map(|c| c.ty.clone()).collect();
-        let found = self.subquery_set(bound, types, positions, negated)?;
+        let found = self.subquery_set(bound, types, positions, negated, is_set)?;
         if dictionary && !matches!(found.ty, Type::LowCardinality(_)) {
             let ty = Type::low_cardinality(found.ty.clone());
             return super::coerce(found, &ty, &self.env.context);
@@ -446,6 +446,7 @@ impl<'a> Binder<'a> {
         types: Vec<Type>,
         positions: Vec<Expr>,
         negated: bool,
+        is_set: bool,
     ) -> Result<Expr> {
         if matches!(positions.as_slice(), [only] if set_type(&only.ty) == Type::Nothing) {
             return Ok(Expr::literal(Value::Null, Type::nullable(Type::Nothing)));
@@ -510,7 +511,7 @@ impl<'a> Binder<'a> {
             if batch.num_rows() > 0 {
                 set.add(&columns)?;
             }
-            self.has_room(&set)
+            Ok(is_set || self.has_room(&set)?)
         })?;
         let found = self.in_expr(args, set, negated)?;
         let ([left], true) = (positions.as_slice(), converted) else { return Ok(found) };

@@ -146,7 +146,7 @@ impl Binder<'_> {
             }
             kind => Way::of(kind, strictness)?,
         };
-        let (mut right, source) = self.table_in(&join.table, s)?;
+        let (mut right, source) = self.right_table(&join.table, s)?;
         // Only a table of the catalog has a database in its source's name.
         if let (ast::TableExprKind::Table(_), Some((database, name))) = (&join.table.kind, &source.name)
             && let Some(table) = self.env.shared.catalog.table(database, name).filter(|t| t.engine == Engine::Join)

@@ -1,6 +1,7 @@
 //! Tables of engines Join and Set: rows for joins by the table's own key, for `joinGet` and for IN.
 
 use super::{Binder, Scope, Source, call_named, cast};
+use crate::engine::Settings;
 use crate::expr::{Expr, KeyedRows};
 use crate::plan::cut::{Count, Cut};
 use crate::plan::{Bound, Col, Output, Plan};
@@ -82,15 +83,47 @@ pub(super) fn fits(schema: &TableSchema, kind: JoinKind, strictness: JoinStrictn
 impl Binder<'_> {
     /// Whether a name behind IN is that of a table of engine Set.
     pub(super) fn is_set_table(&self, parts: &[ast::Ident], s: &Scope<'_>) -> bool {
-        let (database, name) = match parts {
-            [database, name] => (database.value.as_str(), name),
-            [name] if !s.outer.ctes.contains_key(&name.value) => match self.env.session.temporary(&name.value) {
-                Some(rows) => return rows.schema.engine == Engine::Set,
-                None => (&*self.env.database, name),
+        match parts {
+            [database, name] => self.engine_of(Some(database), name, s) == Some(Engine::Set),
+            [name] => self.engine_of(None, name, s) == Some(Engine::Set),
+            _ => false,
+        }
+    }
+
+    /// The engine of the table that a name means, if it means one.
+    fn engine_of(&self, database: Option<&ast::Ident>, name: &ast::Ident, s: &Scope<'_>) -> Option<Engine> {
+        let database = match database {
+            Some(database) => database.value.as_str(),
+            None if s.outer.ctes.contains_key(&name.value) => return None,
+            None => match self.env.session.temporary(&name.value) {
+                Some(rows) => return Some(rows.schema.engine),
+                None => &*self.env.database,
             },
-            _ => return false,
         };
-        self.env.shared.catalog.table(database, &name.value).is_some_and(|t| t.engine == Engine::Set)
+        self.env.shared.catalog.table(database, &name.value).map(|t| t.engine)
+    }
+
+    /// Binds a table of engine Set or Join for looking up. ClickHouse has these ready in memory, so a query's limits and filters
+    /// of tables are not about them: with a part of the rows, keys that are there would not be found.
+    pub(super) fn for_lookup<T>(&self, bind: impl FnOnce() -> Result<T>) -> Result<T> {
+        let around = self.settings();
+        let mut inside = Settings::clone(&around);
+        inside.reset("additional_table_filters")?;
+        self.settings.replace(Rc::new(inside));
+        let before = self.scans.borrow().len();
+        let bound = bind();
+        self.settings.replace(around);
+        self.scans.borrow().iter().skip(before).for_each(|scan| scan.borrow_mut().is_lookup = true);
+        bound
+    }
+
+    /// The right table of a join.
+    pub(super) fn right_table(&self, t: &ast::TableExpr, s: &Scope<'_>) -> Result<(Plan, Source)> {
+        let is_join = |t: &ast::TableName| self.engine_of(t.database.as_ref(), &t.name, s) == Some(Engine::Join);
+        match &t.kind {
+            ast::TableExprKind::Table(name) if is_join(name) => self.for_lookup(|| self.table_in(t, s)),
+            _ => self.table_in(t, s),
+        }
     }
 
     /// The rows of a table of engine Join: those that can be a partner, so none of the key NULL, and of others often the first alone.
@@ -203,7 +236,7 @@ impl Binder<'_> {
     fn rows_by_key(&self, schema: &Arc<TableSchema>, keys: &[String], column: &str) -> Result<Arc<KeyedRows>> {
         let (plan, source) = match schema.database.is_empty() {
             true => self.named_table(&ast::TableName { database: None, name: ast::Ident::new(&*schema.name) }, None)?,
-            false => self.catalog_table(schema, None)?,
+            false => self.for_lookup(|| self.catalog_table(schema, None))?,
         };
         let mut scope = Scope::new(Rc::default());
         scope.sources.push(source);

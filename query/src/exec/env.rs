@@ -107,9 +107,10 @@ impl QueryEnv {
     pub fn as_of_server(&self) -> Result<QueryEnv> {
         Ok(QueryEnv { context: self.context.as_of_server()?, ..self.beside() })
     }
-    /// The same without any of the session's settings, but with these: for what is kept and given to others.
+    /// The same without any of the session's settings, but with these: for what is kept and given to others. What it reads is not
+    /// counted for this query, whose limits it would use up.
     pub fn of_server_with(&self, changes: &[SettingChange]) -> Result<QueryEnv> {
-        let mut env = QueryEnv { settings: Settings::default(), ..self.as_of_server()? };
+        let mut env = QueryEnv { settings: Settings::default(), counters: Arc::default(), ..self.as_of_server()? };
         env.change_settings(changes)?;
         Ok(env)
     }

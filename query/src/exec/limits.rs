@@ -14,7 +14,8 @@ struct Limit {
     stops: bool,
 }
 
-/// The limits of one query, and its counters.
+/// The limits of one query, and its counters. The default has none, and counts for nobody.
+#[derive(Default)]
 pub struct ReadLimits {
     /// Rows and bytes, 0 for any, by the names of their settings; where it `stops` reading ends, and the query goes on with what it
     /// has (`read_overflow_mode = 'break'`).

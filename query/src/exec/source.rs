@@ -153,6 +153,8 @@ pub struct ScanTable {
     schema: SchemaRef,
     columns: Vec<(ScanColumn, Type)>,
     label: String,
+    /// See [`Scan::is_lookup`].
+    is_lookup: bool,
     snapshot: Snapshot,
     env: Env,
 }
@@ -178,6 +180,7 @@ impl ScanTable {
             schema: Arc::new(Schema::new(fields)),
             columns: scan.columns.iter().map(|(_, c, ty)| (c.clone(), ty.clone())).collect(),
             label: format!("{}.{}", scan.database, scan.table),
+            is_lookup: scan.is_lookup,
             snapshot: Snapshot(Arc::clone(&scan.snapshot)),
             env: Env(env),
         }
@@ -245,7 +248,9 @@ impl TableProvider for ScanTable {
             }
         };
         let mut request = self.request(projection, filters, limit);
-        super::limits::columns(&self.env.0, request.columns.len()).map_err(to_df)?;
+        if !self.is_lookup {
+            super::limits::columns(&self.env.0, request.columns.len()).map_err(to_df)?;
+        }
         if super::demanded::is_wanted(&self.env.0) {
             self.demanded(projection, filters).map_err(to_df)?;
         }
@@ -258,7 +263,12 @@ impl TableProvider for ScanTable {
             _ => None,
         };
         let plan = self.snapshot.0.plan(&request).map_err(to_df)?;
-        self.env.0.counters.total_rows.fetch_add(plan.rows, Ordering::Relaxed);
+        let limits = if self.is_lookup {
+            ReadLimits::default()
+        } else {
+            self.env.0.counters.total_rows.fetch_add(plan.rows, Ordering::Relaxed);
+            ReadLimits::of(&self.env.0).map_err(to_df)?
+        };
         // Engines without keys give rows in the order in which they came.
         let ordered = !self.snapshot.0.schema().engine.is_merge_tree();
         let most = if ordered || numbered.is_wanted() { 1 } else { state.config().target_partitions().max(1) };
@@ -273,7 +283,7 @@ impl TableProvider for ScanTable {
             read = Arc::new(Schema::new(schema.fields().iter().cloned().chain(fields).collect::<Vec<_>>()));
             types.extend(keys);
         }
-        let (env, limits) = (Arc::clone(&self.env.0), ReadLimits::of(&self.env.0).map_err(to_df)?);
+        let env = Arc::clone(&self.env.0);
         let unread = match limits.is_near_rows() && !ordered {
             true => {
                 let conditions = prune::predicates(filters, &|name| self.named(name));

@@ -21,9 +21,19 @@ pub(super) struct Parts<'p> {
     pub nulls: &'p Nulls,
 }
 
+/// Whether a side of a join is a table of engine Join. That of a RIGHT JOIN may have become the left one.
+fn is_lookup(side: &Plan) -> bool {
+    match side {
+        Plan::Scan(scan) => scan.borrow().is_lookup,
+        Plan::Filter { input, .. } | Plan::Extend { input, .. } | Plan::LimitBy { input, .. } => is_lookup(input),
+        _ => false,
+    }
+}
+
 impl Lower<'_> {
     pub(super) fn join(&self, join: &Parts<'_>) -> Result<LogicalPlan> {
-        let (left, right) = (self.plan(join.left)?, self.kept(self.plan(join.right)?, Keeper::Join)?);
+        let (left, right) = (self.plan(join.left)?, self.plan(join.right)?);
+        let right = if is_lookup(join.left) || is_lookup(join.right) { right } else { self.kept(right, Keeper::Join)? };
         let (left_columns, right_columns) = (join.left.columns(), join.right.columns());
         let mut columns = left_columns.clone();
         columns.extend(right_columns.iter().cloned());

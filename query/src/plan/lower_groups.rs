@@ -54,6 +54,7 @@ pub(super) fn with_extremes(input: &Plan, aggs: &[(Col, AggCall)]) -> Option<Pla
         database: Arc::clone(&scan.database),
         table: Arc::clone(&scan.table),
         columns: scan.columns.clone(),
+        is_lookup: scan.is_lookup,
     };
     Some(Plan::Scan(Rc::new(RefCell::new(fewer))))
 }

@@ -55,6 +55,8 @@ pub struct Scan {
     pub database: Arc<str>,
     pub table: Arc<str>,
     pub columns: Vec<(ColId, ScanColumn, Type)>,
+    /// Its rows are looked up, as those of a table of engine Set or Join: no limit of the query counts them.
+    pub is_lookup: bool,
 }
 
 impl Scan {
