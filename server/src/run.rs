@@ -36,11 +36,12 @@ impl Clock for EdgeClock {
     }
 }
 
-/// How long running requests may go on after a shutdown began, cancelled ones after that, and the node's own closing.
-/// Together they are what an operator may wait for: ten seconds.
+/// How long running requests may go on after a shutdown began, and cancelled ones after that.
 const FINISH: Duration = Duration::from_secs(4);
 const LEAVE: Duration = Duration::from_secs(2);
-const CLOSE: Duration = Duration::from_secs(4);
+/// All of a shutdown: the node's own closing has what requests leave of it. An operator waits ten seconds, and a process ends only
+/// when the syncs that it has begun are done.
+const WHOLE: Duration = Duration::from_secs(8);
 
 /// Addresses that are bound, by listener name.
 pub type Addresses = Vec<(&'static str, SocketAddr)>;
@@ -315,11 +316,12 @@ impl Running {
     }
 
     /// Stops listening and closes the log. What runs may finish for [`FINISH`]; then queries are cancelled, and connections
-    /// that do not end within [`LEAVE`] more are cut. A flush or merge that outlasts [`CLOSE`] is left: the next start makes
+    /// that do not end within [`LEAVE`] more are cut. A flush or merge that outlasts [`WHOLE`] is left: the next start makes
     /// it again. Nothing acknowledged is lost either way.
     ///
     /// False: the disk failed meanwhile, or before.
     pub async fn shutdown(self) -> bool {
+        let end = tokio::time::Instant::now() + WHOLE;
         self.stop.cancel();
         self.tasks.close();
         if tokio::time::timeout(FINISH, self.tasks.wait()).await.is_err() {
@@ -329,7 +331,7 @@ impl Running {
                 tracing::warn!("some connections did not end and are cut");
             }
         }
-        let closed = tokio::time::timeout(CLOSE, self.node.shutdown()).await.is_ok();
+        let closed = tokio::time::timeout_at(end, self.node.shutdown()).await.is_ok();
         let sound = !self.node.metrics().poisoned;
         if !closed {
             tracing::warn!("a flush or merge still runs and is left; the next start makes it again");

@@ -28,10 +28,11 @@ def state(folder):
 
 @pytest.fixture
 def stopped(own):
-    """A stopped node with parts of two tables: the memtable limit makes every few inserts a part."""
+    """A stopped node with parts of two tables: the memtable limit makes every insert a part, of a partition of its own: else a start
+    that comes 20 s later would merge away the file that a test has chosen."""
     server = own("--memtable", "64KiB").start()
     for table in ("a", "b"):
-        server.query(f"CREATE TABLE default.{table} (n UInt64, s String) ENGINE = MergeTree ORDER BY n")
+        server.query(f"CREATE TABLE default.{table} (n UInt64, s String) ENGINE = MergeTree PARTITION BY intDiv(n, 1000) ORDER BY n")
         for i in range(3):
             server.query(f"INSERT INTO default.{table} SELECT number, repeat(toString(cityHash64(number)), 20) FROM numbers({i * 1000}, 1000)")
     until(lambda: held(server, "memtable") == 0, what="parts of all rows")

@@ -28,15 +28,24 @@ TABLES = {
 }
 
 
+def start_merges(server, table):
+    """Once all rows are in parts, so that one folding finds them: a second would come only after 19 times as long as the first took,
+    which on a slow disk is minutes."""
+    until(lambda: held(server, "memtable") == 0, 60, "parts")
+    server.query(f"SYSTEM START MERGES {table}")
+
+
 def test_parts_come_to_hold_what_clickhouse_has_after_its_merges(own, tmp_path_factory):
     server = own("--memtable", "1KiB").start()
     with own_database(tmp_path_factory.mktemp("chdb"), "folding") as peer:
         for name, (table, rows, _) in TABLES.items():
             statements = [f"CREATE TABLE {name} {table} {SOON}, allow_nullable_key = 1", f"SYSTEM STOP MERGES {name}"]
             statements += [f"INSERT INTO {name} SELECT {rows.format(n=n)} FROM numbers(900)" for n in range(4)]
-            for sql in [*statements, f"SYSTEM START MERGES {name}"]:
+            for sql in statements:
                 server.query(sql)
                 peer.query(sql)
+            start_merges(server, name)
+            peer.query(f"SYSTEM START MERGES {name}")
             peer.query(f"OPTIMIZE TABLE {name} FINAL")
         for name, (_, _, asked) in TABLES.items():
             sql = f"SELECT {asked} FROM {name} ORDER BY ALL"
@@ -129,14 +138,14 @@ def test_stopped_merges_fold_nothing_until_they_are_started(own):
         server.query(f"CREATE TABLE {name} (k UInt32) ENGINE = ReplacingMergeTree ORDER BY k {SOON}{more}")
         if name == "stopped":
             server.query("SYSTEM STOP MERGES")
-        for _ in range(3):
-            server.query(f"INSERT INTO {name} SELECT number FROM numbers(1000)")
+        # One key, so one part: its first folding is the last.
+        server.query(f"INSERT INTO {name} SELECT 1 FROM numbers(3000) SETTINGS optimize_on_insert = 0")
         until(lambda: held(server, "memtable") == 0, what="parts")
     # Partitions are folded in the order in which they became due.
-    until(lambda: server.query("SELECT count() FROM other") == "1000\n", what="the folding of the table that came later")
+    until(lambda: server.query("SELECT count() FROM other") == "1\n", what="the folding of the table that came later")
     assert server.query("SELECT count() FROM stopped") == server.query("SELECT count() FROM limited") == "3000\n"
     server.query("SYSTEM START MERGES stopped")
-    until(lambda: server.query("SELECT count() FROM stopped") == "1000\n", what="the folding")
+    until(lambda: server.query("SELECT count() FROM stopped") == "1\n", what="the folding")
 
 
 def test_sums_stay_right_beside_inserts_and_through_kills(own):
@@ -149,6 +158,13 @@ def test_sums_stay_right_beside_inserts_and_through_kills(own):
         nonlocal done
         server.query("INSERT INTO sums FORMAT TSV", body="".join(f"{k}\t1\n" for k in range(500)), insert_deduplication_token=done)
         done += 1
+
+    def two_to_fold():
+        """The first may be the one that a kill has cut short, stored already: a start takes what is in parts to be folded."""
+        server.query("SYSTEM STOP MERGES sums")
+        insert()
+        insert()
+        start_merges(server, "sums")
 
     def write():
         with contextlib.suppress(OSError, http.client.HTTPException, QueryError):
@@ -164,7 +180,7 @@ def test_sums_stay_right_beside_inserts_and_through_kills(own):
 
     for _ in range(3):
         start = done
-        insert()
+        two_to_fold()
         writer = threading.Thread(target=write)
         writer.start()
         try:
@@ -173,7 +189,7 @@ def test_sums_stay_right_beside_inserts_and_through_kills(own):
             server.kill()
             writer.join()
         server.start()
-    insert()
+    two_to_fold()
     until(lambda: server.query("SELECT count(), min(v), max(v) FROM sums") == f"500\t{done}\t{done}\n", limit=90, what="the last folding")
 
 
@@ -182,11 +198,13 @@ def test_states_that_see_an_order_see_that_of_the_inserts(own):
     server = own("--memtable", "16KiB").start()
     columns = "k UInt32, g SimpleAggregateFunction(groupArrayArray, Array(UInt8)), l AggregateFunction(anyLast, UInt8), f AggregateFunction(any, UInt8)"
     server.query(f"CREATE TABLE a ({columns}) ENGINE = AggregatingMergeTree ORDER BY k {SOON}")
+    server.query("SYSTEM STOP MERGES a")
     asked = "SELECT g, finalizeAggregation(l), finalizeAggregation(f) FROM a {} WHERE k = 0"
     for n, rows in enumerate((5000, 5000, 1, 5000), 1):
         server.query(f"INSERT INTO a SELECT number, [{n}], initializeAggregation('anyLastState', {n}), initializeAggregation('anyState', {n}) FROM numbers({rows})")
         wanted = f"[{','.join(map(str, range(1, n + 1)))}]\t{n}\t1\n"
         assert server.query(asked.format("FINAL")) == wanted
+    start_merges(server, "a")
     until(lambda: server.query(asked.format("")) == wanted, limit=90, what="the folded row")
 
 

@@ -7,6 +7,8 @@ import urllib.request
 import pytest
 from opentelemetry.proto.collector.logs.v1.logs_service_pb2 import ExportLogsServiceRequest
 
+from lib.wait import running, until
+
 BUDGET_MIB = 512
 WIDE = "x" * 500_000
 
@@ -19,12 +21,14 @@ def small(own):
 
 
 def first_bytes(server, sql, size=4 << 20):
-    """Of an answer that is not read to its end."""
+    """Of an answer that is not read to its end. Its query has given its memory back when this returns."""
     with contextlib.closing(server.client()) as client:
-        client.send(sql)
+        client.send(sql, query_id="left")
         response = client.connection.getresponse()
         assert response.status == 200, response.read()
-        return response.read(size)
+        first = response.read(size)
+    until(lambda: not running(server, "left"), what="the end of the query that was left")
+    return first
 
 
 def test_a_wide_text_in_every_row(small):

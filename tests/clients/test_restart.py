@@ -494,11 +494,13 @@ def test_a_view_gets_its_name_when_it_is_populated(own):
     for made in (view.replace(" v ", " w "), "TABLE y ENGINE = Log AS SELECT i FROM x"):
         with pytest.raises(QueryError, match="max_execution_time"):
             server.query(f"CREATE {made} WHERE NOT sleepEachRow(1)", max_execution_time=0.5)
-    assert server.query("SHOW TABLES") == tables
+    # The answer waits five seconds for that, and it is several syncs of the log.
+    until(lambda: server.query("SHOW TABLES") == tables, what="the end of what was begun")
     with concurrent.futures.ThreadPoolExecutor(1) as pool:
-        slow = pool.submit(server.query, f"CREATE OR REPLACE {view} WHERE NOT sleepEachRow(1.4)")
+        slow = pool.submit(server.query, f"CREATE OR REPLACE {view} WHERE NOT sleepEachRow(30)", function_sleep_max_microseconds_per_block=0)
         while not slow.done() and server.query("SHOW TABLES") == tables:
             pass
+        assert not slow.done(), slow.exception()
         server.kill()
     server.start()
     assert (server.query("SHOW TABLES"), server.query("SELECT count() FROM v")) == (tables, "2\n")

@@ -12,10 +12,14 @@ import pytest
 
 from lib.holds import hooked
 from lib.load import Load, make_table
+from lib.server import START_LIMIT
+from lib.stored import of_groups
 from lib.wait import ENDLESS, running, until
 
 # What an operator may wait for.
 LIMIT = 10
+# What a stop gives the requests that run. An end before that has waited for none.
+FINISH = 4
 
 
 def stop(server, how=signal.SIGTERM):
@@ -24,6 +28,13 @@ def stop(server, how=signal.SIGTERM):
     server.process.send_signal(how)
     code = server.process.wait(LIMIT + 5)
     return code, time.monotonic() - began
+
+
+def idle(server):
+    """A new node goes on making its manifests and the spare segments of its log when it is ready, and an end waits for their syncs."""
+    spares = "\nollystack_wal_spare_segments 2\n"
+    until(lambda: spares in server.console("/metrics")[1] and of_groups(server, "jobs") == [0], 60, "the end of the first jobs")
+    return server
 
 
 def endless(server):
@@ -73,9 +84,9 @@ def test_a_stop_under_load_is_clean_and_bounded(own, how, capsys):
 
 
 def test_an_idle_server_stops_at_once(own):
-    server = own().start()
+    server = idle(own().start())
     code, seconds = stop(server)
-    assert code == 0 and seconds < 3, (code, seconds)
+    assert code == 0 and seconds < FINISH, (code, seconds)
 
 
 def test_a_stop_in_the_middle_of_ddl_logs_no_error(own):
@@ -99,13 +110,14 @@ def test_a_stop_in_the_middle_of_ddl_logs_no_error(own):
 def test_a_second_signal_ends_it_at_once(own, second):
     server = own().start()
     make_table(server)
-    query = endless(server)
+    query = endless(idle(server))
     server.process.send_signal(signal.SIGINT)
     until(lambda: any("interrupted" in line for line in server.log), what="the first signal in the log")
     code, seconds = stop(server, second)
-    assert code == 1 and seconds < 2, (code, seconds, server.tail())
+    assert code == 1 and seconds < FINISH, (code, seconds, server.tail())
     query.join(30)
     server.start()
+    assert not [line for line in server.log if "what still runs is cancelled" in line]
     assert server.query("SELECT count() FROM load.t") == "0\n"
 
 
@@ -139,7 +151,7 @@ def test_a_signal_while_it_starts(own):
 def test_a_signal_while_it_starts_waits_for_no_job(own, tmp_path):
     """The first job of a new node, which has seven more tables to make, gives the signal and never ends."""
     stuck = 'if (strncmp(thread, "flush", 5) == 0) { kill(getpid(), SIGTERM); for (;;) pause(); }'
-    done = subprocess.run(own().command(), env={**os.environ, **hooked(tmp_path, syncs=stuck)}, capture_output=True, timeout=LIMIT)
+    done = subprocess.run(own().command(), env={**os.environ, **hooked(tmp_path, syncs=stuck)}, capture_output=True, timeout=START_LIMIT)
     assert done.returncode == 0, done
     assert own().start().query("SELECT count() FROM otel_metrics_summary") == "0\n"
 
@@ -161,6 +173,8 @@ def test_the_first_io_error_ends_the_process(own, capsys):
     for round_ in range(1, 5):
         load.start()
         load.wait_for(8_000 * round_)
+        # An end in order would wait for these.
+        held = list(holders(server))
         resource.prlimit(server.pid, resource.RLIMIT_FSIZE, (0, 0))
         failed = time.monotonic()
         until(lambda: any("the node stops" in line for line in server.log) or server.process.poll() is not None, 20, "the error in the log")
@@ -168,10 +182,12 @@ def test_the_first_io_error_ends_the_process(own, capsys):
         code = server.process.wait(20)
         took.append((noticed - failed, time.monotonic() - noticed))
         assert code == 74, (code, server.tail())
-        assert took[-1][1] <= 1, f"{took[-1][1]:.2f} s from the error to the end"
+        assert took[-1][1] < FINISH, f"{took[-1][1]:.2f} s from the error to the end"
         load.join()
+        for sock in held:
+            sock.close()
         # Its last lines may still be on their way.
-        until(lambda: any("File too large" in line for line in server.log), 5, "the error's text in the log")
+        until(lambda: any("the node stops" in line and "File too large" in line for line in server.log), 5, "the error's text in the log")
         server.log.clear()
         server.start()
         load.settle()

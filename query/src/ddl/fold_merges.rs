@@ -16,7 +16,7 @@ use olly_types::port::{Merges, PartInfo, Settle};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, Result, TableId, TenantId, UnixNanos, limits};
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 const SECOND: i64 = 1_000_000_000;
@@ -25,6 +25,7 @@ const LOOK: Duration = Duration::from_secs(1);
 /// Seconds between new rows in a partition's parts and their folding, unless the table has `min_age_to_force_merge_seconds`.
 const DELAY_SECONDS: i64 = 30;
 /// A partition rests so many times as long as its folding took, so that one that is always written takes a twentieth of a thread.
+/// The wait for the table's mutations, flushes and merges does not count: behind a long UPDATE it would rest for hours.
 const REST: i64 = 19;
 /// The store merges no parts of a table that is being folded. So many more of them end a folding, long before writes would be slowed.
 const MORE_PARTS: usize = limits::PARTS_PER_PARTITION as usize / 4;
@@ -94,18 +95,20 @@ pub async fn fold_merges(engine: Engine, stop: impl Future<Output = ()>) {
     let mut picker = Picker { started: all.facts.started, known: BTreeMap::new() };
     let work = async {
         loop {
-            let began = all.clock.now();
-            let Some(key) = picker.next(&seen(&all), began, |key| !all.proposer.are_stopped(key.table, Merges::All))
+            let now = all.clock.now();
+            let Some(key) = picker.next(&seen(&all), now, |key| !all.proposer.are_stopped(key.table, Merges::All))
             else {
                 tokio::time::sleep(LOOK).await;
                 continue;
             };
-            let left = watched(&engine.of(key.tenant), &key).await.inspect_err(|e| {
+            let began = Arc::new(OnceLock::new());
+            let left = watched(&engine.of(key.tenant), &key, Arc::clone(&began)).await.inspect_err(|e| {
                 let Some(table) = all.catalog.table_by_id(key.table) else { return };
                 let (table, partition) = (table.table_ref(), &key.partition);
                 tracing::warn!(%table, partition, error = %e, "rows of equal key were not folded; it is tried again");
             });
-            picker.ended(&key, left.ok(), began, all.clock.now());
+            let now = all.clock.now();
+            picker.ended(&key, left.ok(), began.get().copied().unwrap_or(now), now);
         }
     };
     tokio::select! {
@@ -150,14 +153,15 @@ impl Drop for Ending {
 }
 
 /// Folds a partition on a thread of the queries, and gives way to writes and to SYSTEM STOP MERGES. The rows that are left.
-async fn watched(shared: &Arc<Shared>, key: &Key) -> Result<u64> {
+/// `began` is set when it has its turn.
+async fn watched(shared: &Arc<Shared>, key: &Key, began: Arc<OnceLock<UnixNanos>>) -> Result<u64> {
     let mut settings = Settings::default();
     settings.set("max_threads", "1")?;
     let memory = shared.budget.child("for a folding merge", shared.budget.limit() / 100 * limits::MERGE_PERCENT);
     let env = Ending(server_env(shared, key.tenant, settings, memory)?);
     let parts = parts_of(shared, key.table).count();
     let (own, own_key) = (Arc::clone(&env.0), key.clone());
-    let mut work = shared.runtime.spawn_blocking(move || fold(&own, &own_key));
+    let mut work = shared.runtime.spawn_blocking(move || fold(&own, &own_key, &began));
     loop {
         if let Ok(done) = tokio::time::timeout(LOOK, &mut work).await {
             return done
@@ -171,9 +175,10 @@ async fn watched(shared: &Arc<Shared>, key: &Key) -> Result<u64> {
     }
 }
 
-fn fold(env: &Arc<QueryEnv>, key: &Key) -> Result<u64> {
+fn fold(env: &Arc<QueryEnv>, key: &Key, began: &OnceLock<UnixNanos>) -> Result<u64> {
     let Some(table) = env.shared.catalog.table_by_id(key.table) else { return Ok(0) };
     let _settled = wait(env, env.shared.proposer.settle(table.id, Settle::Parts))?;
+    let _ = began.set(env.shared.clock.now());
     let rows: u64 = parts_of(&env.shared, table.id).filter(|p| p.partition == key.partition).map(|p| p.rows).sum();
     // The values leave the other partitions unread; it is the text that says which parts are meant.
     let values = values_of(&table, &key.partition).unwrap_or_default();

@@ -33,15 +33,10 @@ HOOKS = """
 #include <sys/syscall.h>
 #include <unistd.h>
 
-static void path_of(int fd, char path[4096]) {
-    char link[32];
-    snprintf(link, sizeof link, "/proc/self/fd/%%d", fd);
-    readlink(link, path, 4095);
-}
-
 static void before_sync(int fd) {
-    char path[4096] = "", thread[16] = "";
-    path_of(fd, path);
+    char link[32], path[4096] = "", thread[16] = "";
+    snprintf(link, sizeof link, "/proc/self/fd/%%d", fd);
+    readlink(link, path, sizeof path - 1);
     prctl(PR_GET_NAME, thread);
     %s
 }
@@ -56,21 +51,12 @@ int open64(const char *path, int flags, ...) {
     %s
     return syscall(SYS_openat, AT_FDCWD, path, flags, mode);
 }
-
-ssize_t pwrite64(int fd, const void *bytes, size_t length, off64_t at) {
-    if (fcntl(fd, F_GETFL) & O_DSYNC) {
-        char path[4096] = "";
-        path_of(fd, path);
-        %s
-    }
-    return syscall(SYS_pwrite64, fd, bytes, length, at);
-}
 """
 
 
-def hooked(folder, syncs="", opens="", durable_writes=""):
-    """The environment of a server that runs some C ahead of each sync, each open, and each write that needs no sync, as those of the log.
-    It has the file's `path`, and of a sync the name of the `thread`."""
+def hooked(folder, syncs="", opens=""):
+    """The environment of a server that runs some C ahead of each sync and each open. It has the file's `path`, and of a sync the name
+    of the `thread`."""
     library = folder / "hooks.so"
-    subprocess.run(["cc", "-shared", "-fPIC", "-w", "-x", "c", "-o", library, "-"], input=HOOKS % (syncs, opens, durable_writes), text=True, check=True)
+    subprocess.run(["cc", "-shared", "-fPIC", "-w", "-x", "c", "-o", library, "-"], input=HOOKS % (syncs, opens), text=True, check=True)
     return {"LD_PRELOAD": str(library)}
