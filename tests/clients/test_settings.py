@@ -138,3 +138,83 @@ def test_settings_of_one_s_own(native, db):
     with pytest.raises(QueryError) as raised:
         db.query("SELECT getSetting('custom_c')")
     assert raised.value.code == 115 and "Unknown setting 'custom_c'" in str(raised.value)
+
+
+# Settings that say whether, for how long and with which means a statement runs, or what it is to do.
+GOVERNING = re.compile("|".join([
+    "allow_(ddl|non_metadata_alters)", "(allow_experimental|enable)_lightweight_.*", "readonly", "max_(execution_time|memory_usage.*|query_size)",
+    "max_(ast_.*|expanded_ast_elements|parser_depth|partitions_per_insert_block|.*_size_to_drop|temporary_data_.*)", "materialize_ttl_after_modify",
+    "optimize_(on_insert|throw_if_noop)", "(input_|output_)?format_.*", "http_.*", "enable_http_compression", "log_.*", "send_.*", "replace_running_query.*",
+    "insert_deduplication_token", "deduplicate_insert.*", "default_.*", "query_cache_.*", "explain_.*", "schema_inference_.*", "column_names_for_.*",
+]))
+# Another value than the default, by name or by type. Flags are turned, and numbers are 1.
+OTHER = {
+    "additional_result_filter": "0", "additional_table_filters": "{'t':'k > 5','u':'k > 5'}", "bool_false_representation": "no",
+    "bool_true_representation": "yes", "force_data_skipping_indices": "i", "force_optimize_projection_name": "p", "ignore_data_skipping_indices": "i",
+    "DateTimeInputFormat": "basic", "DateTimeOutputFormat": "iso", "IntervalOutputFormat": "kusto",
+    "DateTimeOverflowBehavior": "saturate", "GeoToH3ArgumentOrder": "lon_lat", "JoinStrictness": "ANY", "OverflowMode": "break",
+    "OverflowModeGroupBy": "any", "SetOperationMode": "DISTINCT", "Timezone": "Asia/Tokyo", "TotalsMode": "before_having",
+}
+# Expressions whose values depend on settings: by what they are taken to mean, and also by how they are evaluated.
+MEANT = "toString((n IN (1, 2), least(n, 5), locate('1', s), toTypeName(CAST(toNullable(k) AS UInt64)), formatDateTime(d, '%M')))"
+EVALUATED = f"concat({MEANT}, toString((toUnixTimestamp(toDateTime(s)), splitByChar('-', s, 2), toString(k > 1 AND true))))"
+COLUMNS = "k UInt32, a UInt32, n Nullable(UInt8), d DateTime, s String"
+ROWS = "INSERT INTO t (k, a, n, d, s) VALUES " + ", ".join(f"({k % 4}, {k}, {k % 3 or 'NULL'}, {1577836800 + k}, '2020-01-01 00:00:00')" for k in range(8))
+ADD = f"ALTER TABLE t ADD COLUMN x String DEFAULT {EVALUATED}"
+# What follows `CREATE TABLE t`, then statements, of which those with `!` get the settings. `u` has the structure of `t` where it is made.
+REWRITES = {
+    "sums": [f"({COLUMNS}) ENGINE = SummingMergeTree ORDER BY k", "!" + ROWS, ROWS, ADD, "!OPTIMIZE TABLE t FINAL"],
+    "states": [f"({COLUMNS}, m SimpleAggregateFunction(sum, UInt64) DEFAULT a) ENGINE = AggregatingMergeTree ORDER BY (k, n, s, d, a) SETTINGS allow_nullable_key = 1",
+               "!" + ROWS, ROWS, "!OPTIMIZE TABLE t FINAL"],
+    "last values": [f"({COLUMNS}) ENGINE = CoalescingMergeTree PARTITION BY a % 3 ORDER BY k", "!" + ROWS, ROWS, ADD, "!OPTIMIZE TABLE t FINAL"],
+    "signs": [f"({COLUMNS}, g Int8 DEFAULT if(a = 4, -1, 1)) ENGINE = CollapsingMergeTree(g) ORDER BY k", "!" + ROWS, ROWS, "!OPTIMIZE TABLE t FINAL"],
+    "versions": [f"({COLUMNS}, g Int8 DEFAULT if(a = 4, -1, 1)) ENGINE = VersionedCollapsingMergeTree(g, k) ORDER BY k", "!" + ROWS, ROWS, "!OPTIMIZE TABLE t FINAL"],
+    "cleanup": [f"({COLUMNS}, g UInt8 DEFAULT a = 4) ENGINE = ReplacingMergeTree(a, g) ORDER BY k SETTINGS allow_experimental_replacing_merge_with_cleanup = 1",
+                "!" + ROWS, ROWS, "!OPTIMIZE TABLE t FINAL CLEANUP"],
+    "keys": [f"({COLUMNS}) ENGINE = ReplacingMergeTree PARTITION BY ifNull(n IN (1, 2), 7) ORDER BY {EVALUATED}", "!" + ROWS, ROWS, "OPTIMIZE TABLE t FINAL"],
+    "repeats": [f"({COLUMNS}) ORDER BY k", ROWS, ROWS, ADD, "!OPTIMIZE TABLE t FINAL DEDUPLICATE"],
+    "mutations": [f"({COLUMNS}, m String MATERIALIZED {MEANT}) ORDER BY k", ROWS, "CREATE TABLE u AS t", "INSERT INTO u (k) VALUES (0), (1), (2)",
+                  "!ALTER TABLE t UPDATE n = NULL WHERE k = 1", "!DELETE FROM t WHERE k NOT IN (SELECT k FROM u)", "!ALTER TABLE t DELETE WHERE a = 2"],
+    "columns": [f"({COLUMNS}, m String MATERIALIZED '', c String DEFAULT {EVALUATED}) PARTITION BY k ORDER BY k", ROWS, ADD,
+                f"ALTER TABLE t MODIFY COLUMN m String MATERIALIZED {EVALUATED}", "!ALTER TABLE t MATERIALIZE COLUMN m", "!ALTER TABLE t MATERIALIZE COLUMN x",
+                "!ALTER TABLE t CLEAR COLUMN c IN PARTITION 0", "!ALTER TABLE t MODIFY COLUMN a UInt8"],
+    "times": [f"({COLUMNS}, c String DEFAULT {EVALUATED} TTL d + INTERVAL 1 DAY) ORDER BY k", ROWS, "!ALTER TABLE t MODIFY TTL d + INTERVAL 1 DAY WHERE n NOT IN (1)",
+              ROWS, "!ALTER TABLE t MATERIALIZE TTL", ROWS, "!OPTIMIZE TABLE t FINAL"],
+    "partitions": [f"({COLUMNS}) PARTITION BY k ORDER BY a", ROWS, ADD, "!CREATE TABLE u CLONE AS t", "!ALTER TABLE u ATTACH PARTITION 0 FROM t",
+                   "!ALTER TABLE u REPLACE PARTITION 1 FROM t", "!ALTER TABLE t MOVE PARTITION 2 TO TABLE u", "!ALTER TABLE t DETACH PARTITION 3",
+                   "!ALTER TABLE t ATTACH PARTITION 3", "!ALTER TABLE t DROP PARTITION 0"],
+}
+
+
+def other_values(db):
+    """Each setting that has an effect and does not govern a statement, with another value than its default."""
+    found = {}
+    for name, kind, value in db.rows("SELECT name, type, value FROM system.settings WHERE NOT match(description, '(without effect|supported)\\\\)$')"):
+        if not GOVERNING.fullmatch(name):
+            is_number = re.search(r"Int\d|Double|Float|Threads", kind)
+            found[name] = 1 - int(value) if kind == "Bool" else 1 if is_number else OTHER.get(name) or OTHER[kind]
+    return found
+
+
+@pytest.mark.parametrize("name", REWRITES)
+def test_no_setting_changes_what_becomes_of_stored_rows(db, name):
+    def left(settings):
+        for table in "tu":
+            db.query(f"DROP TABLE IF EXISTS {table}")
+        db.query(f"CREATE TABLE t {REWRITES[name][0]}")
+        for sql in REWRITES[name][1:]:
+            try:
+                db.query(sql.lstrip("!"), **(settings if sql[0] == "!" else {}))
+            except QueryError as error:
+                assert settings, sql
+                return f"{sql}: {error}"
+        read = "SELECT _partition_id, * FROM {} ORDER BY ALL SETTINGS asterisk_include_materialized_columns = 1"
+        return [db.query(read.format(table)) for table in db.query("SHOW TABLES").split()]
+
+    wanted, settings = left({}), other_values(db)
+    if left(settings) != wanted:
+        # As few as still make a difference.
+        for one in list(settings):
+            fewer = {own: value for own, value in settings.items() if own != one}
+            settings = fewer if left(fewer) != wanted else settings
+        assert left(settings) == wanted, settings

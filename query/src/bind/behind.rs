@@ -376,7 +376,8 @@ impl<'a> Binder<'a> {
                 // NULL became what the change said.
                 if let Some(text) = before.default.as_ref().filter(|_| own.ty.is_nullable() && !ty.is_nullable()) {
                     let plain = if let Type::LowCardinality(t) = &ty { (**t).clone() } else { ty.clone() };
-                    let default = cast(self.table_expression(table, &column.name, text, s)?, &plain, context)?;
+                    let default = self.as_of_table(|| self.table_expression(table, &column.name, text, s))?;
+                    let default = cast(default, &plain, context)?;
                     own = call_named("ifNull", vec![retyped(own, &Type::nullable(plain), context)?, default], context)?;
                 }
                 own = retyped(own, &ty, context)?;
@@ -408,7 +409,7 @@ impl<'a> Binder<'a> {
             let ty = self.env.context.stored_type(&c.ty);
             source.columns.push(SourceColumn { name: Arc::clone(&c.name), ty, target, asterisk: false });
         }
-        let bound = self.table_expression(table, column, text, s);
+        let bound = self.as_of_table(|| self.table_expression(table, column, text, s));
         if let Some(source) = s.sources.get_mut(table) {
             source.columns.truncate(own);
         }

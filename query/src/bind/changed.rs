@@ -352,7 +352,7 @@ impl Binder<'_> {
         let mut scope = Scope::new(Rc::default());
         scope.sources.push(Source::new(None, None, columns));
         let parsed = crate::sql::rewrite::expanded(text)?;
-        self.expr(&parsed, &mut scope)
+        self.as_of_table(|| self.expr(&parsed, &mut scope))
     }
 }
 

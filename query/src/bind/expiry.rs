@@ -80,7 +80,8 @@ impl Binder<'_> {
         s: &mut Scope<'q>,
     ) -> Result<Option<Expr>> {
         let Some(ttl) = &column.ttl else { return Ok(None) };
-        self.table_expression(table, &column.name, &has_passed(self.env, schema, &expression_of(ttl)?), s).map(Some)
+        let passed = has_passed(self.env, schema, &expression_of(ttl)?);
+        self.as_of_table(|| self.table_expression(table, &column.name, &passed, s)).map(Some)
     }
 
     /// A column's value, and its default from the time on that its TTL tells.

@@ -68,6 +68,9 @@ const OF_FUNCTIONS: &[(&[&str], &[&str])] = &[
     (&["visibleWidth"], &["function_visible_width_behavior"]),
 ];
 
+/// Those that `toString` of a Bool looks at.
+const OF_BOOLS: &[&str] = &["bool_false_representation", "bool_true_representation"];
+
 /// The settings `offset` and `limit` of a query.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Cut {
@@ -117,6 +120,20 @@ impl Binder<'_> {
         Rc::clone(&self.settings.borrow())
     }
 
+    /// Binds what stored rows get by their table's definition, which no query's settings change. Those by which all calls of the
+    /// statement are evaluated have to stay.
+    pub(super) fn as_of_table<T>(&self, bind: impl FnOnce() -> T) -> T {
+        let of_calls = |name: &str| {
+            let of_function = OF_FUNCTIONS.iter().any(|(_, names)| names.contains(&name));
+            of_function || WHOLE_STATEMENT.contains(&name) || OF_BOOLS.contains(&name)
+        };
+        let inside = Rc::new(self.settings().as_of_server(of_calls));
+        let outside = self.settings.replace(inside);
+        let bound = bind();
+        self.settings.replace(outside);
+        bound
+    }
+
     /// Whether a setting that does nothing but allow something is off. It must be so for the statement too: the SETTINGS of a
     /// stored view alone stop no insert.
     pub(super) fn forbids(&self, setting: &str) -> bool {
@@ -139,7 +156,7 @@ impl Binder<'_> {
     /// Refuses a function in a query that has other settings for it than the statement, by which all calls are evaluated.
     pub(super) fn has_settings_of(&self, function: &str, args: &[Expr]) -> Result<()> {
         if function == "toString" && args.first().is_some_and(|e| *e.ty.base() == Type::Bool) {
-            return self.as_of_statement(&self.settings(), &["bool_false_representation", "bool_true_representation"]);
+            return self.as_of_statement(&self.settings(), OF_BOOLS);
         }
         let own = OF_FUNCTIONS.iter().find(|(starts, _)| starts.iter().any(|start| function.starts_with(start)));
         own.map_or(Ok(()), |(_, names)| self.as_of_statement(&self.settings(), names))

@@ -220,5 +220,5 @@ pub(super) fn clone_rows(env: &Arc<QueryEnv>, table: &TableSchema, other: &ast::
     }
     let made = find_table(env, Some(&*table.database), &table.name)?;
     let all = ast::AlterCommand::AttachPartition { partition: ast::Partition::All, from: Some(other.clone()) };
-    super::partition::command(&env.without_limits(), &made, &all)
+    super::partition::command(env, &made, &all)
 }

@@ -118,7 +118,7 @@ pub fn statement(env: &Arc<QueryEnv>, kind: &StatementKind, readonly: impl Fn(&s
         }
         StatementKind::Optimize(o) => {
             readonly("OPTIMIZE query")?;
-            on_cluster(env, &o.on_cluster, optimize::optimize(&env.without_limits(), o)?)
+            on_cluster(env, &o.on_cluster, optimize::optimize(env, o)?)
         }
         StatementKind::Describe(d) => show::describe(env, d),
         StatementKind::Show(s) => show::show(env, s),

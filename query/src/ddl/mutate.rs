@@ -384,6 +384,7 @@ fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, col
 
 /// Gives columns their defaults in all rows of a partition.
 fn clear(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, ids: &[ColumnId]) -> Result<()> {
+    let env = &Arc::new(env.as_of_server()?);
     let all = expression_of("1")?;
     rewrite(env, table, meant, |b, now| {
         let ids = ids.iter().map(|id| successor(table, now, *id)).collect::<Result<Vec<_>>>()?;

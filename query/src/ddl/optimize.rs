@@ -58,6 +58,10 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
         return Err(Error::new(Code::SupportIsDisabled, "Experimental merges with CLEANUP are not allowed"));
     }
     let partition = meant(env, &own, &o.partition)?;
+    // What merges make of rows does not depend on who asks for them.
+    let (statement, mut server) = (env, env.as_of_server()?);
+    server.parameters.clone_from(&statement.parameters);
+    let env = &Arc::new(server);
     let by = o.deduplicate.then_some(o.deduplicate_by.as_slice());
     let deduplicates = same_by(env, &own, by)?.is_some();
     if !o.dry_run.is_empty() {
@@ -86,7 +90,7 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
     if o.is_final && !env.shared.proposer.are_stopped(own.id, Merges::OfTtl) {
         expire(env, &own, &partition, &own.earlier_ttls)?;
     }
-    done(env, &own, &which, o.is_final)
+    done(statement, &own, &which, o.is_final)
 }
 
 /// Folds all rows that the table has by now. `cleanup`: those that are marked as deleted go too.

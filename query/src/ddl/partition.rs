@@ -358,6 +358,7 @@ fn copy(
     let which = which(env, from, partition)?;
     let named = Some(partition.clone()).filter(|p| *p != ast::Partition::All);
     let (source, target) = (meant(env, from, &named)?, meant(env, into, &named)?);
+    let env = &Arc::new(env.as_of_server()?);
     for _ in 0..ATTEMPTS {
         let _settled = settled(env, from, into)?;
         env.renew();

@@ -11,8 +11,14 @@ pub struct Settings {
     changed: BTreeMap<String, String>,
 }
 
-/// Limits of what a query reads and keeps. Beyond one it fails, or goes on with a part of its rows.
-const LIMITS: [&str; 14] = [
+/// Limits of what a query reads and keeps, and of how it finds that. Beyond one it fails, or goes on with a part of its rows.
+const LIMITS: [&str; 21] = [
+    "additional_table_filters",
+    "force_data_skipping_indices",
+    "force_index_by_date",
+    "force_optimize_projection",
+    "force_optimize_projection_name",
+    "force_primary_key",
     "max_bytes_in_distinct",
     "max_bytes_in_join",
     "max_bytes_in_set",
@@ -27,7 +33,12 @@ const LIMITS: [&str; 14] = [
     "max_rows_to_read",
     "max_rows_to_read_leaf",
     "max_rows_to_sort",
+    "timeout_overflow_mode",
 ];
+
+/// How much of the machine a query may take. What it computes does not depend on them.
+const MEANS: [&str; 4] =
+    ["max_block_size", "max_expanded_ast_elements", "max_temporary_data_on_disk_size_for_query", "max_threads"];
 
 pub(super) fn pairs_of(name: &str, text: &str) -> Result<Vec<(Value, Value)>> {
     if text.is_empty() || text == "{}" {
@@ -86,6 +97,16 @@ impl Settings {
             left.changed.retain(|name, _| !is_limit(name));
             left
         })
+    }
+    /// For what must come out the same whoever asks: only the means, what is allowed, the user's own settings, which nothing but
+    /// `getSetting` reads, and those that are `kept`.
+    pub(crate) fn as_of_server(&self, kept: impl Fn(&str) -> bool) -> Settings {
+        let stays = |name: &str, value: &str| {
+            let allows = name.starts_with("allow_") && value != "0";
+            allows || MEANS.contains(&name) || crate::settings::is_own(name) || kept(name)
+        };
+        let left = self.changed.iter().filter(|(name, value)| stays(name, value));
+        Settings { changed: left.map(|(name, value)| (name.clone(), value.clone())).collect() }
     }
     fn keep_prohibited(&self, name: &str, value: &str) -> Result<()> {
         if name == "allow_ddl" && value != "0" && self.get(name) == Some("0") {

@@ -103,9 +103,11 @@ impl QueryEnv {
     pub fn of_view(&self, rows: TableRows) -> QueryEnv {
         QueryEnv { inserted: Some(rows), ..self.beside() }
     }
-    /// The same surroundings without what the session has set of functions, for what must be the same whoever asks.
+    /// The same surroundings without what the session has set, for what must be the same whoever asks: all that stored rows get by
+    /// their table's definition.
     pub fn as_of_server(&self) -> Result<QueryEnv> {
-        Ok(QueryEnv { context: self.context.as_of_server()?, ..self.beside() })
+        let settings = self.settings.as_of_server(|_| false);
+        Ok(QueryEnv { settings, context: self.context.as_of_server()?, ..self.beside() })
     }
     /// The same without any of the session's settings, but with these: for what is kept and given to others. What it reads is not
     /// counted for this query, whose limits it would use up.
@@ -138,7 +140,7 @@ impl QueryEnv {
     pub fn in_database(&self, database: &Arc<str>) -> QueryEnv {
         QueryEnv { database: Arc::clone(database), ..self.again() }
     }
-    /// The same query for what ClickHouse does by merges, mutations and links to parts, which no limit of rows or bytes holds back.
+    /// The same query for what ClickHouse does by mutations, which no limit and no filter holds back.
     /// Rows that take the place of others must be all: an overflow mode would lose the rest.
     pub fn without_limits(self: &Arc<Self>) -> Arc<QueryEnv> {
         match self.settings.without_limits() {

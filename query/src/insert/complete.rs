@@ -52,12 +52,27 @@ fn default_of(
     text: &str,
     columns: &[(String, Type)],
 ) -> Result<Expr> {
-    let bound = match column.hidden {
-        // Keys stay as earlier builds computed them, which knew no aliases here.
-        true => compiled(binder, &format!("column {}", column.name), text, columns)?,
-        false => binder.standalone(&expanded(text)?, columns)?,
+    cast(binder.standalone(&expanded(text)?, columns)?, &column.ty, &env.context)
+}
+
+/// The same of a key, whoever inserts. `session`: for a table that was made under a setting without which the key has no meaning, or
+/// another type.
+fn key_of(
+    server: &Arc<QueryEnv>,
+    session: &Binder<'_>,
+    column: &ColumnDef,
+    text: &str,
+    columns: &[(String, Type)],
+) -> Result<Expr> {
+    // Keys stay as earlier builds computed them, which knew no aliases here.
+    let bind = |binder: &Binder<'_>| compiled(binder, &format!("column {}", column.name), text, columns);
+    let fits = |e: &Expr| e.ty.in_session_zone() == column.ty.in_session_zone();
+    let bound = match bind(&Binder::of_defaults(server)) {
+        Ok(bound) if fits(&bound) => bound,
+        Ok(bound) => bind(session).ok().filter(fits).unwrap_or(bound),
+        Err(_) => bind(session)?,
     };
-    cast(bound, &column.ty, &env.context)
+    cast(bound, &column.ty, &server.context)
 }
 
 /// Columns that are there, by position; what is missing is read by nobody.
@@ -115,6 +130,7 @@ impl Completer {
         let columns: Vec<(String, Type)> =
             schema.columns.iter().map(|c| (name(c), env.context.stored_type(&c.ty))).collect();
         let binder = Binder::of_defaults(env);
+        let server = Arc::new(env.as_of_server()?);
         let mut expressions = Vec::with_capacity(columns.len());
         for c in &schema.columns {
             let wanted = c.hidden
@@ -123,7 +139,10 @@ impl Completer {
                 expressions.push(None);
                 continue;
             };
-            expressions.push(Some(default_of(env, &binder, c, text, &columns)?));
+            expressions.push(Some(match c.hidden {
+                true => key_of(&server, &binder, c, text, &columns)?,
+                false => default_of(env, &binder, c, text, &columns)?,
+            }));
         }
         let mut constraints = Vec::new();
         for c in schema.constraints.iter().filter(|c| !c.assume) {
@@ -158,7 +177,7 @@ impl Completer {
             null_as_default: env.settings.bool_or("input_format_null_as_default", true)?,
             of_query: false,
             by_table: None,
-            keys: env.context.as_of_server()?,
+            keys: server.context.clone(),
         })
     }
 

@@ -75,7 +75,7 @@ pub(super) fn fold(
     columns: Columns,
     rows: usize,
 ) -> Result<(Columns, usize)> {
-    let env = &env.without_limits();
+    let env = &Arc::new(env.as_of_server()?);
     let (ids, arrays): (Vec<ColumnId>, Vec<ArrayRef>) = columns.into_iter().unzip();
     let bound = with_binder(env, |b| b.merged(schema, &ids, arrays, rows))?;
     let header = bound.columns.clone();
