@@ -444,6 +444,7 @@ pub fn engine_with(
         parts: Arc::default(),
         dictionaries: Arc::default(),
         turns: Arc::default(),
+        of_all: None,
         system,
         log: Arc::new(NoSystem),
         spill,

@@ -68,6 +68,7 @@ fn parts_of(db: &Db) -> (Engine, Arc<Session>) {
         parts: Arc::default(),
         dictionaries: Arc::default(),
         turns: Arc::default(),
+        of_all: None,
         processes: Arc::clone(&s.processes),
         system: Arc::clone(&s.system),
         log: Arc::clone(&s.log),

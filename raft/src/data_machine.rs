@@ -142,6 +142,10 @@ pub(crate) trait Store: Schemas + Send + Sync {
     /// Whether parts could still be dropped on a disk without a free byte, were these definitions registered.
     fn reserve_holds(&self, tables: &[Arc<TableSchema>]) -> bool;
     fn column_sizes(&self, tenant: TenantId, table: TableId) -> Vec<ColumnSize>;
+    /// Those who have rows of a table, some more than once.
+    fn tenants(&self, _table: TableId) -> Vec<TenantId> {
+        Vec::new()
+    }
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)>;
     fn totals_of_all(&self, table: TableId) -> Option<(u64, u64)>;
     fn figures(&self) -> StoreFigures;

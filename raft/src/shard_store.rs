@@ -245,6 +245,10 @@ impl Store for ShardStore {
         self.shard.column_sizes(tenant, table)
     }
 
+    fn tenants(&self, table: TableId) -> Vec<TenantId> {
+        self.shard.tenants(table)
+    }
+
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)> {
         self.shard.totals(tenant, table)
     }

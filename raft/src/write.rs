@@ -276,6 +276,10 @@ impl SnapshotSource for Ports {
         with_rows.next().is_none().then_some(first)
     }
 
+    fn tenants(&self, table: TableId) -> std::collections::BTreeSet<TenantId> {
+        self.engine.data.iter().filter_map(|g| g.data.as_ref()).flat_map(|d| d.store.tenants(table)).collect()
+    }
+
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)> {
         let (mut rows, mut bytes) = (0, 0);
         for group in &self.engine.data {

@@ -177,6 +177,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         parts: Arc::default(),
         dictionaries: Arc::default(),
         turns: Arc::default(),
+        of_all: None,
         processes: Arc::clone(&processes),
         system,
         log: Arc::clone(&log) as Arc<_>,

@@ -298,6 +298,65 @@ def test_the_operator_s_drops_count_the_rows_of_all(node):
     assert [ask(node, user, "SELECT count() FROM otel_logs") for user in ("ann", "bob")] == ["0\n", "20\n"]
 
 
+def test_the_operator_s_alter_holds_for_the_rows_of_all(node):
+    users = ("default", "ann", "bob")
+    def alter(commands):
+        ask(node, "default", f"ALTER TABLE otel_logs {commands}")
+    def of_each(what):
+        (answer,) = {ask(node, user, f"SELECT {what} FROM otel_logs ORDER BY Body") for user in users}
+        return answer.split()
+    alter("ADD COLUMN n UInt8, ADD COLUMN m UInt8 MATERIALIZED n + 1")
+    for user in users:
+        ask(node, user, "INSERT INTO otel_logs (Timestamp, Body, n) SELECT now() - 60, arrayJoin(['a', 'b', 'c', 'd']), 5")
+    alter("MODIFY COLUMN m UInt8 MATERIALIZED n + 2")
+    alter("MATERIALIZE COLUMN m")
+    assert of_each("m") == ["7"] * 4
+    # That is row by row, since another column is made of it.
+    alter("CLEAR COLUMN n")
+    assert of_each("n") == ["0"] * 4
+    alter("MODIFY TTL toDateTime(Timestamp) + 1 WHERE Body = 'a'")
+    assert of_each("Body") == ["b", "c", "d"]
+    for user in users:
+        ask(node, user, "INSERT INTO otel_logs (Timestamp, Body) VALUES (now() - 60, 'a')")
+    # A tenant's own statement is of its own rows.
+    ask(node, "ann", "ALTER TABLE otel_logs MATERIALIZE TTL")
+    assert [ask(node, user, "SELECT count() FROM otel_logs") for user in users] == ["4\n", "3\n", "4\n"]
+    ask(node, "default", "OPTIMIZE TABLE otel_logs FINAL")
+    assert of_each("Body") == ["b", "c", "d"]
+    alter("DELETE WHERE Body = 'd'")
+    assert [ask(node, user, "SELECT count() FROM otel_logs") for user in users] == ["2\n", "3\n", "3\n"]
+    # Under another name the table has their rows still.
+    ask(node, "default", "RENAME TABLE otel_logs TO old")
+    ask(node, "default", "ALTER TABLE old MODIFY TTL toDateTime(Timestamp) + 1 WHERE Body != 'b'")
+    ask(node, "default", "RENAME TABLE old TO otel_logs")
+    assert of_each("Body") == ["b"]
+
+
+def test_the_operator_s_alter_breaks_nothing_of_others(node):
+    def refused(commands):
+        error = refusal(node, "default", f"ALTER TABLE otel_logs {commands}")
+        return error.code, clean(error.body, "default")
+    ask(node, "default", "ALTER TABLE otel_logs ADD COLUMN n UInt8, ADD COLUMN s String")
+    # Bob has no rows yet.
+    ask(node, "bob", "CREATE MATERIALIZED VIEW sums ENGINE = MergeTree ORDER BY x AS SELECT n + 1 AS x, 'bobsecret' AS y FROM otel_logs")
+    for commands in ("DROP COLUMN n", "RENAME COLUMN n TO k", "MODIFY COLUMN n String"):
+        code, text = refused(commands)
+        assert code == 524 and "tenant 8" in text and "default.sums" in text, commands
+    ask(node, "default", "ALTER TABLE otel_logs MODIFY COLUMN n UInt16")
+    ask(node, "ann", "INSERT INTO otel_logs (Timestamp, s) VALUES (now(), 'annsecret')")
+    code, text = refused("MODIFY COLUMN s UInt8")
+    assert code == 6 and "tenant 7" in text
+    ask(node, "default", "CREATE TABLE words (k String, v String) ENGINE = MergeTree ORDER BY k")
+    ask(node, "default", "CREATE DICTIONARY d (k String, v String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 'words')) LAYOUT(COMPLEX_KEY_HASHED()) LIFETIME(0)")
+    for commands in ("ADD COLUMN v String DEFAULT dictGet('d', 'v', Body)", "ADD CONSTRAINT c CHECK NOT dictHas('d', Body)"):
+        assert refused(commands)[0] == 524, commands
+    assert refused("ADD COLUMN z UInt8, MODIFY ORDER BY (toStartOfFiveMinutes(Timestamp), ServiceName, Timestamp, z)")[0] == 48
+    assert [send_log(node, user, "same", "same", time.time_ns()) for user in ("ann", "bob")] == [200, 200]
+    assert ask(node, "bob", "SELECT x FROM sums") == "1\n"
+    ask(node, "bob", "DROP VIEW sums")
+    ask(node, "default", "ALTER TABLE otel_logs DROP COLUMN n")
+
+
 def test_readonly_stops_nothing_of_others(own, tmp_path):
     config = tmp_path / "server.toml"
     config.write_text("".join(f'[[users]]\nname = "{name}"\npassword-sha256 = "{hashlib.sha256(USERS[name][0].encode()).hexdigest()}"\ntenant = 7\n'

@@ -12,6 +12,7 @@ use crate::value::Value;
 use arrow::array::ArrayRef;
 use async_trait::async_trait;
 use parking_lot::Mutex;
+use std::collections::BTreeSet;
 use std::pin::Pin;
 use std::sync::Arc;
 
@@ -406,6 +407,10 @@ pub trait SnapshotSource: Send + Sync {
     /// The data group that has all of a tenant's rows of a table; None where it has no rows, or several groups have some.
     fn only_group(&self, _tenant: TenantId, _table: TableId) -> Option<GroupId> {
         None
+    }
+    /// Those who have rows of a table, in parts that can be read or in memory.
+    fn tenants(&self, _table: TableId) -> BTreeSet<TenantId> {
+        BTreeSet::new()
     }
     /// Rows and bytes of a table (parts and memtables), for system.tables; None where tenants are mixed.
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)>;

@@ -11,11 +11,11 @@ use super::function::stored_key;
 use super::index::index;
 use super::table_settings::settings;
 use super::turns::{self, Subject};
-use super::{keys, mutate, partition, propose, ttl, view};
+use super::{keys, mutate, others, partition, propose, ttl, view};
 use crate::bind::table::find_table;
 use crate::engine::Mutation;
-use crate::engine::execute::{Outcome, readonly, with_binder};
-use crate::exec::{QueryEnv, TableRows};
+use crate::engine::execute::{Outcome, readonly};
+use crate::exec::QueryEnv;
 use crate::sql::ast::{self, AlterCommand, ColumnPosition};
 use crate::sql::display::{format_alter_command, format_expr};
 use crate::sql::expression_of;
@@ -23,7 +23,6 @@ use crate::sql::rewrite::{columns_read, is_within};
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
 use olly_types::{Class, Code, Error, Result};
-use std::rc::Rc;
 use std::sync::Arc;
 
 /// How often an ALTER begins anew where a statement of another kind or tenant was faster.
@@ -195,9 +194,10 @@ fn define(env: &Arc<QueryEnv>, database: Option<&str>, name: &str, commands: &[&
         let next = TableSchema { version: olly_types::SchemaVersion(table.version.0 + 1), ..next };
         for command in commands {
             if let AlterCommand::DropColumn { column, .. } = command {
-                unread_by_views(env, &table, &next, &column.value)?;
+                others::unread_by_views(env, &table, &next, &column.value)?;
             }
         }
+        others::go_on_writing(env, &table, &next)?;
         let changed = changed_columns(&table, &next);
         let following = super::replica::following(env, &table.table_ref(), &next);
         match propose(env, super::replica::together(following, CatalogCommand::AlterTable { table: Box::new(next) })) {
@@ -241,24 +241,6 @@ fn list_mutation(env: &QueryEnv, table: &TableSchema, commands: &[&AlterCommand]
         finished: None,
     };
     env.shared.mutations.begin(mutation).finish(now);
-}
-
-/// 524 for a column that a materialized view reads of the rows that are inserted.
-fn unread_by_views(env: &Arc<QueryEnv>, table: &TableSchema, next: &TableSchema, column: &str) -> Result<()> {
-    for v in env.shared.catalog.views_of(&table.database, &table.name) {
-        let query = crate::bind::view_query(v.view.as_ref().map_or("", |own| own.query.as_str()))?;
-        let rows = |schema: &TableSchema| {
-            let rows = TableRows { schema: Arc::new(schema.clone()), columns: Vec::new(), rows: 0 };
-            let env = Arc::new(env.of_view(rows));
-            with_binder(&env, |b| b.query(&query, &Rc::default()).map(|_| ()))
-        };
-        if rows(table).is_ok() && rows(next).is_err_and(|e| e.code == Code::UnknownIdentifier) {
-            let text =
-                format!("Trying to ALTER DROP column {column} which is referenced by materialized view ['{}']", v.name);
-            return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
-        }
-    }
-    Ok(())
 }
 
 /// The table as the commands, one after the other, make it.
@@ -543,6 +525,7 @@ fn with_settings(t: &mut TableSchema, change: impl FnOnce(&mut TableSchema)) -> 
 /// go on being sorted by what they were.
 fn order_by(env: &Arc<QueryEnv>, t: &mut TableSchema, expr: &ast::Expr, added: &[String]) -> Result<()> {
     refuse(!t.descending.is_empty(), "MODIFY ORDER BY of a sorting key that descends")?;
+    refuse(t.order_by_clause.is_empty(), "MODIFY ORDER BY of a table that the server has made")?;
     let texts = |e: &ast::Expr| keys::parts(e).into_iter().map(super::create::bare).collect::<Vec<String>>();
     if texts(expr) == texts(&stored_key(&t.order_by_clause)?) {
         return Ok(());

@@ -23,6 +23,7 @@ mod mixed;
 mod mutate;
 mod old_syntax;
 mod optimize;
+mod others;
 mod partition;
 mod projection;
 mod readers;

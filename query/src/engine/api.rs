@@ -430,6 +430,8 @@ pub struct Shared {
     pub parts: Arc<super::ShownParts>,
     pub dictionaries: Arc<super::dictionaries::Dictionaries>,
     pub turns: Arc<crate::ddl::Turns>,
+    /// In the operator's view alone: the same before any tenant's view, since its ALTER of a shared table concerns all.
+    pub of_all: Option<Arc<Shared>>,
     pub system: Arc<dyn SystemTables>,
     pub log: Arc<dyn QueryLog>,
     /// Folder for what sorts and aggregations spill.

@@ -40,10 +40,11 @@ impl TenantView {
     }
 
     /// The shared parts of an engine as this tenant's queries get them.
-    pub(super) fn of(tenant: TenantId, shared: &Shared) -> Shared {
+    pub(crate) fn of(tenant: TenantId, shared: &Arc<Shared>) -> Shared {
         let view = Arc::new(TenantView::new(tenant, Arc::clone(&shared.catalog), Arc::clone(&shared.proposer)));
         let (catalog, proposer) = (Arc::clone(&view) as Arc<dyn CatalogView>, view as Arc<dyn Proposer>);
-        Shared { catalog, proposer, turns: Arc::default(), ..shared.clone() }
+        let of_all = (tenant.0 == 0).then(|| Arc::clone(shared));
+        Shared { catalog, proposer, turns: Arc::default(), of_all, ..Shared::clone(shared) }
     }
 
     fn operator(&self) -> bool {
@@ -252,6 +253,15 @@ impl TenantView {
         }
         Ok(())
     }
+}
+
+/// The tenants but the operator whose materialized views follow a table, by the catalog of all.
+pub(crate) fn with_views(catalog: &dyn CatalogView, table: &TableSchema) -> Vec<TenantId> {
+    let tenant_of = |view: &Arc<TableSchema>| {
+        let (number, _) = view.database.strip_prefix(MARK)?.split_once(MARK)?;
+        number.parse().ok().map(TenantId)
+    };
+    catalog.views_of(&table.database, &table.name).iter().filter_map(tenant_of).collect()
 }
 
 /// Other tables that a table names.

@@ -7,7 +7,7 @@ use crate::sql::ast::SettingChange;
 use arrow::array::ArrayRef;
 use olly_types::budget::{Budget, Reservation};
 use olly_types::port::TableSnapshot;
-use olly_types::{ColumnId, Result, TableId, TableSchema};
+use olly_types::{ColumnId, Result, TableId, TableSchema, TenantId};
 use parking_lot::Mutex;
 use std::collections::HashMap;
 use std::sync::{Arc, OnceLock};
@@ -108,6 +108,13 @@ impl QueryEnv {
     pub fn as_of_server(&self) -> Result<QueryEnv> {
         let settings = self.settings.as_of_server(|_| false);
         Ok(QueryEnv { settings, context: self.context.as_of_server()?, ..self.beside() })
+    }
+    /// Surroundings in the name of another tenant, whose view `shared` is. They take this query's memory, and end with it.
+    pub(crate) fn of_tenant(&self, shared: Shared, tenant: TenantId) -> Result<Arc<QueryEnv>> {
+        let memory = Arc::clone(&self.memory);
+        let own = crate::engine::execute::server_env(&Arc::new(shared), tenant, Settings::default(), memory)?;
+        let context = EvalContext { cancel: self.cancel.clone(), ..own.context.clone() };
+        Ok(Arc::new(QueryEnv { context, cancel: self.cancel.clone(), ..own.beside() }))
     }
     /// The same without any of the session's settings, but with these: for what is kept and given to others. What it reads is not
     /// counted for this query, whose limits it would use up.

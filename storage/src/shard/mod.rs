@@ -296,6 +296,15 @@ impl Shard {
         Some(all.fold((0, 0), |(rows, bytes), (r, b)| (rows + r, bytes + b)))
     }
 
+    /// Those who have rows of a table: once for each part that can be read, and each batch in memory.
+    pub fn tenants(&self, table: TableId) -> Vec<TenantId> {
+        let inner = self.inner.lock();
+        let Some(t) = inner.tables.get(&table).filter(|t| t.dropped.is_none()) else { return Vec::new() };
+        let parts = t.parts.values().flat_map(|p| &p.reader.footer.tenants).map(|(tenant, _)| *tenant);
+        let memory = t.frozen.iter().flat_map(|f| &f.batches).chain(&t.active.batches);
+        parts.chain(memory.map(|b| b.tenant)).collect()
+    }
+
     /// What each column takes in the parts that are a tenant's alone, and in each batch that it has in memory.
     pub fn column_sizes(&self, tenant: TenantId, table: TableId) -> Vec<ColumnSize> {
         let inner = self.inner.lock();

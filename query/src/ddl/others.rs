@@ -1,0 +1,88 @@
+//! Those whom an ALTER concerns beside who says it: materialized views, and the other tenants of a table that OTLP fills or has filled.
+//!
+//! A scan has the rows of one tenant, and a name means what that tenant has made. So the operator's statement is asked, or carried out,
+//! once more in the name of each.
+//! Invariant: the operator is told a tenant's number, a view's name and an error's code; no value, and no text of theirs.
+
+use crate::engine::TenantView;
+use crate::engine::execute::with_binder;
+use crate::engine::tenant::with_views;
+use crate::exec::{QueryEnv, TableRows};
+use crate::insert::Completer;
+use olly_types::catalog::is_shared_table;
+use olly_types::schema::TableSchema;
+use olly_types::{Code, Error, Result, TenantId};
+use std::rc::Rc;
+use std::sync::Arc;
+
+/// Does what a table's definition means for its rows: for those of who asks, and for the operator then for those of each other tenant.
+pub(super) fn for_all_rows(
+    env: &Arc<QueryEnv>,
+    table: &TableSchema,
+    work: impl Fn(&Arc<QueryEnv>) -> Result<()>,
+) -> Result<()> {
+    work(env)?;
+    // A session's tables are in no database.
+    let Some(all) = env.shared.of_all.as_ref().filter(|_| !table.database.is_empty()) else { return Ok(()) };
+    let mut failed: Vec<(TenantId, Error)> = Vec::new();
+    for tenant in all.snapshots.tenants(table.id).into_iter().filter(|tenant| tenant.0 != 0) {
+        // The rows of one do not keep those of the next beyond their time.
+        if let Err(e) = work(&env.of_tenant(TenantView::of(tenant, all), tenant)?) {
+            env.cancel.check()?;
+            failed.push((tenant, e));
+        }
+    }
+    let Some((_, first)) = failed.first() else { return Ok(()) };
+    let tenants: Vec<String> = failed.iter().map(|(tenant, _)| tenant.to_string()).collect();
+    let message = format!("It fails for the rows of tenant {}, whose values are not shown", tenants.join(", "));
+    Err(Error { code: first.code, class: first.class, message })
+}
+
+/// Whether a materialized view's query has a meaning over inserted rows of such a table.
+fn binds(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<()> {
+    let query = crate::bind::view_query(view.view.as_ref().map_or("", |own| own.query.as_str()))?;
+    let mut env = env.of_view(TableRows { schema: Arc::new(table.clone()), columns: Vec::new(), rows: 0 });
+    env.change_settings(query.settings())?;
+    with_binder(&Arc::new(env), |b| b.query(&query, &Rc::default()).map(|_| ()))
+}
+
+/// 524 for a column that a materialized view reads of the rows that are inserted.
+pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableSchema, column: &str) -> Result<()> {
+    for v in env.shared.catalog.views_of(&table.database, &table.name) {
+        if binds(env, &v, table).is_ok() && binds(env, &v, next).is_err_and(|e| e.code == Code::UnknownIdentifier) {
+            let text =
+                format!("Trying to ALTER DROP column {column} which is referenced by materialized view ['{}']", v.name);
+            return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
+        }
+    }
+    Ok(())
+}
+
+/// 524 for a definition of a shared table under which the writes of another tenant would fail. Its own views the operator may break
+/// by RENAME and MODIFY, as in ClickHouse; those of others it neither sees nor can mend.
+pub(super) fn go_on_writing(env: &QueryEnv, table: &TableSchema, next: &TableSchema) -> Result<()> {
+    let Some(all) = &env.shared.of_all else { return Ok(()) };
+    let is_same = table.columns == next.columns && table.constraints == next.constraints;
+    if is_same || !is_shared_table(&table.database, &table.name) {
+        return Ok(());
+    }
+    let mut tenants = all.snapshots.tenants(table.id);
+    tenants.extend(with_views(&*all.catalog, table));
+    for tenant in tenants.into_iter().filter(|tenant| tenant.0 != 0) {
+        let own = env.of_tenant(TenantView::of(tenant, all), tenant)?;
+        let forbidden = |why: &str| -> Result<()> {
+            env.cancel.check()?;
+            let text = format!("Cannot apply ALTER because it breaks the writes of tenant {tenant}: {why}");
+            Err(Error::new(Code::AlterOfColumnIsForbidden, text))
+        };
+        let is_complete = |t: &TableSchema| Completer::new(&own, Arc::new(t.clone())).is_ok();
+        if table.view.is_none() && is_complete(table) && !is_complete(next) {
+            return forbidden("a default or a constraint looks into a dictionary or a table that it has not");
+        }
+        let views = own.shared.catalog.views_of(&table.database, &table.name);
+        if let Some(v) = views.iter().find(|v| binds(&own, v, table).is_ok() && binds(&own, v, next).is_err()) {
+            return forbidden(&format!("its materialized view {} needs the columns as they are", v.table_ref()));
+        }
+    }
+    Ok(())
+}
