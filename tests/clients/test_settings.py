@@ -218,3 +218,13 @@ def test_no_setting_changes_what_becomes_of_stored_rows(db, name):
             fewer = {own: value for own, value in settings.items() if own != one}
             settings = fewer if left(fewer) != wanted else settings
         assert left(settings) == wanted, settings
+
+
+def test_a_default_that_needs_a_setting_is_read_under_it(db):
+    named = {"enable_named_columns_in_function_tuple": 1}
+    db.query("CREATE TABLE needy (a UInt8, b UInt8) ORDER BY a")
+    db.query("INSERT INTO needy VALUES (1, 2)")
+    db.query("ALTER TABLE needy ADD COLUMN x UInt8 MATERIALIZED tupleElement(tuple(a, b), 'b')", **named)
+    assert db.query("SELECT x FROM needy", **named) == "2\n"
+    db.query("ALTER TABLE needy UPDATE b = 3 WHERE 1", **named)
+    assert db.query("SELECT x FROM needy", **named) == "3\n"

@@ -309,7 +309,9 @@ fn is_carried_otherwise(from: &Type, to: &Type) -> bool {
     match (from, to) {
         // ClickHouse takes days for seconds there, and no float.
         (Type::Date | Type::Date32 | Type::Float32 | Type::Float64, Type::DateTime64(..)) => false,
-        (_, Type::String | Type::FixedString(_)) => false,
+        (_, Type::String | Type::FixedString(_) | Type::Nothing) => false,
+        // CAST would cut what does not fit.
+        _ if to.is_integer() => false,
         _ => *from == Type::String || to.is_enum() || has_ticks(from) || has_ticks(to),
     }
 }

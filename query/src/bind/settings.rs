@@ -121,8 +121,8 @@ impl Binder<'_> {
     }
 
     /// Binds what stored rows get by their table's definition, which no query's settings change. Those by which all calls of the
-    /// statement are evaluated have to stay.
-    pub(super) fn as_of_table<T>(&self, bind: impl FnOnce() -> T) -> T {
+    /// statement are evaluated have to stay. What has a meaning only under a setting is bound by the query's, or nobody could read it.
+    pub(super) fn as_of_table<T>(&self, mut bind: impl FnMut() -> Result<T>) -> Result<T> {
         let of_calls = |name: &str| {
             let of_function = OF_FUNCTIONS.iter().any(|(_, names)| names.contains(&name));
             of_function || WHOLE_STATEMENT.contains(&name) || OF_BOOLS.contains(&name)
@@ -130,8 +130,8 @@ impl Binder<'_> {
         let inside = Rc::new(self.settings().as_of_server(of_calls));
         let outside = self.settings.replace(inside);
         let bound = bind();
-        self.settings.replace(outside);
-        bound
+        let inside = self.settings.replace(outside);
+        if bound.is_err() && inside != self.settings() { bind() } else { bound }
     }
 
     /// Whether a setting that does nothing but allow something is off. It must be so for the statement too: the SETTINGS of a

@@ -132,7 +132,19 @@ pub(super) fn is_same_key(a: &str, b: &str) -> bool {
 
 pub(super) fn inline<'e>(env: &QueryEnv, all: impl IntoIterator<Item = &'e mut ast::Expr>) -> Result<()> {
     let mut inliner = Inliner { env, failed: Ok(()) };
-    all.into_iter().for_each(|e| each_part(e, &mut |part| inliner.call(part, 0)));
+    let is_legacy = env.settings.bool_or("use_legacy_to_time", false)?;
+    for e in all {
+        each_part(e, &mut |part| inliner.call(part, 0));
+        // Keys, TTLs and the defaults of stored rows are computed without the setting.
+        each_part(e, &mut |part| {
+            if let ast::ExprKind::Function(f) = &mut part.kind
+                && is_legacy
+                && f.name == "toTime"
+            {
+                f.name = "toTimeWithFixedDate".to_string();
+            }
+        });
+    }
     inliner.failed
 }
 

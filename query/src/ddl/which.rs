@@ -44,7 +44,9 @@ fn by_id(env: &QueryEnv, table: &TableSchema, id: &str) -> Result<Partitions> {
     }
     let shown = env.shown_parts(table.id);
     let rows = shown.as_ref().map(|parts| parts.iter().map(|p| p.rows.rows).sum::<u64>());
-    if rows.is_none() || rows != super::at_stake(env, table.id).map(|(all, _)| all) {
+    // The store knows nothing of a session's tables.
+    let is_stored = !table.database.is_empty();
+    if is_stored && (rows.is_none() || rows != super::at_stake(env, table.id).map(|(all, _)| all)) {
         // Rows in memory have no partition yet, and those of other tenants are in no part that is shown.
         wait(env, env.shared.proposer.settle(table.id, Settle::AllRows))?;
     }

@@ -22,7 +22,13 @@ enum Work {
 impl Work {
     fn of(kind: &StatementKind) -> Work {
         match kind {
-            StatementKind::Query(_) | StatementKind::Explain(_) | StatementKind::Describe(_) => Work::Reads,
+            StatementKind::Query(_)
+            | StatementKind::Explain(_)
+            | StatementKind::Describe(_)
+            | StatementKind::Show(_)
+            | StatementKind::Exists { .. }
+            | StatementKind::Check { .. }
+            | StatementKind::CheckDatabase { .. } => Work::Reads,
             StatementKind::Insert(_) => Work::Inserts,
             _ => Work::Changes,
         }
@@ -104,7 +110,11 @@ pub(super) async fn answer_of<T: Send + 'static>(
             if *does != Work::Reads {
                 why.message.push_str(". The statement has not ended yet, and may still take effect");
             }
-            break tokio::time::timeout(does.grace(), &mut work).await.ok().and_then(|done| done.ok()).unwrap_or(Err(why));
+            break tokio::time::timeout(does.grace(), &mut work)
+                .await
+                .ok()
+                .and_then(|done| done.ok())
+                .unwrap_or(Err(why));
         }
     };
     caller.answered = true;

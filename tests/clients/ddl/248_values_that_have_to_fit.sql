@@ -7,6 +7,8 @@ SELECT groupArrayInsertAt(2)(t, a) AS x, groupArrayInsertAt('2020-01-01 00:00:00
 SELECT groupArrayInsertAt([2])([d], a) AS x, groupArrayInsertAt((2, 3))((d, a), a) AS y, groupArrayInsertAtIf(2, 4)(toNullable(d), a, a > 1) AS z FROM u;
 SELECT groupArrayInsertAt('c')(e, a) AS x, groupArrayInsertAt('5')(toInt128(a), a) AS y, groupArrayInsertAt('2020-01-01')(toDate(t), a) AS z FROM u;
 SELECT groupArrayInsertAt(7)(d, a) OVER (ORDER BY a) AS x FROM u ORDER BY a;
+SELECT groupArrayInsertAt('x')(NULL, a) AS x FROM u;
+SELECT groupArrayInsertAt(toDecimal32(1.5, 1))(a, a) FROM u;
 SELECT groupArrayInsertAt(5)(e, a) FROM u;
 SELECT groupArrayInsertAt('z')(e, a) FROM u;
 
