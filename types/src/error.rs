@@ -323,6 +323,34 @@ impl Error {
     pub fn after(self, done: &str) -> Self {
         Error { message: format!("{done}. {}", self.message), ..self }
     }
+    /// Whether it tells of limits, the query's end or the disk, and nothing of what a name means or a value is.
+    pub fn is_of_circumstances(&self) -> bool {
+        self.class != Class::Reject
+            || matches!(
+                self.code,
+                Code::MemoryLimitExceeded
+                    | Code::TimeoutExceeded
+                    | Code::TooSlow
+                    | Code::QueryWasCancelled
+                    | Code::TooManyRows
+                    | Code::TooManyBytes
+                    | Code::TooManyRowsOrBytes
+                    | Code::SetSizeLimitExceeded
+                    | Code::NotEnoughSpace
+                    | Code::CorruptedData
+            )
+    }
+}
+
+/// `ok()` for who goes on in another way where the first one fails: the answer must not depend on circumstances.
+///
+/// # Errors
+/// Those of [`Error::is_of_circumstances`].
+pub fn tried<T>(outcome: Result<T>) -> Result<Option<T>> {
+    match outcome {
+        Err(e) if e.is_of_circumstances() => Err(e),
+        other => Ok(other.ok()),
+    }
 }
 
 impl fmt::Display for Error {

@@ -3,8 +3,10 @@
 
 use super::Scope;
 use crate::expr::{Expr, ExprKind, eval};
-use crate::func::{Column, EvalContext};
+use crate::func::EvalContext;
 use crate::plan::{ColId, Plan};
+use olly_types::Result;
+use olly_types::error::tried;
 use std::collections::HashMap;
 
 /// The columns of a plan that have one literal in all rows.
@@ -36,10 +38,10 @@ impl Scope<'_> {
     }
 
     /// Arguments with literals for those that read such columns alone; None where there are none.
-    pub(super) fn as_constants(&self, args: &[Expr], context: &EvalContext) -> Option<Vec<Expr>> {
+    pub(super) fn as_constants(&self, args: &[Expr], context: &EvalContext) -> Result<Option<Vec<Expr>>> {
         // In the rows of ROLLUP a key may have its default.
         if self.grouped.as_ref().is_some_and(|g| g.sets.is_some()) {
-            return None;
+            return Ok(None);
         }
         let is_constant = |e: &Expr| {
             let read = e.columns();
@@ -48,16 +50,17 @@ impl Scope<'_> {
                 && e.deterministic()
                 && !e.reads_parameters(0)
         };
-        let literal = |e: &Expr| {
+        let literal = |e: &Expr| -> Result<Expr> {
             let whole = e.rewrite(&mut |x| match x.kind {
                 ExprKind::Column(id) => self.constants.get(&id).cloned(),
                 _ => None,
             });
-            let (Column::Array(one) | Column::Const(one)) = eval(&whole, &[], 1, context).ok()? else { return None };
-            Some(Expr::literal(olly_types::value::value_at(&one, 0, &e.ty).ok()?, e.ty.clone()))
+            let one = eval(&whole, &[], 1, context)?.into_array(1)?;
+            Ok(Expr::literal(olly_types::value::value_at(&one, 0, &e.ty)?, e.ty.clone()))
         };
-        args.iter()
-            .any(is_constant)
-            .then(|| args.iter().map(|e| if is_constant(e) { literal(e) } else { Some(e.clone()) }).collect())?
+        if !args.iter().any(is_constant) {
+            return Ok(None);
+        }
+        tried(args.iter().map(|e| if is_constant(e) { literal(e) } else { Ok(e.clone()) }).collect())
     }
 }

@@ -12,6 +12,7 @@ use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Bound, Col, ColId, Nulls, Plan};
 use crate::sql::ast;
+use olly_types::error::tried;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -65,18 +66,20 @@ impl Binder<'_> {
             };
             let names = self.unknown.take();
             let parts: Vec<&str> = names.iter().map(String::as_str).collect();
-            let mut found = None;
+            let mut found = Ok(None);
             let resolving = s.resolving.len();
             s.resolving.append(&mut self.masked.borrow_mut());
             for prefix in (1..=parts.len()).rev().filter_map(|n| parts.get(..n)) {
-                if let Ok(Some(e)) = self.try_identifier(prefix, s) {
-                    found = Some((prefix.iter().map(|p| p.to_string()).collect::<Vec<_>>(), e));
+                let named = |e: Expr| (prefix.iter().map(|p| p.to_string()).collect::<Vec<_>>(), e);
+                found = tried(self.try_identifier(prefix, s)).map(|e| e.flatten().map(named));
+                if !matches!(found, Ok(None)) {
                     break;
                 }
             }
             s.resolving.truncate(resolving);
             match found {
-                Some(found) if !self.around.borrow().iter().any(|(n, _)| *n == found.0) => {
+                Err(e) => break Err(e),
+                Ok(Some(found)) if !self.around.borrow().iter().any(|(n, _)| *n == found.0) => {
                     self.around.borrow_mut().push(found);
                     self.scans.borrow_mut().truncate(read);
                 }

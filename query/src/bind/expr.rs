@@ -10,6 +10,7 @@ use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::ColId;
 use crate::sql::ast;
+use olly_types::error::tried;
 use olly_types::port::Access;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -28,7 +29,7 @@ impl<'a> Binder<'a> {
 
     /// The expression as the clauses behind GROUP BY see it.
     fn grouped<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>) -> Result<Expr> {
-        if let Some(key) = self.whole_key(e, s) {
+        if let Some(key) = self.whole_key(e, s)? {
             return Ok(key);
         }
         let bound = self.unnamed(e, s)?;
@@ -220,7 +221,7 @@ impl<'a> Binder<'a> {
                 if matches!(e.code, Code::NotImplemented | Code::NoCommonType | Code::IllegalColumn) {
                     return Err(e);
                 }
-                if let Some(decided) = self.decided_without(f, i, &e, s) {
+                if let Some(decided) = self.decided_without(f, i, &e, s)? {
                     return Ok(decided);
                 }
                 return self.taken_branch(f, i, &args, s)?.ok_or(e);
@@ -265,11 +266,13 @@ impl<'a> Binder<'a> {
         // A text is read in a zone only where that is a constant.
         let reads_text = matches!(args.as_slice(), [text, _, _] if *text.ty.base() == Type::String);
         if function.sees_constants || reads_text && function.name == "toDayOfWeek" {
-            args = s.as_constants(&args, context).unwrap_or(args);
+            args = s.as_constants(&args, context)?.unwrap_or(args);
         }
         let again = if s.constants.is_empty() { Vec::new() } else { args.clone() };
-        or_signed(self, f, args, s, call)
-            .or_else(|e| s.as_constants(&again, context).and_then(|args| call(args).ok()).ok_or(e))
+        or_signed(self, f, args, s, call).or_else(|e| match s.as_constants(&again, context)? {
+            Some(args) => tried(call(args))?.ok_or(e),
+            None => Err(e),
+        })
     }
 
     /// By the setting `cast_keep_nullable` the result of a CAST may be NULL where its argument may. The call, where it becomes
@@ -333,18 +336,29 @@ impl<'a> Binder<'a> {
 
     /// The value of AND or OR in a filter, where a constant decides it and argument `failed` compares with a text that is no value
     /// of its type. Dashboards write so what may be left out: `'all' = 'all' OR id = 'all'`.
-    fn decided_without(&self, f: &ast::FunctionCall, failed: usize, e: &Error, s: &mut Scope<'_>) -> Option<Expr> {
-        let decides = ["and", "or"].iter().position(|name| f.name.eq_ignore_ascii_case(name))? == 1;
+    fn decided_without(
+        &self,
+        f: &ast::FunctionCall,
+        failed: usize,
+        e: &Error,
+        s: &mut Scope<'_>,
+    ) -> Result<Option<Expr>> {
+        let decides = f.name.eq_ignore_ascii_case("or");
+        if !decides && !f.name.eq_ignore_ascii_case("and") {
+            return Ok(None);
+        }
         let unread = e.code == Code::TypeMismatch || e.code.name().starts_with("CANNOT_PARSE");
         if !unread || !matches!(s.forbid, Some(Clause::Where | Clause::Prewhere)) {
-            return None;
+            return Ok(None);
         }
-        let mut others = f.args.iter().enumerate().filter(|(i, _)| *i != failed);
-        let constant = others.find_map(|(_, a)| {
-            s.attempt(|s| self.expr(a, s).ok().filter(|e| super::case::truth(e) == Some(decides)))
-        })?;
-        let ty = if constant.ty == Type::Bool { Type::Bool } else { Type::UInt8 };
-        Some(Expr::literal(Value::UInt(decides.into()), ty))
+        let is_decisive = |e: &Expr| super::case::truth(e) == Some(decides);
+        for (_, a) in f.args.iter().enumerate().filter(|(i, _)| *i != failed) {
+            if let Some(constant) = s.attempt(|s| Ok(Some(self.expr(a, s)?).filter(is_decisive)))? {
+                let ty = if constant.ty == Type::Bool { Type::Bool } else { Type::UInt8 };
+                return Ok(Some(Expr::literal(Value::UInt(decides.into()), ty)));
+            }
+        }
+        Ok(None)
     }
 
     pub(super) fn simple_call(&self, name: &str, args: Vec<Expr>) -> Result<Expr> {

@@ -8,6 +8,7 @@ use crate::expr::Expr;
 use crate::plan::{Bound, Col, Plan};
 use crate::sql::ast;
 use crate::sql::rewrite::{columns_read, is_membership};
+use olly_types::error::tried;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::{BTreeSet, HashMap};
 use std::rc::Rc;
@@ -172,13 +173,18 @@ impl<'a> Binder<'a> {
             values.insert(std::ptr::from_ref(q), self.scalar_subquery(q, &mut scope()));
         }
         // What is no constant is unknown to the function, which says so.
-        let constant = |bound: Result<Expr>| bound.ok().filter(|e| e.columns().is_empty());
-        for name in read {
-            let of_alias = s.aliases.get(&name).and_then(|e| {
+        let constant = |bound: Result<Expr>| tried(bound).map(|e| e.filter(|e| e.columns().is_empty()));
+        let value_of = |name: &str| -> Result<Option<Expr>> {
+            if let Some(e) = s.aliases.get(name) {
                 let mut own = Scope { aliases: s.aliases.clone(), ..scope() };
-                constant(self.bind_alias(&name, e, false, &mut own)).filter(Expr::deterministic)
-            });
-            let value = of_alias.or_else(|| constant(self.expr(s.outer.with.get(&name)?.0, &mut scope())));
+                if let Some(value) = constant(self.bind_alias(name, e, false, &mut own))?.filter(Expr::deterministic) {
+                    return Ok(Some(value));
+                }
+            }
+            s.outer.with.get(name).map_or(Ok(None), |with| constant(self.expr(with.0, &mut scope())))
+        };
+        for name in read {
+            let value = value_of(&name).inspect_err(|_| self.around.borrow_mut().truncate(known))?;
             self.around.borrow_mut().extend(value.map(|value| (vec![name], value)));
         }
         let before = self.of_arguments.replace(values);

@@ -5,6 +5,7 @@ use super::{Binder, Scope};
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Col, ColId};
 use crate::sql::ast;
+use olly_types::error::tried;
 use olly_types::port::Access;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::cell::Cell;
@@ -105,17 +106,17 @@ impl Binder<'_> {
     }
 
     /// The key that an expression is as a whole, where its parts may be keys too and become NULL for other sets than it does.
-    pub(super) fn whole_key<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>) -> Option<Expr> {
+    pub(super) fn whole_key<'q>(&self, e: &ast::Expr, s: &mut Scope<'q>) -> Result<Option<Expr>> {
         if s.plain || s.in_aggregate || !s.grouped.as_ref().is_some_and(|g| g.parts && g.sets.is_some()) {
-            return None;
+            return Ok(None);
         }
         s.plain = true;
         let bound = self.unnamed(e, s);
         s.plain = false;
-        let text = bound.ok().filter(|bound| bound.as_literal().is_none())?.key();
-        let grouped = s.grouped.as_ref()?;
-        let (_, column) = grouped.keys.iter().find(|(key, _)| *key == text)?;
-        Some(Expr::column(column.id, column.ty.clone()))
+        let Some(bound) = tried(bound)?.filter(|bound| bound.as_literal().is_none()) else { return Ok(None) };
+        let text = bound.key();
+        let key = s.grouped.as_ref().and_then(|grouped| grouped.keys.iter().find(|(key, _)| *key == text));
+        Ok(key.map(|(_, column)| Expr::column(column.id, column.ty.clone())))
     }
 
     /// An expression over the input of an aggregation as one over its output.

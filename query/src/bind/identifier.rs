@@ -5,6 +5,7 @@ use super::{Binder, Scope};
 use crate::expr::Expr;
 use crate::sql::ast;
 use crate::sql::rewrite::columns_read;
+use olly_types::error::tried;
 use olly_types::{Code, Error, Result};
 use std::collections::HashSet;
 
@@ -129,7 +130,7 @@ impl Binder<'_> {
             return Ok(None);
         }
         // What has no such part, or no meaning in this clause, leaves the name to the table.
-        Ok(s.attempt(|s| part(self.try_identifier(&[first], s).ok()??).ok()))
+        s.attempt(|s| self.try_identifier(&[first], s)?.map(part).transpose())
     }
 
     pub(super) fn try_identifier<'q>(&self, names: &[&str], s: &mut Scope<'q>) -> Result<Option<Expr>> {
@@ -302,12 +303,12 @@ impl Scope<'_> {
         false
     }
 
-    /// What `bind` gives; where that is nothing, the query is to compute nothing that it has asked for.
-    pub(super) fn attempt(&mut self, bind: impl FnOnce(&mut Self) -> Option<Expr>) -> Option<Expr> {
+    /// What `bind` gives, or nothing where it fails (see [`tried`]): then the query is to compute nothing that it has asked for.
+    pub(super) fn attempt(&mut self, bind: impl FnOnce(&mut Self) -> Result<Option<Expr>>) -> Result<Option<Expr>> {
         let (pending, joined, attached) = (self.pending.len(), self.joined.len(), self.attached.len());
         let (aggs, windows, cache) = (self.aggs.len(), self.windows.len(), self.cache.clone());
-        let bound = bind(self);
-        if bound.is_none() {
+        let bound = tried(bind(self)).map(Option::flatten);
+        if !matches!(bound, Ok(Some(_))) {
             self.pending.truncate(pending);
             self.joined.truncate(joined);
             self.attached.truncate(attached);

@@ -11,6 +11,7 @@ use super::{Binder, Scope};
 use crate::expr::{Expr, ExprKind, SharedSet, ValueSet};
 use crate::sql::ast;
 use kinds::{array_depth, counts_by_number, is_numeric, is_time, is_whole, numbers_differ, same_moments};
+use olly_types::error::tried;
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -372,7 +373,7 @@ impl<'a> Binder<'a> {
                 super::call_named("equals", vec![literal, cast.clone()], context)?.as_literal() == Some(&Value::UInt(1))
             }
             _ if is_numeric(&from) && is_numeric(to) => {
-                super::cast(cast.clone(), &from, context).is_ok_and(|back| back.as_literal() == Some(&value))
+                tried(super::cast(cast.clone(), &from, context))?.is_some_and(|back| back.as_literal() == Some(&value))
             }
             _ => true,
         };

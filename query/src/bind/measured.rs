@@ -1,7 +1,8 @@
 //! Columns of system tables that only a look at the rows of other tables tells: how many keys a Set or Join table has, and when the rows
 //! of a part expire.
 //!
-//! Invariant: no rows are read for a query that does not use such a column. Of a table that cannot be read what the store knows is told.
+//! Invariant: no rows are read for a query that does not use such a column. A table that cannot be read fails no query: its keys are NULL
+//! where that is for lack of memory or the like, and else what the store knows is told.
 
 use super::{Binder, Scope, Source, Target, cast, view_query};
 use crate::engine::execute::with_binder;
@@ -73,7 +74,8 @@ impl Binder<'_> {
         let list = |values: Vec<Value>, ty: Type| Expr::literal(Value::Array(values.into()), Type::array(ty));
         let names = list(found.iter().map(|(names, _)| Value::bytes(names.as_bytes())).collect(), Type::String);
         let values = found.iter().filter_map(|(_, values)| values.get(of_parts.unwrap_or(0)).cloned());
-        let values = list(values.collect(), Type::UInt64);
+        let values =
+            list(values.collect(), if of_parts.is_some() { Type::UInt64 } else { Type::nullable(Type::UInt64) });
         let place = self.simple_call("indexOf", vec![names, self.table_expression(table, name, row, s)?])?;
         let value = cast(self.simple_call("arrayElement", vec![values, place.clone()])?, ty, &self.env.context)?;
         let is_found = self.simple_call("greater", vec![place, Expr::literal(Value::UInt(0), Type::UInt8)])?;
@@ -123,7 +125,11 @@ fn keys_of(env: &Arc<QueryEnv>, t: &TableSchema) -> Option<Vec<Value>> {
         }
         _ => return None,
     };
-    answer(env, &format!("SELECT count() FROM (SELECT DISTINCT {distinct})")).ok()?.pop()
+    match answer(env, &format!("SELECT count() FROM (SELECT DISTINCT {distinct})")) {
+        // The store counts a key as often as it was inserted.
+        Err(e) if e.is_of_circumstances() => Some(vec![Value::Null]),
+        rows => rows.ok()?.pop(),
+    }
 }
 
 /// All parts that ClickHouse would have of small tables with a TTL.

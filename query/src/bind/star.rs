@@ -188,7 +188,7 @@ impl<'a> Binder<'a> {
         let is_table = self.places(qualifier, s, false).is_ok();
         let is_tuple = |e: &Expr| matches!(e.ty.base(), Type::Tuple(_));
         let fits = |e: &Expr| is_tuple(e) || !is_table && !element_names(&e.ty).is_empty();
-        let Some(value) = s.attempt(|s| self.expr(&value, s).ok().filter(fits)) else { return Ok(None) };
+        let Some(value) = s.attempt(|s| Ok(Some(self.expr(&value, s)?).filter(fits)))? else { return Ok(None) };
         let own = element_names(&value.ty);
         let exprs = if is_tuple(&value) {
             self.untupled(&value)?

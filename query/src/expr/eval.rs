@@ -407,9 +407,10 @@ fn nulls(
 }
 
 fn called(function: &'static Function, call: &Call<'_>) -> Result<ArrayRef> {
-    let array = (function.eval)(call)?;
+    let made = (function.eval)(call);
+    // Before the function's own error: one that was told to stop may have taken its text for a wrong one.
     meter::stopped()?;
-    Ok(array)
+    made
 }
 
 /// The function over the rows that are not NULL, with any values in the others.

@@ -7,6 +7,7 @@ use crate::expr::{Expr, ExprKind};
 use crate::plan::{Col, ColId, Output};
 use crate::sql::ast;
 use crate::sql::rewrite::columns_read;
+use olly_types::Result;
 use std::collections::{HashMap, HashSet};
 
 /// Such a name, and what it means.
@@ -21,9 +22,9 @@ pub(super) struct Name {
 
 impl Binder<'_> {
     /// They are bound as the list is. One that means nothing is left out, and told when INTERPOLATE is bound.
-    pub(super) fn interpolated(&self, sel: &ast::Select, items: &[Item], s: &mut Scope<'_>) -> Vec<Name> {
+    pub(super) fn interpolated(&self, sel: &ast::Select, items: &[Item], s: &mut Scope<'_>) -> Result<Vec<Name>> {
         let mut out = Vec::new();
-        let Some(ast::OrderBy::Items { interpolate: Some(list), .. }) = &sel.order_by else { return out };
+        let Some(ast::OrderBy::Items { interpolate: Some(list), .. }) = &sel.order_by else { return Ok(out) };
         let shown = |name: &str| items.iter().find(|item| item.name == name);
         for (reader, i) in list.iter().enumerate() {
             let own = i.column.value.as_str();
@@ -45,12 +46,12 @@ impl Binder<'_> {
                     None
                 } else {
                     let parts: Vec<ast::Ident> = name.split('.').map(ast::Ident::new).collect();
-                    s.attempt(|s| self.identifier(&parts, s).ok())
+                    s.attempt(|s| self.identifier(&parts, s).map(Some))?
                 };
                 out.extend(expr.map(|expr| Name { reader, name, expr, target }));
             }
         }
-        out
+        Ok(out)
     }
 
     /// The names over the columns of `exprs`, which gets what they need: in rows that are made it is 0, unless it is a key.

@@ -132,7 +132,7 @@ impl Binder<'_> {
         }
         let qualify = sel.qualify.as_ref().map(|e| s.unreplaced(|s| self.expr(e, s))).transpose()?;
         let (order, fills) = self.order_by(sel, &items, &mut s)?;
-        let interpolated = self.interpolated(sel, &items, &mut s);
+        let interpolated = self.interpolated(sel, &items, &mut s)?;
         let limit_by = self.limit_by(sel, &items, &mut s)?;
         let range = self.limit_range(sel, &mut s)?;
         self.check_windows(&mut s)?;
