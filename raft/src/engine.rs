@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
+use std::sync::atomic::{AtomicU64, Ordering};
 
 use olly_env::{Env, disk};
 use olly_storage::shard::StoppedMerges;
@@ -78,6 +78,8 @@ pub(crate) struct Engine {
     pub(crate) mutations: Mutex<BTreeMap<TableId, Arc<tokio::sync::Mutex<()>>>>,
     /// Tables that a TRUNCATE has emptied out of turn, until their next mutation begins: what was staged for them is not whole.
     pub(crate) overtaken: Mutex<BTreeSet<TableId>>,
+    /// Counts the commands that take rows out of parts in favour of others, each before it is proposed.
+    pub(crate) rewrites: AtomicU64,
     /// Whether all groups have one voter: this node.
     pub(crate) lone: bool,
     /// The one that the shards have.
@@ -150,6 +152,7 @@ impl Engine {
             ddl: tokio::sync::Mutex::new(()),
             mutations: Mutex::default(),
             overtaken: Mutex::default(),
+            rewrites: AtomicU64::new(0),
             lone,
             _lock: lock,
         })

@@ -4,6 +4,7 @@
 //! there this node proposes no merge and no drop of them, and a command that comes too late all the same has no effect.
 
 use std::sync::Arc;
+use std::sync::atomic::Ordering::SeqCst;
 use std::time::Duration;
 
 use olly_types::command::{Aside, Command, Move, Rewrite, Staging};
@@ -98,6 +99,7 @@ impl Engine {
             self.gate.has_space()?;
         }
         let (table, parts): (TableId, Vec<PartId>) = (rewrite.table, rewrite.taken.iter().map(|(p, _)| *p).collect());
+        self.rewrites.fetch_add(1, SeqCst);
         if let Outcome::Refused(_) = group.command_of(tenant, Command::Rewrite(rewrite)).await? {
             return Ok(false);
         }
@@ -121,6 +123,7 @@ impl Engine {
         if self.is_overtaken(into) {
             return Ok(false);
         }
+        self.rewrites.fetch_add(1, SeqCst);
         if let Outcome::Refused(_) = group.command(Command::Move(moved)).await? {
             return Ok(false);
         }

@@ -3,10 +3,15 @@
 //! Invariant: every row is in exactly one group's snapshot, so the union adds up.
 
 use std::sync::Arc;
+use std::sync::atomic::AtomicU64;
+use std::sync::atomic::Ordering::SeqCst;
 
 use olly_types::port::{ScanColumn, ScanPlan, ScanRequest, ScanStream, TableSnapshot};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, ColumnId, Error, Result};
+
+/// How often the groups are read at most for one snapshot. That takes microseconds, a rewrite milliseconds.
+const READS: usize = 100;
 
 /// The union of one table's snapshots, in group order.
 struct Union {
@@ -25,6 +30,26 @@ pub(crate) fn union(mut shards: Vec<Arc<dyn TableSnapshot>>) -> Result<Arc<dyn T
     let newest = shards.iter().map(|s| s.schema()).max_by_key(|s| s.version).cloned();
     let schema = newest.ok_or_else(|| Error::new(Code::LogicalError, "The node has no data groups"))?;
     Ok(Arc::new(Union { schema, shards }))
+}
+
+/// The snapshot of a group that has no rows of the table.
+pub(crate) fn empty(schema: Arc<TableSchema>) -> Arc<dyn TableSnapshot> {
+    Arc::new(Union { schema, shards: Vec::new() })
+}
+
+/// Reads the groups until no rewrite has begun meanwhile.
+///
+/// Rows go from one group because another has theirs by then (REPLACE PARTITION, a key that is replaced). Who reads that other one too
+/// early and this one too late has neither. The rewrites of a table come one after the other, so one that has begun before does no harm.
+pub(crate) fn between_rewrites<T>(rewrites: &AtomicU64, read: impl Fn() -> T) -> T {
+    for _ in 1..READS {
+        let before = rewrites.load(SeqCst);
+        let found = read();
+        if rewrites.load(SeqCst) == before {
+            return found;
+        }
+    }
+    read()
 }
 
 impl TableSnapshot for Union {
@@ -123,6 +148,19 @@ mod tests {
         }
         fn scan(&self, _: &ScanRequest, streams: usize) -> Result<Vec<Box<dyn ScanStream>>> {
             Ok((0..streams).map(|_| Box::new(Rows(Some(self.1 / streams))) as _).collect())
+        }
+    }
+
+    #[test]
+    fn groups_are_read_again_where_a_rewrite_came_between() {
+        for (coming, reads) in [(0, 1), (2, 3), (usize::MAX, READS)] {
+            let (rewrites, done) = (AtomicU64::new(0), std::cell::Cell::new(0));
+            let read = || {
+                rewrites.fetch_add(u64::from(done.get() < coming), SeqCst);
+                done.set(done.get() + 1);
+                done.get()
+            };
+            assert_eq!(between_rewrites(&rewrites, read), reads);
         }
     }
 

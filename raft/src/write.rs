@@ -66,6 +66,22 @@ impl Engine {
         Err(Error::retry(Code::Aborted, "The table was altered meanwhile"))
     }
 
+    /// A table as each group has it, one after the other.
+    fn read_groups(&self, tenant: TenantId, table: TableId) -> Result<Arc<dyn TableSnapshot>> {
+        let mut shards = Vec::with_capacity(self.data.len());
+        for group in &self.data {
+            shards.push(match group.data()?.store.read(tenant, table) {
+                // The catalog is the first to hear of a CREATE and of a DROP: what it still has, the group has not got yet.
+                Err(e) if e.code == Code::UnknownTable => {
+                    let new = self.published.state().table_by_id(table).filter(|t| t.engine.has_rows()).cloned();
+                    crate::union::empty(new.ok_or(e)?)
+                }
+                other => other?,
+            });
+        }
+        crate::union::union(shards)
+    }
+
     /// Takes a write's share of the queue once the memtables have room, and holds it back while they fill faster than they
     /// are flushed.
     async fn admitted(&self, bytes: u64, patience: Patience<'_>) -> Result<Arc<Permit>> {
@@ -242,11 +258,7 @@ impl Proposer for Ports {
 
 impl SnapshotSource for Ports {
     fn snapshot(&self, tenant: TenantId, table: TableId) -> Result<Arc<dyn TableSnapshot>> {
-        let mut shards = Vec::with_capacity(self.engine.data.len());
-        for group in &self.engine.data {
-            shards.push(group.data()?.store.read(tenant, table)?);
-        }
-        crate::union::union(shards)
+        crate::union::between_rewrites(&self.engine.rewrites, || self.engine.read_groups(tenant, table))
     }
 
     fn parts(&self) -> Vec<PartInfo> {

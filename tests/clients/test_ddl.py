@@ -200,6 +200,34 @@ def test_a_query_sees_one_load_of_a_dictionary(ask, server):
     assert server.query("SELECT dictGet('d', 'v', 1)", database=DATABASE) == "new\n"
 
 
+@pytest.mark.parametrize("change", ["EXCHANGE TABLES given AND other", "CREATE OR REPLACE TABLE given AS other", "DROP TABLE given"])
+def test_a_name_means_one_table_in_all_of_a_query(ask, server, change):
+    for name in ("given", "other"):
+        ask(f"CREATE TABLE {name} ENGINE = MergeTree ORDER BY v AS SELECT '{name}' AS v")
+    sql = "SELECT (SELECT min(v) FROM given), (SELECT k FROM file('between.csv', CSV, 'k UInt8')), (SELECT max(given.v) FROM given)"
+    with ThreadPoolExecutor(1) as pool, held_file(server, "between.csv") as opened:
+        done = pool.submit(server.query, sql, database=DATABASE)
+        opened()
+        server.query(change, database=DATABASE)
+    assert done.result() == "given\t1\tgiven\n"
+
+
+@pytest.mark.parametrize("changes, question", [
+    (["EXCHANGE TABLES given AND other"], "SELECT count(given.k) FROM given"),
+    (["CREATE OR REPLACE TABLE given AS other"], "SELECT count() FROM given"),
+    (["CREATE OR REPLACE MATERIALIZED VIEW made ENGINE = Memory AS SELECT k FROM given"], "SELECT count() FROM made"),
+    (["CREATE TABLE given2 AS other", "DROP TABLE given2"], "SELECT count() FROM merge('^given')"),
+], ids=["exchange", "table", "view", "merge"])
+def test_a_reader_finds_the_old_table_or_the_new_one(ask, server, changes, question):
+    for sql in [f"CREATE TABLE {name} (k UInt8) ENGINE = MergeTree ORDER BY k" for name in ("given", "other")] + changes:
+        ask(sql)
+    with ThreadPoolExecutor(1) as pool:
+        done = pool.submit(lambda: [server.query(sql, database=DATABASE) for sql in changes * 20])
+        while not done.done():
+            assert server.query(question, database=DATABASE) == "0\n"
+        done.result()
+
+
 @pytest.mark.parametrize("lossy", [0, 1], ids=["bound once", "bound twice"])
 def test_populate_reads_its_table_as_it_was_before_the_view(ask, server, lossy):
     """A later look could find rows that the view has got by itself, and bring them twice."""

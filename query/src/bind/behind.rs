@@ -144,7 +144,8 @@ impl<'a> Binder<'a> {
             }
             (_, Some(view)) => {
                 let target = view.target.as_ref().ok_or_else(|| Error::new(Code::LogicalError, "a view of nothing"))?;
-                let target = super::table::find_table(self.env, Some(&target.database), &target.name)?;
+                let unknown = || super::table::unknown_table(self.env, &target.database, &target.name);
+                let target = self.table_to_read(&target.database, &target.name).ok_or_else(unknown)?;
                 let is_final = self.last.get();
                 let table = || {
                     self.last.set(is_final);
@@ -167,6 +168,8 @@ impl<'a> Binder<'a> {
                 let snapshot = self.env.snapshot(schema.id)?;
                 let own = Arc::clone(snapshot.schema());
                 let (plan, source) = self.stored_source(snapshot, Arc::clone(&schema.database), alias);
+                // The groups hear of a new name later than the catalog.
+                let source = Source { name, ..source };
                 if schema.engine == Engine::Join {
                     return self.rows_of_join(schema, plan, source);
                 }

@@ -149,7 +149,7 @@ impl Binder<'_> {
         let (mut right, source) = self.right_table(&join.table, s)?;
         // Only a table of the catalog has a database in its source's name.
         if let (ast::TableExprKind::Table(_), Some((database, name))) = (&join.table.kind, &source.name)
-            && let Some(table) = self.env.shared.catalog.table(database, name).filter(|t| t.engine == Engine::Join)
+            && let Some(table) = self.table_to_read(database, name).filter(|t| t.engine == Engine::Join)
         {
             let nulls = self.settings().bool_or("join_use_nulls", false)?;
             super::keyed_table::fits(&table, join.kind, strictness, nulls)?;

@@ -176,7 +176,7 @@ impl Binder<'_> {
             return Ok(rows.schema);
         }
         let (database, name) = text.split_once('.').unwrap_or((&*self.env.context.database, text));
-        super::table::find_table(self.env, Some(database), name)
+        self.table_to_read(database, name).ok_or_else(|| super::table::unknown_table(self.env, database, name))
     }
 
     /// `joinGet(table, 'column', key, …)`, `joinGetOrNull(…)`

@@ -83,10 +83,10 @@ impl Binder<'_> {
     /// The table whose sampling key holds: a view reads all rows, and a Merge table has sampled each of its own.
     fn sampled_table(&self, source: &Source) -> Result<Option<Arc<TableSchema>>> {
         let (database, name) = source.name.clone().unwrap_or_default();
-        let mut table = self.env.shared.catalog.table(&database, &name);
+        let mut table = self.table_to_read(&database, &name);
         while let Some(view) = table.as_ref().and_then(|t| t.view.as_ref()) {
             let Some(target) = &view.target else { return Ok(None) };
-            table = self.env.shared.catalog.table(&target.database, &target.name);
+            table = self.table_to_read(&target.database, &target.name);
         }
         match table {
             Some(t) if !t.sampling_key_text.is_empty() => Ok(Some(t)),

@@ -296,7 +296,8 @@ impl Binder<'_> {
         {
             return Err(Error::unsupported("table function merge over tables of database system"));
         }
-        let tables = wanted.among(&*self.env.shared.catalog, of);
+        let listed = wanted.among(&*self.env.shared.catalog, of);
+        let tables: Vec<Arc<TableSchema>> = listed.into_iter().filter_map(|table| self.held_table(table)).collect();
         if tables.is_empty() {
             if wanted.lacks_database(&*self.env.shared.catalog) {
                 // `system` is in no catalog either.

@@ -2,12 +2,15 @@
 
 use super::hints::nearest;
 use super::{Binder, Source, SourceColumn, Target};
-use crate::exec::QueryEnv;
+use crate::exec::{QueryEnv, TableRows};
 use crate::plan::{Col, Plan};
 use crate::sql::ast;
-use olly_types::schema::TableSchema;
+use olly_types::schema::{TableRef, TableSchema};
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
+
+/// How often a name is looked up again because its table was dropped before its rows were held.
+const LOOKS: usize = 10;
 
 /// The table of a name, or ClickHouse's error with names near it.
 pub fn find_table(env: &QueryEnv, database: Option<&str>, name: &str) -> Result<Arc<TableSchema>> {
@@ -55,6 +58,44 @@ pub fn unknown_table(env: &QueryEnv, db: &str, name: &str) -> Error {
 }
 
 impl<'a> Binder<'a> {
+    /// The table of the catalog that this query reads under a name.
+    pub(super) fn table_to_read(&self, db: &str, name: &str) -> Option<Arc<TableSchema>> {
+        let known = self.tables.borrow().get(&TableRef { database: db.into(), name: name.into() }).cloned();
+        known.or_else(|| self.held_table(self.env.shared.catalog.table(db, name)?))
+    }
+
+    /// The same of a table that the catalog had a moment ago: this one, or what has taken its place. None: it was dropped.
+    pub(super) fn held_table(&self, mut table: Arc<TableSchema>) -> Option<Arc<TableSchema>> {
+        let name = table.table_ref();
+        for _ in 0..LOOKS {
+            if self.hold_rows(&table) {
+                break;
+            }
+            table = self.env.shared.catalog.table(&name.database, &name.name)?;
+        }
+        Some(Arc::clone(self.tables.borrow_mut().entry(name).or_insert(table)))
+    }
+
+    /// Takes the snapshot of the rows that a DROP of the table would take away. False: too late. Other errors are told to who reads them.
+    fn hold_rows(&self, table: &TableSchema) -> bool {
+        let is_inserted = |rows: &TableRows| rows.schema.database == table.database && rows.schema.name == table.name;
+        if self.env.inserted.as_ref().is_some_and(is_inserted) {
+            return true;
+        }
+        let is_gone = |t: &TableSchema| {
+            t.engine.has_rows() && self.env.snapshot(t.id).is_err_and(|e| e.code == Code::UnknownTable)
+        };
+        let Some(view) = &table.view else { return !is_gone(table) };
+        let Some(target) = view.target.as_ref().filter(|_| view.inner_engine.is_some()) else { return true };
+        match self.env.shared.catalog.table(&target.database, &target.name) {
+            Some(inner) if !is_gone(&inner) => {
+                self.tables.borrow_mut().entry(target.clone()).or_insert(inner);
+                true
+            }
+            _ => false,
+        }
+    }
+
     /// A table of the store or of `system` as a plan and its columns.
     pub(crate) fn named_table(&self, t: &ast::TableName, alias: Option<String>) -> Result<(Plan, Source)> {
         let name = t.name.value.as_str();
@@ -75,8 +116,7 @@ impl<'a> Binder<'a> {
             return if is_join { self.rows_of_join(&rows.schema, plan, source) } else { Ok((plan, source)) };
         }
         let db = database.unwrap_or(&self.env.database);
-        let catalog = &self.env.shared.catalog;
-        if let Some(schema) = catalog.table(db, name) {
+        if let Some(schema) = self.table_to_read(db, name) {
             self.env.counters.uses(db, name);
             return self.catalog_table(&schema, alias);
         }
