@@ -66,16 +66,24 @@ impl Engine {
         Err(Error::retry(Code::Aborted, "The table was altered meanwhile"))
     }
 
+    /// A table that a group has not, where its CREATE may be on the way there: the catalog is the first to hear of that, and of a DROP.
+    /// At other times a group that lacks a table may lack its rows.
+    fn being_made(&self, table: TableId) -> Option<Arc<olly_types::TableSchema>> {
+        let in_ddl = self.ddl.try_lock().is_err();
+        self.published.state().table_by_id(table).filter(|t| in_ddl && t.engine.has_rows()).cloned()
+    }
+
     /// A table as each group has it, one after the other.
     fn read_groups(&self, tenant: TenantId, table: TableId) -> Result<Arc<dyn TableSnapshot>> {
         let mut shards = Vec::with_capacity(self.data.len());
         for group in &self.data {
-            shards.push(match group.data()?.store.read(tenant, table) {
-                // The catalog is the first to hear of a CREATE and of a DROP: what it still has, the group has not got yet.
-                Err(e) if e.code == Code::UnknownTable => {
-                    let new = self.published.state().table_by_id(table).filter(|t| t.engine.has_rows()).cloned();
-                    crate::union::empty(new.ok_or(e)?)
-                }
+            let store = &group.data()?.store;
+            shards.push(match store.read(tenant, table) {
+                Err(e) if e.code == Code::UnknownTable => match self.being_made(table) {
+                    Some(new) => crate::union::empty(new),
+                    // Its CREATE may have ended just now.
+                    None => store.read(tenant, table)?,
+                },
                 other => other?,
             });
         }

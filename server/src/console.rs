@@ -17,7 +17,6 @@ use olly_compat_clickhouse::connections::Connections;
 use olly_ingest::{Authenticator, IngestMetrics};
 use olly_query::engine::ProcessList;
 use olly_raft::{FlushMemory, Identity, Node, OpenFiles};
-use olly_types::TenantId;
 use olly_types::budget::Budget;
 use parking_lot::RwLock;
 use std::net::SocketAddr;
@@ -71,7 +70,7 @@ fn for_operators<S: Clone + Send + Sync + 'static>(pages: Router<S>, listener: &
         let user = auth.authenticate(request.headers(), peer);
         async move {
             match user {
-                Ok(user) if user.tenant == TenantId(0) => next.run(request).await,
+                Ok(user) if user.tenant.is_operator() => next.run(request).await,
                 Ok(_) => (StatusCode::FORBIDDEN, "This page is for users of tenant 0.\n").into_response(),
                 Err(e) => {
                     let ask = [("www-authenticate", "Basic realm=\"OllyStack\"")];
@@ -135,6 +134,7 @@ pub async fn serve_identity(
 mod tests {
     use super::*;
     use olly_compat_clickhouse::auth::User;
+    use olly_types::TenantId;
     use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
     #[tokio::test]

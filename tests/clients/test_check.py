@@ -203,6 +203,30 @@ def test_a_partition_is_not_told_to_be_whole_beside_a_lost_part(own):
     assert server.query("SELECT * FROM a") == "4\n"
 
 
+def test_a_table_with_a_lost_part_is_not_taken_for_a_small_one(stopped):
+    a_part(stopped, "a").unlink()
+    stopped.start()
+    for statement in ("DROP TABLE a", "TRUNCATE TABLE a", "ALTER TABLE a DROP PARTITION ALL"):
+        assert refused(stopped, f"{statement} SETTINGS max_table_size_to_drop = 1000, max_partition_size_to_drop = 1000").code == 359
+    assert stopped.query("SELECT sum(rows) FROM system.parts WHERE table = 'a'") == "3000\n"
+
+
+def test_damage_lets_no_column_have_its_former_type_unchecked(own):
+    server = own().start()
+    server.query("CREATE TABLE a (n UInt16, s UInt64) ENGINE = MergeTree ORDER BY n")
+    server.query("INSERT INTO a SELECT number, cityHash64(number) FROM numbers(1, 2000)")
+    server.query("DELETE FROM a WHERE n = 0")  # Flushes them.
+    (part,) = server.data.glob("groups/*/parts/*.part")
+    server.query("ALTER TABLE a MODIFY COLUMN s String")
+    assert server.stop() == 0
+    content = bytearray(part.read_bytes())
+    content[len(content) // 2] ^= 1
+    part.write_bytes(content)
+    server.start()
+    assert refused(server, "SELECT max(s) FROM a").code == 246
+    assert refused(server, "ALTER TABLE a MODIFY COLUMN s UInt64").code == 246
+
+
 def test_folders_of_groups_that_are_swapped_are_found(stopped):
     groups = stopped.data / "groups"
     for old, new in ("1x", "21", "x2"):

@@ -324,7 +324,7 @@ impl Error {
         Error { message: format!("{done}. {}", self.message), ..self }
     }
     /// Whether it tells of limits, the query's end or the disk, and nothing of what a name means or a value is.
-    pub fn is_of_circumstances(&self) -> bool {
+    pub fn is_cut_short(&self) -> bool {
         self.class != Class::Reject
             || matches!(
                 self.code,
@@ -337,6 +337,7 @@ impl Error {
                     | Code::TooManyRowsOrBytes
                     | Code::SetSizeLimitExceeded
                     | Code::NotEnoughSpace
+                    | Code::CannotOpenFile
                     | Code::CorruptedData
             )
     }
@@ -345,10 +346,10 @@ impl Error {
 /// `ok()` for who goes on in another way where the first one fails: the answer must not depend on circumstances.
 ///
 /// # Errors
-/// Those of [`Error::is_of_circumstances`].
+/// Those of [`Error::is_cut_short`].
 pub fn tried<T>(outcome: Result<T>) -> Result<Option<T>> {
     match outcome {
-        Err(e) if e.is_of_circumstances() => Err(e),
+        Err(e) if e.is_cut_short() => Err(e),
         other => Ok(other.ok()),
     }
 }

@@ -35,6 +35,13 @@ id!(/// Position in a group's Raft log.
 id!(/// Nanoseconds since the Unix epoch, UTC.
     UnixNanos(i64));
 
+impl TenantId {
+    /// Whether it is the one of those who run the node: they define the tables that tenants share, and see figures of all.
+    pub fn is_operator(self) -> bool {
+        self.0 == 0
+    }
+}
+
 impl GroupId {
     /// The cluster's metadata group.
     pub const CATALOG: GroupId = GroupId(0);

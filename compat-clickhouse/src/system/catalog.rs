@@ -11,7 +11,7 @@ use olly_types::catalog::Database;
 use olly_types::port::PartInfo;
 use olly_types::schema::{ColumnDef, Engine, TableSchema};
 use olly_types::ty::Wide;
-use olly_types::{Result, TableId, TenantId, Type, Value};
+use olly_types::{Result, TableId, Type, Value};
 use std::collections::HashMap;
 use std::sync::Arc;
 
@@ -432,7 +432,7 @@ pub(super) fn own_parts<'a>(cx: &SystemContext<'_>, parts: &'a [PartInfo]) -> im
         *alone.entry(p.table).or_insert(true) &= p.tenant == Some(tenant);
     }
     // Where none can be read nobody knows whose rows were lost: who runs the server is told.
-    let told = move |p: &PartInfo| alone.get(&p.table).copied().unwrap_or(tenant == TenantId(0));
+    let told = move |p: &PartInfo| alone.get(&p.table).copied().unwrap_or(tenant.is_operator());
     parts.iter().filter(move |p| if p.lost { told(p) } else { p.tenant == Some(tenant) })
 }
 

@@ -339,7 +339,7 @@ fn metrics(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         "Number of executing queries".to_string(),
     )];
     // The node's own figures tell of other tenants' load: the operator sees them.
-    if tenant.0 == 0 {
+    if tenant.is_operator() {
         all.extend((t.metrics)());
     }
     all.sort();

@@ -105,7 +105,7 @@ fn data_types(_: &Tables, _: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
 
 /// The one disk: that of the data folder. Its size tells of other tenants' load: the operator sees it.
 fn disks(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
-    let metrics = if cx.session.tenant.tenant.0 == 0 { (t.metrics)() } else { Vec::new() };
+    let metrics = if cx.session.tenant.tenant.is_operator() { (t.metrics)() } else { Vec::new() };
     let of = |name| Value::UInt(metrics.iter().find(|m| m.0 == name).map_or(0, |m| m.1.max(0) as u64));
     let (free, total) = (of(super::DISK_FREE), of(super::DISK_TOTAL));
     Ok(vec![vec![s("default"), s(""), free.clone(), total, free, Value::UInt(0), s("Local"), s("None"), s("None")]])

@@ -127,7 +127,7 @@ fn keys_of(env: &Arc<QueryEnv>, t: &TableSchema) -> Option<Vec<Value>> {
     };
     match answer(env, &format!("SELECT count() FROM (SELECT DISTINCT {distinct})")) {
         // The store counts a key as often as it was inserted.
-        Err(e) if e.is_of_circumstances() => Some(vec![Value::Null]),
+        Err(e) if e.is_cut_short() => Some(vec![Value::Null]),
         rows => rows.ok()?.pop(),
     }
 }

@@ -423,10 +423,8 @@ impl<'a> Columns<'a> {
     /// Whether a column gets back the type that it had, since values of that type cannot be read in the present one. They came
     /// behind the check: with an INSERT that had begun, or in a partition that was detached.
     fn takes_back(&self, column: &ColumnDef, ty: &Type) -> bool {
-        let passing = [Code::MemoryLimitExceeded, Code::CannotOpenFile, Code::TimeoutExceeded, Code::QueryWasCancelled];
-        let of_values = |e: Error| !passing.contains(&e.code);
         column.former.and_then(|id| self.table.column(id)).is_some_and(|former| former.ty == *ty)
-            && self.convertible(column, &column.ty, true).is_err_and(of_values)
+            && self.convertible(column, &column.ty, true).is_err_and(|e| !e.is_cut_short())
     }
 
     /// Fails with the error that a value of the column gives in the other type. `all`: also what rows from before it are read with.

@@ -532,13 +532,25 @@ fn truncate(env: &Arc<QueryEnv>, table: &TableSchema) -> Result<()> {
 /// Rows and bytes that would go with a table. The operator takes those of all tenants; another neither may, nor is told of them.
 fn at_stake(env: &QueryEnv, table: TableId) -> Option<(u64, u64)> {
     let (snapshots, tenant) = (&env.shared.snapshots, env.session.tenant.tenant);
-    if tenant.0 == 0 { snapshots.totals_of_all(table) } else { snapshots.totals(tenant, table) }
+    if tenant.is_operator() { snapshots.totals_of_all(table) } else { snapshots.totals(tenant, table) }
+}
+
+/// The bytes of these. A table with a lost part has no totals, and is not small for that: its parts count.
+fn bytes_at_stake(env: &QueryEnv, table: TableId) -> u64 {
+    at_stake(env, table).map_or_else(|| stored_bytes(env, table, &Partitions::All), |(_, bytes)| bytes)
+}
+
+/// The bytes of the parts that would go with some partitions.
+fn stored_bytes(env: &QueryEnv, table: TableId, which: &Partitions) -> u64 {
+    let tenant = env.session.tenant.tenant;
+    let parts = env.shared.snapshots.parts().into_iter().filter(|p| tenant.is_operator() || p.tenant == Some(tenant));
+    parts.filter(|p| p.table == table && which.has(&p.partition, p.id)).map(|p| p.bytes_on_disk).sum()
 }
 
 /// Refuses to drop what is larger than `max_table_size_to_drop`.
 fn droppable(env: &QueryEnv, table: &TableSchema) -> Result<()> {
     let id = inner_of(&*env.shared.catalog, table).map_or(table.id, |inner| inner.id);
-    let bytes = at_stake(env, id).map_or(0, |(_, bytes)| bytes);
+    let bytes = bytes_at_stake(env, id);
     DropLimit::of(env, "max_table_size_to_drop")?.check(&format!("Table {}.{}", table.database, table.name), bytes)
 }
 

@@ -10,6 +10,7 @@ use crate::engine::tenant::with_views;
 use crate::exec::{QueryEnv, TableRows};
 use crate::insert::Completer;
 use olly_types::catalog::is_shared_table;
+use olly_types::error::tried;
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, Result, TenantId};
 use std::rc::Rc;
@@ -25,7 +26,7 @@ pub(super) fn for_all_rows(
     // A session's tables are in no database.
     let Some(all) = env.shared.of_all.as_ref().filter(|_| !table.database.is_empty()) else { return Ok(()) };
     let mut failed: Vec<(TenantId, Error)> = Vec::new();
-    for tenant in all.snapshots.tenants(table.id).into_iter().filter(|tenant| tenant.0 != 0) {
+    for tenant in all.snapshots.tenants(table.id).into_iter().filter(|tenant| !tenant.is_operator()) {
         // The rows of one do not keep those of the next beyond their time.
         if let Err(e) = work(&env.of_tenant(TenantView::of(tenant, all), tenant)?) {
             env.cancel.check()?;
@@ -49,7 +50,11 @@ fn binds(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<()> 
 /// 524 for a column that a materialized view reads of the rows that are inserted.
 pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableSchema, column: &str) -> Result<()> {
     for v in env.shared.catalog.views_of(&table.database, &table.name) {
-        if binds(env, &v, table).is_ok() && binds(env, &v, next).is_err_and(|e| e.code == Code::UnknownIdentifier) {
+        let misses = match binds(env, &v, next) {
+            Err(e) if e.is_cut_short() => return Err(e),
+            bound => bound.is_err_and(|e| e.code == Code::UnknownIdentifier),
+        };
+        if misses && tried(binds(env, &v, table))?.is_some() {
             let text =
                 format!("Trying to ALTER DROP column {column} which is referenced by materialized view ['{}']", v.name);
             return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
@@ -68,7 +73,7 @@ pub(super) fn go_on_writing(env: &QueryEnv, table: &TableSchema, next: &TableSch
     }
     let mut tenants = all.snapshots.tenants(table.id);
     tenants.extend(with_views(&*all.catalog, table));
-    for tenant in tenants.into_iter().filter(|tenant| tenant.0 != 0) {
+    for tenant in tenants.into_iter().filter(|tenant| !tenant.is_operator()) {
         let own = env.of_tenant(TenantView::of(tenant, all), tenant)?;
         let forbidden = |why: &str| -> Result<()> {
             env.cancel.check()?;

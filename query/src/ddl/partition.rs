@@ -225,15 +225,11 @@ fn none_lost(env: &QueryEnv, table: &TableSchema, live: bool) -> Result<()> {
 /// Refuses to take partitions away that are larger than `max_partition_size_to_drop`. The caller has not settled the table.
 fn droppable(env: &QueryEnv, table: &TableSchema, which: &Partitions) -> Result<()> {
     let limit = DropLimit::of(env, "max_partition_size_to_drop")?;
-    let all = super::at_stake(env, table.id).map_or(0, |(_, bytes)| bytes);
+    let all = super::bytes_at_stake(env, table.id);
     if limit.allows(all) {
         return Ok(());
     }
-    let tenant = env.session.tenant.tenant;
-    let stored = |which: &Partitions| -> u64 {
-        let parts = env.shared.snapshots.parts().into_iter().filter(|p| tenant.0 == 0 || p.tenant == Some(tenant));
-        parts.filter(|p| p.table == table.id && which.has(&p.partition, p.id)).map(|p| p.bytes_on_disk).sum()
-    };
+    let stored = |which: &Partitions| super::stored_bytes(env, table.id, which);
     let mut bytes = stored(which);
     // Rows in memory have no partition yet. They are waited for only where they may decide: a DROP makes room on a full disk.
     if limit.allows(bytes) && !limit.allows(bytes + all.saturating_sub(stored(&Partitions::All))) {

@@ -445,7 +445,7 @@ impl Facts {
     /// What a tenant is told: the disk's room tells of others' load, the kernel's version how the machine may be attacked, and files are
     /// no tenant's, so the operator sees them alone.
     pub(crate) fn of_tenant(&self, tenant: olly_types::TenantId) -> Facts {
-        if tenant.0 == 0 {
+        if tenant.is_operator() {
             return self.clone();
         }
         Facts { disk: Disk::default(), files: None, kernel: Arc::default(), ..self.clone() }

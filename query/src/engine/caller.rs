@@ -110,11 +110,10 @@ pub(super) async fn answer_of<T: Send + 'static>(
             if *does != Work::Reads {
                 why.message.push_str(". The statement has not ended yet, and may still take effect");
             }
-            break tokio::time::timeout(does.grace(), &mut work)
-                .await
-                .ok()
-                .and_then(|done| done.ok())
-                .unwrap_or(Err(why));
+            break match tokio::time::timeout(does.grace(), &mut work).await {
+                Ok(Ok(answer)) => answer,
+                _ => Err(why),
+            };
         }
     };
     caller.answered = true;

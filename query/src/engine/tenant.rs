@@ -35,7 +35,7 @@ pub struct TenantView {
 
 impl TenantView {
     pub fn new(tenant: TenantId, catalog: Arc<dyn CatalogView>, proposer: Arc<dyn Proposer>) -> TenantView {
-        let prefix = if tenant.0 == 0 { String::new() } else { format!("{MARK}{}{MARK}", tenant.0) };
+        let prefix = if tenant.is_operator() { String::new() } else { format!("{MARK}{}{MARK}", tenant.0) };
         TenantView { tenant, prefix, catalog, proposer, renamed: Mutex::default() }
     }
 
@@ -43,7 +43,7 @@ impl TenantView {
     pub(crate) fn of(tenant: TenantId, shared: &Arc<Shared>) -> Shared {
         let view = Arc::new(TenantView::new(tenant, Arc::clone(&shared.catalog), Arc::clone(&shared.proposer)));
         let (catalog, proposer) = (Arc::clone(&view) as Arc<dyn CatalogView>, view as Arc<dyn Proposer>);
-        let of_all = (tenant.0 == 0).then(|| Arc::clone(shared));
+        let of_all = tenant.is_operator().then(|| Arc::clone(shared));
         Shared { catalog, proposer, turns: Arc::default(), of_all, ..Shared::clone(shared) }
     }
 

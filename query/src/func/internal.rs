@@ -191,7 +191,9 @@ fn retyped(c: &Call<'_>) -> Result<ArrayRef> {
     let from = c.types.first().unwrap_or(&Type::Nothing);
     convert(&c.array(0)?, from, c.result, &c.context.as_of_server()?, OnError::Fail).map_err(|e| {
         let message = format!("{}: while converting a stored value from type {from} to type {}", e.message, c.result);
-        Error { message, ..e }
+        // A text that is no state is a wrong value, not damage: its column may get its former type back.
+        let code = if e.code == Code::CorruptedData { Code::IncorrectData } else { e.code };
+        Error { code, message, ..e }
     })
 }
 

@@ -148,7 +148,7 @@ fn table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Destination> {
     // The rows are in the store, where no INSERT takes any away.
     if schema.engine == Engine::File && env.settings.bool_or("engine_file_truncate_on_insert", false)? {
         let totals = env.shared.snapshots.totals(env.session.tenant.tenant, schema.id);
-        if of_session || totals.is_some_and(|(rows, _)| rows > 0) {
+        if of_session || totals.is_none_or(|(rows, _)| rows > 0) {
             return Err(Error::unsupported("setting engine_file_truncate_on_insert for a File table with rows"));
         }
     }
