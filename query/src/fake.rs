@@ -17,7 +17,7 @@ use olly_types::{
     Code, Error, GroupId, LogIndex, PartId, RequestId, Result, TableId, TenantId, Type, UnixNanos, Value,
 };
 use parking_lot::RwLock;
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::sync::Arc;
 
 #[derive(Default)]
@@ -241,6 +241,9 @@ impl SnapshotSource for FakeStore {
     fn parts(&self) -> Vec<PartInfo> {
         Vec::new()
     }
+    fn tenants(&self, table: TableId) -> BTreeSet<TenantId> {
+        self.state.read().rows.get(&table.0).into_iter().flatten().map(|(tenant, _)| *tenant).collect()
+    }
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)> {
         let state = self.state.read();
         let mine = state.rows.get(&table.0).into_iter().flatten().filter(|(t, _)| *t == tenant);
@@ -382,6 +385,9 @@ impl SystemTables for NoSystem {
     }
     fn rows(&self, name: &str, _: &SystemContext<'_>) -> Result<Block> {
         Err(Error::new(Code::UnknownTable, format!("Table system.{name} does not exist")))
+    }
+    fn check_format(&self, _: &str) -> Result<()> {
+        Ok(())
     }
 }
 impl QueryLog for NoSystem {

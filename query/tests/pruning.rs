@@ -9,6 +9,7 @@ use olly_types::command::{Command, Entry, Request};
 use olly_types::port::{CatalogView, PartInfo, SnapshotSource, TableSnapshot, TenantCtx};
 use olly_types::{GroupId, LogIndex, Result, TableId, TenantId, UnixNanos};
 use proptest::prelude::*;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// The rows of a store in memory, in parts of small granules.
@@ -20,6 +21,9 @@ impl SnapshotSource for Parts {
     }
     fn parts(&self) -> Vec<PartInfo> {
         self.0.parts()
+    }
+    fn tenants(&self, table: TableId) -> BTreeSet<TenantId> {
+        self.0.tenants(table).into_iter().collect()
     }
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)> {
         self.0.totals(tenant, table)

@@ -143,9 +143,7 @@ pub(crate) trait Store: Schemas + Send + Sync {
     fn reserve_holds(&self, tables: &[Arc<TableSchema>]) -> bool;
     fn column_sizes(&self, tenant: TenantId, table: TableId) -> Vec<ColumnSize>;
     /// Those who have rows of a table, some more than once.
-    fn tenants(&self, _table: TableId) -> Vec<TenantId> {
-        Vec::new()
-    }
+    fn tenants(&self, table: TableId) -> Vec<TenantId>;
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)>;
     fn totals_of_all(&self, table: TableId) -> Option<(u64, u64)>;
     fn figures(&self) -> StoreFigures;

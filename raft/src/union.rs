@@ -8,7 +8,10 @@ use std::sync::atomic::Ordering::SeqCst;
 
 use olly_types::port::{ScanColumn, ScanPlan, ScanRequest, ScanStream, TableSnapshot};
 use olly_types::schema::TableSchema;
-use olly_types::{Code, ColumnId, Error, Result};
+use olly_types::{Code, ColumnId, Error, Result, TableId, TenantId};
+
+use crate::data_machine::Store;
+use crate::engine::Engine;
 
 /// How often the groups are read at most for one snapshot. That takes microseconds, a rewrite milliseconds.
 const READS: usize = 100;
@@ -19,8 +22,47 @@ struct Union {
     shards: Vec<Arc<dyn TableSnapshot>>,
 }
 
+impl Engine {
+    /// A tenant's rows of a table in all groups.
+    pub(crate) fn table_snapshot(&self, tenant: TenantId, table: TableId) -> Result<Arc<dyn TableSnapshot>> {
+        between_rewrites(&self.rewrites, || self.read_groups(tenant, table))
+    }
+
+    /// A table that a group has not, where its CREATE may be on the way there: the catalog is the first to hear of that, and of a DROP.
+    /// At other times a group that lacks a table may lack its rows.
+    fn being_made(&self, table: TableId) -> Option<Arc<TableSchema>> {
+        let in_ddl = self.ddl.try_lock().is_err();
+        self.published.state().table_by_id(table).filter(|t| in_ddl && t.engine.has_rows()).cloned()
+    }
+
+    /// A table as each group has it, one after the other.
+    fn read_groups(&self, tenant: TenantId, table: TableId) -> Result<Arc<dyn TableSnapshot>> {
+        let mut shards = Vec::with_capacity(self.data.len());
+        for group in &self.data {
+            let store = &group.data()?.store;
+            shards.push(match store.read(tenant, table) {
+                Err(e) if e.code == Code::UnknownTable => match self.being_made(table) {
+                    Some(new) => empty(new),
+                    // Its CREATE may have ended just now.
+                    None => store.read(tenant, table)?,
+                },
+                other => other?,
+            });
+        }
+        union(shards)
+    }
+
+    /// Rows and bytes of all groups together; None where one of them cannot tell.
+    pub(crate) fn summed(&self, totals: impl Fn(&dyn Store) -> Option<(u64, u64)>) -> Option<(u64, u64)> {
+        self.data.iter().try_fold((0u64, 0u64), |(rows, bytes), group| {
+            let (r, b) = totals(&*group.data.as_ref()?.store)?;
+            Some((rows + r, bytes + b))
+        })
+    }
+}
+
 /// Joins the snapshots of all groups.
-pub(crate) fn union(mut shards: Vec<Arc<dyn TableSnapshot>>) -> Result<Arc<dyn TableSnapshot>> {
+fn union(mut shards: Vec<Arc<dyn TableSnapshot>>) -> Result<Arc<dyn TableSnapshot>> {
     if shards.len() == 1
         && let Some(only) = shards.pop()
     {
@@ -33,7 +75,7 @@ pub(crate) fn union(mut shards: Vec<Arc<dyn TableSnapshot>>) -> Result<Arc<dyn T
 }
 
 /// The snapshot of a group that has no rows of the table.
-pub(crate) fn empty(schema: Arc<TableSchema>) -> Arc<dyn TableSnapshot> {
+fn empty(schema: Arc<TableSchema>) -> Arc<dyn TableSnapshot> {
     Arc::new(Union { schema, shards: Vec::new() })
 }
 
@@ -41,7 +83,7 @@ pub(crate) fn empty(schema: Arc<TableSchema>) -> Arc<dyn TableSnapshot> {
 ///
 /// Rows go from one group because another has theirs by then (REPLACE PARTITION, a key that is replaced). Who reads that other one too
 /// early and this one too late has neither. The rewrites of a table come one after the other, so one that has begun before does no harm.
-pub(crate) fn between_rewrites<T>(rewrites: &AtomicU64, read: impl Fn() -> T) -> T {
+fn between_rewrites<T>(rewrites: &AtomicU64, read: impl Fn() -> T) -> T {
     for _ in 1..READS {
         let before = rewrites.load(SeqCst);
         let found = read();

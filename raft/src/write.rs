@@ -2,6 +2,7 @@
 //!
 //! Invariant: a block is answered with success only when its entry is durable on a quorum and applied here.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -64,30 +65,6 @@ impl Engine {
         }
         // An old version that the group has forgotten: the client must look the table up again.
         Err(Error::retry(Code::Aborted, "The table was altered meanwhile"))
-    }
-
-    /// A table that a group has not, where its CREATE may be on the way there: the catalog is the first to hear of that, and of a DROP.
-    /// At other times a group that lacks a table may lack its rows.
-    fn being_made(&self, table: TableId) -> Option<Arc<olly_types::TableSchema>> {
-        let in_ddl = self.ddl.try_lock().is_err();
-        self.published.state().table_by_id(table).filter(|t| in_ddl && t.engine.has_rows()).cloned()
-    }
-
-    /// A table as each group has it, one after the other.
-    fn read_groups(&self, tenant: TenantId, table: TableId) -> Result<Arc<dyn TableSnapshot>> {
-        let mut shards = Vec::with_capacity(self.data.len());
-        for group in &self.data {
-            let store = &group.data()?.store;
-            shards.push(match store.read(tenant, table) {
-                Err(e) if e.code == Code::UnknownTable => match self.being_made(table) {
-                    Some(new) => crate::union::empty(new),
-                    // Its CREATE may have ended just now.
-                    None => store.read(tenant, table)?,
-                },
-                other => other?,
-            });
-        }
-        crate::union::union(shards)
     }
 
     /// Takes a write's share of the queue once the memtables have room, and holds it back while they fill faster than they
@@ -266,7 +243,7 @@ impl Proposer for Ports {
 
 impl SnapshotSource for Ports {
     fn snapshot(&self, tenant: TenantId, table: TableId) -> Result<Arc<dyn TableSnapshot>> {
-        crate::union::between_rewrites(&self.engine.rewrites, || self.engine.read_groups(tenant, table))
+        self.engine.table_snapshot(tenant, table)
     }
 
     fn parts(&self) -> Vec<PartInfo> {
@@ -296,24 +273,15 @@ impl SnapshotSource for Ports {
         with_rows.next().is_none().then_some(first)
     }
 
-    fn tenants(&self, table: TableId) -> std::collections::BTreeSet<TenantId> {
+    fn tenants(&self, table: TableId) -> BTreeSet<TenantId> {
         self.engine.data.iter().filter_map(|g| g.data.as_ref()).flat_map(|d| d.store.tenants(table)).collect()
     }
 
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)> {
-        let (mut rows, mut bytes) = (0, 0);
-        for group in &self.engine.data {
-            let (r, b) = group.data.as_ref()?.store.totals(tenant, table)?;
-            rows += r;
-            bytes += b;
-        }
-        Some((rows, bytes))
+        self.engine.summed(|store| store.totals(tenant, table))
     }
 
     fn totals_of_all(&self, table: TableId) -> Option<(u64, u64)> {
-        self.engine.data.iter().try_fold((0u64, 0u64), |(rows, bytes), group| {
-            let (r, b) = group.data.as_ref()?.store.totals_of_all(table)?;
-            Some((rows + r, bytes + b))
-        })
+        self.engine.summed(|store| store.totals_of_all(table))
     }
 }

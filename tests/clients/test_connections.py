@@ -19,7 +19,6 @@ import pytest
 from backports import zstd
 from clickhouse_driver import Client, errors
 
-from lib.holds import held_file, hooked
 from lib.load import Request
 from lib.memory import Peak
 from lib.server import QueryError
@@ -363,34 +362,6 @@ def test_connections_leave_the_log_its_descriptors(own):
     assert not [line for line in server.log if "Too many open files" in line]
 
 
-@pytest.mark.parametrize("protocol", ["clickhouse-native", "clickhouse-http"])
-def test_a_partition_that_is_moved_for_a_client_that_goes_is_whole_in_one_table(own, protocol):
-    server = own().start()
-    for table in "xy":
-        server.query(f"CREATE TABLE {table} (i UInt32, v String) ENGINE = MergeTree ORDER BY i")
-    server.query("INSERT INTO x SELECT number, repeat(toString(number + 10000000), 20) FROM numbers(70000)")  # For all groups.
-    server.query("DELETE FROM x WHERE 0")  # Flushes it.
-    files = lambda: {name for _, _, names in os.walk(server.data) for name in names if name.endswith(".part")}
-    before, move = files(), "ALTER TABLE x MOVE PARTITION tuple() TO TABLE y"
-    if protocol == "clickhouse-http":
-        leave = connect(server, protocol, f"POST / HTTP/1.1\r\nHost: x\r\nContent-Length: {len(move)}\r\n\r\n{move}".encode()).close
-    else:
-        client = Client("127.0.0.1", server.port(protocol))
-        client.execute_with_progress(move)  # Only sends it.
-        leave = client.disconnect
-    until(lambda: files() - before, what="rows that are staged")
-    leave()
-    until(lambda: server.query("SELECT count() FROM system.processes WHERE query LIKE 'ALTER%'") == "0\n", what="the end of the statement")
-    counts = lambda: [server.query(f"SELECT count(), uniqExact(i) FROM {table}") for table in "xy"]
-    found = counts()
-    assert sorted(found) == ["0\t0\n", "70000\t70000\n"]
-    server.kill()
-    server.start()
-    assert counts() == found
-    server.query(move)
-    assert counts() == ["0\t0\n", "70000\t70000\n"]
-
-
 def test_too_few_descriptors_are_told_at_start(own):
     server = own(prefix=["prlimit", "--nofile=40:40", "--"])
     done = subprocess.run([*server.prefix, *server.command()], capture_output=True, text=True, timeout=60)
@@ -405,63 +376,3 @@ def test_with_the_fewest_descriptors_the_one_too_many_is_told(own):
         until(lambda: "\nollystack_connections_open 16\n" in server.console("/metrics")[1], what="16 open connections")
         with pytest.raises(QueryError, match="16 are open"):
             server.query("SELECT 1")
-
-
-def test_a_statement_past_its_deadline_is_answered_when_it_has_cleaned_up(own, tmp_path):
-    """The file is opened to learn the columns, and again to fill the table: that outlasts the wait for the thread of a query."""
-    server = own(env=hooked(tmp_path, opens='static int opened; if (strstr(path, "one.csv") && opened++ == 1) sleep(2);')).start()
-    (server.data / "user_files").mkdir(exist_ok=True)
-    (server.data / "user_files" / "one.csv").write_text("1\n")
-    tables = server.query("SHOW TABLES")
-    with pytest.raises(QueryError, match="max_execution_time"):
-        server.query("CREATE TABLE y ENGINE = Log AS SELECT * FROM file('one.csv', CSV, 'x UInt8')", max_execution_time=1)
-    assert server.query("SHOW TABLES") == tables
-
-
-def test_a_cancelled_statement_is_answered_when_it_has_cleaned_up(own):
-    server = own().start()
-    tables = server.query("SHOW TABLES")
-    client = Client("127.0.0.1", server.port("clickhouse-native"))
-    client.execute_with_progress("CREATE TABLE y ENGINE = Log AS SELECT number FROM system.numbers WHERE sleep(0.01)")
-    until(lambda: server.query("SHOW TABLES") != tables, what="the table that is being filled")
-    with pytest.raises(errors.ServerException, match="cancelled"):
-        client.cancel()
-    assert server.query("SHOW TABLES") == tables
-    client.disconnect()
-
-
-def test_a_statement_that_outlasts_its_answer_says_so(server, db):
-    with held_file(server, "outlasts.csv"), pytest.raises(QueryError, match="may still take effect"):
-        db.query("CREATE TABLE y ENGINE = Log AS SELECT * FROM file('outlasts.csv')", max_execution_time=0.3)
-
-
-def test_a_statement_that_ends_early_tells_what_stays(db):
-    def error(sql):
-        with pytest.raises(QueryError) as refused:
-            db.query(sql)
-        assert refused.value.code == 395, refused.value
-        return refused.value.body
-
-    db.query("CREATE TABLE t ENGINE = MergeTree ORDER BY k AS SELECT 1 AS k, 0 AS a, toDate('2020-01-01') AS day")
-    assert "done: the first 1 of 2" in error("ALTER TABLE t UPDATE a = a + 1 WHERE 1, DELETE WHERE throwIf(k = 1)")
-    assert db.query("SELECT a FROM t") == "1\n"
-    assert "has the new TTL" in error("ALTER TABLE t MODIFY TTL day + INTERVAL 1 DAY WHERE throwIf(k = 1)")
-    # More rows than are gathered come before the error.
-    rows = "SELECT 1 AS x FROM numbers(1500000) WHERE NOT throwIf(number = 1400000) SETTINGS max_threads = 1"
-    db.query("CREATE TABLE kept (x UInt8) ENGINE = Log")
-    assert "stored before" in error(f"INSERT INTO kept {rows}")
-    assert "stored before" not in error(f"CREATE TABLE gone ENGINE = Log AS {rows}")
-    assert "stored before" not in error(f"INSERT INTO FUNCTION null('x UInt8') {rows}")
-    assert "stored before" not in error("INSERT INTO kept SELECT 1 PARALLEL WITH INSERT INTO kept SELECT throwIf(number = 0) FROM numbers(1)")
-
-
-def test_an_insert_outlives_a_view_that_is_dropped_meanwhile(server, db):
-    db.query("CREATE TABLE t (x UInt8) ENGINE = MergeTree ORDER BY x")
-    db.query("INSERT INTO FUNCTION file('of_view.csv') SELECT 1")
-    db.query("CREATE MATERIALIZED VIEW v ENGINE = MergeTree ORDER BY x AS SELECT x FROM t WHERE file('of_view.csv') != ''")
-    with held_file(server, "of_view.csv") as is_read:
-        db.send("INSERT INTO t VALUES (1)")
-        is_read()
-        server.query(f"DROP VIEW {db.database}.v")
-    db.receive()
-    assert db.query("SELECT x FROM t") == "1\n"

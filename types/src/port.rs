@@ -409,10 +409,8 @@ pub trait SnapshotSource: Send + Sync {
         None
     }
     /// Those who have rows of a table, in parts that can be read or in memory.
-    fn tenants(&self, _table: TableId) -> BTreeSet<TenantId> {
-        BTreeSet::new()
-    }
-    /// Rows and bytes of a table (parts and memtables), for system.tables; None where tenants are mixed.
+    fn tenants(&self, table: TableId) -> BTreeSet<TenantId>;
+    /// Rows and bytes of a table (parts and memtables), for system.tables; None where tenants are mixed or a part is lost.
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)>;
     /// The same of all tenants together; None where a part is lost.
     fn totals_of_all(&self, table: TableId) -> Option<(u64, u64)>;

@@ -179,7 +179,7 @@ impl Shared {
                 self.core.lock().moved(read)
             }
         };
-        // It is tried again and again while the disk is full.
+        // Only the change is told: it is tried again and again while the disk is full.
         let is_full = self.core.lock().is_full();
         match (was_full, is_full) {
             (false, true) => tracing::warn!("no log segment can be prepared: the disk is full"),

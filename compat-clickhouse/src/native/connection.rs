@@ -394,15 +394,15 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             done = service.backend.execute(session, text) => done,
             error = ended => Err(error),
         };
-        let is_over = match &execution {
+        // A cancelled query ends without an error, as it does once its rows come.
+        let ends_quietly = match &execution {
             Ok(Execution::Rows(_)) => cancelled,
             // For other statements the end of the stream would say that they were done.
             Err(_) => cancelled && Effect::of(&q.sql) == Effect::Reads,
             Ok(_) => false,
         };
         let result = match execution {
-            // As once its rows come.
-            _ if is_over => {
+            _ if ends_quietly => {
                 self.out.push(server::END_OF_STREAM);
                 self.flush().await
             }

@@ -2,7 +2,7 @@
 
 use super::combinator::{feeding, finishing, resolve};
 use super::groups::tuples;
-use super::{AGGREGATE, Aggregate, States};
+use super::{AGGREGATE, Aggregate, FirstParameter, States};
 use crate::expr::internal;
 use crate::expr::metered::array_of;
 use crate::func::num::{array, int_shape, natives};
@@ -30,6 +30,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     Aggregate {
         name: "sumMapFiltered",
         parameters: (0, 1),
+        first_parameter: FirstParameter::Keys,
         syntax: "sumMapFiltered(chosen)(keys, values, …)",
         description: "Sums of the values of each of the chosen keys.",
         examples: &["SELECT sumMapFiltered([1])([1, 2], [number, 1]) FROM numbers(3)"],
@@ -43,6 +44,7 @@ pub const AGGREGATES: &[Aggregate] = &[
     Aggregate {
         name: "sumMapFilteredWithOverflow",
         parameters: (0, 1),
+        first_parameter: FirstParameter::Keys,
         syntax: "sumMapFilteredWithOverflow(chosen)(keys, values, …)",
         description: "Sums of the values of each of the chosen keys, in the values' own types.",
         examples: &["SELECT sumMapFilteredWithOverflow([1])([1, 2], [number, 1]) FROM numbers(3)"],

@@ -126,6 +126,17 @@ pub enum Repeats {
     Weigh,
 }
 
+/// What the first parameter stands for. Where that is values of the first argument, the binder gives it as that argument carries them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FirstParameter {
+    /// Nothing of the argument: a level, a size, a name.
+    Plain,
+    /// The value for places that no row fills.
+    Filler,
+    /// An array of some of its keys.
+    Keys,
+}
+
 /// One aggregate function.
 pub struct Aggregate {
     pub name: &'static str,
@@ -139,6 +150,7 @@ pub struct Aggregate {
     pub arity: (usize, usize),
     /// Fewest and most parameters, as in `quantile(0.9)(x)` (error 133).
     pub parameters: (usize, usize),
+    pub first_parameter: FirstParameter,
     pub repeats: Repeats,
     /// Whether a group's state grows with its rows.
     pub grows: bool,
@@ -177,6 +189,7 @@ pub const AGGREGATE: Aggregate = Aggregate {
     nulls: AggregateNulls::SkipNullable,
     arity: (1, 1),
     parameters: (0, 0),
+    first_parameter: FirstParameter::Plain,
     repeats: Repeats::Count,
     grows: false,
     sees_order: false,

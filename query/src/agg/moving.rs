@@ -4,7 +4,7 @@
 use super::groups::{Group, Grouped, before_growth, sorted, value_heap};
 use super::sums::sum_type;
 use super::whole::{Number, Whole};
-use super::{AGGREGATE, Aggregate, AggregateNulls, States, TypeName};
+use super::{AGGREGATE, Aggregate, AggregateNulls, FirstParameter, States, TypeName};
 use crate::expr::internal;
 use crate::expr::metered::array_of;
 use crate::func::num::{illegal, wides};
@@ -63,6 +63,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         sees_order: true,
         arity: (2, 2),
         parameters: (0, 2),
+        first_parameter: FirstParameter::Filler,
         type_name: TypeName::Kept,
         syntax: "groupArrayInsertAt[(default[, size])](x, place)",
         description: "Values at their places, counted from 0; the first one that comes stays.",

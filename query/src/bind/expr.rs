@@ -263,9 +263,7 @@ impl<'a> Binder<'a> {
             Ok(pair) => super::call(function, pair.into(), context),
             Err(args) => super::call(function, args, context),
         };
-        // A text is read in a zone only where that is a constant.
-        let reads_text = matches!(args.as_slice(), [text, _, _] if *text.ty.base() == Type::String);
-        if function.sees_constants || reads_text && function.name == "toDayOfWeek" {
+        if function.sees_constants.is_some_and(|sees| sees(&args.iter().map(|a| a.ty.clone()).collect::<Vec<_>>())) {
             args = s.as_constants(&args, context)?.unwrap_or(args);
         }
         let again = if s.constants.is_empty() { Vec::new() } else { args.clone() };

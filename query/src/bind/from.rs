@@ -277,13 +277,18 @@ fn bare_name(t: &ast::TableExpr) -> Option<&str> {
     }
 }
 
-/// Refuses `FROM a, b AS a`: ClickHouse reads `b` twice, which nobody means.
-fn no_table_is_an_alias(from: &ast::From) -> Result<()> {
+/// The first table and those that are joined to it.
+fn tables_in(from: &ast::From) -> impl Iterator<Item = &ast::TableExpr> {
     let joined = from.rest.iter().filter_map(|element| match element {
         ast::FromElement::Join(join) => Some(&join.table),
         ast::FromElement::ArrayJoin(_) => None,
     });
-    let tables: Vec<&ast::TableExpr> = std::iter::once(&from.first).chain(joined).collect();
+    std::iter::once(&from.first).chain(joined)
+}
+
+/// Refuses `FROM a, b AS a`: ClickHouse reads `b` twice, which nobody means.
+fn no_table_is_an_alias(from: &ast::From) -> Result<()> {
+    let tables: Vec<&ast::TableExpr> = tables_in(from).collect();
     let names: BTreeSet<&str> = tables.iter().copied().filter_map(bare_name).collect();
     let mut aliases = tables.iter().filter_map(|t| {
         let alias = t.alias.as_ref()?.value.as_str();
@@ -360,12 +365,8 @@ fn rename(source: &mut Source, names: &[ast::Ident]) -> Result<()> {
 
 /// Error 36 for `(SELECT 1, 2) AS t (a, a)`, whose second column no name would reach.
 fn column_aliases_differ(from: &ast::From) -> Result<()> {
-    let joined = from.rest.iter().filter_map(|element| match element {
-        ast::FromElement::Join(join) => Some(&join.table),
-        ast::FromElement::ArrayJoin(_) => None,
-    });
-    for table in std::iter::once(&from.first).chain(joined).filter(|t| takes_aliases(t)) {
-        let mut seen = std::collections::BTreeSet::new();
+    for table in tables_in(from).filter(|t| takes_aliases(t)) {
+        let mut seen = BTreeSet::new();
         if let Some(twice) =
             table.column_aliases.iter().map(|name| name.value.as_str()).find(|name| !seen.insert(*name))
         {

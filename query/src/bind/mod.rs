@@ -4,6 +4,7 @@
 //! expression the name means the column. Subqueries see CTEs and WITH expressions of the queries around them, nothing else.
 
 mod aggregate;
+mod aggregate_parameters;
 mod array_join;
 mod array_operators;
 mod behind;

@@ -10,7 +10,7 @@ use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
 /// How often a name is looked up again because its table was dropped before its rows were held.
-const LOOKS: usize = 10;
+const LOOKUPS: usize = 10;
 
 /// The table of a name, or ClickHouse's error with names near it.
 pub fn find_table(env: &QueryEnv, database: Option<&str>, name: &str) -> Result<Arc<TableSchema>> {
@@ -67,7 +67,7 @@ impl<'a> Binder<'a> {
     /// The same of a table that the catalog had a moment ago: this one, or what has taken its place. None: it was dropped.
     pub(super) fn held_table(&self, mut table: Arc<TableSchema>) -> Option<Arc<TableSchema>> {
         let name = table.table_ref();
-        for _ in 0..LOOKS {
+        for _ in 0..LOOKUPS {
             if self.hold_rows(&table) {
                 break;
             }

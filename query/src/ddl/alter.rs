@@ -11,7 +11,7 @@ use super::function::stored_key;
 use super::index::index;
 use super::table_settings::settings;
 use super::turns::{self, Subject};
-use super::{keys, mutate, others, partition, propose, ttl, view};
+use super::{dependents, keys, mutate, partition, propose, tenants, ttl, view};
 use crate::bind::table::find_table;
 use crate::engine::Mutation;
 use crate::engine::execute::{Outcome, readonly};
@@ -59,17 +59,17 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
             let after = find_table(env, database, name)?;
             if has_new_ttl(&commands, &before, &after) {
                 change_rows(env, &after, &[&AlterCommand::MaterializeTtl { partition: None }])
-                    .map_err(|e| stays("TTL", e))?;
+                    .map_err(|e| not_applied("TTL", e))?;
             } else if is_retimed(&before, &after) {
-                mutate::store_times(env, &after).map_err(|e| stays("type of the time of its TTL", e))?;
+                mutate::store_times(env, &after).map_err(|e| not_applied("type of the time of its TTL", e))?;
             }
         }
     }
     Ok(Outcome::Done)
 }
 
-/// Without it the error would read as if nothing had changed; and to say the ALTER again would do nothing.
-fn stays(what: &str, e: Error) -> Error {
+/// Tells that the definition is changed: else the error would read as if nothing were, and to say the ALTER again would do nothing.
+fn not_applied(what: &str, e: Error) -> Error {
     let done = format!("The table has the new {what}, but it was not applied to all rows: MATERIALIZE TTL does that");
     super::not_again(&done, e)
 }
@@ -194,10 +194,10 @@ fn define(env: &Arc<QueryEnv>, database: Option<&str>, name: &str, commands: &[&
         let next = TableSchema { version: olly_types::SchemaVersion(table.version.0 + 1), ..next };
         for command in commands {
             if let AlterCommand::DropColumn { column, .. } = command {
-                others::unread_by_views(env, &table, &next, &column.value)?;
+                dependents::unread_by_views(env, &table, &next, &column.value)?;
             }
         }
-        others::go_on_writing(env, &table, &next)?;
+        tenants::breaks_no_writes(env, &table, &next)?;
         let changed = changed_columns(&table, &next);
         let following = super::replica::following(env, &table.table_ref(), &next);
         match propose(env, super::replica::together(following, CatalogCommand::AlterTable { table: Box::new(next) })) {

@@ -430,7 +430,7 @@ impl<'a> Columns<'a> {
     /// Fails with the error that a value of the column gives in the other type. `all`: also what rows from before it are read with.
     fn convertible(&self, column: &ColumnDef, ty: &Type, all: bool) -> Result<()> {
         let all = all || !super::mutate::is_young(self.table, column);
-        super::others::for_all_rows(&Arc::new(self.env.as_of_server()?), self.table, |env| {
+        super::tenants::for_each_tenant(&Arc::new(self.env.as_of_server()?), self.table, |env| {
             let bound = with_binder(env, |b| b.in_other_type(self.table, column.id, ty, all))?;
             run::feed(env, bound, &mut |_| Ok(true))
         })

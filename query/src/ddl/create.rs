@@ -36,7 +36,7 @@ pub(super) fn unfinished_name() -> Arc<str> {
 pub async fn drop_unfinished(proposer: &dyn Proposer, catalog: &dyn CatalogView) -> Result<()> {
     let is_unfinished = |name: &str| name.strip_prefix(UNFINISHED).is_some_and(|id| uuid::Uuid::try_parse(id).is_ok());
     for table in catalog.all_tables().into_iter().filter(|t| is_unfinished(&t.name)) {
-        proposer.ddl(CatalogCommand::Together(super::drop_commands(&table))).await?;
+        proposer.ddl(CatalogCommand::Together(super::drop::drop_commands(&table))).await?;
     }
     Ok(())
 }
@@ -51,14 +51,14 @@ pub(super) fn finish(
 ) -> Result<Outcome> {
     let named = filled.and_then(|()| {
         let present = env.shared.catalog.table(&wanted.database, &wanted.name).filter(|_| replace);
-        let mut steps = super::replaced(env, present.as_deref())?;
+        let mut steps = super::drop::replaced(env, present.as_deref())?;
         steps.push(CatalogCommand::RenameTables { moves: vec![(unfinished.table_ref(), wanted)], exchange: false });
         propose(env, CatalogCommand::Together(steps))
     });
     if named.is_err() {
         // Its database may have another name by now.
         let found = env.shared.catalog.all_tables().into_iter().find(|t| t.name == unfinished.name);
-        let steps = super::drop_commands(found.as_deref().unwrap_or(unfinished));
+        let steps = super::drop::drop_commands(found.as_deref().unwrap_or(unfinished));
         // Also for a query that was cancelled, which may propose nothing.
         let dropped = env.shared.proposer.ddl(CatalogCommand::Together(steps));
         env.shared.runtime.block_on(dropped)?;
@@ -116,7 +116,7 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
         _ => {}
     }
     let (schema, fill) = definition(env, c, &database)?;
-    super::engine::idle_arguments(env, c, &schema)?;
+    super::engine::check_idle_arguments(env, c, &schema)?;
     if present.is_some() {
         super::dependents::not_its_own(env, &schema)?;
     }
@@ -125,7 +125,7 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
     let schema = super::replica::joined(env, schema)?;
     let created =
         |schema: TableSchema, if_not_exists| CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists };
-    let steps = super::replaced(env, present.as_deref())?;
+    let steps = super::drop::replaced(env, present.as_deref())?;
     if fill.is_none() && original.is_none() {
         let create = created(schema, c.if_not_exists);
         // Commands together work on a copy of the catalog.

@@ -1,16 +1,20 @@
 //! What would be without its answers if a table went: dictionaries that are made of it, and columns whose expressions look into it.
+//! And if a column went: the materialized views that read it.
 
 use super::dictionary::definition;
 use crate::bind::view_query;
-use crate::exec::QueryEnv;
+use crate::engine::execute::with_binder;
+use crate::exec::{QueryEnv, TableRows};
 use crate::sql::ast::{Expr, ExprKind, FunctionCall, Literal, TableExprKind};
 use crate::sql::expression_of;
 use crate::sql::rewrite::{each_expression, each_table, first_table, is_membership};
 use crate::sql::walk::for_each_child;
 use olly_types::catalog::SHARED_DATABASE;
+use olly_types::error::tried;
 use olly_types::schema::{Engine, TableRef, TableSchema};
 use olly_types::{Code, Error, Result};
 use std::collections::BTreeSet;
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// Refuses to take tables from others that need them, unless `check_table_dependencies` is off; with
@@ -33,6 +37,30 @@ pub(super) fn none_of(env: &QueryEnv, tables: &[Arc<TableSchema>]) -> Result<()>
             let dependents = dependents.join(", ");
             let text = format!("Cannot drop or rename {table}, because some tables depend on it: {dependents}");
             return Err(Error::new(Code::HaveDependentObjects, text));
+        }
+    }
+    Ok(())
+}
+
+/// Whether a materialized view's query has a meaning over inserted rows of such a table.
+pub(super) fn binds(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<()> {
+    let query = view_query(view.view.as_ref().map_or("", |own| own.query.as_str()))?;
+    let mut env = env.of_view(TableRows { schema: Arc::new(table.clone()), columns: Vec::new(), rows: 0 });
+    env.change_settings(query.settings())?;
+    with_binder(&Arc::new(env), |b| b.query(&query, &Rc::default()).map(|_| ()))
+}
+
+/// 524 for a column that a materialized view reads of the rows that are inserted.
+pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableSchema, column: &str) -> Result<()> {
+    for v in env.shared.catalog.views_of(&table.database, &table.name) {
+        let misses = match binds(env, &v, next) {
+            Err(e) if e.is_cut_short() => return Err(e),
+            bound => bound.is_err_and(|e| e.code == Code::UnknownIdentifier),
+        };
+        if misses && tried(binds(env, &v, table))?.is_some() {
+            let text =
+                format!("Trying to ALTER DROP column {column} which is referenced by materialized view ['{}']", v.name);
+            return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
         }
     }
     Ok(())

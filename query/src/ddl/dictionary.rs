@@ -120,7 +120,7 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
     if present.is_some() {
         super::dependents::not_its_own(env, &schema)?;
     }
-    let mut steps = super::replaced(env, present.as_deref())?;
+    let mut steps = super::drop::replaced(env, present.as_deref())?;
     steps.push(CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists: d.if_not_exists });
     propose(env, CatalogCommand::Together(steps))?;
     Ok(Outcome::Done)

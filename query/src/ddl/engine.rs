@@ -207,7 +207,7 @@ fn distributed(env: &QueryEnv, args: &[ast::Expr]) -> Result<ViewDef> {
 
 /// Refuses, as ClickHouse does, wrong ones among the arguments that are only shown here. Only those that the statement itself has
 /// are looked at: earlier builds took any, and their tables may be copied.
-pub(super) fn idle_arguments(env: &Arc<QueryEnv>, c: &ast::CreateTable, table: &TableSchema) -> Result<()> {
+pub(super) fn check_idle_arguments(env: &Arc<QueryEnv>, c: &ast::CreateTable, table: &TableSchema) -> Result<()> {
     let args = c.storage.engine.as_ref().and_then(|e| e.args.as_deref()).unwrap_or_default();
     match (table.engine, args) {
         (Engine::Distributed, [_, _, _, key, ..]) => sharding_key(env, key, table),

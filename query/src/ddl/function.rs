@@ -130,22 +130,26 @@ pub(super) fn is_same_key(a: &str, b: &str) -> bool {
     a == b || usual(a).is_ok_and(|a| usual(b).is_ok_and(|b| a == b))
 }
 
+/// Makes expressions of a definition stand by themselves, whatever becomes of the user's functions and the session's settings.
 pub(super) fn inline<'e>(env: &QueryEnv, all: impl IntoIterator<Item = &'e mut ast::Expr>) -> Result<()> {
     let mut inliner = Inliner { env, failed: Ok(()) };
     let is_legacy = env.settings.bool_or("use_legacy_to_time", false)?;
     for e in all {
         each_part(e, &mut |part| inliner.call(part, 0));
-        // Keys, TTLs and the defaults of stored rows are computed without the setting.
-        each_part(e, &mut |part| {
-            if let ast::ExprKind::Function(f) = &mut part.kind
-                && is_legacy
-                && f.name == "toTime"
-            {
-                f.name = "toTimeWithFixedDate".to_string();
-            }
-        });
+        if is_legacy {
+            each_part(e, &mut name_legacy_to_time);
+        }
     }
     inliner.failed
+}
+
+/// Writes down what `toTime` means under `use_legacy_to_time`: keys, TTLs and the defaults of stored rows are computed without the setting.
+fn name_legacy_to_time(e: &mut ast::Expr) {
+    if let ast::ExprKind::Function(f) = &mut e.kind
+        && f.name == "toTime"
+    {
+        f.name = "toTimeWithFixedDate".to_string();
+    }
 }
 
 pub(super) fn inline_in_query(env: &QueryEnv, query: &mut ast::Query) -> Result<()> {

@@ -7,7 +7,7 @@
 use super::alter_column::{identifies_rows, in_key, to_clear};
 use super::changes::Changes;
 use super::columns::refuse;
-use super::others::for_all_rows;
+use super::tenants::for_each_tenant;
 use super::ttl;
 use super::which::{of_values, partition_of, which};
 use crate::bind::Binder;
@@ -214,9 +214,9 @@ impl<'a> Step<'a> {
             Action::Change(filter, values) => {
                 mutate(env, table, meant, of_whole_keys(table, filter)?.as_ref().unwrap_or(filter), values)
             }
-            Action::Materialize(column) => for_all_rows(env, table, |env| materialize(env, table, meant, column)),
-            Action::Clear(ids) => for_all_rows(env, table, |env| clear(env, table, meant, ids)),
-            Action::Expire => for_all_rows(env, table, |env| expire(env, table, meant, &[])),
+            Action::Materialize(column) => for_each_tenant(env, table, |env| materialize(env, table, meant, column)),
+            Action::Clear(ids) => for_each_tenant(env, table, |env| clear(env, table, meant, ids)),
+            Action::Expire => for_each_tenant(env, table, |env| expire(env, table, meant, &[])),
             Action::StoreDefaults => store_defaults(env, table, meant),
             Action::Nothing => Ok(()),
         }
@@ -444,7 +444,7 @@ fn is_young_time(table: &TableSchema, column: &ColumnDef) -> bool {
 pub(super) fn store_times(env: &Arc<QueryEnv>, table: &Arc<TableSchema>) -> Result<()> {
     let own = changeable(env, table)?;
     let env = &Arc::new(env.in_database(&table.database).as_of_server()?);
-    for_all_rows(env, &own, |env| store_as_read(env, &own, &Meant::default(), is_young_time))?;
+    for_each_tenant(env, &own, |env| store_as_read(env, &own, &Meant::default(), is_young_time))?;
     crate::exec::merged::note(env, &own);
     Ok(())
 }

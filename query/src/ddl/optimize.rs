@@ -6,7 +6,7 @@
 use super::changes::Changes;
 use super::mixed::Mixed;
 use super::mutate::{Meant, changeable, expire, meant, store_defaults, wait};
-use super::others::for_all_rows;
+use super::tenants::for_each_tenant;
 use crate::bind::table::find_any_table;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, run};
@@ -89,7 +89,7 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
         store_defaults(env, &own, &partition)?;
     }
     if o.is_final && !env.shared.proposer.are_stopped(own.id, Merges::OfTtl) {
-        for_all_rows(env, &own, |env| expire(env, &own, &partition, &own.earlier_ttls))?;
+        for_each_tenant(env, &own, |env| expire(env, &own, &partition, &own.earlier_ttls))?;
     }
     done(statement, &own, &which, o.is_final)
 }

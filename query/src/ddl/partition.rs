@@ -3,7 +3,7 @@
 //! Invariant: each group's part of a partition is changed at once: its rows are in the old or in the new table, whatever happens.
 //! Rows that replace others come no later than these go.
 
-use super::DropLimit;
+use super::at_stake::{self, DropLimit};
 use super::changes::{Changes, places};
 use super::function::is_same_key;
 use super::mutate::{Meant, meant, wait, with_rows};
@@ -225,11 +225,11 @@ fn none_lost(env: &QueryEnv, table: &TableSchema, live: bool) -> Result<()> {
 /// Refuses to take partitions away that are larger than `max_partition_size_to_drop`. The caller has not settled the table.
 fn droppable(env: &QueryEnv, table: &TableSchema, which: &Partitions) -> Result<()> {
     let limit = DropLimit::of(env, "max_partition_size_to_drop")?;
-    let all = super::bytes_at_stake(env, table.id);
+    let all = at_stake::all_bytes(env, table.id);
     if limit.allows(all) {
         return Ok(());
     }
-    let stored = |which: &Partitions| super::stored_bytes(env, table.id, which);
+    let stored = |which: &Partitions| at_stake::stored_bytes(env, table.id, which);
     let mut bytes = stored(which);
     // Rows in memory have no partition yet. They are waited for only where they may decide: a DROP makes room on a full disk.
     if limit.allows(bytes) && !limit.allows(bytes + all.saturating_sub(stored(&Partitions::All))) {

@@ -65,7 +65,7 @@ pub(super) fn create(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcom
     }
     let (schema, fill) = definition(env, c, "")?;
     refuse(schema.view.is_some(), &format!("a temporary {} table", schema.engine.name()))?;
-    super::engine::idle_arguments(env, c, &schema)?;
+    super::engine::check_idle_arguments(env, c, &schema)?;
     put(env, schema.clone(), schema, fill.map(|query| (ast::InsertColumns::All, query)))?;
     Ok(Outcome::Done)
 }

@@ -83,7 +83,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     } else if !parameterized {
         columns::check_names(&schema.columns)?;
     }
-    let (gone, mut steps) = (super::replaced(env, present.as_deref())?, Vec::new());
+    let (gone, mut steps) = (super::drop::replaced(env, present.as_deref())?, Vec::new());
     if v.materialized {
         let leaves_out = env.settings.bool_or("allow_materialized_view_with_bad_select", false)?;
         let fits = |target: &TableSchema| {
@@ -128,7 +128,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     // Beside the view that it replaces it would bring each new row to their table once more.
     if v.to.is_some() && present.is_some() {
         fill_table(&filling, &target, names, query)?;
-        let mut steps = super::replaced(env, place(env, &database, name)?.as_deref())?;
+        let mut steps = super::drop::replaced(env, place(env, &database, name)?.as_deref())?;
         steps.push(created(schema));
         return propose(env, CatalogCommand::Together(steps)).map(|_| Outcome::Done);
     }
@@ -270,6 +270,6 @@ fn inner_table(env: &Arc<QueryEnv>, v: &ast::CreateView, view: &TableSchema) -> 
         comment: None,
     };
     let (schema, _) = definition(&env, &super::function::inlined_table(&env, &table)?, &view.database)?;
-    super::engine::idle_arguments(&env, &table, &schema)?;
+    super::engine::check_idle_arguments(&env, &table, &schema)?;
     Ok(schema)
 }

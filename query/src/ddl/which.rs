@@ -3,8 +3,8 @@
 //! Invariant: what the key's type does not hold exactly names no partition, since rows go by these names.
 
 use super::create::plain;
-use super::keys;
 use super::mutate::wait;
+use super::{at_stake, keys};
 use crate::bind::Binder;
 use crate::bind::changed::Partition;
 use crate::engine::partition_id_of;
@@ -46,7 +46,7 @@ fn by_id(env: &QueryEnv, table: &TableSchema, id: &str) -> Result<Partitions> {
     let rows = shown.as_ref().map(|parts| parts.iter().map(|p| p.rows.rows).sum::<u64>());
     // The store knows nothing of a session's tables.
     let is_stored = !table.database.is_empty();
-    if is_stored && (rows.is_none() || rows != super::at_stake(env, table.id).map(|(all, _)| all)) {
+    if is_stored && (rows.is_none() || rows != at_stake::totals(env, table.id).map(|(all, _)| all)) {
         // Rows in memory have no partition yet, and those of other tenants are in no part that is shown.
         wait(env, env.shared.proposer.settle(table.id, Settle::AllRows))?;
     }

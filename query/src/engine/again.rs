@@ -21,8 +21,8 @@ use tokio::sync::OwnedMutexGuard;
 /// How long a query waits for memory each time, and how often it begins anew.
 const PATIENCE: Duration = Duration::from_secs(20);
 const TIMES: u32 = 3;
-/// For so many looks what it holds itself is taken to be on its way back: its tasks end at their next step, and files stay.
-const LEAVING: u32 = 60;
+/// How many looks it waits for the memory of its own failed run. Its tasks end at their next step; the files that it has read stay.
+const OWN_LOOKS: u32 = 60;
 
 /// A query that may begin anew.
 struct Again {
@@ -76,7 +76,7 @@ impl Again {
         let mut looks = 0;
         loop {
             // Before asking: who has gone by then has given back.
-            let comes = shared.processes.memory_beside(own) > 0 || (own.used() > 0 && looks < LEAVING);
+            let comes = shared.processes.memory_beside(own) > 0 || (own.used() > 0 && looks < OWN_LOOKS);
             // Asked for, not worked out: only so does the cache give way, and do freed pages stop counting.
             if shared.budget.reserve(wanted).is_ok() {
                 return true;

@@ -368,9 +368,7 @@ pub trait SystemTables: Send + Sync {
         Err(Error::unsupported(format!("reading format {format}")))
     }
     /// 73 for a name that no format of ClickHouse has.
-    fn check_format(&self, _name: &str) -> Result<()> {
-        Ok(())
-    }
+    fn check_format(&self, name: &str) -> Result<()>;
     /// Data without its compression.
     fn unpack(&self, compression: &str, _: &[u8], _memory: &mut Reservation) -> Result<Vec<u8>> {
         Err(Error::unsupported(format!("compression {compression}")))
@@ -430,7 +428,7 @@ pub struct Shared {
     pub parts: Arc<super::ShownParts>,
     pub dictionaries: Arc<super::dictionaries::Dictionaries>,
     pub turns: Arc<crate::ddl::Turns>,
-    /// In the operator's view alone: the same before any tenant's view, since its ALTER of a shared table concerns all.
+    /// What the views of all tenants are made of. Only the operator's view has it, whose ALTER of a shared table concerns them all.
     pub of_all: Option<Arc<Shared>>,
     pub system: Arc<dyn SystemTables>,
     pub log: Arc<dyn QueryLog>,

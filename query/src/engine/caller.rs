@@ -48,14 +48,14 @@ impl Work {
 
 /// What the caller and the thread know of each other.
 #[derive(Default)]
-pub(super) struct Started {
+pub(super) struct Link {
     /// What ends the statement, and what that does.
     end: OnceLock<(CancelToken, Work)>,
     /// The caller has left or cancelled, maybe before there was a token.
     abandoned: AtomicBool,
 }
 
-impl Started {
+impl Link {
     /// For the thread, as soon as it knows its statement.
     pub(super) fn tell(&self, kind: &StatementKind, token: &CancelToken) {
         let _ = self.end.set((token.clone(), Work::of(kind)));
@@ -73,14 +73,14 @@ impl Started {
 }
 
 struct Caller {
-    started: Arc<Started>,
+    link: Arc<Link>,
     answered: bool,
 }
 
 impl Drop for Caller {
     fn drop(&mut self) {
         if !self.answered {
-            self.started.abandon();
+            self.link.abandon();
         }
     }
 }
@@ -92,19 +92,19 @@ impl Drop for Caller {
 pub(super) async fn answer_of<T: Send + 'static>(
     runtime: &Handle,
     cancel: Option<CancelToken>,
-    work: impl FnOnce(&Started) -> Result<T> + Send + 'static,
+    work: impl FnOnce(&Link) -> Result<T> + Send + 'static,
 ) -> Result<T> {
-    let mut caller = Caller { started: Arc::default(), answered: false };
-    let started = Arc::clone(&caller.started);
-    let mut work = runtime.spawn_blocking(move || work(&started));
+    let mut caller = Caller { link: Arc::default(), answered: false };
+    let link = Arc::clone(&caller.link);
+    let mut work = runtime.spawn_blocking(move || work(&link));
     let answer = loop {
         if let Ok(done) = tokio::time::timeout(LOOK, &mut work).await {
             break done.map_err(|e| Error::new(Code::LogicalError, format!("the query's thread failed: {e}")))?;
         }
         if cancel.as_ref().is_some_and(CancelToken::is_cancelled) {
-            caller.started.abandon();
+            caller.link.abandon();
         }
-        if let Some((token, does)) = caller.started.end.get()
+        if let Some((token, does)) = caller.link.end.get()
             && let Err(mut why) = token.check()
         {
             if *does != Work::Reads {

@@ -2,7 +2,7 @@
 
 use super::again::Patient;
 use super::api::Finish;
-use super::caller::{Started, answer_of};
+use super::caller::{Link, answer_of};
 use super::{
     BlockSource, Done, Engine, Execution, InsertSink, Phase, ProcessInfo, QueryCounters, QueryRecord, QueryText,
     RowStream, Session, Settings, Shared,
@@ -129,10 +129,10 @@ impl Engine {
         let (shared, session) = (self.of(session.tenant.tenant), Arc::clone(session));
         // Waking a thread and being woken by it take longer than a ping. Settings could give it any work (`additional_result_filter`).
         if is_ping(&query.sql) && query.settings.is_empty() && session.settings().changed().next().is_none() {
-            return execute(shared, session, query, &Started::default());
+            return execute(shared, session, query, &Link::default());
         }
         let runtime = shared.runtime.clone();
-        answer_of(&runtime, query.cancel.clone(), move |started| execute(shared, session, query, started)).await
+        answer_of(&runtime, query.cancel.clone(), move |caller| execute(shared, session, query, caller)).await
     }
 }
 
@@ -158,7 +158,7 @@ fn beyond_stacks(e: Error, settings: &Settings) -> Error {
     }
 }
 
-fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller: &Started) -> Result<Execution> {
+fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller: &Link) -> Result<Execution> {
     let started = shared.clock.now();
     let mut settings = session.settings();
     if query.read_only && settings.u64_or("readonly", 0)? == 0 {

@@ -48,7 +48,7 @@ impl TenantView {
     }
 
     fn operator(&self) -> bool {
-        self.prefix.is_empty()
+        self.tenant.is_operator()
     }
 
     /// The catalog's name of a database of this tenant; None where no tenant may have such a name.

@@ -22,7 +22,7 @@ const UNKNOWN: u32 = u32::MAX;
 /// Keys whose slots are read ahead together. Of a whole batch the first would have left the nearest caches when their turn comes.
 const AHEAD: usize = 64;
 
-/// Fewer slots than these are mostly free: while they fit a cache, what takes time is a key that is not at its first place.
+/// A table of fewer slots is kept mostly free: while it fits a cache, what takes time is a key that is not at its first place.
 const ROOMY: usize = 4096;
 
 /// The keys of a batch, as one [`Index`] compares them.
@@ -146,7 +146,7 @@ impl Index {
     }
 
     /// Notes the rows of a batch whose keys are `complete`, or only the first of each key, and gives their places in the batch.
-    /// [`Index::name`] must follow.
+    /// [`Index::set_rows`] must follow.
     pub(super) fn add(&mut self, keys: &Hashed, complete: &[bool], first_only: bool) -> Vec<usize> {
         let mut noted = Vec::with_capacity(complete.len());
         for (from, hashes) in (0..).step_by(AHEAD).zip(keys.hashes.chunks(AHEAD)) {
@@ -183,7 +183,7 @@ impl Index {
     }
 
     /// Tells which kept rows those are that were noted last: that depends on the other alternatives too.
-    pub(super) fn name(&mut self, rows: impl Iterator<Item = Row>) {
+    pub(super) fn set_rows(&mut self, rows: impl Iterator<Item = Row>) {
         // One by one, so that both lists have the same room.
         rows.for_each(|row| self.rows.push(row));
     }
@@ -280,7 +280,7 @@ mod tests {
             let complete: Vec<bool> = (0..100).map(|i| i < 90).collect();
             for first in [0, 90] {
                 assert_eq!(index.add(&keys, &complete, false), (0..90).collect::<Vec<usize>>());
-                index.name(first..first + 90);
+                index.set_rows(first..first + 90);
             }
             assert!(index.add(&keys, &complete, true).is_empty());
             index.close();

@@ -212,7 +212,7 @@ impl Table {
             self.rows += Row::from(*keep);
         }
         for ((index, _), places) in self.indexes.iter_mut().zip(noted) {
-            index.name(places.into_iter().map(|i| rows[i]));
+            index.set_rows(places.into_iter().map(|i| rows[i]));
         }
         let keep = BooleanArray::new(BooleanBuffer::collect_bool(keep.len(), |i| keep[i]), None);
         let kept = owned(shortened(filter_record_batch(batch, &keep)?)?)?;

@@ -101,6 +101,8 @@ pub const FUNCTIONS: &[Function] = &[
         aliases: &["DAYOFWEEK"],
         case_insensitive: true,
         arity: (1, 3),
+        // A text is read in a zone only where that is a constant.
+        sees_constants: Some(|types| matches!(types, [text, _, _] if *text.base() == Type::String)),
         syntax: "toDayOfWeek(time[, mode[, zone]])",
         description: "Day of the week; mode 0: Monday 1 to Sunday 7.",
         examples: &["SELECT toDayOfWeek(toDate('2024-03-05'))"],

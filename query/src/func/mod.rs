@@ -440,8 +440,9 @@ pub struct Function {
     pub deterministic: bool,
     /// Of a random function: no value of an argument makes it fail, so it may be called for rows that a condition keeps from it.
     pub takes_any_value: bool,
-    /// Whether its answer depends on which arguments are constants: a subquery's constant column is given to it as one.
-    pub sees_constants: bool,
+    /// Whether, for arguments of these types, its answer depends on which are constants: a subquery's constant column is then given to
+    /// it as one. None: for no types.
+    pub sees_constants: Option<fn(&[Type]) -> bool>,
     /// The place of an argument that does not tell a call from another, as a key of GROUP BY and the like.
     pub idle_argument: Option<usize>,
     pub nulls: Nulls,
@@ -466,7 +467,7 @@ pub const FUNCTION: Function = Function {
     examples: &[],
     deterministic: true,
     takes_any_value: false,
-    sees_constants: false,
+    sees_constants: None,
     idle_argument: None,
     nulls: Nulls::Propagate,
     low_cardinality: LowCardinality::Dictionary,

@@ -166,7 +166,7 @@ pub const FUNCTIONS: &[Function] = &[
         name: "isConstant",
         arity: (1, 1),
         deterministic: true,
-        sees_constants: true,
+        sees_constants: Some(|_| true),
         syntax: "isConstant(x)",
         description: "Whether the argument is a constant expression.",
         examples: &["SELECT isConstant(1)"],

@@ -55,8 +55,8 @@ fn default_of(
     cast(binder.standalone(&expanded(text)?, columns)?, &column.ty, &env.context)
 }
 
-/// The same of a key, whoever inserts. `session`: for a table that was made under a setting without which the key has no meaning, or
-/// another type.
+/// The same of a key, by the server's settings, whoever inserts. Those of the `session` are for a table that was made under a setting
+/// without which the key has no meaning, or another type.
 fn key_of(
     server: &Arc<QueryEnv>,
     session: &Binder<'_>,

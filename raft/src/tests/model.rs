@@ -240,6 +240,9 @@ impl Store for Model {
     fn column_sizes(&self, _: TenantId, _: TableId) -> Vec<ColumnSize> {
         Vec::new()
     }
+    fn tenants(&self, _: TableId) -> Vec<TenantId> {
+        Vec::new()
+    }
     fn totals(&self, _: TenantId, _: TableId) -> Option<(u64, u64)> {
         None
     }

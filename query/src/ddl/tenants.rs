@@ -1,23 +1,21 @@
-//! Those whom an ALTER concerns beside who says it: materialized views, and the other tenants of a table that OTLP fills or has filled.
+//! What the operator's ALTER and OPTIMIZE mean for the other tenants of a table that OTLP fills or has filled.
 //!
 //! A scan has the rows of one tenant, and a name means what that tenant has made. So the operator's statement is asked, or carried out,
 //! once more in the name of each.
 //! Invariant: the operator is told a tenant's number, a view's name and an error's code; no value, and no text of theirs.
 
+use super::dependents::binds;
 use crate::engine::TenantView;
-use crate::engine::execute::with_binder;
 use crate::engine::tenant::with_views;
-use crate::exec::{QueryEnv, TableRows};
+use crate::exec::QueryEnv;
 use crate::insert::Completer;
 use olly_types::catalog::is_shared_table;
-use olly_types::error::tried;
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, Result, TenantId};
-use std::rc::Rc;
 use std::sync::Arc;
 
 /// Does what a table's definition means for its rows: for those of who asks, and for the operator then for those of each other tenant.
-pub(super) fn for_all_rows(
+pub(super) fn for_each_tenant(
     env: &Arc<QueryEnv>,
     table: &TableSchema,
     work: impl Fn(&Arc<QueryEnv>) -> Result<()>,
@@ -39,33 +37,9 @@ pub(super) fn for_all_rows(
     Err(Error { code: first.code, class: first.class, message })
 }
 
-/// Whether a materialized view's query has a meaning over inserted rows of such a table.
-fn binds(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<()> {
-    let query = crate::bind::view_query(view.view.as_ref().map_or("", |own| own.query.as_str()))?;
-    let mut env = env.of_view(TableRows { schema: Arc::new(table.clone()), columns: Vec::new(), rows: 0 });
-    env.change_settings(query.settings())?;
-    with_binder(&Arc::new(env), |b| b.query(&query, &Rc::default()).map(|_| ()))
-}
-
-/// 524 for a column that a materialized view reads of the rows that are inserted.
-pub(super) fn unread_by_views(env: &QueryEnv, table: &TableSchema, next: &TableSchema, column: &str) -> Result<()> {
-    for v in env.shared.catalog.views_of(&table.database, &table.name) {
-        let misses = match binds(env, &v, next) {
-            Err(e) if e.is_cut_short() => return Err(e),
-            bound => bound.is_err_and(|e| e.code == Code::UnknownIdentifier),
-        };
-        if misses && tried(binds(env, &v, table))?.is_some() {
-            let text =
-                format!("Trying to ALTER DROP column {column} which is referenced by materialized view ['{}']", v.name);
-            return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
-        }
-    }
-    Ok(())
-}
-
 /// 524 for a definition of a shared table under which the writes of another tenant would fail. Its own views the operator may break
 /// by RENAME and MODIFY, as in ClickHouse; those of others it neither sees nor can mend.
-pub(super) fn go_on_writing(env: &QueryEnv, table: &TableSchema, next: &TableSchema) -> Result<()> {
+pub(super) fn breaks_no_writes(env: &QueryEnv, table: &TableSchema, next: &TableSchema) -> Result<()> {
     let Some(all) = &env.shared.of_all else { return Ok(()) };
     let is_same = table.columns == next.columns && table.constraints == next.constraints;
     if is_same || !is_shared_table(&table.database, &table.name) {

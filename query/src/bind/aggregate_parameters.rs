@@ -1,0 +1,120 @@
+//! The parameters of aggregates, as in `quantile(0.9)(x)`. Aggregates get them without their types, so what a type says of a value is
+//! worked into the value here.
+
+use super::{Binder, Scope};
+use crate::agg::{FirstParameter, registry};
+use crate::expr::Expr;
+use crate::sql::ast;
+use olly_types::{Code, Error, Result, Type, Value};
+
+impl Binder<'_> {
+    /// The parameters of a call, each with its type. 36 for one that is no constant.
+    pub(super) fn aggregate_parameters<'q>(
+        &self,
+        f: &ast::FunctionCall,
+        s: &mut Scope<'q>,
+    ) -> Result<Vec<(Value, Type)>> {
+        let mut parameters = Vec::new();
+        for p in f.parameters.iter().flatten() {
+            let bound = self.expr(p, s)?;
+            match bound.as_literal() {
+                Some(v) => parameters.push((v.clone(), bound.ty.clone())),
+                None => {
+                    let text = format!("Parameter for function '{}' expected to have constant value", f.name);
+                    return Err(Error::new(Code::BadArguments, text));
+                }
+            }
+        }
+        Ok(parameters)
+    }
+
+    /// The parameters without their types. One that stands for values of the first argument comes in that argument's type; not so
+    /// in states, whose stored types have their parameters as they were given.
+    pub(super) fn parameter_values(
+        &self,
+        f: &ast::FunctionCall,
+        name: &str,
+        given: &[(Value, Type)],
+        args: &[Expr],
+    ) -> Result<Vec<Value>> {
+        let mut values: Vec<Value> = given.iter().map(|(value, ty)| parameter(value, ty)).collect();
+        let (Some((value, ty)), Some(arg)) = (given.first(), args.first()) else { return Ok(values) };
+        let (from, to) = (ty.base(), arg.ty.base());
+        let declared = registry::find(name.strip_suffix("If").unwrap_or(name));
+        let fitted = match declared.map(|aggregate| aggregate.first_parameter) {
+            Some(FirstParameter::Filler) if !value.is_null() && is_carried_otherwise(from, to) => {
+                match super::cast(Expr::literal(value.clone(), from.clone()), to, &self.env.context) {
+                    Ok(default) => default.as_literal().cloned(),
+                    Err(_) if matches!(f.form, ast::CallForm::Stored) => None,
+                    Err(e) => return Err(e),
+                }
+            }
+            Some(FirstParameter::Keys) => chosen_keys(value, from, to),
+            _ => None,
+        };
+        if let (Some(fitted), Some(first)) = (fitted, values.first_mut()) {
+            *first = fitted;
+        }
+        Ok(values)
+    }
+}
+
+/// Whether a value of `from` means something else, or nothing, in the carrier of `to`.
+fn is_carried_otherwise(from: &Type, to: &Type) -> bool {
+    match (from, to) {
+        // ClickHouse takes days for seconds there, and no float.
+        (Type::Date | Type::Date32 | Type::Float32 | Type::Float64, Type::DateTime64(..)) => false,
+        (_, Type::String | Type::FixedString(_) | Type::Nothing) => false,
+        // CAST would cut what does not fit.
+        _ if to.is_integer() => false,
+        _ => *from == Type::String || to.is_enum() || has_ticks(from) || has_ticks(to),
+    }
+}
+
+/// Whether numbers in it are carried in parts of a unit.
+fn has_ticks(ty: &Type) -> bool {
+    match ty.base() {
+        Type::Array(item) => has_ticks(item),
+        Type::Map(key, value) => has_ticks(key) || has_ticks(value),
+        Type::Tuple(parts) => parts.iter().any(|(_, part)| has_ticks(part)),
+        Type::Wide(wide) => wide.scale() > 0,
+        other => other.scale().is_some(),
+    }
+}
+
+/// Chosen keys in the scale of those that the argument has; without those that this has not. A number
+/// without a scale is no key with one, nor the reverse. None where the scales are the same.
+fn chosen_keys(chosen: &Value, ty: &Type, argument: &Type) -> Option<Value> {
+    let keys = match argument {
+        Type::Tuple(sides) => sides.first()?.1.base(),
+        keys => keys,
+    };
+    let (Value::Array(chosen), Type::Array(from), Type::Array(to)) = (chosen, ty, keys) else { return None };
+    let (from, to) = (from.base(), to.base());
+    if from.scale().unwrap_or(0) == to.scale().unwrap_or(0) {
+        return None;
+    }
+    let rescaled = |key: &Value| -> Option<Value> {
+        let Some(ticks) = key.as_i128() else { return Some(key.clone()) };
+        let (own, wanted) = (from.scale()?, to.scale()?);
+        let factor = 10i128.checked_pow(u32::from(own.abs_diff(wanted)))?;
+        let ticks =
+            if own < wanted { ticks.checked_mul(factor) } else { (ticks % factor == 0).then_some(ticks / factor) }?;
+        if matches!(to, Type::Decimal(..)) {
+            Some(Value::Decimal(ticks))
+        } else {
+            i64::try_from(ticks).ok().map(Value::Int)
+        }
+    };
+    Some(Value::Array(chosen.iter().filter_map(rescaled).collect()))
+}
+
+/// Parameters go without their types, so that one with digits behind the point (Decimal, DateTime64) is a plain number.
+fn parameter(value: &Value, ty: &Type) -> Value {
+    let (Some(ticks), Some(scale)) = (value.as_i128(), ty.base().scale()) else { return value.clone() };
+    let unit = 10i128.pow(u32::from(scale));
+    match (i64::try_from(ticks / unit), ticks % unit) {
+        (Ok(whole), 0) => u64::try_from(whole).map_or(Value::Int(whole), Value::UInt),
+        _ => Value::Float(ticks as f64 / unit as f64),
+    }
+}

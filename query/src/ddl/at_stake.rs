@@ -1,0 +1,89 @@
+//! The rows that would go with a table or a partition, for the guards of DROP and TRUNCATE: `IF EMPTY` and the limits of sizes.
+//!
+//! Invariant: the rows of all tenants count for the operator, who takes them all; no other tenant learns of any but its own.
+
+use super::{holder, inner_of};
+use crate::exec::QueryEnv;
+use olly_types::partition::Partitions;
+use olly_types::schema::{Engine, TableSchema};
+use olly_types::{Code, Error, Result, TableId};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// Rows and bytes that would go with a table; None where the store cannot tell.
+pub(super) fn totals(env: &QueryEnv, table: TableId) -> Option<(u64, u64)> {
+    let (snapshots, tenant) = (&env.shared.snapshots, env.session.tenant.tenant);
+    if tenant.is_operator() { snapshots.totals_of_all(table) } else { snapshots.totals(tenant, table) }
+}
+
+/// The bytes of these. A table with a lost part has no totals, and is not small for that: its parts count.
+pub(super) fn all_bytes(env: &QueryEnv, table: TableId) -> u64 {
+    totals(env, table).map_or_else(|| stored_bytes(env, table, &Partitions::All), |(_, bytes)| bytes)
+}
+
+/// The bytes of the parts that would go with some partitions.
+pub(super) fn stored_bytes(env: &QueryEnv, table: TableId, which: &Partitions) -> u64 {
+    let tenant = env.session.tenant.tenant;
+    let parts = env.shared.snapshots.parts().into_iter().filter(|p| tenant.is_operator() || p.tenant == Some(tenant));
+    parts.filter(|p| p.table == table && which.has(&p.partition, p.id)).map(|p| p.bytes_on_disk).sum()
+}
+
+/// Refuses to drop what is larger than `max_table_size_to_drop`.
+pub(super) fn droppable(env: &QueryEnv, table: &TableSchema) -> Result<()> {
+    let id = inner_of(&*env.shared.catalog, table).map_or(table.id, |inner| inner.id);
+    let bytes = all_bytes(env, id);
+    DropLimit::of(env, "max_table_size_to_drop")?.check(&format!("Table {}.{}", table.database, table.name), bytes)
+}
+
+/// A setting with the bytes that may be dropped at once; 0 is no limit.
+pub(super) struct DropLimit {
+    setting: &'static str,
+    most: u64,
+}
+
+impl DropLimit {
+    pub(super) fn of(env: &QueryEnv, setting: &'static str) -> Result<DropLimit> {
+        Ok(DropLimit { setting, most: env.settings.u64_or(setting, 50_000_000_000)? })
+    }
+
+    pub(super) fn allows(&self, bytes: u64) -> bool {
+        self.most == 0 || bytes <= self.most
+    }
+
+    pub(super) fn check(&self, what: &str, bytes: u64) -> Result<()> {
+        if self.allows(bytes) {
+            return Ok(());
+        }
+        let DropLimit { setting, most } = self;
+        let text = format!(
+            "{what} was not dropped: its size ({bytes} bytes) is greater than {setting} ({most}); 0 is no limit"
+        );
+        Err(Error::new(Code::TableSizeExceedsMaxDropSizeLimit, text))
+    }
+}
+
+/// Whether a table has rows, or those that a Merge or Buffer table stands for. As in ClickHouse none count where one of these cannot
+/// tell without a query.
+pub(super) fn is_filled(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<bool> {
+    let catalog = &*env.shared.catalog;
+    let (mut open, mut seen, mut any) = (vec![Arc::clone(table)], BTreeSet::new(), false);
+    while let Some(next) = open.pop() {
+        let own = holder(env, &next)?;
+        if !seen.insert(own.id) {
+            continue;
+        }
+        match own.engine {
+            Engine::Null => {}
+            Engine::Merge => open.extend(crate::bind::tables_of_merge(catalog, &own).unwrap_or_default()),
+            Engine::Buffer => {
+                let target = own.view.as_ref().and_then(|v| v.target.as_ref());
+                open.extend(target.and_then(|t| catalog.table(&t.database, &t.name)));
+            }
+            engine if engine.has_rows() => {
+                any |= totals(env, own.id).is_none_or(|(rows, _)| rows > 0);
+            }
+            _ => return Ok(false),
+        }
+    }
+    Ok(any)
+}

@@ -1,0 +1,177 @@
+//! DROP, DETACH and TRUNCATE of tables and databases, and the end of a table that another one replaces.
+
+use super::at_stake::{droppable, is_filled};
+use super::{dependents, holder, is_system, propose, replica, show};
+use crate::bind::table::unknown_table;
+use crate::engine::execute::{Outcome, readonly};
+use crate::exec::{QueryEnv, TableRows};
+use crate::sql::ast::{self, DropAction, ObjectKind};
+use olly_types::catalog::CatalogCommand;
+use olly_types::partition::Partitions;
+use olly_types::schema::{Engine, TableRef, TableSchema};
+use olly_types::{Code, Error, Result};
+use std::sync::Arc;
+
+/// What takes a table away, with the one that was made for it.
+pub(super) fn drop_commands(table: &TableSchema) -> Vec<CatalogCommand> {
+    let inner = table.view.as_ref().filter(|v| v.inner_engine.is_some()).and_then(|v| v.target.clone());
+    let names = std::iter::once(table.table_ref()).chain(inner);
+    let drop = |t: TableRef| CatalogCommand::DropTable { database: t.database, name: t.name, if_exists: true };
+    names.map(drop).collect()
+}
+
+/// What takes away the table in whose place CREATE OR REPLACE puts another.
+pub(super) fn replaced(env: &QueryEnv, present: Option<&TableSchema>) -> Result<Vec<CatalogCommand>> {
+    let Some(table) = present else { return Ok(Vec::new()) };
+    replica::alone(env, &table.table_ref(), "CREATE OR REPLACE")?;
+    droppable(env, table)?;
+    Ok(drop_commands(table))
+}
+
+pub(super) fn drop_objects(env: &Arc<QueryEnv>, d: &ast::DropStatement) -> Result<Outcome> {
+    if d.action == DropAction::Detach && d.names.len() > 1 {
+        return Err(Error::new(Code::SyntaxError, "Only Support DROP multiple tables currently."));
+    }
+    for name in &d.names {
+        match (d.kind, d.action) {
+            (ObjectKind::Table | ObjectKind::View | ObjectKind::Dictionary, action) => {
+                drop_table(env, d, action, name)?
+            }
+            (ObjectKind::Database, DropAction::Truncate) => truncate_database(env, d, &name.name.value)?,
+            (ObjectKind::Database, DropAction::Drop) => {
+                let db = &name.name.value;
+                if is_system(db) {
+                    return Err(Error::new(Code::TableIsReadOnly, format!("Database {db} cannot be dropped")));
+                }
+                if d.if_empty && env.shared.catalog.database(db).is_some() {
+                    return Err(Error::unsupported("DROP IF EMPTY of a database"));
+                }
+                before_emptying(env, db)?;
+                propose(env, CatalogCommand::DropDatabase { name: db.as_str().into(), if_exists: d.if_exists })?;
+            }
+            (kind, action) => return Err(Error::unsupported(format!("{action:?} of {kind:?}").to_uppercase())),
+        }
+    }
+    Ok(Outcome::Done)
+}
+
+/// Fails where a table of a database may not go, and gives replicas elsewhere their rows.
+fn before_emptying(env: &Arc<QueryEnv>, database: &str) -> Result<()> {
+    let tables = env.shared.catalog.tables(database);
+    tables.iter().try_for_each(|t| droppable(env, t))?;
+    dependents::none_of(env, &tables)?;
+    replica::leave_database(env, database)
+}
+
+/// `TRUNCATE DATABASE` takes its tables away, `TRUNCATE ALL TABLES FROM` their rows.
+fn truncate_database(env: &Arc<QueryEnv>, d: &ast::DropStatement, database: &str) -> Result<()> {
+    if env.shared.catalog.database(database).is_none() {
+        return if d.if_exists { Ok(()) } else { Err(unknown_table(env, database, "")) };
+    }
+    let tables = env.shared.catalog.tables(database);
+    let Some(wanted) = &d.all_tables else {
+        before_emptying(env, database)?;
+        let drop = |t: &Arc<TableSchema>| CatalogCommand::DropTable {
+            database: Arc::clone(&t.database),
+            name: Arc::clone(&t.name),
+            if_exists: true,
+        };
+        propose(env, CatalogCommand::Together(tables.iter().map(drop).collect()))?;
+        return Ok(());
+    };
+    for t in tables.iter().filter(|t| wanted.as_ref().is_none_or(|like| show::like(like, &t.name))) {
+        let own = holder(env, t)?;
+        // Views have the rows of others.
+        if own.view.is_none() {
+            truncate(env, &own)?;
+        }
+    }
+    Ok(())
+}
+
+fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, name: &ast::TableName) -> Result<()> {
+    let table = &name.name.value;
+    if name.database.is_none()
+        && let Some(rows) = env.session.temporary(table)
+    {
+        if action == DropAction::Detach {
+            return Err(Error::unsupported("DETACH of a temporary table"));
+        }
+        if action == DropAction::Truncate && rows.schema.engine == Engine::View {
+            return Err(Error::new(Code::NotImplemented, "Truncate is not supported by storage View"));
+        }
+        if action == DropAction::Truncate {
+            let empty = TableRows { columns: Vec::new(), rows: 0, ..rows };
+            env.session.set_temporary(empty, env.shared.budget.empty());
+        } else {
+            env.session.drop_temporary(table);
+        }
+        return Ok(());
+    }
+    let db = name.database.as_ref().map_or_else(|| Arc::clone(&env.database), |d| d.value.as_str().into());
+    if d.if_exists && &*db == "system" && env.shared.system.schema(table).is_none() {
+        return Ok(());
+    }
+    if is_system(&db) {
+        return Err(Error::new(Code::TableIsReadOnly, "Tables of database system cannot be dropped"));
+    }
+    let found = env.shared.catalog.table(&db, table).filter(|_| !d.temporary);
+    let Some(schema) = found else {
+        return if d.if_exists { Ok(()) } else { Err(unknown_table(env, &db, table)) };
+    };
+    // The statement may have been let in for a temporary table that has gone since.
+    readonly(env, "DROP query")?;
+    if action == DropAction::Truncate && matches!(schema.engine, Engine::Dictionary | Engine::DictionaryTable) {
+        return Err(Error::new(Code::SyntaxError, "Cannot TRUNCATE dictionary"));
+    }
+    if (d.kind == ObjectKind::Dictionary) != (schema.engine == Engine::Dictionary) {
+        if d.kind == ObjectKind::Dictionary {
+            return Err(Error::new(Code::IncorrectQuery, format!("Table {db}.{table} is not a Dictionary")));
+        }
+        let text = format!(
+            "Cannot drop/detach dictionary {db}.{table} as table, use DROP DICTIONARY or DETACH DICTIONARY query instead."
+        );
+        return Err(Error::new(Code::CannotDetachDictionaryAsTable, text));
+    }
+    if d.kind == ObjectKind::View && !matches!(schema.engine, Engine::View | Engine::MaterializedView) {
+        return Err(Error::new(Code::IncorrectQuery, format!("Table {db}.{table} is not a View")));
+    }
+    if d.if_empty && is_filled(env, &schema)? {
+        return Err(Error::new(Code::TableNotEmpty, format!("Table {table} is not empty")));
+    }
+    if action == DropAction::Detach {
+        if d.permanently {
+            dependents::none_of(env, std::slice::from_ref(&schema))?;
+        }
+        propose(env, CatalogCommand::DetachTable { table: schema.table_ref(), back: false })?;
+        env.shared.dictionaries.forget(env.session.tenant.tenant, schema.id);
+        return Ok(());
+    }
+    if action != DropAction::Truncate {
+        droppable(env, &schema)?;
+        dependents::none_of(env, std::slice::from_ref(&schema))?;
+        if replica::left_to_others(env, &schema)? {
+            return Ok(());
+        }
+        propose(env, CatalogCommand::Together(drop_commands(&schema)))?;
+        return Ok(());
+    }
+    let rows = holder(env, &schema)?;
+    if matches!(rows.engine, Engine::View | Engine::Buffer | Engine::Null | Engine::Merge) || rows.engine.is_function()
+    {
+        let text = format!("Truncate is not supported by storage {}", rows.engine.name());
+        return Err(Error::new(Code::NotImplemented, text));
+    }
+    if rows.engine.has_rows() { truncate(env, &rows) } else { Ok(()) }
+}
+
+fn truncate(env: &Arc<QueryEnv>, table: &TableSchema) -> Result<()> {
+    if !table.engine.has_rows() {
+        let text = format!("Truncate is not supported by storage {}", table.engine.name());
+        return Err(Error::new(Code::NotImplemented, text));
+    }
+    droppable(env, table)?;
+    env.shared.mutations.merged(env.session.tenant.tenant, table.id, 0);
+    env.shared.parts.dropped(env.session.tenant.tenant, table.id, &Partitions::All, false);
+    env.shared.runtime.clone().block_on(env.shared.proposer.truncate(table.id))
+}

@@ -1,0 +1,116 @@
+"""Statements that a deadline, a Cancel, an error, a DROP or their client's leaving interrupts: what stays of them, and what they tell."""
+import os
+import time
+
+import pytest
+from clickhouse_driver import Client, errors
+
+from lib.holds import held_file, hooked
+from lib.server import QueryError
+from lib.wait import until
+
+# Seconds for which the answer of a statement that must end waits for its cleaning up.
+GRACE = 5
+
+
+def assert_cleaned_up(server, tables, error, began):
+    """Cleaning up is several syncs of the log, for which a slow disk may need more than the grace: then the error says so."""
+    if "may still take effect" in str(error):
+        assert time.monotonic() - began >= GRACE, error
+        until(lambda: server.query("SHOW TABLES") == tables, what="the end of what was begun")
+    assert server.query("SHOW TABLES") == tables
+
+
+@pytest.mark.parametrize("protocol", ["clickhouse-native", "clickhouse-http"])
+def test_a_partition_that_is_moved_for_a_client_that_goes_is_whole_in_one_table(own, protocol):
+    server = own().start()
+    for table in "xy":
+        server.query(f"CREATE TABLE {table} (i UInt32, v String) ENGINE = MergeTree ORDER BY i")
+    server.query("INSERT INTO x SELECT number, repeat(toString(number + 10000000), 20) FROM numbers(70000)")  # For all groups.
+    server.query("DELETE FROM x WHERE 0")  # Flushes it.
+    files = lambda: {name for _, _, names in os.walk(server.data) for name in names if name.endswith(".part")}
+    before, move = files(), "ALTER TABLE x MOVE PARTITION tuple() TO TABLE y"
+    if protocol == "clickhouse-http":
+        client = server.client()
+        client.send(move)
+        leave = client.close
+    else:
+        client = Client("127.0.0.1", server.port(protocol))
+        client.execute_with_progress(move)  # Only sends it.
+        leave = client.disconnect
+    until(lambda: files() - before, what="rows that are staged")
+    leave()
+    until(lambda: server.query("SELECT count() FROM system.processes WHERE query LIKE 'ALTER%'") == "0\n", what="the end of the statement")
+    counts = lambda: [server.query(f"SELECT count(), uniqExact(i) FROM {table}") for table in "xy"]
+    found = counts()
+    assert sorted(found) == ["0\t0\n", "70000\t70000\n"]
+    server.kill()
+    server.start()
+    assert counts() == found
+    server.query(move)
+    assert counts() == ["0\t0\n", "70000\t70000\n"]
+
+
+def test_a_statement_past_its_deadline_is_answered_when_it_has_cleaned_up(own, tmp_path):
+    """The file is opened to learn the columns, and again to fill the table: that outlasts the wait for the thread of a query."""
+    server = own(env=hooked(tmp_path, opens='static int opened; if (strstr(path, "one.csv") && opened++ == 1) sleep(2);')).start()
+    (server.data / "user_files").mkdir(exist_ok=True)
+    (server.data / "user_files" / "one.csv").write_text("1\n")
+    tables, began = server.query("SHOW TABLES"), time.monotonic()
+    with pytest.raises(QueryError, match="max_execution_time") as ended:
+        server.query("CREATE TABLE y ENGINE = Log AS SELECT * FROM file('one.csv', CSV, 'x UInt8')", max_execution_time=1)
+    assert_cleaned_up(server, tables, ended.value, began)
+
+
+def test_a_cancelled_statement_is_answered_when_it_has_cleaned_up(own):
+    server = own().start()
+    tables = server.query("SHOW TABLES")
+    client = Client("127.0.0.1", server.port("clickhouse-native"))
+    client.execute_with_progress("CREATE TABLE y ENGINE = Log AS SELECT number FROM system.numbers WHERE sleep(0.01)")
+    until(lambda: server.query("SHOW TABLES") != tables, what="the table that is being filled")
+    began = time.monotonic()
+    with pytest.raises(errors.ServerException, match="cancelled") as ended:
+        client.cancel()
+    assert_cleaned_up(server, tables, ended.value, began)
+    client.disconnect()
+
+
+def test_a_statement_that_outlasts_its_answer_says_so(server, db):
+    with held_file(server, "outlasts.csv") as is_read:
+        db.send("CREATE TABLE y ENGINE = Log AS SELECT * FROM file('outlasts.csv')", query_id="outlasts")
+        is_read()
+        server.query("KILL QUERY WHERE query_id = 'outlasts'")
+        with pytest.raises(QueryError, match="may still take effect"):
+            db.receive()
+
+
+def test_a_statement_that_ends_early_tells_what_stays(db):
+    def error(sql):
+        with pytest.raises(QueryError) as refused:
+            db.query(sql)
+        assert refused.value.code == 395, refused.value
+        return refused.value.body
+
+    db.query("CREATE TABLE t ENGINE = MergeTree ORDER BY k AS SELECT 1 AS k, 0 AS a, toDate('2020-01-01') AS day")
+    assert "done: the first 1 of 2" in error("ALTER TABLE t UPDATE a = a + 1 WHERE 1, DELETE WHERE throwIf(k = 1)")
+    assert db.query("SELECT a FROM t") == "1\n"
+    assert "has the new TTL" in error("ALTER TABLE t MODIFY TTL day + INTERVAL 1 DAY WHERE throwIf(k = 1)")
+    # More rows than are gathered come before the error.
+    rows = "SELECT 1 AS x FROM numbers(1500000) WHERE NOT throwIf(number = 1400000) SETTINGS max_threads = 1"
+    db.query("CREATE TABLE kept (x UInt8) ENGINE = Log")
+    assert "stored before" in error(f"INSERT INTO kept {rows}")
+    assert "stored before" not in error(f"CREATE TABLE gone ENGINE = Log AS {rows}")
+    assert "stored before" not in error(f"INSERT INTO FUNCTION null('x UInt8') {rows}")
+    assert "stored before" not in error("INSERT INTO kept SELECT 1 PARALLEL WITH INSERT INTO kept SELECT throwIf(number = 0) FROM numbers(1)")
+
+
+def test_an_insert_outlives_a_view_that_is_dropped_meanwhile(server, db):
+    db.query("CREATE TABLE t (x UInt8) ENGINE = MergeTree ORDER BY x")
+    db.query("INSERT INTO FUNCTION file('of_view.csv') SELECT 1")
+    db.query("CREATE MATERIALIZED VIEW v ENGINE = MergeTree ORDER BY x AS SELECT x FROM t WHERE file('of_view.csv') != ''")
+    with held_file(server, "of_view.csv") as is_read:
+        db.send("INSERT INTO t VALUES (1)")
+        is_read()
+        server.query(f"DROP VIEW {db.database}.v")
+    db.receive()
+    assert db.query("SELECT x FROM t") == "1\n"
