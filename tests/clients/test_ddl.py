@@ -242,6 +242,21 @@ def test_populate_reads_its_table_as_it_was_before_the_view(ask, server, lossy):
     assert server.query("SELECT k FROM v ORDER BY k", database=DATABASE).split() == ["1", "3"]
 
 
+@pytest.mark.parametrize("change, left", [("DELETE", "69000\t0\n"), ("UPDATE a = a + 1", "70000\t1000\n")], ids=["delete", "update"])
+def test_a_mutation_that_loses_a_partition_changes_the_others_once(ask, server, change, left):
+    """The partition's only row is in a data group that is not the first to be told."""
+    ask("CREATE TABLE t (p UInt8, k UInt32, a UInt8) ENGINE = MergeTree PARTITION BY p ORDER BY k")
+    ask("INSERT INTO t SELECT number = 70000, number, 0 FROM numbers(70001)")
+    held_up = "p = (SELECT n FROM file('dropped.csv', CSV, 'n UInt8'))"
+    sql = f"ALTER TABLE t {change} WHERE k IN (SELECT k FROM t WHERE p = 0 ORDER BY k LIMIT 1000) OR {held_up}"
+    with ThreadPoolExecutor(1) as pool, held_file(server, "dropped.csv") as opened:
+        done = pool.submit(server.query, sql, database=DATABASE)
+        opened()
+        server.query("ALTER TABLE t DROP PARTITION 1", database=DATABASE)
+    done.result()
+    assert server.query("SELECT count(), sum(a) FROM t", database=DATABASE) == left
+
+
 def test_drop_part_leaves_other_rows_that_are_in_memory(own):
     server = own().start()
     server.query("CREATE TABLE t (p UInt8, x UInt8) ENGINE = MergeTree PARTITION BY p ORDER BY x")

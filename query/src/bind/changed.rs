@@ -133,10 +133,10 @@ impl Binder<'_> {
         written.extend(updates.iter().map(|(_, e)| ast::Expr::clone(e)));
         crate::sql::rewrite::expand_aliases(&mut written)?;
         let (filter, given) = written.split_first().ok_or_else(missing)?;
-        let (schema, plan, scan, mut scope, place) = self.placed(table, partition)?;
+        let (schema, mut plan, scan, mut scope, place) = self.placed(table, partition)?;
         let now = updates.iter().map(|(id, e)| Ok((successor(table, &schema, *id)?, *e)));
         let updates = now.collect::<Result<Vec<_>>>()?;
-        let predicate = self.expr(filter, &mut scope)?;
+        let mut predicate = self.expr(filter, &mut scope)?;
         let base = predicate.ty.base();
         if !base.is_number() && *base != Type::Nothing {
             let text = format!("The condition of a mutation must have a simple numeric type, not {}", predicate.ty);
@@ -160,7 +160,11 @@ impl Binder<'_> {
         if !scope.attached.is_empty() {
             return Err(Error::unsupported("a correlated subquery in a mutation"));
         }
-        let mut plan = super::select::filter(plan, predicate, "WHERE")?;
+        // A row gets the values by which it was found. What only these ask of chance is drawn for the rows that are left.
+        if !predicate.deterministic() {
+            plan = self.share_random(plan, vec![&mut predicate], values.values_mut().collect(), &[]);
+        }
+        plan = super::select::filter(plan, predicate, "WHERE")?;
         if updates.is_empty() {
             let bound = Bound { plan, columns: outputs([&place].into_iter()), totals: None };
             return Ok(Placed { schema, bound, stored: Vec::new() });
@@ -192,10 +196,11 @@ impl Binder<'_> {
                 }
             }
         }
-        plan = Plan::Project { input: plan.into(), exprs };
+        plan = self.drawn_once(plan, exprs);
         for def in made {
             let value = self.made(&schema, &shown, def.default.as_deref().unwrap_or_default())?;
-            let value = cast(value, &context.stored_type(&def.ty), context)?;
+            let mut value = cast(value, &context.stored_type(&def.ty), context)?;
+            plan = self.share_random(plan, vec![&mut value], Vec::new(), &[]);
             let col = Col { id: self.fresh(), ty: value.ty.clone() };
             let mut more = vec![(col.clone(), value)];
             if let Some(mark) = def.since {
@@ -265,7 +270,7 @@ impl Binder<'_> {
         exprs.extend(schema.stored_columns().map(|def| self.rewritten(&scan, def, values.remove(&def.id))));
         let columns = outputs(exprs.iter().map(|(col, _)| col));
         let plan = if all { plan } else { super::select::filter(plan, computed, "WHERE")? };
-        let plan = Plan::Project { input: plan.into(), exprs };
+        let plan = self.drawn_once(plan, exprs);
         let stored = schema.stored_columns().map(|c| c.id).collect();
         Ok(Placed { bound: Bound { plan, columns, totals: None }, stored, schema })
     }

@@ -51,7 +51,7 @@ impl Binder<'_> {
             stored.push(def.id);
         }
         let columns = outputs(exprs.iter().map(|(c, _)| c));
-        let mut plan = Plan::Project { input: plan.into(), exprs };
+        let mut plan = self.drawn_once(plan, exprs);
         if !order.is_empty() {
             let keys = order.into_iter().map(|expr| SortKey { expr, descending: false, nulls_first: false }).collect();
             plan = Plan::Sort { input: plan.into(), keys, fetch: None };

@@ -213,7 +213,7 @@ impl Binder<'_> {
         }
         let group = Col { id: self.fresh(), ty: Type::String };
         exprs.push((group.clone(), self.start_of(&place, GROUP_BYTES)?));
-        let mut plan = Plan::Project { input: plan.into(), exprs };
+        let mut plan = self.drawn_once(plan, exprs);
         let mut made = Made { place: place.clone(), group, count: Col { id: self.fresh(), ty: Type::UInt64 } };
         if schema.engine.folding() == Some(Folding::Coalescing) {
             (plan, made.group) = self.alone_where_spread(&schema, plan, &offered, &made)?;

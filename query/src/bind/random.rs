@@ -1,4 +1,5 @@
-//! Random functions: equal calls of one SELECT are one call. Beside arrayJoin they are called before it, as those are that count rows.
+//! Random functions: equal calls of one SELECT or mutation are one call. Beside arrayJoin they are called before it, as those are
+//! that count rows.
 
 use super::{Binder, Scope};
 use crate::expr::{Expr, ExprKind, certain_arguments, may_fail};
@@ -96,6 +97,12 @@ impl Binder<'_> {
             plan = extended(plan, made);
         }
         plan
+    }
+
+    /// A projection of rows that are to be stored: a column that is computed of another sees the value which that one gets.
+    pub(super) fn drawn_once(&self, plan: Plan, mut exprs: Vec<(Col, Expr)>) -> Plan {
+        let plan = self.share_random(plan, exprs.iter_mut().map(|(_, e)| e).collect(), Vec::new(), &[]);
+        Plan::Project { input: plan.into(), exprs }
     }
 }
 

@@ -33,6 +33,8 @@ pub(super) struct Changes {
     coming: u64,
     /// Where new rows wait that are too many.
     staged: Option<Staged>,
+    /// To look for the rows again once some have gone would find others than these.
+    pub is_found_once: bool,
 }
 
 #[derive(Default)]
@@ -62,7 +64,8 @@ impl Changes {
     /// Of rows of the table in some partitions, or in all.
     pub fn new(env: &QueryEnv, table: &TableSchema, which: Option<&Partitions>) -> Result<Changes> {
         let meant = which.map(|which| parts_meant(env, table, which)).transpose()?;
-        Ok(Changes { meant, parts: BTreeMap::new(), held: env.memory.reserve(0)?, bytes: 0, coming: 0, staged: None })
+        let held = env.memory.reserve(0)?;
+        Ok(Changes { meant, parts: BTreeMap::new(), held, bytes: 0, coming: 0, staged: None, is_found_once: false })
     }
 
     /// Says what the rows have that come.
@@ -190,23 +193,33 @@ impl Changes {
                 }
             }
         }
-        commit(env, commands.into_iter().map(|(group, _, rewrite)| (group, rewrite)))
+        commit(env, commands.into_iter().map(|(group, _, rewrite)| (group, rewrite)).collect(), self.is_found_once)
     }
 }
 
-/// Tells the log the commands of one statement. False: a part was dropped meanwhile, and nothing was changed but rows that went.
+/// Tells the log the commands of one statement. False: a part was dropped meanwhile, and nothing was changed but rows that went;
+/// not even these under [`Changes::is_found_once`].
 ///
 /// A query that must end does so before the first of them; from then on all are told, or half of its rows would be changed for good.
-pub(super) fn commit(env: &QueryEnv, commands: impl IntoIterator<Item = (GroupId, Rewrite)>) -> Result<bool> {
+pub(super) fn commit(env: &QueryEnv, commands: Vec<(GroupId, Rewrite)>, is_found_once: bool) -> Result<bool> {
     env.cancel.check()?;
     let (shared, tenant) = (&env.shared, env.session.tenant.tenant);
+    // DROP PARTITION does not wait while the rows are looked for, and a group refuses only when those before it have changed theirs.
+    if commands.len() > 1 {
+        let there: HashSet<PartId> = shared.snapshots.parts().iter().map(|part| part.id).collect();
+        let mut taken = commands.iter().flat_map(|(_, rewrite)| &rewrite.taken);
+        // A store that lists no parts tells by its answer to the first command.
+        if !there.is_empty() && taken.any(|(part, _)| !there.contains(part)) {
+            return Ok(false);
+        }
+    }
     // Of a class that says not to send it again: an UPDATE would change some rows twice.
     let half = |code, why: &str| Error::new(code, format!("Some rows are changed, others are not: {why}"));
     for (told, (group, rewrite)) in commands.into_iter().enumerate() {
         let brings = !rewrite.rows.is_empty() || rewrite.staging != Staging::None;
         match shared.runtime.block_on(shared.proposer.rewrite(tenant, group, rewrite)) {
             Ok(true) => {}
-            Ok(false) if told > 0 && brings => {
+            Ok(false) if told > 0 && (brings || is_found_once) => {
                 return Err(half(Code::Aborted, "parts of the table were dropped meanwhile"));
             }
             Err(e) if told > 0 => return Err(half(e.code, &e.message)),

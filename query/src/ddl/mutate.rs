@@ -189,12 +189,7 @@ impl<'a> Step<'a> {
         let Action::Change(filter, values) = &self.action else { return Ok(()) };
         with_binder(env, |b| {
             b.changed(table, &self.meant.values, filter, values)?;
-            // The first is the command's own.
-            let scans = b.scans.borrow();
-            let of_table =
-                scans.iter().skip(1).map(|scan| scan.borrow()).filter(|scan| scan.snapshot.schema().id == table.id);
-            let read: Vec<Vec<ColumnId>> =
-                of_table.map(|scan| scan.columns.iter().map(|(_, c, _)| c.column).collect()).collect();
+            let read = read_by_subqueries(b, table);
             let sees = read.iter().any(|columns| earlier.iter().any(|step| step.may_change(table, columns)));
             refuse(sees, "in a later command of one ALTER a subquery over what an earlier one changes")
         })
@@ -221,6 +216,13 @@ impl<'a> Step<'a> {
             Action::Nothing => Ok(()),
         }
     }
+}
+
+/// The columns of each scan of the table among those of a command that was bound, but for the first, which is the command's own.
+fn read_by_subqueries(b: &Binder<'_>, table: &TableSchema) -> Vec<Vec<ColumnId>> {
+    let scans = b.scans.borrow();
+    let of_table = scans.iter().skip(1).map(|scan| scan.borrow()).filter(|scan| scan.snapshot.schema().id == table.id);
+    of_table.map(|scan| scan.columns.iter().map(|(_, c, _)| c.column).collect()).collect()
 }
 
 /// A table for joins that shows one row of a key has the others stored: they go with that one. None for any other table.
@@ -507,11 +509,14 @@ pub(super) fn rewrite(
         let _settled = wait(env, env.shared.proposer.settle(table.id, Settle::AllRows))?;
         env.renew();
         let now = Arc::clone(env.snapshot(table.id)?.schema());
-        let Some(Placed { schema, bound, stored }) = with_binder(env, |b| rows(b, &now))? else {
+        let (found, reads_itself) =
+            with_binder(env, |b| Ok((rows(b, &now)?, !read_by_subqueries(b, table).is_empty())))?;
+        let Some(Placed { schema, bound, stored }) = found else {
             env.renew();
             return Ok(());
         };
         let mut changes = Changes::new(env, table, meant.by_id.as_ref())?;
+        changes.is_found_once = reads_itself || bound.plan.any_expr(&mut |e| !e.deterministic());
         changes.bring(env, &schema, &stored);
         run::feed(env, bound, &mut |batch| changes.add(&batch).map(|()| true))?;
         let done = changes.propose(env, &schema, &stored, false)?;

@@ -90,7 +90,7 @@ impl Staged {
             let staging = if staged.contains(&group) { Staging::Claim(self.label) } else { Staging::None };
             (group, Rewrite { table: self.schema.id, taken, rows: Vec::new(), staging })
         });
-        self.claimed = super::changes::commit(&self.env, commands)?;
+        self.claimed = super::changes::commit(&self.env, commands.collect(), false)?;
         Ok(self.claimed)
     }
 

@@ -1,6 +1,6 @@
 //! A session's tables: their rows are in memory, and are written anew as each command of an ALTER leaves them.
 //!
-//! Invariant: a statement's queries see the rows from before it, and one that fails leaves the table as it was.
+//! Invariant: a command's queries see the rows from before it, and a statement that fails leaves the table as it was.
 
 use super::alter::altered;
 use super::columns::refuse;
@@ -111,7 +111,7 @@ fn apply(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCommand) 
             let filter = format_expr(filter);
             // ClickHouse stores all columns of the rows that stay.
             let value = |c: &ColumnDef| same(c).filter(|_| !table.is_mark(c.id));
-            remake(env, table, &value, &format!("({filter}) IS NULL OR NOT ({filter})"))
+            remake(env, table, "", &value, &format!("({filter}) IS NULL OR NOT ({filter})"))
         }
         AlterCommand::Update { assignments, partition: None, filter } => {
             changeable(table)?;
@@ -124,12 +124,13 @@ fn apply(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCommand) 
             let value = |c: &ColumnDef| match changes.iter().find(|(id, _)| *id == c.id) {
                 Some((_, e)) => {
                     let (e, ty) = (format_expr(e), quote(&c.ty.to_string()));
-                    Some(format!("if({filter}, CAST({e}, {ty}), {})", quoted(&c.name)))
+                    Some(format!("if(__is_meant, CAST({e}, {ty}), {})", quoted(&c.name)))
                 }
                 None => same(c).filter(|_| !made.iter().any(|own| own.id == c.id) && !is_marked_anew(c)),
             };
             show_marks(env, table);
-            remake(env, table, &value, "1")
+            // Written out for each column, a subquery of the condition would be asked as often, and might find other rows each time.
+            remake(env, table, &format!("WITH if({filter}, 1, 0) AS __is_meant "), &value, "1")
         }
         AlterCommand::MaterializeIndex { .. } | AlterCommand::MaterializeProjection { .. } => Ok(()),
         command if super::alter::of_rows(command) => Err(Error::unsupported("this ALTER of a temporary table")),
@@ -138,7 +139,7 @@ fn apply(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &AlterCommand) 
             let mut next = altered(env, table, &[command])?;
             // From now on ClickHouse shows it, as in the statements that it stores.
             super::table_settings::note_granularity(&mut next);
-            remake(env, &next, &|c: &ColumnDef| carried(table, &next, c), "1")
+            remake(env, &next, "", &|c: &ColumnDef| carried(table, &next, c), "1")
         }
     }
 }
@@ -188,10 +189,11 @@ fn changeable(table: &TableSchema) -> Result<()> {
 }
 
 /// Gives a table this definition, and the rows for which `kept` holds. `value`: a column's expression over the rows as they are; None
-/// where it gets its default.
+/// where it gets its default. `with`: what stands ahead of the SELECT of these.
 fn remake(
     env: &Arc<QueryEnv>,
     next: &TableSchema,
+    with: &str,
     value: &dyn Fn(&ColumnDef) -> Option<String>,
     kept: &str,
 ) -> Result<()> {
@@ -199,7 +201,7 @@ fn remake(
     let given =
         shown.stored_columns().filter(|c| !c.hidden).filter_map(|c| Some((ast::Ident::new(&*c.name), value(c)?)));
     let (columns, values): (Vec<_>, Vec<_>) = given.unzip();
-    let query = format!("SELECT {} FROM {} WHERE {kept}", values.join(", "), quoted(&next.name));
+    let query = format!("{with}SELECT {} FROM {} WHERE {kept}", values.join(", "), quoted(&next.name));
     let query = (!columns.is_empty()).then(|| crate::bind::view_query(&query)).transpose()?;
     // Stored rows keep what was computed for them, and are not checked again.
     let taking = TableSchema { constraints: Vec::new(), ..crate::insert::with_computed(&shown) };
