@@ -144,7 +144,8 @@ fn fills(out: &mut String, budget: &Budget, parts: &Parts, node: &NodeMetrics) {
         ("flush_percent", share(parts.flushes.fill().0, parts.flushes.fill().1)),
         ("memtable_percent", share(sum(|g| g.memtable_bytes), memtables)),
         ("memtable_bytes", share(most(|g| g.memtable_most_bytes), parts.memtable_bytes)),
-        ("flush_age_seconds", share(most(|g| g.memtable_age_seconds), limits::FLUSH_AGE_SECONDS)),
+        // The flush begins when that age has passed.
+        ("flush_age_seconds", share(most(|g| g.memtable_age_seconds), limits::FLUSH_AGE_SECONDS).min(1.0)),
         ("wal_queue", share(node.wal_queued_bytes, node.wal_queue_limit)),
         ("wal_held_bytes", share(most(|g| g.log_bytes), limits::WAL_HELD_BYTES)),
         ("wal_reserve", share(node.wal_reserve.saturating_sub(node.wal_spares), node.wal_reserve)),
@@ -169,9 +170,9 @@ fn fills(out: &mut String, budget: &Budget, parts: &Parts, node: &NodeMetrics) {
         ("row_bytes", share(seen::ROW_BYTES.get(), limits::ROW_BYTES)),
         ("attribute_key_bytes", share(seen::ATTRIBUTE_KEY_BYTES.get(), limits::ATTRIBUTE_KEY_BYTES)),
         ("map_subcolumns", share(seen::MAP_SUBCOLUMNS.get(), limits::MAP_SUBCOLUMNS)),
-        ("insert_partitions", share(seen::INSERT_PARTITIONS.get(), limits::INSERT_PARTITIONS)),
         ("sql_depth", share(seen::SQL_DEPTH.get(), limits::SQL_DEPTH)),
-        // A query may raise its own (max_query_size).
+        // A query may raise its own (max_partitions_per_insert_block, max_query_size).
+        ("insert_partitions", share(seen::INSERT_PARTITIONS.get(), limits::INSERT_PARTITIONS).min(1.0)),
         ("sql_bytes", share(seen::SQL_BYTES.get().min(limits::SQL_BYTES), limits::SQL_BYTES)),
         ("query_spill_bytes", share(seen::QUERY_SPILL_BYTES.get(), limits::QUERY_SPILL_BYTES)),
     ] {

@@ -543,7 +543,7 @@ def test_console(server, db):
     limits = set(re.findall(r'^ollystack_limit\{limit="(\w+)"', metrics, re.M)) - {"wal_segment_bytes", "deduplication_seconds"}
     fills = {name: float(fill) for name, fill in re.findall(r'^ollystack_limit_fill\{limit="(\w+)"\} (\S+)$', metrics, re.M)}
     assert limits <= set(fills), limits - set(fills)
-    assert all(0 <= fill <= 1 for fill in fills.values()), fills
+    assert not {name: fill for name, fill in fills.items() if not 0 <= fill <= 1}
     assert all(fills[name] > 0 for name in ("columns", "sql_bytes", "sql_depth", "entry_bytes", "row_bytes", "connections"))
     assert all(len(line.rsplit(" ", 1)) == 2 and float(line.rsplit(" ", 1)[1]) is not None for line in lines)
 
