@@ -19,10 +19,15 @@ pub fn is_volatile(function: &crate::func::Function) -> bool {
     !function.deterministic || VOLATILE.contains(&function.name)
 }
 
-/// The name of such a function that an expression calls.
+/// Whether a function looks into a dictionary, whose rows change. As in ClickHouse `joinGet` is let through.
+fn is_lookup(name: &str) -> bool {
+    name.starts_with("dict") && crate::func::bound::functions().any(|f| f.name == name)
+}
+
+/// The name of either kind of function that an expression calls.
 pub(super) fn volatile_call(e: &ast::Expr) -> Option<&str> {
     if let ast::ExprKind::Function(f) = &e.kind
-        && crate::func::registry::find(&f.name).is_some_and(is_volatile)
+        && (crate::func::registry::find(&f.name).is_some_and(is_volatile) || is_lookup(&f.name))
     {
         return Some(f.name.as_str());
     }
