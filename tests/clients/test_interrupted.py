@@ -94,6 +94,7 @@ def test_a_statement_that_ends_early_tells_what_stays(db):
     db.query("CREATE TABLE t ENGINE = MergeTree ORDER BY k AS SELECT 1 AS k, 0 AS a, toDate('2020-01-01') AS day")
     assert "done: the first 1 of 2" in error("ALTER TABLE t UPDATE a = a + 1 WHERE 1, DELETE WHERE throwIf(k = 1)")
     assert db.query("SELECT a FROM t") == "1\n"
+    assert "before number 3 are done" in error("ALTER TABLE t ADD COLUMN b UInt8, ADD COLUMN c UInt8, DELETE WHERE throwIf(k = 1)")
     assert "has the new TTL" in error("ALTER TABLE t MODIFY TTL day + INTERVAL 1 DAY WHERE throwIf(k = 1)")
     # More rows than are gathered come before the error.
     rows = "SELECT 1 AS x FROM numbers(1500000) WHERE NOT throwIf(number = 1400000) SETTINGS max_threads = 1"

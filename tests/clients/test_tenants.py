@@ -311,6 +311,12 @@ def test_the_operator_s_alter_holds_for_the_rows_of_all(node):
     alter("MODIFY COLUMN m UInt8 MATERIALIZED n + 2")
     alter("MATERIALIZE COLUMN m")
     assert of_each("m") == ["7"] * 4
+    for column, store in (("y", "OPTIMIZE TABLE otel_logs FINAL"), ("z", "ALTER TABLE otel_logs REWRITE PARTS")):
+        alter(f"ADD COLUMN {column} String DEFAULT Body")
+        ask(node, "default", store)
+        alter(f"MODIFY COLUMN {column} REMOVE DEFAULT")
+        assert of_each(column) == ["a", "b", "c", "d"], store
+    assert refusal(node, "ann", "ALTER TABLE otel_logs DELETE WHERE 1, ADD COLUMN q UInt8").code == 497
     # That is row by row, since another column is made of it.
     alter("CLEAR COLUMN n")
     assert of_each("n") == ["0"] * 4
@@ -348,7 +354,9 @@ def test_the_operator_s_alter_breaks_nothing_of_others(node):
     assert code == 6 and "tenant 7" in text
     ask(node, "default", "CREATE TABLE words (k String, v String) ENGINE = MergeTree ORDER BY k")
     ask(node, "default", "CREATE DICTIONARY d (k String, v String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 'words')) LAYOUT(COMPLEX_KEY_HASHED()) LIFETIME(0)")
-    for commands in ("ADD COLUMN v String DEFAULT dictGet('d', 'v', Body)", "ADD CONSTRAINT c CHECK NOT dictHas('d', Body)"):
+    for commands in ("ADD COLUMN v String DEFAULT dictGet('d', 'v', Body)", "ADD CONSTRAINT c CHECK NOT dictHas('d', Body)",
+                     "ADD COLUMN v String TTL toDateTime(Timestamp) + dictHas('d', Body) SETTINGS allow_suspicious_ttl_expressions = 1",
+                     "MODIFY TTL toDateTime(Timestamp) WHERE dictHas('d', Body)"):
         assert refused(commands)[0] == 524, commands
     assert refused("ADD COLUMN z UInt8, MODIFY ORDER BY (toStartOfFiveMinutes(Timestamp), ServiceName, Timestamp, z)")[0] == 48
     assert [send_log(node, user, "same", "same", time.time_ns()) for user in ("ann", "bob")] == [200, 200]

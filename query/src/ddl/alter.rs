@@ -44,28 +44,45 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
         find_table(env, database, name).is_ok_and(|t| is_cleared_by_rows(env, &t, &column.value))
     };
     let all: Vec<(bool, &AlterCommand)> = a.commands.iter().map(|c| (of_rows(c) || clears_rows(c), c)).collect();
+    if all.iter().skip(1).any(|(of_rows, _)| !of_rows) {
+        super::tenants::may_define(env, &*find_table(env, database, name)?)?;
+    }
     // As in ClickHouse: those of one kind that follow each other are done together.
+    let mut done = 0;
     for some in all.chunk_by(|a, b| a.0 == b.0) {
         let commands: Vec<&AlterCommand> = some.iter().map(|(_, command)| *command).collect();
-        let before = find_table(env, database, name)?;
-        if some.iter().all(|(of_rows, _)| *of_rows) {
-            change_rows(env, &before, &commands)?;
-            super::projection::note(env, &before, &commands);
-            continue;
-        }
-        define(env, database, name, &commands)?;
-        super::projection::note(env, &before, &commands);
-        if env.settings.bool_or("materialize_ttl_after_modify", true)? {
-            let after = find_table(env, database, name)?;
-            if has_new_ttl(&commands, &before, &after) {
-                change_rows(env, &after, &[&AlterCommand::MaterializeTtl { partition: None }])
-                    .map_err(|e| not_applied("TTL", e))?;
-            } else if is_retimed(&before, &after) {
-                mutate::store_times(env, &after).map_err(|e| not_applied("type of the time of its TTL", e))?;
-            }
-        }
+        let are_of_rows = some.iter().all(|(of_rows, _)| *of_rows);
+        of_one_kind(env, database, name, &commands, are_of_rows).map_err(|e| match done {
+            0 => e,
+            _ => super::not_again(&format!("The commands before number {} are done", done + 1), e),
+        })?;
+        done += some.len();
     }
     Ok(Outcome::Done)
+}
+
+/// Commands that all change rows, or all the definition.
+fn of_one_kind(
+    env: &Arc<QueryEnv>,
+    database: Option<&str>,
+    name: &str,
+    commands: &[&AlterCommand],
+    are_of_rows: bool,
+) -> Result<()> {
+    let before = find_table(env, database, name)?;
+    if are_of_rows { change_rows(env, &before, commands) } else { define(env, database, name, commands) }?;
+    super::projection::note(env, &before, commands);
+    if are_of_rows || !env.settings.bool_or("materialize_ttl_after_modify", true)? {
+        return Ok(());
+    }
+    let after = find_table(env, database, name)?;
+    if has_new_ttl(commands, &before, &after) {
+        let all = AlterCommand::MaterializeTtl { partition: None };
+        change_rows(env, &after, &[&all]).map_err(|e| not_applied("TTL", e))?;
+    } else if is_retimed(&before, &after) {
+        mutate::store_times(env, &after).map_err(|e| not_applied("type of the time of its TTL", e))?;
+    }
+    Ok(())
 }
 
 /// Tells that the definition is changed: else the error would read as if nothing were, and to say the ALTER again would do nothing.
@@ -197,7 +214,7 @@ fn define(env: &Arc<QueryEnv>, database: Option<&str>, name: &str, commands: &[&
                 dependents::unread_by_views(env, &table, &next, &column.value)?;
             }
         }
-        tenants::breaks_no_writes(env, &table, &next)?;
+        tenants::breaks_nothing(env, &table, &next)?;
         let changed = changed_columns(&table, &next);
         let following = super::replica::following(env, &table.table_ref(), &next);
         match propose(env, super::replica::together(following, CatalogCommand::AlterTable { table: Box::new(next) })) {

@@ -453,7 +453,7 @@ pub(super) fn store_times(env: &Arc<QueryEnv>, table: &Arc<TableSchema>) -> Resu
 
 /// Stores the defaults of columns in the rows from before these came, as a merge does in ClickHouse.
 pub(super) fn store_defaults(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant) -> Result<()> {
-    store_as_read(&Arc::new(env.as_of_server()?), table, meant, is_computed)
+    for_each_tenant(&Arc::new(env.as_of_server()?), table, |env| store_as_read(env, table, meant, is_computed))
 }
 
 /// Whether rows may be older than a column, of whatever type it was.

@@ -6,7 +6,7 @@
 
 use super::dependents::binds;
 use crate::engine::TenantView;
-use crate::engine::tenant::with_views;
+use crate::engine::tenant::{denied, with_views};
 use crate::exec::QueryEnv;
 use crate::insert::Completer;
 use olly_types::catalog::is_shared_table;
@@ -37,11 +37,20 @@ pub(super) fn for_each_tenant(
     Err(Error { code: first.code, class: first.class, message })
 }
 
-/// 524 for a definition of a shared table under which the writes of another tenant would fail. Its own views the operator may break
+/// 497 for another tenant's change of a shared table's definition, before the commands ahead of it have changed any rows.
+pub(super) fn may_define(env: &QueryEnv, table: &TableSchema) -> Result<()> {
+    if env.session.tenant.tenant.is_operator() || !is_shared_table(&table.database, &table.name) {
+        return Ok(());
+    }
+    Err(denied("alter", &table.database, &table.name))
+}
+
+/// 524 for a definition of a shared table under which the writes or the TTL of another tenant would fail. Its own views the operator may break
 /// by RENAME and MODIFY, as in ClickHouse; those of others it neither sees nor can mend.
-pub(super) fn breaks_no_writes(env: &QueryEnv, table: &TableSchema, next: &TableSchema) -> Result<()> {
+pub(super) fn breaks_nothing(env: &QueryEnv, table: &TableSchema, next: &TableSchema) -> Result<()> {
     let Some(all) = &env.shared.of_all else { return Ok(()) };
-    let is_same = table.columns == next.columns && table.constraints == next.constraints;
+    let is_same =
+        table.columns == next.columns && table.constraints == next.constraints && table.ttl_text == next.ttl_text;
     if is_same || !is_shared_table(&table.database, &table.name) {
         return Ok(());
     }
@@ -51,12 +60,14 @@ pub(super) fn breaks_no_writes(env: &QueryEnv, table: &TableSchema, next: &Table
         let own = env.of_tenant(TenantView::of(tenant, all), tenant)?;
         let forbidden = |why: &str| -> Result<()> {
             env.cancel.check()?;
-            let text = format!("Cannot apply ALTER because it breaks the writes of tenant {tenant}: {why}");
+            let text = format!("Cannot apply ALTER because it breaks the table for tenant {tenant}: {why}");
             Err(Error::new(Code::AlterOfColumnIsForbidden, text))
         };
-        let is_complete = |t: &TableSchema| Completer::new(&own, Arc::new(t.clone())).is_ok();
+        let is_complete = |t: &TableSchema| {
+            Completer::new(&own, Arc::new(t.clone())).is_ok() && super::ttl::has_meaning(&own, t).is_ok()
+        };
         if table.view.is_none() && is_complete(table) && !is_complete(next) {
-            return forbidden("a default or a constraint looks into a dictionary or a table that it has not");
+            return forbidden("a default, a constraint or a TTL looks into a dictionary or a table that it has not");
         }
         let views = own.shared.catalog.views_of(&table.database, &table.name);
         if let Some(v) = views.iter().find(|v| binds(&own, v, table).is_ok() && binds(&own, v, next).is_err()) {

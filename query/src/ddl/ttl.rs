@@ -151,6 +151,14 @@ pub(super) fn never_null(env: &Arc<QueryEnv>, t: &TableSchema) -> Result<()> {
     Ok(())
 }
 
+/// Whether all that the TTLs of a table name is there for who asks.
+pub(super) fn has_meaning(env: &Arc<QueryEnv>, t: &TableSchema) -> Result<()> {
+    never_null(env, t)?;
+    let visible = crate::bind::visible(&t.columns);
+    let mut filters = elements(&t.ttl_text)?.into_iter().filter_map(|e| e.filter);
+    filters.try_for_each(|filter| Binder::new(env, None).standalone(&filter, &visible).map(drop))
+}
+
 /// Finds the time that parts are dropped by anew, after a column has changed.
 pub(super) fn follow(env: &Arc<QueryEnv>, t: &mut TableSchema) -> Result<()> {
     let broken = |e: Error| {

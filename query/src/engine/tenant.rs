@@ -105,19 +105,13 @@ impl TenantView {
         Error { message: e.message.replace(&self.prefix, ""), ..e }
     }
 
-    fn denied(&self, what: &str, database: &str, name: &str) -> Error {
-        let text =
-            format!("Not enough privileges. {database}.{name} is shared by all tenants: only tenant 0 may {what} it");
-        Error::new(Code::AccessDenied, text)
-    }
-
     /// Refuses to remove rows of other tenants.
     fn may_empty(&self, table: TableId) -> Result<()> {
         let Some(schema) = self.table_by_id(table) else {
             return Err(Error::new(Code::UnknownTable, format!("Table with id {table} does not exist")));
         };
         if self.is_shared(&schema.database, &schema.name) {
-            return Err(self.denied("empty", &schema.database, &schema.name));
+            return Err(denied("empty", &schema.database, &schema.name));
         }
         Ok(())
     }
@@ -173,7 +167,7 @@ impl TenantView {
             }
             CatalogCommand::CreateTable { mut table, if_not_exists } => {
                 if self.is_shared(&table.database, &table.name) {
-                    return Err(self.denied("make", &table.database, &table.name));
+                    return Err(denied("make", &table.database, &table.name));
                 }
                 if !self.operator() && *table.database == *SHARED_DATABASE {
                     self.make_default().await?;
@@ -183,13 +177,13 @@ impl TenantView {
             }
             CatalogCommand::DropTable { database, name, if_exists } => {
                 if self.is_shared(&database, &name) {
-                    return Err(self.denied("drop", &database, &name));
+                    return Err(denied("drop", &database, &name));
                 }
                 CatalogCommand::DropTable { database: self.named(&database)?, name, if_exists }
             }
             CatalogCommand::AlterTable { mut table } => {
                 if self.is_shared(&table.database, &table.name) {
-                    return Err(self.denied("alter", &table.database, &table.name));
+                    return Err(denied("alter", &table.database, &table.name));
                 }
                 self.named_in_full(&mut table)?;
                 CatalogCommand::AlterTable { table }
@@ -199,7 +193,7 @@ impl TenantView {
                 for (from, to) in &moves {
                     for t in [from, to] {
                         if self.is_shared(&t.database, &t.name) {
-                            return Err(self.denied("rename", &t.database, &t.name));
+                            return Err(denied("rename", &t.database, &t.name));
                         }
                     }
                     full.push((self.full_ref(from)?, self.full_ref(to)?));
@@ -222,7 +216,7 @@ impl TenantView {
             }
             CatalogCommand::DetachTable { table, back } => {
                 if self.is_shared(&table.database, &table.name) {
-                    return Err(self.denied("detach", &table.database, &table.name));
+                    return Err(denied("detach", &table.database, &table.name));
                 }
                 CatalogCommand::DetachTable { table: self.full_ref(&table)?, back }
             }
@@ -253,6 +247,13 @@ impl TenantView {
         }
         Ok(())
     }
+}
+
+/// 497 for what only the operator may do to a shared table.
+pub(crate) fn denied(what: &str, database: &str, name: &str) -> Error {
+    let text =
+        format!("Not enough privileges. {database}.{name} is shared by all tenants: only tenant 0 may {what} it");
+    Error::new(Code::AccessDenied, text)
 }
 
 /// The tenants but the operator whose materialized views follow a table, by the catalog of all.
@@ -387,7 +388,7 @@ impl Proposer for TenantView {
 
     fn stop_merges(&self, table: TableId, which: Merges, stopped: bool) -> Result<()> {
         if let Some(t) = self.table_by_id(table).filter(|t| self.is_shared(&t.database, &t.name)) {
-            return Err(self.denied("stop or start the TTL of", &t.database, &t.name));
+            return Err(denied("stop or start the TTL of", &t.database, &t.name));
         }
         self.proposer.stop_merges(table, which, stopped)
     }
