@@ -330,9 +330,7 @@ fn field(f: &mut Fields, input: &mut Input<'_>, letter: u8, letters: TimeLetters
         b'M' => f.month(input.name(&MONTHS, None)? + 1),
         b'b' => f.month(input.name(&MONTHS, Some(3))? + 1),
         b'd' => f.day(input.loose(2, 1, 31)?),
-        b'e' if letters.wants_spaced_day && input.eat(b' ') => {
-            f.day(input.unchecked(1).filter(|day| (1..=31).contains(day))?);
-        }
+        b'e' if letters.wants_spaced_day && input.eat(b' ') => f.day(input.loose(1, 1, 31)?),
         b'e' if letters.wants_spaced_day => f.day(input.loose(2, 1, 31)?),
         b'e' => f.day(input.padded(1, 31)?),
         b'j' => f.day_of_year(input.loose(3, 1, 366)?),

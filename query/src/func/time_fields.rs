@@ -145,15 +145,11 @@ impl Input<'_> {
         self.0 = rest;
         (low..=high).contains(&value).then_some(value)
     }
-    /// A number of exactly so many digits of MySQL's notation: as in ClickHouse only the first is looked at, and what stands in the
-    /// place of another counts as far from '0' as its byte is.
+    /// A number of exactly so many digits of MySQL's notation, which is between the two.
     pub fn loose(&mut self, digits: usize, low: i64, high: i64) -> Option<i64> {
-        if !self.0.first()?.is_ascii_digit() {
-            return None;
-        }
         self.unchecked(digits).filter(|value| (low..=high).contains(value))
     }
-    /// The same, where not even the first is looked at.
+    /// So many digits, of which as in ClickHouse none is looked at: what stands in the place of one counts as far from '0' as its byte is.
     pub fn unchecked(&mut self, digits: usize) -> Option<i64> {
         let (text, rest) = self.0.split_at_checked(digits)?;
         self.0 = rest;

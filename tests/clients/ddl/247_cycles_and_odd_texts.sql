@@ -72,3 +72,5 @@ ALTER TABLE suited ADD STATISTICS i TYPE tdigest;
 ALTER TABLE suited ADD STATISTICS s TYPE minmax;
 ALTER TABLE suited MODIFY COLUMN n Nullable(String);
 SHOW CREATE TABLE suited;
+-- Any two bytes in the place of digits.
+SELECT countIf(y IS NOT NULL), sum(toYear(y)), count(m), sum(toMonth(m)), count(h), sum(toHour(h)), count(e), sum(toDayOfMonth(e)), count(j), count(v), count(l) FROM (SELECT char(intDiv(number, 256), number % 256) AS s, parseDateTime64OrNull(s || '00', '%Y') AS y, parseDateTimeOrNull(s, '%m') AS m, parseDateTimeOrNull(s, '%H') AS h, parseDateTimeOrNull(s, '%e') AS e, parseDateTimeOrNull('0' || s, '%j') AS j, parseDateTimeOrNull(s, '%V') AS v, parseDateTimeOrNull(s, '%I') AS l FROM numbers(65536));
