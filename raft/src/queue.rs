@@ -10,8 +10,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use futures::FutureExt;
 use olly_types::command::{Command, Entry, Request};
-use olly_types::port::Written;
-use olly_types::{Code, Error, Result, TenantId, limits};
+use olly_types::port::{WriteBlock, Written};
+use olly_types::{Code, Error, Result, TableId, TenantId, limits};
 use parking_lot::Mutex;
 use tokio::sync::oneshot;
 
@@ -67,6 +67,8 @@ impl Drop for Permit {
 pub(crate) struct Waiting {
     pub(crate) tenant: TenantId,
     pub(crate) request: Request,
+    /// See [`WriteBlock::table`].
+    pub(crate) table: TableId,
     pub(crate) bytes: u64,
     pub(crate) permit: Arc<Permit>,
     pub(crate) answer: oneshot::Sender<Result<Written>>,
@@ -118,15 +120,11 @@ impl Queue {
 
 impl Group {
     /// Queues a request. The caller pumps once it has queued those that shall go with it.
-    pub(crate) fn submit(
-        self: &Arc<Self>,
-        tenant: TenantId,
-        request: Request,
-        bytes: u64,
-        permit: Arc<Permit>,
-    ) -> Ticket {
+    pub(crate) fn submit(self: &Arc<Self>, block: WriteBlock, permit: Arc<Permit>) -> Ticket {
+        let WriteBlock { tenant, id, table, sections, positions, bytes, .. } = block;
+        let request = Request { id, sections, positions };
         let (answer, rx) = oneshot::channel();
-        self.queue.state.lock().waiting.push_back(Waiting { tenant, request, bytes, permit, answer });
+        self.queue.state.lock().waiting.push_back(Waiting { tenant, request, table, bytes, permit, answer });
         Ticket { group: Arc::clone(self), answer: rx }
     }
 
@@ -154,13 +152,20 @@ impl Group {
         let mut requests = Vec::with_capacity(batch.len());
         let mut answers = Vec::with_capacity(batch.len());
         let tenant = batch.first().map_or(TenantId(0), |w| w.tenant);
-        let sizes: Vec<u64> = batch.iter().map(|w| w.bytes).collect();
+        let given: Vec<(TableId, u64)> = batch.iter().map(|w| (w.table, w.bytes)).collect();
         for w in batch.drain(..) {
             requests.push(w.request);
             answers.push((w.answer, w.permit));
         }
         let mut entry = Entry { tenant, proposed_at: self.now(), command: Command::Write { requests } };
-        let encoded = self.encode(&mut entry);
+        let mut encoded = self.encode(&mut entry);
+        // Several are halved first.
+        while encoded.is_err()
+            && let [(table, _)] = given.as_slice()
+            && self.leave_out_dropped(&mut entry, *table)
+        {
+            encoded = self.encode(&mut entry);
+        }
         let fits = |bytes: &Vec<u8>| bytes.len() as u64 <= limits::ENTRY_BYTES || answers.len() == 1;
         match encoded {
             Ok(bytes) if fits(&bytes) => {
@@ -177,8 +182,15 @@ impl Group {
                 let mut rest: Vec<Waiting> = requests
                     .into_iter()
                     .zip(answers)
-                    .zip(sizes)
-                    .map(|((request, (answer, permit)), bytes)| Waiting { tenant, request, bytes, permit, answer })
+                    .zip(given)
+                    .map(|((request, (answer, permit)), (table, bytes))| Waiting {
+                        tenant,
+                        request,
+                        table,
+                        bytes,
+                        permit,
+                        answer,
+                    })
                     .collect();
                 let second = rest.split_off(rest.len() / 2);
                 self.queue.state.lock().in_flight += 1;
@@ -193,6 +205,19 @@ impl Group {
                 self.landed();
             }
         }
+    }
+
+    /// Takes the sections of dropped tables out of an entry's one request, but for that of its `own`. Whether there were any.
+    fn leave_out_dropped(&self, entry: &mut Entry, own: TableId) -> bool {
+        let (Some(data), Command::Write { requests }) = (&self.data, &mut entry.command) else { return false };
+        let Some(request) = requests.first_mut() else { return false };
+        let before = request.sections.len();
+        request.sections.retain(|s| s.table == own || data.store.takes(s.table));
+        // An id is remembered with a table, and a Null table has no section.
+        if request.sections.is_empty() {
+            request.id = None;
+        }
+        request.sections.len() < before
     }
 
     fn propose_entry(self: &Arc<Self>, proposal: Proposal, flight: Flight) {

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use olly_types::catalog::{CatalogCommand, CatalogEffect};
-use olly_types::command::{Aside, Move, Request, Rewrite, Section};
+use olly_types::command::{Aside, Move, Rewrite, Section};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::port::{
     ColumnSize, Merges, PartInfo, Patience, Proposer, Settle, Settled, SnapshotSource, TableSnapshot, Verify,
@@ -32,25 +32,26 @@ pub(crate) struct Ports {
 }
 
 impl Engine {
-    /// Whether the group has every table that a block names, in the version that it names.
-    fn knows(group: &Group, block: &WriteBlock) -> Result<bool> {
+    /// Whether the group has every table that a block names, in the version that it names, but for dropped tables of views.
+    fn knows(&self, group: &Group, block: &WriteBlock) -> Result<bool> {
         let store = &group.data()?.store;
         let known = |s: &Section| store.takes(s.table) && store.schema(s.table, s.schema_version).is_some();
-        Ok(block.sections.iter().all(known))
+        let left_out = |s: &Section| s.table != block.table && self.published.state().table_by_id(s.table).is_none();
+        Ok(block.sections.iter().all(|s| known(s) || left_out(s)))
     }
 
     /// Sees to it that the group knows the tables of a block: another client may have created one a moment ago.
     async fn prepare(&self, group: &Group, block: &WriteBlock) -> Result<()> {
-        if Self::knows(group, block)? {
+        if self.knows(group, block)? {
             return Ok(());
         }
         // A CREATE that has passed the catalog holds this until all groups know the table.
         drop(self.ddl.lock().await);
-        if Self::knows(group, block)? {
+        if self.knows(group, block)? {
             return Ok(());
         }
         let state = self.published.state();
-        for section in &block.sections {
+        for section in block.sections.iter().filter(|s| s.table == block.table) {
             let table = state.table_by_id(section.table).ok_or_else(|| unknown_table(section.table))?;
             if table.version < section.schema_version {
                 let message =
@@ -60,7 +61,7 @@ impl Engine {
         }
         // A DDL command that failed half-way left the group behind.
         self.reconcile().await?;
-        if Self::knows(group, block)? {
+        if self.knows(group, block)? {
             return Ok(());
         }
         // An old version that the group has forgotten: the client must look the table up again.
@@ -122,10 +123,10 @@ impl Engine {
         }
         let mut tickets = Vec::with_capacity(blocks.len());
         let (mut blocks, mut gathered) = (blocks.into_iter().peekable(), 0);
-        while let Some(WriteBlock { group, tenant, id, sections, positions, bytes }) = blocks.next() {
-            let group = self.group(group)?;
-            tickets.push(group.submit(tenant, Request { id, sections, positions }, bytes, Arc::clone(&permit)));
-            gathered += bytes;
+        while let Some(block) = blocks.next() {
+            let group = self.group(block.group)?;
+            gathered += block.bytes;
+            tickets.push(group.submit(block, Arc::clone(&permit)));
             // Blocks that fit one entry go together: each table of metrics is a block, and an entry costs more than a request in it.
             if blocks.peek().is_none_or(|next| next.group != group.id || gathered + next.bytes > limits::ENTRY_BYTES) {
                 group.pump();

@@ -14,7 +14,7 @@ use olly_compat_clickhouse::connections::Connections;
 use olly_compat_clickhouse::service::{ListenerOptions, Service};
 use olly_compat_clickhouse::system;
 use olly_ingest::OtlpService;
-use olly_query::engine::{Disk, Engine, Facts, ProcessList, Shared, Space};
+use olly_query::engine::{CLEAN_UP, Disk, Engine, Facts, ProcessList, Shared, Space};
 use olly_raft::{Node, OpenFiles, Options, ShardOptions};
 use olly_types::budget::Budget;
 use olly_types::port::{Clock, Merges};
@@ -36,12 +36,16 @@ impl Clock for EdgeClock {
     }
 }
 
-/// How long running requests may go on after a shutdown began, and cancelled ones after that.
+/// How long running requests may go on after a shutdown began, and the connections of cancelled ones after that.
 const FINISH: Duration = Duration::from_secs(4);
 const LEAVE: Duration = Duration::from_secs(2);
 /// All of a shutdown: the node's own closing has what requests leave of it. An operator waits ten seconds, and a process ends only
 /// when the syncs that it has begun are done.
 const WHOLE: Duration = Duration::from_secs(8);
+/// The least that connections and the node's closing get. A statement that cleans up may outlast the times of both: what it leaves half
+/// done may stay so, while they lose nothing.
+const MOMENT: Duration = Duration::from_millis(200);
+const _: () = assert!(FINISH.as_millis() + CLEAN_UP.as_millis() + 2 * MOMENT.as_millis() < 10_000);
 
 /// Addresses that are bound, by listener name.
 pub type Addresses = Vec<(&'static str, SocketAddr)>;
@@ -316,23 +320,32 @@ impl Running {
         self.node.poisoned().await
     }
 
-    /// Stops listening and closes the log. What runs may finish for [`FINISH`]; then queries are cancelled, and connections
-    /// that do not end within [`LEAVE`] more are cut. A flush or merge that outlasts [`WHOLE`] is left: the next start makes
-    /// it again. Nothing acknowledged is lost either way.
+    /// Stops listening and closes the log. What runs may finish for [`FINISH`]; then queries are cancelled. Those that change
+    /// something have [`CLEAN_UP`] more, as after KILL QUERY, and connections that do not end within [`LEAVE`] are cut. A flush or merge
+    /// that outlasts [`WHOLE`] is left: the next start makes it again. Nothing acknowledged is lost either way.
     ///
     /// False: the disk failed meanwhile, or before.
     pub async fn shutdown(self) -> bool {
-        let end = tokio::time::Instant::now() + WHOLE;
+        let began = tokio::time::Instant::now();
+        let after = |time: Duration| (began + time).max(tokio::time::Instant::now() + MOMENT);
         self.stop.cancel();
         self.tasks.close();
-        if tokio::time::timeout(FINISH, self.tasks.wait()).await.is_err() {
+        let finished = async {
+            self.tasks.wait().await;
+            // These go on when their client has left.
+            self.processes.changes_ended().await;
+        };
+        if tokio::time::timeout(FINISH, finished).await.is_err() {
             let n = self.processes.kill_all();
             tracing::info!(queries = n, "what still runs is cancelled");
-            if tokio::time::timeout(LEAVE, self.tasks.wait()).await.is_err() {
+            if tokio::time::timeout(CLEAN_UP, self.processes.changes_ended()).await.is_err() {
+                tracing::warn!("a statement that changes something did not end and is cut");
+            }
+            if tokio::time::timeout_at(after(FINISH + LEAVE), self.tasks.wait()).await.is_err() {
                 tracing::warn!("some connections did not end and are cut");
             }
         }
-        let closed = tokio::time::timeout_at(end, self.node.shutdown()).await.is_ok();
+        let closed = tokio::time::timeout_at(after(WHOLE), self.node.shutdown()).await.is_ok();
         let sound = !self.node.metrics().poisoned;
         if !closed {
             tracing::warn!("a flush or merge still runs and is left; the next start makes it again");

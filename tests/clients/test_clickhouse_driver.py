@@ -300,3 +300,10 @@ def test_the_process_list_tells_who_asks(server):
     told = "SELECT client_hostname, client_version_major > 0, client_revision >= 54460, quota_key, http_method FROM system.processes WHERE query_id = queryID()"
     assert client.execute(told) == [(socket.gethostname(), 1, 1, "mine", "UNKNOWN")]
     client.disconnect()
+
+
+def test_a_block_of_70_mb(client):
+    """With compression it is one frame."""
+    client.execute("CREATE TABLE wide (s String EPHEMERAL, n UInt64 DEFAULT length(s), last String DEFAULT substring(s, -2)) ENGINE = Memory")
+    client.execute("INSERT INTO wide (s) VALUES", [["x" * 999_998 + f"{i:02}"] for i in range(70)])
+    assert client.execute("SELECT sum(n), uniqExact(last) FROM wide") == [(70_000_000, 70)]

@@ -133,6 +133,17 @@ def test_rows_follow_others_in_a_compressed_file(db, server, ending):
     assert refused(db, f"SELECT * FROM {given(server, f'cut.{ending}', data + data[:4])}") == 271
 
 
+def test_snappy_is_in_hadoops_blocks_unless_the_file_is_framed(db, server):
+    block = lambda text: b"\0\0\0\2\0\0\0\4\2\4" + text  # As chDB writes two bytes.
+    framed = bytes.fromhex("ff060000734e6150705901060000b77dc04c310a")  # As earlier builds wrote the row.
+    for name, data in (("blocks.snappy", block(b"1\n")), ("framed.snappy", framed)):
+        file = given(server, name, data)
+        db.query(f"INSERT INTO FUNCTION {file} VALUES (2)")
+        assert db.rows(f"SELECT n FROM {file} ORDER BY n") == [[1], [2]]
+    db.query("INSERT INTO FUNCTION file('framed.snappy', TSV) SELECT 3", engine_file_truncate_on_insert=1)
+    assert (server.data / "user_files" / "framed.snappy").read_bytes() == block(b"3\n")
+
+
 def test_nothing_follows_brotli(db, server):
     one = pa.compress(b"1\n", "brotli", asbytes=True)
     assert refused(db, f"INSERT INTO FUNCTION {given(server, 'one.br', one)} VALUES (2)") == 641

@@ -10,6 +10,7 @@ import subprocess
 
 import pytest
 
+from lib.holds import hooked
 from lib.load import Connection, Load, Request, make_table
 from lib.server import QueryError
 from lib.stored import held
@@ -215,3 +216,17 @@ def test_errors_tell_of_the_disk_and_of_what_has_changed(own, disk):
     with pytest.raises(QueryError, match="The table has the new TTL") as refused:
         server.query("ALTER TABLE t MODIFY TTL day + INTERVAL 1 DAY")
     assert refused.value.code == 243
+
+
+def test_a_log_without_room_for_a_segment_says_so_once(own, tmp_path):
+    """The first segment is made; the spare ones find no room until the test gives some."""
+    room = tmp_path / "room"
+    no_room = f"""static int made;
+        if (strstr(path, "/wal/") && strstr(path, ".new") && made++ && access("{room}", F_OK)) {{ dprintf(2, "no room\\n"); errno = ENOSPC; return -1; }}"""
+    server = own(env=hooked(tmp_path, opens=no_room)).start(ready=False)
+    told = lambda text: sum(text in line for line in server.log)
+    until(lambda: told("no room") >= 2, what="a second try")
+    room.touch()
+    until(lambda: told("the log has its spare segments again"), what="the end of it in the log")
+    assert told("no log segment can be prepared: the disk is full") == 1
+    until(server.ready, what="readiness after space returned")

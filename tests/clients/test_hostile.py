@@ -300,12 +300,11 @@ def test_a_block_larger_than_memory_is_refused(own):
     server = own("--memory", "256MiB").start()
     server.query("CREATE TABLE t (s String) ENGINE = MergeTree ORDER BY tuple()")
     before = server.peak_mib()
-    # The driver sends a compressed block as one frame, which may have 64 MiB.
-    for compression, code in ((False, 241), ("lz4", 39)):
+    for compression in (False, "lz4"):
         client = Client("127.0.0.1", server.port("clickhouse-native"), compression=compression)
         with pytest.raises(errors.ServerException) as refused:
             client.execute("INSERT INTO t VALUES", [["x" * 4_000_000]] * 80)
-        assert refused.value.code == code, refused.value
+        assert refused.value.code == 241, refused.value
         client.disconnect()
     assert server.peak_mib() < before + 256 * 11 // 10
     assert server.query("SELECT count() FROM t") == "0\n"

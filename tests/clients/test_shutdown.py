@@ -10,7 +10,7 @@ import time
 
 import pytest
 
-from lib.holds import hooked
+from lib.holds import held_file, hooked
 from lib.load import Load, make_table
 from lib.server import START_LIMIT
 from lib.stored import of_groups
@@ -104,6 +104,19 @@ def test_a_stop_in_the_middle_of_ddl_logs_no_error(own):
     server.start()
     assert server.query("EXISTS DATABASE many") == "0\n"
     assert not [line for line in server.log if " ERROR " in line]
+
+
+def test_a_stop_waits_for_a_change_whose_client_has_gone(own):
+    server = idle(own().start())
+    with held_file(server, "one.csv") as is_read:
+        with contextlib.closing(server.client()) as client:
+            client.send("CREATE TABLE y ENGINE = Log AS SELECT * FROM file('one.csv', CSV, 'x UInt8')")
+            is_read()
+        server.process.send_signal(signal.SIGTERM)
+        with pytest.raises(subprocess.TimeoutExpired):
+            server.process.wait(0.5)
+    assert server.process.wait(LIMIT) == 0, server.tail()
+    assert server.start().query("SELECT x FROM y") == "1\n"
 
 
 @pytest.mark.parametrize("second", [signal.SIGINT, signal.SIGTERM], ids=["SIGINT", "SIGTERM"])

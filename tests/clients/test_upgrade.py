@@ -81,6 +81,18 @@ def test_the_folder_of_an_earlier_build(own, tmp_path, archive):
     assert {sql: server.query(sql) for sql in answers} == answers
 
 
+def test_a_stored_text_has_the_digits_that_earlier_builds_gave_times(db):
+    """No statement can store such a call any more, but a column under it can get the type."""
+    db.query("CREATE TABLE days (d Date, t DateTime('UTC')) ENGINE = MergeTree ORDER BY tuple()")
+    db.query("CREATE VIEW digits AS SELECT hex(d) AS d16, bin(t) AS t2 FROM days")
+    db.query("ALTER TABLE days MODIFY COLUMN d Date32, MODIFY COLUMN t DateTime64(0, 'UTC')")
+    db.query("INSERT INTO days VALUES ('2020-01-01', '1970-01-01 00:00:05')")
+    assert db.rows("SELECT * FROM digits") == [["4756", "00000101"]]
+    with pytest.raises(QueryError) as refused:
+        db.query("SELECT hex(d) FROM days")
+    assert refused.value.code == 43
+
+
 def write(commit):
     with tempfile.TemporaryDirectory() as folder:
         server = Server(pathlib.Path(folder) / "data").start()

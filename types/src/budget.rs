@@ -163,21 +163,7 @@ impl Budget {
         if bytes == 0 {
             return Ok(());
         }
-        self.audit_before(bytes);
-        let mut taken = self.take(bytes);
-        if let (Err(e), Some(reclaim)) = (&taken, self.hooks.reclaim.get())
-            && bytes <= self.limit
-        {
-            reclaim(bytes.saturating_sub(self.limit.saturating_sub(e.used)));
-            taken = self.take(bytes);
-        }
-        if let (Err(_), Some(audit)) = (&taken, self.hooks.audit.get())
-            && bytes <= self.limit
-        {
-            audit(Audited::Short);
-            taken = self.take(bytes);
-        }
-        let before = taken?;
+        let before = self.making_room(bytes, || self.take(bytes))?;
         self.wanted.fetch_max(before + bytes, Ordering::Relaxed);
         if let Some(parent) = &self.parent
             && let Err(e) = parent.try_grow(bytes)
@@ -189,12 +175,47 @@ impl Budget {
         Ok(())
     }
 
+    /// Whether [`Budget::try_grow`] would give `bytes` now. Room is made in the same way, but nothing is taken or counted.
+    pub fn has_room(&self, bytes: u64) -> bool {
+        let look = || {
+            let used = self.used();
+            self.with(used, bytes).map(|_| used).ok_or_else(|| self.exceeded(used, bytes))
+        };
+        bytes == 0 || self.making_room(bytes, look).is_ok() && self.parent.as_ref().is_none_or(|p| p.has_room(bytes))
+    }
+
+    /// What `ask` for `bytes` comes to, asked again after each way to get memory back.
+    fn making_room(&self, bytes: u64, ask: impl Fn() -> Result<u64, Exceeded>) -> Result<u64, Exceeded> {
+        self.audit_before(bytes);
+        let mut answer = ask();
+        if let (Err(e), Some(reclaim)) = (&answer, self.hooks.reclaim.get())
+            && bytes <= self.limit
+        {
+            reclaim(bytes.saturating_sub(self.limit.saturating_sub(e.used)));
+            answer = ask();
+        }
+        if let (Err(_), Some(audit)) = (&answer, self.hooks.audit.get())
+            && bytes <= self.limit
+        {
+            audit(Audited::Short);
+            answer = ask();
+        }
+        answer
+    }
+
     /// Takes from this budget alone; what was taken before.
     fn take(&self, bytes: u64) -> Result<u64, Exceeded> {
-        let taken = self.used.fetch_update(Ordering::Relaxed, Ordering::Relaxed, |used| {
-            used.checked_add(bytes).filter(|new| *new <= self.limit)
-        });
-        taken.map_err(|used| Exceeded { budget: self.name, requested: bytes, used, limit: self.limit })
+        let taken = self.used.fetch_update(Ordering::Relaxed, Ordering::Relaxed, |used| self.with(used, bytes));
+        taken.map_err(|used| self.exceeded(used, bytes))
+    }
+
+    /// The sum, where it is within the limit.
+    fn with(&self, used: u64, bytes: u64) -> Option<u64> {
+        used.checked_add(bytes).filter(|new| *new <= self.limit)
+    }
+
+    fn exceeded(&self, used: u64, requested: u64) -> Exceeded {
+        Exceeded { budget: self.name, requested, used, limit: self.limit }
     }
 
     /// Takes `bytes`, whatever the limits say: they are in use already.
@@ -311,6 +332,9 @@ mod tests {
             }
         }));
         let work = root.child("work", 90);
+        // It does so for who only asks, too; the peak is of what was taken.
+        assert!(work.has_room(50) && !work.has_room(91));
+        assert_eq!((cache.used(), root.used(), root.peak(), work.peak()), (50, 50, 60, 0));
         let held = work.reserve(70).unwrap();
         assert_eq!((cache.used(), root.used()), (30, 100));
         // More than there is: refused, whatever the cache holds; nothing is given back in vain for what never fits.

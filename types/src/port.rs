@@ -67,6 +67,9 @@ pub struct WriteBlock {
     pub tenant: TenantId,
     /// None: never deduplicated. Each block of a request has its own id, a pure function of the request's.
     pub id: Option<RequestId>,
+    /// The table that the rows were given to. The sections of others are made of them, as by views: where such a table is dropped
+    /// before the block is written, the block goes without its section.
+    pub table: TableId,
     pub sections: Vec<Section>,
     pub positions: Vec<SourcePosition>,
     /// Memory the block holds, as reserved by admission.

@@ -1,6 +1,6 @@
 //! ClickHouse's compressed frames: a CityHash128 of the rest, method, two sizes, payload.
 //!
-//! Invariant: nothing is decompressed before its hash matched and both sizes are under their caps.
+//! Invariant: nothing is decompressed before its hash matched and the memory for both sizes is granted.
 
 mod cityhash;
 
@@ -19,9 +19,10 @@ pub enum Method {
     Zstd,
 }
 
-/// Largest frame, compressed and decompressed (clients cut at 1 to 10 MiB).
-pub const MAX_FRAME: usize = 64 << 20;
-/// Bytes put into one frame by us.
+/// Largest frame, compressed and decompressed, as in ClickHouse. Most clients cut at 1 to 10 MiB; clickhouse-driver makes one frame
+/// of a block, however large.
+pub const MAX_FRAME: usize = 1 << 30;
+/// Bytes put into one frame by us, and given out at once of a larger one.
 const FRAME: usize = 1 << 20;
 /// Method byte and two sizes, which the compressed size counts too.
 const HEAD: usize = 9;
@@ -75,6 +76,10 @@ fn payload(frame: &[u8], size: usize) -> Result<Vec<u8>> {
                 Err(e) => Err(damaged(format!("Cannot decompress: {e}"))),
             }
         }
+        // The most that zstd makes of four bytes is a block of 128 KiB.
+        Some(0x90) if size / (32 << 10) > data.len() => {
+            Err(damaged("Cannot decompress: the frame claims more data than zstd can hold"))
+        }
         Some(0x90) => match zstd::bulk::decompress(data, size) {
             Ok(out) if out.len() == size => Ok(out),
             Ok(out) => Err(damaged(format!("Cannot decompress: {} bytes instead of {size}", out.len()))),
@@ -123,8 +128,9 @@ async fn read_frame(input: &mut dyn Input, held: &mut Option<Reservation>, kept:
             format!("Checksum doesn't match: corrupted data. Size of compressed block: {packed}"),
         ));
     }
-    // What it unpacks to may be copied behind what is kept.
-    room(held, kept + packed + 2 * plain)?;
+    // What it unpacks to is copied behind what is kept.
+    let copy = if kept > 0 { plain } else { 0 };
+    room(held, kept + packed + plain + copy)?;
     payload(&frame, plain).map(Some)
 }
 
@@ -134,33 +140,44 @@ pub struct Frames<'a> {
     held: Option<Reservation>,
     buffer: Vec<u8>,
     from: usize,
+    /// The end of what was given out: readers copy what is buffered before they ask for memory.
+    to: usize,
 }
 
 impl<'a> Frames<'a> {
     pub fn new(input: &'a mut dyn Input) -> Self {
         let held = input.memory();
-        Frames { input, held, buffer: Vec::new(), from: 0 }
+        Frames { input, held, buffer: Vec::new(), from: 0, to: 0 }
+    }
+
+    /// Whether all of the frames that were read is consumed.
+    pub fn is_drained(&self) -> bool {
+        self.from == self.buffer.len()
     }
 }
 
 #[async_trait]
 impl Input for Frames<'_> {
     fn buffered(&self) -> &[u8] {
-        self.buffer.get(self.from..).unwrap_or(&[])
+        self.buffer.get(self.from..self.to).unwrap_or(&[])
     }
     fn consume(&mut self, n: usize) {
-        self.from = (self.from + n).min(self.buffer.len());
+        self.from = (self.from + n).min(self.to);
     }
     async fn more(&mut self) -> Result<bool> {
-        let Some(plain) = read_frame(self.input, &mut self.held, self.buffer.len()).await? else { return Ok(false) };
-        if self.from == self.buffer.len() {
-            self.buffer = plain;
-        } else {
+        if self.to == self.buffer.len() {
             self.buffer.drain(..self.from);
-            self.buffer.extend_from_slice(&plain);
+            (self.from, self.to) = (0, self.buffer.len());
+            self.buffer.shrink_to(2 * self.to);
+            let Some(plain) = read_frame(self.input, &mut self.held, self.to).await? else { return Ok(false) };
+            if self.buffer.is_empty() {
+                self.buffer = plain;
+            } else {
+                self.buffer.extend_from_slice(&plain);
+            }
+            room(&mut self.held, self.buffer.len())?;
         }
-        self.from = 0;
-        room(&mut self.held, self.buffer.len())?;
+        self.to = self.buffer.len().min(self.to + FRAME);
         Ok(true)
     }
     fn hold(&mut self, bytes: usize) -> Result<()> {
@@ -174,7 +191,8 @@ impl Input for Frames<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::input::{Dripping, Slice};
+    use crate::input::{Dripping, Held, Slice};
+    use olly_types::budget::Budget;
 
     #[test]
     fn hashes_as_the_reference_does() {
@@ -231,17 +249,41 @@ mod tests {
         }
     }
 
+    /// A frame with the right hash, whatever it claims.
+    fn frame(method: u8, plain: u32, payload: &[u8]) -> Vec<u8> {
+        let packed = (HEAD + payload.len()) as u32;
+        let frame = [&[method][..], &packed.to_le_bytes()[..], &plain.to_le_bytes()[..], payload].concat();
+        let (low, high) = city_hash_128(&frame);
+        [&low.to_le_bytes()[..], &high.to_le_bytes()[..], &frame[..]].concat()
+    }
+
     #[test]
     fn bombs_are_refused() {
-        let mut frame = vec![0x82];
-        frame.extend_from_slice(&19u32.to_le_bytes());
-        frame.extend_from_slice(&(60u32 << 20).to_le_bytes());
-        frame.extend_from_slice(&[0; 10]);
-        let (low, high) = city_hash_128(&frame);
-        let mut all = low.to_le_bytes().to_vec();
-        all.extend_from_slice(&high.to_le_bytes());
-        all.extend_from_slice(&frame);
-        let mut source = Slice(&all);
-        assert!(futures::executor::block_on(Frames::new(&mut source).more()).is_err());
+        for (method, plain, budget, code) in [
+            (0x82, 1 << 30, u64::MAX, Code::CannotDecompress),
+            (0x90, 1 << 30, u64::MAX, Code::CannotDecompress),
+            (0x90, 1 << 30, 1 << 29, Code::MemoryLimitExceeded),
+            (0x90, (1 << 30) + 1, u64::MAX, Code::TooLargeSizeCompressed),
+        ] {
+            let bytes = frame(method, plain, &[0; 10]);
+            let (mut source, mut memory) = (Slice(&bytes), Budget::root(budget).empty());
+            let mut held = Held::new(&mut source, &mut memory);
+            let refused = futures::executor::block_on(Frames::new(&mut held).more()).unwrap_err();
+            assert_eq!(refused.code, code, "{method} {plain} {budget}");
+        }
+    }
+
+    #[test]
+    fn a_large_frame_is_given_out_in_pieces() {
+        let bytes = frame(0x90, 65 << 20, &zstd::bulk::compress(&vec![7; 65 << 20], 1).unwrap());
+        let mut source = Slice(&bytes);
+        let mut frames = Frames::new(&mut source);
+        for left in (0..65).rev() {
+            assert!(futures::executor::block_on(frames.more()).unwrap());
+            assert_eq!(frames.buffered().len(), FRAME);
+            frames.consume(FRAME);
+            assert_eq!(frames.is_drained(), left == 0);
+        }
+        assert!(!futures::executor::block_on(frames.more()).unwrap());
     }
 }

@@ -76,7 +76,7 @@ pub async fn read_block(input: &mut dyn Input, revision: u64, compressed: bool) 
     let block = if compressed {
         let mut frames = Frames::new(input);
         let block = framing.read(&mut frames).await?;
-        if !frames.buffered().is_empty() {
+        if !frames.is_drained() {
             return Err(Error::new(Code::IncorrectData, "a compressed block has bytes behind its end"));
         }
         block

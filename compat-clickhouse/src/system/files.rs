@@ -1,5 +1,6 @@
 //! Rows of files: taking compressions off, and encoding.
 
+use super::hadoop_snappy;
 use crate::format::{self, Summary};
 use crate::http::{Encoder, Encoding, unpacked};
 use olly_query::engine::{Block, FileFormat, RowsEncoder, SystemContext};
@@ -8,6 +9,7 @@ use olly_types::budget::Reservation;
 
 pub fn unpack(compression: &str, data: &[u8], memory: &mut Reservation) -> Result<Vec<u8>> {
     match Encoding::of(compression)? {
+        Some(Encoding::Snappy) if !hadoop_snappy::is_framed(data) => hadoop_snappy::unpacked(data, memory),
         Some(encoding) => unpacked(encoding, data, memory),
         None => Ok(data.to_vec()),
     }
@@ -18,9 +20,20 @@ const LEVEL: u32 = 3;
 
 struct Rows {
     writer: Box<dyn format::Writer>,
-    encoder: Encoder,
+    /// None: Snappy in Hadoop's blocks, which is no content encoding.
+    encoder: Option<Encoder>,
     /// What stands before the rows is to come.
     first: bool,
+}
+
+impl Rows {
+    fn pack(&mut self, data: &[u8], out: &mut Vec<u8>) -> Result<()> {
+        match &mut self.encoder {
+            Some(encoder) => out.extend(encoder.push(data)?),
+            None => hadoop_snappy::pack(data, out)?,
+        }
+        Ok(())
+    }
 }
 
 impl RowsEncoder for Rows {
@@ -30,8 +43,7 @@ impl RowsEncoder for Rows {
             self.writer.begin(&mut data)?;
         }
         self.writer.block(block, &mut data)?;
-        out.extend(self.encoder.push(&data)?);
-        Ok(())
+        self.pack(&data, out)
     }
     fn end(&mut self, out: &mut Vec<u8>) -> Result<()> {
         let mut data = Vec::new();
@@ -39,8 +51,10 @@ impl RowsEncoder for Rows {
             self.writer.begin(&mut data)?;
         }
         self.writer.end(&Summary::default(), &mut data)?;
-        out.extend(self.encoder.push(&data)?);
-        out.extend(std::mem::replace(&mut self.encoder, Encoder::new(false, None, LEVEL)?).finish()?);
+        self.pack(&data, out)?;
+        if let Some(encoder) = self.encoder.take() {
+            out.extend(encoder.finish()?);
+        }
         Ok(())
     }
 }
@@ -48,6 +62,9 @@ impl RowsEncoder for Rows {
 pub fn encoder(wanted: &FileFormat<'_>, cx: &SystemContext<'_>) -> Result<Box<dyn RowsEncoder>> {
     let options = super::format_options(cx)?;
     let writer = format::writer(wanted.format, wanted.header, &options)?;
-    let encoding = wanted.compression.map_or(Ok(None), Encoding::of)?;
-    Ok(Box::new(Rows { writer, encoder: Encoder::new(false, encoding, LEVEL)?, first: !wanted.behind_others }))
+    let encoder = match wanted.compression.map_or(Ok(None), Encoding::of)? {
+        Some(Encoding::Snappy) if !hadoop_snappy::is_framed(wanted.head) => None,
+        encoding => Some(Encoder::new(false, encoding, LEVEL)?),
+    };
+    Ok(Box::new(Rows { writer, encoder, first: !wanted.behind_others }))
 }

@@ -8,6 +8,7 @@ mod columns;
 mod dictionaries;
 mod engine;
 mod files;
+mod hadoop_snappy;
 mod log;
 mod merge_tree;
 pub(crate) mod names;

@@ -278,6 +278,7 @@ impl Decoded {
                         group: block.group,
                         tenant,
                         id: Some(write_id(request, block.group, block.number, place)),
+                        table: section.table,
                         sections: vec![section],
                         positions: Vec::new(),
                         bytes,

@@ -78,7 +78,7 @@ impl Again {
             // Before asking: who has gone by then has given back.
             let comes = shared.processes.memory_beside(own) > 0 || (own.used() > 0 && looks < OWN_LOOKS);
             // Asked for, not worked out: only so does the cache give way, and do freed pages stop counting.
-            if shared.budget.reserve(wanted).is_ok() {
+            if shared.budget.has_room(wanted) {
                 return true;
             }
             if !comes {

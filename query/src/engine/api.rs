@@ -398,6 +398,8 @@ pub struct FileFormat<'a> {
     pub header: &'a [(String, Type)],
     /// Rows follow that the file has already.
     pub behind_others: bool,
+    /// The first bytes of a file in Snappy that has some: they tell in which of its layouts it goes on.
+    pub head: &'a [u8],
 }
 
 /// Data of a format, and its columns.

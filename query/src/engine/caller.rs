@@ -4,45 +4,23 @@
 //! the thread leaves at its next step.
 
 use crate::expr::{CancelToken, LOOK};
-use crate::sql::ast::StatementKind;
+use crate::sql::Effect;
 use olly_types::{Code, Error, Result};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::runtime::Handle;
 
-/// What a statement does, as far as the wait for its end goes.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Work {
-    Reads,
-    Inserts,
-    Changes,
-}
+/// How long a statement that changes something has once it must end. It may have to take something back through the log, or see a
+/// change through: who is answered before that finds tables that still change.
+pub const CLEAN_UP: Duration = Duration::from_secs(5);
 
-impl Work {
-    fn of(kind: &StatementKind) -> Work {
-        match kind {
-            StatementKind::Query(_)
-            | StatementKind::Explain(_)
-            | StatementKind::Describe(_)
-            | StatementKind::Show(_)
-            | StatementKind::Exists { .. }
-            | StatementKind::Check { .. }
-            | StatementKind::CheckDatabase { .. } => Work::Reads,
-            StatementKind::Insert(_) => Work::Inserts,
-            _ => Work::Changes,
-        }
-    }
-
-    /// How long its thread has for its own words, once the statement must end.
-    fn grace(self) -> Duration {
-        match self {
-            // An INSERT takes nothing back, and one of its blocks may take seconds.
-            Work::Reads | Work::Inserts => Duration::from_millis(200),
-            // It may have to take something back through the log, or see a change through: who is answered before that finds tables
-            // that still change.
-            Work::Changes => Duration::from_secs(5),
-        }
+/// How long a statement's thread has for its own words, once the statement must end.
+fn grace(effect: Effect) -> Duration {
+    match effect {
+        // An INSERT takes nothing back, and one of its blocks may take seconds.
+        Effect::Reads | Effect::Inserts => Duration::from_millis(200),
+        Effect::Other => CLEAN_UP,
     }
 }
 
@@ -50,15 +28,15 @@ impl Work {
 #[derive(Default)]
 pub(super) struct Link {
     /// What ends the statement, and what that does.
-    end: OnceLock<(CancelToken, Work)>,
+    end: OnceLock<(CancelToken, Effect)>,
     /// The caller has left or cancelled, maybe before there was a token.
     abandoned: AtomicBool,
 }
 
 impl Link {
     /// For the thread, as soon as it knows its statement.
-    pub(super) fn tell(&self, kind: &StatementKind, token: &CancelToken) {
-        let _ = self.end.set((token.clone(), Work::of(kind)));
+    pub(super) fn tell(&self, effect: Effect, token: &CancelToken) {
+        let _ = self.end.set((token.clone(), effect));
         if self.abandoned.load(Ordering::SeqCst) {
             token.cancel();
         }
@@ -107,10 +85,10 @@ pub(super) async fn answer_of<T: Send + 'static>(
         if let Some((token, does)) = caller.link.end.get()
             && let Err(mut why) = token.check()
         {
-            if *does != Work::Reads {
+            if *does != Effect::Reads {
                 why.message.push_str(". The statement has not ended yet, and may still take effect");
             }
-            break match tokio::time::timeout(does.grace(), &mut work).await {
+            break match tokio::time::timeout(grace(*does), &mut work).await {
                 Ok(Ok(answer)) => answer,
                 _ => Err(why),
             };

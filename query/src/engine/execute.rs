@@ -233,7 +233,8 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
     } else {
         CancelToken::default()
     };
-    caller.tell(&statement.kind, &cancel);
+    let effect = crate::sql::Effect::of_kind(&statement.kind);
+    caller.tell(effect, &cancel);
     let given = ["max_memory_usage", "max_memory_usage_for_user"].map(|name| settings.u64_or(name, 0));
     let limit = match given.into_iter().collect::<Result<Vec<_>>>()?.into_iter().filter(|n| *n > 0).min() {
         None => shared.budget.limit() / 2,
@@ -247,6 +248,7 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
         query: Arc::clone(&sql_text),
         database: Arc::clone(&database),
         kind: kind_name(&statement.kind),
+        effect,
         about_queries: super::process::is_about_queries(&statement.kind),
         client: query.client.clone(),
         settings: settings.changed().map(|(n, v)| (n.to_string(), v.to_string())).collect(),

@@ -11,6 +11,8 @@ pub trait Files: Send + Sync + std::fmt::Debug {
     /// Size and last change; None: there is no such file.
     fn look(&self, name: &str) -> Result<Option<(u64, UnixNanos)>>;
     fn read(&self, name: &str) -> Result<Vec<u8>>;
+    /// Its first bytes, so many at most.
+    fn head(&self, name: &str, bytes: u64) -> Result<Vec<u8>>;
     /// Writes behind what the file has, or in place of it.
     fn write(&self, name: &str, data: &[u8], anew: bool) -> Result<()>;
     /// Takes away what stands behind so many bytes.

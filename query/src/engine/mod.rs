@@ -22,6 +22,7 @@ pub mod tenant;
 mod texts;
 
 pub use api::*;
+pub use caller::CLEAN_UP;
 pub use client::{ClientInfo, ClientVersion, HttpMethod};
 pub use disk::{Disk, Space};
 pub(crate) use explain::explain_text;

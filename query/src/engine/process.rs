@@ -1,6 +1,7 @@
 //! Running queries: their counters, and how to end them. Bounded by `limits::RUNNING_QUERIES`, and what each tenant is sure of.
 
 use crate::expr::{CancelToken, LOOK};
+use crate::sql::Effect;
 use crate::sql::ast::{Show, StatementKind, TableName};
 use olly_types::budget::Budget;
 use olly_types::{Code, Error, Result, TenantId, UnixNanos, limits};
@@ -109,6 +110,7 @@ pub struct ProcessInfo {
     pub database: Arc<str>,
     /// `Select`, `Insert`, `Create`, …
     pub kind: &'static str,
+    pub effect: Effect,
     /// It shows or ends running queries.
     pub about_queries: bool,
     pub client: super::ClientInfo,
@@ -212,6 +214,13 @@ impl ProcessList {
     }
     pub fn is_empty(&self) -> bool {
         self.len() == 0
+    }
+    /// Waits until no statement runs that does more than read: for shutdown.
+    pub async fn changes_ended(&self) {
+        let any = || self.running.lock().values().any(|p| p.effect != Effect::Reads);
+        while any() {
+            tokio::time::sleep(LOOK).await;
+        }
     }
     /// Ends all queries of all tenants: for shutdown. How many there were.
     pub fn kill_all(&self) -> usize {

@@ -19,6 +19,9 @@ use std::sync::Arc;
 /// Formats whose files are a whole: rows cannot follow later.
 const WHOLE: &[&str] = &["Arrow", "Avro", "JSON", "Npy", "ORC", "Parquet", "XML"];
 
+/// Bytes of [`FileFormat::head`].
+const HEAD: u64 = 16;
+
 /// The file's columns as a table that is in no catalog: those that the call describes, or those of the query.
 pub fn table(env: &Arc<QueryEnv>, f: &ast::FunctionCall, source: &InsertSource) -> Result<Arc<TableSchema>> {
     let file = with_binder(env, |b| b.named_file(f))?;
@@ -77,7 +80,8 @@ impl FileSink {
         let mut kept = if anew { 0 } else { files.look(&name)?.map_or(0, |(size, _)| size) };
         let whole = |format: &str| WHOLE.contains(&format) || format.starts_with("JSON") && !format.contains("EachRow");
         // Nothing may follow a stream of brotli.
-        let brotli = compression.as_deref().and_then(compression_of) == Some("br");
+        let method = compression.as_deref().and_then(compression_of);
+        let brotli = method == Some("br");
         if kept > 0 && (brotli || whole(&format)) {
             if !setting("engine_file_allow_create_multiple_files")? {
                 let format = if brotli { "brotli" } else { format.as_str() };
@@ -91,9 +95,15 @@ impl FileSink {
             kept = 0;
         }
         let behind_others = kept > 0;
+        let head = if behind_others && method == Some("snappy") { files.head(&name, HEAD)? } else { Vec::new() };
         let header: Vec<_> = schema.columns.iter().map(|c| (c.name.to_string(), c.ty.clone())).collect();
-        let wanted =
-            FileFormat { format: &format, compression: compression.as_deref(), header: &header, behind_others };
+        let wanted = FileFormat {
+            format: &format,
+            compression: compression.as_deref(),
+            header: &header,
+            behind_others,
+            head: &head,
+        };
         let context = env.system_context(&env.settings);
         let encoder = env.shared.system.encoder(&wanted, &context)?;
         Ok(FileSink { files, name, _turn: turn, encoder, kept, unfinished: None })

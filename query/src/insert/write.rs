@@ -172,7 +172,15 @@ fn split(
     };
     let bytes = batch.memory_bytes();
     let section = Section { table: schema.id, schema_version: schema.version, batch };
-    out.push(WriteBlock { group, tenant, id: None, sections: vec![section], positions: Vec::new(), bytes });
+    out.push(WriteBlock {
+        group,
+        tenant,
+        id: None,
+        table: schema.id,
+        sections: vec![section],
+        positions: Vec::new(),
+        bytes,
+    });
     Ok(())
 }
 
@@ -364,10 +372,8 @@ impl Writer {
                 let written = self.env.shared.proposer.write(blocks, patience).await.map_err(|e| match e.code {
                     // The store knows tables by their ids.
                     Code::UnknownTable => {
-                        let is_there = self.env.shared.catalog.table_by_id(schema.id).is_some();
-                        let which = if is_there { "The table of a view of" } else { "Table" };
                         let message =
-                            format!("{which} {}.{} was dropped during this INSERT", schema.database, schema.name);
+                            format!("Table {}.{} was dropped during this INSERT", schema.database, schema.name);
                         Error { message, ..e }
                     }
                     _ => e,

@@ -1,5 +1,6 @@
-//! What a statement does, told from its words alone: where it runs, and whether it may be broken off, is decided before it is parsed.
+//! What a statement does. Whether it may be broken off is decided before it is parsed, so its words alone tell it too, if less exactly.
 
+use super::ast::StatementKind;
 use super::lexer::{Lexer, TokenKind};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,6 +15,21 @@ pub enum Effect {
 const READING: [&str; 7] = ["SELECT", "FROM", "SHOW", "DESC", "DESCRIBE", "EXPLAIN", "EXISTS"];
 
 impl Effect {
+    /// Of a statement that is parsed.
+    pub fn of_kind(kind: &StatementKind) -> Effect {
+        match kind {
+            StatementKind::Query(_)
+            | StatementKind::Explain(_)
+            | StatementKind::Describe(_)
+            | StatementKind::Show(_)
+            | StatementKind::Exists { .. }
+            | StatementKind::Check { .. }
+            | StatementKind::CheckDatabase { .. } => Effect::Reads,
+            StatementKind::Insert(_) => Effect::Inserts,
+            _ => Effect::Other,
+        }
+    }
+
     /// Of the statement that a text begins with; comments and parentheses before it do not count.
     pub fn of(text: &[u8]) -> Effect {
         let mut lexer = Lexer::new(text, 0, 0);

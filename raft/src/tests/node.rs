@@ -5,7 +5,7 @@ use std::sync::Arc;
 use olly_env::Env;
 use olly_env::sim::{Fault, SimDisk};
 use olly_types::catalog::CatalogEffect;
-use olly_types::port::{Patience, Written};
+use olly_types::port::{Patience, WriteBlock, Written};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, GroupId};
 
@@ -146,6 +146,31 @@ fn an_identical_request_in_flight_is_stored_once() {
             let answers = futures::future::join_all((0..4).map(|_| one())).await;
             assert_eq!(answers.iter().filter(|a| **a == Written::Stored).count(), 1, "{answers:?}");
         }
+    });
+}
+
+#[test]
+fn a_block_goes_without_the_rows_of_a_view_that_was_dropped() {
+    let dir = tempfile::tempdir().unwrap();
+    runtime().block_on(async {
+        let node = open(&dir);
+        node.wait_for_recovery().await.unwrap();
+        let (table, view) = (create_table(&node, "t").await, create_table(&node, "v").await);
+        let proposer = node.proposer();
+        proposer.ddl(drop_table("v")).await.unwrap();
+        let of_view = || block(1, &view, Some(1), batch(7, 1, 1));
+        let mut followed = block(1, &table, Some(2), batch(0, 2, 1));
+        followed.sections.extend(of_view().sections);
+        // As of a Null table, whose own rows are in no section.
+        let alone = WriteBlock { table: table.id, ..of_view() };
+        assert_eq!(proposer.write(vec![followed, alone], Patience::Short).await.unwrap(), [Written::Stored; 2]);
+        assert_eq!(proposer.write(vec![of_view()], Patience::Short).await.unwrap_err().code, Code::UnknownTable);
+        node.shutdown().await;
+        drop((proposer, node));
+        let node = open(&dir);
+        node.wait_for_recovery().await.unwrap();
+        assert_eq!(ids(&*node.snapshots(), table.id), [0, 1]);
+        node.shutdown().await;
     });
 }
 

@@ -54,6 +54,7 @@ pub(crate) fn block(group: u32, schema: &TableSchema, id: Option<u128>, batch: B
         group: GroupId(group),
         tenant: TenantId(0),
         id: id.map(RequestId),
+        table: schema.id,
         sections: vec![Section { table: schema.id, schema_version: schema.version, batch }],
         positions: Vec::new(),
         bytes,
