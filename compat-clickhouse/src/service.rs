@@ -17,6 +17,8 @@ use std::time::Duration;
 pub trait Backend: Send + Sync + 'static {
     async fn execute(&self, session: &Arc<Session>, query: QueryText) -> Result<Execution>;
     fn now(&self) -> UnixNanos;
+    /// Nanoseconds, for durations: the time of day may be set meanwhile.
+    fn uptime(&self) -> i64;
     fn facts(&self) -> &Facts;
     /// The catalog as a tenant sees it.
     fn catalog(&self, tenant: TenantId) -> Arc<dyn CatalogView>;
@@ -29,6 +31,9 @@ impl Backend for Engine {
     }
     fn now(&self) -> UnixNanos {
         self.shared().clock.now()
+    }
+    fn uptime(&self) -> i64 {
+        self.shared().clock.uptime()
     }
     fn facts(&self) -> &Facts {
         &self.shared().facts

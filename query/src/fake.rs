@@ -458,7 +458,6 @@ pub fn engine_with(
         facts: Facts {
             version: "25.8.1.1",
             host_name: "localhost".into(),
-            started: UnixNanos(0),
             time_zone: "UTC".into(),
             threads: 2,
             uuid: 1 << 100,

@@ -59,6 +59,8 @@ pub(crate) struct Held {
     pub(crate) short: bool,
     /// Bytes that merges may write; None: any number.
     pub(crate) room: Option<u64>,
+    /// The clock is in doubt: no part goes for its age.
+    pub(crate) keeps_expired: bool,
 }
 
 /// Merge debt and size of a store.
@@ -142,6 +144,8 @@ pub(crate) trait Store: Schemas + Send + Sync {
     /// Whether parts could still be dropped on a disk without a free byte, were these definitions registered.
     fn reserve_holds(&self, tables: &[Arc<TableSchema>]) -> bool;
     fn column_sizes(&self, tenant: TenantId, table: TableId) -> Vec<ColumnSize>;
+    /// The greatest number of arrival of its rows; 0 where none has one.
+    fn last_arrival(&self) -> u64;
     /// Those who have rows of a table, some more than once.
     fn tenants(&self, table: TableId) -> Vec<TenantId>;
     fn totals(&self, tenant: TenantId, table: TableId) -> Option<(u64, u64)>;

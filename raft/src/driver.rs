@@ -12,7 +12,7 @@ use std::time::Duration;
 use olly_storage::shard::Lane;
 use olly_types::command::Command;
 use olly_types::port::Merges;
-use olly_types::{Class, Result, limits};
+use olly_types::{Class, Result, UnixNanos, limits};
 use openraft::async_runtime::watch::WatchReceiver as _;
 use tokio::sync::Notify;
 
@@ -20,6 +20,7 @@ use crate::catalog_machine::CATALOG_LOG_BYTES;
 use crate::data_machine::Held;
 use crate::engine::Engine;
 use crate::group::Group;
+use crate::leaps::Leaps;
 use crate::types::Outcome;
 use crate::workers::Unanswered;
 
@@ -104,9 +105,23 @@ impl Engine {
         Ok(())
     }
 
+    /// Whether the clock, which shows `now`, is in doubt.
+    fn doubts(&self, now: UnixNanos) -> bool {
+        let mono = i64::try_from(self.catalog.clock.mono_nanos()).unwrap_or(i64::MAX);
+        let at_start = || {
+            let stores = || self.data.iter().filter_map(|g| g.data.as_ref()).map(|d| &d.store);
+            let of_parts = stores().flat_map(|s| s.parts()).map(|p| p.created_at.0);
+            Leaps::new(of_parts.chain(stores().filter_map(|s| s.figures().memtable_oldest)), now.0, mono)
+        };
+        self.leaps.lock().get_or_insert_with(at_start).doubts(now.0, mono)
+    }
+
     async fn propose_needs(&self, group: &Arc<Group>, pressure: bool) -> Result<()> {
-        let held = Held { room: Some(self.gate.room()), short: self.gate.is_short(), ..group.held(pressure) };
-        let commands = group.data()?.store.needs(held, group.now());
+        let (now, short) = (group.now(), self.gate.is_short());
+        // A disk that is short of space cannot wait: writes have stopped for it, which at a start looks like a leap.
+        let keeps_expired = !short && self.doubts(now);
+        let held = Held { room: Some(self.gate.room()), short, keeps_expired, ..group.held(pressure) };
+        let commands = group.data()?.store.needs(held, now);
         for command in commands {
             // The store asks for no drops in a table that keeps its parts, but that may have begun during the commands before this one.
             if let Command::DropParts { table, .. } = &command

@@ -20,6 +20,7 @@ use crate::data_machine::{DataMachine, Store};
 use crate::driver::Wakes;
 use crate::group::{self, Group};
 use crate::identity::{self, FORMAT_EPOCH, Identity, disk_error, group_dir};
+use crate::leaps::Leaps;
 use crate::log_store::LogStore;
 use crate::machine::{Kind, Machine};
 use crate::metrics::{FsyncLatency, NodeMetrics};
@@ -84,6 +85,8 @@ pub(crate) struct Engine {
     pub(crate) lone: bool,
     /// The one that the shards have.
     pub(crate) stopped: Arc<StoppedMerges>,
+    /// None until the driver has first looked at the clock.
+    pub(crate) leaps: Mutex<Option<Leaps>>,
     _lock: Box<dyn olly_env::disk::LockGuard>,
 }
 
@@ -154,6 +157,7 @@ impl Engine {
             overtaken: Mutex::default(),
             rewrites: AtomicU64::new(0),
             lone,
+            leaps: Mutex::default(),
             _lock: lock,
         })
     }

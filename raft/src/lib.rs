@@ -26,6 +26,7 @@ mod engine;
 pub mod fuzz;
 mod group;
 mod identity;
+mod leaps;
 mod log_store;
 mod machine;
 mod metrics;

@@ -134,8 +134,8 @@ impl Store for ShardStore {
     }
 
     fn needs(&self, held: Held, now: UnixNanos) -> Vec<Command> {
-        let Held { bytes, first, last, pressure, short, room } = held;
-        self.shard.needs(now, LogHeld { bytes, first, last, pressure, short, room })
+        let Held { bytes, first, last, pressure, short, room, keeps_expired } = held;
+        self.shard.needs(now, LogHeld { bytes, first, last, pressure, short, room, keeps_expired })
     }
 
     fn run_job(&self, lane: Lane) -> Result<bool> {
@@ -243,6 +243,10 @@ impl Store for ShardStore {
 
     fn column_sizes(&self, tenant: TenantId, table: TableId) -> Vec<ColumnSize> {
         self.shard.column_sizes(tenant, table)
+    }
+
+    fn last_arrival(&self) -> u64 {
+        self.shard.last_arrival()
     }
 
     fn tenants(&self, table: TableId) -> Vec<TenantId> {

@@ -265,6 +265,10 @@ impl SnapshotSource for Ports {
         stores.flat_map(|d| d.store.column_sizes(tenant, table)).collect()
     }
 
+    fn last_arrival(&self) -> u64 {
+        self.engine.data.iter().filter_map(|g| g.data.as_ref()).map(|d| d.store.last_arrival()).max().unwrap_or(0)
+    }
+
     fn only_group(&self, tenant: TenantId, table: TableId) -> Option<GroupId> {
         // Rows are not counted where they share a part with another tenant's.
         let mut with_rows = self.engine.data.iter().filter(|group| {

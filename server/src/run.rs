@@ -34,6 +34,9 @@ impl Clock for EdgeClock {
     fn now(&self) -> UnixNanos {
         UnixNanos(self.0.wall_nanos())
     }
+    fn uptime(&self) -> i64 {
+        i64::try_from(self.0.mono_nanos()).unwrap_or(i64::MAX)
+    }
 }
 
 /// How long running requests may go on after a shutdown began, and the connections of cancelled ones after that.
@@ -190,7 +193,6 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         facts: Facts {
             version: olly_query::func::other::VERSION,
             host_name: host_name().into(),
-            started: clock.now(),
             time_zone: "UTC".into(),
             threads,
             uuid: node.identity().cluster,

@@ -16,9 +16,14 @@ use std::collections::BTreeSet;
 use std::pin::Pin;
 use std::sync::Arc;
 
-/// Wall clock of the edge. Only `env` reads the real one; `server` passes it up.
+/// Clocks of the edge. Only `env` reads the real ones; `server` passes them up.
 pub trait Clock: Send + Sync {
+    /// For what is stored or shown. It may be set, so that nothing is measured by it.
     fn now(&self) -> UnixNanos;
+    /// Nanoseconds since the server started, for deadlines and durations. A clock that nobody sets needs no second one.
+    fn uptime(&self) -> i64 {
+        self.now().0
+    }
 }
 
 /// The cluster's metadata as this node sees it: everything acknowledged before the call is in it.
@@ -406,6 +411,10 @@ pub trait SnapshotSource: Send + Sync {
     /// Of the parts whose rows are all the tenant's, and of its rows in memory.
     fn column_sizes(&self, _tenant: TenantId, _table: TableId) -> Vec<ColumnSize> {
         Vec::new()
+    }
+    /// The greatest number of arrival that a row of any table has ([`crate::schema::FoldDef::arrival`]); 0 where none has one.
+    fn last_arrival(&self) -> u64 {
+        0
     }
     /// The data group that has all of a tenant's rows of a table; None where it has no rows, or several groups have some.
     fn only_group(&self, _tenant: TenantId, _table: TableId) -> Option<GroupId> {

@@ -243,7 +243,7 @@ async fn run(
             ..ClientInfo::default()
         },
     };
-    let started = service.backend.now().0;
+    let started = service.backend.uptime();
     let execution = execute(service, &session, text).await?;
     let wanted_format = header(headers, "x-clickhouse-format").map(Cow::into_owned).or(p.default_format.take());
     let in_force = match &execution {

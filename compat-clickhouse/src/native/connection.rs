@@ -331,13 +331,13 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         limits::seen::SQL_BYTES.note(q.sql.len() as u64);
         let name = if q.client_name.is_empty() { self.client_name.clone() } else { q.client_name };
         let query_id = if q.query_id.is_empty() { uuid::Uuid::new_v4().to_string() } else { q.query_id };
-        let started = self.service.backend.now().0;
+        let (now, started) = (self.service.backend.now().0, self.service.backend.uptime());
         let level = q.settings.iter().rev().find(|(n, _)| n == "send_logs_level").map(|(_, v)| v.clone());
         let level = level.or_else(|| session.settings().get("send_logs_level").map(str::to_string)).unwrap_or_default();
         self.log = QueryLog::new(&level, self.revision, &self.service.backend.facts().host_name, &query_id);
-        self.log.begins(self.peer, &q.sql, started, &mut self.out)?;
+        self.log.begins(self.peer, &q.sql, now, &mut self.out)?;
         if let Some(traceparent) = &q.traceparent {
-            self.log.traced(traceparent, started, &mut self.out)?;
+            self.log.traced(traceparent, now, &mut self.out)?;
         }
         let cancel = CancelToken::default();
         let text = QueryText {
@@ -410,12 +410,12 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             Ok(Execution::Rows(rows)) => self.rows(rows, q.compressed, started, heard_from).await,
             Ok(Execution::Insert(sink)) => return self.insert(sink, &q.sql, q.compressed).await,
             Ok(Execution::Done(done)) => {
-                let elapsed = (self.service.backend.now().0 - started).max(0) as u64;
+                let elapsed = (self.service.backend.uptime() - started).max(0) as u64;
                 // What moves no rows has no progress.
                 if done.counters.read_rows.load(Relaxed) + done.counters.written_rows.load(Relaxed) > 0 {
                     packet::Progress::default().write(&done.counters, elapsed, self.revision, &mut self.out);
                 }
-                self.log.ends(&done.counters, elapsed, started + elapsed as i64, &mut self.out)?;
+                self.log.ends(&done.counters, elapsed, now + elapsed as i64, &mut self.out)?;
                 self.out.push(server::END_OF_STREAM);
                 self.flush().await
             }
@@ -464,7 +464,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         self.block(server::DATA, &format::empty_block(&rows.header), method)?;
         let cancel = rows.cancel.clone();
         let service = Arc::clone(&self.service);
-        let elapsed = || (service.backend.now().0 - started).max(0) as u64;
+        let elapsed = || (service.backend.uptime() - started).max(0) as u64;
         let counters = Arc::clone(&rows.counters);
         let mut progress = packet::Progress::default();
         let mut events = Events::new(revision, false, &service.backend.facts().host_name);

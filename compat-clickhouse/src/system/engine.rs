@@ -170,7 +170,7 @@ fn formats(_: &Tables, _: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
 }
 
 fn processes(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
-    let now = cx.engine.clock.now();
+    let uptime = cx.engine.clock.uptime();
     let n = |a: &std::sync::atomic::AtomicU64| u(a.load(Relaxed));
     Ok(cx
         .engine
@@ -181,7 +181,7 @@ fn processes(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             let c = &p.counters;
             let mut row = client(&p.client, &p.user, &p.query_id).to_vec();
             row.extend([
-                Value::Float((now.0 - p.started.0).max(0) as f64 / 1e9),
+                Value::Float((uptime - p.uptime).max(0) as f64 / 1e9),
                 flag(p.cancel.is_cancelled()),
                 n(&c.read_rows),
                 n(&c.read_bytes),
@@ -354,7 +354,7 @@ fn slow_metrics(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let tenant = cx.session.tenant.tenant;
     let merge_trees = tables.iter().filter(|t| t.engine.is_merge_tree());
     let totals: Vec<(u64, u64)> = merge_trees.filter_map(|t| cx.engine.snapshots.totals(tenant, t.id)).collect();
-    let uptime = (cx.engine.clock.now().0 - cx.engine.facts.started.0).max(0) as f64 / 1e9;
+    let uptime = cx.engine.clock.uptime() as f64 / 1e9;
     let rows = [
         ("NumberOfDatabases", databases.len() as f64, "Total number of databases"),
         ("NumberOfTables", tables.len() as f64, "Total number of tables"),

@@ -161,6 +161,9 @@ impl Backend for Fake {
     fn now(&self) -> UnixNanos {
         UnixNanos(1_800_000_000_000_000_000)
     }
+    fn uptime(&self) -> i64 {
+        0
+    }
     fn facts(&self) -> &Facts {
         &self.facts
     }
@@ -200,7 +203,6 @@ pub async fn start_on(columns: &[(&str, &str)], limit: usize, options: ListenerO
     let facts = Facts {
         version: "25.8.1.1",
         host_name: "here".into(),
-        started: UnixNanos(0),
         time_zone: "UTC".into(),
         threads: 2,
         ..Facts::default()

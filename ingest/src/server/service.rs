@@ -27,6 +27,8 @@ const JSON_FACTOR: u64 = 5;
 const INLINE_BYTES: usize = 8 << 10;
 /// Newest event time taken: a day ahead (DESIGN D23).
 const FUTURE_NANOS: i64 = 86_400_000_000_000;
+/// 2020-01-01. A clock that shows less was not set yet, and all rows would be too far ahead of it.
+const SET_NANOS: i64 = 1_577_836_800_000_000_000;
 
 /// Settings of the listeners.
 #[derive(Clone, Debug)]
@@ -255,7 +257,7 @@ impl Inner {
             groups: self.catalog.data_groups(),
             now,
             oldest: now.saturating_sub(kept).max(0),
-            newest: now.saturating_add(FUTURE_NANOS),
+            newest: if now < SET_NANOS { i64::MAX } else { now.saturating_add(FUTURE_NANOS) },
         }
     }
 }

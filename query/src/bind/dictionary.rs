@@ -337,8 +337,8 @@ impl Binder<'_> {
     /// A dictionary's rows as they were loaded, or are loaded now.
     fn latest_rows(&self, schema: &TableSchema, made_by: &ast::CreateDictionary) -> Result<Arc<KeyedRows>> {
         let slot = self.env.shared.dictionaries.slot(self.env.session.tenant.tenant, schema.id);
-        let now = self.env.context.now;
-        if let Some(rows) = slot.get(lifetime(made_by), now) {
+        let uptime = self.env.context.uptime;
+        if let Some(rows) = slot.get(lifetime(made_by), uptime) {
             return Ok(rows);
         }
         // ClickHouse takes any name there.
@@ -357,11 +357,11 @@ impl Binder<'_> {
             // As in ClickHouse the rows outlive their LIFETIME while the source fails; not where it is this query that does.
             Err(e) if lifetime(made_by) != Lifetime::Query && e.code != Code::MemoryLimitExceeded => {
                 self.env.cancel.check()?;
-                return slot.get(Lifetime::Ever, now).ok_or(e);
+                return slot.get(Lifetime::Ever, uptime).ok_or(e);
             }
             Err(e) => return Err(e),
         };
-        slot.put(Arc::clone(&rows), now);
+        slot.put(Arc::clone(&rows), self.env.context.now, uptime);
         Ok(rows)
     }
 

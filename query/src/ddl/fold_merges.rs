@@ -14,7 +14,7 @@ use crate::exec::QueryEnv;
 use olly_types::partition::{self, Partitions};
 use olly_types::port::{Merges, PartInfo, Settle};
 use olly_types::schema::TableSchema;
-use olly_types::{Code, Error, Result, TableId, TenantId, UnixNanos, limits};
+use olly_types::{Code, Error, Result, TableId, TenantId, limits};
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
@@ -42,37 +42,39 @@ struct Key {
 #[derive(Clone, Copy, Debug)]
 struct Seen {
     rows: u64,
-    newest: UnixNanos,
     /// Nanoseconds that its new rows wait.
     delay: i64,
 }
 
-/// Rows of a partition's parts as its last folding left them, and when the next one may begin.
+/// Rows of a partition's parts as its last folding left them, and at which uptime the next one may begin.
 #[derive(Clone, Copy, Debug)]
 struct Known {
     folded_rows: u64,
-    rests_until: UnixNanos,
-    due: Option<UnixNanos>,
+    rests_until: i64,
+    due: Option<i64>,
 }
 
 /// Decides which partition is folded next, without I/O.
 #[derive(Debug)]
 struct Picker {
-    /// Partitions without a part from after this are taken to be folded: a start reads no table through.
-    started: UnixNanos,
     known: BTreeMap<Key, Known>,
 }
 
 impl Picker {
+    /// What is there already is taken to be folded: a start reads no table through.
+    fn new(seen: &BTreeMap<Key, Seen>) -> Picker {
+        let folded = |seen: &Seen| Known { folded_rows: seen.rows, rests_until: 0, due: None };
+        Picker { known: seen.iter().map(|(key, seen)| (key.clone(), folded(seen))).collect() }
+    }
+
     /// Of the partitions that there are, the one that is due for the longest time.
-    fn next(&mut self, seen: &BTreeMap<Key, Seen>, now: UnixNanos, may: impl Fn(&Key) -> bool) -> Option<Key> {
+    fn next(&mut self, seen: &BTreeMap<Key, Seen>, now: i64, may: impl Fn(&Key) -> bool) -> Option<Key> {
         self.known.retain(|key, _| seen.contains_key(key));
         for (key, seen) in seen {
-            let folded_rows = if seen.newest < self.started { seen.rows } else { 0 };
-            let known = self.known.entry(key.clone()).or_insert(Known { folded_rows, rests_until: now, due: None });
+            let known = self.known.entry(key.clone()).or_insert(Known { folded_rows: 0, rests_until: now, due: None });
             // The store's merges make new parts of the same rows.
             if seen.rows != known.folded_rows {
-                known.due.get_or_insert(UnixNanos(now.0.saturating_add(seen.delay)).max(known.rests_until));
+                known.due.get_or_insert(now.saturating_add(seen.delay).max(known.rests_until));
             }
         }
         let due = self.known.iter().filter(|(key, _)| may(key)).filter_map(|(key, known)| Some((known.due?, key)));
@@ -80,22 +82,22 @@ impl Picker {
     }
 
     /// A folding has ended; with the rows that it left, where it did not fail.
-    fn ended(&mut self, key: &Key, left: Option<u64>, began: UnixNanos, now: UnixNanos) {
+    fn ended(&mut self, key: &Key, left: Option<u64>, began: i64, now: i64) {
         let Some(known) = self.known.get_mut(key) else { return };
-        let rest = now.0.saturating_sub(began.0).saturating_mul(REST);
+        let rest = now.saturating_sub(began).saturating_mul(REST);
         let rest = if left.is_some() { rest } else { rest.max(DELAY_SECONDS * SECOND) };
         let folded_rows = left.unwrap_or(known.folded_rows);
-        *known = Known { folded_rows, rests_until: UnixNanos(now.0.saturating_add(rest)), due: None };
+        *known = Known { folded_rows, rests_until: now.saturating_add(rest), due: None };
     }
 }
 
 /// Folds partitions, one at a time, until `stop` resolves. A folding that is cut short changes nothing, or all of a data group.
 pub async fn fold_merges(engine: Engine, stop: impl Future<Output = ()>) {
     let all = Arc::clone(engine.shared());
-    let mut picker = Picker { started: all.facts.started, known: BTreeMap::new() };
+    let mut picker = Picker::new(&seen(&all));
     let work = async {
         loop {
-            let now = all.clock.now();
+            let now = all.clock.uptime();
             let Some(key) = picker.next(&seen(&all), now, |key| !all.proposer.are_stopped(key.table, Merges::All))
             else {
                 tokio::time::sleep(LOOK).await;
@@ -107,7 +109,7 @@ pub async fn fold_merges(engine: Engine, stop: impl Future<Output = ()>) {
                 let (table, partition) = (table.table_ref(), &key.partition);
                 tracing::warn!(%table, partition, error = %e, "rows of equal key were not folded; it is tried again");
             });
-            let now = all.clock.now();
+            let now = all.clock.uptime();
             picker.ended(&key, left.ok(), began.get().copied().unwrap_or(now), now);
         }
     };
@@ -132,9 +134,7 @@ fn seen(all: &Shared) -> BTreeMap<Key, Seen> {
     for part in all.snapshots.parts() {
         let (Some(&delay), Some(tenant)) = (delays.get(&part.table), part.tenant) else { continue };
         let key = Key { table: part.table, tenant, partition: part.partition };
-        let seen = out.entry(key).or_insert(Seen { rows: 0, newest: part.created_at, delay });
-        seen.rows += part.rows;
-        seen.newest = seen.newest.max(part.created_at);
+        out.entry(key).or_insert(Seen { rows: 0, delay }).rows += part.rows;
     }
     out
 }
@@ -154,7 +154,7 @@ impl Drop for Ending {
 
 /// Folds a partition on a thread of the queries, and gives way to writes and to SYSTEM STOP MERGES. The rows that are left.
 /// `began` is set when it has its turn.
-async fn watched(shared: &Arc<Shared>, key: &Key, began: Arc<OnceLock<UnixNanos>>) -> Result<u64> {
+async fn watched(shared: &Arc<Shared>, key: &Key, began: Arc<OnceLock<i64>>) -> Result<u64> {
     let mut settings = Settings::default();
     settings.set("max_threads", "1")?;
     let memory = shared.budget.child("for a folding merge", shared.budget.limit() / 100 * limits::MERGE_PERCENT);
@@ -175,10 +175,10 @@ async fn watched(shared: &Arc<Shared>, key: &Key, began: Arc<OnceLock<UnixNanos>
     }
 }
 
-fn fold(env: &Arc<QueryEnv>, key: &Key, began: &OnceLock<UnixNanos>) -> Result<u64> {
+fn fold(env: &Arc<QueryEnv>, key: &Key, began: &OnceLock<i64>) -> Result<u64> {
     let Some(table) = env.shared.catalog.table_by_id(key.table) else { return Ok(0) };
     let _settled = wait(env, env.shared.proposer.settle(table.id, Settle::Parts))?;
-    let _ = began.set(env.shared.clock.now());
+    let _ = began.set(env.shared.clock.uptime());
     let rows: u64 = parts_of(&env.shared, table.id).filter(|p| p.partition == key.partition).map(|p| p.rows).sum();
     // The values leave the other partitions unread; it is the text that says which parts are meant.
     let values = values_of(&table, &key.partition).unwrap_or_default();
@@ -200,38 +200,38 @@ fn values_of(table: &TableSchema, text: &str) -> Option<Partition> {
 mod tests {
     use super::*;
 
-    fn at(seconds: i64) -> UnixNanos {
-        UnixNanos(seconds * SECOND)
+    fn at(seconds: i64) -> i64 {
+        seconds * SECOND
     }
 
     fn key(partition: &str) -> Key {
         Key { table: TableId(1), tenant: TenantId(0), partition: partition.into() }
     }
 
-    /// (partition, rows, when its newest part was made)
-    fn parts(all: &[(&str, u64, i64)]) -> BTreeMap<Key, Seen> {
-        all.iter().map(|&(p, rows, newest)| (key(p), Seen { rows, newest: at(newest), delay: 30 * SECOND })).collect()
+    /// (partition, rows)
+    fn parts(all: &[(&str, u64)]) -> BTreeMap<Key, Seen> {
+        all.iter().map(|&(p, rows)| (key(p), Seen { rows, delay: 30 * SECOND })).collect()
     }
 
     #[test]
     fn only_partitions_with_new_rows_are_folded_and_after_their_delay() {
-        let mut picker = Picker { started: at(100), known: BTreeMap::new() };
-        let both = parts(&[("old", 50, 99), ("new", 10, 101)]);
+        let mut picker = Picker::new(&parts(&[("old", 50)]));
+        let both = parts(&[("old", 50), ("new", 10)]);
         assert_eq!(picker.next(&both, at(101), |_| true), None);
         assert_eq!(picker.next(&both, at(131), |_| false), None, "stopped");
         assert_eq!(picker.next(&both, at(131), |_| true), Some(key("new")));
         picker.ended(&key("new"), Some(4), at(131), at(131));
-        let merged = parts(&[("old", 50, 140), ("new", 4, 140)]);
+        let merged = parts(&[("old", 50), ("new", 4)]);
         assert_eq!((picker.next(&merged, at(140), |_| true), picker.next(&merged, at(999), |_| true)), (None, None));
-        let flushed = parts(&[("old", 60, 1000), ("new", 4, 140)]);
+        let flushed = parts(&[("old", 60), ("new", 4)]);
         assert_eq!(picker.next(&flushed, at(1000), |_| true), None);
         assert_eq!(picker.next(&flushed, at(1030), |_| true), Some(key("old")));
     }
 
     #[test]
     fn a_partition_rests_by_the_time_it_took_and_is_tried_again_after_a_failure() {
-        let mut picker = Picker { started: at(0), known: BTreeMap::new() };
-        let all = parts(&[("p", 10, 1)]);
+        let mut picker = Picker::new(&parts(&[]));
+        let all = parts(&[("p", 10)]);
         picker.next(&all, at(1), |_| true);
         picker.ended(&key("p"), None, at(31), at(41));
         assert_eq!(picker.next(&all, at(42), |_| true), None);

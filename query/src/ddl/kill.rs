@@ -72,7 +72,7 @@ fn meant<'p>(env: &Arc<QueryEnv>, filter: &Expr, running: &'p [ProcessInfo]) -> 
         let ids = texts(env, "query_id", "processes", filter)?;
         return Ok(running.iter().filter(|p| ids.iter().flatten().any(|id| **id == *p.query_id)).collect());
     };
-    let now = env.shared.clock.now();
+    let uptime = env.shared.clock.uptime();
     let mut found = Vec::new();
     for p in running {
         let values = [
@@ -82,7 +82,7 @@ fn meant<'p>(env: &Arc<QueryEnv>, filter: &Expr, running: &'p [ProcessInfo]) -> 
             Value::bytes(p.database.as_bytes()),
             Value::bytes(p.query_id.as_bytes()),
             Value::bytes(p.user.as_bytes()),
-            Value::Float((now.0 - p.started.0) as f64 / 1e9),
+            Value::Float((uptime - p.uptime) as f64 / 1e9),
         ];
         let mut arrays = Vec::new();
         for (v, (_, t)) in values.iter().zip(&columns) {

@@ -457,7 +457,6 @@ impl Facts {
 pub struct Facts {
     pub version: &'static str,
     pub host_name: Arc<str>,
-    pub started: UnixNanos,
     /// Server time zone.
     pub time_zone: Arc<str>,
     /// Default of `max_threads`.
@@ -503,6 +502,8 @@ pub struct QueryRecord {
 /// Writes the query's record when it ends, and takes it from the process list.
 pub(crate) struct Finish {
     pub record: Option<QueryRecord>,
+    /// The clock's uptime when the query began.
+    pub uptime: i64,
     pub memory: Arc<Budget>,
     pub shared: Arc<Shared>,
     pub guard: QueryGuard,
@@ -521,7 +522,7 @@ impl Finish {
     }
     fn write(&mut self, error: Option<Error>) {
         if let Some(mut record) = self.record.take() {
-            record.duration_ns = (self.shared.clock.now().0 - record.started.0).max(0) as u64;
+            record.duration_ns = (self.shared.clock.uptime() - self.uptime).max(0) as u64;
             record.peak_memory = self.memory.peak();
             record.error = error;
             self.shared.log.record(record);
@@ -545,7 +546,9 @@ pub struct Engine {
 }
 
 impl Engine {
+    /// Over a store that has recovered.
     pub fn new(shared: Shared) -> Engine {
+        crate::insert::arrive_after(shared.snapshots.last_arrival());
         Engine { shared: Arc::new(shared), tenants: Arc::default() }
     }
     /// What queries of a tenant see of the catalog and may write.

@@ -33,6 +33,8 @@ pub struct Loaded {
     pub rows: Arc<KeyedRows>,
     /// The query that has loaded it began then.
     pub at: UnixNanos,
+    /// The same as the clock's uptime, from which its age counts.
+    uptime: i64,
 }
 
 /// How long a dictionary stays as it was loaded.
@@ -46,10 +48,10 @@ pub enum Lifetime {
 
 impl Slot {
     /// The rows, unless they are too old.
-    pub fn get(&self, lifetime: Lifetime, now: UnixNanos) -> Option<Arc<KeyedRows>> {
+    pub fn get(&self, lifetime: Lifetime, uptime: i64) -> Option<Arc<KeyedRows>> {
         let held = self.0.lock();
         let found = held.loaded.as_ref()?;
-        let age = now.0.saturating_sub(found.at.0);
+        let age = uptime.saturating_sub(found.uptime);
         let fresh = match lifetime {
             Lifetime::Query => age == 0,
             Lifetime::Seconds(n) => age / 1_000_000_000 < i64::try_from(n).unwrap_or(i64::MAX),
@@ -58,8 +60,8 @@ impl Slot {
         fresh.then(|| Arc::clone(&found.rows))
     }
 
-    pub fn put(&self, rows: Arc<KeyedRows>, at: UnixNanos) {
-        *self.0.lock() = Status { loaded: Some(Loaded { rows, at }), failed: None };
+    pub fn put(&self, rows: Arc<KeyedRows>, at: UnixNanos, uptime: i64) {
+        *self.0.lock() = Status { loaded: Some(Loaded { rows, at, uptime }), failed: None };
     }
 
     /// Notes a load that has failed.

@@ -159,7 +159,7 @@ fn beyond_stacks(e: Error, settings: &Settings) -> Error {
 }
 
 fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller: &Link) -> Result<Execution> {
-    let started = shared.clock.now();
+    let (started, uptime) = (shared.clock.now(), shared.clock.uptime());
     let mut settings = session.settings();
     if query.read_only && settings.u64_or("readonly", 0)? == 0 {
         settings.set("readonly", "2")?;
@@ -228,8 +228,7 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
     let (time_zone, formats) = formats_of(&shared, &settings, started)?;
     let seconds = settings.seconds("max_execution_time")?;
     let cancel = if seconds > 0.0 {
-        let end = started.0.saturating_add((seconds * 1e9) as i64);
-        CancelToken::with_deadline(UnixNanos(end), Arc::clone(&shared.clock))
+        CancelToken::with_deadline(uptime.saturating_add((seconds * 1e9) as i64), Arc::clone(&shared.clock))
     } else {
         CancelToken::default()
     };
@@ -252,7 +251,7 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
         about_queries: super::process::is_about_queries(&statement.kind),
         client: query.client.clone(),
         settings: settings.changed().map(|(n, v)| (n.to_string(), v.to_string())).collect(),
-        started,
+        uptime,
         counters: Arc::clone(&counters),
         cancel: cancel.clone(),
         memory: Arc::clone(&memory),
@@ -266,6 +265,7 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
     let finish = Finish {
         // Also with log_queries = 0: the log counts it, and keeps nothing of it.
         record: Some(record(kind_name(&statement.kind), &counters, &settings)),
+        uptime,
         memory: Arc::clone(&memory),
         shared: Arc::clone(&shared),
         guard,
@@ -375,7 +375,7 @@ fn context_of(shared: &Shared, session: &Session, now: UnixNanos) -> EvalContext
         version: shared.facts.version,
         client: Arc::default(),
         server: Arc::new(shared.facts.of_tenant(session.tenant.tenant)),
-        uptime: ((now.0 - shared.facts.started.0).max(0) / 1_000_000_000) as u64,
+        uptime: shared.clock.uptime(),
         cancel: CancelToken::default(),
         any_time_notation: false,
         formats: Arc::default(),

@@ -4,7 +4,7 @@ use crate::expr::{CancelToken, LOOK};
 use crate::sql::Effect;
 use crate::sql::ast::{Show, StatementKind, TableName};
 use olly_types::budget::Budget;
-use olly_types::{Code, Error, Result, TenantId, UnixNanos, limits};
+use olly_types::{Code, Error, Result, TenantId, limits};
 use parking_lot::Mutex;
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
@@ -116,7 +116,8 @@ pub struct ProcessInfo {
     pub client: super::ClientInfo,
     /// Settings that differ from their defaults.
     pub settings: Vec<(String, String)>,
-    pub started: UnixNanos,
+    /// The clock's uptime when it began.
+    pub uptime: i64,
     pub counters: Arc<QueryCounters>,
     pub cancel: CancelToken,
     /// Memory of this query alone.
@@ -197,7 +198,7 @@ impl ProcessList {
     /// The running queries of a tenant.
     pub fn list(&self, tenant: TenantId) -> Vec<ProcessInfo> {
         let mut all: Vec<_> = self.running.lock().values().filter(|p| p.tenant == tenant).cloned().collect();
-        all.sort_by_key(|p| p.started);
+        all.sort_by_key(|p| p.uptime);
         all
     }
     /// Bytes that the others hold, whose budgets are not this one.

@@ -309,8 +309,8 @@ struct CancelState {
     cancelled: AtomicBool,
     timed_out: AtomicBool,
     calls: std::sync::atomic::AtomicU64,
-    /// Deadline on the engine's clock, and the clock.
-    deadline: Option<(UnixNanos, Arc<dyn olly_types::port::Clock>)>,
+    /// The uptime at which it ends, and the clock.
+    deadline: Option<(i64, Arc<dyn olly_types::port::Clock>)>,
 }
 
 impl std::fmt::Debug for CancelState {
@@ -320,8 +320,8 @@ impl std::fmt::Debug for CancelState {
 }
 
 impl CancelToken {
-    /// A token that also ends at a time of the clock.
-    pub fn with_deadline(deadline: UnixNanos, clock: Arc<dyn olly_types::port::Clock>) -> CancelToken {
+    /// A token that also ends at an uptime of the clock.
+    pub fn with_deadline(deadline: i64, clock: Arc<dyn olly_types::port::Clock>) -> CancelToken {
         CancelToken(Arc::new(CancelState { deadline: Some((deadline, clock)), ..CancelState::default() }))
     }
     pub fn cancel(&self) {
@@ -353,7 +353,7 @@ impl CancelToken {
             return Err(Error::new(Code::QueryWasCancelled, "Query was cancelled"));
         }
         if let Some((deadline, clock)) = &self.0.deadline
-            && clock.now() >= *deadline
+            && clock.uptime() >= *deadline
         {
             self.0.timed_out.store(true, Ordering::Relaxed);
             return Err(Error::new(

@@ -303,8 +303,8 @@ pub struct EvalContext {
     pub version: &'static str,
     pub client: Arc<crate::engine::ClientInfo>,
     pub server: Arc<crate::engine::Facts>,
-    /// Seconds since the server started.
-    pub uptime: u64,
+    /// Nanoseconds from the server's start to the query's.
+    pub uptime: i64,
     /// Nothing runs beyond this time (`max_execution_time`); functions that wait or loop look at it through [`EvalContext::check`].
     pub cancel: crate::expr::CancelToken,
     /// Texts of times are read in any usual notation also where a text that is none gives NULL (accurateCastOrNull).

@@ -86,7 +86,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Seconds since the server started.",
         examples: &["SELECT uptime() >= 0"],
         infer: |_| Ok(Type::UInt32),
-        eval: |c| Ok(array(vec![c.context.uptime as u32; c.rows])),
+        eval: |c| Ok(array(vec![(c.context.uptime / 1_000_000_000) as u32; c.rows])),
         ..FACT
     },
     Function {

@@ -12,6 +12,11 @@ use std::sync::atomic::{AtomicU64, Ordering};
 /// The first number that was not given out.
 static NEXT: AtomicU64 = AtomicU64::new(0);
 
+/// Gives out no number up to `last` any more: the clock may show less than it did before the start.
+pub(crate) fn arrive_after(last: u64) {
+    NEXT.fetch_max(last.saturating_add(1), Ordering::SeqCst);
+}
+
 /// The first of `rows` numbers that nobody else has: nanoseconds since the epoch, or what follows the last.
 pub(super) fn numbers(now: UnixNanos, rows: usize) -> u64 {
     let now = u64::try_from(now.0).unwrap_or(0);

@@ -21,7 +21,7 @@ mod values;
 mod views;
 mod write;
 
-pub(crate) use arrival::arriving;
+pub(crate) use arrival::{arrive_after, arriving};
 pub use complete::Completer;
 pub(crate) use input::INPUT;
 pub(crate) use nested::structure as nested_of;

@@ -240,6 +240,9 @@ impl Store for Model {
     fn column_sizes(&self, _: TenantId, _: TableId) -> Vec<ColumnSize> {
         Vec::new()
     }
+    fn last_arrival(&self) -> u64 {
+        0
+    }
     fn tenants(&self, _: TableId) -> Vec<TenantId> {
         Vec::new()
     }

@@ -28,12 +28,15 @@ use crate::error::{Error, Result};
 use crate::manifest::{Manifest, Op, lost_end};
 use crate::part::reader::{Doom, PartReader};
 use crate::part::writer::file_name;
+use arrow::array::{ArrayRef, AsArray};
+use arrow::datatypes::UInt64Type;
 use inner::{Inner, Job, JobKind};
 use olly_env::{Env, disk};
+use olly_types::batch::to_carrier;
 use olly_types::command::Schemas;
 use olly_types::partition::Partitions;
 use olly_types::port::{ColumnSize, PartInfo};
-use olly_types::{GroupId, LogIndex, PartId, SchemaVersion, TableId, TableSchema, TenantId, UnixNanos};
+use olly_types::{GroupId, LogIndex, PartId, SchemaVersion, TableId, TableSchema, TenantId, Type, UnixNanos};
 use parking_lot::{Condvar, Mutex, MutexGuard};
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, Ordering};
@@ -319,6 +322,20 @@ impl Shard {
         });
         let own = readers.iter().filter(|r| r.footer.sole_tenant() == Some(tenant));
         own.flat_map(|r| r.column_sizes().iter().copied()).chain(in_memory).collect()
+    }
+
+    /// The greatest number of arrival in tables that fold rows, of parts that are set aside too; 0 where there is none.
+    pub fn last_arrival(&self) -> u64 {
+        let greatest = |array: &ArrayRef| {
+            arrow::compute::max(to_carrier(array, &Type::UInt64).ok()?.as_primitive_opt::<UInt64Type>()?)
+        };
+        let of_table = |t: &inner::Table| {
+            let id = t.schema()?.fold.as_ref()?.arrival;
+            let stored = t.readers().filter_map(|r| greatest(&r.footer.column(id)?.stats.as_ref()?.max));
+            let memory = t.frozen.iter().flat_map(|f| &f.batches).chain(&t.active.batches);
+            stored.chain(memory.filter_map(|b| greatest(&b.batch.column(id)?.array))).max()
+        };
+        self.lock().tables.values().filter_map(of_table).max().unwrap_or(0)
     }
 
     /// Figures for /metrics and for the Raft thread: waits for no disk.

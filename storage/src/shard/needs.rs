@@ -2,7 +2,8 @@
 //!
 //! Invariants: parts of a partition are merged when together they are at most 8 times the smaller ones, so that a row is
 //! rewritten a number of times that grows with the logarithm of the partition's size. What counts as merge debt can be merged:
-//! writes that are held back for it are taken again once merges ran.
+//! writes that are held back for it are taken again once merges ran. Nothing waits for a time that is far ahead: the clock
+//! was set back since.
 
 use super::Shard;
 use super::inner::{Inner, JobKind, OpenPart, Table};
@@ -20,7 +21,7 @@ const SECOND: i64 = 1_000_000_000;
 /// Parts of about one size before they are merged while writes go on.
 const MERGE_LEAST: usize = 4;
 /// A partition that got nothing new for this long is merged further, two parts being enough.
-const QUIET_NANOS: i64 = 20 * SECOND;
+const QUIET_NANOS: u64 = 20 * SECOND as u64;
 /// A memtable of less than the limit of all over this is not flushed for memory before that is nearly spent.
 const WORTH_A_FLUSH: u64 = 64;
 /// With the log over its limit, a table is flushed if it holds back this share of what one table may, or more: a segment by
@@ -85,8 +86,9 @@ impl Shard {
         for (id, table) in inner.tables.iter().filter(|(id, t)| t.dropped.is_none() && !inner.settled.contains_key(*id))
         {
             let busy = inner.busy(*id);
-            let keeps =
-                self.options.stopped.has(*id, Merges::OfTtl) || table.schema().is_some_and(|s| !s.expires_by_itself());
+            let keeps = held.keeps_expired
+                || self.options.stopped.has(*id, Merges::OfTtl)
+                || table.schema().is_some_and(|s| !s.expires_by_itself());
             let mut families: BTreeMap<(&[u8], i64), Vec<&OpenPart>> = BTreeMap::new();
             let mut expired = Vec::new();
             for p in table.parts.values().filter(|p| !busy.contains(&p.entry.id)) {
@@ -119,7 +121,7 @@ fn flushes(inner: &Inner, options: &ShardOptions, now: i64, held: LogHeld) -> Ve
     let mut wanted: Vec<TableId> = Vec::new();
     let open = inner.tables.iter().filter(|(_, t)| t.dropped.is_none() && !t.active.batches.is_empty());
     let open: Vec<(&TableId, &Table)> = open.collect();
-    let age = i64::try_from(options.flush_age_seconds).unwrap_or(i64::MAX).saturating_mul(SECOND);
+    let age = options.flush_age_seconds.saturating_mul(SECOND as u64);
     let span = held.last.saturating_sub(held.first) + 1;
     // Bytes of the log from the table's first row on.
     let kept = |t: &Table| {
@@ -129,7 +131,7 @@ fn flushes(inner: &Inner, options: &ShardOptions, now: i64, held: LogHeld) -> Ve
     for (id, t) in &open {
         let waiting: u64 = t.frozen.iter().flat_map(|f| &f.batches).map(|b| b.bytes).sum();
         let large = t.active.bytes >= options.memtable_bytes;
-        let old = t.active.oldest().is_some_and(|o| now.saturating_sub(o) >= age);
+        let old = t.active.oldest().is_some_and(|o| now.abs_diff(o) >= age);
         let holds = kept(t) >= options.held_bytes && held.last > 0;
         // What waits already must go first, or memory would be no bound at all.
         if (large || old || holds) && waiting < 2 * options.memtable_bytes {
@@ -202,8 +204,7 @@ fn arrival(part: &OpenPart) -> (u64, PartId) {
 /// Parts of one [`family`] that should become one, of at most `largest` bytes. `in_order`: the table's rows are read as they came
 /// (Log, Memory, Join), so that only neighbours may, unless writes would be held back for that.
 fn pick(parts: &[&OpenPart], in_order: bool, options: &ShardOptions, largest: u64, now: i64) -> Option<Vec<PartId>> {
-    let newest = parts.iter().map(|p| p.entry.created_at).max()?;
-    let quiet = now.saturating_sub(newest) >= QUIET_NANOS;
+    let quiet = parts.iter().all(|p| now.abs_diff(p.entry.created_at) >= QUIET_NANOS);
     let mut queue: Vec<&OpenPart> = parts.iter().copied().filter(|p| is_small(p, options)).collect();
     // Then the smallest two are merged, whatever their sizes: that they fit together is what makes them small.
     let crowded = queue.len() > limits::PARTS_PER_PARTITION as usize / 2;

@@ -189,6 +189,8 @@ pub struct LogHeld {
     pub short: bool,
     /// Bytes that a merge may write; None: any number.
     pub room: Option<u64>,
+    /// The clock is in doubt: no part goes for its age.
+    pub keeps_expired: bool,
 }
 
 /// A snapshot's identity: everything at or below `through` is in it.

@@ -2,6 +2,7 @@
 import contextlib
 import fcntl
 import signal
+import struct
 import subprocess
 
 from lib.wait import until
@@ -57,6 +58,41 @@ int open64(const char *path, int flags, ...) {
 def hooked(folder, syncs="", opens=""):
     """The environment of a server that runs some C ahead of each sync and each open. It has the file's `path`, and of a sync the name
     of the `thread`."""
-    library = folder / "hooks.so"
-    subprocess.run(["cc", "-shared", "-fPIC", "-w", "-x", "c", "-o", library, "-"], input=HOOKS % (syncs, opens), text=True, check=True)
+    return preloaded(folder / "hooks.so", HOOKS % (syncs, opens))
+
+
+def preloaded(library, source):
+    subprocess.run(["cc", "-shared", "-fPIC", "-w", "-x", "c", "-o", library, "-"], input=source, text=True, check=True)
     return {"LD_PRELOAD": str(library)}
+
+
+CLOCK = """
+#include <fcntl.h>
+#include <sys/mman.h>
+#include <sys/syscall.h>
+#include <time.h>
+#include <unistd.h>
+
+static volatile long *ahead;
+__attribute__((constructor)) static void map(void) { ahead = mmap(0, 8, PROT_READ, MAP_SHARED, open("%s", O_RDONLY), 0); }
+
+int clock_gettime(clockid_t clock, struct timespec *time) {
+    int failed = syscall(SYS_clock_gettime, clock, time);
+    if (!failed && ahead && clock == CLOCK_REALTIME) time->tv_sec += *ahead;
+    return failed;
+}
+"""
+
+
+class WallClock:
+    """The time of day of the servers that have its `env`."""
+
+    def __init__(self, folder):
+        self.path = folder / "ahead"
+        self.path.write_bytes(bytes(8))
+        self.env = preloaded(folder / "clock.so", CLOCK % self.path)
+
+    def set(self, ahead):
+        """From now on it is so many seconds ahead of the machine's."""
+        with open(self.path, "r+b") as file:
+            file.write(struct.pack("q", ahead))

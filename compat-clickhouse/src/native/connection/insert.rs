@@ -16,7 +16,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
     pub(super) async fn insert(&mut self, sink: InsertSink, sql: &[u8], compressed: bool) -> Result<After> {
         let mut events = Events::new(self.revision, true, &self.service.backend.facts().host_name);
         let (counters, memory) = (Arc::clone(&sink.counters), Arc::clone(sink.memory()));
-        let started = self.service.backend.now().0;
+        let started = self.service.backend.uptime();
         let inline = sink.inline.clone().and_then(|r| sql.get(r)).filter(|b| !b.trim_ascii().is_empty());
         if let Some(data) = inline {
             let done = self.inline(sink, data).await;
@@ -25,7 +25,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                     counters.written_rows.fetch_max(rows, Relaxed);
                     counters.written_bytes.fetch_max(bytes, Relaxed);
                     let now = self.service.backend.now().0;
-                    let elapsed = (now - started).max(0) as u64;
+                    let elapsed = (self.service.backend.uptime() - started).max(0) as u64;
                     if self.revision >= packet::WRITTEN_PROGRESS {
                         packet::Progress::default().write(&counters, elapsed, self.revision, &mut self.out);
                     }
@@ -101,7 +101,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                         counters.written_rows.fetch_max(rows, Relaxed);
                         counters.written_bytes.fetch_max(bytes, Relaxed);
                         let now = self.service.backend.now().0;
-                        let elapsed = (now - started).max(0) as u64;
+                        let elapsed = (self.service.backend.uptime() - started).max(0) as u64;
                         // No progress: clients do not expect any here, and ClickHouse sends none.
                         events.write(&counters, &memory, elapsed, now, &mut self.out)?;
                         self.out.push(server::END_OF_STREAM);
