@@ -1,5 +1,6 @@
 """Tables of `system` and `information_schema` beside chDB's: names, types, order and kinds of all columns, those of empty tables too."""
 import collections
+import itertools
 
 import pytest
 
@@ -101,3 +102,29 @@ def test_the_log_shows_no_password_in_an_error(db):
     until(lambda: db.query(log), what="the query in query_log")
     logged = db.query(log, fmt="TSVRaw")
     assert "PASSWORD '[HIDDEN]'" in logged and "hunter2" not in logged, logged
+
+
+def test_the_log_names_what_a_query_used(db):
+    d, numbers = db.database, itertools.count()
+
+    def used(sql, columns):
+        query_id = f"used-{d}-{next(numbers)}"
+        db.query(sql, query_id=query_id)
+        log = f"SELECT {columns} FROM system.query_log WHERE query_id = '{query_id}' AND type = 'QueryFinish'"
+        until(lambda: db.rows(log), what="the query in query_log")
+        return db.rows(log)[0]
+
+    create = "CREATE TABLE t (k UInt64, `a b` Array(Nullable(String)), v UInt8, idle UInt8) ENGINE = ReplacingMergeTree ORDER BY k"
+    assert used(create, "used_storages, used_data_type_families") == [["ReplacingMergeTree"], ["Array", "Nullable", "String", "UInt64", "UInt8"]]
+    db.query("CREATE TABLE sink (k UInt64) ENGINE = Memory")
+    db.query("CREATE MATERIALIZED VIEW feeds TO sink AS SELECT k FROM t")
+    db.query("CREATE VIEW shows AS SELECT k FROM t")
+    db.query("CREATE DICTIONARY known (k UInt64, v UInt8) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 't')) LAYOUT(HASHED()) LIFETIME(0)")
+    assert used("INSERT INTO t (k, v) VALUES (1, 2)", "views, tables, used_formats") == [[f"{d}.feeds"], [f"{d}.feeds", f"{d}.sink", f"{d}.t"], ["Values"]]
+    select = "SELECT medianIf(k, v > 1), count(DISTINCT lcase(toString(`a b`))) FROM t WHERE k IN (1) FORMAT CSV"
+    assert used(select, "columns, partitions, views, used_functions, used_aggregate_functions, used_aggregate_function_combinators, used_formats") == [
+        [f"{d}.t.`a b`", f"{d}.t.k", f"{d}.t.v"], [f"{d}.t.all"], [], ["greater", "in", "lower", "toString"], ["quantile", "uniqExact"], ["If"], ["CSV"]]
+    assert used("SELECT * FROM shows", "columns, views") == [[f"{d}.shows.k", f"{d}.t.k"], [f"{d}.shows"]]
+    # What loading the dictionary reads is not the query's.
+    assert used("SELECT dictGet('known', 'v', number)::Int16 FROM numbers(2)", "columns, used_dictionaries, used_table_functions, used_functions, used_data_type_families") == [
+        [], [f"{d}.known"], ["numbers"], ["CAST", "dictGet"], ["Int16"]]

@@ -110,6 +110,18 @@ def test_reads_show_one_s_own_only(node):
         node.start()
 
 
+def test_the_log_and_dictionaries_tell_one_s_own(node):
+    fill(node)
+    ask(node, "ann", "ALTER TABLE shop.orders DELETE WHERE shop.orders.id = 3")
+    log = "SELECT columns, partitions FROM system.query_log WHERE query_kind = 'Alter' AND type = 'QueryFinish'"
+    assert ask(node, "ann", log) == "['shop.orders.id']\t['shop.orders.all']\n" and ask(node, "bob", log) == ""
+    for user in ("ann", "bob"):
+        ask(node, user, "CREATE DICTIONARY shop.known (id UInt64, one UInt8) PRIMARY KEY id SOURCE(CLICKHOUSE(QUERY 'SELECT 1, 1')) LAYOUT(HASHED()) LIFETIME(0)")
+    ask(node, "ann", "SELECT max(dictHas('shop.known', number)) FROM numbers(4)")
+    counts = "SELECT query_count, found_rate FROM system.dictionaries"
+    assert (ask(node, "ann", counts), ask(node, "bob", counts)) == ("4\t0.25\n", "0\t0\n")
+
+
 def test_errors_name_nothing_of_another(node):
     fill(node)
     # Names near those of the other tenant: a suggestion would tell them.

@@ -345,7 +345,9 @@ pub fn reader(name: &str, columns: &[(String, Type)], options: &FormatOptions) -
 /// # Errors
 /// As [`reader`].
 pub fn reader_for(sink: &InsertSink, options: &FormatOptions) -> Result<BlockReader> {
-    let mut reader = reader(sink.format.as_deref().unwrap_or("Values"), &sink.columns, options)?;
+    let name = sink.format.as_deref().unwrap_or("Values");
+    let mut reader = reader(name, &sink.columns, options)?;
+    sink.counters.used.note(olly_query::engine::Used::Format, name);
     if let Kind::Values(literals) = &mut reader.kind
         && let Some(rows) = sink.values()?
     {

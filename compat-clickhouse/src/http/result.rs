@@ -12,7 +12,7 @@ use bytes::Bytes;
 use http_body_util::{BodyExt, StreamBody};
 use hyper::Response;
 use hyper::body::Frame;
-use olly_query::engine::RowStream;
+use olly_query::engine::{RowStream, Used};
 use olly_types::budget::Reservation;
 use olly_types::{Error, Result};
 use std::io;
@@ -82,6 +82,7 @@ pub(super) async fn rows(
     options.native_revision = q.p.client_protocol_version;
     let name = rows.format.clone().or(wanted).unwrap_or_else(|| "TabSeparated".to_string());
     let found = format::output(&name)?;
+    rows.counters.used.note(Used::Format, found.name);
     let writer = format::writer(found.name, &rows.header, &options)?;
     let encoder = Encoder::new(answer.frames, answer.encoding, answer.level)?;
     let (counters, memory) = (Arc::clone(&rows.counters), Arc::clone(rows.memory()));

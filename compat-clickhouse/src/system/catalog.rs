@@ -9,7 +9,7 @@ use olly_query::exec::TableRows;
 use olly_query::sql::without_secrets;
 use olly_types::catalog::Database;
 use olly_types::port::PartInfo;
-use olly_types::schema::{ColumnDef, Engine, TableSchema};
+use olly_types::schema::{ColumnDef, Engine, ProjectionDef, TableSchema};
 use olly_types::ty::Wide;
 use olly_types::{Result, TableId, Type, Value};
 use std::collections::HashMap;
@@ -443,10 +443,12 @@ fn detached(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     Ok(all.map(|t| vec![s(&t.database), s(&t.name), uuid(t.uuid), s(""), flag(true)]).collect())
 }
 
-fn as_number(setting: &str) -> &str {
-    match setting {
-        "true" => "1",
-        "false" => "0",
+/// The value of a projection's setting: `true` is 1, but a text stays as it is written.
+fn setting_of<'a>(p: &'a ProjectionDef, name: &str, value: &'a str) -> &'a str {
+    let quoted = p.written_settings.get(name).and_then(|text| text.split_once('\'')?.1.strip_suffix('\''));
+    match value {
+        "true" => quoted.unwrap_or("1"),
+        "false" => quoted.unwrap_or("0"),
         other => other,
     }
 }
@@ -463,7 +465,7 @@ fn projections(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
                 Value::Int(i64::from(aggregates)),
                 Value::Array(keys.into_iter().map(s).collect()),
                 s(if p.index.is_empty() { olly_query::ddl::projection_text(p) } else { p.index.clone() }),
-                Value::Map(p.settings.iter().map(|(name, value)| (s(name), s(as_number(value)))).collect()),
+                Value::Map(p.settings.iter().map(|(name, value)| (s(name), s(setting_of(p, name, value)))).collect()),
             ]);
         }
     }

@@ -1,4 +1,4 @@
-//! `system.dictionaries`: what their definitions say, and of loaded ones how much they hold.
+//! `system.dictionaries`: what their definitions say, and of loaded ones how much they hold and how they are asked.
 
 use super::catalog::schemas;
 use super::{Table, Tables, s, seconds, u, uuid};
@@ -12,7 +12,8 @@ pub(super) const TABLES: &[Table] = &[Table {
     name: "dictionaries",
     filled: "database name uuid status origin type key.names key.types attribute.names attribute.types \
              bytes_allocated element_count source lifetime_min lifetime_max comment loading_start_time \
-             last_successful_update_time error_count last_exception",
+             last_successful_update_time error_count last_exception query_count found_rate hit_rate load_factor \
+             loading_duration",
     rows: dictionaries,
 }];
 
@@ -82,6 +83,8 @@ fn dictionaries(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         };
         let layout = layout_name(layout_of(&d));
         let lifetime = d.lifetime.filter(|_| loaded.is_some()).unwrap_or_default();
+        let (asked, found) = loaded.as_ref().map_or((0, 0.0), |l| l.rows.asked());
+        let is_direct = layout.ends_with("Direct");
         out.push(vec![
             s(&t.database),
             s(&t.name),
@@ -96,7 +99,7 @@ fn dictionaries(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             attribute_types,
             u(bytes),
             // It stands for its source.
-            u(if layout.ends_with("Direct") { 0 } else { rows as u64 }),
+            u(if is_direct { 0 } else { rows as u64 }),
             s(known(source)),
             u(lifetime.0),
             u(lifetime.1),
@@ -105,6 +108,12 @@ fn dictionaries(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             at,
             u(failed.as_ref().map_or(0, |(count, _)| *count)),
             s(failed.map(|(_, error)| error.to_string()).unwrap_or_default()),
+            u(asked),
+            Value::Float(found),
+            // 1 of all that are no caches, as in ClickHouse. A cache keeps nothing from one query to the next.
+            Value::Float(if loaded.is_some() && !layout.ends_with("Cache") { 1.0 } else { 0.0 }),
+            Value::Float(loaded.as_ref().filter(|_| !is_direct).map_or(0.0, |l| l.rows.load_factor())),
+            Value::Float(loaded.as_ref().map_or(0.0, |l| l.took.as_secs_f64())),
         ]);
     }
     Ok(out)

@@ -1,10 +1,13 @@
 //! Settings, functions, formats, running and finished queries, metrics.
 
 use super::{Table, Tables, flag, s, seconds, u};
-use olly_query::engine::{ClientInfo, HttpMethod, Phase, QueryCounters, QueryRecord, SystemContext};
+use olly_query::engine::{
+    ClientInfo, HttpMethod, Phase, QueryCounters, QueryRecord, SystemContext, Used, UsedNames, write_path,
+};
 use olly_query::settings::{Effect, Tier};
 use olly_query::sql::{error_without_secrets, without_secrets};
 use olly_types::{Error, Result, Value};
+use std::collections::BTreeSet;
 use std::net::{IpAddr, SocketAddr};
 use std::sync::atomic::Ordering::Relaxed;
 
@@ -54,7 +57,9 @@ result_bytes memory_usage current_database query normalized_query_hash query_kin
 exception stack_trace is_initial_query user query_id address port initial_user initial_query_id interface \
 client_name http_user_agent os_user client_hostname client_revision client_version_major client_version_minor \
 client_version_patch http_method http_referer forwarded_for quota_key \
-log_comment ProfileEvents Settings";
+log_comment ProfileEvents Settings columns partitions views \
+used_functions used_aggregate_functions used_aggregate_function_combinators used_sql_user_defined_functions \
+used_table_functions used_dictionaries used_data_type_families used_formats used_storages used_database_engines";
 
 fn settings(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     // 1 lets nothing change, 2 all but itself.
@@ -229,8 +234,7 @@ fn query_log(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         let error = r.error.as_ref().filter(|_| !began);
         let told = |e: &Error| Error::new(e.code, error_without_secrets(&e.message, &r.query)).to_string();
         let used = c.tables();
-        let list = |names: Vec<String>| Value::Array(names.iter().map(s).collect());
-        let mut databases: Vec<String> = used.iter().map(|(database, _)| database.to_string()).collect();
+        let mut databases: Vec<String> = used.iter().map(|(database, _)| path(&[&**database])).collect();
         databases.dedup();
         let comment = r.settings.iter().find(|(n, _)| n == "log_comment").map_or("", |(_, v)| v.as_str());
         let mut row = vec![
@@ -254,7 +258,7 @@ fn query_log(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             u(olly_query::func::normalize::hash(r.query.as_bytes(), false)),
             s(r.kind),
             list(databases),
-            list(used.iter().map(|(database, table)| format!("{database}.{table}")).collect()),
+            list(used.iter().map(|(database, table)| path(&[&**database, &**table]))),
             Value::Int(error.map_or(0, |e| i64::from(e.code.number()))),
             s(error.map(told).unwrap_or_default()),
             s(""),
@@ -262,10 +266,42 @@ fn query_log(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         row.extend(client(&r.client, &r.user, &r.query_id));
         let events = if began { Value::Map([].into()) } else { events_of(r.kind, c) };
         row.extend([s(comment), events, pairs(&r.settings)]);
+        row.extend([Used::Column, Used::Partition, Used::View].map(|what| list(c.used.names(what))));
+        if !began {
+            row.extend(used_of(&c.used));
+        }
         row
     };
     let records = t.log.of(cx.session.tenant.tenant);
     Ok(records.iter().flat_map(|r| happened(r).into_iter().map(|event| row(r, event)).collect::<Vec<_>>()).collect())
+}
+
+fn list<T: AsRef<str>>(names: impl IntoIterator<Item = T>) -> Value {
+    Value::Array(names.into_iter().map(s).collect())
+}
+
+fn path(parts: &[&str]) -> String {
+    let mut text = String::new();
+    write_path(&mut text, parts);
+    text
+}
+
+/// The log's columns from `used_functions` on.
+fn used_of(used: &UsedNames) -> [Value; 10] {
+    let (aggregates, combinators) = used.aggregates();
+    let formats = used.names(Used::Format).into_iter().filter_map(|name| crate::format::find(&name));
+    [
+        list(used.functions()),
+        list(aggregates),
+        list(combinators),
+        list(used.names(Used::CreatedFunction)),
+        list(used.names(Used::TableFunction)),
+        list(used.names(Used::Dictionary)),
+        list(used.type_families()),
+        list(formats.map(|format| format.name).collect::<BTreeSet<_>>()),
+        list(used.names(Used::TableEngine)),
+        list(used.names(Used::DatabaseEngine)),
+    ]
 }
 
 /// Who asked, as the process list and the log have it: their columns from `is_initial_query` to `quota_key`.

@@ -19,7 +19,8 @@ pub(super) const SHOWN_HEADERS: [&str; 2] = ["referer", "x-forwarded-for"];
 
 #[derive(Default)]
 struct Records {
-    all: VecDeque<Arc<QueryRecord>>,
+    /// Each with the bytes that it counts for: what still runs of its query may add names.
+    all: VecDeque<(Arc<QueryRecord>, usize)>,
     text_bytes: usize,
 }
 
@@ -35,7 +36,8 @@ fn text_bytes(r: &QueryRecord) -> usize {
     let said = [&c.name, &c.address, &c.os_user, &c.hostname, &c.quota_key];
     let client: usize = said.into_iter().chain(c.headers.iter().map(|(_, value)| value)).map(String::len).sum();
     let error = r.error.as_ref().map_or(0, |e| e.message.len());
-    r.query.len() + r.query_id.len() + r.user.len() + r.database.len() + client + settings + error
+    let names = r.counters.used.bytes();
+    r.query.len() + r.query_id.len() + r.user.len() + r.database.len() + client + settings + error + names
 }
 
 /// The log, and counters over all queries ever finished, by tenant.
@@ -100,7 +102,7 @@ const MAX_TENANTS: usize = 100_000;
 impl Log {
     /// The records of a tenant, oldest first.
     pub fn of(&self, tenant: TenantId) -> Vec<Arc<QueryRecord>> {
-        self.records.lock().all.iter().filter(|r| r.tenant == tenant).cloned().collect()
+        self.records.lock().all.iter().map(|(r, _)| r).filter(|r| r.tenant == tenant).cloned().collect()
     }
 
     /// The counts of a tenant.
@@ -146,12 +148,13 @@ impl QueryLog for Log {
             }
             left -= value.len();
         }
+        let bytes = text_bytes(&r);
         let mut records = self.records.lock();
-        records.text_bytes += text_bytes(&r);
-        records.all.push_back(Arc::new(r));
+        records.text_bytes += bytes;
+        records.all.push_back((Arc::new(r), bytes));
         while records.all.len() as u64 > limits::QUERY_LOG_ROWS || records.text_bytes > MAX_TEXTS {
-            let Some(old) = records.all.pop_front() else { break };
-            records.text_bytes -= text_bytes(&old);
+            let Some((_, old)) = records.all.pop_front() else { break };
+            records.text_bytes -= old;
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::catalog::{own_parts, schemas, with_rows};
 use super::{Table, Tables, flag, s, seconds, u, uuid};
-use olly_query::engine::{Came, ShownPart, SystemContext, partition_id_of, time_column};
+use olly_query::engine::{Came, ShownPart, SystemContext, default_codec, partition_id_of, time_column};
 use olly_query::sql::without_secrets;
 use olly_types::partition::shown;
 use olly_types::port::{ColumnSize, PartInfo};
@@ -56,6 +56,7 @@ pub(super) fn in_memory(cx: &SystemContext<'_>, t: &TableSchema, stored: u64) ->
         partition_id: id.into(),
         rows,
         at: cx.engine.clock.now().0.div_euclid(1_000_000_000),
+        codec: default_codec(t),
         ..Came::default()
     };
     Some(ShownPart { rows, blocks: (0, 0), level: 0, mutation: 0 })
@@ -155,6 +156,7 @@ struct Listed {
     version: u64,
     /// Projections of the table that it has not.
     lacks: BTreeSet<String>,
+    codec: String,
 }
 
 impl Listed {
@@ -179,6 +181,7 @@ impl Listed {
             blocks: (p.id.index.0, p.id.index.0),
             version: p.id.index.0,
             lacks: BTreeSet::new(),
+            codec: default_codec(t),
         }
     }
 
@@ -210,6 +213,7 @@ impl Listed {
             blocks: p.blocks,
             version: p.data_version(),
             lacks: p.rows.lacks.clone(),
+            codec: p.rows.codec.clone(),
         }
     }
 }
@@ -256,17 +260,6 @@ fn day(seconds: i64) -> Value {
     Value::UInt(seconds.div_euclid(86_400).clamp(0, u16::MAX.into()) as u64)
 }
 
-/// The codec of columns that name none, as it was asked for. Pages choose their own.
-fn default_codec(t: &TableSchema) -> String {
-    let asked = t.setting("default_compression_codec").unwrap_or_default().to_ascii_uppercase();
-    match asked.as_str() {
-        "" => "LZ4".to_string(),
-        "ZSTD" => "ZSTD(1)".to_string(),
-        "LZ4HC" => "LZ4HC(0)".to_string(),
-        _ => asked,
-    }
-}
-
 fn parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let row = |t: &TableSchema, p: &Listed| {
         let (days, times) = (p.days.unwrap_or_default(), p.times.unwrap_or_default());
@@ -285,7 +278,7 @@ fn parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         ]);
         row.extend([Value::Int(p.blocks.0 as i64), Value::Int(p.blocks.1 as i64), u(p.version)]);
         let expiry = p.expiry.unwrap_or_default();
-        row.extend([time(expiry.0), time(expiry.1), s(default_codec(t))]);
+        row.extend([time(expiry.0), time(expiry.1), s(&p.codec)]);
         let projections: BTreeSet<&String> = t.projections.iter().map(|own| &own.name).collect();
         row.push(Value::Array(projections.into_iter().filter(|name| !p.lacks.contains(*name)).map(s).collect()));
         row

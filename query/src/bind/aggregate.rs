@@ -4,6 +4,7 @@ use super::expr::aggregate_name;
 use super::{Binder, Scope};
 use crate::agg::combinator::resolve;
 use crate::agg::group_concat::with_texts;
+use crate::engine::Used;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::AggCall;
 use crate::sql::ast;
@@ -54,7 +55,9 @@ impl<'a> Binder<'a> {
             _ => name,
         };
         let null = settings.bool_or("aggregate_functions_null_for_empty", false)?;
-        Ok(if null { crate::agg::combinator::null_for_empty(name) } else { name })
+        let name = if null { crate::agg::combinator::null_for_empty(name) } else { name };
+        self.env.counters.used.note(Used::Aggregate, &name);
+        Ok(name)
     }
 
     pub(super) fn aggregate_arguments<'q>(&self, f: &ast::FunctionCall, s: &mut Scope<'q>) -> Result<Vec<Expr>> {

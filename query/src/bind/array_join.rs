@@ -74,7 +74,7 @@ impl Binder<'_> {
             };
             let mut tuple = Vec::with_capacity(parts.len());
             for (table, column, part) in parts {
-                let given = self.source_column(s, table, column)?;
+                let given = self.named_column(s, table, column)?;
                 let (array, own) = match &alias {
                     Some(alias) => (None, Some(format!("{alias}.{part}"))),
                     None => (Some(given.key()), None),

@@ -3,6 +3,7 @@
 use super::virtuals::is_virtual;
 use super::{Binder, Scope, Source, SourceColumn, Target, as_defined, call_named, cast, shards};
 use crate::ddl::create::plain;
+use crate::engine::Used;
 use crate::exec::TableRows;
 use crate::expr::{Expr, repeat};
 use crate::func::EvalContext;
@@ -56,6 +57,9 @@ impl<'a> Binder<'a> {
 
     /// A table of the catalog.
     pub(super) fn catalog_table(&self, schema: &Arc<TableSchema>, alias: Option<String>) -> Result<(Plan, Source)> {
+        if matches!(schema.engine, Engine::View | Engine::MaterializedView) && !schema.database.is_empty() {
+            self.env.counters.used.note_path(Used::View, &[&*schema.database, &*schema.name]);
+        }
         let (plan, mut source) = self.rows_of(schema, alias)?;
         let scanned = source.scan.is_some() && source.columns.iter().any(|c| matches!(c.target, Target::Stored(_)));
         let mut more = self.virtual_columns(schema, scanned);

@@ -82,7 +82,10 @@ impl Binder<'_> {
     pub(super) fn with_places<'q>(&self, table: &TableSchema, partition: &Partition) -> Result<WithPlaces<'q>> {
         let snapshot = self.env.snapshot(table.id)?;
         let schema = Arc::clone(snapshot.schema());
-        let (mut plan, mut source) = self.stored_source(snapshot, Arc::clone(&schema.database), None);
+        // The store's name of a database has the tenant in it.
+        let known = self.env.shared.catalog.table_by_id(table.id);
+        let database = known.map(|t| Arc::clone(&t.database)).unwrap_or_default();
+        let (mut plan, mut source) = self.stored_source(snapshot, database, None);
         source.columns.extend(self.virtual_columns(&schema, false));
         let scan = source.scan.clone().ok_or_else(missing)?;
         let mut scope = Scope::new(Rc::default());

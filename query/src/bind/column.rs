@@ -1,6 +1,7 @@
 //! Columns by name: which table a name means, what stands behind it, and its subcolumns.
 
 use super::{Binder, Scope, Source, SourceColumn, Target, call_named};
+use crate::engine::Used;
 use crate::expr::{Expr, ExprKind};
 use olly_types::port::Access;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -17,7 +18,7 @@ impl Binder<'_> {
         };
         let Some((t, c)) = place else { return self.whole_nested(names, s) };
         if let Some((t, c)) = holder(names, &s.sources, (t, c)) {
-            let whole = self.source_column(s, t, c)?;
+            let whole = self.named_column(s, t, c)?;
             let mut parts = names.iter().skip(1).flat_map(|name| name.split('.'));
             return parts.try_fold(whole, |e, part| self.subcolumn(s.shown(e)?, part)).map(Some);
         }
@@ -39,7 +40,7 @@ impl Binder<'_> {
                 return Ok(Some(merged.value.clone()));
             }
         }
-        self.source_column(s, t, c).map(Some)
+        self.named_column(s, t, c).map(Some)
     }
 
     /// `c.x` where several tables have a column `c`, and that of one alone has such a part.
@@ -53,7 +54,7 @@ impl Binder<'_> {
         let of = |(t, source): (usize, &Source)| Some((t, source.columns.iter().position(|c| has_part(c, names))?));
         let holders: Vec<(usize, usize)> = s.sources.iter().enumerate().filter_map(of).collect();
         let &[(t, c)] = holders.as_slice() else { return Ok(None) };
-        let whole = self.source_column(s, t, c)?;
+        let whole = self.named_column(s, t, c)?;
         parts.iter().try_fold(whole, |e, part| self.subcolumn(e, part)).map(Some)
     }
 
@@ -63,12 +64,24 @@ impl Binder<'_> {
         let mut arrays = Vec::with_capacity(parts.len());
         let mut types: Vec<(Option<Arc<str>>, Type)> = Vec::with_capacity(parts.len());
         for (table, column, part) in parts {
-            let array = self.source_column(s, table, column)?;
+            let array = self.named_column(s, table, column)?;
             types.push((Some(part.as_str().into()), super::array_join::item_type(&array.ty)));
             arrays.push(array);
         }
         let zipped = call_named("arrayZip", arrays, &self.env.context)?;
         super::coerce(zipped, &Type::array(Type::Tuple(types.into())), &self.env.context).map(Some)
+    }
+
+    /// [`Binder::source_column`] of one that the query names, which the log is told.
+    pub(super) fn named_column<'q>(&self, s: &mut Scope<'q>, table: usize, column: usize) -> Result<Expr> {
+        if let Some(Source { name: Some((database, name)), columns, .. }) = s.sources.get(table)
+            && let Some(own) = columns.get(column)
+            && !database.is_empty()
+            && !super::virtuals::is_internal(&own.name)
+        {
+            self.env.counters.used.note_path(Used::Column, &[&**database, &**name, &*own.name]);
+        }
+        self.source_column(s, table, column)
     }
 
     /// The expression of a source's column, as the joins so far have left it.

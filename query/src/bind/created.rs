@@ -1,6 +1,7 @@
 //! Calls of functions that CREATE FUNCTION has made: each binds the lambda's body with the arguments in place of the parameters.
 
 use super::{Binder, Clause, Scope};
+use crate::engine::Used;
 use crate::expr::Expr;
 use crate::func::registry;
 use crate::sql::rewrite::inline_aliases;
@@ -35,6 +36,7 @@ impl Binder<'_> {
             return Ok(None);
         }
         let Some(text) = self.env.shared.catalog.function(name) else { return Ok(None) };
+        self.env.counters.used.note(Used::CreatedFunction, name);
         let parsed = parse_expression(text.as_bytes(), Default::default())
             .map_err(|e| Error::new(e.error_code(), format!("function {name}: {e}")))?;
         match parsed.kind {

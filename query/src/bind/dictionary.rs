@@ -2,8 +2,8 @@
 
 use super::{Binder, Scope, Source, Target, call_named, cast, coerce, elements};
 use crate::ddl::dictionary::{definition, layout_of, lifetime, open_end};
-use crate::engine::Session;
-use crate::engine::dictionaries::Lifetime;
+use crate::engine::dictionaries::{Lifetime, Loaded};
+use crate::engine::{Session, Used};
 use crate::expr::networks::Network;
 use crate::expr::{Expr, ExprKind, KeyedRows, eval, metered};
 use crate::func::{Column, EvalContext};
@@ -17,6 +17,7 @@ use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashSet;
 use std::rc::Rc;
 use std::sync::Arc;
+use std::time::Duration;
 
 /// A dictionary to look into.
 pub(super) struct Dictionary {
@@ -167,7 +168,9 @@ impl Binder<'_> {
                     format!("Function {} dictionary attribute has different type {ty} expected {wanted}", f.name);
                 return Err(Error::new(Code::TypeMismatch, text));
             }
-            let value = self.looked_up(&dictionary.rows, at + 1, ty.clone(), keys.clone())?;
+            // A call with a value for missing keys asks whether they are there: they count then.
+            let counts = otherwise == Otherwise::Default;
+            let value = self.look_up(&dictionary.rows, at + 1, ty.clone(), keys.clone(), counts)?;
             let other = match otherwise {
                 Otherwise::Default => None,
                 Otherwise::Argument => match defaults.next() {
@@ -295,6 +298,11 @@ impl Binder<'_> {
 
     /// What rows have for a key in a column (of a dictionary's the first one says whether it has the key); NULL where the key is.
     pub(super) fn looked_up(&self, rows: &Arc<KeyedRows>, column: usize, ty: Type, keys: Vec<Expr>) -> Result<Expr> {
+        self.look_up(rows, column, ty, keys, true)
+    }
+
+    /// The same; `counts`: as in [`ExprKind::Lookup`].
+    fn look_up(&self, rows: &Arc<KeyedRows>, column: usize, ty: Type, keys: Vec<Expr>, counts: bool) -> Result<Expr> {
         let context = &self.env.context;
         let null = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
         let (mut args, mut missing) = (Vec::with_capacity(keys.len()), Vec::new());
@@ -310,7 +318,7 @@ impl Binder<'_> {
             }
         }
         let constant = args.iter().all(|a| a.as_literal().is_some());
-        let kind = ExprKind::Lookup { args, rows: Arc::clone(rows), column };
+        let kind = ExprKind::Lookup { args, rows: Arc::clone(rows), column, counts };
         let mut found = Expr { kind, ty };
         if constant && let Column::Array(a) | Column::Const(a) = eval(&found, &[], 1, context)? {
             found = Expr::literal(value_at(&a, 0, &found.ty)?, found.ty);
@@ -329,6 +337,7 @@ impl Binder<'_> {
         if let Some(rows) = self.dictionaries.borrow().get(&schema.id) {
             return Ok(Arc::clone(rows));
         }
+        self.env.counters.used.note(Used::Dictionary, &format!("{}.{}", schema.database, schema.name));
         let rows = self.latest_rows(schema, made_by)?;
         self.dictionaries.borrow_mut().insert(schema.id, Arc::clone(&rows));
         Ok(rows)
@@ -348,9 +357,10 @@ impl Binder<'_> {
         let mut env = self.env.of_server_with(&known)?;
         env.session = Arc::new(Session::new(self.env.session.tenant.clone(), &self.env.session.database()));
         let env = Arc::new(env);
+        let began = env.shared.clock.uptime();
         let loaded = crate::engine::execute::with_binder(&env, |loader| {
             loader.depth.set(self.depth.get());
-            loader.load_dictionary(schema, made_by).map(Arc::new)
+            loader.load_dictionary(schema, made_by)
         });
         let rows = match loaded.inspect_err(|e| slot.fail(e)) {
             Ok(rows) => rows,
@@ -361,7 +371,13 @@ impl Binder<'_> {
             }
             Err(e) => return Err(e),
         };
-        slot.put(Arc::clone(&rows), self.env.context.now, uptime);
+        // Counts begin anew with a load, but not with one of those that each query makes.
+        let rows = Arc::new(match slot.get(Lifetime::Ever, uptime) {
+            Some(before) if lifetime(made_by) == Lifetime::Query => rows.counted_with(&before),
+            _ => rows,
+        });
+        let took = Duration::from_nanos((env.shared.clock.uptime() - began).max(0) as u64);
+        slot.put(Loaded { rows: Arc::clone(&rows), at: self.env.context.now, uptime, took });
         Ok(rows)
     }
 

@@ -7,6 +7,7 @@ use super::lambda::lambda_of;
 use super::literal::or_signed;
 use super::{Binder, Scope, Source};
 use crate::bind::Clause;
+use crate::engine::Used;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::ColId;
 use crate::sql::ast;
@@ -67,6 +68,7 @@ impl<'a> Binder<'a> {
         if let Some(e) = self.created(f, s)? {
             return Ok(e);
         }
+        self.env.counters.used.note(Used::Call, &f.name);
         let lower = f.name.to_ascii_lowercase();
         match lower.as_str() {
             "in" | "notin" | "globalin" | "globalnotin" if f.args.len() == 2 => {
@@ -241,6 +243,11 @@ impl<'a> Binder<'a> {
         }
         if let Some(e) = super::case::foregone(&f.name, &args, s, &self.env.context)? {
             return Ok(e);
+        }
+        if (function.name == "CAST" || function.name.starts_with("accurateCast"))
+            && let Some(Value::Bytes(ty)) = args.get(1).and_then(Expr::as_literal)
+        {
+            self.env.counters.used.note(Used::Type, &String::from_utf8_lossy(ty));
         }
         self.has_settings_of(function.name, &args)?;
         if !matches!(f.form, ast::CallForm::Stored) {

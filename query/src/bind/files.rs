@@ -2,7 +2,7 @@
 
 use super::{Binder, Source};
 use crate::engine::files::{Files, is_pattern, matching, told_by};
-use crate::engine::{Block, Given, SystemContext};
+use crate::engine::{Block, Given, SystemContext, Used};
 use crate::expr::{Expr, eval, repeat};
 use crate::func::Column;
 use crate::func::coerce::{coerce, with_nulls_of};
@@ -134,6 +134,7 @@ impl Binder<'_> {
                 continue;
             }
             let system = &self.env.shared.system;
+            self.env.counters.used.note(Used::Format, &file.format);
             let folders = if by_folders { partition_keys(name) } else { BTreeMap::new() };
             if keys.is_none() {
                 let known = columns.take().map_or_else(|| system.describe(&file.format, &data, &context), Ok)?;

@@ -91,6 +91,7 @@ impl Binder<'_> {
             },
             _ => self.ancestors(&parents)?,
         };
+        let rows = Arc::new(rows.counted_with(&dictionary.rows));
         let found = self.looked_up(&rows, 0, Type::array(Type::UInt64), vec![number(&key)?])?;
         match (f.name.as_str(), second) {
             ("dictIsIn", Some(ancestor)) => {
@@ -139,7 +140,7 @@ impl Binder<'_> {
     }
 
     /// Each key and its ancestors, up to the root.
-    fn ancestors(&self, parents: &Parents) -> Result<Arc<KeyedRows>> {
+    fn ancestors(&self, parents: &Parents) -> Result<KeyedRows> {
         let mut out = self.lists();
         for key in parents.by_key.keys() {
             let mut path = vec![*key];
@@ -159,7 +160,7 @@ impl Binder<'_> {
     }
 
     /// The keys below each one, so many steps down; 0: at any depth.
-    fn descendants(&self, parents: &Parents, level: u64) -> Result<Arc<KeyedRows>> {
+    fn descendants(&self, parents: &Parents, level: u64) -> Result<KeyedRows> {
         let mut children: BTreeMap<u64, Vec<u64>> = BTreeMap::new();
         for (key, parent) in parents.by_key.iter().filter_map(|(key, parent)| Some((key, (*parent)?))) {
             children.entry(parent).or_default().push(*key);
@@ -187,7 +188,7 @@ impl Binder<'_> {
         self.lists_by_key(out)
     }
 
-    fn lists_by_key(&self, lists: Lists) -> Result<Arc<KeyedRows>> {
+    fn lists_by_key(&self, lists: Lists) -> Result<KeyedRows> {
         let internal = |e: arrow::error::ArrowError| Error::new(Code::LogicalError, format!("a hierarchy: {e}"));
         let DataType::List(field) = Type::array(Type::UInt64).carrier() else {
             return Err(Error::new(Code::LogicalError, "an array that is no list"));
@@ -200,6 +201,6 @@ impl Binder<'_> {
         let items: ArrayRef = Arc::new(UInt64Array::from(lists.items));
         let column = ListArray::try_new(field, OffsetBuffer::new(offsets.into()), items, None).map_err(internal)?;
         let keys: ArrayRef = Arc::new(UInt64Array::from(lists.keys));
-        KeyedRows::new(vec![Type::UInt64], &[keys], vec![Arc::new(column)], None, &self.env.memory).map(Arc::new)
+        KeyedRows::new(vec![Type::UInt64], &[keys], vec![Arc::new(column)], None, &self.env.memory)
     }
 }

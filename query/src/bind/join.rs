@@ -315,8 +315,8 @@ impl Binder<'_> {
                 Error::new(Code::UnknownIdentifier, text)
             };
             let r = place(before, s).ok_or_else(unknown)?;
-            let right = self.source_column(s, r.0, r.1)?;
-            let column = |s: &mut Scope<'q>| own.ok_or_else(unknown).and_then(|(t, c)| self.source_column(s, t, c));
+            let right = self.named_column(s, r.0, r.1)?;
+            let column = |s: &mut Scope<'q>| own.ok_or_else(unknown).and_then(|(t, c)| self.named_column(s, t, c));
             let left = known.clone().map_or_else(|| column(s), Ok)?;
             let narrow = narrower(&left.ty, &right.ty).filter(|_| all_meet);
             let keys = narrow.is_some().then(|| (left.clone(), right.clone()));

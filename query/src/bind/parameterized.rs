@@ -2,6 +2,7 @@
 
 use super::behind::view_query_with;
 use super::{Binder, Source};
+use crate::engine::Used;
 use crate::plan::Plan;
 use crate::sql::{ParseOptions, ast};
 use olly_types::schema::Engine;
@@ -51,6 +52,7 @@ impl Binder<'_> {
         if parameters_of(&view.query).is_empty() {
             return Ok(None);
         }
+        self.env.counters.used.note_path(Used::View, &[database, name]);
         // ClickHouse takes FINAL of a view, and does nothing.
         self.last.set(false);
         let mut values = HashMap::new();

@@ -177,7 +177,7 @@ impl<'a> Binder<'a> {
         if let Some((_, parts)) = super::array_join::nested(&names, s)? {
             let of = |(table, column, part): super::array_join::Part| {
                 let name = format!("{}.{part}", names.join("."));
-                let expr = self.source_column(s, table, column)?;
+                let expr = self.named_column(s, table, column)?;
                 Ok((part, Item { name, expr: s.shown(expr)? }))
             };
             return parts.into_iter().map(of).collect::<Result<Vec<_>>>().map(Some);
@@ -298,7 +298,7 @@ impl<'a> Binder<'a> {
             let column = firsts.get(table).and_then(|of| of.get(column)).copied().unwrap_or(column);
             let expr = match s.merged.get(&name).filter(|_| !qualified && is_merged(s, table, &name)) {
                 Some(merged) => merged.value.clone(),
-                None => self.source_column(s, table, column)?,
+                None => self.named_column(s, table, column)?,
             };
             // `t.*` shows what the table has.
             let expr = self.count_type(if qualified { expr } else { s.shown(expr)? })?;

@@ -9,7 +9,7 @@ pub use names::{HERE, KNOWN};
 
 use super::hints::hint;
 use super::{Binder, Scope, Source, SourceColumn, Target};
-use crate::engine::Block;
+use crate::engine::{Block, Used};
 use crate::expr::{Expr, eval};
 use crate::func::Column;
 use crate::plan::{Col, Plan};
@@ -42,6 +42,9 @@ impl Binder<'_> {
         // These are known in any case.
         let any_case = ["values", "format", "view", "viewIfPermitted"];
         let name = any_case.into_iter().find(|n| f.name.eq_ignore_ascii_case(n)).unwrap_or(&f.name);
+        if HERE.contains(&name) {
+            self.env.counters.used.note(Used::TableFunction, name);
+        }
         match name {
             "numbers" | "numbers_mt" => self.numbers_function(f, alias),
             "generate_series" | "generateSeries" => self.series(f, alias),
@@ -163,6 +166,7 @@ impl Binder<'_> {
         let Some(Value::Bytes(data)) = self.constant(data)?.as_literal().cloned() else {
             return Err(Error::new(Code::BadArguments, "The data of table function format must be a text"));
         };
+        self.env.counters.used.note(Used::Format, &name);
         let (columns, defaults) = self.told_columns(structure.as_deref())?;
         let described = structure.filter(|_| name.eq_ignore_ascii_case("Values") && defaults.is_empty());
         let settings = Rc::clone(&self.settings.borrow());

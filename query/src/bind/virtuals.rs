@@ -67,6 +67,11 @@ const NUMBER: &str = "number of the row";
 /// Its number of arrival, in a table that folds rows.
 const ARRIVAL: &str = "arrival of the row";
 
+/// Whether a name is one of these two, which no query writes.
+pub(super) fn is_internal(name: &str) -> bool {
+    name == NUMBER || name == ARRIVAL
+}
+
 /// A column or an expression of a partition key.
 pub(crate) struct KeyPart {
     text: String,

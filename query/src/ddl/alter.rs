@@ -247,7 +247,7 @@ fn list_mutation(env: &QueryEnv, table: &TableSchema, commands: &[&AlterCommand]
     }
     let (parts, tenant, now) = (&env.shared.parts, env.session.tenant.tenant, env.shared.clock.now());
     let number = parts.next_mutation(tenant, table.id);
-    parts.mutated(tenant, table.id, number);
+    parts.mutated(tenant, table.id, number, &crate::engine::default_codec(table));
     let mutation = Mutation {
         tenant,
         table: table.id,

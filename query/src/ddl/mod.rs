@@ -46,8 +46,8 @@ mod uuids;
 mod view;
 mod which;
 
-use crate::engine::Block;
 use crate::engine::execute::Outcome;
+use crate::engine::{Block, Used, UsedNames};
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, ObjectKind, StatementKind};
 use olly_types::catalog::{CatalogCommand, CatalogEffect};
@@ -159,9 +159,25 @@ pub fn unknown_role(name: &str) -> Error {
     Error::new(Code::UnknownRole, format!("There is no role `{name}` in `user directories`."))
 }
 
+/// Tells the query's log of the engines and types of what a command creates.
+fn note_created(used: &UsedNames, command: &CatalogCommand) {
+    match command {
+        CatalogCommand::CreateDatabase { engine, .. } => {
+            used.note(Used::DatabaseEngine, if engine.is_empty() { "Atomic" } else { engine.as_str() });
+        }
+        CatalogCommand::CreateTable { table, .. } => {
+            used.note(Used::TableEngine, table.engine.name());
+            table.columns.iter().filter(|c| !c.hidden).for_each(|c| used.note(Used::Type, &c.ty.to_string()));
+        }
+        CatalogCommand::Together(commands) => commands.iter().for_each(|one| note_created(used, one)),
+        _ => {}
+    }
+}
+
 /// Sends a change to the catalog and the data groups, and waits for it.
 pub(crate) fn propose(env: &Arc<QueryEnv>, command: CatalogCommand) -> Result<CatalogEffect> {
     env.cancel.check()?;
+    note_created(&env.counters.used, &command);
     let effect = env.shared.runtime.clone().block_on(env.shared.proposer.ddl(command))?;
     unload_dropped(env, &effect);
     Ok(effect)

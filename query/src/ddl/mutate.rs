@@ -109,7 +109,7 @@ pub(super) fn commands(
     if steps.iter().any(|step| !matches!(step.action, Action::Nothing)) {
         crate::exec::merged::note(env, &own);
     }
-    env.shared.parts.mutated(tenant, own.id, number);
+    env.shared.parts.mutated(tenant, own.id, number, &crate::engine::default_codec(&own));
     super::partition::recount(env, &own);
     if let Some(listed) = listed {
         listed.finish(env.shared.clock.now());

@@ -164,7 +164,7 @@ fn done(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, which: &Partitions, is_fi
     crate::exec::merged::note(env, table);
     let count = || env.shown_parts(table.id).map(|parts| parts.len());
     let before = count();
-    env.shared.parts.joined(env.session.tenant.tenant, table.id, which, is_final);
+    env.shared.parts.joined(env.session.tenant.tenant, table.id, which, is_final, &crate::engine::default_codec(table));
     let same = before.is_some() && before == count() && (!is_final || before == Some(0));
     if same && env.settings.bool_or("optimize_throw_if_noop", false)? {
         let text = "Cannot OPTIMIZE table: There are no parts that can be merged.";

@@ -7,6 +7,7 @@ use olly_types::{Error, TableId, TenantId, UnixNanos};
 use parking_lot::Mutex;
 use std::collections::HashMap;
 use std::sync::Arc;
+use std::time::Duration;
 
 /// Loaded dictionaries of all tenants, by the ids of their tables: these are given once, while a statement can choose a UUID.
 #[derive(Default)]
@@ -34,7 +35,8 @@ pub struct Loaded {
     /// The query that has loaded it began then.
     pub at: UnixNanos,
     /// The same as the clock's uptime, from which its age counts.
-    uptime: i64,
+    pub uptime: i64,
+    pub took: Duration,
 }
 
 /// How long a dictionary stays as it was loaded.
@@ -60,8 +62,8 @@ impl Slot {
         fresh.then(|| Arc::clone(&found.rows))
     }
 
-    pub fn put(&self, rows: Arc<KeyedRows>, at: UnixNanos, uptime: i64) {
-        *self.0.lock() = Status { loaded: Some(Loaded { rows, at, uptime }), failed: None };
+    pub fn put(&self, loaded: Loaded) {
+        *self.0.lock() = Status { loaded: Some(loaded), failed: None };
     }
 
     /// Notes a load that has failed.

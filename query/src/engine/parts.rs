@@ -36,6 +36,8 @@ pub struct Came {
     pub at: i64,
     /// Projections that came to the table later, or were cleared.
     pub lacks: BTreeSet<String>,
+    /// The table's [`default_codec`] when they were written.
+    pub codec: String,
 }
 
 impl Came {
@@ -46,6 +48,17 @@ impl Came {
         self.times = self.times.zip(more.times).map(|(a, b)| (a.0.min(b.0), a.1.max(b.1)));
         self.at = self.at.max(more.at);
         self.lacks.extend(more.lacks.iter().cloned());
+    }
+}
+
+/// The codec of columns that name none, as it is asked for. Pages choose their own.
+pub fn default_codec(table: &TableSchema) -> String {
+    let asked = table.setting("default_compression_codec").unwrap_or_default().to_ascii_uppercase();
+    match asked.as_str() {
+        "" => "LZ4".to_string(),
+        "ZSTD" => "ZSTD(1)".to_string(),
+        "LZ4HC" => "LZ4HC(0)".to_string(),
+        _ => asked,
     }
 }
 
@@ -87,7 +100,11 @@ impl ShownPart {
     /// About the memory that it takes.
     fn bytes(&self) -> usize {
         let lacks: usize = self.rows.lacks.iter().map(|name| size_of::<String>() + name.len()).sum();
-        size_of::<ShownPart>() + self.rows.partition.len() + self.rows.partition_id.len() + lacks
+        size_of::<ShownPart>()
+            + self.rows.partition.len()
+            + self.rows.partition_id.len()
+            + self.rows.codec.len()
+            + lacks
     }
     /// Whether a statement about partitions is about it.
     pub fn is_meant(&self, which: &Partitions) -> bool {
@@ -185,9 +202,13 @@ impl ShownParts {
         self.with(tenant, table, |known| known.last -= u64::from(known.last == mutation));
     }
 
-    /// A mutation is done.
-    pub fn mutated(&self, tenant: TenantId, table: TableId, mutation: u64) {
-        self.with(tenant, table, |known| known.parts.iter_mut().for_each(|p| p.mutation = mutation));
+    /// A mutation is done. `codec`: the table's by now.
+    pub fn mutated(&self, tenant: TenantId, table: TableId, mutation: u64, codec: &str) {
+        self.with(tenant, table, |known| {
+            for p in &mut known.parts {
+                (p.mutation, p.rows.codec) = (mutation, codec.to_string());
+            }
+        });
     }
 
     /// The parts of these partitions have a projection from now on, or have it not.
@@ -203,8 +224,8 @@ impl ShownParts {
         });
     }
 
-    /// Parts of partitions were joined: of all that are meant, or of the one that has the most.
-    pub fn joined(&self, tenant: TenantId, table: TableId, which: &Partitions, whole: bool) {
+    /// Parts of partitions were joined: of all that are meant, or of the one that has the most. `codec`: the table's by now.
+    pub fn joined(&self, tenant: TenantId, table: TableId, which: &Partitions, whole: bool, codec: &str) {
         self.with(tenant, table, |known| {
             let mut counts: BTreeMap<Arc<str>, usize> = BTreeMap::new();
             for p in known.parts.iter().filter(|p| p.is_meant(which)) {
@@ -227,7 +248,10 @@ impl ShownParts {
                         own.mutation = own.mutation.max(p.mutation);
                         own.rows.add(&p.rows);
                     }
-                    None => joined.push(ShownPart { level: p.level + 1, ..p }),
+                    None => {
+                        let rows = Came { codec: codec.to_string(), ..p.rows };
+                        joined.push(ShownPart { rows, level: p.level + 1, ..p });
+                    }
                 }
             }
             known.parts = joined;
@@ -467,13 +491,13 @@ mod tests {
         parts.inserted(tenant, table, Some(vec![came("1", 2), came("2", 1)]), false);
         parts.inserted(tenant, table, Some(vec![came("1", 1)]), false);
         assert_eq!(names(4), "1_1_1_0 2_2_2_0 1_3_3_0");
-        parts.joined(tenant, table, &Partitions::All, false);
+        parts.joined(tenant, table, &Partitions::All, false, "LZ4");
         assert_eq!(names(4), "1_1_3_1 2_2_2_0");
         parts.inserted(tenant, table, Some(vec![came("1", 1)]), false);
-        parts.joined(tenant, table, &Partitions::All, true);
+        parts.joined(tenant, table, &Partitions::All, true, "LZ4");
         assert_eq!(names(5), "1_1_4_2 2_2_2_1");
         let mutation = parts.next_mutation(tenant, table);
-        parts.mutated(tenant, table, mutation);
+        parts.mutated(tenant, table, mutation, "LZ4");
         parts.counted(tenant, table, &HashMap::from([("1".to_string(), 3), ("2".to_string(), 1)]));
         assert_eq!(names(4), "1_1_4_2_5 2_2_2_1_5");
         parts.dropped(tenant, table, &Partitions::Named("1".into()), true);

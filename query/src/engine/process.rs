@@ -30,6 +30,8 @@ pub struct QueryCounters {
     pub volatile: AtomicBool,
     /// Databases and tables that it names.
     tables: Mutex<BTreeSet<(Arc<str>, Arc<str>)>>,
+    /// Its other names: columns, functions, …
+    pub used: super::UsedNames,
     /// Nanoseconds of each [`Phase`].
     phases: [AtomicU64; Phase::ALL.len()],
 }

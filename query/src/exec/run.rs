@@ -270,6 +270,21 @@ impl StreamSource {
     }
 }
 
+/// Whether a result of so many rows and bytes is within the `most` of each, 0 for any; false where it ends here.
+pub(crate) fn within(env: &QueryEnv, most: (u64, u64), (rows, bytes): (u64, u64)) -> Result<bool> {
+    let ends = env.settings.get("result_overflow_mode") == Some("break");
+    for (what, limit, current) in [("rows", most.0, rows), ("bytes", most.1, bytes)] {
+        if ends && limit > 0 && current >= limit {
+            return Ok(false);
+        }
+        if limit > 0 && current > limit {
+            let text = format!("Limit for result exceeded, max {what}: {limit}, current {what}: {current}");
+            return Err(Error::new(Code::TooManyRowsOrBytes, text));
+        }
+    }
+    Ok(true)
+}
+
 impl StreamSource {
     /// The next batch, None behind the last. The query's end is looked at here too: an operator may be long over one batch.
     async fn receive(&mut self) -> Result<Option<RecordBatch>> {
@@ -298,21 +313,6 @@ impl StreamSource {
         }
     }
 
-    /// Whether the result is within its limits; false where it ends here.
-    fn within(&self) -> Result<bool> {
-        let ends = self.env.settings.get("result_overflow_mode") == Some("break");
-        for (what, limit, current) in [("rows", self.most.0, self.rows), ("bytes", self.most.1, self.bytes)] {
-            if ends && limit > 0 && current >= limit {
-                return Ok(false);
-            }
-            if limit > 0 && current > limit {
-                let text = format!("Limit for result exceeded, max {what}: {limit}, current {what}: {current}");
-                return Err(Error::new(Code::TooManyRowsOrBytes, text));
-            }
-        }
-        Ok(true)
-    }
-
     async fn block(&mut self) -> Result<Option<Block>> {
         if self.done {
             return Ok(None);
@@ -334,7 +334,8 @@ impl StreamSource {
         if self.most.1 > 0 {
             self.bytes += batch.columns().iter().map(olly_types::batch::value_bytes).sum::<u64>();
         }
-        self.done = !self.within().inspect_err(|_| self.done = true)?;
+        let within = within(&self.env, self.most, (self.rows, self.bytes));
+        self.done = !within.inspect_err(|_| self.done = true)?;
         Ok(Some(block))
     }
 }

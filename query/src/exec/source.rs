@@ -7,6 +7,7 @@ use super::node::leaf;
 use super::numbered::Numbered;
 use super::unread::Unread;
 use super::{QueryEnv, prune};
+use crate::engine::Used;
 use crate::plan::udf::{from_df, to_df};
 use crate::plan::{Scan, column_name, lower::field};
 use arrow::array::{ArrayRef, RecordBatch, RecordBatchOptions, UInt64Array};
@@ -271,6 +272,10 @@ impl TableProvider for ScanTable {
         };
         // Engines without keys give rows in the order in which they came.
         let ordered = !self.snapshot.0.schema().engine.is_merge_tree();
+        // Of other tables the scan knows no names: rows in memory get theirs when they come to be parts.
+        if !ordered && plan.rows > 0 && self.snapshot.0.schema().partition_key.is_empty() {
+            self.env.0.counters.used.note(Used::Partition, &format!("{}.all", self.label));
+        }
         let most = if ordered || numbered.is_wanted() { 1 } else { state.config().target_partitions().max(1) };
         let streams = self.snapshot.0.scan(&request, most).map_err(to_df)?;
         let stored = projection.iter().filter_map(|i| self.columns.get(*i)).filter(|(c, _)| c.access != Access::Number);

@@ -84,12 +84,12 @@ pub(super) fn eval_in(
             }
             in_set(args, &values, set, *negated, rows)
         }
-        ExprKind::Lookup { args, rows: keyed, column } => {
+        ExprKind::Lookup { args, rows: keyed, column, counts } => {
             let mut values = Vec::with_capacity(args.len());
             for arg in args {
                 values.push(eval_in(arg, columns, parameters, rows, context)?);
             }
-            look_up(args, &values, keyed, *column, rows)
+            look_up(args, &values, keyed, *column, *counts, rows)
         }
         // The type is known without the value, which may not even exist (`toTypeName(intDiv(1, 0))`).
         ExprKind::Call { function, args } if function.name == "toTypeName" => {
@@ -162,7 +162,14 @@ fn in_set(args: &[Expr], values: &[Column], set: &super::ValueSet, negated: bool
 }
 
 /// The values that rows have for keys, the last of which is the point for their ranges, if they have any.
-fn look_up(args: &[Expr], values: &[Column], keyed: &super::KeyedRows, column: usize, rows: usize) -> Result<Column> {
+fn look_up(
+    args: &[Expr],
+    values: &[Column],
+    keyed: &super::KeyedRows,
+    column: usize,
+    counts: bool,
+    rows: usize,
+) -> Result<Column> {
     let constant = values.iter().all(|v| matches!(v, Column::Const(_)));
     let rows = if constant { 1 } else { rows };
     let mut arrays = Vec::with_capacity(values.len());
@@ -183,7 +190,7 @@ fn look_up(args: &[Expr], values: &[Column], keyed: &super::KeyedRows, column: u
         }
         None => None,
     };
-    let found = keyed.find(column, &arrays, points.as_deref())?;
+    let found = keyed.find(column, &arrays, points.as_deref(), counts)?;
     Ok(if constant { Column::Const(found) } else { Column::Array(found) })
 }
 

@@ -11,6 +11,7 @@ use olly_types::budget::{Budget, Reservation};
 use olly_types::{Code, Error, Result, Type};
 use std::collections::HashMap;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
 /// Rows by key.
 pub struct KeyedRows {
@@ -27,6 +28,14 @@ pub struct KeyedRows {
     columns: Vec<ArrayRef>,
     rows: usize,
     held: Reservation,
+    counts: Arc<Counts>,
+}
+
+/// Keys that were looked for, and those of them that were there.
+#[derive(Default)]
+struct Counts {
+    asked: AtomicU64,
+    found: AtomicU64,
 }
 
 /// Both ends belong to a range.
@@ -73,7 +82,14 @@ impl KeyedRows {
             }
         }
         let ranges = ranges.map(|ends| Ranges { greatest: false, next, ends });
-        Ok(KeyedRows { keys, converter: converter.into(), places, ranges, networks: None, columns, rows, held })
+        let (converter, counts) = (converter.into(), Arc::default());
+        Ok(KeyedRows { keys, converter, places, ranges, networks: None, columns, rows, held, counts })
+    }
+
+    /// The same, where the keys that are looked for count as those of other rows.
+    pub fn counted_with(mut self, other: &KeyedRows) -> KeyedRows {
+        self.counts = Arc::clone(&other.counts);
+        self
     }
 
     /// The same, found by an address (of IPv6) that is in one of the rows' networks.
@@ -110,13 +126,32 @@ impl KeyedRows {
     pub fn bytes(&self) -> u64 {
         self.held.bytes()
     }
+    /// How many keys were looked for, and the share of them that was there.
+    pub fn asked(&self) -> (u64, f64) {
+        let (found, asked) = (self.counts.found.load(Relaxed), self.counts.asked.load(Relaxed));
+        (asked, (found as f64 / asked.max(1) as f64).min(1.0))
+    }
+    /// The share of the room for keys that they take.
+    pub fn load_factor(&self) -> f64 {
+        self.places.len() as f64 / self.places.capacity().max(1) as f64
+    }
     /// The rows of a column.
     pub fn column(&self, i: usize) -> Option<ArrayRef> {
         self.columns.get(i).map(|c| c.slice(0, self.rows))
     }
-    /// The values of a column for these keys; `at`: the points that their ranges have to hold.
-    pub fn find(&self, column: usize, by: &[ArrayRef], at: Option<&[Option<i128>]>) -> Result<ArrayRef> {
+    /// The values of a column for these keys; `at`: the points that their ranges have to hold. `counts`: for [`KeyedRows::asked`].
+    pub fn find(&self, column: usize, by: &[ArrayRef], at: Option<&[Option<i128>]>, counts: bool) -> Result<ArrayRef> {
         let values = self.columns.get(column).ok_or_else(|| Error::new(Code::LogicalError, "rows lack a column"))?;
+        let places = self.places_of(by, at)?;
+        if counts {
+            let found = places.values().iter().filter(|place| **place != self.rows as u32).count();
+            self.counts.asked.fetch_add(places.len() as u64, Relaxed);
+            self.counts.found.fetch_add(found as u64, Relaxed);
+        }
+        taken(values, &places)
+    }
+    /// The rows of keys; for one that is not there that of the defaults.
+    fn places_of(&self, by: &[ArrayRef], at: Option<&[Option<i128>]>) -> Result<UInt32Array> {
         let n = by.first().map_or(0, |c| c.len());
         if let (Some(networks), Some(addresses)) =
             (&self.networks, by.first().and_then(|a| a.as_fixed_size_binary_opt()))
@@ -125,7 +160,7 @@ impl KeyedRows {
                 let bits = <[u8; 16]>::try_from(address).map_or(0, u128::from_be_bytes);
                 networks.find(bits).unwrap_or(self.rows as u32)
             };
-            return taken(values, (0..n).map(|i| place(addresses.value(i))));
+            return Ok(UInt32Array::from_iter_values((0..n).map(|i| place(addresses.value(i)))));
         }
         let wanted = {
             let converter = self.converter.lock();
@@ -140,13 +175,13 @@ impl KeyedRows {
             }
             .unwrap_or(missing)
         });
-        taken(values, places)
+        Ok(UInt32Array::from_iter_values(places))
     }
 }
 
 /// Some rows of a column, without the dictionaries of all: with these they would seem so wide that they are asked for one by one.
-fn taken(values: &ArrayRef, places: impl Iterator<Item = u32>) -> Result<ArrayRef> {
-    let rows = super::metered::take(values, &UInt32Array::from_iter_values(places)).map_err(internal)?;
+fn taken(values: &ArrayRef, places: &UInt32Array) -> Result<ArrayRef> {
+    let rows = super::metered::take(values, places).map_err(internal)?;
     olly_types::batch::with_short_dictionaries(&rows)
 }
 

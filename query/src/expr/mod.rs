@@ -65,6 +65,8 @@ pub enum ExprKind {
         args: Vec<Expr>,
         rows: Arc<KeyedRows>,
         column: usize,
+        /// Whether the keys count as asked for: not where the same call looks for them twice.
+        counts: bool,
     },
 }
 
@@ -109,7 +111,7 @@ impl Expr {
                 }
                 write!(out, ")")
             }
-            ExprKind::Lookup { args, rows, column } => {
+            ExprKind::Lookup { args, rows, column, .. } => {
                 let _ = write!(out, "of{:p}.{column}:{}(", Arc::as_ptr(rows), self.ty);
                 for a in args {
                     a.write_key(out);
@@ -170,8 +172,8 @@ impl Expr {
                 ExprKind::InSet { args, set, negated } => {
                     ExprKind::InSet { args: each(args), set: Arc::clone(set), negated: *negated }
                 }
-                ExprKind::Lookup { args, rows, column } => {
-                    ExprKind::Lookup { args: each(args), rows: Arc::clone(rows), column: *column }
+                ExprKind::Lookup { args, rows, column, counts } => {
+                    ExprKind::Lookup { args: each(args), rows: Arc::clone(rows), column: *column, counts: *counts }
                 }
                 ExprKind::Lambda { parameters, body } => {
                     ExprKind::Lambda { parameters: parameters.clone(), body: Arc::new(moved(body, by, inside + 1)) }
@@ -197,10 +199,11 @@ impl Expr {
                 set: Arc::clone(set),
                 negated: *negated,
             },
-            ExprKind::Lookup { args, rows, column } => ExprKind::Lookup {
+            ExprKind::Lookup { args, rows, column, counts } => ExprKind::Lookup {
                 args: args.iter().map(|a| a.rewrite(f)).collect(),
                 rows: Arc::clone(rows),
                 column: *column,
+                counts: *counts,
             },
             ExprKind::Lambda { parameters, body } => {
                 ExprKind::Lambda { parameters: parameters.clone(), body: Arc::new(body.rewrite(f)) }

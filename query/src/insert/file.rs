@@ -74,6 +74,7 @@ impl Drop for FileSink {
 impl FileSink {
     pub fn open(env: &Arc<QueryEnv>, f: &ast::FunctionCall, schema: &TableSchema) -> Result<FileSink> {
         let NamedFile { files, mut name, format, compression, .. } = with_binder(env, |b| b.named_file(f))?;
+        env.counters.used.note(crate::engine::Used::Format, &format);
         let setting = |name| env.settings.bool_or(name, false);
         let anew = setting("engine_file_truncate_on_insert")?;
         let mut turn = turn_at(env, &*files, &name)?;

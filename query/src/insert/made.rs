@@ -1,7 +1,7 @@
 //! Which parts a block of rows makes in ClickHouse: one for each partition that it touches ([`crate::engine::ShownParts`]).
 
 use super::partitions::Touched;
-use crate::engine::{Came, partition_id, time_column};
+use crate::engine::{Came, default_codec, partition_id, time_column};
 use crate::exec::QueryEnv;
 use crate::expr::internal;
 use arrow::array::{ArrayRef, AsArray};
@@ -84,6 +84,7 @@ fn partitions(table: &TableSchema, batch: &Batch, now: UnixNanos) -> Result<Vec<
             arrival: arrivals.map(|_| u64::MAX),
             times: times.as_ref().map(|_| (i64::MAX, i64::MIN)),
             at: now.0.div_euclid(1_000_000_000),
+            codec: default_codec(table),
             ..Came::default()
         })
     };

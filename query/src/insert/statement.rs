@@ -4,7 +4,7 @@ use super::ValuesInput;
 use super::write::{Destination, GATHER_BYTES, GATHER_ROWS, TableSink, Writer};
 use crate::bind::table::find_table;
 use crate::engine::execute::{Outcome, readonly, stream, with_binder};
-use crate::engine::{Block, BlockSink, BlockSource};
+use crate::engine::{Block, BlockSink, BlockSource, Used};
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, InsertColumns, InsertSource, InsertTarget};
 use crate::sql::lexer::{Lexer, TokenKind};
@@ -187,8 +187,11 @@ pub(crate) fn with_computed(schema: &TableSchema) -> TableSchema {
 /// Runs or prepares an INSERT. `cut`: there is more data than `sql` holds, so none of it is read here.
 pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: bool) -> Result<Outcome> {
     // Of a table this is asked once it is known to be none of the session's.
-    if matches!(insert.target, InsertTarget::Function(_)) {
+    if let InsertTarget::Function(f) = &insert.target {
         readonly(env, "INSERT query")?;
+        if crate::bind::TABLE_FUNCTIONS.contains(&f.name.as_str()) {
+            env.counters.used.note(Used::TableFunction, &f.name);
+        }
     }
     if insert.partition_by.is_some() {
         return Err(Error::unsupported("INSERT … PARTITION BY"));
@@ -252,6 +255,7 @@ fn has_no_rows(text: &[u8]) -> bool {
 }
 
 fn with_values(env: &Arc<QueryEnv>, mut sink: TableSink, columns: &[(String, Type)], text: &[u8]) -> Result<Outcome> {
+    env.counters.used.note(Used::Format, "Values");
     let mut input = ValuesInput::new(env, columns)?;
     input.push(text);
     while let Some(given) = input.block(true)? {

@@ -9,8 +9,8 @@ use super::part_order::{is_small, sorted};
 use super::partitions::{Touched, check_keys};
 use super::write::{env_folds, stored};
 use crate::bind::{unique_keys, view_query};
-use crate::engine::Block;
 use crate::engine::execute::with_binder;
+use crate::engine::{Block, Used};
 use crate::exec::{QueryEnv, TableRows, run};
 use crate::sql::ast;
 use arrow::array::ArrayRef;
@@ -199,6 +199,9 @@ fn with_rows_of_views(env: &Arc<QueryEnv>, mut block: WriteBlock, followers: &Fo
             if given == Some(target.id) {
                 continue;
             }
+            env.counters.used.note_path(Used::View, &[&*view.database, &*view.name]);
+            env.counters.uses(&view.database, &view.name);
+            env.counters.uses(&target.database, &target.name);
             let told =
                 |e: Error| Error { message: format!("{}: while pushing to view {}", e.message, view.table_ref()), ..e };
             let made = section_of(env, &view, &target, rows.clone()).map_err(told);
