@@ -186,6 +186,21 @@ def test_a_value_that_has_no_other_type_is_told_with_its_column(ask, text, code,
     assert statements.code_of(error) == code and told in error and "column `s` from String to UInt32" in error, error
 
 
+def test_a_dictionary_has_nothing_of_the_database_of_who_loads_it(ask, server):
+    ask("CREATE TABLE j ENGINE = Join(ANY, LEFT, k) AS SELECT 1 AS k, 'own' AS v")
+    source = "SELECT 1 AS k, concat(currentDatabase(), joinGet('j', 'v', 1), joinGet('only_in_default', 'v', 1)) AS v".replace("'", "''")
+    ask(f"CREATE DICTIONARY d (k UInt64, v String) PRIMARY KEY k SOURCE(CLICKHOUSE(QUERY '{source}')) LAYOUT(HASHED()) LIFETIME(0)")
+    server.query("CREATE TABLE default.only_in_default ENGINE = Join(ANY, LEFT, k) AS SELECT 1 AS k, '!' AS v")
+    try:
+        assert server.query(f"SELECT v FROM {DATABASE}.d", database="system") == f"{DATABASE}own!\n"
+    finally:
+        server.query("DROP TABLE default.only_in_default")
+
+
+def test_equal_subqueries_differ_by_aliases_with_dots(server):
+    assert server.query("SELECT * FROM (WITH 1 AS `a.b` SELECT (SELECT a.b) AS x) AS l, (WITH 2 AS `a.b` SELECT (SELECT a.b) AS y) AS r") == "1\t2\n"
+
+
 def test_a_query_sees_one_load_of_a_dictionary(ask, server):
     ask("CREATE TABLE given ENGINE = Memory AS SELECT toUInt64(1) AS k, 'old' AS v")
     ask("CREATE DICTIONARY d (k UInt64, v String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 'given')) LAYOUT(HASHED()) LIFETIME(0)")

@@ -231,13 +231,24 @@ impl Binder<'_> {
                 }
             },
         };
-        let (database, name) = text.split_once('.').unwrap_or((&*self.env.context.database, text.as_str()));
+        let (database, name) = self.looked_into(&text);
         let found = self.env.shared.catalog.table(database, name).filter(|t| t.engine == Engine::Dictionary);
         let schema = found.ok_or_else(|| bad(format!("Dictionary (`{text}`) not found")))?;
         self.env.counters.uses(database, name);
         let made_by = definition(&schema)?;
         let rows = self.dictionary_rows(&schema, &made_by)?;
         Ok(Dictionary { schema, made_by, rows })
+    }
+
+    /// The database and the name of what `dictGet` or `joinGet` looks into. What the source of a dictionary does not find beside
+    /// that is in `default`, where ClickHouse looks for it.
+    pub(super) fn looked_into<'t>(&'t self, text: &'t str) -> (&'t str, &'t str) {
+        let own = &*self.env.context.database;
+        match text.split_once('.') {
+            Some(both) => both,
+            None if self.loads.get() && self.env.shared.catalog.table(own, text).is_none() => ("default", text),
+            None => (own, text),
+        }
     }
 
     /// The key in the dictionary's types, and the point that its ranges have to hold.
@@ -353,13 +364,16 @@ impl Binder<'_> {
         // ClickHouse takes any name there.
         let known: Vec<_> =
             made_by.settings.iter().filter(|own| crate::settings::find(&own.name).is_some()).cloned().collect();
-        // All who read it later get these rows: nothing of this query may have a part in them, nor the temporary tables of its session.
+        // All who read it later get these rows: nothing of this query may have a part in them, nor the temporary tables and
+        // the database of its session.
         let mut env = self.env.of_server_with(&known)?;
-        env.session = Arc::new(Session::new(self.env.session.tenant.clone(), &self.env.session.database()));
+        env.session = Arc::new(Session::new(self.env.session.tenant.clone(), &schema.database));
+        (env.database, env.context.database) = (Arc::clone(&schema.database), Arc::clone(&schema.database));
         let env = Arc::new(env);
         let began = env.shared.clock.uptime();
         let loaded = crate::engine::execute::with_binder(&env, |loader| {
             loader.depth.set(self.depth.get());
+            loader.loads.set(true);
             loader.load_dictionary(schema, made_by)
         });
         let rows = match loaded.inspect_err(|e| slot.fail(e)) {

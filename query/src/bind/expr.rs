@@ -150,9 +150,6 @@ impl<'a> Binder<'a> {
         }
         // A scalar function wins over an aggregate spelled by combinators (`arrayIf`, …); plain names never clash.
         let scalar = crate::func::registry::find(&f.name).filter(|_| !f.name.starts_with("__"));
-        if scalar.is_some_and(crate::ddl::is_volatile) {
-            self.env.counters.volatile.store(true, std::sync::atomic::Ordering::Relaxed);
-        }
         if f.parameters.is_some() || scalar.is_none() && crate::agg::combinator::is_aggregate(&aggregate_name(f)) {
             return self.aggregate(f, s);
         }

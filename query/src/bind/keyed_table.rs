@@ -175,7 +175,7 @@ impl Binder<'_> {
         if let Some(rows) = self.env.session.temporary(text).filter(|rows| rows.schema.engine == Engine::Join) {
             return Ok(rows.schema);
         }
-        let (database, name) = text.split_once('.').unwrap_or((&*self.env.context.database, text));
+        let (database, name) = self.looked_into(text);
         self.table_to_read(database, name).ok_or_else(|| super::table::unknown_table(self.env, database, name))
     }
 

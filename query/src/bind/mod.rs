@@ -164,6 +164,8 @@ pub struct Binder<'a> {
     sample: RefCell<Option<ast::Sample>>,
     /// Whether IN may read a table of engine Set although subqueries are refused.
     reads_sets: bool,
+    /// Whether the source of a dictionary is bound.
+    loads: Cell<bool>,
     /// Whether rows are read for IN, and so may be those of a table of engine Set.
     members: Cell<bool>,
     /// Whether what is bound stands behind another table, a view or IN: the rows of an INSERT are not all of their table there.
@@ -214,6 +216,7 @@ impl<'a> Binder<'a> {
             reads_sets: false,
             shard: Cell::new(None),
             shards: Cell::new(1),
+            loads: Cell::new(false),
             members: Cell::new(false),
             indirect: Cell::new(false),
             unmade: Cell::new(false),

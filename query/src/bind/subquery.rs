@@ -197,21 +197,40 @@ impl Binder<'_> {
     }
 }
 
-/// The names in a canonical text, and the parts of those with dots. None where one has an escape.
+/// Bytes of a name before one of its dots: each beginning is copied.
+const LONGEST_PATH: usize = 256;
+
+/// The names in a canonical text: of those with dots the parts, and all that they begin with. None where one has an escape, or is
+/// too long.
 fn words(text: &str) -> Option<Vec<String>> {
     let (mut lexer, mut out) = (Lexer::new(text.as_bytes(), 0, 0), Vec::new());
+    // The parts of the name so far, with the dot behind them.
+    let mut path = String::new();
     loop {
         let token = lexer.next_token();
         let word = || text.get(token.start as usize..token.end as usize);
-        match token.kind {
-            TokenKind::BareWord => out.push(word()?.to_string()),
+        let name = match token.kind {
+            TokenKind::BareWord => word()?,
             TokenKind::QuotedIdent => {
-                let name =
-                    word().and_then(|quoted| quoted.get(1..quoted.len() - 1)).filter(|name| !name.contains('\\'))?;
-                out.extend(name.split('.').chain([name]).map(str::to_string));
+                word().and_then(|quoted| quoted.get(1..quoted.len() - 1)).filter(|name| !name.contains('\\'))?
             }
             TokenKind::End => return Some(out),
-            _ => {}
+            TokenKind::Dot if path.len() > LONGEST_PATH => return None,
+            TokenKind::Dot if !path.is_empty() => {
+                path.push('.');
+                continue;
+            }
+            _ => {
+                path.clear();
+                continue;
+            }
+        };
+        out.extend(name.split('.').chain(name.contains('.').then_some(name)).map(str::to_string));
+        if path.ends_with('.') {
+            path.push_str(name);
+            out.push(path.clone());
+        } else {
+            name.clone_into(&mut path);
         }
     }
 }

@@ -15,6 +15,7 @@ use crate::func::Column;
 use crate::plan::{Col, Plan};
 use crate::sql::ast::{self, ExprKind, Literal};
 use crate::typing::common_type;
+use olly_types::hash::content_hash;
 use olly_types::value::{array_of, value_at};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::rc::Rc;
@@ -395,7 +396,9 @@ impl Binder<'_> {
             Some(ast::Expr { kind: ExprKind::Literal(Literal::Null), .. }) | None => Ok(default),
             Some(e) => self.count(f, e),
         };
-        let constants = [limit(0, self.env.context.seed)?, limit(1, 10)?, limit(2, 10)?];
+        // As in ClickHouse only equal calls of a statement have the same rows.
+        let own = self.env.context.seed ^ content_hash(structure.as_bytes()) as u64;
+        let constants = [limit(0, own)?, limit(1, 10)?, limit(2, 10)?];
         let (input, mut source) = self.numbers(0, None, alias, None);
         let Plan::Numbers { id: row, .. } = input else {
             return Err(Error::new(Code::LogicalError, "numbers without a column"));

@@ -14,25 +14,27 @@ use std::sync::Arc;
 /// Functions of no argument whose values are constants of one query alone.
 const VOLATILE: &[&str] = &["now", "now64", "today", "yesterday"];
 
-/// Whether a function may give something else in the next query.
-pub fn is_volatile(function: &crate::func::Function) -> bool {
-    !function.deterministic || VOLATILE.contains(&function.name)
+/// Functions that [`volatile_call`] lets through: `joinGet` as in ClickHouse, and `arrayJoin` has an error of its own.
+const LET_THROUGH: &[&str] = &["joinGet", "joinGetOrNull", "arrayJoin", "unnest"];
+
+/// Whether the function of this name may give something else in the next query.
+pub fn is_volatile(name: &str) -> bool {
+    match crate::func::registry::find(name) {
+        Some(function) => !function.deterministic || VOLATILE.contains(&function.name),
+        None => crate::func::bound::functions().any(|f| f.name == name && !f.deterministic),
+    }
 }
 
-/// Whether a function looks into a dictionary, whose rows change. As in ClickHouse `joinGet` is let through.
-fn is_lookup(name: &str) -> bool {
-    name.starts_with("dict") && crate::func::bound::functions().any(|f| f.name == name)
-}
-
-/// The name of either kind of function that an expression calls.
-pub(super) fn volatile_call(e: &ast::Expr) -> Option<&str> {
+/// The name of such a function that an expression calls, other than those that are `spared`.
+pub(super) fn volatile_call<'e>(e: &'e ast::Expr, spared: &[&str]) -> Option<&'e str> {
     if let ast::ExprKind::Function(f) = &e.kind
-        && (crate::func::registry::find(&f.name).is_some_and(is_volatile) || is_lookup(&f.name))
+        && is_volatile(&f.name)
+        && !LET_THROUGH.iter().chain(spared).any(|name| *name == f.name)
     {
         return Some(f.name.as_str());
     }
     let mut found = None;
-    for_each_child(e, &mut |child| found = found.or_else(|| volatile_call(child)));
+    for_each_child(e, &mut |child| found = found.or_else(|| volatile_call(child, spared)));
     found
 }
 
@@ -97,7 +99,7 @@ pub fn key_columns(
     for part in parts(e) {
         let visible = crate::bind::visible(columns.iter().filter(|c| c.is_stored()));
         let bound = Binder::new(env, None).standalone(part, &visible)?;
-        if !bound.deterministic() || volatile_call(part).is_some() {
+        if !bound.deterministic() || volatile_call(part, &[]).is_some() {
             let text = format!("{what} cannot contain non-deterministic functions: {}", format_expr(part));
             return Err(Error::new(Code::BadArguments, text));
         }

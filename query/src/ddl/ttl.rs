@@ -61,8 +61,10 @@ pub(super) fn declared(env: &QueryEnv, time: &ast::Expr) -> Result<()> {
     if env.settings.bool_or("allow_suspicious_ttl_expressions", false)? {
         return refuse(is_constant, "a TTL that reads no column");
     }
+    // These are constants by the time that ClickHouse looks.
+    let spared = ["getSetting", "getSettingOrDefault", "hasColumnInTable", "tcpPort"];
     // One that reads no column has an error of its own.
-    volatile_call(time).filter(|_| !is_constant).map_or(Ok(()), |name| {
+    volatile_call(time, &spared).filter(|_| !is_constant).map_or(Ok(()), |name| {
         let text = format!("TTL expression cannot contain non-deterministic functions, but contains function {name}");
         Err(Error::new(Code::BadArguments, text))
     })

@@ -507,7 +507,7 @@ pub fn with_binder<T>(env: &Arc<QueryEnv>, f: impl FnOnce(&Binder<'_>) -> Result
 pub(super) fn select(env: &Arc<QueryEnv>, q: &ast::Query) -> Result<(Vec<Output>, run::StreamSource)> {
     let bound = with_binder(env, |binder| binder.answer(q))?;
     let totals = bound.totals.clone();
-    super::cached::cacheable(env)?;
+    super::cached::cacheable(env, q)?;
     if let Some(source) = known::stream(env, &bound)? {
         return Ok((bound.columns, source.answer(totals)?));
     }

@@ -8,7 +8,7 @@ use olly_types::{Code, Error, Result, TenantId, limits};
 use parking_lot::Mutex;
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
 /// What a query has done so far. All counts are totals since its start.
@@ -26,8 +26,6 @@ pub struct QueryCounters {
     pub stored_rows: AtomicU64,
     pub result_rows: AtomicU64,
     pub result_bytes: AtomicU64,
-    /// It calls a function that may give something else the next time.
-    pub volatile: AtomicBool,
     /// Databases and tables that it names.
     tables: Mutex<BTreeSet<(Arc<str>, Arc<str>)>>,
     /// Its other names: columns, functions, …

@@ -9,7 +9,7 @@ use crate::expr::{Expr, ExprKind, copies, eval, may_fail, meter, metered, repeat
 use crate::func::{BehindTimes, Column, EvalContext, Family, Modes, filler};
 use crate::sql::rewrite::expanded;
 use crate::sql::{ParseOptions, parse_expression};
-use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
+use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, UInt64Array};
 use arrow::buffer::BooleanBuffer;
 use arrow::datatypes::UInt8Type;
 use olly_types::batch::{Batch, to_carrier};
@@ -19,6 +19,7 @@ use olly_types::{Code, ColumnId, Error, Result, Type, Value};
 use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 
 /// What a table's columns need, compiled once per statement.
 pub struct Completer {
@@ -35,6 +36,8 @@ pub struct Completer {
     pub(super) by_table: Option<bool>,
     /// For hidden columns: keys are computed alike, whoever inserts.
     keys: EvalContext,
+    /// Rows that were filled so far.
+    filled: AtomicU64,
 }
 
 /// An expression of a table's definition over its columns by position.
@@ -82,13 +85,16 @@ fn inputs(arrays: &[Option<ArrayRef>]) -> Vec<Column> {
 }
 
 /// The values of a default. Equal calls of random functions are one call, as in ClickHouse: `drawn` has those that were made.
+/// `first`: the number of the first row among all that the statement fills.
 fn default_values(
     e: &Expr,
     mut columns: Vec<Column>,
-    rows: usize,
+    (first, rows): (u64, usize),
     context: &EvalContext,
     drawn: &mut HashMap<String, ArrayRef>,
 ) -> Result<ArrayRef> {
+    // The function itself knows its count by its place, and the expression is made anew for each block.
+    let counts_rows = |x: &Expr| x.call("rowNumberInAllBlocks").is_some();
     let mut calls: Vec<Expr> = Vec::new();
     let e = e.rewrite(&mut |x| match &x.kind {
         // In a lambda each element has its own.
@@ -97,7 +103,8 @@ fn default_values(
         ExprKind::Call { function, .. }
             if matches!(function.family, Family::Random | Family::Uuid)
                 && !function.deterministic
-                && (x.columns().is_empty() || !may_fail(x)) =>
+                && (x.columns().is_empty() || !may_fail(x))
+                || counts_rows(x) =>
         {
             calls.push(x.clone());
             Some(Expr::column(columns.len() + calls.len() - 1, x.ty.clone()))
@@ -107,6 +114,9 @@ fn default_values(
     for call in calls {
         let values = match drawn.entry(call.key()) {
             Entry::Occupied(known) => Arc::clone(known.get()),
+            Entry::Vacant(new) if counts_rows(&call) => {
+                Arc::clone(new.insert(Arc::new(UInt64Array::from_iter_values(first..first + rows as u64))))
+            }
             Entry::Vacant(new) => Arc::clone(new.insert(eval(&call, &columns, rows, context)?.into_array(rows)?)),
         };
         columns.push(Column::Array(values));
@@ -178,6 +188,7 @@ impl Completer {
             of_query: false,
             by_table: None,
             keys: server.context.clone(),
+            filled: AtomicU64::new(0),
         })
     }
 
@@ -272,6 +283,7 @@ impl Completer {
             |i: usize| arrays.get(i).is_some_and(Option::is_none) || masks.get(i).is_some_and(Option::is_some);
         let each: usize = made().filter(|(i, _)| is_open(*i)).map(|(_, def)| copies::of_default(&def.ty)).sum();
         let _held = env.memory.reserve(rows.saturating_mul(each) as u64)?;
+        let first = self.filled.fetch_add(rows as u64, Ordering::Relaxed);
         // ClickHouse fills the rows that omit a column in one step, and the columns that are missing in another.
         let (mut of_omitted, mut of_missing) = (HashMap::new(), HashMap::new());
         // Expressions may read each other's columns: done when nothing is missing that they read.
@@ -309,7 +321,7 @@ impl Completer {
                         }
                         let context = if def.hidden { &self.keys } else { &env.context };
                         let drawn = if partial { &mut of_omitted } else { &mut of_missing };
-                        default_values(e, inputs(arrays), rows, context, drawn)?
+                        default_values(e, inputs(arrays), (first, rows), context, drawn)?
                     }
                 };
                 let value = match (arrays.get(i).and_then(Option::as_ref), masks.get(i).and_then(Option::as_ref)) {

@@ -58,7 +58,8 @@ impl<'a> Lower<'a> {
     pub fn new(env: &'a Arc<QueryEnv>) -> Lower<'a> {
         Lower {
             env,
-            context: Arc::new(env.context.clone()),
+            // Rows are counted by the addresses of calls, which an earlier plan of the statement may have had.
+            context: Arc::new(EvalContext { rows: Arc::default(), ..env.context.clone() }),
             temporary: Cell::new(0),
             predicates: Cell::new(0),
             is_filtered: Cell::new(false),
