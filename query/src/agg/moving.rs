@@ -90,7 +90,7 @@ pub const AGGREGATES: &[Aggregate] = &[
 fn window(parameters: &[Value], name: &str) -> Result<Option<usize>> {
     match parameters.first().map(Value::as_i128) {
         None => Ok(None),
-        Some(Some(n @ 1..=0xFF_FFFF)) => Ok(Some(n as usize)),
+        Some(Some(n @ 1..)) => Ok(Some(usize::try_from(n).unwrap_or(usize::MAX))),
         _ => {
             let text = format!("Parameter for aggregate function {name} should be positive integer");
             Err(Error::new(Code::BadArguments, text))

@@ -16,7 +16,7 @@ use olly_types::{Code, ColumnId, Error, GroupId, PartId, Result};
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
-/// New rows of several parts that one command brings.
+/// New rows of several parts that one command brings, and the bits of those that it takes.
 const COMMAND_BYTES: u64 = 16 << 20;
 /// New rows that are held here; more wait in the store.
 const HELD_BYTES: u64 = 32 << 20;
@@ -174,11 +174,10 @@ impl Changes {
                 let batch = crate::insert::stored(schema, rows, &columns)?;
                 sections.push(Section { table: schema.id, schema_version: schema.version, batch });
             }
+            let own = change.bytes + change.taken.bytes().len() as u64;
             match commands.last_mut() {
-                Some((group, bytes, last))
-                    if *group == part.group && (whole || *bytes + change.bytes <= COMMAND_BYTES) =>
-                {
-                    *bytes += change.bytes;
+                Some((group, bytes, last)) if *group == part.group && (whole || *bytes + own <= COMMAND_BYTES) => {
+                    *bytes += own;
                     last.taken.push((part, change.taken));
                     last.rows.append(&mut sections);
                 }
@@ -189,7 +188,7 @@ impl Changes {
                         rows: sections,
                         staging: Staging::None,
                     };
-                    commands.push((part.group, change.bytes, rewrite));
+                    commands.push((part.group, own, rewrite));
                 }
             }
         }

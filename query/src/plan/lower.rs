@@ -523,9 +523,9 @@ impl<'a> Lower<'a> {
     }
 }
 
-/// A number of rows as DataFusion takes it: nothing has more.
+/// A number of rows as DataFusion takes it: nothing has more. It adds up the limits and offsets of nested queries, in 63 bits.
 fn rows(n: usize) -> usize {
-    n.min(i64::MAX as usize)
+    n.min(1 << 50)
 }
 
 /// The Arrow field of one of our columns.

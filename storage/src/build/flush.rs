@@ -1,4 +1,4 @@
-//! A memtable becomes parts, one for each partition.
+//! A memtable becomes parts, one for each partition, or more where a reader would refuse the footer of one.
 //!
 //! Invariant: the parts hold exactly the memtable's rows; rows of equal key stay in log order.
 
@@ -7,7 +7,7 @@ use crate::encode::Effort;
 use crate::error::{Result, arrow};
 use crate::memtable::MemBatch;
 use crate::part::column::Place;
-use crate::part::format::Footer;
+use crate::part::format::{Footer, most_granules};
 use crate::part::hash;
 use crate::part::source::{self, Source};
 use crate::part::writer::{GranuleRows, PartSpec, PartWriter};
@@ -143,47 +143,49 @@ fn flush_into(disk: &dyn Disk, dir: &str, spec: &FlushSpec<'_>, built: &mut Vec<
     let tenants: Vec<TenantId> = spec.batches.iter().map(|b| b.tenant).collect();
     let hashes: Vec<&[u64]> = sums.iter().map(|s| &s[..]).collect();
     let granule = spec.granule_rows();
-    for (ordinal, (key, partition)) in partitions(spec, &defs, &columns)?.into_iter().enumerate() {
+    let most_rows = granule.saturating_mul(most_granules(spec.schema) as usize);
+    for (key, partition) in partitions(spec, &defs, &columns)? {
         let places = sort::sorted(&partition.places, &rows, &tenants);
         let ends = |f: &dyn Fn(&MemBatch) -> (i64, i64)| {
             let used = partition.batches.iter().filter_map(|b| spec.batches.get(*b as usize));
             used.map(|b| f(b)).fold((i64::MAX, i64::MIN), |a, b| (a.0.min(b.0), a.1.max(b.1)))
         };
         let index = ends(&|b| (b.index.0 as i64, b.index.1 as i64));
-        let part = PartSpec {
-            id: PartId { group: spec.group, index: LogIndex(spec.index), ordinal: spec.first + ordinal as u32 },
-            schema: Arc::clone(spec.schema),
-            level: 0,
-            partition: key.into(),
-            partition_text: partition.text.into(),
-            ingest: ends(&|b| b.ingest),
-            index: (index.0 as u64, index.1 as u64),
-            effort: Effort::FLUSH,
-            plans: plans.clone(),
-        };
-        let mut writer = PartWriter::create(disk, dir, part)?;
-        let written = places.chunks(granule).try_for_each(|places| {
-            writer.granule(&GranuleRows { columns: &by_column, places, hashes: &hashes, tenants: &tenants })
-        });
-        if let Err(e) = written {
-            writer.abandon(disk);
-            return Err(e);
-        }
-        let id = writer_id(spec, ordinal);
-        match writer.finish() {
-            Ok((footer, bytes)) => built.push(Built { footer, bytes }),
-            Err(e) => {
-                let _ = disk.remove(&olly_env::disk::join(dir, &crate::part::writer::file_name(id)));
+        let ingest = ends(&|b| b.ingest);
+        let (key, text): (Arc<[u8]>, Arc<str>) = (key.into(), partition.text.into());
+        for places in places.chunks(most_rows) {
+            let id =
+                PartId { group: spec.group, index: LogIndex(spec.index), ordinal: spec.first + built.len() as u32 };
+            let part = PartSpec {
+                id,
+                schema: Arc::clone(spec.schema),
+                level: 0,
+                partition: Arc::clone(&key),
+                partition_text: Arc::clone(&text),
+                ingest,
+                index: (index.0 as u64, index.1 as u64),
+                effort: Effort::FLUSH,
+                plans: plans.clone(),
+            };
+            let mut writer = PartWriter::create(disk, dir, part)?;
+            let written = places.chunks(granule).try_for_each(|places| {
+                writer.granule(&GranuleRows { columns: &by_column, places, hashes: &hashes, tenants: &tenants })
+            });
+            if let Err(e) = written {
+                writer.abandon(disk);
                 return Err(e);
+            }
+            match writer.finish() {
+                Ok((footer, bytes)) => built.push(Built { footer, bytes }),
+                Err(e) => {
+                    let _ = disk.remove(&olly_env::disk::join(dir, &crate::part::writer::file_name(id)));
+                    return Err(e);
+                }
             }
         }
     }
     disk.sync_dir(dir)?;
     Ok(())
-}
-
-fn writer_id(spec: &FlushSpec<'_>, ordinal: usize) -> PartId {
-    PartId { group: spec.group, index: LogIndex(spec.index), ordinal: spec.first + ordinal as u32 }
 }
 
 #[derive(Default)]

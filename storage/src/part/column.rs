@@ -29,7 +29,7 @@ const DICT_PAGE: usize = 8192;
 const DICT_MOST: usize = 1 << 22;
 /// A column does without statistics where its bounds that are longer than the first have more bytes than the second: those of
 /// all columns stand in the footer, which is one page.
-const LONG_BOUND: usize = 256;
+pub(super) const LONG_BOUND: usize = 256;
 const LONG_BOUNDS_BYTES: usize = MAX_PAGE / 2 / limits::COLUMNS as usize;
 
 /// A row of a granule: source and row in it.

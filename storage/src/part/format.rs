@@ -3,11 +3,13 @@
 //! Invariant: every byte of the file is covered by a checksum over the part's id, the place in the file and the bytes, so a
 //! page of another file or place never passes for this one.
 
+use super::column::LONG_BOUND;
+use super::stats::has_range;
 use crate::bytes::{Get, Put};
 use crate::encode::{self, Allowance, ints};
 use crate::error::{Error, Result};
 use arrow::array::ArrayRef;
-use olly_types::{ColumnId, GroupId, LogIndex, PartId, SchemaVersion, TableId, TenantId, Type};
+use olly_types::{ColumnId, GroupId, LogIndex, PartId, SchemaVersion, TableId, TableSchema, TenantId, Type, limits};
 use std::sync::Arc;
 
 /// Version of the format written.
@@ -22,6 +24,26 @@ const END: &[u8; 8] = b"TRAPYLLO";
 pub(crate) const MAX_ROWS: u64 = 1 << 31;
 /// Most rows of a granule a reader believes.
 pub(crate) const MAX_GRANULE_ROWS: usize = 1 << 16;
+/// Memory that a reader reckons with for an item of a footer's lists: the decoder works on 16 bytes a value, twice over.
+const LISTED_BYTES: usize = 48;
+
+/// Most granules that a part of the table should have, for a reader to take its footer whatever the rows are. That names a page
+/// of each granule for each column and each key with a sub-column, however little is in them, so that a part's bytes say nothing
+/// about it. The other half of a page is for long bounds.
+pub(crate) fn most_granules(schema: &TableSchema) -> u64 {
+    let column = |ty: &Type| {
+        let bound = match ty {
+            Type::Map(..) => return (2 + limits::MAP_SUBCOLUMNS as usize) * LISTED_BYTES,
+            _ if !has_range(ty) => 0,
+            _ if ty.base().carrier().primitive_width().is_some() => 32,
+            _ => 64 + LONG_BOUND,
+        };
+        // Its own page and one of a dictionary; minimum and maximum.
+        2 * (LISTED_BYTES + bound)
+    };
+    let granule = LISTED_BYTES + schema.stored_columns().map(|def| column(&def.ty)).sum::<usize>();
+    (encode::MAX_PAGE / 2 / granule).max(1) as u64
+}
 
 /// A page in the file. `len` 0: no page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -346,8 +368,7 @@ impl Footer {
         let index = (get.var()?, get.var()?);
         let (hash, sum) = (get.u128()?, get.u128()?);
         let n = get.count_upto(MAX_ROWS as usize)?;
-        // The decoder works on 16 bytes a value, twice over.
-        room.take(n, 48)?;
+        room.take(n, LISTED_BYTES)?;
         let granules: Vec<u32> = ints::decode(get, n)?.into_iter().map(|g| g as u32).collect();
         let total: u64 = granules.iter().map(|g| u64::from(*g)).sum();
         let by_tenant = tenants.iter().fold(0u64, |a, (_, r)| a.saturating_add(*r));
@@ -430,7 +451,7 @@ fn take_column(get: &mut Get<'_>, granules: usize, most: usize, room: &mut Allow
     }
     let mut pages = |get: &mut Get<'_>, most: usize| {
         let pages = Pages::take(get, most)?;
-        room.take(pages.0.len(), 48)?;
+        room.take(pages.0.len(), LISTED_BYTES)?;
         Ok::<_, Error>(pages)
     };
     let own = pages(get, granules)?;

@@ -7,7 +7,7 @@ use super::format::{self, Footer, PART_VERSION};
 use super::hash::RowsHash;
 use super::sink::Sink;
 use super::source::Source;
-use crate::encode::Effort;
+use crate::encode::{Effort, MAX_PAGE};
 use crate::error::{Error, Result};
 use olly_env::{Disk, Open, disk};
 use olly_types::{ColumnId, PartId, TableSchema, TenantId, Type, Value};
@@ -147,7 +147,14 @@ impl PartWriter {
             granules: self.granules,
             columns: metas,
         };
-        let page = self.sink.page(&footer.encode()?)?;
+        let encoded = footer.encode()?;
+        // Wide rows make more granules than a merge's rows tell: parts that can be read stay apart rather than become one that cannot.
+        if self.sink.effort == Effort::MERGE && (encoded.len() > MAX_PAGE || Footer::decode(&encoded).is_err()) {
+            let (granules, columns) = (footer.granules.len(), footer.columns.len());
+            let text = format!("a part cannot hold {granules} granules of {columns} columns");
+            return Err(Error::Rejected(olly_types::Error::new(olly_types::Code::LimitExceeded, text)));
+        }
+        let page = self.sink.page(&encoded)?;
         let offset = self.sink.offset();
         debug_assert_eq!(PART_VERSION, 1);
         self.sink.raw(&format::trailer(self.spec.id, offset, page))?;

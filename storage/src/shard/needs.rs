@@ -58,17 +58,24 @@ pub(super) struct Debt {
 /// may be any number of those.
 pub(super) fn debt(table: &Table, options: &ShardOptions) -> Debt {
     let mut partitions = HashMap::<_, u64>::new();
-    for p in table.parts.values().filter(|p| is_small(p, options)) {
+    let most_rows = merge_rows(table, options);
+    for p in table.parts.values().filter(|p| is_small(p, options, most_rows)) {
         *partitions.entry(family(table, p)).or_default() += 1;
     }
     let partition = partitions.values().copied().max().unwrap_or(0);
     Debt { partition, table: partitions.values().map(|n| n.saturating_sub(APART)).sum() }
 }
 
+fn merge_rows(table: &Table, options: &ShardOptions) -> u64 {
+    // This is asked often, and goes through all columns.
+    table.schema().filter(|_| !table.parts.is_empty()).map_or(u64::MAX, |schema| options.merge_rows(schema))
+}
+
 /// Whether the part can be merged with any other of its [`family`] of which the same is true.
-fn is_small(part: &OpenPart, options: &ShardOptions) -> bool {
+fn is_small(part: &OpenPart, options: &ShardOptions, most_rows: u64) -> bool {
     let memory = options.merge_memory.saturating_sub(merge::working_bytes(std::iter::empty()));
     part.entry.bytes <= options.merge_bytes / 2
+        && part.entry.rows <= most_rows / 2
         && part.merge_memory <= memory / 2
         && !part.reader.is_damaged()
         && !part.unmerged
@@ -108,7 +115,8 @@ impl Shard {
             // Those with the most parts first.
             let mut candidates: Vec<Vec<&OpenPart>> = families.into_values().collect();
             candidates.sort_by_key(|p| std::cmp::Reverse(p.len()));
-            let largest = self.options.merge_bytes.min(held.room.unwrap_or(u64::MAX));
+            let largest =
+                (self.options.merge_bytes.min(held.room.unwrap_or(u64::MAX)), merge_rows(table, &self.options));
             let in_order = table.schema().is_some_and(|s| s.engine.keeps_order());
             let picked = candidates.iter().find_map(|p| pick(p, in_order, &self.options, largest, now.0));
             out.extend(picked.map(|parts| Command::Merge { table: *id, parts }));
@@ -201,11 +209,17 @@ fn arrival(part: &OpenPart) -> (u64, PartId) {
     (part.reader.footer.index.0, part.entry.id)
 }
 
-/// Parts of one [`family`] that should become one, of at most `largest` bytes. `in_order`: the table's rows are read as they came
+/// Parts of one [`family`] that should become one, of at most so many bytes and rows. `in_order`: the table's rows are read as they came
 /// (Log, Memory, Join), so that only neighbours may, unless writes would be held back for that.
-fn pick(parts: &[&OpenPart], in_order: bool, options: &ShardOptions, largest: u64, now: i64) -> Option<Vec<PartId>> {
+fn pick(
+    parts: &[&OpenPart],
+    in_order: bool,
+    options: &ShardOptions,
+    (most_bytes, most_rows): (u64, u64),
+    now: i64,
+) -> Option<Vec<PartId>> {
     let quiet = parts.iter().all(|p| now.abs_diff(p.entry.created_at) >= QUIET_NANOS);
-    let mut queue: Vec<&OpenPart> = parts.iter().copied().filter(|p| is_small(p, options)).collect();
+    let mut queue: Vec<&OpenPart> = parts.iter().copied().filter(|p| is_small(p, options, most_rows)).collect();
     // Then the smallest two are merged, whatever their sizes: that they fit together is what makes them small.
     let crowded = queue.len() > limits::PARTS_PER_PARTITION as usize / 2;
     if !crowded {
@@ -220,13 +234,15 @@ fn pick(parts: &[&OpenPart], in_order: bool, options: &ShardOptions, largest: u6
     }
     for start in 0..queue.len() {
         let (mut sum, mut memory, mut picked) = (0u64, merge::working_bytes(std::iter::empty()), Vec::new());
+        let mut rows = 0;
         for p in queue.get(start..).unwrap_or_default() {
             let fits = picked.is_empty() || p.entry.bytes <= RATIO * sum || (crowded && picked.len() < least);
-            let large = sum + p.entry.bytes > largest;
+            let large = sum + p.entry.bytes > most_bytes || rows + p.entry.rows > most_rows;
             if !fits || large || memory + p.merge_memory > options.merge_memory || picked.len() >= options.merge_fan {
                 break;
             }
             sum += p.entry.bytes;
+            rows += p.entry.rows;
             memory += p.merge_memory;
             picked.push(arrival(p));
         }

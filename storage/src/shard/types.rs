@@ -3,6 +3,7 @@
 use super::StoppedMerges;
 use crate::cache::PageCache;
 use crate::part::files::OpenFiles;
+use crate::part::format::most_granules;
 use crate::part::reader::PartReader;
 use olly_env::Disk;
 use olly_types::budget::{Budget, Exceeded, Reservation};
@@ -12,6 +13,8 @@ use std::sync::Arc;
 
 /// Most granules that a part has because its table wants smaller ones than the default.
 const FINE_GRANULES: u64 = 4096;
+/// Most rows that a merge brings together. A DELETE names rows by a bit for each of its part, and these must fit an entry.
+const MERGED_ROWS: u64 = 1 << 28;
 
 /// Position of an entry in its group's log: what Raft calls a log id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -132,8 +135,13 @@ impl ShardOptions {
     /// the default. It never makes more than [`FINE_GRANULES`] of them, so that a footer stays small whatever it says.
     pub(crate) fn granule_rows_of(&self, schema: &TableSchema, rows: u64) -> usize {
         let wanted = schema.setting("index_granularity").and_then(|v| v.parse::<u64>().ok()).unwrap_or(u64::MAX);
-        let wanted = wanted.max(rows.div_ceil(FINE_GRANULES)).max(1);
+        let wanted = wanted.max(rows.div_ceil(FINE_GRANULES.min(most_granules(schema)))).max(1);
         self.granule_rows.min(usize::try_from(wanted).unwrap_or(usize::MAX))
+    }
+
+    /// Most rows of a part that a merge makes. Its bytes are no bound for them: equal rows take next to none.
+    pub(super) fn merge_rows(&self, schema: &TableSchema) -> u64 {
+        most_granules(schema).saturating_mul(self.granule_rows as u64).min(MERGED_ROWS)
     }
 }
 

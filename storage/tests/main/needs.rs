@@ -278,3 +278,41 @@ fn a_dropped_table_is_known_as_long_as_the_log_names_it() {
     step(31_000, Command::Truncate(kept.id));
     assert!(!known(&shard));
 }
+
+#[test]
+fn no_part_has_more_granules_than_a_reader_takes_of_its_footer() {
+    let env = Env::sim(15);
+    let maps = (2..102).map(|id| column(id, &format!("m{id}"), "Map(UInt8, UInt8)"));
+    let columns = std::iter::once(column(1, "n", "UInt64")).chain(maps).collect();
+    let table = schema(1, columns, &[1], &[], None);
+    let shard = Shard::open(&env, "groups/1", GroupId(1), ShardOptions { granule_rows: 1, ..options() }).unwrap();
+    let mut index = 0;
+    let mut step = |command| {
+        shard.apply(at(index), &entry(0, index, command)).unwrap();
+        run_all(&shard);
+        index += 1;
+    };
+    step(Command::RegisterSchema(table.clone()));
+    let row = |n: u64| std::iter::once(Value::UInt(n)).chain((0..100).map(|_| Value::Map([].into()))).collect();
+    let all: Vec<Vec<Value>> = (0..500).map(row).collect();
+    step(write(&table, None, &all));
+    step(Command::Flush { table: table.id });
+    let granules: Vec<u64> = shard.parts().iter().map(|p| p.granules).collect();
+    assert_eq!(granules, [216, 216, 68]);
+    assert_eq!(ordered(read(&shard, 0, &table)), ordered(all.clone()));
+    assert_eq!(shard.metrics().partition_debt, 1);
+    let due = shard.needs(UnixNanos(TIME + 3_600_000_000_000), LogHeld::default());
+    assert!(due.is_empty(), "{due:?}");
+
+    // Where granules may be larger, the table's wish for small ones gives way first.
+    let env = Env::sim(16);
+    let shard = open(&env);
+    let table = Arc::new(TableSchema { settings: vec![("index_granularity".into(), "1".into())], ..(*table).clone() });
+    let commands =
+        [Command::RegisterSchema(table.clone()), write(&table, None, &all), Command::Flush { table: table.id }];
+    for (index, command) in (0..).zip(commands) {
+        shard.apply(at(index), &entry(0, index, command)).unwrap();
+        run_all(&shard);
+    }
+    assert_eq!(shard.parts().iter().map(|p| p.granules).collect::<Vec<_>>(), [167]);
+}
