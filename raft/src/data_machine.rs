@@ -111,6 +111,8 @@ pub(crate) trait Store: Schemas + Send + Sync {
     fn tables(&self) -> Vec<(TableId, SchemaVersion)>;
     /// Whether the table is registered and was not dropped. Entries that name a dropped one can still be read.
     fn takes(&self, table: TableId) -> bool;
+    /// Whether the store is about to forget this version of the table, or has: no write of it may set out.
+    fn is_outdated(&self, table: TableId, version: SchemaVersion) -> bool;
     /// Commands that should be proposed now.
     fn needs(&self, held: Held, now: UnixNanos) -> Vec<Command>;
     /// Runs one queued job of the lane, if there is one; for a worker. Err(Retry) leaves it queued (a full disk).
@@ -129,6 +131,7 @@ pub(crate) trait Store: Schemas + Send + Sync {
     fn install(&self, body: &SnapshotBody) -> Result<(), Error>;
     fn read(&self, tenant: TenantId, table: TableId) -> Result<Arc<dyn TableSnapshot>, Error>;
     fn parts(&self) -> Vec<PartInfo>;
+    fn parts_of(&self, table: TableId) -> Vec<PartInfo>;
     /// Parts that are set aside, each with its label: 0 of those that were detached.
     fn aside(&self) -> Vec<(u128, PartInfo)>;
     /// Reads a part through; the error says what is damaged.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
 
 use olly_env::Clock;
-use olly_types::command::{Command, Entry, too_large};
+use olly_types::command::{Command, Entry, Section, too_large};
 use olly_types::{Code, Error, GroupId, Result, TableId, TenantId, UnixNanos};
 use openraft::errors::{ClientWriteError, InitializeError, RaftError};
 use openraft::{Config, SnapshotPolicy};
@@ -53,6 +53,11 @@ pub(crate) fn unknown_table(table: TableId) -> Error {
     Error::new(Code::UnknownTable, format!("Table with id {table} does not exist"))
 }
 
+/// Rows are of a version that the group forgets: the client must look the table up again.
+pub(crate) fn altered_meanwhile() -> Error {
+    Error::retry(Code::Aborted, "The table was altered meanwhile")
+}
+
 /// openraft's settings (DESIGN D2, reliability §6.3). A lone voter needs no ticks: nobody else can lead, and it elects
 /// itself when it starts.
 pub(crate) fn config(group: GroupId, lone: bool, heartbeat_ms: u64) -> Result<Arc<Config>> {
@@ -85,8 +90,8 @@ impl Group {
     }
 
     /// The bytes of an entry; schemas are those that the group has registered. A write to a table that was dropped meanwhile is
-    /// refused: the group will forget the table, and could not read the entry any more. What is applied here has the columns that
-    /// the bytes have.
+    /// refused, as is one of a very old version: the group will forget these, and could not read the entry any more. What is applied
+    /// here has the columns that the bytes have.
     pub(crate) fn encode(&self, entry: &mut Entry) -> Result<Vec<u8>> {
         let Some(data) = &self.data else {
             return Err(Error::new(Code::LogicalError, "The catalog group takes no rows"));
@@ -105,6 +110,15 @@ impl Group {
             && let Some(gone) = [moved.from, moved.into].into_iter().find(|table| !data.store.takes(*table))
         {
             return Err(unknown_table(gone));
+        }
+        let is_outdated = |s: &Section| data.store.is_outdated(s.table, s.schema_version);
+        let outdated = match &entry.command {
+            Command::Write { requests } => requests.iter().flat_map(|r| &r.sections).any(is_outdated),
+            Command::Rewrite(rewrite) => rewrite.rows.iter().any(is_outdated),
+            _ => false,
+        };
+        if outdated {
+            return Err(altered_meanwhile());
         }
         let schemas = StoreSchemas(&*data.store);
         entry.leave_out_defaults(&schemas);

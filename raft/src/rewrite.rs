@@ -93,7 +93,7 @@ impl Engine {
             return Ok(false);
         }
         // What only drops whole parts gives space back; all else must fit before it is in the log.
-        let known = group.data()?.store.parts();
+        let known = group.data()?.store.parts_of(rewrite.table);
         let whole = |(id, rows): &(PartId, RowSet)| known.iter().any(|p| p.id == *id && rows.len() >= p.rows);
         if !rewrite.rows.is_empty() || !rewrite.taken.iter().all(whole) {
             self.gate.has_space()?;

@@ -133,6 +133,10 @@ impl Store for ShardStore {
         self.shard.takes(table)
     }
 
+    fn is_outdated(&self, table: TableId, version: SchemaVersion) -> bool {
+        self.shard.is_outdated(table, version)
+    }
+
     fn needs(&self, held: Held, now: UnixNanos) -> Vec<Command> {
         let Held { bytes, first, last, pressure, short, room, keeps_expired } = held;
         self.shard.needs(now, LogHeld { bytes, first, last, pressure, short, room, keeps_expired })
@@ -211,6 +215,10 @@ impl Store for ShardStore {
 
     fn parts(&self) -> Vec<PartInfo> {
         self.shard.parts()
+    }
+
+    fn parts_of(&self, table: TableId) -> Vec<PartInfo> {
+        self.shard.parts_of(table)
     }
 
     fn aside(&self) -> Vec<(u128, PartInfo)> {

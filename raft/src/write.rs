@@ -17,7 +17,7 @@ use olly_types::port::{
 use olly_types::{Code, Error, GroupId, PartId, Result, TableId, TenantId, limits};
 
 use crate::engine::Engine;
-use crate::group::{Group, shutting_down, unknown_table};
+use crate::group::{Group, altered_meanwhile, shutting_down, unknown_table};
 use crate::queue::Permit;
 
 /// How long a write of short patience waits for room in the memtables before it is refused, and how often a write looks.
@@ -64,8 +64,7 @@ impl Engine {
         if self.knows(group, block)? {
             return Ok(());
         }
-        // An old version that the group has forgotten: the client must look the table up again.
-        Err(Error::retry(Code::Aborted, "The table was altered meanwhile"))
+        Err(altered_meanwhile())
     }
 
     /// Takes a write's share of the queue once the memtables have room, and holds it back while they fill faster than they
@@ -249,6 +248,10 @@ impl SnapshotSource for Ports {
 
     fn parts(&self) -> Vec<PartInfo> {
         self.engine.data.iter().filter_map(|g| g.data.as_ref()).flat_map(|d| d.store.parts()).collect()
+    }
+
+    fn parts_of(&self, table: TableId) -> Vec<PartInfo> {
+        self.engine.data.iter().filter_map(|g| g.data.as_ref()).flat_map(|d| d.store.parts_of(table)).collect()
     }
 
     fn verify_part(&self, part: PartId, depth: Verify) -> Result<()> {

@@ -15,7 +15,7 @@ use axum::routing::get;
 use olly_compat_clickhouse::auth::Auth;
 use olly_compat_clickhouse::connections::Connections;
 use olly_ingest::{Authenticator, IngestMetrics};
-use olly_query::engine::ProcessList;
+use olly_query::engine::{ProcessList, ShownParts};
 use olly_raft::{FlushMemory, Identity, Node, OpenFiles};
 use olly_types::budget::Budget;
 use parking_lot::RwLock;
@@ -39,6 +39,7 @@ pub struct Parts {
     pub ingest: Arc<IngestMetrics>,
     pub connections: Arc<Connections>,
     pub processes: Arc<ProcessList>,
+    pub shown_parts: Arc<ShownParts>,
     /// Bytes of a table's memtable before it is flushed.
     pub memtable_bytes: u64,
     /// What flushes work with.

@@ -152,6 +152,7 @@ fn fills(out: &mut String, budget: &Budget, parts: &Parts, node: &NodeMetrics) {
         ("disk_reserved_bytes", share(node.disk_reserved_bytes, node.disk_free_bytes)),
         ("otlp_requests", share(parts.otlp_budget.used(), parts.otlp_budget.limit())),
         ("query_log_rows", share(parts.log.len() as u64, limits::QUERY_LOG_ROWS)),
+        ("shown_parts_bytes", share(parts.shown_parts.bytes(), limits::SHOWN_PARTS_BYTES)),
         ("request_body_bytes", share(parts.ingest.largest_body(), limits::REQUEST_BODY_BYTES)),
         ("write_queue", share(node.queue_bytes, node.queue_limit)),
         ("wal_retained_bytes", share(node.wal_bytes, limits::WAL_RETAINED_BYTES)),

@@ -173,6 +173,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     let disk_node = Arc::clone(&node);
     let system = system::Tables::new(Arc::clone(&log), move || gauges(&metrics_node.metrics(), &metrics_budget, disk));
     let takes_otlp = grpc_door.is_some() || otlp_door.is_some();
+    let shown_parts = Arc::new(olly_query::engine::ShownParts::default());
     let shared = Shared {
         catalog: node.catalog(),
         proposer: node.proposer(),
@@ -181,7 +182,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         budget: Arc::clone(&budget),
         sessions: olly_query::engine::session::share(&budget),
         mutations: Arc::default(),
-        parts: Arc::default(),
+        parts: Arc::clone(&shown_parts),
         dictionaries: Arc::default(),
         turns: Arc::default(),
         of_all: None,
@@ -276,6 +277,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         log,
         connections,
         processes: Arc::clone(&processes),
+        shown_parts,
     });
     Ok(Running { addresses, node, stop, tasks, processes, _queries: queries })
 }

@@ -544,7 +544,7 @@ def test_console(server, db):
     fills = {name: float(fill) for name, fill in re.findall(r'^ollystack_limit_fill\{limit="(\w+)"\} (\S+)$', metrics, re.M)}
     assert limits <= set(fills), limits - set(fills)
     assert not {name: fill for name, fill in fills.items() if not 0 <= fill <= 1}
-    assert all(fills[name] > 0 for name in ("columns", "sql_bytes", "sql_depth", "entry_bytes", "row_bytes", "connections"))
+    assert all(fills[name] > 0 for name in ("columns", "sql_bytes", "sql_depth", "entry_bytes", "row_bytes", "connections", "shown_parts_bytes"))
     assert all(len(line.rsplit(" ", 1)) == 2 and float(line.rsplit(" ", 1)[1]) is not None for line in lines)
 
 

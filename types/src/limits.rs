@@ -79,6 +79,8 @@ limits! {
     DEDUPLICATION_SECONDS = 3_600, "seconds";
     /// Finished queries kept for system.query_log.
     QUERY_LOG_ROWS = 10_000, "rows";
+    /// Memory for the parts that ClickHouse would have of small tables (`system.parts`, `_part`): a partition's name may be a long text.
+    SHOWN_PARTS_BYTES = 16 * MIB, "bytes";
 }
 
 /// The largest that was met of limits on one thing (an entry, a row, a key) since the process started: the fill of those. A

@@ -399,6 +399,10 @@ pub trait SnapshotSource: Send + Sync {
     fn snapshot(&self, tenant: TenantId, table: TableId) -> Result<Arc<dyn TableSnapshot>>;
     /// All parts of all tables on this node.
     fn parts(&self) -> Vec<PartInfo>;
+    /// Those of one table: a node may have years of partitions of others.
+    fn parts_of(&self, table: TableId) -> Vec<PartInfo> {
+        self.parts().into_iter().filter(|p| p.table == table).collect()
+    }
     /// Reads a part through; the error says what is damaged. Parts that are no more are no error. 241 and 76 say nothing of the
     /// part: there is no memory to decode it, or no descriptor to open it.
     fn verify_part(&self, _part: PartId, _depth: Verify) -> Result<()> {

@@ -24,8 +24,9 @@ pub(super) fn all_bytes(env: &QueryEnv, table: TableId) -> u64 {
 /// The bytes of the parts that would go with some partitions.
 pub(super) fn stored_bytes(env: &QueryEnv, table: TableId, which: &Partitions) -> u64 {
     let tenant = env.session.tenant.tenant;
-    let parts = env.shared.snapshots.parts().into_iter().filter(|p| tenant.is_operator() || p.tenant == Some(tenant));
-    parts.filter(|p| p.table == table && which.has(&p.partition, p.id)).map(|p| p.bytes_on_disk).sum()
+    let parts = env.shared.snapshots.parts_of(table).into_iter();
+    let own = parts.filter(|p| tenant.is_operator() || p.tenant == Some(tenant));
+    own.filter(|p| which.has(&p.partition, p.id)).map(|p| p.bytes_on_disk).sum()
 }
 
 /// Refuses to drop what is larger than `max_table_size_to_drop`.

@@ -54,10 +54,10 @@ pub(super) fn places(batch: &RecordBatch) -> Result<&FixedSizeBinaryArray> {
 /// Parts of these partitions, among them all that the statement's snapshot has: rows that are made of a part's rows must take these
 /// away, or they count twice. A part may be flushed just before the snapshot or dropped just behind it, so both moments are looked at.
 fn parts_meant(env: &QueryEnv, table: &TableSchema, which: &Partitions) -> Result<HashSet<PartId>> {
-    let before = env.shared.snapshots.parts();
+    let before = env.shared.snapshots.parts_of(table.id);
     env.snapshot(table.id)?;
-    let parts = before.into_iter().chain(env.shared.snapshots.parts());
-    Ok(parts.filter(|p| p.table == table.id && which.has(&p.partition, p.id)).map(|p| p.id).collect())
+    let parts = before.into_iter().chain(env.shared.snapshots.parts_of(table.id));
+    Ok(parts.filter(|p| which.has(&p.partition, p.id)).map(|p| p.id).collect())
 }
 
 impl Changes {

@@ -41,9 +41,9 @@ pub(super) fn check(
     for table in &tables {
         let which = partition.map(|p| super::which::which(env, table, p)).transpose()?.unwrap_or(Partitions::All);
         let tenant = env.session.tenant.tenant;
-        let parts = env.shared.snapshots.parts().into_iter();
+        let parts = env.shared.snapshots.parts_of(table.id).into_iter();
         // Of a part with rows of several tenants all are told what is damaged.
-        let own = parts.filter(|p| p.table == table.id && p.tenant.is_none_or(|t| t == tenant));
+        let own = parts.filter(|p| p.tenant.is_none_or(|t| t == tenant));
         // Nobody knows the partition of one that is lost.
         let by_name = matches!(which, Partitions::Part(_));
         let own: Vec<_> = own.filter(|p| p.lost && !by_name || which.has(&p.partition, p.id)).collect();

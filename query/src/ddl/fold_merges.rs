@@ -128,10 +128,7 @@ fn seen(all: &Shared) -> BTreeMap<Key, Seen> {
     let tables = all.catalog.all_tables().into_iter().filter(|t| t.fold.is_some() && t.merges_by_itself());
     let delays: BTreeMap<TableId, i64> = tables.map(|t| (t.id, delay(&t))).collect();
     let mut out: BTreeMap<Key, Seen> = BTreeMap::new();
-    if delays.is_empty() {
-        return out;
-    }
-    for part in all.snapshots.parts() {
+    for part in delays.keys().flat_map(|table| parts_of(all, *table)) {
         let (Some(&delay), Some(tenant)) = (delays.get(&part.table), part.tenant) else { continue };
         let key = Key { table: part.table, tenant, partition: part.partition };
         out.entry(key).or_insert(Seen { rows: 0, delay }).rows += part.rows;
@@ -140,7 +137,7 @@ fn seen(all: &Shared) -> BTreeMap<Key, Seen> {
 }
 
 fn parts_of(shared: &Shared, table: TableId) -> impl Iterator<Item = PartInfo> {
-    shared.snapshots.parts().into_iter().filter(move |p| p.table == table)
+    shared.snapshots.parts_of(table).into_iter()
 }
 
 /// Ends the folding with whoever waits for it.

@@ -49,8 +49,8 @@ impl Mixed {
         })?;
         env.renew();
         let which = meant.by_id.clone().unwrap_or(Partitions::All);
-        let parts = env.shared.snapshots.parts();
-        let own = parts.iter().filter(|p| p.table == table.id && which.has(&p.partition, p.id));
+        let parts = env.shared.snapshots.parts_of(table.id);
+        let own = parts.iter().filter(|p| which.has(&p.partition, p.id));
         let names: HashMap<PartId, &str> = own.map(|p| (p.id, p.partition.as_str())).collect();
         let seen: HashSet<(&str, ColumnId, bool)> =
             of_parts.into_iter().filter_map(|(part, id, has)| Some((*names.get(&part)?, id, has))).collect();

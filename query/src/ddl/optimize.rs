@@ -114,8 +114,8 @@ fn fold_all(
 /// Reads the parts through, as a merge of them all would: the error names the first that is damaged.
 fn undamaged(env: &QueryEnv, table: &TableSchema, which: &Partitions) -> Result<()> {
     let tenant = env.session.tenant.tenant;
-    let parts = env.shared.snapshots.parts().into_iter();
-    let own = parts.filter(|p| p.table == table.id && p.tenant.is_none_or(|t| t == tenant));
+    let parts = env.shared.snapshots.parts_of(table.id).into_iter();
+    let own = parts.filter(|p| p.tenant.is_none_or(|t| t == tenant));
     // Nobody knows the partition of one that is lost.
     for part in own.filter(|p| p.lost || which.has(&p.partition, p.id)) {
         env.cancel.check()?;

@@ -114,7 +114,7 @@ pub(super) fn command(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, command: &A
 pub(super) fn recount(env: &QueryEnv, table: &TableSchema) {
     let tenant = env.session.tenant.tenant;
     let mut rows: HashMap<String, u64> = HashMap::new();
-    for p in env.shared.snapshots.parts().into_iter().filter(|p| p.table == table.id && !p.lost) {
+    for p in env.shared.snapshots.parts_of(table.id).into_iter().filter(|p| !p.lost) {
         *rows.entry(p.partition).or_default() += p.rows;
     }
     // Rows that are in memory are those that came: nothing has changed them.
@@ -212,7 +212,7 @@ fn change(env: &Arc<QueryEnv>, table: &TableSchema, partition: &ast::Partition, 
 
 /// 246 where the table has a lost part, among its `live` or its detached ones: nobody knows whether that is of a partition.
 fn none_lost(env: &QueryEnv, table: &TableSchema, live: bool) -> Result<()> {
-    let parts = if live { env.shared.snapshots.parts() } else { env.shared.snapshots.detached_parts() };
+    let parts = if live { env.shared.snapshots.parts_of(table.id) } else { env.shared.snapshots.detached_parts() };
     let Some(part) = parts.iter().find(|p| p.table == table.id && p.lost) else { return Ok(()) };
     let (name, rows, detached) = (part.id, part.rows, if live { "" } else { " DETACHED" });
     let text = format!(

@@ -9,7 +9,7 @@ use olly_types::partition::{self, Partitions};
 use olly_types::port::PartInfo;
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::ty::Wide;
-use olly_types::{Result, TableId, TenantId, Type, Value};
+use olly_types::{Result, TableId, TenantId, Type, Value, limits};
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fmt::Write as _;
@@ -18,8 +18,8 @@ use std::sync::Arc;
 /// So many parts of a table are known at most, and of so many tables.
 const MOST_PARTS: usize = 1000;
 const MOST_TABLES: usize = 10_000;
-/// Bytes of all parts together: a partition's name may be a long text. Beyond them the tables that take the most are lost.
-const MOST_BYTES: usize = 16 << 20;
+/// Bytes of all parts together. Beyond them the tables that take the most are lost.
+const MOST_BYTES: usize = limits::SHOWN_PARTS_BYTES as usize;
 
 /// Rows of an INSERT in one partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -173,6 +173,11 @@ impl ShownParts {
             *largest = Known { last: largest.last, lost: true, ..Known::default() };
         }
         answer
+    }
+
+    /// About the memory that they take, for the limit's metric.
+    pub fn bytes(&self) -> u64 {
+        self.0.lock().bytes as u64
     }
 
     /// Whether what an INSERT brings is to be told.
@@ -520,7 +525,7 @@ mod tests {
         assert!(parts.of(tenant, large, 1).is_none() && !parts.wants(tenant, large));
         assert!(parts.of(tenant, small, 1).is_some());
         parts.forget(&[small]);
-        assert_eq!(parts.0.lock().bytes, 0);
+        assert_eq!(parts.bytes(), 0);
     }
 
     #[test]

@@ -12,7 +12,7 @@ use olly_types::command::{Move, Rewrite};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::port::{CatalogView, Merges, Patience, Proposer, Settle, Settled, WriteBlock, Written};
 use olly_types::schema::{TableRef, TableSchema};
-use olly_types::{Code, Error, GroupId, Result, SchemaVersion, TableId, TenantId};
+use olly_types::{Code, Error, GroupId, Result, TableId, TenantId};
 use parking_lot::Mutex;
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -29,8 +29,8 @@ pub struct TenantView {
     prefix: String,
     catalog: Arc<dyn CatalogView>,
     proposer: Arc<dyn Proposer>,
-    /// Schemas with the tenant taken off their database's name.
-    renamed: Mutex<HashMap<(TableId, SchemaVersion), Arc<TableSchema>>>,
+    /// Schemas with the tenant taken off their database's name, each in the version that was last asked for.
+    renamed: Mutex<HashMap<TableId, Arc<TableSchema>>>,
 }
 
 impl TenantView {
@@ -73,21 +73,22 @@ impl TenantView {
         if self.operator() {
             return Some(table);
         }
-        let key = (table.id, table.version);
         let mut renamed = self.renamed.lock();
+        if let Some(seen) = renamed.get(&table.id).filter(|seen| seen.version == table.version) {
+            return Some(Arc::clone(seen));
+        }
         if renamed.len() >= RENAMED {
             renamed.clear();
         }
-        let seen = renamed.entry(key).or_insert_with(|| {
-            let mut table = TableSchema { database: name.into(), ..(*table).clone() };
-            for named in tables_of(&mut table) {
-                if let Some(own) = self.own_name(&named.database) {
-                    named.database = own.into();
-                }
+        let mut seen = TableSchema { database: name.into(), ..(*table).clone() };
+        for named in tables_of(&mut seen) {
+            if let Some(own) = self.own_name(&named.database) {
+                named.database = own.into();
             }
-            Arc::new(table)
-        });
-        Some(Arc::clone(seen))
+        }
+        let seen = Arc::new(seen);
+        renamed.insert(table.id, Arc::clone(&seen));
+        Some(seen)
     }
 
     /// The catalog's name of a table as this tenant calls it.
@@ -139,6 +140,10 @@ impl TenantView {
             CatalogEffect::Altered(table) => self.seen(table).map_or(CatalogEffect::None, CatalogEffect::Altered),
             CatalogEffect::Several(all) => {
                 CatalogEffect::Several(all.into_iter().map(|e| self.own_effect(e)).collect())
+            }
+            CatalogEffect::Dropped(tables) => {
+                self.renamed.lock().retain(|id, _| !tables.contains(id));
+                CatalogEffect::Dropped(tables)
             }
             effect => effect,
         }

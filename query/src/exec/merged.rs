@@ -56,7 +56,7 @@ pub fn is_read_by_parts(env: &QueryEnv, table: &TableSchema, parts: &[ShownPart]
         all += part.rows.rows;
     }
     // The others stay as they came only in memory, and in one data group.
-    let stored = || env.shared.snapshots.parts().iter().filter(|p| p.table == table.id).map(|p| p.rows).sum::<u64>();
+    let stored = || env.shared.snapshots.parts_of(table.id).iter().map(|p| p.rows).sum::<u64>();
     let others_in_order = all <= merged || table.fold.is_none() && stored() <= merged;
     part_order::is_small(table, 1) && (merged == 0 || all <= MOST) && others_in_order
 }

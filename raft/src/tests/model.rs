@@ -163,6 +163,10 @@ impl Store for Model {
         self.state.lock().tables.get(&table).is_some_and(|t| !t.dropped)
     }
 
+    fn is_outdated(&self, _table: TableId, _version: SchemaVersion) -> bool {
+        false
+    }
+
     fn needs(&self, held: Held, _now: UnixNanos) -> Vec<Command> {
         let first = self.state.lock().tables.keys().next().copied();
         if held.bytes > 4096 { first.map(|table| Command::Flush { table }).into_iter().collect() } else { Vec::new() }
@@ -216,6 +220,9 @@ impl Store for Model {
         Err(Error::new(Code::NotImplemented, "the model is not read by queries"))
     }
     fn parts(&self) -> Vec<PartInfo> {
+        Vec::new()
+    }
+    fn parts_of(&self, _table: TableId) -> Vec<PartInfo> {
         Vec::new()
     }
     fn aside(&self) -> Vec<(u128, PartInfo)> {

@@ -364,10 +364,11 @@ impl State {
         match op {
             Op::Group(g) => self.group = g,
             Op::Schema(s) => {
-                let t = self.tables.entry(s.id).or_default();
-                t.schemas.retain(|old| old.version != s.version);
-                t.schemas.push(s);
-                t.schemas.sort_by_key(|s| s.version);
+                let schemas = &mut self.tables.entry(s.id).or_default().schemas;
+                let from = schemas.partition_point(|old| old.version < s.version);
+                let to = schemas.partition_point(|old| old.version <= s.version);
+                schemas.drain(from..to);
+                schemas.insert(from, s);
             }
             Op::AddPart(t, p) => {
                 self.tables.entry(t).or_default().parts.insert(p.id, p);

@@ -38,11 +38,12 @@ impl Shard {
                 }
             }
             Command::RegisterSchema(schema) => {
+                inner.note_registered(index, schema);
                 let known = inner.tables.get(&schema.id);
                 if known.is_none_or(|t| t.version(schema.version).is_none()) {
                     let table = inner.tables.entry(schema.id).or_insert_with(Table::empty);
-                    table.schemas.push(Arc::clone(schema));
-                    table.schemas.sort_by_key(|s| s.version);
+                    let place = table.schemas.partition_point(|s| s.version < schema.version);
+                    table.schemas.insert(place, Arc::clone(schema));
                     inner.note_versions(schema.id);
                     inner.pending.push(Pending::from(Op::Schema(Arc::clone(schema))));
                     self.persist_later(&mut inner, index, entry);

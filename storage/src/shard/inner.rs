@@ -97,7 +97,7 @@ impl Table {
         self.schemas.last()
     }
     pub fn version(&self, version: SchemaVersion) -> Option<&Arc<TableSchema>> {
-        self.schemas.iter().find(|s| s.version == version)
+        self.schemas.get(self.schemas.binary_search_by_key(&version, |s| s.version).ok()?)
     }
     /// First index of a row that is only in memory.
     pub fn first_index(&self, except: Option<u64>) -> Option<u64> {
@@ -246,6 +246,8 @@ pub(crate) struct Inner {
     pub accepted: BTreeSet<u64>,
     /// The schema versions that the jobs of some entries had before the start. The manifest may know newer ones.
     pub versions: BTreeMap<u64, SchemaVersion>,
+    /// Entries that brought a version of a table and make an old one needless, until the manifest covers them.
+    pub registered: VecDeque<(u64, TableId, SchemaVersion)>,
     /// Flushes and merges done since the shard was opened.
     pub flushes: u64,
     pub merges: u64,

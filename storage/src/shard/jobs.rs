@@ -436,6 +436,7 @@ impl Shard {
         let done: Vec<Pending> = inner.pending.drain(..pending).collect();
         inner.dedup.written(written);
         inner.durable = through.checked_sub(1).and_then(|i| manifest.state.position(i));
+        inner.forget_versions(&mut manifest.state);
         install(&mut inner);
         drop(inner);
         for p in done {

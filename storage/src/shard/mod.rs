@@ -16,6 +16,7 @@ mod needs;
 mod snapshot;
 mod stopped;
 pub mod types;
+mod versions;
 
 pub use crate::part::files::OpenFiles;
 pub use snapshot::{Export, Install};
@@ -39,6 +40,7 @@ use olly_types::port::{ColumnSize, PartInfo};
 use olly_types::{GroupId, LogIndex, PartId, SchemaVersion, TableId, TableSchema, TenantId, Type, UnixNanos};
 use parking_lot::{Condvar, Mutex, MutexGuard};
 use std::collections::BTreeMap;
+use std::ops::RangeBounds;
 use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, Ordering};
 use std::sync::{Arc, Weak};
 
@@ -174,9 +176,18 @@ impl Shard {
 
     /// All parts.
     pub fn parts(&self) -> Vec<PartInfo> {
+        self.parts_among(..)
+    }
+
+    /// Those of one table.
+    pub fn parts_of(&self, table: TableId) -> Vec<PartInfo> {
+        self.parts_among(table..=table)
+    }
+
+    fn parts_among(&self, tables: impl RangeBounds<TableId>) -> Vec<PartInfo> {
         let inner = self.inner.lock();
         let mut out = Vec::new();
-        for (table, t) in &inner.tables {
+        for (table, t) in inner.tables.range(tables) {
             for p in t.parts.values() {
                 let f = &p.reader.footer;
                 out.push(PartInfo {

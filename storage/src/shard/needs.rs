@@ -113,7 +113,7 @@ impl Shard {
                 continue;
             }
             // Those with the most parts first.
-            let mut candidates: Vec<Vec<&OpenPart>> = families.into_values().collect();
+            let mut candidates: Vec<Vec<&OpenPart>> = families.into_values().filter(|p| p.len() > 1).collect();
             candidates.sort_by_key(|p| std::cmp::Reverse(p.len()));
             let largest =
                 (self.options.merge_bytes.min(held.room.unwrap_or(u64::MAX)), merge_rows(table, &self.options));

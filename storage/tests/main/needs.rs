@@ -316,3 +316,33 @@ fn no_part_has_more_granules_than_a_reader_takes_of_its_footer() {
     }
     assert_eq!(shard.parts().iter().map(|p| p.granules).collect::<Vec<_>>(), [167]);
 }
+
+#[test]
+fn old_versions_are_forgotten_once_the_log_names_them_no_more() {
+    use olly_types::SchemaVersion;
+    let (env, first) = (Env::sim(17), logs(1));
+    let of = |n: u32| Arc::new(TableSchema { version: SchemaVersion(n), ..(*first).clone() });
+    let known = |shard: &Shard, n: u32| shard.schema(first.id, SchemaVersion(n)).is_some();
+    // Its rows hold the log back.
+    let mut log = vec![Command::RegisterSchema(of(1)), write(&of(1), None, &rows(0..10))];
+    log.extend((2..=1200).map(|n| Command::RegisterSchema(of(n))));
+    let replay = |shard: &Shard| {
+        let from = shard.applied().map_or(0, |last| last.index.0 as usize + 1);
+        for (index, command) in log.iter().enumerate().skip(from) {
+            shard.apply(at(index as u64), &entry(0, index as u64, command.clone())).unwrap();
+        }
+        run_all(shard);
+    };
+    let shard = open(&env);
+    replay(&shard);
+    assert!(shard.is_outdated(first.id, SchemaVersion(700)) && !shard.is_outdated(first.id, SchemaVersion(701)));
+    assert!(known(&shard, 1));
+    drop(shard);
+    let shard = open(&env);
+    replay(&shard);
+    let next = log.len() as u64;
+    shard.apply(at(next), &entry(0, next, Command::Flush { table: first.id })).unwrap();
+    run_all(&shard);
+    assert_eq!([1, 200, 201, 1200].map(|n| known(&shard, n)), [false, false, true, true]);
+    assert_eq!(ordered(read(&shard, 0, &of(1200))), ordered(rows(0..10)));
+}
