@@ -2,8 +2,10 @@
 //!
 //! Invariant: all Raft tasks run on the node's one thread; callers come from any runtime.
 
+use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
 
+use futures::FutureExt;
 use olly_env::watched::{Heard, Watched};
 use olly_env::{Env, Priority, Thread};
 use olly_storage::shard::ShardOptions;
@@ -17,6 +19,7 @@ use crate::identity::{Identity, disk_error};
 use crate::metrics::NodeMetrics;
 use crate::options::Options;
 use crate::poison::Poison;
+use crate::workers::Unanswered;
 use crate::write::Ports;
 
 /// A node of one voter: it holds every group alone.
@@ -180,7 +183,13 @@ async fn run(engine: Arc<Engine>, recovery: watch::Sender<Option<Result<()>>>, m
         }
         recovery.send_replace(Some(recovered));
         if ok {
-            let driver = tokio::spawn(Arc::clone(&engine).drive_forever());
+            let (driving, poison) = (Arc::clone(&engine).drive_forever(), engine.poison.clone());
+            let driver = tokio::spawn(async move {
+                // Nothing would be flushed or merged any more, and nobody would know why.
+                if AssertUnwindSafe(driving).catch_unwind().await.is_err() {
+                    poison.set(Unanswered::Panicked);
+                }
+            });
             // Sent, or dropped with the node: both end it. After an error it stays, so that reads and figures go on
             // until the server ends the process.
             let _ = (&mut stop).await;

@@ -50,6 +50,10 @@ const WHOLE: Duration = Duration::from_secs(8);
 const MOMENT: Duration = Duration::from_millis(200);
 const _: () = assert!(FINISH.as_millis() + CLEAN_UP.as_millis() + 2 * MOMENT.as_millis() < 10_000);
 
+/// Threads of queries beside the runtime's own. Statements, requests of OTLP and evaluations keep theirs while they wait for others,
+/// so their limits together must leave some.
+const BLOCKING_THREADS: usize = 1024;
+
 /// Addresses that are bound, by listener name.
 pub type Addresses = Vec<(&'static str, SocketAddr)>;
 
@@ -156,6 +160,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     let threads = std::thread::available_parallelism().map_or(2, |n| n.get());
     let queries = tokio::runtime::Builder::new_multi_thread()
         .worker_threads(threads)
+        .max_blocking_threads(BLOCKING_THREADS)
         .thread_name("query")
         .thread_stack_size(16 << 20)
         .on_thread_start(|| {

@@ -289,6 +289,23 @@ def test_an_insert_whose_client_has_paused_is_killed(client, db):
     assert db.query("SELECT count() FROM paused", fmt="TSV") == "0\n"
 
 
+def test_an_insert_whose_client_has_paused_within_a_block_is_killed(server, db):
+    db.query("CREATE TABLE paused (id UInt8) ENGINE = MergeTree ORDER BY id")
+    client = Client("127.0.0.1", server.port("clickhouse-native"), database=db.database)
+    client.execute("SELECT 1")
+    connection = client.connection
+    connection.send_query("INSERT INTO paused VALUES", query_id="paused-within")
+    connection.send_external_tables(None)
+    client.receive_sample_block()
+    # A Data packet of one column and two rows, but for the last of them.
+    connection.socket.sendall(b"\x02\x00\x01\x00\x02\xff\xff\xff\xff\x00\x01\x02\x02id\x05UInt8\x00\x07")
+    db.query("KILL QUERY WHERE query_id = 'paused-within' SYNC", max_execution_time=20)
+    connection.socket.sendall(b"\x08")
+    assert connection.receive_packet().exception.code == 394
+    assert client.execute("SELECT count() FROM paused") == [(0,)]
+    client.disconnect()
+
+
 def test_format_null_sends_no_rows(client):
     assert client.execute("SELECT number FROM numbers(100000) FORMAT Null", with_column_types=True) == ([], [("number", "UInt64")])
     assert client.last_query.progress.rows == 100000

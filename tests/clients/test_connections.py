@@ -3,8 +3,10 @@ import concurrent.futures
 import contextlib
 import gzip
 import http.client
+import io
 import itertools
 import os
+import re
 import resource
 import socket
 import struct
@@ -15,11 +17,14 @@ import zlib
 
 import grpc
 import lz4.frame
+import pyarrow as pa
+import pyarrow.parquet as pq
 import pytest
 from backports import zstd
 from clickhouse_driver import Client, errors
 
-from lib.load import Request
+from lib.holds import held_file
+from lib.load import Request, logs
 from lib.memory import Peak
 from lib.server import QueryError
 from lib.wait import until
@@ -57,6 +62,18 @@ def post_otlp(server, body, **headers):
         return response.status, response.read(), {k.lower(): v for k, v in response.getheaders()}
     finally:
         connection.close()
+
+
+def send_log(server, number):
+    """A connection that has sent one record, and has not read the answer."""
+    body = logs(number, 1)
+    head = b"POST /v1/logs HTTP/1.1\r\nHost: x\r\nContent-Type: application/x-protobuf\r\nContent-Length: %d\r\n\r\n" % len(body)
+    return connect(server, "otlp-http", head + body)
+
+
+def completing(server):
+    """The share of the places for views of OTLP that is taken."""
+    return re.search(r'_fill\{limit="completed_requests"\} (\S+)', server.console("/metrics")[1])[1]
 
 
 def serves(server):
@@ -344,6 +361,57 @@ def test_queries_that_take_all_places_can_be_seen_and_killed(server):
         server.query("KILL QUERY WHERE query_id LIKE 'paused%'")
         until(lambda: server.query(running, fmt="TSV") == "0\n")
     server.query("DROP TABLE default.paused")
+
+
+def test_clients_that_do_not_read_hold_no_threads(own):
+    """Their queries have more sources than the server has threads."""
+    server = own().start()
+    server.query("CREATE TABLE t ENGINE = MergeTree ORDER BY n AS SELECT toUInt32(number) AS n FROM numbers(1000000)")
+    server.query("DELETE FROM t WHERE 0")  # Flushes it.
+    with contextlib.ExitStack() as stack:
+        for i in range(18):
+            client = stack.enter_context(contextlib.closing(server.client(timeout=30)))
+            client.send("SELECT n, repeat('x', 10000) FROM t", query_id=f"unread{i}", max_block_size=10, max_threads=64)
+            assert stack.enter_context(client.connection.getresponse()).status == 200
+        assert server.query("SELECT sum(number) FROM numbers(5)") == "10\n"
+        assert server.query("KILL QUERY WHERE query_id LIKE 'unread%' SYNC").count("\n") == 18
+    # A source that has left its thread goes on where it was.
+    assert server.query("SELECT groupArray(number) FROM numbers(8) WHERE NOT sleep(0.1)", max_block_size=1) == "[0,1,2,3,4,5,6,7]\n"
+
+
+def test_requests_of_otlp_leave_their_views_threads(own):
+    server = own().start()
+    server.query("CREATE MATERIALIZED VIEW v ENGINE = Log AS SELECT count() AS n FROM otel_logs WHERE SeverityNumber IN (SELECT number FROM numbers(10))")
+    server.query("INSERT INTO FUNCTION file('held.csv') SELECT 1")
+    server.query("CREATE MATERIALIZED VIEW held ENGINE = Null AS SELECT Body FROM otel_logs WHERE file('held.csv') = ''")
+    with contextlib.ExitStack() as stack:
+        with held_file(server, "held.csv"):
+            senders = [stack.enter_context(send_log(server, i)) for i in range(150)]
+            until(lambda: completing(server) == "1", what="all places")
+            assert server.query("SELECT sum(number) FROM numbers(5)") == "10\n"
+        assert {sender.recv(12) for sender in senders} == {b"HTTP/1.1 200"}
+    assert server.query("SELECT sum(n) FROM v") == "150\n"
+    # Nobody else could end this one.
+    server.query(f"CREATE MATERIALIZED VIEW endless ENGINE = Null AS SELECT count() AS n FROM otel_logs, numbers({10 ** 15}) AS b WHERE sipHash64(number) = 1")
+    with send_log(server, 150):
+        until(lambda: completing(server) != "0", what="the view")
+    until(lambda: completing(server) == "0", what="the end of the view")
+
+
+def test_a_small_file_of_many_rows_leaves_the_thread_to_other_clients(own):
+    """With one thread for all connections."""
+    server = own(prefix=["taskset", "-c", str(min(os.sched_getaffinity(0)))]).start()
+    server.query("CREATE TABLE nowhere (n UInt8) ENGINE = Null")
+    file, zeros = io.BytesIO(), pa.table({"n": pa.repeat(pa.scalar(0, pa.uint8()), 1_000_000)})
+    with pq.ParquetWriter(file, zeros.schema) as writer:
+        for _ in range(200):
+            writer.write_table(zeros)
+    with contextlib.closing(server.client()) as busy, contextlib.closing(server.client(timeout=20)) as other:
+        busy.send("INSERT INTO nowhere FORMAT Parquet", file.getvalue(), query_id="busy")
+        until(lambda: other.one("SELECT sum(written_rows) FROM system.processes WHERE query_id = 'busy'"), what="the first rows")
+        other.query("KILL QUERY WHERE query_id = 'busy'")
+        with pytest.raises(QueryError, match="cancelled"):
+            busy.receive()
 
 
 def test_connections_leave_the_log_its_descriptors(own):

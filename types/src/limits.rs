@@ -65,6 +65,10 @@ limits! {
     RUNNING_QUERIES = 100, "queries";
     /// Long evaluations of functions that run beside the threads of the query runtime, for other queries to have those.
     LONG_EVALUATIONS = 8, "evaluations";
+    /// Evaluations that keep a thread while they sleep or wait for their turn; further ones go on where they are.
+    WAITING_EVALUATIONS = 512, "evaluations";
+    /// Requests of OTLP whose defaults, constraints and views are computed at once.
+    COMPLETED_REQUESTS = 128, "requests";
     /// Bytes on disk that one query's sorts and aggregations may take.
     QUERY_SPILL_BYTES = 8192 * MIB, "bytes";
     /// Parts of a partition that wait for merges before ingest is slowed.

@@ -1,6 +1,7 @@
 //! Content encodings, and a response's bytes on their way out: ClickHouse's frames, then an encoding.
 
 use crate::compress::{Method, compress};
+use olly_query::expr::turn::apart;
 use olly_types::{Code, Error, Result};
 use std::io::{self, Write};
 
@@ -127,10 +128,22 @@ fn coder(encoding: Encoding, level: u32) -> io::Result<Box<dyn Coder>> {
     })
 }
 
+/// Bytes that are encoded on the thread that has them. More would keep it from its other connections, at high levels for seconds.
+fn brief(encoding: Encoding, level: u32) -> usize {
+    match encoding {
+        Encoding::Lz4 | Encoding::Snappy => usize::MAX,
+        Encoding::Zstd if level <= 3 => usize::MAX,
+        Encoding::Gzip | Encoding::Deflate | Encoding::Brotli if level <= 3 => 64 << 10,
+        _ => 0,
+    }
+}
+
 /// Encodes what a writer gives.
 pub struct Encoder {
     frames: bool,
     coder: Option<Box<dyn Coder>>,
+    /// See [`brief`].
+    brief: usize,
 }
 
 fn failed(e: impl std::fmt::Display) -> Error {
@@ -140,7 +153,7 @@ fn failed(e: impl std::fmt::Display) -> Error {
 impl Encoder {
     pub fn new(frames: bool, encoding: Option<Encoding>, level: u32) -> Result<Encoder> {
         let coder = encoding.map(|e| coder(e, level)).transpose().map_err(failed)?;
-        Ok(Encoder { frames, coder })
+        Ok(Encoder { frames, coder, brief: encoding.map_or(usize::MAX, |e| brief(e, level)) })
     }
 
     /// Takes bytes and gives what can be sent now.
@@ -153,12 +166,35 @@ impl Encoder {
             bytes
         };
         let Some(coder) = &mut self.coder else { return Ok(bytes.to_vec()) };
-        coder.write_all(bytes).and_then(|()| coder.flush()).map_err(failed)?;
+        let mut encode = || coder.write_all(bytes).and_then(|()| coder.flush()).map_err(failed);
+        if bytes.len() > self.brief {
+            apart(|_| encode())?;
+        } else {
+            encode()?;
+        }
         Ok(std::mem::take(coder.written()))
     }
 
     /// Ends the encoding.
     pub fn finish(self) -> Result<Vec<u8>> {
         self.coder.map_or(Ok(Vec::new()), |coder| coder.close().map_err(failed))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_slow_encoding_leaves_the_runtime_to_others() {
+        let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).build().unwrap();
+        let encodes = runtime.spawn(async {
+            let (ran, runs) = std::sync::mpsc::channel();
+            tokio::spawn(async move { ran.send(()) });
+            Encoder::new(false, Some(Encoding::Bzip2), 1).unwrap().push(b"rows").unwrap();
+            // This task has not waited for anything, and the runtime has one thread.
+            runs.recv_timeout(std::time::Duration::from_secs(60))
+        });
+        assert_eq!(runtime.block_on(encodes).unwrap(), Ok(()));
     }
 }

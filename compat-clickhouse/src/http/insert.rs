@@ -139,6 +139,8 @@ pub(super) async fn insert(
         let Some(given) = read else { break };
         held.resize(0)?;
         sink.write(given).await?;
+        // A small file of Parquet may be blocks for minutes, and a table that keeps none waits for no disk.
+        tokio::task::yield_now().await;
     }
     sink.finish().await
 }

@@ -505,7 +505,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                                     progress.write(&counters, elapsed(), revision, &mut self.out);
                                     let now = service.backend.now().0;
                                     events.write(&counters, &memory, elapsed(), now, &mut self.out)?;
-                                    self.flush().await?;
+                                    self.flush_within(cancel.ended()).await?;
                                 }
                                 event = heard(&mut self.input, heard_from) => match event {
                                     Heard::Cancel => {

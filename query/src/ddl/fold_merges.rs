@@ -10,9 +10,9 @@ use super::mutate::{Meant, is_told_by_equals, wait};
 use crate::bind::changed::Partition;
 use crate::engine::execute::server_env;
 use crate::engine::{Engine, Settings, Shared};
-use crate::exec::QueryEnv;
+use crate::exec::{Ending, QueryEnv};
 use olly_types::partition::{self, Partitions};
-use olly_types::port::{Merges, PartInfo, Settle};
+use olly_types::port::{Merges, Settle};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, Result, TableId, TenantId, limits};
 use std::collections::BTreeMap;
@@ -128,25 +128,12 @@ fn seen(all: &Shared) -> BTreeMap<Key, Seen> {
     let tables = all.catalog.all_tables().into_iter().filter(|t| t.fold.is_some() && t.merges_by_itself());
     let delays: BTreeMap<TableId, i64> = tables.map(|t| (t.id, delay(&t))).collect();
     let mut out: BTreeMap<Key, Seen> = BTreeMap::new();
-    for part in delays.keys().flat_map(|table| parts_of(all, *table)) {
+    for part in delays.keys().flat_map(|table| all.snapshots.parts_of(*table)) {
         let (Some(&delay), Some(tenant)) = (delays.get(&part.table), part.tenant) else { continue };
         let key = Key { table: part.table, tenant, partition: part.partition };
         out.entry(key).or_insert(Seen { rows: 0, delay }).rows += part.rows;
     }
     out
-}
-
-fn parts_of(shared: &Shared, table: TableId) -> impl Iterator<Item = PartInfo> {
-    shared.snapshots.parts_of(table).into_iter()
-}
-
-/// Ends the folding with whoever waits for it.
-struct Ending(Arc<QueryEnv>);
-
-impl Drop for Ending {
-    fn drop(&mut self) {
-        self.0.cancel.cancel();
-    }
 }
 
 /// Folds a partition on a thread of the queries, and gives way to writes and to SYSTEM STOP MERGES. The rows that are left.
@@ -156,7 +143,7 @@ async fn watched(shared: &Arc<Shared>, key: &Key, began: Arc<OnceLock<i64>>) -> 
     settings.set("max_threads", "1")?;
     let memory = shared.budget.child("for a folding merge", shared.budget.limit() / 100 * limits::MERGE_PERCENT);
     let env = Ending(server_env(shared, key.tenant, settings, memory)?);
-    let parts = parts_of(shared, key.table).count();
+    let parts = shared.snapshots.parts_of(key.table).len();
     let (own, own_key) = (Arc::clone(&env.0), key.clone());
     let mut work = shared.runtime.spawn_blocking(move || fold(&own, &own_key, &began));
     loop {
@@ -165,7 +152,7 @@ async fn watched(shared: &Arc<Shared>, key: &Key, began: Arc<OnceLock<i64>>) -> 
                 .map_err(|e| Error::new(Code::LogicalError, format!("the thread that folds rows failed: {e}")))?;
         }
         if shared.proposer.are_stopped(key.table, Merges::All)
-            || parts_of(shared, key.table).count() > parts + MORE_PARTS
+            || shared.snapshots.parts_of(key.table).len() > parts + MORE_PARTS
         {
             env.0.cancel.cancel();
         }
@@ -176,7 +163,8 @@ fn fold(env: &Arc<QueryEnv>, key: &Key, began: &OnceLock<i64>) -> Result<u64> {
     let Some(table) = env.shared.catalog.table_by_id(key.table) else { return Ok(0) };
     let _settled = wait(env, env.shared.proposer.settle(table.id, Settle::Parts))?;
     let _ = began.set(env.shared.clock.uptime());
-    let rows: u64 = parts_of(&env.shared, table.id).filter(|p| p.partition == key.partition).map(|p| p.rows).sum();
+    let parts = env.shared.snapshots.parts_of(table.id);
+    let rows: u64 = parts.iter().filter(|p| p.partition == key.partition).map(|p| p.rows).sum();
     // The values leave the other partitions unread; it is the text that says which parts are meant.
     let values = values_of(&table, &key.partition).unwrap_or_default();
     let meant = Meant { values, by_id: Some(Partitions::Named(key.partition.clone())) };

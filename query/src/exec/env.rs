@@ -47,6 +47,15 @@ pub struct QueryEnv {
     held: Mutex<Vec<Reservation>>,
 }
 
+/// Ends what the server asks itself with whoever waits for it.
+pub(crate) struct Ending(pub(crate) Arc<QueryEnv>);
+
+impl Drop for Ending {
+    fn drop(&mut self) {
+        self.0.cancel.cancel();
+    }
+}
+
 impl QueryEnv {
     #[allow(clippy::too_many_arguments)]
     pub fn new(

@@ -66,5 +66,6 @@ mod wide_join;
 mod wide_sort;
 pub mod window;
 
+pub(crate) use env::Ending;
 pub use env::{QueryEnv, TableRows};
 pub use held::compact;

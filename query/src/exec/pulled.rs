@@ -1,7 +1,11 @@
 //! Batches on their way from the thread that reads them to the operators above: several at once where they are small. Each time
 //! costs two threads a few microseconds, as much as many an operator takes for a batch of numbers.
+//!
+//! Invariant: no thread waits long for its batches to be taken. There may be more sources than threads, and what they wait for (a
+//! client that does not read, another source of the same merge) may come only when a thread is free.
 
 use super::source::Pull;
+use crate::expr::LOOK;
 use crate::plan::udf::to_df;
 use arrow::array::RecordBatch;
 use arrow::datatypes::SchemaRef;
@@ -10,6 +14,7 @@ use datafusion::physical_plan::SendableRecordBatchStream;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use futures::StreamExt;
 use std::time::{Duration, Instant};
+use tokio::runtime::Handle;
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 
@@ -19,18 +24,38 @@ const BYTES: usize = 256 << 10;
 pub(super) const WAIT: Duration = Duration::from_micros(500);
 /// One in so many of those that were read goes ahead with others, so that who wants few rows has few more read.
 const SHARE: usize = 4;
+/// How often batches go ahead before the operators have taken any.
+const AHEAD: usize = 3;
 
-/// What `pull` gives, read on a blocking thread that waits when the query does.
-pub(super) fn stream(schema: SchemaRef, mut pull: Pull) -> SendableRecordBatchStream {
-    let (sender, receiver) = mpsc::channel::<Vec<DfResult<RecordBatch>>>(2);
-    let mut reading = JoinSet::new();
-    reading.spawn_blocking(move || {
-        let mut read = 0;
+type Together = Vec<DfResult<RecordBatch>>;
+
+struct Reader {
+    pull: Pull,
+    /// Batches so far.
+    read: usize,
+}
+
+impl Reader {
+    /// What it reads until it leaves its thread.
+    fn start(self, reading: &mut JoinSet<Option<Reader>>) -> mpsc::Receiver<Together> {
+        let (sender, receiver) = mpsc::channel(AHEAD);
+        reading.spawn_blocking(move || self.run(&sender));
+        receiver
+    }
+
+    /// Reads to the end, or gives itself back where its batches are not taken for a while.
+    fn run(mut self, sender: &mpsc::Sender<Together>) -> Option<Reader> {
+        let runtime = Handle::current();
         loop {
-            let most = (read / SHARE).clamp(1, MOST);
+            let room = match runtime.block_on(tokio::time::timeout(LOOK, sender.reserve())) {
+                Ok(Ok(room)) => room,
+                Ok(Err(_)) => return None,
+                Err(_) => return Some(self),
+            };
+            let most = (self.read / SHARE).clamp(1, MOST);
             let (mut together, mut bytes, began) = (Vec::with_capacity(most), 0, Instant::now());
             let ended = loop {
-                match pull().map_err(to_df) {
+                match (self.pull)().map_err(to_df) {
                     Ok(None) => break true,
                     // None was found for a while.
                     Ok(Some(batch)) if batch.num_rows() == 0 => {}
@@ -47,13 +72,22 @@ pub(super) fn stream(schema: SchemaRef, mut pull: Pull) -> SendableRecordBatchSt
                     break false;
                 }
             };
-            read += together.len();
-            if !together.is_empty() && sender.blocking_send(together).is_err() || ended || sender.is_closed() {
-                return;
+            self.read += together.len();
+            if !together.is_empty() {
+                room.send(together);
+            }
+            if ended {
+                return None;
             }
         }
-    });
-    let state = (receiver, reading, Vec::new().into_iter());
+    }
+}
+
+/// What `pull` gives, read on a blocking thread.
+pub(super) fn stream(schema: SchemaRef, pull: Pull) -> SendableRecordBatchStream {
+    let mut reading = JoinSet::new();
+    let receiver = Reader { pull, read: 0 }.start(&mut reading);
+    let state = (receiver, reading, Together::new().into_iter());
     let batches = futures::stream::unfold(state, |(mut receiver, mut reading, mut ready)| async move {
         loop {
             if let Some(next) = ready.next() {
@@ -61,15 +95,12 @@ pub(super) fn stream(schema: SchemaRef, mut pull: Pull) -> SendableRecordBatchSt
             }
             match receiver.recv().await {
                 Some(together) => ready = together.into_iter(),
-                None => {
+                None => match reading.join_next().await {
+                    Some(Ok(Some(reader))) => receiver = reader.start(&mut reading),
                     // A panic goes on where the batches were wanted.
-                    if let Some(Err(e)) = reading.join_next().await
-                        && e.is_panic()
-                    {
-                        std::panic::resume_unwind(e.into_panic());
-                    }
-                    return None;
-                }
+                    Some(Err(e)) if e.is_panic() => std::panic::resume_unwind(e.into_panic()),
+                    _ => return None,
+                },
             }
         }
     });

@@ -18,6 +18,14 @@ const SLICE: Duration = Duration::from_millis(100);
 /// Places beside the runtime's threads, of the whole process; those who wait get theirs in the order in which they came.
 static PLACES: Semaphore = Semaphore::const_new(limits::LONG_EVALUATIONS as usize);
 
+/// Threads that work [`apart`]. They never are all that a runtime has: KILL QUERY needs one too.
+static THREADS: Semaphore = Semaphore::const_new(limits::WAITING_EVALUATIONS as usize);
+
+/// The fill of [`limits::WAITING_EVALUATIONS`].
+pub fn waiting() -> u64 {
+    limits::WAITING_EVALUATIONS - THREADS.available_permits() as u64
+}
+
 /// How many evaluations run beside the runtime's own threads: the fill of [`limits::LONG_EVALUATIONS`].
 pub fn aside() -> u64 {
     limits::LONG_EVALUATIONS - PLACES.available_permits() as u64
@@ -61,8 +69,9 @@ const START: Duration = Duration::from_secs(1);
 /// Does something long beside the runtime's threads: hands the place of this thread to another one, and begins once the
 /// runtime has had a turn (a task of nothing was run, by that thread or by one that was free anyway). The work is told
 /// whether it did.
-pub(crate) fn apart<T>(work: impl FnOnce(bool) -> T) -> T {
+pub fn apart<T>(work: impl FnOnce(bool) -> T) -> T {
     let Some(runtime) = runtime() else { return work(true) };
+    let Ok(_thread) = THREADS.try_acquire() else { return work(false) };
     tokio::task::block_in_place(|| {
         let (ran, runs) = std::sync::mpsc::sync_channel(1);
         runtime.spawn(async move {

@@ -25,6 +25,7 @@ pub(crate) use arrival::{arrive_after, arriving};
 pub use complete::Completer;
 pub(crate) use input::INPUT;
 pub(crate) use nested::structure as nested_of;
+pub use otlp::completing;
 pub(crate) use statement::with_computed;
 pub use statement::{Pending, statement};
 pub(crate) use structure::with_defaults;

@@ -4,11 +4,11 @@
 //! Invariant: a table that is as OTLP made it costs nothing here.
 
 use super::complete::Completer;
-use super::views::{are_followed, weigh, with_views};
+use super::views::{Followers, are_followed, weigh, with_rows_of_views};
 use super::write::stored;
 use crate::engine::Engine;
 use crate::engine::execute::server_env;
-use crate::exec::QueryEnv;
+use crate::exec::{Ending, QueryEnv};
 use arrow::array::BooleanArray;
 use arrow::buffer::BooleanBuffer;
 use async_trait::async_trait;
@@ -19,6 +19,15 @@ use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, limits};
 use std::collections::HashMap;
 use std::sync::Arc;
+use tokio::sync::Semaphore;
+
+/// A request keeps its thread while the queries of its views need others: with all threads, requests would wait for ever.
+static PLACES: Semaphore = Semaphore::const_new(limits::COMPLETED_REQUESTS as usize);
+
+/// The fill of [`limits::COMPLETED_REQUESTS`].
+pub fn completing() -> u64 {
+    limits::COMPLETED_REQUESTS - PLACES.available_permits() as u64
+}
 
 #[async_trait]
 impl InsertPipeline for Engine {
@@ -33,13 +42,23 @@ impl InsertPipeline for Engine {
         }
         let memory = shared.budget.child("for columns and views of OTLP", shared.budget.limit() / 2);
         let env = server_env(&shared, tenant, Default::default(), memory)?;
-        if is_altered {
-            let (env, blocks) = (Arc::clone(&env), done.blocks);
-            let work = shared.runtime.spawn_blocking(move || completed(&env, blocks, derive)).await;
-            done = work.map_err(|e| Error::new(Code::LogicalError, format!("an insert's thread failed: {e}")))??;
-        }
-        done.blocks = with_views(&env, done.blocks, &Arc::default()).await?;
-        Ok(done)
+        // Nobody else could end a view that does not end: the request is in no list.
+        let _ending = Ending(Arc::clone(&env));
+        let place = PLACES.acquire().await.map_err(|e| Error::new(Code::LogicalError, e.to_string()))?;
+        let work = move || -> Result<Completed> {
+            let _place = place;
+            if is_altered {
+                done = completed(&env, done.blocks, derive)?;
+            }
+            if are_followed(&*env.shared.catalog, &done.blocks) {
+                let followers = Followers::default();
+                let blocks = done.blocks.into_iter().map(|block| with_rows_of_views(&env, block, &followers));
+                done.blocks = blocks.collect::<Result<_>>()?;
+            }
+            Ok(done)
+        };
+        let worked = shared.runtime.spawn_blocking(work).await;
+        worked.map_err(|e| Error::new(Code::LogicalError, format!("an insert's thread failed: {e}")))?
     }
 }
 

@@ -157,7 +157,11 @@ pub(super) async fn with_views(
     done.map_err(|e| Error::new(Code::LogicalError, format!("a view's thread failed: {e}")))?
 }
 
-fn with_rows_of_views(env: &Arc<QueryEnv>, mut block: WriteBlock, followers: &Followers) -> Result<WriteBlock> {
+pub(super) fn with_rows_of_views(
+    env: &Arc<QueryEnv>,
+    mut block: WriteBlock,
+    followers: &Followers,
+) -> Result<WriteBlock> {
     let Followers { fronts, began } = followers;
     let catalog = Arc::clone(&env.shared.catalog);
     // What a decoder has made of the first section already, as a view would: see `InsertPipeline::complete`.

@@ -1,6 +1,7 @@
 //! INSERT over a connection: rows in the query's text, or Data packets that are acknowledged one by one.
 
 use super::{After, Connection};
+use crate::block::Block;
 use crate::format;
 use crate::input::{Held, Input, Slice, at_end, read_varint};
 use crate::native::events::Events;
@@ -86,12 +87,10 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                     ));
                 }
             }
-            packet::read_block_name(&mut self.input).await?;
-            // Also of a block that is only read to its end, after an error.
-            let mut held = sink.as_ref().map_or_else(|| self.service.budget.empty(), InsertSink::hold);
-            let mut input = Held::new(&mut self.input, &mut held);
-            let block = packet::read_block(&mut input, self.revision, compressed).await?;
-            drop(held);
+            let (block, ended) = self.data(&mut sink, compressed).await?;
+            if let Some(error) = ended {
+                self.fail(&counters.told(error)).await?;
+            }
             let last = block.columns.is_empty() && block.rows == 0;
             if last {
                 // After an exception the client's end is all that was waited for.
@@ -128,6 +127,27 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                 }
             }
         }
+    }
+
+    /// The block of a Data packet. Where the INSERT must end meanwhile it ends at once, and why comes with the block: the packet is
+    /// read to its end all the same.
+    async fn data(&mut self, sink: &mut Option<InsertSink>, compressed: bool) -> Result<(Block, Option<Error>)> {
+        // Also of a block that is only read to its end, after an error.
+        let mut held = sink.as_ref().map_or_else(|| self.service.budget.empty(), InsertSink::hold);
+        let cancel = sink.as_ref().map(|open| open.cancel.clone());
+        let (input, revision) = (&mut self.input, self.revision);
+        let mut read = std::pin::pin!(async {
+            packet::read_block_name(input).await?;
+            packet::read_block(&mut Held::new(input, &mut held), revision, compressed).await
+        });
+        let Some(cancel) = cancel else { return Ok((read.await?, None)) };
+        let error = tokio::select! {
+            biased;
+            block = &mut read => return Ok((block?, None)),
+            error = cancel.ended() => error,
+        };
+        *sink = None;
+        Ok((read.await?, Some(error)))
     }
 
     async fn inline(&mut self, mut sink: InsertSink, data: &[u8]) -> Result<(u64, u64)> {
