@@ -177,8 +177,9 @@ impl Digest {
                 } else if wanted >= right {
                     c.mean
                 } else {
-                    let (x, left, right) = (wanted as f32, left as f32, right as f32);
-                    let share = f64::from((x - left) / (right - left));
+                    // As in ClickHouse the places have 32 bits, and their quotient 64.
+                    let [x, left, right] = [wanted, left, right].map(|place| f64::from(place as f32));
+                    let share = (x - left) / (right - left);
                     ((1.0 - share) * f64::from(previous.mean) + share * f64::from(c.mean)) as f32
                 };
             }

@@ -195,7 +195,12 @@ fn between_neighbours<T: Number>(sums: &[(T, u128)], level: f64) -> f64 {
     // What a processor makes of a float that 64 bits do not hold.
     let low = if place >= 2f64.powi(64) { 1 << 63 } else { place as u64 };
     let share = place - place.floor();
-    if share == 0.0 { at(low) } else { at(low) * (1.0 - share) + at(low + 1) * share }
+    if share == 0.0 {
+        return at(low);
+    }
+    let (below, above) = (at(low), at(low + 1));
+    // The shares of one value need not add up to it.
+    if below == above { below } else { below * (1.0 - share) + above * share }
 }
 
 impl<T: Number> Whole for Weighted<T> {

@@ -400,9 +400,10 @@ fn array_ends(whole: &Expr, part: &Expr, start: bool, context: &EvalContext) -> 
     };
     let slice = call("arraySlice", vec![whole.clone(), from, own.clone()])?;
     let fits = call("lessOrEquals", vec![own, all])?;
-    // Arrays of one length; NULL among their elements is as hasSubstr has it.
+    // Arrays of one length; NULL and NaN among their elements are as hasSubstr has them.
     let nulls = |e: &Expr| matches!(&e.ty, Type::Array(item) if item.is_nullable());
-    let same = if nulls(whole) || nulls(part) { "hasSubstr" } else { "equals" };
+    let floats = |e: &Expr| matches!(&e.ty, Type::Array(item) if item.is_float());
+    let same = if nulls(whole) || nulls(part) || floats(whole) && floats(part) { "hasSubstr" } else { "equals" };
     call("and", vec![fits, call(same, vec![slice, part.clone()])?])
 }
 

@@ -6,7 +6,7 @@ use super::num::*;
 use super::{Arg, Call, Function};
 use crate::expr::meter;
 use crate::typing::common_type;
-use arrow::array::{ArrayRef, ListArray};
+use arrow::array::{Array, ArrayRef, ListArray};
 use olly_types::{Code, Error, Result, Type};
 use std::collections::HashSet;
 
@@ -85,8 +85,8 @@ fn shared_type(args: &[Arg], name: &str) -> Result<Type> {
 struct Pairs {
     lists: [ListArray; 2],
     keys: [arrow::row::Rows; 2],
-    /// Elements that equal none, not even themselves.
-    nan: [Vec<bool>; 2],
+    /// The elements where they are floats: NaN equals none, and -0 equals 0, which their keys do not tell.
+    floats: [Vec<f64>; 2],
 }
 
 impl Pairs {
@@ -96,19 +96,18 @@ impl Pairs {
         // NULL equals NULL, and so both need room for it.
         let ty = Type::array(if ty.can_be_nullable() { Type::nullable(ty) } else { ty });
         let lists = [list_as(call, 0, &ty)?, list_as(call, 1, &ty)?];
-        let nan = |l: &ListArray| -> Result<Vec<bool>> {
-            if l.value_type().is_floating() {
-                Ok(natives::<f64>(l.values())?.iter().map(|v| v.is_nan()).collect())
-            } else {
-                Ok(Vec::new())
-            }
+        let floats = |l: &ListArray| -> Result<Vec<f64>> {
+            if l.value_type().is_floating() { natives::<f64>(l.values()) } else { Ok(Vec::new()) }
         };
-        let nan = [nan(&lists[0])?, nan(&lists[1])?];
-        Ok(Pairs { keys: [keys(lists[0].values())?, keys(lists[1].values())?], lists, nan })
+        let floats = [floats(&lists[0])?, floats(&lists[1])?];
+        Ok(Pairs { keys: [keys(lists[0].values())?, keys(lists[1].values())?], lists, floats })
     }
     fn equal(&self, i: u32, j: u32) -> bool {
         let (i, j) = (i as usize, j as usize);
-        self.keys[0].row(i).data() == self.keys[1].row(j).data() && !self.nan[0].get(i).is_some_and(|nan| *nan)
+        match (self.floats[0].get(i), self.floats[1].get(j)) {
+            (Some(a), Some(b)) if self.lists[0].values().is_valid(i) && self.lists[1].values().is_valid(j) => a == b,
+            _ => self.keys[0].row(i).data() == self.keys[1].row(j).data(),
+        }
     }
     /// The least cost of edits, by rows of the table of prefixes.
     fn edits(

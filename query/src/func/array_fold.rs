@@ -184,7 +184,8 @@ fn cumulative(call: &Call<'_>, floored: bool) -> Result<ArrayRef> {
         Type::Float64 => {
             let mut sum = 0.0;
             let v = natives::<f64>(&values)?.into_iter().enumerate().map(|(i, v)| {
-                sum = if starts[i] { v } else { sum + v };
+                // Sums begin with 0, so that none is -0.
+                sum = v + if starts[i] { 0.0 } else { sum };
                 if floored && sum < 0.0 {
                     sum = 0.0;
                 }

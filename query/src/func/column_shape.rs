@@ -3,6 +3,7 @@
 use super::num::{array, illegal};
 use super::{Call, FUNCTION, Family, Function, Nulls};
 use arrow::array::{Array, ArrayRef, AsArray};
+use olly_types::text::text_width;
 use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type};
 
@@ -92,13 +93,7 @@ fn visible_width(call: &Call<'_>) -> Result<ArrayRef> {
         if call.context.modes.widths_in_code_points {
             return texts.value(row).iter().filter(|b| **b & 0xC0 != 0x80).count() as u64;
         }
-        let text = texts.value(row).utf8_chunks().flat_map(|c| c.valid().chars());
-        // A tab goes on to the next eighth column.
-        text.fold(0u64, |width, c| match c {
-            '\t' => (width / 8 + 1) * 8,
-            c if c.is_control() => width,
-            c => width + super::printf::columns(c) as u64,
-        })
+        texts.value(row).utf8_chunks().fold(0usize, |at, chunk| at + text_width(chunk.valid(), at)) as u64
     };
     Ok(array((0..call.rows).map(width).collect::<Vec<u64>>()))
 }

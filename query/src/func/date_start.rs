@@ -318,11 +318,12 @@ pub(super) fn hours(seconds: i64, width: i64, offsets: &mut Offsets) -> i64 {
     if amount == 0 {
         return midnight + since - since.rem_euclid(width);
     }
-    // Offsets change on quarter hours. A day without its midnight begins with the change.
+    // Offsets change on quarter hours. A day without its midnight begins with the change, and one whose last hour comes
+    // twice has it after 24 hours.
     let before = offsets.at(midnight);
     let change = match offsets.local(midnight) > clock {
         true => 0,
-        false => (0..96).map(|quarter| quarter * 900).find(|s| offsets.at(midnight + s) != before).unwrap_or(0),
+        false => (0..100).map(|quarter| quarter * 900).find(|s| offsets.at(midnight + s) != before).unwrap_or(0),
     };
     let start = wall - wall.rem_euclid(width);
     midnight + if start >= change { (start - amount).max(change) } else { start }

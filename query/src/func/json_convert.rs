@@ -238,6 +238,8 @@ fn moment(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Value>> {
         }
         Json::Int(n) if *n >= 0 || digits.is_some() || !c.options.times_as_ticks => (i128::from(*n)) * factor as i128,
         Json::UInt(n) => i128::from(*n) * factor as i128,
+        // No decimal has so many digits.
+        Json::Double(f) if f.abs() >= 1e38 => return Ok(None),
         Json::Double(f) => as_written(*f, 38, digits.unwrap_or(0)).unwrap_or(*f as i128),
         _ => return Ok(None),
     };

@@ -371,7 +371,7 @@ fn hexadecimal(x: f64, precision: Option<usize>) -> String {
 }
 
 /// Columns that a character takes: two for those of East Asian scripts and for most pictures.
-pub(super) fn columns(c: char) -> usize {
+fn columns(c: char) -> usize {
     let wide = matches!(u32::from(c),
         0x1100..=0x115f | 0x2329 | 0x232a | 0x2e80..=0x303e | 0x3040..=0xa4cf | 0xac00..=0xd7a3 | 0xf900..=0xfaff
         | 0xfe10..=0xfe19 | 0xfe30..=0xfe6f | 0xff00..=0xff60 | 0xffe0..=0xffe6 | 0x1f300..=0x1f64f

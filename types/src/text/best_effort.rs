@@ -150,7 +150,7 @@ fn read_parts(c: &mut Cursor<'_>, p: &mut Parts, options: BestEffort) -> Result<
             let (n, k) = digits(c);
             count = k;
             // A year ends the text where a sign stands behind it.
-            let last = k == 4 && c.peek().is_some_and(|b| b < 0x20 || matches!(b, b',' | b';' | b'\'' | b'"'));
+            let last = k == 4 && c.peek().is_some_and(ends_year);
             if let Some(done) = number(c, n, k, p, options)? {
                 return Ok(Some(done));
             }
@@ -208,10 +208,15 @@ fn number(
     Ok(None)
 }
 
+/// Whether a byte behind a year is none that parts it from its month.
+fn ends_year(b: u8) -> bool {
+    matches!(b, 0..=0x1f | 0x80..=0xff | b',' | b';' | b'\'' | b'"')
+}
+
 /// `YYYY*MM[*DD]`.
 fn after_year(c: &mut Cursor<'_>, p: &mut Parts) -> Result<()> {
     let Some(delimiter) = c.peek() else { return Ok(()) };
-    if delimiter < 0x20 || matches!(delimiter, b',' | b';' | b'\'' | b'"') || p.month != 0 {
+    if ends_year(delimiter) || p.month != 0 {
         return Ok(());
     }
     c.advance(1);
@@ -221,9 +226,13 @@ fn after_year(c: &mut Cursor<'_>, p: &mut Parts) -> Result<()> {
         _ if delimiter == b' ' => return Ok(()),
         (_, n) => return Err(fail(format!("unexpected number of decimal digits after year: {n}"))),
     };
-    if c.peek() == Some(delimiter) {
+    if p.day == 0 && c.peek() == Some(delimiter) {
         c.advance(1);
-        p.day = one_or_two(c, "year and month")?;
+        match one_or_two(c, "year and month") {
+            // As behind the year.
+            Err(_) if delimiter == b' ' => {}
+            day => p.day = day?,
+        }
     }
     Ok(())
 }

@@ -54,14 +54,11 @@ pub fn read_time(c: &mut Cursor<'_>, precision: Option<u8>) -> Result<i128> {
     }
     let start = c.position();
     let (first, count) = digits(c, 3);
-    let seconds = match next(c) {
-        Some(second) => match next(c) {
-            Some(third) => 3_600 * first + 60 * second + third,
-            None if count <= 2 => 60 * first + second,
-            None => first,
-        },
-        // Seconds alone have two digits at most.
-        None => {
+    let seconds = match (next(c), next(c)) {
+        (Some(second), Some(third)) => 3_600 * first + 60 * second + third,
+        (Some(second), None) if count <= 2 => 60 * first + second,
+        // Only hours have three digits.
+        _ => {
             c.seek(start);
             digits(c, 2).0
         }
