@@ -129,9 +129,7 @@ fn plain_hashes(array: &ArrayRef) -> Option<Vec<u128>> {
                 let last_byte = |ahead: usize| texts.value(ahead).last().copied().unwrap_or(0);
                 std::hint::black_box((i..texts.len().min(i + TOUCHED)).map(last_byte).fold(0, |a, b| a ^ b));
             }
-            row.clear();
-            put_text(texts.value(i), &mut row);
-            content_hash(&row)
+            text_hash(texts.value(i), &mut row)
         };
         return Some((0..texts.len()).map(hash).collect());
     }
@@ -157,6 +155,23 @@ fn plain_hashes(array: &ArrayRef) -> Option<Vec<u128>> {
         if bits >> 63 == 0 { bits ^ 1 << 63 } else { !bits }
     });
     None
+}
+
+/// The hash of what [`put_text`] makes. Ids of traces and spans fill whole short blocks, and need no `row` that grows.
+#[inline]
+fn text_hash(text: &[u8], row: &mut Vec<u8>) -> u128 {
+    let (blocks, rest) = text.as_chunks::<8>();
+    if rest.is_empty() && (1..=4).contains(&blocks.len()) {
+        let (mut short, last) = ([255u8; 1 + 4 * 9], 9 * blocks.len());
+        for (marked, block) in short[1..].as_chunks_mut::<9>().0.iter_mut().zip(blocks) {
+            marked[..8].copy_from_slice(block);
+        }
+        (short[0], short[last]) = (2, 8);
+        return content_hash(&short[..=last]);
+    }
+    row.clear();
+    put_text(text, row);
+    content_hash(row)
 }
 
 /// A text in the row format: its first 32 bytes in blocks of 8, the others in blocks of 32, zeroes behind the last; and behind

@@ -22,7 +22,7 @@ use arrow::row::Rows;
 use datafusion::common::Result as DfResult;
 use datafusion::physical_plan::SendableRecordBatchStream;
 use futures::StreamExt;
-use olly_types::batch::{concatenated, with_short_dictionaries};
+use olly_types::batch::{into_concatenated, with_short_dictionaries};
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error};
 use std::sync::Arc;
@@ -161,11 +161,10 @@ impl Table {
             }
         }
         for pieces in pieces {
-            let pieces: Vec<&dyn Array> = pieces.iter().map(AsRef::as_ref).collect();
             // The pieces of one column at a time stand beside their copy.
             let mut copy = env.memory.empty();
-            room(&mut copy, pieces.iter().map(|piece| copies::whole(*piece)).sum())?;
-            table.columns.push(concatenated(&pieces).map_err(to_df)?);
+            room(&mut copy, pieces.iter().map(|piece| copies::whole(piece.as_ref())).sum())?;
+            table.columns.push(into_concatenated(pieces).map_err(to_df)?);
         }
         for (index, sorted) in &mut table.indexes {
             index.close();
@@ -273,6 +272,14 @@ impl Joining {
     fn with_one(&mut self, batch: &RecordBatch, keys: &[Keys], pick: Pick) -> DfResult<RecordBatch> {
         let mut found = vec![NOBODY; batch.num_rows()];
         for (alternative, lookup) in self.work.by.iter().enumerate() {
+            let (own, (index, _)) = (&keys[alternative], &self.table.indexes[alternative]);
+            if lookup.condition.is_none() && own.sought.is_empty() && pick != Pick::Same {
+                // The key alone decides, as in most joins: nothing else is looked up for each row.
+                for (row, number) in found.iter_mut().zip(&own.numbers).filter(|(row, _)| **row == NOBODY) {
+                    *row = index.rows(index.places_of(*number)).first().copied().unwrap_or(NOBODY);
+                }
+                continue;
+            }
             let candidates = |i: usize| {
                 let rows = self.table.among(keys, alternative, i);
                 if pick == Pick::Same { rows.get(self.joined + i..).unwrap_or_default() } else { rows }

@@ -6,7 +6,7 @@
 use super::arithmetic::float_vals;
 use super::coerce::{coerce, coerce_in, unpadded};
 use super::num::*;
-use super::{Arg, Call, FUNCTION, Family, Function, wide};
+use super::{Arg, Call, Column, FUNCTION, Family, Function, wide};
 use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use olly_types::ty::IntervalUnit;
@@ -248,6 +248,9 @@ fn compare(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
         return Ok(flags(zip(&i, &f, n, |i, f| relation.holds(order(i, f)))));
     }
     if a.is_string() && b.is_string() {
+        if let Some(answers) = equal_to_short(call, relation) {
+            return Ok(flags(answers));
+        }
         let fixed = matches!(a, Type::FixedString(_)) || matches!(b, Type::FixedString(_));
         return bytes(&as_bytes(&call.array(0)?, a, fixed)?, &as_bytes(&call.array(1)?, b, fixed)?, relation);
     }
@@ -322,6 +325,25 @@ fn instants(call: &Call<'_>, i: usize, other: usize, scale: u8) -> Result<Vals<i
         Vals::One(v) => Vals::One(v * factor),
         Vals::Many(v) => Vals::Many(v.into_iter().map(|v| v * factor).collect()),
     })
+}
+
+/// `=` and `!=` of texts and a constant that stands in its view, with zeroes behind it: equal texts have that very view.
+fn equal_to_short(call: &Call<'_>, relation: Relation) -> Option<Vec<bool>> {
+    /// Longest text that a view holds itself; its length is the lowest four bytes.
+    const INLINE: u32 = 12;
+    let equal = match relation {
+        Relation::Equal => true,
+        Relation::NotEqual => false,
+        _ => return None,
+    };
+    let (texts, constant) = match (call.args.first()?, call.args.get(1)?) {
+        (Column::Array(texts), Column::Const(constant)) | (Column::Const(constant), Column::Array(texts)) => {
+            (texts, constant)
+        }
+        _ => return None,
+    };
+    let own = constant.as_binary_view_opt()?.views().first().copied().filter(|view| *view as u32 <= INLINE)?;
+    Some(texts.as_binary_view_opt()?.views().iter().map(|view| (*view == own) == equal).collect())
 }
 
 /// A string column as BinaryView; beside a FixedString without trailing zero bytes, as ClickHouse compares it.

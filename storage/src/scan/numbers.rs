@@ -62,6 +62,34 @@ fn kept(rows: &[u32], wanted: impl Fn(u32) -> bool) -> Vec<u32> {
     out
 }
 
+/// Those of the rows, which are in order, whose values are wanted. Where none is missing between them, as before the first condition,
+/// many values are compared at once, and only the rows that stay are looked at.
+fn kept_by_value<T: Copy>(rows: &[u32], values: &[T], wanted: impl Fn(T) -> bool) -> Vec<u32> {
+    const WORD: usize = u64::BITS as usize;
+    let between = rows.first().zip(rows.last()).and_then(|(first, last)| values.get(*first as usize..=*last as usize));
+    let Some(between) = between.filter(|between| between.len() == rows.len()) else {
+        return kept(rows, |row| values.get(row as usize).is_some_and(|value| wanted(*value)));
+    };
+    // The product has the lowest bits of eight bytes side by side in its highest byte.
+    let packed = |eight: &[u8; 8]| u64::from_le_bytes(*eight).wrapping_mul(0x0102_0408_1020_4080) >> 56;
+    let mut out = Vec::with_capacity(rows.len());
+    for (some, own) in rows.chunks(WORD).zip(between.chunks(WORD)) {
+        let mut flags = [0u8; WORD];
+        flags.iter_mut().zip(own).for_each(|(flag, value)| *flag = u8::from(wanted(*value)));
+        let mut bits = flags.as_chunks::<8>().0.iter().rev().fold(0u64, |bits, eight| (bits << 8) | packed(eight));
+        if bits == u64::MAX {
+            out.extend_from_slice(some);
+            continue;
+        }
+        // Without bits that place is behind the last.
+        while let Some(row) = some.get(bits.trailing_zeros() as usize) {
+            out.push(*row);
+            bits &= bits - 1;
+        }
+    }
+    out
+}
+
 /// Rows that are judged as one where they have one code.
 const RUN: usize = 32;
 
@@ -99,8 +127,8 @@ impl Wanted {
         macro_rules! pick {
             ($t:ty, $low:expr, $high:expr) => {
                 if let Some(numbers) = array.as_primitive_opt::<$t>() {
-                    let (values, low, high) = (numbers.values(), $low, $high);
-                    return Some(kept(rows, |r| values.get(r as usize).is_some_and(|v| (low <= *v) & (*v <= high))));
+                    let (values, low, high) = (&numbers.values()[..], $low, $high);
+                    return Some(kept_by_value(rows, values, move |v| (low <= v) & (v <= high)));
                 }
             };
         }
@@ -275,6 +303,19 @@ mod tests {
                 let rows: Vec<u32> = (5..1100).step_by(step).collect();
                 let wanted: Vec<u32> = rows.iter().copied().filter(|r| codes.get(*r as usize) == Some(&0)).collect();
                 assert_eq!(kept_by_code(&rows, &codes, |code| code == 0), wanted, "runs of {run}, one row in {step}");
+            }
+        }
+    }
+
+    #[test]
+    fn values_that_are_compared_together_keep_the_rows_that_each_alone_would() {
+        let values: Vec<u32> = (0..1000u32).map(|row| row * row % 101).collect();
+        // Some rows have no value.
+        for (from, to, step) in [(0u32, 0, 1), (0, 64, 1), (5, 1000, 1), (5, 1100, 1), (5, 1000, 3)] {
+            let rows: Vec<u32> = (from..to).step_by(step).collect();
+            for below in [0u32, 3, 50, 100, 101] {
+                let wanted = kept(&rows, |row| values.get(row as usize).is_some_and(|value| *value < below));
+                assert_eq!(kept_by_value(&rows, &values, |value| value < below), wanted, "{from}..{to}, below {below}");
             }
         }
     }

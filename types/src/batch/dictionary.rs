@@ -56,14 +56,18 @@ fn distinct(dictionary: &DictionaryArray<UInt32Type>) -> Result<ArrayRef> {
             used.push(key);
         }
     }
-    let values = arrow::compute::take(dictionary.values(), &UInt32Array::from(used), None).map_err(invalid)?;
+    let used = UInt32Array::from(used);
+    let values = arrow::compute::take(dictionary.values(), &used, None).map_err(invalid)?;
     let once = encoded(&values)?;
     let once = once.as_dictionary::<UInt32Type>();
+    // Where each value stands now, so that the keys of all rows are made once.
+    for (key, now) in used.values().iter().zip(once.keys().iter()) {
+        if let Some(place) = places.get_mut(*key as usize) {
+            *place = now;
+        }
+    }
     let place = |key: u32| places.get(key as usize).copied().flatten();
     let keys = UInt32Array::from_iter(dictionary.keys().iter().map(|key| key.and_then(place)));
-    // From a row to the value it used, and on to where that stands now.
-    let keys = arrow::compute::take(once.keys(), &keys, None).map_err(invalid)?;
-    let keys = keys.as_primitive::<UInt32Type>().clone();
     Ok(Arc::new(DictionaryArray::<UInt32Type>::try_new(keys, Arc::clone(once.values())).map_err(invalid)?))
 }
 
@@ -150,6 +154,10 @@ mod tests {
         let (long, b) = (Some(long.to_vec()), Some(b"b".to_vec()));
         let expected = vec![long.clone(), None, b, long.clone(), long];
         assert_eq!(read(&dictionary_of(&given, &Type::String).unwrap()), (expected, 2));
+        // A value that is NULL becomes a key that is.
+        let values: ArrayRef = Arc::new(BinaryViewArray::from_iter([None, Some(&b"b"[..])]));
+        let given: ArrayRef = Arc::new(DictionaryArray::<UInt32Type>::new(UInt32Array::from(vec![0, 1, 0]), values));
+        assert_eq!(read(&dictionary_of(&given, &Type::String).unwrap()), (vec![None, Some(b"b".to_vec()), None], 1));
     }
 
     #[test]

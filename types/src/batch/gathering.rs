@@ -73,6 +73,14 @@ pub fn concatenated(parts: &[&dyn Array]) -> Result<ArrayRef> {
     with_distinct_values(&arrow::compute::concat(parts).map_err(not_joined)?)
 }
 
+/// The same of parts that are given up before the keys into the merged dictionaries are made: the rows are there twice at most.
+pub fn into_concatenated(parts: Vec<ArrayRef>) -> Result<ArrayRef> {
+    let whole =
+        arrow::compute::concat(&parts.iter().map(AsRef::as_ref).collect::<Vec<&dyn Array>>()).map_err(not_joined)?;
+    drop(parts);
+    with_distinct_values(&whole)
+}
+
 /// The same of each column of some batches.
 pub fn concatenated_batches(schema: &SchemaRef, batches: &[RecordBatch]) -> Result<RecordBatch> {
     let whole = arrow::compute::concat_batches(schema, batches).map_err(not_joined)?;
@@ -180,6 +188,7 @@ mod tests {
             assert!(once == twice && longest_dictionary(&once.to_data()) <= 2);
             let whole = concatenated(&[short.as_ref(), column.as_ref()]).unwrap();
             assert_eq!((longest_dictionary(&whole.to_data()), &whole.slice(100, 100)), (50, &column));
+            assert_eq!(&into_concatenated(vec![short, column]).unwrap(), &whole);
         }
     }
 }

@@ -29,8 +29,8 @@ pub use buffers::{shares_bytes, with_distinct_buffers};
 pub use defaults::stored_defaults;
 pub use dictionary::dictionary_of;
 pub use gathering::{
-    concatenated, concatenated_batches, has_dictionary, packed, unpacked, unpacked_type, with_distinct_values,
-    with_short_dictionaries,
+    concatenated, concatenated_batches, has_dictionary, into_concatenated, packed, unpacked, unpacked_type,
+    with_distinct_values, with_short_dictionaries,
 };
 pub use ranks::{ranked, ranks};
 pub use sizes::{coded_bytes, fitting_rows, held_bytes, spread_bytes, value_bytes};
