@@ -265,6 +265,11 @@ def test_arrow_and_parquet_mean_the_same(client, theirs, tmp_path):
                 assert theirs(sql.format(tmp_path / "ours.parquet"), "TSV") == theirs(sql.format(tmp_path / "theirs.parquet"), "TSV")
 
 
+def test_rows_that_a_limit_left_out_need_not_fit_the_format(client):
+    times = "SELECT DISTINCT [CAST(if(number = 0, '100:00:00', '01:00:00'), 'Time')] AS a FROM numbers(3)"
+    assert client.raw(times + " LIMIT 1 OFFSET 1", fmt="Arrow").endswith(b"ARROW1")
+
+
 def test_parquet_in_row_groups_and_compressions(db):
     parquet = pytest.importorskip("pyarrow.parquet")
     sql = "SELECT number AS a, toString(number % 100) AS b, range(number % 5) AS c FROM numbers(30000)"

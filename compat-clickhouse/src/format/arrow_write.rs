@@ -186,6 +186,8 @@ fn unit_digits(unit: TimeUnit) -> u32 {
 
 /// A column's carrier as the type that [`field`] gives.
 pub(super) fn convert(array: &ArrayRef, ty: &Type, to: &DataType) -> Result<ArrayRef> {
+    // Elements of rows that a LIMIT has left out may be no values of Arrow's type.
+    let array = &olly_query::exec::with_own_elements(array).map_err(ipc)?;
     let wrong = || Error::new(Code::LogicalError, format!("type {ty} is carried as {}", array.data_type()));
     Ok(match (ty.carried(), to) {
         (Type::Nullable(t), _) => convert(array, t, to)?,

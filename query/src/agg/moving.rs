@@ -373,7 +373,7 @@ impl Group for Common {
     type Columns = (ListArray, Rows);
     type Spec = Type;
     fn columns(_: &Type, args: &[ArrayRef]) -> Result<Self::Columns> {
-        let list = args[0].as_list::<i32>().clone();
+        let list = crate::exec::with_own_elements(&args[0]).map_err(internal)?.as_list::<i32>().clone();
         let rows = RowConverter::new(vec![SortField::new(list.value_type())])
             .and_then(|c| c.convert_columns(std::slice::from_ref(list.values())))
             .map_err(internal)?;

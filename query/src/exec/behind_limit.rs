@@ -5,6 +5,7 @@
 use super::before_limit::LIMITING;
 use super::conditions::fails;
 use super::node::over_one_input;
+use super::window::WindowExec;
 use datafusion::common::Result as DfResult;
 use datafusion::common::config::ConfigOptions;
 use datafusion::common::tree_node::{Transformed, TransformedResult, TreeNode};
@@ -57,7 +58,9 @@ impl PhysicalOptimizerRule for BehindLimits {
 /// Puts a wall above each limit that has a sort somewhere above. `sorted`: there is one, and no wall in between.
 fn under_sorts(plan: Arc<dyn ExecutionPlan>, sorted: bool) -> DfResult<Arc<dyn ExecutionPlan>> {
     let limit = plan.is::<GlobalLimitExec>() || plan.is::<LocalLimitExec>();
-    let below = plan.is::<SortExec>() || (sorted && !limit);
+    // A window has no sort yet: it asks for an order, and gets one from the rule that pushes sorts down.
+    let will_sort = plan.is::<WindowExec>() && plan.required_input_ordering().iter().any(Option::is_some);
+    let below = plan.is::<SortExec>() || will_sort || (sorted && !limit);
     let children: Vec<_> =
         plan.children().into_iter().map(|c| under_sorts(Arc::clone(c), below)).collect::<DfResult<_>>()?;
     let plan = replace_children_if_necessary(plan, children)?;

@@ -48,7 +48,7 @@ pub fn compact(array: &ArrayRef) -> Result<ArrayRef, ArrowError> {
 
 /// The same rows in the same buffers, with no elements but theirs. A slice of arrays or maps has those of the whole: who changes its
 /// elements changes all of these, and Arrow's `take` makes room for them.
-pub(super) fn with_own_elements(array: &ArrayRef) -> Result<ArrayRef, ArrowError> {
+pub fn with_own_elements(array: &ArrayRef) -> Result<ArrayRef, ArrowError> {
     let nulls = array.nulls().cloned();
     match array.data_type() {
         _ if !has_other_elements(array.as_ref()) => Ok(Arc::clone(array)),
@@ -70,7 +70,8 @@ pub(super) fn with_own_elements(array: &ArrayRef) -> Result<ArrayRef, ArrowError
     }
 }
 
-fn has_other_elements(array: &dyn Array) -> bool {
+/// Whether [`with_own_elements`] has some to leave out.
+pub(crate) fn has_other_elements(array: &dyn Array) -> bool {
     let inside = |offsets: &[i32], all: &dyn Array| {
         let own = offsets.first().zip(offsets.last()).map_or(0, |(from, to)| (to - from) as usize);
         own < all.len() || has_other_elements(all)

@@ -68,4 +68,4 @@ pub mod window;
 
 pub(crate) use env::Ending;
 pub use env::{QueryEnv, TableRows};
-pub use held::compact;
+pub use held::{compact, with_own_elements};

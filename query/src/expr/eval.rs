@@ -3,7 +3,7 @@
 use super::hoist::hoisted;
 use super::metered::array_of;
 use super::{Expr, ExprKind, LambdaFn, meter, metered};
-use crate::exec::held::held_bytes;
+use crate::exec::held::{has_other_elements, held_bytes, with_own_elements};
 use crate::func::{Call, Column, EvalContext, Function, LowCardinality, Nulls};
 use arrow::array::{Array, ArrayRef, AsArray, DictionaryArray, UInt32Array};
 use arrow::buffer::NullBuffer;
@@ -413,8 +413,20 @@ fn nulls(
     olly_types::views::with_nulls(&array, NullBuffer::union(Some(&merged), array.nulls()))
 }
 
+/// A function sees no elements of rows that were sliced off: it might fail for them, and would work through all for each slice.
 fn called(function: &'static Function, call: &Call<'_>) -> Result<ArrayRef> {
-    let made = (function.eval)(call);
+    let is_slice = |arg: &Column| matches!(arg, Column::Array(a) if has_other_elements(a.as_ref()));
+    let made = if call.args.iter().any(is_slice) {
+        let own = |arg: &Column| match arg {
+            Column::Array(a) => with_own_elements(a).map(Column::Array).map_err(internal),
+            other => Ok(other.clone()),
+        };
+        let args: Vec<Column> = call.args.iter().map(own).collect::<Result<_>>()?;
+        let Call { types, result, rows, context, .. } = *call;
+        (function.eval)(&Call { args: &args, types, result, rows, context })
+    } else {
+        (function.eval)(call)
+    };
     // Before the function's own error: one that was told to stop may have taken its text for a wrong one.
     meter::stopped()?;
     made

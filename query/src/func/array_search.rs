@@ -346,7 +346,7 @@ pub(super) fn compared(call: &Call<'_>, name: &str, run: bool) -> Result<[(ListA
         let ([a, b], [ta, tb]) = (lists, types);
         return Ok([(a, ta), (b, tb)]);
     }
-    let common = common_type(&types)?;
+    let common = common_type(&types)?.without_inner_dictionaries();
     let plain = common.base().clone();
     let side = |i: usize| -> Result<(ListArray, Type)> {
         let list = super::array_union::list_as(call, i, &Type::array(common.clone()))?;

@@ -23,6 +23,8 @@ pub(super) fn compute(
     call: &Resolved,
 ) -> Result<Option<ArrayRef>> {
     let (Some(values), Some(by), Some(ty)) = (args.first(), args.last(), types.last()) else { return Ok(None) };
+    // A NaN in a row that was sliced off is no reason to refuse.
+    let by = &crate::exec::with_own_elements(by).map_err(crate::expr::internal)?;
     let at = match name {
         "any" | "any_respect_nulls" => first(counted, rows),
         "anyLast" | "anyLast_respect_nulls" => last(counted, rows),
