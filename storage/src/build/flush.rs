@@ -143,7 +143,9 @@ fn flush_into(disk: &dyn Disk, dir: &str, spec: &FlushSpec<'_>, built: &mut Vec<
     let tenants: Vec<TenantId> = spec.batches.iter().map(|b| b.tenant).collect();
     let hashes: Vec<&[u64]> = sums.iter().map(|s| &s[..]).collect();
     let granule = spec.granule_rows();
-    let most_rows = granule.saturating_mul(most_granules(spec.schema) as usize);
+    // Not by `granule`: rows take other memory on another replica, and later commands name the same parts on all. The few granules
+    // more that wide rows make are within what `most_granules` leaves.
+    let most_rows = spec.granule_rows.saturating_mul(most_granules(spec.schema) as usize);
     for (key, partition) in partitions(spec, &defs, &columns)? {
         let places = sort::sorted(&partition.places, &rows, &tenants);
         let ends = |f: &dyn Fn(&MemBatch) -> (i64, i64)| {

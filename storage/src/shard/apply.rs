@@ -33,6 +33,7 @@ impl Shard {
             Command::DropParts { .. } | Command::SetAside { .. } if over => {}
             Command::Write { requests } => {
                 for (ordinal, request) in requests.iter().enumerate() {
+                    request.sections.iter().for_each(|section| inner.note_named(index, section));
                     let written = self.write(&mut inner, index, ordinal as u32, entry, request)?;
                     out.written.push(written);
                 }
@@ -104,6 +105,7 @@ impl Shard {
             Command::ForgetIds { table, partition: None } => inner.dedup.clear(index, *table),
             Command::ForgetIds { table, partition: Some(name) } => inner.dedup.clear_partition(index, *table, name),
             Command::Rewrite(rewrite) => {
+                rewrite.rows.iter().for_each(|section| inner.note_named(index, section));
                 if let Some(t) = inner.tables.get_mut(&rewrite.table) {
                     t.named = index;
                 }

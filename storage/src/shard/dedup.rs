@@ -45,8 +45,6 @@ pub(crate) struct Dedup {
     windows: BTreeMap<TableId, Window>,
     /// Entry and time of each id that is remembered.
     last: HashMap<(TableId, RequestId), (u64, i64)>,
-    /// None of them has a later time.
-    latest: i64,
     /// What a replay must pass over and the manifest does not have: duplicates as (entry, request in it), and commands about parts
     /// that are over ([`command_at`]).
     passed_over: Vec<(u64, u32)>,
@@ -70,7 +68,6 @@ impl Dedup {
         for (table, ids) in &state.ids {
             for e in ids {
                 d.last.insert((*table, e.id), (e.index, e.time));
-                d.latest = d.latest.max(e.time);
                 if e.index >= d.decided && e.index < d.listed {
                     d.stored_before.insert((e.index, e.ordinal));
                 }
@@ -105,7 +102,6 @@ impl Dedup {
         let duplicate = if e.index < self.listed {
             !self.stored_before.contains(&place)
         } else {
-            self.set_back(e.time);
             let last = self.last.get(&(e.table, e.id));
             last.is_some_and(|(_, time)| e.time.saturating_sub(*time) <= WINDOW_NANOS)
         };
@@ -113,7 +109,6 @@ impl Dedup {
             self.passed_over.push(place);
         } else if !self.is_replay(e.index) {
             self.last.insert((e.table, e.id), (e.index, e.time));
-            self.latest = self.latest.max(e.time);
             let window = self.windows.entry(e.table).or_default();
             window.entries.push_back(e);
             if window.entries.len() as u64 > limits::DEDUPLICATION_IDS {
@@ -126,31 +121,8 @@ impl Dedup {
     /// Forgets ids that are too old at `time`, of all tables. Called with entries that come now and then.
     pub fn age(&mut self, index: u64, time: i64) {
         if !self.is_replay(index) {
-            self.set_back(time);
             for table in self.windows.keys().copied().collect::<Vec<_>>() {
                 self.forget(table, |e| time.saturating_sub(e.time) > WINDOW_NANOS, 0);
-            }
-        }
-    }
-
-    /// Ids from more than a window after `time` are of a clock that was set back since, and would not age until it is there again.
-    /// Their window begins anew: a retry may still come. They are numbered anew, so that the manifest gets their new times.
-    fn set_back(&mut self, time: i64) {
-        let most = time.saturating_add(WINDOW_NANOS);
-        if self.latest <= most {
-            return;
-        }
-        self.latest = time;
-        for (table, window) in &mut self.windows {
-            let end = window.end();
-            for e in &mut window.entries {
-                if e.time > most {
-                    (e.time, window.first) = (time, end);
-                    if let Some(last) = self.last.get_mut(&(*table, e.id)).filter(|last| last.0 == e.index) {
-                        last.1 = time;
-                    }
-                }
-                self.latest = self.latest.max(e.time);
             }
         }
     }
@@ -322,18 +294,6 @@ mod tests {
                 assert!(d.most() <= limits::DEDUPLICATION_IDS && d.last.len() <= 30_000);
             }
         }
-    }
-
-    #[test]
-    fn ids_of_a_clock_that_was_set_back_are_kept_for_one_more_window() {
-        let (mut d, mut state) = (Dedup::default(), State::default());
-        assert_eq!(run(&mut d, &[write(1, 0, 100 * WINDOW_NANOS, 7)]), [true]);
-        save(&mut d, &mut state, 1, 1);
-        assert_eq!(run(&mut d, &[write(1, 1, 0, 7)]), [false]);
-        save(&mut d, &mut state, 2, 2);
-        let later = [write(1, 2, WINDOW_NANOS, 7), write(1, 3, WINDOW_NANOS + 1, 7)];
-        assert_eq!(run(&mut d, &later), [false, true]);
-        assert_eq!(run(&mut Dedup::restore(&state), &later), [false, true]);
     }
 
     #[test]

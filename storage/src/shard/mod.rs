@@ -346,7 +346,14 @@ impl Shard {
             let memory = t.frozen.iter().flat_map(|f| &f.batches).chain(&t.active.batches);
             stored.chain(memory.filter_map(|b| greatest(&b.batch.column(id)?.array))).max()
         };
-        self.lock().tables.values().filter_map(of_table).max().unwrap_or(0)
+        let inner = self.lock();
+        // After a start the rewrites of the log may still wait for a worker.
+        let of_job = |j: &Job| {
+            let JobKind::Rewrite { schema, rows, .. } = &j.kind else { return None };
+            let id = schema.fold.as_ref()?.arrival;
+            rows.iter().filter_map(|b| greatest(&b.batch.column(id)?.array)).max()
+        };
+        inner.tables.values().filter_map(of_table).chain(inner.jobs.iter().filter_map(of_job)).max().unwrap_or(0)
     }
 
     /// Figures for /metrics and for the Raft thread: waits for no disk.

@@ -7,6 +7,7 @@
 use super::Shard;
 use super::inner::Inner;
 use crate::manifest::State;
+use olly_types::command::Section;
 use olly_types::{SchemaVersion, TableId, TableSchema};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -30,6 +31,19 @@ impl Inner {
     pub(super) fn note_registered(&mut self, index: u64, schema: &TableSchema) {
         if schema.version.0 > KEPT {
             self.registered.push_back((index, schema.id, schema.version));
+        }
+    }
+
+    /// Notes an entry with rows of a version. Earlier builds let a write of any age set out: what has made its version too old
+    /// counts from this entry on.
+    pub(super) fn note_named(&mut self, index: u64, section: &Section) {
+        let outdates = |newer: SchemaVersion| newer.0.saturating_sub(section.schema_version.0) >= KEPT;
+        if self.tables.get(&section.table).and_then(|t| t.schema()).is_some_and(|newest| outdates(newest.version)) {
+            for (at, table, version) in &mut self.registered {
+                if *table == section.table && outdates(*version) {
+                    *at = index;
+                }
+            }
         }
     }
 

@@ -346,3 +346,21 @@ fn old_versions_are_forgotten_once_the_log_names_them_no_more() {
     assert_eq!([1, 200, 201, 1200].map(|n| known(&shard, n)), [false, false, true, true]);
     assert_eq!(ordered(read(&shard, 0, &of(1200))), ordered(rows(0..10)));
 }
+
+#[test]
+fn a_version_stays_for_a_very_late_write_that_an_earlier_build_took() {
+    use olly_types::SchemaVersion;
+    let (env, first) = (Env::sim(18), logs(1));
+    let of = |n: u32| Arc::new(TableSchema { version: SchemaVersion(n), ..(*first).clone() });
+    let mut log: Vec<Command> = [1, 1200].map(|n| Command::RegisterSchema(of(n))).into();
+    log.push(write(&of(1), None, &rows(0..10)));
+    let shard = open(&env);
+    for (index, command) in (0..).zip(log) {
+        shard.apply(at(index), &entry(0, index, command)).unwrap();
+    }
+    run_all(&shard);
+    assert!(shard.schema(first.id, SchemaVersion(1)).is_some());
+    shard.apply(at(3), &entry(0, 3, Command::Flush { table: first.id })).unwrap();
+    run_all(&shard);
+    assert!(shard.schema(first.id, SchemaVersion(1)).is_none());
+}
