@@ -401,10 +401,11 @@ def test_requests_of_otlp_leave_their_views_threads(own):
 def test_a_small_file_of_many_rows_leaves_the_thread_to_other_clients(own):
     """With one thread for all connections."""
     server = own(prefix=["taskset", "-c", str(min(os.sched_getaffinity(0)))]).start()
-    server.query("CREATE TABLE nowhere (n UInt8) ENGINE = Null")
+    # The cast takes so long that the INSERT does not end before it is killed.
+    server.query("CREATE TABLE nowhere (n Decimal256(20)) ENGINE = Null")
     file, zeros = io.BytesIO(), pa.table({"n": pa.repeat(pa.scalar(0, pa.uint8()), 1_000_000)})
     with pq.ParquetWriter(file, zeros.schema) as writer:
-        for _ in range(200):
+        for _ in range(50):
             writer.write_table(zeros)
     with contextlib.closing(server.client()) as busy, contextlib.closing(server.client(timeout=20)) as other:
         busy.send("INSERT INTO nowhere FORMAT Parquet", file.getvalue(), query_id="busy")

@@ -188,7 +188,7 @@ def test_a_value_that_has_no_other_type_is_told_with_its_column(ask, text, code,
 
 def test_a_dictionary_has_nothing_of_the_database_of_who_loads_it(ask, server):
     ask("CREATE TABLE j ENGINE = Join(ANY, LEFT, k) AS SELECT 1 AS k, 'own' AS v")
-    source = "SELECT 1 AS k, concat(currentDatabase(), joinGet('j', 'v', 1), joinGet('only_in_default', 'v', 1)) AS v".replace("'", "''")
+    source = "SELECT 1 AS k, concat(currentDatabase(), joinGet('j', 'v', 1), joinGet('only_in_default', 'v', 1)) AS v WHERE (k, '!') IN only_in_default".replace("'", "''")
     ask(f"CREATE DICTIONARY d (k UInt64, v String) PRIMARY KEY k SOURCE(CLICKHOUSE(QUERY '{source}')) LAYOUT(HASHED()) LIFETIME(0)")
     server.query("CREATE TABLE default.only_in_default ENGINE = Join(ANY, LEFT, k) AS SELECT 1 AS k, '!' AS v")
     try:

@@ -240,15 +240,15 @@ impl Binder<'_> {
         Ok(Dictionary { schema, made_by, rows })
     }
 
-    /// The database and the name of what `dictGet` or `joinGet` looks into. What the source of a dictionary does not find beside
-    /// that is in `default`, where ClickHouse looks for it.
+    /// The database and the name of what `dictGet` or `joinGet` looks into.
     pub(super) fn looked_into<'t>(&'t self, text: &'t str) -> (&'t str, &'t str) {
-        let own = &*self.env.context.database;
-        match text.split_once('.') {
-            Some(both) => both,
-            None if self.loads.get() && self.env.shared.catalog.table(own, text).is_none() => ("default", text),
-            None => (own, text),
-        }
+        text.split_once('.').unwrap_or_else(|| (self.database_of(&self.env.context.database, text), text))
+    }
+
+    /// The database of a name without one: `own`. What the source of a dictionary does not find there is in `default`, where
+    /// ClickHouse looks for it.
+    pub(super) fn database_of<'t>(&self, own: &'t str, name: &str) -> &'t str {
+        if self.loads.get() && self.env.shared.catalog.table(own, name).is_none() { "default" } else { own }
     }
 
     /// The key in the dictionary's types, and the point that its ranges have to hold.

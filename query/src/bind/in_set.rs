@@ -150,7 +150,7 @@ impl<'a> Binder<'a> {
         }
         match names.as_slice() {
             [table] => {
-                self.env.shared.catalog.table(&self.env.database, table).is_some()
+                self.env.shared.catalog.table(self.database_of(&self.env.database, table), table).is_some()
                     || self.env.external.iter().any(|(n, _)| n == table)
                     || self.env.session.temporary(table).is_some()
             }

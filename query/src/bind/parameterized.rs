@@ -46,7 +46,8 @@ impl Binder<'_> {
         f: &ast::FunctionCall,
         alias: Option<String>,
     ) -> Result<Option<(Plan, Source)>> {
-        let (database, name) = f.name.split_once('.').unwrap_or((&self.env.database, &f.name));
+        let (database, name) =
+            f.name.split_once('.').unwrap_or_else(|| (self.database_of(&self.env.database, &f.name), f.name.as_str()));
         let Some(schema) = self.env.shared.catalog.table(database, name) else { return Ok(None) };
         let Some(view) = schema.view.as_ref().filter(|_| schema.engine == Engine::View) else { return Ok(None) };
         if parameters_of(&view.query).is_empty() {

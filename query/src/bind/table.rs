@@ -115,7 +115,7 @@ impl<'a> Binder<'a> {
             let is_join = rows.schema.engine == olly_types::schema::Engine::Join;
             return if is_join { self.rows_of_join(&rows.schema, plan, source) } else { Ok((plan, source)) };
         }
-        let db = database.unwrap_or(&self.env.database);
+        let db = database.unwrap_or_else(|| self.database_of(&self.env.database, name));
         if let Some(schema) = self.table_to_read(db, name) {
             self.env.counters.uses(db, name);
             return self.catalog_table(&schema, alias);

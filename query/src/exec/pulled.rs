@@ -13,8 +13,10 @@ use datafusion::common::Result as DfResult;
 use datafusion::physical_plan::SendableRecordBatchStream;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use futures::StreamExt;
+use std::sync::Arc;
+use std::sync::mpsc::{SyncSender, sync_channel};
+use std::task::{Context, Poll, Wake, Waker};
 use std::time::{Duration, Instant};
-use tokio::runtime::Handle;
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 
@@ -28,6 +30,15 @@ const SHARE: usize = 4;
 const AHEAD: usize = 3;
 
 type Together = Vec<DfResult<RecordBatch>>;
+
+/// Wakes a thread that waits for room. A timer of the runtime would wake one more for each wait, and panics once that has stopped.
+struct Bell(SyncSender<()>);
+
+impl Wake for Bell {
+    fn wake(self: Arc<Self>) {
+        let _ = self.0.try_send(());
+    }
+}
 
 struct Reader {
     pull: Pull,
@@ -45,12 +56,19 @@ impl Reader {
 
     /// Reads to the end, or gives itself back where its batches are not taken for a while.
     fn run(mut self, sender: &mpsc::Sender<Together>) -> Option<Reader> {
-        let runtime = Handle::current();
+        let (bell, rings) = sync_channel(1);
+        let waker = Waker::from(Arc::new(Bell(bell)));
         loop {
-            let room = match runtime.block_on(tokio::time::timeout(LOOK, sender.reserve())) {
-                Ok(Ok(room)) => room,
-                Ok(Err(_)) => return None,
-                Err(_) => return Some(self),
+            let mut wanted = std::pin::pin!(sender.reserve());
+            let room = loop {
+                match wanted.as_mut().poll(&mut Context::from_waker(&waker)) {
+                    Poll::Ready(Ok(room)) => break room,
+                    Poll::Ready(Err(_)) => return None,
+                    Poll::Pending => {}
+                }
+                if rings.recv_timeout(LOOK).is_err() {
+                    return Some(self);
+                }
             };
             let most = (self.read / SHARE).clamp(1, MOST);
             let (mut together, mut bytes, began) = (Vec::with_capacity(most), 0, Instant::now());
