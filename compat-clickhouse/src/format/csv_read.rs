@@ -4,7 +4,7 @@ use super::FormatOptions;
 use super::checks::check_fields;
 use super::header::read_header;
 use super::read::{LineOf, RowParser, Rows, Step};
-use super::text_read::{cut_off, failed_at, line, trailing_lines};
+use super::text_read::{cut_off, failed_at, is_zero_if_empty, line, trailing_lines};
 use olly_types::text::{ColumnBuilder, Cursor, parse_text};
 use olly_types::{Code, Error, Result, Type};
 
@@ -181,6 +181,14 @@ fn is_one_field(c: &mut Cursor<'_>, first: &Type, o: &FormatOptions) -> bool {
     empty || text.strip_prefix(b"\"").unwrap_or(text).starts_with(b"(") && !first.base().is_string()
 }
 
+/// Numbers, times and addresses may stand in single quotes whatever `format_csv_allow_single_quotes` says, which is about texts.
+fn takes_single_quotes(ty: &Type) -> bool {
+    is_zero_if_empty(ty)
+        || ty.is_float()
+        || ty.is_temporal()
+        || matches!(ty, Type::Time(_) | Type::Uuid | Type::Ipv4 | Type::Ipv6)
+}
+
 /// Reads a column of a row. One empty field stands for its default, however many fields a value of it takes.
 fn column_value(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, out: &mut ColumnBuilder) -> Result<()> {
     if matches!(ty.unnamed(), Type::Tuple(_)) && o.csv_empty_as_default {
@@ -214,7 +222,16 @@ pub(super) fn csv_value(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, out: &
         out.close_tuple()?;
         return Ok(true);
     }
-    let f = field(c, o)?;
+    let mut f = field(c, o)?;
+    if let [b'\'', inner @ .., b'\''] = f.text.as_slice()
+        && !f.quoted
+        && !f.null
+        && takes_single_quotes(ty.base())
+    {
+        f = Field { text: inner.to_vec(), quoted: true, null: false };
+    }
+    // Nothing is 0 in quotes, and where another value or the line's end follows.
+    let is_zero = f.text.is_empty() && is_zero_if_empty(ty.base()) && (f.quoted || c.peek().is_some());
     if !f.quoted {
         if f.null {
             if ty.is_nullable() {
@@ -231,7 +248,7 @@ pub(super) fn csv_value(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, out: &
         if f.text.is_empty() && o.csv_empty_as_default {
             return Ok(false);
         }
-        if f.text.is_empty() && ty.is_nullable() && !ty.base().is_string() && !ty.base().is_integer() {
+        if f.text.is_empty() && ty.is_nullable() && !ty.base().is_string() && !ty.base().is_integer() && !is_zero {
             out.append_null();
             return Ok(true);
         }
@@ -239,11 +256,7 @@ pub(super) fn csv_value(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, out: &
     let last = matches!(c.peek(), None | Some(b'\n' | b'\r'));
     let code = if last && !f.quoted { Code::IncorrectData } else { Code::CannotParseInputAssertionFailed };
     let base = ty.base();
-    if f.quoted && f.text.is_empty() && base.is_integer() && *base != Type::Bool {
-        return out.append_int(0).map(|()| true);
-    }
-    // Nothing is 0 where another value or the line's end follows.
-    if !f.quoted && f.text.is_empty() && base.is_integer() && *base != Type::Bool && c.peek().is_some() {
+    if is_zero {
         return out.append_int(0).map(|()| true);
     }
     if f.quoted && *base == Type::Bool {
@@ -261,6 +274,10 @@ pub(super) fn csv_value(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, out: &
             nested(&f.text, element, o, out)
         }
         _ if ty.base().is_string() => parse_text(&f.text, ty, &o.text, out),
+        // A member's name may begin or end with a blank.
+        _ if matches!(base, Type::Enum8(_) | Type::Enum16(_)) && !o.text.enum_as_number => {
+            parse_text(&f.text, ty, &o.text, out).or_else(|_| parse_text(f.text.trim_ascii(), ty, &o.text, out))
+        }
         // Blanks around a number or a time are no part of it, whatever `trim_whitespaces` says of texts.
         _ => parse_text(f.text.trim_ascii(), ty, &o.text, out),
     };

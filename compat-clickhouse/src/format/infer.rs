@@ -10,7 +10,7 @@ use super::infer_value::{Fields, json, literal, ruled, text};
 use super::json_read::{elements, key, meta};
 use super::regexp::RegexpParser;
 use super::rule::Rule;
-use super::text_read::line;
+use super::text_read::{escaped_line, line, split_fields};
 use super::{Columns, Format, FormatOptions, Head, Kind};
 use olly_types::text::{Cursor, read_json_text_as, unescape};
 use olly_types::{Code, Error, Result, Type};
@@ -70,10 +70,11 @@ fn fields_of(c: &mut Cursor<'_>, kind: Kind, o: &FormatOptions) -> Result<Row> {
             Ok(out)
         }
         _ => {
-            let row = line(c).unwrap_or_default();
-            for part in row.strip_suffix(b"\r").unwrap_or(row).split(|b| *b == b'\t') {
+            let raw = kind == (Kind::Tsv { raw: true });
+            let row = if raw { line(c) } else { escaped_line(c) }.unwrap_or_default();
+            for part in split_fields(row.strip_suffix(b"\r").unwrap_or(row), raw) {
                 let mut plain = Vec::new();
-                if kind == (Kind::Tsv { raw: true }) {
+                if raw {
                     plain.extend_from_slice(part)
                 } else {
                     unescape(part, &mut plain)?
@@ -323,8 +324,8 @@ fn found(
             })?;
         }
         Kind::Tskv => {
-            while let Some(row) = line(c) {
-                for pair in row.split(|b| *b == b'\t').filter(|p| !matches!(*p, b"" | b"tskv")) {
+            while let Some(row) = escaped_line(c) {
+                for pair in split_fields(row, false).filter(|p| !matches!(*p, b"" | b"tskv")) {
                     let at = pair.iter().position(|b| *b == b'=').unwrap_or(pair.len());
                     let (name, value) = pair.split_at(at);
                     let guess = text(value.get(1..).unwrap_or_default(), false, Fields::Tsv, o);

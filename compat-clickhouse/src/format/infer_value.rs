@@ -108,7 +108,9 @@ fn bare(text: &[u8], o: &FormatOptions) -> What {
 pub(super) fn text(text: &[u8], quoted: bool, by: Fields, o: &FormatOptions) -> Guess {
     let csv = by == Fields::Csv;
     let trimmed = text.trim_ascii();
-    if trimmed.is_empty() && !quoted {
+    // Blanks are part of a field of TabSeparated, and no number is read beside them.
+    let padded = !csv && trimmed.len() < text.len();
+    if trimmed.is_empty() && !quoted && !padded {
         return What::Nothing.into();
     }
     if !quoted && text == if csv { &o.csv_null } else { &o.tsv_null } {
@@ -125,7 +127,7 @@ pub(super) fn text(text: &[u8], quoted: bool, by: Fields, o: &FormatOptions) -> 
     {
         // Zeros before a whole number would be lost: it is a code.
         let is_code = matches!(found, What::Int(_) | What::UInt) && matches!(trimmed, [b'0', _, ..]);
-        return if is_code && !csv { What::String } else { found }.into();
+        return if padded || is_code && !csv { What::String } else { found }.into();
     }
     let tuple = !quoted || !o.infer.csv_tuples_as_texts;
     if matches!(trimmed.first(), Some(b'[' | b'{')) || tuple && trimmed.first() == Some(&b'(') {

@@ -1,7 +1,7 @@
 //! TabSeparated, TSKV and LineAsString, read.
 
 use super::FormatOptions;
-use super::checks::{MAX_FIELDS, check_fields};
+use super::checks::check_fields;
 use super::header::read_header;
 use super::read::{LineOf, RowParser, Rows, Step};
 use olly_types::text::{ColumnBuilder, Cursor, parse_text, unescape};
@@ -33,7 +33,7 @@ fn escaped(text: &[u8], at: usize) -> bool {
 }
 
 /// A line whose escaped line feeds belong to its fields.
-fn escaped_line<'a>(c: &mut Cursor<'a>) -> Option<&'a [u8]> {
+pub(super) fn escaped_line<'a>(c: &mut Cursor<'a>) -> Option<&'a [u8]> {
     let (start, whole) = (c.position(), c.rest());
     line(c)?;
     while whole.get(c.position() - start - 1) == Some(&b'\n')
@@ -45,17 +45,17 @@ fn escaped_line<'a>(c: &mut Cursor<'a>) -> Option<&'a [u8]> {
 }
 
 /// The fields of a line; a tab behind a backslash belongs to one.
-fn split_fields(line: &[u8], raw: bool) -> Vec<&[u8]> {
-    let mut start = 0;
-    let mut fields = Vec::new();
-    let tabs = line.iter().enumerate().filter(|(i, b)| **b == b'\t' && (raw || !escaped(line, *i)));
-    // What follows them is too much either way.
-    for (i, _) in tabs.take(MAX_FIELDS) {
-        fields.push(line.get(start..i).unwrap_or_default());
-        start = i + 1;
-    }
-    fields.push(line.get(start..).unwrap_or_default());
-    fields
+pub(super) fn split_fields(line: &[u8], raw: bool) -> impl Iterator<Item = &[u8]> {
+    let mut passed = 0;
+    line.split(move |b| {
+        passed += 1;
+        *b == b'\t' && (raw || !escaped(line, passed - 1))
+    })
+}
+
+/// Whether a field without any digit is 0 of a type.
+pub(super) fn is_zero_if_empty(ty: &Type) -> bool {
+    ty.is_integer() && *ty != Type::Bool || ty.is_decimal() || ty.is_wide()
 }
 
 /// The error for a value that ends before its field does: ClickHouse misses what must follow.
@@ -98,14 +98,12 @@ impl Tsv {
     }
 
     fn texts(&self, c: &mut Cursor<'_>, o: &FormatOptions) -> Result<Vec<String>> {
-        let line = line(c).unwrap_or(&[]);
+        let line = if self.raw { line(c) } else { escaped_line(c) }.unwrap_or_default();
         let stripped = line.strip_suffix(b"\r");
         if stripped.is_some() && !o.tsv_input_crlf {
             return Err(carriage_return());
         }
-        stripped
-            .unwrap_or(line)
-            .split(|b| *b == b'\t')
+        split_fields(stripped.unwrap_or(line), self.raw)
             .enumerate()
             .map(|(before, field)| {
                 check_fields(before)?;
@@ -134,7 +132,7 @@ fn carriage_return() -> Error {
 fn tsv_value(field: &[u8], raw: bool, ty: &Type, o: &FormatOptions, out: &mut ColumnBuilder) -> Result<()> {
     let base = ty.base();
     let no_digits = field.is_empty() || field == b"-" && base.is_signed_integer();
-    if no_digits && !raw && base.is_integer() && *base != Type::Bool {
+    if no_digits && !raw && is_zero_if_empty(base) {
         return out.append_int(0);
     }
     // Nested values hold their escapes inside their own quotes.
@@ -193,7 +191,7 @@ impl RowParser for Tsv {
             }
         }
         self.first &= c.hit_end();
-        let mut fields = split_fields(line, self.raw).into_iter();
+        let mut fields = split_fields(line, self.raw);
         for (n, (place, _)) in self.order.iter().enumerate() {
             let Some(field) = fields.next() else {
                 if rows.options.tsv_variable_columns && n > 0 {
@@ -254,14 +252,14 @@ impl RowParser for Tskv {
 
     fn row(&mut self, c: &mut Cursor<'_>, rows: &mut Rows, _last: bool) -> Result<Step> {
         let start = c.position();
-        let Some(line) = line(c) else { return Ok(Step::End) };
+        let Some(line) = escaped_line(c) else { return Ok(Step::End) };
         if !c.since(start).ends_with(b"\n") {
             return Err(Error::new(
                 Code::CannotReadAllData,
                 "Unexpected end of stream in TSKV format: a row ends with a line feed",
             ));
         }
-        for pair in line.split(|b| *b == b'\t').filter(|p| !p.is_empty()) {
+        for pair in split_fields(line, false).filter(|p| !p.is_empty()) {
             let mut at = None;
             let mut escaped = false;
             for (i, b) in pair.iter().enumerate() {

@@ -395,7 +395,7 @@ fn value(c: &mut Cursor<'_>, ty: &Type, o: &TextOptions, out: &mut ColumnBuilder
             parse_text(&text, inner, o, out)
         }
         Type::Date | Type::Date32 => {
-            let days = read_int(c, true)?.value;
+            let days = read_int(c, *inner == Type::Date32)?.value;
             // A Date has 16 bits: what is above wraps, as in ClickHouse.
             let days = if *inner == Type::Date { days & 0xffff } else { days };
             out.append_int(time_within(i64::try_from(days).unwrap_or(0).into(), inner, o)?)
