@@ -447,8 +447,7 @@ fn unescape(inner: &[u8], quote: u8) -> Vec<u8> {
             b't' => out.push(b'\t'),
             b'v' => out.push(11),
             b'0' => out.push(0),
-            b'\\' | b'`' | b'"' | b'\'' | b'/' => out.push(e),
-            _ if e < 32 || e == 127 => out.push(e),
+            b'\\' | b'`' | b'"' | b'\'' | b'/' | b'=' | 0..=31 => out.push(e),
             _ => out.extend_from_slice(&[b'\\', e]),
         }
     }
@@ -511,6 +510,7 @@ mod tests {
     fn comments_and_space() {
         assert_eq!(words("a -- b\n# c\n#!d\n/* e /* f */ g */ h"), ["a", "h"]);
         assert_eq!(words("a\u{a0}b\u{3000}c"), ["a", "b", "c"]);
+        assert_eq!(words("a\u{180e}b\u{200c}c\u{200d}d"), ["a", "b", "c", "d"]);
         assert_eq!(kinds("a /* b")[1].0, TokenKind::ErrUnclosedComment);
         assert_eq!(kinds("#a")[0].0, TokenKind::ErrUnknown);
     }
@@ -541,6 +541,7 @@ mod tests {
     #[test]
     fn strings() {
         assert_eq!(unquote(br"'a\'b''c\n\t\\\x41\%\N\q'"), b"a'b'c\n\t\\A\\%\\q");
+        assert_eq!(unquote(b"'\\=\\\x1f\\\x7f'"), b"=\x1f\\\x7f");
         assert_eq!(unquote(b"`a``b`"), b"a`b");
         assert_eq!(unquote(b"$tag$a'b$tag$"), b"a'b");
         assert_eq!(kinds("$$ a $b $$ x")[0], (TokenKind::HereDoc, "$$ a $b $$".into()));

@@ -1,5 +1,6 @@
 //! Expressions: operators by ClickHouse's precedence, aliases, and the nodes they make.
 
+use super::quantified::array_of;
 use super::*;
 
 /// Precedence, low to high, as in ClickHouse's table of operators.
@@ -222,7 +223,7 @@ impl Parser<'_> {
             return Ok(Step::More(self.quantified(lhs, name)?));
         }
         let rhs = self.binary(precedence + 1)?;
-        if let Some((all, array)) = super::quantified::array_of(name, &rhs) {
+        if let Some((all, array)) = array_of(name, &rhs, self.options.stored) {
             return self.over_array(lhs, name, all, array, rhs.span).map(Step::More);
         }
         self.combine(name, lhs, rhs, precedence == prec::CONCAT).map(Step::More)
@@ -372,6 +373,9 @@ impl Parser<'_> {
         }
         self.pos += words.split(' ').count();
         let rhs = self.binary(precedence + 1)?;
+        if let Some((all, array)) = array_of(name, &rhs, self.options.stored) {
+            return self.over_array(lhs, name, all, array, rhs.span).map(Step::More);
+        }
         let merge = matches!(name, "and" | "or");
         let mut e = self.combine(name, lhs, rhs, merge)?;
         if words.ends_with("LIKE") && self.kw("ESCAPE") {
@@ -398,6 +402,12 @@ impl Parser<'_> {
             let span = lhs.span.to(zone.span);
             return Ok(Step::More(self.op("toTimeZone", vec![lhs, zone], span)?));
         }
+        if min <= prec::NEGATE && self.at_words("AT LOCAL") {
+            self.pos += 2;
+            let span = self.span_from(lhs.span);
+            let zone = self.op("timeZone", Vec::new(), span)?;
+            return Ok(Step::More(self.op("toTimeZone", vec![lhs, zone], span)?));
+        }
         if min > prec::IS || !self.at_words("IS") {
             self.note("operator");
             return Ok(Step::Done(lhs));
@@ -413,6 +423,9 @@ impl Parser<'_> {
         let name = if not { "isNotDistinctFrom" } else { "isDistinctFrom" };
         if self.kw("DISTINCT FROM") {
             let rhs = self.binary(prec::IS + 1)?;
+            if let Some((all, array)) = array_of(name, &rhs, self.options.stored) {
+                return self.over_array(lhs, name, all, array, rhs.span).map(Step::More);
+            }
             let span = lhs.span.to(rhs.span);
             return Ok(Step::More(self.op(name, vec![lhs, rhs], span)?));
         }

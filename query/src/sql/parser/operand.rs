@@ -52,12 +52,12 @@ impl Parser<'_> {
     }
 
     pub(super) fn sign(&mut self) -> Parsed<Expr> {
-        if self.at(TokenKind::Plus) {
-            let save = self.pos;
-            self.advance();
-            if self.number().is_ok() {
-                self.pos = save + 1;
+        if self.eat(TokenKind::Plus) {
+            // Behind it ClickHouse takes neither the sign nor the text of a literal: `+-1` is `negate(1)`, and `+1.10::String` is '1.1'.
+            if self.at(TokenKind::Minus) {
+                return self.negated();
             }
+            self.no_cast = self.pos..self.pos + 1;
             return self.binary(prec::NEGATE + 1);
         }
         if let Some(e) = self.literal_cast()? {
@@ -74,6 +74,12 @@ impl Parser<'_> {
             let span = self.span_from(span);
             return self.literal(value, span);
         }
+        self.negated()
+    }
+
+    /// The minus as an operator, and its operand.
+    fn negated(&mut self) -> Parsed<Expr> {
+        let span = self.span();
         self.advance();
         let e = self.binary(prec::NEGATE + 1)?;
         let span = span.to(e.span);

@@ -4,14 +4,29 @@ use super::*;
 
 const COMPARISONS: [&str; 6] = ["equals", "notEquals", "less", "greater", "lessOrEquals", "greaterOrEquals"];
 
+/// Behind these, earlier builds have read and stored `ALL(x)` and `SOME(x)` as calls.
+const OTHER_TESTS: [&str; 10] = [
+    "isDistinctFrom",
+    "isNotDistinctFrom",
+    "like",
+    "notLike",
+    "ilike",
+    "notILike",
+    "match",
+    "notMatch",
+    "matchCaseInsensitive",
+    "notMatchCaseInsensitive",
+];
+
 /// Where the right side of a comparison is `ALL(array)` or `SOME(array)`: whether it is the first, and the array.
-pub(super) fn array_of(operator: &str, rhs: &Expr) -> Option<(bool, Expr)> {
+pub(super) fn array_of(operator: &str, rhs: &Expr, stored: bool) -> Option<(bool, Expr)> {
     let ExprKind::Function(call) = &rhs.kind else { return None };
     let [array] = call.args.as_slice() else { return None };
     let all = call.name.eq_ignore_ascii_case("ALL");
     let named = all || call.name.eq_ignore_ascii_case("SOME");
     let plain = !rhs.parenthesized && call.parameters.is_none() && call.over.is_none() && array.alias.is_none();
-    (named && plain && COMPARISONS.contains(&operator)).then(|| (all, array.clone()))
+    let compares = || COMPARISONS.contains(&operator) || (!stored && OTHER_TESTS.contains(&operator));
+    (named && plain && compares()).then(|| (all, array.clone()))
 }
 
 impl Parser<'_> {

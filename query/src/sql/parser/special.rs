@@ -307,19 +307,18 @@ impl Parser<'_> {
         Ok(e)
     }
 
-    /// `SUBSTRING(s FROM a [FOR b])`, `SUBSTRING(s, a[, b])`
+    /// `SUBSTRING(s FROM a [FOR b])`, `SUBSTRING(s, a[, b])`, and the two mixed
     fn substring(&mut self) -> Parsed<Expr> {
         let start = self.span();
         self.pos += 2;
         let mut args = vec![self.expr()?];
-        if self.kw("FROM") {
-            args.push(self.expr()?);
-            if self.kw("FOR") {
-                args.push(self.expr()?);
-            }
-        } else {
+        if !self.kw("FROM") {
             self.expect(TokenKind::Comma, "Comma")?;
+        }
+        args.push(self.expr()?);
+        if self.kw("FOR") {
             args.push(self.expr()?);
+        } else {
             while self.accept(TokenKind::Comma, "Comma") {
                 args.push(self.expr()?);
             }
