@@ -289,6 +289,29 @@ def test_drop_part_leaves_other_rows_that_are_in_memory(own):
     assert server.query("SELECT x FROM t ORDER BY x").split() == ["3", "4"]
 
 
+def test_definitions_that_are_taken_can_be_read_again(own):
+    """The catalog's texts are longer and deeper than the statements were."""
+    server = own().start()
+    server.query("CREATE TABLE t (a Int64) ENGINE = MergeTree ORDER BY a")
+    # This list fits a statement, but not with a blank behind each comma.
+    names = ",".join(f"'{i:018}'" for i in range(12_300))
+    assert len(names) + 200 < 262_144 < len(names) + 12_300
+    server.query(f"CREATE MATERIALIZED VIEW m ENGINE = MergeTree ORDER BY a AS SELECT a FROM t WHERE toString(a) NOT IN ({names})")
+    server.query(f"CREATE FUNCTION known AS s -> s IN ({names})")
+    for value, code in [("- " * 600 + "a", 306), (f"a + length('{'x' * 1_100_000}')", 290)]:
+        for sql in [f"CREATE VIEW v AS SELECT {value} AS a2 FROM t", f"CREATE VIEW v AS SELECT {value} AS a2, {{c:Identifier}} FROM t",
+                    f"ALTER TABLE m MODIFY QUERY SELECT {value} AS a FROM t", f"CREATE FUNCTION f AS a -> {value}",
+                    f"ALTER TABLE t ADD INDEX i {value} TYPE minmax"]:
+            with pytest.raises(QueryError) as refused:
+                server.query(sql, max_query_size=2_000_000)
+            assert refused.value.code == code, sql[:50]
+    server.query("INSERT INTO t VALUES (1)")
+    assert server.query("SELECT a, known('x') FROM m") == "1\t0\n"
+    for name in "bcdef":
+        server.query(f"ALTER TABLE t ADD COLUMN {name} String DEFAULT '{'x' * 250_000}'")
+    server.query("CREATE TABLE copy AS t")
+
+
 def main():
     target = pathlib.Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target"))
     program = os.environ.get("OLLY_RUN", target / "debug" / "examples" / "run")

@@ -2,13 +2,13 @@
 //!
 //! Invariant: the log hears rows, no expression, so that every replica does the same.
 
-use super::staged::Staged;
+use super::staged::{Staged, section_of};
 use crate::exec::QueryEnv;
 use crate::expr::metered;
 use arrow::array::{ArrayRef, AsArray, BooleanArray, FixedSizeBinaryArray, RecordBatch, UInt32Array};
 use olly_types::batch::{concatenated, value_bytes};
 use olly_types::budget::Reservation;
-use olly_types::command::{Rewrite, Section, Staging};
+use olly_types::command::{Rewrite, Staging};
 use olly_types::partition::Partitions;
 use olly_types::rows::{Place, RowSet};
 use olly_types::schema::TableSchema;
@@ -171,8 +171,7 @@ impl Changes {
                         change.rows.iter().filter_map(|r| r.get(i)).map(|a| a.as_ref()).collect();
                     columns.push((*id, concatenated(&all)?));
                 }
-                let batch = crate::insert::stored(schema, rows, &columns)?;
-                sections.push(Section { table: schema.id, schema_version: schema.version, batch });
+                sections.push(section_of(schema, rows, &columns)?);
             }
             let own = change.bytes + change.taken.bytes().len() as u64;
             match commands.last_mut() {

@@ -112,7 +112,7 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
         uuid,
         database: database.as_str().into(),
         engine: Engine::Dictionary,
-        engine_arguments: Some(format_statement(&statement(made), false)),
+        engine_arguments: Some(super::text::kept(format_statement(&statement(made), false))?),
         view: Some(Box::new(ViewDef { query, ..ViewDef::default() })),
         comment,
         ..TableSchema::plain(TableId(0), name, columns)

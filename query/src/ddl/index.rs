@@ -55,7 +55,10 @@ pub(super) fn index(env: &Arc<QueryEnv>, i: &ast::IndexDef, columns: &[ColumnDef
         String::new()
     };
     let kind = format!("{}{arguments}", kind.name);
-    Ok(IndexDef { name: i.name.value.clone(), expression: format_expr(&i.expr), kind, granularity: i.granules() })
+    let expression = super::text::kept(format_expr(&i.expr))?;
+    // It may be deeper than the statement was, and then the table's definition could not be read.
+    expression_of(&expression)?;
+    Ok(IndexDef { name: i.name.value.clone(), expression, kind, granularity: i.granules() })
 }
 
 /// Refuses an ALTER after which an index does not take its columns, so that the table could not be made again by its definition.

@@ -6,6 +6,7 @@
 use super::mutate::wait;
 use crate::exec::QueryEnv;
 use arrow::array::ArrayRef;
+use olly_types::batch::values_fit_pages;
 use olly_types::command::{Move, Rewrite, Section, Staging};
 use olly_types::rows::RowSet;
 use olly_types::schema::TableSchema;
@@ -15,6 +16,22 @@ use std::sync::Arc;
 
 /// Rows of a group that are sent at a time.
 const SENT_BYTES: u64 = 16 << 20;
+
+/// Rows for a rewrite. They have not met the limit that an INSERT has for a row.
+///
+/// # Errors
+/// 131 for a value that could not be read from a part: it would take the place of rows that can.
+pub(super) fn section_of(schema: &TableSchema, rows: usize, columns: &[(ColumnId, ArrayRef)]) -> Result<Section> {
+    if let Some((id, _)) = columns.iter().find(|(_, array)| !values_fit_pages(array.as_ref())) {
+        let name = schema.column(*id).map_or("", |def| &*def.name);
+        return Err(Error::new(
+            Code::TooLargeStringSize,
+            format!("A value of column {name} is too large to be stored"),
+        ));
+    }
+    let batch = crate::insert::stored(schema, rows, columns)?;
+    Ok(Section { table: schema.id, schema_version: schema.version, batch })
+}
 
 /// The rows of one statement for one table.
 pub(super) struct Staged {
@@ -52,10 +69,10 @@ impl Staged {
             return Ok(());
         }
         let columns: Vec<(ColumnId, ArrayRef)> = self.columns.iter().copied().zip(arrays).collect();
-        let batch = crate::insert::stored(&self.schema, rows, &columns)?;
+        let section = section_of(&self.schema, rows, &columns)?;
         let (sections, bytes) = self.groups.entry(group).or_default();
-        *bytes += batch.memory_bytes();
-        sections.push(Section { table: self.schema.id, schema_version: self.schema.version, batch });
+        *bytes += section.batch.memory_bytes();
+        sections.push(section);
         if *bytes >= SENT_BYTES { self.send(group) } else { Ok(()) }
     }
 

@@ -6,7 +6,7 @@ use super::create::key_text;
 use super::projection::projection_text;
 use crate::engine::Settings;
 use crate::sql::display::{format_bare, format_statement, quote_ident, write_ident, write_string};
-use crate::sql::{ParseOptions, ast, expression_of, parse_statement};
+use crate::sql::{MAX_STORED_SIZE, ParseOptions, ast, expression_of, parse_statement};
 use olly_types::catalog::Database;
 use olly_types::port::CatalogView;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableRef, TableSchema, ViewDef};
@@ -102,12 +102,25 @@ pub fn create_statement(t: &TableSchema) -> Result<ast::CreateTable> {
     if !matches!(t.engine, Engine::View | Engine::MaterializedView | Engine::Dictionary) && !t.engine.is_function() {
         text.push_str(&format!(" ENGINE = {}", engine_full(t)));
     }
-    let parsed = parse_statement(text.as_bytes(), ParseOptions::stored())
+    // Each ALTER may have added as much as a statement holds.
+    let parsed = parse_statement(text.as_bytes(), ParseOptions { max_query_size: 0, ..ParseOptions::stored() })
         .map_err(|e| Error::new(Code::LogicalError, format!("the text of table {}: {e}", t.table_ref())))?;
     match parsed.kind {
         ast::StatementKind::CreateTable(c) => Ok(*c),
         _ => Err(Error::new(Code::LogicalError, "the text of a table makes none")),
     }
+}
+
+/// A text for the catalog.
+///
+/// # Errors
+/// It is too long to be read again.
+pub(super) fn kept(text: String) -> Result<String> {
+    if text.len() > MAX_STORED_SIZE {
+        let message = format!("The definition has {} bytes, at most {MAX_STORED_SIZE} are possible", text.len());
+        return Err(Error::new(Code::LimitExceeded, message));
+    }
+    Ok(text)
 }
 
 fn name(out: &mut String, t: &TableRef) {

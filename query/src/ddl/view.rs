@@ -7,12 +7,13 @@ use crate::agg::combinator::state;
 use crate::bind::parameterized::parameters_of;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::QueryEnv;
-use crate::sql::ast;
 use crate::sql::display::{format_query, write_ident};
 use crate::sql::rewrite::{first_table, map_set_operators, qualify_but};
+use crate::sql::{ParseOptions, ast, parse_statement};
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{ColumnDef, Engine, TableRef, TableSchema, ViewDef};
 use olly_types::{Code, Error, Result, TableId, Type};
+use std::collections::HashMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -194,7 +195,7 @@ pub(super) fn view_of(env: &Arc<QueryEnv>, query: &mut ast::Query, kind: Kind) -
         query.settings().iter().filter(|change| change.name.ends_with("_default_mode")).cloned().collect();
     crate::engine::execute::apply_settings(&mut settings, &modes, &env.parameters)?;
     map_set_operators(query, &|op| crate::bind::with_mode(op, &settings));
-    let text = format_query(query, false);
+    let text = readable(query)?;
     if !materialized && !parameters_of(&text).is_empty() {
         // Its columns depend on the values.
         return Ok((ViewDef { query: text, ..ViewDef::default() }, Vec::new()));
@@ -218,7 +219,20 @@ pub(super) fn view_of(env: &Arc<QueryEnv>, query: &mut ast::Query, kind: Kind) -
     }
     let columns = bound.columns.iter().enumerate();
     let columns = columns.map(|(i, o)| ColumnDef::plain(i as u32 + 1, &o.name, o.ty.in_session_zone())).collect();
-    Ok((ViewDef { query: format_query(query, false), source, ..ViewDef::default() }, columns))
+    Ok((ViewDef { query: text, source, ..ViewDef::default() }, columns))
+}
+
+/// The text of a view's query, which may be longer and deeper than its statement was.
+///
+/// # Errors
+/// It could not be read again: each SELECT of the view would fail, or each INSERT that it follows.
+fn readable(query: &ast::Query) -> Result<String> {
+    let printed = text::kept(format_query(query, false))?;
+    // Any name will do for a parameter that is one.
+    let names: HashMap<String, String> =
+        parameters_of(&printed).into_iter().map(|(name, _)| (name.to_string(), String::from("x"))).collect();
+    parse_statement(printed.as_bytes(), ParseOptions { identifiers: Some(&names), ..ParseOptions::stored() })?;
+    Ok(printed)
 }
 
 /// Whether a table takes the columns that a view gives.

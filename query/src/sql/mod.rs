@@ -25,8 +25,8 @@ pub use fuzz::fuzz;
 pub use name::{Namer, column_name, column_name_with, is_several, literal_name, means_rows};
 pub(crate) use parser::unit_of;
 pub use parser::{
-    DEFAULT_MAX_DEPTH, DEFAULT_MAX_QUERY_SIZE, ParseOptions, expression_of, parameters_in, parse_expression,
-    parse_expression_prefix, parse_next, parse_statement,
+    DEFAULT_MAX_DEPTH, DEFAULT_MAX_QUERY_SIZE, MAX_STORED_SIZE, ParseOptions, expression_of, parameters_in,
+    parse_expression, parse_expression_prefix, parse_next, parse_statement,
 };
 pub(crate) use secrets::shown_arguments;
 pub use secrets::{error_without_secrets, without_secrets};

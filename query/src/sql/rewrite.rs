@@ -468,7 +468,9 @@ pub fn applied(lambda: &Lambda, args: &[Expr]) -> Result<Option<Expr>> {
     });
     if has_query {
         // The parser bounds how deep queries are in each other.
-        return Ok(super::expression_of(&format_expr(&body)).ok());
+        let options =
+            super::ParseOptions { max_query_size: super::DEFAULT_MAX_QUERY_SIZE, ..super::ParseOptions::stored() };
+        return Ok(super::parse_expression(format_expr(&body).as_bytes(), options).ok());
     }
     check_size(&body).map(|()| Some(body))
 }

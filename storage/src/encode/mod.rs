@@ -26,7 +26,7 @@ use olly_types::ty::carrier_field;
 use std::sync::Arc;
 
 /// Most bytes a page may decode to.
-pub(crate) const MAX_PAGE: usize = 512 << 20;
+pub(crate) const MAX_PAGE: usize = olly_types::batch::PAGE_BYTES;
 
 /// Most bytes of values (`batch::spread_bytes`) that are written into one page, so that its reader's allowance takes them; more
 /// than a row has. None for numbers, of which no granule has too many.

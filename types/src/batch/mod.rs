@@ -33,7 +33,7 @@ pub use gathering::{
     with_distinct_values, with_short_dictionaries,
 };
 pub use ranks::{ranked, ranks};
-pub use sizes::{coded_bytes, fitting_rows, held_bytes, spread_bytes, value_bytes};
+pub use sizes::{PAGE_BYTES, coded_bytes, fitting_rows, held_bytes, spread_bytes, value_bytes, values_fit_pages};
 pub use stored::{empty_carrier, interned, is_interned, stored_type, to_carrier, to_stored, to_stored_values, trimmed};
 
 use crate::error::{Code, Error, Result};

@@ -13,6 +13,7 @@
 
 use super::buffers::distinct_buffers;
 use super::stored::trimmed;
+use crate::limits::ROW_BYTES;
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes::{DataType, UInt32Type};
 
@@ -156,6 +157,37 @@ pub fn coded_bytes(values: &dyn Array, codes: &[u32]) -> u64 {
     codes.chunk_by(|a, b| a == b).map(of_run).sum()
 }
 
+/// Most bytes that a page of a part may decode to.
+pub const PAGE_BYTES: usize = 512 << 20;
+
+/// Whether each value of a carrier could be read again from a page that has it alone. Those that an INSERT takes can; folding
+/// and UPDATE make larger ones, of which a reader takes long texts but not as many items.
+pub fn values_fit_pages(array: &dyn Array) -> bool {
+    let fits = |row: usize| {
+        let bytes = spread_bytes(array, row, row + 1);
+        // The most that a reader reckons with, which is for texts.
+        bytes <= ROW_BYTES || 3 * bytes + 96 * items_of(array, row, row + 1) <= PAGE_BYTES as u64
+    };
+    spread_bytes(array, 0, array.len()) <= ROW_BYTES || (0..array.len()).all(fits)
+}
+
+/// A carrier's rows from `from` on and before `to`, and all items in them at any depth.
+fn items_of(array: &dyn Array, from: usize, to: usize) -> u64 {
+    let n = to.saturating_sub(from) as u64;
+    let inside = |offsets: &[i32], items: &dyn Array| {
+        let at = |row: usize| offsets.get(row).map_or(0, |offset| *offset as usize);
+        n + items_of(items, at(from), at(to))
+    };
+    match array.data_type() {
+        DataType::List(_) => inside(array.as_list::<i32>().value_offsets(), array.as_list::<i32>().values().as_ref()),
+        DataType::Map(..) => inside(array.as_map().value_offsets(), array.as_map().entries()),
+        DataType::Struct(_) => {
+            array.as_struct().columns().iter().map(|c| items_of(c.as_ref(), from, to)).sum::<u64>().max(n)
+        }
+        _ => n,
+    }
+}
+
 /// Bytes of a text that does not stand in its view.
 fn beside_view(view: &u128) -> u64 {
     let length = *view as u32;
@@ -181,7 +213,9 @@ pub fn fitting_rows(rows: usize, most: u64, bytes: impl Fn(usize, usize) -> u64)
 #[cfg(test)]
 mod tests {
     use super::*;
-    use arrow::array::{BinaryViewArray, DictionaryArray, UInt32Array};
+    use arrow::array::{BinaryViewArray, DictionaryArray, ListArray, UInt8Array, UInt32Array};
+    use arrow::buffer::OffsetBuffer;
+    use arrow::datatypes::Field;
     use std::sync::Arc;
 
     #[test]
@@ -195,6 +229,19 @@ mod tests {
         for array in [views, coded] {
             assert_eq!((spread_bytes(array.as_ref(), 0, 4), spread_bytes(array.as_ref(), 1, 3)), (3064, 1032));
         }
+    }
+
+    #[test]
+    fn a_page_takes_a_long_text_but_not_as_many_items() {
+        let items: ArrayRef = Arc::new(UInt8Array::from(vec![0u8; 36_000_000]));
+        let field = Arc::new(Field::new("item", DataType::UInt8, false));
+        let fit = |lengths: &[usize]| {
+            let offsets = OffsetBuffer::<i32>::from_lengths(lengths.iter().copied());
+            values_fit_pages(&ListArray::new(Arc::clone(&field), offsets, Arc::clone(&items), None))
+        };
+        assert!(fit(&[12_000_000; 3]));
+        assert!(!fit(&[1, 35_999_999]));
+        assert!(values_fit_pages(&BinaryViewArray::from_iter_values([vec![b'x'; 36_000_000]])));
     }
 
     #[test]

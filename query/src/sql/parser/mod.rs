@@ -56,12 +56,14 @@ pub struct ParseOptions<'a> {
 impl ParseOptions<'_> {
     /// For a definition that the catalog has.
     pub fn stored() -> Self {
-        ParseOptions { stored: true, ..ParseOptions::default() }
+        ParseOptions { stored: true, max_query_size: MAX_STORED_SIZE, ..ParseOptions::default() }
     }
 }
 
 /// ClickHouse's default of max_query_size.
 pub const DEFAULT_MAX_QUERY_SIZE: usize = 262_144;
+/// Bytes of a text that the catalog keeps: it is printed with blanks, parentheses and databases that its statement had not.
+pub const MAX_STORED_SIZE: usize = 4 * DEFAULT_MAX_QUERY_SIZE;
 /// ClickHouse's default of max_parser_depth and of max_ast_depth.
 pub const DEFAULT_MAX_DEPTH: usize = 1_000;
 
@@ -136,7 +138,7 @@ pub fn parse_expression(sql: &[u8], options: ParseOptions<'_>) -> Result<Expr, S
     }
 }
 
-/// The same of a text that the catalog keeps or the server has written, with the default limits.
+/// The same of a text that the catalog keeps or the server has written, with the limits of those.
 pub fn expression_of(text: &str) -> olly_types::Result<Expr> {
     Ok(parse_expression(text.as_bytes(), ParseOptions::stored())?)
 }
