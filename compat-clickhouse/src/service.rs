@@ -19,6 +19,10 @@ pub trait Backend: Send + Sync + 'static {
     fn now(&self) -> UnixNanos;
     /// Nanoseconds, for durations: the time of day may be set meanwhile.
     fn uptime(&self) -> i64;
+    /// How long ago the uptime was `started`.
+    fn nanos_since(&self, started: i64) -> u64 {
+        (self.uptime() - started).max(0) as u64
+    }
     fn facts(&self) -> &Facts;
     /// The catalog as a tenant sees it.
     fn catalog(&self, tenant: TenantId) -> Arc<dyn CatalogView>;

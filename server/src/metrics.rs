@@ -165,7 +165,7 @@ fn fills(out: &mut String, budget: &Budget, parts: &Parts, node: &NodeMetrics) {
         ("running_queries", share(parts.processes.len() as u64, limits::RUNNING_QUERIES)),
         ("long_evaluations", share(olly_query::expr::turn::aside(), limits::LONG_EVALUATIONS)),
         ("waiting_evaluations", share(olly_query::expr::turn::waiting(), limits::WAITING_EVALUATIONS)),
-        ("completed_requests", share(olly_query::insert::completing(), limits::COMPLETED_REQUESTS)),
+        ("completing_requests", share(olly_query::insert::completing(), limits::COMPLETING_REQUESTS)),
         ("merge_percent", share(seen::MERGE_BYTES.get(), budget.limit() * limits::MERGE_PERCENT / 100)),
         ("columns", share(widest(parts), limits::COLUMNS)),
         // Limits on one thing: the largest since the start.

@@ -18,7 +18,7 @@ use olly_query::engine::{CLEAN_UP, Disk, Engine, Facts, ProcessList, Shared, Spa
 use olly_raft::{Node, OpenFiles, Options, ShardOptions};
 use olly_types::budget::Budget;
 use olly_types::port::{Clock, Merges};
-use olly_types::{Code, Error, UnixNanos};
+use olly_types::{Code, Error, UnixNanos, limits};
 use std::io::ErrorKind;
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -53,6 +53,9 @@ const _: () = assert!(FINISH.as_millis() + CLEAN_UP.as_millis() + 2 * MOMENT.as_
 /// Threads of queries beside the runtime's own. Statements, requests of OTLP and evaluations keep theirs while they wait for others,
 /// so their limits together must leave some.
 const BLOCKING_THREADS: usize = 1024;
+const _: () = assert!(
+    limits::RUNNING_QUERIES + limits::COMPLETING_REQUESTS + limits::WAITING_EVALUATIONS < BLOCKING_THREADS as u64
+);
 
 /// Addresses that are bound, by listener name.
 pub type Addresses = Vec<(&'static str, SocketAddr)>;

@@ -73,7 +73,7 @@ def send_log(server, number):
 
 def completing(server):
     """The share of the places for views of OTLP that is taken."""
-    return re.search(r'_fill\{limit="completed_requests"\} (\S+)', server.console("/metrics")[1])[1]
+    return re.search(r'_fill\{limit="completing_requests"\} (\S+)', server.console("/metrics")[1])[1]
 
 
 def serves(server):

@@ -68,7 +68,7 @@ limits! {
     /// Evaluations that keep a thread while they sleep or wait for their turn; further ones go on where they are.
     WAITING_EVALUATIONS = 512, "evaluations";
     /// Requests of OTLP whose defaults, constraints and views are computed at once.
-    COMPLETED_REQUESTS = 128, "requests";
+    COMPLETING_REQUESTS = 128, "requests";
     /// Bytes on disk that one query's sorts and aggregations may take.
     QUERY_SPILL_BYTES = 8192 * MIB, "bytes";
     /// Parts of a partition that wait for merges before ingest is slowed.

@@ -147,7 +147,7 @@ pub(super) fn done(
 ) -> Response<Body> {
     let mut r = plain(StatusCode::OK, Bytes::new());
     answer.headers(r.headers_mut());
-    let elapsed = (service.backend.uptime() - started).max(0) as u64;
+    let elapsed = service.backend.nanos_since(started);
     put(r.headers_mut(), "x-clickhouse-summary", summary(counters, elapsed, memory));
     r
 }

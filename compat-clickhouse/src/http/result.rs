@@ -37,7 +37,7 @@ const LINGER: Duration = Duration::from_millis(200);
 /// A query that gives rows.
 pub(super) struct Running {
     pub service: Arc<Service>,
-    /// The backend's uptime then.
+    /// The backend's uptime when it began, in nanoseconds.
     pub started: i64,
     /// Held until the last row was sent.
     pub in_use: Option<session::InUse>,
@@ -49,7 +49,7 @@ pub(super) struct Running {
 
 impl Running {
     fn elapsed(&self) -> u64 {
-        (self.service.backend.uptime() - self.started).max(0) as u64
+        self.service.backend.nanos_since(self.started)
     }
 }
 
@@ -87,7 +87,7 @@ pub(super) async fn rows(
     let encoder = Encoder::new(answer.frames, answer.encoding, answer.level)?;
     let (counters, memory) = (Arc::clone(&rows.counters), Arc::clone(rows.memory()));
     let (service, started, progress, wire) = (Arc::clone(&q.service), q.started, q.progress, Arc::clone(&q.wire));
-    let told = || summary(&counters, (service.backend.uptime() - started).max(0) as u64, memory.peak());
+    let told = || summary(&counters, service.backend.nanos_since(started), memory.peak());
     let first = telling(rows.next(), progress, &wire, told).await?;
     let mut pump = Pump {
         waiting: rows.hold(0)?,

@@ -410,7 +410,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             Ok(Execution::Rows(rows)) => self.rows(rows, q.compressed, started, heard_from).await,
             Ok(Execution::Insert(sink)) => return self.insert(sink, &q.sql, q.compressed).await,
             Ok(Execution::Done(done)) => {
-                let elapsed = (self.service.backend.uptime() - started).max(0) as u64;
+                let elapsed = self.service.backend.nanos_since(started);
                 // What moves no rows has no progress.
                 if done.counters.read_rows.load(Relaxed) + done.counters.written_rows.load(Relaxed) > 0 {
                     packet::Progress::default().write(&done.counters, elapsed, self.revision, &mut self.out);
@@ -464,7 +464,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         self.block(server::DATA, &format::empty_block(&rows.header), method)?;
         let cancel = rows.cancel.clone();
         let service = Arc::clone(&self.service);
-        let elapsed = || (service.backend.uptime() - started).max(0) as u64;
+        let elapsed = || service.backend.nanos_since(started);
         let counters = Arc::clone(&rows.counters);
         let mut progress = packet::Progress::default();
         let mut events = Events::new(revision, false, &service.backend.facts().host_name);

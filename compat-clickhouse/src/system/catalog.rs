@@ -482,8 +482,8 @@ fn mutations(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         let waiting: Vec<Value> = match m.finished {
             Some(_) => Vec::new(),
             None => {
-                let parts = cx.engine.snapshots.parts();
-                own_parts(cx, &parts).filter(|p| p.table == m.table).map(|p| s(p.id.to_string())).collect()
+                let parts = cx.engine.snapshots.parts_of(m.table);
+                own_parts(cx, &parts).map(|p| s(p.id.to_string())).collect()
             }
         };
         for command in &m.commands {

@@ -138,7 +138,7 @@ fn can_run_dry(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, o: &ast::Optimize)
     let parts: Vec<(String, String)> = match env.shown_parts(id) {
         Some(shown) => shown.iter().map(|p| (p.name(), p.rows.partition.to_string())).collect(),
         None => {
-            let own = env.shared.snapshots.parts().into_iter().filter(|p| p.table == id);
+            let own = env.shared.snapshots.parts_of(id).into_iter();
             own.map(|p| (p.id.to_string(), p.partition)).collect()
         }
     };

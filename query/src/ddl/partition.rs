@@ -154,8 +154,8 @@ fn take_shown(env: &QueryEnv, table: &TableSchema, name: &str, partition: &str, 
     // During that wait the part may have gone, and as many other rows may have come.
     let shown = env.shown_parts(table.id).unwrap_or_default();
     let part = shown.iter().find(|p| p.name() == name).ok_or_else(|| no_part(name, false))?;
-    let mut stored = env.shared.snapshots.parts();
-    stored.retain(|p| p.table == table.id && p.tenant == Some(tenant) && p.partition == partition);
+    let mut stored = env.shared.snapshots.parts_of(table.id);
+    stored.retain(|p| p.tenant == Some(tenant) && p.partition == partition);
     if stored.iter().map(|p| p.rows).sum::<u64>() != part.rows.rows {
         env.shared.parts.lose(tenant, table.id);
         let text = format!("No part {name} in committed state: its partition has other rows by now. See system.parts");
@@ -179,7 +179,7 @@ fn change(env: &Arc<QueryEnv>, table: &TableSchema, partition: &ast::Partition, 
             Some(part) => which = Partitions::Named(part.rows.partition.to_string()),
             None => {
                 let snapshots = &env.shared.snapshots;
-                let known = if live { snapshots.parts() } else { snapshots.detached_parts() };
+                let known = if live { snapshots.parts_of(table.id) } else { snapshots.detached_parts() };
                 if !known.iter().any(|p| p.table == table.id && p.id.to_string() == *name) {
                     return Err(no_part(name, !live));
                 }

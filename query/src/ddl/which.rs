@@ -50,7 +50,7 @@ fn by_id(env: &QueryEnv, table: &TableSchema, id: &str) -> Result<Partitions> {
         // Rows in memory have no partition yet, and those of other tenants are in no part that is shown.
         wait(env, env.shared.proposer.settle(table.id, Settle::AllRows))?;
     }
-    let stored = env.shared.snapshots.parts().into_iter().chain(env.shared.snapshots.detached_parts());
+    let stored = env.shared.snapshots.parts_of(table.id).into_iter().chain(env.shared.snapshots.detached_parts());
     let mut names: BTreeSet<String> = stored.filter(|p| p.table == table.id).map(|p| p.partition).collect();
     names.extend(shown.iter().flatten().map(|p| p.rows.partition.to_string()));
     let found = names.into_iter().find(|name| partition_id_of(table, name).is_ok_and(|own| own == id));

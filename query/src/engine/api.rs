@@ -502,7 +502,7 @@ pub struct QueryRecord {
 /// Writes the query's record when it ends, and takes it from the process list.
 pub(crate) struct Finish {
     pub record: Option<QueryRecord>,
-    /// The clock's uptime when the query began.
+    /// The clock's uptime when the query began, in nanoseconds.
     pub uptime: i64,
     pub memory: Arc<Budget>,
     pub shared: Arc<Shared>,

@@ -34,7 +34,7 @@ pub struct Loaded {
     pub rows: Arc<KeyedRows>,
     /// The query that has loaded it began then.
     pub at: UnixNanos,
-    /// The same as the clock's uptime, from which its age counts.
+    /// The clock's uptime at that moment, in nanoseconds: its age counts from this.
     pub uptime: i64,
     pub took: Duration,
 }

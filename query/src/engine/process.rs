@@ -116,7 +116,7 @@ pub struct ProcessInfo {
     pub client: super::ClientInfo,
     /// Settings that differ from their defaults.
     pub settings: Vec<(String, String)>,
-    /// The clock's uptime when it began.
+    /// The clock's uptime when it began, in nanoseconds.
     pub uptime: i64,
     pub counters: Arc<QueryCounters>,
     pub cancel: CancelToken,

@@ -10,6 +10,7 @@ use olly_types::Type;
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
 
+/// Memory for the names of one query: the log keeps them for thousands.
 const MOST_BYTES: usize = 64 << 10;
 /// About what a name takes beside its text.
 const BESIDE: usize = 48;

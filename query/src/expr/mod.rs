@@ -323,7 +323,7 @@ impl std::fmt::Debug for CancelState {
 }
 
 impl CancelToken {
-    /// A token that also ends at an uptime of the clock.
+    /// A token that also ends at an uptime of the clock, in nanoseconds.
     pub fn with_deadline(deadline: i64, clock: Arc<dyn olly_types::port::Clock>) -> CancelToken {
         CancelToken(Arc::new(CancelState { deadline: Some((deadline, clock)), ..CancelState::default() }))
     }

@@ -371,6 +371,7 @@ fn hexadecimal(x: f64, precision: Option<usize>) -> String {
 }
 
 /// Columns that a character takes: two for those of East Asian scripts and for most pictures.
+/// Not by `olly_types::text::text_width`: ClickHouse pads here with the fmt library, whose table is another than that of the Pretty formats.
 fn columns(c: char) -> usize {
     let wide = matches!(u32::from(c),
         0x1100..=0x115f | 0x2329 | 0x232a | 0x2e80..=0x303e | 0x3040..=0xa4cf | 0xac00..=0xd7a3 | 0xf900..=0xfaff

@@ -22,11 +22,11 @@ use std::sync::Arc;
 use tokio::sync::Semaphore;
 
 /// A request keeps its thread while the queries of its views need others: with all threads, requests would wait for ever.
-static PLACES: Semaphore = Semaphore::const_new(limits::COMPLETED_REQUESTS as usize);
+static PLACES: Semaphore = Semaphore::const_new(limits::COMPLETING_REQUESTS as usize);
 
-/// The fill of [`limits::COMPLETED_REQUESTS`].
+/// The fill of [`limits::COMPLETING_REQUESTS`].
 pub fn completing() -> u64 {
-    limits::COMPLETED_REQUESTS - PLACES.available_permits() as u64
+    limits::COMPLETING_REQUESTS - PLACES.available_permits() as u64
 }
 
 #[async_trait]

@@ -2,8 +2,8 @@
 //!
 //! Invariants: parts of a partition are merged when together they are at most 8 times the smaller ones, so that a row is
 //! rewritten a number of times that grows with the logarithm of the partition's size. What counts as merge debt can be merged:
-//! writes that are held back for it are taken again once merges ran. Nothing waits for a time that is far ahead: the clock
-//! was set back since.
+//! writes that are held back for it are taken again once merges ran. A stored time that is far ahead counts as long ago: the clock
+//! was set back since, and nothing may wait for it to come again.
 
 use super::Shard;
 use super::inner::{Inner, JobKind, OpenPart, Table};

@@ -12,9 +12,9 @@ use olly_types::{SchemaVersion, TableId, TableSchema};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Writes of so many versions set out, the newest: an INSERT goes on in the one that it began with.
+/// How many of a table's newest versions a write may be proposed in: an INSERT goes on in the one that it began with.
 const TAKEN: u32 = 500;
-/// So many are kept: the others are for writes that were on their way when they were taken no more.
+/// How many are kept: the older half is for writes that were proposed just before their version became outdated.
 const KEPT: u32 = 2 * TAKEN;
 
 impl Shard {

@@ -26,7 +26,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                     counters.written_rows.fetch_max(rows, Relaxed);
                     counters.written_bytes.fetch_max(bytes, Relaxed);
                     let now = self.service.backend.now().0;
-                    let elapsed = (self.service.backend.uptime() - started).max(0) as u64;
+                    let elapsed = self.service.backend.nanos_since(started);
                     if self.revision >= packet::WRITTEN_PROGRESS {
                         packet::Progress::default().write(&counters, elapsed, self.revision, &mut self.out);
                     }
@@ -100,7 +100,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                         counters.written_rows.fetch_max(rows, Relaxed);
                         counters.written_bytes.fetch_max(bytes, Relaxed);
                         let now = self.service.backend.now().0;
-                        let elapsed = (self.service.backend.uptime() - started).max(0) as u64;
+                        let elapsed = self.service.backend.nanos_since(started);
                         // No progress: clients do not expect any here, and ClickHouse sends none.
                         events.write(&counters, &memory, elapsed, now, &mut self.out)?;
                         self.out.push(server::END_OF_STREAM);
