@@ -94,13 +94,17 @@ fn invalid(text: &str) -> Error {
     Error::new(Code::InvalidWithFillExpression, text)
 }
 
+fn beyond() -> Error {
+    invalid("WITH FILL comes to a value beyond the range of its column")
+}
+
 impl FillColumn {
-    /// Whether `a` comes before `b`.
+    /// Whether `a` comes before `b`. NaN is the greatest, as in ClickHouse, wherever ORDER BY has put it.
     pub fn before(&self, a: Point, b: Point) -> bool {
         let (a, b) = if self.descending { (b, a) } else { (a, b) };
         match (a, b) {
             (Point::Int(a), Point::Int(b)) => a < b,
-            (Point::Float(a), Point::Float(b)) => a < b,
+            (Point::Float(a), Point::Float(b)) => a < b || b.is_nan() && !a.is_nan(),
             (Point::Int(a), Point::Float(b)) => (a as f64) < b,
             (Point::Float(a), Point::Int(b)) => a < b as f64,
         }
@@ -114,7 +118,6 @@ impl FillColumn {
     }
 
     fn after(&self, value: Point, step: &Step, times: i64, context: &EvalContext) -> Result<Point> {
-        let beyond = || invalid("WITH FILL comes to a value beyond the range of its column");
         match (step, value) {
             (Step::By(Point::Int(by)), Point::Int(n)) => {
                 by.checked_mul(i128::from(times)).and_then(|by| n.checked_add(by)).map(Point::Int).ok_or_else(beyond)
@@ -146,10 +149,18 @@ impl FillColumn {
 
     /// The last value that steps come to without passing `to`.
     fn up_to(&self, mut value: Point, to: Point, context: &EvalContext) -> Result<Point> {
+        if let (Step::By(Point::Int(by)), Point::Int(from), Point::Int(to)) = (&self.step, value, to) {
+            let short = to.checked_sub(from).and_then(|way| way.checked_rem(*by));
+            return short.map(|short| Point::Int(to - short)).ok_or_else(beyond);
+        }
         let mut times: i64 = 1;
         while times > 0 {
             let next = self.after(value, &self.step, times, context)?;
             if self.before(value, next) && !self.before(to, next) {
+                // Floats that are so far apart have no digit for a single step, and the way to an infinite one has no end.
+                if times == i64::MAX && matches!(to, Point::Float(_)) {
+                    return Ok(to);
+                }
                 value = next;
                 times = times.saturating_mul(2);
             } else {
@@ -186,9 +197,7 @@ impl<'a> FillRow<'a> {
     pub fn values(&self) -> Result<Vec<Value>> {
         let value = |(point, column): (&Option<Point>, &FillColumn)| match point {
             None => Ok(Value::default_of(&column.ty)),
-            Some(point) => point
-                .value(&column.ty)
-                .ok_or_else(|| invalid("WITH FILL comes to a value beyond the range of its column")),
+            Some(point) => point.value(&column.ty).ok_or_else(beyond),
         };
         self.row.iter().zip(self.columns).map(value).collect()
     }
@@ -248,9 +257,10 @@ impl<'a> FillRow<'a> {
         Some(first.next().unwrap_or(true))
     }
 
-    /// STALENESS counts from a row of the input.
+    /// STALENESS counts from a row of the input. Behind a NULL only TO is left.
     pub fn refresh(&mut self, values: &[Option<Point>]) -> Result<()> {
         for ((end, value), column) in self.ends.iter_mut().zip(values).zip(self.columns) {
+            *end = column.to;
             if let (Some(staleness), Some(value)) = (&column.staleness, value) {
                 let last = column.after(*value, staleness, 1, self.context)?;
                 // Below 0 where nothing is: no row then.
