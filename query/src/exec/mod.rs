@@ -16,6 +16,7 @@ pub mod fill_row;
 mod filter;
 mod first_rows;
 pub mod fold;
+mod forget;
 mod gather;
 pub mod group_order;
 mod guard;

@@ -39,6 +39,7 @@ static PHYSICAL: LazyLock<Vec<Physical>> = LazyLock::new(|| {
         Arc::new(super::chain::Chains),
         Arc::new(super::behind_limit::BehindLimits),
         Arc::new(super::join_order::JoinSides),
+        Arc::new(super::forget::Forget),
     ];
     for rule in PhysicalOptimizer::new().rules {
         match rule.name() {
