@@ -115,6 +115,12 @@ def test_the_folder_may_be_a_link_and_links_back_are_not_followed_round(own, tmp
     assert server.query("SELECT * FROM file('**/*.csv')") == "1\n"
 
 
+def test_many_wildcards_for_folders_do_not_multiply_the_search(db):
+    db.query(f"INSERT INTO FUNCTION file('deep/{'d/' * 20}x.csv', CSV) SELECT 1")
+    for folders, rows in (("**/" * 80_000, 1), ("**/d/" * 10, 1), ("**/*/" * 20, 1), ("**/d/" * 21, 0)):
+        assert db.one(f"SELECT count() FROM file('deep/{folders}x.csv', CSV, 'n UInt8')", max_execution_time=60) == rows
+
+
 def given(server, name, data):
     """`file` of a column of numbers that somebody has put there."""
     (server.data / "user_files").mkdir(exist_ok=True)

@@ -65,10 +65,11 @@ fn beta(x: f64, rest: f64, a: f64, b: f64) -> f64 {
     if rest <= 0.0 {
         return 1.0;
     }
-    // The fraction converges fast on this side only.
-    if x > (a + 1.0) / (a + b + 2.0) {
-        return 1.0 - beta(rest, x, b, a);
-    }
+    // The fraction converges fast on one side only. That is chosen once: rounded, `x` and `rest` may both lie beyond their borders.
+    if x > (a + 1.0) / (a + b + 2.0) { 1.0 - by_fraction(rest, x, b, a) } else { by_fraction(x, rest, a, b) }
+}
+
+fn by_fraction(x: f64, rest: f64, a: f64, b: f64) -> f64 {
     let scale = libm::lgamma(a + b) - libm::lgamma(a) - libm::lgamma(b) + a * x.ln() + b * rest.ln();
     scale.exp() / (a * fraction(x, a, b))
 }
@@ -117,5 +118,7 @@ mod tests {
         // With one degree of freedom between the groups it is the square of Student's.
         near(above_fisher(4.0, 1.0, 10.0), beyond_student(2.0, 10.0));
         near(student_bound(0.05, 10.0), 2.228138851986274);
+        // On the border between the fraction's sides.
+        near(above_fisher(2.0 / 3.0, 2.0, 1.0), (3.0f64 / 7.0).sqrt());
     }
 }

@@ -107,7 +107,11 @@ impl Binder<'_> {
         let file = self.named_file(f)?;
         let settings = Rc::clone(&self.settings.borrow());
         let context = self.env.system_context(&settings);
-        let names = if is_pattern(&file.name) { matching(&*file.files, &file.name)? } else { vec![file.name.clone()] };
+        let names = if is_pattern(&file.name) {
+            matching(&*file.files, &file.name, &self.env.cancel)?
+        } else {
+            vec![file.name.clone()]
+        };
         let mut held = self.env.memory.reserve(0)?;
         let by_folders = settings.bool_or("use_hive_partitioning", true)?;
         let fills = self.fills(&file.defaults)?;

@@ -1,6 +1,8 @@
 //! Files that queries read and write by name: those of one folder of the server.
 
+use crate::expr::CancelToken;
 use olly_types::{Code, Error, Result, UnixNanos};
+use std::collections::BTreeSet;
 
 /// The folder. Names are paths within it, parted by `/`.
 pub trait Files: Send + Sync + std::fmt::Debug {
@@ -60,35 +62,44 @@ pub fn is_pattern(name: &str) -> bool {
 }
 
 /// Files that a pattern means, by name; `*` and `?` stay within a folder, `**` goes into all below.
-pub fn matching(files: &dyn Files, pattern: &str) -> Result<Vec<String>> {
-    let mut found = Vec::new();
+pub fn matching(files: &dyn Files, pattern: &str, cancel: &CancelToken) -> Result<Vec<String>> {
+    let mut found = BTreeSet::new();
     for pattern in without_braces(pattern)? {
         if pattern.contains(['*', '?']) {
-            let parts: Vec<&str> = pattern.split('/').collect();
-            within(files, "", &parts, &mut found)?;
+            let mut parts: Vec<&str> = pattern.split('/').collect();
+            parts.dedup_by(|a, b| *a == "**" && *b == "**");
+            walk(files, &parts, cancel, &mut found)?;
         } else if files.look(&pattern)?.is_some() {
-            found.push(pattern);
+            found.insert(pattern);
         }
     }
-    found.sort_unstable();
-    found.dedup();
-    Ok(found)
+    Ok(found.into_iter().collect())
 }
 
-fn within(files: &dyn Files, folder: &str, parts: &[&str], found: &mut Vec<String>) -> Result<()> {
-    let Some((first, rest)) = parts.split_first() else { return Ok(()) };
-    if *first == "**" {
-        within(files, folder, rest, found)?;
-    }
-    for name in files.list(folder)? {
-        let path = format!("{folder}{name}");
-        match name.strip_suffix('/') {
-            Some(_) if *first == "**" => within(files, &path, parts, found)?,
-            Some(name) if !rest.is_empty() && fits(name.as_bytes(), first.as_bytes()) => {
-                within(files, &path, rest, found)?;
+/// Looks into a folder once for each part that may stand for its names, however many ways several `**` have to come there.
+fn walk(files: &dyn Files, parts: &[&str], cancel: &CancelToken, found: &mut BTreeSet<String>) -> Result<()> {
+    let mut open = vec![(String::new(), 0usize)];
+    let mut seen = BTreeSet::new();
+    while let Some((folder, at)) = open.pop() {
+        let Some(part) = parts.get(at) else { continue };
+        if !seen.insert((folder.clone(), at)) {
+            continue;
+        }
+        cancel.check()?;
+        let (is_any, is_last) = (*part == "**", at + 1 == parts.len());
+        for name in files.list(&folder)? {
+            let path = format!("{folder}{name}");
+            match name.strip_suffix('/') {
+                Some(_) if is_any => open.push((path, at)),
+                Some(name) if !is_last && fits(name.as_bytes(), part.as_bytes()) => open.push((path, at + 1)),
+                None if is_last && !is_any && fits(name.as_bytes(), part.as_bytes()) => {
+                    found.insert(path);
+                }
+                _ => {}
             }
-            None if rest.is_empty() && *first != "**" && fits(name.as_bytes(), first.as_bytes()) => found.push(path),
-            _ => {}
+        }
+        if is_any {
+            open.push((folder, at + 1));
         }
     }
     Ok(())

@@ -156,7 +156,9 @@ fn outside_probabilities(p: f64) -> Option<&'static str> {
 }
 
 fn freedom<const N: usize>(p: &[f64; N]) -> Option<&'static str> {
-    (!p.iter().all(|n| *n > 0.0)).then_some("degrees of freedom should be greater than zero")
+    // With an infinite shape `gamma` would accept no number that it draws.
+    (!p.iter().all(|n| *n > 0.0 && n.is_finite()))
+        .then_some("degrees of freedom should be finite and greater than zero")
 }
 
 fn chi_squared(rng: &mut StdRng, freedom: f64) -> f64 {
@@ -187,6 +189,10 @@ const FEW: u64 = 16;
 /// Arrivals in a time of length `mean` at one a unit (Ahrens and Dieter, "Computer methods for sampling from gamma, beta,
 /// Poisson and binomial distributions"): the time of a later arrival says how many are before it.
 fn poisson(rng: &mut StdRng, mut mean: f64) -> u64 {
+    // No count holds more, and steps of a count would not bring such a mean down.
+    if mean >= u64::MAX as f64 {
+        return u64::MAX;
+    }
     let mut count = 0u64;
     while mean >= FEW as f64 {
         let arrivals = (mean * 7.0 / 8.0) as u64;
@@ -199,7 +205,7 @@ fn poisson(rng: &mut StdRng, mut mean: f64) -> u64 {
     let (least, mut product) = ((-mean).exp(), rng.random::<f64>());
     while product > least {
         product *= rng.random::<f64>();
-        count += 1;
+        count = count.saturating_add(1);
     }
     count
 }
