@@ -139,6 +139,39 @@ def test_multiplied_values_pass_a_few_at_once(shared, sql):
     assert shared.peak_mib() <= PEAK_MIB
 
 
+def nested(function, times, inner):
+    return f"{function}(" * times + inner + ")" * times
+
+
+def test_depths_that_multiply_end_before_the_stack_does(shared):
+    """Each of these is within the limits of calls, aliases, functions and subqueries taken one by one."""
+    aliases = ", ".join(f"{nested('abs', 450, f'a{i}')} AS a{i + 1}" for i in range(20))
+    assert run(shared, f"WITH 1 AS a0, {aliases} SELECT a20", max_execution_time=20)[0] == 167
+    lambdas = ", ".join(f"x -> {nested('abs', 450, f'a{i}(x)')} AS a{i + 1}" for i in range(20))
+    assert run(shared, f"WITH x -> x AS a0, {lambdas} SELECT a20(1)", max_execution_time=20)[0] == 167
+    shared.query("CREATE VIEW v0 AS SELECT 1 AS a")
+    for i in range(20):
+        shared.query(f"CREATE VIEW v{i + 1} AS SELECT 1 AS a")
+    for i in reversed(range(20)):
+        shared.query(f"CREATE OR REPLACE VIEW v{i + 1} AS SELECT {nested('abs', 450, f'(SELECT a FROM v{i})')} AS a")
+    assert shared.query("SELECT a FROM v2") == "1\n"
+    assert run(shared, "SELECT a FROM v20", max_execution_time=20)[0] == 167
+    shared.query("CREATE FUNCTION again AS () -> (SELECT a FROM format(CSV, 'b UInt8, a UInt8 DEFAULT again()', '1,'))")
+    assert run(shared, "SELECT again()", max_execution_time=20)[0] in ENDS - {159}
+    shared.query(f"CREATE FUNCTION deep AS x -> {nested('abs', 400, 'x')}")
+    with pytest.raises(QueryError) as refused:
+        shared.query(f"CREATE VIEW inlined AS SELECT {nested('deep', 400, '1')} AS a")
+    assert refused.value.code in (167, 306)
+
+
+def test_only_so_many_tables_stand_behind_each_other(shared):
+    shared.query("CREATE TABLE b0 (k UInt8) ENGINE = Null")
+    for i in range(101):
+        shared.query(f"CREATE TABLE b{i + 1} (k UInt8) ENGINE = Buffer(default, b{i}, 1, 1, 1, 1, 1, 1, 1)")
+    assert shared.query("SELECT count() FROM b100") == "0\n"
+    assert run(shared, "SELECT count() FROM b101")[0] == 306
+
+
 def test_a_join_gives_back_what_it_asked_for_its_pairs(shared):
     """A gigabyte of arrays passes."""
     arrays = "(SELECT number AS k, range(1000 + number) AS v FROM numbers(2)) b"

@@ -19,6 +19,8 @@ use std::sync::Arc;
 /// A table of several, with its columns: name, value, and whether `*` shows it.
 type Part = (Plan, Vec<(Arc<str>, Expr, bool)>);
 
+/// Tables of which each stands behind the one before.
+const DEEPEST: usize = 100;
 /// Addresses of one call.
 const MOST: usize = 100;
 /// Bytes of them all as they are written.
@@ -266,10 +268,14 @@ impl Binder<'_> {
     /// Binds what stands behind a table.
     ///
     /// # Errors
-    /// 306 where that leads back to the table.
+    /// 306 where that leads back to the table, or through too many others.
     pub(super) fn through<T>(&self, schema: &TableSchema, bind: impl FnOnce() -> Result<T>) -> Result<T> {
         if self.open.borrow().contains(&schema.table_ref()) {
             let text = format!("What stands behind table {} leads back to it", schema.table_ref());
+            return Err(Error::new(Code::TooDeepRecursion, text));
+        }
+        if self.open.borrow().len() >= DEEPEST {
+            let text = format!("Too many tables stand behind each other. Maximum: {DEEPEST}");
             return Err(Error::new(Code::TooDeepRecursion, text));
         }
         self.open.borrow_mut().push(schema.table_ref());

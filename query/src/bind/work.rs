@@ -18,6 +18,9 @@ const NODE_BYTES: u64 = 256;
 const DEEPEST: usize = 3_000;
 /// Joins, ARRAY JOINs and windows that may stand on each other in a plan, for the same reason.
 const MOST_STEPS: usize = 1_000;
+/// Bytes of a thread's stack that binding may take, some 4 KiB for each call in another. The rest of the 16 MiB is for what is
+/// evaluated at the bottom.
+const MOST_STACK: usize = 10 << 20;
 /// Parts of a type that are not counted: each element of a wide tuple may be read by an expression that has the whole.
 const FEW_PARTS: usize = 10_000;
 /// Parts of a type after which no more are counted: more nodes than a statement may have.
@@ -64,6 +67,7 @@ impl Work {
     /// an argument several times, which may be such a call itself. Who copies an argument once for each of a list counts beforehand.
     /// Its type counts where that is larger: `(x, x)` doubles one with three nodes.
     pub fn of_call(&self, env: &QueryEnv, bind: impl FnOnce() -> Result<Expr>) -> Result<Expr> {
+        check_stack()?;
         let before = self.nodes.get();
         let bound = bind()?;
         let mut made = 0;
@@ -77,12 +81,29 @@ impl Work {
     }
 
     /// Binds a query, whose steps stand beside those of the queries before it.
-    pub fn of_query<T>(&self, bind: impl FnOnce() -> T) -> T {
+    pub fn of_query<T>(&self, bind: impl FnOnce() -> Result<T>) -> Result<T> {
+        check_stack()?;
         let beside = self.steps.take();
         let bound = bind();
         self.steps.set(beside.max(self.steps.get()));
         bound
     }
+}
+
+/// Refuses to go deeper where the stack runs out. Calls, aliases, lambdas and subqueries have a limit each, but these multiply, and a
+/// default or a dictionary on the way has a binder that counts anew: only the stack knows of them all.
+fn check_stack() -> Result<()> {
+    thread_local! {
+        /// What this thread had left where it bound a query's outermost part.
+        static WHOLE: Cell<usize> = const { Cell::new(0) };
+    }
+    let Some(left) = stacker::remaining_stack() else { return Ok(()) };
+    let whole = WHOLE.get().max(left);
+    WHOLE.set(whole);
+    if whole - left <= MOST_STACK {
+        return Ok(());
+    }
+    Err(Error::new(Code::TooDeepAst, "Query is too deep after aliases, functions and views are expanded"))
 }
 
 /// Levels of an expression; its nodes are added to `nodes`.

@@ -98,14 +98,25 @@ impl Inliner<'_> {
             // The binder tells what is wrong with it.
             _ => Ok(None),
         });
+        let body = body.and_then(|body| {
+            let Some(mut body) = body else { return Ok(None) };
+            check_depth(&body)?;
+            each_part(&mut body, &mut |part| self.call(part, depth + 1));
+            check_depth(&body).map(|()| Some(body))
+        });
         match body {
-            Ok(Some(mut body)) => {
-                each_part(&mut body, &mut |part| self.call(part, depth + 1));
-                *e = ast::Expr { alias: e.alias.take(), parenthesized: e.parenthesized, ..body };
-            }
+            Ok(Some(body)) => *e = ast::Expr { alias: e.alias.take(), parenthesized: e.parenthesized, ..body },
             Ok(None) => {}
             Err(error) => self.failed = Err(error),
         }
+    }
+}
+
+/// Refuses what the parser would find too deep: the depths of bodies and arguments add up, and each walk takes stack for them.
+fn check_depth(e: &ast::Expr) -> Result<()> {
+    match expression_of(&super::text::kept(format_expr(e))?) {
+        Err(error) if matches!(error.code, Code::TooDeepAst | Code::TooDeepRecursion) => Err(error),
+        _ => Ok(()),
     }
 }
 

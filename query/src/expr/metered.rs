@@ -15,7 +15,8 @@ use olly_types::{Result, Type, Value};
 /// Arrays below this size are made without asking: they are counted when the meter is next asked.
 const LARGE: usize = 4 << 20;
 
-fn ask(bytes: usize) -> Result<()> {
+/// Holds bytes that are about to be taken, unless they are few.
+pub fn ask(bytes: usize) -> Result<()> {
     if bytes < LARGE { Ok(()) } else { meter::ahead(bytes) }
 }
 

@@ -7,7 +7,7 @@ use super::json_value::Json;
 use super::num::*;
 use super::text::{Texts, build, want_string};
 use super::{Arg, Call, Column, EvalContext, FUNCTION, Family, Function, LowCardinality};
-use crate::expr::metered::{array_of, hold_fixed};
+use crate::expr::metered::{array_of, ask, hold_fixed};
 use arrow::array::ArrayRef;
 use olly_types::views::TextColumn;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -177,7 +177,7 @@ pub const FUNCTIONS: &[Function] = &[
         eval: |c| {
             let whole = c.context.modes.whole_json_values;
             let text = |v: &Json| if let Json::Text(s) = v { s.clone() } else { v.shortest() };
-            found(c, Type::String, |v| Value::Bytes(first_value(v, whole).map(text).unwrap_or_default().into()))
+            found(c, Type::String, |v| Ok(Value::Bytes(first_value(v, whole).map(text).unwrap_or_default().into())))
         },
         ..PATH
     },
@@ -189,7 +189,7 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| json_path(a, "JSON_VALUE", Type::UInt8),
         eval: |c| {
             let whole = c.context.modes.whole_json_values;
-            found(c, Type::UInt8, |v| Value::UInt(u64::from(first_value(v, whole).is_some())))
+            found(c, Type::UInt8, |v| Ok(Value::UInt(u64::from(first_value(v, whole).is_some()))))
         },
         ..PATH
     },
@@ -201,9 +201,17 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| json_path(a, "JSON_QUERY", Type::String),
         eval: |c| {
             found(c, Type::String, |v| {
-                let parts: Vec<Vec<u8>> = v.iter().map(|v| v.shortest()).collect();
-                let joined = parts.join(&b", "[..]);
-                Value::Bytes(if v.is_empty() { [].into() } else { [b"[", &joined[..], b"]"].concat().into() })
+                let mut out = Vec::new();
+                for (i, value) in v.iter().enumerate() {
+                    out.extend_from_slice(if i == 0 { &b"["[..] } else { &b", "[..] });
+                    out.extend_from_slice(&value.shortest());
+                    // A path may lead to one value any number of times.
+                    ask(out.len())?;
+                }
+                if !v.is_empty() {
+                    out.push(b']');
+                }
+                Ok(Value::Bytes(out.into()))
             })
         },
         ..PATH
@@ -214,7 +222,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Whether there is a value at a JSONPath.",
         examples: &["SELECT JSON_EXISTS('{\"a\":1}', '$.a')"],
         infer: |a| json_path(a, "JSON_EXISTS", Type::UInt8),
-        eval: |c| found(c, Type::UInt8, |v| Value::UInt(u64::from(!v.is_empty()))),
+        eval: |c| found(c, Type::UInt8, |v| Ok(Value::UInt(u64::from(!v.is_empty())))),
         ..PATH
     },
     Function {
@@ -517,11 +525,11 @@ fn json_path(args: &[Arg], name: &str, ty: Type) -> Result<Type> {
     }
 }
 
-fn found(call: &Call<'_>, ty: Type, f: impl Fn(&[&Json]) -> Value) -> Result<ArrayRef> {
+fn found(call: &Call<'_>, ty: Type, f: impl Fn(&[&Json]) -> Result<Value>) -> Result<ArrayRef> {
     let path = match call.args.get(1) {
         Some(Column::Const(_)) => Path::parse(Texts::of(call, 1)?.get(0))?,
         _ => return Err(Error::new(Code::IllegalColumn, "the JSONPath is not constant")),
     };
-    let values = each(call, 1, false, |v| Ok(f(&v.map(|(_, root)| path.find(root)).unwrap_or_default())))?;
+    let values = each(call, 1, false, |v| f(&v.map(|(_, root)| path.find(root)).transpose()?.unwrap_or_default()))?;
     array_of(&values, &ty)
 }

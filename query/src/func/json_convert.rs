@@ -4,10 +4,14 @@ use super::EvalContext;
 use super::json::content;
 use super::json_value::Json;
 use super::num::*;
+use crate::expr::meter;
 use crate::expr::metered::hold_fixed;
 use arrow::datatypes::i256;
 use olly_types::text::{BestEffort, DateTimeInput, TextOptions, parse_best_effort, parse_float, parse_value};
 use olly_types::{Error, Result, Type, Value};
+
+/// Elements from which on the memory of a tuple is looked at: `[]` makes them all.
+const WIDE_TUPLE: usize = 32;
 
 /// What conversions look at beside the value.
 #[derive(Default)]
@@ -22,7 +26,7 @@ impl Conversions {
     }
 }
 
-/// The value in a type; nothing where it does not fit. Only a decimal that overflows is an error.
+/// The value in a type; nothing where it does not fit. Only a decimal that overflows is an error, beside the meter's.
 pub(super) fn convert(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Value>> {
     let ty = ty.unnamed();
     Ok(match ty {
@@ -134,6 +138,9 @@ pub(super) fn convert(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Val
             _ => None,
         },
         Type::Tuple(elements) => {
+            if elements.len() >= WIDE_TUPLE {
+                meter::tick()?;
+            }
             let mut fits = false;
             let mut out = Vec::with_capacity(elements.len());
             for (i, (name, ty)) in elements.iter().enumerate() {

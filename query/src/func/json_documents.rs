@@ -5,6 +5,7 @@ use super::json_value::Json;
 use super::num::*;
 use super::text::{Texts, build};
 use super::{Arg, Call, FUNCTION, Family, Function};
+use crate::expr::metered::ask;
 use arrow::array::{ArrayRef, UInt64Array};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -78,8 +79,7 @@ pub const FUNCTIONS: &[Function] = &[
                 let Some(node) = Node::parse(texts.get(row)) else {
                     return Err(Error::new(Code::BadArguments, "Invalid JSON string in function prettyPrintJSON"));
                 };
-                node.lay_out(indent, 0, out);
-                Ok(())
+                node.lay_out(indent, 0, out)
             })
         },
         ..BASE
@@ -149,34 +149,37 @@ impl Node {
             }
         }
     }
-    fn lay_out(&self, indent: usize, level: usize, out: &mut Vec<u8>) {
+    fn lay_out(&self, indent: usize, level: usize, out: &mut Vec<u8>) -> Result<()> {
         let line = |level: usize, out: &mut Vec<u8>| {
             out.push(b'\n');
             out.resize(out.len() + indent * level, b' ');
+            // A value of one byte may have 32 KiB before it, and the text doubles as it grows.
+            ask(out.len())
         };
         match self {
             Node::Array(items) if !items.is_empty() => {
                 for (i, item) in items.iter().enumerate() {
                     out.push(if i == 0 { b'[' } else { b',' });
-                    line(level + 1, out);
-                    item.lay_out(indent, level + 1, out);
+                    line(level + 1, out)?;
+                    item.lay_out(indent, level + 1, out)?;
                 }
-                line(level, out);
+                line(level, out)?;
                 out.push(b']');
             }
             Node::Object(members) if !members.is_empty() => {
                 for (i, (name, value)) in members.iter().enumerate() {
                     out.push(if i == 0 { b'{' } else { b',' });
-                    line(level + 1, out);
+                    line(level + 1, out)?;
                     out.extend_from_slice(name);
                     out.extend_from_slice(b": ");
-                    value.lay_out(indent, level + 1, out);
+                    value.lay_out(indent, level + 1, out)?;
                 }
-                line(level, out);
+                line(level, out)?;
                 out.push(b'}');
             }
             plain => plain.write(out),
         }
+        Ok(())
     }
 }
 

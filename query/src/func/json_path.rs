@@ -1,6 +1,7 @@
 //! JSONPath as ClickHouse's SQL/JSON functions take it: `$`, `.name`, `."name"`, `['name']`, `[name]`, `[0]`, `[0 to 2]`, `[0, 2]`, `[*]`.
 
 use super::json_value::Json;
+use crate::expr::metered::ask;
 use crate::sql::lexer::{Lexer, TokenKind, unquote};
 use olly_types::{Code, Error, Result};
 
@@ -23,7 +24,10 @@ impl Path {
         })
     }
     /// All values that the path leads to, in order.
-    pub fn find<'j>(&self, root: &'j Json) -> Vec<&'j Json> {
+    ///
+    /// # Errors
+    /// The meter's: each `[0, 0]` doubles them.
+    pub fn find<'j>(&self, root: &'j Json) -> Result<Vec<&'j Json>> {
         let mut found = vec![root];
         for step in &self.0 {
             let mut next = Vec::new();
@@ -34,6 +38,7 @@ impl Path {
                     (Step::Ranges(ranges), Json::Array(items)) => {
                         for (from, to) in ranges {
                             next.extend(items.get(*from..(*to).min(items.len())).unwrap_or_default());
+                            ask(next.len() * size_of::<&Json>())?;
                         }
                     }
                     _ => {}
@@ -41,7 +46,7 @@ impl Path {
             }
             found = next;
         }
-        found
+        Ok(found)
     }
 }
 

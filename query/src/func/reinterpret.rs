@@ -6,7 +6,7 @@ use super::hash::fixed_array;
 use super::num::illegal;
 use super::text::build;
 use super::{Arg, Call, Column, FUNCTION, Family, Function};
-use crate::expr::metered::array_of;
+use crate::expr::metered::{array_of, hold_fixed};
 use arrow::array::ArrayRef;
 use olly_types::text::uuid_from_halves;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -136,6 +136,8 @@ fn reinterpret(call: &Call<'_>, to: &Type) -> Result<ArrayRef> {
             array_of(&values, to)
         }
         Type::FixedString(width) => {
+            // Each by itself, and all in a row.
+            hold_fixed(2 * call.rows, to)?;
             let value = |row| {
                 let mut bytes = raw.get(row).to_vec();
                 bytes.resize(*width as usize, 0);

@@ -148,6 +148,11 @@ ONE_WIDE, ONE_ARRAY = (f"(SELECT number AS k, materialize({value}) AS v FROM num
 
 # One wide value, default or NULL in very many places: refused before the memory is taken.
 MULTIPLIED = [
+    "SELECT prettyPrintJSON(concat(repeat('[', 1000), repeat('1,', 100000 + number), '1', repeat(']', 1000)), 32) FROM numbers(1)",
+    "SELECT JSON_EXISTS(concat('[', repeat('1,', 20000 + number), '1]'), concat('$[', repeat('0 to 20000,', 50000), '0]')) FROM numbers(1)",
+    """SELECT JSON_QUERY(concat('[[[["', repeat('a', 100000 + number), '"]]]]'), concat('$', repeat('[0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0]', 4))) FROM numbers(1)""",
+    "SELECT arrayMap(x -> reinterpret(x, 'FixedString(1000000)'), range(10000 + number)) FROM numbers(1)",
+    "SELECT JSONExtract(concat('[', repeat('[1],', 300000 + number), '[]]'), concat('Array(Tuple(', repeat('UInt8,', 1000), 'UInt8))')) FROM numbers(1)",
     "SELECT groupArrayInsertAt(repeat('a', 1000000))('x', number + 10000) FROM numbers(1)",
     f"SELECT groupArrayInsertAt({WIDE}, number + 10000) FROM numbers(1)",
     f"SELECT length(arrayResize([{WIDE}], 100000 + number)) FROM numbers(1)",
