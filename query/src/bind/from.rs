@@ -106,7 +106,7 @@ impl<'a> Binder<'a> {
 
     fn any_table(&self, t: &ast::TableExpr, outer: &Rc<Outer<'_>>) -> Result<(Plan, Source)> {
         let alias = t.alias.as_ref().map(|a| a.value.clone());
-        let (plan, mut source) = match &t.kind {
+        let (plan, source) = match &t.kind {
             ast::TableExprKind::Table(name) => {
                 let cte = outer.ctes.get(&name.name.value).filter(|_| name.database.is_none());
                 match cte {
@@ -117,8 +117,7 @@ impl<'a> Binder<'a> {
                         let inside = outer.inside(name);
                         let bound = match self.recursive(name, cte, &inside, alias.clone()) {
                             Ok(None) => self.query(cte.query, &inside).and_then(|bound| {
-                                let (plan, source) = subquery_source(bound, alias);
-                                let (plan, mut source) = self.own_columns(plan, source);
+                                let (plan, mut source) = subquery_source(bound, alias);
                                 rename(&mut source, cte.columns)?;
                                 Ok((plan, source))
                             }),
@@ -146,12 +145,9 @@ impl<'a> Binder<'a> {
                 self.filtered(plan, source)?
             }
             ast::TableExprKind::Subquery(_) if t.sample.is_some() => return Err(no_sample()),
-            ast::TableExprKind::Subquery(q) => {
-                let bound = self.query(q, outer)?;
-                let (plan, source) = subquery_source(bound, alias);
-                self.own_columns(plan, source)
-            }
+            ast::TableExprKind::Subquery(q) => subquery_source(self.query(q, outer)?, alias),
         };
+        let (plan, mut source) = self.own_columns(plan, source);
         if takes_aliases(t) {
             rename(&mut source, &t.column_aliases)?;
         }
@@ -194,7 +190,7 @@ impl<'a> Binder<'a> {
         bound
     }
 
-    /// The columns of a subquery, each with a number of its own: `SELECT a AS x, a AS y` has two.
+    /// The columns of a subquery or view, each with a number of its own: `SELECT a AS x, a AS y` has two.
     fn own_columns(&self, plan: Plan, mut source: Source) -> (Plan, Source) {
         let (mut seen, mut copies) = (BTreeSet::new(), Vec::new());
         for c in &mut source.columns {

@@ -71,3 +71,6 @@ SELECT a, count() AS c FROM (SELECT toNullable(k) AS a FROM t ORDER BY a NULLS F
 -- The one row of an aggregation is not the partner of all rows.
 SELECT id, c FROM t LEFT JOIN (SELECT min(id) AS m, count() AS c FROM t) AS y ON id = m ORDER BY c, id DESC LIMIT 3 SETTINGS join_use_nulls = 1;
 SELECT id, c FROM (SELECT min(id) AS m, count() AS c FROM t) AS y FULL JOIN t ON id = m ORDER BY c DESC, id DESC LIMIT 3;
+-- Two names of one column are two keys, whatever gives them.
+SELECT a, b, count() AS c FROM view(SELECT id AS a, id AS b FROM t WHERE id < 2) GROUP BY ROLLUP(a, b) ORDER BY a, b, c;
+WITH twice AS (SELECT id AS a, id AS b FROM t WHERE id < 2) SELECT a, b, count() AS c FROM twice GROUP BY ROLLUP(a, b) ORDER BY a, b, c;
