@@ -194,7 +194,7 @@ def test_a_dictionary_has_nothing_of_the_database_of_who_loads_it(ask, server):
     try:
         assert server.query(f"SELECT v FROM {DATABASE}.d", database="system") == f"{DATABASE}own!\n"
     finally:
-        server.query("DROP TABLE default.only_in_default")
+        server.query("DROP TABLE default.only_in_default", check_table_dependencies=0)
 
 
 def test_equal_subqueries_differ_by_aliases_with_dots(server):
