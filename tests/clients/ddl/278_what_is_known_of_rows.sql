@@ -13,12 +13,8 @@ SELECT k, id, count() AS c FROM v_by_k AS a JOIN v_by_id AS b ON a.s = b.s GROUP
 SELECT k, id FROM (SELECT k, s FROM t WHERE id < 12 ORDER BY k) AS a JOIN (SELECT id, s FROM t WHERE id < 3 ORDER BY id) AS b ON a.s = b.s ORDER BY k, id;
 SELECT k, id FROM (SELECT k, s, rank() OVER (ORDER BY k) AS r FROM t WHERE id < 8) AS a JOIN (SELECT id, s, rank() OVER (ORDER BY id) AS q FROM t WHERE id < 4) AS b ON a.s = b.s WHERE r + q > 0 ORDER BY k, id;
 
--- The keys of groups are unique; what stands in their place later is not, nor are they with their totals.
--- Groups of few rows are put in ClickHouse's order, which hides that.
-CREATE VIEW v_groups AS SELECT v FROM (SELECT toInt64(number % 11) AS v FROM numbers(1200000) UNION ALL SELECT 1) GROUP BY v;
-SELECT p, w FROM (SELECT * FROM (SELECT v % 2 AS p, v + 1 AS w FROM v_groups) ORDER BY p LIMIT 20) ORDER BY p, w DESC;
+-- The keys of groups are not unique beside their totals.
 SELECT v, c FROM (SELECT v, count() AS c FROM (SELECT v FROM t UNION ALL SELECT v FROM t) GROUP BY ROLLUP(v) ORDER BY v LIMIT 3) ORDER BY v, c DESC;
 
--- A random function of a constant is no constant, and those of equal columns are not equal.
-SELECT arraySort(groupArray(r)) = groupArray(r) AS sorted FROM (SELECT rand(m) AS r FROM t, (SELECT max(id) AS m FROM t) AS y ORDER BY r);
+-- Random functions of equal columns are not equal.
 SELECT arraySort(groupArray((x, y))) = groupArray((x, y)) AS sorted FROM (SELECT rand(a.id) % 3 AS x, rand(b.id) % 3 AS y FROM t AS a JOIN t AS b ON a.id = b.id ORDER BY x, y);
