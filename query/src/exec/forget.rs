@@ -2,7 +2,6 @@
 //! - Columns that are equal, constant or in order are no longer so behind ROLLUP, CUBE and GROUPING SETS.
 //! - The result of an aggregation without keys is no constant behind an outer join.
 //! - The rows of a join are not in the order of the streamed side and then of the kept one: rows that tie get their partners in turn.
-//! - A random function of a constant is no constant, and those of equal columns are not equal.
 //! - The keys of groups are not unique in several sets, and behind a projection it takes whichever columns have their places for them.
 
 use super::guard::over;
@@ -13,12 +12,10 @@ use datafusion::common::config::ConfigOptions;
 use datafusion::common::tree_node::{Transformed, TransformedResult, TreeNode};
 use datafusion::execution::TaskContext;
 use datafusion::logical_expr::JoinType;
-use datafusion::physical_expr_common::physical_expr::is_volatile;
 use datafusion::physical_optimizer::PhysicalOptimizerRule;
 use datafusion::physical_plan::aggregates::AggregateExec;
 use datafusion::physical_plan::execution_plan::replace_children_if_necessary;
 use datafusion::physical_plan::joins::{HashJoinExec, NestedLoopJoinExec};
-use datafusion::physical_plan::projection::ProjectionExec;
 use datafusion::physical_plan::sorts::sort::SortExec;
 use datafusion::physical_plan::statistics::{ChildStats, StatisticsArgs};
 use datafusion::physical_plan::{
@@ -35,9 +32,7 @@ impl PhysicalOptimizerRule for Forget {
     fn optimize(&self, plan: Arc<dyn ExecutionPlan>, config: &ConfigOptions) -> DfResult<Arc<dyn ExecutionPlan>> {
         let may_swap = config.optimizer.join_reordering;
         let plan = plan.transform_up(|node| {
-            if node.downcast_ref::<AggregateExec>().is_some_and(groups_known_rows_by_sets)
-                || node.downcast_ref::<ProjectionExec>().is_some_and(is_random_of_known_rows)
-            {
+            if node.downcast_ref::<AggregateExec>().is_some_and(groups_known_rows_by_sets) {
                 return over(node, 0, ForgetExec::over).map(Transformed::yes);
             }
             if (is_outer_join(&node) && !node.equivalence_properties().constants().is_empty())
@@ -60,11 +55,6 @@ impl PhysicalOptimizerRule for Forget {
 fn groups_known_rows_by_sets(stage: &AggregateExec) -> bool {
     let known = stage.input().equivalence_properties();
     stage.group_expr().has_grouping_set() && !(known.eq_group().is_empty() && known.oeq_class().is_empty())
-}
-
-fn is_random_of_known_rows(projection: &ProjectionExec) -> bool {
-    !projection.input().equivalence_properties().eq_group().is_empty()
-        && projection.expr().iter().any(|e| is_volatile(&e.expr))
 }
 
 /// `may_swap`: which side is kept is not decided yet.

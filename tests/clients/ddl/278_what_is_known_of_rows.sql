@@ -15,6 +15,3 @@ SELECT k, id FROM (SELECT k, s, rank() OVER (ORDER BY k) AS r FROM t WHERE id < 
 
 -- The keys of groups are not unique beside their totals.
 SELECT v, c FROM (SELECT v, count() AS c FROM (SELECT v FROM t UNION ALL SELECT v FROM t) GROUP BY ROLLUP(v) ORDER BY v LIMIT 3) ORDER BY v, c DESC;
-
--- Random functions of equal columns are not equal.
-SELECT arraySort(groupArray((x, y))) = groupArray((x, y)) AS sorted FROM (SELECT rand(a.id) % 3 AS x, rand(b.id) % 3 AS y FROM t AS a JOIN t AS b ON a.id = b.id ORDER BY x, y);
