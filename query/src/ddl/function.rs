@@ -31,10 +31,7 @@ pub(super) fn create(env: &Arc<QueryEnv>, f: &ast::CreateFunction) -> Result<Out
             return Err(Error::new(Code::BadArguments, text));
         }
     }
-    let printed = super::text::kept(format_expr(&f.body))?;
-    // It may be deeper than the statement was, and then no call could read it.
-    expression_of(&printed)?;
-    let lambda = printed.into();
+    let lambda = super::text::kept_expression(&f.body)?.into();
     let (if_not_exists, or_replace) = (f.if_not_exists, f.or_replace);
     propose(env, CatalogCommand::CreateFunction { name: name.into(), lambda, if_not_exists, or_replace })?;
     Ok(Outcome::Done)

@@ -55,9 +55,7 @@ pub(super) fn index(env: &Arc<QueryEnv>, i: &ast::IndexDef, columns: &[ColumnDef
         String::new()
     };
     let kind = format!("{}{arguments}", kind.name);
-    let expression = super::text::kept(format_expr(&i.expr))?;
-    // It may be deeper than the statement was, and then the table's definition could not be read.
-    expression_of(&expression)?;
+    let expression = super::text::kept_expression(&i.expr)?;
     Ok(IndexDef { name: i.name.value.clone(), expression, kind, granularity: i.granules() })
 }
 

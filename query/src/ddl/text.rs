@@ -5,7 +5,7 @@
 use super::create::key_text;
 use super::projection::projection_text;
 use crate::engine::Settings;
-use crate::sql::display::{format_bare, format_statement, quote_ident, write_ident, write_string};
+use crate::sql::display::{format_bare, format_expr, format_statement, quote_ident, write_ident, write_string};
 use crate::sql::{MAX_STORED_SIZE, ParseOptions, ast, expression_of, parse_statement};
 use olly_types::catalog::Database;
 use olly_types::port::CatalogView;
@@ -120,6 +120,16 @@ pub(super) fn kept(text: String) -> Result<String> {
         let message = format!("The definition has {} bytes, at most {MAX_STORED_SIZE} are possible", text.len());
         return Err(Error::new(Code::LimitExceeded, message));
     }
+    Ok(text)
+}
+
+/// The text of an expression for the catalog.
+///
+/// # Errors
+/// It could not be read again: it may be longer and deeper than its statement was.
+pub(super) fn kept_expression(e: &ast::Expr) -> Result<String> {
+    let text = kept(format_expr(e))?;
+    expression_of(&text)?;
     Ok(text)
 }
 
