@@ -3,19 +3,23 @@
 //! - The result of an aggregation without keys is no constant behind an outer join.
 //! - The rows of a join are not in the order of the streamed side and then of the kept one: rows that tie get their partners in turn.
 //! - The keys of groups are not unique in several sets, and behind a projection it takes whichever columns have their places for them.
+//!   Rows in the order of unique columns count as in any order that begins with these.
+//! - Partitions that are each in order by `a, b` are not so once they are merged by `a`.
+//! - A random function of a constant is no constant, and those of equal columns are not equal.
 
 use super::guard::over;
 use super::node::{over_one_input, plain_properties};
 use super::window::WindowExec;
 use datafusion::common::Result as DfResult;
 use datafusion::common::config::ConfigOptions;
-use datafusion::common::tree_node::{Transformed, TransformedResult, TreeNode};
 use datafusion::execution::TaskContext;
 use datafusion::logical_expr::JoinType;
+use datafusion::physical_expr_common::physical_expr::is_volatile;
 use datafusion::physical_optimizer::PhysicalOptimizerRule;
 use datafusion::physical_plan::aggregates::AggregateExec;
 use datafusion::physical_plan::execution_plan::replace_children_if_necessary;
 use datafusion::physical_plan::joins::{HashJoinExec, NestedLoopJoinExec};
+use datafusion::physical_plan::projection::ProjectionExec;
 use datafusion::physical_plan::sorts::sort::SortExec;
 use datafusion::physical_plan::statistics::{ChildStats, StatisticsArgs};
 use datafusion::physical_plan::{
@@ -24,25 +28,15 @@ use datafusion::physical_plan::{
 };
 use std::sync::Arc;
 
+type Operator = Arc<dyn ExecutionPlan>;
+
 /// The rule; runs before all that look at the order of rows.
 #[derive(Debug)]
 pub struct Forget;
 
 impl PhysicalOptimizerRule for Forget {
-    fn optimize(&self, plan: Arc<dyn ExecutionPlan>, config: &ConfigOptions) -> DfResult<Arc<dyn ExecutionPlan>> {
-        let may_swap = config.optimizer.join_reordering;
-        let plan = plan.transform_up(|node| {
-            if node.downcast_ref::<AggregateExec>().is_some_and(groups_known_rows_by_sets) {
-                return over(node, 0, ForgetExec::over).map(Transformed::yes);
-            }
-            if (is_outer_join(&node) && !node.equivalence_properties().constants().is_empty())
-                || node.downcast_ref::<HashJoinExec>().is_some_and(|join| keeps_ordered_rows(join, may_swap))
-            {
-                return Ok(Transformed::yes(ForgetExec::over(node)));
-            }
-            Ok(Transformed::no(node))
-        });
-        without_unique_keys(plan.data()?, false)
+    fn optimize(&self, plan: Operator, config: &ConfigOptions) -> DfResult<Operator> {
+        forgetting(plan, false, config.optimizer.join_reordering)
     }
     fn name(&self) -> &str {
         "Forget"
@@ -52,31 +46,49 @@ impl PhysicalOptimizerRule for Forget {
     }
 }
 
+/// `asked`: an operator above goes by the order of its rows. `may_swap`: which side of a join is kept is not decided yet.
+fn forgetting(plan: Operator, asked: bool, may_swap: bool) -> DfResult<Operator> {
+    let asks = asked || goes_by_order(&plan);
+    let inputs = plan.children().into_iter().map(|input| forgetting(Arc::clone(input), asks, may_swap));
+    let inputs = inputs.collect::<DfResult<_>>()?;
+    let plan = replace_children_if_necessary(plan, inputs)?;
+    if plan.downcast_ref::<AggregateExec>().is_some_and(groups_known_rows_by_sets) {
+        return over(plan, 0, ForgetExec::over);
+    }
+    let misleads = (is_outer_join(&plan) && !plan.equivalence_properties().constants().is_empty())
+        || plan.downcast_ref::<HashJoinExec>().is_some_and(|join| keeps_ordered_rows(join, may_swap))
+        || (asked && plan.downcast_ref::<SortExec>().is_some_and(seems_finer))
+        || (asked && plan.downcast_ref::<ProjectionExec>().is_some_and(is_random_of_known_rows));
+    Ok(if misleads { ForgetExec::over(plan) } else { plan })
+}
+
+/// Only below such an operator may an order be hidden: elsewhere it may be the result's, and a sort that nobody sees is dropped.
+fn goes_by_order(plan: &Operator) -> bool {
+    plan.is::<SortExec>()
+        || plan.is::<WindowExec>()
+        || plan.downcast_ref::<AggregateExec>().is_some_and(|stage| !stage.group_expr().is_empty())
+}
+
+/// Whether its rows may be taken to be in order by further keys. A subquery's sort without a limit has one partition, and no merge.
+fn seems_finer(sort: &SortExec) -> bool {
+    sort.fetch().is_some() || !sort.input().equivalence_properties().constraints().is_empty()
+}
+
+fn is_random_of_known_rows(projection: &ProjectionExec) -> bool {
+    !projection.input().equivalence_properties().eq_group().is_empty()
+        && projection.expr().iter().any(|e| is_volatile(&e.expr))
+}
+
 fn groups_known_rows_by_sets(stage: &AggregateExec) -> bool {
     let known = stage.input().equivalence_properties();
     stage.group_expr().has_grouping_set() && !(known.eq_group().is_empty() && known.oeq_class().is_empty())
 }
 
-/// `may_swap`: which side is kept is not decided yet.
 fn keeps_ordered_rows(join: &HashJoinExec, may_swap: bool) -> bool {
     join.left().output_ordering().is_some() || (may_swap && join.right().output_ordering().is_some())
 }
 
-/// Rows in the order of unique columns count as in any order that begins with these. So a sort does not learn of such columns where
-/// another order is `asked` for above it.
-fn without_unique_keys(plan: Arc<dyn ExecutionPlan>, asked: bool) -> DfResult<Arc<dyn ExecutionPlan>> {
-    let is_sort = plan.is::<SortExec>();
-    let asks = asked || is_sort || plan.is::<WindowExec>();
-    let mut children = Vec::new();
-    for child in plan.children() {
-        let child = without_unique_keys(Arc::clone(child), asks)?;
-        let misleads = is_sort && asked && !child.equivalence_properties().constraints().is_empty();
-        children.push(if misleads { ForgetExec::over(child) } else { child });
-    }
-    replace_children_if_necessary(plan, children)
-}
-
-fn is_outer_join(node: &Arc<dyn ExecutionPlan>) -> bool {
+fn is_outer_join(node: &Operator) -> bool {
     let hashed = node.downcast_ref::<HashJoinExec>().map(HashJoinExec::join_type);
     let kind = hashed.or_else(|| node.downcast_ref::<NestedLoopJoinExec>().map(NestedLoopJoinExec::join_type));
     matches!(kind, Some(JoinType::Left | JoinType::Right | JoinType::Full))
@@ -85,16 +97,16 @@ fn is_outer_join(node: &Arc<dyn ExecutionPlan>) -> bool {
 /// Passes its rows on, and tells nothing of their order or of what is equal or unique in them.
 #[derive(Debug)]
 struct ForgetExec {
-    input: Arc<dyn ExecutionPlan>,
+    input: Operator,
     properties: Arc<PlanProperties>,
 }
 
 impl ForgetExec {
-    fn new(input: Arc<dyn ExecutionPlan>) -> ForgetExec {
+    fn new(input: Operator) -> ForgetExec {
         ForgetExec { properties: plain_properties(input.schema(), &input), input }
     }
 
-    fn over(input: Arc<dyn ExecutionPlan>) -> Arc<dyn ExecutionPlan> {
+    fn over(input: Operator) -> Operator {
         Arc::new(ForgetExec::new(input))
     }
 }

@@ -15,3 +15,14 @@ SELECT k, id FROM (SELECT k, s, rank() OVER (ORDER BY k) AS r FROM t WHERE id < 
 
 -- The keys of groups are not unique beside their totals.
 SELECT v, c FROM (SELECT v, count() AS c FROM (SELECT v FROM t UNION ALL SELECT v FROM t) GROUP BY ROLLUP(v) ORDER BY v LIMIT 3) ORDER BY v, c DESC;
+
+-- The first rows by one key, of several partitions, are in no order by a second one.
+CREATE VIEW v_groups AS SELECT v FROM (SELECT toInt64(number % 11) AS v FROM numbers(1200000) UNION ALL SELECT 1) GROUP BY v;
+CREATE VIEW v_first AS SELECT * FROM (SELECT v % 2 AS p, v + 1 AS w FROM v_groups) ORDER BY p LIMIT 20;
+SELECT p, w FROM v_first ORDER BY p, w DESC;
+SELECT p, w, row_number() OVER (PARTITION BY p ORDER BY w) AS r FROM v_first ORDER BY w;
+SELECT p, w FROM (SELECT v % 2 AS p, v + 1 AS w FROM v_groups ORDER BY p) ORDER BY p, w DESC;
+
+-- Random functions of a constant are none, and those of equal columns are not equal.
+SELECT arraySort(groupArray(r)) = groupArray(r) AS sorted FROM (SELECT rand(m) AS r FROM t, (SELECT max(id) AS m FROM t) AS y ORDER BY r);
+SELECT arraySort(groupArray((x, y))) = groupArray((x, y)) AS sorted FROM (SELECT rand(a.id) % 3 AS x, rand(b.id) % 3 AS y FROM t AS a JOIN t AS b ON a.id = b.id ORDER BY x, y);
