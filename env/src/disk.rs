@@ -88,11 +88,14 @@ pub struct Open {
     /// Every write is durable when it returns (`O_DSYNC`), and bypasses the page cache where the file system can
     /// (`O_DIRECT`). Buffers, offsets and lengths must then be multiples of [`File::alignment`].
     pub durable: bool,
+    /// Where the process has no descriptor left, wait some seconds for one.
+    pub waits: bool,
 }
 
 impl Open {
     /// An existing file, to read.
-    pub const READ: Open = Open { write: false, create: false, create_new: false, truncate: false, durable: false };
+    pub const READ: Open =
+        Open { write: false, create: false, create_new: false, truncate: false, durable: false, waits: false };
     /// An existing file, to read and write.
     pub const WRITE: Open = Open { write: true, ..Open::READ };
     /// A file that is created when missing, to read and write.
@@ -103,6 +106,12 @@ impl Open {
     pub const REPLACE: Open = Open { write: true, create: true, truncate: true, ..Open::READ };
     /// An existing file whose writes are durable at return.
     pub const DURABLE: Open = Open { write: true, durable: true, ..Open::READ };
+
+    /// The same for who cannot try again later, so that a lack of descriptors would stop the node.
+    #[must_use]
+    pub const fn waiting(self) -> Open {
+        Open { waits: true, ..self }
+    }
 }
 
 /// What a folder holds under one name.
@@ -131,7 +140,7 @@ pub trait Disk: Send + Sync {
     fn create_dir_all(&self, path: &str) -> Result<()>;
     /// What a folder holds, sorted by name.
     fn list(&self, path: &str) -> Result<Vec<DirEntry>>;
-    /// Makes the names in a folder durable.
+    /// Makes the names in a folder durable. It waits for a descriptor as [`Open::waits`] does: the names have changed already.
     fn sync_dir(&self, path: &str) -> Result<()>;
     /// Whether the name exists.
     fn exists(&self, path: &str) -> Result<bool>;

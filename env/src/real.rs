@@ -9,6 +9,7 @@ use std::os::unix::fs::{FileExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
 
 use rustix::fs::{AtFlags, FlockOperation, OFlags, StatxFlags};
 
@@ -17,6 +18,9 @@ use crate::disk::{DirEntry, Disk, DiskError, File, LockGuard, Open, Result, comp
 /// Direct-write block assumed where the kernel (before 6.1) does not tell.
 const DEFAULT_DIRECT_BLOCK: usize = 4096;
 const EINVAL: i32 = 22;
+/// How often an open that waits for a descriptor is tried again, and the time in between.
+const DESCRIPTOR_TRIES: u32 = 500;
+const DESCRIPTOR_PAUSE: Duration = Duration::from_millis(20);
 
 /// A folder of the machine's file system.
 pub struct RealDisk {
@@ -68,17 +72,29 @@ fn options(how: Open) -> fs::OpenOptions {
     o
 }
 
+/// An open that found no descriptor has not touched the disk, so it may be tried again, as no write or sync may.
+fn opened(options: &fs::OpenOptions, path: &Path, waits: bool) -> std::io::Result<fs::File> {
+    let mut tries = if waits { DESCRIPTOR_TRIES } else { 0 };
+    loop {
+        match options.open(path) {
+            Err(e) if tries > 0 && DiskError::from_io("open", "", &e).no_descriptor() => tries -= 1,
+            done => return done,
+        }
+        std::thread::sleep(DESCRIPTOR_PAUSE);
+    }
+}
+
 impl Disk for RealDisk {
     fn open(&self, path: &str, how: Open) -> Result<Arc<dyn File>> {
         let full = self.path("open", path)?;
         let error = |e: std::io::Error| DiskError::from_io("open", path, &e);
-        let buffered = options(how).open(&full).map_err(error)?;
+        let buffered = opened(&options(how), &full, how.waits).map_err(error)?;
         let mut direct = None;
         if how.durable {
             // The name exists now, so the second handle neither creates nor truncates.
             let mut o = options(Open { create: false, create_new: false, truncate: false, ..how });
             o.custom_flags((OFlags::DIRECT | OFlags::DSYNC).bits().cast_signed());
-            direct = match o.open(&full) {
+            direct = match opened(&o, &full, how.waits) {
                 Ok(file) => direct_block(&file).map(|block| (file, block)),
                 Err(e) if e.raw_os_error() == Some(EINVAL) => None,
                 Err(e) => return Err(error(e)),
@@ -125,7 +141,7 @@ impl Disk for RealDisk {
 
     fn sync_dir(&self, path: &str) -> Result<()> {
         let error = |e: std::io::Error| DiskError::from_io("sync_dir", path, &e);
-        fs::File::open(self.path("sync_dir", path)?).map_err(error)?.sync_all().map_err(error)
+        opened(&options(Open::READ), &self.path("sync_dir", path)?, true).map_err(error)?.sync_all().map_err(error)
     }
 
     fn exists(&self, path: &str) -> Result<bool> {

@@ -220,6 +220,18 @@ def test_a_spill_without_a_descriptor_ends_its_query_alone(own, tmp_path):
     assert server.query(sql) == "50000\t49999\n"
 
 
+def test_the_log_waits_for_a_descriptor(own, tmp_path):
+    """Each open of its folder and of a new segment finds none at first."""
+    lacks = """static __thread int tries;
+        const char *own = strrchr(path, '/');
+        if (own && (!strcmp(own, "/wal") || strstr(path, "/wal/") && strstr(own, ".new")) && ++tries % 3) { dprintf(2, "none left\\n"); errno = EMFILE; return -1; }"""
+    server = own(env=hooked(tmp_path, opens=lacks)).start()
+    server.query("CREATE TABLE t ENGINE = MergeTree ORDER BY x AS SELECT 1 AS x")
+    assert server.query("SELECT * FROM t") == "1\n"
+    assert server.stop() == 0, server.tail()
+    assert any("none left" in line for line in server.log)
+
+
 def test_what_sessions_keep_has_a_share_beside_which_queries_go_on(own):
     server, long = own("--memory", "256MiB").start(), "x" * 200_000
 

@@ -124,6 +124,7 @@ def test_the_log_names_what_a_query_used(db):
     select = "SELECT medianIf(k, v > 1), count(DISTINCT lcase(toString(`a b`))) FROM t WHERE k IN (1) FORMAT CSV"
     assert used(select, "columns, partitions, views, used_functions, used_aggregate_functions, used_aggregate_function_combinators, used_formats") == [
         [f"{d}.t.`a b`", f"{d}.t.k", f"{d}.t.v"], [f"{d}.t.all"], [], ["greater", "in", "lower", "toString"], ["quantile", "uniqExact"], ["If"], ["CSV"]]
+    assert db.rows(f"SELECT _table FROM merge('system', '^query_log') WHERE query_id = 'used-{d}-2' AND type = 'QueryFinish'") == [["query_log"]]
     assert used("SELECT * FROM shows", "columns, views") == [[f"{d}.shows.k", f"{d}.t.k"], [f"{d}.shows"]]
     # What loading the dictionary reads is not the query's.
     assert used("SELECT dictGet('known', 'v', number)::Int16 FROM numbers(2)", "columns, used_dictionaries, used_table_functions, used_functions, used_data_type_families") == [

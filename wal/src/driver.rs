@@ -53,7 +53,7 @@ impl Shared {
     }
 
     fn handle(&self, sequence: u64) -> std::result::Result<Arc<dyn File>, DiskError> {
-        let file = self.folder.disk.open(&self.folder.path(Name::Segment(sequence)), Open::READ)?;
+        let file = self.folder.disk.open(&self.folder.path(Name::Segment(sequence)), Open::READ.waiting())?;
         if let Some(segment) = self.core.lock().segments.iter_mut().find(|s| s.sequence == sequence) {
             segment.reader = Some(file.clone());
         }

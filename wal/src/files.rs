@@ -35,7 +35,7 @@ impl Folder {
             return Err(DiskError::Full { op: "prefill", path: new });
         }
         let written = (|| {
-            let file = self.disk.open(&new, Open::REPLACE)?;
+            let file = self.disk.open(&new, Open::REPLACE.waiting())?;
             let zeroes = vec![0; PREFILL_WRITE.min(size as usize)];
             let mut at = 0;
             while at < size {
@@ -65,7 +65,7 @@ impl Folder {
     /// Puts a spare into use: header, then name, each durable before the next.
     pub(crate) fn activate(&self, spare: u64, header: &SegmentHeader) -> Result<Arc<dyn File>> {
         let path = self.path(Name::Spare(spare));
-        let file = self.disk.open(&path, Open::DURABLE)?;
+        let file = self.disk.open(&path, Open::DURABLE.waiting())?;
         let mut page = AlignedBuf::with_capacity(SEGMENT_HEADER);
         page.extend(&header.encode());
         file.write_at(0, page.as_slice())?;
@@ -90,7 +90,7 @@ impl Folder {
         if self.disk.exists(&top)? {
             return Ok(());
         }
-        match self.disk.open(&top, Open::CREATE) {
+        match self.disk.open(&top, Open::CREATE.waiting()) {
             Err(e) if !e.is_full() => Err(e),
             _ => Ok(()),
         }

@@ -1,6 +1,7 @@
 //! Several tables as one: those that `merge` finds by their names, and one on all the addresses that `remote` is given.
 
 use super::behind::readable;
+use super::table::system_schema;
 use super::table_function::arguments;
 use super::virtuals::{PLACES, SAMPLE_FACTOR, is_virtual};
 use super::{Binder, Outer, Scope, Source, SourceColumn, Target, cast};
@@ -286,7 +287,18 @@ impl Binder<'_> {
 
     /// The tables that a call of `merge` reads.
     pub(super) fn merged_tables(&self, f: &ast::FunctionCall) -> Result<Vec<Arc<TableSchema>>> {
-        Ok(Wanted::of(f, &self.env.database, |e| self.text(f, e))?.among(&*self.env.shared.catalog, None))
+        let wanted = Wanted::of(f, &self.env.database, |e| self.text(f, e))?;
+        Ok(self.with_system(&wanted, wanted.among(&*self.env.shared.catalog, None)))
+    }
+
+    /// These tables of the catalog and those of `system` that are wanted, by their names.
+    fn with_system(&self, wanted: &Wanted, mut tables: Vec<Arc<TableSchema>>) -> Vec<Arc<TableSchema>> {
+        if wanted.is_of_system() {
+            let names = self.env.shared.system.list().into_iter().filter(|name| wanted.tables.is_match(name));
+            tables.extend(names.filter_map(|name| system_schema(self.env, &name)));
+            tables.sort_unstable_by(|a, b| (&a.database, &a.name).cmp(&(&b.database, &b.name)));
+        }
+        tables
     }
 
     /// `merge([database,] 'regular expression of table names')`; `of`: the table of engine Merge that it stands for.
@@ -297,13 +309,8 @@ impl Binder<'_> {
         of: Option<&TableSchema>,
     ) -> Result<(Plan, Source)> {
         let wanted = Wanted::of(f, &self.env.database, |e| self.text(f, e))?;
-        if wanted.databases.as_ref().is_some_and(|databases| databases.is_match("system"))
-            && self.env.shared.system.list().iter().any(|name| wanted.tables.is_match(name))
-        {
-            return Err(Error::unsupported("table function merge over tables of database system"));
-        }
         let listed = wanted.among(&*self.env.shared.catalog, of);
-        let tables: Vec<Arc<TableSchema>> = listed.into_iter().filter_map(|table| self.held_table(table)).collect();
+        let tables = self.with_system(&wanted, listed.into_iter().filter_map(|table| self.held_table(table)).collect());
         if tables.is_empty() {
             if wanted.lacks_database(&*self.env.shared.catalog) {
                 // `system` is in no catalog either.
@@ -409,7 +416,12 @@ impl Wanted {
         self.databases.is_none() && catalog.database(&self.database).is_none()
     }
 
-    /// Those tables, by their names and without `of`.
+    /// Whether `system` is among its databases.
+    fn is_of_system(&self) -> bool {
+        self.databases.as_ref().map_or(self.database == "system", |databases| databases.is_match("system"))
+    }
+
+    /// Those tables of the catalog, by their names and without `of`.
     fn among(&self, catalog: &dyn CatalogView, of: Option<&TableSchema>) -> Vec<Arc<TableSchema>> {
         let mut tables = match &self.databases {
             Some(databases) => catalog.all_tables().into_iter().filter(|t| databases.is_match(&t.database)).collect(),

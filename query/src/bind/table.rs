@@ -5,8 +5,8 @@ use super::{Binder, Source, SourceColumn, Target};
 use crate::exec::{QueryEnv, TableRows};
 use crate::plan::{Col, Plan};
 use crate::sql::ast;
-use olly_types::schema::{TableRef, TableSchema};
-use olly_types::{Code, Error, Result, Type};
+use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableRef, TableSchema};
+use olly_types::{Code, Error, Result, TableId, Type};
 use std::sync::Arc;
 
 /// How often a name is looked up again because its table was dropped before its rows were held.
@@ -28,6 +28,18 @@ pub fn find_any_table(env: &QueryEnv, name: &ast::TableName) -> Result<Arc<Table
         Some(rows) => Ok(rows.schema),
         None => find_table(env, name.database.as_ref().map(|d| d.value.as_str()), &name.name.value),
     }
+}
+
+/// A table of `system`, which no catalog has, as one of engine Memory would be defined.
+pub(crate) fn system_schema(env: &QueryEnv, table: &str) -> Option<Arc<TableSchema>> {
+    let column = |((name, ty), id): ((String, Type), u32)| {
+        let default = env.shared.system.alias(table, &name).map(str::to_string);
+        let default_kind = if default.is_some() { DefaultKind::Alias } else { DefaultKind::None };
+        ColumnDef { default, default_kind, ..ColumnDef::plain(id, &name, ty) }
+    };
+    let columns = env.shared.system.schema(table)?.into_iter().zip(1..).map(column).collect();
+    let plain = TableSchema::plain(TableId(0), table, columns);
+    Some(Arc::new(TableSchema { database: "system".into(), engine: Engine::Memory, ..plain }))
 }
 
 /// 81 for an unknown database, 60 for an unknown table.
@@ -108,11 +120,11 @@ impl<'a> Binder<'a> {
         if database.is_none()
             && let Some(rows) = self.env.session.temporary(name)
         {
-            if rows.schema.engine == olly_types::schema::Engine::View {
+            if rows.schema.engine == Engine::View {
                 return self.catalog_table(&rows.schema, alias);
             }
             let (plan, source) = self.memory_source(&rows, alias, Some(("".into(), name.into())))?;
-            let is_join = rows.schema.engine == olly_types::schema::Engine::Join;
+            let is_join = rows.schema.engine == Engine::Join;
             return if is_join { self.rows_of_join(&rows.schema, plan, source) } else { Ok((plan, source)) };
         }
         let db = database.unwrap_or_else(|| self.database_of(&self.env.database, name));

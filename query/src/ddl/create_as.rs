@@ -3,12 +3,12 @@
 use super::columns::{refuse, text_of};
 use super::create::{is_detached, plain};
 use super::engine::{merge_arguments, settled, storage};
-use crate::bind::table::find_table;
+use crate::bind::table::{find_table, system_schema};
 use crate::engine::execute::with_binder;
 use crate::exec::QueryEnv;
 use crate::sql::ast;
-use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema, ViewDef};
-use olly_types::{Code, Error, Result, TableId, Type};
+use olly_types::schema::{ColumnDef, Engine, TableSchema, ViewDef};
+use olly_types::{Code, Error, Result, TableId};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -28,15 +28,9 @@ fn copied_from(env: &QueryEnv, name: &ast::TableName) -> Result<Arc<TableSchema>
 pub(super) fn model(env: &QueryEnv, c: &ast::CreateTable, name: &ast::TableName) -> Result<Arc<TableSchema>> {
     let of_system = name.database.as_ref().map_or(&*env.database, |d| d.value.as_str()) == "system";
     let (table, wants_engine) = (&name.name.value, c.storage.engine.is_none() && !c.temporary);
-    if let Some(columns) = env.shared.system.schema(table).filter(|_| of_system) {
+    if let Some(own) = system_schema(env, table).filter(|_| of_system) {
         refuse(wants_engine, "a table AS one of database system without ENGINE")?;
-        let column = |((name, ty), id): ((String, Type), u32)| {
-            let default = env.shared.system.alias(table, &name).map(str::to_string);
-            let default_kind = if default.is_some() { DefaultKind::Alias } else { DefaultKind::None };
-            ColumnDef { default, default_kind, ..ColumnDef::plain(id, &name, ty) }
-        };
-        let columns = columns.into_iter().zip(1..).map(column).collect();
-        return Ok(Arc::new(TableSchema { engine: Engine::Memory, ..TableSchema::plain(TableId(0), table, columns) }));
+        return Ok(own);
     }
     let other = copied_from(env, name)?;
     match &other.view {

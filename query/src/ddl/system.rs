@@ -23,6 +23,11 @@ pub(super) fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
         Some(name) => find_table(env, database, &name.name.value).map(Some),
         None => Ok(None),
     };
+    // As in ClickHouse, a table that is not there has nothing to stop or start; its database must be there.
+    let if_there = || match table() {
+        Err(e) if e.code == Code::UnknownTable => Ok(None),
+        found => found,
+    };
     match s.command.as_str() {
         "SYNC REPLICA" if s.if_exists && table().is_err() => Ok(Outcome::Done),
         // Logs are in memory and always up to date.
@@ -46,7 +51,8 @@ pub(super) fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
         // Those that fold rows or take expired ones. The store's own go on.
         "STOP MERGES" | "START MERGES" | "STOP TTL MERGES" | "START TTL MERGES" => {
             let which = if s.command.contains(" TTL ") { Merges::OfTtl } else { Merges::All };
-            for named in table()?.map_or_else(|| env.shared.catalog.all_tables(), |table| vec![table]) {
+            let meant = if s.target.is_some() { Vec::from_iter(if_there()?) } else { env.shared.catalog.all_tables() };
+            for named in meant {
                 let Ok(own) = mutate::changeable(env, &named) else { continue };
                 let told = env.shared.proposer.stop_merges(own.id, which, s.command.starts_with("STOP "));
                 // Without a name the tables are meant that the user may change.
@@ -70,8 +76,8 @@ pub(super) fn system(env: &Arc<QueryEnv>, s: &ast::System) -> Result<Outcome> {
         | "STOP DISTRIBUTED SENDS"
         | "START DISTRIBUTED SENDS"
         | "STOP CLEANUP"
-        | "START CLEANUP"
-        | "WAIT LOADING PARTS"
+        | "START CLEANUP" => if_there().map(|_| Outcome::Done),
+        "WAIT LOADING PARTS"
         | "LOAD PRIMARY KEY"
         | "UNLOAD PRIMARY KEY"
         | "PREWARM MARK CACHE"

@@ -26,6 +26,14 @@ pub(crate) const MAX_ROWS: u64 = 1 << 31;
 pub(crate) const MAX_GRANULE_ROWS: usize = 1 << 16;
 /// Memory that a reader reckons with for an item of a footer's lists: the decoder works on 16 bytes a value, twice over.
 const LISTED_BYTES: usize = 48;
+/// Pages of a granule of a map column: its shapes, its overflow, and one for each key with a sub-column.
+const MAP_PAGES: usize = 2 + limits::MAP_SUBCOLUMNS as usize;
+
+/// Pages of rows that a footer of the table names for each granule, at most.
+pub(crate) fn granule_pages(schema: &TableSchema) -> u64 {
+    let pages = schema.stored_columns().map(|def| if matches!(def.ty, Type::Map(..)) { MAP_PAGES } else { 1 });
+    pages.sum::<usize>().max(1) as u64
+}
 
 /// Most granules that a part of the table should have, for a reader to take its footer whatever the rows are. That names a page
 /// of each granule for each column and each key with a sub-column, however little is in them, so that a part's bytes say nothing
@@ -33,7 +41,7 @@ const LISTED_BYTES: usize = 48;
 pub(crate) fn most_granules(schema: &TableSchema) -> u64 {
     let column = |ty: &Type| {
         let bound = match ty {
-            Type::Map(..) => return (2 + limits::MAP_SUBCOLUMNS as usize) * LISTED_BYTES,
+            Type::Map(..) => return MAP_PAGES * LISTED_BYTES,
             _ if !has_range(ty) => 0,
             _ if ty.base().carrier().primitive_width().is_some() => 32,
             _ => 64 + LONG_BOUND,

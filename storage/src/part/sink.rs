@@ -11,6 +11,8 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 const BUFFER: usize = 1 << 20;
+/// Pages that are remembered for equal ones, in about 4 MiB. A part may have millions.
+const SEEN_MOST: usize = 100_000;
 
 pub(crate) struct Sink {
     file: Arc<dyn File>,
@@ -42,7 +44,7 @@ impl Sink {
         Ok(())
     }
 
-    /// Writes a page, unless an equal one is in the file already.
+    /// Writes a page, unless an equal one is known to be in the file already.
     pub fn page(&mut self, raw: &[u8]) -> Result<PageRef> {
         self.raw_bytes += raw.len() as u64;
         let body = compress::compress(raw, self.effort);
@@ -61,6 +63,9 @@ impl Sink {
         }
         self.buffer.extend_from_slice(&frame);
         self.raw(&body)?;
+        if self.seen.len() >= SEEN_MOST {
+            self.seen.clear();
+        }
         self.seen.insert(content, page);
         Ok(page)
     }
@@ -77,5 +82,25 @@ impl Sink {
         self.flush()?;
         self.file.sync_all()?;
         Ok(self.flushed)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use olly_env::sim::SimDisk;
+    use olly_env::{Disk, Open};
+    use olly_types::{GroupId, LogIndex};
+
+    #[test]
+    fn only_so_many_pages_are_remembered() {
+        let file = SimDisk::new().open("part", Open::REPLACE).unwrap();
+        let mut sink = Sink::new(file, PartId { group: GroupId(1), index: LogIndex(1), ordinal: 0 }, Effort::FLUSH);
+        sink.seen.extend((1..SEEN_MOST).map(|n| (n as u128, PageRef::default())));
+        for raw in [b"a", b"b"] {
+            let page = sink.page(raw).unwrap();
+            assert_eq!(sink.page(raw).unwrap(), page);
+            assert!(sink.seen.len() <= SEEN_MOST);
+        }
     }
 }

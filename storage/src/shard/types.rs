@@ -3,7 +3,7 @@
 use super::StoppedMerges;
 use crate::cache::PageCache;
 use crate::part::files::OpenFiles;
-use crate::part::format::most_granules;
+use crate::part::format::{granule_pages, most_granules};
 use crate::part::reader::PartReader;
 use olly_env::Disk;
 use olly_types::budget::{Budget, Exceeded, Reservation};
@@ -13,6 +13,8 @@ use std::sync::Arc;
 
 /// Most granules that a part has because its table wants smaller ones than the default.
 const FINE_GRANULES: u64 = 4096;
+/// Most pages that it has for that reason. Each takes 16 bytes of memory for as long as the part is open, however little is in it.
+const FINE_PAGES: u64 = 1 << 18;
 /// Most rows that a merge brings together. A DELETE names rows by a bit for each of its part, and these must fit an entry.
 const MERGED_ROWS: u64 = 1 << 28;
 
@@ -132,10 +134,11 @@ impl ShardOptions {
     }
 
     /// Rows of a granule in a part of `rows` rows: what the table's `index_granularity` asks for, where that is less than
-    /// the default. It never makes more than [`FINE_GRANULES`] of them, so that a footer stays small whatever it says.
+    /// the default. It never makes more than [`FINE_GRANULES`] of them, or [`FINE_PAGES`], so that a footer stays small whatever it says.
     pub(crate) fn granule_rows_of(&self, schema: &TableSchema, rows: u64) -> usize {
         let wanted = schema.setting("index_granularity").and_then(|v| v.parse::<u64>().ok()).unwrap_or(u64::MAX);
-        let wanted = wanted.max(rows.div_ceil(FINE_GRANULES.min(most_granules(schema)))).max(1);
+        let most = FINE_GRANULES.min(FINE_PAGES / granule_pages(schema)).min(most_granules(schema)).max(1);
+        let wanted = wanted.max(rows.div_ceil(most)).max(1);
         self.granule_rows.min(usize::try_from(wanted).unwrap_or(usize::MAX))
     }
 

@@ -314,7 +314,7 @@ fn no_part_has_more_granules_than_a_reader_takes_of_its_footer() {
         shard.apply(at(index), &entry(0, index, command)).unwrap();
         run_all(&shard);
     }
-    assert_eq!(shard.parts().iter().map(|p| p.granules).collect::<Vec<_>>(), [167]);
+    assert_eq!(shard.parts().iter().map(|p| p.granules).collect::<Vec<_>>(), [10]);
 }
 
 #[test]

@@ -467,7 +467,8 @@ fn a_snapshot_makes_an_equal_shard() {
 #[test]
 fn granules_are_as_small_as_the_table_wants() {
     let shard = open(&Env::sim(11));
-    let wanted = [(Some("64"), 16), (Some("100000"), 2), (None, 2), (Some("1"), 1000)];
+    // Granules of 1,000 rows and of 2,000. With a page for each key that the map may have, 992 are the most.
+    let wanted = [(Some("64"), 16, 32), (Some("100000"), 2, 4), (None, 2, 4), (Some("1"), 500, 667)];
     let mut index = 0;
     let mut step = |command| {
         shard.apply(at(index), &entry(0, index, command)).unwrap();
@@ -478,7 +479,7 @@ fn granules_are_as_small_as_the_table_wants() {
         let plan = shard.snapshot(TenantId(0), table).unwrap().plan(&ScanRequest::default()).unwrap();
         (plan.parts_total, plan.granules_total)
     };
-    for (id, (setting, count)) in (1..).zip(wanted) {
+    for (id, (setting, count, merged)) in (1..).zip(wanted) {
         let mut table = (*logs(id)).clone();
         table.settings = setting.map(|s| ("index_granularity".into(), s.into())).into_iter().collect();
         let table = Arc::new(table);
@@ -490,13 +491,12 @@ fn granules_are_as_small_as_the_table_wants() {
         assert_eq!(granules(table.id), (2, 2 * count), "{setting:?}");
         let parts = shard.parts().iter().filter(|p| p.table == table.id).map(|p| p.id).collect();
         step(Command::Merge { table: table.id, parts });
-        let merged = if count == 2 { 4 } else { (2000 * count).div_ceil(1000) };
         assert_eq!(granules(table.id), (1, merged), "{setting:?}");
-        if count == 1000 {
+        if count == 500 {
             // A part of many rows has larger ones all the same.
             step(write(&table, None, &rows(0..5000)));
             step(Command::Flush { table: table.id });
-            assert_eq!(granules(table.id).1, merged + 2500);
+            assert_eq!(granules(table.id).1, merged + 834);
         }
     }
 }

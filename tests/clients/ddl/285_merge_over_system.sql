@@ -1,0 +1,20 @@
+-- `merge` and the engine Merge find the tables of database system, which no catalog has.
+SELECT _database, _table, * FROM merge('system', '^one$');
+SELECT * FROM merge('system', '^one$') FINAL;
+SELECT * FROM merge('system', '^one$') SAMPLE 0.5;
+SELECT _part FROM merge('system', '^one$');
+SELECT * FROM merge('system', '^numbers$') LIMIT 2;
+SELECT * FROM merge('system', '^nothing');
+DESCRIBE merge('system', '^(one|numbers)$');
+SELECT * FROM merge('system', '^(databases|one)$') LIMIT 0;
+SELECT database FROM merge('system', '^databases$') WHERE name = currentDatabase();
+SELECT database, dummy FROM merge('system', '^(databases|one)$') WHERE name = currentDatabase();
+CREATE TABLE one (dummy UInt8, own String) ENGINE = Memory;
+INSERT INTO one VALUES (7, 'x');
+SELECT _table, name FROM merge('system', '^(columns|tables)$') WHERE database = currentDatabase() AND name IN ('one', 'own') ORDER BY ALL;
+SELECT _database, * FROM merge(REGEXP('^(ddl|system)$'), '^one$') ORDER BY dummy;
+CREATE TABLE inferred ENGINE = Merge('system', '^databases$');
+SELECT name, type, default_kind FROM system.columns WHERE database = currentDatabase() AND table = 'inferred' ORDER BY position;
+SELECT _table, name, database FROM inferred WHERE name = currentDatabase();
+CREATE TABLE declared (dummy UInt16, more String) ENGINE = Merge(system, '^one$');
+SELECT *, _table FROM declared;
