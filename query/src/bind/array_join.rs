@@ -133,6 +133,16 @@ impl Scope<'_> {
         Ok(e)
     }
 
+    /// Notes that a table's column is `value` from here on. Items that hid it go on doing so.
+    pub(super) fn change(&mut self, table: usize, column: usize, value: Expr) {
+        let key = self.marked(value.clone(), table, column).key();
+        // A later ARRAY JOIN of the name has hidden the items of the first.
+        if let Some(item) = self.items.iter_mut().find(|item| item.column == Some((table, column))) {
+            item.array = Some(key);
+        }
+        self.changed.insert((table, column), value);
+    }
+
     fn after_prewhere(&self, item: &Item, name: &str) -> Result<Expr> {
         if self.forbid == Some(Clause::Prewhere) {
             let text = format!("Invalid column {name} in PREWHERE: it is joined by ARRAY JOIN");

@@ -37,7 +37,7 @@ impl Binder<'_> {
                 candidates(source, names, false).iter().any(|(name, qualified)| *qualified && column(name))
             };
             if !s.sources.iter().any(of_table) {
-                return Ok(Some(merged.value.clone()));
+                return Ok(Some(s.merged_value(merged)));
             }
         }
         self.named_column(s, t, c).map(Some)
@@ -72,7 +72,7 @@ impl Binder<'_> {
         super::coerce(zipped, &Type::array(Type::Tuple(types.into())), &self.env.context).map(Some)
     }
 
-    /// [`Binder::source_column`] of one that the query names, which the log is told.
+    /// [`Binder::source_column`] of one that the query names, which the log is told; with its mark.
     pub(super) fn named_column<'q>(&self, s: &mut Scope<'q>, table: usize, column: usize) -> Result<Expr> {
         if let Some(Source { name: Some((database, name)), columns, .. }) = s.sources.get(table)
             && let Some(own) = columns.get(column)
@@ -81,7 +81,8 @@ impl Binder<'_> {
         {
             self.env.counters.used.note_path(Used::Column, &[&**database, &**name, &*own.name]);
         }
-        self.source_column(s, table, column)
+        let value = self.source_column(s, table, column)?;
+        Ok(s.marked(value, table, column))
     }
 
     /// The expression of a source's column, as the joins so far have left it.
@@ -138,7 +139,7 @@ impl Binder<'_> {
     }
 
     /// The expression that a column has in its table's definition. It sees the table's columns alone: no others in FROM, nor the
-    /// SELECT's aliases.
+    /// SELECT's aliases and groups.
     pub(super) fn table_expression<'q>(
         &self,
         table: usize,
@@ -160,6 +161,7 @@ impl Binder<'_> {
         let lets = std::mem::take(&mut s.lets);
         let items = std::mem::take(&mut s.items);
         let joins = (std::mem::take(&mut s.merged), std::mem::take(&mut s.changed), std::mem::take(&mut s.nulls));
+        let modes = (std::mem::take(&mut s.marks), std::mem::replace(&mut s.plain, true));
         let mut all = std::mem::take(&mut s.sources);
         s.sources.extend((table < all.len()).then(|| all.remove(table)));
         let bound = s.unreplaced(|s| self.expr(&parsed, s));
@@ -170,6 +172,7 @@ impl Binder<'_> {
         s.lets = lets;
         s.items = items;
         (s.merged, s.changed, s.nulls) = joins;
+        (s.marks, s.plain) = modes;
         s.resolving.pop();
         s.resolving.pop();
         bound

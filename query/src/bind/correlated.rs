@@ -7,6 +7,7 @@
 use super::aggregate::by_rows;
 use super::dependent::reads;
 use super::join::Way;
+use super::marks::unmarked;
 use super::{Binder, Outer, Scope};
 use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
@@ -70,7 +71,7 @@ impl Binder<'_> {
             let resolving = s.resolving.len();
             s.resolving.append(&mut self.masked.borrow_mut());
             for prefix in (1..=parts.len()).rev().filter_map(|n| parts.get(..n)) {
-                let named = |e: Expr| (prefix.iter().map(|p| p.to_string()).collect::<Vec<_>>(), e);
+                let named = |e: Expr| (prefix.iter().map(|p| p.to_string()).collect::<Vec<_>>(), unmarked(&e));
                 found = tried(self.try_identifier(prefix, s)).map(|e| e.flatten().map(named));
                 if !matches!(found, Ok(None)) {
                     break;

@@ -5,7 +5,7 @@ use super::call::call_named;
 use super::hints::unknown_function;
 use super::lambda::lambda_of;
 use super::literal::or_signed;
-use super::{Binder, Scope, Source};
+use super::{Binder, Scope, Source, marks};
 use crate::bind::Clause;
 use crate::engine::Used;
 use crate::expr::{Expr, ExprKind};
@@ -377,6 +377,15 @@ impl<'a> Binder<'a> {
 
     /// Calls that read less of a stored column than the whole: a map's value, keys, or a size.
     fn narrow<'q>(&self, name: &str, args: &[Expr], s: &Scope<'q>) -> Result<Option<Expr>> {
+        // Of several sets of keys it matters whether the whole is the ALIAS column or what that is made of.
+        if let Some((first, rest)) = args.split_first().filter(|_| !s.has_sets)
+            && let Some((whole, alias)) = marks::parts(first)
+            && whole.as_column().is_some()
+        {
+            let whole = Expr { kind: whole.kind.clone(), ty: first.ty.clone() };
+            let args: Vec<Expr> = std::iter::once(whole).chain(rest.iter().cloned()).collect();
+            return Ok(self.narrow(name, &args, s)?.map(|part| marks::with_mark(part, alias.clone())));
+        }
         let Some((ExprKind::Column(id), map)) = args.first().map(|a| (&a.kind, &a.ty)) else { return Ok(None) };
         let string_keys = matches!(map, Type::Map(k, _) if *k.without_low_cardinality() == Type::String);
         let stored = |source: &Source| {
@@ -454,8 +463,10 @@ impl<'a> Binder<'a> {
         if array.reads_parameters(0) {
             return Err(Error::unsupported("arrayJoin of a lambda's parameter"));
         }
+        let is_constant = array.as_literal().is_some() && matches!(array.ty, Type::Array(_));
+        let origin = if is_constant { s.origin(arg) } else { None };
         let array = as_array(array, "Function arrayJoin", &self.env.context)?;
-        let key = array.key();
+        let key = format!("{}{}", array.key(), origin.unwrap_or_default());
         if let Some((id, _, ty)) = s.joined.iter().find(|(_, k, _)| *k == key) {
             return Ok(Expr::column(*id, ty.clone()));
         }

@@ -196,10 +196,14 @@ impl<'a> Binder<'a> {
         for c in &mut source.columns {
             if let Target::Column(id) = c.target
                 && !seen.insert(id)
-                && source.totals.is_none()
             {
                 let own = Col { id: self.fresh(), ty: c.ty.clone() };
                 c.target = Target::Column(own.id);
+                if let Some(totals) = &mut source.totals
+                    && let Some(value) = totals.value(id).cloned()
+                {
+                    totals.add(own.id, value);
+                }
                 copies.push((own, Expr::column(id, c.ty.clone())));
             }
         }

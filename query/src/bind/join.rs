@@ -6,6 +6,7 @@
 use super::case::truth;
 use super::column::place;
 use super::join_on::{Keyed, constants, ids, joins, last_of_keys, narrower, with_arrays, within};
+use super::marks::{take_off, unmarked};
 use super::{Binder, Scope, Source, SourceColumn, Target};
 use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
@@ -23,7 +24,7 @@ pub(crate) struct Merged {
     /// It is the right table's, so that the left one's own is another.
     pub right: bool,
     /// The columns (table, place) whose value it may be: a later USING gives them its type.
-    stands: Vec<(usize, usize)>,
+    pub stands: Vec<(usize, usize)>,
 }
 
 /// A column of USING: both sides' in one type, each with the columns (table, place) that it stands for.
@@ -216,6 +217,7 @@ impl Binder<'_> {
                 }
                 let keep = s.forbid.replace(Clause::JoinOn);
                 conditions = self.conditions(e, s)?;
+                conditions.iter_mut().for_each(take_off);
                 s.forbid = keep;
                 [left, right] = with_arrays([left, right], s)?;
                 if let [Expr { kind: ExprKind::Column(_), .. }] = conditions.as_slice() {
@@ -264,7 +266,7 @@ impl Binder<'_> {
                     && !matches!(e.kind, ExprKind::Column(_))
                 {
                     let column = Col { id: self.fresh(), ty: e.ty.clone() };
-                    s.changed.insert((t, c), Expr::column(column.id, column.ty.clone()));
+                    s.change(t, c, Expr::column(column.id, column.ty.clone()));
                     exprs.push((column, e));
                 }
             }
@@ -315,8 +317,10 @@ impl Binder<'_> {
                 Error::new(Code::UnknownIdentifier, text)
             };
             let r = place(before, s).ok_or_else(unknown)?;
-            let right = self.named_column(s, r.0, r.1)?;
-            let column = |s: &mut Scope<'q>| own.ok_or_else(unknown).and_then(|(t, c)| self.named_column(s, t, c));
+            let right = unmarked(&self.named_column(s, r.0, r.1)?);
+            let column = |s: &mut Scope<'q>| {
+                own.ok_or_else(unknown).and_then(|(t, c)| self.named_column(s, t, c)).map(|e| unmarked(&e))
+            };
             let left = known.clone().map_or_else(|| column(s), Ok)?;
             let narrow = narrower(&left.ty, &right.ty).filter(|_| all_meet);
             let keys = narrow.is_some().then(|| (left.clone(), right.clone()));

@@ -47,6 +47,7 @@ mod keyed_table;
 mod lambda;
 mod legacy;
 mod literal;
+mod marks;
 mod measured;
 mod moved;
 mod names;
@@ -481,6 +482,8 @@ pub(crate) struct Scope<'q> {
     pub aggs: Vec<(ColId, String, AggCall)>,
     /// The query has ROLLUP, CUBE or GROUPING SETS.
     pub has_sets: bool,
+    /// ALIAS columns are told from what is equal to them (see `marks.rs`).
+    pub marks: bool,
     /// Once GROUP BY is bound.
     pub grouped: Option<Grouped>,
     pub in_aggregate: bool,
@@ -553,6 +556,7 @@ impl<'q> Scope<'q> {
             cyclic: false,
             aggs: Vec::new(),
             has_sets: false,
+            marks: false,
             grouped: None,
             in_aggregate: false,
             plain: false,

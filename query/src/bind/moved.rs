@@ -91,7 +91,7 @@ impl Binder<'_> {
 
     /// `sum(column ± constant)` of floats: other sums are the same either way.
     fn counted(&self, found: &Found<'_>, arg: &Expr, s: &mut Scope<'_>) -> Result<Option<Expr>> {
-        let ExprKind::Column(id) = found.inner.kind else { return Ok(None) };
+        let ExprKind::Column(id) = super::marks::behind(found.inner).kind else { return Ok(None) };
         let number = |t: &Type| t.is_number() && *t != Type::Bool;
         if !arg.ty.is_float() || !number(&found.inner.ty) || !number(&found.constant.ty) || !is_column(id, s) {
             return Ok(None);

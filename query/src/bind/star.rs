@@ -297,7 +297,7 @@ impl<'a> Binder<'a> {
         for (table, column, name) in places {
             let column = firsts.get(table).and_then(|of| of.get(column)).copied().unwrap_or(column);
             let expr = match s.merged.get(&name).filter(|_| !qualified && is_merged(s, table, &name)) {
-                Some(merged) => merged.value.clone(),
+                Some(merged) => s.merged_value(merged),
                 None => self.named_column(s, table, column)?,
             };
             // `t.*` shows what the table has.

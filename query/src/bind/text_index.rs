@@ -2,6 +2,7 @@
 //! of the search, and in WHERE both sides go through its preprocessor.
 
 use super::lambda::Let;
+use super::marks::unmarked;
 use super::{Binder, Scope};
 use crate::bind::Clause;
 use crate::expr::Expr;
@@ -122,7 +123,7 @@ impl Binder<'_> {
             let Some(own) = s.sources.get(table).and_then(|source| source.scan.as_ref()).map(schema) else { continue };
             for index in TextIndex::all(&own).filter(matters) {
                 if all_values.as_ref() == Some(&index.expression)
-                    || self.table_expression(table, &index.name, &index.expression, s)?.key() == text.key()
+                    || self.table_expression(table, &index.name, &index.expression, s)?.key() == unmarked(text).key()
                 {
                     return Ok(Some(index));
                 }

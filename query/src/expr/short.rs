@@ -45,6 +45,7 @@ const SAFE: &[&str] = &[
     "endsWith",
     "tupleElement",
     "__coerce",
+    "__ofAlias",
     "if",
     "multiIf",
     "materialize",

@@ -18,7 +18,18 @@ const INTERNAL: Function = Function {
     ..FUNCTION
 };
 
+/// The mark of an ALIAS column (see `bind/marks.rs`).
+pub const OF_ALIAS: Function = Function {
+    name: "__ofAlias",
+    arity: (2, 2),
+    syntax: "__ofAlias(x, name)",
+    description: "The value, as that of an ALIAS column.",
+    eval: |c| c.array(0),
+    ..INTERNAL
+};
+
 pub const FUNCTIONS: &[Function] = &[
+    OF_ALIAS,
     Function {
         name: "__coerce",
         syntax: "__coerce(x)",

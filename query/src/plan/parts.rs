@@ -52,4 +52,58 @@ impl Plan {
         };
         own || self.inputs().into_iter().any(|input| input.any_expr(is))
     }
+
+    /// Lets `change` have the expressions that [`Plan::any_expr`] looks at.
+    pub fn change_exprs(&mut self, change: &mut dyn FnMut(&mut Expr)) {
+        let mut own: Vec<&mut Expr> = Vec::new();
+        let inputs: Vec<&mut Plan> = match self {
+            Plan::One | Plan::Numbers { .. } | Plan::Values { .. } | Plan::Made { .. } | Plan::Scan(_) => Vec::new(),
+            Plan::Filter { input, predicate } => {
+                own.push(predicate);
+                vec![&mut **input]
+            }
+            Plan::Project { input, exprs }
+            | Plan::Extend { input, exprs }
+            | Plan::ArrayJoin { input, arrays: exprs, .. } => {
+                own.extend(exprs.iter_mut().map(|(_, e)| e));
+                vec![&mut **input]
+            }
+            Plan::Aggregate { input, keys, aggs, .. } => {
+                own.extend(keys.iter_mut().map(|(_, e)| e));
+                own.extend(aggs.iter_mut().flat_map(|(_, a)| &mut a.args));
+                vec![&mut **input]
+            }
+            Plan::Sort { input, keys, .. } => {
+                own.extend(keys.iter_mut().map(|k| &mut k.expr));
+                vec![&mut **input]
+            }
+            Plan::LimitBy { input, keys, .. } => {
+                own.extend(keys.iter_mut());
+                vec![&mut **input]
+            }
+            Plan::Window { input, partition, order, calls } => {
+                own.extend(partition.iter_mut().chain(order.iter_mut().map(|k| &mut k.expr)));
+                own.extend(calls.iter_mut().flat_map(|(_, a, _)| &mut a.args));
+                vec![&mut **input]
+            }
+            Plan::Join { left, right, by, .. } => {
+                for way in by {
+                    own.extend(way.on.iter_mut().flat_map(|(a, b)| [a, b]));
+                    own.extend(way.compared.iter_mut().flat_map(|c| [&mut c.left, &mut c.right]));
+                    own.extend(way.residual.as_mut());
+                }
+                vec![&mut **left, &mut **right]
+            }
+            Plan::Totals { input, .. }
+            | Plan::Limit { input, .. }
+            | Plan::Cut { input, .. }
+            | Plan::Fill { input, .. }
+            | Plan::Fold { input, .. }
+            | Plan::Distinct { input } => vec![&mut **input],
+            Plan::SetOperation { left, right, .. } => vec![&mut **left, &mut **right],
+            Plan::Union { inputs, .. } => inputs.iter_mut().collect(),
+        };
+        own.into_iter().for_each(&mut *change);
+        inputs.into_iter().for_each(|input| input.change_exprs(change));
+    }
 }

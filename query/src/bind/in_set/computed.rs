@@ -17,7 +17,7 @@ pub(super) fn is_call(written: &ast::Expr, bound: &Expr, s: &Scope<'_>) -> bool 
         let Some(meant) = s.aliases.get(&name.value).copied() else { break };
         e = meant;
     }
-    matches!(bound.kind, ExprKind::Call { .. })
+    matches!(crate::bind::marks::behind(bound).kind, ExprKind::Call { .. })
 }
 
 impl Binder<'_> {

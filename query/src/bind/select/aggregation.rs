@@ -6,6 +6,7 @@ use super::{Binder, Clauses, Scope, filter, with};
 use crate::bind::aggregate::by_rows;
 use crate::bind::array_join::item_type;
 use crate::bind::grouping::{all_keys, needed};
+use crate::bind::marks::unmarked;
 use crate::bind::window::WindowCall;
 use crate::bind::{Target, coerce};
 use crate::exec::totals::{OverTotals, Sums, Totals};
@@ -144,7 +145,15 @@ impl Binder<'_> {
         allowed.extend(sets);
         allowed.extend(clauses.windows.iter().map(|w| w.column.id));
         allowed.extend(attached.iter().flat_map(|subquery| subquery.gives.iter().copied()));
-        let post = |e: &Expr, name: &str| self.after_aggregation(e, name, &map, &allowed, s);
+        // Correlated subqueries and narrowed reads know an ALIAS column by its expression alone, and stored views may rely on that too.
+        let by_value: HashMap<String, (ColId, Type)> =
+            group.keys.iter().filter(|_| s.marks).map(|(c, k)| (unmarked(k).key(), (c.id, c.ty.clone()))).collect();
+        let post = |e: &Expr, name: &str| match self.after_aggregation(e, name, &map, &allowed, s) {
+            Err(error) if error.code == Code::NotAnAggregate && s.marks => {
+                self.after_aggregation(&unmarked(e), name, &by_value, &allowed, s)
+            }
+            found => found,
+        };
         let mut after: Vec<_> =
             after.iter().map(|(id, k, e)| Ok((*id, k.clone(), post(e, "arrayJoin")?))).collect::<Result<Vec<_>>>()?;
         for (e, name) in clauses.behind_having() {

@@ -2,6 +2,7 @@
 
 use super::{Binder, Outer, Scope};
 use crate::bind::Cte;
+use crate::bind::marks::joins_array;
 use crate::bind::names::Subqueries;
 use crate::bind::virtuals::{PLACES, is_virtual};
 use crate::sql::ast;
@@ -129,6 +130,7 @@ pub(super) fn collect<'q>(sel: &'q ast::Select, with: &[&'q ast::Expr], s: &mut 
             s.names_virtual = true;
             s.names_place |= PLACES.contains(&name.value.as_str());
         }
+        s.marks |= joins_array(e);
         let lambda = match &e.kind {
             ast::ExprKind::Lambda(l) => Some(&**l as *const ast::Lambda),
             _ => lambda,
@@ -141,6 +143,7 @@ pub(super) fn collect<'q>(sel: &'q ast::Select, with: &[&'q ast::Expr], s: &mut 
         if let Some(alias) = &e.alias {
             s.aliases.entry(alias.value.clone()).or_insert(e);
         }
+        s.marks |= joins_array(e);
         if !matches!(e.kind, ast::ExprKind::Lambda(_)) {
             for_each_child(e, &mut |c| open.push(c));
         }

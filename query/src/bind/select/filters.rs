@@ -2,7 +2,7 @@
 
 use super::aggregation::join_arrays;
 use super::{Binder, Scope};
-use crate::bind::{Clause, Source, Target};
+use crate::bind::{Clause, Source, Target, marks};
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Col, ColId, Join, Pick, Plan};
 use crate::sql::ast;
@@ -31,6 +31,7 @@ impl Binder<'_> {
         plan = join_arrays(plan, take(&mut s.pending));
         plan = self.join_subqueries(plan, s)?;
         plan = self.before_filter(plan, &mut predicate, s);
+        marks::take_off(&mut predicate);
         plan = self.partnered(plan, &predicate)?;
         match s.sources.as_slice() {
             [only] if only.totals.is_some() => filter_groups(plan, predicate, "WHERE", s),
@@ -149,7 +150,7 @@ impl Binder<'_> {
 }
 
 /// The expression that a name stands for, where it is no column's.
-fn alias<'q>(name: &str, s: &Scope<'q>) -> Option<&'q ast::Expr> {
+pub(in crate::bind) fn alias<'q>(name: &str, s: &Scope<'q>) -> Option<&'q ast::Expr> {
     let is_column = s.sources.iter().flat_map(|source| &source.columns).any(|c| *c.name == *name);
     let own = s.aliases.get(name).copied().filter(|_| !is_column || !s.columns_first);
     let around = s.outer.with.get(name).map(|(e, _)| *e).filter(|_| !is_column);

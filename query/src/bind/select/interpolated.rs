@@ -2,6 +2,7 @@
 //! the column that is interpolated.
 
 use super::{Binder, Scope};
+use crate::bind::marks;
 use crate::bind::star::Item;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Col, ColId, Output};
@@ -80,7 +81,7 @@ impl Binder<'_> {
                     }
                     let mut is_computed = !known.contains_key(&key) && !matches!(x.kind, ExprKind::Column(_));
                     x.visit(&mut |part| is_computed |= part.key() == *own);
-                    if is_computed {
+                    if is_computed && marks::parts(x).is_none() {
                         return None;
                     }
                 }

@@ -19,13 +19,13 @@ mod range;
 mod windows;
 
 pub(in crate::bind) use aggregation::join_arrays;
-pub(in crate::bind) use filters::{filter, with};
+pub(in crate::bind) use filters::{alias, filter, with};
 pub(in crate::bind) use order::sort_keys;
 pub(in crate::bind) use output::limited_to;
 
 use super::star::Item;
 use super::window::WindowCall;
-use super::{Binder, Outer, Scope};
+use super::{Binder, Outer, Scope, marks};
 use crate::expr::Expr;
 use crate::plan::{Bound, ColId, SortKey};
 use crate::sql::ast;
@@ -108,6 +108,7 @@ impl Binder<'_> {
         s.written = sel.group_by.as_ref().is_some_and(is_all).then(Default::default);
         let has_sets = |g: &ast::GroupBy| !matches!(g.kind, ast::GroupByKind::All | ast::GroupByKind::Keys(_));
         s.has_sets = sel.group_by.as_ref().is_some_and(has_sets);
+        s.marks = s.has_sets || marks::are_needed(sel);
         s.columns_first = self.settings().bool_or("prefer_column_name_to_alias", false)?;
         aliases::collect(sel, &with, &mut s)?;
         let around = self.names_place.replace(s.names_place);
@@ -145,7 +146,12 @@ impl Binder<'_> {
         let late = clauses.made_late();
         let plan = self.share_random(plan, clauses.behind_having().map(|(e, _)| e).collect(), Vec::new(), &late);
         let plan = self.windows(plan, &mut clauses)?;
-        self.output(plan, clauses, totals, sel, &mut s.without_tables())
+        let is_marked = s.marks;
+        let mut bound = self.output(plan, clauses, totals, sel, &mut s.without_tables())?;
+        if is_marked {
+            bound.plan.change_exprs(&mut marks::take_off);
+        }
+        Ok(bound)
     }
 }
 

@@ -1,6 +1,7 @@
 //! ORDER BY.
 
 use super::{Binder, Scope};
+use crate::bind::marks;
 use crate::bind::position::item_at;
 use crate::bind::star::Item;
 use crate::expr::{Expr, ExprKind};
@@ -49,7 +50,8 @@ impl Binder<'_> {
                     let columns = expr.columns();
                     let known =
                         |c: &ColId| out.iter().any(|k: &SortKey| matches!(k.expr.kind, ExprKind::Column(x) if x == *c));
-                    let call = matches!(expr.kind, ExprKind::Call { .. }) && expr.deterministic();
+                    let call =
+                        matches!(expr.kind, ExprKind::Call { .. }) && expr.deterministic() && !marks::has_any(&expr);
                     if call && list.iter().all(|o| o.fill.is_none()) && !columns.is_empty() && columns.iter().all(known)
                     {
                         continue;
