@@ -1,6 +1,6 @@
 """How far OllyStack's answers are ClickHouse's: `make conformance` (ARGS="--seed 7 --queries 1000000").
 
-    python tests/clients/conformance.py [--seed N] [--cases N] [--first N] [--queries N] [--logic N] [--types N] [--function NAME] [--fresh] [--itself] [--learn] [--log FILE]
+    python tests/clients/conformance.py [--seed N] [--cases N] [--first N] [--queries N] [--logic N] [--types N] [--function NAME] [--fresh] [--large] [--itself] [--learn] [--log FILE]
 
 Random calls of each function over its argument types (--cases of each) and calls with each type in each place, random queries over the seeded tables,
 checks by logic alone, and operators, casts and clauses on each pair of types (--types: the first so many of these statements).
@@ -10,6 +10,7 @@ Prints what differs, made small, and at the end the counts; ends with 1
 where something differs that docs/differences.md does not list.
 chDB's answers are kept there too, so that a --fresh run after a change takes OllyStack's time alone. --log appends each query that only
 one of them answers, and each that differs, as a line of JSON.
+--large gives the tables the plans of large ones.
 --itself asks chDB in the place of OllyStack, by which the generators are checked; --learn writes queries/signatures.jsonl anew.
 """
 import argparse
@@ -23,7 +24,7 @@ import time
 
 import coverage
 from lib import cases, conform, data, signatures, stored, type_pairs
-from lib.pair import Itself, Kept, Pair
+from lib.pair import AS_LARGE, Itself, Kept, Pair
 from lib.peer import Peer
 from lib.server import ROOT, Server
 
@@ -37,7 +38,7 @@ def arguments():
         parser.add_argument(f"--{name}", type=int, default=number)
     parser.add_argument("--function", action="append", default=[])
     parser.add_argument("--log", type=argparse.FileType("a", bufsize=1))
-    for flag in ("fresh", "itself", "learn"):
+    for flag in ("fresh", "large", "itself", "learn"):
         parser.add_argument(f"--{flag}", action="store_true")
     return parser.parse_args()
 
@@ -77,7 +78,7 @@ def steps(options, suite, kept):
 
 def run(options, pair, functions):
     suite = conform.Conformance(pair, functions, options.seed, say=lambda line: print(line, flush=True), log=options.log)
-    name = f"conformance-{'itself-' if options.itself else ''}{options.seed}{f'-from-{options.first}' if options.first else ''}.json"
+    name = f"conformance-{'itself-' if options.itself else 'large-' if options.large else ''}{options.seed}{f'-from-{options.first}' if options.first else ''}.json"
     state = State(TARGET / name, options.fresh or bool(options.function), options.first)
     for area, count in state.kept["count"].items():
         suite.count[area].update(count)
@@ -109,7 +110,7 @@ def main():
         server = Server(pathlib.Path(folder) / "data")
         stack.callback(server.end)
         stored.load(server)
-        pair = Pair(server.client(database=data.DATABASE), peer, kept=Kept(TARGET / "conformance", peer))
+        pair = Pair(server.client(database=data.DATABASE), peer, kept=Kept(TARGET / "conformance", peer), settings=AS_LARGE if options.large else None)
 
         def revive():
             """A query that ends the server is a finding; the rest is asked of a new one."""

@@ -4,12 +4,17 @@
 use super::QueryEnv;
 use crate::plan::Plan;
 
-/// Rows that one partition reads.
-pub(crate) const SMALL: u64 = 100_000;
+/// Rows that one partition reads, unless a setting names another number.
+const SMALL: u64 = 100_000;
+
+/// Up to how many rows are few. More get the plans of large tables, which tests thereby have for small ones too.
+pub(crate) fn few_rows(env: &QueryEnv) -> u64 {
+    env.settings.u64_or("merge_tree_min_rows_for_concurrent_read", SMALL).unwrap_or(SMALL)
+}
 
 /// Whether a plan reads so few rows.
 pub fn is_small(env: &QueryEnv, plan: &Plan) -> bool {
-    read(env, plan, true).is_some_and(|rows| rows <= SMALL)
+    read(env, plan, true).is_some_and(|rows| rows <= few_rows(env))
 }
 
 /// How many rows a plan reads at most, where that is known. `limited`: of what has no known end, as many as its limit takes.

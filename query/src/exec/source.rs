@@ -308,16 +308,17 @@ impl TableProvider for ScanTable {
                 Err(_) => return Err(DataFusionError::Internal("a small table in several partitions".into())),
             };
         }
+        let is_large = plan.rows > super::small::few_rows(&self.env.0);
         if numbered.is_wanted() {
             pulls = pulls.into_iter().map(|below| numbered.above(below, Arc::clone(&whole))).collect();
-        } else if !filters.is_empty() && plan.rows > super::small::SMALL {
+        } else if !filters.is_empty() && is_large {
             let together = |below| super::small_batches::together(below, Arc::clone(&whole), request.batch_rows);
             pulls = pulls.into_iter().map(together).collect();
         }
         let label = describe(&self.label, &request, &plan, &self.snapshot.0);
         let mut source = SourceExec::new(label, whole, pulls, Some(plan.rows), false);
         // Of few rows the order shows which one is taken of several that are equal.
-        if !ordered && !numbered.is_wanted() && request.limit.is_none() && plan.rows > super::small::SMALL {
+        if !ordered && !numbered.is_wanted() && request.limit.is_none() && is_large {
             source.scan = Some(Scanned { snapshot: Arc::clone(&self.snapshot.0), request, reading });
         }
         Ok(Arc::new(source))

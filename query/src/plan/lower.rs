@@ -346,7 +346,7 @@ impl<'a> Lower<'a> {
             let count = olly_types::value::array_of(&[Value::UInt(rows)], &Type::UInt64)?;
             return self.plan(&Plan::Values { columns: vec![column.clone()], arrays: vec![count], rows: 1 });
         }
-        let extremes = if keys.is_empty() && sets.is_none() { with_extremes(input, aggs) } else { None };
+        let extremes = if keys.is_empty() && sets.is_none() { with_extremes(self.env, input, aggs) } else { None };
         let input = extremes.as_ref().unwrap_or(input);
         let below = input;
         let (mut plan, values) =

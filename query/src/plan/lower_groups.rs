@@ -5,7 +5,8 @@ use super::nodes::Steps;
 use super::udf::{df_column, df_expr};
 use super::{AggCall, Col, GroupingSets, Plan, Scan, column_name};
 use crate::agg::combinator::resolve;
-use crate::exec::small::SMALL;
+use crate::exec::QueryEnv;
+use crate::exec::small::few_rows;
 use crate::expr::{Expr, ExprKind};
 use arrow::datatypes::DataType;
 use datafusion::logical_expr::{Aggregate, Expr as DfExpr, GroupingSet, LogicalPlan, cast};
@@ -31,7 +32,7 @@ fn lists_nested_values(call: &AggCall) -> bool {
 
 /// A large table without the granules that do not matter, where all that is asked of it is `min` and `max` of numbers and times in its
 /// keys. None for other inputs and aggregates.
-pub(super) fn with_extremes(input: &Plan, aggs: &[(Col, AggCall)]) -> Option<Plan> {
+pub(super) fn with_extremes(env: &QueryEnv, input: &Plan, aggs: &[(Col, AggCall)]) -> Option<Plan> {
     let Plan::Scan(scan) = input else { return None };
     let scan = scan.borrow();
     let table = scan.snapshot.schema();
@@ -46,7 +47,7 @@ pub(super) fn with_extremes(input: &Plan, aggs: &[(Col, AggCall)]) -> Option<Pla
         }
         columns.push(read.column);
     }
-    if columns.is_empty() || scan.snapshot.exact_rows()? <= SMALL {
+    if columns.is_empty() || scan.snapshot.exact_rows()? <= few_rows(env) {
         return None;
     }
     let fewer = Scan {

@@ -340,7 +340,7 @@ pub const SETTINGS: &[Setting] = &[
     row("memory_profiler_step", UInt, "UInt64", "4194304", Accepted, "Sets the step of memory profiler"),
     row("merge_tree_coarse_index_granularity", UInt, "UInt64", "8", Accepted, "When searching for data, ClickHouse checks the data marks in the index file"),
     row("merge_tree_min_bytes_for_concurrent_read", UInt, "UInt64", "251658240", Accepted, "If the number of bytes to read from one file of a MergeTree-engine table exceeds merge_tree_min_bytes_for_concurrent_read, then ClickHouse t"),
-    row("merge_tree_min_rows_for_concurrent_read", UInt, "UInt64", "163840", Accepted, "If the number of rows to be read from a file of a MergeTree table exceeds merge_tree_min_rows_for_concurrent_read then ClickHouse tries to p"),
+    row("merge_tree_min_rows_for_concurrent_read", UInt, "UInt64", "163840", Works, "A query that reads more rows than this works on several threads, so that its rows come in any order. Where it is not set, from 100,000 on."),
     row("metrics_perf_events_enabled", Bool, "Bool", "0", Accepted, "If enabled, some of the perf events will be measured throughout queries' execution"),
     row("min_compress_block_size", UInt, "UInt64", "65536", Accepted, "For MergeTree tables"),
     row("min_count_to_compile_expression", UInt, "UInt64", "3", Accepted, "Minimum count of executing same expression before it is get compiled"),

@@ -18,6 +18,8 @@ FORMAT = "TabSeparatedWithNamesAndTypes"
 DEFECTS = {0, 49}
 # A random statement may ask for gigabytes: it is to end by its deadline (159) long before the client gives up, which is a defect.
 SECONDS = 30
+# Settings by which the small tables get the plans of large ones: several partitions of several batches, and what only pays for many rows.
+AS_LARGE = {"merge_tree_min_rows_for_concurrent_read": 0, "max_threads": 3, "max_block_size": 16}
 
 
 class Itself:
@@ -69,19 +71,20 @@ class Kept:
 
 class Pair:
     """`revive` is called where OllyStack does not answer: it starts a server that ended, and says whether it had to. chDB's answers
-    may be `kept`; in `haste`, what it refuses is not asked of OllyStack."""
+    may be `kept`; in `haste`, what it refuses is not asked of OllyStack, which alone is given the `settings`."""
 
-    def __init__(self, ours, peer, revive=lambda: False, kept=None, haste=False):
+    def __init__(self, ours, peer, revive=lambda: False, kept=None, haste=False, settings=None):
         self.ours, self.peer, self.revive, self.kept, self.haste = ours, peer, revive, kept, haste
+        self.settings = {"max_execution_time": SECONDS, **(settings or {})}
 
     def _send(self, sql):
         try:
-            self.ours.send(sql, fmt=FORMAT, max_execution_time=SECONDS)
+            self.ours.send(sql, fmt=FORMAT, **self.settings)
         except (ConnectionError, http.client.HTTPException):
             # A kept connection is closed when chDB takes long over a statement; the next request opens another.
             self.ours.close()
             with contextlib.suppress(ConnectionError, http.client.HTTPException):
-                self.ours.send(sql, fmt=FORMAT, max_execution_time=SECONDS)
+                self.ours.send(sql, fmt=FORMAT, **self.settings)
 
     def _receive(self, sql, again=True):
         """(answer, None) or (None, error)."""
