@@ -29,6 +29,18 @@ pub struct CsvInput {
     pub enum_as_number: bool,
     /// Blanks before a field are its own, as by the rule CSV of other formats.
     pub leading_blanks: bool,
+    pub ends: Ends,
+}
+
+/// What ends a field without quotes, beside the end of its line.
+#[derive(Clone, Copy, Debug)]
+pub enum Ends {
+    /// `format_csv_delimiter`
+    Delimiter,
+    /// `format_custom_field_delimiter`
+    Field,
+    /// That, or `format_custom_row_after_delimiter`: the field may be the last of its row.
+    FieldOrRow,
 }
 
 impl Default for CsvInput {
@@ -43,6 +55,7 @@ impl Default for CsvInput {
             skip_trailing_lines: false,
             enum_as_number: false,
             leading_blanks: false,
+            ends: Ends::Delimiter,
         }
     }
 }
@@ -126,7 +139,33 @@ pub(super) fn line_end(c: &mut Cursor<'_>, o: &FormatOptions) -> Result<()> {
     }
 }
 
+/// The length of the field without quotes that `rest` begins with, and whether blanks at its end are its own: in ClickHouse they
+/// are before a delimiter of several bytes.
+fn bare_end(rest: &[u8], o: &FormatOptions, ends: Ends) -> (usize, bool) {
+    let row: &[u8] = match ends {
+        Ends::Delimiter => {
+            let stop = |b: &u8| *b == o.csv_delimiter || matches!(b, b'\n' | b'\r');
+            return (rest.iter().position(stop).unwrap_or(rest.len()), false);
+        }
+        Ends::Field => &[],
+        Ends::FieldOrRow => &o.custom.row_after,
+    };
+    for (at, b) in rest.iter().enumerate() {
+        let here = rest.get(at..).unwrap_or_default();
+        match [row, o.custom.field.as_slice()].into_iter().find(|d| !d.is_empty() && here.starts_with(d)) {
+            Some(found) => return (at, found.len() > 1),
+            None if matches!(b, b'\n' | b'\r') => return (at, false),
+            None => {}
+        }
+    }
+    (rest.len(), false)
+}
+
 pub(super) fn field(c: &mut Cursor<'_>, o: &FormatOptions) -> Result<Field> {
+    field_until(c, o, o.csv.ends)
+}
+
+fn field_until(c: &mut Cursor<'_>, o: &FormatOptions, ends: Ends) -> Result<Field> {
     if o.csv_trim_whitespaces && !o.csv.leading_blanks {
         blanks(c, o);
     }
@@ -136,15 +175,14 @@ pub(super) fn field(c: &mut Cursor<'_>, o: &FormatOptions) -> Result<Field> {
         Some(b'\'') if o.csv_allow_single_quotes => b'\'',
         _ => {
             let rest = c.rest();
-            let stop = |b: &u8| *b == o.csv_delimiter || matches!(b, b'\n' | b'\r');
-            let n = rest.iter().position(stop).unwrap_or(rest.len());
+            let (n, keeps_blanks) = bare_end(rest, o, ends);
             c.advance(n);
             if n == rest.len() {
                 c.peek();
             }
             let mut raw = rest.get(..n).unwrap_or(&[]);
             let null = raw == o.csv_null.as_slice();
-            if o.csv_trim_whitespaces {
+            if o.csv_trim_whitespaces && !keeps_blanks {
                 while let [head @ .., b' ' | b'\t'] = raw {
                     raw = head;
                 }
@@ -171,7 +209,7 @@ pub(super) fn field(c: &mut Cursor<'_>, o: &FormatOptions) -> Result<Field> {
 
 /// Whether the field that begins here has no byte.
 fn is_empty(c: &mut Cursor<'_>, o: &FormatOptions) -> bool {
-    c.peek().is_none_or(|b| b == o.csv_delimiter || matches!(b, b'\n' | b'\r'))
+    c.peek().is_none() || bare_end(c.rest(), o, o.csv.ends).0 == 0
 }
 
 /// Whether a tuple under a name, such as Point, is left out or stands in its own notation. `first`: the type of its first element.
@@ -204,7 +242,11 @@ fn column_value(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, out: &mut Colu
 
 /// Reads a value; false where the field stands for the column's default.
 pub(super) fn csv_value(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, out: &mut ColumnBuilder) -> Result<bool> {
-    // A tuple's elements are columns of their own.
+    value_until(c, ty, o, o.csv.ends, out)
+}
+
+fn value_until(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, ends: Ends, out: &mut ColumnBuilder) -> Result<bool> {
+    // A tuple's elements are columns of their own, with CSV's delimiter between them in other formats too.
     if let Type::Tuple(elements) = ty.unnamed()
         && let Some((_, first)) = elements.first()
         && o.csv.tuples_apart
@@ -215,14 +257,15 @@ pub(super) fn csv_value(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, out: &
             if i > 0 && !delimiter(c, o) {
                 return Err(Error::new(Code::IncorrectData, "a tuple has too few columns"));
             }
-            if !csv_value(c, t, o, part)? {
+            let own = if i + 1 < elements.len() { Ends::Delimiter } else { ends };
+            if !value_until(c, t, o, own, part)? {
                 part.append_blank();
             }
         }
         out.close_tuple()?;
         return Ok(true);
     }
-    let mut f = field(c, o)?;
+    let mut f = field_until(c, o, ends)?;
     if let [b'\'', inner @ .., b'\''] = f.text.as_slice()
         && !f.quoted
         && !f.null
@@ -303,7 +346,7 @@ fn nested(text: &[u8], element: &Type, o: &FormatOptions, out: &mut ColumnBuilde
         let rest = c.rest();
         let whole = rest.first().is_some_and(|b| matches!(b, b'"' | b'\'')) || element.base().is_string();
         let read = if whole || matches!(element, Type::Array(_) | Type::Map(..) | Type::Tuple(_)) {
-            csv_value(&mut c, element, o, items)?
+            value_until(&mut c, element, o, Ends::Delimiter, items)?
         } else {
             let n = rest.iter().position(|b| matches!(b, b',' | b']')).unwrap_or(rest.len());
             c.advance(n);

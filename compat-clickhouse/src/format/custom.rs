@@ -1,6 +1,7 @@
 //! CustomSeparated, written and read: fields and rows between delimiters that settings give.
 
 use super::FormatOptions;
+use super::csv_read::Ends;
 use super::header::read_header;
 use super::read::{RowParser, Rows, Step};
 use super::rule::Rule;
@@ -110,13 +111,11 @@ impl Writer for Custom {
     }
 }
 
-/// The options by which fields are read: those of the rule CSV end before the delimiter's first byte.
+/// The options by which fields are read: those of the rule CSV end before this format's delimiters.
 pub fn of_fields(options: &FormatOptions) -> FormatOptions {
     let mut options = options.clone();
     options.csv.leading_blanks = true;
-    if let (Rule::Csv, Some(first)) = (options.custom.rule, options.custom.field.first()) {
-        options.csv_delimiter = *first;
-    }
+    options.csv.ends = Ends::FieldOrRow;
     options
 }
 
@@ -209,6 +208,15 @@ impl CustomParser {
         ended
     }
 
+    /// Whether the delimiter of one more field is next. That of a row's end may begin with it.
+    fn goes_on(&self, c: &mut Cursor<'_>) -> bool {
+        let (d, start) = (&self.delimiters, c.position());
+        let ended = d.row_after.len() > d.field.len() && literal(c, &d.row_after);
+        let found = !ended && !d.field.is_empty() && literal(c, &d.field);
+        c.seek(start);
+        found
+    }
+
     /// Behind a row's last field.
     fn close(&self, c: &mut Cursor<'_>) -> Result<()> {
         self.expect(c, &self.delimiters.row_after)?;
@@ -249,10 +257,10 @@ impl CustomParser {
                 return Err(Error::new(Code::TooManyColumns, "too many names in a row of CustomSeparated"));
             }
             self.blanks(c);
-            if !literal(c, &d.field) || d.field.is_empty() {
+            if !self.goes_on(c) {
                 break;
             }
-            self.blanks(c);
+            self.expect(c, &d.field)?;
         }
         self.close(c)?;
         Ok(out)
@@ -278,24 +286,18 @@ impl RowParser for CustomParser {
         }
         self.expect(c, &self.delimiters.row_before)?;
         let variable = rows.options.custom_variable_columns;
-        // Whether there is one more field.
-        let next = |c: &mut Cursor<'_>| {
-            let start = c.position();
-            let found = literal(c, &self.delimiters.field) && !self.delimiters.field.is_empty();
-            c.seek(start);
-            found
-        };
         for (i, place) in self.order.iter().enumerate() {
             if i > 0 {
-                if variable && !next(c) {
+                if variable && !self.goes_on(c) {
                     rows.check_cut(self.order.iter().skip(i).copied())?;
                     break;
                 }
                 self.expect(c, &self.delimiters.field)?;
             }
+            rows.options.csv.ends = if variable || i + 1 == self.order.len() { Ends::FieldOrRow } else { Ends::Field };
             self.delimiters.rule.read(c, rows, *place)?;
         }
-        while variable && next(c) {
+        while variable && self.goes_on(c) {
             self.expect(c, &self.delimiters.field)?;
             self.delimiters.rule.read(c, rows, None)?;
         }

@@ -2,7 +2,7 @@
 
 use super::avro::Codec;
 use super::checks::NativeTypes;
-use super::csv_read::CsvInput;
+use super::csv_read::{CsvInput, Ends};
 use super::custom::Delimiters;
 use super::guess::{InferOptions, Nullable, hints};
 use super::hive_text::Separators;
@@ -306,6 +306,7 @@ fn csv(s: &Settings) -> Result<CsvInput> {
         skip_trailing_lines: flag("skip_trailing_empty_lines", false)?,
         enum_as_number: flag("enum_as_number", false)?,
         leading_blanks: false,
+        ends: Ends::Delimiter,
     })
 }
 

@@ -2,7 +2,7 @@
 
 use super::csv_read::{csv_value, field};
 use super::read::Rows;
-use super::text_read::{named, tsv_field};
+use super::text_read::{escaped, named, tsv_field};
 use super::{FormatOptions, csv, xml};
 use olly_types::text::{
     Cursor, Printer, Style, read_json, read_json_text_as, read_quoted, read_quoted_string, unescape, write_escaped,
@@ -94,7 +94,7 @@ impl Rule {
         let Some(at) = column else { return self.read_text(c, &rows.options).map(|_| ()) };
         let read = match self {
             Rule::None | Rule::Xml => self.for_input().map(|_| ()),
-            Rule::Escaped | Rule::Raw => return tsv_field(rows, at, tabbed(c), self == Rule::Raw),
+            Rule::Escaped | Rule::Raw => return tsv_field(rows, at, tabbed(c, self), self == Rule::Raw),
             Rule::Quoted if rows.takes_null_as_default(at) && c.eat_word(b"NULL") => Ok(()),
             Rule::Json if rows.takes_null_as_default(at) && c.eat_word(b"null") => Ok(()),
             Rule::Quoted => rows.read(at, |ty, o, out| read_quoted(c, ty, &o.text, out)),
@@ -109,8 +109,8 @@ impl Rule {
         let mut text = Vec::new();
         match self {
             Rule::None | Rule::Xml => return self.for_input().map(|_| text),
-            Rule::Escaped => unescape(tabbed(c), &mut text)?,
-            Rule::Raw => text.extend_from_slice(tabbed(c)),
+            Rule::Escaped => unescape(tabbed(c, self), &mut text)?,
+            Rule::Raw => text.extend_from_slice(tabbed(c, self)),
             Rule::Csv => return Ok(field(c, o)?.text),
             Rule::Quoted if c.peek() == Some(b'\'') => read_quoted_string(c, &mut text)?,
             Rule::Json if c.peek() == Some(b'"') => read_json_text_as(c, o.text.json_input, &mut text)?,
@@ -124,10 +124,14 @@ impl Rule {
     }
 }
 
-/// Bytes up to a tab or line feed, which end the fields of these rules whatever the delimiters are.
-fn tabbed<'a>(c: &mut Cursor<'a>) -> &'a [u8] {
+/// Bytes up to a tab or line feed, which end the fields of these rules whatever the delimiters are. By the rule Escaped one behind a
+/// backslash belongs to its field.
+fn tabbed<'a>(c: &mut Cursor<'a>, rule: Rule) -> &'a [u8] {
     let rest = c.rest();
-    let n = rest.iter().position(|b| matches!(b, b'\t' | b'\n'));
+    let n = rest
+        .iter()
+        .enumerate()
+        .position(|(at, b)| matches!(b, b'\t' | b'\n') && (rule == Rule::Raw || !escaped(rest, at)));
     c.advance(n.unwrap_or(rest.len()));
     // Says that the end was met, if it was.
     c.peek();

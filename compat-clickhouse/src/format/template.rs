@@ -46,8 +46,11 @@ fn pattern(text: &str) -> Result<Pattern> {
             continue;
         }
         let field = behind.strip_prefix('{').ok_or_else(|| invalid("Expected '{' or '$' after '$'"))?;
-        let (field, behind) = field.split_once('}').ok_or_else(|| invalid("Expected ':' or '}' after column name"))?;
-        let (name, rule) = field.split_once(':').unwrap_or((field, "None"));
+        let unended = || invalid("Expected ':' or '}' after column name");
+        let quoted = ['"', '`'].into_iter().find_map(|quote| field.strip_prefix(quote)?.split_once(quote));
+        let (name, field) = quoted.unwrap_or_else(|| field.split_at(field.find([':', '}']).unwrap_or(field.len())));
+        let (rule, behind) = field.split_once('}').ok_or_else(unended)?;
+        let rule = if rule.is_empty() { rule } else { rule.strip_prefix(':').ok_or_else(unended)? };
         let unknown = || Error::new(Code::BadArguments, format!("Unknown escaping rule \"{rule}\""));
         let rule = Rule::named(if rule.is_empty() { "None" } else { rule }).ok_or_else(unknown)?;
         parts.push(Part { before: std::mem::take(&mut before), name: name.to_string(), rule });

@@ -28,7 +28,7 @@ pub(super) fn line<'a>(c: &mut Cursor<'a>) -> Option<&'a [u8]> {
 }
 
 /// Whether the byte at a place is escaped by a backslash before it.
-fn escaped(text: &[u8], at: usize) -> bool {
+pub(super) fn escaped(text: &[u8], at: usize) -> bool {
     text.get(..at).unwrap_or_default().iter().rev().take_while(|b| **b == b'\\').count() % 2 == 1
 }
 

@@ -110,7 +110,7 @@ fn base32_decode(s: &[u8], out: &mut Vec<u8>) -> Result<bool> {
         let letters = group.iter().position(|b| *b == b'=').unwrap_or(8);
         let bytes = letters * 5 / 8;
         let padded = group[letters..].iter().all(|b| *b == b'=');
-        if !padded || letters < 8 && i + 1 < groups || (bytes * 8).div_ceil(5) != letters {
+        if !padded || letters == 0 || letters < 8 && i + 1 < groups || (bytes * 8).div_ceil(5) != letters {
             return Ok(false);
         }
         let mut bits = 0u64;

@@ -2,7 +2,8 @@
 
 use super::text::build;
 use super::{Arg, FUNCTION, Family, Function};
-use arrow::array::{Array, ArrayRef, AsArray, ListArray};
+use crate::expr::internal;
+use arrow::array::{Array, ArrayRef, AsArray, ListArray, StructArray};
 use arrow::datatypes::DataType;
 use icu_collator::options::CollatorOptions;
 use icu_collator::{Collator, CollatorBorrowed, CollatorPreferences};
@@ -22,7 +23,7 @@ pub const FUNCTIONS: &[Function] = &[Function {
             Some(Value::Bytes(locale)) => collator(&String::from_utf8_lossy(&locale))?,
             _ => return Err(Error::new(Code::LogicalError, "COLLATE without a constant locale")),
         };
-        keys(&call.array(0)?, &call.types[0], &collator)
+        keys(&call.array(0)?, &collator)
     },
     ..FUNCTION
 }];
@@ -31,13 +32,22 @@ fn key_type(args: &[Arg]) -> Result<Type> {
     if let Some(Value::Bytes(locale)) = &args[1].constant {
         collator(&String::from_utf8_lossy(locale))?;
     }
-    match &args[0].ty {
-        Type::String => Ok(Type::String),
-        Type::Array(item) if item.base() == &Type::String => Ok(args[0].ty.clone()),
-        _ => Err(Error::new(
+    if !has_texts(&args[0].ty) {
+        return Err(Error::new(
             Code::BadCollation,
             "Collations could be specified only for String, LowCardinality(String), Nullable(String) or for Array or Tuple, containing them",
-        )),
+        ));
+    }
+    Ok(args[0].ty.without_names())
+}
+
+/// Whether a language has a say in the order of a type's values. It has none in that of maps and FixedStrings.
+pub fn has_texts(ty: &Type) -> bool {
+    match ty.base() {
+        Type::String => true,
+        Type::Array(item) => has_texts(item),
+        Type::Tuple(elements) => elements.iter().any(|(_, ty)| has_texts(ty)),
+        _ => false,
     }
 }
 
@@ -62,23 +72,37 @@ fn collator(locale: &str) -> Result<CollatorBorrowed<'static>> {
     Collator::try_new(CollatorPreferences::from(&locale), CollatorOptions::default()).map_err(|_| unknown())
 }
 
-fn keys(array: &ArrayRef, ty: &Type, collator: &CollatorBorrowed<'_>) -> Result<ArrayRef> {
-    if let (Type::Array(item), DataType::List(field)) = (ty, ty.carrier()) {
-        let lists = array.as_list::<i32>();
-        let values = keys(lists.values(), item, collator)?;
-        return Ok(Arc::new(ListArray::new(field, lists.offsets().clone(), values, lists.nulls().cloned())));
-    }
-    let text = |row: usize| match array.data_type() {
-        DataType::FixedSizeBinary(_) => array.as_fixed_size_binary().value(row),
-        _ => array.as_binary_view().value(row),
-    };
-    let made = build(array.len(), |row, out| {
-        if !array.is_null(row) {
-            let Ok(()) = collator.write_sort_key_utf8_to(text(row), out);
+/// The same carrier, with sort keys in the place of its texts.
+fn keys(array: &ArrayRef, collator: &CollatorBorrowed<'_>) -> Result<ArrayRef> {
+    match array.data_type() {
+        DataType::BinaryView => {
+            let texts = array.as_binary_view();
+            let made = build(array.len(), |row, out| {
+                if !array.is_null(row) {
+                    let Ok(()) = collator.write_sort_key_utf8_to(texts.value(row), out);
+                }
+                Ok(())
+            })?;
+            super::coerce::with_nulls(made, array)
         }
-        Ok(())
-    })?;
-    super::coerce::with_nulls(made, array)
+        DataType::Dictionary(..) => {
+            let coded = array.as_any_dictionary();
+            Ok(coded.with_values(keys(coded.values(), collator)?))
+        }
+        DataType::List(field) => {
+            let lists = array.as_list::<i32>();
+            let items = keys(lists.values(), collator)?;
+            let made = ListArray::try_new(Arc::clone(field), lists.offsets().clone(), items, lists.nulls().cloned());
+            Ok(Arc::new(made.map_err(internal)?))
+        }
+        DataType::Struct(fields) => {
+            let parts = array.as_struct().columns().iter().map(|part| keys(part, collator));
+            let parts = parts.collect::<Result<Vec<_>>>()?;
+            let made = StructArray::try_new_with_length(fields.clone(), parts, array.nulls().cloned(), array.len());
+            Ok(Arc::new(made.map_err(internal)?))
+        }
+        _ => Ok(Arc::clone(array)),
+    }
 }
 
 #[cfg(test)]

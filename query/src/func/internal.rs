@@ -4,7 +4,7 @@ use super::cast::{OnError, convert};
 use super::text::Texts;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::expr::metered;
-use arrow::array::{Array, ArrayRef, AsArray, Float64Array, Int64Array, ListArray, StructArray, UInt64Array};
+use arrow::array::{Array, ArrayRef, AsArray, Float64Array, Int64Array, ListArray, MapArray, StructArray, UInt64Array};
 use arrow::datatypes::{DataType, Float32Type, Float64Type, UInt64Type};
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
@@ -265,26 +265,33 @@ fn floats(array: &ArrayRef) -> Result<Float64Array> {
 }
 
 /// IEEE 754 total order on the numbers, -0 equal to 0, NaN at `nan`.
-/// The type of `__sortAscending` and `__sortDescending`: floats are integers there, inside of arrays and tuples too.
+/// The type of `__sortAscending` and `__sortDescending`: floats are integers there, at any depth.
 pub(crate) fn sort_type(ty: &Type) -> Type {
     match ty {
         Type::Float32 | Type::Float64 => Type::Int64,
         Type::Nullable(t) => Type::nullable(sort_type(t)),
+        Type::LowCardinality(t) if t.base().is_float() => sort_type(t),
         Type::Array(t) => Type::array(sort_type(t)),
+        Type::Map(k, v) => Type::map(sort_type(k), sort_type(v)),
         Type::Tuple(elements) => Type::Tuple(elements.iter().map(|(n, t)| (n.clone(), sort_type(t))).collect()),
         t => t.clone(),
     }
 }
 
 fn order(c: &Call<'_>, nan: i64) -> Result<ArrayRef> {
-    ordered(&c.array(0)?, &c.types[0], nan)
+    ordered(&c.array(0)?, &c.types[0].without_names(), nan)
 }
 
 fn ordered(array: &ArrayRef, ty: &Type, nan: i64) -> Result<ArrayRef> {
     let internal = crate::expr::internal;
-    Ok(match (ty, sort_type(ty).carrier()) {
-        (ty, _) if ty.base().is_float() => {
-            let out: Int64Array = floats(array)?.unary(|f| {
+    let to = sort_type(ty);
+    if to == *ty {
+        return Ok(Arc::clone(array));
+    }
+    Ok(match (ty.base(), to.carrier()) {
+        (base, _) if base.is_float() => {
+            let plain = super::coerce::coerce(array, ty, ty.without_low_cardinality())?;
+            let out: Int64Array = floats(&plain)?.unary(|f| {
                 if f.is_nan() {
                     return nan;
                 }
@@ -301,7 +308,17 @@ fn ordered(array: &ArrayRef, ty: &Type, nan: i64) -> Result<ArrayRef> {
         (Type::Tuple(elements), DataType::Struct(fields)) => {
             let columns = array.as_struct().columns().iter().zip(elements.iter());
             let columns = columns.map(|(c, (_, t))| ordered(c, t, nan)).collect::<Result<_>>()?;
-            Arc::new(StructArray::try_new_with_length(fields, columns, None, array.len()).map_err(internal)?)
+            let nulls = array.nulls().cloned();
+            Arc::new(StructArray::try_new_with_length(fields, columns, nulls, array.len()).map_err(internal)?)
+        }
+        (Type::Map(k, v), DataType::Map(entries, _)) => {
+            let DataType::Struct(fields) = entries.data_type().clone() else {
+                return Err(Error::new(Code::LogicalError, "not a list of pairs"));
+            };
+            let map = array.as_map();
+            let pairs = vec![ordered(map.keys(), k, nan)?, ordered(map.values(), v, nan)?];
+            let pairs = StructArray::try_new(fields, pairs, None).map_err(internal)?;
+            Arc::new(MapArray::try_new(entries, map.offsets().clone(), pairs, None, false).map_err(internal)?)
         }
         _ => Arc::clone(array),
     })
@@ -341,8 +358,5 @@ fn from_entries(c: &Call<'_>) -> Result<ArrayRef> {
     let DataType::Map(entries, _) = c.result.carrier() else { return Err(bad()) };
     let DataType::Struct(fields) = entries.data_type().clone() else { return Err(bad()) };
     let pairs = StructArray::try_new(fields, pairs.columns().to_vec(), None).map_err(crate::expr::internal)?;
-    Ok(Arc::new(
-        arrow::array::MapArray::try_new(entries, list.offsets().clone(), pairs, None, false)
-            .map_err(crate::expr::internal)?,
-    ))
+    Ok(Arc::new(MapArray::try_new(entries, list.offsets().clone(), pairs, None, false).map_err(crate::expr::internal)?))
 }

@@ -5,6 +5,7 @@ use crate::bind::marks;
 use crate::bind::position::item_at;
 use crate::bind::star::Item;
 use crate::expr::{Expr, ExprKind};
+use crate::func::collation::has_texts;
 use crate::plan::{ColId, SortKey};
 use crate::sql::ast;
 use olly_types::{Code, Error, Result, Type};
@@ -76,10 +77,10 @@ impl Binder<'_> {
     pub(in crate::bind) fn collated(&self, e: Expr, locale: &[u8]) -> Result<Expr> {
         let context = &self.env.context;
         if let Type::Tuple(elements) = &e.ty
-            && elements.iter().any(|(_, ty)| *ty.base() == Type::String)
+            && has_texts(&e.ty)
         {
             let text = |part: Expr| {
-                if *part.ty.base() == Type::String { self.collated(part, locale) } else { Ok(part) }
+                if has_texts(&part.ty) { self.collated(part, locale) } else { Ok(part) }
             };
             let parts = self.copied_elements(&e, elements.len())?;
             let parts = parts.into_iter().map(text).collect::<Result<Vec<_>>>()?;
