@@ -259,24 +259,34 @@ def test_an_endless_insert_select_ends(shared):
     shared.query("DROP TABLE endless")
 
 
-def test_clients_that_do_not_read(shared, capsys):
-    """Results for clients that stop reading: they hold little, and end at the deadline, or when the client goes."""
-    def stuck(settings, sql):
+def test_clients_that_do_not_read(own, capsys):
+    """Results for clients that stop reading: they hold little, and end when the client goes, or at the deadline.
+    On a server of its own: what the tests above leave in memory for some seconds may have one of them refused."""
+    server = own("--memory", f"{BUDGET_MIB}MiB").start()
+
+    def stuck(**settings):
+        sql = "SELECT repeat('x', 1000), number FROM numbers(1000000000) FORMAT TSV"
         client = socket.socket()
         client.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)
-        client.connect(("127.0.0.1", shared.port("clickhouse-http")))
+        client.connect(("127.0.0.1", server.port("clickhouse-http")))
         client.sendall(f"POST /?{urllib.parse.urlencode(settings)} HTTP/1.1\r\nHost: x\r\nContent-Length: {len(sql)}\r\n\r\n{sql}".encode())
         return client
 
-    before = shared.peak_mib()
-    sql = "SELECT repeat('x', 1000), number FROM numbers(1000000000) FORMAT TSV"
-    running = "SELECT count() FROM system.processes WHERE query_id LIKE 'stuck-%'"
-    clients = [stuck({"max_execution_time": DEADLINE + 2, "query_id": f"stuck-{i}"}, sql) for i in range(16)]
-    began = time.monotonic()
-    until(lambda: shared.query(running).strip() == "16", 5, "all run")
-    held = int(shared.query("SELECT sum(memory_usage) FROM system.processes WHERE query_id LIKE 'stuck-%'"))
-    until(lambda: idle(shared), 10, "all ended by their deadline")
-    assert time.monotonic() - began < DEADLINE + 2 + GRACE
+    def ended(name):
+        """(code, seconds, most bytes) of each, once all 16 have."""
+        sql = f"SELECT exception_code, query_duration_ms / 1000, memory_usage FROM system.query_log WHERE query_id LIKE '{name}-%' AND type != 'QueryStart'"
+        with contextlib.closing(server.client()) as client:
+            until(lambda: len(client.rows(sql)) == 16, what=f"the end of all that are {name}")
+            return client.rows(sql)
+
+    clients = [stuck(query_id=f"left-{i}") for i in range(16)]
+    until(lambda: server.query("SELECT count() FROM system.processes WHERE query_id LIKE 'left-%'") == "16\n", what="all run")
+    [client.close() for client in clients]
+    assert {code for code, _, _ in ended("left")} <= {210, 394}
+    clients = [stuck(query_id=f"late-{i}", max_execution_time=DEADLINE + 2) for i in range(16)]
+    codes, seconds, held = zip(*ended("late"))
+    assert set(codes) == {159} and max(seconds) < DEADLINE + 2 + GRACE, (codes, seconds)
+    assert 0 < sum(held) < 16 * (32 << 20) and server.peak_mib() <= PEAK_MIB, held
     # Their connections are cut a little later, for they never read that their query has failed.
     for client in clients:
         client.settimeout(20)
@@ -284,13 +294,8 @@ def test_clients_that_do_not_read(shared, capsys):
             while client.recv(1 << 20):
                 pass
         client.close()
-    clients = [stuck({"query_id": f"stuck-{i}"}, sql) for i in range(4)]
-    until(lambda: shared.query(running).strip() == "4", 5, "all run")
-    [client.close() for client in clients]
-    until(lambda: idle(shared), 5, "queries of clients that left have ended")
-    assert held < 16 * (32 << 20), held
     with capsys.disabled():
-        print(f"\nhostile: 16 clients that do not read hold {held >> 20} MiB; peak {before} MiB before, {shared.peak_mib()} MiB after")
+        print(f"\nhostile: 16 clients that do not read held {sum(held) >> 20} MiB; peak {server.peak_mib()} MiB")
 
 
 def test_the_process_kept_within_its_memory(shared):

@@ -506,6 +506,7 @@ pub(crate) struct Finish {
     pub uptime: i64,
     pub memory: Arc<Budget>,
     pub shared: Arc<Shared>,
+    pub cancel: CancelToken,
     pub guard: QueryGuard,
 }
 
@@ -532,7 +533,7 @@ impl Finish {
 
 impl Drop for Finish {
     fn drop(&mut self) {
-        self.write(Some(Error::new(olly_types::Code::QueryWasCancelled, "Query was cancelled")));
+        self.write(Some(self.cancel.cause()));
         let _ = &self.guard;
     }
 }

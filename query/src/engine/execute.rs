@@ -268,6 +268,7 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
         uptime,
         memory: Arc::clone(&memory),
         shared: Arc::clone(&shared),
+        cancel: cancel.clone(),
         guard,
     };
     let context = EvalContext {

@@ -353,19 +353,28 @@ impl CancelToken {
     /// Fails with 394 once cancelled, with 159 once the deadline is past.
     pub fn check(&self) -> Result<()> {
         if self.is_cancelled() {
-            return Err(Error::new(Code::QueryWasCancelled, "Query was cancelled"));
+            return Err(was_cancelled());
         }
         if let Some((deadline, clock)) = &self.0.deadline
             && clock.uptime() >= *deadline
         {
             self.0.timed_out.store(true, Ordering::Relaxed);
-            return Err(Error::new(
-                Code::TimeoutExceeded,
-                "Timeout exceeded: the query ran longer than max_execution_time",
-            ));
+            return Err(ran_too_long());
         }
         Ok(())
     }
+    /// Why a query that was dropped has ended: who finds its deadline past cancels it too.
+    pub(crate) fn cause(&self) -> Error {
+        if self.timed_out() { ran_too_long() } else { was_cancelled() }
+    }
+}
+
+fn was_cancelled() -> Error {
+    Error::new(Code::QueryWasCancelled, "Query was cancelled")
+}
+
+fn ran_too_long() -> Error {
+    Error::new(Code::TimeoutExceeded, "Timeout exceeded: the query ran longer than max_execution_time")
 }
 
 /// A context for evaluating nothing: typing a conversion on an empty column.
