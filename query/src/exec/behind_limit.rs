@@ -1,9 +1,9 @@
 //! Keeps what belongs behind a LIMIT there. DataFusion pushes a projection below a sort where it makes rows narrower, and would
-//! evaluate expressions that may fail for rows that the limit leaves out. And it pushes the sort of a query below the LIMIT of its
-//! subquery, which then takes other rows.
+//! evaluate expressions that may fail for rows that the limit leaves out, and those that depend on the order of rows before these are
+//! sorted. And it pushes the sort of a query below the LIMIT of its subquery, which then takes other rows.
 
 use super::before_limit::LIMITING;
-use super::conditions::fails;
+use super::conditions::{fails, ours};
 use super::node::over_one_input;
 use super::window::WindowExec;
 use datafusion::common::Result as DfResult;
@@ -33,11 +33,12 @@ impl PhysicalOptimizerRule for BehindLimits {
                 if !LIMITING.contains(&input.name()) {
                     return Ok(Transformed::no(node));
                 }
-                let mut may = false;
+                let mut stays = false;
                 for e in projection.expr() {
-                    may |= fails(&e.expr)?;
+                    stays |= fails(&e.expr)?;
+                    stays |= e.expr.exists(|e| Ok(ours(e).is_some_and(|udf| udf.expr.depends_on_order())))?;
                 }
-                if !may {
+                if !stays {
                     return Ok(Transformed::no(node));
                 }
                 let input: Arc<dyn ExecutionPlan> =

@@ -56,6 +56,9 @@ impl RowOperator for Fill {
     fn name(&self) -> &'static str {
         "FillExec"
     }
+    fn makes_rows(&self) -> bool {
+        true
+    }
     fn run(
         self: Arc<Self>,
         inputs: Vec<SendableRecordBatchStream>,

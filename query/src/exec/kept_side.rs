@@ -2,6 +2,8 @@
 //!
 //! The join would put the batches together itself, and give each batch of its own the dictionaries of them all
 //! (`types/src/batch/gathering.rs`). Invariant: the batches are held of the query's memory until the join gets, and counts, the one.
+//!
+//! Its errors are ours. Told in DataFusion's own words that memory is used up, a join without keys would read this side again to spill it.
 
 use super::QueryEnv;
 use super::gather::Gathered;
@@ -9,10 +11,11 @@ use super::guard::over;
 use super::held::has_dictionaries;
 use super::node::{Env, over_one_input};
 use super::wide_join::is_wide;
-use crate::plan::udf::to_df;
+use crate::plan::udf::{from_df, to_df};
 use arrow::array::RecordBatch;
 use datafusion::common::Result as DfResult;
 use datafusion::execution::TaskContext;
+use datafusion::physical_plan::joins::NestedLoopJoinExec;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
@@ -28,9 +31,10 @@ pub(super) struct KeptSideExec {
 }
 
 impl KeptSideExec {
-    /// The join with this operator as its first input, where that has dictionaries or is looked at before the join begins.
+    /// The join with this operator as its first input, where that has dictionaries, is looked at before the join begins or might be read twice.
     pub(super) fn below(join: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> DfResult<Arc<dyn ExecutionPlan>> {
-        if !is_wide(&join) && !join.children().first().is_some_and(|kept| has_dictionaries(&kept.schema())) {
+        let is_coded = join.children().first().is_some_and(|kept| has_dictionaries(&kept.schema()));
+        if !is_coded && !is_wide(&join) && !join.is::<NestedLoopJoinExec>() {
             return Ok(join);
         }
         over(join, 0, |input| Arc::new(KeptSideExec { input, env: Env(Arc::clone(env)) }))
@@ -51,7 +55,7 @@ impl ExecutionPlan for KeptSideExec {
     fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
         let (mut input, mut all) = (self.input.execute(partition, context)?, Gathered::new(&self.env.0));
         let whole = stream::once(async move {
-            while let Some(batch) = input.try_next().await? {
+            while let Some(batch) = input.try_next().await.map_err(|e| to_df(from_df(e)))? {
                 all.push(batch)?;
             }
             let (schema, rows) = (input.schema(), all.rows);

@@ -23,11 +23,12 @@ pub const NAME: &str = "ProjectionPushdown";
 impl PhysicalOptimizerRule for Projections {
     fn optimize(&self, plan: Arc<dyn ExecutionPlan>, _: &ConfigOptions) -> Result<Arc<dyn ExecutionPlan>> {
         plan.transform_down(|node| {
-            let computing = node
-                .downcast_ref::<ProjectionExec>()
-                .filter(|p| p.expr().iter().any(|e| e.expr.downcast_ref::<Column>().is_none()));
-            let filter = computing.and_then(|p| Some((p, p.input().downcast_ref::<FilterExec>()?)));
-            let Some((projection, filter)) = filter else { return remove_unnecessary_projections(node) };
+            if !computes_over_filter(&node) {
+                return remove_unnecessary_projections(node);
+            }
+            let projection = node.downcast_ref::<ProjectionExec>();
+            let filter = projection.and_then(|p| Some((p, p.input().downcast_ref::<FilterExec>()?)));
+            let Some((projection, filter)) = filter else { return Ok(Transformed::no(node)) };
             // The filter leaves out columns that only it reads.
             let embedded = try_embed_projection(projection, filter)?;
             Ok(embedded.map_or_else(|| Transformed::no(Arc::clone(&node)), Transformed::yes))
@@ -40,4 +41,14 @@ impl PhysicalOptimizerRule for Projections {
     fn schema_check(&self) -> bool {
         true
     }
+}
+
+/// Whether projections stand on a filter, of which one computes. DataFusion makes one of them, and moves it at once.
+fn computes_over_filter(mut node: &Arc<dyn ExecutionPlan>) -> bool {
+    let mut computes = false;
+    while let Some(projection) = node.downcast_ref::<ProjectionExec>() {
+        computes |= projection.expr().iter().any(|e| e.expr.downcast_ref::<Column>().is_none());
+        node = projection.input();
+    }
+    computes && node.is::<FilterExec>()
 }

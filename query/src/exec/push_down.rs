@@ -24,7 +24,8 @@ impl OptimizerRule for PushDown {
         self.0.apply_order()
     }
     fn rewrite(&self, plan: LogicalPlan, config: &dyn OptimizerConfig) -> Result<Transformed<LogicalPlan>> {
-        if has_too_many_copies(&plan)? {
+        let (conditions, below) = conditions_of(&plan);
+        if has_too_many_copies(&conditions, below)? || would_leave_rows(&conditions, below) {
             return Ok(Transformed::no(plan));
         }
         of_plain_keys(plan)?.transform_data(|plan| self.0.rewrite(plan, config))?.transform_data(through_ours)
@@ -47,14 +48,30 @@ fn of_plain_keys(plan: LogicalPlan) -> Result<Transformed<LogicalPlan>> {
 /// Nodes that the copies of a condition may have in all queries of a UNION.
 const COPIED: usize = 200_000;
 
-/// Whether it is a condition that stays above a UNION.
-fn has_too_many_copies(plan: &LogicalPlan) -> Result<bool> {
-    // DataFusion makes one of those that stand on each other, and moves it at once.
+/// The conditions that stand on each other, and what is below them. DataFusion makes one of them, and moves it at once.
+fn conditions_of(plan: &LogicalPlan) -> (Vec<&DfExpr>, &LogicalPlan) {
     let (mut below, mut conditions) = (plan, Vec::new());
     while let LogicalPlan::Filter(filter) = below {
         conditions.push(&filter.predicate);
         below = &*filter.input;
     }
+    (conditions, below)
+}
+
+/// Whether one of them reads no column, which DataFusion moves below anything, and the node makes rows even of none.
+fn would_leave_rows(conditions: &[&DfExpr], below: &LogicalPlan) -> bool {
+    let makes_rows = match below {
+        LogicalPlan::Aggregate(groups) => matches!(groups.group_expr.as_slice(), [] | [DfExpr::GroupingSet(_)]),
+        LogicalPlan::Extension(Extension { node }) => {
+            node.as_any().downcast_ref::<Rows>().is_some_and(Rows::makes_rows)
+        }
+        _ => false,
+    };
+    makes_rows && conditions.iter().copied().flat_map(split_conjunction).any(|e| !e.any_column_refs())
+}
+
+/// Whether they stay above a UNION.
+fn has_too_many_copies(conditions: &[&DfExpr], below: &LogicalPlan) -> Result<bool> {
     if conditions.is_empty() || !matches!(below, LogicalPlan::Union(_)) {
         return Ok(false);
     }

@@ -35,6 +35,10 @@ pub trait RowOperator: std::fmt::Debug + Send + Sync {
     fn deciding(&self) -> &[String] {
         &[]
     }
+    /// Whether it may give rows where it gets none.
+    fn makes_rows(&self) -> bool {
+        false
+    }
     /// The rows that go out. `keys`: for each input, the places of the columns that the node names.
     fn run(
         self: Arc<Self>,
@@ -70,6 +74,11 @@ impl Rows {
     /// See [`RowOperator::deciding`].
     pub(super) fn deciding(&self) -> &[String] {
         self.operator.deciding()
+    }
+
+    /// See [`RowOperator::makes_rows`].
+    pub(super) fn makes_rows(&self) -> bool {
+        self.operator.makes_rows()
     }
 
     /// How many columns go out.

@@ -34,6 +34,10 @@ const IDLE: [&str; 8] = [
     "HashJoinBuffering",
 ];
 
+/// The rule for `SELECT DISTINCT k … ORDER BY k LIMIT n`. Its operator takes room for ten times `n` keys at once and asks nobody, so a
+/// large limit would end the process.
+const FIRST_GROUPS: &str = "LimitAggregation";
+
 static PHYSICAL: LazyLock<Vec<Physical>> = LazyLock::new(|| {
     let mut rules: Vec<Physical> = vec![
         Arc::new(super::chain::Chains),
@@ -43,7 +47,7 @@ static PHYSICAL: LazyLock<Vec<Physical>> = LazyLock::new(|| {
     ];
     for rule in PhysicalOptimizer::new().rules {
         match rule.name() {
-            name if IDLE.contains(&name) => {}
+            name if name == FIRST_GROUPS || IDLE.contains(&name) => {}
             super::projections::NAME => rules.push(Arc::new(super::projections::Projections)),
             _ => rules.push(rule),
         }

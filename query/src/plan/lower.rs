@@ -49,9 +49,11 @@ pub(super) struct Key {
     pub ty: Type,
 }
 
-/// Whether a key of this type is held as bytes: where an array makes it long.
+/// Whether a key of this type is held as bytes: where an array makes it long, or it has an empty tuple, which DataFusion's groups
+/// cannot give out.
 fn as_row(ty: &Type) -> bool {
-    super::has_array(ty)
+    let of_parts = matches!(ty.base(), Type::Tuple(parts) if parts.is_empty() || parts.iter().any(|(_, t)| as_row(t)));
+    of_parts || super::has_array(ty)
 }
 
 impl<'a> Lower<'a> {

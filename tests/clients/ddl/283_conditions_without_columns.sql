@@ -1,0 +1,21 @@
+-- A condition that reads no column stays above what makes rows even of none.
+CREATE TABLE t (a Int64, b Int64) ENGINE = MergeTree ORDER BY tuple();
+INSERT INTO t SELECT number % 3, number FROM numbers(7);
+SELECT * FROM (SELECT 'a' AS what, sum(a) AS n FROM t UNION ALL SELECT 'b', sum(b) FROM t) WHERE what = 'b';
+CREATE VIEW figures AS SELECT 'a' AS what, max(a) AS n FROM t UNION ALL SELECT 'b', min(b) FROM t UNION ALL SELECT 'c', sum(b) FROM t;
+SELECT * FROM figures WHERE what IN ('a', 'c') ORDER BY what;
+SELECT count() FROM figures WHERE what != 'a' AND n >= 0;
+SELECT * FROM (SELECT * FROM figures WHERE what = 'b') WHERE n < 5;
+SELECT * FROM (SELECT sum(a) AS n, 1 AS x FROM t) WHERE x = 2;
+SELECT * FROM (SELECT sum(a) AS n, 1 AS x FROM t) WHERE x = 1;
+SELECT x FROM (SELECT sum(a) AS n, 1 AS x FROM t) WHERE x = 2;
+SELECT x FROM (SELECT sum(a) AS n, 1 AS x FROM t) WHERE x = 1;
+SELECT sum(a) FROM t HAVING materialize(0);
+SELECT count() FROM t WHERE a > 0 HAVING materialize(1);
+SELECT * FROM (SELECT sum(a) AS n, 'a' AS x FROM t) AS l CROSS JOIN numbers(2) AS r WHERE l.x = 'b';
+SELECT number, x FROM numbers(2) AS l LEFT JOIN (SELECT sum(toUInt64(a)) AS n, 'a' AS x FROM t) AS r ON number = n AND x = 'b' ORDER BY number;
+SELECT * FROM (SELECT a, 1 AS x, count() AS n FROM t GROUP BY GROUPING SETS ((a), ())) WHERE x = 2;
+SELECT * FROM (SELECT a, 1 AS x, count() AS n FROM t GROUP BY GROUPING SETS ((a), ())) WHERE x = 1 ORDER BY n, a;
+SELECT * FROM (SELECT a, 1 AS x FROM (SELECT a FROM t ORDER BY a WITH FILL FROM 0 TO 5)) WHERE x = 2;
+SELECT * FROM (SELECT DISTINCT a FROM t ORDER BY a WITH FILL FROM 0 TO 5) WHERE materialize(0);
+SELECT * FROM (SELECT DISTINCT a FROM t ORDER BY a WITH FILL FROM 0 TO 5) WHERE materialize(1);
