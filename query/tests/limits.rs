@@ -340,6 +340,11 @@ fn a_deadline_ends_what_runs() {
         "SELECT length(splitByRegexp('.*[^a]|a', materialize(repeat('aa', 1000000))))",
         "SELECT length(extractAllGroupsVertical(materialize(repeat('aa', 1000000)), '(.*[^a])|(a)'))",
         "SELECT jaroSimilarity(materialize(repeat('aa', 1000000)), repeat('aa', 1000000))",
+        // Each element is compared with each.
+        "SELECT hasAny(materialize(range(300000)), materialize(range(300000, 600000)))",
+        "SELECT hasSubstr(materialize(arrayResize([0], 300000)), materialize(arrayResize([1], -150000)))",
+        "SELECT arrayMap(x -> m[x + 100000], a) FROM (SELECT materialize(range(100000)) AS a, mapFromArrays(a, a) AS m)",
+        "SELECT JSONMergePatch('{}', toJSONString(mapFromArrays(materialize(range(100000)) AS a, a)))",
     ] {
         let settings = [("max_execution_time", "0.2"), ("max_memory_usage", "100000000")];
         assert_eq!(db.blocks(sql, &settings).unwrap_err().code, Code::TimeoutExceeded, "{sql}");

@@ -179,6 +179,27 @@ pub fn tick() -> Result<()> {
     turn()
 }
 
+/// Comparisons of each with each, which take long however few the rows are: a [`tick`] follows every few thousand.
+#[derive(Default)]
+pub struct Comparisons(usize);
+
+impl Comparisons {
+    /// Notes that at most so many more are about to be made.
+    ///
+    /// # Errors
+    /// As those of [`room`].
+    #[inline]
+    pub fn add(&mut self, most: usize) -> Result<()> {
+        const LOOK: usize = 1 << 16;
+        self.0 += most;
+        if self.0 < LOOK {
+            return Ok(());
+        }
+        self.0 = 0;
+        tick()
+    }
+}
+
 /// Lets other queries in where the evaluation takes long.
 ///
 /// # Errors

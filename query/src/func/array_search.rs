@@ -4,6 +4,7 @@ use super::array::{BASE, bounds, flat, in_order, item, list_of, row_sums};
 use super::comparison::same;
 use super::num::*;
 use super::{Arg, Call, Column, Function, coerce};
+use crate::expr::meter;
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, ListArray};
 use olly_types::value::value_at;
@@ -104,7 +105,7 @@ fn has_number(call: &Call<'_>) -> Result<Option<ArrayRef>> {
     Ok(Some(array_u8(row_sums(&list, hits).map(|n| n > 0))))
 }
 
-/// What [`find`] says of a column of texts or whole numbers in a constant array of such; None for other arguments.
+/// What [`find`] says of a column of texts, ids or whole numbers in a constant array of such; None for other arguments.
 fn in_constant(call: &Call<'_>) -> Result<Option<Vec<(u64, u64)>>> {
     fn looked_up<T: std::hash::Hash + Eq>(
         items: impl IntoIterator<Item = T>,
@@ -119,17 +120,22 @@ fn in_constant(call: &Call<'_>) -> Result<Option<Vec<(u64, u64)>>> {
     };
     let (items, inner, wanted) = (list.value(0), item(&call.types[0], "has")?, &call.types[1]);
     // A few are compared faster than one is hashed.
-    if items.len() < 16 || items.null_count() > 0 || needles.null_count() > 0 {
+    if items.len() < 16 || items.null_count() > 0 {
         return Ok(None);
     }
-    crate::expr::meter::room(items.len() * 64)?;
-    Ok(if equal_as_numbers(&inner, wanted) {
-        Some(looked_up(natives::<u64>(&items)?, natives::<u64>(needles)?))
-    } else {
-        let texts = items.as_binary_view_opt().zip(needles.as_binary_view_opt());
-        texts
-            .filter(|_| inner == Type::String && *wanted == Type::String)
-            .map(|(items, needles)| looked_up(items, needles))
+    meter::room(items.len() * 64)?;
+    let [inner, wanted] = [&inner, wanted].map(|ty| if let Type::Nullable(own) = ty { &**own } else { ty });
+    if equal_as_numbers(inner, wanted) {
+        let sought = natives::<u64>(needles)?.into_iter().enumerate().map(|(i, n)| needles.is_valid(i).then_some(n));
+        return Ok(Some(looked_up(natives::<u64>(&items)?.into_iter().map(Some), sought)));
+    }
+    Ok(match inner {
+        _ if inner != wanted => None,
+        Type::String => items.as_binary_view_opt().zip(needles.as_binary_view_opt()).map(|(a, b)| looked_up(a, b)),
+        Type::FixedString(_) | Type::Uuid | Type::Ipv6 => {
+            items.as_fixed_size_binary_opt().zip(needles.as_fixed_size_binary_opt()).map(|(a, b)| looked_up(a, b))
+        }
+        _ => None,
     })
 }
 
@@ -364,19 +370,25 @@ pub(super) fn compared(call: &Call<'_>, name: &str, run: bool) -> Result<[(ListA
 fn subset(call: &Call<'_>, all: bool) -> Result<ArrayRef> {
     let [(a, ta), (b, tb)] = compared(call, "hasAll", false)?;
     let same = sameness((a.values(), &ta), (b.values(), &tb))?;
-    let mut out = Vec::with_capacity(call.rows);
+    let (mut out, mut comparisons) = (Vec::with_capacity(call.rows), meter::Comparisons::default());
     for row in 0..call.rows {
         let ((s, e), (s2, e2)) = (bounds(&a, row), bounds(&b, row));
-        let mut hits = 0;
+        let mut found = all;
         for j in s2..e2 {
+            comparisons.add((e - s) as usize)?;
+            found = false;
             for i in s..e {
                 if same(i as usize, j as usize)? {
-                    hits += 1;
+                    found = true;
                     break;
                 }
             }
+            // One that is missing decides for all, one that is there for any.
+            if found != all {
+                break;
+            }
         }
-        out.push(if all { hits == e2 - s2 } else { hits > 0 });
+        out.push(found);
     }
     Ok(flags(out))
 }

@@ -4,7 +4,7 @@ use super::array::{BASE, bounds, choose, flat, item, keys, list_of, lists, same_
 use super::comparison::same;
 use super::num::*;
 use super::{Arg, Call, Function};
-use crate::expr::{internal, metered};
+use crate::expr::{internal, meter, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, ListArray, UInt32Array};
 use olly_types::{Code, Error, Result, Type};
@@ -255,13 +255,14 @@ fn has_run(call: &Call<'_>) -> Result<ArrayRef> {
         (Some(ka), Some(kb)) => Ok(ka.row(i as usize).data() == kb.row(j as usize).data()),
         _ => same(a.values(), &ta, i as usize, b.values(), &tb, j as usize),
     };
-    let mut out = Vec::with_capacity(call.rows);
+    let (mut out, mut comparisons) = (Vec::with_capacity(call.rows), meter::Comparisons::default());
     for row in 0..call.rows {
         let ((s, e), (t, u)) = (bounds(&a, row), bounds(&b, row));
         let n = u - t;
         let mut found = n == 0;
         let mut at = s;
         while !found && at + n <= e {
+            comparisons.add(n as usize)?;
             found = true;
             for k in 0..n {
                 if !equal(at + k, t + k)? {
@@ -427,7 +428,7 @@ fn fold(call: &Call<'_>) -> Result<ArrayRef> {
     let longest = first.offsets().lengths().max().unwrap_or(0);
     for step in 0..longest {
         call.context.check()?;
-        let _frame = crate::expr::meter::frame();
+        let _frame = meter::frame();
         let rows: Vec<usize> = (0..call.rows).filter(|r| first.value_length(*r) as usize > step).collect();
         let mut lengths = vec![0usize; call.rows];
         rows.iter().for_each(|r| lengths[*r] = 1);

@@ -5,6 +5,7 @@ use super::json_value::Json;
 use super::num::*;
 use super::text::{Texts, build};
 use super::{Arg, Call, FUNCTION, Family, Function};
+use crate::expr::meter;
 use crate::expr::metered::ask;
 use arrow::array::{ArrayRef, UInt64Array};
 use olly_types::{Code, Error, Result, Type, Value};
@@ -107,18 +108,20 @@ impl Node {
         Json::parse(text)?;
         Reader { text, at: 0 }.node()
     }
-    fn merge(&mut self, patch: Node) {
+    fn merge(&mut self, patch: Node, comparisons: &mut meter::Comparisons) -> Result<()> {
         match (self, patch) {
             (Node::Object(members), Node::Object(patch)) => {
                 for (name, value) in patch {
+                    comparisons.add(members.len())?;
                     match members.iter_mut().find(|(n, _)| *n == name) {
-                        Some((_, old)) => old.merge(value),
+                        Some((_, old)) => old.merge(value, comparisons)?,
                         None => members.push((name, value)),
                     }
                 }
             }
             (old, new) => *old = new,
         }
+        Ok(())
     }
     fn write(&self, out: &mut Vec<u8>) {
         let mut first = true;
@@ -351,13 +354,14 @@ fn float(value: f64, out: &mut Vec<u8>) {
 
 fn merge_all(call: &Call<'_>) -> Result<ArrayRef> {
     let texts = (0..call.args.len()).map(|i| Texts::of(call, i)).collect::<Result<Vec<_>>>()?;
+    let mut comparisons = meter::Comparisons::default();
     build(call.rows, |row, out| {
         let mut merged = Node::Object(Vec::new());
         for (i, text) in texts.iter().enumerate() {
             match Node::parse(text.get(row)) {
                 // The first stays as it is, names that repeat included.
                 Some(first @ Node::Object(_)) if i == 0 => merged = first,
-                Some(patch @ Node::Object(_)) => merged.merge(patch),
+                Some(patch @ Node::Object(_)) => merged.merge(patch, &mut comparisons)?,
                 Some(_) => {
                     let text = "Wrong JSON string to merge. Expected JSON object";
                     return Err(Error::new(Code::BadArguments, text));

@@ -4,7 +4,7 @@ use super::array::{Containers, found};
 use super::coerce::coerce_in;
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
-use crate::expr::{internal, metered};
+use crate::expr::{internal, meter, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, MapArray, StructArray};
 use arrow::buffer::{NullBuffer, OffsetBuffer};
@@ -189,13 +189,14 @@ fn find(call: &Call<'_>, maps: &Containers, key_type: &Type, whole: bool) -> Res
     // A few keys are compared faster than one is hashed, and a few rows faster than all keys are.
     let is_table = call.is_const(0) && !constant && call.rows >= 16 && entries(0).len() >= 16;
     if let Some((keys, needle)) = texts.filter(|(_, needle)| is_table && needle.null_count() == 0) {
-        crate::expr::meter::room(entries(0).len() * 64)?;
+        meter::room(entries(0).len() * 64)?;
         // From the last to the first, which stays.
         let known: hashbrown::HashMap<&[u8], u32> = entries(0).rev().map(|i| (keys.value(i), i as u32)).collect();
         return Ok((0..call.rows).map(|row| known.get(needle.value(row)).copied()).collect());
     }
-    let mut out = Vec::with_capacity(call.rows);
+    let (mut out, mut comparisons) = (Vec::with_capacity(call.rows), meter::Comparisons::default());
     for row in 0..call.rows {
+        comparisons.add(entries(row).len())?;
         let at = if constant { 0 } else { row };
         let mut hit = None;
         for i in entries(row) {

@@ -382,7 +382,7 @@ fn sums(call: &Call<'_>, minus: bool) -> Result<ArrayRef> {
     let (_, of_values) = halves(call.result, "a sum of maps")?;
     let all = (0..call.args.len()).map(|i| pairs_of(call, i)).collect::<Result<Vec<_>>>()?;
     let of_row = |row: usize| -> Result<Value> {
-        let mut out: Vec<(Value, Value)> = Vec::new();
+        let mut pairs: Vec<(&Value, Value)> = Vec::new();
         for (at, maps) in all.iter().enumerate() {
             for (k, v) in maps.get(row).into_iter().flatten() {
                 let v = match (v, &of_values) {
@@ -393,23 +393,28 @@ fn sums(call: &Call<'_>, minus: bool) -> Result<ArrayRef> {
                     (Value::Bytes(n), Type::Wide(w)) => Value::bytes(w.carried(w.get(n).wrapping_neg())),
                     _ => v.clone(),
                 };
-                match out.iter_mut().find(|(key, _)| key == k) {
-                    Some((_, sum)) => {
-                        *sum = match (&*sum, &v, &of_values) {
-                            (Value::UInt(a), Value::UInt(b), _) => Value::UInt(a.wrapping_add(*b)),
-                            (Value::Int(a), Value::Int(b), _) => Value::Int(a.wrapping_add(*b)),
-                            (Value::Float(a), Value::Float(b), _) => Value::Float(a + b),
-                            (Value::Bytes(a), Value::Bytes(b), Type::Wide(w)) => {
-                                Value::bytes(w.carried(w.get(a).wrapping_add(w.get(b))))
-                            }
-                            _ => return Err(Error::new(Code::LogicalError, "values of two types in one sum")),
-                        }
-                    }
-                    None => out.push((k.clone(), v)),
-                }
+                pairs.push((k, v));
             }
         }
-        out.sort_by(|a, b| in_order(&a.0, &b.0, false));
+        // The values of a key stay in the order in which they are added up.
+        pairs.sort_by(|a, b| in_order(a.0, b.0, false));
+        let mut out: Vec<(Value, Value)> = Vec::new();
+        for (k, v) in pairs {
+            match out.last_mut().filter(|last| last.0 == *k) {
+                Some((_, sum)) => {
+                    *sum = match (&*sum, &v, &of_values) {
+                        (Value::UInt(a), Value::UInt(b), _) => Value::UInt(a.wrapping_add(*b)),
+                        (Value::Int(a), Value::Int(b), _) => Value::Int(a.wrapping_add(*b)),
+                        (Value::Float(a), Value::Float(b), _) => Value::Float(a + b),
+                        (Value::Bytes(a), Value::Bytes(b), Type::Wide(w)) => {
+                            Value::bytes(w.carried(w.get(a).wrapping_add(w.get(b))))
+                        }
+                        _ => return Err(Error::new(Code::LogicalError, "values of two types in one sum")),
+                    }
+                }
+                None => out.push((k.clone(), v)),
+            }
+        }
         if matches!(call.result, Type::Map(..)) {
             return Ok(Value::Map(out.into()));
         }

@@ -300,9 +300,11 @@ impl Binder<'_> {
         let mut columns: Vec<(Col, Option<Value>)> =
             group.keys.iter().map(|(c, key)| (c.clone(), Some(Value::default_of(&key.ty)))).collect();
         columns.extend(aggs.iter().map(|(c, _)| (c.clone(), None)));
-        // It is of no key.
-        let none = Value::UInt((1 << group.keys.len()) - 1);
-        columns.extend(group.sets.iter().map(|sets| (Col { id: sets.id, ty: Type::UInt64 }, Some(none.clone()))));
+        if let Some(sets) = &group.sets {
+            // It is of no key. Only with sets are the keys fewer than its bits.
+            let none = Value::UInt((1 << group.keys.len()) - 1);
+            columns.push((Col { id: sets.id, ty: Type::UInt64 }, Some(none)));
+        }
         let (mut firsts, mut lengths) = (Vec::<(Col, Expr)>::new(), Vec::new());
         for (id, _, array) in arrays {
             let (ty, array) = (item_type(&array.ty), with(array, &firsts));
