@@ -377,14 +377,14 @@ impl<'a> Binder<'a> {
 
     /// Calls that read less of a stored column than the whole: a map's value, keys, or a size.
     fn narrow<'q>(&self, name: &str, args: &[Expr], s: &Scope<'q>) -> Result<Option<Expr>> {
-        // Of several sets of keys it matters whether the whole is the ALIAS column or what that is made of.
-        if let Some((first, rest)) = args.split_first().filter(|_| !s.has_sets)
-            && let Some((whole, alias)) = marks::parts(first)
+        // As in ClickHouse, such a part of an ALIAS column is that of the column which it renames.
+        if let Some((first, rest)) = args.split_first()
+            && let Some(whole) = marks::value_of(first)
             && whole.as_column().is_some()
         {
             let whole = Expr { kind: whole.kind.clone(), ty: first.ty.clone() };
             let args: Vec<Expr> = std::iter::once(whole).chain(rest.iter().cloned()).collect();
-            return Ok(self.narrow(name, &args, s)?.map(|part| marks::with_mark(part, alias.clone())));
+            return self.narrow(name, &args, s);
         }
         let Some((ExprKind::Column(id), map)) = args.first().map(|a| (&a.kind, &a.ty)) else { return Ok(None) };
         let string_keys = matches!(map, Type::Map(k, _) if *k.without_low_cardinality() == Type::String);

@@ -37,7 +37,10 @@ impl Scope<'_> {
     pub(super) fn marked(&self, value: Expr, table: usize, column: usize) -> Expr {
         let own = self.sources.get(table).and_then(|source| source.columns.get(column));
         match own.filter(|c| self.marks && matches!(c.target, Target::Alias(_)) && value.as_literal().is_none()) {
-            Some(own) => with_mark(value, Expr::literal(Value::bytes(&*own.name), Type::String)),
+            Some(own) => {
+                let (ty, name) = (value.ty.clone(), Expr::literal(Value::bytes(&*own.name), Type::String));
+                Expr { kind: ExprKind::Call { function: &OF_ALIAS, args: vec![value, name] }, ty }
+            }
             None => value,
         }
     }
@@ -68,27 +71,19 @@ impl Scope<'_> {
     }
 }
 
-pub(super) fn with_mark(value: Expr, name: Expr) -> Expr {
-    let ty = value.ty.clone();
-    Expr { kind: ExprKind::Call { function: &OF_ALIAS, args: vec![value, name] }, ty }
-}
-
-/// The value and the name, where it is a mark.
-pub(super) fn parts(e: &Expr) -> Option<(&Expr, &Expr)> {
-    match e.call(OF_ALIAS.name)? {
-        [value, name] => Some((value, name)),
-        _ => None,
-    }
+/// The value, where it is a mark.
+pub(super) fn value_of(e: &Expr) -> Option<&Expr> {
+    e.call(OF_ALIAS.name)?.first()
 }
 
 /// What is behind it if it is a mark; else itself.
 pub(super) fn behind(e: &Expr) -> &Expr {
-    parts(e).map_or(e, |(value, _)| value)
+    value_of(e).unwrap_or(e)
 }
 
 /// Whether it, or a part of it, is a mark.
 pub(super) fn has_any(e: &Expr) -> bool {
-    parts(e).is_some() || e.children().iter().any(has_any)
+    value_of(e).is_some() || e.children().iter().any(has_any)
 }
 
 /// Takes all marks off an expression.
@@ -101,5 +96,5 @@ pub(super) fn take_off(e: &mut Expr) {
 /// A copy without marks.
 pub(super) fn unmarked(e: &Expr) -> Expr {
     // A function may have taken the name off the mark's type.
-    e.rewrite(&mut |x| parts(x).map(|(value, _)| Expr { kind: value.kind.clone(), ty: x.ty.clone() }))
+    e.rewrite(&mut |x| value_of(x).map(|value| Expr { kind: value.kind.clone(), ty: x.ty.clone() }))
 }

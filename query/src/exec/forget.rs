@@ -55,10 +55,10 @@ fn forgetting(plan: Operator, asked: bool, may_swap: bool) -> DfResult<Operator>
     if plan.downcast_ref::<AggregateExec>().is_some_and(groups_known_rows_by_sets) {
         return over(plan, 0, ForgetExec::over);
     }
-    let misleads = (is_outer_join(&plan) && !plan.equivalence_properties().constants().is_empty())
+    let misleads = (is_outer_join(&plan) && reads_constants(&plan))
         || plan.downcast_ref::<HashJoinExec>().is_some_and(|join| keeps_ordered_rows(join, may_swap))
         || (asked && plan.downcast_ref::<SortExec>().is_some_and(seems_finer))
-        || (asked && plan.downcast_ref::<ProjectionExec>().is_some_and(is_random_of_known_rows));
+        || (asked && plan.downcast_ref::<ProjectionExec>().is_some_and(is_random));
     Ok(if misleads { ForgetExec::over(plan) } else { plan })
 }
 
@@ -74,9 +74,13 @@ fn seems_finer(sort: &SortExec) -> bool {
     sort.fetch().is_some() || !sort.input().equivalence_properties().constraints().is_empty()
 }
 
-fn is_random_of_known_rows(projection: &ProjectionExec) -> bool {
-    !projection.input().equivalence_properties().eq_group().is_empty()
-        && projection.expr().iter().any(|e| is_volatile(&e.expr))
+fn is_random(projection: &ProjectionExec) -> bool {
+    projection.expr().iter().any(|e| is_volatile(&e.expr))
+}
+
+/// A join tells the constants of its first input alone, and its inputs may yet be swapped.
+fn reads_constants(join: &Operator) -> bool {
+    join.children().iter().any(|input| !input.equivalence_properties().constants().is_empty())
 }
 
 fn groups_known_rows_by_sets(stage: &AggregateExec) -> bool {

@@ -81,7 +81,7 @@ impl Binder<'_> {
                     }
                     let mut is_computed = !known.contains_key(&key) && !matches!(x.kind, ExprKind::Column(_));
                     x.visit(&mut |part| is_computed |= part.key() == *own);
-                    if is_computed && marks::parts(x).is_none() {
+                    if is_computed && marks::value_of(x).is_none() {
                         return None;
                     }
                 }
