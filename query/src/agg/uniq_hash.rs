@@ -29,11 +29,12 @@ pub fn hashes(types: &[Type], args: &[ArrayRef]) -> Result<Vec<u32>> {
 
 /// The hash of a row of several arguments, or of one whose type has no word of its own.
 pub fn combined(types: &[Type], args: &[ArrayRef]) -> Result<Vec<u64>> {
-    let (columns, kinds): (Vec<ArrayRef>, Vec<Type>) = match (types, args) {
+    let types: Vec<Type> = types.iter().map(Type::without_names).collect();
+    let (columns, kinds): (Vec<ArrayRef>, Vec<Type>) = match (types.as_slice(), args) {
         ([Type::Tuple(elements)], [tuple]) => {
             (tuple.as_struct().columns().to_vec(), elements.iter().map(|(_, t)| t.clone()).collect())
         }
-        _ => (args.to_vec(), types.to_vec()),
+        _ => (args.to_vec(), types.clone()),
     };
     let rows = args.first().map_or(0, |a| a.len());
     if !kinds.iter().all(contiguous) {

@@ -366,7 +366,6 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
     let plain = match &e.ty {
         Type::Array(item) if function.name == "arrayMap" => Type::array(item.without_low_cardinality().clone()),
         ty @ Type::LowCardinality(_) if own_dictionary => ty.clone(),
-        Type::Nullable(ty) if over_arrays => Type::nullable(ty.without_inner_dictionaries()),
         ty => ty.without_inner_dictionaries(),
     };
     if over_arrays && plain != e.ty { coerce(e, &plain, context) } else { Ok(e) }

@@ -6,7 +6,7 @@ use crate::engine::dictionaries::{Lifetime, Loaded};
 use crate::engine::{Session, Used};
 use crate::expr::networks::Network;
 use crate::expr::{Expr, ExprKind, KeyedRows, eval, metered};
-use crate::func::{Column, EvalContext};
+use crate::func::{Column, EvalContext, filler};
 use crate::plan::cut::{Count, Cut};
 use crate::plan::{Bound, Col, Output, Plan};
 use crate::sql::ast;
@@ -538,7 +538,7 @@ impl Binder<'_> {
                     let e = cast(self.expr(e, &mut Scope::new(Rc::default()))?, &c.ty, context)?;
                     e.as_literal().cloned().ok_or_else(|| bad(format!("The default of {} is no constant", c.name)))?
                 }
-                None => Value::default_of(&c.ty),
+                None => filler(&c.ty),
             };
             let default = array_of(&[default], &c.ty)?;
             columns.push(arrow::compute::concat(&[array.as_ref(), default.as_ref()]).map_err(internal)?);

@@ -1,6 +1,6 @@
 //! Tables of engines Join and Set: rows for joins by the table's own key, for `joinGet` and for IN.
 
-use super::{Binder, Scope, Source, call_named, cast};
+use super::{Binder, Scope, Source, call_named, cast, coerce};
 use crate::engine::Settings;
 use crate::expr::{Expr, KeyedRows};
 use crate::plan::cut::{Count, Cut};
@@ -208,8 +208,8 @@ impl Binder<'_> {
                 );
                 return Err(Error::new(Code::TypeMismatch, text));
             }
-            let plain = key.ty.without_low_cardinality().clone();
-            args.push(cast(key, &plain, context)?);
+            let plain = key.ty.without_inner_dictionaries();
+            args.push(coerce(key, &plain, context)?);
         }
         let ty = schema.column_named(&column).map(|c| c.ty.clone()).ok_or_else(|| {
             Error::new(Code::NoSuchColumnInTable, format!("StorageJoin doesn't contain column {column}"))
@@ -245,8 +245,8 @@ impl Binder<'_> {
             let missing =
                 || Error::new(Code::NoSuchColumnInTable, format!("StorageJoin doesn't contain column {name}"));
             let e = self.column(&[name], &mut scope)?.ok_or_else(missing)?;
-            let e =
-                if types.len() < keys.len() { cast(e.clone(), &e.ty.base().clone(), &self.env.context)? } else { e };
+            let plain = e.ty.base().without_inner_dictionaries();
+            let e = if types.len() < keys.len() { cast(e, &plain, &self.env.context)? } else { e };
             let col = Col { id: self.fresh(), ty: e.ty.clone() };
             types.push(col.ty.clone());
             columns.push(Output { id: col.id, name: name.to_string(), ty: col.ty.clone() });

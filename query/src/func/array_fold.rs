@@ -82,7 +82,10 @@ pub const FUNCTIONS: &[Function] = &[
 /// Type of the values that an aggregating array function sees.
 pub(super) fn value_type(args: &[Arg], name: &str) -> Result<Type> {
     let ty = if args[0].lambda { args[0].ty.clone() } else { item(&args[0].ty, name)? };
-    Ok(ty.without_low_cardinality().clone())
+    Ok(match ty.without_simple() {
+        Type::LowCardinality(inner) => Type::clone(&inner),
+        _ => ty,
+    })
 }
 
 fn sum_type(ty: &Type) -> Result<Type> {

@@ -84,7 +84,7 @@ fn sizes(values: &ArrayRef, ty: &Type, by: &Measure) -> Result<Vec<u64>> {
     let nested = |offsets: &[i32], items: Vec<u64>| -> Vec<u64> {
         offsets.windows(2).map(|w| 8 + items[w[0] as usize..w[1] as usize].iter().sum::<u64>()).collect()
     };
-    Ok(match ty {
+    Ok(match ty.unnamed() {
         Type::LowCardinality(inner) => {
             let plain = metered::cast(values, &inner.carrier()).map_err(crate::expr::internal)?;
             sizes(&plain, inner, by)?

@@ -429,11 +429,19 @@ impl Completer {
         let rows = array.len();
         // Unlike CAST, and whatever the settings say, this takes a time that is out of range for the end of it.
         let modes = Modes { behind_times: BehindTimes::Ends, ..env.context.modes };
-        let context = EvalContext { modes, ..EvalContext::clone(&env.context) };
+        let mut context = EvalContext { modes, ..EvalContext::clone(&env.context) };
+        // Texts are read in the context's zone, which is the session's for those of a format alone.
+        if self.by_table.is_none() && to.is_or_holds(is_time) && !from.is_or_holds(is_time) {
+            context.time_zone = crate::time::SERVER.name().into();
+        }
         let result = eval(&call, &[Column::Array(array)], rows, &context)
             .map_err(|e| Error { message: format!("{} (column {name})", e.message), ..e })?;
         result.into_array(rows)
     }
+}
+
+fn is_time(ty: &Type) -> bool {
+    matches!(ty.base(), Type::DateTime(_) | Type::DateTime64(..))
 }
 
 /// Whether a conversion looks values up or reads texts, so that it may fail for what stands in the place of NULL.

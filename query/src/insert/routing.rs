@@ -29,7 +29,7 @@ fn content_hashes(array: &ArrayRef, ty: &Type) -> Result<Vec<u128>> {
     let bad = || shape(array, ty);
     let null = content_hash(&[]);
     let rows = 0..array.len();
-    Ok(match ty {
+    Ok(match ty.unnamed() {
         Type::Nullable(inner) => {
             let mut hashes = content_hashes(array, inner)?;
             for (i, h) in hashes.iter_mut().enumerate() {
@@ -72,7 +72,7 @@ fn content_hashes(array: &ArrayRef, ty: &Type) -> Result<Vec<u128>> {
             let canonical = |f: f64| if f.is_nan() { f64::NAN } else { f + 0.0 };
             a.values().iter().map(|f| content_hash(&canonical(*f).to_le_bytes())).collect()
         }
-        Type::Array(_) | Type::Tuple(_) | Type::Map(..) | Type::Geo(_) | Type::Nested(_) => rows
+        Type::Array(_) | Type::Tuple(_) | Type::Map(..) => rows
             .map(|i| {
                 let mut bytes = Vec::new();
                 nested(&value_at(array, i, ty)?, &mut bytes);

@@ -92,8 +92,10 @@ fn blocks_of(
     }
     let mut by_group: BTreeMap<GroupId, Vec<u32>> = BTreeMap::new();
     if routing.is_empty() {
+        // Without a key any rows may cancel each other, which they do within a group.
+        let folds_all = schema.fold.is_some() && schema.routing.is_empty();
         let hash = match block {
-            _ if !schema.engine.is_merge_tree() || small => hash64(&schema.id.0.to_le_bytes(), 0),
+            _ if !schema.engine.is_merge_tree() || small || folds_all => hash64(&schema.id.0.to_le_bytes(), 0),
             Some(block) => block.hash as u64,
             None => seed,
         };

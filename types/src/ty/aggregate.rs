@@ -67,7 +67,10 @@ impl fmt::Display for StateOf {
             write!(f, "{}, ", self.version())?;
         }
         f.write_str(&self.call())?;
-        self.arguments.iter().try_for_each(|t| write!(f, ", {t}"))?;
+        for ty in self.arguments.iter() {
+            f.write_str(", ")?;
+            fmt::Display::fmt(ty, f)?;
+        }
         f.write_str(")")
     }
 }

@@ -191,6 +191,12 @@ impl Type {
     pub fn without_inner_dictionaries(&self) -> Type {
         match self {
             Type::LowCardinality(t) => (**t).clone(),
+            Type::Nullable(t) => Type::nullable(t.without_inner_dictionaries()),
+            // The name is that of the type with them.
+            Type::SimpleAggregateFunction(_, t) => match t.without_inner_dictionaries() {
+                plain if plain == **t => self.clone(),
+                plain => plain,
+            },
             Type::Array(t) => Type::array(t.without_inner_dictionaries()),
             Type::Nested(t) => Type::Nested(Arc::new(t.without_inner_dictionaries())),
             Type::Tuple(e) => Type::Tuple(e.iter().map(|(n, t)| (n.clone(), t.without_inner_dictionaries())).collect()),
@@ -274,6 +280,14 @@ impl Type {
             Type::Nested(t) => Type::Nested(Arc::new(t.with_zones(zone))),
             Type::Map(k, v) => Type::map(k.with_zones(zone), v.with_zones(zone)),
             Type::Tuple(e) => Type::Tuple(e.iter().map(|(n, t)| (n.clone(), t.with_zones(zone))).collect()),
+            Type::SimpleAggregateFunction(function, t) => {
+                Type::SimpleAggregateFunction(Arc::clone(function), Arc::new(t.with_zones(zone)))
+            }
+            Type::AggregateFunction(state) => {
+                let mut state = StateOf::clone(state);
+                state.arguments = state.arguments.iter().map(|t| t.with_zones(zone)).collect();
+                Type::AggregateFunction(Arc::new(state))
+            }
             other => other.clone(),
         }
     }

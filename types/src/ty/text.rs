@@ -106,8 +106,12 @@ impl fmt::Display for Type {
                 f.write_str(")")
             }
             Type::Interval(unit) => write!(f, "Interval{unit}"),
-            Type::AggregateFunction(state) => write!(f, "{state}"),
-            Type::SimpleAggregateFunction(function, t) => write!(f, "SimpleAggregateFunction({function}, {t})"),
+            Type::AggregateFunction(state) => fmt::Display::fmt(&**state, f),
+            Type::SimpleAggregateFunction(function, t) => {
+                write!(f, "SimpleAggregateFunction({function}, ")?;
+                fmt::Display::fmt(&**t, f)?;
+                f.write_str(")")
+            }
             Type::Geo(geo) => write!(f, "{geo:?}"),
             Type::Nested(shape) => {
                 let Type::Array(tuple) = &**shape else { return f.write_str("Nested()") };
