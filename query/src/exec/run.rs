@@ -114,7 +114,8 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
     if order == Order::Alone {
         // Several partitions would take the sorted rows in turns.
         config = config.with_target_partitions(1);
-    } else if super::small::is_small(env, plan) {
+    }
+    if super::small::is_small(env, plan) {
         config = config.with_target_partitions(1);
         config.options_mut().optimizer.join_reordering = false;
     }

@@ -4,6 +4,7 @@
 
 mod window;
 
+use super::cut::Cut;
 use super::join::Parts;
 use super::lower_groups::with_extremes;
 use super::nodes::{self, Steps};
@@ -223,7 +224,15 @@ impl<'a> Lower<'a> {
                 let columns = input.columns();
                 let keys: Vec<(Col, Expr)> =
                     columns.iter().map(|c| (c.clone(), Expr::column(c.id, c.ty.clone()))).collect();
-                self.kept(self.aggregate(input, &keys, &[], None, &[], 0)?, Keeper::Distinct)
+                // Groups are dealt out to partitions, and would lose the order of the rows.
+                let rows = match input.is_of_first_rows() {
+                    true => {
+                        let keys: Vec<Expr> = keys.into_iter().map(|(_, e)| e).collect();
+                        self.limit_by(input, &keys, Cut::first(1))
+                    }
+                    false => self.aggregate(input, &keys, &[], None, &[], 0),
+                };
+                self.kept(rows?, Keeper::Distinct)
             }
             Plan::Sort { input, keys, fetch } => self.sort(input, keys, *fetch),
             Plan::Limit { input, fetch: Some(0), .. } => {

@@ -507,6 +507,24 @@ impl Plan {
         };
         self.inputs().into_iter().map(Plan::width).fold(own, Width::max)
     }
+    /// Whether its rows are made of those of an ORDER BY … LIMIT, and come in their order.
+    fn is_of_first_rows(&self) -> bool {
+        match self {
+            Plan::Sort { fetch, .. } => fetch.is_some(),
+            Plan::Project { input, .. }
+            | Plan::Extend { input, .. }
+            | Plan::Filter { input, .. }
+            | Plan::ArrayJoin { input, .. }
+            | Plan::Limit { input, .. }
+            | Plan::Cut { input, .. }
+            | Plan::LimitBy { input, .. }
+            | Plan::Distinct { input } => input.is_of_first_rows(),
+            Plan::Window { input, partition, order, .. } => {
+                partition.is_empty() && order.is_empty() && input.is_of_first_rows()
+            }
+            _ => false,
+        }
+    }
     /// What the sorts without a limit ask for that stand below other operators.
     pub fn inner_sorts(&self) -> Order {
         fn below(plan: &Plan, above: Order) -> Order {
@@ -521,7 +539,8 @@ impl Plan {
                 Plan::Cut { ends: Some(_), .. } => Order::Alone,
                 Plan::Cut { input, .. } | Plan::Fill { input, .. } => below(input, above.max(Order::Kept)),
                 Plan::SetOperation { left, right, .. } => {
-                    below(left, above.max(Order::Kept)).max(below(right, Order::Free))
+                    // The order of the right is not the result's, but says which rows an OFFSET leaves there.
+                    below(left, above.max(Order::Kept)).max(below(right, Order::Kept))
                 }
                 Plan::Fold { input, .. } => below(input, Order::Free).max(Order::Kept),
                 Plan::Join { kind: Join::Match { pick: Pick::Same, .. }, .. } => Order::Alone,
