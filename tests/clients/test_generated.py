@@ -9,24 +9,29 @@ import pathlib
 import pytest
 
 from lib import conform, signatures, written
-from lib.pair import Kept, Pair
+from lib.pair import AS_LARGE, Kept, Pair
 from lib.server import ROOT
 
 SEED = int(os.environ.get("OLLY_SEED", "1"))
 CASES = 10  # calls of each function
 QUERIES = 5000
+AS_OF_LARGE = 1500  # of these, again by the plans of large tables
 LOGIC = 300
 # The calls of a seed follow from the columns that there are; `make conformance` has these too.
 WIDE = ("u128", "i256")
 
 
-@pytest.fixture(scope="module")
-def suite(corpus_client, peer):
+def suite_of(corpus_client, peer, settings=None):
     """Of the functions in the file of signatures, so that a new function leaves the statements of a seed as they are."""
     kept = signatures.kept()
     names = [line.split("\t") for line in corpus_client.query("SELECT name, is_aggregate FROM system.functions", fmt="TSV").splitlines()]
     answers = Kept(pathlib.Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target")) / "tools", peer)
-    return conform.Conformance(Pair(corpus_client, peer, kept=answers, haste=True), {name: aggregate == "1" for name, aggregate in names if name in kept}, SEED, leave=WIDE)
+    return conform.Conformance(Pair(corpus_client, peer, kept=answers, haste=True, settings=settings), {name: aggregate == "1" for name, aggregate in names if name in kept}, SEED, leave=WIDE)
+
+
+@pytest.fixture(scope="module")
+def suite(corpus_client, peer):
+    return suite_of(corpus_client, peer)
 
 
 def judge(suite, area, least):
@@ -55,6 +60,15 @@ def test_queries(suite):
     for chunk in range(QUERIES // conform.CHUNK):
         suite.queries(chunk)
     judge(suite, "queries", QUERIES // 4)
+
+
+def test_queries_by_the_plans_of_large_tables(corpus_client, peer):
+    sql = "EXPLAIN PIPELINE SELECT DISTINCT toString(number) FROM (SELECT number FROM numbers(9) UNION ALL SELECT 1)"
+    assert "Repartition" in corpus_client.query(sql, **AS_LARGE) and "Repartition" not in corpus_client.query(sql)
+    suite = suite_of(corpus_client, peer, AS_LARGE)
+    for chunk in range(AS_OF_LARGE // conform.CHUNK):
+        suite.queries(chunk)
+    judge(suite, "queries", AS_OF_LARGE // 4)
 
 
 def test_logic(suite):
