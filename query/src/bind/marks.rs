@@ -1,12 +1,14 @@
 //! To ClickHouse an ALIAS column is a column of its own, whatever else is computed in the same way. That shows where equal expressions
 //! are made one: as keys of ROLLUP, CUBE and GROUPING SETS, under WITH TOTALS and WITH FILL, in ARRAY JOIN and `arrayJoin`. In a SELECT
-//! that has one of these its expression gets a mark with its name, and so an [`Expr::key`] of its own.
+//! that has one of these its expression gets a mark with its name, and so an [`Expr::key`] of its own. A virtual column that is the same in
+//! all rows, such as `_table`, gets one beside GROUP BY: as a key it is no constant.
 //!
 //! Invariant: a mark changes no value. It is taken off once the SELECT is bound, so that parts are left out by what is behind it.
 
 use super::join::Merged;
 use super::select::alias;
-use super::{Scope, Target};
+use super::virtuals::NAMES;
+use super::{Scope, SourceColumn, Target};
 use crate::expr::{Expr, ExprKind};
 use crate::func::internal::OF_ALIAS;
 use crate::sql::ast;
@@ -33,10 +35,11 @@ pub(super) fn joins_array(e: &ast::Expr) -> bool {
 }
 
 impl Scope<'_> {
-    /// The value of a table's column, with a mark if it needs one. A constant stays one: functions may ask for that.
+    /// The value of a table's column, with a mark if it needs one. A constant ALIAS column stays one: functions may ask for that.
     pub(super) fn marked(&self, value: Expr, table: usize, column: usize) -> Expr {
         let own = self.sources.get(table).and_then(|source| source.columns.get(column));
-        match own.filter(|c| self.marks && matches!(c.target, Target::Alias(_)) && value.as_literal().is_none()) {
+        let varies = |c: &SourceColumn| value.as_literal().is_none() || (self.has_groups && NAMES.contains(&&*c.name));
+        match own.filter(|c| self.marks && matches!(c.target, Target::Alias(_)) && varies(c)) {
             Some(own) => {
                 let (ty, name) = (value.ty.clone(), Expr::literal(Value::bytes(&*own.name), Type::String));
                 Expr { kind: ExprKind::Call { function: &OF_ALIAS, args: vec![value, name] }, ty }

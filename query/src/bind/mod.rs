@@ -484,6 +484,8 @@ pub(crate) struct Scope<'q> {
     pub has_sets: bool,
     /// ALIAS columns are told from what is equal to them (see `marks.rs`).
     pub marks: bool,
+    /// The query has a GROUP BY.
+    pub has_groups: bool,
     /// Once GROUP BY is bound.
     pub grouped: Option<Grouped>,
     pub in_aggregate: bool,
@@ -557,6 +559,7 @@ impl<'q> Scope<'q> {
             aggs: Vec::new(),
             has_sets: false,
             marks: false,
+            has_groups: false,
             grouped: None,
             in_aggregate: false,
             plain: false,

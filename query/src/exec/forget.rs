@@ -1,6 +1,7 @@
 //! DataFusion believes things of rows that are not so, and then leaves keys out of a sort, or the sort itself, or ends groups early:
 //! - Columns that are equal, constant or in order are no longer so behind ROLLUP, CUBE and GROUPING SETS.
-//! - The result of an aggregation without keys is no constant behind an outer join.
+//! - The result of an aggregation without keys is no constant behind an outer join. Behind an inner one it is forgotten after a sort
+//!   that has gone below the join has left it out, and the plan is refused.
 //! - The rows of a join are not in the order of the streamed side and then of the kept one: rows that tie get their partners in turn.
 //! - The keys of groups are not unique in several sets, and behind a projection it takes whichever columns have their places for them.
 //!   Rows in the order of unique columns count as in any order that begins with these.
@@ -16,7 +17,7 @@ use datafusion::execution::TaskContext;
 use datafusion::logical_expr::JoinType;
 use datafusion::physical_expr_common::physical_expr::is_volatile;
 use datafusion::physical_optimizer::PhysicalOptimizerRule;
-use datafusion::physical_plan::aggregates::AggregateExec;
+use datafusion::physical_plan::aggregates::{AggregateExec, AggregateMode};
 use datafusion::physical_plan::execution_plan::replace_children_if_necessary;
 use datafusion::physical_plan::joins::{HashJoinExec, NestedLoopJoinExec};
 use datafusion::physical_plan::projection::ProjectionExec;
@@ -56,6 +57,7 @@ fn forgetting(plan: Operator, asked: bool, may_swap: bool) -> DfResult<Operator>
         return over(plan, 0, ForgetExec::over);
     }
     let misleads = (is_outer_join(&plan) && reads_constants(&plan))
+        || (asked && plan.downcast_ref::<AggregateExec>().is_some_and(gives_one_row))
         || plan.downcast_ref::<HashJoinExec>().is_some_and(|join| keeps_ordered_rows(join, may_swap))
         || (asked && plan.downcast_ref::<SortExec>().is_some_and(seems_finer))
         || (asked && plan.downcast_ref::<ProjectionExec>().is_some_and(is_random));
@@ -81,6 +83,11 @@ fn is_random(projection: &ProjectionExec) -> bool {
 /// A join tells the constants of its first input alone, and its inputs may yet be swapped.
 fn reads_constants(join: &Operator) -> bool {
     join.children().iter().any(|input| !input.equivalence_properties().constants().is_empty())
+}
+
+/// Hidden where it is made: a cross join on the way may tell of it only once its inputs are swapped.
+fn gives_one_row(stage: &AggregateExec) -> bool {
+    *stage.mode() != AggregateMode::Partial && stage.group_expr().is_true_no_grouping()
 }
 
 fn groups_known_rows_by_sets(stage: &AggregateExec) -> bool {

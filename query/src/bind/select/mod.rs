@@ -108,9 +108,12 @@ impl Binder<'_> {
         s.written = sel.group_by.as_ref().is_some_and(is_all).then(Default::default);
         let has_sets = |g: &ast::GroupBy| !matches!(g.kind, ast::GroupByKind::All | ast::GroupByKind::Keys(_));
         s.has_sets = sel.group_by.as_ref().is_some_and(has_sets);
+        s.has_groups = sel.group_by.is_some();
         s.marks = s.has_sets || marks::are_needed(sel);
         s.columns_first = self.settings().bool_or("prefer_column_name_to_alias", false)?;
         aliases::collect(sel, &with, &mut s)?;
+        // GROUP BY ALL takes no constants for keys, but `_table` and its like.
+        s.marks |= s.names_virtual && s.written.is_some();
         let around = self.names_place.replace(s.names_place);
         let plan = self.from(sel.from.as_ref(), &mut s);
         self.names_place.set(around);
