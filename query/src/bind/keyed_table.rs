@@ -201,7 +201,8 @@ impl Binder<'_> {
         for (i, (key, name)) in keys.iter().zip(&own.keys).enumerate() {
             let key = self.expr(key, s)?;
             let wanted = schema.column_named(name).map_or(Type::Nothing, |c| c.ty.clone());
-            if key.ty.base() != wanted.base() {
+            // A time is the same key in any zone.
+            if key.ty.base().with_zones(&|_| None) != wanted.base().with_zones(&|_| None) {
                 let text = format!(
                     "Type mismatch in joinGet key {i}: found type {}, while the needed type is {wanted}",
                     key.ty

@@ -3,7 +3,8 @@
 //! The join would put the batches together itself, and give each batch of its own the dictionaries of them all
 //! (`types/src/batch/gathering.rs`). Invariant: the batches are held of the query's memory until the join gets, and counts, the one.
 //!
-//! Its errors are ours. Told in DataFusion's own words that memory is used up, a join without keys would read this side again to spill it.
+//! It also makes ours of the errors from below: told in DataFusion's words that memory is used up, a join without keys would read this
+//! side again to spill it. `memory.rs` does the same for what the join itself is refused.
 
 use super::QueryEnv;
 use super::gather::Gathered;
