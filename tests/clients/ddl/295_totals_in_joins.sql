@@ -13,3 +13,4 @@ SELECT n, total FROM shares FULL JOIN (SELECT toUInt8(number) AS n FROM numbers(
 SELECT total, count() FROM shares RIGHT JOIN (SELECT toUInt8(number) AS n FROM numbers(100)) AS r ON n = k GROUP BY total ORDER BY total;
 SELECT w, v FROM (SELECT 'b' AS w, sum(a) + 1 AS v FROM t LIMIT 9) AS l
     JOIN (SELECT t.s AS w FROM t ANY LEFT JOIN t AS u USING k) AS r USING w ORDER BY w, v;
+SELECT k, c FROM (SELECT min(k) AS m, count() AS c FROM t) AS y FULL JOIN t ON k = m ORDER BY c DESC, k DESC LIMIT 3;
