@@ -237,7 +237,8 @@ pub fn add(call: &Call<'_>, base: usize, amounts: &Vals<i64>, unit: Option<Inter
     use IntervalUnit::*;
     let instants = Instants::of(call, base)?;
     let unit = unit.unwrap_or(if instants.is_days() { Day } else { Second });
-    let zone = zone_of(call.result, call.context)?;
+    // A stored time moves by the server's calendar, although the result is in the session's zone.
+    let zone = zone_of(if instants.is_days() { call.result } else { &call.types[base] }, call.context)?;
     let mut offsets = Offsets::new(zone);
     let per_second = match call.result.base() {
         Type::DateTime64(p, _) => 10i128.pow(u32::from(*p)),

@@ -21,8 +21,9 @@ pub fn common_type(types: &[Type]) -> Result<Type> {
         |t: &Type| t.simple().is_some() && t.can_be_nullable() && types.iter().any(|t| matches!(t, Type::Nullable(_)));
     if types.iter().any(|t| t.is_named() && !goes_inside(t)) {
         let plain: Vec<Type> = types.iter().map(|t| t.unnamed().clone()).collect();
-        // Where types differ by such names alone, the first one's stays.
-        return if plain.iter().all(|t| t == first.unnamed()) { Ok(first.clone()) } else { common_type(&plain) };
+        // Where types differ by such names and by zones alone, the first one's stays.
+        let are_equal = plain.iter().all(|t| t.equals_but_for_zones(first.unnamed()));
+        return if are_equal { Ok(first.clone()) } else { common_type(&plain) };
     }
     let none = || {
         let names: Vec<String> = types.iter().map(|t| t.to_string()).collect();

@@ -85,11 +85,11 @@ fn is_native(ty: &Type) -> bool {
 /// The type of both ends.
 fn same(args: &[Type], name: &str, fine: fn(&Type) -> bool) -> Result<Type> {
     match args {
-        [a, b] if a == b && fine(a) => Ok(a.clone()),
-        [a, b] if a != b => {
+        [a, b] if !a.equals_but_for_zones(b) => {
             let text = format!("Illegal types {a} and {b} of arguments of {name}: they must have the same type");
             Err(Error::new(Code::IllegalTypeOfArgument, text))
         }
+        [a, _] if fine(a) => Ok(a.clone()),
         _ => Err(illegal(&args[0], name)),
     }
 }

@@ -339,17 +339,20 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
     if null && super::constant_null::at_once(function) {
         return Ok(super::constant_null::null());
     }
-    let ty = match result_type(function, &args) {
+    let mut ty = match result_type(function, &args) {
         Err(_) if null => return Ok(super::constant_null::null()),
         found => found?,
     };
     if let ("if" | "multiIf", Some((taken, _))) = (function.name, branches(&args)) {
         // ClickHouse puts the branch in its place, with a zone that what is around it does not know of.
-        let taken = &args[taken];
-        let plain = |ty: &Type| ty.with_zones(&|_| None);
-        if taken.ty != ty && plain(&taken.ty) == plain(&ty) {
-            let text = format!("{} of times in different zones by a constant condition", function.name);
-            return Err(Error::unsupported(text));
+        let (own, common) = (args[taken].ty.unnamed(), ty.unnamed());
+        if own != common && own.equals_but_for_zones(common) {
+            // Stored times and those of the session have one type to who asks.
+            if own.in_session_zone() != common.in_session_zone() {
+                let text = format!("{} of times in different zones by a constant condition", function.name);
+                return Err(Error::unsupported(text));
+            }
+            ty = args[taken].ty.clone();
         }
     }
     // A choice of two is `if` to ClickHouse, which keeps the zeros of a FixedString; of constants it was made before.

@@ -162,7 +162,7 @@ impl Binder<'_> {
             let at = dictionary.schema.columns.iter().position(|c| *c.name == **name);
             let at = at.filter(|_| !dictionary.made_by.primary_key.iter().any(|k| k.value == *name));
             let Some(at) = at else { return Err(bad(format!("No such attribute '{name}'"))) };
-            let ty = dictionary.schema.columns.get(at).map(|c| c.ty.clone()).unwrap_or(Type::Nothing);
+            let ty = dictionary.schema.columns.get(at).map_or(Type::Nothing, |c| self.env.context.stored_type(&c.ty));
             if let Some(wanted) = wanted.filter(|w| ty.base().to_string() != **w) {
                 let text =
                     format!("Function {} dictionary attribute has different type {ty} expected {wanted}", f.name);

@@ -330,7 +330,7 @@ impl Binder<'_> {
                 let e = self.source_column(s, t, c)?;
                 // An earlier join may have no row of its table.
                 let own = if e.ty.is_nullable() && !ty.is_nullable() { Type::nullable(ty.clone()) } else { ty.clone() };
-                if e.ty != own {
+                if !e.ty.equals_but_for_zones(&own) {
                     let e = self.column_of(cut(e, &own)?, &own, of_left)?;
                     s.changed.insert((t, c), e);
                 }
@@ -339,7 +339,9 @@ impl Binder<'_> {
                 Some(value) => self.column_of(cut(value, &ty)?, &ty, of_left)?,
                 None => column(s)?,
             };
-            let right = if right.ty == ty { right } else { self.column_of(cut(right, &ty)?, &ty, of_right)? };
+            // A time keeps its zone.
+            let stays = right.ty.equals_but_for_zones(&ty);
+            let right = if stays { right } else { self.column_of(cut(right, &ty)?, &ty, of_right)? };
             s.changed.insert(r, right.clone());
             if let Some(source) = s.sources.last_mut() {
                 // Beside a key of the list `*` shows the columns of both tables.

@@ -202,7 +202,7 @@ impl Binder<'_> {
             let key = self.expr(key, s)?;
             let wanted = schema.column_named(name).map_or(Type::Nothing, |c| c.ty.clone());
             // A time is the same key in any zone.
-            if key.ty.base().with_zones(&|_| None) != wanted.base().with_zones(&|_| None) {
+            if !key.ty.base().equals_but_for_zones(wanted.base()) {
                 let text = format!(
                     "Type mismatch in joinGet key {i}: found type {}, while the needed type is {wanted}",
                     key.ty
@@ -212,7 +212,7 @@ impl Binder<'_> {
             let plain = key.ty.without_inner_dictionaries();
             args.push(coerce(key, &plain, context)?);
         }
-        let ty = schema.column_named(&column).map(|c| c.ty.clone()).ok_or_else(|| {
+        let ty = schema.column_named(&column).map(|c| context.stored_type(&c.ty)).ok_or_else(|| {
             Error::new(Code::NoSuchColumnInTable, format!("StorageJoin doesn't contain column {column}"))
         })?;
         let rows = self.rows_by_key(&schema, &own.keys, &column)?;

@@ -71,7 +71,8 @@ pub const FUNCTIONS: &[Function] = &[
 fn shared_type(args: &[Arg], name: &str) -> Result<Type> {
     let plain = |a: &Arg| item(&a.ty, name).map(|t| t.without_inner_dictionaries());
     let (a, b) = (plain(&args[0])?, plain(&args[1])?);
-    let alike = |a: &Type, b: &Type| a.base() == b.base() || *a == Type::Nothing || *b == Type::Nothing;
+    let alike =
+        |a: &Type, b: &Type| a.base().equals_but_for_zones(b.base()) || *a == Type::Nothing || *b == Type::Nothing;
     let integers = |t: &Type| t.base().is_integer() && *t.base() != Type::Bool;
     let common = common_type(&[a.clone(), b.clone()])?;
     let one_kind = int_shape(a.base()).zip(int_shape(b.base())).is_some_and(|((x, _), (y, _))| x == y);

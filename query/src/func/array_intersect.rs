@@ -35,9 +35,8 @@ fn narrowest_of(items: &[Type], any_null: bool) -> Result<Type> {
 fn narrowest(types: &[&Type], any_null: bool) -> Option<Type> {
     let bases: Vec<&Type> = types.iter().map(|t| t.base()).collect();
     let first = *bases.first()?;
-    let zoneless = |ty: &Type| ty.with_zones(&|_| None);
     let base = match first {
-        _ if bases.iter().all(|t| zoneless(t) == zoneless(first)) => first.clone(),
+        _ if bases.iter().all(|t| t.equals_but_for_zones(first)) => first.clone(),
         _ if bases.iter().all(|t| matches!(t, Type::Bool | Type::UInt8)) => first.clone(),
         Type::Array(_) => {
             let items = bases.iter().map(|t| if let Type::Array(item) = t { Some(&**item) } else { None });

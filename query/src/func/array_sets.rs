@@ -191,7 +191,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The accumulator after the lambda has seen every element in order.",
         examples: &["SELECT arrayFold((acc, x) -> acc + x, [1, 2, 3], toInt64(0))"],
         infer: |a| match (a.first(), a.last()) {
-            (Some(f), Some(initial)) if f.ty == initial.ty => Ok(initial.ty.clone()),
+            (Some(f), Some(initial)) if f.ty.equals_but_for_zones(&initial.ty) => Ok(initial.ty.clone()),
             (Some(f), Some(initial)) => Err(Error::new(
                 Code::TypeMismatch,
                 format!(

@@ -139,7 +139,7 @@ fn except_type(args: &[Arg]) -> Result<Type> {
     let one = item(&args[0].ty, "arrayExcept")?.without_inner_dictionaries();
     let two = item(&args[1].ty, "arrayExcept")?.without_inner_dictionaries();
     let wrong = |text: String| Err(Error::new(Code::IllegalTypeOfArgument, text));
-    if one.base() != two.base() {
+    if !one.base().equals_but_for_zones(two.base()) {
         let (a, b) = (&args[0].ty, &args[1].ty);
         return wrong(format!(
             "Function arrayExcept requires both arrays to have exactly the same element type. Got {a} and {b}"

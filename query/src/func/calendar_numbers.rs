@@ -1,6 +1,6 @@
 //! Times as numbers of digits (YYYYMMDDhhmmssToDateTime), dates as Modified Julian Days, and times of day on one date.
 
-use super::calendar::{Moment, call_zone, moment};
+use super::calendar::{Moment, moment};
 use super::calendar_make::{LAST_YEARS, Made, ends, made};
 use super::datetime::own_zone;
 use super::num::*;
@@ -64,7 +64,7 @@ pub const FUNCTIONS: &[Function] = &[
         },
         eval: |c| {
             let instants = Instants::of(c, 0)?;
-            let mut offsets = Offsets::new(call_zone(c, 1, 0)?);
+            let mut offsets = Offsets::new(zone_of(c.result, c.context)?);
             let seconds = (0..c.rows).map(|r| {
                 let moment = Moment::of(&instants, r, &mut offsets);
                 // Before 1970 a fraction is cut towards the second that follows.

@@ -82,9 +82,8 @@ fn of_text(args: &[Arg]) -> Vec<Arg> {
 /// The type, if the default in argument `at` is of it.
 pub(super) fn or_default_type(args: &[Arg], at: usize, ty: Type) -> Result<Type> {
     let ty = if matches!(ty, Type::Nullable(_)) { ty } else { ty.base().clone() };
-    let zoneless = |ty: &Type| ty.with_zones(&|_| None);
     match args.get(at) {
-        Some(default) if zoneless(&default.ty) != zoneless(&ty) => {
+        Some(default) if !default.ty.equals_but_for_zones(&ty) => {
             let text = format!("Default value type should be same as cast type. Expected {ty}. Actual {}", default.ty);
             return Err(Error::new(Code::BadArguments, text));
         }

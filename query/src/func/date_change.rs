@@ -279,7 +279,7 @@ fn from_year_zero(call: &Call<'_>) -> Result<ArrayRef> {
 fn moved_type(args: &[Arg], name: &str) -> Result<Type> {
     Zone::load(&constant_text(&args[1], name)?)?;
     match &args[0].ty {
-        t @ (Type::DateTime(_) | Type::DateTime64(..)) if t.time_zone().is_none() => Ok(t.clone()),
+        t @ (Type::DateTime(_) | Type::DateTime64(..)) if t.time_zone().is_none() => Ok(t.in_session_zone()),
         other => Err(illegal(other, name)),
     }
 }

@@ -139,7 +139,9 @@ pub fn convert(
         (Type::Date | Type::Date32, Type::Time(_)) => Ok(carried(vec![0; values.len()], to)),
         (Type::DateTime(_) | Type::DateTime64(..), Type::Time(_)) => {
             let unit = 10i128.pow(u32::from(scale(from)));
-            let mut offsets = Offsets::new(zone_of(from, context)?);
+            // Only between types with fractions does ClickHouse go by the server's zone for a stored time.
+            let zoned = if from.scale().and(to.scale()).is_some() { from.clone() } else { from.in_session_zone() };
+            let mut offsets = Offsets::new(zone_of(&zoned, context)?);
             let of_day = |ticks: i128| {
                 let seconds = i128::from(offsets.local(ticks.div_euclid(unit) as i64)).rem_euclid(86_400);
                 seconds * unit + ticks.rem_euclid(unit)

@@ -145,7 +145,7 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| {
             let bare = |a: &Arg| sides(&a.ty.without_inner_dictionaries(), "mapUpdate");
             let (one, two) = (bare(&a[0])?, bare(&a[1])?);
-            if one != two {
+            if !one.0.equals_but_for_zones(&two.0) || !one.1.equals_but_for_zones(&two.1) {
                 let text = "The Key And Value type of Map for function mapUpdate must be the same";
                 return Err(Error::new(Code::IllegalTypeOfArgument, text));
             }

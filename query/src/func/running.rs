@@ -65,7 +65,7 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT runningConcurrency(toDate('2021-03-03'), toDate('2021-03-11'))"],
         arity: (2, 2),
         infer: |a| match (&a[0].ty, &a[1].ty) {
-            (a, b) if !a.is_temporal() || *a == Type::Date32 || a.with_zones(&|_| None) != b.with_zones(&|_| None) => {
+            (a, b) if !a.is_temporal() || *a == Type::Date32 || !a.equals_but_for_zones(b) => {
                 Err(super::num::illegal_pair(a, b, "runningConcurrency"))
             }
             _ => Ok(Type::UInt32),

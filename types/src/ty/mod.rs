@@ -291,6 +291,10 @@ impl Type {
             other => other.clone(),
         }
     }
+    /// Whether the types are one but for the zones of their times, at any depth: what ClickHouse calls equal types.
+    pub fn equals_but_for_zones(&self, other: &Type) -> bool {
+        self == other || self.with_zones(&|_| None) == other.with_zones(&|_| None)
+    }
     /// As the type of a stored column in a query whose session has a zone of its own.
     #[must_use]
     pub fn in_server_zone(&self) -> Type {

@@ -82,7 +82,7 @@ impl Binder<'_> {
             None => Ok(None),
             Some(e) => {
                 let (value, given) = self.fill_constant(e, clause, s)?;
-                if given.is_temporal() && !same_times(&given, base) {
+                if given.is_temporal() && !given.equals_but_for_zones(base) {
                     return Err(incompatible(ty));
                 }
                 if given.is_temporal() {
@@ -208,7 +208,7 @@ impl Binder<'_> {
         };
         let args = vec![Expr::column(0, ty.clone()), Expr::column(1, Type::Int64)];
         let added = call_named(name, args, &self.env.context)?;
-        if added.ty != *ty {
+        if !added.ty.equals_but_for_zones(ty) {
             return Err(incompatible(ty));
         }
         Ok(Step::Calendar(added, n))
@@ -279,15 +279,6 @@ impl Binder<'_> {
 
 fn incompatible(ty: &Type) -> Error {
     invalid(format!("Incompatible types of WITH FILL expression values with column type {ty}"))
-}
-
-/// Whether a time may be a bound of a column: zones do not matter.
-fn same_times(a: &Type, b: &Type) -> bool {
-    match (a, b) {
-        (Type::DateTime(_), Type::DateTime(_)) => true,
-        (Type::DateTime64(a, _), Type::DateTime64(b, _)) => a == b,
-        (a, b) => a == b,
-    }
 }
 
 /// A number as the column has it: seconds for times.
