@@ -103,6 +103,24 @@ impl Binder<'_> {
             Lengths { left: clause.left, unaligned: self.settings().bool_or("enable_unaligned_array_join", false)? };
         Ok(Plan::ArrayJoin { input: join_arrays(plan, std::mem::take(&mut s.pending)).into(), arrays, lengths })
     }
+
+    /// A column that was `old` is `new` from here on: items that hid a part of it (`map.keys`) go on doing so.
+    pub(super) fn keep_parts_hidden(&self, old: &Expr, new: &Expr, items: &mut [Item]) {
+        for item in items {
+            let Some(written) = item.part.clone() else { continue };
+            // The names of a database and a table may stand before the column's.
+            for before in 1..written.split('.').count() {
+                let part_of = |whole: &Expr| {
+                    written.split('.').skip(before).try_fold(whole.clone(), |e, part| self.subcolumn(e, part))
+                };
+                if let (Ok(was), Ok(is)) = (part_of(old), part_of(new))
+                    && item.array == Some(was.key())
+                {
+                    item.array = Some(is.key());
+                }
+            }
+        }
+    }
 }
 
 impl Scope<'_> {

@@ -266,7 +266,9 @@ impl Binder<'_> {
                     && !matches!(e.kind, ExprKind::Column(_))
                 {
                     let column = Col { id: self.fresh(), ty: e.ty.clone() };
-                    s.change(t, c, Expr::column(column.id, column.ty.clone()));
+                    let value = Expr::column(column.id, column.ty.clone());
+                    self.keep_parts_hidden(&s.marked(e.clone(), t, c), &s.marked(value.clone(), t, c), &mut s.items);
+                    s.change(t, c, value);
                     exprs.push((column, e));
                 }
             }

@@ -35,7 +35,7 @@ pub trait RowOperator: std::fmt::Debug + Send + Sync {
     fn deciding(&self) -> &[String] {
         &[]
     }
-    /// Whether it may give rows where it gets none.
+    /// Whether it may give rows where it gets none, or a row of totals of those that a condition above leaves out.
     fn makes_rows(&self) -> bool {
         false
     }

@@ -74,11 +74,16 @@ pub struct AddTotals {
     pub sums: Arc<Sums>,
     /// The last of the columns that it looks at tells the sets of keys.
     pub sets: bool,
+    /// A HAVING that reads no column comes behind it, and must not take its groups away.
+    pub before_constant: bool,
 }
 
 impl RowOperator for AddTotals {
     fn name(&self) -> &'static str {
         "TotalsExec"
+    }
+    fn makes_rows(&self) -> bool {
+        self.before_constant
     }
     fn run(
         self: Arc<Self>,

@@ -163,8 +163,14 @@ impl<'a> Lower<'a> {
             }
             Plan::Filter { input, predicate } => {
                 let conjuncts = predicate.operands("and");
-                let mut plan = self.plan(input)?;
-                match predicate.as_literal() {
+                let (mut plan, literal) = match &**input {
+                    // Totals before HAVING are those of all groups, also where none stays.
+                    Plan::Totals { input, sums, states, sets } if conjuncts.iter().any(|c| c.columns().is_empty()) => {
+                        (self.totals(input, sums, states, *sets, true)?, None)
+                    }
+                    other => (self.plan(other)?, predicate.as_literal()),
+                };
+                match literal {
                     Some(v) if *v == Value::Null || v.as_i128() == Some(0) || *v == Value::Float(0.0) => {
                         let schema = Arc::clone(plan.schema());
                         return Ok(LogicalPlan::EmptyRelation(datafusion::logical_expr::EmptyRelation {
@@ -246,7 +252,7 @@ impl<'a> Lower<'a> {
                 let limit = LogicalPlanBuilder::from(self.plan(input)?).limit(rows(*skip), fetch.map(rows));
                 limit.and_then(LogicalPlanBuilder::build).map_err(df)
             }
-            Plan::Totals { input, sums, states, sets } => self.totals(input, sums, states, *sets),
+            Plan::Totals { input, sums, states, sets } => self.totals(input, sums, states, *sets, false),
             Plan::Fill { input, prefix, copied, columns, interpolate } => {
                 self.fill(input, (prefix, copied), columns, interpolate)
             }

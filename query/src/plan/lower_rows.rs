@@ -172,10 +172,11 @@ impl Lower<'_> {
         sums: &Arc<Sums>,
         states: &[ColId],
         sets: Option<ColId>,
+        before_constant: bool,
     ) -> Result<LogicalPlan> {
         let mut rows = self.row_input(input)?;
         rows.keys = states.iter().copied().chain(sets).map(|id| df_column(&column_name(id))).collect();
-        self.rows(AddTotals { sums: Arc::clone(sums), sets: sets.is_some() }, vec![rows])
+        self.rows(AddTotals { sums: Arc::clone(sums), sets: sets.is_some(), before_constant }, vec![rows])
     }
 
     pub(super) fn limit_by(&self, input: &Plan, keys: &[Expr], cut: Cut) -> Result<LogicalPlan> {

@@ -26,6 +26,10 @@ pub fn from_df(e: DataFusionError) -> olly_types::Error {
     if words.contains(SPILL_LIMIT) {
         return exhausted(&words);
     }
+    // Arrow's reader refuses a type that its writer took.
+    if words.contains("Unable to get root as message: DepthLimitReached") {
+        return Error::unsupported("spilling to disk of values that are nested more than some 60 deep");
+    }
     let root = e.find_root();
     known(&e).or_else(|| known(root)).unwrap_or_else(|| Error::new(Code::LogicalError, root.to_string()))
 }

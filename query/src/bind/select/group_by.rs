@@ -211,6 +211,15 @@ impl Binder<'_> {
         if sets.len() > MAX_GROUPING_SETS || group.keys.len() > 60 {
             return Err(Error::unsupported("so many GROUPING SETS or keys of them"));
         }
+        // DataFusion tells sets apart by 64 bits: one for each key, and the others count the repeats of a set.
+        if group.keys.len() + (usize::BITS - most_repeats(&sets).leading_zeros()) as usize > 64 {
+            return Err(Error::unsupported("one set so many times in GROUPING SETS of so many keys"));
+        }
+        // DataFusion cannot give out such keys, and those of sets are not made bytes.
+        let is_empty: fn(&Type) -> bool = |ty| matches!(ty.base(), Type::Tuple(all) if all.is_empty());
+        if group.keys.iter().any(|(_, key)| !is_empty(&key.ty) && key.ty.is_or_holds(is_empty)) {
+            return Err(Error::unsupported("an empty tuple inside of a key of ROLLUP, CUBE or GROUPING SETS"));
+        }
         if self.settings().bool_or("group_by_use_nulls", false)? {
             let texts: Vec<String> = group.keys.iter().map(|(_, key)| key.key()).collect();
             for (column, key) in &mut group.keys {
@@ -262,4 +271,14 @@ impl Binder<'_> {
         let Some(n) = position(e) else { return Ok(None) };
         Ok(self.settings().bool_or("enable_positional_arguments", true)?.then_some(n))
     }
+}
+
+/// How often the most frequent set stands again, in any order of its keys.
+fn most_repeats(sets: &[Vec<usize>]) -> usize {
+    let mut counts: HashMap<Vec<usize>, usize> = HashMap::new();
+    for mut set in sets.iter().cloned() {
+        set.sort_unstable();
+        *counts.entry(set).or_default() += 1;
+    }
+    counts.into_values().max().map_or(0, |most| most - 1)
 }

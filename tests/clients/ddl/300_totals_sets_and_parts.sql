@@ -1,0 +1,15 @@
+-- Totals before a HAVING that reads no column; sets that are refused; parts of computed columns stay hidden behind a join.
+SELECT number % 2 AS k, count() FROM numbers(5) GROUP BY k WITH TOTALS HAVING 0 SETTINGS totals_mode = 'before_having' FORMAT TSV;
+SELECT number % 2 AS k, count() FROM numbers(5) GROUP BY k WITH TOTALS HAVING NULL SETTINGS totals_mode = 'before_having' FORMAT TSV;
+SELECT count() FROM numbers(5) WITH TOTALS HAVING materialize(0) AND count() > 1 SETTINGS totals_mode = 'before_having' FORMAT TSV;
+SELECT count() FROM (SELECT count() FROM numbers(2) GROUP BY GROUPING SETS ((number + 0, number + 1, number + 2, number + 3, number + 4, number + 5, number + 6, number + 7, number + 8, number + 9, number + 10, number + 11, number + 12, number + 13, number + 14, number + 15, number + 16, number + 17, number + 18, number + 19, number + 20, number + 21, number + 22, number + 23, number + 24, number + 25, number + 26, number + 27, number + 28, number + 29, number + 30, number + 31, number + 32, number + 33, number + 34, number + 35, number + 36, number + 37, number + 38, number + 39, number + 40, number + 41, number + 42, number + 43, number + 44, number + 45, number + 46, number + 47, number + 48, number + 49, number + 50, number + 51, number + 52, number + 53, number + 54, number + 55, number + 56, number + 57, number + 58, number + 59), (), (), (), (), (), (), (), (), (), (), (), (), (), (), (), ()));
+-- ours: one set so many times
+SELECT count() FROM (SELECT count() FROM numbers(2) GROUP BY GROUPING SETS ((number + 0, number + 1, number + 2, number + 3, number + 4, number + 5, number + 6, number + 7, number + 8, number + 9, number + 10, number + 11, number + 12, number + 13, number + 14, number + 15, number + 16, number + 17, number + 18, number + 19, number + 20, number + 21, number + 22, number + 23, number + 24, number + 25, number + 26, number + 27, number + 28, number + 29, number + 30, number + 31, number + 32, number + 33, number + 34, number + 35, number + 36, number + 37, number + 38, number + 39, number + 40, number + 41, number + 42, number + 43, number + 44, number + 45, number + 46, number + 47, number + 48, number + 49, number + 50, number + 51, number + 52, number + 53, number + 54, number + 55, number + 56, number + 57, number + 58, number + 59), (), (), (), (), (), (), (), (), (), (), (), (), (), (), (), (), ()));
+-- ours: an empty tuple inside of a key
+SELECT map(number % 2, ()) AS k, count() FROM numbers(5) GROUP BY ROLLUP(k);
+SELECT materialize(()) AS k, count() FROM numbers(5) GROUP BY ROLLUP(k);
+CREATE TABLE t (k UInt8, n Map(String, UInt8), m Map(String, UInt8) ALIAS mapUpdate(n, map('c', 3))) ENGINE = MergeTree ORDER BY k;
+INSERT INTO t VALUES (1, {'a': 1, 'b': 2});
+ALTER TABLE t ADD COLUMN d Map(String, UInt8) DEFAULT n;
+SELECT m.keys, o.k FROM t ARRAY JOIN m.keys RIGHT JOIN (SELECT toUInt8(number) AS k FROM numbers(2)) AS o ON t.k = o.k ORDER BY 2, 1;
+SELECT d.keys, o.k FROM t ARRAY JOIN d.keys FULL JOIN (SELECT toUInt8(number) AS k FROM numbers(2)) AS o ON t.k = o.k ORDER BY 2, 1;
