@@ -201,7 +201,8 @@ def test_bombs_of_otlp(server, encoding):
     twice = BOMBS[encoding]()
     twice = gzip.compress(twice) if encoding == "gzip" else zstd.compress(twice)
     assert post_otlp(server, twice, **{"Content-Encoding": encoding})[0] == 400
-    assert before.growth() < 400 * MIB, f"{before.growth() >> 20} MiB for bombs"
+    # Four at once, each a body at the limit of 64 MiB beside the buffer that it has outgrown.
+    assert before.growth() < 4 * 128 * MIB, f"{before.growth() >> 20} MiB for bombs"
     assert serves(server)
 
 

@@ -108,25 +108,26 @@ pub async fn read(
 pub fn decompress(body: Bytes, encoding: Encoding, reservation: &mut Reservation) -> Result<Bytes, Failure> {
     let out = match encoding {
         Encoding::Identity => return Ok(body),
-        Encoding::Gzip => expand(flate2::read::MultiGzDecoder::new(body.as_ref()), "gzip", body.len(), reservation)?,
+        Encoding::Gzip => expand(flate2::read::MultiGzDecoder::new(body.as_ref()), "gzip", reservation)?,
         Encoding::Zstd => {
             let mut decoder = zstd::stream::read::Decoder::with_buffer(body.as_ref())
                 .map_err(|e| Failure::malformed(format!("the body is not zstd: {e}")))?;
             decoder
                 .window_log_max(ZSTD_WINDOW_LOG)
                 .map_err(|e| Failure::malformed(format!("the body is not zstd: {e}")))?;
-            expand(decoder, "zstd", body.len(), reservation)?
+            expand(decoder, "zstd", reservation)?
         }
     };
     Ok(out.into())
 }
 
-fn expand(mut from: impl Read, name: &str, packed: usize, reservation: &mut Reservation) -> Result<Vec<u8>, Failure> {
+fn expand(mut from: impl Read, name: &str, reservation: &mut Reservation) -> Result<Vec<u8>, Failure> {
     const CHUNK: usize = 256 << 10;
     let mut out: Vec<u8> = Vec::new();
     loop {
-        // Growing by half keeps copies few and the reservation close to what is used.
-        let room = CHUNK.max(out.len() / 2).max(packed.min(CHUNK));
+        // Growing by half keeps copies few and the reservation close to what is used. One byte beyond the limit tells enough.
+        let left = (REQUEST_BODY_BYTES as usize + 1).saturating_sub(out.len());
+        let room = CHUNK.max(out.len() / 2).min(left);
         hold_more(reservation, room as u64)?;
         out.try_reserve_exact(room).map_err(|_| Failure::overloaded("no memory for the body"))?;
         let wanted = out.len() + room;
