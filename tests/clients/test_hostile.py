@@ -249,14 +249,18 @@ def test_each_kind_is_killed(shared, capsys):
         print(f"\nhostile: {len(ENDLESS)} kinds of queries killed, the slowest ended {slowest:.1f} s after KILL QUERY")
 
 
-def test_an_endless_insert_select_ends(shared):
-    shared.query("CREATE TABLE IF NOT EXISTS endless (n UInt64, s String) ENGINE = MergeTree ORDER BY n")
-    code, took = run(shared, "INSERT INTO endless SELECT number, toString(number) FROM numbers(1000000000000)")
+def test_an_endless_insert_select_ends(own):
+    """On a server of its own: its flushes take more than their share, and on top of what the tests above leave for some seconds they
+    may pass the peak (docs/known-problems.md)."""
+    server = own("--memory", f"{BUDGET_MIB}MiB").start()
+    server.query("CREATE TABLE endless (n UInt64, s String) ENGINE = MergeTree ORDER BY n")
+    code, took = run(server, "INSERT INTO endless SELECT number, toString(number) FROM numbers(1000000000000)")
     # 252 and 241: it filled the memtables faster than they are flushed.
     assert code in (159, 241, 252) and took < DEADLINE + GRACE, (code, took)
-    until(lambda: idle(shared), 10, "the insert left")
-    assert int(shared.query("SELECT count() FROM endless")) > 0
-    shared.query("DROP TABLE endless")
+    until(lambda: idle(server), 10, "the insert left")
+    assert int(server.query("SELECT count() FROM endless")) > 0
+    server.query("DROP TABLE endless")
+    assert server.peak_mib() <= PEAK_MIB
 
 
 def test_clients_that_do_not_read(own, capsys):
