@@ -17,6 +17,8 @@ pub(crate) const SMALL_ROWS: usize = 1024;
 const TOGETHER: usize = 8;
 /// A shared value of a sort key counts for each of its rows if it is longer than this.
 const NARROW_KEY: u64 = 1 << 10;
+/// What a flush takes for the narrowest row: its hash, its key, its place and the entry that is sorted.
+const LEAST_ROW_WEIGHT: u64 = 64;
 
 /// Rows of one tenant from one or more neighbouring entries.
 pub(crate) struct MemBatch {
@@ -39,12 +41,19 @@ impl MemBatch {
         index: (u64, u64),
         ingest: (i64, i64),
         batch: Batch,
-        mut held: Reservation,
+        held: Reservation,
     ) -> MemBatch {
         // Arrays and their buffers cost about this even when they are empty.
         let bytes = batch.memory_bytes() + 256 * batch.columns.len() as u64;
-        held.force(bytes);
-        MemBatch { tenant, version, index, ingest, batch, bytes, held }
+        let mut made = MemBatch { tenant, version, index, ingest, batch, bytes, held };
+        made.held.force(made.weight());
+        made
+    }
+
+    /// Bytes that it counts for among the memtables. Narrow rows count for more than they have: by their own size so many would fit
+    /// that their flush takes several times what is set aside for flushes.
+    pub fn weight(&self) -> u64 {
+        self.bytes.max(self.batch.rows as u64 * LEAST_ROW_WEIGHT)
     }
 
     /// Counts what a flush makes of its sort key, too: that has the sort keys of all rows at once, each with a copy of a map's keys.
@@ -53,7 +62,7 @@ impl MemBatch {
         let more: u64 = keys.map(|c| shared_bytes(&c.array)).sum();
         if more > 0 {
             self.bytes += more;
-            self.held.force(self.bytes);
+            self.held.force(self.weight());
         }
         self
     }
@@ -77,8 +86,8 @@ fn shared_bytes(array: &ArrayRef) -> u64 {
 #[derive(Default)]
 pub(crate) struct Memtable {
     pub batches: Vec<Arc<MemBatch>>,
-    pub rows: u64,
-    pub bytes: u64,
+    /// See [`MemBatch::weight`].
+    pub weight: u64,
 }
 
 impl Memtable {
@@ -94,13 +103,12 @@ impl Memtable {
     /// Adds rows at the end. `schema` is that of the batch's version.
     pub fn push(&mut self, batch: MemBatch, schema: &TableSchema) {
         let batch = batch.with_keys(schema);
-        self.rows += batch.batch.rows as u64;
-        self.bytes += batch.bytes;
+        self.weight += batch.weight();
         self.batches.push(Arc::new(batch));
         while let Some(first) = self.alike() {
             let Some(joined) = self.batches.get(first..).and_then(|b| joined(b, schema)) else { break };
-            let before: u64 = self.batches.drain(first..).map(|b| b.bytes).sum();
-            self.bytes = self.bytes + joined.bytes - before;
+            let before: u64 = self.batches.drain(first..).map(|b| b.weight()).sum();
+            self.weight = self.weight + joined.weight() - before;
             self.batches.push(Arc::new(joined));
         }
     }

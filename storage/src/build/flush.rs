@@ -146,8 +146,8 @@ fn flush_into(disk: &dyn Disk, dir: &str, spec: &FlushSpec<'_>, built: &mut Vec<
     // Not by `granule`: rows take other memory on another replica, and later commands name the same parts on all. The few granules
     // more that wide rows make are within what `most_granules` leaves.
     let most_rows = spec.granule_rows.saturating_mul(most_granules(spec.schema) as usize);
-    for (key, partition) in partitions(spec, &defs, &columns)? {
-        let places = sort::sorted(&partition.places, &rows, &tenants);
+    for (key, mut partition) in partitions(spec, &defs, &columns)? {
+        sort::sort(&mut partition.places, &rows, &tenants);
         let ends = |f: &dyn Fn(&MemBatch) -> (i64, i64)| {
             let used = partition.batches.iter().filter_map(|b| spec.batches.get(*b as usize));
             used.map(|b| f(b)).fold((i64::MAX, i64::MIN), |a, b| (a.0.min(b.0), a.1.max(b.1)))
@@ -155,7 +155,7 @@ fn flush_into(disk: &dyn Disk, dir: &str, spec: &FlushSpec<'_>, built: &mut Vec<
         let index = ends(&|b| (b.index.0 as i64, b.index.1 as i64));
         let ingest = ends(&|b| b.ingest);
         let (key, text): (Arc<[u8]>, Arc<str>) = (key.into(), partition.text.into());
-        for places in places.chunks(most_rows) {
+        for places in partition.places.chunks(most_rows) {
             let id =
                 PartId { group: spec.group, index: LogIndex(spec.index), ordinal: spec.first + built.len() as u32 };
             let part = PartSpec {

@@ -6,6 +6,7 @@
 //! a series' values and times stand together.
 
 use crate::error::{Error, Result, arrow};
+use crate::part::column::Place;
 use crate::part::source::{NULL, Source};
 use arrow::array::{ArrayRef, UInt32Array, UInt64Array};
 use arrow::datatypes::DataType;
@@ -178,54 +179,64 @@ fn flat(array: &ArrayRef) -> Result<ArrayRef> {
 }
 
 /// Words of a key that stand in the entry itself: those of a metric (37 bytes) fit, so that no other memory is read.
-const WORDS: usize = 5;
+const MOST_WORDS: usize = 5;
+/// The same for a key of one number, whose entries would else take several times what its rows do.
+const FEW_WORDS: usize = 2;
 
-/// A row to be sorted: tenant, start of its key as numbers that compare like its bytes, arrival (source and row).
+/// A row to be sorted: tenant, start of its key as numbers that compare like its bytes, arrival.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct Entry {
+struct Entry<const WORDS: usize> {
     tenant: TenantId,
     key: [u64; WORDS],
-    source: u32,
-    row: u32,
+    place: Place,
 }
 
-fn prefix(key: &[u8]) -> [u64; WORDS] {
-    let mut bytes = [0u8; WORDS * 8];
-    for (to, from) in bytes.iter_mut().zip(key) {
+fn prefix<const WORDS: usize>(key: &[u8]) -> [u64; WORDS] {
+    let mut words = [[0u8; 8]; WORDS];
+    for (to, from) in words.as_flattened_mut().iter_mut().zip(key) {
         *to = *from;
     }
-    let mut words = [0; WORDS];
-    for (word, bytes) in words.iter_mut().zip(bytes.as_chunks().0) {
-        *word = u64::from_be_bytes(*bytes);
-    }
-    words
+    words.map(u64::from_be_bytes)
 }
 
-/// Sorts places by tenant, key, arrival. `keys` and `tenants` are by source.
-pub(crate) fn sorted(places: &[(u32, u32)], keys: &[Option<Rows>], tenants: &[TenantId]) -> Vec<(u32, u32)> {
-    let key = |source: u32, row: u32| match keys.get(source as usize) {
-        Some(Some(rows)) => rows.row(row as usize).data(),
-        _ => &[][..],
+/// Sorts places, which are in the order of arrival, by tenant, key, arrival. `keys` and `tenants` are by source.
+pub(crate) fn sort(places: &mut [Place], keys: &[Option<Rows>], tenants: &[TenantId]) {
+    let of_row = |(source, row): Place| {
+        let key = keys.get(source as usize).and_then(Option::as_ref).map(|rows| rows.row(row as usize).data());
+        (tenants.get(source as usize).copied().unwrap_or_default(), key.unwrap_or_default())
     };
-    let mut long = false;
-    let mut entries: Vec<Entry> = places
-        .iter()
-        .map(|(source, row)| {
-            let k = key(*source, *row);
-            long |= k.len() > WORDS * 8;
-            let tenant = tenants.get(*source as usize).copied().unwrap_or_default();
-            Entry { tenant, key: prefix(k), source: *source, row: *row }
-        })
-        .collect();
-    if long {
+    if places.is_sorted_by_key(|place| of_row(*place)) {
+        return;
+    }
+    let longest = places.iter().map(|place| of_row(*place).1.len()).max().unwrap_or(0);
+    if longest <= FEW_WORDS * 8 {
+        by_entries::<FEW_WORDS>(places, longest, of_row);
+    } else {
+        by_entries::<MOST_WORDS>(places, longest, of_row);
+    }
+}
+
+fn by_entries<'a, const WORDS: usize>(
+    places: &mut [Place],
+    longest: usize,
+    of_row: impl Fn(Place) -> (TenantId, &'a [u8]),
+) {
+    let entry = |place: &Place| {
+        let (tenant, key) = of_row(*place);
+        Entry::<WORDS> { tenant, key: prefix(key), place: *place }
+    };
+    let mut entries: Vec<_> = places.iter().map(entry).collect();
+    if longest > WORDS * 8 {
         entries.sort_unstable_by(|a, b| {
             (a.tenant, a.key)
                 .cmp(&(b.tenant, b.key))
-                .then_with(|| key(a.source, a.row).cmp(key(b.source, b.row)))
-                .then_with(|| (a.source, a.row).cmp(&(b.source, b.row)))
+                .then_with(|| of_row(a.place).1.cmp(of_row(b.place).1))
+                .then_with(|| a.place.cmp(&b.place))
         });
     } else {
         entries.sort_unstable();
     }
-    entries.into_iter().map(|e| (e.source, e.row)).collect()
+    for (place, entry) in places.iter_mut().zip(entries) {
+        *place = entry.place;
+    }
 }

@@ -68,7 +68,7 @@ impl Shard {
             );
             return Err(olly_types::Error::new(Code::CorruptedData, message).into());
         }
-        let batches = t.frozen.iter().flat_map(|f| &f.batches).chain(&t.active.batches);
+        let batches = t.batches();
         let own = t.parts.values().filter(|p| !p.reader.footer.tenant_rows(tenant).is_empty());
         let mut parts: Vec<Arc<PartReader>> = own.map(|p| Arc::clone(&p.reader)).collect();
         // Of tables that are read in the order in which rows came: a part that was rewritten is younger than its rows.

@@ -84,6 +84,14 @@ impl Table {
             named: 0,
         }
     }
+    /// The rows in memory, in log order.
+    pub fn batches(&self) -> impl Iterator<Item = &Arc<MemBatch>> {
+        self.frozen.iter().flat_map(|f| &f.batches).chain(&self.active.batches)
+    }
+    /// What the rows that wait for their flush count for: see [`MemBatch::weight`].
+    pub fn frozen_weight(&self) -> u64 {
+        self.frozen.iter().flat_map(|f| &f.batches).map(|b| b.weight()).sum()
+    }
     /// The readers of all parts, also of those that are set aside.
     pub fn readers(&self) -> impl Iterator<Item = &Arc<PartReader>> {
         self.parts.values().map(|p| &p.reader).chain(self.aside.values().filter_map(|p| p.reader.as_ref()))

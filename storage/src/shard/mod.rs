@@ -292,7 +292,7 @@ impl Shard {
             rows += n;
             bytes += if n > 0 { p.entry.bytes } else { 0 };
         }
-        let memory = t.frozen.iter().flat_map(|f| &f.batches).chain(&t.active.batches);
+        let memory = t.batches();
         for b in memory.filter(|b| b.tenant == tenant) {
             rows += b.batch.rows as u64;
             bytes += b.bytes;
@@ -305,7 +305,7 @@ impl Shard {
         let inner = self.inner.lock();
         let t = inner.tables.get(&table).filter(|t| t.dropped.is_none() && t.lost.is_empty())?;
         let parts = t.parts.values().map(|p| (p.entry.rows, p.entry.bytes));
-        let memory = t.frozen.iter().flat_map(|f| &f.batches).chain(&t.active.batches);
+        let memory = t.batches();
         let all = parts.chain(memory.map(|b| (b.batch.rows as u64, b.bytes)));
         Some(all.fold((0, 0), |(rows, bytes), (r, b)| (rows + r, bytes + b)))
     }
@@ -315,7 +315,7 @@ impl Shard {
         let inner = self.inner.lock();
         let Some(t) = inner.tables.get(&table).filter(|t| t.dropped.is_none()) else { return Vec::new() };
         let parts = t.parts.values().flat_map(|p| &p.reader.footer.tenants).map(|(tenant, _)| *tenant);
-        let memory = t.frozen.iter().flat_map(|f| &f.batches).chain(&t.active.batches);
+        let memory = t.batches();
         parts.chain(memory.map(|b| b.tenant)).collect()
     }
 
@@ -324,7 +324,7 @@ impl Shard {
         let inner = self.inner.lock();
         let Some(t) = inner.tables.get(&table).filter(|t| t.dropped.is_none()) else { return Vec::new() };
         let readers: Vec<Arc<PartReader>> = t.parts.values().map(|p| Arc::clone(&p.reader)).collect();
-        let memory = t.frozen.iter().flat_map(|f| &f.batches).chain(&t.active.batches);
+        let memory = t.batches();
         let columns: Vec<_> = memory.filter(|b| b.tenant == tenant).flat_map(|b| b.batch.columns.clone()).collect();
         drop(inner);
         let in_memory = columns.iter().map(|c| {
@@ -343,7 +343,7 @@ impl Shard {
         let of_table = |t: &inner::Table| {
             let id = t.schema()?.fold.as_ref()?.arrival;
             let stored = t.readers().filter_map(|r| greatest(&r.footer.column(id)?.stats.as_ref()?.max));
-            let memory = t.frozen.iter().flat_map(|f| &f.batches).chain(&t.active.batches);
+            let memory = t.batches();
             stored.chain(memory.filter_map(|b| greatest(&b.batch.column(id)?.array))).max()
         };
         let inner = self.lock();
@@ -376,12 +376,11 @@ impl Shard {
                 m.part_rows += p.entry.rows;
                 m.damaged_parts += 1;
             }
-            m.memtable_rows +=
-                t.active.rows + t.frozen.iter().flat_map(|f| &f.batches).map(|b| b.batch.rows as u64).sum::<u64>();
-            m.memtable_bytes += t.active.bytes + t.frozen.iter().flat_map(|f| &f.batches).map(|b| b.bytes).sum::<u64>();
+            m.memtable_rows += t.batches().map(|b| b.batch.rows as u64).sum::<u64>();
+            m.memtable_bytes += t.active.weight + t.frozen_weight();
         }
         (m.flushes, m.merges) = (inner.flushes, inner.merges);
-        m.memtable_most_bytes = inner.tables.values().map(|t| t.active.bytes).max().unwrap_or(0);
+        m.memtable_most_bytes = inner.tables.values().map(|t| t.active.weight).max().unwrap_or(0);
         m.memtable_oldest = inner.tables.values().filter_map(|t| t.active.oldest()).min();
         m.applied = inner.next_index();
         m.flushed = inner.durable.map_or(0, |p| p.index.0 + 1);

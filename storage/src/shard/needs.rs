@@ -137,12 +137,11 @@ fn flushes(inner: &Inner, options: &ShardOptions, now: i64, held: LogHeld) -> Ve
         (u128::from(held.bytes) * u128::from(held.last.saturating_sub(first) + 1) / u128::from(span)) as u64
     };
     for (id, t) in &open {
-        let waiting: u64 = t.frozen.iter().flat_map(|f| &f.batches).map(|b| b.bytes).sum();
-        let large = t.active.bytes >= options.memtable_bytes;
+        let large = t.active.weight >= options.memtable_bytes;
         let old = t.active.oldest().is_some_and(|o| now.abs_diff(o) >= age);
         let holds = kept(t) >= options.held_bytes && held.last > 0;
         // What waits already must go first, or memory would be no bound at all.
-        if (large || old || holds) && waiting < 2 * options.memtable_bytes {
+        if (large || old || holds) && t.frozen_weight() < 2 * options.memtable_bytes {
             wanted.push(**id);
         }
     }
@@ -150,14 +149,13 @@ fn flushes(inner: &Inner, options: &ShardOptions, now: i64, held: LogHeld) -> Ve
     // filled, so that there is room for what comes during the flush and the parts do not become smaller than they must.
     let (used, limit) = (options.memtables.used(), options.memtables.limit());
     let flushing = inner.jobs.iter().any(|j| matches!(j.kind, JobKind::Flush { .. }));
-    let frozen = |t: &Table| t.frozen.iter().flat_map(|f| &f.batches).map(|b| b.bytes).sum::<u64>();
-    let closed: u64 = inner.tables.values().map(frozen).sum();
-    let filling: u64 = open.iter().map(|(_, t)| t.active.bytes).sum();
+    let closed: u64 = inner.tables.values().map(Table::frozen_weight).sum();
+    let filling: u64 = open.iter().map(|(_, t)| t.active.weight).sum();
     if wanted.is_empty()
         && used * 2 > limit
         && closed <= filling
-        && let Some((id, t)) = open.iter().max_by_key(|(_, t)| t.active.bytes)
-        && (t.active.bytes >= limit / WORTH_A_FLUSH || (used * 5 > limit * 4 && !flushing))
+        && let Some((id, t)) = open.iter().max_by_key(|(_, t)| t.active.weight)
+        && (t.active.weight >= limit / WORTH_A_FLUSH || (used * 5 > limit * 4 && !flushing))
     {
         wanted.push(**id);
     }

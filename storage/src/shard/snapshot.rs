@@ -151,7 +151,7 @@ impl Shard {
             let entries = || t.parts.values().map(|p| &p.entry).chain(t.lost.values().map(|p| &p.entry));
             let mut sum = entries().fold(0u128, |a, p| a.wrapping_add(p.sum));
             let mut rows: u64 = entries().map(|p| p.rows).sum();
-            for b in t.frozen.iter().flat_map(|f| &f.batches).chain(&t.active.batches) {
+            for b in t.batches() {
                 sum = sum.wrapping_add(batch_sum(b, schema)?);
                 rows += b.batch.rows as u64;
             }

@@ -125,3 +125,18 @@ fn memtables_are_flushed_while_there_is_room_for_more() {
     fill(&a, 10);
     assert!(needs().is_empty());
 }
+
+#[test]
+fn narrow_rows_are_flushed_before_their_sort_takes_more_than_they_count_for() {
+    let budget = Budget::root(64 << 20);
+    let (shard, _) = shard(&budget, |o| o.memtable_bytes = 1 << 20);
+    let table = schema(1, vec![column(1, "n", "UInt16")], &[1], &[], None);
+    let rows: Vec<_> = (0..20_000).rev().map(|n| vec![olly_types::Value::UInt(n)]).collect();
+    let before = budget.used();
+    apply(&shard, vec![Command::RegisterSchema(table.clone()), write(&table, None, &rows)]);
+    assert!(budget.used() - before > 1 << 20, "though they have 40 KB");
+    apply(&shard, shard.needs(UnixNanos(TIME), LogHeld::default()));
+    run_all(&shard);
+    assert_eq!((shard.parts().len(), budget.used()), (1, before));
+    assert!(read(&shard, 0, &table).iter().eq(rows.iter().rev()));
+}
