@@ -357,7 +357,8 @@ fn section_of(
     let (of_insert, mut env) = (Arc::new(env.of_view(rows.clone())), env.of_view(rows));
     env.change_settings(query.settings())?;
     let env = Arc::new(env);
-    let mut bound = with_binder(&env, |b| b.query(&query, &Rc::default()))?;
+    let (mut bound, place) = with_binder(&env, |b| Ok((b.query(&query, &Rc::default())?, b.fresh())))?;
+    super::block_order::keep(&env, &mut bound.plan, place)?;
     crate::bind::as_defined(&mut bound.columns, view);
     let header = bound.columns.clone();
     let (mut batches, mut found, mut held) = (Vec::new(), 0, env.memory.reserve(0)?);

@@ -87,7 +87,8 @@ impl Lower<'_> {
         let passing = keys.iter().filter(|(_, e)| !(totals || crate::expr::may_fail(e) && joins(input)));
         let order = GroupOrder::new(passing.map(|(c, _)| column_name(c.id)).collect(), types.collect());
         let keys: Vec<Col> = keys.into_iter().map(|(c, _)| c.clone()).collect();
-        if sets || keys.is_empty() || !order.is_fixed() && !is_small(self.env, input) {
+        // Beside totals the node also keeps HAVING above the groups, however many they are.
+        if sets || keys.is_empty() || !totals && !order.is_fixed() && !is_small(self.env, input) {
             return Ok(groups);
         }
         let node = Rows::new(Arc::new(order), vec![(groups, names(&keys))]).map_err(df)?;

@@ -391,6 +391,10 @@ impl Resolved {
     pub fn grows(&self) -> bool {
         self.function.grows()
     }
+    /// Whether the order of the rows is part of what it tells.
+    pub fn sees_order(&self) -> bool {
+        self.function.base().sees_order
+    }
     /// How it is computed where it exists over windows only.
     pub fn over_windows_only(&self) -> Option<&'static crate::window::Only> {
         self.function.base().window
