@@ -37,6 +37,8 @@ pub struct CsvInput {
 pub enum Ends {
     /// `format_csv_delimiter`
     Delimiter,
+    /// That, or `]`: the field may be the last of an array.
+    DelimiterOrBracket,
     /// `format_custom_field_delimiter`
     Field,
     /// That, or `format_custom_row_after_delimiter`: the field may be the last of its row.
@@ -143,8 +145,9 @@ pub(super) fn line_end(c: &mut Cursor<'_>, o: &FormatOptions) -> Result<()> {
 /// are before a delimiter of several bytes.
 fn bare_end(rest: &[u8], o: &FormatOptions, ends: Ends) -> (usize, bool) {
     let row: &[u8] = match ends {
-        Ends::Delimiter => {
-            let stop = |b: &u8| *b == o.csv_delimiter || matches!(b, b'\n' | b'\r');
+        Ends::Delimiter | Ends::DelimiterOrBracket => {
+            let closes = |b: &u8| *b == b']' && matches!(ends, Ends::DelimiterOrBracket);
+            let stop = |b: &u8| *b == o.csv_delimiter || matches!(b, b'\n' | b'\r') || closes(b);
             return (rest.iter().position(stop).unwrap_or(rest.len()), false);
         }
         Ends::Field => &[],
@@ -212,13 +215,6 @@ fn is_empty(c: &mut Cursor<'_>, o: &FormatOptions) -> bool {
     c.peek().is_none() || bare_end(c.rest(), o, o.csv.ends).0 == 0
 }
 
-/// Whether a tuple under a name, such as Point, is left out or stands in its own notation. `first`: the type of its first element.
-fn is_one_field(c: &mut Cursor<'_>, first: &Type, o: &FormatOptions) -> bool {
-    let empty = is_empty(c, o);
-    let text = c.rest().trim_ascii_start();
-    empty || text.strip_prefix(b"\"").unwrap_or(text).starts_with(b"(") && !first.base().is_string()
-}
-
 /// Numbers, times and addresses may stand in single quotes whatever `format_csv_allow_single_quotes` says, which is about texts.
 fn takes_single_quotes(ty: &Type) -> bool {
     is_zero_if_empty(ty)
@@ -248,9 +244,8 @@ pub(super) fn csv_value(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, out: &
 fn value_until(c: &mut Cursor<'_>, ty: &Type, o: &FormatOptions, ends: Ends, out: &mut ColumnBuilder) -> Result<bool> {
     // A tuple's elements are columns of their own, with CSV's delimiter between them in other formats too.
     if let Type::Tuple(elements) = ty.unnamed()
-        && let Some((_, first)) = elements.first()
+        && !elements.is_empty()
         && o.csv.tuples_apart
-        && (matches!(ty, Type::Tuple(_)) || !is_one_field(c, first, o))
     {
         let parts = out.parts()?;
         for (i, ((_, t), part)) in elements.iter().zip(parts).enumerate() {
@@ -345,7 +340,9 @@ fn nested(text: &[u8], element: &Type, o: &FormatOptions, out: &mut ColumnBuilde
         let items = out.next_item()?;
         let rest = c.rest();
         let whole = rest.first().is_some_and(|b| matches!(b, b'"' | b'\'')) || element.base().is_string();
-        let read = if whole || matches!(element, Type::Array(_) | Type::Map(..) | Type::Tuple(_)) {
+        let read = if matches!(element.unnamed(), Type::Tuple(_)) {
+            value_until(&mut c, element, o, if open { Ends::DelimiterOrBracket } else { Ends::Delimiter }, items)?
+        } else if whole || matches!(element, Type::Array(_) | Type::Map(..)) {
             value_until(&mut c, element, o, Ends::Delimiter, items)?
         } else {
             let n = rest.iter().position(|b| matches!(b, b',' | b']')).unwrap_or(rest.len());

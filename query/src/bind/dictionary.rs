@@ -77,6 +77,11 @@ fn as_key(part: Expr, ty: &Type, context: &EvalContext) -> Result<Expr> {
         let name = Expr::literal(Value::bytes(ty.to_string()), Type::String);
         return call_named("accurateCast", vec![part, name], context);
     }
+    if *part.ty.base() == Type::Date32 && *ty.base() == Type::Date {
+        // ClickHouse looks for the nearest Date here, where its CAST wraps.
+        let day = |n: u16| Expr::literal(Value::Int(n.into()), Type::Date32);
+        return cast(call_named("clamp", vec![part, day(0), day(u16::MAX)], context)?, &ty, context);
+    }
     cast(part, &ty, context)
 }
 

@@ -8,7 +8,7 @@ use crate::bind::parameterized::parameters_of;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::QueryEnv;
 use crate::sql::display::{format_query, write_ident};
-use crate::sql::rewrite::{first_table, map_set_operators, qualify_but};
+use crate::sql::rewrite::{first_table, map_set_operators, qualify, qualify_but};
 use crate::sql::{ParseOptions, ast, parse_statement};
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{ColumnDef, Engine, TableRef, TableSchema, ViewDef};
@@ -185,10 +185,15 @@ fn name_columns(query: &mut ast::Query, names: &[ast::Ident]) -> Result<()> {
 /// the same to every reader: tables get their databases, set operators their modes.
 pub(super) fn view_of(env: &Arc<QueryEnv>, query: &mut ast::Query, kind: Kind) -> Result<(ViewDef, Vec<ColumnDef>)> {
     let materialized = kind == Kind::Materialized;
-    // Only a view that ends with the session may read its tables.
-    let of_session = if kind == Kind::Temporary { env.session.temporaries() } else { Vec::new() };
-    let kept = of_session.iter().map(|rows| rows.schema.name.to_string()).collect();
-    qualify_but(query, &env.database, &|name| env.shared.catalog.table(&env.database, name).is_some(), kept);
+    let is_table = |name: &str| env.shared.catalog.table(&env.database, name).is_some();
+    let of_session = env.session.temporaries().iter().map(|rows| rows.schema.name.to_string()).collect();
+    qualify_but(query, &env.database, &is_table, of_session);
+    // Only a view that ends with the session may read its tables, whose names alone have no database by now.
+    if kind != Kind::Temporary {
+        let mut stored = query.clone();
+        qualify(&mut stored, &env.database, &is_table);
+        refuse(stored != *query, "a view that is not temporary over a temporary table")?;
+    }
     super::function::inline_in_query(env, query)?;
     let mut settings = env.settings.clone();
     let modes: Vec<_> =

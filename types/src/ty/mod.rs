@@ -193,12 +193,11 @@ impl Type {
             Type::LowCardinality(t) => (**t).clone(),
             Type::Nullable(t) => Type::nullable(t.without_inner_dictionaries()),
             // The name is that of the type with them.
-            Type::SimpleAggregateFunction(_, t) => match t.without_inner_dictionaries() {
+            Type::SimpleAggregateFunction(_, t) | Type::Nested(t) => match t.without_inner_dictionaries() {
                 plain if plain == **t => self.clone(),
                 plain => plain,
             },
             Type::Array(t) => Type::array(t.without_inner_dictionaries()),
-            Type::Nested(t) => Type::Nested(Arc::new(t.without_inner_dictionaries())),
             Type::Tuple(e) => Type::Tuple(e.iter().map(|(n, t)| (n.clone(), t.without_inner_dictionaries())).collect()),
             Type::Map(k, v) => Type::map(k.without_inner_dictionaries(), v.without_inner_dictionaries()),
             t => t.clone(),
