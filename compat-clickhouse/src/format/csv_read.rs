@@ -212,7 +212,9 @@ fn field_until(c: &mut Cursor<'_>, o: &FormatOptions, ends: Ends) -> Result<Fiel
 
 /// Whether the field that begins here has no byte.
 fn is_empty(c: &mut Cursor<'_>, o: &FormatOptions) -> bool {
-    c.peek().is_none() || bare_end(c.rest(), o, o.csv.ends).0 == 0
+    // The reader will go through the field: here no more is looked at than its longest end takes, usually one byte.
+    let (rest, longest) = (c.rest(), o.custom.field.len().max(o.custom.row_after.len()).max(1));
+    c.peek().is_none() || bare_end(rest.get(..longest).unwrap_or(rest), o, o.csv.ends).0 == 0
 }
 
 /// Numbers, times and addresses may stand in single quotes whatever `format_csv_allow_single_quotes` says, which is about texts.

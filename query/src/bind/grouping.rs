@@ -11,6 +11,9 @@ use olly_types::{Code, Error, Result, Type, Value};
 use std::cell::Cell;
 use std::collections::{BTreeSet, HashMap};
 
+/// The columns behind an aggregation by the [`Expr::key`] of its keys.
+pub(super) type KeyColumns = HashMap<String, (ColId, Type)>;
+
 /// The keys of GROUP BY, as the clauses behind it see them.
 pub(crate) struct Grouped {
     /// What each is, and its column behind the aggregation.
@@ -119,17 +122,18 @@ impl Binder<'_> {
         Ok(key.map(|(_, column)| Expr::column(column.id, column.ty.clone())))
     }
 
-    /// An expression over the input of an aggregation as one over its output.
+    /// An expression over the input of an aggregation as one over its output. `by_value`: the keys without marks.
     pub(super) fn after_aggregation<'q>(
         &self,
         e: &Expr,
         name: &str,
-        keys: &HashMap<String, (ColId, Type)>,
+        keys: &KeyColumns,
+        by_value: &KeyColumns,
         allowed: &BTreeSet<ColId>,
         s: &Scope<'q>,
     ) -> Result<Expr> {
         let retyped = Cell::new(false);
-        let find = |x: &Expr| {
+        let find = |keys: &KeyColumns, x: &Expr| {
             if x.as_literal().is_some() {
                 return None;
             }
@@ -142,18 +146,19 @@ impl Binder<'_> {
             Some(Expr::column(*id, ty.clone()))
         };
         let out = e.rewrite(&mut |x| {
-            find(x).or_else(|| match x.kind {
+            find(keys, x).or_else(|| match x.kind {
                 // WHERE has asked chance for each row; for a group it is asked anew.
                 ExprKind::Column(id)
                     if !allowed.contains(&id) && s.random.values().any(|(column, _)| *column == id) =>
                 {
                     let (_, call) = s.random.values().find(|(column, _)| *column == id)?;
-                    Some(call.rewrite(&mut |y| find(y)))
+                    Some(call.rewrite(&mut |y| find(keys, y)))
                 }
-                // A map's value where the map itself is the key.
+                // A map's value where the map itself is the key, or an ALIAS column that renames it.
                 ExprKind::Column(id) if !allowed.contains(&id) => {
                     let whole = self.widen(id, &x.ty, s)?;
-                    Some(whole.rewrite(&mut |y| find(y))).filter(|w| w.columns().iter().all(|c| allowed.contains(c)))
+                    let mut found = [keys, by_value].into_iter().map(|keys| whole.rewrite(&mut |y| find(keys, y)));
+                    found.find(|w| w.columns().iter().all(|c| allowed.contains(c)))
                 }
                 _ => None,
             })

@@ -28,7 +28,7 @@ fn copied_from(env: &QueryEnv, name: &ast::TableName) -> Result<Arc<TableSchema>
 pub(super) fn model(env: &QueryEnv, c: &ast::CreateTable, name: &ast::TableName) -> Result<Arc<TableSchema>> {
     let of_system = name.database.as_ref().map_or(&*env.database, |d| d.value.as_str()) == "system";
     let (table, wants_engine) = (&name.name.value, c.storage.engine.is_none() && !c.temporary);
-    if let Some(own) = system_schema(env, table).filter(|_| of_system) {
+    if of_system && let Some(own) = system_schema(env, table) {
         refuse(wants_engine, "a table AS one of database system without ENGINE")?;
         return Ok(own);
     }

@@ -4,7 +4,7 @@
 
 use super::QueryEnv;
 use super::filter::FilterRowsExec;
-use super::node::over_one_input;
+use super::node::{Operator, over_one_input};
 use crate::agg::first_groups::BLOCK;
 use crate::engine::Settings;
 use crate::plan::Plan;
@@ -59,8 +59,6 @@ fn has_limit(plan: &Plan) -> bool {
         other => other.inputs().into_iter().any(has_limit),
     }
 }
-
-type Operator = Arc<dyn ExecutionPlan>;
 
 /// The count of one statement.
 pub struct BeforeLimit {
@@ -129,7 +127,7 @@ impl BeforeLimit {
 
 #[derive(Debug)]
 pub(super) struct CountExec {
-    input: Arc<dyn ExecutionPlan>,
+    input: Operator,
     rows: Arc<AtomicU64>,
 }
 

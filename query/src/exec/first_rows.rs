@@ -13,7 +13,7 @@ use super::before_limit::{CountExec, is_exact};
 use super::begun::{BYTES, Batches, Begun, row_bytes, rows_within};
 use super::guard::over;
 use super::held::{changed, shortened, with_own_elements};
-use super::node::{Env, over_one_input};
+use super::node::{Env, Operator, over_one_input};
 use super::own::owned;
 use super::project::ProjectExec;
 use super::recoded::without_dictionaries;
@@ -52,8 +52,6 @@ const LEAST: u64 = 8 << 20;
 const MOST: u64 = 1 << 30;
 /// Bytes for the place of a row while the first are selected.
 const PER_ROW: u64 = 16;
-
-type Operator = Arc<dyn ExecutionPlan>;
 
 /// What stands in the place of a sort with a LIMIT of `wanted` rows.
 pub(super) fn first_rows(sort: &SortExec, wanted: usize, env: &Arc<QueryEnv>) -> DfResult<Operator> {

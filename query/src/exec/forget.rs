@@ -9,7 +9,7 @@
 //! - A random function of a constant is no constant, and those of equal columns are not equal.
 
 use super::guard::over;
-use super::node::{over_one_input, plain_properties};
+use super::node::{Operator, over_one_input, plain_properties};
 use super::window::WindowExec;
 use datafusion::common::Result as DfResult;
 use datafusion::common::config::ConfigOptions;
@@ -28,8 +28,6 @@ use datafusion::physical_plan::{
     Statistics,
 };
 use std::sync::Arc;
-
-type Operator = Arc<dyn ExecutionPlan>;
 
 /// The rule; runs before all that look at the order of rows.
 #[derive(Debug)]

@@ -6,6 +6,7 @@
 //! Invariant: the nested values of pairs that have not left the join are held of the query's memory.
 
 use super::QueryEnv;
+use super::node::Operator;
 use crate::expr::copies::Sizes;
 use crate::plan::Width;
 use crate::plan::udf::to_df;
@@ -16,15 +17,13 @@ use datafusion::common::{JoinSide, Result as DfResult};
 use datafusion::logical_expr::{ColumnarValue, JoinType, Volatility, create_udf};
 use datafusion::physical_expr::expressions::{Column, lit};
 use datafusion::physical_expr::{PhysicalExpr, ScalarFunctionExpr};
+use datafusion::physical_plan::ExecutionPlanProperties;
 use datafusion::physical_plan::joins::utils::{ColumnIndex, JoinFilter};
 use datafusion::physical_plan::joins::{HashJoinExec, NestedLoopJoinExec, NestedLoopJoinExecBuilder};
 use datafusion::physical_plan::projection::ProjectionExec;
-use datafusion::physical_plan::{ExecutionPlan, ExecutionPlanProperties};
 use olly_types::budget::Reservation;
 use parking_lot::Mutex;
 use std::sync::Arc;
-
-type Operator = Arc<dyn ExecutionPlan>;
 
 const SIDES: [JoinSide; 2] = [JoinSide::Left, JoinSide::Right];
 

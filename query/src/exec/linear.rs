@@ -8,6 +8,7 @@
 use super::QueryEnv;
 use super::array_join::ArrayJoin;
 use super::filter::FilterRowsExec;
+use super::node::Operator;
 use super::project::ProjectExec;
 use super::rows::{Rows, extension};
 use crate::plan::udf::{ExprUdf, to_df};
@@ -27,11 +28,10 @@ use datafusion::physical_plan::limit::GlobalLimitExec;
 use datafusion::physical_plan::repartition::RepartitionExec;
 use datafusion::physical_plan::sorts::sort::SortExec;
 use datafusion::physical_plan::sorts::sort_preserving_merge::SortPreservingMergeExec;
-use datafusion::physical_plan::{ExecutionPlan, ExecutionPlanProperties, Partitioning};
+use datafusion::physical_plan::{ExecutionPlanProperties, Partitioning};
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-type Operator = Arc<dyn ExecutionPlan>;
 /// Columns by their names, which are unique in each node of a linear plan.
 type Names<'p> = HashSet<&'p str>;
 

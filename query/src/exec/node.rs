@@ -7,6 +7,8 @@ use datafusion::physical_expr::EquivalenceProperties;
 use datafusion::physical_plan::{ExecutionPlan, ExecutionPlanProperties, Partitioning, PlanProperties};
 use std::sync::Arc;
 
+pub(super) type Operator = Arc<dyn ExecutionPlan>;
+
 /// The query that an operator belongs to.
 #[derive(Clone)]
 pub(super) struct Env(pub(super) Arc<QueryEnv>);
@@ -29,7 +31,7 @@ pub(super) fn only<T>(mut inputs: Vec<T>, operator: &str) -> DfResult<T> {
 }
 
 /// Of an operator with the partitions of its input that tells nothing of the order or the values of its rows.
-pub(super) fn plain_properties(schema: SchemaRef, input: &Arc<dyn ExecutionPlan>) -> Arc<PlanProperties> {
+pub(super) fn plain_properties(schema: SchemaRef, input: &Operator) -> Arc<PlanProperties> {
     Arc::new(PlanProperties::new(
         EquivalenceProperties::new(schema),
         Partitioning::UnknownPartitioning(input.output_partitioning().partition_count()),

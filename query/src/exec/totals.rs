@@ -74,7 +74,8 @@ pub struct AddTotals {
     pub sums: Arc<Sums>,
     /// The last of the columns that it looks at tells the sets of keys.
     pub sets: bool,
-    /// A HAVING that reads no column comes behind it, and must not take its groups away.
+    /// A HAVING that reads no column comes behind it, and must not take its groups away. Such a WHERE of a query around does, as in
+    /// ClickHouse.
     pub before_constant: bool,
 }
 

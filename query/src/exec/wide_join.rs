@@ -7,7 +7,7 @@
 
 use super::begun::{BYTES, Begun, row_bytes, rows_within, with_batch_rows};
 use super::held::held_bytes;
-use super::node::over_one_input;
+use super::node::{Operator, over_one_input};
 use crate::plan::udf::to_df;
 use arrow::array::RecordBatch;
 use arrow::datatypes::DataType;
@@ -25,8 +25,6 @@ use olly_types::budget::{Budget, Reservation};
 use parking_lot::Mutex;
 use std::collections::HashMap;
 use std::sync::Arc;
-
-type Operator = Arc<dyn ExecutionPlan>;
 
 /// The bytes of a row in the first batch of a partition; none where the join need not read on: it fails, or will have no rows.
 type Width = Shared<BoxFuture<'static, Option<u64>>>;

@@ -179,7 +179,7 @@ pub fn tick() -> Result<()> {
     turn()
 }
 
-/// Comparisons of each with each, which take long however few the rows are: a [`tick`] follows every few thousand.
+/// Comparisons of each with each, which take long however few the rows are: a [`tick`] follows every 65,536.
 #[derive(Default)]
 pub struct Comparisons(usize);
 

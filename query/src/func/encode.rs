@@ -102,7 +102,7 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT bin(5)"],
         infer: |a| match a[0].ty {
             Type::Ipv6 => Ok(Type::String),
-            _ => bytes_of_type(a, "bin").map(|()| Type::String),
+            _ => super::hex::no_state(&a[0].ty, "bin").and_then(|()| bytes_of_type(a, "bin")).map(|()| Type::String),
         },
         eval: bin,
         ..BASE

@@ -5,7 +5,7 @@ use super::string::{strings, transform};
 use super::text::{Texts, build};
 use super::{Arg, Call, FUNCTION, Family, Function};
 use arrow::array::ArrayRef;
-use olly_types::{Result, Type};
+use olly_types::{Error, Result, Type};
 
 const BASE: Function = Function { family: Family::String, arity: (1, 1), ..FUNCTION };
 
@@ -32,8 +32,17 @@ pub const FUNCTIONS: &[Function] = &[
     },
 ];
 
+/// ClickHouse shows the bytes of an aggregate's state, and ours are others.
+pub(super) fn no_state(ty: &Type, name: &str) -> Result<()> {
+    match ty {
+        Type::AggregateFunction(_) => Err(Error::unsupported(format!("{name} of the state of an aggregate function"))),
+        _ => Ok(()),
+    }
+}
+
 fn hex_type(args: &[Arg]) -> Result<Type> {
     let ty = &args[0].ty;
+    no_state(ty, "hex")?;
     let fine = ty.is_string()
         || ty.is_number()
         || ty.is_temporal()

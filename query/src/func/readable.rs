@@ -167,11 +167,12 @@ fn plain_number(text: &[u8]) -> Option<(f64, &[u8])> {
     Some((std::str::from_utf8(text.get(..end)?).ok()?.parse().ok()?, text.get(end..)?))
 }
 
-/// Numbers with units, one after the other, or with a sign between them.
+/// Numbers with units, one after the other, or with a sign between them. Full stops at the end do not count.
 fn time_delta(text: &[u8]) -> Option<f64> {
     const SEPARATORS: &[u8] = b";-+,:";
     let bare = |text: &[u8]| text.iter().take_while(|b| **b == b' ').count();
-    let mut rest = text.get(bare(text)..)?;
+    let last = text.iter().rposition(|b| !matches!(b, b' ' | b'.'))?;
+    let mut rest = text.get(bare(text)..=last)?;
     let mut sum = 0.0;
     loop {
         let (number, after) = plain_number(rest)?;

@@ -1,7 +1,7 @@
 //! The order in which ClickHouse's hash tables hold the members of a set, as some functions over arrays answer in it: a table
-//! of 2^n places, each member at the place that its hash names or the next free one behind, the empty value before all.
+//! of 2^n places, each member at the place that its hash names or the next free one behind.
 //!
-//! What the hashes are of: numbers of their bits, texts of their bytes, nested values of ClickHouse's binary form of them.
+//! What the hashes are of: numbers, days and seconds of their bits, texts of their bytes, other values of ClickHouse's binary form of them.
 
 use super::hash_algorithms::murmur_mix;
 use super::num::natives;
@@ -30,10 +30,20 @@ impl Keys {
                 Keys::Bytes(texts.as_binary_view().clone())
             }
             Type::Nothing => Keys::Numbers(vec![0; items.len()]),
-            Type::Decimal(19.., _) | Type::Ipv6 => {
+            Type::Decimal(19.., _) | Type::Wide(_) => {
                 return Err(Error::unsupported(format!("the order of a set of {ty}")));
             }
-            Type::Uuid | Type::Array(_) | Type::Tuple(_) | Type::Map(..) => {
+            Type::Uuid
+            | Type::Ipv4
+            | Type::Ipv6
+            | Type::DateTime64(..)
+            | Type::Time(_)
+            | Type::Interval(_)
+            | Type::Enum8(_)
+            | Type::Enum16(_)
+            | Type::Array(_)
+            | Type::Tuple(_)
+            | Type::Map(..) => {
                 let mut out = Vec::with_capacity(items.len());
                 let mut bytes = 0;
                 for row in 0..items.len() {
@@ -67,6 +77,7 @@ impl Keys {
     fn hash(&self, i: u32) -> u64 {
         match self {
             Keys::Numbers(n) => murmur_mix(n[i as usize]),
+            Keys::Bytes(_) if self.is_empty(i) => 0,
             Keys::Bytes(t) => text_hash(t.value(i as usize)),
         }
     }
@@ -174,17 +185,20 @@ pub(crate) struct Members<'k> {
     keys: &'k Keys,
     places: Vec<u32>,
     degree: u32,
+    /// Whether the empty value has a place of its own, before all others.
+    empty_apart: bool,
     empty: Option<u32>,
     len: usize,
 }
 
 impl<'k> Members<'k> {
+    /// In a table that is cleared for each row, where the empty value is one like others.
     pub fn of(keys: &'k Keys) -> Members<'k> {
-        Members::sized(keys, FIRST_PLACES)
+        Members { empty_apart: false, ..Members::sized(keys, FIRST_PLACES) }
     }
-    /// In a table that begins with 2^degree places.
+    /// In a table that begins with 2^degree places, and has the empty value before all.
     pub fn sized(keys: &'k Keys, degree: u32) -> Members<'k> {
-        Members { keys, places: vec![FREE; 1 << degree], degree, empty: None, len: 0 }
+        Members { keys, places: vec![FREE; 1 << degree], degree, empty_apart: true, empty: None, len: 0 }
     }
     /// The place of a value, or the free one where it belongs.
     fn find(&self, i: u32, from: usize) -> usize {
@@ -200,7 +214,7 @@ impl<'k> Members<'k> {
     /// # Errors
     /// Those of [`meter::room`].
     pub fn add(&mut self, i: u32) -> Result<u32> {
-        if self.keys.is_empty(i) {
+        if self.empty_apart && self.keys.is_empty(i) {
             if self.empty.is_none() {
                 self.len += 1;
             }

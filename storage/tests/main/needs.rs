@@ -279,12 +279,18 @@ fn a_dropped_table_is_known_as_long_as_the_log_names_it() {
     assert!(!known(&shard));
 }
 
+/// A table of a hundred maps, whose granules may have 25,801 pages each, and 500 rows for it.
+fn many_maps() -> (Arc<TableSchema>, Vec<Vec<Value>>) {
+    let maps = (2..102).map(|id| column(id, &format!("m{id}"), "Map(UInt8, UInt8)"));
+    let columns = std::iter::once(column(1, "n", "UInt64")).chain(maps).collect();
+    let row = |n: u64| std::iter::once(Value::UInt(n)).chain((0..100).map(|_| Value::Map([].into()))).collect();
+    (schema(1, columns, &[1], &[], None), (0..500).map(row).collect())
+}
+
 #[test]
 fn no_part_has_more_granules_than_a_reader_takes_of_its_footer() {
     let env = Env::sim(15);
-    let maps = (2..102).map(|id| column(id, &format!("m{id}"), "Map(UInt8, UInt8)"));
-    let columns = std::iter::once(column(1, "n", "UInt64")).chain(maps).collect();
-    let table = schema(1, columns, &[1], &[], None);
+    let (table, all) = many_maps();
     let shard = Shard::open(&env, "groups/1", GroupId(1), ShardOptions { granule_rows: 1, ..options() }).unwrap();
     let mut index = 0;
     let mut step = |command| {
@@ -293,19 +299,20 @@ fn no_part_has_more_granules_than_a_reader_takes_of_its_footer() {
         index += 1;
     };
     step(Command::RegisterSchema(table.clone()));
-    let row = |n: u64| std::iter::once(Value::UInt(n)).chain((0..100).map(|_| Value::Map([].into()))).collect();
-    let all: Vec<Vec<Value>> = (0..500).map(row).collect();
     step(write(&table, None, &all));
     step(Command::Flush { table: table.id });
     let granules: Vec<u64> = shard.parts().iter().map(|p| p.granules).collect();
     assert_eq!(granules, [216, 216, 68]);
-    assert_eq!(ordered(read(&shard, 0, &table)), ordered(all.clone()));
+    assert_eq!(ordered(read(&shard, 0, &table)), ordered(all));
     assert_eq!(shard.metrics().partition_debt, 1);
     let due = shard.needs(UnixNanos(TIME + 3_600_000_000_000), LogHeld::default());
     assert!(due.is_empty(), "{due:?}");
+}
 
-    // Where granules may be larger, the table's wish for small ones gives way first.
+#[test]
+fn the_wish_for_small_granules_gives_way_where_they_have_many_pages() {
     let env = Env::sim(16);
+    let (table, all) = many_maps();
     let shard = open(&env);
     let table = Arc::new(TableSchema { settings: vec![("index_granularity".into(), "1".into())], ..(*table).clone() });
     let commands =
@@ -314,6 +321,7 @@ fn no_part_has_more_granules_than_a_reader_takes_of_its_footer() {
         shard.apply(at(index), &entry(0, index, command)).unwrap();
         run_all(&shard);
     }
+    // As many as have 2^18 pages.
     assert_eq!(shard.parts().iter().map(|p| p.granules).collect::<Vec<_>>(), [10]);
 }
 

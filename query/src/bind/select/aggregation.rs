@@ -5,7 +5,7 @@ use super::group_by::GroupBy;
 use super::{Binder, Clauses, Scope, filter, with};
 use crate::bind::aggregate::by_rows;
 use crate::bind::array_join::item_type;
-use crate::bind::grouping::{all_keys, needed};
+use crate::bind::grouping::{KeyColumns, all_keys, needed};
 use crate::bind::marks::unmarked;
 use crate::bind::window::WindowCall;
 use crate::bind::{Target, coerce};
@@ -13,7 +13,7 @@ use crate::exec::totals::{OverTotals, Sums, Totals};
 use crate::expr::Expr;
 use crate::plan::{AggCall, Col, ColId, Join, Lengths, Pick, Plan};
 use olly_types::{Code, Error, Result, Type, Value};
-use std::collections::{BTreeSet, HashMap};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Whether GROUP BY constants gives nothing for no rows.
@@ -126,8 +126,7 @@ impl Binder<'_> {
         let (before, after): (Vec<_>, Vec<_>) =
             std::mem::take(&mut s.pending).into_iter().partition(|(id, _, _)| early.contains(id));
         plan = join_arrays(plan, before);
-        let map: HashMap<String, (ColId, Type)> =
-            group.keys.iter().map(|(c, k)| (k.key(), (c.id, c.ty.clone()))).collect();
+        let map: KeyColumns = group.keys.iter().map(|(c, k)| (k.key(), (c.id, c.ty.clone()))).collect();
         let grouped = group.sets.is_some() || !group.keys.iter().all(|(_, k)| s.is_constant(k));
         let mut aggs = s
             .aggs
@@ -146,11 +145,11 @@ impl Binder<'_> {
         allowed.extend(clauses.windows.iter().map(|w| w.column.id));
         allowed.extend(attached.iter().flat_map(|subquery| subquery.gives.iter().copied()));
         // Correlated subqueries and narrowed reads know an ALIAS column by its expression alone, and stored views may rely on that too.
-        let by_value: HashMap<String, (ColId, Type)> =
+        let by_value: KeyColumns =
             group.keys.iter().filter(|_| s.marks).map(|(c, k)| (unmarked(k).key(), (c.id, c.ty.clone()))).collect();
-        let post = |e: &Expr, name: &str| match self.after_aggregation(e, name, &map, &allowed, s) {
+        let post = |e: &Expr, name: &str| match self.after_aggregation(e, name, &map, &by_value, &allowed, s) {
             Err(error) if error.code == Code::NotAnAggregate && s.marks => {
-                self.after_aggregation(&unmarked(e), name, &by_value, &allowed, s)
+                self.after_aggregation(&unmarked(e), name, &by_value, &by_value, &allowed, s)
             }
             found => found,
         };
