@@ -28,7 +28,7 @@ use std::task::{Context, Poll, ready};
 #[derive(Clone, Debug)]
 pub(super) struct FilterRowsExec {
     input: Arc<dyn ExecutionPlan>,
-    condition: Arc<dyn PhysicalExpr>,
+    pub(super) condition: Arc<dyn PhysicalExpr>,
     /// Places of the columns that go up; None for all.
     pub(super) columns: Option<Arc<[usize]>>,
     /// The rows after which it ends.
@@ -91,7 +91,7 @@ impl ExecutionPlan for FilterRowsExec {
             condition: Arc::clone(&self.condition),
             columns: self.columns.clone(),
             env: Arc::clone(&self.env.0),
-            portion: Portion::default(),
+            portion: Portion::first_for(std::slice::from_ref(&self.condition))?,
             rest: None,
             // A batch that is half full goes up as it is.
             gathered: BatchCoalescer::new(self.schema(), rows).with_biggest_coalesce_batch_size(Some(rows / 2)),

@@ -5,6 +5,7 @@
 //! in buffers of its own (`own`).
 
 use super::QueryEnv;
+use super::blocks;
 use super::filter::FilterRowsExec;
 use super::first_rows::first_rows;
 use super::held::{changed, compact, has_dictionaries, held_bytes, shortened};
@@ -26,6 +27,7 @@ use arrow::datatypes::SchemaRef;
 use datafusion::common::Result as DfResult;
 use datafusion::common::tree_node::{Transformed, TransformedResult, TreeNode};
 use datafusion::execution::TaskContext;
+use datafusion::physical_expr::PhysicalExpr;
 use datafusion::physical_plan::aggregates::AggregateExec;
 use datafusion::physical_plan::filter::FilterExec;
 use datafusion::physical_plan::joins::{CrossJoinExec, HashJoinExec, NestedLoopJoinExec};
@@ -107,6 +109,7 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
         Ok(Transformed::no(node))
     })
     .data()
+    .and_then(|plan| plan.transform_up(|node| blocks::where_needed(node, env)).data())
     // Afterwards: a sort for a LIMIT looks through joins for its scan, and would find none below this operator.
     .and_then(|plan| plan.transform_up(|node| WideJoinExec::of(node, &env.memory)).data())
     .map_err(from_df)
@@ -153,29 +156,36 @@ impl Counts {
 
 /// How many rows an expression is given at once.
 #[derive(Debug)]
-pub(super) struct Portion(usize);
+pub(super) struct Portion {
+    rows: usize,
+    /// Batches are not cut: they are blocks.
+    pub(super) is_whole: bool,
+}
 
 impl Default for Portion {
     fn default() -> Portion {
-        Portion(FIRST)
+        Portion { rows: FIRST, is_whole: false }
     }
 }
 
 impl Portion {
+    pub(super) fn first_for(exprs: &[Arc<dyn PhysicalExpr>]) -> DfResult<Portion> {
+        Ok(Portion { is_whole: blocks::depend_on_block(exprs)?, ..Portion::default() })
+    }
     /// Rows of the next portion where `left` are left. A rest that is not much more goes with it: a part is copied out of
     /// its batch.
     pub(super) fn of(&self, left: usize) -> usize {
-        if self.0 > left / 2 { left } else { self.0 }
+        if self.is_whole || self.rows > left / 2 { left } else { self.rows }
     }
     pub(super) fn set(&mut self, rows: usize) {
-        self.0 = rows.max(1);
+        self.rows = rows.max(1);
     }
     /// `rows` took `bytes`.
     pub(super) fn saw(&mut self, rows: usize, bytes: u64) {
         if rows > 0 {
             let fit = (TARGET as u128 * rows as u128 / u128::from(bytes.max(1))).min(usize::MAX as u128) as usize;
             // Rows to come may be wider than those that came.
-            let most = self.0.max(rows).saturating_mul(8);
+            let most = self.rows.max(rows).saturating_mul(8);
             self.set(fit.min(most));
         }
     }

@@ -4,6 +4,7 @@ pub mod array_join;
 pub mod before_limit;
 mod begun;
 mod behind_limit;
+mod blocks;
 mod chain;
 mod conditions;
 pub mod contenders;

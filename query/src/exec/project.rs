@@ -146,7 +146,7 @@ impl ExecutionPlan for ProjectExec {
             schema: Arc::clone(&schema),
             held: env.memory.empty(),
             env,
-            portion: Portion::default(),
+            portion: Portion::first_for(&self.exprs)?,
             given: None,
             rest: None,
             long: false,
@@ -203,7 +203,9 @@ impl Projected {
             };
             match tried.map_err(from_df) {
                 Ok(made) => return Ok((made, n)),
-                Err(e) if e.code == Code::MemoryLimitExceeded && n > 1 => self.portion.set(n / FEWER),
+                Err(e) if e.code == Code::MemoryLimitExceeded && n > 1 && !self.portion.is_whole => {
+                    self.portion.set(n / FEWER)
+                }
                 Err(e) => return Err(to_df(e)),
             }
         }

@@ -226,6 +226,16 @@ impl Expr {
     pub fn depends_on_order(&self) -> bool {
         self.is_of_order() || self.children().iter().any(Expr::depends_on_order)
     }
+    /// Whether its value for a row depends on where the row's block begins or ends.
+    pub fn depends_on_block(&self) -> bool {
+        let mut yes = false;
+        self.visit(&mut |e| {
+            if let ExprKind::Call { function, .. } = &e.kind {
+                yes |= !function.deterministic && crate::func::depends_on_block(function.name);
+            }
+        });
+        yes
+    }
     /// Whether this is a call of a function of the rows' order (`runningDifference`, `neighbor`).
     fn is_of_order(&self) -> bool {
         let ExprKind::Call { function, .. } = &self.kind else { return false };

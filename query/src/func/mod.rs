@@ -142,7 +142,7 @@ mod remainders;
 mod replaced;
 mod row_keys;
 mod running;
-pub use running::depends_on_order;
+pub use running::{depends_on_block, depends_on_order};
 mod search;
 mod seen;
 mod session;

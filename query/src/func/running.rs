@@ -22,6 +22,11 @@ pub fn depends_on_order(name: &str) -> bool {
     FUNCTIONS.iter().any(|f| f.name == name)
 }
 
+/// Whether they depend on where blocks begin and end: those that ask `one_block`.
+pub fn depends_on_block(name: &str) -> bool {
+    matches!(name, "blockSize" | "blockSerializedSize") || (name != "rowNumberInAllBlocks" && depends_on_order(name))
+}
+
 const OWN: Function = Function {
     family: Family::Other,
     deterministic: false,

@@ -13,7 +13,7 @@ impl Parser<'_> {
                 self.expect(TokenKind::Comma, "Comma")?;
             }
             let bare = !self.at(TokenKind::LParen);
-            let mut argument = self.expr()?;
+            let mut argument = self.enclosed_expr()?;
             let is_name = |e: &Expr| matches!(&e.kind, ExprKind::Identifier(p) if p.len() == 1) && e.alias.is_none();
             // `arrayMap(x, y -> x + y, …)`: the names before the arrow are parameters all.
             if let ExprKind::Lambda(lambda) = &mut argument.kind

@@ -37,6 +37,17 @@ impl Parser<'_> {
         Ok(e)
     }
 
+    /// The same between brackets, where operators may follow the alias: `f(1 + 2 AS a * 3)` is `f((1 + 2 AS a) * 3)`.
+    pub(super) fn enclosed_expr(&mut self) -> Parsed<Expr> {
+        let copied = self.copied;
+        let mut e = self.bare_expr()?;
+        if !(takes_alias(&e) && self.kw("AS")) {
+            return Ok(e);
+        }
+        self.set_alias(&mut e)?;
+        self.operators(e, prec::ANY, copied)
+    }
+
     pub(super) fn set_alias(&mut self, e: &mut Expr) -> Parsed<()> {
         let alias = self.ident()?;
         e.alias = Some(Box::new(alias));
@@ -79,7 +90,12 @@ impl Parser<'_> {
 
     pub(super) fn binary_inner(&mut self, min: u8) -> Parsed<Expr> {
         let copied = self.copied;
-        let mut e = self.operand()?;
+        let e = self.operand()?;
+        self.operators(e, min, copied)
+    }
+
+    /// `e` with the operators that follow it. `copied`: the nodes that were copied before it began.
+    fn operators(&mut self, mut e: Expr, min: u8, copied: usize) -> Parsed<Expr> {
         loop {
             match self.operator(e, min, self.copied - copied)? {
                 Step::More(next) => e = next,
@@ -316,7 +332,7 @@ impl Parser<'_> {
 
     fn subscript(&mut self, lhs: Expr) -> Parsed<Step> {
         self.advance();
-        let index = self.expr()?;
+        let index = self.enclosed_expr()?;
         self.expect(TokenKind::RBracket, "ClosingSquareBracket")?;
         let span = self.span_from(lhs.span);
         Ok(Step::More(self.op("arrayElement", vec![lhs, index], span)?))

@@ -204,7 +204,7 @@ impl Parser<'_> {
                     break;
                 }
             }
-            items.push(self.expr()?);
+            items.push(self.enclosed_expr()?);
         }
         let span = self.span_from(start);
         if self.at(TokenKind::Arrow) {
@@ -232,7 +232,7 @@ impl Parser<'_> {
             if !items.is_empty() {
                 self.expect(TokenKind::Comma, "Comma")?;
             }
-            items.push(self.expr()?);
+            items.push(self.enclosed_expr()?);
         }
         let span = self.span_from(start);
         self.collection("array", items, span)

@@ -1,0 +1,122 @@
+//! Blocks for `runningDifference`, `neighbor` and their like, which begin anew with each batch that they are given.
+//!
+//! Operators cut batches by the width of their rows, and ClickHouse's blocks do not end there. Invariant: such a function is given
+//! `max_block_size` rows at once, or all that are left of a partition or of a query of a UNION.
+
+use super::QueryEnv;
+use super::chain::ChainExec;
+use super::conditions::ours;
+use super::filter::FilterRowsExec;
+use super::guard::over;
+use super::held::held_bytes;
+use super::node::{Env, Operator, over_one_input};
+use super::project::ProjectExec;
+use super::source::batch_rows;
+use super::turns::in_turns;
+use crate::plan::udf::to_df;
+use arrow::array::RecordBatch;
+use arrow::compute::concat_batches;
+use datafusion::common::Result as DfResult;
+use datafusion::common::tree_node::{Transformed, TreeNode};
+use datafusion::execution::TaskContext;
+use datafusion::physical_expr::PhysicalExpr;
+use datafusion::physical_plan::execution_plan::replace_children_if_necessary;
+use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
+use datafusion::physical_plan::{
+    DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
+};
+use futures::stream::Fuse;
+use futures::{StreamExt, TryStreamExt, stream};
+use olly_types::budget::Reservation;
+use std::sync::Arc;
+
+/// Whether the value of one of these depends on where a batch begins or ends.
+pub(super) fn depend_on_block(exprs: &[Arc<dyn PhysicalExpr>]) -> DfResult<bool> {
+    for e in exprs {
+        if e.exists(|e| Ok(ours(e).is_some_and(|udf| udf.expr.depends_on_block())))? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// The operator over blocks, if it is a projection or a filter that needs them.
+pub(super) fn where_needed(node: Operator, env: &Arc<QueryEnv>) -> DfResult<Transformed<Operator>> {
+    let needed = match (node.downcast_ref::<ProjectExec>(), node.downcast_ref::<FilterRowsExec>()) {
+        (Some(projection), _) => depend_on_block(&projection.exprs)?,
+        (_, Some(filter)) => depend_on_block(std::slice::from_ref(&filter.condition))?,
+        _ => false,
+    };
+    let input = if needed { node.children().pop().cloned() } else { None };
+    let Some(input) = input else { return Ok(Transformed::no(node)) };
+    let blocks = in_blocks(input, env)?;
+    over(node, 0, |_| blocks).map(Transformed::yes)
+}
+
+fn in_blocks(input: Operator, env: &Arc<QueryEnv>) -> DfResult<Operator> {
+    if !input.is::<ChainExec>() {
+        return Ok(Arc::new(BlocksExec { input, env: Env(Arc::clone(env)) }));
+    }
+    let queries = input.children().into_iter().map(|query| in_blocks(Arc::clone(query), env));
+    let queries = queries.collect::<DfResult<_>>()?;
+    replace_children_if_necessary(input, queries)
+}
+
+#[derive(Debug)]
+struct BlocksExec {
+    input: Operator,
+    env: Env,
+}
+
+impl DisplayAs for BlocksExec {
+    fn fmt_as(&self, _: DisplayFormatType, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Blocks")
+    }
+}
+
+impl ExecutionPlan for BlocksExec {
+    over_one_input!("BlocksExec", |own, input| BlocksExec { input, env: own.env.clone() });
+    fn properties(&self) -> &Arc<PlanProperties> {
+        self.input.properties()
+    }
+    fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
+        let env = Arc::clone(&self.env.0);
+        let input = in_turns(self.input.execute(partition, context)?).fuse();
+        let blocks = Blocks { input, rest: None, held: env.memory.empty(), env };
+        Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), stream::try_unfold(blocks, next_block))))
+    }
+}
+
+struct Blocks {
+    input: Fuse<SendableRecordBatchStream>,
+    /// Rows of a batch that begin the next block.
+    rest: Option<RecordBatch>,
+    /// The block that gathers, or is on its way up.
+    held: Reservation,
+    env: Arc<QueryEnv>,
+}
+
+async fn next_block(mut blocks: Blocks) -> DfResult<Option<(RecordBatch, Blocks)>> {
+    let (mut parts, mut wanted, mut bytes) = (Vec::new(), batch_rows(&blocks.env), 0u64);
+    while wanted > 0 {
+        blocks.env.cancel.check().map_err(to_df)?;
+        if blocks.rest.is_none() {
+            blocks.rest = blocks.input.try_next().await?;
+        }
+        let Some(batch) = blocks.rest.take() else { break };
+        let (rows, taken) = (batch.num_rows(), batch.num_rows().min(wanted));
+        blocks.rest = (taken < rows).then(|| batch.slice(taken, rows - taken));
+        if taken > 0 {
+            let part = batch.slice(0, taken);
+            (wanted, bytes) = (wanted - taken, bytes + part.columns().iter().map(held_bytes).sum::<u64>());
+            // The parts, and their copy in the block.
+            blocks.held.resize(2 * bytes).map_err(|e| to_df(e.into()))?;
+            parts.push(part);
+        }
+    }
+    let block = match parts.as_slice() {
+        [first, _, ..] => Some(concat_batches(first.schema_ref(), &parts)?),
+        _ => parts.pop(),
+    };
+    Ok(block.map(|block| (block, blocks)))
+}
