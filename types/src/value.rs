@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 /// A scalar in ClickHouse's terms. Which type it has is said by the [`crate::Type`] beside it; the variants follow the
 /// carriers: dates, DateTimes, enums, IPv4 and intervals are their integers, UUID and IPv6 their 16 bytes in sort order.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, PartialEq)]
 pub enum Value {
     Null,
     UInt(u64),
@@ -25,6 +25,27 @@ pub enum Value {
     Array(Arc<[Value]>),
     Tuple(Arc<[Value]>),
     Map(Arc<[(Value, Value)]>),
+}
+
+/// Expressions are told apart by this text, so a NaN shows its payload, if it has one: Prometheus marks stale series so.
+impl std::fmt::Debug for Value {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        const PLAIN_NAN: u64 = 0x7ff8_0000_0000_0000;
+        match self {
+            Value::Null => f.write_str("Null"),
+            Value::UInt(n) => f.debug_tuple("UInt").field(n).finish(),
+            Value::Int(n) => f.debug_tuple("Int").field(n).finish(),
+            Value::Float(n) if n.is_nan() && n.abs().to_bits() != PLAIN_NAN => {
+                write!(f, "Float(NaN {:#x})", n.to_bits())
+            }
+            Value::Float(n) => f.debug_tuple("Float").field(n).finish(),
+            Value::Bytes(bytes) => f.debug_tuple("Bytes").field(bytes).finish(),
+            Value::Decimal(n) => f.debug_tuple("Decimal").field(n).finish(),
+            Value::Array(items) => f.debug_tuple("Array").field(items).finish(),
+            Value::Tuple(items) => f.debug_tuple("Tuple").field(items).finish(),
+            Value::Map(pairs) => f.debug_tuple("Map").field(pairs).finish(),
+        }
+    }
 }
 
 impl Value {

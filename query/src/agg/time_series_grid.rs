@@ -53,7 +53,8 @@ pub const AGGREGATES: &[Aggregate] = &[
         .last()
         .map(|s| s.1)),
     grid!("timeSeriesRateToGrid", &[], "Increase a second of a counter, as PromQL's rate,", |w| {
-        Some(w.extrapolated(true)? / (w.length as f64 / w.per_second))
+        let (change, factor) = w.change(true)?;
+        Some(change * (factor * w.per_second / w.length as f64))
     }),
     grid!("timeSeriesIncreaseToGrid", &[], "Increase of a counter, as PromQL's increase,", |w| w.extrapolated(true)),
     grid!("timeSeriesDeltaToGrid", &[], "Change over the window, as PromQL's delta,", |w| w.extrapolated(false)),
@@ -137,21 +138,25 @@ impl Window<'_> {
             if takes { new } else { old }
         })
     }
-    /// Change of the value, drawn out to the window's ends as far as samples can be thought there. Of a counter falls are new
-    /// starts, and it is not drawn out below 0.
     fn extrapolated(&self, counter: bool) -> Option<f64> {
+        self.change(counter).map(|(change, factor)| change * factor)
+    }
+    /// Change of the value, and the factor that draws it out to the window's ends as far as samples can be thought there. Of a
+    /// counter falls are new starts, and it is not drawn out below 0.
+    fn change(&self, counter: bool) -> Option<(f64, f64)> {
         let ([first, .., last], next) = (self.samples, self.samples.iter().skip(1)) else { return None };
         let fallen = self.samples.iter().zip(next).filter(|(a, b)| counter && b.1 < a.1).map(|(a, _)| a.1);
         let change = last.1 - first.1 + sum(fallen);
-        let seconds = |from: i64, to: i64| to.saturating_sub(from) as f64 / self.per_second;
-        let sampled = seconds(first.0, last.0);
+        // In ticks, as in ClickHouse: in seconds a gap of just 1.1 times the usual one may round to the other side.
+        let span = |from: i64, to: i64| to.saturating_sub(from) as f64;
+        let sampled = span(first.0, last.0);
         let between = sampled / (self.samples.len() - 1) as f64;
         let drawn = |gap: f64| if gap >= between * 1.1 { between / 2.0 } else { gap };
-        let mut before = drawn(seconds(self.end.saturating_sub(self.length), first.0));
+        let mut before = drawn(span(self.end.saturating_sub(self.length), first.0));
         if counter && change > 0.0 && first.1 >= 0.0 {
             before = before.min(sampled * (first.1 / change));
         }
-        Some(change * ((sampled + before + drawn(seconds(last.0, self.end))) / sampled))
+        Some((change, (sampled + before + drawn(span(last.0, self.end))) / sampled))
     }
     /// Slope a second of the line with the least squares, and its value at a time.
     fn line(&self, at: i64) -> Option<(f64, f64)> {

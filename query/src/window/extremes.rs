@@ -28,16 +28,16 @@ pub(super) fn compute(
     let at = match name {
         "any" | "any_respect_nulls" => first(counted, rows),
         "anyLast" | "anyLast_respect_nulls" => last(counted, rows),
-        "min" | "argMin" => match least(by, ty, false, counted, rows)? {
-            Some(at) => at,
-            None if holds_none(by) => return Err(differs(name, ty)),
-            None => return Ok(None),
-        },
-        "max" | "argMax" => match least(by, ty, true, counted, rows)? {
-            Some(at) => at,
-            None if holds_none(by) => return Err(differs(name, ty)),
-            None => return Ok(None),
-        },
+        "min" | "argMin" | "max" | "argMax" => {
+            let greatest = matches!(name, "max" | "argMax");
+            match least(by, ty, greatest, counted, rows)? {
+                Some(at) => at,
+                None if holds_none(by) => {
+                    by_first_element(by, ty, greatest, counted, rows)?.ok_or_else(|| differs(name, ty))?
+                }
+                None => return Ok(None),
+            }
+        }
         _ => return Ok(None),
     };
     let none = array_of(&[Value::default_of(&call.result)], &call.result)?;
@@ -52,6 +52,30 @@ fn holds_none(values: &ArrayRef) -> bool {
             DataType::Float64 => values.as_primitive::<Float64Type>().values().iter().any(|f| f.is_nan()),
             _ => values.to_data().child_data().iter().any(|inner| holds_none(&make_array(inner.clone()))),
         }
+}
+
+/// As [`least`] of tuples such as (time, value), where the first element alone decides in every frame: what the others hold is
+/// then never compared.
+fn by_first_element(
+    by: &ArrayRef,
+    ty: &Type,
+    greatest: bool,
+    counted: &Counted,
+    rows: &Rows<'_>,
+) -> Result<Option<Vec<u32>>> {
+    let (Type::Tuple(elements), Some(tuples)) = (ty, by.as_struct_opt()) else { return Ok(None) };
+    let (Some((_, ty)), Some(keys)) = (elements.first(), tuples.columns().first()) else { return Ok(None) };
+    if !(ty.is_integer() || ty.is_temporal()) {
+        return Ok(None);
+    }
+    // The first and the last row with the best key are one where no other has it.
+    let keys = wides(keys)?;
+    let placed = |step: i64| {
+        let keys: Vec<(i128, i64)> = keys.iter().zip(0i64..).map(|(key, row)| (*key, row * step)).collect();
+        queue(&keys, greatest, counted, rows)
+    };
+    let (one, other) = (placed(1)?, placed(-1)?);
+    Ok((one == other).then_some(one))
 }
 
 /// Of each frame the first row that counts.
