@@ -68,6 +68,8 @@ TABLES = [
     ("x Tuple(c Int8, d Int8)", {"x": [{"a": 1, "b": 2}]}),
     ("x Date32, y Date32, z Date32 DEFAULT 3", {"x": pa.array([None, 5], pa.date32())}),
     ("x Date", {"x": pa.array([-100], pa.date32())}),
+    # Under the NULL stands a number that does not fit.
+    *((f"x Nullable(Decimal({p}, 2))", {"x": pa.Array.from_buffers(pa.decimal128(p, 2), 2, [pa.py_buffer(b"\x01"), pa.py_buffer(b"\x07" + bytes(15) + b"\x7f" * 16)])}) for p in (9, 18)),
     ("x DateTime, y Date", {"x": pa.array([-600_000], pa.timestamp("s", "UTC")), "y": pa.array([-600_000], pa.timestamp("s", "UTC"))}),
     ("x DateTime, y Date", {"x": pa.array([80_000], pa.timestamp("s", "+00:00")), "y": pa.array([80_000], pa.timestamp("s", "+00:00"))}),
     *((f"x {to}", {"x": pa.array([datetime.time(3, 4, 5, 678_000)], unit)}) for to in ("Int64", "String", "DateTime64(6)") for unit in (pa.time64("us"), pa.time32("ms"))),

@@ -12,7 +12,9 @@ use arrow::array::{
 };
 use arrow::buffer::{NullBuffer, OffsetBuffer};
 use arrow::compute::{interleave, is_null, nullif, take};
-use arrow::datatypes::{DataType, Decimal256Type, Field, Fields, TimeUnit};
+use arrow::datatypes::{
+    DataType, Decimal32Type, Decimal64Type, Decimal128Type, Decimal256Type, DecimalType, Field, Fields, TimeUnit,
+};
 use olly_types::batch::value_bytes;
 use olly_types::ty::{IntervalUnit, carrier_field};
 use olly_types::value::array_of;
@@ -393,7 +395,18 @@ impl Import<'_> {
             }
             DataType::Decimal32(p, s) | DataType::Decimal64(p, s) | DataType::Decimal128(p, s) if *s >= 0 => {
                 let ty = Type::Decimal((*p).clamp(1, 38), *s as u8);
-                let carrier = cast(&ty.carrier())?;
+                let carrier = match (array.data_type(), ty.carrier()) {
+                    (DataType::Decimal128(..), DataType::Decimal32(p, s)) => {
+                        narrowed::<Decimal128Type, Decimal32Type>(array, p, s)
+                    }
+                    (DataType::Decimal128(..), DataType::Decimal64(p, s)) => {
+                        narrowed::<Decimal128Type, Decimal64Type>(array, p, s)
+                    }
+                    (DataType::Decimal64(..), DataType::Decimal32(p, s)) => {
+                        narrowed::<Decimal64Type, Decimal32Type>(array, p, s)
+                    }
+                    (_, to) => cast(&to),
+                }?;
                 plain(ty, carrier)
             }
             DataType::Decimal256(p, s) if (0..=*p as i8).contains(s) => {
@@ -409,6 +422,16 @@ impl Import<'_> {
             other => Err(Error::unsupported(format!("Arrow type {other} of column {}", field.name()))),
         }
     }
+}
+
+/// Decimals in fewer bytes. Arrow's cast panics for a number that does not fit, even under a NULL, where any may stand.
+fn narrowed<F: DecimalType, T: DecimalType>(array: &ArrayRef, precision: u8, scale: i8) -> Result<ArrayRef>
+where
+    T::Native: TryFrom<F::Native>,
+{
+    let narrow = |n: F::Native| T::Native::try_from(n).map_err(|_| bad("a decimal has more digits than its type"));
+    let numbers = array.as_primitive::<F>().try_unary::<_, T, Error>(narrow)?;
+    Ok(Arc::new(numbers.with_precision_and_scale(precision, scale).map_err(bad)?))
 }
 
 /// Error 321 for days that the wanted type does not hold.

@@ -237,6 +237,7 @@ impl<'a> Binder<'a> {
         let header = bound.columns.clone();
         let (mut batches, mut rows, mut held) = (Vec::new(), 0, self.env.memory.reserve(0)?);
         self.feed(bound, &mut |batch| {
+            let batch = crate::exec::held::shortened(batch).map_err(crate::plan::udf::from_df)?;
             rows += batch.num_rows();
             held.grow(batch.columns().iter().map(olly_types::batch::value_bytes).sum())?;
             batches.push(batch);

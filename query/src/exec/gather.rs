@@ -1,7 +1,7 @@
 //! Rows that an operator keeps until the last has come.
 
 use super::QueryEnv;
-use super::held::held_bytes;
+use super::held::{held_bytes, shortened};
 use crate::plan::udf::to_df;
 use arrow::array::{ArrayRef, RecordBatch};
 use arrow::compute::SortOptions;
@@ -30,6 +30,8 @@ impl Gathered {
     /// # Errors
     /// 241 where the batch does not fit.
     pub fn push(&mut self, batch: RecordBatch) -> DfResult<()> {
+        // Each batch of a scan may have the dictionary of all.
+        let batch = shortened(batch)?;
         self.held.grow(bytes(&batch)).map_err(|e| to_df(e.into()))?;
         self.rows += batch.num_rows();
         self.batches.push_back(batch);

@@ -1,6 +1,6 @@
 //! Columns in buffers of their own, so that what is counted for them is what they hold.
 
-use crate::expr::metered;
+use crate::expr::{internal, metered};
 use crate::plan::udf::to_df;
 use arrow::array::{
     Array, ArrayRef, AsArray, ListArray, MapArray, RecordBatch, RecordBatchOptions, StructArray, make_array,
@@ -30,11 +30,15 @@ pub(super) fn has_dictionaries(schema: &Schema) -> bool {
 }
 
 /// The batch without the dictionaries of all others that it was put together with.
-pub(super) fn shortened(batch: RecordBatch) -> DfResult<RecordBatch> {
+pub(crate) fn shortened(batch: RecordBatch) -> DfResult<RecordBatch> {
     if !has_dictionaries(batch.schema_ref()) {
         return Ok(batch);
     }
-    changed(&batch, batch.schema_ref(), |column, _| with_short_dictionaries(column))
+    changed(&batch, batch.schema_ref(), |column, ty| match has_dictionary(ty) {
+        // Beside the elements of rows that were sliced off no dictionary would seem long.
+        true => with_short_dictionaries(&with_own_elements(column).map_err(internal)?),
+        false => Ok(Arc::clone(column)),
+    })
 }
 
 /// The rows of a slice in buffers of their own, so that operators which count buffers do not count the whole for each part.

@@ -25,6 +25,9 @@ use std::sync::Arc;
 
 /// Batches that are made longer take one part in so many of what is looked at: later rows may be wider.
 const RUNS: u64 = 4;
+/// Narrow rows that a batch may have whatever `max_block_size` says: the sort counts the texts of a run whole for each batch that it
+/// cuts from it.
+const NARROW_ROWS: usize = 8192;
 
 #[derive(Debug)]
 pub(super) struct WideSortExec {
@@ -86,14 +89,22 @@ impl ExecutionPlan for WideSortExec {
             over(sort, 0, |_| OwnExec::below_sort(begun, &env.0))?
                 .execute(partition, with_batch_rows(context, batch_rows))
         });
-        Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), sorted.try_flatten())))
+        let block_rows = super::source::batch_rows(&self.env.0);
+        let blocks = sorted.try_flatten().map_ok(move |batch| in_blocks(batch, block_rows)).try_flatten();
+        Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), blocks)))
     }
 }
 
-/// Rows of a batch: no more than take [`BYTES`]. Where the query's batches are short for what its types may hold, as many as take
-/// `run_bytes`.
+/// A batch in slices of no more than `rows`.
+fn in_blocks(batch: RecordBatch, rows: usize) -> impl Stream<Item = DfResult<RecordBatch>> {
+    let all = batch.num_rows();
+    stream::iter((0..all).step_by(rows).map(move |from| Ok(batch.slice(from, rows.min(all - from)))))
+}
+
+/// Rows of a batch: no more than take [`BYTES`]. Where the query's batches are short, by its settings or for what its types may hold,
+/// as many as take `run_bytes`.
 fn fitting(context: &TaskContext, row_bytes: u64, run_bytes: u64, env: &QueryEnv) -> usize {
-    let narrow = rows_within(run_bytes, row_bytes).min(super::source::batch_rows(env));
+    let narrow = rows_within(run_bytes, row_bytes).min(super::source::batch_rows(env).max(NARROW_ROWS));
     context.session_config().batch_size().max(narrow).min(rows_within(BYTES, row_bytes))
 }
 
