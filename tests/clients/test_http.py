@@ -516,6 +516,21 @@ def test_a_query_replaces_the_one_of_its_id(server):
         old.close()
 
 
+def test_a_user_has_as_many_queries_at_once_as_one_allows(server):
+    query_id, old = uuid.uuid4().hex, server.client()
+    try:
+        old.send(ENDLESS, query_id=query_id)
+        until(lambda: running(server, query_id), what="the query in system.processes")
+        with pytest.raises(QueryError, match="Code: 202"):
+            server.query("SELECT 1", max_concurrent_queries_for_user=1)
+        assert server.query("SELECT 1", max_concurrent_queries_for_user=50) == "1\n"
+        server.query(f"KILL QUERY WHERE query_id = '{query_id}' SYNC", max_concurrent_queries_for_user=1)
+        with pytest.raises(QueryError, match="Code: 394"):
+            old.receive()
+    finally:
+        old.close()
+
+
 def test_headers_that_a_query_asks_for(curl):
     asked = "{'Content-Type': 'image/png', 'X-Own': 'a b'}"
     status, body, head = curl("-d", f"SELECT 1 SETTINGS http_response_headers = {asked}")

@@ -5,7 +5,7 @@
 //! estimates from 160,000 to 655,360 by a table of measured biases, which is not here: such counts are refused.
 
 use super::groups::{Group, Grouped};
-use super::uniq_hash::{combined, folded, single};
+use super::uniq_hash::{combined, folded, single, sip_hashes};
 use super::{AGGREGATE, Aggregate, AggregateNulls};
 use crate::func::hash_algorithms::{murmur_mix, wang_mix};
 use crate::func::num::{array, int_shape};
@@ -127,18 +127,16 @@ impl Spec {
     fn hashes(&self, args: &[ArrayRef]) -> Result<Vec<u64>> {
         let word = match (self.types.as_slice(), args) {
             ([ty], [values]) if self.kind == Kind::Hll12 => single(ty, values)?,
-            ([Type::Wide(Wide::UInt128)], _) => {
-                return Err(Error::unsupported("uniqCombined of UInt128 (convert to String)"));
-            }
+            ([ty @ Type::Wide(Wide::UInt128)], [values]) => Some(sip_hashes(values, ty)?),
             // Here they are mixed once only.
             ([Type::Wide(w)], [values]) if w.is_integer() => Some(folded(values, *w)),
             ([ty], [values]) => single(ty, values)?,
             _ => None,
         };
         let text = matches!(self.types.as_slice(), [Type::String | Type::FixedString(_) | Type::Ipv6]);
-        let uuid = self.types == [Type::Uuid];
+        let is_mixed = matches!(self.types.as_slice(), [Type::Uuid | Type::Wide(Wide::UInt128)]);
         let hashes = match (word, self.kind) {
-            (Some(words), Kind::Combined) if text || uuid => words,
+            (Some(words), Kind::Combined) if text || is_mixed => words,
             (Some(words), Kind::Combined) => words.into_iter().map(murmur_mix).collect(),
             (None, _) => combined(&self.types, args)?,
             (Some(mut words), Kind::Hll12) => {

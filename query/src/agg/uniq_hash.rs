@@ -6,7 +6,7 @@
 //! some is not (Nullable or arrays of texts inside, maps, tuples in tuples).
 
 use crate::expr::internal;
-use crate::func::hash::{raw, sip128};
+use crate::func::hash::{raw, sip64, sip128};
 use crate::func::hash_algorithms::murmur_mix;
 use crate::func::num::natives;
 use arrow::array::{Array, ArrayRef, AsArray};
@@ -56,6 +56,11 @@ fn city_hashes(values: &ArrayRef, ty: &Type) -> Result<Vec<u64>> {
         (Type::String, Some(texts)) => texts.bytes_iter().map(city_hash_64).collect(),
         _ => each_hashed(values.len(), &writer(values, ty, false)?, city_hash_64),
     })
+}
+
+/// `sipHash64` of each value: `uniqCombined` has it for UInt128 alone.
+pub fn sip_hashes(values: &ArrayRef, ty: &Type) -> Result<Vec<u64>> {
+    Ok(each_hashed(values.len(), &writer(values, ty, false)?, sip64))
 }
 
 /// The word that goes into the finalizer, of the types that have one.

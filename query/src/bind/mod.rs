@@ -173,6 +173,8 @@ pub struct Binder<'a> {
     indirect: Cell<bool>,
     /// Whether a view was read without the values of its parameters. It has no columns, which is told of those that are named.
     unmade: Cell<bool>,
+    /// Whether only the columns of the query are wanted (see [`Binder::described`]).
+    describes: Cell<bool>,
     /// Of tables on several shards the one that is read alone, and how many there were.
     shard: Cell<Option<usize>>,
     shards: Cell<usize>,
@@ -221,6 +223,7 @@ impl<'a> Binder<'a> {
             members: Cell::new(false),
             indirect: Cell::new(false),
             unmade: Cell::new(false),
+            describes: Cell::new(false),
             scans: RefCell::default(),
         }
     }

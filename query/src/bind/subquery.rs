@@ -6,10 +6,11 @@ use super::correlated::Subquery;
 use super::lambda::lambda_of;
 use super::{Binder, Outer, Scope};
 use crate::expr::Expr;
-use crate::plan::{Bound, Col, Plan};
+use crate::plan::{Bound, Col, Output, Plan};
 use crate::sql::ast;
 use crate::sql::display::{format_expr, format_query};
 use crate::sql::lexer::{Lexer, TokenKind};
+use olly_types::error::tried;
 use olly_types::hash::content_hash;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -33,6 +34,13 @@ impl Binder<'_> {
             known.0.retain(|meaning, _| before.contains(meaning));
         }
         bound
+    }
+
+    /// Binds the query of a definition for its columns, which must not depend on the rows that tables have now: a scalar subquery that
+    /// fails, or has not one row, gives the defaults of its types, as all do in ClickHouse. The plan is not to be run.
+    pub(crate) fn described(&self, query: &ast::Query) -> Result<Bound> {
+        self.describes.set(true);
+        self.query(query, &Rc::default())
     }
 
     /// Binds a subquery of an expression.
@@ -137,48 +145,48 @@ impl Binder<'_> {
     /// The only row of a query as a constant: a tuple of several columns, NULL where there is none.
     fn only_row(&self, bound: Bound) -> Result<Expr> {
         let columns = bound.columns.clone();
-        let block = self.run(bound, 2)?;
-        if block.rows > 1 {
-            return Err(Error::new(Code::ScalarSubqueryTooManyRows, "Scalar subquery returned more than one row"));
-        }
-        let mut values = Vec::with_capacity(columns.len());
-        let mut types = Vec::with_capacity(columns.len());
-        let several = columns.len() > 1;
-        if several && block.rows == 0 {
-            let ty = Type::nullable(Type::tuple(block.columns.iter().map(|(_, t, _)| t.clone())));
-            return Ok(Expr::literal(Value::Null, ty));
-        }
-        for (_, column, array) in &block.columns {
-            // A single value becomes Nullable; several are a tuple of what they are.
-            let ty = if !several && column.can_be_nullable() { Type::nullable(column.clone()) } else { column.clone() };
-            if block.rows == 0 {
-                if !ty.is_nullable() {
-                    let text = format!("Scalar subquery returned empty result of type {ty} which cannot be Nullable");
-                    return Err(Error::new(Code::ScalarSubqueryTooManyRows, text));
-                }
-                values.push(Value::Null);
-                types.push(ty);
-            } else {
-                values.push(olly_types::value::value_at(array, 0, &ty)?);
-                types.push(ty);
+        // A single value becomes Nullable; several are a tuple of what they are.
+        let ty_of = |c: &Output| {
+            if columns.len() == 1 && c.ty.can_be_nullable() { Type::nullable(c.ty.clone()) } else { c.ty.clone() }
+        };
+        let types: Vec<Type> = columns.iter().map(ty_of).collect();
+        let row = self.row_of(bound, &types);
+        // What is not supported would fail over any rows, and is told now.
+        let row = if self.describes.get() && !row.as_ref().is_err_and(|e| e.code == Code::NotImplemented) {
+            Some(tried(row)?.flatten().unwrap_or_else(|| types.iter().map(Value::default_of).collect()))
+        } else {
+            row?
+        };
+        match (row, types.as_slice()) {
+            (_, []) => Err(Error::new(Code::LogicalError, "scalar subquery without columns")),
+            (None, [ty]) if !ty.is_nullable() => {
+                let text = format!("Scalar subquery returned empty result of type {ty} which cannot be Nullable");
+                Err(Error::new(Code::ScalarSubqueryTooManyRows, text))
             }
-        }
-        match (values.len(), values.pop(), types.pop()) {
-            (1, Some(v), Some(t)) => Ok(Expr::literal(v, t)),
-            (_, Some(v), Some(t)) => {
-                values.push(v);
-                types.push(t);
+            (row, [ty]) => Ok(Expr::literal(row.and_then(|mut row| row.pop()).unwrap_or(Value::Null), ty.clone())),
+            (None, _) => Ok(Expr::literal(Value::Null, Type::nullable(Type::tuple(types.iter().cloned())))),
+            (Some(values), _) => {
                 let mut seen = std::collections::HashSet::new();
-                let name = |(i, c): (usize, &crate::plan::Output)| {
+                let name = |(i, c): (usize, &Output)| {
                     let name = if seen.contains(&c.name) { format!("{}_{i}", c.name) } else { c.name.clone() };
                     seen.insert(name.clone());
                     Some(name.into())
                 };
-                let elements = columns.iter().enumerate().map(name).zip(types).collect();
+                let elements = columns.iter().enumerate().map(name).zip(types.iter().cloned()).collect();
                 Ok(Expr::literal(Value::Tuple(values.into()), Type::Tuple(elements)))
             }
-            _ => Err(Error::new(Code::LogicalError, "scalar subquery without columns")),
         }
+    }
+
+    /// The values of a query's row in these types; None where it has none.
+    fn row_of(&self, bound: Bound, types: &[Type]) -> Result<Option<Vec<Value>>> {
+        let block = self.run(bound, 2)?;
+        if block.rows > 1 {
+            return Err(Error::new(Code::ScalarSubqueryTooManyRows, "Scalar subquery returned more than one row"));
+        }
+        let values =
+            block.columns.iter().zip(types).map(|((_, _, array), ty)| olly_types::value::value_at(array, 0, ty));
+        (block.rows == 1).then(|| values.collect::<Result<Vec<Value>>>()).transpose()
     }
 
     pub(super) fn exists<'q>(&self, q: &ast::Query, s: &mut Scope<'q>) -> Result<Expr> {

@@ -20,7 +20,6 @@ use olly_types::catalog::{CatalogCommand, is_shared_table};
 use olly_types::port::{CatalogView, Proposer};
 use olly_types::schema::{ColumnDef, ConstraintDef, DefaultKind, Engine, TableRef, TableSchema, ViewDef};
 use olly_types::{Code, ColumnId, Error, Result, TableId, Type};
-use std::rc::Rc;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
@@ -228,7 +227,7 @@ pub(super) fn definition(
             return Ok((schema, fill));
         }
         (elements, ast::CreateSource::Query { query, empty }) => {
-            let bound = with_binder(env, |b| b.query(query, &Rc::default()))?;
+            let bound = with_binder(env, |b| b.described(query))?;
             if !empty {
                 fill = Some(query.clone());
             }

@@ -14,7 +14,6 @@ use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{ColumnDef, Engine, TableRef, TableSchema, ViewDef};
 use olly_types::{Code, Error, Result, TableId, Type};
 use std::collections::HashMap;
-use std::rc::Rc;
 use std::sync::Arc;
 
 /// The kind of a view, by which its query is read.
@@ -159,23 +158,27 @@ pub(super) fn security(env: &QueryEnv, engine: Engine, s: &ast::SqlSecurity) -> 
     Ok(format!("DEFINER = {definer} SQL SECURITY {kind}"))
 }
 
-/// `CREATE VIEW v (a, b) AS SELECT x, y …`: the names are aliases.
+/// `CREATE VIEW v (a, b) AS SELECT x, y …`: the names are aliases, in each query of a UNION.
 fn name_columns(query: &mut ast::Query, names: &[ast::Ident]) -> Result<()> {
     if names.is_empty() {
         return Ok(());
     }
-    let ast::Query::Select(select) = query else {
-        return Err(Error::unsupported("column names of a view over a UNION"));
+    let select = match query {
+        ast::Query::Select(select) => select,
+        ast::Query::Set(chain) => {
+            name_columns(&mut chain.first, names)?;
+            return chain.rest.iter_mut().try_for_each(|(_, query)| name_columns(query, names));
+        }
     };
+    if select.projection.iter().any(|e| matches!(e.kind, ast::ExprKind::Asterisk(_) | ast::ExprKind::Columns(_))) {
+        let text = "Cannot use column aliases with asterisk (*) or COLUMNS matcher in SELECT list of a view definition";
+        return Err(Error::new(Code::BadArguments, text));
+    }
     if select.projection.len() != names.len() {
         let text = format!("{} column names are given for {} columns", names.len(), select.projection.len());
-        return Err(Error::new(Code::TupleSizeMismatch, text));
+        return Err(Error::new(Code::BadArguments, text));
     }
     for (e, name) in select.projection.iter_mut().zip(names) {
-        refuse(
-            matches!(e.kind, ast::ExprKind::Asterisk(_) | ast::ExprKind::Columns(_)),
-            "column names of a view over `*`",
-        )?;
         e.alias = Some(Box::new(name.clone()));
     }
     Ok(())
@@ -213,14 +216,14 @@ pub(super) fn view_of(env: &Arc<QueryEnv>, query: &mut ast::Query, kind: Kind) -
     }
     let is_final = |select: &ast::Select| select.from.as_ref().is_some_and(|from| from.first.is_final);
     if materialized && matches!(&*query, ast::Query::Select(select) if is_final(select)) {
-        return Err(Error::unsupported("FINAL of the table that a materialized view follows"));
+        return Err(Error::new(Code::NotSupportedInMaterializedView, "MATERIALIZED VIEW cannot have FINAL"));
     }
     // With `env` in any case: it keeps the snapshots that binding takes, and POPULATE reads them.
-    let mut bound = with_binder(env, |b| b.query(query, &Rc::default()))?;
+    let mut bound = with_binder(env, |b| b.described(query))?;
     // Told now: a view that needs this setting, and has it not in its own SETTINGS, would fail the INSERTs of other sessions.
     if materialized && env.settings.bool_or("allow_lossy_numeric_supertype", false)? {
         let exact = Arc::new(env.with_exact_supertypes()?);
-        bound = with_binder(&exact, |b| b.query(query, &Rc::default()))?;
+        bound = with_binder(&exact, |b| b.described(query))?;
     }
     let columns = bound.columns.iter().enumerate();
     let columns = columns.map(|(i, o)| ColumnDef::plain(i as u32 + 1, &o.name, o.ty.in_session_zone())).collect();

@@ -158,6 +158,16 @@ impl ProcessList {
             let text = format!("Too many simultaneous queries. Maximum: {}", limits::RUNNING_QUERIES);
             return Err(Error::retry(Code::TooManySimultaneousQueries, text));
         }
+        let most = info.settings.iter().find(|(name, _)| name == "max_concurrent_queries_for_user");
+        if let Some(most) = most.and_then(|(_, n)| n.parse::<usize>().ok()).filter(|n| *n > 0 && !info.about_queries) {
+            // The query of this id is either replaced, or the reason to refuse.
+            let others = own().filter(|p| p.user == info.user && p.query_id != info.query_id).count();
+            if others >= most {
+                let text =
+                    format!("Too many simultaneous queries for user {}. Current: {others}, maximum: {most}", info.user);
+                return Err(Error::retry(Code::TooManySimultaneousQueries, text));
+            }
+        }
         if running.values().any(|p| p.query_id == info.query_id && p.tenant == info.tenant) {
             let text = format!("Query with id = {} is already running", info.query_id);
             return Err(Error::new(Code::QueryWithSameIdIsAlreadyRunning, text));

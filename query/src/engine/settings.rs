@@ -12,7 +12,7 @@ pub struct Settings {
 }
 
 /// Limits of what a query reads and keeps, and of how it finds that. Beyond one it fails, or goes on with a part of its rows.
-const LIMITS: [&str; 21] = [
+const LIMITS: [&str; 24] = [
     "additional_table_filters",
     "force_data_skipping_indices",
     "force_index_by_date",
@@ -26,6 +26,7 @@ const LIMITS: [&str; 21] = [
     "max_bytes_to_read_leaf",
     "max_bytes_to_sort",
     "max_columns_to_read",
+    "max_estimated_execution_time",
     "max_rows_in_distinct",
     "max_rows_in_join",
     "max_rows_in_set",
@@ -33,6 +34,8 @@ const LIMITS: [&str; 21] = [
     "max_rows_to_read",
     "max_rows_to_read_leaf",
     "max_rows_to_sort",
+    "min_execution_speed",
+    "min_execution_speed_bytes",
     "timeout_overflow_mode",
 ];
 

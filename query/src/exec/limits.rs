@@ -1,8 +1,9 @@
 //! Limits of what a query reads, with ClickHouse's codes: max_rows_to_read (158), max_bytes_to_read (307), the same of a leaf of a
-//! distributed query, which each query here is, and max_columns_to_read (161).
+//! distributed query, which each query here is, max_columns_to_read (161), and how slowly it may read (160).
 
 use super::QueryEnv;
 use crate::engine::QueryCounters;
+use olly_types::port::Clock;
 use olly_types::{Code, Error, Result};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -14,12 +15,68 @@ struct Limit {
     stops: bool,
 }
 
+/// How slowly a query may read. Each limit is 0 where there is none.
+struct Pace {
+    /// In a second, at least.
+    rows: u64,
+    bytes: u64,
+    /// Seconds that all rows may be expected to take.
+    longest: f64,
+    /// Seconds before the first look.
+    grace: f64,
+    clock: Arc<dyn Clock>,
+    /// Its uptime when the scan was planned.
+    began: i64,
+}
+
+impl Pace {
+    fn of(env: &QueryEnv) -> Result<Option<Pace>> {
+        const GRACE: &str = "timeout_before_checking_execution_speed";
+        let s = &env.settings;
+        let (rows, bytes) = (s.u64_or("min_execution_speed", 0)?, s.u64_or("min_execution_speed_bytes", 0)?);
+        let grace = if s.get(GRACE).is_some() { s.seconds(GRACE)? } else { 10.0 };
+        // ClickHouse makes no estimate at once, nor for a query that is to give what it has when its time is over.
+        let estimates = grace > 0.0 && s.get("timeout_overflow_mode") != Some("break");
+        let longest = if estimates { s.seconds("max_estimated_execution_time")? } else { 0.0 };
+        let clock = &env.shared.clock;
+        let pace = || Pace { rows, bytes, longest, grace, clock: Arc::clone(clock), began: clock.uptime() };
+        Ok((rows > 0 || bytes > 0 || longest > 0.0).then(pace))
+    }
+
+    fn check(&self, counters: &QueryCounters) -> Result<()> {
+        let seconds = self.clock.uptime().saturating_sub(self.began) as f64 / 1e9;
+        let [rows, bytes, total] =
+            [&counters.read_rows, &counters.read_bytes, &counters.total_rows].map(|n| n.load(Ordering::Relaxed));
+        if seconds <= self.grace || rows == 0 {
+            return Ok(());
+        }
+        for (what, read, least) in [("rows", rows, self.rows), ("bytes", bytes, self.bytes)] {
+            let speed = read as f64 / seconds;
+            // A scan of no columns has no bytes, however fast it is.
+            if read > 0 && speed < least as f64 {
+                let text = format!("Query is executing too slow: {speed:.3} {what}/sec., minimum: {least}");
+                return Err(Error::new(Code::TooSlow, text));
+            }
+        }
+        let expected = seconds * total as f64 / rows as f64;
+        if self.longest > 0.0 && expected > self.longest {
+            let text = format!(
+                "Estimated query execution time ({expected:.3} seconds) is too long. Maximum: {}. Estimated rows to process: {total} ({rows} read in {seconds:.3} seconds)",
+                self.longest
+            );
+            return Err(Error::new(Code::TooSlow, text));
+        }
+        Ok(())
+    }
+}
+
 /// The limits of one query, and its counters. The default has none, and counts for nobody.
 #[derive(Default)]
 pub struct ReadLimits {
     /// Rows and bytes, 0 for any, by the names of their settings; where it `stops` reading ends, and the query goes on with what it
     /// has (`read_overflow_mode = 'break'`).
     most: Vec<Limit>,
+    pace: Option<Pace>,
     counters: Arc<QueryCounters>,
 }
 
@@ -37,7 +94,7 @@ impl ReadLimits {
                 most.push(Limit { setting, of_rows, most: limit, stops: env.settings.get(mode) == Some("break") });
             }
         }
-        Ok(ReadLimits { most, counters: Arc::clone(&env.counters) })
+        Ok(ReadLimits { most, pace: Pace::of(env)?, counters: Arc::clone(&env.counters) })
     }
 
     /// Whether a limit of rows is near for the scans that are planned so far, with as many rows again for those that follow.
@@ -52,6 +109,9 @@ impl ReadLimits {
         let rows = rows.saturating_sub(unread);
         let rows_before = self.counters.counted_rows.fetch_add(rows, Ordering::Relaxed);
         let bytes_before = self.counters.read_bytes.fetch_add(bytes, Ordering::Relaxed);
+        if let Some(pace) = &self.pace {
+            pace.check(&self.counters)?;
+        }
         for Limit { setting, of_rows, most: limit, stops } in &self.most {
             let (what, code, before, more) = match of_rows {
                 true => ("rows", Code::TooManyRows, rows_before, rows),

@@ -311,6 +311,9 @@ macro_rules! algorithm {
 pub(crate) fn sip128(s: &[u8]) -> u64 {
     sip::hash128(s, 0, 0) as u64
 }
+pub(crate) fn sip64(s: &[u8]) -> u64 {
+    sip::hash64(s, 0, 0)
+}
 fn half_md5(s: &[u8]) -> u64 {
     use md5::Digest;
     let d = md5::Md5::digest(s);
@@ -330,7 +333,7 @@ algorithm!(Metro, u64, true, metro64, combine);
 algorithm!(Xx64, u64, false, |s| xxhash_rust::xxh64::xxh64(s, 0), combine);
 algorithm!(Xxh3, u64, false, xxhash_rust::xxh3::xxh3_64, combine);
 algorithm!(Wy, u64, false, wy64, |a, b| by_bytes(wy64, a, b));
-algorithm!(Sip64, u64, false, |s| sip::hash64(s, 0, 0), |a, b| by_bytes(|s| sip::hash64(s, 0, 0), a, b));
+algorithm!(Sip64, u64, false, sip64, |a, b| by_bytes(sip64, a, b));
 algorithm!(HalfMd5, u64, false, half_md5, |a, b| by_bytes(half_md5, a, b));
 algorithm!(Murmur2x64, u64, false, |s| murmur::hash2_64(s, 0), xor_after_mix);
 algorithm!(GccMurmur, u64, false, |s| murmur::hash2_64(s, 0xc70f_6907), xor_after_mix);

@@ -263,6 +263,7 @@ fn modes(type_name: &str) -> Option<(Code, &'static [&'static str])> {
         "EscapingRule" => (Code::BadArguments, &["CSV", "Escaped", "JSON", "None", "Quoted", "Raw", "XML"]),
         "DistributedProductMode" => (Code::UnknownDistributedProductMode, &["allow", "deny", "global", "local"]),
         "JoinStrictness" => (Code::BadArguments, &["", "ALL", "ANY"]),
+        "ShortCircuitFunctionEvaluation" => (Code::BadArguments, &["disable", "enable", "force_enable"]),
         "TotalsMode" => (
             Code::UnknownTotalsMode,
             &["after_having_auto", "after_having_exclusive", "after_having_inclusive", "before_having"],

@@ -1,0 +1,31 @@
+-- The columns of a view do not depend on how many rows its scalar subqueries find when it is made: often none, in a new database.
+CREATE TABLE t (k UInt32, a Array(Int8), l LowCardinality(String), m Map(String, String), n Nullable(Int8)) ENGINE = MergeTree ORDER BY k;
+CREATE VIEW never_null AS SELECT (SELECT a FROM t) AS a1, (SELECT l FROM t) AS l1, (SELECT m FROM t) AS m1, (SELECT k FROM t) AS k1;
+DESCRIBE never_null;
+SELECT * FROM never_null;
+CREATE VIEW over_it AS SELECT length(a1) AS n FROM never_null;
+CREATE VIEW several AS WITH (SELECT k, n FROM t) AS both SELECT both AS whole, both.1 AS x, both.2 AS y;
+SELECT name, type FROM system.columns WHERE database = currentDatabase() AND table = 'several' ORDER BY position;
+SELECT x FROM several;
+CREATE TABLE filled ENGINE = Memory AS SELECT (SELECT k, n FROM t) AS both;
+SELECT * FROM filled;
+CREATE TABLE unfilled ENGINE = Memory EMPTY AS SELECT (SELECT a FROM t) AS a1;
+DESCRIBE unfilled;
+CREATE TABLE failed ENGINE = Memory AS SELECT (SELECT a FROM t) AS a1;
+EXISTS failed;
+DESCRIBE (SELECT (SELECT a FROM t) AS a1);
+CREATE TABLE source (x Int8) ENGINE = MergeTree ORDER BY x;
+CREATE MATERIALIZED VIEW wanted ENGINE = Memory AS SELECT x FROM source WHERE has((SELECT a FROM t), x);
+INSERT INTO t VALUES (1, [1, 3], 'a', {'a': 'b'}, NULL);
+INSERT INTO source VALUES (1), (2), (3);
+SELECT * FROM wanted ORDER BY x;
+SELECT * FROM never_null;
+SELECT * FROM over_it;
+SELECT * FROM several;
+-- Too many rows, and rows for which it fails.
+INSERT INTO t VALUES (2, [], '', {}, 5);
+CREATE VIEW many AS SELECT (SELECT k FROM t) AS k1, (SELECT throwIf(k = 1) FROM t ORDER BY k LIMIT 1) AS thrown;
+DESCRIBE many;
+SELECT k1 FROM many;
+DELETE FROM t WHERE k = 1;
+SELECT * FROM many;
