@@ -9,7 +9,7 @@ first. More of a seed's queries are had by a greater number; runs that begin at 
 Prints what differs, made small, and at the end the counts; ends with 1
 where something differs that docs/differences.md does not list.
 chDB's answers are kept there too, so that a --fresh run after a change takes OllyStack's time alone. --log appends each query that only
-one of them answers, and each that differs, as a line of JSON.
+one of them answers, each that differs, and each query or call that they refuse with different codes (which is counted, and no failure), as a line of JSON.
 --large gives the tables the plans of large ones.
 --itself asks chDB in the place of OllyStack, by which the generators are checked; --learn writes queries/signatures.jsonl anew.
 """

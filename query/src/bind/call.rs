@@ -66,6 +66,7 @@ const TELL_TOO_FEW: &[&str] = &[
     "char",
     "or",
     "parseTimeDelta",
+    "pointInPolygon",
     "tupleDivide",
     "tupleIntDiv",
     "tupleIntDivOrZero",
@@ -95,11 +96,7 @@ pub fn call_named(name: &str, args: Vec<Expr>, context: &EvalContext) -> Result<
 fn result_type(function: &'static Function, args: &[Expr]) -> Result<Type> {
     let n = args.len();
     if n < function.arity.0 || n > function.arity.1 {
-        let wanted = match function.arity {
-            (a, b) if a == b => format!("{a}"),
-            (a, usize::MAX) => format!("at least {a}"),
-            (a, b) => format!("{a} to {b}"),
-        };
+        let wanted = crate::func::how_many(function.arity);
         let text =
             format!("Number of arguments for function {} doesn't match: passed {n}, should be {wanted}", function.name);
         let few = n < function.arity.0 && TELL_TOO_FEW.contains(&function.name);

@@ -3,7 +3,8 @@
 use super::call::{call_named, coerce, over_dictionary, typed_call};
 use super::tuple_or_null::null_where_missing;
 use crate::expr::Expr;
-use crate::func::{EvalContext, unit_named};
+use crate::func::num::illegal;
+use crate::func::{EvalContext, no_constant_text, unit_named};
 use olly_types::ty::IntervalUnit;
 use olly_types::{Error, Result, Type, Value};
 
@@ -88,9 +89,20 @@ pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result
                 let of_second = |n: &Expr| call(name, &[&call("toDateTime", &[n, zone])?]);
                 call("multiIf", &[&is_day, &call(name, &[x])?, &is_late, &of_second(&last)?, &of_second(x)?])?
             }
-            ty => return Err(Error::unsupported(format!("{name} of {ty} with a time zone"))),
+            ty => {
+                // A type that has no day is wrong with a zone too.
+                call(name, &[x])?;
+                return Err(Error::unsupported(format!("{name} of {ty} with a time zone")));
+            }
         },
-        (_, [time, n, zone]) if is_time(time) && is_zone(zone) && shifts() => {
+        ("toDate" | "toDate32", [_, zone]) => return Err(no_constant_text(&zone.ty, name)),
+        (_, [time, n, zone]) if shifts() => {
+            if !is_time(time) {
+                return Err(illegal(&time.ty, name));
+            }
+            if !is_zone(zone) {
+                return Err(no_constant_text(&zone.ty, name));
+            }
             call(name, &[&call("toTimeZone", &[time, zone])?, n])?
         }
         ("toString", [time, zone]) | ("formatDateTime" | "formatDateTimeInJodaSyntax", [time, _, zone])

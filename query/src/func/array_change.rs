@@ -295,7 +295,7 @@ fn resize(call: &Call<'_>) -> Result<ArrayRef> {
         let (s, e) = bounds(&list, row);
         let (have, want) = (e - s, sizes.get(row).unsigned_abs() as usize);
         if want > MAX_ITEMS || pairs.len() + want > MAX_ITEMS {
-            return Err(Error::new(Code::TooManyRowsOrBytes, "arrayResize makes too large arrays"));
+            return Err(Error::new(Code::TooLargeArraySize, "arrayResize makes too large arrays"));
         }
         if pairs.len() / ASK_ITEMS != (pairs.len() + want) / ASK_ITEMS {
             meter::room((pairs.len() + want).saturating_mul(PAIR_BYTES))?;

@@ -9,7 +9,7 @@ use super::{Arg, Call};
 use arrow::array::{Array, ArrayRef, AsArray, ListArray};
 use arrow::buffer::NullBuffer;
 use arrow::row::Rows;
-use olly_types::{Error, Result, Type};
+use olly_types::{Code, Error, Result, Type};
 use std::collections::HashSet;
 
 /// Of the narrowest of the element types, as what all arrays have fits each of them; of nothing where one array is.
@@ -27,8 +27,13 @@ pub(super) fn result_type(args: &[Arg]) -> Result<Type> {
 
 fn narrowest_of(items: &[Type], any_null: bool) -> Result<Type> {
     let plain: Vec<Type> = items.iter().map(Type::without_inner_dictionaries).collect();
-    narrowest(&plain.iter().collect::<Vec<_>>(), any_null)
-        .ok_or_else(|| Error::unsupported("arrayIntersect of arrays of different types"))
+    narrowest(&plain.iter().collect::<Vec<_>>(), any_null).ok_or_else(|| match crate::typing::common_type(&plain) {
+        Ok(_) => Error::unsupported("arrayIntersect of arrays of different types"),
+        Err(_) => {
+            let names: Vec<String> = plain.iter().map(Type::to_string).collect();
+            Error::new(Code::NoCommonType, format!("There is no subtype for types {}", names.join(", ")))
+        }
+    })
 }
 
 /// At each depth it is Nullable where all types are; with `any_null` where one is, so that each can be cast to it.

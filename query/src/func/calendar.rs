@@ -3,6 +3,8 @@
 
 use super::calendar_make::{make_date, make_time, make_time64, numbers};
 use super::calendar_week::{week, week_type};
+use super::conversion::zone as zone_name;
+use super::datetime::no_constant_text;
 pub(super) use super::moment::{MONTHS, Moment, WEEKDAYS};
 use super::moment::{Number, Piece};
 use super::num::*;
@@ -65,7 +67,7 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT dateName('month', toDate('2024-03-05'))"],
         infer: |a| {
             let Some(Value::Bytes(part)) = &a[0].constant else {
-                return Err(Error::new(Code::IllegalColumn, "The part that dateName shows must be a constant string"));
+                return Err(no_constant_text(&a[0].ty, "dateName"));
             };
             piece_named(part)?;
             moment(a.get(1..).unwrap_or_default(), 1, "dateName").map(|()| Type::String)
@@ -183,7 +185,7 @@ pub const FUNCTIONS: &[Function] = &[
                     ));
                 }
             };
-            Ok(Type::DateTime64(precision, zone_name(a.get(8), "makeDateTime64")?.map(Into::into)))
+            Ok(Type::DateTime64(precision, zone_name(a.get(8), "makeDateTime64")?))
         },
         eval: make_time64,
         ..BASE
@@ -196,7 +198,7 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT makeDateTime(2024, 3, 5, 6, 7, 8, 'UTC')"],
         infer: |a| {
             numbers(a, 6, "makeDateTime")?;
-            Ok(Type::DateTime(zone_name(a.get(6), "makeDateTime")?.map(Into::into)))
+            Ok(Type::DateTime(zone_name(a.get(6), "makeDateTime")?))
         },
         eval: make_time,
         ..BASE
@@ -218,23 +220,6 @@ pub(super) fn moment(args: &[Arg], zone: usize, name: &str) -> Result<()> {
         None => return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, format!("function {name} wants a time"))),
     }
     zone_name(args.get(zone), name).map(|_| ())
-}
-
-fn zone_name(arg: Option<&Arg>, name: &str) -> Result<Option<String>> {
-    if let Some(other) = arg.filter(|a| !a.ty.base().is_string() && *a.ty.base() != Type::Nothing) {
-        return Err(illegal(&other.ty, name));
-    }
-    match arg.map(|a| &a.constant) {
-        None => Ok(None),
-        Some(Some(Value::Bytes(b))) => {
-            let text = String::from_utf8_lossy(b).into_owned();
-            Zone::load(&text)?;
-            Ok(Some(text))
-        }
-        Some(_) => {
-            Err(Error::new(Code::IllegalColumn, format!("The time zone of function {name} must be a constant string")))
-        }
-    }
 }
 
 pub(super) fn call_zone(call: &Call<'_>, i: usize, own: usize) -> Result<Zone> {

@@ -12,29 +12,32 @@ pub(super) fn check(from: &Type, to: &Type) -> Result<()> {
 
 /// Refuses what CAST does not do, though the function of the target's name does.
 pub(super) fn check_cast(from: &Type, to: &Type) -> Result<()> {
-    check(from, to)?;
     let (a, b) = (from.base(), to.base());
     let wide = a.is_wide_integer() && (b.decimal_digits().is_some() || matches!(b, Type::DateTime64(..)));
     let pieces = matches!(b, Type::Array(_) | Type::Tuple(_) | Type::Map(..));
     let code = match () {
-        () if wide => Code::CannotConvertType,
+        () if wide || is_compound_for_ticks(a, b) => Code::CannotConvertType,
         () if matches!(a, Type::FixedString(_)) && pieces => Code::TypeMismatch,
         () if *a == Type::String && matches!(b, Type::Map(..)) => Code::TypeMismatch,
-        () => return Ok(()),
+        () => return check(from, to),
     };
     Err(Error::new(code, format!("Conversion from {from} to {to} is not supported")))
+}
+
+/// Of this CAST and the functions have different errors.
+fn is_compound_for_ticks(from: &Type, to: &Type) -> bool {
+    matches!(from, Type::Array(_) | Type::Tuple(_) | Type::Map(..))
+        && (to.decimal_digits().is_some() || matches!(to, Type::DateTime64(..)))
 }
 
 fn refusal(from: &Type, to: &Type) -> Option<Code> {
     let decimal = |t: &Type| t.decimal_digits().is_some();
     let days = |t: &Type| matches!(t, Type::Date | Type::Date32 | Type::DateTime(_));
     let named = from.is_string() || from.is_enum() || matches!(from, Type::Bool | Type::Nothing);
-    let compound = matches!(from, Type::Array(_) | Type::Tuple(_) | Type::Map(..));
     Some(match (from, to) {
         (_, Type::FixedString(_)) if !named => Code::NotImplemented,
-        (_, to) if compound && (decimal(to) || to.is_enum() || matches!(to, Type::DateTime64(..))) => {
-            Code::CannotConvertType
-        }
+        _ if is_compound_for_ticks(from, to) => Code::IllegalTypeOfArgument,
+        (Type::Array(_) | Type::Tuple(_) | Type::Map(..), to) if to.is_enum() => Code::CannotConvertType,
         (from, to) if decimal(from) && (days(to) || matches!(to, Type::Uuid | Type::Ipv4 | Type::Ipv6)) => {
             Code::IllegalColumn
         }

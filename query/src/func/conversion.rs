@@ -2,6 +2,7 @@
 
 use super::cast::{OnError, convert, string_options};
 use super::conversion_default::{OR_DEFAULT, or_default, or_default_type};
+use super::datetime::constant_text;
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, Nulls};
 use arrow::array::ArrayRef;
@@ -157,16 +158,9 @@ pub const FUNCTIONS: &[Function] = &[
     },
 ];
 
-pub(super) fn texts(arg: &Arg, name: &str) -> Result<String> {
-    match &arg.constant {
-        Some(Value::Bytes(b)) => Ok(String::from_utf8_lossy(b).into_owned()),
-        _ => Err(Error::new(Code::IllegalColumn, format!("Argument of function {name} must be a constant string"))),
-    }
-}
-
 pub(super) fn zone(arg: Option<&Arg>, name: &str) -> Result<Option<Arc<str>>> {
     let Some(arg) = arg else { return Ok(None) };
-    let text = texts(arg, name)?;
+    let text = constant_text(arg, name)?;
     Zone::load(&text)?;
     Ok(Some(text.into()))
 }

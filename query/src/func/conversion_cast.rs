@@ -1,7 +1,8 @@
 //! CAST and the accurate casts, which refuse a value that the type does not hold.
 
 use super::cast::{OnError, convert};
-use super::conversion::{possible, texts};
+use super::conversion::possible;
+use super::datetime::constant_text;
 use super::wide::is_number;
 use super::{Arg, Call, Column, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::expr::metered;
@@ -52,7 +53,7 @@ fn cast_type(args: &[Arg], or_null: bool) -> Result<Type> {
         );
         return Err(Error::new(Code::IllegalTypeOfArgument, text));
     }
-    let ty = crate::agg::combinator::state::checked(&Type::parse(&texts(&args[1], "CAST")?)?)?;
+    let ty = crate::agg::combinator::state::checked(&Type::parse(&constant_text(&args[1], "CAST")?)?)?;
     let from = &args[0].ty;
     if !or_null {
         super::cast_refusals::check_cast(from, &ty)?;

@@ -1,8 +1,9 @@
 //! Conversions that give a default where the value does not fit: accurateCastOrDefault and the toXOrDefault.
 
-use super::conversion::{decimal_type, possible, texts};
+use super::conversion::{decimal_type, possible};
 use super::conversion_cast::{accurate_values, never_fits, with_zone_of};
 use super::conversion_time::{datetime_type, datetime64_type};
+use super::datetime::constant_text;
 use super::{Arg, Call, FUNCTION, Family, Function, Nulls};
 use crate::expr::internal;
 use crate::expr::metered::array_of;
@@ -58,7 +59,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The value in the type where it fits exactly, else the default.",
         examples: &["SELECT accurateCastOrDefault(300, 'Int8')"],
         infer: |a| {
-            let ty = with_zone_of(Type::parse(&texts(&a[1], "accurateCastOrDefault")?)?, a[0].ty.base());
+            let ty = with_zone_of(Type::parse(&constant_text(&a[1], "accurateCastOrDefault")?)?, a[0].ty.base());
             if !ty.can_be_nullable() && !matches!(ty, Type::Nullable(_)) {
                 return Err(Error::unsupported(format!("accurateCastOrDefault of {} to {ty}", a[0].ty)));
             }

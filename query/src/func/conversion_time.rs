@@ -210,13 +210,13 @@ pub(super) fn datetime_type(args: &[Arg], name: &str) -> Result<Type> {
 }
 
 pub(super) fn precision(arg: &Arg, name: &str) -> Result<u8> {
-    match arg.constant.as_ref().and_then(Value::as_i128) {
-        Some(p @ 0..=9) => Ok(p as u8),
-        other => Err(Error::new(
-            if other.is_some() { Code::ArgumentOutOfBound } else { Code::IllegalTypeOfArgument },
-            format!("Precision of function {name} must be a constant in 0..9"),
-        )),
-    }
+    let code = match arg.constant.as_ref().and_then(Value::as_i128) {
+        Some(p @ 0..=9) => return Ok(p as u8),
+        Some(_) => Code::ArgumentOutOfBound,
+        None if arg.ty.base().is_integer() => Code::IllegalColumn,
+        None => Code::IllegalTypeOfArgument,
+    };
+    Err(Error::new(code, format!("Precision of function {name} must be a constant in 0..9")))
 }
 
 pub(super) fn datetime64_type(args: &[Arg], name: &str) -> Result<Type> {

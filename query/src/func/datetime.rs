@@ -209,13 +209,18 @@ pub(super) fn temporal(ty: &Type, name: &str) -> Result<()> {
 }
 
 pub(super) fn constant_text(arg: &Arg, name: &str) -> Result<String> {
-    if !arg.ty.base().is_string() && *arg.ty.base() != Type::Nothing {
-        return Err(illegal(&arg.ty, name));
-    }
     match &arg.constant {
-        Some(Value::Bytes(b)) => Ok(String::from_utf8_lossy(b).into_owned()),
-        _ => Err(Error::new(Code::IllegalColumn, format!("Argument of function {name} must be a constant string"))),
+        Some(Value::Bytes(b)) if arg.ty.base().is_string() => Ok(String::from_utf8_lossy(b).into_owned()),
+        _ => Err(no_constant_text(&arg.ty, name)),
     }
+}
+
+/// Of an argument that should be a constant text. ClickHouse looks at its type first (43), then at whether it is constant (44).
+pub(crate) fn no_constant_text(ty: &Type, name: &str) -> Error {
+    if !ty.base().is_string() && *ty.base() != Type::Nothing {
+        return illegal(ty, name);
+    }
+    Error::new(Code::IllegalColumn, format!("Argument of function {name} must be a constant string"))
 }
 
 /// The zone argument `i` of a call, or the zone of argument 0.
@@ -300,9 +305,10 @@ fn now_type(args: &[Arg]) -> Result<Type> {
 fn now64_type(args: &[Arg]) -> Result<Type> {
     let precision = match args.first() {
         None => 3,
-        Some(Arg { constant: Some(v), .. }) => match v.as_i128() {
+        Some(Arg { constant: Some(v), ty, .. }) => match v.as_i128() {
             Some(p @ 0..=9) => p as u8,
-            _ => return Err(Error::new(Code::ArgumentOutOfBound, "Scale of now64 must be in 0..9")),
+            Some(_) => return Err(Error::new(Code::ArgumentOutOfBound, "Scale of now64 must be in 0..9")),
+            None => return Err(illegal(ty, "now64")),
         },
         Some(arg) => return Err(illegal(&arg.ty, "now64")),
     };

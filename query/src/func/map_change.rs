@@ -201,7 +201,7 @@ fn plain(ty: &Type) -> Type {
 fn parameters(types: &[Type]) -> Result<Vec<Type>> {
     match types {
         [map] => sides(map, "a function over maps").map(|(k, v)| vec![k, v]),
-        _ => Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, "a function over a map takes a lambda and one map")),
+        _ => Err(Error::new(Code::IllegalTypeOfArgument, "a function over a map takes a lambda and one map")),
     }
 }
 

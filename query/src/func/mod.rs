@@ -191,7 +191,7 @@ pub(crate) use array::filler;
 pub(crate) use cast_time::seconds_range;
 pub(crate) use column_kind::pretty_type;
 pub(crate) use column_shape::column_name;
-pub(crate) use datetime::unit_named;
+pub(crate) use datetime::{no_constant_text, unit_named};
 pub(crate) use geo_shapes::of_geometries;
 pub(crate) use logical::truth;
 
@@ -476,6 +476,15 @@ pub const FUNCTION: Function = Function {
     eval: no_eval,
     lambda_parameters: None,
 };
+
+/// The fewest and the most arguments or parameters, for an error's text.
+pub(crate) fn how_many(range: (usize, usize)) -> String {
+    match range {
+        (a, b) if a == b => format!("{a}"),
+        (a, usize::MAX) => format!("at least {a}"),
+        (a, b) => format!("{a} to {b}"),
+    }
+}
 
 fn no_infer(_: &[Arg]) -> Result<Type> {
     Err(Error::new(Code::LogicalError, "function declared without infer"))

@@ -192,7 +192,6 @@ const CONSTANT: &[(&str, &[usize])] = &[
     ("leftPad", &[2]),
     ("leftPadUTF8", &[2]),
     ("ngrams", &[1]),
-    ("parseDateTime64BestEffort", &[1]),
     ("port", &[1]),
     ("regexpExtract", &[1]),
     ("rightPad", &[2]),

@@ -1,5 +1,6 @@
 //! `formatReadableTimeDelta`: spans of time in words.
 
+use super::datetime::no_constant_text;
 use super::text::build;
 use super::{Arg, Call};
 use arrow::array::ArrayRef;
@@ -28,10 +29,10 @@ fn nanoseconds(fraction: f64) -> i128 {
 }
 
 pub(super) fn span_unit(arg: Option<&Arg>, default: usize) -> Result<usize> {
-    match arg.map(|a| &a.constant) {
-        None => Ok(default),
-        Some(Some(Value::Bytes(name))) if name.is_empty() => Ok(default),
-        Some(Some(Value::Bytes(name))) => {
+    let Some(arg) = arg else { return Ok(default) };
+    match &arg.constant {
+        Some(Value::Bytes(name)) if name.is_empty() => Ok(default),
+        Some(Value::Bytes(name)) => {
             let place = SPANS.iter().position(|(n, _)| n.as_bytes() == &**name);
             place.ok_or_else(|| {
                 Error::new(
@@ -43,9 +44,7 @@ pub(super) fn span_unit(arg: Option<&Arg>, default: usize) -> Result<usize> {
                 )
             })
         }
-        Some(_) => {
-            Err(Error::new(Code::IllegalColumn, "The units of formatReadableTimeDelta must be constant strings"))
-        }
+        _ => Err(no_constant_text(&arg.ty, "formatReadableTimeDelta")),
     }
 }
 

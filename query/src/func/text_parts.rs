@@ -191,7 +191,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The text ending in the character, unless it is empty.",
         examples: &["SELECT appendTrailingCharIfAbsent('abc', '/')"],
         infer: |a| {
-            want_string(&a[0].ty, "appendTrailingCharIfAbsent")?;
+            a.iter().try_for_each(|a| want_string(&a.ty, "appendTrailingCharIfAbsent"))?;
             match &a[1].constant {
                 Some(Value::Bytes(b)) if b.len() == 1 => Ok(Type::String),
                 _ => Err(Error::new(

@@ -184,11 +184,12 @@ fn window(args: &[Expr], context: &EvalContext, name: &str, part: Option<usize>)
     if !matches!(time.ty.base(), Type::DateTime(_)) {
         return Err(illegal(&time.ty, name));
     }
+    let (hop, whole) = (width(step, name)?, width(size, name)?);
     if step.ty != size.ty {
         let text = format!("Illegal type of window and hop column of function {name}, must be same");
         return Err(Error::new(Code::IllegalColumn, text));
     }
-    if width(step, name)? > width(size, name)? {
+    if hop > whole {
         let text = format!("Value for hop interval of function {name} must not larger than window interval");
         return Err(Error::new(Code::ArgumentOutOfBound, text));
     }

@@ -61,12 +61,13 @@ fn needles_type(args: &[Arg], name: &str) -> Result<Type> {
         ty => want_string(ty, name)?,
     }
     let list = |t: &Type| matches!(t, Type::Array(t) if *t.base() == Type::String || **t == Type::Nothing);
-    if args[1].ty != Type::String && !list(&args[1].ty) || args[1].constant.is_none() {
+    let fits = args[1].ty == Type::String || list(&args[1].ty);
+    if !fits || args[1].constant.is_none() {
         let text = format!(
             "A value of illegal type was provided as 2nd argument 'needles' to function '{name}'. Expected: const String or const Array(String), got: {}",
             args[1].ty
         );
-        return Err(Error::new(Code::IllegalColumn, text));
+        return Err(Error::new(if fits { Code::IllegalColumn } else { Code::IllegalTypeOfArgument }, text));
     }
     match args.get(2) {
         None => Ok(Type::UInt8),

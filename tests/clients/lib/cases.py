@@ -9,7 +9,7 @@ from compare import difference
 from . import corpus, generate, hard, written
 from .generate import LITERALS, Node, kind_of
 from .server import code_of
-from .pair import DEFECTS
+from .pair import DEFECTS, OTHER_CODE, of_refusals
 
 BATCH = 10
 # An extreme may ask for a text of exabytes.
@@ -144,10 +144,10 @@ def makers(function, aggregate):
 
 class Cases:
     """Asks a pair of engines. `told` is called with (kind, statement, what differs) for each call that differs, until it has answered `most` times
-    that this is news: those that are listed would hide others."""
+    that this is news: those that are listed would hide others. `noted` is called likewise for each that the two refuse with different codes."""
 
-    def __init__(self, pair, told, most=3):
-        self.pair, self.told, self.left = pair, told, most
+    def __init__(self, pair, told, noted, most=3):
+        self.pair, self.told, self.noted, self.left = pair, told, noted, most
 
     def run(self, maker, wanted):
         """Counts of what became of the calls, until as many as `wanted` were answered by both or enough was tried."""
@@ -159,7 +159,7 @@ class Cases:
             made = [maker.call() for _ in range(left)]
             while made:
                 # Where most statements would be taken apart, that takes twice as many as a statement for each call.
-                size = 1 if 8 * count["both refuse"] > count.total() and not self.pair.haste else BATCH
+                size = 1 if 8 * (count["both refuse"] + count[OTHER_CODE]) > count.total() and not self.pair.haste else BATCH
                 calls, made = made[:size], made[size:]
                 if self.pair.haste:
                     answered = self.answered(maker, calls)
@@ -205,8 +205,13 @@ class Cases:
             self.tell("different", maker, calls[0], told, count)
         elif refused is not None and code_of(refused) in DEFECTS:
             self.tell("defect", maker, calls[0], refused[:300], count)
+        elif refused is not None and error is not None:
+            kind, why = of_refusals(refused, error)
+            count[kind] += 1
+            if kind == OTHER_CODE:
+                self.noted(kind, sql.removesuffix(LIMITS), why)
         elif refused is not None:
-            count["both refuse" if error is not None else "refused"] += 1
+            count["refused"] += 1
         else:
             count["only ours"] += 1
 

@@ -32,7 +32,7 @@ def listed():
 
 class Conformance:
     """`functions` maps names to whether they are aggregates. `say` prints a line. Hard values are without the columns to `leave` out.
-    The file `log` gets the queries that are neither equal nor refused by both."""
+    The file `log` gets the queries that are neither equal nor refused by both with one code, and the calls that they refuse with different ones."""
 
     def __init__(self, pair, functions, seed, say=print, leave=(), log=None):
         self.pair, self.seed, self.say, self.leave, self.log = pair, seed, say, leave, log
@@ -58,6 +58,10 @@ class Conformance:
         self.say(f"{kind.upper()} {area}: {statements[0]}\n    {why}")
         return True
 
+    def note(self, kind, sql, why, unordered=False):
+        if self.log:
+            print(json.dumps({"kind": kind, "sql": sql, "unordered": unordered, "why": why}), file=self.log)
+
     def is_flood(self, area, kind, why):
         """Whether so many of this kind were told already that the run has failed anyway. Those that are listed do not count: they
         would hide others."""
@@ -75,7 +79,7 @@ class Conformance:
         if not self.signatures.get(function) and function not in written.forms():
             self.count["functions"]["never called"] += 1
             return
-        asker = cases.Cases(self.pair, lambda kind, sql, why: self.found("functions", kind, [sql], why))
+        asker = cases.Cases(self.pair, lambda kind, sql, why: self.found("functions", kind, [sql], why), self.note)
         count = collections.Counter()
         for maker in makers:
             made = maker(self.seed, function, self.functions[function], self.signatures.get(function), self.columns)
@@ -111,8 +115,8 @@ class Conformance:
                 continue
             kind, why, _ = self.pair.outcome(statement)
             self.count["queries"][kind] += 1
-            if self.log and kind not in ("equal", "both refuse"):
-                print(json.dumps({"kind": kind, "sql": str(statement), "unordered": statement.unordered, "why": why}), file=self.log)
+            if kind not in ("equal", "both refuse"):
+                self.note(kind, str(statement), why, statement.unordered)
             if kind in ("different", "defect") and not self.is_flood("queries", kind, why):
                 least = generate.smaller(statement, lambda s, kind=kind: self.pair.outcome(s)[0] == kind)
                 why = self.pair.outcome(least)[1]

@@ -20,6 +20,16 @@ DEFECTS = {0, 49}
 SECONDS = 30
 # Settings by which the small tables get the plans of large ones: several partitions of several batches, and what only pays for many rows.
 AS_LARGE = {"merge_tree_min_rows_for_concurrent_read": 0, "max_threads": 3, "max_block_size": 16}
+# Counted, and no failure: of a statement with several mistakes each system may tell another one.
+OTHER_CODE = "refused by both with different codes"
+NOT_ASKED = "Code: 1. Not asked"
+
+
+def of_refusals(mine, theirs):
+    """(kind, what there is to say) of a statement that both refuse."""
+    if mine == NOT_ASKED or code_of(mine) == code_of(theirs):
+        return "both refuse", mine[:200]
+    return OTHER_CODE, f"ours {mine[:200]} | theirs {theirs[:300]}"
 
 
 class Itself:
@@ -130,20 +140,20 @@ class Pair:
         """What OllyStack says and what chDB says; they work at the same time."""
         if self.haste:
             theirs = self.theirs(sql)
-            return ((None, "Code: 1. Not asked") if theirs[1] is not None else self.mine(sql)), theirs
+            return ((None, NOT_ASKED) if theirs[1] is not None else self.mine(sql)), theirs
         self._send(sql)
         theirs = self.theirs(sql)
         return self._receive(sql), theirs
 
     def outcome(self, statement):
-        """(kind, what there is to say, types of chDB's answer). Kinds: equal, different, refused, only ours, both refuse, defect."""
+        """(kind, what there is to say, types of chDB's answer). Kinds: equal, different, refused, only ours, both refuse, OTHER_CODE, defect."""
         sql = str(statement)
         (mine, refused), (theirs, error) = self.both(sql)
         types = theirs.split("\n")[1].split("\t") if theirs else None
         if refused is not None and code_of(refused) in DEFECTS:
             return "defect", refused[:400], types
         if refused is not None:
-            return ("both refuse" if error is not None else "refused"), refused[:200], types
+            return ("refused", refused[:200], types) if error is None else (*of_refusals(refused, error), types)
         if error is not None:
             return "only ours", f"ours {mine[:200]!r} | theirs {error[:300]}", types
         if not theirs.split("\n")[0] and mine.split("\n")[0]:

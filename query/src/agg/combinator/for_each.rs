@@ -3,7 +3,7 @@
 
 use super::parts::Parts;
 use super::rows::items;
-use super::{COMBINATOR, Combinator};
+use super::{COMBINATOR, Combinator, count_error};
 use crate::agg::States;
 use crate::expr::internal;
 use crate::state::{Reader, put_u64};
@@ -15,7 +15,10 @@ use std::sync::Arc;
 pub const FOR_EACH: Combinator = Combinator {
     name: "ForEach",
     description: "The elements in each place of arrays apart, as an array.",
-    infer: |inner, parameters, types| inner.result(parameters, &items(&inner.name(), types)?).map(Type::array),
+    infer: |inner, parameters, types| match types {
+        [] => Err(count_error(&format!("{}ForEach", inner.name()), 0, (1, usize::MAX))),
+        _ => inner.result(parameters, &items(&inner.name(), types)?).map(Type::array),
+    },
     create: |inner, parameters, types| {
         let items = items(&inner.name(), types)?;
         let parts = Parts::new(inner.states(parameters, &items)?);

@@ -70,7 +70,7 @@ impl Sides {
         }
         let takes_arrays =
             matches!(&**inner, Combined::Plain(f) if ["sum", "sumWithOverflow", "min", "max"].contains(&f.name));
-        if types.len() != 1 && !takes_arrays {
+        if types.is_empty() || types.len() > 1 && !takes_arrays {
             let text = "Map combinator takes only one map argument";
             return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text));
         }

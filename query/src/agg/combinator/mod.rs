@@ -21,6 +21,7 @@ pub(super) use rows::filter_rows;
 pub use rows::truth;
 
 use super::{Aggregate, AggregateNulls, Repeats, States, TypeName};
+use crate::func::how_many;
 use around::{Empty, Marked, unpacking};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -305,9 +306,9 @@ impl Combined {
         }
         if parameters.len() < base.parameters.0 || parameters.len() > base.parameters.1 {
             let text = format!(
-                "Aggregate function {} takes {:?} parameters, got {}",
+                "Aggregate function {} takes {} parameter(s), got {}",
                 base.name,
-                base.parameters,
+                how_many(base.parameters),
                 parameters.len()
             );
             let takes_some = base.parameters.1 > 0;
@@ -367,8 +368,8 @@ fn without_null(t: &Type) -> Type {
     }
 }
 
-fn count_error(name: &str, given: usize, (least, most): (usize, usize)) -> Error {
-    let wanted = if least == most { least.to_string() } else { format!("{least} to {most}") };
+fn count_error(name: &str, given: usize, arity: (usize, usize)) -> Error {
+    let wanted = how_many(arity);
     Error::new(
         Code::NumberOfArgumentsDoesNotMatch,
         format!("Aggregate function {name} requires {wanted} argument(s), got {given}"),

@@ -255,8 +255,8 @@ pub fn converted(array: &ArrayRef, from: &StateOf, to: &StateOf) -> Result<Array
 /// The arguments of the function whose states a -Merge takes.
 fn arguments(inner: &Arc<Combined>, parameters: &[Value], types: &[Type]) -> Result<Vec<Type>> {
     let bad = |text: String| Error::new(Code::IllegalTypeOfArgument, text);
-    let [Type::AggregateFunction(state)] = types else {
-        let given = types.iter().map(Type::to_string).collect::<Vec<_>>().join(", ");
+    let [given] = types else { return Err(super::count_error(&format!("{}Merge", inner.name()), types.len(), (1, 1))) };
+    let Type::AggregateFunction(state) = given else {
         return Err(bad(format!(
             "Illegal type {given} of argument for aggregate function with Merge suffix. It must be AggregateFunction(...)."
         )));

@@ -46,6 +46,10 @@ impl Parser<'_> {
         let mut parameters = None;
         let mut args = self.call_arguments(&name, &mut distinct)?;
         if !distinct && self.at(TokenKind::LParen) {
+            if self.peek_at(1).kind == TokenKind::RParen && !self.options.stored {
+                self.pos += 1;
+                return self.expected("an argument behind the parameters");
+            }
             parameters = Some(args);
             args = self.call_arguments(&name, &mut distinct)?;
         }
