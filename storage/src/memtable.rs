@@ -5,7 +5,7 @@
 
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes::UInt32Type;
-use olly_types::batch::{Batch, BatchColumn, is_interned, stored_defaults, value_bytes};
+use olly_types::batch::{Batch, BatchColumn, is_interned, items_of, stored_defaults, value_bytes};
 use olly_types::budget::Reservation;
 use olly_types::{ColumnDef, SchemaVersion, TableSchema, TenantId};
 use std::sync::Arc;
@@ -19,6 +19,8 @@ const TOGETHER: usize = 8;
 const NARROW_KEY: u64 = 1 << 10;
 /// What a flush takes for the narrowest row: its hash, its key, its place and the entry that is sorted.
 const LEAST_ROW_WEIGHT: u64 = 64;
+/// What an item of an array or a map takes in a sort key beside its own bytes, about.
+const KEY_ITEM_WEIGHT: u64 = 12;
 
 /// Rows of one tenant from one or more neighbouring entries.
 pub(crate) struct MemBatch {
@@ -30,6 +32,8 @@ pub(crate) struct MemBatch {
     pub ingest: (i64, i64),
     pub batch: Batch,
     pub bytes: u64,
+    /// Bytes that it counts for among the memtables.
+    pub weight: u64,
     /// What is committed is kept even when the budget is spent: admission is closed then, and a flush brings it back.
     held: Reservation,
 }
@@ -41,29 +45,26 @@ impl MemBatch {
         index: (u64, u64),
         ingest: (i64, i64),
         batch: Batch,
-        held: Reservation,
+        mut held: Reservation,
     ) -> MemBatch {
         // Arrays and their buffers cost about this even when they are empty.
         let bytes = batch.memory_bytes() + 256 * batch.columns.len() as u64;
-        let mut made = MemBatch { tenant, version, index, ingest, batch, bytes, held };
-        made.held.force(made.weight());
-        made
-    }
-
-    /// Bytes that it counts for among the memtables. Narrow rows count for more than they have: by their own size so many would fit
-    /// that their flush takes several times what is set aside for flushes.
-    pub fn weight(&self) -> u64 {
-        self.bytes.max(self.batch.rows as u64 * LEAST_ROW_WEIGHT)
+        held.force(bytes);
+        MemBatch { tenant, version, index, ingest, batch, bytes, weight: bytes, held }
     }
 
     /// Counts what a flush makes of its sort key, too: that has the sort keys of all rows at once, each with a copy of a map's keys.
-    fn with_keys(mut self, schema: &TableSchema) -> MemBatch {
-        let keys = schema.sort_key.iter().filter_map(|id| self.batch.column(*id));
-        let more: u64 = keys.map(|c| shared_bytes(&c.array)).sum();
-        if more > 0 {
-            self.bytes += more;
-            self.held.force(self.weight());
+    /// By their own size so many narrow rows, or small items in keys, would fit that their flush takes several times what is set aside
+    /// for flushes. Not for the rows of a rewrite: they would keep the memory from the job that writes them.
+    fn weighed(mut self, schema: &TableSchema) -> MemBatch {
+        let rows = self.batch.rows as u64;
+        let mut items = 0;
+        for key in schema.sort_key.iter().filter_map(|id| self.batch.column(*id)) {
+            self.bytes += shared_bytes(&key.array);
+            items += items_of(&*key.array, 0, self.batch.rows).saturating_sub(rows);
         }
+        self.weight = (self.bytes + items * KEY_ITEM_WEIGHT).max(rows * LEAST_ROW_WEIGHT);
+        self.held.force(self.weight);
         self
     }
 }
@@ -102,13 +103,13 @@ impl Memtable {
 
     /// Adds rows at the end. `schema` is that of the batch's version.
     pub fn push(&mut self, batch: MemBatch, schema: &TableSchema) {
-        let batch = batch.with_keys(schema);
-        self.weight += batch.weight();
+        let batch = batch.weighed(schema);
+        self.weight += batch.weight;
         self.batches.push(Arc::new(batch));
         while let Some(first) = self.alike() {
             let Some(joined) = self.batches.get(first..).and_then(|b| joined(b, schema)) else { break };
-            let before: u64 = self.batches.drain(first..).map(|b| b.weight()).sum();
-            self.weight = self.weight + joined.weight() - before;
+            let before: u64 = self.batches.drain(first..).map(|b| b.weight).sum();
+            self.weight = self.weight + joined.weight - before;
             self.batches.push(Arc::new(joined));
         }
     }
@@ -139,7 +140,7 @@ fn joined(batches: &[Arc<MemBatch>], schema: &TableSchema) -> Option<MemBatch> {
     let ingest = batches.iter().fold(first.ingest, |a, b| (a.0.min(b.ingest.0), a.1.max(b.ingest.1)));
     let index = (first.index.0, last.index.1);
     let batch = concatenated(&all, schema)?;
-    Some(MemBatch::new(first.tenant, first.version, index, ingest, batch, first.held.sibling()).with_keys(schema))
+    Some(MemBatch::new(first.tenant, first.version, index, ingest, batch, first.held.sibling()).weighed(schema))
 }
 
 /// The rows of all, if each column has the same form wherever it is there.

@@ -201,6 +201,14 @@ def test_keys_that_share_a_long_text_are_compared_without_a_copy_for_each_row(ow
     assert server.query("SELECT count(), sum(n), sum(t.2) FROM w") == f"12000\t{5999 * 6000}\t{5999 * 6000}\n"
 
 
+def test_an_update_of_more_narrow_rows_than_a_block_has(own):
+    """Their bytes are few, so they were put into one (290)."""
+    server = own("--memory", "2GiB").start()
+    server.query("CREATE TABLE narrow (n UInt8, k UInt8) ENGINE = MergeTree ORDER BY n AS SELECT number, 1 FROM numbers(2400000)")
+    server.query("ALTER TABLE narrow UPDATE k = k + 1 WHERE k > 0 SETTINGS mutations_sync = 2")
+    assert server.query("SELECT count(), sum(k) FROM narrow") == "2400000\t4800000\n"
+
+
 def test_spilled_files_keep_no_descriptors(own):
     server = own().start()
     resource.prlimit(server.pid, resource.RLIMIT_NOFILE, (64, 64))

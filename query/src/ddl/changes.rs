@@ -6,7 +6,7 @@ use super::staged::{Staged, section_of};
 use crate::exec::QueryEnv;
 use crate::expr::metered;
 use arrow::array::{ArrayRef, AsArray, BooleanArray, FixedSizeBinaryArray, RecordBatch, UInt32Array};
-use olly_types::batch::{concatenated, value_bytes};
+use olly_types::batch::{MOST_ROWS, concatenated, value_bytes};
 use olly_types::budget::Reservation;
 use olly_types::command::{Rewrite, Staging};
 use olly_types::partition::Partitions;
@@ -18,7 +18,7 @@ use std::sync::Arc;
 
 /// New rows of several parts that one command brings, and the bits of those that it takes.
 const COMMAND_BYTES: u64 = 16 << 20;
-/// New rows that are held here; more wait in the store.
+/// New rows that are held here; more wait in the store, and so do more than one block may have.
 const HELD_BYTES: u64 = 32 << 20;
 
 /// What is to be changed, by part.
@@ -112,7 +112,7 @@ impl Changes {
             change.bytes += bytes;
             change.rows.push(new);
         }
-        if self.bytes > HELD_BYTES { self.stage() } else { Ok(()) }
+        if self.bytes > HELD_BYTES || self.coming > MOST_ROWS { self.stage() } else { Ok(()) }
     }
 
     /// The new rows wait in the store from now on.

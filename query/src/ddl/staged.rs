@@ -6,7 +6,7 @@
 use super::mutate::wait;
 use crate::exec::QueryEnv;
 use arrow::array::ArrayRef;
-use olly_types::batch::values_fit_pages;
+use olly_types::batch::{MOST_ROWS, values_fit_pages};
 use olly_types::command::{Move, Rewrite, Section, Staging};
 use olly_types::rows::RowSet;
 use olly_types::schema::TableSchema;
@@ -16,6 +16,8 @@ use std::sync::Arc;
 
 /// Rows of a group that are sent at a time.
 const SENT_BYTES: u64 = 16 << 20;
+/// What the narrowest row counts for there: sorting rows for their part takes memory by their number.
+const LEAST_ROW_BYTES: u64 = SENT_BYTES / MOST_ROWS;
 
 /// Rows for a rewrite. They have not met the limit that an INSERT has for a row.
 ///
@@ -71,7 +73,7 @@ impl Staged {
         let columns: Vec<(ColumnId, ArrayRef)> = self.columns.iter().copied().zip(arrays).collect();
         let section = section_of(&self.schema, rows, &columns)?;
         let (sections, bytes) = self.groups.entry(group).or_default();
-        *bytes += section.batch.memory_bytes();
+        *bytes += section.batch.memory_bytes().max(rows as u64 * LEAST_ROW_BYTES);
         sections.push(section);
         if *bytes >= SENT_BYTES { self.send(group) } else { Ok(()) }
     }

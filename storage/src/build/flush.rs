@@ -7,7 +7,7 @@ use crate::encode::Effort;
 use crate::error::{Result, arrow};
 use crate::memtable::MemBatch;
 use crate::part::column::Place;
-use crate::part::format::{Footer, most_granules};
+use crate::part::format::most_granules;
 use crate::part::hash;
 use crate::part::source::{self, Source};
 use crate::part::writer::{GranuleRows, PartSpec, PartWriter};
@@ -22,9 +22,9 @@ use std::sync::Arc;
 /// A granule is cut before it holds more than about this in memory.
 pub(crate) const GRANULE_BYTES: u64 = 32 << 20;
 
-/// A part that was written and synced, not yet in the manifest.
+/// A part that was written and synced, not yet in the manifest. Its footer is not kept: a flush may write thousands.
 pub(crate) struct Built {
-    pub footer: Footer,
+    pub id: PartId,
     pub bytes: u64,
 }
 
@@ -77,7 +77,7 @@ pub(crate) fn flush(disk: &dyn Disk, dir: &str, spec: &FlushSpec<'_>) -> Result<
         Ok(()) => Ok(built),
         Err(e) => {
             for b in &built {
-                let _ = disk.remove(&olly_env::disk::join(dir, &crate::part::writer::file_name(b.footer.id)));
+                let _ = disk.remove(&olly_env::disk::join(dir, &crate::part::writer::file_name(b.id)));
             }
             Err(e)
         }
@@ -178,7 +178,7 @@ fn flush_into(disk: &dyn Disk, dir: &str, spec: &FlushSpec<'_>, built: &mut Vec<
                 return Err(e);
             }
             match writer.finish() {
-                Ok((footer, bytes)) => built.push(Built { footer, bytes }),
+                Ok(bytes) => built.push(Built { id, bytes }),
                 Err(e) => {
                     let _ = disk.remove(&olly_env::disk::join(dir, &crate::part::writer::file_name(id)));
                     return Err(e);

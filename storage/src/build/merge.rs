@@ -12,12 +12,12 @@ use crate::part::format::ColumnMeta;
 use crate::part::hash;
 use crate::part::reader::{Holds, PartReader};
 use crate::part::source::Source;
-use crate::part::writer::{GranuleRows, PartSpec, PartWriter, file_name};
+use crate::part::writer::{GRANULE_ITEMS, GranuleRows, PartSpec, PartWriter, file_name};
 use arrow::row::Rows;
 use olly_env::{Disk, DiskError};
-use olly_types::budget::Budget;
+use olly_types::budget::{Budget, Reservation};
 use olly_types::rows::RowSet;
-use olly_types::{ColumnDef, PartId, TableSchema, TenantId};
+use olly_types::{ColumnDef, PartId, TableSchema, TenantId, limits};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::ops::Range;
@@ -48,8 +48,10 @@ struct Loaded {
     keyed: Range<u32>,
     tenant: TenantId,
     rows: u32,
-    /// Bytes of a row, about.
+    /// Bytes of a row in pages, about.
     per_row: u64,
+    /// The same in memory, or more: equal values take next to nothing in a page.
+    decoded_row: u64,
 }
 
 impl Loaded {
@@ -112,6 +114,12 @@ pub(crate) fn input_bytes(part: &PartReader) -> u64 {
     part.footer.columns.iter().map(column).sum()
 }
 
+/// Takes what a job of the merges' lane works with, up to the share of one merge. The log has ordered the job, and the whole budget
+/// is never free: who waited for more would keep its table waiting for ever.
+pub(crate) fn reserve(budget: &Arc<Budget>, bytes: u64) -> Result<Reservation> {
+    Ok(budget.reserve(bytes.min(budget.limit() / 100 * limits::MERGE_PERCENT))?)
+}
+
 /// An error if the disk has no room for so many bytes beside what stays free.
 fn room(disk: &dyn Disk, spec: &MergeSpec<'_>, bytes: u64) -> Result<()> {
     if disk.free_space()? >= spec.reserved.saturating_add(bytes) {
@@ -126,8 +134,8 @@ pub(crate) fn merge(disk: &dyn Disk, dir: &str, spec: &MergeSpec<'_>) -> Result<
     room(disk, spec, spec.parts.iter().map(|p| p.bytes).sum())?;
     let defs: Vec<&ColumnDef> = spec.schema.stored_columns().collect();
     let working = working_bytes(spec.parts.iter().map(|p| &**p));
-    olly_types::limits::seen::MERGE_BYTES.note(working);
-    let _held = spec.budget.reserve(working.min(spec.budget.limit()))?;
+    limits::seen::MERGE_BYTES.note(working);
+    let _held = reserve(spec.budget, working)?;
     let mut plans = Vec::with_capacity(defs.len());
     for def in &defs {
         plans.push(
@@ -185,7 +193,7 @@ pub(crate) fn merge(disk: &dyn Disk, dir: &str, spec: &MergeSpec<'_>) -> Result<
         Ok(done)
     });
     match finished {
-        Ok((footer, bytes)) => Ok(Built { footer, bytes }),
+        Ok(bytes) => Ok(Built { id: spec.id, bytes }),
         Err(e) => {
             let _ = disk.remove(&path);
             Err(e)
@@ -235,7 +243,7 @@ fn rows(disk: &dyn Disk, writer: &mut PartWriter, spec: &MergeSpec<'_>, defs: &[
                 left_out = left_out.wrapping_add(u128::from(hash::row_hash(piece.tenant.0, columns)));
             } else {
                 places.push((input.piece as u32, input.row));
-                bytes += piece.per_row;
+                bytes += if writer.may_cut() { piece.decoded_row } else { piece.per_row };
             }
             input.row += 1;
             let exhausted = input.row >= piece.rows;
@@ -330,6 +338,10 @@ fn load(
     }
     *read = hashes.iter().fold(*read, |sum, h| sum.wrapping_add(u128::from(hash::row_hash(tenant.0, *h))));
     let raw: u64 = footer.columns.iter().map(|c| c.raw_bytes).sum();
+    let plain: u64 = footer.columns.iter().map(|c| c.uncompressed_bytes(footer.rows)).sum();
+    let nested = sources.iter().filter(|source| source.is_nested());
+    let items: u64 = nested.flat_map(|source| (0..to - from).map(move |row| source.items(row))).sum();
+    let of_items = items * (GRANULE_BYTES / GRANULE_ITEMS) / (end - input.next).max(1);
     let mut piece = Loaded {
         first: input.next,
         sources,
@@ -339,6 +351,7 @@ fn load(
         tenant,
         rows: (to - from) as u32,
         per_row: raw / footer.rows.max(1) + 1,
+        decoded_row: of_items.max(raw.max(plain) / footer.rows.max(1)) + 1,
     };
     piece.make_keys(keys, 0)?;
     input.next = end;

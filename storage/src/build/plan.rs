@@ -18,6 +18,8 @@ const SAMPLE_MASK: u64 = 15;
 const SAMPLE_LEAST: usize = 24;
 /// Bytes that a code takes in a page, about, in fifths.
 const CODE_COST: f64 = 2.5;
+/// Most keys of maps that are written by keys: the writer takes some 500 bytes for each, and each granule goes through all.
+const MOST_KEYS: usize = 1 << 17;
 
 /// The plan of a column that the part can do without: none of the `inputs` has it. What parts are looked up, sorted and expired by stays.
 pub(crate) fn absent(schema: &TableSchema, id: ColumnId, mut inputs: impl Iterator<Item = bool>) -> Option<ColumnPlan> {
@@ -131,6 +133,9 @@ impl MapKeys {
         self.shapes += shapes_bytes(&dict.shapes);
         let canon = Canon::new(&dict.keys, key_type)?;
         for key in 0..dict.keys.len() {
+            if self.counts.len() > MOST_KEYS {
+                break;
+            }
             let mut bytes = Vec::new();
             canon.put(key, &mut bytes);
             *self.counts.entry(bytes).or_default() += count(key);
@@ -138,9 +143,10 @@ impl MapKeys {
         Ok(())
     }
 
-    /// Whether they and their orders may be more than a reader takes of the one page that has them all.
+    /// Whether they are more than a writer keeps, or may with their orders be more than a reader takes of the one page that has them all.
     fn are_too_many(&self) -> bool {
-        self.shapes + self.counts.keys().map(|key| key_bytes(key)).sum::<usize>() > MAX_PAGE
+        self.counts.len() > MOST_KEYS
+            || self.shapes + self.counts.keys().map(|key| key_bytes(key)).sum::<usize>() > MAX_PAGE
     }
 
     /// The most frequent first; only needed where there are more than sub-columns.
@@ -150,7 +156,7 @@ impl MapKeys {
         }
         let mut keys: Vec<(Vec<u8>, u64)> = self.counts.into_iter().collect();
         keys.sort_unstable_by(|a, b| b.1.cmp(&a.1).then_with(|| a.0.cmp(&b.0)));
-        keys.into_iter().map(|(k, _)| k).collect()
+        keys.into_iter().take(olly_types::limits::MAP_SUBCOLUMNS as usize).map(|(k, _)| k).collect()
     }
 }
 
@@ -195,6 +201,14 @@ mod tests {
     use super::*;
     use crate::part::column::gather;
     use olly_types::{Value, value};
+
+    #[test]
+    fn only_so_many_keys_are_counted() {
+        let many = arrow::array::UInt32Array::from_iter_values(0..2 * MOST_KEYS as u32);
+        let mut keys = MapKeys::default();
+        keys.add(&MapDict { shapes: Vec::new(), keys: Arc::new(many) }, &Type::UInt32, |_| 1).unwrap();
+        assert_eq!((keys.are_too_many(), keys.counts.len()), (true, MOST_KEYS + 1));
+    }
 
     #[test]
     fn maps_of_too_many_keys_are_written_whole() {

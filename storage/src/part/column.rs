@@ -44,7 +44,7 @@ pub(crate) struct ColumnPlan {
     pub filter: bool,
     /// Canonical bytes of the map keys that get sub-columns first, most frequent first.
     pub keys: Vec<Vec<u8>>,
-    /// Maps are written as any other values, not by keys: no page could hold all their keys and the orders of these.
+    /// Maps are written as any other values, not by keys: these, or their orders, are too many.
     pub whole: bool,
     /// Every row has the type's default: the part does without the column.
     pub absent: bool,

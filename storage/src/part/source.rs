@@ -290,6 +290,27 @@ impl Source {
         }
     }
 
+    /// Whether its rows may have [`Source::items`].
+    pub fn is_nested(&self) -> bool {
+        match self {
+            Source::Plain(a) => a.data_type().is_nested(),
+            Source::Map(_) => true,
+            Source::Dict { .. } | Source::Missing(_) => false,
+        }
+    }
+
+    /// Items of a row's arrays and maps at any depth. Those of a dictionary's values are not the row's.
+    pub fn items(&self, row: usize) -> u64 {
+        match self {
+            Source::Plain(a) => batch::items_of(&**a, row, row + 1).saturating_sub(1),
+            Source::Map(m) => {
+                let (keys, start) = m.row(row);
+                batch::items_of(&*m.values, start, start + keys.len())
+            }
+            Source::Dict { .. } | Source::Missing(_) => 0,
+        }
+    }
+
     /// Some of the rows.
     pub fn slice(&self, from: usize, len: usize) -> Source {
         let cut = |v: &[u32]| v.get(from..from + len).unwrap_or_default().to_vec();

@@ -13,6 +13,11 @@ use olly_env::{Disk, Open, disk};
 use olly_types::{ColumnId, PartId, TableSchema, TenantId, Type, Value};
 use std::sync::Arc;
 
+/// Most items of arrays and maps in a granule of several rows: each takes some 40 bytes while it is encoded, however small it is.
+pub(crate) const GRANULE_ITEMS: u64 = 1 << 20;
+/// Granules are cut short for memory's sake until the part has what `most_granules` allows over this.
+const SHORT_SHARE: u64 = 4;
+
 /// What is known of a part before its rows.
 pub(crate) struct PartSpec {
     pub id: PartId,
@@ -38,12 +43,21 @@ pub(crate) struct GranuleRows<'a> {
     pub tenants: &'a [TenantId],
 }
 
+impl GranuleRows<'_> {
+    fn items(&self) -> u64 {
+        let nested = self.columns.iter().filter(|sources| sources.iter().any(|s| s.is_nested()));
+        let of_row = |sources: &[&Source], &(s, r): &Place| sources.get(s as usize).map_or(0, |s| s.items(r as usize));
+        nested.map(|sources| self.places.iter().map(|place| of_row(sources, place)).sum::<u64>()).sum()
+    }
+}
+
 pub(crate) struct PartWriter {
     spec: PartSpec,
     path: String,
     sink: Sink,
     columns: Vec<ColumnWriter>,
     granules: Vec<u32>,
+    most_short: u64,
     tenants: Vec<(TenantId, u64)>,
     hash: RowsHash,
     rows: u64,
@@ -67,6 +81,7 @@ impl PartWriter {
             .map(|(i, def)| ColumnWriter::new(def.id, &def.ty, spec.plans.get(i).cloned().unwrap_or_default()))
             .collect();
         Ok(PartWriter {
+            most_short: format::most_granules(&spec.schema) / SHORT_SHARE,
             spec,
             path,
             sink,
@@ -78,8 +93,14 @@ impl PartWriter {
         })
     }
 
-    /// Adds a granule of rows in order, or several where a reader would refuse the pages of one; they follow those before in
-    /// (tenant, sort key).
+    /// Whether granules may still be cut short for memory's sake. Too many would make a footer that no reader takes, of a merge
+    /// that an earlier build has done.
+    pub fn may_cut(&self) -> bool {
+        (self.granules.len() as u64) < self.most_short
+    }
+
+    /// Adds a granule of rows in order, or several where one would have too many items or a reader would refuse its pages; they
+    /// follow those before in (tenant, sort key).
     pub fn granule(&mut self, rows: &GranuleRows<'_>) -> Result<()> {
         if self.rows + rows.places.len() as u64 > format::MAX_ROWS {
             return Err(Error::Rejected(olly_types::Error::new(
@@ -110,6 +131,9 @@ impl PartWriter {
     }
 
     fn fits(&self, rows: &GranuleRows<'_>) -> Result<bool> {
+        if self.may_cut() && rows.items() > GRANULE_ITEMS {
+            return Ok(false);
+        }
         for (column, sources) in self.columns.iter().zip(rows.columns) {
             if !column.fits(sources, rows.places)? {
                 return Ok(false);
@@ -123,8 +147,8 @@ impl PartWriter {
         self.hash.sum
     }
 
-    /// Completes the file and makes it durable. The name becomes durable with the folder's sync, which the caller does once.
-    pub fn finish(mut self) -> Result<(Footer, u64)> {
+    /// Completes the file and makes it durable; its bytes. The name becomes durable with the folder's sync, which the caller does once.
+    pub fn finish(mut self) -> Result<u64> {
         let mut metas = Vec::with_capacity(self.columns.len());
         for column in self.columns {
             metas.extend(column.finish(&mut self.sink)?);
@@ -158,8 +182,7 @@ impl PartWriter {
         let offset = self.sink.offset();
         debug_assert_eq!(PART_VERSION, 1);
         self.sink.raw(&format::trailer(self.spec.id, offset, page))?;
-        let bytes = self.sink.finish()?;
-        Ok((footer, bytes))
+        self.sink.finish()
     }
 
     /// Removes the unfinished file.

@@ -90,7 +90,7 @@ impl Table {
     }
     /// What the rows that wait for their flush count for: see [`MemBatch::weight`].
     pub fn frozen_weight(&self) -> u64 {
-        self.frozen.iter().flat_map(|f| &f.batches).map(|b| b.weight()).sum()
+        self.frozen.iter().flat_map(|f| &f.batches).map(|b| b.weight).sum()
     }
     /// The readers of all parts, also of those that are set aside.
     pub fn readers(&self) -> impl Iterator<Item = &Arc<PartReader>> {

@@ -4,7 +4,7 @@ use super::Shard;
 use super::inner::{AsidePart, Inner, JobKind, OpenPart, Pending};
 use super::types::Lane;
 use crate::build::flush::{Built, FlushSpec, flush};
-use crate::build::merge::{MergeSpec, merge};
+use crate::build::merge::{MergeSpec, merge, reserve};
 use crate::error::{Error, Result, later};
 use crate::manifest::{Op, PartEntry};
 use crate::memtable::MemBatch;
@@ -256,7 +256,7 @@ impl Shard {
             batches: rows,
             granule_rows: self.options.granule_rows_of(schema, rows.iter().map(|b| b.batch.rows as u64).sum()),
         };
-        let _held = self.options.budget.reserve(spec.working_bytes().min(self.options.budget.limit()))?;
+        let _held = reserve(&self.options.budget, spec.working_bytes())?;
         built.extend(flush(&*self.env.disk, &self.parts_dir, &spec)?);
         Ok(())
     }
@@ -289,15 +289,15 @@ impl Shard {
         let mut opened = Vec::with_capacity(change.built.len());
         let mut ops = Vec::new();
         for b in &change.built {
-            let reader = self.options.open_part(&self.env.disk, &self.parts_dir, b.footer.id).map_err(later)?;
+            let reader = self.options.open_part(&self.env.disk, &self.parts_dir, b.id).map_err(later)?;
             let entry = PartEntry {
-                id: b.footer.id,
+                id: b.id,
                 bytes: b.bytes,
-                rows: b.footer.rows,
-                level: b.footer.level,
-                partition: Arc::clone(&b.footer.partition),
-                hash: b.footer.hash,
-                sum: b.footer.sum,
+                rows: reader.footer.rows,
+                level: reader.footer.level,
+                partition: Arc::clone(&reader.footer.partition),
+                hash: reader.footer.hash,
+                sum: reader.footer.sum,
                 created_at: job.time,
             };
             ops.push(match change.under {
@@ -393,7 +393,7 @@ impl Shard {
 
     pub(super) fn discard(&self, built: &[Built]) -> Result<()> {
         for b in built {
-            self.env.disk.remove(&disk::join(&self.parts_dir, &file_name(b.footer.id)))?;
+            self.env.disk.remove(&disk::join(&self.parts_dir, &file_name(b.id)))?;
         }
         Ok(())
     }

@@ -6,12 +6,12 @@ use olly_env::sim::{SimClock, SimDisk};
 use olly_storage::Error;
 use olly_storage::shard::{Lane, LogHeld, Shard, ShardOptions};
 use olly_types::budget::Budget;
-use olly_types::command::Command;
+use olly_types::command::{Command, Rewrite, Section, Staging};
 use olly_types::port::ScanRequest;
-use olly_types::{Class, Code, GroupId, UnixNanos};
+use olly_types::{Class, Code, GroupId, UnixNanos, Value};
 use std::sync::Arc;
 
-fn rows(range: std::ops::Range<u64>) -> Vec<Vec<olly_types::Value>> {
+fn rows(range: std::ops::Range<u64>) -> Vec<Vec<Value>> {
     range.map(log_row).collect()
 }
 
@@ -131,7 +131,7 @@ fn narrow_rows_are_flushed_before_their_sort_takes_more_than_they_count_for() {
     let budget = Budget::root(64 << 20);
     let (shard, _) = shard(&budget, |o| o.memtable_bytes = 1 << 20);
     let table = schema(1, vec![column(1, "n", "UInt16")], &[1], &[], None);
-    let rows: Vec<_> = (0..20_000).rev().map(|n| vec![olly_types::Value::UInt(n)]).collect();
+    let rows: Vec<_> = (0..20_000).rev().map(|n| vec![Value::UInt(n)]).collect();
     let before = budget.used();
     apply(&shard, vec![Command::RegisterSchema(table.clone()), write(&table, None, &rows)]);
     assert!(budget.used() - before > 1 << 20, "though they have 40 KB");
@@ -139,4 +139,67 @@ fn narrow_rows_are_flushed_before_their_sort_takes_more_than_they_count_for() {
     run_all(&shard);
     assert_eq!((shard.parts().len(), budget.used()), (1, before));
     assert!(read(&shard, 0, &table).iter().eq(rows.iter().rev()));
+}
+
+#[test]
+fn items_of_a_sort_key_count_for_what_they_take_there() {
+    let weight = |sort: &[u32]| {
+        let (shard, _) = shard(&Budget::root(64 << 20), |_| ());
+        let table = schema(1, vec![column(1, "a", "Array(UInt8)")], sort, &[], None);
+        let rows = vec![vec![Value::Array(vec![Value::UInt(1); 1000].into())]; 100];
+        apply(&shard, vec![Command::RegisterSchema(table.clone()), write(&table, None, &rows)]);
+        shard.metrics().memtable_bytes
+    };
+    assert!(weight(&[1]) > 10 * weight(&[]));
+}
+
+#[test]
+fn a_rewrite_that_would_want_the_whole_budget_is_done() {
+    let (shard, _) = shard(&Budget::root(8 << 20), |_| ());
+    let table = schema(1, vec![column(1, "n", "UInt8")], &[1], &[], None);
+    let batch = batch(&table, &vec![vec![Value::UInt(1)]; 140_000]);
+    let rows = vec![Section { table: table.id, schema_version: table.version, batch }];
+    let rewrite = Rewrite { table: table.id, taken: Vec::new(), rows, staging: Staging::Under(1) };
+    apply(&shard, vec![Command::RegisterSchema(table.clone()), Command::Rewrite(rewrite)]);
+    run_all(&shard);
+    assert_eq!(shard.aside().iter().map(|(_, part)| part.rows).collect::<Vec<_>>(), [140_000]);
+}
+
+/// Flushes each of `parts` as rows of a number and a value of type `ty`, merges them, and reads them back. The granules of each, and of the merged part.
+fn flushed_and_merged(ty: &str, parts: &[Vec<Value>]) -> (Vec<u64>, u64) {
+    let (shard, _) = shard(&Budget::root(512 << 20), |_| ());
+    let table = schema(1, vec![column(1, "n", "UInt32"), column(2, "v", ty)], &[1], &[], None);
+    apply(&shard, vec![Command::RegisterSchema(table.clone())]);
+    let mut all = Vec::new();
+    for values in parts {
+        let rows: Vec<_> =
+            values.iter().zip(all.len() as u64..).map(|(v, n)| vec![Value::UInt(n), v.clone()]).collect();
+        apply(&shard, vec![write(&table, None, &rows), Command::Flush { table: table.id }]);
+        all.extend(rows);
+    }
+    run_all(&shard);
+    let flushed = shard.parts();
+    apply(&shard, vec![Command::Merge { table: table.id, parts: flushed.iter().map(|p| p.id).collect() }]);
+    run_all(&shard);
+    assert_eq!(shard.parts().len(), 1);
+    let mut got = read(&shard, 0, &table);
+    got.sort_by_key(|row| row[0].as_i128());
+    assert!(got.iter().eq(&all));
+    (flushed.iter().map(|p| p.granules).collect(), shard.parts()[0].granules)
+}
+
+#[test]
+fn granules_are_cut_by_their_items_however_little_these_take_in_a_page() {
+    let row = Value::Array(vec![Value::UInt(7); 4000].into());
+    let (flushed, merged) = flushed_and_merged("Array(UInt8)", &[vec![row.clone(); 300], vec![row; 1]]);
+    assert_eq!((flushed.iter().sum::<u64>(), merged), (3, 3));
+}
+
+#[test]
+fn maps_of_very_many_keys_are_merged_with_others() {
+    let map = |row: u64| {
+        Value::Map((0..100u64).map(|k| (Value::bytes((100 * row + k).to_string()), Value::UInt(k))).collect())
+    };
+    let parts: [Vec<Value>; 2] = [(0..1400).map(map).collect(), (0..3).map(map).collect()];
+    flushed_and_merged("Map(LowCardinality(String), UInt8)", &parts);
 }

@@ -33,7 +33,9 @@ pub use gathering::{
     with_distinct_values, with_short_dictionaries,
 };
 pub use ranks::{ranked, ranks};
-pub use sizes::{PAGE_BYTES, coded_bytes, fitting_rows, held_bytes, spread_bytes, value_bytes, values_fit_pages};
+pub use sizes::{
+    PAGE_BYTES, coded_bytes, fitting_rows, held_bytes, items_of, spread_bytes, value_bytes, values_fit_pages,
+};
 pub use stored::{empty_carrier, interned, is_interned, stored_type, to_carrier, to_stored, to_stored_values, trimmed};
 
 use crate::error::{Code, Error, Result};
@@ -144,7 +146,7 @@ impl Batch {
 }
 
 /// Blocks are cut so that their values take less than an entry, a byte a row at least.
-const MOST_ROWS: u64 = crate::limits::ENTRY_BYTES;
+pub const MOST_ROWS: u64 = crate::limits::ENTRY_BYTES;
 /// Memory that decoding may take whatever the batch's length: arrays, and the offsets and codes that they are made from. A
 /// longer batch may take eight times its length.
 const DECODED_BYTES: usize = 3 * crate::limits::ROW_BYTES as usize;

@@ -172,7 +172,7 @@ pub fn values_fit_pages(array: &dyn Array) -> bool {
 }
 
 /// A carrier's rows from `from` on and before `to`, and all items in them at any depth.
-fn items_of(array: &dyn Array, from: usize, to: usize) -> u64 {
+pub fn items_of(array: &dyn Array, from: usize, to: usize) -> u64 {
     let n = to.saturating_sub(from) as u64;
     let inside = |offsets: &[i32], items: &dyn Array| {
         let at = |row: usize| offsets.get(row).map_or(0, |offset| *offset as usize);
