@@ -148,7 +148,7 @@ fn wrong_statements_have_clickhouses_codes() {
         ("SELECT arrayMap(x -> (x + 1 AS y) * y, [1]), arrayMap(x -> y * x, [1])", 47),
         ("SELECT if(1, toDateTime(a, 'UTC'), toDateTime(a, 'Asia/Tokyo')) FROM t", 0),
         ("SELECT if(0, toDateTime(a, 'UTC'), toDateTime(a, 'Asia/Tokyo')) FROM t", 48),
-        ("SELECT arrayMap(x -> sum(x), [1]) FROM t", 48),
+        ("SELECT arrayMap(x -> sum(x), [1]) FROM t", 10),
         ("WITH x -> x * 2 AS twice SELECT twice(1, 2)", 36),
         ("WITH (x -> f(x)) AS f SELECT f(1)", 1),
         ("WITH (x -> sum(x)) AS f SELECT f(count()) FROM t", 184),

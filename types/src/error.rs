@@ -164,6 +164,8 @@ codes! {
     NoCommonType = 386 "NO_COMMON_TYPE",
     DataTypeCannotBeUsedInTables = 370 "DATA_TYPE_CANNOT_BE_USED_IN_TABLES",
     NotSupportedInMaterializedView = 397 "QUERY_IS_NOT_SUPPORTED_IN_MATERIALIZED_VIEW",
+    TopAndLimitTogether = 406 "TOP_AND_LIMIT_TOGETHER",
+    LimitByWithTies = 498 "LIMIT_BY_WITH_TIES_IS_NOT_SUPPORTED",
     FetchWithoutOrderBy = 628 "OFFSET_FETCH_WITHOUT_ORDER_BY",
     DataTypeCannotBeUsedInKey = 549 "DATA_TYPE_CANNOT_BE_USED_IN_KEY",
     AioReadError = 274 "AIO_READ_ERROR",

@@ -67,7 +67,7 @@ impl<'a> Binder<'a> {
         }
         // Inside of a lambda it is a column from outside, as long as it reads nothing of the lambda's.
         if args.iter().any(|a| a.reads_parameters(0)) {
-            return Err(Error::unsupported(format!("aggregate function {} of a lambda's parameter", f.name)));
+            return Err(super::lambda::out_of_reach(&format!("Aggregate function {}", f.name)));
         }
         Ok(args)
     }

@@ -60,6 +60,8 @@ impl Binder<'_> {
     pub(super) fn correlated<'q>(&self, q: &ast::Query, outer: &Rc<Outer<'q>>, s: &mut Scope<'q>) -> Result<Subquery> {
         let known = self.around.borrow().len();
         let read = self.scans.borrow().len();
+        // Inside, a lambda's parameter would be taken for that of the subquery's own lambda: a column stands in for it.
+        let mut parameters = BTreeSet::new();
         let bound = loop {
             let unknown = match self.query(q, outer) {
                 Err(e) if e.code == Code::UnknownIdentifier => e,
@@ -80,7 +82,12 @@ impl Binder<'_> {
             s.resolving.truncate(resolving);
             match found {
                 Err(e) => break Err(e),
-                Ok(Some(found)) if !self.around.borrow().iter().any(|(n, _)| *n == found.0) => {
+                Ok(Some(mut found)) if !self.around.borrow().iter().any(|(n, _)| *n == found.0) => {
+                    if found.1.reads_parameters(0) {
+                        let id = self.fresh();
+                        parameters.insert(id);
+                        found.1 = Expr::column(id, found.1.ty.clone());
+                    }
                     self.around.borrow_mut().push(found);
                     self.scans.borrow_mut().truncate(read);
                 }
@@ -93,6 +100,9 @@ impl Binder<'_> {
         let own = self.around.borrow_mut().split_off(known);
         let mut around: BTreeSet<ColId> = own.iter().flat_map(|(_, e)| e.columns()).collect();
         let mut bound = bound?;
+        if !parameters.is_empty() && !reads(&bound.plan, &parameters).is_empty() {
+            return Err(super::lambda::out_of_reach("A subquery"));
+        }
         if !around.is_empty() && self.forbids("allow_correlated_subqueries") {
             let text = "A subquery reads columns of the query around it, and 'allow_correlated_subqueries' is set to 0";
             return Err(Error::new(Code::UnsupportedMethod, text));
@@ -190,7 +200,7 @@ impl Binder<'_> {
             return Err(refused("inside of an aggregate function"));
         }
         if subquery.plan.any_expr(&mut |e| e.reads_parameters(0)) {
-            return Err(refused("that reads a lambda's parameters"));
+            return Err(super::lambda::out_of_reach("A subquery"));
         }
         if let Some(place) = s.forbid.filter(|place| *place != Clause::Where) {
             return Err(refused(&format!("in {place}")));

@@ -154,7 +154,8 @@ impl<'a> Binder<'a> {
             return self.aggregate(f, s);
         }
         if f.nulls.is_some() {
-            return Err(Error::unsupported(format!("RESPECT or IGNORE NULLS of function {}", f.name)));
+            let text = format!("Function with name `{}` cannot use RESPECT or IGNORE NULLS", f.name);
+            return Err(Error::new(Code::SyntaxError, text));
         }
         self.note_referred(f, s)?;
         let reference = super::lambda::of_function(f, s);
@@ -461,7 +462,7 @@ impl<'a> Binder<'a> {
         self.argument(arg, s, &mut given)?;
         let [array] = <[Expr; 1]>::try_from(given).map_err(|_| not_one())?;
         if array.reads_parameters(0) {
-            return Err(Error::unsupported("arrayJoin of a lambda's parameter"));
+            return Err(Error::new(Code::BadArguments, "Expression in arrayJoin cannot depend on lambda argument"));
         }
         let is_constant = array.as_literal().is_some() && matches!(array.ty, Type::Array(_));
         let origin = if is_constant { s.origin(arg) } else { None };

@@ -47,6 +47,7 @@ impl<'a> Binder<'a> {
         if !from.is_stored {
             no_table_is_an_alias(from)?;
             column_aliases_differ(from)?;
+            using_names_differ(from)?;
         }
         let (mut plan, source) = self.numbering(from, &from.first, s, |s| self.table_in(&from.first, s))?;
         s.sources.push(source);
@@ -61,6 +62,9 @@ impl<'a> Binder<'a> {
                     self.array_join_clause(plan, clause, s)?
                 }
             };
+        }
+        if !from.is_stored {
+            declared_names_differ(from, s)?;
         }
         if !from.is_stored && self.settings().bool_or("joined_subquery_requires_alias", true)? {
             pasted_names_differ(from, s)?;
@@ -381,4 +385,39 @@ fn column_aliases_differ(from: &ast::From) -> Result<()> {
 fn takes_aliases(t: &ast::TableExpr) -> bool {
     let rows = |f: &ast::FunctionCall| f.name.eq_ignore_ascii_case("values") || f.name == "SQLStandardValues";
     matches!(&t.kind, ast::TableExprKind::Subquery(_)) || matches!(&t.kind, ast::TableExprKind::Function(f) if rows(f))
+}
+
+/// 36 for a name that a USING has twice.
+fn using_names_differ(from: &ast::From) -> Result<()> {
+    for element in &from.rest {
+        let ast::FromElement::Join(join) = element else { continue };
+        let ast::JoinConstraint::Using(columns) = &join.constraint else { continue };
+        let mut seen = BTreeSet::new();
+        for column in columns {
+            let ast::ExprKind::Identifier(parts) = &column.kind else { continue };
+            let name = parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join(".");
+            if let Some(twice) = seen.replace(name) {
+                let text = format!("Identifier '{twice}' appears more than once in USING clause");
+                return Err(Error::new(Code::BadArguments, text));
+            }
+        }
+    }
+    Ok(())
+}
+
+/// 44 for a name that the structure of a table function has twice: both columns would have the values of the first.
+fn declared_names_differ(from: &ast::From, s: &Scope<'_>) -> Result<()> {
+    const WITH_STRUCTURE: [&str; 5] = ["file", "format", "generateRandom", "null", "values"];
+    for (table, source) in super::select::tables(from).zip(&s.sources) {
+        let ast::TableExprKind::Function(f) = &table.kind else { continue };
+        if !WITH_STRUCTURE.iter().any(|name| f.name.eq_ignore_ascii_case(name)) {
+            continue;
+        }
+        let mut seen = BTreeSet::new();
+        if let Some(twice) = source.columns.iter().filter(|c| c.asterisk).find(|c| !seen.insert(c.name.to_string())) {
+            let text = format!("Cannot add column {}: column with this name already exists", twice.name);
+            return Err(Error::new(Code::IllegalColumn, text));
+        }
+    }
+    Ok(())
 }

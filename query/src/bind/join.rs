@@ -293,7 +293,7 @@ impl Binder<'_> {
         let listed = columns.iter().map(|c| self.listed_key(c, s)).collect::<Result<Vec<_>>>()?;
         for (c, listed) in columns.iter().zip(listed) {
             let ast::ExprKind::Identifier(parts) = &c.kind else {
-                return Err(Error::unsupported("USING of anything but column names"));
+                return Err(Error::new(Code::BadArguments, "USING takes names of columns"));
             };
             let name = parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join(".");
             // `USING (v AS id)`: the right table's is `id`.
@@ -384,6 +384,10 @@ impl Binder<'_> {
         on.extend(keys);
         let mut kind = way.kind;
         if way.asof && on.len() <= usize::from(by_name) {
+            if !by_name {
+                // That the inequality is missing is told first.
+                self.closest(&mut rest, &left_ids, &right_ids)?;
+            }
             return Err(Error::unsupported("ASOF JOIN without an equality of columns"));
         }
         let closest = match on.pop_if(|_| by_name) {

@@ -295,3 +295,8 @@ impl Binder<'_> {
         Ok(self.try_identifier(&[name.value.as_str()], s)?.is_none().then_some(lambda))
     }
 }
+
+/// The error for what is computed of whole rows, and reads a parameter of the lambda around it.
+pub(super) fn out_of_reach(what: &str) -> Error {
+    Error::new(Code::NotFoundColumnInBlock, format!("{what} cannot read a parameter of the lambda around it"))
+}

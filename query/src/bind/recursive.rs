@@ -77,7 +77,7 @@ impl Binder<'_> {
             let made = step(table(&types, Made::new(&self.env.memory)?))?;
             if made.columns.len() != types.len() {
                 let text = format!("Recursive CTE {name}: {} columns, then {}", types.len(), made.columns.len());
-                return Err(Error::new(Code::UnionAllResultStructuresMismatch, text));
+                return Err(Error::new(Code::SizesOfColumnsDoNotMatch, text));
             }
             let wider = types.iter().zip(&made.columns).map(|(t, c)| common_type(&[t.clone(), c.ty.clone()]));
             let wider = wider.collect::<Result<Vec<_>>>()?;

@@ -379,7 +379,7 @@ pub(crate) fn inside_regexp(e: &ast::Expr) -> Option<&ast::Expr> {
     }
 }
 
-fn pattern_of(text: &str) -> Result<regex::Regex> {
+pub(crate) fn pattern_of(text: &str) -> Result<regex::Regex> {
     let bad = |e: &dyn std::fmt::Display| {
         Error::new(Code::CannotParseRegexp, format!("Regular expression '{text}' cannot be compiled: {e}"))
     };

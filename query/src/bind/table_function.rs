@@ -101,7 +101,7 @@ impl Binder<'_> {
             "file" => self.file(f, alias),
             "format" => self.data(f, alias),
             "dictionary" => match f.args.as_slice() {
-                [name] => self.named_table(&self.name_of(f, name, &[])?, alias),
+                [name] => self.dictionary_table(&self.name_of(f, name, &[])?, alias),
                 _ => Err(arguments(f, "the name of a dictionary")),
             },
             "generateRandom" => self.random(f, alias),
@@ -120,6 +120,17 @@ impl Binder<'_> {
                 Err(Error::new(Code::UnknownFunction, text))
             }
         }
+    }
+
+    /// `dictionary('name')`
+    fn dictionary_table(&self, name: &ast::TableName, alias: Option<String>) -> Result<(Plan, Source)> {
+        let database = name.database.as_ref().map_or(&*self.env.database, |d| d.value.as_str());
+        self.named_table(name, alias).map_err(|e| match self.env.shared.catalog.table(database, &name.name.value) {
+            None if matches!(e.code, Code::UnknownTable | Code::UnknownDatabase) => {
+                Error::new(Code::BadArguments, format!("Dictionary (`{}`) not found", name.name.value))
+            }
+            _ => e,
+        })
     }
 
     /// `viewIfPermitted(query ELSE function(…))`: the function's rows are for who may not read those of the query.
@@ -212,6 +223,10 @@ impl Binder<'_> {
         if bound.as_literal().is_some() {
             return Ok(bound);
         }
+        if !bound.columns().is_empty() {
+            let text = format!("An argument of a table function is not a constant: {}", crate::sql::column_name(e));
+            return Err(Error::new(Code::BadArguments, text));
+        }
         // Not a constant to the binder (rand(), generateUUIDv4(), …): evaluated once.
         let array = match eval(&bound, &[], 1, &self.env.context)? {
             Column::Array(a) | Column::Const(a) => a,
@@ -236,15 +251,17 @@ impl Binder<'_> {
             Some(value) => value.as_i128().and_then(|n| u64::try_from(n).ok()),
             None => None,
         };
+        let wants_literal = matches!(f.name.as_str(), "zeros" | "zeros_mt" | "generateRandom");
+        let code = if wants_literal { Code::BadArguments } else { Code::IllegalTypeOfArgument };
         match (number, bound.as_literal()) {
             (Some(n), _) => Ok(n),
             (None, Some(Value::Float(n))) => {
                 let text = format!("The value {n} is not representable as UInt64");
-                Err(Error::new(Code::IllegalTypeOfArgument, text))
+                Err(Error::new(code, text))
             }
             _ => {
                 let text = format!("Arguments of table function {} must be constant non-negative numbers", f.name);
-                Err(Error::new(Code::IllegalTypeOfArgument, text))
+                Err(Error::new(code, text))
             }
         }
     }
@@ -390,7 +407,7 @@ impl Binder<'_> {
                 let seed = limits.first().map_or(Ok(self.env.context.seed), |e| self.count(f, e))?;
                 (any_structure(seed), limits)
             }
-            _ => return Err(Error::unsupported("table function generateRandom with these arguments")),
+            _ => return Err(arguments(f, "at most a structure, a seed, the longest text and the longest array")),
         };
         let limit = |i: usize, default: u64| match limits.get(i) {
             Some(ast::Expr { kind: ExprKind::Literal(Literal::Null), .. }) | None => Ok(default),

@@ -75,6 +75,9 @@ impl Binder<'_> {
         s.in_window = false;
         let (mut args, window) = parts?;
         let keys = window.partition.iter().chain(window.order.iter().map(|k| &k.expr));
+        if keys.clone().any(|key| key.reads_parameters(0)) {
+            return Err(super::lambda::out_of_reach("A window"));
+        }
         if args.iter().chain(keys).flat_map(Expr::columns).any(|c| s.of_window(c)) {
             return Err(misplaced("inside another window function"));
         }

@@ -1,7 +1,9 @@
 //! Commands of ALTER TABLE on columns.
 
 use super::codecs::{codec_of, still_apply};
-use super::columns::{added, default_of, kept_text, or_null, refuse, says_null_once, settle, suspicious, text_of};
+use super::columns::{
+    added, declarable, default_of, kept_text, or_null, refuse, says_null_once, settle, suspicious, text_of,
+};
 use super::create::since_mark;
 use super::readers::{namesakes, readers, reads_column};
 use super::table_settings::{self, note_written, of_column};
@@ -189,6 +191,7 @@ impl<'a> Columns<'a> {
         }
         let mut next = t.next_column();
         let mut made = added(self.env, column, &mut next, false)?;
+        made.iter().try_for_each(|c| declarable(&c.ty))?;
         t.given_ids = next;
         if t.engine.is_merge_tree() || adds_blank(t) {
             for c in made.iter_mut().filter(|c| c.is_stored()) {
@@ -293,6 +296,9 @@ impl<'a> Columns<'a> {
         if let Some(ty) = &column.data_type {
             next.ty = checked(&Type::parse(&ty.text)?)?;
             suspicious(self.env, &next.ty)?;
+            if next.ty != old.ty {
+                declarable(&next.ty)?;
+            }
             says_null_once(column, &next.ty)?;
         }
         if column.nullable == Some(true) {

@@ -11,6 +11,8 @@ use crate::sql::rewrite::{columns_read, expanded, qualify_part};
 use crate::sql::walk::for_each_child;
 use crate::sql::{ast, expression_of};
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
+use olly_types::text::Zone;
+use olly_types::ty::SERVER_ZONE;
 use olly_types::{Code, Error, Result, Type, limits};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -160,12 +162,26 @@ pub(super) fn suspicious(env: &QueryEnv, ty: &Type) -> Result<()> {
     Ok(())
 }
 
+/// 36 for what the text of a type may say, but no new column have: a zone that there is not, an element named as the mask of NULLs.
+pub(super) fn declarable(ty: &Type) -> Result<()> {
+    let fault = |part: &Type| match part {
+        Type::DateTime(Some(zone)) | Type::DateTime64(_, Some(zone)) if &**zone != SERVER_ZONE => {
+            Zone::load(zone).err()
+        }
+        Type::Tuple(elements) if elements.iter().any(|(name, _)| name.as_deref() == Some("null")) => {
+            Some(Error::new(Code::BadArguments, "Tuple element name 'null' is reserved"))
+        }
+        _ => None,
+    };
+    part_of(ty, &|part| fault(part).is_some()).and_then(fault).map_or(Ok(()), Err)
+}
+
 fn short_dictionary(ty: &Type) -> bool {
     matches!(ty, Type::LowCardinality(inner) if !matches!(inner.base(), Type::String | Type::FixedString(_) | Type::Uuid))
 }
 
 /// The first type inside of a type that is so.
-fn part_of<'a>(ty: &'a Type, is: &dyn Fn(&Type) -> bool) -> Option<&'a Type> {
+pub(super) fn part_of<'a>(ty: &'a Type, is: &dyn Fn(&Type) -> bool) -> Option<&'a Type> {
     if is(ty) {
         return Some(ty);
     }
@@ -240,7 +256,7 @@ pub(super) fn settle(env: &Arc<QueryEnv>, columns: &mut [ColumnDef]) -> Result<(
     for c in columns.iter().filter(|c| !c.hidden) {
         if let Some(text) = &c.default {
             let written = expanded(text)?;
-            of_one_row(&written)?;
+            of_one_row(&written, "A default", Code::ThereIsNoDefaultValue, Code::ThereIsNoDefaultValue)?;
             let bound = Binder::of_defaults(env).standalone(&written, &all)?;
             cast(bound, &c.ty, &env.context)?;
         }
@@ -260,24 +276,22 @@ pub(super) fn kept_text(env: &QueryEnv, e: &ast::Expr) -> String {
     format_expr(&e)
 }
 
-/// Refuses defaults that are no value of a row.
-fn of_one_row(e: &ast::Expr) -> Result<()> {
-    let what = match &e.kind {
-        ast::ExprKind::Subquery(_) => "Select query is not allowed in columns DEFAULT expression",
-        ast::ExprKind::Function(f) if f.name.eq_ignore_ascii_case("arrayJoin") => {
-            "Unsupported default value that requires ARRAY JOIN action"
-        }
+/// Refuses what is no value of a row, with the codes that ClickHouse has in that place for a subquery and for `arrayJoin`.
+pub(super) fn of_one_row(e: &ast::Expr, place: &str, of_subquery: Code, of_array_join: Code) -> Result<()> {
+    let (code, what) = match &e.kind {
+        ast::ExprKind::Subquery(_) => (of_subquery, "subqueries"),
+        ast::ExprKind::Function(f) if f.name.eq_ignore_ascii_case("arrayJoin") => (of_array_join, "array joins"),
         _ => {
             let mut checked = Ok(());
             for_each_child(e, &mut |part| {
                 if checked.is_ok() {
-                    checked = of_one_row(part);
+                    checked = of_one_row(part, place, of_subquery, of_array_join);
                 }
             });
             return checked;
         }
     };
-    Err(Error::new(Code::ThereIsNoDefaultValue, what))
+    Err(Error::new(code, format!("{place} cannot contain {what}")))
 }
 
 /// Refuses a TTL of columns that cannot have one.

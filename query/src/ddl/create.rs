@@ -249,6 +249,9 @@ pub(super) fn definition(
     };
     columns::check(&columns)?;
     columns.iter().try_for_each(|c| columns::suspicious(env, &c.ty))?;
+    if !env.copies {
+        columns.iter().try_for_each(|c| columns::declarable(&c.ty))?;
+    }
     let made_by = storage(env, c.storage.engine.as_ref(), c.temporary)?;
     if c.temporary && made_by.engine.is_replicated() {
         let text = "Temporary tables cannot be created with Replicated, Shared or KeeperMap table engines";

@@ -107,6 +107,7 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
         return Err(wrong(format!("Unknown key attribute '{}'", unknown.value)));
     }
     let query = source(env, &made, &database)?;
+    check_lifetime(&made)?;
     let comment = text_of(&made.comment);
     let schema = TableSchema {
         uuid,
@@ -124,6 +125,20 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
     steps.push(CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists: d.if_not_exists });
     propose(env, CatalogCommand::Together(steps))?;
     Ok(Outcome::Done)
+}
+
+/// A dictionary that keeps rows says for how long. As in ClickHouse COMPLEX_KEY_DIRECT may say it too.
+fn check_lifetime(d: &ast::CreateDictionary) -> Result<()> {
+    let layout = d.layout.as_ref().map_or("", |layout| layout.name.as_str());
+    let text = match d.lifetime {
+        None if !layout.ends_with("DIRECT") => return Err(wrong("Cannot create dictionary with empty lifetime")),
+        Some(_) if layout == "DIRECT" => "LIFETIME is redundant for a dictionary of layout DIRECT",
+        Some((least, most)) if least > most => {
+            "Dictionary lifetime parameter 'MIN' must be less than or equal to 'MAX'"
+        }
+        _ => return Ok(()),
+    };
+    Err(Error::new(Code::BadArguments, text))
 }
 
 /// Loads dictionaries anew. Those that fail keep the rows which they had; the first error is told.

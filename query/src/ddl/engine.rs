@@ -217,12 +217,32 @@ pub(super) fn check_idle_arguments(env: &Arc<QueryEnv>, c: &ast::CreateTable, ta
             }
             limits.iter().try_for_each(|limit| buffer_limit(limit).map(drop))
         }
+        (Engine::Join, [strictness, kind, ..]) if is_word(kind, &["INNER", "FULL"]) => {
+            if is_word(strictness, &["SEMI", "ANTI"]) {
+                return Err(Error::new(Code::BadArguments, "SEMI|ANTI JOIN should be LEFT or RIGHT"));
+            }
+            super::columns::refuse(is_word(strictness, &["ANY"]) && is_word(kind, &["FULL"]), "ANY FULL JOIN")
+        }
+        (Engine::Merge, [database, tables]) => {
+            crate::bind::inside_regexp(database).into_iter().chain([tables]).try_for_each(pattern)
+        }
         (Engine::File, [_]) => match settled(env, args, 1).pop().map(|e| e.kind) {
             Some(ast::ExprKind::Literal(ast::Literal::String(name))) => {
                 env.shared.system.check_format(&String::from_utf8_lossy(&name))
             }
             _ => Err(Error::new(Code::BadArguments, "Argument 'format_name' must be a literal with type String")),
         },
+        _ => Ok(()),
+    }
+}
+
+/// A regular expression of a Merge table, as far as it is written out.
+fn pattern(e: &ast::Expr) -> Result<()> {
+    match &e.kind {
+        ast::ExprKind::Literal(ast::Literal::String(text)) => {
+            crate::bind::pattern_of(&String::from_utf8_lossy(text)).map(drop)
+        }
+        ast::ExprKind::Literal(_) => Err(Error::new(Code::BadArguments, "A regular expression must be a text")),
         _ => Ok(()),
     }
 }
@@ -348,23 +368,23 @@ fn dictionary(env: &QueryEnv, args: &[ast::Expr]) -> Result<ViewDef> {
     Ok(ViewDef { query: format!("SELECT * FROM dictionary({whole})"), ..ViewDef::default() })
 }
 
+/// Whether an argument is one of these words, some of which would be written in backticks.
+fn is_word(e: &ast::Expr, words: &[&str]) -> bool {
+    let ast::ExprKind::Identifier(parts) = &e.kind else { return false };
+    parts.last().is_some_and(|word| words.iter().any(|w| word.value.eq_ignore_ascii_case(w)))
+}
+
 /// `Join(ANY|ALL|SEMI|ANTI, LEFT|INNER|RIGHT|FULL, key, …)`
 fn join_arguments(args: &[ast::Expr]) -> Result<()> {
     let [strictness, kind, _, ..] = args else {
         let text = "Storage Join requires at least 3 parameters: Join(ANY|ALL|SEMI|ANTI, LEFT|INNER|RIGHT, keys...).";
         return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, text));
     };
-    // Some of the words would be written in backticks.
-    let word = |e: &ast::Expr| match &e.kind {
-        ast::ExprKind::Identifier(parts) => parts.last().map(|p| p.value.clone()).unwrap_or_default(),
-        _ => format_expr(e),
-    };
-    let is = |e: &ast::Expr, words: &[&str]| words.iter().any(|w| word(e).eq_ignore_ascii_case(w));
-    if !is(strictness, &["ANY", "ALL", "SEMI", "ANTI"]) {
+    if !is_word(strictness, &["ANY", "ALL", "SEMI", "ANTI"]) {
         let text = "First parameter of storage Join must be ANY or ALL or SEMI or ANTI (without quotes).";
         return Err(Error::new(Code::BadArguments, text));
     }
-    if !is(kind, &["LEFT", "INNER", "RIGHT", "FULL"]) {
+    if !is_word(kind, &["LEFT", "INNER", "RIGHT", "FULL"]) {
         let text = "Second parameter of storage Join must be LEFT or INNER or RIGHT or FULL (without quotes).";
         return Err(Error::new(Code::BadArguments, text));
     }
@@ -416,7 +436,8 @@ pub(super) fn own_settings(engine: Engine, changes: &[ast::SettingChange]) -> Re
         }
         _ => {
             let text = format!("Unknown setting '{}': for storage {}", s.name, engine.name());
-            Err(Error::new(Code::UnknownSetting, text))
+            let is_bad = matches!(engine, Engine::Buffer | Engine::Join | Engine::Merge | Engine::Null);
+            Err(Error::new(if is_bad { Code::BadArguments } else { Code::UnknownSetting }, text))
         }
     };
     changes.iter().map(value).collect()

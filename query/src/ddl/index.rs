@@ -1,6 +1,7 @@
 //! Indexes for skipping data: recorded and shown, not built. Their definitions are checked as ClickHouse checks them all the same, so
 //! that a schema which works here works there.
 
+use super::columns::of_one_row;
 use super::keys::{once, parts, volatile_call};
 use crate::bind::Binder;
 use crate::exec::QueryEnv;
@@ -25,6 +26,25 @@ pub const INDEXES: &[&str] = &[
     "vector_similarity",
 ];
 
+/// Those that ClickHouse takes for an index of type `text`.
+const TOKENIZERS: &[&str] = &[
+    "array",
+    "asciiCJK",
+    "icu",
+    "keyValuePairs",
+    "keyword",
+    "ngrambf_v1",
+    "ngrams",
+    "sparseGrams",
+    "sparse_grams",
+    "splitByNonAlpha",
+    "splitByRegexp",
+    "splitByString",
+    "tokenbf_v1",
+    "unicodeWord",
+    "unicode_word",
+];
+
 /// Bytes of the largest filter of tokens.
 const FILTER_BYTES: u64 = 1 << 30;
 
@@ -47,7 +67,10 @@ pub(super) fn index(env: &Arc<QueryEnv>, i: &ast::IndexDef, columns: &[ColumnDef
     if i.granularity == Some(0) {
         return Err(bad("Index GRANULARITY must be a positive integer"));
     }
-    let checked = types(env, &i.expr, columns).and_then(|types| check(&family, &kind.args, &types));
+    let mut checked = types(env, &i.expr, columns).and_then(|types| check(&family, &kind.args, &types));
+    if family == "text" && !env.copies {
+        checked = checked.and_then(|()| names_tokenizer(&kind.args));
+    }
     checked.map_err(|e| Error { message: format!("{} (index {})", e.message, i.name.value), ..e })?;
     let arguments = if i.is_called {
         format!("({})", kind.args.iter().map(format_expr).collect::<Vec<_>>().join(", "))
@@ -87,6 +110,7 @@ fn bad(text: impl Into<String>) -> Error {
 
 /// The types of the values that an index is made of.
 fn types(env: &Arc<QueryEnv>, expr: &ast::Expr, columns: &[ColumnDef]) -> Result<Vec<Type>> {
+    of_one_row(expr, "An index", Code::BadArguments, Code::IncorrectQuery)?;
     let visible = crate::bind::visible(columns);
     let bound = parts(expr).into_iter().map(|part| Binder::new(env, None).standalone(part, &visible));
     let bound = bound.collect::<Result<Vec<_>>>()?;
@@ -138,6 +162,31 @@ fn check(family: &str, args: &[ast::Expr], types: &[Type]) -> Result<()> {
         "text" => takes(has_texts, Code::BadArguments),
         _ => Ok(()),
     }
+}
+
+/// The arguments of a text index are `name = value`, and one of them is a tokenizer that there is.
+fn names_tokenizer(args: &[ast::Expr]) -> Result<()> {
+    let mut tokenizers = Vec::new();
+    for e in args {
+        let pair: &[ast::Expr] = match &e.kind {
+            ExprKind::Function(f) if f.name == "equals" => &f.args,
+            _ => &[],
+        };
+        let [name, value] = pair else { return Err(bad("The arguments of a text index are written name = value")) };
+        if format_expr(name) == "tokenizer" {
+            tokenizers.push(value);
+        }
+    }
+    let [tokenizer] = tokenizers.as_slice() else { return Err(bad("A text index needs one tokenizer")) };
+    let name = match &tokenizer.kind {
+        ExprKind::Literal(Literal::String(name)) => String::from_utf8_lossy(name).into_owned(),
+        ExprKind::Function(f) => f.name.clone(),
+        _ => format_expr(tokenizer).replace('`', ""),
+    };
+    if TOKENIZERS.contains(&name.as_str()) {
+        return Ok(());
+    }
+    Err(bad(format!("Unknown tokenizer: '{name}'{}", crate::bind::hint(&name, TOKENIZERS.iter().copied()))))
 }
 
 /// Whether an argument of a text index chooses the tokenizer that takes maps.

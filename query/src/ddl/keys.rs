@@ -1,5 +1,6 @@
 //! Sort, partition and TTL expressions as columns: a plain column stands for itself, anything else becomes a hidden column.
 
+use super::columns::{of_one_row, part_of};
 use crate::bind::Binder;
 use crate::exec::QueryEnv;
 use crate::expr::ExprKind;
@@ -97,6 +98,7 @@ pub fn key_columns(
 ) -> Result<Vec<ColumnId>> {
     let mut out = Vec::new();
     for part in parts(e) {
+        of_one_row(part, what, Code::BadArguments, Code::IllegalColumn)?;
         let visible = crate::bind::visible(columns.iter().filter(|c| c.is_stored()));
         let bound = Binder::new(env, None).standalone(part, &visible)?;
         if !bound.deterministic() || volatile_call(part, &[]).is_some() {
@@ -123,7 +125,8 @@ pub fn key_columns(
             let text = format!("Column with type {} is not allowed in key expression", bound.ty);
             return Err(Error::new(Code::DataTypeCannotBeUsedInKey, text));
         }
-        if bound.ty.is_nullable() && !nullable {
+        let has_null = bound.ty.is_nullable() || !env.copies && part_of(&bound.ty, &Type::is_nullable).is_some();
+        if has_null && !nullable {
             let text =
                 format!("{what} contains nullable columns, but merge tree setting `allow_nullable_key` is disabled");
             return Err(Error::new(Code::IllegalColumn, text));

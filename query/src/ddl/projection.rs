@@ -3,9 +3,12 @@
 //! Invariant: a projection's query binds over the table's columns, also after an ALTER.
 
 use super::columns::refuse;
+use crate::agg::combinator::is_aggregate;
+use crate::bind::aggregate_name;
 use crate::engine::execute::with_binder;
 use crate::exec::QueryEnv;
 use crate::sql::display::{format_expr, format_projection, format_query, write_string};
+use crate::sql::walk::for_each_child;
 use crate::sql::{ast, column_name};
 use olly_types::partition::Partitions;
 use olly_types::schema::{ProjectionDef, TableSchema};
@@ -48,8 +51,22 @@ pub(super) fn add(env: &Arc<QueryEnv>, t: &mut TableSchema, p: &ast::ProjectionD
     }
     let made = recorded(env, p)?;
     bind(env, t, &made)?;
+    if !env.copies
+        && let ast::Query::Select(select) = crate::bind::view_query(&made.query)?
+        && select.order_by.is_none()
+        && select.group_by.is_none()
+        && !select.projection.iter().any(has_aggregate)
+    {
+        return Err(Error::new(Code::BadArguments, format!("Projection {name} needs ORDER BY, or an aggregation")));
+    }
     t.projections.push(made);
     Ok(())
+}
+
+fn has_aggregate(e: &ast::Expr) -> bool {
+    let mut found = matches!(&e.kind, ast::ExprKind::Function(f) if is_aggregate(&aggregate_name(f)));
+    for_each_child(e, &mut |child| found |= has_aggregate(child));
+    found
 }
 
 /// `MODIFY PROJECTION`: it is said again, with other settings.

@@ -18,6 +18,22 @@ fn known(kind: &str) -> Result<String> {
     found.map(|k| k.to_string()).ok_or_else(wrong)
 }
 
+/// The kinds that a statement names, each of them once.
+fn named(names: impl Iterator<Item = String>) -> Result<Vec<String>> {
+    let mut kinds = Vec::new();
+    for name in names {
+        let kind = known(&name)?;
+        if kinds.contains(&kind) {
+            return Err(Error::new(
+                Code::IncorrectQuery,
+                format!("Statistics type {kind} was specified more than once"),
+            ));
+        }
+        kinds.push(kind);
+    }
+    Ok(kinds)
+}
+
 /// Kinds as a column keeps them.
 fn listed(kinds: &[String]) -> String {
     KINDS.iter().copied().filter(|k| kinds.iter().any(|own| own == k)).collect::<Vec<_>>().join(", ")
@@ -31,7 +47,7 @@ fn allowed(env: &QueryEnv) -> Result<()> {
 /// The arguments of STATISTICS(…).
 pub(super) fn kinds(env: &QueryEnv, list: &[ast::Expr]) -> Result<String> {
     allowed(env)?;
-    Ok(listed(&list.iter().map(|e| known(&format_expr(e))).collect::<Result<Vec<_>>>()?))
+    Ok(listed(&named(list.iter().map(format_expr))?))
 }
 
 /// Whether ClickHouse makes statistics of a kind for values of a type.
@@ -62,7 +78,7 @@ pub(super) fn check(columns: &[ColumnDef]) -> Result<()> {
 /// `ADD|MODIFY|DROP|CLEAR|MATERIALIZE STATISTICS`
 pub(super) fn alter(env: &QueryEnv, t: &mut TableSchema, s: &ast::AlterStatistics) -> Result<()> {
     allowed(env)?;
-    let kinds = s.kinds.iter().map(|k| known(&k.value)).collect::<Result<Vec<_>>>()?;
+    let kinds = named(s.kinds.iter().map(|k| k.value.clone()))?;
     for name in s.columns.iter().map(|c| c.value.as_str()) {
         let illegal = |why: &str| {
             let text = format!("Cannot {} statistics for column {name}: {why}", s.verb.to_lowercase());

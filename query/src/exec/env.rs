@@ -42,6 +42,8 @@ pub struct QueryEnv {
     pub(super) spill: OnceLock<Arc<super::spill::Spill>>,
     /// What a materialized view's query reads in place of the table that it follows: the rows that are being inserted.
     pub inserted: Option<TableRows>,
+    /// It makes a table of another one's definition, which checks that earlier builds did not have must spare.
+    pub copies: bool,
     snapshots: Mutex<HashMap<TableId, Arc<dyn TableSnapshot>>>,
     /// Memory of rows that are part of the plan.
     held: Mutex<Vec<Reservation>>,
@@ -83,6 +85,7 @@ impl QueryEnv {
             memory,
             spill: OnceLock::new(),
             inserted: None,
+            copies: false,
             snapshots: Mutex::default(),
             held: Mutex::default(),
         }
@@ -104,6 +107,7 @@ impl QueryEnv {
             memory: Arc::clone(&self.memory),
             spill: self.spill.clone(),
             inserted: None,
+            copies: self.copies,
             snapshots: Mutex::default(),
             held: Mutex::default(),
         }
@@ -179,7 +183,7 @@ impl QueryEnv {
     }
     /// The same query for columns that are copied: no setting makes others of them, or finds fault with their codecs again.
     pub fn for_copied_columns(&self) -> Result<QueryEnv> {
-        let mut env = self.again();
+        let mut env = QueryEnv { copies: true, ..self.again() };
         env.settings.set("flatten_nested", "0")?;
         env.settings.set("data_type_default_nullable", "0")?;
         env.settings.set("allow_suspicious_codecs", "1")?;

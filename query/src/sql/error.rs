@@ -24,8 +24,8 @@ pub enum SyntaxErrorKind {
     UnknownParameter,
     /// `{name:Identifier}` with a value that is no identifier: code 457.
     BadParameter,
-    /// FETCH without ORDER BY: code 628.
-    FetchWithoutOrder,
+    /// Clauses that do not go together, as FETCH without ORDER BY: each pair has a code of its own.
+    Clauses(Code),
     /// No statement in the text: code 62.
     Empty,
 }
@@ -72,7 +72,7 @@ impl SyntaxError {
             SyntaxErrorKind::TooBigAst => Code::TooBigAst,
             SyntaxErrorKind::UnknownParameter => Code::UnknownQueryParameter,
             SyntaxErrorKind::BadParameter => Code::BadQueryParameter,
-            SyntaxErrorKind::FetchWithoutOrder => Code::FetchWithoutOrderBy,
+            SyntaxErrorKind::Clauses(code) => code,
         }
     }
 

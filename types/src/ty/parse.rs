@@ -145,7 +145,11 @@ impl<'a> Parser<'a> {
         if self.next_is(other) { Err(arguments(family, takes)) } else { self.want(c) }
     }
     fn small(&mut self, what: &str, low: i64, high: i64) -> Result<i64> {
-        let n = self.integer()?;
+        let n = if self.next_is('\'') { None } else { Some(self.integer()?) };
+        let Some(n) = n.filter(|_| !self.next_is('.')) else {
+            let text = format!("{what} of data type '{}' must be a whole number", self.text);
+            return Err(Error::new(Code::IllegalTypeOfArgument, text));
+        };
         if (low..=high).contains(&n) {
             return Ok(n);
         }
@@ -253,7 +257,7 @@ impl<'a> Parser<'a> {
                 true => {
                     let p = self.small("Precision", 1, 76)?;
                     let s = if self.eat(',') { self.small("Scale", 0, p)? } else { 0 };
-                    self.want(')')?;
+                    self.close(')', family, "precision and optional scale arguments")?;
                     decimal(p, s)?
                 }
             },
@@ -266,7 +270,7 @@ impl<'a> Parser<'a> {
                 };
                 self.open(family, "exactly one argument: scale")?;
                 let s = self.small("Scale", 0, p)?;
-                self.want(')')?;
+                self.close(')', family, "exactly one argument: scale")?;
                 decimal(p, s)?
             }
             _ => {
@@ -279,12 +283,19 @@ impl<'a> Parser<'a> {
                     _ => 0,
                 };
                 if self.arguments()? {
+                    if widths == 0 {
+                        let text = format!("Data type {family} cannot have arguments");
+                        return Err(Error::new(Code::DataTypeCannotHaveArguments, text));
+                    }
                     for i in 0..widths {
                         if i == 0 || self.eat(',') {
-                            self.small("Width", 0, i64::from(u32::MAX))?;
+                            u32::try_from(self.integer()?).map_err(|_| self.error("expected a width"))?;
                         }
                     }
-                    self.want(')')?;
+                    match ty.is_integer() {
+                        true => self.want(')')?,
+                        false => self.close(')', family, "no more arguments than its width")?,
+                    }
                     return Ok(self.sign(ty));
                 }
                 ty
@@ -319,7 +330,7 @@ impl<'a> Parser<'a> {
     fn time64(&mut self) -> Result<Type> {
         let p = self.small("Precision", 0, 9)? as u8;
         let tz = if self.eat(',') { zone(&self.string()?)? } else { None };
-        self.want(')')?;
+        self.close(')', "DateTime64", "at most two arguments: scale and time zone name")?;
         Ok(Type::DateTime64(p, tz))
     }
 

@@ -267,6 +267,12 @@ impl Binder<'_> {
                 );
                 return Err(invalid(text));
             }
+            if !scope.aggs.is_empty() {
+                return Err(Error::new(Code::NotAnAggregate, "An aggregate function cannot stand in INTERPOLATE"));
+            }
+            if !scope.windows.is_empty() || !scope.pending.is_empty() {
+                return Err(Error::unsupported("a window function or arrayJoin in INTERPOLATE"));
+            }
             let value = match value {
                 None => column.clone(),
                 Some(e) => crate::bind::cast(e, &column.ty, &self.env.context)?,

@@ -176,7 +176,7 @@ fn columns_behind(e: &ast::Expr, s: &Scope<'_>) -> Vec<String> {
 }
 
 /// The tables of a FROM, in the order of its sources.
-fn tables(from: &ast::From) -> impl Iterator<Item = &ast::TableExpr> {
+pub(in crate::bind) fn tables(from: &ast::From) -> impl Iterator<Item = &ast::TableExpr> {
     let joined = from.rest.iter().filter_map(|element| match element {
         ast::FromElement::Join(join) => Some(&join.table),
         ast::FromElement::ArrayJoin(_) => None,

@@ -8,6 +8,7 @@ use crate::expr::{Expr, ExprKind};
 use crate::func::collation::has_texts;
 use crate::plan::{ColId, SortKey};
 use crate::sql::ast;
+use crate::sql::display::format_expr;
 use olly_types::{Code, Error, Result, Type};
 
 impl Binder<'_> {
@@ -58,6 +59,13 @@ impl Binder<'_> {
                         continue;
                     }
                     if o.fill.is_some() {
+                        let is_new = sel.from.as_ref().is_some_and(|from| !from.is_stored);
+                        let is_same = |earlier: &ast::OrderItem| format_expr(&earlier.expr) == format_expr(&o.expr);
+                        if is_new && !columns.is_empty() && list.iter().take(written).any(is_same) {
+                            let text =
+                                "An expression of ORDER BY cannot be WITH FILL where it stands for the second time";
+                            return Err(Error::new(Code::InvalidWithFillExpression, text));
+                        }
                         fills.push((out.len(), written));
                     }
                     let nulls_first = o.nulls == Some(ast::NullsOrder::First);

@@ -1,6 +1,7 @@
 //! SELECT and its clauses, and set operators.
 
 use super::*;
+use olly_types::Code;
 
 impl Parser<'_> {
     /// A query: SELECTs with set operators between them, and pipe operators behind all.
@@ -328,7 +329,12 @@ impl Parser<'_> {
             GroupByKind::Keys(k) => GroupByKind::Rollup(k),
             GroupByKind::All if cube => GroupByKind::Cube(Vec::new()),
             GroupByKind::All => GroupByKind::Rollup(Vec::new()),
-            _ => return self.expected("WITH TOTALS"),
+            GroupByKind::Cube(_) if cube => return self.expected("WITH TOTALS"),
+            GroupByKind::Rollup(_) if !cube => return self.expected("WITH TOTALS"),
+            _ => {
+                let text = "ROLLUP, CUBE and GROUPING SETS are not supported together";
+                return self.fail(SyntaxErrorKind::Clauses(Code::NotImplemented), text);
+            }
         };
         self.advance();
         Ok(())
@@ -338,8 +344,9 @@ impl Parser<'_> {
         if self.kw("ORDER BY") {
             s.order_by = Some(self.order_by()?);
         }
+        let has_top = s.limit.is_some();
         while s.range.is_none() && self.kw("LIMIT") {
-            self.limit(s)?;
+            self.limit(s, has_top)?;
         }
         if s.offset.is_none() && s.range.is_none() && self.at_words("OFFSET") {
             self.advance();
@@ -359,7 +366,8 @@ impl Parser<'_> {
                 self.expect_kw("ONLY")?;
             }
             if s.order_by.is_none() {
-                return self.fail(SyntaxErrorKind::FetchWithoutOrder, "Can not use FETCH without ORDER BY");
+                return self
+                    .fail(SyntaxErrorKind::Clauses(Code::FetchWithoutOrderBy), "Can not use FETCH without ORDER BY");
             }
         }
         if self.kw("SETTINGS") {
@@ -369,7 +377,7 @@ impl Parser<'_> {
     }
 
     /// What follows LIMIT: `n`, `m, n`, `n OFFSET m`, `ALL`, `… WITH TIES`, `… BY exprs`, `[n] AFTER … UNTIL …`.
-    fn limit(&mut self, s: &mut Select) -> Parsed<()> {
+    fn limit(&mut self, s: &mut Select, has_top: bool) -> Parsed<()> {
         let limited = s.limit.is_some();
         if !limited && s.offset.is_none() && self.at_range() {
             return self.range(s);
@@ -389,6 +397,10 @@ impl Parser<'_> {
             offset = Some(self.expr()?);
         }
         if !limited && self.kw("WITH TIES") {
+            if s.limit_by.is_none() && self.at_words("BY") {
+                let text = "Can not use WITH TIES alongside LIMIT BY";
+                return self.fail(SyntaxErrorKind::Clauses(Code::LimitByWithTies), text);
+            }
             s.with_ties = true;
         } else if self.at_words("BY") {
             if s.limit_by.is_some() {
@@ -404,6 +416,10 @@ impl Parser<'_> {
             };
             s.limit_by = Some(LimitBy { limit, offset, by });
             return Ok(());
+        }
+        if has_top {
+            return self
+                .fail(SyntaxErrorKind::Clauses(Code::TopAndLimitTogether), "Can not use TOP and LIMIT together");
         }
         if limited {
             return self.expected("BY");
@@ -437,7 +453,8 @@ impl Parser<'_> {
         }
         let items = self.comma_list(|p| p.order_item())?;
         let mut interpolate = None;
-        if self.kw("INTERPOLATE") {
+        let may_interpolate = self.options.stored || items.iter().any(|item| item.fill.is_some());
+        if may_interpolate && self.kw("INTERPOLATE") {
             let mut list = Vec::new();
             if self.eat(TokenKind::LParen) {
                 while !self.eat(TokenKind::RParen) {
