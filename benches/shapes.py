@@ -18,6 +18,10 @@ HISTOGRAMS = "(SELECT range(u, u + 41) AS counts, range(id % 2, 40 + id % 2) AS 
 SPANS = "(SELECT id, intHash64(id) AS r, toLowCardinality(concat('operation ', toString(u % 3000))) AS op, m FROM {f})"
 # Attributes as the OpenTelemetry exporter's tables have them.
 POINTS = "(SELECT id, t, f, CAST(m, 'Map(LowCardinality(String), String)') AS attributes FROM {f})"
+EVENTS = "(SELECT CAST(arrayMap(x -> toString(x), a), 'Array(LowCardinality(String))') AS names FROM {f})"
+BOUNDS = "(SELECT CAST(a, 'Array(Float64)') AS bounds FROM {f})"
+WORDS = " OR ".join(f"s LIKE '%items/{i}7 %'" for i in range(10))
+NUMBERS = " OR ".join(f"u = {77 * i}" for i in range(40))
 SHAPES = {
     "join by alternatives": "SELECT count() FROM {f} a JOIN {f} b ON a.id = b.id * 2 OR a.id * 3 = b.id",
     "comma join": "SELECT sum(b.u) FROM {f} a, {f} b WHERE a.id = b.id",
@@ -57,6 +61,15 @@ SHAPES = {
     "calls between operations": f"SELECT a.op, b.op, count() AS n FROM {SPANS} a JOIN {SPANS} b ON a.id = intDiv(b.id, 2) GROUP BY ALL ORDER BY n DESC, 1, 2 LIMIT 5",
     "arrays sorted and distinct": f"SELECT sum(cityHash64(arraySort(x -> intHash64(x), counts), arrayDistinct(counts))) FROM {HISTOGRAMS}",
     "an alias thirty times": f"WITH extract(s, 'took ([0-9]+)') AS e SELECT sum(multiIf({BRANCHES}, 0)) FROM {{f}}",
+    "spans with an event": f"SELECT countIf(has(names, '3')), countIf(hasAny(names, ['4', '12'])), countIf(names = ['1', '1', '1']) FROM {EVENTS}",
+    "the bucket of a bound": f"SELECT sum(indexOf(bounds, 5)), countIf(hasAny(bounds, [2.5, 12.])), countIf(bounds = [1, 1, 1]) FROM {BOUNDS}",
+    "one series by all its attributes": "SELECT count() FROM {f} WHERE m = map('host.name', 'host_7', 'zone', 'eu-1')",
+    "any attribute with a value": "SELECT count() FROM {f} WHERE mapContainsValue(m, 'host_7')",
+    "the rows behind a cursor": "SELECT count() FROM {f} WHERE (u, s) > (500, 'user-5')",
+    "services of a list": "SELECT countIf(k IN ('service-1', 'service-2')), countIf(u IN (13, 17)) FROM {f}",
+    "spans without a parent": "SELECT count() FROM {f} WHERE (k, id + 40) NOT IN (SELECT k, id FROM {f})",
+    "OR of words": f"SELECT count() FROM {{f}} WHERE {WORDS}",
+    "OR of numbers": f"SELECT count() FROM {{f}} WHERE {NUMBERS}",
 }
 
 

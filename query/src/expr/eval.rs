@@ -128,6 +128,16 @@ pub(super) fn eval_in(
 
 /// Membership; NULL where the one argument is NULL. A row of several with a NULL among them is no member, as in ClickHouse.
 fn in_set(args: &[Expr], values: &[Column], set: &super::ValueSet, negated: bool, rows: usize) -> Result<Column> {
+    // Of a dictionary each value is looked for once.
+    if let [Column::Array(array)] = values
+        && let Some(coded) = array.as_dictionary_opt::<UInt32Type>()
+        && coded.null_count() == 0
+        && coded.values().len() < rows
+    {
+        let (distinct, n) = (Column::Array(Arc::clone(coded.values())), coded.values().len());
+        let hits = in_set(args, &[distinct], set, negated, n)?.into_array(n)?;
+        return Ok(Column::Array(metered::take(&hits, coded.keys()).map_err(internal)?));
+    }
     let constant = values.iter().all(|v| matches!(v, Column::Const(_)));
     let rows = if constant { 1 } else { rows };
     let mut arrays = Vec::with_capacity(values.len());

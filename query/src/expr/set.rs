@@ -4,6 +4,7 @@
 //! that of carriers by their bits, as in ClickHouse's hash sets.
 
 use super::metered::array_of;
+use crate::agg::groups::Seeded;
 use arrow::array::{Array, ArrayRef, UInt8Array};
 use arrow::row::{RowConverter, SortField};
 use olly_types::budget::{Budget, Reservation};
@@ -16,7 +17,7 @@ pub struct ValueSet {
     /// Types of the positions, plain (no LowCardinality, no Nullable).
     pub types: Vec<Type>,
     converter: parking_lot::Mutex<RowConverter>,
-    rows: HashSet<Box<[u8]>>,
+    rows: HashSet<Box<[u8]>, Seeded>,
     /// The members themselves, where there are few: for pruning and plans.
     pub few: Option<Vec<Vec<Value>>>,
     bytes: usize,
@@ -51,7 +52,7 @@ impl ValueSet {
         Ok(ValueSet {
             types,
             converter: converter.into(),
-            rows: HashSet::new(),
+            rows: HashSet::default(),
             few: Some(Vec::new()),
             bytes: 0,
             held: None,
@@ -128,7 +129,7 @@ impl ValueSet {
             let converter = self.converter.lock();
             converter.convert_columns(columns).map_err(internal)?
         };
-        Ok((0..n).map(|i| Some(u8::from(self.rows.contains(rows.row(i).data())))).collect::<UInt8Array>())
+        Ok(UInt8Array::from_iter_values((0..n).map(|i| u8::from(self.rows.contains(rows.row(i).data())))))
     }
     /// Members as an array per position, where the set is small.
     pub fn members(&self) -> Option<&[Vec<Value>]> {

@@ -105,7 +105,7 @@ pub(super) fn arguments(name: &str, args: &[Expr], place: &Place<'_>) -> Result<
         return Ok(None);
     }
     let logical = matches!(name, "and" | "or");
-    let mut open = vec![true; place.rows];
+    let mut open = BooleanBuffer::new_set(place.rows);
     let mut out = Vec::with_capacity(args.len());
     let last = args.len() - 1;
     for (i, arg) in args.iter().enumerate() {
@@ -113,13 +113,13 @@ pub(super) fn arguments(name: &str, args: &[Expr], place: &Place<'_>) -> Result<
         if condition {
             let value = at(arg, &open, place)?;
             let truth = truth(&value, arg, place.rows)?;
-            let decided: Vec<bool> = match name {
-                "and" => truth.iter().map(|t| t == Some(false)).collect(),
-                _ => truth.iter().map(|t| t == Some(true)).collect(),
-            };
+            let mut decided = if name == "and" { !truth.values() } else { truth.values().clone() };
+            if let Some(nulls) = truth.nulls() {
+                decided = &decided & nulls.inner();
+            }
             if !logical {
                 // The value behind a condition counts where the condition holds and none before did.
-                let chosen: Vec<bool> = open.iter().zip(&decided).map(|(o, d)| *o && *d).collect();
+                let chosen = &open & &decided;
                 out.push(value);
                 if let Some(then) = args.get(i + 1) {
                     out.push(at(then, &chosen, place)?);
@@ -127,7 +127,7 @@ pub(super) fn arguments(name: &str, args: &[Expr], place: &Place<'_>) -> Result<
             } else {
                 out.push(value);
             }
-            open.iter_mut().zip(&decided).for_each(|(o, d)| *o &= !d);
+            open = &open & &!&decided;
         } else if i == last {
             out.push(at(arg, &open, place)?);
         }
@@ -154,8 +154,8 @@ fn truth(value: &Column, arg: &Expr, rows: usize) -> Result<BooleanArray> {
 }
 
 /// The argument's values at the rows that count; anything elsewhere.
-fn at(arg: &Expr, wanted: &[bool], place: &Place<'_>) -> Result<Column> {
-    let count = wanted.iter().filter(|w| **w).count();
+fn at(arg: &Expr, wanted: &BooleanBuffer, place: &Place<'_>) -> Result<Column> {
+    let count = wanted.count_set_bits();
     if count == place.rows || !may_fail(arg) {
         return eval_in(arg, place.columns, place.parameters, place.rows, place.context);
     }
@@ -170,7 +170,7 @@ fn at(arg: &Expr, wanted: &[bool], place: &Place<'_>) -> Result<Column> {
     if count == 0 {
         return Ok(Column::Const(array_of(&[Value::default_of(&arg.ty)], &arg.ty)?));
     }
-    let mask = BooleanArray::new(BooleanBuffer::from(wanted.to_vec()), None);
+    let mask = BooleanArray::new(wanted.clone(), None);
     let narrow = |column: &Column| -> Result<Column> {
         Ok(match column {
             // What the lambda around does not read has no rows.
@@ -191,17 +191,8 @@ fn at(arg: &Expr, wanted: &[bool], place: &Place<'_>) -> Result<Column> {
         Column::Array(a) => a,
         constant => return Ok(constant),
     };
-    let mut next = 0u32;
-    let indices: UInt32Array = wanted
-        .iter()
-        .map(|w| {
-            if !w {
-                return 0;
-            }
-            next += 1;
-            next - 1
-        })
-        .collect::<Vec<u32>>()
-        .into();
+    let mut indices = vec![0u32; wanted.len()];
+    wanted.set_indices().zip(0u32..).for_each(|(row, own)| indices[row] = own);
+    let indices = UInt32Array::from(indices);
     Ok(Column::Array(super::metered::take(&part, &indices).map_err(internal)?))
 }

@@ -1,8 +1,8 @@
 //! Whether and where an array holds values.
 
 use super::array::{BASE, bounds, flat, in_order, item, list_of, row_sums};
-use super::comparison::same;
 use super::num::*;
+use super::pairs::same;
 use super::{Arg, Call, Column, Function, coerce};
 use crate::expr::meter;
 use crate::typing::common_type;
@@ -186,7 +186,8 @@ fn find(call: &Call<'_>, f: impl FnOnce(std::vec::IntoIter<(u64, u64)>) -> Array
             Ok(value_at(list.values(), i, &inner)? == value_at(&needle, needle_at(row), &wanted)?)
         })
     } else {
-        places(&list, call.rows, |i, row| same(list.values(), &inner, i, &needle, &wanted, needle_at(row)))
+        let equal = same((list.values(), &inner), (&needle, &wanted));
+        places(&list, call.rows, |i, row| equal(i, needle_at(row)))
     };
     Ok(f(found?.into_iter()))
 }
@@ -245,8 +246,7 @@ fn equal_as_numbers(a: &Type, b: &Type) -> bool {
     }
 }
 
-/// Tells whether an item of one column equals one of another, as [`same`] does: whole numbers and texts without a look at their types for
-/// each pair.
+/// Tells whether an item of one column equals one of another, as [`same`] does: whole numbers and texts without finding their order.
 pub(super) fn sameness<'a>(
     (a, ta): (&'a ArrayRef, &'a Type),
     (b, tb): (&'a ArrayRef, &'a Type),
@@ -261,7 +261,7 @@ pub(super) fn sameness<'a>(
         (Some(a), Some(b)) if is_whole && *x == Type::String && x == y => {
             Ok(Box::new(|i, j| Ok(a.value(i) == b.value(j))))
         }
-        _ => Ok(Box::new(move |i, j| same(a, ta, i, b, tb, j))),
+        _ => Ok(same((a, ta), (b, tb))),
     }
 }
 

@@ -1,7 +1,6 @@
 //! Arrays against arrays, positions counted among equal elements, rotation.
 
 use super::array::{BASE, bounds, choose, flat, item, keys, list_of, lists, same_lengths};
-use super::comparison::same;
 use super::num::*;
 use super::{Arg, Call, Function};
 use crate::expr::{internal, meter, metered};
@@ -251,9 +250,10 @@ fn has_run(call: &Call<'_>) -> Result<ArrayRef> {
     // NaN equals nothing, and has keys that do.
     let alike = ta == tb && !ta.base().is_float();
     let (ka, kb) = if alike { (Some(keys(a.values())?), Some(keys(b.values())?)) } else { (None, None) };
+    let same = super::pairs::same((a.values(), &ta), (b.values(), &tb));
     let equal = |i: u32, j: u32| match (&ka, &kb) {
         (Some(ka), Some(kb)) => Ok(ka.row(i as usize).data() == kb.row(j as usize).data()),
-        _ => same(a.values(), &ta, i as usize, b.values(), &tb, j as usize),
+        _ => same(i as usize, j as usize),
     };
     let (mut out, mut comparisons) = (Vec::with_capacity(call.rows), meter::Comparisons::default());
     for row in 0..call.rows {

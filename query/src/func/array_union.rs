@@ -179,6 +179,7 @@ fn remove(call: &Call<'_>) -> Result<ArrayRef> {
     // Beside a FixedString zero bytes at the end do not count.
     let fixed =
         ty.base().is_string() && to.base().is_string() && (*ty.base() != Type::String || *to.base() != Type::String);
+    let equal = super::pairs::same((list.values(), &**ty), (&value, &to));
     choose(&list, call.result, |from, end, row| {
         meter::tick()?;
         let mut kept = Vec::with_capacity((end - from) as usize);
@@ -188,7 +189,7 @@ fn remove(call: &Call<'_>) -> Result<ArrayRef> {
                     let text = |array: &ArrayRef, at: usize, ty: &Type| value_at(array, at, ty).map(bare);
                     text(list.values(), i as usize, ty)? == text(&value, row, &to)?
                 }
-                (false, false) => super::comparison::same(list.values(), ty, i as usize, &value, &to, row)?,
+                (false, false) => equal(i as usize, row)?,
                 (a, b) => a && b,
             };
             if !same {

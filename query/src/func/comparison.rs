@@ -6,11 +6,10 @@
 use super::arithmetic::float_vals;
 use super::coerce::{coerce, coerce_in, unpadded};
 use super::num::*;
-use super::{Arg, Call, Column, FUNCTION, Family, Function, wide};
+use super::{Arg, Call, Column, FUNCTION, Family, Function, pairs, wide};
 use crate::expr::{internal, metered};
-use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
+use arrow::array::{Array, ArrayRef, AsArray};
 use olly_types::ty::IntervalUnit;
-use olly_types::value::value_at;
 use olly_types::{Code, Result, Type, Value};
 use std::cmp::Ordering;
 
@@ -293,7 +292,11 @@ fn multiplied(values: Vals<i128>, by: i128) -> Vals<i128> {
 }
 
 /// Order of an integer and a float by exact value; None for NaN.
-fn exact(i: i128, f: f64) -> Option<Ordering> {
+pub(super) fn exact(i: i128, f: f64) -> Option<Ordering> {
+    // Most are small, and a float holds those.
+    if let Ok(small) = i32::try_from(i) {
+        return f64::from(small).partial_cmp(&f);
+    }
     if f.is_nan() {
         return None;
     }
@@ -384,18 +387,20 @@ fn nested(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
     {
         // For an order a NULL element decides when nothing before it did; for equality when no other element differs.
         let equality = matches!(relation, Relation::Equal | Relation::NotEqual);
+        let order = pairs::order_or_null((&a, ta), (&b, tb), equality);
         let mut out = arrow::array::UInt8Builder::with_capacity(call.rows);
         for i in 0..call.rows {
-            match order_or_null((&a, ta, i), (&b, tb, i), equality)? {
+            match order(i, i)? {
                 Some(order) => out.append_value(u8::from(relation.holds(order))),
                 None => out.append_null(),
             }
         }
         return Ok(std::sync::Arc::new(out.finish()));
     }
+    let order = pairs::order((&a, ta), (&b, tb), None);
     let mut out = Vec::with_capacity(call.rows);
     for i in 0..call.rows {
-        out.push(relation.holds(order(&a, ta, i, &b, tb, i, None)?));
+        out.push(relation.holds(order(i, i)?));
     }
     Ok(flags(out))
 }
@@ -417,153 +422,4 @@ fn timed(ty: &Type, other: &Type) -> Type {
         }
         _ => ty.clone(),
     }
-}
-
-/// Order of two values; None is "not comparable" (NaN). `unknown`: how NULL and NaN compare with all other values, and then NaN equals
-/// NaN. Inside of an array or a map they are above them unless that is said, in ClickHouse too.
-fn order(
-    a: &ArrayRef,
-    ta: &Type,
-    i: usize,
-    b: &ArrayRef,
-    tb: &Type,
-    j: usize,
-    unknown: Option<Ordering>,
-) -> Result<Option<Ordering>> {
-    let null = unknown.unwrap_or(Ordering::Greater);
-    let within = Some(null);
-    match (a.is_null(i), b.is_null(j)) {
-        (true, true) => return Ok(Some(Ordering::Equal)),
-        (true, false) => return Ok(Some(null)),
-        (false, true) => return Ok(Some(null.reverse())),
-        _ => {}
-    }
-    match (ta.base(), tb.base()) {
-        (Type::Array(x), Type::Array(y)) => {
-            let (p, q) = (a.as_list::<i32>().value(i), b.as_list::<i32>().value(j));
-            for k in 0..p.len().min(q.len()) {
-                match order(&p, x, k, &q, y, k, within)? {
-                    Some(Ordering::Equal) => {}
-                    other => return Ok(other),
-                }
-            }
-            Ok(Some(p.len().cmp(&q.len())))
-        }
-        (Type::Tuple(x), Type::Tuple(y)) => {
-            let (p, q) = (a.as_struct(), b.as_struct());
-            for (k, ((_, x), (_, y))) in x.iter().zip(y.iter()).enumerate() {
-                match order(p.column(k), x, i, q.column(k), y, j, unknown)? {
-                    Some(Ordering::Equal) => {}
-                    other => return Ok(other),
-                }
-            }
-            Ok(Some(Ordering::Equal))
-        }
-        (Type::Map(kx, vx), Type::Map(ky, vy)) => {
-            let (p, q) = (a.as_map().value(i), b.as_map().value(j));
-            for k in 0..p.len().min(q.len()) {
-                for (c, x, y) in [(0, kx, ky), (1, vx, vy)] {
-                    match order(p.column(c), x, k, q.column(c), y, k, within)? {
-                        Some(Ordering::Equal) => {}
-                        other => return Ok(other),
-                    }
-                }
-            }
-            Ok(Some(p.len().cmp(&q.len())))
-        }
-        // Scalars: one row through the vector path.
-        _ => scalar(&a.slice(i, 1), ta, &b.slice(j, 1), tb, unknown),
-    }
-}
-
-fn scalar(a: &ArrayRef, ta: &Type, b: &ArrayRef, tb: &Type, unknown: Option<Ordering>) -> Result<Option<Ordering>> {
-    if ta.base() != tb.base() && (ta.base().is_wide() || tb.base().is_wide()) {
-        return Ok(wide::orders(a, ta.base(), b, tb.base())?.into_iter().next().flatten());
-    }
-    if ta.base().is_enum() && tb.base().is_string() {
-        return scalar(&names(a, ta)?, &Type::String, b, tb, unknown);
-    }
-    if ta.base().is_string() && tb.base().is_enum() {
-        return scalar(a, ta, &names(b, tb)?, &Type::String, unknown);
-    }
-    let (x, y) = (value_at(a, 0, ta)?, value_at(b, 0, tb)?);
-    use olly_types::Value::*;
-    let (sa, sb) = (ta.base().scale().unwrap_or(0), tb.base().scale().unwrap_or(0));
-    let nan = |v: &Value| matches!(v, Float(f) if f.is_nan());
-    match (nan(&x), nan(&y)) {
-        (true, true) => return Ok(unknown.map(|_| Ordering::Equal)),
-        (true, false) => return Ok(unknown),
-        (false, true) => return Ok(unknown.map(Ordering::reverse)),
-        (false, false) => {}
-    }
-    Ok(match (&x, &y) {
-        (Bytes(x), Bytes(y)) => {
-            let trim = |v: &[u8], t: &Type| match t.base() {
-                Type::FixedString(_) => unpadded(v).len(),
-                _ => v.len(),
-            };
-            Some(x[..trim(x, ta)].cmp(&y[..trim(y, tb)]))
-        }
-        (Float(x), Float(y)) => x.partial_cmp(y),
-        (x, Float(f)) => x.as_i128().and_then(|i| exact_scaled(i, sa, *f)),
-        (Float(f), y) => y.as_i128().and_then(|i| exact_scaled(i, sb, *f)).map(Ordering::reverse),
-        (x, y) => {
-            let scale = sa.max(sb);
-            let raise =
-                |v: i128, s: u8| v.checked_mul(10i128.pow(u32::from(scale - s))).unwrap_or(v.signum() * i128::MAX);
-            x.as_i128().zip(y.as_i128()).map(|(x, y)| raise(x, sa).cmp(&raise(y, sb)))
-        }
-    })
-}
-
-/// The names of an Enum's values.
-fn names(array: &ArrayRef, ty: &Type) -> Result<ArrayRef> {
-    coerce(array, ty, &if ty.is_nullable() { Type::nullable(Type::String) } else { Type::String })
-}
-
-fn exact_scaled(i: i128, scale: u8, f: f64) -> Option<Ordering> {
-    if scale == 0 { exact(i, f) } else { (i as f64 / 10f64.powi(i32::from(scale))).partial_cmp(&f) }
-}
-
-/// As [`order`] over tuples with Nullable elements: outer None is NULL.
-/// With `equality` any element that differs decides, else the first one.
-fn order_or_null(
-    (a, ta, i): (&ArrayRef, &Type, usize),
-    (b, tb, j): (&ArrayRef, &Type, usize),
-    equality: bool,
-) -> Result<Option<Option<Ordering>>> {
-    if a.is_null(i) || b.is_null(j) {
-        return Ok(None);
-    }
-    let (Type::Tuple(x), Type::Tuple(y)) = (ta.base(), tb.base()) else {
-        // As outside of tuples, and unlike in arrays, zero bytes end no text that stands beside a FixedString.
-        if ta.base() != tb.base()
-            && ta.base().is_string()
-            && tb.base().is_string()
-            && let (Value::Bytes(x), Value::Bytes(y)) = (value_at(a, i, ta)?, value_at(b, j, tb)?)
-        {
-            return Ok(Some(Some(unpadded(&x).cmp(unpadded(&y)))));
-        }
-        return order(a, ta, i, b, tb, j, None).map(Some);
-    };
-    let (p, q) = (a.as_struct(), b.as_struct());
-    let mut unknown = false;
-    for (k, ((_, x), (_, y))) in x.iter().zip(y.iter()).enumerate() {
-        match order_or_null((p.column(k), x, i), (q.column(k), y, j), equality)? {
-            Some(Some(Ordering::Equal)) => {}
-            Some(other) => return Ok(if unknown && !equality { None } else { Some(other) }),
-            None => unknown = true,
-        }
-    }
-    Ok(if unknown { None } else { Some(Some(Ordering::Equal)) })
-}
-
-/// Row-wise equality of a value pair, for functions over arrays (`has`, `indexOf`): NULL equals NULL there.
-pub(crate) fn same(a: &ArrayRef, ta: &Type, i: usize, b: &ArrayRef, tb: &Type, j: usize) -> Result<bool> {
-    Ok(order(a, ta, i, b, tb, j, None)? == Some(Ordering::Equal))
-}
-
-/// Of each row, whether the first value is `wanted` beside the second one of that type. NULL and NaN never are, at any depth.
-pub(super) fn beats(a: &ArrayRef, b: &ArrayRef, ty: &Type, wanted: Ordering) -> Result<BooleanArray> {
-    (0..a.len()).map(|i| Ok(Some(order(a, ty, i, b, ty, i, Some(wanted.reverse()))? == Some(wanted)))).collect()
 }

@@ -264,7 +264,7 @@ fn extreme(call: &Call<'_>, relation: &str) -> Result<ArrayRef> {
         let next = coerce_in(&call.array(i)?, &call.types[i], call.result, call.context)?;
         if matches!(call.result.base(), Type::Array(_) | Type::Tuple(_) | Type::Map(..)) {
             let wanted = if relation == "less" { Ordering::Less } else { Ordering::Greater };
-            out = blend(&super::comparison::beats(&next, &out, call.result, wanted)?, &next, &out)?;
+            out = blend(&super::pairs::beats(&next, &out, call.result, wanted)?, &next, &out)?;
             continue;
         }
         let types = [call.result.clone(), call.result.clone()];

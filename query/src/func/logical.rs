@@ -4,6 +4,7 @@ use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::expr::internal;
 use arrow::array::{Array, ArrayRef, BooleanArray, UInt8Array};
+use arrow::buffer::{BooleanBuffer, Buffer};
 use arrow::compute::kernels::boolean;
 use olly_types::{Result, Type};
 use std::sync::Arc;
@@ -79,17 +80,34 @@ fn result(args: &[Arg], name: &str) -> Result<Type> {
 /// Non-zero as a mask; NULL stays NULL.
 pub(crate) fn truth(array: &ArrayRef) -> Result<BooleanArray> {
     use arrow::array::AsArray;
-    let values: arrow::buffer::BooleanBuffer = match array.data_type() {
-        arrow::datatypes::DataType::UInt8 => {
-            let values = array.as_primitive::<arrow::datatypes::UInt8Type>().values();
-            arrow::buffer::BooleanBuffer::collect_bool(values.len(), |i| values[i] != 0)
-        }
+    let values: BooleanBuffer = match array.data_type() {
+        arrow::datatypes::DataType::UInt8 => non_zero(array.as_primitive::<arrow::datatypes::UInt8Type>().values()),
         arrow::datatypes::DataType::Float32 | arrow::datatypes::DataType::Float64 => {
             natives::<f64>(array)?.into_iter().map(|v| v != 0.0).collect()
         }
         _ => natives::<u64>(array)?.into_iter().map(|v| v != 0).collect(),
     };
     Ok(BooleanArray::new(values, array.nulls().cloned()))
+}
+
+/// Which bytes are not zero, eight at a time: each condition of a query comes by here.
+fn non_zero(bytes: &[u8]) -> BooleanBuffer {
+    const LOW: u64 = 0x7f7f_7f7f_7f7f_7f7f;
+    let bits = |eight: [u8; 8]| {
+        let n = u64::from_le_bytes(eight);
+        // The sum carries into the top bit of each byte that has a lower one; the product puts these side by side in its top byte.
+        let tops = (((n & LOW) + LOW) | n) & !LOW;
+        ((tops >> 7).wrapping_mul(0x0102_0408_1020_4080) >> 56) as u8
+    };
+    let (whole, rest) = bytes.as_chunks::<8>();
+    let mut last = [0u8; 8];
+    last[..rest.len()].copy_from_slice(rest);
+    let mut packed = vec![0u8; bytes.len().div_ceil(8)];
+    packed.iter_mut().zip(whole).for_each(|(to, eight)| *to = bits(*eight));
+    if let Some(to) = packed.get_mut(whole.len()) {
+        *to = bits(last);
+    }
+    BooleanBuffer::new(Buffer::from_vec(packed), 0, bytes.len())
 }
 
 pub(crate) fn to_flags(mask: &BooleanArray) -> ArrayRef {
@@ -117,4 +135,18 @@ fn xor(call: &Call<'_>) -> Result<ArrayRef> {
 
 fn not(call: &Call<'_>) -> Result<ArrayRef> {
     Ok(flags(truth(&call.array(0)?)?.values().iter().map(|v| !v).collect()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_byte_but_zero_is_true_wherever_it_stands() {
+        let bytes: Vec<u8> = (0..=255u8).flat_map(|n| [n, 0, n]).collect();
+        for (from, len) in (0..8).flat_map(|from| [0, 1, 7, 8, 9, 64, 760].map(|len| (from, len))) {
+            let some = &bytes[from..from + len];
+            assert_eq!(non_zero(some), BooleanBuffer::collect_bool(len, |i| some[i] != 0));
+        }
+    }
 }

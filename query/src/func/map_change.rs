@@ -324,6 +324,7 @@ fn contains_value(call: &Call<'_>) -> Result<ArrayRef> {
     let values = plain(map.values(), &v)?;
     let needle = plain(&call.array(1)?, &call.types[1])?;
     let (vt, nt) = (v.without_low_cardinality(), call.types[1].without_low_cardinality());
+    let same = super::pairs::same((&values, vt), (&needle, nt));
     // Among columns of texts NULL is ''.
     let columns = !call.is_const(0) && !call.is_const(1);
     let texts = values.as_binary_view_opt().zip(needle.as_binary_view_opt()).filter(|_| columns);
@@ -336,7 +337,7 @@ fn contains_value(call: &Call<'_>) -> Result<ArrayRef> {
                 Some((values, needle)) if !values.is_null(i) => {
                     values.value(i) == super::array_search::text_at(needle, row)
                 }
-                _ => super::comparison::same(&values, vt, i, &needle, nt, row)?,
+                _ => same(i, row)?,
             };
         }
         out.push(hit);

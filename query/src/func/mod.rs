@@ -121,6 +121,7 @@ mod occurrences;
 mod order;
 pub mod other;
 pub mod page;
+mod pairs;
 pub(crate) mod parse_time;
 mod parse_us;
 mod patterns;

@@ -1,7 +1,7 @@
 //! Numbers of texts, in the order in which they were first met, for all threads of a query: grouping by them needs no look at the
 //! texts. A dictionary's texts are looked up once, others once for each run and batch.
 
-use crate::agg::groups::{RUN, is_run};
+use crate::agg::groups::{RUN, Seeded, is_run};
 use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, UInt32Array};
 use arrow::datatypes::UInt32Type;
@@ -21,7 +21,7 @@ const PLACES: u64 = 64;
 pub(super) struct TextNumbers(Mutex<Known>);
 
 struct Known {
-    numbers: HashMap<Arc<[u8]>, u32>,
+    numbers: HashMap<Arc<[u8]>, u32, Seeded>,
     texts: Vec<Arc<[u8]>>,
     held: Reservation,
     /// The texts as a column, as many as there were.
@@ -48,7 +48,7 @@ impl Known {
 impl TextNumbers {
     pub fn new(memory: &Arc<Budget>) -> TextNumbers {
         TextNumbers(Mutex::new(Known {
-            numbers: HashMap::new(),
+            numbers: HashMap::default(),
             texts: Vec::new(),
             held: memory.empty(),
             column: None,
