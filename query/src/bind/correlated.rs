@@ -5,6 +5,7 @@
 //! would, the subquery is refused by name.
 
 use super::aggregate::by_rows;
+use super::common_terms::with_common_keys;
 use super::dependent::reads;
 use super::join::Way;
 use super::marks::unmarked;
@@ -261,7 +262,7 @@ impl Binder<'_> {
         Ok(match plan {
             Plan::Filter { input, predicate } => {
                 let (input, mut lifted) = self.lift(*input, around, exists)?;
-                let conjuncts = predicate.operands("and");
+                let conjuncts = with_common_keys(&predicate);
                 let (of_both, own): (Vec<&Expr>, Vec<&Expr>) = conjuncts.into_iter().partition(|e| free(e));
                 lifted.extend(of_both.into_iter().cloned());
                 (self.filtered_by(input, own.into_iter().cloned().collect())?, lifted)

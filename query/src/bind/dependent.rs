@@ -146,7 +146,8 @@ impl Binder<'_> {
         Ok(match plan {
             Plan::Filter { input, predicate } => {
                 let (input, known) = self.depend(*input, d)?;
-                (Plan::Filter { input: input.into(), predicate: put(&predicate, &known) }, known)
+                let predicate = put(&predicate, &known);
+                (Plan::Filter { input: self.with_safe_keys(input, &predicate)?.into(), predicate }, known)
             }
             Plan::Project { input, exprs } => {
                 let (input, known) = self.depend(*input, d)?;

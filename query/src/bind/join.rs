@@ -380,6 +380,8 @@ impl Binder<'_> {
         let (left_ids, right_ids) = (ids(&left), ids(&right));
         // With USING the last key is what ASOF compares.
         let by_name = way.asof && conditions.is_empty();
+        let picks = matches!(way.kind, Join::Match { .. }) && !way.free;
+        let conditions = if picks { self.factored(&conditions, &left_ids, &right_ids)? } else { conditions };
         let Keyed { on: keys, mut rest, .. } = self.keyed(conditions, &left_ids, &right_ids)?;
         on.extend(keys);
         let mut kind = way.kind;

@@ -13,6 +13,7 @@ mod case;
 pub(crate) mod changed;
 mod clause;
 mod column;
+mod common_terms;
 mod compare;
 mod constant_columns;
 mod constant_null;

@@ -5,6 +5,7 @@
 //! has twice.
 
 use super::Binder;
+use super::common_terms::{is_safe_key, with_common_keys};
 use super::join_on::{equality, ids, within};
 use super::select::with;
 use crate::expr::{Expr, ExprKind, ValueSet, may_fail};
@@ -88,7 +89,16 @@ impl Binder<'_> {
     /// Tells the joins of a plan the condition that is put on its rows.
     pub(super) fn partnered(&self, mut plan: Plan, condition: &Expr) -> Result<Plan> {
         if has_join(&mut plan) && !condition.depends_on_order() {
-            self.tell(&mut plan, condition.operands("and").into_iter().cloned().collect())?;
+            self.tell(&mut plan, with_common_keys(condition).into_iter().cloned().collect())?;
+        }
+        Ok(plan)
+    }
+
+    /// Gives the join at the top of a plan its keys alone, and of these only such as cannot fail.
+    pub(super) fn with_safe_keys(&self, mut plan: Plan, condition: &Expr) -> Result<Plan> {
+        if !condition.depends_on_order() {
+            let keys: Vec<Expr> = with_common_keys(condition).into_iter().filter(|e| is_safe_key(e)).cloned().collect();
+            self.key_by(&mut plan, &keys)?;
         }
         Ok(plan)
     }
