@@ -13,6 +13,7 @@ use super::node::{Env, Operator, over_one_input};
 use super::project::ProjectExec;
 use super::source::batch_rows;
 use super::turns::in_turns;
+use crate::expr::Expr;
 use crate::plan::udf::to_df;
 use arrow::array::RecordBatch;
 use arrow::compute::concat_batches;
@@ -32,8 +33,13 @@ use std::sync::Arc;
 
 /// Whether the value of one of these depends on where a batch begins or ends.
 pub(super) fn depend_on_block(exprs: &[Arc<dyn PhysicalExpr>]) -> DfResult<bool> {
+    any_of(exprs, Expr::depends_on_block)
+}
+
+/// Whether one of these has an expression of ours of which `is` holds.
+pub(super) fn any_of(exprs: &[Arc<dyn PhysicalExpr>], is: fn(&Expr) -> bool) -> DfResult<bool> {
     for e in exprs {
-        if e.exists(|e| Ok(ours(e).is_some_and(|udf| udf.expr.depends_on_block())))? {
+        if e.exists(|e| Ok(ours(e).is_some_and(|udf| is(&udf.expr))))? {
             return Ok(true);
         }
     }

@@ -42,7 +42,9 @@ enum Method {
     Bits,
     /// Numbers, or several keys side by side, in words of 64 bits; behind as many bytes that say which are NULL.
     Words { words: usize, nulls: usize },
-    /// One text, in tables by length.
+    /// One String that is not Nullable, in one table.
+    Packed,
+    /// One other text, in tables by length.
     Text,
     /// Bytes of all the keys one behind the other.
     Serialized,
@@ -148,10 +150,11 @@ impl GroupOrder {
                     _ => (5, text_hash(text)),
                 }
             }
-            Method::Dictionary => {
+            Method::Packed | Method::Dictionary => {
                 let bytes = all(sized);
                 let text = bytes.get(8..).unwrap_or_default();
-                (u8::from(!text.is_empty()), text_hash(text))
+                let is_word = self.method == Method::Packed && text.len() < 8;
+                (u8::from(!text.is_empty()), if is_word { words_of(text, 1) } else { text_hash(text) })
             }
             Method::Serialized => (1, text_hash(&all(sized))),
         })
@@ -177,6 +180,7 @@ fn method(types: &[Type]) -> Method {
     if let [one] = types {
         match (one.base(), widths.as_deref()) {
             (Type::String, _) if dictionaries => return Method::Dictionary,
+            (Type::String, _) if !nullable => return Method::Packed,
             (Type::String | Type::FixedString(_), _) => return Method::Text,
             (_, Some([1 | 2])) => return Method::Bits,
             (_, Some([4 | 8])) => return Method::Words { words: 1, nulls: 0 },

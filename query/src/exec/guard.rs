@@ -159,7 +159,7 @@ impl Counts {
 pub(super) struct Portion {
     rows: usize,
     /// Batches are not cut: they are blocks.
-    pub(super) is_whole: bool,
+    is_whole: bool,
 }
 
 impl Default for Portion {

@@ -1,11 +1,11 @@
 //! Projections that make values, a few rows at once where rows are wide.
 //!
 //! Invariant: an expression is given as many rows at once as make about [`super::guard::TARGET`] bytes, as far as those before
-//! tell; where it does not fit into the query's memory over several rows, it is tried over fewer. What is on its way up is held
-//! of the query's memory.
+//! tell; where it does not fit into the query's memory over several rows, it is tried over fewer, unless its values depend on other
+//! rows. What is on its way up is held of the query's memory.
 
 use super::QueryEnv;
-use super::conditions::ours;
+use super::blocks::any_of;
 use super::guard::{Portion, compacted, parted};
 use super::held::held_bytes;
 use super::node::{Env, over_one_input, plain_properties};
@@ -15,7 +15,6 @@ use crate::plan::udf::{from_df, to_df};
 use arrow::array::{ArrayRef, RecordBatch, RecordBatchOptions};
 use arrow::datatypes::{Schema, SchemaRef};
 use datafusion::common::Result as DfResult;
-use datafusion::common::tree_node::TreeNode;
 use datafusion::execution::TaskContext;
 use datafusion::physical_expr::PhysicalExpr;
 use datafusion::physical_expr::expressions::Column;
@@ -79,10 +78,8 @@ impl ProjectExec {
         if !self.made.iter().any(is_early) || self.made.iter().all(is_early) {
             return Ok(None);
         }
-        for e in self.exprs.iter() {
-            if e.exists(|e| Ok(ours(e).is_some_and(|udf| !udf.expr.deterministic())))? {
-                return Ok(None);
-            }
+        if any_of(&self.exprs, |e| !e.deterministic())? {
+            return Ok(None);
         }
         let (below, schema) = (self.input.schema(), self.schema());
         let column = |name: &str, place: usize| -> Arc<dyn PhysicalExpr> { Arc::new(Column::new(name, place)) };
@@ -147,6 +144,7 @@ impl ExecutionPlan for ProjectExec {
             held: env.memory.empty(),
             env,
             portion: Portion::first_for(&self.exprs)?,
+            tries_again: !any_of(&self.exprs, |e| e.depends_on_order() || e.depends_on_block())?,
             given: None,
             rest: None,
             long: false,
@@ -180,6 +178,8 @@ struct Projected {
     /// The batch that is on its way up.
     held: Reservation,
     portion: Portion,
+    /// Rows that did not fit are tried in smaller portions: not those of a block, nor those that `rowNumberInAllBlocks` has counted.
+    tries_again: bool,
     /// A batch of the input, and how many of its rows are done.
     given: Option<(RecordBatch, usize)>,
     /// What of a made batch is left that goes up in parts.
@@ -203,7 +203,7 @@ impl Projected {
             };
             match tried.map_err(from_df) {
                 Ok(made) => return Ok((made, n)),
-                Err(e) if e.code == Code::MemoryLimitExceeded && n > 1 && !self.portion.is_whole => {
+                Err(e) if e.code == Code::MemoryLimitExceeded && n > 1 && self.tries_again => {
                     self.portion.set(n / FEWER)
                 }
                 Err(e) => return Err(to_df(e)),

@@ -230,8 +230,8 @@ impl Expr {
     pub fn depends_on_block(&self) -> bool {
         let mut yes = false;
         self.visit(&mut |e| {
-            if let ExprKind::Call { function, .. } = &e.kind {
-                yes |= !function.deterministic && crate::func::depends_on_block(function.name);
+            if let ExprKind::Call { function, args } = &e.kind {
+                yes |= !function.deterministic && crate::func::depends_on_block(function.name, args.len());
             }
         });
         yes

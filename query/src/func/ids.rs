@@ -8,8 +8,10 @@ use crate::expr::metered::array_of;
 use arrow::array::{ArrayRef, AsArray};
 use olly_types::text::{uuid_from_halves, uuid_to_halves};
 use olly_types::{Result, Type, Value};
+use parking_lot::Mutex;
 use rand::Rng;
 use rand::rngs::StdRng;
+use std::ops::Range;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 const MADE: Function = Function {
@@ -31,10 +33,7 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |_| Ok(Type::Uuid),
         eval: |c| {
             let mut rng = generator(c);
-            let now = c.context.now.0.div_euclid(1_000_000) as u64;
-            // The counter has room for all rows behind its start.
-            let start = rng.random::<u64>() >> 23;
-            uuids((0..c.rows).map(|row| version_seven(now, start + row as u64, &mut rng)))
+            uuids(counted(c, &mut rng).map(|n| version_seven((n >> COUNTER) as u64, n as u64, &mut rng)))
         },
         ..MADE
     },
@@ -53,8 +52,8 @@ pub const FUNCTIONS: &[Function] = &[
         eval: |c| {
             let times = vals::<u64>(c, 0)?;
             let mut rng = generator(c);
-            let start = rng.random::<u64>() >> 23;
-            uuids((0..c.rows).map(|row| version_seven(times.get(row) * 1000, start + row as u64, &mut rng)))
+            let counts = counted(c, &mut rng).enumerate();
+            uuids(counts.map(|(row, n)| version_seven(times.get(row) * 1000, n as u64, &mut rng)))
         },
         ..MADE
     },
@@ -137,6 +136,21 @@ pub const FUNCTIONS: &[Function] = &[
 fn uuids(halves: impl Iterator<Item = (u64, u64)>) -> Result<ArrayRef> {
     let values: Vec<Value> = halves.map(|(high, low)| Value::bytes(uuid_from_halves(high, low))).collect();
     array_of(&values, &Type::Uuid)
+}
+
+/// Bits of the counter in a UUID of version 7.
+const COUNTER: u32 = 42;
+
+/// For each row the milliseconds and the counter as one number, which only grows in a process: UUIDs sort as they were made.
+fn counted(call: &Call<'_>, rng: &mut StdRng) -> Range<u128> {
+    static NEXT: Mutex<u128> = Mutex::new(0);
+    let now = call.context.now.0.div_euclid(1_000_000) as u64;
+    // In the counter's lower half, so that it has room for all rows behind its start.
+    let start = rng.random::<u64>() >> (u64::BITS - COUNTER + 1);
+    let mut next = NEXT.lock();
+    let first = (*next).max((u128::from(now) << COUNTER) + u128::from(start));
+    *next = first + call.rows as u128;
+    first..*next
 }
 
 /// The halves of a UUID of version 7 (RFC 9562): 48 bits of milliseconds, 42 of a counter, 32 random ones.

@@ -22,9 +22,12 @@ pub fn depends_on_order(name: &str) -> bool {
     FUNCTIONS.iter().any(|f| f.name == name)
 }
 
-/// Whether they depend on where blocks begin and end: those that ask `one_block`.
-pub fn depends_on_block(name: &str) -> bool {
-    matches!(name, "blockSize" | "blockSerializedSize") || (name != "rowNumberInAllBlocks" && depends_on_order(name))
+/// Whether they depend on where blocks begin and end: those that ask `one_block`, and those that draw from a seed.
+pub fn depends_on_block(name: &str, arguments: usize) -> bool {
+    match (name, arguments) {
+        ("blockSize" | "blockSerializedSize", _) | ("arrayShuffle", 2) | ("arrayPartialShuffle", 3) => true,
+        _ => name != "rowNumberInAllBlocks" && depends_on_order(name),
+    }
 }
 
 const OWN: Function = Function {
