@@ -1,7 +1,8 @@
 //! groupArray, groupUniqArray: groups that hold values.
 
-use super::encoded::{Builder, put_row, room_for};
-use super::groups::{Group, Grouped, Seeded, before_growth};
+use super::encoded::{Builder, Scratch, append, put_row};
+use super::entries::{Entries, Place};
+use super::groups::{Group, Grouped};
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, TypeName};
 use crate::expr::{internal, meter};
 use crate::func::array::lists;
@@ -10,10 +11,7 @@ use crate::state::{Reader, kind, put_bytes, take_encoded};
 use arrow::array::{Array, ArrayRef};
 use arrow::datatypes::DataType;
 use arrow::row::{RowConverter, SortField};
-use hashbrown::HashTable;
 use olly_types::{Code, Error, Result, Type, Value};
-use std::cell::RefCell;
-use std::hash::BuildHasher;
 
 const BASE: Aggregate =
     Aggregate { nulls: AggregateNulls::SkipPlain, grows: true, type_name: TypeName::Kept, ..AGGREGATE };
@@ -58,22 +56,6 @@ fn limit(parameters: &[Value]) -> Result<usize> {
 }
 
 type Spec = (usize, Type);
-
-/// Where a row's bytes are put together, so that the meter is asked for them before a state takes them.
-type Scratch = RefCell<Vec<u8>>;
-
-/// Appends to a state; by how many bytes its heap use grew.
-#[inline]
-fn append(state: &mut Vec<u8>, bytes: &[u8]) -> Result<isize> {
-    let (before, all) = (state.capacity(), state.len() + bytes.len());
-    if all > before {
-        // It doubles, or gets just the room that it needs.
-        let half = before.max(all / 2);
-        before_growth(half, half, 1)?;
-    }
-    state.extend_from_slice(bytes);
-    Ok((state.capacity() - before) as isize)
-}
 
 /// Values after which the meter is told what they took.
 const TICK: usize = 4096;
@@ -180,51 +162,18 @@ pub(super) fn keys(column: &ArrayRef) -> Result<arrow::row::Rows> {
 
 /// Distinct values by their row-format bytes. State: each such key with its value, by ascending keys.
 #[derive(Default)]
-struct Distinct {
-    /// Those of the state, in the order in which they came.
-    entries: Vec<u8>,
-    /// The hash of each key, and where its entry begins.
-    starts: HashTable<(u64, usize)>,
-}
-
-/// Bytes of these in their table, its free places included.
-const START_BYTES: usize = 20;
+struct Distinct(Entries);
 
 impl Distinct {
-    fn entry(&self, start: usize) -> Reader<'_> {
-        Reader(self.entries.get(start..).unwrap_or_default())
-    }
-    fn key(&self, start: usize) -> &[u8] {
-        self.entry(start).bytes().unwrap_or_default()
-    }
     /// The hash of a key that is to be added.
     fn lacks(&self, spec: &Spec, key: &[u8]) -> Option<u64> {
-        if self.starts.len() >= spec.0 {
+        if self.0.len() >= spec.0 {
             return None;
         }
-        let hash = Seeded.hash_one(key);
-        self.starts.find(hash, |(own, start)| *own == hash && self.key(*start) == key).is_none().then_some(hash)
-    }
-    /// Adds such a key with its value; by how many bytes the heap use grew.
-    fn insert(&mut self, hash: u64, entry: &[u8]) -> Result<isize> {
-        let (before, start) = (self.starts.capacity(), self.entries.len());
-        before_growth(self.starts.len(), before, START_BYTES)?;
-        let grown = append(&mut self.entries, entry)?;
-        self.starts.insert_unique(hash, (hash, start), |(hash, _)| *hash);
-        Ok(grown + ((self.starts.capacity() - before) * START_BYTES) as isize)
-    }
-    /// Where the entries begin, by ascending keys.
-    fn sorted(&self) -> Result<Vec<usize>> {
-        // The first bytes of keys decide nearly always, and are compared without a look into the entries.
-        let head = |key: &[u8]| {
-            let mut head = [0; 16];
-            head.iter_mut().zip(key).for_each(|(to, from)| *to = *from);
-            u128::from_be_bytes(head)
-        };
-        let mut all: Vec<(u128, usize)> = room_for(self.starts.len())?;
-        all.extend(self.starts.iter().map(|(_, start)| (head(self.key(*start)), *start)));
-        all.sort_unstable_by(|a, b| a.0.cmp(&b.0).then_with(|| self.key(a.1).cmp(self.key(b.1))));
-        Ok(all.into_iter().map(|(_, start)| start).collect())
+        match self.0.find(key) {
+            Place::At(_) => None,
+            Place::Free(hash) => Some(hash),
+        }
     }
 }
 
@@ -249,11 +198,11 @@ impl Group for Distinct {
         entry.clear();
         put_bytes(&mut entry, key);
         put_row(&mut entry, column, row, &spec.1)?;
-        self.insert(hash, &entry)
+        self.0.insert(hash, &entry)
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
-        for start in self.sorted()? {
-            out.extend_from_slice(take_entry(&mut self.entry(start))?.1);
+        for start in self.0.sorted()? {
+            out.extend_from_slice(take_entry(&mut self.0.entry(start))?.1);
         }
         Ok(())
     }
@@ -262,7 +211,7 @@ impl Group for Distinct {
         if spec.0 < usize::MAX {
             return self.save(spec, out);
         }
-        out.extend_from_slice(&self.entries);
+        out.extend_from_slice(self.0.bytes());
         Ok(())
     }
     fn merge(&mut self, spec: &Spec, state: &[u8]) -> Result<isize> {
@@ -270,19 +219,19 @@ impl Group for Distinct {
         while !r.is_empty() {
             let (key, entry) = take_entry(&mut r)?;
             if let Some(hash) = self.lacks(spec, key) {
-                grown += self.insert(hash, entry)?;
+                grown += self.0.insert(hash, entry)?;
             }
         }
         Ok(grown)
     }
     fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
-        let lengths: Vec<usize> = groups.iter().map(|g| g.starts.len()).collect();
+        let lengths: Vec<usize> = groups.iter().map(|g| g.0.len()).collect();
         // A key is at least as long as its text.
-        let mut items = Items::new(&spec.1, &lengths, groups.iter().map(|g| g.entries.len() / 2).sum())?;
+        let mut items = Items::new(&spec.1, &lengths, groups.iter().map(|g| g.0.bytes().len() / 2).sum())?;
         for group in groups.iter() {
             // In key order, so that equal inputs give equal answers whatever the threads did.
-            for start in group.sorted()? {
-                let mut entry = group.entry(start);
+            for start in group.0.sorted()? {
+                let mut entry = group.0.entry(start);
                 entry.bytes()?;
                 items.take(&mut entry)?;
             }

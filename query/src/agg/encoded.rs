@@ -12,6 +12,7 @@ use crate::state::{Reader, kind, put_bytes, put_u64, put_value, take_value};
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewBuilder};
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
+use std::cell::RefCell;
 use std::sync::Arc;
 
 /// Appends the value of a row.
@@ -51,6 +52,22 @@ pub fn put_row(out: &mut Vec<u8>, column: &ArrayRef, row: usize, ty: &Type) -> R
         _ => put_value(out, &value_at(column, row, ty)?),
     }
     Ok(())
+}
+
+/// Where a row's bytes are put together, so that the meter is asked for them before a state takes them.
+pub type Scratch = RefCell<Vec<u8>>;
+
+/// Appends to a state; by how many bytes its heap use grew.
+#[inline]
+pub fn append(state: &mut Vec<u8>, bytes: &[u8]) -> Result<isize> {
+    let (before, all) = (state.capacity(), state.len() + bytes.len());
+    if all > before {
+        // It doubles, or gets just the room that it needs.
+        let half = before.max(all / 2);
+        before_growth(half, half, 1)?;
+    }
+    state.extend_from_slice(bytes);
+    Ok((state.capacity() - before) as isize)
 }
 
 /// Makes a column of values in states.

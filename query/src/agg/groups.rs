@@ -68,9 +68,6 @@ pub fn value_heap(v: &Value) -> usize {
     }
 }
 
-/// Values by the bytes that stand for them.
-pub type ByBytes<V> = HashMap<Vec<u8>, V, Seeded>;
-
 /// Quick hashes of bytes under a seed that each process draws, so that nobody can send values whose hashes are all the same.
 #[derive(Clone, Copy, Default)]
 pub struct Seeded;

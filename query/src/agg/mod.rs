@@ -13,6 +13,7 @@ pub mod combinator;
 mod distinct;
 pub(crate) mod distributions;
 mod encoded;
+mod entries;
 mod estimates;
 pub(crate) mod first_groups;
 mod flame_graph;

@@ -4,17 +4,16 @@
 //! its answers are the ones that those guesses approximate, and their errors 0 (docs/differences.md).
 
 use super::collect::keys;
-use super::groups::{ByBytes, Group, Grouped, before_growth, sorted, value_heap};
+use super::encoded::{Scratch, put_row, room_for};
+use super::entries::{Entries, Place};
+use super::groups::{Group, Grouped};
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, TypeName};
-use crate::expr::metered::array_of;
+use crate::expr::metered::{array_of, ask};
 use crate::func::num::natives;
-use crate::state::{Reader, put_bytes, put_u64, put_value, take_value};
+use crate::state::{Reader, put_bytes, put_u64, take_encoded, take_value};
 use arrow::array::ArrayRef;
-use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
-
-/// Bytes of an entry in a table of distinct values, without what key and value hold.
-const ENTRY_BYTES: usize = 80;
+use std::cmp::Reverse;
 
 macro_rules! top {
     ($name:literal, $aliases:expr, $args:literal, $weights:literal, $counts:literal, $doc:literal, $example:literal) => {
@@ -126,68 +125,110 @@ impl Spec {
     }
 }
 
-struct Entry {
+/// As a state has it.
+struct Entry<'a> {
+    key: &'a [u8],
     count: u64,
     /// Its place among the values in the order in which they were met, which decides between equal counts.
     order: u64,
-    value: Value,
+    value: &'a [u8],
+}
+
+impl<'a> Entry<'a> {
+    fn take(r: &mut Reader<'a>) -> Result<Entry<'a>> {
+        Ok(Entry { key: r.bytes()?, count: r.u64()?, order: r.u64()?, value: take_encoded(r)? })
+    }
+    fn put(&self, out: &mut Vec<u8>) {
+        put_bytes(out, self.key);
+        put_u64(out, self.count);
+        put_u64(out, self.order);
+        out.extend_from_slice(self.value);
+    }
 }
 
 #[derive(Default)]
-struct Counts(ByBytes<Entry>);
+struct Counts(Entries);
+
+impl Counts {
+    /// Adds to the count of a key; its hash where it has no entry yet.
+    fn raise(&mut self, key: &[u8], by: u64) -> Option<u64> {
+        match self.0.find(key) {
+            Place::At(start) => {
+                if let Some(count) = self.0.behind_key(start).first_chunk_mut::<8>() {
+                    *count = u64::from_le_bytes(*count).wrapping_add(by).to_le_bytes();
+                }
+                None
+            }
+            Place::Free(hash) => Some(hash),
+        }
+    }
+
+    fn top(&self, spec: &Spec) -> Result<Value> {
+        let mut all: Vec<(Reverse<u64>, u64, &[u8])> = room_for(self.0.len())?;
+        let mut r = Reader(self.0.bytes());
+        while !r.is_empty() {
+            let entry = Entry::take(&mut r)?;
+            all.push((Reverse(entry.count), entry.order, entry.value));
+        }
+        if all.len() > spec.wanted {
+            all.select_nth_unstable(spec.wanted);
+            all.truncate(spec.wanted);
+        }
+        all.sort_unstable();
+        let mut items: Vec<Value> = room_for(all.len())?;
+        for (Reverse(count), _, value) in all {
+            ask(value.len())?;
+            let value = take_value(&mut Reader(value))?;
+            items.push(match spec.counts {
+                false => value,
+                true => Value::Tuple([value, Value::UInt(count), Value::UInt(0)].into()),
+            });
+        }
+        Ok(Value::Array(items.into()))
+    }
+}
 
 impl Group for Counts {
-    type Columns = (ArrayRef, arrow::row::Rows, Option<Vec<u64>>);
+    type Columns = (ArrayRef, arrow::row::Rows, Option<Vec<u64>>, Scratch);
     type Spec = Spec;
     fn columns(_: &Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
-        Ok((args[0].clone(), keys(&args[0])?, args.get(1).map(natives::<u64>).transpose()?))
+        Ok((args[0].clone(), keys(&args[0])?, args.get(1).map(natives::<u64>).transpose()?, Scratch::default()))
     }
-    fn add(&mut self, spec: &Spec, (column, rows, weights): &Self::Columns, row: usize) -> Result<isize> {
-        let key = rows.row(row);
+    fn add(&mut self, spec: &Spec, (column, rows, weights, scratch): &Self::Columns, row: usize) -> Result<isize> {
+        let key = rows.row(row).data();
         let count = weights.as_ref().map_or(1, |w| w[row]);
-        if let Some(entry) = self.0.get_mut(key.data()) {
-            entry.count = entry.count.wrapping_add(count);
-            return Ok(0);
-        }
-        let value = value_at(column, row, &spec.item)?;
-        let grown = (size_of::<Value>() + value_heap(&value) + key.data().len() + 64) as isize;
-        before_growth(self.0.len(), self.0.capacity(), ENTRY_BYTES)?;
-        let order = self.0.len() as u64;
-        self.0.insert(key.data().to_vec(), Entry { count, order, value });
-        Ok(grown)
+        let Some(hash) = self.raise(key, count) else { return Ok(0) };
+        let mut entry = scratch.borrow_mut();
+        entry.clear();
+        Entry { key, count, order: self.0.len() as u64, value: &[] }.put(&mut entry);
+        put_row(&mut entry, column, row, &spec.item)?;
+        self.0.insert(hash, &entry)
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
-        for (key, entry) in sorted(&self.0) {
-            put_bytes(out, key);
-            put_u64(out, entry.count);
-            put_u64(out, entry.order);
-            put_value(out, &entry.value);
+        for start in self.0.sorted()? {
+            Entry::take(&mut self.0.entry(start))?.put(out);
         }
         Ok(())
     }
+    fn pass(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
+        out.extend_from_slice(self.0.bytes());
+        Ok(())
+    }
     fn merge(&mut self, _: &Spec, state: &[u8]) -> Result<isize> {
-        let mut r = Reader(state);
+        let (mut r, mut bytes, mut grown) = (Reader(state), Vec::new(), 0);
         let base = self.0.len() as u64;
         while !r.is_empty() {
-            let key = r.bytes()?.to_vec();
-            let (count, order) = (r.u64()?, r.u64()?.saturating_add(base));
-            let value = take_value(&mut r)?;
-            let entry = self.0.entry(key).or_insert(Entry { count: 0, order, value });
-            entry.count = entry.count.wrapping_add(count);
+            let entry = Entry::take(&mut r)?;
+            if let Some(hash) = self.raise(entry.key, entry.count) {
+                bytes.clear();
+                Entry { order: entry.order.saturating_add(base), ..entry }.put(&mut bytes);
+                grown += self.0.insert(hash, &bytes)?;
+            }
         }
-        Ok(state.len() as isize)
+        Ok(grown)
     }
     fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
-        let item = |e: &Entry| match spec.counts {
-            false => e.value.clone(),
-            true => Value::Tuple([e.value.clone(), Value::UInt(e.count), Value::UInt(0)].into()),
-        };
-        let list = |g: &mut Counts| {
-            let mut all: Vec<&Entry> = g.0.values().collect();
-            all.sort_by_key(|e| (std::cmp::Reverse(e.count), e.order));
-            Value::Array(all.into_iter().take(spec.wanted).map(item).collect())
-        };
-        let lists: Vec<Value> = groups.iter_mut().map(list).collect();
+        let lists = groups.iter().map(|g| g.top(spec)).collect::<Result<Vec<Value>>>()?;
         array_of(&lists, &spec.result())
     }
 }

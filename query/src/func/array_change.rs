@@ -67,7 +67,7 @@ pub const FUNCTIONS: &[Function] = &[
             a.iter().try_for_each(|a| item(&a.ty, "arrayUniq").map(|_| ()))?;
             Ok(Type::UInt32)
         },
-        eval: |c| if c.args.len() > 1 { super::array_sets::uniq(c) } else { uniq(c) },
+        eval: super::array_sets::uniq,
         ..BASE
     },
     Function {
@@ -203,21 +203,6 @@ fn distinct(call: &Call<'_>) -> Result<ArrayRef> {
         Ok(chosen)
     })?;
     super::coerce::coerce(&chosen, &call.types[0], call.result)
-}
-
-fn uniq(call: &Call<'_>) -> Result<ArrayRef> {
-    let list = list_of(call, 0)?;
-    let rows = keys(list.values())?;
-    let (mut seen, mut counts) = (Seen::of(&rows), Vec::with_capacity(call.rows));
-    for row in 0..call.rows {
-        let (s, e) = bounds(&list, row);
-        seen.clear();
-        for i in s..e {
-            seen.first(i)?;
-        }
-        counts.push(seen.len() as u32);
-    }
-    Ok(array(counts))
 }
 
 fn has_floats(data: &ArrayData) -> bool {

@@ -4,13 +4,14 @@ use super::array::{bounds, choose, item, keys, list_of, lists};
 use super::cast::{OnError, convert};
 use super::conversion_cast::accurate_values;
 use super::num::illegal;
+use super::seen::KEPT;
 use super::wide::shape;
 use super::{Arg, Call};
 use arrow::array::{Array, ArrayRef, AsArray, ListArray};
 use arrow::buffer::NullBuffer;
 use arrow::row::Rows;
+use hashbrown::HashMap;
 use olly_types::{Code, Error, Result, Type};
-use std::collections::HashSet;
 
 /// Of the narrowest of the element types, as what all arrays have fits each of them; of nothing where one array is.
 pub(super) fn result_type(args: &[Arg]) -> Result<Type> {
@@ -124,10 +125,24 @@ pub(super) fn intersect(call: &Call<'_>) -> Result<ArrayRef> {
     let sides = sides.collect::<Result<Vec<_>>>()?;
     let Some((first, others)) = sides.split_first() else { return Err(illegal(call.result, "arrayIntersect")) };
     let own = Type::array(first.ty.clone());
+    // Of each element of the first array, how many of the others have it, counted up to the first that lacks it.
+    let mut met: HashMap<&[u8], usize> = HashMap::new();
     let chosen = choose(&first.list, &own, |_, _, row| {
-        let sets: Vec<HashSet<&[u8]>> = others.iter().map(|s| s.items(row).map(|(_, key)| key).collect()).collect();
-        let mut seen = HashSet::new();
-        let shared = first.items(row).filter(|(_, key)| sets.iter().all(|set| set.contains(key)) && seen.insert(*key));
+        met.clear();
+        met.shrink_to(KEPT);
+        for (_, key) in first.items(row) {
+            met.insert(key, 0);
+        }
+        for (before, side) in others.iter().enumerate() {
+            for (_, key) in side.items(row) {
+                if let Some(count) = met.get_mut(key)
+                    && *count == before
+                {
+                    *count += 1;
+                }
+            }
+        }
+        let shared = first.items(row).filter(|(_, key)| met.remove(*key) == Some(others.len()));
         Ok(shared.map(|(i, _)| i).collect())
     })?;
     convert(&chosen, &own, call.result, call.context, OnError::Fail)

@@ -2,12 +2,15 @@
 
 use super::array::{BASE, bounds, choose, flat, item, keys, list_of, lists, same_lengths};
 use super::num::*;
+use super::seen::Seen;
 use super::{Arg, Call, Function};
 use crate::expr::{internal, meter, metered};
 use crate::typing::common_type;
-use arrow::array::{Array, ArrayRef, ListArray, UInt32Array};
+use arrow::array::{Array, ArrayRef, ListArray, StructArray, UInt32Array};
+use arrow::datatypes::{Field, Fields};
+use arrow::row::Rows;
 use olly_types::{Code, Error, Result, Type};
-use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
 
 macro_rules! empty {
     ($name:literal, $ty:expr) => {
@@ -277,42 +280,58 @@ fn has_run(call: &Call<'_>) -> Result<ArrayRef> {
     Ok(flags(out))
 }
 
-pub(super) fn uniq(call: &Call<'_>) -> Result<ArrayRef> {
+/// The lengths of the arguments' arrays, and a key for the elements that they have at each place.
+fn side_by_side(call: &Call<'_>) -> Result<(Vec<usize>, Rows)> {
     let all = same_lengths(call, 0)?;
-    let rows = all.iter().map(|l| keys(&flat(l))).collect::<Result<Vec<_>>>()?;
-    let Some(first) = all.first() else { return Err(illegal(call.result, "arrayUniq")) };
-    let mut at = 0;
+    let lengths = all.first().map(|first| first.offsets().lengths().collect()).unwrap_or_default();
+    let items: Vec<ArrayRef> = all.iter().map(flat).collect();
+    if let [only] = items.as_slice() {
+        return Ok((lengths, keys(only)?));
+    }
+    let fields: Fields = items.iter().map(|own| Field::new("", own.data_type().clone(), true)).collect();
+    let tuples: ArrayRef = Arc::new(StructArray::try_new(fields, items, None).map_err(internal)?);
+    Ok((lengths, keys(&tuples)?))
+}
+
+pub(super) fn uniq(call: &Call<'_>) -> Result<ArrayRef> {
+    let (lengths, rows) = side_by_side(call)?;
+    let (mut seen, mut at) = (Seen::of(&rows), 0usize);
     let mut out = Vec::with_capacity(call.rows);
-    for n in first.offsets().lengths() {
-        let distinct: HashSet<Vec<&[u8]>> =
-            (at..at + n).map(|i| rows.iter().map(|r| r.row(i).data()).collect()).collect();
-        out.push(distinct.len() as u32);
+    for n in lengths {
+        seen.clear();
+        for i in at..at + n {
+            seen.first(i as u32)?;
+        }
+        out.push(seen.len() as u32);
         at += n;
     }
     Ok(array(out))
 }
 
 fn enumerate(call: &Call<'_>, dense: bool) -> Result<ArrayRef> {
-    let all = same_lengths(call, 0)?;
-    let items: Vec<ArrayRef> = all.iter().map(flat).collect();
-    let rows = items.iter().map(keys).collect::<Result<Vec<_>>>()?;
-    let mut out = Vec::new();
-    let mut at = 0;
-    let mut lengths = Vec::with_capacity(call.rows);
-    let Some(first) = all.first() else { return Err(illegal(call.result, "arrayEnumerate")) };
-    for n in first.offsets().lengths() {
-        let mut seen: HashMap<Vec<&[u8]>, u32> = HashMap::new();
+    let (lengths, rows) = side_by_side(call)?;
+    let mut seen = Seen::of(&rows);
+    metered::ask(rows.num_rows() * size_of::<u32>())?;
+    let mut out: Vec<u32> = Vec::with_capacity(rows.num_rows());
+    // At the first place of each value of an array, how often it was met.
+    let mut counts: Vec<u32> = Vec::new();
+    for &n in &lengths {
+        let at = out.len();
+        seen.clear();
+        counts.clear();
+        counts.resize(if dense { 0 } else { n }, 0);
         for i in at..at + n {
-            let key: Vec<&[u8]> = rows.iter().map(|r| r.row(i).data()).collect();
-            let next = seen.len() as u32 + 1;
-            let count = seen.entry(key).or_insert(if dense { next } else { 0 });
-            if !dense {
-                *count += 1;
-            }
-            out.push(*count);
+            let first = seen.earlier(i as u32)?.map_or(i, |first| first as usize);
+            let number = if !dense {
+                counts[first - at] += 1;
+                counts[first - at]
+            } else if first < i {
+                out[first]
+            } else {
+                seen.len() as u32
+            };
+            out.push(number);
         }
-        at += n;
-        lengths.push(n);
     }
     lists(call.result, lengths, array(out))
 }
@@ -411,8 +430,8 @@ fn zip_unaligned(call: &Call<'_>) -> Result<ArrayRef> {
         columns.push(metered::take(list.values(), &UInt32Array::from(indices)).map_err(internal)?);
     }
     let total: usize = longest.iter().map(|n| *n as usize).sum();
-    let items = arrow::array::StructArray::try_new_with_length(fields, columns, None, total).map_err(internal)?;
-    lists(call.result, longest.iter().map(|n| *n as usize), std::sync::Arc::new(items))
+    let items = StructArray::try_new_with_length(fields, columns, None, total).map_err(internal)?;
+    lists(call.result, longest.iter().map(|n| *n as usize), Arc::new(items))
 }
 
 /// One step per place in the arrays, over the rows that reach so far.

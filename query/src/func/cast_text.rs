@@ -4,7 +4,7 @@ use super::EvalContext;
 use super::cast::{OnError, text_options};
 use super::num::*;
 use arrow::array::{ArrayRef, AsArray};
-use olly_types::text::{ColumnBuilder, parse_float, parse_text};
+use olly_types::text::{ColumnBuilder, DateTimeInput, TextOptions, parse_float, parse_text};
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -61,8 +61,8 @@ pub(super) fn parse(
         let short = !usual
             && matches!(to.base(), Type::DateTime64(..))
             && (text.is_empty() || digits < 4 && text.get(digits) == Some(&b'.'));
-        let parsed = if on_error != OnError::Fail && (short || !fits(text, to)) {
-            Err(Error::new(Code::CannotParseNumber, "Number does not fit its type"))
+        let parsed = if on_error != OnError::Fail && (short || is_hopeless(text, to, &options) || !fits(text, to)) {
+            Err(Error::new(Code::CannotParseNumber, "No value of its type"))
         } else {
             parse_text(text, &read, &options, &mut out)
         };
@@ -111,6 +111,27 @@ fn unread(e: Error, text: &[u8], ty: &Type) -> Error {
     }
     let text = format!("Cannot parse string '{}' as {ty}: syntax error", String::from_utf8_lossy(text));
     Error::new(Code::CannotParseText, text)
+}
+
+/// Whether a glance tells that a text is no value of a type. The message of the reader's error, which those who may fail do not
+/// read, takes many times as long as reading does.
+fn is_hopeless(text: &[u8], ty: &Type, options: &TextOptions) -> bool {
+    let no_fraction =
+        || text.is_empty() || !text.iter().all(|b| matches!(b, b'0'..=b'9' | b'.' | b'+' | b'-' | b'e' | b'E'));
+    match ty {
+        Type::Bool => false,
+        _ if ty.is_integer() => {
+            let digits = text.strip_prefix(b"-").or_else(|| text.strip_prefix(b"+")).unwrap_or(text);
+            digits.is_empty() || !digits.iter().all(u8::is_ascii_digit)
+        }
+        Type::Float32 | Type::Float64 => no_fraction() && parse_float(text).is_none(),
+        Type::Decimal(..) => no_fraction(),
+        Type::Date | Type::Date32 => !text.first().is_some_and(u8::is_ascii_digit),
+        Type::DateTime(_) | Type::DateTime64(..) => {
+            options.date_time_input == DateTimeInput::Basic && text.first().is_some_and(u8::is_ascii_alphabetic)
+        }
+        _ => false,
+    }
 }
 
 /// Whether digits are of a number that an integer type holds; plain parsing wraps it, the functions that may fail do not.

@@ -11,6 +11,7 @@ use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, MapArray, make_comparator};
 use arrow::buffer::OffsetBuffer;
 use arrow::compute::SortOptions;
+use arrow::datatypes::UInt32Type;
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
@@ -36,7 +37,7 @@ macro_rules! contains_like {
             infer: |a| like_type(a, $keys, $name).map(|()| Type::UInt8),
             eval: |c| {
                 let (map, hits) = likes(c, $keys)?;
-                Ok(flags(hits.iter().map(|h| h.contains(&true)).take(map.len()).collect()))
+                Ok(flags(by_row(&map, &hits).map(|own| own.contains(&true)).collect()))
             },
             ..LIKE
         }
@@ -433,36 +434,55 @@ fn like_type(args: &[Arg], keys: bool, name: &str) -> Result<()> {
     super::text::want_string(&args[1].ty, name)
 }
 
-/// For each row, which keys or values match.
-fn likes(call: &Call<'_>, keys: bool) -> Result<(MapArray, Vec<Vec<bool>>)> {
+/// For each of the [`entries`], whether its key or its value matches.
+fn likes(call: &Call<'_>, keys: bool) -> Result<(MapArray, Vec<bool>)> {
     let (k, v) = sides(&call.types[0], "a function over keys")?;
     let array = call.array(0)?;
     let map = array.as_map().clone();
     let patterns = super::text::Texts::of(call, 1)?;
-    let (texts, ty) = if keys { (map.keys(), &k) } else { (map.values(), &v) };
-    let texts = coerce_bytes(texts, ty, &Type::String)?;
+    let (texts, ty) = if keys { (entries(&map).0, &k) } else { (entries(&map).1, &v) };
+    // The names of attributes are few, and each is looked at once.
+    if let Some(coded) = texts.as_dictionary_opt::<UInt32Type>()
+        && let Some(names) = coded.values().as_binary_view_opt()
+        && patterns.is_const()
+        && !ty.is_nullable()
+        && names.len() < coded.len()
+    {
+        let regex = super::search::like_regex(patterns.get(0), false)?;
+        let known: Vec<bool> = (0..names.len()).map(|i| regex.is_match(names.value(i))).collect();
+        let hits = coded.keys().values().iter().map(|key| known.get(*key as usize) == Some(&true)).collect();
+        return Ok((map, hits));
+    }
+    let texts = coerce_bytes(&texts, ty, &Type::String)?;
     let texts = texts.as_binary_view();
     let mut last = None;
-    let mut hits = Vec::with_capacity(map.len());
-    for row in 0..map.len() {
-        let (s, e) = (map.value_offsets()[row] as usize, map.value_offsets()[row + 1] as usize);
+    let mut hits = Vec::with_capacity(texts.len());
+    for (row, n) in map.offsets().lengths().enumerate() {
         // Rows that follow each other mostly have one pattern.
         let (pattern, regex) = match last.take() {
             Some((pattern, regex)) if pattern == patterns.get(row) => (pattern, regex),
             _ => (patterns.get(row), super::search::like_regex(patterns.get(row), false)?),
         };
-        hits.push((s..e).map(|i| regex.is_match(texts.value(i))).collect());
+        let at = hits.len();
+        hits.extend((at..at + n).map(|i| regex.is_match(texts.value(i))));
         last = Some((pattern, regex));
     }
     Ok((map, hits))
 }
 
+/// What [`likes`] found in each map.
+fn by_row<'a>(map: &'a MapArray, hits: &'a [bool]) -> impl Iterator<Item = &'a [bool]> {
+    let offsets = map.value_offsets();
+    let at = move |offset: i32| (offset - offsets[0]) as usize;
+    offsets.windows(2).map(move |ends| &hits[at(ends[0])..at(ends[1])])
+}
+
 fn extract_like(call: &Call<'_>, keys: bool) -> Result<ArrayRef> {
     let (map, hits) = likes(call, keys)?;
-    let keep: BooleanArray = hits.iter().flatten().map(|h| Some(*h)).collect();
+    let keep: BooleanArray = hits.iter().map(|h| Some(*h)).collect();
     let (k, v) = entries(&map);
     let filter = |a: &ArrayRef| arrow::compute::filter(a, &keep).map_err(internal);
-    let lengths = hits.iter().map(|h| h.iter().filter(|h| **h).count());
+    let lengths = by_row(&map, &hits).map(|h| h.iter().filter(|h| **h).count());
     let (kt, vt) = sides(&call.types[0], "a function over keys")?;
     let (k, v) = (coerce(&filter(&k)?, &kt, &plain(&kt))?, coerce(&filter(&v)?, &vt, &plain(&vt))?);
     build(call.result, OffsetBuffer::from_lengths(lengths), k, v)

@@ -14,7 +14,7 @@ const LOOK: u32 = 8192;
 /// Distinct rows up to which they are compared with each: most arrays are short, and need no table.
 const FEW: usize = 8;
 /// Rows for which an emptied table keeps room.
-const KEPT: usize = 400;
+pub(super) const KEPT: usize = 400;
 
 /// Distinct rows of some.
 pub struct Seen<'a> {
@@ -44,6 +44,13 @@ impl<'a> Seen<'a> {
     /// # Errors
     /// Those of [`meter::room`].
     pub fn first(&mut self, i: u32) -> Result<bool> {
+        Ok(self.earlier(i)?.is_none())
+    }
+    /// The first row with the value of row `i`, unless it is that itself.
+    ///
+    /// # Errors
+    /// Those of [`meter::room`].
+    pub fn earlier(&mut self, i: u32) -> Result<Option<u32>> {
         if i.is_multiple_of(LOOK) {
             meter::tick()?;
         }
@@ -51,22 +58,22 @@ impl<'a> Seen<'a> {
         let data = |i: u32| rows.row(i as usize).data();
         if table.is_empty() && few.len() < FEW {
             let own = data(i);
-            let first = few.iter().all(|j| data(*j) != own);
-            if first {
+            let earlier = few.iter().copied().find(|j| data(*j) == own);
+            if earlier.is_none() {
                 few.push(i);
             }
-            return Ok(first);
+            return Ok(earlier);
         }
         for j in few.drain(..) {
             table.insert_unique(hasher.hash_one(data(j)), j, |j| hasher.hash_one(data(*j)));
         }
         let hash = hasher.hash_one(data(i));
-        if table.find(hash, |j| data(*j) == data(i)).is_some() {
-            return Ok(false);
+        if let Some(j) = table.find(hash, |j| data(*j) == data(i)) {
+            return Ok(Some(*j));
         }
         meter::before_growth(table.len(), table.capacity(), ENTRY)?;
         table.insert_unique(hash, i, |j| hasher.hash_one(data(*j)));
-        Ok(true)
+        Ok(None)
     }
 }
 

@@ -2,14 +2,14 @@
 
 use super::{COMBINATOR, Combinator};
 use crate::agg::States;
+use crate::agg::entries::{Entries, Place};
 use crate::expr::internal;
 use crate::expr::metered::array_of;
-use crate::state::{Reader, put_u64, put_value, take_value};
+use crate::state::{Reader, put_bytes, put_u64, put_value, take_value};
 use arrow::array::ArrayRef;
 use arrow::row::{RowConverter, SortField};
 use olly_types::value::value_at;
 use olly_types::{Result, Type, Value};
-use std::collections::HashSet;
 use std::sync::Arc;
 
 pub const DISTINCT: Combinator = Combinator {
@@ -37,45 +37,42 @@ pub const DISTINCT: Combinator = Combinator {
 struct Distinct {
     types: Vec<Type>,
     converter: RowConverter,
-    groups: Vec<Seen>,
+    /// Of each its rows in the row format, in the order in which they were met, which `groupArrayDistinct` shows.
+    groups: Vec<Entries>,
     bytes: usize,
     make: Box<dyn Fn() -> Result<Box<dyn States>> + Send>,
 }
 
-/// Distinct rows, in the row format, in the order in which they were met, which `groupArrayDistinct` shows.
-#[derive(Default)]
-struct Seen {
-    known: HashSet<Arc<[u8]>>,
-    order: Vec<Arc<[u8]>>,
+/// The keys of entries that have nothing else.
+fn rows_of(seen: &Entries) -> impl Iterator<Item = &[u8]> {
+    let mut r = Reader(seen.bytes());
+    (0..seen.len()).map(move |_| r.bytes().unwrap_or_default())
 }
-
-/// Bytes that a row takes beside its own.
-const SEEN_BYTES: usize = 80;
 
 impl Distinct {
     fn grow(&mut self, total: usize) {
         if self.groups.len() < total {
-            self.groups.resize_with(total, Seen::default);
+            self.groups.resize_with(total, Entries::default);
         }
     }
     fn add(&mut self, args: &[ArrayRef], groups: impl Iterator<Item = usize>) -> Result<()> {
         let rows = self.converter.convert_columns(args).map_err(internal)?;
+        let mut entry = Vec::new();
         for (row, group) in rows.iter().zip(groups) {
             if let Some(seen) = self.groups.get_mut(group)
-                && !seen.known.contains(row.data())
+                && let Place::Free(hash) = seen.find(row.data())
             {
-                let kept: Arc<[u8]> = row.data().into();
-                seen.known.insert(Arc::clone(&kept));
-                seen.order.push(kept);
-                self.bytes += row.data().len() + SEEN_BYTES;
+                entry.clear();
+                put_bytes(&mut entry, row.data());
+                self.bytes += seen.insert(hash, &entry)? as usize;
             }
         }
         Ok(())
     }
     /// The rows of groups as columns.
-    fn columns<'a>(&self, groups: impl Iterator<Item = &'a Seen>) -> Result<Vec<ArrayRef>> {
+    fn columns<'a>(&self, groups: impl Iterator<Item = &'a Entries>) -> Result<Vec<ArrayRef>> {
         let parser = self.converter.parser();
-        self.converter.convert_rows(groups.flat_map(|g| &g.order).map(|row| parser.parse(row))).map_err(internal)
+        self.converter.convert_rows(groups.flat_map(rows_of).map(|row| parser.parse(row))).map_err(internal)
     }
 }
 
@@ -87,8 +84,8 @@ impl States for Distinct {
     fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
         let Some(seen) = self.groups.get(group) else { return Ok(()) };
         let columns = self.columns(std::iter::once(seen))?;
-        put_u64(out, seen.order.len() as u64);
-        for row in 0..seen.order.len() {
+        put_u64(out, seen.len() as u64);
+        for row in 0..seen.len() {
             for (column, ty) in columns.iter().zip(&self.types) {
                 put_value(out, &value_at(column, row, ty)?);
             }
@@ -117,16 +114,16 @@ impl States for Distinct {
         let mut inner = (self.make)()?;
         let seen = &self.groups[from..to];
         let groups: Vec<u32> =
-            seen.iter().enumerate().flat_map(|(g, s)| std::iter::repeat_n(g as u32, s.order.len())).collect();
+            seen.iter().enumerate().flat_map(|(g, s)| std::iter::repeat_n(g as u32, s.len())).collect();
         inner.update(&self.columns(seen.iter())?, &groups, to - from)?;
         inner.finish(0, to - from)
     }
     fn drop_first(&mut self, n: usize) {
         for seen in self.groups.drain(..n.min(self.groups.len())) {
-            self.bytes -= seen.order.iter().map(|r| r.len() + SEEN_BYTES).sum::<usize>().min(self.bytes);
+            self.bytes -= seen.heap().min(self.bytes);
         }
     }
     fn bytes(&self) -> usize {
-        self.bytes
+        self.groups.capacity() * size_of::<Entries>() + self.bytes
     }
 }

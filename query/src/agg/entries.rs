@@ -1,0 +1,78 @@
+//! Entries with distinct keys, as states have them: one behind the other, so that none is an allocation of its own.
+//!
+//! Invariant: an entry begins with its key, as [`crate::state::put_bytes`] writes it; what follows is its owner's business.
+
+use super::encoded::{append, room_for};
+use super::groups::{Seeded, before_growth};
+use crate::state::Reader;
+use hashbrown::HashTable;
+use olly_types::Result;
+use std::hash::BuildHasher;
+
+#[derive(Default)]
+pub struct Entries {
+    bytes: Vec<u8>,
+    /// The hash of each key, and where its entry begins.
+    starts: HashTable<(u64, usize)>,
+}
+
+/// Bytes of these in their table, its free places included.
+const START_BYTES: usize = 20;
+
+/// What is found of a key.
+pub enum Place {
+    /// Where its entry begins.
+    At(usize),
+    /// It has none; this is its hash.
+    Free(u64),
+}
+
+impl Entries {
+    pub fn len(&self) -> usize {
+        self.starts.len()
+    }
+    /// All entries, in the order in which they came.
+    pub fn bytes(&self) -> &[u8] {
+        &self.bytes
+    }
+    pub fn heap(&self) -> usize {
+        self.bytes.capacity() + self.starts.capacity() * START_BYTES
+    }
+    pub fn entry(&self, start: usize) -> Reader<'_> {
+        Reader(self.bytes.get(start..).unwrap_or_default())
+    }
+    fn key(&self, start: usize) -> &[u8] {
+        self.entry(start).bytes().unwrap_or_default()
+    }
+    /// The bytes from the end of an entry's key on.
+    pub fn behind_key(&mut self, start: usize) -> &mut [u8] {
+        let end = start + size_of::<u64>() + self.key(start).len();
+        self.bytes.get_mut(end..).unwrap_or_default()
+    }
+    pub fn find(&self, key: &[u8]) -> Place {
+        let hash = Seeded.hash_one(key);
+        let found = self.starts.find(hash, |(own, start)| *own == hash && self.key(*start) == key);
+        found.map_or(Place::Free(hash), |(_, start)| Place::At(*start))
+    }
+    /// Adds the entry of a key whose place is free; by how many bytes the heap use grew.
+    pub fn insert(&mut self, hash: u64, entry: &[u8]) -> Result<isize> {
+        let (before, start) = (self.heap(), self.bytes.len());
+        before_growth(self.starts.len(), self.starts.capacity(), START_BYTES)?;
+        append(&mut self.bytes, entry)?;
+        self.starts.insert_unique(hash, (hash, start), |(hash, _)| *hash);
+        Ok((self.heap() - before) as isize)
+    }
+    /// Where the entries begin, by ascending keys.
+    pub fn sorted(&self) -> Result<Vec<usize>> {
+        // The first bytes of keys decide nearly always, and are compared without a look into the entries.
+        let head = |key: &[u8]| {
+            let mut head = [0; 16];
+            head.iter_mut().zip(key).for_each(|(to, from)| *to = *from);
+            u128::from_be_bytes(head)
+        };
+        let mut all: Vec<(u128, usize)> = room_for(self.starts.len())?;
+        all.extend(self.starts.iter().map(|(_, start)| (head(self.key(*start)), *start)));
+        all.sort_unstable_by(|a, b| a.0.cmp(&b.0).then_with(|| self.key(a.1).cmp(self.key(b.1))));
+        Ok(all.into_iter().map(|(_, start)| start).collect())
+    }
+}
