@@ -6,7 +6,7 @@ use super::hoist::hoisted;
 use super::metered::array_of;
 use super::{Expr, ExprKind, repeat};
 use crate::func::{Column, EvalContext, Family};
-use arrow::array::{ArrayRef, BooleanArray, UInt32Array};
+use arrow::array::{Array, ArrayRef, BooleanArray, UInt32Array};
 use arrow::buffer::BooleanBuffer;
 use olly_types::{Error, Result, Type, Value};
 
