@@ -5,7 +5,7 @@
 
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes::UInt32Type;
-use olly_types::batch::{Batch, BatchColumn, is_interned, items_of, stored_defaults, value_bytes};
+use olly_types::batch::{Batch, BatchColumn, LEAST_ROW_WEIGHT, is_interned, items_of, stored_defaults, value_bytes};
 use olly_types::budget::Reservation;
 use olly_types::{ColumnDef, SchemaVersion, TableSchema, TenantId};
 use std::sync::Arc;
@@ -17,8 +17,6 @@ pub(crate) const SMALL_ROWS: usize = 1024;
 const TOGETHER: usize = 8;
 /// A shared value of a sort key counts for each of its rows if it is longer than this.
 const NARROW_KEY: u64 = 1 << 10;
-/// What a flush takes for the narrowest row: its hash, its key, its place and the entry that is sorted.
-const LEAST_ROW_WEIGHT: u64 = 64;
 /// What an item of an array or a map takes in a sort key beside its own bytes, about.
 const KEY_ITEM_WEIGHT: u64 = 12;
 

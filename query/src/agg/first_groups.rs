@@ -3,7 +3,7 @@
 //!
 //! ClickHouse looks at the number of groups after each block of rows, so a table of one block keeps all of them; the same here.
 
-use super::{AGGREGATE, Aggregate, States};
+use super::{AGGREGATE, Aggregate, States, take_first};
 use crate::func::num::array;
 use arrow::array::ArrayRef;
 use olly_types::{Result, Type, Value};
@@ -67,7 +67,7 @@ impl States for FirstGroups {
         Ok(array(self.first[from..to].iter().map(|f| u64::from(*f)).collect::<Vec<u64>>()))
     }
     fn drop_first(&mut self, n: usize) {
-        self.first.drain(..n.min(self.first.len()));
+        take_first(&mut self.first, n);
         self.met = self.met.saturating_sub(n);
         self.end = self.end.map(|end| end.saturating_sub(n));
     }

@@ -1,7 +1,7 @@
 //! States that keep one value: min, max, any, anyLast, argMin, argMax.
 
-use super::States;
 use super::groups::value_heap;
+use super::{States, take_first};
 use crate::expr::internal;
 use crate::expr::metered::array_of;
 use crate::func::num::{Native, array, borrowed};
@@ -232,7 +232,7 @@ impl<T: Scalar> States for Scalars<T> {
         crate::with_native!(self.ty, N => Ok(array(values.map(T::narrowed::<N>).collect())))
     }
     fn drop_first(&mut self, n: usize) {
-        self.groups.drain(..n.min(self.groups.len()));
+        take_first(&mut self.groups, n);
     }
     fn bytes(&self) -> usize {
         self.groups.capacity() * size_of::<Option<T>>()
@@ -370,7 +370,8 @@ impl States for Kept {
         array_of(&values, &self.value)
     }
     fn drop_first(&mut self, n: usize) {
-        let gone: usize = self.groups.drain(..n.min(self.groups.len())).flatten().map(|k| heap(&k)).sum();
+        take_first(&mut self.best, n);
+        let gone: usize = take_first(&mut self.groups, n).into_iter().flatten().map(|k| heap(&k)).sum();
         self.heap -= gone;
     }
     fn bytes(&self) -> usize {
@@ -465,9 +466,8 @@ impl States for ByNumber {
         array_of(&values.collect::<Vec<Value>>(), &self.value)
     }
     fn drop_first(&mut self, n: usize) {
-        let n = n.min(self.best.len());
-        self.best.drain(..n);
-        let gone: usize = self.values.drain(..n).map(|value| value_heap(&value)).sum();
+        take_first(&mut self.best, n);
+        let gone: usize = take_first(&mut self.values, n).iter().map(value_heap).sum();
         self.heap -= gone;
     }
     fn bytes(&self) -> usize {

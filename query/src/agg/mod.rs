@@ -88,10 +88,16 @@ pub trait States: Send {
     /// Results of the groups `from..to`, as the carrier of the result type. The states hold what they held: more rows may
     /// follow (window frames), and the same groups may be asked for again.
     fn finish(&mut self, from: usize, to: usize) -> Result<ArrayRef>;
-    /// Drops the first `n` groups; group `n` becomes group 0.
+    /// Drops the first `n` groups; group `n` becomes group 0. With the last goes the room for them.
     fn drop_first(&mut self, n: usize);
     /// Bytes held, for the query's budget.
     fn bytes(&self) -> usize;
+}
+
+/// Takes out what the first `n` groups have. No room is kept once all are gone: an aggregation spills because that has grown, and
+/// ends if it holds more afterwards than it was given before.
+fn take_first<T>(groups: &mut Vec<T>, n: usize) -> Vec<T> {
+    if n >= groups.len() { std::mem::take(groups) } else { groups.drain(..n).collect() }
 }
 
 /// What happens when an argument is Nullable.

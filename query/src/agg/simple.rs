@@ -3,7 +3,7 @@
 use super::groups::{RUN, is_run};
 use super::kept::{Keep, arg, one};
 use super::sums::{Avg, AvgWeighted, avg_type, sum_states, sum_type};
-use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, States, TypeName};
+use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, States, TypeName, take_first};
 use crate::func::num::{array, illegal};
 use crate::state::Reader;
 use arrow::array::{ArrayRef, BooleanArray};
@@ -263,7 +263,7 @@ impl States for Count {
         Ok(array(self.0[from..to].to_vec()))
     }
     fn drop_first(&mut self, n: usize) {
-        self.0.drain(..n.min(self.0.len()));
+        take_first(&mut self.0, n);
     }
     fn bytes(&self) -> usize {
         self.0.capacity() * 8

@@ -1,8 +1,8 @@
 //! States of sum, avg and avgWeighted.
 
-use super::States;
 use super::combinator::finishing;
 use super::groups::tuples;
+use super::{States, take_first};
 use crate::func::num::{array, borrowed, decimal_array, illegal, natives, overflow, wides};
 use crate::state::Reader;
 use arrow::array::ArrayRef;
@@ -98,7 +98,7 @@ impl States for SumInt {
         Ok(if self.signed { array(sums.iter().map(|v| *v as i64).collect()) } else { array(sums.to_vec()) })
     }
     fn drop_first(&mut self, n: usize) {
-        self.groups.drain(..n.min(self.groups.len()));
+        take_first(&mut self.groups, n);
     }
     fn bytes(&self) -> usize {
         self.groups.capacity() * 8
@@ -129,7 +129,7 @@ impl States for SumFloat {
         Ok(array(self.0[from..to].to_vec()))
     }
     fn drop_first(&mut self, n: usize) {
-        self.0.drain(..n.min(self.0.len()));
+        take_first(&mut self.0, n);
     }
     fn bytes(&self) -> usize {
         self.0.capacity() * 8
@@ -165,7 +165,7 @@ impl States for SumDecimal {
         decimal_array(self.groups[from..to].to_vec(), &self.ty)
     }
     fn drop_first(&mut self, n: usize) {
-        self.groups.drain(..n.min(self.groups.len()));
+        take_first(&mut self.groups, n);
     }
     fn bytes(&self) -> usize {
         self.groups.capacity() * 16
@@ -262,7 +262,7 @@ impl States for Avg {
         Ok(array(self.groups[from..to].iter().map(|(i, f, n)| (f + *i as f64 / divisor) / *n as f64).collect()))
     }
     fn drop_first(&mut self, n: usize) {
-        self.groups.drain(..n.min(self.groups.len()));
+        take_first(&mut self.groups, n);
     }
     fn bytes(&self) -> usize {
         self.groups.capacity() * 32
@@ -346,7 +346,7 @@ impl States for AvgWeighted {
         Ok(array(self.groups[from..to].iter().map(|(a, b)| self.number(*a) / self.number(*b)).collect()))
     }
     fn drop_first(&mut self, n: usize) {
-        self.groups.drain(..n.min(self.groups.len()));
+        take_first(&mut self.groups, n);
     }
     fn bytes(&self) -> usize {
         self.groups.capacity() * 16

@@ -8,11 +8,11 @@ use crate::expr::metered;
 use arrow::array::{ArrayRef, AsArray, BooleanArray, FixedSizeBinaryArray, RecordBatch, UInt32Array};
 use olly_types::batch::{MOST_ROWS, concatenated, value_bytes};
 use olly_types::budget::Reservation;
-use olly_types::command::{Rewrite, Staging};
+use olly_types::command::{Rewrite, Section, Staging};
 use olly_types::partition::Partitions;
 use olly_types::rows::{Place, RowSet};
 use olly_types::schema::TableSchema;
-use olly_types::{Code, ColumnId, Error, GroupId, PartId, Result};
+use olly_types::{Code, ColumnId, Error, GroupId, PartId, Result, limits};
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
@@ -162,17 +162,7 @@ impl Changes {
         self.parts.retain(|_, change| !change.taken.is_empty());
         let mut commands: Vec<(GroupId, u64, Rewrite)> = Vec::new();
         for (part, change) in self.parts {
-            let rows: usize = change.rows.iter().filter_map(|r| r.first()).map(|a| a.len()).sum();
-            let mut sections = Vec::new();
-            if rows > 0 {
-                let mut columns = Vec::with_capacity(stored.len());
-                for (i, id) in stored.iter().enumerate() {
-                    let all: Vec<&dyn arrow::array::Array> =
-                        change.rows.iter().filter_map(|r| r.get(i)).map(|a| a.as_ref()).collect();
-                    columns.push((*id, concatenated(&all)?));
-                }
-                sections.push(section_of(schema, rows, &columns)?);
-            }
+            let mut sections = sections_of(schema, stored, &change.rows)?;
             let own = change.bytes + change.taken.bytes().len() as u64;
             match commands.last_mut() {
                 Some((group, bytes, last)) if *group == part.group && (whole || *bytes + own <= COMMAND_BYTES) => {
@@ -193,6 +183,28 @@ impl Changes {
         }
         commit(env, commands.into_iter().map(|(group, _, rewrite)| (group, rewrite)).collect(), self.is_found_once)
     }
+}
+
+/// New rows, put together to about an entry's size at a time: the log does not take a large batch that is packed very well.
+fn sections_of(schema: &TableSchema, stored: &[ColumnId], mut pieces: &[Vec<ArrayRef>]) -> Result<Vec<Section>> {
+    let mut sections = Vec::new();
+    while !pieces.is_empty() {
+        let mut bytes = 0;
+        let last = pieces.iter().position(|piece| {
+            bytes += piece.iter().map(value_bytes).sum::<u64>();
+            bytes >= limits::ENTRY_BYTES
+        });
+        let (some, rest) = pieces.split_at(last.map_or(pieces.len(), |at| at + 1));
+        pieces = rest;
+        let rows: usize = some.iter().filter_map(|r| r.first()).map(|a| a.len()).sum();
+        let mut columns = Vec::with_capacity(stored.len());
+        for (i, id) in stored.iter().enumerate() {
+            let all: Vec<&dyn arrow::array::Array> = some.iter().filter_map(|r| r.get(i)).map(|a| a.as_ref()).collect();
+            columns.push((*id, concatenated(&all)?));
+        }
+        sections.push(section_of(schema, rows, &columns)?);
+    }
+    Ok(sections)
 }
 
 /// Tells the log the commands of one statement. False: a part was dropped meanwhile, and nothing was changed but rows that went;

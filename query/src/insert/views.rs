@@ -12,9 +12,10 @@ use crate::bind::{unique_keys, view_query};
 use crate::engine::execute::with_binder;
 use crate::engine::{Block, Used};
 use crate::exec::{QueryEnv, TableRows, run};
+use crate::expr::{internal, metered};
 use crate::sql::ast;
-use arrow::array::ArrayRef;
-use olly_types::batch::to_carrier;
+use arrow::array::{ArrayRef, UInt32Array};
+use olly_types::batch::{Batch, BatchColumn, LEAST_ROW_WEIGHT, MOST_ROWS, to_carrier};
 use olly_types::command::Section;
 use olly_types::hash::hash64;
 use olly_types::port::{CatalogView, WriteBlock};
@@ -221,9 +222,37 @@ pub(super) fn with_rows_of_views(
     all.retain(|c| c.from.is_empty() || !is_gone(c.section.table));
     let kept = |s: &Section| catalog.table_by_id(s.table).is_none_or(|t| t.engine != Storage::Null);
     let sections = all.into_iter().map(|c| c.section).filter(kept).map(|s| as_part(env, s));
-    block.sections = sections.collect::<Result<_>>()?;
+    block.sections = in_pieces(env, sections.collect::<Result<_>>()?)?;
     weigh(&mut block)?;
     Ok(block)
+}
+
+/// The sections, with several in the place of one that has more rows than a batch of the log may have.
+fn in_pieces(env: &QueryEnv, sections: Vec<Section>) -> Result<Vec<Section>> {
+    let (mut out, mut flushed) = (Vec::with_capacity(sections.len()), env.memory.reserve(0)?);
+    for section in sections {
+        let all = section.batch.rows;
+        if all as u64 <= MOST_ROWS {
+            out.push(section);
+            continue;
+        }
+        // They are flushed together, and a flush asks nobody.
+        flushed.grow(all as u64 * LEAST_ROW_WEIGHT)?;
+        for at in (0..all).step_by(MOST_ROWS as usize) {
+            let rows = (all - at).min(MOST_ROWS as usize);
+            let picks = UInt32Array::from_iter_values((at..at + rows).map(|row| row as u32));
+            let mut columns = Vec::with_capacity(section.batch.columns.len());
+            for column in &section.batch.columns {
+                columns.push(BatchColumn {
+                    id: column.id,
+                    array: metered::take(&column.array, &picks).map_err(internal)?,
+                });
+            }
+            let batch = Batch { rows, columns };
+            out.push(Section { table: section.table, schema_version: section.schema_version, batch });
+        }
+    }
+    Ok(out)
 }
 
 /// Leaves out the sections without rows, and counts the bytes of a block that has changed.

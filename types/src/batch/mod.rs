@@ -147,6 +147,8 @@ impl Batch {
 
 /// Blocks are cut so that their values take less than an entry, a byte a row at least.
 pub const MOST_ROWS: u64 = crate::limits::ENTRY_BYTES;
+/// What a flush takes for the narrowest row: its hash, its key, its place and the entry that is sorted.
+pub const LEAST_ROW_WEIGHT: u64 = 64;
 /// Memory that decoding may take whatever the batch's length: arrays, and the offsets and codes that they are made from. A
 /// longer batch may take eight times its length.
 const DECODED_BYTES: usize = 3 * crate::limits::ROW_BYTES as usize;

@@ -2,7 +2,7 @@
 
 use super::repeats::distinct_rows;
 use super::rows::{filter_rows, truth};
-use crate::agg::{Repeats, States};
+use crate::agg::{Repeats, States, take_first};
 use crate::expr::metered::array_of;
 use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, BooleanArray};
@@ -194,7 +194,7 @@ impl States for Marked {
         }
     }
     fn drop_first(&mut self, n: usize) {
-        self.seen.drain(..n.min(self.seen.len()));
+        take_first(&mut self.seen, n);
         self.inner.drop_first(n);
     }
     fn bytes(&self) -> usize {

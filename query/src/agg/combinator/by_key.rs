@@ -3,9 +3,9 @@
 use super::parts::Parts;
 use super::rows::filter_rows;
 use super::{COMBINATOR, Combinator, Combined, count_error};
-use crate::agg::States;
 use crate::agg::groups::value_heap;
 use crate::agg::kept::{Keep, compare};
+use crate::agg::{States, take_first};
 use crate::func::num::illegal;
 use crate::state::{Reader, put_value, take_value};
 use arrow::array::{ArrayRef, BooleanArray};
@@ -147,7 +147,7 @@ impl States for ByKey {
         self.parts.finish(parts)
     }
     fn drop_first(&mut self, n: usize) {
-        let gone: usize = self.groups.drain(..n.min(self.groups.len())).flatten().map(|(k, _)| value_heap(&k)).sum();
+        let gone: usize = take_first(&mut self.groups, n).into_iter().flatten().map(|(k, _)| value_heap(&k)).sum();
         self.heap = self.heap.saturating_sub(gone);
         if self.groups.is_empty() {
             self.parts.clear();

@@ -1,7 +1,7 @@
 //! -Distinct: each combination of arguments once.
 
 use super::{COMBINATOR, Combinator};
-use crate::agg::States;
+use crate::agg::{States, take_first};
 use crate::agg::entries::{Entries, Place};
 use crate::expr::internal;
 use crate::expr::metered::array_of;
@@ -119,7 +119,7 @@ impl States for Distinct {
         inner.finish(0, to - from)
     }
     fn drop_first(&mut self, n: usize) {
-        for seen in self.groups.drain(..n.min(self.groups.len())) {
+        for seen in take_first(&mut self.groups, n) {
             self.bytes -= seen.heap().min(self.bytes);
         }
     }

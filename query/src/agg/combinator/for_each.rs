@@ -4,7 +4,7 @@
 use super::parts::Parts;
 use super::rows::items;
 use super::{COMBINATOR, Combinator, count_error};
-use crate::agg::States;
+use crate::agg::{States, take_first};
 use crate::expr::internal;
 use crate::state::{Reader, put_u64};
 use arrow::array::{Array, ArrayRef, AsArray, ListArray};
@@ -102,7 +102,7 @@ impl States for ForEach {
         Ok(Arc::new(ListArray::try_new(field, lengths, values, None).map_err(internal)?))
     }
     fn drop_first(&mut self, n: usize) {
-        self.groups.drain(..n.min(self.groups.len()));
+        take_first(&mut self.groups, n);
         if self.groups.is_empty() {
             self.parts.clear();
             self.heap = 0;

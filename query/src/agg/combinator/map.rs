@@ -4,8 +4,8 @@
 use super::parts::Parts;
 use super::rows::{filter_rows, truth};
 use super::{COMBINATOR, Combinator, Combined, without_null};
-use crate::agg::States;
 use crate::agg::groups::Seeded;
+use crate::agg::{States, take_first};
 use crate::expr::internal;
 use crate::expr::metered::array_of;
 use crate::func::num::wides;
@@ -359,7 +359,7 @@ impl States for ByKey {
         }
     }
     fn drop_first(&mut self, n: usize) {
-        self.groups.drain(..n.min(self.groups.len()));
+        take_first(&mut self.groups, n);
         if self.groups.is_empty() {
             self.columns.iter_mut().for_each(Parts::clear);
             self.heap = 0;
