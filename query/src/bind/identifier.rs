@@ -49,12 +49,11 @@ impl Binder<'_> {
             return Ok(e);
         }
         let around = self.name_around(&names);
-        for cut in (1..steps.len()).rev() {
+        'cuts: for cut in (1..steps.len()).rev() {
             let (head, tail) = steps.split_at(cut);
+            let is_around = around.as_ref().is_some_and(|(_, known)| *known > cut);
             // `t.k` of the query around comes before a part of its alias `t`.
-            if around.as_ref().is_some_and(|(_, known)| *known > cut)
-                && self.of_query_around(&head.join("."), s).is_some()
-            {
+            if is_around && self.of_query_around(&head.join("."), s).is_some() {
                 continue;
             }
             let Some(mut e) = self.try_identifier(head, s)? else { continue };
@@ -82,6 +81,14 @@ impl Binder<'_> {
                     Err(missing) if nested && missing.code == Code::BadArguments => {
                         return Err(unknown_name(&names, s));
                     }
+                    // A column `t` that has no part `k` leaves `t.k` to a table of the query around.
+                    Err(missing) if missing.code == Code::UnknownIdentifier => {
+                        if is_around {
+                            continue 'cuts;
+                        }
+                        self.note_unknown(&names);
+                        return Err(missing);
+                    }
                     found => e = s.shown(found?)?,
                 }
             }
@@ -103,12 +110,17 @@ impl Binder<'_> {
             return Ok(e);
         }
         let whole = names.join(".");
-        *self.unknown.borrow_mut() = names.iter().map(|n| n.to_string()).collect();
-        *self.masked.borrow_mut() = self.borrowed.borrow().iter().map(|(_, name)| name.clone()).collect();
+        self.note_unknown(&names);
         if names.len() == 1 && (s.resolving.contains(&whole) || s.cyclic && s.inside.contains(&whole)) {
             return Err(Error::new(Code::CyclicAliases, format!("{}{}", super::CIRCLE, s.resolving.join(" -> "))));
         }
         Err(unknown_name(&names, s))
+    }
+
+    /// Keeps a name that means nothing here for the query around, which looks for it.
+    fn note_unknown(&self, names: &[&str]) {
+        *self.unknown.borrow_mut() = names.iter().map(|n| n.to_string()).collect();
+        *self.masked.borrow_mut() = self.borrowed.borrow().iter().map(|(_, name)| name.clone()).collect();
     }
 
     /// `v.k` of a lambda's parameter or an alias `v`: these come before a table of that name, and before a column `v.k`.

@@ -187,12 +187,23 @@ pub(super) fn constants(met: bool) -> (Expr, Expr) {
     (key(0), key(u64::from(!met)))
 }
 
+/// Leaves one constant of conditions that constants decide: `a < b AND 0`, `1 = 1 AND true`.
+pub(super) fn settle(conditions: &mut Vec<Expr>) {
+    if let Some(never) = conditions.iter().position(|e| truth(e) == Some(false)) {
+        conditions.swap(0, never);
+        conditions.truncate(1);
+    } else if conditions.iter().all(|e| truth(e).is_some()) {
+        conditions.truncate(1);
+    }
+}
+
 /// Whether conditions without keys are ones by which ClickHouse joins where rows may be without a partner: but for ANY two
-/// inequalities or more between the tables; and but for ANY and FULL those of the right table alone.
+/// inequalities or more between the tables; and but for ANY and FULL those of the right table alone, and constants.
 pub(super) fn joins(conditions: &[Expr], kind: Join, left: &[usize], right: &[usize]) -> bool {
     let any = matches!(kind, Join::Match { pick: Pick::Once, .. } | Join::Match { outer: true, .. });
     let ranges = conditions.iter().filter(|e| inequality(e, left, right).is_some()).count();
-    !any && (ranges > 1 || kind != Join::Full && conditions.iter().all(|e| within(e, right)))
+    !any && (ranges > 1
+        || kind != Join::Full && conditions.iter().all(|e| within(e, right) || e.as_literal().is_some()))
 }
 
 /// The right table of a join with only the last row of each of its keys.

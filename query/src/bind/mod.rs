@@ -291,12 +291,12 @@ impl<'a> Binder<'a> {
         }
         Ok(bound)
     }
-    /// Binds a query of a UNION, which sees the WITH of the UNION's first query too; `last`: the UNION ends with it.
+    /// Binds a query of a UNION, which sees the WITH of the UNION's first query too; `last`: the UNION's SETTINGS stand at its end.
     fn query_in_union<'q>(
         &self,
         query: &'q ast::Query,
         outer: &Rc<Outer<'q>>,
-        with: &[&'q ast::WithItem],
+        with: &[&'q ast::Select],
         last: bool,
     ) -> Result<Bound> {
         let asked = self.env.settings.u64_or("max_subquery_depth", 0)? as usize;

@@ -1,6 +1,7 @@
 //! Random functions: equal calls of one SELECT or mutation are one call. Beside arrayJoin they are called before it, as those are
 //! that count rows.
 
+use super::join::extended;
 use super::{Binder, Scope};
 use crate::expr::{Expr, ExprKind, certain_arguments, may_fail};
 use crate::func::Family;
@@ -163,8 +164,4 @@ impl Scope<'_> {
             _ => e,
         }
     }
-}
-
-fn extended(plan: Plan, exprs: Vec<(Col, Expr)>) -> Plan {
-    if exprs.is_empty() { plan } else { Plan::Extend { input: plan.into(), exprs } }
 }

@@ -172,7 +172,9 @@ fn reads(query: &ast::Query, name: &str) -> bool {
     let from = select.from.as_ref().is_some_and(|from| {
         table(&from.first)
             || from.rest.iter().any(|element| match element {
-                ast::FromElement::Join(join) => table(&join.table),
+                ast::FromElement::Join(join) => {
+                    table(&join.table) || matches!(&join.constraint, ast::JoinConstraint::On(e) if expr_reads(e, name))
+                }
                 ast::FromElement::ArrayJoin(_) => false,
             })
     });

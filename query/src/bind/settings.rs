@@ -162,7 +162,7 @@ impl Binder<'_> {
         own.map_or(Ok(()), |(_, names)| self.as_of_statement(&self.settings(), names))
     }
 
-    /// The settings inside of a query, and what they cut of its rows. `last`: it ends a UNION, which has cut a SELECT's rows already.
+    /// The settings inside of a query, and what they cut of its rows. `last`: its SETTINGS are those of a UNION, which cuts the rows.
     ///
     /// # Errors
     /// 48 for a setting that only a whole statement can have, 36 where a UNION's SETTINGS may be those of its last query.
@@ -173,9 +173,7 @@ impl Binder<'_> {
             apply_settings(&mut settings, changes, &self.parameters().texts).map(|()| settings)
         };
         let changed = with(query.settings())?;
-        // A UNION in parentheses at the end of another has its own.
-        let done = last && matches!(query, ast::Query::Select(_));
-        let cut = if done { Cut::default() } else { Cut::of(&changed)? };
+        let cut = if last { Cut::default() } else { Cut::of(&changed)? };
         let inside = match query {
             ast::Query::Select(_) => changed,
             ast::Query::Set(chain) => {

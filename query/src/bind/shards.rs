@@ -105,7 +105,7 @@ impl Binder<'_> {
         &self,
         select: &'q ast::Select,
         outer: &Rc<Outer<'q>>,
-        with: &[&'q ast::WithItem],
+        with: &[&'q ast::Select],
     ) -> Result<Bound> {
         let apart = self.settings().u64_or("distributed_group_by_no_merge", 0)?;
         let named = |item: &&ast::WithItem| matches!(item, ast::WithItem::Cte { .. });

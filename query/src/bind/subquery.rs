@@ -58,7 +58,9 @@ impl Binder<'_> {
                 let parts: Vec<&str> = names.iter().map(String::as_str).collect();
                 let prefixes = (1..=parts.len()).rev().filter_map(|n| parts.get(..n));
                 for known in prefixes {
-                    if matches!(self.try_identifier(known, s), Ok(Some(_))) {
+                    let mut rest = parts.iter().skip(known.len());
+                    let has_rest = |e: Expr| rest.try_fold(e, |e, part| self.subcolumn(e, part)).is_ok();
+                    if self.try_identifier(known, s).is_ok_and(|e| e.is_some_and(has_rest)) {
                         let text = format!("a correlated subquery ({} is of the query around it)", names.join("."));
                         return Err(Error::unsupported(text));
                     }

@@ -10,24 +10,25 @@ use olly_types::{Code, Error, Result};
 use std::rc::Rc;
 
 impl Binder<'_> {
-    /// `with`: what the queries around see of the WITH of the first of them.
+    /// `with`: the first queries of the UNIONs around, whose WITH it sees.
     pub(super) fn union<'q>(
         &self,
         chain: &'q ast::SetChain,
         outer: &Rc<Outer<'q>>,
-        with: &[&'q ast::WithItem],
+        with: &[&'q ast::Select],
     ) -> Result<Bound> {
         let mut bounds = vec![self.query_in_union(&chain.first, outer, with, false)?];
         let mut with = with.to_vec();
         if self.settings().bool_or("enable_global_with_statement", true)? {
-            with.extend(first_with(&chain.first));
+            with.push(first_select(&chain.first));
         }
         let mut distinct = false;
         for (i, (op, q)) in chain.rest.iter().enumerate() {
             let all = self.keeps_duplicates(*op)?;
+            let last = i + 1 == chain.rest.len() && chain.end().is_some();
             if let Some(intersect) = intersects(*op) {
                 let left = self.union_of(std::mem::take(&mut bounds), std::mem::take(&mut distinct))?;
-                let right = self.query_in_union(q, outer, &with, i + 1 == chain.rest.len())?;
+                let right = self.query_in_union(q, outer, &with, last)?;
                 bounds = vec![self.set_operation(left, right, SetOperation { intersect, distinct: !all })?];
                 continue;
             }
@@ -41,7 +42,7 @@ impl Binder<'_> {
                 }
                 distinct = true;
             }
-            bounds.push(self.query_in_union(q, outer, &with, i + 1 == chain.rest.len())?);
+            bounds.push(self.query_in_union(q, outer, &with, last)?);
         }
         self.union_of(bounds, distinct)
     }
@@ -152,11 +153,10 @@ fn intersects(op: ast::SetOperator) -> Option<bool> {
     }
 }
 
-/// The WITH of a UNION's first query.
-fn first_with(query: &ast::Query) -> &[ast::WithItem] {
+fn first_select(query: &ast::Query) -> &ast::Select {
     match query {
-        ast::Query::Select(select) => &select.with,
-        ast::Query::Set(chain) => first_with(&chain.first),
+        ast::Query::Select(select) => select,
+        ast::Query::Set(chain) => first_select(&chain.first),
     }
 }
 

@@ -275,14 +275,11 @@ pub enum Query {
 }
 
 impl Query {
-    /// Its SETTINGS: a UNION has those of its last query, where that is no UNION.
+    /// Its SETTINGS: a UNION has those of its [`SetChain::end`].
     pub fn settings(&self) -> &[SettingChange] {
         match self {
             Query::Select(select) => &select.settings,
-            Query::Set(chain) => match chain.rest.last() {
-                Some((_, Query::Select(select))) => &select.settings,
-                _ => &[],
-            },
+            Query::Set(chain) => chain.end().map(Query::settings).unwrap_or_default(),
         }
     }
 }
@@ -296,6 +293,13 @@ pub struct SetChain {
 }
 
 impl SetChain {
+    /// The last query, if its SETTINGS are those of all: a SELECT, or INTERSECTs that no parenthesis closes.
+    pub fn end(&self) -> Option<&Query> {
+        let (_, last) = self.rest.last()?;
+        let has_own = matches!(last, Query::Set(inner) if !inner.intersects() || inner.span.end != self.span.end);
+        (!has_own).then_some(last)
+    }
+
     /// Whether it is one of INTERSECTs, which needs no parentheses in one of UNIONs.
     pub fn intersects(&self) -> bool {
         use SetOperator::*;

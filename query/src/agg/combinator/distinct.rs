@@ -1,8 +1,8 @@
 //! -Distinct: each combination of arguments once.
 
 use super::{COMBINATOR, Combinator};
-use crate::agg::{States, take_first};
 use crate::agg::entries::{Entries, Place};
+use crate::agg::{States, take_first};
 use crate::expr::internal;
 use crate::expr::metered::array_of;
 use crate::state::{Reader, put_bytes, put_u64, put_value, take_value};

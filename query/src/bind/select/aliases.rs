@@ -11,15 +11,19 @@ use olly_types::{Code, Error, Result};
 use std::rc::Rc;
 
 impl Binder<'_> {
-    /// What a query sees whose WITH is `own`, after what of `inherited` has no name of its own.
+    /// What a query sees: its own WITH, after what that of the queries `inherited` has under other names.
     pub(super) fn with<'q>(
         &self,
-        (recursive, own): (bool, &'q [ast::WithItem]),
-        inherited: &[&'q ast::WithItem],
+        select: &'q ast::Select,
+        inherited: &[&'q ast::Select],
         outer: &Rc<Outer<'q>>,
     ) -> Result<(Rc<Outer<'q>>, Vec<&'q ast::Expr>)> {
+        let own = select.with.as_slice();
+        // As in ClickHouse, RECURSIVE comes along only to a query that has no WITH of its own.
+        let mut all = std::iter::once(select).chain(inherited.iter().copied());
+        let recursive = all.find(|query| !query.with.is_empty()).is_some_and(|query| query.recursive);
         let mut items: Vec<&'q ast::WithItem> = Vec::new();
-        for &item in inherited {
+        for item in inherited.iter().flat_map(|&query| &query.with) {
             if !items.iter().copied().chain(own).any(|i| with_name(i) == with_name(item)) {
                 items.push(item);
             }

@@ -89,15 +89,15 @@ impl Clauses {
 }
 
 impl Binder<'_> {
-    /// `with`: of the first query of the UNION in which this one stands.
+    /// `with`: the first queries of the UNIONs in which this one stands, whose WITH it sees.
     pub(super) fn select<'q>(
         &self,
         sel: &'q ast::Select,
         outer: &Rc<Outer<'q>>,
-        with: &[&'q ast::WithItem],
+        with: &[&'q ast::Select],
     ) -> Result<Bound> {
         refuse(sel)?;
-        let (outer, with) = self.with((sel.recursive, &sel.with), with, outer)?;
+        let (outer, with) = self.with(sel, with, outer)?;
         let mut s = Scope::new(outer);
         s.definitions = &sel.windows;
         s.list = &sel.projection;

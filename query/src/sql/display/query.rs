@@ -37,7 +37,9 @@ impl Writer {
             self.line();
             // Without its parentheses the WITH of an INTERSECT inside of another would not reach its other queries.
             let is_nested = matches!(q, Query::Set(_)) && c.intersects();
-            self.set_operand(q, is_nested || excepts(i) || excepts(i + 1));
+            // And its SETTINGS would be those of all.
+            let has_own = i + 1 == c.rest.len() && c.end().is_none() && !q.settings().is_empty();
+            self.set_operand(q, is_nested || has_own || excepts(i) || excepts(i + 1));
         }
     }
 

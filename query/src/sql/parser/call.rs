@@ -42,6 +42,10 @@ impl Parser<'_> {
     }
 
     pub(super) fn call_parts(&mut self, mut name: String) -> Parsed<FunctionCall> {
+        // ClickHouse's parser has its own spelling of these. A stored view knows its columns by what was written.
+        if !self.options.stored && ["grouping", "extract"].iter().any(|n| name.eq_ignore_ascii_case(n)) {
+            name.make_ascii_lowercase();
+        }
         let mut distinct = false;
         let mut parameters = None;
         let mut args = self.call_arguments(&name, &mut distinct)?;
