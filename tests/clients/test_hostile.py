@@ -250,8 +250,7 @@ def test_each_kind_is_killed(shared, capsys):
 
 
 def test_an_endless_insert_select_ends(own):
-    """On a server of its own: its flushes take more than their share, and on top of what the tests above leave for some seconds they
-    may pass the peak (docs/known-problems.md)."""
+    """On a server of its own, whose peak is then that of this INSERT: the flushes of its narrow rows keep within the budget."""
     server = own("--memory", f"{BUDGET_MIB}MiB").start()
     server.query("CREATE TABLE endless (n UInt64, s String) ENGINE = MergeTree ORDER BY n")
     code, took = run(server, "INSERT INTO endless SELECT number, toString(number) FROM numbers(1000000000000)")
@@ -260,7 +259,7 @@ def test_an_endless_insert_select_ends(own):
     until(lambda: idle(server), 10, "the insert left")
     assert int(server.query("SELECT count() FROM endless")) > 0
     server.query("DROP TABLE endless")
-    assert server.peak_mib() <= PEAK_MIB
+    assert server.peak_mib() <= BUDGET_MIB
 
 
 def test_clients_that_do_not_read(own, capsys):
