@@ -8,7 +8,7 @@ use super::{AGGREGATE, Aggregate, AggregateNulls, FirstParameter, States, TypeNa
 use crate::expr::internal;
 use crate::expr::metered::array_of;
 use crate::func::num::{illegal, wides};
-use crate::func::set_order::{Keys, Members, binary};
+use crate::func::set_order::{Keys, Members, binary, bits};
 use crate::state::{Reader, put_bytes, put_u64, put_value, take_value};
 use arrow::array::{ArrayRef, AsArray, BinaryViewArray, ListArray};
 use arrow::buffer::OffsetBuffer;
@@ -421,8 +421,8 @@ impl Group for Common {
         let Type::Array(item) = ty else { return Err(illegal(ty, "groupArrayIntersect")) };
         let elements = |g: &Common| -> Result<Value> {
             let values: Vec<Value> = g.ordered().into_iter().map(|(_, v)| v.clone()).collect();
-            let keys = match item.is_number() {
-                true => Keys::of(&array_of(&values, item)?, item)?,
+            let keys = match item.is_number() || item.is_enum() {
+                true => Keys::Numbers(bits(&array_of(&values, item)?)?),
                 false => {
                     let keys = values.iter().map(|v| key_in_table(v, item)).collect::<Result<Vec<_>>>()?;
                     Keys::Bytes(BinaryViewArray::from_iter_values(keys))

@@ -128,7 +128,11 @@ impl GroupOrder {
                 (1, bytes.iter().rev().fold(0, |n, b| n << 8 | u64::from(*b)))
             }
             Method::Words { words, nulls: 0 } => {
-                sized.sort_by_key(|(width, _)| std::cmp::Reverse(*width));
+                // ClickHouse puts the widest first only where it packs whole columns at once.
+                let has_dictionary = self.types.iter().any(|t| matches!(t, Type::LowCardinality(_)));
+                if *words <= 2 && !has_dictionary && sized.iter().all(|(width, _)| width.is_power_of_two()) {
+                    sized.sort_by_key(|(width, _)| std::cmp::Reverse(*width));
+                }
                 let bytes = all(sized);
                 (u8::from(bytes.iter().any(|b| *b != 0)), words_of(&bytes, *words))
             }

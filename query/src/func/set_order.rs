@@ -84,7 +84,7 @@ impl Keys {
 }
 
 /// The bits of numbers in their own width.
-fn bits(items: &ArrayRef) -> Result<Vec<u64>> {
+pub(crate) fn bits(items: &ArrayRef) -> Result<Vec<u64>> {
     Ok(match items.data_type() {
         DataType::Float32 => {
             items.as_primitive::<Float32Type>().values().iter().map(|v| u64::from(v.to_bits())).collect()
@@ -132,8 +132,8 @@ pub(crate) fn binary(value: &Value, ty: &Type, out: &mut Vec<u8>) -> Result<()> 
             out.extend_from_slice(b);
         }
         (Value::Bytes(b), Type::FixedString(_) | Type::Ipv6) => out.extend_from_slice(b),
-        // Two halves of 64 bits.
-        (Value::Bytes(b), Type::Uuid) => b.chunks(8).for_each(|half| out.extend(half.iter().rev())),
+        // Two halves of 64 bits, which the carrier has the other way round.
+        (Value::Bytes(b), Type::Uuid) => out.extend(b.iter().rev()),
         (Value::Float(f), Type::Float32) => out.extend_from_slice(&(*f as f32).to_le_bytes()),
         (Value::Float(f), _) => out.extend_from_slice(&f.to_le_bytes()),
         (number, t) => {
