@@ -97,7 +97,6 @@ pub use behind::view_query;
 pub use call::{call, call_named, cast, coerce, element, elements};
 pub(crate) use case::distinct_elements;
 pub use earlier_views::as_defined;
-pub(crate) use expr::aggregate_name;
 pub(crate) use files::NamedFile;
 pub(crate) use folded::{constant, map_to_sum};
 pub use hints::hint;

@@ -3,12 +3,10 @@
 //! Invariant: a projection's query binds over the table's columns, also after an ALTER.
 
 use super::columns::refuse;
-use crate::agg::combinator::is_aggregate;
-use crate::bind::aggregate_name;
 use crate::engine::execute::with_binder;
 use crate::exec::QueryEnv;
+use crate::plan::Plan;
 use crate::sql::display::{format_expr, format_projection, format_query, write_string};
-use crate::sql::walk::for_each_child;
 use crate::sql::{ast, column_name};
 use olly_types::partition::Partitions;
 use olly_types::schema::{ProjectionDef, TableSchema};
@@ -50,23 +48,17 @@ pub(super) fn add(env: &Arc<QueryEnv>, t: &mut TableSchema, p: &ast::ProjectionD
         return Err(illegal(format!("Cannot add projection {name}: projection with this name already exists.")));
     }
     let made = recorded(env, p)?;
-    bind(env, t, &made)?;
-    if !env.copies
-        && let ast::Query::Select(select) = crate::bind::view_query(&made.query)?
-        && select.order_by.is_none()
-        && select.group_by.is_none()
-        && !select.projection.iter().any(has_aggregate)
-    {
+    let plan = bind(env, t, &made)?;
+    let (has_to_aggregate, _) = projection_keys(&made.query);
+    if has_to_aggregate && !aggregates(&plan) && !env.copies {
         return Err(Error::new(Code::BadArguments, format!("Projection {name} needs ORDER BY, or an aggregation")));
     }
     t.projections.push(made);
     Ok(())
 }
 
-fn has_aggregate(e: &ast::Expr) -> bool {
-    let mut found = matches!(&e.kind, ast::ExprKind::Function(f) if is_aggregate(&aggregate_name(f)));
-    for_each_child(e, &mut |child| found |= has_aggregate(child));
-    found
+fn aggregates(plan: &Plan) -> bool {
+    matches!(plan, Plan::Aggregate { .. }) || plan.inputs().into_iter().any(aggregates)
 }
 
 /// `MODIFY PROJECTION`: it is said again, with other settings.
@@ -118,7 +110,7 @@ pub fn projection_text(p: &ProjectionDef) -> String {
     crate::bind::view_query(&p.query).map_or_else(|_| p.query.clone(), |query| format_projection(&query))
 }
 
-/// Whether a projection aggregates, and by what its rows are sorted.
+/// Whether a projection aggregates, as one without ORDER BY has to, and by what its rows are sorted.
 pub fn projection_keys(query: &str) -> (bool, Vec<String>) {
     let Ok(ast::Query::Select(select)) = crate::bind::view_query(query) else { return (false, Vec::new()) };
     if let Some(group) = &select.group_by {
@@ -132,7 +124,7 @@ pub fn projection_keys(query: &str) -> (bool, Vec<String>) {
         },
         _ => Vec::new(),
     };
-    (false, keys.into_iter().map(column_name).collect())
+    (select.order_by.is_none(), keys.into_iter().map(column_name).collect())
 }
 
 /// Whether the projections of a table fit its columns.
@@ -146,7 +138,7 @@ pub(super) fn check(env: &Arc<QueryEnv>, t: &TableSchema) -> Result<()> {
     Ok(())
 }
 
-fn bind(env: &Arc<QueryEnv>, t: &TableSchema, p: &ProjectionDef) -> Result<()> {
+fn bind(env: &Arc<QueryEnv>, t: &TableSchema, p: &ProjectionDef) -> Result<Plan> {
     let mut columns = Vec::new();
     for c in t.columns.iter().filter(|c| !c.hidden) {
         let mut name = String::new();
@@ -165,5 +157,5 @@ fn bind(env: &Arc<QueryEnv>, t: &TableSchema, p: &ProjectionDef) -> Result<()> {
         return Err(illegal("rows of no table".to_string()));
     };
     select.from = rows.from;
-    with_binder(env, |b| b.query(&ast::Query::Select(select), &Rc::default())).map(drop)
+    with_binder(env, |b| b.query(&ast::Query::Select(select), &Rc::default())).map(|bound| bound.plan)
 }
