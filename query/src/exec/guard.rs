@@ -279,8 +279,10 @@ impl Watched {
     }
 }
 
+/// Some rows of a batch in buffers of their own. With the dictionary of a whole part, which counts for each portion, the portions would
+/// shrink to one row, and each would copy it.
 pub(super) fn compacted(batch: &RecordBatch) -> DfResult<RecordBatch> {
-    changed(batch, batch.schema_ref(), |column, _| compact(column).map_err(internal))
+    changed(&shortened(batch.clone())?, batch.schema_ref(), |column, _| compact(column).map_err(internal))
 }
 
 impl Stream for Watched {
@@ -325,6 +327,21 @@ impl Stream for Watched {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use olly_types::value::array_of;
+    use olly_types::{Type, Value};
+
+    #[test]
+    fn a_portion_has_no_copy_of_a_long_dictionary() {
+        let text = |i: usize| Value::bytes(format!("a text of some length {i}"));
+        let coded = Type::LowCardinality(Type::String.into());
+        let column =
+            |ty: Type, row: &dyn Fn(usize) -> Value| array_of(&(0..5000).map(row).collect::<Vec<_>>(), &ty).unwrap();
+        let maps = column(Type::map(coded.clone(), Type::String), &|i| Value::Map([(text(i), text(0))].into()));
+        let some = RecordBatch::try_from_iter([("s", column(coded, &text)), ("m", maps)]).unwrap().slice(2000, 10);
+        let own = compacted(&some).unwrap();
+        assert_eq!(own, some);
+        assert!(own.columns().iter().map(held_bytes).sum::<u64>() < 4000);
+    }
 
     #[test]
     fn two_rows_that_did_not_fit_are_tried_one_by_one() {

@@ -60,6 +60,9 @@ pub(crate) fn accessed(source: &Source, ty: &Type, access: &Access) -> Result<So
                 let texts = a.as_binary_view_opt().ok_or_else(|| wrong(ty))?;
                 Arc::new(UInt64Array::from_iter_values(texts.lengths().map(u64::from)))
             }
+            Type::Map(..) if *access == Access::Size => {
+                sizes::of_offsets(a.as_map_opt().ok_or_else(|| wrong(ty))?.offsets())
+            }
             _ => match plain_value(a, ty, access) {
                 Some(values) => values?,
                 None => map_access(&*source.clone().into_map(ty)?, ty, access)?,
@@ -72,10 +75,10 @@ pub(crate) fn accessed(source: &Source, ty: &Type, access: &Access) -> Result<So
     })
 }
 
-/// `m[key]` of maps whose keys are texts, as the resources of a part are: to find their shapes would take longer than to look for the
-/// key in each. None for other maps and accesses.
+/// `m[key]` and `mapContains` of maps whose keys are texts, as the resources of a part are: to find their shapes would take longer than
+/// to look for the key in each. None for other maps and accesses.
 fn plain_value(array: &ArrayRef, ty: &Type, access: &Access) -> Option<Result<ArrayRef>> {
-    let (Access::MapValue(key), Type::Map(_, v)) = (access, ty) else { return None };
+    let (Access::MapValue(key) | Access::MapContains(key), Type::Map(_, v)) = (access, ty) else { return None };
     let maps = array.as_map_opt()?;
     let coded = maps.keys().as_dictionary_opt::<UInt32Type>();
     let texts = coded.map_or(maps.keys(), |d| d.values()).as_binary_view_opt()?;
@@ -84,6 +87,10 @@ fn plain_value(array: &ArrayRef, ty: &Type, access: &Access) -> Option<Result<Ar
         *text == **key
     };
     let picks = maps.value_offsets().windows(2).map(|own| (own[0] as usize..own[1] as usize).find(is_key));
+    if matches!(access, Access::MapContains(_)) {
+        let has: ArrayRef = Arc::new(UInt8Array::from_iter_values(picks.map(|pick| u8::from(pick.is_some()))));
+        return Some(Ok(has));
+    }
     Some(pick_or_default(maps.values(), picks, v))
 }
 
