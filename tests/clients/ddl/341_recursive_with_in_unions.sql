@@ -30,3 +30,6 @@ SELECT 1 FROM numbers(3) UNION ALL (SELECT 1 FROM numbers(3) INTERSECT SELECT 1 
 SELECT count() FROM (SELECT 1 FROM numbers(3) UNION ALL SELECT 1 FROM numbers(3) INTERSECT SELECT 1 FROM numbers(3) SETTINGS limit = 1);
 -- unordered
 SELECT b.n FROM numbers(1) AS a LEFT JOIN steps AS b ON a.number = b.n UNION ALL SELECT 7 INTERSECT SELECT 7 SETTINGS join_use_nulls = 1;
+-- A later query with a WITH of its own gets the expressions of the first one's, but not its CTEs.
+WITH 5 AS five, seven AS (SELECT 7 AS n) SELECT 6 AS n INTERSECT WITH 0 AS more SELECT n + more + five FROM steps;
+WITH seven AS (SELECT 7 AS n) SELECT n FROM seven UNION ALL WITH 0 AS more SELECT n + more FROM seven;
