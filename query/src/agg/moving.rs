@@ -352,20 +352,10 @@ impl Common {
 /// What ClickHouse's table has of a value that is no plain number.
 fn key_in_table(value: &Value, ty: &Type) -> Result<Vec<u8>> {
     let mut out = Vec::new();
-    match (value, ty) {
-        (value, Type::Nullable(_)) if value.is_null() => out.push(1),
-        (value, Type::Nullable(ty)) => {
-            out.push(0);
-            out.extend(key_in_table(value, ty)?);
-        }
-        (value, Type::LowCardinality(ty)) => return key_in_table(value, ty),
-        (Value::Bytes(text), Type::String) => {
-            put_u64(&mut out, text.len() as u64 + 1);
-            out.extend_from_slice(text);
-            out.push(0);
-        }
-        _ => binary(value, ty, &mut out)?,
+    if ty.is_wide_integer() {
+        return Err(Error::unsupported(format!("the order of a set of {ty}")));
     }
+    binary(value, ty, true, &mut out)?;
     Ok(out)
 }
 

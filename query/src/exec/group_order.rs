@@ -30,8 +30,8 @@ pub struct GroupOrder {
     /// The columns of those keys whose conditions may be asked before the groups are made.
     keys: Vec<String>,
     types: Vec<Type>,
-    /// Keys that are written here and are values of their types in ClickHouse, which leaves `toString` out.
-    written: Vec<bool>,
+    /// The columns' types of keys that are written here and are values of their types in ClickHouse, which leaves `toString` out.
+    written: Vec<Option<Type>>,
     method: Method,
 }
 
@@ -55,10 +55,15 @@ enum Method {
 /// Where a group stands: the table, and its hash there.
 type Place = (u8, u64);
 
+/// NULL stands before all, then the key of zeroes or of no bytes, then the others.
+const NULL: u8 = 0;
+const ZERO: u8 = 1;
+const OTHERS: u8 = 2;
+
 impl GroupOrder {
-    /// `types`: of all keys, each with whether the key is the text of such a value.
-    pub fn new(keys: Vec<String>, types: Vec<(Type, bool)>) -> GroupOrder {
-        let (types, written): (Vec<Type>, Vec<bool>) = types.into_iter().unzip();
+    /// `types`: of the keys that ClickHouse keeps, each with its column's where that has the texts of such values.
+    pub fn new(keys: Vec<String>, types: Vec<(Type, Option<Type>)>) -> GroupOrder {
+        let (types, written): (Vec<Type>, Vec<Option<Type>>) = types.into_iter().unzip();
         let method = method(&types);
         GroupOrder { keys, types, written, method }
     }
@@ -77,13 +82,15 @@ impl GroupOrder {
                 table.push((row as u32, hash));
             }
         }
+        let by_length = self.method == Method::Text;
+        let zero = tables.get(usize::from(ZERO)).and_then(|t| t.first()).map(|(row, _)| *row).filter(|_| !by_length);
         let mut out = Vec::with_capacity(rows);
         for mut table in tables {
             if self.method == Method::Bits {
                 table.sort_by_key(|(_, bits)| *bits);
                 out.extend(table.into_iter().map(|(row, _)| row));
             } else {
-                out.extend(Layout::of(&table, if self.method == Method::Text { 1 } else { 2 }));
+                out.extend(Layout::of(&table, if by_length { 1 } else { 2 }, zero));
             }
         }
         Ok(out)
@@ -95,37 +102,36 @@ impl GroupOrder {
         for (i, (key, ty)) in keys.iter().zip(&self.types).enumerate() {
             let mut bytes = Vec::new();
             let value = match self.written.get(i) {
-                Some(true) => match value_at(key, row, &Type::String)? {
-                    Value::Bytes(text) => parse_value(&text, ty, &Default::default())?,
+                Some(Some(column)) => match value_at(key, row, column)? {
+                    Value::Bytes(text) => parse_value(&text, ty.base(), &Default::default())?,
                     other => other,
                 },
                 _ => value_at(key, row, ty)?,
             };
             if self.method == Method::Serialized {
-                let whole = match ty {
-                    Type::LowCardinality(t) => t,
-                    t => t,
-                };
-                binary(&value, whole, &mut bytes)?;
+                binary(&value, ty, true, &mut bytes)?;
             } else if value.is_null() {
                 nulls |= 1 << i;
+            } else if let (Value::Bytes(text), Type::String) = (&value, ty.base()) {
+                bytes.extend_from_slice(text);
             } else {
-                binary(&value, ty.base(), &mut bytes)?;
+                binary(&value, ty.base(), true, &mut bytes)?;
             }
             sized.push((width(ty.base()).unwrap_or_default(), bytes));
         }
         if let (1, 1, false) = (sized.len(), nulls, matches!(self.method, Method::Words { nulls: 1.., .. })) {
-            return Ok((0, 0));
+            return Ok((NULL, 0));
         }
         let words_of = |bytes: &[u8], words: usize| -> u64 {
             let zeroes = (words * 8).saturating_sub(bytes.len());
             u64::from(crc32c(crc32c(u32::MAX, bytes), &vec![0; zeroes]))
         };
         let all = |sized: Vec<(usize, Vec<u8>)>| sized.into_iter().flat_map(|(_, b)| b).collect::<Vec<u8>>();
+        let table = |is_zero: bool| if is_zero { ZERO } else { OTHERS };
         Ok(match &self.method {
             Method::Bits => {
                 let bytes = all(sized);
-                (1, bytes.iter().rev().fold(0, |n, b| n << 8 | u64::from(*b)))
+                (OTHERS, bytes.iter().rev().fold(0, |n, b| n << 8 | u64::from(*b)))
             }
             Method::Words { words, nulls: 0 } => {
                 // ClickHouse puts the widest first only where it packs whole columns at once.
@@ -134,33 +140,30 @@ impl GroupOrder {
                     sized.sort_by_key(|(width, _)| std::cmp::Reverse(*width));
                 }
                 let bytes = all(sized);
-                (u8::from(bytes.iter().any(|b| *b != 0)), words_of(&bytes, *words))
+                (table(bytes.iter().all(|b| *b == 0)), words_of(&bytes, *words))
             }
             Method::Words { words, nulls: map } => {
                 let mut bytes: Vec<u8> = nulls.to_le_bytes().into_iter().take(*map).collect();
                 bytes.extend(all(sized));
-                (u8::from(bytes.iter().any(|b| *b != 0)), words_of(&bytes, *words))
+                (table(bytes.iter().all(|b| *b == 0)), words_of(&bytes, *words))
             }
             Method::Text => {
                 let bytes = all(sized);
-                // Behind the length that texts have there.
-                let text =
-                    if self.types.first().is_some_and(|t| *t.base() == Type::String) { bytes.get(8..) } else { None };
-                let text = text.unwrap_or(&bytes);
+                let text = bytes.as_slice();
+                let words = text.len().div_ceil(8);
                 match text {
-                    [] => (1, 0),
-                    [.., 0] => (5, text_hash(text)),
-                    _ if text.len() <= 24 => (1 + text.len().div_ceil(8) as u8, words_of(text, text.len().div_ceil(8))),
-                    _ => (5, text_hash(text)),
+                    [] => (ZERO, 0),
+                    [.., 0] => (OTHERS + 3, text_hash(text)),
+                    _ if words <= 3 => (OTHERS + words as u8 - 1, words_of(text, words)),
+                    _ => (OTHERS + 3, text_hash(text)),
                 }
             }
             Method::Packed | Method::Dictionary => {
-                let bytes = all(sized);
-                let text = bytes.get(8..).unwrap_or_default();
+                let text = all(sized);
                 let is_word = self.method == Method::Packed && text.len() < 8;
-                (u8::from(!text.is_empty()), if is_word { words_of(text, 1) } else { text_hash(text) })
+                (table(text.is_empty()), if is_word { words_of(&text, 1) } else { text_hash(&text) })
             }
-            Method::Serialized => (1, text_hash(&all(sized))),
+            Method::Serialized => (OTHERS, text_hash(&all(sized))),
         })
     }
 }
@@ -183,7 +186,7 @@ fn method(types: &[Type]) -> Method {
     let widths: Option<Vec<usize>> = types.iter().map(|t| width(t.base())).collect();
     if let [one] = types {
         match (one.base(), widths.as_deref()) {
-            (Type::String, _) if dictionaries => return Method::Dictionary,
+            (Type::String | Type::FixedString(_), _) if dictionaries => return Method::Dictionary,
             (Type::String, _) if !nullable => return Method::Packed,
             (Type::String | Type::FixedString(_), _) => return Method::Text,
             (_, Some([1 | 2])) => return Method::Bits,
@@ -212,13 +215,14 @@ struct Layout {
 }
 
 impl Layout {
-    /// Rows in the order of the table, which grows by `step` powers of two when it is half full.
-    fn of(rows: &[(u32, u64)], step: u32) -> impl Iterator<Item = u32> {
+    /// Rows in the order of the table, which grows by `step` powers of two when it is half full. The row `zero` has no place in
+    /// it, but counts from when it came.
+    fn of(rows: &[(u32, u64)], step: u32, zero: Option<u32>) -> impl Iterator<Item = u32> {
         let mut own = Layout { places: vec![(FREE, 0); 1 << FIRST_PLACES], degree: FIRST_PLACES };
         for (count, row) in rows.iter().enumerate() {
             let place = own.find(*row);
             own.places[place] = *row;
-            if count + 1 > own.places.len() / 2 {
+            if count + 1 + usize::from(zero.is_some_and(|zero| zero < row.0)) > own.places.len() / 2 {
                 own.degree += step;
                 own.grow();
             }

@@ -49,7 +49,7 @@ impl Keys {
                 for row in 0..items.len() {
                     let mut key = Vec::new();
                     if items.is_valid(row) {
-                        binary(&value_at(items, row, ty.base())?, ty.base(), &mut key)?;
+                        binary(&value_at(items, row, ty.base())?, ty.base(), false, &mut key)?;
                     }
                     bytes += key.len() + 40;
                     if row % 1024 == 0 {
@@ -97,43 +97,46 @@ pub(crate) fn bits(items: &ArrayRef) -> Result<Vec<u64>> {
     })
 }
 
-/// A value as ClickHouse lays it out for a hash table.
-pub(crate) fn binary(value: &Value, ty: &Type, out: &mut Vec<u8>) -> Result<()> {
+/// A value as ClickHouse lays it out for a hash table. `ended`: with a zero behind each String, which counts as one of its bytes;
+/// aggregations have it, and functions over arrays do not.
+pub(crate) fn binary(value: &Value, ty: &Type, ended: bool, out: &mut Vec<u8>) -> Result<()> {
     let refuse = || Error::unsupported(format!("the order of a set of {ty}"));
     let count = |n: usize, out: &mut Vec<u8>| out.extend_from_slice(&(n as u64).to_le_bytes());
     match (value, ty.unnamed()) {
         (value, Type::Nullable(t)) => {
             out.push(u8::from(value.is_null()));
             if !value.is_null() {
-                binary(value, t, out)?;
+                binary(value, t, ended, out)?;
             }
         }
-        (value, Type::LowCardinality(t)) => binary(value, t, out)?,
+        (value, Type::LowCardinality(t)) => binary(value, t, ended, out)?,
         (Value::Array(items), Type::Array(t)) => {
             count(items.len(), out);
             for item in items.iter() {
-                binary(item, t, out)?;
+                binary(item, t, ended, out)?;
             }
         }
         (Value::Tuple(items), Type::Tuple(types)) => {
             for (item, (_, t)) in items.iter().zip(types.iter()) {
-                binary(item, t, out)?;
+                binary(item, t, ended, out)?;
             }
         }
         (Value::Map(pairs), Type::Map(k, v)) => {
             count(pairs.len(), out);
             for (key, item) in pairs.iter() {
-                binary(key, k, out)?;
-                binary(item, v, out)?;
+                binary(key, k, ended, out)?;
+                binary(item, v, ended, out)?;
             }
         }
         (Value::Bytes(b), Type::String) => {
-            count(b.len(), out);
+            count(b.len() + usize::from(ended), out);
             out.extend_from_slice(b);
+            out.extend(ended.then_some(0u8));
         }
         (Value::Bytes(b), Type::FixedString(_) | Type::Ipv6) => out.extend_from_slice(b),
         // Two halves of 64 bits, which the carrier has the other way round.
         (Value::Bytes(b), Type::Uuid) => out.extend(b.iter().rev()),
+        (Value::Bytes(b), Type::Wide(wide)) => wide.put_wire(b, out),
         (Value::Float(f), Type::Float32) => out.extend_from_slice(&(*f as f32).to_le_bytes()),
         (Value::Float(f), _) => out.extend_from_slice(&f.to_le_bytes()),
         (number, t) => {

@@ -23,8 +23,36 @@ use crate::exec::totals::{AddTotals, Sums};
 use crate::expr::{Expr, ExprKind};
 use arrow::compute::SortOptions;
 use datafusion::logical_expr::{Expr as DfExpr, Extension, LogicalPlan};
-use olly_types::Result;
+use olly_types::{Result, Type};
+use std::collections::HashSet;
 use std::sync::Arc;
+
+/// The keys of groups without those that are functions of others, as ClickHouse leaves these out; all where none would be left.
+fn independent<'k>(keys: &[&'k (Col, Expr)]) -> Vec<&'k (Col, Expr)> {
+    fn follows(e: &Expr, keys: &HashSet<String>) -> bool {
+        let is_known = |a: &Expr| a.as_literal().is_some() || follows(a, keys) || keys.contains(&a.key());
+        let is_function = match &e.kind {
+            ExprKind::Call { function, .. } => function.deterministic,
+            other => matches!(other, ExprKind::InSet { .. }),
+        };
+        is_function && !e.children().is_empty() && e.children().iter().all(is_known)
+    }
+    if keys.len() < 2 {
+        return keys.to_vec();
+    }
+    let all: HashSet<String> = keys.iter().map(|(_, e)| e.key()).collect();
+    let left: Vec<_> = keys.iter().copied().filter(|(_, e)| !follows(e, &all)).collect();
+    if left.is_empty() { keys.to_vec() } else { left }
+}
+
+/// The type of the values whose texts a key is, where they can be read from these again.
+fn written(key: &Expr) -> Option<&Type> {
+    let [value] = key.call("toString")? else { return None };
+    let ty = value.ty.base();
+    let is_number = ty.is_number() || ty.is_decimal() || ty.is_wide();
+    let is_read = is_number || ty.is_temporal() || ty.is_enum() || matches!(ty, Type::Uuid | Type::Ipv4 | Type::Ipv6);
+    is_read.then_some(&value.ty)
+}
 
 fn names(columns: &[Col]) -> Vec<DfExpr> {
     columns.iter().map(|c| df_column(&column_name(c.id))).collect()
@@ -76,17 +104,16 @@ impl Lower<'_> {
             matches!(plan, Plan::Join { .. }) || plan.inputs().into_iter().any(joins)
         }
         let keys: Vec<&(Col, Expr)> = keys.iter().filter(|(_, e)| e.as_literal().is_none()).collect();
-        let written = |e: &Expr| match &e.kind {
-            ExprKind::Call { function, args } if function.name == "toString" => {
-                args.first().filter(|a| args.len() == 1 && a.ty.is_integer()).map(|a| a.ty.clone())
-            }
-            _ => None,
-        };
-        let types = keys.iter().map(|(c, e)| written(e).map_or((c.ty.clone(), false), |ty| (ty, true)));
+        // Beside totals ClickHouse takes the keys as they are.
+        let plain = if totals { keys.clone() } else { independent(&keys) };
+        let types = plain.iter().map(|(c, e)| match written(e).filter(|_| !totals) {
+            Some(ty) => (ty.clone(), Some(c.ty.clone())),
+            None => (c.ty.clone(), None),
+        });
         // Below a join a key would be computed of rows that have no partner.
         let passing = keys.iter().filter(|(_, e)| !(totals || crate::expr::may_fail(e) && joins(input)));
         let order = GroupOrder::new(passing.map(|(c, _)| column_name(c.id)).collect(), types.collect());
-        let keys: Vec<Col> = keys.into_iter().map(|(c, _)| c.clone()).collect();
+        let keys: Vec<Col> = plain.into_iter().map(|(c, _)| c.clone()).collect();
         // Beside totals the node also keeps HAVING above the groups, however many they are.
         if sets || keys.is_empty() || !totals && !order.is_fixed() && !is_small(self.env, input) {
             return Ok(groups);
