@@ -1,6 +1,6 @@
 //! Blocks as they pass between formats and the engine.
 use olly_types::Result;
-use olly_types::batch::{fitting_rows, spread_bytes};
+use olly_types::batch::{fitting_rows, spread_bytes, used_bytes};
 
 pub use olly_query::engine::{Block, Given};
 
@@ -29,7 +29,7 @@ pub fn slice(block: &Block, from: usize, rows: usize) -> Block {
 /// As many rows of a block as make about [`PIECE`] bytes, and the others. Views of the same bytes, small in memory, are as
 /// long as ever where they are written.
 pub fn parted(block: Block) -> (Block, Option<Block>) {
-    let bytes = block.bytes();
+    let bytes: u64 = block.columns.iter().map(|(_, _, a)| used_bytes(a)).sum();
     let rows = (PIECE.saturating_mul(block.rows as u64) / bytes.max(1)).max(1);
     // A rest that is not much more goes with them.
     let rows = if rows.saturating_mul(2) >= block.rows as u64 { block.rows } else { rows as usize };

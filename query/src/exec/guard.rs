@@ -40,7 +40,7 @@ use datafusion::physical_plan::{
 };
 use futures::{Stream, StreamExt};
 use olly_types::Result;
-use olly_types::batch::{fitting_rows, spread_bytes, value_bytes};
+use olly_types::batch::{fitting_rows, spread_bytes, used_bytes};
 use olly_types::budget::Reservation;
 use std::pin::Pin;
 use std::sync::Arc;
@@ -194,7 +194,7 @@ impl Portion {
 /// As many of a batch's rows as have about [`TARGET`] bytes as operators above copy them, and the others: views of the same
 /// bytes count each.
 pub(super) fn parted(batch: RecordBatch) -> (RecordBatch, Option<RecordBatch>) {
-    let (rows, bytes) = (batch.num_rows(), batch.columns().iter().map(value_bytes).sum::<u64>());
+    let (rows, bytes) = (batch.num_rows(), batch.columns().iter().map(used_bytes).sum::<u64>());
     if rows < 2 || bytes <= 2 * TARGET {
         return (batch, None);
     }

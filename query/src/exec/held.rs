@@ -8,10 +8,16 @@ use arrow::array::{
 use arrow::datatypes::{DataType, Schema, SchemaRef};
 use arrow::error::ArrowError;
 use datafusion::common::Result as DfResult;
-use olly_types::batch::{has_dictionary, shares_bytes, trimmed, with_distinct_buffers, with_short_dictionaries};
+use olly_types::batch::{
+    has_dictionary, shares_bytes, spread_bytes, trimmed, value_bytes, with_distinct_buffers, with_distinct_values,
+    with_short_dictionaries,
+};
 use std::sync::Arc;
 
 pub use olly_types::batch::held_bytes;
+
+/// Bytes of a dictionary that are copied sooner than the values that its rows have are found.
+const SPARE_BYTES: u64 = 16 << 10;
 
 /// The batch in `schema`, with what `change` makes of each column and its type there.
 pub(super) fn changed(
@@ -94,7 +100,10 @@ fn own_bytes(array: &ArrayRef) -> Result<ArrayRef, ArrowError> {
         let own = if shares_bytes(texts) { with_distinct_buffers(texts)? } else { texts.gc() };
         return Ok(Arc::new(own));
     }
-    let data = array.to_data();
+    let data = match is_mostly_unused(array.as_ref()) {
+        true => with_distinct_values(array).map_err(|e| ArrowError::ExternalError(Box::new(e)))?.to_data(),
+        false => array.to_data(),
+    };
     if data.child_data().is_empty() {
         return Ok(Arc::clone(array));
     }
@@ -103,6 +112,16 @@ fn own_bytes(array: &ArrayRef) -> Result<ArrayRef, ArrowError> {
         children.push(own_bytes(&make_array(child.clone()))?.to_data());
     }
     Ok(make_array(data.into_builder().child_data(children).build()?))
+}
+
+/// Whether it is a dictionary of far more bytes than its rows have. One of a few values may be: a single one can have megabytes.
+fn is_mostly_unused(array: &dyn Array) -> bool {
+    let Some(coded) = array.as_any_dictionary_opt() else { return false };
+    if coded.values().data_type().is_nested() {
+        return false;
+    }
+    let all = value_bytes(coded.values());
+    all > SPARE_BYTES && all > 2 * spread_bytes(array, 0, array.len())
 }
 
 #[cfg(test)]
@@ -126,6 +145,23 @@ mod tests {
             let own = compact(&some).unwrap();
             assert_eq!(&own, &some);
             assert!(own.get_buffer_memory_size() < 4000, "{}", own.data_type());
+        }
+    }
+
+    #[test]
+    fn rows_get_no_copy_of_a_wide_value_that_others_have() {
+        let text = |i: usize| Value::bytes(if i == 0 { "x".repeat(100_000) } else { (i % 5).to_string() });
+        let coded = Type::LowCardinality(Type::String.into());
+        let column = |ty: Type, row: &dyn Fn(usize) -> Value| array_of(&(0..100).map(row).collect::<Vec<_>>(), &ty);
+        for all in [
+            column(coded.clone(), &text),
+            column(Type::array(coded.clone()), &|i| Value::Array([text(i)].into())),
+            column(Type::tuple([coded]), &|i| Value::Tuple([text(i)].into())),
+        ] {
+            let some = all.unwrap().slice(10, 50);
+            let own = compact(&some).unwrap();
+            assert_eq!(&own, &some);
+            assert!(held_bytes(&own) < 4000, "{}", own.data_type());
         }
     }
 

@@ -14,6 +14,7 @@ use datafusion::physical_optimizer::PhysicalOptimizerRule;
 use datafusion::physical_plan::aggregates::AggregateExec;
 use datafusion::physical_plan::joins::{CrossJoinExec, HashJoinExec};
 use datafusion::physical_plan::limit::GlobalLimitExec;
+use datafusion::physical_plan::placeholder_row::PlaceholderRowExec;
 use datafusion::physical_plan::projection::ProjectionExec;
 use datafusion::physical_plan::sorts::sort::SortExec;
 use datafusion::physical_plan::statistics::{StatisticsArgs, StatisticsContext};
@@ -38,9 +39,11 @@ impl PhysicalOptimizerRule for JoinSides {
             {
                 return join.swap_inputs(*join.partition_mode()).map(Transformed::yes);
             }
-            // The rows of the first input are the outer loop here.
+            // The rows of the first input are the outer loop here, each with a batch of its own. With a single row the order is the same
+            // either way.
             if let Some(join) = node.downcast_ref::<CrossJoinExec>()
-                && fewer(join.left(), join.right()) == Some(true)
+                && !is_one_row(join.left())
+                && (is_one_row(join.right()) || fewer(join.left(), join.right()) == Some(true))
             {
                 return join.swap_inputs().map(Transformed::yes);
             }
@@ -70,6 +73,15 @@ fn rows(plan: &Arc<dyn ExecutionPlan>) -> Option<usize> {
     }
     let passes = plan.is::<ProjectionExec>() || plan.is::<AggregateExec>() || plan.is::<SortExec>();
     if passes { rows(plan.children().first()?) } else { None }
+}
+
+/// Whether a plan is known to give no more than one row.
+fn is_one_row(plan: &Arc<dyn ExecutionPlan>) -> bool {
+    if let Some(projection) = plan.downcast_ref::<ProjectionExec>() {
+        return is_one_row(projection.input());
+    }
+    plan.is::<PlaceholderRowExec>()
+        || plan.downcast_ref::<AggregateExec>().is_some_and(|stage| stage.group_expr().is_true_no_grouping())
 }
 
 /// The join with rows of the streamed side that have no partner in their places. DataFusion puts them behind the others of their batch unless

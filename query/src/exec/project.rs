@@ -24,7 +24,7 @@ use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
 };
 use futures::{Stream, StreamExt};
-use olly_types::batch::value_bytes;
+use olly_types::batch::used_bytes;
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error};
 use std::pin::Pin;
@@ -218,7 +218,7 @@ impl Projected {
         // Each is held before the next is made.
         let values = evaluated(&self.exprs, part, &self.schema, |i, column| {
             if self.made.binary_search(&i).is_ok() {
-                (long, held) = (long + value_bytes(column), held + held_bytes(column));
+                (long, held) = (long + used_bytes(column), held + held_bytes(column));
                 self.held.resize(held).map_err(|e| to_df(Error::from(e)))?;
             }
             Ok(())

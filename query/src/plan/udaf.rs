@@ -11,7 +11,7 @@ use datafusion::common::{DataFusionError, Result as DfResult, ScalarValue};
 use datafusion::logical_expr::function::{AccumulatorArgs, StateFieldsArgs};
 use datafusion::logical_expr::utils::AggregateOrderSensitivity;
 use datafusion::logical_expr::{Accumulator, AggregateUDFImpl, EmitTo, GroupsAccumulator, Signature, Volatility};
-use olly_types::batch::value_bytes;
+use olly_types::batch::used_bytes;
 use olly_types::{Code, Error, Type};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -158,7 +158,7 @@ fn share(bytes: usize, n: usize, total: usize) -> usize {
 impl GroupStates {
     fn in_parts(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> olly_types::Result<()> {
         let _metered = meter::enter(&self.context);
-        let bytes: u64 = args.iter().map(value_bytes).sum();
+        let bytes: u64 = args.iter().map(used_bytes).sum();
         let states = self.states.get_mut();
         if bytes <= PART {
             return states.update(args, groups, total);

@@ -48,7 +48,13 @@ fn in_few_buffers(values: ArrayRef) -> ArrayRef {
 
 /// By the values that are used; each is looked at once, however many rows have it.
 fn distinct(dictionary: &DictionaryArray<UInt32Type>) -> Result<ArrayRef> {
-    let mut places: Vec<Option<u32>> = vec![None; dictionary.values().len()];
+    /// Values for each row from which on a place for each costs more than a view for each row.
+    const SPARSE: usize = 64;
+    let all = dictionary.values();
+    if all.data_type() == &DataType::BinaryView && all.len() / SPARSE > dictionary.len() {
+        return encoded(&arrow::compute::take(all, dictionary.keys(), None).map_err(invalid)?);
+    }
+    let mut places: Vec<Option<u32>> = vec![None; all.len()];
     let mut used: Vec<u32> = Vec::new();
     for key in dictionary.keys().iter().flatten() {
         if let Some(place @ None) = places.get_mut(key as usize) {
@@ -57,7 +63,7 @@ fn distinct(dictionary: &DictionaryArray<UInt32Type>) -> Result<ArrayRef> {
         }
     }
     let used = UInt32Array::from(used);
-    let values = arrow::compute::take(dictionary.values(), &used, None).map_err(invalid)?;
+    let values = arrow::compute::take(all, &used, None).map_err(invalid)?;
     let once = encoded(&values)?;
     let once = once.as_dictionary::<UInt32Type>();
     // Where each value stands now, so that the keys of all rows are made once.

@@ -4,6 +4,7 @@
 //! |---|---|---|---|
 //! | what memory keeping the column takes | [`held_bytes`] | once | once |
 //! | what it takes in an entry, a memtable or a block | [`value_bytes`] | for each row | once |
+//! | into how many slices to cut it | [`used_bytes`] | for each row | once, and no more than by each row's value |
 //! | what a format writes of it | [`spread_bytes`] | for each row | by each row's value |
 //! | what a copy of rows takes besides | `query/src/expr/copies.rs` | not at all | not at all |
 //!
@@ -91,7 +92,25 @@ pub fn value_bytes(array: &ArrayRef) -> u64 {
     }
 }
 
-/// The same inside of a list, where nothing is a dictionary once it is stored: each element counts with its own value.
+/// [`value_bytes`], but a dictionary counts no more than the values of its rows would. Each slice has all of it, so cutting makes
+/// nothing less of what only other rows have.
+pub fn used_bytes(array: &ArrayRef) -> u64 {
+    let n = array.len() as u64;
+    if let Some(tuples) = array.as_struct_opt() {
+        return tuples.columns().iter().map(used_bytes).sum::<u64>().max(n);
+    }
+    let Some(values) = array.as_dictionary_opt::<UInt32Type>().map(|coded| coded.values()) else {
+        return value_bytes(array);
+    };
+    // The rows are not worth a look where the dictionary is small beside them, nor is the dictionary where its views alone are more.
+    if values.get_buffer_memory_size() as u64 <= 16 * n {
+        return value_bytes(array);
+    }
+    let spread = spread_bytes(array.as_ref(), 0, array.len());
+    4 * n + if spread <= 16 * values.len() as u64 { spread } else { spread.min(value_bytes(values)) }
+}
+
+/// [`value_bytes`] inside of a list, where nothing is a dictionary once it is stored: each element counts with its own value.
 fn element_bytes(array: &ArrayRef) -> u64 {
     if let DataType::Struct(_) = array.data_type() {
         return array.as_struct().columns().iter().map(element_bytes).sum::<u64>().max(array.len() as u64);
@@ -229,6 +248,13 @@ mod tests {
         for array in [views, coded] {
             assert_eq!((spread_bytes(array.as_ref(), 0, 4), spread_bytes(array.as_ref(), 1, 3)), (3064, 1032));
         }
+    }
+
+    #[test]
+    fn rows_use_no_more_of_a_dictionary_than_their_values() {
+        let values: ArrayRef = Arc::new(BinaryViewArray::from_iter_values([vec![b'x'; 1000], vec![b'y']]));
+        let coded: ArrayRef = Arc::new(DictionaryArray::<UInt32Type>::new(UInt32Array::from(vec![0, 0, 1, 1]), values));
+        assert_eq!((used_bytes(&coded), used_bytes(&coded.slice(2, 2))), (value_bytes(&coded), 2 * (4 + 16)));
     }
 
     #[test]
