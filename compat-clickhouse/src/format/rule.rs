@@ -5,8 +5,8 @@ use super::read::Rows;
 use super::text_read::{escaped, named, tsv_field};
 use super::{FormatOptions, csv, xml};
 use olly_types::text::{
-    Cursor, Printer, Style, read_json, read_json_text_as, read_quoted, read_quoted_string, unescape, write_escaped,
-    write_json_string, write_quoted,
+    Cursor, Printer, Style, read_json, read_json_text_as, read_quoted, read_quoted_string, skip_json, unescape,
+    write_escaped, write_json_string, write_quoted,
 };
 use olly_types::{Code, Error, Result};
 
@@ -116,12 +116,46 @@ impl Rule {
             Rule::Json if c.peek() == Some(b'"') => read_json_text_as(c, o.text.json_input, &mut text)?,
             Rule::Quoted | Rule::Json => {
                 let start = c.position();
-                olly_types::text::skip_json(c)?;
+                if self == Rule::Quoted {
+                    skip_quoted(c)?
+                } else {
+                    skip_json(c)?
+                }
                 text.extend_from_slice(c.since(start));
             }
         }
         Ok(text)
     }
+}
+
+/// Skips a value in ClickHouse's notation that is no text. As there, only brackets of its own kind are counted.
+fn skip_quoted(c: &mut Cursor<'_>) -> Result<()> {
+    let (open, close) = match c.peek() {
+        Some(b'[') => (b'[', b']'),
+        Some(b'(') => (b'(', b')'),
+        Some(b'{') => (b'{', b'}'),
+        Some(b) if b.is_ascii_alphabetic() => {
+            let known = ["NULL", "nan", "inf"].iter().any(|word| c.eat_word(word.as_bytes()));
+            return if known { Ok(()) } else { skip_json(c) };
+        }
+        _ => return skip_json(c),
+    };
+    c.advance(1);
+    let mut depth = 1_usize;
+    while depth > 0 {
+        match c.peek() {
+            Some(b'\'') => read_quoted_string(c, &mut Vec::new())?,
+            Some(b) => {
+                depth = depth + usize::from(b == open) - usize::from(b == close);
+                c.advance(1);
+            }
+            None => {
+                let text = format!("Cannot parse input: expected '{}' at end of stream", char::from(close));
+                return Err(Error::new(Code::CannotParseInputAssertionFailed, text));
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Bytes up to a tab or line feed, which end the fields of these rules whatever the delimiters are. By the rule Escaped one behind a

@@ -86,7 +86,7 @@ pub(super) fn no_cycle(
     let (mut open, mut seen) = (named_by(table), BTreeSet::new());
     while let Some(name) = open.pop() {
         if name == *own {
-            let text = format!("Cannot replace {own}, because it will lead to cyclic dependencies");
+            let text = format!("Cannot add dependencies for '{own}', because it will lead to cyclic dependencies");
             return Err(Error::new(Code::InfiniteLoop, text));
         }
         if let Some(other) = under(&name)

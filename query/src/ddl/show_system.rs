@@ -70,7 +70,7 @@ pub(super) fn clusters(filter: &ShowFilter) -> String {
     filtered("SELECT DISTINCT cluster FROM system.clusters".to_string(), "cluster", filter, " ORDER BY cluster")
 }
 
-/// Accounts and what belongs to them, by the words behind SHOW.
+/// Accounts, what belongs to them, and caches of files, by the words behind SHOW.
 pub(super) fn access(what: &str) -> Option<&'static str> {
     Some(match what {
         "USERS" => "SELECT name FROM system.users ORDER BY name",
@@ -83,6 +83,7 @@ pub(super) fn access(what: &str) -> Option<&'static str> {
         }
         "PROFILES" | "SETTINGS PROFILES" => "SELECT name FROM system.settings_profiles ORDER BY name",
         "POLICIES" | "ROW POLICIES" => "SELECT name FROM system.row_policies ORDER BY name",
+        "FILESYSTEM CACHES" => "SELECT cache_name AS Caches FROM system.filesystem_cache_settings",
         "QUOTAS" => "SELECT name FROM system.quotas ORDER BY name",
         _ => return None,
     })

@@ -71,10 +71,12 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
         comment: text_of(&v.comment),
         ..TableSchema::plain(TableId(0), name, Vec::new())
     };
-    let (mut view, given) = view_of(env, &mut query, kind)?;
+    let listed = !v.materialized && v.elements.as_ref().is_some_and(|e| !e.columns.is_empty());
+    let (mut view, given) = view_of(env, &mut query, kind, listed)?;
     view.security = v.sql_security.as_ref().map(|s| security(env, schema.engine, s)).transpose()?.unwrap_or_default();
     schema.columns = given.clone();
-    let parameterized = given.is_empty();
+    let parameterized = given.is_empty() && !parameters_of(&view.query).is_empty();
+    let early = given.is_empty() && !parameterized;
     if let Some(e) = v.elements.as_ref().filter(|_| !parameterized) {
         schema.columns = columns::declared(env, &e.columns)?;
     }
@@ -110,7 +112,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     }
     let target = view.target.clone();
     schema.view = Some(Box::new(view));
-    if present.is_some() {
+    if present.is_some() || early {
         super::dependents::not_its_own(env, &schema)?;
     }
     if v.temporary {
@@ -186,7 +188,13 @@ fn name_columns(query: &mut ast::Query, names: &[ast::Ident]) -> Result<()> {
 
 /// What a view's query says: its text, the table that it follows, and the columns that it gives. The query is made to mean
 /// the same to every reader: tables get their databases, set operators their modes.
-pub(super) fn view_of(env: &Arc<QueryEnv>, query: &mut ast::Query, kind: Kind) -> Result<(ViewDef, Vec<ColumnDef>)> {
+/// One that has its columns `listed` may come before what it reads, as in a dump of definitions; then it gives none.
+pub(super) fn view_of(
+    env: &Arc<QueryEnv>,
+    query: &mut ast::Query,
+    kind: Kind,
+    listed: bool,
+) -> Result<(ViewDef, Vec<ColumnDef>)> {
     let materialized = kind == Kind::Materialized;
     let is_table = |name: &str| env.shared.catalog.table(&env.database, name).is_some();
     let of_session = env.session.temporaries().iter().map(|rows| rows.schema.name.to_string()).collect();
@@ -219,7 +227,12 @@ pub(super) fn view_of(env: &Arc<QueryEnv>, query: &mut ast::Query, kind: Kind) -
         return Err(Error::new(Code::NotSupportedInMaterializedView, "MATERIALIZED VIEW cannot have FINAL"));
     }
     // With `env` in any case: it keeps the snapshots that binding takes, and POPULATE reads them.
-    let mut bound = with_binder(env, |b| b.described(query))?;
+    let mut bound = match with_binder(env, |b| b.described(query)) {
+        Err(e) if listed && may_wait(env, query, &e) => {
+            return Ok((ViewDef { query: text, ..ViewDef::default() }, Vec::new()));
+        }
+        bound => bound?,
+    };
     // Told now: a view that needs this setting, and has it not in its own SETTINGS, would fail the INSERTs of other sessions.
     if materialized && env.settings.bool_or("allow_lossy_numeric_supertype", false)? {
         let exact = Arc::new(env.with_exact_supertypes()?);
@@ -228,6 +241,23 @@ pub(super) fn view_of(env: &Arc<QueryEnv>, query: &mut ast::Query, kind: Kind) -
     let columns = bound.columns.iter().enumerate();
     let columns = columns.map(|(i, o)| ColumnDef::plain(i as u32 + 1, &o.name, o.ty.in_session_zone())).collect();
     Ok((ViewDef { query: text, source, ..ViewDef::default() }, columns))
+}
+
+/// Whether a query fails for want of something that may be made later, and will then mean the same to every reader.
+fn may_wait(env: &QueryEnv, query: &ast::Query, error: &Error) -> bool {
+    // A name behind IN, or of a view with parameters, gets no database while there is no such table: it would be sought in the reader's.
+    let mut later = query.clone();
+    qualify(&mut later, &env.database, &|_| true);
+    // A dictionary that is missing is a bad argument.
+    let lacks = matches!(
+        error.code,
+        Code::UnknownTable
+            | Code::UnknownDatabase
+            | Code::UnknownIdentifier
+            | Code::UnknownSetting
+            | Code::BadArguments
+    );
+    lacks && !error.is_cut_short() && later == *query
 }
 
 /// The text of a view's query, which may be longer and deeper than its statement was.

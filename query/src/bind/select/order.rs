@@ -30,7 +30,14 @@ impl Binder<'_> {
                 out.push(SortKey { expr: self.expr(&column, s)?, descending: *descending, nulls_first });
             }
             Some(ast::OrderBy::All { descending, nulls }) => {
-                if items.iter().any(|item| item.name.eq_ignore_ascii_case("all")) {
+                // One that `*` or COLUMNS brings cannot be what the writer meant.
+                let is_all = |name: &str| name.eq_ignore_ascii_case("all");
+                let is_written = |e: &ast::Expr| match (&e.alias, &e.kind) {
+                    (Some(alias), _) => is_all(&alias.value),
+                    (None, ast::ExprKind::Identifier(parts)) => parts.last().is_some_and(|last| is_all(&last.value)),
+                    _ => false,
+                };
+                if items.iter().any(|item| is_all(&item.name)) && sel.projection.iter().any(is_written) {
                     let text = "Cannot use ORDER BY ALL to sort a column with name 'all'";
                     return Err(Error::new(Code::UnexpectedExpression, text));
                 }
