@@ -30,7 +30,7 @@ pub(crate) struct MemBatch {
     pub ingest: (i64, i64),
     pub batch: Batch,
     pub bytes: u64,
-    /// Bytes that it counts for among the memtables.
+    /// Bytes that it counts for among the memtables: `bytes`, or more where its flush takes more (see `weighed`).
     pub weight: u64,
     /// What is committed is kept even when the budget is spent: admission is closed then, and a flush brings it back.
     held: Reservation,
@@ -51,9 +51,11 @@ impl MemBatch {
         MemBatch { tenant, version, index, ingest, batch, bytes, weight: bytes, held }
     }
 
-    /// Counts what a flush makes of its sort key, too: that has the sort keys of all rows at once, each with a copy of a map's keys.
-    /// By their own size so many narrow rows, or small items in keys, would fit that their flush takes several times what is set aside
-    /// for flushes. Not for the rows of a rewrite: they would keep the memory from the job that writes them.
+    /// Counts what its flush takes, too: that has the sort keys of all rows at once, each with a copy of a map's keys, and an entry to
+    /// sort for each row. Counted by their bytes alone, so many narrow rows, or small items in keys, would fit into a memtable that its
+    /// flush takes several times the share of flushes.
+    ///
+    /// The rows of a rewrite are not weighed: they would keep the memory from the job that writes them.
     fn weighed(mut self, schema: &TableSchema) -> MemBatch {
         let rows = self.batch.rows as u64;
         let mut items = 0;

@@ -16,7 +16,7 @@ pub struct Entries {
     starts: HashTable<(u64, usize)>,
 }
 
-/// Bytes of these in their table, its free places included.
+/// Bytes that an entry takes in `starts`, with its share of the free places.
 const START_BYTES: usize = 20;
 
 /// What is found of a key.

@@ -94,8 +94,8 @@ pub trait States: Send {
     fn bytes(&self) -> usize;
 }
 
-/// Takes out what the first `n` groups have. No room is kept once all are gone: an aggregation spills because that has grown, and
-/// ends if it holds more afterwards than it was given before.
+/// Takes out what the first `n` groups have. With the last of them the vector's room goes too: an aggregation spills because
+/// it was refused that room, and would end with 241 if it still held it afterwards.
 fn take_first<T>(groups: &mut Vec<T>, n: usize) -> Vec<T> {
     if n >= groups.len() { std::mem::take(groups) } else { groups.drain(..n).collect() }
 }

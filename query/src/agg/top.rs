@@ -125,7 +125,7 @@ impl Spec {
     }
 }
 
-/// As a state has it.
+/// A distinct value and its count, as the bytes of a state have them.
 struct Entry<'a> {
     key: &'a [u8],
     count: u64,

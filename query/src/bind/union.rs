@@ -6,6 +6,7 @@ use crate::exec::totals::Totals;
 use crate::expr::Expr;
 use crate::plan::{Bound, Col, Output, Plan};
 use crate::sql::ast;
+use crate::sql::walk::first_select;
 use olly_types::{Code, Error, Result};
 use std::rc::Rc;
 
@@ -150,13 +151,6 @@ fn intersects(op: ast::SetOperator) -> Option<bool> {
         Union | UnionAll | UnionDistinct => None,
         Intersect | IntersectAll | IntersectDistinct => Some(true),
         Except | ExceptAll | ExceptDistinct => Some(false),
-    }
-}
-
-fn first_select(query: &ast::Query) -> &ast::Select {
-    match query {
-        ast::Query::Select(select) => select,
-        ast::Query::Set(chain) => first_select(&chain.first),
     }
 }
 

@@ -18,7 +18,7 @@ use std::sync::Arc;
 
 /// New rows of several parts that one command brings, and the bits of those that it takes.
 const COMMAND_BYTES: u64 = 16 << 20;
-/// New rows that are held here; more wait in the store, and so do more than one block may have.
+/// New rows that are held here. Beyond these bytes, or [`MOST_ROWS`] rows, they wait in the store.
 const HELD_BYTES: u64 = 32 << 20;
 
 /// What is to be changed, by part.

@@ -162,7 +162,8 @@ pub(super) fn suspicious(env: &QueryEnv, ty: &Type) -> Result<()> {
     Ok(())
 }
 
-/// 36 for what the text of a type may say, but no new column have: a zone that there is not, an element named as the mask of NULLs.
+/// 36 for a type that parses, but that no new column may have: with an unknown zone, or an element called `null`, as the mask of
+/// NULLs is.
 pub(super) fn declarable(ty: &Type) -> Result<()> {
     let fault = |part: &Type| match part {
         Type::DateTime(Some(zone)) | Type::DateTime64(_, Some(zone)) if &**zone != SERVER_ZONE => {

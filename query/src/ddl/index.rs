@@ -26,7 +26,7 @@ pub const INDEXES: &[&str] = &[
     "vector_similarity",
 ];
 
-/// Those that ClickHouse takes for an index of type `text`.
+/// The tokenizers that ClickHouse takes for an index of type `text`.
 const TOKENIZERS: &[&str] = &[
     "array",
     "asciiCJK",

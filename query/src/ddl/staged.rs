@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 /// Rows of a group that are sent at a time.
 const SENT_BYTES: u64 = 16 << 20;
-/// What the narrowest row counts for there: sorting rows for their part takes memory by their number.
+/// What a row counts for at least, so that about [`MOST_ROWS`] are sent at most: to sort them takes memory by their number.
 const LEAST_ROW_BYTES: u64 = SENT_BYTES / MOST_ROWS;
 
 /// Rows for a rewrite. They have not met the limit that an INSERT has for a row.

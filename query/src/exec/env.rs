@@ -42,7 +42,7 @@ pub struct QueryEnv {
     pub(super) spill: OnceLock<Arc<super::spill::Spill>>,
     /// What a materialized view's query reads in place of the table that it follows: the rows that are being inserted.
     pub inserted: Option<TableRows>,
-    /// It makes a table of another one's definition, which checks that earlier builds did not have must spare.
+    /// It copies the definition of a table or a view. An earlier build may have stored that, so checks that came later are left out.
     pub copies: bool,
     snapshots: Mutex<HashMap<TableId, Arc<dyn TableSnapshot>>>,
     /// Memory of rows that are part of the plan.

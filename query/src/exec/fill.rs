@@ -344,7 +344,7 @@ impl<'a> Out<'a> {
         self.send().await?;
         let last = self.batch.as_ref().and_then(|b| Some((b, b.num_rows().checked_sub(1)?)));
         if let Some((batch, last)) = last {
-            self.saved = Some(super::guard::compacted(&batch.slice(last, 1))?);
+            self.saved = Some(super::held::compacted(&batch.slice(last, 1))?);
         }
         Ok(())
     }

@@ -1,11 +1,12 @@
 //! Filters: a condition is given few rows at once where they take much, and the rows that it leaves are put together.
 //!
 //! DataFusion's own operator gathers a batch by its rows, however wide they are. Invariant: a condition is given as many rows as make
-//! about [`TARGET`] bytes, as far as those before tell, and gathered rows go up when they have as many.
+//! about [`TARGET`] bytes, as far as those before tell, or a whole block where it needs one (`blocks`), and gathered rows go up when they
+//! have as many.
 
 use super::QueryEnv;
-use super::guard::{Portion, TARGET, compacted};
-use super::held::held_bytes;
+use super::guard::{Portion, TARGET};
+use super::held::{compacted, held_bytes};
 use super::node::{Env, over_one_input, plain_properties};
 use crate::expr::meter;
 use crate::plan::udf::to_df;

@@ -30,7 +30,7 @@ pub struct GroupOrder {
     /// The columns of those keys whose conditions may be asked before the groups are made.
     keys: Vec<String>,
     types: Vec<Type>,
-    /// The columns' types of keys that are written here and are values of their types in ClickHouse, which leaves `toString` out.
+    /// For each key `toString(x)` the type of its column here. ClickHouse groups by `x` instead, whose type is in `types`.
     written: Vec<Option<Type>>,
     method: Method,
 }
@@ -55,13 +55,14 @@ enum Method {
 /// Where a group stands: the table, and its hash there.
 type Place = (u8, u64);
 
-/// NULL stands before all, then the key of zeroes or of no bytes, then the others.
+/// The tables in their order: of NULL, of the key of zeroes or of no bytes, and of the others. [`Method::Text`] has four for these:
+/// of one, two and three words, and of the rest.
 const NULL: u8 = 0;
 const ZERO: u8 = 1;
 const OTHERS: u8 = 2;
 
 impl GroupOrder {
-    /// `types`: of the keys that ClickHouse keeps, each with its column's where that has the texts of such values.
+    /// `types`: for each key that ClickHouse groups by, its type there, and that of the column here if this has its texts instead.
     pub fn new(keys: Vec<String>, types: Vec<(Type, Option<Type>)>) -> GroupOrder {
         let (types, written): (Vec<Type>, Vec<Option<Type>>) = types.into_iter().unzip();
         let method = method(&types);

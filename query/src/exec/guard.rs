@@ -8,7 +8,7 @@ use super::QueryEnv;
 use super::blocks;
 use super::filter::FilterRowsExec;
 use super::first_rows::first_rows;
-use super::held::{changed, compact, has_dictionaries, held_bytes, shortened};
+use super::held::{compacted, has_dictionaries, held_bytes, shortened};
 use super::join_room::{self, PairMemory};
 use super::kept_side::KeptSideExec;
 use super::node::{Env, over_one_input};
@@ -20,7 +20,6 @@ use super::turns::in_turns;
 use super::wide_join::WideJoinExec;
 use super::wide_sort::WideSortExec;
 use super::window::WindowExec;
-use crate::expr::internal;
 use crate::plan::udf::{from_df, to_df};
 use arrow::array::{Array, RecordBatch, RecordBatchOptions};
 use arrow::datatypes::SchemaRef;
@@ -158,7 +157,7 @@ impl Counts {
 #[derive(Debug)]
 pub(super) struct Portion {
     rows: usize,
-    /// Batches are not cut: they are blocks.
+    /// Batches are not cut: they are the blocks of [`blocks`].
     is_whole: bool,
 }
 
@@ -169,6 +168,7 @@ impl Default for Portion {
 }
 
 impl Portion {
+    /// The portion with which these expressions begin.
     pub(super) fn first_for(exprs: &[Arc<dyn PhysicalExpr>]) -> DfResult<Portion> {
         Ok(Portion { is_whole: blocks::depend_on_block(exprs)?, ..Portion::default() })
     }
@@ -279,12 +279,6 @@ impl Watched {
     }
 }
 
-/// Some rows of a batch in buffers of their own. With the dictionary of a whole part, which counts for each portion, the portions would
-/// shrink to one row, and each would copy it.
-pub(super) fn compacted(batch: &RecordBatch) -> DfResult<RecordBatch> {
-    changed(&shortened(batch.clone())?, batch.schema_ref(), |column, _| compact(column).map_err(internal))
-}
-
 impl Stream for Watched {
     type Item = DfResult<RecordBatch>;
 
@@ -327,21 +321,6 @@ impl Stream for Watched {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use olly_types::value::array_of;
-    use olly_types::{Type, Value};
-
-    #[test]
-    fn a_portion_has_no_copy_of_a_long_dictionary() {
-        let text = |i: usize| Value::bytes(format!("a text of some length {i}"));
-        let coded = Type::LowCardinality(Type::String.into());
-        let column =
-            |ty: Type, row: &dyn Fn(usize) -> Value| array_of(&(0..5000).map(row).collect::<Vec<_>>(), &ty).unwrap();
-        let maps = column(Type::map(coded.clone(), Type::String), &|i| Value::Map([(text(i), text(0))].into()));
-        let some = RecordBatch::try_from_iter([("s", column(coded, &text)), ("m", maps)]).unwrap().slice(2000, 10);
-        let own = compacted(&some).unwrap();
-        assert_eq!(own, some);
-        assert!(own.columns().iter().map(held_bytes).sum::<u64>() < 4000);
-    }
 
     #[test]
     fn two_rows_that_did_not_fit_are_tried_one_by_one() {

@@ -1,4 +1,7 @@
 //! Columns in buffers of their own, so that what is counted for them is what they hold.
+//!
+//! A dictionary can be too large for its rows in two ways: by the number of its values, which takes time ([`shortened`]), and by their
+//! bytes, which a copy would take along ([`compact`]). [`compacted`] mends both.
 
 use crate::expr::{internal, metered};
 use crate::plan::udf::to_df;
@@ -16,7 +19,7 @@ use std::sync::Arc;
 
 pub use olly_types::batch::held_bytes;
 
-/// Bytes of a dictionary that are copied sooner than the values that its rows have are found.
+/// A dictionary of up to so many bytes is copied whole: that costs less than to find the values that its rows use.
 const SPARE_BYTES: u64 = 16 << 10;
 
 /// The batch in `schema`, with what `change` makes of each column and its type there.
@@ -35,7 +38,8 @@ pub(super) fn has_dictionaries(schema: &Schema) -> bool {
     schema.fields().iter().any(|field| has_dictionary(field.data_type()))
 }
 
-/// The batch without the dictionaries of all others that it was put together with.
+/// The batch without dictionaries of far more values than it has rows: those of a whole part, or of all batches that it was put
+/// together with.
 pub(crate) fn shortened(batch: RecordBatch) -> DfResult<RecordBatch> {
     if !has_dictionaries(batch.schema_ref()) {
         return Ok(batch);
@@ -45,6 +49,12 @@ pub(crate) fn shortened(batch: RecordBatch) -> DfResult<RecordBatch> {
         true => with_short_dictionaries(&with_own_elements(column).map_err(internal)?),
         false => Ok(Arc::clone(column)),
     })
+}
+
+/// The batch [`shortened`], and each column [`compact`]. A portion that kept the dictionary of a whole part would count for all of it:
+/// portions would shrink to one row, and each would copy it.
+pub(super) fn compacted(batch: &RecordBatch) -> DfResult<RecordBatch> {
+    changed(&shortened(batch.clone())?, batch.schema_ref(), |column, _| compact(column).map_err(internal))
 }
 
 /// The rows of a slice in buffers of their own, so that operators which count buffers do not count the whole for each part.
@@ -114,7 +124,7 @@ fn own_bytes(array: &ArrayRef) -> Result<ArrayRef, ArrowError> {
     Ok(make_array(data.into_builder().child_data(children).build()?))
 }
 
-/// Whether it is a dictionary of far more bytes than its rows have. One of a few values may be: a single one can have megabytes.
+/// Whether it is a dictionary of far more bytes than its rows have. Even a short one can be: a single value may have megabytes.
 fn is_mostly_unused(array: &dyn Array) -> bool {
     let Some(coded) = array.as_any_dictionary_opt() else { return false };
     if coded.values().data_type().is_nested() {
@@ -146,6 +156,19 @@ mod tests {
             assert_eq!(&own, &some);
             assert!(own.get_buffer_memory_size() < 4000, "{}", own.data_type());
         }
+    }
+
+    #[test]
+    fn a_portion_has_no_copy_of_a_long_dictionary() {
+        let text = |i: usize| Value::bytes(format!("a text of some length {i}"));
+        let coded = Type::LowCardinality(Type::String.into());
+        let column =
+            |ty: Type, row: &dyn Fn(usize) -> Value| array_of(&(0..5000).map(row).collect::<Vec<_>>(), &ty).unwrap();
+        let maps = column(Type::map(coded.clone(), Type::String), &|i| Value::Map([(text(i), text(0))].into()));
+        let some = RecordBatch::try_from_iter([("s", column(coded, &text)), ("m", maps)]).unwrap().slice(2000, 10);
+        let own = compacted(&some).unwrap();
+        assert_eq!(own, some);
+        assert!(own.columns().iter().map(held_bytes).sum::<u64>() < 4000);
     }
 
     #[test]

@@ -6,8 +6,8 @@
 //! most the rows of one such batch.
 
 use super::QueryEnv;
-use super::guard::{TARGET, compacted};
-use super::held::{held_bytes, shortened};
+use super::guard::TARGET;
+use super::held::{compacted, held_bytes, shortened};
 use super::node::{Env, over_one_input};
 use crate::expr::copies::Sizes;
 use crate::plan::udf::to_df;

@@ -1,13 +1,13 @@
 //! Projections that make values, a few rows at once where rows are wide.
 //!
 //! Invariant: an expression is given as many rows at once as make about [`super::guard::TARGET`] bytes, as far as those before
-//! tell; where it does not fit into the query's memory over several rows, it is tried over fewer, unless its values depend on other
-//! rows. What is on its way up is held of the query's memory.
+//! tell, or a whole block where it needs one (`blocks`); where it does not fit into the query's memory over several rows, it is tried
+//! over fewer, unless its values depend on other rows. What is on its way up is held of the query's memory.
 
 use super::QueryEnv;
 use super::blocks::any_of;
-use super::guard::{Portion, compacted, parted};
-use super::held::held_bytes;
+use super::guard::{Portion, parted};
+use super::held::{compacted, held_bytes};
 use super::node::{Env, over_one_input, plain_properties};
 use super::turns::in_turns;
 use crate::expr::meter;

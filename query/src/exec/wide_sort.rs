@@ -90,13 +90,13 @@ impl ExecutionPlan for WideSortExec {
                 .execute(partition, with_batch_rows(context, batch_rows))
         });
         let block_rows = super::source::batch_rows(&self.env.0);
-        let blocks = sorted.try_flatten().map_ok(move |batch| in_blocks(batch, block_rows)).try_flatten();
+        let blocks = sorted.try_flatten().map_ok(move |batch| slices(batch, block_rows)).try_flatten();
         Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), blocks)))
     }
 }
 
 /// A batch in slices of no more than `rows`.
-fn in_blocks(batch: RecordBatch, rows: usize) -> impl Stream<Item = DfResult<RecordBatch>> {
+fn slices(batch: RecordBatch, rows: usize) -> impl Stream<Item = DfResult<RecordBatch>> {
     let all = batch.num_rows();
     stream::iter((0..all).step_by(rows).map(move |from| Ok(batch.slice(from, rows.min(all - from)))))
 }

@@ -24,7 +24,7 @@ pub(super) fn check_cast(from: &Type, to: &Type) -> Result<()> {
     Err(Error::new(code, format!("Conversion from {from} to {to} is not supported")))
 }
 
-/// Of this CAST and the functions have different errors.
+/// An array, a tuple or a map as a decimal or a DateTime64: CAST and the functions refuse that with different codes.
 fn is_compound_for_ticks(from: &Type, to: &Type) -> bool {
     matches!(from, Type::Array(_) | Type::Tuple(_) | Type::Map(..))
         && (to.decimal_digits().is_some() || matches!(to, Type::DateTime64(..)))

@@ -215,7 +215,7 @@ pub(super) fn constant_text(arg: &Arg, name: &str) -> Result<String> {
     }
 }
 
-/// Of an argument that should be a constant text. ClickHouse looks at its type first (43), then at whether it is constant (44).
+/// The error for an argument that is no constant text. ClickHouse looks at its type first (43), then at whether it is constant (44).
 pub(crate) fn no_constant_text(ty: &Type, name: &str) -> Error {
     if !ty.base().is_string() && *ty.base() != Type::Nothing {
         return illegal(ty, name);

@@ -20,8 +20,8 @@ type Pairs<'a, T> = Box<dyn Fn(usize, usize) -> Result<T> + 'a>;
 /// None is "not comparable" (NaN).
 type Order<'a> = Pairs<'a, Option<Ordering>>;
 
-/// `unknown`: how NULL and NaN compare with all other values, and then NaN equals NaN. Inside of an array or a map they are above
-/// them unless that is said, in ClickHouse too.
+/// The order of two values. `unknown`: how NULL and NaN compare with all other values, and then NaN equals NaN. Inside of an array
+/// or a map they are above them unless that is said, in ClickHouse too.
 pub(super) fn order<'a>(a: Side<'a>, b: Side<'a>, unknown: Option<Ordering>) -> Order<'a> {
     let known = of_values(a, b, unknown);
     let (a, b) = (a.0, b.0);
@@ -99,7 +99,7 @@ fn coded((array, ty): Side<'_>) -> Option<(&[u32], Side<'_>)> {
     Some((keys, (dictionary.values(), ty.base())))
 }
 
-/// Those of a tuple.
+/// The columns of a tuple's elements; None for other types.
 fn elements((array, ty): Side<'_>) -> Option<Vec<Side<'_>>> {
     let Type::Tuple(types) = ty.base() else { return None };
     Some(array.as_struct_opt()?.columns().iter().zip(types.iter().map(|(_, ty)| ty)).collect())

@@ -22,7 +22,7 @@ pub fn depends_on_order(name: &str) -> bool {
     FUNCTIONS.iter().any(|f| f.name == name)
 }
 
-/// Whether they depend on where blocks begin and end: those that ask `one_block`, and those that draw from a seed.
+/// Whether a function's answers depend on where blocks begin and end: those that ask `one_block`, and shuffles with a seed.
 pub fn depends_on_block(name: &str, arguments: usize) -> bool {
     match (name, arguments) {
         ("blockSize" | "blockSerializedSize", _) | ("arrayShuffle", 2) | ("arrayPartialShuffle", 3) => true,

@@ -1,4 +1,4 @@
-//! Visiting the parts of an expression.
+//! Visiting the parts of an expression or a query.
 
 use super::ast::*;
 
@@ -60,4 +60,12 @@ pub fn count_nodes(e: &Expr, max: usize) -> usize {
         for_each_child(e, &mut |c| stack.push(c));
     }
     n
+}
+
+/// The SELECT with which a query begins, whose WITH the other queries of a UNION may see.
+pub fn first_select(query: &Query) -> &Select {
+    match query {
+        Query::Select(select) => select,
+        Query::Set(chain) => first_select(&chain.first),
+    }
 }

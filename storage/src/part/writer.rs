@@ -15,7 +15,7 @@ use std::sync::Arc;
 
 /// Most items of arrays and maps in a granule of several rows: each takes some 40 bytes while it is encoded, however small it is.
 pub(crate) const GRANULE_ITEMS: u64 = 1 << 20;
-/// Granules are cut short for memory's sake until the part has what `most_granules` allows over this.
+/// Granules are cut short for memory's sake until the part has one in so many of those that `most_granules` allows.
 const SHORT_SHARE: u64 = 4;
 
 /// What is known of a part before its rows.
@@ -57,6 +57,7 @@ pub(crate) struct PartWriter {
     sink: Sink,
     columns: Vec<ColumnWriter>,
     granules: Vec<u32>,
+    /// Granules from which on none is cut short for memory's sake.
     most_short: u64,
     tenants: Vec<(TenantId, u64)>,
     hash: RowsHash,
@@ -93,8 +94,8 @@ impl PartWriter {
         })
     }
 
-    /// Whether granules may still be cut short for memory's sake. Too many would make a footer that no reader takes, of a merge
-    /// that an earlier build has done.
+    /// Whether granules may still be cut short for memory's sake. Too many would make a footer that no reader takes, even of a merge
+    /// that fitted when an earlier build ordered it.
     pub fn may_cut(&self) -> bool {
         (self.granules.len() as u64) < self.most_short
     }

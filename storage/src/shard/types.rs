@@ -70,7 +70,7 @@ pub struct ShardOptions {
     pub flushes: FlushMemory,
     /// Parts of a table whose merges of TTL are stopped are merged, not dropped, when they have expired; shared between shards.
     pub stopped: Arc<StoppedMerges>,
-    /// A table's memtable is flushed when it holds this much.
+    /// A table's memtable is flushed when its rows count for this much (`MemBatch::weight`).
     pub memtable_bytes: u64,
     /// ... or when its oldest row is this old.
     pub flush_age_seconds: u64,
@@ -231,8 +231,9 @@ pub struct ShardMetrics {
     pub partition_debt: u64,
     pub table_debt: u64,
     pub memtable_rows: u64,
+    /// What the rows in memory count for (`MemBatch::weight`).
     pub memtable_bytes: u64,
-    /// Rows' bytes of the largest memtable that is being filled, and when its oldest row of all tables came.
+    /// The same of the largest memtable that is being filled, and when its oldest row of all tables came.
     pub memtable_most_bytes: u64,
     pub memtable_oldest: Option<i64>,
     /// Flushes, merges and drops that wait or run.

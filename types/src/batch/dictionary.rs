@@ -48,7 +48,7 @@ fn in_few_buffers(values: ArrayRef) -> ArrayRef {
 
 /// By the values that are used; each is looked at once, however many rows have it.
 fn distinct(dictionary: &DictionaryArray<UInt32Type>) -> Result<ArrayRef> {
-    /// Values for each row from which on a place for each costs more than a view for each row.
+    /// With more values than so many times its rows, a view for each row costs less than a place for each value.
     const SPARSE: usize = 64;
     let all = dictionary.values();
     if all.data_type() == &DataType::BinaryView && all.len() / SPARSE > dictionary.len() {

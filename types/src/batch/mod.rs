@@ -146,7 +146,7 @@ impl Batch {
     }
 }
 
-/// Blocks are cut so that their values take less than an entry, a byte a row at least.
+/// Most rows of a batch in the log. Blocks are cut so that their values take less than an entry, a byte a row at least.
 pub const MOST_ROWS: u64 = crate::limits::ENTRY_BYTES;
 /// What a flush takes for the narrowest row: its hash, its key, its place and the entry that is sorted.
 pub const LEAST_ROW_WEIGHT: u64 = 64;

@@ -92,8 +92,8 @@ pub fn value_bytes(array: &ArrayRef) -> u64 {
     }
 }
 
-/// [`value_bytes`], but a dictionary counts no more than the values of its rows would. Each slice has all of it, so cutting makes
-/// nothing less of what only other rows have.
+/// [`value_bytes`], but a dictionary counts no more than the values of its rows would. Each slice has the whole dictionary, so
+/// to cut rows for the values that only others use would make nothing smaller.
 pub fn used_bytes(array: &ArrayRef) -> u64 {
     let n = array.len() as u64;
     if let Some(tuples) = array.as_struct_opt() {

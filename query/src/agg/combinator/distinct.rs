@@ -37,13 +37,13 @@ pub const DISTINCT: Combinator = Combinator {
 struct Distinct {
     types: Vec<Type>,
     converter: RowConverter,
-    /// Of each its rows in the row format, in the order in which they were met, which `groupArrayDistinct` shows.
+    /// The distinct rows of each group in the row format, in the order in which they were met, which `groupArrayDistinct` shows.
     groups: Vec<Entries>,
     bytes: usize,
     make: Box<dyn Fn() -> Result<Box<dyn States>> + Send>,
 }
 
-/// The keys of entries that have nothing else.
+/// The rows of a group: each is the key of an entry that has nothing behind it.
 fn rows_of(seen: &Entries) -> impl Iterator<Item = &[u8]> {
     let mut r = Reader(seen.bytes());
     (0..seen.len()).map(move |_| r.bytes().unwrap_or_default())

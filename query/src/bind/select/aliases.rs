@@ -11,7 +11,7 @@ use olly_types::{Code, Error, Result};
 use std::rc::Rc;
 
 impl Binder<'_> {
-    /// What a query sees: its own WITH, after what that of the queries `inherited` has under other names.
+    /// What a query sees: the items that the queries `inherited` have in their WITH under other names than its own, then its own.
     pub(super) fn with<'q>(
         &self,
         select: &'q ast::Select,

@@ -1,8 +1,9 @@
 //! `EXPLAIN AST`: a query's syntax tree in the words of ClickHouse.
 
 use super::ast_statement::{identifier, texts};
-use super::syntax::{first_with, is_missing, items_of};
+use super::syntax::{is_missing, items_of};
 use crate::sql::ast::*;
+use crate::sql::walk::first_select;
 use olly_types::Result;
 
 /// A line of the answer with those that stand under it.
@@ -75,7 +76,7 @@ pub fn tree(s: &Statement, graph: bool) -> Result<String> {
 
 pub fn union(q: &Query) -> Node {
     // What a UNION's first query has WITH, the others have too.
-    let with = if let Query::Set(chain) = q { first_with(&chain.first) } else { &[] };
+    let with: &[WithItem] = if let Query::Set(chain) = q { &first_select(&chain.first).with } else { &[] };
     node("SelectWithUnionQuery", vec![node("ExpressionList", members(q, with))])
 }
 

@@ -4,6 +4,7 @@
 use crate::bind::literal_type;
 use crate::sql::ast::*;
 use crate::sql::rewrite::{expressions, for_each_child};
+use crate::sql::walk::first_select;
 use olly_types::{Result, Type};
 
 /// Writes operators of a statement that is no query as calls.
@@ -59,14 +60,6 @@ pub fn plain(q: &mut Query) -> Result<()> {
     }
 }
 
-/// The WITH of the first query of a UNION.
-pub fn first_with(q: &Query) -> &[WithItem] {
-    match q {
-        Query::Select(s) => &s.with,
-        Query::Set(chain) => first_with(&chain.first),
-    }
-}
-
 /// Whether none of a query's own items has the name.
 pub fn is_missing(own: &[WithItem], item: &WithItem) -> bool {
     fn name(item: &WithItem) -> Option<&str> {
@@ -92,7 +85,7 @@ fn share_with(q: &mut Query) {
             }
         }
     }
-    let with = first_with(q).to_vec();
+    let with = first_select(q).with.clone();
     if let (Query::Set(chain), false) = (q, with.is_empty()) {
         chain.rest.iter_mut().for_each(|(_, q)| give(q, &with));
     }
