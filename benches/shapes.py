@@ -25,6 +25,8 @@ NUMBERS = " OR ".join(f"u = {77 * i}" for i in range(40))
 SHAPES = {
     "join by alternatives": "SELECT count() FROM {f} a JOIN {f} b ON a.id = b.id * 2 OR a.id * 3 = b.id",
     "comma join": "SELECT sum(b.u) FROM {f} a, {f} b WHERE a.id = b.id",
+    "cross join with a few groups": "SELECT sum(a.u * b.n) FROM {f} a CROSS JOIN (SELECT id % 3 AS g, count() AS n FROM {f} GROUP BY g) b",
+    "cross join with three numbers": "SELECT sum(a.id * b.number), max(a.s) FROM {f} a CROSS JOIN numbers(3) b",
     "ANTI JOIN, keys repeated": "SELECT count() FROM {f} a ANTI LEFT JOIN {f} b ON a.u % 100 = b.u % 99",
     "ANTI JOIN, keys distinct": "SELECT count() FROM numbers(20000) a ANTI LEFT JOIN {f} b ON a.number * 7 = b.id",
     "LEFT JOIN that WHERE makes inner": "SELECT count() FROM {f} a LEFT JOIN {f} b ON a.k = b.k WHERE b.id = 5",

@@ -1,11 +1,12 @@
 //! Operators that make more than they read look at the query's end and memory at each batch.
 //!
-//! Invariant: the batch that is on its way up from a guarded operator is held of the query's memory. Projections and filters are
-//! replaced by our own (`project`, `filter`), joins ask before they repeat rows (`join_room`), and what a sort or a join keeps stands
+//! Invariant: the batch that is on its way up from a guarded operator is held of the query's memory. Projections, filters and cross joins are
+//! replaced by our own (`project`, `filter`, `cross_join`), joins ask before they repeat rows (`join_room`), and what a sort or a join keeps stands
 //! in buffers of its own (`own`).
 
 use super::QueryEnv;
 use super::blocks;
+use super::cross_join::ProductExec;
 use super::filter::FilterRowsExec;
 use super::first_rows::first_rows;
 use super::held::{compacted, has_dictionaries, held_bytes, shortened};
@@ -13,7 +14,7 @@ use super::join_room::{self, PairMemory};
 use super::kept_side::KeptSideExec;
 use super::node::{Env, over_one_input};
 use super::number_groups::NumberGroupsExec;
-use super::own::{OwnExec, Product};
+use super::own::OwnExec;
 use super::project::ProjectExec;
 use super::recoded::without_dictionaries;
 use super::turns::in_turns;
@@ -59,7 +60,7 @@ const FIRST: usize = 16;
 pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryEnv>) -> Result<Arc<dyn ExecutionPlan>> {
     let guard =
         |input, counts| -> Arc<dyn ExecutionPlan> { Arc::new(GuardExec { input, counts, env: Env(Arc::clone(env)) }) };
-    let own = |input| OwnExec::over(input, Product::None, env);
+    let own = |input| OwnExec::over(input, env);
     plan.transform_up(|node| {
         if let Some(projection) = node.downcast_ref::<ProjectionExec>() {
             return Ok(match ProjectExec::of(projection, env) {
@@ -95,12 +96,8 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
             let own = NumberGroupsExec::of(stage).map(|own| Arc::new(own) as Arc<dyn ExecutionPlan>);
             return Ok(Transformed::yes(guard(own.unwrap_or(node), Counts::Buffers)));
         }
-        if node.is::<CrossJoinExec>() {
-            // Each row of the first input is repeated for a batch that stands in the buffers of the second one's.
-            let widest = Arc::default();
-            let node = over(node, 0, |input| OwnExec::over(input, Product::Repeated(Arc::clone(&widest)), env))?;
-            let node = over(node, 1, |input| OwnExec::over(input, Product::Beside(widest), env))?;
-            return Ok(Transformed::yes(guard(KeptSideExec::below(node, env)?, Counts::All)));
+        if let Some(join) = node.downcast_ref::<CrossJoinExec>() {
+            return Ok(Transformed::yes(guard(ProductExec::of(join, env), Counts::All)));
         }
         if WATCHED.contains(&node.name()) || merges_dictionaries(&node) {
             return Ok(Transformed::yes(guard(node, Counts::All)));
@@ -293,7 +290,7 @@ impl Stream for Watched {
                 false => ready!(self.input.poll_next_unpin(cx)),
             };
             match next {
-                // A product of tables of which no column is read makes a batch for each of a few rows; who gathers them counts
+                // Of tables of which no column is read an operator may make a batch for each of a few rows; who gathers them counts
                 // their columns, so many would stand beside all memory.
                 Some(Ok(batch)) if batch.num_columns() == 0 && self.rows + batch.num_rows() < FULL_ROWS => {
                     self.rows += batch.num_rows();

@@ -39,8 +39,7 @@ impl PhysicalOptimizerRule for JoinSides {
             {
                 return join.swap_inputs(*join.partition_mode()).map(Transformed::yes);
             }
-            // The rows of the first input are the outer loop here, each with a batch of its own. With a single row the order is the same
-            // either way.
+            // The rows of the first input are the outer loop here, and all in memory. With a single row the order is the same either way.
             if let Some(join) = node.downcast_ref::<CrossJoinExec>()
                 && !is_one_row(join.left())
                 && (is_one_row(join.right()) || fewer(join.left(), join.right()) == Some(true))

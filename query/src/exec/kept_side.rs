@@ -1,6 +1,6 @@
-//! The side that one of DataFusion's joins keeps in memory, as one batch with one dictionary for each column.
+//! The side that a join keeps in memory, as one batch with one dictionary for each column.
 //!
-//! The join would put the batches together itself, and give each batch of its own the dictionaries of them all
+//! One of DataFusion's would put the batches together itself, and give each batch of its own the dictionaries of them all
 //! (`types/src/batch/gathering.rs`). Invariant: the batches are held of the query's memory until the join gets, and counts, the one.
 //!
 //! It also makes ours of the errors from below: told in DataFusion's words that memory is used up, a join without keys would read this
@@ -14,15 +14,17 @@ use super::node::{Env, over_one_input};
 use super::wide_join::is_wide;
 use crate::plan::udf::{from_df, to_df};
 use arrow::array::RecordBatch;
-use datafusion::common::Result as DfResult;
+use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::execution::TaskContext;
 use datafusion::physical_plan::joins::NestedLoopJoinExec;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
 };
-use futures::{TryStreamExt, stream};
+use futures::future::{BoxFuture, Shared};
+use futures::{FutureExt, TryStreamExt, stream};
 use olly_types::batch::concatenated_batches;
+use parking_lot::Mutex;
 use std::sync::Arc;
 
 #[derive(Debug)]
@@ -54,15 +56,41 @@ impl ExecutionPlan for KeptSideExec {
         self.input.properties()
     }
     fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
-        let (mut input, mut all) = (self.input.execute(partition, context)?, Gathered::new(&self.env.0));
-        let whole = stream::once(async move {
-            while let Some(batch) = input.try_next().await.map_err(|e| to_df(from_df(e)))? {
-                all.push(batch)?;
-            }
-            let (schema, rows) = (input.schema(), all.rows);
-            let mut held = all.slice(0..rows);
-            concatenated_batches(&schema, &held.by_ref().collect::<Vec<RecordBatch>>()).map_err(to_df)
-        });
-        Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), whole)))
+        let all = whole(self.input.execute(partition, context)?, Arc::clone(&self.env.0));
+        Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), stream::once(all))))
     }
+}
+
+/// All rows as one batch, which is for the caller to count.
+pub(super) async fn whole(mut input: SendableRecordBatchStream, env: Arc<QueryEnv>) -> DfResult<RecordBatch> {
+    let mut all = Gathered::new(&env);
+    while let Some(batch) = input.try_next().await.map_err(|e| to_df(from_df(e)))? {
+        all.push(batch)?;
+    }
+    let (schema, rows) = (input.schema(), all.rows);
+    let mut held = all.slice(0..rows);
+    concatenated_batches(&schema, &held.by_ref().collect::<Vec<RecordBatch>>()).map_err(to_df)
+}
+
+/// The kept side of one of our joins, once somebody has read it.
+pub(super) type Awaited<T> = Shared<BoxFuture<'static, Result<Arc<T>, Arc<DataFusionError>>>>;
+
+/// The kept side for one more of a join's `partitions`; the first has it `read`. `waiting` has one for each partition that has not
+/// begun, so that the side's memory is free when the last has ended.
+pub(super) fn for_partition<T, F>(
+    waiting: &Mutex<Vec<Awaited<T>>>,
+    partitions: usize,
+    read: impl FnOnce() -> DfResult<F>,
+) -> DfResult<Awaited<T>>
+where
+    T: Send + Sync + 'static,
+    F: Future<Output = DfResult<T>> + Send + 'static,
+{
+    let mut waiting = waiting.lock();
+    if let Some(side) = waiting.pop() {
+        return Ok(side);
+    }
+    let side = read()?.map(|side| side.map(Arc::new).map_err(Arc::new)).boxed().shared();
+    *waiting = vec![side.clone(); partitions.saturating_sub(1)];
+    Ok(side)
 }

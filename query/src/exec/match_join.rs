@@ -4,6 +4,7 @@
 
 use super::QueryEnv;
 use super::join_table::{Joining, Lookup, Place, Table, Work};
+use super::kept_side::{Awaited, for_partition};
 use super::node::{Env, without_expressions};
 use crate::plan::udf::ExprUdf;
 use crate::plan::{Inequality, Join, Pick};
@@ -16,8 +17,7 @@ use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, Distribution, ExecutionPlan, ExecutionPlanProperties, Partitioning, PlanProperties,
     SendableRecordBatchStream,
 };
-use futures::future::{BoxFuture, Shared};
-use futures::{FutureExt, TryStreamExt};
+use futures::TryStreamExt;
 use parking_lot::Mutex;
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -138,17 +138,13 @@ impl UserDefinedLogicalNodeCore for MatchJoin {
     }
 }
 
-/// The right side, once somebody has read it.
-type Kept = Shared<BoxFuture<'static, Result<Arc<Table>, Arc<DataFusionError>>>>;
-
 #[derive(Debug)]
 pub(super) struct MatchJoinExec {
     inputs: [Arc<dyn ExecutionPlan>; 2],
     work: Arc<Work>,
     env: Env,
     properties: Arc<PlanProperties>,
-    /// One for each partition that has not begun, so that the right side's memory is free when the last has ended.
-    kept: Mutex<Vec<Kept>>,
+    kept: Mutex<Vec<Awaited<Table>>>,
 }
 
 impl MatchJoinExec {
@@ -164,15 +160,10 @@ impl MatchJoinExec {
     }
 
     /// The right side for one more partition of the left.
-    fn table(&self, context: Arc<TaskContext>) -> DfResult<Kept> {
-        let mut waiting = self.kept.lock();
-        if let Some(table) = waiting.pop() {
-            return Ok(table);
-        }
-        let read = Table::of(self.inputs[1].execute(0, context)?, Arc::clone(&self.work), Arc::clone(&self.env.0));
-        let table = read.map(|table| table.map(Arc::new).map_err(Arc::new)).boxed().shared();
-        *waiting = vec![table.clone(); self.properties.partitioning.partition_count().saturating_sub(1)];
-        Ok(table)
+    fn table(&self, context: Arc<TaskContext>) -> DfResult<Awaited<Table>> {
+        let table = |right| Table::of(right, Arc::clone(&self.work), Arc::clone(&self.env.0));
+        let read = || self.inputs[1].execute(0, context).map(table);
+        for_partition(&self.kept, self.properties.partitioning.partition_count(), read)
     }
 
     /// The place of one of its columns in the left side, where what a row of that gets does not depend on the others.

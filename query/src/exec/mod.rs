@@ -8,6 +8,7 @@ mod blocks;
 mod chain;
 mod conditions;
 pub mod contenders;
+mod cross_join;
 mod demanded;
 mod env;
 pub mod extremes;

@@ -9,7 +9,6 @@ use super::QueryEnv;
 use super::guard::TARGET;
 use super::held::{compacted, held_bytes, shortened};
 use super::node::{Env, over_one_input};
-use crate::expr::copies::Sizes;
 use crate::plan::udf::to_df;
 use arrow::array::{Array, RecordBatch};
 use datafusion::common::Result as DfResult;
@@ -23,39 +22,27 @@ use olly_types::batch::value_bytes;
 use olly_types::budget::Reservation;
 use std::pin::Pin;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::task::{Context, Poll, ready};
 
 /// Bytes of buffers that nobody minds: for a batch, and for each of its rows.
 const SMALL: u64 = 64 << 10;
 const SMALL_ROW: u64 = 1 << 10;
 
-/// Which side of a cross join the rows are. Both know the bytes of the widest row of the first, which is read whole before the other.
-#[derive(Clone, Debug)]
-pub(super) enum Product {
-    None,
-    /// Each of its rows is repeated for a batch of the other side.
-    Repeated(Arc<AtomicUsize>),
-    /// Its batches are so short that those copies take no more than a share of the query's memory.
-    Beside(Arc<AtomicUsize>),
-}
-
 #[derive(Debug)]
 pub(super) struct OwnExec {
     input: Arc<dyn ExecutionPlan>,
-    product: Product,
     /// The operator above may write its rows to disk.
     spills: bool,
     env: Env,
 }
 
 impl OwnExec {
-    pub(super) fn over(input: Arc<dyn ExecutionPlan>, product: Product, env: &Arc<QueryEnv>) -> Arc<dyn ExecutionPlan> {
-        Arc::new(OwnExec { input, product, spills: false, env: Env(Arc::clone(env)) })
+    pub(super) fn over(input: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> Arc<dyn ExecutionPlan> {
+        Arc::new(OwnExec { input, spills: false, env: Env(Arc::clone(env)) })
     }
 
     pub(super) fn below_sort(input: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> Arc<dyn ExecutionPlan> {
-        Arc::new(OwnExec { input, product: Product::None, spills: true, env: Env(Arc::clone(env)) })
+        Arc::new(OwnExec { input, spills: true, env: Env(Arc::clone(env)) })
     }
 }
 
@@ -66,27 +53,18 @@ impl DisplayAs for OwnExec {
 }
 
 impl ExecutionPlan for OwnExec {
-    over_one_input!("OwnExec", |own, input| OwnExec {
-        input,
-        product: own.product.clone(),
-        spills: own.spills,
-        env: own.env.clone()
-    });
+    over_one_input!("OwnExec", |own, input| OwnExec { input, spills: own.spills, env: own.env.clone() });
     fn properties(&self) -> &Arc<PlanProperties> {
         self.input.properties()
     }
     fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
         let most = context.session_config().batch_size().max(1);
-        // Not less: one wide row makes the batches short for all others too.
-        let share = (self.env.0.memory.limit() / 4 / context.session_config().target_partitions() as u64).max(TARGET);
         let input = self.input.execute(partition, context)?;
         let schema = input.schema();
         let own = Own {
             input,
-            product: self.product.clone(),
             env: Arc::clone(&self.env.0),
             most,
-            share: share as usize,
             rest: None,
             spill: self.spills.then(|| Spill { kept: 0, repeated: 0, widest: 0, held: self.env.0.memory.empty() }),
         };
@@ -96,12 +74,9 @@ impl ExecutionPlan for OwnExec {
 
 struct Own {
     input: SendableRecordBatchStream,
-    product: Product,
     env: Arc<QueryEnv>,
     /// Rows of a batch at most.
     most: usize,
-    /// Bytes that one batch of a cross join may take.
-    share: usize,
     /// What is left of a batch.
     rest: Option<RecordBatch>,
     spill: Option<Spill>,
@@ -138,14 +113,7 @@ impl Spill {
 impl Own {
     fn part(&mut self, batch: &RecordBatch) -> DfResult<RecordBatch> {
         self.env.cancel.check().map_err(to_df)?;
-        let (rows, mut n) = (batch.num_rows(), self.most.min(batch.num_rows()));
-        match &self.product {
-            Product::None => {}
-            Product::Repeated(widest) => {
-                widest.fetch_max(Sizes::of_columns(batch.columns()).widest(n), Ordering::Relaxed);
-            }
-            Product::Beside(widest) => n = n.min((self.share / widest.load(Ordering::Relaxed).max(1)).max(1)),
-        }
+        let (rows, n) = (batch.num_rows(), self.most.min(batch.num_rows()));
         if n < rows {
             self.rest = Some(batch.slice(n, rows - n));
         }
