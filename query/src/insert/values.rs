@@ -98,7 +98,8 @@ impl ValuesInput {
 
     fn of(fields: Fields, columns: &[(String, Type)], by_table: bool) -> ValuesInput {
         let limits = ValuesLimits { max_row_size: olly_types::limits::ROW_BYTES as usize, ..ValuesLimits::default() };
-        let room = Room::new(Some(fields.context.memory.empty()));
+        // Each INSERT is read by a thread of its own, so that any number of them are in the midst of a row at once.
+        let room = Room::beyond(STEP, fields.context.memory.empty());
         let target = |(name, ty): &(String, Type)| {
             let mut builder = ColumnBuilder::new(ty);
             builder.within(&room);
@@ -125,10 +126,17 @@ impl ValuesInput {
     /// 62 for what is no row of so many fields; those of reading and converting a value, with its column and row.
     pub async fn next(mut self: Box<Self>, last: bool) -> Result<(Box<ValuesInput>, Option<Given>)> {
         let runtime = self.fields.env.as_ref().map(|env| env.shared.runtime.clone());
-        let read = move || self.block(last).map(|block| (self, block));
-        let Some(runtime) = runtime else { return read() };
-        let done = runtime.spawn_blocking(read).await;
-        done.map_err(|e| Error::new(Code::LogicalError, format!("the thread that reads VALUES failed: {e}")))?
+        let Some(runtime) = runtime else { return self.block(last).map(|block| (self, block)) };
+        let read = move || -> Result<_> {
+            let block = self.block(last)?;
+            // Others would get the block's memory while it waits for the task that counts it next.
+            let mut on_its_way = self.held.sibling();
+            on_its_way.force(block.as_ref().map_or(0, |given| given.block.bytes()));
+            Ok((self, block, on_its_way))
+        };
+        let failed = |e| Error::new(Code::LogicalError, format!("the thread that reads VALUES failed: {e}"));
+        let (input, block, _) = runtime.spawn_blocking(read).await.map_err(failed)??;
+        Ok((input, block))
     }
 
     /// [`ValuesInput::next`] for a thread that may wait.

@@ -16,6 +16,7 @@ pub struct Room(Option<Arc<Shared>>);
 #[derive(Debug)]
 struct Shared {
     taken: Mutex<Taken>,
+    unasked: u64,
     refused: OnceLock<Exceeded>,
 }
 
@@ -34,7 +35,7 @@ impl Shared {
     fn change(&self, before: u64, after: u64) -> std::result::Result<(), Exceeded> {
         let mut taken = self.taken();
         let bytes = taken.bytes - before + after;
-        taken.held.resize(bytes.saturating_sub(UNASKED))?;
+        taken.held.resize(bytes.saturating_sub(self.unasked))?;
         taken.bytes = bytes;
         Ok(())
     }
@@ -43,8 +44,13 @@ impl Shared {
 impl Room {
     /// Of the memory that a reservation of nothing is of; None: without a bound.
     pub fn new(memory: Option<Reservation>) -> Room {
-        let shared = |held| Shared { taken: Mutex::new(Taken { bytes: 0, held }), refused: OnceLock::new() };
-        Room(memory.map(shared).map(Arc::new))
+        memory.map(|held| Room::beyond(UNASKED, held)).unwrap_or_default()
+    }
+
+    /// One that asks for all but the first `unasked` bytes.
+    pub fn beyond(unasked: u64, held: Reservation) -> Room {
+        let taken = Mutex::new(Taken { bytes: 0, held });
+        Room(Some(Arc::new(Shared { taken, unasked, refused: OnceLock::new() })))
     }
 
     /// Bytes that are reserved for the builders now.
