@@ -98,8 +98,8 @@ impl ValuesInput {
 
     fn of(fields: Fields, columns: &[(String, Type)], by_table: bool) -> ValuesInput {
         let limits = ValuesLimits { max_row_size: olly_types::limits::ROW_BYTES as usize, ..ValuesLimits::default() };
-        // Each INSERT is read by a thread of its own, so that any number of them are in the midst of a row at once.
-        let room = Room::beyond(STEP, fields.context.memory.empty());
+        // Each INSERT is read by a thread of its own.
+        let room = Room::among_many(fields.context.memory.empty());
         let target = |(name, ty): &(String, Type)| {
             let mut builder = ColumnBuilder::new(ty);
             builder.within(&room);

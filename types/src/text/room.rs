@@ -16,7 +16,8 @@ pub struct Room(Option<Arc<Shared>>);
 #[derive(Debug)]
 struct Shared {
     taken: Mutex<Taken>,
-    unasked: u64,
+    /// What is asked for, of the bytes that the builders have.
+    asked: fn(u64) -> u64,
     refused: OnceLock<Exceeded>,
 }
 
@@ -35,7 +36,7 @@ impl Shared {
     fn change(&self, before: u64, after: u64) -> std::result::Result<(), Exceeded> {
         let mut taken = self.taken();
         let bytes = taken.bytes - before + after;
-        taken.held.resize(bytes.saturating_sub(self.unasked))?;
+        taken.held.resize((self.asked)(bytes))?;
         taken.bytes = bytes;
         Ok(())
     }
@@ -44,13 +45,18 @@ impl Shared {
 impl Room {
     /// Of the memory that a reservation of nothing is of; None: without a bound.
     pub fn new(memory: Option<Reservation>) -> Room {
-        memory.map(|held| Room::beyond(UNASKED, held)).unwrap_or_default()
+        memory.map(|held| Room::asking(held, |bytes| bytes.saturating_sub(UNASKED))).unwrap_or_default()
     }
 
-    /// One that asks for all but the first `unasked` bytes.
-    pub fn beyond(unasked: u64, held: Reservation) -> Room {
+    /// For readers of which any number are in the midst of a row at once, so that together they take all that they are given. They
+    /// ask from the first byte on, and for as much again: the buffers that were outgrown stay with the process for a while.
+    pub fn among_many(memory: Reservation) -> Room {
+        Room::asking(memory, |bytes| bytes.saturating_mul(2))
+    }
+
+    fn asking(held: Reservation, asked: fn(u64) -> u64) -> Room {
         let taken = Mutex::new(Taken { bytes: 0, held });
-        Room(Some(Arc::new(Shared { taken, unasked, refused: OnceLock::new() })))
+        Room(Some(Arc::new(Shared { taken, asked, refused: OnceLock::new() })))
     }
 
     /// Bytes that are reserved for the builders now.
