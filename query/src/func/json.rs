@@ -2,6 +2,7 @@
 //! result type's default, as in ClickHouse.
 
 use super::json_convert::{Conversions, convert};
+use super::json_lists;
 use super::json_path::Path;
 use super::json_value::Json;
 use super::num::*;
@@ -11,6 +12,7 @@ use crate::expr::metered::{array_of, ask, hold_fixed};
 use arrow::array::ArrayRef;
 use olly_types::views::TextColumn;
 use olly_types::{Code, Error, Result, Type, Value};
+use std::borrow::Cow;
 use std::sync::Arc;
 
 const BASE: Function =
@@ -35,6 +37,14 @@ macro_rules! text {
         Function {
             eval: |c| texts(c, $any_case, $write),
             ..extract!($name, $any_case, $doc, Type::String, |_, _| Ok(None))
+        }
+    };
+}
+macro_rules! list {
+    ($name:literal, $any_case:literal, $doc:expr, $item:expr, $eval:ident) => {
+        Function {
+            eval: |c| json_lists::$eval(c, $any_case),
+            ..extract!($name, $any_case, $doc, Type::array($item), |_, _| Ok(None))
         }
     };
 }
@@ -96,37 +106,31 @@ pub const FUNCTIONS: &[Function] = &[
     extract!("JSONExtractBoolCaseInsensitive", true, "JSONExtractBool with names in any case.", Type::UInt8, truth),
     text!("JSONExtractString", false, "A text's content; other values as JSON.", write_content),
     text!("JSONExtractStringCaseInsensitive", true, "JSONExtractString with names in any case.", write_content),
-    text!("JSONExtractRaw", false, "The value as JSON.", Json::write),
-    text!("JSONExtractRawCaseInsensitive", true, "JSONExtractRaw with names in any case.", Json::write),
-    extract!("JSONExtractArrayRaw", false, "The elements as JSON.", Type::array(Type::String), array_raw),
-    extract!(
+    text!("JSONExtractRaw", false, "The value as JSON.", write_raw),
+    text!("JSONExtractRawCaseInsensitive", true, "JSONExtractRaw with names in any case.", write_raw),
+    list!("JSONExtractArrayRaw", false, "The elements as JSON.", Type::String, raw_items),
+    list!(
         "JSONExtractArrayRawCaseInsensitive",
         true,
         "JSONExtractArrayRaw with names in any case.",
-        Type::array(Type::String),
-        array_raw
+        Type::String,
+        raw_items
     ),
-    extract!("JSONExtractKeys", false, "The members' names.", Type::array(Type::String), keys),
-    extract!(
-        "JSONExtractKeysCaseInsensitive",
-        true,
-        "JSONExtractKeys with names in any case.",
-        Type::array(Type::String),
-        keys
-    ),
-    extract!(
+    list!("JSONExtractKeys", false, "The members' names.", Type::String, keys),
+    list!("JSONExtractKeysCaseInsensitive", true, "JSONExtractKeys with names in any case.", Type::String, keys),
+    list!(
         "JSONExtractKeysAndValuesRaw",
         false,
         "The members: name and value as JSON.",
-        Type::array(Type::tuple([Type::String, Type::String])),
-        pairs_raw
+        Type::tuple([Type::String, Type::String]),
+        raw_pairs
     ),
-    extract!(
+    list!(
         "JSONExtractKeysAndValuesRawCaseInsensitive",
         true,
         "JSONExtractKeysAndValuesRaw with names in any case.",
-        Type::array(Type::tuple([Type::String, Type::String])),
-        pairs_raw
+        Type::tuple([Type::String, Type::String]),
+        raw_pairs
     ),
     Function {
         name: "JSONExtract",
@@ -176,7 +180,7 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| json_path(a, "JSON_VALUE", Type::String),
         eval: |c| {
             let whole = c.context.modes.whole_json_values;
-            let text = |v: &Json| if let Json::Text(s) = v { s.clone() } else { v.shortest() };
+            let text = |v: &Json| if let Json::Text(s) = v { s.to_vec() } else { v.shortest() };
             found(c, Type::String, |v| Ok(Value::Bytes(first_value(v, whole).map(text).unwrap_or_default().into())))
         },
         ..PATH
@@ -317,9 +321,9 @@ enum Key {
     Position(Vals<i64>),
 }
 
-type Found<'j> = (Option<&'j [u8]>, &'j Json);
+pub(super) type Found<'j> = (Option<&'j [u8]>, &'j Json<'j>);
 
-fn walk<'j>(root: &'j Json, keys: &[Key], row: usize, any_case: bool) -> Option<Found<'j>> {
+fn walk<'j>(root: &'j Json<'j>, keys: &[Key], row: usize, any_case: bool) -> Option<Found<'j>> {
     let mut at: Found<'j> = (None, root);
     for key in keys {
         at = match key {
@@ -330,7 +334,7 @@ fn walk<'j>(root: &'j Json, keys: &[Key], row: usize, any_case: bool) -> Option<
                 let name = names.get(row);
                 let same = |n: &[u8]| if any_case { n.eq_ignore_ascii_case(name) } else { n == name };
                 let (n, v) = members.iter().find(|(n, _)| same(n))?;
-                (Some(n), v)
+                (Some(&**n), v)
             }
         };
     }
@@ -348,7 +352,7 @@ fn names(keys: &[Key]) -> Option<Vec<&[u8]>> {
 }
 
 /// `f` of the value at each row's path. A constant text is parsed once.
-fn each<T>(
+pub(super) fn each<T>(
     call: &Call<'_>,
     to: usize,
     any_case: bool,
@@ -404,10 +408,10 @@ fn truth(v: Option<Found<'_>>, _: &EvalContext) -> Result<Option<Value>> {
 }
 
 /// A text's content, other values as JSON.
-pub(super) fn content(v: &Json) -> Vec<u8> {
+pub(super) fn content<'j>(v: &'j Json) -> Cow<'j, [u8]> {
     match v {
-        Json::Text(s) => s.clone(),
-        other => other.raw(),
+        Json::Text(s) => Cow::Borrowed(s),
+        other => Cow::Owned(other.raw()),
     }
 }
 
@@ -424,7 +428,7 @@ fn texts(call: &Call<'_>, any_case: bool, write: impl Fn(&Json, &mut Vec<u8>)) -
 }
 
 /// As [`content`] has it, but nothing for null.
-fn write_content(v: &Json, out: &mut Vec<u8>) {
+pub(super) fn write_content(v: &Json, out: &mut Vec<u8>) {
     match v {
         Json::Null => {}
         Json::Text(s) => out.extend_from_slice(s),
@@ -432,27 +436,8 @@ fn write_content(v: &Json, out: &mut Vec<u8>) {
     }
 }
 
-fn array_raw(v: Option<Found<'_>>, _: &EvalContext) -> Result<Option<Value>> {
-    Ok(match v {
-        Some((_, Json::Array(items))) => {
-            Some(Value::Array(items.iter().map(|i| Value::Bytes(i.raw().into())).collect()))
-        }
-        _ => None,
-    })
-}
-fn keys(v: Option<Found<'_>>, _: &EvalContext) -> Result<Option<Value>> {
-    Ok(match v {
-        Some((_, Json::Object(members))) => Some(Value::Array(members.iter().map(|(n, _)| Value::bytes(n)).collect())),
-        _ => None,
-    })
-}
-fn pairs_raw(v: Option<Found<'_>>, _: &EvalContext) -> Result<Option<Value>> {
-    Ok(match v {
-        Some((_, Json::Object(members))) => Some(Value::Array(
-            members.iter().map(|(n, v)| Value::Tuple([Value::bytes(n), Value::Bytes(v.raw().into())].into())).collect(),
-        )),
-        _ => None,
-    })
+fn write_raw(v: &Json, out: &mut Vec<u8>) {
+    v.write(out);
 }
 
 fn typed(args: &[Arg], name: &str) -> Result<Type> {
@@ -483,6 +468,10 @@ fn supported(ty: &Type, name: &str) -> Result<()> {
 }
 
 fn extract_typed(call: &Call<'_>, any_case: bool) -> Result<ArrayRef> {
+    if matches!(call.result, Type::Map(key, value) if [key, value].iter().all(|ty| *ty.without_low_cardinality() == Type::String))
+    {
+        return json_lists::map(call, any_case);
+    }
     let conversions = Conversions::of(call.context)?;
     values(call, call.args.len() - 1, any_case, |v, _| match v {
         Some((_, v)) => convert(v, call.result, &conversions),
@@ -494,6 +483,9 @@ fn extract_pairs(call: &Call<'_>, any_case: bool) -> Result<ArrayRef> {
     let Type::Array(pair) = call.result else { return Err(illegal(call.result, "JSONExtractKeysAndValues")) };
     let Type::Tuple(parts) = &**pair else { return Err(illegal(pair, "JSONExtractKeysAndValues")) };
     let Some((_, ty)) = parts.last() else { return Err(illegal(pair, "JSONExtractKeysAndValues")) };
+    if *ty == Type::String {
+        return json_lists::text_pairs(call, any_case);
+    }
     let conversions = Conversions::of(call.context)?;
     values(call, call.args.len() - 1, any_case, |v, _| {
         let Some((_, Json::Object(members))) = v else { return Ok(None) };
@@ -509,7 +501,7 @@ fn extract_pairs(call: &Call<'_>, any_case: bool) -> Result<ArrayRef> {
 }
 
 /// The first value that JSON_VALUE gives of those at a path: arrays and objects only where `whole` ones are wanted.
-fn first_value<'j>(values: &[&'j Json], whole: bool) -> Option<&'j Json> {
+fn first_value<'j>(values: &[&'j Json<'j>], whole: bool) -> Option<&'j Json<'j>> {
     values.iter().copied().find(|v| whole || !matches!(v, Json::Array(_) | Json::Object(_)))
 }
 

@@ -62,7 +62,7 @@ pub(super) fn convert(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Val
         Type::FixedString(n) => match v {
             Json::Null => None,
             v => {
-                let mut s = content(v);
+                let mut s = content(v).into_owned();
                 (s.len() <= *n as usize).then(|| {
                     s.resize(*n as usize, 0);
                     Value::Bytes(s.into())

@@ -244,7 +244,7 @@ impl Reader<'_> {
         self.at += 1;
         let Json::Text(content) = Json::parse(&self.text[start..self.at])? else { return None };
         let mut out = vec![b'"'];
-        for b in content {
+        for &b in content.iter() {
             match b {
                 b'"' | b'\\' => out.extend([b'\\', b]),
                 8 => out.extend(b"\\b"),

@@ -27,7 +27,7 @@ impl Path {
     ///
     /// # Errors
     /// The meter's: each `[0, 0]` doubles them.
-    pub fn find<'j>(&self, root: &'j Json) -> Result<Vec<&'j Json>> {
+    pub fn find<'j>(&self, root: &'j Json<'j>) -> Result<Vec<&'j Json<'j>>> {
         let mut found = vec![root];
         for step in &self.0 {
             let mut next = Vec::new();

@@ -2,28 +2,29 @@
 //! from fractions as ClickHouse's parser does (an integer beyond 64 bits is a text of its digits).
 
 use crate::expr::meter;
-use olly_types::text::{parse_float, write_float64};
+use olly_types::text::{parse_float, write_float64, write_int};
 use std::borrow::Cow;
 
 /// Nesting that ClickHouse's parser takes.
 const MAX_DEPTH: usize = 1024;
 
+/// Names and texts stand in the text that was parsed, unless they have escapes.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Json {
+pub enum Json<'a> {
     Null,
     Bool(bool),
     Int(i64),
     /// Above the range of `Int` only.
     UInt(u64),
     Double(f64),
-    Text(Vec<u8>),
-    Array(Vec<Json>),
-    Object(Vec<(Vec<u8>, Json)>),
+    Text(Cow<'a, [u8]>),
+    Array(Vec<Json<'a>>),
+    Object(Vec<(Cow<'a, [u8]>, Json<'a>)>),
 }
 
-impl Json {
+impl<'a> Json<'a> {
     /// The value of a whole text, or nothing where it is not JSON.
-    pub fn parse(text: &[u8]) -> Option<Json> {
+    pub fn parse(text: &'a [u8]) -> Option<Self> {
         std::str::from_utf8(text).ok()?;
         let mut parser = Parser::new(text);
         let value = parser.value(0)?;
@@ -31,7 +32,7 @@ impl Json {
         (parser.at == text.len()).then_some(value)
     }
     /// The value below a path of names, where a whole text is JSON and has it. Of the other values none is made.
-    pub fn find(text: &[u8], names: &[&[u8]], any_case: bool) -> Option<Json> {
+    pub fn find(text: &'a [u8], names: &[&[u8]], any_case: bool) -> Option<Self> {
         std::str::from_utf8(text).ok()?;
         let mut parser = Parser::new(text);
         let value = parser.seek(names, any_case, 0)?;
@@ -39,13 +40,13 @@ impl Json {
         value.filter(|_| parser.at == text.len())
     }
     /// The member of a name: the first of equal ones.
-    pub fn member(&self, name: &[u8], any_case: bool) -> Option<&Json> {
+    pub fn member(&self, name: &[u8], any_case: bool) -> Option<&Self> {
         let Json::Object(members) = self else { return None };
         let same = |n: &[u8]| if any_case { n.eq_ignore_ascii_case(name) } else { n == name };
         members.iter().find(|(n, _)| same(n)).map(|(_, v)| v)
     }
     /// The element or member at a position from 1, or from the end where negative, with its name.
-    pub fn at(&self, index: i64) -> Option<(Option<&[u8]>, &Json)> {
+    pub fn at(&self, index: i64) -> Option<(Option<&[u8]>, &Self)> {
         let place = |n: usize| match index {
             1.. => usize::try_from(index - 1).ok(),
             0 => None,
@@ -53,7 +54,7 @@ impl Json {
         };
         match self {
             Json::Array(items) => Some((None, items.get(place(items.len())?)?)),
-            Json::Object(members) => members.get(place(members.len())?).map(|(n, v)| (Some(n.as_slice()), v)),
+            Json::Object(members) => members.get(place(members.len())?).map(|(n, v)| (Some(&**n), v)),
             _ => None,
         }
     }
@@ -79,8 +80,8 @@ impl Json {
         match self {
             Json::Null => out.extend_from_slice(b"null"),
             Json::Bool(b) => out.extend_from_slice(if *b { b"true" } else { b"false" }),
-            Json::Int(n) => out.extend_from_slice(n.to_string().as_bytes()),
-            Json::UInt(n) => out.extend_from_slice(n.to_string().as_bytes()),
+            Json::Int(n) => write_int(i128::from(*n), out),
+            Json::UInt(n) => write_int(i128::from(*n), out),
             Json::Double(f) => float(*f, out),
             Json::Text(s) => text(s, out),
             Json::Array(items) => {
@@ -141,7 +142,7 @@ impl<'a> Parser<'a> {
     fn eat(&mut self, b: u8) -> Option<()> {
         (self.peek() == Some(b)).then(|| self.at += 1)
     }
-    fn word(&mut self, word: &[u8], value: Json) -> Option<Json> {
+    fn word(&mut self, word: &[u8], value: Json<'a>) -> Option<Json<'a>> {
         self.text.get(self.at..)?.starts_with(word).then(|| {
             self.at += word.len();
             value
@@ -157,7 +158,7 @@ impl<'a> Parser<'a> {
         self.peek().filter(|first| depth < MAX_DEPTH || !matches!(first, b'{' | b'['))
     }
     /// The value below a path of names in the value that is next, which is read to its end. None where that is no JSON.
-    fn seek(&mut self, names: &[&[u8]], any_case: bool, depth: usize) -> Option<Option<Json>> {
+    fn seek(&mut self, names: &[&[u8]], any_case: bool, depth: usize) -> Option<Option<Json<'a>>> {
         let Some((name, below)) = names.split_first() else { return self.value(depth).map(Some) };
         if self.begin(depth)? != b'{' {
             self.skip(depth)?;
@@ -166,7 +167,7 @@ impl<'a> Parser<'a> {
         // Of equal names the first one counts.
         let (mut met, mut found) = (false, None);
         self.members(|parser, own| {
-            if !met && if any_case { own.eq_ignore_ascii_case(name) } else { own == *name } {
+            if !met && if any_case { own.eq_ignore_ascii_case(name) } else { *own == **name } {
                 met = true;
                 found = parser.seek(below, any_case, depth + 1)?;
                 return Some(());
@@ -188,7 +189,7 @@ impl<'a> Parser<'a> {
         }
     }
     /// Calls `f` for the value of each member of the object that is next, with its name.
-    fn members(&mut self, mut f: impl FnMut(&mut Self, &[u8]) -> Option<()>) -> Option<()> {
+    fn members(&mut self, mut f: impl FnMut(&mut Self, Cow<'a, [u8]>) -> Option<()>) -> Option<()> {
         self.eat(b'{')?;
         self.space();
         if self.eat(b'}').is_some() {
@@ -199,7 +200,7 @@ impl<'a> Parser<'a> {
             let name = self.string()?;
             self.space();
             self.eat(b':')?;
-            f(self, &name)?;
+            f(self, name)?;
             self.space();
             if self.eat(b',').is_none() {
                 return self.eat(b'}');
@@ -221,21 +222,21 @@ impl<'a> Parser<'a> {
             }
         }
     }
-    fn value(&mut self, depth: usize) -> Option<Json> {
+    fn value(&mut self, depth: usize) -> Option<Json<'a>> {
         match self.begin(depth)? {
             b'{' => self.object(depth),
             b'[' => self.array(depth),
-            b'"' => self.string().map(|text| Json::Text(text.into_owned())),
+            b'"' => self.string().map(Json::Text),
             b't' => self.word(b"true", Json::Bool(true)),
             b'f' => self.word(b"false", Json::Bool(false)),
             b'n' => self.word(b"null", Json::Null),
             _ => self.number(),
         }
     }
-    fn object(&mut self, depth: usize) -> Option<Json> {
-        let mut members = Vec::new();
+    fn object(&mut self, depth: usize) -> Option<Json<'a>> {
+        // Most lines of logs fit.
+        let mut members = Vec::with_capacity(if depth == 0 { 16 } else { 0 });
         self.members(|parser, name| {
-            let name = name.to_vec();
             members.push((name, parser.value(depth + 1)?));
             Some(())
         })?;
@@ -245,7 +246,7 @@ impl<'a> Parser<'a> {
         }
         Some(Json::Object(members))
     }
-    fn array(&mut self, depth: usize) -> Option<Json> {
+    fn array(&mut self, depth: usize) -> Option<Json<'a>> {
         let mut items = Vec::new();
         self.items(|parser| {
             if meter::refused(meter::before_growth(items.len(), items.capacity(), size_of::<Json>())) {
@@ -266,7 +267,7 @@ impl<'a> Parser<'a> {
         self.eat(b'"')?;
         // Most texts have nothing to decode.
         let rest = self.text.get(self.at..)?;
-        let plain = rest.iter().position(|b| matches!(b, b'"' | b'\\' | 0..=0x1f))?;
+        let plain = plain_bytes(rest)?;
         let start = rest.get(..plain)?;
         self.at += plain;
         if self.eat(b'"').is_some() {
@@ -318,7 +319,7 @@ impl<'a> Parser<'a> {
         }
         self.at - from
     }
-    fn number(&mut self) -> Option<Json> {
+    fn number(&mut self) -> Option<Json<'a>> {
         let from = self.at;
         let _ = self.eat(b'-');
         let zero = self.peek() == Some(b'0');
@@ -347,10 +348,46 @@ impl<'a> Parser<'a> {
         if !whole {
             return parse_float(text).filter(|f| f.is_finite()).map(Json::Double);
         }
-        let text = std::str::from_utf8(text).ok()?;
-        if let Ok(n) = text.parse::<i64>() {
-            return Some(Json::Int(n));
+        let (sign, digits) = text.split_at(text.len() - digits);
+        let size = digits.iter().try_fold(0u64, |n, digit| n.checked_mul(10)?.checked_add(u64::from(digit - b'0')));
+        let number = size.and_then(|n| match sign.is_empty() {
+            true => Some(i64::try_from(n).map_or(Json::UInt(n), Json::Int)),
+            false => 0i64.checked_sub_unsigned(n).map(Json::Int),
+        });
+        Some(number.unwrap_or(Json::Text(text.into())))
+    }
+}
+
+/// How many bytes stand before the first quote, backslash or control character, looked at eight at a time.
+#[inline]
+fn plain_bytes(text: &[u8]) -> Option<usize> {
+    const ONES: u64 = 0x0101_0101_0101_0101;
+    // The top bit of the first byte that is less, and perhaps of later ones, which its borrow reaches.
+    let less = |word: u64, than: u8| word.wrapping_sub(ONES * u64::from(than)) & !word & (ONES << 7);
+    let (words, rest) = text.as_chunks::<8>();
+    for (i, word) in words.iter().enumerate() {
+        let word = u64::from_le_bytes(*word);
+        let equal = |byte: u8| less(word ^ (ONES * u64::from(byte)), 1);
+        let ends = equal(b'"') | equal(b'\\') | less(word, b' ');
+        if ends != 0 {
+            return Some(8 * i + ends.trailing_zeros() as usize / 8);
         }
-        Some(text.parse::<u64>().map_or_else(|_| Json::Text(text.as_bytes().to_vec()), Json::UInt))
+    }
+    rest.iter().position(|b| matches!(b, b'"' | b'\\' | 0..=0x1f)).map(|i| 8 * words.len() + i)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_byte_ends_a_plain_text_or_not_wherever_it_stands() {
+        for byte in 0..=255u8 {
+            for (before, filler) in (0..19).flat_map(|n| [b' ', b'#', b']', 0x80, 0xff].map(|filler| (n, filler))) {
+                let text = [vec![filler; before], vec![byte, filler, b'"', 0, 0, 0]].concat();
+                let ends = matches!(byte, b'"' | b'\\' | 0..=0x1f);
+                assert_eq!(plain_bytes(&text), Some(if ends { before } else { before + 2 }), "{text:?}");
+            }
+        }
     }
 }

@@ -23,6 +23,8 @@ pub struct Parts {
     items: TextColumn,
     /// Parts of all rows.
     made: usize,
+    /// Those of the rows that have ended.
+    ended: usize,
     /// Parts that there is room for.
     capacity: usize,
     /// Bytes of parts that stand outside of their views.
@@ -34,6 +36,23 @@ pub struct Parts {
 }
 
 impl Parts {
+    pub fn for_rows(rows: usize) -> Parts {
+        let items = TextColumn::with_capacity(4 * rows, 0);
+        Parts { items, made: 0, ended: 0, capacity: 4 * rows, bytes: 0, asked: 0, long: false, failed: Ok(()) }
+    }
+    /// Ends a row: how many parts it has.
+    ///
+    /// # Errors
+    /// The meter's, and 131 for a part of more than 4 GiB.
+    #[inline]
+    pub fn end_row(&mut self) -> Result<usize> {
+        std::mem::replace(&mut self.failed, Ok(()))?;
+        Ok(self.made - std::mem::replace(&mut self.ended, self.made))
+    }
+    /// The parts of all rows.
+    pub fn finish(self) -> ArrayRef {
+        Arc::new(self.items.finish())
+    }
     #[inline(always)]
     pub fn push(&mut self, part: impl AsRef<[u8]>) {
         let part = part.as_ref();
@@ -113,24 +132,14 @@ impl Limit {
 /// One list of strings per row, from the string argument `i`.
 pub fn lists(call: &Call<'_>, i: usize, mut f: impl FnMut(&[u8], &mut Parts)) -> Result<ArrayRef> {
     let texts = Texts::of(call, i)?;
-    let mut parts = Parts {
-        items: TextColumn::with_capacity(4 * call.rows, 0),
-        made: 0,
-        capacity: 4 * call.rows,
-        bytes: 0,
-        asked: 0,
-        long: false,
-        failed: Ok(()),
-    };
+    let mut parts = Parts::for_rows(call.rows);
     let mut lengths = Vec::with_capacity(call.rows);
     for row in 0..call.rows {
-        let before = parts.made;
         parts.long = texts.get(row).len() > LONG;
         f(texts.get(row), &mut parts);
-        std::mem::replace(&mut parts.failed, Ok(()))?;
-        lengths.push(parts.made - before);
+        lengths.push(parts.end_row()?);
     }
-    string_lists(lengths, Arc::new(parts.items.finish()))
+    string_lists(lengths, parts.finish())
 }
 
 pub fn string_lists(lengths: Vec<usize>, items: ArrayRef) -> Result<ArrayRef> {
