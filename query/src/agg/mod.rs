@@ -33,7 +33,7 @@ mod moments;
 mod moving;
 mod next_node;
 mod nothing;
-mod number_set;
+pub(crate) mod number_set;
 pub(crate) mod numeric_vector;
 mod picks;
 mod quantile;

@@ -1,4 +1,4 @@
-//! Sets of integers for counting distinct values: open addressing with linear probing.
+//! Sets of integers for IN and for counting distinct values: open addressing with linear probing.
 //!
 //! Such sets outgrow the caches, and adding a number is then a wait for memory. Here it is one wait where a table with control
 //! bytes has two, and [`NumberSet::touch`] lets the waits of many rows overlap.
@@ -61,6 +61,21 @@ impl<T: Copy + Default + Eq + Into<u64>> NumberSet<T> {
         self.places.get(self.home(n)).map_or(0, |there| (*there).into())
     }
 
+    #[inline]
+    pub fn contains(&self, n: T) -> bool {
+        if n == T::default() {
+            return self.has_zero;
+        }
+        let mut at = self.home(n);
+        while let Some(there) = self.places.get(at).filter(|there| **there != T::default()) {
+            if *there == n {
+                return true;
+            }
+            at = (at + 1) & (self.places.len() - 1);
+        }
+        false
+    }
+
     /// Whether the number is new.
     #[inline]
     pub fn insert(&mut self, n: T) -> bool {
@@ -120,6 +135,7 @@ mod tests {
             set.reserve(more);
             for n in numbers {
                 set.touch(n);
+                prop_assert_eq!(set.contains(n), tree.contains(&n));
                 prop_assert_eq!(set.insert(n), tree.insert(n));
             }
             set.retain(|n| n % 3 != 1);

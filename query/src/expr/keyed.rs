@@ -17,7 +17,7 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 pub struct KeyedRows {
     /// Types of the key's positions, plain (no LowCardinality, no Nullable).
     pub keys: Vec<Type>,
-    converter: parking_lot::Mutex<RowConverter>,
+    converter: RowConverter,
     /// The first row of each key.
     places: HashMap<Box<[u8]>, u32>,
     /// Where a key has a row for each range: the next row of its key, and the ranges' ends.
@@ -82,7 +82,7 @@ impl KeyedRows {
             }
         }
         let ranges = ranges.map(|ends| Ranges { greatest: false, next, ends });
-        let (converter, counts) = (converter.into(), Arc::default());
+        let counts = Arc::default();
         Ok(KeyedRows { keys, converter, places, ranges, networks: None, columns, rows, held, counts })
     }
 
@@ -106,7 +106,7 @@ impl KeyedRows {
 
     /// The same, where of rows with equal keys the last counts; `by`: as it was made with.
     pub fn last_of_each(mut self, by: &[ArrayRef]) -> Result<KeyedRows> {
-        let converted = self.converter.get_mut().convert_columns(by).map_err(internal)?;
+        let converted = self.converter.convert_columns(by).map_err(internal)?;
         for (key, i) in converted.iter().zip(0u32..) {
             if let Some(place) = self.places.get_mut(key.data()) {
                 *place = i;
@@ -162,10 +162,7 @@ impl KeyedRows {
             };
             return Ok(UInt32Array::from_iter_values((0..n).map(|i| place(addresses.value(i)))));
         }
-        let wanted = {
-            let converter = self.converter.lock();
-            converter.convert_columns(by).map_err(internal)?
-        };
+        let wanted = self.converter.convert_columns(by).map_err(internal)?;
         let missing = self.rows as u32;
         let places = (0..n).map(|i| {
             let first = self.places.get(wanted.row(i).data()).copied();

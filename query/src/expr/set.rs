@@ -5,8 +5,10 @@
 
 use super::metered::array_of;
 use crate::agg::groups::Seeded;
-use arrow::array::{Array, ArrayRef, UInt8Array};
-use arrow::row::{RowConverter, SortField};
+use crate::agg::number_set::NumberSet;
+use crate::func::num::bits;
+use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, UInt8Array};
+use arrow::row::{RowConverter, Rows, SortField};
 use olly_types::budget::{Budget, Reservation};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashSet;
@@ -16,7 +18,9 @@ use std::sync::Arc;
 pub struct ValueSet {
     /// Types of the positions, plain (no LowCardinality, no Nullable).
     pub types: Vec<Type>,
-    converter: parking_lot::Mutex<RowConverter>,
+    converter: RowConverter,
+    /// The [`Keys`] of the members: one of the two is empty.
+    numbers: NumberSet<u64>,
     rows: HashSet<Box<[u8]>, Seeded>,
     /// The members themselves, where there are few: for pruning and plans.
     pub few: Option<Vec<Vec<Value>>>,
@@ -27,10 +31,22 @@ pub struct ValueSet {
 
 /// Sets up to this size keep their members as values.
 const FEW: usize = 10_000;
+/// So many numbers are compared with all rows faster than each row is looked up.
+const COMPARED: usize = 8;
+/// Bytes that a number takes in its table while this doubles, and that a text or row takes beside its own.
+const NUMBER_BYTES: usize = 32;
+const ROW_BYTES: usize = 48;
+
+/// What rows are known by. One column of numbers or texts, as most sets have, needs no copy in the row format.
+enum Keys<'a> {
+    Numbers(Vec<u64>),
+    Texts(&'a BinaryViewArray),
+    Rows(Rows),
+}
 
 impl std::fmt::Debug for ValueSet {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "set of {} {:?}", self.rows.len(), self.types)?;
+        write!(f, "set of {} {:?}", self.len(), self.types)?;
         if let Some(few) = &self.few
             && few.len() <= 8
         {
@@ -51,7 +67,8 @@ impl ValueSet {
         let converter = RowConverter::new(fields).map_err(internal)?;
         Ok(ValueSet {
             types,
-            converter: converter.into(),
+            converter,
+            numbers: NumberSet::default(),
             rows: HashSet::default(),
             few: Some(Vec::new()),
             bytes: 0,
@@ -66,25 +83,40 @@ impl ValueSet {
         self.held = Some(memory.reserve(self.bytes as u64)?);
         Ok(self)
     }
+    fn keys<'a>(&self, columns: &'a [ArrayRef]) -> Result<Keys<'a>> {
+        // The converter refuses a column of another type.
+        let alone = match (columns, &self.types[..]) {
+            ([own], [ty]) if *own.data_type() == ty.carrier() => Some(own),
+            _ => None,
+        };
+        Ok(match alone {
+            Some(own) if own.data_type().is_integer() || own.data_type().is_floating() => Keys::Numbers(bits(own)?),
+            Some(own) if let Some(texts) = own.as_binary_view_opt() => Keys::Texts(texts),
+            _ => Keys::Rows(self.converter.convert_columns(columns).map_err(internal)?),
+        })
+    }
+    /// The bytes that a new member takes; None for one that is there.
+    fn insert(&mut self, keys: &Keys<'_>, i: usize) -> Option<usize> {
+        let key = match keys {
+            Keys::Numbers(numbers) => return self.numbers.insert(numbers[i]).then_some(NUMBER_BYTES),
+            Keys::Texts(texts) => texts.value(i),
+            Keys::Rows(rows) => rows.row(i).data(),
+        };
+        (!self.rows.contains(key) && self.rows.insert(key.into())).then_some(key.len() + ROW_BYTES)
+    }
     /// Adds the rows of columns in carrier form; rows with a NULL are left out.
     pub fn add(&mut self, columns: &[ArrayRef]) -> Result<()> {
         let n = columns.first().map_or(0, |c| c.len());
-        let rows = self.converter.get_mut().convert_columns(columns).map_err(internal)?;
+        let keys = self.keys(columns)?;
         for i in 0..n {
             if columns.iter().any(|c| c.is_null(i)) {
                 continue;
             }
-            let row = rows.row(i);
-            if self.rows.contains(row.data()) {
-                continue;
-            }
-            let bytes = row.data().len() + 48;
+            let Some(bytes) = self.insert(&keys, i) else { continue };
             if let Some(held) = &mut self.held {
-                // The table of a set doubles as it grows.
                 held.grow(bytes as u64)?;
             }
             self.bytes += bytes;
-            self.rows.insert(row.data().into());
             if let Some(few) = &mut self.few {
                 if few.len() >= FEW {
                     self.few = None;
@@ -110,13 +142,15 @@ impl ValueSet {
     }
     /// Whether both have the same members of the same types.
     pub fn equal(&self, other: &ValueSet) -> bool {
-        self.rows.len() == other.rows.len() && self.types == other.types && self.rows == other.rows
+        (self.len(), &self.types) == (other.len(), &other.types)
+            && self.rows == other.rows
+            && self.numbers.iter().all(|n| other.numbers.contains(n))
     }
     pub fn len(&self) -> usize {
-        self.rows.len()
+        self.numbers.len() + self.rows.len()
     }
     pub fn is_empty(&self) -> bool {
-        self.rows.is_empty()
+        self.len() == 0
     }
     /// Memory held.
     pub fn bytes(&self) -> usize {
@@ -124,12 +158,20 @@ impl ValueSet {
     }
     /// 1 where the row is a member, else 0. Columns are plain carriers of `types`; nulls in them are not looked at.
     pub fn contains(&self, columns: &[ArrayRef]) -> Result<UInt8Array> {
-        let n = columns.first().map_or(0, |c| c.len());
-        let rows = {
-            let converter = self.converter.lock();
-            converter.convert_columns(columns).map_err(internal)?
+        let has = |key: &[u8]| u8::from(self.rows.contains(key));
+        let hits: Vec<u8> = match self.keys(columns)? {
+            Keys::Numbers(numbers) if self.numbers.len() <= COMPARED => {
+                let mut hits = vec![0; numbers.len()];
+                for member in self.numbers.iter() {
+                    hits.iter_mut().zip(&numbers).for_each(|(hit, n)| *hit |= u8::from(*n == member));
+                }
+                hits
+            }
+            Keys::Numbers(numbers) => numbers.into_iter().map(|n| u8::from(self.numbers.contains(n))).collect(),
+            Keys::Texts(texts) => (0..texts.len()).map(|i| has(texts.value(i))).collect(),
+            Keys::Rows(rows) => rows.iter().map(|row| has(row.data())).collect(),
         };
-        Ok(UInt8Array::from_iter_values((0..n).map(|i| u8::from(self.rows.contains(rows.row(i).data())))))
+        Ok(hits.into())
     }
     /// Members as an array per position, where the set is small.
     pub fn members(&self) -> Option<&[Vec<Value>]> {

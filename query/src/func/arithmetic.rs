@@ -315,10 +315,7 @@ pub(super) fn float_vals(call: &Call<'_>, i: usize) -> Result<Vals<f64>> {
         Type::Decimal(_, s) | Type::DateTime64(s, _) => 10f64.powi(i32::from(*s)),
         _ => return vals::<f64>(call, i),
     };
-    Ok(match vals::<f64>(call, i)? {
-        Vals::Many(v) => Vals::Many(v.into_iter().map(|v| v / divisor).collect()),
-        Vals::One(v) => Vals::One(v / divisor),
-    })
+    Ok(vals::<f64>(call, i)?.map(|v| v / divisor))
 }
 
 fn product(call: &Call<'_>) -> Result<ArrayRef> {
@@ -482,7 +479,7 @@ fn modulo(call: &Call<'_>, mode: Modulo) -> Result<ArrayRef> {
             let rest = short_remainder(m);
             return with_native!(call.result, T => Ok(array(x.iter().map(|x| T::of_u64(rest(*x))).collect::<Vec<T>>())));
         }
-        return with_native!(call.result, T => Ok(array(x.into_iter().map(|x| T::of_u64(x % m)).collect::<Vec<T>>())));
+        return with_native!(call.result, T => Ok(array(x.iter().map(|x| T::of_u64(x % m)).collect::<Vec<T>>())));
     }
     let (x, y) = (wide_vals(call, 0)?, wide_vals(call, 1)?);
     let least = least(&call.types[0]).filter(|_| least(&call.types[1]).is_some() && mode != Modulo::OrZero);

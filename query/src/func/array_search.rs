@@ -7,6 +7,7 @@ use super::{Arg, Call, Column, Function, coerce};
 use crate::expr::meter;
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, ListArray};
+use arrow::datatypes::UInt32Type;
 use olly_types::value::value_at;
 use olly_types::{Error, Result, Type, Value};
 use std::cmp::Ordering;
@@ -144,7 +145,8 @@ fn find(call: &Call<'_>, f: impl FnOnce(std::vec::IntoIter<(u64, u64)>) -> Array
     if let Some(found) = in_constant(call)? {
         return Ok(f(found.into_iter()));
     }
-    let mut list = list_of(call, 0)?;
+    let arrays = call.for_unrepeated(0);
+    let mut list = list_of(&arrays, 0)?;
     let mut inner = item(&call.types[0], "has")?;
     let mut needle = call.unrepeated(1)?;
     let mut wanted = call.types[1].clone();
@@ -155,13 +157,13 @@ fn find(call: &Call<'_>, f: impl FnOnce(std::vec::IntoIter<(u64, u64)>) -> Array
     if inner.base().is_temporal() && wanted.base().is_temporal() && inner.base() != wanted.base() {
         // A day equals the time at which it begins.
         let common = common_type(&[inner, wanted.clone()])?;
-        list = super::array_union::list_as(call, 0, &Type::array(common.clone()))?;
+        list = super::array_union::list_as(&arrays, 0, &Type::array(common.clone()))?;
         needle = coerce::coerce_in(&needle, &wanted, &common, call.context)?;
         (inner, wanted) = (common.clone(), common);
     }
     if whole_texts(call)? {
         let (from, to) = (inner.without_inner_dictionaries(), coerce::with_strings(&inner));
-        let typed = super::array_union::list_as(call, 0, &Type::array(from.clone()))?;
+        let typed = super::array_union::list_as(&arrays, 0, &Type::array(from.clone()))?;
         let items = coerce::coerce_bytes(typed.values(), &from, &to)?;
         let field = olly_types::ty::carrier_field("item", &to);
         list = ListArray::try_new(field, typed.offsets().clone(), items, None).map_err(crate::expr::internal)?;
@@ -169,25 +171,24 @@ fn find(call: &Call<'_>, f: impl FnOnce(std::vec::IntoIter<(u64, u64)>) -> Array
         needle = coerce::coerce_bytes(&coerce::coerce(&needle, &wanted, &from)?, &from, &text)?;
         (inner, wanted) = (to, text);
     }
-    let constant = call.is_const(1);
-    let needle_at = |row: usize| if constant { 0 } else { row };
+    let needle_at = call.row_of(1);
     let plain = list.values().null_count() == 0 && needle.null_count() == 0;
+    let (items, before) = (flat(&list), list.value_offsets().first().map_or(0, |o| *o as usize));
     let found = if plain && equal_as_numbers(&inner, &wanted) {
-        let (items, needles) = (natives::<u64>(&flat(&list))?, natives::<u64>(&needle)?);
-        let before = list.value_offsets().first().map_or(0, |o| *o as usize);
-        places(&list, call.rows, |i, row| Ok(items[i - before] == needles[needle_at(row)]))
+        let (items, needles) = (natives::<u64>(&items)?, natives::<u64>(&needle)?);
+        places(call, &list, |i, row| Ok(items[i - before] == needles[needle_at(row)]))
     } else if plain && inner == Type::String && wanted == Type::String {
         let (items, needles) = (list.values().as_binary_view(), needle.as_binary_view());
-        places(&list, call.rows, |i, row| Ok(items.value(i) == needles.value(needle_at(row))))
+        places(call, &list, |i, row| Ok(items.value(i) == needles.value(needle_at(row))))
     } else if let Some(found) = texts_under_nulls(call, &needle) {
         found
     } else if by_kinds(call)? {
-        places(&list, call.rows, |i, row| {
+        places(call, &list, |i, row| {
             Ok(value_at(list.values(), i, &inner)? == value_at(&needle, needle_at(row), &wanted)?)
         })
     } else {
-        let equal = same((list.values(), &inner), (&needle, &wanted));
-        places(&list, call.rows, |i, row| equal(i, needle_at(row)))
+        let equal = sameness((&items, &inner), (&needle, &wanted))?;
+        places(call, &list, |i, row| equal(i - before, needle_at(row)))
     };
     Ok(f(found?.into_iter()))
 }
@@ -228,7 +229,7 @@ fn texts_under_nulls(call: &Call<'_>, needles: &ArrayRef) -> Option<Result<Vec<(
         true => needles.is_null(row),
         false => items.value(i) == text_at(needles, row),
     };
-    Some(places(&list, call.rows, |i, row| Ok(equal(i, row))))
+    Some(places(call, &list, |i, row| Ok(equal(i, row))))
 }
 
 /// A text, or '' for NULL.
@@ -246,7 +247,7 @@ fn equal_as_numbers(a: &Type, b: &Type) -> bool {
     }
 }
 
-/// Tells whether an item of one column equals one of another, as [`same`] does: whole numbers and texts without finding their order.
+/// Tells whether an item of one column equals one of another, as [`same`] does: numbers and texts without finding their order.
 pub(super) fn sameness<'a>(
     (a, ta): (&'a ArrayRef, &'a Type),
     (b, tb): (&'a ArrayRef, &'a Type),
@@ -257,6 +258,18 @@ pub(super) fn sameness<'a>(
         let (a, b) = (natives::<u64>(a)?, natives::<u64>(b)?);
         return Ok(Box::new(move |i, j| Ok(a[i] == b[j])));
     }
+    // A float holds each integer of up to 32 bits.
+    if is_whole && *x == Type::Float64 && (y.is_float() || int_shape(y).is_some_and(|(_, bytes)| bytes < 8)) {
+        let (a, b) = (borrowed::<f64>(a)?, borrowed::<f64>(b)?);
+        return Ok(Box::new(move |i, j| Ok(a[i] == b[j])));
+    }
+    if let Some(coded) = a.as_dictionary_opt::<UInt32Type>()
+        && let (Some(a), Some(b)) = (coded.values().as_binary_view_opt(), b.as_binary_view_opt())
+        && (is_whole && a.null_count() == 0 && *x.base() == Type::String && *y == Type::String)
+    {
+        let keys = coded.keys().values();
+        return Ok(Box::new(move |i, j| Ok(a.value(keys[i] as usize) == b.value(j))));
+    }
     match (a.as_binary_view_opt(), b.as_binary_view_opt()) {
         (Some(a), Some(b)) if is_whole && *x == Type::String && x == y => {
             Ok(Box::new(|i, j| Ok(a.value(i) == b.value(j))))
@@ -265,11 +278,14 @@ pub(super) fn sameness<'a>(
     }
 }
 
-/// Position of the first item that `hit` accepts for its row, from 1 on, and the number of those items, per row.
-fn places(list: &ListArray, rows: usize, hit: impl Fn(usize, usize) -> Result<bool>) -> Result<Vec<(u64, u64)>> {
-    let mut out = Vec::with_capacity(rows);
-    for row in 0..rows {
-        let (s, e) = bounds(list, row);
+/// Position of the first item that `hit` accepts for its row, from 1 on, and the number of those items, per row. `list` is
+/// the first argument, unrepeated.
+fn places(call: &Call<'_>, list: &ListArray, hit: impl Fn(usize, usize) -> Result<bool>) -> Result<Vec<(u64, u64)>> {
+    let (mut out, mut comparisons) = (Vec::with_capacity(call.rows), meter::Comparisons::default());
+    let list_at = call.row_of(0);
+    for row in 0..call.rows {
+        let (s, e) = bounds(list, list_at(row));
+        comparisons.add((e - s) as usize)?;
         let (mut first, mut count) = (0, 0);
         for i in s..e {
             if hit(i as usize, row)? {
@@ -339,11 +355,11 @@ fn two_arrays(args: &[Arg]) -> Result<Type> {
     Ok(Type::UInt8)
 }
 
-/// Two arrays and the types of their elements. ClickHouse sees the default in the place of NULL where only one's may be NULL, or
+/// Two arrays, unrepeated, and the types of their elements. ClickHouse sees the default in the place of NULL where only one's may be NULL, or
 /// where one is looked for as a `run` in the other.
 pub(super) fn compared(call: &Call<'_>, name: &str, run: bool) -> Result<[(ListArray, Type); 2]> {
     let types = [item(&call.types[0], name)?, item(&call.types[1], name)?];
-    let lists = [list_of(call, 0)?, list_of(call, 1)?];
+    let lists = [list_of(&call.for_unrepeated(0), 0)?, list_of(&call.for_unrepeated(1), 1)?];
     let defaults = run || types[0].is_nullable() != types[1].is_nullable();
     let defaults = defaults && lists.iter().any(|l| l.values().null_count() > 0);
     // Intervals are counted in the smaller of their units.
@@ -355,7 +371,7 @@ pub(super) fn compared(call: &Call<'_>, name: &str, run: bool) -> Result<[(ListA
     let common = common_type(&types)?.without_inner_dictionaries();
     let plain = common.base().clone();
     let side = |i: usize| -> Result<(ListArray, Type)> {
-        let list = super::array_union::list_as(call, i, &Type::array(common.clone()))?;
+        let list = super::array_union::list_as(&call.for_unrepeated(i), i, &Type::array(common.clone()))?;
         if !defaults {
             return Ok((list, common.clone()));
         }
@@ -371,8 +387,9 @@ fn subset(call: &Call<'_>, all: bool) -> Result<ArrayRef> {
     let [(a, ta), (b, tb)] = compared(call, "hasAll", false)?;
     let same = sameness((a.values(), &ta), (b.values(), &tb))?;
     let (mut out, mut comparisons) = (Vec::with_capacity(call.rows), meter::Comparisons::default());
+    let (left, right) = (call.row_of(0), call.row_of(1));
     for row in 0..call.rows {
-        let ((s, e), (s2, e2)) = (bounds(&a, row), bounds(&b, row));
+        let ((s, e), (s2, e2)) = (bounds(&a, left(row)), bounds(&b, right(row)));
         let mut found = all;
         for j in s2..e2 {
             comparisons.add((e - s) as usize)?;

@@ -259,8 +259,9 @@ fn has_run(call: &Call<'_>) -> Result<ArrayRef> {
         _ => same(i as usize, j as usize),
     };
     let (mut out, mut comparisons) = (Vec::with_capacity(call.rows), meter::Comparisons::default());
+    let (left, right) = (call.row_of(0), call.row_of(1));
     for row in 0..call.rows {
-        let ((s, e), (t, u)) = (bounds(&a, row), bounds(&b, row));
+        let ((s, e), (t, u)) = (bounds(&a, left(row)), bounds(&b, right(row)));
         let n = u - t;
         let mut found = n == 0;
         let mut at = s;
@@ -351,7 +352,7 @@ fn places(call: &Call<'_>) -> Result<Vals<i64>> {
     if !ty.is_nullable() {
         return vals::<i64>(call, 1);
     }
-    Ok(Vals::Many(natives::<i64>(&crate::expr::without_nulls(&call.array(1)?, ty)?)?))
+    Ok(Vals::Many(natives::<i64>(&crate::expr::without_nulls(&call.array(1)?, ty)?)?.into()))
 }
 
 fn rotate(call: &Call<'_>, sign: i64) -> Result<ArrayRef> {

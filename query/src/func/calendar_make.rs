@@ -18,10 +18,7 @@ pub(super) fn numbers(args: &[Arg], to: usize, name: &str) -> Result<()> {
 /// Argument `i` as ClickHouse reads a part: in a float of 32 bits.
 fn part(call: &Call<'_>, i: usize) -> Result<Vals<f64>> {
     let narrow = |n: f64| f64::from(n as f32);
-    Ok(match float_vals(call, i)? {
-        Vals::One(n) => Vals::One(narrow(n)),
-        Vals::Many(all) => Vals::Many(all.into_iter().map(narrow).collect()),
-    })
+    Ok(float_vals(call, i)?.map(narrow))
 }
 
 /// Days since the epoch, of years that a type has; others are near ones. Parts are floats, as in ClickHouse: month 12.5 is none.

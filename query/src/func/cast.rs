@@ -10,7 +10,7 @@ use super::num::*;
 use crate::agg::combinator::state;
 use crate::expr::metered::{array_of, hold_fixed};
 use crate::expr::{internal, metered, without_nulls};
-use arrow::array::{Array, ArrayRef, AsArray, FixedSizeBinaryArray, ListArray, MapArray, StructArray};
+use arrow::array::{Array, ArrayRef, AsArray, FixedSizeBinaryArray, ListArray, StructArray};
 use arrow::datatypes::DataType;
 use olly_types::text::{TextOptions, Zone, to_text};
 use olly_types::ty::carrier_field;
@@ -215,7 +215,7 @@ fn plain(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, on_err
             let map = array.as_map();
             let keys = convert(map.keys(), ka, kb, context, on_error)?;
             let values = convert(map.values(), va, vb, context, on_error)?;
-            map_of(to, map.offsets().clone(), keys, values)
+            super::map::build(to, map.offsets().clone(), keys, values)
         }
         (Type::Map(k, v), Type::Array(pair)) => {
             let map = array.as_map();
@@ -235,7 +235,7 @@ fn plain(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, on_err
                 let pairs = list.values().as_struct();
                 let keys = convert(pairs.column(0), &e[0].1, k, context, on_error)?;
                 let values = convert(pairs.column(1), &e[1].1, v, context, on_error)?;
-                map_of(to, list.offsets().clone(), keys, values)
+                super::map::build(to, list.offsets().clone(), keys, values)
             }
             Type::Nothing => array_of(&vec![Value::default_of(to); array.len()], to),
             _ => Err(impossible(from, to)),
@@ -250,7 +250,7 @@ fn plain(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, on_err
             }
             let new_keys = convert(keys.values(), ka, k, context, on_error)?;
             let new_values = convert(values.values(), va, v, context, on_error)?;
-            map_of(to, keys.offsets().clone(), new_keys, new_values)
+            super::map::build(to, keys.offsets().clone(), new_keys, new_values)
         }
         (Type::Ipv6, Type::Ipv4) => {
             let addresses = array.as_fixed_size_binary();
@@ -345,13 +345,6 @@ fn plain(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, on_err
 
 fn numeric(ty: &Type) -> bool {
     ty.is_number() || ty.is_decimal() || ty.is_enum() || matches!(ty, Type::Interval(_) | Type::Ipv4)
-}
-
-fn map_of(to: &Type, offsets: arrow::buffer::OffsetBuffer<i32>, keys: ArrayRef, values: ArrayRef) -> Result<ArrayRef> {
-    let DataType::Map(entries, _) = to.carrier() else { return Err(impossible(to, to)) };
-    let DataType::Struct(fields) = entries.data_type().clone() else { return Err(impossible(to, to)) };
-    let pairs = StructArray::try_new(fields, vec![keys, values], None).map_err(internal)?;
-    Ok(Arc::new(MapArray::try_new(entries, offsets, pairs, None, false).map_err(internal)?))
 }
 
 fn fixed(array: &ArrayRef, n: u32, on_error: OnError) -> Result<ArrayRef> {

@@ -7,7 +7,7 @@ use super::num::{Native, decimal_array, natives, wides};
 use crate::agg::combinator::state::same_states;
 use crate::expr::metered;
 use crate::expr::metered::array_of;
-use arrow::array::{Array, ArrayRef, AsArray, ListArray, MapArray, StructArray};
+use arrow::array::{Array, ArrayRef, AsArray, ListArray, StructArray};
 use arrow::datatypes::DataType;
 use olly_types::ty::carrier_field;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -55,11 +55,7 @@ pub fn coerce(array: &ArrayRef, from: &Type, to: &Type) -> Result<ArrayRef> {
         }
         (Type::Map(ka, va), Type::Map(kb, vb)) => {
             let map = array.as_map();
-            let DataType::Map(entries, _) = to.carrier() else { return Err(impossible(from, to)) };
-            let DataType::Struct(fields) = entries.data_type().clone() else { return Err(impossible(from, to)) };
-            let pairs = vec![coerce(map.keys(), ka, kb)?, coerce(map.values(), va, vb)?];
-            let pairs = StructArray::try_new(fields, pairs, None).map_err(internal)?;
-            Ok(Arc::new(MapArray::try_new(entries, map.offsets().clone(), pairs, None, false).map_err(internal)?))
+            super::map::build(to, map.offsets().clone(), coerce(map.keys(), ka, kb)?, coerce(map.values(), va, vb)?)
         }
         (Type::AggregateFunction(a), Type::AggregateFunction(b)) if same_states(a, b)? => Ok(Arc::clone(array)),
         (Type::Time(p), Type::Time(Some(q))) => {

@@ -8,7 +8,7 @@ use super::coerce::{coerce, coerce_in, unpadded};
 use super::num::*;
 use super::{Arg, Call, Column, FUNCTION, Family, Function, pairs, wide};
 use crate::expr::{internal, metered};
-use arrow::array::{Array, ArrayRef, AsArray};
+use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use olly_types::ty::IntervalUnit;
 use olly_types::{Code, Result, Type, Value};
 use std::cmp::Ordering;
@@ -198,13 +198,20 @@ fn compare(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
         && x != y
         && let Some((p, q)) = common_unit(*x, *y)
     {
-        return values!(multiplied(wide_vals(call, 0)?, p), multiplied(wide_vals(call, 1)?, q));
+        return values!(wide_vals(call, 0)?.map(|v| v * p), wide_vals(call, 1)?.map(|v| v * q));
     }
     if plain_number(a) && plain_number(b) {
         // Equal width and sign: compare natively. Otherwise through 64 bits, or 128 where signs differ at full width.
         let unsigned64 = |t: &Type| *t == Type::UInt64;
-        if a.carrier() == b.carrier() {
+        // A literal has the narrowest type that holds it, and mostly that of the column does too.
+        let takes = |ty: &Type, i: usize| -> Result<bool> {
+            Ok(ty.is_integer() && call.is_const(i) && super::cast::holds(ty, wide_vals(call, i)?.get(0)))
+        };
+        if a.carrier() == b.carrier() || takes(a, 1)? {
             return crate::with_native!(a, T => values!(vals::<T>(call, 0)?, vals::<T>(call, 1)?));
+        }
+        if takes(b, 0)? {
+            return crate::with_native!(b, T => values!(vals::<T>(call, 0)?, vals::<T>(call, 1)?));
         }
         let negative_free = |t: &Type| {
             matches!(int_shape(t), Some((false, _))) || matches!(t, Type::Date | Type::DateTime(_) | Type::Ipv4)
@@ -278,17 +285,7 @@ fn raised(call: &Call<'_>, i: usize, scale: u8, bits: u32) -> Result<Vals<i128>>
             olly_types::Error::new(Code::DecimalOverflow, "Can't compare decimal number due to overflow")
         })
     };
-    Ok(match wide_vals(call, i)? {
-        Vals::One(v) => Vals::One(one(v)?),
-        Vals::Many(v) => Vals::Many(v.into_iter().map(one).collect::<Result<_>>()?),
-    })
-}
-
-fn multiplied(values: Vals<i128>, by: i128) -> Vals<i128> {
-    match values {
-        Vals::One(v) => Vals::One(v * by),
-        Vals::Many(v) => Vals::Many(v.into_iter().map(|v| v * by).collect()),
-    }
+    wide_vals(call, i)?.try_map(one)
 }
 
 /// Order of an integer and a float by exact value; None for NaN.
@@ -313,21 +310,15 @@ fn instants(call: &Call<'_>, i: usize, other: usize, scale: u8) -> Result<Vals<i
         let time = timed(&call.types[i], &call.types[other]);
         let mut offsets = crate::time::Offsets::new(crate::time::zone_of(&time, call.context)?);
         let factor = 10i128.pow(u32::from(scale));
-        let mut midnight = |v: i128| i128::from(offsets.midnight(v as i64, &call.types[i])) * factor;
-        return Ok(match wide_vals(call, i)? {
-            Vals::One(v) => Vals::One(midnight(v)),
-            Vals::Many(v) => Vals::Many(v.into_iter().map(midnight).collect()),
-        });
+        let midnight = |v: i128| i128::from(offsets.midnight(v as i64, &call.types[i])) * factor;
+        return Ok(wide_vals(call, i)?.map(midnight));
     }
     let own = call.types[i].scale().unwrap_or(0);
     let mut factor = 10i128.pow(u32::from(scale - own.min(scale)));
     if matches!(call.types[i], Type::Date | Type::Date32) {
         factor *= 86_400;
     }
-    Ok(match wide_vals(call, i)? {
-        Vals::One(v) => Vals::One(v * factor),
-        Vals::Many(v) => Vals::Many(v.into_iter().map(|v| v * factor).collect()),
-    })
+    Ok(wide_vals(call, i)?.map(|v| v * factor))
 }
 
 /// `=` and `!=` of texts and a constant that stands in its view, with zeroes behind it: equal texts have that very view.
@@ -374,14 +365,15 @@ fn bytes(a: &ArrayRef, b: &ArrayRef, relation: Relation) -> Result<ArrayRef> {
         Relation::GreaterOrEqual => cmp::gt_eq(a, b),
     }
     .map_err(internal)?;
-    Ok(flags(mask.values().iter().collect()))
+    Ok(super::logical::to_flags(&BooleanArray::new(mask.values().clone(), None)))
 }
 
 /// Arrays, maps, tuples, UUIDs, addresses: element by element. Element types are made equal first.
 fn nested(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
     let (ta, tb) = (&timed(&call.types[0], &call.types[1]), &timed(&call.types[1], &call.types[0]));
-    let a = coerce_in(&call.array(0)?, &call.types[0], ta, call.context)?;
-    let b = coerce_in(&call.array(1)?, &call.types[1], tb, call.context)?;
+    let a = coerce_in(&call.unrepeated(0)?, &call.types[0], ta, call.context)?;
+    let b = coerce_in(&call.unrepeated(1)?, &call.types[1], tb, call.context)?;
+    let (left, right) = (call.row_of(0), call.row_of(1));
     if let (Type::Tuple(_), Type::Tuple(_)) = (ta, tb)
         && (ta != tb || holds_nullable(ta))
     {
@@ -390,7 +382,7 @@ fn nested(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
         let order = pairs::order_or_null((&a, ta), (&b, tb), equality);
         let mut out = arrow::array::UInt8Builder::with_capacity(call.rows);
         for i in 0..call.rows {
-            match order(i, i)? {
+            match order(left(i), right(i))? {
                 Some(order) => out.append_value(u8::from(relation.holds(order))),
                 None => out.append_null(),
             }
@@ -400,7 +392,7 @@ fn nested(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
     let order = pairs::order((&a, ta), (&b, tb), None);
     let mut out = Vec::with_capacity(call.rows);
     for i in 0..call.rows {
-        out.push(relation.holds(order(i, i)?));
+        out.push(relation.holds(order(left(i), right(i))?));
     }
     Ok(flags(out))
 }

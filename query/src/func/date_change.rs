@@ -208,10 +208,7 @@ fn ends(ty: &Type) -> (i64, i64) {
 fn change(call: &Call<'_>, part: Part) -> Result<ArrayRef> {
     let values = match call.types[1] {
         // What 63 bits do not hold is beyond every year too.
-        Type::UInt64 => match vals::<u64>(call, 1)? {
-            Vals::One(v) => Vals::One(i64::try_from(v).unwrap_or(i64::MAX)),
-            Vals::Many(v) => Vals::Many(v.into_iter().map(|v| i64::try_from(v).unwrap_or(i64::MAX)).collect()),
-        },
+        Type::UInt64 => vals::<u64>(call, 1)?.map(|v| i64::try_from(v).unwrap_or(i64::MAX)),
         _ => vals::<i64>(call, 1)?,
     };
     let instants = Instants::of(call, 0)?;

@@ -94,26 +94,17 @@ fn shift_type(args: &[Arg], name: &str, unit: IntervalUnit) -> Result<Type> {
 /// 407 where a number has more than 63 bits.
 pub(super) fn amounts(call: &Call<'_>, i: usize, sign: i64) -> Result<Vals<i64>> {
     let beyond = match &call.types[i] {
-        Type::UInt64 => match vals::<u64>(call, i)? {
-            Vals::One(v) => i64::try_from(v).is_err(),
-            Vals::Many(v) => v.into_iter().any(|v| i64::try_from(v).is_err()),
-        },
+        Type::UInt64 => vals::<u64>(call, i)?.any(|v| i64::try_from(v).is_err()),
         ty if ty.is_float() => {
             let beyond = |v: f64| !(-9_223_372_036_854_775_808.0..9_223_372_036_854_775_808.0).contains(&v);
-            match vals::<f64>(call, i)? {
-                Vals::One(v) => beyond(v),
-                Vals::Many(v) => v.into_iter().any(beyond),
-            }
+            vals::<f64>(call, i)?.any(beyond)
         }
         _ => false,
     };
     if beyond {
         return Err(Error::new(Code::DecimalOverflow, "Numeric overflow"));
     }
-    Ok(match vals::<i64>(call, i)? {
-        Vals::One(v) => Vals::One(v.wrapping_mul(sign)),
-        Vals::Many(v) => Vals::Many(v.into_iter().map(|v| v.wrapping_mul(sign)).collect()),
-    })
+    Ok(vals::<i64>(call, i)?.map(|v| v.wrapping_mul(sign)))
 }
 
 fn shift(call: &Call<'_>, unit: IntervalUnit, sign: i64) -> Result<ArrayRef> {

@@ -108,10 +108,7 @@ fn beside(call: &Call<'_>, i: usize) -> Result<Vals<i128>> {
     if call.types[i].decimal_digits().is_some() {
         return Ok(values);
     }
-    Ok(match values {
-        Vals::One(v) => Vals::One(cut(call, v)),
-        Vals::Many(v) => Vals::Many(v.into_iter().map(|v| cut(call, v)).collect()),
-    })
+    Ok(values.map(|v| cut(call, v)))
 }
 
 /// [`beside`], raised to a scale.
@@ -119,10 +116,7 @@ fn raised(call: &Call<'_>, i: usize, scale: u8) -> Result<Vals<i128>> {
     let own = call.types[i].scale().unwrap_or(0);
     let factor = power(u32::from(scale.saturating_sub(own)))?;
     let raise = |v: i128| fitting(call, v.checked_mul(factor), v.wrapping_mul(factor));
-    Ok(match beside(call, i)? {
-        Vals::One(v) => Vals::One(raise(v)?),
-        Vals::Many(v) => Vals::Many(v.into_iter().map(raise).collect::<Result<_>>()?),
-    })
+    beside(call, i)?.try_map(raise)
 }
 
 pub(super) fn sum(call: &Call<'_>, scale: u8, sign: i8) -> Result<ArrayRef> {

@@ -74,7 +74,7 @@ fn scales(call: &Call<'_>) -> ([u32; 2], u32) {
 }
 
 fn each(call: &Call<'_>, f: impl Fn(i256, i256) -> Result<i256>) -> Result<ArrayRef> {
-    let values = |i: usize| Ok::<_, Error>(Vals::Many(numbers(&call.array(i)?, &call.types[i])?));
+    let values = |i: usize| Ok::<_, Error>(Vals::Many(numbers(&call.array(i)?, &call.types[i])?.into()));
     let most = power(76);
     let fits = |n: i256| if n < most && n > most.wrapping_neg() { Ok(n) } else { Err(overflow()) };
     column(try_zip(&values(0)?, &values(1)?, call.rows, |a, b| f(a, b).and_then(fits))?, call.result)

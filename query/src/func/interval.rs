@@ -97,10 +97,7 @@ fn difference(call: &Call<'_>) -> Result<ArrayRef> {
     let scale = call.result.scale().unwrap_or(0);
     let raised = |i: usize| -> Result<Vals<i128>> {
         let factor = 10i128.pow(u32::from(scale - call.types[i].scale().unwrap_or(0)));
-        Ok(match wide_vals(call, i)? {
-            Vals::One(v) => Vals::One(v * factor),
-            Vals::Many(v) => Vals::Many(v.into_iter().map(|v| v * factor).collect()),
-        })
+        Ok(wide_vals(call, i)?.map(|v| v * factor))
     };
     let values = zip(&raised(0)?, &raised(1)?, call.rows, |x, y| x - y);
     match call.result {

@@ -110,8 +110,18 @@ fn non_zero(bytes: &[u8]) -> BooleanBuffer {
     BooleanBuffer::new(Buffer::from_vec(packed), 0, bytes.len())
 }
 
+/// Back from [`truth`], eight at a time too.
 pub(crate) fn to_flags(mask: &BooleanArray) -> ArrayRef {
-    Arc::new(UInt8Array::new(mask.values().iter().map(u8::from).collect(), mask.nulls().cloned()))
+    // Each byte gets all bits and keeps its own, which the sum carries to its top.
+    let spread = |bits: u8| {
+        let own = (u64::from(bits) * 0x0101_0101_0101_0101) & 0x8040_2010_0804_0201;
+        (((own + 0x7f7f_7f7f_7f7f_7f7f) >> 7) & 0x0101_0101_0101_0101).to_le_bytes()
+    };
+    let packed = mask.values().sliced();
+    let eights: Vec<[u8; 8]> = packed.iter().take(mask.len().div_ceil(8)).map(|bits| spread(*bits)).collect();
+    let mut flags = eights.into_flattened();
+    flags.truncate(mask.len());
+    Arc::new(UInt8Array::new(flags.into(), mask.nulls().cloned()))
 }
 
 type Kernel = fn(&BooleanArray, &BooleanArray) -> std::result::Result<BooleanArray, arrow::error::ArrowError>;
@@ -134,7 +144,7 @@ fn xor(call: &Call<'_>) -> Result<ArrayRef> {
 }
 
 fn not(call: &Call<'_>) -> Result<ArrayRef> {
-    Ok(flags(truth(&call.array(0)?)?.values().iter().map(|v| !v).collect()))
+    Ok(to_flags(&BooleanArray::new(!truth(&call.array(0)?)?.values(), None)))
 }
 
 #[cfg(test)]
@@ -147,6 +157,15 @@ mod tests {
         for (from, len) in (0..8).flat_map(|from| [0, 1, 7, 8, 9, 64, 760].map(|len| (from, len))) {
             let some = &bytes[from..from + len];
             assert_eq!(non_zero(some), BooleanBuffer::collect_bool(len, |i| some[i] != 0));
+        }
+    }
+
+    #[test]
+    fn each_bit_becomes_a_flag_wherever_it_stands() {
+        let all = BooleanBuffer::new(Buffer::from_iter(0..=255u8), 0, 2048);
+        for (from, len) in (0..9).flat_map(|from| [0, 1, 7, 8, 9, 64, 2039].map(|len| (from, len))) {
+            let some = all.slice(from, len);
+            assert_eq!(&to_flags(&BooleanArray::new(some.clone(), None)), &flags(some.iter().collect()));
         }
     }
 }

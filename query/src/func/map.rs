@@ -164,7 +164,7 @@ fn side(call: &Call<'_>, keys: bool) -> Result<ArrayRef> {
 /// Index of the entry of a key in each row: the first of equal keys. With `whole` the zero bytes of a FixedString count.
 fn find(call: &Call<'_>, maps: &Containers, key_type: &Type, whole: bool) -> Result<Vec<Option<u32>>> {
     let map = maps.each.as_map();
-    let (needle, constant) = (call.unrepeated(1)?, call.is_const(1));
+    let (needle, needle_at) = (call.unrepeated(1)?, call.row_of(1));
     // The frequent case: a constant text among text keys.
     let plain = |a: &ArrayRef, t: &Type| match t {
         Type::LowCardinality(t) => metered::cast(a, &t.carrier()).map_err(internal),
@@ -187,7 +187,7 @@ fn find(call: &Call<'_>, maps: &Containers, key_type: &Type, whole: bool) -> Res
         map.value_offsets()[own] as usize..map.value_offsets()[own + 1] as usize
     };
     // A few keys are compared faster than one is hashed, and a few rows faster than all keys are.
-    let is_table = call.is_const(0) && !constant && call.rows >= 16 && entries(0).len() >= 16;
+    let is_table = call.is_const(0) && !call.is_const(1) && call.rows >= 16 && entries(0).len() >= 16;
     if let Some((keys, needle)) = texts.filter(|(_, needle)| is_table && needle.null_count() == 0) {
         meter::room(entries(0).len() * 64)?;
         // From the last to the first, which stays.
@@ -197,7 +197,7 @@ fn find(call: &Call<'_>, maps: &Containers, key_type: &Type, whole: bool) -> Res
     let (mut out, mut comparisons) = (Vec::with_capacity(call.rows), meter::Comparisons::default());
     for row in 0..call.rows {
         comparisons.add(entries(row).len())?;
-        let at = if constant { 0 } else { row };
+        let at = needle_at(row);
         let mut hit = None;
         for i in entries(row) {
             let equal = match texts {

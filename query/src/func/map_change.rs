@@ -323,9 +323,9 @@ fn contains_value(call: &Call<'_>) -> Result<ArrayRef> {
         _ => Ok(a.clone()),
     };
     let values = plain(map.values(), &v)?;
-    let needle = plain(&call.array(1)?, &call.types[1])?;
+    let (needle, needle_at) = (plain(&call.unrepeated(1)?, &call.types[1])?, call.row_of(1));
     let (vt, nt) = (v.without_low_cardinality(), call.types[1].without_low_cardinality());
-    let same = super::pairs::same((&values, vt), (&needle, nt));
+    let same = super::array_search::sameness((&values, vt), (&needle, nt))?;
     // Among columns of texts NULL is ''.
     let columns = !call.is_const(0) && !call.is_const(1);
     let texts = values.as_binary_view_opt().zip(needle.as_binary_view_opt()).filter(|_| columns);
@@ -338,7 +338,7 @@ fn contains_value(call: &Call<'_>) -> Result<ArrayRef> {
                 Some((values, needle)) if !values.is_null(i) => {
                     values.value(i) == super::array_search::text_at(needle, row)
                 }
-                _ => same(i, row)?,
+                _ => same(i, needle_at(row))?,
             };
         }
         out.push(hit);

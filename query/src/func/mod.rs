@@ -97,6 +97,7 @@ mod joda;
 mod json;
 mod json_convert;
 mod json_documents;
+mod json_lists;
 mod json_path;
 mod json_simple;
 mod json_value;
@@ -509,6 +510,15 @@ impl Call<'_> {
             Some(Column::Array(a) | Column::Const(a)) => Ok(Arc::clone(a)),
             _ => Err(self.bad(i)),
         }
+    }
+    /// The call for who reads only argument `i`, and a constant once.
+    pub fn for_unrepeated(&self, i: usize) -> Call<'_> {
+        Call { rows: if self.is_const(i) { 1 } else { self.rows }, ..*self }
+    }
+    /// Which row of [`Call::unrepeated`] a row of the call has.
+    pub fn row_of(&self, i: usize) -> impl Fn(usize) -> usize + Copy + use<> {
+        let step = usize::from(!self.is_const(i));
+        move |row| row * step
     }
     /// The value of argument `i`, where it is constant.
     pub fn constant(&self, i: usize) -> Result<Option<Value>> {

@@ -2,13 +2,14 @@
 
 use super::{Call, Column};
 use arrow::array::{Array, ArrayRef, AsArray, PrimitiveArray};
-use arrow::datatypes::{self as at, ArrowPrimitiveType, DataType};
+use arrow::buffer::ScalarBuffer;
+use arrow::datatypes::{self as at, ArrowNativeType, ArrowPrimitiveType, DataType};
 use olly_types::{Code, Error, Result, Type};
 use std::borrow::Cow;
 use std::sync::Arc;
 
 /// A native number that every other converts into as C++'s `static_cast` does for the cases that ClickHouse uses.
-pub trait Native: arrow::datatypes::ArrowNativeType + PartialOrd {
+pub trait Native: ArrowNativeType + PartialOrd {
     type Arrow: ArrowPrimitiveType<Native = Self>;
     fn of_i64(v: i64) -> Self;
     fn of_u64(v: u64) -> Self;
@@ -49,12 +50,12 @@ native!(u8 => at::UInt8Type, cvt32; u16 => at::UInt16Type, cvt32; u32 => at::UIn
         f32 => at::Float32Type, std::convert::identity; f64 => at::Float64Type, std::convert::identity);
 
 /// One value per row, or one for all.
-pub enum Vals<T> {
-    Many(Vec<T>),
+pub enum Vals<T: ArrowNativeType> {
+    Many(ScalarBuffer<T>),
     One(T),
 }
 
-impl<T: Copy> Vals<T> {
+impl<T: ArrowNativeType> Vals<T> {
     #[inline]
     pub fn get(&self, i: usize) -> T {
         match self {
@@ -65,12 +66,35 @@ impl<T: Copy> Vals<T> {
     pub fn is_const(&self) -> bool {
         matches!(self, Vals::One(_))
     }
+    pub fn any(&self, f: impl Fn(T) -> bool) -> bool {
+        match self {
+            Vals::Many(v) => v.iter().any(|v| f(*v)),
+            Vals::One(v) => f(*v),
+        }
+    }
+    pub fn map<R: ArrowNativeType>(&self, mut f: impl FnMut(T) -> R) -> Vals<R> {
+        match self {
+            Vals::Many(v) => Vals::Many(v.iter().map(|v| f(*v)).collect()),
+            Vals::One(v) => Vals::One(f(*v)),
+        }
+    }
+    pub fn try_map<R: ArrowNativeType>(&self, f: impl Fn(T) -> Result<R>) -> Result<Vals<R>> {
+        match self {
+            Vals::Many(v) => v.iter().map(|v| f(*v)).collect::<Result<_>>().map(Vals::Many),
+            Vals::One(v) => f(*v).map(Vals::One),
+        }
+    }
 }
 
 /// `f` of each row's pair; a constant side is hoisted so that the loop vectorises.
-pub fn zip<A: Copy, B: Copy, R>(a: &Vals<A>, b: &Vals<B>, rows: usize, f: impl Fn(A, B) -> R) -> Vec<R> {
+pub fn zip<A: ArrowNativeType, B: ArrowNativeType, R>(
+    a: &Vals<A>,
+    b: &Vals<B>,
+    rows: usize,
+    f: impl Fn(A, B) -> R,
+) -> Vec<R> {
     match (a, b) {
-        (Vals::Many(a), Vals::Many(b)) => a.iter().zip(b).map(|(a, b)| f(*a, *b)).collect(),
+        (Vals::Many(a), Vals::Many(b)) => a.iter().zip(b.iter()).map(|(a, b)| f(*a, *b)).collect(),
         (Vals::Many(a), Vals::One(b)) => a.iter().map(|a| f(*a, *b)).collect(),
         (Vals::One(a), Vals::Many(b)) => b.iter().map(|b| f(*a, *b)).collect(),
         (Vals::One(a), Vals::One(b)) => (0..rows).map(|_| f(*a, *b)).collect(),
@@ -78,7 +102,7 @@ pub fn zip<A: Copy, B: Copy, R>(a: &Vals<A>, b: &Vals<B>, rows: usize, f: impl F
 }
 
 /// [`zip`] with errors.
-pub fn try_zip<A: Copy, B: Copy, R>(
+pub fn try_zip<A: ArrowNativeType, B: ArrowNativeType, R>(
     a: &Vals<A>,
     b: &Vals<B>,
     rows: usize,
@@ -186,20 +210,29 @@ pub fn wides(array: &ArrayRef) -> Result<Vec<i128>> {
     })
 }
 
-pub(super) fn read<T: Copy>(call: &Call<'_>, i: usize, f: impl Fn(&ArrayRef) -> Result<Vec<T>>) -> Result<Vals<T>> {
+pub(super) fn read<T: ArrowNativeType>(
+    call: &Call<'_>,
+    i: usize,
+    f: impl Fn(&ArrayRef) -> Result<Vec<T>>,
+) -> Result<Vals<T>> {
     let missing = || Error::new(Code::LogicalError, format!("argument {i} is missing"));
     match call.args.get(i) {
-        Some(Column::Array(a)) => f(a).map(Vals::Many),
+        Some(Column::Array(a)) => f(a).map(|all| Vals::Many(all.into())),
         Some(Column::Const(a)) => f(a)?.first().copied().map(Vals::One).ok_or_else(missing),
         _ => Err(missing()),
     }
 }
 
-/// Argument `i` as numbers of `T`.
+/// Argument `i` as numbers of `T`, not copied where the carrier has `T`'s own.
 pub fn vals<T: Native>(call: &Call<'_>, i: usize) -> Result<Vals<T>> {
     match call.types.get(i).map(Type::base) {
         Some(ty) if ty.is_wide_integer() => {
             read(call, i, |a| Ok(super::wide::numbers(a, ty)?.into_iter().map(|n| T::of_i128(n.as_i128())).collect()))
+        }
+        _ if let Some(Column::Array(a)) = call.args.get(i)
+            && a.data_type() == &T::Arrow::DATA_TYPE =>
+        {
+            Ok(Vals::Many(a.as_primitive::<T::Arrow>().values().clone()))
         }
         _ => read(call, i, natives::<T>),
     }
@@ -215,11 +248,8 @@ pub fn scaled_vals(call: &Call<'_>, i: usize, scale: u8) -> Result<Vals<i128>> {
     let own = call.types.get(i).and_then(Type::scale).unwrap_or(0);
     let factor = 10i128.pow(u32::from(scale.saturating_sub(own)));
     let raise = |v: i128| v.checked_mul(factor).ok_or_else(overflow);
-    Ok(match wide_vals(call, i)? {
-        Vals::One(v) => Vals::One(raise(v)?),
-        Vals::Many(v) if factor == 1 => Vals::Many(v),
-        Vals::Many(v) => Vals::Many(v.into_iter().map(raise).collect::<Result<_>>()?),
-    })
+    let values = wide_vals(call, i)?;
+    if factor == 1 { Ok(values) } else { values.try_map(raise) }
 }
 
 /// `x % m` without a division, for numbers below 2³² and an `m` above 0 (source: Lemire, Kaser and Kurz, "Faster Remainder by Direct

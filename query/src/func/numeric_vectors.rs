@@ -174,7 +174,7 @@ fn vectors(call: &Call<'_>, i: usize) -> Result<StateColumn<Vector>> {
 fn as_type(call: &Call<'_>, i: usize, ty: &Type) -> Result<ArrayRef> {
     with_native!(ty, T => Ok(match vals::<T>(call, i)? {
         Vals::One(v) => array(vec![v; call.rows]),
-        Vals::Many(v) => array(v),
+        Vals::Many(v) => array(v.to_vec()),
     }))
 }
 

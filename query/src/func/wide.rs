@@ -84,13 +84,6 @@ pub(super) fn argument(call: &Call<'_>, i: usize) -> Result<Vals<i256>> {
     read(call, i, |a| numbers(a, &call.types[i]))
 }
 
-fn each(values: Vals<i256>, f: impl Fn(i256) -> i256) -> Vals<i256> {
-    match values {
-        Vals::One(v) => Vals::One(f(v)),
-        Vals::Many(v) => Vals::Many(v.into_iter().map(f).collect()),
-    }
-}
-
 /// A number cut to so many bytes.
 fn cut(n: i256, signed: bool, bytes: u8) -> i256 {
     let unused = (32 - bytes.min(32)) * 8;
@@ -110,14 +103,14 @@ fn beside_decimal(call: &Call<'_>, i: usize) -> Result<Vals<i256>> {
         _ => 32,
     };
     let values = argument(call, i)?;
-    Ok(if call.types[i].is_wide_integer() { each(values, |n| cut(n, true, bytes)) } else { values })
+    Ok(if call.types[i].is_wide_integer() { values.map(|n| cut(n, true, bytes)) } else { values })
 }
 
 /// [`beside_decimal`], raised to a scale.
 fn scaled(call: &Call<'_>, i: usize, scale: u8) -> Result<Vals<i256>> {
     let own = call.types[i].decimal_digits().map_or(0, |(_, s)| s);
     let factor = power(u32::from(scale.saturating_sub(own)));
-    Ok(each(beside_decimal(call, i)?, |n| n.wrapping_mul(factor)))
+    Ok(beside_decimal(call, i)?.map(|n| n.wrapping_mul(factor)))
 }
 
 pub(super) fn sum(call: &Call<'_>, sign: i8) -> Result<ArrayRef> {
@@ -221,7 +214,7 @@ pub(super) fn int_div(call: &Call<'_>, or_zero: bool) -> Result<ArrayRef> {
     // Beside a signed operand an unsigned one is read as signed, the divisor in the wider width (`arithmetic`).
     let (x, y) = match sa == sb {
         true => (x, y),
-        false => (each(x, |n| cut(n, true, na)), each(y, |n| cut(n, true, na.max(nb)))),
+        false => (x.map(|n| cut(n, true, na)), y.map(|n| cut(n, true, na.max(nb)))),
     };
     // intDivOrZero looks at them as they are read.
     let least = if or_zero { Some(i256::MIN >> ((32 - na) * 8)) } else { least(a).filter(|_| sb) };
