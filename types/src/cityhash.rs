@@ -1,5 +1,5 @@
-//! CityHash64 of version 1.0.2, which ClickHouse's `cityHash64` is made of (later versions differ). It is part of the
-//! stored format: the attribute hash of the metrics tables is a sort key.
+//! CityHash of version 1.0.2 (later versions differ). ClickHouse's compressed frames are checked by that of 128 bits, and its
+//! `cityHash64` is made of that of 64, which is part of the stored format: the attribute hash of the metrics tables is a sort key.
 //!
 //! Source: Google CityHash 1.0.2, `city.cc`; combination rules: ClickHouse `src/Functions/FunctionsHashing.h`.
 
@@ -147,6 +147,92 @@ pub fn int_hash_64(mut x: u64) -> u64 {
 /// `cityHash64` of a Map of strings with `n` pairs: that of its Array(Tuple(key, value)).
 pub fn city_hash_64_map<'a>(n: u32, pairs: impl Iterator<Item = (&'a [u8], &'a [u8])>) -> u64 {
     pairs.fold(int_hash_64(u64::from(n)), |hash, (k, v)| combine(hash, combine(city_hash_64(k), city_hash_64(v))))
+}
+
+fn murmur(s: &[u8], (mut a, mut b): (u64, u64)) -> (u64, u64) {
+    let n = s.len();
+    let (mut c, mut d);
+    if n <= 16 {
+        a = shift_mix(a.wrapping_mul(K1)).wrapping_mul(K1);
+        c = b.wrapping_mul(K1).wrapping_add(len0to16(s));
+        d = shift_mix(a.wrapping_add(if n >= 8 { fetch64(s, 0) } else { c }));
+    } else {
+        c = combine(fetch64(s, n - 8).wrapping_add(K1), a);
+        d = combine(b.wrapping_add(n as u64), c.wrapping_add(fetch64(s, n - 16)));
+        a = a.wrapping_add(d);
+        let mut at = 0;
+        loop {
+            a = (a ^ shift_mix(fetch64(s, at).wrapping_mul(K1)).wrapping_mul(K1)).wrapping_mul(K1);
+            b ^= a;
+            c = (c ^ shift_mix(fetch64(s, at + 8).wrapping_mul(K1)).wrapping_mul(K1)).wrapping_mul(K1);
+            d ^= c;
+            at += 16;
+            if at + 16 >= n {
+                break;
+            }
+        }
+    }
+    a = combine(a, c);
+    b = combine(d, b);
+    (a ^ b, combine(b, a))
+}
+
+fn with_seed(s: &[u8], seed: (u64, u64)) -> (u64, u64) {
+    let n = s.len();
+    if n < 128 {
+        return murmur(s, seed);
+    }
+    let (mut x, mut y) = seed;
+    let mut z = (n as u64).wrapping_mul(K1);
+    let mut v = ((y ^ K1).rotate_right(49).wrapping_mul(K1).wrapping_add(fetch64(s, 0)), 0);
+    v.1 = v.0.rotate_right(42).wrapping_mul(K1).wrapping_add(fetch64(s, 8));
+    let mut w = (
+        y.wrapping_add(z).rotate_right(35).wrapping_mul(K1).wrapping_add(x),
+        x.wrapping_add(fetch64(s, 88)).rotate_right(53).wrapping_mul(K1),
+    );
+    let mut at = 0;
+    while n - at >= 128 {
+        for _ in 0..2 {
+            x = x.wrapping_add(y).wrapping_add(v.0).wrapping_add(fetch64(s, at + 16)).rotate_right(37).wrapping_mul(K1);
+            y = y.wrapping_add(v.1).wrapping_add(fetch64(s, at + 48)).rotate_right(42).wrapping_mul(K1);
+            x ^= w.1;
+            y ^= v.0;
+            z = (z ^ w.0).rotate_right(33);
+            v = weak32(s, at, v.1.wrapping_mul(K1), x.wrapping_add(w.0));
+            w = weak32(s, at + 32, z.wrapping_add(w.1), y);
+            std::mem::swap(&mut z, &mut x);
+            at += 64;
+        }
+    }
+    y = y.wrapping_add(w.0.rotate_right(37).wrapping_mul(K0)).wrapping_add(z);
+    x = x.wrapping_add(v.0.wrapping_add(z).rotate_right(49).wrapping_mul(K0));
+    // The tail in steps of 32 from the end; it reaches back into what was hashed already.
+    let tail = n - at;
+    let mut done = 0;
+    while done < tail {
+        done += 32;
+        let from = n - done;
+        y = y.wrapping_sub(x).rotate_right(42).wrapping_mul(K0).wrapping_add(v.1);
+        w.0 = w.0.wrapping_add(fetch64(s, from + 16));
+        x = x.rotate_right(49).wrapping_mul(K0).wrapping_add(w.0);
+        w.0 = w.0.wrapping_add(v.0);
+        v = weak32(s, from, v.0, v.1);
+    }
+    x = combine(x, v.0);
+    y = combine(y, w.0);
+    (combine(x.wrapping_add(v.1), w.1).wrapping_add(y), combine(x.wrapping_add(w.1), y.wrapping_add(v.1)))
+}
+
+/// CityHash128 as its two words, in the order in which a frame carries them.
+pub fn city_hash_128(s: &[u8]) -> (u64, u64) {
+    let n = s.len();
+    if n >= 16 {
+        with_seed(s.get(16..).unwrap_or(&[]), (fetch64(s, 0) ^ K3, fetch64(s, 8)))
+    } else if n >= 8 {
+        with_seed(&[], (fetch64(s, 0) ^ (n as u64).wrapping_mul(K0), fetch64(s, n - 8) ^ K1))
+    } else {
+        with_seed(s, (K0, K1))
+    }
 }
 
 #[cfg(test)]

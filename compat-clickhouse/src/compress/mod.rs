@@ -2,9 +2,7 @@
 //!
 //! Invariant: nothing is decompressed before its hash matched and the memory for both sizes is granted.
 
-mod cityhash;
-
-pub use cityhash::city_hash_128;
+pub use olly_types::cityhash::city_hash_128;
 
 use crate::input::{Input, asked_for, need, read_vec};
 use async_trait::async_trait;

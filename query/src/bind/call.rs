@@ -8,75 +8,6 @@ use olly_types::batch::value_bytes;
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
-/// Functions that give one value per query, and so fold although another query gets another value.
-const QUERY_CONSTANTS: &[&str] = &[
-    "now",
-    "now64",
-    "today",
-    "yesterday",
-    "UTCTimestamp",
-    "randConstant",
-    "currentDatabase",
-    "currentUser",
-    "hostName",
-    "version",
-    "uptime",
-    "timezone",
-    "serverTimezone",
-    "queryID",
-    "displayName",
-    "FQDN",
-    "revision",
-    "initialQueryID",
-    "initialQueryStartTime",
-    "currentQueryID",
-    "authenticatedUser",
-    "serverUUID",
-    "connectionId",
-    "buildId",
-    "getSetting",
-    "currentHandler",
-    "currentRequestURL",
-    "filesystemAvailable",
-    "filesystemCapacity",
-    "filesystemUnreserved",
-    "getClientHTTPHeader",
-    "getMergeTreeSetting",
-    "getOSKernelVersion",
-    "getServerPort",
-    "localtime",
-    "tid",
-    "zookeeperSessionUptime",
-];
-
-/// Functions that have an error of their own for too few arguments.
-const TELL_TOO_FEW: &[&str] = &[
-    "JSON_EXISTS",
-    "JSON_QUERY",
-    "JSON_VALUE",
-    "and",
-    "arrayEnumerateDense",
-    "arrayEnumerateDenseRanked",
-    "arrayEnumerateUniq",
-    "arrayEnumerateUniqRanked",
-    "arrayFold",
-    "arrayReduce",
-    "bitTestAll",
-    "bitTestAny",
-    "char",
-    "or",
-    "parseTimeDelta",
-    "pointInPolygon",
-    "tupleDivide",
-    "tupleIntDiv",
-    "tupleIntDivOrZero",
-    "tupleMinus",
-    "tupleModulo",
-    "tupleMultiply",
-    "tuplePlus",
-    "xor",
-];
-
 /// A call by a name as written in a query.
 pub fn call_named(name: &str, args: Vec<Expr>, context: &EvalContext) -> Result<Expr> {
     let found = registry::find(name).filter(|_| !name.starts_with("__"));
@@ -99,7 +30,7 @@ fn result_type(function: &'static Function, args: &[Expr]) -> Result<Type> {
         let wanted = crate::func::how_many(function.arity);
         let text =
             format!("Number of arguments for function {} doesn't match: passed {n}, should be {wanted}", function.name);
-        let few = n < function.arity.0 && TELL_TOO_FEW.contains(&function.name);
+        let few = n < function.arity.0 && function.tells_too_few;
         let code = if few { Code::TooFewArgumentsForFunction } else { Code::NumberOfArgumentsDoesNotMatch };
         return Err(Error::new(code, text));
     }
@@ -496,8 +427,7 @@ const FOLDED: u64 = 4 << 20;
 fn fold(expr: Expr, context: &EvalContext) -> Result<Expr> {
     let ExprKind::Call { function, args } = &expr.kind else { return Ok(expr) };
     // What a lambda makes is no constant, in ClickHouse's analysis neither: types and errors depend on it.
-    let may = (function.deterministic || QUERY_CONSTANTS.contains(&function.name))
-        && !super::never_constant::is(function.name, args);
+    let may = (function.deterministic || function.constant_in_query) && !super::never_constant::is(function.name, args);
     if !may || !args.iter().all(|e| e.as_literal().is_some()) {
         return Ok(expr);
     }

@@ -50,10 +50,6 @@ pub(crate) fn successor(found: &TableSchema, now: &TableSchema, id: ColumnId) ->
     named.map(|c| c.id).ok_or_else(gone)
 }
 
-pub(super) fn column(c: &Col) -> Expr {
-    Expr::column(c.id, c.ty.clone())
-}
-
 /// A plan's columns as the result.
 pub(super) fn outputs<'c>(columns: impl Iterator<Item = &'c Col>) -> Vec<Output> {
     columns.map(|c| Output { id: c.id, name: crate::plan::column_name(c.id), ty: c.ty.clone() }).collect()
@@ -75,7 +71,7 @@ impl Binder<'_> {
 
     pub(super) fn is_in_part(&self, place: &Col) -> Result<Expr> {
         let nowhere = Expr::literal(Value::bytes(NOWHERE), place.ty.clone());
-        call_named("notEquals", vec![column(place), nowhere], &self.env.context)
+        call_named("notEquals", vec![place.expr(), nowhere], &self.env.context)
     }
 
     /// All rows of a partition; the place of those in memory is [`NOWHERE`].
@@ -97,7 +93,7 @@ impl Binder<'_> {
         for (id, value, ty) in partition {
             let own = self.raw(&scan, schema.column(*id).ok_or_else(missing)?);
             let value = Expr::literal(value.clone(), ty.clone());
-            let predicate = call_named("equals", vec![column(&own), value], &self.env.context)?;
+            let predicate = call_named("equals", vec![own.expr(), value], &self.env.context)?;
             plan = super::select::filter(plan, predicate, "PARTITION")?;
         }
         Ok((schema, plan, scan, scope, place))
@@ -172,7 +168,7 @@ impl Binder<'_> {
             let bound = Bound { plan, columns: outputs([&place].into_iter()), totals: None };
             return Ok(Placed { schema, bound, stored: Vec::new() });
         }
-        let mut exprs = vec![(place.clone(), column(&place))];
+        let mut exprs = vec![(place.clone(), place.expr())];
         let (mut stored, mut shown) = (BTreeMap::new(), BTreeMap::new());
         for def in schema.stored_columns() {
             let (col, value) = self.rewritten(&scan, def, values.remove(&def.id));
@@ -263,13 +259,13 @@ impl Binder<'_> {
             values.insert(def.id, self.source_column(&mut scope, 0, i)?);
             if let Some(mark) = def.since.and_then(|id| schema.column(id)) {
                 values.insert(mark.id, Expr::literal(Value::UInt(1), Type::UInt8));
-                computed = call("or", vec![computed, call("not", vec![column(&self.raw(&scan, mark))])?])?;
+                computed = call("or", vec![computed, call("not", vec![self.raw(&scan, mark).expr()])?])?;
             }
             if let Some(expired) = self.has_expired(&schema, def, 0, &mut scope)? {
                 computed = call("or", vec![computed, expired])?;
             }
         }
-        let mut exprs = vec![(place.clone(), column(&place))];
+        let mut exprs = vec![(place.clone(), place.expr())];
         exprs.extend(schema.stored_columns().map(|def| self.rewritten(&scan, def, values.remove(&def.id))));
         let columns = outputs(exprs.iter().map(|(col, _)| col));
         let plan = if all { plan } else { super::select::filter(plan, computed, "WHERE")? };
@@ -281,7 +277,7 @@ impl Binder<'_> {
     /// The place of each row, and for each of the columns `ids` whether the row was written with it, in whatever type.
     pub(crate) fn written(&self, table: &TableSchema, partition: &Partition, ids: &[ColumnId]) -> Result<Bound> {
         let (schema, plan, scan, _, place) = self.placed(table, partition)?;
-        let mut exprs = vec![(place.clone(), column(&place))];
+        let mut exprs = vec![(place.clone(), place.expr())];
         for id in ids {
             let has = self.was_written(&scan, &schema, *id)?;
             exprs.push((Col { id: self.fresh(), ty: has.ty.clone() }, has));
@@ -295,7 +291,7 @@ impl Binder<'_> {
         let formers = std::iter::successors(schema.column(id), |c| schema.column(c.former?));
         let mut has = Expr::literal(Value::UInt(0), Type::UInt8);
         for mark in formers.filter_map(|c| schema.column(c.since?)) {
-            has = call_named("or", vec![has, column(&self.raw(scan, mark))], &self.env.context)?;
+            has = call_named("or", vec![has, self.raw(scan, mark).expr()], &self.env.context)?;
         }
         Ok(has)
     }
@@ -341,7 +337,7 @@ impl Binder<'_> {
             Some(value) => (Col { id: self.fresh(), ty: value.ty.clone() }, value),
             None => {
                 let raw = self.raw(scan, def);
-                (raw.clone(), column(&raw))
+                (raw.clone(), raw.expr())
             }
         }
     }

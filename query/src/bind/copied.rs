@@ -3,7 +3,7 @@
 //! Invariant: columns of the other table that are there for rows from before an ALTER are left out: these rows are new there.
 
 use super::behind::readable;
-use super::changed::{Partition, Placed, column, outputs};
+use super::changed::{Partition, Placed, outputs};
 use super::{Binder, cast};
 use crate::expr::Expr;
 use crate::plan::{Bound, Col, Plan, SortKey};
@@ -18,7 +18,7 @@ impl Binder<'_> {
         let context = &self.env.context;
         let (schema, plan, scan, mut scope, place) = self.placed(from, partition)?;
         let own: Vec<&ColumnDef> = readable(&schema).collect();
-        let (mut exprs, mut stored) = (vec![(place.clone(), column(&place))], Vec::new());
+        let (mut exprs, mut stored) = (vec![(place.clone(), place.expr())], Vec::new());
         let mut order = Vec::new();
         for def in into.stored_columns().filter(|c| !into.is_former(c.id)) {
             let ty = context.stored_type(&def.ty);
@@ -30,8 +30,8 @@ impl Binder<'_> {
             } else if into.fold.as_ref().is_some_and(|f| f.arrival == def.id) {
                 let (own, id) = (schema.fold.as_ref().and_then(|f| schema.column(f.arrival)), self.fresh());
                 let arrival =
-                    own.map_or_else(|| Expr::literal(Value::UInt(0), ty.clone()), |c| column(&self.raw(&scan, c)));
-                order = vec![Expr::column(id, ty.clone()), column(&place)];
+                    own.map_or_else(|| Expr::literal(Value::UInt(0), ty.clone()), |c| self.raw(&scan, c).expr());
+                order = vec![Expr::column(id, ty.clone()), place.expr()];
                 exprs.push((Col { id, ty }, arrival));
                 stored.push(def.id);
                 continue;
@@ -39,7 +39,7 @@ impl Binder<'_> {
                 // The value of a key: the same expression has it here.
                 let same = |c: &&ColumnDef| c.hidden && c.default == def.default && c.ty == def.ty;
                 match schema.stored_columns().filter(|c| !schema.is_former(c.id)).find(same) {
-                    Some(key) => column(&self.raw(&scan, key)),
+                    Some(key) => self.raw(&scan, key).expr(),
                     None => {
                         let text = def.default.as_ref().ok_or_else(|| missing(def))?;
                         self.table_expression(0, &def.name, text, &mut scope)?

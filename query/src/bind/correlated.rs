@@ -176,7 +176,7 @@ impl Binder<'_> {
             return Err(Error::new(Code::TupleSizeMismatch, text));
         };
         let nulls = Nulls::default();
-        let value = self.or_null(Expr::column(column.id, column.ty.clone()), &nulls)?;
+        let value = self.or_null(column.expr(), &nulls)?;
         let gives = value.columns();
         let (around, nullable) = (q.around, q.nullable);
         self.attach(Attached { plan: q.bound.plan, around, nullable, found: None, nulls, gives }, s)?;

@@ -26,7 +26,7 @@ type Known = BTreeMap<ColId, Col>;
 /// The expression over a plan that has the values.
 fn put(e: &Expr, known: &Known) -> Expr {
     e.rewrite(&mut |x| match x.kind {
-        ExprKind::Column(id) => known.get(&id).map(|c| Expr::column(c.id, c.ty.clone())),
+        ExprKind::Column(id) => known.get(&id).map(Col::expr),
         _ => None,
     })
 }
@@ -85,7 +85,7 @@ impl Binder<'_> {
         let mut conditions = Vec::new();
         for (named, value) in reads {
             if let Some(c) = known.get(&named) {
-                let own = Expr::column(c.id, c.ty.clone());
+                let own = c.expr();
                 conditions.push(super::call_named("equals", vec![value, own], &self.env.context)?);
             }
         }
@@ -118,7 +118,7 @@ impl Binder<'_> {
         let (mut exprs, mut known) = (Vec::new(), Known::new());
         for (named, c) in &d.columns {
             let own = Col { id: self.fresh(), ty: c.ty.clone() };
-            exprs.push((own.clone(), Expr::column(c.id, c.ty.clone())));
+            exprs.push((own.clone(), c.expr()));
             known.insert(*named, own);
         }
         (Plan::Project { input: d.rows.clone().into(), exprs }, known)
@@ -152,7 +152,7 @@ impl Binder<'_> {
             Plan::Project { input, exprs } => {
                 let (input, known) = self.depend(*input, d)?;
                 let mut exprs = put_all(exprs, &known);
-                exprs.extend(known.values().map(|c| (c.clone(), Expr::column(c.id, c.ty.clone()))));
+                exprs.extend(known.values().map(|c| (c.clone(), c.expr())));
                 (Plan::Project { input: input.into(), exprs }, known)
             }
             Plan::Extend { input, exprs } => {
@@ -174,7 +174,7 @@ impl Binder<'_> {
             Plan::Window { input, partition, order, calls } => {
                 let (input, known) = self.depend(*input, d)?;
                 let mut partition: Vec<Expr> = partition.iter().map(|e| put(e, &known)).collect();
-                partition.extend(known.values().map(|c| Expr::column(c.id, c.ty.clone())));
+                partition.extend(known.values().map(Col::expr));
                 let calls = calls.into_iter().map(|(c, call, frame)| (c, put_args(call, &known), frame)).collect();
                 (Plan::Window { input: input.into(), partition, order: put_keys(order, &known), calls }, known)
             }
@@ -193,7 +193,7 @@ impl Binder<'_> {
                 let mut above = Known::new();
                 for (named, c) in known {
                     let own = Col { id: self.fresh(), ty: c.ty.clone() };
-                    keys.push((own.clone(), Expr::column(c.id, c.ty)));
+                    keys.push((own.clone(), c.expr()));
                     above.insert(named, own);
                 }
                 (Plan::Aggregate { input: input.into(), keys, aggs, sets: None, states }, above)
@@ -214,7 +214,7 @@ impl Binder<'_> {
                         let (left, known) = self.depend(*left, d)?;
                         let (right, others) = self.depend(*right, d)?;
                         for (a, b) in known.values().zip(others.values()) {
-                            let (a, b) = (Expr::column(a.id, a.ty.clone()), Expr::column(b.id, b.ty.clone()));
+                            let (a, b) = (a.expr(), b.expr());
                             for e in self.same_value(a, b)? {
                                 if let Some([a, b]) = e.call("equals") {
                                     by.iter_mut().for_each(|way| way.on.push((a.clone(), b.clone())));
@@ -236,12 +236,11 @@ impl Binder<'_> {
             Plan::Union { inputs, mut columns } => {
                 let own = |(named, c): &(ColId, Col)| (*named, Col { id: self.fresh(), ty: c.ty.clone() });
                 let above: Known = d.columns.iter().map(own).collect();
-                let value = |c: &Col| Expr::column(c.id, c.ty.clone());
                 let mut plans = Vec::with_capacity(inputs.len());
                 for input in inputs {
                     let (input, known) = self.depend(input, d)?;
-                    let mut exprs: Vec<(Col, Expr)> = columns.iter().map(|c| (c.clone(), value(c))).collect();
-                    exprs.extend(above.iter().filter_map(|(named, c)| Some((c.clone(), value(known.get(named)?)))));
+                    let mut exprs: Vec<(Col, Expr)> = columns.iter().map(|c| (c.clone(), c.expr())).collect();
+                    exprs.extend(above.iter().filter_map(|(named, c)| Some((c.clone(), known.get(named)?.expr()))));
                     plans.push(Plan::Project { input: input.into(), exprs });
                 }
                 columns.extend(above.values().cloned());

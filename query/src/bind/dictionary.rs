@@ -457,7 +457,7 @@ impl Binder<'_> {
             columns.push(Output { id: col.id, name: String::new(), ty: col.ty.clone() });
             exprs.push((col, e));
         };
-        let own = |c: &Output, ty: &Type| cast(Expr::column(c.id, c.ty.clone()), ty, context);
+        let own = |c: &Output, ty: &Type| cast(c.expr(), ty, context);
         for key in &made_by.primary_key {
             let found = schema.columns.iter().zip(&bound.columns).find(|(c, _)| *c.name == *key.value);
             let (column, given) = found.ok_or_else(|| bad(format!("Unknown key attribute '{}'", key.value)))?;
@@ -467,7 +467,7 @@ impl Binder<'_> {
             }
             let ty = if simple && !in_networks { Type::UInt64 } else { column.ty.base().clone() };
             if !simple && column.ty.is_nullable() {
-                let (is_null, value) = null_apart(Expr::column(given.id, given.ty.clone()), &ty, context)?;
+                let (is_null, value) = null_apart(given.expr(), &ty, context)?;
                 show(is_null);
                 keys.push(Type::UInt8);
                 show(value);
@@ -489,7 +489,7 @@ impl Binder<'_> {
                 None => own(given, &c.ty)?,
             });
         }
-        let by = exprs.iter().take(keys.len()).map(|(col, _)| Expr::column(col.id, col.ty.clone())).collect();
+        let by = exprs.iter().take(keys.len()).map(|(col, _)| col.expr()).collect();
         let mut plan = Plan::Project { input: bound.plan.into(), exprs };
         if made_by.range.is_none() && !in_networks && !is_direct(made_by) {
             // Of rows with one key hash tables keep the first.

@@ -5,7 +5,7 @@
 //! at once gives. Each data group is changed by a command of its own, so a key with rows in several must be right after any of them.
 
 use super::behind::readable;
-use super::changed::{Partition, Placed, column, outputs};
+use super::changed::{Partition, Placed, outputs};
 use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast, element};
 use crate::agg::combinator::{Combined, resolve, state::merging};
 use crate::exec::fold::Stay;
@@ -94,7 +94,7 @@ impl Binder<'_> {
             let id = scan.borrow_mut().column(c.id, Access::Whole, &c.ty, || self.fresh());
             let col = Col { id, ty: c.ty.clone() };
             offered.push((c.id, col.clone()));
-            exprs.push((col.clone(), column(&col)));
+            exprs.push((col.clone(), col.expr()));
         }
         let mut plan = Plan::Project { input: plan.into(), exprs };
         if self.meets_in_partitions(schema)? {
@@ -109,10 +109,10 @@ impl Binder<'_> {
     fn later_by_partition(&self, schema: &TableSchema, input: Plan, offered: &mut Offered) -> Result<Plan> {
         let Some(fold) = &schema.fold else { return Ok(input) };
         let tuple = |elements| call_named("tuple", elements, &self.env.context);
-        let key = schema.partition_key.iter().map(|id| of_id(offered, id).map(column));
+        let key = schema.partition_key.iter().map(|id| of_id(offered, id).map(Col::expr));
         let partition = self.partition_id(tuple(key.collect::<Result<_>>()?)?)?;
         let (_, arrival) = offered.iter_mut().find(|(id, _)| *id == fold.arrival).ok_or_else(missing)?;
-        let both = tuple(vec![partition, column(arrival)])?;
+        let both = tuple(vec![partition, arrival.expr()])?;
         *arrival = Col { id: self.fresh(), ty: both.ty.clone() };
         Ok(Plan::Extend { input: input.into(), exprs: vec![(arrival.clone(), both)] })
     }
@@ -168,25 +168,25 @@ impl Binder<'_> {
         let (schema, plan, scan, mut scope, place) = rows(self, table, partition)?;
         if let Some(by) = by {
             let apart = schema.partition_key.iter().filter(|id| !by.contains(id));
-            let (mut keys, mut exprs) = (Vec::new(), vec![(place.clone(), column(&place))]);
+            let (mut keys, mut exprs) = (Vec::new(), vec![(place.clone(), place.expr())]);
             for id in by.iter().chain(apart) {
                 // Rows from before a column came, or got its type, store nothing there.
                 let value = match readable(&schema).position(|c| c.id == *id && c.since.is_some()) {
                     Some(i) => self.source_column(&mut scope, 0, i)?,
-                    None => column(&self.raw(&scan, schema.column(*id).ok_or_else(missing)?)),
+                    None => self.raw(&scan, schema.column(*id).ok_or_else(missing)?).expr(),
                 };
                 let col = Col { id: self.fresh(), ty: value.ty.clone() };
                 // 0 is not -0, but in the sort key, which is compared as it is sorted.
                 let is_sorted = schema.sort_key.contains(id) && !schema.partition_key.contains(id);
-                keys.push(column(&col));
+                keys.push(col.expr());
                 if !is_sorted && has_floats(&col.ty) {
                     let exact = if col.ty.base().is_float() { "reinterpretAsUInt64" } else { "toString" };
-                    keys.push(call_named(exact, vec![column(&col)], &self.env.context)?);
+                    keys.push(call_named(exact, vec![col.expr()], &self.env.context)?);
                 }
                 exprs.push((col, value));
             }
             let plan = Plan::Project { input: plan.into(), exprs };
-            let order = vec![column(&place)];
+            let order = vec![place.expr()];
             let plan = Plan::Fold {
                 input: plan.into(),
                 fold: Fold { keys, order, sign: None, runs_of: None, pairs_of: None, stay: Stay::First },
@@ -195,7 +195,7 @@ impl Binder<'_> {
             return Ok(Placed { schema, bound, stored: Vec::new() });
         }
         let makes = matches!(schema.engine.folding(), Some(f) if f.makes_rows());
-        let mut exprs = vec![(place.clone(), column(&place))];
+        let mut exprs = vec![(place.clone(), place.expr())];
         let mut offered = Vec::new();
         for def in schema.stored_columns() {
             let shown = readable(&schema).position(|c| c.id == def.id);
@@ -205,7 +205,7 @@ impl Binder<'_> {
                 None if makes && schema.columns.iter().any(|c| c.since == Some(def.id)) => {
                     Expr::literal(Value::UInt(1), Type::UInt8)
                 }
-                None => column(&self.raw(&scan, def)),
+                None => self.raw(&scan, def).expr(),
             };
             let col = Col { id: self.fresh(), ty: value.ty.clone() };
             exprs.push((col.clone(), value));
@@ -229,7 +229,7 @@ impl Binder<'_> {
     /// The first bytes of rows' places.
     fn start_of(&self, place: &Col, bytes: usize) -> Result<Expr> {
         let number = |n| Expr::literal(Value::UInt(n), Type::UInt8);
-        call_named("substring", vec![column(place), number(1), number(bytes as u64)], &self.env.context)
+        call_named("substring", vec![place.expr(), number(1), number(bytes as u64)], &self.env.context)
     }
 
     /// The rows with a column for [`Made::group`] that differs for each row of a key that is in several groups, and for those that
@@ -243,16 +243,16 @@ impl Binder<'_> {
     ) -> Result<(Plan, Col)> {
         let key = schema.folding_key();
         let is_key = |id: &ColumnId| key.contains(id) || schema.partition_key.contains(id);
-        let partition = offered.iter().filter(|(id, _)| is_key(id)).map(|(_, col)| column(col)).collect();
-        let arrival = column(of_id(offered, &schema.fold.as_ref().ok_or_else(missing)?.arrival)?);
+        let partition = offered.iter().filter(|(id, _)| is_key(id)).map(|(_, col)| col.expr()).collect();
+        let arrival = of_id(offered, &schema.fold.as_ref().ok_or_else(missing)?.arrival)?.expr();
         let call = |name: &str, args: Vec<Expr>| call_named(name, args, &self.env.context);
-        let (in_part, group) = (self.is_in_part(&made.place)?, column(&made.group));
+        let (in_part, group) = (self.is_in_part(&made.place)?, made.group.expr());
         let mut calls = Vec::new();
         let mut of_key = |extreme: &str, value: Expr| -> Result<Expr> {
             let resolved = Arc::new(resolve(extreme, Vec::new(), std::slice::from_ref(&value.ty))?);
             let col = Col { id: self.fresh(), ty: resolved.result.clone() };
             calls.push((col.clone(), AggCall { resolved, args: vec![value] }, Frame::whole(Unit::Rows)));
-            Ok(column(&col))
+            Ok(col.expr())
         };
         let (nothing, never) =
             (Expr::literal(Value::bytes(""), Type::String), Expr::literal(Value::UInt(u64::MAX), Type::UInt64));
@@ -304,8 +304,8 @@ impl Binder<'_> {
         // A row that is replaced may go by itself; rows that cancel each other must go with one command.
         let group = made.map(|m| m.group.id);
         let own = Fold {
-            keys: keys.into_iter().map(column).collect(),
-            order: version.into_iter().chain([arrival]).map(column).collect(),
+            keys: keys.into_iter().map(Col::expr).collect(),
+            order: version.into_iter().chain([arrival]).map(Col::expr).collect(),
             sign: sign.map(|c| c.id),
             runs_of: group.filter(|_| folding == Folding::Collapsing),
             pairs_of: group.filter(|_| folding == Folding::VersionedCollapsing),
@@ -314,7 +314,7 @@ impl Binder<'_> {
         let plan = Plan::Fold { input: input.into(), fold: own };
         let Some(deleted) = named(&fold.deleted)?.filter(|_| reader == Reader::Query) else { return Ok(plan) };
         let zero = Expr::literal(Value::UInt(0), Type::UInt8);
-        let predicate = call_named("equals", vec![column(deleted), zero], &self.env.context)?;
+        let predicate = call_named("equals", vec![deleted.expr(), zero], &self.env.context)?;
         Ok(Plan::Filter { input: plan.into(), predicate })
     }
 
@@ -333,8 +333,8 @@ impl Binder<'_> {
         let (mut left, mut others, mut maps) = (Vec::new(), false, Vec::<(ColId, Col)>::new());
         for (id, col) in offered {
             if keys.iter().any(|k| k.id == col.id) {
-                groups.push((col.clone(), column(col)));
-                out.push((col.clone(), column(col)));
+                groups.push((col.clone(), col.expr()));
+                out.push((col.clone(), col.expr()));
                 continue;
             }
             let def = schema.column(*id).ok_or_else(missing)?;
@@ -344,7 +344,7 @@ impl Binder<'_> {
                 let made = match (known, first) {
                     (Some(made), _) => made,
                     (None, first) => {
-                        let args: Vec<Expr> = parts.iter().map(column).collect();
+                        let args: Vec<Expr> = parts.iter().map(Col::expr).collect();
                         let types: Vec<Type> = args.iter().map(|a| a.ty.clone()).collect();
                         let resolved = Arc::new(resolve("sumMapWithOverflow", Vec::new(), &types)?);
                         let made = Col { id: self.fresh(), ty: resolved.result.clone() };
@@ -355,7 +355,7 @@ impl Binder<'_> {
                         made
                     }
                 };
-                let value = element(&column(&made), place + 1, context)?;
+                let value = element(&made.expr(), place + 1, context)?;
                 out.push((col.clone(), typed(value, &col.ty, self)?));
                 continue;
             }
@@ -363,7 +363,7 @@ impl Binder<'_> {
                 if *id == fold.arrival { rule_of_arrival(schema, fold) } else { rule(schema, fold, def, &col.ty) };
             let (call, wrapped) = self.call_of(&rule, col, arrival)?;
             let made = Col { id: self.fresh(), ty: call.resolved.result.clone() };
-            let mut value = column(&made);
+            let mut value = made.expr();
             if wrapped {
                 value = element(&value, 1, context)?;
             }
@@ -382,17 +382,17 @@ impl Binder<'_> {
             out.push((col.clone(), typed(value, &col.ty, self)?));
         }
         if let Some(m) = made {
-            groups.push((m.group.clone(), column(&m.group)));
+            groups.push((m.group.clone(), m.group.expr()));
             let first = self.call_of(&Rule::First, &m.place, arrival)?.0;
             let count = AggCall { resolved: Arc::new(resolve("count", Vec::new(), &[])?), args: Vec::new() };
             for (col, call) in [(&m.place, first), (&m.count, count)] {
                 let own = Col { id: self.fresh(), ty: col.ty.clone() };
-                out.push((col.clone(), column(&own)));
+                out.push((col.clone(), own.expr()));
                 aggs.push((own, call));
             }
         }
         let input = if offered.iter().any(|(_, col)| sees_order(&col.ty)) {
-            let keys = vec![SortKey { expr: column(arrival), descending: false, nulls_first: false }];
+            let keys = vec![SortKey { expr: arrival.expr(), descending: false, nulls_first: false }];
             Plan::Sort { input: input.into(), keys, fetch: None }
         } else {
             input
@@ -423,7 +423,7 @@ impl Binder<'_> {
     fn call_of(&self, rule: &Rule, col: &Col, arrival: &Col) -> Result<(AggCall, bool)> {
         let plain = |c: &Col| Expr::column(c.id, c.ty.unnamed().clone());
         let by_arrival = |name: &str, value: Expr| -> Result<AggCall> {
-            let mut args = vec![value, column(arrival)];
+            let mut args = vec![value, arrival.expr()];
             self.prepared(name, &mut args)?;
             let types: Vec<Type> = args.iter().map(|a| a.ty.clone()).collect();
             Ok(AggCall { resolved: Arc::new(resolve(name, Vec::new(), &types)?), args })

@@ -103,7 +103,7 @@ impl Binder<'_> {
         let text = e.key();
         match grouped.keys.iter().find(|(key, c)| *key == text && c.ty != e.ty) {
             Some((_, column)) if e.as_literal().is_some() => Expr { kind: e.kind, ty: column.ty.clone() },
-            Some((_, column)) => Expr::column(column.id, column.ty.clone()),
+            Some((_, column)) => column.expr(),
             None => e,
         }
     }
@@ -119,7 +119,7 @@ impl Binder<'_> {
         let Some(bound) = tried(bound)?.filter(|bound| bound.as_literal().is_none()) else { return Ok(None) };
         let text = bound.key();
         let key = s.grouped.as_ref().and_then(|grouped| grouped.keys.iter().find(|(key, _)| *key == text));
-        Ok(key.map(|(_, column)| Expr::column(column.id, column.ty.clone())))
+        Ok(key.map(|(_, column)| column.expr()))
     }
 
     /// An expression over the input of an aggregation as one over its output. `by_value`: the keys without marks.

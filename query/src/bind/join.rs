@@ -242,7 +242,7 @@ impl Binder<'_> {
                     && !matches!(e.kind, ExprKind::Column(_))
                 {
                     let column = Col { id: self.fresh(), ty: e.ty.clone() };
-                    let value = Expr::column(column.id, column.ty.clone());
+                    let value = column.expr();
                     self.keep_parts_hidden(&s.marked(e.clone(), t, c), &s.marked(value.clone(), t, c), &mut s.items);
                     s.change(t, c, value);
                     exprs.push((column, e));

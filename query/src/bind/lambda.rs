@@ -57,15 +57,7 @@ pub(super) fn of_function(call: &ast::FunctionCall, s: &Scope<'_>) -> Option<ast
     }
     let params: Vec<ast::Ident> = (0..count).map(|i| ast::Ident::new(format!("__function_ref_arg_{i}"))).collect();
     let args = params.iter().map(|p| plain(ast::ExprKind::Identifier(vec![p.clone()]))).collect();
-    let body = ast::FunctionCall {
-        name: name.to_string(),
-        parameters: None,
-        args,
-        nulls: None,
-        over: None,
-        form: ast::CallForm::Call,
-        settings: Vec::new(),
-    };
+    let body = ast::FunctionCall::new(name, args);
     Some(ast::Lambda { params, body: plain(ast::ExprKind::Function(Box::new(body))), as_call: None })
 }
 
@@ -77,13 +69,8 @@ fn plain(kind: ast::ExprKind) -> ast::Expr {
 pub(super) fn calling(name: &ast::Ident, parameters: &Option<Vec<ast::Expr>>) -> ast::Lambda {
     let column = ast::Ident::new("__column");
     let call = ast::FunctionCall {
-        name: name.value.clone(),
         parameters: parameters.clone(),
-        args: vec![plain(ast::ExprKind::Identifier(vec![column.clone()]))],
-        nulls: None,
-        over: None,
-        form: ast::CallForm::Call,
-        settings: Vec::new(),
+        ..ast::FunctionCall::new(name.value.clone(), vec![plain(ast::ExprKind::Identifier(vec![column.clone()]))])
     };
     ast::Lambda { params: vec![column], body: plain(ast::ExprKind::Function(Box::new(call))), as_call: None }
 }

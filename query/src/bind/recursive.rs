@@ -5,7 +5,6 @@
 //! steps than max_recursive_cte_evaluation_depth, the query ends with an error once it has read the rows that there are.
 
 use super::{Binder, Cte, Outer, Source, SourceColumn, Target};
-use crate::expr::Expr;
 use crate::plan::{Bound, Col, Made, Output, Plan};
 use crate::sql::ast;
 use crate::sql::walk::for_each_child;
@@ -124,7 +123,7 @@ impl Binder<'_> {
         let mut columns = Vec::with_capacity(types.len());
         for (c, ty) in bound.columns.into_iter().zip(types) {
             let id = self.fresh();
-            let e = super::coerce(Expr::column(c.id, c.ty), ty, &self.env.context)?;
+            let e = super::coerce(c.expr(), ty, &self.env.context)?;
             exprs.push((Col { id, ty: ty.clone() }, e));
             columns.push(Output { id, name: c.name, ty: ty.clone() });
         }

@@ -3,7 +3,6 @@
 use super::{Binder, Outer};
 use crate::exec::set_operation::SetOperation;
 use crate::exec::totals::Totals;
-use crate::expr::Expr;
 use crate::plan::{Bound, Col, Output, Plan};
 use crate::sql::ast;
 use crate::sql::walk::first_select;
@@ -90,7 +89,7 @@ impl Binder<'_> {
             let ty = self.type_of_all(&[l, r])?;
             let output = Output { id: self.fresh(), name: l.name.clone(), ty: ty.clone() };
             for ((column, id), side) in [(l, output.id), (r, self.fresh())].into_iter().zip(&mut sides) {
-                let e = super::coerce(Expr::column(column.id, column.ty.clone()), &ty, &self.env.context)?;
+                let e = super::coerce(column.expr(), &ty, &self.env.context)?;
                 side.push((Col { id, ty: ty.clone() }, e));
             }
             outputs.push(output);
@@ -131,7 +130,7 @@ impl Binder<'_> {
         for b in bounds {
             let mut exprs = Vec::with_capacity(n);
             for (from, to) in b.columns.iter().zip(&columns) {
-                let e = super::coerce(Expr::column(from.id, from.ty.clone()), &to.ty, &self.env.context)?;
+                let e = super::coerce(from.expr(), &to.ty, &self.env.context)?;
                 exprs.push((to.clone(), e));
             }
             inputs.push(Plan::Project { input: b.plan.into(), exprs });

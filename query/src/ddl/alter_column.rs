@@ -1,19 +1,18 @@
 //! Commands of ALTER TABLE on columns.
 
+mod retype;
+
 use super::codecs::{codec_of, still_apply};
-use super::columns::{
-    added, declarable, default_of, kept_text, or_null, refuse, says_null_once, settle, suspicious, text_of,
-};
+use super::columns::{added, declarable, default_of, kept_text, or_null, refuse, says_null_once, suspicious, text_of};
 use super::create::since_mark;
-use super::readers::{namesakes, readers, reads_column};
+use super::readers::{in_key, namesakes, readers, reads, reads_column};
 use super::table_settings::{self, note_written, of_column};
 use crate::agg::combinator::state::checked;
-use crate::engine::execute::with_binder;
-use crate::exec::{QueryEnv, run};
+use crate::exec::QueryEnv;
 use crate::sql::ast::{self, AlterCommand, ColumnPosition};
 use crate::sql::display::format_expr;
 use crate::sql::expression_of;
-use crate::sql::rewrite::{columns_read, is_within, rename_column};
+use crate::sql::rewrite::{is_within, rename_column};
 use olly_types::catalog::is_shared_table;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, Type};
@@ -35,55 +34,6 @@ pub(super) struct Columns<'a> {
 fn not_found(t: &TableSchema, name: &str, to: &str) -> Error {
     let text = format!("Wrong column name. Cannot find column `{name}` to {to}{}", near(t, name));
     Error::new(Code::NotFoundColumnInBlock, text)
-}
-
-/// Whether an expression reads the column.
-pub fn reads(text: &str, column: &str) -> bool {
-    // Asked of every pair of columns; a name is written as it is but for escapes and quotes around its parts.
-    if !text.contains(column) && !text.contains(['\\', '`']) {
-        return false;
-    }
-    let read = expression_of(text).map(|e| columns_read(&e)).unwrap_or_default();
-    read.iter().any(|name| is_within(name, column))
-}
-
-/// Whether a key holds the column, itself or in an expression.
-pub fn key_reads(t: &TableSchema, key: &[ColumnId], column: &ColumnDef) -> bool {
-    let is_read = |text: &str| reads_column(&t.columns, text, column);
-    let is_made_of = |k: &ColumnDef| k.hidden && k.default.as_deref().is_some_and(is_read);
-    key.iter().filter_map(|id| t.column(*id)).any(|k| k.id == column.id || is_made_of(k))
-}
-
-/// Whether any key of the table does.
-pub(crate) fn in_key(t: &TableSchema, column: &ColumnDef) -> bool {
-    let keys = [&t.sort_key, &t.partition_key, &t.routing];
-    // MODIFY ORDER BY adds to the key that is shown alone.
-    let shown = || expression_of(&format!("tuple({})", t.sort_key_text)).map(|e| columns_read(&e)).unwrap_or_default();
-    let is_shown = t.sort_key_text.contains(&*column.name) && shown().iter().any(|name| **name == *column.name);
-    keys.iter().any(|key| key_reads(t, key, column))
-        || is_shown
-        || reads_column(&t.columns, &t.sampling_key_text, column)
-}
-
-/// Whether a column tells where a row is, or which of several stays: no UPDATE may change it.
-pub(crate) fn identifies_rows(t: &TableSchema, column: &ColumnDef) -> bool {
-    let mut marks = t.fold.iter().flat_map(|f| [&f.version, &f.sign]).flatten();
-    in_key(t, column) || marks.any(|own| *own == column.name)
-}
-
-/// Whether an Enum has all members of another, by name and number.
-fn keeps_members(old: &Type, new: &Type) -> bool {
-    match (old, new) {
-        (Type::Enum8(old), Type::Enum8(new)) => old.iter().all(|member| new.contains(member)),
-        (Type::Enum16(old), Type::Enum16(new)) => old.iter().all(|member| new.contains(member)),
-        _ => true,
-    }
-}
-
-/// Whether times are shown alike in both types.
-fn keeps_zone(old: &Type, new: &Type) -> bool {
-    let server = crate::time::SERVER.name();
-    old.time_zone().unwrap_or(server) == new.time_zone().unwrap_or(server)
 }
 
 /// Whether columns that come to a table are [`ColumnDef::blank`]. Not where OTLP fills it, whose new rows may lack columns too.
@@ -361,87 +311,6 @@ impl<'a> Columns<'a> {
         Ok(())
     }
 
-    /// A column of another type is a new one; rows from before have the old one's values, converted.
-    fn retype(&self, t: &mut TableSchema, i: usize, old: ColumnDef, next: ColumnDef) -> Result<()> {
-        if in_key(t, &old) {
-            // An expression may know a time by its zone, and an Enum's members by name or have them in its own type.
-            let alike = keeps_members(&old.ty, &next.ty) && keeps_zone(&old.ty, &next.ty);
-            let differs = |c: &ColumnDef| !alike || c.ty.to_string().contains("Enum");
-            let is_made = |c: &ColumnDef| c.hidden && c.default.as_deref().is_some_and(|text| reads(text, &old.name));
-            let read = t.columns.iter().any(|c| is_made(c) && differs(c));
-            // Partitions are known by their values as they are shown.
-            let renames = t.partition_key.contains(&old.id) && !alike;
-            if old.ty.is_stored_as(&next.ty) && !read && !renames {
-                *at(t, i)? = next;
-                return Ok(());
-            }
-            // The values stay, and with them order, partitions and groups. An expression of them would get another type.
-            let sorts = |query: &str| super::projection::projection_keys(query).1.iter().any(|k| reads(k, &old.name));
-            let is_alone = !t.columns.iter().any(is_made) && !t.projections.iter().any(|p| sorts(&p.query));
-            if old.ty.is_text_coded_otherwise(&next.ty) && is_alone && t.engine.is_merge_tree() {
-                let kept = Some(old.kept_type().clone()).filter(|kept| *kept != next.ty);
-                *at(t, i)? = ColumnDef { kept, ..next };
-                return Ok(());
-            }
-            let text = format!(
-                "ALTER of key column {} from type {} to type {} is not safe because it can change the representation of primary key",
-                old.name, old.ty, next.ty
-            );
-            return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
-        }
-        super::fold::keeps_order(t, &old, &next.ty)?;
-        let filled = old.ty.is_nullable() && !next.ty.is_nullable();
-        if filled && (next.default.is_none() || next.default_kind != DefaultKind::Default) {
-            let text = format!(
-                "Cannot convert column '{}' from nullable type {} to non-nullable type {}. Please specify `DEFAULT` expression in ALTER MODIFY COLUMN statement",
-                old.name, old.ty, next.ty
-            );
-            return Err(Error::new(Code::BadArguments, text));
-        }
-        let reads_columns = |text: &str| expression_of(text).is_ok_and(|e| !columns_read(&e).is_empty());
-        refuse(
-            filled && next.default.as_deref().is_some_and(reads_columns),
-            "a DEFAULT that reads columns in the place of NULL",
-        )?;
-        let has_rows = self.table.columns.iter().any(|c| c.id == old.id) && t.engine.has_rows();
-        // Rows from before the column have no value to convert, but for that of a default which stays.
-        let all = old.default.is_some() && old.default == next.default && !old.blank;
-        let undone = match has_rows.then(|| self.convertible(&old, &next.ty, all)) {
-            Some(Err(_)) if self.takes_back(&old, &next.ty) => true,
-            Some(Err(e)) => return Err(not_converted(e, &old, &next.ty)),
-            Some(Ok(())) => false,
-            // Of several types in one statement the last counts.
-            None => old.former.is_some(),
-        };
-        let mut former = ColumnDef { hidden: true, undone, role: None, codec: None, ttl: None, ..old };
-        if filled {
-            // What NULL becomes in rows from before, whatever later commands make of the default.
-            settle(self.env, &mut [ColumnDef { ttl: None, ..next.clone() }])?;
-            former.default.clone_from(&next.default);
-        }
-        former.name = format!("before column {}", t.next_column()).into();
-        let next = ColumnDef { former: Some(former.id), ..next };
-        self.replace(t, i, next)?;
-        t.columns.push(former);
-        Ok(())
-    }
-
-    /// Whether a column gets back the type that it had, since values of that type cannot be read in the present one. They came
-    /// behind the check: with an INSERT that had begun, or in a partition that was detached.
-    fn takes_back(&self, column: &ColumnDef, ty: &Type) -> bool {
-        column.former.and_then(|id| self.table.column(id)).is_some_and(|former| former.ty == *ty)
-            && self.convertible(column, &column.ty, true).is_err_and(|e| !e.is_cut_short())
-    }
-
-    /// Fails with the error that a value of the column gives in the other type. `all`: also what rows from before it are read with.
-    fn convertible(&self, column: &ColumnDef, ty: &Type, all: bool) -> Result<()> {
-        let all = all || !super::mutate::is_young(self.table, column);
-        super::tenants::for_each_tenant(&Arc::new(self.env.as_of_server()?), self.table, |env| {
-            let bound = with_binder(env, |b| b.in_other_type(self.table, column.id, ty, all))?;
-            run::feed(env, bound, &mut |_| Ok(true))
-        })
-    }
-
     fn rename(&mut self, t: &mut TableSchema, if_exists: bool, from: &str, to: &str) -> Result<()> {
         let Some(i) = named(t, from) else {
             refuse(!meant(t, from).is_empty(), "RENAME of a whole Nested")?;
@@ -522,13 +391,6 @@ fn unstore(t: &mut TableSchema, i: usize, old: &ColumnDef, next: ColumnDef) -> R
     t.given_ids = id.0 + 1;
     *at(t, i)? = ColumnDef { id, since: None, blank: false, former: None, kept: None, role: None, ..next };
     Ok(())
-}
-
-/// Adds the column to the error of a conversion. That of a text which ends too early shows no value, so it is described.
-fn not_converted(e: Error, column: &ColumnDef, to: &Type) -> Error {
-    let value = if e.code == Code::AttemptToReadAfterEof { "an empty or incomplete text in " } else { "" };
-    let message = format!("{}: while converting {value}column `{}` from {} to {to}", e.message, column.name, column.ty);
-    Error { message, ..e }
 }
 
 /// The column that may be meant.

@@ -1,8 +1,7 @@
 //! Columns as CREATE and ALTER declare them.
 
-use super::alter_column::in_key;
 use super::codecs::codec_of;
-use super::readers::{is_among, reads_column};
+use super::readers::{in_key, is_among, reads_column};
 use crate::agg::combinator::state::checked;
 use crate::bind::{Binder, cast, visible};
 use crate::exec::QueryEnv;

@@ -249,7 +249,7 @@ pub(super) fn definition(
     };
     columns::check(&columns)?;
     columns.iter().try_for_each(|c| columns::suspicious(env, &c.ty))?;
-    if !env.copies {
+    if !env.is_copying_definition {
         columns.iter().try_for_each(|c| columns::declarable(&c.ty))?;
     }
     let made_by = storage(env, c.storage.engine.as_ref(), c.temporary)?;
@@ -471,16 +471,9 @@ fn name_expr(name: &ast::Ident) -> ast::Expr {
     plain(ast::ExprKind::Identifier(vec![name.clone()]))
 }
 fn tuple_expr(args: Vec<ast::Expr>) -> ast::Expr {
-    plain(ast::ExprKind::Function(Box::new(ast::FunctionCall {
-        name: "tuple".into(),
-        parameters: None,
-        // `(a, b)`, but `tuple()`.
-        form: if args.len() > 1 { ast::CallForm::Operator } else { ast::CallForm::Call },
-        args,
-        nulls: None,
-        over: None,
-        settings: Vec::new(),
-    })))
+    // `(a, b)`, but `tuple()`.
+    let form = if args.len() > 1 { ast::CallForm::Operator } else { ast::CallForm::Call };
+    plain(ast::ExprKind::Function(Box::new(ast::FunctionCall { form, ..ast::FunctionCall::new("tuple", args) })))
 }
 
 /// A key's text as `system.tables` shows it: the parts without the tuple's parentheses.

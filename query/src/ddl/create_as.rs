@@ -188,8 +188,7 @@ pub(super) fn random_table(
     let structure = ast::Literal::String(structure.join(", ").into_bytes());
     let own = engine.args.as_deref().unwrap_or_default();
     let args = std::iter::once(plain(ast::ExprKind::Literal(structure))).chain(own.iter().cloned()).collect();
-    let (name, form) = ("generateRandom".into(), ast::CallForm::Call);
-    let f = ast::FunctionCall { name, parameters: None, args, nulls: None, over: None, form, settings: Vec::new() };
+    let f = ast::FunctionCall::new("generateRandom", args);
     let arguments = own.iter().map(crate::sql::display::format_expr).collect::<Vec<_>>().join(", ");
     let table = of_function(env, c, &f, database)?;
     Ok(TableSchema { engine_arguments: Some(arguments), columns, ..table })

@@ -68,7 +68,7 @@ pub(super) fn index(env: &Arc<QueryEnv>, i: &ast::IndexDef, columns: &[ColumnDef
         return Err(bad("Index GRANULARITY must be a positive integer"));
     }
     let mut checked = types(env, &i.expr, columns).and_then(|types| check(&family, &kind.args, &types));
-    if family == "text" && !env.copies {
+    if family == "text" && !env.is_copying_definition {
         checked = checked.and_then(|()| names_tokenizer(&kind.args));
     }
     checked.map_err(|e| Error { message: format!("{} (index {})", e.message, i.name.value), ..e })?;

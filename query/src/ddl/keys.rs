@@ -12,16 +12,13 @@ use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, Type};
 use std::sync::Arc;
 
-/// Functions of no argument whose values are constants of one query alone.
-const VOLATILE: &[&str] = &["now", "now64", "today", "yesterday"];
-
 /// Functions that [`volatile_call`] lets through: `joinGet` as in ClickHouse, and `arrayJoin` has an error of its own.
 const LET_THROUGH: &[&str] = &["joinGet", "joinGetOrNull", "arrayJoin", "unnest"];
 
 /// Whether the function of this name may give something else in the next query.
 pub fn is_volatile(name: &str) -> bool {
     match crate::func::registry::find(name) {
-        Some(function) => !function.deterministic || VOLATILE.contains(&function.name),
+        Some(function) => !function.deterministic,
         None => crate::func::bound::functions().any(|f| f.name == name && !f.deterministic),
     }
 }
@@ -125,7 +122,8 @@ pub fn key_columns(
             let text = format!("Column with type {} is not allowed in key expression", bound.ty);
             return Err(Error::new(Code::DataTypeCannotBeUsedInKey, text));
         }
-        let has_null = bound.ty.is_nullable() || !env.copies && part_of(&bound.ty, &Type::is_nullable).is_some();
+        let has_null =
+            bound.ty.is_nullable() || !env.is_copying_definition && part_of(&bound.ty, &Type::is_nullable).is_some();
         if has_null && !nullable {
             let text =
                 format!("{what} contains nullable columns, but merge tree setting `allow_nullable_key` is disabled");

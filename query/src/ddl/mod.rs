@@ -57,15 +57,14 @@ use olly_types::value::array_of;
 use olly_types::{Class, Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
-pub(crate) use alter_column::{identifies_rows, in_key};
-pub use alter_column::{key_reads, reads};
 pub use dependents::needed as needed_tables;
 pub use engine::REFUSED as REFUSED_ENGINES;
 pub use fold_merges::fold_merges;
 pub use function::create_function_text;
 pub use keys::{is_volatile, parts as key_parts};
 pub use projection::{projection_keys, projection_text};
-pub(crate) use readers::reads_column;
+pub(crate) use readers::{identifies_rows, in_key, reads_column};
+pub use readers::{key_reads, reads};
 pub use show::default_text;
 pub(crate) use subcolumns::subcolumns;
 pub(crate) use temporary::is_of_session;

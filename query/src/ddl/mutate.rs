@@ -4,9 +4,10 @@
 //! Invariants: rows that come while a statement runs are not meant. What it takes from the table's definition (a TTL, a default) is of
 //! the moment at which it reads the rows: ALTERs do not wait for it, and it may have waited long for its turn.
 
-use super::alter_column::{identifies_rows, in_key, to_clear};
+use super::alter_column::to_clear;
 use super::changes::Changes;
 use super::columns::refuse;
+use super::readers::{identifies_rows, in_key};
 use super::tenants::for_each_tenant;
 use super::ttl;
 use super::which::{of_values, partition_of, which};

@@ -31,15 +31,7 @@ pub(super) fn with_clauses<'c>(env: &QueryEnv, c: &'c ast::CreateTable) -> Resul
         return Err(Error::new(Code::BadArguments, text));
     }
     let mut c = c.clone();
-    let month = ast::FunctionCall {
-        name: "toYYYYMM".into(),
-        parameters: None,
-        args: vec![date.clone()],
-        nulls: None,
-        over: None,
-        form: ast::CallForm::Call,
-        settings: Vec::new(),
-    };
+    let month = ast::FunctionCall::new("toYYYYMM", vec![date.clone()]);
     c.storage.partition_by = Some(ast::Expr { kind: ExprKind::Function(Box::new(month)), ..date.clone() });
     c.storage.order_by = Some(key.clone());
     c.storage.sample_by = sample.cloned();

@@ -50,7 +50,7 @@ pub(super) fn add(env: &Arc<QueryEnv>, t: &mut TableSchema, p: &ast::ProjectionD
     let made = recorded(env, p)?;
     let plan = bind(env, t, &made)?;
     let (has_to_aggregate, _) = projection_keys(&made.query);
-    if has_to_aggregate && !aggregates(&plan) && !env.copies {
+    if has_to_aggregate && !aggregates(&plan) && !env.is_copying_definition {
         return Err(Error::new(Code::BadArguments, format!("Projection {name} needs ORDER BY, or an aggregation")));
     }
     t.projections.push(made);

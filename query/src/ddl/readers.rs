@@ -1,12 +1,22 @@
 //! What in a table's definition reads a column. `a.b` is a part of column `a`, unless another column is called so.
 
-use super::alter_column::reads;
 use super::subcolumns::subcolumns;
 use super::ttl;
 use crate::sql::expression_of;
 use crate::sql::rewrite::{columns_read, is_within};
+use olly_types::ColumnId;
 use olly_types::schema::{ColumnDef, TableSchema};
 use std::sync::Arc;
+
+/// Whether an expression reads the column.
+pub fn reads(text: &str, column: &str) -> bool {
+    // Asked of every pair of columns; a name is written as it is but for escapes and quotes around its parts.
+    if !text.contains(column) && !text.contains(['\\', '`']) {
+        return false;
+    }
+    let read = expression_of(text).map(|e| columns_read(&e)).unwrap_or_default();
+    read.iter().any(|name| is_within(name, column))
+}
 
 /// Other columns that are called as if they were parts of this one: `http.status` beside `http`. Not those for which it has a part of
 /// that name, which may be meant as well.
@@ -25,6 +35,30 @@ pub(super) fn is_among(columns: &[ColumnDef], read: &[String], column: &ColumnDe
 /// Whether an expression over these columns reads that one.
 pub(crate) fn reads_column(columns: &[ColumnDef], text: &str, column: &ColumnDef) -> bool {
     reads(text, &column.name) && expression_of(text).is_ok_and(|e| is_among(columns, &columns_read(&e), column))
+}
+
+/// Whether a key holds the column, itself or in an expression.
+pub fn key_reads(t: &TableSchema, key: &[ColumnId], column: &ColumnDef) -> bool {
+    let is_read = |text: &str| reads_column(&t.columns, text, column);
+    let is_made_of = |k: &ColumnDef| k.hidden && k.default.as_deref().is_some_and(is_read);
+    key.iter().filter_map(|id| t.column(*id)).any(|k| k.id == column.id || is_made_of(k))
+}
+
+/// Whether any key of the table does.
+pub(crate) fn in_key(t: &TableSchema, column: &ColumnDef) -> bool {
+    let keys = [&t.sort_key, &t.partition_key, &t.routing];
+    // MODIFY ORDER BY adds to the key that is shown alone.
+    let shown = || expression_of(&format!("tuple({})", t.sort_key_text)).map(|e| columns_read(&e)).unwrap_or_default();
+    let is_shown = t.sort_key_text.contains(&*column.name) && shown().iter().any(|name| **name == *column.name);
+    keys.iter().any(|key| key_reads(t, key, column))
+        || is_shown
+        || reads_column(&t.columns, &t.sampling_key_text, column)
+}
+
+/// Whether a column tells where a row is, or which of several stays: no UPDATE may change it.
+pub(crate) fn identifies_rows(t: &TableSchema, column: &ColumnDef) -> bool {
+    let mut marks = t.fold.iter().flat_map(|f| [&f.version, &f.sign]).flatten();
+    in_key(t, column) || marks.any(|own| *own == column.name)
 }
 
 /// The TTLs, indexes and constraints that read a column, as messages call them.

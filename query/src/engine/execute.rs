@@ -297,60 +297,46 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
     env.port = query.client.port;
     let env = Arc::new(env);
     let outcome = statement_outcome(&env, &statement, &query.sql, query.cut);
-    match outcome {
-        Err(e) => {
-            let e = counters.told(e);
-            finish.refused(e.clone());
-            Err(e)
-        }
+    let (header, source): (Vec<_>, Box<dyn BlockSource>) = match outcome {
+        Ok(Outcome::Block(block)) => (block.header(), Box::new(OneBlock(Some(block)))),
+        Ok(Outcome::Stream(outputs, source)) => (outputs.into_iter().map(|o| (o.name, o.ty)).collect(), source),
         Ok(Outcome::Done) => {
             let peak_memory = finish.memory.peak();
             finish.done(Ok(()));
-            Ok(Execution::Done(Done { query_id, counters, peak_memory, settings }))
+            return Ok(Execution::Done(Done { query_id, counters, peak_memory, settings }));
         }
-        Ok(Outcome::Block(block)) => {
-            let header = block.header();
-            let source = Box::new(OneBlock(Some(block)));
-            Ok(Execution::Rows(RowStream {
+        Ok(Outcome::Insert(pending)) => {
+            return Ok(Execution::Insert(InsertSink {
                 query_id,
-                header,
-                format,
+                columns: pending.columns,
+                format: pending.format,
+                inline: pending.inline,
                 settings,
                 counters,
                 cancel,
                 memory: Arc::clone(&finish.memory),
-                source,
+                env: Some(env),
+                sink: pending.sink,
                 finish: Some(finish),
-            }))
+            }));
         }
-        Ok(Outcome::Stream(outputs, source)) => {
-            let header = outputs.into_iter().map(|o| (o.name, o.ty)).collect();
-            Ok(Execution::Rows(RowStream {
-                query_id,
-                header,
-                format,
-                settings,
-                counters,
-                cancel,
-                memory: Arc::clone(&finish.memory),
-                source,
-                finish: Some(finish),
-            }))
+        Err(e) => {
+            let e = counters.told(e);
+            finish.refused(e.clone());
+            return Err(e);
         }
-        Ok(Outcome::Insert(pending)) => Ok(Execution::Insert(InsertSink {
-            query_id,
-            columns: pending.columns,
-            format: pending.format,
-            inline: pending.inline,
-            settings,
-            counters,
-            cancel,
-            memory: Arc::clone(&finish.memory),
-            env: Some(env),
-            sink: pending.sink,
-            finish: Some(finish),
-        })),
-    }
+    };
+    Ok(Execution::Rows(RowStream {
+        query_id,
+        header,
+        format,
+        settings,
+        counters,
+        cancel,
+        memory: Arc::clone(&finish.memory),
+        source,
+        finish: Some(finish),
+    }))
 }
 
 /// The time zone that a query's settings ask for, and how they want texts of values.

@@ -43,7 +43,7 @@ pub struct QueryEnv {
     /// What a materialized view's query reads in place of the table that it follows: the rows that are being inserted.
     pub inserted: Option<TableRows>,
     /// It copies the definition of a table or a view. An earlier build may have stored that, so checks that came later are left out.
-    pub copies: bool,
+    pub is_copying_definition: bool,
     snapshots: Mutex<HashMap<TableId, Arc<dyn TableSnapshot>>>,
     /// Memory of rows that are part of the plan.
     held: Mutex<Vec<Reservation>>,
@@ -85,7 +85,7 @@ impl QueryEnv {
             memory,
             spill: OnceLock::new(),
             inserted: None,
-            copies: false,
+            is_copying_definition: false,
             snapshots: Mutex::default(),
             held: Mutex::default(),
         }
@@ -107,7 +107,7 @@ impl QueryEnv {
             memory: Arc::clone(&self.memory),
             spill: self.spill.clone(),
             inserted: None,
-            copies: self.copies,
+            is_copying_definition: self.is_copying_definition,
             snapshots: Mutex::default(),
             held: Mutex::default(),
         }
@@ -183,7 +183,7 @@ impl QueryEnv {
     }
     /// The same query for columns that are copied: no setting makes others of them, or finds fault with their codecs again.
     pub fn for_copied_columns(&self) -> Result<QueryEnv> {
-        let mut env = QueryEnv { copies: true, ..self.again() };
+        let mut env = QueryEnv { is_copying_definition: true, ..self.again() };
         env.settings.set("flatten_nested", "0")?;
         env.settings.set("data_type_default_nullable", "0")?;
         env.settings.set("allow_suspicious_codecs", "1")?;

@@ -231,15 +231,14 @@ impl Expr {
         let mut yes = false;
         self.visit(&mut |e| {
             if let ExprKind::Call { function, args } = &e.kind {
-                yes |= !function.deterministic && crate::func::depends_on_block(function.name, args.len());
+                yes |= (function.depends_on_block)(args.len());
             }
         });
         yes
     }
     /// Whether this is a call of a function of the rows' order (`runningDifference`, `neighbor`).
     fn is_of_order(&self) -> bool {
-        let ExprKind::Call { function, .. } = &self.kind else { return false };
-        !function.deterministic && crate::func::depends_on_order(function.name)
+        matches!(&self.kind, ExprKind::Call { function, .. } if function.depends_on_order)
     }
     /// Whether this is a call of the function of this name.
     pub fn call(&self, name: &str) -> Option<&[Expr]> {

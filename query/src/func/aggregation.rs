@@ -14,6 +14,7 @@ pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "arrayReduce",
         arity: (2, usize::MAX),
+        tells_too_few: true,
         syntax: "arrayReduce('aggregate', a, …)",
         description: "An aggregate function over the elements of arrays.",
         examples: &["SELECT arrayReduce('sum', [1, 2, 3])"],

@@ -13,6 +13,7 @@ macro_rules! ranked {
         Function {
             name: $name,
             arity: (1, usize::MAX),
+            tells_too_few: true,
             syntax: concat!($name, "([clear_depth,] a[, depth], …)"),
             description: $doc,
             examples: &[concat!("SELECT ", $name, "(1, [[1, 2, 3], [2, 2, 1], [3]], 2)")],

@@ -106,6 +106,7 @@ pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "arrayEnumerateUniq",
         arity: (1, usize::MAX),
+        tells_too_few: true,
         syntax: "arrayEnumerateUniq(a, …)",
         description: "For each element, how many equal ones there are up to it.",
         examples: &["SELECT arrayEnumerateUniq([10, 20, 10])"],
@@ -119,6 +120,7 @@ pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "arrayEnumerateDense",
         arity: (1, usize::MAX),
+        tells_too_few: true,
         syntax: "arrayEnumerateDense(a, …)",
         description: "For each element, its number among the distinct ones by first appearance.",
         examples: &["SELECT arrayEnumerateDense([10, 20, 10])"],
@@ -189,6 +191,7 @@ pub const FUNCTIONS: &[Function] = &[
             out.extend(super::array_lambda::parameters(arrays)?);
             Ok(out)
         }),
+        tells_too_few: true,
         syntax: "arrayFold((acc, x, …) -> acc, a, …, initial)",
         description: "The accumulator after the lambda has seen every element in order.",
         examples: &["SELECT arrayFold((acc, x) -> acc + x, [1, 2, 3], toInt64(0))"],

@@ -17,6 +17,8 @@ pub const FUNCTIONS: &[Function] = &[
         name: "arrayShuffle",
         case_insensitive: true,
         arity: (1, 2),
+        // With a seed.
+        depends_on_block: |arguments| arguments == 2,
         syntax: "arrayShuffle(a[, seed])",
         description: "The elements in a random order.",
         examples: &["SELECT arrayShuffle([1, 2, 3, 4], 41)"],
@@ -28,6 +30,7 @@ pub const FUNCTIONS: &[Function] = &[
         name: "arrayPartialShuffle",
         case_insensitive: true,
         arity: (1, 3),
+        depends_on_block: |arguments| arguments == 3,
         syntax: "arrayPartialShuffle(a[, limit[, seed]])",
         description: "The elements with random ones of them in the first `limit` places (all where that is 0).",
         examples: &["SELECT arrayPartialShuffle([1, 2, 3, 4], 2, 41)"],

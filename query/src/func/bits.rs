@@ -65,6 +65,7 @@ macro_rules! tests {
         Function {
             name: $name,
             arity: (2, usize::MAX),
+            tells_too_few: true,
             syntax: concat!($name, "(n, position, …)"),
             description: $doc,
             examples: &[concat!("SELECT ", $name, "(43, 0, 1)")],

@@ -28,6 +28,7 @@ pub const FUNCTIONS: &[Function] = &[
         name: "blockSize",
         arity: (0, 0),
         deterministic: false,
+        depends_on_block: |_| true,
         syntax: "blockSize()",
         description: "Number of rows of the block. For results of one block.",
         examples: &["SELECT blockSize()"],

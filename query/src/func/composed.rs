@@ -58,6 +58,7 @@ pub const FUNCTIONS: &[Function] = &[
         case_insensitive: true,
         deterministic: false,
         arity: (0, 0),
+        constant_in_query: true,
         syntax: "localtime()",
         description: "The time of day when the query began.",
         examples: &["SELECT localtime() <= toTime(now())"],

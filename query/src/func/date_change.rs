@@ -154,6 +154,7 @@ pub const FUNCTIONS: &[Function] = &[
         family: Family::DateTime,
         arity: (0, 0),
         deterministic: false,
+        constant_in_query: true,
         syntax: "UTCTimestamp()",
         description: "Start of the query as DateTime('UTC').",
         examples: &["SELECT UTCTimestamp() > toDateTime(0)"],

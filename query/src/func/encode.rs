@@ -111,6 +111,7 @@ pub const FUNCTIONS: &[Function] = &[
         name: "char",
         case_insensitive: true,
         arity: (1, usize::MAX),
+        tells_too_few: true,
         syntax: "char(n, …)",
         description: "The bytes of the codes.",
         examples: &["SELECT char(104, 105)"],

@@ -174,6 +174,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "JSON_VALUE",
+        tells_too_few: true,
         syntax: "JSON_VALUE(json, path)",
         description: "The first plain value at a JSONPath.",
         examples: &["SELECT JSON_VALUE('{\"a\":1}', '$.a')"],
@@ -199,6 +200,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "JSON_QUERY",
+        tells_too_few: true,
         syntax: "JSON_QUERY(json, path)",
         description: "All values at a JSONPath, as a JSON array.",
         examples: &["SELECT JSON_QUERY('{\"a\":1}', '$.a')"],
@@ -222,6 +224,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "JSON_EXISTS",
+        tells_too_few: true,
         syntax: "JSON_EXISTS(json, path)",
         description: "Whether there is a value at a JSONPath.",
         examples: &["SELECT JSON_EXISTS('{\"a\":1}', '$.a')"],

@@ -21,6 +21,7 @@ pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "and",
         case_insensitive: true,
+        tells_too_few: true,
         syntax: "and(a, b, …), a AND b",
         description: "Whether all values are non-zero. NULL unless a zero decides.",
         examples: &["SELECT and(1, 0)"],
@@ -31,6 +32,7 @@ pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "or",
         case_insensitive: true,
+        tells_too_few: true,
         syntax: "or(a, b, …), a OR b",
         description: "Whether any value is non-zero. NULL unless a non-zero decides.",
         examples: &["SELECT or(1, 0)"],
@@ -41,6 +43,7 @@ pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "xor",
         case_insensitive: true,
+        tells_too_few: true,
         syntax: "xor(a, b, …)",
         description: "Whether an odd number of values is non-zero.",
         examples: &["SELECT xor(1, 1)"],

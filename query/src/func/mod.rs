@@ -144,7 +144,6 @@ mod remainders;
 mod replaced;
 mod row_keys;
 mod running;
-pub use running::{depends_on_block, depends_on_order};
 mod search;
 mod seen;
 mod session;
@@ -440,6 +439,12 @@ pub struct Function {
     /// Queries of one value each, that work as they stand, e.g. `SELECT plus(1, 2)`.
     pub examples: &'static [&'static str],
     pub deterministic: bool,
+    /// Of one that is not deterministic: it gives one value per query, and so folds although another query gets another value.
+    pub constant_in_query: bool,
+    /// Of one that is not deterministic: its answer for a row depends on the order of the rows.
+    pub depends_on_order: bool,
+    /// Of one that is not deterministic: whether, with so many arguments, its answers depend on where blocks begin and end.
+    pub depends_on_block: fn(usize) -> bool,
     /// Of a random function: no value of an argument makes it fail, so it may be called for rows that a condition keeps from it.
     pub takes_any_value: bool,
     /// Whether, for arguments of these types, its answer depends on which are constants: a subquery's constant column is then given to
@@ -451,6 +456,8 @@ pub struct Function {
     pub low_cardinality: LowCardinality,
     /// Fewest and most arguments; checked before `infer` (error 42).
     pub arity: (usize, usize),
+    /// Too few arguments are error 35, not 42.
+    pub tells_too_few: bool,
     /// Type of the result. Errors: 43 for a wrong argument type, 36 for a wrong value, 44 where a constant is needed.
     pub infer: fn(&[Arg]) -> Result<Type>,
     pub eval: fn(&Call<'_>) -> Result<ArrayRef>,
@@ -468,12 +475,16 @@ pub const FUNCTION: Function = Function {
     description: "",
     examples: &[],
     deterministic: true,
+    constant_in_query: false,
+    depends_on_order: false,
+    depends_on_block: |_| false,
     takes_any_value: false,
     sees_constants: None,
     idle_argument: None,
     nulls: Nulls::Propagate,
     low_cardinality: LowCardinality::Dictionary,
     arity: (0, usize::MAX),
+    tells_too_few: false,
     infer: no_infer,
     eval: no_eval,
     lambda_parameters: None,

@@ -9,7 +9,8 @@ use olly_types::{Code, Error, Result, Type, Value};
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 
-const FACT: Function = Function { arity: (0, 0), deterministic: false, infer: |_| Ok(Type::String), ..FUNCTION };
+pub(super) const FACT: Function =
+    Function { arity: (0, 0), deterministic: false, constant_in_query: true, infer: |_| Ok(Type::String), ..FUNCTION };
 const RANDOM: Function = Function {
     family: Family::Random,
     arity: (0, 1),

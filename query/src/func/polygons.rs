@@ -62,6 +62,7 @@ pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "pointInPolygon",
         arity: (2, usize::MAX),
+        tells_too_few: true,
         syntax: "pointInPolygon((x, y), polygon, …)",
         description: "Whether the point lies in the polygon: a ring, rings of which the others are holes, or several such. Holes may be arguments of their own.",
         examples: &["SELECT pointInPolygon((3., 3.), [(6, 0), (8, 4), (5, 8), (0, 2)])"],

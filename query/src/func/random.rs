@@ -98,6 +98,7 @@ pub const FUNCTIONS: &[Function] = &[
         name: "randConstant",
         nulls: super::Nulls::Own,
         arity: (0, 1),
+        constant_in_query: true,
         syntax: "randConstant([x])",
         description: "A random UInt32, the same in all rows.",
         examples: &["SELECT randConstant() >= 0"],

@@ -41,6 +41,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "parseTimeDelta",
+        tells_too_few: true,
         syntax: "parseTimeDelta(s)",
         description: "Seconds of a span such as '1 day 2 hours' or '11s+22min'; a month has 30.5 days, a year 365.",
         examples: &["SELECT parseTimeDelta('1 day 2 hours')"],

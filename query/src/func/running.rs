@@ -17,22 +17,11 @@ use std::collections::HashMap;
 /// Rows of a batch that may be followed by another.
 const FULL: usize = 8192;
 
-/// Whether a function's answers depend on the order of the rows.
-pub fn depends_on_order(name: &str) -> bool {
-    FUNCTIONS.iter().any(|f| f.name == name)
-}
-
-/// Whether a function's answers depend on where blocks begin and end: those that ask `one_block`, and shuffles with a seed.
-pub fn depends_on_block(name: &str, arguments: usize) -> bool {
-    match (name, arguments) {
-        ("blockSize" | "blockSerializedSize", _) | ("arrayShuffle", 2) | ("arrayPartialShuffle", 3) => true,
-        _ => name != "rowNumberInAllBlocks" && depends_on_order(name),
-    }
-}
-
 const OWN: Function = Function {
     family: Family::Other,
     deterministic: false,
+    depends_on_order: true,
+    depends_on_block: |_| true,
     nulls: Nulls::Own,
     low_cardinality: LowCardinality::Plain,
     ..FUNCTION
@@ -41,6 +30,7 @@ const OWN: Function = Function {
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "rowNumberInAllBlocks",
+        depends_on_block: |_| false,
         syntax: "rowNumberInAllBlocks()",
         description: "Numbers of the rows from 0 on, in the order in which they come.",
         examples: &["SELECT rowNumberInAllBlocks()"],

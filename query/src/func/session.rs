@@ -102,6 +102,7 @@ pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "FQDN",
         aliases: &["fullHostName"],
+        constant_in_query: true,
         syntax: "FQDN()",
         description: "Name of the server's host.",
         examples: &["SELECT FQDN()"],
@@ -111,6 +112,7 @@ pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "currentQueryID",
         aliases: &["current_query_id"],
+        constant_in_query: true,
         syntax: "currentQueryID()",
         description: "Id of the query.",
         examples: &["SELECT currentQueryID()"],
@@ -120,6 +122,7 @@ pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "initialQueryID",
         aliases: &["initial_query_id"],
+        constant_in_query: true,
         syntax: "initialQueryID()",
         description: "Id of the query that this one is a part of, where a server has split it; else its own.",
         examples: &["SELECT initialQueryID()"],
@@ -129,6 +132,7 @@ pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "initialQueryStartTime",
         aliases: &["initial_query_start_time"],
+        constant_in_query: true,
         syntax: "initialQueryStartTime()",
         description: "Start of the query.",
         examples: &["SELECT initialQueryStartTime() > toDateTime(0)"],
@@ -139,6 +143,7 @@ pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "authenticatedUser",
         aliases: &["authUser"],
+        constant_in_query: true,
         syntax: "authenticatedUser()",
         description: "The user who has logged in.",
         examples: &["SELECT authenticatedUser()"],

@@ -26,6 +26,7 @@ pub const FUNCTIONS: &[Function] = &[
         nulls: Nulls::Own,
         low_cardinality: LowCardinality::Own,
         deterministic: false,
+        depends_on_block: |_| true,
         syntax: "blockSerializedSize(x, …)",
         description: "Bytes that the values of a whole block take in the format Native, uncompressed. For results of one block.",
         examples: &["SELECT blockSerializedSize(1, 'abc')"],

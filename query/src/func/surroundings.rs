@@ -1,14 +1,12 @@
 //! What surrounds a query: the client's connection and request, and the machine that the server is on.
 
 use super::num::{array, illegal};
+use super::other::FACT;
 use super::text::{Texts, build, want_string};
-use super::{Arg, Call, FUNCTION, Family, Function};
+use super::{Arg, Call, Family, Function};
 use crate::expr::metered::array_of;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
-
-const FACT: Function =
-    Function { family: Family::Other, arity: (0, 0), deterministic: false, infer: |_| Ok(Type::String), ..FUNCTION };
 
 macro_rules! space {
     ($name:literal, $doc:literal, $part:ident) => {

@@ -21,6 +21,7 @@ macro_rules! by_element {
             name: $name,
             aliases: $aliases,
             arity: arity(Shape::$shape, $arity),
+            tells_too_few: matches!(Shape::$shape, Shape::Pairs),
             syntax: $name,
             description: $doc,
             examples: &[$example],

@@ -23,7 +23,7 @@ fn sort_behind_joins(plan: &mut Plan, place: &Col) {
     if matches!(plan, Plan::Join { .. }) {
         let exprs = plan.columns().iter().map(as_it_is).collect();
         if number(plan, place) {
-            let key = SortKey { expr: Expr::column(place.id, place.ty.clone()), descending: false, nulls_first: false };
+            let key = SortKey { expr: place.expr(), descending: false, nulls_first: false };
             let sorted = Plan::Sort { input: std::mem::replace(plan, Plan::One).into(), keys: vec![key], fetch: None };
             *plan = Plan::Project { input: sorted.into(), exprs };
             return;
@@ -68,5 +68,5 @@ fn number(plan: &mut Plan, place: &Col) -> bool {
 }
 
 fn as_it_is(column: &Col) -> (Col, Expr) {
-    (column.clone(), Expr::column(column.id, column.ty.clone()))
+    (column.clone(), column.expr())
 }

@@ -148,7 +148,7 @@ impl Ahead<'_> {
             };
             if !matches!(array.kind, ExprKind::Column(_)) {
                 let made = Col { id: self.lower.fresh(), ty: array.ty.clone() };
-                exprs.push((made.clone(), std::mem::replace(array, Expr::column(made.id, made.ty))));
+                exprs.push((made.clone(), std::mem::replace(array, made.expr())));
             }
             let each = mapped(value, item, array)?;
             arrays.push((column.clone(), each));

@@ -228,8 +228,7 @@ impl<'a> Lower<'a> {
             }
             Plan::Distinct { input } => {
                 let columns = input.columns();
-                let keys: Vec<(Col, Expr)> =
-                    columns.iter().map(|c| (c.clone(), Expr::column(c.id, c.ty.clone()))).collect();
+                let keys: Vec<(Col, Expr)> = columns.iter().map(|c| (c.clone(), c.expr())).collect();
                 // Groups are dealt out to partitions, and would lose the order of the rows.
                 let rows = match input.is_of_first_rows() {
                     true => {

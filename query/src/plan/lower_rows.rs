@@ -269,7 +269,7 @@ impl Lower<'_> {
         let mut inputs = Vec::with_capacity(2);
         for side in [left, right] {
             let mut rows = self.row_input(side)?;
-            let columns: Vec<Expr> = side.columns().into_iter().map(|c| Expr::column(c.id, c.ty)).collect();
+            let columns: Vec<Expr> = side.columns().iter().map(Col::expr).collect();
             self.group_columns(columns.iter(), &mut rows)?;
             inputs.push(rows);
         }

@@ -44,6 +44,13 @@ pub struct Col {
     pub ty: Type,
 }
 
+impl Col {
+    /// The expression that reads it.
+    pub fn expr(&self) -> Expr {
+        Expr::column(self.id, self.ty.clone())
+    }
+}
+
 /// Name of a column in the DataFusion plan.
 pub fn column_name(id: ColId) -> String {
     format!("c{id}")
@@ -576,4 +583,11 @@ pub struct Output {
     pub id: ColId,
     pub name: String,
     pub ty: Type,
+}
+
+impl Output {
+    /// The expression that reads it.
+    pub fn expr(&self) -> Expr {
+        Expr::column(self.id, self.ty.clone())
+    }
 }

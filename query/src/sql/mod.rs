@@ -4,6 +4,7 @@
 pub mod ast;
 mod ast_ddl;
 mod ast_dictionary;
+mod ast_query;
 mod ast_statement;
 
 pub mod display;

@@ -52,7 +52,7 @@ impl Binder<'_> {
             let alone = nothing(&e.ty) || nothing(&own.ty);
             let (l, r) = (set_type(&e.ty), set_type(&own.ty));
             let (of_left, of_right) = if alone || l == r { None } else { self.stand_ins(&l, &r) }.unzip();
-            let member = Expr::column(own.id, own.ty.clone());
+            let member = own.expr();
             let sides = self.apart(e, of_left)?.into_iter().zip(self.apart(member, of_right)?);
             for (mine, theirs) in sides.take(if alone { 1 } else { 2 }) {
                 let col = Col { id: self.fresh(), ty: theirs.ty.clone() };

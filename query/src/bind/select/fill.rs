@@ -228,7 +228,7 @@ impl Binder<'_> {
         if list.is_empty() {
             for o in outputs {
                 if !sorted(o.id) && !out.iter().any(|(id, _)| *id == o.id) {
-                    out.push((o.id, Expr::column(o.id, o.ty.clone())));
+                    out.push((o.id, o.expr()));
                 }
             }
             return Ok(out);

@@ -158,7 +158,7 @@ impl Binder<'_> {
         let zeros = one_zero(columns, &keys)?;
         // Sorted by other columns than it shows, DISTINCT takes the first of equal rows.
         let firsts = exprs.len() > columns.len();
-        let listed: Vec<Expr> = columns.iter().map(|(c, _)| Expr::column(c.id, c.ty.clone())).collect();
+        let listed: Vec<Expr> = columns.iter().map(|(c, _)| c.expr()).collect();
         plan = Plan::Project { input: plan.into(), exprs };
         if distinct {
             plan = match firsts {
@@ -245,7 +245,7 @@ impl Binder<'_> {
 
 /// The columns of a list, each as itself.
 fn as_they_are(exprs: &[(Col, Expr)]) -> Vec<(Col, Expr)> {
-    exprs.iter().map(|(c, _)| (c.clone(), Expr::column(c.id, c.ty.clone()))).collect()
+    exprs.iter().map(|(c, _)| (c.clone(), c.expr())).collect()
 }
 
 /// Whether each row is one of `numbers`, of which ClickHouse makes no more than a limit takes.
@@ -289,8 +289,7 @@ fn behind_sort(
         let mut random = false;
         e.visit(&mut |x| {
             if let ExprKind::Call { function, .. } = &x.kind {
-                let of_order = crate::func::depends_on_order(function.name);
-                random |= !function.deterministic && !of_order && function.name != "throwIf";
+                random |= !function.deterministic && !function.depends_on_order && function.name != "throwIf";
             }
         });
         let stays = needed.contains(&c.id) || random || !goes(e);
@@ -340,7 +339,7 @@ fn one_zero(exprs: &[(Col, Expr)], keys: &[SortKey]) -> Result<Vec<Expr>> {
     let function = crate::func::registry::find("__sortAscending")
         .ok_or_else(|| Error::new(Code::LogicalError, "internal function __sortAscending is missing"))?;
     let key = |c: &Col| {
-        let column = Expr::column(c.id, c.ty.clone());
+        let column = c.expr();
         if !sorted.contains(&c.id) || !c.ty.base().is_float() || matches!(c.ty, Type::LowCardinality(_)) {
             return column;
         }

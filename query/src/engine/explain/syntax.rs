@@ -204,15 +204,7 @@ fn table(t: &mut TableExpr) -> Result<()> {
 }
 
 fn called(name: &str, args: Vec<Expr>) -> ExprKind {
-    ExprKind::Function(Box::new(FunctionCall {
-        name: name.to_string(),
-        parameters: None,
-        args,
-        nulls: None,
-        over: None,
-        form: CallForm::Call,
-        settings: Vec::new(),
-    }))
+    ExprKind::Function(Box::new(FunctionCall::new(name, args)))
 }
 
 fn of(kind: ExprKind) -> Expr {

@@ -472,15 +472,7 @@ impl Parser<'_> {
             let name = self.ident()?.value;
             is_called = self.at(TokenKind::LParen);
             let args = if is_called { self.arguments()? } else { Vec::new() };
-            index_type = Some(FunctionCall {
-                name,
-                parameters: None,
-                args,
-                nulls: None,
-                over: None,
-                form: CallForm::Call,
-                settings: Vec::new(),
-            });
+            index_type = Some(FunctionCall::new(name, args));
         }
         let granularity = if self.kw("GRANULARITY") { Some(self.unsigned()?) } else { None };
         if typed && index_type.is_none() && granularity.is_none() {

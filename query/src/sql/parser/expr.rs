@@ -149,15 +149,7 @@ impl Parser<'_> {
     /// A call made by an operator or a special form.
     pub(super) fn op(&mut self, name: &str, args: Vec<Expr>, span: Span) -> Parsed<Expr> {
         let below = args.iter().map(|a| a.depth).max().unwrap_or(0);
-        let call = FunctionCall {
-            name: name.to_string(),
-            parameters: None,
-            args,
-            nulls: None,
-            over: None,
-            form: CallForm::Operator,
-            settings: Vec::new(),
-        };
+        let call = FunctionCall { form: CallForm::Operator, ..FunctionCall::new(name, args) };
         self.node(ExprKind::Function(Box::new(call)), span, below)
     }
 

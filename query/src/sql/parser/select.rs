@@ -90,15 +90,7 @@ impl Parser<'_> {
         self.nested(|p| p.explain())?;
         let span = self.span_from(start);
         let text = self.sql.get(span.start as usize..span.end as usize).unwrap_or_default().to_vec();
-        let call = FunctionCall {
-            name: "viewExplain".into(),
-            parameters: None,
-            args: vec![self.literal(Literal::String(text), span)?],
-            nulls: None,
-            over: None,
-            form: CallForm::Call,
-            settings: Vec::new(),
-        };
+        let call = FunctionCall::new("viewExplain", vec![self.literal(Literal::String(text), span)?]);
         let from = From::only(TableExpr::bare(TableExprKind::Function(call), span));
         Ok(Query::Select(Select::all_of(from, span)))
     }

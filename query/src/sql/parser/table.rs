@@ -306,5 +306,5 @@ impl Parser<'_> {
 }
 
 fn table_call(name: std::string::String, args: Vec<Expr>, settings: Vec<SettingChange>) -> FunctionCall {
-    FunctionCall { name, parameters: None, args, nulls: None, over: None, form: CallForm::Call, settings }
+    FunctionCall { settings, ..FunctionCall::new(name, args) }
 }
