@@ -25,7 +25,7 @@ const MEMTABLES_FULL_PERCENT: u64 = 95;
 /// How long a write is held back for each percent above the first.
 const SLOW_MS_A_PERCENT: u64 = 4;
 
-/// Requests on their way into the log are at most this share of the budget; the log queues nothing else of any size.
+/// Requests on their way into the log are at most this share of the budget; the log queues nothing else of any size but rewrites.
 const QUEUE_SHARE: u64 = 8;
 
 /// Counters of refusals.

@@ -144,6 +144,8 @@ pub(crate) trait Store: Schemas + Send + Sync {
     fn settle(&self, table: TableId, settled: bool);
     /// What stands of some parts.
     fn standing(&self, table: TableId, parts: &[PartId]) -> Standing;
+    /// Whether jobs of entries up to `until` are about to change which rows the table shows, and nothing says that they cannot.
+    fn is_changing(&self, table: TableId, until: LogIndex) -> bool;
     /// Whether parts could still be dropped on a disk without a free byte, were these definitions registered.
     fn reserve_holds(&self, tables: &[Arc<TableSchema>]) -> bool;
     fn column_sizes(&self, tenant: TenantId, table: TableId) -> Vec<ColumnSize>;

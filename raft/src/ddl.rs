@@ -147,6 +147,8 @@ impl Engine {
         which: &Partitions,
         change: PartitionChange,
     ) -> Result<()> {
+        // Rows that a statement from before the start brings would else come behind this.
+        self.replayed(table).await?;
         let _one_at_a_time = self.ddl.lock().await;
         if self.published.state().table_by_id(table).is_none() {
             return Err(unknown_table(table));
@@ -165,7 +167,7 @@ impl Engine {
         let flushed_up_to = applied.collect::<Result<Vec<_>>>()?;
         let mut last_taken = 0;
         for look in 0.. {
-            let mut whole = true;
+            let (mut whole, mut told) = (true, Vec::new());
             // All groups at each look: on a full disk the parts of one make the room that the flush of another waits for.
             for (group, until) in self.data.iter().zip(&flushed_up_to) {
                 let (parts, more) = group.data()?.store.partition(table, which, *until);
@@ -175,9 +177,13 @@ impl Engine {
                         PartitionChange::Detach => Command::SetAside { table, parts, aside: Aside::Detach },
                         _ => Command::DropParts { table, parts },
                     };
-                    group.command(command).await?;
+                    told.push(group.command(command));
                     last_taken = look;
                 }
+            }
+            // At once, so that a kill seldom comes between them.
+            for outcome in futures::future::join_all(told).await {
+                outcome?;
             }
             if whole {
                 break;

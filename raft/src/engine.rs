@@ -10,7 +10,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use olly_env::{Env, disk};
 use olly_storage::shard::StoppedMerges;
 use olly_types::catalog::CatalogCommand;
-use olly_types::{Code, Error, GroupId, NodeId, Result, TableId};
+use olly_types::{Code, Error, GroupId, LogIndex, NodeId, Result, TableId};
 use olly_wal::{CompletionOrder, Drive, Wal, WalError, WalOptions};
 use parking_lot::Mutex;
 
@@ -28,6 +28,7 @@ use crate::network::{Network, Transport};
 use crate::options::Options;
 use crate::poison::Poison;
 use crate::queue::Queue;
+use crate::rewrite::REWRITE_BYTES;
 use crate::types::Raft;
 use crate::workers::Workers;
 use openraft::storage::RaftStateMachine as _;
@@ -81,6 +82,8 @@ pub(crate) struct Engine {
     pub(crate) overtaken: Mutex<BTreeSet<TableId>>,
     /// Counts the commands that take rows out of parts in favour of others, each before it is proposed.
     pub(crate) rewrites: AtomicU64,
+    /// What is left of [`REWRITE_BYTES`].
+    pub(crate) rewrite_room: tokio::sync::Semaphore,
     /// Whether all groups have one voter: this node.
     pub(crate) lone: bool,
     /// The one that the shards have.
@@ -156,6 +159,7 @@ impl Engine {
             mutations: Mutex::default(),
             overtaken: Mutex::default(),
             rewrites: AtomicU64::new(0),
+            rewrite_room: tokio::sync::Semaphore::new(REWRITE_BYTES as usize),
             lone,
             leaps: Mutex::default(),
             _lock: lock,
@@ -362,6 +366,7 @@ impl Opener<'_> {
             );
             return Err(Error::fatal(Code::CorruptedData, message));
         }
+        let replayed = LogIndex(log.last().unwrap_or(0));
         let network = Network { group: id.0, transport: self.setup.transport.clone() };
         let config = group::config(id, self.setup.transport.is_none(), self.setup.heartbeat_ms)?;
         let raft = Raft::new(identity.node.0, config, network, log.clone(), machine).await.map_err(|e| fatal(&e))?;
@@ -369,6 +374,7 @@ impl Opener<'_> {
             id,
             raft,
             log,
+            replayed,
             data,
             queue: Queue::default(),
             entries_in_flight: options.entries_in_flight.max(1),

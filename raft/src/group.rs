@@ -6,7 +6,7 @@ use std::sync::atomic::AtomicU64;
 
 use olly_env::Clock;
 use olly_types::command::{Command, Entry, Section, too_large};
-use olly_types::{Code, Error, GroupId, Result, TableId, TenantId, UnixNanos};
+use olly_types::{Code, Error, GroupId, LogIndex, Result, TableId, TenantId, UnixNanos};
 use openraft::errors::{ClientWriteError, InitializeError, RaftError};
 use openraft::{Config, SnapshotPolicy};
 use tokio::sync::watch;
@@ -32,6 +32,8 @@ pub(crate) struct Group {
     pub(crate) id: GroupId,
     pub(crate) raft: Raft,
     pub(crate) log: LogStore,
+    /// The last entry that the log had at the start.
+    pub(crate) replayed: LogIndex,
     /// None for the catalog.
     pub(crate) data: Option<DataMachine>,
     pub(crate) queue: Queue,
@@ -200,7 +202,6 @@ impl Group {
 
     /// Figures.
     pub(crate) fn metrics(&self) -> GroupMetrics {
-        use olly_types::LogIndex;
         use std::sync::atomic::Ordering::Relaxed;
         let raft = self.raft.metrics().borrow_watched().clone();
         let (waiting, in_flight) = self.queue.figures();

@@ -15,7 +15,7 @@ use olly_types::{Code, Error, GroupId, PartId, Result, TableId, TenantId};
 
 use crate::data_machine::Store;
 use crate::engine::Engine;
-use crate::group::unknown_table;
+use crate::group::{Group, shutting_down, unknown_table};
 use crate::types::Outcome;
 
 /// How often jobs are looked at, and how many times at most: an hour, which a merge may take.
@@ -25,6 +25,8 @@ const LOOKS: u32 = 720_000;
 pub(crate) const LOOKS_OF_DDL: u32 = 12_000;
 /// The same while nothing is changed yet and the disk is full: what expires is not dropped meanwhile, and would make room.
 pub(crate) const LOOKS_WITHOUT_ROOM: u32 = 1_000;
+/// Rewrites on their way into the log; a larger one goes alone. With the writes they must fit the log's queue, or their group stops.
+pub(crate) const REWRITE_BYTES: u32 = 64 << 20;
 
 /// While it is there the table's parts stay.
 pub(crate) struct Quiet {
@@ -53,6 +55,13 @@ impl Engine {
 
     fn is_overtaken(&self, table: TableId) -> bool {
         self.overtaken.lock().contains(&table)
+    }
+
+    /// Waits until commands from before the start have changed a table's rows. Not where they lack room: who waits may be about to
+    /// make some.
+    pub(crate) async fn replayed(&self, table: TableId) -> Result<()> {
+        let changes = |g: &Arc<Group>| g.data.as_ref().is_some_and(|d| d.store.is_changing(table, g.replayed));
+        self.until(|| !self.data.iter().any(changes) || self.gate.has_space().is_err(), LOOKS).await
     }
 
     /// Waits until rows of a table are in parts that nothing takes.
@@ -88,6 +97,10 @@ impl Engine {
     /// Does a rewrite. False: a part of it or what was staged for it is no more, and nothing has changed.
     pub(crate) async fn run_rewrite(&self, tenant: TenantId, group: GroupId, rewrite: Rewrite) -> Result<bool> {
         let group = self.group(group)?;
+        let bits = rewrite.taken.iter().map(|(_, rows)| rows.bytes().len() as u64).sum::<u64>();
+        let bytes = bits + rewrite.rows.iter().map(|s| s.batch.memory_bytes()).sum::<u64>();
+        let share = bytes.min(u64::from(REWRITE_BYTES)) as u32;
+        let room = self.rewrite_room.acquire_many(share).await.map_err(|_| shutting_down())?;
         let staging = rewrite.staging;
         if staging != Staging::None && self.is_overtaken(rewrite.table) {
             return Ok(false);
@@ -103,6 +116,7 @@ impl Engine {
         if let Outcome::Refused(_) = group.command_of(tenant, Command::Rewrite(rewrite)).await? {
             return Ok(false);
         }
+        drop(room);
         let store = &group.data()?.store;
         let done = || {
             let standing = store.standing(table, &parts);
@@ -156,21 +170,34 @@ impl Engine {
         self.change_aside(table, Aside::Drop, &|own, _| own == label).await
     }
 
+    /// In all groups at once, so that a kill seldom comes between them.
     async fn change_aside(
         &self,
         table: TableId,
         aside: Aside,
         meant: &(dyn Fn(u128, &PartInfo) -> bool + Sync),
     ) -> Result<()> {
+        let mut all = Vec::with_capacity(self.data.len());
         for group in &self.data {
-            let store = &group.data()?.store;
+            all.push(self.change_aside_in(group, table, aside, meant));
+        }
+        futures::future::join_all(all).await.into_iter().collect()
+    }
+
+    async fn change_aside_in(
+        &self,
+        group: &Group,
+        table: TableId,
+        aside: Aside,
+        meant: &(dyn Fn(u128, &PartInfo) -> bool + Sync),
+    ) -> Result<()> {
+        let store = &group.data()?.store;
+        self.until(|| !store.standing(table, &[]).changes, LOOKS).await?;
+        let own = store.aside().into_iter().filter(|(label, part)| part.table == table && meant(*label, part));
+        let parts: Vec<PartId> = own.map(|(_, part)| part.id).collect();
+        if !parts.is_empty() {
+            group.command(Command::SetAside { table, parts, aside }).await?;
             self.until(|| !store.standing(table, &[]).changes, LOOKS).await?;
-            let own = store.aside().into_iter().filter(|(label, part)| part.table == table && meant(*label, part));
-            let parts: Vec<PartId> = own.map(|(_, part)| part.id).collect();
-            if !parts.is_empty() {
-                group.command(Command::SetAside { table, parts, aside }).await?;
-                self.until(|| !store.standing(table, &[]).changes, LOOKS).await?;
-            }
         }
         Ok(())
     }

@@ -245,6 +245,10 @@ impl Store for ShardStore {
         self.shard.standing(table, parts)
     }
 
+    fn is_changing(&self, table: TableId, until: LogIndex) -> bool {
+        self.shard.is_changing(table, until)
+    }
+
     fn reserve_holds(&self, tables: &[Arc<TableSchema>]) -> bool {
         self.shard.reserve_holds(tables)
     }

@@ -82,7 +82,8 @@ fn empty(schema: Arc<TableSchema>) -> Arc<dyn TableSnapshot> {
 /// Reads the groups until no rewrite has begun meanwhile.
 ///
 /// Rows go from one group because another has theirs by then (REPLACE PARTITION, a key that is replaced). Who reads that other one too
-/// early and this one too late has neither. The rewrites of a table come one after the other, so one that has begun before does no harm.
+/// early and this one too late has neither. One that only takes rows begins when those that bring them are done, so one that has
+/// begun before does no harm.
 fn between_rewrites<T>(rewrites: &AtomicU64, read: impl Fn() -> T) -> T {
     for _ in 1..READS {
         let before = rewrites.load(SeqCst);

@@ -12,10 +12,12 @@ import math
 import os
 import random
 import select
+from concurrent.futures import ThreadPoolExecutor
 from typing import NamedTuple
 
 import pytest
 
+from lib.holds import hooked
 from lib.stored import of_groups
 from lib.wait import until
 
@@ -283,3 +285,53 @@ def test_a_log_that_is_replayed_changes_nothing(own, seed):
     except Exception:
         print(f"OLLY_SEED={seed}", *history.told, server.tail(), sep="\n")
         raise
+
+
+class CutShort:
+    """A server that was killed in a statement about `t` before that had written a part, and is started again. While the file `held` is
+    there, who makes a part waits."""
+
+    def __init__(self, own, folder, sql, before):
+        self.held = folder / "held"
+        parts = f"""if (strstr(path, ".part") && flags & O_CREAT) {{
+            while (!access("{self.held}", F_OK)) usleep(1000);
+        }}"""
+        self.server = server = own(env=hooked(folder, opens=parts)).start()
+        server.query(f"CREATE TABLE t (k UInt64, v UInt8) ENGINE = MergeTree ORDER BY k AS SELECT number AS k, 0 AS v FROM numbers({SPREAD})")
+        server.query("DELETE FROM t WHERE 0")  # Flushes it.
+        for statement in before:
+            server.query(statement)
+        until(lambda: of_groups(server, "jobs") == [0], what="the end of all jobs")
+        groups = len({part.parent for part in server.data.glob("groups/*/parts/*.part")})
+        assert groups > 1
+        self.held.touch()
+        with contextlib.closing(server.client()) as client:
+            client.send(sql)
+            until(lambda: of_groups(server, "jobs") == [groups], what="a job in each group, though none has ended")
+            server.kill()
+        server.start()
+
+
+@pytest.mark.parametrize("before, sql, after", [
+    ((), "ALTER TABLE t UPDATE v = 1 WHERE k % 2", (SPREAD, SPREAD // 2)),
+    ((), "DELETE FROM t WHERE k % 2", (SPREAD // 2, 0)),
+    (("ALTER TABLE t DETACH PARTITION tuple()",), "ALTER TABLE t ATTACH PARTITION tuple()", (SPREAD, 0)),
+], ids=["update", "delete", "attach"])
+def test_what_a_kill_has_cut_short_is_done_in_all_groups(own, tmp_path, before, sql, after):
+    cut = CutShort(own, tmp_path, sql, before)
+    assert cut.server.query("SELECT count(), sum(v) FROM t") == f"{0 if before else SPREAD}\t0\n"
+    cut.held.unlink()
+    until(lambda: of_groups(cut.server, "jobs") == [0], what="the end of all jobs")
+    assert tuple(map(int, cut.server.query("SELECT count(), sum(v) FROM t").split())) == after
+
+
+def test_a_partition_stays_dropped_whose_attach_a_kill_has_cut_short(own, tmp_path):
+    cut = CutShort(own, tmp_path, "ALTER TABLE t ATTACH PARTITION tuple()", ["ALTER TABLE t DETACH PARTITION tuple()"])
+    with ThreadPoolExecutor(1) as pool:
+        dropped = pool.submit(cut.server.query, "ALTER TABLE t DROP PARTITION tuple()", query_id="drop")
+        waits = "SELECT count() FROM system.processes WHERE query_id = 'drop' AND elapsed > 0.5"
+        until(lambda: dropped.done() or cut.server.query(waits) == "1\n", what="a DROP that is done or waits")
+        cut.held.unlink()
+        dropped.result()
+    until(lambda: of_groups(cut.server, "jobs") == [0], what="the end of all jobs")
+    assert cut.server.query("SELECT count() FROM t") == "0\n"

@@ -214,7 +214,7 @@ fn sections_of(schema: &TableSchema, stored: &[ColumnId], mut pieces: &[Vec<Arra
 pub(super) fn commit(env: &QueryEnv, commands: Vec<(GroupId, Rewrite)>, is_found_once: bool) -> Result<bool> {
     env.cancel.check()?;
     let (shared, tenant) = (&env.shared, env.session.tenant.tenant);
-    // DROP PARTITION does not wait while the rows are looked for, and a group refuses only when those before it have changed theirs.
+    // DROP PARTITION does not wait while the rows are looked for, and while one group refuses the others change theirs.
     if commands.len() > 1 {
         let there: HashSet<PartId> = shared.snapshots.parts().iter().map(|part| part.id).collect();
         let mut taken = commands.iter().flat_map(|(_, rewrite)| &rewrite.taken);
@@ -225,16 +225,28 @@ pub(super) fn commit(env: &QueryEnv, commands: Vec<(GroupId, Rewrite)>, is_found
     }
     // Of a class that says not to send it again: an UPDATE would change some rows twice.
     let half = |code, why: &str| Error::new(code, format!("Some rows are changed, others are not: {why}"));
-    for (told, (group, rewrite)) in commands.into_iter().enumerate() {
-        let brings = !rewrite.rows.is_empty() || rewrite.staging != Staging::None;
-        match shared.runtime.block_on(shared.proposer.rewrite(tenant, group, rewrite)) {
+    let (bringing, losing): (Vec<_>, Vec<_>) =
+        commands.into_iter().partition(|(_, rewrite)| !rewrite.rows.is_empty() || rewrite.staging != Staging::None);
+    let mut changed = false;
+    // All of a kind at once, so that a kill seldom comes between them. Those that only take rows are the last: a crash before them
+    // leaves too many, never too few.
+    for (commands, brings) in [(bringing, true), (losing, false)] {
+        let told = commands.into_iter().map(|(group, rewrite)| shared.proposer.rewrite(tenant, group, rewrite));
+        let answers = shared.runtime.block_on(futures::future::join_all(told));
+        changed |= answers.iter().any(|answer| matches!(answer, Ok(true)));
+        match all_done(answers) {
             Ok(true) => {}
-            Ok(false) if told > 0 && (brings || is_found_once) => {
+            Ok(false) if changed && (brings || is_found_once) => {
                 return Err(half(Code::Aborted, "parts of the table were dropped meanwhile"));
             }
-            Err(e) if told > 0 => return Err(half(e.code, &e.message)),
+            Err(e) if changed => return Err(half(e.code, &e.message)),
             other => return other,
         }
     }
     Ok(true)
+}
+
+/// The first error among the answers of groups, or whether none has refused.
+pub(super) fn all_done(answers: Vec<Result<bool>>) -> Result<bool> {
+    answers.into_iter().try_fold(true, |all, answer| answer.map(|done| all && done))
 }

@@ -102,9 +102,6 @@ impl Staged {
         for (part, rows) in taken.into_iter().filter(|(_, rows)| !rows.is_empty()) {
             all.entry(part.group).or_default().push((part, rows));
         }
-        // Groups that only lose rows are the last: a crash in between leaves too many, never too few.
-        let mut all: Vec<_> = all.into_iter().collect();
-        all.sort_by_key(|(group, _)| !staged.contains(group));
         let commands = all.into_iter().map(|(group, taken)| {
             let staging = if staged.contains(&group) { Staging::Claim(self.label) } else { Staging::None };
             (group, Rewrite { table: self.schema.id, taken, rows: Vec::new(), staging })
@@ -129,14 +126,13 @@ impl Staged {
         // A query that must end does so before the first move. One that nobody waits for goes on, and could take the parts away when
         // the rows that were staged for them are dropped.
         self.env.cancel.check()?;
-        for (group, parts) in parts {
-            let moved = Move { from: from.id, parts, into: self.schema.id, label: self.label };
-            if !self.env.shared.runtime.block_on(self.env.shared.proposer.move_parts(group, moved))? {
-                return Ok(false);
-            }
-        }
-        self.claimed = true;
-        Ok(true)
+        let (shared, into, label) = (&self.env.shared, self.schema.id, self.label);
+        // At once, so that a kill seldom comes between them.
+        let told = parts
+            .into_iter()
+            .map(|(group, parts)| shared.proposer.move_parts(group, Move { from: from.id, parts, into, label }));
+        self.claimed = super::changes::all_done(shared.runtime.block_on(futures::future::join_all(told)))?;
+        Ok(self.claimed)
     }
 }
 

@@ -241,6 +241,9 @@ impl Store for Model {
     fn standing(&self, _: TableId, _: &[PartId]) -> Standing {
         Standing::default()
     }
+    fn is_changing(&self, _: TableId, _: LogIndex) -> bool {
+        false
+    }
     fn reserve_holds(&self, _: &[Arc<TableSchema>]) -> bool {
         true
     }

@@ -197,12 +197,23 @@ pub(crate) struct Job {
     pub table: TableId,
     pub kind: JobKind,
     pub running: bool,
+    /// It has been tried, and found no room or no memory.
+    pub failed: bool,
 }
 
 impl Job {
     /// Whether it changes which rows the table has, or which are set aside.
     pub fn changes_rows(&self) -> bool {
         matches!(self.kind, JobKind::Rewrite { .. } | JobKind::SetAside { .. } | JobKind::Move { .. })
+    }
+    /// Whether queries find other rows when it is done.
+    pub fn shows(&self) -> bool {
+        match &self.kind {
+            JobKind::Rewrite { staging, .. } => !matches!(staging, Staging::Under(_)),
+            JobKind::SetAside { aside, .. } => matches!(aside, Aside::Detach | Aside::Attach),
+            JobKind::DropParts { .. } | JobKind::Move { .. } => true,
+            JobKind::Flush { .. } | JobKind::Merge { .. } | JobKind::Persist => false,
+        }
     }
     /// Whether it changes anything of the table.
     pub fn concerns(&self, table: TableId) -> bool {
@@ -427,7 +438,7 @@ impl Inner {
     pub fn queue(&mut self, index: u64, time: i64, table: TableId, kind: JobKind) -> u64 {
         self.next_job += 1;
         let id = self.next_job;
-        self.jobs.push_back(Job { id, index, time, table, kind, running: false });
+        self.jobs.push_back(Job { id, index, time, table, kind, running: false, failed: false });
         id
     }
 

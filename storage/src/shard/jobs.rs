@@ -85,7 +85,7 @@ impl Shard {
                     inner.full = Some(e.to_string());
                 }
                 if let Some(job) = inner.jobs.iter_mut().find(|j| j.id == taken.id) {
-                    job.running = false;
+                    (job.running, job.failed) = (false, true);
                 }
             }
         }

@@ -268,6 +268,14 @@ impl Shard {
         }
     }
 
+    /// Whether jobs of entries up to `until` are about to change which rows the table shows. Not while the shard has a job that has
+    /// failed: that may be one of these, or be tried ahead of them for ever.
+    pub fn is_changing(&self, table: TableId, until: LogIndex) -> bool {
+        let inner = self.lock();
+        inner.jobs.iter().any(|j| j.index <= until.0 && j.concerns(table) && j.shows())
+            && !inner.jobs.iter().any(|j| j.failed)
+    }
+
     /// Whether the manifest's reserve would hold these definitions and those that are not written yet.
     pub fn reserve_holds(&self, tables: &[Arc<TableSchema>]) -> bool {
         let mut ops: Vec<Op> = tables.iter().cloned().map(Op::Schema).collect();
