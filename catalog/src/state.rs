@@ -39,7 +39,37 @@ pub struct CatalogState {
     names: BTreeMap<(Arc<str>, Arc<str>), TableId>,
     /// Materialized views by the table that they follow; made from `tables` too.
     #[serde(skip)]
-    views: BTreeMap<TableRef, BTreeSet<TableId>>,
+    views: ByName,
+    /// Tables by the one that takes their rows; made from `tables` too.
+    #[serde(skip)]
+    targets: ByName,
+}
+
+/// Tables by the name of another, which need not be there.
+#[derive(Clone, Debug, Default, PartialEq)]
+struct ByName(BTreeMap<TableRef, BTreeSet<TableId>>);
+
+impl ByName {
+    fn put(&mut self, name: Option<&TableRef>, id: TableId) {
+        if let Some(name) = name {
+            self.0.entry(name.clone()).or_default().insert(id);
+        }
+    }
+
+    fn take(&mut self, name: Option<&TableRef>, id: TableId) {
+        if let Some(name) = name
+            && let Some(ids) = self.0.get_mut(name)
+        {
+            ids.remove(&id);
+            if ids.is_empty() {
+                self.0.remove(name);
+            }
+        }
+    }
+
+    fn get(&self, database: &str, name: &str) -> Option<&BTreeSet<TableId>> {
+        self.0.get(&TableRef { database: database.into(), name: name.into() })
+    }
 }
 
 impl CatalogState {
@@ -65,18 +95,21 @@ impl CatalogState {
 
     /// Tables of a database, by name.
     pub fn tables_in(&self, database: &str) -> impl Iterator<Item = &Arc<TableSchema>> {
+        self.named_in(database).filter(|t| !t.detached)
+    }
+
+    /// Detached tables of a database, by name.
+    pub fn detached_in(&self, database: &str) -> impl Iterator<Item = &Arc<TableSchema>> {
+        self.named_in(database).filter(|t| t.detached)
+    }
+
+    fn named_in(&self, database: &str) -> impl Iterator<Item = &Arc<TableSchema>> {
         let first = (Arc::from(database), Arc::from(""));
         let database = Arc::clone(&first.0);
         self.names
             .range(first..)
             .take_while(move |((d, _), _)| *d == database)
             .filter_map(|(_, id)| self.tables.get(id))
-            .filter(|t| !t.detached)
-    }
-
-    /// Detached tables of a database, by id.
-    pub fn detached_in(&self, database: &str) -> impl Iterator<Item = &Arc<TableSchema>> {
-        self.tables.values().filter(move |t| t.detached && *t.database == *database)
     }
 
     /// A table by name.
@@ -91,13 +124,14 @@ impl CatalogState {
 
     /// Materialized views that follow the inserts into a table, by id.
     pub fn views_of(&self, database: &str, name: &str) -> impl Iterator<Item = &Arc<TableSchema>> {
-        let views = self.views.get(&TableRef { database: database.into(), name: name.into() });
+        let views = self.views.get(database, name);
         views.into_iter().flatten().filter_map(|id| self.tables.get(id)).filter(|t| !t.detached)
     }
 
-    /// The materialized views of all tables.
-    pub fn all_views(&self) -> impl Iterator<Item = &Arc<TableSchema>> {
-        self.views.values().flatten().filter_map(|id| self.tables.get(id)).filter(|t| !t.detached)
+    /// Tables and views whose target is this table, by id.
+    pub fn leading_to(&self, database: &str, name: &str) -> impl Iterator<Item = &Arc<TableSchema>> {
+        let ids = self.targets.get(database, name);
+        ids.into_iter().flatten().filter_map(|id| self.tables.get(id)).filter(|t| !t.detached)
     }
 
     /// A table by id.
@@ -387,9 +421,8 @@ impl CatalogState {
 
     fn put(&mut self, table: Arc<TableSchema>) {
         self.names.insert((table.database.clone(), table.name.clone()), table.id);
-        if let Some(source) = table.follows() {
-            self.views.entry(source.clone()).or_default().insert(table.id);
-        }
+        self.views.put(table.follows(), table.id);
+        self.targets.put(table.target(), table.id);
         self.tables.insert(table.id, table);
     }
 
@@ -397,14 +430,8 @@ impl CatalogState {
     fn take(&mut self, id: TableId) -> Option<Arc<TableSchema>> {
         let table = self.tables.remove(&id)?;
         self.names.remove(&(table.database.clone(), table.name.clone()));
-        if let Some(source) = table.follows()
-            && let Some(views) = self.views.get_mut(source)
-        {
-            views.remove(&id);
-            if views.is_empty() {
-                self.views.remove(source);
-            }
-        }
+        self.views.take(table.follows(), id);
+        self.targets.take(table.target(), id);
         Some(table)
     }
 
@@ -433,11 +460,10 @@ impl CatalogState {
             }
         }
         self.names.clear();
-        self.views.clear();
+        (self.views, self.targets) = (ByName::default(), ByName::default());
         for (id, table) in &self.tables {
-            if let Some(source) = table.follows() {
-                self.views.entry(source.clone()).or_default().insert(*id);
-            }
+            self.views.put(table.follows(), *id);
+            self.targets.put(table.target(), *id);
             let named = format!("table {}.{}", table.database, table.name);
             if *id != table.id || id.0 >= self.next_table {
                 return Err(format!("{named} has id {} under {id}, the next is {}", table.id, self.next_table));

@@ -203,6 +203,22 @@ fn a_detached_table_keeps_its_name() {
 }
 
 #[test]
+fn tables_are_found_by_their_target() {
+    let mut state = ready();
+    let named = |name: &str| TableRef { database: "default".into(), name: name.into() };
+    let view = Some(Box::new(ViewDef { target: Some(named("t")), ..ViewDef::default() }));
+    let front = TableSchema { engine: Engine::Distributed, view, ..table("default", "d") };
+    state.apply(&CatalogCommand::CreateTable { table: Box::new(front), if_not_exists: false }).unwrap();
+    let found = |state: &CatalogState| state.leading_to("default", "t").map(|t| t.name.to_string()).collect::<Vec<_>>();
+    assert_eq!(found(&state), ["d"]);
+    state.apply(&CatalogCommand::RenameTables { moves: vec![(named("d"), named("e"))], exchange: false }).unwrap();
+    assert_eq!(found(&CatalogState::decode(&state.encode()).unwrap()), ["e"]);
+    state.apply(&CatalogCommand::DetachTable { table: named("e"), back: false }).unwrap();
+    assert!(found(&state).is_empty());
+    assert_eq!(CatalogState::decode(&state.encode()).as_ref(), Ok(&state));
+}
+
+#[test]
 fn every_flipped_bit_is_found() {
     let mut state = ready();
     state.apply(&create("default", "t")).unwrap();

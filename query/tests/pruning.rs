@@ -2,12 +2,12 @@
 
 use crate::support::{Db, lines};
 use olly_env::Env;
-use olly_query::engine::{Engine, Execution, QueryText, Session, Shared};
+use olly_query::engine::{Block, Engine, Execution, QueryText, Session, Shared, SystemContext, SystemTables};
 use olly_storage::shard::{Lane, LogPosition, Shard, ShardOptions};
 use olly_types::budget::Budget;
 use olly_types::command::{Command, Entry, Request};
 use olly_types::port::{CatalogView, PartInfo, SnapshotSource, TableSnapshot, TenantCtx};
-use olly_types::{GroupId, LogIndex, Result, TableId, TenantId, UnixNanos};
+use olly_types::{Code, Error, GroupId, LogIndex, Result, TableId, TenantId, Type, UnixNanos};
 use proptest::prelude::*;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -115,6 +115,46 @@ fn otel() -> Db {
            concat('request ', toString(number)), lower(hex(cityHash64(number))), number, \
            if(number % 100 < 3, map('k', toString(number), 'a', 'b'), map('a', 'b')) FROM numbers(20000)");
     db
+}
+
+/// `system.columns`, which fails with the names of the tables that it need not tell of.
+struct Unwanted;
+
+impl SystemTables for Unwanted {
+    fn list(&self) -> Vec<String> {
+        Vec::new()
+    }
+    fn schema(&self, _: &str) -> Option<Vec<(String, Type)>> {
+        Some(["database", "table", "name"].map(|name| (name.to_string(), Type::String)).to_vec())
+    }
+    fn rows(&self, _: &str, cx: &SystemContext<'_>) -> Result<Block> {
+        let names: String = cx.unwanted.iter().filter(|t| &*t.database == "default").map(|t| &*t.name).collect();
+        Err(Error::new(Code::BadArguments, format!("without [{names}]")))
+    }
+    fn check_format(&self, _: &str) -> Result<()> {
+        Ok(())
+    }
+}
+
+#[test]
+fn system_tables_make_no_rows_of_tables_that_conditions_leave_out() {
+    let db = Db::new();
+    for name in ["a", "b", "c"] {
+        db.ok(&format!("CREATE TABLE {name} (k UInt8) ENGINE = MergeTree ORDER BY k"));
+    }
+    let engine = Engine::new(Shared { system: Arc::new(Unwanted), ..Shared::clone(db.engine.shared()) });
+    let session = Arc::new(Session::new(TenantCtx { tenant: TenantId(0), user: "default".into() }, "default"));
+    for (from, names) in [
+        ("system.columns WHERE database = currentDatabase() AND `table` = 'a' AND name = 'k'", "bc"),
+        ("system.columns WHERE `table` LIKE 'a%' OR `table` IN ('b')", "c"),
+        ("system.columns WHERE `table` = 'a' OR name = 'k'", ""),
+        ("(SELECT CAST(`table`, 'String') AS x, x AS y FROM system.columns) WHERE y = 'b'", "ac"),
+        ("(SELECT * FROM system.columns LIMIT 1) WHERE `table` = 'a'", ""),
+        ("system.columns AS l LEFT JOIN numbers(1) AS r ON length(l.name) = r.number WHERE l.`table` = 'c'", "ab"),
+    ] {
+        let message = run(&db, &engine, &session, &format!("SELECT count() FROM {from}")).unwrap_err().message;
+        assert!(message.contains(&format!("without [{names}]")), "{from}: {message}");
+    }
 }
 
 #[test]

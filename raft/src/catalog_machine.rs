@@ -77,10 +77,8 @@ impl CatalogView for Published {
     fn views_of(&self, database: &str, name: &str) -> Vec<Arc<TableSchema>> {
         self.state().views_of(database, name).cloned().collect()
     }
-    fn all_views(&self) -> Vec<Arc<TableSchema>> {
-        let mut all: Vec<Arc<TableSchema>> = self.state().all_views().cloned().collect();
-        all.sort_by(|a, b| (&a.database, &a.name).cmp(&(&b.database, &b.name)));
-        all
+    fn leading_to(&self, database: &str, name: &str) -> Vec<Arc<TableSchema>> {
+        self.state().leading_to(database, name).cloned().collect()
     }
     fn functions(&self) -> Vec<(Arc<str>, Arc<str>)> {
         self.state().functions().map(|(name, lambda)| (Arc::clone(name), Arc::clone(lambda))).collect()

@@ -49,9 +49,11 @@ pub trait CatalogView: Send + Sync {
         all.sort_by_key(|t| t.id);
         all
     }
-    /// The materialized views of all tables, by database and name.
-    fn all_views(&self) -> Vec<Arc<TableSchema>> {
-        self.all_tables().into_iter().filter(|t| t.follows().is_some()).collect()
+    /// Tables and views whose [`TableSchema::target`] is this table.
+    fn leading_to(&self, database: &str, name: &str) -> Vec<Arc<TableSchema>> {
+        let mut all = self.all_tables();
+        all.retain(|t| t.target().is_some_and(|target| *target.database == *database && *target.name == *name));
+        all
     }
     /// Functions that CREATE FUNCTION has made, by name: each a lambda's text.
     fn functions(&self) -> Vec<(Arc<str>, Arc<str>)> {

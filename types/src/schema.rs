@@ -405,6 +405,10 @@ impl TableSchema {
     pub fn follows(&self) -> Option<&TableRef> {
         self.view.as_ref().filter(|_| self.engine == Engine::MaterializedView)?.source.as_ref()
     }
+    /// The table that takes this one's rows: of a materialized view, a Distributed or Buffer table, a later replica.
+    pub fn target(&self) -> Option<&TableRef> {
+        self.view.as_ref()?.target.as_ref()
+    }
     /// The table's name.
     pub fn table_ref(&self) -> TableRef {
         TableRef { database: Arc::clone(&self.database), name: Arc::clone(&self.name) }

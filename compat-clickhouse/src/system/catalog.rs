@@ -4,12 +4,12 @@ use super::parts::{ColumnBytes, in_memory, marks_of_shown, marks_of_stored, show
 use super::{Table, Tables, flag, s, seconds, u, uuid};
 use olly_query::bind::{information_schema, tables_of_merge};
 use olly_query::ddl::{inner_of, key_reads, needed_tables};
-use olly_query::engine::SystemContext;
+use olly_query::engine::{SystemContext, SystemTables};
 use olly_query::exec::TableRows;
 use olly_query::sql::without_secrets;
 use olly_types::catalog::Database;
 use olly_types::port::PartInfo;
-use olly_types::schema::{ColumnDef, Engine, ProjectionDef, TableSchema};
+use olly_types::schema::{ColumnDef, Engine, ProjectionDef, TableRef, TableSchema};
 use olly_types::ty::Wide;
 use olly_types::{Result, TableId, Type, Value};
 use std::collections::HashMap;
@@ -76,56 +76,68 @@ fn databases(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
 }
 
 /// All tables that a query sees, by database and name.
-pub(super) fn schemas(cx: &SystemContext<'_>) -> Vec<Arc<TableSchema>> {
+fn all_schemas(cx: &SystemContext<'_>) -> Vec<Arc<TableSchema>> {
     let mut all = cx.engine.catalog.all_tables();
     all.sort_by(|a, b| (&a.database, &a.name).cmp(&(&b.database, &b.name)));
     all
 }
 
+/// Those of them that it may ask about.
+pub(super) fn schemas(cx: &SystemContext<'_>) -> Vec<Arc<TableSchema>> {
+    all_schemas(cx).into_iter().filter(|t| !cx.unwanted.contains(&t.table_ref())).collect()
+}
+
+/// Databases and names of the tables that are in no catalog, as far as the query may ask about them.
+fn built_in(t: &Tables, cx: &SystemContext<'_>) -> Vec<(&'static str, String)> {
+    let all = t.list().into_iter().map(|name| ("system", name)).chain(information_schema::names());
+    let is_wanted =
+        |database: &str, name: &str| !cx.unwanted.contains(&TableRef { database: database.into(), name: name.into() });
+    all.filter(|(database, name)| is_wanted(database, name)).collect()
+}
+
+/// The parts of a table that this tenant may see.
+pub(super) fn stored_parts(cx: &SystemContext<'_>, table: TableId) -> Vec<PartInfo> {
+    let all = cx.engine.snapshots.parts_of(table);
+    own_parts(cx, &all).cloned().collect()
+}
+
 fn tables(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
-    use olly_query::engine::SystemTables;
-    let mut parts: HashMap<TableId, (u64, u64, u64)> = HashMap::new();
-    let mut sizes: HashMap<TableId, (u64, u64)> = HashMap::new();
-    for p in own_parts(cx, &cx.engine.snapshots.parts()) {
-        let (on_disk, uncompressed) = sizes.entry(p.table).or_default();
-        (*on_disk, *uncompressed) = (*on_disk + p.bytes_on_disk, *uncompressed + p.uncompressed_bytes);
-        let (count, rows, marks) = parts.entry(p.table).or_default();
-        (*count, *rows, *marks) = (*count + 1, *rows + p.rows, *marks + marks_of_stored(p));
-    }
-    let all = schemas(cx);
-    // Each table with one that it needs.
-    let mut needs: Vec<(&TableSchema, &TableSchema)> = Vec::new();
+    let all = all_schemas(cx);
+    // Of each table those that it needs, and those that need it.
+    let mut ties: HashMap<TableId, [Vec<&TableSchema>; 2]> = HashMap::new();
     for t in &all {
         let others = all.iter().map(|other| &**other).filter(|other| other.id != t.id);
-        needs.extend(needed_tables(t, others).into_iter().map(|other| (&**t, other)));
+        for other in needed_tables(t, others) {
+            ties.entry(t.id).or_default()[0].push(other);
+            ties.entry(other.id).or_default()[1].push(&**t);
+        }
     }
     let mut out = Vec::new();
-    for t in &all {
+    for t in all.iter().filter(|t| !cx.unwanted.contains(&t.table_ref())) {
         let stored = || {
-            let (count, rows, marks) = parts.get(&t.id).copied().unwrap_or_default();
+            let parts = stored_parts(cx, t.id);
+            let (count, marks) = (parts.len() as u64, parts.iter().map(marks_of_stored).sum::<u64>());
+            let rows: u64 = parts.iter().map(|p| p.rows).sum();
             in_memory(cx, t, rows).map_or((count, marks), |p| (count + 1, marks + marks_of_shown(t, &p)))
         };
         let shown = shown_parts(cx, t)
             .map_or_else(stored, |parts| (parts.len() as u64, parts.iter().map(|p| marks_of_shown(t, p)).sum()));
         let mut row = table_row(cx, t, None, shown);
-        let needed: Vec<&TableSchema> = needs.iter().filter(|pair| pair.0.id == t.id).map(|pair| pair.1).collect();
-        let needing: Vec<&TableSchema> = needs.iter().filter(|pair| pair.1.id == t.id).map(|pair| pair.0).collect();
-        for others in [needed, needing] {
+        for others in ties.remove(&t.id).unwrap_or_default() {
             row.push(Value::Array(others.iter().map(|other| s(&other.database)).collect()));
             row.push(Value::Array(others.iter().map(|other| s(&other.name)).collect()));
         }
-        row.push(uncompressed_bytes(cx, t, &sizes).map_or(Value::Null, Value::UInt));
+        row.push(uncompressed_bytes(cx, t).map_or(Value::Null, Value::UInt));
         out.push(row);
     }
     for rows in cx.session.temporaries() {
         out.push(table_row(cx, &rows.schema, Some(&rows), (0, 0)));
     }
-    let system = t.list().into_iter().map(|name| {
-        let engine = format!("System{}", name.trim_end_matches("_mt").split('_').map(capital).collect::<String>());
-        ("system", name, engine)
-    });
-    let standard = information_schema::names().map(|(database, name)| (database, name, "View".to_string()));
-    for (database, name, engine) in system.chain(standard) {
+    for (database, name) in built_in(t, cx) {
+        let engine = match database {
+            "system" => format!("System{}", name.trim_end_matches("_mt").split('_').map(capital).collect::<String>()),
+            _ => "View".to_string(),
+        };
         let schema = TableSchema { database: database.into(), ..TableSchema::plain(TableId(0), &name, Vec::new()) };
         let mut row = table_row(cx, &schema, None, (0, 0));
         for (name, value) in [
@@ -152,12 +164,14 @@ fn tables(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     Ok(out)
 }
 
-/// Of a MergeTree, or of the one that was made for a view. `sizes`: the bytes of each table's parts, on disk and uncompressed.
-fn uncompressed_bytes(cx: &SystemContext<'_>, t: &TableSchema, sizes: &HashMap<TableId, (u64, u64)>) -> Option<u64> {
+/// Of a MergeTree, or of the one that was made for a view.
+fn uncompressed_bytes(cx: &SystemContext<'_>, t: &TableSchema) -> Option<u64> {
     let inner = inner_of(&*cx.engine.catalog, t);
     let id = with_rows(cx, Some(inner.as_deref().unwrap_or(t)).filter(|t| t.engine.is_merge_tree())?);
     let (_, bytes) = cx.engine.snapshots.totals(cx.session.tenant.tenant, id)?;
-    let (on_disk, uncompressed) = sizes.get(&id).copied().unwrap_or_default();
+    let parts = stored_parts(cx, id);
+    let on_disk: u64 = parts.iter().map(|p| p.bytes_on_disk).sum();
+    let uncompressed: u64 = parts.iter().map(|p| p.uncompressed_bytes).sum();
     // The rest is in memory, where nothing is compressed.
     Some(uncompressed + bytes.saturating_sub(on_disk))
 }
@@ -260,8 +274,12 @@ fn table_row(
 fn replicas(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let all = schemas(cx);
     let all: Vec<_> = all.iter().filter_map(|t| Some((t, olly_query::ddl::replica::place_of(t)?))).collect();
+    let mut of_path: HashMap<&str, u64> = HashMap::new();
+    for (_, (path, _)) in &all {
+        *of_path.entry(path.as_str()).or_default() += 1;
+    }
     let row = |(t, (path, name)): &(&Arc<TableSchema>, (String, String))| {
-        let together = all.iter().filter(|(_, (own, _))| own == path).count() as u64;
+        let together = of_path.get(path.as_str()).copied().unwrap_or(0);
         vec![
             s(&t.database),
             s(&t.name),
@@ -361,7 +379,6 @@ fn mentions(text: &str, c: &ColumnDef) -> bool {
 }
 
 fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
-    use olly_query::engine::SystemTables;
     let mut out = Vec::new();
     for t in schemas(cx).into_iter().chain(cx.session.temporaries().into_iter().map(|rows| rows.schema)) {
         // Temporary tables have no database, and nothing in the store.
@@ -369,7 +386,7 @@ fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         // The version of a VersionedCollapsingMergeTree comes to the sorting key alone.
         let primary = if t.primary_key_text.is_empty() { &t.primary_key_clause } else { &t.primary_key_text };
         for (i, c) in t.columns.iter().filter(|c| !c.hidden).enumerate() {
-            let (bytes, uncompressed) = sizes.sum(&t, c, |_| true);
+            let (bytes, uncompressed) = sizes.sum(&t, c);
             // MODIFY ORDER BY changes the text alone; one with DESC is no expression.
             let sorted =
                 if t.descending.is_empty() { mentions(&t.sort_key_text, c) } else { key_reads(&t, &t.sort_key, c) };
@@ -397,16 +414,9 @@ fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             out.push(row);
         }
     }
-    let system = t.list().into_iter().map(|name| {
-        let columns = t.schema(&name).unwrap_or_default();
-        ("system", name, columns)
-    });
-    let standard = information_schema::names().map(|(database, name)| {
-        let columns = information_schema::columns(&name).unwrap_or_default();
-        (database, name, columns)
-    });
-    for (database, name, columns) in system.chain(standard) {
-        for (i, (column, ty)) in columns.into_iter().enumerate() {
+    for (database, name) in built_in(t, cx) {
+        let columns = if database == "system" { t.schema(&name) } else { information_schema::columns(&name) };
+        for (i, (column, ty)) in columns.into_iter().flatten().enumerate() {
             let mut row = vec![s(database), s(&name), s(&column), s(ty.to_string()), u(i as u64 + 1)];
             row.resize(16, Value::UInt(0));
             let alias = if database == "system" { t.alias(&name, &column) } else { None };
@@ -481,10 +491,7 @@ fn mutations(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         let Some(t) = by_id.get(&m.table) else { continue };
         let waiting: Vec<Value> = match m.finished {
             Some(_) => Vec::new(),
-            None => {
-                let parts = cx.engine.snapshots.parts_of(m.table);
-                own_parts(cx, &parts).map(|p| s(p.id.to_string())).collect()
-            }
+            None => stored_parts(cx, m.table).iter().map(|p| s(p.id.to_string())).collect(),
         };
         for command in &m.commands {
             out.push(vec![

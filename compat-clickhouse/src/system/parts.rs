@@ -1,11 +1,11 @@
 //! Parts of tables: those that ClickHouse would have of small ones, and the store's own of others.
 
-use super::catalog::{own_parts, schemas, with_rows};
+use super::catalog::{own_parts, schemas, stored_parts, with_rows};
 use super::{Table, Tables, flag, s, seconds, u, uuid};
 use olly_query::engine::{Came, ShownPart, SystemContext, default_codec, partition_id_of, time_column};
 use olly_query::sql::without_secrets;
 use olly_types::partition::shown;
-use olly_types::port::{ColumnSize, PartInfo};
+use olly_types::port::PartInfo;
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{ColumnId, PartId, Result, TableId, Type, UnixNanos, Value};
 use std::collections::{BTreeSet, HashMap, HashSet};
@@ -78,36 +78,45 @@ impl Place {
     }
 }
 
-/// Bytes of a table's columns, compressed and not.
+/// Bytes of a column, compressed and not, in each part. The batches in memory count as one place.
+type Places = HashMap<Option<PartId>, (u64, u64)>;
+
+/// Those of a table's columns.
 #[derive(Default)]
-pub(super) struct ColumnBytes(HashMap<ColumnId, Vec<ColumnSize>>);
+pub(super) struct ColumnBytes(HashMap<ColumnId, Places>);
 
 impl ColumnBytes {
     pub(super) fn of(cx: &SystemContext<'_>, t: &TableSchema) -> ColumnBytes {
-        let mut by_column: HashMap<ColumnId, Vec<ColumnSize>> = HashMap::new();
+        let mut by_column: HashMap<ColumnId, Places> = HashMap::new();
         // ClickHouse tells none of the others.
         if t.engine.is_merge_tree() {
             for size in cx.engine.snapshots.column_sizes(cx.session.tenant.tenant, with_rows(cx, t)) {
-                // The batches in memory count as one place.
-                let sizes = by_column.entry(size.column).or_default();
-                match sizes.last_mut().filter(|last| last.part == size.part) {
-                    Some(last) => {
-                        last.bytes += size.bytes;
-                        last.uncompressed_bytes += size.uncompressed_bytes;
-                    }
-                    None => sizes.push(size),
-                }
+                let sum = by_column.entry(size.column).or_default().entry(size.part).or_default();
+                *sum = (sum.0 + size.bytes, sum.1 + size.uncompressed_bytes);
             }
         }
         ColumnBytes(by_column)
     }
 
-    /// Of the places that are `wanted`, with what the column holds in its former types.
-    pub(super) fn sum(&self, t: &TableSchema, c: &ColumnDef, wanted: impl Fn(Option<PartId>) -> bool) -> (u64, u64) {
-        let columns = std::iter::successors(Some(c), |c| t.column(c.former?));
-        let sizes = columns.filter_map(|c| self.0.get(&c.id)).flatten().filter(|size| wanted(size.part));
-        sizes.fold((0, 0), |sum, size| (sum.0 + size.bytes, sum.1 + size.uncompressed_bytes))
+    /// Of a column, and of what it holds in its former types.
+    fn places(&self, t: &TableSchema, c: &ColumnDef) -> Vec<&Places> {
+        std::iter::successors(Some(c), |c| t.column(c.former?)).filter_map(|c| self.0.get(&c.id)).collect()
     }
+
+    /// Of all places.
+    pub(super) fn sum(&self, t: &TableSchema, c: &ColumnDef) -> (u64, u64) {
+        self.places(t, c).into_iter().flat_map(|places| places.values()).fold((0, 0), added)
+    }
+
+    /// Of some.
+    fn sum_in(&self, t: &TableSchema, c: &ColumnDef, wanted: &[Option<PartId>]) -> (u64, u64) {
+        let sizes = self.places(t, c).into_iter().flat_map(|places| wanted.iter().filter_map(move |at| places.get(at)));
+        sizes.fold((0, 0), added)
+    }
+}
+
+fn added(sum: (u64, u64), size: &(u64, u64)) -> (u64, u64) {
+    (sum.0 + size.0, sum.1 + size.1)
 }
 
 /// The bytes of so many rows of all.
@@ -220,26 +229,28 @@ impl Listed {
 
 /// The parts of each table.
 fn listed(cx: &SystemContext<'_>) -> Vec<(Arc<TableSchema>, Vec<Listed>)> {
-    let all = cx.engine.snapshots.parts();
-    let mut by_table: HashMap<TableId, Vec<&PartInfo>> = HashMap::new();
-    own_parts(cx, &all).for_each(|p| by_table.entry(p.table).or_default().push(p));
     let of_table = |t: Arc<TableSchema>| {
         let id = with_rows(cx, &t);
-        let stored = by_table.get(&id).map_or(&[][..], Vec::as_slice);
+        let stored = stored_parts(cx, id);
         let (rows, bytes) = cx.engine.snapshots.totals(cx.session.tenant.tenant, id).unwrap_or_default();
         let stored_rows: u64 = stored.iter().map(|p| p.rows).sum();
         let memory =
             (rows.saturating_sub(stored_rows), bytes.saturating_sub(stored.iter().map(|p| p.bytes_on_disk).sum()));
         let parts = match shown_parts(cx, &t) {
             Some(parts) => {
+                // Of each partition its rows, and the store's parts.
+                let mut partitions: HashMap<&str, (u64, Vec<&PartInfo>)> = HashMap::new();
+                for p in &parts {
+                    partitions.entry(&*p.rows.partition).or_default().0 += p.rows.rows;
+                }
+                for p in &stored {
+                    partitions.entry(p.partition.as_str()).or_default().1.push(p);
+                }
                 let shown = |p: &ShownPart| {
-                    let rows =
-                        parts.iter().filter(|own| own.rows.partition == p.rows.partition).map(|own| own.rows.rows);
-                    let own: Vec<_> =
-                        stored.iter().copied().filter(|own| *own.partition == *p.rows.partition).collect();
-                    Listed::shown(&t, p, rows.sum(), &own, memory)
+                    let (rows, own) = partitions.get(&*p.rows.partition)?;
+                    Some(Listed::shown(&t, p, *rows, own, memory))
                 };
-                parts.iter().map(shown).collect()
+                parts.iter().filter_map(shown).collect()
             }
             None if id != t.id => Vec::new(),
             None => {
@@ -336,9 +347,9 @@ fn parts_columns(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> 
         let sizes = ColumnBytes::of(cx, &t);
         for p in parts {
             let (days, times) = (p.days.unwrap_or_default(), p.times.unwrap_or_default());
+            let places: Vec<Option<PartId>> = p.place.parts.iter().copied().map(Some).collect();
             for (i, c) in t.columns.iter().filter(|c| !c.hidden && c.is_stored()).enumerate() {
-                let stored = sizes.sum(&t, c, |part| part.is_some_and(|id| p.place.parts.contains(&id)));
-                let memory = sizes.sum(&t, c, |part| part.is_none());
+                let (stored, memory) = (sizes.sum_in(&t, c, &places), sizes.sum_in(&t, c, &[None]));
                 let (bytes, uncompressed) = (p.place.bytes(stored.0, memory.0), p.place.bytes(stored.1, memory.1));
                 out.push(vec![
                     s(&p.partition),

@@ -2,11 +2,13 @@
 
 use super::hints::nearest;
 use super::{Binder, Source, SourceColumn, Target};
+use crate::exec::system_rows::{Unmade, made, part_of_name};
 use crate::exec::{QueryEnv, TableRows};
 use crate::plan::{Col, Plan};
 use crate::sql::ast;
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableRef, TableSchema};
 use olly_types::{Code, Error, Result, TableId, Type};
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// How often a name is looked up again because its table was dropped before its rows were held.
@@ -185,15 +187,18 @@ impl<'a> Binder<'a> {
         if db.eq_ignore_ascii_case("system") && name == "primes" {
             return self.primes(&[], alias, full).map(Some);
         }
-        if self.env.shared.system.schema(name).is_none() {
-            return Ok(None);
+        let Some(header) = self.env.shared.system.schema(name) else { return Ok(None) };
+        let (mut columns, mut naming, mut shown) = (Vec::new(), Vec::new(), Vec::new());
+        for (column, ty) in header {
+            let (id, ty) = (self.fresh(), self.env.context.stored_type(&ty));
+            let asterisk = self.env.shared.system.alias(name, &column).is_none();
+            naming.extend(part_of_name(name, &column).map(|part| (id, part)));
+            columns.push(Col { id, ty: ty.clone() });
+            shown.push(SourceColumn { name: column.into(), ty, target: Target::Column(id), asterisk });
         }
-        let mut block = self.env.shared.system.rows(name, &self.env.system_context(&self.settings()))?;
-        block.columns.iter_mut().for_each(|(_, ty, _)| *ty = self.env.context.stored_type(ty));
-        let (plan, mut source) = self.rows_source(&block, alias, full);
-        for column in &mut source.columns {
-            column.asterisk = self.env.shared.system.alias(name, &column.name).is_none();
-        }
+        let table = Unmade { name: name.to_string(), columns, naming, settings: self.settings() };
+        let plan = if table.naming.is_empty() { made(self.env, &table, &[])? } else { Plan::System(Rc::new(table)) };
+        let mut source = Source::new(alias, full, shown);
         super::measured::mark(name, &mut source);
         Ok(Some((plan, source)))
     }

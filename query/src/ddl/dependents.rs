@@ -12,8 +12,8 @@ use crate::sql::walk::for_each_child;
 use olly_types::catalog::SHARED_DATABASE;
 use olly_types::error::tried;
 use olly_types::schema::{Engine, TableRef, TableSchema};
-use olly_types::{Code, Error, Result};
-use std::collections::BTreeSet;
+use olly_types::{Code, Error, Result, TableId};
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -23,17 +23,29 @@ use std::sync::Arc;
 /// # Errors
 /// 630 with their names.
 pub(super) fn none_of(env: &QueryEnv, tables: &[Arc<TableSchema>]) -> Result<()> {
+    let going: BTreeSet<TableId> = tables.iter().map(|t| t.id).collect();
+    none_among(env, tables, |dependent| !going.contains(&dependent))
+}
+
+/// The same where they count for each other too.
+pub(super) fn none_of_each(env: &QueryEnv, tables: &[Arc<TableSchema>]) -> Result<()> {
+    none_among(env, tables, |_| true)
+}
+
+fn none_among(env: &QueryEnv, tables: &[Arc<TableSchema>], counts: impl Fn(TableId) -> bool) -> Result<()> {
     let referential = env.settings.bool_or("check_referential_table_dependencies", false)?;
     if !referential && !env.settings.bool_or("check_table_dependencies", true)? {
         return Ok(());
     }
-    let others = env.shared.catalog.all_tables().into_iter().filter(|t| tables.iter().all(|own| own.id != t.id));
-    let others: Vec<(TableRef, Vec<TableRef>)> =
-        others.map(|t| (t.table_ref(), if referential { named_by(&t) } else { needed_by(&t) })).collect();
+    let mut needing: BTreeMap<TableRef, Vec<String>> = BTreeMap::new();
+    for t in env.shared.catalog.all_tables().into_iter().filter(|t| counts(t.id)) {
+        let (own, wanted) = (t.table_ref(), if referential { named_by(&t) } else { needed_by(&t) });
+        for name in BTreeSet::from_iter(wanted).into_iter().filter(|name| *name != own) {
+            needing.entry(name).or_default().push(own.to_string());
+        }
+    }
     for table in tables.iter().map(|t| t.table_ref()) {
-        let dependents = others.iter().filter(|(_, wanted)| wanted.contains(&table));
-        let dependents: Vec<String> = dependents.map(|(name, _)| name.to_string()).collect();
-        if !dependents.is_empty() {
+        if let Some(dependents) = needing.get(&table) {
             let dependents = dependents.join(", ");
             let text = format!("Cannot drop or rename {table}, because some tables depend on it: {dependents}");
             return Err(Error::new(Code::HaveDependentObjects, text));

@@ -9,6 +9,7 @@ use crate::sql::expression_of;
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{TableRef, TableSchema, ViewDef};
 use olly_types::{Code, Error, Result, SchemaVersion};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// Where the replicas of a table meet, and the name of this one.
@@ -26,12 +27,22 @@ pub fn place_of(t: &TableSchema) -> Option<(String, String)> {
     Some((path.trim_end_matches('/').to_string(), text(replica)?))
 }
 
-/// Tables that stand for this one; those that are detached come last.
-fn others(env: &QueryEnv, owner: &TableRef) -> Vec<Arc<TableSchema>> {
-    let target = |t: &TableSchema| t.view.as_ref().is_some_and(|v| v.target.as_ref() == Some(owner));
+/// Of each table that has the rows of other replicas, those; the ones that are detached come last.
+pub(super) fn by_owner(env: &QueryEnv) -> BTreeMap<TableRef, Vec<Arc<TableSchema>>> {
     let catalog = &env.shared.catalog;
     let detached = catalog.databases().into_iter().flat_map(|d| catalog.detached(&d.name));
-    catalog.all_tables().into_iter().chain(detached).filter(|t| t.engine.is_replicated() && target(t)).collect()
+    let mut all: BTreeMap<TableRef, Vec<Arc<TableSchema>>> = BTreeMap::new();
+    for t in catalog.all_tables().into_iter().chain(detached).filter(|t| t.engine.is_replicated()) {
+        if let Some(owner) = t.target().cloned() {
+            all.entry(owner).or_default().push(t);
+        }
+    }
+    all
+}
+
+/// Tables that stand for this one.
+fn others(env: &QueryEnv, owner: &TableRef) -> Vec<Arc<TableSchema>> {
+    by_owner(env).remove(owner).unwrap_or_default()
 }
 
 /// The table that has the rows of a replicated one; any other table itself.
@@ -123,13 +134,15 @@ pub(super) fn alone(env: &QueryEnv, table: &TableRef, statement: &str) -> Result
 
 /// Gives the rows of a database's tables to their replicas in other databases.
 pub(super) fn leave_database(env: &Arc<QueryEnv>, database: &str) -> Result<()> {
-    let is_needed = |t: &Arc<TableSchema>| {
-        t.engine.is_replicated() && others(env, &t.table_ref()).iter().any(|other| *other.database != *database)
+    let first_needed = |tables: Vec<Arc<TableSchema>>| {
+        let mut owners = by_owner(env);
+        owners.retain(|_, others| others.iter().any(|other| *other.database != *database));
+        tables.into_iter().find(|t| t.engine.is_replicated() && owners.contains_key(&t.table_ref()))
     };
-    if let Some(table) = env.shared.catalog.detached(database).into_iter().find(is_needed) {
+    if let Some(table) = first_needed(env.shared.catalog.detached(database)) {
         return Err(Error::unsupported(format!("DROP of {} while it is detached and has replicas", table.table_ref())));
     }
-    while let Some(table) = env.shared.catalog.tables(database).into_iter().find(is_needed) {
+    while let Some(table) = first_needed(env.shared.catalog.tables(database)) {
         if !left_to_others(env, &table)? {
             break;
         }

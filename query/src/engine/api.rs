@@ -7,9 +7,9 @@ use crate::expr::CancelToken;
 use arrow::array::{Array, ArrayRef, BooleanArray, BooleanBufferBuilder};
 use async_trait::async_trait;
 use olly_types::budget::{Budget, Reservation};
-use olly_types::schema::TableSchema;
+use olly_types::schema::{TableRef, TableSchema};
 use olly_types::{Code, Error, Result, Type, UnixNanos};
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -412,6 +412,8 @@ pub struct SystemContext<'a> {
     pub settings: &'a super::Settings,
     pub engine: &'a crate::engine::Shared,
     pub cancel: &'a CancelToken,
+    /// Tables about which the query keeps no row: those need not be made.
+    pub unwanted: &'a BTreeSet<TableRef>,
 }
 
 /// Parts of the engine that queries and system tables share.

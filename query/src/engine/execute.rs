@@ -503,10 +503,10 @@ pub(super) fn select(env: &Arc<QueryEnv>, q: &ast::Query) -> Result<(Vec<Output>
 }
 
 /// A bound query as a running stream.
-pub fn stream(env: &Arc<QueryEnv>, bound: Bound) -> Result<(Vec<Output>, run::StreamSource)> {
+pub fn stream(env: &Arc<QueryEnv>, mut bound: Bound) -> Result<(Vec<Output>, run::StreamSource)> {
     let header = bound.columns.clone();
+    let planned = run::Planned::new(env, &mut bound)?;
     let limit = before_limit::BeforeLimit::of(env, &bound.plan);
-    let planned = run::Planned::new(env, &bound)?;
     drop(bound);
     Ok((header.clone(), planned.start(header, limit)?))
 }

@@ -329,8 +329,10 @@ impl CatalogView for TenantView {
         self.catalog.views_of(&full.database, &full.name).into_iter().filter(own).filter_map(|t| self.seen(t)).collect()
     }
 
-    fn all_views(&self) -> Vec<Arc<TableSchema>> {
-        self.catalog.all_views().into_iter().filter_map(|t| self.seen(t)).collect()
+    fn leading_to(&self, database: &str, name: &str) -> Vec<Arc<TableSchema>> {
+        let target = TableRef { database: database.into(), name: name.into() };
+        let Ok(full) = self.full_ref(&target) else { return Vec::new() };
+        self.catalog.leading_to(&full.database, &full.name).into_iter().filter_map(|t| self.seen(t)).collect()
     }
 
     fn functions(&self) -> Vec<(Arc<str>, Arc<str>)> {

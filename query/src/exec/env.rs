@@ -7,9 +7,9 @@ use crate::sql::ast::SettingChange;
 use arrow::array::ArrayRef;
 use olly_types::budget::{Budget, Reservation};
 use olly_types::port::TableSnapshot;
-use olly_types::{ColumnId, Result, TableId, TableSchema, TenantId};
+use olly_types::{ColumnId, Result, TableId, TableRef, TableSchema, TenantId};
 use parking_lot::Mutex;
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::sync::{Arc, OnceLock};
 
 /// Rows of a table in memory, in carriers: all of its stored columns.
@@ -213,7 +213,8 @@ impl QueryEnv {
     }
     /// What system tables and formats see of the query, under these settings.
     pub fn system_context<'a>(&'a self, settings: &'a Settings) -> SystemContext<'a> {
-        SystemContext { session: &self.session, settings, engine: &self.shared, cancel: &self.cancel }
+        static NONE: BTreeSet<TableRef> = BTreeSet::new();
+        SystemContext { session: &self.session, settings, engine: &self.shared, cancel: &self.cancel, unwanted: &NONE }
     }
     /// Tables are looked at anew: a statement that changes one begins with all that was there, and ends with what it did.
     pub fn renew(&self) {

@@ -60,6 +60,7 @@ mod small_batches;
 mod sorts;
 pub mod source;
 mod spill;
+pub mod system_rows;
 mod threshold;
 mod time_bounds;
 pub mod totals;

@@ -40,8 +40,9 @@ pub struct Planned {
 }
 
 impl Planned {
-    pub fn new(env: &Arc<QueryEnv>, bound: &Bound) -> Result<Planned> {
+    pub fn new(env: &Arc<QueryEnv>, bound: &mut Bound) -> Result<Planned> {
         let began = Instant::now();
+        super::system_rows::make(env, &mut bound.plan)?;
         let state = state(env, &bound.plan)?;
         let plan = Lower::new(env).bound(bound)?;
         env.cancel.check()?;
@@ -380,9 +381,9 @@ pub fn block_of(batch: &RecordBatch, header: &[Output]) -> Block {
 }
 
 /// Runs a whole query and gives its batches to `take`, until it answers false. Called on a blocking thread.
-pub fn feed(env: &Arc<QueryEnv>, bound: Bound, take: crate::bind::Take<'_>) -> Result<()> {
+pub fn feed(env: &Arc<QueryEnv>, mut bound: Bound, take: crate::bind::Take<'_>) -> Result<()> {
     let handle = env.shared.runtime.clone();
-    let planned = Planned::new(env, &bound)?;
+    let planned = Planned::new(env, &mut bound)?;
     let header = bound.columns.clone();
     drop(bound);
     let mut source = planned.start(header, None)?;

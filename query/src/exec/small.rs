@@ -22,7 +22,7 @@ pub(super) fn read(env: &QueryEnv, plan: &Plan, limited: bool) -> Option<u64> {
     match plan {
         Plan::One => Some(1),
         Plan::Values { rows, .. } => Some(*rows as u64),
-        Plan::Made { .. } => None,
+        Plan::Made { .. } | Plan::System(_) => None,
         Plan::Numbers { count, .. } => *count,
         Plan::Scan(scan) => {
             let table = scan.borrow().snapshot.schema().id;

@@ -21,6 +21,7 @@ use olly_types::hash::hash64;
 use olly_types::port::{CatalogView, WriteBlock};
 use olly_types::schema::{ColumnDef, DefaultKind, Engine as Storage, Folding, TableRef, TableSchema};
 use olly_types::{Code, ColumnId, Error, GroupId, Result, TableId, limits, route};
+use std::collections::HashSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -90,11 +91,10 @@ pub(crate) fn home_of(env: &QueryEnv, table: &Arc<TableSchema>, followed: bool) 
     }
     let tenant = env.session.tenant.tenant;
     let of_tenant = route::group_of(hash64(&tenant.0.to_le_bytes(), 0), env.shared.catalog.data_groups());
-    let mut ties = Ties::of(env);
     if table.fold.is_some() {
-        return (followed || ties.sources_of(table.id).next().is_some()).then_some(of_tenant);
+        return (followed || !sources_of(env, table).is_empty()).then_some(of_tenant);
     }
-    let reached = ties.take_reached(table);
+    let reached = reached_from(env, table);
     if reached.iter().any(|t| t.fold.is_some()) {
         return Some(of_tenant);
     }
@@ -111,36 +111,42 @@ pub(crate) fn home_of(env: &QueryEnv, table: &Arc<TableSchema>, followed: bool) 
         return None;
     }
     // Order alone moves no table away from its rows: these have their order too, and retries are known in their group.
-    Some(beside([table.id].into_iter().chain(ordered).chain(ties.sources_of(table.id)).collect()))
+    Some(beside([table.id].into_iter().chain(ordered).chain(sources_of(env, table)).collect()))
 }
 
-/// Of each materialized view the table whose rows it follows, and the one that stores what it makes of them.
-struct Ties(Vec<(TableId, Arc<TableSchema>)>);
-
-impl Ties {
-    fn of(env: &QueryEnv) -> Ties {
-        let catalog = &env.shared.catalog;
-        let ends = |view: &Arc<TableSchema>| {
-            let source = view.follows()?;
-            let source = target_of(env, &catalog.table(&source.database, &source.name)?).ok()?;
-            Some((source.id, target_of(env, view).ok()?))
-        };
-        Ties(catalog.all_views().iter().filter_map(ends).collect())
+/// A table, those that `next` gives of it, and so on; each once, so that a cycle ends.
+fn all_from(
+    table: &Arc<TableSchema>,
+    next: impl Fn(&Arc<TableSchema>) -> Vec<Arc<TableSchema>>,
+) -> Vec<Arc<TableSchema>> {
+    let (mut all, mut seen, mut at) = (vec![Arc::clone(table)], HashSet::from([table.id]), 0_usize);
+    while let Some(found) = all.get(at).map(&next) {
+        all.extend(found.into_iter().filter(|t| seen.insert(t.id)));
+        at += 1;
     }
+    all
+}
 
-    /// The tables whose views fill this one.
-    fn sources_of(&self, table: TableId) -> impl Iterator<Item = TableId> {
-        self.0.iter().filter(move |(_, target)| target.id == table).map(|(source, _)| *source)
-    }
+/// The table, and all whose rows it takes.
+fn ways_to(env: &QueryEnv, table: &Arc<TableSchema>) -> Vec<Arc<TableSchema>> {
+    all_from(table, |t| env.shared.catalog.leading_to(&t.database, &t.name))
+}
 
-    /// The table and all that its rows come to. The ties on their way are taken out, so that a cycle ends.
-    fn take_reached(&mut self, table: &Arc<TableSchema>) -> Vec<Arc<TableSchema>> {
-        let mut reached = vec![Arc::clone(table)];
-        while let Some(at) = self.0.iter().position(|(source, _)| reached.iter().any(|t| t.id == *source)) {
-            reached.push(self.0.swap_remove(at).1);
-        }
-        reached
-    }
+/// The tables whose views fill this one.
+fn sources_of(env: &QueryEnv, table: &Arc<TableSchema>) -> Vec<TableId> {
+    let source_of = |view: &Arc<TableSchema>| {
+        let source = view.follows()?;
+        Some(target_of(env, &env.shared.catalog.table(&source.database, &source.name)?).ok()?.id)
+    };
+    ways_to(env, table).iter().filter_map(source_of).collect()
+}
+
+/// The table and all that its rows come to.
+fn reached_from(env: &QueryEnv, table: &Arc<TableSchema>) -> Vec<Arc<TableSchema>> {
+    all_from(table, |source| {
+        let views = ways_to(env, source).into_iter().flat_map(|t| env.shared.catalog.views_of(&t.database, &t.name));
+        views.filter_map(|view| target_of(env, &view).ok()).collect()
+    })
 }
 
 /// The blocks with the rows of all views that follow their tables, without those that no table keeps.

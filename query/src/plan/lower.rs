@@ -156,6 +156,9 @@ impl<'a> Lower<'a> {
                 let table = Arc::new(MadeTable::new(columns, rows, self.env));
                 nodes::scan(self.temporary(), table)
             }
+            Plan::System(table) => {
+                Err(Error::new(Code::LogicalError, format!("system.{} has no rows yet", table.name)))
+            }
             Plan::Scan(scan) => {
                 let scan = scan.borrow();
                 let table = ScanTable::new(&scan, Arc::clone(self.env));

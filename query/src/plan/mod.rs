@@ -22,6 +22,7 @@ use crate::exec::extremes::Seen;
 use crate::exec::fill_row::FillColumn;
 use crate::exec::fold::Stay;
 use crate::exec::set_operation::SetOperation;
+use crate::exec::system_rows::Unmade;
 use crate::exec::totals::{Sums, Totals};
 use crate::expr::Expr;
 use crate::window::Frame;
@@ -327,6 +328,8 @@ pub enum Plan {
         columns: Vec<Col>,
         rows: Arc<Made>,
     },
+    /// Becomes [`Plan::Values`] before the plan is lowered.
+    System(Rc<Unmade>),
     Scan(Rc<RefCell<Scan>>),
     Filter {
         input: Box<Plan>,
@@ -448,6 +451,7 @@ impl Plan {
             Plan::One => Vec::new(),
             Plan::Numbers { id, .. } => vec![Col { id: *id, ty: Type::UInt64 }],
             Plan::Values { columns, .. } | Plan::Made { columns, .. } => columns.clone(),
+            Plan::System(table) => table.columns.clone(),
             Plan::Scan(scan) => {
                 scan.borrow().columns.iter().map(|(id, _, ty)| Col { id: *id, ty: ty.clone() }).collect()
             }

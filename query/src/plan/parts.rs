@@ -7,7 +7,12 @@ impl Plan {
     /// The operators that it reads.
     pub fn inputs(&self) -> Vec<&Plan> {
         match self {
-            Plan::One | Plan::Numbers { .. } | Plan::Values { .. } | Plan::Made { .. } | Plan::Scan(_) => Vec::new(),
+            Plan::One
+            | Plan::Numbers { .. }
+            | Plan::Values { .. }
+            | Plan::Made { .. }
+            | Plan::System(_)
+            | Plan::Scan(_) => Vec::new(),
             Plan::Project { input, .. }
             | Plan::Totals { input, .. }
             | Plan::Limit { input, .. }
@@ -55,9 +60,21 @@ impl Plan {
 
     /// Lets `change` have the expressions that [`Plan::any_expr`] looks at.
     pub fn change_exprs(&mut self, change: &mut dyn FnMut(&mut Expr)) {
+        let (own, inputs) = self.parts_mut();
+        own.into_iter().for_each(&mut *change);
+        inputs.into_iter().for_each(|input| input.change_exprs(change));
+    }
+
+    /// Its own of these expressions, and the operators that it reads.
+    pub(crate) fn parts_mut(&mut self) -> (Vec<&mut Expr>, Vec<&mut Plan>) {
         let mut own: Vec<&mut Expr> = Vec::new();
         let inputs: Vec<&mut Plan> = match self {
-            Plan::One | Plan::Numbers { .. } | Plan::Values { .. } | Plan::Made { .. } | Plan::Scan(_) => Vec::new(),
+            Plan::One
+            | Plan::Numbers { .. }
+            | Plan::Values { .. }
+            | Plan::Made { .. }
+            | Plan::System(_)
+            | Plan::Scan(_) => Vec::new(),
             Plan::Filter { input, predicate } => {
                 own.push(predicate);
                 vec![&mut **input]
@@ -103,7 +120,6 @@ impl Plan {
             Plan::SetOperation { left, right, .. } => vec![&mut **left, &mut **right],
             Plan::Union { inputs, .. } => inputs.iter_mut().collect(),
         };
-        own.into_iter().for_each(&mut *change);
-        inputs.into_iter().for_each(|input| input.change_exprs(change));
+        (own, inputs)
     }
 }

@@ -385,7 +385,12 @@ impl Inner {
 
     /// Parts that a queued job will take away. A drop of what is set aside takes none that queries see, whichever it names.
     pub fn busy(&self, table: TableId) -> HashSet<PartId> {
-        let takes = |j: &&Job| j.concerns(table) && !matches!(j.kind, JobKind::SetAside { aside: Aside::Drop, .. });
+        self.taken_by(|j| j.concerns(table))
+    }
+
+    /// The same of some jobs.
+    pub fn taken_by(&self, is_meant: impl Fn(&Job) -> bool) -> HashSet<PartId> {
+        let takes = |j: &&Job| is_meant(j) && !matches!(j.kind, JobKind::SetAside { aside: Aside::Drop, .. });
         self.jobs.iter().filter(takes).flat_map(|j| j.kind.takes()).copied().collect()
     }
 
@@ -458,8 +463,11 @@ impl Inner {
                     }),
                 }
         };
-        let own = self.jobs.iter().enumerate().filter(|(i, j)| j.kind.lane() == lane && may_run(*i, j));
-        let place = own.min_by_key(|(i, j)| (self.weight(j), *i))?.0;
+        // Thousands of tables may be flushed at once, and each look goes through the jobs before: only the first that may run needs one.
+        let own = self.jobs.iter().enumerate().filter(|(_, j)| j.kind.lane() == lane);
+        let mut own: Vec<(u64, usize)> = own.map(|(i, j)| (self.weight(j), i)).collect();
+        own.sort_unstable();
+        let (_, place) = own.into_iter().find(|(_, i)| self.jobs.get(*i).is_some_and(|j| may_run(*i, j)))?;
         self.jobs.get_mut(place)
     }
 

@@ -57,6 +57,9 @@ pub(super) struct Debt {
 /// Merge debt of a table. Parts that are as large as merges make them are none, nor is what its partitions keep apart: there
 /// may be any number of those.
 pub(super) fn debt(table: &Table, options: &ShardOptions) -> Debt {
+    if table.parts.is_empty() {
+        return Debt::default();
+    }
     let mut partitions = HashMap::<_, u64>::new();
     let most_rows = merge_rows(table, options);
     for p in table.parts.values().filter(|p| is_small(p, options, most_rows)) {
@@ -67,8 +70,7 @@ pub(super) fn debt(table: &Table, options: &ShardOptions) -> Debt {
 }
 
 fn merge_rows(table: &Table, options: &ShardOptions) -> u64 {
-    // This is asked often, and goes through all columns.
-    table.schema().filter(|_| !table.parts.is_empty()).map_or(u64::MAX, |schema| options.merge_rows(schema))
+    table.schema().map_or(u64::MAX, |schema| options.merge_rows(schema))
 }
 
 /// Whether the part can be merged with any other of its [`family`] of which the same is true.
@@ -89,11 +91,18 @@ impl Shard {
             return Vec::new();
         }
         let mut out = flushes(&inner, &self.options, now.0, held);
-        let merging = inner.jobs.iter().filter(|j| matches!(j.kind, JobKind::Merge { .. })).count();
-        for (id, table) in inner.tables.iter().filter(|(id, t)| t.dropped.is_none() && !inner.settled.contains_key(*id))
-        {
-            let busy = inner.busy(*id);
+        let merging = inner.jobs.iter().filter(|j| matches!(j.kind, JobKind::Merge { .. }));
+        let merging: Vec<TableId> = merging.map(|j| j.table).collect();
+        let busy = inner.taken_by(|_| true);
+        for (id, table) in &inner.tables {
+            // This is asked after each job, of thousands of tables that nobody writes.
+            let has_ttl = || table.schema().is_some_and(|s| s.ttl.is_some());
+            let may_need = table.parts.len() > 1 || (!table.parts.is_empty() && has_ttl());
+            if !may_need || table.dropped.is_some() || inner.settled.contains_key(id) {
+                continue;
+            }
             let keeps = held.keeps_expired
+                || !has_ttl()
                 || self.options.stopped.has(*id, Merges::OfTtl)
                 || table.schema().is_some_and(|s| !s.expires_by_itself());
             let mut families: BTreeMap<(&[u8], i64), Vec<&OpenPart>> = BTreeMap::new();
@@ -108,12 +117,11 @@ impl Shard {
             if !expired.is_empty() {
                 out.push(Command::DropParts { table: *id, parts: expired });
             }
-            let own = inner.jobs.iter().any(|j| j.table == *id && matches!(j.kind, JobKind::Merge { .. }));
-            if own || merging >= 2 {
+            let mut candidates: Vec<Vec<&OpenPart>> = families.into_values().filter(|p| p.len() > 1).collect();
+            if candidates.is_empty() || merging.len() >= 2 || merging.contains(id) {
                 continue;
             }
             // Those with the most parts first.
-            let mut candidates: Vec<Vec<&OpenPart>> = families.into_values().filter(|p| p.len() > 1).collect();
             candidates.sort_by_key(|p| std::cmp::Reverse(p.len()));
             let largest =
                 (self.options.merge_bytes.min(held.room.unwrap_or(u64::MAX)), merge_rows(table, &self.options));

@@ -55,8 +55,8 @@ pub fn explain(env: &Arc<QueryEnv>, e: &Explain) -> Result<Outcome> {
             }
             let query = selected(e, "Only SELECT and INSERT is supported for EXPLAIN PIPELINE query")?;
             with_binder(env, |binder| {
-                let bound = binder.query(query, &Rc::default())?;
-                let plan = run::Planned::new(env, &bound)?.operators()?;
+                let mut bound = binder.query(query, &Rc::default())?;
+                let plan = run::Planned::new(env, &mut bound)?.operators()?;
                 lines(&displayable(plan.as_ref()).indent(settings.on("header", false)).to_string())
             })
         }
@@ -127,8 +127,9 @@ fn syntax(s: &Statement, settings: &Settings) -> Result<String> {
 /// Binds and plans a query; `f` gets both.
 fn planned(env: &Arc<QueryEnv>, q: &Query, f: impl FnOnce(&Bound, &LogicalPlan) -> Result<Outcome>) -> Result<Outcome> {
     with_binder(env, |binder| {
-        let bound = binder.query(q, &Rc::default())?;
-        f(&bound, &run::Planned::new(env, &bound)?.optimized()?)
+        let mut bound = binder.query(q, &Rc::default())?;
+        let plan = run::Planned::new(env, &mut bound)?.optimized()?;
+        f(&bound, &plan)
     })
 }
 

@@ -76,7 +76,9 @@ impl Steps<'_> {
                 self.names.insert(*id, "number".to_string());
                 ("ReadFromSystemNumbers", String::new(), vec![])
             }
-            Plan::Values { .. } | Plan::Made { .. } => ("ReadFromPreparedSource", String::new(), vec![]),
+            Plan::Values { .. } | Plan::Made { .. } | Plan::System(_) => {
+                ("ReadFromPreparedSource", String::new(), vec![])
+            }
             Plan::Scan(scan) => return Ok(self.scan(&scan.borrow(), plan)),
             Plan::Filter { input, .. } => ("Filter", String::new(), vec![input]),
             Plan::Project { input, .. } | Plan::Extend { input, .. } => ("Expression", String::new(), vec![input]),
