@@ -88,6 +88,13 @@ pub struct Service {
     pub(crate) options: ListenerOptions,
 }
 
+/// Major, minor and patch.
+pub(crate) fn version_of(text: &str) -> (u64, u64, u64) {
+    let mut parts = text.split('.').map(|p| p.parse().unwrap_or(0));
+    let mut next = || parts.next().unwrap_or(0);
+    (next(), next(), next())
+}
+
 impl Service {
     pub fn new(
         backend: Arc<dyn Backend>,
@@ -107,9 +114,7 @@ impl Service {
 
     /// Major, minor and patch of the version that is shown.
     pub(crate) fn version(&self) -> (u64, u64, u64) {
-        let mut parts = self.backend.facts().version.split('.').map(|p| p.parse().unwrap_or(0));
-        let mut next = || parts.next().unwrap_or(0);
-        (next(), next(), next())
+        version_of(self.backend.facts().version)
     }
 
     /// Format options of a query's settings.

@@ -324,3 +324,14 @@ def test_a_block_of_70_mb(client):
     client.execute("CREATE TABLE wide (s String EPHEMERAL, n UInt64 DEFAULT length(s), last String DEFAULT substring(s, -2)) ENGINE = Memory")
     client.execute("INSERT INTO wide (s) VALUES", [["x" * 999_998 + f"{i:02}"] for i in range(70)])
     assert client.execute("SELECT sum(n), uniqExact(last) FROM wide") == [(70_000_000, 70)]
+
+
+@pytest.mark.parametrize("revision", [54213, 54405])
+def test_drivers_of_old_revisions_get_the_types_that_columns_have(server, db, revision):
+    """Those of clickhouse-go 1.x and of clickhouse-cpp before 2.3, which know DateTime64."""
+    client = Client("127.0.0.1", server.port("clickhouse-native"), database=db.database, client_revision=revision)
+    client.execute("CREATE TABLE old (t DateTime64(3), d Date32, m Map(String, LowCardinality(String))) ENGINE = Memory")
+    rows = [(dt.datetime(2026, 3, 1, 12, 34, 56, 789000), dt.date(1930, 1, 2), {"a": "b"})]
+    client.execute("INSERT INTO old VALUES", rows)
+    assert client.execute("SELECT * FROM old") == rows
+    client.disconnect()

@@ -170,6 +170,17 @@ def test_sharding_keys_that_clickhouse_takes(ask):
     assert not any(errors), errors
 
 
+def test_a_distributed_table_shows_its_names_as_texts(db):
+    """As chDB does when it is given a cluster. Coroot and clickhouse_sinker look for the quotes."""
+    d = db.database
+    db.query("CREATE TABLE t (k UInt64) ENGINE = Memory")
+    for written, shown in ((f"c, {d}, t, rand()", f"'c', '{d}', 't', rand()"), ("'{cluster}', currentDatabase(), concat('t')", f"'{{cluster}}', '{d}', 't'"),
+                           ("`c`, '', 't', k, default", "'c', '', 't', k, 'default'")):
+        db.query(f"CREATE OR REPLACE TABLE d AS t ENGINE = Distributed({written})")
+        assert db.one("SELECT engine_full FROM system.tables WHERE database = currentDatabase() AND name = 'd'") == f"Distributed({shown})"
+        assert db.one("SELECT count() FROM d") == 0
+
+
 def test_a_cleared_column_of_a_memory_table_has_its_default(db):
     """ClickHouse leaves the values."""
     db.query("CREATE OR REPLACE TABLE cleared (k UInt8, a UInt8 DEFAULT 5) ENGINE = Memory")

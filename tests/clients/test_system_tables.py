@@ -129,3 +129,34 @@ def test_the_log_names_what_a_query_used(db):
     # What loading the dictionary reads is not the query's.
     assert used("SELECT dictGet('known', 'v', number)::Int16 FROM numbers(2)", "columns, used_dictionaries, used_table_functions, used_functions, used_data_type_families") == [
         [], [f"{d}.known"], ["numbers"], ["CAST", "dictGet"], ["Int16"]]
+
+
+def test_errors_are_counted_by_code(own):
+    """Also those that the query log leaves out, and without their secrets."""
+    server = own().start()
+    failing = {"one": "SELECT nope", "two": "SELECT neither", "three": "CREATE DICTIONARY d (a UInt64) PRIMARY KEY a SOURCE(CLICKHOUSE(TABLE , PASSWORD 'hunter2'))"}
+    for query_id, sql in failing.items():
+        with pytest.raises(QueryError):
+            server.query(sql, query_id=query_id, log_queries=0)
+    errors = """SELECT name, code, value, query_id, last_error_time > now() - 600, last_error_message LIKE '%neither%', last_error_message LIKE '%hunter2%'
+    FROM system.errors ORDER BY code"""
+    until(lambda: server.query("SELECT sum(value) FROM system.errors") == "3\n", what="the errors in system.errors")
+    assert server.query(errors) == "UNKNOWN_IDENTIFIER\t47\t2\ttwo\t1\t1\t0\nSYNTAX_ERROR\t62\t1\tthree\t1\t0\t0\n"
+    assert server.query("SELECT value FROM system.events WHERE event = 'FailedSelectQuery'") == "2\n"
+
+
+def test_the_version_as_a_number(db):
+    major, minor, patch, _ = map(int, db.one("SELECT version()").split("."))
+    number = major * 1_000_000 + minor * 1_000 + patch
+    assert db.rows("SELECT value FROM system.build_options WHERE name = 'VERSION_INTEGER'") == [[str(number)]]
+    assert db.rows("SELECT value FROM system.metrics WHERE metric = 'VersionInteger'") == [[number]]
+
+
+def test_a_query_is_its_own_initial_one(db):
+    query_id = "initial-" + db.database
+    same = "initial_address = address, initial_port = port"
+    assert db.rows(f"SELECT {same}, ProfileEvents['Query'] FROM system.processes WHERE query_id = queryID()", query_id=query_id) == [[1, 1, 1]]
+    log = f"""SELECT {same}, initial_query_start_time_microseconds = query_start_time_microseconds, revision = revision()
+    FROM system.query_log WHERE query_id = '{query_id}' AND type = 'QueryFinish'"""
+    until(lambda: db.rows(log), what="the query in query_log")
+    assert db.rows(log) == [[1, 1, 1, 1]]

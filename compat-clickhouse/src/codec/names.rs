@@ -2,12 +2,7 @@
 
 use crate::block::Block;
 use olly_types::{Result, Type};
-use std::borrow::Cow;
 use std::sync::Arc;
-
-/// Revisions below this (the last with settings in binary form, up to 20.1) are spoken by clients that know the types of 18.16:
-/// Debian's clickhouse-client, 54412.
-const TYPES_OF_18: u64 = 54_429;
 
 /// A type rebuilt from its leaves.
 fn map(ty: &Type, leaf: &impl Fn(&Type) -> Option<Type>) -> Type {
@@ -18,6 +13,7 @@ fn map(ty: &Type, leaf: &impl Fn(&Type) -> Option<Type>) -> Type {
         Type::LowCardinality(t) => Type::LowCardinality(Arc::new(map(t, leaf))),
         Type::Nullable(t) => Type::Nullable(Arc::new(map(t, leaf))),
         Type::Array(t) => Type::Array(Arc::new(map(t, leaf))),
+        Type::Nested(t) => Type::Nested(Arc::new(map(t, leaf))),
         Type::Map(k, v) => Type::Map(Arc::new(map(k, leaf)), Arc::new(map(v, leaf))),
         Type::Tuple(e) => Type::Tuple(e.iter().map(|(n, t)| (n.clone(), map(t, leaf))).collect()),
         Type::SimpleAggregateFunction(f, t) => Type::SimpleAggregateFunction(f.clone(), Arc::new(map(t, leaf))),
@@ -66,12 +62,9 @@ fn is_newer_interval(ty: &Type) -> bool {
     ["Nanosecond", "Microsecond", "Millisecond", "Quarter"].iter().any(|unit| ty.to_string().ends_with(unit))
 }
 
-/// A block for a peer of a revision: columns of types that it cannot know go as their texts, Bool as UInt8. Values that it
+/// A block for clickhouse-client 18.16: columns of types that it cannot know go as their texts, Bool as UInt8. Values that it
 /// inserts into such a column come as texts, too, and are read by the insert.
-pub fn for_peer(block: &Block, revision: u64) -> Result<Cow<'_, Block>> {
-    if revision == 0 || revision >= TYPES_OF_18 {
-        return Ok(Cow::Borrowed(block));
-    }
+pub fn for_18(block: &Block) -> Result<Block> {
     let bool_as_number = |t: &Type| (*t == Type::Bool).then_some(Type::UInt8);
     let mut out = Block { columns: Vec::with_capacity(block.columns.len()), rows: block.rows };
     for (name, ty, array) in &block.columns {
@@ -83,7 +76,7 @@ pub fn for_peer(block: &Block, revision: u64) -> Result<Cow<'_, Block>> {
         };
         out.columns.push((name.clone(), ty, array));
     }
-    Ok(Cow::Owned(out))
+    Ok(out)
 }
 
 #[cfg(test)]
@@ -96,11 +89,8 @@ mod tests {
         let columns = ["Bool", "Array(Bool)", "DateTime64(3)", "Nullable(Date32)", "Map(String, UInt8)", "IntervalDay"];
         let header: Vec<_> = columns.iter().map(|t| (t.to_string(), ty(t))).collect();
         let block = crate::format::empty_block(&header);
-        let names = |revision| -> Vec<String> {
-            for_peer(&block, revision).unwrap().columns.iter().map(|(_, t, _)| t.to_string()).collect()
-        };
-        assert_eq!(names(54_412), ["UInt8", "Array(UInt8)", "String", "Nullable(String)", "String", "IntervalDay"]);
-        assert_eq!(names(54_460), columns);
+        let names: Vec<String> = for_18(&block).unwrap().columns.iter().map(|(_, t, _)| t.to_string()).collect();
+        assert_eq!(names, ["UInt8", "Array(UInt8)", "String", "Nullable(String)", "String", "IntervalDay"]);
         assert_eq!(
             without_low_cardinality(&ty("Array(LowCardinality(Nullable(String)))")),
             ty("Array(Nullable(String))")

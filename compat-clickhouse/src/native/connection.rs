@@ -87,6 +87,8 @@ pub struct Connection<I, W> {
     /// The smaller of both sides' revisions.
     revision: u64,
     client_name: String,
+    /// The client gets texts for the types that 18.16 has not.
+    of_18: bool,
     /// What the client is told of the query that runs.
     log: QueryLog,
     /// The query's blocks go without LowCardinality (`low_cardinality_allow_in_native_format = 0`).
@@ -111,6 +113,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             number: NUMBERS.fetch_add(1, std::sync::atomic::Ordering::Relaxed),
             revision: REVISION,
             client_name: String::new(),
+            of_18: false,
             log: QueryLog::default(),
             plain: false,
             out: Vec::new(),
@@ -158,13 +161,10 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
 
     /// Appends a packet with a block of the query.
     fn block(&mut self, id: u8, block: &Block, method: Option<Method>) -> Result<()> {
-        let plain;
-        let block = if self.plain {
-            plain = crate::codec::names::plain(block)?;
-            &plain
-        } else {
-            block
-        };
+        let plain = self.plain.then(|| crate::codec::names::plain(block)).transpose()?;
+        let block = plain.as_ref().unwrap_or(block);
+        let old = self.of_18.then(|| crate::codec::names::for_18(block)).transpose()?;
+        let block = old.as_ref().unwrap_or(block);
         let whole = self.out.len();
         let written = packet::block(id, block, self.revision, method, &mut self.out);
         if written.is_err() {
@@ -281,6 +281,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             hello.version.1,
             hello.revision
         );
+        self.of_18 = hello.knows_types_of_18();
         self.client_name = hello.name;
         let service = Arc::clone(&self.service);
         if !hello.database.is_empty()

@@ -10,7 +10,7 @@ use olly_types::{Code, Error, Result};
 #[derive(Debug)]
 pub struct ClientHello {
     pub name: String,
-    /// Major and minor, for logs.
+    /// Major and minor.
     pub version: (u64, u64),
     pub revision: u64,
     pub database: String,
@@ -41,6 +41,12 @@ impl ClientHello {
             user: read_utf8(input, MAX_HELLO).await?,
             password: read_utf8(input, MAX_HELLO).await?,
         })
+    }
+
+    /// Whether it is a clickhouse-client that knows no more types than Debian's 18.16. The revision alone does not tell: drivers
+    /// stay at old ones and learn new types, and those that take this name count their versions from 1.
+    pub fn knows_types_of_18(&self) -> bool {
+        self.name == "ClickHouse client" && self.version.0 >= 18 && self.revision < 54_429
     }
 }
 

@@ -59,7 +59,6 @@ pub fn exception(e: &Error, out: &mut Vec<u8>) {
 pub fn block(id: u8, b: &Block, revision: u64, method: Option<Method>, out: &mut Vec<u8>) -> Result<()> {
     out.push(id);
     put_string("", out);
-    let b = &*crate::codec::names::for_peer(b, revision)?;
     match method {
         None => Framing { revision }.write(b, out),
         Some(method) => {

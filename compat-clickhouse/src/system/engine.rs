@@ -1,6 +1,8 @@
 //! Settings, functions, formats, running and finished queries, metrics.
 
 use super::{Table, Tables, flag, s, seconds, u};
+use crate::native::REVISION;
+use crate::service::version_of;
 use olly_query::engine::{
     ClientInfo, HttpMethod, Phase, QueryCounters, QueryRecord, SystemContext, Used, UsedNames, write_path,
 };
@@ -42,21 +44,23 @@ pub(super) const TABLES: &[Table] = &[
         rows: |_, cx| Ok(vec![vec![s(&cx.session.tenant.user)]]),
     },
     Table { name: "events", filled: "event value description", rows: events },
+    Table { name: "errors", filled: "name code value last_error_time last_error_message query_id", rows: errors },
     Table { name: "build_options", filled: "name value", rows: build_options },
 ];
 
 const PROCESSES: &str = "is_initial_query user query_id address port initial_user initial_query_id interface \
 client_name http_user_agent os_user client_hostname client_revision client_version_major client_version_minor \
-client_version_patch http_method http_referer forwarded_for quota_key \
+client_version_patch http_method http_referer forwarded_for quota_key initial_address initial_port \
 elapsed is_cancelled read_rows read_bytes total_rows_approx written_rows written_bytes \
-memory_usage peak_memory_usage query normalized_query_hash query_kind Settings current_database";
+memory_usage peak_memory_usage query normalized_query_hash query_kind ProfileEvents Settings current_database";
 
 const QUERY_LOG: &str = "hostname type event_date event_time event_time_microseconds query_start_time \
 query_start_time_microseconds query_duration_ms read_rows read_bytes written_rows written_bytes result_rows \
 result_bytes memory_usage current_database query normalized_query_hash query_kind databases tables exception_code \
 exception stack_trace is_initial_query user query_id address port initial_user initial_query_id interface \
 client_name http_user_agent os_user client_hostname client_revision client_version_major client_version_minor \
-client_version_patch http_method http_referer forwarded_for quota_key \
+client_version_patch http_method http_referer forwarded_for quota_key initial_address initial_port \
+initial_query_start_time initial_query_start_time_microseconds revision \
 log_comment ProfileEvents Settings columns partitions views \
 used_functions used_aggregate_functions used_aggregate_function_combinators used_sql_user_defined_functions \
 used_table_functions used_dictionaries used_data_type_families used_formats used_storages used_database_engines";
@@ -198,6 +202,7 @@ fn processes(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
                 s(without_secrets(&p.query)),
                 u(olly_query::func::normalize::hash(p.query.as_bytes(), false)),
                 s(p.kind),
+                events_of(p.kind, c),
                 pairs(&p.settings),
                 s(&p.database),
             ]);
@@ -264,6 +269,7 @@ fn query_log(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             s(""),
         ];
         row.extend(client(&r.client, &r.user, &r.query_id));
+        row.extend([seconds(r.started), Value::Int(r.started.0.div_euclid(1_000)), u(REVISION)]);
         let events = if began { Value::Map([].into()) } else { events_of(r.kind, c) };
         row.extend([s(comment), events, pairs(&r.settings)]);
         row.extend([Used::Column, Used::Partition, Used::View].map(|what| list(c.used.names(what))));
@@ -304,13 +310,16 @@ fn used_of(used: &UsedNames) -> [Value; 10] {
     ]
 }
 
-/// Who asked, as the process list and the log have it: their columns from `is_initial_query` to `quota_key`.
-fn client(c: &ClientInfo, user: &str, query_id: &str) -> [Value; 20] {
+/// Who asked, as the process list and the log have it: their columns from `is_initial_query` to `initial_port`.
+fn client(c: &ClientInfo, user: &str, query_id: &str) -> [Value; 22] {
     let address: Option<SocketAddr> = c.address.parse().ok();
     let bytes = address.map_or([0; 16], |a| match a.ip() {
         IpAddr::V4(ip) => ip.to_ipv6_mapped().octets(),
         IpAddr::V6(ip) => ip.octets(),
     });
+    let port = address.map_or(0, |a| a.port());
+    // Where another server asks, its own client's address is not kept.
+    let (initial_address, initial_port) = if c.initial.is_none() { (bytes, port) } else { ([0; 16], 0) };
     let http = c.interface == "HTTP";
     let (initial_user, initial_id) =
         c.initial.as_ref().map_or((user, query_id), |(user, id)| (user.as_str(), id.as_str()));
@@ -328,7 +337,7 @@ fn client(c: &ClientInfo, user: &str, query_id: &str) -> [Value; 20] {
         s(user),
         s(query_id),
         Value::bytes(bytes),
-        u(address.map_or(0, |a| a.port())),
+        u(port),
         s(initial_user),
         s(initial_id),
         Value::Int(if http { 2 } else { i64::from(c.interface == "TCP") }),
@@ -344,6 +353,8 @@ fn client(c: &ClientInfo, user: &str, query_id: &str) -> [Value; 20] {
         referer,
         forwarded_for,
         s(&c.quota_key),
+        Value::bytes(initial_address),
+        u(initial_port),
     ]
 }
 
@@ -369,11 +380,12 @@ fn events_of(kind: &str, c: &QueryCounters) -> Value {
 
 fn metrics(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let tenant = cx.session.tenant.tenant;
-    let mut all = vec![(
-        "Query".to_string(),
-        cx.engine.processes.list(tenant).len() as i64,
-        "Number of executing queries".to_string(),
-    )];
+    let own = [
+        ("Query", cx.engine.processes.list(tenant).len() as u64, "Number of executing queries"),
+        ("Revision", REVISION, "Protocol revision of the server"),
+        ("VersionInteger", version_integer(cx), "Version of the server as one number"),
+    ];
+    let mut all = own.map(|(name, value, text)| (name.to_string(), value as i64, text.to_string())).to_vec();
     // The node's own figures tell of other tenants' load: the operator sees them.
     if tenant.is_operator() {
         all.extend((t.metrics)());
@@ -408,6 +420,11 @@ fn events(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         ("SelectQuery", &c.selects, "Same as Query, but only for SELECT queries"),
         ("InsertQuery", &c.inserts, "Same as Query, but only for INSERT queries"),
         ("FailedQuery", &c.failed, "Number of failed queries"),
+        ("FailedSelectQuery", &c.failed_selects, "Same as FailedQuery, but only for SELECT queries"),
+        ("FailedInsertQuery", &c.failed_inserts, "Same as FailedQuery, but only for INSERT queries"),
+        ("QueryTimeMicroseconds", &c.micros, "Time that all finished queries took"),
+        ("SelectQueryTimeMicroseconds", &c.select_micros, "Time that SELECT queries took"),
+        ("InsertQueryTimeMicroseconds", &c.insert_micros, "Time that INSERT queries took"),
         ("SelectedRows", &c.read_rows, "Number of rows read from all tables"),
         ("SelectedBytes", &c.read_bytes, "Number of bytes read from all tables"),
         ("InsertedRows", &c.inserted_rows, "Number of rows inserted to all tables"),
@@ -416,10 +433,32 @@ fn events(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     Ok(rows.into_iter().map(|(name, v, text)| vec![s(name), u(v.load(Relaxed)), s(text)]).collect())
 }
 
+fn errors(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
+    let counts = t.log.counts(cx.session.tenant.tenant);
+    let errors = counts.errors.lock();
+    let rows = errors.iter().map(|(code, e)| {
+        vec![s(e.name), Value::Int(i64::from(*code)), u(e.count), seconds(e.at), s(&e.message), s(&e.query_id)]
+    });
+    Ok(rows.collect())
+}
+
+/// Three digits for each part: 25.8.1 is 25008001.
+fn version_integer(cx: &SystemContext<'_>) -> u64 {
+    let (major, minor, patch) = version_of(cx.engine.facts.version);
+    (major * 1_000 + minor) * 1_000 + patch
+}
+
 fn build_options(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
+    let (major, minor, patch) = version_of(cx.engine.facts.version);
     let rows = [
         ("VERSION_FULL", format!("OllyStack {}", env!("CARGO_PKG_VERSION"))),
         ("VERSION_DESCRIBE", cx.engine.facts.version.to_string()),
+        ("VERSION_INTEGER", version_integer(cx).to_string()),
+        ("VERSION_MAJOR", major.to_string()),
+        ("VERSION_MINOR", minor.to_string()),
+        ("VERSION_PATCH", patch.to_string()),
+        ("VERSION_STRING", cx.engine.facts.version.to_string()),
+        ("VERSION_REVISION", REVISION.to_string()),
         ("SYSTEM", std::env::consts::OS.to_string()),
         ("SYSTEM_PROCESSOR", std::env::consts::ARCH.to_string()),
         ("BUILD_TYPE", if cfg!(debug_assertions) { "Debug" } else { "Release" }.to_string()),

@@ -3,9 +3,10 @@
 //! Invariant: at most `limits::QUERY_LOG_ROWS` records and [`MAX_TEXTS`] bytes of all that clients wrote into them.
 
 use olly_query::engine::{QueryLog, QueryRecord};
-use olly_types::{TenantId, limits};
+use olly_query::sql::error_without_secrets;
+use olly_types::{Error, TenantId, UnixNanos, limits};
 use parking_lot::Mutex;
-use std::collections::{HashMap, VecDeque};
+use std::collections::{BTreeMap, HashMap, VecDeque};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
@@ -14,6 +15,8 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 const MAX_TEXT: usize = 100_000;
 /// Bytes of the texts of all records together.
 const MAX_TEXTS: usize = 32 << 20;
+/// Bytes that `system.errors` keeps of the last message of each code, and of its query's id.
+const MAX_LAST: usize = 1024;
 /// The headers that are `http_referer` and `forwarded_for`.
 pub(super) const SHOWN_HEADERS: [&str; 2] = ["referer", "x-forwarded-for"];
 
@@ -60,6 +63,23 @@ pub struct Counts {
     pub read_bytes: AtomicU64,
     pub inserted_rows: AtomicU64,
     pub inserted_bytes: AtomicU64,
+    pub failed_selects: AtomicU64,
+    pub failed_inserts: AtomicU64,
+    pub micros: AtomicU64,
+    pub select_micros: AtomicU64,
+    pub insert_micros: AtomicU64,
+    /// By code, for `system.errors`.
+    pub(super) errors: Mutex<BTreeMap<i32, Failures>>,
+}
+
+/// How many queries ended with a code, and the last of them.
+#[derive(Debug)]
+pub(super) struct Failures {
+    pub name: &'static str,
+    pub count: u64,
+    pub at: UnixNanos,
+    pub message: String,
+    pub query_id: String,
 }
 
 impl Counts {
@@ -67,14 +87,30 @@ impl Counts {
         let add = |to: &AtomicU64, n: u64| {
             to.fetch_add(n, Relaxed);
         };
+        let (select, insert) = (u64::from(r.kind == "Select"), u64::from(r.kind == "Insert"));
+        let (failed, micros) = (u64::from(r.error.is_some()), r.duration_ns / 1_000);
         add(&self.queries, 1);
-        add(&self.selects, u64::from(r.kind == "Select"));
-        add(&self.inserts, u64::from(r.kind == "Insert"));
-        add(&self.failed, u64::from(r.error.is_some()));
+        add(&self.selects, select);
+        add(&self.inserts, insert);
+        add(&self.failed, failed);
+        add(&self.failed_selects, failed * select);
+        add(&self.failed_inserts, failed * insert);
+        add(&self.micros, micros);
+        add(&self.select_micros, micros * select);
+        add(&self.insert_micros, micros * insert);
         add(&self.read_rows, r.counters.read_rows.load(Relaxed));
         add(&self.read_bytes, r.counters.read_bytes.load(Relaxed));
         add(&self.inserted_rows, r.counters.written_rows.load(Relaxed));
         add(&self.inserted_bytes, r.counters.written_bytes.load(Relaxed));
+    }
+
+    fn add_error(&self, r: &QueryRecord, e: &Error) {
+        let message = cut(&error_without_secrets(&e.message, &r.query), MAX_LAST).to_string();
+        let query_id = cut(&r.query_id, MAX_LAST).to_string();
+        let at = UnixNanos(r.started.0.saturating_add(r.duration_ns as i64));
+        let mut errors = self.errors.lock();
+        let count = errors.get(&e.code.number()).map_or(0, |before| before.count) + 1;
+        errors.insert(e.code.number(), Failures { name: e.code.name(), count, at, message, query_id });
     }
 }
 
@@ -127,7 +163,11 @@ impl Log {
 impl QueryLog for Log {
     fn record(&self, mut r: QueryRecord) {
         self.total.add(&r);
-        self.counts(r.tenant).add(&r);
+        let own = self.counts(r.tenant);
+        own.add(&r);
+        if let Some(e) = &r.error {
+            own.add_error(&r, e);
+        }
         if !wanted(&r) {
             return;
         }
@@ -163,7 +203,7 @@ impl QueryLog for Log {
 mod tests {
     use super::*;
     use olly_query::engine::ClientInfo;
-    use olly_types::{Code, Error, UnixNanos};
+    use olly_types::Code;
 
     #[test]
     fn what_clients_write_is_bounded() {
@@ -197,5 +237,8 @@ mod tests {
         assert!(kept.iter().all(|r| r.client.url.is_empty() && r.client.headers.is_empty()));
         assert!(kept.iter().all(|r| r.settings.iter().map(|(_, v)| v.len()).sum::<usize>() <= MAX_TEXT));
         assert_eq!(log.total.failed.load(Relaxed), 200);
+        let counts = log.counts(TenantId(0));
+        let errors: Vec<_> = counts.errors.lock().values().map(|e| (e.count, e.message.len())).collect();
+        assert_eq!(errors, [(200, MAX_LAST)]);
     }
 }

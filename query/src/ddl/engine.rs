@@ -133,6 +133,11 @@ pub(super) fn storage(env: &Arc<QueryEnv>, e: Option<&ast::Engine>, temporary: b
         Engine::Merge => merge_arguments(env, args),
         Engine::DictionaryTable | Engine::File => settled(env, args, 1),
         Engine::Buffer => with_database(env, settled(env, args, 2)),
+        // All but the sharding key are names.
+        Engine::Distributed => {
+            let (with_key, policy) = args.split_at(args.len().min(4));
+            [settled(env, with_key, 3), settled(env, policy, 1)].concat()
+        }
         // A path and a replica's name may be computed; a name there is a column's.
         _ if engine.is_replicated() => {
             let given = args.iter().take(2).take_while(|e| !matches!(e.kind, ast::ExprKind::Identifier(_)));
@@ -187,10 +192,6 @@ pub(super) fn storage(env: &Arc<QueryEnv>, e: Option<&ast::Engine>, temporary: b
 fn distributed(env: &QueryEnv, args: &[ast::Expr]) -> Result<ViewDef> {
     let text = |e: &ast::Expr| match &e.kind {
         ast::ExprKind::Literal(ast::Literal::String(s)) => Some(String::from_utf8_lossy(s).into_owned()),
-        ast::ExprKind::Identifier(parts) => Some(parts.iter().map(|p| p.value.as_str()).collect::<Vec<_>>().join(".")),
-        ast::ExprKind::Function(f) if f.name == "currentDatabase" && f.args.is_empty() => {
-            Some(env.database.to_string())
-        }
         _ => None,
     };
     let ([_, database, table, ..], ..=5) = (args, args.len()) else {
