@@ -22,6 +22,8 @@ EVENTS = "(SELECT CAST(arrayMap(x -> toString(x), a), 'Array(LowCardinality(Stri
 BOUNDS = "(SELECT CAST(a, 'Array(Float64)') AS bounds FROM {f})"
 WORDS = " OR ".join(f"s LIKE '%items/{i}7 %'" for i in range(10))
 NUMBERS = " OR ".join(f"u = {77 * i}" for i in range(40))
+TEAMS = """CREATE DICTIONARY {f}_teams (name String, team String) PRIMARY KEY name LAYOUT(COMPLEX_KEY_HASHED()) LIFETIME(0)
+    SOURCE(CLICKHOUSE(QUERY 'SELECT concat(''service-'', toString(number)) AS name, toString(number % 7) AS team FROM numbers(30)'))"""
 SHAPES = {
     "join by alternatives": "SELECT count() FROM {f} a JOIN {f} b ON a.id = b.id * 2 OR a.id * 3 = b.id",
     "comma join": "SELECT sum(b.u) FROM {f} a, {f} b WHERE a.id = b.id",
@@ -75,6 +77,16 @@ SHAPES = {
     "the rows behind a cursor": "SELECT count() FROM {f} WHERE (u, s) > (500, 'user-5')",
     "services of a list": "SELECT countIf(k IN ('service-1', 'service-2')), countIf(u IN (13, 17)) FROM {f}",
     "spans without a parent": "SELECT count() FROM {f} WHERE (k, id + 40) NOT IN (SELECT k, id FROM {f})",
+    "words that a lambda makes": "SELECT countIf(multiSearchAny(s, arrayMap(x -> concat('items/', toString(x * 7), ' '), range(100)))) FROM {f}",
+    "any of several patterns": "SELECT countIf(multiMatchAny(s, ['(?i)error.*[a-z]+', 'items/7+ ', 'took [0-9]{{2}} '])), sum(countMatches(s, '[a-z]+-[0-9]+')) FROM {f}",
+    "the team of each service": "SELECT dictGet('{f}_teams', 'team', k) AS team, count() FROM {f} GROUP BY team ORDER BY team",
+    "bodies from base64": "SELECT sum(cityHash64(base64Decode(base64Encode(s)))) FROM {f}",
+    "ids in hexadecimal": "SELECT sum(cityHash64(unhex(hex(sipHash128(id))))) FROM {f}",
+    "UUIDs from texts": "WITH UUIDNumToString(sipHash128(id)) AS text SELECT max(toUUID(text)), sum(cityHash64(UUIDStringToNum(text))) FROM {f}",
+    "elements chosen": "SELECT sum(cityHash64(arrayFilter(x -> x > 3, a), arraySlice(a, 2), arrayCompact(a), arrayPopFront(a))) FROM {f}",
+    "texts made valid": "SELECT sum(cityHash64(toValidUTF8(s))) FROM {f}",
+    "characters replaced": "SELECT sum(cityHash64(translate(s, '/-', '__'))) FROM {f}",
+    "the first words": "SELECT sum(cityHash64(substringIndex(s, ' ', 2))) FROM {f}",
     "OR of words": f"SELECT count() FROM {{f}} WHERE {WORDS}",
     "OR of numbers": f"SELECT count() FROM {{f}} WHERE {NUMBERS}",
 }
@@ -90,6 +102,8 @@ def main():
         client = server.client(database="default")
         try:
             load(server, client, peer, options.rows)
+            client.raw(TEAMS.format(f="f"))
+            peer.query(TEAMS.format(f="d.f"))
             for name, sql in SHAPES.items():
                 if not re.search(options.only, name):
                     continue

@@ -290,7 +290,9 @@ impl Binder<'_> {
         for (part, name) in parts.into_iter().zip(&dictionary.made_by.primary_key) {
             let takes_null = complex && dictionary.schema.column_named(&name.value).is_some_and(|c| c.ty.is_nullable());
             let ty = types.nth(usize::from(takes_null)).ok_or_else(|| bad("no key"))?;
-            let part = as_key(part, ty, context)?;
+            // Names of services and their like are not spread out: there are few to look for.
+            let is_coded = !takes_null && *ty == Type::String && part.ty == Type::low_cardinality(Type::String);
+            let part = if is_coded { part } else { as_key(part, ty, context)? };
             let number = |n: u64| Expr::literal(Value::UInt(n), Type::UInt8);
             match (in_tuple, takes_null) {
                 (true, true) => {

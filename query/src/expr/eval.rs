@@ -120,7 +120,6 @@ pub(super) fn eval_in(
                 }
             };
             let types: Vec<Type> = args.iter().map(|a| a.ty.clone()).collect();
-            // A lambda over constant arrays runs once, on one row.
             eval_call(function, &values, &types, &expr.ty, rows, context)
         }
     }
@@ -184,7 +183,10 @@ fn look_up(
     let rows = if constant { 1 } else { rows };
     let mut arrays = Vec::with_capacity(values.len());
     for (arg, value) in args.iter().zip(values) {
-        let array = match plain(value, &arg.ty)? {
+        // A key of one part keeps its dictionary, of which each value is looked for once.
+        let is_kept = args.len() == 1 && !arg.ty.is_nullable() && !constant;
+        let value = if is_kept { value.clone() } else { plain(value, &arg.ty)? };
+        let array = match value {
             Column::Array(a) => a,
             Column::Const(a) => repeat(&a, rows)?,
             Column::Lambda(_) => return Err(Error::new(Code::IllegalTypeOfArgument, "a lambda cannot be a key")),
@@ -216,9 +218,9 @@ pub fn eval_call(
 ) -> Result<Column> {
     context.check()?;
     let _frame = meter::frame();
-    let all = !args.is_empty() && args.iter().all(|a| matches!(a, Column::Const(_)));
-    let constant = all && function.deterministic && function.name != "materialize";
-    let rows = if constant { 1 } else { rows };
+    let once = for_one_row(args, rows).filter(|_| function.deterministic && function.name != "materialize");
+    let constant = once.is_some();
+    let (args, rows) = once.as_deref().map_or((args, rows), |args| (args, 1));
     // `round` and its like keep the name that an argument's type has; they compute with the type.
     let plain = result.simple().map(|_| result.without_simple());
     let array = in_parts(function, args, types, plain.as_ref().unwrap_or(result), rows, context)?;
@@ -227,6 +229,18 @@ pub fn eval_call(
         return Err(Error::new(Code::LogicalError, text));
     }
     Ok(if constant { Column::Const(array) } else { Column::Array(array) })
+}
+
+/// The arguments for one row, where they are the same in all. A lambda does not run for no rows: it may fail.
+fn for_one_row(args: &[Column], rows: usize) -> Option<Vec<Column>> {
+    if args.is_empty() || args.iter().any(|arg| matches!(arg, Column::Array(_))) {
+        return None;
+    }
+    let one = |arg: &Column| match arg {
+        Column::Lambda(lambda) => lambda.for_one_row().filter(|_| rows > 0).map(Column::Lambda),
+        constant => Some(constant.clone()),
+    };
+    args.iter().map(one).collect()
 }
 
 /// Holds an intermediate column of the query's memory.

@@ -5,7 +5,9 @@
 
 use super::internal;
 use super::networks::{Network, Networks};
+use crate::agg::groups::Seeded;
 use arrow::array::{Array, ArrayRef, AsArray, UInt32Array};
+use arrow::datatypes::UInt32Type;
 use arrow::row::{RowConverter, SortField};
 use olly_types::budget::{Budget, Reservation};
 use olly_types::{Code, Error, Result, Type};
@@ -19,7 +21,7 @@ pub struct KeyedRows {
     pub keys: Vec<Type>,
     converter: RowConverter,
     /// The first row of each key.
-    places: HashMap<Box<[u8]>, u32>,
+    places: HashMap<Box<[u8]>, u32, Seeded>,
     /// Where a key has a row for each range: the next row of its key, and the ranges' ends.
     ranges: Option<Ranges>,
     /// Where the keys are networks that hold an address.
@@ -72,7 +74,7 @@ impl KeyedRows {
         let bytes =
             columns.iter().map(olly_types::batch::value_bytes).sum::<u64>() + (converted.size() + 64 * rows) as u64;
         let held = budget.reserve(bytes)?;
-        let mut places: HashMap<Box<[u8]>, u32> = HashMap::with_capacity(rows);
+        let mut places: HashMap<Box<[u8]>, u32, Seeded> = HashMap::with_capacity_and_hasher(rows, Seeded);
         let mut next = vec![None; if ranges.is_some() { rows } else { 0 }];
         for i in (0..rows).rev() {
             // From the last to the first, so that the first row of a key stays, and each knows the one behind it.
@@ -150,8 +152,18 @@ impl KeyedRows {
         }
         taken(values, &places)
     }
-    /// The rows of keys; for one that is not there that of the defaults.
+    /// The rows of keys; for one that is not there that of the defaults. A key of one part, without a point, may be LowCardinality.
     fn places_of(&self, by: &[ArrayRef], at: Option<&[Option<i128>]>) -> Result<UInt32Array> {
+        if let [key] = by
+            && let Some(coded) = key.as_dictionary_opt::<UInt32Type>()
+        {
+            let spread = |values: &dyn Array| super::metered::take(values, coded.keys()).map_err(internal);
+            if coded.values().len() >= coded.len() {
+                return self.places_of(&[spread(coded.values())?], at);
+            }
+            let places = self.places_of(std::slice::from_ref(coded.values()), at)?;
+            return Ok(spread(&places)?.as_primitive::<UInt32Type>().clone());
+        }
         let n = by.first().map_or(0, |c| c.len());
         if let (Some(networks), Some(addresses)) =
             (&self.networks, by.first().and_then(|a| a.as_fixed_size_binary_opt()))

@@ -67,6 +67,11 @@ impl LambdaFn {
     pub fn constant(&self) -> Option<&Value> {
         self.body.as_literal()
     }
+    /// The same for one row, where the body gives all rows the same: it reads nothing but its own parameters.
+    pub(super) fn for_one_row(&self) -> Option<LambdaFn> {
+        let is_closed = self.body.columns().is_empty() && !self.body.reads_parameters(1) && self.body.deterministic();
+        is_closed.then(|| LambdaFn { rows: 1, ..self.clone() })
+    }
     /// Evaluates the body once per element. `lengths[i]` elements belong to row `i`; `arguments` are the flattened elements,
     /// one array per parameter, in carrier form. The answer has one value per element.
     pub fn eval(&self, lengths: &[usize], arguments: &[ArrayRef]) -> Result<ArrayRef> {

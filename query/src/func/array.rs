@@ -99,18 +99,18 @@ pub(super) fn row_sums(list: &ListArray, mut numbers: Vec<u64>) -> impl Iterator
 }
 
 /// For each row the indices of the items to keep.
-pub(super) fn choose(
+pub(super) fn choose<I: IntoIterator<Item = u32>>(
     list: &ListArray,
     ty: &Type,
-    mut f: impl FnMut(u32, u32, usize) -> Result<Vec<u32>>,
+    mut f: impl FnMut(u32, u32, usize) -> Result<I>,
 ) -> Result<ArrayRef> {
-    let mut indices = Vec::new();
+    let mut indices: Vec<u32> = Vec::new();
     let mut lengths = Vec::with_capacity(list.len());
     for row in 0..list.len() {
         let (start, end) = bounds(list, row);
-        let chosen = f(start, end, row)?;
-        lengths.push(chosen.len());
-        indices.extend(chosen);
+        let before = indices.len();
+        indices.extend(f(start, end, row)?);
+        lengths.push(indices.len() - before);
     }
     let items = metered::take(list.values(), &UInt32Array::from(indices)).map_err(internal)?;
     lists(ty, lengths, items)

@@ -42,7 +42,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Elements in reverse order.",
         examples: &["SELECT arrayReverse([1, 2])"],
         infer: |a| same_array(a, "arrayReverse"),
-        eval: |c| pick(c, |s, e, _| (s..e).rev().collect()),
+        eval: |c| pick(c, |s, e| (s..e).rev()),
         ..BASE
     },
     Function {
@@ -102,7 +102,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Without the last element.",
         examples: &["SELECT arrayPopBack([1, 2])"],
         infer: |a| same_array(a, "arrayPopBack"),
-        eval: |c| pick(c, |s, e, _| (s..e.saturating_sub(1).max(s)).collect()),
+        eval: |c| pick(c, |s, e| s..e.saturating_sub(1).max(s)),
         ..BASE
     },
     Function {
@@ -111,7 +111,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Without the first element.",
         examples: &["SELECT arrayPopFront([1, 2])"],
         infer: |a| same_array(a, "arrayPopFront"),
-        eval: |c| pick(c, |s, e, _| ((s + 1).min(e)..e).collect()),
+        eval: |c| pick(c, |s, e| (s + 1).min(e)..e),
         ..BASE
     },
     Function {
@@ -156,8 +156,8 @@ pub const FUNCTIONS: &[Function] = &[
     },
 ];
 
-fn pick(call: &Call<'_>, f: impl Fn(u32, u32, usize) -> Vec<u32>) -> Result<ArrayRef> {
-    choose(&list_of(call, 0)?, call.result, |s, e, r| Ok(f(s, e, r)))
+fn pick<I: Iterator<Item = u32>>(call: &Call<'_>, f: impl Fn(u32, u32) -> I) -> Result<ArrayRef> {
+    choose(&list_of(call, 0)?, call.result, |s, e, _| Ok(f(s, e)))
 }
 
 pub(super) fn concat(call: &Call<'_>) -> Result<ArrayRef> {
@@ -227,9 +227,9 @@ fn compact(call: &Call<'_>) -> Result<ArrayRef> {
     // ClickHouse compares bare floats of the items' own type by their bits, and all else as it sorts.
     let is_bare = by.data_type().is_floating() && !ty.is_nullable() && item(call.result, "arrayCompact")? == ty;
     let by = if is_bare { by } else { make_array(one_zero(by.to_data())?) };
-    let rows = keys(&by)?;
+    let rows = &keys(&by)?;
     choose(&list, call.result, |s, e, _| {
-        Ok((s..e).filter(|i| *i == s || rows.row(*i as usize) != rows.row(*i as usize - 1)).collect())
+        Ok((s..e).filter(move |i| *i == s || rows.row(*i as usize) != rows.row(*i as usize - 1)))
     })
 }
 
@@ -251,7 +251,7 @@ fn slice(call: &Call<'_>) -> Result<ArrayRef> {
         // A NULL among lengths is the array's own, counted from the offset.
         let length = lengths.as_ref().map(|_| at(&lengths, row).unwrap_or(whole));
         let r = super::string_slice::range(whole as usize, at(&offsets, row).unwrap_or(1), length);
-        Ok((s + r.start as u32..s + r.end as u32).collect())
+        Ok(s + r.start as u32..s + r.end as u32)
     })
 }
 

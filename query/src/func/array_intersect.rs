@@ -143,7 +143,7 @@ pub(super) fn intersect(call: &Call<'_>) -> Result<ArrayRef> {
             }
         }
         let shared = first.items(row).filter(|(_, key)| met.remove(*key) == Some(others.len()));
-        Ok(shared.map(|(i, _)| i).collect())
+        Ok(shared.map(|(i, _)| i).collect::<Vec<u32>>())
     })?;
     convert(&chosen, &own, call.result, call.context, OnError::Fail)
 }

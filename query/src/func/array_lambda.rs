@@ -198,7 +198,8 @@ pub(super) fn chosen(call: &Call<'_>) -> Result<(ListArray, BooleanArray)> {
 
 fn filter(call: &Call<'_>) -> Result<ArrayRef> {
     let (list, yes) = chosen(call)?;
-    choose(&list, call.result, |s, e, _| Ok((s..e).filter(|i| yes.value(*i as usize)).collect()))
+    let yes = &yes;
+    choose(&list, call.result, |s, e, _| Ok((s..e).filter(move |i| yes.value(*i as usize))))
 }
 
 /// Per row: how many items say yes, and how many there are.

@@ -364,12 +364,8 @@ fn rotate(call: &Call<'_>, sign: i64) -> Result<ArrayRef> {
     }
     let places = places(call)?;
     choose(&list_of(call, 0)?, call.result, |s, e, row| {
-        let n = i64::from(e - s);
-        if n == 0 {
-            return Ok(Vec::new());
-        }
-        let shift = places.get(row).wrapping_mul(sign).rem_euclid(n) as u32;
-        Ok((s + shift..e).chain(s..s + shift).collect())
+        let shift = places.get(row).wrapping_mul(sign).rem_euclid(i64::from(e - s).max(1)) as u32;
+        Ok((s + shift..e).chain(s..s + shift))
     })
 }
 

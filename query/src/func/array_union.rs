@@ -162,7 +162,7 @@ fn except(call: &Call<'_>) -> Result<ArrayRef> {
     choose(&one, call.result, |from, to, row| {
         let (start, end) = bounds(&without, row);
         let set: HashSet<&[u8]> = (start..end).map(|i| removed.row(i as usize).data()).collect();
-        Ok((from..to).filter(|i| !set.contains(source.row(*i as usize).data())).collect())
+        Ok((from..to).filter(|i| !set.contains(source.row(*i as usize).data())).collect::<Vec<u32>>())
     })
 }
 

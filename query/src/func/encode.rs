@@ -6,7 +6,7 @@ use super::text::{Texts, build, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::expr::metered::array_of;
 use arrow::array::{Array, ArrayRef, AsArray};
-use olly_types::text::{uuid_from_halves, uuid_to_halves, write_uuid};
+use olly_types::text::{hex_digit, uuid_from_halves, uuid_to_halves, write_uuid};
 use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type, Value};
 
@@ -52,10 +52,10 @@ pub const FUNCTIONS: &[Function] = &[
         encode64(s, STANDARD, true, out);
         Ok(())
     }),
-    text!("base64Decode", &["FROM_BASE64"], "Bytes from base64.", |s, out| decode64(s, STANDARD, true, out)
+    text!("base64Decode", &["FROM_BASE64"], "Bytes from base64.", |s, out| decode64(s, true, out)
         .ok_or_else(|| bad64(s, "base64Decode"))),
     text!("tryBase64Decode", &[], "Bytes from base64, empty where it is none.", |s, out: &mut Vec<u8>| {
-        if decode64(s, STANDARD, true, out).is_none() {
+        if decode64(s, true, out).is_none() {
             out.clear();
         }
         Ok(())
@@ -64,14 +64,14 @@ pub const FUNCTIONS: &[Function] = &[
         encode64(s, URL, false, out);
         Ok(())
     }),
-    text!("base64URLDecode", &[], "Bytes from the URL alphabet of base64.", |s, out| decode64(s, URL, false, out)
+    text!("base64URLDecode", &[], "Bytes from the URL alphabet of base64.", |s, out| decode64(s, false, out)
         .ok_or_else(|| bad64(s, "base64URLDecode"))),
     text!(
         "tryBase64URLDecode",
         &[],
         "Bytes from the URL alphabet of base64, empty where it is none.",
         |s, out: &mut Vec<u8>| {
-            if decode64(s, URL, false, out).is_none() {
+            if decode64(s, false, out).is_none() {
                 out.clear();
             }
             Ok(())
@@ -174,7 +174,7 @@ pub const FUNCTIONS: &[Function] = &[
         eval: |c| {
             let bytes = Raw::of(c)?;
             let Type::FixedString(n) = c.result else { return Err(illegal(c.result, "reinterpretAsFixedString")) };
-            super::hash::fixed_array(*n as usize, (0..c.rows).map(|r| bytes.get(r).to_vec()).collect())
+            super::hash::fixed_array(*n as usize, (0..c.rows).map(|r| bytes.get(r)))
         },
         ..BASE
     },
@@ -190,20 +190,13 @@ pub const FUNCTIONS: &[Function] = &[
         },
         eval: |c| {
             let (t, swap) = (Texts::of(c, 0)?, variant(c)?);
-            let digit = |b: u8| char::from(b).to_digit(16).map_or(0xFF, |d| d as u8);
-            let bytes = |r| match t.get(r) {
-                text if text.len() == 36 => {
-                    let digits: Vec<u8> = text
-                        .iter()
-                        .enumerate()
-                        .filter(|(i, _)| !matches!(i, 8 | 13 | 18 | 23))
-                        .map(|(_, b)| digit(*b))
-                        .collect();
-                    swapped_bytes(digits.chunks(2).map(|p| (p[0] << 4).wrapping_add(p[1])).collect(), swap)
-                }
-                _ => vec![0; 16],
+            // Where the two digits of each byte begin.
+            const PLACES: [usize; 16] = [0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34];
+            let bytes = |r: usize| match <&[u8; 36]>::try_from(t.get(r)) {
+                Ok(text) => PLACES.map(|at| (hex_digit(text[at]) << 4).wrapping_add(hex_digit(text[at + 1]))),
+                Err(_) => [0; 16],
             };
-            super::hash::fixed_array(16, (0..c.rows).map(bytes).collect())
+            super::hash::fixed_array(16, (0..c.rows).map(|r| swapped_bytes(bytes(r), swap)))
         },
         ..UUID
     },
@@ -220,7 +213,7 @@ pub const FUNCTIONS: &[Function] = &[
         eval: |c| {
             let (t, swap) = (Texts::of(c, 0)?, variant(c)?);
             build(c.rows, |r, out| {
-                let bytes = swapped_bytes(t.get(r).to_vec(), swap);
+                let bytes = swapped_bytes(t.get(r).try_into().unwrap_or_default(), swap);
                 let half = |at: usize| bytes.iter().skip(at).take(8).fold(0u64, |n, b| n << 8 | u64::from(*b));
                 write_uuid(&uuid_from_halves(half(0), half(8)), out);
                 Ok(())
@@ -240,7 +233,7 @@ pub const FUNCTIONS: &[Function] = &[
         },
         eval: |c| {
             let (t, swap) = (Texts::of(c, 0)?, variant(c)?);
-            super::hash::fixed_array(16, (0..c.rows).map(|r| swapped_bytes(in_order(t.get(r)), swap)).collect())
+            super::hash::fixed_array(16, (0..c.rows).map(|r| swapped_bytes(in_order(t.get(r)), swap)))
         },
         ..UUID
     },
@@ -270,7 +263,7 @@ fn variant(call: &Call<'_>) -> Result<bool> {
     Ok(call.args.len() > 1 && vals::<i64>(call, 1)?.get(0) == 2)
 }
 
-fn swapped_bytes(mut bytes: Vec<u8>, swap: bool) -> Vec<u8> {
+fn swapped_bytes(mut bytes: [u8; 16], swap: bool) -> [u8; 16] {
     if swap {
         for group in [0..4, 4..6, 6..8] {
             if let Some(group) = bytes.get_mut(group) {
@@ -282,9 +275,9 @@ fn swapped_bytes(mut bytes: Vec<u8>, swap: bool) -> Vec<u8> {
 }
 
 /// A UUID's bytes as they are written.
-fn in_order(carrier: &[u8]) -> Vec<u8> {
+fn in_order(carrier: &[u8]) -> [u8; 16] {
     let (high, low) = uuid_to_halves(carrier);
-    [high.to_be_bytes(), low.to_be_bytes()].concat()
+    (u128::from(high) << 64 | u128::from(low)).to_be_bytes()
 }
 
 fn bad64(s: &[u8], name: &str) -> Error {
@@ -304,8 +297,23 @@ fn encode64(s: &[u8], alphabet: &[u8; 64], padded: bool, out: &mut Vec<u8>) {
     }
 }
 
-/// ASCII white space is passed over (but for the vertical tab).
-fn decode64(s: &[u8], alphabet: &[u8; 64], padded: bool, out: &mut Vec<u8>) -> Option<()> {
+/// The place of each byte in either alphabet, 255 where it has none.
+const fn places(one: &[u8; 64], other: &[u8; 64]) -> [u8; 256] {
+    let (mut places, mut i) = ([u8::MAX; 256], 0);
+    while i < 64 {
+        places[one[i] as usize] = i as u8;
+        places[other[i] as usize] = i as u8;
+        i += 1;
+    }
+    places
+}
+
+/// Of the common alphabet where it is `padded`, else of that for URLs. ASCII white space is passed over (but for the vertical tab).
+fn decode64(s: &[u8], padded: bool, out: &mut Vec<u8>) -> Option<()> {
+    static COMMON: [u8; 256] = places(STANDARD, STANDARD);
+    // The URL alphabet's decoder takes the common one's letters too.
+    static EITHER: [u8; 256] = places(STANDARD, URL);
+    let known = if padded { &COMMON } else { &EITHER };
     let bare: Vec<u8>;
     let s = if s.iter().any(u8::is_ascii_whitespace) {
         bare = s.iter().copied().filter(|b| !b.is_ascii_whitespace()).collect();
@@ -324,13 +332,11 @@ fn decode64(s: &[u8], alphabet: &[u8; 64], padded: bool, out: &mut Vec<u8>) -> O
         }
         let mut n = 0u32;
         for b in part {
-            // The URL alphabet's decoder takes the common one's letters too.
-            let b = match b {
-                b'+' if !padded => b'-',
-                b'/' if !padded => b'_',
-                b => *b,
-            };
-            n = n << 6 | alphabet.iter().position(|a| *a == b)? as u32;
+            let place = known[usize::from(*b)];
+            if place > 63 {
+                return None;
+            }
+            n = n << 6 | u32::from(place);
         }
         n <<= 6 * (4 - part.len());
         out.extend_from_slice(n.to_be_bytes().get(1..part.len())?);

@@ -74,7 +74,7 @@ pub const FUNCTIONS: &[Function] = &[
             // The carrier of numbers begins with their highest byte.
             let hashes = any(c, 0, Xxh128)?;
             let hashes = hashes.as_fixed_size_binary();
-            fixed_array(16, hashes.iter().flatten().map(|h| h.iter().rev().copied().collect()).collect())
+            fixed_array(16, (0..hashes.len()).map(|r| hashes.value(r).iter().rev().copied().collect::<Vec<u8>>()))
         },
         ..any!("xxh3_128", "XXH3 in 128 bits", Type::Wide(olly_types::ty::Wide::UInt128), Xxh128)
     },
@@ -301,7 +301,7 @@ macro_rules! algorithm {
                 n
             }
             fn finish(words: Vec<u128>) -> Result<ArrayRef> {
-                fixed_array(16, words.into_iter().map(|w| w.to_le_bytes().to_vec()).collect())
+                fixed_array(16, words.into_iter().map(u128::to_le_bytes))
             }
         }
     };
@@ -553,13 +553,14 @@ fn crc32(call: &Call<'_>, f: impl Fn(&[u8]) -> u32) -> Result<ArrayRef> {
 
 fn fixed(call: &Call<'_>, width: usize, f: impl Fn(&[u8]) -> Vec<u8>) -> Result<ArrayRef> {
     let t = Texts::of(call, 0)?;
-    fixed_array(width, (0..call.rows).map(|r| f(t.get(r))).collect())
+    fixed_array(width, (0..call.rows).map(|r| f(t.get(r))))
 }
 
 /// FixedString values of one width.
-pub(super) fn fixed_array(width: usize, values: Vec<Vec<u8>>) -> Result<ArrayRef> {
+pub(super) fn fixed_array(width: usize, values: impl ExactSizeIterator<Item = impl AsRef<[u8]>>) -> Result<ArrayRef> {
     let rows = values.len();
-    let bytes: Vec<u8> = values.concat();
+    let mut bytes: Vec<u8> = Vec::with_capacity(rows * width);
+    values.for_each(|value| bytes.extend_from_slice(value.as_ref()));
     if bytes.len() != rows * width {
         return Err(Error::new(Code::LogicalError, "a fixed string of the wrong length"));
     }

@@ -5,6 +5,7 @@ use super::string::{strings, transform};
 use super::text::{Texts, build};
 use super::{Arg, Call, FUNCTION, Family, Function};
 use arrow::array::ArrayRef;
+use olly_types::text::hex_digit;
 use olly_types::{Error, Result, Type};
 
 const BASE: Function = Function { family: Family::String, arity: (1, 1), ..FUNCTION };
@@ -52,14 +53,22 @@ fn hex_type(args: &[Arg]) -> Result<Type> {
     if fine { Ok(Type::String) } else { Err(illegal(ty, "hex")) }
 }
 
-fn hex(call: &Call<'_>) -> Result<ArrayRef> {
+/// Two digits for each byte.
+fn put(bytes: &[u8], out: &mut Vec<u8>) {
     const DIGITS: &[u8; 16] = b"0123456789ABCDEF";
-    let put = |b: &u8, out: &mut Vec<u8>| out.extend([DIGITS[(b >> 4) as usize], DIGITS[(b & 15) as usize]]);
+    let start = out.len();
+    out.resize(start + 2 * bytes.len(), 0);
+    for (pair, b) in out[start..].as_chunks_mut::<2>().0.iter_mut().zip(bytes) {
+        *pair = [DIGITS[usize::from(b >> 4)], DIGITS[usize::from(b & 15)]];
+    }
+}
+
+fn hex(call: &Call<'_>) -> Result<ArrayRef> {
     let ty = &call.types[0];
     if ty.is_string() || *ty == Type::Ipv6 {
         let t = Texts::of(call, 0)?;
         return build(call.rows, |row, out| {
-            t.get(row).iter().for_each(|b| put(b, out));
+            put(t.get(row), out);
             Ok(())
         });
     }
@@ -68,7 +77,8 @@ fn hex(call: &Call<'_>) -> Result<ArrayRef> {
         let t = Texts::of(call, 0)?;
         return build(call.rows, |row, out| {
             let b = t.get(row);
-            b[8..].iter().chain(&b[..8]).for_each(|b| put(b, out));
+            put(&b[8..], out);
+            put(&b[..8], out);
             Ok(())
         });
     }
@@ -84,7 +94,7 @@ fn hex(call: &Call<'_>) -> Result<ArrayRef> {
                 }
                 bytes.reverse();
             }
-            bytes.iter().for_each(|b| put(b, out));
+            put(&bytes, out);
             Ok(())
         });
     }
@@ -98,7 +108,7 @@ fn hex(call: &Call<'_>) -> Result<ArrayRef> {
             }
         };
         return build(call.rows, |row, out| {
-            bytes[row].iter().for_each(|b| put(b, out));
+            put(&bytes[row], out);
             Ok(())
         });
     }
@@ -109,15 +119,14 @@ fn hex(call: &Call<'_>) -> Result<ArrayRef> {
         // Leading zero bytes are left out, but for dates and times.
         let own = &bytes[8 - width..];
         let skip = own.iter().take_while(|b| **b == 0).count().min(width - 1);
-        own[skip..].iter().for_each(|b| put(b, out));
+        put(&own[skip..], out);
         Ok(())
     })
 }
 
 fn unhex(s: &[u8], out: &mut Vec<u8>) {
     // What is no digit counts as 255, as in ClickHouse's table.
-    let digit = |b: u8| (b as char).to_digit(16).map_or(0xff, |d| d as u8);
     let (odd, rest) = s.split_at(s.len() % 2);
-    out.extend(odd.iter().map(|b| digit(*b)));
-    out.extend(rest.chunks_exact(2).map(|c| (digit(c[0]) << 4).wrapping_add(digit(c[1]))));
+    out.extend(odd.iter().map(|b| hex_digit(*b)));
+    out.extend(rest.chunks_exact(2).map(|c| (hex_digit(c[0]) << 4).wrapping_add(hex_digit(c[1]))));
 }

@@ -1,5 +1,6 @@
 //! Several regular expressions at once (`multiMatchAny`), matches counted, and where one of them stands.
 
+use super::compiled::once;
 use super::num::{Vals, array, flags, illegal, illegal_pair, vals};
 use super::search::regex_of;
 use super::text::{Texts, build, want_string};
@@ -208,7 +209,8 @@ fn count(call: &Call<'_>, any_case: bool) -> Result<ArrayRef> {
     let Some(Value::Bytes(pattern)) = call.constant(1)? else {
         return Err(Error::new(Code::IllegalColumn, "The pattern of countMatches must be a constant"));
     };
-    let regex = regex_of(&pattern, any_case)?;
+    let compile: fn(&[u8]) -> Result<Regex> = if any_case { |p| regex_of(p, true) } else { |p| regex_of(p, false) };
+    let regex = once(call.context, compile, &pattern)?;
     let count = |s: &[u8]| -> Result<u64> {
         let mut found = 0;
         for (step, m) in regex.find_iter(s).enumerate() {
@@ -265,6 +267,10 @@ fn with_ends_of_perl(pattern: &[u8]) -> Vec<u8> {
     out
 }
 
+fn one_of_many(pattern: &[u8]) -> Result<Regex> {
+    regex_of(&with_ends_of_perl(pattern), false).map_err(|e| Error::new(Code::BadArguments, e.message))
+}
+
 /// The patterns of each row, or of all rows where they are constant.
 fn compiled(call: &Call<'_>) -> Result<Vec<Vec<Regex>>> {
     let one = |list: &ArrayRef| -> Result<Vec<Regex>> {
@@ -273,8 +279,8 @@ fn compiled(call: &Call<'_>) -> Result<Vec<Vec<Regex>>> {
         (0..list.len())
             .map(|i| {
                 let value = olly_types::value::value_at(list, i, item)?;
-                regex_of(&with_ends_of_perl(value.as_bytes().unwrap_or_default()), false)
-                    .map_err(|e| Error::new(Code::BadArguments, e.message))
+                let pattern = value.as_bytes().unwrap_or_default();
+                if call.is_const(1) { once(call.context, one_of_many, pattern) } else { one_of_many(pattern) }
             })
             .collect()
     };

@@ -151,7 +151,7 @@ pub const FUNCTIONS: &[Function] = &[
                 rng.fill(&mut bytes[..]);
                 bytes
             };
-            fixed_array(width, (0..c.rows).map(one).collect())
+            fixed_array(width, (0..c.rows).map(one))
         },
         ..BASE
     },

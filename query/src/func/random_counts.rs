@@ -134,8 +134,8 @@ pub const FUNCTIONS: &[Function] = &[
             let mut rng = generator(c);
             let mut flipped = |byte: &u8| (0..8).fold(*byte, |b, bit| b ^ u8::from(rng.random::<f64>() < p) << bit);
             if let Type::FixedString(width) = c.result {
-                let values = (0..c.rows).map(|row| texts.get(row).iter().map(&mut flipped).collect());
-                return fixed_array(*width as usize, values.collect());
+                let values = (0..c.rows).map(|row| texts.get(row).iter().map(&mut flipped).collect::<Vec<u8>>());
+                return fixed_array(*width as usize, values);
             }
             build(c.rows, |row, out| {
                 meter::room(texts.get(row).len())?;

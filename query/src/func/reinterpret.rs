@@ -143,7 +143,7 @@ fn reinterpret(call: &Call<'_>, to: &Type) -> Result<ArrayRef> {
                 bytes.resize(*width as usize, 0);
                 bytes
             };
-            fixed_array(*width as usize, (0..call.rows).map(value).collect())
+            fixed_array(*width as usize, (0..call.rows).map(value))
         }
         _ => {
             let values: Vec<Value> = (0..call.rows).map(|row| value(raw.get(row), to)).collect();

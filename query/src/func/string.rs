@@ -193,6 +193,9 @@ pub(super) fn as_fixed(texts: &ArrayRef, ty: &Type) -> Result<ArrayRef> {
 }
 
 fn to_valid(s: &[u8], out: &mut Vec<u8>) {
+    if std::str::from_utf8(s).is_ok() {
+        return out.extend_from_slice(s);
+    }
     let (mut at, mut replaced) = (0, false);
     while let Some(first) = s.get(at) {
         let end = at + super::character_steps::length(*first);

@@ -326,7 +326,11 @@ fn substring_index(call: &Call<'_>) -> Result<ArrayRef> {
             return b"";
         }
         if n > 0 {
-            let end = memchr::memmem::find_iter(s, delimiter).nth(n as usize - 1);
+            // A search for several bytes takes longer to prepare than a line to read.
+            let end = match delimiter {
+                [byte] => memchr::memchr_iter(*byte, s).nth(n as usize - 1),
+                _ => memchr::memmem::find_iter(s, delimiter).nth(n as usize - 1),
+            };
             s.get(..end.unwrap_or(s.len())).unwrap_or(s)
         } else {
             let mut end = s.len();
@@ -373,9 +377,12 @@ fn translate(call: &Call<'_>, utf8: bool) -> Result<ArrayRef> {
         // The last one of equal ones counts.
         map.insert(c, to.get(i).cloned().unwrap_or_default());
     }
+    // Most characters are one byte, and these are not hashed.
+    let of_bytes: Vec<Option<&Vec<u8>>> = (0..=u8::MAX).map(|byte| map.get([byte].as_slice())).collect();
     let translated = build(call.rows, |row, out| {
         for c in split(texts.get(row), utf8) {
-            out.extend_from_slice(map.get(c).map_or(c, Vec::as_slice));
+            let other = if let [byte] = c { of_bytes[usize::from(*byte)] } else { map.get(c) };
+            out.extend_from_slice(other.map_or(c, Vec::as_slice));
         }
         Ok(())
     })?;

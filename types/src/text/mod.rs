@@ -27,7 +27,8 @@ pub use column::to_text;
 pub use day_time::within as within_time;
 pub use json::{read_json, read_json_text, read_json_text_as, skip_json, write_json_string};
 pub use net::{
-    Uuid, parse_ipv4, parse_ipv6, parse_uuid, uuid_from_halves, uuid_to_halves, write_ipv4, write_ipv6, write_uuid,
+    Uuid, hex_digit, parse_ipv4, parse_ipv6, parse_uuid, uuid_from_halves, uuid_to_halves, write_ipv4, write_ipv6,
+    write_uuid,
 };
 pub use number::{
     ParsedInt, parse_bool, parse_decimal, parse_float, read_float, read_int, write_decimal, write_float32,

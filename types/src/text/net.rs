@@ -36,6 +36,21 @@ pub fn write_uuid(carrier: &[u8], out: &mut Vec<u8>) {
     }
 }
 
+/// The value of a hexadecimal digit, 255 of another byte. By a table: in ids no processor guesses whether a letter comes next.
+#[inline]
+pub fn hex_digit(byte: u8) -> u8 {
+    static VALUES: [u8; 256] = {
+        let (mut values, mut i) = ([u8::MAX; 256], 0);
+        while i < 16 {
+            values[b"0123456789abcdef"[i] as usize] = i as u8;
+            values[b"0123456789ABCDEF"[i] as usize] = i as u8;
+            i += 1;
+        }
+        values
+    };
+    VALUES[usize::from(byte)]
+}
+
 /// 36 characters with dashes, or 32 hex digits; the carrier's bytes.
 pub fn parse_uuid(text: &[u8]) -> Result<Uuid> {
     let fail = || Error::new(Code::CannotParseUuid, format!("Cannot parse uuid {}", String::from_utf8_lossy(text)));
@@ -50,7 +65,10 @@ pub fn parse_uuid(text: &[u8]) -> Result<Uuid> {
             }
             continue;
         }
-        let d = (*b as char).to_digit(16).ok_or_else(fail)?;
+        let d = hex_digit(*b);
+        if d > 15 {
+            return Err(fail());
+        }
         n = (n << 4) | u128::from(d);
         digits += 1;
     }
