@@ -515,7 +515,7 @@ fn negate(call: &Call<'_>) -> Result<ArrayRef> {
     macro_rules! go {
         ($t:ty, $f:expr) => {{
             let x = vals::<$t>(call, 0)?;
-            Ok(array(zip(&x, &Vals::One(()), call.rows, |x, ()| $f(x))))
+            Ok(array(x.each(call.rows, $f)))
         }};
     }
     match call.result {
@@ -547,10 +547,10 @@ fn abs(call: &Call<'_>) -> Result<ArrayRef> {
     }
     if call.result.is_float() {
         let x = vals::<f64>(call, 0)?;
-        return with_native!(call.result, T => Ok(array(zip(&x, &Vals::One(()), call.rows, |x, ()| T::of_f64(x.abs())))));
+        return with_native!(call.result, T => Ok(array(x.each(call.rows, |x| T::of_f64(x.abs())))));
     }
     let x = wide_vals(call, 0)?;
-    with_native!(call.result, T => Ok(array(zip(&x, &Vals::One(()), call.rows, |x, ()| T::of_i128(x.abs())))))
+    with_native!(call.result, T => Ok(array(x.each(call.rows, |x| T::of_i128(x.abs())))))
 }
 
 fn whole_type(args: &[Arg], name: &str) -> Result<Type> {

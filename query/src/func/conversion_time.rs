@@ -330,5 +330,5 @@ fn interval(call: &Call<'_>) -> Result<ArrayRef> {
     if call.types[0] == Type::String {
         return super::cast::convert(&call.array(0)?, &Type::String, &Type::Int64, call.context, OnError::Fail);
     }
-    Ok(array(zip(&vals::<i64>(call, 0)?, &Vals::One(()), call.rows, |n, ()| n)))
+    Ok(array(vals::<i64>(call, 0)?.each(call.rows, |n| n)))
 }

@@ -440,7 +440,7 @@ fn trunc(call: &Call<'_>) -> Result<ArrayRef> {
     if let (IntervalUnit::Second, Type::DateTime64(p, _), Type::DateTime64(..)) = (unit, &call.types[1], call.result) {
         // Digits are cut off, which before 1970 is the second behind.
         let per = 10i64.pow(u32::from(*p));
-        return Ok(array(zip(&vals::<i64>(call, 1)?, &Vals::One(()), call.rows, |v, ()| v / per)));
+        return Ok(array(vals::<i64>(call, 1)?.each(call.rows, |v| v / per)));
     }
     // Before 1970 a fraction is cut off towards it.
     let mut args = call.args[1..].to_vec();

@@ -345,10 +345,10 @@ pub(super) fn ticks(call: &Call<'_>, digits: u8) -> Result<ArrayRef> {
     let x = vals::<i64>(call, 0)?;
     let values = if digits >= own {
         let factor = 10i64.pow(u32::from(digits - own));
-        try_zip(&x, &Vals::One(()), call.rows, |x, ()| x.checked_mul(factor).ok_or_else(overflow))?
+        x.try_map(|x| x.checked_mul(factor).ok_or_else(overflow))?.each(call.rows, |x| x)
     } else {
         let divisor = 10i64.pow(u32::from(own - digits));
-        zip(&x, &Vals::One(()), call.rows, |x, ()| x / divisor)
+        x.each(call.rows, |x| x / divisor)
     };
     Ok(array(values))
 }
@@ -365,5 +365,5 @@ fn from_ticks_type(args: &[Arg], name: &str, digits: u8) -> Result<Type> {
 }
 
 fn from_ticks(call: &Call<'_>) -> Result<ArrayRef> {
-    Ok(array(zip(&vals::<i64>(call, 0)?, &Vals::One(()), call.rows, |x, ()| x)))
+    Ok(array(vals::<i64>(call, 0)?.each(call.rows, |x| x)))
 }

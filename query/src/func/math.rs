@@ -275,7 +275,7 @@ fn number_to(args: &[Arg], name: &str, ty: Type) -> Result<Type> {
 }
 
 pub(super) fn unary(call: &Call<'_>, f: impl Fn(f64) -> f64) -> Result<ArrayRef> {
-    Ok(array(zip(&float_vals(call, 0)?, &Vals::One(()), call.rows, |x, ()| f(x))))
+    Ok(array(float_vals(call, 0)?.each(call.rows, f)))
 }
 
 fn binary(call: &Call<'_>, f: impl Fn(f64, f64) -> f64) -> Result<ArrayRef> {
@@ -284,12 +284,12 @@ fn binary(call: &Call<'_>, f: impl Fn(f64, f64) -> f64) -> Result<ArrayRef> {
 
 fn sign(call: &Call<'_>) -> Result<ArrayRef> {
     let x = if wide::takes_part(call) { float_vals(call, 0)? } else { vals::<f64>(call, 0)? };
-    Ok(array(zip(&x, &Vals::One(()), call.rows, |x, ()| i8::from(x != 0.0) - 2 * i8::from(x < 0.0))))
+    Ok(array(x.each(call.rows, |x| i8::from(x != 0.0) - 2 * i8::from(x < 0.0))))
 }
 
 fn test(call: &Call<'_>, f: impl Fn(f64) -> bool) -> Result<ArrayRef> {
     let x = vals::<f64>(call, 0)?;
-    Ok(flags(zip(&x, &Vals::One(()), call.rows, |x, ()| f(x))))
+    Ok(flags(x.each(call.rows, f)))
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -525,10 +525,10 @@ fn bit_not(call: &Call<'_>) -> Result<ArrayRef> {
     }
     // A float is made an integer of the result's width first.
     if call.types[0] == Type::Float32 {
-        return Ok(array(zip(&vals::<i32>(call, 0)?, &Vals::One(()), call.rows, |x, ()| !x)));
+        return Ok(array(vals::<i32>(call, 0)?.each(call.rows, |x| !x)));
     }
     let x = vals::<i64>(call, 0)?;
-    with_native!(call.result, T => Ok(array(zip(&x, &Vals::One(()), call.rows, |x, ()| T::of_i64(!x)))))
+    with_native!(call.result, T => Ok(array(x.each(call.rows, |x| T::of_i64(!x)))))
 }
 
 fn bit_count_type(args: &[Arg]) -> Result<Type> {
@@ -554,12 +554,12 @@ fn bit_count(call: &Call<'_>) -> Result<ArrayRef> {
             Type::Float32 => (x as f32).to_bits().count_ones(),
             _ => x.to_bits().count_ones(),
         };
-        return Ok(array(zip(&vals::<f64>(call, 0)?, &Vals::One(()), call.rows, |x, ()| bits(x) as u8)));
+        return Ok(array(vals::<f64>(call, 0)?.each(call.rows, |x| bits(x) as u8)));
     }
     let bits = int_shape(&call.types[0]).map_or(64, |(_, n)| u32::from(n) * 8);
     let x = vals::<u64>(call, 0)?;
     let mask = if bits == 64 { u64::MAX } else { (1 << bits) - 1 };
-    Ok(array(zip(&x, &Vals::One(()), call.rows, |x, ()| (x & mask).count_ones() as u8)))
+    Ok(array(x.each(call.rows, |x| (x & mask).count_ones() as u8)))
 }
 
 fn bit_test(call: &Call<'_>) -> Result<ArrayRef> {

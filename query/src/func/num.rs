@@ -66,6 +66,13 @@ impl<T: ArrowNativeType> Vals<T> {
     pub fn is_const(&self) -> bool {
         matches!(self, Vals::One(_))
     }
+    /// `f` of each row's.
+    pub fn each<R>(&self, rows: usize, f: impl Fn(T) -> R) -> Vec<R> {
+        match self {
+            Vals::Many(v) => v.iter().map(|v| f(*v)).collect(),
+            Vals::One(v) => (0..rows).map(|_| f(*v)).collect(),
+        }
+    }
     pub fn any(&self, f: impl Fn(T) -> bool) -> bool {
         match self {
             Vals::Many(v) => v.iter().any(|v| f(*v)),

@@ -1,7 +1,7 @@
 //! Functions of vectors of numbers with an index, as groupNumericIndexedVector's states hold them (`agg::numeric_vector`).
 
 use super::coerce::coerce;
-use super::num::{Native, Vals, array, illegal, natives, vals};
+use super::num::{Native, array, illegal, natives, vals};
 use super::state_column::{StateColumn, each, states};
 use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::agg::numeric_vector::{NAME, Numbers, Vector};
@@ -172,10 +172,7 @@ fn vectors(call: &Call<'_>, i: usize) -> Result<StateColumn<Vector>> {
 
 /// A number argument as a column of another type, cut to it.
 fn as_type(call: &Call<'_>, i: usize, ty: &Type) -> Result<ArrayRef> {
-    with_native!(ty, T => Ok(match vals::<T>(call, i)? {
-        Vals::One(v) => array(vec![v; call.rows]),
-        Vals::Many(v) => array(v.to_vec()),
-    }))
+    with_native!(ty, T => Ok(array(vals::<T>(call, i)?.each(call.rows, |v| v))))
 }
 
 /// Numbers as they are kept as a column of their type.

@@ -274,8 +274,8 @@ pub(super) fn positive_modulo_or_null(call: &Call<'_>) -> Result<ArrayRef> {
 /// The value with the other sign, or (`absolute`) without one.
 pub(super) fn signless(call: &Call<'_>, absolute: bool) -> Result<ArrayRef> {
     let x = argument(call, 0)?;
-    let turn = |n: i256, ()| if absolute { size(n, &call.types[0]).1 } else { n.wrapping_neg() };
-    column(zip(&x, &Vals::One(()), call.rows, turn), call.result)
+    let turn = |n: i256| if absolute { size(n, &call.types[0]).1 } else { n.wrapping_neg() };
+    column(x.each(call.rows, turn), call.result)
 }
 
 /// The mean of numbers of a type, towards zero. Sums wrap in 256 bits, and have no sign where no number has one.
@@ -422,18 +422,18 @@ pub(super) fn shift(call: &Call<'_>, left: bool) -> Result<ArrayRef> {
 
 pub(super) fn bit_count(call: &Call<'_>) -> Result<ArrayRef> {
     let bytes = shape(&call.types[0]).map_or(32, |(_, bytes)| bytes);
-    let count = |n: i256, ()| {
+    let count = |n: i256| {
         let (low, high) = cut(n, false, bytes).to_parts();
         i256::from_i128(i128::from(low.count_ones() + high.count_ones()))
     };
-    column(zip(&argument(call, 0)?, &Vals::One(()), call.rows, count), call.result)
+    column(argument(call, 0)?.each(call.rows, count), call.result)
 }
 
 /// The bytes in reverse order.
 pub(super) fn byte_swap(call: &Call<'_>) -> Result<ArrayRef> {
     let bytes = shape(&call.types[0]).map_or(32, |(_, bytes)| bytes);
-    let swap = |n: i256, ()| i256::from_be_bytes(n.to_le_bytes()) >> ((32 - bytes) * 8);
-    column(zip(&argument(call, 0)?, &Vals::One(()), call.rows, swap), call.result)
+    let swap = |n: i256| i256::from_be_bytes(n.to_le_bytes()) >> ((32 - bytes) * 8);
+    column(argument(call, 0)?.each(call.rows, swap), call.result)
 }
 
 /// The values as Float64, rounded once.
