@@ -5,11 +5,11 @@
 
 use olly_types::budget::{Budget, Reservation};
 use parking_lot::Mutex;
-use std::collections::{HashMap, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 /// What is kept of a page.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Form {
     Whole,
     /// The lengths of its texts, which stay where the texts have no room. Granules of different sizes may share a page: that of
@@ -19,8 +19,8 @@ pub enum Form {
     },
 }
 
-/// Which page.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+/// Which page. In their order those of a file stand together.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct PageKey {
     /// A number that is unique to an open file of this process.
     pub file: u64,
@@ -35,7 +35,7 @@ struct Slot {
     _held: Reservation,
 }
 
-type Slots = Mutex<HashMap<PageKey, Slot>>;
+type Slots = Mutex<BTreeMap<PageKey, Slot>>;
 
 const SHARDS: usize = 16;
 /// Bytes that a page takes beside its own.
@@ -48,6 +48,7 @@ pub struct PageCache {
     slots: [Slots; SHARDS],
     /// The keys of all slots as they came; the hand takes from the front. One for all, as the budget is: a shard that could only
     /// evict its own pages would keep the share that it had when the cache first was full. Locked before `slots`.
+    /// Keys of pages that were forgotten stay until the hand meets them, or until they are the most.
     order: Mutex<VecDeque<PageKey>>,
 }
 
@@ -100,8 +101,7 @@ impl PageCache {
             if chances > 0 && slots.get_mut(&oldest).is_some_and(|slot| std::mem::take(&mut slot.used)) {
                 chances -= 1;
                 order.push_back(oldest);
-            } else {
-                slots.remove(&oldest);
+            } else if slots.remove(&oldest).is_some() {
                 return true;
             }
         }
@@ -114,16 +114,22 @@ impl PageCache {
         while self.budget.used() > wanted && self.evict() {}
     }
 
-    /// Lets go of the pages of a file that nobody can read any more. It looks at every key that is held, and no page comes meanwhile.
+    /// Lets go of the pages of a file that nobody can read any more. It takes time by these, not by all that are held: thousands of
+    /// parts may go at once, while flushes wait.
     pub fn forget(&self, file: u64) {
-        self.order.lock().retain(|key| {
-            if key.file == file
-                && let Some(slots) = self.slots(key)
-            {
-                slots.lock().remove(key);
+        let first = PageKey { file, offset: 0, form: Form::Whole };
+        let mut order = self.order.lock();
+        let mut held = 0;
+        for slots in &self.slots {
+            let mut slots = slots.lock();
+            while let Some(key) = slots.range(first..).next().map(|(key, _)| *key).filter(|key| key.file == file) {
+                slots.remove(&key);
             }
-            key.file != file
-        });
+            held += slots.len();
+        }
+        if order.len() > 2 * held {
+            order.retain(|key| self.slots(key).is_some_and(|slots| slots.lock().contains_key(key)));
+        }
     }
 }
 
@@ -175,5 +181,22 @@ mod tests {
         assert_eq!((cache.budget.used(), scan(&cache, 2, 10)), (10 * (BYTES + OVERHEAD), 0));
         cache.give_back(u64::MAX);
         assert_eq!((cache.budget.used(), cache.order.lock().len()), (0, 0));
+    }
+
+    #[test]
+    fn all_keys_are_gone_through_only_when_most_are_of_closed_files() {
+        let cache = cache();
+        for file in 1..=4 {
+            scan(&cache, file, 10);
+        }
+        let left = [3, 1, 2].map(|file| {
+            cache.forget(file);
+            (cache.budget.used() / (BYTES + OVERHEAD), cache.order.lock().len())
+        });
+        assert_eq!(left, [(30, 40), (20, 40), (10, 10)]);
+        scan(&cache, 5, 10);
+        cache.forget(4);
+        assert!(cache.evict());
+        assert_eq!((cache.budget.used(), cache.order.lock().len()), (9 * (BYTES + OVERHEAD), 9));
     }
 }

@@ -1,5 +1,7 @@
 """Statements that a deadline, a Cancel, an error, a DROP or their client's leaving interrupts: what stays of them, and what they tell."""
+import contextlib
 import os
+import re
 import time
 
 import pytest
@@ -115,3 +117,45 @@ def test_an_insert_outlives_a_view_that_is_dropped_meanwhile(server, db):
         server.query(f"DROP VIEW {db.database}.v")
     db.receive()
     assert db.query("SELECT x FROM t") == "1\n"
+
+
+def metrics(server):
+    return {name: float(value) for name, value in re.findall(r"^ollystack_(\S+) (\S+)", server.console("/metrics")[1], re.M)}
+
+
+def test_a_dictionary_that_is_dropped_during_a_reload_gives_its_memory_back(own):
+    server = own().start()
+
+    def reserved():
+        now = metrics(server)
+        return now["memory_reserved_bytes"] - now["memory_unreserved_bytes"]
+
+    # The larger dictionary has about twice as much.
+    with_half = reserved() + (10 << 20)
+    server.query("INSERT INTO FUNCTION file('first.csv') SELECT 1")
+    for name, source in (("a", "file('first.csv', CSV, 'number UInt64')"), ("b", "numbers(200000)")):
+        server.query(f"CREATE VIEW of_{name} AS SELECT number AS k, toString(k) AS s FROM {source}")
+        server.query(f"CREATE DICTIONARY {name} (k UInt64, s String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 'of_{name}')) LAYOUT(HASHED()) LIFETIME(0)")
+        assert server.query(f"SELECT dictGet('{name}', 's', 1)") == "1\n"
+    until(lambda: reserved() > with_half, what="the dictionary's memory")
+    client = server.client()
+    with held_file(server, "first.csv") as is_read:
+        client.send("SYSTEM RELOAD DICTIONARIES")
+        is_read()
+        server.query("DROP DICTIONARY b")
+    with contextlib.closing(client), contextlib.suppress(QueryError):
+        client.receive()
+    until(lambda: reserved() < with_half, what="the end of the dictionary's memory")
+
+
+def test_nothing_is_kept_of_a_table_whose_name_was_taken_while_it_was_filled(own):
+    server = own().start()
+    server.query("CREATE TABLE other (x UInt8) ENGINE = Log")
+    client = server.client()
+    with held_file(server, "rows.csv") as is_read:
+        client.send("CREATE TABLE t ENGINE = MergeTree ORDER BY x AS SELECT x FROM file('rows.csv', CSV, 'x UInt8')")
+        is_read()
+        server.query("RENAME TABLE other TO t")
+    with contextlib.closing(client), pytest.raises(QueryError, match="already exists"):
+        client.receive()
+    assert metrics(server)['limit_fill{limit="shown_parts_bytes"}'] == 0

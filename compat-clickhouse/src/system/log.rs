@@ -39,7 +39,7 @@ fn text_bytes(r: &QueryRecord) -> usize {
     let said = [&c.name, &c.address, &c.os_user, &c.hostname, &c.quota_key];
     let client: usize = said.into_iter().chain(c.headers.iter().map(|(_, value)| value)).map(String::len).sum();
     let error = r.error.as_ref().map_or(0, |e| e.message.len());
-    let names = r.counters.used.bytes();
+    let names = r.counters.names_bytes();
     r.query.len() + r.query_id.len() + r.user.len() + r.database.len() + client + settings + error + names
 }
 
@@ -205,22 +205,39 @@ mod tests {
     use olly_query::engine::ClientInfo;
     use olly_types::Code;
 
+    fn plain() -> QueryRecord {
+        QueryRecord {
+            query_id: "id".into(),
+            tenant: TenantId(0),
+            user: "default".into(),
+            database: "default".into(),
+            query: "".into(),
+            kind: "Select",
+            started: UnixNanos(0),
+            duration_ns: 0,
+            counters: Arc::default(),
+            peak_memory: 0,
+            client: ClientInfo::default(),
+            settings: Vec::new(),
+            error: None,
+            began: false,
+        }
+    }
+
+    #[test]
+    fn the_names_of_tables_count() {
+        let record = plain();
+        (0..100).for_each(|n| record.counters.uses("default", &format!("{n:0200}")));
+        assert!(text_bytes(&record) > 100 * 200);
+    }
+
     #[test]
     fn what_clients_write_is_bounded() {
         let log = Log::default();
         let long = "é".repeat(1 << 20);
         for _ in 0..200 {
             log.record(QueryRecord {
-                query_id: "id".into(),
-                tenant: TenantId(0),
-                user: "default".into(),
-                database: "default".into(),
                 query: long.as_str().into(),
-                kind: "Select",
-                started: UnixNanos(0),
-                duration_ns: 0,
-                counters: Arc::default(),
-                peak_memory: 0,
                 client: ClientInfo {
                     url: long.clone(),
                     headers: vec![("a".into(), long.clone())],
@@ -228,7 +245,7 @@ mod tests {
                 },
                 settings: ["log_comment", "session_timezone"].map(|n| (n.to_string(), long.clone())).into(),
                 error: Some(Error::new(Code::SyntaxError, long.clone())),
-                began: false,
+                ..plain()
             });
         }
         let kept = log.of(TenantId(0));

@@ -363,7 +363,8 @@ impl Binder<'_> {
 
     /// A dictionary's rows as they were loaded, or are loaded now.
     fn latest_rows(&self, schema: &TableSchema, made_by: &ast::CreateDictionary) -> Result<Arc<KeyedRows>> {
-        let slot = self.env.shared.dictionaries.slot(self.env.session.tenant.tenant, schema.id);
+        let shared = &self.env.shared;
+        let slot = shared.dictionaries.slot(&*shared.catalog, self.env.session.tenant.tenant, schema.id);
         let uptime = self.env.context.uptime;
         if let Some(rows) = slot.get(lifetime(made_by), uptime) {
             return Ok(rows);

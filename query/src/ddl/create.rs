@@ -60,7 +60,7 @@ pub(super) fn finish(
         let steps = super::drop::drop_commands(found.as_deref().unwrap_or(unfinished));
         // Also for a query that was cancelled, which may propose nothing.
         let dropped = env.shared.proposer.ddl(CatalogCommand::Together(steps));
-        env.shared.runtime.block_on(dropped)?;
+        super::unload_dropped(env, &env.shared.runtime.block_on(dropped)?);
         // The rows went with it, unless they were given to a table that was there before.
         if unfinished.view.as_ref().is_none_or(|v| v.inner_engine.is_some()) {
             env.counters.stored_rows.store(0, Ordering::Relaxed);

@@ -155,7 +155,7 @@ pub(super) fn reload(env: &Arc<QueryEnv>, all: &[Arc<TableSchema>]) -> Result<Ou
         quote_ident(&mut query, &t.name);
         if let Err(e) = with_binder(env, |b| b.query(&crate::bind::view_query(&query)?, &Rc::default())) {
             if let Some(before) = before {
-                dictionaries.slot(tenant, t.id).fall_back_to(&before);
+                dictionaries.slot(&*env.shared.catalog, tenant, t.id).fall_back_to(&before);
             }
             done = done.and(Err(e));
         }

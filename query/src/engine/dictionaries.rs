@@ -3,9 +3,11 @@
 //! Invariant: what one tenant has loaded no other one sees.
 
 use crate::expr::KeyedRows;
+use olly_types::port::CatalogView;
 use olly_types::{Error, TableId, TenantId, UnixNanos};
 use parking_lot::Mutex;
 use std::collections::HashMap;
+use std::collections::hash_map::Entry;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -82,8 +84,13 @@ impl Slot {
 }
 
 impl Dictionaries {
-    pub fn slot(&self, tenant: TenantId, table: TableId) -> Arc<Slot> {
-        Arc::clone(self.loaded.lock().entry((tenant, table)).or_default())
+    /// That of a dictionary which was dropped meanwhile is the caller's alone: nobody would forget it again.
+    pub fn slot(&self, catalog: &dyn CatalogView, tenant: TenantId, table: TableId) -> Arc<Slot> {
+        // The catalog is asked under the lock, so that a DROP which it does not show yet finds the slot.
+        match self.loaded.lock().entry((tenant, table)) {
+            Entry::Vacant(_) if catalog.table_by_id(table).is_none() => Arc::default(),
+            entry => Arc::clone(entry.or_default()),
+        }
     }
 
     /// Forgets one, and gives what it had; the next who asks loads it anew.

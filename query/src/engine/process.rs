@@ -91,6 +91,13 @@ impl QueryCounters {
     pub fn tables(&self) -> Vec<(Arc<str>, Arc<str>)> {
         self.tables.lock().iter().cloned().collect()
     }
+    /// About the memory that its names take.
+    pub fn names_bytes(&self) -> usize {
+        // Two texts with their counts, and a place in the set.
+        const BESIDE: usize = 96;
+        let tables: usize = self.tables.lock().iter().map(|(db, table)| db.len() + table.len() + BESIDE).sum();
+        tables + self.used.bytes()
+    }
     /// The error of an INSERT, which says how much of it is stored all the same.
     pub fn told(&self, e: Error) -> Error {
         match self.stored_rows.load(Ordering::Relaxed) {

@@ -380,7 +380,7 @@ impl Shard {
                 return Err(e);
             }
         }
-        gone.iter().for_each(|reader| self.doom(reader));
+        self.doom(&gone);
         lost.into_iter().for_each(|id| self.remove_lost(id));
         Ok(())
     }
@@ -439,14 +439,8 @@ impl Shard {
         inner.forget_versions(&mut manifest.state);
         install(&mut inner);
         drop(inner);
-        for p in done {
-            if let Some(reader) = p.doom {
-                self.doom(&reader);
-            }
-            if let Some(id) = p.remove {
-                self.remove_lost(id);
-            }
-        }
+        self.doom(done.iter().filter_map(|p| p.doom.as_ref()));
+        done.into_iter().filter_map(|p| p.remove).for_each(|id| self.remove_lost(id));
         Ok(true)
     }
 }

@@ -105,7 +105,7 @@ impl Shard {
         let known: std::collections::HashSet<String> =
             manifest.state.tables.values().flat_map(|t| t.files().map(|p| file_name(p.id))).collect();
         // Where a file is gone, one that nothing names may have its rows.
-        let whole = known.iter().all(|name| present.contains(name));
+        let whole = present.iter().filter(|name| known.contains(*name)).count() == known.len();
         for name in present.iter().filter(|name| !known.contains(*name)) {
             // What somebody has put beside the parts, such as a damaged one under another name, is theirs.
             if name.ends_with(".incoming") || whole && name.ends_with(".part") {
@@ -424,12 +424,14 @@ impl Shard {
         self.still.load(Ordering::SeqCst) > 0
     }
 
-    /// Removes a part's file once nobody reads it.
-    fn doom(&self, part: &Arc<PartReader>) {
-        part.doom.set(true);
+    /// Removes the files of parts once nobody reads them.
+    fn doom<'p>(&self, parts: impl IntoIterator<Item = &'p Arc<PartReader>>) {
         let mut doomed = self.doomed.lock();
         doomed.retain(|_, (doom, _)| Arc::strong_count(doom) > 1);
-        doomed.insert(part.footer.id, (Arc::clone(&part.doom), Arc::downgrade(part)));
+        for part in parts {
+            part.doom.set(true);
+            doomed.insert(part.footer.id, (Arc::clone(&part.doom), Arc::downgrade(part)));
+        }
     }
 
     /// Leaves a file of the part's name alone, for another takes its place: who reads the one that was doomed holds it open from now

@@ -61,7 +61,7 @@ impl Shard {
                 inner.accepted.remove(&job.index);
             })?;
             if done {
-                gone.iter().for_each(|reader| self.doom(reader));
+                self.doom(&gone);
                 lost.into_iter().for_each(|id| self.remove_lost(id));
                 return Ok(());
             }

@@ -269,12 +269,9 @@ impl Install<'_> {
             next.tables.values().flat_map(|t| t.readers()).map(|r| r.footer.id).collect();
         let old = std::mem::replace(&mut *inner, next);
         drop(inner);
-        let parts: Vec<Arc<PartReader>> = old.tables.values().flat_map(|t| t.readers()).cloned().collect();
-        for part in old.pending.into_iter().filter_map(|p| p.doom).chain(parts) {
-            if !kept.contains(&part.footer.id) {
-                shard.doom(&part);
-            }
-        }
+        let pending = old.pending.iter().filter_map(|p| p.doom.as_ref());
+        let parts = pending.chain(old.tables.values().flat_map(|t| t.readers()));
+        shard.doom(parts.filter(|part| !kept.contains(&part.footer.id)));
         Ok(())
     }
 }
