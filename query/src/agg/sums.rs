@@ -3,7 +3,7 @@
 use super::combinator::finishing;
 use super::groups::tuples;
 use super::{States, take_first};
-use crate::func::num::{array, borrowed, decimal_array, illegal, natives, overflow, wides};
+use crate::func::num::{array, borrowed, decimal_array, illegal, natives, overflow, ten_to, wides};
 use crate::state::Reader;
 use arrow::array::ArrayRef;
 use olly_types::{Result, Type, Value};
@@ -258,7 +258,7 @@ impl States for Avg {
         if let Type::Tuple(sides) = &self.result {
             return self.with_counts(sides, from, to);
         }
-        let divisor = 10f64.powi(i32::from(self.scale));
+        let divisor = ten_to(self.scale);
         Ok(array(self.groups[from..to].iter().map(|(i, f, n)| (f + *i as f64 / divisor) / *n as f64).collect()))
     }
     fn drop_first(&mut self, n: usize) {

@@ -3,7 +3,7 @@
 use super::States;
 use super::groups::{Group, Grouped, tuples};
 use super::moments::Op;
-use crate::func::num::array;
+use crate::func::num::{array, ten_to};
 use crate::func::wide::{column, numbers, to_float};
 use crate::state::Reader;
 use arrow::array::ArrayRef;
@@ -81,7 +81,7 @@ impl Group for Sum {
             }
             Told::Mean => {
                 // ClickHouse's sums wrap in the argument's width.
-                let unit = 10f64.powi(i32::from(spec.wide.scale()));
+                let unit = ten_to(spec.wide.scale());
                 let mean = |g: &Sum| to_float(spec.wide.get(&spec.wide.carried(g.0)), &ty) / unit / g.1 as f64;
                 Ok(array(groups.iter().map(mean).collect::<Vec<f64>>()))
             }

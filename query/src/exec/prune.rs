@@ -4,6 +4,7 @@
 use super::time_bounds::{self, time_of};
 use crate::expr::{Expr, ExprKind};
 use crate::func::EvalContext;
+use crate::func::num::ten_to;
 use crate::plan::Comparison;
 use crate::plan::packed::origin;
 use crate::plan::udf::ExprUdf;
@@ -353,7 +354,7 @@ fn bounds(name: &str, ty: &Type, value: &Value, from: &Type, context: &EvalConte
     }
     if let Type::Decimal(digits, scale) = ty {
         if from.is_float() {
-            let (least, most) = dividends(float(value, from)?, 10f64.powi(i32::from(*scale)), 0.0)?;
+            let (least, most) = dividends(float(value, from)?, ten_to(*scale), 0.0)?;
             return Some(around(name, Some(Value::Decimal(least)), Some(Value::Decimal(most))));
         }
         // With more digits than the column's, before or behind the point, the comparison may overflow.

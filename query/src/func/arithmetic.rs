@@ -312,7 +312,7 @@ fn sum(call: &Call<'_>, sign: i8) -> Result<ArrayRef> {
 pub(super) fn float_vals(call: &Call<'_>, i: usize) -> Result<Vals<f64>> {
     let divisor = match &call.types[i] {
         ty @ Type::Wide(_) => return read(call, i, |a| wide::floats(a, ty)),
-        Type::Decimal(_, s) | Type::DateTime64(s, _) => 10f64.powi(i32::from(*s)),
+        Type::Decimal(_, s) | Type::DateTime64(s, _) => ten_to(*s),
         _ => return vals::<f64>(call, i),
     };
     Ok(vals::<f64>(call, i)?.map(|v| v / divisor))

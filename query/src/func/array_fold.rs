@@ -125,7 +125,7 @@ fn aggregate(call: &Call<'_>, name: &str) -> Result<ArrayRef> {
     }
     if let ("avg", Type::Decimal(_, scale)) = (name, &ty) {
         // A decimal's mean has its digits, and is a float only then.
-        let (mut numbers, unit) = (wides(&values)?.into_iter(), 10f64.powi(i32::from(*scale)));
+        let (mut numbers, unit) = (wides(&values)?.into_iter(), ten_to(*scale));
         let mean =
             |n: usize| if n == 0 { 0.0 } else { (numbers.by_ref().take(n).sum::<i128>() / n as i128) as f64 / unit };
         return Ok(array(list.offsets().lengths().map(mean).collect::<Vec<f64>>()));

@@ -2,7 +2,7 @@
 
 use super::array::{BASE, bounds, flat, in_order, item, list_of, row_sums};
 use super::num::*;
-use super::pairs::same;
+use super::pairs::{have_other_units, same};
 use super::{Arg, Call, Column, Function, coerce};
 use crate::expr::meter;
 use crate::typing::common_type;
@@ -154,9 +154,10 @@ fn find(call: &Call<'_>, f: impl FnOnce(std::vec::IntoIter<(u64, u64)>) -> Array
         // ClickHouse compares the numbers of the Enum with something else than their names.
         return Err(Error::unsupported("an Enum looked for among texts"));
     }
-    if inner.base().is_temporal() && wanted.base().is_temporal() && inner.base() != wanted.base() {
-        // A day equals the time at which it begins.
-        let common = common_type(&[inner, wanted.clone()])?;
+    // A day equals the time at which it begins. ClickHouse takes the mere numbers of intervals, and of what is deeper in a constant.
+    let by_numbers = matches!(inner.base(), Type::Interval(_)) || call.is_const(0) && !inner.base().is_temporal();
+    if !by_numbers && have_other_units(&inner, &wanted) {
+        let common = common_type(&[inner, wanted.clone()])?.without_inner_dictionaries();
         list = super::array_union::list_as(&arrays, 0, &Type::array(common.clone()))?;
         needle = coerce::coerce_in(&needle, &wanted, &common, call.context)?;
         (inner, wanted) = (common.clone(), common);
@@ -362,7 +363,7 @@ pub(super) fn compared(call: &Call<'_>, name: &str, run: bool) -> Result<[(ListA
     let lists = [list_of(&call.for_unrepeated(0), 0)?, list_of(&call.for_unrepeated(1), 1)?];
     let defaults = run || types[0].is_nullable() != types[1].is_nullable();
     let defaults = defaults && lists.iter().any(|l| l.values().null_count() > 0);
-    // Intervals are counted in the smaller of their units.
+    // Intervals and times are counted in the smaller of their units.
     let units = have_other_units(&types[0], &types[1]);
     if !defaults && !units {
         let ([a, b], [ta, tb]) = (lists, types);
@@ -408,13 +409,4 @@ fn subset(call: &Call<'_>, all: bool) -> Result<ArrayRef> {
         out.push(found);
     }
     Ok(flags(out))
-}
-
-fn have_other_units(a: &Type, b: &Type) -> bool {
-    match (a.base(), b.base()) {
-        (Type::Interval(a), Type::Interval(b)) => a != b,
-        (Type::Array(a), Type::Array(b)) => have_other_units(a, b),
-        (Type::Tuple(a), Type::Tuple(b)) => a.iter().zip(b.iter()).any(|((_, a), (_, b))| have_other_units(a, b)),
-        _ => false,
-    }
 }

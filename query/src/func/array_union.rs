@@ -4,7 +4,7 @@ use super::array::{BASE, bounds, choose, item, keys, lists};
 use super::coerce::{coerce_in, unpadded};
 use super::num::*;
 use super::set_order::{Keys, Members};
-use super::{Arg, Call, Function, Nulls};
+use super::{Arg, Call, Function, Nulls, pairs};
 use crate::expr::{internal, meter, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, UInt32Array};
@@ -174,12 +174,17 @@ fn bare(text: Value) -> Option<Vec<u8>> {
 fn remove(call: &Call<'_>) -> Result<ArrayRef> {
     let Type::Array(ty) = call.result else { return Err(illegal(call.result, "arrayRemove")) };
     let list = list_as(call, 0, call.result)?;
-    let to = call.types[1].without_inner_dictionaries();
+    let (mut own, mut to) = ((**ty).clone(), call.types[1].without_inner_dictionaries());
+    if pairs::have_other_units(&own, &to) {
+        to = common_type(&[own, to])?;
+        own = to.clone();
+    }
+    let items = coerce_in(list.values(), ty, &own, call.context)?;
     let value = coerce_in(&call.array(1)?, &call.types[1], &to, call.context)?;
     // Beside a FixedString zero bytes at the end do not count.
     let fixed =
         ty.base().is_string() && to.base().is_string() && (*ty.base() != Type::String || *to.base() != Type::String);
-    let equal = super::pairs::same((list.values(), &**ty), (&value, &to));
+    let equal = pairs::same((&items, &own), (&value, &to));
     choose(&list, call.result, |from, end, row| {
         meter::tick()?;
         let mut kept = Vec::with_capacity((end - from) as usize);

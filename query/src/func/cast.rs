@@ -421,7 +421,7 @@ fn to_decimal(array: &ArrayRef, from: &Type, to: &Type, on_error: OnError) -> Re
     };
     let values: Vec<Option<i128>> = if *from == Type::Float32 {
         // In the arithmetic of the source; beyond 64 bits ClickHouse's answer is cut off.
-        let factor = 10f64.powi(i32::from(scale)) as f32;
+        let factor = ten_to(scale) as f32;
         let products = natives::<f32>(array)?.into_iter().map(|v| v * factor);
         let products: Vec<f32> = products.collect();
         if products.iter().any(|v| v.abs() >= i64::MAX as f32) && precision > 18 {
@@ -429,7 +429,7 @@ fn to_decimal(array: &ArrayRef, from: &Type, to: &Type, on_error: OnError) -> Re
         }
         products.into_iter().map(|v| Some(f64::from(v)).filter(|v| v.abs() < limit as f64).map(|v| v as i128)).collect()
     } else if from.is_float() {
-        let factor = 10f64.powi(i32::from(scale));
+        let factor = ten_to(scale);
         let products = natives::<f64>(array)?.into_iter().map(|v| v * factor);
         products.map(|v| (v.abs() < limit as f64).then(|| super::wide_cast::from_float(v).as_i128())).collect()
     } else if numeric(from) {

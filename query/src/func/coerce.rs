@@ -3,7 +3,7 @@
 //! Invariant: only called with a target that holds every value of the source exactly, or as ClickHouse rounds it
 //! (64-bit integers and decimals to Float64).
 
-use super::num::{Native, decimal_array, natives, wides};
+use super::num::{Native, decimal_array, natives, ten_to, wides};
 use crate::agg::combinator::state::same_states;
 use crate::expr::metered;
 use crate::expr::metered::array_of;
@@ -85,7 +85,7 @@ pub fn coerce(array: &ArrayRef, from: &Type, to: &Type) -> Result<ArrayRef> {
             decimal_array(values.collect::<Result<_>>()?, to)
         }
         (Type::Decimal(_, s), Type::Float32 | Type::Float64) => {
-            let divisor = 10f64.powi(i32::from(*s));
+            let divisor = ten_to(*s);
             let values: Vec<f64> = natives::<f64>(array)?.into_iter().map(|v| v / divisor).collect();
             crate::with_native!(to, T => Ok(super::num::array(values.into_iter().map(T::of_f64).collect::<Vec<T>>())))
         }

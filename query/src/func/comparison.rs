@@ -399,9 +399,10 @@ fn nested(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
 
 /// The first type with times in the place of days that are compared with times: a day is its midnight in their zone.
 fn timed(ty: &Type, other: &Type) -> Type {
-    match (ty, other) {
-        (Type::Nullable(t), _) => Type::nullable(timed(t, other)),
-        (_, Type::Nullable(other)) => timed(ty, other),
+    if !pairs::have_other_units(ty, other) {
+        return ty.clone();
+    }
+    let own = match (ty.base(), other.base()) {
         (Type::Array(t), Type::Array(other)) => Type::array(timed(t, other)),
         (Type::Map(k, v), Type::Map(l, w)) => Type::map(timed(k, l), timed(v, w)),
         (Type::Tuple(x), Type::Tuple(y)) if x.len() == y.len() => {
@@ -412,6 +413,7 @@ fn timed(ty: &Type, other: &Type) -> Type {
         (Type::Date | Type::Date32, Type::DateTime(zone) | Type::DateTime64(_, zone)) => {
             Type::DateTime64(0, zone.clone())
         }
-        _ => ty.clone(),
-    }
+        _ => return ty.clone(),
+    };
+    if ty.is_nullable() { Type::nullable(own) } else { own }
 }

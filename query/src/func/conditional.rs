@@ -233,7 +233,7 @@ fn extreme_type(args: &[Arg], name: &str) -> Result<Type> {
     }
     match common_type(&types) {
         Ok(Type::Bool) if types.len() == 2 => Ok(Type::UInt8),
-        Ok(t) => Ok(t),
+        Ok(t) => Ok(t.without_inner_dictionaries()),
         // The least of UInt64 and Int64 is an Int64, the greatest an UInt64; ClickHouse computes others in 128 bits.
         Err(_) if types.len() == 2 && types.iter().all(|t| t.is_integer()) => match types.as_slice() {
             [Type::UInt64, Type::Int64] | [Type::Int64, Type::UInt64] if name == "least" => Ok(Type::Int64),

@@ -195,6 +195,7 @@ pub(crate) use column_shape::column_name;
 pub(crate) use datetime::{no_constant_text, unit_named};
 pub(crate) use geo_shapes::of_geometries;
 pub(crate) use logical::truth;
+pub(crate) use pairs::have_other_units;
 
 use crate::expr::LambdaFn;
 use arrow::array::ArrayRef;

@@ -177,6 +177,14 @@ pub fn of_bits(bits: Vec<u64>, ty: &DataType) -> Result<ArrayRef> {
     of_bits!(UInt64 => u64, UInt32 => u32, UInt16 => u16, UInt8 => u8, Int64 => i64, Int32 => i32, Int16 => i16, Int8 => i8)
 }
 
+/// The float that is nearest to a power of ten. `powi` rounds each of its steps, and misses some from 10³³ on.
+pub fn ten_to(digits: u8) -> f64 {
+    match 10u128.checked_pow(u32::from(digits)) {
+        Some(whole) => whole as f64,
+        None => format!("1e{digits}").parse().unwrap_or(f64::INFINITY),
+    }
+}
+
 /// Numbers as floats; of decimals the values, not the digits.
 pub fn decimals_as_floats(array: &ArrayRef) -> Result<Vec<f64>> {
     let values: Vec<f64> = natives(array)?;
@@ -185,7 +193,7 @@ pub fn decimals_as_floats(array: &ArrayRef) -> Result<Vec<f64>> {
     else {
         return Ok(values);
     };
-    let unit = 10f64.powi(i32::from(*scale));
+    let unit = ten_to(scale.unsigned_abs());
     Ok(values.into_iter().map(|v| v / unit).collect())
 }
 

@@ -4,6 +4,7 @@
 
 use super::coerce::{coerce, unpadded};
 use super::comparison::exact;
+use super::num::ten_to;
 use super::wide;
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use arrow::datatypes as at;
@@ -19,6 +20,18 @@ type Pairs<'a, T> = Box<dyn Fn(usize, usize) -> Result<T> + 'a>;
 
 /// None is "not comparable" (NaN).
 type Order<'a> = Pairs<'a, Option<Ordering>>;
+
+/// Whether two types count time in other ways, at any depth. Who compares their values converts them first: here a day and a second
+/// are mere numbers.
+pub(crate) fn have_other_units(a: &Type, b: &Type) -> bool {
+    match (a.base(), b.base()) {
+        (Type::Interval(a), Type::Interval(b)) => a != b,
+        (Type::Array(a), Type::Array(b)) => have_other_units(a, b),
+        (Type::Map(k, v), Type::Map(l, w)) => have_other_units(k, l) || have_other_units(v, w),
+        (Type::Tuple(a), Type::Tuple(b)) => a.iter().zip(b.iter()).any(|((_, a), (_, b))| have_other_units(a, b)),
+        (a, b) => a.is_temporal() && b.is_temporal() && a != b,
+    }
+}
 
 /// The order of two values. `unknown`: how NULL and NaN compare with all other values, and then NaN equals NaN. Inside of an array
 /// or a map they are above them unless that is said, in ClickHouse too.
@@ -212,7 +225,7 @@ fn names(array: &ArrayRef, ty: &Type) -> Result<ArrayRef> {
 }
 
 fn exact_scaled(i: i128, scale: u8, f: f64) -> Option<Ordering> {
-    if scale == 0 { exact(i, f) } else { (i as f64 / 10f64.powi(i32::from(scale))).partial_cmp(&f) }
+    if scale == 0 { exact(i, f) } else { (i as f64 / ten_to(scale)).partial_cmp(&f) }
 }
 
 /// As [`order`] over tuples with Nullable elements: outer None is NULL.

@@ -438,7 +438,7 @@ pub(super) fn byte_swap(call: &Call<'_>) -> Result<ArrayRef> {
 
 /// The values as Float64, rounded once.
 pub(crate) fn floats(array: &ArrayRef, ty: &Type) -> Result<Vec<f64>> {
-    let unit = 10f64.powi(ty.decimal_digits().map_or(0, |(_, scale)| i32::from(scale)));
+    let unit = ten_to(ty.decimal_digits().map_or(0, |(_, scale)| scale));
     Ok(numbers(array, ty)?.into_iter().map(|n| to_float(n, ty) / unit).collect())
 }
 

@@ -85,7 +85,7 @@ fn decimals(array: &ArrayRef, from: &Type, precision: u8, scale: u8) -> Result<V
     if from.is_float() {
         // In the arithmetic of the source.
         let narrow = *from == Type::Float32;
-        let factor = 10f64.powi(i32::from(scale));
+        let factor = ten_to(scale);
         let raise = |v: f64| if narrow { f64::from(v as f32 * factor as f32) } else { v * factor };
         let number = |v: f64| if narrow { from_float32(v) } else { from_float(v) };
         let values = natives::<f64>(array)?.into_iter().map(raise);
