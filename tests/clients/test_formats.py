@@ -363,6 +363,12 @@ def test_encodings_both_ways(db):
             db.raw("INSERT INTO t FORMAT Native", body=packed[: len(packed) // 2], headers={"Content-Encoding": name})
 
 
+def test_a_body_whose_encoding_is_auto_is_as_it_is(db):
+    db.query("CREATE OR REPLACE TABLE t (a UInt64) ENGINE = Memory")
+    db.raw("INSERT INTO t FORMAT Parquet", db.raw("SELECT number AS a FROM numbers(3)", fmt="Parquet"), headers={"Content-Encoding": "auto"})
+    assert db.query("SELECT sum(a) FROM t") == "3\n"
+
+
 def test_which_encoding_is_answered(db):
     def encoding(accept, **settings):
         db.raw("SELECT 1", headers={"Accept-Encoding": accept} if accept else {}, **settings)

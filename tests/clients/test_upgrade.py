@@ -93,6 +93,14 @@ def test_a_stored_text_has_the_digits_that_earlier_builds_gave_times(db):
     assert refused.value.code == 43
 
 
+def test_a_view_reads_a_column_by_the_name_that_earlier_builds_gave_it(db):
+    """Beside a column `country` the `*` of a join now has the database in the names of that table's columns."""
+    db.query("CREATE TABLE city ENGINE = Memory AS SELECT 1 AS id, 2 AS country")
+    db.query("CREATE TABLE country ENGINE = Memory AS SELECT 2 AS id")
+    db.query("CREATE VIEW places AS SELECT country.id AS found FROM (SELECT * FROM city, country)")
+    assert db.rows("SELECT * FROM places") == [[2]]
+
+
 def write(commit):
     with tempfile.TemporaryDirectory() as folder:
         server = Server(pathlib.Path(folder) / "data").start()

@@ -52,7 +52,8 @@ impl Encoding {
     pub fn of(header: &str) -> Result<Option<Encoding>> {
         let name = header.trim().to_ascii_lowercase();
         let name = match name.as_str() {
-            "" | "identity" | "none" => return Ok(None),
+            // `auto` means by the name of the file, and a body has none. dlt sends Parquet so.
+            "" | "identity" | "none" | "auto" => return Ok(None),
             "x-gzip" | "gz" => "gzip",
             "brotli" => "br",
             "lzma" => "xz",

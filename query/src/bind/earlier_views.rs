@@ -1,6 +1,6 @@
 //! Names that earlier builds gave to columns, and that the views which they stored still have.
 
-use super::{Binder, Scope};
+use super::{Binder, Scope, SourceColumn};
 use crate::expr::Expr;
 use crate::plan::Output;
 use olly_types::Result;
@@ -17,6 +17,14 @@ impl Binder<'_> {
             Some((t, c)) => self.source_column(s, t, c).map(Some),
             None => Ok(None),
         }
+    }
+
+    /// A subquery's column `db.t.x` as `t.x`, which was its name in earlier builds also beside a column `t`.
+    pub(super) fn without_database<'q>(&self, whole: &str, s: &mut Scope<'q>) -> Result<Option<Expr>> {
+        let is_it = |c: &SourceColumn| c.name.split_once('.').is_some_and(|(_, rest)| rest == whole);
+        let mut subqueries = s.sources.iter().enumerate().filter(|(_, source)| source.name.is_none());
+        let found = subqueries.find_map(|(t, source)| Some((t, source.columns.iter().position(is_it)?)));
+        found.filter(|_| whole.contains('.')).map(|(t, c)| self.source_column(s, t, c)).transpose()
     }
 }
 

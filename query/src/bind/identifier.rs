@@ -19,6 +19,7 @@ const STANDARD: &[(&str, &str)] = &[
     ("LOCALTIME", "localtime"),
     ("LOCALTIMESTAMP", "now"),
     ("NOW", "now"),
+    ("SESSION_USER", "currentUser"),
     ("TODAY", "today"),
 ];
 
@@ -86,6 +87,9 @@ impl Binder<'_> {
                         if is_around {
                             continue 'cuts;
                         }
+                        if let Some(earlier) = self.without_database(&names.join("."), s)? {
+                            return Ok(earlier);
+                        }
                         self.note_unknown(&names);
                         return Err(missing);
                     }
@@ -110,6 +114,11 @@ impl Binder<'_> {
             return Ok(e);
         }
         let whole = names.join(".");
+        if self.indirect.get()
+            && let Some(e) = self.without_database(&whole, s)?
+        {
+            return Ok(e);
+        }
         self.note_unknown(&names);
         if names.len() == 1 && (s.resolving.contains(&whole) || s.cyclic && s.inside.contains(&whole)) {
             return Err(Error::new(Code::CyclicAliases, format!("{}{}", super::CIRCLE, s.resolving.join(" -> "))));

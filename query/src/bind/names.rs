@@ -44,11 +44,18 @@ impl Names<'_, '_> {
         let [_, rest @ ..] = names else { return String::new() };
         let table = rest.first().copied();
         let is_named = |other: &super::Source| other.alias.as_deref() == table || other.own_name() == table;
-        let is_taken = table.is_some_and(|table| self.scope.aliases.contains_key(table))
+        let is_taken = table.is_some_and(|table| names_a_value(self.scope, t, table))
             || sources.iter().enumerate().any(|(o, other)| o != t && is_named(other));
         let is_spare = !is_taken && sources.get(t).is_some_and(|source| source.is_in_database(names));
         if is_spare { rest.join(".") } else { names.join(".") }
     }
+}
+
+/// Whether the name of the source `t` is also an alias, or a column of another source. The first of two tables goes before the other.
+pub(super) fn names_a_value(scope: &Scope<'_>, t: usize, table: &str) -> bool {
+    let has_it = |(o, other): (usize, &super::Source)| o != t && other.columns.iter().any(|c| *c.name == *table);
+    scope.aliases.contains_key(table)
+        || (t > 0 || scope.sources.len() > 2) && scope.sources.iter().enumerate().any(has_it)
 }
 
 /// Whether the names are those of a table's column, of a part of one, or of a Nested.

@@ -392,12 +392,14 @@ impl<'a> Binder<'a> {
         let own = |t: &Source| t.alias.clone().or_else(|| t.name.as_ref().map(|(_, n)| n.to_string()));
         let source = s.sources.get(table);
         let mut prefix = source.and_then(own);
-        // A table that is joined with itself goes by its whole name.
+        // A table that is joined with itself goes by its whole name, and so does one that is called as a column is.
         let same = |other: &Source| {
             own(other) == prefix || s.sources.len() > 2 && source.is_some_and(|t| t.name == other.name)
         };
         let twice = s.sources.iter().enumerate().any(|(t, other)| t != table && same(other));
-        if let Some((database, name)) = source.filter(|t| twice && t.alias.is_none()).and_then(|t| t.name.as_ref()) {
+        if let Some((database, name)) = source.filter(|t| t.alias.is_none()).and_then(|t| t.name.as_ref())
+            && (twice || !database.is_empty() && super::names::names_a_value(s, table, name))
+        {
             prefix = Some(format!("{database}.{name}"));
         }
         match prefix {

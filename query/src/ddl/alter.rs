@@ -574,7 +574,7 @@ fn order_by(env: &Arc<QueryEnv>, t: &mut TableSchema, expr: &ast::Expr, added: &
 /// `MODIFY QUERY` of a materialized view.
 fn modify_query(env: &Arc<QueryEnv>, t: &mut TableSchema, query: &ast::Query) -> Result<()> {
     let env = &Arc::new(env.in_database(&t.database));
-    let (made, given) = view::view_of(env, &mut query.clone(), view::Kind::Materialized, false)?;
+    let (made, given) = view::view_of(env, &mut query.clone(), true, false)?;
     let Some(own) = t.view.as_mut() else { return Err(Error::new(Code::LogicalError, "a view without a query")) };
     let target = own.target.as_ref().and_then(|t| env.shared.catalog.table(&t.database, &t.name));
     if let Some(target) = target {

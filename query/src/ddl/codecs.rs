@@ -6,6 +6,7 @@ use crate::sql::display::format_expr;
 use arrow::datatypes::DataType;
 use olly_types::schema::ColumnDef;
 use olly_types::{Code, Error, Result, Type};
+use std::mem::discriminant;
 
 /// Codecs that compress by themselves, and nothing may follow.
 const GENERIC: &[&str] = &["NONE", "LZ4", "LZ4HC", "ZSTD", "Default"];
@@ -34,6 +35,7 @@ pub(super) fn codec_text(env: &QueryEnv, list: &[ast::Expr], ty: Option<&Type>) 
     if let Some(ty) = ty {
         leaves(ty, &mut values);
     }
+    let mut alike = true;
     let mut names = Vec::with_capacity(list.len());
     let mut texts = Vec::with_capacity(list.len());
     for e in list {
@@ -53,10 +55,9 @@ pub(super) fn codec_text(env: &QueryEnv, list: &[ast::Expr], ty: Option<&Type>) 
             applies(name, args.is_empty(), value)?;
         }
         let whole = arguments(name, args)?;
+        alike &= values.iter().zip(values.iter().skip(1)).all(|(a, b)| writes_alike(name, args.is_empty(), a, b));
         let width = values.first().and_then(|t| width(t)).unwrap_or(1);
         texts.push(match name {
-            // Values of several types: what was written holds for each of them in its way.
-            _ if values.len() > 1 => format_expr(e),
             "ZSTD" if args.is_empty() => "ZSTD(1)".to_string(),
             "LZ4HC" if args.is_empty() => "LZ4HC(0)".to_string(),
             "FPC" => format!("FPC({})", whole.unwrap_or(12)),
@@ -64,6 +65,10 @@ pub(super) fn codec_text(env: &QueryEnv, list: &[ast::Expr], ty: Option<&Type>) 
             "DoubleDelta" => name.to_string(),
             _ => format_expr(e),
         });
+    }
+    if !alike {
+        // What was written holds for each type of the values in its way.
+        texts = list.iter().map(format_expr).collect();
     }
     let text = texts.join(", ");
     if names.contains(&"ALP") && !env.settings.bool_or("enable_alp_codec", false)? {
@@ -74,6 +79,16 @@ pub(super) fn codec_text(env: &QueryEnv, list: &[ast::Expr], ty: Option<&Type>) 
         sensible(&names, &text, ty.is_none() || values.iter().any(|t| t.is_float()))?;
     }
     Ok(text)
+}
+
+/// Whether a codec is the same one for values of two types. `bare`: it has no arguments.
+fn writes_alike(name: &str, bare: bool, a: &Type, b: &Type) -> bool {
+    match name {
+        "T64" | "GCD" => discriminant(a) == discriminant(b) && width(a) == width(b),
+        "FPC" | "ALP" => width(a) == width(b),
+        "Delta" | "DoubleDelta" | "Gorilla" if bare => width(a) == width(b),
+        _ => true,
+    }
 }
 
 /// Refuses combinations that compress nothing, or worse than without.

@@ -16,14 +16,6 @@ use olly_types::{Code, Error, Result, TableId, Type};
 use std::collections::HashMap;
 use std::sync::Arc;
 
-/// The kind of a view, by which its query is read.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Kind {
-    Plain,
-    Materialized,
-    Temporary,
-}
-
 /// 62 for clauses that the view cannot have, or not together.
 fn check_clauses(v: &ast::CreateView) -> Result<()> {
     let has_key = |e: &ast::TableElements| e.primary_key.is_some() || e.columns.iter().any(|c| c.primary_key);
@@ -45,12 +37,12 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     refuse(v.refresh.is_some(), "refreshable materialized views (REFRESH)")?;
     check_clauses(v)?;
     let name = &v.name.name.value;
-    let (kind, database, present) = if v.temporary {
-        (Kind::Temporary, String::new(), super::temporary::place(env, &v.name)?)
+    let (database, present) = if v.temporary {
+        (String::new(), super::temporary::place(env, &v.name)?)
     } else {
         let database = v.name.database.as_ref().map_or_else(|| env.database.to_string(), |d| d.value.clone());
         let present = place(env, &database, name)?;
-        (if v.materialized { Kind::Materialized } else { Kind::Plain }, database, present)
+        (database, present)
     };
     if present.is_some() && (v.if_not_exists || !v.or_replace && env.settings.bool_or("create_if_not_exists", false)?) {
         return Ok(Outcome::Done);
@@ -72,7 +64,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
         ..TableSchema::plain(TableId(0), name, Vec::new())
     };
     let listed = !v.materialized && v.elements.as_ref().is_some_and(|e| !e.columns.is_empty());
-    let (mut view, given) = view_of(env, &mut query, kind, listed)?;
+    let (mut view, given) = view_of(env, &mut query, v.materialized, listed)?;
     view.security = v.sql_security.as_ref().map(|s| security(env, schema.engine, s)).transpose()?.unwrap_or_default();
     schema.columns = given.clone();
     let parameterized = given.is_empty() && !parameters_of(&view.query).is_empty();
@@ -192,18 +184,18 @@ fn name_columns(query: &mut ast::Query, names: &[ast::Ident]) -> Result<()> {
 pub(super) fn view_of(
     env: &Arc<QueryEnv>,
     query: &mut ast::Query,
-    kind: Kind,
+    materialized: bool,
     listed: bool,
 ) -> Result<(ViewDef, Vec<ColumnDef>)> {
-    let materialized = kind == Kind::Materialized;
     let is_table = |name: &str| env.shared.catalog.table(&env.database, name).is_some();
     let of_session = env.session.temporaries().iter().map(|rows| rows.schema.name.to_string()).collect();
     qualify_but(query, &env.database, &is_table, of_session);
-    // Only a view that ends with the session may read its tables, whose names alone have no database by now.
-    if kind != Kind::Temporary {
+    // Only the session's tables have no database by now. Each reader of a view seeks them anew, as in ClickHouse.
+    // A materialized view would fail the INSERTs of other sessions.
+    if materialized {
         let mut stored = query.clone();
         qualify(&mut stored, &env.database, &is_table);
-        refuse(stored != *query, "a view that is not temporary over a temporary table")?;
+        refuse(stored != *query, "a materialized view over a temporary table")?;
     }
     super::function::inline_in_query(env, query)?;
     let mut settings = env.settings.clone();

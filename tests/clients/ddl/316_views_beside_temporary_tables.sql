@@ -3,10 +3,11 @@ INSERT INTO t VALUES (1);
 CREATE VIEW earlier AS SELECT a FROM t;
 CREATE TEMPORARY TABLE t (a Int8) ENGINE = Memory;
 INSERT INTO t VALUES (2);
--- ours: over a temporary table
 CREATE VIEW hidden AS SELECT a FROM t;
--- ours: over a temporary table
+SHOW CREATE hidden;
+SELECT * FROM hidden;
 CREATE VIEW hidden_set AS SELECT 2 IN t AS x;
+SELECT * FROM hidden_set;
 -- ours: over a temporary table
 CREATE MATERIALIZED VIEW hidden_source ENGINE = Memory AS SELECT a FROM t;
 -- These names do not mean the temporary table.
@@ -19,3 +20,6 @@ CREATE TEMPORARY VIEW passing AS SELECT a FROM t;
 SELECT * FROM passing;
 DROP TEMPORARY VIEW passing;
 DROP TEMPORARY TABLE t;
+-- Now the name means the table of the reader's database.
+SELECT * FROM hidden;
+SELECT * FROM hidden_set;

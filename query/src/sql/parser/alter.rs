@@ -166,8 +166,11 @@ impl Parser<'_> {
         if self.kw("MATERIALIZE") {
             return self.alter_materialize();
         }
-        if self.kw("MODIFY") || self.kw("ALTER") {
-            return self.alter_modify();
+        if self.kw("MODIFY") {
+            return self.alter_modify(false);
+        }
+        if self.kw("ALTER") {
+            return self.alter_modify(true);
         }
         if self.kw("RENAME COLUMN") {
             let if_exists = self.kw("IF EXISTS");
@@ -352,7 +355,8 @@ impl Parser<'_> {
         self.statistics("MATERIALIZE")
     }
 
-    fn alter_modify(&mut self) -> Parsed<AlterCommand> {
+    /// After MODIFY, or after ALTER as `standard` SQL has it.
+    fn alter_modify(&mut self, standard: bool) -> Parsed<AlterCommand> {
         use AlterCommand::*;
         if self.kw("COLUMN") {
             let if_exists = self.kw("IF EXISTS");
@@ -374,9 +378,9 @@ impl Parser<'_> {
             if self.kw("RESET SETTING") {
                 return Ok(ModifyColumnResetSetting { if_exists, column, names: self.comma_list(|p| p.ident())? });
             }
-            // `ALTER COLUMN c TYPE T` of standard SQL.
-            if self.at_words("TYPE") && self.peek_at(1).kind == TokenKind::BareWord {
-                self.advance();
+            // A type needs the word TYPE there: the SET of `ALTER COLUMN c SET DEFAULT 1` is also a name of UInt64.
+            if standard && !self.at_column_property() {
+                self.expect_kw("TYPE")?;
             }
             let column = self.column_rest(column, start)?;
             if column.nullable.is_some() && column.data_type.is_none() {

@@ -407,7 +407,7 @@ impl Parser<'_> {
         Ok(c)
     }
 
-    fn at_column_property(&mut self) -> bool {
+    pub(super) fn at_column_property(&mut self) -> bool {
         const WORDS: &[&str] = &[
             "NULL",
             "NOT NULL",
