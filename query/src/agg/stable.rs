@@ -5,7 +5,7 @@
 use super::groups::{Group, Grouped};
 use super::whole::Word;
 use super::{AGGREGATE, Aggregate, States};
-use crate::func::num::{array, decimals_as_floats, illegal};
+use crate::func::num::{array, decimals_as_floats, illegal, ten_to};
 use crate::state::Reader;
 use arrow::array::ArrayRef;
 use olly_types::{Result, Type};
@@ -106,7 +106,7 @@ pub(super) fn measured(args: &[ArrayRef], types: &[Type]) -> Result<Vec<Vec<f64>
         match ty {
             Type::Wide(_) => crate::func::wide::floats(a, ty),
             Type::DateTime64(digits, _) => {
-                let unit = 10f64.powi(i32::from(*digits));
+                let unit = ten_to(*digits);
                 Ok(decimals_as_floats(a)?.into_iter().map(|v| v / unit).collect())
             }
             _ => decimals_as_floats(a),

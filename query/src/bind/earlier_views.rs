@@ -21,10 +21,16 @@ impl Binder<'_> {
 
     /// A subquery's column `db.t.x` as `t.x`, which was its name in earlier builds also beside a column `t`.
     pub(super) fn without_database<'q>(&self, whole: &str, s: &mut Scope<'q>) -> Result<Option<Expr>> {
-        let is_it = |c: &SourceColumn| c.name.split_once('.').is_some_and(|(_, rest)| rest == whole);
+        let Some((table, _)) = whole.split_once('.') else { return Ok(None) };
+        // Other names have dots too: `http.request.method`.
+        let has_table =
+            |database: &str| database == "system" || self.env.shared.catalog.table(database, table).is_some();
+        let is_it = |c: &SourceColumn| {
+            c.name.split_once('.').is_some_and(|(database, rest)| rest == whole && has_table(database))
+        };
         let mut subqueries = s.sources.iter().enumerate().filter(|(_, source)| source.name.is_none());
         let found = subqueries.find_map(|(t, source)| Some((t, source.columns.iter().position(is_it)?)));
-        found.filter(|_| whole.contains('.')).map(|(t, c)| self.source_column(s, t, c)).transpose()
+        found.map(|(t, c)| self.source_column(s, t, c)).transpose()
     }
 }
 

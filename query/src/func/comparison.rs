@@ -398,6 +398,7 @@ fn nested(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
 }
 
 /// The first type with times in the place of days that are compared with times: a day is its midnight in their zone.
+/// Intervals get the smaller of both units.
 fn timed(ty: &Type, other: &Type) -> Type {
     if !pairs::have_other_units(ty, other) {
         return ty.clone();
@@ -408,6 +409,7 @@ fn timed(ty: &Type, other: &Type) -> Type {
         (Type::Tuple(x), Type::Tuple(y)) if x.len() == y.len() => {
             Type::Tuple(x.iter().zip(y.iter()).map(|((name, t), (_, other))| (name.clone(), timed(t, other))).collect())
         }
+        (Type::Interval(x), Type::Interval(y)) if common_unit(*x, *y).is_some() => Type::Interval((*x).min(*y)),
         // But their common type has none here.
         (Type::Date32, Type::DateTime(_)) => Type::DateTime64(0, None),
         (Type::Date | Type::Date32, Type::DateTime(zone) | Type::DateTime64(_, zone)) => {

@@ -2,7 +2,7 @@
 
 use super::num::{array, flags, illegal, vals};
 use super::text::{Texts, want_string};
-use super::{Arg, Call, Column, FUNCTION, Family, Function};
+use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::expr::meter;
 use crate::expr::metered::array_of;
 use olly_types::value::value_at;
@@ -57,12 +57,9 @@ fn fuzzy_type(args: &[Arg], name: &str) -> Result<()> {
 /// For each row the places, from 1 on, of the patterns that are found: the one that ends first before others.
 fn matched(call: &Call<'_>) -> Result<Vec<Vec<u64>>> {
     let (texts, distances) = (Texts::of(call, 0)?, vals::<u64>(call, 1)?);
-    let lists = match &call.args[2] {
-        Column::Const(a) | Column::Array(a) => a,
-        Column::Lambda(_) => return Err(illegal(&call.types[2], "multiFuzzyMatchAny")),
-    };
+    let (lists, list_at) = (call.unrepeated(2)?, call.row_of(2));
     let row = |row: usize| -> Result<Vec<u64>> {
-        let Value::Array(patterns) = value_at(lists, if call.is_const(2) { 0 } else { row }, &call.types[2])? else {
+        let Value::Array(patterns) = value_at(&lists, list_at(row), &call.types[2])? else {
             return Ok(Vec::new());
         };
         let mut found = Vec::new();

@@ -439,7 +439,7 @@ pub(super) fn write_content(v: &Json, out: &mut Vec<u8>) {
     }
 }
 
-fn write_raw(v: &Json, out: &mut Vec<u8>) {
+pub(super) fn write_raw(v: &Json, out: &mut Vec<u8>) {
     v.write(out);
 }
 
@@ -471,8 +471,7 @@ fn supported(ty: &Type, name: &str) -> Result<()> {
 }
 
 fn extract_typed(call: &Call<'_>, any_case: bool) -> Result<ArrayRef> {
-    if matches!(call.result, Type::Map(key, value) if [key, value].iter().all(|ty| *ty.without_low_cardinality() == Type::String))
-    {
+    if call.result.without_inner_dictionaries() == Type::map(Type::String, Type::String) {
         return json_lists::map(call, any_case);
     }
     let conversions = Conversions::of(call.context)?;

@@ -5,7 +5,7 @@
 use super::Call;
 use super::array::{lists, offsets_of};
 use super::coerce::coerce;
-use super::json::{each, write_content};
+use super::json::{each, write_content, write_raw};
 use super::json_value::Json;
 use super::num::illegal;
 use super::text_lists::Parts;
@@ -82,7 +82,7 @@ pub(super) fn keys(call: &Call<'_>, any_case: bool) -> Result<ArrayRef> {
 }
 
 pub(super) fn raw_pairs(call: &Call<'_>, any_case: bool) -> Result<ArrayRef> {
-    pairs(call.result, members(call, call.args.len(), any_case, |_| true, |value, out| value.write(out))?)
+    pairs(call.result, members(call, call.args.len(), any_case, |_| true, write_raw)?)
 }
 
 /// `JSONExtractKeysAndValues(…, 'String')`, which leaves out members that are null.

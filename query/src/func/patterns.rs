@@ -284,25 +284,23 @@ fn compiled(call: &Call<'_>) -> Result<Vec<Vec<Regex>>> {
             })
             .collect()
     };
-    let lists = match &call.args[1] {
-        super::Column::Const(a) | super::Column::Array(a) => a.as_list::<i32>().clone(),
-        super::Column::Lambda(_) => return Err(Error::new(Code::LogicalError, "patterns are missing")),
-    };
+    let lists = call.unrepeated(1)?;
+    let lists = lists.as_list::<i32>();
     (0..lists.len()).map(|row| one(&lists.value(row))).collect()
 }
 
 fn any(call: &Call<'_>) -> Result<ArrayRef> {
     let texts = Texts::of(call, 0)?;
-    let all = compiled(call)?;
-    let of = |row: usize| all.get(if call.is_const(1) { 0 } else { row }).map_or(&[][..], Vec::as_slice);
+    let (all, list_at) = (compiled(call)?, call.row_of(1));
+    let of = |row: usize| all.get(list_at(row)).map_or(&[][..], Vec::as_slice);
     Ok(flags((0..call.rows).map(|r| of(r).iter().any(|p| p.is_match(texts.get(r)))).collect()))
 }
 
 /// For each row the patterns that match, counted from 1, by the end of the match that ends first.
 fn matched(call: &Call<'_>) -> Result<Vec<Vec<u64>>> {
     let texts = Texts::of(call, 0)?;
-    let all = compiled(call)?;
-    let of = |row: usize| all.get(if call.is_const(1) { 0 } else { row }).map_or(&[][..], Vec::as_slice);
+    let (all, list_at) = (compiled(call)?, call.row_of(1));
+    let of = |row: usize| all.get(list_at(row)).map_or(&[][..], Vec::as_slice);
     Ok((0..call.rows)
         .map(|r| {
             let mut ends: Vec<(usize, u64)> =

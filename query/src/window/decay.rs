@@ -4,7 +4,7 @@ use super::functions::bad;
 use super::{LOOK_ROWS, Rows};
 use crate::agg::combinator::Resolved;
 use crate::expr::meter;
-use crate::func::num::{array, natives};
+use crate::func::num::{array, natives, ten_to};
 use arrow::array::ArrayRef;
 use olly_types::ty::IntervalUnit;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -53,7 +53,7 @@ fn floats(call: &Resolved, rows: &[ArrayRef], i: usize) -> Result<Vec<f64>> {
     let missing = || Error::new(Code::LogicalError, format!("argument {i} of {} is missing", call.name));
     let mut values: Vec<f64> = natives(rows.get(i).ok_or_else(missing)?)?;
     if let Some(scale) = call.types.get(i).and_then(|t| t.without_low_cardinality().scale()) {
-        let unit = 10f64.powi(i32::from(scale));
+        let unit = ten_to(scale);
         values.iter_mut().for_each(|v| *v /= unit);
     }
     Ok(values)
@@ -200,7 +200,7 @@ pub(super) fn derivative(call: &Resolved, rows: &Rows<'_>) -> Result<ArrayRef> {
     }
     // Ticks, and how many a second has.
     let ticks = |args: &[ArrayRef]| args.get(1).map_or(Ok(Vec::new()), natives::<f64>);
-    let unit = call.types.get(1).and_then(Type::scale).map_or(1.0, |s| 10f64.powi(i32::from(s)));
+    let unit = call.types.get(1).and_then(Type::scale).map_or(1.0, ten_to);
     let times = ticks(rows.args)?;
     let mut above = match rows.before {
         [] => None,
