@@ -122,7 +122,12 @@ impl Engine {
             let standing = store.standing(table, &parts);
             !standing.taken && (staging == Staging::None || !standing.changes)
         };
-        self.until(done, LOOKS).await?;
+        // It is in the log and will be done, however long those before it take: who heard of an error would send it again.
+        let mut look: u32 = 0;
+        while !done() {
+            self.pause(look, LOOKS, u32::MAX).await?;
+            look = LOOKS.min(look + 1);
+        }
         if store.standing(table, &parts).there {
             let text = "The rows were not changed: a part of the table is damaged (the log names it)";
             return Err(Error::new(Code::CorruptedData, text));
