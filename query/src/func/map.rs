@@ -163,6 +163,11 @@ fn side(call: &Call<'_>, keys: bool) -> Result<ArrayRef> {
 
 /// Index of the entry of a key in each row: the first of equal keys. With `whole` the zero bytes of a FixedString count.
 fn find(call: &Call<'_>, maps: &Containers, key_type: &Type, whole: bool) -> Result<Vec<Option<u32>>> {
+    let mixed = |a: &Type, b: &Type| a.base().is_enum() && matches!(b.base(), Type::FixedString(_));
+    if mixed(key_type, &call.types[1]) || mixed(&call.types[1], key_type) {
+        // In ClickHouse `m[k]` finds what `mapContains` does not.
+        return Err(Error::unsupported("a map's key that is an Enum on one side and a FixedString on the other"));
+    }
     let map = maps.each.as_map();
     let (needle, needle_at) = (call.unrepeated(1)?, call.row_of(1));
     // The frequent case: a constant text among text keys.
