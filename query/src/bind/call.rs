@@ -247,6 +247,9 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
             if let Some(other) = super::times::called(name, &args, context)? {
                 return Ok(other);
             }
+            if let Some(other) = super::map_search::called(name, &args, context)? {
+                return Ok(other);
+            }
             super::intervals::read_time(name, &mut args, context)?;
             if let Some(sum) = super::intervals::sum(name, &args, context)? {
                 return Ok(sum);

@@ -48,6 +48,7 @@ mod keyed_table;
 mod lambda;
 mod legacy;
 mod literal;
+mod map_search;
 mod marks;
 mod measured;
 mod moved;

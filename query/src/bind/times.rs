@@ -4,7 +4,7 @@ use super::call::{call_named, coerce, over_dictionary, typed_call};
 use super::tuple_or_null::null_where_missing;
 use crate::expr::Expr;
 use crate::func::num::illegal;
-use crate::func::{EvalContext, have_other_units, no_constant_text, unit_named};
+use crate::func::{EvalContext, no_constant_text, unit_named};
 use olly_types::ty::IntervalUnit;
 use olly_types::{Error, Result, Type, Value};
 
@@ -46,15 +46,6 @@ pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result
             let Some(unit) = unit() else { return Ok(None) };
             let interval = call(&format!("toInterval{unit:?}"), &[n])?;
             call(if name.starts_with("add") { "plus" } else { "minus" }, &[time, &interval])?
-        }
-        // Among times a day is its midnight, as `has` knows.
-        ("mapContains" | "mapContainsValue", [map, x]) => {
-            let Type::Map(key, value) = &map.ty else { return Ok(None) };
-            let (side, of) = if name == "mapContains" { (key, "mapKeys") } else { (value, "mapValues") };
-            if !have_other_units(side, &x.ty) {
-                return Ok(None);
-            }
-            call("has", &[&call(of, &[map])?, x])?
         }
         // `EXTRACT(HOUR FROM INTERVAL 3 HOUR)`
         (_, [x]) if matches!(x.ty.base(), Type::Interval(unit) if part_of(*unit) == name) => call("toInt64", &[x])?,

@@ -2,7 +2,7 @@
 
 use super::array::{BASE, bounds, choose, item, keys, list_of, lists, same_array};
 use super::array_lambda::{HIGHER, applied};
-use super::coerce::coerce;
+use super::coerce::coerce_in;
 use super::num::*;
 use super::seen::Seen;
 use super::{Arg, Call, Function};
@@ -167,7 +167,7 @@ pub(super) fn concat(call: &Call<'_>) -> Result<ArrayRef> {
     for i in 0..call.args.len() {
         let list = list_of(call, i)?;
         let inner = item(&call.types[i], "arrayConcat")?;
-        columns.push(super::coerce::coerce_in(list.values(), &inner, t, call.context)?);
+        columns.push(coerce_in(list.values(), &inner, t, call.context)?);
         sources.push(list);
     }
     let mut pairs = Vec::new();
@@ -269,10 +269,10 @@ fn resized_type(args: &[Arg]) -> Result<Type> {
 
 fn resize(call: &Call<'_>) -> Result<ArrayRef> {
     let Type::Array(t) = call.result else { return Err(illegal(call.result, "arrayResize")) };
-    let list = coerce(&call.array(0)?, &call.types[0], call.result)?.as_list::<i32>().clone();
+    let list = coerce_in(&call.array(0)?, &call.types[0], call.result, call.context)?.as_list::<i32>().clone();
     let sizes = vals::<i64>(call, 1)?;
     let fillers = match call.args.get(2) {
-        Some(_) => coerce(&call.array(2)?, &call.types[2], t)?,
+        Some(_) => coerce_in(&call.array(2)?, &call.types[2], t, call.context)?,
         None => metered::array_of(&vec![Value::blank_of(t); call.rows], t)?,
     };
     let (mut pairs, mut lengths) = (Vec::new(), Vec::new());
@@ -307,8 +307,8 @@ fn pushed_type(args: &[Arg], name: &str) -> Result<Type> {
 fn push(call: &Call<'_>, back: bool) -> Result<ArrayRef> {
     let list = list_of(call, 0)?;
     let Type::Array(t) = call.result else { return Err(illegal(call.result, "arrayPushBack")) };
-    let items = coerce(list.values(), &item(&call.types[0], "arrayPushBack")?, t)?;
-    let value = coerce(&call.array(1)?, &call.types[1], t)?;
+    let items = coerce_in(list.values(), &item(&call.types[0], "arrayPushBack")?, t, call.context)?;
+    let value = coerce_in(&call.array(1)?, &call.types[1], t, call.context)?;
     let (mut pairs, mut lengths) = (Vec::new(), Vec::new());
     for row in 0..call.rows {
         let (s, e) = bounds(&list, row);

@@ -2,7 +2,7 @@
 
 use super::array::{BASE, bounds, flat, in_order, item, list_of, row_sums};
 use super::num::*;
-use super::pairs::{have_other_units, same};
+use super::pairs::{have_other_units, same, same_of_kind};
 use super::{Arg, Call, Column, Function, coerce};
 use crate::expr::meter;
 use crate::typing::common_type;
@@ -185,7 +185,8 @@ fn find(call: &Call<'_>, f: impl FnOnce(std::vec::IntoIter<(u64, u64)>) -> Array
         found
     } else if by_kinds(call)? {
         places(call, &list, |i, row| {
-            Ok(value_at(list.values(), i, &inner)? == value_at(&needle, needle_at(row), &wanted)?)
+            let (own, sought) = (value_at(list.values(), i, &inner)?, value_at(&needle, needle_at(row), &wanted)?);
+            same_of_kind((&own, &inner), (&sought, &wanted))
         })
     } else {
         let equal = sameness((&items, &inner), (&needle, &wanted))?;
@@ -194,20 +195,23 @@ fn find(call: &Call<'_>, f: impl FnOnce(std::vec::IntoIter<(u64, u64)>) -> Array
     Ok(f(found?.into_iter()))
 }
 
-/// Whether texts are compared with their zero bytes: a FixedString equals a String without them only where both are columns, or where
-/// it is in a column and a constant is looked for.
+/// Whether texts are compared with their zero bytes: a FixedString equals a String without them only where both are columns, where
+/// it is in a column and a constant is looked for, and where that constant may be NULL or is looked for in a dictionary.
 fn whole_texts(call: &Call<'_>) -> Result<bool> {
     let inner = item(&call.types[0], "has")?;
     let (items, wanted) = (inner.base(), call.types[1].base());
-    let whole = call.is_const(0) || call.is_const(1) && *items == Type::String;
+    let whole = match (call.is_const(0), call.is_const(1)) {
+        (constant, false) => constant,
+        _ if matches!(inner, Type::LowCardinality(_)) => false,
+        (constant, true) => constant || *items == Type::String && !call.types[1].is_nullable(),
+    };
     Ok(whole && items != wanted && items.is_string() && wanted.is_string())
 }
 
-/// Whether constant tuples or arrays are looked for by a column, which ClickHouse compares with the kinds of their numbers: an
-/// unsigned one is no signed one.
+/// Whether the items are constant tuples, arrays or maps, which are compared as [`same_of_kind`] does.
 fn by_kinds(call: &Call<'_>) -> Result<bool> {
-    let parts = matches!(item(&call.types[0], "has")?, Type::Tuple(_) | Type::Array(_));
-    Ok(parts && call.is_const(0) && !call.is_const(1))
+    let parts = matches!(item(&call.types[0], "has")?, Type::Tuple(_) | Type::Array(_) | Type::Map(..));
+    Ok(parts && call.is_const(0))
 }
 
 /// [`places`] of texts of which some looked for are NULL, where both are columns: ClickHouse compares them without a look at that,
@@ -318,7 +322,7 @@ fn find_sorted(call: &Call<'_>) -> Result<ArrayRef> {
     }
     let ty = sorted_type(&call.types[0], &call.types[1])?;
     let list = super::array_union::list_as(call, 0, &Type::array(ty.clone()))?;
-    let values = coerce::coerce(&call.array(1)?, &call.types[1], &ty)?;
+    let values = coerce::coerce_in(&call.array(1)?, &call.types[1], &ty, call.context)?;
     // In a column a constant of types with numbers of up to 64 bits.
     let number = |ty: &Type| int_shape(ty).is_some() || ty.is_float() || matches!(ty, Type::Date | Type::DateTime(_));
     let numbers = number(&item(&call.types[0], "indexOfAssumeSorted")?) && number(&call.types[1]);
@@ -356,13 +360,11 @@ fn two_arrays(args: &[Arg]) -> Result<Type> {
     Ok(Type::UInt8)
 }
 
-/// Two arrays, unrepeated, and the types of their elements. ClickHouse sees the default in the place of NULL where only one's may be NULL, or
-/// where one is looked for as a `run` in the other.
-pub(super) fn compared(call: &Call<'_>, name: &str, run: bool) -> Result<[(ListArray, Type); 2]> {
+/// Two arrays, unrepeated, and the types of their elements. ClickHouse sees the default in the place of NULL.
+pub(super) fn compared(call: &Call<'_>, name: &str) -> Result<[(ListArray, Type); 2]> {
     let types = [item(&call.types[0], name)?, item(&call.types[1], name)?];
     let lists = [list_of(&call.for_unrepeated(0), 0)?, list_of(&call.for_unrepeated(1), 1)?];
-    let defaults = run || types[0].is_nullable() != types[1].is_nullable();
-    let defaults = defaults && lists.iter().any(|l| l.values().null_count() > 0);
+    let defaults = lists.iter().any(|l| l.values().null_count() > 0);
     // Intervals and times are counted in the smaller of their units.
     let units = have_other_units(&types[0], &types[1]);
     if !defaults && !units {
@@ -385,7 +387,7 @@ pub(super) fn compared(call: &Call<'_>, name: &str, run: bool) -> Result<[(ListA
 }
 
 fn subset(call: &Call<'_>, all: bool) -> Result<ArrayRef> {
-    let [(a, ta), (b, tb)] = compared(call, "hasAll", false)?;
+    let [(a, ta), (b, tb)] = compared(call, "hasAll")?;
     let same = sameness((a.values(), &ta), (b.values(), &tb))?;
     let (mut out, mut comparisons) = (Vec::with_capacity(call.rows), meter::Comparisons::default());
     let (left, right) = (call.row_of(0), call.row_of(1));

@@ -252,7 +252,7 @@ pub const FUNCTIONS: &[Function] = &[
 ];
 
 fn has_run(call: &Call<'_>) -> Result<ArrayRef> {
-    let [(a, ta), (b, tb)] = super::array_search::compared(call, "hasSubstr", true)?;
+    let [(a, ta), (b, tb)] = super::array_search::compared(call, "hasSubstr")?;
     // NaN equals nothing, and has keys that do.
     let alike = ta == tb && !ta.base().is_float();
     let (ka, kb) = if alike { (Some(keys(a.values())?), Some(keys(b.values())?)) } else { (None, None) };

@@ -1,15 +1,15 @@
 //! Arrays as sets: their union, what not all of them have, one without another.
 
 use super::array::{BASE, bounds, choose, item, keys, lists};
-use super::coerce::{coerce_in, unpadded};
+use super::coerce::coerce_in;
 use super::num::*;
 use super::set_order::{Keys, Members};
 use super::{Arg, Call, Function, Nulls, pairs};
 use crate::expr::{internal, meter, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, UInt32Array};
-use olly_types::value::value_at;
-use olly_types::{Code, Error, Result, Type, Value};
+use olly_types::{Code, Error, Result, Type};
+use std::cmp::Ordering;
 use std::collections::HashSet;
 
 /// A NULL in the place of an array gives NULL.
@@ -166,11 +166,7 @@ fn except(call: &Call<'_>) -> Result<ArrayRef> {
     })
 }
 
-/// A text without the zero bytes at its end.
-fn bare(text: Value) -> Option<Vec<u8>> {
-    Some(unpadded(text.as_bytes()?).to_vec())
-}
-
+/// Elements are compared as `=` does it, but NULL itself equals NULL.
 fn remove(call: &Call<'_>) -> Result<ArrayRef> {
     let Type::Array(ty) = call.result else { return Err(illegal(call.result, "arrayRemove")) };
     let list = list_as(call, 0, call.result)?;
@@ -181,20 +177,13 @@ fn remove(call: &Call<'_>) -> Result<ArrayRef> {
     }
     let items = coerce_in(list.values(), ty, &own, call.context)?;
     let value = coerce_in(&call.array(1)?, &call.types[1], &to, call.context)?;
-    // Beside a FixedString zero bytes at the end do not count.
-    let fixed =
-        ty.base().is_string() && to.base().is_string() && (*ty.base() != Type::String || *to.base() != Type::String);
-    let equal = pairs::same((&items, &own), (&value, &to));
+    let order = pairs::order_or_null((&items, &own), (&value, &to), true);
     choose(&list, call.result, |from, end, row| {
         meter::tick()?;
         let mut kept = Vec::with_capacity((end - from) as usize);
         for i in from..end {
             let same = match (list.values().is_null(i as usize), value.is_null(row)) {
-                (false, false) if fixed => {
-                    let text = |array: &ArrayRef, at: usize, ty: &Type| value_at(array, at, ty).map(bare);
-                    text(list.values(), i as usize, ty)? == text(&value, row, &to)?
-                }
-                (false, false) => equal(i as usize, row)?,
+                (false, false) => order(i as usize, row)? == Some(Some(Ordering::Equal)),
                 (a, b) => a && b,
             };
             if !same {

@@ -163,11 +163,6 @@ fn side(call: &Call<'_>, keys: bool) -> Result<ArrayRef> {
 
 /// Index of the entry of a key in each row: the first of equal keys. With `whole` the zero bytes of a FixedString count.
 fn find(call: &Call<'_>, maps: &Containers, key_type: &Type, whole: bool) -> Result<Vec<Option<u32>>> {
-    let mixed = |a: &Type, b: &Type| a.base().is_enum() && matches!(b.base(), Type::FixedString(_));
-    if mixed(key_type, &call.types[1]) || mixed(&call.types[1], key_type) {
-        // In ClickHouse `m[k]` finds what `mapContains` does not.
-        return Err(Error::unsupported("a map's key that is an Enum on one side and a FixedString on the other"));
-    }
     let map = maps.each.as_map();
     let (needle, needle_at) = (call.unrepeated(1)?, call.row_of(1));
     // The frequent case: a constant text among text keys.
@@ -179,14 +174,14 @@ fn find(call: &Call<'_>, maps: &Containers, key_type: &Type, whole: bool) -> Res
     let needle = plain(&needle, &call.types[1])?;
     let texts = |a: ArrayRef, t: &Type| match t.base() {
         Type::FixedString(_) if whole => {
-            super::coerce::coerce_bytes(&a, t.without_low_cardinality(), &super::coerce::with_strings(t))
+            let text = super::coerce::with_strings(t);
+            super::coerce::coerce_bytes(&a, t.without_low_cardinality(), &text).map(|a| (a, text))
         }
-        _ => Ok(a),
+        _ => Ok((a, t.without_low_cardinality().clone())),
     };
-    let (keys, needle) = (texts(keys, key_type)?, texts(needle, &call.types[1])?);
+    let ((keys, own), (needle, sought)) = (texts(keys, key_type)?, texts(needle, &call.types[1])?);
     let texts = keys.as_binary_view_opt().zip(needle.as_binary_view_opt());
-    let types = [key_type, &call.types[1]].map(Type::without_low_cardinality);
-    let same = super::array_search::sameness((&keys, types[0]), (&needle, types[1]))?;
+    let same = super::array_search::sameness((&keys, &own), (&needle, &sought))?;
     let entries = |row: usize| {
         let own = maps.of_row(row);
         map.value_offsets()[own] as usize..map.value_offsets()[own + 1] as usize

@@ -6,8 +6,10 @@ use super::coerce::{coerce, unpadded};
 use super::comparison::exact;
 use super::num::ten_to;
 use super::wide;
+use crate::expr::metered::array_of;
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use arrow::datatypes as at;
+use olly_types::ty::Wide;
 use olly_types::value::value_at;
 use olly_types::{Result, Type, Value};
 use std::cmp::Ordering;
@@ -267,6 +269,55 @@ pub(super) fn order_or_null<'a>(a: Side<'a>, b: Side<'a>, equality: bool) -> Pai
 pub(super) fn same<'a>(a: Side<'a>, b: Side<'a>) -> Pairs<'a, bool> {
     let of = order(a, b, None);
     Box::new(move |i, j| Ok(of(i, j)? == Some(Ordering::Equal)))
+}
+
+/// Equality as ClickHouse has it inside of a constant: numbers of different kinds are never equal, so an unsigned one is no signed one.
+/// NULL equals NULL, and NaN equals NaN.
+pub(super) fn same_of_kind((x, a): (&Value, &Type), (y, b): (&Value, &Type)) -> Result<bool> {
+    fn all(each: impl Iterator<Item = Result<bool>>) -> Result<bool> {
+        for same in each {
+            if !same? {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+    let (a, b) = (a.base(), b.base());
+    match (x, y, a, b) {
+        (Value::Array(x), Value::Array(y), Type::Array(a), Type::Array(b)) if x.len() == y.len() => {
+            all(x.iter().zip(y.iter()).map(|(x, y)| same_of_kind((x, &**a), (y, &**b))))
+        }
+        (Value::Tuple(x), Value::Tuple(y), Type::Tuple(a), Type::Tuple(b)) if x.len() == y.len() => {
+            let elements = x.iter().zip(a.iter()).zip(y.iter().zip(b.iter()));
+            all(elements.map(|((x, (_, a)), (y, (_, b)))| same_of_kind((x, a), (y, b))))
+        }
+        (Value::Map(x), Value::Map(y), Type::Map(ka, va), Type::Map(kb, vb)) if x.len() == y.len() => {
+            all(x.iter().zip(y.iter()).map(|(x, y)| {
+                Ok(same_of_kind((&x.0, &**ka), (&y.0, &**kb))? && same_of_kind((&x.1, &**va), (&y.1, &**vb))?)
+            }))
+        }
+        (Value::Float(x), Value::Float(y), ..) => Ok(x == y || x.is_nan() && y.is_nan()),
+        _ if x.is_null() || y.is_null() => Ok(x == y),
+        _ => match (kind(a), kind(b)) {
+            (p, q) if p != q => Ok(false),
+            (Some(_), _) if a != b && (a.is_wide() || a.scale() != b.scale()) => {
+                let (x, y) = (array_of(std::slice::from_ref(x), a)?, array_of(std::slice::from_ref(y), b)?);
+                Ok(scalar(&x, a, &y, b, None)? == Some(Ordering::Equal))
+            }
+            _ => Ok(x == y),
+        },
+    }
+}
+
+/// One type for all of a kind, where a [`Value`] does not tell the kind. Decimals of one width are of one, whatever their scales.
+fn kind(ty: &Type) -> Option<Type> {
+    match ty {
+        Type::Decimal(digits, _) => Some(Type::Decimal(*digits, 0).with_all_digits()),
+        Type::DateTime64(..) | Type::Time(Some(_)) => Some(Type::Decimal(18, 0)),
+        Type::Wide(Wide::Decimal(..)) => Some(Type::Wide(Wide::Decimal(76, 0))),
+        Type::Wide(_) | Type::Uuid | Type::Ipv4 | Type::Ipv6 => Some(ty.clone()),
+        _ => None,
+    }
 }
 
 /// Of each row, whether the first value is `wanted` beside the second one of that type. NULL and NaN never are, at any depth.

@@ -10,5 +10,4 @@ SELECT countIf(s IN ('', 'ab', 'abababababababab')), countIf(s NOT IN (SELECT s 
 SELECT sum(indexOf(a, 0)), sum(countEqual(a, 5)), countIf(has(a, nan)), countIf(hasAny(a, [2.5, 12])), countIf(hasAll([0., 1, 2, 3, 5], a)), countIf(hasSubstr(a, [3., 5])), countIf(a = [1, 3, 5]) FROM t;
 SELECT sum(indexOf([3., 2.5], f)), sum(indexOf([2, NULL], n)), countIf(has(names, 'abab')), countIf(hasAny(names, ['', 'y'])), countIf(['ab', 'x'] < names) FROM t;
 SELECT countIf(m = map('k', 'ab', 'z', '1')), countIf(mapContainsValue(m, 'ab')), countIf(mapContainsValue(map('a', 'ab'), s)), countIf((id % 2, n) = (SELECT (1, 3))) FROM t;
--- ours: an Enum on one side and a FixedString on the other
 SELECT CAST(map('a', 1), 'Map(Enum8(\'a\' = 1), UInt8)')[toFixedString('a', 1)];

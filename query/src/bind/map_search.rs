@@ -1,0 +1,38 @@
+//! What is looked for in a map whose keys or values are of another type.
+
+use super::call::call_named;
+use crate::expr::Expr;
+use crate::func::num::{int_of, int_shape};
+use crate::func::{EvalContext, have_other_units};
+use olly_types::{Result, Type};
+
+/// What such a call stands for; None of any other.
+pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result<Option<Expr>> {
+    let [map, x] = args else { return Ok(None) };
+    let Type::Map(key, value) = &map.ty else { return Ok(None) };
+    let (side, of) = match name {
+        "has" | "mapContains" => (key.base(), "mapKeys"),
+        "mapContainsValue" => (value.base(), "mapValues"),
+        "arrayElement" | "arrayElementOrNull" => {
+            return as_key(key, x, context)?.map(|x| call_named(name, vec![map.clone(), x], context)).transpose();
+        }
+        _ => return Ok(None),
+    };
+    // The search in arrays knows how times, texts and what has parts meet those of other types.
+    let sought = x.ty.base();
+    let has_rules = sought.is_string() || matches!(sought, Type::Array(_) | Type::Tuple(_) | Type::Map(..));
+    if have_other_units(side, sought) || has_rules && side != sought {
+        let items = call_named(of, vec![map.clone()], context)?;
+        return call_named("has", vec![items, x.clone()], context).map(Some);
+    }
+    Ok(None)
+}
+
+/// `m[x]` wraps an integer to the type of the keys, as ClickHouse does. None where that changes no value.
+fn as_key(key: &Type, x: &Expr, context: &EvalContext) -> Result<Option<Expr>> {
+    let (Some((signed, bytes)), Some(own)) = (int_shape(key.base()), int_shape(x.ty.base())) else { return Ok(None) };
+    if own == (signed, bytes) || own.1 < bytes && (signed || !own.0) {
+        return Ok(None);
+    }
+    call_named(&format!("to{}", int_of(signed, bytes)), vec![x.clone()], context).map(Some)
+}
