@@ -199,19 +199,22 @@ impl Proposer for FakeStore {
     async fn settle(&self, _: TableId, _: Settle) -> Result<Settled> {
         Ok(Box::new(()))
     }
-    async fn rewrite(&self, tenant: TenantId, _: GroupId, rewrite: Rewrite) -> Result<bool> {
+    async fn rewrite(&self, tenant: TenantId, commands: Vec<(GroupId, Rewrite)>) -> Result<Vec<Result<bool>>> {
         let mut state = self.state.write();
-        let batches = state.rows.entry(rewrite.table.0).or_default();
-        for (part, taken) in &rewrite.taken {
-            let Some((_, batch)) = batches.get_mut(part.index.0 as usize) else { return Ok(false) };
-            let left: BooleanArray = (0..batch.rows as u64).map(|row| Some(!taken.has(row))).collect();
-            for column in &mut batch.columns {
-                column.array = arrow::compute::filter(&column.array, &left).map_err(crate::expr::internal)?;
+        let one = |(_, rewrite): (GroupId, Rewrite)| {
+            let batches = state.rows.entry(rewrite.table.0).or_default();
+            for (part, taken) in &rewrite.taken {
+                let Some((_, batch)) = batches.get_mut(part.index.0 as usize) else { return Ok(false) };
+                let left: BooleanArray = (0..batch.rows as u64).map(|row| Some(!taken.has(row))).collect();
+                for column in &mut batch.columns {
+                    column.array = arrow::compute::filter(&column.array, &left).map_err(crate::expr::internal)?;
+                }
+                batch.rows = left.true_count();
             }
-            batch.rows = left.true_count();
-        }
-        batches.extend(rewrite.rows.into_iter().map(|section| (tenant, section.batch)));
-        Ok(true)
+            batches.extend(rewrite.rows.into_iter().map(|section| (tenant, section.batch)));
+            Ok(true)
+        };
+        Ok(commands.into_iter().map(one).collect())
     }
     async fn move_parts(&self, _: GroupId, moved: Move) -> Result<bool> {
         // What was staged is there already.

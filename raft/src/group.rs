@@ -157,14 +157,14 @@ impl Group {
 
     /// Proposes a command other than a write.
     pub(crate) async fn command(&self, command: Command) -> Result<Outcome> {
-        self.command_of(TenantId(0), command).await
+        self.propose(self.proposal(TenantId(0), command)?).await
     }
 
-    /// The same of a command that brings rows of a tenant.
-    pub(crate) async fn command_of(&self, tenant: TenantId, command: Command) -> Result<Outcome> {
+    /// Such a command, encoded. `tenant`: whose rows it brings.
+    pub(crate) fn proposal(&self, tenant: TenantId, command: Command) -> Result<Proposal> {
         let mut entry = Entry { tenant, proposed_at: self.now(), command };
         let bytes = self.encode(&mut entry)?;
-        self.propose(Proposal { bytes: bytes.into(), decoded: Some(Arc::new(entry)) }).await
+        Ok(Proposal { bytes: bytes.into(), decoded: Some(Arc::new(entry)) })
     }
 
     pub(crate) fn fatal(&self, e: impl std::fmt::Display) -> Error {

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering::SeqCst;
 use std::time::Duration;
 
+use futures::future::join_all;
 use olly_types::command::{Aside, Command, Move, Rewrite, Staging};
 use olly_types::partition::Partitions;
 use olly_types::port::{PartInfo, Settle};
@@ -27,6 +28,20 @@ pub(crate) const LOOKS_OF_DDL: u32 = 12_000;
 pub(crate) const LOOKS_WITHOUT_ROOM: u32 = 1_000;
 /// Rewrites on their way into the log; a larger one goes alone. With the writes they must fit the log's queue, or their group stops.
 pub(crate) const REWRITE_BYTES: u32 = 64 << 20;
+
+/// A rewrite that is in the log.
+struct Told {
+    group: GroupId,
+    table: TableId,
+    /// Those that it takes rows of.
+    parts: Vec<PartId>,
+    staging: Staging,
+}
+
+fn bytes_of(rewrite: &Rewrite) -> u64 {
+    let bits: u64 = rewrite.taken.iter().map(|(_, rows)| rows.bytes().len() as u64).sum();
+    bits + rewrite.rows.iter().map(|s| s.batch.memory_bytes()).sum::<u64>()
+}
 
 /// While it is there the table's parts stay.
 pub(crate) struct Quiet {
@@ -94,45 +109,88 @@ impl Engine {
         Ok(quiet)
     }
 
-    /// Does a rewrite. False: a part of it or what was staged for it is no more, and nothing has changed.
-    pub(crate) async fn run_rewrite(&self, tenant: TenantId, group: GroupId, rewrite: Rewrite) -> Result<bool> {
-        let group = self.group(group)?;
-        let bits = rewrite.taken.iter().map(|(_, rows)| rows.bytes().len() as u64).sum::<u64>();
-        let bytes = bits + rewrite.rows.iter().map(|s| s.batch.memory_bytes()).sum::<u64>();
-        let share = bytes.min(u64::from(REWRITE_BYTES)) as u32;
-        let room = self.rewrite_room.acquire_many(share).await.map_err(|_| shutting_down())?;
-        let staging = rewrite.staging;
-        if staging != Staging::None && self.is_overtaken(rewrite.table) {
-            return Ok(false);
+    /// Does the rewrites of a statement, as [`olly_types::port::Proposer::rewrite`] says.
+    pub(crate) async fn run_rewrites(&self, tenant: TenantId, commands: Vec<(GroupId, Rewrite)>) -> Vec<Result<bool>> {
+        let (mut commands, mut told) = (commands.into_iter().peekable(), Vec::new());
+        while let Some(first) = commands.next() {
+            let (mut bytes, mut some) = (bytes_of(&first.1), vec![first]);
+            while let Some(next) = commands.next_if(|(_, own)| bytes + bytes_of(own) <= u64::from(REWRITE_BYTES)) {
+                bytes += bytes_of(&next.1);
+                some.push(next);
+            }
+            match self.tell(tenant, some, bytes).await {
+                Ok(answers) => told.extend(answers),
+                Err(e) => {
+                    told.push(Err(e));
+                    break;
+                }
+            }
         }
-        // What only drops whole parts gives space back; all else must fit before it is in the log.
-        let known = group.data()?.store.parts_of(rewrite.table);
-        let whole = |(id, rows): &(PartId, RowSet)| known.iter().any(|p| p.id == *id && rows.len() >= p.rows);
-        if !rewrite.rows.is_empty() || !rewrite.taken.iter().all(whole) {
+        let ended = |told: Result<Option<Told>>| async move {
+            match told? {
+                Some(told) => self.rewritten(told).await.map(|()| true),
+                None => Ok(false),
+            }
+        };
+        join_all(told.into_iter().map(ended)).await
+    }
+
+    /// Puts rewrites of so many bytes into the log; None for one that is refused. All that can fail beforehand is done for all of them
+    /// before the first is proposed: a disk that fills in between would leave a statement half done.
+    async fn tell(
+        &self,
+        tenant: TenantId,
+        commands: Vec<(GroupId, Rewrite)>,
+        bytes: u64,
+    ) -> Result<Vec<Result<Option<Told>>>> {
+        let share = bytes.min(u64::from(REWRITE_BYTES)) as u32;
+        let _room = self.rewrite_room.acquire_many(share).await.map_err(|_| shutting_down())?;
+        if commands.iter().any(|(_, own)| own.staging != Staging::None && self.is_overtaken(own.table)) {
+            return Ok(commands.iter().map(|_| Ok(None)).collect());
+        }
+        let (mut proposals, mut needs_room) = (Vec::with_capacity(commands.len()), false);
+        for (id, rewrite) in commands {
+            let group = self.group(id)?;
+            // What only drops whole parts gives space back; all else must fit before it is in the log.
+            let known = group.data()?.store.parts_of(rewrite.table);
+            let whole = |(id, rows): &(PartId, RowSet)| known.iter().any(|p| p.id == *id && rows.len() >= p.rows);
+            needs_room |= !rewrite.rows.is_empty() || !rewrite.taken.iter().all(whole);
+            let parts = rewrite.taken.iter().map(|(part, _)| *part).collect();
+            let told = Told { group: id, table: rewrite.table, parts, staging: rewrite.staging };
+            proposals.push((group, group.proposal(tenant, Command::Rewrite(rewrite))?, told));
+        }
+        if needs_room {
             self.gate.has_space()?;
         }
-        let (table, parts): (TableId, Vec<PartId>) = (rewrite.table, rewrite.taken.iter().map(|(p, _)| *p).collect());
         self.rewrites.fetch_add(1, SeqCst);
-        if let Outcome::Refused(_) = group.command_of(tenant, Command::Rewrite(rewrite)).await? {
-            return Ok(false);
+        let mut proposed = Vec::with_capacity(proposals.len());
+        for (group, proposal, told) in proposals {
+            proposed.push(async move {
+                let outcome = group.propose(proposal).await;
+                outcome.map(|outcome| (!matches!(outcome, Outcome::Refused(_))).then_some(told))
+            });
         }
-        drop(room);
-        let store = &group.data()?.store;
+        Ok(join_all(proposed).await)
+    }
+
+    /// Waits until queries see a rewrite, however long those before it take: it will be done, and who heard of an error would send
+    /// it again.
+    async fn rewritten(&self, told: Told) -> Result<()> {
+        let store = &self.group(told.group)?.data()?.store;
         let done = || {
-            let standing = store.standing(table, &parts);
-            !standing.taken && (staging == Staging::None || !standing.changes)
+            let standing = store.standing(told.table, &told.parts);
+            !standing.taken && (told.staging == Staging::None || !standing.changes)
         };
-        // It is in the log and will be done, however long those before it take: who heard of an error would send it again.
         let mut look: u32 = 0;
         while !done() {
             self.pause(look, LOOKS, u32::MAX).await?;
             look = LOOKS.min(look + 1);
         }
-        if store.standing(table, &parts).there {
+        if store.standing(told.table, &told.parts).there {
             let text = "The rows were not changed: a part of the table is damaged (the log names it)";
             return Err(Error::new(Code::CorruptedData, text));
         }
-        Ok(true)
+        Ok(())
     }
 
     /// Does a move from table to table. False: a part of it or what was staged for it is no more, and nothing has changed.
@@ -186,7 +244,7 @@ impl Engine {
         for group in &self.data {
             all.push(self.change_aside_in(group, table, aside, meant));
         }
-        futures::future::join_all(all).await.into_iter().collect()
+        join_all(all).await.into_iter().collect()
     }
 
     async fn change_aside_in(

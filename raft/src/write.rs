@@ -215,10 +215,10 @@ impl Proposer for Ports {
             .await
     }
 
-    async fn rewrite(&self, tenant: TenantId, group: GroupId, rewrite: Rewrite) -> Result<bool> {
+    async fn rewrite(&self, tenant: TenantId, commands: Vec<(GroupId, Rewrite)>) -> Result<Vec<Result<bool>>> {
         self.engine.poison.check()?;
         let engine = Arc::clone(&self.engine);
-        self.detached(async move { engine.run_rewrite(tenant, group, rewrite).await }).await
+        self.detached(async move { Ok(engine.run_rewrites(tenant, commands).await) }).await
     }
 
     async fn move_parts(&self, group: GroupId, moved: Move) -> Result<bool> {

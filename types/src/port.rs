@@ -176,10 +176,11 @@ pub trait Proposer: Send + Sync {
         Err(Error::unsupported(format!("mutations of table {table} here")))
     }
 
-    /// Takes rows out of parts of one group and puts others in their place. Returns when queries see it, or when rows that are
-    /// staged are written; false: one of the parts is no more, and nothing has changed.
-    async fn rewrite(&self, _tenant: TenantId, _group: GroupId, rewrite: Rewrite) -> Result<bool> {
-        Err(Error::unsupported(format!("mutations of table {} here", rewrite.table)))
+    /// Takes rows out of parts and puts others in their place, in all these groups at once. Returns when queries see it, or when rows
+    /// that are staged are written, with an answer for each command up to the first that could not be told. False: one of its parts
+    /// is no more, and it has changed nothing.
+    async fn rewrite(&self, _tenant: TenantId, _commands: Vec<(GroupId, Rewrite)>) -> Result<Vec<Result<bool>>> {
+        Err(Error::unsupported("mutations here"))
     }
 
     /// Moves whole parts of one group to another table, whose rows wait there. Returns when queries see it; false: one of the parts

@@ -230,9 +230,9 @@ pub(super) fn commit(env: &QueryEnv, commands: Vec<(GroupId, Rewrite)>, is_found
     let mut changed = false;
     // All of a kind at once, so that a kill seldom comes between them. Those that only take rows are the last: a crash before them
     // leaves too many, never too few.
-    for (commands, brings) in [(bringing, true), (losing, false)] {
-        let told = commands.into_iter().map(|(group, rewrite)| shared.proposer.rewrite(tenant, group, rewrite));
-        let answers = shared.runtime.block_on(futures::future::join_all(told));
+    for (commands, brings) in [(bringing, true), (losing, false)].into_iter().filter(|(all, _)| !all.is_empty()) {
+        let answers =
+            shared.runtime.block_on(shared.proposer.rewrite(tenant, commands)).unwrap_or_else(|e| vec![Err(e)]);
         changed |= answers.iter().any(|answer| matches!(answer, Ok(true)));
         match all_done(answers) {
             Ok(true) => {}

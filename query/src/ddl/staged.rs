@@ -86,7 +86,8 @@ impl Staged {
             return Ok(());
         }
         let rewrite = Rewrite { table: self.schema.id, taken: Vec::new(), rows, staging: Staging::Under(self.label) };
-        if wait(&self.env, self.env.shared.proposer.rewrite(self.env.session.tenant.tenant, group, rewrite))? {
+        let told = self.env.shared.proposer.rewrite(self.env.session.tenant.tenant, vec![(group, rewrite)]);
+        if super::changes::all_done(wait(&self.env, told)?)? {
             return Ok(());
         }
         Err(Error::retry(Code::Aborted, "The table was emptied or dropped meanwhile"))

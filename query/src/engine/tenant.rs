@@ -381,11 +381,12 @@ impl Proposer for TenantView {
         self.proposer.settle(table, rows).await.map_err(|e| self.strip(e))
     }
 
-    async fn rewrite(&self, tenant: TenantId, group: GroupId, rewrite: Rewrite) -> Result<bool> {
+    async fn rewrite(&self, tenant: TenantId, commands: Vec<(GroupId, Rewrite)>) -> Result<Vec<Result<bool>>> {
         if tenant != self.tenant {
             return Err(Error::new(Code::LogicalError, "Rows of another tenant"));
         }
-        self.proposer.rewrite(tenant, group, rewrite).await.map_err(|e| self.strip(e))
+        let answers = self.proposer.rewrite(tenant, commands).await.map_err(|e| self.strip(e))?;
+        Ok(answers.into_iter().map(|answer| answer.map_err(|e| self.strip(e))).collect())
     }
 
     async fn move_parts(&self, group: GroupId, moved: Move) -> Result<bool> {

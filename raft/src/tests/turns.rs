@@ -5,11 +5,25 @@ use olly_env::sim::SimDisk;
 use olly_types::command::{Aside, Rewrite, Section, Staging};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::port::Settle;
-use olly_types::{GroupId, TenantId};
+use olly_types::{Code, GroupId, TenantId};
 
 use super::rows::{batch, block, ids};
 use super::script::{Op, Runner, open, open_with, runtime};
 use crate::write::Ports;
+
+async fn beside_jobs(driver: &Runner, statements: impl Future<Output = ()>) {
+    let jobs = async {
+        loop {
+            driver.jobs().await.unwrap();
+            tokio::task::yield_now().await;
+        }
+    };
+    tokio::select! {
+        biased;
+        () = statements => {}
+        () = jobs => {}
+    }
+}
 
 #[test]
 fn truncate_behind_a_detach_leaves_what_was_detached() {
@@ -37,17 +51,7 @@ fn truncate_behind_a_detach_leaves_what_was_detached() {
             engine.run_aside(table, &Partitions::All, Aside::Attach).await.unwrap();
             assert_eq!(ids(&ports, table), [0, 1, 2, 3, 4, 5]);
         };
-        let jobs = async {
-            loop {
-                driver.jobs().await.unwrap();
-                tokio::task::yield_now().await;
-            }
-        };
-        tokio::select! {
-            biased;
-            () = statements => {}
-            () = jobs => {}
-        }
+        beside_jobs(&driver, statements).await;
     });
 }
 
@@ -63,7 +67,7 @@ fn rows_are_not_staged_in_part_where_truncate_does_not_wait() {
         let table = schema.id;
         let tell = async |rows: Vec<Section>, staging: Staging| {
             let rewrite = Rewrite { table, taken: Vec::new(), rows, staging };
-            engine.run_rewrite(TenantId(0), GroupId(1), rewrite).await.unwrap()
+            engine.run_rewrites(TenantId(0), vec![(GroupId(1), rewrite)]).await.remove(0).unwrap()
         };
         let rows = |from: u64| block(1, &schema, None, batch(from, 2, 10)).sections;
         let leave = |bytes: u64| {
@@ -84,16 +88,34 @@ fn rows_are_not_staged_in_part_where_truncate_does_not_wait() {
             assert!(tell(Vec::new(), Staging::Claim(2)).await);
             assert_eq!(ids(&ports, table), [4, 5]);
         };
-        let jobs = async {
-            loop {
-                driver.jobs().await.unwrap();
-                tokio::task::yield_now().await;
-            }
+        beside_jobs(&driver, statements).await;
+    });
+}
+
+#[test]
+fn of_the_rewrites_of_a_statement_all_find_room_or_none() {
+    let disk = SimDisk::new();
+    runtime().block_on(async {
+        let engine = open_with(&disk, |o| o.reserved_disk_bytes = 8 << 20).await.unwrap();
+        let ports = Ports { engine: engine.clone(), runtime: tokio::runtime::Handle::current() };
+        let (mut client, driver) = (Runner::new(engine.clone()), Runner::new(engine.clone()));
+        client.step(Op::Create { table: 0 }).await.unwrap();
+        let schema = client.table(0).unwrap();
+        let command = |rows, staging| (GroupId(1), Rewrite { table: schema.id, taken: Vec::new(), rows, staging });
+        let stage = |label| command(block(1, &schema, None, batch(0, 2, 10)).sections, Staging::Under(label));
+        let tell = async |commands| {
+            let answers = engine.run_rewrites(TenantId(0), commands).await;
+            answers.into_iter().map(|answer| answer.map_err(|e| e.code)).collect::<Vec<_>>()
         };
-        tokio::select! {
-            biased;
-            () = statements => {}
-            () = jobs => {}
-        }
+        let statements = async {
+            assert_eq!(tell(vec![stage(1)]).await, [Ok(true)]);
+            disk.set_capacity(Some(disk.used() + (4 << 20)));
+            engine.gate.look_at_disk(false).unwrap();
+            // The claim alone needs no room.
+            let claim = command(Vec::new(), Staging::Claim(1));
+            assert_eq!(tell(vec![claim, stage(2)]).await, [Err(Code::NotEnoughSpace)]);
+            assert!(ids(&ports, schema.id).is_empty());
+        };
+        beside_jobs(&driver, statements).await;
     });
 }
