@@ -87,6 +87,8 @@ SHAPES = {
     "texts made valid": "SELECT sum(cityHash64(toValidUTF8(s))) FROM {f}",
     "characters replaced": "SELECT sum(cityHash64(translate(s, '/-', '__'))) FROM {f}",
     "the first words": "SELECT sum(cityHash64(substringIndex(s, ' ', 2))) FROM {f}",
+    "attributes out of JSON": "SELECT sum(cityHash64(JSONExtract(j, 'Map(String, String)'))), sum(length(JSONExtractKeysAndValues(j, 'String'))) FROM {f}",
+    "the keys of JSON": "SELECT sum(cityHash64(JSONExtractKeys(j))), sum(JSONLength(j)) FROM {f}",
     "OR of words": f"SELECT count() FROM {{f}} WHERE {WORDS}",
     "OR of numbers": f"SELECT count() FROM {{f}} WHERE {NUMBERS}",
 }
