@@ -147,10 +147,14 @@ impl Gate {
     pub(crate) fn has_space(&self) -> Result<()> {
         self.open()?;
         if self.is_short() || self.wal.admission() == WalAdmission::Full {
-            let (free, kept) = (self.free_bytes() >> 20, self.reserved_disk_bytes >> 20);
+            let (free, kept) = (self.free_bytes(), self.reserved_disk_bytes);
+            // Above the reserve a part or a segment of the log did not fit, and is tried again: the figures would explain nothing.
+            let why = match free < kept {
+                true => format!("{} MiB free, {} MiB are kept in reserve", free >> 20, kept >> 20),
+                false => "what is to be written has found no room yet".to_string(),
+            };
             let message = format!(
-                "The data disk is full ({free} MiB free, {kept} MiB are kept in reserve): writes are refused, reads go on. Free \
-                 space, or DROP or TRUNCATE tables"
+                "The data disk is full ({why}): writes are refused, reads go on. Free space, or DROP or TRUNCATE tables"
             );
             return Err(Error::retry(Code::NotEnoughSpace, message));
         }

@@ -1,7 +1,7 @@
 //! MsgPack, written and read: the values of all columns, row after row (source: the MessagePack specification).
 
 use super::read::{RowParser, Rows, Step};
-use super::row_binary::{fixed, known_member, short, take};
+use super::row_binary::{fixed, known_member, range, short, take};
 use super::write::Writer;
 use crate::block::Block;
 use arrow::array::{Array, ArrayRef, AsArray};
@@ -90,11 +90,6 @@ fn list(tag: u8, n: usize, out: &mut Vec<u8>) {
         16..=0xffff => tagged(long, &(n as u16).to_be_bytes(), out),
         _ => tagged(long + 1, &(n as u32).to_be_bytes(), out),
     }
-}
-
-fn range(offsets: &[i32], row: usize) -> std::ops::Range<usize> {
-    let at = |i: usize| offsets.get(i).map_or(0, |o| *o as usize);
-    at(row)..at(row + 1)
 }
 
 fn put(array: &ArrayRef, ty: &Type, row: usize, uuid: UuidForm, out: &mut Vec<u8>) -> Result<()> {

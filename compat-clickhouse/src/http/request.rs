@@ -3,6 +3,7 @@
 use crate::input::parameter_text;
 use hyper::HeaderMap;
 use olly_query::engine::Settings;
+use olly_types::text::read_base64;
 use olly_types::{Code, Error, Result};
 use std::borrow::Cow;
 
@@ -194,33 +195,11 @@ pub fn credentials(headers: &HeaderMap, p: &Parameters) -> Result<(String, Strin
 
 /// User and password of `Authorization: Basic …`.
 pub fn basic_credentials(encoded: &str) -> Option<(String, String)> {
-    let text = String::from_utf8(base64(encoded.trim())?).ok()?;
+    let mut bytes = Vec::new();
+    read_base64(encoded.trim().trim_end_matches('=').as_bytes(), true, &mut bytes)?;
+    let text = String::from_utf8(bytes).ok()?;
     let (user, password) = text.split_once(':')?;
     Some((user.to_string(), password.to_string()))
-}
-
-/// Standard base64, with or without padding.
-fn base64(text: &str) -> Option<Vec<u8>> {
-    let mut out = Vec::with_capacity(text.len() * 3 / 4);
-    let (mut bits, mut count) = (0u32, 0);
-    for b in text.trim_end_matches('=').bytes() {
-        let v = match b {
-            b'A'..=b'Z' => b - b'A',
-            b'a'..=b'z' => b - b'a' + 26,
-            b'0'..=b'9' => b - b'0' + 52,
-            b'+' | b'-' => 62,
-            b'/' | b'_' => 63,
-            _ => return None,
-        };
-        bits = (bits << 6) | u32::from(v);
-        count += 6;
-        if count >= 8 {
-            count -= 8;
-            out.push((bits >> count) as u8);
-            bits &= (1 << count) - 1;
-        }
-    }
-    Some(out)
 }
 
 #[cfg(test)]

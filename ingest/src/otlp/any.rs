@@ -8,6 +8,7 @@ use super::reject::{Fault, Reason, check_items};
 use super::wire::{Raw, Walk};
 use crate::columns::AttrBuf;
 use olly_types::limits;
+use olly_types::text::write_base64;
 use std::io::Write;
 
 /// Lists and maps inside each other.
@@ -100,18 +101,6 @@ fn write_double(f: f64, out: &mut Vec<u8>) {
     } else {
         write!(out, "{f}")
     };
-}
-
-/// Standard base64 with padding (RFC 4648 §4).
-pub fn write_base64(bytes: &[u8], out: &mut Vec<u8>) {
-    const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    for chunk in bytes.chunks(3) {
-        let b = |i: usize| u32::from(chunk.get(i).copied().unwrap_or(0));
-        let n = b(0) << 16 | b(1) << 8 | b(2);
-        for (i, shift) in [18, 12, 6, 0].into_iter().enumerate() {
-            out.push(if i <= chunk.len() { ALPHABET[(n >> shift & 63) as usize] } else { b'=' });
-        }
-    }
 }
 
 fn write_json(any: &[u8], out: &mut Vec<u8>, depth: usize) -> Result<(), Fault> {

@@ -411,22 +411,7 @@ fn from_base64(text: &str) -> Option<Vec<u8>> {
         return None;
     }
     let mut out = Vec::with_capacity(text.len() * 3 / 4);
-    for chunk in text.chunks(4) {
-        let mut n = 0u32;
-        for b in chunk {
-            let six = match b {
-                b'A'..=b'Z' => b - b'A',
-                b'a'..=b'z' => b - b'a' + 26,
-                b'0'..=b'9' => b - b'0' + 52,
-                b'+' | b'-' => 62,
-                b'/' | b'_' => 63,
-                _ => return None,
-            };
-            n = n << 6 | u32::from(six);
-        }
-        n <<= 6 * (4 - chunk.len());
-        out.extend_from_slice(n.to_be_bytes().get(1..chunk.len())?);
-    }
+    olly_types::text::read_base64(text, true, &mut out)?;
     Some(out)
 }
 

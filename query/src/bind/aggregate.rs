@@ -228,28 +228,14 @@ pub(super) fn by_rows(call: &AggCall) -> Result<AggCall> {
     })
 }
 
-/// Functions that ClickHouse takes off the arguments of `uniq`, as equal results mean equal arguments. The count is the same
-/// up to 65,536; beyond, the estimate is that of the argument's hashes.
-const INJECTIVE: &[&str] = &[
-    "IPv4NumToString",
-    "IPv4ToIPv6",
-    "IPv6NumToString",
-    "UUIDNumToString",
-    "bin",
-    "bitNot",
-    "concat",
-    "hex",
-    "negate",
-    "reverse",
-    "toString",
-];
-
+/// An argument of `uniq` as ClickHouse counts it. The count is the same up to 65,536; beyond, the estimate is that of the inner
+/// argument's hashes.
 fn without_injective(e: &Expr) -> Expr {
     match &e.kind {
         ExprKind::Call { function, args } if args.len() == 1 => {
             let inner = &args[0];
             // A tuple of NULL is no NULL.
-            if INJECTIVE.contains(&function.name) || function.name == "tuple" && !inner.ty.is_nullable() {
+            if function.injective || function.name == "tuple" && !inner.ty.is_nullable() {
                 without_injective(inner)
             } else {
                 e.clone()

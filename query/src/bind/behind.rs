@@ -2,7 +2,6 @@
 
 use super::virtuals::is_virtual;
 use super::{Binder, Scope, Source, SourceColumn, Target, as_defined, call_named, cast, shards};
-use crate::ddl::create::plain;
 use crate::engine::Used;
 use crate::exec::TableRows;
 use crate::expr::{Expr, repeat};
@@ -132,7 +131,7 @@ impl<'a> Binder<'a> {
                     is_unseen = is_final && !super::sample::reads_tables(f);
                     (from.first.is_final, from.first.sample) = (is_final && !is_unseen, self.sample.borrow().clone());
                     if self.hands_origin_on(f) {
-                        let name = |name: &str| plain(ast::ExprKind::Identifier(vec![ast::Ident::new(name)]));
+                        let name = |name: &str| ast::Expr::bare(ast::ExprKind::Identifier(vec![ast::Ident::new(name)]));
                         select.projection.extend(ORIGIN.into_iter().filter(|c| has_origin_behind(schema, c)).map(name));
                     }
                 }
@@ -485,7 +484,7 @@ fn query_with_columns<'c>(text: &str, more: impl Iterator<Item = &'c ColumnDef>)
         for c in more {
             let pattern = ast::ColumnsPattern::Regex(format!("^{}$", regex::escape(&c.name)).into_bytes());
             let matcher = ast::ColumnsMatcher { qualifier: Vec::new(), pattern, transformers: Vec::new() };
-            select.projection.push(plain(ast::ExprKind::Columns(Box::new(matcher))));
+            select.projection.push(ast::Expr::bare(ast::ExprKind::Columns(Box::new(matcher))));
         }
     }
     Ok(query)

@@ -430,7 +430,7 @@ const FOLDED: u64 = 4 << 20;
 fn fold(expr: Expr, context: &EvalContext) -> Result<Expr> {
     let ExprKind::Call { function, args } = &expr.kind else { return Ok(expr) };
     // What a lambda makes is no constant, in ClickHouse's analysis neither: types and errors depend on it.
-    let may = (function.deterministic || function.constant_in_query) && !super::never_constant::is(function.name, args);
+    let may = (function.deterministic || function.constant_in_query) && !(function.never_constant)(args);
     if !may || !args.iter().all(|e| e.as_literal().is_some()) {
         return Ok(expr);
     }

@@ -56,13 +56,9 @@ pub(super) fn of_function(call: &ast::FunctionCall, s: &Scope<'_>) -> Option<ast
         return None;
     }
     let params: Vec<ast::Ident> = (0..count).map(|i| ast::Ident::new(format!("__function_ref_arg_{i}"))).collect();
-    let args = params.iter().map(|p| plain(ast::ExprKind::Identifier(vec![p.clone()]))).collect();
+    let args = params.iter().map(|p| ast::Expr::bare(ast::ExprKind::Identifier(vec![p.clone()]))).collect();
     let body = ast::FunctionCall::new(name, args);
-    Some(ast::Lambda { params, body: plain(ast::ExprKind::Function(Box::new(body))), as_call: None })
-}
-
-fn plain(kind: ast::ExprKind) -> ast::Expr {
-    ast::Expr { kind, alias: None, span: ast::Span::default(), depth: 1, parenthesized: false }
+    Some(ast::Lambda { params, body: ast::Expr::bare(ast::ExprKind::Function(Box::new(body))), as_call: None })
 }
 
 /// The lambda that `APPLY(name)` stands for: a call with the column.
@@ -70,9 +66,12 @@ pub(super) fn calling(name: &ast::Ident, parameters: &Option<Vec<ast::Expr>>) ->
     let column = ast::Ident::new("__column");
     let call = ast::FunctionCall {
         parameters: parameters.clone(),
-        ..ast::FunctionCall::new(name.value.clone(), vec![plain(ast::ExprKind::Identifier(vec![column.clone()]))])
+        ..ast::FunctionCall::new(
+            name.value.clone(),
+            vec![ast::Expr::bare(ast::ExprKind::Identifier(vec![column.clone()]))],
+        )
     };
-    ast::Lambda { params: vec![column], body: plain(ast::ExprKind::Function(Box::new(call))), as_call: None }
+    ast::Lambda { params: vec![column], body: ast::Expr::bare(ast::ExprKind::Function(Box::new(call))), as_call: None }
 }
 
 /// Names of a lambda's body with the name of its argument in the parameter's place.

@@ -53,7 +53,6 @@ mod marks;
 mod measured;
 mod moved;
 mod names;
-mod never_constant;
 mod parameter;
 pub mod parameterized;
 mod partners;

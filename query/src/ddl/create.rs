@@ -464,16 +464,16 @@ pub(super) fn constraint(env: &QueryEnv, c: &ast::ConstraintDef) -> ConstraintDe
     ConstraintDef { name: c.name.value.clone(), expression: columns::kept_text(env, &c.expr), assume: c.assume }
 }
 
-pub(crate) fn plain(kind: ast::ExprKind) -> ast::Expr {
-    ast::Expr { kind, alias: None, span: ast::Span::default(), depth: 1, parenthesized: false }
-}
 fn name_expr(name: &ast::Ident) -> ast::Expr {
-    plain(ast::ExprKind::Identifier(vec![name.clone()]))
+    ast::Expr::bare(ast::ExprKind::Identifier(vec![name.clone()]))
 }
 fn tuple_expr(args: Vec<ast::Expr>) -> ast::Expr {
     // `(a, b)`, but `tuple()`.
     let form = if args.len() > 1 { ast::CallForm::Operator } else { ast::CallForm::Call };
-    plain(ast::ExprKind::Function(Box::new(ast::FunctionCall { form, ..ast::FunctionCall::new("tuple", args) })))
+    ast::Expr::bare(ast::ExprKind::Function(Box::new(ast::FunctionCall {
+        form,
+        ..ast::FunctionCall::new("tuple", args)
+    })))
 }
 
 /// A key's text as `system.tables` shows it: the parts without the tuple's parentheses.

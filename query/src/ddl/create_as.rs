@@ -1,7 +1,7 @@
 //! CREATE TABLE … AS what is there: a table function, or another table with its rows.
 
 use super::columns::{refuse, text_of};
-use super::create::{is_detached, plain};
+use super::create::is_detached;
 use super::engine::{merge_arguments, settled, storage};
 use crate::bind::table::{find_table, system_schema};
 use crate::engine::execute::with_binder;
@@ -125,13 +125,13 @@ pub(super) fn of_function(
     let mut call = f.clone();
     if call.name == "merge" {
         if call.args.len() == 1 {
-            call.args.insert(0, plain(ast::ExprKind::Literal(ast::Literal::String(Vec::new()))));
+            call.args.insert(0, ast::Expr::bare(ast::ExprKind::Literal(ast::Literal::String(Vec::new()))));
         }
         call.args = merge_arguments(env, &call.args);
     } else if call.name.eq_ignore_ascii_case("format") {
         call.args = settled(env, &call.args, call.args.len());
     }
-    let text = crate::sql::display::format_expr(&plain(ast::ExprKind::Function(Box::new(call))));
+    let text = crate::sql::display::format_expr(&ast::Expr::bare(ast::ExprKind::Function(Box::new(call))));
     let query = format!("{}{text}", super::text::OF_FUNCTION);
     let columns = columns_of_call(env, f, &query)?;
     super::columns::check(&columns)?;
@@ -187,7 +187,7 @@ pub(super) fn random_table(
         .collect();
     let structure = ast::Literal::String(structure.join(", ").into_bytes());
     let own = engine.args.as_deref().unwrap_or_default();
-    let args = std::iter::once(plain(ast::ExprKind::Literal(structure))).chain(own.iter().cloned()).collect();
+    let args = std::iter::once(ast::Expr::bare(ast::ExprKind::Literal(structure))).chain(own.iter().cloned()).collect();
     let f = ast::FunctionCall::new("generateRandom", args);
     let arguments = own.iter().map(crate::sql::display::format_expr).collect::<Vec<_>>().join(", ");
     let table = of_function(env, c, &f, database)?;

@@ -19,9 +19,9 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
                 continue;
             }
             let mut following = Vec::new();
-            let (tables, owners) = (env.shared.catalog.tables(&from), replica::by_owner(env));
+            let (tables, owners) = (env.shared.catalog.tables(&from), replica::owners(env, |_| true));
             super::dependents::none_of_each(env, &tables)?;
-            for table in tables.into_iter().filter(|t| owners.contains_key(&t.table_ref())) {
+            for table in tables.into_iter().filter(|t| owners.contains(&t.table_ref())) {
                 let name = TableRef { database: Arc::clone(&to), name: Arc::clone(&table.name) };
                 following.extend(replica::following(env, &table.table_ref(), &replica::named(&table, &name)));
             }

@@ -9,7 +9,7 @@ use crate::sql::expression_of;
 use olly_types::catalog::CatalogCommand;
 use olly_types::schema::{TableRef, TableSchema, ViewDef};
 use olly_types::{Code, Error, Result, SchemaVersion};
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Where the replicas of a table meet, and the name of this one.
@@ -27,22 +27,26 @@ pub fn place_of(t: &TableSchema) -> Option<(String, String)> {
     Some((path.trim_end_matches('/').to_string(), text(replica)?))
 }
 
-/// Of each table that has the rows of other replicas, those; the ones that are detached come last.
-pub(super) fn by_owner(env: &QueryEnv) -> BTreeMap<TableRef, Vec<Arc<TableSchema>>> {
+/// The replicas that stand for another; those that are detached come last.
+fn standing(env: &QueryEnv) -> Vec<Arc<TableSchema>> {
     let catalog = &env.shared.catalog;
     let detached = catalog.databases().into_iter().flat_map(|d| catalog.detached(&d.name));
-    let mut all: BTreeMap<TableRef, Vec<Arc<TableSchema>>> = BTreeMap::new();
-    for t in catalog.all_tables().into_iter().chain(detached).filter(|t| t.engine.is_replicated()) {
-        if let Some(owner) = t.target().cloned() {
-            all.entry(owner).or_default().push(t);
-        }
-    }
-    all
+    catalog
+        .all_tables()
+        .into_iter()
+        .chain(detached)
+        .filter(|t| t.engine.is_replicated() && t.target().is_some())
+        .collect()
+}
+
+/// Tables that have the rows of such replicas.
+pub(super) fn owners(env: &QueryEnv, such: impl Fn(&TableSchema) -> bool) -> BTreeSet<TableRef> {
+    standing(env).iter().filter(|t| such(t)).filter_map(|t| t.target().cloned()).collect()
 }
 
 /// Tables that stand for this one.
 fn others(env: &QueryEnv, owner: &TableRef) -> Vec<Arc<TableSchema>> {
-    by_owner(env).remove(owner).unwrap_or_default()
+    standing(env).into_iter().filter(|t| t.target() == Some(owner)).collect()
 }
 
 /// The table that has the rows of a replicated one; any other table itself.
@@ -135,9 +139,8 @@ pub(super) fn alone(env: &QueryEnv, table: &TableRef, statement: &str) -> Result
 /// Gives the rows of a database's tables to their replicas in other databases.
 pub(super) fn leave_database(env: &Arc<QueryEnv>, database: &str) -> Result<()> {
     let first_needed = |tables: Vec<Arc<TableSchema>>| {
-        let mut owners = by_owner(env);
-        owners.retain(|_, others| others.iter().any(|other| *other.database != *database));
-        tables.into_iter().find(|t| t.engine.is_replicated() && owners.contains_key(&t.table_ref()))
+        let owners = owners(env, |replica| *replica.database != *database);
+        tables.into_iter().find(|t| t.engine.is_replicated() && owners.contains(&t.table_ref()))
     };
     if let Some(table) = first_needed(env.shared.catalog.detached(database)) {
         return Err(Error::unsupported(format!("DROP of {} while it is detached and has replicas", table.table_ref())));

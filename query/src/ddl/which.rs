@@ -2,7 +2,6 @@
 //!
 //! Invariant: what the key's type does not hold exactly names no partition, since rows go by these names.
 
-use super::create::plain;
 use super::mutate::wait;
 use super::{at_stake, keys};
 use crate::bind::Binder;
@@ -77,7 +76,7 @@ pub(super) fn partition_of(env: &Arc<QueryEnv>, table: &TableSchema, e: &ast::Ex
 fn fields(e: &ast::Expr) -> Vec<ast::Expr> {
     match &e.kind {
         ast::ExprKind::Literal(ast::Literal::Tuple(items)) => {
-            items.iter().map(|l| plain(ast::ExprKind::Literal(l.clone()))).collect()
+            items.iter().map(|l| ast::Expr::bare(ast::ExprKind::Literal(l.clone()))).collect()
         }
         _ => keys::parts(e).into_iter().cloned().collect(),
     }

@@ -10,50 +10,6 @@ use arrow::array::{Array, ArrayRef, BooleanArray, UInt32Array};
 use arrow::buffer::BooleanBuffer;
 use olly_types::{Error, Result, Type, Value};
 
-/// Functions that are cheap and fail on no value (of any type but decimals): evaluated for all rows, which costs less than
-/// choosing rows.
-const SAFE: &[&str] = &[
-    "plus",
-    "minus",
-    "multiply",
-    "divide",
-    "negate",
-    "equals",
-    "notEquals",
-    "less",
-    "greater",
-    "lessOrEquals",
-    "greaterOrEquals",
-    "and",
-    "or",
-    "xor",
-    "not",
-    "isNull",
-    "isNotNull",
-    "ifNull",
-    "coalesce",
-    "assumeNotNull",
-    "toNullable",
-    "length",
-    "empty",
-    "notEmpty",
-    "lower",
-    "upper",
-    "mapContains",
-    "has",
-    "startsWith",
-    "endsWith",
-    "tupleElement",
-    "__coerce",
-    "__ofAlias",
-    "if",
-    "multiIf",
-    "materialize",
-    "identity",
-    // Counts all rows, as in ClickHouse.
-    "rowNumberInAllBlocks",
-];
-
 /// Functions whose first arguments decide which of the others count.
 const CHOOSING: [&str; 4] = ["if", "multiIf", "and", "or"];
 
@@ -70,7 +26,7 @@ pub(crate) fn fails_itself(e: &Expr) -> bool {
     let decimals = args.iter().any(|a| a.ty.base().is_decimal());
     // Sums of arrays of different lengths are errors.
     let arrays = function.family == Family::Arithmetic && matches!(e.ty, Type::Array(_));
-    decimals || arrays || !SAFE.contains(&function.name)
+    decimals || arrays || !function.never_fails
 }
 
 /// Whether a function of the rows' order sees those too that do not take its branch. As in ClickHouse it does unless it, or one of its

@@ -16,6 +16,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "plus(a, b), a + b",
         description: "Sum. Dates take days, DateTimes seconds, both take intervals. Of arrays: element by element.",
         examples: &["SELECT plus(5, 5)"],
+        never_fails: true,
         infer: |a| sum_type(a, "plus"),
         eval: |c| sum(c, 1),
         ..BASE
@@ -25,6 +26,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "minus(a, b), a - b",
         description: "Difference; always signed.",
         examples: &["SELECT minus(10, 5)"],
+        never_fails: true,
         infer: |a| sum_type(a, "minus"),
         eval: |c| sum(c, -1),
         ..BASE
@@ -34,6 +36,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "multiply(a, b), a * b",
         description: "Product.",
         examples: &["SELECT multiply(5, 5)"],
+        never_fails: true,
         infer: product_type,
         eval: product,
         ..BASE
@@ -43,6 +46,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "divide(a, b), a / b",
         description: "Quotient as Float64 (decimals stay decimals); division by zero gives inf or nan.",
         examples: &["SELECT divide(25, 5)"],
+        never_fails: true,
         infer: quotient_type,
         eval: quotient,
         ..BASE
@@ -102,6 +106,8 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The value with the other sign.",
         examples: &["SELECT negate(10)"],
         arity: (1, 1),
+        never_fails: true,
+        injective: true,
         infer: negate_type,
         eval: negate,
         ..BASE
@@ -349,7 +355,7 @@ fn product(call: &Call<'_>) -> Result<ArrayRef> {
     }
 }
 
-fn pairwise(call: &Call<'_>, f: impl Fn(f64, f64) -> f64) -> Result<ArrayRef> {
+pub(super) fn pairwise(call: &Call<'_>, f: impl Fn(f64, f64) -> f64) -> Result<ArrayRef> {
     Ok(array(zip(&float_vals(call, 0)?, &float_vals(call, 1)?, call.rows, f)))
 }
 

@@ -17,6 +17,7 @@ macro_rules! ranked {
             syntax: concat!($name, "([clear_depth,] a[, depth], …)"),
             description: $doc,
             examples: &[concat!("SELECT ", $name, "(1, [[1, 2, 3], [2, 2, 1], [3]], 2)")],
+            never_constant: |_| true,
             infer: |a| {
                 let seen: Vec<_> = a.iter().map(|a| (&a.ty, a.constant.clone())).collect();
                 Ok(nested(Shape::of(&seen, $name)?.depth))

@@ -18,6 +18,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "arrayROCAUC(scores, labels[, scale[, offsets]])",
         description: "Area under the curve of true over false positives, as a share where scale is true, which it is without it.",
         examples: &["SELECT arrayROCAUC([0.1, 0.4, 0.35, 0.8], [0, 0, 1, 1])"],
+        never_constant: |_| true,
         infer: |a| {
             if a.get(2).is_some_and(|s| s.ty != Type::Bool || s.constant.is_none()) {
                 let text = "Third argument (scale) for function arrayROCAUC must be of type const Bool";
@@ -35,6 +36,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "arrayAUCPR(scores, labels[, offsets])",
         description: "Area under the curve of precision over recall.",
         examples: &["SELECT arrayAUCPR([0.1, 0.4, 0.35, 0.8], [0, 0, 1, 1])"],
+        never_constant: |_| true,
         infer: |a| scored(a, 2, "arrayAUCPR"),
         eval: precision_recall,
         ..ARRAYS

@@ -4,7 +4,7 @@ use super::array::{BASE, bounds, flat, in_order, item, list_of, row_sums};
 use super::num::*;
 use super::pairs::{have_other_units, same, same_of_kind};
 use super::{Arg, Call, Column, Function, coerce};
-use crate::expr::meter;
+use crate::expr::{Expr, meter};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, ListArray};
 use arrow::datatypes::UInt32Type;
@@ -19,6 +19,8 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "has(a, x)",
         description: "Whether the array has the value, or the map the key.",
         examples: &["SELECT has([1, 2], 2)"],
+        never_fails: true,
+        never_constant: is_of_map,
         infer: |a| match &a[0].ty {
             Type::Map(key, _) => super::map::comparable(key, &a[1].ty).map(|()| Type::UInt8),
             _ => holds_type(a, "has"),
@@ -80,6 +82,10 @@ pub const FUNCTIONS: &[Function] = &[
         ..BASE
     },
 ];
+
+pub(super) fn is_of_map(args: &[Expr]) -> bool {
+    matches!(args.first().map(|a| &a.ty), Some(Type::Map(..)))
+}
 
 fn holds_type(args: &[Arg], name: &str) -> Result<Type> {
     let inner = item(&args[0].ty, name)?;

@@ -20,6 +20,7 @@ macro_rules! empty {
             syntax: concat!($name, "()"),
             description: "An empty array of the type in the name.",
             examples: &[concat!("SELECT ", $name, "()")],
+            never_constant: |_| true,
             infer: |_| Ok(Type::array($ty)),
             eval: |c| lists(c.result, vec![0; c.rows], olly_types::batch::empty_carrier(&$ty)),
             ..BASE
@@ -137,6 +138,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "arrayRotateLeft(a, n)",
         description: "The elements moved n places to the left, around the end.",
         examples: &["SELECT arrayRotateLeft([1, 2, 3], 1)"],
+        never_constant: |_| true,
         infer: |a| rotate_type(a, "arrayRotateLeft"),
         eval: |c| rotate(c, 1),
         ..BASE
@@ -147,6 +149,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "arrayRotateRight(a, n)",
         description: "The elements moved n places to the right, around the end.",
         examples: &["SELECT arrayRotateRight([1, 2, 3], 1)"],
+        never_constant: |_| true,
         infer: |a| rotate_type(a, "arrayRotateRight"),
         eval: |c| rotate(c, -1),
         ..BASE
@@ -195,6 +198,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "arrayFold((acc, x, …) -> acc, a, …, initial)",
         description: "The accumulator after the lambda has seen every element in order.",
         examples: &["SELECT arrayFold((acc, x) -> acc + x, [1, 2, 3], toInt64(0))"],
+        never_constant: |_| true,
         infer: |a| match (a.first(), a.last()) {
             (Some(f), Some(initial)) if f.ty.equals_but_for_zones(&initial.ty) => Ok(initial.ty.clone()),
             (Some(f), Some(initial)) => Err(Error::new(
@@ -215,6 +219,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "arrayShiftLeft(a, n[, default])",
         description: "The elements moved n places to the left, defaults where they were.",
         examples: &["SELECT arrayShiftLeft([1, 2, 3], 1)"],
+        never_constant: |_| true,
         infer: |a| shift_type(a, "arrayShiftLeft"),
         eval: |c| shift(c, 1),
         ..BASE
@@ -225,6 +230,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "arrayShiftRight(a, n[, default])",
         description: "The elements moved n places to the right, defaults where they were.",
         examples: &["SELECT arrayShiftRight([1, 2, 3], 1)"],
+        never_constant: |_| true,
         infer: |a| shift_type(a, "arrayShiftRight"),
         eval: |c| shift(c, -1),
         ..BASE

@@ -22,6 +22,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "arrayShuffle(a[, seed])",
         description: "The elements in a random order.",
         examples: &["SELECT arrayShuffle([1, 2, 3, 4], 41)"],
+        never_constant: |_| true,
         infer: |a| shuffled(a, "arrayShuffle"),
         eval: |c| shuffle(c, None, 1),
         ..RANDOM
@@ -34,6 +35,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "arrayPartialShuffle(a[, limit[, seed]])",
         description: "The elements with random ones of them in the first `limit` places (all where that is 0).",
         examples: &["SELECT arrayPartialShuffle([1, 2, 3, 4], 2, 41)"],
+        never_constant: |_| true,
         infer: |a| shuffled(a, "arrayPartialShuffle"),
         eval: |c| shuffle(c, Some(1), 2),
         ..RANDOM
@@ -44,6 +46,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "arrayRandomSample(a, n)",
         description: "n random elements, or all where there are fewer.",
         examples: &["SELECT length(arrayRandomSample([1, 2, 3], 2))"],
+        never_constant: |_| true,
         infer: |a| {
             let n = &a[1];
             if !n.ty.is_unsigned_integer() || n.ty == Type::Bool {

@@ -42,6 +42,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "arrayExcept(a, b)",
         description: "The elements of the first array that the second lacks.",
         examples: &["SELECT arrayExcept([1, 2, 3, 2], [3, 5])"],
+        never_constant: |_| true,
         infer: except_type,
         eval: except,
         ..ARRAYS

@@ -4,15 +4,14 @@
 use super::calendar_make::{make_date, make_time, make_time64, numbers};
 use super::calendar_week::{week, week_type};
 use super::conversion::zone as zone_name;
-use super::datetime::no_constant_text;
+use super::datetime::{call_zone, no_constant_text, zone_or_own};
 pub(super) use super::moment::{MONTHS, Moment, WEEKDAYS};
 use super::moment::{Number, Piece};
 use super::num::*;
 use super::text::{append, build};
-use super::{Arg, Call, Column, FUNCTION, Family, Function, TimeLetters};
+use super::{Arg, Call, FUNCTION, Family, Function, TimeLetters};
 use crate::time::{self, Instants, Offsets, zone_of};
 use arrow::array::ArrayRef;
-use olly_types::text::Zone;
 use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Function = Function { family: Family::DateTime, arity: (1, 2), ..FUNCTION };
@@ -206,7 +205,7 @@ pub const FUNCTIONS: &[Function] = &[
 ];
 
 fn hours(call: &Call<'_>) -> Result<ArrayRef> {
-    let zone = call_zone(call, 1, 0)?;
+    let zone = call_zone(call, 1)?;
     let (whole, epoch) = (time::has_whole_hours(zone), zone.offset_at(0));
     // Where the offset is or was no whole hours, and before 1970, ClickHouse counts from a day before the epoch's offset.
     let since = |utc: i64| if whole && utc >= 0 { utc } else { utc.saturating_add(86_400 - epoch) };
@@ -220,16 +219,6 @@ pub(super) fn moment(args: &[Arg], zone: usize, name: &str) -> Result<()> {
         None => return Err(Error::new(Code::NumberOfArgumentsDoesNotMatch, format!("function {name} wants a time"))),
     }
     zone_name(args.get(zone), name).map(|_| ())
-}
-
-pub(super) fn call_zone(call: &Call<'_>, i: usize, own: usize) -> Result<Zone> {
-    match call.args.get(i) {
-        Some(Column::Const(_)) => match call.constant(i)? {
-            Some(Value::Bytes(b)) => Zone::load(&String::from_utf8_lossy(&b)),
-            _ => zone_of(&call.types[own], call.context),
-        },
-        _ => zone_of(&call.types[own], call.context),
-    }
 }
 
 enum Token {
@@ -339,7 +328,7 @@ fn format(call: &Call<'_>) -> Result<ArrayRef> {
         _ => return Err(Error::new(Code::IllegalColumn, "the format is not constant")),
     };
     let instants = Instants::of(call, 0)?;
-    let mut offsets = Offsets::new(call_zone(call, 2, 0)?);
+    let mut offsets = Offsets::new(call_zone(call, 2)?);
     let digits = match &call.types[0] {
         Type::DateTime64(p, _) => usize::from(*p),
         _ => 0,
@@ -408,7 +397,7 @@ fn date_name(call: &Call<'_>) -> Result<ArrayRef> {
         _ => return Err(Error::new(Code::IllegalColumn, "the part is not constant")),
     };
     let instants = Instants::of(call, 1)?;
-    let mut offsets = Offsets::new(call_zone(call, 2, 1)?);
+    let mut offsets = Offsets::new(zone_or_own(call, 2, 1)?);
     build(call.rows, |row, out| {
         Moment::of(&instants, row, &mut offsets).whole(&mut offsets).piece(piece, out);
         Ok(())
@@ -417,7 +406,7 @@ fn date_name(call: &Call<'_>) -> Result<ArrayRef> {
 
 fn counted(call: &Call<'_>, f: impl Fn(&Moment) -> i64) -> Result<ArrayRef> {
     let instants = Instants::of(call, 0)?;
-    let mut offsets = Offsets::new(call_zone(call, 1, 0)?);
+    let mut offsets = Offsets::new(call_zone(call, 1)?);
     let values: Vec<i64> = (0..call.rows).map(|r| f(&Moment::of(&instants, r, &mut offsets))).collect();
     if *call.result == Type::UInt16 {
         return Ok(array(values.into_iter().map(|v| v.max(0) as u16).collect::<Vec<u16>>()));

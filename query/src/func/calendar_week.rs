@@ -1,6 +1,7 @@
 //! Weeks of the year in MySQL's modes.
 
-use super::calendar::{Moment, call_zone, moment};
+use super::calendar::{Moment, moment};
+use super::datetime::call_zone;
 use super::num::*;
 use super::{Arg, Call};
 use crate::time::{Instants, Offsets};
@@ -75,7 +76,7 @@ pub(super) fn week(call: &Call<'_>, with_year: bool) -> Result<ArrayRef> {
     if instants.is_days() && (0..call.rows).any(|row| !years.contains(&instants.ticks(row))) {
         return Err(Error::unsupported("the week of a day before the year 0 or behind 9999"));
     }
-    let mut offsets = Offsets::new(call_zone(call, 2, 0)?);
+    let mut offsets = Offsets::new(call_zone(call, 2)?);
     let values = (0..call.rows).map(|r| {
         let mut m = Moment::of(&instants, r, &mut offsets);
         if m.days < 0 && matches!(call.types[0], Type::DateTime(_)) {

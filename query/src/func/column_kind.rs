@@ -49,6 +49,8 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "materialize(x)",
         description: "A constant as a full column.",
         examples: &["SELECT materialize(1)"],
+        never_fails: true,
+        never_constant: |_| true,
         infer: |a| Ok(a[0].ty.clone()),
         eval: |c| c.array(0),
         ..PLAIN
@@ -59,6 +61,8 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "identity(x)",
         description: "The value.",
         examples: &["SELECT identity(1)"],
+        never_fails: true,
+        never_constant: |_| true,
         infer: |a| Ok(a[0].ty.clone()),
         eval: |c| c.array(0),
         ..PLAIN

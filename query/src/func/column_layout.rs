@@ -63,6 +63,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "mergeTreePartInfo(part)",
         description: "What the name of a part says: its partition, its first and last block, its level and mutation.",
         examples: &["SELECT mergeTreePartInfo('202401_1_5_2').max_block"],
+        never_constant: |_| true,
         infer: |a| match a[0].ty.is_string() {
             true => Ok(part_type()),
             false => Err(illegal(&a[0].ty, "mergeTreePartInfo")),
@@ -86,6 +87,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "isMergeTreePartCoveredBy(part, other)",
         description: "Whether the other part has all that the part has, by their names.",
         examples: &["SELECT isMergeTreePartCoveredBy('all_1_2_0', 'all_1_5_1')"],
+        never_constant: |_| true,
         infer: |a| match a.iter().find(|a| !a.ty.is_string()) {
             Some(a) => Err(illegal(&a.ty, "isMergeTreePartCoveredBy")),
             None => Ok(Type::UInt8),

@@ -92,7 +92,7 @@ fn visible_width(call: &Call<'_>) -> Result<ArrayRef> {
             return 4;
         }
         if call.context.modes.widths_in_code_points {
-            return texts.value(row).iter().filter(|b| **b & 0xC0 != 0x80).count() as u64;
+            return super::character_steps::count(texts.value(row)) as u64;
         }
         texts.value(row).utf8_chunks().fold(0usize, |at, chunk| at + text_width(chunk.valid(), at)) as u64
     };

@@ -22,6 +22,7 @@ macro_rules! comparison {
             syntax: concat!($name, "(a, b), a ", $op, " b"),
             description: $doc,
             examples: &[concat!("SELECT ", $name, "(1, 2)")],
+            never_fails: true,
             infer: |a| result(a, $name),
             eval: |c| compare(c, $relation),
             ..BASE

@@ -166,6 +166,7 @@ pub const FUNCTIONS: &[Function] = &[
     ),
     Function {
         low_cardinality: LowCardinality::Own,
+        never_constant: super::array_search::is_of_map,
         ..composed!(
             "notHas",
             &[],

@@ -26,6 +26,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The second value where the condition is non-zero, else the third.",
         examples: &["SELECT if(1, 'yes', 'no')"],
         arity: (3, 3),
+        never_fails: true,
         infer: multi_type,
         eval: |c| multi_if(c, false),
         ..BASE
@@ -38,6 +39,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The value after the first non-zero condition, else the last.",
         examples: &["SELECT multiIf(0, 'a', 1, 'b', 'c')"],
         arity: (3, usize::MAX),
+        never_fails: true,
         infer: multi_type,
         // Of constants alone it casts, too.
         eval: |c| multi_if(c, c.args.iter().all(|a| matches!(a, super::Column::Const(_)))),
@@ -74,6 +76,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The first value that is not NULL.",
         examples: &["SELECT coalesce(NULL, 1)"],
         arity: (0, usize::MAX),
+        never_fails: true,
         infer: coalesce_type,
         eval: coalesce,
         low_cardinality: LowCardinality::Dictionary,
@@ -86,6 +89,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The first value, or the second where it is NULL.",
         examples: &["SELECT ifNull(NULL, 1)"],
         arity: (2, 2),
+        never_fails: true,
         infer: coalesce_type,
         eval: coalesce,
         low_cardinality: LowCardinality::Dictionary,
@@ -110,6 +114,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Whether the value is NULL.",
         examples: &["SELECT isNull(NULL)"],
         arity: (1, 1),
+        never_fails: true,
         infer: |_| Ok(Type::UInt8),
         eval: |c| null_flags(c, true),
         ..NULLS
@@ -121,6 +126,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Whether the value is not NULL.",
         examples: &["SELECT isNotNull(1)"],
         arity: (1, 1),
+        never_fails: true,
         infer: |_| Ok(Type::UInt8),
         eval: |c| null_flags(c, false),
         ..NULLS
@@ -141,6 +147,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The value as a Nullable type.",
         examples: &["SELECT toNullable(1)"],
         arity: (1, 1),
+        never_fails: true,
         infer: to_nullable_type,
         eval: |c| c.array(0),
         ..NULLS
@@ -151,6 +158,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The value without Nullable; where it was NULL, the type's default.",
         examples: &["SELECT assumeNotNull(toNullable(1))"],
         arity: (1, 1),
+        never_fails: true,
         infer: assume_type,
         eval: assume,
         ..NULLS

@@ -74,6 +74,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "toString(x[, zone])",
         description: "The value as text.",
         examples: &["SELECT toString(1)"],
+        injective: true,
         infer: to_string_type,
         eval: to_string,
         ..BASE

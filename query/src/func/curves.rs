@@ -24,6 +24,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "mortonDecode(size or factors, code)",
         description: "The numbers of a code that mortonEncode made.",
         examples: &["SELECT mortonDecode(3, 53)"],
+        never_constant: |_| true,
         infer: |a| decoded_type(a, "mortonDecode", &MORTON),
         eval: |c| decode(c, &MORTON),
         ..BASE
@@ -43,6 +44,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "hilbertDecode(size or bits, code)",
         description: "The point of a code that hilbertEncode made.",
         examples: &["SELECT hilbertDecode(2, 31)"],
+        never_constant: |_| true,
         infer: |a| decoded_type(a, "hilbertDecode", &HILBERT),
         eval: |c| decode(c, &HILBERT),
         ..BASE

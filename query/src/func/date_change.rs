@@ -27,6 +27,7 @@ macro_rules! change {
                 "."
             ),
             examples: &[concat!("SELECT ", $name, "(toDateTime('2024-03-05 06:07:08', 'UTC'), 4)")],
+            never_constant: |_| true,
             infer: |a| change_type(a, Part::$part, $name),
             eval: |c| change(c, Part::$part),
             ..BASE

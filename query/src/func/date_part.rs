@@ -1,6 +1,7 @@
 //! Parts of a time in its zone: year, ISO week, day of the week, second.
 
 use super::datetime::{call_zone, constant_text, temporal};
+use super::moment::iso_week;
 use super::num::*;
 use super::zones::by_zones;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality};
@@ -161,15 +162,6 @@ fn fraction(call: &Call<'_>, digits: u32) -> Result<ArrayRef> {
     let times = wide_vals(call, 0)?;
     let part = |r| times.get(r).rem_euclid(per_second) * 10i128.pow(digits) / per_second;
     with_native!(call.result, T => Ok(array((0..call.rows).map(|r| T::of_i128(part(r))).collect::<Vec<T>>())))
-}
-
-/// ISO 8601 year and week.
-fn iso_week(days: i64) -> (i64, i64) {
-    let weekday = (days + 3).rem_euclid(7);
-    let thursday = days - weekday + 3;
-    let year = civil_from_days(thursday).0;
-    // The first days of the year 0 are of its own to ClickHouse.
-    (year.max(0), (thursday - days_from_civil(year, 1, 1)) / 7 + 1)
 }
 
 fn day_of_week_type(args: &[Arg]) -> Result<Type> {

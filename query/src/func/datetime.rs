@@ -2,9 +2,10 @@
 //! starts of units: `date_start`; later, earlier and between: `date_shift`; texts to times: `conversion_time`.
 
 use super::num::*;
-use super::{Arg, Call, Column, FUNCTION, Family, Function, LowCardinality, Nulls};
+use super::other::fact;
+use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::time::{Instants, Offsets, zone_of};
-use arrow::array::{ArrayRef, BinaryViewBuilder};
+use arrow::array::ArrayRef;
 use olly_types::text::Zone;
 use olly_types::ty::IntervalUnit;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -45,7 +46,7 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT timeZoneOf(toDateTime('2024-01-01 00:00:00', 'Asia/Tokyo'))"],
         infer: |a| clock(a, "timeZoneOf").map(|()| Type::String),
         nulls: Nulls::Own,
-        eval: |c| text(c, zone_of(c.types[0].base(), c.context)?.name()),
+        eval: |c| fact(c, zone_of(c.types[0].base(), c.context)?.name()),
         ..BASE
     },
     Function {
@@ -56,7 +57,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The session's time zone.",
         examples: &["SELECT timezone()"],
         infer: |_| Ok(Type::String),
-        eval: |c| text(c, &c.context.time_zone),
+        eval: |c| fact(c, &c.context.time_zone),
         ..BASE
     },
     Function {
@@ -67,7 +68,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The server's time zone.",
         examples: &["SELECT serverTimezone()"],
         infer: |_| Ok(Type::String),
-        eval: |c| text(c, crate::time::SERVER.name()),
+        eval: |c| fact(c, crate::time::SERVER.name()),
         ..BASE
     },
     Function {
@@ -202,12 +203,6 @@ pub const FUNCTIONS: &[Function] = &[
     },
 ];
 
-fn text(call: &Call<'_>, s: &str) -> Result<ArrayRef> {
-    let mut b = BinaryViewBuilder::with_capacity(call.rows);
-    (0..call.rows).for_each(|_| b.append_value(s.as_bytes()));
-    Ok(Arc::new(b.finish()))
-}
-
 pub(super) fn temporal(ty: &Type, name: &str) -> Result<()> {
     if ty.is_temporal() { Ok(()) } else { Err(illegal(ty, name)) }
 }
@@ -229,13 +224,17 @@ pub(crate) fn no_constant_text(ty: &Type, name: &str) -> Error {
 
 /// The zone argument `i` of a call, or the zone of argument 0.
 pub(super) fn call_zone(call: &Call<'_>, i: usize) -> Result<Zone> {
-    match call.args.get(i) {
-        Some(Column::Const(_)) => match call.constant(i)? {
-            Some(Value::Bytes(b)) => Zone::load(&String::from_utf8_lossy(&b)),
-            _ => zone_of(&call.types[0], call.context),
-        },
-        _ => zone_of(&call.types[0], call.context),
+    zone_or_own(call, i, 0)
+}
+
+/// The zone argument `i` of a call, or the zone of argument `own`.
+pub(super) fn zone_or_own(call: &Call<'_>, i: usize, own: usize) -> Result<Zone> {
+    if call.is_const(i)
+        && let Some(Value::Bytes(name)) = call.constant(i)?
+    {
+        return Zone::load(&String::from_utf8_lossy(&name));
     }
+    zone_of(&call.types[own], call.context)
 }
 
 /// Error 43 unless the argument is a time of day in a zone.

@@ -78,6 +78,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "isDecimalOverflow(x[, precision])",
         description: "Whether a decimal has more digits than the precision, its type's where none is given.",
         examples: &["SELECT isDecimalOverflow(toDecimal32(1000000000, 0), 9)"],
+        never_constant: |_| true,
         infer: |a| match (a[0].ty.decimal_digits(), a.get(1)) {
             (None, _) => Err(illegal(&a[0].ty, "isDecimalOverflow")),
             (_, Some(Arg { ty, .. })) if *ty != Type::UInt8 => Err(illegal(ty, "isDecimalOverflow")),

@@ -6,14 +6,14 @@ use super::text::{Texts, build, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::expr::metered::array_of;
 use arrow::array::{Array, ArrayRef, AsArray};
-use olly_types::text::{hex_digit, uuid_from_halves, uuid_to_halves, write_uuid};
+use olly_types::text::{
+    hex_digit, read_base64, uuid_from_halves, uuid_to_halves, write_base64, write_base64_url, write_uuid,
+};
 use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Function = Function { family: Family::String, arity: (1, 1), ..FUNCTION };
 const UUID: Function = Function { family: Family::Uuid, ..BASE };
-const STANDARD: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-const URL: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 macro_rules! text {
     ($name:literal, $aliases:expr, $doc:literal, $f:expr) => {
@@ -49,7 +49,7 @@ macro_rules! reinterpret {
 
 pub const FUNCTIONS: &[Function] = &[
     text!("base64Encode", &["TO_BASE64"], "Bytes in base64.", |s, out| {
-        encode64(s, STANDARD, true, out);
+        write_base64(s, out);
         Ok(())
     }),
     text!("base64Decode", &["FROM_BASE64"], "Bytes from base64.", |s, out| decode64(s, true, out)
@@ -61,7 +61,7 @@ pub const FUNCTIONS: &[Function] = &[
         Ok(())
     }),
     text!("base64URLEncode", &[], "Bytes in the URL alphabet of base64, without padding.", |s, out| {
-        encode64(s, URL, false, out);
+        write_base64_url(s, out);
         Ok(())
     }),
     text!("base64URLDecode", &[], "Bytes from the URL alphabet of base64.", |s, out| decode64(s, false, out)
@@ -100,6 +100,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "bin(x)",
         description: "Binary digits of the bytes.",
         examples: &["SELECT bin(5)"],
+        injective: true,
         infer: |a| match a[0].ty {
             Type::Ipv6 => Ok(Type::String),
             _ => super::hex::no_state(&a[0].ty, "bin").and_then(|()| bytes_of_type(a, "bin")).map(|()| Type::String),
@@ -206,6 +207,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The text of a UUID's 16 bytes.",
         examples: &["SELECT UUIDNumToString(toFixedString('a/<@];!~p{jTj={)', 16))"],
         arity: (1, 2),
+        injective: true,
         infer: |a| match &a[0].ty {
             Type::FixedString(16) => swapped(a.get(1), "UUIDNumToString").map(|_| Type::String),
             other => Err(illegal(other, "UUIDNumToString")),
@@ -284,36 +286,8 @@ fn bad64(s: &[u8], name: &str) -> Error {
     Error::new(Code::IncorrectData, format!("Invalid {name} value ({}), cannot be decoded", String::from_utf8_lossy(s)))
 }
 
-fn encode64(s: &[u8], alphabet: &[u8; 64], padded: bool, out: &mut Vec<u8>) {
-    for part in s.chunks(3) {
-        let n = part.iter().fold(0u32, |n, b| n << 8 | u32::from(*b)) << (8 * (3 - part.len()));
-        for i in 0..4 {
-            if i <= part.len() {
-                out.push(alphabet[(n >> (18 - 6 * i)) as usize & 63]);
-            } else if padded {
-                out.push(b'=');
-            }
-        }
-    }
-}
-
-/// The place of each byte in either alphabet, 255 where it has none.
-const fn places(one: &[u8; 64], other: &[u8; 64]) -> [u8; 256] {
-    let (mut places, mut i) = ([u8::MAX; 256], 0);
-    while i < 64 {
-        places[one[i] as usize] = i as u8;
-        places[other[i] as usize] = i as u8;
-        i += 1;
-    }
-    places
-}
-
 /// Of the common alphabet where it is `padded`, else of that for URLs. ASCII white space is passed over (but for the vertical tab).
 fn decode64(s: &[u8], padded: bool, out: &mut Vec<u8>) -> Option<()> {
-    static COMMON: [u8; 256] = places(STANDARD, STANDARD);
-    // The URL alphabet's decoder takes the common one's letters too.
-    static EITHER: [u8; 256] = places(STANDARD, URL);
-    let known = if padded { &COMMON } else { &EITHER };
     let bare: Vec<u8>;
     let s = if s.iter().any(u8::is_ascii_whitespace) {
         bare = s.iter().copied().filter(|b| !b.is_ascii_whitespace()).collect();
@@ -326,22 +300,11 @@ fn decode64(s: &[u8], padded: bool, out: &mut Vec<u8>) -> Option<()> {
     if padding.len() > plain.len().next_multiple_of(4) - plain.len() || padded && !s.len().is_multiple_of(4) {
         return None;
     }
-    for part in plain.chunks(4) {
-        if part.len() == 1 {
-            return None;
-        }
-        let mut n = 0u32;
-        for b in part {
-            let place = known[usize::from(*b)];
-            if place > 63 {
-                return None;
-            }
-            n = n << 6 | u32::from(place);
-        }
-        n <<= 6 * (4 - part.len());
-        out.extend_from_slice(n.to_be_bytes().get(1..part.len())?);
+    if plain.len() % 4 == 1 {
+        return None;
     }
-    Some(())
+    // The URL alphabet's decoder takes the common one's letters too.
+    read_base64(plain, !padded, out)
 }
 
 fn unbin(s: &[u8], out: &mut Vec<u8>) {

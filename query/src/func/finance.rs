@@ -16,6 +16,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "financialNetPresentValue(rate, payments[, start_from_zero])",
         description: "What payments at equal distances are worth now, the first one at once or after a period.",
         examples: &["SELECT round(financialNetPresentValue(0.08, [-40000., 5000., 8000., 12000., 30000.]), 6)"],
+        never_constant: |_| true,
         infer: |a| {
             const NAME: &str = "financialNetPresentValue";
             payments(&a[1], NAME)?;
@@ -44,6 +45,7 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &[
             "SELECT round(financialNetPresentValueExtended(0.1, [-100., 115.], [toDate('2020-01-01'), toDate('2021-01-01')]), 6)",
         ],
+        never_constant: |_| true,
         infer: |a| {
             const NAME: &str = "financialNetPresentValueExtended";
             payments(&a[1], NAME)?;
@@ -67,6 +69,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "financialInternalRateOfReturn(payments[, guess])",
         description: "The rate at which payments at equal distances are worth nothing; NaN where none is found.",
         examples: &["SELECT round(financialInternalRateOfReturn([-100, 39, 59, 55, 20]), 9)"],
+        never_constant: |_| true,
         infer: |a| {
             const NAME: &str = "financialInternalRateOfReturn";
             payments(&a[0], NAME)?;
@@ -100,6 +103,7 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &[
             "SELECT round(financialInternalRateOfReturnExtended([-100, 110], [toDate('2020-01-01'), toDate('2020-12-31')]), 9)",
         ],
+        never_constant: |_| true,
         infer: |a| {
             const NAME: &str = "financialInternalRateOfReturnExtended";
             payments(&a[0], NAME)?;

@@ -17,6 +17,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "hex(x)",
         description: "Upper-case hexadecimal of a string's bytes or a number.",
         examples: &["SELECT hex(255)"],
+        injective: true,
         infer: hex_type,
         eval: hex,
         ..BASE

@@ -17,6 +17,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "icebergHash(x)",
         description: "The hash by which Iceberg finds the bucket of a value.",
         examples: &["SELECT icebergHash('iceberg')"],
+        never_constant: |_| true,
         infer: |a| hashed(&a[0].ty, "icebergHash").map(|()| Type::Int32),
         eval: |c| Ok(array(hashes(c, 0)?)),
         ..BASE

@@ -2,7 +2,7 @@
 
 use super::num::*;
 use super::other::generator;
-use super::text::{Texts, build};
+use super::text::{Texts, build, of_string};
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
 use crate::expr::metered::array_of;
 use arrow::array::{ArrayRef, AsArray};
@@ -45,6 +45,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "dateTimeToUUIDv7(time)",
         description: "A UUID of version 7 of the time.",
         examples: &["SELECT UUIDv7ToDateTime(dateTimeToUUIDv7(toDateTime('2024-03-05 06:07:08', 'UTC')), 'UTC')"],
+        never_constant: |_| true,
         infer: |a| match &a[0].ty {
             Type::DateTime(_) => Ok(Type::Uuid),
             other => Err(illegal(other, "dateTimeToUUIDv7")),
@@ -117,7 +118,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "MACStringToNum(s)",
         description: "The number of a network card's address; 0 where the text has another length.",
         examples: &["SELECT MACStringToNum('88:40:3A:91:07:C4')"],
-        infer: |a| only_string(a, "MACStringToNum"),
+        infer: |a| of_string(a, "MACStringToNum", Type::UInt64),
         eval: |c| address(c, 6, |length| length == 17),
         ..FUNCTION
     },
@@ -127,7 +128,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "MACStringToOUI(s)",
         description: "The number of the maker in a network card's address: its first three bytes.",
         examples: &["SELECT MACStringToOUI('88:40:3A:91:07:C4')"],
-        infer: |a| only_string(a, "MACStringToOUI"),
+        infer: |a| of_string(a, "MACStringToOUI", Type::UInt64),
         eval: |c| address(c, 3, |length| (8..18).contains(&length)),
         ..FUNCTION
     },
@@ -175,10 +176,6 @@ fn snowflakes(call: &Call<'_>) -> Result<ArrayRef> {
     let first = before.unwrap_or_else(|last| last).max(now);
     let id = |n: u64| n / COUNTS * MACHINES * COUNTS + machine % MACHINES * COUNTS + n % COUNTS;
     Ok(array((first..first + rows).map(id).collect::<Vec<u64>>()))
-}
-
-fn only_string(args: &[Arg], name: &str) -> Result<Type> {
-    if args[0].ty == Type::String { Ok(Type::UInt64) } else { Err(illegal(&args[0].ty, name)) }
 }
 
 /// The first bytes of an address, two digits each and any byte between them; 0 for a text of a wrong length.

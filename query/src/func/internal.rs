@@ -24,6 +24,7 @@ pub const OF_ALIAS: Function = Function {
     arity: (2, 2),
     syntax: "__ofAlias(x, name)",
     description: "The value, as that of an ALIAS column.",
+    never_fails: true,
     eval: |c| c.array(0),
     ..INTERNAL
 };
@@ -34,6 +35,7 @@ pub const FUNCTIONS: &[Function] = &[
         name: "__coerce",
         syntax: "__coerce(x)",
         description: "The value in a type that holds it.",
+        never_fails: true,
         eval: coerce,
         ..INTERNAL
     },

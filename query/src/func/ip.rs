@@ -19,6 +19,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "IPv4NumToString(n)",
         description: "The address of a number as text.",
         examples: &["SELECT IPv4NumToString(3232235777)"],
+        injective: true,
         infer: |a| v4_number(a, "IPv4NumToString"),
         eval: |c| v4_texts(c, write_ipv4),
         ..BASE
@@ -79,6 +80,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "IPv6NumToString(bytes)",
         description: "The address of 16 bytes as text.",
         examples: &["SELECT IPv6NumToString(toIPv6('::1'))"],
+        injective: true,
         infer: |a| match &a[0].ty {
             Type::FixedString(16) | Type::Ipv6 => Ok(Type::String),
             other => Err(illegal(other, "IPv6NumToString")),
@@ -130,6 +132,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "IPv4ToIPv6(ip)",
         description: "The mapped IPv6 address.",
         examples: &["SELECT IPv4ToIPv6(toIPv4('1.2.3.4'))"],
+        injective: true,
         infer: |a| match a[0].ty {
             Type::Ipv4 => Ok(Type::Ipv6),
             Type::UInt32 => Ok(Type::FixedString(16)),

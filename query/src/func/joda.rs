@@ -1,6 +1,7 @@
 //! Formats of times in the letters of Joda-Time: formatDateTimeInJodaSyntax, and how parseDateTimeInJodaSyntax reads a text.
 
-use super::calendar::{MONTHS, Moment, WEEKDAYS, call_zone, moment};
+use super::calendar::{MONTHS, Moment, WEEKDAYS, moment};
+use super::datetime::call_zone;
 use super::num::illegal;
 use super::parse_time::Item;
 use super::text::build;
@@ -112,7 +113,7 @@ fn format(call: &Call<'_>) -> Result<ArrayRef> {
         _ => return Err(Error::new(Code::IllegalColumn, "the format is not constant")),
     };
     let instants = Instants::of(call, 0)?;
-    let zone = call_zone(call, 2, 0)?;
+    let zone = call_zone(call, 2)?;
     let mut offsets = Offsets::new(zone);
     let digits = usize::from(call.types[0].scale().unwrap_or(0));
     build(call.rows, |row, out| {

@@ -23,6 +23,7 @@ macro_rules! pairs {
             ),
             description: $doc,
             examples: &[$example],
+            never_constant: |_| true,
             infer: |a| {
                 if let Some(other) = a.iter().find(|a| !a.ty.is_string()) {
                     return Err(illegal(&other.ty, $name));

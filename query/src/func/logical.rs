@@ -14,6 +14,7 @@ const BASE: Function = Function {
     nulls: Nulls::Own,
     low_cardinality: LowCardinality::Plain,
     arity: (2, usize::MAX),
+    never_fails: true,
     ..FUNCTION
 };
 

@@ -58,6 +58,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "mapContains(m, key)",
         description: "Whether the map has the key.",
         examples: &["SELECT mapContains(map('a', 1), 'a')"],
+        never_fails: true,
         infer: |a| {
             let (key, _) = sides(&a[0].ty, "mapContains")?;
             comparable(&key, &a[1].ty).map(|()| Type::UInt8)
@@ -92,6 +93,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "tupleElement(t, i), t.i, t.name",
         description: "Element by position or name.",
         examples: &["SELECT tupleElement((1, 'a'), 2)"],
+        never_fails: true,
         infer: element_type,
         eval: element,
         ..TUPLE

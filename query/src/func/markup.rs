@@ -1,9 +1,8 @@
 //! Texts out of HTML and XML: entities decoded, and what stands between the tags.
 
-use super::num::illegal;
-use super::text::{Texts, build};
-use super::{Arg, FUNCTION, Family, Function};
-use olly_types::{Result, Type};
+use super::text::{Texts, build, of_string};
+use super::{FUNCTION, Family, Function};
+use olly_types::Type;
 use std::collections::HashMap;
 use std::sync::OnceLock;
 
@@ -18,7 +17,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "decodeHTMLComponent(s)",
         description: "Entities of HTML, such as `&lt;` and `&#65;`, as their characters.",
         examples: &["SELECT decodeHTMLComponent('&lt;b&gt; &copy; &#65;')"],
-        infer: |a| text_type(a, "decodeHTMLComponent"),
+        infer: |a| of_string(a, "decodeHTMLComponent", Type::String),
         eval: |c| {
             let (texts, known) = (Texts::of(c, 0)?, entities());
             build(c.rows, |r, out| {
@@ -33,7 +32,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "decodeXMLComponent(s)",
         description: "Entities of XML, such as `&lt;` and `&#65;`, as their characters.",
         examples: &["SELECT decodeXMLComponent('&lt;b&gt; &#65;')"],
-        infer: |a| text_type(a, "decodeXMLComponent"),
+        infer: |a| of_string(a, "decodeXMLComponent", Type::String),
         eval: |c| {
             let texts = Texts::of(c, 0)?;
             build(c.rows, |r, out| {
@@ -48,7 +47,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "extractTextFromHTML(html)",
         description: "What stands between the tags, scripts and styles left out, with single spaces.",
         examples: &["SELECT extractTextFromHTML('<p>Hello <b>World</b></p><script>x</script>')"],
-        infer: |a| text_type(a, "extractTextFromHTML"),
+        infer: |a| of_string(a, "extractTextFromHTML", Type::String),
         eval: |c| {
             let texts = Texts::of(c, 0)?;
             build(c.rows, |r, out| {
@@ -59,10 +58,6 @@ pub const FUNCTIONS: &[Function] = &[
         ..BASE
     },
 ];
-
-fn text_type(args: &[Arg], name: &str) -> Result<Type> {
-    if args[0].ty == Type::String { Ok(Type::String) } else { Err(illegal(&args[0].ty, name)) }
-}
 
 /// The entities of the HTML standard (WHATWG, "Named character references") that end in a semicolon: texts by name.
 fn entities() -> &'static HashMap<&'static [u8], Vec<u8>> {

@@ -1,6 +1,6 @@
 //! Elementary functions of one or two Float64 values, rounding, and bits.
 
-use super::arithmetic::float_vals;
+use super::arithmetic::{float_vals, pairwise};
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, bit_texts, wide};
 use crate::with_native;
@@ -55,7 +55,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "x to the power of y.",
         examples: &["SELECT pow(2, 3)"],
         arity: (2, 2),
-        eval: |c| binary(c, f64::powf),
+        eval: |c| pairwise(c, f64::powf),
         ..MATH
     },
     Function {
@@ -64,7 +64,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Angle of the point (x, y) in radians.",
         examples: &["SELECT atan2(1, 1)"],
         arity: (2, 2),
-        eval: |c| binary(c, f64::atan2),
+        eval: |c| pairwise(c, f64::atan2),
         ..MATH
     },
     Function {
@@ -73,7 +73,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Length of the hypotenuse.",
         examples: &["SELECT hypot(3, 4)"],
         arity: (2, 2),
-        eval: |c| binary(c, f64::hypot),
+        eval: |c| pairwise(c, f64::hypot),
         ..MATH
     },
     Function {
@@ -228,6 +228,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Bits turned over, in the width of a.",
         examples: &["SELECT bitNot(1)"],
         arity: (1, 1),
+        injective: true,
         infer: |a| match a[0].ty {
             Type::Float32 => Ok(Type::Int32),
             Type::Float64 => Ok(Type::Int64),
@@ -276,10 +277,6 @@ fn number_to(args: &[Arg], name: &str, ty: Type) -> Result<Type> {
 
 pub(super) fn unary(call: &Call<'_>, f: impl Fn(f64) -> f64) -> Result<ArrayRef> {
     Ok(array(float_vals(call, 0)?.each(call.rows, f)))
-}
-
-fn binary(call: &Call<'_>, f: impl Fn(f64, f64) -> f64) -> Result<ArrayRef> {
-    Ok(array(zip(&float_vals(call, 0)?, &float_vals(call, 1)?, call.rows, f)))
 }
 
 fn sign(call: &Call<'_>) -> Result<ArrayRef> {

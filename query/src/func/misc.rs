@@ -45,6 +45,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "sleep(seconds)",
         description: "Waits once a block, at most 3 seconds; 0.",
         examples: &["SELECT sleep(0)"],
+        never_constant: |_| true,
         infer: |a| seconds(a, "sleep"),
         eval: |c| wait(c, false),
         ..BASE
@@ -56,6 +57,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "sleepEachRow(seconds)",
         description: "Waits for each row, at most 3 seconds a block; 0.",
         examples: &["SELECT sleepEachRow(0)"],
+        never_constant: |_| true,
         infer: |a| seconds(a, "sleepEachRow"),
         eval: |c| wait(c, true),
         ..BASE

@@ -197,7 +197,7 @@ pub(crate) use geo_shapes::of_geometries;
 pub(crate) use logical::truth;
 pub(crate) use pairs::have_other_units;
 
-use crate::expr::LambdaFn;
+use crate::expr::{Expr, LambdaFn};
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, UnixNanos, Value};
 use std::sync::{Arc, LazyLock};
@@ -448,6 +448,12 @@ pub struct Function {
     pub depends_on_block: fn(usize) -> bool,
     /// Of a random function: no value of an argument makes it fail, so it may be called for rows that a condition keeps from it.
     pub takes_any_value: bool,
+    /// It is cheap and fails on no value (of any type but decimals): evaluating it for all rows costs less than choosing rows.
+    pub never_fails: bool,
+    /// Whether its result for these arguments is no constant to ClickHouse, even where they all are.
+    pub never_constant: fn(&[Expr]) -> bool,
+    /// With one argument ClickHouse takes it off the arguments of `uniq`, as equal results mean equal arguments.
+    pub injective: bool,
     /// Whether, for arguments of these types, its answer depends on which are constants: a subquery's constant column is then given to
     /// it as one. None: for no types.
     pub sees_constants: Option<fn(&[Type]) -> bool>,
@@ -480,6 +486,9 @@ pub const FUNCTION: Function = Function {
     depends_on_order: false,
     depends_on_block: |_| false,
     takes_any_value: false,
+    never_fails: false,
+    never_constant: |_| false,
+    injective: false,
     sees_constants: None,
     idle_argument: None,
     nulls: Nulls::Propagate,

@@ -177,7 +177,7 @@ pub(super) enum Piece {
 }
 
 /// ISO 8601 year and week.
-fn iso_week(days: i64) -> (i64, i64) {
+pub(super) fn iso_week(days: i64) -> (i64, i64) {
     let thursday = days - (days + 3).rem_euclid(7) + 3;
     let year = civil_from_days(thursday).0;
     // The first days of the year 0 are of its own to ClickHouse.

@@ -1,5 +1,6 @@
 //! Several constant needles searched in a text at once: whether, which and where they are found.
 
+use super::character_steps::count;
 use super::num::{array, flags, illegal};
 use super::text::{Texts, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
@@ -209,7 +210,7 @@ fn places(call: &Call<'_>, letters: Letters) -> Result<Vec<Vec<u64>>> {
         let s = letters.folded(texts.get(row));
         let place = |finder: Option<&Finder<'_>>| match finder.and_then(|finder| finder.find(&s)) {
             Some(_) if s.is_empty() => 0,
-            Some(at) if letters.utf8 => characters(s.get(..at).unwrap_or_default()) + 1,
+            Some(at) if letters.utf8 => count(s.get(..at).unwrap_or_default()) as u64 + 1,
             Some(at) => at as u64 + 1,
             None => 0,
         };
@@ -220,8 +221,4 @@ fn places(call: &Call<'_>, letters: Letters) -> Result<Vec<Vec<u64>>> {
         });
     }
     Ok(out)
-}
-
-fn characters(s: &[u8]) -> u64 {
-    s.iter().filter(|b| **b & 0xC0 != 0x80).count() as u64
 }

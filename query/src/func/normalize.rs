@@ -4,9 +4,9 @@
 //! space, and a sign between two literals of a list is left out.
 
 use super::hash_algorithms::sip;
-use super::num::{array, illegal};
-use super::text::{Texts, build};
-use super::{Arg, Call, FUNCTION, Family, Function};
+use super::num::array;
+use super::text::{Texts, build, of_string};
+use super::{Call, FUNCTION, Family, Function};
 use crate::sql::lexer::{Lexer, TokenKind};
 use arrow::array::ArrayRef;
 use olly_types::{Result, Type};
@@ -19,7 +19,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "normalizeQuery(sql)",
         description: "The query's text with ? for literals and for names that look generated.",
         examples: &["SELECT normalizeQuery('SELECT 1, 2 FROM t')"],
-        infer: |a| of_text(a, "normalizeQuery", Type::String),
+        infer: |a| of_string(a, "normalizeQuery", Type::String),
         eval: |c| texts(c, false),
         ..BASE
     },
@@ -28,7 +28,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "normalizeQueryKeepNames(sql)",
         description: "The query's text with ? for literals.",
         examples: &["SELECT normalizeQueryKeepNames('SELECT 1 AS a123')"],
-        infer: |a| of_text(a, "normalizeQueryKeepNames", Type::String),
+        infer: |a| of_string(a, "normalizeQueryKeepNames", Type::String),
         eval: |c| texts(c, true),
         ..BASE
     },
@@ -37,7 +37,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "normalizedQueryHash(sql)",
         description: "The same number for queries that differ in literals and in names that look generated.",
         examples: &["SELECT normalizedQueryHash('SELECT 1') = normalizedQueryHash('SELECT 2')"],
-        infer: |a| of_text(a, "normalizedQueryHash", Type::UInt64),
+        infer: |a| of_string(a, "normalizedQueryHash", Type::UInt64),
         eval: |c| hashes(c, false),
         ..BASE
     },
@@ -46,15 +46,11 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "normalizedQueryHashKeepNames(sql)",
         description: "The same number for queries that differ in literals.",
         examples: &["SELECT normalizedQueryHashKeepNames('SELECT 1') = normalizedQueryHashKeepNames('SELECT 2')"],
-        infer: |a| of_text(a, "normalizedQueryHashKeepNames", Type::UInt64),
+        infer: |a| of_string(a, "normalizedQueryHashKeepNames", Type::UInt64),
         eval: |c| hashes(c, true),
         ..BASE
     },
 ];
-
-fn of_text(args: &[Arg], name: &str, result: Type) -> Result<Type> {
-    if args[0].ty == Type::String { Ok(result) } else { Err(illegal(&args[0].ty, name)) }
-}
 
 fn texts(call: &Call<'_>, keep_names: bool) -> Result<ArrayRef> {
     let queries = Texts::of(call, 0)?;

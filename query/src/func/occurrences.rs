@@ -32,6 +32,7 @@ macro_rules! subsequence {
             syntax: concat!($name, "(s, needle)"),
             description: concat!("Whether the needle's characters stand in the text in order", $how),
             examples: &[concat!("SELECT ", $name, "('größe', 'öe')")],
+            never_constant: |_| true,
             infer: |a| texts_type(a, $name),
             eval: |c| subsequence(c, $letters),
             ..BASE

@@ -184,6 +184,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "throwIf(x[, message])",
         description: "An error where the value is non-zero.",
         examples: &["SELECT throwIf(0)"],
+        never_constant: |_| true,
         infer: |a| match (&a[0].ty, a.get(1)) {
             (ty, _) if !ty.is_number() => Err(illegal(ty, "throwIf")),
             (_, Some(message)) if !message.ty.is_string() => Err(illegal(&message.ty, "throwIf")),
@@ -270,7 +271,8 @@ pub const FUNCTIONS: &[Function] = &[
     },
 ];
 
-fn fact(call: &Call<'_>, text: &str) -> Result<ArrayRef> {
+/// The same text for every row.
+pub(super) fn fact(call: &Call<'_>, text: &str) -> Result<ArrayRef> {
     build(call.rows, |_, out| {
         out.extend_from_slice(text.as_bytes());
         Ok(())

@@ -94,10 +94,12 @@ fn of_values<'a>(a: Side<'a>, b: Side<'a>, unknown: Option<Ordering>) -> Order<'
             Box::new(move |i, j| Ok(Some(of_scaled(x(i), sa, y(j), sb))))
         }
         (Some(Numbers::Whole(x)), Some(Numbers::Float(y))) => {
-            Box::new(move |i, j| Ok(exact_scaled(x(i), sa, y(j)).or(unknown.map(Ordering::reverse))))
+            let compare = exact_scaled(sa);
+            Box::new(move |i, j| Ok(compare(x(i), y(j)).or(unknown.map(Ordering::reverse))))
         }
         (Some(Numbers::Float(x)), Some(Numbers::Whole(y))) => {
-            Box::new(move |i, j| Ok(exact_scaled(y(j), sb, x(i)).map(Ordering::reverse).or(unknown)))
+            let compare = exact_scaled(sb);
+            Box::new(move |i, j| Ok(compare(y(j), x(i)).map(Ordering::reverse).or(unknown)))
         }
         (Some(Numbers::Float(x)), Some(Numbers::Float(y))) => Box::new(move |i, j| {
             let (x, y) = (x(i), y(j));
@@ -215,8 +217,8 @@ fn scalar(a: &ArrayRef, ta: &Type, b: &ArrayRef, tb: &Type, unknown: Option<Orde
             Some(x[..trim(x, ta)].cmp(&y[..trim(y, tb)]))
         }
         (Float(x), Float(y)) => x.partial_cmp(y),
-        (x, Float(f)) => x.as_i128().and_then(|i| exact_scaled(i, sa, *f)),
-        (Float(f), y) => y.as_i128().and_then(|i| exact_scaled(i, sb, *f)).map(Ordering::reverse),
+        (x, Float(f)) => x.as_i128().and_then(|i| exact_scaled(sa)(i, *f)),
+        (Float(f), y) => y.as_i128().and_then(|i| exact_scaled(sb)(i, *f)).map(Ordering::reverse),
         (x, y) => x.as_i128().zip(y.as_i128()).map(|(x, y)| of_scaled(x, sa, y, sb)),
     })
 }
@@ -226,8 +228,10 @@ fn names(array: &ArrayRef, ty: &Type) -> Result<ArrayRef> {
     coerce(array, ty, &if ty.is_nullable() { Type::nullable(Type::String) } else { Type::String })
 }
 
-fn exact_scaled(i: i128, scale: u8, f: f64) -> Option<Ordering> {
-    if scale == 0 { exact(i, f) } else { (i as f64 / ten_to(scale)).partial_cmp(&f) }
+/// Compares the digits of numbers of this scale with floats.
+fn exact_scaled(scale: u8) -> impl Fn(i128, f64) -> Option<Ordering> {
+    let unit = ten_to(scale);
+    move |i, f| if scale == 0 { exact(i, f) } else { (i as f64 / unit).partial_cmp(&f) }
 }
 
 /// As [`order`] over tuples with Nullable elements: outer None is NULL.

@@ -120,6 +120,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "fuzzBits(s, probability)",
         description: "The text with each of its bits flipped with the probability.",
         examples: &["SELECT fuzzBits('abc', 0.0)"],
+        never_constant: |_| true,
         infer: |a| match (&a[0].ty, &a[1].constant) {
             (ty, _) if !ty.is_string() => Err(illegal(ty, "fuzzBits")),
             (_, Some(Value::Float(p))) if !(0.0..=1.0).contains(p) => {

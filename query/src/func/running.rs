@@ -35,6 +35,9 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Numbers of the rows from 0 on, in the order in which they come.",
         examples: &["SELECT rowNumberInAllBlocks()"],
         arity: (0, 0),
+        // So it counts all rows, as in ClickHouse.
+        never_fails: true,
+        never_constant: |_| true,
         infer: |_| Ok(Type::UInt64),
         eval: |c| {
             let mut counts = c.context.rows.lock();
@@ -51,6 +54,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Numbers of the rows of a block from 0 on. For results of one block.",
         examples: &["SELECT rowNumberInBlock()"],
         arity: (0, 0),
+        never_constant: |_| true,
         infer: |_| Ok(Type::UInt64),
         eval: |c| one_block(c, "rowNumberInBlock").map(|()| array((0..c.rows as u64).collect::<Vec<u64>>())),
         ..OWN
@@ -77,6 +81,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The difference to the row before, 0 for the first. For results of one block.",
         examples: &["SELECT runningDifference(5) SETTINGS allow_deprecated_error_prone_window_functions = 1"],
         arity: (1, 1),
+        never_constant: |_| true,
         infer: difference_type,
         eval: |c| difference(c, false),
         ..OWN
@@ -89,6 +94,7 @@ pub const FUNCTIONS: &[Function] = &[
             "SELECT runningDifferenceStartingWithFirstValue(5) SETTINGS allow_deprecated_error_prone_window_functions = 1",
         ],
         arity: (1, 1),
+        never_constant: |_| true,
         infer: difference_type,
         eval: |c| difference(c, true),
         ..OWN
@@ -99,6 +105,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "The value so many rows behind, or before where the offset is negative. For results of one block.",
         examples: &["SELECT neighbor(5, 1) SETTINGS allow_deprecated_error_prone_window_functions = 1"],
         arity: (2, 3),
+        never_constant: |_| true,
         infer: |a| {
             let (offset, value) = (a[1].ty.without_low_cardinality(), &a[0].ty);
             if !offset.is_integer() {
@@ -123,6 +130,7 @@ pub const FUNCTIONS: &[Function] = &[
             "SELECT runningAccumulate(initializeAggregation('sumState', 5)) SETTINGS allow_deprecated_error_prone_window_functions = 1",
         ],
         arity: (1, 2),
+        never_constant: |_| true,
         infer: |a| match &a[0].ty {
             Type::AggregateFunction(of) => state::finalizing(of).map(|r| r.result),
             other => {

@@ -437,7 +437,7 @@ pub(super) fn position(call: &Call<'_>, places: (usize, usize), letters: Letters
             None => None,
         };
         out.push(match found {
-            Some(at) if utf8 => s[..at].iter().filter(|b| **b & 0xC0 != 0x80).count() as u64 + 1,
+            Some(at) if utf8 => super::character_steps::count(&s[..at]) as u64 + 1,
             Some(at) => at as u64 + 1,
             None => 0,
         });

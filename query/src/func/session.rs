@@ -1,7 +1,8 @@
 //! Facts of the query, its user and the server, beside those in `other`; and statements as ClickHouse formats them.
 
 use super::num::{array, illegal};
-use super::text::{Texts, build};
+use super::other::fact;
+use super::text::Texts;
 use super::text_lists::string_lists;
 use super::{Call, FUNCTION, Family, Function, Nulls};
 use crate::expr::meter;
@@ -230,13 +231,6 @@ pub const FUNCTIONS: &[Function] = &[
         "The statement as ClickHouse formats it in one line, NULL for a text that is none."
     ),
 ];
-
-fn fact(call: &Call<'_>, text: &str) -> Result<ArrayRef> {
-    build(call.rows, |_, out| {
-        out.extend_from_slice(text.as_bytes());
-        Ok(())
-    })
-}
 
 /// The same names in each row.
 fn lists(call: &Call<'_>, names: &[&str]) -> Result<ArrayRef> {

@@ -42,15 +42,24 @@ macro_rules! trim {
 }
 
 pub const FUNCTIONS: &[Function] = &[
-    map!("lower", &["lcase"], true, "ASCII letters in lower case.", |s, o| o
-        .extend(s.iter().map(u8::to_ascii_lowercase))),
-    map!("upper", &["ucase"], true, "ASCII letters in upper case.", |s, o| o
-        .extend(s.iter().map(u8::to_ascii_uppercase))),
+    Function {
+        never_fails: true,
+        ..map!("lower", &["lcase"], true, "ASCII letters in lower case.", |s, o| o
+            .extend(s.iter().map(u8::to_ascii_lowercase)))
+    },
+    Function {
+        never_fails: true,
+        ..map!("upper", &["ucase"], true, "ASCII letters in upper case.", |s, o| o
+            .extend(s.iter().map(u8::to_ascii_uppercase)))
+    },
     map!("lowerUTF8", &[], false, "Letters of UTF-8 in lower case.", |s, o| valid_parts(s, o, |t, o| o
         .extend_from_slice(t.to_lowercase().as_bytes()))),
     map!("upperUTF8", &[], false, "Letters of UTF-8 in upper case.", |s, o| valid_parts(s, o, |t, o| o
         .extend_from_slice(t.to_uppercase().as_bytes()))),
-    map!("reverse", &[], true, "Bytes in reverse order.", |s, o| o.extend(s.iter().rev())),
+    Function {
+        injective: true,
+        ..map!("reverse", &[], true, "Bytes in reverse order.", |s, o| o.extend(s.iter().rev()))
+    },
     map!("reverseUTF8", &[], false, "Characters in reverse order.", reverse_characters),
     map!("initcap", &[], true, "First letter of each word in upper case, the rest in lower case.", initcap),
     trim!("trimBoth", &["trim"], "at both ends", true, true),
@@ -64,6 +73,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "length(x)",
         description: "Bytes of a string, elements of an array or map.",
         examples: &["SELECT length('abc')"],
+        never_fails: true,
         infer: |a| sized(a, "length").map(|()| Type::UInt64),
         eval: length,
         ..BASE
@@ -76,7 +86,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Characters of a UTF-8 string.",
         examples: &["SELECT lengthUTF8('é')"],
         infer: |a| want_string(&a[0].ty, "lengthUTF8").map(|()| Type::UInt64),
-        eval: |c| count(c, |s| s.iter().filter(|b| **b & 0xC0 != 0x80).count() as u64),
+        eval: |c| count(c, |s| super::character_steps::count(s) as u64),
         ..BASE
     },
     Function {
@@ -84,6 +94,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "empty(x)",
         description: "Whether a string, array or map is empty.",
         examples: &["SELECT empty('')"],
+        never_fails: true,
         infer: |a| sized(a, "empty").map(|()| Type::UInt8),
         eval: |c| emptiness(c, true),
         ..BASE
@@ -93,6 +104,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "notEmpty(x)",
         description: "Whether a string, array or map has anything in it.",
         examples: &["SELECT notEmpty('a')"],
+        never_fails: true,
         infer: |a| sized(a, "notEmpty").map(|()| Type::UInt8),
         eval: |c| emptiness(c, false),
         ..BASE
@@ -103,6 +115,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "startsWith(s, prefix)",
         description: "Whether the string starts with the prefix.",
         examples: &["SELECT startsWith('abc', 'ab')"],
+        never_fails: true,
         infer: |a| pair(a, "startsWith"),
         eval: |c| pairs(c, |s, p| s.starts_with(p)),
         ..BASE
@@ -113,6 +126,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "endsWith(s, suffix)",
         description: "Whether the string ends with the suffix.",
         examples: &["SELECT endsWith('abc', 'bc')"],
+        never_fails: true,
         infer: |a| pair(a, "endsWith"),
         eval: |c| pairs(c, |s, p| s.ends_with(p)),
         ..BASE
@@ -323,13 +337,13 @@ fn count(call: &Call<'_>, f: impl Fn(&[u8]) -> u64) -> Result<ArrayRef> {
     Ok(array((0..call.rows).map(|r| f(t.get(r))).collect::<Vec<u64>>()))
 }
 
-fn pair(args: &[Arg], name: &str) -> Result<Type> {
+pub(super) fn pair(args: &[Arg], name: &str) -> Result<Type> {
     want_string(&args[0].ty, name)?;
     want_string(&args[1].ty, name)?;
     Ok(Type::UInt8)
 }
 
-fn pairs(call: &Call<'_>, f: impl Fn(&[u8], &[u8]) -> bool) -> Result<ArrayRef> {
+pub(super) fn pairs(call: &Call<'_>, f: impl Fn(&[u8], &[u8]) -> bool) -> Result<ArrayRef> {
     let (a, b) = (Texts::of(call, 0)?, Texts::of(call, 1)?);
     Ok(flags((0..call.rows).map(|r| f(a.get(r), b.get(r))).collect()))
 }

@@ -18,6 +18,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "concat(a, b, …), a || b",
         description: "The values' texts one after the other; arrays and maps are joined.",
         examples: &["SELECT concat('a', 'b')"],
+        injective: true,
         infer: concat_type,
         eval: concat,
         ..BASE
@@ -30,6 +31,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "concatWithSeparator(sep, a, …)",
         description: "The values' texts with a separator between them.",
         examples: &["SELECT concatWithSeparator('-', 'a', 'b')"],
+        never_constant: |_| true,
         infer: |a| {
             want_string(&a[0].ty, "concatWithSeparator")?;
             match a[0].constant {

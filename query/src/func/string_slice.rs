@@ -75,6 +75,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "leftPad(s, n[, pad])",
         description: "The string filled up on the left to n bytes.",
         examples: &["SELECT leftPad('7', 3, '0')"],
+        never_constant: |_| true,
         infer: |a| padded_type(a, "leftPad"),
         eval: |c| pad(c, true),
         ..BASE
@@ -87,6 +88,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "rightPad(s, n[, pad])",
         description: "The string filled up on the right to n bytes.",
         examples: &["SELECT rightPad('7', 3, '0')"],
+        never_constant: |_| true,
         infer: |a| padded_type(a, "rightPad"),
         eval: |c| pad(c, false),
         ..BASE

@@ -1,11 +1,10 @@
 //! What surrounds a query: the client's connection and request, and the machine that the server is on.
 
 use super::num::{array, illegal};
-use super::other::FACT;
+use super::other::{FACT, fact};
 use super::text::{Texts, build, want_string};
-use super::{Arg, Call, Family, Function};
+use super::{Arg, Family, Function};
 use crate::expr::metered::array_of;
-use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
 
 macro_rules! space {
@@ -173,13 +172,6 @@ pub const FUNCTIONS: &[Function] = &[
     space!("filesystemUnreserved", "Bytes free on the disk of the data folder, those for its owner included.", free),
     space!("filesystemCapacity", "Bytes of the disk of the data folder.", total),
 ];
-
-fn fact(call: &Call<'_>, text: &str) -> Result<ArrayRef> {
-    build(call.rows, |_, out| {
-        out.extend_from_slice(text.as_bytes());
-        Ok(())
-    })
-}
 
 /// The constant text that the argument has to be.
 fn named<'a>(args: &'a [Arg], function: &str) -> Result<&'a [u8]> {

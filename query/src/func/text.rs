@@ -1,6 +1,6 @@
 //! Bytes in function bodies: string arguments read row by row, string results built.
 
-use super::{Call, Column};
+use super::{Arg, Call, Column};
 use crate::expr::meter;
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, FixedSizeBinaryArray};
 use olly_types::views::TextColumn;
@@ -168,6 +168,11 @@ pub fn want_named(ty: &Type, name: &str) -> Result<()> {
 /// Error 43 unless the type is String or FixedString.
 pub fn want_string(ty: &Type, name: &str) -> Result<()> {
     if ty.is_string() { Ok(()) } else { Err(super::num::illegal(ty, name)) }
+}
+
+/// The type of a function whose first argument is a String, and no FixedString (error 43).
+pub fn of_string(args: &[Arg], name: &str, result: Type) -> Result<Type> {
+    if args[0].ty == Type::String { Ok(result) } else { Err(super::num::illegal(&args[0].ty, name)) }
 }
 
 #[cfg(test)]

@@ -1,8 +1,8 @@
 //! Texts as keys and figures: `naturalSortKey`, parts compared, how many bytes are distinct and how evenly they are spread.
 
 use super::num::{array, illegal};
-use super::text::{Texts, build, want_string};
-use super::{Arg, Call, FUNCTION, Family, Function};
+use super::text::{Texts, build, of_string, want_string};
+use super::{Call, FUNCTION, Family, Function};
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
 
@@ -15,7 +15,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "naturalSortKey(s)",
         description: "A text by which others sort as people expect: numbers in it by their values.",
         examples: &["SELECT naturalSortKey('node-12')"],
-        infer: |a| text_type(a, "naturalSortKey", Type::String),
+        infer: |a| of_string(a, "naturalSortKey", Type::String),
         eval: |c| {
             let texts = Texts::of(c, 0)?;
             build(c.rows, |r, out| {
@@ -52,7 +52,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "stringBytesUniq(s)",
         description: "Number of distinct bytes.",
         examples: &["SELECT stringBytesUniq('Hello')"],
-        infer: |a| text_type(a, "stringBytesUniq", Type::UInt16),
+        infer: |a| of_string(a, "stringBytesUniq", Type::UInt16),
         eval: |c| {
             let texts = Texts::of(c, 0)?;
             let distinct = |r| counts(texts.get(r)).iter().filter(|n| **n > 0).count() as u16;
@@ -65,7 +65,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "stringBytesEntropy(s)",
         description: "Shannon's entropy of the bytes, in bits.",
         examples: &["SELECT stringBytesEntropy('Hello, world!')"],
-        infer: |a| text_type(a, "stringBytesEntropy", Type::Float64),
+        infer: |a| of_string(a, "stringBytesEntropy", Type::Float64),
         eval: |c| {
             let texts = Texts::of(c, 0)?;
             let entropy = |r| {
@@ -78,10 +78,6 @@ pub const FUNCTIONS: &[Function] = &[
         ..BASE
     },
 ];
-
-fn text_type(args: &[Arg], name: &str, ty: Type) -> Result<Type> {
-    if args[0].ty == Type::String { Ok(ty) } else { Err(illegal(&args[0].ty, name)) }
-}
 
 /// How often each byte occurs.
 fn counts(s: &[u8]) -> [u64; 256] {

@@ -3,6 +3,7 @@
 use super::character_steps::{count, end_of, part};
 use super::num::*;
 use super::search::constant_pattern;
+use super::string::{pair, pairs};
 use super::string_slice::at_most;
 use super::text::{Texts, build, slices, want_string};
 use super::text_format::{format, pieces};
@@ -64,7 +65,8 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "hasSubsequence(s, needle)",
         description: "Whether the needle's bytes stand in the text in order.",
         examples: &["SELECT hasSubsequence('garbage', 'arg')"],
-        infer: |a| two_texts(a, "hasSubsequence"),
+        never_constant: |_| true,
+        infer: |a| pair(a, "hasSubsequence"),
         eval: |c| {
             pairs(c, |s, needle| {
                 let mut rest = s.iter();
@@ -79,6 +81,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "space(n)",
         description: "n spaces.",
         examples: &["SELECT space(3)"],
+        never_constant: |_| true,
         infer: |a| if a[0].ty.is_integer() { Ok(Type::String) } else { Err(illegal(&a[0].ty, "space")) },
         eval: |c| {
             let n = vals::<i64>(c, 0)?;
@@ -113,7 +116,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "substringIndex with one character, of any number of bytes, as delimiter.",
         examples: &["SELECT substringIndexUTF8('aßbßc', 'ß', 2)"],
         infer: |a| {
-            let one = |b: &[u8]| b.iter().filter(|b| **b & 0xC0 != 0x80).count() == 1;
+            let one = |b: &[u8]| count(b) == 1;
             match a[1].constant.as_ref().map(Value::as_bytes) {
                 Some(Some(delimiter)) if !one(delimiter) => {
                     let text = "Second argument to substringIndexUTF8 must be a single UTF-8 character";
@@ -227,6 +230,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "extractGroups(s, pattern)",
         description: "The groups of the first match.",
         examples: &["SELECT extractGroups('a1', '([a-z])([0-9])')"],
+        never_constant: |_| true,
         infer: |a| group_type(a, "extractGroups").map(|()| Type::array(Type::String)),
         eval: |c| {
             let regex = grouped(c, "extractGroups")?;
@@ -273,11 +277,6 @@ pub const FUNCTIONS: &[Function] = &[
     },
 ];
 
-fn two_texts(args: &[Arg], name: &str) -> Result<Type> {
-    want_string(&args[0].ty, name)?;
-    want_string(&args[1].ty, name)?;
-    Ok(Type::UInt8)
-}
 fn index_type(args: &[Arg], name: &str) -> Result<Type> {
     want_string(&args[0].ty, name)?;
     want_string(&args[1].ty, name)?;
@@ -295,10 +294,6 @@ pub(super) fn limit_type(arg: Option<&Arg>, name: &str) -> Result<()> {
         }
         _ => Ok(()),
     }
-}
-fn pairs(call: &Call<'_>, f: impl Fn(&[u8], &[u8]) -> bool) -> Result<ArrayRef> {
-    let (a, b) = (Texts::of(call, 0)?, Texts::of(call, 1)?);
-    Ok(flags((0..call.rows).map(|r| f(a.get(r), b.get(r))).collect()))
 }
 
 fn characters(call: &Call<'_>, left: bool) -> Result<ArrayRef> {

@@ -34,6 +34,7 @@ macro_rules! padded {
             syntax: concat!($name, "(s, n[, pad])"),
             description: concat!("The string filled up on the ", $side, " to n characters."),
             examples: &[concat!("SELECT ", $name, "('é', 3, 'ü')")],
+            never_constant: |_| true,
             infer: |a| {
                 want_string(&a[0].ty, $name)?;
                 match (&a[1].ty, a.get(2)) {
@@ -98,15 +99,18 @@ pub const FUNCTIONS: &[Function] = &[
         // What ends there has as many bytes as the other string, though letters of the other case may have more or fewer.
         |s, p| s.len().checked_sub(p.len()).is_some_and(|at| begins_with_letters(&s[at..], p))
     ),
-    any_case!(
-        "hasSubsequenceCaseInsensitive",
-        "Whether the needle's bytes stand in the text in order, ASCII letters in any case.",
-        false,
-        |s, p| {
-            let mut rest = s.iter();
-            p.iter().all(|n| rest.any(|b| b == n))
-        }
-    ),
+    Function {
+        never_constant: |_| true,
+        ..any_case!(
+            "hasSubsequenceCaseInsensitive",
+            "Whether the needle's bytes stand in the text in order, ASCII letters in any case.",
+            false,
+            |s, p| {
+                let mut rest = s.iter();
+                p.iter().all(|n| rest.any(|b| b == n))
+            }
+        )
+    },
     padded!("leftPadUTF8", "left", true),
     padded!("rightPadUTF8", "right", false),
     overlaid!("overlay", "bytes", false),

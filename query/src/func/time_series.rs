@@ -40,6 +40,7 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "timeSeriesFromGrid(start, end, step, values)",
         description: "The values, each with its time on the grid, without those that are NULL.",
         examples: &["SELECT timeSeriesFromGrid(toDateTime(0, 'UTC'), toDateTime(40, 'UTC'), 20, [1.5, NULL, 2.5])"],
+        never_constant: |_| true,
         infer: |a| match &a[3].ty {
             Type::Array(value) if *value.base() != Type::Nothing => {
                 let time = time_type(a, "timeSeriesFromGrid")?;

@@ -22,6 +22,7 @@ pub const FUNCTIONS: &[Function] = &[Function {
     syntax: "transform(x, from, to[, default])",
     description: "The value of `to` at the place where `from` has x; else the default, or x itself.",
     examples: &["SELECT transform(2, [1, 2], ['one', 'two'], 'many')"],
+    never_constant: |_| true,
     infer: result,
     eval,
     ..FUNCTION

@@ -2,7 +2,6 @@
 
 use super::Completer;
 use crate::bind::Binder;
-use crate::ddl::create::plain;
 use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, ExprKind, Literal, TableExprKind};
@@ -34,8 +33,9 @@ pub(super) fn give(
         TableExprKind::Function(f) if takes_all && f.name.eq_ignore_ascii_case("format") && f.args.len() == 2 => {
             let own = binder.names_in(f)?;
             if own.len() == columns.len() && columns.iter().all(|(name, _)| own.contains(name)) {
-                let column =
-                    |(name, _): &(String, Type)| plain(ExprKind::Identifier(vec![ast::Ident::new(name.as_str())]));
+                let column = |(name, _): &(String, Type)| {
+                    ast::Expr::bare(ExprKind::Identifier(vec![ast::Ident::new(name.as_str())]))
+                };
                 select.projection = columns.iter().map(column).collect();
             }
         }
@@ -77,7 +77,7 @@ fn give_random(args: &mut Vec<ast::Expr>, names: &[&str], columns: &[(String, Ty
 }
 
 fn text(text: &str) -> ast::Expr {
-    plain(ExprKind::Literal(Literal::String(text.as_bytes().to_vec())))
+    ast::Expr::bare(ExprKind::Literal(Literal::String(text.as_bytes().to_vec())))
 }
 
 /// The names of a list that has nothing but columns of the data, each once.

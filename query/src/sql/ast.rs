@@ -117,6 +117,11 @@ pub struct Expr {
 }
 
 impl Expr {
+    /// One that stands in no text, without an alias.
+    pub fn bare(kind: ExprKind) -> Expr {
+        Expr { kind, alias: None, span: Span::default(), depth: 1, parenthesized: false }
+    }
+
     /// `*`
     pub fn asterisk(span: Span) -> Expr {
         let kind = ExprKind::Asterisk(Box::new(Asterisk { qualifier: Vec::new(), transformers: Vec::new() }));

@@ -1,70 +1,75 @@
 //! Statements that wait for their turn at a table go by what is there when it comes.
 
+use std::sync::Arc;
+
 use futures::FutureExt as _;
 use olly_env::sim::SimDisk;
 use olly_types::command::{Aside, Rewrite, Section, Staging};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::port::Settle;
-use olly_types::{Code, GroupId, TenantId};
+use olly_types::{Code, GroupId, TableSchema, TenantId};
 
 use super::rows::{batch, block, ids};
-use super::script::{Op, Runner, open, open_with, runtime};
+use super::script::{Op, Runner, open_with, runtime};
 use crate::write::Ports;
 
-async fn beside_jobs(driver: &Runner, statements: impl Future<Output = ()>) {
-    let jobs = async {
-        loop {
-            driver.jobs().await.unwrap();
-            tokio::task::yield_now().await;
+/// A node with one table, on a disk of which 8 MiB are kept in reserve.
+struct Node {
+    disk: SimDisk,
+    ports: Ports,
+    client: Runner,
+    schema: Arc<TableSchema>,
+}
+
+/// Runs statements on a new node while its jobs are done.
+fn beside_jobs<F: Future<Output = ()>>(statements: impl FnOnce(Node) -> F) {
+    let disk = SimDisk::new();
+    runtime().block_on(async {
+        let engine = open_with(&disk, |o| o.reserved_disk_bytes = 8 << 20).await.unwrap();
+        let ports = Ports { engine: engine.clone(), runtime: tokio::runtime::Handle::current() };
+        let (mut client, driver) = (Runner::new(engine.clone()), Runner::new(engine));
+        client.step(Op::Create { table: 0 }).await.unwrap();
+        let schema = client.table(0).unwrap();
+        let jobs = async {
+            loop {
+                driver.jobs().await.unwrap();
+                tokio::task::yield_now().await;
+            }
+        };
+        tokio::select! {
+            biased;
+            () = statements(Node { disk: disk.clone(), ports, client, schema }) => {}
+            () = jobs => {}
         }
-    };
-    tokio::select! {
-        biased;
-        () = statements => {}
-        () = jobs => {}
-    }
+    });
 }
 
 #[test]
 fn truncate_behind_a_detach_leaves_what_was_detached() {
-    let disk = SimDisk::new();
-    runtime().block_on(async {
-        let engine = open(&disk).await.unwrap();
-        let ports = Ports { engine: engine.clone(), runtime: tokio::runtime::Handle::current() };
-        let (mut client, driver) = (Runner::new(engine.clone()), Runner::new(engine.clone()));
-        client.step(Op::Create { table: 0 }).await.unwrap();
-        let table = client.table(0).unwrap().id;
+    beside_jobs(|Node { ports, mut client, schema, .. }| async move {
+        let (engine, table) = (&ports.engine, schema.id);
         let write = |group| Op::Write { group, table: 0, rows: 3, bytes: 100 };
-        let statements = async {
-            client.step(write(1)).await.unwrap();
-            client.step(write(2)).await.unwrap();
-            // DETACH PARTITION has the turn, and has set nothing aside yet, when TRUNCATE comes.
-            let turn = engine.turn(table).await;
-            let mut truncate = Box::pin(engine.run_truncate(table));
-            assert!(truncate.as_mut().now_or_never().is_none());
-            engine.run_take_partitions(table, &Partitions::All, PartitionChange::Detach).await.unwrap();
-            client.step(write(1)).await.unwrap();
-            assert_eq!(ids(&ports, table), [6, 7, 8]);
-            drop(turn);
-            truncate.await.unwrap();
-            assert!(ids(&ports, table).is_empty());
-            engine.run_aside(table, &Partitions::All, Aside::Attach).await.unwrap();
-            assert_eq!(ids(&ports, table), [0, 1, 2, 3, 4, 5]);
-        };
-        beside_jobs(&driver, statements).await;
+        client.step(write(1)).await.unwrap();
+        client.step(write(2)).await.unwrap();
+        // DETACH PARTITION has the turn, and has set nothing aside yet, when TRUNCATE comes.
+        let turn = engine.turn(table).await;
+        let mut truncate = Box::pin(engine.run_truncate(table));
+        assert!(truncate.as_mut().now_or_never().is_none());
+        engine.run_take_partitions(table, &Partitions::All, PartitionChange::Detach).await.unwrap();
+        client.step(write(1)).await.unwrap();
+        assert_eq!(ids(&ports, table), [6, 7, 8]);
+        drop(turn);
+        truncate.await.unwrap();
+        assert!(ids(&ports, table).is_empty());
+        engine.run_aside(table, &Partitions::All, Aside::Attach).await.unwrap();
+        assert_eq!(ids(&ports, table), [0, 1, 2, 3, 4, 5]);
     });
 }
 
 #[test]
 fn rows_are_not_staged_in_part_where_truncate_does_not_wait() {
-    let disk = SimDisk::new();
-    runtime().block_on(async {
-        let engine = open_with(&disk, |o| o.reserved_disk_bytes = 8 << 20).await.unwrap();
-        let ports = Ports { engine: engine.clone(), runtime: tokio::runtime::Handle::current() };
-        let (mut client, driver) = (Runner::new(engine.clone()), Runner::new(engine.clone()));
-        client.step(Op::Create { table: 0 }).await.unwrap();
-        let schema = client.table(0).unwrap();
-        let table = schema.id;
+    beside_jobs(|Node { disk, ports, schema, .. }| async move {
+        let (engine, table) = (&ports.engine, schema.id);
         let tell = async |rows: Vec<Section>, staging: Staging| {
             let rewrite = Rewrite { table, taken: Vec::new(), rows, staging };
             engine.run_rewrites(TenantId(0), vec![(GroupId(1), rewrite)]).await.remove(0).unwrap()
@@ -74,48 +79,50 @@ fn rows_are_not_staged_in_part_where_truncate_does_not_wait() {
             disk.set_capacity(Some(disk.used() + bytes));
             engine.gate.look_at_disk(false).unwrap();
         };
-        let statements = async {
-            let quiet = engine.run_settle(table, Settle::AllRows).await.unwrap();
-            assert!(tell(rows(0), Staging::Under(1)).await);
-            leave(4 << 20);
-            engine.run_truncate(table).await.unwrap();
-            leave(64 << 20);
-            assert!(!tell(rows(2), Staging::Under(1)).await);
-            assert!(!tell(Vec::new(), Staging::Claim(1)).await);
-            drop(quiet);
-            let _quiet = engine.run_settle(table, Settle::AllRows).await.unwrap();
-            assert!(tell(rows(4), Staging::Under(2)).await);
-            assert!(tell(Vec::new(), Staging::Claim(2)).await);
-            assert_eq!(ids(&ports, table), [4, 5]);
-        };
-        beside_jobs(&driver, statements).await;
+        let quiet = engine.run_settle(table, Settle::AllRows).await.unwrap();
+        assert!(tell(rows(0), Staging::Under(1)).await);
+        leave(4 << 20);
+        engine.run_truncate(table).await.unwrap();
+        leave(64 << 20);
+        assert!(!tell(rows(2), Staging::Under(1)).await);
+        assert!(!tell(Vec::new(), Staging::Claim(1)).await);
+        drop(quiet);
+        let _quiet = engine.run_settle(table, Settle::AllRows).await.unwrap();
+        assert!(tell(rows(4), Staging::Under(2)).await);
+        assert!(tell(Vec::new(), Staging::Claim(2)).await);
+        assert_eq!(ids(&ports, table), [4, 5]);
     });
 }
 
 #[test]
 fn of_the_rewrites_of_a_statement_all_find_room_or_none() {
-    let disk = SimDisk::new();
-    runtime().block_on(async {
-        let engine = open_with(&disk, |o| o.reserved_disk_bytes = 8 << 20).await.unwrap();
-        let ports = Ports { engine: engine.clone(), runtime: tokio::runtime::Handle::current() };
-        let (mut client, driver) = (Runner::new(engine.clone()), Runner::new(engine.clone()));
-        client.step(Op::Create { table: 0 }).await.unwrap();
-        let schema = client.table(0).unwrap();
+    beside_jobs(|Node { disk, ports, schema, .. }| async move {
+        let engine = &ports.engine;
         let command = |rows, staging| (GroupId(1), Rewrite { table: schema.id, taken: Vec::new(), rows, staging });
         let stage = |label| command(block(1, &schema, None, batch(0, 2, 10)).sections, Staging::Under(label));
         let tell = async |commands| {
             let answers = engine.run_rewrites(TenantId(0), commands).await;
             answers.into_iter().map(|answer| answer.map_err(|e| e.code)).collect::<Vec<_>>()
         };
-        let statements = async {
-            assert_eq!(tell(vec![stage(1)]).await, [Ok(true)]);
-            disk.set_capacity(Some(disk.used() + (4 << 20)));
-            engine.gate.look_at_disk(false).unwrap();
-            // The claim alone needs no room.
-            let claim = command(Vec::new(), Staging::Claim(1));
-            assert_eq!(tell(vec![claim, stage(2)]).await, [Err(Code::NotEnoughSpace)]);
-            assert!(ids(&ports, schema.id).is_empty());
+        assert_eq!(tell(vec![stage(1)]).await, [Ok(true)]);
+        disk.set_capacity(Some(disk.used() + (4 << 20)));
+        engine.gate.look_at_disk(false).unwrap();
+        // The claim alone needs no room.
+        let claim = command(Vec::new(), Staging::Claim(1));
+        assert_eq!(tell(vec![claim, stage(2)]).await, [Err(Code::NotEnoughSpace)]);
+        assert!(ids(&ports, schema.id).is_empty());
+    });
+}
+
+#[test]
+fn a_refusal_tells_of_no_free_space_above_the_reserve() {
+    beside_jobs(|Node { disk, ports, .. }| async move {
+        let refusal = |free: u64| {
+            disk.set_capacity(Some(disk.used() + free));
+            ports.engine.gate.look_at_disk(true).unwrap();
+            ports.engine.gate.has_space().unwrap_err().message
         };
-        beside_jobs(&driver, statements).await;
+        assert!(refusal(4 << 20).contains("MiB free, 8 MiB are kept in reserve"));
+        assert!(refusal(12 << 20).contains("has found no room yet"));
     });
 }

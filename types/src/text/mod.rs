@@ -3,6 +3,7 @@
 //! [`Printer`] writes rows of a carrier array, [`ColumnBuilder`] collects parsed values, [`Cursor`] is the input. Checked
 //! byte for byte against chDB 26.9. Invariant: what a [`Printer`] writes in a style, the reader of that style reads back.
 
+mod base64;
 mod best_effort;
 mod builder;
 mod column;
@@ -21,6 +22,7 @@ mod time;
 mod wide;
 mod width;
 
+pub use base64::{read_base64, write_base64, write_base64_url};
 pub use best_effort::{BestEffort, parse_best_effort, spells_a_day};
 pub use builder::ColumnBuilder;
 pub use column::to_text;

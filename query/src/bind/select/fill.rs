@@ -243,13 +243,7 @@ impl Binder<'_> {
             }
             columns.extend(named(outputs, sel));
             scope.sources.push(Source::new(None, None, columns));
-            let target = ast::Expr {
-                kind: ast::ExprKind::Identifier(vec![i.column.clone()]),
-                alias: None,
-                span: ast::Span::default(),
-                depth: 1,
-                parenthesized: false,
-            };
+            let target = ast::Expr::bare(ast::ExprKind::Identifier(vec![i.column.clone()]));
             let column = self.expr(&target, &mut scope)?;
             let value = i.expr.as_ref().map(|e| self.expr(e, &mut scope)).transpose()?;
             let is_hidden_key = column.columns().iter().any(|id| sorted(*id) && !outputs.iter().any(|o| o.id == *id));

@@ -207,14 +207,10 @@ fn called(name: &str, args: Vec<Expr>) -> ExprKind {
     ExprKind::Function(Box::new(FunctionCall::new(name, args)))
 }
 
-fn of(kind: ExprKind) -> Expr {
-    Expr { kind, alias: None, span: Span::default(), depth: 1, parenthesized: false }
-}
-
 /// `lambda(tuple(x), body)`
 fn lambda(l: &Lambda) -> Vec<Expr> {
-    let names = l.params.iter().map(|p| of(ExprKind::Identifier(vec![p.clone()]))).collect();
-    vec![of(called("tuple", names)), l.body.clone()]
+    let names = l.params.iter().map(|p| Expr::bare(ExprKind::Identifier(vec![p.clone()]))).collect();
+    vec![Expr::bare(called("tuple", names)), l.body.clone()]
 }
 
 /// `query`: the expression is a query's, whose literals say their types.
@@ -249,7 +245,7 @@ fn expr(e: &mut Expr, query: bool) -> Result<()> {
         ExprKind::Lambda(l) => e.kind = called("lambda", lambda(l)),
         ExprKind::Literal(l @ (Literal::Null | Literal::Array(_) | Literal::Tuple(_) | Literal::Map(_))) => {
             if let Some((name, items)) = items_of(l) {
-                let mut args: Vec<Expr> = items.iter().map(|i| of(ExprKind::Literal(i.clone()))).collect();
+                let mut args: Vec<Expr> = items.iter().map(|i| Expr::bare(ExprKind::Literal(i.clone()))).collect();
                 args.iter_mut().try_for_each(|e| expr(e, query))?;
                 e.kind = called(name, args);
                 return Ok(());
@@ -258,9 +254,9 @@ fn expr(e: &mut Expr, query: bool) -> Result<()> {
                 return Ok(());
             }
             let ty = literal_type(l)?;
-            let value = of(ExprKind::Literal(of_type(l, &ty)));
+            let value = Expr::bare(ExprKind::Literal(of_type(l, &ty)));
             let ty = Literal::String(ty.to_string().into_bytes());
-            e.kind = called("_CAST", vec![value, of(ExprKind::Literal(ty))]);
+            e.kind = called("_CAST", vec![value, Expr::bare(ExprKind::Literal(ty))]);
         }
         ExprKind::Asterisk(a) => a.transformers.iter_mut().for_each(transformer),
         ExprKind::Columns(c) => c.transformers.iter_mut().for_each(transformer),
