@@ -56,6 +56,8 @@ impl DictHold {
 #[derive(Default)]
 pub(crate) struct Holds {
     pub(super) held: HashMap<ColumnId, Arc<DictHold>>,
+    /// Of large dictionaries the pages that the last granule needed, by their numbers.
+    pub(super) dict_pages: HashMap<ColumnId, HashMap<usize, ArrayRef>>,
     /// Bytes of pages read (compressed), from disk or cache.
     pub read_bytes: u64,
 }
@@ -66,9 +68,10 @@ impl Holds {
         self.read_bytes += u64::from(page.len) + FRAME_BYTES as u64;
     }
 
-    /// Bytes of the dictionaries that are held.
+    /// Bytes of the dictionaries, and of their pages, that are held.
     pub fn memory_bytes(&self) -> u64 {
-        self.held.values().map(|h| h.memory.load(Ordering::Relaxed)).sum()
+        let pages = self.dict_pages.values().flat_map(HashMap::values).map(|page| page.get_array_memory_size() as u64);
+        self.held.values().map(|h| h.memory.load(Ordering::Relaxed)).chain(pages).sum()
     }
 }
 

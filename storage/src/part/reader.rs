@@ -216,7 +216,7 @@ impl PartReader {
         Ok(hold)
     }
 
-    fn dict_page(&self, column: &ColumnMeta, n: usize, holds: &mut Holds) -> Result<ArrayRef> {
+    pub(super) fn dict_page(&self, column: &ColumnMeta, n: usize, holds: &mut Holds) -> Result<ArrayRef> {
         let dict = column.dict.as_ref().ok_or_else(|| Error::damaged("a dictionary", "none"))?;
         let page = dict.pages.get(n)?;
         let start = n as u64 * u64::from(dict.page_values);
@@ -420,7 +420,7 @@ impl PartReader {
                 && *access == Access::Whole
                 && !matches!(column.ty, Type::LowCardinality(_))
                 && !holds.held.contains_key(&column.id)
-                && let Some(array) = self.read_few(column, granule, holds)?
+                && let Some(array) = self.by_dict_pages(column, granule, holds)?
             {
                 return Ok(Source::Plain(array));
             }
@@ -485,47 +485,6 @@ impl PartReader {
         }))
     }
 
-    /// Values of a granule by the pages of a large dictionary that it needs; None where it needs most of them.
-    fn read_few(&self, column: &ColumnMeta, granule: usize, holds: &mut Holds) -> Result<Option<ArrayRef>> {
-        let Some(dict) = &column.dict else { return Ok(None) };
-        let rows = self.rows_of(granule)?;
-        let page = column.pages.get(granule)?;
-        let raw = self.page(page, holds)?;
-        let (kind, mut get) = self.parts(page, &raw)?;
-        if kind != KIND_CODES || column.ty.is_nullable() {
-            return Ok(None);
-        }
-        let codes = self.at(page, codes(&mut get, &column.ty, rows))?;
-        let per = dict.page_values.max(1);
-        let mut slot: HashMap<u32, usize> = HashMap::new();
-        for c in &codes {
-            let next = slot.len();
-            slot.entry(c / per).or_insert(next);
-        }
-        if slot.len() * 2 > dict.pages.0.len() {
-            return Ok(None);
-        }
-        let mut wanted: Vec<(usize, u32)> = slot.iter().map(|(p, i)| (*i, *p)).collect();
-        wanted.sort_unstable();
-        let mut arrays = Vec::with_capacity(wanted.len());
-        for (_, p) in wanted {
-            arrays.push(self.dict_page(column, p as usize, holds)?);
-        }
-        let mut picks = Vec::with_capacity(codes.len());
-        for c in codes {
-            let pick = (slot.get(&(c / per)).copied().unwrap_or(0), (c % per) as usize);
-            if arrays.get(pick.0).is_none_or(|a| pick.1 >= a.len()) {
-                return self.at(page, Err(Error::damaged("a code of the dictionary", c.to_string())));
-            }
-            picks.push(pick);
-        }
-        let refs: Vec<&dyn Array> = arrays.iter().map(|a| &**a).collect();
-        if refs.is_empty() {
-            return Ok(Some(encode::empty(&column.ty)));
-        }
-        Ok(Some(arrow::compute::interleave(&refs, &picks).map_err(arrow)?))
-    }
-
     /// The filter of a granule over a column's values.
     pub fn filter(&self, column: &ColumnMeta, granule: usize) -> Result<Option<Arc<Vec<u8>>>> {
         let Some(filters) = &column.filters else { return Ok(None) };
@@ -542,7 +501,7 @@ impl PartReader {
 }
 
 /// Codes of a page; NULL where the type has it.
-fn codes(get: &mut Get<'_>, ty: &Type, rows: usize) -> Result<Vec<u32>> {
+pub(super) fn codes(get: &mut Get<'_>, ty: &Type, rows: usize) -> Result<Vec<u32>> {
     let mut valid = None;
     let mut present = rows;
     if ty.is_nullable() && get.u8()? == 1 {

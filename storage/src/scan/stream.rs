@@ -10,7 +10,7 @@ use crate::error::Result;
 use crate::part::reader::{Holds, PartReader};
 use crate::part::source::{self, Source};
 use crate::part::{access, sizes};
-use arrow::array::FixedSizeBinaryArray;
+use arrow::array::{AsArray, FixedSizeBinaryArray};
 use memchr::memmem::Finder;
 use olly_types::batch::value_bytes;
 use olly_types::budget::{Budget, Reservation};
@@ -109,10 +109,17 @@ impl Stream {
                 let decoded: u64 = stored.map(|s| 2 * value_bytes(&s.array)).sum();
                 self.reserve(decoded)?;
                 let (rows, mut read_bytes) = (b.batch.rows, 0);
-                let passed = self.sources(0..rows, false, |c, def, _| match b.batch.column(def.id) {
+                let passed = self.sources(0..rows, false, |c, def, needed| match b.batch.column(def.id) {
                     _ if c.access == Access::Place => places(rows, |_| NOWHERE),
                     Some(stored) => {
                         read_bytes += value_bytes(&stored.array);
+                        if let Needed::With(needle) = needed
+                            && let Some(texts) = stored.array.as_binary_opt::<i32>()
+                            && c.access == Access::Whole
+                            && needle.find(texts.value_data()).is_none()
+                        {
+                            return Ok(Source::Missing(rows));
+                        }
                         if let Access::MapValue(key) = &c.access
                             && let Some(found) = access::interned_value(&stored.array, &def.ty, key)?
                         {

@@ -229,6 +229,31 @@ fn extremes_are_in_few_granules_and_not_those_of_other_tenants() {
 }
 
 #[test]
+fn granules_in_a_row_read_a_page_of_a_large_dictionary_once() {
+    let env = Env::sim(5);
+    let table = schema(1, vec![column(1, "n", "UInt64"), column(2, "id", "String")], &[1], &[], None);
+    let shard = open(&env);
+    shard.apply(at(0), &entry(0, 0, Command::RegisterSchema(table.clone()))).unwrap();
+    // Ten pages of ids that do not compress, and 625 granules.
+    let id = |row: u64| Value::bytes(format!("{:032x}", olly_types::hash::content_hash(&(row / 4).to_le_bytes())));
+    let all: Vec<_> = (0..320_000).map(|row| vec![Value::UInt(row), id(row)]).collect();
+    shard.apply(at(1), &entry(0, 1, write(&table, None, &all))).unwrap();
+    shard.apply(at(2), &entry(0, 2, Command::Flush { table: table.id })).unwrap();
+    run_all(&shard);
+    let request = ScanRequest { columns: vec![scan_column(2, Access::Whole)], ..ScanRequest::default() };
+    let mut stream = shard.snapshot(TenantId(0), table.id).unwrap().scan(&request, 1).unwrap().remove(0);
+    let (mut ids, mut bytes) = (Vec::new(), 0);
+    while let Some(batch) = stream.next_batch().unwrap() {
+        bytes += batch.read_bytes;
+        let value = |row| olly_types::value::value_at(&batch.arrays[0], row, &olly_types::Type::String).unwrap();
+        ids.extend((0..batch.rows).map(value));
+    }
+    assert!(ids.iter().eq(all.iter().map(|row| &row[1])));
+    // Without a dictionary the ids alone would take 5 MB, and with a page of it for each granule 80.
+    assert!(bytes < 3 << 20, "{bytes} bytes");
+}
+
+#[test]
 fn one_key_of_a_map_reads_its_own_column() {
     let env = Env::sim(5);
     let table = schema(1, vec![column(1, "m", "Map(LowCardinality(String), String)")], &[], &[], None);
