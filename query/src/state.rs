@@ -5,11 +5,13 @@ use olly_types::{Code, Error, Result, Value};
 /// Reads a state from the front.
 pub struct Reader<'a>(pub &'a [u8]);
 
+#[cold]
 fn short() -> Error {
     Error::new(Code::CorruptedData, "aggregate state ends early")
 }
 
 impl<'a> Reader<'a> {
+    #[inline]
     pub fn take(&mut self, n: usize) -> Result<&'a [u8]> {
         if n > self.0.len() {
             return Err(short());
@@ -18,9 +20,11 @@ impl<'a> Reader<'a> {
         self.0 = rest;
         Ok(head)
     }
+    #[inline]
     pub fn array<const N: usize>(&mut self) -> Result<[u8; N]> {
         self.take(N)?.try_into().map_err(|_| short())
     }
+    #[inline]
     pub fn u64(&mut self) -> Result<u64> {
         Ok(u64::from_le_bytes(self.array()?))
     }
@@ -29,6 +33,7 @@ impl<'a> Reader<'a> {
         let n = self.u64()? as usize;
         if n.saturating_mul(least) > self.0.len() { Err(short()) } else { Ok(n) }
     }
+    #[inline]
     pub fn bytes(&mut self) -> Result<&'a [u8]> {
         let n = self.u64()? as usize;
         self.take(n)

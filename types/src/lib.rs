@@ -20,6 +20,7 @@ pub mod port;
 pub mod route;
 pub mod rows;
 pub mod schema;
+pub mod search;
 pub mod text;
 pub mod ty;
 pub mod value;

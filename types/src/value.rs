@@ -322,6 +322,8 @@ pub fn value_at(array: &ArrayRef, row: usize, ty: &Type) -> Result<Value> {
         return Ok(Value::Null);
     }
     let ty = ty.carried();
+    // A slice of the row's elements would take longer than to read them.
+    let places = |offsets: &[i32]| offsets[row] as usize..offsets[row + 1] as usize;
     macro_rules! int {
         ($t:ty, $v:ident, $n:ty) => {
             Value::$v(<$n>::from(array.as_primitive_opt::<$t>().ok_or_else(mismatch)?.value(row)))
@@ -339,13 +341,14 @@ pub fn value_at(array: &ArrayRef, row: usize, ty: &Type) -> Result<Value> {
             Value::bytes(array.as_fixed_size_binary_opt().ok_or_else(mismatch)?.value(row))
         }
         Type::Array(t) => {
-            let items = array.as_list_opt::<i32>().ok_or_else(mismatch)?.value(row);
-            Value::Array((0..items.len()).map(|i| value_at(&items, i, t)).collect::<Result<_>>()?)
+            let list = array.as_list_opt::<i32>().ok_or_else(mismatch)?;
+            let item = |i| value_at(list.values(), i, t);
+            Value::Array(places(list.value_offsets()).map(item).collect::<Result<_>>()?)
         }
         Type::Map(k, v) => {
-            let entries = array.as_map_opt().ok_or_else(mismatch)?.value(row);
-            let pair = |i| Ok((value_at(entries.column(0), i, k)?, value_at(entries.column(1), i, v)?));
-            Value::Map((0..entries.len()).map(pair).collect::<Result<_>>()?)
+            let map = array.as_map_opt().ok_or_else(mismatch)?;
+            let pair = |i| Ok((value_at(map.keys(), i, k)?, value_at(map.values(), i, v)?));
+            Value::Map(places(map.value_offsets()).map(pair).collect::<Result<_>>()?)
         }
         Type::Tuple(elements) => {
             let tuple = array.as_struct_opt().ok_or_else(mismatch)?;

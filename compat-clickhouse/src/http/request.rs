@@ -3,7 +3,7 @@
 use crate::input::parameter_text;
 use hyper::HeaderMap;
 use olly_query::engine::Settings;
-use olly_types::text::read_base64;
+use olly_types::text::read_any_base64;
 use olly_types::{Code, Error, Result};
 use std::borrow::Cow;
 
@@ -196,7 +196,7 @@ pub fn credentials(headers: &HeaderMap, p: &Parameters) -> Result<(String, Strin
 /// User and password of `Authorization: Basic …`.
 pub fn basic_credentials(encoded: &str) -> Option<(String, String)> {
     let mut bytes = Vec::new();
-    read_base64(encoded.trim().trim_end_matches('=').as_bytes(), true, &mut bytes)?;
+    read_any_base64(encoded.trim().trim_end_matches('=').as_bytes(), &mut bytes)?;
     let text = String::from_utf8(bytes).ok()?;
     let (user, password) = text.split_once(':')?;
     Some((user.to_string(), password.to_string()))

@@ -406,12 +406,8 @@ fn from_hex(text: &str) -> Option<Vec<u8>> {
 
 /// Standard or URL-safe base64, with or without padding.
 fn from_base64(text: &str) -> Option<Vec<u8>> {
-    let text = text.trim_end_matches('=').as_bytes();
-    if text.len() % 4 == 1 {
-        return None;
-    }
-    let mut out = Vec::with_capacity(text.len() * 3 / 4);
-    olly_types::text::read_base64(text, true, &mut out)?;
+    let mut out = Vec::new();
+    olly_types::text::read_any_base64(text.trim_end_matches('=').as_bytes(), &mut out)?;
     Some(out)
 }
 

@@ -256,6 +256,7 @@ impl Group for Floats {
     fn columns(spec: &Spec, args: &[ArrayRef]) -> Result<Vec<f64>> {
         if spec.ty.is_wide() { wide::floats(&args[0], &spec.ty) } else { natives::<f64>(&args[0]) }
     }
+    #[inline]
     fn add(&mut self, _: &Spec, columns: &Vec<f64>, row: usize) -> Result<isize> {
         // NaN has no rank; ClickHouse passes over it.
         if columns[row].is_nan() {

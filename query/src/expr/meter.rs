@@ -245,6 +245,7 @@ pub fn stopped() -> Result<()> {
 ///
 /// # Errors
 /// As those of [`room`].
+#[inline]
 pub fn before_growth(len: usize, capacity: usize, each: usize) -> Result<()> {
     let bytes = capacity.saturating_mul(each);
     if len < capacity || bytes < LARGE { Ok(()) } else { more(bytes.saturating_mul(2)) }

@@ -198,7 +198,7 @@ pub(super) fn chosen(call: &Call<'_>) -> Result<(ListArray, BooleanArray)> {
 
 fn filter(call: &Call<'_>) -> Result<ArrayRef> {
     let (list, yes) = chosen(call)?;
-    let yes = &yes;
+    let yes = yes.values();
     choose(&list, call.result, |s, e, _| Ok((s..e).filter(move |i| yes.value(*i as usize))))
 }
 

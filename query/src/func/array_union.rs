@@ -8,9 +8,9 @@ use super::{Arg, Call, Function, Nulls, pairs};
 use crate::expr::{internal, meter, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, UInt32Array};
+use hashbrown::HashSet;
 use olly_types::{Code, Error, Result, Type};
 use std::cmp::Ordering;
-use std::collections::HashSet;
 
 /// A NULL in the place of an array gives NULL.
 pub(super) const ARRAYS: Function = Function { nulls: Nulls::Propagate, ..BASE };
@@ -160,9 +160,12 @@ fn except(call: &Call<'_>) -> Result<ArrayRef> {
     let of = |i| list_as(call, i, &both);
     let (source, without) = (of(0)?, of(1)?);
     let (source, removed) = (keys(source.values())?, keys(without.values())?);
+    let mut set: HashSet<&[u8]> = HashSet::new();
     choose(&one, call.result, |from, to, row| {
-        let (start, end) = bounds(&without, row);
-        let set: HashSet<&[u8]> = (start..end).map(|i| removed.row(i as usize).data()).collect();
+        if row == 0 || !call.is_const(1) {
+            let (start, end) = bounds(&without, row);
+            set = (start..end).map(|i| removed.row(i as usize).data()).collect();
+        }
         Ok((from..to).filter(|i| !set.contains(source.row(*i as usize).data())).collect::<Vec<u32>>())
     })
 }

@@ -40,6 +40,12 @@ pub(super) fn parse(
     let read = if to.is_decimal() { to.with_all_digits() } else { ty.clone() };
     let mut out = ColumnBuilder::new(&ty);
     let range = int_shape(to).filter(|_| *to != Type::Bool).map(|(signed, bytes)| held_range(signed, bytes));
+    // A FixedString of zero bytes is no text that fails, nor is an empty one for DateTime64.
+    let is_time64 = matches!(to.base(), Type::DateTime64(..));
+    let blank = matches!(from, Type::FixedString(_)) && (to.base().is_integer() || to.base().is_wide_integer())
+        || *from == Type::String && is_time64;
+    let empty_is_zero = on_error == OnError::Null && blank && !(usual && to.base().is_temporal());
+    let (is_float, is_date32) = (to.base().is_float(), *to == Type::Date32);
     for text in texts.iter() {
         let text = text.unwrap_or_default();
         if let (Some(range), Some(n)) = (&range, plain_number(text))
@@ -49,29 +55,24 @@ pub(super) fn parse(
             continue;
         }
         let rows = out.len();
-        // A FixedString of zero bytes is no text that fails, nor is an empty one for DateTime64.
-        let blank = matches!(from, Type::FixedString(_)) && (to.base().is_integer() || to.base().is_wide_integer())
-            || *from == Type::String && matches!(to.base(), Type::DateTime64(..));
-        if on_error == OnError::Null && text.is_empty() && blank && !(usual && to.base().is_temporal()) {
+        if empty_is_zero && text.is_empty() {
             out.append_int(0)?;
             continue;
         }
         // Nor do these read a few digits with a fraction as a time, or the zero bytes of a FixedString.
-        let digits = text.iter().take_while(|b| b.is_ascii_digit()).count();
         let short = !usual
-            && matches!(to.base(), Type::DateTime64(..))
-            && (text.is_empty() || digits < 4 && text.get(digits) == Some(&b'.'));
+            && is_time64
+            && (text.is_empty() || text.iter().take(4).find(|b| !b.is_ascii_digit()) == Some(&b'.'));
         let parsed = if on_error != OnError::Fail && (short || is_hopeless(text, to, &options) || !fits(text, to)) {
-            Err(Error::new(Code::CannotParseNumber, "No value of its type"))
+            // Nobody reads its message, and an empty one takes no memory.
+            Err(Error::new(Code::CannotParseNumber, String::new()))
         } else {
             parse_text(text, &read, &options, &mut out)
         };
         if let Err(e) = parsed {
             out.truncate(rows);
             // Unlike the formats, conversions take `nan(ind)`.
-            if to.base().is_float()
-                && let Some(nan) = parse_float(text).filter(|f| f.is_nan())
-            {
+            if is_float && let Some(nan) = parse_float(text).filter(|f| f.is_nan()) {
                 out.append_float(nan)?;
                 continue;
             }
@@ -81,7 +82,7 @@ pub(super) fn parse(
                 }
                 OnError::Fail => return Err(unread(e, text, to)),
                 OnError::Null | OnError::TextOrNull => out.append_null(),
-                OnError::Default if *to == Type::Date32 => out.append_int(-25_567)?,
+                OnError::Default if is_date32 => out.append_int(-25_567)?,
                 OnError::Default => out.append_default(),
             }
         }

@@ -7,7 +7,8 @@ use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::expr::metered::array_of;
 use arrow::array::{Array, ArrayRef, AsArray};
 use olly_types::text::{
-    hex_digit, read_base64, uuid_from_halves, uuid_to_halves, write_base64, write_base64_url, write_uuid,
+    hex_digit, read_any_base64, read_base64, uuid_from_halves, uuid_to_halves, write_base64, write_base64_url,
+    write_uuid,
 };
 use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -286,25 +287,10 @@ fn bad64(s: &[u8], name: &str) -> Error {
     Error::new(Code::IncorrectData, format!("Invalid {name} value ({}), cannot be decoded", String::from_utf8_lossy(s)))
 }
 
-/// Of the common alphabet where it is `padded`, else of that for URLs. ASCII white space is passed over (but for the vertical tab).
+/// Of the common alphabet where it is `padded`, else of either. ASCII white space is passed over (but for the vertical tab).
 fn decode64(s: &[u8], padded: bool, out: &mut Vec<u8>) -> Option<()> {
-    let bare: Vec<u8>;
-    let s = if s.iter().any(u8::is_ascii_whitespace) {
-        bare = s.iter().copied().filter(|b| !b.is_ascii_whitespace()).collect();
-        &bare
-    } else {
-        s
-    };
-    let end = s.iter().rposition(|b| *b != b'=').map_or(0, |last| last + 1);
-    let (plain, padding) = s.split_at(end);
-    if padding.len() > plain.len().next_multiple_of(4) - plain.len() || padded && !s.len().is_multiple_of(4) {
-        return None;
-    }
-    if plain.len() % 4 == 1 {
-        return None;
-    }
-    // The URL alphabet's decoder takes the common one's letters too.
-    read_base64(plain, !padded, out)
+    let read = if padded { read_base64 } else { read_any_base64 };
+    read(s, out).or_else(|| read(&s.iter().copied().filter(|b| !b.is_ascii_whitespace()).collect::<Vec<u8>>(), out))
 }
 
 fn unbin(s: &[u8], out: &mut Vec<u8>) {

@@ -524,6 +524,13 @@ fn found(call: &Call<'_>, ty: Type, f: impl Fn(&[&Json]) -> Result<Value>) -> Re
         Some(Column::Const(_)) => Path::parse(Texts::of(call, 1)?.get(0))?,
         _ => return Err(Error::new(Code::IllegalColumn, "the JSONPath is not constant")),
     };
-    let values = each(call, 1, false, |v| f(&v.map(|(_, root)| path.find(root)).transpose()?.unwrap_or_default()))?;
+    let (texts, names) = (plain(call, 0, |c| Texts::of(c, 0))?, path.names());
+    let mut values = Vec::with_capacity(call.rows);
+    for row in 0..call.rows {
+        values.push(match Json::find(texts.get(row), &names, false) {
+            Some(root) => f(&path.find(&root)?)?,
+            None => f(&[])?,
+        });
+    }
     array_of(&values, &ty)
 }

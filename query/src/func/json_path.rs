@@ -13,23 +13,34 @@ pub enum Step {
     Every,
 }
 
-pub struct Path(Vec<Step>);
+pub struct Path {
+    /// Those that it begins with: of what is not below them no tree need be made.
+    names: Vec<Vec<u8>>,
+    steps: Vec<Step>,
+}
 
 impl Path {
     /// # Errors
     /// 36 where the text is no path that ClickHouse takes.
     pub fn parse(text: &[u8]) -> Result<Path> {
-        parse(text).map(Path).ok_or_else(|| {
+        let mut steps = parse(text).ok_or_else(|| {
             Error::new(Code::BadArguments, format!("Unable to parse JSONPath: {}", String::from_utf8_lossy(text)))
-        })
+        })?;
+        let name = |step: &Step| if let Step::Member(name) = step { Some(name.clone()) } else { None };
+        let names: Vec<Vec<u8>> = steps.iter().map_while(name).collect();
+        Ok(Path { steps: steps.split_off(names.len()), names })
     }
-    /// All values that the path leads to, in order.
+    /// The names that it begins with.
+    pub fn names(&self) -> Vec<&[u8]> {
+        self.names.iter().map(Vec::as_slice).collect()
+    }
+    /// All values that the path leads to from the one below its [`Path::names`], in order.
     ///
     /// # Errors
     /// The meter's: each `[0, 0]` doubles them.
     pub fn find<'j>(&self, root: &'j Json<'j>) -> Result<Vec<&'j Json<'j>>> {
         let mut found = vec![root];
-        for step in &self.0 {
+        for step in &self.steps {
             let mut next = Vec::new();
             for value in found {
                 match (step, value) {

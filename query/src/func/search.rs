@@ -366,8 +366,8 @@ fn like(call: &Call<'_>, any_case: bool, not: bool) -> Result<ArrayRef> {
         && !any_case
         && let Some(needle) = simple_needle(patterns.get(0))
     {
-        let finder = memchr::memmem::Finder::new(needle);
-        return Ok(flags((0..call.rows).map(|r| finder.find(texts.get(r)).is_some() != not).collect()));
+        let found = texts.containing(&memchr::memmem::Finder::new(needle), call.rows);
+        return Ok(flags(found.into_iter().map(|found| found != not).collect()));
     }
     let compile: fn(&[u8]) -> Result<Regex> = if any_case { |p| like_regex(p, true) } else { |p| like_regex(p, false) };
     let mut compiled = Patterns::new(call.context, patterns.is_const(), compile);

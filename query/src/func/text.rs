@@ -3,6 +3,7 @@
 use super::{Arg, Call, Column};
 use crate::expr::meter;
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, FixedSizeBinaryArray};
+use memchr::memmem::Finder;
 use olly_types::views::TextColumn;
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
@@ -44,6 +45,14 @@ impl Texts {
     }
     pub fn is_const(&self) -> bool {
         self.constant
+    }
+    /// Whether the text of each of so many rows contains the needle.
+    pub fn containing(&self, needle: &Finder<'_>, rows: usize) -> Vec<bool> {
+        let at_once = match &self.values {
+            Values::Views(texts) if texts.len() == rows => olly_types::search::containing(texts, needle),
+            _ => None,
+        };
+        at_once.unwrap_or_else(|| (0..rows).map(|row| needle.find(self.get(row)).is_some()).collect())
     }
     #[inline]
     pub fn get(&self, row: usize) -> &[u8] {

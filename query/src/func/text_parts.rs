@@ -374,8 +374,17 @@ fn translate(call: &Call<'_>, utf8: bool) -> Result<ArrayRef> {
     }
     // Most characters are one byte, and these are not hashed.
     let of_bytes: Vec<Option<&Vec<u8>>> = (0..=u8::MAX).map(|byte| map.get([byte].as_slice())).collect();
+    // Where each of these gives one byte, a text of no others needs no look at its characters.
+    let one_for_one = of_bytes.iter().flatten().all(|other| other.len() == 1);
+    let table: [u8; 256] =
+        std::array::from_fn(|b| of_bytes[b].and_then(|other| other.first().copied()).unwrap_or(b as u8));
     let translated = build(call.rows, |row, out| {
-        for c in split(texts.get(row), utf8) {
+        let text = texts.get(row);
+        if one_for_one && (!utf8 || text.is_ascii()) {
+            out.extend(text.iter().map(|b| table[usize::from(*b)]));
+            return Ok(());
+        }
+        for c in split(text, utf8) {
             let other = if let [byte] = c { of_bytes[usize::from(*byte)] } else { map.get(c) };
             out.extend_from_slice(other.map_or(c, Vec::as_slice));
         }

@@ -6,8 +6,8 @@
 use super::stored::invalid;
 use crate::error::Result;
 use crate::ty::Type;
-use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, DictionaryArray, UInt32Array};
-use arrow::datatypes::{DataType, UInt32Type};
+use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, DictionaryArray, UInt8Array, UInt32Array};
+use arrow::datatypes::{DataType, UInt8Type, UInt32Type};
 use hashbrown::HashMap;
 use std::sync::Arc;
 
@@ -26,6 +26,7 @@ pub(super) fn encoded(array: &ArrayRef) -> Result<ArrayRef> {
     }
     let (firsts, keys) = match array.data_type() {
         DataType::BinaryView => texts(array.as_binary_view()),
+        DataType::UInt8 => bytes(array.as_primitive::<UInt8Type>()),
         _ => others(array)?,
     };
     let values = arrow::compute::take(array, &UInt32Array::from(firsts), None).map_err(invalid)?;
@@ -108,7 +109,21 @@ fn texts(array: &BinaryViewArray) -> (Vec<u32>, Vec<Option<u32>>) {
     (firsts, keys)
 }
 
-/// The same of values of a fixed width, and of nested ones.
+/// The same of bytes, which conditions on a LowCardinality give.
+fn bytes(array: &UInt8Array) -> (Vec<u32>, Vec<Option<u32>>) {
+    let (mut places, mut firsts) = ([None::<u32>; 256], Vec::new());
+    let place = |(byte, row): (Option<u8>, u32)| {
+        let next = || {
+            firsts.push(row);
+            firsts.len() as u32 - 1
+        };
+        Some(*places[usize::from(byte?)].get_or_insert_with(next))
+    };
+    let keys = array.iter().zip(0u32..).map(place).collect();
+    (firsts, keys)
+}
+
+/// The same of other values of a fixed width, and of nested ones.
 fn others(array: &ArrayRef) -> Result<(Vec<u32>, Vec<Option<u32>>)> {
     let field = arrow::row::SortField::new(array.data_type().clone());
     let converter = arrow::row::RowConverter::new(vec![field]).map_err(invalid)?;

@@ -22,7 +22,7 @@ mod time;
 mod wide;
 mod width;
 
-pub use base64::{read_base64, write_base64, write_base64_url};
+pub use self::base64::{read_any_base64, read_base64, write_base64, write_base64_url};
 pub use best_effort::{BestEffort, parse_best_effort, spells_a_day};
 pub use builder::ColumnBuilder;
 pub use column::to_text;

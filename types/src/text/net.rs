@@ -22,18 +22,19 @@ pub fn uuid_to_halves(carrier: &[u8]) -> (u64, u64) {
     (half(8..16), half(0..8))
 }
 
+/// Where the two digits of each byte begin in the text with dashes.
+const UUID_PLACES: [usize; 16] = [0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34];
+
 /// `8-4-4-4-12` in lower case.
 pub fn write_uuid(carrier: &[u8], out: &mut Vec<u8>) {
     const HEX: &[u8; 16] = b"0123456789abcdef";
     let (high, low) = uuid_to_halves(carrier);
     let bytes = ((u128::from(high) << 64) | u128::from(low)).to_be_bytes();
-    for (i, b) in bytes.iter().enumerate() {
-        if matches!(i, 4 | 6 | 8 | 10) {
-            out.push(b'-');
-        }
-        out.push(HEX[usize::from(b >> 4)]);
-        out.push(HEX[usize::from(b & 15)]);
+    let mut text = [b'-'; 36];
+    for (at, b) in UUID_PLACES.iter().zip(&bytes) {
+        (text[*at], text[*at + 1]) = (HEX[usize::from(b >> 4)], HEX[usize::from(b & 15)]);
     }
+    out.extend_from_slice(&text);
 }
 
 /// The value of a hexadecimal digit, 255 of another byte. By a table: in ids no processor guesses whether a letter comes next.
@@ -54,28 +55,21 @@ pub fn hex_digit(byte: u8) -> u8 {
 /// 36 characters with dashes, or 32 hex digits; the carrier's bytes.
 pub fn parse_uuid(text: &[u8]) -> Result<Uuid> {
     let fail = || Error::new(Code::CannotParseUuid, format!("Cannot parse uuid {}", String::from_utf8_lossy(text)));
-    if !matches!(text.len(), 32 | 36) {
-        return Err(fail());
-    }
-    let (mut n, mut digits) = (0u128, 0);
-    for (i, b) in text.iter().enumerate() {
-        if text.len() == 36 && matches!(i, 8 | 13 | 18 | 23) {
-            if *b != b'-' {
-                return Err(fail());
-            }
-            continue;
-        }
-        let d = hex_digit(*b);
-        if d > 15 {
-            return Err(fail());
-        }
-        n = (n << 4) | u128::from(d);
-        digits += 1;
-    }
-    if digits != 32 {
-        return Err(fail());
-    }
-    Ok(uuid_from_halves((n >> 64) as u64, n as u64))
+    // The bits of all digits together: above 15 where one is none.
+    let mut all = 0;
+    let mut half = |places: &[usize]| {
+        places.iter().fold(0u64, |n, at| {
+            let (first, second) = (hex_digit(text[*at]), hex_digit(text[*at + 1]));
+            all |= first | second;
+            n << 8 | u64::from(first << 4 | second)
+        })
+    };
+    let (high, low) = match text.len() {
+        32 => (half(&[0, 2, 4, 6, 8, 10, 12, 14]), half(&[16, 18, 20, 22, 24, 26, 28, 30])),
+        36 if [8, 13, 18, 23].iter().all(|at| text[*at] == b'-') => (half(&UUID_PLACES[..8]), half(&UUID_PLACES[8..])),
+        _ => return Err(fail()),
+    };
+    if all > 15 { Err(fail()) } else { Ok(uuid_from_halves(high, low)) }
 }
 
 pub fn write_ipv4(n: u32, out: &mut Vec<u8>) {
