@@ -268,7 +268,10 @@ pub fn structure(format: &Format, data: &[u8], o: &FormatOptions) -> Result<Vec<
         Kind::Regexp => !matches!(o.regexp.rule, Rule::Json | Rule::Quoted),
         kind => matches!(kind, Kind::Csv | Kind::Tsv { .. } | Kind::Tskv),
     };
-    let o = &FormatOptions { infer: if of_texts { o.infer.of_texts() } else { o.infer.clone() }, ..o.clone() };
+    let mut infer = if of_texts { o.infer.of_texts() } else { o.infer.clone() };
+    // That is a setting of the formats of JSON, not of the rules for fields.
+    infer.incomplete_as_strings &= !matches!(format.kind, Kind::Custom | Kind::Regexp);
+    let o = &FormatOptions { infer, ..o.clone() };
     let mut seen = Seen::default();
     let mut columns = match found(format, &mut Cursor::whole(data), o, &mut seen) {
         Err(e) if matches!(e.code, Code::BadArguments | Code::NotImplemented) => Err(e),

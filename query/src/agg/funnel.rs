@@ -188,7 +188,8 @@ impl Funnel {
             let mut reached = Vec::new();
             let mut i = 0;
             while let Some((first, last, taken)) = before.get(i) {
-                let within = time <= first.saturating_add(self.window);
+                // The sum wraps in ClickHouse too.
+                let within = time <= first.wrapping_add(self.window);
                 if !within && before.len() > 1 {
                     before.remove(i);
                     continue;

@@ -295,7 +295,8 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
     // ClickHouse's functions over arrays see elements without LowCardinality, and so do those who read their results.
     let over_arrays = function.family == crate::func::Family::Array
         && !matches!(function.name, "array" | "replicate" | "emptyArrayToSingle")
-        || matches!(function.name, "mapKeys" | "mapValues" | "tupleConcat" | "midpoint" | "timeSeriesStoreTags");
+        || matches!(function.name, "mapKeys" | "mapValues" | "tupleConcat" | "midpoint" | "timeSeriesStoreTags")
+        || matches!(function.name, "nullIf" | "flattenTuple") && matches!(e.ty.base(), Type::Tuple(_));
     // What a lambda makes loses only the outermost.
     let plain = match &e.ty {
         Type::Array(item) if function.name == "arrayMap" => Type::array(item.without_low_cardinality().clone()),
@@ -427,7 +428,7 @@ pub fn typed_call(name: &str, args: Vec<Expr>, ty: Type, context: &EvalContext) 
 /// a call, made once a batch.
 const FOLDED: u64 = 4 << 20;
 
-fn fold(expr: Expr, context: &EvalContext) -> Result<Expr> {
+pub(super) fn fold(expr: Expr, context: &EvalContext) -> Result<Expr> {
     let ExprKind::Call { function, args } = &expr.kind else { return Ok(expr) };
     // What a lambda makes is no constant, in ClickHouse's analysis neither: types and errors depend on it.
     let may = (function.deterministic || function.constant_in_query) && !(function.never_constant)(args);

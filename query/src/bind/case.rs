@@ -118,7 +118,7 @@ fn is_or_has_null(value: &Value) -> bool {
     }
 }
 
-fn flag(yes: bool) -> Expr {
+pub(super) fn flag(yes: bool) -> Expr {
     Expr::literal(Value::UInt(u64::from(yes)), Type::UInt8)
 }
 
@@ -170,6 +170,11 @@ pub(crate) fn distinct_elements(args: &[Expr], context: &EvalContext) -> Result<
 /// A call whose value is known without that of its arguments: whether something IS NULL that cannot be, AND beside false, OR beside
 /// true. It is a constant to ClickHouse, on which types and GROUP BY depend. What arrayJoin repeats its rows for stays.
 pub(super) fn foregone(function: &str, args: &[Expr], s: &Scope<'_>, context: &EvalContext) -> Result<Option<Expr>> {
+    Ok(whatever_arguments(function, args, context)?.filter(|_| !args.iter().any(|e| is_repeated(e, s))))
+}
+
+/// The value of such a call, whatever it reads.
+pub(super) fn whatever_arguments(function: &str, args: &[Expr], context: &EvalContext) -> Result<Option<Expr>> {
     let is = |name: &str| function.eq_ignore_ascii_case(name);
     let (holds, ty) = match args {
         [value] if (is("isNull") || is("isNotNull")) && !value.ty.is_nullable() => (is("isNotNull"), Type::UInt8),
@@ -178,7 +183,7 @@ pub(super) fn foregone(function: &str, args: &[Expr], s: &Scope<'_>, context: &E
         }
         _ => return Ok(None),
     };
-    Ok((!args.iter().any(|e| is_repeated(e, s))).then(|| Expr::literal(Value::UInt(u64::from(holds)), ty)))
+    Ok(Some(Expr::literal(Value::UInt(u64::from(holds)), ty)))
 }
 
 /// Of a constant integer.
@@ -196,46 +201,7 @@ pub(super) fn branches(args: &[Expr]) -> Option<(usize, usize)> {
     Some(if holds { (1, 2) } else { (2, 1) })
 }
 
-/// How many calls of arrayJoin wait to be done, and how many aggregates, windows and subqueries, which may read their items.
-pub(super) fn asked(s: &Scope<'_>) -> (usize, usize) {
-    (s.pending.len(), s.aggs.len() + s.windows.len() + s.attached.len())
-}
-
-/// The branch that a constant condition takes, where the other one has an arrayJoin. ClickHouse puts a branch that has the call's type
-/// in its place, so that those of the other repeat no rows. `before`: [`asked`] before the arguments were bound.
-pub(super) fn without_idle_joins(
-    function: &str,
-    args: &[Expr],
-    before: (usize, usize),
-    s: &mut Scope<'_>,
-    context: &EvalContext,
-) -> Result<Option<Expr>> {
-    let ("if" | "multiIf", [condition, then, otherwise]) = (function, args) else { return Ok(None) };
-    let Some(holds) = truth(condition) else { return Ok(None) };
-    let (taken, other) = if holds { (then, otherwise) } else { (otherwise, then) };
-    if !is_repeated(other, s) || !super::call_named(function, args.to_vec(), context).is_ok_and(|e| e.ty == taken.ty) {
-        return Ok(None);
-    }
-    if asked(s).1 != before.1 {
-        let text = "arrayJoin in a branch that a constant condition never takes, beside aggregates or subqueries";
-        // Stored views may have such a multiIf.
-        return if function == "if" { Err(Error::unsupported(text)) } else { Ok(None) };
-    }
-    let (mut read, mut idle) = (taken.columns(), Vec::new());
-    // Each stands behind those that it reads.
-    for (id, _, array) in s.pending.iter().skip(before.0).rev() {
-        match read.contains(id) {
-            true => read.extend(array.columns()),
-            false => idle.push(*id),
-        }
-    }
-    s.pending.retain(|(id, ..)| !idle.contains(id));
-    s.joined.retain(|(id, ..)| !idle.contains(id));
-    s.cache.retain(|_, e| !e.columns().iter().any(|id| idle.contains(id)));
-    Ok(Some(taken.clone()))
-}
-
 /// Whether it reads an item of an arrayJoin.
-fn is_repeated(e: &Expr, s: &Scope<'_>) -> bool {
+pub(super) fn is_repeated(e: &Expr, s: &Scope<'_>) -> bool {
     e.columns().iter().any(|c| s.joined.iter().any(|(id, ..)| id == c))
 }

@@ -82,7 +82,9 @@ impl Binder<'_> {
             self.env.counters.used.note_path(Used::Column, &[&**database, &**name, &*own.name]);
         }
         let value = self.source_column(s, table, column)?;
-        Ok(s.marked(value, table, column))
+        let value = s.marked(value, table, column);
+        s.note_constant_column(&value);
+        Ok(value)
     }
 
     /// The expression of a source's column, as the joins so far have left it.

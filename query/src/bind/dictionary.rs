@@ -302,7 +302,10 @@ impl Binder<'_> {
                     keys.extend([call_named("if", vec![is_null, mark, number(0)], context)?, value]);
                 }
                 (false, true) => keys.extend([number(0), part]),
-                // ClickHouse refuses NULL here; stored defaults and views rely on its value being NULL.
+                // NULL is refused here, but stored defaults and views may rely on its value being NULL.
+                (true, false) if part.ty.is_nullable() && !matches!(f.form, ast::CallForm::Stored) => {
+                    keys.push(cast(part, ty, context)?);
+                }
                 (_, false) => keys.push(part),
             }
         }

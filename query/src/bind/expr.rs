@@ -213,7 +213,7 @@ impl<'a> Binder<'a> {
             return Err(Error::unsupported(format!("function {} ({why})", f.name)));
         }
         let Some(function) = scalar else { return Err(unknown_function(&f.name)) };
-        let before = super::case::asked(s);
+        let first = self.next.get();
         let mut args = Vec::with_capacity(f.args.len());
         for (i, a) in f.args.iter().enumerate() {
             if let Err(e) = self.argument(a, s, &mut args) {
@@ -233,7 +233,7 @@ impl<'a> Binder<'a> {
             // The argument only tells one call from another, and so does its text.
             *a = Expr::literal(Value::bytes(format!("column {}", crate::sql::column_name(written))), Type::String);
         }
-        if let Some(e) = super::case::without_idle_joins(function.name, &args, before, s, &self.env.context)? {
+        if let Some(e) = self.without_idle_joins(function.name, &args, first, s)? {
             return Ok(e);
         }
         if let Some(e) = self.narrow(&f.name, &args, s)? {

@@ -237,6 +237,24 @@ impl Scope<'_> {
         }
     }
 
+    /// Notes the value of a table's column, if it is a constant that may be a key.
+    pub(super) fn note_constant_column(&mut self, value: &Expr) {
+        if self.has_groups && !self.in_aggregate && value.as_literal().is_some() && !self.is_named_constant(value) {
+            self.named_constants.push(value.clone());
+        }
+    }
+
+    fn is_named_constant(&self, e: &Expr) -> bool {
+        self.named_constants.iter().any(|known| known.key() == e.key())
+    }
+
+    /// Those that FROM and WHERE name are no keys. Their aliases are bound anew, and so noted again where they are.
+    pub(super) fn forget_constant_columns(&mut self) {
+        if !std::mem::take(&mut self.named_constants).is_empty() && !self.cyclic {
+            self.cache.retain(|_, value| value.as_literal().is_none());
+        }
+    }
+
     /// The columns of aggregates, and of window functions over these.
     pub(super) fn aggregated(&mut self) -> BTreeSet<ColId> {
         let mut all: BTreeSet<ColId> = self.aggs.iter().map(|(id, ..)| *id).collect();
@@ -268,7 +286,7 @@ pub(super) fn all_keys<'q>(items: &[Item], s: &Scope<'q>) -> Vec<Expr> {
         matches!(e.kind, ExprKind::Column(_)) || s.written.as_ref().is_some_and(|written| written.contains(&e.key()))
     };
     let mut keys: Vec<Expr> = Vec::new();
-    for item in items.iter().filter(|item| item.expr.as_literal().is_none()) {
+    for item in items.iter().filter(|item| item.expr.as_literal().is_none() || s.is_named_constant(&item.expr)) {
         if is_plain(&item.expr) {
             keys.push(item.expr.clone());
             continue;
@@ -288,5 +306,6 @@ pub(super) fn all_keys<'q>(items: &[Item], s: &Scope<'q>) -> Vec<Expr> {
             });
         }
     }
-    keys
+    // Of what was computed of such constants nothing is left to see.
+    if keys.is_empty() { s.named_constants.clone() } else { keys }
 }

@@ -38,7 +38,8 @@ impl Scope<'_> {
     /// The value of a table's column, with a mark if it needs one. A constant ALIAS column stays one: functions may ask for that.
     pub(super) fn marked(&self, value: Expr, table: usize, column: usize) -> Expr {
         let own = self.sources.get(table).and_then(|source| source.columns.get(column));
-        let varies = |c: &SourceColumn| value.as_literal().is_none() || (self.has_groups && NAMES.contains(&&*c.name));
+        let is_virtual = |name: &str| NAMES.contains(&name) || name == super::shards::NUMBER;
+        let varies = |c: &SourceColumn| value.as_literal().is_none() || (self.has_groups && is_virtual(&c.name));
         match own.filter(|c| self.marks && matches!(c.target, Target::Alias(_)) && varies(c)) {
             Some(own) => {
                 let (ty, name) = (value.ty.clone(), Expr::literal(Value::bytes(&*own.name), Type::String));

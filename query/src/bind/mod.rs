@@ -35,6 +35,7 @@ mod grouping;
 mod hierarchy;
 mod hints;
 mod identifier;
+mod idle_joins;
 mod in_set;
 pub mod information_schema;
 mod intervals;
@@ -461,6 +462,8 @@ pub(crate) struct Scope<'q> {
     pub names_place: bool,
     /// Of GROUP BY ALL: [`Expr::key`] of the calls that are written outside of aggregates.
     pub written: Option<HashSet<String>>,
+    /// The values of the columns of tables that are constants here and no constants to GROUP BY, named outside of aggregates.
+    pub named_constants: Vec<Expr>,
     /// A name is a column's before it is an alias (`prefer_column_name_to_alias`).
     pub columns_first: bool,
     /// Aliases that stand for two expressions, one of them in a lambda: nobody may use them.
@@ -550,6 +553,7 @@ impl<'q> Scope<'q> {
             names_virtual: false,
             names_place: false,
             written: None,
+            named_constants: Vec::new(),
             columns_first: false,
             twice: Vec::new(),
             exists: Vec::new(),

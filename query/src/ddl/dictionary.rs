@@ -357,17 +357,21 @@ pub fn layout_of(d: &ast::CreateDictionary) -> &'static str {
 }
 
 /// What NULL stands for in an attribute that is declared with this type and is an end of the range: the least or the greatest value.
-/// Types that have fewer values than their bits keep the NULL.
+/// These are the ends of its bits, as in ClickHouse, also where the type has fewer values.
 pub(crate) fn open_end(d: &ast::CreateDictionary, name: &str, declared: &Type) -> Option<Value> {
     let (least, most) = d.range.as_ref().filter(|_| declared.is_nullable())?;
     let (low, high) = match declared.base() {
         Type::Date => integer_range(&Type::UInt16),
+        Type::Date32 => integer_range(&Type::Int32),
         Type::DateTime(_) => integer_range(&Type::UInt32),
+        Type::DateTime64(..) => integer_range(&Type::Int64),
+        Type::Enum8(_) => integer_range(&Type::Int8),
+        Type::Enum16(_) => integer_range(&Type::Int16),
         ty if ty.is_integer() => integer_range(ty),
         _ => return None,
     };
     let (_, n) = [(least, low), (most, high)].into_iter().find(|(end, _)| end.value == name)?;
-    Some(if declared.base().is_signed_integer() { Value::Int(n as i64) } else { Value::UInt(n as u64) })
+    Some(if low < 0 { Value::Int(n as i64) } else { Value::UInt(n as u64) })
 }
 
 /// How long the rows stay as they were loaded.

@@ -380,7 +380,10 @@ fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, col
         let mut own = String::new();
         quote_ident(&mut own, &column.name);
         let ty = quote(&column.ty.to_string());
-        let filter = expression_of(&format!("CAST({text}, {ty}) IS DISTINCT FROM {own}"))?;
+        // No comparison tells -0 from 0.
+        let has_floats = column.ty.is_or_holds(|ty| ty.base().is_float());
+        let differs = if has_floats { "1".to_string() } else { format!("CAST({text}, {ty}) IS DISTINCT FROM {own}") };
+        let filter = expression_of(&differs)?;
         let value = expression_of(text)?;
         b.changed(now, &meant.values, &filter, &[(column.id, &value)]).map(Some)
     })

@@ -2,9 +2,9 @@
 //! without a partner in their places. In memory is the right one (`plan/join.rs`), or the left one where it is known to have fewer rows.
 
 use super::node::over_one_input;
+use super::source::SourceExec;
 use datafusion::common::Result as DfResult;
 use datafusion::common::config::ConfigOptions;
-use datafusion::common::stats::Precision;
 use datafusion::common::tree_node::{Transformed, TransformedResult, TreeNode};
 use datafusion::execution::TaskContext;
 use datafusion::logical_expr::JoinType;
@@ -17,7 +17,6 @@ use datafusion::physical_plan::limit::GlobalLimitExec;
 use datafusion::physical_plan::placeholder_row::PlaceholderRowExec;
 use datafusion::physical_plan::projection::ProjectionExec;
 use datafusion::physical_plan::sorts::sort::SortExec;
-use datafusion::physical_plan::statistics::{StatisticsArgs, StatisticsContext};
 use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
 };
@@ -58,20 +57,17 @@ impl PhysicalOptimizerRule for JoinSides {
     }
 }
 
-/// The rows that ClickHouse expects of a plan: those of a whole table, whatever groups or sorts them.
+/// The rows that ClickHouse expects of a plan: those of a whole table, whatever groups or sorts them, or as many as a limit takes.
 fn rows(plan: &Arc<dyn ExecutionPlan>) -> Option<usize> {
-    if plan.name() == "SourceExec" {
-        let known = StatisticsContext::new().compute(plan.as_ref(), &StatisticsArgs::new()).ok()?;
-        return match known.num_rows {
-            Precision::Exact(rows) | Precision::Inexact(rows) => Some(rows),
-            Precision::Absent => None,
-        };
+    if let Some(source) = plan.downcast_ref::<SourceExec>() {
+        return source.expected_rows();
     }
-    if let Some(limit) = plan.downcast_ref::<GlobalLimitExec>() {
-        return Some(rows(limit.input())?.min(limit.fetch().unwrap_or(usize::MAX)));
-    }
-    let passes = plan.is::<ProjectionExec>() || plan.is::<AggregateExec>() || plan.is::<SortExec>();
-    if passes { rows(plan.children().first()?) } else { None }
+    let passes = plan.is::<ProjectionExec>()
+        || plan.is::<AggregateExec>()
+        || plan.is::<SortExec>()
+        || plan.is::<GlobalLimitExec>();
+    let below = if passes { rows(plan.children().first()?) } else { None };
+    below.into_iter().chain(plan.fetch()).min()
 }
 
 /// Whether a plan is known to give no more than one row.

@@ -40,6 +40,8 @@ pub struct SourceExec {
     schema: SchemaRef,
     partitions: Mutex<Vec<Option<Pull>>>,
     rows: Option<u64>,
+    /// Whether ClickHouse knows that number too when it chooses the sides of a join.
+    is_estimated: bool,
     properties: Arc<PlanProperties>,
     scan: Option<Scanned>,
 }
@@ -83,7 +85,12 @@ impl SourceExec {
         // Their rows come over a channel, where tokio sees to it that others have their turn.
         .with_scheduling_type(SchedulingType::Cooperative);
         let partitions = Mutex::new(pulls.into_iter().map(Some).collect());
-        SourceExec { label, schema, partitions, rows, properties: Arc::new(properties), scan: None }
+        SourceExec { label, schema, partitions, rows, is_estimated: true, properties: Arc::new(properties), scan: None }
+    }
+
+    /// The rows that ClickHouse expects of it.
+    pub(super) fn expected_rows(&self) -> Option<usize> {
+        self.rows.filter(|_| self.is_estimated).map(|rows| rows as usize)
     }
 
     /// The same for the first rows in the order of a column; None where nothing is left out for it.
@@ -554,6 +561,6 @@ impl TableProvider for NumbersTable {
         }
         let label = format!("ReadFromNumbers start={start} count={count:?}");
         // An endless sequence is not declared so: LIMIT above ends it, and DataFusion would refuse to sort it.
-        Ok(Arc::new(SourceExec::new(label, schema, vec![pull], count, false)))
+        Ok(Arc::new(SourceExec { is_estimated: false, ..SourceExec::new(label, schema, vec![pull], count, false) }))
     }
 }

@@ -77,7 +77,7 @@ impl Binder<'_> {
             self.note_signed(column.id, key, &[]);
         }
         if group.sets.is_none() {
-            self.settle_no_rows(&mut group, !s.aggs.is_empty())?;
+            self.settle_no_rows(&mut group, s)?;
         }
         if s.aggs.is_empty() && group.keys.is_empty() && group.sets.is_none() {
             if group.totals || group.cube.is_some() || group.keyless_sets {
@@ -224,12 +224,12 @@ impl Binder<'_> {
     }
 
     /// Without keys there is one group even of no rows, with a constant key there is none: settings choose between the two.
-    fn settle_no_rows(&self, group: &mut GroupBy, aggregated: bool) -> Result<()> {
-        let settings = self.settings();
+    fn settle_no_rows(&self, group: &mut GroupBy, s: &Scope<'_>) -> Result<()> {
+        let (settings, aggregated) = (self.settings(), !s.aggs.is_empty());
         // `GROUP BY ()` counts as one.
         let constant = group.written && !group.totals && (!group.all || !group.keys.is_empty());
         let mut constant = constant && group.keys.iter().all(|(_, k)| k.as_literal().is_some());
-        if constant && aggregated && !settings.bool_or(OF_CONSTANTS, true)? {
+        if constant && aggregated && s.named_constants.is_empty() && !settings.bool_or(OF_CONSTANTS, true)? {
             (group.keys, constant) = (Vec::new(), false);
         }
         if group.keys.is_empty()

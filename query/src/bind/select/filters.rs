@@ -19,7 +19,7 @@ impl Binder<'_> {
         }
         let Some(e) = &sel.filter else { return Ok(plan) };
         s.forbid = Some(Clause::Where);
-        let mut predicate = self.expr(e, s)?;
+        let mut predicate = self.condition(e, s)?;
         // Under FINAL it matters that ClickHouse reads no other partitions than those that the condition names.
         if s.sources.len() == 1
             && is_folded(&plan, &[])
@@ -326,6 +326,11 @@ fn over_keys(plan: &Plan, e: &Expr) -> Option<Expr> {
         | Plan::Join { left: input, kind: Join::Left | Join::Match { pick: Pick::First, outer: true }, .. } => {
             over_keys(input, e)
         }
+        // Whole partitions come or go.
+        Plan::Window { input, partition, .. } => {
+            let is_key = |id: &ColId| partition.iter().any(|key| key.as_column() == Some(*id));
+            if e.columns().iter().all(is_key) { over_keys(input, e) } else { None }
+        }
         Plan::Aggregate { keys, sets: None, .. } => {
             let known = |id: &usize| keys.iter().any(|(c, _)| c.id == *id);
             let columns = e.columns();
@@ -356,6 +361,9 @@ fn below_groups(plan: Plan, e: Expr) -> Plan {
         }
         Plan::Join { left, right, kind, by, nulls } => {
             Plan::Join { left: below_groups(*left, e).into(), right, kind, by, nulls }
+        }
+        Plan::Window { input, partition, order, calls } => {
+            Plan::Window { input: below_groups(*input, e).into(), partition, order, calls }
         }
         Plan::Aggregate { input, keys, aggs, sets, states } => {
             let input = Plan::Filter { input, predicate: with(&e, &keys) };

@@ -123,18 +123,19 @@ impl Binder<'_> {
         let replaced = sel.projection.iter().map(|e| self.replacements(e, &mut s)).collect::<Result<Vec<_>>>()?;
         s.replaced.extend(replaced.iter().flatten().copied());
         let plan = self.filters(plan, sel, &mut s)?;
+        s.forget_constant_columns();
         // Group keys before the list: aliases they use are bound without aggregates.
         let mut group = self.group_by(sel, &mut s)?;
         let mut items = self.list(sel, &replaced, &mut s)?;
         if self.sets_of_all(&items, &mut group, &mut s)? {
             items = self.list(sel, &replaced, &mut s)?;
         }
-        let having = sel.having.as_ref().map(|e| self.expr(e, &mut s)).transpose()?;
+        let having = sel.having.as_ref().map(|e| self.condition(e, &mut s)).transpose()?;
         if having.iter().flat_map(Expr::columns).any(|c| s.of_window(c)) {
             let text = "A window function is found in HAVING in query";
             return Err(Error::new(Code::IllegalAggregation, text));
         }
-        let qualify = sel.qualify.as_ref().map(|e| s.unreplaced(|s| self.expr(e, s))).transpose()?;
+        let qualify = sel.qualify.as_ref().map(|e| s.unreplaced(|s| self.condition(e, s))).transpose()?;
         let (order, fills) = self.order_by(sel, &items, &mut s)?;
         let interpolated = self.interpolated(sel, &items, &mut s)?;
         let limit_by = self.limit_by(sel, &items, &mut s)?;
@@ -144,11 +145,14 @@ impl Binder<'_> {
         let arrays = Vec::new();
         let mut clauses =
             Clauses { items, having, windows, arrays, qualify, order, fills, interpolated, limit_by, range };
+        if group.totals && group.sets.is_none() {
+            self.qualify_as_having(&mut clauses)?;
+        }
         let filtered = sel.prewhere.is_some() || sel.filter.is_some();
         let (plan, totals) = self.aggregation(plan, group, &mut clauses, filtered, &mut s)?;
         let late = clauses.made_late();
         let plan = self.share_random(plan, clauses.behind_having().map(|(e, _)| e).collect(), Vec::new(), &late);
-        let plan = self.windows(plan, &mut clauses)?;
+        let plan = self.windows(plan, &mut clauses, totals.is_some(), &s)?;
         let is_marked = s.marks;
         let mut bound = self.output(plan, clauses, totals, sel, &mut s.without_tables())?;
         if is_marked {

@@ -1,6 +1,7 @@
 //! Window functions: they are computed of the rows that HAVING leaves, before the list, QUALIFY, ORDER BY and LIMIT.
 
-use super::{Binder, Clauses, filter, join_arrays};
+use super::filters::filter_groups;
+use super::{Binder, Clauses, Scope, filter, join_arrays};
 use crate::bind::window::WindowCall;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Col, ColId, Plan};
@@ -9,8 +10,25 @@ use std::cmp::Ordering;
 use std::collections::{BTreeMap, HashMap};
 
 impl Binder<'_> {
+    /// Without window functions QUALIFY is a part of HAVING, which shows in the totals.
+    pub(super) fn qualify_as_having(&self, clauses: &mut Clauses) -> Result<()> {
+        if clauses.windows.is_empty()
+            && let Some(qualify) = clauses.qualify.take()
+        {
+            let terms = clauses.having.take().into_iter().chain([qualify]).collect();
+            clauses.having = Some(self.connective("and", terms)?);
+        }
+        Ok(())
+    }
+
     /// The rows with the columns of their window functions, as far as QUALIFY leaves them.
-    pub(super) fn windows(&self, mut plan: Plan, clauses: &mut Clauses) -> Result<Plan> {
+    pub(super) fn windows(
+        &self,
+        mut plan: Plan,
+        clauses: &mut Clauses,
+        has_totals: bool,
+        s: &Scope<'_>,
+    ) -> Result<Plan> {
         let made = clauses.made_late();
         let mut calls = std::mem::take(&mut clauses.windows);
         if !calls.is_empty() {
@@ -46,6 +64,7 @@ impl Binder<'_> {
         }
         plan = join_arrays(plan, std::mem::take(&mut clauses.arrays));
         match clauses.qualify.take() {
+            Some(q) if has_totals => filter_groups(plan, q, "QUALIFY", s),
             Some(q) => filter(plan, q, "QUALIFY"),
             None => Ok(plan),
         }
