@@ -3,12 +3,14 @@ import contextlib
 import os
 import re
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from clickhouse_driver import Client, errors
 
-from lib.holds import held_file, hooked
+from lib.holds import held_file, hooked, preloaded
 from lib.server import QueryError
+from lib.stored import of_groups
 from lib.wait import until
 
 # Seconds for which the answer of a statement that must end waits for its cleaning up.
@@ -159,3 +161,72 @@ def test_nothing_is_kept_of_a_table_whose_name_was_taken_while_it_was_filled(own
     with contextlib.closing(client), pytest.raises(QueryError, match="already exists"):
         client.receive()
     assert metrics(server)['limit_fill{limit="shown_parts_bytes"}'] == 0
+
+
+BOTH = "ALTER TABLE a {0}; ALTER TABLE b {0}; "
+MOVE = "ALTER TABLE a MOVE PARTITION tuple() TO TABLE b"
+OF_BOTH = "SELECT * FROM merge('^[ab]$') ORDER BY k"
+
+
+@pytest.mark.parametrize("waiting, meanwhile, asked, answers", [
+    (MOVE, BOTH.format("ADD COLUMN x UInt8") + "INSERT INTO a VALUES (2, 0, 0, 5)", OF_BOTH, [[[1, 10, 20, 0], [2, 0, 0, 5]]]),
+    (MOVE, BOTH.format("MODIFY COLUMN v UInt16") + "INSERT INTO a VALUES (2, 1000, 0)", OF_BOTH, [[[1, 10, 20], [2, 1000, 0]]]),
+    ("ALTER TABLE a UPDATE v = v + 1 WHERE 1", "ALTER TABLE a RENAME COLUMN v TO old; ALTER TABLE a RENAME COLUMN w TO v",
+     "SELECT old, v FROM a", [[[10, 21]], [[11, 20]]]),
+    ("ALTER TABLE a UPDATE v = 7 WHERE 1, DROP COLUMN w", "EXCHANGE TABLES a AND b", "SELECT * FROM b", [[[1, 7]], [[1, 10, 20]]]),
+], ids=["new column", "wider column", "renamed column", "exchanged table"])
+def test_a_statement_that_is_overtaken_is_done_before_or_behind_the_others(server, db, waiting, meanwhile, asked, answers):
+    def apart(sql, **settings):
+        with contextlib.closing(server.client(database=db.database)) as client:
+            client.query(sql, **settings)
+
+    for table in "ab":
+        db.query(f"CREATE TABLE {table} (k UInt8, v UInt8, w UInt8) ENGINE = MergeTree ORDER BY k")
+    db.query("INSERT INTO a VALUES (1, 10, 20)")
+    with ThreadPoolExecutor(2) as pool, held_file(server, "turn.csv") as is_read:
+        begun = [pool.submit(apart, "ALTER TABLE a DELETE WHERE k IN (SELECT c + 100 FROM file('turn.csv', CSV, 'c UInt8'))")]
+        is_read()
+        begun.append(pool.submit(apart, waiting, query_id="overtaken"))
+        waits = "SELECT count() FROM system.processes WHERE query_id = 'overtaken' AND elapsed > 0.1"
+        until(lambda: db.one(waits), what="a statement that waits for its turn")
+        for sql in meanwhile.split("; "):
+            db.query(sql)
+    for done in begun:
+        done.result()
+    assert db.rows(asked) in answers
+
+
+HELD_WRITES = """
+#include <fcntl.h>
+#include <stdio.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+ssize_t pwrite64(int fd, const void *bytes, size_t count, off_t at) {
+    if (count > 100000 && (fcntl(fd, F_GETFL) & O_DSYNC) && !rename("%(folder)s/armed", "%(folder)s/held"))
+        while (!access("%(folder)s/held", F_OK)) usleep(1000);
+    return syscall(SYS_pwrite64, fd, bytes, count, at);
+}
+"""
+
+
+def test_rows_that_are_on_their_way_into_the_log_go_with_a_statement_that_is_killed(own, tmp_path):
+    server = own(env=preloaded(tmp_path / "writes.so", HELD_WRITES % {"folder": tmp_path})).start()
+    server.query("CREATE TABLE a ENGINE = MergeTree ORDER BY k AS SELECT number AS k, randomString(1000) AS s FROM numbers(1000)")
+    server.query("CREATE TABLE b AS a")
+    server.query("DELETE FROM a WHERE 0")  # Flushes it.
+    files = lambda: set(server.data.glob("groups/*/parts/*.part"))
+    entries = lambda: of_groups(server, "applied_index")[0]
+    before = files()
+    (tmp_path / "armed").touch()
+    with contextlib.closing(server.client()) as client:
+        client.send("ALTER TABLE b ATTACH PARTITION tuple() FROM a", query_id="copy")
+        until((tmp_path / "held").exists, what="rows on their way into the log")
+        applied = entries()
+        server.query("KILL QUERY WHERE query_id = 'copy' ASYNC")
+        young = "SELECT count() FROM system.processes WHERE query_id = 'copy' AND elapsed < 1"
+        until(lambda: server.query(young) == "0\n", what="a statement that has ended or waits")
+        (tmp_path / "held").unlink()
+        with pytest.raises(QueryError):
+            client.receive()
+    until(lambda: entries() > applied and of_groups(server, "jobs") == [0] and files() == before, what="the end of what was staged")

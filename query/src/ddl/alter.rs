@@ -11,7 +11,7 @@ use super::function::stored_key;
 use super::index::index;
 use super::table_settings::settings;
 use super::turns::{self, Subject};
-use super::{dependents, keys, mutate, partition, propose, tenants, ttl, view};
+use super::{as_it_is, dependents, keys, mutate, partition, propose, tenants, ttl, view};
 use crate::bind::table::find_table;
 use crate::engine::Mutation;
 use crate::engine::execute::{Outcome, readonly};
@@ -36,23 +36,24 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
     }
     // The statement may have been let in for a temporary table that has gone since.
     readonly(env, "ALTER query")?;
+    let table = find_table(env, database, name)?;
     if !env.settings.bool_or("allow_non_metadata_alters", true)? {
-        only_definition(env, &find_table(env, database, name)?, &a.commands)?;
+        only_definition(env, &table, &a.commands)?;
     }
     let clears_rows = |command: &AlterCommand| {
         let AlterCommand::ClearColumn { column, .. } = command else { return false };
-        find_table(env, database, name).is_ok_and(|t| is_cleared_by_rows(env, &t, &column.value))
+        is_cleared_by_rows(env, &table, &column.value)
     };
     let all: Vec<(bool, &AlterCommand)> = a.commands.iter().map(|c| (of_rows(c) || clears_rows(c), c)).collect();
     if all.iter().skip(1).any(|(of_rows, _)| !of_rows) {
-        super::tenants::may_define(env, &*find_table(env, database, name)?)?;
+        super::tenants::may_define(env, &table)?;
     }
     // As in ClickHouse: those of one kind that follow each other are done together.
     let mut done = 0;
     for some in all.chunk_by(|a, b| a.0 == b.0) {
         let commands: Vec<&AlterCommand> = some.iter().map(|(_, command)| *command).collect();
         let are_of_rows = some.iter().all(|(of_rows, _)| *of_rows);
-        of_one_kind(env, database, name, &commands, are_of_rows).map_err(|e| match done {
+        of_one_kind(env, &table, &commands, are_of_rows).map_err(|e| match done {
             0 => e,
             _ => super::not_again(&format!("The commands before number {} are done", done + 1), e),
         })?;
@@ -62,20 +63,14 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
 }
 
 /// Commands that all change rows, or all the definition.
-fn of_one_kind(
-    env: &Arc<QueryEnv>,
-    database: Option<&str>,
-    name: &str,
-    commands: &[&AlterCommand],
-    are_of_rows: bool,
-) -> Result<()> {
-    let before = find_table(env, database, name)?;
-    if are_of_rows { change_rows(env, &before, commands) } else { define(env, database, name, commands) }?;
+fn of_one_kind(env: &Arc<QueryEnv>, table: &TableSchema, commands: &[&AlterCommand], are_of_rows: bool) -> Result<()> {
+    let before = as_it_is(env, table)?;
+    if are_of_rows { change_rows(env, &before, commands) } else { define(env, table, commands) }?;
     super::projection::note(env, &before, commands);
     if are_of_rows || !env.settings.bool_or("materialize_ttl_after_modify", true)? {
         return Ok(());
     }
-    let after = find_table(env, database, name)?;
+    let after = as_it_is(env, table)?;
     if has_new_ttl(commands, &before, &after) {
         let all = AlterCommand::MaterializeTtl { partition: None };
         change_rows(env, &after, &[&all]).map_err(|e| not_applied("TTL", e))?;
@@ -157,10 +152,10 @@ fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&Alter
         let whole = mutations.iter().copied().find(|c| matches!(c, AlterCommand::MaterializeTtl { partition: None }));
         if let (Some(command), Ok(own)) = (whole, own)
             && !own.earlier_ttls.is_empty()
-            && find_table(env, Some(&*own.database), &own.name)?.earlier_ttls == own.earlier_ttls
+            && as_it_is(env, &own)?.earlier_ttls == own.earlier_ttls
         {
             // The TTL holds for all rows now, unless another has come meanwhile.
-            let noted = define(env, Some(&*own.database), &own.name, &[command]);
+            let noted = define(env, &own, &[command]);
             // Of a shared table that is for the operator to say: a tenant's own rows are done.
             noted.or_else(|e| if e.code == Code::AccessDenied { Ok(()) } else { Err(e) })?;
         }
@@ -193,8 +188,8 @@ fn sets_ttl(command: &AlterCommand) -> bool {
 }
 
 /// Commands that change the table's definition.
-fn define(env: &Arc<QueryEnv>, database: Option<&str>, name: &str, commands: &[&AlterCommand]) -> Result<()> {
-    let present = || super::replica::owner(env, find_table(env, database, name)?);
+fn define(env: &Arc<QueryEnv>, found: &TableSchema, commands: &[&AlterCommand]) -> Result<()> {
+    let present = || super::replica::owner(env, as_it_is(env, found)?);
     let _turn = turns::wait(env, Subject::Definition(present()?.id))?;
     let mut attempt = 0;
     loop {

@@ -46,6 +46,7 @@ mod uuids;
 mod view;
 mod which;
 
+use crate::bind::table::unknown_table;
 use crate::engine::execute::Outcome;
 use crate::engine::{Block, Used, UsedNames};
 use crate::exec::QueryEnv;
@@ -240,6 +241,12 @@ pub(crate) fn is_system(name: &str) -> bool {
 pub fn inner_of(catalog: &dyn CatalogView, table: &TableSchema) -> Option<Arc<TableSchema>> {
     let inner = table.view.as_ref().filter(|v| v.inner_engine.is_some())?.target.as_ref()?;
     catalog.table(&inner.database, &inner.name)
+}
+
+/// A table that a statement has found, as it is by now. Its name may be another's by then: EXCHANGE does not wait for a mutation.
+fn as_it_is(env: &QueryEnv, found: &TableSchema) -> Result<Arc<TableSchema>> {
+    let now = env.shared.catalog.table_by_id(found.id).filter(|table| !table.detached);
+    now.ok_or_else(|| unknown_table(env, &found.database, &found.name))
 }
 
 /// The table that has the rows which are this one's own: that of a materialized view, the first of replicas, or itself.

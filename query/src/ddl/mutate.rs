@@ -127,7 +127,7 @@ struct Step<'a> {
 #[derive(Clone)]
 enum Action<'a> {
     /// The rows that satisfy the condition get these values, or go where there are none.
-    Change(&'a ast::Expr, Vec<(ColumnId, &'a ast::Expr)>),
+    Change(&'a ast::Expr, &'a [(ast::Ident, ast::Expr)]),
     Materialize(&'a ColumnDef),
     Clear(Vec<ColumnId>),
     Expire,
@@ -140,9 +140,10 @@ impl<'a> Step<'a> {
     fn of(env: &Arc<QueryEnv>, table: &'a TableSchema, command: &'a AlterCommand) -> Result<Vec<Step<'a>>> {
         use AlterCommand::*;
         let (partition, action) = match command {
-            Delete { partition, filter } => (partition, Action::Change(filter, Vec::new())),
+            Delete { partition, filter } => (partition, Action::Change(filter, &[])),
             Update { assignments, partition, filter } => {
-                (partition, Action::Change(filter, updates(table, assignments)?))
+                updates(table, assignments)?;
+                (partition, Action::Change(filter, assignments))
             }
             MaterializeColumn { column, partition } => {
                 (partition, Action::Materialize(to_materialize(table, &column.value)?))
@@ -189,7 +190,7 @@ impl<'a> Step<'a> {
     fn check(&self, env: &Arc<QueryEnv>, table: &Arc<TableSchema>, earlier: &[Step<'_>]) -> Result<()> {
         let Action::Change(filter, values) = &self.action else { return Ok(()) };
         with_binder(env, |b| {
-            b.changed(table, &self.meant.values, filter, values)?;
+            b.changed(table, &self.meant.values, filter, &updates(table, values)?)?;
             let read = read_by_subqueries(b, table);
             let sees = read.iter().any(|columns| earlier.iter().any(|step| step.may_change(table, columns)));
             refuse(sees, "in a later command of one ALTER a subquery over what an earlier one changes")
@@ -199,9 +200,10 @@ impl<'a> Step<'a> {
     /// Whether who reads these columns may see other rows or values behind it.
     fn may_change(&self, table: &TableSchema, columns: &[ColumnId]) -> bool {
         let Action::Change(_, values) = &self.action else { return !matches!(self.action, Action::Nothing) };
-        let is_computed =
-            |id: &ColumnId| table.column(*id).is_some_and(|c| c.default_kind == DefaultKind::Materialized);
-        values.is_empty() || columns.iter().any(|id| is_computed(id) || values.iter().any(|(own, _)| own == id))
+        let changes = |c: &ColumnDef| {
+            c.default_kind == DefaultKind::Materialized || values.iter().any(|(name, _)| *name.value == *c.name)
+        };
+        values.is_empty() || columns.iter().filter_map(|id| table.column(*id)).any(changes)
     }
 
     fn run(&self, env: &Arc<QueryEnv>, table: &Arc<TableSchema>) -> Result<()> {
@@ -491,15 +493,15 @@ fn store_as_read(
     })
 }
 
-/// The rows that satisfy `filter` get the values `found`, or go where there are none.
+/// The rows that satisfy `filter` get these values, or go where there are none. Names mean the same columns on both sides of `=`.
 fn mutate(
     env: &Arc<QueryEnv>,
     table: &Arc<TableSchema>,
     meant: &Meant,
     filter: &ast::Expr,
-    found: &[(ColumnId, &ast::Expr)],
+    values: &[(ast::Ident, ast::Expr)],
 ) -> Result<()> {
-    rewrite(env, table, meant, |b, _| b.changed(table, &meant.values, filter, found).map(Some))
+    rewrite(env, table, meant, |b, now| b.changed(now, &meant.values, filter, &updates(now, values)?).map(Some))
 }
 
 /// Tells the log of the rows that `rows` finds, and of what comes in their place. That is given the table as it is by then.

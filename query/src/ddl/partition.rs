@@ -388,6 +388,9 @@ fn copied(
     (into, target): (&Arc<TableSchema>, &Meant),
     how: How,
 ) -> Result<bool> {
+    // ALTERs do not wait, and this may have waited long for its turn: rows would lose the values of columns that have come since.
+    let now = Arc::clone(env.snapshot(into.id)?.schema());
+    same_structure(env.snapshot(from.id)?.schema(), &now)?;
     let mut gone = Changes::new(env, into, target.by_id.as_ref())?;
     if how == How::Replace {
         let all = with_binder(env, |b| b.all_places(into, &target.values))?;
@@ -401,8 +404,8 @@ fn copied(
         // Rows that are folded stay in the groups of their keys, unless views bring all others to one.
         _ => crate::insert::home_of(env, into, !env.shared.catalog.views_of(&into.database, &into.name).is_empty()),
     };
-    let Placed { bound, stored, .. } = with_binder(env, |b| b.copied(from, &source.values, into))?;
-    let mut staged = Staged::new(env, into, &stored);
+    let Placed { bound, stored, .. } = with_binder(env, |b| b.copied(from, &source.values, &now))?;
+    let mut staged = Staged::new(env, &now, &stored);
     let mut left = Changes::new(env, from, source.by_id.as_ref())?;
     let arrival = into.fold.as_ref().and_then(|fold| stored.iter().position(|id| *id == fold.arrival));
     run::feed(env, bound, &mut |batch| {

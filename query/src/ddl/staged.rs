@@ -3,7 +3,6 @@
 //!
 //! Invariant: what was not claimed is dropped with the statement, or by the next start.
 
-use super::mutate::wait;
 use crate::exec::QueryEnv;
 use arrow::array::ArrayRef;
 use olly_types::batch::{MOST_ROWS, values_fit_pages};
@@ -86,8 +85,11 @@ impl Staged {
             return Ok(());
         }
         let rewrite = Rewrite { table: self.schema.id, taken: Vec::new(), rows, staging: Staging::Under(self.label) };
-        let told = self.env.shared.proposer.rewrite(self.env.session.tenant.tenant, vec![(group, rewrite)]);
-        if super::changes::all_done(wait(&self.env, told)?)? {
+        // A query that must end does so before this. Rows that nobody waits for could arrive behind the command that drops them.
+        self.env.cancel.check()?;
+        let shared = &self.env.shared;
+        let told = shared.proposer.rewrite(self.env.session.tenant.tenant, vec![(group, rewrite)]);
+        if super::changes::all_done(shared.runtime.block_on(told)?)? {
             return Ok(());
         }
         Err(Error::retry(Code::Aborted, "The table was emptied or dropped meanwhile"))

@@ -434,7 +434,7 @@ impl Inner {
     }
 
     /// Whether a job brings any of the parts out of what waits under a label.
-    fn brings(&self, job: &Job, parts: &[PartId]) -> bool {
+    pub fn brings(&self, job: &Job, parts: &[PartId]) -> bool {
         let Staging::Claim(label) = job.kind.staging() else { return false };
         let aside = self.tables.get(&job.table).map(|t| &t.aside);
         aside.is_some_and(|aside| parts.iter().any(|p| aside.get(p).is_some_and(|p| p.label == label)))

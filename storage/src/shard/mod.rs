@@ -34,7 +34,7 @@ use arrow::datatypes::UInt64Type;
 use inner::{Inner, Job, JobKind};
 use olly_env::{Env, disk};
 use olly_types::batch::to_carrier;
-use olly_types::command::Schemas;
+use olly_types::command::{Aside, Schemas};
 use olly_types::partition::Partitions;
 use olly_types::port::{ColumnSize, PartInfo};
 use olly_types::{GroupId, LogIndex, PartId, SchemaVersion, TableId, TableSchema, TenantId, Type, UnixNanos};
@@ -227,8 +227,8 @@ impl Shard {
         out
     }
 
-    /// Parts of some partitions of a table that can be dropped now, and whether there will be more: rows that a flush up to
-    /// `until` brings, and what is being merged.
+    /// Parts of some partitions of a table that can be dropped now, and whether there will be more: rows that entries up to
+    /// `until` bring (by a flush, or from where they were set aside), and what is being merged.
     pub fn partition(&self, table: TableId, which: &Partitions, until: LogIndex) -> (Vec<PartId>, bool) {
         let inner = self.lock();
         let busy = inner.busy(table);
@@ -238,8 +238,16 @@ impl Shard {
         let known = inner.tables.get(&table).filter(|_| matches!(which, Partitions::All | Partitions::Part(_)));
         let lost = known.into_iter().flat_map(|t| t.lost.keys().copied()).filter(|id| which.has("", *id));
         let (taken, free): (Vec<PartId>, Vec<PartId>) = own.chain(lost).partition(|id| busy.contains(id));
-        let flushes = |j: &Job| j.table == table && matches!(j.kind, JobKind::Flush { .. }) && j.index <= until.0;
-        (free, !taken.is_empty() || inner.jobs.iter().any(flushes))
+        let aside: Vec<PartId> = (inner.tables.get(&table).into_iter().flat_map(|t| t.aside.values()))
+            .filter(|p| p.reader.as_ref().is_some_and(|r| which.has(&r.footer.partition_text, p.entry.id)))
+            .map(|p| p.entry.id)
+            .collect();
+        let brings = |j: &Job| match &j.kind {
+            JobKind::Flush { .. } => true,
+            JobKind::SetAside { parts, aside: Aside::Attach, .. } => parts.iter().any(|p| aside.contains(p)),
+            _ => inner.brings(j, &aside),
+        };
+        (free, !taken.is_empty() || inner.jobs.iter().any(|j| j.table == table && j.index <= until.0 && brings(j)))
     }
 
     /// Sees to it that no merge or drop of the table's parts is asked for, until it is called once more with `false`.

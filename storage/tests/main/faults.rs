@@ -7,6 +7,7 @@ use olly_storage::Error;
 use olly_storage::check::check_group;
 use olly_storage::shard::{Lane, Shard};
 use olly_types::command::{Aside, Command, Entry, Move, Rewrite, Section, Staging};
+use olly_types::partition::Partitions;
 use olly_types::rows::RowSet;
 use olly_types::{GroupId, PartId, TableSchema};
 use std::sync::Arc;
@@ -516,6 +517,22 @@ fn a_drop_that_came_too_late_does_not_take_the_part_when_it_is_detached() {
     for _ in 0..2 {
         let shard = replay(&e, &log).unwrap();
         assert_eq!((read(&shard, 0, &table).len(), shard.aside().len()), (200, 1));
+    }
+}
+
+#[test]
+fn a_partition_has_more_parts_while_some_are_about_to_come_from_aside() {
+    let (table, e) = (logs(1), env(&SimDisk::new()));
+    let own = |aside| Command::SetAside { table: table.id, parts: vec![made_by(4)], aside };
+    let log = held_back(vec![own(Aside::Detach), staged(&table, Staging::Under(1), &rows(200..300))]);
+    let shard = replay(&e, &log).unwrap();
+    let more = |which: Partitions, until: u64| shard.partition(table.id, &which, olly_types::LogIndex(until)).1;
+    for (index, command) in [(9, own(Aside::Attach)), (10, staged(&table, Staging::Claim(1), &[]))] {
+        shard.apply(at(index), &entry(0, index, command)).unwrap();
+        assert!(more(Partitions::All, index), "{index}");
+        assert!(!more(Partitions::All, index - 1) && !more(Partitions::Named("other".into()), index), "{index}");
+        run_all(&shard);
+        assert!(!more(Partitions::All, index), "{index}");
     }
 }
 
