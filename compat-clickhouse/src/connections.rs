@@ -4,6 +4,8 @@
 //! telling them would cost too much.
 
 use futures::future::BoxFuture;
+use parking_lot::Mutex;
+use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering::Relaxed};
@@ -60,6 +62,8 @@ pub struct Connections {
     refused: AtomicU64,
     /// The log has told of the refusals that go on.
     told: AtomicBool,
+    /// Of each listener the tasks that serve its connections.
+    served: Mutex<BTreeMap<&'static str, TaskTracker>>,
 }
 
 impl Connections {
@@ -70,6 +74,7 @@ impl Connections {
             refusing: Arc::new(Semaphore::new(refusing(limit))),
             refused: AtomicU64::new(0),
             told: AtomicBool::new(false),
+            served: Mutex::default(),
         })
     }
 
@@ -80,6 +85,11 @@ impl Connections {
     /// Connections open now.
     pub fn open(&self) -> usize {
         self.limit.saturating_sub(self.free.available_permits())
+    }
+
+    /// The same by the name of the listener.
+    pub fn by_listener(&self) -> BTreeMap<&'static str, usize> {
+        self.served.lock().iter().map(|(name, tasks)| (*name, tasks.len())).collect()
     }
 
     /// Connections refused since the start.
@@ -128,6 +138,7 @@ impl Connections {
         F: Future<Output = ()> + Send + 'static,
     {
         let tasks = TaskTracker::new();
+        self.served.lock().insert(name, tasks.clone());
         let mut failing = false;
         loop {
             let accepted = tokio::select! {

@@ -47,6 +47,7 @@ pub struct SignalCounters {
     rejected: [AtomicU64; Reason::ALL.len()],
     requests: [AtomicU64; Outcome::ALL.len()],
     bytes: AtomicU64,
+    column_bytes: AtomicU64,
 }
 
 impl SignalCounters {
@@ -63,6 +64,10 @@ impl SignalCounters {
     /// Decompressed bytes of decoded requests.
     pub fn bytes(&self) -> u64 {
         self.bytes.load(Relaxed)
+    }
+    /// Bytes of the blocks that they became, as they are counted for an INSERT.
+    pub fn column_bytes(&self) -> u64 {
+        self.column_bytes.load(Relaxed)
     }
 }
 
@@ -84,6 +89,11 @@ impl IngestMetrics {
             Signal::Metrics => &self.metrics,
         }
     }
+    /// Rows acknowledged and their bytes as columns, of all signals.
+    pub fn inserted(&self) -> (u64, u64) {
+        let all = Signal::ALL.map(|signal| self.signal(signal));
+        (all.iter().map(|c| c.accepted()).sum(), all.iter().map(|c| c.column_bytes()).sum())
+    }
     /// Requests being worked on.
     pub fn in_flight(&self) -> u64 {
         self.in_flight.load(Relaxed)
@@ -101,10 +111,11 @@ impl IngestMetrics {
             n.fetch_add(1, Relaxed);
         }
     }
-    pub(crate) fn rows(&self, signal: Signal, accepted: u64, rejections: &Rejections, bytes: u64) {
+    pub(crate) fn rows(&self, signal: Signal, accepted: u64, rejections: &Rejections, bytes: u64, columns: u64) {
         let counters = self.signal(signal);
         counters.accepted.fetch_add(accepted, Relaxed);
         counters.bytes.fetch_add(bytes, Relaxed);
+        counters.column_bytes.fetch_add(columns, Relaxed);
         self.largest_body.fetch_max(bytes, Relaxed);
         for reason in Reason::ALL {
             if let Some(n) = counters.rejected.get(reason as usize) {
@@ -129,6 +140,12 @@ impl IngestMetrics {
         };
         family("accepted_rows_total", "counter", "Rows stored.", each(SignalCounters::accepted));
         family("decoded_bytes_total", "counter", "Decompressed bytes of stored requests.", each(SignalCounters::bytes));
+        family(
+            "column_bytes_total",
+            "counter",
+            "Bytes of stored requests as columns in memory.",
+            each(SignalCounters::column_bytes),
+        );
         let by =
             |label: &str, value: &str, signal: Signal| format!("{{signal=\"{}\",{label}=\"{value}\"}}", signal.name());
         let rejected = Signal::ALL.iter().flat_map(move |s| {

@@ -10,7 +10,7 @@ use bytes::Bytes;
 use olly_storage::shard::{Lane, Standing};
 use olly_types::command::{Command, Entry, Schemas};
 use olly_types::partition::Partitions;
-use olly_types::port::{ColumnSize, PartInfo, TableSnapshot, Verify, Written};
+use olly_types::port::{ColumnSize, MergeInfo, PartInfo, TableSnapshot, Verify, Written};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, LogIndex, PartId, SchemaVersion, TableId, TenantId, UnixNanos};
 
@@ -132,6 +132,8 @@ pub(crate) trait Store: Schemas + Send + Sync {
     fn read(&self, tenant: TenantId, table: TableId) -> Result<Arc<dyn TableSnapshot>, Error>;
     fn parts(&self) -> Vec<PartInfo>;
     fn parts_of(&self, table: TableId) -> Vec<PartInfo>;
+    /// Those that run.
+    fn merges(&self) -> Vec<MergeInfo>;
     /// Parts that are set aside, each with its label: 0 of those that were detached.
     fn aside(&self) -> Vec<(u128, PartInfo)>;
     /// Reads a part through; the error says what is damaged.

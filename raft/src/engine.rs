@@ -28,7 +28,7 @@ use crate::network::{Network, Transport};
 use crate::options::Options;
 use crate::poison::Poison;
 use crate::queue::Queue;
-use crate::rewrite::REWRITE_BYTES;
+use crate::rewrite::RewriteRoom;
 use crate::types::Raft;
 use crate::workers::Workers;
 use openraft::storage::RaftStateMachine as _;
@@ -82,8 +82,7 @@ pub(crate) struct Engine {
     pub(crate) overtaken: Mutex<BTreeSet<TableId>>,
     /// Counts the commands that take rows out of parts in favour of others, each before it is proposed.
     pub(crate) rewrites: AtomicU64,
-    /// What is left of [`REWRITE_BYTES`].
-    pub(crate) rewrite_room: tokio::sync::Semaphore,
+    pub(crate) rewrite_room: RewriteRoom,
     /// Whether all groups have one voter: this node.
     pub(crate) lone: bool,
     /// The one that the shards have.
@@ -159,7 +158,7 @@ impl Engine {
             mutations: Mutex::default(),
             overtaken: Mutex::default(),
             rewrites: AtomicU64::new(0),
-            rewrite_room: tokio::sync::Semaphore::new(REWRITE_BYTES as usize),
+            rewrite_room: RewriteRoom::default(),
             lone,
             leaps: Mutex::default(),
             _lock: lock,
@@ -264,6 +263,8 @@ impl Engine {
             disk_reserved_bytes: self.options.reserved_disk_bytes,
             queue_bytes: self.gate.permits.used(),
             queue_limit: self.gate.permits.limit(),
+            rewrite_bytes: self.rewrite_room.used(),
+            rewrites_waiting: self.rewrite_room.waiting(),
             refused_full_disk: refused.full_disk.load(Ordering::Relaxed),
             refused_queue: refused.queue.load(Ordering::Relaxed),
             refused_memory: refused.memory.load(Ordering::Relaxed),

@@ -89,6 +89,9 @@ pub struct NodeMetrics {
     /// Bytes of requests that wait or are in flight, and the limit.
     pub queue_bytes: u64,
     pub queue_limit: u64,
+    /// Bytes that are taken of [`olly_types::limits::REWRITE_BYTES`], and the statements that wait for some.
+    pub rewrite_bytes: u64,
+    pub rewrites_waiting: u64,
     /// Writes refused, by reason.
     pub refused_full_disk: u64,
     pub refused_queue: u64,

@@ -9,10 +9,12 @@ use std::time::Duration;
 
 use futures::future::join_all;
 use olly_types::command::{Aside, Command, Move, Rewrite, Staging};
+use olly_types::limits::REWRITE_BYTES;
 use olly_types::partition::Partitions;
 use olly_types::port::{PartInfo, Settle};
 use olly_types::rows::RowSet;
 use olly_types::{Code, Error, GroupId, PartId, Result, TableId, TenantId};
+use tokio::sync::{Semaphore, SemaphorePermit};
 
 use crate::data_machine::Store;
 use crate::engine::Engine;
@@ -26,8 +28,36 @@ const LOOKS: u32 = 720_000;
 pub(crate) const LOOKS_OF_DDL: u32 = 12_000;
 /// The same while nothing is changed yet and the disk is full: what expires is not dropped meanwhile, and would make room.
 pub(crate) const LOOKS_WITHOUT_ROOM: u32 = 1_000;
-/// Rewrites on their way into the log; a larger one goes alone. With the writes they must fit the log's queue, or their group stops.
-pub(crate) const REWRITE_BYTES: u32 = 64 << 20;
+
+/// What is left of [`REWRITE_BYTES`], and who waits for it.
+pub(crate) struct RewriteRoom {
+    left: Semaphore,
+    /// Who waits holds a clone, so that one who is cancelled counts no more.
+    waiters: Arc<()>,
+}
+
+impl Default for RewriteRoom {
+    fn default() -> RewriteRoom {
+        RewriteRoom { left: Semaphore::new(REWRITE_BYTES as usize), waiters: Arc::default() }
+    }
+}
+
+impl RewriteRoom {
+    /// Waits for so many bytes, or for all that there are.
+    async fn take(&self, bytes: u64) -> Result<SemaphorePermit<'_>> {
+        let _waits = Arc::clone(&self.waiters);
+        self.left.acquire_many(bytes.min(REWRITE_BYTES) as u32).await.map_err(|_| shutting_down())
+    }
+
+    /// Bytes that are taken, or put by for the first who waits.
+    pub(crate) fn used(&self) -> u64 {
+        REWRITE_BYTES.saturating_sub(self.left.available_permits() as u64)
+    }
+
+    pub(crate) fn waiting(&self) -> u64 {
+        Arc::strong_count(&self.waiters) as u64 - 1
+    }
+}
 
 /// A rewrite that is in the log.
 struct Told {
@@ -114,7 +144,7 @@ impl Engine {
         let (mut commands, mut told) = (commands.into_iter().peekable(), Vec::new());
         while let Some(first) = commands.next() {
             let (mut bytes, mut some) = (bytes_of(&first.1), vec![first]);
-            while let Some(next) = commands.next_if(|(_, own)| bytes + bytes_of(own) <= u64::from(REWRITE_BYTES)) {
+            while let Some(next) = commands.next_if(|(_, own)| bytes + bytes_of(own) <= REWRITE_BYTES) {
                 bytes += bytes_of(&next.1);
                 some.push(next);
             }
@@ -143,8 +173,7 @@ impl Engine {
         commands: Vec<(GroupId, Rewrite)>,
         bytes: u64,
     ) -> Result<Vec<Result<Option<Told>>>> {
-        let share = bytes.min(u64::from(REWRITE_BYTES)) as u32;
-        let _room = self.rewrite_room.acquire_many(share).await.map_err(|_| shutting_down())?;
+        let _room = self.rewrite_room.take(bytes).await?;
         if commands.iter().any(|(_, own)| own.staging != Staging::None && self.is_overtaken(own.table)) {
             return Ok(commands.iter().map(|_| Ok(None)).collect());
         }
@@ -287,5 +316,24 @@ impl Engine {
         }
         tokio::time::sleep(LOOK).await;
         self.poison.check()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use futures::FutureExt as _;
+
+    #[test]
+    fn who_waits_for_room_is_counted_until_it_gives_up() {
+        let room = RewriteRoom::default();
+        let all = room.take(u64::MAX).now_or_never().unwrap().unwrap();
+        assert_eq!((room.used(), room.waiting()), (REWRITE_BYTES, 0));
+        let mut next = Box::pin(room.take(1));
+        assert!(next.as_mut().now_or_never().is_none());
+        assert_eq!(room.waiting(), 1);
+        drop(next);
+        drop(all);
+        assert_eq!((room.used(), room.waiting()), (0, 0));
     }
 }

@@ -10,7 +10,7 @@ use olly_env::Env;
 use olly_storage::shard::{Export, Lane, LogHeld, LogPosition, Shard, ShardOptions, Standing};
 use olly_types::command::{Command, Entry, Schemas};
 use olly_types::partition::Partitions;
-use olly_types::port::{ColumnSize, PartInfo, TableSnapshot, Verify};
+use olly_types::port::{ColumnSize, MergeInfo, PartInfo, TableSnapshot, Verify};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, GroupId, LogIndex, PartId, Result, SchemaVersion, TableId, TenantId, UnixNanos};
 use parking_lot::Mutex;
@@ -219,6 +219,10 @@ impl Store for ShardStore {
 
     fn parts_of(&self, table: TableId) -> Vec<PartInfo> {
         self.shard.parts_of(table)
+    }
+
+    fn merges(&self) -> Vec<MergeInfo> {
+        self.shard.merges()
     }
 
     fn aside(&self) -> Vec<(u128, PartInfo)> {

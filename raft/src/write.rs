@@ -11,8 +11,8 @@ use olly_types::catalog::{CatalogCommand, CatalogEffect};
 use olly_types::command::{Aside, Move, Rewrite, Section};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::port::{
-    ColumnSize, Merges, PartInfo, Patience, Proposer, Settle, Settled, SnapshotSource, TableSnapshot, Verify,
-    WriteBlock, Written,
+    ColumnSize, MergeInfo, Merges, PartInfo, Patience, Proposer, Settle, Settled, SnapshotSource, TableSnapshot,
+    Verify, WriteBlock, Written,
 };
 use olly_types::{Code, Error, GroupId, PartId, Result, TableId, TenantId, limits};
 
@@ -256,6 +256,10 @@ impl SnapshotSource for Ports {
 
     fn verify_part(&self, part: PartId, depth: Verify) -> Result<()> {
         self.engine.group(part.group)?.data()?.store.verify(part, depth)
+    }
+
+    fn merges(&self) -> Vec<MergeInfo> {
+        self.engine.data.iter().filter_map(|g| g.data.as_ref()).flat_map(|d| d.store.merges()).collect()
     }
 
     fn detached_parts(&self) -> Vec<PartInfo> {

@@ -58,6 +58,10 @@ impl ConsoleState {
     pub fn ready(&self, parts: Parts) {
         *self.parts.write() = Some(parts);
     }
+    /// None until then.
+    pub fn parts(&self) -> Option<Parts> {
+        self.parts.read().clone()
+    }
 }
 
 /// Pages for the operator, where the listener's address is open to others.
@@ -111,7 +115,7 @@ async fn ready(State(state): State<Arc<ConsoleState>>) -> Response {
 }
 
 async fn figures(State(state): State<Arc<ConsoleState>>) -> Response {
-    let parts = state.parts.read().clone();
+    let parts = state.parts();
     let body = metrics::text(&state.budget, &state.watch, parts.as_ref());
     ([("content-type", "text/plain; version=0.0.4")], body).into_response()
 }

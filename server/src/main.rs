@@ -13,6 +13,7 @@ mod metrics;
 mod progress;
 mod run;
 mod sql;
+mod system_tables;
 mod user_files;
 mod web;
 

@@ -33,6 +33,15 @@ pub fn text(budget: &Budget, watch: &Watch, parts: Option<&Parts>) -> String {
     let node = parts.node.metrics();
     write_ahead_log(&mut out, &node);
     groups(&mut out, &node);
+    let writing = parts.node.snapshots().merges().len();
+    put(&mut out, "merges_running", "gauge", "Parts that merges and mutations are writing now.", writing);
+    put(
+        &mut out,
+        "rewrites_waiting",
+        "gauge",
+        "Mutations that wait for room in the log's queue.",
+        node.rewrites_waiting,
+    );
     put(&mut out, "queries_running", "gauge", "Queries running now.", parts.processes.len());
     for (name, help, n) in [
         ("queries_total", "Statements that have ended since the start.", &parts.log.total.queries),
@@ -41,6 +50,10 @@ pub fn text(budget: &Budget, watch: &Watch, parts: Option<&Parts>) -> String {
         put(&mut out, name, "counter", help, n.load(Relaxed));
     }
     put(&mut out, "connections_open", "gauge", "Client connections of all protocols.", parts.connections.open());
+    head(&mut out, "listener_connections", "gauge", "Open client connections, by listener.");
+    for (listener, open) in parts.connections.by_listener() {
+        let _ = writeln!(out, "ollystack_listener_connections{{listener=\"{listener}\"}} {open}");
+    }
     put(&mut out, "connections_refused_total", "counter", "Connections beyond the limit.", parts.connections.refused());
     parts.ingest.prometheus(&mut out);
     fills(&mut out, budget, parts, &node);
@@ -155,6 +168,7 @@ fn fills(out: &mut String, budget: &Budget, parts: &Parts, node: &NodeMetrics) {
         ("shown_parts_bytes", share(parts.shown_parts.bytes(), limits::SHOWN_PARTS_BYTES)),
         ("request_body_bytes", share(parts.ingest.largest_body(), limits::REQUEST_BODY_BYTES)),
         ("write_queue", share(node.queue_bytes, node.queue_limit)),
+        ("rewrite_bytes", share(node.rewrite_bytes, limits::REWRITE_BYTES)),
         ("wal_retained_bytes", share(node.wal_bytes, limits::WAL_RETAINED_BYTES)),
         ("parts_per_partition", share(most(|g| g.partition_parts_most), limits::PARTS_PER_PARTITION)),
         ("parts_per_table", share(most(|g| g.table_parts_most), limits::PARTS_PER_TABLE)),

@@ -7,6 +7,7 @@ use crate::config::Config;
 use crate::console::{self, ConsoleState, Parts};
 use crate::doors::{self, Door};
 use crate::memory;
+use crate::system_tables;
 use crate::user_files::UserFiles;
 use crate::web::{self, Speaks};
 use anyhow::{Context, Result, anyhow};
@@ -40,7 +41,7 @@ impl Clock for EdgeClock {
 }
 
 /// How long running requests may go on after a shutdown began, and the connections of cancelled ones after that.
-const FINISH: Duration = Duration::from_secs(4);
+pub const FINISH: Duration = Duration::from_secs(4);
 const LEAVE: Duration = Duration::from_secs(2);
 /// All of a shutdown: the node's own closing has what requests leave of it. An operator waits ten seconds, and a process ends only
 /// when the syncs that it has begun are done.
@@ -175,11 +176,12 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     let handle = queries.0.as_ref().map(|q| q.handle().clone()).context("the query runtime is gone")?;
     let processes = Arc::new(ProcessList::default());
     let log = Arc::new(system::Log::default());
-    let metrics_node = Arc::clone(&node);
-    let metrics_budget = Arc::clone(&budget);
     let disk = olly_env::real::total_space(&config.data).unwrap_or(0);
     let disk_node = Arc::clone(&node);
-    let system = system::Tables::new(Arc::clone(&log), move || gauges(&metrics_node.metrics(), &metrics_budget, disk));
+    let files = UserFiles::of(&config.data);
+    let settings = system_tables::settings(config, descriptors.connections, &spill, files.folder());
+    let watched = Arc::clone(&console_state);
+    let system = system::Tables::new(Arc::clone(&log), settings, move || system_tables::figures(&watched));
     let takes_otlp = grpc_door.is_some() || otlp_door.is_some();
     let shown_parts = Arc::new(olly_query::engine::ShownParts::default());
     let shared = Shared {
@@ -207,7 +209,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
             uuid: node.identity().cluster,
             kernel: kernel().into(),
             disk: Disk(Arc::new(move || Space { free: disk_node.metrics().disk_free_bytes, total: disk })),
-            files: Some(UserFiles::of(&config.data)),
+            files: Some(files),
             check_alter: if takes_otlp { Some(olly_ingest::schema::check_alter) } else { None },
         },
     };
@@ -288,25 +290,6 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         shown_parts,
     });
     Ok(Running { addresses, node, stop, tasks, processes, _queries: queries })
-}
-
-/// Rows of `system.metrics`.
-fn gauges(node: &olly_raft::NodeMetrics, budget: &Budget, disk: u64) -> Vec<system::Metric> {
-    let clamp = |n: u64| i64::try_from(n).unwrap_or(i64::MAX);
-    let sum = |f: fn(&olly_raft::GroupMetrics) -> u64| clamp(node.groups.iter().map(f).sum());
-    [
-        ("MemoryTracking", clamp(budget.used()), "Bytes reserved of the memory budget."),
-        ("PartsActive", sum(|g| g.parts), "Parts on this node."),
-        ("MemtableRows", sum(|g| g.memtable_rows), "Rows that are in the log and in memory only."),
-        ("BackgroundJobs", sum(|g| g.jobs), "Flushes, merges and drops that wait or run."),
-        (system::DISK_FREE, clamp(node.disk_free_bytes), "Bytes free on the data folder's disk."),
-        (system::DISK_TOTAL, clamp(disk), "Bytes of the data folder's disk."),
-        ("WALBytes", clamp(node.wal_bytes), "Bytes of the write-ahead log's segments."),
-        ("WriteQueueBytes", clamp(node.queue_bytes), "Bytes of requests that wait or are in flight."),
-    ]
-    .into_iter()
-    .map(|(name, value, help)| (name.to_string(), value, help.to_string()))
-    .collect()
 }
 
 /// Name and version of the kernel, as `getOSKernelVersion()` answers them.

@@ -28,6 +28,10 @@ impl UserFiles {
         Arc::new(UserFiles(data.join("user_files")))
     }
 
+    pub fn folder(&self) -> &Path {
+        &self.0
+    }
+
     /// The path of a name, which may also be given whole.
     fn resolve(&self, name: &str) -> Result<PathBuf> {
         let outside = || {

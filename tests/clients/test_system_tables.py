@@ -1,9 +1,13 @@
 """Tables of `system` and `information_schema` beside chDB's: names, types, order and kinds of all columns, those of empty tables too."""
 import collections
+import concurrent.futures
 import itertools
+import re
+import socket
 
 import pytest
 
+from lib.holds import holding_merges, there
 from lib.server import QueryError
 from lib.wait import until
 
@@ -160,3 +164,48 @@ def test_a_query_is_its_own_initial_one(db):
     FROM system.query_log WHERE query_id = '{query_id}' AND type = 'QueryFinish'"""
     until(lambda: db.rows(log), what="the query in query_log")
     assert db.rows(log) == [[1, 1, 1, 1]]
+
+
+def figures(server, table):
+    return {name: float(value) for name, value, _ in (line.split("\t") for line in server.query(f"SELECT * FROM system.{table}").splitlines())}
+
+
+def exported(server):
+    return {name: float(value) for name, value in re.findall(r"^ollystack_(\S+) (\S+)", server.console("/metrics")[1], re.M)}
+
+
+def test_a_part_that_is_written_anew_is_among_the_merges(own, tmp_path):
+    hold = tmp_path / "hold"
+    server = own(env=holding_merges(hold)).start()
+    server.query("CREATE TABLE t ENGINE = MergeTree PARTITION BY p ORDER BY n AS SELECT 7 AS p, number AS n FROM numbers(100)")
+    with concurrent.futures.ThreadPoolExecutor(1) as pool:
+        with there(hold):
+            deleted = pool.submit(server.query, "ALTER TABLE t DELETE WHERE n % 2 = 0")
+            told = """SELECT database, table, partition, partition_id, is_mutation, num_parts, length(source_part_names),
+            rows_read > rows_written, elapsed > 0, memory_usage > 0, total_size_bytes_compressed > 0 FROM system.merges WHERE progress = 1"""
+            until(lambda: server.query(told), what="the part in system.merges")
+            assert server.query(told) == "default\tt\t7\t7" + "\t1" * 7 + "\n"
+            assert server.query("SHOW MERGES").startswith("t\tdefault\t")
+            now = figures(server, "metrics")
+            assert (now["PartMutation"], now["Merge"], exported(server)["merges_running"]) == (1, 0, 1)
+        deleted.result(60)
+    assert server.query("SELECT count() FROM system.merges WHERE is_mutation") == "0\n"
+
+
+def test_the_node_is_watched_as_clickhouse_is(own):
+    server = own("--memory", "512MiB").start()
+    with socket.create_connection(("127.0.0.1", server.port("clickhouse-native"))):
+        until(lambda: figures(server, "metrics")["TCPConnection"] == 1, what="the connection")
+        assert exported(server)['listener_connections{listener="clickhouse-native"}'] == 1
+    until(lambda: figures(server, "metrics")["TCPConnection"] == 0, what="the end of the connection")
+    assert figures(server, "metrics")["HTTPConnection"] >= 1
+    server.query("CREATE TABLE t ENGINE = MergeTree PARTITION BY n % 2 ORDER BY n AS SELECT number AS n FROM numbers(100)")
+    server.query("ALTER TABLE t DELETE WHERE n = 100")  # the rows go to parts
+    slow = figures(server, "asynchronous_metrics")
+    assert 0 < slow["MemoryResident"] <= slow["MemoryResidentMax"]
+    assert 0 < slow["DiskAvailable_default"] == slow["DiskTotal_default"] - slow["DiskUsed_default"]
+    assert 0 < slow["MaxPartCountForPartition"] < slow["TotalPartsOfMergeTreeTables"] and slow["TotalRowsOfMergeTreeTables"] == 100
+    assert server.query("SELECT total_space FROM system.disks") == f"{slow['DiskTotal_default']:.0f}\n"
+    settings = "SELECT value, changed FROM system.server_settings WHERE name IN ('path', 'max_server_memory_usage') ORDER BY name"
+    assert server.query(settings) == f"{512 << 20}\t1\n{server.data.resolve()}/\t1\n"
+    assert exported(server)["rewrites_waiting"] == exported(server)['limit_fill{limit="rewrite_bytes"}'] == 0

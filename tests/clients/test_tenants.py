@@ -10,6 +10,7 @@ import pytest
 from clickhouse_driver import Client, errors
 from opentelemetry.proto.collector.logs.v1.logs_service_pb2 import ExportLogsServiceRequest
 
+from lib.holds import holding_merges, there
 from lib.server import QueryError
 from lib.wait import until
 
@@ -19,11 +20,16 @@ SECRETS = {"ann": ["annsecret", "annbase", "ann-service"], "bob": ["bobsecret", 
 
 
 @pytest.fixture
-def node(own, tmp_path):
+def config(tmp_path):
     users = "".join(f'[[users]]\nname = "{name}"\npassword-sha256 = "{hashlib.sha256(word.encode()).hexdigest()}"\ntenant = {tenant}\n'
                     for name, (word, tenant) in USERS.items())
-    config = tmp_path / "server.toml"
-    config.write_text(users)
+    path = tmp_path / "server.toml"
+    path.write_text(users)
+    return path
+
+
+@pytest.fixture
+def node(own, config):
     return own("--config", str(config)).start()
 
 
@@ -220,6 +226,27 @@ def test_running_queries_are_one_s_own(node):
         assert ask(node, "ann", "SELECT count() FROM system.processes WHERE query_id = 'annsecret-query'") == "1\n"
         assert "annsecret-query" in ask(node, "ann", "KILL QUERY WHERE query_id = 'annsecret-query' SYNC")
         assert running.result(30).code == 394
+
+
+def test_merges_and_figures_are_one_s_own(own, config, tmp_path):
+    hold = tmp_path / "hold"
+    node = own("--config", str(config), env=holding_merges(hold)).start()
+    fill(node)
+    with concurrent.futures.ThreadPoolExecutor(1) as pool:
+        with there(hold):
+            deleted = pool.submit(ask, node, "ann", "ALTER TABLE shop.orders DELETE WHERE id % 2 = 0")
+            until(lambda: ask(node, "ann", "SELECT database, table FROM system.merges WHERE progress = 1") == "shop\torders\n", what="ann's mutation")
+            for user, counted in (("ann", 1), ("bob", 0), ("default", 1)):
+                assert ask(node, user, "SELECT value FROM system.metrics WHERE metric = 'PartMutation'") == f"{counted}\n"
+            assert [ask(node, user, "SELECT * FROM system.merges") for user in ("bob", "default")] == ["", ""]
+        deleted.result(60)
+    # The operator's are the node's, with the four rows that came by OTLP.
+    inserted = "SELECT value FROM system.events WHERE event = 'InsertedRows'"
+    assert (ask(node, "bob", inserted), ask(node, "zoe", inserted)) == ("21\n", "0\n")
+    assert int(ask(node, "default", inserted)) == int(ask(node, "ann", inserted)) + 21 + 4
+    assert ask(node, "zoe", "SELECT metric FROM system.asynchronous_metrics WHERE value > 0") == "NumberOfDatabases\nNumberOfTables\nUptime\n"
+    assert ask(node, "zoe", "SELECT * FROM system.metrics WHERE match(metric, 'Connection|Memory|PartsActive')") == ""
+    assert ask(node, "zoe", "SELECT * FROM system.server_settings") == ""
 
 
 def test_native_and_sessions(node):

@@ -27,6 +27,9 @@ limits! {
     DISK_RESERVED_BYTES = 192 * MIB, "bytes";
     /// Largest encoded log entry, unless a single row is larger.
     ENTRY_BYTES = MIB, "bytes";
+    /// Rewrites of mutations on their way into the log; a larger one goes alone. With the writes they must fit the log's queue, or
+    /// their group stops.
+    REWRITE_BYTES = 64 * MIB, "bytes";
     /// Largest memtable of a table before it is flushed.
     MEMTABLE_BYTES = 128 * MIB, "bytes";
     /// Share of the budget that all memtables together may take, in percent.

@@ -377,6 +377,30 @@ pub struct PartInfo {
     pub lost: bool,
 }
 
+/// A part that is being written of others, as `system.merges` shows it.
+#[derive(Clone, Debug)]
+pub struct MergeInfo {
+    pub table: TableId,
+    pub partition: String,
+    pub sources: Vec<PartId>,
+    pub result: PartId,
+    /// The tenant to whom all of the rows belong; None: several.
+    pub tenant: Option<TenantId>,
+    /// Rows are taken out on the way.
+    pub is_mutation: bool,
+    /// These four are of all sources together.
+    pub rows: u64,
+    pub granules: u64,
+    pub bytes_on_disk: u64,
+    pub uncompressed_bytes: u64,
+    pub elapsed_ns: u64,
+    /// Of `rows` those that it is through with, and of them those that it has kept.
+    pub rows_read: u64,
+    pub rows_written: u64,
+    /// Bytes that it has reserved of the budget.
+    pub memory: u64,
+}
+
 /// What a column takes in a part, or in memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ColumnSize {
@@ -410,6 +434,10 @@ pub trait SnapshotSource: Send + Sync {
     /// part: there is no memory to decode it, or no descriptor to open it.
     fn verify_part(&self, _part: PartId, _depth: Verify) -> Result<()> {
         Ok(())
+    }
+    /// The merges that run on this node, of all tenants.
+    fn merges(&self) -> Vec<MergeInfo> {
+        Vec::new()
     }
     /// Parts that were detached from their tables.
     fn detached_parts(&self) -> Vec<PartInfo> {

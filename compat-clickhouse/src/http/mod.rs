@@ -43,7 +43,7 @@ use tokio_util::sync::CancellationToken;
 pub(crate) type Body = BoxBody<Bytes, io::Error>;
 
 /// Idle connections are kept this long; told in `Keep-Alive`.
-pub(crate) const KEEP_ALIVE: Duration = Duration::from_secs(30);
+pub const KEEP_ALIVE: Duration = Duration::from_secs(30);
 
 /// How long a request's body may stay silent. As a whole it may take any time: an INSERT may follow a log for hours.
 const BODY: Patience = Patience { idle: Duration::from_secs(30), whole: None };

@@ -87,12 +87,9 @@ pub(super) fn schemas(cx: &SystemContext<'_>) -> Vec<Arc<TableSchema>> {
     all_schemas(cx).into_iter().filter(|t| !cx.unwanted.contains(&t.table_ref())).collect()
 }
 
-/// Databases and names of the tables that are in no catalog, as far as the query may ask about them.
-fn built_in(t: &Tables, cx: &SystemContext<'_>) -> Vec<(&'static str, String)> {
-    let all = t.list().into_iter().map(|name| ("system", name)).chain(information_schema::names());
-    let is_wanted =
-        |database: &str, name: &str| !cx.unwanted.contains(&TableRef { database: database.into(), name: name.into() });
-    all.filter(|(database, name)| is_wanted(database, name)).collect()
+/// The same of the tables that are in no catalog.
+fn built_in(t: &Tables, cx: &SystemContext<'_>) -> Vec<TableRef> {
+    t.built_in().into_iter().filter(|table| !cx.unwanted.contains(table)).collect()
 }
 
 /// The parts of a table that this tenant may see.
@@ -133,12 +130,12 @@ fn tables(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     for rows in cx.session.temporaries() {
         out.push(table_row(cx, &rows.schema, Some(&rows), (0, 0)));
     }
-    for (database, name) in built_in(t, cx) {
-        let engine = match database {
+    for TableRef { database, name } in built_in(t, cx) {
+        let engine = match &*database {
             "system" => format!("System{}", name.trim_end_matches("_mt").split('_').map(capital).collect::<String>()),
             _ => "View".to_string(),
         };
-        let schema = TableSchema { database: database.into(), ..TableSchema::plain(TableId(0), &name, Vec::new()) };
+        let schema = TableSchema { database, ..TableSchema::plain(TableId(0), &name, Vec::new()) };
         let mut row = table_row(cx, &schema, None, (0, 0));
         for (name, value) in [
             ("uuid", uuid(0)),
@@ -414,12 +411,13 @@ fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             out.push(row);
         }
     }
-    for (database, name) in built_in(t, cx) {
-        let columns = if database == "system" { t.schema(&name) } else { information_schema::columns(&name) };
+    for TableRef { database, name } in built_in(t, cx) {
+        let is_system = &*database == "system";
+        let columns = if is_system { t.schema(&name) } else { information_schema::columns(&name) };
         for (i, (column, ty)) in columns.into_iter().flatten().enumerate() {
-            let mut row = vec![s(database), s(&name), s(&column), s(ty.to_string()), u(i as u64 + 1)];
+            let mut row = vec![s(&database), s(&name), s(&column), s(ty.to_string()), u(i as u64 + 1)];
             row.resize(16, Value::UInt(0));
-            let alias = if database == "system" { t.alias(&name, &column) } else { None };
+            let alias = if is_system { t.alias(&name, &column) } else { None };
             let kind = if alias.is_some() { "ALIAS" } else { "" };
             for (at, text) in [(5, kind), (6, alias.unwrap_or("")), (10, ""), (15, "")] {
                 if let Some(cell) = row.get_mut(at) {

@@ -1,4 +1,4 @@
-//! Settings, functions, formats, running and finished queries, metrics.
+//! Settings, functions, formats, running and finished queries.
 
 use super::{Table, Tables, flag, s, seconds, u};
 use crate::native::REVISION;
@@ -34,8 +34,6 @@ pub(super) const TABLES: &[Table] = &[
     },
     Table { name: "processes", filled: PROCESSES, rows: processes },
     Table { name: "query_log", filled: QUERY_LOG, rows: query_log },
-    Table { name: "metrics", filled: "metric value description", rows: metrics },
-    Table { name: "asynchronous_metrics", filled: "metric value description", rows: slow_metrics },
     Table {
         name: "users",
         filled: "name id storage auth_type auth_params valid_until auth_grants host_ip host_names \
@@ -43,7 +41,6 @@ pub(super) const TABLES: &[Table] = &[
                  grantees_any grantees_list grantees_except default_database",
         rows: |_, cx| Ok(vec![vec![s(&cx.session.tenant.user)]]),
     },
-    Table { name: "events", filled: "event value description", rows: events },
     Table { name: "errors", filled: "name code value last_error_time last_error_message query_id", rows: errors },
     Table { name: "build_options", filled: "name value", rows: build_options },
 ];
@@ -378,61 +375,6 @@ fn events_of(kind: &str, c: &QueryCounters) -> Value {
     Value::Map(all.filter(|(_, count)| *count > 0).map(|(name, count)| (s(name), u(count))).collect())
 }
 
-fn metrics(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
-    let tenant = cx.session.tenant.tenant;
-    let own = [
-        ("Query", cx.engine.processes.list(tenant).len() as u64, "Number of executing queries"),
-        ("Revision", REVISION, "Protocol revision of the server"),
-        ("VersionInteger", version_integer(cx), "Version of the server as one number"),
-    ];
-    let mut all = own.map(|(name, value, text)| (name.to_string(), value as i64, text.to_string())).to_vec();
-    // The node's own figures tell of other tenants' load: the operator sees them.
-    if tenant.is_operator() {
-        all.extend((t.metrics)());
-    }
-    all.sort();
-    Ok(all.into_iter().map(|(name, v, text)| vec![s(&name), Value::Int(v), s(text)]).collect())
-}
-
-/// What ClickHouse computes once a minute; here when it is asked for.
-fn slow_metrics(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
-    let catalog = &cx.engine.catalog;
-    let databases = catalog.databases();
-    let tables: Vec<_> = databases.iter().flat_map(|d| catalog.tables(&d.name)).collect();
-    let tenant = cx.session.tenant.tenant;
-    let merge_trees = tables.iter().filter(|t| t.engine.is_merge_tree());
-    let totals: Vec<(u64, u64)> = merge_trees.filter_map(|t| cx.engine.snapshots.totals(tenant, t.id)).collect();
-    let uptime = cx.engine.clock.uptime() as f64 / 1e9;
-    let rows = [
-        ("NumberOfDatabases", databases.len() as f64, "Total number of databases"),
-        ("NumberOfTables", tables.len() as f64, "Total number of tables"),
-        ("TotalBytesOfMergeTreeTables", totals.iter().map(|t| t.1 as f64).sum(), "Bytes stored in MergeTree tables"),
-        ("TotalRowsOfMergeTreeTables", totals.iter().map(|t| t.0 as f64).sum(), "Rows stored in MergeTree tables"),
-        ("Uptime", uptime, "Seconds since the server started"),
-    ];
-    Ok(rows.into_iter().map(|(name, value, text)| vec![s(name), Value::Float(value), s(text)]).collect())
-}
-
-fn events(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
-    let c = t.log.counts(cx.session.tenant.tenant);
-    let rows = [
-        ("Query", &c.queries, "Number of queries finished"),
-        ("SelectQuery", &c.selects, "Same as Query, but only for SELECT queries"),
-        ("InsertQuery", &c.inserts, "Same as Query, but only for INSERT queries"),
-        ("FailedQuery", &c.failed, "Number of failed queries"),
-        ("FailedSelectQuery", &c.failed_selects, "Same as FailedQuery, but only for SELECT queries"),
-        ("FailedInsertQuery", &c.failed_inserts, "Same as FailedQuery, but only for INSERT queries"),
-        ("QueryTimeMicroseconds", &c.micros, "Time that all finished queries took"),
-        ("SelectQueryTimeMicroseconds", &c.select_micros, "Time that SELECT queries took"),
-        ("InsertQueryTimeMicroseconds", &c.insert_micros, "Time that INSERT queries took"),
-        ("SelectedRows", &c.read_rows, "Number of rows read from all tables"),
-        ("SelectedBytes", &c.read_bytes, "Number of bytes read from all tables"),
-        ("InsertedRows", &c.inserted_rows, "Number of rows inserted to all tables"),
-        ("InsertedBytes", &c.inserted_bytes, "Number of bytes inserted to all tables"),
-    ];
-    Ok(rows.into_iter().map(|(name, v, text)| vec![s(name), u(v.load(Relaxed)), s(text)]).collect())
-}
-
 fn errors(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let counts = t.log.counts(cx.session.tenant.tenant);
     let errors = counts.errors.lock();
@@ -443,7 +385,7 @@ fn errors(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
 }
 
 /// Three digits for each part: 25.8.1 is 25008001.
-fn version_integer(cx: &SystemContext<'_>) -> u64 {
+pub(super) fn version_integer(cx: &SystemContext<'_>) -> u64 {
     let (major, minor, patch) = version_of(cx.engine.facts.version);
     (major * 1_000 + minor) * 1_000 + patch
 }

@@ -1,7 +1,8 @@
 //! Tables of database `system`, made when they are asked for.
 //!
-//! Invariant: a query sees its own tenant's rows only (queries, processes, sizes of tables); names and types of columns are
-//! ClickHouse's (checked with chDB 26.9), and a table that has nothing to say here is empty rather than missing.
+//! Invariant: a query sees its own tenant's rows only (queries, processes, sizes of tables), the operator's also the node's figures;
+//! names and types of columns are ClickHouse's (checked with chDB 26.9), and a table that has nothing to say here is empty rather
+//! than missing.
 
 mod catalog;
 mod columns;
@@ -12,9 +13,11 @@ mod hadoop_snappy;
 mod log;
 mod merge_tree;
 pub(crate) mod names;
+mod node;
 mod parts;
 
 pub use log::{Counts, Log};
+pub use node::{Figure, Figures, ServerSetting};
 
 use crate::block::Block;
 use crate::format::{self, FormatOptions};
@@ -24,23 +27,21 @@ use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
-/// A metric of the server: name, value, description.
-pub type Metric = (String, i64, String);
-
-/// The metrics from which `system.disks` is made.
-pub const DISK_FREE: &str = "DiskFreeBytes";
-pub const DISK_TOTAL: &str = "DiskTotalBytes";
-
 /// The provider of system tables.
 pub struct Tables {
     pub(crate) log: Arc<Log>,
-    metrics: Box<dyn Fn() -> Vec<Metric> + Send + Sync>,
+    settings: Vec<ServerSetting>,
+    figures: Box<dyn Fn() -> Figures + Send + Sync>,
 }
 
 impl Tables {
-    /// Tables over a query log; `metrics` gives the server's gauges for `system.metrics`.
-    pub fn new(log: Arc<Log>, metrics: impl Fn() -> Vec<Metric> + Send + Sync + 'static) -> Arc<Tables> {
-        Arc::new(Tables { log, metrics: Box::new(metrics) })
+    /// Tables over a query log, and over what the server alone knows: its configuration, and its figures at the time of asking.
+    pub fn new(
+        log: Arc<Log>,
+        settings: Vec<ServerSetting>,
+        figures: impl Fn() -> Figures + Send + Sync + 'static,
+    ) -> Arc<Tables> {
+        Arc::new(Tables { log, settings, figures: Box::new(figures) })
     }
 }
 
@@ -58,6 +59,7 @@ fn all() -> impl Iterator<Item = &'static Table> {
         .chain(dictionaries::TABLES)
         .chain(parts::TABLES)
         .chain(engine::TABLES)
+        .chain(node::TABLES)
         .chain(merge_tree::TABLES)
         .chain(names::TABLES)
 }
@@ -188,6 +190,6 @@ mod tests {
             filled.sort_unstable();
             assert!(filled.windows(2).all(|pair| pair[0] != pair[1]), "{} twice", t.name);
         }
-        assert!(Tables::new(Arc::default(), Vec::new).schema("nope").is_none());
+        assert!(Tables::new(Arc::default(), Vec::new(), Figures::default).schema("nope").is_none());
     }
 }

@@ -32,12 +32,6 @@ pub(super) const TABLES: &[Table] = &[
         rows: |_, _| Ok(olly_query::func::collation::locales().map(|(name, of)| vec![s(name), s(of)]).collect()),
     },
     Table {
-        name: "disks",
-        filled: "name path free_space total_space unreserved_space keep_free_space type \
-                 object_storage_type metadata_type",
-        rows: disks,
-    },
-    Table {
         name: "codecs",
         filled: "name method_byte is_compression is_generic_compression is_timeseries_codec tier",
         rows: codecs,
@@ -101,14 +95,6 @@ fn data_types(_: &Tables, _: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         out.extend(known.map(|alias| vec![s(alias), flag(*alias != "GEOMETRY"), s(name)]));
     }
     Ok(out)
-}
-
-/// The one disk: that of the data folder. Its size tells of other tenants' load: the operator sees it.
-fn disks(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
-    let metrics = if cx.session.tenant.tenant.is_operator() { (t.metrics)() } else { Vec::new() };
-    let of = |name| Value::UInt(metrics.iter().find(|m| m.0 == name).map_or(0, |m| m.1.max(0) as u64));
-    let (free, total) = (of(super::DISK_FREE), of(super::DISK_TOTAL));
-    Ok(vec![vec![s("default"), s(""), free.clone(), total, free, Value::UInt(0), s("Local"), s("None"), s("None")]])
 }
 
 /// Codecs that columns may name, with the byte that ClickHouse writes for each.

@@ -120,7 +120,7 @@ fn added(sum: (u64, u64), size: &(u64, u64)) -> (u64, u64) {
 }
 
 /// The bytes of so many rows of all.
-fn share(bytes: u64, (rows, all): (u64, u64)) -> u64 {
+pub(super) fn share(bytes: u64, (rows, all): (u64, u64)) -> u64 {
     (u128::from(bytes) * u128::from(rows) / u128::from(all.max(1))) as u64
 }
 

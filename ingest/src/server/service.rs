@@ -192,7 +192,7 @@ impl OtlpService {
                 outcome = Outcome::Duplicate;
             }
         }
-        self.inner.metrics.rows(signal, decoded.rows, &decoded.rejections, bytes);
+        self.inner.metrics.rows(signal, decoded.rows, &decoded.rejections, bytes, columns);
         self.inner.metrics.ended(signal, outcome);
         drop(held);
         Ok(decoded)

@@ -340,6 +340,11 @@ impl InsertSink {
 pub trait SystemTables: Send + Sync {
     /// Names of all tables.
     fn list(&self) -> Vec<String>;
+    /// All tables that are in no catalog: these, and those of `INFORMATION_SCHEMA`.
+    fn built_in(&self) -> Vec<TableRef> {
+        let all = self.list().into_iter().map(|name| ("system", name)).chain(crate::bind::information_schema::names());
+        all.map(|(database, name)| TableRef { database: database.into(), name: name.into() }).collect()
+    }
     /// Columns of a table, or None if there is no such table.
     fn schema(&self, name: &str) -> Option<Vec<(String, Type)>>;
     /// What a column is that `*` leaves out: an ALIAS.

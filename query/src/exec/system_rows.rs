@@ -4,7 +4,6 @@
 //! Invariant: only rows are left out that a condition would leave out anyway. The conditions stay where they are.
 
 use super::QueryEnv;
-use crate::bind::information_schema;
 use crate::engine::{Settings, SystemContext};
 use crate::expr::{Expr, eval};
 use crate::func::Column;
@@ -106,10 +105,8 @@ fn unwanted(env: &QueryEnv, conditions: &[Expr]) -> Result<BTreeSet<TableRef>> {
     if conditions.is_empty() {
         return Ok(unwanted);
     }
-    let system = env.shared.system.list().into_iter().map(|name| ("system", name));
-    let built_in = system.chain(information_schema::names());
     let mut all: Vec<TableRef> = env.shared.catalog.all_tables().iter().map(|t| t.table_ref()).collect();
-    all.extend(built_in.map(|(database, name)| TableRef { database: database.into(), name: name.into() }));
+    all.extend(env.shared.system.built_in());
     let databases: Vec<Value> = all.iter().map(|t| Value::bytes(t.database.as_bytes())).collect();
     let names: Vec<Value> = all.iter().map(|t| Value::bytes(t.name.as_bytes())).collect();
     let columns = [array_of(&databases, &Type::String)?, array_of(&names, &Type::String)?].map(Column::Array);

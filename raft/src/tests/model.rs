@@ -9,7 +9,7 @@ use olly_storage::shard::{Lane, Standing};
 use olly_types::command::{Command, Entry, Schemas};
 use olly_types::hash::content_hash;
 use olly_types::partition::Partitions;
-use olly_types::port::{ColumnSize, PartInfo, TableSnapshot, Verify, Written};
+use olly_types::port::{ColumnSize, MergeInfo, PartInfo, TableSnapshot, Verify, Written};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, LogIndex, PartId, RequestId, Result, SchemaVersion, TableId, TenantId, UnixNanos};
 use parking_lot::Mutex;
@@ -261,6 +261,9 @@ impl Store for Model {
     }
     fn totals_of_all(&self, _: TableId) -> Option<(u64, u64)> {
         None
+    }
+    fn merges(&self) -> Vec<MergeInfo> {
+        Vec::new()
     }
     fn figures(&self) -> StoreFigures {
         StoreFigures::default()

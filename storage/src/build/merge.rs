@@ -22,6 +22,7 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::ops::Range;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
 pub(crate) struct MergeSpec<'a> {
     pub id: PartId,
@@ -35,6 +36,17 @@ pub(crate) struct MergeSpec<'a> {
     pub reserved: u64,
     /// Whether the merge shall be given up.
     pub stop: &'a dyn Fn() -> bool,
+    pub progress: &'a Arc<Progress>,
+}
+
+/// How far a merge has come, for those who watch it.
+#[derive(Default)]
+pub(crate) struct Progress {
+    /// Rows that are in the output, and rows that were left out.
+    pub written: AtomicU64,
+    pub left_out: AtomicU64,
+    /// Bytes reserved.
+    pub memory: AtomicU64,
 }
 
 /// A granule of an input in memory.
@@ -135,7 +147,8 @@ pub(crate) fn merge(disk: &dyn Disk, dir: &str, spec: &MergeSpec<'_>) -> Result<
     let defs: Vec<&ColumnDef> = spec.schema.stored_columns().collect();
     let working = working_bytes(spec.parts.iter().map(|p| &**p));
     limits::seen::MERGE_BYTES.note(working);
-    let _held = reserve(spec.budget, working)?;
+    let held = reserve(spec.budget, working)?;
+    spec.progress.memory.store(held.bytes(), Relaxed);
     let mut plans = Vec::with_capacity(defs.len());
     for def in &defs {
         plans.push(
@@ -241,6 +254,7 @@ fn rows(disk: &dyn Disk, writer: &mut PartWriter, spec: &MergeSpec<'_>, defs: &[
             if spec.without.is_some_and(|rows| rows.has(piece.first + u64::from(input.row))) {
                 let columns = piece.hashes.get(input.row as usize).copied().unwrap_or(0);
                 left_out = left_out.wrapping_add(u128::from(hash::row_hash(piece.tenant.0, columns)));
+                spec.progress.left_out.fetch_add(1, Relaxed);
             } else {
                 places.push((input.piece as u32, input.row));
                 bytes += if writer.may_cut() { piece.decoded_row } else { piece.per_row };
@@ -255,6 +269,7 @@ fn rows(disk: &dyn Disk, writer: &mut PartWriter, spec: &MergeSpec<'_>, defs: &[
                 room(disk, spec, 0)?;
                 if !places.is_empty() {
                     write(writer, &places, &loaded, defs.len())?;
+                    spec.progress.written.fetch_add(places.len() as u64, Relaxed);
                 }
                 places.clear();
                 bytes = 0;
@@ -276,6 +291,7 @@ fn rows(disk: &dyn Disk, writer: &mut PartWriter, spec: &MergeSpec<'_>, defs: &[
     }
     if !places.is_empty() {
         write(writer, &places, &loaded, defs.len())?;
+        spec.progress.written.fetch_add(places.len() as u64, Relaxed);
     }
     Ok((read, left_out))
 }

@@ -222,7 +222,9 @@ impl Shard {
             budget: &self.options.budget,
             reserved: self.options.reserved_disk_bytes,
             stop: &|| self.closing.load(Ordering::Relaxed) || self.is_still(),
+            progress: &Arc::default(),
         };
+        let _listed = self.list_merge(&spec);
         // The command comes back with every start: parts whose merge panics are better left as they are than a node that
         // never gets up again.
         let merged = catch_unwind(AssertUnwindSafe(|| merge(&*self.env.disk, &self.parts_dir, &spec)));

@@ -11,6 +11,7 @@ mod aside;
 mod dedup;
 pub(crate) mod inner;
 mod jobs;
+mod merging;
 mod moves;
 mod needs;
 mod snapshot;
@@ -64,6 +65,7 @@ pub struct Shard {
     ended: Condvar,
     /// Parts that are gone, and whose files somebody may still read.
     doomed: Mutex<BTreeMap<PartId, (Arc<Doom>, Weak<PartReader>)>>,
+    merging: Mutex<Vec<merging::Merging>>,
 }
 
 /// While it stands no job runs: whoever holds it may replace the parts and their files.
@@ -124,6 +126,7 @@ impl Shard {
             still: AtomicU32::new(0),
             ended: Condvar::new(),
             doomed: Mutex::default(),
+            merging: Mutex::default(),
         }))
     }
 

@@ -118,6 +118,19 @@ fn a_flush_waits_for_no_merge() {
 }
 
 #[test]
+fn a_merge_is_listed_while_it_runs() {
+    let disk = SimDisk::new();
+    let shard = with_merge_held_back(&env(&disk), &log(), |shard| {
+        let listed = shard.merges();
+        let [merge] = listed.as_slice() else { panic!("{listed:?}") };
+        assert_eq!(merge.sources.iter().map(|id| id.index.0).collect::<Vec<_>>(), [3, 5]);
+        assert_eq!((merge.table, merge.result.index.0, merge.rows), (logs(1).id, MERGE, 90));
+        assert!(!merge.is_mutation && merge.memory > 0 && merge.rows_read == merge.rows_written, "{merge:?}");
+    });
+    assert!(shard.merges().is_empty());
+}
+
+#[test]
 fn a_crash_while_both_lanes_work_loses_nothing() {
     let log = log();
     let mut cases = 0;

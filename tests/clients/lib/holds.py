@@ -61,6 +61,20 @@ def hooked(folder, syncs="", opens=""):
     return preloaded(folder / "hooks.so", HOOKS % (syncs, opens))
 
 
+def holding_merges(path):
+    """The environment of a server in which no part that a merge or a mutation has written becomes durable while this file is `there`."""
+    return hooked(path.parent, syncs=f'while (!strncmp(thread, "merge-", 6) && strstr(path, ".part") && !access("{path}", F_OK)) usleep(1000);')
+
+
+@contextlib.contextmanager
+def there(path):
+    path.touch()
+    try:
+        yield
+    finally:
+        path.unlink()
+
+
 def preloaded(library, source):
     subprocess.run(["cc", "-shared", "-fPIC", "-w", "-x", "c", "-o", library, "-"], input=source, text=True, check=True)
     return {"LD_PRELOAD": str(library)}
