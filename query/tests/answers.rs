@@ -144,7 +144,7 @@ fn filters_that_a_setting_adds() {
     assert_eq!(db.code("SELECT a FROM t SETTINGS additional_table_filters = 'a > 2'"), 36);
 }
 
-/// ClickHouse wants constants there, or maps of one type; stored views may have these.
+/// ClickHouse wants constants there, or other types; stored views may have these.
 #[test]
 fn each_row_has_its_own_arguments() {
     let db = Db::new();
@@ -154,10 +154,16 @@ fn each_row_has_its_own_arguments() {
         ("toDayOfWeek(toDateTime(1609444800, 'UTC'), 0, ['UTC', 'Asia/Tokyo', ''][number + 1])", ["4", "5", "4"]),
         ("length(splitByChar([',', ';', ','][number + 1], 'a,b,c;d', number))", ["3", "1", "2"]),
         ("length(splitByRegexp(',', 'a,b,c', number))", ["3", "1", "2"]),
+        ("map(0.5, 7)[number / 2]", ["0", "7", "0"]),
+        ("CASE toDate(number) WHEN '1970-01-02' THEN 1 ELSE 0 END", ["0", "1", "0"]),
         ("mapAdd(map(1, number), map(-1, 1, 1, 2))", ["{-1:1,1:2}", "{-1:1,1:3}", "{-1:1,1:4}"]),
         ("mapSubtract(map(1, toInt8(number)), map(2, 1))", ["{1:0,2:-1}", "{1:1,2:-1}", "{1:2,2:-1}"]),
     ] {
-        assert_eq!(db.ok(&format!("SELECT {value} FROM numbers(3)")), want, "{value}");
+        // A default is bound from its stored text.
+        let columns = format!("number UInt64, v String DEFAULT toString({value})");
+        db.ok(&format!("CREATE OR REPLACE TABLE t ({columns}) ENGINE = Memory"));
+        db.ok("INSERT INTO t (number) VALUES (0), (1), (2)");
+        assert_eq!(db.ok("SELECT v FROM t ORDER BY number"), want, "{value}");
     }
 }
 

@@ -11,7 +11,6 @@ use super::text_read::named_by;
 use crate::block::Given;
 use crate::input::{Input, Slice, at_end, read_array, read_varint, read_vec};
 use olly_types::text::{ColumnBuilder, Cursor, Room, civil_from_days, parse_text};
-use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type};
 use std::io::Read;
 
@@ -139,6 +138,14 @@ impl AvroReader {
                 None => {
                     return Err(Error::new(Code::ThereIsNoColumn, format!("Field {column} not found in Avro schema")));
                 }
+            }
+        }
+        for ((name, schema), own) in fields.iter().zip(&parts) {
+            // ClickHouse leaves all of them empty then.
+            if matches!(schema, Schema::Array(_)) && own.contains(&None) {
+                return Err(Error::unsupported(format!(
+                    "a Nested with only some fields of the Avro records in {name}"
+                )));
             }
         }
         Ok(Head { codec, mark, fields, places, parts })
@@ -366,16 +373,15 @@ fn days(c: &mut Cursor<'_>, ty: &Type) -> Result<i64> {
     Err(Error::new(Code::ValueIsOutOfRangeOfDataType, format!("Day {day} is out of bounds of type {ty}")))
 }
 
-/// A number as its column wants it.
+/// A number as its column wants it. Narrow decimals take it for their ticks.
 fn number(n: i128, ty: &Type, out: &mut ColumnBuilder) -> Result<()> {
     match ty.base().carried() {
         t if t.is_float() => out.append_float(n as f64),
-        Type::String => out.append_bytes(n.to_string().as_bytes()),
         Type::Bool => out.append_int(i128::from(n != 0)),
-        t => {
-            super::row_binary::known_member(n, t)?;
+        t if t.is_integer() || t.is_temporal() || matches!(t, Type::Decimal(..=18, _) | Type::Ipv4) => {
             out.append_int(n)
         }
+        _ => Err(Error::new(Code::IllegalColumn, format!("Type {ty} is not compatible with Avro's numbers"))),
     }
 }
 
@@ -411,11 +417,6 @@ fn read(
             Ok(())
         }
         (Schema::Null, _) => Err(misfit()),
-        // 5 would be 0.05. ClickHouse takes ticks for narrower decimals alone.
-        (
-            Schema::Bool | Schema::Int | Schema::Long | Schema::Date,
-            Type::Decimal(19.., 1..) | Type::Wide(Wide::Decimal(_, 1..)),
-        ) => Err(misfit()),
         (Schema::Bool, _) => number(i128::from(fixed::<1>(c)?[0]), ty, out),
         (Schema::Date, Type::DateTime(_) | Type::DateTime64(..)) => {
             let (year, month, day) = civil_from_days(days(c, inner)?);
@@ -428,10 +429,6 @@ fn read(
         (Schema::Int | Schema::Long | Schema::Date | Schema::Timestamp(..), _) => number(i128::from(long(c)?), ty, out),
         (Schema::Float, t) if t.is_float() => out.append_float32(f32::from_le_bytes(fixed(c)?)),
         (Schema::Double, t) if t.is_float() => out.append_float(f64::from_le_bytes(fixed(c)?)),
-        // 5.5 would be '5', or 0.05.
-        (Schema::Float | Schema::Double, Type::String | Type::Decimal(19.., _) | Type::Wide(Wide::Decimal(..))) => {
-            Err(misfit())
-        }
         (Schema::Float, _) => number(f32::from_le_bytes(fixed(c)?) as i128, ty, out),
         (Schema::Double, _) => number(f64::from_le_bytes(fixed(c)?) as i128, ty, out),
         (Schema::Decimal(..), Type::Decimal(..) | Type::DateTime64(..)) => {
@@ -464,19 +461,27 @@ fn read(
             out.close_list()
         }
         (Schema::Record(fields), Type::Tuple(elements)) => {
+            if fields.len() != elements.len() {
+                let text = format!("An Avro record of {} fields does not fit {ty}", fields.len());
+                return Err(Error::new(Code::IncorrectData, text));
+            }
             let rows = out.len();
             let parts = out.parts()?;
-            let named = |name: &str| elements.iter().position(|(n, _)| n.as_deref() == Some(name));
-            // As in CAST. A field without a name in common must not take the place of one that has it.
-            let by_names = fields.iter().any(|(name, _)| named(name).is_some());
-            for (i, (name, schema)) in fields.iter().enumerate() {
-                let at = if by_names { named(name) } else { Some(i) };
+            for (name, schema) in fields {
+                // Elements without names are called by their places.
+                let by_place = || name.parse::<usize>().ok()?.checked_sub(1);
+                let at = match elements.first() {
+                    Some((None, _)) => by_place(),
+                    _ => elements.iter().position(|(own, _)| own.as_deref() == Some(name.as_str())),
+                };
                 match at.and_then(|at| elements.get(at).zip(parts.get_mut(at))) {
                     Some(((_, t), part)) if part.len() == rows => read(c, schema, t, o, part, depth + 1, skips)?,
-                    _ => skip(c, schema, depth + 1, skips)?,
+                    _ => {
+                        let text = format!("Tuple doesn't have element with name '{name}'");
+                        return Err(Error::new(Code::NotFoundColumnInBlock, text));
+                    }
                 }
             }
-            parts.iter_mut().filter(|p| p.len() == rows).for_each(ColumnBuilder::append_default);
             out.close_tuple()
         }
         _ => Err(misfit()),

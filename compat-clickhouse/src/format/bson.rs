@@ -9,7 +9,6 @@ use crate::block::Block;
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes::UInt32Type;
 use olly_types::text::{ColumnBuilder, Cursor, Style, TextOptions, parse_text, print, uuid_from_halves};
-use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type};
 
 const DOUBLE: u8 = 0x01;
@@ -288,24 +287,24 @@ fn read(c: &mut Cursor<'_>, kind: u8, ty: &Type, o: &TextOptions, out: &mut Colu
     }
     let number = match kind {
         INT32 => Some(i128::from(i32::from_le_bytes(fixed(c)?))),
-        INT64 | TIME | 0x11 => Some(i128::from(i64::from_le_bytes(fixed(c)?))),
+        INT64 | TIME => Some(i128::from(i64::from_le_bytes(fixed(c)?))),
         BOOL => Some(i128::from(c.next().ok_or_else(short)?)),
         _ => None,
     };
     if let Some(n) = number {
-        known_member(n, inner)?;
-        return match inner {
+        let fits = match inner {
+            // Ticks come in the integer of their own width. Another one is an amount: 5 must not become 0.05.
+            Type::Decimal(..=9, _) | Type::Ipv4 => kind == INT32,
+            Type::Decimal(..=18, _) => kind == INT64,
+            Type::DateTime64(..) => matches!(kind, INT64 | TIME),
             // Milliseconds are no seconds or days.
-            Type::Date | Type::Date32 | Type::DateTime(_) if kind == TIME => Err(misfit()),
-            // Ticks come in the integer of the decimal's own width. Another one is an amount: 5 must not become 0.05.
-            Type::Decimal(..=9, _) if kind == INT32 => out.append_int(n),
-            Type::Decimal(10..=18, _) if kind == INT64 => out.append_int(n),
-            Type::Decimal(_, 1..) | Type::Wide(Wide::Decimal(_, 1..)) => Err(misfit()),
-            t if t.is_float() => out.append_float(n as f64),
-            Type::Bool => out.append_int(i128::from(n != 0)),
-            t if !t.is_string() && *t != Type::Uuid && *t != Type::Ipv6 => out.append_int(n),
-            _ => Err(misfit()),
+            t => (t.is_integer() || t.is_enum() || t.is_temporal()) && matches!(kind, INT32 | INT64 | BOOL),
         };
+        if !fits {
+            return Err(misfit());
+        }
+        known_member(n, inner)?;
+        return out.append_int(if *inner == Type::Bool { i128::from(n != 0) } else { n });
     }
     match (kind, inner) {
         (NULL, _) if ty.is_nullable() => out.append_null(),

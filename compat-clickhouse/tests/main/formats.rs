@@ -118,7 +118,7 @@ fn rows_come_back_in_every_format() {
         if f.name == "RawBLOB" {
             b = block(&[("raw_blob", "String", &[s("a\n\0b")])]);
         }
-        if f.name == "Avro" {
+        if matches!(f.name, "Avro" | "BSONEachRow") {
             b.columns.retain(|(_, ty, _)| !matches!(ty, Type::Interval(_)));
         }
         if f.name.contains("Raw") && f.name != "RawBLOB" {

@@ -45,7 +45,7 @@ impl Binder<'_> {
             Some(FirstParameter::Filler) if !value.is_null() && is_carried_otherwise(from, to) => {
                 match super::cast(Expr::literal(value.clone(), from.clone()), to, &self.env.context) {
                     Ok(default) => default.as_literal().cloned(),
-                    Err(_) if matches!(f.form, ast::CallForm::Stored) => None,
+                    Err(_) if f.form.is_stored() => None,
                     Err(e) => return Err(e),
                 }
             }

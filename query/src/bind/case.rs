@@ -20,18 +20,22 @@ impl Binder<'_> {
                 format!("Function {} expects an even number of arguments: (expr, when1, then1, ..., else)", f.name);
             return Err(Error::new(Code::BadArguments, text));
         }
-        super::literal::or_signed(self, f, args, s, |args| self.case_of(args))
+        let lookup = if f.form.is_stored() { None } else { types_of_lookup(&args) };
+        let found = super::literal::or_signed(self, f, args, s, |args| self.case_of(args))?;
+        // Results with parts are chosen by comparisons.
+        let has_parts = matches!(found.ty.base(), Type::Array(_) | Type::Tuple(_) | Type::Map(..));
+        if let Some((value, sought)) = lookup.filter(|_| !has_parts) {
+            super::refused_calls::is_looked_up("CASE", &value, &sought)?;
+        }
+        Ok(found)
     }
 
     fn case_of(&self, mut args: Vec<Expr>) -> Result<Expr> {
         let (value, rest) = (args.remove(0), args);
         self.count_copies(&value, rest.len() / 2)?;
         let constant = rest.iter().all(|e| e.as_literal().is_some());
-        // The values of WHEN are looked up as an array's, unless NULL is among them; ELSE may be anything.
-        let pairs = || rest.chunks_exact(2);
-        let looks_up = pairs().flatten().all(|e| e.as_literal().is_some())
-            && pairs().all(|pair| pair[0].as_literal() != Some(&Value::Null));
-        let mixed = pairs().any(|pair| pair[0].ty.base() != rest[0].ty.base());
+        let looks_up = is_lookup(&rest);
+        let mixed = rest.chunks_exact(2).any(|pair| pair[0].ty.base() != rest[0].ty.base());
         let mut out = Vec::with_capacity(rest.len() + 1);
         for pair in rest.chunks(2) {
             match pair {
@@ -108,6 +112,21 @@ impl Binder<'_> {
     pub(super) fn distinct(&self, a: Expr, b: Expr, differ: bool) -> Result<Expr> {
         distinct_values(a, b, differ, &self.env.context)
     }
+}
+
+/// Of what follows the value of a CASE. The values of WHEN are looked up as an array's, unless NULL is among them; ELSE may be
+/// anything.
+fn is_lookup(rest: &[Expr]) -> bool {
+    let pairs = || rest.chunks_exact(2);
+    pairs().flatten().all(|e| e.as_literal().is_some())
+        && pairs().all(|pair| pair[0].as_literal() != Some(&Value::Null))
+}
+
+/// The type of the value of a CASE and that of the values of WHEN, where the one is looked up among the others.
+fn types_of_lookup(args: &[Expr]) -> Option<(Type, Type)> {
+    let (value, rest) = args.split_first().filter(|(_, rest)| is_lookup(rest))?;
+    let sought: Vec<Type> = rest.chunks_exact(2).flatten().step_by(2).map(|when| when.ty.clone()).collect();
+    Some((value.ty.clone(), crate::typing::common_type(&sought).ok()?))
 }
 
 /// Whether a value is NULL, or a tuple with one at any depth.

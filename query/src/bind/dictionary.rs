@@ -89,7 +89,7 @@ fn as_key(part: Expr, ty: &Type, context: &EvalContext) -> Result<Expr> {
 /// rely on its being cut.
 fn fitted(f: &ast::FunctionCall, e: Expr, ty: &Type, context: &EvalContext) -> Result<Expr> {
     let is_whole = ty.base().is_integer() && *ty.base() != Type::Bool;
-    let must_fit = is_whole && e.ty.base().is_number() && !matches!(f.form, ast::CallForm::Stored);
+    let must_fit = is_whole && e.ty.base().is_number() && !f.form.is_stored();
     cast(if must_fit { as_key(e, ty.base(), context)? } else { e }, ty, context)
 }
 
@@ -303,7 +303,7 @@ impl Binder<'_> {
                 }
                 (false, true) => keys.extend([number(0), part]),
                 // NULL is refused here, but stored defaults and views may rely on its value being NULL.
-                (true, false) if part.ty.is_nullable() && !matches!(f.form, ast::CallForm::Stored) => {
+                (true, false) if part.ty.is_nullable() && !f.form.is_stored() => {
                     keys.push(cast(part, ty, context)?);
                 }
                 (_, false) => keys.push(part),

@@ -248,7 +248,8 @@ impl<'a> Binder<'a> {
             self.env.counters.used.note(Used::Type, &String::from_utf8_lossy(ty));
         }
         self.has_settings_of(function.name, &args)?;
-        if !matches!(f.form, ast::CallForm::Stored) {
+        if !f.form.is_stored() {
+            super::refused_calls::has_constants(function.name, &args, s, &self.env.context)?;
             super::refused_calls::check(function.name, &args, &self.env.context)?;
         }
         if let Some(e) = self.keep_nullable(&f.name, function, &mut args)? {

@@ -54,6 +54,9 @@ pub(super) fn taken_off(function: &Function, args: &mut [Expr]) -> Option<Type> 
             let values = args.iter().map(|e| if let Type::Nullable(t) = e.ty.unnamed() { &**t } else { &e.ty });
             common_type(&values.filter(|t| **t != Type::Nothing).cloned().collect::<Vec<_>>()).ok()
         }
+        ("range", [first, ..]) if args.iter().all(|a| a.ty.base() == first.ty.base()) => {
+            first.ty.simple().map(|item| Type::array(item.clone()))
+        }
         (_, [first, ..]) if keeps_first(function, first, args) => Some(first.ty.clone()),
         _ => None,
     };
@@ -76,11 +79,14 @@ fn keeps_first(function: &Function, first: &Expr, args: &[Expr]) -> bool {
     }
 }
 
-/// The type of a result under the name that `named` has, where it is of that type or may be NULL instead.
+/// The type of a result under the name that `named` has, where it is of that type or may be NULL instead; of an array its items'.
 pub(super) fn given_back(named: Type, result: &Type) -> Option<Type> {
     match (named.simple(), result) {
         (Some(simple), _) if simple.unnamed() == result => Some(simple.clone()),
         (Some(simple), Type::Nullable(t)) if *simple.unnamed() == **t => Some(Type::nullable(simple.clone())),
+        (None, Type::Array(item)) if matches!(&named, Type::Array(own) if own.without_simple() == **item) => {
+            Some(named)
+        }
         _ => (named.is_named() && named.unnamed() == result).then_some(named),
     }
 }

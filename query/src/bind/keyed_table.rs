@@ -212,9 +212,12 @@ impl Binder<'_> {
             let plain = key.ty.without_inner_dictionaries();
             args.push(coerce(key, &plain, context)?);
         }
-        let ty = schema.column_named(&column).map(|c| context.stored_type(&c.ty)).ok_or_else(|| {
-            Error::new(Code::NoSuchColumnInTable, format!("StorageJoin doesn't contain column {column}"))
-        })?;
+        // ClickHouse keeps the keys apart from the values. Stored texts may ask for one.
+        let is_there = f.form.is_stored() || !own.keys.contains(&column);
+        let ty =
+            schema.column_named(&column).filter(|_| is_there).map(|c| context.stored_type(&c.ty)).ok_or_else(|| {
+                Error::new(Code::NoSuchColumnInTable, format!("StorageJoin doesn't contain column {column}"))
+            })?;
         let rows = self.rows_by_key(&schema, &own.keys, &column)?;
         // A key that is NULL is not there, and the value keeps its type.
         let plain = args.iter().map(|key| call_named("assumeNotNull", vec![key.clone()], context));

@@ -28,9 +28,18 @@ pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result
     Ok(None)
 }
 
-/// `m[x]` wraps an integer to the type of the keys, as ClickHouse does. None where that changes no value.
+/// `m[x]` wraps an integer or a day to the type of the keys, as ClickHouse does. None where that changes no value.
 fn as_key(key: &Type, x: &Expr, context: &EvalContext) -> Result<Option<Expr>> {
-    let (Some((signed, bytes)), Some(own)) = (int_shape(key.base()), int_shape(x.ty.base())) else { return Ok(None) };
+    let shape = match (key.base(), x.ty.base()) {
+        (Type::Date, Type::Date32) => {
+            let days = call_named("toUInt16", vec![x.clone()], context)?;
+            return call_named("toDate", vec![days], context).map(Some);
+        }
+        (Type::Enum8(_), _) => int_shape(&Type::Int8),
+        (Type::Enum16(_), _) => int_shape(&Type::Int16),
+        (key, _) => int_shape(key),
+    };
+    let (Some((signed, bytes)), Some(own)) = (shape, int_shape(x.ty.base())) else { return Ok(None) };
     if own == (signed, bytes) || own.1 < bytes && (signed || !own.0) {
         return Ok(None);
     }

@@ -1,18 +1,155 @@
-//! Calls that ClickHouse refuses although our functions have an answer. They keep it, since stored texts may rely on it, and so do
-//! calls that the binder makes (IN uses `accurateCastOrNull`).
+//! Calls that ClickHouse refuses, or answers wrongly, although our functions have an answer. They keep it, since stored texts may
+//! rely on it, and so do calls that the binder makes (IN uses `accurateCastOrNull`).
 
+use super::Scope;
 use crate::expr::Expr;
 use crate::func::EvalContext;
+use crate::func::num::illegal;
+use crate::typing::common_type;
 use olly_types::{Code, Error, Result, Type, Value};
 
 /// ClickHouse's error for such a call in a query.
 pub(super) fn check(function: &str, args: &[Expr], context: &EvalContext) -> Result<()> {
     match (function, args) {
         ("hex" | "bin", [arg]) => has_digits(function, arg.ty.base()),
-        ("transform", [x, sought, ..]) => can_be_found(sought, x.ty.base(), context),
+        ("transform", [x, sought, ..]) => {
+            can_be_found(sought, x.ty.base(), context)?;
+            match sought.ty.base() {
+                // Of others the function tells itself.
+                Type::Array(item) if common_type(&[x.ty.base().clone(), item.base().clone()]).is_ok() => {
+                    is_looked_up(function, &x.ty, item)
+                }
+                _ => Ok(()),
+            }
+        }
         ("accurateCastOrNull", [_, ty, ..]) => has_null(ty),
+        ("arrayElement" | "arrayElementOrNull", [map, x]) => is_key(function, map.ty.base(), x.ty.base()),
+        ("mapUpdate", [map, _]) => has_flat_keys(map.ty.base()),
+        (
+            "JSONExtract"
+            | "JSONExtractCaseInsensitive"
+            | "JSONExtractKeysAndValues"
+            | "JSONExtractKeysAndValuesCaseInsensitive",
+            [_, .., ty],
+        ) => is_in_json(function, ty),
+        ("toStartOfInterval", [time, interval, ..]) => match (time.ty.base(), interval.ty.base()) {
+            (Type::DateTime(_), Type::Interval(unit)) if crate::time::unit_digits(*unit) > 0 => {
+                Err(Error::new(Code::IllegalTypeOfArgument, "Illegal interval kind for argument data type DateTime"))
+            }
+            _ => Ok(()),
+        },
+        // No LowCardinality has that name inside of it here.
+        ("toLowCardinality", [x]) if x.ty.simple().is_some() => {
+            Err(Error::unsupported("toLowCardinality of a SimpleAggregateFunction (CAST it to its plain type first)"))
+        }
+        ("if" | "multiIf", [_, a, b]) if have_other_scales(&a.ty, &b.ty) && super::case::branches(args).is_none() => {
+            Err(Error::unsupported(format!("{function} of {} and {} (CAST both to one scale)", a.ty, b.ty)))
+        }
         _ => Ok(()),
     }
+}
+
+/// Error 44 for a column where ClickHouse wants a constant.
+pub(super) fn has_constants(function: &str, args: &[Expr], s: &Scope<'_>, context: &EvalContext) -> Result<()> {
+    // Some look while they are typed. The others look when they run, and a subquery's constant column is one then.
+    let (places, while_typed): (&[usize], bool) = match function {
+        "splitByChar" | "splitByString" | "splitByRegexp" => (&[0, 2], true),
+        "rightPadUTF8" => (&[2], true),
+        "toDayOfWeek" | "toStartOfWeek" | "toLastDayOfWeek" => (&[1, 2], false),
+        "dateDiff" | "age" => (&[3], false),
+        "portRFC" | "throwIf" => (&[1], false),
+        _ => return Ok(()),
+    };
+    for place in places {
+        let Some(arg) = args.get(*place).filter(|arg| arg.as_literal().is_none()) else { continue };
+        if while_typed || s.as_constants(std::slice::from_ref(arg), context)?.is_none() {
+            let text = format!("Argument at index {place} for function {function} must be constant");
+            return Err(Error::new(Code::IllegalColumn, text));
+        }
+    }
+    Ok(())
+}
+
+/// Refuses to look `x` up among constants of a type in which ClickHouse never finds it, although `=` does.
+pub(super) fn is_looked_up(what: &str, x: &Type, sought: &Type) -> Result<()> {
+    let is_day = |ty: &Type| matches!(ty, Type::Date | Type::Date32);
+    let is_lost = match (x.base(), sought.base()) {
+        (x, sought) if x.is_temporal() => sought.is_string() || sought.is_temporal() && is_day(x) != is_day(sought),
+        (x, sought) if x.is_string() => sought.is_enum(),
+        (x @ (Type::Array(_) | Type::Tuple(_) | Type::Map(..)), sought) => have_other_kinds(x, sought),
+        _ => false,
+    };
+    if is_lost {
+        return Err(Error::unsupported(format!("{what} of {x} by constants of {sought} (CAST them to that type)")));
+    }
+    Ok(())
+}
+
+/// Whether some parts are of kinds that ClickHouse does not convert to each other inside of a constant.
+fn have_other_kinds(a: &Type, b: &Type) -> bool {
+    let kind = |ty: &Type| match ty {
+        t if t.is_signed_integer() || t.is_enum() => Type::Int64,
+        t if t.is_unsigned_integer() => Type::UInt64,
+        t if t.is_float() => Type::Float64,
+        t if t.is_string() => Type::String,
+        t => t.with_all_digits(),
+    };
+    match (a.base(), b.base()) {
+        (Type::Nothing, _) | (_, Type::Nothing) => false,
+        (Type::Array(a), Type::Array(b)) => have_other_kinds(a, b),
+        (Type::Map(k, v), Type::Map(l, w)) => have_other_kinds(k, l) || have_other_kinds(v, w),
+        (Type::Tuple(a), Type::Tuple(b)) => a.iter().zip(b.iter()).any(|((_, a), (_, b))| have_other_kinds(a, b)),
+        (a, b) => !kind(a).equals_but_for_zones(&kind(b)),
+    }
+}
+
+/// Arrays or maps of decimals with different scales: ClickHouse's `if` keeps their digits, and so moves their point.
+fn have_other_scales(a: &Type, b: &Type) -> bool {
+    let differ = |a: &Type, b: &Type| a.decimal_digits().zip(b.decimal_digits()).is_some_and(|(a, b)| a.1 != b.1);
+    match (a.unnamed(), b.unnamed()) {
+        (Type::Array(a), Type::Array(b)) => differ(a, b),
+        (Type::Map(k, v), Type::Map(l, w)) => differ(k, l) || differ(v, w),
+        (Type::Tuple(a), Type::Tuple(b)) => a.iter().zip(b.iter()).any(|((_, a), (_, b))| have_other_scales(a, b)),
+        _ => false,
+    }
+}
+
+/// `m[x]` knows no fractions, and nothing that has parts.
+fn is_key(function: &str, map: &Type, x: &Type) -> Result<()> {
+    let Type::Map(key, _) = map else { return Ok(()) };
+    let is_unknown = |ty: &Type| match ty {
+        Type::Array(_) | Type::Tuple(_) | Type::Map(..) | Type::DateTime64(..) | Type::Time(Some(_)) => true,
+        ty => ty.is_float() || ty.decimal_digits().is_some(),
+    };
+    match (key.base(), x) {
+        (Type::Nothing, _) | (_, Type::Nothing) => Ok(()),
+        (key, x) if is_unknown(key) || is_unknown(x) => {
+            let text = format!("Illegal types of arguments: {map}, {x} for function {function}");
+            Err(Error::new(Code::IllegalTypeOfArgument, text))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// ClickHouse's mapUpdate compares keys whose bytes lie side by side.
+fn has_flat_keys(map: &Type) -> Result<()> {
+    let Type::Map(key, _) = map else { return Ok(()) };
+    let has_parts = |ty: &Type| matches!(ty.base(), Type::Array(_) | Type::Tuple(_) | Type::Map(..));
+    let is_flat = match key.base() {
+        Type::Array(item) => !has_parts(item) && *item.base() != Type::String,
+        key => !has_parts(key),
+    };
+    if is_flat { Ok(()) } else { Err(Error::unsupported(format!("mapUpdate by keys of {key}"))) }
+}
+
+fn is_in_json(function: &str, name_of_type: &Expr) -> Result<()> {
+    let Some(Value::Bytes(text)) = name_of_type.as_literal() else { return Ok(()) };
+    let ty = Type::parse(&String::from_utf8_lossy(text))?;
+    let is_foreign = ty.is_or_holds(|own| match own.base() {
+        Type::Map(key, _) => *key.base() != Type::String,
+        own => matches!(own, Type::AggregateFunction(_)),
+    });
+    if is_foreign { Err(illegal(&ty, function)) } else { Ok(()) }
 }
 
 fn has_digits(function: &str, ty: &Type) -> Result<()> {

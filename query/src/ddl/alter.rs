@@ -364,8 +364,8 @@ fn supported(engine: Engine, command: &AlterCommand) -> Result<()> {
         _ if engine.is_merge_tree() => true,
         _ if only_comments(command) => engine != Engine::Dictionary,
         "MODIFY_SETTING" => engine == Engine::Memory,
-        _ if engine == Engine::Merge => columns && kind != "RENAME_COLUMN",
-        _ => columns && matches!(engine, Engine::Memory | Engine::Null | Engine::Distributed | Engine::Buffer),
+        _ if matches!(engine, Engine::Merge | Engine::Null) => columns && kind != "RENAME_COLUMN",
+        _ => columns && matches!(engine, Engine::Memory | Engine::Distributed | Engine::Buffer),
     };
     if fits {
         return Ok(());

@@ -27,6 +27,8 @@ pub(super) struct Columns<'a> {
     pub added: Vec<String>,
     /// Names that it gave to columns there were.
     renamed: Vec<String>,
+    /// Names of those that it modified.
+    modified: Vec<String>,
     /// Columns that it dropped, each with what read it then.
     dropped: Vec<(ColumnDef, Vec<String>)>,
 }
@@ -44,6 +46,11 @@ fn adds_blank(t: &TableSchema) -> bool {
 /// A view shows the columns of the table that was made for it, in ClickHouse with their comments.
 fn keeps_comments(t: &TableSchema) -> bool {
     t.view.as_ref().is_some_and(|view| view.inner_engine.is_some())
+}
+
+fn renamed_and_modified(name: &str) -> Error {
+    let text = format!("Cannot rename and modify the same column `{name}` in a single ALTER query");
+    Error::new(Code::NotImplemented, text)
 }
 
 fn forbidden(what: &str, name: &str) -> Error {
@@ -68,7 +75,7 @@ pub(super) fn to_clear(t: &TableSchema, if_exists: bool, name: &str) -> Result<V
 
 impl<'a> Columns<'a> {
     pub fn new(env: &'a Arc<QueryEnv>, table: &'a TableSchema) -> Columns<'a> {
-        Columns { env, table, added: Vec::new(), renamed: Vec::new(), dropped: Vec::new() }
+        Columns { env, table, added: Vec::new(), renamed: Vec::new(), modified: Vec::new(), dropped: Vec::new() }
     }
 
     /// Does a command; false where it is none on columns.
@@ -93,6 +100,7 @@ impl<'a> Columns<'a> {
             ModifyColumn { if_exists, column, position } => self.modify(t, *if_exists, column, position.as_ref())?,
             ModifyColumnRemove { if_exists, column, property } => {
                 remove(t, *if_exists, &column.value, property)?;
+                self.modified.push(column.value.clone());
                 // Parts have no values of what was an ALIAS.
                 if let Some(i) = named(t, &column.value).filter(|_| property == "ALIAS") {
                     let stored = at(t, i)?.clone();
@@ -238,9 +246,9 @@ impl<'a> Columns<'a> {
             return if if_exists { Ok(()) } else { Err(Error::new(Code::NotFoundColumnInBlock, text)) };
         };
         if self.renamed.contains(name) {
-            let text = format!("Cannot rename and modify the same column `{name}` in a single ALTER query");
-            return Err(Error::new(Code::NotImplemented, text));
+            return Err(renamed_and_modified(name));
         }
+        self.modified.push(name.clone());
         let old = at(t, i)?.clone();
         let mut next = old.clone();
         if let Some(ty) = &column.data_type {
@@ -323,6 +331,9 @@ impl<'a> Columns<'a> {
         if named(t, to).is_some() {
             let text = format!("Cannot rename to `{to}`: column with this name already exists");
             return Err(Error::new(Code::DuplicateColumn, text));
+        }
+        if self.modified.iter().any(|n| n == from) {
+            return Err(renamed_and_modified(from));
         }
         if from.contains('.') != to.contains('.') {
             let text = "Cannot rename column from nested struct to normal column and vice versa";

@@ -108,6 +108,8 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
     }
     let query = source(env, &made, &database)?;
     check_lifetime(&made)?;
+    let is_end = |c: &ColumnDef| made.range.iter().any(|(least, most)| *c.name == least.value || *c.name == most.value);
+    columns.iter().filter(|c| !is_end(c)).try_for_each(|c| check_type(&c.ty))?;
     let comment = text_of(&made.comment);
     let schema = TableSchema {
         uuid,
@@ -125,6 +127,18 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
     steps.push(CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists: d.if_not_exists });
     propose(env, CatalogCommand::Together(steps))?;
     Ok(Outcome::Done)
+}
+
+/// Refuses the types that ClickHouse has for no key or attribute. Inside of arrays and maps it takes all.
+fn check_type(ty: &Type) -> Result<()> {
+    let is_unknown = match ty.base() {
+        Type::FixedString(_) | Type::Time(_) | Type::Interval(_) | Type::Tuple(_) | Type::AggregateFunction(_) => true,
+        base => base.is_enum() || matches!(ty.unnamed(), Type::LowCardinality(_)),
+    };
+    if is_unknown {
+        return Err(Error::new(Code::UnknownType, format!("Unknown type {ty} for dictionary attribute")));
+    }
+    Ok(())
 }
 
 /// A dictionary that keeps rows says for how long. As in ClickHouse COMPLEX_KEY_DIRECT may say it too.

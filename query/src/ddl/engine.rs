@@ -211,7 +211,15 @@ fn distributed(env: &QueryEnv, args: &[ast::Expr]) -> Result<ViewDef> {
 pub(super) fn check_idle_arguments(env: &Arc<QueryEnv>, c: &ast::CreateTable, table: &TableSchema) -> Result<()> {
     let args = c.storage.engine.as_ref().and_then(|e| e.args.as_deref()).unwrap_or_default();
     match (table.engine, args) {
-        (Engine::Distributed, [_, _, _, key, ..]) => sharding_key(env, key, table),
+        (Engine::Distributed, [_, _, _, key, policy @ ..]) => {
+            sharding_key(env, key, table)?;
+            match settled(env, policy, 1).pop().map(|e| e.kind) {
+                Some(ast::ExprKind::Literal(ast::Literal::String(name))) => {
+                    super::table_settings::policy(&String::from_utf8_lossy(&name))
+                }
+                _ => Ok(()),
+            }
+        }
         (Engine::Buffer, [_, _, buckets, limits @ ..]) => {
             if buffer_limit(buckets)? == 0 {
                 return Err(Error::new(Code::BadArguments, "Argument 'num_buckets' must be a positive integer"));

@@ -171,6 +171,7 @@ pub(super) fn with_default(items: &ArrayRef, ty: &Type) -> Result<ArrayRef> {
 pub(crate) fn filler(ty: &Type) -> Value {
     match ty {
         Type::Date32 => Value::Int(-25_567),
+        Type::LowCardinality(t) => filler(t),
         Type::Tuple(elements) => Value::Tuple(elements.iter().map(|(_, t)| filler(t)).collect()),
         _ => Value::default_of(ty),
     }

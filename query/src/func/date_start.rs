@@ -190,7 +190,7 @@ fn start_in(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone, clam
     let (own, result) = (instants.per_second(), call.result.scale().map_or(1, |p| 10i128.pow(u32::from(p))));
     let days_out = matches!(call.result.base(), Type::Date | Type::Date32);
     let given = |seconds: i64| if days_out { seconds.div_euclid(86_400).into() } else { i128::from(seconds) * result };
-    let (minutes, hours_whole) = (time::has_whole(zone, 60), time::has_whole_hours(zone));
+    let wholes = (time::has_whole(zone, 60), time::has_whole_hours(zone));
     let mut out = Vec::with_capacity(call.rows);
     // Neighbours mostly begin together: the last start, and the ticks for which it is known to hold.
     let keeps = n.is_const() && !instants.is_days();
@@ -221,27 +221,11 @@ fn start_in(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone, clam
                 continue;
             }
             Second | Minute | Hour => {
-                // Hours are counted from local midnight, so half-hour zones get round ones; minutes and seconds from the epoch,
-                // but from local midnight too where the zone is no whole minutes or hours from UTC.
-                let width = n.saturating_mul(match unit {
-                    Second => 1,
-                    Minute => 60,
-                    _ => 3600,
-                });
-                let whole = if unit != Hour && width % 60 == 0 { minutes } else { hours_whole };
+                let (width, whole) = clock_width(unit, n, wholes);
                 if unit != Hour {
                     alike = whole.then_some(width);
                 }
-                given(match unit {
-                    Hour if n > 1 => hours(seconds, width, &mut offsets),
-                    _ if !whole && seconds >= 0 => {
-                        let day = offsets.local(seconds).div_euclid(86_400);
-                        let midnight = offsets.day(day);
-                        seconds - (seconds - midnight).rem_euclid(width)
-                    }
-                    Hour => seconds - (seconds + offsets.at(seconds)).rem_euclid(width),
-                    _ => seconds - seconds.rem_euclid(width),
-                })
+                given(clock_start(seconds, unit, (width, whole), &mut offsets))
             }
             _ => {
                 let days = instants.local(row, &mut offsets).0.div_euclid(86_400);
@@ -279,6 +263,32 @@ fn start_in(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone, clam
     Ok(if clamp { clamped(out, call.result) } else { time::temporal(out, call.result) })
 }
 
+/// The seconds of `n` seconds, minutes or hours, and whether a division finds their starts in a zone that is whole `minutes` or
+/// `hours` from UTC.
+pub(super) fn clock_width(unit: IntervalUnit, n: i64, (minutes, hours): (bool, bool)) -> (i64, bool) {
+    let width = n.saturating_mul(match unit {
+        IntervalUnit::Second => 1,
+        IntervalUnit::Minute => 60,
+        _ => 3600,
+    });
+    (width, if unit != IntervalUnit::Hour && width % 60 == 0 { minutes } else { hours })
+}
+
+/// Hours are counted from local midnight, so half-hour zones get round ones; minutes and seconds from the epoch, but from local
+/// midnight too where the zone is no whole minutes or hours from UTC. `width` and `whole`: of [`clock_width`].
+pub(super) fn clock_start(seconds: i64, unit: IntervalUnit, (width, whole): (i64, bool), offsets: &mut Offsets) -> i64 {
+    match unit {
+        IntervalUnit::Hour if width > 3600 => hours(seconds, width, offsets),
+        _ if !whole && seconds >= 0 => {
+            let day = offsets.local(seconds).div_euclid(86_400);
+            let midnight = offsets.day(day);
+            seconds - (seconds - midnight).rem_euclid(width)
+        }
+        IntervalUnit::Hour => seconds - (seconds + offsets.at(seconds)).rem_euclid(width),
+        _ => seconds - seconds.rem_euclid(width),
+    }
+}
+
 /// Starts of DateTimes that a division by a number of seconds finds, as in most zones it does; None where it takes more.
 fn divided(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone) -> Option<ArrayRef> {
     use IntervalUnit::*;
@@ -310,7 +320,7 @@ fn divided(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone) -> Op
 /// Start of the `width` seconds (whole hours) since local midnight that hold a time, by the clock on the wall: on a day that
 /// changes its offset the hours behind the change keep their numbers, and none starts before it (ClickHouse's
 /// `DateLUTImpl::toStartOfHourInterval`).
-pub(super) fn hours(seconds: i64, width: i64, offsets: &mut Offsets) -> i64 {
+fn hours(seconds: i64, width: i64, offsets: &mut Offsets) -> i64 {
     let day = offsets.local(seconds).div_euclid(86_400);
     let (midnight, clock) = (offsets.day(day), day.saturating_mul(86_400));
     let (since, wall) = (seconds - midnight, offsets.local(seconds) - clock);

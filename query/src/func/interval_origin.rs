@@ -1,6 +1,6 @@
 //! toStartOfInterval with an origin: intervals are counted from there instead of from the epoch.
 
-use super::date_start::hours;
+use super::date_start::{clock_start, clock_width};
 use super::datetime::{call_zone, own_zone};
 use super::num::*;
 use super::{Arg, Call};
@@ -60,7 +60,8 @@ pub(super) fn start(call: &Call<'_>, unit: IntervalUnit) -> Result<ArrayRef> {
     let finer = 10i128.pow(wanted.saturating_sub(own));
     let per_second = Instants::of(call, 0)?.per_second() * finer;
     let days = matches!(call.types[0].base(), Type::Date | Type::Date32);
-    let mut offsets = Offsets::new(call_zone(call, 3)?);
+    let zone = call_zone(call, 3)?;
+    let (mut offsets, wholes) = (Offsets::new(zone), (time::has_whole(zone, 60), time::has_whole_hours(zone)));
     let mut out = Vec::with_capacity(call.rows);
     for row in 0..call.rows {
         let (t, origin, n) = (times.get(row) * finer, origins.get(row) * finer, amounts.get(row));
@@ -72,21 +73,17 @@ pub(super) fn start(call: &Call<'_>, unit: IntervalUnit) -> Result<ArrayRef> {
         }
         let passed = t - origin;
         let floor = |of: i128, step: i128| of - of.rem_euclid(step);
-        // Ticks of a unit that is shorter than a day.
-        let ticks = |seconds: i128| floor(passed, seconds * per_second * i128::from(n));
         let below = |parts: i128| floor(passed, (per_second * i128::from(n) / parts).max(1));
         let value = match unit {
             Nanosecond => origin + below(1_000_000_000),
             Microsecond => origin + below(1_000_000),
             Millisecond => origin + below(1_000),
-            Second => origin + ticks(1),
-            Minute => origin + ticks(60),
             // What has passed is a time after the epoch, in the zone.
-            Hour if n > 1 => {
-                let start = hours(passed.div_euclid(per_second) as i64, n.saturating_mul(3600), &mut offsets);
+            Second | Minute | Hour => {
+                let seconds = passed.div_euclid(per_second) as i64;
+                let start = clock_start(seconds, unit, clock_width(unit, n, wholes), &mut offsets);
                 origin + i128::from(start) * per_second
             }
-            Hour => origin + ticks(3600),
             Day | Week => {
                 let step = i128::from(n) * if unit == Week { 7 } else { 1 };
                 if days {

@@ -237,8 +237,19 @@ pub enum CallForm {
     Stored,
     /// An operator, `[…]`, `(…)`, `CASE`, `INTERVAL`, `EXTRACT(… FROM …)`, …
     Operator,
+    /// The same in a text of the catalog.
+    StoredOperator,
     /// Operators that stand for another syntax (BETWEEN): written as operators, not merged with a neighbouring AND.
     Rewritten,
+}
+
+impl CallForm {
+    pub fn is_operator(self) -> bool {
+        matches!(self, CallForm::Operator | CallForm::StoredOperator)
+    }
+    pub fn is_stored(self) -> bool {
+        matches!(self, CallForm::Stored | CallForm::StoredOperator)
+    }
 }
 
 impl PartialEq for CallForm {

@@ -38,7 +38,13 @@ pub const IF: Combinator = Combinator {
 pub const ARRAY: Combinator = Combinator {
     name: "Array",
     description: "The elements of arrays as rows.",
-    infer: |inner, parameters, types| inner.result(parameters, &items(&inner.name(), types)?),
+    infer: |inner, parameters, types| {
+        if types.is_empty() {
+            let text = "Array aggregate functions require at least one argument";
+            return Err(Error::new(Code::TooFewArgumentsForFunction, text));
+        }
+        inner.result(parameters, &items(&inner.name(), types)?)
+    },
     create: |inner, parameters, types| {
         let states = inner.states(parameters, &items(&inner.name(), types)?)?;
         Ok(feeding(states, |states, args, groups, total| {

@@ -404,11 +404,7 @@ impl Writer {
     pub(super) fn sorting_key(&mut self, key: &Expr, descending: &[usize]) {
         let parts = match &key.kind {
             // `(a, b) DESC` stays as it is written; a key whose parts have directions is a call.
-            ExprKind::Function(f)
-                if f.name == "tuple" && !descending.is_empty() && !matches!(f.form, CallForm::Operator) =>
-            {
-                &f.args
-            }
+            ExprKind::Function(f) if f.name == "tuple" && !descending.is_empty() && !f.form.is_operator() => &f.args,
             _ => {
                 self.bare(key);
                 if !descending.is_empty() {

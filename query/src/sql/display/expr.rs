@@ -56,9 +56,7 @@ impl Writer {
         let own = match &e.kind {
             ExprKind::Subquery(_) => true,
             ExprKind::Literal(Literal::Tuple(t)) => t.len() > 1,
-            ExprKind::Function(f) => {
-                matches!(f.form, CallForm::Operator) && f.name == "tuple" && f.args.len() > 1 && f.over.is_none()
-            }
+            ExprKind::Function(f) => f.form.is_operator() && f.name == "tuple" && f.args.len() > 1 && f.over.is_none(),
             _ => false,
         };
         let parens = !own && ((e.parenthesized && keep) || (operand && self.is_operator(e)));
@@ -128,7 +126,7 @@ impl Writer {
 
     fn lambda(&mut self, l: &Lambda) {
         if let Some(form) = l.as_call {
-            let is_bare = matches!(form, CallForm::Operator) && l.params.len() > 1;
+            let is_bare = form.is_operator() && l.params.len() > 1;
             self.push(if is_bare { "lambda((" } else { "lambda(tuple(" });
             self.list(&l.params, |w, p| w.ident(p));
             self.push("), ");

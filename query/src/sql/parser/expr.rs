@@ -149,7 +149,8 @@ impl Parser<'_> {
     /// A call made by an operator or a special form.
     pub(super) fn op(&mut self, name: &str, args: Vec<Expr>, span: Span) -> Parsed<Expr> {
         let below = args.iter().map(|a| a.depth).max().unwrap_or(0);
-        let call = FunctionCall { form: CallForm::Operator, ..FunctionCall::new(name, args) };
+        let form = if self.options.stored { CallForm::StoredOperator } else { CallForm::Operator };
+        let call = FunctionCall { form, ..FunctionCall::new(name, args) };
         self.node(ExprKind::Function(Box::new(call)), span, below)
     }
 
@@ -244,7 +245,7 @@ impl Parser<'_> {
             && !lhs.parenthesized
             && let ExprKind::Function(f) = &mut lhs.kind
             && f.name == name
-            && matches!(f.form, CallForm::Operator)
+            && f.form.is_operator()
         {
             lhs.depth = lhs.depth.max(rhs.depth.saturating_add(1));
             self.deepest = self.deepest.max(lhs.depth);
@@ -487,7 +488,7 @@ pub(super) fn takes_alias(e: &Expr) -> bool {
 /// The name of `@@name`.
 fn global_variable(e: &Expr) -> Option<String> {
     match &e.kind {
-        ExprKind::Function(f) if f.name == "globalVariable" && matches!(f.form, CallForm::Operator) => {
+        ExprKind::Function(f) if f.name == "globalVariable" && f.form.is_operator() => {
             match f.args.first().map(|a| &a.kind) {
                 Some(ExprKind::Literal(Literal::String(s))) => Some(String::from_utf8_lossy(s).into_owned()),
                 _ => None,
