@@ -45,9 +45,17 @@ impl<'a> Binder<'a> {
     /// The name of a call's aggregate; `count(DISTINCT …)` is what the settings say.
     ///
     /// # Errors
-    /// 63 where there is none.
+    /// 63 where there is none, or a setting forbids it.
     pub(super) fn aggregate_called(&self, f: &ast::FunctionCall) -> Result<String> {
         let name = known(f)?;
+        for (family, setting) in
+            [("sequenceNextNode", "enable_funnel_functions"), ("timeSeries", "enable_time_series_aggregate_functions")]
+        {
+            if name.starts_with(family) && self.forbids(setting) {
+                let text = format!("Aggregate function {} is disabled. Set `{setting}` setting to enable it", f.name);
+                return Err(Error::new(Code::UnknownAggregateFunction, text));
+            }
+        }
         let distinct = f.name.starts_with("countDistinct") || f.name.starts_with("COUNTDistinct");
         let settings = self.settings();
         let name = match (name.strip_prefix("uniqExact"), settings.get("count_distinct_implementation")) {

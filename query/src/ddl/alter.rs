@@ -11,7 +11,7 @@ use super::function::stored_key;
 use super::index::index;
 use super::table_settings::settings;
 use super::turns::{self, Subject};
-use super::{as_it_is, dependents, keys, mutate, partition, propose, tenants, ttl, view};
+use super::{as_it_is, dependents, guards, keys, mutate, partition, propose, tenants, ttl, view};
 use crate::bind::table::find_table;
 use crate::engine::Mutation;
 use crate::engine::execute::{Outcome, readonly};
@@ -144,6 +144,7 @@ fn is_retimed(before: &TableSchema, after: &TableSchema) -> bool {
 /// Commands that change rows. Where one is refused, none has changed any.
 fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&AlterCommand]) -> Result<()> {
     let (partitions, mutations): (Vec<_>, Vec<_>) = commands.iter().copied().partition(|c| partition::is_one(c));
+    mutations.iter().try_for_each(|command| guards::mutation(table, command))?;
     let later = usize::from(mutations.is_empty());
     partitions.iter().skip(later).try_for_each(|command| partition::check(env, table, command))?;
     if !mutations.is_empty() {
@@ -211,6 +212,7 @@ fn define(env: &Arc<QueryEnv>, found: &TableSchema, commands: &[&AlterCommand]) 
         }
         tenants::breaks_nothing(env, &table, &next)?;
         let changed = changed_columns(&table, &next);
+        guards::indexed_columns(&table, &next, &changed)?;
         let following = super::replica::following(env, &table.table_ref(), &next);
         match propose(env, super::replica::together(following, CatalogCommand::AlterTable { table: Box::new(next) })) {
             Err(e) if e.code == Code::Aborted && e.class == Class::Retry && attempt < ATTEMPTS => continue,

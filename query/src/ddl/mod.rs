@@ -18,6 +18,7 @@ mod enums;
 mod fold;
 mod fold_merges;
 mod function;
+mod guards;
 pub mod index;
 mod keys;
 mod kill;

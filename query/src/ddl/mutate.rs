@@ -264,22 +264,39 @@ pub fn delete(env: &Arc<QueryEnv>, d: &ast::Delete) -> Result<Outcome> {
         return Err(Error::new(Code::SupportIsDisabled, text));
     }
     let command = AlterCommand::Delete { partition: d.partition.clone(), filter: d.filter.clone() };
+    let is_patch = match env.settings.get("lightweight_delete_mode") {
+        Some("lightweight_update_force") => {
+            takes_patches(env, &table).map_err(|e| Error { code: Code::SupportIsDisabled, ..e })?;
+            true
+        }
+        Some("lightweight_update") => takes_patches(env, &table).is_ok(),
+        _ => false,
+    };
+    if !is_patch {
+        super::guards::mutation(&table, &command)?;
+    }
     let shown = |c: &AlterCommand| format_alter_command(c).replacen("DELETE", "UPDATE _row_exists = 0", 1);
     commands(env, &table, &[&command], shown).map(|()| Outcome::Done)
 }
 
-/// `UPDATE t SET`: ClickHouse's tables take it that number their rows.
-pub fn update(env: &Arc<QueryEnv>, u: &ast::Update) -> Result<Outcome> {
-    let table = find_table(env, u.name.database.as_ref().map(|d| d.value.as_str()), &u.name.name.value)?;
+/// Fails where ClickHouse makes no lightweight updates: tables take them that number their rows.
+fn takes_patches(env: &QueryEnv, table: &TableSchema) -> Result<()> {
     enabled(env, "enable_lightweight_update")?;
     for setting in ["enable_block_number_column", "enable_block_offset_column"] {
-        if !super::table_settings::is_on(&table, setting) {
+        if !super::table_settings::is_on(table, setting) {
             let text = format!(
                 "Lightweight updates are not supported. They are for tables with setting {setting} = 1: use ALTER TABLE … UPDATE"
             );
             return Err(Error::new(Code::NotImplemented, text));
         }
     }
+    Ok(())
+}
+
+/// `UPDATE t SET`
+pub fn update(env: &Arc<QueryEnv>, u: &ast::Update) -> Result<Outcome> {
+    let table = find_table(env, u.name.database.as_ref().map(|d| d.value.as_str()), &u.name.name.value)?;
+    takes_patches(env, &table)?;
     let (assignments, partition, filter) = (u.assignments.clone(), u.partition.clone(), u.filter.clone());
     let command = AlterCommand::Update { assignments, partition, filter };
     commands(env, &table, &[&command], format_alter_command).map(|()| Outcome::Done)

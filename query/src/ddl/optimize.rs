@@ -68,6 +68,9 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
     if !o.dry_run.is_empty() {
         return Ok(Outcome::Done);
     }
+    if o.deduplicate {
+        super::guards::deduplication(&own)?;
+    }
     let which = match (&o.partition, &partition.by_id) {
         (None, _) => Partitions::All,
         (_, Some(by_id)) => by_id.clone(),

@@ -53,6 +53,9 @@ pub(super) fn add(env: &Arc<QueryEnv>, t: &mut TableSchema, p: &ast::ProjectionD
     if has_to_aggregate && !aggregates(&plan) && !env.is_copying_definition {
         return Err(Error::new(Code::BadArguments, format!("Projection {name} needs ORDER BY, or an aggregation")));
     }
+    if !env.is_copying_definition {
+        super::guards::new_projection(t)?;
+    }
     t.projections.push(made);
     Ok(())
 }

@@ -2,9 +2,9 @@
 //!
 //! [`olly_types::schema::TableSchema::setting`] reads `index_granularity` (parts), those that loosen the checks of keys (CREATE), the
 //! windows of deduplication (INSERT), `min_age_to_force_merge_seconds` (folding merges), `materialize_ttl_recalculate_only` (ALTER),
-//! and the limits that forbid merges in the background: `max_bytes_to_merge_at_max_space_in_pool`,
-//! `max_number_of_merges_with_ttl_in_pool`. The others decide how ClickHouse lays out, merges and throttles, are recorded, and change
-//! no answer; those that would are taken at their default only.
+//! those that forbid statements (`guards.rs`) or keep room on the disk (INSERT), and the limits that forbid merges in the background:
+//! `max_bytes_to_merge_at_max_space_in_pool`, `max_number_of_merges_with_ttl_in_pool`. The others decide how ClickHouse lays out,
+//! merges and throttles, are recorded, and change no answer; those that would are taken at their default only.
 
 use crate::exec::QueryEnv;
 use crate::sql::ast;
@@ -178,6 +178,12 @@ fn in_range(setting: &TableSetting, value: &str, quoted: bool) -> Result<()> {
             Ok(number) if !(0.0..1.8e19).contains(&number) => Code::CannotConvertType,
             _ => return Ok(()),
         },
+        "AlterColumnSecondaryIndexMode" if !matches!(value, "compatibility" | "drop" | "rebuild" | "throw") => {
+            Code::BadArguments
+        }
+        "DeduplicateMergeProjectionMode" if !matches!(value, "drop" | "ignore" | "rebuild" | "throw") => {
+            Code::BadArguments
+        }
         "LightweightMutationProjectionMode" if !matches!(value, "drop" | "rebuild" | "throw") => Code::BadArguments,
         _ => return Ok(()),
     };

@@ -4,9 +4,11 @@ use super::columns::{refuse, text_of};
 use super::create::{definition, fill_table, finish, is_detached, place, unfinished_name};
 use super::{columns, propose, text, uuids};
 use crate::agg::combinator::state;
+use crate::bind::cast;
 use crate::bind::parameterized::parameters_of;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::QueryEnv;
+use crate::expr::Expr;
 use crate::sql::display::{format_query, write_ident};
 use crate::sql::rewrite::{first_table, map_set_operators, qualify, qualify_but};
 use crate::sql::{ParseOptions, ast, parse_statement};
@@ -82,7 +84,8 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
         let leaves_out = env.settings.bool_or("allow_materialized_view_with_bad_select", false)?;
         let fits = |target: &TableSchema| {
             let kept = given.iter().filter(|c| !leaves_out || target.column_named(&c.name).is_some());
-            takes(target, &kept.cloned().collect::<Vec<_>>())
+            takes(target, &kept.cloned().collect::<Vec<_>>())?;
+            converts(env, target, &given)
         };
         let target = match &v.to {
             Some(to) => {
@@ -281,6 +284,20 @@ pub(super) fn takes(target: &TableSchema, given: &[ColumnDef]) -> Result<()> {
         {
             let text = format!("Conversion from {} to {} is not supported (column {})", c.ty, own.ty, c.name);
             return Err(Error::new(Code::CannotConvertType, text));
+        }
+    }
+    Ok(())
+}
+
+/// Fails where a column that a view gives has no conversion to the table's, as each INSERT into the table that is followed would.
+fn converts(env: &QueryEnv, target: &TableSchema, given: &[ColumnDef]) -> Result<()> {
+    for c in given {
+        let Some(own) = target.column_named(&c.name) else { continue };
+        // NULL is an INSERT's own matter, and states are that of `takes`.
+        let from = c.ty.base();
+        if *from != Type::Nothing && !matches!(own.ty, Type::AggregateFunction(_)) && from != own.ty.base() {
+            let named = |e: Error| Error { message: format!("{} (column {})", e.message, c.name), ..e };
+            cast(Expr::column(0, from.clone()), &own.ty, &env.context).map_err(named)?;
         }
     }
     Ok(())

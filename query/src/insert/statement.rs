@@ -268,11 +268,15 @@ fn with_values(env: &Arc<QueryEnv>, mut sink: TableSink, columns: &[(String, Typ
 fn select(env: &Arc<QueryEnv>, writer: &mut Writer, columns: &[(String, Type)], q: &ast::Query) -> Result<Outcome> {
     // One thread gives the rows in the same order again, and so the same blocks.
     let env = &if writer.deduplicates() { Arc::new(env.on_one_thread()?) } else { Arc::clone(env) };
-    let bound = with_binder(env, |binder| {
+    let (bound, reads_tables) = with_binder(env, |binder| {
         let mut q = q.clone();
         super::structure::give(binder, &mut q, writer.table(), columns)?;
-        binder.query(&q, &Rc::default())
+        let bound = binder.query(&q, &Rc::default())?;
+        Ok((bound, !binder.scans.borrow().is_empty()))
     })?;
+    // A table gives other blocks than in ClickHouse, and a token alone knows only an INSERT of one block again.
+    let (enough_rows, enough_bytes) =
+        if reads_tables || writer.deduplicates() { (GATHER_ROWS, GATHER_BYTES) } else { enough(env)? };
     if bound.columns.len() != columns.len() {
         let text = format!(
             "Number of columns doesn't match: the table takes {}, the query gives {}",
@@ -294,7 +298,7 @@ fn select(env: &Arc<QueryEnv>, writer: &mut Writer, columns: &[(String, Type)], 
             rows += block.rows;
             held.grow(block.columns.iter().map(|(_, _, a)| olly_types::batch::value_bytes(a)).sum())?;
             sink_rows.push(block);
-            if rows >= GATHER_ROWS || held.bytes() >= GATHER_BYTES {
+            if rows >= enough_rows || held.bytes() >= enough_bytes {
                 rows = 0;
                 writer.goes_on();
                 write_all(writer, &mut sink_rows).await?;
@@ -305,6 +309,15 @@ fn select(env: &Arc<QueryEnv>, writer: &mut Writer, columns: &[(String, Type)], 
     })?;
     writer.end()?;
     Ok(Outcome::Done)
+}
+
+/// The rows, and the bytes, from which on a query's blocks are written as one. Settings can only make them fewer. 0 leaves it to
+/// the other setting; where both are, no blocks are joined.
+fn enough(env: &QueryEnv) -> Result<(usize, u64)> {
+    let rows = env.settings.u64_or("min_insert_block_size_rows", GATHER_ROWS as u64)?;
+    let bytes = env.settings.u64_or("min_insert_block_size_bytes", GATHER_BYTES)?;
+    let within = |own: u64, most: u64| if own == 0 && (rows, bytes) != (0, 0) { most } else { own.min(most) };
+    Ok((within(rows, GATHER_ROWS as u64) as usize, within(bytes, GATHER_BYTES)))
 }
 
 async fn write_all(writer: &mut Writer, blocks: &mut Vec<Block>) -> Result<()> {

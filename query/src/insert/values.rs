@@ -3,12 +3,13 @@
 //! Invariant: what a row becomes does not depend on how long its data is, nor on the pieces in which that comes.
 
 use crate::bind::{Scalars, cast, integer_range, literal};
+use crate::ddl::create::plain;
 use crate::engine::execute::with_binder;
 use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
 use crate::expr::Expr;
 use crate::func::EvalContext;
-use crate::sql::ast::Literal;
+use crate::sql::ast::{self, Literal};
 use crate::sql::display::format_expr;
 use crate::sql::insert_values::{Field, ValuesLimits, ValuesReader};
 use crate::sql::rewrite::expand_aliases;
@@ -217,6 +218,26 @@ fn unwrapped(l: Literal, ty: &Type) -> Literal {
     }
 }
 
+/// An array or map whose values are each converted to the type that a column has for them. Those without a common type are a
+/// Variant in ClickHouse, which it converts so.
+fn item_by_item(mut e: ast::Expr, ty: &Type) -> Option<ast::Expr> {
+    let ast::ExprKind::Function(f) = &mut e.kind else { return None };
+    let (item, step) = match (f.name.as_str(), ty.unnamed()) {
+        ("array", Type::Array(item)) => (item, 1),
+        ("map", Type::Map(_, value)) => (value, 2),
+        _ => return None,
+    };
+    let name = plain(ast::ExprKind::Literal(Literal::String(item.to_string().into_bytes())));
+    for value in f.args.iter_mut().skip(step - 1).step_by(step) {
+        // NULL may mean the default.
+        if !matches!(value.kind, ast::ExprKind::Literal(Literal::Null)) {
+            let call = ast::FunctionCall::new("CAST", vec![value.clone(), name.clone()]);
+            *value = plain(ast::ExprKind::Function(Box::new(call)));
+        }
+    }
+    Some(e)
+}
+
 impl Fields {
     /// Appends a field's value to its column; nothing where the column's default is meant.
     fn append(&mut self, field: Field, target: &mut Target) -> Result<()> {
@@ -234,7 +255,11 @@ impl Fields {
                 env.cancel.check()?;
                 expand_aliases(std::slice::from_mut(e.as_mut()))?;
                 // Each by itself: equal calls of a random function have a value each.
-                let value = with_binder(env, |binder| binder.field(&e, &mut self.scalars))?;
+                let mut bind = |e: &ast::Expr| with_binder(env, |binder| binder.field(e, &mut self.scalars));
+                let value = match bind(&e) {
+                    Err(mixed) if mixed.code == Code::NoCommonType => bind(&item_by_item(*e, &target.ty).ok_or(mixed)?),
+                    bound => bound,
+                }?;
                 self.converted(value, target)
             }
         }

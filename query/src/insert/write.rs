@@ -242,6 +242,25 @@ pub(super) fn env_folds(env: &QueryEnv) -> Result<bool> {
     env.settings.bool_or("optimize_on_insert", true)
 }
 
+/// 243 where the disk has less room than the table's settings, or else the statement's, want for an INSERT.
+fn leaves_room(env: &QueryEnv, table: &TableSchema) -> Result<()> {
+    const BYTES: &str = "min_free_disk_bytes_to_perform_insert";
+    const RATIO: &str = "min_free_disk_ratio_to_perform_insert";
+    let value = |name: &str| table.setting(name).or_else(|| env.settings.get(name));
+    let bytes = value(BYTES).and_then(crate::settings::size).unwrap_or(0);
+    let ratio: f64 = value(RATIO).and_then(|text| text.parse().ok()).unwrap_or(0.0);
+    if !table.engine.is_merge_tree() || bytes == 0 && ratio <= 0.0 {
+        return Ok(());
+    }
+    let space = env.shared.facts.disk.space();
+    let wanted = bytes.max((ratio * space.total as f64) as u64);
+    if space.free < wanted {
+        let text = format!("Could not perform insert: the disk has less than {wanted} free bytes ({BYTES}, {RATIO})");
+        return Err(Error::new(Code::NotEnoughSpace, text));
+    }
+    Ok(())
+}
+
 /// Where the rows of an INSERT go.
 pub struct Destination {
     /// The table that the statement names: the rows have its columns.
@@ -349,6 +368,7 @@ impl Writer {
             }
             held.bytes()
         } else {
+            leaves_room(&self.env, &schema)?;
             let place = Place {
                 tenant: self.env.session.tenant.tenant,
                 groups: self.env.shared.catalog.data_groups(),

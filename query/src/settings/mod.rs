@@ -257,6 +257,9 @@ fn modes(type_name: &str) -> Option<(Code, &'static [&'static str])> {
         "InputFormatColumnMatchingCaseSensitivity" => (Code::BadArguments, &["auto", "ignore_case", "match_case"]),
         "IntervalOutputFormat" => (Code::BadArguments, &["kusto", "numeric"]),
         "MsgPackUUIDRepresentation" => (Code::BadArguments, &["bin", "ext", "str"]),
+        "LightweightDeleteMode" => {
+            (Code::BadArguments, &["alter_update", "lightweight_update", "lightweight_update_force"])
+        }
         "LogsLevel" => {
             (Code::BadArguments, &["debug", "error", "fatal", "information", "none", "test", "trace", "warning"])
         }

@@ -444,10 +444,15 @@ impl Parser<'_> {
         } else if self.kw("ALIAS") {
             DefaultKind::Alias
         } else if self.kw("EPHEMERAL") {
-            let none = matches!(
-                self.peek().kind,
-                TokenKind::Comma | TokenKind::RParen | TokenKind::End | TokenKind::Semicolon
-            ) || (self.at_column_property() && !self.at_words("NULL"));
+            use TokenKind::{BareWord, Comma, End, HereDoc, LParen, Number, QuotedIdent, RParen, Semicolon};
+            // A key word that nothing of its own follows is the name of a column: `EPHEMERAL ttl`, `EPHEMERAL comment || 'x'`.
+            let none = matches!(self.peek().kind, Comma | RParen | End | Semicolon)
+                || self.at_column_property()
+                    && !self.at_words("NULL")
+                    && matches!(
+                        self.peek_at(1).kind,
+                        BareWord | HereDoc | LParen | Number | QuotedIdent | TokenKind::String
+                    );
             let expr = if none { None } else { Some(self.expr()?) };
             return Ok(ColumnDefault { kind: DefaultKind::Ephemeral, expr });
         } else {
