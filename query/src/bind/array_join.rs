@@ -39,7 +39,7 @@ impl Binder<'_> {
             Ok(Expr::column(id, ty))
         };
         for e in &clause.exprs {
-            if is_matcher(e) {
+            if is_matcher(e)? {
                 let mut matched = Vec::new();
                 self.expand(e, s, &mut matched)?;
                 for super::star::Item { name, expr } in matched {
@@ -170,14 +170,20 @@ impl Scope<'_> {
     }
 }
 
-/// `*` or `COLUMNS(…)`, without REPLACE.
-fn is_matcher(e: &ast::Expr) -> bool {
+/// `*` or `COLUMNS(…)`.
+///
+/// # Errors
+/// 48 with REPLACE, which in ClickHouse changes the name in the other clauses too, but to the array and not to its items.
+fn is_matcher(e: &ast::Expr) -> Result<bool> {
     let transformers = match &e.kind {
         ast::ExprKind::Asterisk(star) => &star.transformers,
         ast::ExprKind::Columns(matcher) => &matcher.transformers,
-        _ => return false,
+        _ => return Ok(false),
     };
-    !transformers.iter().any(|t| matches!(t, ast::Transformer::Replace { .. }))
+    if transformers.iter().any(|t| matches!(t, ast::Transformer::Replace { .. })) {
+        return Err(Error::unsupported("REPLACE in ARRAY JOIN"));
+    }
+    Ok(true)
 }
 
 /// The array whose items are a value's: a map is one of tuples.

@@ -22,9 +22,7 @@ impl Binder<'_> {
         }
         let lookup = if f.form.is_stored() { None } else { types_of_lookup(&args) };
         let found = super::literal::or_signed(self, f, args, s, |args| self.case_of(args))?;
-        // Results with parts are chosen by comparisons.
-        let has_parts = matches!(found.ty.base(), Type::Array(_) | Type::Tuple(_) | Type::Map(..));
-        if let Some((value, sought)) = lookup.filter(|_| !has_parts) {
+        if let Some((value, sought)) = lookup.filter(|_| !has_parts(&found)) {
             super::refused_calls::is_looked_up("CASE", &value, &sought)?;
         }
         Ok(found)
@@ -34,8 +32,13 @@ impl Binder<'_> {
         let (value, rest) = (args.remove(0), args);
         self.count_copies(&value, rest.len() / 2)?;
         let constant = rest.iter().all(|e| e.as_literal().is_some());
-        let looks_up = is_lookup(&rest);
-        let mixed = rest.chunks_exact(2).any(|pair| pair[0].ty.base() != rest[0].ty.base());
+        let (looks_up, pairs) = (is_lookup(&rest), || rest.chunks_exact(2));
+        let mixed = pairs().any(|pair| pair[0].ty.base() != rest[0].ty.base());
+        // Among plain results a text is looked up by the digits of numbers.
+        let is_number = |e: &Expr| e.ty.is_integer() && e.ty != Type::Bool;
+        let by_digits = looks_up
+            && *value.ty.base() == Type::String
+            && pairs().all(|pair| matches!(pair, [when, then] if is_number(when) && !has_parts(then)));
         let mut out = Vec::with_capacity(rest.len() + 1);
         for pair in rest.chunks(2) {
             match pair {
@@ -44,6 +47,7 @@ impl Binder<'_> {
                         Type::FixedString(_) if looks_up && mixed && value.ty.base().is_string() => {
                             super::coerce(when.clone(), &Type::String, &self.env.context)?
                         }
+                        _ if by_digits => self.simple_call("toString", vec![when.clone()])?,
                         _ => when.clone(),
                     };
                     out.push(self.case_holds(&value, &when, looks_up)?);
@@ -112,6 +116,11 @@ impl Binder<'_> {
     pub(super) fn distinct(&self, a: Expr, b: Expr, differ: bool) -> Result<Expr> {
         distinct_values(a, b, differ, &self.env.context)
     }
+}
+
+/// Results with parts are chosen by comparisons.
+fn has_parts(result: &Expr) -> bool {
+    matches!(result.ty.base(), Type::Array(_) | Type::Tuple(_) | Type::Map(..))
 }
 
 /// Of what follows the value of a CASE. The values of WHEN are looked up as an array's, unless NULL is among them; ELSE may be

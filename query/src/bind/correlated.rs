@@ -151,6 +151,7 @@ impl Binder<'_> {
             }
             Plan::Project { input, exprs } => Plan::Project { input: below(input)?, exprs },
             Plan::Extend { input, exprs } => Plan::Extend { input: below(input)?, exprs },
+            Plan::Limit { input, skip, fetch } => Plan::Limit { input: below(input)?, skip, fetch },
             Plan::Aggregate { input, keys, aggs, sets, states } => {
                 Plan::Aggregate { input: below(input)?, keys, aggs, sets, states }
             }
@@ -261,7 +262,8 @@ impl Binder<'_> {
         }
         Ok(match plan {
             Plan::Filter { input, predicate } => {
-                let (input, mut lifted) = self.lift(*input, around, exists)?;
+                // Below a condition it matters which rows there are.
+                let (input, mut lifted) = self.lift(*input, around, false)?;
                 let conjuncts = with_common_keys(&predicate);
                 let (of_both, own): (Vec<&Expr>, Vec<&Expr>) = conjuncts.into_iter().partition(|e| free(e));
                 lifted.extend(of_both.into_iter().cloned());
@@ -296,6 +298,11 @@ impl Binder<'_> {
                 let mut out = Vec::with_capacity(lifted.len());
                 for e in lifted {
                     out.push(self.by_key(e, around, &mut keys)?);
+                }
+                if keys.is_empty() {
+                    // No rows make no group here either.
+                    let key = Col { id: self.fresh(), ty: Type::UInt8 };
+                    keys.push((key, Expr::literal(Value::UInt(0), Type::UInt8)));
                 }
                 let aggs = match grouped {
                     true => aggs,
@@ -388,6 +395,7 @@ fn constant(e: &Expr) -> Option<bool> {
 fn always_one(plan: &Plan) -> bool {
     match plan {
         Plan::Project { input, .. } | Plan::Extend { input, .. } | Plan::Sort { input, .. } => always_one(input),
+        Plan::Limit { input, skip: 0, fetch } => *fetch != Some(0) && always_one(input),
         Plan::Aggregate { keys, sets: None, .. } => keys.is_empty(),
         _ => false,
     }

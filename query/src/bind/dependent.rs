@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 struct Domain {
     rows: Plan,
     columns: Vec<(ColId, Col)>,
-    /// Only whether there is a row is asked.
+    /// Only whether there is a row is asked, and no condition has the last word on that.
     exists: bool,
 }
 
@@ -74,8 +74,9 @@ impl Binder<'_> {
             reads.iter().map(|(named, e)| (*named, Col { id: self.fresh(), ty: e.ty.clone() })).collect();
         let exprs = columns.iter().zip(&reads).map(|((_, c), (_, e))| (c.clone(), e.clone())).collect();
         let rows = Plan::Distinct { input: Plan::Project { input: plan.clone().into(), exprs }.into() };
-        let domain = Domain { rows, columns, exists: found.is_some() };
-        let subquery = if domain.exists { without_order(subquery) } else { subquery };
+        let exists = found.is_some();
+        let subquery = if exists { without_order(subquery) } else { subquery };
+        let domain = Domain { rows, columns, exists: exists && !is_filtered(&subquery) };
         let (mut own, known) = self.depend(subquery, &domain)?;
         if let Some(found) = found {
             let exprs = vec![(found, Expr::literal(Value::UInt(1), Type::UInt8))];
@@ -89,7 +90,7 @@ impl Binder<'_> {
                 conditions.push(super::call_named("equals", vec![value, own], &self.env.context)?);
             }
         }
-        self.joined(Way::subquery(domain.exists), plan, own, Vec::new(), conditions, nulls)
+        self.joined(Way::subquery(exists), plan, own, Vec::new(), conditions, nulls)
     }
 
     /// Equalities that hold where two values are the same; NULL is the same as NULL.
@@ -248,6 +249,14 @@ impl Binder<'_> {
             }
             _ => return Err(refused("with a condition on the query around it inside of INTERSECT, EXCEPT or FINAL")),
         })
+    }
+}
+
+/// Whether the last step that decides on the rows is a condition, such as HAVING.
+fn is_filtered(plan: &Plan) -> bool {
+    match plan {
+        Plan::Project { input, .. } | Plan::Extend { input, .. } => is_filtered(input),
+        plan => matches!(plan, Plan::Filter { .. }),
     }
 }
 

@@ -312,8 +312,8 @@ impl<'a> Binder<'a> {
         Ok(None)
     }
 
-    /// What stands for `if` of a constant condition where argument `failed`, the branch that is not taken, cannot be bound: the
-    /// other branch, as in ClickHouse.
+    /// What stands for `if` or `multiIf` whose constant conditions decide, where argument `failed`, which they do not get to, cannot be
+    /// bound: the branch that they take, as in ClickHouse. `args`: the arguments before that one.
     fn taken_branch<'q>(
         &self,
         f: &ast::FunctionCall,
@@ -321,20 +321,34 @@ impl<'a> Binder<'a> {
         args: &[Expr],
         s: &mut Scope<'q>,
     ) -> Result<Option<Expr>> {
-        if f.args.len() != 3 || !["if", "multiIf"].iter().any(|name| f.name.eq_ignore_ascii_case(name)) {
+        let n = f.args.len();
+        let is_choice = f.name.eq_ignore_ascii_case("multiIf") || n == 3 && f.name.eq_ignore_ascii_case("if");
+        if !is_choice || n < 3 || n.is_multiple_of(2) || args.len() != failed {
             return Ok(None);
         }
-        let Some(condition) = args.first().and_then(Expr::as_literal) else { return Ok(None) };
-        let holds = condition.as_i128().is_some_and(|n| n != 0);
-        let taken = match (failed, holds) {
-            (1, false) => self.expr(&f.args[2], s)?,
-            (2, true) => match args.get(1) {
-                Some(e) => e.clone(),
+        let mut place = n - 1;
+        for (i, written) in f.args.iter().enumerate().take(n - 1).step_by(2) {
+            let condition = match args.get(i) {
+                Some(known) => Some(known.clone()),
+                None if i == failed => None,
+                None => s.attempt(|s| Ok(Some(self.expr(written, s)?).filter(|e| e.as_literal().is_some())))?,
+            };
+            let is_null = |e: &Expr| e.as_literal() == Some(&Value::Null);
+            match condition.and_then(|e| if is_null(&e) { Some(false) } else { super::case::truth(&e) }) {
+                Some(true) => {
+                    place = i + 1;
+                    break;
+                }
+                Some(false) => {}
                 None => return Ok(None),
-            },
+            }
+        }
+        let taken = match (args.get(place), f.args.get(place)) {
+            (Some(known), _) => known.clone(),
+            (None, Some(written)) if place != failed => self.expr(written, s)?,
             _ => return Ok(None),
         };
-        s.branches.push((f, if holds { 1 } else { 2 }));
+        s.branches.push((f, place));
         Ok(Some(taken))
     }
 

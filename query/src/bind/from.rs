@@ -29,6 +29,7 @@ impl<'a> Binder<'a> {
             s.sources.push(Source::new(None, name, columns));
             return Ok(Plan::One);
         };
+        s.is_stored = from.is_stored;
         let joined = from.rest.iter().filter_map(|r| match r {
             ast::FromElement::Join(j) if j.kind != ast::JoinKind::Paste => Some(&j.table),
             _ => None,
@@ -161,7 +162,7 @@ impl<'a> Binder<'a> {
     /// A table of a query. The arguments of a function may read constants that its aliases or WITH name: `numbers(days)`.
     /// Their scalar subqueries may read all of WITH.
     pub(super) fn table_in<'q>(&self, t: &ast::TableExpr, s: &Scope<'q>) -> Result<(Plan, Source)> {
-        let ast::TableExprKind::Function(f) = &t.kind else { return self.table_expr(t, &s.outer) };
+        let ast::TableExprKind::Function(f) = &t.kind else { return self.table_below(t, s) };
         let known = self.around.borrow().len();
         let read: BTreeSet<String> = f.args.iter().flat_map(columns_read).collect();
         let scope = || Scope::new(Rc::clone(&s.outer));

@@ -23,6 +23,21 @@ const STANDARD: &[(&str, &str)] = &[
     ("TODAY", "today"),
 ];
 
+/// More of these. Many tables have such columns, so that they count only in a statement without a table: a column that is missing
+/// must not become a constant.
+const WITHOUT_TABLE: &[(&str, &str)] =
+    &[("DATABASE", "currentDatabase"), ("SCHEMA", "currentDatabase"), ("USER", "currentUser")];
+
+/// The function that such a list has for a name.
+fn function_in(list: &[(&str, &'static str)], name: &str) -> Option<&'static str> {
+    list.iter().find(|(own, _)| own.eq_ignore_ascii_case(name)).map(|(_, function)| *function)
+}
+
+/// Whether a name that means nothing else is a function's.
+pub(super) fn is_standard(name: &str) -> bool {
+    function_in(STANDARD, name).is_some()
+}
+
 /// Aliases of which each names the next.
 const DEEPEST: usize = 500;
 
@@ -104,9 +119,12 @@ impl Binder<'_> {
             }
             return Ok(e);
         }
+        let is_alone = self.depth.get() == 1 && matches!(s.sources.as_slice(), [t] if t.own_name() == Some("one"));
         if let ([name], [part]) = (names.as_slice(), parts)
             && !part.quoted
-            && let Some((_, function)) = STANDARD.iter().find(|(n, _)| n.eq_ignore_ascii_case(name))
+            && !s.outer.columns.contains(&part.value)
+            && let Some(function) =
+                function_in(STANDARD, name).or_else(|| function_in(WITHOUT_TABLE, name).filter(|_| is_alone))
         {
             return super::call_named(function, Vec::new(), &self.env.context);
         }

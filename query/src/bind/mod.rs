@@ -1,7 +1,7 @@
 //! From syntax to a typed plan: names, aliases, types.
 //!
 //! ClickHouse's alias rules: an alias may be used anywhere in its SELECT, an alias shadows a column, and inside of its own
-//! expression the name means the column. Subqueries see CTEs and WITH expressions of the queries around them, nothing else.
+//! expression the name means the column. Subqueries see the CTEs, WITH expressions and aliases of the queries around them.
 
 mod aggregate;
 mod aggregate_parameters;
@@ -32,6 +32,7 @@ mod files;
 mod folded;
 mod from;
 mod grouping;
+mod handed_down;
 mod hierarchy;
 mod hints;
 mod identifier;
@@ -358,6 +359,10 @@ pub struct Outer<'q> {
     /// Aliases of the queries around a subquery of an expression. To ClickHouse they are what is written: their names mean columns of the
     /// subquery first.
     aliases: HashMap<String, &'q ast::Expr>,
+    /// Each query gives all its aliases to the subqueries of its FROM (see `handed_down.rs`).
+    hands_down: bool,
+    /// Columns of the queries around that are called as a function without parentheses is: `today`.
+    columns: Vec<String>,
 }
 
 /// `WITH name (columns) AS (query)`. Its names mean what they do where it is read, as in ClickHouse.
@@ -456,6 +461,8 @@ pub(crate) struct Scope<'q> {
     pub aliases: HashMap<String, &'q ast::Expr>,
     /// What `* REPLACE` puts in the place of columns, where their names mean that (see `replace.rs`).
     pub replaced: HashMap<&'q str, &'q ast::Expr>,
+    /// FROM is that of a stored text.
+    pub is_stored: bool,
     /// Some name is that of a virtual column.
     pub names_virtual: bool,
     /// Some name is `_part` or `_partition_id`.
@@ -550,6 +557,7 @@ impl<'q> Scope<'q> {
             list: &[],
             aliases: HashMap::new(),
             replaced: HashMap::new(),
+            is_stored: false,
             names_virtual: false,
             names_place: false,
             written: None,

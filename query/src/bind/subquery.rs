@@ -3,6 +3,7 @@
 //! Invariant: a scalar subquery is asked once, however often a statement names or writes it. A random one has one value so.
 
 use super::correlated::Subquery;
+use super::identifier::is_standard;
 use super::lambda::lambda_of;
 use super::{Binder, Outer, Scope};
 use crate::expr::Expr;
@@ -275,6 +276,9 @@ fn correlated_outer<'q>(s: &Scope<'q>) -> Rc<Outer<'q>> {
             let outer = Rc::make_mut(&mut outer);
             outer.aliases.remove(name);
             outer.with.remove(name);
+        }
+        if is_standard(name) {
+            Rc::make_mut(&mut outer).columns.push(name.to_string());
         }
     }
     outer

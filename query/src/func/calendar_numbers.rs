@@ -178,12 +178,9 @@ fn from_digits(call: &Call<'_>) -> Result<ArrayRef> {
             let text = "Argument for function YYYYMMDDhhmmssToDateTime must be finite";
             return Err(Error::new(Code::BadArguments, text));
         }
-        if n.abs() >= 9e18 {
-            return Err(Error::unsupported("YYYYMMDDhhmmssToDateTime of numbers with more than 18 digits"));
-        }
-        // The digits are those of the nearest whole number.
+        // The digits are those of the nearest whole number of 64 bits. What is left of a larger one counts as its fraction.
         let whole = n.round() as i64;
-        let fraction = if per_second == 1 { 0 } else { ((n - n.round()) * per_second as f64).round() as i64 };
+        let fraction = ((n - whole as f64) * per_second as f64).round() as i64 % per_second;
         let two = |below: i64| whole / below % 100;
         let parts = [whole / 10_000_000_000, two(100_000_000), two(1_000_000), two(10_000), two(100), two(1)];
         let (seconds, fraction) = match made(parts.map(|part| part as f64), last_year, &mut offsets) {

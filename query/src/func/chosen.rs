@@ -10,6 +10,7 @@ use arrow::array::{ArrayRef, BooleanArray};
 use arrow::compute::kernels::cmp;
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
+use std::cmp::Ordering;
 
 pub const FUNCTIONS: &[Function] = &[
     Function {
@@ -19,22 +20,24 @@ pub const FUNCTIONS: &[Function] = &[
         syntax: "clamp(x, min, max)",
         description: "The value, or the nearer one of the bounds where it is beyond them.",
         examples: &["SELECT clamp(5, 1, 3)"],
-        infer: |a| {
-            let ordered =
-                |t: &Type| t.is_number() || t.is_decimal() || t.is_temporal() || *t == Type::String || *t == Type::Uuid;
-            match common(a)? {
-                ty if ordered(&ty) => Ok(ty),
-                ty => Err(illegal(&ty, "clamp")),
-            }
+        infer: |a| match common(a)? {
+            ty if is_flat(&ty) || ty.is_wide() || ty.is_enum() => Ok(ty),
+            ty @ (Type::FixedString(_) | Type::Ipv4 | Type::Ipv6) => Ok(ty),
+            ty @ (Type::Array(_) | Type::Tuple(_) | Type::Map(..)) => Ok(ty.without_inner_dictionaries()),
+            ty => Err(illegal(&ty, "clamp")),
         },
         eval: |c| {
             let (x, low, high) = (value(c, 0)?, value(c, 1)?, value(c, 2)?);
-            if cmp::gt(&low, &high).map_err(internal)?.true_count() > 0 {
+            let less = |a: &ArrayRef, b: &ArrayRef| match is_flat(c.result.base()) {
+                true => cmp::lt(a, b).map_err(internal),
+                false => super::pairs::beats(a, b, c.result, Ordering::Less),
+            };
+            if less(&high, &low)?.true_count() > 0 {
                 let text = "The minimum value cannot be greater than the maximum value for function clamp";
                 return Err(Error::new(Code::BadArguments, text));
             }
-            let raised = blend(&cmp::lt(&x, &low).map_err(internal)?, &low, &x)?;
-            blend(&cmp::gt(&raised, &high).map_err(internal)?, &high, &raised)
+            let raised = blend(&less(&x, &low)?, &low, &x)?;
+            blend(&less(&high, &raised)?, &high, &raised)
         },
         ..FUNCTION
     },
@@ -63,6 +66,11 @@ pub const FUNCTIONS: &[Function] = &[
         ..FUNCTION
     },
 ];
+
+/// Whether Arrow's own comparison orders the values of a type.
+fn is_flat(ty: &Type) -> bool {
+    ty.is_number() || ty.is_decimal() || ty.is_temporal() || matches!(ty, Type::String | Type::Uuid)
+}
 
 fn common(args: &[Arg]) -> Result<Type> {
     common_type(&args.iter().map(|a| a.ty.clone()).collect::<Vec<_>>())

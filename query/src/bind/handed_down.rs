@@ -1,0 +1,69 @@
+//! The aliases of a SELECT in the subqueries and CTEs of its FROM: to these they are what a WITH of that SELECT is.
+//!
+//! Few queries mean them so, and many give a column the name of a table, a function or a dictionary that is used below. So they are
+//! handed down only where one of them is missed there, or hides a name from further out.
+
+use super::{Binder, Outer, Scope, Source};
+use crate::plan::Plan;
+use crate::sql::ast;
+use olly_types::error::tried;
+use olly_types::{Code, Result};
+use std::rc::Rc;
+
+impl Binder<'_> {
+    /// Binds a table of FROM that is no function.
+    pub(super) fn table_below(&self, t: &ast::TableExpr, s: &Scope<'_>) -> Result<(Plan, Source)> {
+        let is_query = match &t.kind {
+            ast::TableExprKind::Table(name) => name.database.is_none() && s.outer.ctes.contains_key(&name.name.value),
+            _ => true,
+        };
+        if !is_query || s.aliases.is_empty() || !self.settings().bool_or("enable_global_with_statement", true)? {
+            return self.table_expr(t, &s.outer);
+        }
+        if s.outer.hands_down {
+            return self.table_expr(t, &with_aliases(s, true));
+        }
+        let (numbered, read) = (self.numbered.get(), self.scans.borrow().len());
+        let failure = match self.table_expr(t, &with_aliases(s, false)) {
+            Err(e) if matches!(e.code, Code::UnknownIdentifier | Code::InvalidLimitExpression) => e,
+            other => return other,
+        };
+        let (unknown, masked) = (self.unknown.borrow().clone(), self.masked.borrow().clone());
+        if unknown.first().is_some_and(|name| s.aliases.contains_key(name)) {
+            self.numbered.set(numbered);
+            self.scans.borrow_mut().truncate(read);
+            if let Some(found) = tried(self.table_expr(t, &with_aliases(s, true)))? {
+                return Ok(found);
+            }
+            // A query further out may have that name.
+            *self.unknown.borrow_mut() = unknown;
+            *self.masked.borrow_mut() = masked;
+        }
+        Err(failure)
+    }
+}
+
+/// What the tables of a query see, with `all` of its aliases or with those that hide a name.
+fn with_aliases<'q>(s: &Scope<'q>, all: bool) -> Rc<Outer<'q>> {
+    let mut outer = Rc::clone(&s.outer);
+    if all {
+        Rc::make_mut(&mut outer).hands_down = true;
+    }
+    for (name, &e) in s.aliases.iter().filter(|(name, e)| all || hides(name, e, s)) {
+        let outer = Rc::make_mut(&mut outer);
+        outer.aliases.remove(name);
+        if outer.with.get(name).is_none_or(|(own, _)| !std::ptr::eq(*own, e)) {
+            outer.with.insert(name.clone(), (e, Rc::clone(&s.outer)));
+        }
+    }
+    outer
+}
+
+/// Whether an alias takes the place of a value that a query further out has under its name. Stored views rely on that value. One that
+/// only renames is passed over: so it is in ClickHouse where the subquery has not what it renames.
+fn hides(name: &str, e: &ast::Expr, s: &Scope<'_>) -> bool {
+    let further = s.outer.aliases.get(name).copied().or_else(|| s.outer.with.get(name).map(|(other, _)| *other));
+    !s.is_stored
+        && !matches!(e.kind, ast::ExprKind::Identifier(_))
+        && further.is_some_and(|other| !std::ptr::eq(other, e) && !matches!(other.kind, ast::ExprKind::Lambda(_)))
+}
