@@ -175,7 +175,7 @@ impl AvroReader {
             for (((name, schema), place), parts) in head.fields.iter().zip(&head.places).zip(&head.parts) {
                 // Where it has its value, this is another case of a name that was there.
                 match place.filter(|at| !self.rows.has(*at)) {
-                    Some(at) => field(&mut c, schema, &mut self.rows, at, skips).map_err(|e| named_by(e, name))?,
+                    Some(at) => field(&mut c, schema, &mut self.rows, at).map_err(|e| named_by(e, name))?,
                     None if parts.is_empty() => skip(&mut c, schema, 0, skips)?,
                     None => spread(&mut c, schema, &mut self.rows, parts, skips).map_err(|e| named_by(e, name))?,
                 }
@@ -206,12 +206,12 @@ async fn block(input: &mut dyn Input, head: &Head) -> Result<Rest> {
 }
 
 /// A column's value in a row, or the NULL that stands for its default.
-fn field(c: &mut Cursor<'_>, schema: &Schema, rows: &mut Rows, at: usize, skips: &mut usize) -> Result<()> {
+fn field(c: &mut Cursor<'_>, schema: &Schema, rows: &mut Rows, at: usize) -> Result<()> {
     let schema = if let Schema::Union(options) = schema { chosen(c, options)? } else { schema };
     if matches!(schema, Schema::Null) && rows.takes_null_as_default(at) {
         return Ok(());
     }
-    rows.read(at, |ty, o, out| read(c, schema, ty, o, out, 0, skips))
+    rows.read(at, |ty, o, out| read(c, schema, ty, o, out, 0))
 }
 
 /// The fields of a record, or of the records of an array.
@@ -233,12 +233,12 @@ fn spread(
         for ((name, member), place) in members(schema).iter().zip(parts) {
             match *place {
                 Some(at) if is_listed => rows.read(at, |ty, o, out| match ty.base() {
-                    Type::Array(item) => read(c, member, item, o, out.next_item()?, 1, skips),
+                    Type::Array(item) => read(c, member, item, o, out.next_item()?, 1),
                     _ => {
                         Err(Error::new(Code::IllegalColumn, format!("Type {ty} is no array for the values of {name}")))
                     }
                 })?,
-                Some(at) => field(c, member, rows, at, skips)?,
+                Some(at) => field(c, member, rows, at)?,
                 None => skip(c, member, 1, skips)?,
             }
         }
@@ -392,7 +392,6 @@ fn read(
     o: &FormatOptions,
     out: &mut ColumnBuilder,
     depth: usize,
-    skips: &mut usize,
 ) -> Result<()> {
     if depth > 200 {
         return Err(bad("values are nested too deeply"));
@@ -405,7 +404,7 @@ fn read(
     match (schema, inner) {
         (Schema::Union(options), _) => {
             let schema = chosen(c, options)?;
-            read(c, schema, ty, o, out, depth + 1, skips)
+            read(c, schema, ty, o, out, depth + 1)
         }
         (Schema::Null, _) if ty.is_nullable() => {
             out.append_null();
@@ -449,14 +448,14 @@ fn read(
         }
         (Schema::Bytes | Schema::Uuid | Schema::Decimal(..), _) => parse_text(bytes(c)?, ty, &o.text, out),
         (Schema::Array(schema), Type::Array(t)) => {
-            items(c, |c| read(c, schema, t, o, out.next_item()?, depth + 1, skips))?;
+            items(c, |c| read(c, schema, t, o, out.next_item()?, depth + 1))?;
             out.close_list()
         }
         (Schema::Map(schema), Type::Map(k, v)) => {
             items(c, |c| {
                 let (keys, values) = out.next_entry()?;
                 parse_text(bytes(c)?, k, &o.text, keys)?;
-                read(c, schema, v, o, values, depth + 1, skips)
+                read(c, schema, v, o, values, depth + 1)
             })?;
             out.close_list()
         }
@@ -475,7 +474,7 @@ fn read(
                     _ => elements.iter().position(|(own, _)| own.as_deref() == Some(name.as_str())),
                 };
                 match at.and_then(|at| elements.get(at).zip(parts.get_mut(at))) {
-                    Some(((_, t), part)) if part.len() == rows => read(c, schema, t, o, part, depth + 1, skips)?,
+                    Some(((_, t), part)) if part.len() == rows => read(c, schema, t, o, part, depth + 1)?,
                     _ => {
                         let text = format!("Tuple doesn't have element with name '{name}'");
                         return Err(Error::new(Code::NotFoundColumnInBlock, text));

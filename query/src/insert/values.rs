@@ -3,7 +3,6 @@
 //! Invariant: what a row becomes does not depend on how long its data is, nor on the pieces in which that comes.
 
 use crate::bind::{Scalars, cast, integer_range, literal};
-use crate::ddl::create::plain;
 use crate::engine::execute::with_binder;
 use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
@@ -227,12 +226,12 @@ fn item_by_item(mut e: ast::Expr, ty: &Type) -> Option<ast::Expr> {
         ("map", Type::Map(_, value)) => (value, 2),
         _ => return None,
     };
-    let name = plain(ast::ExprKind::Literal(Literal::String(item.to_string().into_bytes())));
+    let name = ast::Expr::bare(ast::ExprKind::Literal(Literal::String(item.to_string().into_bytes())));
     for value in f.args.iter_mut().skip(step - 1).step_by(step) {
         // NULL may mean the default.
         if !matches!(value.kind, ast::ExprKind::Literal(Literal::Null)) {
             let call = ast::FunctionCall::new("CAST", vec![value.clone(), name.clone()]);
-            *value = plain(ast::ExprKind::Function(Box::new(call)));
+            *value = ast::Expr::bare(ast::ExprKind::Function(Box::new(call)));
         }
     }
     Some(e)
