@@ -13,7 +13,7 @@ use olly_types::limits::REWRITE_BYTES;
 use olly_types::partition::Partitions;
 use olly_types::port::{PartInfo, Settle};
 use olly_types::rows::RowSet;
-use olly_types::{Code, Error, GroupId, PartId, Result, TableId, TenantId};
+use olly_types::{Class, Code, Error, GroupId, PartId, Result, TableId, TenantId};
 use tokio::sync::{Semaphore, SemaphorePermit};
 
 use crate::data_machine::Store;
@@ -71,6 +71,14 @@ struct Told {
 fn bytes_of(rewrite: &Rewrite) -> u64 {
     let bits: u64 = rewrite.taken.iter().map(|(_, rows)| rows.bytes().len() as u64).sum();
     bits + rewrite.rows.iter().map(|s| s.batch.memory_bytes()).sum::<u64>()
+}
+
+/// The error of who waits no longer for a rewrite that is in the log. Rows that were only staged go with their statement.
+fn still_to_come(staging: Staging, e: Error) -> Error {
+    if e.code != Code::NotEnoughSpace || matches!(staging, Staging::Under(_)) {
+        return e;
+    }
+    Error { class: Class::Reject, ..e.after("The rows will be changed when there is room: do not send it again") }
 }
 
 /// While it is there the table's parts stay.
@@ -203,7 +211,7 @@ impl Engine {
     }
 
     /// Waits until queries see a rewrite, however long those before it take: it will be done, and who heard of an error would send
-    /// it again.
+    /// it again. Only an hour on a full disk ends the wait, since what expires is not dropped meanwhile.
     async fn rewritten(&self, told: Told) -> Result<()> {
         let store = &self.group(told.group)?.data()?.store;
         let done = || {
@@ -212,7 +220,7 @@ impl Engine {
         };
         let mut look: u32 = 0;
         while !done() {
-            self.pause(look, LOOKS, u32::MAX).await?;
+            self.pause(look, LOOKS, u32::MAX).await.map_err(|e| still_to_come(told.staging, e))?;
             look = LOOKS.min(look + 1);
         }
         if store.standing(told.table, &told.parts).there {
@@ -335,5 +343,12 @@ mod tests {
         drop(next);
         drop(all);
         assert_eq!((room.used(), room.waiting()), (0, 0));
+    }
+
+    #[test]
+    fn a_rewrite_that_waits_for_room_is_not_to_be_sent_again() {
+        let class = |staging| still_to_come(staging, Error::retry(Code::NotEnoughSpace, "full")).class;
+        let classes = [Staging::None, Staging::Claim(1), Staging::Under(1)].map(class);
+        assert_eq!(classes, [Class::Reject, Class::Reject, Class::Retry]);
     }
 }

@@ -1,6 +1,7 @@
 """Statements that a deadline, a Cancel, an error, a DROP or their client's leaving interrupts: what stays of them, and what they tell."""
 import contextlib
 import os
+import random
 import re
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -163,6 +164,21 @@ def test_nothing_is_kept_of_a_table_whose_name_was_taken_while_it_was_filled(own
     assert metrics(server)['limit_fill{limit="shown_parts_bytes"}'] == 0
 
 
+def apart(server, sql, database=None, **settings):
+    with contextlib.closing(server.client(database=database)) as client:
+        client.query(sql, **settings)
+
+
+def queued(pool, server, sql, database=None):
+    """Begins a statement, and returns its future when it waits."""
+    name = f"queued {database} {sql}"
+    begun = pool.submit(apart, server, sql, database, query_id=name)
+    waits = f"SELECT count() FROM system.processes WHERE query_id = '{name}' AND elapsed > 0.1"
+    until(lambda: server.query(waits) == "1\n", what="a statement that waits for its turn")
+    return begun
+
+
+HOLDS_TURN = "ALTER TABLE a DELETE WHERE k IN (SELECT c + 100 FROM file('turn.csv', CSV, 'c UInt8'))"
 BOTH = "ALTER TABLE a {0}; ALTER TABLE b {0}; "
 MOVE = "ALTER TABLE a MOVE PARTITION tuple() TO TABLE b"
 OF_BOTH = "SELECT * FROM merge('^[ab]$') ORDER BY k"
@@ -176,24 +192,77 @@ OF_BOTH = "SELECT * FROM merge('^[ab]$') ORDER BY k"
     ("ALTER TABLE a UPDATE v = 7 WHERE 1, DROP COLUMN w", "EXCHANGE TABLES a AND b", "SELECT * FROM b", [[[1, 7]], [[1, 10, 20]]]),
 ], ids=["new column", "wider column", "renamed column", "exchanged table"])
 def test_a_statement_that_is_overtaken_is_done_before_or_behind_the_others(server, db, waiting, meanwhile, asked, answers):
-    def apart(sql, **settings):
-        with contextlib.closing(server.client(database=db.database)) as client:
-            client.query(sql, **settings)
-
     for table in "ab":
         db.query(f"CREATE TABLE {table} (k UInt8, v UInt8, w UInt8) ENGINE = MergeTree ORDER BY k")
     db.query("INSERT INTO a VALUES (1, 10, 20)")
     with ThreadPoolExecutor(2) as pool, held_file(server, "turn.csv") as is_read:
-        begun = [pool.submit(apart, "ALTER TABLE a DELETE WHERE k IN (SELECT c + 100 FROM file('turn.csv', CSV, 'c UInt8'))")]
+        begun = [pool.submit(apart, server, HOLDS_TURN, db.database)]
         is_read()
-        begun.append(pool.submit(apart, waiting, query_id="overtaken"))
-        waits = "SELECT count() FROM system.processes WHERE query_id = 'overtaken' AND elapsed > 0.1"
-        until(lambda: db.one(waits), what="a statement that waits for its turn")
+        begun.append(queued(pool, server, waiting, db.database))
         for sql in meanwhile.split("; "):
             db.query(sql)
     for done in begun:
         done.result()
     assert db.rows(asked) in answers
+
+
+def test_a_name_does_not_mean_two_tables_in_a_mutation(server, db):
+    for table, least in (("a", 1), ("b", 2)):
+        db.query(f"CREATE TABLE {table} ENGINE = MergeTree ORDER BY k AS SELECT number + {least} AS k FROM numbers(2)")
+    with ThreadPoolExecutor(2) as pool, held_file(server, "turn.csv") as is_read:
+        first = pool.submit(apart, server, HOLDS_TURN, db.database)
+        is_read()
+        second = queued(pool, server, "DELETE FROM a WHERE k IN (SELECT min(k) FROM a)", db.database)
+        db.query("EXCHANGE TABLES a AND b")
+    first.result()
+    with pytest.raises(QueryError, match="renamed or exchanged"):
+        second.result()
+    assert db.query("SELECT count() FROM merge('^[ab]$')") == "4\n"
+
+
+def test_materialize_ttl_does_not_vouch_for_a_ttl_that_comes_behind_it(server, db):
+    db.query("CREATE TABLE t (day Date) ENGINE = MergeTree ORDER BY day TTL day + INTERVAL 30 DAY")
+    db.query("ALTER TABLE t MODIFY TTL day + INTERVAL 20 DAY", materialize_ttl_after_modify=0)
+    db.query("INSERT INTO t SELECT today() - 10")
+    shorter = "ALTER TABLE t ADD COLUMN f String DEFAULT file('ttl.csv'), MODIFY TTL day + INTERVAL 1 DAY"
+    with ThreadPoolExecutor(2) as pool, held_file(server, "ttl.csv") as is_read:
+        begun = [pool.submit(apart, server, shorter, db.database, materialize_ttl_after_modify=0)]
+        is_read()
+        begun.append(queued(pool, server, "ALTER TABLE t MATERIALIZE TTL", db.database))
+        until(lambda: db.one("SELECT count() FROM system.mutations WHERE database = currentDatabase() AND is_done"), what="the mutation")
+    for done in begun:
+        done.result()
+    db.query("OPTIMIZE TABLE t FINAL")
+    assert db.query("SELECT count() FROM t") == "1\n"
+
+
+def test_views_get_what_the_table_stores_of_an_insert_that_alters_have_overtaken(server, db):
+    db.query("CREATE TABLE t (v Float64, id UUID MATERIALIZED generateUUIDv4()) ENGINE = MergeTree ORDER BY tuple()")
+    db.query("CREATE MATERIALIZED VIEW seen ENGINE = Log AS SELECT toString(v) AS text, id FROM t")
+    with ThreadPoolExecutor(1) as pool, held_file(server, "late.csv") as is_read:
+        begun = pool.submit(apart, server, "INSERT INTO t SELECT c + 6.5 FROM file('late.csv', CSV, 'c UInt8')", db.database)
+        is_read()
+        for ty in ("UInt8", "String"):
+            db.query(f"ALTER TABLE t MODIFY COLUMN v {ty}")
+    begun.result()
+    assert db.query("SELECT v FROM t") == "7\n"
+    assert db.query("SELECT text, id FROM seen") == db.query("SELECT v, id FROM t")
+
+
+def with_a_view(client):
+    client.query("CREATE TABLE t ENGINE = Log AS SELECT 1 AS x")
+    client.query("CREATE TABLE source ENGINE = Log AS SELECT 2 AS x")
+    client.query("CREATE MATERIALIZED VIEW v ENGINE = Log POPULATE AS SELECT x FROM source")
+
+
+def test_a_view_that_has_another_name_by_then_keeps_its_rows_when_the_first_is_replaced(server, db):
+    with_a_view(db)
+    with ThreadPoolExecutor(1) as pool, held_file(server, "new.csv") as is_read:
+        begun = pool.submit(apart, server, "CREATE OR REPLACE VIEW v AS SELECT * FROM file('new.csv')", db.database)
+        is_read()
+        db.query("RENAME TABLE v TO kept")
+    begun.result()
+    assert db.query("SELECT x FROM kept") == "2\n"
 
 
 HELD_WRITES = """
@@ -230,3 +299,19 @@ def test_rows_that_are_on_their_way_into_the_log_go_with_a_statement_that_is_kil
         with pytest.raises(QueryError):
             client.receive()
     until(lambda: entries() > applied and of_groups(server, "jobs") == [0] and files() == before, what="the end of what was staged")
+
+
+def test_a_drop_behind_an_exchange_takes_one_table(own, tmp_path):
+    server = own(env=preloaded(tmp_path / "writes.so", HELD_WRITES % {"folder": tmp_path})).start()
+    with_a_view(server)
+    (tmp_path / "armed").touch()
+    with ThreadPoolExecutor(3) as pool:
+        begun = [pool.submit(apart, server, f"ALTER TABLE source MODIFY COMMENT '{random.Random(1).randbytes(120000).hex()}'")]
+        until((tmp_path / "held").exists, what="a definition on its way into the log")
+        try:
+            begun += [queued(pool, server, sql) for sql in ("EXCHANGE TABLES v AND t", "DROP TABLE v")]
+        finally:
+            (tmp_path / "held").unlink()
+    for done in begun:
+        done.result()
+    assert server.query("SELECT x FROM t") == "2\n"

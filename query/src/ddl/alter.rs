@@ -10,8 +10,7 @@ use super::create::{constraint, event_time, is_prefix, key_text, reads};
 use super::function::stored_key;
 use super::index::index;
 use super::table_settings::settings;
-use super::turns::{self, Subject};
-use super::{as_it_is, dependents, guards, keys, mutate, partition, propose, tenants, ttl, view};
+use super::{as_it_is, dependents, guards, keys, mutate, partition, propose, tenants, ttl, turns, view};
 use crate::bind::table::find_table;
 use crate::engine::Mutation;
 use crate::engine::execute::{Outcome, readonly};
@@ -64,6 +63,8 @@ pub fn alter(env: &Arc<QueryEnv>, a: &ast::AlterTable) -> Result<Outcome> {
 
 /// Commands that all change rows, or all the definition.
 fn of_one_kind(env: &Arc<QueryEnv>, table: &TableSchema, commands: &[&AlterCommand], are_of_rows: bool) -> Result<()> {
+    // Between `before` and `after` comes no other ALTER, whose TTL this one would apply.
+    let turn = (!are_of_rows).then(|| turns::of_definition(env, table)).transpose()?;
     let before = as_it_is(env, table)?;
     if are_of_rows { change_rows(env, &before, commands) } else { define(env, table, commands) }?;
     super::projection::note(env, &before, commands);
@@ -71,6 +72,7 @@ fn of_one_kind(env: &Arc<QueryEnv>, table: &TableSchema, commands: &[&AlterComma
         return Ok(());
     }
     let after = as_it_is(env, table)?;
+    drop(turn);
     if has_new_ttl(commands, &before, &after) {
         let all = AlterCommand::MaterializeTtl { partition: None };
         change_rows(env, &after, &[&all]).map_err(|e| not_applied("TTL", e))?;
@@ -153,12 +155,14 @@ fn change_rows(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, commands: &[&Alter
         let whole = mutations.iter().copied().find(|c| matches!(c, AlterCommand::MaterializeTtl { partition: None }));
         if let (Some(command), Ok(own)) = (whole, own)
             && !own.earlier_ttls.is_empty()
-            && as_it_is(env, &own)?.earlier_ttls == own.earlier_ttls
         {
+            let _turn = turns::of_definition(env, &own)?;
             // The TTL holds for all rows now, unless another has come meanwhile.
-            let noted = define(env, &own, &[command]);
-            // Of a shared table that is for the operator to say: a tenant's own rows are done.
-            noted.or_else(|e| if e.code == Code::AccessDenied { Ok(()) } else { Err(e) })?;
+            if as_it_is(env, &own)?.earlier_ttls == own.earlier_ttls {
+                let noted = define(env, &own, &[command]);
+                // Of a shared table that is for the operator to say: a tenant's own rows are done.
+                noted.or_else(|e| if e.code == Code::AccessDenied { Ok(()) } else { Err(e) })?;
+            }
         }
     }
     super::one_by_one(&partitions, |command| partition::command(env, table, command))
@@ -188,14 +192,12 @@ fn sets_ttl(command: &AlterCommand) -> bool {
     }
 }
 
-/// Commands that change the table's definition.
+/// Commands that change the table's definition. The caller has the turn for that.
 fn define(env: &Arc<QueryEnv>, found: &TableSchema, commands: &[&AlterCommand]) -> Result<()> {
-    let present = || super::replica::owner(env, as_it_is(env, found)?);
-    let _turn = turns::wait(env, Subject::Definition(present()?.id))?;
     let mut attempt = 0;
     loop {
         attempt += 1;
-        let table = present()?;
+        let table = super::replica::owner(env, as_it_is(env, found)?)?;
         let next = altered(env, &table, commands)?;
         if next == *table {
             list_mutation(env, &table, commands, &[]);

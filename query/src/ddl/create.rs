@@ -2,6 +2,7 @@
 
 use super::columns::{self, refuse, text_of};
 use super::create_as::{clone_rows, cloned, copied, in_own_columns, model, of_function};
+use super::drop::{in_place_of, replaceable};
 use super::engine::storage;
 use super::index::index;
 use super::keys::{key_columns, parts};
@@ -49,10 +50,8 @@ pub(super) fn finish(
     filled: Result<()>,
 ) -> Result<Outcome> {
     let named = filled.and_then(|()| {
-        let present = env.shared.catalog.table(&wanted.database, &wanted.name).filter(|_| replace);
-        let mut steps = super::drop::replaced(env, present.as_deref())?;
-        steps.push(CatalogCommand::RenameTables { moves: vec![(unfinished.table_ref(), wanted)], exchange: false });
-        propose(env, CatalogCommand::Together(steps))
+        let moves = vec![(unfinished.table_ref(), wanted.clone())];
+        in_place_of(env, replace.then_some(wanted), vec![CatalogCommand::RenameTables { moves, exchange: false }])
     });
     if named.is_err() {
         // Its database may have another name by now.
@@ -66,7 +65,7 @@ pub(super) fn finish(
             env.counters.stored_rows.store(0, Ordering::Relaxed);
         }
     }
-    named.map(|_| Outcome::Done)
+    named
 }
 
 /// `ATTACH TABLE t`: of a table that was detached.
@@ -124,13 +123,10 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
     let schema = super::replica::joined(env, schema)?;
     let created =
         |schema: TableSchema, if_not_exists| CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists };
-    let steps = super::drop::replaced(env, present.as_deref())?;
     if fill.is_none() && original.is_none() {
-        let create = created(schema, c.if_not_exists);
-        // Commands together work on a copy of the catalog.
-        let command = if steps.is_empty() { create } else { CatalogCommand::Together([steps, vec![create]].concat()) };
-        return propose(env, command).map(|_| Outcome::Done);
+        return in_place_of(env, present.map(|t| t.table_ref()), vec![created(schema, c.if_not_exists)]);
     }
+    replaceable(env, present.as_deref())?;
     // Readers see the table with all of its rows, or none of it.
     let wanted = schema.table_ref();
     let unfinished = TableSchema { name: unfinished_name(), ..schema };

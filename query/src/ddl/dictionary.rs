@@ -5,7 +5,7 @@
 
 use super::columns::text_of;
 use super::create::{is_detached, place};
-use super::propose;
+use super::drop::in_place_of;
 use crate::bind::integer_range;
 use crate::engine::dictionaries::Lifetime;
 use crate::engine::execute::{Outcome, with_binder};
@@ -123,10 +123,8 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
     if present.is_some() {
         super::dependents::not_its_own(env, &schema)?;
     }
-    let mut steps = super::drop::replaced(env, present.as_deref())?;
-    steps.push(CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists: d.if_not_exists });
-    propose(env, CatalogCommand::Together(steps))?;
-    Ok(Outcome::Done)
+    let create = CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists: d.if_not_exists };
+    in_place_of(env, present.map(|t| t.table_ref()), vec![create])
 }
 
 /// Refuses the types that ClickHouse has for no key or attribute. Inside of arrays and maps it takes all.

@@ -1,6 +1,7 @@
 //! DROP, DETACH and TRUNCATE of tables and databases, and the end of a table that another one replaces.
 
 use super::at_stake::{droppable, is_filled};
+use super::turns::{self, Subject};
 use super::{dependents, holder, is_system, propose, replica, show};
 use crate::bind::table::unknown_table;
 use crate::engine::execute::{Outcome, readonly};
@@ -20,12 +21,27 @@ pub(super) fn drop_commands(table: &TableSchema) -> Vec<CatalogCommand> {
     names.map(drop).collect()
 }
 
-/// What takes away the table in whose place CREATE OR REPLACE puts another.
-pub(super) fn replaced(env: &QueryEnv, present: Option<&TableSchema>) -> Result<Vec<CatalogCommand>> {
-    let Some(table) = present else { return Ok(Vec::new()) };
+/// Fails where CREATE OR REPLACE may not put another table in the place of this one.
+pub(super) fn replaceable(env: &QueryEnv, present: Option<&TableSchema>) -> Result<()> {
+    let Some(table) = present else { return Ok(()) };
     replica::alone(env, &table.table_ref(), "CREATE OR REPLACE")?;
-    droppable(env, table)?;
-    Ok(drop_commands(table))
+    droppable(env, table)
+}
+
+/// Proposes steps that give a table its name. `replaced`: what has this name by now goes with them.
+pub(super) fn in_place_of(
+    env: &Arc<QueryEnv>,
+    replaced: Option<TableRef>,
+    steps: Vec<CatalogCommand>,
+) -> Result<Outcome> {
+    let _turn = replaced.is_some().then(|| turns::wait(env, Subject::Names)).transpose()?;
+    let present = replaced.and_then(|name| env.shared.catalog.table(&name.database, &name.name));
+    replaceable(env, present.as_deref())?;
+    let mut all = present.as_deref().map(drop_commands).unwrap_or_default();
+    all.extend(steps);
+    // Commands together work on a copy of the catalog.
+    let command = <[CatalogCommand; 1]>::try_from(all).map_or_else(CatalogCommand::Together, |[one]| one);
+    propose(env, command).map(|_| Outcome::Done)
 }
 
 pub(super) fn drop_objects(env: &Arc<QueryEnv>, d: &ast::DropStatement) -> Result<Outcome> {
@@ -46,6 +62,7 @@ pub(super) fn drop_objects(env: &Arc<QueryEnv>, d: &ast::DropStatement) -> Resul
                 if d.if_empty && env.shared.catalog.database(db).is_some() {
                     return Err(Error::unsupported("DROP IF EMPTY of a database"));
                 }
+                let _turn = turns::wait(env, Subject::Names)?;
                 before_emptying(env, db)?;
                 propose(env, CatalogCommand::DropDatabase { name: db.as_str().into(), if_exists: d.if_exists })?;
             }
@@ -65,6 +82,7 @@ fn before_emptying(env: &Arc<QueryEnv>, database: &str) -> Result<()> {
 
 /// `TRUNCATE DATABASE` takes its tables away, `TRUNCATE ALL TABLES FROM` their rows.
 fn truncate_database(env: &Arc<QueryEnv>, d: &ast::DropStatement, database: &str) -> Result<()> {
+    let _turn = d.all_tables.is_none().then(|| turns::wait(env, Subject::Names)).transpose()?;
     if env.shared.catalog.database(database).is_none() {
         return if d.if_exists { Ok(()) } else { Err(unknown_table(env, database, "")) };
     }
@@ -115,6 +133,8 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
     if is_system(&db) {
         return Err(Error::new(Code::TableIsReadOnly, "Tables of database system cannot be dropped"));
     }
+    // TRUNCATE goes by the table's id, and may wait long for a mutation.
+    let _turn = (action != DropAction::Truncate).then(|| turns::wait(env, Subject::Names)).transpose()?;
     let found = env.shared.catalog.table(&db, table).filter(|_| !d.temporary);
     let Some(schema) = found else {
         return if d.if_exists { Ok(()) } else { Err(unknown_table(env, &db, table)) };

@@ -25,7 +25,7 @@ use olly_types::partition::Partitions;
 use olly_types::port::Settle;
 use olly_types::schema::{ColumnDef, DefaultKind, EarlierTtl, Engine, TableSchema};
 use olly_types::text::quote;
-use olly_types::{Code, ColumnId, Error, Result, Type, Value};
+use olly_types::{Code, ColumnId, Error, Result, TableId, Type, Value};
 use std::sync::Arc;
 
 /// How often a mutation begins anew where its parts were dropped or merged meanwhile.
@@ -518,7 +518,23 @@ fn mutate(
     filter: &ast::Expr,
     values: &[(ast::Ident, ast::Expr)],
 ) -> Result<()> {
-    rewrite(env, table, meant, |b, now| b.changed(now, &meant.values, filter, &updates(now, values)?).map(Some))
+    rewrite(env, table, meant, |b, now| {
+        let placed = b.changed(now, &meant.values, filter, &updates(now, values)?)?;
+        reads_as_named(env, b, table)?;
+        Ok(Some(placed))
+    })
+}
+
+/// Fails where the table has lost its name while the statement waited, and a subquery reads it or the one that has the name now:
+/// the name would mean two tables in one statement.
+fn reads_as_named(env: &QueryEnv, b: &Binder<'_>, table: &TableSchema) -> Result<()> {
+    let named = env.shared.catalog.table(&table.database, &table.name).map(|t| t.id);
+    let read: Vec<TableId> = b.scans.borrow().iter().skip(1).map(|scan| scan.borrow().snapshot.schema().id).collect();
+    if named != Some(table.id) && read.iter().any(|id| *id == table.id || Some(*id) == named) {
+        let text = format!("Table {} was renamed or exchanged while this waited for its turn", table.table_ref());
+        return Err(Error::retry(Code::Aborted, text));
+    }
+    Ok(())
 }
 
 /// Tells the log of the rows that `rows` finds, and of what comes in their place. That is given the table as it is by then.

@@ -1,6 +1,7 @@
 //! RENAME and EXCHANGE.
 
 use super::columns::refuse;
+use super::turns::{self, Subject};
 use super::{propose, replica};
 use crate::engine::execute::Outcome;
 use crate::exec::QueryEnv;
@@ -12,6 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
+    let _turn = turns::wait(env, Subject::Names)?;
     if r.kind == ObjectKind::Database && !r.exchange {
         for (place, (from, to)) in r.pairs.iter().enumerate() {
             let (from, to): (Arc<str>, Arc<str>) = (from.name.value.as_str().into(), to.name.value.as_str().into());

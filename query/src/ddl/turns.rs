@@ -6,7 +6,7 @@
 use crate::exec::QueryEnv;
 use crate::expr::LOOK;
 use crate::sql::ast::{StatementKind, TableName};
-use olly_types::schema::TableRef;
+use olly_types::schema::{TableRef, TableSchema};
 use olly_types::{Result, TableId};
 use parking_lot::{Condvar, Mutex};
 use std::collections::HashSet;
@@ -23,6 +23,8 @@ pub(crate) enum Subject {
     ReplicaPath(String),
     /// An ALTER that others overtake begins anew, and not for ever.
     Definition(TableId),
+    /// The catalog drops and renames by name. Who has looked at the table under a name must find it there still, also behind other DDL.
+    Names,
     /// As a path, for which `a/b` and `a/./b` are one. A tenant's turns do for all, since only one has files (`Facts::of_tenant`).
     File(PathBuf),
 }
@@ -55,6 +57,11 @@ pub(crate) fn wait(env: &QueryEnv, subject: Subject) -> Result<Turn> {
         turns.ended.wait_for(&mut taken, LOOK);
     }
     Ok(Turn { turns: Arc::clone(turns), subject })
+}
+
+/// The turn to change a table's definition. Replicas have one for all.
+pub(super) fn of_definition(env: &QueryEnv, found: &TableSchema) -> Result<Turn> {
+    wait(env, Subject::Definition(super::replica::owner(env, super::as_it_is(env, found)?)?.id))
 }
 
 /// The turns for the name and the UUID that a CREATE gives; other statements get none.

@@ -2,6 +2,7 @@
 
 use super::columns::{refuse, text_of};
 use super::create::{definition, fill_table, finish, is_detached, place, unfinished_name};
+use super::drop::{in_place_of, replaceable};
 use super::{columns, propose, text, uuids};
 use crate::agg::combinator::state;
 use crate::bind::cast;
@@ -79,7 +80,8 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     } else if !parameterized {
         columns::check_names(&schema.columns)?;
     }
-    let (gone, mut steps) = (super::drop::replaced(env, present.as_deref())?, Vec::new());
+    replaceable(env, present.as_deref())?;
+    let (replaced, mut steps) = (present.as_ref().map(|t| t.table_ref()), Vec::new());
     if v.materialized {
         let leaves_out = env.settings.bool_or("allow_materialized_view_with_bad_select", false)?;
         let fits = |target: &TableSchema| {
@@ -117,7 +119,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     let created = |view: TableSchema| CatalogCommand::CreateTable { table: Box::new(view), if_not_exists: false };
     let Some(target) = target.filter(|_| v.populate) else {
         steps.push(created(schema));
-        return propose(env, CatalogCommand::Together([gone, steps].concat())).map(|_| Outcome::Done);
+        return in_place_of(env, replaced, steps);
     };
     let names = ast::InsertColumns::List(given.iter().map(|c| ast::Ident::new(&*c.name)).collect());
     // It reads the snapshots that `view_of` took: later ones have rows that the view gets by itself.
@@ -125,9 +127,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     // Beside the view that it replaces it would bring each new row to their table once more.
     if v.to.is_some() && present.is_some() {
         fill_table(&filling, &target, names, query)?;
-        let mut steps = super::drop::replaced(env, place(env, &database, name)?.as_deref())?;
-        steps.push(created(schema));
-        return propose(env, CatalogCommand::Together(steps)).map(|_| Outcome::Done);
+        return in_place_of(env, replaced, vec![created(schema)]);
     }
     // It follows its table from now on, and gets its name when it has the rows from before.
     let wanted = schema.table_ref();

@@ -8,11 +8,12 @@ use super::complete::Completer;
 use super::part_order::{is_small, sorted};
 use super::partitions::{Touched, check_keys};
 use super::write::{env_folds, stored};
-use crate::bind::{unique_keys, view_query};
+use crate::bind::{cast, unique_keys, view_query};
 use crate::engine::execute::with_binder;
 use crate::engine::{Block, Used};
 use crate::exec::{QueryEnv, TableRows, run};
-use crate::expr::{internal, metered};
+use crate::expr::{Expr, eval, internal, metered};
+use crate::func::Column;
 use crate::sql::ast;
 use arrow::array::{ArrayRef, UInt32Array};
 use olly_types::batch::{Batch, BatchColumn, LEAST_ROW_WEIGHT, MOST_ROWS, to_carrier};
@@ -356,17 +357,24 @@ fn rows_of(env: &Arc<QueryEnv>, source: &Arc<TableSchema>, section: &Section) ->
     if source.stored_columns().all(|def| columns.iter().any(|(id, _)| *id == def.id)) {
         return Ok(TableRows { schema: Arc::clone(source), columns, rows });
     }
-    // A column has come a moment ago.
-    let own = |(id, array): (ColumnId, ArrayRef)| {
-        let def = source.column(id)?;
-        // Its type may have changed a moment ago.
-        let later = source.columns.iter().find(|c| c.former == Some(id) && section.batch.column(c.id).is_none());
-        let now = Some(later.unwrap_or(def)).filter(|c| c.insertable())?;
-        Some((now.name.to_string(), def.ty.clone(), array))
-    };
-    let block = Block { columns: columns.into_iter().filter_map(own).collect(), rows };
-    let completer = Completer::new(env, Arc::clone(source))?;
-    let columns = completer.complete(env, &block.into())?;
+    // A column has come since the INSERT began. Views see what the table stores, so MATERIALIZED ones are not computed again.
+    let open = Arc::new(super::statement::with_computed(source));
+    let mut block = Block { columns: Vec::new(), rows };
+    for now in open.columns.iter().filter(|c| c.insertable()) {
+        // The column, and what it was before each change of its type.
+        let chain: Vec<&ColumnDef> = std::iter::successors(Some(now), |c| open.column(c.former?)).collect();
+        let values = |c: &ColumnDef| columns.iter().find(|(id, _)| *id == c.id).map(|(_, array)| Arc::clone(array));
+        let given = chain.iter().copied().enumerate().find_map(|(at, c)| Some((at, &c.ty, values(c)?)));
+        let Some((at, mut ty, mut array)) = given else { continue };
+        // The completer makes the last conversion.
+        for between in chain.iter().copied().take(at).skip(1).rev().filter(|c| !c.undone) {
+            let value = cast(Expr::column(0, ty.clone()), &between.ty, &env.context)?;
+            array = eval(&value, &[Column::Array(array)], rows, &env.context)?.into_array(rows)?;
+            ty = &between.ty;
+        }
+        block.columns.push((now.name.to_string(), ty.clone(), array));
+    }
+    let columns = Completer::new(env, open)?.complete(env, &block.into())?;
     Ok(TableRows { schema: Arc::clone(source), columns, rows })
 }
 
