@@ -56,6 +56,21 @@ def test_what_a_file_lacks_is_the_default_of_its_column(db, rest, stored):
     assert db.rows("SELECT * FROM filled ORDER BY k") == stored
 
 
+@pytest.mark.parametrize("column, given", [("n", 2), ("a", [2]), ("d", 2)])
+def test_a_default_that_reads_what_a_file_does_not_fill_fails_once_it_is_needed(db, column, given):
+    """chDB 26.9 stores the first row too, and refuses the second (47)."""
+    db.query("CREATE OR REPLACE TABLE filled (k UInt8, b UInt8 DEFAULT 5, n Nullable(UInt8) DEFAULT b, a Array(UInt8) DEFAULT [b], d UInt8 DEFAULT b) ENGINE = Memory")
+    write = "INSERT INTO FUNCTION file('lacking.raw', 'RawBLOB') SELECT '%s'"
+    insert = f"INSERT INTO filled (k, {column}) SELECT * FROM file('lacking.raw', JSONEachRow)"
+    db.query(write % '{"k":1,"n":2,"a":[2],"d":2}', engine_file_truncate_on_insert=1)
+    db.query(insert)
+    db.query(write % '{"k":2}', engine_file_truncate_on_insert=1)
+    with pytest.raises(QueryError) as error:
+        db.query(insert)
+    assert f"lacks a value for {column}" in error.value.body
+    assert db.rows(f"SELECT k, {column} FROM filled") == [[1, given]]
+
+
 def test_a_pattern_reads_many_files(db):
     for number in range(3):
         db.query(f"INSERT INTO FUNCTION file('many_{number}.csv', 'CSV', 'x UInt8') VALUES ({number}), ({number + 10})", engine_file_truncate_on_insert=1)

@@ -300,13 +300,34 @@ trait FromF64 {
 }
 impl FromF64 for f32 {
     fn from_f64(f: f64) -> f32 {
-        f as f32
+        narrowed(f)
     }
 }
 impl FromF64 for f64 {
     fn from_f64(f: f64) -> f64 {
         f
     }
+}
+
+/// Bits of a fraction that Float64 has more than Float32.
+const MORE_BITS: u32 = 29;
+
+/// A Float32 as [`Value::Float`] holds it. A NaN keeps its bits, of which the processor's conversion would set one.
+pub fn widened(f: f32) -> f64 {
+    if !f.is_nan() {
+        return f64::from(f);
+    }
+    let bits = u64::from(f.to_bits());
+    f64::from_bits((bits >> 31) << 63 | f64::INFINITY.to_bits() | (bits & 0x7F_FFFF) << MORE_BITS)
+}
+
+/// The nearest Float32, and so the way back from [`widened`].
+pub(crate) fn narrowed(f: f64) -> f32 {
+    let bits = f.to_bits();
+    if !f.is_nan() || bits.trailing_zeros() < MORE_BITS {
+        return f as f32;
+    }
+    f32::from_bits(((bits >> 63) as u32) << 31 | f32::INFINITY.to_bits() | ((bits >> MORE_BITS) as u32 & 0x7F_FFFF))
 }
 
 /// The value of a carrier array at a row.
@@ -364,7 +385,9 @@ pub fn value_at(array: &ArrayRef, row: usize, ty: &Type) -> Result<Value> {
             DataType::Int16 => int!(at::Int16Type, Int, i64),
             DataType::Int32 => int!(at::Int32Type, Int, i64),
             DataType::Int64 => int!(at::Int64Type, Int, i64),
-            DataType::Float32 => int!(at::Float32Type, Float, f64),
+            DataType::Float32 => {
+                Value::Float(widened(array.as_primitive_opt::<at::Float32Type>().ok_or_else(mismatch)?.value(row)))
+            }
             DataType::Float64 => int!(at::Float64Type, Float, f64),
             DataType::Decimal32(..) => int!(at::Decimal32Type, Decimal, i128),
             DataType::Decimal64(..) => int!(at::Decimal64Type, Decimal, i128),

@@ -24,6 +24,7 @@ pub(super) fn check(function: &str, args: &[Expr], context: &EvalContext) -> Res
         }
         ("accurateCastOrNull", [_, ty, ..]) => has_null(ty),
         ("arrayElement" | "arrayElementOrNull", [map, x]) => is_key(function, map.ty.base(), x.ty.base()),
+        ("countMatchesCaseInsensitive", [_, pattern]) => has_ascii_cases(pattern),
         ("mapUpdate", [map, _]) => has_flat_keys(map.ty.base()),
         (
             "JSONExtract"
@@ -112,6 +113,24 @@ fn have_other_scales(a: &Type, b: &Type) -> bool {
         (Type::Tuple(a), Type::Tuple(b)) => a.iter().zip(b.iter()).any(|((_, a), (_, b))| have_other_scales(a, b)),
         _ => false,
     }
+}
+
+/// ClickHouse seeks a pattern's plain text first, in any case of ASCII alone. What stands in brackets is no such text.
+fn has_ascii_cases(pattern: &Expr) -> Result<()> {
+    let Some(Value::Bytes(text)) = pattern.as_literal() else { return Ok(()) };
+    let (mut in_brackets, mut is_escaped) = (false, false);
+    for c in String::from_utf8_lossy(text).chars() {
+        if !in_brackets && !c.is_ascii() && (c.is_lowercase() || c.is_uppercase()) {
+            let what =
+                "countMatchesCaseInsensitive of letters beyond ASCII (write countMatches with (?i) in the pattern)";
+            return Err(Error::unsupported(what));
+        }
+        if !is_escaped && matches!(c, '[' | ']') {
+            in_brackets = c == '[';
+        }
+        is_escaped = !is_escaped && c == '\\';
+    }
+    Ok(())
 }
 
 /// `m[x]` knows no fractions, and nothing that has parts.

@@ -6,14 +6,14 @@ use crate::agg::combinator::state::checked;
 use crate::bind::{Binder, cast, visible};
 use crate::exec::QueryEnv;
 use crate::sql::display::format_expr;
-use crate::sql::rewrite::{columns_read, expanded, qualify_part};
+use crate::sql::rewrite::{columns_read, expand_aliases, expanded, qualify_part};
 use crate::sql::walk::for_each_child;
 use crate::sql::{ast, expression_of};
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
 use olly_types::text::Zone;
 use olly_types::ty::SERVER_ZONE;
 use olly_types::{Code, Error, Result, Type, limits};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// Refuses what is not there, by name.
@@ -270,10 +270,41 @@ pub(super) fn settle(env: &Arc<QueryEnv>, columns: &mut [ColumnDef]) -> Result<(
 
 /// The text of a default or a constraint, in which tables of engine Set have their database.
 pub(super) fn kept_text(env: &QueryEnv, e: &ast::Expr) -> String {
+    format_expr(&qualified(env, e))
+}
+
+fn qualified(env: &QueryEnv, e: &ast::Expr) -> ast::Expr {
     let is_set = |name: &str| env.shared.catalog.table(&env.database, name).is_some_and(|t| t.engine == Engine::Set);
     let mut e = e.clone();
     qualify_part(&mut e, &env.database, &is_set);
-    format_expr(&e)
+    e
+}
+
+/// Binds those of a statement's expressions that the table got as defaults and checks. Their kept texts are spared the refusals of
+/// queries, since an earlier build may have let them in; what is written now is not.
+pub(super) fn check_calls<'e>(
+    env: &Arc<QueryEnv>,
+    t: &TableSchema,
+    written: impl Iterator<Item = &'e ast::Expr>,
+) -> Result<()> {
+    let checks = t.constraints.iter().filter(|c| !c.assume).map(|c| c.expression.as_str());
+    let kept: BTreeSet<&str> = t.columns.iter().filter_map(|c| c.default.as_deref()).chain(checks).collect();
+    let all = visible(&t.columns);
+    for mut e in written.map(|e| qualified(env, e)).filter(|e| kept.contains(format_expr(e).as_str())) {
+        expand_aliases(std::slice::from_mut(&mut e))?;
+        Binder::of_defaults(env).standalone(&e, &all)?;
+    }
+    Ok(())
+}
+
+/// The default or the constraint that a command gives.
+pub(super) fn given_by(command: &ast::AlterCommand) -> Option<&ast::Expr> {
+    use ast::AlterCommand::*;
+    match command {
+        AddColumn { column, .. } | ModifyColumn { column, .. } => column.default.as_ref()?.expr.as_ref(),
+        AddConstraint { constraint, .. } | ModifyConstraint { constraint, .. } => Some(&constraint.expr),
+        _ => None,
+    }
 }
 
 /// Refuses what is no value of a row, with the codes that ClickHouse has in that place for a subquery and for `arrayJoin`.

@@ -313,6 +313,10 @@ pub(super) fn definition(
     }
     // Every expression must bind over the table as it will be.
     crate::insert::Completer::new(env, Arc::new(schema.clone()))?;
+    if let Some(e) = elements {
+        let defaults = e.columns.iter().filter_map(|c| c.default.as_ref()?.expr.as_ref());
+        columns::check_calls(env, &schema, defaults.chain(e.constraints.iter().map(|c| &c.expr)))?;
+    }
     Ok((schema, fill))
 }
 
@@ -344,20 +348,18 @@ fn merge_tree(
     let lenient = lenient.transpose()?;
     let env = lenient.as_ref().unwrap_or(env);
     let nullable = schema.is_on("allow_nullable_key");
-    let marked: Vec<ast::Expr> =
-        elements.iter().flat_map(|e| &e.columns).filter(|c| c.primary_key).map(|c| name_expr(&c.name)).collect();
+    let marked = elements.and_then(ast::TableElements::marked_key);
     let primary = c.storage.primary_key.as_ref().or(elements.and_then(|e| e.primary_key.as_ref()));
-    if primary.is_some() && !marked.is_empty() {
+    if primary.is_some() && marked.is_some() {
         return Err(Error::new(Code::BadArguments, "PRIMARY KEY is given more than once"));
     }
-    let marked = (!marked.is_empty()).then(|| tuple_expr(marked));
     let primary = primary.or(marked.as_ref());
     let has_key = c.storage.order_by.is_some() || primary.is_some();
     if !has_key && !env.settings.bool_or("create_table_empty_primary_key_by_default", true)? {
         let text = "You must provide an ORDER BY or PRIMARY KEY expression in the table definition, or ORDER BY ()";
         return Err(Error::new(Code::BadArguments, text));
     }
-    let none = tuple_expr(Vec::new());
+    let none = ast::Expr::bare(ast::ExprKind::Function(Box::new(ast::FunctionCall::new("tuple", Vec::new()))));
     let order = c.storage.order_by.as_ref().or(primary).unwrap_or(&none);
     for key in primary.into_iter().chain(&c.storage.sample_by) {
         reads(key, columns)?;
@@ -458,18 +460,6 @@ pub(super) fn bare(e: &ast::Expr) -> String {
 
 pub(super) fn constraint(env: &QueryEnv, c: &ast::ConstraintDef) -> ConstraintDef {
     ConstraintDef { name: c.name.value.clone(), expression: columns::kept_text(env, &c.expr), assume: c.assume }
-}
-
-fn name_expr(name: &ast::Ident) -> ast::Expr {
-    ast::Expr::bare(ast::ExprKind::Identifier(vec![name.clone()]))
-}
-fn tuple_expr(args: Vec<ast::Expr>) -> ast::Expr {
-    // `(a, b)`, but `tuple()`.
-    let form = if args.len() > 1 { ast::CallForm::Operator } else { ast::CallForm::Call };
-    ast::Expr::bare(ast::ExprKind::Function(Box::new(ast::FunctionCall {
-        form,
-        ..ast::FunctionCall::new("tuple", args)
-    })))
 }
 
 /// A key's text as `system.tables` shows it: the parts without the tuple's parentheses.

@@ -318,6 +318,7 @@ fn inner_table(env: &Arc<QueryEnv>, v: &ast::CreateView, view: &TableSchema) -> 
     };
     let table = ast::CreateTable {
         attach: false,
+        dictionary: false,
         or_replace: false,
         replace: false,
         temporary: false,

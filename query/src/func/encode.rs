@@ -369,7 +369,7 @@ fn from_bytes(call: &Call<'_>, ty: &Type) -> Result<ArrayRef> {
         .map(|r| {
             let n = raw.get(r).iter().take(width).rev().fold(0u64, |n, b| n << 8 | u64::from(*b));
             match ty {
-                Type::Float32 => Value::Float(f64::from(f32::from_bits(n as u32))),
+                Type::Float32 => Value::Float(olly_types::value::widened(f32::from_bits(n as u32))),
                 Type::Float64 => Value::Float(f64::from_bits(n)),
                 Type::Int8 => Value::Int(i64::from(n as i8)),
                 Type::Int16 => Value::Int(i64::from(n as i16)),

@@ -162,7 +162,7 @@ fn value(bytes: &[u8], ty: &Type) -> Value {
     match ty {
         Type::Uuid => Value::bytes(uuid_from_halves(n as u64, (n >> 64) as u64)),
         Type::Bool => Value::UInt(u64::from(n != 0)),
-        Type::Float32 => Value::Float(f64::from(f32::from_bits(n as u32))),
+        Type::Float32 => Value::Float(olly_types::value::widened(f32::from_bits(n as u32))),
         Type::Float64 => Value::Float(f64::from_bits(n as u64)),
         Type::Decimal(..) => Value::Decimal(signed),
         ty if ty.is_signed_integer() || matches!(ty, Type::DateTime64(..)) => Value::Int(signed as i64),

@@ -5,7 +5,7 @@ use crate::bind::Binder;
 use crate::engine::{Block, Given};
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, ExprKind, Literal, TableExprKind};
-use crate::sql::display::quote_ident;
+use crate::sql::display::{format_expr, quote_ident};
 use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
 use olly_types::{Result, TableId, Type};
 use std::collections::BTreeMap;
@@ -95,25 +95,32 @@ fn listed(projection: &[ast::Expr]) -> Option<Vec<&str>> {
     Some(names)
 }
 
-/// These names with the types and defaults of the columns that they fill. Where a default reads a column that the data has not by
-/// that name, the table has to compute them: what the data lacks is NULL then.
+/// These names with the types and defaults of the columns that they fill. A default that reads a column which the data has not by
+/// that name cannot be computed: as in ClickHouse that is an error once a row needs it.
 fn structure(names: &[&str], table: &TableSchema, columns: &[(String, Type)]) -> String {
     let default = |column: &str| table.column_named(column).and_then(|c| c.default.as_deref());
     let is_there = |c: &ColumnDef| names.iter().zip(columns).any(|(name, (own, _))| *name == own && *c.name == **name);
     let stands_alone =
         |text: &str| table.columns.iter().all(|c| c.hidden || is_there(c) || !crate::ddl::reads(text, &c.name));
-    let in_file = columns.iter().filter_map(|(column, _)| default(column)).all(stands_alone);
     let mut out = String::new();
     for (name, (column, ty)) in names.iter().zip(columns) {
         out.push_str(if out.is_empty() { "" } else { ", " });
         quote_ident(&mut out, name);
         out.push_str(&match default(column) {
-            Some(text) if in_file => format!(" {ty} DEFAULT {text}"),
-            Some(_) if ty.base().can_be_nullable() => format!(" {}", Type::nullable(ty.base().clone())),
-            _ => format!(" {ty}"),
+            Some(text) if stands_alone(text) => format!(" {ty} DEFAULT {text}"),
+            Some(_) => format!(" {ty} DEFAULT {}", failing(column, ty)),
+            None => format!(" {ty}"),
         });
     }
     out
+}
+
+/// An expression of a column's type that fails for want of its default.
+fn failing(column: &str, ty: &Type) -> String {
+    let message =
+        format!("The data lacks a value for {column}, whose DEFAULT reads a column that the data does not fill");
+    let (ty, message) = (format_expr(&text(&ty.to_string())), format_expr(&text(&message)));
+    format!("[defaultValueOfTypeName({ty})][throwIf(1, {message})]")
 }
 
 /// Data in these columns, with the values of their `defaults` where it leaves some out.

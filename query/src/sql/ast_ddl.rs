@@ -29,6 +29,8 @@ pub struct CreateFunction {
 #[derive(Debug, Clone, PartialEq)]
 pub struct CreateTable {
     pub attach: bool,
+    /// `ATTACH DICTIONARY`
+    pub dictionary: bool,
     /// `CREATE OR REPLACE`
     pub or_replace: bool,
     /// `REPLACE TABLE` (the table has to exist)
@@ -71,6 +73,20 @@ pub struct TableElements {
     pub constraints: Vec<ConstraintDef>,
     /// `PRIMARY KEY (…)` among the columns.
     pub primary_key: Option<Expr>,
+}
+
+impl TableElements {
+    /// The key of the columns that say PRIMARY KEY, if some do: `(a, b)`, but `tuple(a)`.
+    pub fn marked_key(&self) -> Option<Expr> {
+        let marked = self.columns.iter().filter(|c| c.primary_key);
+        let names: Vec<Expr> = marked.map(|c| Expr::bare(ExprKind::Identifier(vec![c.name.clone()]))).collect();
+        let form = match names.len() {
+            0 => return None,
+            1 => CallForm::Call,
+            _ => CallForm::Operator,
+        };
+        Some(Expr::bare(ExprKind::Function(Box::new(FunctionCall { form, ..FunctionCall::new("tuple", names) }))))
+    }
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -303,6 +319,8 @@ pub struct RenameStatement {
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct AlterTable {
+    /// Written as `CREATE INDEX` or `DROP INDEX`, which is its one command.
+    pub of_index: bool,
     pub temporary: bool,
     pub name: TableName,
     pub on_cluster: Option<Ident>,

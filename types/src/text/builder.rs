@@ -360,7 +360,7 @@ impl ColumnBuilder {
 
     pub fn append_float(&mut self, f: f64) -> Result<()> {
         match &mut self.data {
-            Data::F32(v) => v.push(f as f32),
+            Data::F32(v) => v.push(crate::value::narrowed(f)),
             Data::F64(v) => v.push(f),
             _ => return Err(self.wrong("a float")),
         }

@@ -14,6 +14,29 @@ impl Writer {
     // --- ALTER ---
 
     pub(super) fn alter(&mut self, a: &AlterTable) {
+        match a.commands.as_slice() {
+            [AlterCommand::AddIndex { if_not_exists, index, .. }] if a.of_index => {
+                self.push(if *if_not_exists { "CREATE INDEX IF NOT EXISTS " } else { "CREATE INDEX " });
+                self.index_on(&index.name, a);
+                self.index_rest(index);
+            }
+            [AlterCommand::DropIndex { if_exists, name }] if a.of_index => {
+                self.push("DROP INDEX ");
+                self.if_exists(*if_exists);
+                self.index_on(name, a);
+            }
+            _ => self.alter_table(a),
+        }
+    }
+
+    fn index_on(&mut self, index: &Ident, a: &AlterTable) {
+        self.ident(index);
+        self.push(" ON ");
+        self.table_name(&a.name);
+        self.on_cluster(&a.on_cluster);
+    }
+
+    fn alter_table(&mut self, a: &AlterTable) {
         self.push(if a.temporary { "ALTER TEMPORARY TABLE " } else { "ALTER TABLE " });
         self.table_name(&a.name);
         self.on_cluster(&a.on_cluster);

@@ -73,7 +73,7 @@ impl Writer {
         if t.temporary {
             self.push("TEMPORARY ");
         }
-        self.push("TABLE ");
+        self.push(if t.dictionary { "DICTIONARY " } else { "TABLE " });
         if t.if_not_exists {
             self.push("IF NOT EXISTS ");
         }
@@ -81,7 +81,7 @@ impl Writer {
         self.uuid(&t.uuid);
         self.on_cluster(&t.on_cluster);
         if let Some(e) = &t.elements {
-            self.table_elements(e);
+            self.table_elements(e, &t.storage);
         }
         match &t.source {
             CreateSource::Table { name, clone } => {
@@ -144,7 +144,7 @@ impl Writer {
             self.uuid(&v.inner_uuid);
         }
         if let Some(e) = &v.elements {
-            self.table_elements(e);
+            self.table_elements(e, &v.storage);
         }
         if !v.column_names.is_empty() {
             self.line();
@@ -179,7 +179,9 @@ impl Writer {
         self.push(s.kind);
     }
 
-    pub(super) fn table_elements(&mut self, e: &TableElements) {
+    pub(super) fn table_elements(&mut self, e: &TableElements, storage: &Storage) {
+        // Beside another key, which is an error, the marks of columns stay where they are.
+        let keeps_marks = e.primary_key.is_some() || storage.primary_key.is_some();
         let total = e.columns.len() + e.indexes.len() + e.projections.len() + e.constraints.len();
         if total == 0 {
             return;
@@ -195,7 +197,7 @@ impl Writer {
         };
         self.block(|w| {
             for c in &e.columns {
-                w.column(c);
+                w.column(&ColumnDef { primary_key: c.primary_key && keeps_marks, ..c.clone() });
                 separate(w);
             }
             for i in &e.indexes {
@@ -327,6 +329,11 @@ impl Writer {
 
     pub(super) fn index(&mut self, i: &IndexDef) {
         self.ident(&i.name);
+        self.index_rest(i);
+    }
+
+    /// Of an index, what follows its name.
+    pub(super) fn index_rest(&mut self, i: &IndexDef) {
         self.push(" ");
         self.bare(&i.expr);
         if let Some(t) = &i.index_type {
@@ -459,8 +466,11 @@ impl Writer {
 
 /// A PRIMARY KEY among the columns is written with the table's clauses.
 fn with_key<'s>(storage: &'s Storage, elements: Option<&TableElements>) -> Cow<'s, Storage> {
-    match elements.and_then(|e| e.primary_key.as_ref()).filter(|_| storage.primary_key.is_none()) {
-        Some(key) => Cow::Owned(Storage { primary_key: Some(key.clone()), ..storage.clone() }),
+    match elements
+        .and_then(|e| e.primary_key.clone().or_else(|| e.marked_key()))
+        .filter(|_| storage.primary_key.is_none())
+    {
+        Some(key) => Cow::Owned(Storage { primary_key: Some(key), ..storage.clone() }),
         None => Cow::Borrowed(storage),
     }
 }

@@ -112,7 +112,7 @@ impl Writer {
             |all: &[Transformer]| matches!(all.last(), Some(Transformer::ApplyLambda(_, prefix)) if prefix.is_empty());
         match &e.kind {
             ExprKind::Lambda(l) => l.as_call.is_none(),
-            ExprKind::Function(f) => operator_of(f).is_some(),
+            ExprKind::Function(f) => operator_of(f).is_some() && !is_negated_literal(e),
             // What follows would belong to the lambda's body.
             ExprKind::Asterisk(a) => ends_with_lambda(&a.transformers),
             ExprKind::Columns(c) => ends_with_lambda(&c.transformers),
@@ -214,7 +214,7 @@ impl Writer {
         match (operator_of(f), f.args.as_slice()) {
             (Some(Operator::Prefix(symbol)), [a]) => {
                 self.push(symbol);
-                let literal = symbol == "-" && is_scalar(Some(a));
+                let literal = symbol == "-" && (is_scalar(Some(a)) || is_negated_literal(a));
                 if literal && !a.parenthesized && a.alias.is_none() {
                     self.push("(");
                     self.expr(a, false);
@@ -257,7 +257,7 @@ impl Writer {
             }
             (Some(Operator::TupleElement), [a, b]) => {
                 let called = match &a.kind {
-                    ExprKind::Function(f) => f.name != "tuple" && f.over.is_none(),
+                    ExprKind::Function(f) => f.name != "tuple" || f.over.is_some(),
                     kind => matches!(kind, ExprKind::Subquery(_)),
                 };
                 if called && a.alias.is_none() && !a.parenthesized {
@@ -274,12 +274,12 @@ impl Writer {
         }
     }
 
-    /// What is subscripted: a negative number and a window function need parentheses too.
+    /// What is subscripted: a negative number needs parentheses too.
     fn base(&mut self, a: &Expr) {
         let special = match &a.kind {
             ExprKind::Literal(Literal::Int(_)) | ExprKind::Asterisk(_) => true,
             ExprKind::Literal(Literal::Float(f)) => f.is_sign_negative(),
-            ExprKind::Function(f) => f.over.is_some(),
+            ExprKind::Function(_) => is_negated_literal(a),
             _ => false,
         };
         if special && a.alias.is_none() && !a.parenthesized {
@@ -454,6 +454,13 @@ fn is_scalar(e: Option<&Expr>) -> bool {
         Some(ExprKind::Literal(l)) => !matches!(l, Literal::Tuple(_) | Literal::Array(_)),
         _ => false,
     }
+}
+
+/// `-(1)`, which is an operand without more parentheses, as `-1` is.
+fn is_negated_literal(e: &Expr) -> bool {
+    let ExprKind::Function(f) = &e.kind else { return false };
+    let is_literal = f.args.first().is_some_and(|a| a.alias.is_none() && is_scalar(Some(a)));
+    is_literal && matches!(operator_of(f), Some(Operator::Prefix("-")))
 }
 
 fn operator_of(f: &FunctionCall) -> Option<Operator> {

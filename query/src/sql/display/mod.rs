@@ -197,8 +197,8 @@ pub fn is_plain_ident(s: &str) -> bool {
     first.is_some_and(|c| c.is_ascii_alphabetic() || c == b'_')
         && bytes.all(|c| c.is_ascii_alphanumeric() || c == b'_')
         && ![
-            "ALL", "DISTINCT", "FALSE", "FROM", "INF", "INFINITY", "NAN", "NULL", "SELECT", "TABLE", "TOP", "TRUE",
-            "VALUES", // Ours, so that such names read back.
+            "ALL", "DISTINCT", "FALSE", "FROM", "INF", "INFINITY", "NAN", "NULL", "SELECT", "SOME", "TABLE", "TOP",
+            "TRUE", "VALUES", // Ours, so that such names read back.
             "EXPLAIN", "NOT", "WITH",
         ]
         .iter()

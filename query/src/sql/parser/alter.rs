@@ -53,7 +53,7 @@ impl Parser<'_> {
             }
             Ok(c)
         })?;
-        Ok(StatementKind::Alter(Box::new(AlterTable { temporary, name, on_cluster, commands })))
+        Ok(StatementKind::Alter(Box::new(AlterTable { of_index: false, temporary, name, on_cluster, commands })))
     }
 
     /// At DATABASE: `db [ON CLUSTER c] MODIFY COMMENT '…'`
@@ -117,7 +117,7 @@ impl Parser<'_> {
         let mut index = self.index_rest(index, start, false)?;
         index.expr.parenthesized = false;
         let commands = vec![AlterCommand::AddIndex { if_not_exists, index, position: None }];
-        Ok(StatementKind::Alter(Box::new(AlterTable { temporary: false, name, on_cluster, commands })))
+        Ok(StatementKind::Alter(Box::new(AlterTable { of_index: true, temporary: false, name, on_cluster, commands })))
     }
 
     /// After DROP INDEX: `[IF EXISTS] name ON t`
@@ -127,7 +127,7 @@ impl Parser<'_> {
         self.expect_kw("ON")?;
         let (name, on_cluster) = (self.table_name()?, self.on_cluster()?);
         let commands = vec![AlterCommand::DropIndex { if_exists, name: index }];
-        Ok(StatementKind::Alter(Box::new(AlterTable { temporary: false, name, on_cluster, commands })))
+        Ok(StatementKind::Alter(Box::new(AlterTable { of_index: true, temporary: false, name, on_cluster, commands })))
     }
 
     /// Whether a command begins `ahead` places from here: its verb and a word that may follow that, since a verb alone may be a

@@ -67,7 +67,7 @@ impl Parser<'_> {
                 return self.create_dictionary(or_replace, replace);
             }
             let table = self.create_table()?;
-            return Ok(StatementKind::CreateTable(Box::new(CreateTable { attach, ..table })));
+            return Ok(StatementKind::CreateTable(Box::new(CreateTable { attach, dictionary: true, ..table })));
         }
         const OTHERS: &[&str] = &[
             "DICTIONARY",
@@ -133,6 +133,7 @@ impl Parser<'_> {
         let on_cluster = self.on_cluster()?;
         let mut t = CreateTable {
             attach: false,
+            dictionary: false,
             or_replace: false,
             replace: false,
             temporary: false,
