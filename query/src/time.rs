@@ -4,7 +4,8 @@
 
 use crate::func::num::{Vals, array, vals};
 use crate::func::{Call, EvalContext};
-use arrow::array::ArrayRef;
+use arrow::array::{ArrayRef, AsArray};
+use arrow::datatypes::Int64Type;
 use olly_types::text::{Zone, civil_from_days, days_from_civil};
 use olly_types::ty::IntervalUnit;
 use olly_types::{Result, Type};
@@ -193,6 +194,25 @@ impl Instants {
     fn day(&self, row: usize) -> i64 {
         self.ticks.get(row).clamp(FIRST_DAY, LAST_DAY)
     }
+}
+
+/// The whole seconds of a DateTime64's values; None where one of them is beyond those of a DateTime.
+pub fn whole_seconds(times: &ArrayRef, precision: u8) -> Option<Vec<u32>> {
+    fn divided(ticks: &[i64], by_unit: impl Fn(u64) -> u64) -> Option<Vec<u32>> {
+        let mut bits = 0;
+        let one = |ticks: &i64| {
+            // Those before 1970 are too large so, whatever the unit.
+            let seconds = by_unit(*ticks as u64);
+            bits |= seconds;
+            seconds as u32
+        };
+        let seconds = ticks.iter().map(one).collect();
+        u32::try_from(bits).is_ok().then_some(seconds)
+    }
+    let ticks = times.as_primitive_opt::<Int64Type>()?.values();
+    let unit = 10u64.pow(u32::from(precision));
+    // A division by a constant is a multiplication, and most times have nanoseconds.
+    if precision == 9 { divided(ticks, |t| t / 1_000_000_000) } else { divided(ticks, |t| t / unit) }
 }
 
 /// Last day that ClickHouse moves a Date or DateTime to by months, before it wraps: 2299-12-31.

@@ -27,6 +27,26 @@ pub fn view(text: &[u8], buffer: u32, offset: u32) -> u128 {
     }
 }
 
+/// The [`view`] of a text in the first buffer, whose bytes these are; of an empty one where they have no such places. A short text is
+/// read together with what follows it: a branch by its length would be guessed wrong for most rows of ids and numbers.
+#[inline(always)]
+pub fn view_in(bytes: &[u8], from: usize, to: usize) -> u128 {
+    /// By the length of a text, its bits.
+    const OWN: [u128; SHORT + 1] = {
+        let (mut all, mut length) = ([0; SHORT + 1], 1);
+        while length <= SHORT {
+            all[length] = (1 << (8 * length)) - 1;
+            length += 1;
+        }
+        all
+    };
+    let text = bytes.get(from..to).unwrap_or_default();
+    match (OWN.get(text.len()), bytes.get(from..).and_then(<[u8]>::first_chunk::<16>)) {
+        (Some(own), Some(more)) => text.len() as u128 | (u128::from_le_bytes(*more) & own) << 32,
+        _ => view(text, 0, from as u32),
+    }
+}
+
 /// The bytes of a short text as a number. The two parts that longer ones are read in overlap: what both have is the same.
 #[inline(always)]
 fn packed(text: &[u8]) -> u128 {
@@ -160,14 +180,34 @@ fn too_large() -> Error {
 pub fn of_binary(array: &BinaryArray) -> BinaryViewArray {
     let bytes = array.value_data();
     let own = |ends: &[i32]| match *ends {
-        [from, to] => view(bytes.get(from as usize..to as usize).unwrap_or_default(), 0, from as u32),
+        [from, to] => view_in(bytes, from as usize, to as usize),
         _ => 0,
     };
     let views: Vec<u128> = array.value_offsets().windows(2).map(own).collect();
-    // SAFETY: each view was made by `view` of a text of the one buffer, at its place; there are as many as the array has rows.
+    // SAFETY: each view was made by `view_in` of a text of the one buffer, at its place; there are as many as the array has rows.
     unsafe {
         BinaryViewArray::new_unchecked(ScalarBuffer::from(views), vec![array.values().clone()], array.nulls().cloned())
     }
+}
+
+/// [`of_binary`] of the texts at some places, without NULL: an empty one where there is no such place.
+pub fn of_binary_at(array: &BinaryArray, places: impl Iterator<Item = Option<usize>>) -> BinaryViewArray {
+    let (bytes, offsets) = (array.value_data(), array.value_offsets());
+    let own = |place: Option<usize>| match place.and_then(|place| offsets.get(place..)) {
+        Some([from, to, ..]) => view_in(bytes, *from as usize, *to as usize),
+        _ => 0,
+    };
+    let views: Vec<u128> = places.map(own).collect();
+    // SAFETY: each view was made by `view_in` of a text of the one buffer, at its place, or is that of an empty text.
+    unsafe { BinaryViewArray::new_unchecked(ScalarBuffer::from(views), vec![array.values().clone()], None) }
+}
+
+/// The same of texts that are views already.
+pub fn texts_at(texts: &BinaryViewArray, places: impl Iterator<Item = Option<usize>>) -> BinaryViewArray {
+    let all: &[u128] = texts.views();
+    let views: Vec<u128> = places.map(|place| *all.get(place.unwrap_or(usize::MAX)).unwrap_or(&0)).collect();
+    // SAFETY: the views are those of the array, or of an empty text, which has no bytes.
+    unsafe { BinaryViewArray::new_unchecked(ScalarBuffer::from(views), texts.data_buffers().to_vec(), None) }
 }
 
 /// For each row of the mask the value of `then` where it is set, else that of `otherwise`. A side with another number of values than
@@ -251,6 +291,27 @@ mod tests {
         for text in texts() {
             assert_eq!(view(&text, 3, 77), arrow::array::make_view(&text, 3, 77), "{} bytes", text.len());
         }
+    }
+
+    #[test]
+    fn what_follows_a_text_is_not_in_its_view() {
+        let bytes: Vec<u8> = (200..240).collect();
+        for from in 0..=bytes.len() {
+            for to in from..=bytes.len() {
+                assert_eq!(view_in(&bytes, from, to), view(&bytes[from..to], 0, from as u32), "{from}..{to}");
+            }
+        }
+        assert_eq!([view_in(&bytes, 3, 41), view_in(&bytes, 3, 2), view_in(&bytes, 50, 51)], [0; 3]);
+    }
+
+    #[test]
+    fn places_without_a_text_give_an_empty_one() {
+        let long = "a text that is longer than a view";
+        let binary = BinaryArray::from_iter_values(["left out", "a", long]).slice(1, 2);
+        let places = || [Some(1), None, Some(0), Some(2), Some(9), Some(1)].into_iter();
+        let wanted = BinaryViewArray::from_iter_values([long, "", "a", "", "", long]);
+        assert_eq!(of_binary_at(&binary, places()), wanted);
+        assert_eq!(texts_at(&of_binary(&binary), places()), wanted);
     }
 
     #[test]

@@ -221,20 +221,15 @@ impl Groups {
         let mut rows = std::mem::take(&mut self.rows);
         rows.clear();
         rows.reserve(keys.len());
-        let mut last: Option<(u64, u32)> = None;
         for some in keys.chunks(RUN) {
             let (end, sought) = (rows.len() + some.len(), if is_run(some) { &some[..1] } else { some });
             rows.extend(sought.iter().map(|key| {
                 let key = number(*key);
-                match (self.small.get(key as usize).copied(), last) {
-                    (Some(group), _) if group != FREE => group,
-                    // Rows lie in some order: many a key is that of the row before.
-                    (_, Some((same, group))) if same == key => group,
-                    _ => {
-                        let group = self.group(key);
-                        last = Some((key, group));
-                        group
-                    }
+                // No look at the row before: where a few keys take turns, wrong guesses cost more than the table.
+                let known = if key < SMALL { self.small.get(key as usize) } else { self.others.get(&key) };
+                match known.copied() {
+                    Some(group) if group != FREE => group,
+                    _ => self.group(key),
                 }
             }));
             let group = rows.last().copied().unwrap_or(FREE);

@@ -4,7 +4,7 @@
 use super::cast::{impossible, scale_of};
 use super::num::*;
 use super::{BehindTimes, EvalContext};
-use crate::time::{Offsets, temporal, zone_of};
+use crate::time::{Offsets, temporal, whole_seconds, zone_of};
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes::UInt32Type;
 use olly_types::{Code, Error, Result, Type};
@@ -120,6 +120,11 @@ fn between(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext) -> R
         // West of Greenwich a DateTime may be of the day before the first one.
         let day = |seconds: &u32| offsets.local(i64::from(*seconds)).div_euclid(86_400).max(0) as u16;
         return Ok(super::num::array(times.values().iter().map(day).collect::<Vec<u16>>()));
+    }
+    if let (Type::DateTime64(precision, _), Type::DateTime(_)) = (from, to)
+        && let Some(seconds) = whole_seconds(array, *precision)
+    {
+        return Ok(super::num::array(seconds));
     }
     let (own, result) = (per_second(from), per_second(to));
     let mut out = Vec::with_capacity(array.len());

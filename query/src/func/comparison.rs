@@ -188,6 +188,9 @@ fn compare(call: &Call<'_>, relation: Relation) -> Result<ArrayRef> {
     let days = |t: &Type| matches!(t, Type::Date | Type::Date32);
     if a.is_temporal() && b.is_temporal() && (days(a) != days(b) || a.scale() != b.scale()) {
         let scale = a.scale().unwrap_or(0).max(b.scale().unwrap_or(0));
+        if let (Some(x), Some(y)) = (narrow_instants(call, 0, 1, scale)?, narrow_instants(call, 1, 0, scale)?) {
+            return values!(x, y);
+        }
         return values!(instants(call, 0, 1, scale)?, instants(call, 1, 0, scale)?);
     }
     if (a.is_enum() && b.is_string()) || (a.is_string() && b.is_enum()) {
@@ -320,6 +323,19 @@ fn instants(call: &Call<'_>, i: usize, other: usize, scale: u8) -> Result<Vals<i
         factor *= 86_400;
     }
     Ok(wide_vals(call, i)?.map(|v| v * factor))
+}
+
+/// The same in 64 bits, where these are known to do: as they are for a column of times and the bounds that dashboards give it.
+fn narrow_instants(call: &Call<'_>, i: usize, other: usize, scale: u8) -> Result<Option<Vals<i64>>> {
+    Ok(match &call.types[i] {
+        _ if call.is_const(i) => i64::try_from(instants(call, i, other, scale)?.get(0)).ok().map(Vals::One),
+        Type::DateTime64(own, _) if *own == scale => Some(vals::<i64>(call, i)?),
+        Type::DateTime(_) => {
+            let factor = 10i64.pow(u32::from(scale));
+            Some(vals::<u32>(call, i)?.map(|seconds| i64::from(seconds) * factor))
+        }
+        _ => None,
+    })
 }
 
 /// `=` and `!=` of texts and a constant that stands in its view, with zeroes behind it: equal texts have that very view.

@@ -289,10 +289,10 @@ pub(super) fn clock_start(seconds: i64, unit: IntervalUnit, (width, whole): (i64
     }
 }
 
-/// Starts of DateTimes that a division by a number of seconds finds, as in most zones it does; None where it takes more.
+/// Starts of times that a division by a number of seconds finds, as in most zones it does; None where it takes more.
 fn divided(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone) -> Option<ArrayRef> {
     use IntervalUnit::*;
-    let (Vals::One(n @ 1..), Type::DateTime(_), Type::DateTime(_)) = (n, call.types.first()?, call.result) else {
+    let (Vals::One(n @ 1..), Type::DateTime(_)) = (n, call.result) else {
         return None;
     };
     let (seconds, whole) = match unit {
@@ -304,7 +304,11 @@ fn divided(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone) -> Op
     };
     let width = u32::try_from(n.checked_mul(seconds)?).ok().filter(|_| whole)?;
     let Some(Column::Array(times)) = call.args.first() else { return None };
-    let times = times.as_primitive_opt::<UInt32Type>()?.values();
+    let times = match call.types.first()? {
+        Type::DateTime(_) => times.as_primitive_opt::<UInt32Type>()?.values().clone(),
+        Type::DateTime64(precision, _) => time::whole_seconds(times, *precision)?.into(),
+        _ => return None,
+    };
     let mut starts = Vec::with_capacity(times.len());
     // Neighbours mostly begin together, which is seen of many at once.
     for run in times.chunks(64) {

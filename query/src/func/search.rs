@@ -4,7 +4,7 @@ use super::compiled::{Patterns, once};
 use super::needles::Letters;
 use super::num::*;
 use super::replaced::{replace, replace_regexp};
-use super::text::{LONG, Texts, append, want_named, want_string};
+use super::text::{LONG, Texts, append, put_mapped, want_named, want_string};
 use super::text_lists::lists;
 use super::walk::{Unsure, Walk};
 use super::{Arg, Call, FUNCTION, Family, Function};
@@ -383,7 +383,7 @@ fn like(call: &Call<'_>, any_case: bool, not: bool) -> Result<ArrayRef> {
                     return regex.is_match(s);
                 }
                 lower.clear();
-                lower.extend(s.iter().map(u8::to_ascii_lowercase));
+                put_mapped(s, &mut lower, u8::to_ascii_lowercase);
                 finder.find(&lower).is_some()
             };
             return Ok(flags((0..call.rows).map(|r| has(texts.get(r)) != not).collect()));

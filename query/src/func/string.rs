@@ -1,7 +1,7 @@
 //! Functions over whole strings: case, trimming, length, first and last bytes. Parts: `string_slice`; lists of strings: `string_join`.
 
 use super::num::*;
-use super::text::{Texts, append, slices, want_string};
+use super::text::{Texts, append, put_mapped, slices, want_string};
 use super::{Arg, Call, FUNCTION, Family, Function};
 use arrow::array::ArrayRef;
 use arrow::buffer::OffsetBuffer;
@@ -44,13 +44,19 @@ macro_rules! trim {
 pub const FUNCTIONS: &[Function] = &[
     Function {
         never_fails: true,
-        ..map!("lower", &["lcase"], true, "ASCII letters in lower case.", |s, o| o
-            .extend(s.iter().map(u8::to_ascii_lowercase)))
+        ..map!("lower", &["lcase"], true, "ASCII letters in lower case.", |s, o| put_mapped(
+            s,
+            o,
+            u8::to_ascii_lowercase
+        ))
     },
     Function {
         never_fails: true,
-        ..map!("upper", &["ucase"], true, "ASCII letters in upper case.", |s, o| o
-            .extend(s.iter().map(u8::to_ascii_uppercase)))
+        ..map!("upper", &["ucase"], true, "ASCII letters in upper case.", |s, o| put_mapped(
+            s,
+            o,
+            u8::to_ascii_uppercase
+        ))
     },
     map!("lowerUTF8", &[], false, "Letters of UTF-8 in lower case.", |s, o| valid_parts(s, o, |t, o| o
         .extend_from_slice(t.to_lowercase().as_bytes()))),

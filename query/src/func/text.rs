@@ -94,6 +94,19 @@ pub fn append(rows: usize, bytes: usize, mut f: impl FnMut(usize, &mut Vec<u8>) 
     Ok(Arc::new(out.finish()))
 }
 
+/// Appends what `f` makes of each byte, sixteen at once. The last sixteen overlap those before: one by one the rest of a line would take
+/// as long as all else.
+#[inline]
+pub fn put_mapped(text: &[u8], out: &mut Vec<u8>, f: impl Fn(&u8) -> u8) {
+    let Some(last) = text.last_chunk::<16>() else { return out.extend(text.iter().map(f)) };
+    let end = out.len() + text.len();
+    for block in text.as_chunks::<16>().0 {
+        out.extend_from_slice(&block.map(|b| f(&b)));
+    }
+    out.truncate(end - last.len());
+    out.extend_from_slice(&last.map(|b| f(&b)));
+}
+
 /// Each row counts some, so that the query's end is looked at where the results are short too.
 const ROW_BYTES: usize = 64;
 

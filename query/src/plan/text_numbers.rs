@@ -8,7 +8,6 @@ use arrow::datatypes::UInt32Type;
 use olly_types::budget::{Budget, Reservation};
 use olly_types::{Code, Error, Result};
 use parking_lot::Mutex;
-use std::collections::hash_map::Entry;
 use std::collections::{HashMap, VecDeque};
 use std::hash::{BuildHasherDefault, Hasher};
 use std::sync::Arc;
@@ -110,22 +109,23 @@ impl TextNumbers {
         let texts = array.as_binary_view_opt().ok_or_else(no_text)?;
         // Equal views of one array are equal texts; a text may have several.
         let mut seen: HashMap<u128, u32, BuildHasherDefault<ViewHasher>> = HashMap::default();
-        let mut last = None;
         let mut out = Vec::with_capacity(texts.len());
-        for (i, view) in texts.views().iter().enumerate() {
-            if texts.is_null(i) {
-                out.push(0);
-                continue;
+        for some in texts.views().chunks(RUN) {
+            let from = out.len();
+            let sought = if texts.null_count() == 0 && is_run(some) { &some[..1] } else { some };
+            for (row, view) in (from..).zip(sought) {
+                out.push(match seen.get(view).copied() {
+                    _ if texts.is_null(row) => 0,
+                    Some(number) => number,
+                    None => {
+                        let number = self.0.lock().number(texts.value(row))?;
+                        seen.insert(*view, number);
+                        number
+                    }
+                });
             }
-            let number = match last {
-                Some((same, number)) if same == *view => number,
-                _ => match seen.entry(*view) {
-                    Entry::Occupied(known) => *known.get(),
-                    Entry::Vacant(new) => *new.insert(self.0.lock().number(texts.value(i))?),
-                },
-            };
-            last = Some((*view, number));
-            out.push(number);
+            let last = out.last().copied().unwrap_or(0);
+            out.resize(from + some.len(), last);
         }
         Ok(out)
     }
@@ -185,6 +185,11 @@ mod tests {
             numbers.put(array, 8, &mut out).map(|()| out.into_iter().map(|n| n >> 8).collect::<Vec<u64>>())
         };
         assert_eq!(of(&numbers, &plain(&[Some("a"), Some(long), None, Some("a"), Some("")])).unwrap(), [1, 2, 0, 1, 3]);
+        // A run, and one that ends within the next rows. NULL has the view of an empty text.
+        for (other, number) in [(Some("a"), 1), (None, 0)] {
+            let runs = [vec![Some(""); RUN + 3], vec![other; 2 * RUN]].concat();
+            assert_eq!(of(&numbers, &plain(&runs)).unwrap(), [vec![3; RUN + 3], vec![number; 2 * RUN]].concat());
+        }
         let keys = UInt32Array::from(vec![Some(1), None, Some(0), Some(2), Some(1)]);
         let coded = DictionaryArray::<UInt32Type>::new(keys, plain(&[Some(long), Some("b"), Some("")]));
         let coded: ArrayRef = Arc::new(coded);

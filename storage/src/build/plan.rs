@@ -8,8 +8,8 @@ use crate::part::column::{ColumnPlan, key_bytes, shapes_bytes};
 use crate::part::format::Footer;
 use crate::part::reader::{Holds, PartReader};
 use crate::part::source::{Canon, MapDict, Source};
+use hashbrown::{HashMap, HashSet};
 use olly_types::{ColumnDef, ColumnId, TableSchema, Type};
-use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 /// Values whose hash has these bits clear are looked at.

@@ -73,8 +73,19 @@ pub(crate) fn unpack_words<T: Word>(bytes: &[u8], w: u32, base: u64, out: &mut [
     }
     check(bytes, w, out.len())?;
     let (mask, each) = ((1u64 << w) - 1, (WITHIN_EIGHT / w) as usize);
-    let mut bit = 0;
-    for values in out.chunks_mut(each) {
+    let mut done = 0;
+    // Eight values begin at a byte and lie within 64, always at the same places.
+    for values in out.as_chunks_mut::<8>().0 {
+        let Some(own) = bytes.get(done / 8 * w as usize..).and_then(<[u8]>::first_chunk::<64>) else { break };
+        for (i, to) in values.iter_mut().enumerate() {
+            let bit = i * w as usize;
+            let eight = own.get(bit / 8..).and_then(<[u8]>::first_chunk::<8>).copied().unwrap_or_default();
+            *to = T::of(((u64::from_le_bytes(eight) >> (bit % 8)) & mask).wrapping_add(base));
+        }
+        done += 8;
+    }
+    let mut bit = done * w as usize;
+    for values in out.get_mut(done..).unwrap_or_default().chunks_mut(each) {
         let own = bytes.get(bit / 8..).unwrap_or_default();
         let eight = own.first_chunk::<8>().copied().unwrap_or_else(|| last(own));
         let mut window = u64::from_le_bytes(eight) >> (bit % 8);
@@ -191,5 +202,23 @@ impl<'a> BitReader<'a> {
         let shifted = u128::from_be_bytes(window) << (self.at % 8);
         self.at = end;
         Ok(if n == 0 { 0 } else { (shifted >> (128 - n)) as u64 })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn words_of_every_width_come_back() {
+        for w in 1..=64u32 {
+            for n in [0u64, 1, 7, 8, 9, 100, 513, 1024] {
+                let values: Vec<u64> = (1..=n).map(|i| i.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> (64 - w)).collect();
+                let (mut bytes, mut back) = (Vec::new(), vec![0u64; values.len()]);
+                pack(values.iter().copied(), w, &mut bytes);
+                unpack_words(&bytes, w, 5, &mut back).unwrap();
+                assert!(back.iter().map(|v| v.wrapping_sub(5)).eq(values), "{n} values of {w} bits");
+            }
+        }
     }
 }

@@ -147,7 +147,7 @@ fn estimate(values: &[u64]) -> usize {
 }
 
 fn few_distinct(values: &[u64]) -> Option<Vec<u64>> {
-    let mut seen = std::collections::HashSet::with_capacity(DICTIONARY_MOST + 1);
+    let mut seen = hashbrown::HashSet::with_capacity(DICTIONARY_MOST + 1);
     for v in values {
         seen.insert(*v);
         if seen.len() > DICTIONARY_MOST {

@@ -16,8 +16,8 @@ use crate::bytes::{Get, Put};
 use crate::error::{Error, Result};
 use arrow::array::BinaryViewArray;
 use arrow::buffer::{Buffer, ScalarBuffer};
-use olly_types::views::view;
-use std::collections::HashMap;
+use hashbrown::HashMap;
+use olly_types::views::{view, view_in};
 
 /// The byte that a page begins with.
 const CONSTANT: u8 = 0;
@@ -80,7 +80,7 @@ fn encode_with(values: &[&[u8]], out: &mut Vec<u8>, nested: bool) {
 /// Distinct values in order of first use and the codes, where a dictionary is smaller.
 fn few_distinct<'a>(values: &[&'a [u8]]) -> Option<(Vec<&'a [u8]>, Vec<u64>)> {
     let most = values.len() / 3;
-    let mut seen: HashMap<&[u8], u64, xxhash_rust::xxh3::Xxh3DefaultBuilder> = HashMap::default();
+    let mut seen: HashMap<&[u8], u64> = HashMap::new();
     let mut distinct = Vec::new();
     let mut codes = Vec::with_capacity(values.len());
     for v in values {
@@ -132,28 +132,14 @@ fn unhex(text: &[u8]) -> impl Iterator<Item = u8> + '_ {
     })
 }
 
-const DIGITS: &[u8; 16] = b"0123456789abcdef";
-
-/// The digits of four bytes, all at once.
-fn hex(bytes: [u8; 4]) -> [u8; 8] {
-    let halves = u64::from(u32::from_be_bytes(bytes));
-    let halves = (halves | halves << 16) & 0x0000_ffff_0000_ffff;
-    let halves = (halves | halves << 8) & 0x00ff_00ff_00ff_00ff;
-    let halves = (halves | halves << 4) & 0x0f0f_0f0f_0f0f_0f0f;
-    let letters = (halves + 0x0606_0606_0606_0606) >> 4 & 0x0101_0101_0101_0101;
-    (halves + 0x3030_3030_3030_3030 + letters * u64::from(b'a' - b'9' - 1)).to_be_bytes()
-}
-
 fn push_hex(bytes: &[u8], out: &mut Vec<u8>) {
-    let (fours, rest) = bytes.as_chunks::<4>();
+    // Without a table the compiler makes the digits of many bytes at once.
+    let digit = |half: u8| half + if half < 10 { b'0' } else { b'a' - 10 };
     let at = out.len();
-    out.resize(at + 8 * fours.len(), 0);
-    let (digits, _) = out.get_mut(at..).unwrap_or_default().as_chunks_mut::<8>();
-    for (digits, four) in digits.iter_mut().zip(fours) {
-        *digits = hex(*four);
-    }
-    for b in rest {
-        out.extend([DIGITS[usize::from(b >> 4)], DIGITS[usize::from(b & 15)]]);
+    out.resize(at + 2 * bytes.len(), 0);
+    let (pairs, _) = out.get_mut(at..).unwrap_or_default().as_chunks_mut::<2>();
+    for (pair, b) in pairs.iter_mut().zip(bytes) {
+        *pair = [digit(b >> 4), digit(b & 15)];
     }
 }
 
@@ -165,14 +151,16 @@ pub(crate) struct Strings {
 
 impl Strings {
     /// One view for each length, over `data` in order.
-    fn lengths(lengths: impl Iterator<Item = usize>, data: Vec<u8>, n: usize) -> Result<Strings> {
-        let mut views = Vec::with_capacity(n);
+    fn lengths(lengths: impl Iterator<Item = usize>, data: Vec<u8>) -> Result<Strings> {
         let mut at = 0usize;
-        for length in lengths {
-            let end = at.saturating_add(length);
-            let v = data.get(at..end).ok_or_else(|| Error::damaged("string bytes", "too few"))?;
-            views.push(view(v, 0, at as u32));
-            at = end;
+        let next = |length: usize| {
+            let from = at;
+            at = at.saturating_add(length);
+            view_in(&data, from, at)
+        };
+        let views = lengths.map(next).collect();
+        if at > data.len() {
+            return Err(Error::damaged("string bytes", "too few"));
         }
         Ok(Strings { views, data })
     }
@@ -181,7 +169,7 @@ impl Strings {
     pub fn array(self) -> BinaryViewArray {
         let buffers = if self.data.is_empty() { vec![] } else { vec![Buffer::from_vec(self.data)] };
         let views = ScalarBuffer::from(self.views);
-        // SAFETY: each view was made by `view` from bytes at its offset in the one buffer.
+        // SAFETY: each view was made by `view` or `view_in` from bytes at its offset in the one buffer.
         unsafe { BinaryViewArray::new_unchecked(views, buffers, None) }
     }
 }
@@ -206,7 +194,7 @@ fn decode_with(get: &mut Get<'_>, n: usize, room: &mut Allowance, nested: bool) 
             let total = sum(&lengths)?;
             room.take(total, 1)?;
             let data = get.take(total)?.to_vec();
-            Strings::lengths(lengths.iter().map(|l| *l as usize), data, n)
+            Strings::lengths(lengths.iter().map(|l| *l as usize), data)
         }
         HEX => {
             let lengths = ints::decode(get, n)?;
@@ -214,7 +202,7 @@ fn decode_with(get: &mut Get<'_>, n: usize, room: &mut Allowance, nested: bool) 
             room.take(total, 2)?;
             let mut data = Vec::with_capacity(total * 2);
             push_hex(get.take(total)?, &mut data);
-            Strings::lengths(lengths.iter().map(|l| *l as usize * 2), data, n)
+            Strings::lengths(lengths.iter().map(|l| *l as usize * 2), data)
         }
         NUMBER => {
             let numbers = ints::decode(get, n)?;
@@ -226,7 +214,7 @@ fn decode_with(get: &mut Get<'_>, n: usize, room: &mut Allowance, nested: bool) 
                 put_number(v as i64, &mut data);
                 lengths.push(data.len() - before);
             }
-            Strings::lengths(lengths.into_iter(), data, n)
+            Strings::lengths(lengths.into_iter(), data)
         }
         DICTIONARY if nested => {
             let k = get.count_upto(n)?;
@@ -242,16 +230,18 @@ fn decode_with(get: &mut Get<'_>, n: usize, room: &mut Allowance, nested: bool) 
         UUID => {
             room.take(n, 36)?;
             let raw = get.take(n.saturating_mul(16))?;
-            let mut data = Vec::with_capacity(n * 36);
+            let (mut data, mut digits) = (Vec::with_capacity(n * 36), Vec::new());
             for uuid in raw.chunks_exact(16) {
-                for (i, part) in uuid.chunks(2).enumerate() {
+                digits.clear();
+                push_hex(uuid, &mut digits);
+                for (i, four) in digits.as_chunks::<4>().0.iter().enumerate() {
                     if matches!(i, 2..=5) {
                         data.push(b'-');
                     }
-                    push_hex(part, &mut data);
+                    data.extend_from_slice(four);
                 }
             }
-            Strings::lengths(std::iter::repeat_n(36, n), data, n)
+            Strings::lengths(std::iter::repeat_n(36, n), data)
         }
         _ => Err(Error::damaged("a string page tag of at most 5", tag.to_string())),
     }
@@ -283,9 +273,8 @@ pub(crate) fn decode_few(get: &mut Get<'_>, n: usize, rows: &[u32], room: &mut A
         }
         at = end;
     }
-    let found = own.len();
     // A row out of order, or beyond the page.
-    if rows.next().is_some() { Ok(None) } else { Strings::lengths(own.into_iter(), data, found).map(Some) }
+    if rows.next().is_some() { Ok(None) } else { Strings::lengths(own.into_iter(), data).map(Some) }
 }
 
 /// Whether each value of a page stands in it byte for byte.

@@ -4,7 +4,7 @@
 
 use super::column::spread;
 use super::sizes;
-use super::source::{MapRows, Source};
+use super::source::{MapDict, MapRows, Source, read_stored};
 use crate::encode;
 use crate::error::{Error, Result, arrow};
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, UInt8Array, UInt32Array, UInt64Array};
@@ -14,7 +14,7 @@ use arrow::datatypes::UInt32Type;
 use olly_types::port::Access;
 use olly_types::rows::PLACE_BYTES;
 use olly_types::ty::carrier_field;
-use olly_types::{Type, Value, value};
+use olly_types::{Type, Value, value, views};
 use std::sync::Arc;
 
 /// The type that an access gives, or an error for one that the column's type does not have.
@@ -94,9 +94,22 @@ fn plain_value(array: &ArrayRef, ty: &Type, access: &Access) -> Option<Result<Ar
     Some(pick_or_default(maps.values(), picks, v))
 }
 
-/// `m[key]` of a stored column of interned maps: the key is looked for in each distinct map, and no map is made. None where the
-/// column is kept otherwise.
-pub(crate) fn interned_value(stored: &ArrayRef, ty: &Type, key: &[u8]) -> Result<Option<Source>> {
+/// `m[key]` of a column in stored form, for which no map is made. None where the column is kept in a way that takes more.
+pub(crate) fn stored_value(stored: &ArrayRef, ty: &Type, key: &[u8]) -> Result<Option<Source>> {
+    let Some(maps) = stored.as_struct_opt() else { return interned_value(stored, ty, key) };
+    let of_texts = matches!(ty, Type::Map(_, v) if **v == Type::String);
+    let lists = maps.columns().get(1).and_then(|values| values.as_list_opt::<i32>());
+    let Some(lists) = lists.filter(|_| of_texts) else { return Ok(None) };
+    let Some(texts) = lists.values().as_binary_opt::<i32>() else { return Ok(None) };
+    let Source::Map(m) = read_stored(stored, ty, false)? else { return Ok(None) };
+    let first = first_places(&m.dict, key);
+    let rows = m.shape.iter().zip(lists.value_offsets());
+    let picks = rows.map(|(shape, start)| first.get(*shape as usize).copied().flatten().map(|at| *start as usize + at));
+    Ok(Some(Source::Plain(Arc::new(views::of_binary_at(texts, picks)))))
+}
+
+/// The same of interned maps: the key is looked for in each distinct one.
+fn interned_value(stored: &ArrayRef, ty: &Type, key: &[u8]) -> Result<Option<Source>> {
     let Type::Map(k, v) = ty else { return Ok(None) };
     let Some(rows) = stored.as_dictionary_opt::<UInt32Type>().filter(|_| v.base() == &**v) else { return Ok(None) };
     let Some(maps) = rows.values().as_struct_opt().filter(|s| s.num_columns() == 2) else { return Ok(None) };
@@ -147,9 +160,7 @@ fn map_access(m: &MapRows, ty: &Type, access: &Access) -> Result<ArrayRef> {
             Ok(contains(&m.shape, &has))
         }
         Access::MapValue(key) => {
-            let numbers = key_numbers(&m.dict.keys, key);
-            let first: Vec<Option<usize>> =
-                m.dict.shapes.iter().map(|s| s.iter().position(|k| numbers.contains(k))).collect();
+            let first = first_places(&m.dict, key);
             let picks = m
                 .shape
                 .iter()
@@ -158,6 +169,12 @@ fn map_access(m: &MapRows, ty: &Type, access: &Access) -> Result<ArrayRef> {
             pick_or_default(&m.values, picks, v)
         }
     }
+}
+
+/// Where each shape has the key first.
+fn first_places(dict: &MapDict, key: &[u8]) -> Vec<Option<usize>> {
+    let numbers = key_numbers(&dict.keys, key);
+    dict.shapes.iter().map(|s| s.iter().position(|k| numbers.contains(k))).collect()
 }
 
 /// One UInt8 a row by its shape.
@@ -171,6 +188,9 @@ pub(crate) fn pick_or_default(
     picks: impl Iterator<Item = Option<usize>>,
     ty: &Type,
 ) -> Result<ArrayRef> {
+    if let (Type::String, Some(texts)) = (ty, values.as_binary_view_opt()) {
+        return Ok(Arc::new(views::texts_at(texts, picks)));
+    }
     let n = values.len();
     let default = value::array_of(&[Value::default_of(ty)], ty)?;
     let index = UInt32Array::from_iter_values(picks.map(|p| p.filter(|p| *p < n).unwrap_or(n) as u32));

@@ -14,10 +14,10 @@ use crate::error::{Error, Result, arrow};
 use arrow::array::{Array, ArrayRef, AsArray, UInt32Array};
 use arrow::buffer::ScalarBuffer;
 use arrow::compute::{interleave, take};
+use hashbrown::HashMap;
 use olly_types::batch::{coded_bytes, spread_bytes};
 use olly_types::port::Access;
 use olly_types::{Code, ColumnId, Type, Value, limits};
-use std::collections::HashMap;
 use std::sync::Arc;
 
 pub(crate) const KIND_VALUES: u8 = 0;

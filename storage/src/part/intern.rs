@@ -6,8 +6,8 @@ use super::source::{Canon, NULL};
 use crate::error::{Error, Result, arrow};
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::compute::interleave;
+use hashbrown::HashMap;
 use olly_types::Type;
-use std::collections::HashMap;
 use std::sync::Arc;
 
 /// Numbers of a source dictionary's values; kept while the source is in use.

@@ -301,13 +301,13 @@ impl PartReader {
         let page = column.pages.get(granule)?;
         let raw = self.page(page, holds)?;
         let (_, mut get) = self.parts(page, &raw)?;
-        let shapes = self.at(page, ints::decode(&mut get, rows))?;
+        let shapes: Vec<u32> = self.at(page, ints::decode_as(&mut get, rows))?;
         let hold = self.hold(column, holds)?;
-        let known = hold.map.as_ref().map_or(0, |m| m.shapes.len()) as u64;
-        if let Some(bad) = shapes.iter().find(|s| **s >= known) {
+        let known = hold.map.as_ref().map_or(0, |m| m.shapes.len());
+        if let Some(bad) = shapes.iter().copied().max().filter(|most| *most as usize >= known) {
             return self.at(page, Err(Error::damaged(format!("a shape below {known}"), bad.to_string())));
         }
-        Ok(shapes.into_iter().map(|s| s as u32).collect())
+        Ok(shapes)
     }
 
     fn map_rows(&self, column: &ColumnMeta, shape: Vec<u32>, granule: usize, holds: &mut Holds) -> Result<MapRows> {
@@ -449,13 +449,8 @@ impl PartReader {
                 let Some(number) = numbers.first().copied() else { return Ok(Source::Missing(shape.len())) };
                 // Values of the key per shape: where there are several, the first wins.
                 let per: Vec<usize> = dict.shapes.iter().map(|s| s.iter().filter(|k| **k == number).count()).collect();
-                let mut at = 0;
-                let mut picks = Vec::with_capacity(shape.len());
-                for s in &shape {
-                    let n = per.get(*s as usize).copied().unwrap_or(0);
-                    picks.push((n > 0).then_some(at));
-                    at += n;
-                }
+                let of_shape = |s: &u32| per.get(*s as usize).copied().unwrap_or(0);
+                let at: usize = shape.iter().map(of_shape).sum();
                 if at == 0 {
                     return Ok(Source::Missing(shape.len()));
                 }
@@ -470,7 +465,12 @@ impl PartReader {
                         all.slice(start, n)
                     }
                 };
-                access::pick_or_default(&values, picks.into_iter(), value_type)?
+                let mut next = 0;
+                let picks = shape.iter().map(of_shape).map(|n| {
+                    next += n;
+                    (n > 0).then_some(next - n)
+                });
+                access::pick_or_default(&values, picks, value_type)?
             }
             Access::Size => {
                 let sizes = shape.iter().map(|s| dict.shapes.get(*s as usize).map_or(0, |s| s.len() as u64));

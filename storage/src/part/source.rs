@@ -6,8 +6,8 @@ use crate::error::{Error, Result, arrow};
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, UInt32Array};
 use arrow::buffer::{OffsetBuffer, ScalarBuffer};
 use arrow::datatypes::UInt32Type;
+use hashbrown::HashMap;
 use olly_types::{Type, batch};
-use std::collections::HashMap;
 use std::sync::Arc;
 
 /// Code of NULL.

@@ -121,7 +121,7 @@ impl Stream {
                             return Ok(Source::Missing(rows));
                         }
                         if let Access::MapValue(key) = &c.access
-                            && let Some(found) = access::interned_value(&stored.array, &def.ty, key)?
+                            && let Some(found) = access::stored_value(&stored.array, &def.ty, key)?
                         {
                             return Ok(found);
                         }

@@ -8,11 +8,11 @@ use crate::part::misses::is_kept;
 use crate::part::source::Source;
 use arrow::array::{Array, ArrayRef, AsArray, make_view};
 use arrow::datatypes::UInt32Type;
+use hashbrown::HashSet;
 use memchr::memmem::Finder;
 use olly_types::port::{Prune, ScanColumn, ScanRequest};
 use olly_types::search::containing;
 use olly_types::{Type, Value};
-use std::collections::HashSet;
 use std::sync::Arc;
 
 /// One condition.
