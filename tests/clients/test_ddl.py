@@ -323,6 +323,12 @@ def test_definitions_that_are_taken_can_be_read_again(own):
     server.query("CREATE TABLE copy AS t")
 
 
+def test_a_function_is_spared_new_refusals_as_other_stored_texts_are(own):
+    server = own().start()
+    server.query("CREATE FUNCTION parts AS (separator, text) -> length(splitByChar(separator, text))")
+    assert server.query("SELECT parts(arrayJoin([',', ';']), 'a,b,c;d')").split() == ["3", "2"]
+
+
 def main():
     target = pathlib.Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target"))
     program = os.environ.get("OLLY_RUN", target / "debug" / "examples" / "run")

@@ -5,7 +5,7 @@ use crate::engine::Used;
 use crate::expr::Expr;
 use crate::func::registry;
 use crate::sql::rewrite::inline_aliases;
-use crate::sql::{MAX_STORED_SIZE, ParseOptions, ast, parse_expression};
+use crate::sql::{ParseOptions, ast, parse_expression};
 use olly_types::{Code, Error, Result};
 
 impl Binder<'_> {
@@ -37,8 +37,7 @@ impl Binder<'_> {
         }
         let Some(text) = self.env.shared.catalog.function(name) else { return Ok(None) };
         self.env.counters.used.note(Used::CreatedFunction, name);
-        let options = ParseOptions { max_query_size: MAX_STORED_SIZE, ..ParseOptions::default() };
-        let parsed = parse_expression(text.as_bytes(), options)
+        let parsed = parse_expression(text.as_bytes(), ParseOptions::stored())
             .map_err(|e| Error::new(e.error_code(), format!("function {name}: {e}")))?;
         match parsed.kind {
             ast::ExprKind::Lambda(lambda) => Ok(Some(*lambda)),

@@ -249,7 +249,6 @@ impl<'a> Binder<'a> {
         }
         self.has_settings_of(function.name, &args)?;
         if !f.form.is_stored() {
-            super::refused_calls::has_constants(function.name, &args, s, &self.env.context)?;
             super::refused_calls::check(function.name, &args, &self.env.context)?;
         }
         if let Some(e) = self.keep_nullable(&f.name, function, &mut args)? {

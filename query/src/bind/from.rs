@@ -182,7 +182,10 @@ impl<'a> Binder<'a> {
                     return Ok(Some(value));
                 }
             }
-            s.outer.with.get(name).map_or(Ok(None), |with| constant(self.expr(with.0, &mut scope())))
+            s.outer
+                .with
+                .get(name)
+                .map_or(Ok(None), |with| constant(self.borrow(name.to_string(), with.0, &mut scope())))
         };
         for name in read {
             let value = value_of(&name).inspect_err(|_| self.around.borrow_mut().truncate(known))?;

@@ -32,7 +32,14 @@ impl Binder<'_> {
         if unknown.first().is_some_and(|name| s.aliases.contains_key(name)) {
             self.numbered.set(numbered);
             self.scans.borrow_mut().truncate(read);
-            if let Some(found) = tried(self.table_expr(t, &with_aliases(s, true)))? {
+            let again = self.table_expr(t, &with_aliases(s, true));
+            // Another name is missing, which none of the aliases reads: that one is to be looked for further out.
+            let misses_another = again.as_ref().is_err_and(|e| e.code == Code::UnknownIdentifier)
+                && !self.masked.borrow().iter().any(|name| s.aliases.contains_key(name));
+            if misses_another {
+                return again;
+            }
+            if let Some(found) = tried(again)? {
                 return Ok(found);
             }
             // A query further out may have that name.
@@ -64,6 +71,6 @@ fn with_aliases<'q>(s: &Scope<'q>, all: bool) -> Rc<Outer<'q>> {
 fn hides(name: &str, e: &ast::Expr, s: &Scope<'_>) -> bool {
     let further = s.outer.aliases.get(name).copied().or_else(|| s.outer.with.get(name).map(|(other, _)| *other));
     !s.is_stored
-        && !matches!(e.kind, ast::ExprKind::Identifier(_))
+        && !matches!(e.kind, ast::ExprKind::Identifier(_) | ast::ExprKind::Lambda(_))
         && further.is_some_and(|other| !std::ptr::eq(other, e) && !matches!(other.kind, ast::ExprKind::Lambda(_)))
 }

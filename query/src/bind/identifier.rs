@@ -251,7 +251,7 @@ impl Binder<'_> {
     }
 
     /// Binds such an expression as if it were written here.
-    fn borrow<'q>(&self, name: String, e: &'q ast::Expr, s: &mut Scope<'q>) -> Result<Expr> {
+    pub(super) fn borrow<'q>(&self, name: String, e: &'q ast::Expr, s: &mut Scope<'q>) -> Result<Expr> {
         // What a subquery gave is not asked again: names of subqueries that read each other twice would double the work each time.
         let cacheable = s.lambdas.is_empty() && s.lets.is_empty();
         let within: Vec<*const ast::Expr> = self.borrowed.borrow().iter().map(|(known, _)| *known).collect();

@@ -1,7 +1,6 @@
 //! Calls that ClickHouse refuses, or answers wrongly, although our functions have an answer. They keep it, since stored texts may
 //! rely on it, and so do calls that the binder makes (IN uses `accurateCastOrNull`).
 
-use super::Scope;
 use crate::expr::Expr;
 use crate::func::EvalContext;
 use crate::func::num::illegal;
@@ -22,6 +21,8 @@ pub(super) fn check(function: &str, args: &[Expr], context: &EvalContext) -> Res
                 _ => Ok(()),
             }
         }
+        ("splitByChar" | "splitByString" | "splitByRegexp", _) => has_constants(function, args, &[0, 2]),
+        ("rightPadUTF8", _) => has_constants(function, args, &[2]),
         ("accurateCastOrNull", [_, ty, ..]) => has_null(ty),
         ("arrayElement" | "arrayElementOrNull", [map, x]) => is_key(function, map.ty.base(), x.ty.base()),
         ("countMatchesCaseInsensitive", [_, pattern]) => has_ascii_cases(pattern),
@@ -39,10 +40,6 @@ pub(super) fn check(function: &str, args: &[Expr], context: &EvalContext) -> Res
             }
             _ => Ok(()),
         },
-        // No LowCardinality has that name inside of it here.
-        ("toLowCardinality", [x]) if x.ty.simple().is_some() => {
-            Err(Error::unsupported("toLowCardinality of a SimpleAggregateFunction (CAST it to its plain type first)"))
-        }
         ("if" | "multiIf", [_, a, b]) if have_other_scales(&a.ty, &b.ty) && super::case::branches(args).is_none() => {
             Err(Error::unsupported(format!("{function} of {} and {} (CAST both to one scale)", a.ty, b.ty)))
         }
@@ -50,20 +47,12 @@ pub(super) fn check(function: &str, args: &[Expr], context: &EvalContext) -> Res
     }
 }
 
-/// Error 44 for a column where ClickHouse wants a constant.
-pub(super) fn has_constants(function: &str, args: &[Expr], s: &Scope<'_>, context: &EvalContext) -> Result<()> {
-    // Some look while they are typed. The others look when they run, and a subquery's constant column is one then.
-    let (places, while_typed): (&[usize], bool) = match function {
-        "splitByChar" | "splitByString" | "splitByRegexp" => (&[0, 2], true),
-        "rightPadUTF8" => (&[2], true),
-        "toDayOfWeek" | "toStartOfWeek" | "toLastDayOfWeek" => (&[1, 2], false),
-        "dateDiff" | "age" => (&[3], false),
-        "portRFC" | "throwIf" => (&[1], false),
-        _ => return Ok(()),
-    };
+/// Error 44 for a column where ClickHouse wants a constant to know the call's type. Zones and modes it looks at only in each block,
+/// where more is constant than can be told here: what comes through UNION ALL or DISTINCT, `ifNull('UTC', zone)`.
+fn has_constants(function: &str, args: &[Expr], places: &[usize]) -> Result<()> {
     for place in places {
-        let Some(arg) = args.get(*place).filter(|arg| arg.as_literal().is_none()) else { continue };
-        if while_typed || s.as_constants(std::slice::from_ref(arg), context)?.is_none() {
+        // A wide integer is refused for its type first.
+        if args.get(*place).is_some_and(|arg| arg.as_literal().is_none() && !arg.ty.base().is_wide()) {
             let text = format!("Argument at index {place} for function {function} must be constant");
             return Err(Error::new(Code::IllegalColumn, text));
         }

@@ -5,7 +5,7 @@ use super::node::over_one_input;
 use super::source::SourceExec;
 use datafusion::common::Result as DfResult;
 use datafusion::common::config::ConfigOptions;
-use datafusion::common::tree_node::{Transformed, TransformedResult, TreeNode};
+use datafusion::common::tree_node::{Transformed, TransformedResult, TreeNode, TreeNodeRecursion};
 use datafusion::execution::TaskContext;
 use datafusion::logical_expr::JoinType;
 use datafusion::physical_expr::PhysicalSortExpr;
@@ -31,8 +31,9 @@ impl PhysicalOptimizerRule for JoinSides {
         if config.optimizer.join_reordering {
             return Ok(plan);
         }
+        let pushed = pushed_limits(&plan)?;
         plan.transform_up(|node| {
-            let fewer = |a, b| Some(rows(a)? < rows(b)?);
+            let fewer = |a, b| Some(rows(a, &pushed)? < rows(b, &pushed)?);
             if let Some(join) = node.downcast_ref::<HashJoinExec>()
                 && fewer(join.right(), join.left()) == Some(true)
             {
@@ -57,8 +58,27 @@ impl PhysicalOptimizerRule for JoinSides {
     }
 }
 
-/// The rows that ClickHouse expects of a plan: those of a whole table, whatever groups or sorts them, or as many as a limit takes.
-fn rows(plan: &Arc<dyn ExecutionPlan>) -> Option<usize> {
+/// The limits that DataFusion has given the sides of cross joins for a LIMIT above them. ClickHouse has none there.
+fn pushed_limits(plan: &Arc<dyn ExecutionPlan>) -> DfResult<Vec<usize>> {
+    let mut found = Vec::new();
+    plan.apply(|node| {
+        if let Some(limit) = node.downcast_ref::<GlobalLimitExec>()
+            && behind_projections(limit.input()).is::<CrossJoinExec>()
+        {
+            found.extend(limit.fetch().map(|fetch| fetch.saturating_add(limit.skip())));
+        }
+        Ok(TreeNodeRecursion::Continue)
+    })?;
+    Ok(found)
+}
+
+fn behind_projections(plan: &Arc<dyn ExecutionPlan>) -> &Arc<dyn ExecutionPlan> {
+    plan.downcast_ref::<ProjectionExec>().map_or(plan, |projection| behind_projections(projection.input()))
+}
+
+/// The rows that ClickHouse expects of a plan: those of a whole table, whatever groups or sorts them, or as many as a limit takes
+/// that is none of those `pushed`.
+fn rows(plan: &Arc<dyn ExecutionPlan>, pushed: &[usize]) -> Option<usize> {
     if let Some(source) = plan.downcast_ref::<SourceExec>() {
         return source.expected_rows();
     }
@@ -66,15 +86,13 @@ fn rows(plan: &Arc<dyn ExecutionPlan>) -> Option<usize> {
         || plan.is::<AggregateExec>()
         || plan.is::<SortExec>()
         || plan.is::<GlobalLimitExec>();
-    let below = if passes { rows(plan.children().first()?) } else { None };
-    below.into_iter().chain(plan.fetch()).min()
+    let below = if passes { rows(plan.children().first()?, pushed) } else { None };
+    below.into_iter().chain(plan.fetch().filter(|fetch| !pushed.contains(fetch))).min()
 }
 
 /// Whether a plan is known to give no more than one row.
 fn is_one_row(plan: &Arc<dyn ExecutionPlan>) -> bool {
-    if let Some(projection) = plan.downcast_ref::<ProjectionExec>() {
-        return is_one_row(projection.input());
-    }
+    let plan = behind_projections(plan);
     plan.is::<PlaceholderRowExec>()
         || plan.downcast_ref::<AggregateExec>().is_some_and(|stage| stage.group_expr().is_true_no_grouping())
 }

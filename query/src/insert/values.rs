@@ -218,12 +218,16 @@ fn unwrapped(l: Literal, ty: &Type) -> Literal {
 }
 
 /// An array or map whose values are each converted to the type that a column has for them. Those without a common type are a
-/// Variant in ClickHouse, which it converts so.
+/// Variant in ClickHouse, which it converts so. Those of a map it converts by other rules (`true` is `1`, a day its number).
 fn item_by_item(mut e: ast::Expr, ty: &Type) -> Option<ast::Expr> {
     let ast::ExprKind::Function(f) = &mut e.kind else { return None };
     let (item, step) = match (f.name.as_str(), ty.unnamed()) {
         ("array", Type::Array(item)) => (item, 1),
-        ("map", Type::Map(_, value)) => (value, 2),
+        ("map", Type::Map(_, value))
+            if *value.base() == Type::String && f.args.iter().skip(1).step_by(2).all(has_one_text) =>
+        {
+            (value, 2)
+        }
         _ => return None,
     };
     let name = ast::Expr::bare(ast::ExprKind::Literal(Literal::String(item.to_string().into_bytes())));
@@ -235,6 +239,17 @@ fn item_by_item(mut e: ast::Expr, ty: &Type) -> Option<ast::Expr> {
         }
     }
     Some(e)
+}
+
+/// Whether both rules make the same text of a value. Of a whole float ClickHouse's for maps keeps the point.
+fn has_one_text(value: &ast::Expr) -> bool {
+    match &value.kind {
+        ast::ExprKind::Literal(Literal::Float(x)) => x.fract().abs() > 0.0,
+        ast::ExprKind::Literal(l) => {
+            matches!(l, Literal::Null | Literal::UInt(_) | Literal::Int(_) | Literal::String(_))
+        }
+        _ => false,
+    }
 }
 
 impl Fields {

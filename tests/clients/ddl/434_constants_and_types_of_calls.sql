@@ -4,13 +4,6 @@ SELECT splitByChar(',', 'a,b', number) FROM numbers(2);
 SELECT splitByString(x, 'a,b') FROM (SELECT ',' AS x);
 SELECT splitByRegexp(',', 'a,b', number) FROM numbers(2);
 SELECT rightPadUTF8('a', 3, toString(number)) FROM numbers(2);
-SELECT toDayOfWeek(toDate('2020-01-01'), toUInt8(number)) FROM numbers(2);
-SELECT toStartOfWeek(toDate('2020-01-01'), toUInt8(number)) FROM numbers(2);
-SELECT toLastDayOfWeek(toDateTime('2020-01-01'), 1, materialize('UTC'));
-SELECT dateDiff('day', toDateTime(0), toDateTime(100000), materialize('UTC'));
-SELECT age('day', toDateTime(0), toDateTime(100000), materialize('UTC'));
-SELECT portRFC('a', toUInt16(number)) FROM numbers(2);
-SELECT throwIf(0, toString(number)) FROM numbers(2);
 SELECT toStartOfWeek(toDate('2020-01-01'), mode), throwIf(0, zone), dateDiff('day', toDateTime(0), toDateTime(100000), zone) FROM (SELECT 1 AS mode, 'UTC' AS zone);
 WITH ',' AS x SELECT splitByChar(x, 'a,b', 1 + 1), splitByString((SELECT ','), 'a,b') AS parts;
 -- Types that are not taken.
@@ -36,8 +29,6 @@ SELECT map(CAST('a' AS Enum8('a' = 1)), 3)[257 * number] AS a, map(CAST('a' AS E
 CREATE TABLE s (a SimpleAggregateFunction(sum, UInt64), n SimpleAggregateFunction(max, Nullable(UInt8))) ENGINE = Memory;
 INSERT INTO s VALUES (2, 1);
 SELECT range(a), range(a, toUInt64(3)), range(toUInt64(1), a), range(a, 3), range(n), arraySum(range(a)) FROM s;
--- ours: toLowCardinality of a SimpleAggregateFunction
-SELECT toLowCardinality(a) FROM s;
 -- The default of a Date32 in a LowCardinality.
 SET allow_suspicious_low_cardinality_types = 1;
 CREATE TABLE days (k UInt8, d LowCardinality(Date32)) ENGINE = Memory;

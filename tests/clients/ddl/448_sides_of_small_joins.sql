@@ -10,3 +10,4 @@ SELECT * FROM (SELECT * FROM numbers(10) LIMIT 2) AS a, t;
 SELECT * FROM (SELECT * FROM numbers(2) LIMIT 10) AS a, t;
 SELECT * FROM (SELECT * FROM numbers(9) WHERE number % 2 LIMIT 2) AS a, t;
 SELECT * FROM (SELECT * FROM t ORDER BY j DESC LIMIT 2) AS a, t;
+SELECT * FROM t, numbers(4) AS b LIMIT 5;
