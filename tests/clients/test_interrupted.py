@@ -171,7 +171,7 @@ def apart(server, sql, database=None, **settings):
 
 def queued(pool, server, sql, database=None):
     """Begins a statement, and returns its future when it waits."""
-    name = f"queued {database} {sql}"
+    name = f"queued {database} {sql.encode().hex()}"
     begun = pool.submit(apart, server, sql, database, query_id=name)
     waits = f"SELECT count() FROM system.processes WHERE query_id = '{name}' AND elapsed > 0.1"
     until(lambda: server.query(waits) == "1\n", what="a statement that waits for its turn")
@@ -236,17 +236,54 @@ def test_materialize_ttl_does_not_vouch_for_a_ttl_that_comes_behind_it(server, d
     assert db.query("SELECT count() FROM t") == "1\n"
 
 
-def test_views_get_what_the_table_stores_of_an_insert_that_alters_have_overtaken(server, db):
+def test_a_new_view_gets_what_the_table_stores_of_an_insert_that_alters_have_overtaken(server, db):
     db.query("CREATE TABLE t (v Float64, id UUID MATERIALIZED generateUUIDv4()) ENGINE = MergeTree ORDER BY tuple()")
-    db.query("CREATE MATERIALIZED VIEW seen ENGINE = Log AS SELECT toString(v) AS text, id FROM t")
     with ThreadPoolExecutor(1) as pool, held_file(server, "late.csv") as is_read:
         begun = pool.submit(apart, server, "INSERT INTO t SELECT c + 6.5 FROM file('late.csv', CSV, 'c UInt8')", db.database)
         is_read()
         for ty in ("UInt8", "String"):
             db.query(f"ALTER TABLE t MODIFY COLUMN v {ty}")
+        db.query("CREATE MATERIALIZED VIEW seen ENGINE = Log AS SELECT toString(v) AS text, id FROM t")
     begun.result()
     assert db.query("SELECT v FROM t") == "7\n"
     assert db.query("SELECT text, id FROM seen") == db.query("SELECT v, id FROM t")
+
+
+def overtaken(server, db, sql, meanwhile):
+    """The future of a statement that has ended, whose first look at `HELD` has waited for others."""
+    name = f"{db.database}.csv"
+    with ThreadPoolExecutor(1) as pool, held_file(server, name) as is_read:
+        begun = pool.submit(apart, server, sql.replace("HELD", f"(SELECT c FROM file('{name}', CSV, 'c UInt8'))"), db.database)
+        is_read()
+        for other in meanwhile.split("; "):
+            db.query(other)
+    return begun
+
+
+@pytest.mark.parametrize("meanwhile", ["RENAME COLUMN w TO z; ALTER TABLE t ADD COLUMN w UInt8", "RENAME COLUMN w TO z", "CLEAR COLUMN w"])
+def test_a_view_that_stays_reads_an_insert_by_the_columns_that_it_began_with(server, db, meanwhile):
+    db.query("CREATE TABLE t (k UInt8, w UInt8) ENGINE = MergeTree ORDER BY k")
+    db.query("CREATE MATERIALIZED VIEW seen ENGINE = Log AS SELECT w FROM t")
+    overtaken(server, db, "INSERT INTO t SELECT HELD, 5", f"ALTER TABLE t {meanwhile}").result()
+    assert db.query("SELECT w FROM seen") == "5\n"
+
+
+@pytest.mark.parametrize("made", ["TABLE copy ENGINE = Log", "MATERIALIZED VIEW copy ENGINE = Log POPULATE"])
+def test_columns_and_rows_of_a_copy_are_of_one_table(server, db, made):
+    db.query("CREATE TABLE a ENGINE = Log AS SELECT 1 AS x, 2 AS y")
+    db.query("CREATE TABLE b ENGINE = Log AS SELECT 20 AS y, 10 AS x")
+    overtaken(server, db, f"CREATE {made} AS SELECT * FROM a WHERE HELD", "EXCHANGE TABLES a AND b").result()
+    assert db.query("SELECT x, y FROM copy") == "1\t2\n"
+
+
+@pytest.mark.parametrize("begins", ["CREATE MATERIALIZED VIEW new TO seen AS", "ALTER TABLE old MODIFY QUERY"])
+def test_a_view_is_refused_whose_column_has_gone_meanwhile(server, db, begins):
+    db.query("CREATE TABLE t (k UInt64, w UInt8) ENGINE = MergeTree ORDER BY k")
+    db.query("CREATE TABLE seen (x UInt64) ENGINE = Log")
+    db.query("CREATE MATERIALIZED VIEW old TO seen AS SELECT k AS x FROM t")
+    with pytest.raises(QueryError, match="UNKNOWN_IDENTIFIER"):
+        overtaken(server, db, f"{begins} SELECT w AS x FROM t WHERE HELD", "ALTER TABLE t DROP COLUMN w").result()
+    db.query("INSERT INTO t (k) VALUES (1)")
 
 
 def with_a_view(client):
@@ -301,17 +338,57 @@ def test_rows_that_are_on_their_way_into_the_log_go_with_a_statement_that_is_kil
     until(lambda: entries() > applied and of_groups(server, "jobs") == [0] and files() == before, what="the end of what was staged")
 
 
-def test_a_drop_behind_an_exchange_takes_one_table(own, tmp_path):
+@pytest.fixture
+def slow(own, tmp_path):
+    """A server, and a function that begins statements in their order while other DDL is on its way into the log. It gives the codes
+    with which they end."""
     server = own(env=preloaded(tmp_path / "writes.so", HELD_WRITES % {"folder": tmp_path})).start()
+    server.query("CREATE TABLE ahead (x UInt8) ENGINE = Log")
+
+    def in_line(*statements):
+        (tmp_path / "armed").touch()
+        with ThreadPoolExecutor(1 + len(statements)) as pool:
+            first = pool.submit(apart, server, f"ALTER TABLE ahead MODIFY COMMENT '{random.Random(1).randbytes(120000).hex()}'")
+            until((tmp_path / "held").exists, what="a definition on its way into the log")
+            try:
+                begun = [queued(pool, server, sql) for sql in statements]
+            finally:
+                (tmp_path / "held").unlink()
+        first.result()
+        return [done.exception().code if done.exception() else 0 for done in begun]
+
+    return server, in_line
+
+
+def test_a_drop_behind_an_exchange_takes_one_table(slow):
+    server, in_line = slow
     with_a_view(server)
-    (tmp_path / "armed").touch()
-    with ThreadPoolExecutor(3) as pool:
-        begun = [pool.submit(apart, server, f"ALTER TABLE source MODIFY COMMENT '{random.Random(1).randbytes(120000).hex()}'")]
-        until((tmp_path / "held").exists, what="a definition on its way into the log")
-        try:
-            begun += [queued(pool, server, sql) for sql in ("EXCHANGE TABLES v AND t", "DROP TABLE v")]
-        finally:
-            (tmp_path / "held").unlink()
-    for done in begun:
-        done.result()
+    assert in_line("EXCHANGE TABLES v AND t", "DROP TABLE v") == [0, 0]
     assert server.query("SELECT x FROM t") == "2\n"
+
+
+OF_NOTHING = "(k UInt64, v UInt8) PRIMARY KEY k SOURCE(NULL()) LAYOUT(HASHED()) LIFETIME(0)"
+LOOKS = "a UInt8 DEFAULT dictHas('d', k)"
+
+
+def replica(name):
+    return f"CREATE TABLE {name} (k UInt8) ENGINE = ReplicatedMergeTree('/one', '{name}') ORDER BY k"
+
+
+@pytest.mark.parametrize("before, statements, codes, after", [
+    ([], ["CREATE MATERIALIZED VIEW v ENGINE = Log AS SELECT w FROM t", "ALTER TABLE t DROP COLUMN w"], [0, 524], "INSERT INTO t (k) VALUES (2)"),
+    ([], [f"CREATE TABLE u (k UInt64, {LOOKS}) ENGINE = Log", "DROP DICTIONARY d"], [0, 630], "INSERT INTO u (k) VALUES (2)"),
+    ([], ["DROP DICTIONARY d", f"CREATE OR REPLACE TABLE t (k UInt64, {LOOKS}) ENGINE = Log"], [0, 36], "INSERT INTO t (k) VALUES (2)"),
+    ([], ["DROP DICTIONARY d", f"ALTER TABLE t ADD COLUMN {LOOKS}"], [0, 36], "INSERT INTO t (k) VALUES (2)"),
+    ([], ["EXCHANGE TABLES d AND t", f"CREATE OR REPLACE DICTIONARY d {OF_NOTHING}"], [0, 80], "SELECT w FROM d"),
+    ([f"CREATE VIEW {v} AS SELECT k FROM t" for v in "ab"], [f"CREATE OR REPLACE VIEW {v} AS SELECT k FROM {of}" for v, of in ("ab", "ba")], [0, 269], "SELECT k FROM a"),
+    ([replica("a")], ["DROP TABLE a", replica("b")], [0, 0], "INSERT INTO b VALUES (1)"),
+    ([replica("a")], [replica("b"), "DROP TABLE a"], [0, 0], "INSERT INTO b VALUES (1)"),
+    ([replica("a")], [replica("b"), "ALTER TABLE a ADD COLUMN x UInt8"], [0, 0], "SELECT x FROM b"),
+], ids=["column of a view", "dictionary of a default", "table without it", "column without it", "dictionary or table", "cycle", "replica behind", "replica ahead", "column of a replica"])
+def test_ddl_that_waits_is_checked_against_that_ahead_of_it(slow, before, statements, codes, after):
+    server, in_line = slow
+    for sql in ["CREATE TABLE t (k UInt64, w UInt8) ENGINE = MergeTree ORDER BY k", f"CREATE DICTIONARY d {OF_NOTHING}", *before]:
+        server.query(sql)
+    assert in_line(*statements) == codes
+    server.query(after)

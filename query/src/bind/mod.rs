@@ -146,8 +146,6 @@ pub struct Binder<'a> {
     signed: RefCell<HashMap<ColId, Type>>,
     /// Dictionaries as the query has found them first: all its calls see one load, whatever is reloaded meanwhile.
     dictionaries: RefCell<HashMap<olly_types::TableId, Arc<KeyedRows>>>,
-    /// Tables as the query has found them first: a name means one table in all of it, whatever is exchanged or replaced meanwhile.
-    tables: RefCell<std::collections::BTreeMap<olly_types::TableRef, Arc<olly_types::TableSchema>>>,
     /// The key columns of DIRECT dictionaries that are right tables of joins.
     direct: RefCell<Vec<ColId>>,
     /// The name that was not found last: one of a query around the one that is bound makes it a correlated subquery.
@@ -209,7 +207,6 @@ impl<'a> Binder<'a> {
             of_arguments: RefCell::default(),
             signed: RefCell::default(),
             dictionaries: RefCell::default(),
-            tables: RefCell::default(),
             direct: RefCell::default(),
             unknown: RefCell::default(),
             open: RefCell::default(),

@@ -74,7 +74,7 @@ pub fn unknown_table(env: &QueryEnv, db: &str, name: &str) -> Error {
 impl<'a> Binder<'a> {
     /// The table of the catalog that this query reads under a name.
     pub(super) fn table_to_read(&self, db: &str, name: &str) -> Option<Arc<TableSchema>> {
-        let known = self.tables.borrow().get(&TableRef { database: db.into(), name: name.into() }).cloned();
+        let known = self.env.tables.lock().get(&TableRef { database: db.into(), name: name.into() }).cloned();
         known.or_else(|| self.held_table(self.env.shared.catalog.table(db, name)?))
     }
 
@@ -87,7 +87,7 @@ impl<'a> Binder<'a> {
             }
             table = self.env.shared.catalog.table(&name.database, &name.name)?;
         }
-        Some(Arc::clone(self.tables.borrow_mut().entry(name).or_insert(table)))
+        Some(Arc::clone(self.env.tables.lock().entry(name).or_insert(table)))
     }
 
     /// Takes the snapshot of the rows that a DROP of the table would take away. False: too late. Other errors are told to who reads them.
@@ -103,7 +103,7 @@ impl<'a> Binder<'a> {
         let Some(target) = view.target.as_ref().filter(|_| view.inner_engine.is_some()) else { return true };
         match self.env.shared.catalog.table(&target.database, &target.name) {
             Some(inner) if !is_gone(&inner) => {
-                self.tables.borrow_mut().entry(target.clone()).or_insert(inner);
+                self.env.tables.lock().entry(target.clone()).or_insert(inner);
                 true
             }
             _ => false,

@@ -197,7 +197,7 @@ fn define(env: &Arc<QueryEnv>, found: &TableSchema, commands: &[&AlterCommand]) 
     let mut attempt = 0;
     loop {
         attempt += 1;
-        let table = super::replica::owner(env, as_it_is(env, found)?)?;
+        let (seen, table) = (turns::Seen::now(env), super::replica::owner(env, as_it_is(env, found)?)?);
         let next = altered(env, &table, commands)?;
         if next == *table {
             list_mutation(env, &table, commands, &[]);
@@ -207,12 +207,13 @@ fn define(env: &Arc<QueryEnv>, found: &TableSchema, commands: &[&AlterCommand]) 
             check(&table, &next)?;
         }
         let next = TableSchema { version: olly_types::SchemaVersion(table.version.0 + 1), ..next };
+        tenants::breaks_nothing(env, &table, &next)?;
+        let _turn = seen.turn(env, &next, |env| altered(env, &table, commands))?;
         for command in commands {
             if let AlterCommand::DropColumn { column, .. } = command {
                 dependents::unread_by_views(env, &table, &next, &column.value)?;
             }
         }
-        tenants::breaks_nothing(env, &table, &next)?;
         let changed = changed_columns(&table, &next);
         guards::indexed_columns(&table, &next, &changed)?;
         let following = super::replica::following(env, &table.table_ref(), &next);

@@ -8,7 +8,7 @@ use super::index::index;
 use super::keys::{key_columns, parts};
 use super::table_settings::settings;
 use super::ttl::ttl;
-use super::turns::{self, Subject};
+use super::turns::{self, Seen, Subject};
 use super::uuids::new_uuid;
 use super::{is_system, propose};
 use crate::bind::table::{find_table, unknown_table};
@@ -51,7 +51,8 @@ pub(super) fn finish(
 ) -> Result<Outcome> {
     let named = filled.and_then(|()| {
         let moves = vec![(unfinished.table_ref(), wanted.clone())];
-        in_place_of(env, replace.then_some(wanted), vec![CatalogCommand::RenameTables { moves, exchange: false }])
+        let rename = CatalogCommand::RenameTables { moves, exchange: false };
+        in_place_of(env, turns::wait(env, Subject::Names)?, replace.then_some(wanted), vec![rename])
     });
     if named.is_err() {
         // Its database may have another name by now.
@@ -113,24 +114,26 @@ pub fn create_table(env: &Arc<QueryEnv>, c: &ast::CreateTable) -> Result<Outcome
         }
         _ => {}
     }
+    let seen = Seen::now(env);
     let (schema, fill) = definition(env, c, &database)?;
     super::engine::check_idle_arguments(env, c, &schema)?;
+    let path = super::replica::place_of(&schema).map(|(path, _)| Subject::ReplicaPath(path));
+    let _of_path = path.map(|path| turns::wait(env, path)).transpose()?;
+    let turn = seen.turn(env, &schema, |env| definition(env, c, &database))?;
     if present.is_some() {
         super::dependents::not_its_own(env, &schema)?;
     }
-    let path = super::replica::place_of(&schema).map(|(path, _)| Subject::ReplicaPath(path));
-    let _turn = path.map(|path| turns::wait(env, path)).transpose()?;
     let schema = super::replica::joined(env, schema)?;
     let created =
         |schema: TableSchema, if_not_exists| CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists };
     if fill.is_none() && original.is_none() {
-        return in_place_of(env, present.map(|t| t.table_ref()), vec![created(schema, c.if_not_exists)]);
+        return in_place_of(env, turn, present.map(|t| t.table_ref()), vec![created(schema, c.if_not_exists)]);
     }
     replaceable(env, present.as_deref())?;
     // Readers see the table with all of its rows, or none of it.
     let wanted = schema.table_ref();
     let unfinished = TableSchema { name: unfinished_name(), ..schema };
-    propose(env, created(unfinished.clone(), false))?;
+    in_place_of(env, turn, None, vec![created(unfinished.clone(), false)])?;
     let filled = match fill {
         Some(query) => fill_table(env, &unfinished.table_ref(), ast::InsertColumns::All, query),
         None => original.map_or(Ok(()), |other| clone_rows(env, &unfinished, other)),

@@ -111,7 +111,7 @@ pub(super) fn no_cycle(
 }
 
 /// What a table needs, and what a view, or a table that stands for another, names.
-fn named_by(dependent: &TableSchema) -> Vec<TableRef> {
+pub(super) fn named_by(dependent: &TableSchema) -> Vec<TableRef> {
     let mut found = needed_by(dependent);
     // That is all of a dictionary.
     if let Some(view) = dependent.view.as_ref().filter(|_| dependent.engine != Engine::Dictionary) {

@@ -6,6 +6,7 @@
 use super::columns::text_of;
 use super::create::{is_detached, place};
 use super::drop::in_place_of;
+use super::turns::{self, Subject};
 use crate::bind::integer_range;
 use crate::engine::dictionaries::Lifetime;
 use crate::engine::execute::{Outcome, with_binder};
@@ -48,6 +49,8 @@ fn wrong(text: impl Into<String>) -> Error {
 pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<Outcome> {
     let database = d.name.database.as_ref().map_or_else(|| env.database.to_string(), |d| d.value.clone());
     let name = &d.name.name.value;
+    // From here on: an EXCHANGE would give the name to a table, whose rows would go. No source is read meanwhile.
+    let turn = turns::wait(env, Subject::Names)?;
     let present = place(env, &database, name)?;
     match &present {
         Some(_) if d.if_not_exists => return Ok(Outcome::Done),
@@ -124,7 +127,7 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
         super::dependents::not_its_own(env, &schema)?;
     }
     let create = CatalogCommand::CreateTable { table: Box::new(schema), if_not_exists: d.if_not_exists };
-    in_place_of(env, present.map(|t| t.table_ref()), vec![create])
+    in_place_of(env, turn, present.map(|t| t.table_ref()), vec![create])
 }
 
 /// Refuses the types that ClickHouse has for no key or attribute. Inside of arrays and maps it takes all.

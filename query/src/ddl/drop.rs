@@ -1,7 +1,7 @@
 //! DROP, DETACH and TRUNCATE of tables and databases, and the end of a table that another one replaces.
 
 use super::at_stake::{droppable, is_filled};
-use super::turns::{self, Subject};
+use super::turns::{self, Subject, Turn};
 use super::{dependents, holder, is_system, propose, replica, show};
 use crate::bind::table::unknown_table;
 use crate::engine::execute::{Outcome, readonly};
@@ -28,13 +28,13 @@ pub(super) fn replaceable(env: &QueryEnv, present: Option<&TableSchema>) -> Resu
     droppable(env, table)
 }
 
-/// Proposes steps that give a table its name. `replaced`: what has this name by now goes with them.
+/// Proposes steps that give a table its name, and ends the turn [`Subject::Names`]. `replaced`: what has this name by now goes with them.
 pub(super) fn in_place_of(
     env: &Arc<QueryEnv>,
+    _turn: Turn,
     replaced: Option<TableRef>,
     steps: Vec<CatalogCommand>,
 ) -> Result<Outcome> {
-    let _turn = replaced.is_some().then(|| turns::wait(env, Subject::Names)).transpose()?;
     let present = replaced.and_then(|name| env.shared.catalog.table(&name.database, &name.name));
     replaceable(env, present.as_deref())?;
     let mut all = present.as_deref().map(drop_commands).unwrap_or_default();

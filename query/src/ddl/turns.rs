@@ -9,11 +9,10 @@ use crate::sql::ast::{StatementKind, TableName};
 use olly_types::schema::{TableRef, TableSchema};
 use olly_types::{Result, TableId};
 use parking_lot::{Condvar, Mutex};
-use std::collections::HashSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-#[derive(Clone, PartialEq, Eq, Hash)]
+#[derive(PartialEq)]
 pub(crate) enum Subject {
     /// Two that find it free would both fill their table, and one would fail in spite of IF NOT EXISTS or OR REPLACE.
     Name(TableRef),
@@ -23,27 +22,29 @@ pub(crate) enum Subject {
     ReplicaPath(String),
     /// An ALTER that others overtake begins anew, and not for ever.
     Definition(TableId),
-    /// The catalog drops and renames by name. Who has looked at the table under a name must find it there still, also behind other DDL.
+    /// To make, alter, rename or drop a table. The catalog goes by names, and knows nothing of what one table needs of another: what
+    /// a statement has found of these must be true still, also behind other DDL. What may take long is done before: see [`Seen`].
     Names,
     /// As a path, for which `a/b` and `a/./b` are one. A tenant's turns do for all, since only one has files (`Facts::of_tenant`).
     File(PathBuf),
 }
 
-/// The subjects that statements of a tenant are busy with.
+/// The subjects that statements of a tenant are busy with or wait for.
 #[derive(Default)]
 pub struct Turns {
-    taken: Mutex<HashSet<Subject>>,
+    /// In the order in which they were asked for: the first of equal ones has the turn.
+    line: Mutex<Vec<Arc<Subject>>>,
     ended: Condvar,
 }
 
 pub(crate) struct Turn {
     turns: Arc<Turns>,
-    subject: Subject,
+    subject: Arc<Subject>,
 }
 
 impl Drop for Turn {
     fn drop(&mut self) {
-        self.turns.taken.lock().remove(&self.subject);
+        self.turns.line.lock().retain(|other| !Arc::ptr_eq(other, &self.subject));
         self.turns.ended.notify_all();
     }
 }
@@ -51,17 +52,51 @@ impl Drop for Turn {
 /// Fails only where the query must end.
 pub(crate) fn wait(env: &QueryEnv, subject: Subject) -> Result<Turn> {
     let turns = &env.shared.turns;
-    let mut taken = turns.taken.lock();
-    while !taken.insert(subject.clone()) {
+    // Made before the lock is taken, and so dropped after it: who gives up leaves the line.
+    let turn = Turn { turns: Arc::clone(turns), subject: Arc::new(subject) };
+    let mut line = turns.line.lock();
+    line.push(Arc::clone(&turn.subject));
+    while line.iter().take_while(|other| !Arc::ptr_eq(other, &turn.subject)).any(|ahead| *ahead == turn.subject) {
         env.cancel.check()?;
-        turns.ended.wait_for(&mut taken, LOOK);
+        turns.ended.wait_for(&mut line, LOOK);
     }
-    Ok(Turn { turns: Arc::clone(turns), subject })
+    Ok(turn)
 }
 
 /// The turn to change a table's definition. Replicas have one for all.
 pub(super) fn of_definition(env: &QueryEnv, found: &TableSchema) -> Result<Turn> {
     wait(env, Subject::Definition(super::replica::owner(env, super::as_it_is(env, found)?)?.id))
+}
+
+/// The tables as they were before a definition was checked. That reads files and asks subqueries, for which no other DDL is to wait.
+pub(super) struct Seen(Vec<Arc<TableSchema>>);
+
+impl Seen {
+    pub(super) fn now(env: &QueryEnv) -> Seen {
+        Seen(env.shared.catalog.all_tables())
+    }
+
+    /// The turn [`Subject::Names`], to propose this definition. Where a table that it names has gone or has other columns, `check`
+    /// is made again: the statement that did so knew nothing of this one.
+    pub(super) fn turn<T>(
+        self,
+        env: &QueryEnv,
+        table: &TableSchema,
+        check: impl FnOnce(&Arc<QueryEnv>) -> Result<T>,
+    ) -> Result<Turn> {
+        let named = super::dependents::named_by(table);
+        let turn = wait(env, Subject::Names)?;
+        let has_changed = |name: &TableRef| {
+            let before = self.0.iter().find(|t| t.name == name.name && t.database == name.database);
+            let now = env.shared.catalog.table(&name.database, &name.name);
+            // The next id tells of a column that has come and gone.
+            before.map(|t| (&t.columns, t.next_column())) != now.as_ref().map(|t| (&t.columns, t.next_column()))
+        };
+        if named.iter().any(has_changed) {
+            check(&Arc::new(env.again()))?;
+        }
+        Ok(turn)
+    }
 }
 
 /// The turns for the name and the UUID that a CREATE gives; other statements get none.

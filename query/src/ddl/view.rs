@@ -3,7 +3,8 @@
 use super::columns::{refuse, text_of};
 use super::create::{definition, fill_table, finish, is_detached, place, unfinished_name};
 use super::drop::{in_place_of, replaceable};
-use super::{columns, propose, text, uuids};
+use super::turns::{self, Seen, Subject};
+use super::{columns, text, uuids};
 use crate::agg::combinator::state;
 use crate::bind::cast;
 use crate::bind::parameterized::parameters_of;
@@ -67,6 +68,7 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
         ..TableSchema::plain(TableId(0), name, Vec::new())
     };
     let listed = !v.materialized && v.elements.as_ref().is_some_and(|e| !e.columns.is_empty());
+    let seen = Seen::now(env);
     let (mut view, given) = view_of(env, &mut query, v.materialized, listed)?;
     view.security = v.sql_security.as_ref().map(|s| security(env, schema.engine, s)).transpose()?.unwrap_or_default();
     schema.columns = given.clone();
@@ -109,31 +111,34 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     }
     let target = view.target.clone();
     schema.view = Some(Box::new(view));
+    let again = |env: &Arc<QueryEnv>| view_of(env, &mut query.clone(), v.materialized, listed);
+    let turn = (!v.temporary).then(|| seen.turn(env, &schema, again)).transpose()?;
     if present.is_some() || early {
         super::dependents::not_its_own(env, &schema)?;
     }
-    if v.temporary {
+    let Some(turn) = turn else {
         env.session.create_temporary(schema, &env.shared.sessions)?;
         return Ok(Outcome::Done);
-    }
+    };
     let created = |view: TableSchema| CatalogCommand::CreateTable { table: Box::new(view), if_not_exists: false };
     let Some(target) = target.filter(|_| v.populate) else {
         steps.push(created(schema));
-        return in_place_of(env, replaced, steps);
+        return in_place_of(env, turn, replaced, steps);
     };
     let names = ast::InsertColumns::List(given.iter().map(|c| ast::Ident::new(&*c.name)).collect());
     // It reads the snapshots that `view_of` took: later ones have rows that the view gets by itself.
     let filling = Arc::new(env.for_populate()?);
     // Beside the view that it replaces it would bring each new row to their table once more.
     if v.to.is_some() && present.is_some() {
+        drop(turn);
         fill_table(&filling, &target, names, query)?;
-        return in_place_of(env, replaced, vec![created(schema)]);
+        return in_place_of(env, turns::wait(env, Subject::Names)?, replaced, vec![created(schema)]);
     }
     // It follows its table from now on, and gets its name when it has the rows from before.
     let wanted = schema.table_ref();
     let unfinished = TableSchema { name: unfinished_name(), ..schema };
     steps.push(created(unfinished.clone()));
-    propose(env, CatalogCommand::Together(steps))?;
+    in_place_of(env, turn, None, steps)?;
     finish(env, &unfinished, wanted, v.or_replace, fill_table(&filling, &target, names, query))
 }
 

@@ -50,7 +50,7 @@ pub(super) fn run(env: &Arc<QueryEnv>, all: &[Statement], sql: &[u8]) -> Result<
 
 /// Surroundings with the statement's settings, which see what those before it have done.
 fn env_of(env: &QueryEnv, statement: &Statement) -> Result<QueryEnv> {
-    let mut own = env.in_database(&env.database);
+    let mut own = env.again();
     for changes in statement.setting_clauses() {
         if let Some(change) = changes.iter().find(|c| OF_THE_WHOLE.contains(&c.name.as_str())) {
             return Err(Error::unsupported(format!("setting {} in a statement of PARALLEL WITH", change.name)));

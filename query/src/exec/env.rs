@@ -9,7 +9,7 @@ use olly_types::budget::{Budget, Reservation};
 use olly_types::port::TableSnapshot;
 use olly_types::{ColumnId, Result, TableId, TableRef, TableSchema, TenantId};
 use parking_lot::Mutex;
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, OnceLock};
 
 /// Rows of a table in memory, in carriers: all of its stored columns.
@@ -44,6 +44,9 @@ pub struct QueryEnv {
     pub inserted: Option<TableRows>,
     /// It copies the definition of a table or a view. An earlier build may have stored that, so checks that came later are left out.
     pub is_copying_definition: bool,
+    /// Tables as the query has found them first: a name means one table in all of it, whatever is exchanged or replaced meanwhile.
+    /// `CREATE TABLE … AS SELECT` and POPULATE bind theirs twice, for the columns and for the rows.
+    pub(crate) tables: Mutex<BTreeMap<TableRef, Arc<TableSchema>>>,
     snapshots: Mutex<HashMap<TableId, Arc<dyn TableSnapshot>>>,
     /// Memory of rows that are part of the plan.
     held: Mutex<Vec<Reservation>>,
@@ -86,6 +89,7 @@ impl QueryEnv {
             spill: OnceLock::new(),
             inserted: None,
             is_copying_definition: false,
+            tables: Mutex::default(),
             snapshots: Mutex::default(),
             held: Mutex::default(),
         }
@@ -108,6 +112,7 @@ impl QueryEnv {
             spill: self.spill.clone(),
             inserted: None,
             is_copying_definition: self.is_copying_definition,
+            tables: Mutex::default(),
             snapshots: Mutex::default(),
             held: Mutex::default(),
         }
@@ -147,14 +152,20 @@ impl QueryEnv {
         self.context.modes = self.settings.function_modes()?;
         Ok(())
     }
-    /// The same surroundings with all that came with the query.
-    fn again(&self) -> QueryEnv {
+    /// The same surroundings with all that came with the query. Tables are looked at anew.
+    pub(crate) fn again(&self) -> QueryEnv {
         QueryEnv {
             external: self.external.clone(),
             scalars: self.scalars.clone(),
             parameters: self.parameters.clone(),
             ..self.beside()
         }
+    }
+    /// The same query, with tables as it has seen them.
+    fn as_seen(&self) -> QueryEnv {
+        let tables = Mutex::new(self.tables.lock().clone());
+        let snapshots = Mutex::new(self.snapshots.lock().clone());
+        QueryEnv { tables, snapshots, ..self.again() }
     }
     /// The same query, whose tables are of this database where they name none: those of an ALTER are its table's neighbours.
     pub fn in_database(&self, database: &Arc<str>) -> QueryEnv {
@@ -170,14 +181,13 @@ impl QueryEnv {
     }
     /// The same query with `max_threads` 1.
     pub fn on_one_thread(&self) -> Result<QueryEnv> {
-        let mut env = self.again();
+        let mut env = self.as_seen();
         env.settings.set("max_threads", "1")?;
         Ok(env)
     }
     /// The same query for POPULATE: tables as it has seen them, and its rows are no repeat of others, whatever token there is.
     pub fn for_populate(&self) -> Result<QueryEnv> {
-        let snapshots = Mutex::new(self.snapshots.lock().clone());
-        let mut env = QueryEnv { snapshots, ..self.again() };
+        let mut env = self.as_seen();
         env.settings.set("deduplicate_insert", "disable")?;
         Ok(env)
     }
@@ -218,6 +228,7 @@ impl QueryEnv {
     }
     /// Tables are looked at anew: a statement that changes one begins with all that was there, and ends with what it did.
     pub fn renew(&self) {
+        self.tables.lock().clear();
         self.snapshots.lock().clear();
     }
     /// The table as this query sees it; the same at every use.

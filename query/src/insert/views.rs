@@ -58,19 +58,28 @@ impl Followers {
 /// renamed or exchanged meanwhile goes on with these, or they would miss rows that were given to their source.
 struct Began {
     name: TableRef,
-    views: Vec<TableId>,
+    views: Vec<Arc<TableSchema>>,
+    /// The table as these views knew it; None where an ALTER came before they were looked for.
+    table: Option<Arc<TableSchema>>,
 }
 
 impl Began {
     /// None where the table has no views.
     fn of(catalog: &dyn CatalogView, table: &TableSchema) -> Option<Began> {
-        let views: Vec<TableId> = catalog.views_of(&table.database, &table.name).iter().map(|view| view.id).collect();
-        (!views.is_empty()).then(|| Began { name: table.table_ref(), views })
+        let views = catalog.views_of(&table.database, &table.name);
+        let known = || catalog.table_by_id(table.id).filter(|now| now.version == table.version);
+        (!views.is_empty()).then(|| Began { name: table.table_ref(), views, table: known() })
     }
 
     /// Those that are still there.
     fn left(&self, catalog: &dyn CatalogView) -> Vec<Arc<TableSchema>> {
-        self.views.iter().filter_map(|id| catalog.table_by_id(*id)).filter(|view| !view.detached).collect()
+        self.views.iter().filter_map(|view| catalog.table_by_id(view.id)).filter(|view| !view.detached).collect()
+    }
+
+    /// The table as it was, where it has been altered since and the view has not: a name in that may mean another column by now.
+    fn earlier(&self, source: &TableSchema, view: &TableSchema) -> Option<&Arc<TableSchema>> {
+        let stays = |then: &Arc<TableSchema>| then.id == view.id && then.view == view.view;
+        self.table.as_ref().filter(|t| t.id == source.id && t.version != source.version && self.views.iter().any(stays))
     }
 }
 
@@ -216,7 +225,11 @@ pub(super) fn with_rows_of_views(
             env.counters.uses(&target.database, &target.name);
             let told =
                 |e: Error| Error { message: format!("{}: while pushing to view {}", e.message, view.table_ref()), ..e };
-            let made = section_of(env, &view, &target, rows.clone()).map_err(told);
+            let read = match began.as_ref().and_then(|began| began.earlier(&source, &view)) {
+                Some(earlier) => rows_of(env, earlier, &section)?,
+                None => rows.clone(),
+            };
+            let made = section_of(env, &view, &target, read).map_err(told);
             if ignores && made.is_err() {
                 env.cancel.check()?;
                 continue;
