@@ -63,7 +63,7 @@ impl<'a> Binder<'a> {
             _ => name,
         };
         let null = settings.bool_or("aggregate_functions_null_for_empty", false)?;
-        let name = if null { crate::agg::combinator::null_for_empty(name) } else { name };
+        let name = if null { crate::agg::combinator::null_for_empty(name, f.form.is_stored())? } else { name };
         self.env.counters.used.note(Used::Aggregate, &name);
         Ok(name)
     }

@@ -40,7 +40,7 @@ impl Binder<'_> {
         let mut values: Vec<Value> = given.iter().map(|(value, ty)| parameter(value, ty)).collect();
         let (Some((value, ty)), Some(arg)) = (given.first(), args.first()) else { return Ok(values) };
         let (from, to) = (ty.base(), arg.ty.base());
-        let declared = registry::find(name.strip_suffix("If").unwrap_or(name));
+        let declared = registry::find(over_same_values(name));
         let fitted = match declared.map(|aggregate| aggregate.first_parameter) {
             Some(FirstParameter::Filler) if !value.is_null() && is_carried_otherwise(from, to) => {
                 match super::cast(Expr::literal(value.clone(), from.clone()), to, &self.env.context) {
@@ -57,6 +57,12 @@ impl Binder<'_> {
         }
         Ok(values)
     }
+}
+
+/// The name without the suffixes that give their aggregate the first argument as it is, and make no state.
+fn over_same_values(name: &str) -> &str {
+    let shorter = ["If", "OrNull", "OrDefault", "Distinct"].into_iter().find_map(|suffix| name.strip_suffix(suffix));
+    shorter.map_or(name, over_same_values)
 }
 
 /// Whether a value of `from` means something else, or nothing, in the carrier of `to`.
@@ -83,7 +89,7 @@ fn has_ticks(ty: &Type) -> bool {
 }
 
 /// Chosen keys in the scale of those that the argument has; without those that this has not. A number
-/// without a scale is no key with one, nor the reverse. None where the scales are the same.
+/// without a scale is no key with one, nor the reverse, and no key is one of another width or kind. None where they may stay as they are.
 fn chosen_keys(chosen: &Value, ty: &Type, argument: &Type) -> Option<Value> {
     let keys = match argument {
         Type::Tuple(sides) => sides.first()?.1.base(),
@@ -91,6 +97,14 @@ fn chosen_keys(chosen: &Value, ty: &Type, argument: &Type) -> Option<Value> {
     };
     let (Value::Array(chosen), Type::Array(from), Type::Array(to)) = (chosen, ty, keys) else { return None };
     let (from, to) = (from.base(), to.base());
+    if (from, to) == (&Type::Float64, &Type::Float32) {
+        let is_exact = |key: &&Value| !matches!(key, Value::Float(f) if !f.is_nan() && f64::from(*f as f32) != *f);
+        return Some(Value::Array(chosen.iter().filter(is_exact).cloned().collect()));
+    }
+    let width = |ty: &Type| ty.decimal_digits().map(|(digits, _)| [9, 18, 38].map(|most| digits > most));
+    if width(from).zip(width(to)).is_some_and(|(own, wanted)| own != wanted) || from.is_integer() && *to == Type::Ipv4 {
+        return Some(Value::Array([].into()));
+    }
     if from.scale().unwrap_or(0) == to.scale().unwrap_or(0) {
         return None;
     }

@@ -72,6 +72,9 @@ impl Binder<'_> {
                 items.push(Item { alias, array: hides.then(|| given.key()), column, part, expr: join(given)? });
                 continue;
             };
+            // By itself the name may be that of another table's Nested.
+            let is_taken = self::nested(&[nested.as_str()], s).ok().flatten().is_some_and(|(_, first)| first != parts);
+            let nested = if is_taken { written.join(".") } else { nested };
             let mut tuple = Vec::with_capacity(parts.len());
             for (table, column, part) in parts {
                 let given = self.named_column(s, table, column)?;
@@ -101,7 +104,9 @@ impl Binder<'_> {
         s.cache.clear();
         let lengths =
             Lengths { left: clause.left, unaligned: self.settings().bool_or("enable_unaligned_array_join", false)? };
-        Ok(Plan::ArrayJoin { input: join_arrays(plan, std::mem::take(&mut s.pending)).into(), arrays, lengths })
+        let plan = join_arrays(plan, std::mem::take(&mut s.pending));
+        let plan = self.share_random(plan, arrays.iter_mut().map(|(_, array)| array).collect(), Vec::new(), &[]);
+        Ok(Plan::ArrayJoin { input: plan.into(), arrays, lengths })
     }
 
     /// A column that was `old` is `new` from here on: items that hid a part of it (`map.keys`) go on doing so.

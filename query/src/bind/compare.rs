@@ -3,6 +3,7 @@
 //! Invariant: the call's type is that of the comparison as it was written.
 
 use super::call::cast;
+use super::case::flag;
 use crate::expr::Expr;
 use crate::func::num::int_shape;
 use crate::func::{EvalContext, Function, registry};
@@ -83,6 +84,18 @@ pub(super) fn read_literal(
     }
     (args[0], args[1]) = (value, least);
     named(name)
+}
+
+/// For a comparison that is never computed: a value of the column's type stands for the text beside it.
+pub(super) fn without_text(function: &Function, args: &mut [Expr]) {
+    let [a, b] = args else { return };
+    let (literal, other) = if text(a).is_some() { (a, &*b) } else { (b, &*a) };
+    let compares = NAMES.contains(&function.name) || function.name == "nullIf";
+    if compares && text(literal).is_some() && other.as_literal().is_none() && !other.ty.base().is_string() {
+        let ty = other.ty.base().clone();
+        let value = Value::default_of(&ty);
+        *literal = Expr::literal(value, if literal.ty.is_nullable() { Type::nullable(ty) } else { ty });
+    }
 }
 
 /// A literal in the type of what it is compared with. A text is read as a map too (`attributes != '{}'`), which CAST refuses.
@@ -169,20 +182,43 @@ fn read_texts(literal: Expr, other: &Expr, context: &EvalContext) -> Result<Expr
 
 /// Tuples whose order is asked, with each text literal as the other one's element has it.
 fn read_elements(function: &'static Function, a: Expr, b: Expr, context: &EvalContext) -> Result<(Expr, Expr)> {
-    let (Some(x), Some(y)) = (elements(&a), elements(&b)) else { return Ok((a, b)) };
+    let is_order = NAMES.contains(&function.name);
+    let of = |own: &Expr, other: &Expr| match &own.ty {
+        Type::Tuple(types) if is_order && own.call("tuple").is_none() && has_text_for_enum(other, types) => {
+            super::elements(own, types.len(), context).map(Some)
+        }
+        _ => Ok(elements(own)),
+    };
+    let (Some(x), Some(y)) = (of(&a, &b)?, of(&b, &a)?) else { return Ok((a, b)) };
     if x.len() != y.len() {
         return Ok((a, b));
     }
+    let asked = if is_order { named("equals")? } else { function };
+    // Only a constant tuple has its texts read as members. In others they are compared with the names.
+    let by_name = |own: &Expr, other: &Expr| own.ty.base().is_enum() && other.as_literal().is_none();
     let (mut left, mut right) = (Vec::with_capacity(x.len()), Vec::with_capacity(y.len()));
     for (x, y) in x.into_iter().zip(y) {
         let mut pair = [x.clone(), y.clone()];
-        // Where no value is the literal's, the texts are compared.
-        let read = read_literal(function, &mut pair, context).is_ok_and(|f| f.name == function.name);
-        let [x, y] = if read { pair } else { [x, y] };
+        let [x, y] = match read_literal(asked, &mut pair, context) {
+            _ if by_name(&x, &b) || by_name(&y, &a) => [x, y],
+            Ok(f) if f.name == asked.name => pair,
+            // No value is the literal's: where the elements before it do not decide, the order does not hold.
+            Ok(never) => {
+                let never = super::call(never, pair.into(), context)?;
+                if function.name.starts_with("less") { [flag(true), never] } else { [never, flag(true)] }
+            }
+            Err(_) => [x, y],
+        };
         left.push(x);
         right.push(y);
     }
     Ok((super::call_named("tuple", left, context)?, super::call_named("tuple", right, context)?))
+}
+
+/// Whether it is a constant tuple with a text in a place where these types have an Enum.
+fn has_text_for_enum(tuple: &Expr, types: &[(Option<std::sync::Arc<str>>, Type)]) -> bool {
+    let (Some(_), Type::Tuple(own)) = (tuple.as_literal(), &tuple.ty) else { return false };
+    own.iter().zip(types).any(|((_, text), (_, ty))| text.base().is_string() && ty.base().is_enum())
 }
 
 /// Whether it is a tuple with a Decimal, which beside a number that its storage does not hold is an error.

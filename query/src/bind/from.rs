@@ -48,6 +48,7 @@ impl<'a> Binder<'a> {
         if !from.is_stored {
             no_table_is_an_alias(from)?;
             column_aliases_differ(from)?;
+            cte_names_differ(from, &s.outer)?;
             using_names_differ(from)?;
         }
         let (mut plan, source) = self.numbering(from, &from.first, s, |s| self.table_in(&from.first, s))?;
@@ -380,6 +381,17 @@ fn column_aliases_differ(from: &ast::From) -> Result<()> {
         {
             let text = format!("Duplicate column alias '{twice}' in table expression column list");
             return Err(Error::new(Code::BadArguments, text));
+        }
+    }
+    Ok(())
+}
+
+/// Refuses to read `WITH t (a, a) AS …`, of which ClickHouse has the second column's values in both.
+fn cte_names_differ(from: &ast::From, outer: &Outer<'_>) -> Result<()> {
+    for cte in tables_in(from).filter_map(|t| outer.ctes.get(bare_name(t)?)) {
+        let mut seen = BTreeSet::new();
+        if let Some(twice) = cte.columns.iter().map(|name| name.value.as_str()).find(|name| !seen.insert(*name)) {
+            return Err(Error::unsupported(format!("a name twice in the list of columns of a CTE ({twice})")));
         }
     }
     Ok(())

@@ -1,5 +1,5 @@
-//! Calls of arrayJoin that repeat no rows, because ClickHouse drops what they stand in: the branch that a constant never takes, a
-//! condition that always holds, the arguments of `indexHint`.
+//! Calls of arrayJoin that repeat no rows, and aggregates that make no group, because ClickHouse drops what they stand in: the branch
+//! that a constant never takes, a condition that always holds, the arguments of `indexHint`.
 //!
 //! Invariant: only what was first asked for in that place is forgotten; who names it later asks anew. `first` tells it: the number
 //! of the first column that was made there.
@@ -41,11 +41,13 @@ impl Binder<'_> {
             return Ok(Some(flag(true)));
         }
         let ("if" | "multiIf", [condition, then, otherwise]) = (function, args) else { return Ok(None) };
-        let Some(holds) = truth(condition).filter(|_| !s.joined.is_empty()) else { return Ok(None) };
+        let Some(holds) = truth(condition) else { return Ok(None) };
         let (taken, other) = if holds { (then, otherwise) } else { (otherwise, then) };
         let gone = s.made_for(other.columns());
+        let repeats = s.joined.iter().any(|(id, ..)| gone.contains(id));
+        let groups = !s.has_groups && s.aggs.iter().any(|(id, ..)| gone.contains(id));
         // Only a branch that has the call's type is put in its place.
-        if !s.joined.iter().any(|(id, ..)| gone.contains(id))
+        if !(repeats || groups)
             || tried(call_named(function, args.to_vec(), &self.env.context))?.is_none_or(|e| e.ty != taken.ty)
         {
             return Ok(None);
@@ -85,6 +87,15 @@ impl Scope<'_> {
             }
         }
         found
+    }
+
+    /// Forgets what an expression has asked for before it failed.
+    pub(super) fn forget_since(&mut self, first: ColId) {
+        let calls = self.joined.iter().map(|(id, ..)| *id).chain(self.aggs.iter().map(|(id, ..)| *id));
+        let gone: HashSet<ColId> = calls.chain(self.windows.iter().map(|window| window.column.id)).collect();
+        if gone.iter().any(|id| *id >= first) {
+            self.forget(gone, Vec::new(), first);
+        }
     }
 
     /// Forgets the calls of arrayJoin among these columns. Aggregates and window functions stay, with those that they read.

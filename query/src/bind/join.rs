@@ -9,6 +9,7 @@ use super::case::truth;
 use super::column::place;
 use super::join_on::{Keyed, constants, ids, joins, last_of_keys, settle, with_arrays, within};
 use super::marks::take_off;
+use super::virtuals::is_virtual;
 use super::{Binder, Scope, Source, SourceColumn, Target};
 use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
@@ -18,7 +19,7 @@ use crate::typing::common_type;
 use olly_types::schema::Engine;
 use olly_types::{Code, Error, Result, Type};
 use std::borrow::Cow;
-use using::{Using, common_columns, is_renamed};
+use using::{Using, common_columns, has_dot, is_renamed};
 
 /// What a column of USING means without a table's name.
 pub(crate) struct Merged {
@@ -169,6 +170,10 @@ impl Binder<'_> {
                     ast::JoinConstraint::Using(columns) => Cow::Borrowed(columns.as_slice()),
                     _ => Cow::Owned(common_columns(&s.sources, join.span)),
                 };
+                if join.constraint == ast::JoinConstraint::Natural && !s.is_stored && common.iter().any(has_dot) {
+                    // ClickHouse does not compare them.
+                    return Err(Error::unsupported("NATURAL JOIN of tables that share a name with a dot"));
+                }
                 if way.optional[0] && common.iter().any(is_renamed) {
                     // In ClickHouse the name means another value there than `*` shows under it.
                     return Err(Error::unsupported("an alias in USING of a RIGHT or FULL JOIN"));
@@ -225,8 +230,7 @@ impl Binder<'_> {
     }
 
     /// Columns of tables that may have nothing for a row that are computed of others (ALIAS, and those that came later than rows),
-    /// computed where there is one. What cannot be bound says so to who
-    /// names it.
+    /// computed where there is one. A constant ALIAS is one in all rows, as in ClickHouse. What cannot be bound says so to who names it.
     fn alias_columns<'q>(&self, plan: Plan, tables: std::ops::Range<usize>, s: &mut Scope<'q>) -> Plan {
         let mut exprs = Vec::new();
         for t in tables {
@@ -238,8 +242,11 @@ impl Binder<'_> {
                 if !made || s.changed.contains_key(&(t, c)) {
                     continue;
                 }
+                let own = s.sources.get(t).and_then(|source| source.columns.get(c));
+                let is_alias = own.is_some_and(|c| matches!(c.target, Target::Alias(_)) && !is_virtual(&c.name));
                 if let Ok(e) = self.source_column(s, t, c)
                     && !matches!(e.kind, ExprKind::Column(_))
+                    && (!is_alias || e.as_literal().is_none())
                 {
                     let column = Col { id: self.fresh(), ty: e.ty.clone() };
                     let value = column.expr();

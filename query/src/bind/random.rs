@@ -44,10 +44,8 @@ impl Binder<'_> {
         late: &dyn Fn(&ColId) -> bool,
         found: &mut Vec<(Col, Expr)>,
     ) -> Expr {
-        let stays = || guarded && e.call("throwIf").is_some() || e.columns().iter().any(late);
+        let stays = || guarded && e.call("throwIf").is_some() || e.columns().iter().any(late) || e.reads_parameters(0);
         match &e.kind {
-            // In a lambda each element has its own.
-            ExprKind::Lambda { .. } => e.clone(),
             ExprKind::Call { function, .. } if !function.deterministic && !stays() => {
                 let key = e.key();
                 let known = found.iter().find(|(_, call)| call.key() == key).map(|(c, _)| c.id);
@@ -80,7 +78,7 @@ impl Binder<'_> {
         for _ in 0..MOST_NESTED {
             let mut draws = Draws { late, all: BTreeMap::new() };
             for (i, e) in exprs.iter().enumerate() {
-                draws.note(e, i >= certain);
+                draws.note(e, i >= certain, false);
             }
             let (mut ids, mut made) = (HashMap::new(), Vec::new());
             for (key, (uses, call)) in draws.all {
@@ -126,10 +124,11 @@ struct Draws<'a> {
 
 impl Draws<'_> {
     /// `guarded`: a condition keeps the expression from some rows.
-    fn note(&mut self, e: &Expr, guarded: bool) -> Chance {
+    fn note(&mut self, e: &Expr, guarded: bool, in_lambda: bool) -> Chance {
+        let in_lambda = in_lambda || matches!(e.kind, ExprKind::Lambda { .. });
         let (certain, mut inside) = (certain_arguments(e), Chance::Nothing);
         for (i, own) in e.children().iter().enumerate() {
-            inside = inside.max(self.note(own, guarded || i >= certain));
+            inside = inside.max(self.note(own, guarded || i >= certain, in_lambda));
         }
         let ExprKind::Call { function, args } = &e.kind else { return inside };
         let is_random =
@@ -141,7 +140,8 @@ impl Draws<'_> {
             return Chance::Enclosed;
         }
         let (uses, call) = self.all.entry(e.key()).or_default();
-        *uses += 1;
+        // The elements of a row have one value, as several places have.
+        *uses += if in_lambda { 2 } else { 1 };
         // `randomString(n)` fails for some values; `rand(n)` does not look at them.
         if guarded && args.iter().any(|arg| may_fail(arg) || !function.takes_any_value && arg.as_literal().is_none()) {
             return Chance::Enclosed;
@@ -155,12 +155,10 @@ impl Scope<'_> {
     /// A call as it is, or what WHERE has computed for it.
     pub(super) fn known_random(&self, e: Expr) -> Expr {
         match &e.kind {
-            ExprKind::Call { function, .. } if !function.deterministic && self.lambdas.is_empty() => {
-                match self.random.get(&e.key()) {
-                    Some((id, call)) => Expr::column(*id, call.ty.clone()),
-                    None => e,
-                }
-            }
+            ExprKind::Call { function, .. } if !function.deterministic => match self.random.get(&e.key()) {
+                Some((id, call)) => Expr::column(*id, call.ty.clone()),
+                None => e,
+            },
             _ => e,
         }
     }

@@ -7,7 +7,7 @@
 use super::{Binder, Cte, Outer, Source, SourceColumn, Target};
 use crate::plan::{Bound, Col, Made, Output, Plan};
 use crate::sql::ast;
-use crate::sql::walk::for_each_child;
+use crate::sql::walk::{first_select, for_each_child};
 use crate::typing::common_type;
 use olly_types::batch::value_bytes;
 use olly_types::{Code, Error, Result, Type};
@@ -149,6 +149,17 @@ fn with_rows<'q>(outer: &Outer<'q>, name: &str, cte: &Cte<'q>, rows: Rows) -> Rc
     let mut outer = outer.clone();
     outer.ctes.insert(name.to_string(), Rc::new(Cte { rows: Some(rows), ..cte.clone() }));
     Rc::new(outer)
+}
+
+/// Refuses a scalar subquery or EXISTS over the rows of the step before: ClickHouse asks it once, before there are any.
+pub(super) fn reads_no_step(query: &ast::Query, outer: &Outer<'_>) -> Result<()> {
+    let is_new = first_select(query).from.as_ref().is_some_and(|from| !from.is_stored);
+    match outer.ctes.iter().find(|(name, cte)| is_new && cte.rows.is_some() && reads(query, name)) {
+        Some((name, _)) => Err(Error::unsupported(format!(
+            "a scalar subquery or EXISTS over the recursive CTE {name} in its own step"
+        ))),
+        None => Ok(()),
+    }
 }
 
 /// Whether a query, or one within it, reads a table of this name.

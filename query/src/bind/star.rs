@@ -116,6 +116,9 @@ impl<'a> Binder<'a> {
     ) -> Result<Vec<(String, Item)>> {
         match self.places(qualifier, s, true) {
             Ok(mut places) => {
+                if !s.is_stored && self.elements(qualifier, s)?.is_some() {
+                    return Err(table_and_value(qualifier));
+                }
                 places.retain(|(_, _, name)| fits(name));
                 self.matched(places, !qualifier.is_empty(), s)
             }
@@ -174,7 +177,13 @@ impl<'a> Binder<'a> {
     fn elements<'q>(&self, qualifier: &[ast::Ident], s: &mut Scope<'q>) -> Result<Option<Vec<(String, Item)>>> {
         let Some(span) = qualifier.first().map(|q| q.span) else { return Ok(None) };
         let names: Vec<&str> = qualifier.iter().map(|q| q.value.as_str()).collect();
-        if let Some((_, parts)) = super::array_join::nested(&names, s)? {
+        if let Some((nested, parts)) = super::array_join::nested(&names, s)? {
+            let is_whole = s.items.iter().any(|item| item.part.as_ref().is_some_and(|own| own.ends_with(&nested)));
+            let is_joined = parts.iter().any(|(t, c, _)| s.items.iter().any(|item| item.column == Some((*t, *c))));
+            if is_joined && !is_whole && !s.is_stored {
+                // ClickHouse has the arrays, and stored views have the items.
+                return Err(Error::unsupported(format!("{nested}.* beside ARRAY JOIN of single columns of {nested}")));
+            }
             let of = |(table, column, part): super::array_join::Part| {
                 let name = format!("{}.{part}", names.join("."));
                 let expr = self.named_column(s, table, column)?;
@@ -184,11 +193,14 @@ impl<'a> Binder<'a> {
         }
         let kind = ast::ExprKind::Identifier(qualifier.to_vec());
         let value = ast::Expr { kind, alias: None, span, depth: 1, parenthesized: false };
-        // Other values than tuples leave their name to a table, on which stored views may rely.
-        let is_table = self.places(qualifier, s, false).is_ok();
+        // In stored texts other values than tuples leave their name to a table.
+        let (is_table, is_stored) = (self.places(qualifier, s, false).is_ok(), s.is_stored);
         let is_tuple = |e: &Expr| matches!(e.ty.base(), Type::Tuple(_));
-        let fits = |e: &Expr| is_tuple(e) || !is_table && !element_names(&e.ty).is_empty();
+        let fits = |e: &Expr| is_tuple(e) || !(is_table && is_stored || element_names(&e.ty).is_empty());
         let Some(value) = s.attempt(|s| Ok(Some(self.expr(&value, s)?).filter(fits)))? else { return Ok(None) };
+        if is_table && !is_tuple(&value) {
+            return Err(table_and_value(qualifier));
+        }
         let own = element_names(&value.ty);
         let exprs = if is_tuple(&value) {
             self.untupled(&value)?
@@ -407,6 +419,12 @@ impl<'a> Binder<'a> {
             None => name.to_string(),
         }
     }
+}
+
+/// ClickHouse means the elements of the value, and stored views mean the columns of the table.
+fn table_and_value(qualifier: &[ast::Ident]) -> Error {
+    let name = qualifier.iter().map(|q| q.value.as_str()).collect::<Vec<_>>().join(".");
+    Error::unsupported(format!("* or COLUMNS of {name}, which is a table and also a value with elements"))
 }
 
 /// ClickHouse reads a subquery's columns by their names: of several with one name and type each is the first.

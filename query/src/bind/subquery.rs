@@ -5,6 +5,7 @@
 use super::correlated::Subquery;
 use super::identifier::is_standard;
 use super::lambda::lambda_of;
+use super::recursive::reads_no_step;
 use super::{Binder, Outer, Scope};
 use crate::expr::Expr;
 use crate::plan::{Bound, Col, Output, Plan};
@@ -86,6 +87,7 @@ impl Binder<'_> {
         if !subquery.around.is_empty() {
             return self.value_attached(subquery, s);
         }
+        reads_no_step(q, &outer)?;
         let value = self.only_row(subquery.bound)?;
         if let Some(meaning) = meaning.filter(|_| subquery.is_closed) {
             self.scalars.borrow_mut().insert(meaning, value.clone());
@@ -197,6 +199,7 @@ impl Binder<'_> {
         if !subquery.around.is_empty() {
             return self.exists_attached(subquery, s);
         }
+        reads_no_step(q, &s.outer)?;
         // What its list would give is not computed.
         let one = Col { id: self.fresh(), ty: Type::UInt8 };
         let columns = super::changed::outputs([&one].into_iter());

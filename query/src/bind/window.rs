@@ -141,7 +141,7 @@ impl Binder<'_> {
 
     /// Looks at all definitions of WINDOW, used or not.
     pub(super) fn check_windows<'q>(&self, s: &mut Scope<'q>) -> Result<()> {
-        let (definitions, arrays) = (s.definitions, s.pending.len());
+        let (definitions, arrays, aggs) = (s.definitions, s.pending.len(), s.aggs.len());
         for (i, (name, spec)) in definitions.iter().enumerate() {
             if definitions.iter().take(i).any(|(other, _)| other.value == name.value) {
                 return Err(bad(format!("Window '{}' is already defined", name.value)));
@@ -151,8 +151,9 @@ impl Binder<'_> {
             s.in_window = false;
             bound?;
         }
-        // An arrayJoin in one that is not used repeats no rows.
+        // An arrayJoin in one that is not used repeats no rows, and an aggregate there makes no group.
         s.pending.truncate(arrays);
+        s.aggs.truncate(aggs);
         Ok(())
     }
 

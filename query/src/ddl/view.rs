@@ -59,6 +59,10 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
         return Err(Error::new(Code::TableAlreadyExists, format!("Table {whole} already exists")));
     }
     let mut query = v.query.clone();
+    // ClickHouse takes the names, and forgets them.
+    let is_lost =
+        !v.materialized && !v.column_names.is_empty() && !parameters_of(&format_query(&query, false)).is_empty();
+    refuse(is_lost, "a list of names for the columns of a view with parameters (give them aliases)")?;
     name_columns(&mut query, &v.column_names)?;
     let mut schema = TableSchema {
         uuid: uuids::new_uuid(env, v.uuid.as_deref())?,

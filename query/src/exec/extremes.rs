@@ -28,10 +28,17 @@ enum Ends {
     /// The states of `min` and `max`, each with the type of its answer.
     Value([(Type, Box<dyn States>); 2]),
     Tuple(Vec<(Type, Ends)>),
+    /// Those of the tuples that are not NULL, and whether there are any.
+    TupleOrNull(Box<Ends>, bool),
 }
 
 impl Ends {
     fn new(ty: &Type) -> Result<Ends> {
+        if let Type::Nullable(inner) = ty.unnamed()
+            && matches!(inner.unnamed(), Type::Tuple(_))
+        {
+            return Ok(Ends::TupleOrNull(Box::new(Ends::new(inner)?), false));
+        }
         if let Type::Tuple(elements) = ty.unnamed() {
             return Ok(Ends::Tuple(
                 elements.iter().map(|(_, t)| Ok((t.clone(), Ends::new(t)?))).collect::<Result<_>>()?,
@@ -53,6 +60,11 @@ impl Ends {
             Ends::Tuple(elements) => {
                 let columns = array.as_struct_opt().map_or(&[][..], StructArray::columns);
                 elements.iter_mut().zip(columns).try_for_each(|((_, ends), column)| ends.add(column))
+            }
+            Ends::TupleOrNull(ends, any) => {
+                let present = arrow::compute::is_not_null(array).map_err(crate::expr::internal)?;
+                *any |= present.true_count() > 0;
+                ends.add(&arrow::compute::filter(array, &present).map_err(crate::expr::internal)?)
             }
         }
     }
@@ -76,6 +88,8 @@ impl Ends {
                 let tuple = StructArray::try_new_with_length(fields, columns, None, 2);
                 Ok(Arc::new(tuple.map_err(crate::expr::internal)?))
             }
+            Ends::TupleOrNull(ends, true) => ends.finish(ty),
+            Ends::TupleOrNull(_, false) => Ok(arrow::array::new_null_array(&ty.carrier(), 2)),
         }
     }
 }

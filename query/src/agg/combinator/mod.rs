@@ -468,8 +468,11 @@ pub fn is_aggregate(name: &str) -> bool {
 }
 
 /// The aggregate that is NULL for a group without rows, by the setting `aggregate_functions_null_for_empty`: counts stay 0, and
-/// lists keep their lengths. The states of those get -OrNull all the same, for stored views have columns of that type.
-pub fn null_for_empty(name: String) -> String {
+/// lists keep their lengths. In stored texts the states of those get -OrNull all the same, for views have columns of that type.
+///
+/// # Errors
+/// 48 for such a state in another text.
+pub fn null_for_empty(name: String, is_stored: bool) -> Result<String> {
     const COUNTS: &[&str] = &[
         "count",
         "deltaSum",
@@ -481,18 +484,21 @@ pub fn null_for_empty(name: String) -> String {
         "uniqHLL12",
         "uniqUpTo",
     ];
-    let Some(function) = Combined::find(&name) else { return name };
+    let Some(function) = Combined::find(&name) else { return Ok(name) };
     let base = function.base();
     // ClickHouse has left that one out.
     let of_quantiles = base.name.starts_with("quantiles") && base.name != "quantilesBFloat16Weighted";
     let is_list = of_quantiles || base.name == "categoricalInformationValue";
     if base.window.is_some() || COUNTS.contains(&base.name) || function.ends_with(rows::OR_NULL.name) {
-        return name;
+        return Ok(name);
     }
     match name.strip_suffix(state::STATE.name) {
-        Some(rest) => format!("{rest}{}{}", rows::OR_NULL.name, state::STATE.name),
-        None if is_list => name,
-        None => name + rows::OR_NULL.name,
+        Some(_) if is_list && !is_stored => {
+            Err(Error::unsupported(format!("{name} under aggregate_functions_null_for_empty")))
+        }
+        Some(rest) => Ok(format!("{rest}{}{}", rows::OR_NULL.name, state::STATE.name)),
+        None if is_list => Ok(name),
+        None => Ok(name + rows::OR_NULL.name),
     }
 }
 

@@ -31,6 +31,11 @@ pub(super) fn common_columns(sources: &[Source], span: ast::Span) -> Vec<ast::Ex
     named.map(|i| ast::Expr { kind: identifier(i), alias: None, span, depth: 1, parenthesized: false }).collect()
 }
 
+/// Whether the name of one of these has a dot in it.
+pub(super) fn has_dot(column: &ast::Expr) -> bool {
+    matches!(&column.kind, ast::ExprKind::Identifier(parts) if parts.iter().any(|part| part.value.contains('.')))
+}
+
 /// Whether a column of USING has another name in the right table.
 pub(super) fn is_renamed(column: &ast::Expr) -> bool {
     let ast::ExprKind::Identifier(parts) = &column.kind else { return false };

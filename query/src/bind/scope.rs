@@ -1,0 +1,169 @@
+//! What the binder knows while it is in one SELECT.
+
+use super::grouping::Grouped;
+use super::{Clause, Outer, Source, Target, array_join, correlated, join, lambda, window};
+use crate::expr::Expr;
+use crate::plan::{AggCall, ColId};
+use crate::sql::ast;
+use olly_types::Type;
+use std::collections::{HashMap, HashSet};
+use std::rc::Rc;
+
+/// Names while a SELECT's expressions are bound.
+pub(crate) struct Scope<'q> {
+    pub outer: Rc<Outer<'q>>,
+    pub sources: Vec<Source>,
+    /// What the names of USING stand for.
+    pub merged: HashMap<String, join::Merged>,
+    /// Columns (table, place) that a join has given another type, or computed below it.
+    pub changed: HashMap<(usize, usize), Expr>,
+    /// Tables whose columns are NULL where a join has no row for them, and the first such join's list.
+    pub nulls: HashMap<usize, crate::plan::Nulls>,
+    /// Columns of FROM that are constants (see `constant_columns.rs`).
+    pub constants: HashMap<ColId, Expr>,
+    /// Those of tables that are joined to rows WITH TOTALS: they have their values in that row.
+    pub beside_totals: HashMap<ColId, Expr>,
+    /// The list of SELECT.
+    pub list: &'q [ast::Expr],
+    pub aliases: HashMap<String, &'q ast::Expr>,
+    /// What `* REPLACE` puts in the place of columns, where their names mean that (see `replace.rs`).
+    pub replaced: HashMap<&'q str, &'q ast::Expr>,
+    /// FROM is that of a stored text.
+    pub is_stored: bool,
+    /// Some name is that of a virtual column.
+    pub names_virtual: bool,
+    /// Some name is `_part` or `_partition_id`.
+    pub names_place: bool,
+    /// Of GROUP BY ALL: [`Expr::key`] of the calls that are written outside of aggregates.
+    pub written: Option<HashSet<String>>,
+    /// The values of the columns of tables that are constants here and no constants to GROUP BY, named outside of aggregates.
+    pub named_constants: Vec<Expr>,
+    /// A name is a column's before it is an alias (`prefer_column_name_to_alias`).
+    pub columns_first: bool,
+    /// Aliases that stand for two expressions, one of them in a lambda: nobody may use them.
+    pub twice: Vec<String>,
+    /// Queries of EXISTS that were bound, each with its answer.
+    pub exists: Vec<(*const ast::Query, bool)>,
+    /// Matchers (`*`) that were arguments, each with the names of its columns.
+    pub matched: Vec<(*const ast::Expr, Vec<String>)>,
+    /// Calls of `if` that one of their branches stands for, by its place.
+    pub branches: Vec<(*const ast::FunctionCall, usize)>,
+    /// How many subqueries have their numbers, by which columns are named (see [`super::names::Subqueries`]).
+    pub subqueries: usize,
+    pub resolving: Vec<String>,
+    /// Aliases in the middle of an expression, around the one that is bound: `(a + 1 AS a) * 2` reads the column.
+    pub inside: Vec<String>,
+    /// Names of queries around whose expressions are being bound here.
+    pub borrowing: Vec<String>,
+    pub cache: HashMap<String, Expr>,
+    /// Calls of random functions in WHERE by their keys, each with the column that it means behind it.
+    pub random: HashMap<String, (ColId, Expr)>,
+    /// Some aliases need each other: the cache says what they mean, also inside of aggregates (see `cycles.rs`).
+    pub cyclic: bool,
+    /// Aggregates seen, each with its column.
+    pub aggs: Vec<(ColId, String, AggCall)>,
+    /// The query has ROLLUP, CUBE or GROUPING SETS.
+    pub has_sets: bool,
+    /// ALIAS columns are told from what is equal to them (see `marks.rs`).
+    pub marks: bool,
+    /// The query has a GROUP BY.
+    pub has_groups: bool,
+    /// Once GROUP BY is bound.
+    pub grouped: Option<Grouped>,
+    pub in_aggregate: bool,
+    /// Keys of GROUP BY mean what they are of the rows (see [`super::Binder::whole_key`]).
+    pub plain: bool,
+    /// Calls over windows seen.
+    pub windows: Vec<window::WindowCall>,
+    /// Those of WINDOW.
+    pub definitions: &'q [(ast::Ident, ast::WindowSpec)],
+    pub in_window: bool,
+    /// A branch that a constant never takes is bound, for its type alone.
+    pub is_idle: bool,
+    /// The clause that is being bound, if aggregates may not stand in it.
+    pub forbid: Option<Clause>,
+    /// arrayJoin calls to be done before the next operator: column, key, array.
+    pub pending: Vec<(ColId, String, Expr)>,
+    /// Correlated subqueries to be joined before the next operator.
+    pub attached: Vec<correlated::Attached>,
+    /// All arrayJoin calls seen.
+    pub joined: Vec<(ColId, String, Type)>,
+    /// What ARRAY JOIN has joined so far.
+    pub items: Vec<array_join::Item>,
+    pub lambdas: Vec<Vec<(String, Type)>>,
+    /// Calls of lambdas by name that are being bound.
+    pub lets: Vec<lambda::Let>,
+    /// Their parameters whose arguments are lambdas.
+    pub passed: Vec<(String, &'q ast::Lambda)>,
+    /// Functions of CREATE FUNCTION whose names stand in the place of a lambda, each with the number of its parameters.
+    pub referred: HashMap<String, usize>,
+    /// Aliases that stand in lambdas, each with the lambda: nobody outside of it sees them.
+    pub inner_aliases: Vec<(*const ast::Lambda, &'q str, &'q ast::Expr)>,
+}
+
+impl<'q> Scope<'q> {
+    /// For the constants of LIMIT and WITH FILL: the query's names, but for those of its tables.
+    pub fn without_tables(mut self) -> Scope<'q> {
+        self.cache.retain(|_, value| value.as_literal().is_some());
+        Scope { aliases: self.aliases, cache: self.cache, ..Scope::new(self.outer) }
+    }
+
+    /// Whether a table of FROM has an ALIAS column of this name.
+    pub fn has_alias_column(&self, name: &str) -> bool {
+        let mut columns = self.sources.iter().flat_map(|source| &source.columns);
+        columns.any(|c| matches!(c.target, Target::Alias(_)) && *c.name == *name)
+    }
+
+    pub fn new(outer: Rc<Outer<'q>>) -> Scope<'q> {
+        Scope {
+            outer,
+            sources: Vec::new(),
+            merged: HashMap::new(),
+            changed: HashMap::new(),
+            nulls: HashMap::new(),
+            constants: HashMap::new(),
+            beside_totals: HashMap::new(),
+            list: &[],
+            aliases: HashMap::new(),
+            replaced: HashMap::new(),
+            is_stored: false,
+            names_virtual: false,
+            names_place: false,
+            written: None,
+            named_constants: Vec::new(),
+            columns_first: false,
+            twice: Vec::new(),
+            exists: Vec::new(),
+            matched: Vec::new(),
+            branches: Vec::new(),
+            subqueries: 0,
+            resolving: Vec::new(),
+            inside: Vec::new(),
+            borrowing: Vec::new(),
+            cache: HashMap::new(),
+            cyclic: false,
+            aggs: Vec::new(),
+            has_sets: false,
+            marks: false,
+            has_groups: false,
+            grouped: None,
+            in_aggregate: false,
+            plain: false,
+            windows: Vec::new(),
+            definitions: &[],
+            in_window: false,
+            is_idle: false,
+            forbid: None,
+            random: HashMap::new(),
+            pending: Vec::new(),
+            attached: Vec::new(),
+            joined: Vec::new(),
+            items: Vec::new(),
+            lambdas: Vec::new(),
+            lets: Vec::new(),
+            passed: Vec::new(),
+            referred: HashMap::new(),
+            inner_aliases: Vec::new(),
+        }
+    }
+}
