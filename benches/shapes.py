@@ -70,6 +70,8 @@ SHAPES = {
     "one series by all its attributes": "SELECT count() FROM {f} WHERE m = map('host.name', 'host_7', 'zone', 'eu-1')",
     "any attribute with a value": "SELECT count() FROM {f} WHERE mapContainsValue(m, 'host_7')",
     "attributes by a pattern": f"SELECT countIf(mapContainsKeyLike(attributes, 'z%')), sum(length(mapExtractKeyLike(attributes, 'host.%'))) FROM {POINTS}",
+    "the keys of attributes, gathered": f"SELECT arraySort(groupUniqArrayArray(1000)(mapKeys(attributes))) FROM {POINTS}",
+    "the keys of attributes, distinct": f"SELECT DISTINCT arrayJoin(attributes.keys) AS k FROM {POINTS} ORDER BY k LIMIT 1000",
     "texts that are no numbers": "SELECT count(toUInt64OrNull(s)), sum(toFloat64OrZero(s)), count(toDecimal64OrNull(s, 2)), count(toDateTimeOrNull(s)) FROM {f}",
     "the most frequent of many texts": "SELECT topK(1)(if(id % 2, s, 'ok')) FROM {f}",
     "sums of distinct values": "SELECT k, sumDistinct(u) FROM {f} GROUP BY k ORDER BY k",

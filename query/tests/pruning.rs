@@ -117,6 +117,17 @@ fn otel() -> Db {
     db
 }
 
+#[test]
+fn the_keys_of_a_large_table_are_read_without_their_values() {
+    let db = otel();
+    let (engine, session) = parts_of(&db);
+    let sql = "SELECT DISTINCT arrayJoin(ResourceAttributes.keys) AS k FROM logs ORDER BY k \
+               SETTINGS merge_tree_min_rows_for_concurrent_read = 1";
+    let (.., line) = granules(&db, &engine, &session, sql);
+    assert!(line.contains("columns=[ResourceAttributes.keys]"), "{line}");
+    assert_eq!(run(&db, &engine, &session, sql).unwrap(), ["a", "k"]);
+}
+
 /// `system.columns`, which fails with the names of the tables that it need not tell of.
 struct Unwanted;
 

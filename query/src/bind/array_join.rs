@@ -102,8 +102,8 @@ impl Binder<'_> {
         s.items.extend(items);
         // What the arrays' aliases meant so far may have items in it now.
         s.cache.clear();
-        let lengths =
-            Lengths { left: clause.left, unaligned: self.settings().bool_or("enable_unaligned_array_join", false)? };
+        let unaligned = self.settings().bool_or("enable_unaligned_array_join", false)?;
+        let lengths = Lengths { left: clause.left, unaligned, firsts: false };
         let plan = join_arrays(plan, std::mem::take(&mut s.pending));
         let plan = self.share_random(plan, arrays.iter_mut().map(|(_, array)| array).collect(), Vec::new(), &[]);
         Ok(Plan::ArrayJoin { input: plan.into(), arrays, lengths })

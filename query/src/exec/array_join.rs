@@ -11,7 +11,8 @@ use crate::plan::Lengths;
 use crate::plan::lower::field;
 use crate::plan::udf::to_df;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, RecordBatch, RecordBatchOptions, UInt32Array};
-use arrow::datatypes::{DataType, SchemaRef};
+use arrow::buffer::OffsetBuffer;
+use arrow::datatypes::{DataType, SchemaRef, UInt32Type};
 use datafusion::common::{DFSchema, DFSchemaRef, DataFusionError, Result as DfResult};
 use datafusion::execution::TaskContext;
 use datafusion::logical_expr::{Expr as DfExpr, LogicalPlan, UserDefinedLogicalNodeCore};
@@ -215,12 +216,34 @@ struct Part {
     n: usize,
 }
 
+/// The arrays with each code of their dictionary only where it stands first.
+fn firsts(list: &ListArray) -> DfResult<ListArray> {
+    let coded = list.values().as_dictionary_opt::<UInt32Type>().filter(|coded| coded.null_count() == 0);
+    let (Some(coded), DataType::List(field)) = (coded, list.data_type()) else { return Ok(list.clone()) };
+    let codes: &[u32] = coded.keys().values();
+    let (mut met, mut picks) = (vec![false; coded.values().len()], Vec::new());
+    let lengths = list.value_offsets().windows(2).map(|ends| {
+        let (from, before) = (ends[0] as usize, picks.len());
+        for (at, code) in (from..).zip(codes.get(from..ends[1] as usize).unwrap_or_default()) {
+            if let Some(known) = met.get_mut(*code as usize).filter(|known| !**known) {
+                *known = true;
+                picks.push(at as u32);
+            }
+        }
+        picks.len() - before
+    });
+    let offsets = OffsetBuffer::<i32>::from_lengths(lengths);
+    let items = take(list.values(), &UInt32Array::from(picks))?;
+    Ok(ListArray::try_new(Arc::clone(field), offsets, items, None)?)
+}
+
 impl Given {
     fn new(batch: RecordBatch, work: &Work) -> DfResult<Given> {
         let mut lists = Vec::with_capacity(work.arrays.len());
         for (i, _) in &work.arrays {
             let list = batch.columns().get(*i).and_then(|c| c.as_list_opt::<i32>());
-            lists.push(list.cloned().ok_or_else(|| DataFusionError::Internal("ARRAY JOIN of no array".into()))?);
+            let list = list.ok_or_else(|| DataFusionError::Internal("ARRAY JOIN of no array".into()))?;
+            lists.push(if work.lengths.firsts { firsts(list)? } else { list.clone() });
         }
         let mut filled = false;
         let mut lengths = Vec::with_capacity(batch.num_rows());
@@ -305,5 +328,24 @@ impl Given {
             picks.extend((p.from..p.from + p.n).map(|i| if i < length { (0, start + i) } else { (1, 0) }));
         }
         Ok(interleave(&[list.values().as_ref(), default.as_ref()], &picks)?)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use arrow::array::{BinaryViewArray, DictionaryArray};
+    use arrow::datatypes::Field;
+
+    #[test]
+    fn an_item_stays_where_it_stands_first() {
+        let texts: ArrayRef = Arc::new(BinaryViewArray::from_iter_values(["a", "b", "c"]));
+        let codes = UInt32Array::from(vec![2, 1, 1, 0, 0, 1, 0, 2]);
+        let items: ArrayRef = Arc::new(DictionaryArray::<UInt32Type>::new(codes, texts));
+        let field = Arc::new(Field::new("item", items.data_type().clone(), false));
+        let all = ListArray::new(field, OffsetBuffer::from_lengths([1, 3, 0, 2, 2]), items, None);
+        let left = firsts(&all.slice(1, 4)).unwrap();
+        assert_eq!(left.value_offsets(), [0, 2, 2, 2, 3]);
+        assert_eq!(left.values().as_dictionary::<UInt32Type>().keys().values()[..], [1, 0, 2]);
     }
 }

@@ -2,8 +2,8 @@
 
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
-use crate::expr::metered;
-use arrow::array::{Array, ArrayRef, AsArray, BinaryViewBuilder};
+use crate::expr::{internal, metered};
+use arrow::array::{Array, ArrayRef, AsArray, BinaryViewBuilder, UInt32Array};
 use olly_types::{Result, Type, Value};
 use std::sync::Arc;
 
@@ -140,7 +140,7 @@ fn low_cardinality_keys(call: &Call<'_>) -> Result<ArrayRef> {
     // Arrow has no places in a dictionary without values: every row is NULL.
     let places = if met.is_empty() { Vec::new() } else { dictionary.normalized_keys() };
     for (row, place) in places.into_iter().enumerate() {
-        if column.is_valid(row) && met.get(place) == Some(&false) {
+        if met.get(place) == Some(&false) && column.is_valid(row) {
             met[place] = true;
             let value = olly_types::value::value_at(dictionary.values(), place, call.result)?;
             if value == default { leading[1] = true } else { values.push(value) }
@@ -149,7 +149,7 @@ fn low_cardinality_keys(call: &Call<'_>) -> Result<ArrayRef> {
     // Each value that was met has a row; what is left is there for defaults that were not.
     let leading = &leading[leading.len() - lead.len()..];
     let mut spare = call.rows - values.len() - leading.iter().filter(|m| **m).count();
-    let mut out = Vec::with_capacity(call.rows);
+    let mut out = Vec::new();
     for (value, met) in lead.into_iter().zip(leading) {
         if *met || spare > 0 {
             spare -= usize::from(!met);
@@ -157,6 +157,8 @@ fn low_cardinality_keys(call: &Call<'_>) -> Result<ArrayRef> {
         }
     }
     out.extend(values);
-    out.resize(call.rows, default);
-    metered::array_of(&out, call.result)
+    let behind = out.len() as u32;
+    out.push(default);
+    let places = UInt32Array::from_iter_values((0..call.rows as u32).map(|row| row.min(behind)));
+    metered::take(&metered::array_of(&out, call.result)?, &places).map_err(internal)
 }

@@ -36,7 +36,7 @@ struct Moved {
 }
 
 /// The operators that hand on all columns of their input, of those that stand behind an ARRAY JOIN in its query.
-fn handed_on(plan: &Plan) -> Option<&Plan> {
+pub(super) fn handed_on(plan: &Plan) -> Option<&Plan> {
     match plan {
         Plan::Filter { input, .. }
         | Plan::Extend { input, .. }

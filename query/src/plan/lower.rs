@@ -2,6 +2,7 @@
 //! ClickHouse means: floats by their bits as keys, orderable integers for floats in sorts, no dictionaries in keys, defaults
 //! after outer joins.
 
+mod keys;
 mod window;
 
 use super::cut::Cut;
@@ -129,6 +130,8 @@ impl<'a> Lower<'a> {
 
     pub fn plan(&self, plan: &Plan) -> Result<LogicalPlan> {
         self.env.cancel.check()?;
+        let narrowed = self.with_stored_keys(plan);
+        let plan = narrowed.as_ref().unwrap_or(plan);
         let above = self.is_filtered.get();
         self.is_filtered.set(above || matches!(plan, Plan::Filter { .. } | Plan::Join { .. }));
         let lowered = self.node(self.asked_ahead(plan).as_ref().unwrap_or(plan));
@@ -225,11 +228,14 @@ impl<'a> Lower<'a> {
                 if most > 0 && sets.is_some() {
                     return Err(Error::unsupported("setting max_rows_to_group_by with ROLLUP, CUBE or GROUPING SETS"));
                 }
+                let aggs: &[(Col, AggCall)] = &keys::over_codes(aggs)?;
                 let groups = |aggs: &[(Col, AggCall)]| self.aggregate(input, keys, aggs, sets.as_ref(), states, most);
                 let groups = if states.is_empty() { self.with_lists_of_bytes(aggs, groups) } else { groups(aggs) }?;
                 self.in_order(groups, input, keys, (sets.is_some(), !states.is_empty()))
             }
             Plan::Distinct { input } => {
+                let fewer = self.first_items(input)?;
+                let input = fewer.as_ref().unwrap_or(input.as_ref());
                 let columns = input.columns();
                 let keys: Vec<(Col, Expr)> = columns.iter().map(|c| (c.clone(), c.expr())).collect();
                 // Groups are dealt out to partitions, and would lose the order of the rows.

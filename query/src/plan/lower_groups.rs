@@ -50,13 +50,7 @@ pub(super) fn with_extremes(env: &QueryEnv, input: &Plan, aggs: &[(Col, AggCall)
     if columns.is_empty() || scan.snapshot.exact_rows()? <= few_rows(env) {
         return None;
     }
-    let fewer = Scan {
-        snapshot: scan.snapshot.with_extremes(&columns)?,
-        database: Arc::clone(&scan.database),
-        table: Arc::clone(&scan.table),
-        columns: scan.columns.clone(),
-        is_lookup: scan.is_lookup,
-    };
+    let fewer = Scan { snapshot: scan.snapshot.with_extremes(&columns)?, ..scan.clone() };
     Some(Plan::Scan(Rc::new(RefCell::new(fewer))))
 }
 

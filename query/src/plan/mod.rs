@@ -58,6 +58,7 @@ pub fn column_name(id: ColId) -> String {
 }
 
 /// Reading one table of the store. Columns are asked for while binding.
+#[derive(Clone)]
 pub struct Scan {
     pub snapshot: Arc<dyn TableSnapshot>,
     pub database: Arc<str>,
@@ -243,6 +244,8 @@ pub struct Lengths {
     pub left: bool,
     /// Defaults follow the items of the shorter arrays; else all of a row are equally long.
     pub unaligned: bool,
+    /// Items that an earlier row had may be left out: only the distinct ones are wanted, of one array.
+    pub firsts: bool,
 }
 
 /// Whether values of the type may be long for an array or a map in them.

@@ -16,8 +16,10 @@ use crate::bytes::{Get, Put};
 use crate::error::{Error, Result};
 use arrow::array::BinaryViewArray;
 use arrow::buffer::{Buffer, ScalarBuffer};
+use bytes::Bytes;
 use hashbrown::HashMap;
 use olly_types::views::{view, view_in};
+use std::sync::Arc;
 
 /// The byte that a page begins with.
 const CONSTANT: u8 = 0;
@@ -149,20 +151,25 @@ pub(crate) struct Strings {
     pub data: Vec<u8>,
 }
 
+/// One view for each length, over `data` in order.
+fn views_over(data: &[u8], lengths: impl Iterator<Item = usize>) -> Result<Vec<u128>> {
+    let mut at = 0usize;
+    let next = |length: usize| {
+        let from = at;
+        at = at.saturating_add(length);
+        view_in(data, from, at)
+    };
+    let views = lengths.map(next).collect();
+    if at > data.len() {
+        return Err(Error::damaged("string bytes", "too few"));
+    }
+    Ok(views)
+}
+
 impl Strings {
-    /// One view for each length, over `data` in order.
+    /// Values of these lengths, one behind the other in `data`.
     fn lengths(lengths: impl Iterator<Item = usize>, data: Vec<u8>) -> Result<Strings> {
-        let mut at = 0usize;
-        let next = |length: usize| {
-            let from = at;
-            at = at.saturating_add(length);
-            view_in(&data, from, at)
-        };
-        let views = lengths.map(next).collect();
-        if at > data.len() {
-            return Err(Error::damaged("string bytes", "too few"));
-        }
-        Ok(Strings { views, data })
+        Ok(Strings { views: views_over(&data, lengths)?, data })
     }
 
     /// The values as an array without nulls.
@@ -172,6 +179,37 @@ impl Strings {
         // SAFETY: each view was made by `view` or `view_in` from bytes at its offset in the one buffer.
         unsafe { BinaryViewArray::new_unchecked(views, buffers, None) }
     }
+}
+
+/// A page as the owner of a buffer.
+struct Page(Arc<Vec<u8>>);
+
+impl AsRef<[u8]> for Page {
+    fn as_ref(&self) -> &[u8] {
+        &self.0
+    }
+}
+
+/// What [`decode`] reads from byte `at` of `page` on, without a copy; None unless the values are plain. The array's buffer shows
+/// their bytes alone, and has the whole page as its capacity: who holds it counts that, whether the cache still does or not.
+pub(crate) fn shared(
+    page: &Arc<Vec<u8>>,
+    at: usize,
+    n: usize,
+    room: &mut Allowance,
+) -> Result<Option<BinaryViewArray>> {
+    let mut get = Get::new(page.get(at..).unwrap_or_default());
+    if get.u8()? != PLAIN {
+        return Ok(None);
+    }
+    room.take(n, 24)?;
+    let lengths = ints::decode(&mut get, n)?;
+    let from = page.len() - get.bytes.len();
+    let total = get.take(sum(&lengths)?)?.len();
+    let data = Buffer::from(Bytes::from_owner(Page(Arc::clone(page)))).slice_with_length(from, total);
+    let views = ScalarBuffer::from(views_over(data.as_slice(), lengths.iter().map(|l| *l as usize))?);
+    // SAFETY: each view was made by `view_in` from bytes at its offset in the one buffer.
+    Ok(Some(unsafe { BinaryViewArray::new_unchecked(views, vec![data], None) }))
 }
 
 /// Reads a page of `n` values; the caller has bounded `n`, `room` bounds the bytes.

@@ -92,6 +92,13 @@ proptest! {
         for (i, want) in refs.iter().enumerate() {
             prop_assert_eq!(&back.value(i), want);
         }
+        let framed = Arc::new([&b"before"[..], &page[..], &b"behind"[..]].concat());
+        if let Some(shared) = strings::shared(&framed, 6, refs.len(), &mut Allowance::new(1 << 26)).unwrap() {
+            prop_assert_eq!(&shared, &back);
+            let (buffer, bytes) = (&shared.data_buffers()[0], refs.concat());
+            prop_assert_eq!(buffer.as_slice(), &bytes[..], "a search sees nothing but the texts");
+            prop_assert_eq!((Arc::strong_count(&framed), buffer.capacity()), (2, framed.len()));
+        }
         let rows: Vec<u32> = (0..refs.len() as u32).filter(|i| i % 7 == 2).collect();
         let room = &mut Allowance::new(1 << 26);
         if let Some(few) = strings::decode_few(&mut Get::new(&page), refs.len(), &rows, room).unwrap() {
@@ -136,6 +143,7 @@ proptest! {
         let at = at % page.len();
         page[at] = byte;
         let _ = strings::decode(&mut Get::new(&page), values.len(), &mut Allowance::new(1 << 24));
+        let _ = strings::shared(&Arc::new(page.clone()), 0, values.len(), &mut Allowance::new(1 << 24));
         let _ = strings::lengths(&mut Get::new(&page), values.len(), &mut Allowance::new(1 << 24));
     }
 }

@@ -2,7 +2,7 @@
 
 use super::column::{KIND_CODES, KIND_VALUES};
 use super::format::ColumnMeta;
-use super::reader::{Holds, PartReader, codes};
+use super::reader::{Holds, PartReader, codes, values};
 use super::source::Source;
 use crate::encode::{self, Allowance, MAX_PAGE, strings};
 use crate::error::{Error, Result, arrow};
@@ -53,7 +53,7 @@ impl PartReader {
         let (rows, page) = (self.rows_of(granule)?, column.pages.get(granule)?);
         // Who reads it otherwise counts it.
         let raw = self.page(page, &mut Holds::default())?;
-        let (kind, mut get) = self.parts(page, &raw)?;
+        let (kind, get) = self.parts(page, &raw)?;
         if kind != KIND_VALUES {
             return Ok(None);
         }
@@ -61,8 +61,7 @@ impl PartReader {
         if strings::is_verbatim(get.bytes) && needle.find(get.bytes).is_none() {
             return Ok(Some(Source::Missing(rows)));
         }
-        let texts = encode::decode_array(&mut get, &column.ty, rows, &mut Allowance::new(MAX_PAGE));
-        Ok(Some(Source::Plain(self.at(page, texts)?)))
+        Ok(Some(Source::Plain(self.at(page, values(&raw, get, &column.ty, rows))?)))
     }
 
     /// Values of a granule by the pages of a large dictionary that it needs; None where it needs most of them. They are held

@@ -13,7 +13,7 @@ use super::source::{MapDict, MapRows, NULL, Source};
 use super::writer::file_name;
 use crate::bytes::Get;
 use crate::cache::{Form, PageCache, PageKey};
-use crate::encode::{self, Allowance, MAX_PAGE, compress, ints};
+use crate::encode::{self, Allowance, MAX_PAGE, compress, ints, strings};
 use crate::error::{DAMAGE, Error, Result, arrow};
 use arrow::array::{Array, ArrayRef, UInt64Array};
 use olly_env::{Disk, File, disk};
@@ -270,10 +270,7 @@ impl PartReader {
         let raw = self.page(page, holds)?;
         let (kind, mut get) = self.parts(page, &raw)?;
         match kind {
-            KIND_VALUES => {
-                let array = encode::decode_array(&mut get, &column.ty, rows, &mut Allowance::new(MAX_PAGE));
-                Ok(Source::Plain(self.at(page, array)?))
-            }
+            KIND_VALUES => Ok(Source::Plain(self.at(page, values(&raw, get, &column.ty, rows))?)),
             KIND_CODES => {
                 let codes = self.at(page, codes(&mut get, &column.ty, rows))?;
                 let hold = self.hold(column, holds)?;
@@ -498,6 +495,17 @@ impl PartReader {
         }
         Ok(self.hold(column, holds)?.map.clone())
     }
+}
+
+/// Values of the page `raw`, which `get` is the rest of. Plain texts stay in it.
+pub(super) fn values(raw: &Arc<Vec<u8>>, mut get: Get<'_>, ty: &Type, rows: usize) -> Result<ArrayRef> {
+    let room = &mut Allowance::new(MAX_PAGE);
+    if *ty == Type::String
+        && let Some(texts) = strings::shared(raw, raw.len() - get.bytes.len(), rows, room)?
+    {
+        return Ok(Arc::new(texts));
+    }
+    encode::decode_array(&mut get, ty, rows, room)
 }
 
 /// Codes of a page; NULL where the type has it.

@@ -119,10 +119,14 @@ fn element_bytes(array: &ArrayRef) -> u64 {
     let (n, values) = (array.len() as u64, dictionary.values());
     match values.as_binary_view_opt() {
         Some(texts) => {
-            // By the keys: a few elements may have a long dictionary. A text's length is its view's lowest four bytes.
+            // By the keys: a few elements may have a long dictionary.
             let views: &[u128] = texts.views();
-            let length = |key: u32| views.get(key as usize).map_or(0, |view| *view as u32);
-            16 * n + dictionary.keys().iter().flatten().map(length).filter(|l| *l > 12).map(u64::from).sum::<u64>()
+            let keys = dictionary.keys();
+            let beside = |key: u32| views.get(key as usize).map_or(0, beside_view);
+            match keys.nulls() {
+                None => 16 * n + keys.values().iter().copied().map(beside).sum::<u64>(),
+                Some(_) => 16 * n + keys.iter().flatten().map(beside).sum::<u64>(),
+            }
         }
         None => n * (value_bytes(values) / (values.len() as u64).max(1)),
     }

@@ -405,6 +405,11 @@ impl Resolved {
         let name = self.function.base().name;
         (name.starts_with("uniq") || name == "groupBitmap") && self.result.base().is_integer()
     }
+    /// Whether it takes the items of arrays, of which only the first of equal ones matters.
+    pub fn skips_repeated_items(&self) -> bool {
+        let Combined::With(c, inner) = &*self.function else { return false };
+        c.name == rows::ARRAY.name && matches!(&**inner, Combined::Plain(base) if base.repeats == Repeats::Idle)
+    }
     /// Whether it sees rows with NULL.
     pub fn sees_nulls(&self) -> bool {
         self.function.nulls() == AggregateNulls::Own

@@ -2,8 +2,8 @@
 
 use super::around::{Empty, Marked, feeding};
 use super::{AggregateNulls, COMBINATOR, Combinator, count_error, or_null};
-use crate::expr::{internal, metered};
-use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, UInt32Array};
+use crate::expr::internal;
+use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use olly_types::{Code, Error, Result, Type};
 
 pub const IF: Combinator = Combinator {
@@ -108,20 +108,18 @@ fn spread(args: &[ArrayRef], groups: &[u32]) -> Result<(Vec<ArrayRef>, Vec<u32>)
     let mut items = Vec::with_capacity(args.len());
     for a in args {
         let list = a.as_list_opt::<i32>().ok_or_else(|| Error::new(Code::LogicalError, "-Array over no array"))?;
-        let (mut out, mut picks) = (Vec::new(), Vec::new());
-        for (g, range) in groups.iter().zip(list.value_offsets().windows(2)) {
-            for at in range[0]..range[1] {
-                picks.push(at as u32);
-                out.push(*g);
-            }
+        let mut out = Vec::new();
+        for (g, length) in groups.iter().zip(list.offsets().lengths()) {
+            out.resize(out.len() + length, *g);
         }
         let first = args.first().and_then(|a| a.as_list_opt::<i32>()).filter(|_| spread.is_some());
         if first.is_some_and(|first| !first.offsets().lengths().eq(list.offsets().lengths())) {
             let text = "Array arguments of an -Array aggregate must have equal sizes";
             return Err(Error::new(Code::SizesOfArraysDoNotMatch, text));
         }
+        let from = list.value_offsets().first().map_or(0, |offset| *offset as usize);
+        items.push(list.values().slice(from, out.len()));
         spread.get_or_insert(out);
-        items.push(metered::take(list.values(), &UInt32Array::from(picks)).map_err(internal)?);
     }
     Ok((items, spread.unwrap_or_default()))
 }
