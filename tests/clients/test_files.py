@@ -71,6 +71,14 @@ def test_a_default_that_reads_what_a_file_does_not_fill_fails_once_it_is_needed(
     assert db.rows(f"SELECT k, {column} FROM filled") == [[1, given]]
 
 
+def test_a_default_reads_the_fields_of_a_file_by_their_names(db):
+    """As chDB 26.9 does, whichever columns they fill."""
+    db.query("CREATE OR REPLACE TABLE filled (a UInt8, b UInt8, c UInt8 DEFAULT a * 10 + b) ENGINE = Memory")
+    db.query("""INSERT INTO FUNCTION file('lacking.raw', 'RawBLOB') SELECT '{"a":1,"b":2}'""", engine_file_truncate_on_insert=1)
+    db.query("INSERT INTO filled (b, a, c) SELECT a, b, c FROM file('lacking.raw', JSONEachRow)")
+    assert db.rows("SELECT * FROM filled") == [[2, 1, 12]]
+
+
 def test_a_pattern_reads_many_files(db):
     for number in range(3):
         db.query(f"INSERT INTO FUNCTION file('many_{number}.csv', 'CSV', 'x UInt8') VALUES ({number}), ({number + 10})", engine_file_truncate_on_insert=1)

@@ -86,18 +86,6 @@ pub(super) fn read_literal(
     named(name)
 }
 
-/// For a comparison that is never computed: a value of the column's type stands for the text beside it.
-pub(super) fn without_text(function: &Function, args: &mut [Expr]) {
-    let [a, b] = args else { return };
-    let (literal, other) = if text(a).is_some() { (a, &*b) } else { (b, &*a) };
-    let compares = NAMES.contains(&function.name) || function.name == "nullIf";
-    if compares && text(literal).is_some() && other.as_literal().is_none() && !other.ty.base().is_string() {
-        let ty = other.ty.base().clone();
-        let value = Value::default_of(&ty);
-        *literal = Expr::literal(value, if literal.ty.is_nullable() { Type::nullable(ty) } else { ty });
-    }
-}
-
 /// A literal in the type of what it is compared with. A text is read as a map too (`attributes != '{}'`), which CAST refuses.
 pub(super) fn converted(literal: Expr, to: &Type, context: &EvalContext) -> Result<Expr> {
     let (Some(text), Type::String, Type::Map(..)) = (literal.as_literal(), &literal.ty, to) else {

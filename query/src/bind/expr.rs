@@ -226,17 +226,8 @@ impl<'a> Binder<'a> {
                 if let Some(decided) = self.decided_without(f, i, &e, s)? {
                     return Ok(decided);
                 }
-                let is_choice = matches!(function.name, "if" | "multiIf") && f.args.len() == 3;
-                let is_idle = is_choice && args.first().and_then(super::case::truth) == Some(i == 2);
-                let typed = if is_idle && is_unread(&e) { self.idle_branch(a, s)? } else { None };
-                match typed {
-                    Some(branch) => args.push(branch),
-                    None => return self.taken_branch(f, i, &args, s)?.ok_or(e),
-                }
+                return self.taken_branch(f, i, &args, s)?.ok_or(e);
             }
-        }
-        if s.is_idle {
-            super::compare::without_text(function, &mut args);
         }
         if let ("randConstant", [written], [a]) = (function.name, f.args.as_slice(), args.as_mut_slice())
             && a.as_literal().is_none()
@@ -322,16 +313,6 @@ impl<'a> Binder<'a> {
         Ok(None)
     }
 
-    /// A branch that a constant never takes, and that compares a column with a text that is no value of its type. ClickHouse reads
-    /// such a text when it computes the branch, which so has its part in the name and type of the call.
-    fn idle_branch(&self, written: &ast::Expr, s: &mut Scope<'_>) -> Result<Option<Expr>> {
-        // Aliases that are bound in it do not mean the same elsewhere.
-        let before = (s.cache.clone(), std::mem::replace(&mut s.is_idle, true));
-        let bound = s.attempt(|s| self.expr(written, s).map(Some));
-        (s.cache, s.is_idle) = before;
-        bound
-    }
-
     /// What stands for `if` or `multiIf` whose constant conditions decide, where argument `failed`, which they do not get to, cannot be
     /// bound: the branch that they take, as in ClickHouse. `args`: the arguments before that one.
     fn taken_branch<'q>(
@@ -385,7 +366,8 @@ impl<'a> Binder<'a> {
         if !decides && !f.name.eq_ignore_ascii_case("and") {
             return Ok(None);
         }
-        if !is_unread(e) || !matches!(s.forbid, Some(Clause::Where | Clause::Prewhere)) {
+        let unread = e.code == Code::TypeMismatch || e.code.name().starts_with("CANNOT_PARSE");
+        if !unread || !matches!(s.forbid, Some(Clause::Where | Clause::Prewhere)) {
             return Ok(None);
         }
         let is_decisive = |e: &Expr| super::case::truth(e) == Some(decides);
@@ -501,14 +483,18 @@ impl<'a> Binder<'a> {
         let is_constant = array.as_literal().is_some() && matches!(array.ty, Type::Array(_));
         let origin = if is_constant { s.origin(arg) } else { None };
         let same = self.as_optimized(&array, s)?.key();
-        let key = format!("{same}{}{:?}", origin.unwrap_or_default(), s.lambda_parameters(arg));
+        let key = format!("{same}{}", origin.unwrap_or_default());
         let array = as_array(array, "Function arrayJoin", &self.env.context)?;
-        if let Some((id, _, ty)) = s.joined.iter().find(|(_, k, _)| *k == key) {
+        // Lambdas that come by way of a function are not seen: two arrays differ only if each has a name that the other lacks.
+        let names = s.lambda_parameters(arg);
+        let agrees = |id: &ColId| s.joined_by.get(id).is_none_or(|own| own.is_subset(&names) || names.is_subset(own));
+        if let Some((id, _, ty)) = s.joined.iter().find(|(id, k, _)| *k == key && agrees(id)) {
             return Ok(Expr::column(*id, ty.clone()));
         }
         self.count_step(s.joined.len())?;
         let (id, item) = (self.fresh(), item_type(&array.ty));
         s.joined.push((id, key.clone(), item.clone()));
+        s.joined_by.insert(id, names);
         s.pending.push((id, key, array));
         Ok(Expr::column(id, item))
     }
@@ -522,11 +508,6 @@ impl<'a> Binder<'a> {
         let keys = array.call("mapKeys").map(|args| self.narrow("mapKeys", args, s)).transpose()?;
         Ok(keys.flatten().unwrap_or_else(|| array.clone()).unnamed())
     }
-}
-
-/// Whether an error may be that of a text which is no value of the type that it is compared with.
-fn is_unread(e: &Error) -> bool {
-    e.code == Code::TypeMismatch || e.code.name().starts_with("CANNOT_PARSE")
 }
 
 /// The name by which the aggregate is looked up.

@@ -6,7 +6,7 @@ use crate::expr::Expr;
 use crate::plan::{AggCall, ColId};
 use crate::sql::ast;
 use olly_types::Type;
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 use std::rc::Rc;
 
 /// Names while a SELECT's expressions are bound.
@@ -78,8 +78,6 @@ pub(crate) struct Scope<'q> {
     /// Those of WINDOW.
     pub definitions: &'q [(ast::Ident, ast::WindowSpec)],
     pub in_window: bool,
-    /// A branch that a constant never takes is bound, for its type alone.
-    pub is_idle: bool,
     /// The clause that is being bound, if aggregates may not stand in it.
     pub forbid: Option<Clause>,
     /// arrayJoin calls to be done before the next operator: column, key, array.
@@ -88,6 +86,8 @@ pub(crate) struct Scope<'q> {
     pub attached: Vec<correlated::Attached>,
     /// All arrayJoin calls seen.
     pub joined: Vec<(ColId, String, Type)>,
+    /// By their columns, the [`Scope::lambda_parameters`] of their arrays.
+    pub joined_by: HashMap<ColId, BTreeSet<String>>,
     /// What ARRAY JOIN has joined so far.
     pub items: Vec<array_join::Item>,
     pub lambdas: Vec<Vec<(String, Type)>>,
@@ -152,12 +152,12 @@ impl<'q> Scope<'q> {
             windows: Vec::new(),
             definitions: &[],
             in_window: false,
-            is_idle: false,
             forbid: None,
             random: HashMap::new(),
             pending: Vec::new(),
             attached: Vec::new(),
             joined: Vec::new(),
+            joined_by: HashMap::new(),
             items: Vec::new(),
             lambdas: Vec::new(),
             lets: Vec::new(),

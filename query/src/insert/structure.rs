@@ -99,7 +99,10 @@ fn listed(projection: &[ast::Expr]) -> Option<Vec<&str>> {
 /// that name cannot be computed: as in ClickHouse that is an error once a row needs it.
 fn structure(names: &[&str], table: &TableSchema, columns: &[(String, Type)]) -> String {
     let default = |column: &str| table.column_named(column).and_then(|c| c.default.as_deref());
-    let is_there = |c: &ColumnDef| names.iter().zip(columns).any(|(name, (own, _))| *name == own && *c.name == **name);
+    // A name that fills another column will do too, unless it gets a default there, which might read itself.
+    let is_plain = |name: &str, own: &str| name == own || default(own).is_none();
+    let is_there =
+        |c: &ColumnDef| names.iter().zip(columns).any(|(name, (own, _))| *c.name == **name && is_plain(name, own));
     let stands_alone =
         |text: &str| table.columns.iter().all(|c| c.hidden || is_there(c) || !crate::ddl::reads(text, &c.name));
     let mut out = String::new();

@@ -1,8 +1,4 @@
--- A branch that is never taken has its part in name and type, although its text is no value of the column beside it.
-SELECT if(true, 1, nullIf(toInt16(number), 'red')) FROM numbers(1);
-SELECT if('all' = 'all', true, number = 'all') FROM numbers(1);
-SELECT if(false, 'red' < toDate(number), 1) FROM numbers(1);
-SELECT multiIf(true, 1, if(number = 'red', 1000, 2)) FROM numbers(1);
+-- A text that is no number, in a branch that is never taken.
 SELECT if(true, 1, toInt16(1) = 'red') FROM numbers(1);
 SELECT if(true, 1, c), number = 'red' AS c FROM numbers(1);
 -- What nobody computes makes no group, and repeats no rows.
