@@ -159,11 +159,9 @@ fn each_row_has_its_own_arguments() {
         ("mapAdd(map(1, number), map(-1, 1, 1, 2))", ["{-1:1,1:2}", "{-1:1,1:3}", "{-1:1,1:4}"]),
         ("mapSubtract(map(1, toInt8(number)), map(2, 1))", ["{1:0,2:-1}", "{1:1,2:-1}", "{1:2,2:-1}"]),
     ] {
-        // A default is bound from its stored text.
-        let columns = format!("number UInt64, v String DEFAULT toString({value})");
-        db.ok(&format!("CREATE OR REPLACE TABLE t ({columns}) ENGINE = Memory"));
-        db.ok("INSERT INTO t (number) VALUES (0), (1), (2)");
-        assert_eq!(db.ok("SELECT v FROM t ORDER BY number"), want, "{value}");
+        // A function's body is bound from its stored text.
+        db.ok(&format!("CREATE OR REPLACE FUNCTION f AS (number) -> toString({value})"));
+        assert_eq!(db.ok("SELECT f(number) FROM numbers(3)"), want, "{value}");
     }
 }
 
