@@ -161,6 +161,26 @@ impl Gate {
         Ok(())
     }
 
+    /// Whether so many bytes are free beside the reserve.
+    pub(crate) fn has_room_to_rewrite(&self, bytes: u64) -> Result<()> {
+        if bytes <= self.room() {
+            return Ok(());
+        }
+        // Room may have been made for this since the last look.
+        let free = self.disk.free_space().map_err(|e| crate::identity::disk_error(&e))?;
+        let room = free.saturating_sub(self.reserved_disk_bytes);
+        if bytes <= room {
+            return Ok(());
+        }
+        let message = format!(
+            "The data disk has no room to write the parts anew that this takes rows of ({} MiB are needed, {} MiB free beside the \
+             reserve): free space, change fewer rows at a time with IN PARTITION, or DROP PARTITION",
+            bytes.div_ceil(1 << 20),
+            room >> 20
+        );
+        Err(Error::retry(Code::NotEnoughSpace, message))
+    }
+
     /// Whether writes are served, apart from a moment's overload: the disk has room and merges keep up.
     pub(crate) fn serves_writes(&self) -> Result<()> {
         self.has_space()?;

@@ -13,7 +13,6 @@ use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::{Code, Error, LogIndex, Result, TableId, TableSchema};
 
 use crate::engine::Engine;
-use crate::group::unknown_table;
 use crate::rewrite::{LOOK, LOOKS_OF_DDL, LOOKS_WITHOUT_ROOM};
 use crate::types::{Outcome, Proposal};
 
@@ -114,9 +113,9 @@ impl Engine {
 
     /// Removes a table's rows in all groups.
     pub(crate) async fn run_truncate(&self, table: TableId) -> Result<()> {
-        // Behind a mutation, which would else bring only the rows that it stages later. On a full disk that may be waiting for this.
+        // Behind a mutation, which would else bring only the rows that it stages later. One that lacks room may be waiting for this.
         let full = async {
-            while self.gate.has_space().is_ok() {
+            while self.gate.has_space().is_ok() && !self.is_stuck(table) {
                 tokio::time::sleep(LOOK).await;
             }
         };
@@ -132,7 +131,7 @@ impl Engine {
         }
         let _one_at_a_time = self.ddl.lock().await;
         if self.published.state().table_by_id(table).is_none() {
-            return Err(unknown_table(table));
+            return Err(Error::table_gone(table));
         }
         if turn.is_none() {
             self.overtaken.lock().insert(table);
@@ -151,7 +150,7 @@ impl Engine {
         self.replayed(table).await?;
         let _one_at_a_time = self.ddl.lock().await;
         if self.published.state().table_by_id(table).is_none() {
-            return Err(unknown_table(table));
+            return Err(Error::table_gone(table));
         }
         let partition = match which {
             Partitions::None => return Ok(()),
@@ -189,6 +188,11 @@ impl Engine {
                 break;
             }
             // All other DDL waits meanwhile, also that which would make room.
+            if look >= last_taken + LOOKS_WITHOUT_ROOM && self.is_stuck(table) {
+                let text = "A mutation or partition statement of the table waits for room on the disk, and keeps the parts that it \
+                            changes. Free space, drop other partitions, or TRUNCATE or DROP the table";
+                return Err(not_whole(Error::retry(Code::NotEnoughSpace, text)));
+            }
             self.pause(look, last_taken + LOOKS_WITHOUT_ROOM, LOOKS_OF_DDL).await.map_err(not_whole)?;
         }
         // Last, so that no row goes whose request is still known: who loads the partition again would store nothing.

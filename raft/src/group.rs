@@ -6,7 +6,7 @@ use std::sync::atomic::AtomicU64;
 
 use olly_env::Clock;
 use olly_types::command::{Command, Entry, Section, too_large};
-use olly_types::{Code, Error, GroupId, LogIndex, Result, TableId, TenantId, UnixNanos};
+use olly_types::{Code, Error, GroupId, LogIndex, Result, TenantId, UnixNanos};
 use openraft::errors::{ClientWriteError, InitializeError, RaftError};
 use openraft::{Config, SnapshotPolicy};
 use tokio::sync::watch;
@@ -51,10 +51,6 @@ pub(crate) fn shutting_down() -> Error {
 }
 
 /// The table does not exist, or does not any more.
-pub(crate) fn unknown_table(table: TableId) -> Error {
-    Error::new(Code::UnknownTable, format!("Table with id {table} does not exist"))
-}
-
 /// Rows are of a version that the group forgets: the client must look the table up again.
 pub(crate) fn altered_meanwhile() -> Error {
     Error::retry(Code::Aborted, "The table was altered meanwhile")
@@ -101,17 +97,17 @@ impl Group {
         if let Command::Write { requests } = &entry.command
             && let Some(gone) = requests.iter().flat_map(|r| &r.sections).find(|s| !data.store.takes(s.table))
         {
-            return Err(unknown_table(gone.table));
+            return Err(Error::table_gone(gone.table));
         }
         if let Command::Rewrite(rewrite) = &entry.command
             && !data.store.takes(rewrite.table)
         {
-            return Err(unknown_table(rewrite.table));
+            return Err(Error::table_gone(rewrite.table));
         }
         if let Command::Move(moved) = &entry.command
             && let Some(gone) = [moved.from, moved.into].into_iter().find(|table| !data.store.takes(*table))
         {
-            return Err(unknown_table(gone));
+            return Err(Error::table_gone(gone));
         }
         let is_outdated = |s: &Section| data.store.is_outdated(s.table, s.schema_version);
         let outdated = match &entry.command {

@@ -3,11 +3,13 @@
 //! Invariant: who evaluates conditions over the parts of a table finds them again when it names their rows: while a [`Quiet`] is
 //! there this node proposes no merge and no drop of them, and a command that comes too late all the same has no effect.
 
+use std::collections::HashMap;
 use std::sync::Arc;
 use std::sync::atomic::Ordering::SeqCst;
 use std::time::Duration;
 
 use futures::future::join_all;
+use olly_storage::shard::room_to_rewrite;
 use olly_types::command::{Aside, Command, Move, Rewrite, Staging};
 use olly_types::limits::REWRITE_BYTES;
 use olly_types::partition::Partitions;
@@ -18,7 +20,7 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 
 use crate::data_machine::Store;
 use crate::engine::Engine;
-use crate::group::{Group, shutting_down, unknown_table};
+use crate::group::{Group, shutting_down};
 use crate::types::Outcome;
 
 /// How often jobs are looked at, and how many times at most: an hour, which a merge may take.
@@ -120,7 +122,7 @@ impl Engine {
     /// Waits until rows of a table are in parts that nothing takes.
     pub(crate) async fn run_settle(&self, table: TableId, rows: Settle) -> Result<Quiet> {
         if self.published.state().table_by_id(table).is_none() {
-            return Err(unknown_table(table));
+            return Err(Error::table_gone(table));
         }
         let turn = self.turn(table).await;
         if self.is_overtaken(table) {
@@ -145,6 +147,22 @@ impl Engine {
             self.until(|| !store.standing(table, &[]).jobs, 0).await?;
         }
         Ok(quiet)
+    }
+
+    /// Whether something that changes a table's rows waits for room.
+    pub(crate) fn is_stuck(&self, table: TableId) -> bool {
+        self.data.iter().filter_map(|g| g.data.as_ref()).any(|d| d.store.standing(table, &[]).stuck)
+    }
+
+    /// See [`olly_types::port::Proposer::has_room`]. A group that is done gives its room back, so the largest need counts.
+    pub(crate) fn has_room(&self, commands: &[(GroupId, Rewrite)]) -> Result<()> {
+        for (group, rewrite) in commands {
+            let known = self.group(*group)?.data()?.store.parts_of(rewrite.table);
+            let known: HashMap<PartId, &PartInfo> = known.iter().map(|part| (part.id, part)).collect();
+            let sizes = |(id, rows): &(PartId, RowSet)| known.get(id).map(|p| (p.bytes_on_disk, p.rows, rows.len()));
+            self.gate.has_room_to_rewrite(room_to_rewrite(rewrite.taken.iter().filter_map(sizes)))?;
+        }
+        Ok(())
     }
 
     /// Does the rewrites of a statement, as [`olly_types::port::Proposer::rewrite`] says.

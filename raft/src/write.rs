@@ -17,7 +17,7 @@ use olly_types::port::{
 use olly_types::{Code, Error, GroupId, PartId, Result, TableId, TenantId, limits};
 
 use crate::engine::Engine;
-use crate::group::{Group, altered_meanwhile, shutting_down, unknown_table};
+use crate::group::{Group, altered_meanwhile, shutting_down};
 use crate::queue::Permit;
 
 /// How long a write of short patience waits for room in the memtables before it is refused, and how often a write looks.
@@ -52,7 +52,7 @@ impl Engine {
         }
         let state = self.published.state();
         for section in block.sections.iter().filter(|s| s.table == block.table) {
-            let table = state.table_by_id(section.table).ok_or_else(|| unknown_table(section.table))?;
+            let table = state.table_by_id(section.table).ok_or_else(|| Error::table_gone(section.table))?;
             if table.version < section.schema_version {
                 let message =
                     format!("Table {}.{} has no version {}", table.database, table.name, section.schema_version);
@@ -213,6 +213,10 @@ impl Proposer for Ports {
         let engine = Arc::clone(&self.engine);
         self.detached(async move { engine.run_settle(table, rows).await.map(|settled| Box::new(settled) as Settled) })
             .await
+    }
+
+    fn has_room(&self, commands: &[(GroupId, Rewrite)]) -> Result<()> {
+        self.engine.has_room(commands)
     }
 
     async fn rewrite(&self, tenant: TenantId, commands: Vec<(GroupId, Rewrite)>) -> Result<Vec<Result<bool>>> {

@@ -320,6 +320,12 @@ impl Error {
     pub fn unsupported(what: impl fmt::Display) -> Self {
         Error::new(Code::NotImplemented, format!("{what} is not supported"))
     }
+    /// A table that a statement has found is no more; its name may be another's by now. `table`: its name, or its id.
+    pub fn table_gone(table: impl fmt::Display) -> Self {
+        let text =
+            format!("Table {table} does not exist any more: it was dropped, detached or replaced while this ran");
+        Error::new(Code::UnknownTable, text)
+    }
     /// The same error of a statement that has changed something all the same: that is told first.
     #[must_use]
     pub fn after(self, done: &str) -> Self {

@@ -176,6 +176,15 @@ pub trait Proposer: Send + Sync {
         Err(Error::unsupported(format!("mutations of table {table} here")))
     }
 
+    /// Whether the disk has room to write the parts that these take rows of. Asked before the first command of a statement is told:
+    /// what is in the log waits for room, however long.
+    ///
+    /// # Errors
+    /// 243, with the bytes that are needed.
+    fn has_room(&self, _commands: &[(GroupId, Rewrite)]) -> Result<()> {
+        Ok(())
+    }
+
     /// Takes rows out of parts and puts others in their place, in all these groups at once. Returns when queries see it, or when rows
     /// that are staged are written, with an answer for each command up to the first that could not be told. False: one of its parts
     /// is no more, and it has changed nothing.

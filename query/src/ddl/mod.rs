@@ -47,7 +47,6 @@ mod uuids;
 mod view;
 mod which;
 
-use crate::bind::table::unknown_table;
 use crate::engine::execute::Outcome;
 use crate::engine::{Block, Used, UsedNames};
 use crate::exec::QueryEnv;
@@ -247,7 +246,7 @@ pub fn inner_of(catalog: &dyn CatalogView, table: &TableSchema) -> Option<Arc<Ta
 /// A table that a statement has found, as it is by now. Its name may be another's by then: EXCHANGE does not wait for a mutation.
 fn as_it_is(env: &QueryEnv, found: &TableSchema) -> Result<Arc<TableSchema>> {
     let now = env.shared.catalog.table_by_id(found.id).filter(|table| !table.detached);
-    now.ok_or_else(|| unknown_table(env, &found.database, &found.name))
+    now.ok_or_else(|| Error::table_gone(found.table_ref()))
 }
 
 /// The table that has the rows which are this one's own: that of a materialized view, the first of replicas, or itself.

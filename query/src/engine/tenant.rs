@@ -109,7 +109,7 @@ impl TenantView {
     /// Refuses to remove rows of other tenants.
     fn may_empty(&self, table: TableId) -> Result<()> {
         let Some(schema) = self.table_by_id(table) else {
-            return Err(Error::new(Code::UnknownTable, format!("Table with id {table} does not exist")));
+            return Err(Error::table_gone(table));
         };
         if self.is_shared(&schema.database, &schema.name) {
             return Err(denied("empty", &schema.database, &schema.name));
@@ -379,6 +379,10 @@ impl Proposer for TenantView {
 
     async fn settle(&self, table: TableId, rows: Settle) -> Result<Settled> {
         self.proposer.settle(table, rows).await.map_err(|e| self.strip(e))
+    }
+
+    fn has_room(&self, commands: &[(GroupId, Rewrite)]) -> Result<()> {
+        self.proposer.has_room(commands)
     }
 
     async fn rewrite(&self, tenant: TenantId, commands: Vec<(GroupId, Rewrite)>) -> Result<Vec<Result<bool>>> {

@@ -7,6 +7,7 @@ use olly_env::sim::SimDisk;
 use olly_types::command::{Aside, Rewrite, Section, Staging};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::port::Settle;
+use olly_types::rows::RowSet;
 use olly_types::{Code, GroupId, TableSchema, TenantId};
 
 use super::rows::{batch, block, ids};
@@ -111,6 +112,43 @@ fn of_the_rewrites_of_a_statement_all_find_room_or_none() {
         let claim = command(Vec::new(), Staging::Claim(1));
         assert_eq!(tell(vec![claim, stage(2)]).await, [Err(Code::NotEnoughSpace)]);
         assert!(ids(&ports, schema.id).is_empty());
+    });
+}
+
+#[test]
+fn a_rewrite_that_does_not_fit_above_the_reserve_is_refused_and_keeps_nobody_waiting() {
+    beside_jobs(|Node { disk, ports, mut client, schema }| async move {
+        let (engine, table) = (&ports.engine, schema.id);
+        for _ in 0..2 {
+            client.step(Op::Write { group: 1, table: 0, rows: 100, bytes: 100 }).await.unwrap();
+            engine.run_settle(table, Settle::AllRows).await.unwrap();
+        }
+        let quiet = engine.run_settle(table, Settle::AllRows).await.unwrap();
+        let parts = engine.data[0].data().unwrap().store.parts_of(table);
+        let taken = parts.iter().map(|part| (part.id, RowSet::from_bytes(&[1]))).collect();
+        let commands = vec![(GroupId(1), Rewrite { table, taken, rows: Vec::new(), staging: Staging::None })];
+        engine.has_room(&commands).unwrap();
+        // Enough for either part, and not for both.
+        let largest = parts.iter().map(|part| part.bytes_on_disk).max().unwrap();
+        disk.set_capacity(Some(disk.used() + (8 << 20) + largest));
+        engine.gate.look_at_disk(false).unwrap();
+        assert_eq!(engine.has_room(&commands).unwrap_err().code, Code::NotEnoughSpace);
+        // The room went after it was asked for.
+        let mutation = async {
+            engine.run_rewrites(TenantId(0), commands).await;
+            drop(quiet);
+        };
+        let others = async {
+            while !engine.is_stuck(table) {
+                tokio::task::yield_now().await;
+            }
+            engine.gate.has_space().unwrap();
+            let refused = engine.run_take_partitions(table, &Partitions::All, PartitionChange::Drop).await.unwrap_err();
+            assert!(refused.message.contains("A mutation or partition statement of the table waits"), "{refused}");
+            engine.run_truncate(table).await.unwrap();
+        };
+        tokio::join!(mutation, others);
+        assert!(ids(&ports, table).is_empty());
     });
 }
 

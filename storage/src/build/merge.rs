@@ -132,18 +132,18 @@ pub(crate) fn reserve(budget: &Arc<Budget>, bytes: u64) -> Result<Reservation> {
     Ok(budget.reserve(bytes.min(budget.limit() / 100 * limits::MERGE_PERCENT))?)
 }
 
-/// An error if the disk has no room for so many bytes beside what stays free.
-fn room(disk: &dyn Disk, spec: &MergeSpec<'_>, bytes: u64) -> Result<()> {
-    if disk.free_space()? >= spec.reserved.saturating_add(bytes) {
+/// An error for this part unless so many bytes are free.
+pub(crate) fn room(disk: &dyn Disk, part: PartId, bytes: u64) -> Result<()> {
+    if disk.free_space()? >= bytes {
         return Ok(());
     }
-    Err(DiskError::Full { op: "merge", path: file_name(spec.id) }.into())
+    Err(DiskError::Full { op: "merge", path: file_name(part) }.into())
 }
 
 /// Writes the merged part. On an error nothing of it remains. It is not begun where it would not fit, and given up when
 /// others take the room meanwhile.
 pub(crate) fn merge(disk: &dyn Disk, dir: &str, spec: &MergeSpec<'_>) -> Result<Built> {
-    room(disk, spec, spec.parts.iter().map(|p| p.bytes).sum())?;
+    room(disk, spec.id, spec.reserved.saturating_add(spec.parts.iter().map(|p| p.bytes).sum()))?;
     let defs: Vec<&ColumnDef> = spec.schema.stored_columns().collect();
     let working = working_bytes(spec.parts.iter().map(|p| &**p));
     limits::seen::MERGE_BYTES.note(working);
@@ -266,7 +266,7 @@ fn rows(disk: &dyn Disk, writer: &mut PartWriter, spec: &MergeSpec<'_>, defs: &[
                 if (spec.stop)() {
                     return Err(Error::Closing);
                 }
-                room(disk, spec, 0)?;
+                room(disk, spec.id, spec.reserved)?;
                 if !places.is_empty() {
                     write(writer, &places, &loaded, defs.len())?;
                     spec.progress.written.fetch_add(places.len() as u64, Relaxed);

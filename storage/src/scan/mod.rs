@@ -56,8 +56,7 @@ impl Shard {
         let inner = self.read_lock();
         let known = inner.tables.get(&table).filter(|t| t.dropped.is_none());
         let Some((t, schema)) = known.and_then(|t| t.schema().map(|s| (t, s))) else {
-            let e = olly_types::Error::new(Code::UnknownTable, format!("Table {table} does not exist in this group"));
-            return Err(e.into());
+            return Err(olly_types::Error::table_gone(table).into());
         };
         // Which tenants and times it holds is not known any more: nothing of the table can be answered without it.
         if let Some(lost) = t.lost.values().next() {

@@ -199,6 +199,8 @@ pub(crate) struct Job {
     pub running: bool,
     /// It has been tried, and found no room or no memory.
     pub failed: bool,
+    /// It was room that it lacked, the last time.
+    pub no_room: bool,
 }
 
 impl Job {
@@ -443,7 +445,7 @@ impl Inner {
     pub fn queue(&mut self, index: u64, time: i64, table: TableId, kind: JobKind) -> u64 {
         self.next_job += 1;
         let id = self.next_job;
-        self.jobs.push_back(Job { id, index, time, table, kind, running: false, failed: false });
+        self.jobs.push_back(Job { id, index, time, table, kind, running: false, failed: false, no_room: false });
         id
     }
 

@@ -4,7 +4,7 @@ use super::Shard;
 use super::inner::{AsidePart, Inner, JobKind, OpenPart, Pending};
 use super::types::Lane;
 use crate::build::flush::{Built, FlushSpec, flush};
-use crate::build::merge::{MergeSpec, merge, reserve};
+use crate::build::merge::{MergeSpec, merge, reserve, room};
 use crate::error::{Error, Result, later};
 use crate::manifest::{Op, PartEntry};
 use crate::memtable::MemBatch;
@@ -42,6 +42,17 @@ pub(super) struct Change<'a> {
     pub dropped: &'a [PartId],
     /// What waits under this label comes.
     pub claimed: Option<u128>,
+}
+
+/// Free bytes that it takes, about, to write the parts of one group anew without some rows: the old ones go only when all are written,
+/// and none is begun unless it would fit whole. Of each part its bytes, its rows, and how many of these go.
+pub fn room_to_rewrite(parts: impl Iterator<Item = (u64, u64, u64)>) -> u64 {
+    let (mut written, mut most) = (0, 0);
+    for (bytes, rows, taken) in parts.filter(|(_, rows, taken)| taken < rows) {
+        most = most.max(written + bytes);
+        written += (u128::from(bytes) * u128::from(rows - taken) / u128::from(rows)) as u64;
+    }
+    most
 }
 
 impl Shard {
@@ -85,7 +96,7 @@ impl Shard {
                     inner.full = Some(e.to_string());
                 }
                 if let Some(job) = inner.jobs.iter_mut().find(|j| j.id == taken.id) {
-                    (job.running, job.failed) = (false, true);
+                    (job.running, job.failed, job.no_room) = (false, true, e.is_full());
                 }
             }
         }
@@ -241,6 +252,11 @@ impl Shard {
         built: &mut Vec<Built>,
     ) -> Result<()> {
         let id = |ordinal: usize| PartId { group: self.group, index: LogIndex(job.index), ordinal: ordinal as u32 };
+        // Else the first parts would be written again with each try, only to find no room for the last.
+        let needed = room_to_rewrite(readers.iter().zip(taken).map(|(r, taken)| (r.bytes, r.footer.rows, taken.len())));
+        if needed > 0 {
+            room(&*self.env.disk, id(0), self.options.reserved_disk_bytes.saturating_add(needed))?;
+        }
         for (reader, taken) in readers.iter().zip(taken) {
             // Of a part that loses all rows nothing is written, so that this works on a full disk.
             if taken.len() < reader.footer.rows {

@@ -20,6 +20,7 @@ pub mod types;
 mod versions;
 
 pub use crate::part::files::OpenFiles;
+pub use jobs::room_to_rewrite;
 pub use snapshot::{Export, Install};
 pub use stopped::StoppedMerges;
 pub use types::{
@@ -273,6 +274,7 @@ impl Shard {
             jobs: inner.jobs.iter().any(|j| j.concerns(table)),
             no_room: inner.full.is_some()
                 && inner.jobs.iter().any(|j| j.table == table && matches!(j.kind, JobKind::Flush { .. })),
+            stuck: inner.jobs.iter().any(|j| j.concerns(table) && j.changes_rows() && j.no_room),
             taken: parts.iter().any(|p| busy.contains(p)),
             changes: inner.jobs.iter().any(|j| j.concerns(table) && j.changes_rows()),
             there: parts.iter().any(|p| known.is_some_and(|t| t.parts.contains_key(p))),
