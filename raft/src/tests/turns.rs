@@ -12,6 +12,7 @@ use olly_types::{Code, GroupId, TableSchema, TenantId};
 
 use super::rows::{batch, block, ids};
 use super::script::{Op, Runner, open_with, runtime};
+use crate::options::Options;
 use crate::write::Ports;
 
 /// A node with one table, on a disk of which 8 MiB are kept in reserve.
@@ -26,7 +27,11 @@ struct Node {
 fn beside_jobs<F: Future<Output = ()>>(statements: impl FnOnce(Node) -> F) {
     let disk = SimDisk::new();
     runtime().block_on(async {
-        let engine = open_with(&disk, |o| o.reserved_disk_bytes = 8 << 20).await.unwrap();
+        let reserve = |o: &mut Options| {
+            o.reserved_disk_bytes = 8 << 20;
+            o.shards.as_mut().unwrap().reserved_disk_bytes = 8 << 20;
+        };
+        let engine = open_with(&disk, reserve).await.unwrap();
         let ports = Ports { engine: engine.clone(), runtime: tokio::runtime::Handle::current() };
         let (mut client, driver) = (Runner::new(engine.clone()), Runner::new(engine));
         client.step(Op::Create { table: 0 }).await.unwrap();
@@ -140,6 +145,7 @@ fn a_rewrite_that_does_not_fit_above_the_reserve_is_refused_and_keeps_nobody_wai
         };
         let others = async {
             while !engine.is_stuck(table) {
+                assert_eq!(ids(&ports, table).len(), 200, "it has found room");
                 tokio::task::yield_now().await;
             }
             engine.gate.has_space().unwrap();
