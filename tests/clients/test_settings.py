@@ -145,7 +145,7 @@ GOVERNING = re.compile("|".join([
     "allow_(ddl|non_metadata_alters)", "(allow_experimental|enable)_lightweight_.*", "readonly", "max_(execution_time|memory_usage.*|query_size)",
     "max_(ast_.*|expanded_ast_elements|parser_depth|partitions_per_insert_block|.*_size_to_drop|temporary_data_.*)", "materialize_ttl_after_modify",
     "optimize_(on_insert|throw_if_noop)", "(input_|output_)?format_.*", "http_.*", "enable_http_compression", "log_.*", "send_.*", "replace_running_query.*",
-    "max_concurrent_queries_for_user", "max_estimated_execution_time", "timeout_before_checking_execution_speed",
+    "min_free_disk_.*_to_perform_insert", "max_concurrent_queries_for_user", "max_estimated_execution_time", "timeout_before_checking_execution_speed",
     "insert_deduplication_token", "deduplicate_insert.*", "default_.*", "query_cache_.*", "explain_.*", "schema_inference_.*", "column_names_for_.*",
 ]))
 # Another value than the default, by name or by type. Flags are turned, and numbers are 1.
@@ -153,7 +153,8 @@ OTHER = {
     "additional_result_filter": "0", "additional_table_filters": "{'t':'k > 5','u':'k > 5'}", "bool_false_representation": "no",
     "bool_true_representation": "yes", "force_data_skipping_indices": "i", "force_optimize_projection_name": "p", "ignore_data_skipping_indices": "i",
     "DateTimeInputFormat": "basic", "DateTimeOutputFormat": "iso", "IntervalOutputFormat": "kusto",
-    "DateTimeOverflowBehavior": "saturate", "GeoToH3ArgumentOrder": "lon_lat", "JoinStrictness": "ANY", "OverflowMode": "break",
+    "DateTimeOverflowBehavior": "saturate", "GeoToH3ArgumentOrder": "lon_lat", "JoinStrictness": "ANY", "LightweightDeleteMode": "lightweight_update",
+    "OverflowMode": "break",
     "OverflowModeGroupBy": "any", "SetOperationMode": "DISTINCT", "Timezone": "Asia/Tokyo", "TotalsMode": "before_having",
 }
 # Expressions whose values depend on settings: by what they are taken to mean, and also by how they are evaluated.

@@ -43,14 +43,11 @@ pub(super) fn widest(precision: u8, scale: u8) -> Type {
     )
 }
 
-/// Sums in the argument's own type. Those of integers and decimals are of all their bits, and cut at the end.
+/// Sums in the argument's own type: those of all 64 bits, cut at the end.
 pub(super) fn own_type_states(parameters: &[Value], args: &[Type]) -> Result<Box<dyn States>> {
     let ty = args[0].clone();
     if ty.is_wide() {
         return sum_states(parameters, args);
-    }
-    if ty == Type::Float32 {
-        return Ok(Box::new(SumFloat32(Vec::new())));
     }
     if let Type::Decimal(p, s) = ty {
         let ty = widest(p, s);
@@ -136,49 +133,6 @@ impl States for SumFloat {
     }
     fn bytes(&self) -> usize {
         self.0.capacity() * 8
-    }
-}
-
-/// Sums that are rounded at each step. A state is a Float64, as earlier builds have stored it.
-struct SumFloat32(Vec<f32>);
-
-/// Rows of one group are summed so many side by side, as in ClickHouse: one by one a sum would cease to grow at 2^24 times its values.
-const LANES: usize = 32;
-
-impl States for SumFloat32 {
-    fn update(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
-        self.0.resize(total.max(self.0.len()), 0.0);
-        let values = borrowed::<f32>(&args[0])?;
-        if let [sum] = self.0.as_mut_slice() {
-            let mut lanes = [0f32; LANES];
-            let (whole, rest) = values.split_at(values.len() - values.len() % LANES);
-            whole.iter().enumerate().for_each(|(row, v)| lanes[row % LANES] += v);
-            *sum = lanes.iter().fold(*sum, |all, lane| all + lane) + rest.iter().sum::<f32>();
-            return Ok(());
-        }
-        for (g, v) in groups.iter().zip(values.iter()) {
-            self.0[*g as usize] += v;
-        }
-        Ok(())
-    }
-    fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
-        out.extend_from_slice(&f64::from(self.0.get(group).copied().unwrap_or(0.0)).to_le_bytes());
-        Ok(())
-    }
-    fn merge(&mut self, state: &[u8], group: usize, total: usize) -> Result<()> {
-        self.0.resize(total.max(self.0.len()), 0.0);
-        self.0[group] += f64::from_bits(Reader(state).u64()?) as f32;
-        Ok(())
-    }
-    fn finish(&mut self, from: usize, to: usize) -> Result<ArrayRef> {
-        self.0.resize(to.max(self.0.len()), 0.0);
-        Ok(array(self.0[from..to].to_vec()))
-    }
-    fn drop_first(&mut self, n: usize) {
-        take_first(&mut self.0, n);
-    }
-    fn bytes(&self) -> usize {
-        self.0.capacity() * 4
     }
 }
 

@@ -38,7 +38,8 @@ impl Binder<'_> {
     ) -> Result<Option<Expr>> {
         if function == "indexHint" {
             s.forget_items(args.iter().flat_map(Expr::columns).collect(), first);
-            return Ok(Some(flag(true)));
+            // It is no constant for the types of calls around it.
+            return call_named("materialize", vec![flag(true)], &self.env.context).map(Some);
         }
         let ("if" | "multiIf", [condition, then, otherwise]) = (function, args) else { return Ok(None) };
         let Some(holds) = truth(condition) else { return Ok(None) };

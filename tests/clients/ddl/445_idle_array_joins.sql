@@ -12,7 +12,7 @@ SELECT count() FROM numbers(2) QUALIFY 1 OR arrayJoin([1, 2]) = 1;
 -- The arguments of indexHint are not computed.
 SELECT count() FROM numbers(2) WHERE number < 5 AND indexHint(arrayJoin([1, 2]) = 1);
 SELECT count(), indexHint(sum(arrayJoin([1, 2]))) FROM numbers(2);
-SELECT indexHint(throwIf(number)), indexHint(), isConstant(indexHint(number)) FROM numbers(2);
+SELECT indexHint(throwIf(number)), indexHint(), toTypeName(toLowCardinality(number) + indexHint(number)) FROM numbers(2);
 
 -- A branch that a constant never takes goes with its aggregates and window functions.
 SELECT multiIf(1, count(), arrayJoin([toUInt64(1), 2])) AS z FROM numbers(2);
