@@ -194,11 +194,12 @@ ENDLESS = {
     "cross": "SELECT count() FROM numbers(10000000) AS a CROSS JOIN numbers(10000000) AS b",
     "subquery": f"WITH (SELECT count() FROM {BIG}) AS n SELECT n",
     "in": f"SELECT count() FROM numbers(10) WHERE number % 2 IN (SELECT number % 2 FROM {BIG})",
-    "fold": "SELECT arrayFold((acc, x) -> acc + x, range(10000000), toUInt64(0))",
     "lambda": "SELECT sum(arraySum(arrayMap(x -> arraySum(arrayMap(y -> x * y + number, range(20))), range(1000000)))) FROM numbers(1000)",
     "arrays": "SELECT count() FROM (SELECT arrayJoin(range(100000)) AS x FROM numbers(1000000))",
     "texts": "SELECT sum(length(replaceRegexpAll(concat(toString(number), repeat('abc', 1000)), '[a-c]', 'xx'))) FROM numbers(100000000)",
     "distance": "SELECT sum(editDistance(repeat('a', 60000), repeat(toString(number % 10), 60000))) FROM numbers(10000)",
     "union": " UNION ALL ".join(["SELECT count() FROM numbers(1000000000)"] * 50),
     "insert": f"INSERT INTO killed SELECT number FROM {BIG} WHERE number % 1000003 = 0",
+    # Not among the same five as "lambda": each takes over 150 MiB, and where KILL is late one would end for lack of memory.
+    "fold": "SELECT arrayFold((acc, x) -> acc + x, range(10000000), toUInt64(0))",
 }
