@@ -215,8 +215,6 @@ pub fn whole_seconds(times: &ArrayRef, precision: u8) -> Option<Vec<u32>> {
     if precision == 9 { divided(ticks, |t| t / 1_000_000_000) } else { divided(ticks, |t| t / unit) }
 }
 
-/// Last day that ClickHouse moves a Date or DateTime to by months, before it wraps: 2299-12-31.
-const LAST_OF_TABLE: i64 = 120_529;
 /// 0000-01-01 and 9999-12-31: ClickHouse moves a DateTime64 by days no further, and takes the parts of no later one.
 const FIRST_DAY: i64 = -719_528;
 const LAST_DAY: i64 = 2_932_896;
@@ -315,7 +313,8 @@ pub fn add(call: &Call<'_>, base: usize, amounts: &Vals<i64>, unit: Option<Inter
             let time = if matches!(call.result.base(), Type::DateTime64(..)) { moved } else { time };
             let months = matches!(unit, Month | Quarter | Year);
             let days = match call.result.base() {
-                Type::Date | Type::DateTime(_) if months => days.min(LAST_OF_TABLE),
+                // ClickHouse moves them no further than its table of days goes, before it wraps.
+                Type::Date | Type::DateTime(_) if months => days.min(olly_types::ty::LAST_DATE32),
                 Type::DateTime(_) | Type::DateTime64(..) if !months => days.clamp(FIRST_DAY, LAST_DAY),
                 _ => days,
             };

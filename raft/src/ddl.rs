@@ -102,8 +102,10 @@ impl Engine {
                     for table in tables {
                         self.everywhere(|| Command::DropTable(*table)).await?;
                         self.stopped.forget(*table);
-                        self.overtaken.lock().remove(table);
+                        self.truncated.lock().remove(table);
                     }
+                    // All that nobody has: a late write may have made one for a table that was dropped before.
+                    self.doors.lock().retain(|_, door| Arc::strong_count(door) > 1);
                 }
                 CatalogEffect::Several(effects) => told.extend(effects.iter().rev()),
             }
@@ -134,7 +136,7 @@ impl Engine {
             return Err(Error::table_gone(table));
         }
         if turn.is_none() {
-            self.overtaken.lock().insert(table);
+            self.truncated.lock().insert(table);
         }
         self.everywhere(|| Command::Truncate(table)).await
     }

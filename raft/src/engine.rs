@@ -81,7 +81,7 @@ pub(crate) struct Engine {
     /// Shared by the writes to a table that are under way; who has it alone keeps them out.
     pub(crate) doors: Mutex<BTreeMap<TableId, Arc<tokio::sync::RwLock<()>>>>,
     /// Tables that a TRUNCATE has emptied out of turn, until their next mutation begins: what was staged for them is not whole.
-    pub(crate) overtaken: Mutex<BTreeSet<TableId>>,
+    pub(crate) truncated: Mutex<BTreeSet<TableId>>,
     /// Counts the commands that take rows out of parts in favour of others, each before it is proposed.
     pub(crate) rewrites: AtomicU64,
     pub(crate) rewrite_room: RewriteRoom,
@@ -159,7 +159,7 @@ impl Engine {
             ddl: tokio::sync::Mutex::new(()),
             mutations: Mutex::default(),
             doors: Mutex::default(),
-            overtaken: Mutex::default(),
+            truncated: Mutex::default(),
             rewrites: AtomicU64::new(0),
             rewrite_room: RewriteRoom::default(),
             lone,

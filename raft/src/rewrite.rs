@@ -115,8 +115,8 @@ impl Engine {
         turn.lock_owned().await
     }
 
-    fn is_overtaken(&self, table: TableId) -> bool {
-        self.overtaken.lock().contains(&table)
+    fn was_truncated(&self, table: TableId) -> bool {
+        self.truncated.lock().contains(&table)
     }
 
     /// Waits until commands from before the start have changed a table's rows. Not where they lack room: who waits may be about to
@@ -132,10 +132,10 @@ impl Engine {
             return Err(Error::table_gone(table));
         }
         let turn = self.turn(table).await;
-        if self.is_overtaken(table) {
+        if self.was_truncated(table) {
             // That TRUNCATE has the lock until it has reached all groups.
             let _ended = self.ddl.lock().await;
-            self.overtaken.lock().remove(&table);
+            self.truncated.lock().remove(&table);
         }
         let stores = self.data.iter().map(|g| Ok(Arc::clone(&g.data()?.store))).collect::<Result<Vec<_>>>()?;
         stores.iter().for_each(|store| store.settle(table, true));
@@ -207,7 +207,7 @@ impl Engine {
         bytes: u64,
     ) -> Result<Vec<Result<Option<Told>>>> {
         let _room = self.rewrite_room.take(bytes).await?;
-        if commands.iter().any(|(_, own)| own.staging != Staging::None && self.is_overtaken(own.table)) {
+        if commands.iter().any(|(_, own)| own.staging != Staging::None && self.was_truncated(own.table)) {
             return Ok(commands.iter().map(|_| Ok(None)).collect());
         }
         let (mut proposals, mut needs_room) = (Vec::with_capacity(commands.len()), false);
@@ -259,7 +259,7 @@ impl Engine {
     pub(crate) async fn run_move(&self, group: GroupId, moved: Move) -> Result<bool> {
         let group = self.group(group)?;
         let (from, into, parts) = (moved.from, moved.into, moved.parts.clone());
-        if self.is_overtaken(into) {
+        if self.was_truncated(into) {
             return Ok(false);
         }
         self.rewrites.fetch_add(1, SeqCst);

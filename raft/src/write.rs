@@ -128,9 +128,7 @@ impl Engine {
     }
 
     fn door(&self, table: TableId) -> Arc<RwLock<()>> {
-        let mut doors = self.doors.lock();
-        doors.retain(|_, door| Arc::strong_count(door) > 1);
-        Arc::clone(doors.entry(table).or_default())
+        Arc::clone(self.doors.lock().entry(table).or_default())
     }
 
     /// Waits while writes to any of these tables are held. All enter in one order, so that no two wait for each other.

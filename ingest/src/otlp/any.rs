@@ -8,7 +8,7 @@ use super::reject::{Fault, Reason, check_items};
 use super::wire::{Raw, Walk};
 use crate::columns::AttrBuf;
 use olly_types::limits;
-use olly_types::text::{write_base64, write_float64};
+use olly_types::text::{JsonEscapes, write_base64, write_float64, write_json_content};
 use std::io::Write;
 
 /// Lists and maps inside each other.
@@ -196,22 +196,7 @@ fn write_map(map: &[u8], out: &mut Vec<u8>, depth: usize) -> Result<(), Fault> {
 fn write_json_string(bytes: &[u8], out: &mut Vec<u8>) {
     out.push(b'"');
     for chunk in bytes.utf8_chunks() {
-        for c in chunk.valid().chars() {
-            match c {
-                '"' => out.extend_from_slice(b"\\\""),
-                '\\' => out.extend_from_slice(b"\\\\"),
-                '\n' => out.extend_from_slice(b"\\n"),
-                '\r' => out.extend_from_slice(b"\\r"),
-                '\t' => out.extend_from_slice(b"\\t"),
-                '\x08' => out.extend_from_slice(b"\\b"),
-                '\x0c' => out.extend_from_slice(b"\\f"),
-                '\0'..='\x1f' | '\u{2028}' | '\u{2029}' => {
-                    let _ = write!(out, "\\u{:04x}", u32::from(c));
-                }
-                c if c.is_ascii() => out.push(c as u8),
-                c => out.extend_from_slice(c.encode_utf8(&mut [0; 4]).as_bytes()),
-            }
-        }
+        write_json_content(chunk.valid().as_bytes(), JsonEscapes { separators: true, ..JsonEscapes::default() }, out);
         chunk.invalid().iter().for_each(|_| out.extend_from_slice(b"\\ufffd"));
     }
     out.push(b'"');

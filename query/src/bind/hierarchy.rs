@@ -2,6 +2,7 @@
 //! and found as a dictionary's rows are.
 
 use super::dictionary::Dictionary;
+use super::keyed_table::Lookup;
 use super::{Binder, Scope, call_named, cast};
 use crate::expr::{Expr, KeyedRows};
 use crate::sql::ast;
@@ -89,7 +90,7 @@ impl Binder<'_> {
             },
             _ => None,
         };
-        let rows = self.made_once(&dictionary.schema, &format!("{level:?}"), || {
+        let rows = self.made_once(&dictionary.schema, Lookup::Relatives(level), || {
             let parents = self.parents(&dictionary)?;
             let rows = match level {
                 Some(level) => self.descendants(&parents, level)?,

@@ -80,6 +80,14 @@ pub(super) fn fits(schema: &TableSchema, kind: JoinKind, strictness: JoinStrictn
     Err(incompatible(format!("Table '{}' has incompatible type of JOIN.", schema.table_ref())))
 }
 
+/// What is found by a key.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Lookup {
+    Column(String),
+    /// In a dictionary's hierarchy the descendants down to a level, or the ancestors.
+    Relatives(Option<u64>),
+}
+
 impl Binder<'_> {
     /// Whether a name behind IN is that of a table of engine Set.
     pub(super) fn is_set_table(&self, parts: &[ast::Ident], s: &Scope<'_>) -> bool {
@@ -218,7 +226,8 @@ impl Binder<'_> {
             schema.column_named(&column).filter(|_| is_there).map(|c| context.stored_type(&c.ty)).ok_or_else(|| {
                 Error::new(Code::NoSuchColumnInTable, format!("StorageJoin doesn't contain column {column}"))
             })?;
-        let rows = self.made_once(&schema, &column, || self.rows_by_key(&schema, &own.keys, &column))?;
+        let rows = self
+            .made_once(&schema, Lookup::Column(column.clone()), || self.rows_by_key(&schema, &own.keys, &column))?;
         // A key that is NULL is not there, and the value keeps its type.
         let plain = args.iter().map(|key| call_named("assumeNotNull", vec![key.clone()], context));
         let value = self.looked_up(&rows, 1, ty.clone(), plain.collect::<Result<_>>()?)?;
@@ -240,10 +249,10 @@ impl Binder<'_> {
     pub(super) fn made_once(
         &self,
         table: &TableSchema,
-        what: &str,
+        what: Lookup,
         make: impl FnOnce() -> Result<KeyedRows>,
     ) -> Result<Arc<KeyedRows>> {
-        let key = (table.table_ref(), what.to_string());
+        let key = (table.table_ref(), what);
         if let Some(rows) = self.lookups.borrow().get(&key) {
             return Ok(Arc::clone(rows));
         }

@@ -148,8 +148,8 @@ pub struct Binder<'a> {
     signed: RefCell<HashMap<ColId, Type>>,
     /// Dictionaries as the query has found them first: all its calls see one load, whatever is reloaded meanwhile.
     dictionaries: RefCell<HashMap<olly_types::TableId, Arc<KeyedRows>>>,
-    /// What was made of a table to look into, by a word for it (see [`Binder::made_once`]).
-    lookups: RefCell<BTreeMap<(olly_types::TableRef, String), Arc<KeyedRows>>>,
+    /// What was made of a table to look into (see [`Binder::made_once`]).
+    lookups: RefCell<BTreeMap<(olly_types::TableRef, keyed_table::Lookup), Arc<KeyedRows>>>,
     /// The key columns of DIRECT dictionaries that are right tables of joins.
     direct: RefCell<Vec<ColId>>,
     /// The name that was not found last: one of a query around the one that is bound makes it a correlated subquery.
@@ -178,10 +178,7 @@ pub struct Binder<'a> {
     indirect: Cell<bool>,
     /// Whether a view was read without the values of its parameters. It has no columns, which is told of those that are named.
     unmade: Cell<bool>,
-    /// Whether only the columns of the query are wanted (see [`Binder::described`]).
-    describes: Cell<bool>,
-    /// Whether that is the query of a view, whose text will be stored.
-    defines_view: Cell<bool>,
+    purpose: Cell<subquery::Purpose>,
     /// Whether nobody will run what is being bound: its sets may stay empty.
     is_idle: Cell<bool>,
     /// Of tables on several shards the one that is read alone, and how many there were.
@@ -232,8 +229,7 @@ impl<'a> Binder<'a> {
             members: Cell::new(false),
             indirect: Cell::new(false),
             unmade: Cell::new(false),
-            describes: Cell::new(false),
-            defines_view: Cell::new(false),
+            purpose: Cell::new(subquery::Purpose::Rows),
             is_idle: Cell::new(false),
             scans: RefCell::default(),
         }

@@ -11,13 +11,11 @@ use super::select::with;
 use crate::expr::{Expr, ExprKind, ValueSet, may_fail};
 use crate::plan::{Alternative, Col, ColId, Join, Nulls, Pick, Plan};
 use crate::typing::are_exact;
+use olly_types::ty::FIRST_DATE32;
 use olly_types::value::array_of;
 use olly_types::{Result, Type, Value};
 use std::mem::replace;
 use std::sync::Arc;
-
-/// 1900-01-01, the default of a Date32.
-const FIRST_DAY: i64 = -25_567;
 
 /// Nodes of a condition that is followed below what its columns are computed of: there it may grow with each subquery.
 const MOST_NODES: usize = 1_000;
@@ -223,7 +221,9 @@ impl Binder<'_> {
         let own = |id: &usize| columns.contains(id);
         if e.deterministic() && e.columns().iter().all(own) {
             let constant = e.rewrite(&mut |x| match x.kind {
-                ExprKind::Column(_) if x.ty == Type::Date32 => Some(Expr::literal(Value::Int(FIRST_DAY), Type::Date32)),
+                ExprKind::Column(_) if x.ty == Type::Date32 => {
+                    Some(Expr::literal(Value::Int(FIRST_DATE32), Type::Date32))
+                }
                 ExprKind::Column(_) => Some(Expr::literal(Value::default_of(&x.ty), x.ty.clone())),
                 _ => None,
             });

@@ -2,6 +2,7 @@
 //! alias and a later one has none.
 
 use super::column::place;
+use super::subquery::Purpose;
 use super::{Binder, Outer, Scope, Source};
 use crate::sql::ast;
 use crate::sql::display::{format_expr, format_query};
@@ -96,7 +97,7 @@ impl Binder<'_> {
         if s.is_stored || meant == first {
             return Ok(first);
         }
-        if self.defines_view.get() {
+        if self.purpose.get() == Purpose::View {
             let what = format!("in a view `{name}` of a table that is joined with itself (say of which of the two)");
             return Err(Error::unsupported(what));
         }

@@ -5,6 +5,7 @@ use super::cast::{OnError, text_options};
 use super::num::*;
 use arrow::array::{ArrayRef, AsArray};
 use olly_types::text::{ColumnBuilder, DateTimeInput, TextOptions, parse_float, parse_text};
+use olly_types::ty::FIRST_DATE32;
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -82,7 +83,7 @@ pub(super) fn parse(
                 }
                 OnError::Fail => return Err(unread(e, text, to)),
                 OnError::Null | OnError::TextOrNull => out.append_null(),
-                OnError::Default if is_date32 => out.append_int(-25_567)?,
+                OnError::Default if is_date32 => out.append_int(FIRST_DATE32)?,
                 OnError::Default => out.append_default(),
             }
         }

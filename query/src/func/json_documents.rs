@@ -8,6 +8,7 @@ use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::expr::meter;
 use crate::expr::metered::ask;
 use arrow::array::{ArrayRef, UInt64Array};
+use olly_types::text::JsonEscapes;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
@@ -244,7 +245,7 @@ impl Reader<'_> {
         self.at += 1;
         let Json::Text(content) = Json::parse(&self.text[start..self.at])? else { return None };
         let mut out = Vec::new();
-        super::json_value::write_quoted(&content, true, &mut out);
+        JsonEscapes { capitals: true, ..JsonEscapes::default() }.write(&content, &mut out);
         Some(out)
     }
 }

@@ -2,7 +2,7 @@
 //! from fractions as ClickHouse's parser does (an integer beyond 64 bits is a text of its digits).
 
 use crate::expr::meter;
-use olly_types::text::{parse_float, write_float64, write_int};
+use olly_types::text::{JsonEscapes, parse_float, write_float64, write_int};
 use std::borrow::Cow;
 
 /// Nesting that ClickHouse's parser takes.
@@ -72,7 +72,7 @@ impl<'a> Json<'a> {
             out.extend_from_slice(if fixed.len() <= scientific.len() { fixed } else { scientific }.as_bytes());
         };
         let mut out = Vec::new();
-        self.write_with(float, |s, out| write_quoted(s, false, out), &mut out);
+        self.write_with(float, |s, out| JsonEscapes::default().write(s, out), &mut out);
         out
     }
     fn write_with(&self, float: fn(f64, &mut Vec<u8>), text: fn(&[u8], &mut Vec<u8>), out: &mut Vec<u8>) {
@@ -112,25 +112,6 @@ impl<'a> Json<'a> {
         self.write(&mut out);
         out
     }
-}
-
-/// A text with only the escapes that JSON needs; `capitals` for their hexadecimal digits.
-pub(super) fn write_quoted(text: &[u8], capitals: bool, out: &mut Vec<u8>) {
-    out.push(b'"');
-    for &b in text {
-        match b {
-            b'"' | b'\\' => out.extend([b'\\', b]),
-            8 => out.extend(b"\\b"),
-            b'\t' => out.extend(b"\\t"),
-            b'\n' => out.extend(b"\\n"),
-            12 => out.extend(b"\\f"),
-            b'\r' => out.extend(b"\\r"),
-            0..=0x1f if capitals => out.extend(format!("\\u{b:04X}").into_bytes()),
-            0..=0x1f => out.extend(format!("\\u{b:04x}").into_bytes()),
-            _ => out.push(b),
-        }
-    }
-    out.push(b'"');
 }
 
 struct Parser<'a> {

@@ -106,22 +106,23 @@ impl Texts {
             }
             Source::Dict { codes, values } => {
                 let Some(texts) = values.as_binary_view_opt() else { return };
-                if texts.len() * REPEATS <= rows.len() {
-                    // One code is compared with many at once, in whatever order these stand.
-                    let mut matching = (0..texts.len()).filter(|code| self.wanted.has(texts.value(*code)));
-                    if let (only, None) = (matching.next(), matching.next()) {
-                        *rows = only.map_or(Vec::new(), |only| kept_by_value(rows, codes, |code| code == only as u32));
-                        return;
-                    }
-                }
                 let (_, judged) = match self.judged.take() {
                     Some((last, judged)) if Arc::ptr_eq(&last, values) => self.judged.insert((last, judged)),
                     _ => self.judged.insert((Arc::clone(values), vec![None; values.len()])),
                 };
-                *rows = kept_by_code(rows, codes, |code| {
+                let mut matches = |code: u32| {
                     let Some(known) = judged.get_mut(code as usize) else { return false };
                     *known.get_or_insert_with(|| self.wanted.has(texts.value(code as usize)))
-                });
+                };
+                if texts.len() * REPEATS <= rows.len() {
+                    // One code is compared with many at once, in whatever order these stand.
+                    let mut matching = (0..texts.len() as u32).filter(|code| matches(*code));
+                    if let (only, None) = (matching.next(), matching.next()) {
+                        *rows = only.map_or(Vec::new(), |only| kept_by_value(rows, codes, |code| code == only));
+                        return;
+                    }
+                }
+                *rows = kept_by_code(rows, codes, matches);
             }
             Source::Missing(_) if !self.wanted.has(b"") => rows.clear(),
             Source::Missing(_) | Source::Map(_) => {}

@@ -197,8 +197,15 @@ pub(crate) struct Job {
     pub table: TableId,
     pub kind: JobKind,
     pub running: bool,
-    /// Why it could not be done the last time: no room, no memory.
-    pub failed: Option<Error>,
+    /// Why it could not be done the last time.
+    pub failed: Option<Failure>,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Failure {
+    NoRoom,
+    /// No memory, mostly.
+    Other,
 }
 
 impl Job {
@@ -457,7 +464,7 @@ impl Inner {
 
     /// Whether a job has found no room, or one has that its lane tries ahead of it again and again.
     pub fn waits_for_room(&self, job: &Job) -> bool {
-        let mut without = self.jobs.iter().filter(|j| j.failed.as_ref().is_some_and(Error::is_full));
+        let mut without = self.jobs.iter().filter(|j| j.failed == Some(Failure::NoRoom));
         without.any(|j| j.kind.lane() == job.kind.lane() && self.weight(j) <= self.weight(job))
     }
 

@@ -1,7 +1,7 @@
 //! Work beside the log: flushes, merges, drops, and the manifest edits that bring their outcome into force.
 
 use super::Shard;
-use super::inner::{AsidePart, Inner, JobKind, OpenPart, Pending};
+use super::inner::{AsidePart, Failure, Inner, JobKind, OpenPart, Pending};
 use super::overtaking::Fate;
 use super::types::Lane;
 use crate::build::flush::{Built, FlushSpec, flush};
@@ -102,7 +102,8 @@ impl Shard {
                     inner.full = Some(e.to_string());
                 }
                 if let Some(job) = inner.jobs.iter_mut().find(|j| j.id == taken.id) {
-                    (job.running, job.failed) = (false, Some(e.clone()));
+                    job.running = false;
+                    job.failed = Some(if e.is_full() { Failure::NoRoom } else { Failure::Other });
                 }
             }
         }

@@ -7,9 +7,32 @@ use super::{JsonInput, MAX_DEPTH, TextOptions};
 use crate::error::{Code, Error, Result};
 use crate::ty::{Type, Wide};
 
-/// A JSON string of any bytes, escaped as ClickHouse does.
+/// What writers of JSON differ in. The default escapes no more than JSON needs.
+#[derive(Clone, Copy, Default)]
+pub struct JsonEscapes {
+    pub slashes: bool,
+    /// U+2028 and U+2029, which end lines in JavaScript.
+    pub separators: bool,
+    /// `\u001F` and not `\u001f`.
+    pub capitals: bool,
+}
+
+impl JsonEscapes {
+    /// A JSON string of any bytes.
+    pub fn write(self, s: &[u8], out: &mut Vec<u8>) {
+        out.push(b'"');
+        write_json_content(s, self, out);
+        out.push(b'"');
+    }
+}
+
+/// A JSON string of any bytes, escaped as ClickHouse's formats do.
 pub fn write_json_string(s: &[u8], escape_slashes: bool, out: &mut Vec<u8>) {
-    out.push(b'"');
+    JsonEscapes { slashes: escape_slashes, separators: true, capitals: true }.write(s, out);
+}
+
+/// What stands between the quotes of a JSON string.
+pub fn write_json_content(s: &[u8], escapes: JsonEscapes, out: &mut Vec<u8>) {
     let mut from = 0;
     for (i, b) in s.iter().enumerate() {
         let mut long = [b'\\', b'u', b'0', b'0', 0, 0];
@@ -21,15 +44,14 @@ pub fn write_json_string(s: &[u8], escape_slashes: bool, out: &mut Vec<u8>) {
             b'\t' => b"\\t",
             b'\\' => b"\\\\",
             b'"' => b"\\\"",
-            b'/' if escape_slashes => b"\\/",
+            b'/' if escapes.slashes => b"\\/",
             0..=0x1f => {
-                const HEX: &[u8; 16] = b"0123456789ABCDEF";
-                long[4] = HEX[usize::from(b >> 4)];
-                long[5] = HEX[usize::from(b & 15)];
+                let digits = if escapes.capitals { b"0123456789ABCDEF" } else { b"0123456789abcdef" };
+                long[4] = digits[usize::from(b >> 4)];
+                long[5] = digits[usize::from(b & 15)];
                 &long
             }
-            // U+2028 and U+2029 end lines in JavaScript.
-            0xe2 if s.get(i + 1) == Some(&0x80) && matches!(s.get(i + 2), Some(0xa8 | 0xa9)) => {
+            0xe2 if escapes.separators && matches!(s.get(i + 1..i + 3), Some([0x80, 0xa8 | 0xa9])) => {
                 out.extend_from_slice(s.get(from..i).unwrap_or(&[]));
                 out.extend_from_slice(if s.get(i + 2) == Some(&0xa8) { b"\\u2028" } else { b"\\u2029" });
                 from = i + 3;
@@ -45,7 +67,6 @@ pub fn write_json_string(s: &[u8], escape_slashes: bool, out: &mut Vec<u8>) {
         from = i + 1;
     }
     out.extend_from_slice(s.get(from..).unwrap_or(&[]));
-    out.push(b'"');
 }
 
 fn expected(what: &str, c: &Cursor<'_>) -> Error {

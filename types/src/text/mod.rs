@@ -27,7 +27,9 @@ pub use best_effort::{BestEffort, parse_best_effort, spells_a_day};
 pub use builder::ColumnBuilder;
 pub use column::to_text;
 pub use day_time::within as within_time;
-pub use json::{read_json, read_json_text, read_json_text_as, skip_json, write_json_string};
+pub use json::{
+    JsonEscapes, read_json, read_json_text, read_json_text_as, skip_json, write_json_content, write_json_string,
+};
 pub use net::{
     Uuid, hex_digit, parse_ipv4, parse_ipv6, parse_uuid, uuid_from_halves, uuid_to_halves, write_ipv4, write_ipv6,
     write_uuid,

@@ -81,25 +81,27 @@ pub fn write_ipv4(n: u32, out: &mut Vec<u8>) {
     }
 }
 
+/// Four numbers with dots between them, as functions read an address.
 pub fn parse_ipv4(text: &[u8]) -> Result<u32> {
-    std::str::from_utf8(text)
-        .ok()
-        .and_then(|t| t.parse::<Ipv4Addr>().ok())
-        .map(u32::from)
-        .ok_or_else(|| Error::new(Code::CannotParseIpv4, "Invalid IPv4 value"))
+    dotted(text, false)
 }
 
 /// As [`parse_ipv4`], but numbers may have zeros before them (`192.168.001.001`): so a value of the type is read.
 pub(super) fn parse_padded_ipv4(text: &[u8]) -> Result<u32> {
+    dotted(text, true)
+}
+
+fn dotted(text: &[u8], may_be_padded: bool) -> Result<u32> {
     let number = |part: &[u8]| {
-        let digits = (1..=4).contains(&part.len()) && part.iter().all(u8::is_ascii_digit);
-        std::str::from_utf8(part).ok().filter(|_| digits)?.parse::<u8>().ok()
+        if !(1..=4).contains(&part.len()) || (matches!(part, [b'0', _, ..]) && !may_be_padded) {
+            return None;
+        }
+        let n = part.iter().try_fold(0, |n, b| b.is_ascii_digit().then(|| n * 10 + u32::from(b - b'0')))?;
+        (n <= 255).then_some(n)
     };
-    parse_ipv4(text).or_else(|e| {
-        let mut numbers = text.split(|b| *b == b'.').map(number);
-        let address = (0..4).try_fold(0u32, |n, _| Some(n << 8 | u32::from(numbers.next()??)));
-        address.filter(|_| numbers.next().is_none()).ok_or(e)
-    })
+    let mut numbers = text.split(|b| *b == b'.').map(number);
+    let address = (0..4).try_fold(0u32, |n, _| Some(n << 8 | numbers.next()??));
+    address.filter(|_| numbers.next().is_none()).ok_or_else(|| Error::new(Code::CannotParseIpv4, "Invalid IPv4 value"))
 }
 
 /// The text of an IPv6 address in network order: the first longest run of zeros as `::`, IPv4 forms with dots.

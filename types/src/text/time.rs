@@ -242,9 +242,6 @@ fn digits(c: &mut Cursor<'_>, most: usize) -> (i64, usize) {
     (n, count)
 }
 
-/// What ClickHouse takes a date for whose month or day cannot be: 1900-01-01, which a Date clamps to its first day.
-const NO_DATE: i64 = -25_567;
-
 /// Days since the epoch of a date read as `YYYY-M-D` (any separators) or `YYYYMMDD`; not clamped to a type's range.
 pub(super) fn read_date(c: &mut Cursor<'_>) -> Result<i64> {
     let fail = |c: &Cursor<'_>| Error::new(Code::CannotParseDate, format!("Cannot parse date here: {}", c.excerpt()));
@@ -277,7 +274,8 @@ pub(super) fn read_date(c: &mut Cursor<'_>) -> Result<i64> {
 fn days_of(year: i64, month: i64, day: i64) -> i64 {
     match (month, day) {
         (1..=12, 1..=31) => days_from_civil(year, month as u8, 1) + day - 1,
-        _ => NO_DATE,
+        // What ClickHouse takes a date for whose month or day cannot be.
+        _ => crate::ty::FIRST_DATE32,
     }
 }
 

@@ -21,6 +21,12 @@ pub use wide::Wide;
 /// without a zone of their own have it in such a query. Neither the type's name nor the text of a value shows it.
 pub const SERVER_ZONE: &str = "=server";
 
+/// 1900-01-01 in days since the epoch: the first day of Date32 and DateTime64, the default of a Date32, and where ClickHouse's table
+/// of days begins.
+pub const FIRST_DATE32: i64 = -25_567;
+/// 2299-12-31 in days since the epoch: the last day of Date32 and DateTime64.
+pub const LAST_DATE32: i64 = 120_529;
+
 /// Unit of an Interval type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
 pub enum IntervalUnit {

@@ -15,8 +15,8 @@ use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
 /// What stands behind IN. In a materialized view a table has other rows by its name than in a query.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum Members {
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) enum Members {
     Query,
     Table,
     /// A table of engine Set.
@@ -57,7 +57,7 @@ impl Binder<'_> {
         let is_kept = !self.is_idle.get() && s.lets.is_empty();
         let meaning = if is_kept { self.meaning(query, &subquery_outer(s)) } else { None };
         let Some(meaning) = meaning else { return self.set_of_query(left, bound, negated, is_set, &mut None) };
-        let known = s.members.entry((meaning, format!("{} {of:?}", left.ty))).or_default();
+        let known = s.members.entry((meaning, left.ty.to_string(), of)).or_default();
         self.set_of_query(left, bound, negated, is_set, known)
     }
 
