@@ -6,6 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
 use std::sync::atomic::Ordering::SeqCst;
 
+use olly_types::batch::Batch;
 use olly_types::port::{ScanColumn, ScanPlan, ScanRequest, ScanStream, TableSnapshot};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, ColumnId, Error, Result, TableId, TenantId};
@@ -111,6 +112,10 @@ impl TableSnapshot for Union {
     fn with_extremes(&self, columns: &[ColumnId]) -> Option<Arc<dyn TableSnapshot>> {
         let shards = self.shards.iter().map(|s| s.with_extremes(columns).unwrap_or_else(|| Arc::clone(s))).collect();
         Some(Arc::new(Union { schema: Arc::clone(&self.schema), shards }))
+    }
+
+    fn unflushed(&self) -> Vec<Batch> {
+        self.shards.iter().flat_map(|s| s.unflushed()).collect()
     }
 
     fn plan(&self, request: &ScanRequest) -> Result<ScanPlan> {

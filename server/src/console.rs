@@ -18,6 +18,7 @@ use olly_ingest::{Authenticator, IngestMetrics};
 use olly_query::engine::{ProcessList, ShownParts};
 use olly_raft::{FlushMemory, Identity, Node, OpenFiles};
 use olly_types::budget::Budget;
+use olly_types::part_log::PartLog;
 use parking_lot::RwLock;
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -40,6 +41,7 @@ pub struct Parts {
     pub connections: Arc<Connections>,
     pub processes: Arc<ProcessList>,
     pub shown_parts: Arc<ShownParts>,
+    pub part_log: Arc<PartLog>,
     /// Bytes of a table's memtable before it is flushed.
     pub memtable_bytes: u64,
     /// What flushes work with.

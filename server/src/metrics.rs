@@ -166,6 +166,7 @@ fn fills(out: &mut String, budget: &Budget, parts: &Parts, node: &NodeMetrics) {
         ("otlp_requests", share(parts.otlp_budget.used(), parts.otlp_budget.limit())),
         ("query_log_rows", share(parts.log.len() as u64, limits::QUERY_LOG_ROWS)),
         ("shown_parts_bytes", share(parts.shown_parts.bytes(), limits::SHOWN_PARTS_BYTES)),
+        ("part_log_bytes", share(parts.part_log.bytes(), limits::PART_LOG_BYTES)),
         ("request_body_bytes", share(parts.ingest.largest_body(), limits::REQUEST_BODY_BYTES)),
         ("write_queue", share(node.queue_bytes, node.queue_limit)),
         ("rewrite_bytes", share(node.rewrite_bytes, limits::REWRITE_BYTES)),

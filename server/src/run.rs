@@ -134,7 +134,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     let memtable_bytes = config.memtable;
     let part_files = OpenFiles::new(descriptors.part_files);
     let shards = ShardOptions { memtable_bytes, files: Arc::clone(&part_files), ..ShardOptions::new(&budget) };
-    let flushes = shards.flushes.clone();
+    let (flushes, part_log) = (shards.flushes.clone(), Arc::clone(&shards.part_log));
     watch.stays(Arc::clone(&shards.memtables), flushes.clone());
     // Until the tables have this start's retention: that of the last one would take rows that this one's keeps.
     let stopped = Arc::clone(&shards.stopped);
@@ -181,7 +181,8 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     let files = UserFiles::of(&config.data);
     let settings = system_tables::settings(config, descriptors.connections, &spill, files.folder());
     let watched = Arc::clone(&console_state);
-    let system = system::Tables::new(Arc::clone(&log), settings, move || system_tables::figures(&watched));
+    let figures = move || system_tables::figures(&watched);
+    let system = system::Tables::new(Arc::clone(&log), Arc::clone(&part_log), settings, figures);
     let takes_otlp = grpc_door.is_some() || otlp_door.is_some();
     let shown_parts = Arc::new(olly_query::engine::ShownParts::default());
     let shared = Shared {
@@ -288,6 +289,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         connections,
         processes: Arc::clone(&processes),
         shown_parts,
+        part_log,
     });
     Ok(Running { addresses, node, stop, tasks, processes, _queries: queries })
 }

@@ -234,7 +234,7 @@ def test_a_mutation_that_waits_for_room_says_so_and_lets_its_partitions_go(own, 
     with contextlib.closing(server.client()) as client, ThreadPoolExecutor(1) as pool, there(full):
         pool.submit(client.query, "DELETE FROM t WHERE k < 30")
         until(lambda: why() == "NOT_ENOUGH_SPACE\n", what="the reason in system.mutations")
-        server.query("KILL MUTATION WHERE NOT is_done")
+        assert server.query("KILL MUTATION WHERE NOT is_done").startswith("cant_cancel\t")
         assert why() == "NOT_ENOUGH_SPACE\n"
         for _ in range(2):
             server.query("ALTER TABLE t DROP PARTITION ID '0'")

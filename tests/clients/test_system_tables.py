@@ -192,6 +192,37 @@ def test_a_part_that_is_written_anew_is_among_the_merges(own, tmp_path):
     assert server.query("SELECT count() FROM system.merges WHERE is_mutation") == "0\n"
 
 
+def test_the_log_of_parts_adds_up(own):
+    server = own("--memtable", "1KiB").start()
+    server.query("CREATE TABLE t (p UInt8, n UInt64) ENGINE = MergeTree PARTITION BY p ORDER BY n")
+    events = lambda what, columns: server.query(f"SELECT {columns} FROM system.part_log WHERE table = 't' AND event_type = '{what}'")
+    for i in range(1, 21):
+        server.query("INSERT INTO t SELECT 7, number FROM numbers(100)")
+        until(lambda: events("NewPart", "sum(rows)") == f"{100 * i}\n", what="the flush in system.part_log")
+    merged = "count() > 0, min(length(merged_from) > 1 AND read_rows = rows AND size_in_bytes > 0 AND event_time > now() - 600)"
+    until(lambda: events("MergeParts", merged) == "1\t1\n", what="a merge in system.part_log")
+    server.query("DELETE FROM t WHERE n < 10")
+    mutated = "sum(read_rows), sum(rows), groupUniqArray((database, partition_id, length(merged_from)))"
+    until(lambda: events("MutatePart", mutated) == "2000\t1800\t[('default','7',1)]\n", what="the mutation in system.part_log")
+    server.query("TRUNCATE TABLE t")
+    left = "SELECT part_name FROM system.part_log WHERE table = 't' GROUP BY part_name HAVING (count(), countIf(event_type = 'RemovePart')) != (2, 1)"
+    until(lambda: server.query(left) == "", what="the removal of each part")
+
+
+def test_rows_in_memory_have_their_partitions_after_a_start(own):
+    server = own().start()
+    server.query("CREATE TABLE t (d Date, n UInt8) ENGINE = MergeTree PARTITION BY toYYYYMM(d) ORDER BY n")
+    server.query("CREATE TABLE z (p UInt8) ENGINE = MergeTree PARTITION BY p ORDER BY p")
+    server.query("INSERT INTO t VALUES ('2030-01-05', 1), ('2030-02-01', 2)")
+    server.query("INSERT INTO t VALUES ('2030-01-09', 3)")
+    server.query("INSERT INTO z VALUES (0)")
+    parts = "SELECT table, partition, partition_id, sum(rows), min(min_date), max(max_date) FROM system.parts WHERE table IN ('t', 'z') GROUP BY ALL ORDER BY ALL"
+    before = server.query(parts)
+    server.kill()
+    server.start()
+    assert server.query(parts) == before and before.startswith("t\t203001\t203001\t2\t2030-01-05\t2030-01-09\n")
+
+
 def test_the_node_is_watched_as_clickhouse_is(own):
     server = own("--memory", "512MiB").start()
     with socket.create_connection(("127.0.0.1", server.port("clickhouse-native"))):

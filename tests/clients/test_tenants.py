@@ -88,7 +88,7 @@ def fill(node):
 READS = [
     "SELECT * FROM shop.orders", "SELECT * FROM default.mine", "SELECT * FROM default.otel_logs", "SELECT DISTINCT ServiceName FROM otel_logs",
     "SHOW DATABASES", "SHOW TABLES", "SHOW TABLES FROM shop", "SHOW CREATE TABLE shop.orders", "SHOW CREATE DATABASE shop", "DESCRIBE shop.orders",
-    "SELECT * FROM system.databases", "SELECT * FROM system.tables", "SELECT * FROM system.columns", "SELECT * FROM system.parts",
+    "SELECT * FROM system.databases", "SELECT * FROM system.tables", "SELECT * FROM system.columns", "SELECT * FROM system.parts", "SELECT * FROM system.part_log",
     "SELECT * FROM system.query_log", "SELECT * FROM system.processes", "SELECT * FROM system.metrics", "SELECT * FROM system.events", "SELECT * FROM system.errors", "SHOW PROCESSLIST",
     "EXPLAIN SELECT * FROM shop.orders WHERE id = 3", "EXPLAIN SELECT count() FROM otel_logs",
 ]

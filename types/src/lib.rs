@@ -15,6 +15,7 @@ pub mod heap;
 pub mod ids;
 pub mod limits;
 pub mod near;
+pub mod part_log;
 pub mod partition;
 pub mod port;
 pub mod route;

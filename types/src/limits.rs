@@ -88,6 +88,8 @@ limits! {
     QUERY_LOG_ROWS = 10_000, "rows";
     /// Memory for the parts that ClickHouse would have of small tables (`system.parts`, `_part`): a partition's name may be a long text.
     SHOWN_PARTS_BYTES = 16 * MIB, "bytes";
+    /// Memory for what has happened to parts (`system.part_log`): some ten thousand events.
+    PART_LOG_BYTES = 2 * MIB, "bytes";
 }
 
 /// The largest that was met of limits on one thing (an entry, a row, a key) since the process started: the fill of those. A

@@ -1,6 +1,7 @@
 //! The seams between the edge (query, ingest, compat) and the store (raft, storage, catalog). The edge names only these
 //! traits; `server` wires them together.
 
+use crate::batch::Batch;
 use crate::budget::Budget;
 use crate::catalog::{CatalogCommand, CatalogEffect, Database};
 use crate::command::{Move, Rewrite, Section, SourcePosition};
@@ -362,6 +363,10 @@ pub trait TableSnapshot: Send + Sync {
     /// it cannot leave any out.
     fn with_extremes(&self, _columns: &[ColumnId]) -> Option<Arc<dyn TableSnapshot>> {
         None
+    }
+    /// Its rows that are in no part yet.
+    fn unflushed(&self) -> Vec<Batch> {
+        Vec::new()
     }
     /// What a scan would read.
     fn plan(&self, request: &ScanRequest) -> Result<ScanPlan>;

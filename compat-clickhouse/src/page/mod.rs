@@ -41,7 +41,7 @@ impl Asked {
             .expect("a runtime");
         let clock = Arc::new(fake::StillClock(1_780_272_000_000_000_000));
         let (store, spill) = (fake::FakeStore::new(), std::env::temp_dir());
-        let system = Tables::new(Arc::<Log>::default(), Vec::new(), Figures::default);
+        let system = Tables::new(Arc::<Log>::default(), Arc::default(), Vec::new(), Figures::default);
         let engine = fake::engine_with(&store, runtime.handle().clone(), spill, clock, system);
         let session = Arc::new(Session::new(TenantCtx { tenant: TenantId(0), user: "default".into() }, "default"));
         let asked = Asked { runtime, engine, session };

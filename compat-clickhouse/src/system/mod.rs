@@ -14,6 +14,7 @@ mod log;
 mod merge_tree;
 pub(crate) mod names;
 mod node;
+mod part_log;
 mod parts;
 
 pub use log::{Counts, Log};
@@ -24,24 +25,27 @@ use crate::format::{self, FormatOptions};
 use crate::input::{Held, Slice};
 use olly_query::engine::{Data, FileFormat, Given, RowsEncoder, SystemContext, SystemTables};
 use olly_types::budget::Reservation;
+use olly_types::part_log::PartLog;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
 /// The provider of system tables.
 pub struct Tables {
     pub(crate) log: Arc<Log>,
+    part_log: Arc<PartLog>,
     settings: Vec<ServerSetting>,
     figures: Box<dyn Fn() -> Figures + Send + Sync>,
 }
 
 impl Tables {
-    /// Tables over a query log, and over what the server alone knows: its configuration, and its figures at the time of asking.
+    /// Tables over the logs of queries and of parts, and over what the server alone knows: its configuration, and its figures at the time of asking.
     pub fn new(
         log: Arc<Log>,
+        part_log: Arc<PartLog>,
         settings: Vec<ServerSetting>,
         figures: impl Fn() -> Figures + Send + Sync + 'static,
     ) -> Arc<Tables> {
-        Arc::new(Tables { log, settings, figures: Box::new(figures) })
+        Arc::new(Tables { log, part_log, settings, figures: Box::new(figures) })
     }
 }
 
@@ -58,6 +62,7 @@ fn all() -> impl Iterator<Item = &'static Table> {
         .iter()
         .chain(dictionaries::TABLES)
         .chain(parts::TABLES)
+        .chain(part_log::TABLES)
         .chain(engine::TABLES)
         .chain(node::TABLES)
         .chain(merge_tree::TABLES)
@@ -190,6 +195,6 @@ mod tests {
             filled.sort_unstable();
             assert!(filled.windows(2).all(|pair| pair[0] != pair[1]), "{} twice", t.name);
         }
-        assert!(Tables::new(Arc::default(), Vec::new(), Figures::default).schema("nope").is_none());
+        assert!(Tables::new(Arc::default(), Arc::default(), Vec::new(), Figures::default).schema("nope").is_none());
     }
 }

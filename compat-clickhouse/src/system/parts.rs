@@ -3,7 +3,9 @@
 use super::catalog::{own_parts, schemas, stored_parts, with_rows};
 use super::{Table, Tables, flag, s, seconds, u, uuid};
 use olly_query::engine::{Came, ShownPart, SystemContext, default_codec, partition_id_of, time_column};
+use olly_query::insert::partitions_of;
 use olly_query::sql::without_secrets;
+use olly_types::error::tried;
 use olly_types::partition::shown;
 use olly_types::port::PartInfo;
 use olly_types::schema::{ColumnDef, TableSchema};
@@ -45,8 +47,7 @@ pub(super) fn shown_parts(cx: &SystemContext<'_>, t: &TableSchema) -> Option<Vec
     cx.engine.parts.of(tenant, table, rows)
 }
 
-/// Rows that are in no part yet, of a table of which nobody knows what ClickHouse would have. Their partitions are seen when they
-/// come to be parts.
+/// Rows that are in no part yet, of a table of which nobody knows what ClickHouse would have: all as one, without a look at them.
 pub(super) fn in_memory(cx: &SystemContext<'_>, t: &TableSchema, stored: u64) -> Option<ShownPart> {
     let (all, _) = cx.engine.snapshots.totals(cx.session.tenant.tenant, t.id).filter(|_| t.engine.is_merge_tree())?;
     let rows = all.checked_sub(stored).filter(|rows| *rows > 0)?;
@@ -60,6 +61,25 @@ pub(super) fn in_memory(cx: &SystemContext<'_>, t: &TableSchema, stored: u64) ->
         ..Came::default()
     };
     Some(ShownPart { rows, blocks: (0, 0), level: 0, mutation: 0 })
+}
+
+/// The same as one for each partition. As one after all where a flush has come since the `stored` rows were counted.
+fn in_memory_by_partition(cx: &SystemContext<'_>, t: &TableSchema, stored: u64) -> Result<Vec<ShownPart>> {
+    let Some(all) = in_memory(cx, t, stored) else { return Ok(Vec::new()) };
+    if t.partition_key.is_empty() {
+        return Ok(vec![all]);
+    }
+    let Some(snapshot) = tried(cx.engine.snapshots.snapshot(cx.session.tenant.tenant, t.id))? else {
+        return Ok(vec![all]);
+    };
+    let batches = snapshot.unflushed();
+    if snapshot.exact_rows() != Some(stored + batches.iter().map(|b| b.rows as u64).sum::<u64>()) {
+        return Ok(vec![all]);
+    }
+    cx.cancel.check()?;
+    let partitions = tried(partitions_of(t, &batches, cx.engine.clock.now()))?;
+    let part = |rows: Came| ShownPart { rows, blocks: (0, 0), level: 0, mutation: 0 };
+    Ok(partitions.map_or_else(|| vec![all], |each| each.into_iter().map(part).collect()))
 }
 
 /// Where the rows of a listed part are: it has its share, by rows, of some of the store's parts and of what is in memory.
@@ -134,7 +154,7 @@ pub(super) fn marks_of_stored(p: &PartInfo) -> u64 {
 }
 
 pub(super) fn marks_of_shown(t: &TableSchema, p: &ShownPart) -> u64 {
-    p.rows.rows.div_ceil(setting(t, "index_granularity", 8192).max(1)) + 1
+    p.granules(t) + 1
 }
 
 /// When the first and the last row of these parts may go, in seconds since 1970. Of small tables the binder asks the rows.
@@ -228,15 +248,15 @@ impl Listed {
 }
 
 /// The parts of each table.
-fn listed(cx: &SystemContext<'_>) -> Vec<(Arc<TableSchema>, Vec<Listed>)> {
-    let of_table = |t: Arc<TableSchema>| {
+fn listed(cx: &SystemContext<'_>) -> Result<Vec<(Arc<TableSchema>, Vec<Listed>)>> {
+    let of_table = |t: Arc<TableSchema>| -> Result<_> {
         let id = with_rows(cx, &t);
         let stored = stored_parts(cx, id);
         let (rows, bytes) = cx.engine.snapshots.totals(cx.session.tenant.tenant, id).unwrap_or_default();
         let stored_rows: u64 = stored.iter().map(|p| p.rows).sum();
         let memory =
             (rows.saturating_sub(stored_rows), bytes.saturating_sub(stored.iter().map(|p| p.bytes_on_disk).sum()));
-        let parts = match shown_parts(cx, &t) {
+        let parts: Vec<Listed> = match shown_parts(cx, &t) {
             Some(parts) => {
                 // Of each partition its rows, and the store's parts.
                 let mut partitions: HashMap<&str, (u64, Vec<&PartInfo>)> = HashMap::new();
@@ -254,11 +274,12 @@ fn listed(cx: &SystemContext<'_>) -> Vec<(Arc<TableSchema>, Vec<Listed>)> {
             }
             None if id != t.id => Vec::new(),
             None => {
-                let rest = in_memory(cx, &t, stored_rows).map(|p| Listed::shown(&t, &p, p.rows.rows, &[], memory));
-                rest.into_iter().chain(stored.iter().map(|p| Listed::stored(&t, p))).collect()
+                let rest = in_memory_by_partition(cx, &t, stored_rows)?;
+                let rest = rest.iter().map(|p| Listed::shown(&t, p, p.rows.rows, &[], memory));
+                rest.chain(stored.iter().map(|p| Listed::stored(&t, p))).collect()
             }
         };
-        (t, parts)
+        Ok((t, parts))
     };
     schemas(cx).into_iter().map(of_table).collect()
 }
@@ -294,7 +315,7 @@ fn parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         row.push(Value::Array(projections.into_iter().filter(|name| !p.lacks.contains(*name)).map(s).collect()));
         row
     };
-    Ok(listed(cx).iter().flat_map(|(t, parts)| parts.iter().map(|p| row(t, p))).collect())
+    Ok(listed(cx)?.iter().flat_map(|(t, parts)| parts.iter().map(|p| row(t, p))).collect())
 }
 
 fn detached_parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
@@ -343,7 +364,7 @@ fn detached_parts(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>>
 /// Each column of each part.
 fn parts_columns(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let mut out = Vec::new();
-    for (t, parts) in listed(cx) {
+    for (t, parts) in listed(cx)? {
         let sizes = ColumnBytes::of(cx, &t);
         for p in parts {
             let (days, times) = (p.days.unwrap_or_default(), p.times.unwrap_or_default());

@@ -257,6 +257,7 @@ fn list_mutation(env: &QueryEnv, table: &TableSchema, commands: &[&AlterCommand]
         query_id: Arc::clone(&env.context.query_id),
         created: now,
         finished: None,
+        is_told: false,
     };
     env.shared.mutations.begin(mutation).finish(now);
 }

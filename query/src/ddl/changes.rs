@@ -230,6 +230,7 @@ pub(super) fn commit(env: &QueryEnv, commands: Vec<(GroupId, Rewrite)>, is_found
     shared.proposer.has_room(&commands)?;
     // Snapshots keep the files of dropped parts, whose room this may come to wait for.
     env.renew();
+    shared.mutations.tell(tenant, &env.context.query_id);
     // Of a class that says not to send it again: an UPDATE would change some rows twice.
     let half = |code, why: &str| Error::new(code, format!("Some rows are changed, others are not: {why}"));
     let (bringing, losing): (Vec<_>, Vec<_>) =

@@ -136,17 +136,15 @@ fn mutations(env: &Arc<QueryEnv>, k: &Kill) -> Result<Outcome> {
         let number = id.strip_prefix("mutation_").and_then(|id| id.strip_suffix(".txt")).and_then(|n| n.parse().ok());
         let name = |column: usize| row.get(column).map(String::as_str).unwrap_or_default();
         let table = env.shared.catalog.table(name(0), name(1));
-        // One that waits in the log will still be done: the list must not hide that.
-        let is_hindered = table.as_ref().is_some_and(|t| env.shared.snapshots.hindrance(t.id).is_some());
         let status = match number.zip(table) {
             _ if k.test => "unknown_status",
-            Some((number, table)) => match env.shared.mutations.remove(tenant, table.id, number, is_hindered) {
-                Some(gone) => {
-                    if gone.finished.is_none() {
-                        env.shared.processes.kill(tenant, &gone.query_id);
-                    }
-                    "waiting"
+            Some((number, table)) => match env.shared.mutations.remove(tenant, table.id, number) {
+                Some(running) if running.finished.is_none() => {
+                    // Its later commands end in any case.
+                    env.shared.processes.kill(tenant, &running.query_id);
+                    if running.is_told { "cant_cancel" } else { "waiting" }
                 }
+                Some(_) => "waiting",
                 None => "finished",
             },
             None => "finished",

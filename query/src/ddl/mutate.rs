@@ -100,6 +100,7 @@ pub(super) fn commands(
         query_id: Arc::clone(&env.context.query_id),
         created: env.shared.clock.now(),
         finished: None,
+        is_told: false,
     };
     // As in ClickHouse, where other tables do them at once.
     let listed = own.engine.is_merge_tree().then(|| env.shared.mutations.begin(mutation));
@@ -399,9 +400,9 @@ fn materialize(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant, col
         let mut own = String::new();
         quote_ident(&mut own, &column.name);
         let ty = quote(&column.ty.to_string());
-        // No comparison tells -0 from 0.
-        let has_floats = column.ty.is_or_holds(|ty| ty.base().is_float());
-        let differs = if has_floats { "1".to_string() } else { format!("CAST({text}, {ty}) IS DISTINCT FROM {own}") };
+        // No comparison tells -0 from 0, and states have none.
+        let in_all = column.ty.is_or_holds(|ty| ty.base().is_float() || matches!(ty, Type::AggregateFunction(_)));
+        let differs = if in_all { "1".to_string() } else { format!("CAST({text}, {ty}) IS DISTINCT FROM {own}") };
         let filter = expression_of(&differs)?;
         let value = expression_of(text)?;
         b.changed(now, &meant.values, &filter, &[(column.id, &value)]).map(Some)

@@ -24,6 +24,8 @@ pub struct Mutation {
     pub created: UnixNanos,
     /// None while it runs.
     pub finished: Option<UnixNanos>,
+    /// The log has heard of it: nothing takes that back.
+    pub is_told: bool,
 }
 
 impl Mutation {
@@ -74,12 +76,18 @@ impl Mutations {
         self.0.lock().1.iter().filter(|(_, m)| m.tenant == tenant).map(|(n, m)| (*n, m.clone())).collect()
     }
 
-    /// Takes one of a tenant's table off the list; it is told which it was. `may_go_on`: one that runs stays until its statement ends.
-    pub fn remove(&self, tenant: TenantId, table: TableId, number: u64, may_go_on: bool) -> Option<Mutation> {
+    /// The log is about to hear of the one that this query runs.
+    pub fn tell(&self, tenant: TenantId, query_id: &str) {
+        let mut all = self.0.lock();
+        all.1.values_mut().filter(|m| m.tenant == tenant && *m.query_id == *query_id).for_each(|m| m.is_told = true);
+    }
+
+    /// Takes one of a tenant's table off the list; it is told which it was. One that will still be done stays until its statement ends.
+    pub fn remove(&self, tenant: TenantId, table: TableId, number: u64) -> Option<Mutation> {
         let mut all = self.0.lock();
         let meant = |m: &Mutation| (m.tenant, m.table, m.number) == (tenant, table, number);
         let (key, found) = all.1.iter().find(|(_, m)| meant(m)).map(|(key, m)| (*key, m.clone()))?;
-        if !may_go_on || found.finished.is_some() {
+        if !found.is_told || found.finished.is_some() {
             all.1.remove(&key);
         }
         Some(found)
@@ -119,7 +127,16 @@ mod tests {
         let (all, tenant, table) = (Arc::new(Mutations::default()), TenantId(0), TableId(1));
         for number in 0..6 {
             let (commands, created) = (vec!["x".repeat(KEPT_BYTES / 4)], UnixNanos(0));
-            let mutation = Mutation { tenant, table, number, commands, query_id: "".into(), created, finished: None };
+            let mutation = Mutation {
+                tenant,
+                table,
+                number,
+                commands,
+                query_id: "".into(),
+                created,
+                finished: None,
+                is_told: false,
+            };
             all.begin(mutation).finish(created);
         }
         assert_eq!(all.list(tenant).iter().map(|(_, m)| m.number).collect::<Vec<_>>(), [2, 3, 4, 5]);
@@ -132,9 +149,18 @@ mod tests {
     fn one_that_a_kill_may_not_end_is_listed_while_it_runs() {
         let (all, tenant, table) = (Arc::new(Mutations::default()), TenantId(0), TableId(1));
         let (commands, created) = (Vec::new(), UnixNanos(0));
-        let running =
-            all.begin(Mutation { tenant, table, number: 1, commands, query_id: "".into(), created, finished: None });
-        assert!(all.remove(tenant, table, 1, true).is_some());
+        let running = all.begin(Mutation {
+            tenant,
+            table,
+            number: 1,
+            commands,
+            query_id: "q".into(),
+            created,
+            finished: None,
+            is_told: false,
+        });
+        all.tell(tenant, "q");
+        assert!(all.remove(tenant, table, 1).is_some());
         assert_eq!(all.list(tenant).len(), 1);
         drop(running);
         assert!(all.list(tenant).is_empty());

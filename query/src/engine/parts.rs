@@ -100,6 +100,11 @@ impl ShownPart {
     pub fn data_version(&self) -> u64 {
         if self.mutation > 0 { self.mutation } else { self.blocks.0 }
     }
+    /// As many as ClickHouse makes of narrow rows.
+    pub fn granules(&self, table: &TableSchema) -> u64 {
+        let rows: u64 = table.setting("index_granularity").and_then(|n| n.parse().ok()).unwrap_or(8192);
+        self.rows.rows.div_ceil(rows.max(1))
+    }
     /// About the memory that it takes.
     fn bytes(&self) -> usize {
         let lacks: usize = self.rows.lacks.iter().map(|name| size_of::<String>() + name.len()).sum();

@@ -27,7 +27,7 @@ pub struct Unmade {
 
 /// Which part of a table's name a column of a system table has, if that tells of tables.
 pub(crate) fn part_of_name(table: &str, column: &str) -> Option<usize> {
-    let of_parts = ["parts", "parts_columns", "detached_parts", "mutations"];
+    let of_parts = ["parts", "parts_columns", "detached_parts", "part_log", "mutations"];
     let of_definitions = ["tables", "columns", "projections", "constraints", "data_skipping_indices"];
     match (table, column) {
         _ if !of_parts.contains(&table) && !of_definitions.contains(&table) => None,

@@ -13,7 +13,7 @@ use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, UInt64Array};
 use arrow::buffer::BooleanBuffer;
 use arrow::datatypes::UInt8Type;
 use olly_types::batch::{Batch, to_carrier};
-use olly_types::schema::{ColumnDef, ConstraintDef, DefaultKind, TableSchema};
+use olly_types::schema::{ColumnDef, ConstraintDef, DefaultKind, Engine, TableSchema};
 use olly_types::value::array_of;
 use olly_types::{Code, ColumnId, Error, Result, Type, Value};
 use std::collections::HashMap;
@@ -382,14 +382,17 @@ impl Completer {
         super::nested::check(&self.schema, arrays)
     }
 
-    /// The complete rows as they are given to another table: with the columns that it takes, by their names.
+    /// The complete rows as they are given to another table: with the columns that it takes, by their names. A Buffer table gives
+    /// it the ordinary ones alone; others keep what they compute for themselves.
     fn passed_to(&self, env: &QueryEnv, given: &Given, table: &TableSchema) -> Result<Given> {
         let taken = |(id, array): (ColumnId, ArrayRef)| {
             let own = self.schema.column(id)?;
-            table
-                .column_named(&own.name)
-                .filter(|c| c.insertable())
-                .map(|_| (own.name.to_string(), own.ty.clone(), array))
+            let theirs = table.column_named(&own.name)?;
+            let is_taken = match self.schema.engine {
+                Engine::Buffer => theirs.in_asterisk(),
+                _ => own.insertable() && theirs.insertable(),
+            };
+            is_taken.then(|| (own.name.to_string(), own.ty.clone(), array))
         };
         let columns = self.complete(env, given)?.into_iter().filter_map(taken).collect();
         Ok(Block { columns, rows: given.block.rows }.into())

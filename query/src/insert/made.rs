@@ -7,10 +7,12 @@ use crate::exec::QueryEnv;
 use crate::expr::internal;
 use arrow::array::{ArrayRef, AsArray};
 use arrow::datatypes::{DataType, Int64Type, UInt64Type};
-use olly_types::batch::{Batch, to_carrier};
+use olly_types::batch::{Batch, BatchColumn, stored_defaults, to_carrier};
 use olly_types::port::{WriteBlock, Written};
 use olly_types::schema::TableSchema;
-use olly_types::{Code, Error, Result, TableId, Type, UnixNanos};
+use olly_types::{Code, ColumnId, Error, Result, TableId, Type, UnixNanos};
+use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// Parts by table; None where they are not known.
 pub(super) type Made = Vec<(TableId, Option<Vec<Came>>)>;
@@ -26,7 +28,9 @@ pub(super) fn parts_of(env: &QueryEnv, blocks: &[WriteBlock]) -> Made {
         if !env.shared.parts.wants(tenant, table.id) {
             continue;
         }
-        let came = partitions(&table, &section.batch, env.shared.clock.now()).ok();
+        // Of larger blocks nobody asks.
+        let small = Some(&section.batch).filter(|batch| batch.rows < SMALL);
+        let came = small.and_then(|batch| partitions(&table, batch, env.shared.clock.now()).ok());
         let Some((_, known)) = out.iter_mut().find(|(id, _)| *id == table.id) else {
             out.push((table.id, came));
             continue;
@@ -63,17 +67,36 @@ pub(super) fn note(env: &QueryEnv, made: Made, written: &[Written]) {
     }
 }
 
+/// The partitions of rows that a table has in memory, by their names.
+pub fn partitions_of(table: &TableSchema, batches: &[Batch], now: UnixNanos) -> Result<Vec<Came>> {
+    let mut all: BTreeMap<Arc<str>, Came> = BTreeMap::new();
+    for batch in batches {
+        // So few at a time that their keys need no memory of the budget.
+        for at in (0..batch.rows).step_by(SMALL) {
+            let rows = SMALL.min(batch.rows - at);
+            let columns = batch.columns.iter().map(|c| BatchColumn { id: c.id, array: c.array.slice(at, rows) });
+            for one in partitions(table, &Batch { rows, columns: columns.collect() }, now)? {
+                all.entry(Arc::clone(&one.partition)).and_modify(|own| own.add(&one)).or_insert(one);
+            }
+        }
+    }
+    Ok(all.into_values().collect())
+}
+
 fn unknown() -> Error {
     Error::new(Code::LogicalError, "partitions that are not known")
 }
 
 /// The partitions of a block's rows, in the order of their first rows.
 fn partitions(table: &TableSchema, batch: &Batch, now: UnixNanos) -> Result<Vec<Came>> {
-    // Of larger blocks nobody asks.
-    if batch.rows >= SMALL {
-        return Err(unknown());
-    }
-    let column = |id| to_carrier(&batch.column(id)?.array, &table.column(id)?.ty).ok();
+    let column = |id: ColumnId| {
+        let ty = &table.column(id)?.ty;
+        match batch.column(id) {
+            Some(own) => to_carrier(&own.array, ty).ok(),
+            // The log leaves out what is its type's default in all rows.
+            None => to_carrier(&stored_defaults(ty, false, batch.rows).ok()?, ty).ok(),
+        }
+    };
     let touched = Touched::of(table, batch.rows, column)?;
     let arrivals = table.fold.as_ref().map(|fold| column(fold.arrival).ok_or_else(unknown)).transpose()?;
     let arrivals = arrivals.as_ref().and_then(|a| a.as_primitive_opt::<UInt64Type>());

@@ -25,6 +25,7 @@ mod write;
 pub(crate) use arrival::{arrive_after, arriving};
 pub use complete::Completer;
 pub(crate) use input::INPUT;
+pub use made::partitions_of;
 pub(crate) use nested::structure as nested_of;
 pub use otlp::completing;
 pub(crate) use statement::with_computed;

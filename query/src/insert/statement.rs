@@ -185,6 +185,26 @@ pub(crate) fn with_computed(schema: &TableSchema) -> TableSchema {
     schema
 }
 
+/// A materialized view as the table for which a format is read, where that gives fields that are left out other defaults than the
+/// `next` one would. It hands on these `columns` alone: the others get the defaults of that one.
+fn read_for_view(view: &TableSchema, next: &TableSchema, columns: &[(String, Type)]) -> Option<Arc<TableSchema>> {
+    if view.engine != Engine::MaterializedView || view.view.as_ref()?.inner_engine.is_some() {
+        return None;
+    }
+    let mut differs = false;
+    let mut front = view.clone();
+    for c in front.columns.iter_mut().filter(|c| c.default_kind != DefaultKind::Alias) {
+        if columns.iter().any(|(name, _)| **name == *c.name) {
+            // One that it does not take is an error there.
+            differs |= next.column_named(&c.name).filter(|own| own.insertable())?.default != c.default;
+            c.default_kind = DefaultKind::Default;
+        } else {
+            c.default_kind = DefaultKind::Ephemeral;
+        }
+    }
+    differs.then(|| Arc::new(front))
+}
+
 /// Runs or prepares an INSERT. `cut`: there is more data than `sql` holds, so none of it is read here.
 pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: bool) -> Result<Outcome> {
     // Of a table this is asked once it is known to be none of the session's.
@@ -207,7 +227,7 @@ pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: boo
     };
     let open = env.settings.bool_or("insert_allow_materialized_columns", false)?;
     let opened = |table: &Arc<TableSchema>| if open { Arc::new(with_computed(table)) } else { Arc::clone(table) };
-    let (named, schema) = (opened(&to.named), opened(&to.schema));
+    let named = opened(&to.named);
     let listed = matches!(insert.columns, InsertColumns::List(_));
     let columns = target_columns(if listed { &named } else { &to.named }, &insert.columns)?;
     // A session's table is in memory, where a full disk and merges are no hindrance.
@@ -218,7 +238,18 @@ pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: boo
         return super::input::pending(env, insert, through);
     }
     let query: Option<&ast::Query> = if let InsertSource::Query(q) = &insert.source { Some(q) } else { None };
-    let completing = to.completing.iter().map(opened).collect();
+    // A Buffer table writes its rows by the server's settings.
+    let buffer = to.completing.iter().position(|t| t.engine == Engine::Buffer);
+    let on_the_way = |(at, table): (usize, &Arc<TableSchema>)| {
+        if buffer.is_some_and(|buffer| buffer < at) { Arc::clone(table) } else { opened(table) }
+    };
+    let schema = on_the_way((to.completing.len(), &to.schema));
+    let mut completing: Vec<Arc<TableSchema>> = to.completing.iter().enumerate().map(on_the_way).collect();
+    if query.is_none()
+        && let Some(view) = read_for_view(&named, completing.first().unwrap_or(&schema), &columns)
+    {
+        completing.insert(0, view);
+    }
     let to = Destination { schema: Arc::clone(&schema), completing, ..to };
     let mut writer = Writer::new(Arc::clone(env), to, query)?;
     if let InsertTarget::Function(f) = &insert.target

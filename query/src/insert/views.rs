@@ -347,8 +347,15 @@ pub(super) fn way_to_rows(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Wa
             let text = format!("No such column {} in table {}", lost.name, next.table_ref());
             return Err(Error::new(Code::NoSuchColumnInTable, text));
         }
+        // What is given to a Buffer table for a column that the next one computes gets no further.
+        let open = env.settings.bool_or("insert_allow_materialized_columns", false)?;
+        let ends = |c: &ColumnDef, own: &ColumnDef| {
+            front.engine == Storage::Buffer
+                && (own.default_kind != c.default_kind || open && c.default_kind == DefaultKind::Materialized)
+        };
         let is_alike = |c: &ColumnDef| {
-            next.column_named(&c.name).is_some_and(|own| (&own.ty, &own.default) == (&c.ty, &c.default))
+            next.column_named(&c.name)
+                .is_some_and(|own| (&own.ty, &own.default) == (&c.ty, &c.default) && !ends(c, own))
         };
         let checks_more = front.constraints.iter().any(|c| !c.assume && !next.constraints.contains(c));
         if checks_more || !front.columns.iter().all(is_alike) {
@@ -475,6 +482,10 @@ fn section_of(
     let first = completing.first_mut().unwrap_or(&mut last);
     // One that the table has lost since the view was made, or has only as an ALIAS now.
     block.columns.retain(|(name, ..)| first.column_named(name).is_some_and(|c| c.default_kind != DefaultKind::Alias));
+    // A table that hands rows on need not be among those that complete them.
+    if let Some(direct) = view.target().and_then(|to| env.shared.catalog.table(&to.database, &to.name)) {
+        block.columns.retain(|(name, ..)| !is_front(&direct) || direct.column_named(name).is_some());
+    }
     drop(batches);
     let env = of_insert;
     // Or that it has come to compute itself: it takes the view's values all the same.

@@ -14,6 +14,7 @@ use crate::error::{DAMAGE, Result};
 use crate::memtable::MemBatch;
 use crate::part::reader::PartReader;
 use crate::shard::Shard;
+use olly_types::batch::Batch;
 use olly_types::port::{Access, ScanColumn, ScanPlan, ScanRequest, ScanStream, TableSnapshot};
 use olly_types::{Code, ColumnId, TableId, TableSchema, TenantId};
 use std::collections::HashSet;
@@ -153,6 +154,10 @@ impl TableSnapshot for Snapshot {
             parts: self.parts.clone(),
             only: Some(only),
         }))
+    }
+
+    fn unflushed(&self) -> Vec<Batch> {
+        self.batches.iter().map(|b| b.batch.clone()).collect()
     }
 
     fn plan(&self, request: &ScanRequest) -> olly_types::Result<ScanPlan> {

@@ -26,6 +26,8 @@ pub(super) struct Taken {
     pub time: i64,
     pub table: TableId,
     pub kind: JobKind,
+    /// By the clock that never goes back, for those who watch.
+    pub began: u64,
 }
 
 /// What a job changes of its table's parts, durably and at once.
@@ -71,8 +73,8 @@ impl Shard {
             }
             let Some(job) = inner.runnable(lane) else { return Ok(false) };
             job.running = true;
-            let taken =
-                Taken { id: job.id, index: job.index, time: job.time, table: job.table, kind: job.kind.clone() };
+            let (kind, began) = (job.kind.clone(), self.env.clock.mono_nanos());
+            let taken = Taken { id: job.id, index: job.index, time: job.time, table: job.table, kind, began };
             if let JobKind::DropParts { parts } = &taken.kind {
                 inner.note_overtaken(taken.table, taken.index, parts);
             }
@@ -357,6 +359,7 @@ impl Shard {
                 ops.extend(t.moves(job.table, &change));
             }
         }
+        let new: Vec<Arc<PartReader>> = opened.iter().map(|p| Arc::clone(&p.reader)).collect();
         let (mut gone, mut lost) = (Vec::new(), Vec::new());
         let committed = self.commit_checked(Some(job.id), ops, &void, |inner| {
             if void(inner) {
@@ -409,6 +412,7 @@ impl Shard {
                 return Err(e);
             }
         }
+        self.tell_written(job, &new, &gone);
         self.doom(&gone);
         lost.into_iter().for_each(|id| self.remove_lost(id));
         Ok(())

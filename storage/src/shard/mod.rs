@@ -9,6 +9,7 @@
 mod apply;
 mod aside;
 mod dedup;
+mod history;
 pub(crate) mod inner;
 mod jobs;
 mod merging;
@@ -447,6 +448,7 @@ impl Shard {
         let mut doomed = self.doomed.lock();
         doomed.retain(|_, (doom, _)| Arc::strong_count(doom) > 1);
         for part in parts {
+            self.tell_removed(part);
             part.doom.set(true);
             doomed.insert(part.footer.id, (Arc::clone(&part.doom), Arc::downgrade(part)));
         }

@@ -7,6 +7,7 @@ use crate::part::format::{granule_pages, most_granules};
 use crate::part::reader::PartReader;
 use olly_env::Disk;
 use olly_types::budget::{Budget, Exceeded, Reservation};
+use olly_types::part_log::PartLog;
 use olly_types::port::Written;
 use olly_types::{GroupId, LogIndex, PartId, TableSchema, limits};
 use std::sync::Arc;
@@ -70,6 +71,8 @@ pub struct ShardOptions {
     pub flushes: FlushMemory,
     /// Parts of a table whose merges of TTL are stopped are merged, not dropped, when they have expired; shared between shards.
     pub stopped: Arc<StoppedMerges>,
+    /// Is told of parts that come and go; shared between shards.
+    pub part_log: Arc<PartLog>,
     /// A table's memtable is flushed when its rows count for this much (`MemBatch::weight`).
     pub memtable_bytes: u64,
     /// ... or when its oldest row is this old.
@@ -114,6 +117,7 @@ impl ShardOptions {
             budget: Arc::clone(budget),
             flushes: FlushMemory::new(budget),
             stopped: Arc::default(),
+            part_log: Arc::default(),
             memtable_bytes: limits::MEMTABLE_BYTES.min(ShardOptions::largest_memtable(total)),
             memtables,
             cache,

@@ -18,7 +18,7 @@ use crate::sql::display::{format_query, format_statement};
 use datafusion::logical_expr::LogicalPlan;
 use datafusion::physical_plan::displayable;
 use olly_types::port::ScanPlan;
-use olly_types::{Code, Error, Result, Type, Value};
+use olly_types::{Code, Error, Result, TableSchema, Type, Value};
 use settings::Settings;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -62,7 +62,7 @@ pub fn explain(env: &Arc<QueryEnv>, e: &Explain) -> Result<Outcome> {
         }
         ExplainKind::Estimate => {
             let query = selected(e, "Only SELECT is supported for EXPLAIN ESTIMATE query")?;
-            planned(env, query, |_, reads| estimate(scans(reads)?))
+            planned(env, query, |_, reads| estimate(env, scans(reads)?))
         }
         ExplainKind::CurrentTransaction => lines("<no current transaction>"),
         ExplainKind::QueryTree => Err(Error::unsupported("EXPLAIN QUERY TREE")),
@@ -133,18 +133,33 @@ fn planned(env: &Arc<QueryEnv>, q: &Query, f: impl FnOnce(&Bound, &LogicalPlan) 
     })
 }
 
-fn estimate(scans: Vec<(String, String, ScanPlan)>) -> Result<Outcome> {
+/// Parts and granules of a small table as `system.parts` has them, where all its rows are read: those in memory are in none here.
+fn shown(env: &QueryEnv, table: &TableSchema, read: &ScanPlan) -> Option<(u64, u64)> {
+    let mut parts = env.shown_parts(table.id)?;
+    parts.retain(|p| p.rows.rows > 0);
+    let is_whole = parts.iter().map(|p| p.rows.rows).sum::<u64>() == read.rows;
+    is_whole.then(|| (parts.len() as u64, parts.iter().map(|p| p.granules(table)).sum()))
+}
+
+fn estimate(env: &QueryEnv, scans: Vec<(String, String, ScanPlan)>) -> Result<Outcome> {
     let mut found: Vec<(String, String, u64, u64, u64)> = Vec::new();
     for (database, table, read) in scans {
+        let schema = env.shared.catalog.table(&database, &table);
+        // ClickHouse tells of no other engines.
+        if schema.as_ref().is_some_and(|t| !t.engine.is_merge_tree()) {
+            continue;
+        }
+        let (parts, marks) =
+            schema.and_then(|t| shown(env, &t, &read)).unwrap_or((read.parts_read, read.granules_read));
         let at = found.iter().position(|f| f.0 == database && f.1 == table);
         let at = at.unwrap_or_else(|| {
             found.push((database, table, 0, 0, 0));
             found.len() - 1
         });
         if let Some(f) = found.get_mut(at) {
-            f.2 += read.parts_read;
+            f.2 += parts;
             f.3 += read.rows;
-            f.4 += read.granules_read;
+            f.4 += marks;
         }
     }
     // ClickHouse tells nothing of what it need not read.

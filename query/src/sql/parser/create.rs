@@ -433,6 +433,17 @@ impl Parser<'_> {
         WORDS.iter().any(|w| self.at_words(w))
     }
 
+    /// A key word that nothing of its own follows is the name of a column: `ttl`, `comment || 'x'`, `ttl COMMENT 'x'`.
+    fn is_column_named_so(&mut self) -> bool {
+        use TokenKind::{BareWord, HereDoc, LParen, Number, QuotedIdent};
+        let is_value = |kind| matches!(kind, BareWord | HereDoc | LParen | Number | QuotedIdent | TokenKind::String);
+        let operators = ["AND", "OR", "IS", "IN", "NOT", "LIKE", "ILIKE", "GLOBAL"];
+        let clauses = ["COMMENT", "CODEC", "STATISTICS", "TTL", "SETTINGS"];
+        !is_value(self.peek_at(1).kind)
+            || operators.iter().any(|word| self.word_at(1, word))
+            || clauses.iter().any(|word| self.word_at(1, word)) && is_value(self.peek_at(2).kind)
+    }
+
     fn at_default(&mut self) -> bool {
         ["DEFAULT", "MATERIALIZED", "ALIAS", "EPHEMERAL", "AUTO_INCREMENT"].iter().any(|w| self.at_words(w))
     }
@@ -445,15 +456,9 @@ impl Parser<'_> {
         } else if self.kw("ALIAS") {
             DefaultKind::Alias
         } else if self.kw("EPHEMERAL") {
-            use TokenKind::{BareWord, Comma, End, HereDoc, LParen, Number, QuotedIdent, RParen, Semicolon};
-            // A key word that nothing of its own follows is the name of a column: `EPHEMERAL ttl`, `EPHEMERAL comment || 'x'`.
+            use TokenKind::{Comma, End, RParen, Semicolon};
             let none = matches!(self.peek().kind, Comma | RParen | End | Semicolon)
-                || self.at_column_property()
-                    && !self.at_words("NULL")
-                    && matches!(
-                        self.peek_at(1).kind,
-                        BareWord | HereDoc | LParen | Number | QuotedIdent | TokenKind::String
-                    );
+                || self.at_column_property() && !self.at_words("NULL") && !self.is_column_named_so();
             let expr = if none { None } else { Some(self.expr()?) };
             return Ok(ColumnDefault { kind: DefaultKind::Ephemeral, expr });
         } else {
