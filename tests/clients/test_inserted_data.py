@@ -68,6 +68,8 @@ TABLES = [
     ("x Tuple(c Int8, d Int8)", {"x": [{"a": 1, "b": 2}]}),
     ("x Date32, y Date32, z Date32 DEFAULT 3", {"x": pa.array([None, 5], pa.date32())}),
     ("x Date", {"x": pa.array([-100], pa.date32())}),
+    *((f"x {to}", {"x": pa.array([2_932_897], pa.date32())}) for to in ("Date32", "Int32")),
+    *((f"x {to}", {"x": pa.array([datetime.date(2019, 4, 14)], pa.date64())}) for to in ("String", "Date32", "DateTime")),
     # Under the NULL stands a number that does not fit.
     *((f"x Nullable(Decimal({p}, 2))", {"x": pa.Array.from_buffers(pa.decimal128(p, 2), 2, [pa.py_buffer(b"\x01"), pa.py_buffer(b"\x07" + bytes(15) + b"\x7f" * 16)])}) for p in (9, 18)),
     ("x DateTime, y Date", {"x": pa.array([-600_000], pa.timestamp("s", "UTC")), "y": pa.array([-600_000], pa.timestamp("s", "UTC"))}),

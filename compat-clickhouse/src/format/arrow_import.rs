@@ -14,7 +14,7 @@ use arrow::buffer::{NullBuffer, OffsetBuffer};
 use arrow::compute::{interleave, is_null, nullif, take};
 use arrow::datatypes::{
     DataType, Decimal32Type, Decimal64Type, Decimal128Type, Decimal256Type, DecimalType, Field, Fields, Int64Type,
-    TimeUnit,
+    TimeUnit, UInt32Type,
 };
 use olly_types::batch::value_bytes;
 use olly_types::text::Zone;
@@ -390,8 +390,12 @@ impl Import<'_> {
             DataType::FixedSizeBinary(n) if *n > 0 => plain(Type::FixedString(*n as u32), Arc::clone(array)),
             DataType::Date32 => plain(Type::Date32, days_within(cast(&DataType::Int32)?, wanted)?),
             DataType::Date64 => {
-                let ms = cast(&DataType::Int64)?;
-                plain(Type::DateTime64(3, None), ms)
+                let seconds = cast(&DataType::Int64)?.as_primitive::<Int64Type>().unary::<_, Int64Type>(|ms| ms / 1000);
+                // A DateTime, as in ClickHouse; but a column that holds other days is not to get them wrapped.
+                match wanted {
+                    None => plain(Type::DateTime(None), Arc::new(seconds.unary::<_, UInt32Type>(|n| n as u32))),
+                    Some(_) => plain(Type::DateTime64(0, None), Arc::new(seconds)),
+                }
             }
             DataType::Timestamp(unit, zone) => {
                 let ty = Type::DateTime64(digits(unit), zone.as_ref().map(zone_name));
@@ -461,12 +465,14 @@ where
 
 /// Error 321 for days that the wanted type does not hold.
 fn days_within(days: ArrayRef, wanted: Option<&Type>) -> Result<ArrayRef> {
-    let (ty, last) = match wanted {
-        Some(ty @ Type::Date) => (ty, 65_535),
-        Some(ty @ Type::DateTime(_)) => (ty, 49_709),
-        _ => return Ok(days),
+    let (ty, held) = match wanted {
+        Some(ty @ Type::Date) => (ty, 0..=65_535),
+        Some(ty @ Type::DateTime(_)) => (ty, 0..=49_709),
+        Some(ty) if ty.is_number() => return Ok(days),
+        // The years 0 to 9999.
+        _ => (&Type::Date32, -719_528..=2_932_896),
     };
-    match days.as_primitive::<arrow::datatypes::Int32Type>().iter().flatten().find(|day| !(0..=last).contains(day)) {
+    match days.as_primitive::<arrow::datatypes::Int32Type>().iter().flatten().find(|day| !held.contains(day)) {
         Some(day) => {
             Err(Error::new(Code::ValueIsOutOfRangeOfDataType, format!("Day {day} is out of bounds of type {ty}")))
         }

@@ -4,7 +4,7 @@ use super::FormatOptions;
 use super::write::{Summary, Writer};
 use crate::block::Block;
 use arrow::array::Array;
-use olly_types::text::{Style, print};
+use olly_types::text::{Style, print, write_escaped};
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
@@ -18,21 +18,25 @@ struct Places {
     timestamp: Option<usize>,
 }
 
+type Label = (Vec<u8>, Vec<u8>);
+
 /// A line of a metric.
 struct Line {
     /// Sorted by name.
-    labels: Vec<(String, String)>,
-    value: String,
-    timestamp: String,
+    labels: Vec<Label>,
+    value: Vec<u8>,
+    timestamp: Vec<u8>,
 }
 
 impl Line {
+    fn label(&self, label: &str) -> Option<&[u8]> {
+        self.labels.iter().find(|(name, _)| name == label.as_bytes()).map(|(_, text)| text.as_slice())
+    }
     fn has(&self, label: &str) -> bool {
-        self.labels.iter().any(|(name, _)| name == label)
+        self.label(label).is_some()
     }
     fn number(&self, label: &str) -> f64 {
-        let text = self.labels.iter().find(|(name, _)| name == label).map_or("", |(_, v)| v);
-        text.trim_start_matches('+').parse().unwrap_or(f64::NAN)
+        String::from_utf8_lossy(self.label(label).unwrap_or_default()).trim_start_matches('+').parse().unwrap_or(0.0)
     }
     /// Behind buckets stands the sum, and then the count.
     fn rank(&self) -> u8 {
@@ -43,9 +47,9 @@ impl Line {
 /// A metric whose rows may go on.
 #[derive(Default)]
 struct Metric {
-    name: String,
-    help: String,
-    kind: String,
+    name: Vec<u8>,
+    help: Vec<u8>,
+    kind: Vec<u8>,
     lines: Vec<Line>,
 }
 
@@ -90,67 +94,83 @@ impl Prometheus {
         if metric.lines.is_empty() {
             return;
         }
-        let name = &metric.name;
-        let mut text = String::new();
-        if !metric.help.is_empty() {
-            text.push_str(&format!("# HELP {name} {}\n", metric.help.replace('\n', " ")));
+        let name = metric.name.as_slice();
+        let help: Vec<u8> = metric.help.iter().map(|b| if *b == b'\n' { b' ' } else { *b }).collect();
+        for (word, text) in [("# HELP ", &help), ("# TYPE ", &metric.kind)] {
+            if !text.is_empty() {
+                out.extend_from_slice(word.as_bytes());
+                out.extend_from_slice(name);
+                out.push(b' ');
+                out.extend_from_slice(text);
+                out.push(b'\n');
+            }
         }
-        if !metric.kind.is_empty() {
-            text.push_str(&format!("# TYPE {name} {}\n", metric.kind));
-        }
-        let histogram = metric.kind == "histogram";
-        if histogram || metric.kind == "summary" {
+        let histogram = metric.kind == b"histogram";
+        let special = histogram || metric.kind == b"summary";
+        if special {
             let bucket = if histogram { "le" } else { "quantile" };
-            metric
-                .lines
-                .sort_by(|a, b| a.rank().cmp(&b.rank()).then_with(|| a.number(bucket).total_cmp(&b.number(bucket))));
+            metric.lines.sort_by_key(Line::rank);
+            // No bucket passes a line that is none.
+            for run in metric.lines.split_mut(|line| line.rank() > 0 || !line.has(bucket)) {
+                run.sort_by(|a, b| a.number(bucket).total_cmp(&b.number(bucket)));
+            }
         }
         if histogram {
             complete(&mut metric.lines);
         }
         for line in &metric.lines {
-            let special = histogram || metric.kind == "summary";
             let suffix = match line.rank() {
                 1 if special => "_sum",
                 2 if special => "_count",
                 _ if special && line.has("le") => "_bucket",
                 _ => "",
             };
-            text.push_str(name);
-            text.push_str(suffix);
-            let hidden = |label: &str| special && matches!(label, "sum" | "count");
-            let labels: Vec<String> = line
-                .labels
-                .iter()
-                .filter(|(label, _)| !hidden(label))
-                .map(|(label, v)| {
-                    let v = v.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n");
-                    format!("{label}=\"{v}\"")
-                })
-                .collect();
-            if !labels.is_empty() {
-                text.push_str(&format!("{{{}}}", labels.join(",")));
-            }
-            text.push(' ');
-            text.push_str(match line.value.as_str() {
-                "inf" => "+Inf",
-                "-inf" => "-Inf",
-                "nan" => "NaN",
+            out.extend_from_slice(name);
+            out.extend_from_slice(suffix.as_bytes());
+            let hidden = |label: &[u8]| special && matches!(label, b"sum" | b"count");
+            write_labels(line.labels.iter().filter(|(label, _)| !hidden(label)), out);
+            out.push(b' ');
+            let value: &[u8] = match line.value.as_slice() {
+                b"inf" => b"+Inf",
+                b"-inf" => b"-Inf",
+                b"nan" => b"NaN",
                 value => value,
-            });
-            if !line.timestamp.is_empty() && line.timestamp != "0" {
-                text.push_str(&format!(" {}", line.timestamp));
+            };
+            out.extend_from_slice(value);
+            if !line.timestamp.is_empty() && line.timestamp != b"0" {
+                out.push(b' ');
+                out.extend_from_slice(&line.timestamp);
             }
-            text.push('\n');
+            out.push(b'\n');
         }
-        text.push('\n');
-        out.extend_from_slice(text.as_bytes());
+        out.push(b'\n');
+    }
+}
+
+/// `{a="b",c="d"}`, if there are any. The escapes are ClickHouse's, which are more than Prometheus has.
+fn write_labels<'a>(labels: impl Iterator<Item = &'a Label>, out: &mut Vec<u8>) {
+    let start = out.len();
+    for (name, text) in labels {
+        out.push(if out.len() == start { b'{' } else { b',' });
+        out.extend_from_slice(name);
+        out.extend_from_slice(b"=\"");
+        for b in text {
+            match *b {
+                b'"' => out.extend_from_slice(b"\\\""),
+                b'\'' => out.push(b'\''),
+                b => write_escaped(&[b], out),
+            }
+        }
+        out.push(b'"');
+    }
+    if out.len() > start {
+        out.push(b'}');
     }
 }
 
 /// Adds the count that the last bucket says, or that bucket.
 fn complete(lines: &mut Vec<Line>) {
-    let bucket = lines.iter().rfind(|line| line.labels.iter().any(|(name, text)| name == "le" && text == "+Inf"));
+    let bucket = lines.iter().rfind(|line| line.label("le").is_some_and(|text| text == b"+Inf"));
     let (name, text, from) = match (bucket, lines.iter().rfind(|line| line.has("count"))) {
         (Some(bucket), None) => ("count", "", bucket),
         (None, Some(count)) => ("le", "+Inf", count),
@@ -162,23 +182,20 @@ fn complete(lines: &mut Vec<Line>) {
 
 impl Writer for Prometheus {
     fn block(&mut self, block: &Block, out: &mut Vec<u8>) -> Result<()> {
-        let text = |at: usize, row: usize| -> Result<String> {
+        let text = |at: usize, row: usize| -> Result<Vec<u8>> {
             let Some((_, ty, array)) = block.columns.get(at).filter(|(.., array)| !array.is_null(row)) else {
-                return Ok(String::new());
+                return Ok(Vec::new());
             };
-            Ok(String::from_utf8_lossy(&print(array, row, ty, Style::Raw, &self.options.text)?).into_owned())
+            print(array, row, ty, Style::Raw, &self.options.text)
         };
-        let optional = |at: Option<usize>, row: usize| at.map_or_else(|| Ok(String::new()), |at| text(at, row));
+        let optional = |at: Option<usize>, row: usize| at.map_or_else(|| Ok(Vec::new()), |at| text(at, row));
         let mut rows = Vec::with_capacity(block.rows);
         for row in 0..block.rows {
-            let mut labels: Vec<(String, String)> = Vec::new();
+            let mut labels: Vec<Label> = Vec::new();
             if let Some((_, ty, array)) = self.places.labels.and_then(|at| block.columns.get(at))
                 && let Value::Map(pairs) = value_at(array, row, ty)?
             {
-                let word = |v: &Value| match v {
-                    Value::Bytes(b) => String::from_utf8_lossy(b).into_owned(),
-                    _ => String::new(),
-                };
+                let word = |v: &Value| v.as_bytes().unwrap_or_default().to_vec();
                 labels.extend(pairs.iter().map(|(k, v)| (word(k), word(v))));
                 // Of equal names the first counts.
                 labels.sort_by(|a, b| a.0.cmp(&b.0));

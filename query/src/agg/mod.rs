@@ -109,6 +109,8 @@ pub enum AggregateNulls {
     SkipPlain,
     /// The same where no combinator is around the function, else as the first (`intervalLengthSum`).
     SkipPlainAlone,
+    /// As that, but one -OrDefault or -Distinct right behind the name does not count (`sumCount`).
+    SkipPlainNearlyAlone,
     /// The aggregate sees NULLs itself.
     Own,
 }

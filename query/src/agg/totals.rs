@@ -14,7 +14,7 @@ use olly_types::{Code, Error, Result, Type, Value};
 pub const AGGREGATES: &[Aggregate] = &[
     Aggregate {
         name: "sumCount",
-        nulls: AggregateNulls::SkipPlain,
+        nulls: AggregateNulls::SkipPlainNearlyAlone,
         syntax: "sumCount(x)",
         description: "Sum and number of the values, as a tuple.",
         examples: &["SELECT sumCount(number) FROM numbers(10)"],

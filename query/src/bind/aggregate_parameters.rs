@@ -2,9 +2,11 @@
 //! worked into the value here.
 
 use super::{Binder, Scope};
+use crate::agg::combinator::Combined;
 use crate::agg::{FirstParameter, registry};
 use crate::expr::Expr;
 use crate::sql::ast;
+use olly_types::text::parse_decimal;
 use olly_types::{Code, Error, Result, Type, Value};
 
 impl Binder<'_> {
@@ -39,6 +41,10 @@ impl Binder<'_> {
     ) -> Result<Vec<Value>> {
         let mut values: Vec<Value> = given.iter().map(|(value, ty)| parameter(value, ty)).collect();
         let (Some((value, ty)), Some(arg)) = (given.first(), args.first()) else { return Ok(values) };
+        if Combined::find(name).is_some_and(|function| matches!(function.base().first_parameter, FirstParameter::Grid))
+        {
+            exact_grid(f, name, given, &arg.ty, &mut values)?;
+        }
         let (from, to) = (ty.base(), arg.ty.base());
         let declared = registry::find(over_same_values(name));
         let fitted = match declared.map(|aggregate| aggregate.first_parameter) {
@@ -50,20 +56,52 @@ impl Binder<'_> {
                 }
             }
             Some(FirstParameter::Keys) => chosen_keys(value, from, to),
-            Some(FirstParameter::Grid) => {
-                for (value, (ticks, ty)) in values.iter_mut().zip(given).take(4) {
-                    if let (Value::Float(_), Some(ticks), Some(scale)) = (&*value, ticks.as_i128(), ty.base().scale()) {
-                        *value = Value::bytes(format!("{ticks}e-{scale}"));
-                    }
-                }
-                None
-            }
             _ => None,
         };
         if let (Some(fitted), Some(first)) = (fitted, values.first_mut()) {
             *first = fitted;
         }
         Ok(values)
+    }
+}
+
+/// Start, end, step and window of a grid as texts where they have digits behind the point: a float may be off by a tick. States keep
+/// the floats that their stored types have.
+///
+/// # Errors
+/// 48 where that would move the grid of a state.
+fn exact_grid(
+    f: &ast::FunctionCall,
+    name: &str,
+    given: &[(Value, Type)],
+    arg: &Type,
+    values: &mut [Value],
+) -> Result<()> {
+    let of_states = name.contains("State") || name.contains("Merge");
+    for (value, (ticks, ty)) in values.iter_mut().zip(given).take(4) {
+        let (&Value::Float(seconds), Some(ticks), Some(scale)) = (&*value, ticks.as_i128(), ty.base().scale()) else {
+            continue;
+        };
+        let text = format!("{ticks}e-{scale}");
+        if !of_states {
+            *value = Value::bytes(text);
+        } else if let Some(digits) = digits_of_times(arg).filter(|_| !f.form.is_stored())
+            && parse_decimal(text.as_bytes(), 38, digits)? != (seconds * 10f64.powi(i32::from(digits))) as i128
+        {
+            return Err(Error::unsupported(format!("{name} with this parameter of {ty} (write the text '{text}')")));
+        }
+    }
+    Ok(())
+}
+
+/// The precision of the DateTime64 that a first argument is, or holds first.
+fn digits_of_times(ty: &Type) -> Option<u8> {
+    match ty.base() {
+        Type::DateTime64(digits, _) => Some(*digits),
+        Type::Array(item) => digits_of_times(item),
+        Type::Tuple(parts) => digits_of_times(&parts.first()?.1),
+        Type::AggregateFunction(state) => digits_of_times(state.arguments.first()?),
+        _ => None,
     }
 }
 

@@ -236,13 +236,25 @@ fn by_insertion(pairs: &mut [(f64, f64)]) {
     }
 }
 
+/// Floats in the order of integers, of which several may be one float themselves.
+fn ranks<T: Ord + Copy>(values: &[T]) -> Vec<f64> {
+    let mut sorted = values.to_vec();
+    sorted.sort_unstable();
+    values.iter().map(|value| sorted.partition_point(|other| other < value) as f64).collect()
+}
+
 fn gini(call: &Call<'_>) -> Result<ArrayRef> {
     let both = [list_of(call, 0)?, list_of(call, 1)?];
     if !both[0].offsets().lengths().eq(both[1].offsets().lengths()) {
         let text = "Prediction and label arrays in function arrayNormalizedGini should have same size for each row";
         return Err(Error::new(Code::IllegalColumn, text));
     }
-    let (predicted, labels) = (natives::<f64>(both[0].values())?, natives::<f64>(both[1].values())?);
+    let predicted = match item(&call.types[0], "arrayNormalizedGini")? {
+        Type::Int64 => ranks(&natives::<i64>(both[0].values())?),
+        Type::UInt64 => ranks(&natives::<u64>(both[0].values())?),
+        _ => natives::<f64>(both[0].values())?,
+    };
+    let labels = natives::<f64>(both[1].values())?;
     let mut out = [const { Vec::new() }; 3];
     for row in 0..call.rows {
         if row % 1024 == 0 {

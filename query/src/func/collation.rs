@@ -5,7 +5,7 @@ use super::{Arg, FUNCTION, Family, Function};
 use crate::expr::internal;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, StructArray};
 use arrow::datatypes::DataType;
-use icu_collator::options::{AlternateHandling, CollatorOptions, Strength};
+use icu_collator::options::{AlternateHandling, CaseLevel, CollatorOptions, MaxVariable, Strength};
 use icu_collator::{Collator, CollatorBorrowed, CollatorPreferences};
 use icu_locale_core::Locale;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -57,6 +57,20 @@ pub fn locales() -> impl Iterator<Item = (&'static str, &'static str)> {
 }
 
 /// # Errors
+/// 48 for keywords of a locale that the library cannot follow: another order of scripts, or of accents than the language has.
+pub fn check_keywords(locale: &str) -> Result<()> {
+    let tag = locale.replace('_', "-").to_ascii_lowercase();
+    let mut words = tag.split('-').skip_while(|word| *word != "u").peekable();
+    while let Some(key) = words.next() {
+        let is_on = words.peek() != Some(&"false");
+        if key == "kr" || key == "kb" && is_on != tag.starts_with("fr-ca") {
+            return Err(Error::unsupported(format!("the keyword {key} of COLLATE '{locale}' (leave it out)")));
+        }
+    }
+    Ok(())
+}
+
+/// # Errors
 /// 186 for a language without an order.
 fn collator(locale: &str) -> Result<CollatorBorrowed<'static>> {
     let unknown = || Error::new(Code::UnsupportedCollationLocale, format!("Unsupported collation locale: {locale}"));
@@ -81,6 +95,13 @@ fn collator(locale: &str) -> Result<CollatorBorrowed<'static>> {
             ("ks", "identic") => options.strength = Some(Strength::Identical),
             ("ka", "shifted") => options.alternate_handling = Some(AlternateHandling::Shifted),
             ("ka", "noignore") => options.alternate_handling = Some(AlternateHandling::NonIgnorable),
+            ("kc", "false") => options.case_level = Some(CaseLevel::Off),
+            // Without a value it is true.
+            ("kc", _) => options.case_level = Some(CaseLevel::On),
+            ("kv", "space") => options.max_variable = Some(MaxVariable::Space),
+            ("kv", "punct") => options.max_variable = Some(MaxVariable::Punctuation),
+            ("kv", "symbol") => options.max_variable = Some(MaxVariable::Symbol),
+            ("kv", "currency") => options.max_variable = Some(MaxVariable::Currency),
             _ => {}
         }
     }

@@ -71,9 +71,8 @@ pub const FUNCTIONS: &[Function] = &[
         eval: |c| {
             let names = Texts::of(c, 0)?;
             let info = |row| {
-                let (partition, numbers) = part(names.get(row))?;
-                let texts = [partition, "", ""].map(Value::bytes);
-                Ok(Value::Tuple(texts.into_iter().chain(numbers.map(Value::Int)).collect()))
+                let (texts, numbers) = part(names.get(row))?;
+                Ok(Value::Tuple(texts.into_iter().map(Value::bytes).chain(numbers.map(Value::Int)).collect()))
             };
             array_of(&(0..c.rows).map(info).collect::<Result<Vec<Value>>>()?, c.result)
         },
@@ -95,8 +94,8 @@ pub const FUNCTIONS: &[Function] = &[
         eval: |c| {
             let (parts, others) = (Texts::of(c, 0)?, Texts::of(c, 1)?);
             let covered = |row| {
-                let (partition, [first, last, level, mutation]) = part(parts.get(row))?;
-                let (whole, [from, to, above, version]) = part(others.get(row))?;
+                let ([partition, ..], [first, last, level, mutation]) = part(parts.get(row))?;
+                let ([whole, ..], [from, to, above, version]) = part(others.get(row))?;
                 // Only a merge brings more blocks, and that raises the level.
                 let raised = (from, to) == (first, last) || level < above || above == TOP_LEVEL;
                 let inside = from <= first && last <= to && level <= above && raised && mutation <= version;
@@ -152,17 +151,26 @@ fn part_type() -> Type {
 const TOP_LEVEL: i64 = 999_999_999;
 
 /// The partition that a part's name begins with, and its numbers: blocks, level and mutation.
-fn part(name: &[u8]) -> Result<(&str, [i64; 4])> {
+fn plain_part(name: &str) -> Option<(&str, [i64; 4])> {
+    let mut words = name.split('_');
+    let partition = words.next().filter(|word| !word.is_empty())?;
+    let numbers = words.map(|word| word.parse().ok()).collect::<Option<Vec<i64>>>()?;
+    let (first, last, level, mutation) = match *numbers.as_slice() {
+        [first, last, level] => (first, last, level, 0),
+        [first, last, level, mutation] => (first, last, level, mutation),
+        _ => return None,
+    };
+    let level = if u32::try_from(level).ok()? == u32::MAX { TOP_LEVEL } else { level };
+    (first <= last).then_some((partition, [first, last, level, mutation]))
+}
+
+/// The same of a part that may be detached (`broken_all_1_2_3_try1`): its partition, prefix and suffix, and its numbers.
+fn part(name: &[u8]) -> Result<([&str; 3], [i64; 4])> {
     let parse = || {
-        let mut words = std::str::from_utf8(name).ok()?.split('_');
-        let partition = words.next().filter(|word| !word.is_empty())?;
-        let numbers = words.map(|word| word.parse().ok()).collect::<Option<Vec<i64>>>()?;
-        let own = |level: i64| if level == i64::from(u32::MAX) { TOP_LEVEL } else { level };
-        match numbers.as_slice() {
-            [first, last, level] => Some((partition, [*first, *last, own(*level), 0])),
-            [first, last, level, mutation] => Some((partition, [*first, *last, own(*level), *mutation])),
-            _ => None,
-        }
+        let name = std::str::from_utf8(name).ok()?;
+        let (name, suffix) = name.rsplit_once('_').filter(|(_, last)| last.starts_with("try")).unwrap_or((name, ""));
+        let (prefix, rest) = if plain_part(name).is_some() { ("", name) } else { name.split_once('_')? };
+        plain_part(rest).map(|(partition, numbers)| ([partition, prefix, suffix], numbers))
     };
     parse().ok_or_else(|| {
         let text = format!("Invalid MergeTree part name: '{}'", String::from_utf8_lossy(name));

@@ -222,6 +222,8 @@ fn start_in(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone, clam
             }
             Second | Minute | Hour => {
                 let (width, whole) = clock_width(unit, n, wholes);
+                // Zones had odd seconds before 1970 that have none since.
+                let whole = whole && (seconds >= 0 || unit != Minute || offsets.at(seconds) % 60 == 0);
                 if unit != Hour {
                     alike = whole.then_some(width);
                 }
@@ -280,7 +282,7 @@ pub(super) fn clock_width(unit: IntervalUnit, n: i64, (minutes, hours): (bool, b
 pub(super) fn clock_start(seconds: i64, unit: IntervalUnit, (width, whole): (i64, bool), offsets: &mut Offsets) -> i64 {
     match unit {
         IntervalUnit::Hour if width > 3600 => hours(seconds, width, offsets),
-        _ if !whole && seconds >= 0 => {
+        _ if !whole && (seconds >= 0 || unit == IntervalUnit::Minute) => {
             let day = offsets.local(seconds).div_euclid(86_400);
             let midnight = offsets.day(day);
             seconds - (seconds - midnight).rem_euclid(width)

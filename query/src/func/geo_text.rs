@@ -182,9 +182,15 @@ fn number(x: f64, out: &mut Vec<u8>) -> Result<()> {
     Ok(())
 }
 
+/// Whether a ring ends where it begins, but for the last bit.
+fn is_closed(ring: &[Point]) -> bool {
+    let near = |(a, b): (&f64, &f64)| (a - b).abs() <= f64::EPSILON * a.abs().max(b.abs()).max(1.0);
+    ring.first().zip(ring.last()).is_none_or(|(first, last)| first.iter().zip(last).all(near))
+}
+
 /// Points with signs between the coordinates and the points; closed where the first is to stand at the end again.
 fn points(points: &[Point], between: [&str; 2], close: bool, out: &mut Vec<u8>) -> Result<()> {
-    let again = points.first().filter(|first| close && points.last() != Some(first));
+    let again = points.first().filter(|_| close && !is_closed(points));
     for (i, [x, y]) in points.iter().chain(again).enumerate() {
         if i > 0 {
             out.extend_from_slice(between[1].as_bytes());
@@ -230,7 +236,7 @@ fn write_svg(call: &Call<'_>) -> Result<ArrayRef> {
     // Rings of more than two points are closed, the outer one with the clock and holes against it.
     let turned = |ring: &[Point], hole: bool| {
         let mut ring = ring.to_vec();
-        if let Some(first) = ring.first().copied().filter(|f| ring.len() > 2 && ring.last() != Some(f)) {
+        if let Some(first) = ring.first().copied().filter(|_| ring.len() > 2 && !is_closed(&ring)) {
             ring.push(first);
         }
         let area = ring.windows(2).fold(0.0, |sum, p| sum + (p[0][0] + p[1][0]) * (p[0][1] - p[1][1]));
@@ -383,13 +389,21 @@ fn read_wkt(text: &[u8], geo: Geo) -> Result<Value> {
         words.shape(depth)
     };
     let shape = shape.filter(|_| words.at == words.all.len()).ok_or_else(|| bad("it is malformed"))?;
-    // A polygon has an outer ring, if an empty one.
-    let empty = || Value::Array([].into());
     match (geo, shape) {
         (Geo::Ring, Value::Array(rings)) if rings.len() > 1 => Err(bad("a ring has no holes")),
-        (Geo::Ring, Value::Array(rings)) => Ok(rings.first().cloned().unwrap_or_else(empty)),
-        (Geo::Polygon, Value::Array(rings)) if rings.is_empty() => Ok(Value::Array([empty()].into())),
-        (_, shape) => Ok(shape),
+        (Geo::Ring, Value::Array(rings)) => Ok(rings.first().cloned().unwrap_or_else(|| Value::Array([].into()))),
+        (_, shape) => Ok(with_outer_rings(shape, geo)),
+    }
+}
+
+/// A polygon has an outer ring, if an empty one.
+fn with_outer_rings(shape: Value, geo: Geo) -> Value {
+    match (geo, shape) {
+        (Geo::Polygon, Value::Array(rings)) if rings.is_empty() => Value::Array([Value::Array([].into())].into()),
+        (Geo::MultiPolygon, Value::Array(polygons)) => {
+            Value::Array(polygons.iter().map(|polygon| with_outer_rings(polygon.clone(), Geo::Polygon)).collect())
+        }
+        (_, shape) => shape,
     }
 }
 
@@ -416,18 +430,23 @@ fn write_wkb(call: &Call<'_>) -> Result<ArrayRef> {
         count(points.len(), out);
         points.iter().flatten().for_each(|x| out.extend_from_slice(&x.to_le_bytes()));
     };
+    let rings = |polygon: &[&[Point]], out: &mut Vec<u8>| {
+        // A polygon of nothing has no rings.
+        let polygon = if matches!(polygon, [[]]) { &polygon[..0] } else { polygon };
+        count(polygon.len(), out);
+        polygon.iter().for_each(|ring| line(ring, out));
+    };
     build(call.rows, |row, out| {
         head(geo, out);
         let polygons = shapes.polygons(row);
         match geo {
             Geo::Point => polygons[0][0][0].iter().for_each(|x| out.extend_from_slice(&x.to_le_bytes())),
             Geo::LineString | Geo::Ring => line(polygons[0][0], out),
-            Geo::Polygon | Geo::MultiLineString => {
+            Geo::Polygon => rings(&polygons[0], out),
+            Geo::MultiLineString => {
                 count(polygons[0].len(), out);
                 for part in &polygons[0] {
-                    if geo == Geo::MultiLineString {
-                        head(Geo::LineString, out);
-                    }
+                    head(Geo::LineString, out);
                     line(part, out);
                 }
             }
@@ -435,8 +454,7 @@ fn write_wkb(call: &Call<'_>) -> Result<ArrayRef> {
                 count(polygons.len(), out);
                 for polygon in &polygons {
                     head(Geo::Polygon, out);
-                    count(polygon.len(), out);
-                    polygon.iter().for_each(|ring| line(ring, out));
+                    rings(polygon, out);
                 }
             }
         }
@@ -498,5 +516,5 @@ impl Bytes<'_> {
 }
 
 fn read_wkb(text: &[u8], geo: Geo) -> Result<Value> {
-    Bytes { rest: text, little: true }.geometry(geo)
+    Bytes { rest: text, little: true }.geometry(geo).map(|shape| with_outer_rings(shape, geo))
 }

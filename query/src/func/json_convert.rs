@@ -114,10 +114,13 @@ pub(super) fn convert(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Val
                 |n: i128| (n >= 0 || w.is_signed()).then(|| Value::Bytes(w.carried(i256::from_i128(n)).into()));
             let has_digits = |f: &f64| f.abs() < 9e15;
             let cut = |f: f64| if f < 0.0 && !w.is_signed() { None } else { number(f as i128) };
+            let end = 2f64.powi(8 * w.bytes() as i32 - i32::from(w.is_signed()));
+            let least = if w.is_signed() { -end } else { 0.0 };
+            let fitted = |f: f64| {
+                (least..end).contains(&f).then(|| Value::Bytes(w.carried(super::wide_cast::from_float(f)).into()))
+            };
             match v {
-                Json::Text(s) => {
-                    parse_value(s, ty, &c.options).ok().or_else(|| parse_float(s).filter(has_digits).and_then(cut))
-                }
+                Json::Text(s) => parse_value(s, ty, &c.options).ok().or_else(|| parse_float(s).and_then(fitted)),
                 Json::Bool(b) => number(i128::from(*b)),
                 Json::Int(n) => number(i128::from(*n)),
                 Json::UInt(n) => number(i128::from(*n)),

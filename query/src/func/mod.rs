@@ -102,6 +102,7 @@ mod json_path;
 mod json_simple;
 mod json_value;
 mod key_values;
+mod label_replace;
 mod like_escape;
 mod logical;
 pub(crate) mod map;

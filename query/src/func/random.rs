@@ -107,9 +107,9 @@ pub const FUNCTIONS: &[Function] = &[
             _ => Ok(Type::UInt32),
         },
         eval: |c| {
-            // Two calls with the same argument are one to ClickHouse.
+            // Two calls with the same argument of the same type are one to ClickHouse.
             let own = if c.args.is_empty() { None } else { c.constant(0)? };
-            let own = own.map_or(0, |v| olly_types::cityhash::city_hash_64(format!("{v:?}").as_bytes()));
+            let own = own.map_or(0, |v| olly_types::cityhash::city_hash_64(format!("{v:?}{:?}", c.types).as_bytes()));
             Ok(array(vec![StdRng::seed_from_u64(c.context.seed ^ own).random::<u32>(); c.rows]))
         },
         ..BASE

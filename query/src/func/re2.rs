@@ -183,14 +183,14 @@ fn named(chars: &mut Peekable<Chars<'_>>) -> Result<Named, String> {
                     for c in chars.by_ref() {
                         text.push(c);
                         if c == '}' {
-                            return Ok(Named::Unicode(text));
+                            return Ok(category(text));
                         }
                     }
                     Err(format!("invalid character class range: {text}"))
                 }
                 Some(name) => {
                     text.push(name);
-                    Ok(Named::Unicode(text))
+                    Ok(category(text))
                 }
                 None => Err(format!("invalid character class range: {text}")),
             }
@@ -211,6 +211,16 @@ fn named(chars: &mut Peekable<Chars<'_>>) -> Result<Named, String> {
         }
         c if c.is_ascii() && !c.is_ascii_alphanumeric() => Ok(Named::Letter(c)),
         c => Err(format!("invalid escape sequence: \\{c}")),
+    }
+}
+
+/// `\p…` or `\P…`. Unlike the crate's, RE2's category C has no code points without a character.
+fn category(text: String) -> Named {
+    let members = r"\p{Cc}\p{Cf}\p{Co}";
+    match text.as_str() {
+        r"\pC" | r"\p{C}" => Named::Set { members, negated: false },
+        r"\PC" | r"\P{C}" => Named::Set { members, negated: true },
+        _ => Named::Unicode(text),
     }
 }
 

@@ -248,7 +248,12 @@ fn variable(name: Option<&Value>) -> Result<(Value, Type)> {
     Ok(match name.to_ascii_lowercase().as_slice() {
         b"max_allowed_packet" => (Value::Int(67_108_864), Type::Int32),
         b"version" => (Value::bytes("5.7.30"), Type::String),
-        b"version_comment" => (Value::bytes(""), Type::String),
+        b"version_comment" | b"session_track_system_variables" => (Value::bytes(""), Type::String),
+        b"sql_mode" => {
+            let modes = "ALLOW_INVALID_DATES,ANSI_QUOTES,IGNORE_SPACE,NO_AUTO_VALUE_ON_ZERO,NO_DIR_IN_CREATE,\
+                         ONLY_FULL_GROUP_BY,PAD_CHAR_TO_FULL_LENGTH,PIPES_AS_CONCAT,REAL_AS_FLOAT";
+            (Value::bytes(modes), Type::String)
+        }
         b"transaction_isolation" => (Value::bytes("READ-UNCOMMITTED"), Type::String),
         _ => (Value::Int(0), Type::Int32),
     })

@@ -78,8 +78,8 @@ pub(super) fn time_delta(call: &Call<'_>) -> Result<ArrayRef> {
         if value < 0.0 {
             out.push(b'-');
         }
-        if value.abs() >= 9_007_199_254_740_992.0 {
-            // Beyond whole numbers nothing smaller than the largest unit is known.
+        if value.abs() + 1.0 == value.abs() {
+            // Where one second more is the same float, nothing smaller than the largest unit is known.
             let (name, seconds) = SPANS.get(largest).copied().unwrap_or(("seconds", 1.0));
             olly_types::text::write_float64((value.abs() / seconds).floor(), out);
             out.extend_from_slice(format!(" {name}").as_bytes());

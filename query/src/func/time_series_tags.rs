@@ -2,6 +2,7 @@
 //! quick to compare. The empty set is group 0.
 
 use super::coerce::unpadded;
+use super::label_replace::expand;
 use super::num::{array, illegal, vals};
 use super::search::regex_of;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
@@ -200,7 +201,7 @@ pub const FUNCTIONS: &[Function] = &[
             let (replacement, mut replaced) = (names.text(2)?, Vec::new());
             let parts = replacement.iter().filter(|b| **b == b'$').count();
             meter::room(parts.saturating_mul(value.len()).saturating_add(replacement.len()))?;
-            found.expand(&replacement, &mut replaced);
+            expand(&found, &replacement, &mut replaced);
             put(tags, name, replaced.into());
             Ok(())
         }

@@ -35,6 +35,8 @@ OTHERS = [
     (METRIC.format("('h', 'histogram', 'H', map('le', '0.1'), 5, 0), ('h', 'histogram', 'H', map('le', '0.05'), 2, 0), ('h', 'histogram', 'H', map('count', ''), 9, 0), ('h', 'histogram', 'H', map('sum', ''), 53.5, 0)"), "Prometheus"),
     (METRIC.format("('s', 'summary', 'S', map('quantile', '0.9'), 5, 0), ('s', 'summary', 'S', map('quantile', '0.5'), 9, 0), ('s', 'summary', 'S', map('sum', ''), inf, 0)"), "Prometheus"),
     (METRIC.format("('h', '', '', map('le', '+Inf', 'k', 'b', 'k', 'a'), 5, 7), ('h', 'histogram', 'H', map('le', '+Inf'), 6, 8), ('i', 'histogram', '', map(), 1, 0)"), "Prometheus"),
+    (METRIC.format("('h', 'histogram', '', map('a', 'b'), 1, 0), ('h', 'histogram', '', map('le', '2'), 2, 0), ('h', 'histogram', '', map('le', '1'), 3, 0), ('h', 'histogram', '', map('le', 'x'), 4, 0)"), "Prometheus"),
+    (r"SELECT 'm' AS name, 'h\xff\n' AS help, map('k', char(0, 8, 9, 10, 12, 13, 34, 39, 92, 255)) AS labels, 1 AS value", "Prometheus"),
     ("SELECT 'a' AS name, toDecimal32(1.5, 2) AS value, toNullable('h') AS help, CAST(NULL, 'Nullable(Int64)') AS timestamp", "Prometheus"),
     ("SELECT 1125000 AS a, -2125000 AS b, toFloat32(1.015e12) AS c, 1e300 AS d, 500 AS e SETTINGS output_format_pretty_single_large_number_tip_threshold = 10", "Vertical"),
 ]

@@ -158,5 +158,11 @@ pub fn parse_ipv6(text: &[u8]) -> Result<Uuid> {
         let whole = if left.is_empty() { right.to_owned() } else { format!("{left}:{right}") };
         format!("{left}::{right}").parse::<Ipv6Addr>().or_else(|_| whole.parse()).ok()
     };
-    text.parse::<Ipv6Addr>().ok().or_else(lenient).map(|a| a.octets()).ok_or_else(fail)
+    // The numbers of an IPv4 at its end may have zeros before them.
+    let padded = || {
+        let (groups, last) = text.rsplit_once(':').filter(|(_, last)| last.contains('.'))?;
+        let last = Ipv4Addr::from(parse_padded_ipv4(last.as_bytes()).ok()?);
+        format!("{groups}:{last}").parse::<Ipv6Addr>().ok()
+    };
+    text.parse::<Ipv6Addr>().ok().or_else(lenient).or_else(padded).map(|a| a.octets()).ok_or_else(fail)
 }

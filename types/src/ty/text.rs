@@ -27,11 +27,14 @@ impl IntervalUnit {
 
 /// `text` in single quotes with ClickHouse's escapes.
 pub fn quoted(f: &mut fmt::Formatter<'_>, text: &str) -> fmt::Result {
-    f.write_str("'")?;
+    in_quotes(f, text, '\'')
+}
+
+fn in_quotes(f: &mut fmt::Formatter<'_>, text: &str, quote: char) -> fmt::Result {
+    write!(f, "{quote}")?;
     for c in text.chars() {
         match c {
-            '\\' => f.write_str("\\\\")?,
-            '\'' => f.write_str("\\'")?,
+            c if c == '\\' || c == quote => write!(f, "\\{c}")?,
             '\n' => f.write_str("\\n")?,
             '\t' => f.write_str("\\t")?,
             '\r' => f.write_str("\\r")?,
@@ -41,12 +44,14 @@ pub fn quoted(f: &mut fmt::Formatter<'_>, text: &str) -> fmt::Result {
             c => write!(f, "{c}")?,
         }
     }
-    f.write_str("'")
+    write!(f, "{quote}")
 }
 
 /// Plain identifiers that ClickHouse puts in backticks all the same.
-const QUOTED_WORDS: &[&str] =
-    &["all", "distinct", "false", "from", "inf", "nan", "null", "select", "table", "true", "values"];
+const QUOTED_WORDS: &[&str] = &[
+    "all", "distinct", "false", "from", "inf", "infinity", "nan", "null", "select", "some", "table", "top", "true",
+    "values",
+];
 
 /// An element name, in backticks where it is not a plain identifier.
 fn element_name(f: &mut fmt::Formatter<'_>, name: &str) -> fmt::Result {
@@ -56,7 +61,7 @@ fn element_name(f: &mut fmt::Formatter<'_>, name: &str) -> fmt::Result {
     if plain && !QUOTED_WORDS.iter().any(|w| name.eq_ignore_ascii_case(w)) {
         return f.write_str(name);
     }
-    write!(f, "`{}`", name.replace('\\', "\\\\").replace('`', "\\`"))
+    in_quotes(f, name, '`')
 }
 
 /// `{:#}` also tells [`super::SERVER_ZONE`], which the canonical text does not.

@@ -205,11 +205,16 @@ impl Combined {
         match self {
             Combined::Plain(base) => base.nulls,
             Combined::With(c, _) if c.takes_null => AggregateNulls::Own,
-            Combined::With(_, inner) => match &**inner {
+            Combined::With(outer, inner) => match &**inner {
                 Combined::With(c, _) if c.name == state::SIMPLE_STATE.name => AggregateNulls::SkipNullable,
                 Combined::With(c, _) if c.takes_null => AggregateNulls::SkipPlain,
-                inner if inner.nulls() == AggregateNulls::SkipPlainAlone => AggregateNulls::SkipNullable,
-                inner => inner.nulls(),
+                inner => match (inner.nulls(), outer.name) {
+                    (AggregateNulls::SkipPlainNearlyAlone, "OrDefault" | "Distinct") => AggregateNulls::SkipPlainAlone,
+                    (AggregateNulls::SkipPlainAlone | AggregateNulls::SkipPlainNearlyAlone, _) => {
+                        AggregateNulls::SkipNullable
+                    }
+                    (nulls, _) => nulls,
+                },
             },
         }
     }

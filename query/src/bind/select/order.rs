@@ -5,7 +5,7 @@ use crate::bind::marks;
 use crate::bind::position::item_at;
 use crate::bind::star::Item;
 use crate::expr::{Expr, ExprKind};
-use crate::func::collation::has_texts;
+use crate::func::collation::{check_keywords, has_texts};
 use crate::plan::{ColId, SortKey};
 use crate::sql::ast;
 use crate::sql::display::format_expr;
@@ -53,7 +53,7 @@ impl Binder<'_> {
                         None => self.one_column(&o.expr, s)?,
                     };
                     if let Some(locale) = &o.collate {
-                        expr = self.collated(expr, locale)?;
+                        expr = self.collated(expr, locale, o.form.is_stored())?;
                     }
                     // A function of keys before it decides nothing (ClickHouse leaves it out: -0 and 0 stay as they come).
                     let columns = expr.columns();
@@ -89,13 +89,16 @@ impl Binder<'_> {
     ///
     /// # Errors
     /// 262 for what has no texts, 186 for a language without an order.
-    pub(in crate::bind) fn collated(&self, e: Expr, locale: &[u8]) -> Result<Expr> {
+    pub(in crate::bind) fn collated(&self, e: Expr, locale: &[u8], is_stored: bool) -> Result<Expr> {
+        if !is_stored {
+            check_keywords(&String::from_utf8_lossy(locale))?;
+        }
         let context = &self.env.context;
         if let Type::Tuple(elements) = &e.ty
             && has_texts(&e.ty)
         {
             let text = |part: Expr| {
-                if has_texts(&part.ty) { self.collated(part, locale) } else { Ok(part) }
+                if has_texts(&part.ty) { self.collated(part, locale, is_stored) } else { Ok(part) }
             };
             let parts = self.copied_elements(&e, elements.len())?;
             let parts = parts.into_iter().map(text).collect::<Result<Vec<_>>>()?;

@@ -4,6 +4,8 @@ use crate::bind::parameter::literal_of;
 use crate::bind::{Binder, call_named, cast};
 use crate::expr::Expr;
 use crate::sql::display::write_literal;
+use olly_types::error::tried;
+use olly_types::text::{DateTimeInput, TextOptions, parse_value};
 use olly_types::{Code, Error, Result, Type, Value};
 
 impl Binder<'_> {
@@ -27,7 +29,15 @@ impl Binder<'_> {
             (Value::Null, _) if !exact && context.formats.null_as_default => return Ok(Value::default_of(ty)),
             (Value::Null, _) => return Err(bad(Code::TypeMismatch, format!("Cannot convert NULL to {ty}"))),
             (Value::Bytes(text), to) if !to.is_string() && e.ty.base().is_string() => {
-                return olly_types::text::parse_value(text, to, &context.formats).map_err(|_| {
+                // ClickHouse reads times as `basic` here, to which `20200101` is a number of seconds.
+                if exact && matches!(to, Type::DateTime(_) | Type::DateTime64(..)) {
+                    let basic =
+                        TextOptions { date_time_input: DateTimeInput::Basic, ..TextOptions::clone(&context.formats) };
+                    if let Some(time) = tried(parse_value(text, to, &basic))? {
+                        return Ok(time);
+                    }
+                }
+                return parse_value(text, to, &context.formats).map_err(|_| {
                     let text = String::from_utf8_lossy(text);
                     bad(Code::TypeMismatch, format!("Cannot convert string '{text}' to type {ty}"))
                 });

@@ -248,37 +248,12 @@ fn write_quoted(out: &mut String, s: &[u8], quote: u8) {
 
 /// A Float64 as ClickHouse writes it in queries: shortest digits, a trailing point if integral, exponents from 1e21 and below 1e-6.
 pub fn write_float(out: &mut String, f: f64) {
-    if f.is_nan() {
-        out.push_str("nan");
-        return;
+    let mut text = Vec::new();
+    olly_types::text::write_float64(f, &mut text);
+    out.push_str(&String::from_utf8_lossy(&text));
+    if text.iter().all(|b| b.is_ascii_digit() || *b == b'-') {
+        out.push('.');
     }
-    if f.is_infinite() {
-        out.push_str(if f < 0.0 { "-inf" } else { "inf" });
-        return;
-    }
-    let text = format!("{f:e}");
-    let (mantissa, exponent) = text.split_once('e').unwrap_or((&text, "0"));
-    let exponent: i32 = exponent.parse().unwrap_or(0);
-    if f != 0.0 && !(-6..21).contains(&exponent) {
-        out.push_str(&text);
-        return;
-    }
-    let digits: String = mantissa.chars().filter(char::is_ascii_digit).collect();
-    if mantissa.starts_with('-') {
-        out.push('-');
-    }
-    if exponent < 0 {
-        out.push_str("0.");
-        out.extend(std::iter::repeat_n('0', (-exponent - 1) as usize));
-        out.push_str(&digits);
-        return;
-    }
-    let whole = exponent as usize + 1;
-    for i in 0..whole {
-        out.push(digits.as_bytes().get(i).map_or('0', |d| *d as char));
-    }
-    out.push('.');
-    out.push_str(digits.get(whole..).unwrap_or_default());
 }
 
 /// A literal that reads back as itself.

@@ -508,7 +508,9 @@ impl Writer {
 
 /// Of `ORDER BY (a, b)` the parts, which a projection has without the parentheses.
 fn key_parts(items: &[OrderItem]) -> Option<&[Expr]> {
-    let [OrderItem { expr, descending: false, nulls: None, collate: None, fill: None }] = items else { return None };
+    let [OrderItem { expr, descending: false, nulls: None, collate: None, fill: None, .. }] = items else {
+        return None;
+    };
     match &expr.kind {
         ExprKind::Function(f) if f.name == "tuple" && f.args.len() > 1 && expr.alias.is_none() => {
             Some(f.args.as_slice())

@@ -507,6 +507,7 @@ impl Parser<'_> {
             }
             fill = Some(f);
         }
-        Ok(OrderItem { expr, descending, nulls, collate, fill })
+        let form = if self.options.stored { CallForm::Stored } else { CallForm::Call };
+        Ok(OrderItem { expr, descending, nulls, collate, fill, form })
     }
 }

@@ -1,0 +1,33 @@
+//! The replacement of PromQL's `label_replace`, which reads `$1`, `${1}` and `$name` as Go's `Regexp.Expand` does.
+
+use regex::bytes::Captures;
+
+/// Appends the replacement with the groups that it names. One that there is not is empty; a `$` that names none stands for itself.
+pub(super) fn expand(found: &Captures<'_>, replacement: &[u8], out: &mut Vec<u8>) {
+    let mut rest = replacement;
+    while let Some((first, after)) = rest.split_first() {
+        rest = after;
+        if *first != b'$' {
+            out.push(*first);
+        } else if let Some((name, after)) = reference(rest) {
+            // With a zero before it a number is a name.
+            let number = name.parse::<usize>().ok().filter(|_| name == "0" || !name.starts_with('0'));
+            if let Some(group) = number.map_or_else(|| found.name(name), |number| found.get(number)) {
+                out.extend_from_slice(group.as_bytes());
+            }
+            rest = after;
+        } else {
+            out.push(b'$');
+            rest = rest.strip_prefix(b"$").unwrap_or(rest);
+        }
+    }
+}
+
+/// The name behind a `$`, and what follows it.
+fn reference(text: &[u8]) -> Option<(&str, &[u8])> {
+    let braced = text.strip_prefix(b"{");
+    let text = braced.unwrap_or(text);
+    let (name, rest) = text.split_at(text.iter().take_while(|b| b.is_ascii_alphanumeric() || **b == b'_').count());
+    let rest = if braced.is_some() { rest.strip_prefix(b"}")? } else { rest };
+    std::str::from_utf8(name).ok().filter(|name| !name.is_empty()).map(|name| (name, rest))
+}
