@@ -159,9 +159,9 @@ fn each_row_has_its_own_arguments() {
         ("mapAdd(map(1, number), map(-1, 1, 1, 2))", ["{-1:1,1:2}", "{-1:1,1:3}", "{-1:1,1:4}"]),
         ("mapSubtract(map(1, toInt8(number)), map(2, 1))", ["{1:0,2:-1}", "{1:1,2:-1}", "{1:2,2:-1}"]),
     ] {
-        // A function's body is bound from its stored text.
-        db.ok(&format!("CREATE OR REPLACE FUNCTION f AS (number) -> toString({value})"));
-        assert_eq!(db.ok("SELECT f(number) FROM numbers(3)"), want, "{value}");
+        // A view with parameters is bound from its stored text alone.
+        db.ok(&format!("CREATE OR REPLACE VIEW v AS SELECT toString({value}) FROM numbers({{n:UInt8}})"));
+        assert_eq!(db.ok("SELECT * FROM v(n = 3)"), want, "{value}");
     }
 }
 

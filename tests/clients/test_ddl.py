@@ -323,18 +323,6 @@ def test_definitions_that_are_taken_can_be_read_again(own):
     server.query("CREATE TABLE copy AS t")
 
 
-def test_a_function_is_spared_new_refusals_as_other_stored_texts_are(own):
-    server = own().start()
-    server.query("CREATE FUNCTION parts AS (separator, text) -> length(splitByChar(separator, text))")
-    assert server.query("SELECT parts(arrayJoin([',', ';']), 'a,b,c;d')").split() == ["3", "2"]
-
-
-def test_a_view_with_an_unused_branch_finds_the_column_that_earlier_builds_gave_it(own):
-    server = own().start()
-    server.query("CREATE VIEW v (`5` UInt8) AS SELECT if(1, 5, nullIf(toInt16(number), 'red')) FROM numbers(1)")
-    assert server.query("SELECT * FROM v") == "5\n"
-
-
 def main():
     target = pathlib.Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target"))
     program = os.environ.get("OLLY_RUN", target / "debug" / "examples" / "run")

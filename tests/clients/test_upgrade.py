@@ -91,6 +91,20 @@ def test_no_row_is_lost_where_the_rules_of_a_zone_gave_a_partition_two_names(own
     assert server.query("SELECT k, v FROM sums ORDER BY k") == "0\t11\n1\t11\n2\t11\n3\t11\n"
 
 
+def test_views_of_an_earlier_build_keep_the_meanings_of_their_names(own, tmp_path):
+    """The folder has views that would mean something else if they were made now, and `answers.json` what that build gave for them."""
+    with tarfile.open(FIXTURES / "views-712e15e3.tar.bz2") as packed:
+        packed.extractall(tmp_path)
+    answers = json.loads((tmp_path / "answers.json").read_text(encoding="utf-8"))
+    server = own().start()
+    assert {sql: server.query(sql) for sql in answers} == answers
+    # `1 IN c` of a CTE over `t`, which has 1 from before.
+    server.query("INSERT INTO t VALUES (3, 0)")
+    server.query("ALTER TABLE following MODIFY QUERY WITH c AS (SELECT k FROM t) SELECT k, 1 IN c AS found FROM t")
+    server.query("INSERT INTO t VALUES (4, 0)")
+    assert server.query("SELECT * FROM following ORDER BY k") == "3\t1\n4\t0\n"
+
+
 def test_a_stored_text_has_the_digits_that_earlier_builds_gave_times(db):
     """No statement can store such a call any more, but a column under it can get the type."""
     db.query("CREATE TABLE days (d Date, t DateTime('UTC')) ENGINE = MergeTree ORDER BY tuple()")

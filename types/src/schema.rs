@@ -206,6 +206,14 @@ pub struct ViewDef {
     /// `DEFINER = … SQL SECURITY …`: recorded and shown. A tenant's accounts may do the same things.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub security: String,
+    /// By which rules the names in `query` have their meanings: [`ViewDef::EDITION`] when it was written. None: by those of earlier builds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub edition: Option<u8>,
+}
+
+impl ViewDef {
+    /// Names mean what they do in a query.
+    pub const EDITION: u8 = 1;
 }
 
 /// A data skipping index: recorded and shown. What parts skip by is their own matter.

@@ -115,11 +115,9 @@ impl<'a> Binder<'a> {
                 self.unmade.set(true);
                 self.memory_source(&TableRows { schema: Arc::clone(schema), columns: Vec::new(), rows: 0 }, alias, name)
             }
-            (engine, Some(view))
-                if matches!(engine, Engine::View | Engine::DictionaryTable) || engine.is_function() =>
-            {
+            (engine, Some(_)) if matches!(engine, Engine::View | Engine::DictionaryTable) || engine.is_function() => {
                 let named = readable(schema).filter(|c| is_read_by_name(schema, c));
-                let mut query = query_with_columns(&view.query, named)?;
+                let mut query = query_with_columns(schema, named)?;
                 // Of a view ClickHouse takes FINAL and SAMPLE, and does nothing; other functions are given them.
                 let (is_final, mut is_unseen) = (self.last.replace(false), false);
                 if let (true, ast::Query::Select(select)) = (engine.is_function(), &mut query)
@@ -476,10 +474,16 @@ pub fn view_query(text: &str) -> Result<ast::Query> {
     view_query_with(text, ParseOptions::stored())
 }
 
+/// The tree of a view's query, with the meanings that it had when it was written.
+pub(crate) fn query_of(view: &TableSchema) -> Result<ast::Query> {
+    let own = view.view.as_deref().ok_or_else(|| Error::new(Code::LogicalError, "a view without a query"))?;
+    view_query_with(&own.query, ParseOptions::of_view(own))
+}
+
 /// The same with more columns behind those of its list: those that the `*` of a table function does not show, as far as they are
 /// still there.
-fn query_with_columns<'c>(text: &str, more: impl Iterator<Item = &'c ColumnDef>) -> Result<ast::Query> {
-    let mut query = view_query(text)?;
+fn query_with_columns<'c>(view: &TableSchema, more: impl Iterator<Item = &'c ColumnDef>) -> Result<ast::Query> {
+    let mut query = query_of(view)?;
     if let ast::Query::Select(select) = &mut query {
         for c in more {
             let pattern = ast::ColumnsPattern::Regex(format!("^{}$", regex::escape(&c.name)).into_bytes());

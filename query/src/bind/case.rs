@@ -20,6 +20,9 @@ impl Binder<'_> {
                 format!("Function {} expects an even number of arguments: (expr, when1, then1, ..., else)", f.name);
             return Err(Error::new(Code::BadArguments, text));
         }
+        if s.is_untaken {
+            super::untaken::replace_texts("caseWithExpression", &mut args);
+        }
         let lookup = if f.form.is_stored() { None } else { types_of_lookup(&args) };
         let found = super::literal::or_signed(self, f, args, s, |args| self.case_of(args))?;
         // Arrays, tuples and maps as results are chosen by comparisons.

@@ -17,7 +17,7 @@ impl Binder<'_> {
             None => place(names, &s.sources, true)?,
         };
         let Some(found) = place else { return self.whole_nested(names, s) };
-        let (t, c) = self.among_twins(names, found, s)?;
+        let (t, c) = self.among_twins(names, found, s);
         if let Some((t, c)) = holder(names, &s.sources, (t, c)) {
             let whole = self.named_column(s, t, c)?;
             let mut parts = names.iter().skip(1).flat_map(|name| name.split('.'));

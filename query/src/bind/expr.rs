@@ -226,8 +226,15 @@ impl<'a> Binder<'a> {
                 if let Some(decided) = self.decided_without(f, i, &e, s)? {
                     return Ok(decided);
                 }
-                return self.taken_branch(f, i, &args, s)?.ok_or(e);
+                let Some(place) = self.taken_place(f, i, &args, s)? else { return Err(e) };
+                match self.untaken(a, s)? {
+                    Some(idle) => args.push(idle),
+                    None => return self.taken_branch(f, place, &args, s)?.ok_or(e),
+                }
             }
+        }
+        if s.is_untaken {
+            super::untaken::replace_texts(function.name, &mut args);
         }
         if let ("randConstant", [written], [a]) = (function.name, f.args.as_slice(), args.as_mut_slice())
             && a.as_literal().is_none()
@@ -311,46 +318,6 @@ impl<'a> Binder<'a> {
             *wanted = nullable(ty);
         }
         Ok(None)
-    }
-
-    /// What stands for `if` or `multiIf` whose constant conditions decide, where argument `failed`, which they do not get to, cannot be
-    /// bound: the branch that they take, as in ClickHouse. `args`: the arguments before that one.
-    fn taken_branch<'q>(
-        &self,
-        f: &ast::FunctionCall,
-        failed: usize,
-        args: &[Expr],
-        s: &mut Scope<'q>,
-    ) -> Result<Option<Expr>> {
-        let n = f.args.len();
-        let is_choice = f.name.eq_ignore_ascii_case("multiIf") || n == 3 && f.name.eq_ignore_ascii_case("if");
-        if !is_choice || n < 3 || n.is_multiple_of(2) || args.len() != failed {
-            return Ok(None);
-        }
-        let mut place = n - 1;
-        for (i, written) in f.args.iter().enumerate().take(n - 1).step_by(2) {
-            let condition = match args.get(i) {
-                Some(known) => Some(known.clone()),
-                None if i == failed => None,
-                None => s.attempt(|s| Ok(Some(self.expr(written, s)?).filter(|e| e.as_literal().is_some())))?,
-            };
-            let is_null = |e: &Expr| e.as_literal() == Some(&Value::Null);
-            match condition.and_then(|e| if is_null(&e) { Some(false) } else { super::case::truth(&e) }) {
-                Some(true) => {
-                    place = i + 1;
-                    break;
-                }
-                Some(false) => {}
-                None => return Ok(None),
-            }
-        }
-        let taken = match (args.get(place), f.args.get(place)) {
-            (Some(known), _) => known.clone(),
-            (None, Some(written)) if place != failed => self.expr(written, s)?,
-            _ => return Ok(None),
-        };
-        s.branches.push((f, place));
-        Ok(Some(taken))
     }
 
     /// The value of AND or OR in a filter, where a constant decides it and argument `failed` compares with a text that is no value

@@ -284,7 +284,9 @@ impl Binder<'_> {
             return Ok(input);
         }
         let apart = reader == Reader::Parts || self.keeps_partitions_apart()?;
-        let partition = schema.partition_key.iter().filter(|id| apart && !key.contains(id));
+        // It may have a column twice.
+        let mut seen = std::collections::BTreeSet::new();
+        let partition = schema.partition_key.iter().filter(|id| apart && !key.contains(id) && seen.insert(**id));
         let keys = key.iter().chain(partition).map(|id| of_id(offered, id)).collect::<Result<Vec<&Col>>>()?;
         let named = |name: &Option<Arc<str>>| -> Result<Option<&Col>> {
             let Some(name) = name else { return Ok(None) };

@@ -38,12 +38,12 @@ impl<'a> Binder<'a> {
             cte_names_differ(from, &s.outer)?;
             using_names_differ(from)?;
         }
-        let (mut plan, source) = self.numbering(from, &from.first, s, |s| self.table_in(&from.first, s))?;
+        let (mut plan, source) = self.numbering(&from.first, s, |s| self.table_in(&from.first, s))?;
         s.sources.push(if from.rest.is_empty() { source } else { identified(&from.first, source, &s.outer) });
         for element in &from.rest {
             self.count_step(s.items.len())?;
             plan = match element {
-                ast::FromElement::Join(join) => self.numbering(from, &join.table, s, |s| self.join(plan, join, s))?,
+                ast::FromElement::Join(join) => self.numbering(&join.table, s, |s| self.join(plan, join, s))?,
                 ast::FromElement::ArrayJoin(clause) => {
                     let own = clause.exprs.iter().map(|e| Subqueries::new(&s.outer).in_expr(e));
                     let all = own.fold(s.subqueries, usize::saturating_add);
@@ -86,17 +86,11 @@ impl<'a> Binder<'a> {
         Ok(())
     }
 
-    /// Binds a table of FROM. If it is a query, the subqueries in it have the numbers behind its own; in stored texts, which may name
-    /// their columns, they begin anew.
-    fn numbering<'q, T>(
-        &self,
-        from: &ast::From,
-        table: &ast::TableExpr,
-        s: &mut Scope<'q>,
-        bind: impl FnOnce(&mut Scope<'q>) -> T,
-    ) -> T {
+    /// Binds a table of FROM. If it is a query, the subqueries in it have the numbers behind its own; in texts of earlier builds, which may
+    /// name their columns, they begin anew.
+    fn numbering<'q, T>(&self, table: &ast::TableExpr, s: &mut Scope<'q>, bind: impl FnOnce(&mut Scope<'q>) -> T) -> T {
         let (before, own) = (s.subqueries, Subqueries::new(&s.outer).in_table(table));
-        self.numbered.set(if own == 0 || from.is_stored { 0 } else { before.saturating_add(1) });
+        self.numbered.set(if own == 0 || s.is_earlier { 0 } else { before.saturating_add(1) });
         let bound = bind(s);
         self.numbered.set(0);
         s.subqueries = before.saturating_add(own);

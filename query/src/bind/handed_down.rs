@@ -56,21 +56,26 @@ fn with_aliases<'q>(s: &Scope<'q>, all: bool) -> Rc<Outer<'q>> {
     if all {
         Rc::make_mut(&mut outer).hands_down = true;
     }
-    for (name, &e) in s.aliases.iter().filter(|(name, e)| all || hides(name, e, s)) {
+    let mut open: Vec<_> = s.aliases.iter().filter(|(name, e)| all || hidden(name, e, s).is_some()).collect();
+    while let Some((name, &e)) = open.pop() {
         let outer = Rc::make_mut(&mut outer);
         outer.aliases.remove(name);
-        if outer.with.get(name).is_none_or(|(own, _)| !std::ptr::eq(*own, e)) {
-            outer.with.insert(name.clone(), (e, Rc::clone(&s.outer)));
+        if outer.with.get(name).is_some_and(|(own, _)| std::ptr::eq(*own, e)) {
+            continue;
+        }
+        outer.with.insert(name.clone(), (e, Rc::clone(&s.outer)));
+        if let ast::ExprKind::Identifier(parts) = &e.kind {
+            outer.renames.extend(hidden(name, e, s).map(|further| (std::ptr::from_ref(e), further)));
+            // What it renames is never missed, and may be an alias too.
+            open.extend(parts.first().and_then(|first| s.aliases.get_key_value(&first.value)));
         }
     }
     outer
 }
 
-/// Whether an alias takes the place of a value that a query further out has under its name. Stored views rely on that value. One that
-/// only renames is passed over: so it is in ClickHouse where the subquery has not what it renames.
-fn hides(name: &str, e: &ast::Expr, s: &Scope<'_>) -> bool {
-    let further = s.outer.aliases.get(name).copied().or_else(|| s.outer.with.get(name).map(|(other, _)| *other));
-    !s.is_stored
-        && !matches!(e.kind, ast::ExprKind::Identifier(_) | ast::ExprKind::Lambda(_))
-        && further.is_some_and(|other| !std::ptr::eq(other, e) && !matches!(other.kind, ast::ExprKind::Lambda(_)))
+/// The value that a query further out has under the name of an alias, which takes its place. Views of earlier builds rely on that value.
+fn hidden<'q>(name: &str, e: &ast::Expr, s: &Scope<'q>) -> Option<&'q ast::Expr> {
+    let is_value = |e: &ast::Expr| !matches!(e.kind, ast::ExprKind::Lambda(_));
+    let further = s.outer.aliases.get(name).copied().or_else(|| s.outer.with.get(name).map(|(other, _)| *other))?;
+    (!s.is_earlier && is_value(e) && is_value(further) && !std::ptr::eq(further, e)).then_some(further)
 }

@@ -88,6 +88,7 @@ impl<'a> Binder<'a> {
             if s.aliases.contains_key(*name)
                 || s.outer.with.contains_key(*name)
                 || matches!(self.parameter_of_lambda(name, s), Ok(Some(_)))
+                || !s.is_earlier && s.items.iter().any(|item| item.alias.as_deref() == Some(*name))
             {
                 return false;
             }

@@ -226,8 +226,8 @@ impl Binder<'_> {
             schema.column_named(&column).filter(|_| is_there).map(|c| context.stored_type(&c.ty)).ok_or_else(|| {
                 Error::new(Code::NoSuchColumnInTable, format!("StorageJoin doesn't contain column {column}"))
             })?;
-        let rows = self
-            .made_once(&schema, Lookup::Column(column.clone()), || self.rows_by_key(&schema, &own.keys, &column))?;
+        let rows =
+            self.made_once(&schema, Lookup::Column(column.clone()), || self.rows_by_key(&schema, &own.keys, &column))?;
         // A key that is NULL is not there, and the value keeps its type.
         let plain = args.iter().map(|key| call_named("assumeNotNull", vec![key.clone()], context));
         let value = self.looked_up(&rows, 1, ty.clone(), plain.collect::<Result<_>>()?)?;

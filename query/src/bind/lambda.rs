@@ -56,7 +56,8 @@ pub(super) fn of_function(call: &ast::FunctionCall, s: &Scope<'_>) -> Option<ast
     }
     let params: Vec<ast::Ident> = (0..count).map(|i| ast::Ident::new(format!("__function_ref_arg_{i}"))).collect();
     let args = params.iter().map(|p| ast::Expr::bare(ast::ExprKind::Identifier(vec![p.clone()]))).collect();
-    let body = ast::FunctionCall::new(name, args);
+    let form = if call.form.is_stored() { ast::CallForm::Stored } else { ast::CallForm::Call };
+    let body = ast::FunctionCall { form, ..ast::FunctionCall::new(name, args) };
     Some(ast::Lambda { params, body: ast::Expr::bare(ast::ExprKind::Function(Box::new(body))), as_call: None })
 }
 

@@ -78,6 +78,7 @@ mod times;
 mod tuple_or_null;
 mod twins;
 mod union;
+mod untaken;
 mod virtuals;
 mod window;
 mod work;
@@ -96,9 +97,11 @@ use std::rc::Rc;
 use std::sync::Arc;
 use work::Work;
 
+pub(crate) use behind::query_of;
 pub use behind::view_query;
 pub use call::{call, call_named, cast, coerce, element, elements};
 pub(crate) use case::distinct_elements;
+pub(crate) use created::as_written_now;
 pub use earlier_views::as_defined;
 pub(crate) use files::NamedFile;
 pub(crate) use folded::{constant, map_to_sum};
@@ -178,7 +181,8 @@ pub struct Binder<'a> {
     indirect: Cell<bool>,
     /// Whether a view was read without the values of its parameters. It has no columns, which is told of those that are named.
     unmade: Cell<bool>,
-    purpose: Cell<subquery::Purpose>,
+    /// Whether only the columns of the query are wanted (see [`Binder::described`]).
+    describes: Cell<bool>,
     /// Whether nobody will run what is being bound: its sets may stay empty.
     is_idle: Cell<bool>,
     /// Of tables on several shards the one that is read alone, and how many there were.
@@ -229,7 +233,7 @@ impl<'a> Binder<'a> {
             members: Cell::new(false),
             indirect: Cell::new(false),
             unmade: Cell::new(false),
-            purpose: Cell::new(subquery::Purpose::Rows),
+            describes: Cell::new(false),
             is_idle: Cell::new(false),
             scans: RefCell::default(),
         }
@@ -365,6 +369,8 @@ pub struct Outer<'q> {
     aliases: HashMap<String, &'q ast::Expr>,
     /// Each query gives all its aliases to the subqueries of its FROM (see `handed_down.rs`).
     hands_down: bool,
+    /// Of aliases that are handed down and only rename, what each hides: that is meant where the other name is unknown.
+    renames: HashMap<*const ast::Expr, &'q ast::Expr>,
     /// Columns of the queries around that are called as a function without parentheses is: `today`.
     columns: Vec<String>,
 }

@@ -100,7 +100,9 @@ impl crate::sql::Namer for Names<'_, '_> {
             let goes_by = |source: &super::Source| source.alias.as_deref().or(source.own_name()) == first;
             let is_hidden = !self.scope.sources.iter().any(goes_by);
             for (t, source) in self.scope.sources.iter().enumerate() {
-                let named = goes_by(source) || is_hidden && source.cte.as_deref() == first;
+                // Views of earlier builds know such columns by their whole names.
+                let hidden = if self.scope.is_earlier { source.cte.as_deref() } else { source.own_name() };
+                let named = goes_by(source) || is_hidden && hidden == first;
                 let in_database = source.is_in_database(&names) && !source.yields(&names, &self.scope.sources);
                 let rest = names.get(if in_database { 2 } else { 1 }..).unwrap_or_default();
                 if !(named || in_database) || !has(source, rest) {
@@ -109,10 +111,13 @@ impl crate::sql::Namer for Names<'_, '_> {
                 let others = || self.scope.sources.iter().enumerate().filter(|(o, _)| *o != t);
                 let taken = (t > 0 || self.scope.sources.len() > 2) && others().any(|(_, other)| has(other, rest));
                 let rest = rest.join(".");
+                // The table's name may mean both sides of a key of USING.
+                let table = names.get(usize::from(in_database)).copied();
+                let is_twice = source.own_name() == table && others().any(|(_, other)| other.own_name() == table);
                 // The bare name may mean something else.
                 let taken = taken
                     || self.scope.aliases.contains_key(&rest)
-                    || self.scope.merged.get(&rest).is_some_and(|m| m.right);
+                    || self.scope.merged.get(&rest).is_some_and(|m| m.right || is_twice && !self.scope.is_earlier);
                 return if taken { self.qualified(&names, t) } else { rest };
             }
         }

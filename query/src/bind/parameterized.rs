@@ -73,7 +73,7 @@ impl Binder<'_> {
                 values.insert(parameter.value.clone(), text);
             }
         }
-        let options = ParseOptions { identifiers: Some(&values), ..ParseOptions::stored() };
+        let options = ParseOptions { identifiers: Some(&values), ..ParseOptions::of_view(view) };
         let query = view_query_with(&view.query, options)?;
         let around = self.given.replace(Some(Rc::new(values)));
         // The names that its arguments read mean nothing inside of it.

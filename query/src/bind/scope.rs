@@ -32,6 +32,10 @@ pub(crate) struct Scope<'q> {
     pub replaced: HashMap<&'q str, &'q ast::Expr>,
     /// FROM is that of a stored text.
     pub is_stored: bool,
+    /// [`ast::Select::is_earlier`]
+    pub is_earlier: bool,
+    /// What is bound is a branch that a constant never takes, for its type alone (see `untaken.rs`).
+    pub is_untaken: bool,
     /// Some name is that of a virtual column.
     pub names_virtual: bool,
     /// Some name is `_part` or `_partition_id`.
@@ -111,7 +115,7 @@ impl<'q> Scope<'q> {
     /// For the constants of LIMIT and WITH FILL: the query's names, but for those of its tables.
     pub fn without_tables(mut self) -> Scope<'q> {
         self.cache.retain(|_, value| value.as_literal().is_some());
-        Scope { aliases: self.aliases, cache: self.cache, ..Scope::new(self.outer) }
+        Scope { aliases: self.aliases, cache: self.cache, is_earlier: self.is_earlier, ..Scope::new(self.outer) }
     }
 
     /// Whether a table of FROM has an ALIAS column of this name.
@@ -133,6 +137,8 @@ impl<'q> Scope<'q> {
             aliases: HashMap::new(),
             replaced: HashMap::new(),
             is_stored: false,
+            is_earlier: false,
+            is_untaken: false,
             names_virtual: false,
             names_place: false,
             written: None,

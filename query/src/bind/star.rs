@@ -146,7 +146,15 @@ impl<'a> Binder<'a> {
             if place.is_none() && s.aliases.contains_key(&name) {
                 return Err(Error::new(Code::UnknownIdentifier, format!("Unknown column {name} in COLUMNS")));
             }
-            found.push(place.cloned());
+            // Of a table that is joined with itself the name may mean the second, as it does by itself.
+            let own = super::column::place(&[name.as_str()], &s.sources, false).ok().flatten().map(|(t, _)| t);
+            let is_twin = |first: usize| {
+                own.and_then(|t| s.sources.get(t).filter(|_| t != first))
+                    .zip(s.sources.get(first))
+                    .is_some_and(|(a, b)| a.is_twin(b))
+            };
+            let is_plain = s.is_earlier || s.aliases.contains_key(&name);
+            found.push(place.filter(|(first, ..)| is_plain || !is_twin(*first)).cloned());
         }
         let mut declared = self.matched(found.iter().flatten().cloned().collect(), false, s)?.into_iter();
         let mut out = Vec::with_capacity(list.len());
@@ -404,10 +412,11 @@ impl<'a> Binder<'a> {
         let own = |t: &Source| t.alias.clone().or_else(|| t.name.as_ref().map(|(_, n)| n.to_string()));
         let source = s.sources.get(table);
         let mut prefix = source.and_then(own);
-        // A table that is joined with itself goes by its whole name, and so does one that is called as a column is.
-        let same = |other: &Source| {
-            own(other) == prefix || s.sources.len() > 2 && source.is_some_and(|t| t.name == other.name)
-        };
+        // A table that is joined with itself goes by its whole name, and so does one that is called as a column is. Views of earlier
+        // builds know the columns of one of two without the database.
+        let has_database = source.and_then(|t| t.name.as_ref()).is_some_and(|(database, _)| !database.is_empty());
+        let by_name = s.sources.len() > 2 || table > 0 && has_database && !s.is_earlier;
+        let same = |other: &Source| own(other) == prefix || by_name && source.is_some_and(|t| t.name == other.name);
         let twice = s.sources.iter().enumerate().any(|(t, other)| t != table && same(other));
         if let Some((database, name)) = source.filter(|t| t.alias.is_none()).and_then(|t| t.name.as_ref())
             && (twice || !database.is_empty() && super::names::names_a_value(s, table, name))

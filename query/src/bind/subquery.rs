@@ -12,6 +12,7 @@ use crate::plan::{Bound, Col, Output, Plan};
 use crate::sql::ast;
 use crate::sql::display::{format_expr, format_query};
 use crate::sql::lexer::{Lexer, TokenKind};
+use crate::sql::rewrite::columns_read;
 use olly_types::error::tried;
 use olly_types::hash::content_hash;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -24,16 +25,6 @@ pub(crate) struct Scalars(HashMap<u128, Expr>);
 
 /// So many of these are kept; each of a million rows may have another.
 const KEPT_SCALARS: usize = 32;
-
-/// What a statement's query is bound for.
-#[derive(Clone, Copy, PartialEq)]
-pub(super) enum Purpose {
-    Rows,
-    /// Its columns alone (see [`Binder::described`]).
-    Columns,
-    /// Those of a view, whose text will be stored.
-    View,
-}
 
 impl Binder<'_> {
     /// Binds an expression without columns, whose scalar subqueries have the values that are `known` of them.
@@ -51,18 +42,8 @@ impl Binder<'_> {
     /// Binds the query of a definition for its columns, which must not depend on the rows that tables have now: a scalar subquery that
     /// fails, or has not one row, gives the defaults of its types, as all do in ClickHouse. The plan is not to be run.
     pub(crate) fn described(&self, query: &ast::Query) -> Result<Bound> {
-        self.purpose.set(Purpose::Columns);
+        self.describes.set(true);
         self.idle(query)
-    }
-
-    /// The same for a view.
-    pub(crate) fn described_view(&self, query: &ast::Query) -> Result<Bound> {
-        self.purpose.set(Purpose::View);
-        self.idle(query)
-    }
-
-    fn describes(&self) -> bool {
-        self.purpose.get() != Purpose::Rows
     }
 
     /// Binds a query whose plan is not to be run: of its subqueries only those are asked that give a constant.
@@ -84,7 +65,7 @@ impl Binder<'_> {
     pub(super) fn unless_described<T>(&self, outcome: Result<T>) -> Result<Option<T>> {
         // What is not supported would fail over any rows, and is told now.
         let is_missing = outcome.as_ref().is_err_and(|e| e.code == Code::NotImplemented);
-        if self.describes() && !is_missing { tried(outcome) } else { outcome.map(Some) }
+        if self.describes.get() && !is_missing { tried(outcome) } else { outcome.map(Some) }
     }
 
     /// Binds a subquery of an expression.
@@ -220,7 +201,7 @@ impl Binder<'_> {
         };
         let types: Vec<Type> = columns.iter().map(ty_of).collect();
         let row = self.unless_described(self.row_of(bound, &types))?.flatten();
-        let row = row.or_else(|| self.describes().then(|| types.iter().map(Value::default_of).collect()));
+        let row = row.or_else(|| self.describes.get().then(|| types.iter().map(Value::default_of).collect()));
         match (row, types.as_slice()) {
             (_, []) => Err(Error::new(Code::LogicalError, "scalar subquery without columns")),
             (None, [ty]) if !ty.is_nullable() => {
@@ -355,6 +336,12 @@ fn correlated_outer<'q>(s: &Scope<'q>) -> Rc<Outer<'q>> {
             let outer = Rc::make_mut(&mut outer);
             outer.aliases.remove(name);
             outer.with.remove(name);
+        }
+        if !outer.renames.is_empty() {
+            // An alias that renames the column is not passed over.
+            let of_column = outer.with.values().filter(|(e, _)| columns_read(e) == [name]);
+            let of_column: Vec<_> = of_column.map(|(e, _)| std::ptr::from_ref(*e)).collect();
+            Rc::make_mut(&mut outer).renames.retain(|e, _| !of_column.contains(e));
         }
         if is_standard(name) {
             Rc::make_mut(&mut outer).columns.push(name.to_string());

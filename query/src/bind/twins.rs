@@ -2,12 +2,10 @@
 //! alias and a later one has none.
 
 use super::column::place;
-use super::subquery::Purpose;
 use super::{Binder, Outer, Scope, Source};
 use crate::sql::ast;
 use crate::sql::display::{format_expr, format_query};
 use olly_types::hash::content_hash;
-use olly_types::{Error, Result};
 
 /// A table of a join with its [`Source::identity`].
 pub(super) fn identified(t: &ast::TableExpr, source: Source, outer: &Outer<'_>) -> Source {
@@ -48,20 +46,21 @@ impl Source {
 
 impl Binder<'_> {
     /// The column (table, place) that names mean which were `found` in a table that may have a twin before it.
-    pub(super) fn among_twins(&self, names: &[&str], found: (usize, usize), s: &Scope<'_>) -> Result<(usize, usize)> {
+    pub(super) fn among_twins(&self, names: &[&str], found: (usize, usize), s: &Scope<'_>) -> (usize, usize) {
         let (t, c) = found;
-        let Some(source) = s.sources.get(t) else { return Ok(found) };
-        let Some(first) = s.sources.iter().take(t).position(|other| other.is_twin(source)) else { return Ok(found) };
+        let Some(source) = s.sources.get(t) else { return found };
+        let Some(first) = s.sources.iter().take(t).position(|other| other.is_twin(source)) else { return found };
         let name = names.join(".");
         if source.columns.get(c).is_none_or(|own| *own.name != *name) {
-            return Ok(found);
+            return found;
         }
         // The items of an ARRAY JOIN have the name of their array.
         let is_hidden = |t: usize| s.items.iter().any(|item| item.column == Some((t, c)));
         if is_hidden(first) && !is_hidden(t) || s.sources.len() == 2 && source.equal.contains(&name) {
-            return Ok((first, c));
+            return (first, c);
         }
-        if s.sources.len() == 2 { self.unless_stored(&name, found, (first, c), s) } else { Ok(found) }
+        // Views of earlier builds mean the first.
+        if s.sources.len() == 2 && s.is_earlier { (first, c) } else { found }
     }
 
     /// The column that a name of USING means among the tables `before` its join, of which `first` is the first to have one.
@@ -71,36 +70,15 @@ impl Binder<'_> {
         first: (usize, usize),
         before: usize,
         s: &Scope<'_>,
-    ) -> Result<(usize, usize)> {
+    ) -> (usize, usize) {
         let earlier = s.sources.get(..before).unwrap_or_default();
         let differs = |t: usize| {
             let Some((own, other)) = earlier.get(t).zip(earlier.get(first.0)) else { return false };
             own.is_twin(other) && own.equal.iter().all(|key| key != name)
         };
         match place(&[name], earlier, false) {
-            Ok(Some(meant)) if differs(meant.0) => self.unless_stored(name, meant, first, s),
-            _ => Ok(first),
+            Ok(Some(meant)) if differs(meant.0) && !s.is_earlier => meant,
+            _ => first,
         }
-    }
-
-    /// The column that is `meant`; in a stored view the `first` of its name, as in earlier builds.
-    ///
-    /// # Errors
-    /// 48 where these differ in a view that is being defined: it would be read as a stored one.
-    fn unless_stored(
-        &self,
-        name: &str,
-        meant: (usize, usize),
-        first: (usize, usize),
-        s: &Scope<'_>,
-    ) -> Result<(usize, usize)> {
-        if s.is_stored || meant == first {
-            return Ok(first);
-        }
-        if self.purpose.get() == Purpose::View {
-            let what = format!("in a view `{name}` of a table that is joined with itself (say of which of the two)");
-            return Err(Error::unsupported(what));
-        }
-        Ok(meant)
     }
 }

@@ -20,7 +20,9 @@ impl Binder<'_> {
         let mut bounds = vec![self.query_in_union(&chain.first, outer, with, false)?];
         let mut with = with.to_vec();
         if self.settings().bool_or("enable_global_with_statement", true)? {
-            with.push(first_select(&chain.first));
+            let first = first_select(&chain.first);
+            // Views of earlier builds may rely on a WITH from within parentheses.
+            with.extend(if first.is_earlier { Some(first) } else { chain.leader() });
         }
         let mut distinct = false;
         for (i, (op, q)) in chain.rest.iter().enumerate() {

@@ -590,7 +590,7 @@ fn modify_query(env: &Arc<QueryEnv>, t: &mut TableSchema, query: &ast::Query) ->
         }
         view::takes(&target, &known)?;
     }
-    (own.query, own.source) = (made.query, made.source);
+    (own.query, own.source, own.edition) = (made.query, made.source, made.edition);
     // The table that was made for the view keeps its columns.
     if own.inner_engine.is_none() {
         t.columns = given;

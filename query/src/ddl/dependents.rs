@@ -2,7 +2,7 @@
 //! And if a column went: the materialized views that read it.
 
 use super::dictionary::definition;
-use crate::bind::view_query;
+use crate::bind::{query_of, view_query};
 use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, TableRows};
 use crate::sql::ast::{Expr, ExprKind, FunctionCall, Literal, TableExprKind};
@@ -58,7 +58,7 @@ fn none_among(env: &QueryEnv, tables: &[Arc<TableSchema>], counts: impl Fn(Table
 
 /// Whether a materialized view's query has a meaning over inserted rows of such a table.
 pub(super) fn binds(env: &QueryEnv, view: &TableSchema, table: &TableSchema) -> Result<()> {
-    let query = view_query(view.view.as_ref().map_or("", |own| own.query.as_str()))?;
+    let query = query_of(view)?;
     let mut env = env.of_view(TableRows { schema: Arc::new(table.clone()), columns: Vec::new(), rows: 0 });
     env.change_settings(query.settings())?;
     with_binder(&Arc::new(env), |b| b.query(&query, &Rc::default()).map(|_| ()))

@@ -2,6 +2,7 @@
 
 use super::propose;
 use crate::agg::combinator::is_aggregate;
+use crate::bind::as_written_now;
 use crate::engine::execute::Outcome;
 use crate::exec::QueryEnv;
 use crate::func::registry;
@@ -98,6 +99,9 @@ impl Inliner<'_> {
         let body = body.and_then(|body| {
             let Some(mut body) = body else { return Ok(None) };
             check_depth(&body)?;
+            if !f.form.is_stored() {
+                as_written_now(&mut body);
+            }
             each_part(&mut body, &mut |part| self.call(part, depth + 1));
             check_depth(&body).map(|()| Some(body))
         });

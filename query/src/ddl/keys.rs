@@ -85,7 +85,7 @@ pub(super) fn stay_apart(before: &TableSchema, after: &TableSchema) -> Result<()
     Ok(())
 }
 
-/// Columns of a key, with the hidden ones appended to `columns`.
+/// Columns of a key, one for each of its parts, with the hidden ones appended to `columns`.
 pub fn key_columns(
     env: &Arc<QueryEnv>,
     e: &ast::Expr,
@@ -147,9 +147,7 @@ pub fn key_columns(
                 }
             }
         };
-        if !out.contains(&id) {
-            out.push(id);
-        }
+        out.push(id);
     }
     Ok(out)
 }

@@ -215,10 +215,10 @@ pub(super) fn view_of(
         query.settings().iter().filter(|change| change.name.ends_with("_default_mode")).cloned().collect();
     crate::engine::execute::apply_settings(&mut settings, &modes, &env.parameters)?;
     map_set_operators(query, &|op| crate::bind::with_mode(op, &settings));
-    let text = readable(query)?;
-    if !materialized && !parameters_of(&text).is_empty() {
+    let own = ViewDef { query: readable(query)?, edition: Some(ViewDef::EDITION), ..ViewDef::default() };
+    if !materialized && !parameters_of(&own.query).is_empty() {
         // Its columns depend on the values.
-        return Ok((ViewDef { query: text, ..ViewDef::default() }, Vec::new()));
+        return Ok((own, Vec::new()));
     }
     let mut source = None;
     if materialized {
@@ -231,10 +231,8 @@ pub(super) fn view_of(
         return Err(Error::new(Code::NotSupportedInMaterializedView, "MATERIALIZED VIEW cannot have FINAL"));
     }
     // With `env` in any case: it keeps the snapshots that binding takes, and POPULATE reads them.
-    let mut bound = match with_binder(env, |b| b.described_view(query)) {
-        Err(e) if listed && may_wait(env, query, &e) => {
-            return Ok((ViewDef { query: text, ..ViewDef::default() }, Vec::new()));
-        }
+    let mut bound = match with_binder(env, |b| b.described(query)) {
+        Err(e) if listed && may_wait(env, query, &e) => return Ok((own, Vec::new())),
         bound => bound?,
     };
     if materialized {
@@ -248,7 +246,7 @@ pub(super) fn view_of(
     }
     let columns = bound.columns.iter().enumerate();
     let columns = columns.map(|(i, o)| ColumnDef::plain(i as u32 + 1, &o.name, o.ty.in_session_zone())).collect();
-    Ok((ViewDef { query: text, source, ..ViewDef::default() }, columns))
+    Ok((ViewDef { source, ..own }, columns))
 }
 
 /// Whether a query fails for want of something that may be made later, and will then mean the same to every reader.

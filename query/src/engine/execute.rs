@@ -177,6 +177,7 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
             identifiers: Some(&parameters),
             implicit_select: settings.bool_or("implicit_select", false)?,
             stored: false,
+            earlier: false,
         };
         parse_statement(&query.sql, options).map_err(|e| beyond_stacks(e.into(), &settings))
     };

@@ -8,7 +8,7 @@ use super::complete::Completer;
 use super::part_order::{is_small, sorted};
 use super::partitions::{Touched, check_keys};
 use super::write::stored;
-use crate::bind::{cast, unique_keys, view_query};
+use crate::bind::{cast, query_of, unique_keys};
 use crate::engine::execute::with_binder;
 use crate::engine::{Block, Used};
 use crate::exec::{QueryEnv, TableRows, run};
@@ -448,8 +448,7 @@ fn section_of(
     target: &Arc<TableSchema>,
     rows: TableRows,
 ) -> Result<Option<Section>> {
-    let text = view.view.as_ref().map(|v| v.query.as_str()).unwrap_or_default();
-    let mut query = view_query(text)?;
+    let mut query = query_of(view)?;
     // Of a UNION only the first query sees the rows, in ClickHouse too.
     while let ast::Query::Set(chain) = query {
         query = chain.first;

@@ -36,6 +36,16 @@ impl SetChain {
         (!has_own).then_some(last)
     }
 
+    /// The SELECT whose WITH the later queries see: the first, unless parentheses are around it and another one.
+    pub fn leader(&self) -> Option<&Select> {
+        match &self.first {
+            Query::Select(select) => Some(&**select),
+            // A parenthesis would be the beginning of this chain alone.
+            Query::Set(inner) if inner.intersects() && inner.span.start == self.span.start => inner.leader(),
+            Query::Set(_) => None,
+        }
+    }
+
     /// Whether it is one of INTERSECTs, which needs no parentheses in one of UNIONs.
     pub fn intersects(&self) -> bool {
         use SetOperator::*;
@@ -93,6 +103,8 @@ pub struct Select {
     /// With it `limit` is the length of each range.
     pub range: Option<Box<LimitRange>>,
     pub settings: Vec<SettingChange>,
+    /// It is of a definition that an earlier build may have stored: some names keep the meanings that they had there.
+    pub is_earlier: bool,
     pub span: Span,
 }
 
@@ -136,6 +148,11 @@ impl From {
 }
 
 impl Select {
+    /// Whether it sees the CTEs of the [`SetChain::leader`] before it. Views of earlier builds may rely on them beside a WITH too.
+    pub fn takes_ctes(&self) -> bool {
+        self.with.is_empty() || self.is_earlier
+    }
+
     /// `SELECT * FROM from`
     pub fn all_of(from: From, span: Span) -> Box<Select> {
         Box::new(Select { projection: vec![Expr::asterisk(span)], from: Some(from), span, ..Select::default() })

@@ -155,27 +155,31 @@ impl<'a> Walk<'a> {
     }
 
     fn query(&mut self, q: &mut Query) {
+        self.in_union(q, &[]);
+    }
+
+    /// `inherited`: the CTEs with which the UNIONs around it begin.
+    fn in_union(&mut self, q: &mut Query, inherited: &[String]) {
         let known = (self.ctes.len(), self.aliases.len());
         match q {
-            Query::Select(s) => self.select(s),
+            Query::Select(s) => {
+                if s.takes_ctes() {
+                    self.ctes.extend_from_slice(inherited);
+                }
+                self.select(s);
+            }
             Query::Set(chain) => {
-                self.query(&mut chain.first);
-                // The others see the WITH of the first, also where an INTERSECT binds that to the second.
-                let first = match &chain.first {
-                    Query::Set(inner) if inner.intersects() && !chain.intersects() => &inner.first,
-                    first => first,
-                };
-                if let Query::Select(first) = first {
-                    for item in &first.with {
-                        match item {
-                            WithItem::Cte { name, .. } => self.ctes.push(name.value.clone()),
-                            WithItem::Expr(e) => self.aliases.extend(e.alias.iter().map(|a| a.value.clone())),
-                        }
+                self.in_union(&mut chain.first, inherited);
+                let mut inherited = inherited.to_vec();
+                for item in chain.leader().into_iter().flat_map(|first| &first.with) {
+                    match item {
+                        WithItem::Cte { name, .. } => inherited.push(name.value.clone()),
+                        WithItem::Expr(e) => self.aliases.extend(e.alias.iter().map(|a| a.value.clone())),
                     }
                 }
                 for (operator, q) in &mut chain.rest {
                     *operator = (self.operator)(*operator);
-                    self.query(q);
+                    self.in_union(q, &inherited);
                 }
             }
         }
@@ -219,7 +223,10 @@ impl<'a> Walk<'a> {
                             JoinConstraint::Using(list) => list.iter_mut().for_each(|e| self.expr(e)),
                         }
                     }
-                    FromElement::ArrayJoin(join) => join.exprs.iter_mut().for_each(|e| self.expr(e)),
+                    FromElement::ArrayJoin(join) => {
+                        join.exprs.iter_mut().for_each(|e| self.expr(e));
+                        given.extend(join.exprs.iter().filter_map(|e| e.alias.as_ref()).map(|a| a.value.clone()));
+                    }
                 }
             }
         }

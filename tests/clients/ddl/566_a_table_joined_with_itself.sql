@@ -41,6 +41,7 @@ CREATE VIEW by_key AS SELECT k FROM t a JOIN t ON a.k = t.k;
 SELECT * FROM by_key ORDER BY k;
 CREATE TABLE filled ENGINE = Memory AS SELECT s FROM t a JOIN t ON a.p = t.k;
 SELECT * FROM filled ORDER BY s;
--- In views of earlier builds this means the first.
--- ours: joined with itself
 CREATE VIEW two AS SELECT s FROM t a JOIN t ON a.p = t.k;
+SELECT * FROM two ORDER BY s;
+SELECT COLUMNS(s) FROM t a JOIN t ON a.p = t.k ORDER BY 1;
+SELECT * FROM t a JOIN t ON a.p = t.k ORDER BY a.k;

@@ -36,10 +36,20 @@ impl Binder<'_> {
             return crate::engine::execute::with_binder(self.env, |b| b.in_table(left, parts, negated, s));
         }
         let (query, is_set) = (table_query(parts), self.is_set_table(parts, s));
-        let members = || self.indirectly(|| self.with_arguments(&query, s));
+        let name = if let ([name], false) = (parts, s.is_earlier) { Some(name.value.as_str()) } else { None };
+        let is_renamed =
+            |name: &&str| s.sources.iter().any(|t| t.alias.as_deref() == Some(*name) && t.own_name() != Some(*name));
+        if let Some(name) = name.filter(is_renamed) {
+            // ClickHouse means what has the alias.
+            return Err(Error::unsupported(format!("IN {name}, which is also an alias in FROM (write a subquery)")));
+        }
+        let members = || self.with_arguments(&query, s);
+        // A CTE is a subquery: in a materialized view it reads the inserted rows.
+        let around = self.indirect.replace(name.is_none_or(|name| !s.outer.ctes.contains_key(name)));
         self.members.set(true);
         let bound = if is_set { self.for_lookup(members) } else { members() };
         self.members.set(false);
+        self.indirect.set(around);
         self.in_query(left, (&query, bound?), negated, if is_set { Members::Set } else { Members::Table }, s)
     }
 

@@ -71,7 +71,7 @@ impl Binder<'_> {
                 Some((t, c))
             };
             let first = (0..before).find_map(|t| place(t, s));
-            let own = first.map(|first| self.key_among_twins(&name, first, before, s)).transpose()?;
+            let own = first.map(|first| self.key_among_twins(&name, first, before, s));
             let item =
                 s.items.iter().rposition(|i| i.alias.as_deref() == Some(&name) || own.is_some() && i.column == own);
             let is_listed = listed.is_some();

@@ -22,9 +22,8 @@ impl Binder<'_> {
         // As in ClickHouse, RECURSIVE comes along only to a query that has no WITH of its own.
         let mut all = std::iter::once(select).chain(inherited.iter().copied());
         let recursive = all.find(|query| !query.with.is_empty()).is_some_and(|query| query.recursive);
-        // So do CTEs; stored views may rely on them in any query.
-        let takes_ctes = own.is_empty() || select.from.as_ref().is_none_or(|from| from.is_stored);
-        let comes = |item: &&ast::WithItem| takes_ctes || matches!(item, ast::WithItem::Expr(_));
+        // So do CTEs.
+        let comes = |item: &&ast::WithItem| select.takes_ctes() || matches!(item, ast::WithItem::Expr(_));
         let mut items: Vec<&'q ast::WithItem> = Vec::new();
         for item in inherited.iter().flat_map(|&query| &query.with).filter(comes) {
             if !items.iter().copied().chain(own).any(|i| with_name(i) == with_name(item)) {

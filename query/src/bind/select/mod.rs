@@ -99,6 +99,7 @@ impl Binder<'_> {
         refuse(sel)?;
         let (outer, with) = self.with(sel, with, outer)?;
         let mut s = Scope::new(outer);
+        s.is_earlier = sel.is_earlier;
         s.definitions = &sel.windows;
         s.list = &sel.projection;
         let is_all = |g: &ast::GroupBy| match &g.kind {

@@ -20,7 +20,11 @@ impl Writer {
             let op = c.rest.get(i).map(|(op, _)| op);
             matches!(op, Some(SetOperator::Except | SetOperator::ExceptAll | SetOperator::ExceptDistinct))
         };
-        self.set_operand(&c.first, excepts(0));
+        match &c.first {
+            // In parentheses its WITH would not reach the others.
+            Query::Set(first) if c.leader().is_some_and(|s| !s.with.is_empty()) => self.set_chain(first),
+            first => self.set_operand(first, excepts(0)),
+        }
         for (i, (op, q)) in c.rest.iter().enumerate() {
             self.line();
             self.push(match op {

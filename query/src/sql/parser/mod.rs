@@ -51,12 +51,19 @@ pub struct ParseOptions<'a> {
     /// The text is one of the catalog's. Earlier builds have stored some clauses that are refused now: the parser lets them pass, and
     /// marks those that the binder would refuse ([`From::is_stored`](super::ast::From::is_stored), [`CallForm::Stored`]).
     pub stored: bool,
+    /// An earlier build may have written it ([`Select::is_earlier`](super::ast::Select::is_earlier)).
+    pub earlier: bool,
 }
 
 impl ParseOptions<'_> {
     /// For a definition that the catalog has.
     pub fn stored() -> Self {
-        ParseOptions { stored: true, max_query_size: MAX_STORED_SIZE, ..ParseOptions::default() }
+        ParseOptions { stored: true, earlier: true, max_query_size: MAX_STORED_SIZE, ..ParseOptions::default() }
+    }
+
+    /// For the query of a view.
+    pub fn of_view(view: &olly_types::schema::ViewDef) -> Self {
+        ParseOptions { earlier: view.edition.is_none(), ..ParseOptions::stored() }
     }
 }
 
@@ -76,6 +83,7 @@ impl Default for ParseOptions<'_> {
             identifiers: None,
             implicit_select: false,
             stored: false,
+            earlier: false,
         }
     }
 }

@@ -97,6 +97,7 @@ impl Parser<'_> {
 
     fn select(&mut self, s: &mut Select) -> Parsed<()> {
         let start = self.span();
+        s.is_earlier = self.options.earlier;
         if self.kw("WITH") {
             s.recursive = self.kw("RECURSIVE");
             s.with = vec![self.with_item()?];

@@ -1,0 +1,106 @@
+//! `if` and `multiIf` whose constant conditions never get to an argument that cannot be bound.
+//!
+//! ClickHouse drops such an argument where it finds no type for it. What fails only when it is computed has one, and so a part in the
+//! type of the call.
+
+use super::{Binder, Scope};
+use crate::expr::Expr;
+use crate::sql::ast;
+use olly_types::{Result, Type, Value};
+
+impl Binder<'_> {
+    /// The place of the branch that such a call takes, where that is not the argument that has `failed`. `args`: those before that one.
+    pub(super) fn taken_place(
+        &self,
+        f: &ast::FunctionCall,
+        failed: usize,
+        args: &[Expr],
+        s: &mut Scope<'_>,
+    ) -> Result<Option<usize>> {
+        let n = f.args.len();
+        let is_choice = f.name.eq_ignore_ascii_case("multiIf") || n == 3 && f.name.eq_ignore_ascii_case("if");
+        if !is_choice || n < 3 || n.is_multiple_of(2) || args.len() != failed {
+            return Ok(None);
+        }
+        let mut place = n - 1;
+        for (i, written) in f.args.iter().enumerate().take(n - 1).step_by(2) {
+            let condition = match args.get(i) {
+                Some(known) => Some(known.clone()),
+                None if i == failed => None,
+                None => s.attempt(|s| Ok(Some(self.expr(written, s)?).filter(|e| e.as_literal().is_some())))?,
+            };
+            let is_null = |e: &Expr| e.as_literal() == Some(&Value::Null);
+            match condition.and_then(|e| if is_null(&e) { Some(false) } else { super::case::truth(&e) }) {
+                Some(true) => {
+                    place = i + 1;
+                    break;
+                }
+                Some(false) => {}
+                None => return Ok(None),
+            }
+        }
+        Ok((place != failed).then_some(place))
+    }
+
+    /// The branch at this place, which stands for the whole call.
+    pub(super) fn taken_branch(
+        &self,
+        f: &ast::FunctionCall,
+        place: usize,
+        args: &[Expr],
+        s: &mut Scope<'_>,
+    ) -> Result<Option<Expr>> {
+        let taken = match (args.get(place), f.args.get(place)) {
+            (Some(known), _) => known.clone(),
+            (None, Some(written)) => self.expr(written, s)?,
+            _ => return Ok(None),
+        };
+        s.branches.push((f, place));
+        Ok(Some(taken))
+    }
+
+    /// An expression of the type that the argument has to ClickHouse, if it has one. Views of earlier builds find their columns by the
+    /// name of the other branch, and the expressions of tables, which have no list, keep its type.
+    pub(super) fn untaken(&self, written: &ast::Expr, s: &mut Scope<'_>) -> Result<Option<Expr>> {
+        if s.is_untaken || s.is_earlier || s.list.is_empty() {
+            return Ok(None);
+        }
+        let cache = s.cache.clone();
+        s.is_untaken = true;
+        let bound = s.attempt(|s| self.expr(written, s).map(Some));
+        // Who else names its aliases means their values.
+        (s.is_untaken, s.cache) = (false, cache);
+        bound
+    }
+}
+
+/// Puts values that have a meaning in the place of the texts that a call reads only when it is computed.
+pub(super) fn replace_texts(function: &str, args: &mut [Expr]) {
+    match (function, args) {
+        ("equals" | "notEquals" | "less" | "lessOrEquals" | "greater" | "greaterOrEquals" | "nullIf", [a, b]) => {
+            beside(a, b);
+            beside(b, a);
+        }
+        ("caseWithExpression", [value, rest @ ..]) => {
+            for pair in rest.chunks_exact_mut(2) {
+                if let [when, _] = pair {
+                    beside(when, value);
+                }
+            }
+        }
+        ("dateDiff" | "age", [unit, rest @ ..])
+            if unit.as_literal().is_some() && rest.iter().any(|e| e.as_literal().is_none()) =>
+        {
+            *unit = Expr::literal(Value::bytes("day"), Type::String);
+        }
+        _ => {}
+    }
+}
+
+/// Makes a constant with texts one of the type of the column that it is compared with.
+fn beside(constant: &mut Expr, other: &Expr) {
+    if constant.as_literal().is_some() && other.as_literal().is_none() && constant.ty.is_or_holds(Type::is_string) {
+        let ty = other.ty.base().clone();
+        *constant = Expr::literal(Value::default_of(&ty), ty);
+    }
+}
