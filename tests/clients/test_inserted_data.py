@@ -67,6 +67,8 @@ TABLES = [
     ("x Tuple(a Int8, b Int8) DEFAULT (8, 9)", {"x": [{"a": 1, "b": 2}, None]}),
     ("x Tuple(c Int8, d Int8)", {"x": [{"a": 1, "b": 2}]}),
     ("x Date32, y Date32, z Date32 DEFAULT 3", {"x": pa.array([None, 5], pa.date32())}),
+    ("`n.t` Int8 DEFAULT 9", {"n": [{"t": -5}, None, {"t": None}]}),
+    ("x String", {"x": pa.array([b"\xff\xfe"]).view(pa.string())}),
     ("x Date", {"x": pa.array([-100], pa.date32())}),
     *((f"x {to}", {"x": pa.array([2_932_897], pa.date32())}) for to in ("Date32", "Int32")),
     *((f"x {to}", {"x": pa.array([datetime.date(2019, 4, 14)], pa.date64())}) for to in ("String", "Date32", "DateTime")),
@@ -191,6 +193,27 @@ def test_parquet_that_tells_of_fewer_rows_than_its_groups(check, five, fewer):
     parquet.write_table(pa.table({"a": pa.array(range(5), pa.int32())}), file, compression="none", write_statistics=False, use_dictionary=False, store_schema=False)
     assert five in file.getvalue()
     check("a Int32", "Parquet", file.getvalue().replace(five, fewer, 1))
+
+
+@pytest.mark.parametrize("name", ["Native", "ArrowStream", "Parquet"])
+def test_input_has_its_structure_whatever_the_data_has(db, peer, name):
+    db.query("CREATE TABLE t (a String, b String, c String) ENGINE = Memory")
+    data = peer.session.query("SELECT 2 AS b, 0 AS z, 300 AS a", name).bytes()
+    db.query(f"INSERT INTO t SELECT * FROM input('a UInt8, b Float32, c Int8') FORMAT {name}", data)
+    assert db.query("SELECT * FROM t", fmt="TSV") == "44\t2\t0\n"
+
+
+def test_batches_with_and_without_null_are_one_block(db):
+    table, stream = pa.table({"x": [1, None, 3]}), io.BytesIO()
+    with pa.ipc.new_stream(stream, table.schema) as writer:
+        writer.write_table(table, max_chunksize=1)
+    db.query("CREATE TABLE t (x Int8 DEFAULT 7, CONSTRAINT small CHECK x != 3) ENGINE = MergeTree ORDER BY x")
+    with pytest.raises(QueryError, match="small"):
+        db.query("INSERT INTO t FORMAT ArrowStream", stream.getvalue())
+    assert db.query("SELECT count() FROM t", fmt="TSV") == "0\n"
+    db.query("ALTER TABLE t DROP CONSTRAINT small")
+    db.query("INSERT INTO t FORMAT ArrowStream", stream.getvalue())
+    assert db.query("SELECT x FROM t ORDER BY x", fmt="TSV") == "1\n3\n7\n"
 
 
 def test_damaged_avro(check, peer):

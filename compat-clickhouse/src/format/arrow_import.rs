@@ -60,6 +60,16 @@ impl Wanted {
         Wanted { columns: columns.to_vec(), null_as_default, by_table, zone, rules }
     }
 
+    /// Whether a column of the data may fill one of them, itself or by its fields.
+    pub fn may_need(&self, name: &str) -> bool {
+        self.columns.iter().any(|(own, _)| match own.split_at_checked(name.len()) {
+            Some((head, rest)) if rest.is_empty() || rest.starts_with('.') => {
+                head == name || self.rules.any_case && head.eq_ignore_ascii_case(name)
+            }
+            _ => false,
+        })
+    }
+
     /// The name of the column that a field of a batch fills, or its own.
     fn name_of<'a>(&'a self, field: &'a Field, batch: &RecordBatch) -> Result<&'a String> {
         if !self.rules.any_case {
@@ -131,10 +141,13 @@ impl Wanted {
         let listed = column.data_type().is_list();
         let field = |(name, ty): &(String, Type)| {
             let name = name.strip_prefix(column.name().as_str())?.strip_prefix('.')?;
-            Some((
-                Some(Arc::from(name)),
-                if let (Type::Array(item), true) = (ty, listed) { Type::clone(item) } else { ty.clone() },
-            ))
+            let wanted = match (ty, listed) {
+                (Type::Array(item), true) => Type::clone(item),
+                _ if listed || matches!(ty.base(), Type::Tuple(_)) => ty.clone(),
+                // Its NULL stays one, so that the column's own DEFAULT takes its place.
+                _ => optional(ty.base().clone(), true),
+            };
+            Some((Some(Arc::from(name)), wanted))
         };
         let fields: Vec<_> = self.columns.iter().filter_map(field).collect();
         let tuple = (!fields.is_empty()).then(|| Type::Tuple(fields.into()))?;
@@ -468,6 +481,7 @@ fn days_within(days: ArrayRef, wanted: Option<&Type>) -> Result<ArrayRef> {
     let (ty, held) = match wanted {
         Some(ty @ Type::Date) => (ty, 0..=65_535),
         Some(ty @ Type::DateTime(_)) => (ty, 0..=49_709),
+        Some(ty @ Type::DateTime64(9, _)) => (ty, -106_751..=106_751),
         Some(ty) if ty.is_number() => return Ok(days),
         // The years 0 to 9999.
         _ => (&Type::Date32, -719_528..=2_932_896),

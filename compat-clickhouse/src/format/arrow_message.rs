@@ -123,9 +123,12 @@ fn unchecked_field(field: &FieldRef) -> FieldRef {
     Arc::new(field.as_ref().clone().with_data_type(unchecked(field.data_type())))
 }
 
-/// Views of texts as views of bytes: the library would check each for UTF-8, though millions may show the same megabytes.
+/// Texts as bytes: the library would check each for UTF-8, which a String need not be, though millions of views may show the same
+/// megabytes.
 fn unchecked(ty: &DataType) -> DataType {
     match ty {
+        DataType::Utf8 => DataType::Binary,
+        DataType::LargeUtf8 => DataType::LargeBinary,
         DataType::Utf8View => DataType::BinaryView,
         DataType::List(f) => DataType::List(unchecked_field(f)),
         DataType::LargeList(f) => DataType::LargeList(unchecked_field(f)),

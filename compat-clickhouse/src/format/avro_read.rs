@@ -10,6 +10,7 @@ use super::read::Rows;
 use super::text_read::named_by;
 use crate::block::Given;
 use crate::input::{Input, Slice, at_end, read_array, read_varint, read_vec};
+use arrow::datatypes::i256;
 use olly_types::text::{ColumnBuilder, Cursor, Room, civil_from_days, parse_text};
 use olly_types::{Code, Error, Result, Type};
 use std::io::Read;
@@ -344,8 +345,8 @@ fn skip(c: &mut Cursor<'_>, schema: &Schema, depth: usize, skips: &mut usize) ->
         Schema::Int | Schema::Long | Schema::Date | Schema::Timestamp(..) | Schema::Enum(_) => long(c).map(|_| ()),
         Schema::Float => take(c, 4).map(|_| ()),
         Schema::Double => take(c, 8).map(|_| ()),
-        Schema::Bytes | Schema::Uuid | Schema::Decimal(..) => bytes(c).map(|_| ()),
-        Schema::Fixed(n, _) => take(c, *n).map(|_| ()),
+        Schema::Bytes | Schema::Uuid | Schema::Decimal(_, _, None) => bytes(c).map(|_| ()),
+        Schema::Fixed(n) | Schema::Decimal(_, _, Some(n)) => take(c, *n).map(|_| ()),
         Schema::Array(inner) => items(c, |c| skip(c, inner, depth + 1, skips)),
         Schema::Map(inner) => items(c, |c| {
             bytes(c)?;
@@ -396,6 +397,18 @@ fn whole(f: f64, ty: &Type, out: &mut ColumnBuilder) -> Result<()> {
     number(f as i128, ty, out)
 }
 
+/// The ticks of a decimal, big-endian. Error 321 where the column's integers do not hold them.
+fn decimal(value: &[u8], ty: &Type, out: &mut ColumnBuilder) -> Result<()> {
+    let sign = if value.first().is_some_and(|b| *b > 127) { i256::MINUS_ONE } else { i256::ZERO };
+    let n = value.iter().fold(sign, |n, b| (n << 8_u8) | i256::from_i128(i128::from(*b)));
+    let sign_bit = (8 * ty.carrier().primitive_width().unwrap_or(32) - 1) as u8;
+    if !(1..=32).contains(&value.len()) || (n >> sign_bit) != sign {
+        let text = format!("A decimal of {} bytes is out of bounds of type {ty}", value.len());
+        return Err(Error::new(Code::ValueIsOutOfRangeOfDataType, text));
+    }
+    if ty.is_wide() { out.append_wide(n) } else { out.append_int(n.as_i128()) }
+}
+
 fn read(
     c: &mut Cursor<'_>,
     schema: &Schema,
@@ -433,31 +446,35 @@ fn read(
             parse_text(format!("{year:04}-{month:02}-{day:02} 00:00:00").as_bytes(), ty, &o.text, out)
         }
         (Schema::Int | Schema::Date, Type::Date | Type::Date32) => out.append_int(i128::from(days(c, inner)?)),
-        // The number would mean another time there, or another amount.
+        // The number would mean another time there.
         (Schema::Timestamp(scale, _), t) if t.is_temporal() && t.scale() != Some(*scale) => Err(misfit()),
-        (Schema::Decimal(_, scale), t) if t.scale().is_some_and(|own| u64::from(own) != *scale) => Err(misfit()),
         (Schema::Int | Schema::Long | Schema::Date | Schema::Timestamp(..), _) => number(i128::from(long(c)?), ty, out),
         (Schema::Float, t) if t.is_float() => out.append_float32(f32::from_le_bytes(fixed(c)?)),
         (Schema::Double, t) if t.is_float() => out.append_float(f64::from_le_bytes(fixed(c)?)),
         (Schema::Float, _) => whole(f32::from_le_bytes(fixed(c)?).into(), ty, out),
         (Schema::Double, _) => whole(f64::from_le_bytes(fixed(c)?), ty, out),
-        (Schema::Decimal(..), Type::Decimal(..) | Type::DateTime64(..)) => {
-            let b = bytes(c)?;
-            let first = if b.first().is_some_and(|b| *b > 127) { -1 } else { 0 };
-            out.append_int(b.iter().fold(first, |n: i128, b| n << 8 | i128::from(*b)))
+        (Schema::Decimal(_, scale, size), t) => {
+            let value = if let Some(n) = size { take(c, *n)? } else { bytes(c)? };
+            let own =
+                if let Type::DateTime64(own, _) = t { Some(*own) } else { t.decimal_digits().map(|(_, own)| own) };
+            match t {
+                Type::String | Type::FixedString(_) => out.append_bytes(value),
+                _ if own.map(u64::from) == Some(*scale) => decimal(value, t, out),
+                _ => Err(misfit()),
+            }
         }
         (Schema::Enum(symbols), _) => {
             let at = usize::try_from(long(c)?).map_err(|_| misfit())?;
             let symbol = symbols.get(at).ok_or_else(misfit)?;
             parse_text(symbol.as_bytes(), ty, &o.text, out)
         }
-        (Schema::Fixed(n, _), Type::String | Type::FixedString(_) | Type::Ipv6) => out.append_bytes(take(c, *n)?),
-        (Schema::Fixed(n, _), Type::Wide(w)) if *n == w.bytes() => {
+        (Schema::Fixed(n), Type::String | Type::FixedString(_) | Type::Ipv6) => out.append_bytes(take(c, *n)?),
+        (Schema::Fixed(n), Type::Wide(w)) if w.is_integer() && *n == w.bytes() => {
             let mut value = take(c, *n)?.to_vec();
             w.from_wire(&mut value);
             out.append_bytes(&value)
         }
-        (Schema::Bytes | Schema::Uuid | Schema::Decimal(..), _) => parse_text(bytes(c)?, ty, &o.text, out),
+        (Schema::Bytes | Schema::Uuid, _) => parse_text(bytes(c)?, ty, &o.text, out),
         (Schema::Array(schema), Type::Array(t)) => {
             items(c, |c| read(c, schema, t, o, out.next_item()?, depth + 1))?;
             out.close_list()
@@ -467,6 +484,17 @@ fn read(
                 let (keys, values) = out.next_entry()?;
                 parse_text(bytes(c)?, k, &o.text, keys)?;
                 read(c, schema, v, o, values, depth + 1)
+            })?;
+            out.close_list()
+        }
+        // Keys of Avro's own maps are texts; for others there are pairs.
+        (Schema::Array(item), Type::Map(k, v)) => {
+            let Schema::Record(pair) = &**item else { return Err(misfit()) };
+            let [(_, key), (_, value)] = pair.as_slice() else { return Err(misfit()) };
+            items(c, |c| {
+                let (keys, values) = out.next_entry()?;
+                read(c, key, k, o, keys, depth + 1)?;
+                read(c, value, v, o, values, depth + 1)
             })?;
             out.close_list()
         }

@@ -12,6 +12,8 @@ use std::sync::Arc;
 const MAX_REPEATED: usize = 64 << 20;
 /// Bytes that its JSON may take as a tree.
 const MAX_TREE: usize = 256 << 20;
+/// Longest namespace: each name in it is looked up with a copy.
+const MAX_NAMESPACE: usize = 1024;
 /// Longest symbol of an enum that needs no look at each row.
 const SHORT_SYMBOL: usize = 256;
 
@@ -28,14 +30,14 @@ pub(super) enum Schema {
     Bytes,
     /// A string that is one.
     Uuid,
-    /// Bytes that are a number, big-endian, of this precision and scale.
-    Decimal(u64, u64),
+    /// Bytes that are a number, big-endian, of this precision and scale; and how many, where that is fixed.
+    Decimal(u64, u64, Option<usize>),
     /// An int of days.
     Date,
     /// A long of ticks, with so many digits of a second, and whether ClickHouse takes it for a time by itself.
     Timestamp(u8, bool),
-    /// So many bytes, and whether they are a decimal.
-    Fixed(usize, bool),
+    /// So many bytes.
+    Fixed(usize),
     Enum(Vec<String>),
     Array(Box<Schema>),
     Map(Box<Schema>),
@@ -50,24 +52,34 @@ pub(super) fn bad(text: impl std::fmt::Display) -> Error {
 /// The types of a schema that have names.
 #[derive(Default)]
 struct Known {
+    /// By their full names.
     types: HashMap<String, Schema>,
+    /// That of the record whose fields are being read.
+    namespace: String,
     /// Bytes of their copies: a few records that each name the one before twice would fill all memory.
     repeated: usize,
 }
 
 impl Known {
     fn copy(&mut self, name: &str, depth: usize) -> Result<Schema> {
-        let found = self.types.get(name).ok_or_else(|| bad(format!("unknown type {name}")))?;
+        let found = self.types.get(&full_name(name, &self.namespace)).or_else(|| self.types.get(name));
+        let found = found.ok_or_else(|| bad(format!("unknown type {name}")))?;
         found.count(&mut self.repeated, depth)?;
         Ok(found.clone())
     }
 
     /// What is kept is a copy too, of all that stands in the type.
-    fn keep(&mut self, name: &str, found: &Schema) -> Result<()> {
+    fn keep(&mut self, name: String, found: &Schema) -> Result<()> {
+        self.repeated += name.len();
         found.count(&mut self.repeated, 0)?;
-        self.types.insert(name.to_string(), found.clone());
+        self.types.insert(name, found.clone());
         Ok(())
     }
+}
+
+/// A name with a dot has its namespace in it (source: "Names" of Avro's specification).
+fn full_name(name: &str, namespace: &str) -> String {
+    if name.contains('.') || namespace.is_empty() { name.to_string() } else { format!("{namespace}.{name}") }
 }
 
 fn each_once<'a>(what: &str, mut names: impl Iterator<Item = &'a String>) -> Result<()> {
@@ -139,12 +151,10 @@ impl Schema {
             Schema::Double => Type::Float64,
             Schema::Bytes => Type::String,
             Schema::Uuid => Type::Uuid,
-            Schema::Decimal(39.., _) => return missing("a decimal of more than 38 digits"),
-            Schema::Decimal(precision, scale) => Type::parse(&format!("Decimal({precision}, {scale})"))?,
+            Schema::Decimal(precision, scale, _) => Type::parse(&format!("Decimal({precision}, {scale})"))?,
             Schema::Date => Type::Date32,
             Schema::Timestamp(scale, true) => Type::DateTime64(*scale, None),
-            Schema::Fixed(_, true) => return missing("a decimal of a fixed size"),
-            Schema::Fixed(n, false) => Type::parse(&format!("FixedString({n})"))?,
+            Schema::Fixed(n) => Type::parse(&format!("FixedString({n})"))?,
             Schema::Enum(symbols) => {
                 let names = symbols.iter().map(|s| Arc::<str>::from(s.as_str()));
                 match symbols.len() {
@@ -177,6 +187,7 @@ impl Schema {
 
 fn schema(json: &Json, known: &mut Known, depth: usize) -> Result<Schema> {
     not_too_deep(depth)?;
+    let around = known.namespace.clone();
     let mut inner = |json: Option<&Json>| schema(json.unwrap_or(&Json::Null), known, depth + 1);
     match json {
         Json::Array(options) => Ok(Schema::Union(options.iter().map(|o| inner(Some(o))).collect::<Result<_>>()?)),
@@ -195,6 +206,10 @@ fn schema(json: &Json, known: &mut Known, depth: usize) -> Result<Schema> {
             let logical = o.get("logicalType").and_then(Json::as_str).unwrap_or_default();
             let whole = |key: &str| o.get(key).and_then(Json::as_u64).unwrap_or(0);
             let zoned = !logical.starts_with("local-");
+            let is_decimal = logical == "decimal" && whole("precision") > 0;
+            let decimal = |size: Option<usize>| Schema::Decimal(whole("precision"), whole("scale"), size);
+            let namespace = o.get("namespace").and_then(Json::as_str).unwrap_or(around.as_str());
+            let name = o.get("name").and_then(Json::as_str).map(|name| full_name(name, namespace));
             let found = match kind.as_str() {
                 Some("string") if logical == "uuid" => return Ok(Schema::Uuid),
                 Some("int") if logical == "date" => return Ok(Schema::Date),
@@ -203,28 +218,34 @@ fn schema(json: &Json, known: &mut Known, depth: usize) -> Result<Schema> {
                 Some("long") if logical.ends_with("timestamp-nanos") => return Ok(Schema::Timestamp(9, false)),
                 Some("array") => return Ok(Schema::Array(inner(o.get("items"))?.into())),
                 Some("map") => return Ok(Schema::Map(inner(o.get("values"))?.into())),
-                Some("bytes") if logical == "decimal" && whole("precision") > 0 => {
-                    return Ok(Schema::Decimal(whole("precision"), whole("scale")));
-                }
-                Some("fixed") => Schema::Fixed(whole("size") as usize, logical == "decimal"),
+                Some("bytes") if is_decimal => return Ok(decimal(None)),
+                Some("fixed") if is_decimal => decimal(Some(whole("size") as usize)),
+                Some("fixed") => Schema::Fixed(whole("size") as usize),
                 Some("enum") => {
                     let symbols = o.get("symbols").and_then(Json::as_array).into_iter().flatten();
                     let symbols: Vec<_> = symbols.map(|s| s.as_str().unwrap_or_default().to_string()).collect();
                     each_once("symbol", symbols.iter())?;
                     Schema::Enum(symbols)
                 }
-                Some("record") => {
+                Some("record" | "error") => {
+                    let own = name.as_deref().and_then(|name| name.rsplit_once('.')).map_or("", |(own, _)| own);
+                    if own.len() > MAX_NAMESPACE {
+                        return Err(bad(format!("a namespace of {} bytes", own.len())));
+                    }
+                    known.namespace = own.to_string();
                     let mut fields = Vec::new();
                     for field in o.get("fields").and_then(Json::as_array).into_iter().flatten() {
                         let name = field.get("name").and_then(Json::as_str).unwrap_or_default();
-                        fields.push((name.to_string(), inner(field.get("type"))?));
+                        let member = schema(field.get("type").unwrap_or(&Json::Null), known, depth + 1)?;
+                        fields.push((name.to_string(), member));
                     }
+                    known.namespace = around;
                     each_once("field", fields.iter().map(|(name, _)| name))?;
                     Schema::Record(fields)
                 }
                 _ => return inner(Some(kind)),
             };
-            if let Some(name) = o.get("name").and_then(Json::as_str) {
+            if let Some(name) = name {
                 known.keep(name, &found)?;
             }
             Ok(found)

@@ -3,7 +3,7 @@
 use super::FormatOptions;
 use super::csv_read::Ends;
 use super::header::read_header;
-use super::read::{RowParser, Rows, Step};
+use super::read::{LineOf, RowParser, Rows, Step};
 use super::rule::Rule;
 use super::text_read::trailing_lines;
 use super::write::{Writer, printers};
@@ -268,6 +268,11 @@ impl CustomParser {
 }
 
 impl RowParser for CustomParser {
+    fn resumes(&self) -> Option<LineOf> {
+        let d = &self.delimiters;
+        (d.row_after == b"\n" && d.row_between.is_empty() && !d.field.contains(&b'\n')).then_some(LineOf::Error)
+    }
+
     fn header(&mut self, c: &mut Cursor<'_>, rows: &mut Rows) -> Result<()> {
         if c.peek().is_none() {
             return Ok(());

@@ -18,11 +18,12 @@ pub(super) fn columns(
     options: &FormatOptions,
     memory: &mut Reservation,
 ) -> Result<Option<Vec<(String, Type)>>> {
+    let format = input(name)?;
+    let inference = Inference { is_parquet: format.kind == Kind::Parquet, all_nullable: options.infer.all_nullable };
     let of_fields = |fields: &[std::sync::Arc<Field>]| {
-        let columns = fields.iter().map(|f| Ok((f.name().clone(), of_field(f)?)));
+        let columns = fields.iter().map(|f| Ok((f.name().clone(), inference.of_column(f)?)));
         columns.collect::<Result<Vec<_>>>().map(Some)
     };
-    let format = input(name)?;
     match format.kind {
         Kind::Parquet => of_fields(&parquet_read::fields(data)?),
         Kind::Arrow => of_fields(&schema_of_file(data)?.fields),
@@ -45,23 +46,46 @@ pub(super) fn columns(
     }
 }
 
-/// The type of a column of Arrow's, Nullable where the schema lets it be so.
-fn of_field(field: &Field) -> Result<Type> {
-    let ty = match field.data_type() {
-        DataType::List(item) | DataType::LargeList(item) | DataType::FixedSizeList(item, _) => {
-            Type::array(of_field(item)?)
-        }
-        DataType::Map(entries, _) => match entries.data_type() {
-            DataType::Struct(pair) if pair.len() == 2 => {
-                Type::map(of_field(&pair[0])?.base().clone(), of_field(&pair[1])?)
+/// Where the types of Arrow's fields are Nullable.
+#[derive(Clone, Copy)]
+struct Inference {
+    /// Its tuples never are: their elements are in their place.
+    is_parquet: bool,
+    /// All or none; None: where the schema lets them be so.
+    all_nullable: Option<bool>,
+}
+
+impl Inference {
+    /// A dictionary stays one only where it is a whole column.
+    fn of_column(self, field: &Field) -> Result<Type> {
+        let ty = self.of_field(field, false)?;
+        let is_coded = matches!(field.data_type(), DataType::Dictionary(..)) && ty.can_be_low_cardinality();
+        Ok(if is_coded { Type::low_cardinality(ty) } else { ty })
+    }
+
+    /// `inherits`: it stands for the NULL of a struct around it.
+    fn of_field(self, field: &Field, inherits: bool) -> Result<Type> {
+        let nullable = self.all_nullable.unwrap_or(field.is_nullable() || inherits);
+        let ty = match field.data_type() {
+            DataType::List(item) | DataType::LargeList(item) | DataType::FixedSizeList(item, _) => {
+                Type::array(self.of_field(item, false)?)
             }
-            _ => return Err(Error::unsupported(format!("the type {}", field.data_type()))),
-        },
-        DataType::Struct(fields) => {
-            let parts = fields.iter().map(|f| Ok((Some(f.name().as_str().into()), of_field(f)?)));
-            Type::Tuple(parts.collect::<Result<Vec<_>>>()?.into())
-        }
-        plain => Import::default().column(&new_empty_array(plain), field, None)?.0,
-    };
-    Ok(optional(ty, field.is_nullable()))
+            DataType::Map(entries, _) => match entries.data_type() {
+                DataType::Struct(pair) if pair.len() == 2 => {
+                    Type::map(self.of_field(&pair[0], false)?.base().clone(), self.of_field(&pair[1], false)?)
+                }
+                _ => return Err(Error::unsupported(format!("the type {}", field.data_type()))),
+            },
+            DataType::Struct(fields) => {
+                let passed = nullable && self.is_parquet;
+                let parts = fields.iter().map(|f| Ok((Some(f.name().as_str().into()), self.of_field(f, passed)?)));
+                return Ok(optional(Type::Tuple(parts.collect::<Result<Vec<_>>>()?.into()), nullable && !passed));
+            }
+            // It is kept as one.
+            DataType::Null if self.is_parquet => Type::Int32,
+            DataType::Decimal256(p @ 1..=38, s) if (0..=*p as i8).contains(s) => Type::Decimal(*p, *s as u8),
+            plain => Import::default().column(&new_empty_array(plain), field, None)?.0,
+        };
+        Ok(optional(ty, nullable))
+    }
 }

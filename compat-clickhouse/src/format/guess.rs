@@ -82,6 +82,8 @@ pub struct InferOptions {
     /// Arrays of different values have the type Array(Dynamic).
     pub dynamic_arrays: bool,
     pub nullable: Nullable,
+    /// Whether all or none of the types of Arrow and Parquet are Nullable; None: those of which the data says so.
+    pub all_nullable: Option<bool>,
     /// Types of columns that are known (`schema_inference_hints`).
     pub hints: Vec<(String, Type)>,
     /// Names of columns for formats without (`column_names_for_schema_inference`).
@@ -116,6 +118,7 @@ impl Default for InferOptions {
             or_texts: false,
             dynamic_arrays: true,
             nullable: Nullable::Always,
+            all_nullable: None,
             hints: Vec::new(),
             names: Vec::new(),
             rows: 25_000,

@@ -339,6 +339,11 @@ fn infer(s: &Settings) -> Result<InferOptions> {
             Some("2" | "auto") => Nullable::Seen,
             _ => Nullable::Always,
         },
+        all_nullable: match s.get("schema_inference_make_columns_nullable") {
+            Some("0") => Some(false),
+            Some("1") => Some(true),
+            _ => None,
+        },
         hints: hints(s.get("schema_inference_hints").unwrap_or_default()),
         names: names.split(',').map(str::trim).filter(|n| !n.is_empty()).map(str::to_string).collect(),
         rows: s.u64_or("input_format_max_rows_to_read_for_schema_inference", d.rows)?,

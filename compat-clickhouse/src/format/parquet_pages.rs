@@ -8,7 +8,7 @@ use super::parquet_bounds::{Header, bad, fixed_width, of_nested, range_of, width
 use super::parquet_thrift::Compact;
 use bytes::Bytes;
 use olly_types::budget::Reservation;
-use olly_types::{Error, Result};
+use olly_types::{Code, Error, Result};
 use parking_lot::Mutex;
 use parquet::arrow::arrow_reader::RowGroups;
 use parquet::basic::{Compression, ConvertedType, Encoding, LogicalType, Type as Physical};
@@ -23,6 +23,8 @@ use std::sync::Arc;
 const TEXTS: u64 = 1 << 25;
 /// Bytes of the widest decimal.
 const DECIMAL: u64 = 32;
+/// The Julian day of 1970-01-01.
+const FIRST_DAY: i128 = 2_440_588;
 
 /// The memory of a file's pages.
 #[derive(Default)]
@@ -148,6 +150,12 @@ impl Pages {
         let used = self.ahead.len() - c.bytes.len();
         self.ahead = self.ahead.slice(used..);
         let Some(page) = self.reader.get_next_page().map_err(bad)? else { return Ok(None) };
+        if self.column.physical_type() == Physical::INT96
+            && (page.is_dictionary_page() || page.encoding() == Encoding::PLAIN)
+            && let Ok(values) = self.behind_levels(&page)
+        {
+            check_times(values.bytes)?;
+        }
         let bytes = page.buffer().len().saturating_add(self.decoded(&page)?);
         let mut meter = self.meter.lock();
         let all = meter.taken.saturating_add(bytes);
@@ -267,6 +275,21 @@ fn check_numbers(page: &[u8]) -> Result<()> {
         if sized(&mut c)? > DECIMAL {
             return Err(bad(format!("a decimal of more than {DECIMAL} bytes")));
         }
+    }
+    Ok(())
+}
+
+/// Error 321 for a time of INT96 (nanoseconds of the day, and that day) that 64 bits do not hold: the library would wrap it.
+fn check_times(mut values: &[u8]) -> Result<()> {
+    while let Some((of_day, rest)) = values.split_first_chunk::<8>()
+        && let Some((day, rest)) = rest.split_first_chunk::<4>()
+    {
+        let day = i128::from(i32::from_le_bytes(*day));
+        if i64::try_from((day - FIRST_DAY) * 86_400_000_000_000 + i128::from(i64::from_le_bytes(*of_day))).is_err() {
+            let text = format!("INT96 timestamp out of range of DateTime64(9): julian day {day}");
+            return Err(Error::new(Code::ValueIsOutOfRangeOfDataType, text));
+        }
+        values = rest;
     }
     Ok(())
 }

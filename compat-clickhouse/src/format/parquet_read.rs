@@ -14,9 +14,9 @@ use bytes::Bytes;
 use olly_types::{Result, Type, limits};
 use parking_lot::Mutex;
 use parquet::arrow::arrow_reader::{ArrowReaderMetadata, ArrowReaderOptions, ParquetRecordBatchReader, RowGroups};
-use parquet::arrow::{ProjectionMask, parquet_to_arrow_field_levels};
-use parquet::basic::LogicalType;
-use parquet::schema::types::{Type as Node, TypePtr};
+use parquet::arrow::{ProjectionMask, parquet_to_arrow_field_levels, parquet_to_arrow_schema};
+use parquet::basic::{ConvertedType, LogicalType, Type as Physical};
+use parquet::schema::types::{SchemaDescriptor, Type as Node, TypePtr};
 use std::sync::Arc;
 
 /// Reads record batches.
@@ -28,7 +28,7 @@ pub struct ParquetReader {
 
 struct Rows {
     batches: ParquetRecordBatchReader,
-    /// Columns as the file describes them: Arrow's fields, with UUIDs and times of day marked.
+    /// The columns that are read, as the file describes them: Arrow's fields, with UUIDs and times of day marked.
     fields: Vec<FieldRef>,
     /// The file, its footer, and a page that is being unpacked.
     held: usize,
@@ -60,8 +60,8 @@ impl ParquetReader {
                 let held = file.len() + check_footer(&file)?;
                 input.keep(held)?;
                 let meter = Meter::new(input.memory());
-                let verify = self.verify;
-                let rows = guarded(|| open(file.into(), held, meter, verify))?;
+                let (verify, wanted) = (self.verify, &self.wanted);
+                let rows = guarded(|| open(file.into(), held, meter, verify, |name| wanted.may_need(name)))?;
                 self.rows.insert(rows)
             }
         };
@@ -82,21 +82,26 @@ impl ParquetReader {
 /// The columns that a file describes.
 pub(super) fn fields(file: &[u8]) -> Result<Vec<FieldRef>> {
     check_footer(file)?;
-    guarded(|| open(Bytes::copy_from_slice(file), 0, Meter::default(), false)).map(|rows| rows.fields)
+    guarded(|| open(Bytes::copy_from_slice(file), 0, Meter::default(), false, |_| true)).map(|rows| rows.fields)
 }
 
 /// `held`: the memory of the file and its footer. No page is read yet.
-fn open(file: Bytes, held: usize, meter: Meter, verify: bool) -> Result<Rows> {
+fn open(file: Bytes, held: usize, meter: Meter, verify: bool, is_needed: impl Fn(&str) -> bool) -> Result<Rows> {
     let plain =
         ArrowReaderMetadata::load(&file, ArrowReaderOptions::new().with_skip_arrow_metadata(true)).map_err(bad)?;
     let metadata = Arc::clone(plain.metadata());
     let sizes = check_pages(&file, &metadata, verify)?;
+    let schema = &SchemaDescriptor::new(unchecked(&plain.parquet_schema().root_schema_ptr())?);
     // Texts of a dictionary are not repeated: views of its page.
-    let viewed: Fields = plain.schema().fields().iter().map(viewed).collect();
-    let schema = plain.parquet_schema();
+    let viewed: Fields = parquet_to_arrow_schema(schema, None).map_err(bad)?.fields().iter().map(viewed).collect();
     let nodes = schema.root_schema().get_fields();
-    let fields: Vec<FieldRef> = nodes.iter().zip(viewed.iter()).map(|(node, f)| marked(node, f)).collect();
-    let levels = parquet_to_arrow_field_levels(schema, ProjectionMask::all(), Some(&viewed)).map_err(bad)?;
+    // Without any column there would be no rows.
+    let needs_none = !nodes.iter().any(|node| is_needed(node.name()));
+    let read =
+        || nodes.iter().zip(viewed.iter()).enumerate().filter(|(_, (node, _))| needs_none || is_needed(node.name()));
+    let fields: Vec<FieldRef> = read().map(|(_, (node, f))| marked(node, f)).collect();
+    let mask = ProjectionMask::roots(schema, read().map(|(at, _)| at));
+    let levels = parquet_to_arrow_field_levels(schema, mask, Some(&viewed)).map_err(bad)?;
     let fixed: usize = schema.columns().iter().map(|c| fixed_width(c)).sum();
     let Some(fit) = Some(limits::ROW_BYTES as usize / fixed.max(1)).filter(|rows| *rows > 0) else {
         return Err(bad(format!("rows of {fixed} bytes")));
@@ -110,6 +115,23 @@ fn open(file: Bytes, held: usize, meter: Meter, verify: bool) -> Result<Rows> {
     let batches =
         ParquetRecordBatchReader::try_new_with_row_groups(&levels, &source, source.rows, None).map_err(bad)?;
     Ok(Rows { batches, fields, held: held + sizes.largest, meter: source.meter })
+}
+
+/// Texts as bytes: the library refuses those that are no UTF-8, and ClickHouse calls any String a text.
+fn unchecked(node: &TypePtr) -> Result<TypePtr> {
+    let info = node.get_basic_info();
+    let is_text = matches!(info.converted_type(), ConvertedType::UTF8 | ConvertedType::JSON);
+    Ok(match &**node {
+        Node::GroupType { fields, .. } => {
+            let fields = fields.iter().map(unchecked).collect::<Result<Vec<_>>>()?;
+            Arc::new(Node::GroupType { basic_info: info.clone(), fields })
+        }
+        Node::PrimitiveType { physical_type: Physical::BYTE_ARRAY, .. } if is_text => {
+            let bytes = Node::primitive_type_builder(info.name(), Physical::BYTE_ARRAY);
+            Arc::new(bytes.with_repetition(info.repetition()).build().map_err(bad)?)
+        }
+        Node::PrimitiveType { .. } => Arc::clone(node),
+    })
 }
 
 /// A type with its inner fields changed.
@@ -130,7 +152,6 @@ fn with_type(field: &Field, ty: DataType) -> FieldRef {
 
 fn viewed(field: &FieldRef) -> FieldRef {
     let ty = match field.data_type() {
-        DataType::Utf8 => DataType::Utf8View,
         DataType::Binary => DataType::BinaryView,
         // Unlike those of Arrow, times without a zone are not in the session's.
         DataType::Timestamp(unit, None) => DataType::Timestamp(*unit, Some("UTC".into())),

@@ -4,6 +4,7 @@
 
 use super::{ClientInfo, Disk, ProcessList, QueryCounters, QueryGuard, Session};
 use crate::expr::CancelToken;
+use crate::func::coerce::{coerce, with_nulls_of_both};
 use arrow::array::{Array, ArrayRef, BooleanArray, BooleanBufferBuilder};
 use async_trait::async_trait;
 use olly_types::budget::{Budget, Reservation};
@@ -108,8 +109,22 @@ impl Given {
         self.stated().map(|(_, _, array)| olly_types::batch::value_bytes(array)).sum()
     }
 
-    /// As [`Block::joined`].
-    pub fn joined(all: Vec<Given>) -> Result<Option<Given>> {
+    /// As [`Block::joined`], but a column may be Nullable in only some of them: so are those of Arrow, in the batches that have NULL.
+    pub fn joined(mut all: Vec<Given>) -> Result<Option<Given>> {
+        let mut types: HashMap<String, Type> = all.iter().take(1).flat_map(|given| given.block.header()).collect();
+        for (name, ty, _) in all.iter().flat_map(|given| &given.block.columns) {
+            if let Some(known) = types.get_mut(name.as_str())
+                && let Some(both) = with_nulls_of_both(known, ty)
+            {
+                *known = both;
+            }
+        }
+        for (name, ty, array) in all.iter_mut().flat_map(|given| &mut given.block.columns) {
+            if let Some(both) = types.get(name.as_str()).and_then(|known| with_nulls_of_both(known, ty)) {
+                *array = coerce(array, ty, &both)?;
+                *ty = both;
+            }
+        }
         let mut defaults = HashMap::new();
         for name in all.iter().flat_map(|given| given.defaults.keys()) {
             defaults.entry(name.clone()).or_insert_with(|| {

@@ -189,6 +189,24 @@ pub fn with_nulls_of(own: &Type, wanted: &Type) -> Type {
     }
 }
 
+/// The type that has NULL, at any depth, where one of the two has; None where they differ in more than that.
+pub fn with_nulls_of_both(a: &Type, b: &Type) -> Option<Type> {
+    match (a, b) {
+        _ if a == b => Some(a.clone()),
+        (Type::LowCardinality(_), _) | (_, Type::LowCardinality(_)) => None,
+        (Type::Nullable(_), _) | (_, Type::Nullable(_)) => with_nulls_of_both(a.base(), b.base()).map(Type::nullable),
+        (Type::Array(a), Type::Array(b)) => with_nulls_of_both(a, b).map(Type::array),
+        (Type::Map(key, a), Type::Map(other, b)) if key == other => {
+            Some(Type::map(Type::clone(key), with_nulls_of_both(a, b)?))
+        }
+        (Type::Tuple(a), Type::Tuple(b)) if a.iter().map(|e| &e.0).eq(b.iter().map(|e| &e.0)) => {
+            let elements = a.iter().zip(b.iter()).map(|(a, b)| Some((a.0.clone(), with_nulls_of_both(&a.1, &b.1)?)));
+            Some(Type::Tuple(elements.collect::<Option<Vec<_>>>()?.into()))
+        }
+        _ => None,
+    }
+}
+
 /// A type with String in the place of FixedString and of dictionaries.
 pub fn with_strings(ty: &Type) -> Type {
     match ty {

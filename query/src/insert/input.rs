@@ -8,6 +8,7 @@ use crate::sql::ast::{self, InsertSource};
 use async_trait::async_trait;
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result, Type};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
@@ -41,7 +42,12 @@ pub(super) fn pending(env: &Arc<QueryEnv>, insert: &ast::Insert, through: &(ast:
 
 #[async_trait]
 impl BlockSink for InputSink {
-    async fn write(&mut self, Given { block, .. }: Given) -> Result<()> {
+    async fn write(&mut self, given: Given) -> Result<()> {
+        // Formats with types of their own may have others than the structure, another order, or fewer columns.
+        let block = match given.block.header() == self.columns {
+            true => given.block,
+            false => super::with_defaults(&self.env, &given, &self.columns, &BTreeMap::new())?,
+        };
         self.held.grow(block.columns.iter().map(|(_, _, a)| olly_types::batch::value_bytes(a)).sum())?;
         if block.rows > 0 {
             self.rows.push(block);

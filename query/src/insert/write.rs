@@ -465,11 +465,13 @@ impl BlockSink for TableSink {
         }
         let bytes: u64 = block.columns.iter().map(|(_, _, a)| value_bytes(a)).sum();
         // Blocks of different shape are not mixed.
+        let alike = |a: &Type, b: &Type| crate::func::coerce::with_nulls_of_both(a, b).is_some();
         let same = self.held.first().is_none_or(|Given { block: h, .. }| {
             h.columns.len() == block.columns.len()
-                && h.columns.iter().all(|(n, t, _)| block.columns.iter().any(|(m, u, _)| n == m && t == u))
+                && h.columns.iter().all(|(n, t, _)| block.columns.iter().any(|(m, u, _)| n == m && alike(t, u)))
         });
         if !same {
+            self.writer.goes_on();
             self.flush().await?;
         }
         self.reservation.grow(bytes)?;
