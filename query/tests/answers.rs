@@ -178,3 +178,22 @@ fn numbers_are_not_cut_to_be_members() {
         assert_eq!(db.ok(&format!("SELECT {condition}")), ["0"], "{condition}");
     }
 }
+
+#[test]
+fn errors_of_beginners_tell_what_to_write() {
+    let db = Db::new();
+    let rows = "(SELECT toDateTime64(number, 9) AS t, map('http.method', number) AS m FROM numbers(1)) AS logs";
+    for (sql, code, hint) in [
+        (format!("SELECT t > 1767000000000 FROM {rows}"), 407, "fromUnixTimestamp64Milli(1767000000000)"),
+        (format!("SELECT 1767000000000000 < t FROM {rows}"), 407, "fromUnixTimestamp64Micro(1767000000000000)"),
+        (format!("SELECT t = 1767000000000000000 FROM {rows}"), 407, "fromUnixTimestamp64Nano(1767000000000000000)"),
+        (format!("SELECT m.id FROM {rows}"), 47, "write m['id']"),
+        (format!("SELECT logs.m.http.method FROM {rows}"), 47, "write logs.m['http.method']"),
+        ("CREATE USER u".to_string(), 48, "docs/operate/configure.md"),
+        ("GRANT SELECT ON *.* TO u".to_string(), 48, "docs/operate/configure.md"),
+        ("SHOW CREATE ROLE r".to_string(), 48, "docs/operate/configure.md"),
+    ] {
+        let error = db.rows(&sql).unwrap_err();
+        assert!(error.code as i32 == code && error.message.contains(hint), "{sql}: {error}");
+    }
+}

@@ -193,6 +193,10 @@ fn filtered(name: &'static str, parameters: &[Value], types: &[Type]) -> Result<
     if keys.contains(&Value::Float(0.0)) {
         keys.extend([Value::Float(0.0), Value::Float(-0.0)]);
     }
+    // So are `nan` and the result of 0 / 0, which has a sign.
+    if keys.iter().any(|key| matches!(key, Value::Float(f) if f.is_nan())) {
+        keys.extend([Value::Float(f64::NAN), Value::Float(-f64::NAN)]);
+    }
     let rows = converter.convert_columns(&[array_of(&keys, &key)?]).map_err(internal)?;
     let chosen: HashSet<Box<[u8]>> = rows.iter().map(|r| r.data().into()).collect();
     Ok(feeding(sums(name, types)?.1, move |states, args, groups, total| {

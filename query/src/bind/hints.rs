@@ -13,6 +13,12 @@ pub(super) fn unknown_name(names: &[&str], s: &Scope<'_>) -> Error {
     Error::new(Code::UnknownIdentifier, format!("Unknown expression or function identifier `{whole}`{near}"))
 }
 
+/// The error for a key that is written as a part of its map's name (`attributes.http.method`), with how to ask for it.
+pub(super) fn with_brackets(missing: Error, (map, key): (&[&str], &[&str])) -> Error {
+    let (map, key) = (map.join("."), olly_types::text::quote(&key.join(".")));
+    Error { message: format!("{}. For the value of a key write {map}[{key}]", missing.message), ..missing }
+}
+
 /// Names that an expression may have: columns, aliases, parameters of lambdas; `whole`: columns behind their tables' names too.
 fn names_of(s: &Scope<'_>, whole: bool) -> Vec<String> {
     let mut out: Vec<String> = s.aliases.keys().cloned().collect();

@@ -1,12 +1,12 @@
 //! What a name means: a lambda's parameter, an alias, a column, or an expression of a query around, in this order.
 
-use super::hints::unknown_name;
+use super::hints::{unknown_name, with_brackets};
 use super::{Binder, Scope};
 use crate::expr::Expr;
 use crate::sql::ast;
 use crate::sql::rewrite::columns_read;
 use olly_types::error::tried;
-use olly_types::{Code, Error, Result};
+use olly_types::{Code, Error, Result, Type};
 use std::collections::HashSet;
 
 /// Names of the SQL standard that are functions without parentheses.
@@ -92,7 +92,8 @@ impl Binder<'_> {
             }
             // What a Nested does not have is an unknown name, not an unknown element.
             let nested = super::array_join::nested(head, s)?.is_some();
-            for part in tail {
+            for (at, part) in (cut..).zip(tail) {
+                let has_text_keys = matches!(e.ty.unnamed(), Type::Map(key, _) if key.base().is_string());
                 match self.subcolumn(e, part) {
                     Err(missing) if nested && missing.code == Code::BadArguments => {
                         return Err(unknown_name(&names, s));
@@ -106,7 +107,7 @@ impl Binder<'_> {
                             return Ok(earlier);
                         }
                         self.note_unknown(&names);
-                        return Err(missing);
+                        return Err(if has_text_keys { with_brackets(missing, steps.split_at(at)) } else { missing });
                     }
                     found => e = s.shown(found?)?,
                 }

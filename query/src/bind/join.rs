@@ -311,7 +311,8 @@ impl Binder<'_> {
         if let Join::Match { pick, outer } = &mut kind {
             let of_left = |e: &mut Expr| !*outer && (within(e, &left_ids) || e.as_literal().is_some());
             left = self.filtered_by(left, rest.extract_if(.., of_left).collect())?;
-            let is_mixed = rest.iter().any(|e| !within(e, &left_ids));
+            // A constant beside ASOF asks nothing of a partner.
+            let is_mixed = rest.iter().any(|e| !(within(e, &left_ids) || way.asof && e.as_literal().is_some()));
             *pick = picked(way, *pick, &alternatives, is_mixed)?;
             let takes_last = self.settings().bool_or("join_any_take_last_row", false)?;
             if takes_last && looks_up && !is_mixed && *pick != Pick::Same {

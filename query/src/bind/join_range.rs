@@ -61,7 +61,7 @@ impl Binder<'_> {
         let sorted = self.sorted(written)?;
         match sorted.left.ty.base() {
             ty if ty.is_number() || ty.is_temporal() || ty.is_decimal() || ty.is_enum() => Ok(sorted),
-            Type::Wide(_) | Type::Time(None) => Ok(sorted),
+            Type::Wide(_) | Type::Time(None) | Type::Interval(_) => Ok(sorted),
             _ => Err(Error::new(Code::BadTypeOfField, format!("ASOF join not supported for type: {}", sorted.left.ty))),
         }
     }

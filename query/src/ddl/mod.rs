@@ -144,9 +144,22 @@ pub fn statement(env: &Arc<QueryEnv>, kind: &StatementKind, readonly: impl Fn(&s
         StatementKind::CheckGrant { privileges, .. } => check::grant(privileges),
         StatementKind::Transaction { verb } => Err(Error::unsupported(format!("{verb} of transactions"))),
         StatementKind::Unsupported { name, text } if name == "SET ROLE" => set_role(text),
-        StatementKind::Unsupported { name, .. } => Err(Error::unsupported(name)),
+        StatementKind::Unsupported { name, .. } => Err(refused(name)),
         _ => Err(Error::new(Code::LogicalError, "statement reached the wrong place")),
     }
+}
+
+/// The error for a statement by its first words. Those about accounts are told where these are.
+fn refused(name: &str) -> Error {
+    let hint = match name.rsplit(' ').next() {
+        Some("USER") => "users are set in the configuration",
+        Some("GRANT" | "REVOKE" | "ROLE" | "POLICY" | "QUOTA" | "PROFILE") => {
+            "a user has all rights in its tenant, which is set in the configuration"
+        }
+        _ => return Error::unsupported(name),
+    };
+    let error = Error::unsupported(name);
+    Error { message: format!("{}: {hint} (docs/operate/configure.md)", error.message), ..error }
 }
 
 /// Users have no roles: all of none, the default ones and none are the same.

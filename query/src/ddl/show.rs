@@ -370,7 +370,7 @@ pub fn show(env: &Arc<QueryEnv>, s: &Show) -> Result<Outcome> {
         Show::Grants { rest } => grants(env, rest),
         Show::Access { what, rest } => match show_system::access(what).filter(|_| rest.trim().is_empty()) {
             Some(text) => select(env, text.to_string()),
-            None => Err(Error::unsupported(format!("SHOW {what}"))),
+            None => Err(super::refused(&format!("SHOW {what}"))),
         },
     }
 }

@@ -10,7 +10,7 @@ use super::{Arg, Call, Column, FUNCTION, Family, Function, pairs, wide};
 use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use olly_types::ty::IntervalUnit;
-use olly_types::{Code, Result, Type, Value};
+use olly_types::{Code, Error, Result, Type, Value};
 use std::cmp::Ordering;
 
 const BASE: Function = Function { family: Family::Comparison, arity: (2, 2), ..FUNCTION };
@@ -134,14 +134,14 @@ fn result(args: &[Arg], name: &str) -> Result<Type> {
         && common_unit(*x, *y).is_none()
     {
         let text = format!("Cannot compare intervals {a} and {b} because the number of days in a month is not fixed");
-        return Err(olly_types::Error::new(Code::NoCommonType, text));
+        return Err(Error::new(Code::NoCommonType, text));
     }
     if !comparable(a, b) {
         let text_and_number =
             |x: &Type, y: &Type| x.base().is_string() && y.base().is_number() && *y.base() != Type::Bool;
         if text_and_number(a, b) || text_and_number(b, a) {
             let text = format!("There is no supertype for types {a}, {b} of arguments of function {name}");
-            return Err(olly_types::Error::new(Code::NoCommonType, text));
+            return Err(Error::new(Code::NoCommonType, text));
         }
         return Err(illegal_pair(a, b, name));
     }
@@ -285,11 +285,26 @@ fn raised(call: &Call<'_>, i: usize, scale: u8, bits: u32) -> Result<Vals<i128>>
         if call.context.modes.wraps_decimals {
             return Ok((v.wrapping_mul(factor) << (128 - bits)) >> (128 - bits));
         }
-        v.checked_mul(factor).filter(|v| (-most - 1..=most).contains(v)).ok_or_else(|| {
-            olly_types::Error::new(Code::DecimalOverflow, "Can't compare decimal number due to overflow")
-        })
+        v.checked_mul(factor).filter(|v| (-most - 1..=most).contains(v)).ok_or_else(|| overflow(call, i, v))
     };
     wide_vals(call, i)?.try_map(one)
+}
+
+/// The error for a value of argument `i` that has no room. Beside a time it mostly counts a finer unit, which its size tells.
+fn overflow(call: &Call<'_>, i: usize, value: i128) -> Error {
+    let mut text = "Can't compare decimal number due to overflow".to_string();
+    if call.types[i].is_integer() && call.types.iter().any(|ty| matches!(ty, Type::DateTime64(..))) {
+        let unit = match value.unsigned_abs().checked_ilog10().unwrap_or(0) {
+            0..=13 => "Milli",
+            14..=16 => "Micro",
+            _ => "Nano",
+        };
+        text += &format!(
+            ": a number beside a DateTime64 counts seconds. For {}seconds write fromUnixTimestamp64{unit}({value})",
+            unit.to_lowercase()
+        );
+    }
+    Error::new(Code::DecimalOverflow, text)
 }
 
 /// Order of an integer and a float by exact value; None for NaN.

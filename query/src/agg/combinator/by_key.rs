@@ -42,6 +42,12 @@ fn create(inner: &Arc<Combined>, parameters: &[Value], types: &[Type], keep: Kee
     let Some((key, others)) = types.split_last() else {
         return Err(Error::new(Code::LogicalError, "a row is chosen by no argument"));
     };
+    // ClickHouse compares these keys row by row, with and without GROUP BY.
+    let keep = match keep {
+        Keep::Least if key.base().is_compound() => Keep::LeastByRows,
+        Keep::Greatest if key.base().is_compound() => Keep::GreatestByRows,
+        _ => keep,
+    };
     let (inner, parameters, others) = (Arc::clone(inner), parameters.to_vec(), others.to_vec());
     let make = move || inner.create(&parameters, &others);
     let parts = Parts::new(make()?);

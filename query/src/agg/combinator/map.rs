@@ -12,7 +12,7 @@ use crate::func::num::wides;
 use crate::state::{Reader, put_u64, put_value, take_value};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, ListArray, StructArray};
 use arrow::buffer::OffsetBuffer;
-use arrow::datatypes::{DataType, Decimal32Type, Decimal64Type, Decimal128Type, i256};
+use arrow::datatypes::{DataType, Decimal32Type, Decimal64Type, Decimal128Type, Float32Type, Float64Type, i256};
 use arrow::row::{RowConverter, SortField};
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -264,6 +264,17 @@ impl ByKey {
     }
 }
 
+/// Keys among which every NaN is the same one, which the row format puts behind all numbers.
+fn with_one_nan(keys: ArrayRef) -> ArrayRef {
+    if let Some(floats) = keys.as_primitive_opt::<Float64Type>() {
+        return Arc::new(floats.unary::<_, Float64Type>(|f| if f.is_nan() { f64::NAN } else { f }));
+    }
+    if let Some(floats) = keys.as_primitive_opt::<Float32Type>() {
+        return Arc::new(floats.unary::<_, Float32Type>(|f| if f.is_nan() { f32::NAN } else { f }));
+    }
+    keys
+}
+
 fn mark(kept: &mut [bool], part: u32) {
     if let Some(kept) = kept.get_mut(part as usize) {
         *kept = true;
@@ -312,7 +323,7 @@ impl States for ByKey {
         if *keys.data_type() != self.sides.key.carrier() {
             keys = arrow::compute::cast(&keys, &self.sides.key.carrier()).map_err(internal)?;
         }
-        let rows = self.converter.convert_columns(&[keys]).map_err(internal)?;
+        let rows = self.converter.convert_columns(&[with_one_nan(keys)]).map_err(internal)?;
         let mut parts = Vec::with_capacity(rows.num_rows());
         for (g, length) in groups.iter().zip(lengths) {
             for i in parts.len()..parts.len() + length {
@@ -362,7 +373,8 @@ impl States for ByKey {
                 r.bytes()?;
             }
         }
-        let rows = self.converter.convert_columns(&[array_of(&keys, &self.sides.key)?]).map_err(internal)?;
+        let keys = with_one_nan(array_of(&keys, &self.sides.key)?);
+        let rows = self.converter.convert_columns(&[keys]).map_err(internal)?;
         for (i, mut state) in states.into_iter().enumerate() {
             let part = self.part(group, rows.row(i).data())?;
             self.columns.iter_mut().try_for_each(|column| column.merge(&mut state, part))?;

@@ -291,7 +291,11 @@ impl Combined {
         let mut states = self.create(parameters, &t.seen)?;
         if t.skips {
             let empty = if t.null_result && result.is_nullable() { Empty::Null } else { Empty::Own };
-            states = Marked::boxed(states, true, self.ends_with(rows::IF.name), empty);
+            let conditional = match &**self {
+                Combined::With(c, inner) if c.name == distinct::DISTINCT.name => inner.ends_with(rows::IF.name),
+                own => own.ends_with(rows::IF.name),
+            };
+            states = Marked::boxed(states, true, conditional, empty);
         }
         let repeats = match &**self {
             Combined::Plain(base) if types.len() == 1 => base.repeats,

@@ -52,7 +52,7 @@ fn split<'a>(name: &str, parameters: &'a [Value], types: &'a [Type]) -> Result<(
     let unsigned = types.last().is_some_and(|key| is_unsigned(key.unnamed()));
     let number = |v: &Value| match v.as_i128() {
         Some(n) if unsigned => Ok(i128::from(n as u64)),
-        Some(n) => Ok(n),
+        Some(n) => Ok(i128::from(n as i64)),
         None => Err(bad(Code::BadArguments, "Parameters of aggregate function {}Resample should be integers")),
     };
     let (start, end, step) = (number(&ranges[0])?, number(&ranges[1])?, number(&ranges[2])?);
@@ -65,7 +65,9 @@ fn split<'a>(name: &str, parameters: &'a [Value], types: &'a [Type]) -> Result<(
         let text = "The range given in function {}Resample contains too many elements";
         return Err(bad(Code::ArgumentOutOfBound, text));
     }
-    let fine = |t: &Type| t.is_integer() || matches!(t, Type::Date | Type::Date32 | Type::DateTime(_)) || t.is_enum();
+    let fine = |t: &Type| {
+        t.is_integer() || t.is_enum() || matches!(t, Type::Date | Type::Date32 | Type::DateTime(_) | Type::Interval(_))
+    };
     match types.split_last() {
         Some((key, others)) if fine(key.unnamed()) => {
             Ok((own, others, Ranges { start, end, step, count: count as usize }))
