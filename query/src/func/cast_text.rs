@@ -83,7 +83,7 @@ pub(super) fn parse(
                 }
                 OnError::Fail => return Err(unread(e, text, to)),
                 OnError::Null | OnError::TextOrNull => out.append_null(),
-                OnError::Default if is_date32 => out.append_int(FIRST_DATE32)?,
+                OnError::Default if is_date32 => out.append_int(i128::from(FIRST_DATE32))?,
                 OnError::Default => out.append_default(),
             }
         }
