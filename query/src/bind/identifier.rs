@@ -265,14 +265,15 @@ impl Binder<'_> {
         }
         self.borrowed.borrow_mut().push((e, name.clone()));
         s.borrowing.push(name.clone());
-        let bound = s.unreplaced(|s| self.expr(e, s));
+        let mut bound = s.unreplaced(|s| self.expr(e, s));
         s.borrowing.pop();
-        self.borrowed.borrow_mut().pop();
         if bound.as_ref().is_err_and(|missed| matches!(missed.code, Code::UnknownIdentifier | Code::CyclicAliases))
             && let Some(further) = s.outer.renames.get(&std::ptr::from_ref(e)).copied()
         {
-            return self.borrow(name, further, s);
+            // `e` stays taken meanwhile: what it hides may read the name too (`n + 1 AS n`).
+            bound = self.borrow(name, further, s);
         }
+        self.borrowed.borrow_mut().pop();
         let bound = bound?;
         if cacheable && bound.as_literal().is_some() {
             s.cache.insert(key, bound.clone());

@@ -85,10 +85,11 @@ impl<'a> Binder<'a> {
     fn is_table<'q>(&self, parts: &[ast::Ident], s: &mut Scope<'q>) -> bool {
         let names: Vec<&str> = parts.iter().map(|p| p.value.as_str()).collect();
         if let [name] = names.as_slice() {
+            let is_item = s.items.iter().any(|item| item.alias.as_deref() == Some(*name));
             if s.aliases.contains_key(*name)
                 || s.outer.with.contains_key(*name)
                 || matches!(self.parameter_of_lambda(name, s), Ok(Some(_)))
-                || !s.is_earlier && s.items.iter().any(|item| item.alias.as_deref() == Some(*name))
+                || is_item && !s.is_earlier && !(self.is_of_view(s) && s.outer.ctes.contains_key(*name))
             {
                 return false;
             }
@@ -109,6 +110,11 @@ impl<'a> Binder<'a> {
             [db, table] => self.env.shared.catalog.table(db, table).is_some(),
             _ => false,
         }
+    }
+
+    /// Whether the query may be that of a view. Behind IN its CTEs come before the aliases of FROM.
+    fn is_of_view(&self, s: &Scope<'_>) -> bool {
+        s.is_stored || self.describes.get()
     }
 
     /// The left side as one expression per column of the set.

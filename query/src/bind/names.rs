@@ -113,7 +113,9 @@ impl crate::sql::Namer for Names<'_, '_> {
                 let rest = rest.join(".");
                 // The table's name may mean both sides of a key of USING.
                 let table = names.get(usize::from(in_database)).copied();
-                let is_twice = source.own_name() == table && others().any(|(_, other)| other.own_name() == table);
+                let is_alike =
+                    |other: &super::Source| other.own_name() == table && (!in_database || other.name == source.name);
+                let is_twice = is_alike(source) && others().any(|(_, other)| is_alike(other));
                 // The bare name may mean something else.
                 let taken = taken
                     || self.scope.aliases.contains_key(&rest)

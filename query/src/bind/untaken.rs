@@ -65,9 +65,10 @@ impl Binder<'_> {
         if s.is_untaken || s.is_earlier || s.list.is_empty() {
             return Ok(None);
         }
-        let cache = s.cache.clone();
+        let (cache, joined) = (s.cache.clone(), s.joined.len());
         s.is_untaken = true;
-        let bound = s.attempt(|s| self.expr(written, s).map(Some));
+        // An arrayJoin would repeat the rows by an array that is made of other texts.
+        let bound = s.attempt(|s| self.expr(written, s).map(|e| (s.joined.len() == joined).then_some(e)));
         // Who else names its aliases means their values.
         (s.is_untaken, s.cache) = (false, cache);
         bound
@@ -89,7 +90,7 @@ pub(super) fn replace_texts(function: &str, args: &mut [Expr]) {
             }
         }
         ("dateDiff" | "age", [unit, rest @ ..])
-            if unit.as_literal().is_some() && rest.iter().any(|e| e.as_literal().is_none()) =>
+            if unit.as_literal().is_some() && unit.ty.is_string() && rest.iter().any(|e| e.as_literal().is_none()) =>
         {
             *unit = Expr::literal(Value::bytes("day"), Type::String);
         }
@@ -99,8 +100,17 @@ pub(super) fn replace_texts(function: &str, args: &mut [Expr]) {
 
 /// Makes a constant with texts one of the type of the column that it is compared with.
 fn beside(constant: &mut Expr, other: &Expr) {
-    if constant.as_literal().is_some() && other.as_literal().is_none() && constant.ty.is_or_holds(Type::is_string) {
+    let has_texts = constant.as_literal().is_some() && constant.ty.is_or_holds(Type::is_string);
+    if has_texts && other.as_literal().is_none() && fits(&constant.ty, &other.ty) {
         let ty = other.ty.base().clone();
         *constant = Expr::literal(Value::default_of(&ty), ty);
+    }
+}
+
+/// Whether the types of a constant and a column let them be compared: a text may stand for anything, an array of texts not.
+fn fits(constant: &Type, other: &Type) -> bool {
+    match (constant.base(), other.base()) {
+        (Type::Tuple(a), Type::Tuple(b)) => a.len() == b.len() && a.iter().zip(b.iter()).all(|(a, b)| fits(&a.1, &b.1)),
+        (own, other) => own.is_string() || !own.is_compound() && !other.is_compound(),
     }
 }

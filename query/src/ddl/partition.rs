@@ -293,7 +293,9 @@ fn same_structure(from: &TableSchema, into: &TableSchema) -> Result<()> {
     if !is_same_key(&from.sort_key_text, &into.sort_key_text) || descending(from) != descending(into) {
         return Err(Error::new(Code::BadArguments, "Tables have different ordering."));
     }
-    if !is_same_key(&from.partition_key_text, &into.partition_key_text) {
+    // Earlier builds kept `(a, a)` as `a`, and name its partitions so.
+    let as_many = from.partition_key.len() == into.partition_key.len();
+    if !as_many || !is_same_key(&from.partition_key_text, &into.partition_key_text) {
         return Err(Error::new(Code::BadArguments, "Tables have different partition key."));
     }
     if !is_same_key(primary_key(from), primary_key(into)) {

@@ -166,6 +166,12 @@ fn uses(e: &Expr, negated: bool, columns: Columns<'_>, key: &[Part]) -> bool {
             ("ifNull" | "coalesce", [a, b]) if !negated && b.as_literal().and_then(|v| v.as_i128()) == Some(0) => {
                 uses(a, false, columns, key)
             }
+            ("if", [condition, yes, no]) => {
+                let holds = condition.as_literal().and_then(|v| v.as_i128()).map(|n| n != 0);
+                let taken = holds.map(|holds| if holds { yes } else { no });
+                // Only a branch that has the call's type stands for it.
+                taken.is_some_and(|taken| taken.ty == e.ty && uses(taken, negated, columns, key))
+            }
             ("not", [a]) => uses(a, !negated, columns, key),
             ("isNull" | "isNotNull" | "empty" | "notEmpty", [a]) => is(a, false),
             ("like" | "notLike" | "startsWith" | "match", [a, b]) => {

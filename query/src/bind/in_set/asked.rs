@@ -39,7 +39,7 @@ impl Binder<'_> {
         let name = if let ([name], false) = (parts, s.is_earlier) { Some(name.value.as_str()) } else { None };
         let is_renamed =
             |name: &&str| s.sources.iter().any(|t| t.alias.as_deref() == Some(*name) && t.own_name() != Some(*name));
-        if let Some(name) = name.filter(is_renamed) {
+        if let Some(name) = name.filter(is_renamed).filter(|_| !self.is_of_view(s)) {
             // ClickHouse means what has the alias.
             return Err(Error::unsupported(format!("IN {name}, which is also an alias in FROM (write a subquery)")));
         }
