@@ -159,6 +159,32 @@ def test_an_exception_is_the_last_answer_of_an_insert(client, cancels):
     assert client.process_ordinary_query("SELECT 7") == [(7,)]
 
 
+def send_blocks(client, blocks, table=""):
+    """Each of one row, with UInt8 columns of these names; and their end."""
+    for names, row in blocks:
+        client.connection.send_data(RowOrientedBlock([(name, "UInt8") for name in names], [row]), table_name=table)
+    client.connection.send_data(RowOrientedBlock())
+
+
+@pytest.mark.parametrize("source", ["VALUES", "SELECT * FROM input('a UInt8, b UInt8') FORMAT Native"])
+def test_blocks_of_an_insert_go_by_names(client, source):
+    client.execute("CREATE TABLE t (a UInt8, b UInt8) ENGINE = MergeTree ORDER BY a")
+    client.connection.send_query(f"INSERT INTO t {source}")
+    client.connection.send_external_tables(None)
+    client.receive_sample_block()
+    send_blocks(client, [("a", [1]), ("ba", [3, 2]), ("ab", [4, 5])])
+    client.receive_end_of_query()
+    assert client.execute("SELECT * FROM t ORDER BY a") == [(1, 0), (2, 3), (4, 5)]
+
+
+@pytest.mark.parametrize("blocks, code", [([("aa", [1, 2])], 44), ([("a", [1]), ("ab", [2, 3])], 10)])
+def test_no_column_of_an_external_table_gets_lost(client, blocks, code):
+    client.execute("SELECT 1")
+    client.connection.send_query("SELECT * FROM e")
+    send_blocks(client, blocks, "e")
+    assert client.connection.receive_packet().exception.code == code
+
+
 @pytest.mark.parametrize("end", [";", " ;\n", " -- why", " /* why */;"])
 def test_blocks_follow_values_that_have_no_rows(client, end):
     client.execute("CREATE TABLE t (a UInt8) ENGINE = MergeTree ORDER BY a")

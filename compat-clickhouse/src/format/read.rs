@@ -442,7 +442,9 @@ impl BlockReader {
                 Some(given) if given.block.rows == 0 => {}
                 Some(mut given) => {
                     self.drop_unknown(&mut given.block)?;
-                    self.add_missing(&mut given, input)?;
+                    // Where the table's defaults count, only a Date32 is needed, which the table would begin in 1900.
+                    let by_table = self.options.defaults_for_omitted_fields;
+                    self.add_missing(&mut given, input, |_, ty| !by_table || *ty == Type::Date32)?;
                     return Ok(Some(given));
                 }
             }
@@ -465,11 +467,15 @@ impl BlockReader {
         self.options.native_types.check(block, &self.columns)
     }
 
-    /// Gives a block those of the columns that it lacks, with their types' defaults. Where the table's defaults count, it needs
-    /// only a Date32, which the table would begin in 1900.
-    fn add_missing(&self, given: &mut Given, input: &mut dyn Input) -> Result<()> {
+    /// Gives a block those of the `needed` columns that it lacks, with their types' defaults.
+    pub(super) fn add_missing(
+        &self,
+        given: &mut Given,
+        input: &mut dyn Input,
+        needed: impl Fn(&str, &Type) -> bool,
+    ) -> Result<()> {
         let (rows, by_table) = (given.block.rows, self.options.defaults_for_omitted_fields);
-        for (name, ty) in self.columns.iter().filter(|(_, ty)| !by_table || *ty == Type::Date32) {
+        for (name, ty) in self.columns.iter().filter(|(name, ty)| needed(name.as_str(), ty)) {
             if !given.block.columns.iter().any(|(own, ..)| own == name) {
                 input.hold(rows.saturating_mul(copies::of_default(ty)))?;
                 let mut defaults = ColumnBuilder::new(ty);

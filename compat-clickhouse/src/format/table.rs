@@ -6,6 +6,7 @@ use crate::input::Input;
 use olly_query::expr::copies;
 use olly_types::budget::Reservation;
 use olly_types::{Result, Type};
+use std::collections::HashSet;
 
 /// All rows of some data, with the defaults of their types where the data has no values.
 ///
@@ -33,7 +34,7 @@ pub async fn given(
     options: &FormatOptions,
 ) -> Result<Option<Given>> {
     let mut blocks = reader(name, columns, options)?;
-    let mut all = Vec::new();
+    let mut all: Vec<Given> = Vec::new();
     while let Some(Given { block: mut read, defaults }) = blocks.next(source).await? {
         let taken = |(name, _): &(String, Type)| {
             let at = read.columns.iter().position(|(own, ..)| own == name)?;
@@ -46,6 +47,12 @@ pub async fn given(
         all.push(Given { block, defaults });
     }
     if all.len() > 1 {
+        // Blocks of Native and JSONColumns each name their own columns.
+        let named: HashSet<String> =
+            all.iter().flat_map(|given| &given.block.columns).map(|(name, ..)| name.clone()).collect();
+        for given in all.iter_mut().filter(|given| given.block.columns.len() < named.len()) {
+            blocks.add_missing(given, source, |name, _| named.contains(name))?;
+        }
         let arrays = all.iter().flat_map(|given| &given.block.columns);
         source.hold(arrays.map(|(_, _, array)| copies::whole(array)).sum())?;
     }

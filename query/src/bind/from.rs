@@ -429,7 +429,7 @@ fn using_names_differ(from: &ast::From) -> Result<()> {
 
 /// 44 for a name that the structure of a table function has twice: both columns would have the values of the first.
 fn declared_names_differ(from: &ast::From, s: &Scope<'_>) -> Result<()> {
-    const WITH_STRUCTURE: [&str; 5] = ["file", "format", "generateRandom", "null", "values"];
+    const WITH_STRUCTURE: [&str; 6] = ["file", "format", "generateRandom", "input", "null", "values"];
     for (table, source) in super::select::tables(from).zip(&s.sources) {
         let ast::TableExprKind::Function(f) = &table.kind else { continue };
         if !WITH_STRUCTURE.iter().any(|name| f.name.eq_ignore_ascii_case(name)) {

@@ -67,6 +67,11 @@ impl Block {
         if blocks.len() == 1 {
             return Ok(blocks.into_iter().next());
         }
+        let wider = blocks.iter().filter(|b| b.columns.len() > first.columns.len());
+        let is_new = |name: &str| first.columns.iter().all(|(n, ..)| n != name);
+        if let Some((name, ..)) = wider.flat_map(|b| &b.columns).find(|(name, ..)| is_new(name.as_str())) {
+            return Err(Error::new(Code::NotFoundColumnInBlock, format!("Not found column {name} in the first block")));
+        }
         let mut columns = Vec::with_capacity(first.columns.len());
         for (at, (name, ty, _)) in first.columns.iter().enumerate() {
             let mut parts: Vec<&dyn Array> = Vec::with_capacity(blocks.len());

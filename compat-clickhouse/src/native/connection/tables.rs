@@ -8,6 +8,7 @@ use crate::native::packet::{self, MAX_NAME, client, server};
 use olly_query::engine::Session;
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result};
+use std::collections::HashSet;
 use tokio::io::AsyncWrite;
 
 /// Most external tables of one query, and most scalars.
@@ -21,6 +22,19 @@ pub(super) struct Sent {
     pub tables: Vec<(String, Block)>,
     pub scalars: Vec<(String, Block)>,
     _held: Reservation,
+}
+
+/// The blocks of an external table as one.
+fn as_table(blocks: Vec<Block>) -> Result<Option<Block>> {
+    let mut seen = HashSet::new();
+    for (name, ..) in blocks.iter().take(1).flat_map(|first| &first.columns) {
+        // Both columns would have the values of the first.
+        if !seen.insert(name.clone()) {
+            let text = format!("Cannot add column {name}: column with this name already exists");
+            return Err(Error::new(Code::IllegalColumn, text));
+        }
+    }
+    Block::joined(blocks)
 }
 
 impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
@@ -47,7 +61,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                 }
                 let mut all = Vec::with_capacity(tables.len());
                 for (name, blocks) in tables {
-                    let table = Block::joined(blocks)
+                    let table = as_table(blocks)
                         .map_err(|e| Error { message: format!("external table {name}: {}", e.message), ..e })?;
                     all.extend(table.map(|table| (name, table)));
                 }
