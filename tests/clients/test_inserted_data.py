@@ -61,6 +61,7 @@ TABLES = [
     ("x Array(Int8) DEFAULT [7]", {"x": [[1, None], None, [2]]}),
     ("x Array(String)", {"x": pa.array([[None], [None]], pa.list_(pa.string()))}),
     ("x Map(String, Int8)", {"x": pa.array([[("b", 1), ("c", None)], None], pa.map_(pa.string(), pa.int8()))}),
+    ("x Nested(keys String, values Int32)", {"x": pa.array([[("b", 1), ("c", None)], None], pa.map_(pa.string(), pa.int8()))}),
     ("x Tuple(a Nullable(Int8), b String)", {"x": [{"a": 1, "b": "z"}, None, {"a": None, "b": None}]}),
     ("x Nested(a Int32, b String)", {"x": [[{"a": 1, "b": "x"}, None], None]}),
     ("x UUID, y Array(IPv6)", {"x": pa.array([bytes(range(16))], pa.binary(16)), "y": pa.array([[bytes(range(16))]], pa.list_(pa.binary(16)))}),
@@ -86,6 +87,7 @@ WRITTEN = [
     ("x DateTime, y DateTime64(3)", "Avro", "SELECT toDate('2020-01-01') AS x, x AS y"),
     ("x Decimal(18, 4)", "Avro", "SELECT toDecimal64(1.25, 2) AS x"),
     ("x Date32, y Date32", "Native", "SELECT arrayJoin([toDate32(5), NULL]) AS x, 1 AS unknown"),
+    ("x Int8", "Native", "SELECT arrayJoin(['a', NULL])::Nullable(Enum8('a' = 5)) AS x"),
     ("x DateTime", "BSONEachRow", "SELECT toDateTime64('2020-01-01', 3) AS x"),
 ]
 
@@ -201,6 +203,25 @@ def test_input_has_its_structure_whatever_the_data_has(db, peer, name):
     data = peer.session.query("SELECT 2 AS b, 0 AS z, 300 AS a", name).bytes()
     db.query(f"INSERT INTO t SELECT * FROM input('a UInt8, b Float32, c Int8') FORMAT {name}", data)
     assert db.query("SELECT * FROM t", fmt="TSV") == "44\t2\t0\n"
+
+
+@pytest.mark.parametrize("name", ["Native", "ArrowStream", "Parquet"])
+def test_an_external_table_has_its_structure_whatever_the_data_has(db, peer, name):
+    data = peer.session.query("SELECT 2 AS b, 0 AS z, 300 AS a", name).bytes()
+    body = b'--X\r\nContent-Disposition: form-data; name="e"\r\n\r\n' + data + b"\r\n--X--\r\n"
+    form = {"headers": {"Content-Type": "multipart/form-data; boundary=X"}, "e_format": name, "e_structure": "a UInt8, b Float32, c Int8"}
+    assert db.query("SELECT *, toTypeName(b) FROM e", body, fmt="TSV", **form) == "44\t2\t0\tFloat32\n"
+
+
+def test_parts_of_arrow_beside_the_whole(check, peer):
+    data = peer.session.query("SELECT map('a', 1) AS m, (1, 'x')::Tuple(a Int8, b String) AS s", "ArrowStream").bytes()
+    check("`m.values` Array(Int64), m Map(String, Int32), s Tuple(a Int8, b String), `s.a` Int8", "ArrowStream", data)
+
+
+@pytest.mark.parametrize("name", ["ArrowStream", "Parquet"])
+def test_days_begin_in_the_zone_of_the_session(check, peer, name):
+    data = peer.session.query("SELECT arrayJoin([toDate32('2020-01-02'), NULL]) AS a, toDate32('2020-01-03') AS b, a AS c", name).bytes()
+    check("a Nullable(DateTime), b DateTime64(3), c Nullable(DateTime('America/Lima'))", name, data, "session_timezone = 'Asia/Tokyo'")
 
 
 def test_batches_with_and_without_null_are_one_block(db):

@@ -16,6 +16,7 @@ use arrow::datatypes::{
     DataType, Decimal32Type, Decimal64Type, Decimal128Type, Decimal256Type, DecimalType, Field, Fields, Int64Type,
     TimeUnit, UInt32Type,
 };
+use olly_query::func::coerce::{coerce, with_nulls};
 use olly_types::batch::value_bytes;
 use olly_types::text::Zone;
 use olly_types::ty::{IntervalUnit, carrier_field};
@@ -50,6 +51,7 @@ pub(super) struct Wanted {
     by_table: bool,
     /// The session's; None where times that a column does not hold are errors.
     zone: Option<Zone>,
+    session: Zone,
     rules: ColumnRules,
 }
 
@@ -57,7 +59,7 @@ impl Wanted {
     pub fn new(columns: &[(String, Type)], options: &FormatOptions, rules: ColumnRules) -> Wanted {
         let (null_as_default, by_table) = (options.text.null_as_default, options.defaults_for_omitted_fields);
         let zone = (!options.text.times_in_range).then_some(options.text.zone);
-        Wanted { columns: columns.to_vec(), null_as_default, by_table, zone, rules }
+        Wanted { columns: columns.to_vec(), null_as_default, by_table, zone, session: options.text.zone, rules }
     }
 
     /// Whether a column of the data may fill one of them, itself or by its fields.
@@ -91,7 +93,7 @@ impl Wanted {
 
     /// [`Wanted::block`], where a struct that is NULL stands for the default of its column: so in Arrow, not in Parquet.
     pub fn given(&self, batch: &RecordBatch, pinned: usize, room: BlockMemory<'_>) -> Result<Given> {
-        let mut given = Given::from(self.block(batch, pinned, room)?);
+        let mut given = Given::from(self.read(batch, pinned, room, true)?);
         for (name, ty) in self.columns.iter().filter(|_| self.null_as_default && self.by_table) {
             if let (Type::Tuple(_), Some(array)) = (ty, batch.column_by_name(name))
                 && array.null_count() > 0
@@ -104,13 +106,22 @@ impl Wanted {
 
     /// What a batch has of them; its other columns are not looked at. `pinned`: the memory that its arrays are parts of.
     pub fn block(&self, batch: &RecordBatch, pinned: usize, room: BlockMemory<'_>) -> Result<Block> {
+        self.read(batch, pinned, room, false)
+    }
+
+    fn read(&self, batch: &RecordBatch, pinned: usize, room: BlockMemory<'_>, is_arrow: bool) -> Result<Block> {
         if batch.num_columns() == 0 && batch.num_rows() > 0 || batch.num_rows() > MAX_ROWS {
             return Err(bad(format!("a batch of {} rows in {} columns", batch.num_rows(), batch.num_columns())));
         }
         let names: Vec<String> = self.columns.iter().map(|(name, _)| name.clone()).collect();
         let mut out = Block { columns: Vec::new(), rows: batch.num_rows() };
-        let mut import =
-            Import { null_as_default: self.null_as_default, zone: self.zone, room: Some(room), ..Import::default() };
+        let mut import = Import {
+            null_as_default: self.null_as_default,
+            zone: self.zone,
+            session: self.session,
+            room: Some(room),
+            ..Import::default()
+        };
         for (field, array) in batch.schema().fields().iter().zip(batch.columns()) {
             let called = self.name_of(field, batch)?;
             let own = self.columns.iter().find(|(name, _)| name == called).map(|(_, ty)| ty.clone());
@@ -129,11 +140,42 @@ impl Wanted {
             }
         }
         super::flatten::flatten(&mut out, &names)?;
+        if is_arrow {
+            self.add_parts(batch, &mut import, &mut out)?;
+        }
         let lacks = |name: &&String| self.rules.needs_all && !out.columns.iter().any(|(own, ..)| own == *name);
         if let Some(name) = names.iter().find(lacks) {
             return Err(Error::new(Code::ThereIsNoColumn, format!("Column '{name}' is not present in the data")));
         }
         Ok(out)
+    }
+
+    /// Fills the columns that are still missing with a map's `keys` and `values`, and with the fields of what has a column as a whole.
+    fn add_parts(&self, batch: &RecordBatch, import: &mut Import<'_>, out: &mut Block) -> Result<()> {
+        import.is_whole = false;
+        for (field, array) in batch.schema().fields().iter().zip(batch.columns()) {
+            let has = |name: &String| out.columns.iter().any(|(own, ..)| own == name);
+            let map = array.as_map_opt();
+            if !(map.is_some() || has_struct(field.data_type()) && has(field.name())) {
+                continue;
+            }
+            let is_part = |name: &String| name.strip_prefix(field.name().as_str()).is_some_and(|r| r.starts_with('.'));
+            let names = self.columns.iter().map(|(name, _)| name);
+            let missing: Vec<String> = names.filter(|&name| is_part(name) && !has(name)).cloned().collect();
+            if missing.is_empty() {
+                continue;
+            }
+            let array = map.map_or_else(|| Ok(Arc::clone(array)), entries_of)?;
+            let field = Field::new(field.name(), array.data_type().clone(), true);
+            let (ty, array) = import.column(&array, &field, self.of_fields(&field).as_ref())?;
+            let mut parts = Block { columns: vec![(field.name().clone(), ty, array)], rows: out.rows };
+            super::flatten::flatten(&mut parts, &missing)?;
+            import.reserve(parts.bytes() as usize, 1)?;
+            for (name, ty, array) in parts.columns {
+                out.columns.push((name, ty, copied(&array)?));
+            }
+        }
+        Ok(())
     }
 
     /// What a struct, or a list of them, is wanted as whose fields have columns (`Events.Name`); None where none has.
@@ -168,6 +210,16 @@ fn has_struct(ty: &DataType) -> bool {
     }
 }
 
+/// Maps as lists of structs with the fields `keys` and `values`.
+fn entries_of(map: &MapArray) -> Result<ArrayRef> {
+    let (fields, parts, nulls) = map.entries().clone().into_parts();
+    let named = fields.iter().zip(["keys", "values"]).map(|(field, name)| field.as_ref().clone().with_name(name));
+    let pairs = StructArray::try_new(named.collect::<Fields>(), parts, nulls).map_err(bad)?;
+    let item = Arc::new(Field::new("item", pairs.data_type().clone(), true));
+    let list = ListArray::try_new(item, map.offsets().clone(), Arc::new(pairs), map.nulls().cloned()).map_err(bad)?;
+    Ok(Arc::new(list))
+}
+
 /// The same values in buffers of their own.
 fn copied(array: &ArrayRef) -> Result<ArrayRef> {
     // Of views `compact` keeps the mask.
@@ -193,6 +245,8 @@ pub(super) struct Import<'a> {
     null_as_default: bool,
     /// As [`Wanted::zone`].
     zone: Option<Zone>,
+    /// The zone in which days begin that are wanted as times without one.
+    session: Zone,
     /// The column at hand fills one of the table's, not one for each of its fields.
     is_whole: bool,
 }
@@ -401,7 +455,18 @@ impl Import<'_> {
                 )
             }
             DataType::FixedSizeBinary(n) if *n > 0 => plain(Type::FixedString(*n as u32), Arc::clone(array)),
-            DataType::Date32 => plain(Type::Date32, days_within(cast(&DataType::Int32)?, wanted)?),
+            DataType::Date32 => {
+                let days = days_within(cast(&DataType::Int32)?, wanted)?;
+                // The insert's cast would take midnight in the server's zone.
+                let zone = Some(Arc::from(self.session.name()));
+                let (ty, zoned) = match wanted.filter(|_| self.session != olly_query::time::SERVER) {
+                    Some(ty @ Type::DateTime(None)) => (ty, Type::DateTime(zone)),
+                    Some(ty @ Type::DateTime64(scale, None)) => (ty, Type::DateTime64(*scale, zone)),
+                    _ => return plain(Type::Date32, days),
+                };
+                self.reserve(days.len(), 16)?;
+                plain(ty.clone(), with_nulls(coerce(&days, &Type::Date32, &zoned)?, &days)?)
+            }
             DataType::Date64 => {
                 let seconds = cast(&DataType::Int64)?.as_primitive::<Int64Type>().unary::<_, Int64Type>(|ms| ms / 1000);
                 // A DateTime, as in ClickHouse; but a column that holds other days is not to get them wrapped.

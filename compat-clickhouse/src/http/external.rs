@@ -8,7 +8,7 @@ use crate::input::{Held, Slice, parameter_text};
 use olly_query::sql::lexer::{Lexer, TokenKind, unquote};
 use olly_types::budget::Reservation;
 use olly_types::{Code, Error, Result, Type, limits};
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 /// The files of a form; its other fields go to `p`.
 pub(super) fn files(fields: Vec<multipart::Part>, p: &mut Parameters) -> Result<Vec<multipart::Part>> {
@@ -37,16 +37,28 @@ pub(super) fn files(fields: Vec<multipart::Part>, p: &mut Parameters) -> Result<
     Ok(files)
 }
 
+/// The tables of a form, by their names.
+#[derive(Default)]
+pub(super) struct Tables {
+    pub rows: Vec<(String, Block)>,
+    /// Of those whose format has brought other types, or fewer columns.
+    pub structures: HashMap<String, Vec<(String, Type)>>,
+}
+
 /// Files as tables; those of one name are one table. `held` grows by their rows.
 pub(super) async fn tables(
     files: Vec<multipart::Part>,
     p: &Parameters,
     options: &FormatOptions,
     held: &mut Reservation,
-) -> Result<Vec<(String, Block)>> {
+) -> Result<Tables> {
+    let mut structures = HashMap::new();
     let mut named: BTreeMap<String, Vec<Block>> = BTreeMap::new();
     for file in files {
-        let block = rows_of(&file, p, options, held).await?;
+        let (block, columns) = rows_of(&file, p, options, held).await?;
+        if block.header() != columns {
+            structures.insert(file.name.clone(), columns);
+        }
         named.entry(file.name).or_default().push(block);
     }
     let mut tables = Vec::with_capacity(named.len());
@@ -56,15 +68,16 @@ pub(super) async fn tables(
         }
         tables.extend(Block::joined(blocks)?.map(|table| (name, table)));
     }
-    Ok(tables)
+    Ok(Tables { rows: tables, structures })
 }
 
+/// The rows of a file, and the columns that it is said to have.
 async fn rows_of(
     file: &multipart::Part,
     p: &Parameters,
     options: &FormatOptions,
     held: &mut Reservation,
-) -> Result<Block> {
+) -> Result<(Block, Vec<(String, Type)>)> {
     let get = |suffix: &str| {
         let wanted = format!("{}{suffix}", file.name);
         p.external.iter().find(|(n, _)| *n == wanted).map(|(_, v)| v.as_str())
@@ -85,7 +98,7 @@ async fn rows_of(
     let (before, mut source) = (held.bytes(), Slice(&file.data));
     let block = format::table(name, &columns, &mut Held::new(&mut source, held), options).await.map_err(bad)?;
     held.resize(before + sent_bytes(&file.name, &block))?;
-    Ok(block)
+    Ok((block, columns))
 }
 
 /// `name Type`; the name may be quoted.

@@ -11,7 +11,7 @@ use super::{Binder, Scope};
 use crate::expr::{Expr, ExprKind, SharedSet, ValueSet};
 use crate::sql::ast;
 pub(super) use asked::Members;
-use kinds::{array_depth, counts_by_number, is_numeric, is_time};
+use kinds::{array_depth, counts_by_number, is_numeric, is_time, loses_ticks};
 use olly_types::error::tried;
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -320,6 +320,9 @@ impl<'a> Binder<'a> {
                 return super::compare::no_member(n.to_string().as_bytes(), to, &self.env.context);
             }
             return Ok(Some(Value::Int(n as i64)));
+        }
+        if value.as_i128().is_some_and(|ticks| loses_ticks(ticks, &from, to)) {
+            return Ok(None);
         }
         let literal = Expr::literal(value.clone(), from.clone());
         let context = &self.env.context;

@@ -444,7 +444,7 @@ impl Binder<'_> {
             }
             Err(_) => {
                 let text = format!("Cannot infer common type for JOIN keys of types {} and {}", l.ty, r.ty);
-                return Err(Error::new(Code::TypeMismatch, text));
+                return Err(Error::new(Code::NoCommonType, text));
             }
         };
         Ok((super::coerce(l, &common, &self.env.context)?, super::coerce(r, &common, &self.env.context)?))

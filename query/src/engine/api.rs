@@ -34,6 +34,8 @@ pub struct QueryText {
     pub read_only: bool,
     /// External tables: name and rows.
     pub external: Vec<(String, Block)>,
+    /// The columns of external tables by their names, where the rows may have other types, or lack some.
+    pub structures: HashMap<String, Vec<(String, Type)>>,
     /// What another server has computed for its query: `__getScalar('name')`.
     pub scalars: Vec<(String, Block)>,
     /// What the client says of itself, for the query log.

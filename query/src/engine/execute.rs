@@ -296,8 +296,9 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
     );
     env.scalars = query.scalars;
     env.port = query.client.port;
+    let described = crate::insert::with_structures(&mut env, &query.structures);
     let env = Arc::new(env);
-    let outcome = statement_outcome(&env, &statement, &query.sql, query.cut);
+    let outcome = described.and_then(|()| statement_outcome(&env, &statement, &query.sql, query.cut));
     let (header, source): (Vec<_>, Box<dyn BlockSource>) = match outcome {
         Ok(Outcome::Block(block)) => (block.header(), Box::new(OneBlock(Some(block)))),
         Ok(Outcome::Stream(outputs, source)) => (outputs.into_iter().map(|o| (o.name, o.ty)).collect(), source),

@@ -430,7 +430,9 @@ impl Completer {
                     return Err(Error::new(Code::CannotInsertNullInOrdinaryColumn, text));
                 }
                 // Without a DEFAULT that counts, a format's NULL is the default of the data's type, cast as its other values are.
-                if self.by_table.is_none_or(|counts| counts && def.default.is_some()) {
+                // That of an Enum would be the number of its first member.
+                let is_counted = from.base().is_enum() && to.base().is_number();
+                if is_counted || self.by_table.is_none_or(|counts| counts && def.default.is_some()) {
                     let both = match mask.take() {
                         Some(m) => arrow::compute::or(&m, &nulls).map_err(crate::expr::internal)?,
                         None => nulls,

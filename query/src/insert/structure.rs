@@ -8,7 +8,7 @@ use crate::sql::ast::{self, ExprKind, Literal, TableExprKind};
 use crate::sql::display::{format_expr, quote_ident};
 use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
 use olly_types::{Result, TableId, Type};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 /// Changes a query that gives the columns of `file`, `format` or `generateRandom` as they are; `columns`: those of `table` that it fills.
@@ -124,6 +124,20 @@ fn failing(column: &str, ty: &Type) -> String {
         format!("The data lacks a value for {column}, whose DEFAULT reads a column that the data does not fill");
     let (ty, message) = (format_expr(&text(&ty.to_string())), format_expr(&text(&message)));
     format!("[defaultValueOfTypeName({ty})][throwIf(1, {message})]")
+}
+
+/// Gives the external tables of a query the columns that are told of them.
+pub(crate) fn with_structures(env: &mut QueryEnv, structures: &HashMap<String, Vec<(String, Type)>>) -> Result<()> {
+    if structures.is_empty() {
+        return Ok(());
+    }
+    let beside = Arc::new(env.again());
+    for (name, block) in &mut env.external {
+        if let Some(columns) = structures.get(name.as_str()) {
+            *block = with_defaults(&beside, &Given::from(block.clone()), columns, &BTreeMap::new())?;
+        }
+    }
+    Ok(())
 }
 
 /// Data in these columns, with the values of their `defaults` where it leaves some out.

@@ -34,7 +34,19 @@ impl Binder<'_> {
         let is_one = is_call && !matches!(right.ty.base(), Type::Array(_) | Type::Tuple(_));
         let found = match right.ty.base() {
             Type::Array(_) if array_depth(&right.ty) > array_depth(&left.ty) => {
-                call_named("has", vec![right, left.clone()], context)?
+                let mut all = vec![call_named("has", vec![right, left.clone()], context)?];
+                // A tuple with NULL is in no array, although `has` finds it. The tuples inside of it are not looked at.
+                if let Type::Tuple(types) = left.ty.base()
+                    && !null_is_value
+                    && types.iter().any(|(_, ty)| ty.is_nullable())
+                {
+                    for element in self.copied_elements(&left, types.len())? {
+                        if element.ty.is_nullable() {
+                            all.push(call_named("isNotNull", vec![element], context)?);
+                        }
+                    }
+                }
+                self.connective("and", all)?
             }
             ty => {
                 let tuple = |ty: &Type| matches!(ty.base(), Type::Tuple(_));

@@ -1,6 +1,7 @@
 //! Kinds of types, by which IN tells how its sides meet.
 
 use olly_types::Type;
+use olly_types::ty::Wide;
 
 /// Whether a date, a time or a member of an Enum is sought among values of another type by the number that it is stored as.
 pub(super) fn counts_by_number(from: &Type, to: &Type) -> bool {
@@ -9,6 +10,13 @@ pub(super) fn counts_by_number(from: &Type, to: &Type) -> bool {
         Type::Date => in_days,
         _ => (to.is_integer() || to.is_wide_integer()) && (in_days || matches!(from, Type::Date | Type::DateTime(_))),
     }
+}
+
+/// Whether a time has digits behind the point that a decimal has not.
+pub(super) fn loses_ticks(ticks: i128, from: &Type, to: &Type) -> bool {
+    let (Type::DateTime64(digits, _) | Type::Time(Some(digits))) = from else { return false };
+    let (Type::Decimal(_, kept) | Type::Wide(Wide::Decimal(_, kept))) = to else { return false };
+    ticks % 10i128.pow(u32::from(digits.saturating_sub(*kept))) != 0
 }
 
 /// A number, or an array or tuple of them.
