@@ -7,7 +7,7 @@ use crate::func::{Call, EvalContext};
 use arrow::array::{ArrayRef, AsArray};
 use arrow::datatypes::Int64Type;
 use olly_types::text::{Zone, civil_from_days, days_from_civil};
-use olly_types::ty::IntervalUnit;
+use olly_types::ty::{FIRST_DAY, IntervalUnit, LAST_DAY, LAST_DAY_OF_TABLE};
 use olly_types::{Result, Type};
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
@@ -215,10 +215,6 @@ pub fn whole_seconds(times: &ArrayRef, precision: u8) -> Option<Vec<u32>> {
     if precision == 9 { divided(ticks, |t| t / 1_000_000_000) } else { divided(ticks, |t| t / unit) }
 }
 
-/// 0000-01-01 and 9999-12-31: ClickHouse moves a DateTime64 by days no further, and takes the parts of no later one.
-const FIRST_DAY: i64 = -719_528;
-const LAST_DAY: i64 = 2_932_896;
-
 /// `days` since the epoch, at `time` seconds of the day, moved by months; the day is cut to the month's length. Beyond the years 0 to
 /// 9999 it is their first or last second.
 fn add_months(days: i64, time: i64, months: i64) -> (i64, i64) {
@@ -314,7 +310,7 @@ pub fn add(call: &Call<'_>, base: usize, amounts: &Vals<i64>, unit: Option<Inter
             let months = matches!(unit, Month | Quarter | Year);
             let days = match call.result.base() {
                 // ClickHouse moves them no further than its table of days goes, before it wraps.
-                Type::Date | Type::DateTime(_) if months => days.min(olly_types::ty::LAST_DATE32),
+                Type::Date | Type::DateTime(_) if months => days.min(LAST_DAY_OF_TABLE),
                 Type::DateTime(_) | Type::DateTime64(..) if !months => days.clamp(FIRST_DAY, LAST_DAY),
                 _ => days,
             };

@@ -19,7 +19,7 @@ use arrow::datatypes::{
 use olly_query::func::coerce::{coerce, with_nulls};
 use olly_types::batch::value_bytes;
 use olly_types::text::Zone;
-use olly_types::ty::{IntervalUnit, carrier_field};
+use olly_types::ty::{FIRST_DAY, IntervalUnit, LAST_DAY, carrier_field};
 use olly_types::value::array_of;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -548,8 +548,7 @@ fn days_within(days: ArrayRef, wanted: Option<&Type>) -> Result<ArrayRef> {
         Some(ty @ Type::DateTime(_)) => (ty, 0..=49_709),
         Some(ty @ Type::DateTime64(9, _)) => (ty, -106_751..=106_751),
         Some(ty) if ty.is_number() => return Ok(days),
-        // The years 0 to 9999.
-        _ => (&Type::Date32, -719_528..=2_932_896),
+        _ => (&Type::Date32, FIRST_DAY as i32..=LAST_DAY as i32),
     };
     match days.as_primitive::<arrow::datatypes::Int32Type>().iter().flatten().find(|day| !held.contains(day)) {
         Some(day) => {

@@ -12,6 +12,7 @@ use crate::block::Given;
 use crate::input::{Input, Slice, at_end, read_array, read_varint, read_vec};
 use arrow::datatypes::i256;
 use olly_types::text::{ColumnBuilder, Cursor, Room, civil_from_days, parse_text};
+use olly_types::ty::{FIRST_DAY, LAST_DAY};
 use olly_types::{Code, Error, Result, Type};
 use std::io::Read;
 
@@ -366,7 +367,7 @@ fn days(c: &mut Cursor<'_>, ty: &Type) -> Result<i64> {
     let held = match ty {
         Type::Date => 0..=65_535,
         Type::DateTime(_) => 0..=49_709,
-        _ => -719_528..=2_932_896,
+        _ => FIRST_DAY..=LAST_DAY,
     };
     if held.contains(&day) {
         return Ok(day);

@@ -24,7 +24,7 @@ const TEXTS: u64 = 1 << 25;
 /// Bytes of the widest decimal.
 const DECIMAL: u64 = 32;
 /// The Julian day of 1970-01-01.
-const FIRST_DAY: i128 = 2_440_588;
+const EPOCH: i128 = 2_440_588;
 
 /// The memory of a file's pages.
 #[derive(Default)]
@@ -285,7 +285,7 @@ fn check_times(mut values: &[u8]) -> Result<()> {
         && let Some((day, rest)) = rest.split_first_chunk::<4>()
     {
         let day = i128::from(i32::from_le_bytes(*day));
-        if i64::try_from((day - FIRST_DAY) * 86_400_000_000_000 + i128::from(i64::from_le_bytes(*of_day))).is_err() {
+        if i64::try_from((day - EPOCH) * 86_400_000_000_000 + i128::from(i64::from_le_bytes(*of_day))).is_err() {
             let text = format!("INT96 timestamp out of range of DateTime64(9): julian day {day}");
             return Err(Error::new(Code::ValueIsOutOfRangeOfDataType, text));
         }

@@ -1,6 +1,6 @@
 //! Settings, functions, formats, running and finished queries.
 
-use super::{Table, Tables, flag, s, seconds, u};
+use super::{Table, Tables, date, flag, s, seconds, u};
 use crate::native::REVISION;
 use crate::service::version_of;
 use olly_query::engine::{
@@ -242,7 +242,7 @@ fn query_log(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
         let mut row = vec![
             s(host),
             Value::Int(event),
-            Value::UInt(end.0.div_euclid(86_400_000_000_000).clamp(0, 65_535) as u64),
+            date(end),
             seconds(end),
             Value::Int(end.0.div_euclid(1_000)),
             seconds(r.started),

@@ -175,6 +175,11 @@ pub(crate) fn seconds(t: olly_types::UnixNanos) -> Value {
     Value::UInt(t.0.div_euclid(1_000_000_000).clamp(0, i64::from(u32::MAX)) as u64)
 }
 
+/// A Date.
+fn date(t: olly_types::UnixNanos) -> Value {
+    Value::UInt(t.0.div_euclid(86_400_000_000_000).clamp(0, 65_535) as u64)
+}
+
 /// How the query's settings want formats to be read and written.
 fn format_options(cx: &SystemContext<'_>) -> Result<FormatOptions> {
     FormatOptions::read(cx.settings, cx.engine.clock.now().0.div_euclid(1_000_000_000))

@@ -4,7 +4,7 @@
 //! sees are named.
 
 use super::catalog::schemas;
-use super::{Table, Tables, s, seconds, u, uuid};
+use super::{Table, Tables, date, s, seconds, u, uuid};
 use olly_query::engine::{SystemContext, partition_id_of};
 use olly_types::part_log::{Happened, PartEvent};
 use olly_types::partition::shown;
@@ -39,7 +39,7 @@ fn part_log(tables: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> 
         let mut row = vec![s(&facts.host_name), s(facts.version)];
         row.extend(kinds(e.what).map(Value::Int));
         row.extend([
-            Value::UInt(e.at.0.div_euclid(86_400_000_000_000).clamp(0, 65_535) as u64),
+            date(e.at),
             seconds(e.at),
             Value::Int(e.at.0.div_euclid(1_000)),
             u(e.elapsed_ns / 1_000_000),

@@ -5,7 +5,7 @@ use super::hints::hint;
 use crate::expr::{Expr, ExprKind, eval};
 use crate::func::{Arg, Column, EvalContext, Family, Function, LowCardinality, Nulls, registry};
 use olly_types::batch::value_bytes;
-use olly_types::ty::{FIRST_DATE32, LAST_DATE32};
+use olly_types::ty::{FIRST_DAY_OF_TABLE, LAST_DAY_OF_TABLE};
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 
@@ -471,7 +471,7 @@ pub fn cast(expr: Expr, to: &Type, context: &EvalContext) -> Result<Expr> {
 fn signed_seconds(seconds: Expr, context: &EvalContext) -> Result<Expr> {
     const DAY: i64 = 86_400;
     const YEARS: (i64, i64) = (-62_167_219_200, 253_402_300_799);
-    const DAYS: (i64, i64) = (FIRST_DATE32 * DAY, LAST_DATE32 * DAY);
+    const DAYS: (i64, i64) = (FIRST_DAY_OF_TABLE * DAY, LAST_DAY_OF_TABLE * DAY);
     let number = |n: i64| Expr::literal(Value::Int(n), Type::Int64);
     let call = |name: &str, args: Vec<Expr>| call_named(name, args, context);
     let signed = call("reinterpretAsInt64", vec![seconds])?;

@@ -11,7 +11,7 @@ use super::select::with;
 use crate::expr::{Expr, ExprKind, ValueSet, may_fail};
 use crate::plan::{Alternative, Col, ColId, Join, Nulls, Pick, Plan};
 use crate::typing::are_exact;
-use olly_types::ty::FIRST_DATE32;
+use olly_types::ty::FIRST_DAY_OF_TABLE;
 use olly_types::value::array_of;
 use olly_types::{Result, Type, Value};
 use std::mem::replace;
@@ -222,7 +222,7 @@ impl Binder<'_> {
         if e.deterministic() && e.columns().iter().all(own) {
             let constant = e.rewrite(&mut |x| match x.kind {
                 ExprKind::Column(_) if x.ty == Type::Date32 => {
-                    Some(Expr::literal(Value::Int(FIRST_DATE32), Type::Date32))
+                    Some(Expr::literal(Value::Int(FIRST_DAY_OF_TABLE), Type::Date32))
                 }
                 ExprKind::Column(_) => Some(Expr::literal(Value::default_of(&x.ty), x.ty.clone())),
                 _ => None,

@@ -198,7 +198,7 @@ impl Binder<'_> {
             // WITH FILL says nothing here.
             let mut key = self.one_column(&o.expr, s)?;
             if let Some(locale) = &o.collate {
-                key = self.collated(key, locale, o.form.is_stored())?;
+                key = self.collated(key, locale, o.is_stored)?;
             }
             window.written += 1;
             window.tuple |= matches!(key.ty, Type::Tuple(_));

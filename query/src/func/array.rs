@@ -10,7 +10,7 @@ use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, ListArray, UInt32Array};
 use arrow::buffer::{NullBuffer, OffsetBuffer};
 use arrow::datatypes::UInt32Type;
-use olly_types::ty::{FIRST_DATE32, carrier_field};
+use olly_types::ty::{FIRST_DAY_OF_TABLE, carrier_field};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::cmp::Ordering;
 use std::sync::Arc;
@@ -170,7 +170,7 @@ pub(super) fn with_default(items: &ArrayRef, ty: &Type) -> Result<ArrayRef> {
 /// What ClickHouse fills gaps with where it asks the type and not the column: a Date32 begins in 1900 then.
 pub(crate) fn filler(ty: &Type) -> Value {
     match ty {
-        Type::Date32 => Value::Int(FIRST_DATE32),
+        Type::Date32 => Value::Int(FIRST_DAY_OF_TABLE),
         Type::LowCardinality(t) => filler(t),
         Type::Tuple(elements) => Value::Tuple(elements.iter().map(|(_, t)| filler(t)).collect()),
         _ => Value::default_of(ty),

@@ -5,7 +5,7 @@ use super::cast::{OnError, text_options};
 use super::num::*;
 use arrow::array::{ArrayRef, AsArray};
 use olly_types::text::{ColumnBuilder, DateTimeInput, TextOptions, parse_float, parse_text};
-use olly_types::ty::FIRST_DATE32;
+use olly_types::ty::FIRST_DAY_OF_TABLE;
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -83,7 +83,7 @@ pub(super) fn parse(
                 }
                 OnError::Fail => return Err(unread(e, text, to)),
                 OnError::Null | OnError::TextOrNull => out.append_null(),
-                OnError::Default if is_date32 => out.append_int(i128::from(FIRST_DATE32))?,
+                OnError::Default if is_date32 => out.append_int(i128::from(FIRST_DAY_OF_TABLE))?,
                 OnError::Default => out.append_default(),
             }
         }

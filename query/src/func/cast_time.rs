@@ -7,10 +7,10 @@ use super::{BehindTimes, EvalContext};
 use crate::time::{Offsets, temporal, whole_seconds, zone_of};
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes::UInt32Type;
+use olly_types::ty::{FIRST_DAY, LAST_DAY};
 use olly_types::{Code, Error, Result, Type};
 
-/// First and last day of Date32, in days since the epoch: 0000-01-01 and 9999-12-31.
-const DAYS: (i128, i128) = (-719_528, 2_932_896);
+const DAYS: (i128, i128) = (FIRST_DAY as i128, LAST_DAY as i128);
 /// First and last second of DateTime64, before the precision's own limits.
 const SECONDS: (i128, i128) = (-62_167_219_200, 253_402_300_799);
 

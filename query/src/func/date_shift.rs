@@ -7,7 +7,7 @@ use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality};
 use crate::time::{self, Instants, Offsets, zone_of};
 use arrow::array::ArrayRef;
 use olly_types::text::civil_from_days;
-use olly_types::ty::{FIRST_DATE32, IntervalUnit};
+use olly_types::ty::{FIRST_DAY_OF_TABLE, IntervalUnit};
 use olly_types::{Code, Error, Result, Type};
 
 const BASE: Function =
@@ -221,7 +221,7 @@ fn difference(call: &Call<'_>, whole: bool) -> Result<ArrayRef> {
 /// are a week earlier, and so are the first two of a DateTime64.
 fn week(day: i64, ty: &Type) -> i64 {
     let monday = day - (day + 3).rem_euclid(7);
-    let first = FIRST_DATE32 + if matches!(ty.base(), Type::DateTime64(..)) { 2 } else { 0 };
+    let first = FIRST_DAY_OF_TABLE + if matches!(ty.base(), Type::DateTime64(..)) { 2 } else { 0 };
     (monday + 8) / 7 - i64::from(day < first)
 }
 

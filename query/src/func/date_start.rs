@@ -8,7 +8,7 @@ use crate::time::{self, Instants, Offsets};
 use arrow::array::{ArrayRef, AsArray};
 use arrow::datatypes::UInt32Type;
 use olly_types::text::{Zone, civil_from_days, days_from_civil};
-use olly_types::ty::{FIRST_DATE32, IntervalUnit};
+use olly_types::ty::{FIRST_DAY_OF_TABLE, IntervalUnit};
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -233,8 +233,8 @@ fn start_in(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone, clam
                 let days = instants.local(row, &mut offsets).0.div_euclid(86_400);
                 let mut start = start_day(days, unit, n);
                 // ClickHouse's table of days begins in 1900, and so do the intervals of the days in it.
-                if matches!(unit, Day | Year) && *call.types[0].base() == Type::Date32 && days >= FIRST_DATE32 {
-                    start = start.max(FIRST_DATE32);
+                if matches!(unit, Day | Year) && *call.types[0].base() == Type::Date32 && days >= FIRST_DAY_OF_TABLE {
+                    start = start.max(FIRST_DAY_OF_TABLE);
                 }
                 if clamp && *call.result == Type::Date && days < 0 {
                     0

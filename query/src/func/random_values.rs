@@ -6,7 +6,7 @@ use crate::expr::metered::array_of;
 use arrow::array::{ArrayRef, AsArray};
 use arrow::datatypes::UInt64Type;
 use olly_types::text::TextOptions;
-use olly_types::ty::{FIRST_DATE32, LAST_DATE32, Wide};
+use olly_types::ty::{FIRST_DAY_OF_TABLE, LAST_DAY_OF_TABLE, Wide};
 use olly_types::{Code, Error, Result, Type, Value};
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
@@ -27,7 +27,7 @@ pub const FUNCTIONS: &[Function] = &[Function {
 
 /// One value in so many is NULL where it may be.
 const NULLS: u32 = 16;
-const DAYS: std::ops::RangeInclusive<i64> = FIRST_DATE32..=LAST_DATE32;
+const DAYS: std::ops::RangeInclusive<i64> = FIRST_DAY_OF_TABLE..=LAST_DAY_OF_TABLE;
 
 /// How long texts and arrays may be.
 #[derive(Clone, Copy)]

@@ -1,6 +1,6 @@
 //! Syntax tree of queries: SELECT with its clauses, and the operators between several.
 
-use super::ast::{CallForm, Expr, FunctionCall, Ident, SettingChange, Span, WindowSpec};
+use super::ast::{Expr, FunctionCall, Ident, SettingChange, Span, WindowSpec};
 
 /// `SELECT …`, or several joined by set operators.
 #[derive(Debug, Clone, PartialEq)]
@@ -272,8 +272,8 @@ pub struct OrderItem {
     pub nulls: Option<NullsOrder>,
     pub collate: Option<Vec<u8>>,
     pub fill: Option<Fill>,
-    /// Tells whether it is of a text of the catalog.
-    pub form: CallForm,
+    /// It is of a text of the catalog.
+    pub is_stored: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -12,7 +12,7 @@ use super::time::{parse_date, parse_datetime_basic};
 use super::wide::read_wide;
 use super::{DateTimeInput, MAX_DEPTH, TextOptions, parse_wide_decimal};
 use crate::error::{Code, Error, Result};
-use crate::ty::{Type, Wide};
+use crate::ty::{FIRST_DAY, LAST_DAY, Type, Wide};
 use crate::value::Value;
 use arrow::datatypes::i256;
 
@@ -296,7 +296,7 @@ pub(super) fn number(c: &mut Cursor<'_>, ty: &Type) -> Result<Number> {
 pub fn time_within(n: i128, ty: &Type, options: &TextOptions) -> Result<i128> {
     let within = match ty {
         Type::Date => n.clamp(0, 65_535),
-        Type::Date32 => n.clamp(-719_528, 2_932_896),
+        Type::Date32 => n.clamp(FIRST_DAY.into(), LAST_DAY.into()),
         _ => n.clamp(0, u32::MAX.into()),
     };
     if within != n && options.times_in_range {

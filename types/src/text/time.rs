@@ -275,7 +275,7 @@ fn days_of(year: i64, month: i64, day: i64) -> i64 {
     match (month, day) {
         (1..=12, 1..=31) => days_from_civil(year, month as u8, 1) + day - 1,
         // What ClickHouse takes a date for whose month or day cannot be.
-        _ => crate::ty::FIRST_DATE32,
+        _ => crate::ty::FIRST_DAY_OF_TABLE,
     }
 }
 

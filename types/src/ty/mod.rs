@@ -21,11 +21,14 @@ pub use wide::Wide;
 /// without a zone of their own have it in such a query. Neither the type's name nor the text of a value shows it.
 pub const SERVER_ZONE: &str = "=server";
 
-/// 1900-01-01 in days since the epoch: the first day of Date32 and DateTime64, the default of a Date32, and where ClickHouse's table
-/// of days begins.
-pub const FIRST_DATE32: i64 = -25_567;
-/// 2299-12-31 in days since the epoch: the last day of Date32 and DateTime64.
-pub const LAST_DATE32: i64 = 120_529;
+/// 0000-01-01 in days since the epoch: the first day of Date32. ClickHouse moves no DateTime64 beyond it.
+pub const FIRST_DAY: i64 = -719_528;
+/// 9999-12-31, the last one.
+pub const LAST_DAY: i64 = 2_932_896;
+/// 1900-01-01, where ClickHouse's table of days begins. It is what a Date32 gets for want of a value.
+pub const FIRST_DAY_OF_TABLE: i64 = -25_567;
+/// 2299-12-31, where that table ends.
+pub const LAST_DAY_OF_TABLE: i64 = 120_529;
 
 /// Unit of an Interval type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
@@ -63,7 +66,7 @@ pub enum Type {
     FixedString(u32),
     /// Days since 1970-01-01, 0..=65535.
     Date,
-    /// Days since 1970-01-01, 1900-01-01..=2299-12-31.
+    /// Days since 1970-01-01, from [`FIRST_DAY`] to [`LAST_DAY`].
     Date32,
     /// Seconds since the epoch, with an optional time zone (or [`SERVER_ZONE`]) for display and for functions of them.
     DateTime(Option<Arc<str>>),

@@ -53,7 +53,7 @@ impl Binder<'_> {
                         None => self.one_column(&o.expr, s)?,
                     };
                     if let Some(locale) = &o.collate {
-                        expr = self.collated(expr, locale, o.form.is_stored())?;
+                        expr = self.collated(expr, locale, o.is_stored)?;
                     }
                     // A function of keys before it decides nothing (ClickHouse leaves it out: -0 and 0 stay as they come).
                     let columns = expr.columns();

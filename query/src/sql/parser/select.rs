@@ -508,7 +508,6 @@ impl Parser<'_> {
             }
             fill = Some(f);
         }
-        let form = if self.options.stored { CallForm::Stored } else { CallForm::Call };
-        Ok(OrderItem { expr, descending, nulls, collate, fill, form })
+        Ok(OrderItem { expr, descending, nulls, collate, fill, is_stored: self.options.stored })
     }
 }
