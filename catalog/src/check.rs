@@ -75,6 +75,7 @@ pub(crate) fn schema(table: &TableSchema) -> Result<()> {
     if let Some(ttl) = &table.ttl {
         stored("TTL", ttl.column)?;
     }
+    table.grouped_mark.iter().try_for_each(|mark| stored("TTL GROUP BY", *mark))?;
     table.earlier_ttls.iter().try_for_each(|earlier| stored("earlier TTL", earlier.since))
 }
 

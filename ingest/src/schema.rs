@@ -439,7 +439,13 @@ fn retained(present: &TableSchema, wanted: TableSchema) -> Option<TableSchema> {
     if present.ttl_text != wanted.ttl_text {
         tracing::info!(table = &*present.name, from = %present.ttl_text, to = %wanted.ttl_text, "the configured retention has changed");
     }
-    Some(TableSchema { ttl: Some(ttl), earlier_ttls: Vec::new(), ttl_text: wanted.ttl_text, ..noted })
+    Some(TableSchema {
+        ttl: Some(ttl),
+        earlier_ttls: Vec::new(),
+        grouped_mark: None,
+        ttl_text: wanted.ttl_text,
+        ..noted
+    })
 }
 
 /// Gives the default tables that are there the configured retention, and creates those that are missing; returns when all data

@@ -106,7 +106,7 @@ impl Engine {
     }
 
     /// Whether the clock, which shows `now`, is in doubt.
-    fn doubts(&self, now: UnixNanos) -> bool {
+    pub(crate) fn doubts(&self, now: UnixNanos) -> bool {
         let mono = i64::try_from(self.catalog.clock.mono_nanos()).unwrap_or(i64::MAX);
         let at_start = || {
             let stores = || self.data.iter().filter_map(|g| g.data.as_ref()).map(|d| &d.store);

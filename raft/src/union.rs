@@ -9,7 +9,7 @@ use std::sync::atomic::Ordering::SeqCst;
 use olly_types::batch::Batch;
 use olly_types::port::{ScanColumn, ScanPlan, ScanRequest, ScanStream, TableSnapshot};
 use olly_types::schema::TableSchema;
-use olly_types::{Code, ColumnId, Error, Result, TableId, TenantId};
+use olly_types::{Code, ColumnId, Error, PartId, Result, TableId, TenantId};
 
 use crate::data_machine::Store;
 use crate::engine::Engine;
@@ -112,6 +112,11 @@ impl TableSnapshot for Union {
     fn with_extremes(&self, columns: &[ColumnId]) -> Option<Arc<dyn TableSnapshot>> {
         let shards = self.shards.iter().map(|s| s.with_extremes(columns).unwrap_or_else(|| Arc::clone(s))).collect();
         Some(Arc::new(Union { schema: Arc::clone(&self.schema), shards }))
+    }
+
+    fn of_parts(&self, parts: &[PartId]) -> Result<Arc<dyn TableSnapshot>> {
+        let shards = self.shards.iter().map(|s| s.of_parts(parts)).collect::<Result<_>>()?;
+        Ok(Arc::new(Union { schema: Arc::clone(&self.schema), shards }))
     }
 
     fn unflushed(&self) -> Vec<Batch> {

@@ -14,7 +14,7 @@ use olly_types::port::{
     ColumnSize, MergeInfo, Merges, PartInfo, Patience, Proposer, Settle, Settled, SnapshotSource, TableSnapshot,
     Verify, WriteBlock, Written,
 };
-use olly_types::{Code, Error, GroupId, PartId, Result, TableId, TenantId, limits};
+use olly_types::{Code, Error, GroupId, PartId, Result, TableId, TenantId, UnixNanos, limits};
 use tokio::sync::{OwnedRwLockReadGuard, RwLock};
 
 use crate::engine::Engine;
@@ -285,6 +285,10 @@ impl Proposer for Ports {
 
     fn are_stopped(&self, table: TableId, which: Merges) -> bool {
         self.engine.stopped.has(table, which)
+    }
+
+    fn doubts(&self, now: UnixNanos) -> bool {
+        self.engine.doubts(now)
     }
 
     fn admission(&self) -> Result<()> {

@@ -219,6 +219,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
     };
     let engine = Engine::new(shared);
     tasks.spawn(olly_query::ddl::fold_merges(engine.clone(), stop.clone().cancelled_owned()));
+    tasks.spawn(olly_query::ddl::ttl_merges(engine.clone(), stop.clone().cancelled_owned()));
     let connections = Connections::new(descriptors.connections);
     let service = Service::new(
         Arc::new(engine.clone()),

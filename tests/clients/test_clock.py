@@ -113,6 +113,22 @@ def test_a_leap_ahead_takes_no_rows(own, clock, restart):
     assert server.query("SELECT count() FROM t") == "2000\n"
 
 
+def test_no_ttl_merge_believes_a_leap_ahead(own, clock):
+    server = own(*PARTS, env=clock.env).start()
+    server.query("CREATE TABLE t (at DateTime, n UInt64) ENGINE = MergeTree ORDER BY n TTL at + INTERVAL 30 DAY WHERE n < 500 SETTINGS merge_with_ttl_timeout = 1")
+    server.query("INSERT INTO t SELECT now(), number FROM numbers(1000)")
+    flushed(server)
+    clock.set(YEARS)
+    # By the time that these are folded, a TTL merge was due several times.
+    server.query("CREATE TABLE sums (k UInt8, v UInt8) ENGINE = SummingMergeTree ORDER BY k SETTINGS min_age_to_force_merge_seconds = 4")
+    server.query("INSERT INTO sums SELECT 1, 1 FROM numbers(1000) SETTINGS optimize_on_insert = 0")
+    until(lambda: server.query("SELECT count() FROM sums") == "1\n", limit=90, what="the sum")
+    clock.set(0)
+    server.query("INSERT INTO t SELECT now() - INTERVAL 40 DAY, number FROM numbers(1000)")
+    until(lambda: server.query("SELECT count() FROM t WHERE at < now() - INTERVAL 30 DAY") == "500\n", limit=90, what="the end of expired rows")
+    assert server.query("SELECT count() FROM t") == "1500\n"
+
+
 def test_a_clock_that_was_never_set_refuses_no_otlp_rows(own, clock):
     clock.set(HOUR - int(time.time()))
     server = own(env=clock.env).start()

@@ -448,3 +448,18 @@ def test_a_tenant_that_has_all_places_shuts_no_other_out(node):
             assert refusal(node, user, "SELECT 1").code == 202
         assert (listed("ann"), listed("bob")) == (100, 10)
         assert ask(node, "zoe", "SELECT 1") == "1\n"
+
+
+def test_ttl_merges_reach_the_rows_of_every_tenant(node):
+    node.query("SYSTEM STOP TTL MERGES otel_logs")
+    node.query("ALTER TABLE otel_logs MODIFY TTL toDateTime(Timestamp) + 60 WHERE Body = 'debug'")
+    node.query("ALTER TABLE otel_logs MODIFY SETTING ttl_only_drop_parts = 0, merge_with_ttl_timeout = 1")
+    ask(node, "ann", "CREATE TABLE own (Timestamp DateTime, Body String) ENGINE = MergeTree ORDER BY Body TTL Timestamp + 60 WHERE Body = 'debug' SETTINGS merge_with_ttl_timeout = 1")
+    tables = [("ann", "otel_logs"), ("bob", "otel_logs"), ("default", "otel_logs"), ("ann", "own")]
+    for user, table in tables:
+        ask(node, user, f"INSERT INTO {table} (Timestamp, Body) VALUES (now() - 99, 'debug'), (now() - 99, '{user}')")
+    for user, table in tables[2:]:
+        ask(node, user, f"ALTER TABLE {table} DELETE WHERE Body = 'none, but the rows are flushed'")
+    node.query("SYSTEM START TTL MERGES otel_logs")
+    for user, table in tables:
+        until(lambda: ask(node, user, f"SELECT Body FROM {table}") == f"{user}\n", limit=90, what=f"the TTL of {user}'s {table}")

@@ -219,6 +219,11 @@ pub trait Proposer: Send + Sync {
         false
     }
 
+    /// Whether the wall clock, which has just shown `now`, has leapt ahead of late: nothing may expire by it yet.
+    fn doubts(&self, _now: UnixNanos) -> bool {
+        false
+    }
+
     /// Whether a write would be refused now (full disk, overload, merge debt), and why. Called before a body is read.
     fn admission(&self) -> Result<()>;
 }
@@ -363,6 +368,10 @@ pub trait TableSnapshot: Send + Sync {
     /// it cannot leave any out.
     fn with_extremes(&self, _columns: &[ColumnId]) -> Option<Arc<dyn TableSnapshot>> {
         None
+    }
+    /// The table with no other rows than those of these parts, as far as it has them.
+    fn of_parts(&self, _parts: &[PartId]) -> Result<Arc<dyn TableSnapshot>> {
+        Err(Error::unsupported("reading single parts here"))
     }
     /// Its rows that are in no part yet.
     fn unflushed(&self) -> Vec<Batch> {

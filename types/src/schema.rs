@@ -337,6 +337,9 @@ pub struct TableSchema {
     /// The oldest first. MATERIALIZE TTL of the whole table ends them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub earlier_ttls: Vec<EarlierTtl>,
+    /// Of a table whose TTL groups rows: the hidden UInt64 in which bit n tells that the n-th GROUP BY has made the row.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub grouped_mark: Option<ColumnId>,
     /// Of an OpenTelemetry table: the seconds that the configuration last gave it. A statement may have changed `ttl` since.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub retention: Option<i64>,
@@ -401,6 +404,7 @@ impl TableSchema {
             routing: Vec::new(),
             ttl: None,
             earlier_ttls: Vec::new(),
+            grouped_mark: None,
             retention: None,
             sort_key_text: String::new(),
             partition_key_text: String::new(),

@@ -108,6 +108,11 @@ pub const STATEMENTS: &[Sample] = &[
         "CREATE TABLE d.a (id UInt32 DEFAULT 1, at DateTime, x String MATERIALIZED 'x', y String ALIAS 'y') ENGINE = MergeTree ORDER BY id PARTITION BY id % 2 TTL at + INTERVAL 1 DAY",
     ),
     (
+        "TTL … WHERE, GROUP BY",
+        Works,
+        "CREATE TABLE d.grouped (id UInt32, at DateTime, n UInt64) ENGINE = MergeTree ORDER BY id TTL at + 60 WHERE n = 0, at + 600 GROUP BY id SET n = sum(n)",
+    ),
+    (
         "TTL of an expression",
         Works,
         "CREATE TABLE d.e (id UInt32) ENGINE = MergeTree ORDER BY id TTL toDateTime(id) + INTERVAL 1 DAY",

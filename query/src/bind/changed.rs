@@ -28,6 +28,16 @@ pub(crate) struct Placed {
     pub stored: Vec<ColumnId>,
 }
 
+/// Which rows are to store what some columns are read as.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum AsRead {
+    All,
+    /// Those in which one is computed when it is read, being younger than the row or expired.
+    Computed,
+    /// Those in which one has expired, and stores something else.
+    Stale,
+}
+
 /// A table with a scope of its own, and the column of its rows' places.
 type WithPlaces<'q> = (Arc<TableSchema>, Plan, Rc<RefCell<Scan>>, Scope<'q>, Col);
 
@@ -243,32 +253,40 @@ impl Binder<'_> {
         Ok(())
     }
 
-    /// The rows in which one of the columns `ids` is computed when it is read, being younger than the row or expired: all stored
-    /// columns, with these as they are read. `all`: the other rows too.
+    /// All stored columns of some rows, with the columns `ids` as they are read.
     pub(crate) fn as_read(
         &self,
         table: &TableSchema,
         partition: &Partition,
         ids: &[ColumnId],
-        all: bool,
+        which: AsRead,
     ) -> Result<Placed> {
         let call = |name: &str, args: Vec<Expr>| call_named(name, args, &self.env.context);
         let (schema, plan, scan, mut scope, place) = self.placed(table, partition)?;
         let (mut values, mut computed) = (BTreeMap::new(), Expr::literal(Value::UInt(0), Type::UInt8));
         for (i, def) in readable(&schema).enumerate().filter(|(_, c)| ids.contains(&c.id)) {
-            values.insert(def.id, self.source_column(&mut scope, 0, i)?);
+            let value = self.source_column(&mut scope, 0, i)?;
             if let Some(mark) = def.since.and_then(|id| schema.column(id)) {
                 values.insert(mark.id, Expr::literal(Value::UInt(1), Type::UInt8));
-                computed = call("or", vec![computed, call("not", vec![self.raw(&scan, mark).expr()])?])?;
+                if which != AsRead::Stale {
+                    computed = call("or", vec![computed, call("not", vec![self.raw(&scan, mark).expr()])?])?;
+                }
             }
-            if let Some(expired) = self.has_expired(&schema, def, 0, &mut scope)? {
+            let expired = match which {
+                AsRead::Stale => {
+                    self.is_stale(&schema, def, [value.clone(), self.raw(&scan, def).expr()], &mut scope)?
+                }
+                _ => self.has_expired(&schema, def, 0, &mut scope)?,
+            };
+            if let Some(expired) = expired {
                 computed = call("or", vec![computed, expired])?;
             }
+            values.insert(def.id, value);
         }
         let mut exprs = vec![(place.clone(), place.expr())];
         exprs.extend(schema.stored_columns().map(|def| self.rewritten(&scan, def, values.remove(&def.id))));
         let columns = outputs(exprs.iter().map(|(col, _)| col));
-        let plan = if all { plan } else { super::select::filter(plan, computed, "WHERE")? };
+        let plan = if which == AsRead::All { plan } else { super::select::filter(plan, computed, "WHERE")? };
         let plan = self.drawn_once(plan, exprs);
         let stored = schema.stored_columns().map(|c| c.id).collect();
         Ok(Placed { bound: Bound { plan, columns, totals: None }, stored, schema })
@@ -343,7 +361,13 @@ impl Binder<'_> {
     }
 
     /// A MATERIALIZED column's expression over columns of a plan.
-    fn made(&self, schema: &TableSchema, shown: &BTreeMap<ColumnId, Col>, text: &str) -> Result<Expr> {
+    pub(super) fn made(&self, schema: &TableSchema, shown: &BTreeMap<ColumnId, Col>, text: &str) -> Result<Expr> {
+        let parsed = crate::sql::rewrite::expanded(text)?;
+        self.as_of_table(|| self.expr(&parsed, &mut self.scope_of(schema, shown)))
+    }
+
+    /// The names of a table for columns of a plan.
+    pub(super) fn scope_of<'q>(&self, schema: &TableSchema, shown: &BTreeMap<ColumnId, Col>) -> Scope<'q> {
         let columns = readable(schema).filter_map(|c| {
             let (ty, target) = match (&c.default, shown.get(&c.id)) {
                 (_, Some(col)) => (col.ty.clone(), Target::Column(col.id)),
@@ -355,8 +379,14 @@ impl Binder<'_> {
         let columns = columns.collect();
         let mut scope = Scope::new(Rc::default());
         scope.sources.push(Source::new(None, None, columns));
-        let parsed = crate::sql::rewrite::expanded(text)?;
-        self.as_of_table(|| self.expr(&parsed, &mut scope))
+        scope
+    }
+
+    /// Gives a value a new column of a list.
+    pub(super) fn add_to(&self, list: &mut Vec<(Col, Expr)>, value: Expr) -> Col {
+        let col = Col { id: self.fresh(), ty: value.ty.clone() };
+        list.push((col.clone(), value));
+        col
     }
 }
 

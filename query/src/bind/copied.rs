@@ -27,6 +27,8 @@ impl Binder<'_> {
                 self.source_column(&mut scope, 0, at)?
             } else if into.is_mark(def.id) {
                 Expr::literal(Value::UInt(1), Type::UInt8)
+            } else if into.grouped_mark == Some(def.id) && into.ttl_text != schema.ttl_text {
+                Expr::literal(Value::UInt(0), ty.clone())
             } else if into.fold.as_ref().is_some_and(|f| f.arrival == def.id) {
                 let (own, id) = (schema.fold.as_ref().and_then(|f| schema.column(f.arrival)), self.fresh());
                 let arrival =

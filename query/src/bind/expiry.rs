@@ -2,9 +2,11 @@
 //!
 //! Invariant: as in ClickHouse, a time beyond the range of its column's type does not wrap into the past, and the time 0 means never.
 
+use super::changed::outputs;
 use super::{Binder, Scope, call_named, cast};
 use crate::exec::QueryEnv;
 use crate::expr::Expr;
+use crate::plan::{Bound, Plan};
 use crate::sql::display::format_expr;
 use crate::sql::rewrite::for_each_child;
 use crate::sql::{ast, expression_of};
@@ -16,6 +18,35 @@ use std::sync::Arc;
 pub(crate) fn has_passed(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr) -> String {
     let moment = moment(env, table, time);
     format!("{moment} <= now() AND toInt64({moment}) != 0")
+}
+
+/// The same, but not because it has wrapped into the past, as `toDateTime(t) + INTERVAL 100 YEAR` does.
+pub(crate) fn has_truly_passed(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr) -> String {
+    [vec![has_passed(env, table, time)], has_not_wrapped(env, table, time)].concat().join(" AND ")
+}
+
+/// The conditions that sums and conversions are at most a year before the time that they are made of: so much `toStartOfISOYear` takes.
+fn has_not_wrapped(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr) -> Vec<String> {
+    const YEAR_SECONDS: i64 = 371 * 86_400;
+    let columns = super::visible(&table.columns);
+    let is_time =
+        |e: &ast::Expr| Binder::new(env, None).standalone(e, &columns).is_ok_and(|e| e.ty.base().is_temporal());
+    let ast::ExprKind::Function(call) = &time.kind else { return Vec::new() };
+    let mut all: Vec<String> = call.args.iter().flat_map(|arg| has_not_wrapped(env, table, arg)).collect();
+    let name = call.name.to_ascii_lowercase();
+    if ["plus", "add", "to", "cast"].iter().any(|start| name.starts_with(start))
+        && is_time(time)
+        && let Some(source) = call.args.iter().find(|arg| is_time(arg))
+    {
+        let (own, source) = (seconds(env, table, time), seconds(env, table, source));
+        all.push(format!("ifNull({own} >= {source} - {YEAR_SECONDS}, 1)"));
+    }
+    all
+}
+
+/// The text of such a time in Unix seconds.
+fn seconds(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr) -> String {
+    format!("toInt64({})", moment(env, table, time))
 }
 
 /// The text of such a time as a DateTime64 of seconds.
@@ -71,6 +102,18 @@ fn begin_days(binder: &Binder<'_>, e: &mut ast::Expr, columns: &[(String, Type)]
 }
 
 impl Binder<'_> {
+    /// These times of all rows of a table, in Unix seconds: Int64 or NULL.
+    pub(crate) fn seconds_of(&self, table: &TableSchema, times: &[ast::Expr]) -> Result<Bound> {
+        let (schema, plan, _, mut scope, _) = self.with_places(table, &Vec::new())?;
+        let mut exprs = Vec::new();
+        for time in times {
+            let value = self.expr(&expression_of(&seconds(self.env, &schema, time))?, &mut scope)?;
+            self.add_to(&mut exprs, cast(value, &Type::nullable(Type::Int64), &self.env.context)?);
+        }
+        let columns = outputs(exprs.iter().map(|(col, _)| col));
+        Ok(Bound { plan: Plan::Project { input: plan.into(), exprs }, columns, totals: None })
+    }
+
     /// Whether a column's value has expired; None where it has no TTL. `table`: its place among the scope's.
     pub(super) fn has_expired<'q>(
         &self,
@@ -82,6 +125,22 @@ impl Binder<'_> {
         let Some(ttl) = &column.ttl else { return Ok(None) };
         let passed = has_passed(self.env, schema, &expression_of(ttl)?);
         self.as_of_table(|| self.table_expression(table, &column.name, &passed, s)).map(Some)
+    }
+
+    /// Whether a column of the scope's first table has [truly](has_truly_passed) expired, and what it is read as is not what it stores.
+    pub(super) fn is_stale(
+        &self,
+        schema: &TableSchema,
+        column: &ColumnDef,
+        both: [Expr; 2],
+        s: &mut Scope<'_>,
+    ) -> Result<Option<Expr>> {
+        let Some(ttl) = &column.ttl else { return Ok(None) };
+        let passed = has_truly_passed(self.env, schema, &expression_of(ttl)?);
+        let passed = self.as_of_table(|| self.table_expression(0, &column.name, &passed, s))?;
+        // By their texts: NaN equals nothing, and states have no comparison.
+        let texts = both.into_iter().map(|value| self.simple_call("toString", vec![value])).collect::<Result<_>>()?;
+        self.simple_call("and", vec![passed, self.simple_call("isDistinctFrom", texts)?]).map(Some)
     }
 
     /// A column's value, and its default from the time on that its TTL tells.

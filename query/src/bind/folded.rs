@@ -10,7 +10,7 @@ use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast, eleme
 use crate::agg::combinator::{Combined, resolve, state::merging};
 use crate::exec::fold::Stay;
 use crate::expr::{Expr, ExprKind};
-use crate::plan::{AggCall, Bound, Col, ColId, Fold, Plan, SortKey};
+use crate::plan::{AggCall, Bound, Col, ColId, Fold, Plan, Scan, SortKey};
 use crate::sql::expression_of;
 use crate::sql::rewrite::columns_read;
 use crate::window::{Frame, Unit};
@@ -19,6 +19,7 @@ use olly_types::port::Access;
 use olly_types::rows::{GROUP_BYTES, PLACE_BYTES};
 use olly_types::schema::{ColumnDef, FoldDef, Folding, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, Type, Value};
+use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -47,12 +48,12 @@ fn missing() -> Error {
     Error::new(Code::LogicalError, "a column that merges look at is missing")
 }
 
-fn of_id<'a>(offered: &'a Offered, id: &ColumnId) -> Result<&'a Col> {
+pub(super) fn of_id<'a>(offered: &'a Offered, id: &ColumnId) -> Result<&'a Col> {
     offered.iter().find(|(own, _)| own == id).map(|(_, col)| col).ok_or_else(missing)
 }
 
 /// The expression as a value of a type with the same carrier, or cast to it.
-fn typed(e: Expr, ty: &Type, binder: &Binder<'_>) -> Result<Expr> {
+pub(super) fn typed(e: Expr, ty: &Type, binder: &Binder<'_>) -> Result<Expr> {
     if e.ty.carrier() == ty.carrier() && e.ty.is_nullable() == ty.is_nullable() {
         return Ok(Expr { ty: ty.clone(), ..e });
     }
@@ -195,22 +196,8 @@ impl Binder<'_> {
             return Ok(Placed { schema, bound, stored: Vec::new() });
         }
         let makes = matches!(schema.engine.folding(), Some(f) if f.makes_rows());
-        let mut exprs = vec![(place.clone(), place.expr())];
-        let mut offered = Vec::new();
-        for def in schema.stored_columns() {
-            let shown = readable(&schema).position(|c| c.id == def.id);
-            let value = match shown {
-                Some(i) => self.source_column(&mut scope, 0, i)?,
-                // New rows have all columns that the table got since.
-                None if makes && schema.columns.iter().any(|c| c.since == Some(def.id)) => {
-                    Expr::literal(Value::UInt(1), Type::UInt8)
-                }
-                None => self.raw(&scan, def).expr(),
-            };
-            let col = Col { id: self.fresh(), ty: value.ty.clone() };
-            exprs.push((col.clone(), value));
-            offered.push((def.id, col));
-        }
+        let (offered, mut exprs) = self.whole_rows(&schema, &scan, &mut scope, makes)?;
+        exprs.push((place.clone(), place.expr()));
         let group = Col { id: self.fresh(), ty: Type::String };
         exprs.push((group.clone(), self.start_of(&place, GROUP_BYTES)?));
         let mut plan = self.drawn_once(plan, exprs);
@@ -226,8 +213,31 @@ impl Binder<'_> {
         Ok(Placed { bound: Bound { plan, columns, totals: None }, stored, schema })
     }
 
+    /// All stored columns as they are read, and their values. `are_new`: for rows that are written anew, which have all columns that
+    /// the table got since.
+    pub(super) fn whole_rows(
+        &self,
+        schema: &TableSchema,
+        scan: &Rc<RefCell<Scan>>,
+        scope: &mut Scope<'_>,
+        are_new: bool,
+    ) -> Result<(Vec<(ColumnId, Col)>, Vec<(Col, Expr)>)> {
+        let (mut offered, mut exprs) = (Vec::new(), Vec::new());
+        for def in schema.stored_columns() {
+            let value = match readable(schema).position(|c| c.id == def.id) {
+                Some(i) => self.source_column(scope, 0, i)?,
+                None if are_new && schema.columns.iter().any(|c| c.since == Some(def.id)) => {
+                    Expr::literal(Value::UInt(1), Type::UInt8)
+                }
+                None => self.raw(scan, def).expr(),
+            };
+            offered.push((def.id, self.add_to(&mut exprs, value)));
+        }
+        Ok((offered, exprs))
+    }
+
     /// The first bytes of rows' places.
-    fn start_of(&self, place: &Col, bytes: usize) -> Result<Expr> {
+    pub(super) fn start_of(&self, place: &Col, bytes: usize) -> Result<Expr> {
         let number = |n| Expr::literal(Value::UInt(n), Type::UInt8);
         call_named("substring", vec![place.expr(), number(1), number(bytes as u64)], &self.env.context)
     }
@@ -422,7 +432,7 @@ impl Binder<'_> {
     }
 
     /// The aggregate of a rule, and whether its result is a tuple around the value.
-    fn call_of(&self, rule: &Rule, col: &Col, arrival: &Col) -> Result<(AggCall, bool)> {
+    pub(super) fn call_of(&self, rule: &Rule, col: &Col, arrival: &Col) -> Result<(AggCall, bool)> {
         let plain = |c: &Col| Expr::column(c.id, c.ty.unnamed().clone());
         let by_arrival = |name: &str, value: Expr| -> Result<AggCall> {
             let mut args = vec![value, arrival.expr()];
@@ -485,7 +495,7 @@ fn is_summable(base: &Type) -> bool {
 }
 
 /// How the values of a column become one.
-enum Rule {
+pub(super) enum Rule {
     /// By the function in its type.
     Own,
     Sum,

@@ -75,6 +75,7 @@ pub mod table;
 mod table_function;
 mod text_index;
 mod times;
+pub(crate) mod ttl_groups;
 mod tuple_or_null;
 mod twins;
 mod union;

@@ -284,6 +284,8 @@ pub(super) fn altered(
     if next.order_by_clause != table.order_by_clause {
         keys::without_defaults(&next, &change.added)?;
     }
+    ttl::settle_groupings(env, &mut next)
+        .map_err(|e| if next.ttl_text == table.ttl_text { ttl::broken(e) } else { e })?;
     change.sweep(&mut next);
     let visible: Vec<_> = next.columns.iter().filter(|c| !c.hidden).cloned().collect();
     if !visible.iter().any(|c| c.is_stored()) && next.engine != Engine::View {

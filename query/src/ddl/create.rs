@@ -311,6 +311,7 @@ pub(super) fn definition(
     schema.columns = columns;
     columns::check_ttl(&schema)?;
     super::ttl::never_null(env, &schema)?;
+    super::ttl::settle_groupings(env, &mut schema)?;
     for p in elements.iter().flat_map(|e| &e.projections) {
         super::projection::add(env, &mut schema, p)?;
     }

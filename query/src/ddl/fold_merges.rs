@@ -6,37 +6,18 @@
 //! Invariants: all parts of a partition are folded together, because which row is the first or cancels another depends on all that
 //! came between them; a query with FINAL answers the same before and after.
 
-use super::mutate::{Meant, is_told_by_equals, wait};
-use crate::bind::changed::Partition;
-use crate::engine::execute::server_env;
-use crate::engine::{Engine, Settings, Shared};
-use crate::exec::{Ending, QueryEnv};
-use olly_types::partition::{self, Partitions};
+use super::background::{Key, LOOK, REST, SECOND, overtaken, watched};
+use super::mutate::wait;
+use crate::engine::{Engine, Shared};
+use crate::exec::QueryEnv;
 use olly_types::port::{Merges, Settle};
 use olly_types::schema::TableSchema;
-use olly_types::{Code, Error, Result, TableId, TenantId, limits};
+use olly_types::{Result, TableId};
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
-use std::time::Duration;
 
-const SECOND: i64 = 1_000_000_000;
-/// How often the parts are looked at.
-const LOOK: Duration = Duration::from_secs(1);
 /// Seconds between new rows in a partition's parts and their folding, unless the table has `min_age_to_force_merge_seconds`.
 const DELAY_SECONDS: i64 = 30;
-/// A partition rests so many times as long as its folding took, so that one that is always written takes a twentieth of a thread.
-/// The wait for the table's mutations, flushes and merges does not count: behind a long UPDATE it would rest for hours.
-const REST: i64 = 19;
-/// The store merges no parts of a table that is being folded. So many more of them end a folding, long before writes would be slowed.
-const MORE_PARTS: usize = limits::PARTS_PER_PARTITION as usize / 4;
-
-/// A tenant's partition of a table, by its text.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Key {
-    table: TableId,
-    tenant: TenantId,
-    partition: String,
-}
 
 /// What the parts of a partition have now.
 #[derive(Clone, Copy, Debug)]
@@ -104,7 +85,9 @@ pub async fn fold_merges(engine: Engine, stop: impl Future<Output = ()>) {
                 continue;
             };
             let began = Arc::new(OnceLock::new());
-            let left = watched(&engine.of(key.tenant), &key, Arc::clone(&began)).await.inspect_err(|e| {
+            let own = Arc::clone(&began);
+            let left = watched(&engine.of(key.tenant), &key, Merges::All, move |env, key| fold(env, key, &own)).await;
+            let left = left.inspect_err(|e| {
                 let Some(table) = all.catalog.table_by_id(key.table) else { return };
                 let (table, partition) = (table.table_ref(), &key.partition);
                 tracing::warn!(%table, partition, error = %e, "rows of equal key were not folded; it is tried again");
@@ -136,54 +119,22 @@ fn seen(all: &Shared) -> BTreeMap<Key, Seen> {
     out
 }
 
-/// Folds a partition on a thread of the queries, and gives way to writes and to SYSTEM STOP MERGES. The rows that are left.
-/// `began` is set when it has its turn.
-async fn watched(shared: &Arc<Shared>, key: &Key, began: Arc<OnceLock<i64>>) -> Result<u64> {
-    let mut settings = Settings::default();
-    settings.set("max_threads", "1")?;
-    let memory = shared.budget.child("for a folding merge", shared.budget.limit() / 100 * limits::MERGE_PERCENT);
-    let env = Ending(server_env(shared, key.tenant, settings, memory)?);
-    let parts = shared.snapshots.parts_of(key.table).len();
-    let (own, own_key) = (Arc::clone(&env.0), key.clone());
-    let mut work = shared.runtime.spawn_blocking(move || fold(&own, &own_key, &began));
-    loop {
-        if let Ok(done) = tokio::time::timeout(LOOK, &mut work).await {
-            return done
-                .map_err(|e| Error::new(Code::LogicalError, format!("the thread that folds rows failed: {e}")))?;
-        }
-        if shared.proposer.are_stopped(key.table, Merges::All)
-            || shared.snapshots.parts_of(key.table).len() > parts + MORE_PARTS
-        {
-            env.0.cancel.cancel();
-        }
-    }
-}
-
+/// Folds a partition, and answers the rows that are left. `began` is set when it has its turn: the wait for the table's mutations,
+/// flushes and merges does not count for its rest, which would be hours behind a long UPDATE.
 fn fold(env: &Arc<QueryEnv>, key: &Key, began: &OnceLock<i64>) -> Result<u64> {
     let Some(table) = env.shared.catalog.table_by_id(key.table) else { return Ok(0) };
     let _settled = wait(env, env.shared.proposer.settle(table.id, Settle::Parts))?;
     let _ = began.set(env.shared.clock.uptime());
-    let parts = env.shared.snapshots.parts_of(table.id);
-    let rows: u64 = parts.iter().filter(|p| p.partition == key.partition).map(|p| p.rows).sum();
-    // The values leave the other partitions unread; it is the text that says which parts are meant.
-    let values = values_of(&table, &key.partition).unwrap_or_default();
-    let meant = Meant { values, by_id: Some(Partitions::Named(key.partition.clone())) };
-    let gone = super::optimize::fold(env, &table, &meant, None)?;
-    let gone = gone.ok_or_else(|| Error::retry(Code::Aborted, "Parts of the table were dropped meanwhile"))?;
+    let rows: u64 = key.parts(env).map(|p| p.rows).sum();
+    let gone = super::optimize::fold(env, &table, &key.meant(&table), None)?.ok_or_else(overtaken)?;
     tracing::debug!(table = %table.table_ref(), partition = key.partition, rows, gone, "folded");
     Ok(rows.saturating_sub(gone))
-}
-
-/// The values of the partition key that have this text, as far as a condition finds their rows.
-fn values_of(table: &TableSchema, text: &str) -> Option<Partition> {
-    let typed = partition::values(text, &table.partition_types()).ok()?;
-    let values = table.partition_key.iter().zip(typed).map(|(id, (value, ty))| (*id, value, ty));
-    Some(values.filter(|(_, value, _)| is_told_by_equals(value)).collect())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use olly_types::TenantId;
 
     fn at(seconds: i64) -> i64 {
         seconds * SECOND

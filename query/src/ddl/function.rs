@@ -178,7 +178,7 @@ fn of_column(c: &mut ast::ColumnDef) -> impl Iterator<Item = &mut ast::Expr> {
 }
 
 fn of_ttl(elements: &mut [ast::TtlElement]) -> impl Iterator<Item = &mut ast::Expr> {
-    elements.iter_mut().flat_map(|e| std::iter::once(&mut e.expr).chain(&mut e.filter))
+    elements.iter_mut().flat_map(super::ttl::exprs)
 }
 
 pub(super) fn inlined_table(env: &QueryEnv, table: &ast::CreateTable) -> Result<ast::CreateTable> {

@@ -5,6 +5,7 @@
 
 use super::changes::places;
 use super::mutate::{Meant, is_computed, is_told_by_equals, is_young, rewrite, wait};
+use crate::bind::changed::AsRead;
 use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, run};
 use arrow::array::AsArray;
@@ -75,7 +76,7 @@ impl Mixed {
             rewrite(env, table, &meant, |b, now| {
                 let wanted = |c: &&ColumnDef| !c.hidden && (columns.contains(&c.id) || is_computed(now, c));
                 let ids: Vec<ColumnId> = now.stored_columns().filter(wanted).map(|c| c.id).collect();
-                b.as_read(now, &meant.values, &ids, true).map(Some)
+                b.as_read(now, &meant.values, &ids, AsRead::All).map(Some)
             })?;
         }
         Ok(())

@@ -7,12 +7,13 @@
 use super::alter_column::to_clear;
 use super::changes::Changes;
 use super::columns::refuse;
+use super::expire::expire;
 use super::readers::{identifies_rows, in_key};
 use super::tenants::for_each_tenant;
-use super::ttl;
+use super::ttl::{self, Occasion};
 use super::which::{of_values, partition_of, which};
 use crate::bind::Binder;
-use crate::bind::changed::{Partition, Placed, successor};
+use crate::bind::changed::{AsRead, Partition, Placed, successor};
 use crate::bind::table::find_table;
 use crate::engine::Mutation;
 use crate::engine::execute::{Outcome, with_binder};
@@ -23,7 +24,7 @@ use crate::sql::display::{format_alter_command, format_expr, quote_ident};
 use crate::sql::expression_of;
 use olly_types::partition::Partitions;
 use olly_types::port::Settle;
-use olly_types::schema::{ColumnDef, DefaultKind, EarlierTtl, Engine, TableSchema};
+use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
 use olly_types::text::quote;
 use olly_types::{Code, ColumnId, Error, Result, TableId, Type, Value};
 use std::sync::Arc;
@@ -38,6 +39,20 @@ pub(super) struct Meant {
     pub values: Partition,
     /// Where its ID was given, or these values do not tell it from all others.
     pub by_id: Option<Partitions>,
+}
+
+impl Meant {
+    /// Binds a plan of the table's rows. Where single parts are meant it reads no others; its subqueries read all.
+    pub fn bind<T>(&self, env: &Arc<QueryEnv>, rows: impl FnOnce(&Binder<'_>) -> Result<T>) -> Result<T> {
+        with_binder(env, |b| {
+            let found = rows(b)?;
+            if let (Some(Partitions::Within(_, parts)), Some(scan)) = (&self.by_id, b.scans.borrow().first()) {
+                let mut scan = scan.borrow_mut();
+                scan.snapshot = scan.snapshot.of_parts(parts)?;
+            }
+            Ok(found)
+        })
+    }
 }
 
 /// Whether `=` finds the rows with such a value, and no others: NULL and NaN equal nothing, 0 equals -0, and tuples and arrays may
@@ -215,7 +230,7 @@ impl<'a> Step<'a> {
             }
             Action::Materialize(column) => for_each_tenant(env, table, |env| materialize(env, table, meant, column)),
             Action::Clear(ids) => for_each_tenant(env, table, |env| clear(env, table, meant, ids)),
-            Action::Expire => for_each_tenant(env, table, |env| expire(env, table, meant, &[])),
+            Action::Expire => for_each_tenant(env, table, |env| expire(env, table, meant, Occasion::Materialize)),
             Action::StoreDefaults => store_defaults(env, table, meant),
             Action::Nothing => Ok(()),
         }
@@ -441,28 +456,8 @@ fn cleared_value(table: &TableSchema, column: &ColumnDef, cleared: &[ColumnId]) 
     format!("arrayWithConstant(length({name}), {})", of_type(item))
 }
 
-/// Takes the rows and values away whose time has passed: parts go only as a whole, once all their rows may, and values are only hidden.
-/// `earlier`: TTLs that must have passed too, of the rows that were written under them.
-pub(super) fn expire(
-    env: &Arc<QueryEnv>,
-    table: &Arc<TableSchema>,
-    meant: &Meant,
-    earlier: &[EarlierTtl],
-) -> Result<()> {
-    let env = &Arc::new(env.as_of_server()?);
-    for nth in 0..ttl::over(env, table, earlier)?.len() {
-        rewrite(env, table, meant, |b, now| {
-            let earlier = if now.earlier_ttls == table.earlier_ttls { earlier } else { now.earlier_ttls.as_slice() };
-            let Some((mut values, gone)) = ttl::over(env, now, earlier)?.into_iter().nth(nth) else { return Ok(None) };
-            values.extend(meant.values.iter().cloned());
-            b.changed(now, &values, &gone, &[]).map(Some)
-        })?;
-    }
-    store_as_read(env, table, meant, |now, c| c.ttl.is_some() || is_young_time(now, c))
-}
-
 /// Whether parts are dropped by a column that rows may be older than: the store tells by stored times alone that a part may go.
-fn is_young_time(table: &TableSchema, column: &ColumnDef) -> bool {
+pub(super) fn is_young_time(table: &TableSchema, column: &ColumnDef) -> bool {
     column.since.is_some() && table.ttl.as_ref().is_some_and(|ttl| ttl.column == column.id)
 }
 
@@ -507,7 +502,7 @@ fn store_as_read(
     }
     rewrite(env, table, meant, |b, now| {
         let ids = ids(now);
-        if ids.is_empty() { Ok(None) } else { b.as_read(now, &meant.values, &ids, false).map(Some) }
+        if ids.is_empty() { Ok(None) } else { b.as_read(now, &meant.values, &ids, AsRead::Computed).map(Some) }
     })
 }
 
@@ -545,25 +540,38 @@ pub(super) fn rewrite(
     meant: &Meant,
     rows: impl Fn(&Binder<'_>, &TableSchema) -> Result<Option<Placed>>,
 ) -> Result<()> {
+    settled(env, table, || rewrite_settled(env, table, meant, &rows))
+}
+
+/// Does `change` while all rows of the table are in parts that no merge takes, and again where it answers that one was dropped.
+pub(super) fn settled(env: &QueryEnv, table: &TableSchema, change: impl Fn() -> Result<bool>) -> Result<()> {
     for _ in 0..ATTEMPTS {
         let _settled = wait(env, env.shared.proposer.settle(table.id, Settle::AllRows))?;
-        env.renew();
-        let now = Arc::clone(env.snapshot(table.id)?.schema());
-        let (found, reads_itself) =
-            with_binder(env, |b| Ok((rows(b, &now)?, !read_by_subqueries(b, table).is_empty())))?;
-        let Some(Placed { schema, bound, stored }) = found else {
-            env.renew();
-            return Ok(());
-        };
-        let mut changes = Changes::new(env, table, meant.by_id.as_ref())?;
-        changes.is_found_once = reads_itself || bound.plan.any_expr(&mut |e| !e.deterministic());
-        changes.bring(env, &schema, &stored);
-        run::feed(env, bound, &mut |batch| changes.add(&batch).map(|()| true))?;
-        let done = changes.propose(env, &schema, &stored, false)?;
-        env.renew();
-        if done {
+        if change()? {
             return Ok(());
         }
     }
     Err(Error::retry(Code::Aborted, "Parts of the table were dropped or merged again and again. Try again"))
+}
+
+/// [`rewrite`] in parts that the caller has settled. False: one was dropped meanwhile.
+pub(super) fn rewrite_settled(
+    env: &Arc<QueryEnv>,
+    table: &TableSchema,
+    meant: &Meant,
+    rows: impl FnOnce(&Binder<'_>, &TableSchema) -> Result<Option<Placed>>,
+) -> Result<bool> {
+    let now = env.renewed(table.id)?;
+    let (found, reads_itself) = meant.bind(env, |b| Ok((rows(b, &now)?, !read_by_subqueries(b, table).is_empty())))?;
+    let Some(Placed { schema, bound, stored }) = found else {
+        env.renew();
+        return Ok(true);
+    };
+    let mut changes = Changes::new(env, table, meant.by_id.as_ref())?;
+    changes.is_found_once = reads_itself || bound.plan.any_expr(&mut |e| !e.deterministic());
+    changes.bring(env, &schema, &stored);
+    run::feed(env, bound, &mut |batch| changes.add(&batch).map(|()| true))?;
+    let done = changes.propose(env, &schema, &stored, false)?;
+    env.renew();
+    Ok(done)
 }

@@ -4,9 +4,11 @@
 //! Invariant: rows that others were made of go with the command that brings these.
 
 use super::changes::Changes;
+use super::expire::expire;
 use super::mixed::Mixed;
-use super::mutate::{Meant, changeable, expire, meant, store_defaults, wait};
+use super::mutate::{Meant, changeable, meant, settled, store_defaults};
 use super::tenants::for_each_tenant;
+use super::ttl::Occasion;
 use crate::bind::table::find_any_table;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, run};
@@ -15,15 +17,12 @@ use crate::sql::{ast, expression_of};
 use arrow::array::{AsArray, BooleanArray, RecordBatch};
 use arrow::datatypes::UInt64Type;
 use olly_types::partition::Partitions;
-use olly_types::port::{Merges, Settle, Verify};
+use olly_types::port::{Merges, Verify};
 use olly_types::rows::Place;
 use olly_types::schema::{Engine, Folding, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result};
 use std::collections::HashSet;
 use std::sync::Arc;
-
-/// How often it begins anew where parts were dropped meanwhile.
-const ATTEMPTS: usize = 10;
 
 pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome> {
     if o.name.database.is_none()
@@ -85,33 +84,18 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
     // First, as in ClickHouse: a row that has expired still replaces or cancels earlier ones. And rows that are written anew lose
     // their places, by which the first of repeated ones is told.
     if deduplicates || own.fold.is_some() {
-        fold_all(env, &own, &partition, by, o.cleanup)?;
+        settled(env, &own, || {
+            Ok(fold(env, &own, &partition, by)?.is_some() && (!o.cleanup || clean_up(env, &own, &partition)?))
+        })?;
     }
     if merges {
         mixed.store(env, &own)?;
         store_defaults(env, &own, &partition)?;
     }
     if o.is_final && !env.shared.proposer.are_stopped(own.id, Merges::OfTtl) {
-        for_each_tenant(env, &own, |env| expire(env, &own, &partition, &own.earlier_ttls))?;
+        for_each_tenant(env, &own, |env| expire(env, &own, &partition, Occasion::Optimize))?;
     }
     done(statement, &own, &which, o.is_final)
-}
-
-/// Folds all rows that the table has by now. `cleanup`: those that are marked as deleted go too.
-fn fold_all(
-    env: &Arc<QueryEnv>,
-    table: &TableSchema,
-    partition: &Meant,
-    by: Option<&[ast::Expr]>,
-    cleanup: bool,
-) -> Result<()> {
-    for _ in 0..ATTEMPTS {
-        let _settled = wait(env, env.shared.proposer.settle(table.id, Settle::AllRows))?;
-        if fold(env, table, partition, by)?.is_some() && (!cleanup || clean_up(env, table, partition)?) {
-            return Ok(());
-        }
-    }
-    Err(Error::retry(Code::Aborted, "Parts of the table were dropped or merged again and again. Try again"))
 }
 
 /// Reads the parts through, as a merge of them all would: the error names the first that is damaged.
@@ -272,7 +256,7 @@ fn clean_up(env: &Arc<QueryEnv>, table: &TableSchema, partition: &Meant) -> Resu
 }
 
 /// Rows that are left: the place of each, and where new ones are made, of how many rows, and its columns.
-fn stays(changes: &mut Changes, batch: &RecordBatch) -> Result<()> {
+pub(super) fn stays(changes: &mut Changes, batch: &RecordBatch) -> Result<()> {
     let wrong = || Error::new(Code::LogicalError, "rows without their places");
     let places = batch.columns().first().and_then(|c| c.as_fixed_size_binary_opt()).ok_or_else(wrong)?;
     let Some(counts) = batch.columns().get(1) else {

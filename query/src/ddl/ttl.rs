@@ -1,17 +1,18 @@
-//! TTL of a table: when its rows go.
+//! TTL of a table: when its rows go, or are grouped.
 //!
-//! `time + interval` without a condition is what parts are dropped by, once all their rows may go. All that a TTL says besides
-//! (conditions, other expressions) holds when OPTIMIZE … FINAL, MATERIALIZE TTL or a change of the TTL looks at the rows.
+//! `time + interval` without a condition is what the store drops parts by, once all their rows may go. All that a TTL says besides is
+//! done by `expire.rs`, on the occasions that [`Occasion`] lists.
 //!
 //! Invariant: a TTL that was not applied to the rows that were there takes none of them before the one that they were written under
 //! would have, since ClickHouse keeps with each part when its rows are to go.
 
 use super::columns::refuse;
-use super::create::since_mark;
-use super::keys::{expires, no_time, volatile_call};
+use super::create::{bare, since_mark};
+use super::keys::{expires, no_time, parts, volatile_call};
 use crate::bind::Binder;
 use crate::bind::changed::Partition;
-use crate::bind::expiry::has_passed;
+use crate::bind::expiry::{has_passed, has_truly_passed};
+use crate::bind::ttl_groups::Grouping;
 use crate::exec::QueryEnv;
 use crate::expr::{Expr, ExprKind};
 use crate::sql::ast::{self, StatementKind, TtlAction, TtlElement};
@@ -21,6 +22,18 @@ use crate::sql::{ParseOptions, expression_of, parse_statement};
 use olly_types::schema::{ColumnDef, EarlierTtl, TableSchema, Ttl};
 use olly_types::{Code, ColumnId, Error, Result, Type, Value};
 use std::sync::Arc;
+
+/// Why TTLs are applied to rows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Occasion {
+    /// MATERIALIZE TTL, or a new TTL: it holds for all rows, under whichever they were written.
+    Materialize,
+    /// OPTIMIZE … FINAL
+    Optimize,
+    /// A TTL merge. Nobody has asked for it, so it spares what a mistake would take: rows whose time has wrapped, and those from
+    /// before the table had a TTL.
+    Merge,
+}
 
 /// The elements of a TTL's text.
 fn elements(text: &str) -> Result<Vec<TtlElement>> {
@@ -42,7 +55,7 @@ fn text_of(elements: &[TtlElement]) -> String {
 }
 
 /// The expressions of an element.
-fn exprs(e: &mut TtlElement) -> Vec<&mut ast::Expr> {
+pub(super) fn exprs(e: &mut TtlElement) -> Vec<&mut ast::Expr> {
     let mut out = vec![&mut e.expr];
     out.extend(&mut e.filter);
     if let TtlAction::GroupBy { keys, set } = &mut e.action {
@@ -82,6 +95,8 @@ pub(super) fn declared(env: &QueryEnv, time: &ast::Expr) -> Result<()> {
 pub(super) fn all_declared(env: &QueryEnv, elements: &[TtlElement]) -> Result<()> {
     for e in elements {
         declared(env, &e.expr)?;
+        let is_volatile = is_grouping(e) && volatile_call(env, &e.expr, &[]).is_some();
+        refuse(is_volatile, "TTL … GROUP BY of a time that is not deterministic")?;
         if let TtlAction::Recompress(codecs) = &e.action {
             super::codecs::codec_text(env, codecs, None)?;
         }
@@ -122,11 +137,10 @@ pub(super) fn ttl(
         match &e.action {
             TtlAction::ToDisk(name) => place("disk", name)?,
             TtlAction::ToVolume(name) => place("volume", name)?,
-            TtlAction::GroupBy { .. } => refuse(true, "TTL … GROUP BY")?,
             TtlAction::Delete if e.filter.is_none() => {
                 dropped = by_time(&bound, &visible, columns);
             }
-            TtlAction::Delete | TtlAction::Recompress(_) => {}
+            TtlAction::Delete | TtlAction::GroupBy { .. } | TtlAction::Recompress(_) => {}
         }
     }
     Ok((dropped, text_of(elements)))
@@ -141,7 +155,39 @@ pub(super) fn modify(env: &Arc<QueryEnv>, t: &mut TableSchema, elements: &[TtlEl
         t.columns.push(since_mark(since, "TTL"));
         t.earlier_ttls.push(EarlierTtl { since, ttl: t.ttl.clone(), text: t.ttl_text.clone() });
     }
+    if text != t.ttl_text {
+        t.grouped_mark = None;
+    }
     (t.ttl, t.ttl_text) = (next, text);
+    Ok(())
+}
+
+fn is_grouping(e: &TtlElement) -> bool {
+    matches!(e.action, TtlAction::GroupBy { .. })
+}
+
+/// Checks the elements with GROUP BY against all of a table's definition, and gives it a [`TableSchema::grouped_mark`] if it has any.
+pub(super) fn settle_groupings(env: &Arc<QueryEnv>, t: &mut TableSchema) -> Result<()> {
+    let mut count = 0;
+    for e in elements(&t.ttl_text)? {
+        let TtlAction::GroupBy { keys, set } = &e.action else { continue };
+        let primary = expression_of(&format!("tuple({})", t.primary_key_text))?;
+        if !keys.iter().map(bare).eq(parts(&primary).into_iter().map(bare).take(keys.len())) {
+            let text =
+                format!("TTL Expression GROUP BY key should be a prefix of primary key ({})", t.primary_key_text);
+            return Err(Error::new(Code::BadTtlExpression, text));
+        }
+        Binder::new(env, None).check_ttl_set(t, set)?;
+        count += 1;
+    }
+    refuse(count > u64::BITS, "a TTL with more than 64 GROUP BY")?;
+    if count == 0 {
+        t.grouped_mark = None;
+    } else if t.grouped_mark.is_none() {
+        let id = ColumnId(t.next_column());
+        t.columns.push(ColumnDef { ty: Type::UInt64, default: Some("0".into()), ..since_mark(id, "TTL GROUP BY") });
+        t.grouped_mark = Some(id);
+    }
     Ok(())
 }
 
@@ -169,12 +215,13 @@ pub(super) fn has_meaning(env: &Arc<QueryEnv>, t: &TableSchema) -> Result<()> {
     filters.try_for_each(|filter| Binder::new(env, None).standalone(&filter, &visible).map(drop))
 }
 
+/// The error of a TTL, as that of an ALTER of something else.
+pub(super) fn broken(e: Error) -> Error {
+    Error { message: format!("Cannot apply ALTER because it breaks the TTL of the table: {}", e.message), ..e }
+}
+
 /// Finds the time that parts are dropped by anew, after a column has changed.
 pub(super) fn follow(env: &Arc<QueryEnv>, t: &mut TableSchema) -> Result<()> {
-    let broken = |e: Error| {
-        let message = format!("Cannot apply ALTER because it breaks the TTL of the table: {}", e.message);
-        Error { message, ..e }
-    };
     t.ttl = ttl(env, &elements(&t.ttl_text)?, &t.columns).map_err(broken)?.0;
     Ok(())
 }
@@ -254,21 +301,22 @@ pub(crate) fn time_of_all_rows(table: &TableSchema) -> Option<ast::Expr> {
     all.find(|e| e.action == TtlAction::Delete && e.filter.is_none()).map(|e| e.expr)
 }
 
-/// The rows that the table's TTL takes away now, by the time in which they were written: what they have in the marks of the `earlier`
+/// The rows that the table's TTL takes away now, by the time in which they were written: what they have in the marks of the earlier
 /// TTLs, and their condition.
 pub(super) fn over(
     env: &Arc<QueryEnv>,
     table: &TableSchema,
-    earlier: &[EarlierTtl],
+    occasion: Occasion,
 ) -> Result<Vec<(Partition, ast::Expr)>> {
-    let Some(now) = condition(env, table, &table.ttl_text)? else { return Ok(Vec::new()) };
+    let Some(now) = condition(env, table, &table.ttl_text, occasion)? else { return Ok(Vec::new()) };
     let visible = crate::bind::visible(&table.columns);
     let mut out: Vec<(Partition, ast::Expr)> = Vec::new();
     let mut since = Partition::new();
-    for e in earlier {
+    for e in table.earlier_ttls.iter().filter(|_| occasion != Occasion::Materialize) {
         let mark = |value| (e.since, Value::UInt(value), Type::UInt8);
-        // Where no time was set for the rows, a merge looks at them.
-        let then = condition(env, table, &e.text)?.unwrap_or_else(|| "1".into());
+        // Where no time was set for the rows, OPTIMIZE looks at them.
+        let unset = || u8::from(occasion == Occasion::Optimize).to_string();
+        let then = condition(env, table, &e.text, occasion)?.unwrap_or_else(unset);
         let both = expression_of(&format!("({now}) AND ({then})"))?;
         // Its columns may have gone: then the rows stay.
         if Binder::new(env, None).standalone(&expression_of(&then)?, &visible).is_ok() {
@@ -281,16 +329,60 @@ pub(super) fn over(
 }
 
 /// The text of the condition of the rows that a TTL takes away now.
-fn condition(env: &Arc<QueryEnv>, table: &TableSchema, text: &str) -> Result<Option<String>> {
+fn condition(env: &Arc<QueryEnv>, table: &TableSchema, text: &str, occasion: Occasion) -> Result<Option<String>> {
     let mut conditions = Vec::new();
     for e in elements(text)?.iter().filter(|e| e.action == TtlAction::Delete) {
-        let mut one = has_passed(env, table, &e.expr);
+        let mut one = is_over(env, table, &e.expr, occasion);
         if let Some(filter) = &e.filter {
             one = format!("{one} AND ({})", format_expr(filter));
         }
         conditions.push(format!("({one})"));
     }
     Ok((!conditions.is_empty()).then(|| conditions.join(" OR ")))
+}
+
+/// The text of the condition that an element's time has come.
+fn is_over(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr, occasion: Occasion) -> String {
+    if occasion == Occasion::Merge { has_truly_passed(env, table, time) } else { has_passed(env, table, time) }
+}
+
+/// The elements of the table's TTL that group rows, in their order.
+pub(super) fn groupings(env: &Arc<QueryEnv>, table: &TableSchema, occasion: Occasion) -> Result<Vec<Grouping>> {
+    let Some(mark) = table.grouped_mark else { return Ok(Vec::new()) };
+    let since = table.earlier_ttls.last().filter(|_| occasion == Occasion::Merge).map(|earlier| earlier.since);
+    let mut all = Vec::new();
+    for e in elements(&table.ttl_text)? {
+        if let TtlAction::GroupBy { keys, set } = e.action {
+            let expired = expression_of(&is_over(env, table, &e.expr, occasion))?;
+            all.push(Grouping {
+                expired,
+                since,
+                keys,
+                set,
+                mark: (mark, 1 << all.len()),
+                again: occasion != Occasion::Merge,
+            });
+        }
+    }
+    Ok(all)
+}
+
+/// All times at which something may become of a row: by the table's TTL, by those that it had, and by those of its columns.
+pub(super) fn times(env: &Arc<QueryEnv>, table: &TableSchema) -> Result<Vec<ast::Expr>> {
+    let of = |text: &str| -> Result<Vec<ast::Expr>> {
+        let changing = elements(text)?.into_iter().filter(|e| e.action == TtlAction::Delete || is_grouping(e));
+        Ok(changing.map(|e| e.expr).collect())
+    };
+    let (mut times, visible) = (Vec::new(), crate::bind::visible(&table.columns));
+    for earlier in &table.earlier_ttls {
+        times.extend(of(&earlier.text)?);
+    }
+    // Their columns may have gone.
+    times.retain(|time| Binder::new(env, None).standalone(time, &visible).is_ok());
+    for text in all(table) {
+        times.extend(of(text)?);
+    }
+    Ok(times)
 }
 
 /// The texts of a table's TTLs: its own, and those of its columns.
@@ -314,6 +406,13 @@ pub(super) fn reads(text: &str, column: &str) -> bool {
 pub(super) fn rename(text: &mut String, from: &str, to: &str, others: &[Arc<str>]) -> Result<()> {
     let mut all = elements(text)?;
     all.iter_mut().flat_map(exprs).for_each(|e| rename_column(e, from, to, others));
+    for e in &mut all {
+        if let TtlAction::GroupBy { set, .. } = &mut e.action {
+            set.iter_mut()
+                .filter(|(column, _)| column.value == from)
+                .for_each(|(column, _)| *column = ast::Ident::new(to));
+        }
+    }
     if !all.is_empty() {
         *text = text_of(&all);
     }

@@ -376,7 +376,7 @@ fn context_of(shared: &Shared, session: &Session, now: UnixNanos) -> EvalContext
     }
 }
 
-/// Surroundings for what the server asks itself in a tenant's name: materialized views over OTLP's rows, folding merges.
+/// Surroundings for what the server asks itself in a tenant's name: materialized views over OTLP's rows, folding and TTL merges.
 pub fn server_env(
     shared: &Arc<Shared>,
     tenant: TenantId,

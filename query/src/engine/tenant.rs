@@ -12,7 +12,7 @@ use olly_types::command::{Move, Rewrite};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::port::{CatalogView, Merges, Patience, Proposer, Settle, Settled, WriteBlock, Written};
 use olly_types::schema::{TableRef, TableSchema};
-use olly_types::{Code, Error, GroupId, Result, TableId, TenantId};
+use olly_types::{Code, Error, GroupId, Result, TableId, TenantId, UnixNanos};
 use parking_lot::Mutex;
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -412,6 +412,10 @@ impl Proposer for TenantView {
 
     fn are_stopped(&self, table: TableId, which: Merges) -> bool {
         self.proposer.are_stopped(table, which)
+    }
+
+    fn doubts(&self, now: UnixNanos) -> bool {
+        self.proposer.doubts(now)
     }
 
     fn admission(&self) -> Result<()> {

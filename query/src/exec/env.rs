@@ -230,6 +230,11 @@ impl QueryEnv {
         self.tables.lock().clear();
         self.snapshots.lock().clear();
     }
+    /// The same, and a table's definition as it is seen from now on.
+    pub fn renewed(&self, table: TableId) -> Result<Arc<TableSchema>> {
+        self.renew();
+        Ok(Arc::clone(self.snapshot(table)?.schema()))
+    }
     /// The table as this query sees it; the same at every use.
     pub fn snapshot(&self, table: TableId) -> Result<Arc<dyn TableSnapshot>> {
         if let Some(s) = self.snapshots.lock().get(&table) {

@@ -93,16 +93,16 @@ pub(super) fn are_followed(catalog: &dyn CatalogView, blocks: &[WriteBlock]) -> 
 }
 
 /// The one group for all rows of this table, where it needs one. Rows of views stay in their block, so equal keys of a table that
-/// folds rows meet only if all tables that views tie to it are written to one group; and the order of rows, by which a Join table
+/// folds or groups rows meet only if all tables that views tie to it are written to one group; and the order of rows, by which a Join table
 /// knows the first or the last of a key, is kept only within a group.
 pub(crate) fn home_of(env: &QueryEnv, table: &Arc<TableSchema>, followed: bool) -> Option<GroupId> {
-    if !followed && table.fold.is_none() && !table.engine.keeps_order() {
+    if !followed && table.fold.is_none() && table.grouped_mark.is_none() && !table.engine.keeps_order() {
         return None;
     }
     let tenant = env.session.tenant.tenant;
     let of_tenant = route::group_of(hash64(&tenant.0.to_le_bytes(), 0), env.shared.catalog.data_groups());
     if table.fold.is_some() {
-        return (followed || !sources_of(env, table).is_empty()).then_some(of_tenant);
+        return (followed || table.grouped_mark.is_some() || !sources_of(env, table).is_empty()).then_some(of_tenant);
     }
     let reached = reached_from(env, table);
     if reached.iter().any(|t| t.fold.is_some()) {
@@ -112,9 +112,10 @@ pub(crate) fn home_of(env: &QueryEnv, table: &Arc<TableSchema>, followed: bool) 
     let beside = |tables: Vec<TableId>| {
         tables.into_iter().find_map(|id| env.shared.snapshots.only_group(tenant, id)).unwrap_or(of_tenant)
     };
-    let joins: Vec<TableId> = reached.iter().filter(|t| unique_keys(t).is_some()).map(|t| t.id).collect();
-    if !joins.is_empty() {
-        return Some(beside(joins));
+    let by_key = reached.iter().filter(|t| unique_keys(t).is_some() || t.grouped_mark.is_some());
+    let by_key: Vec<TableId> = by_key.map(|t| t.id).collect();
+    if !by_key.is_empty() {
+        return Some(beside(by_key));
     }
     let ordered: Vec<TableId> = reached.iter().filter(|t| t.engine.keeps_order()).map(|t| t.id).collect();
     if ordered.is_empty() {

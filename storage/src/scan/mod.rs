@@ -16,7 +16,7 @@ use crate::part::reader::PartReader;
 use crate::shard::Shard;
 use olly_types::batch::Batch;
 use olly_types::port::{Access, ScanColumn, ScanPlan, ScanRequest, ScanStream, TableSnapshot};
-use olly_types::{Code, ColumnId, TableId, TableSchema, TenantId};
+use olly_types::{Code, ColumnId, PartId, TableId, TableSchema, TenantId};
 use std::collections::HashSet;
 use std::ops::Range;
 use std::sync::Arc;
@@ -153,6 +153,17 @@ impl TableSnapshot for Snapshot {
             batches: self.batches.clone(),
             parts: self.parts.clone(),
             only: Some(only),
+        }))
+    }
+
+    fn of_parts(&self, parts: &[PartId]) -> olly_types::Result<Arc<dyn TableSnapshot>> {
+        let parts = self.parts.iter().filter(|part| parts.contains(&part.footer.id)).cloned().collect();
+        Ok(Arc::new(Snapshot {
+            schema: Arc::clone(&self.schema),
+            tenant: self.tenant,
+            batches: Vec::new(),
+            parts,
+            only: None,
         }))
     }
 

@@ -71,7 +71,6 @@ UPDATE idx SET s = 'upd' WHERE a = 1000;
 CREATE TABLE ttl (d DateTime, a UInt8 TTL d + INTERVAL 1 DAY, b String) ENGINE = MergeTree ORDER BY d TTL d + INTERVAL 1 MONTH DELETE WHERE a = 1;
 SHOW CREATE ttl;
 CREATE TABLE ttl2 (d DateTime, a UInt8) ENGINE = MergeTree ORDER BY d TTL d + toIntervalDay(1), d + INTERVAL 2 DAY TO VOLUME 'cold';
--- ours: TTL … GROUP BY
 CREATE TABLE ttl3 (d DateTime, k UInt8, a UInt64) ENGINE = MergeTree ORDER BY k TTL d + INTERVAL 1 MONTH GROUP BY k SET a = sum(a);
 CREATE TABLE ttl4 (d Date, a UInt8) ENGINE = MergeTree ORDER BY a TTL d + INTERVAL 1 DAY;
 INSERT INTO ttl4 VALUES ('2000-01-01', 1), ('2100-01-01', 2);

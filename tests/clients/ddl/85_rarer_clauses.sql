@@ -78,7 +78,6 @@ SELECT formatReadableSize(1024), hasColumnInTable('ddl', 'dd', 'b'), hasColumnIn
 CREATE TABLE zf (a UInt8) ENGINE = MergeTree ORDER BY a;
 -- ours: FREEZE
 ALTER TABLE zf FREEZE;
--- ours: TTL … GROUP BY
 CREATE TABLE zt (d DateTime, k UInt8, v UInt32) ENGINE = MergeTree ORDER BY k TTL d + INTERVAL 1 DAY GROUP BY k SET v = sum(v);
 -- ours: refreshable materialized views
 CREATE MATERIALIZED VIEW zr REFRESH EVERY 1 HOUR (x UInt8) ENGINE = MergeTree ORDER BY x AS SELECT 1 AS x;

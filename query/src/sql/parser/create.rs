@@ -576,7 +576,7 @@ impl Parser<'_> {
             self.kw("DELETE");
             TtlAction::Delete
         };
-        if self.kw("WHERE") {
+        if !matches!(action, TtlAction::GroupBy { .. }) && self.kw("WHERE") {
             filter = Some(self.bare_expr()?);
         }
         Ok(TtlElement { expr, action, if_exists, filter })

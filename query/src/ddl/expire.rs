@@ -1,0 +1,138 @@
+//! What TTLs do to the rows that are there, in ClickHouse's order: rows go, rows are grouped, values become defaults.
+//!
+//! Invariant: each step goes by the TTL that the table has when it reads the rows, and is complete without the next.
+
+use super::changes::Changes;
+use super::mutate::{Meant, is_young_time, rewrite_settled, settled};
+use super::optimize::{fold, stays};
+use super::ttl::{self, Occasion};
+use crate::bind::Binder;
+use crate::bind::changed::{AsRead, Placed};
+use crate::engine::execute::with_binder;
+use crate::exec::{QueryEnv, run};
+use olly_types::schema::{ColumnDef, TableSchema};
+use olly_types::{ColumnId, Result};
+use std::sync::Arc;
+
+/// One pass over the rows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Step {
+    /// Rows go that were written under the n-th of the TTLs that the table has had.
+    Delete(usize),
+    /// The n-th GROUP BY.
+    Group(usize),
+    /// Columns store what they are read as.
+    Values,
+}
+
+/// The TTLs of a table at work.
+pub(super) struct Expiry<'a> {
+    /// With the server's settings.
+    pub env: &'a Arc<QueryEnv>,
+    /// As it was at the beginning.
+    pub table: &'a TableSchema,
+    pub occasion: Occasion,
+}
+
+/// Does all that the TTLs of a table mean for its rows now.
+pub(super) fn expire(env: &Arc<QueryEnv>, table: &TableSchema, meant: &Meant, occasion: Occasion) -> Result<()> {
+    let env = &Arc::new(env.as_of_server()?);
+    let expiry = Expiry { env, table, occasion };
+    for step in expiry.steps()? {
+        // A row that is replaced or cancelled counts in no group.
+        let folds = table.fold.is_some() && step == Step::Group(0);
+        settled(env, table, || Ok((!folds || fold(env, table, meant, None)?.is_some()) && expiry.take(step, meant)?))?;
+    }
+    Ok(())
+}
+
+impl Expiry<'_> {
+    pub fn steps(&self) -> Result<Vec<Step>> {
+        let deletes = (0..ttl::over(self.env, self.table, self.occasion)?.len()).map(Step::Delete);
+        let groups = (0..ttl::groupings(self.env, self.table, self.occasion)?.len()).map(Step::Group);
+        let values = (!self.columns(self.table).is_empty()).then_some(Step::Values);
+        Ok(deletes.chain(groups).chain(values).collect())
+    }
+
+    /// Whether a step would change anything. The parts need not be settled.
+    pub fn has_rows(&self, step: Step, meant: &Meant) -> Result<bool> {
+        let now = self.env.renewed(self.table.id)?;
+        let Some(Placed { mut bound, .. }) = meant.bind(self.env, |b| self.rows(b, &now, step, meant))? else {
+            return Ok(false);
+        };
+        bound.columns.truncate(1);
+        let mut is_empty = true;
+        run::feed(self.env, bound, &mut |batch| {
+            is_empty = batch.num_rows() == 0;
+            Ok(is_empty)
+        })?;
+        self.env.renew();
+        Ok(!is_empty)
+    }
+
+    /// Takes a step in parts that the caller has settled. False: one was dropped meanwhile.
+    pub fn take(&self, step: Step, meant: &Meant) -> Result<bool> {
+        match step {
+            Step::Group(nth) => self.group(nth, meant),
+            _ => rewrite_settled(self.env, self.table, meant, |b, now| self.rows(b, now, step, meant)),
+        }
+    }
+
+    /// The rows for whose sake a step is taken.
+    fn rows(&self, b: &Binder<'_>, now: &TableSchema, step: Step, meant: &Meant) -> Result<Option<Placed>> {
+        let found = match step {
+            Step::Delete(nth) => {
+                ttl::over(self.env, now, self.occasion_for(now))?.into_iter().nth(nth).map(|(mut values, gone)| {
+                    values.extend(meant.values.iter().cloned());
+                    b.changed(now, &values, &gone, &[])
+                })
+            }
+            Step::Group(nth) => {
+                let groupings = ttl::groupings(self.env, now, self.occasion_for(now))?;
+                groupings.get(nth).map(|by| b.to_be_grouped(now, &meant.values, by, true))
+            }
+            Step::Values => {
+                let which = if self.occasion == Occasion::Merge { AsRead::Stale } else { AsRead::Computed };
+                Some(self.columns(now))
+                    .filter(|ids| !ids.is_empty())
+                    .map(|ids| b.as_read(now, &meant.values, &ids, which))
+            }
+        };
+        found.transpose()
+    }
+
+    /// All expired rows go, and those of their groups come with the same command.
+    fn group(&self, nth: usize, meant: &Meant) -> Result<bool> {
+        // Aggregates see the rows in the order of the table's key.
+        let env = &Arc::new(self.env.on_one_thread()?);
+        env.renew();
+        let mut changes = Changes::new(env, self.table, meant.by_id.as_ref())?;
+        let now = Arc::clone(env.snapshot(self.table.id)?.schema());
+        let Some(by) = ttl::groupings(env, &now, self.occasion_for(&now))?.into_iter().nth(nth) else {
+            return Ok(true);
+        };
+        let expired = with_binder(env, |b| b.to_be_grouped(&now, &meant.values, &by, false))?;
+        run::feed(env, expired.bound, &mut |batch| changes.add(&batch).map(|()| true))?;
+        if changes.fewer() == 0 {
+            return Ok(true);
+        }
+        let groups = with_binder(env, |b| b.grouped_by_ttl(&now, &meant.values, &by))?;
+        changes.bring(env, &groups.schema, &groups.stored);
+        run::feed(env, groups.bound, &mut |batch| stays(&mut changes, &batch).map(|()| true))?;
+        changes.propose(env, &groups.schema, &groups.stored, true)
+    }
+
+    /// MATERIALIZE TTL does not mean a TTL that has come since it began, and was not to be applied.
+    fn occasion_for(&self, now: &TableSchema) -> Occasion {
+        match self.occasion {
+            Occasion::Materialize if now.earlier_ttls != self.table.earlier_ttls => Occasion::Optimize,
+            occasion => occasion,
+        }
+    }
+
+    /// Those of [`Step::Values`].
+    fn columns(&self, table: &TableSchema) -> Vec<ColumnId> {
+        let is_meant = |c: &&ColumnDef| c.ttl.is_some() || self.occasion != Occasion::Merge && is_young_time(table, c);
+        table.stored_columns().filter(|c| !c.hidden).filter(is_meant).map(|c| c.id).collect()
+    }
+}

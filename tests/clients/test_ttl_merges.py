@@ -1,0 +1,152 @@
+"""Tables with TTLs, left to themselves: they come to hold what ClickHouse's do after a merge, and lose nothing whose time has not come."""
+import random
+
+import pytest
+
+from lib.peer import own_database
+from lib.stored import held
+from lib.wait import until
+
+SOON = "SETTINGS merge_with_ttl_timeout = 1"
+COLUMNS = "k UInt32, t DateTime, days UInt16, v UInt64, s String"
+# Every third row is of 2090, the others of the first days of 2020.
+ROWS = "SELECT number % 7, toDateTime(if(number % 3 = 0, '2090-01-01', '2020-01-01')) + number * 300 + {n}, number % 2 * 20000, number, toString(number % 5) FROM numbers(900)"
+TABLES = {
+    "plain": f"({COLUMNS}) ENGINE = MergeTree ORDER BY k TTL t + INTERVAL 1 MONTH",
+    "conditions": f"({COLUMNS}) ENGINE = MergeTree PARTITION BY toDate(t) ORDER BY k TTL t + INTERVAL 1 DAY WHERE s = '1', t + INTERVAL 1 YEAR WHERE v < 100, t + INTERVAL 50 YEAR",
+    "of_each_row": f"({COLUMNS}) ENGINE = MergeTree PARTITION BY (days, s) ORDER BY k TTL t + toIntervalDay(days)",
+    "grouped": f"({COLUMNS}) ENGINE = MergeTree PARTITION BY toYYYYMM(t) ORDER BY (k, toStartOfDay(t), t) TTL t + INTERVAL 1 DAY GROUP BY k, toStartOfDay(t) SET v = sum(v), s = max(s), t + INTERVAL 1 DAY WHERE k = 3",
+    "replacing": f"({COLUMNS}) ENGINE = ReplacingMergeTree ORDER BY v TTL t + INTERVAL 1 DAY WHERE toSecond(t) = 2",
+}
+
+
+@pytest.fixture
+def node(own):
+    return own("--memtable", "1KiB").start()
+
+
+def flushed(server):
+    until(lambda: held(server, "memtable") == 0, 60, "parts")
+
+
+def comes_to(server, sql, wanted):
+    until(lambda: server.query(sql) == wanted, limit=90, what=f"{wanted[:99]!r} of {sql}")
+
+
+def all_were_looked_at(server):
+    """Partitions that are due take turns: when a new table has had two, all others have had one."""
+    flushed(server)
+    server.query(f"CREATE OR REPLACE TABLE witness (t DateTime, n UInt64) ENGINE = MergeTree ORDER BY n TTL t WHERE n > 0 {SOON}")
+    for _ in range(2):
+        server.query("INSERT INTO witness SELECT 1, number FROM numbers(900)")
+        comes_to(server, "SELECT max(n) FROM witness", "0\n")
+
+
+def rewrites(server, table):
+    return int(server.query(f"SELECT count() FROM system.part_log WHERE table = '{table}' AND event_type = 'MutatePart'"))
+
+
+def test_parts_come_to_hold_what_clickhouse_has_after_its_merges(node, tmp_path_factory):
+    with own_database(tmp_path_factory.mktemp("chdb"), "expiring") as peer:
+        for name, table in TABLES.items():
+            node.query(f"CREATE TABLE {name} {table} {SOON}")
+            peer.query(f"CREATE TABLE {name} {table} SETTINGS max_bytes_to_merge_at_max_space_in_pool = 0")
+            node.query(f"SYSTEM STOP TTL MERGES {name}")
+            for n in range(3):
+                for system in (node, peer):
+                    system.query(f"INSERT INTO {name} {ROWS.format(n=n)}")
+            peer.query(f"OPTIMIZE TABLE {name} FINAL")
+        flushed(node)
+        node.query("SYSTEM START TTL MERGES")
+        for name in TABLES:
+            sql = f"SELECT * FROM {name} ORDER BY ALL"
+            wanted = str(peer.query(sql, "TSV"))
+            assert 0 < wanted.count("\n") < 2700
+            comes_to(node, sql, wanted)
+
+
+def test_rows_go_when_their_time_comes_in_a_part_that_was_looked_at(node):
+    node.query(f"CREATE TABLE t (t DateTime, n UInt64) ENGINE = MergeTree ORDER BY n TTL t {SOON}")
+    node.query("INSERT INTO t SELECT now() + [-9, 6, 9999][number % 3 + 1], number FROM numbers(900)")
+    comes_to(node, "SELECT count(), min(n % 3) FROM t", "300\t2\n")
+
+
+def test_values_leave_the_disk_and_nothing_is_written_twice(node):
+    node.query("CREATE TABLE t (t DateTime, k UInt8, n UInt64, s String TTL t + 1, f Float64 DEFAULT nan TTL t + 1, m Map(String, Nullable(UInt8)) TTL t + 1,"
+               f" u AggregateFunction(sum, UInt64) TTL t + 1) ENGINE = MergeTree ORDER BY k TTL t + 1 WHERE k = 9 {SOON}")
+    node.query("INSERT INTO t SELECT if(number < 100, '2090-01-01', '2020-01-01'), number % 10, 1, 'secret', 1, map('a', 1), initializeAggregation('sumState', number) FROM numbers(900)")
+    node.query(f"CREATE TABLE counts (t DateTime, k UInt8, n UInt64) ENGINE = MergeTree ORDER BY k TTL t + 1 GROUP BY k SET n = count() {SOON}")
+    node.query("INSERT INTO counts SELECT 1, number > 0, 0 FROM numbers(900)")
+    all_were_looked_at(node)
+    assert rewrites(node, "t") and rewrites(node, "counts")
+    node.stop()
+    node.start()
+    all_were_looked_at(node)
+    assert rewrites(node, "t") == rewrites(node, "counts") == 0
+    node.query("ALTER TABLE t MODIFY COLUMN s REMOVE TTL")
+    assert node.query("SELECT s, count() FROM t GROUP BY s ORDER BY s") == "\t720\nsecret\t100\n"
+    node.query("ALTER TABLE counts RENAME COLUMN n TO rows")
+    node.query("INSERT INTO counts SELECT 1, 2, 0 FROM numbers(900)")
+    comes_to(node, "SELECT rows FROM counts ORDER BY k", "1\n899\n900\n")
+
+
+def test_what_must_stay_stays(node):
+    spared = {
+        "stopped": ("TTL t + 1", "", "SYSTEM STOP TTL MERGES stopped"),
+        "all_stopped": ("TTL t + 1", "", "SYSTEM STOP MERGES all_stopped"),
+        "forbidden": ("TTL t + 1", ", max_number_of_merges_with_ttl_in_pool = 0", ""),
+        "only_parts": ("TTL t + 1", ", ttl_only_drop_parts = 1", ""),
+        "only_parts_by_days": ("TTL t + toIntervalDay(days)", ", ttl_only_drop_parts = 1", ""),
+        "wrapped": ("TTL toDateTime(t) + INTERVAL 100 YEAR", "", ""),
+        "moved": ("TTL t + 1 TO VOLUME 'default'", "", ""),
+        "never": ("TTL toDateTime(days * 0)", "", ""),
+        "had_none": ("", "", ""),
+        "had_a_longer": ("TTL t + INTERVAL 50 YEAR", "", ""),
+    }
+    for name, (ttl, settings, before) in spared.items():
+        node.query(f"CREATE TABLE {name} ({COLUMNS}) ENGINE = MergeTree ORDER BY k {ttl} {SOON}{settings}")
+        node.query(before or "SELECT 1")
+        node.query(f"INSERT INTO {name} {ROWS.format(n=0)}")
+        if name.startswith("had_"):
+            node.query(f"ALTER TABLE {name} MODIFY TTL t + 2, t + 1 GROUP BY k", materialize_ttl_after_modify=0)
+            node.query(f"INSERT INTO {name} (t) SELECT 1 FROM numbers(900)")
+    all_were_looked_at(node)
+    for name in spared:
+        comes_to(node, f"SELECT count() FROM {name}", "900\n")
+
+
+def test_whole_parts_go_by_any_time_under_ttl_only_drop_parts(node):
+    """As SigNoz keeps logs: each row says for how many days."""
+    node.query(f"CREATE TABLE t ({COLUMNS}) ENGINE = MergeTree PARTITION BY (toYear(t), days) ORDER BY k TTL t + toIntervalDay(days) {SOON}, ttl_only_drop_parts = 1")
+    node.query(f"INSERT INTO t {ROWS.format(n=0)}")
+    comes_to(node, "SELECT count(), countIf(t < now() AND days = 0) FROM t", "600\t0\n")
+
+
+def test_a_ttl_that_fails_is_told_and_keeps_no_other_partition(node):
+    node.query(f"CREATE TABLE t ({COLUMNS}) ENGINE = MergeTree PARTITION BY k ORDER BY k TTL t GROUP BY k SET v = intDiv(sum(v), k) {SOON}")
+    node.query("INSERT INTO t (k, t, v) SELECT number % 2, 1, 1 FROM numbers(900)")
+    comes_to(node, "SELECT count(), sum(v) FROM t GROUP BY k ORDER BY k", "450\t450\n1\t450\n")
+    until(lambda: any("the TTL was not applied" in line and "default.t" in line for line in node.log), what="the warning")
+
+
+def test_sums_stay_through_writes_reads_and_kills(node):
+    """The first rows are in both data groups, since they came before the TTL."""
+    seed = random.randrange(1 << 32)
+    chance, total = random.Random(seed), 0
+    node.query(f"CREATE TABLE t (k UInt32, t DateTime, v UInt64) ENGINE = MergeTree ORDER BY (k, t) {SOON}")
+
+    def rows():
+        count, got = map(int, node.query("SELECT count(), sum(v) FROM t").split())
+        assert got == total, f"seed {seed}"
+        return count
+
+    for turn in range(5):
+        node.query("INSERT INTO t SELECT number % 5000, number + 1, 1 FROM numbers(100000)")
+        total += 100_000
+        if turn == 0:
+            node.query("ALTER TABLE t MODIFY TTL t + 1 GROUP BY k SET v = sum(v)")
+        is_at_work = "SELECT 1 FROM system.merges WHERE is_mutation"
+        until(lambda: rows() <= 10_000 or node.query(is_at_work) or chance.random() < 0.01, limit=90, what="a TTL merge")
+        node.kill()
+        node.start()
+    until(lambda: rows() <= 10_000, limit=90, what="the groups")
