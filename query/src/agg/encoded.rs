@@ -7,7 +7,7 @@ use super::groups::{before_growth, tuples};
 use crate::expr::meter;
 use crate::expr::metered::array_of;
 use crate::func::array::{lists, offsets_of};
-use crate::func::num::of_bits;
+use crate::func::num::{bits, of_bits};
 use crate::state::{Reader, kind, put_bytes, put_u64, put_value, take_value};
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewBuilder};
 use olly_types::value::value_at;
@@ -50,6 +50,19 @@ pub fn put_row(out: &mut Vec<u8>, column: &ArrayRef, row: usize, ty: &Type) -> R
             }
         }
         _ => put_value(out, &value_at(column, row, ty)?),
+    }
+    Ok(())
+}
+
+/// Appends the values of all rows.
+pub fn put_column(out: &mut Vec<u8>, column: &ArrayRef, ty: &Type) -> Result<()> {
+    if !ty.is_integer() {
+        return (0..column.len()).try_for_each(|row| put_row(out, column, row, ty));
+    }
+    let of = if column.data_type().is_signed_integer() { kind::INT } else { kind::UINT };
+    for n in bits(column)? {
+        out.push(of);
+        put_u64(out, n);
     }
     Ok(())
 }

@@ -6,7 +6,7 @@ use super::pairs::{have_other_units, same, same_of_kind};
 use super::{Arg, Call, Column, Function, coerce};
 use crate::expr::{Expr, meter};
 use crate::typing::common_type;
-use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, ListArray};
+use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray, ListArray, MAX_INLINE_VIEW_LEN};
 use arrow::datatypes::UInt32Type;
 use olly_types::value::value_at;
 use olly_types::{Error, Result, Type, Value};
@@ -186,7 +186,7 @@ fn find(call: &Call<'_>, f: impl FnOnce(std::vec::IntoIter<(u64, u64)>) -> Array
         places(call, &list, |i, row| Ok(items[i - before] == needles[needle_at(row)]))
     } else if plain && inner == Type::String && wanted == Type::String {
         let (items, needles) = (list.values().as_binary_view(), needle.as_binary_view());
-        places(call, &list, |i, row| Ok(items.value(i) == needles.value(needle_at(row))))
+        places(call, &list, |i, row| Ok(are_same_texts(items, i, needles, needle_at(row))))
     } else if let Some(found) = texts_under_nulls(call, &needle) {
         found
     } else if by_kinds(call)? {
@@ -243,6 +243,16 @@ fn texts_under_nulls(call: &Call<'_>, needles: &ArrayRef) -> Option<Result<Vec<(
     Some(places(call, &list, |i, row| Ok(equal(i, row))))
 }
 
+/// A view has the length and the first four bytes of its text in its lower half, and all of a short one.
+#[inline]
+fn are_same_texts(a: &BinaryViewArray, i: usize, b: &BinaryViewArray, j: usize) -> bool {
+    match (a.views().get(i), b.views().get(j)) {
+        (Some(x), Some(y)) if *y as u32 <= MAX_INLINE_VIEW_LEN => x == y,
+        (Some(x), Some(y)) => *x as u64 == *y as u64 && a.value(i) == b.value(j),
+        _ => false,
+    }
+}
+
 /// A text, or '' for NULL.
 pub(super) fn text_at(texts: &BinaryViewArray, row: usize) -> &[u8] {
     if texts.is_null(row) { b"" } else { texts.value(row) }
@@ -279,11 +289,11 @@ pub(super) fn sameness<'a>(
         && (is_whole && a.null_count() == 0 && *x.base() == Type::String && *y == Type::String)
     {
         let keys = coded.keys().values();
-        return Ok(Box::new(move |i, j| Ok(a.value(keys[i] as usize) == b.value(j))));
+        return Ok(Box::new(move |i, j| Ok(are_same_texts(a, keys[i] as usize, b, j))));
     }
     match (a.as_binary_view_opt(), b.as_binary_view_opt()) {
         (Some(a), Some(b)) if is_whole && *x == Type::String && x == y => {
-            Ok(Box::new(|i, j| Ok(a.value(i) == b.value(j))))
+            Ok(Box::new(|i, j| Ok(are_same_texts(a, i, b, j))))
         }
         _ => Ok(same((a, ta), (b, tb))),
     }
