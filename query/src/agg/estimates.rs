@@ -9,10 +9,9 @@ use super::groups::{Group, Grouped};
 use super::uniq_hash::{combined, folded, single, sip_hashes};
 use super::{AGGREGATE, Aggregate, AggregateNulls};
 use crate::func::hash_algorithms::{murmur_mix, wang_mix};
-use crate::func::num::{array, int_shape};
+use crate::func::num::{array, changed_floats, int_shape, one_nan};
 use crate::state::Reader;
 use arrow::array::{ArrayRef, AsArray};
-use arrow::datatypes::{Float32Type, Float64Type};
 use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashSet;
@@ -312,11 +311,7 @@ struct Few(Vec<u128>);
 /// Floats with one 0 and one NaN; None for other arguments.
 fn plain_floats(args: &[ArrayRef]) -> Option<ArrayRef> {
     let [values] = args else { return None };
-    if let Some(floats) = values.as_primitive_opt::<Float32Type>() {
-        return Some(Arc::new(floats.unary::<_, Float32Type>(|f| if f.is_nan() { f32::NAN } else { f + 0.0 })));
-    }
-    let floats = values.as_primitive_opt::<Float64Type>()?;
-    Some(Arc::new(floats.unary::<_, Float64Type>(|f| if f.is_nan() { f64::NAN } else { f + 0.0 })))
+    changed_floats(values, |f| one_nan(f + 0.0))
 }
 
 /// A float that stands alone is compared as a number: this hash equals none, not even itself.

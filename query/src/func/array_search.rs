@@ -189,6 +189,9 @@ fn find(call: &Call<'_>, f: impl FnOnce(std::vec::IntoIter<(u64, u64)>) -> Array
         places(call, &list, |i, row| Ok(are_same_texts(items, i, needles, needle_at(row))))
     } else if let Some(found) = texts_under_nulls(call, &needle) {
         found
+    } else if seeks_nan(call, &inner)? {
+        let floats = borrowed::<f64>(&items)?;
+        places(call, &list, |i, _| Ok(items.is_valid(i - before) && floats.get(i - before).is_some_and(|f| f.is_nan())))
     } else if by_kinds(call)? {
         places(call, &list, |i, row| {
             let (own, sought) = (value_at(list.values(), i, &inner)?, value_at(&needle, needle_at(row), &wanted)?);
@@ -212,6 +215,15 @@ fn whole_texts(call: &Call<'_>) -> Result<bool> {
         (constant, true) => constant || *items == Type::String && !call.types[1].is_nullable(),
     };
     Ok(whole && items != wanted && items.is_string() && wanted.is_string())
+}
+
+/// Whether a constant Nullable NaN is looked for in a column of floats. There ClickHouse compares as it sorts, so that NaN is found.
+fn seeks_nan(call: &Call<'_>, item: &Type) -> Result<bool> {
+    let ([Column::Array(_), Column::Const(needle)], [_, wanted @ Type::Nullable(_)]) = (call.args, call.types) else {
+        return Ok(false);
+    };
+    let is_of_floats = item.base().is_float() && !matches!(item, Type::LowCardinality(_));
+    Ok(is_of_floats && matches!(value_at(needle, 0, wanted)?, Value::Float(f) if f.is_nan()))
 }
 
 /// Whether the items are constant tuples, arrays or maps, which are compared as [`same_of_kind`] does.

@@ -177,6 +177,20 @@ pub fn of_bits(bits: Vec<u64>, ty: &DataType) -> Result<ArrayRef> {
     of_bits!(UInt64 => u64, UInt32 => u32, UInt16 => u16, UInt8 => u8, Int64 => i64, Int32 => i32, Int16 => i16, Int8 => i8)
 }
 
+/// The NaN without a sign for any NaN.
+#[inline]
+pub fn one_nan(x: f64) -> f64 {
+    if x.is_nan() { f64::NAN } else { x }
+}
+
+/// Floats of either width as `change` leaves them, which must not round; None for other values.
+pub fn changed_floats(array: &ArrayRef, change: impl Fn(f64) -> f64) -> Option<ArrayRef> {
+    if let Some(floats) = array.as_primitive_opt::<at::Float32Type>() {
+        return Some(Arc::new(floats.unary::<_, at::Float32Type>(|f| change(f64::from(f)) as f32)));
+    }
+    Some(Arc::new(array.as_primitive_opt::<at::Float64Type>()?.unary::<_, at::Float64Type>(change)))
+}
+
 /// The float that is nearest to a power of ten. `powi` rounds each of its steps, and misses some from 10³³ on.
 pub fn ten_to(digits: u8) -> f64 {
     match 10u128.checked_pow(u32::from(digits)) {

@@ -9,10 +9,11 @@ use crate::agg::{States, take_first};
 use crate::expr::internal;
 use crate::expr::metered::array_of;
 use crate::func::num::wides;
+use crate::func::num::{changed_floats, one_nan};
 use crate::state::{Reader, put_u64, put_value, take_value};
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray, ListArray, StructArray};
 use arrow::buffer::OffsetBuffer;
-use arrow::datatypes::{DataType, Decimal32Type, Decimal64Type, Decimal128Type, Float32Type, Float64Type, i256};
+use arrow::datatypes::{DataType, Decimal32Type, Decimal64Type, Decimal128Type, i256};
 use arrow::row::{RowConverter, SortField};
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -266,13 +267,7 @@ impl ByKey {
 
 /// Keys among which every NaN is the same one, which the row format puts behind all numbers.
 fn with_one_nan(keys: ArrayRef) -> ArrayRef {
-    if let Some(floats) = keys.as_primitive_opt::<Float64Type>() {
-        return Arc::new(floats.unary::<_, Float64Type>(|f| if f.is_nan() { f64::NAN } else { f }));
-    }
-    if let Some(floats) = keys.as_primitive_opt::<Float32Type>() {
-        return Arc::new(floats.unary::<_, Float32Type>(|f| if f.is_nan() { f32::NAN } else { f }));
-    }
-    keys
+    changed_floats(&keys, one_nan).unwrap_or(keys)
 }
 
 fn mark(kept: &mut [bool], part: u32) {

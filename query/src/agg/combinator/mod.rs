@@ -523,6 +523,10 @@ pub fn null_for_empty(name: String, is_stored: bool) -> Result<String> {
         }
         Some(rest) => Ok(format!("{rest}{}{}", rows::OR_NULL.name, state::STATE.name)),
         None if is_list => Ok(name),
+        // The rows that count are those that meet the condition: [`resolve_call`] sees to that where -If is the last.
+        None if let Some(rest) = name.strip_suffix("IfDistinct") => {
+            Ok(format!("{rest}DistinctIf{}", rows::OR_NULL.name))
+        }
         None => Ok(name + rows::OR_NULL.name),
     }
 }
