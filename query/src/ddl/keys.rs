@@ -15,28 +15,10 @@ use std::sync::Arc;
 /// Functions that [`volatile_call`] lets through: `joinGet` as in ClickHouse, and `arrayJoin` has an error of its own.
 const LET_THROUGH: &[&str] = &["joinGet", "joinGetOrNull", "arrayJoin", "unnest"];
 
-/// Functions that a query computes as it does deterministic ones. But they tell of its session or its blocks, or promise too little.
-const VARYING: &[&str] = &[
-    "arrayPartialReverseSort",
-    "arrayPartialSort",
-    "financialNetPresentValueExtended",
-    "isConstant",
-    "lowCardinalityKeys",
-    "pgGetUserById",
-    "serverTimezone",
-    "timezone",
-    "toColumnTypeName",
-];
-
-/// Functions of which no call may be left out, but which are deterministic to ClickHouse.
-const STEADY: &[&str] =
-    &["hasThreadFuzzer", "logTrace", "sleep", "sleepEachRow", "throwIf", "tid", "timeSeriesStoreTags"];
-
 /// Whether, to ClickHouse, the function of this name may give something else in the next query.
 pub fn is_volatile(name: &str) -> bool {
     match crate::func::registry::find(name) {
-        Some(function) if function.deterministic => VARYING.contains(&function.name),
-        Some(function) => !STEADY.contains(&function.name),
+        Some(function) => function.volatile.unwrap_or(!function.deterministic),
         None => crate::func::bound::functions().any(|f| f.name == name && !f.deterministic),
     }
 }

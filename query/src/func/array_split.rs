@@ -94,6 +94,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "arrayPartialSort",
+        volatile: Some(true),
         lambda_parameters: Some(behind_limit),
         syntax: "arrayPartialSort([x -> …,] n, a, …)",
         description: "The n least elements (of the function's values) in ascending order, then the others in any.",
@@ -104,6 +105,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "arrayPartialReverseSort",
+        volatile: Some(true),
         lambda_parameters: Some(behind_limit),
         syntax: "arrayPartialReverseSort([x -> …,] n, a, …)",
         description: "The n largest elements (of the function's values) in descending order, then the others in any.",

@@ -32,6 +32,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "lowCardinalityKeys",
+        volatile: Some(true),
         syntax: "lowCardinalityKeys(x)",
         description: "The distinct values of a LowCardinality column's block, the default first.",
         examples: &["SELECT lowCardinalityKeys(toLowCardinality('a'))"],

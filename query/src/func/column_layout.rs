@@ -107,6 +107,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "logTrace",
+        volatile: Some(false),
         arity: (1, 1),
         deterministic: false,
         syntax: "logTrace('message')",

@@ -12,6 +12,7 @@ const BASE: Function = Function { family: Family::Other, nulls: Nulls::Own, ..FU
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "toColumnTypeName",
+        volatile: Some(true),
         arity: (1, 1),
         syntax: "toColumnTypeName(x)",
         description: "ClickHouse's name of the column that holds the value: of a constant, of dates as numbers.",

@@ -51,6 +51,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "timezone",
+        volatile: Some(true),
         aliases: &["timeZone"],
         arity: (0, 0),
         syntax: "timezone()",
@@ -62,6 +63,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "serverTimezone",
+        volatile: Some(true),
         aliases: &["serverTimeZone"],
         arity: (0, 0),
         syntax: "serverTimezone()",

@@ -39,6 +39,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "financialNetPresentValueExtended",
+        volatile: Some(true),
         arity: (3, 4),
         syntax: "financialNetPresentValueExtended(rate, payments, dates[, day_count])",
         description: "What payments are worth at the date of the first one; years have 365 days ('ACT_365F') or 365.25 ('ACT_365_25').",

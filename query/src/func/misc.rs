@@ -40,6 +40,7 @@ macro_rules! rounded {
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "sleep",
+        volatile: Some(false),
         deterministic: false,
         nulls: Nulls::Own,
         syntax: "sleep(seconds)",
@@ -52,6 +53,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "sleepEachRow",
+        volatile: Some(false),
         deterministic: false,
         nulls: Nulls::Own,
         syntax: "sleepEachRow(seconds)",

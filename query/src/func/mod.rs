@@ -442,6 +442,9 @@ pub struct Function {
     /// Queries of one value each, that work as they stand, e.g. `SELECT plus(1, 2)`.
     pub examples: &'static [&'static str],
     pub deterministic: bool,
+    /// Whether to ClickHouse it may give something else in the next query, where `deterministic` does not tell: true of one that shows
+    /// the session or the block, or promises too little; false of one that only may not be left out (`sleep`).
+    pub volatile: Option<bool>,
     /// Of one that is not deterministic: it gives one value per query, and so folds although another query gets another value.
     pub constant_in_query: bool,
     /// Of one that is not deterministic: its answer for a row depends on the order of the rows.
@@ -484,6 +487,7 @@ pub const FUNCTION: Function = Function {
     description: "",
     examples: &[],
     deterministic: true,
+    volatile: None,
     constant_in_query: false,
     depends_on_order: false,
     depends_on_block: |_| false,

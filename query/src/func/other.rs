@@ -167,6 +167,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "isConstant",
+        volatile: Some(true),
         arity: (1, 1),
         deterministic: true,
         sees_constants: Some(|_| true),
@@ -180,6 +181,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "throwIf",
+        volatile: Some(false),
         family: Family::Other,
         arity: (1, 3),
         deterministic: false,

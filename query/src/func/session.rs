@@ -52,6 +52,7 @@ macro_rules! formatted {
 pub const FUNCTIONS: &[Function] = &[
     Function {
         name: "hasThreadFuzzer",
+        volatile: Some(false),
         syntax: "hasThreadFuzzer()",
         description: "0: the server's threads are not disturbed for tests.",
         examples: &["SELECT hasThreadFuzzer()"],
@@ -174,6 +175,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "pgGetUserById",
+        volatile: Some(true),
         aliases: &["pg_get_userbyid"],
         case_insensitive: true,
         arity: (1, 1),

@@ -147,6 +147,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "tid",
+        volatile: Some(false),
         syntax: "tid()",
         description: "Number of the thread that the rows are computed on.",
         examples: &["SELECT tid() > 0"],

@@ -208,6 +208,7 @@ pub const FUNCTIONS: &[Function] = &[
     ),
     Function {
         name: "timeSeriesStoreTags",
+        volatile: Some(false),
         low_cardinality: LowCardinality::Dictionary,
         arity: (2, usize::MAX),
         nulls: Nulls::Own,
