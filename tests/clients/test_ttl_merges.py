@@ -73,8 +73,9 @@ def test_rows_go_when_their_time_comes_in_a_part_that_was_looked_at(node):
 
 def test_values_leave_the_disk_and_nothing_is_written_twice(node):
     node.query("CREATE TABLE t (t DateTime, k UInt8, n UInt64, s String TTL t + 1, f Float64 DEFAULT nan TTL t + 1, m Map(String, Nullable(UInt8)) TTL t + 1,"
-               f" u AggregateFunction(sum, UInt64) TTL t + 1) ENGINE = MergeTree ORDER BY k TTL t + 1 WHERE k = 9 {SOON}")
-    node.query("INSERT INTO t SELECT if(number < 100, '2090-01-01', '2020-01-01'), number % 10, 1, 'secret', 1, map('a', 1), initializeAggregation('sumState', number) FROM numbers(900)")
+               " u AggregateFunction(sum, UInt64) TTL t + 1, at DateTime DEFAULT now() TTL t + 1, wrapped UInt8 TTL toDateTime(t) + INTERVAL 100 YEAR"
+               f") ENGINE = MergeTree ORDER BY k TTL t + 1 WHERE k = 9 {SOON}")
+    node.query("INSERT INTO t SELECT if(number < 100, '2090-01-01', '2020-01-01'), number % 10, 1, 'secret', 1, map('a', 1), initializeAggregation('sumState', number), 1, 1 FROM numbers(900)")
     node.query(f"CREATE TABLE counts (t DateTime, k UInt8, n UInt64) ENGINE = MergeTree ORDER BY k TTL t + 1 GROUP BY k SET n = count() {SOON}")
     node.query("INSERT INTO counts SELECT 1, number > 0, 0 FROM numbers(900)")
     all_were_looked_at(node)
@@ -83,8 +84,8 @@ def test_values_leave_the_disk_and_nothing_is_written_twice(node):
     node.start()
     all_were_looked_at(node)
     assert rewrites(node, "t") == rewrites(node, "counts") == 0
-    node.query("ALTER TABLE t MODIFY COLUMN s REMOVE TTL")
-    assert node.query("SELECT s, count() FROM t GROUP BY s ORDER BY s") == "\t720\nsecret\t100\n"
+    node.query("ALTER TABLE t MODIFY COLUMN s REMOVE TTL, MODIFY COLUMN wrapped REMOVE TTL")
+    assert node.query("SELECT s, sum(wrapped) FROM t GROUP BY s ORDER BY s") == "\t720\nsecret\t100\n"
     node.query("ALTER TABLE counts RENAME COLUMN n TO rows")
     node.query("INSERT INTO counts SELECT 1, 2, 0 FROM numbers(900)")
     comes_to(node, "SELECT rows FROM counts ORDER BY k", "1\n899\n900\n")
@@ -150,3 +151,24 @@ def test_sums_stay_through_writes_reads_and_kills(node):
         node.kill()
         node.start()
     until(lambda: rows() <= 10_000, limit=90, what="the groups")
+
+
+def test_many_groups_need_no_more_memory_than_a_merge_has(own):
+    server = own("--memory", "512MiB").start()
+    server.query("CREATE TABLE t (k LowCardinality(String), t DateTime, v UInt64, s String, m Map(LowCardinality(String), String)) ENGINE = MergeTree ORDER BY (k, t)"
+                 f" TTL t + 1 GROUP BY k, t SET v = sum(v) {SOON}")
+    server.query("SYSTEM STOP TTL MERGES t")
+    server.query("INSERT INTO t SELECT toString(number % 100), 1 + intDiv(number, 200), 1, 'the text of row ' || toString(number), map('a', toString(number % 50)) FROM numbers(1500000)")
+    server.query("ALTER TABLE t DELETE WHERE v = 0")  # flushes
+    server.query("SYSTEM START TTL MERGES t")
+    until(lambda: server.query("SELECT count() FROM t") == "750000\n" or "not applied" in server.tail(), limit=300, what="the groups")
+    assert server.query("SELECT count(), sum(v), countIf(m['a'] = toString(toUInt8(k) % 50)) FROM t") == "750000\t1500000\t750000\n", server.tail()
+
+
+def test_keys_of_a_table_that_folds_stay_together_when_it_gets_group_by(db):
+    db.query("CREATE TABLE t (k UInt32, t DateTime, v UInt64) ENGINE = SummingMergeTree ORDER BY (k, t)")
+    db.query("INSERT INTO t SELECT number, '2090-01-01', 1 FROM numbers(50)")
+    db.query("ALTER TABLE t MODIFY TTL t GROUP BY k SET v = sum(v)")
+    db.query("INSERT INTO t SELECT number, '2090-01-01', 1 FROM numbers(50)")
+    db.query("OPTIMIZE TABLE t FINAL")
+    assert db.query("SELECT count(), sum(v) FROM t") == "50\t100\n"

@@ -11,11 +11,10 @@ use super::{AGGREGATE, Aggregate, AggregateNulls};
 use crate::func::hash_algorithms::{murmur_mix, wang_mix};
 use crate::func::num::{array, changed_floats, int_shape, one_nan};
 use crate::state::Reader;
-use arrow::array::{ArrayRef, AsArray};
+use arrow::array::ArrayRef;
 use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashSet;
-use std::sync::Arc;
 
 const BASE: Aggregate = Aggregate {
     arity: (1, usize::MAX),

@@ -75,7 +75,13 @@ impl Binder<'_> {
     /// [`Binder::with_places`] without the rows in memory, which came since the statement began.
     pub(super) fn placed<'q>(&self, table: &TableSchema, partition: &Partition) -> Result<WithPlaces<'q>> {
         let (schema, plan, scan, scope, place) = self.with_places(table, partition)?;
-        let plan = super::select::filter(plan, self.is_in_part(&place)?, "PARTITION")?;
+        let mut plan = super::select::filter(plan, self.is_in_part(&place)?, "PARTITION")?;
+        if let Some((fold, last)) = schema.fold.as_ref().zip(self.ttl_view.get().arrived_by) {
+            let arrival = self.raw(&scan, schema.column(fold.arrival).ok_or_else(missing)?).expr();
+            let had_come =
+                self.simple_call("lessOrEquals", vec![arrival, Expr::literal(Value::UInt(last), Type::UInt64)])?;
+            plan = super::select::filter(plan, had_come, "TTL")?;
+        }
         Ok((schema, plan, scan, scope, place))
     }
 
@@ -272,13 +278,13 @@ impl Binder<'_> {
                     computed = call("or", vec![computed, call("not", vec![self.raw(&scan, mark).expr()])?])?;
                 }
             }
-            let expired = match which {
-                AsRead::Stale => {
-                    self.is_stale(&schema, def, [value.clone(), self.raw(&scan, def).expr()], &mut scope)?
+            if let Some(mut expired) = self.has_expired(&schema, def, 0, &mut scope)? {
+                if which == AsRead::Stale {
+                    // By their texts: NaN equals nothing, and states have no comparison.
+                    let [read, stored] =
+                        [value.clone(), self.raw(&scan, def).expr()].map(|e| call("toString", vec![e]));
+                    expired = call("and", vec![expired, self.distinct(read?, stored?, true)?])?;
                 }
-                _ => self.has_expired(&schema, def, 0, &mut scope)?,
-            };
-            if let Some(expired) = expired {
                 computed = call("or", vec![computed, expired])?;
             }
             values.insert(def.id, value);

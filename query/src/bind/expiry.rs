@@ -14,6 +14,25 @@ use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
 use olly_types::{Result, Type, Value};
 use std::sync::Arc;
 
+/// Which values of a column with a TTL are read as its default.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Hidden {
+    #[default]
+    Expired,
+    /// See [`has_truly_passed`].
+    TrulyExpired,
+    /// For the table's TTL, which ClickHouse applies before those of columns.
+    None,
+}
+
+/// How who applies TTLs sees a table. The default is how all others do.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct TtlView {
+    pub hidden: Hidden,
+    /// Of a table that folds rows: those with a later number of arrival are left alone.
+    pub arrived_by: Option<u64>,
+}
+
 /// The text of the condition that `time`, an expression over a table's columns, has passed.
 pub(crate) fn has_passed(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr) -> String {
     let moment = moment(env, table, time);
@@ -123,24 +142,12 @@ impl Binder<'_> {
         s: &mut Scope<'q>,
     ) -> Result<Option<Expr>> {
         let Some(ttl) = &column.ttl else { return Ok(None) };
-        let passed = has_passed(self.env, schema, &expression_of(ttl)?);
+        let passed = match self.ttl_view.get().hidden {
+            Hidden::Expired => has_passed(self.env, schema, &expression_of(ttl)?),
+            Hidden::TrulyExpired => has_truly_passed(self.env, schema, &expression_of(ttl)?),
+            Hidden::None => return Ok(None),
+        };
         self.as_of_table(|| self.table_expression(table, &column.name, &passed, s)).map(Some)
-    }
-
-    /// Whether a column of the scope's first table has [truly](has_truly_passed) expired, and what it is read as is not what it stores.
-    pub(super) fn is_stale(
-        &self,
-        schema: &TableSchema,
-        column: &ColumnDef,
-        both: [Expr; 2],
-        s: &mut Scope<'_>,
-    ) -> Result<Option<Expr>> {
-        let Some(ttl) = &column.ttl else { return Ok(None) };
-        let passed = has_truly_passed(self.env, schema, &expression_of(ttl)?);
-        let passed = self.as_of_table(|| self.table_expression(0, &column.name, &passed, s))?;
-        // By their texts: NaN equals nothing, and states have no comparison.
-        let texts = both.into_iter().map(|value| self.simple_call("toString", vec![value])).collect::<Result<_>>()?;
-        self.simple_call("and", vec![passed, self.simple_call("isDistinctFrom", texts)?]).map(Some)
     }
 
     /// A column's value, and its default from the time on that its TTL tells.

@@ -432,7 +432,7 @@ impl Binder<'_> {
     }
 
     /// The aggregate of a rule, and whether its result is a tuple around the value.
-    pub(super) fn call_of(&self, rule: &Rule, col: &Col, arrival: &Col) -> Result<(AggCall, bool)> {
+    fn call_of(&self, rule: &Rule, col: &Col, arrival: &Col) -> Result<(AggCall, bool)> {
         let plain = |c: &Col| Expr::column(c.id, c.ty.unnamed().clone());
         let by_arrival = |name: &str, value: Expr| -> Result<AggCall> {
             let mut args = vec![value, arrival.expr()];
@@ -495,7 +495,7 @@ fn is_summable(base: &Type) -> bool {
 }
 
 /// How the values of a column become one.
-pub(super) enum Rule {
+enum Rule {
     /// By the function in its type.
     Own,
     Sum,

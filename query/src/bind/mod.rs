@@ -180,6 +180,7 @@ pub struct Binder<'a> {
     members: Cell<bool>,
     /// Whether what is bound stands behind another table, a view or IN: the rows of an INSERT are not all of their table there.
     indirect: Cell<bool>,
+    pub(crate) ttl_view: Cell<expiry::TtlView>,
     /// Whether a view was read without the values of its parameters. It has no columns, which is told of those that are named.
     unmade: Cell<bool>,
     /// Whether only the columns of the query are wanted (see [`Binder::described`]).
@@ -235,6 +236,7 @@ impl<'a> Binder<'a> {
             loads: Cell::new(false),
             members: Cell::new(false),
             indirect: Cell::new(false),
+            ttl_view: Cell::default(),
             unmade: Cell::new(false),
             describes: Cell::new(false),
             defines_view: Cell::new(false),

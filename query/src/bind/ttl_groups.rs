@@ -7,10 +7,11 @@
 
 use super::aggregate::by_rows;
 use super::changed::{Partition, Placed, outputs};
-use super::folded::{Rule, of_id, typed};
+use super::folded::{of_id, typed};
 use super::select::filter;
 use super::{Binder, Scope, cast};
 use crate::agg::combinator::resolve;
+use crate::exec::runs::RunPlan;
 use crate::expr::Expr;
 use crate::plan::{AggCall, Bound, Col, Plan, Scan, SortKey};
 use crate::sql::ast;
@@ -104,10 +105,6 @@ impl Binder<'_> {
     ) -> Result<[Expr; 2]> {
         let raw = |id: ColumnId| table.column(id).map(|def| self.raw(scan, def).expr()).ok_or_else(missing);
         let mut expired = self.expr(&by.expired, s)?;
-        // The rows that go and those that are grouped are found apart.
-        if !expired.deterministic() {
-            return Err(Error::unsupported("TTL … GROUP BY of a time that is not deterministic"));
-        }
         if let Some(since) = by.since {
             expired = self.simple_call("and", vec![expired, raw(since)?])?;
         }
@@ -116,29 +113,31 @@ impl Binder<'_> {
         Ok([expired, self.simple_call("equals", vec![made, number(0)])?])
     }
 
-    /// The places of the expired rows; `only_new`: of those that are yet to get SET.
-    pub(crate) fn to_be_grouped(
-        &self,
-        table: &TableSchema,
-        partition: &Partition,
-        by: &Grouping,
-        only_new: bool,
-    ) -> Result<Placed> {
+    /// The places of the expired rows that are yet to get SET.
+    pub(crate) fn to_be_grouped(&self, table: &TableSchema, partition: &Partition, by: &Grouping) -> Result<Placed> {
         let (schema, plan, scan, mut scope, place) = self.placed(table, partition)?;
         let [expired, is_new] = self.standing(&schema, by, &scan, &mut scope)?;
-        let plan = filter(if only_new { filter(plan, is_new, "TTL")? } else { plan }, expired, "TTL")?;
+        let plan = filter(filter(plan, is_new, "TTL")?, expired, "TTL")?;
         let bound = Bound { plan, columns: outputs([&place].into_iter()), totals: None };
         Ok(Placed { schema, bound, stored: Vec::new() })
     }
 
-    /// The groups of the expired rows, as [`Binder::remaining`] gives rows that merges make: the place of one, a number that is 1
-    /// where that row stays as it is, and all stored columns.
-    pub(crate) fn grouped_by_ttl(&self, table: &TableSchema, partition: &Partition, by: &Grouping) -> Result<Placed> {
+    /// All rows in their order, each behind its place, and what is made of them. That is as [`Binder::remaining`] gives the rows that
+    /// merges make: the place of one, a number that is 1 where that row stays as it is, and the stored columns.
+    pub(crate) fn grouped_by_ttl(
+        &self,
+        table: &TableSchema,
+        partition: &Partition,
+        by: &Grouping,
+    ) -> Result<(Placed, RunPlan)> {
         let (schema, plan, scan, mut scope, place) = self.placed(table, partition)?;
         let (offered, mut exprs) = self.whole_rows(&schema, &scan, &mut scope, true)?;
-        exprs.push((place.clone(), place.expr()));
+        exprs.insert(0, (place.clone(), place.expr()));
         let [expired, is_new] = self.standing(&schema, by, &scan, &mut scope)?;
-        let (expired, is_new) = (self.add_to(&mut exprs, expired), self.add_to(&mut exprs, is_new));
+        let (expired, is_new) = (
+            self.add_to(&mut exprs, cast(expired, &Type::nullable(Type::UInt8), &self.env.context)?),
+            self.add_to(&mut exprs, is_new),
+        );
         let mut keys = vec![self.add_to(&mut exprs, self.start_of(&place, GROUP_BYTES)?)];
         for id in &schema.partition_key {
             keys.push(of_id(&offered, id)?.clone());
@@ -152,39 +151,43 @@ impl Binder<'_> {
         for key in &by.keys {
             keys.push(self.add_to(&mut exprs, self.expr(key, &mut scope)?));
         }
+        let input = outputs(exprs.iter().map(|(col, _)| col));
         let plan = Plan::Sort { input: self.drawn_once(plan, exprs).into(), keys: order, fetch: None };
 
-        // Along a run, a row's number among all and that among the expired ones differ by the same.
-        let (plan, among_all) = self.with_row_number(plan)?;
-        let (plan, among_expired) = self.with_row_number(filter(plan, expired.expr(), "TTL")?)?;
-        let mut groups = Vec::new();
-        self.add_to(&mut groups, self.simple_call("minus", vec![among_all.expr(), among_expired.expr()])?);
-        keys.iter().for_each(|key| drop(self.add_to(&mut groups, key.expr())));
-
         let mut columns: BTreeMap<ColumnId, Col> = offered.iter().cloned().collect();
-        let Assigned { mut aggs, mut values } = self.assigned(&schema, &columns, &by.set)?;
-        let weight = self.simple_call("plus", vec![is_new.expr(), number(1)])?;
-        let count = Col { id: self.fresh(), ty: Type::UInt64 };
-        let resolved = Arc::new(resolve("sum", Vec::new(), std::slice::from_ref(&weight.ty))?);
-        aggs.push((count.clone(), AggCall { resolved, args: vec![weight] }));
-        let mut firsts: Vec<(Col, Expr)> = aggs.iter().map(|(col, _)| (col.clone(), col.expr())).collect();
+        let Assigned { mut aggs, values: mut set } = self.assigned(&schema, &columns, &by.set)?;
+        let mut aggregate = |name: &str, value: Expr| -> Result<Col> {
+            let mut args = vec![value];
+            self.prepared(name, &mut args)?;
+            let types: Vec<Type> = args.iter().map(|arg| arg.ty.clone()).collect();
+            let resolved = Arc::new(resolve(name, Vec::new(), &types)?);
+            let col = Col { id: self.fresh(), ty: resolved.result.clone() };
+            aggs.push((col.clone(), AggCall { resolved, args }));
+            Ok(col)
+        };
+        let weight = aggregate("sum", self.simple_call("plus", vec![is_new.expr(), number(1)])?)?;
+        let mut values = Vec::new();
         for col in columns.values().chain([&place]) {
-            let (call, _) = self.call_of(&Rule::FirstValue, col, &among_all)?;
-            let first = Col { id: self.fresh(), ty: call.resolved.result.clone() };
-            firsts.push((col.clone(), typed(first.expr(), &col.ty, self)?));
-            aggs.push((first, call));
+            let first = aggregate("any", Expr::column(col.id, col.ty.unnamed().clone()))?;
+            values.push((col.clone(), typed(first.expr(), &col.ty, self)?));
         }
-        let plan = Plan::Aggregate { input: plan.into(), keys: groups, aggs, sets: None, states: Vec::new() };
-        let plan = Plan::Project { input: plan.into(), exprs: firsts };
-
         let (mark, bit) = by.mark;
-        values.insert(mark, self.simple_call("bitOr", vec![of_id(&offered, &mark)?.expr(), number(bit)])?);
-        let plan = self.with_values(plan, &mut columns, values);
+        set.insert(mark, self.simple_call("bitOr", vec![of_id(&offered, &mark)?.expr(), number(bit)])?);
+        columns.extend(set.into_iter().map(|(id, value)| (id, self.add_to(&mut values, value))));
         let of_keys = self.key_values(&schema, &columns)?;
-        let plan = self.with_values(plan, &mut columns, of_keys);
+        columns.extend(of_keys.into_iter().map(|(id, value)| (id, self.add_to(&mut values, value))));
+
         let stored: Vec<ColumnId> = offered.iter().map(|(id, _)| *id).collect();
-        let columns = outputs([&place, &count].into_iter().chain(stored.iter().filter_map(|id| columns.get(id))));
-        Ok(Placed { bound: Bound { plan, columns, totals: None }, stored, schema })
+        let output = [&place, &weight].into_iter().chain(stored.iter().filter_map(|id| columns.get(id)));
+        let runs = RunPlan {
+            input: input.iter().map(|col| col.id).collect(),
+            condition: expired.id,
+            keys: keys.iter().map(|col| col.id).collect(),
+            aggs,
+            values,
+            output: output.map(|col| col.id).collect(),
+        };
+        Ok((Placed { bound: Bound { plan, columns: input, totals: None }, stored, schema }, runs))
     }
 
     /// The hidden columns of the table's keys anew: SET may change what they are made of, and scans leave parts out by them.
@@ -196,24 +199,6 @@ impl Binder<'_> {
             }
         }
         Ok(values)
-    }
-
-    /// The rows with other values in some of their `columns`.
-    fn with_values(
-        &self,
-        input: Plan,
-        columns: &mut BTreeMap<ColumnId, Col>,
-        values: BTreeMap<ColumnId, Expr>,
-    ) -> Plan {
-        let mut exprs = Vec::new();
-        columns.extend(values.into_iter().map(|(id, value)| (id, self.add_to(&mut exprs, value))));
-        Plan::Extend { input: input.into(), exprs }
-    }
-
-    fn with_row_number(&self, input: Plan) -> Result<(Plan, Col)> {
-        let mut exprs = Vec::new();
-        let number = self.add_to(&mut exprs, self.simple_call("rowNumberInAllBlocks", Vec::new())?);
-        Ok((Plan::Extend { input: input.into(), exprs }, number))
     }
 }
 

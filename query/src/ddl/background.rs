@@ -11,6 +11,7 @@ use olly_types::partition::{self, Partitions};
 use olly_types::port::{Merges, PartInfo};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, Result, TableId, TenantId, limits};
+use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -57,19 +58,26 @@ pub(super) async fn watched<T: Send + 'static>(
     settings.set("max_threads", "1")?;
     let memory = shared.budget.child("for a merge", shared.budget.limit() / 100 * limits::MERGE_PERCENT);
     let env = Ending(server_env(shared, key.tenant, settings, memory)?);
-    let parts = shared.snapshots.parts_of(key.table).len();
+    let parts = unmerged(shared, key.table);
     let (own, own_key) = (Arc::clone(&env.0), key.clone());
     let mut work = shared.runtime.spawn_blocking(move || work(&own, &own_key));
     loop {
         if let Ok(done) = tokio::time::timeout(LOOK, &mut work).await {
             return done.map_err(|e| Error::new(Code::LogicalError, format!("the thread of a merge failed: {e}")))?;
         }
-        if shared.proposer.are_stopped(key.table, kind)
-            || shared.snapshots.parts_of(key.table).len() > parts + MORE_PARTS
-        {
+        if shared.proposer.are_stopped(key.table, kind) || unmerged(shared, key.table) > parts + MORE_PARTS {
             env.0.cancel.cancel();
         }
     }
+}
+
+/// The parts of a table beyond two in each partition and data group: a new partition, or one flush, gives merges nothing to do.
+fn unmerged(shared: &Shared, table: TableId) -> usize {
+    let mut counts = HashMap::<_, usize>::new();
+    for part in shared.snapshots.parts_of(table) {
+        *counts.entry((part.id.group, part.partition_bytes)).or_default() += 1;
+    }
+    counts.values().map(|parts| parts.saturating_sub(2)).sum()
 }
 
 /// The error of a merge that has lost a part to DROP PARTITION or TRUNCATE.

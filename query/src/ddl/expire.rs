@@ -3,13 +3,17 @@
 //! Invariant: each step goes by the TTL that the table has when it reads the rows, and is complete without the next.
 
 use super::changes::Changes;
+use super::keys::volatile_call;
 use super::mutate::{Meant, is_young_time, rewrite_settled, settled};
 use super::optimize::{fold, stays};
 use super::ttl::{self, Occasion};
 use crate::bind::Binder;
 use crate::bind::changed::{AsRead, Placed};
+use crate::bind::expiry::{Hidden, TtlView};
 use crate::engine::execute::with_binder;
+use crate::exec::runs::Runs;
 use crate::exec::{QueryEnv, run};
+use crate::sql::expression_of;
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{ColumnId, Result};
 use std::sync::Arc;
@@ -32,16 +36,27 @@ pub(super) struct Expiry<'a> {
     /// As it was at the beginning.
     pub table: &'a TableSchema,
     pub occasion: Occasion,
+    /// See [`TtlView::arrived_by`].
+    pub arrived_by: Option<u64>,
 }
 
 /// Does all that the TTLs of a table mean for its rows now.
 pub(super) fn expire(env: &Arc<QueryEnv>, table: &TableSchema, meant: &Meant, occasion: Occasion) -> Result<()> {
     let env = &Arc::new(env.as_of_server()?);
-    let expiry = Expiry { env, table, occasion };
+    let expiry = Expiry { env, table, occasion, arrived_by: None };
     for step in expiry.steps()? {
-        // A row that is replaced or cancelled counts in no group.
-        let folds = table.fold.is_some() && step == Step::Group(0);
-        settled(env, table, || Ok((!folds || fold(env, table, meant, None)?.is_some()) && expiry.take(step, meant)?))?;
+        settled(env, table, || {
+            if let Step::Group(_) = step {
+                if !expiry.has_rows(step, meant)? {
+                    return Ok(true);
+                }
+                // A row that is replaced counts in no group.
+                if table.fold.is_some() && fold(env, table, meant, None)?.is_none() {
+                    return Ok(false);
+                }
+            }
+            expiry.take(step, meant)
+        })?;
     }
     Ok(())
 }
@@ -80,6 +95,7 @@ impl Expiry<'_> {
 
     /// The rows for whose sake a step is taken.
     fn rows(&self, b: &Binder<'_>, now: &TableSchema, step: Step, meant: &Meant) -> Result<Option<Placed>> {
+        b.ttl_view.set(self.view(step));
         let found = match step {
             Step::Delete(nth) => {
                 ttl::over(self.env, now, self.occasion_for(now))?.into_iter().nth(nth).map(|(mut values, gone)| {
@@ -89,7 +105,7 @@ impl Expiry<'_> {
             }
             Step::Group(nth) => {
                 let groupings = ttl::groupings(self.env, now, self.occasion_for(now))?;
-                groupings.get(nth).map(|by| b.to_be_grouped(now, &meant.values, by, true))
+                groupings.get(nth).map(|by| b.to_be_grouped(now, &meant.values, by))
             }
             Step::Values => {
                 let which = if self.occasion == Occasion::Merge { AsRead::Stale } else { AsRead::Computed };
@@ -103,23 +119,35 @@ impl Expiry<'_> {
 
     /// All expired rows go, and those of their groups come with the same command.
     fn group(&self, nth: usize, meant: &Meant) -> Result<bool> {
-        // Aggregates see the rows in the order of the table's key.
-        let env = &Arc::new(self.env.on_one_thread()?);
+        let env = self.env;
         env.renew();
         let mut changes = Changes::new(env, self.table, meant.by_id.as_ref())?;
         let now = Arc::clone(env.snapshot(self.table.id)?.schema());
         let Some(by) = ttl::groupings(env, &now, self.occasion_for(&now))?.into_iter().nth(nth) else {
             return Ok(true);
         };
-        let expired = with_binder(env, |b| b.to_be_grouped(&now, &meant.values, &by, false))?;
-        run::feed(env, expired.bound, &mut |batch| changes.add(&batch).map(|()| true))?;
-        if changes.fewer() == 0 {
-            return Ok(true);
-        }
-        let groups = with_binder(env, |b| b.grouped_by_ttl(&now, &meant.values, &by))?;
-        changes.bring(env, &groups.schema, &groups.stored);
-        run::feed(env, groups.bound, &mut |batch| stays(&mut changes, &batch).map(|()| true))?;
-        changes.propose(env, &groups.schema, &groups.stored, true)
+        let (Placed { schema, bound, stored }, plan) = with_binder(env, |b| {
+            b.ttl_view.set(self.view(Step::Group(nth)));
+            b.grouped_by_ttl(&now, &meant.values, &by)
+        })?;
+        changes.bring(env, &schema, &stored);
+        let mut runs = Runs::new(env, &plan);
+        run::feed(env, bound, &mut |batch| {
+            let (expired, groups) = runs.push(&batch)?;
+            changes.add(&expired.project(&[0]).map_err(crate::expr::internal)?)?;
+            groups.map_or(Ok(()), |groups| stays(&mut changes, &groups)).map(|()| true)
+        })?;
+        runs.finish()?.map_or(Ok(()), |last| stays(&mut changes, &last))?;
+        changes.propose(env, &schema, &stored, true)
+    }
+
+    fn view(&self, step: Step) -> TtlView {
+        let hidden = match (step, self.occasion) {
+            (Step::Values, Occasion::Merge) => Hidden::TrulyExpired,
+            (Step::Values, _) => Hidden::Expired,
+            _ => Hidden::None,
+        };
+        TtlView { hidden, arrived_by: self.arrived_by }
     }
 
     /// MATERIALIZE TTL does not mean a TTL that has come since it began, and was not to be applied.
@@ -132,7 +160,12 @@ impl Expiry<'_> {
 
     /// Those of [`Step::Values`].
     fn columns(&self, table: &TableSchema) -> Vec<ColumnId> {
-        let is_meant = |c: &&ColumnDef| c.ttl.is_some() || self.occasion != Occasion::Merge && is_young_time(table, c);
+        let is_volatile = |text: &str| expression_of(text).is_ok_and(|e| volatile_call(self.env, &e, &[]).is_some());
+        let is_meant = |c: &&ColumnDef| match self.occasion {
+            // What `now()` gave would be stale again at once.
+            Occasion::Merge => c.ttl.is_some() && !c.default.as_deref().is_some_and(is_volatile),
+            _ => c.ttl.is_some() || is_young_time(table, c),
+        };
         table.stored_columns().filter(|c| !c.hidden).filter(is_meant).map(|c| c.id).collect()
     }
 }

@@ -95,8 +95,6 @@ pub(super) fn declared(env: &QueryEnv, time: &ast::Expr) -> Result<()> {
 pub(super) fn all_declared(env: &QueryEnv, elements: &[TtlElement]) -> Result<()> {
     for e in elements {
         declared(env, &e.expr)?;
-        let is_volatile = is_grouping(e) && volatile_call(env, &e.expr, &[]).is_some();
-        refuse(is_volatile, "TTL … GROUP BY of a time that is not deterministic")?;
         if let TtlAction::Recompress(codecs) = &e.action {
             super::codecs::codec_text(env, codecs, None)?;
         }
@@ -178,6 +176,11 @@ pub(super) fn settle_groupings(env: &Arc<QueryEnv>, t: &mut TableSchema) -> Resu
             return Err(Error::new(Code::BadTtlExpression, text));
         }
         Binder::new(env, None).check_ttl_set(t, set)?;
+        // A row and the one that cancels it may be in different data groups, and would be summed there.
+        refuse(
+            t.fold.as_ref().is_some_and(|fold| fold.sign.is_some()),
+            &format!("TTL … GROUP BY of a {}", t.engine.name()),
+        )?;
         count += 1;
     }
     refuse(count > u64::BITS, "a TTL with more than 64 GROUP BY")?;

@@ -15,7 +15,7 @@ use arrow::datatypes::Int64Type;
 use olly_types::partition::Partitions;
 use olly_types::port::{Merges, Settle};
 use olly_types::schema::TableSchema;
-use olly_types::{Error, PartId, Result, SchemaVersion};
+use olly_types::{Code, Error, PartId, Result, SchemaVersion};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -58,8 +58,7 @@ struct Known {
 struct Round {
     /// As [`Known::next`]; without those that have failed.
     next: Vec<(PartId, i64)>,
-    /// More than their times had to be read.
-    has_expired: bool,
+    has_merged: bool,
     failed: Option<Error>,
 }
 
@@ -91,7 +90,7 @@ impl Picker {
         let Some(known) = self.known.get_mut(key) else { return };
         let least = match round {
             Round { failed: Some(_), .. } => RETRY_SECONDS,
-            Round { has_expired: true, .. } => seen.timeout_seconds,
+            Round { has_merged: true, .. } => seen.timeout_seconds,
             _ => DELAY_SECONDS,
         };
         let by_cost = uptime.saturating_sub(began).saturating_mul(REST) / SECOND;
@@ -163,14 +162,22 @@ fn round(env: &Arc<QueryEnv>, key: &Key, parts: &[PartId]) -> Result<Round> {
     let table = env.shared.catalog.table_by_id(key.table).filter(|table| needs_merges(table));
     let Some(table) = table.filter(|_| !env.shared.proposer.doubts(env.context.now)) else { return Ok(round) };
     let env = &Arc::new(env.in_database(&table.database));
-    let expiry = Expiry { env, table: &table, occasion: Occasion::Merge };
+    let expiry = Expiry { env, table: &table, occasion: Occasion::Merge, arrived_by: None };
     let merge = TtlMerge { env, key, steps: expiry.steps()?, expiry };
+    let mut is_for_all = false;
     for &part in parts {
+        let done = merge.look_at(part).and_then(|(steps, next)| {
+            is_for_all |= steps.iter().any(|step| table.fold.is_some() || matches!(step, Step::Group(_)));
+            round.has_merged |= !is_for_all && !steps.is_empty() && merge.merge_part(part, &steps)?;
+            round.next.push((part, next));
+            Ok(())
+        });
         // One part that is damaged, or too large for the room, does not keep the others' rows.
-        match merge.look_at(part, &mut round.has_expired) {
-            Ok(next) => round.next.push((part, next)),
-            Err(e) => round.failed = round.failed.or(Some(e)),
-        }
+        round.failed = round.failed.or(done.err());
+    }
+    if is_for_all {
+        merge.merge_partition()?;
+        round.has_merged = true;
     }
     Ok(round)
 }
@@ -190,27 +197,21 @@ struct TtlMerge<'a> {
 }
 
 impl TtlMerge<'_> {
-    /// Answers the part's [`Known::next`]. One that is no more has no rows.
-    fn look_at(&self, part: PartId, has_expired: &mut bool) -> Result<i64> {
+    /// The steps that would change something in a part, and its [`Known::next`] once they are taken. One that is no more has no rows.
+    fn look_at(&self, part: PartId) -> Result<(Vec<Step>, i64)> {
         self.env.cancel.check()?;
         let (table, meant) = (self.expiry.table, self.only(vec![part]));
         let times = self.times(&meant)?;
         if let Some((_, last)) = times.to_come.filter(|_| table.is_on("ttl_only_drop_parts")) {
-            return Ok(last);
+            return Ok((Vec::new(), last));
         }
-        *has_expired |= times.any_has_passed;
         let mut needed = Vec::new();
         for &step in self.steps.iter().filter(|_| times.any_has_passed) {
             if self.expiry.has_rows(step, &meant)? {
                 needed.push(step);
             }
         }
-        if !needed.is_empty() {
-            let needs_others = table.fold.is_some() || needed.iter().any(|step| matches!(step, Step::Group(_)));
-            if needs_others { self.merge_partition() } else { self.merge_part(part, &needed) }?;
-            tracing::debug!(table = %table.table_ref(), %part, steps = ?needed, "the TTL was applied");
-        }
-        Ok(times.to_come.map_or(NEVER, |(first, _)| first))
+        Ok((needed, times.to_come.map_or(NEVER, |(first, _)| first)))
     }
 
     fn times(&self, meant: &Meant) -> Result<Times> {
@@ -235,21 +236,28 @@ impl TtlMerge<'_> {
         Ok(times)
     }
 
-    /// The store's merges wait for one part at a time.
-    fn merge_part(&self, part: PartId, steps: &[Step]) -> Result<()> {
+    /// The store's merges wait for one part at a time. False: one of them has just taken it.
+    fn merge_part(&self, part: PartId, steps: &[Step]) -> Result<bool> {
         let _settled = wait(self.env, self.env.shared.proposer.settle(self.key.table, Settle::Parts))?;
         let ids = || self.key.parts(self.env).map(|part| part.id);
-        let others: BTreeSet<PartId> = ids().filter(|id| *id != part).collect();
-        // Each step leaves the rows in a part of another name.
-        steps
-            .iter()
-            .try_for_each(|step| self.take(*step, &self.only(ids().filter(|id| !others.contains(id)).collect())))
+        let mut others: BTreeSet<PartId> = ids().collect();
+        if !others.remove(&part) {
+            return Ok(false);
+        }
+        for &step in steps {
+            // Each leaves the rows in a part of another name.
+            self.take(step, &self.only(ids().filter(|id| !others.contains(id)).collect()))?;
+        }
+        Ok(true)
     }
 
     /// Where what becomes of a row depends on others: it is grouped with them, or has replaced one that must not come back.
-    fn merge_partition(&self) -> Result<()> {
+    fn merge_partition(mut self) -> Result<()> {
         let table = self.expiry.table;
-        let _settled = wait(self.env, self.env.shared.proposer.settle(table.id, Settle::AllRows))?;
+        // A row that comes later may be flushed behind the folding: if it went, the one that it replaces would be back.
+        self.expiry.arrived_by = table.fold.is_some().then(|| self.env.shared.snapshots.last_arrival());
+        let rows = if table.fold.is_some() { Settle::AllRows } else { Settle::Parts };
+        let _settled = wait(self.env, self.env.shared.proposer.settle(table.id, rows))?;
         let meant = self.key.meant(table);
         if table.fold.is_some() {
             super::optimize::fold(self.env, table, &meant, None)?.ok_or_else(overtaken)?;
@@ -263,6 +271,13 @@ impl TtlMerge<'_> {
     }
 
     fn take(&self, step: Step, meant: &Meant) -> Result<()> {
+        let (shared, id) = (&self.env.shared, self.key.table);
+        if shared.proposer.are_stopped(id, Merges::OfTtl)
+            || !shared.catalog.table_by_id(id).is_some_and(|now| needs_merges(&now))
+        {
+            return Err(Error::retry(Code::Aborted, "TTL merges were stopped meanwhile"));
+        }
+        tracing::debug!(table = %self.expiry.table.table_ref(), partition = self.key.partition, ?step, "the TTL is applied");
         if self.expiry.take(step, meant)? { Ok(()) } else { Err(overtaken()) }
     }
 
@@ -321,9 +336,9 @@ mod tests {
     #[test]
     fn a_partition_rests_for_the_timeout_but_less_after_a_failure() {
         let mut one = One::new(&[1]);
-        one.ended(30, Round { has_expired: true, failed: Some(overtaken()), next: Vec::new() });
+        one.ended(30, Round { has_merged: true, failed: Some(overtaken()), next: Vec::new() });
         assert_eq!((one.due(329), one.due(330)), (vec![], vec![1]));
-        one.ended(330, Round { has_expired: true, failed: None, next: vec![(part(1), 331)] });
+        one.ended(330, Round { has_merged: true, failed: None, next: vec![(part(1), 331)] });
         assert_eq!((one.due(1329), one.due(1330)), (vec![], vec![1]));
     }
 }

@@ -54,6 +54,7 @@ mod recoded;
 pub mod rows;
 mod rules;
 pub mod run;
+pub mod runs;
 pub mod set_operation;
 pub mod small;
 mod small_batches;

@@ -223,6 +223,13 @@ impl Expr {
         });
         yes
     }
+    /// The same for [`eval`] over columns that have these numbers in a plan.
+    pub fn by_places(&self, ids: &[usize]) -> Expr {
+        self.rewrite(&mut |e| {
+            let id = e.as_column()?;
+            Some(Expr::column(ids.iter().position(|own| *own == id).unwrap_or_default(), e.ty.clone()))
+        })
+    }
     /// Whether its value for a row depends on the rows before.
     pub fn depends_on_order(&self) -> bool {
         self.is_of_order() || self.children().iter().any(Expr::depends_on_order)

@@ -102,7 +102,13 @@ pub(crate) fn home_of(env: &QueryEnv, table: &Arc<TableSchema>, followed: bool) 
     let tenant = env.session.tenant.tenant;
     let of_tenant = route::group_of(hash64(&tenant.0.to_le_bytes(), 0), env.shared.catalog.data_groups());
     if table.fold.is_some() {
-        return (followed || table.grouped_mark.is_some() || !sources_of(env, table).is_empty()).then_some(of_tenant);
+        if followed || !sources_of(env, table).is_empty() {
+            return Some(of_tenant);
+        }
+        // Rows that are spread by their keys already must be met there by later ones.
+        let is_empty = || env.shared.snapshots.totals(tenant, table.id).is_some_and(|(rows, _)| rows == 0);
+        table.grouped_mark?;
+        return if is_empty() { Some(of_tenant) } else { env.shared.snapshots.only_group(tenant, table.id) };
     }
     let reached = reached_from(env, table);
     if reached.iter().any(|t| t.fold.is_some()) {
@@ -112,14 +118,14 @@ pub(crate) fn home_of(env: &QueryEnv, table: &Arc<TableSchema>, followed: bool) 
     let beside = |tables: Vec<TableId>| {
         tables.into_iter().find_map(|id| env.shared.snapshots.only_group(tenant, id)).unwrap_or(of_tenant)
     };
-    let by_key = reached.iter().filter(|t| unique_keys(t).is_some() || t.grouped_mark.is_some());
-    let by_key: Vec<TableId> = by_key.map(|t| t.id).collect();
-    if !by_key.is_empty() {
-        return Some(beside(by_key));
+    let joins: Vec<TableId> = reached.iter().filter(|t| unique_keys(t).is_some()).map(|t| t.id).collect();
+    if !joins.is_empty() {
+        return Some(beside(joins));
     }
     let ordered: Vec<TableId> = reached.iter().filter(|t| t.engine.keeps_order()).map(|t| t.id).collect();
     if ordered.is_empty() {
-        return None;
+        let grouped: Vec<TableId> = reached.iter().filter(|t| t.grouped_mark.is_some()).map(|t| t.id).collect();
+        return (!grouped.is_empty()).then(|| beside(grouped));
     }
     // Order alone moves no table away from its rows: these have their order too, and retries are known in their group.
     Some(beside([table.id].into_iter().chain(ordered).chain(sources_of(env, table)).collect()))

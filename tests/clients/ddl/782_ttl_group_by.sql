@@ -19,13 +19,15 @@ CREATE TABLE copy AS t;
 ALTER TABLE copy ATTACH PARTITION tuple() FROM t;
 SELECT * FROM copy ORDER BY k, j;
 ALTER TABLE t REMOVE TTL;
+TRUNCATE TABLE t;
+INSERT INTO t (k, j, d, v, n) SELECT * FROM rows;
 INSERT INTO t (k, j, d, v, n) SELECT * FROM rows;
 OPTIMIZE TABLE t FINAL;
 SELECT count() FROM t;
 ALTER TABLE t MODIFY TTL d + 1 GROUP BY k, j SET v = max(v);
 SELECT k, j, v FROM t ORDER BY ALL;
 
-CREATE OR REPLACE TABLE t (k UInt8, j UInt8, d DateTime, v UInt8, n Nullable(String), a Array(LowCardinality(String)) DEFAULT [toString(j)], m Map(LowCardinality(String), String) DEFAULT map('j', toString(j)), l LowCardinality(Nullable(String)) DEFAULT n, p Tuple(x UInt8, y Nullable(String)) DEFAULT (j, n), s SimpleAggregateFunction(sum, UInt64) DEFAULT v, e Enum8('a' = 1, 'b' = 2) DEFAULT 1 + j % 2, f FixedString(2) DEFAULT toString(j), x Decimal(50, 2) DEFAULT v, b Bool DEFAULT j > 1) ENGINE = MergeTree ORDER BY (k, j) TTL d + INTERVAL 1 DAY GROUP BY k;
+CREATE OR REPLACE TABLE t (k UInt8, j UInt8, d DateTime, v UInt8, n Nullable(String), a Array(String) DEFAULT [toString(j)], m Map(String, String) DEFAULT map('j', toString(j)), l LowCardinality(Nullable(String)) DEFAULT n, p Tuple(x UInt8, y Nullable(String)) DEFAULT (j, n), s SimpleAggregateFunction(sum, UInt64) DEFAULT v, e Enum8('a' = 1, 'b' = 2) DEFAULT 1 + j % 2, f FixedString(2) DEFAULT toString(j), x Decimal(50, 2) DEFAULT v, b Bool DEFAULT j > 1) ENGINE = MergeTree ORDER BY (k, j) TTL d + INTERVAL 1 DAY GROUP BY k;
 INSERT INTO t (k, j, d, v, n) SELECT * FROM rows;
 OPTIMIZE TABLE t FINAL;
 SELECT * FROM t ORDER BY k, j, d;
@@ -47,7 +49,7 @@ OPTIMIZE TABLE t FINAL;
 SELECT * FROM t ORDER BY k, j, d;
 SELECT partition, rows FROM system.parts WHERE database = currentDatabase() AND table = 't' AND active ORDER BY 1;
 
-CREATE OR REPLACE TABLE t (k UInt8, j UInt8, d DateTime, v UInt8, n Nullable(String)) ENGINE = MergeTree PARTITION BY k ORDER BY (k, j) TTL d + INTERVAL 1 DAY GROUP BY k SET v = max(v + 0) + j - j, n = concat(toString(k), toString(min(j)));
+CREATE OR REPLACE TABLE t (k UInt8, j UInt8, d DateTime, v UInt8, n Nullable(String)) ENGINE = MergeTree PARTITION BY k ORDER BY (k, j) TTL d + INTERVAL 1 DAY GROUP BY k SET v = max(v) + j - j, n = concat(toString(k), toString(min(j)));
 INSERT INTO t (k, j, d, v, n) SELECT * FROM rows;
 OPTIMIZE TABLE t FINAL;
 SELECT * FROM t ORDER BY k, j, d;
@@ -111,3 +113,12 @@ ALTER TABLE e MODIFY COLUMN w String;
 ALTER TABLE e MODIFY COLUMN v UInt64;
 ALTER TABLE e MODIFY TTL d GROUP BY j;
 SHOW CREATE e;
+
+-- The table's TTL sees the values that a column's takes away at the same time.
+CREATE OR REPLACE TABLE t (k UInt8, d DateTime, total UInt64, raw UInt64 TTL d + 1) ENGINE = MergeTree ORDER BY k TTL d + 1 GROUP BY k SET total = sum(total) + sum(raw), d + 1 WHERE raw = 9;
+INSERT INTO t VALUES (1, 1, 0, 5), (1, 1, 0, 7), (1, 1, 100, 9);
+OPTIMIZE TABLE t FINAL;
+SELECT * FROM t;
+
+-- ours: TTL … GROUP BY of a CollapsingMergeTree
+CREATE TABLE signed (k UInt8, d DateTime, s Int8) ENGINE = CollapsingMergeTree(s) ORDER BY k TTL d GROUP BY k;

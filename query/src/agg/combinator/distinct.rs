@@ -3,7 +3,7 @@
 use super::{COMBINATOR, Combinator};
 use crate::agg::encoded::{Builder, put_column, put_row};
 use crate::agg::entries::{Entries, Place};
-use crate::agg::groups::before_growth;
+use crate::agg::groups::{TOUCHED, before_growth};
 use crate::agg::number_set::NumberSet;
 use crate::agg::{States, take_first};
 use crate::expr::internal;
@@ -91,10 +91,8 @@ struct Numbers(DataType);
 impl Keeper for Numbers {
     type Seen = (NumberSet<u64>, Vec<u64>);
     fn add(&self, all: &mut [Self::Seen], args: &[ArrayRef], groups: &[u32]) -> Result<usize> {
-        /// Rows whose waits for memory overlap.
-        const AT_ONCE: usize = 64;
         let (numbers, mut grown) = (args.first().map(bits).transpose()?.unwrap_or_default(), 0);
-        for (numbers, groups) in numbers.chunks(AT_ONCE).zip(groups.chunks(AT_ONCE)) {
+        for (numbers, groups) in numbers.chunks(TOUCHED).zip(groups.chunks(TOUCHED)) {
             let rows = || numbers.iter().zip(groups).map(|(n, group)| (*n, *group as usize));
             std::hint::black_box(
                 rows().fold(0, |sum, (n, group)| sum ^ all.get(group).map_or(0, |(set, _)| set.touch(n))),
