@@ -158,11 +158,11 @@ def test_many_groups_need_no_more_memory_than_a_merge_has(own):
     server.query("CREATE TABLE t (k LowCardinality(String), t DateTime, v UInt64, s String, m Map(LowCardinality(String), String)) ENGINE = MergeTree ORDER BY (k, t)"
                  f" TTL t + 1 GROUP BY k, t SET v = sum(v) {SOON}")
     server.query("SYSTEM STOP TTL MERGES t")
-    server.query("INSERT INTO t SELECT toString(number % 100), 1 + intDiv(number, 200), 1, 'the text of row ' || toString(number), map('a', toString(number % 50)) FROM numbers(1500000)")
+    server.query("INSERT INTO t SELECT toString(number % 100), 1 + intDiv(number, 200), 1, 'the text of row ' || toString(number), map('a', toString(number % 50)) FROM numbers(3000000)")
     server.query("ALTER TABLE t DELETE WHERE v = 0")  # flushes
     server.query("SYSTEM START TTL MERGES t")
-    until(lambda: server.query("SELECT count() FROM t") == "750000\n" or "not applied" in server.tail(), limit=300, what="the groups")
-    assert server.query("SELECT count(), sum(v), countIf(m['a'] = toString(toUInt8(k) % 50)) FROM t") == "750000\t1500000\t750000\n", server.tail()
+    until(lambda: server.query("SELECT count() FROM t") == "1500000\n" or "not applied" in server.tail(), limit=300, what="the groups")
+    assert server.query("SELECT count(), sum(v), countIf(m['a'] = toString(toUInt8(k) % 50)) FROM t") == "1500000\t3000000\t1500000\n", server.tail()
 
 
 def test_keys_of_a_table_that_folds_stay_together_when_it_gets_group_by(db):

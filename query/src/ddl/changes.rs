@@ -18,7 +18,7 @@ use std::sync::Arc;
 
 /// New rows of several parts that one command brings, and the bits of those that it takes.
 const COMMAND_BYTES: u64 = 16 << 20;
-/// New rows that are held here. Beyond these bytes, or [`MOST_ROWS`] rows, they wait in the store.
+/// New rows that are held here. Beyond these bytes, a quarter of the query's memory, or [`MOST_ROWS`] rows, they wait in the store.
 const HELD_BYTES: u64 = 32 << 20;
 
 /// What is to be changed, by part.
@@ -29,6 +29,7 @@ pub(super) struct Changes {
     held: Reservation,
     /// Bytes of the new rows that are held here.
     bytes: u64,
+    most_bytes: u64,
     /// How many come, here and in the store.
     coming: u64,
     /// Where new rows wait that are too many.
@@ -69,7 +70,16 @@ impl Changes {
     pub fn new(env: &QueryEnv, table: &TableSchema, which: Option<&Partitions>) -> Result<Changes> {
         let meant = which.map(|which| parts_meant(env, table, which)).transpose()?;
         let held = env.memory.reserve(0)?;
-        Ok(Changes { meant, parts: BTreeMap::new(), held, bytes: 0, coming: 0, staged: None, is_found_once: false })
+        Ok(Changes {
+            meant,
+            parts: BTreeMap::new(),
+            held,
+            bytes: 0,
+            most_bytes: HELD_BYTES.min(env.memory.limit() / 4),
+            coming: 0,
+            staged: None,
+            is_found_once: false,
+        })
     }
 
     /// Says what the rows have that come.
@@ -116,7 +126,7 @@ impl Changes {
             change.bytes += bytes;
             change.rows.push(new);
         }
-        if self.bytes > HELD_BYTES || self.coming > MOST_ROWS { self.stage() } else { Ok(()) }
+        if self.bytes > self.most_bytes || self.coming > MOST_ROWS { self.stage() } else { Ok(()) }
     }
 
     /// The new rows wait in the store from now on.
