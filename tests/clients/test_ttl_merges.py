@@ -99,6 +99,8 @@ def test_what_must_stay_stays(node):
         "only_parts": ("TTL t + 1", ", ttl_only_drop_parts = 1", ""),
         "only_parts_by_days": ("TTL t + toIntervalDay(days)", ", ttl_only_drop_parts = 1", ""),
         "wrapped": ("TTL toDateTime(t) + INTERVAL 100 YEAR", "", ""),
+        "wrapped_by_a_day": ("TTL toDate(t) + 65535", "", ""),
+        "cleared": ("TTL t + 2 WHERE s = ''", "", "ALTER TABLE cleared MODIFY COLUMN s TTL t + 1"),
         "moved": ("TTL t + 1 TO VOLUME 'default'", "", ""),
         "never": ("TTL toDateTime(days * 0)", "", ""),
         "had_none": ("", "", ""),

@@ -44,21 +44,22 @@ pub(crate) fn has_truly_passed(env: &Arc<QueryEnv>, table: &TableSchema, time: &
     [vec![has_passed(env, table, time)], has_not_wrapped(env, table, time)].concat().join(" AND ")
 }
 
-/// The conditions that sums and conversions are at most a year before the time that they are made of: so much `toStartOfISOYear` takes.
+/// The conditions that no sum or conversion is long before the time that it is made of.
 fn has_not_wrapped(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr) -> Vec<String> {
-    const YEAR_SECONDS: i64 = 371 * 86_400;
+    /// How names begin, and the seconds that such a function may go back: where clocks are put back, and in `toStartOfISOYear`.
+    const BACK: [(&str, i64); 4] = [("plus", 7200), ("add", 7200), ("to", 371 * 86_400), ("cast", 371 * 86_400)];
     let columns = super::visible(&table.columns);
     let is_time =
         |e: &ast::Expr| Binder::new(env, None).standalone(e, &columns).is_ok_and(|e| e.ty.base().is_temporal());
     let ast::ExprKind::Function(call) = &time.kind else { return Vec::new() };
     let mut all: Vec<String> = call.args.iter().flat_map(|arg| has_not_wrapped(env, table, arg)).collect();
     let name = call.name.to_ascii_lowercase();
-    if ["plus", "add", "to", "cast"].iter().any(|start| name.starts_with(start))
+    if let Some((_, back)) = BACK.iter().find(|(start, _)| name.starts_with(start))
         && is_time(time)
         && let Some(source) = call.args.iter().find(|arg| is_time(arg))
     {
         let (own, source) = (seconds(env, table, time), seconds(env, table, source));
-        all.push(format!("ifNull({own} >= {source} - {YEAR_SECONDS}, 1)"));
+        all.push(format!("ifNull({own} >= {source} - {back}, 1)"));
     }
     all
 }

@@ -9,6 +9,7 @@
 use super::columns::refuse;
 use super::create::{bare, since_mark};
 use super::keys::{expires, no_time, parts, volatile_call};
+use super::readers::is_among;
 use crate::bind::Binder;
 use crate::bind::changed::Partition;
 use crate::bind::expiry::{has_passed, has_truly_passed};
@@ -30,8 +31,8 @@ pub(super) enum Occasion {
     Materialize,
     /// OPTIMIZE … FINAL
     Optimize,
-    /// A TTL merge. Nobody has asked for it, so it spares what a mistake would take: rows whose time has wrapped, and those from
-    /// before the table had a TTL.
+    /// A TTL merge. Nobody has asked for it, so it spares what a mistake would take: rows whose time has wrapped, those from
+    /// before the table had a TTL, and those of which a WHERE asks a value that has expired.
     Merge,
 }
 
@@ -123,7 +124,13 @@ pub(super) fn ttl(
             return Err(Error::new(Code::BadArguments, text));
         }
         expires(&bound.ty)?;
-        e.filter.iter().try_for_each(|f| binder.standalone(f, &visible).map(|_| ()))?;
+        if let Some(filter) = &e.filter {
+            let ty = binder.standalone(filter, &visible)?.ty;
+            if !ty.base().is_number() && *ty.base() != Type::Nothing {
+                let text = format!("WHERE {} of a TTL is no condition: its type is {ty}", format_expr(filter));
+                return Err(Error::new(Code::IllegalTypeOfColumnForFilter, text));
+            }
+        }
         let place = |what: &str, name: &[u8]| match name {
             b"default" => Ok(()),
             _ if e.if_exists => Ok(()),
@@ -338,6 +345,12 @@ fn condition(env: &Arc<QueryEnv>, table: &TableSchema, text: &str, occasion: Occ
         let mut one = is_over(env, table, &e.expr, occasion);
         if let Some(filter) = &e.filter {
             one = format!("{one} AND ({})", format_expr(filter));
+            let read = columns_read(filter);
+            let asked =
+                table.columns.iter().filter(|c| occasion == Occasion::Merge && is_among(&table.columns, &read, c));
+            for time in asked.filter_map(|c| c.ttl.as_deref()) {
+                one = format!("{one} AND NOT ({})", has_passed(env, table, &expression_of(time)?));
+            }
         }
         conditions.push(format!("({one})"));
     }

@@ -122,3 +122,7 @@ SELECT * FROM t;
 
 -- ours: TTL … GROUP BY of a CollapsingMergeTree
 CREATE TABLE signed (k UInt8, d DateTime, s Int8) ENGINE = CollapsingMergeTree(s) ORDER BY k TTL d GROUP BY k;
+
+-- ClickHouse refuses each INSERT instead.
+-- ours: of a TTL is no condition
+CREATE TABLE texts (k UInt8, d DateTime) ENGINE = MergeTree ORDER BY k TTL d WHERE toString(k);
