@@ -15,6 +15,7 @@ import re
 import subprocess
 import sys
 import tempfile
+import time
 
 from lib import corpus, data
 from lib.peer import Peer, PeerError
@@ -28,12 +29,12 @@ VOLATILE = re.compile(r"\b(now|now64|today|yesterday|rand\w*|generate\w*|UTCTime
 
 
 class Theirs:
-    """chDB, asked once per statement and kept."""
+    """chDB, asked once a day for each statement."""
 
     def __init__(self):
         self.peer = None
         kept = json.loads(CACHE.read_text()) if CACHE.exists() else {}
-        self.mark = hashlib.sha1(json.dumps(data.DDL).encode() + pathlib.Path(data.__file__).read_bytes()).hexdigest()
+        self.mark = hashlib.sha1(json.dumps(data.DDL).encode() + pathlib.Path(data.__file__).read_bytes()).hexdigest() + time.strftime(" %F", time.gmtime())
         self.answers = kept.get("answers", {}) if kept.get("mark") == self.mark else {}
 
     def start(self):

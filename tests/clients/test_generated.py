@@ -9,6 +9,7 @@ import pathlib
 import pytest
 
 from lib import conform, signatures, written
+from lib.generate import Statement
 from lib.pair import AS_LARGE, Kept, Pair
 from lib.server import ROOT
 
@@ -75,3 +76,10 @@ def test_logic(suite):
     for chunk in range(LOGIC // conform.CHUNK):
         suite.logic(chunk)
     judge(suite, "logic", LOGIC // 2)
+
+
+def test_a_kept_answer_is_asked_again_before_it_counts_as_a_difference(corpus_client, peer, tmp_path):
+    pair = Pair(corpus_client, peer, kept=Kept(tmp_path, peer))
+    for sql, kind in (("SELECT toYear(parseDateTimeBestEffort('10:20:30')) AS c", "equal"), ("SELECT version() AS c", "different")):
+        pair.kept.ask(sql, lambda _: ("c\nUInt16\n1999\n", None))
+        assert pair.outcome(Statement([sql]))[0] == kind

@@ -67,10 +67,10 @@ class Kept:
         self.rows.execute("PRAGMA synchronous = OFF")
         self.rows.execute("CREATE TABLE IF NOT EXISTS answers (sql BLOB PRIMARY KEY, refused INT, text BLOB) WITHOUT ROWID")
 
-    def ask(self, sql, ask):
-        """(answer, None) or (None, error), of the file or of `ask`."""
+    def ask(self, sql, ask, anew=False):
+        """(answer, None) or (None, error): of `ask` where the file has none, or it is wanted `anew`."""
         key = hashlib.sha1(sql.encode("utf-8", "surrogateescape")).digest()
-        if found := self.rows.execute("SELECT refused, text FROM answers WHERE sql = ?", (key,)).fetchone():
+        if not anew and (found := self.rows.execute("SELECT refused, text FROM answers WHERE sql = ?", (key,)).fetchone()):
             text = zlib.decompress(found[1]).decode("utf-8", "surrogateescape")
             return (None, text) if found[0] else (text, None)
         answer, error = ask(sql)
@@ -140,10 +140,15 @@ class Pair:
         """What OllyStack says and what chDB says; they work at the same time."""
         if self.haste:
             theirs = self.theirs(sql)
-            return ((None, NOT_ASKED) if theirs[1] is not None else self.mine(sql)), theirs
-        self._send(sql)
-        theirs = self.theirs(sql)
-        return self._receive(sql), theirs
+            mine = (None, NOT_ASKED) if theirs[1] is not None else self.mine(sql)
+        else:
+            self._send(sql)
+            theirs = self.theirs(sql)
+            mine = self._receive(sql)
+        if self.kept and mine[0] and theirs[0] and sorted(mine[0].split("\n")) != sorted(theirs[0].split("\n")):
+            # A kept answer may hold for its day alone, as a time that is read without its year does. Ours gets no second try.
+            theirs = self.kept.ask(sql, self._theirs, anew=True)
+        return mine, theirs
 
     def outcome(self, statement):
         """(kind, what there is to say, types of chDB's answer). Kinds: equal, different, refused, only ours, both refuse, OTHER_CODE, defect."""
