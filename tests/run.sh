@@ -72,6 +72,8 @@ if [ $# -eq 0 ]; then
         echo "== beside: $OLLY_BESIDE"
         cat "$LANES/beside.log"
     fi
+    # Of a long log the end may be all that is kept.
+    find "$LANES" -name '*.failures.log' -exec cat {} +
 elif [ "$1" = all ]; then
     lane all
 else

@@ -10,6 +10,9 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 from lib import data, stored  # noqa: E402
 from lib.server import Server, binary  # noqa: E402
 
+# Of the end of each failure's text, which `tests/run.sh` repeats.
+FAILURE_CHARACTERS = 700
+
 
 @pytest.fixture(scope="session")
 def server(tmp_path_factory):
@@ -83,3 +86,5 @@ def pytest_terminal_summary(terminalreporter):
         stats = terminalreporter.stats
         count = {k: len(stats.get(k, [])) for k in ("passed", "failed", "error", "skipped", "xfailed", "xpassed")}
         pathlib.Path(path).write_text(f"{count['passed']} {count['failed'] + count['error']} {count['skipped'] + count['xfailed'] + count['xpassed']}\n")
+        failures = [f"FAILED {r.nodeid}\n{r.longreprtext[-FAILURE_CHARACTERS:]}\n" for r in stats.get("failed", []) + stats.get("error", [])]
+        pathlib.Path(f"{path}.failures.log").write_text("".join(failures), errors="backslashreplace")
