@@ -23,11 +23,11 @@ def tell(kind, what, pairs):
     print(f"{kind:6} {what:52} {this:9.2f}   other {other:9.2f}   x {this / other:.2f}", flush=True)
 
 
-def microseconds_a_row(server, kind, data):
-    """Processor time of the server for the set, with the flushes and merges that it brings."""
+def microseconds_a_row(server, kind, data, quiet=1):
+    """Processor time of the server for the set, with the flushes and merges that it brings until `quiet` seconds pass without one."""
     before = server.cpu_seconds()
     done, _ = send(server, data, 3600)
-    settle(server, TABLES[kind], 30, 1)
+    settle(server, TABLES[kind], 30, quiet)
     return 1e6 * (server.cpu_seconds() - before) / done["all_rows"]
 
 
