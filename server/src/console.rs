@@ -42,6 +42,7 @@ pub struct Parts {
     pub processes: Arc<ProcessList>,
     pub shown_parts: Arc<ShownParts>,
     pub part_log: Arc<PartLog>,
+    pub merge_failures: Arc<olly_query::ddl::MergeFailures>,
     /// Bytes of a table's memtable before it is flushed.
     pub memtable_bytes: u64,
     /// What flushes work with.

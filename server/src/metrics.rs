@@ -35,6 +35,10 @@ pub fn text(budget: &Budget, watch: &Watch, parts: Option<&Parts>) -> String {
     groups(&mut out, &node);
     let writing = parts.node.snapshots().merges().len();
     put(&mut out, "merges_running", "gauge", "Parts that merges and mutations are writing now.", writing);
+    head(&mut out, "merges_failed_total", "counter", "Folding and TTL merges that have failed or given way to writes.");
+    for (kind, n) in [("folding", &parts.merge_failures.folding), ("ttl", &parts.merge_failures.ttl)] {
+        let _ = writeln!(out, "ollystack_merges_failed_total{{kind=\"{kind}\"}} {}", n.load(Relaxed));
+    }
     put(
         &mut out,
         "rewrites_waiting",

@@ -218,8 +218,17 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         },
     };
     let engine = Engine::new(shared);
-    tasks.spawn(olly_query::ddl::fold_merges(engine.clone(), stop.clone().cancelled_owned()));
-    tasks.spawn(olly_query::ddl::ttl_merges(engine.clone(), stop.clone().cancelled_owned()));
+    let merge_failures = Arc::default();
+    tasks.spawn(olly_query::ddl::fold_merges(
+        engine.clone(),
+        Arc::clone(&merge_failures),
+        stop.clone().cancelled_owned(),
+    ));
+    tasks.spawn(olly_query::ddl::ttl_merges(
+        engine.clone(),
+        Arc::clone(&merge_failures),
+        stop.clone().cancelled_owned(),
+    ));
     let connections = Connections::new(descriptors.connections);
     let service = Service::new(
         Arc::new(engine.clone()),
@@ -294,6 +303,7 @@ pub async fn start(config: &Config, print: bool) -> Result<Running> {
         processes: Arc::clone(&processes),
         shown_parts,
         part_log,
+        merge_failures,
     });
     Ok(Running { addresses, node, stop, tasks, processes, _queries: queries })
 }

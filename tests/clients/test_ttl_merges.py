@@ -6,6 +6,7 @@ import pytest
 from lib.peer import own_database
 from lib.stored import held
 from lib.wait import until
+from test_system_tables import exported
 
 SOON = "SETTINGS merge_with_ttl_timeout = 1"
 COLUMNS = "k UInt32, t DateTime, days UInt16, v UInt64, s String"
@@ -44,6 +45,10 @@ def all_were_looked_at(server):
 
 def rewrites(server, table):
     return int(server.query(f"SELECT count() FROM system.part_log WHERE table = '{table}' AND event_type = 'MutatePart'"))
+
+
+def failures(server):
+    return exported(server)['merges_failed_total{kind="ttl"}']
 
 
 def test_parts_come_to_hold_what_clickhouse_has_after_its_merges(node, tmp_path_factory):
@@ -91,6 +96,34 @@ def test_values_leave_the_disk_and_nothing_is_written_twice(node):
     comes_to(node, "SELECT rows FROM counts ORDER BY k", "1\n899\n900\n")
 
 
+@pytest.mark.parametrize("by", ["SYSTEM START TTL MERGES", "OPTIMIZE TABLE t FINAL", "ALTER TABLE t UPDATE s = '' WHERE k > 0 SETTINGS mutations_sync = 2"])
+def test_values_leave_the_disk_in_their_former_types_too(node, by):
+    size = "SELECT sum(bytes_on_disk) > 100000 FROM system.parts WHERE table = 't' AND active"
+    node.query(f"CREATE TABLE t (t DateTime, k UInt32, s String TTL t + 1) ENGINE = MergeTree ORDER BY k {SOON}")
+    node.query("SYSTEM STOP TTL MERGES")
+    for ty in ("FixedString(1000)", "LowCardinality(String)"):
+        node.query("INSERT INTO t SELECT if(number = 0, '2090-01-01', '2020-01-01'), number, randomPrintableASCII(1000) FROM numbers(900)")
+        node.query(f"ALTER TABLE t MODIFY COLUMN s {ty}", allow_suspicious_fixed_string_types=1)
+    flushed(node)
+    assert node.query(size) == "1\n"
+    if by.startswith("OPTIMIZE"):
+        node.query("ALTER TABLE t MODIFY SETTING max_number_of_merges_with_ttl_in_pool = 0")
+        node.query("SYSTEM START TTL MERGES")
+    node.query(by)
+    comes_to(node, size, "0\n")
+    node.query("ALTER TABLE t MODIFY COLUMN s REMOVE TTL")
+    assert node.query("SELECT length(s) AS n, count() FROM t GROUP BY n ORDER BY n") == "0\t1798\n1000\t2\n"
+
+
+def test_an_earlier_ttl_keeps_its_time_in_the_former_type(node):
+    node.query(f"CREATE TABLE t (t DateTime, k UInt32) ENGINE = MergeTree ORDER BY k TTL t + INTERVAL 50 YEAR {SOON}")
+    node.query("INSERT INTO t SELECT '2020-01-01', number FROM numbers(900)")
+    node.query("ALTER TABLE t MODIFY TTL t + 1", materialize_ttl_after_modify=0)
+    node.query("ALTER TABLE t MODIFY COLUMN t DateTime64(3)")
+    all_were_looked_at(node)
+    assert node.query("SELECT count() FROM t") == "900\n"
+
+
 def test_what_must_stay_stays(node):
     spared = {
         "stopped": ("TTL t + 1", "", "SYSTEM STOP TTL MERGES stopped"),
@@ -130,6 +163,22 @@ def test_a_ttl_that_fails_is_told_and_keeps_no_other_partition(node):
     node.query("INSERT INTO t (k, t, v) SELECT number % 2, 1, 1 FROM numbers(900)")
     comes_to(node, "SELECT count(), sum(v) FROM t GROUP BY k ORDER BY k", "450\t450\n1\t450\n")
     until(lambda: any("the TTL was not applied" in line and "default.t" in line for line in node.log), what="the warning")
+    assert failures(node) > 0
+
+
+def test_a_ttl_merge_gives_way_to_writes(node):
+    endless = "sum(editDistance(repeat('a', 90000 + v), repeat('b', 90000 + v)))"
+    node.query(f"CREATE TABLE t ({COLUMNS}) ENGINE = MergeTree ORDER BY k TTL t GROUP BY k SET v = {endless} {SOON}")
+    inserts = []
+
+    def has_given_way():
+        inserts.append(node.query("INSERT INTO t (t, v) SELECT 1, number FROM numbers(900)"))
+        flushed(node)
+        return failures(node) > 0
+
+    until(has_given_way, 90, "the end of the TTL merge")
+    until(lambda: any("the TTL was not applied" in line and "cancelled" in line for line in node.log), what="the warning")
+    assert node.query("SELECT count(), sum(v) FROM t") == f"{900 * len(inserts)}\t{sum(range(900)) * len(inserts)}\n"
 
 
 def test_sums_stay_through_writes_reads_and_kills(node):

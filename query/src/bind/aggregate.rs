@@ -130,6 +130,13 @@ impl<'a> Binder<'a> {
         if ty == result.ty { Ok(result) } else { super::cast(result, &ty, &self.env.context) }
     }
 
+    /// A call of an aggregate without parameters that no statement has written.
+    pub(super) fn simple_aggregate(&self, name: &str, mut args: Vec<Expr>) -> Result<AggCall> {
+        self.prepared(name, &mut args)?;
+        let types: Vec<Type> = args.iter().map(|arg| arg.ty.clone()).collect();
+        Ok(AggCall { resolved: Arc::new(resolve(name, Vec::new(), &types)?), args })
+    }
+
     /// Makes of the arguments what the function takes.
     pub(super) fn prepared(&self, name: &str, args: &mut [Expr]) -> Result<()> {
         if let Some(first) = args.first_mut()

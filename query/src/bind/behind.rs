@@ -1,5 +1,6 @@
 //! What stands behind a table's name: rows of the store, rows in memory, a view's query, or another table.
 
+use super::changed::lineage;
 use super::virtuals::is_virtual;
 use super::{Binder, Scope, Source, SourceColumn, Target, as_defined, call_named, cast, shards};
 use crate::engine::Used;
@@ -362,12 +363,7 @@ impl<'a> Binder<'a> {
             Expr::column(id, typed(c))
         };
         // The column, what it was before, and so on; each with its mark.
-        let mut chain: Vec<(&ColumnDef, Option<&ColumnDef>)> = Vec::new();
-        let mut next = Some(column);
-        while let Some(c) = next {
-            chain.push((c, c.since.and_then(|id| schema.column(id))));
-            next = c.former.and_then(|id| schema.column(id));
-        }
+        let chain: Vec<_> = lineage(schema, column).map(|c| (c, c.since.and_then(|id| schema.column(id)))).collect();
         let given = matches!(column.default_kind, DefaultKind::Default | DefaultKind::Materialized) && !column.blank;
         let text = if given { column.default.clone() } else { without_default(schema, column) };
         // Where the column has only changed its type, no row is without a value.

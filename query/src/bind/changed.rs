@@ -34,7 +34,7 @@ pub(crate) enum AsRead {
     All,
     /// Those in which one is computed when it is read, being younger than the row or expired.
     Computed,
-    /// Those in which one has expired, and stores something else.
+    /// Those in which one has expired, and stores something else or in a former type.
     Stale,
 }
 
@@ -58,6 +58,16 @@ pub(crate) fn successor(found: &TableSchema, now: &TableSchema, id: ColumnId) ->
     let named = now.stored_columns().find(|c| !c.hidden && c.name == before.name);
     let gone = || Error::new(Code::NoSuchColumnInTable, format!("There is no column `{}` in table.", before.name));
     named.map(|c| c.id).ok_or_else(gone)
+}
+
+/// A column, and the hidden ones that it was before each change of its type, the latest first.
+pub(crate) fn lineage<'t>(table: &'t TableSchema, column: &'t ColumnDef) -> impl Iterator<Item = &'t ColumnDef> {
+    std::iter::successors(Some(column), |c| table.column(c.former?))
+}
+
+/// Whether values of a type can pick the rows of a mutation.
+pub(crate) fn is_condition(ty: &Type) -> bool {
+    ty.base().is_number() || *ty.base() == Type::Nothing
 }
 
 /// A plan's columns as the result.
@@ -152,8 +162,7 @@ impl Binder<'_> {
         let now = updates.iter().map(|(id, e)| Ok((successor(table, &schema, *id)?, *e)));
         let updates = now.collect::<Result<Vec<_>>>()?;
         let mut predicate = self.expr(filter, &mut scope)?;
-        let base = predicate.ty.base();
-        if !base.is_number() && *base != Type::Nothing {
+        if !is_condition(&predicate.ty) {
             let text = format!("The condition of a mutation must have a simple numeric type, not {}", predicate.ty);
             let code = if updates.is_empty() { Code::BadArguments } else { Code::IllegalTypeOfArgument };
             return Err(Error::new(code, text));
@@ -163,10 +172,7 @@ impl Binder<'_> {
             let def = schema.column(*id).ok_or_else(missing)?;
             let value = cast(self.expr(e, &mut scope)?, &context.stored_type(&def.ty), context)?;
             values.insert(*id, value);
-            // The row has the column now, if it had not.
-            if let Some(mark) = def.since {
-                values.insert(mark, Expr::literal(Value::UInt(1), Type::UInt8));
-            }
+            values.extend(self.written_with(&schema, def));
         }
         self.keep_nested(&schema, &mut values, &mut scope)?;
         if !scope.pending.is_empty() {
@@ -218,10 +224,8 @@ impl Binder<'_> {
             plan = self.share_random(plan, vec![&mut value], Vec::new(), &[]);
             let col = Col { id: self.fresh(), ty: value.ty.clone() };
             let mut more = vec![(col.clone(), value)];
-            if let Some(mark) = def.since {
-                let one = Col { id: self.fresh(), ty: Type::UInt8 };
-                more.push((one.clone(), Expr::literal(Value::UInt(1), Type::UInt8)));
-                stored.insert(mark, one);
+            for (id, value) in self.written_with(&schema, def) {
+                stored.insert(id, self.add_to(&mut more, value));
             }
             plan = Plan::Extend { input: plan.into(), exprs: more };
             shown.insert(def.id, col.clone());
@@ -272,22 +276,26 @@ impl Binder<'_> {
         let (mut values, mut computed) = (BTreeMap::new(), Expr::literal(Value::UInt(0), Type::UInt8));
         for (i, def) in readable(&schema).enumerate().filter(|(_, c)| ids.contains(&c.id)) {
             let value = self.source_column(&mut scope, 0, i)?;
-            if let Some(mark) = def.since.and_then(|id| schema.column(id)) {
-                values.insert(mark.id, Expr::literal(Value::UInt(1), Type::UInt8));
-                if which != AsRead::Stale {
-                    computed = call("or", vec![computed, call("not", vec![self.raw(&scan, mark).expr()])?])?;
-                }
+            let mark = def.since.and_then(|id| schema.column(id));
+            let is_older = mark.map(|mark| call("not", vec![self.raw(&scan, mark).expr()])).transpose()?;
+            if let Some(is_older) = is_older.clone().filter(|_| which != AsRead::Stale) {
+                computed = call("or", vec![computed, is_older])?;
             }
             if let Some(mut expired) = self.has_expired(&schema, def, 0, &mut scope)? {
                 if which == AsRead::Stale {
                     // By their texts: NaN equals nothing, and states have no comparison.
                     let [read, stored] =
                         [value.clone(), self.raw(&scan, def).expr()].map(|e| call("toString", vec![e]));
-                    expired = call("and", vec![expired, self.distinct(read?, stored?, true)?])?;
+                    let mut is_stale = self.distinct(read?, stored?, true)?;
+                    if let Some(is_older) = is_older.filter(|_| def.former.is_some()) {
+                        is_stale = call("or", vec![is_older, is_stale])?;
+                    }
+                    expired = call("and", vec![expired, is_stale])?;
                 }
                 computed = call("or", vec![computed, expired])?;
             }
             values.insert(def.id, value);
+            values.extend(self.written_with(&schema, def));
         }
         let mut exprs = vec![(place.clone(), place.expr())];
         exprs.extend(schema.stored_columns().map(|def| self.rewritten(&scan, def, values.remove(&def.id))));
@@ -312,7 +320,7 @@ impl Binder<'_> {
 
     /// Whether a row has a value of a column that came to its table later.
     fn was_written(&self, scan: &Rc<RefCell<Scan>>, schema: &TableSchema, id: ColumnId) -> Result<Expr> {
-        let formers = std::iter::successors(schema.column(id), |c| schema.column(c.former?));
+        let formers = schema.column(id).into_iter().flat_map(|column| lineage(schema, column));
         let mut has = Expr::literal(Value::UInt(0), Type::UInt8);
         for mark in formers.filter_map(|c| schema.column(c.since?)) {
             has = call_named("or", vec![has, self.raw(scan, mark).expr()], &self.env.context)?;
@@ -353,6 +361,17 @@ impl Binder<'_> {
         let col = Col { id: self.fresh(), ty: value.ty.clone() };
         let columns = outputs([&col].into_iter());
         Ok(Bound { plan: Plan::Project { input: plan.into(), exprs: vec![(col, value)] }, columns, totals: None })
+    }
+
+    /// What hidden columns get in a row that is written with a value of this one: the mark that it has it, and blanks for what it had
+    /// in former types, which would stay on the disk unread.
+    pub(super) fn written_with(&self, schema: &TableSchema, column: &ColumnDef) -> Vec<(ColumnId, Expr)> {
+        // The store keeps a part until these times have passed.
+        let is_read = |c: &ColumnDef| schema.earlier_ttls.iter().flat_map(|e| &e.ttl).any(|ttl| ttl.column == c.id);
+        let blank =
+            |c: &ColumnDef| (c.id, Expr::literal(Value::default_of(&c.ty), self.env.context.stored_type(&c.ty)));
+        let mark = column.since.map(|mark| (mark, Expr::literal(Value::UInt(1), Type::UInt8)));
+        lineage(schema, column).skip(1).filter(|c| !is_read(c)).map(blank).chain(mark).collect()
     }
 
     /// A column of a row that is written anew: with this value, or as it is stored.

@@ -20,6 +20,7 @@ use olly_types::rows::{GROUP_BYTES, PLACE_BYTES};
 use olly_types::schema::{ColumnDef, FoldDef, Folding, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result, Type, Value};
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -223,13 +224,12 @@ impl Binder<'_> {
         are_new: bool,
     ) -> Result<(Vec<(ColumnId, Col)>, Vec<(Col, Expr)>)> {
         let (mut offered, mut exprs) = (Vec::new(), Vec::new());
+        let written = schema.stored_columns().filter(|_| are_new);
+        let mut hidden: BTreeMap<_, _> = written.flat_map(|def| self.written_with(schema, def)).collect();
         for def in schema.stored_columns() {
             let value = match readable(schema).position(|c| c.id == def.id) {
                 Some(i) => self.source_column(scope, 0, i)?,
-                None if are_new && schema.columns.iter().any(|c| c.since == Some(def.id)) => {
-                    Expr::literal(Value::UInt(1), Type::UInt8)
-                }
-                None => self.raw(scan, def).expr(),
+                None => hidden.remove(&def.id).unwrap_or_else(|| self.raw(scan, def).expr()),
             };
             offered.push((def.id, self.add_to(&mut exprs, value)));
         }
@@ -396,7 +396,7 @@ impl Binder<'_> {
         if let Some(m) = made {
             groups.push((m.group.clone(), m.group.expr()));
             let first = self.call_of(&Rule::First, &m.place, arrival)?.0;
-            let count = AggCall { resolved: Arc::new(resolve("count", Vec::new(), &[])?), args: Vec::new() };
+            let count = self.simple_aggregate("count", Vec::new())?;
             for (col, call) in [(&m.place, first), (&m.count, count)] {
                 let own = Col { id: self.fresh(), ty: col.ty.clone() };
                 out.push((col.clone(), own.expr()));
@@ -434,12 +434,7 @@ impl Binder<'_> {
     /// The aggregate of a rule, and whether its result is a tuple around the value.
     fn call_of(&self, rule: &Rule, col: &Col, arrival: &Col) -> Result<(AggCall, bool)> {
         let plain = |c: &Col| Expr::column(c.id, c.ty.unnamed().clone());
-        let by_arrival = |name: &str, value: Expr| -> Result<AggCall> {
-            let mut args = vec![value, arrival.expr()];
-            self.prepared(name, &mut args)?;
-            let types: Vec<Type> = args.iter().map(|a| a.ty.clone()).collect();
-            Ok(AggCall { resolved: Arc::new(resolve(name, Vec::new(), &types)?), args })
-        };
+        let by_arrival = |name: &str, value: Expr| self.simple_aggregate(name, vec![value, arrival.expr()]);
         Ok(match rule {
             Rule::Own => {
                 let resolved = Arc::new(merging(&col.ty)?.ok_or_else(missing)?);

@@ -10,7 +10,6 @@ use super::changed::{Partition, Placed, outputs};
 use super::folded::{of_id, typed};
 use super::select::filter;
 use super::{Binder, Scope, cast};
-use crate::agg::combinator::resolve;
 use crate::exec::runs::RunPlan;
 use crate::expr::Expr;
 use crate::plan::{AggCall, Bound, Col, Plan, Scan, SortKey};
@@ -21,7 +20,6 @@ use olly_types::{Code, ColumnId, Error, Result, Type, Value};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use std::sync::Arc;
 
 /// An element of a TTL that groups.
 pub(crate) struct Grouping {
@@ -157,12 +155,9 @@ impl Binder<'_> {
         let mut columns: BTreeMap<ColumnId, Col> = offered.iter().cloned().collect();
         let Assigned { mut aggs, values: mut set } = self.assigned(&schema, &columns, &by.set)?;
         let mut aggregate = |name: &str, value: Expr| -> Result<Col> {
-            let mut args = vec![value];
-            self.prepared(name, &mut args)?;
-            let types: Vec<Type> = args.iter().map(|arg| arg.ty.clone()).collect();
-            let resolved = Arc::new(resolve(name, Vec::new(), &types)?);
-            let col = Col { id: self.fresh(), ty: resolved.result.clone() };
-            aggs.push((col.clone(), AggCall { resolved, args }));
+            let call = self.simple_aggregate(name, vec![value])?;
+            let col = Col { id: self.fresh(), ty: call.resolved.result.clone() };
+            aggs.push((col.clone(), call));
             Ok(col)
         };
         let weight = aggregate("sum", self.simple_call("plus", vec![is_new.expr(), number(1)])?)?;

@@ -13,6 +13,7 @@ use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, Result, TableId, TenantId, limits};
 use std::collections::HashMap;
 use std::sync::Arc;
+use std::sync::atomic::AtomicU64;
 use std::time::Duration;
 
 /// In nanoseconds.
@@ -23,6 +24,13 @@ pub(super) const LOOK: Duration = Duration::from_secs(1);
 pub(super) const REST: i64 = 19;
 /// The store merges no parts of a table whose rows are being changed. So many more of them end that, long before writes would be slowed.
 const MORE_PARTS: usize = limits::PARTS_PER_PARTITION as usize / 4;
+
+/// The merges since the start that have failed or given way. Each is in the log with its error, and is tried again.
+#[derive(Debug, Default)]
+pub struct MergeFailures {
+    pub folding: AtomicU64,
+    pub ttl: AtomicU64,
+}
 
 /// A tenant's partition of a table, by its text.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

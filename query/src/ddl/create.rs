@@ -391,7 +391,6 @@ fn merge_tree(
         samples(env, schema, e, primary.unwrap_or(order), columns)?;
     }
     schema.sampling_key_text = c.storage.sample_by.as_ref().map(format_expr).unwrap_or_default();
-    super::ttl::all_declared(env, &c.storage.ttl)?;
     (schema.ttl, schema.ttl_text) = ttl(env, &c.storage.ttl, columns)?;
     schema.sort_key_text = key_text(order);
     schema.primary_key_text = primary.map_or_else(|| key_text(order), key_text);

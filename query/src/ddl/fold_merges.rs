@@ -6,7 +6,7 @@
 //! Invariants: all parts of a partition are folded together, because which row is the first or cancels another depends on all that
 //! came between them; a query with FINAL answers the same before and after.
 
-use super::background::{Key, LOOK, REST, SECOND, overtaken, watched};
+use super::background::{Key, LOOK, MergeFailures, REST, SECOND, overtaken, watched};
 use super::mutate::wait;
 use crate::engine::{Engine, Shared};
 use crate::exec::QueryEnv;
@@ -14,6 +14,7 @@ use olly_types::port::{Merges, Settle};
 use olly_types::schema::TableSchema;
 use olly_types::{Result, TableId};
 use std::collections::BTreeMap;
+use std::sync::atomic::Ordering::Relaxed;
 use std::sync::{Arc, OnceLock};
 
 /// Seconds between new rows in a partition's parts and their folding, unless the table has `min_age_to_force_merge_seconds`.
@@ -73,7 +74,7 @@ impl Picker {
 }
 
 /// Folds partitions, one at a time, until `stop` resolves. A folding that is cut short changes nothing, or all of a data group.
-pub async fn fold_merges(engine: Engine, stop: impl Future<Output = ()>) {
+pub async fn fold_merges(engine: Engine, failures: Arc<MergeFailures>, stop: impl Future<Output = ()>) {
     let all = Arc::clone(engine.shared());
     let mut picker = Picker::new(&seen(&all));
     let work = async {
@@ -90,6 +91,7 @@ pub async fn fold_merges(engine: Engine, stop: impl Future<Output = ()>) {
             let left = left.inspect_err(|e| {
                 let Some(table) = all.catalog.table_by_id(key.table) else { return };
                 let (table, partition) = (table.table_ref(), &key.partition);
+                failures.folding.fetch_add(1, Relaxed);
                 tracing::warn!(%table, partition, error = %e, "rows of equal key were not folded; it is tried again");
             });
             let now = all.clock.uptime();

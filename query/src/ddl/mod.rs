@@ -62,6 +62,7 @@ use olly_types::value::array_of;
 use olly_types::{Class, Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
+pub use background::MergeFailures;
 pub use dependents::needed as needed_tables;
 pub use engine::REFUSED as REFUSED_ENGINES;
 pub use fold_merges::fold_merges;

@@ -11,7 +11,7 @@ use super::create::{bare, since_mark};
 use super::keys::{expires, no_time, parts, volatile_call};
 use super::readers::is_among;
 use crate::bind::Binder;
-use crate::bind::changed::Partition;
+use crate::bind::changed::{Partition, is_condition};
 use crate::bind::expiry::{has_passed, has_truly_passed};
 use crate::bind::ttl_groups::Grouping;
 use crate::exec::QueryEnv;
@@ -92,23 +92,38 @@ pub(super) fn declared(env: &QueryEnv, time: &ast::Expr) -> Result<()> {
     })
 }
 
-/// The same for the elements of a table's TTL, with their codecs.
-pub(super) fn all_declared(env: &QueryEnv, elements: &[TtlElement]) -> Result<()> {
+/// What the clause TTL of a statement has parts dropped by, and its canonical text.
+pub(super) fn ttl(
+    env: &Arc<QueryEnv>,
+    elements: &[TtlElement],
+    columns: &[ColumnDef],
+) -> Result<(Option<Ttl>, String)> {
     for e in elements {
         declared(env, &e.expr)?;
         if let TtlAction::Recompress(codecs) = &e.action {
             super::codecs::codec_text(env, codecs, None)?;
         }
     }
+    let dropped = dropped_by(env, elements, columns)?;
+    have_conditions(env, elements, columns)?;
+    Ok((dropped, text_of(elements)))
+}
+
+/// Fails where a WHERE is no condition.
+fn have_conditions(env: &Arc<QueryEnv>, elements: &[TtlElement], columns: &[ColumnDef]) -> Result<()> {
+    let visible = crate::bind::visible(columns.iter().filter(|c| c.is_stored()));
+    for filter in elements.iter().flat_map(|e| &e.filter) {
+        let ty = Binder::new(env, None).standalone(filter, &visible)?.ty;
+        if !is_condition(&ty) {
+            let text = format!("WHERE {} of a TTL is no condition: its type is {ty}", format_expr(filter));
+            return Err(Error::new(Code::IllegalTypeOfColumnForFilter, text));
+        }
+    }
     Ok(())
 }
 
-/// What the clause TTL says, and its canonical text.
-pub(super) fn ttl(
-    env: &Arc<QueryEnv>,
-    elements: &[TtlElement],
-    columns: &[ColumnDef],
-) -> Result<(Option<Ttl>, String)> {
+/// What parts are dropped by. Fails where a time or an action has no meaning.
+fn dropped_by(env: &Arc<QueryEnv>, elements: &[TtlElement], columns: &[ColumnDef]) -> Result<Option<Ttl>> {
     let visible = crate::bind::visible(columns.iter().filter(|c| c.is_stored()));
     let binder = Binder::new(env, None);
     if elements.iter().filter(|e| e.action == TtlAction::Delete && e.filter.is_none()).count() > 1 {
@@ -124,13 +139,6 @@ pub(super) fn ttl(
             return Err(Error::new(Code::BadArguments, text));
         }
         expires(&bound.ty)?;
-        if let Some(filter) = &e.filter {
-            let ty = binder.standalone(filter, &visible)?.ty;
-            if !ty.base().is_number() && *ty.base() != Type::Nothing {
-                let text = format!("WHERE {} of a TTL is no condition: its type is {ty}", format_expr(filter));
-                return Err(Error::new(Code::IllegalTypeOfColumnForFilter, text));
-            }
-        }
         let place = |what: &str, name: &[u8]| match name {
             b"default" => Ok(()),
             _ if e.if_exists => Ok(()),
@@ -148,12 +156,11 @@ pub(super) fn ttl(
             TtlAction::Delete | TtlAction::GroupBy { .. } | TtlAction::Recompress(_) => {}
         }
     }
-    Ok((dropped, text_of(elements)))
+    Ok(dropped)
 }
 
 /// `MODIFY TTL`
 pub(super) fn modify(env: &Arc<QueryEnv>, t: &mut TableSchema, elements: &[TtlElement]) -> Result<()> {
-    all_declared(env, elements)?;
     let (next, text) = ttl(env, elements, &t.columns)?;
     if text != t.ttl_text && !env.settings.bool_or("materialize_ttl_after_modify", true)? {
         let since = ColumnId(t.next_column());
@@ -231,9 +238,14 @@ pub(super) fn broken(e: Error) -> Error {
 }
 
 /// Finds the time that parts are dropped by anew, after a column has changed.
-pub(super) fn follow(env: &Arc<QueryEnv>, t: &mut TableSchema) -> Result<()> {
-    t.ttl = ttl(env, &elements(&t.ttl_text)?, &t.columns).map_err(broken)?.0;
-    Ok(())
+pub(super) fn follow(env: &Arc<QueryEnv>, before: &TableSchema, t: &mut TableSchema) -> Result<()> {
+    t.ttl = dropped_by(env, &elements(&t.ttl_text)?, &t.columns).map_err(broken)?;
+    let check = |t: &TableSchema| have_conditions(env, &elements(&t.ttl_text)?, &t.columns);
+    match check(t) {
+        // Earlier builds took a WHERE of any type, which is no fault of this ALTER.
+        Err(e) if e.code == Code::IllegalTypeOfColumnForFilter && check(before).is_err() => Ok(()),
+        checked => checked.map_err(broken),
+    }
 }
 
 /// Functions of a time that give no later one, but for what [`delay_by_zone`] tells.

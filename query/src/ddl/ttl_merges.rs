@@ -4,7 +4,7 @@
 //!
 //! Invariants: nothing expires by a clock that is in doubt. A part in which nothing would change is not written, and holds no merge back.
 
-use super::background::{Key, LOOK, REST, SECOND, overtaken, watched};
+use super::background::{Key, LOOK, MergeFailures, REST, SECOND, overtaken, watched};
 use super::expire::{Expiry, Step};
 use super::mutate::{Meant, wait};
 use super::ttl::{self, Occasion};
@@ -18,6 +18,7 @@ use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, PartId, Result, SchemaVersion};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use std::sync::atomic::Ordering::Relaxed;
 
 /// Seconds between two TTL merges of a partition: ClickHouse's default of `merge_with_ttl_timeout`.
 const TIMEOUT_SECONDS: i64 = 14_400;
@@ -100,7 +101,7 @@ impl Picker {
 }
 
 /// Applies TTLs, to one partition at a time, until `stop` resolves.
-pub async fn ttl_merges(engine: Engine, stop: impl Future<Output = ()>) {
+pub async fn ttl_merges(engine: Engine, failures: Arc<MergeFailures>, stop: impl Future<Output = ()>) {
     let all = Arc::clone(engine.shared());
     let mut picker = Picker::default();
     let work = async {
@@ -116,6 +117,7 @@ pub async fn ttl_merges(engine: Engine, stop: impl Future<Output = ()>) {
                 let round = round.unwrap_or_else(|e| Round { failed: Some(e), ..Round::default() });
                 if let (Some(error), Some(table)) = (&round.failed, all.catalog.table_by_id(key.table)) {
                     let (table, partition) = (table.table_ref(), &key.partition);
+                    failures.ttl.fetch_add(1, Relaxed);
                     tracing::warn!(%table, partition, %error, "the TTL was not applied; it is tried again");
                 }
                 picker.ended(&key, seen, round, began, all.clock.uptime());

@@ -92,7 +92,7 @@ impl<'a> Runs<'a> {
             (&self.env.context, rows.columns().iter().cloned().map(Column::Array).collect());
         for (states, (_, call)) in self.states.iter_mut().zip(&self.plan.aggs) {
             let value =
-                |e: &Expr| eval(&e.by_places(&self.plan.input), &columns, runs.len(), context)?.into_array(runs.len());
+                |e: &Expr| eval(&e.by_places(&self.plan.input)?, &columns, runs.len(), context)?.into_array(runs.len());
             let args = call.args.iter().map(value).collect::<Result<Vec<_>>>()?;
             let _metered = meter::enter(context);
             states.update(&args, runs, self.count as usize)?;
@@ -119,7 +119,7 @@ impl<'a> Runs<'a> {
             columns.push(Column::Array(states.finish(0, count)?));
         }
         for (_, value) in &self.plan.values {
-            columns.push(Column::Array(eval(&value.by_places(&ids), &columns, count, context)?.into_array(count)?));
+            columns.push(Column::Array(eval(&value.by_places(&ids)?, &columns, count, context)?.into_array(count)?));
         }
         let arrays = columns.into_iter().map(|column| column.into_array(count)).collect::<Result<Vec<ArrayRef>>>()?;
         let all = RecordBatch::try_from_iter(ids.iter().map(|id| column_name(*id)).zip(arrays)).map_err(internal)?;

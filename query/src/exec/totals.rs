@@ -302,7 +302,7 @@ impl Totals {
         }
         let windows = self.windows.iter().map(|window| &window.column);
         let ids: Vec<ColId> = self.columns.iter().map(|(c, _)| c).chain(windows).map(|c| c.id).collect();
-        let value = |e: &Expr, inputs: &[Column]| eval(&e.by_places(&ids), inputs, 1, &env.context)?.into_array(1);
+        let value = |e: &Expr, inputs: &[Column]| eval(&e.by_places(&ids)?, inputs, 1, &env.context)?.into_array(1);
         for length in &self.lengths {
             if value(length, &inputs)?.as_primitive_opt::<UInt64Type>().is_some_and(|n| n.values().contains(&0)) {
                 return Ok(None);

@@ -224,11 +224,18 @@ impl Expr {
         yes
     }
     /// The same for [`eval`] over columns that have these numbers in a plan.
-    pub fn by_places(&self, ids: &[usize]) -> Expr {
-        self.rewrite(&mut |e| {
+    ///
+    /// # Errors
+    /// 49 where it reads another one.
+    pub fn by_places(&self, ids: &[usize]) -> Result<Expr> {
+        let mut is_whole = true;
+        let placed = self.rewrite(&mut |e| {
             let id = e.as_column()?;
-            Some(Expr::column(ids.iter().position(|own| *own == id).unwrap_or_default(), e.ty.clone()))
-        })
+            let place = ids.iter().position(|own| *own == id);
+            is_whole &= place.is_some();
+            Some(Expr::column(place?, e.ty.clone()))
+        });
+        if is_whole { Ok(placed) } else { Err(Error::new(Code::LogicalError, "an expression lacks a column")) }
     }
     /// Whether its value for a row depends on the rows before.
     pub fn depends_on_order(&self) -> bool {
