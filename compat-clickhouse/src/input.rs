@@ -181,6 +181,12 @@ pub async fn read_vec(input: &mut dyn Input, n: usize, out: &mut Vec<u8>) -> Res
     while left > 0 {
         let have = input.buffered();
         let take = have.len().min(left);
+        if take > out.capacity() - out.len() && asked_for(out.len()) > 0 {
+            // Its bytes are there twice while they are moved.
+            let mut copy = input.memory();
+            copy.iter_mut().try_for_each(|copy| copy.resize(asked_for(out.len()) as u64))?;
+            out.reserve(take);
+        }
         out.extend_from_slice(have.get(..take).unwrap_or(&[]));
         input.consume(take);
         input.hold(take)?;

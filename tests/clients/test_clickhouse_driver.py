@@ -361,3 +361,11 @@ def test_drivers_of_old_revisions_get_the_types_that_columns_have(server, db, re
     client.execute("INSERT INTO old VALUES", rows)
     assert client.execute("SELECT * FROM old") == rows
     client.disconnect()
+
+
+def test_the_texts_of_a_large_block_arrive_as_they_are(client):
+    """The server reads them into several buffers."""
+    client.execute("CREATE TABLE t (n UInt32, s String, a Array(Nullable(String)), l LowCardinality(String)) ENGINE = MergeTree ORDER BY n")
+    rows = [(n, text := f"{n};" * (n % 90), [None, text], text) for n in range(40_000)]
+    client.execute("INSERT INTO t VALUES", rows)
+    assert client.execute("SELECT * FROM t ORDER BY n") == rows

@@ -336,16 +336,16 @@ def test_spilling_on_a_full_disk_is_an_error_of_that_query(own, disk, capsys):
         print(f"\nhostile: a sort on a full disk ended with {code} after {took:.1f} s")
 
 
-def test_a_block_larger_than_memory_is_refused(own):
+@pytest.mark.parametrize("rows", [80, 1])
+def test_a_block_larger_than_memory_is_refused(own, rows):
     """One block of 320 MB: its sender is told 241 and the server lives, within its memory."""
     server = own("--memory", "256MiB").start()
     server.query("CREATE TABLE t (s String) ENGINE = MergeTree ORDER BY tuple()")
-    before = server.peak_mib()
     for compression in (False, "lz4"):
         client = Client("127.0.0.1", server.port("clickhouse-native"), compression=compression)
         with pytest.raises(errors.ServerException) as refused:
-            client.execute("INSERT INTO t VALUES", [["x" * 4_000_000]] * 80)
+            client.execute("INSERT INTO t VALUES", [["x" * (320_000_000 // rows)]] * rows)
         assert refused.value.code == 241, refused.value
         client.disconnect()
-    assert server.peak_mib() < before + 256 * 11 // 10
+    assert server.peak_mib() <= 256 * 11 // 10
     assert server.query("SELECT count() FROM t") == "0\n"

@@ -19,6 +19,8 @@ use std::sync::Arc;
 const MAX_ELEMENTS: u64 = i32::MAX as u64;
 /// Bytes of one String column of a block.
 const MAX_STRINGS: usize = 1 << 30;
+/// Bytes from which on a String column goes on in another buffer: one that grows is there twice while it is moved.
+const STRING_BUFFER: usize = 4 << 20;
 
 /// What a String or a key of a dictionary takes beside its bytes.
 const BESIDE: usize = 24;
@@ -217,9 +219,26 @@ fn fixed(raw: Vec<u8>, width: usize) -> Result<ArrayRef> {
 }
 
 async fn strings(input: &mut dyn Input, rows: usize) -> Result<ArrayRef> {
-    let mut all: Vec<u8> = Vec::new();
-    let mut ends: Vec<usize> = Vec::new();
-    for _ in 0..rows {
+    let (mut views, mut buffers, mut left) = (Vec::new(), Vec::new(), MAX_STRINGS);
+    while views.len() < rows {
+        let (all, ends) = some_strings(input, rows - views.len(), left).await?;
+        left -= all.len();
+        views.reserve(ends.len());
+        let mut from = 0;
+        for end in ends {
+            views.push(make_view(all.get(from..end).unwrap_or(&[]), buffers.len() as u32, from as u32));
+            from = end;
+        }
+        buffers.push(Buffer::from_vec(all));
+    }
+    views.shrink_to_fit();
+    Ok(Arc::new(BinaryViewArray::try_new(ScalarBuffer::from(views), buffers, None).map_err(arrow)?))
+}
+
+/// The next of so many texts until they have [`STRING_BUFFER`] bytes, and where each ends. More than `most` bytes are an error.
+async fn some_strings(input: &mut dyn Input, rows: usize, most: usize) -> Result<(Vec<u8>, Vec<usize>)> {
+    let (mut all, mut ends) = (Vec::new(), Vec::new());
+    while ends.len() < rows && all.len() < STRING_BUFFER {
         // The usual case: length and bytes are there already.
         let have = input.buffered();
         let short = match have.first() {
@@ -233,7 +252,7 @@ async fn strings(input: &mut dyn Input, rows: usize) -> Result<ArrayRef> {
             input.hold(used + BESIDE)?;
         } else {
             let n = read_varint(input).await?;
-            if n > MAX_STRINGS as u64 || all.len() + n as usize > MAX_STRINGS {
+            if n > most as u64 || all.len() + n as usize > most {
                 return Err(Error::new(
                     Code::TooLargeStringSize,
                     format!("more than {MAX_STRINGS} bytes in one String column of a block"),
@@ -242,19 +261,15 @@ async fn strings(input: &mut dyn Input, rows: usize) -> Result<ArrayRef> {
             read_vec(input, n as usize, &mut all).await?;
             input.hold(BESIDE)?;
         }
-        if all.len() > MAX_STRINGS {
+        if all.len() > most {
             return Err(Error::new(Code::TooLargeStringSize, "a String column of a block is too large"));
         }
         ends.push(all.len());
     }
-    let mut views = Vec::with_capacity(ends.len());
-    let mut from = 0;
-    for end in ends {
-        views.push(make_view(all.get(from..end).unwrap_or(&[]), 0, from as u32));
-        from = end;
+    if all.len() >= STRING_BUFFER {
+        all.shrink_to_fit();
     }
-    let array = BinaryViewArray::try_new(ScalarBuffer::from(views), vec![Buffer::from_vec(all)], None);
-    Ok(Arc::new(array.map_err(arrow)?))
+    Ok((all, ends))
 }
 
 /// Ends of rows, which may not go down; gives the number of elements.
