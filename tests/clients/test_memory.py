@@ -165,6 +165,21 @@ def test_the_sides_of_a_join_do_not_hold_their_memory_at_once(own):
     assert server.query(sql) == "20000\t999900\t999900\n"
 
 
+@pytest.mark.parametrize("threads", [1, 2])
+def test_a_sort_that_has_spilled_leaves_memory_to_who_takes_its_rows(own, threads):
+    server, rows = own().start(), 300_000
+    server.query("CREATE TABLE copy (n UInt64, s String) ENGINE = MergeTree ORDER BY n")
+    server.query(f"CREATE TABLE t ENGINE = MergeTree ORDER BY n AS SELECT number AS n FROM numbers({rows})")
+    texts = "SELECT n, repeat(toString(999999 - n), 50) AS s FROM t"
+    for sql, answer in (
+        (f"INSERT INTO copy {texts} ORDER BY s", ""),
+        ("SELECT count() FROM copy", rows),
+        (f"SELECT groupArray(n) = reverse(range({rows})) FROM ({texts} ORDER BY s)", 1),
+        (f"SELECT countIf(before < s) FROM (SELECT s, lagInFrame(s) OVER (ORDER BY s ROWS 1 PRECEDING) AS before FROM ({texts}))", rows),
+    ):
+        assert server.query(sql, max_threads=threads, max_memory_usage=threads * 64 * MIB).strip() == str(answer), sql
+
+
 def test_first_rows_that_do_not_fit_are_spilled(own):
     """Of 3,000 texts of 100 KB. By a number the keys alone fit, and go on telling which rows may be among the first."""
     server = own("--memory", f"{BUDGET_MIB}MiB").start()

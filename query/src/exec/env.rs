@@ -177,8 +177,7 @@ impl QueryEnv {
             None => Arc::clone(self),
         }
     }
-    /// The same query with half of its memory for operators: a sort that has spilled takes all that it can get to merge its files,
-    /// which leaves none to who takes its rows.
+    /// The same query with half of its memory for operators, for a caller that gathers their rows in the other half.
     pub fn with_half_memory(&self) -> QueryEnv {
         QueryEnv { memory: self.memory.child(self.memory.name(), self.memory.limit() / 2), ..self.again() }
     }

@@ -131,14 +131,11 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
     options.optimizer.enable_dynamic_filter_pushdown = false;
     options.execution.skip_partial_aggregation_probe_ratio_threshold = 1.1;
     options.execution.sort_spill_reservation_bytes = (env.memory.limit() / 16).clamp(64 << 10, 10 << 20) as usize;
-    let limit = spill_limit(env)?;
-    let spill = env.spill.get_or_init(|| Arc::new(Spill::new(env.shared.spill.clone(), limit)));
-    let disk = DiskManagerBuilder::default().with_temp_file_factory(Arc::clone(spill) as Arc<_>);
     // Its caches of files and its object stores are never used, and take a query's time to make.
     static UNUSED: LazyLock<RuntimeEnv> = LazyLock::new(RuntimeEnv::default);
     let runtime = Arc::new(RuntimeEnv {
         memory_pool: Arc::new(BudgetPool::new(Arc::clone(&env.memory))),
-        disk_manager: Arc::new(disk.build().map_err(from_df)?),
+        disk_manager: Arc::new(disk(env)?.build().map_err(from_df)?),
         ..UNUSED.clone()
     });
     let mut physical = super::rules::physical(&env.cancel);
@@ -170,6 +167,13 @@ fn rows_of(width: Width) -> Option<usize> {
 
 /// Bytes of batches that a sort puts together where rows may be wide.
 const WIDE_IN_PLACE: usize = 64 << 10;
+
+/// Where all operators of a query spill.
+pub(super) fn disk(env: &QueryEnv) -> Result<DiskManagerBuilder> {
+    let limit = spill_limit(env)?;
+    let spill = env.spill.get_or_init(|| Arc::new(Spill::new(env.shared.spill.clone(), limit)));
+    Ok(DiskManagerBuilder::default().with_temp_file_factory(Arc::clone(spill) as Arc<_>))
+}
 
 /// Bytes on disk that a query's sorts and aggregations may spill. 0 of the setting is the server's limit.
 fn spill_limit(env: &QueryEnv) -> Result<u64> {

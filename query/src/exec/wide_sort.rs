@@ -9,10 +9,12 @@ use super::begun::{BYTES, Begun, row_bytes, rows_within, with_batch_rows};
 use super::guard::over;
 use super::node::{Env, over_one_input};
 use super::own::{OwnExec, owned};
+use crate::plan::udf::to_df;
 use arrow::array::RecordBatch;
 use arrow::compute::concat_batches;
 use datafusion::common::Result as DfResult;
 use datafusion::execution::TaskContext;
+use datafusion::execution::runtime_env::RuntimeEnv;
 use datafusion::physical_expr::LexOrdering;
 use datafusion::physical_plan::sorts::sort::SortExec;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
@@ -28,6 +30,10 @@ const RUNS: u64 = 4;
 /// Narrow rows that a batch may have whatever `max_block_size` says: the sort counts the texts of a run whole for each batch that it
 /// cuts from it.
 const NARROW_ROWS: usize = 8192;
+/// One part in so many of the query's memory is for merging spilled files: less than the half that sorts have, as later rows may be wider.
+const MERGE_SHARE: u64 = 3;
+/// What DataFusion reserves for a file that it merges: two batches that are read ahead, each with its keys.
+const BATCHES_A_FILE: u64 = 4;
 
 #[derive(Debug)]
 pub(super) struct WideSortExec {
@@ -82,17 +88,38 @@ impl ExecutionPlan for WideSortExec {
                 }
             }
             let run_bytes = most / RUNS;
-            let batch_rows = fitting(&context, row_bytes(&first), run_bytes, &env.0);
+            let row_bytes = row_bytes(&first);
+            let batch_rows = fitting(&context, row_bytes, run_bytes, &env.0);
+            let mut context = with_batch_rows(context, batch_rows);
+            if !has_ended {
+                let partitions = sort.properties().output_partitioning().partition_count();
+                context = with_fan_in(&context, row_bytes * batch_rows as u64, partitions, &env.0)?;
+            }
             let first = stream::iter(first).map(Ok);
             let all = if has_ended { first.boxed() } else { in_runs(first.chain(rows), batch_rows, run_bytes).boxed() };
             begun.hand_over(partition, all);
-            over(sort, 0, |_| OwnExec::below_sort(begun, &env.0))?
-                .execute(partition, with_batch_rows(context, batch_rows))
+            over(sort, 0, |_| OwnExec::below_sort(begun, &env.0))?.execute(partition, context)
         });
         let block_rows = super::source::batch_rows(&self.env.0);
         let blocks = sorted.try_flatten().map_ok(move |batch| slices(batch, block_rows)).try_flatten();
         Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), blocks)))
     }
+}
+
+/// For a sort that merges no more spilled files at once than its partition's share of the memory has room for. By itself it reserves
+/// all that there is, which leaves nothing to who takes its rows.
+fn with_fan_in(
+    context: &TaskContext,
+    batch_bytes: u64,
+    partitions: usize,
+    env: &QueryEnv,
+) -> DfResult<Arc<TaskContext>> {
+    let share = env.memory.limit() / MERGE_SHARE / partitions.max(1) as u64;
+    let files = (share / BATCHES_A_FILE / batch_bytes.max(1)).max(2);
+    let disk = super::run::disk(env).map_err(to_df)?.with_max_spill_merge_fan_in(files as usize).build()?;
+    let runtime = RuntimeEnv { disk_manager: Arc::new(disk), ..RuntimeEnv::clone(&context.runtime_env()) };
+    let config = context.session_config().clone();
+    Ok(Arc::new(TaskContext::default().with_session_config(config).with_runtime(Arc::new(runtime))))
 }
 
 /// A batch in slices of no more than `rows`.
