@@ -185,7 +185,8 @@ pub async fn read_vec(input: &mut dyn Input, n: usize, out: &mut Vec<u8>) -> Res
             // Its bytes are there twice while they are moved.
             let mut copy = input.memory();
             copy.iter_mut().try_for_each(|copy| copy.resize(asked_for(out.len()) as u64))?;
-            out.reserve(take);
+            // Not by the size of its first piece, or that would decide whether a block fits.
+            out.reserve_exact((out.len() + take).next_power_of_two() - out.len());
         }
         out.extend_from_slice(have.get(..take).unwrap_or(&[]));
         input.consume(take);
