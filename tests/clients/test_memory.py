@@ -167,18 +167,18 @@ def test_the_sides_of_a_join_do_not_hold_their_memory_at_once(own):
 
 @pytest.mark.parametrize("threads", [1, 2])
 def test_a_sort_that_has_spilled_leaves_memory_to_who_takes_its_rows(own, threads):
-    server, rows = own().start(), 300_000
+    server, rows = own().start(), 600_000
     server.query("CREATE TABLE copy (n UInt64, s String) ENGINE = MergeTree ORDER BY n")
     server.query(f"CREATE TABLE t ENGINE = MergeTree ORDER BY n AS SELECT number AS n FROM numbers({rows})")
     texts = "SELECT n, repeat(toString(999999 - n), 50) AS s FROM t"
-    limits = {"max_threads": threads, "max_memory_usage": threads * 64 * MIB}
-    with pytest.raises(QueryError, match="max_temporary_data"):
+    limits = {"max_threads": threads, "max_memory_usage": 128 * MIB}
+    with pytest.raises(QueryError, match="temporary files"):
         server.query(f"{texts} ORDER BY s FORMAT Null", max_temporary_data_on_disk_size_for_query=1, **limits)
     for sql, answer in (
         (f"INSERT INTO copy {texts} ORDER BY s", ""),
         ("SELECT count() FROM copy", rows),
         (f"SELECT groupArray(n) = reverse(range({rows})) FROM ({texts} ORDER BY s)", 1),
-        (f"SELECT countIf(before < s) FROM (SELECT s, lagInFrame(s) OVER (ORDER BY s ROWS 1 PRECEDING) AS before FROM ({texts}))", rows),
+        (f"SELECT countIf(before < s) FROM (SELECT s, lagInFrame(s) OVER (PARTITION BY n % 1000 ORDER BY s) AS before FROM ({texts}))", rows),
     ):
         assert server.query(sql, **limits).strip() == str(answer), sql
 

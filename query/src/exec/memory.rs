@@ -3,8 +3,8 @@
 //! merged or given out, and a sort below a join leaves room. An aggregation is told so at a quarter: its groups become one
 //! batch, which is sorted by an index, and neither is reserved.
 //!
-//! Invariant: who is told "no" early holds its share of what those who can spill may hold together. Others have nothing to
-//! spill: what they ask for is a row's state, or the batches in which spilled rows are merged, and for want of it the query
+//! Invariant: who is told "no" early holds its share of what those who can spill may hold together, a sort a quarter of it.
+//! Others have nothing to spill: what they ask for is a row's state, or the batches in which spilled rows are merged, and for want of it the query
 //! would end.
 
 use crate::plan::udf::{from_df, to_df};
@@ -21,14 +21,44 @@ pub struct BudgetPool {
     budget: Arc<Budget>,
     /// Bytes of each operator that can spill, by the number of its registration.
     spilling: Mutex<HashMap<usize, usize>>,
+    sorts: Mutex<Sorts>,
     used: AtomicU64,
     /// Taken by `grow`, which may not fail, beyond what the budget gave.
     beyond: AtomicU64,
 }
 
+/// All sorts of a query, one for each partition. While one spills, its rows belong to a merge that cannot: a refusal ends the query.
+#[derive(Debug, Default)]
+struct Sorts {
+    /// Those that still gather rows.
+    count: usize,
+    /// With those of their merges.
+    bytes: usize,
+}
+
+impl Sorts {
+    /// Whether it is a sort, which can spill, or its merge.
+    fn have(consumer: &MemoryConsumer) -> bool {
+        consumer.name().starts_with("ExternalSorter")
+    }
+
+    /// Whether one that holds `own` bytes should spill because all together would have more than `most`. Each may have a quarter of its
+    /// share whatever the others hold, and a batch.
+    fn leave_no_room(&self, own: usize, additional: usize, most: usize) -> bool {
+        let least = (most / 4 / self.count.max(1)).max(super::guard::TARGET as usize);
+        own > 0 && own.saturating_add(additional) > least && self.bytes.saturating_add(additional) > most
+    }
+}
+
 impl BudgetPool {
     pub fn new(budget: Arc<Budget>) -> BudgetPool {
-        BudgetPool { budget, spilling: Mutex::default(), used: AtomicU64::new(0), beyond: AtomicU64::new(0) }
+        BudgetPool {
+            budget,
+            spilling: Mutex::default(),
+            sorts: Mutex::default(),
+            used: AtomicU64::new(0),
+            beyond: AtomicU64::new(0),
+        }
     }
 
     /// Whether an operator that can spill should do so before it holds `additional` bytes more. What it spilled is merged out
@@ -40,8 +70,11 @@ impl BudgetPool {
         if self.budget.used().saturating_add(additional as u64) <= most {
             return false;
         }
-        let spilling = self.spilling.lock();
         let own = reservation.size();
+        if Sorts::have(consumer) && self.sorts.lock().leave_no_room(own, additional, most as usize) {
+            return true;
+        }
+        let spilling = self.spilling.lock();
         // Those that hold next to nothing count for nobody's share.
         let many = |bytes: usize| bytes as u64 > most / COUNTED_SHARE;
         let others = spilling.iter().filter(|(id, bytes)| **id != consumer.id() && many(**bytes)).count();
@@ -49,7 +82,11 @@ impl BudgetPool {
         own > 0 && own.saturating_add(additional) as u64 > fair
     }
 
-    fn note(&self, consumer: &MemoryConsumer, change: impl FnOnce(usize) -> usize) {
+    fn note(&self, consumer: &MemoryConsumer, change: impl Fn(usize) -> usize) {
+        if Sorts::have(consumer) {
+            let mut sorts = self.sorts.lock();
+            sorts.bytes = change(sorts.bytes);
+        }
         if consumer.can_spill() {
             let mut spilling = self.spilling.lock();
             let bytes = spilling.entry(consumer.id()).or_default();
@@ -75,7 +112,11 @@ impl MemoryPool for BudgetPool {
     fn name(&self) -> &str {
         "budget"
     }
+    fn register(&self, consumer: &MemoryConsumer) {
+        self.sorts.lock().count += usize::from(Sorts::have(consumer) && consumer.can_spill());
+    }
     fn unregister(&self, consumer: &MemoryConsumer) {
+        self.sorts.lock().count -= usize::from(Sorts::have(consumer) && consumer.can_spill());
         self.spilling.lock().remove(&consumer.id());
     }
     fn grow(&self, reservation: &MemoryReservation, additional: usize) {
@@ -153,6 +194,19 @@ mod tests {
             assert!(held.try_grow(1).is_err(), "{name}");
         }
         assert_eq!(pool.reserved(), 0);
+    }
+
+    #[test]
+    fn a_sort_does_not_take_the_half_that_another_is_spilling() {
+        let pool: Arc<dyn MemoryPool> = Arc::new(BudgetPool::new(Budget::root(160 << 20)));
+        let [_spills, gathers] =
+            [0, 1].map(|n| MemoryConsumer::new(format!("ExternalSorter[{n}]")).with_can_spill(true).register(&pool));
+        let merge = MemoryConsumer::new("ExternalSorterMerge[0]").register(&pool);
+        merge.try_grow(80 << 20).unwrap();
+        gathers.try_grow(10 << 20).unwrap();
+        assert!(gathers.try_grow(1).is_err());
+        merge.free();
+        gathers.try_grow(70 << 20).unwrap();
     }
 
     #[test]

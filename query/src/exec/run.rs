@@ -130,7 +130,8 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
     options.optimizer.skip_failed_rules = false;
     options.optimizer.enable_dynamic_filter_pushdown = false;
     options.execution.skip_partial_aggregation_probe_ratio_threshold = 1.1;
-    options.execution.sort_spill_reservation_bytes = (env.memory.limit() / 16).clamp(64 << 10, 10 << 20) as usize;
+    let of_partition = env.memory.limit() / options.execution.target_partitions.max(1) as u64;
+    options.execution.sort_spill_reservation_bytes = (of_partition / 16).clamp(64 << 10, 10 << 20) as usize;
     // Its caches of files and its object stores are never used, and take a query's time to make.
     static UNUSED: LazyLock<RuntimeEnv> = LazyLock::new(RuntimeEnv::default);
     let runtime = Arc::new(RuntimeEnv {

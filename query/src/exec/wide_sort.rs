@@ -34,6 +34,8 @@ const NARROW_ROWS: usize = 8192;
 const MERGE_SHARE: u64 = 3;
 /// What DataFusion reserves for a file that it merges: two batches that are read ahead, each with its keys.
 const BATCHES_A_FILE: u64 = 4;
+/// Little memory makes batches no smaller than the runs that DataFusion puts together, for the reason of [`NARROW_ROWS`].
+const LEAST_BATCH_BYTES: u64 = 1 << 20;
 
 #[derive(Debug)]
 pub(super) struct WideSortExec {
@@ -73,10 +75,14 @@ impl ExecutionPlan for WideSortExec {
     fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
         let mut rows = self.input.execute(partition, Arc::clone(&context))?;
         let (sort, begun, env) = (Arc::clone(&self.sort), Begun::of(&self.input), self.env.clone());
+        let partitions = self.properties().output_partitioning().partition_count().max(1) as u64;
+        let merge_bytes = self.env.0.memory.limit() / MERGE_SHARE / partitions;
+        // Two files of such batches can be merged.
+        let batch_bytes = (merge_bytes / BATCHES_A_FILE / 2).clamp(LEAST_BATCH_BYTES, BYTES);
         let sorted = stream::once(async move {
             let (mut first, mut held, mut has_ended) = (Vec::new(), env.0.memory.empty(), false);
             // The sorts of other partitions may have begun, and need the memory.
-            let most = BYTES.min(env.0.memory.limit() / 32);
+            let most = BYTES.min(env.0.memory.limit() / (8 * partitions).max(32));
             while held.bytes() < most && !has_ended {
                 let next = rows.try_next().await?.map(owned).transpose()?;
                 has_ended = next.is_none();
@@ -89,11 +95,11 @@ impl ExecutionPlan for WideSortExec {
             }
             let run_bytes = most / RUNS;
             let row_bytes = row_bytes(&first);
-            let batch_rows = fitting(&context, row_bytes, run_bytes, &env.0);
+            let batch_rows = fitting(&context, row_bytes, run_bytes, &env.0).min(rows_within(batch_bytes, row_bytes));
             let mut context = with_batch_rows(context, batch_rows);
             if !has_ended {
-                let partitions = sort.properties().output_partitioning().partition_count();
-                context = with_fan_in(&context, row_bytes * batch_rows as u64, partitions, &env.0)?;
+                let file_bytes = BATCHES_A_FILE * row_bytes.max(1) * batch_rows as u64;
+                context = with_fan_in(&context, (merge_bytes / file_bytes).max(2) as usize, &env.0)?;
             }
             let first = stream::iter(first).map(Ok);
             let all = if has_ended { first.boxed() } else { in_runs(first.chain(rows), batch_rows, run_bytes).boxed() };
@@ -101,22 +107,20 @@ impl ExecutionPlan for WideSortExec {
             over(sort, 0, |_| OwnExec::below_sort(begun, &env.0))?.execute(partition, context)
         });
         let block_rows = super::source::batch_rows(&self.env.0);
-        let blocks = sorted.try_flatten().map_ok(move |batch| slices(batch, block_rows)).try_flatten();
+        let sorted = sorted.try_flatten().map(move |batch| match batch? {
+            // Its texts stand in the buffers of all rows, which the merge of partitions would count again for each batch.
+            batch if partitions > 1 && batch.get_array_memory_size() as u64 > merge_bytes / 4 => owned(batch),
+            batch => Ok(batch),
+        });
+        let blocks = sorted.map_ok(move |batch| slices(batch, block_rows)).try_flatten();
         Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), blocks)))
     }
 }
 
-/// For a sort that merges no more spilled files at once than its partition's share of the memory has room for. By itself it reserves
-/// all that there is, which leaves nothing to who takes its rows.
-fn with_fan_in(
-    context: &TaskContext,
-    batch_bytes: u64,
-    partitions: usize,
-    env: &QueryEnv,
-) -> DfResult<Arc<TaskContext>> {
-    let share = env.memory.limit() / MERGE_SHARE / partitions.max(1) as u64;
-    let files = (share / BATCHES_A_FILE / batch_bytes.max(1)).max(2);
-    let disk = super::run::disk(env).map_err(to_df)?.with_max_spill_merge_fan_in(files as usize).build()?;
+/// For a sort that merges no more than so many spilled files at once. By itself it reserves all the memory that there is, which leaves
+/// nothing to who takes its rows.
+fn with_fan_in(context: &TaskContext, files: usize, env: &QueryEnv) -> DfResult<Arc<TaskContext>> {
+    let disk = super::run::disk(env).map_err(to_df)?.with_max_spill_merge_fan_in(files).build()?;
     let runtime = RuntimeEnv { disk_manager: Arc::new(disk), ..RuntimeEnv::clone(&context.runtime_env()) };
     let config = context.session_config().clone();
     Ok(Arc::new(TaskContext::default().with_session_config(config).with_runtime(Arc::new(runtime))))
@@ -128,11 +132,10 @@ fn slices(batch: RecordBatch, rows: usize) -> impl Stream<Item = DfResult<Record
     stream::iter((0..all).step_by(rows).map(move |from| Ok(batch.slice(from, rows.min(all - from)))))
 }
 
-/// Rows of a batch: no more than take [`BYTES`]. Where the query's batches are short, by its settings or for what its types may hold,
-/// as many as take `run_bytes`.
+/// Rows of a batch. Where the query's batches are short, by its settings or for what its types may hold, as many as take `run_bytes`.
 fn fitting(context: &TaskContext, row_bytes: u64, run_bytes: u64, env: &QueryEnv) -> usize {
     let narrow = rows_within(run_bytes, row_bytes).min(super::source::batch_rows(env).max(NARROW_ROWS));
-    context.session_config().batch_size().max(narrow).min(rows_within(BYTES, row_bytes))
+    context.session_config().batch_size().max(narrow)
 }
 
 /// The same rows, with batches put together until they have half of `rows` or of `bytes`.
