@@ -165,13 +165,13 @@ def test_the_sides_of_a_join_do_not_hold_their_memory_at_once(own):
     assert server.query(sql) == "20000\t999900\t999900\n"
 
 
-@pytest.mark.parametrize("threads", [1, 2])
-def test_a_sort_that_has_spilled_leaves_memory_to_who_takes_its_rows(own, threads):
+@pytest.mark.parametrize("threads, mib", [(1, 128), (2, 192), (8, 256)])
+def test_a_sort_that_has_spilled_leaves_memory_to_who_takes_its_rows(own, threads, mib):
     server, rows = own().start(), 600_000
     server.query("CREATE TABLE copy (n UInt64, s String) ENGINE = MergeTree ORDER BY n")
-    server.query(f"CREATE TABLE t ENGINE = MergeTree ORDER BY n AS SELECT number AS n FROM numbers({rows})")
+    server.query(f"CREATE TABLE t ENGINE = MergeTree PARTITION BY n % 8 ORDER BY n AS SELECT number AS n FROM numbers({rows})")
     texts = "SELECT n, repeat(toString(999999 - n), 50) AS s FROM t"
-    limits = {"max_threads": threads, "max_memory_usage": 128 * MIB}
+    limits = {"max_threads": threads, "max_memory_usage": mib * MIB}
     with pytest.raises(QueryError, match="temporary files"):
         server.query(f"{texts} ORDER BY s FORMAT Null", max_temporary_data_on_disk_size_for_query=1, **limits)
     for sql, answer in (

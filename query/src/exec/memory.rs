@@ -1,11 +1,11 @@
 //! DataFusion's memory pool over the query's budget (DESIGN D25). Operators that can spill are told "no" once half of it is
 //! used (as ClickHouse's `max_bytes_ratio_before_external_sort` has it): what they gathered is there twice while it is sorted,
-//! merged or given out, and a sort below a join leaves room. An aggregation is told so at a quarter: its groups become one
-//! batch, which is sorted by an index, and neither is reserved.
+//! merged or given out, and a sort below a join leaves room. Sorts have a little less ([`Sorts`]). An aggregation is told so at a
+//! quarter: its groups become one batch, which is sorted by an index, and neither is reserved.
 //!
 //! Invariant: who is told "no" early holds its share of what those who can spill may hold together, a sort a quarter of it.
-//! Others have nothing to spill: what they ask for is a row's state, or the batches in which spilled rows are merged, and for want of it the query
-//! would end.
+//! Others have nothing to spill: what they ask for is a row's state, or the batches in which spilled rows are merged, and for
+//! want of it the query would end.
 
 use crate::plan::udf::{from_df, to_df};
 use datafusion::common::{DataFusionError, Result as DfResult};
@@ -42,9 +42,10 @@ impl Sorts {
         consumer.name().starts_with("ExternalSorter")
     }
 
-    /// Whether one that holds `own` bytes should spill because all together would have more than `most`. Each may have a quarter of its
-    /// share whatever the others hold, and a batch.
-    fn leave_no_room(&self, own: usize, additional: usize, most: usize) -> bool {
+    /// Whether one that holds `own` bytes should spill because all together would have more than two fifths of the query's `limit`: a
+    /// merge by several keys takes up to twice what its sort had. Each may have a quarter of its share whatever the others hold.
+    fn leave_no_room(&self, own: usize, additional: usize, limit: usize) -> bool {
+        let most = limit / 5 * 2;
         let least = (most / 4 / self.count.max(1)).max(super::guard::TARGET as usize);
         own > 0 && own.saturating_add(additional) > least && self.bytes.saturating_add(additional) > most
     }
@@ -64,15 +65,14 @@ impl BudgetPool {
     /// Whether an operator that can spill should do so before it holds `additional` bytes more. What it spilled is merged out
     /// of a second reservation of its own beside the groups that are made of it, which nobody spills: each counts alone.
     fn should_spill(&self, reservation: &MemoryReservation, additional: usize) -> bool {
-        let consumer = reservation.consumer();
+        let (consumer, own) = (reservation.consumer(), reservation.size());
+        if Sorts::have(consumer) && self.sorts.lock().leave_no_room(own, additional, self.budget.limit() as usize) {
+            return true;
+        }
         let share = if consumer.name().contains("Aggregate") { 4 } else { 2 };
         let most = self.budget.limit() / share;
         if self.budget.used().saturating_add(additional as u64) <= most {
             return false;
-        }
-        let own = reservation.size();
-        if Sorts::have(consumer) && self.sorts.lock().leave_no_room(own, additional, most as usize) {
-            return true;
         }
         let spilling = self.spilling.lock();
         // Those that hold next to nothing count for nobody's share.
@@ -197,8 +197,8 @@ mod tests {
     }
 
     #[test]
-    fn a_sort_does_not_take_the_half_that_another_is_spilling() {
-        let pool: Arc<dyn MemoryPool> = Arc::new(BudgetPool::new(Budget::root(160 << 20)));
+    fn a_sort_does_not_take_the_share_that_another_is_spilling() {
+        let pool: Arc<dyn MemoryPool> = Arc::new(BudgetPool::new(Budget::root(200 << 20)));
         let [_spills, gathers] =
             [0, 1].map(|n| MemoryConsumer::new(format!("ExternalSorter[{n}]")).with_can_spill(true).register(&pool));
         let merge = MemoryConsumer::new("ExternalSorterMerge[0]").register(&pool);

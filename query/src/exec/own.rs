@@ -103,7 +103,7 @@ impl Spill {
         let copies = self.repeated.min(self.widest.saturating_mul(most as u64));
         // Shortly before a sort, which counts up to four times as much, can be told to spill (`memory.rs`).
         let limit = env.memory.limit();
-        if copies > 4 * TARGET && self.kept > limit / 32 && env.memory.used() > limit / 8 * 3 {
+        if copies > 4 * TARGET && self.kept > limit / 32 && env.memory.used() > limit / 3 {
             self.held.resize(copies).map_err(|e| to_df(e.into()))?;
         }
         Ok(())

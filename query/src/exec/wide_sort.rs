@@ -30,7 +30,7 @@ const RUNS: u64 = 4;
 /// Narrow rows that a batch may have whatever `max_block_size` says: the sort counts the texts of a run whole for each batch that it
 /// cuts from it.
 const NARROW_ROWS: usize = 8192;
-/// One part in so many of the query's memory is for merging spilled files: less than the half that sorts have, as later rows may be wider.
+/// One part in so many of the query's memory is for merging spilled files: less than sorts have, as later rows may be wider.
 const MERGE_SHARE: u64 = 3;
 /// What DataFusion reserves for a file that it merges: two batches that are read ahead, each with its keys.
 const BATCHES_A_FILE: u64 = 4;
