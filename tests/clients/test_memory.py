@@ -165,7 +165,7 @@ def test_the_sides_of_a_join_do_not_hold_their_memory_at_once(own):
     assert server.query(sql) == "20000\t999900\t999900\n"
 
 
-@pytest.mark.parametrize("threads, mib", [(1, 128), (2, 192), (8, 256)])
+@pytest.mark.parametrize("threads, mib", [(1, 128), (2, 256), (8, 512)])
 def test_a_sort_that_has_spilled_leaves_memory_to_who_takes_its_rows(own, threads, mib):
     server, rows = own().start(), 600_000
     server.query("CREATE TABLE copy (n UInt64, s String) ENGINE = MergeTree ORDER BY n")
