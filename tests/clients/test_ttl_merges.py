@@ -167,7 +167,7 @@ def test_a_ttl_that_fails_is_told_and_keeps_no_other_partition(node):
 
 
 def test_a_ttl_merge_gives_way_to_writes(node):
-    endless = "sum(editDistance(repeat('a', 90000 + v), repeat('b', 90000 + v)))"
+    endless = "arraySum(i -> editDistance(repeat('a', 60000 + i), repeat('b', 60000 + i)), range(least(count(), 200)))"
     node.query(f"CREATE TABLE t ({COLUMNS}) ENGINE = MergeTree ORDER BY k TTL t GROUP BY k SET v = {endless} {SOON}")
     inserts = []
 
@@ -177,7 +177,8 @@ def test_a_ttl_merge_gives_way_to_writes(node):
         return failures(node) > 0
 
     until(has_given_way, 90, "the end of the TTL merge")
-    until(lambda: any("the TTL was not applied" in line and "cancelled" in line for line in node.log), what="the warning")
+    until(lambda: any("the TTL was not applied" in line for line in node.log), what="the warning")
+    assert "cancelled" in next(line for line in node.log if "the TTL was not applied" in line)
     assert node.query("SELECT count(), sum(v) FROM t") == f"{900 * len(inserts)}\t{sum(range(900)) * len(inserts)}\n"
 
 
