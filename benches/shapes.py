@@ -2,7 +2,8 @@
 
     scripts/bench.sh shapes [--rows N] [--only PATTERN]
 
-The table is that of functions.py. The figures are the least time by the clock of each, in turns, and their ratio; answers are compared.
+The table is that of functions.py. The figures are the least time by the clock of each, in turns, and their ratio; answers are compared, but
+for those of FORMAT Null.
 """
 import argparse
 import pathlib
@@ -60,6 +61,11 @@ SHAPES = {
     "the last point of each series": f"SELECT sum(cityHash64(*)) FROM (SELECT * FROM {POINTS} ORDER BY id DESC LIMIT 1 BY attributes)",
     "the last three rows of each user": "SELECT sum(cityHash64(*)) FROM (SELECT u % 1000 AS user, s FROM {f} ORDER BY t64 DESC LIMIT 3 BY user)",
     "the slowest thousand rows": "SELECT sum(cityHash64(*)) FROM (SELECT * FROM {f} ORDER BY u DESC, id LIMIT 1000)",
+    "numbers sorted": "SELECT intHash64(id) AS r FROM {f} ORDER BY r FORMAT Null",
+    "whole rows sorted": "SELECT * FROM {f} ORDER BY u FORMAT Null",
+    "texts sorted": "SELECT id, s FROM {f} ORDER BY s FORMAT Null",
+    "sorted by service and time": "SELECT k, t64, s FROM {f} ORDER BY k, t64 DESC FORMAT Null",
+    "sorted on disk": "SELECT id, s, j FROM {f} ORDER BY u, id SETTINGS max_memory_usage = 200000000, max_bytes_before_external_sort = 60000000, max_bytes_ratio_before_external_sort = 0 FORMAT Null",
     "operations sorted": f"SELECT sum(cityHash64(*)) FROM (SELECT * FROM {SPANS} ORDER BY r LIMIT 1 BY id % 1000)",
     "the first 5,000 operations": f"SELECT sum(cityHash64(*)) FROM (SELECT * FROM {SPANS} ORDER BY r LIMIT 5000)",
     "calls between operations": f"SELECT a.op, b.op, count() AS n FROM {SPANS} a JOIN {SPANS} b ON a.id = intDiv(b.id, 2) GROUP BY ALL ORDER BY n DESC, 1, 2 LIMIT 5",

@@ -329,7 +329,7 @@ impl ScanStream for FakeStream {
             };
             arrays.push(access(&whole, &def.ty, &c.access)?);
         }
-        Ok(Some(ScanBatch { rows: batch.rows, passed_over: 0, arrays, read_bytes: 0 }))
+        Ok(Some(ScanBatch::of(batch.rows, arrays)))
     }
 }
 

@@ -185,7 +185,7 @@ mod tests {
 
     impl ScanStream for Rows {
         fn next_batch(&mut self) -> Result<Option<ScanBatch>> {
-            Ok(self.0.take().map(|rows| ScanBatch { rows, passed_over: 0, arrays: Vec::new(), read_bytes: 0 }))
+            Ok(self.0.take().map(|rows| ScanBatch::of(rows, Vec::new())))
         }
     }
 

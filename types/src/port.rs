@@ -1,7 +1,7 @@
 //! The seams between the edge (query, ingest, compat) and the store (raft, storage, catalog). The edge names only these
 //! traits; `server` wires them together.
 
-use crate::batch::Batch;
+use crate::batch::{Batch, value_bytes};
 use crate::budget::Budget;
 use crate::catalog::{CatalogCommand, CatalogEffect, Database};
 use crate::command::{Move, Rewrite, Section, SourcePosition};
@@ -336,6 +336,15 @@ pub struct ScanBatch {
     pub arrays: Vec<ArrayRef>,
     /// Bytes read from disk or cache to make this batch (compressed), for progress and limits.
     pub read_bytes: u64,
+    /// [`value_bytes`] of the arrays, which takes a look at each text.
+    pub value_bytes: u64,
+}
+
+impl ScanBatch {
+    /// Of which none were passed over, and for which nothing was read.
+    pub fn of(rows: usize, arrays: Vec<ArrayRef>) -> ScanBatch {
+        ScanBatch { rows, passed_over: 0, read_bytes: 0, value_bytes: arrays.iter().map(value_bytes).sum(), arrays }
+    }
 }
 
 /// What pruning did, for EXPLAIN and progress.

@@ -439,6 +439,10 @@ impl TableSchema {
     pub fn column(&self, id: ColumnId) -> Option<&ColumnDef> {
         self.columns.iter().find(|c| c.id == id)
     }
+    /// A column, and the hidden ones that it was before each change of its type, the latest first.
+    pub fn lineage<'t>(&'t self, column: &'t ColumnDef) -> impl Iterator<Item = &'t ColumnDef> {
+        std::iter::successors(Some(column), |c| self.column(c.former?))
+    }
     /// Those of the columns of the partition key.
     pub fn partition_types(&self) -> Vec<Type> {
         self.partition_key.iter().filter_map(|id| Some(self.column(*id)?.ty.clone())).collect()

@@ -120,7 +120,7 @@ impl ColumnBytes {
 
     /// Of a column, and of what it holds in its former types.
     fn places(&self, t: &TableSchema, c: &ColumnDef) -> Vec<&Places> {
-        std::iter::successors(Some(c), |c| t.column(c.former?)).filter_map(|c| self.0.get(&c.id)).collect()
+        t.lineage(c).filter_map(|c| self.0.get(&c.id)).collect()
     }
 
     /// Of all places.

@@ -1,6 +1,5 @@
 //! What stands behind a table's name: rows of the store, rows in memory, a view's query, or another table.
 
-use super::changed::lineage;
 use super::virtuals::is_virtual;
 use super::{Binder, Scope, Source, SourceColumn, Target, as_defined, call_named, cast, shards};
 use crate::engine::Used;
@@ -363,7 +362,7 @@ impl<'a> Binder<'a> {
             Expr::column(id, typed(c))
         };
         // The column, what it was before, and so on; each with its mark.
-        let chain: Vec<_> = lineage(schema, column).map(|c| (c, c.since.and_then(|id| schema.column(id)))).collect();
+        let chain: Vec<_> = schema.lineage(column).map(|c| (c, c.since.and_then(|id| schema.column(id)))).collect();
         let given = matches!(column.default_kind, DefaultKind::Default | DefaultKind::Materialized) && !column.blank;
         let text = if given { column.default.clone() } else { without_default(schema, column) };
         // Where the column has only changed its type, no row is without a value.

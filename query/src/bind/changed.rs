@@ -60,11 +60,6 @@ pub(crate) fn successor(found: &TableSchema, now: &TableSchema, id: ColumnId) ->
     named.map(|c| c.id).ok_or_else(gone)
 }
 
-/// A column, and the hidden ones that it was before each change of its type, the latest first.
-pub(crate) fn lineage<'t>(table: &'t TableSchema, column: &'t ColumnDef) -> impl Iterator<Item = &'t ColumnDef> {
-    std::iter::successors(Some(column), |c| table.column(c.former?))
-}
-
 /// Whether values of a type can pick the rows of a mutation.
 pub(crate) fn is_condition(ty: &Type) -> bool {
     ty.base().is_number() || *ty.base() == Type::Nothing
@@ -320,7 +315,7 @@ impl Binder<'_> {
 
     /// Whether a row has a value of a column that came to its table later.
     fn was_written(&self, scan: &Rc<RefCell<Scan>>, schema: &TableSchema, id: ColumnId) -> Result<Expr> {
-        let formers = schema.column(id).into_iter().flat_map(|column| lineage(schema, column));
+        let formers = schema.column(id).into_iter().flat_map(|column| schema.lineage(column));
         let mut has = Expr::literal(Value::UInt(0), Type::UInt8);
         for mark in formers.filter_map(|c| schema.column(c.since?)) {
             has = call_named("or", vec![has, self.raw(scan, mark).expr()], &self.env.context)?;
@@ -371,7 +366,7 @@ impl Binder<'_> {
         let blank =
             |c: &ColumnDef| (c.id, Expr::literal(Value::default_of(&c.ty), self.env.context.stored_type(&c.ty)));
         let mark = column.since.map(|mark| (mark, Expr::literal(Value::UInt(1), Type::UInt8)));
-        lineage(schema, column).skip(1).filter(|c| !is_read(c)).map(blank).chain(mark).collect()
+        schema.lineage(column).skip(1).filter(|c| !is_read(c)).map(blank).chain(mark).collect()
     }
 
     /// A column of a row that is written anew: with this value, or as it is stored.

@@ -13,7 +13,7 @@ use super::tenants::for_each_tenant;
 use super::ttl::{self, Occasion};
 use super::which::{of_values, partition_of, which};
 use crate::bind::Binder;
-use crate::bind::changed::{AsRead, Partition, Placed, lineage, successor};
+use crate::bind::changed::{AsRead, Partition, Placed, successor};
 use crate::bind::table::find_table;
 use crate::engine::Mutation;
 use crate::engine::execute::{Outcome, with_binder};
@@ -477,7 +477,7 @@ pub(super) fn store_defaults(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, mean
 
 /// Whether rows may be older than a column, of whatever type it was.
 pub(super) fn is_young(table: &TableSchema, column: &ColumnDef) -> bool {
-    lineage(table, column).last().is_some_and(|first| first.since.is_some())
+    table.lineage(column).last().is_some_and(|first| first.since.is_some())
 }
 
 /// Whether such rows are read with its expression.

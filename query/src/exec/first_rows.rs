@@ -6,21 +6,19 @@
 //! the sort that spills.
 //!
 //! Invariant: rows that are kept stand in the order in which they came, so that of equal ones a selection takes the earlier. No order
-//! of equal rows is promised: the sort that spills and the merge of partitions have their own.
+//! of equal rows of different partitions is promised: these share the threshold.
 
 use super::QueryEnv;
 use super::before_limit::{CountExec, is_exact};
-use super::begun::{BYTES, Batches, Begun, row_bytes, rows_within};
+use super::begun::{BYTES, Batches, row_bytes, rows_within};
 use super::guard::over;
 use super::held::{changed, shortened, with_own_elements};
 use super::node::{Env, Operator, over_one_input};
 use super::own::owned;
 use super::project::ProjectExec;
-use super::recoded::without_dictionaries;
+use super::sort::{OrderExec, Sort, words};
 use super::threshold::{Threshold, over_scan};
-use super::wide_sort::WideSortExec;
 use crate::expr::{internal, metered};
-use crate::func::num::bits;
 use crate::plan::udf::to_df;
 use arrow::array::{Array, ArrayRef, RecordBatch, UInt32Array};
 use arrow::compute::kernels::sort::{LexicographicalComparator, SortColumn};
@@ -68,7 +66,7 @@ pub(super) fn first_rows(sort: &SortExec, wanted: usize, env: &Arc<QueryEnv>) ->
     }
     let places: Option<Vec<usize>> = order.iter().map(|key| key.expr.downcast_ref().map(Column::index)).collect();
     let Some(places) = places.filter(|_| wanted <= SELECTED) else {
-        return first_of_all(order, Arc::clone(input), wanted, env);
+        return OrderExec::sort(sort, env);
     };
     let threshold = Arc::new(Threshold::new(order.iter().map(|key| key.options).collect()));
     let counts_all = is_exact(&env.settings).map_err(to_df)?;
@@ -123,11 +121,6 @@ impl ExecutionPlan for WithinExec {
     }
 }
 
-/// The first rows of each partition, by a sort of them all.
-fn first_of_all(order: &LexOrdering, input: Operator, wanted: usize, env: &Arc<QueryEnv>) -> DfResult<Operator> {
-    Ok(Arc::new(LocalLimitExec::new(without_dictionaries(WideSortExec::of(order, input, env))?, wanted)))
-}
-
 #[derive(Debug)]
 struct FirstRowsExec {
     input: Operator,
@@ -164,7 +157,7 @@ impl ExecutionPlan for FirstRowsExec {
         &self.properties
     }
     fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
-        let (wanted, begun) = (Arc::clone(&self.wanted), Begun::of(&self.input));
+        let (wanted, sort) = (Arc::clone(&self.wanted), Sort::of(&self.input, &self.wanted.order, &self.wanted.env.0)?);
         let mut rows = within_threshold(self.input.execute(partition, Arc::clone(&context))?, Arc::clone(&wanted));
         let partitions = self.input.output_partitioning().partition_count().max(1) as u64;
         let share = (in_all(&wanted.env.0) / partitions).min(MOST);
@@ -181,9 +174,7 @@ impl ExecutionPlan for FirstRowsExec {
                     break kept.overflowing(rows, share / 4);
                 }
             };
-            begun.hand_over(partition, unsorted);
-            let sort = first_of_all(&wanted.order, begun, wanted.rows, &wanted.env.0)?;
-            Ok(sort.execute(partition, context)?.boxed())
+            Ok(sort.sorted(unsorted, Some(wanted.rows), &context)?.boxed())
         });
         Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), first.try_flatten())))
     }
@@ -229,11 +220,7 @@ impl Order {
     fn of(keys: &[SortColumn]) -> DfResult<Order> {
         let (numbers, others) = match keys {
             [first, others @ ..] if first.values.data_type().is_integer() && first.values.null_count() == 0 => {
-                let sign = u64::from(first.values.data_type().is_signed_integer()) << 63;
-                let turn = if first.options.is_some_and(|own| own.descending) { !sign } else { sign };
-                let mut numbers = bits(&first.values).map_err(to_df)?;
-                numbers.iter_mut().for_each(|number| *number ^= turn);
-                (numbers, others)
+                (words(&first.values, first.options.is_some_and(|own| own.descending))?, others)
             }
             _ => (Vec::new(), keys),
         };

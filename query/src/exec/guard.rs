@@ -1,7 +1,7 @@
 //! Operators that make more than they read look at the query's end and memory at each batch.
 //!
-//! Invariant: the batch that is on its way up from a guarded operator is held of the query's memory. Projections, filters and cross joins are
-//! replaced by our own (`project`, `filter`, `cross_join`), joins ask before they repeat rows (`join_room`), and what a sort or a join keeps stands
+//! Invariant: the batch that is on its way up from a guarded operator is held of the query's memory. Projections, filters, sorts and cross joins are
+//! replaced by our own (`project`, `filter`, `sort`, `cross_join`), joins ask before they repeat rows (`join_room`), and what a window or a join keeps stands
 //! in buffers of its own (`own`).
 
 use super::QueryEnv;
@@ -9,17 +9,16 @@ use super::blocks;
 use super::cross_join::ProductExec;
 use super::filter::FilterRowsExec;
 use super::first_rows::first_rows;
-use super::held::{compacted, has_dictionaries, held_bytes, shortened};
+use super::held::{compacted, held_bytes, shortened};
 use super::join_room::{self, PairMemory};
 use super::kept_side::KeptSideExec;
 use super::node::{Env, over_one_input};
 use super::number_groups::NumberGroupsExec;
 use super::own::OwnExec;
 use super::project::ProjectExec;
-use super::recoded::without_dictionaries;
+use super::sort::OrderExec;
 use super::turns::in_turns;
 use super::wide_join::WideJoinExec;
-use super::wide_sort::WideSortExec;
 use super::window::WindowExec;
 use crate::plan::udf::{from_df, to_df};
 use arrow::array::{Array, RecordBatch, RecordBatchOptions};
@@ -74,8 +73,11 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
         if let Some(sort) = node.downcast_ref::<SortExec>() {
             return Ok(Transformed::yes(match sort.fetch() {
                 Some(rows) => first_rows(sort, rows, env)?,
-                None => without_dictionaries(WideSortExec::of(sort.expr(), Arc::clone(sort.input()), env))?,
+                None => OrderExec::sort(sort, env)?,
             }));
+        }
+        if let Some(merge) = node.downcast_ref::<SortPreservingMergeExec>() {
+            return Ok(Transformed::yes(OrderExec::merge(merge, env)));
         }
         if node.downcast_ref::<WindowExec>().is_some() {
             return over(node, 0, own).map(Transformed::yes);
@@ -99,7 +101,7 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
         if let Some(join) = node.downcast_ref::<CrossJoinExec>() {
             return Ok(Transformed::yes(guard(ProductExec::of(join, env), Counts::All)));
         }
-        if WATCHED.contains(&node.name()) || merges_dictionaries(&node) {
+        if WATCHED.contains(&node.name()) {
             return Ok(Transformed::yes(guard(node, Counts::All)));
         }
         Ok(Transformed::no(node))
@@ -109,12 +111,6 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
     // Afterwards: a sort for a LIMIT looks through joins for its scan, and would find none below this operator.
     .and_then(|plan| plan.transform_up(|node| WideJoinExec::of(node, &env.memory)).data())
     .map_err(from_df)
-}
-
-/// Whether it gives many batches, each with the dictionaries of all that it has merged.
-fn merges_dictionaries(node: &Arc<dyn ExecutionPlan>) -> bool {
-    let gives_many = node.fetch().is_none_or(|rows| rows > FULL_ROWS);
-    node.is::<SortPreservingMergeExec>() && gives_many && has_dictionaries(&node.schema())
 }
 
 /// The operator with another one between it and its input `i`.

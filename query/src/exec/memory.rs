@@ -1,9 +1,8 @@
 //! DataFusion's memory pool over the query's budget (DESIGN D25). Operators that can spill are told "no" once half of it is
-//! used (as ClickHouse's `max_bytes_ratio_before_external_sort` has it): what they gathered is there twice while it is sorted,
-//! merged or given out, and a sort below a join leaves room. Sorts have a little less ([`Sorts`]). An aggregation is told so at a
-//! quarter: its groups become one batch, which is sorted by an index, and neither is reserved.
+//! used, which leaves room to those that cannot. An aggregation is told so at a quarter: its groups become one batch, which is
+//! sorted by an index, and neither is reserved. Sorts look at the budget themselves (`sort/external.rs`).
 //!
-//! Invariant: who is told "no" early holds its share of what those who can spill may hold together, a sort a quarter of it.
+//! Invariant: who is told "no" early holds its share of what those who can spill may hold together.
 //! Others have nothing to spill: what they ask for is a row's state, or the batches in which spilled rows are merged, and for
 //! want of it the query would end.
 
@@ -19,56 +18,25 @@ use std::sync::atomic::{AtomicU64, Ordering};
 #[derive(Debug)]
 pub struct BudgetPool {
     budget: Arc<Budget>,
+    /// Bytes that an operator may hold in each partition whatever others do.
+    least: u64,
     /// Bytes of each operator that can spill, by the number of its registration.
     spilling: Mutex<HashMap<usize, usize>>,
-    sorts: Mutex<Sorts>,
     used: AtomicU64,
     /// Taken by `grow`, which may not fail, beyond what the budget gave.
     beyond: AtomicU64,
 }
 
-/// All sorts of a query, one for each partition. While one spills, its rows belong to a merge that cannot: a refusal ends the query.
-#[derive(Debug, Default)]
-struct Sorts {
-    /// Those that still gather rows.
-    count: usize,
-    /// With those of their merges.
-    bytes: usize,
-}
-
-impl Sorts {
-    /// Whether it is a sort, which can spill, or its merge.
-    fn have(consumer: &MemoryConsumer) -> bool {
-        consumer.name().starts_with("ExternalSorter")
-    }
-
-    /// Whether one that holds `own` bytes should spill because all together would have more than two fifths of the query's `limit`: a
-    /// merge by several keys takes up to twice what its sort had. Each may have a quarter of its share whatever the others hold.
-    fn leave_no_room(&self, own: usize, additional: usize, limit: usize) -> bool {
-        let most = limit / 5 * 2;
-        let least = (most / 4 / self.count.max(1)).max(super::guard::TARGET as usize);
-        own > 0 && own.saturating_add(additional) > least && self.bytes.saturating_add(additional) > most
-    }
-}
-
 impl BudgetPool {
-    pub fn new(budget: Arc<Budget>) -> BudgetPool {
-        BudgetPool {
-            budget,
-            spilling: Mutex::default(),
-            sorts: Mutex::default(),
-            used: AtomicU64::new(0),
-            beyond: AtomicU64::new(0),
-        }
+    pub fn new(budget: Arc<Budget>, partitions: usize) -> BudgetPool {
+        let least = budget.limit() / LEAST_SHARE / partitions.max(2) as u64;
+        BudgetPool { budget, least, spilling: Mutex::default(), used: AtomicU64::new(0), beyond: AtomicU64::new(0) }
     }
 
     /// Whether an operator that can spill should do so before it holds `additional` bytes more. What it spilled is merged out
     /// of a second reservation of its own beside the groups that are made of it, which nobody spills: each counts alone.
     fn should_spill(&self, reservation: &MemoryReservation, additional: usize) -> bool {
         let (consumer, own) = (reservation.consumer(), reservation.size());
-        if Sorts::have(consumer) && self.sorts.lock().leave_no_room(own, additional, self.budget.limit() as usize) {
-            return true;
-        }
         let share = if consumer.name().contains("Aggregate") { 4 } else { 2 };
         let most = self.budget.limit() / share;
         if self.budget.used().saturating_add(additional as u64) <= most {
@@ -76,17 +44,13 @@ impl BudgetPool {
         }
         let spilling = self.spilling.lock();
         // Those that hold next to nothing count for nobody's share.
-        let many = |bytes: usize| bytes as u64 > most / COUNTED_SHARE;
+        let many = |bytes: usize| bytes as u64 > self.least / COUNTED_SHARE;
         let others = spilling.iter().filter(|(id, bytes)| **id != consumer.id() && many(**bytes)).count();
-        let fair = (most / (others as u64 + 1)).max(self.budget.limit() / LEAST_SHARE);
+        let fair = (most / (others as u64 + 1)).max(self.least);
         own > 0 && own.saturating_add(additional) as u64 > fair
     }
 
-    fn note(&self, consumer: &MemoryConsumer, change: impl Fn(usize) -> usize) {
-        if Sorts::have(consumer) {
-            let mut sorts = self.sorts.lock();
-            sorts.bytes = change(sorts.bytes);
-        }
+    fn note(&self, consumer: &MemoryConsumer, change: impl FnOnce(usize) -> usize) {
         if consumer.can_spill() {
             let mut spilling = self.spilling.lock();
             let bytes = spilling.entry(consumer.id()).or_default();
@@ -95,12 +59,12 @@ impl BudgetPool {
     }
 }
 
-/// One part in so many of the query's memory is everybody's who can spill: at least two batches of spilled rows are there
-/// while they are merged, and batches of states are large.
-const LEAST_SHARE: u64 = 8;
+/// One part in so many of the query's memory is for the partitions of each operator that can spill: at least two batches of spilled
+/// rows are there while they are merged, and batches of states are large.
+const LEAST_SHARE: u64 = 4;
 
-/// One part in so many of what may be held before spilling: who holds less is not counted among those who share it.
-const COUNTED_SHARE: u64 = 16;
+/// One part in so many of [`BudgetPool::least`]: who holds less is not counted among those who share the memory.
+const COUNTED_SHARE: u64 = 8;
 
 impl std::fmt::Display for BudgetPool {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -112,11 +76,7 @@ impl MemoryPool for BudgetPool {
     fn name(&self) -> &str {
         "budget"
     }
-    fn register(&self, consumer: &MemoryConsumer) {
-        self.sorts.lock().count += usize::from(Sorts::have(consumer) && consumer.can_spill());
-    }
     fn unregister(&self, consumer: &MemoryConsumer) {
-        self.sorts.lock().count -= usize::from(Sorts::have(consumer) && consumer.can_spill());
         self.spilling.lock().remove(&consumer.id());
     }
     fn grow(&self, reservation: &MemoryReservation, additional: usize) {
@@ -185,10 +145,12 @@ mod tests {
 
     #[test]
     fn what_can_spill_is_told_before_its_copies_would_not_fit() {
-        let pool: Arc<dyn MemoryPool> = Arc::new(BudgetPool::new(Budget::root(100)));
-        for (name, spills, most) in
-            [("SingleHashAggregateStream[0]", true, 25), ("ExternalSorter[0]", true, 50), ("HashJoinInput", false, 100)]
-        {
+        let pool: Arc<dyn MemoryPool> = Arc::new(BudgetPool::new(Budget::root(100), 1));
+        for (name, spills, most) in [
+            ("SingleHashAggregateStream[0]", true, 25),
+            ("RepartitionExec[0]", true, 50),
+            ("HashJoinInput", false, 100),
+        ] {
             let held = MemoryConsumer::new(name).with_can_spill(spills).register(&pool);
             held.try_grow(most).unwrap();
             assert!(held.try_grow(1).is_err(), "{name}");
@@ -197,22 +159,9 @@ mod tests {
     }
 
     #[test]
-    fn a_sort_does_not_take_the_share_that_another_is_spilling() {
-        let pool: Arc<dyn MemoryPool> = Arc::new(BudgetPool::new(Budget::root(200 << 20)));
-        let [_spills, gathers] =
-            [0, 1].map(|n| MemoryConsumer::new(format!("ExternalSorter[{n}]")).with_can_spill(true).register(&pool));
-        let merge = MemoryConsumer::new("ExternalSorterMerge[0]").register(&pool);
-        merge.try_grow(80 << 20).unwrap();
-        gathers.try_grow(10 << 20).unwrap();
-        assert!(gathers.try_grow(1).is_err());
-        merge.free();
-        gathers.try_grow(70 << 20).unwrap();
-    }
-
-    #[test]
     fn a_refusal_names_the_budget_that_was_spent() {
         let process = Budget::root(100);
-        let pool: Arc<dyn MemoryPool> = Arc::new(BudgetPool::new(process.child("for query", 80)));
+        let pool: Arc<dyn MemoryPool> = Arc::new(BudgetPool::new(process.child("for query", 80), 1));
         let held = MemoryConsumer::new("HashJoinInput").register(&pool);
         let refused = |bytes| crate::plan::udf::from_df(held.try_grow(bytes).unwrap_err());
         let others = process.reserve(50).unwrap();
@@ -227,7 +176,7 @@ mod tests {
     /// up kept the second from holding its first ones, and what was spilled from being merged.
     #[test]
     fn who_has_nothing_to_spill_is_not_told_to() {
-        let pool: Arc<dyn MemoryPool> = Arc::new(BudgetPool::new(Budget::root(1000)));
+        let pool: Arc<dyn MemoryPool> = Arc::new(BudgetPool::new(Budget::root(1000), 2));
         let register = |name: &str| MemoryConsumer::new(name).with_can_spill(true).register(&pool);
         let first = register("PartialHashAggregateStream[0]");
         first.try_grow(250).unwrap();

@@ -1,12 +1,11 @@
 //! Batches for operators that keep them.
 //!
-//! DataFusion's sorts and joins count the buffers that a batch stands in, and take no notice of who else does: slices of one
-//! column, or texts that are views of one page, count the whole of it for each batch. And a sort gives its rows out in batches
-//! of the query's size, of which each is counted so too. Invariant: above this operator a batch has buffers of its own, and at
-//! most the rows of one such batch.
+//! DataFusion's joins count the buffers that a batch stands in, and take no notice of who else does: slices of one
+//! column, or texts that are views of one page, count the whole of it for each batch.
+//!
+//! Invariant: above this operator a batch has buffers of its own, and no more rows than the query's batches.
 
 use super::QueryEnv;
-use super::guard::TARGET;
 use super::held::{compacted, held_bytes, shortened};
 use super::node::{Env, over_one_input};
 use crate::plan::udf::to_df;
@@ -18,8 +17,6 @@ use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
 };
 use futures::{Stream, StreamExt};
-use olly_types::batch::value_bytes;
-use olly_types::budget::Reservation;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
@@ -31,18 +28,12 @@ const SMALL_ROW: u64 = 1 << 10;
 #[derive(Debug)]
 pub(super) struct OwnExec {
     input: Arc<dyn ExecutionPlan>,
-    /// The operator above may write its rows to disk.
-    spills: bool,
     env: Env,
 }
 
 impl OwnExec {
     pub(super) fn over(input: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> Arc<dyn ExecutionPlan> {
-        Arc::new(OwnExec { input, spills: false, env: Env(Arc::clone(env)) })
-    }
-
-    pub(super) fn below_sort(input: Arc<dyn ExecutionPlan>, env: &Arc<QueryEnv>) -> Arc<dyn ExecutionPlan> {
-        Arc::new(OwnExec { input, spills: true, env: Env(Arc::clone(env)) })
+        Arc::new(OwnExec { input, env: Env(Arc::clone(env)) })
     }
 }
 
@@ -53,7 +44,7 @@ impl DisplayAs for OwnExec {
 }
 
 impl ExecutionPlan for OwnExec {
-    over_one_input!("OwnExec", |own, input| OwnExec { input, spills: own.spills, env: own.env.clone() });
+    over_one_input!("OwnExec", |own, input| OwnExec { input, env: own.env.clone() });
     fn properties(&self) -> &Arc<PlanProperties> {
         self.input.properties()
     }
@@ -61,13 +52,7 @@ impl ExecutionPlan for OwnExec {
         let most = context.session_config().batch_size().max(1);
         let input = self.input.execute(partition, context)?;
         let schema = input.schema();
-        let own = Own {
-            input,
-            env: Arc::clone(&self.env.0),
-            most,
-            rest: None,
-            spill: self.spills.then(|| Spill { kept: 0, repeated: 0, widest: 0, held: self.env.0.memory.empty() }),
-        };
+        let own = Own { input, env: Arc::clone(&self.env.0), most, rest: None };
         Ok(Box::pin(RecordBatchStreamAdapter::new(schema, own)))
     }
 }
@@ -79,35 +64,6 @@ struct Own {
     most: usize,
     /// What is left of a batch.
     rest: Option<RecordBatch>,
-    spill: Option<Spill>,
-}
-
-/// A sort counts the bytes of a text once for all rows of a batch that share them, and copies them for each row of a batch that
-/// it spills, without asking. That is asked for here.
-struct Spill {
-    /// Bytes that the rows so far hold, and what their copies take beyond that: in all, and for a row of the widest batch.
-    kept: u64,
-    repeated: u64,
-    widest: u64,
-    held: Reservation,
-}
-
-impl Spill {
-    /// `most`: rows of a batch that is spilled.
-    fn saw(&mut self, batch: &RecordBatch, most: usize, env: &QueryEnv) -> DfResult<()> {
-        let kept: u64 = batch.columns().iter().map(held_bytes).sum();
-        let repeated = batch.columns().iter().map(value_bytes).sum::<u64>().saturating_sub(kept);
-        self.kept += kept;
-        self.repeated += repeated;
-        self.widest = self.widest.max(repeated / batch.num_rows().max(1) as u64);
-        let copies = self.repeated.min(self.widest.saturating_mul(most as u64));
-        // Shortly before a sort, which counts up to four times as much, can be told to spill (`memory.rs`).
-        let limit = env.memory.limit();
-        if copies > 4 * TARGET && self.kept > limit / 32 && env.memory.used() > limit / 3 {
-            self.held.resize(copies).map_err(|e| to_df(e.into()))?;
-        }
-        Ok(())
-    }
 }
 
 impl Own {
@@ -117,11 +73,7 @@ impl Own {
         if n < rows {
             self.rest = Some(batch.slice(n, rows - n));
         }
-        let part = owned(shortened(batch.slice(0, n))?)?;
-        if let Some(spill) = &mut self.spill {
-            spill.saw(&part, self.most, &self.env)?;
-        }
-        Ok(part)
+        owned(shortened(batch.slice(0, n))?)
     }
 }
 

@@ -104,10 +104,8 @@ impl Planned {
 /// DataFusion's state for one plan.
 fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
     let order = plan.inner_sorts();
-    let threads = env.settings.u64_or("max_threads", 0)?;
-    let threads = if threads == 0 { env.shared.facts.threads } else { threads.min(64) as usize };
     let mut config = SessionConfig::new()
-        .with_target_partitions(threads.max(1))
+        .with_target_partitions(threads(env)?)
         .with_batch_size(batch_rows(env))
         .with_round_robin_repartition(false)
         .with_information_schema(false)
@@ -122,20 +120,16 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
     }
     if let Some(rows) = rows_of(plan.width()) {
         config = config.with_batch_size(batch_rows(env).min(rows));
-        // Batches that a sort puts together are counted whole for each batch that it gives out of them.
-        config.options_mut().execution.sort_in_place_threshold_bytes = WIDE_IN_PLACE;
     }
     let options = config.options_mut();
     options.optimizer.max_passes = 1;
     options.optimizer.skip_failed_rules = false;
     options.optimizer.enable_dynamic_filter_pushdown = false;
     options.execution.skip_partial_aggregation_probe_ratio_threshold = 1.1;
-    let of_partition = env.memory.limit() / options.execution.target_partitions.max(1) as u64;
-    options.execution.sort_spill_reservation_bytes = (of_partition / 16).clamp(64 << 10, 10 << 20) as usize;
     // Its caches of files and its object stores are never used, and take a query's time to make.
     static UNUSED: LazyLock<RuntimeEnv> = LazyLock::new(RuntimeEnv::default);
     let runtime = Arc::new(RuntimeEnv {
-        memory_pool: Arc::new(BudgetPool::new(Arc::clone(&env.memory))),
+        memory_pool: Arc::new(BudgetPool::new(Arc::clone(&env.memory), config.target_partitions())),
         disk_manager: Arc::new(disk(env)?.build().map_err(from_df)?),
         ..UNUSED.clone()
     });
@@ -143,7 +137,7 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
     if order != Order::Free {
         // DataFusion takes sorts away that no operator asks for; where a subquery is sorted, ClickHouse's aggregates see that order.
         let at = physical.iter().position(|r| r.name() == "EnsureRequirements").unwrap_or(0);
-        physical.insert(at, Arc::new(super::sorts::KeepSorts));
+        physical.insert(at, Arc::new(super::keep_sorts::KeepSorts));
     }
     Ok(SessionStateBuilder::new()
         .with_session_id(String::new())
@@ -156,6 +150,16 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
         .build())
 }
 
+/// Bytes of a query's memory that each of more than two threads needs: it has several batches on their way, which nobody can spill.
+const THREAD_BYTES: u64 = 64 << 20;
+
+/// `max_threads`, as far as the query has memory for them.
+fn threads(env: &QueryEnv) -> Result<usize> {
+    let asked = env.settings.u64_or("max_threads", 0)?;
+    let asked = if asked == 0 { env.shared.facts.threads as u64 } else { asked.min(64) };
+    Ok(asked.clamp(1, (env.memory.limit() / THREAD_BYTES).max(2)) as usize)
+}
+
 /// Rows of a batch that operators put together where rows may be so wide: they count rows, not bytes.
 fn rows_of(width: Width) -> Option<usize> {
     match width {
@@ -166,11 +170,8 @@ fn rows_of(width: Width) -> Option<usize> {
     }
 }
 
-/// Bytes of batches that a sort puts together where rows may be wide.
-const WIDE_IN_PLACE: usize = 64 << 10;
-
 /// Where all operators of a query spill.
-pub(super) fn disk(env: &QueryEnv) -> Result<DiskManagerBuilder> {
+fn disk(env: &QueryEnv) -> Result<DiskManagerBuilder> {
     let limit = spill_limit(env)?;
     let spill = env.spill.get_or_init(|| Arc::new(Spill::new(env.shared.spill.clone(), limit)));
     Ok(DiskManagerBuilder::default().with_temp_file_factory(Arc::clone(spill) as Arc<_>))

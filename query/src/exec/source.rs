@@ -399,9 +399,8 @@ fn pull(mut stream: Box<dyn ScanStream>, reading: Arc<Reading>) -> Pull {
         let batch = loop {
             env.cancel.check()?;
             let Some(batch) = stream.next_batch()? else { return Ok(None) };
-            let bytes = batch.arrays.iter().map(olly_types::batch::value_bytes).sum();
             let unread = unread.as_ref().map_or(0, |unread| unread.among(&batch, &env.context));
-            if !limits.read((batch.rows + batch.passed_over) as u64, unread, bytes)? {
+            if !limits.read((batch.rows + batch.passed_over) as u64, unread, batch.value_bytes)? {
                 return Ok(None);
             }
             if batch.rows > 0 || batch.passed_over == 0 {

@@ -19,7 +19,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// Bytes that are read at once.
-const READ_BYTES: u64 = 128 << 10;
+pub(super) const READ_BYTES: u64 = 128 << 10;
 /// Bytes that are gathered for a write. Arrow gives each buffer of a batch and each padding by itself, and each write opens the file.
 const WRITE_BYTES: usize = 64 << 10;
 

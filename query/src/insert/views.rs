@@ -8,7 +8,6 @@ use super::complete::Completer;
 use super::part_order::{is_small, sorted};
 use super::partitions::{Touched, check_keys};
 use super::write::stored;
-use crate::bind::changed::lineage;
 use crate::bind::{cast, query_of, unique_keys};
 use crate::engine::execute::with_binder;
 use crate::engine::{Block, Used};
@@ -419,7 +418,7 @@ fn rows_of(env: &Arc<QueryEnv>, source: &Arc<TableSchema>, section: &Section) ->
     let open = Arc::new(super::statement::with_computed(source));
     let mut block = Block { columns: Vec::new(), rows };
     for now in open.columns.iter().filter(|c| c.insertable()) {
-        let chain: Vec<&ColumnDef> = lineage(&open, now).collect();
+        let chain: Vec<&ColumnDef> = open.lineage(now).collect();
         let values = |c: &ColumnDef| columns.iter().find(|(id, _)| *id == c.id).map(|(_, array)| Arc::clone(array));
         let given = chain.iter().copied().enumerate().find_map(|(at, c)| Some((at, &c.ty, values(c)?)));
         let Some((at, mut ty, mut array)) = given else { continue };

@@ -314,10 +314,12 @@ impl PartReader {
         let dict = self.hold(column, holds)?.map.clone().ok_or_else(|| Error::damaged("map keys", "none"))?;
         // Values of each key, and where the next one is.
         let mut counts: Vec<usize> = vec![0; dict.keys.len()];
-        for s in &shape {
-            for k in dict.shapes.get(*s as usize).map(|s| &s[..]).unwrap_or_default() {
+        let keys_of = |shape: Option<&u32>| shape.and_then(|s| dict.shapes.get(*s as usize)).map_or(&[][..], |s| s);
+        let runs = || shape.chunk_by(|a, b| a == b).map(|run| (keys_of(run.first()), run.len()));
+        for (keys, rows) in runs() {
+            for k in keys {
                 if let Some(c) = counts.get_mut(*k as usize) {
-                    *c += 1;
+                    *c += rows;
                 }
             }
         }
@@ -355,14 +357,14 @@ impl PartReader {
                 return self.at(page, Err(Error::damaged("values of every key of the rows", "fewer")));
             }
         }
-        let mut picks = Vec::new();
+        let mut picks = Vec::with_capacity(arrays.iter().map(|values| values.len()).sum());
         let mut start = Vec::with_capacity(shape.len());
-        for s in &shape {
+        for keys in runs().flat_map(|(keys, rows)| std::iter::repeat_n(keys, rows)) {
             start.push(picks.len() as u32);
-            for k in dict.shapes.get(*s as usize).map(|s| &s[..]).unwrap_or_default() {
-                if let Some(n) = next.get_mut(*k as usize) {
-                    picks.push(*n);
-                    n.1 += 1;
+            for k in keys {
+                if let Some((array, at)) = next.get_mut(*k as usize) {
+                    // Not as one pair: to load that would wait for the store to its half.
+                    picks.push((*array, std::mem::replace(at, *at + 1)));
                 }
             }
         }

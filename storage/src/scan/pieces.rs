@@ -6,9 +6,8 @@
 use crate::error::Result;
 use crate::part::access;
 use crate::part::source::Source;
-use arrow::array::ArrayRef;
 use olly_types::Type;
-use olly_types::batch::{coded_bytes, fitting_rows, held_bytes, spread_bytes, value_bytes};
+use olly_types::batch::{coded_bytes, fitting_rows, held_bytes, spread_bytes};
 use olly_types::port::{Access, ScanBatch};
 
 /// Bytes by which rows may exceed their sources and still be one batch; those of ordinary resources stay below.
@@ -41,25 +40,22 @@ impl Pieces {
     /// The next rows, and the bytes to hold while they are on their way.
     pub fn batch(&mut self) -> Result<(ScanBatch, u64)> {
         let (at, left) = (self.done, self.rows - self.done);
-        let (rows, arrays, bytes) = match self.kept {
+        let batch = match self.kept {
             None => {
                 let whole = self.columns.iter().map(|(source, ty)| access::read(source, ty, &Access::Whole));
-                let arrays = whole.collect::<Result<Vec<ArrayRef>>>()?;
-                let bytes = arrays.iter().map(value_bytes).sum::<u64>();
-                (left, arrays, bytes)
+                ScanBatch::of(left, whole.collect::<Result<_>>()?)
             }
-            Some(kept) => {
+            Some(_) => {
                 let rows = fitting_rows(left, PIECE, |from, to| spread(&self.columns, at + from, at + to));
                 // No slices: who keeps batches counts all that each of them stands in.
                 let own: Vec<u32> = (at as u32..(at + rows) as u32).collect();
                 let some = self.columns.iter().map(|(all, ty)| access::read(&all.picked(&own)?, ty, &Access::Whole));
-                let arrays = some.collect::<Result<Vec<ArrayRef>>>()?;
-                let bytes = kept + arrays.iter().map(held_bytes).sum::<u64>();
-                (rows, arrays, bytes)
+                ScanBatch::of(rows, some.collect::<Result<_>>()?)
             }
         };
-        self.done += rows;
-        Ok((ScanBatch { rows, passed_over: 0, arrays, read_bytes: 0 }, self.beside + bytes))
+        let bytes = self.kept.map_or(batch.value_bytes, |kept| kept + batch.arrays.iter().map(held_bytes).sum::<u64>());
+        self.done += batch.rows;
+        Ok((batch, self.beside + bytes))
     }
 }
 

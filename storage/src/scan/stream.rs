@@ -345,7 +345,7 @@ impl ScanStream for Stream {
             if at + n < batch.rows {
                 self.rest = Some((batch, at + n));
             }
-            ScanBatch { rows: n, passed_over, arrays, read_bytes }
+            ScanBatch { passed_over, read_bytes, ..ScanBatch::of(n, arrays) }
         };
         self.left = self.left.saturating_sub(out.rows);
         Ok(Some(out))

@@ -34,8 +34,8 @@ pub use gathering::{
 };
 pub use ranks::{ranked, ranks};
 pub use sizes::{
-    PAGE_BYTES, coded_bytes, fitting_rows, held_bytes, items_of, spread_bytes, used_bytes, value_bytes,
-    values_fit_pages,
+    PAGE_BYTES, coded_bytes, fitting_rows, held_bytes, items_of, spread_bytes, spread_bytes_by_row, used_bytes,
+    value_bytes, values_fit_pages,
 };
 pub use stored::{empty_carrier, interned, is_interned, stored_type, to_carrier, to_stored, to_stored_values, trimmed};
 

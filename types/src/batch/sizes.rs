@@ -17,6 +17,7 @@ use super::stored::trimmed;
 use crate::limits::ROW_BYTES;
 use arrow::array::{Array, ArrayRef, AsArray};
 use arrow::datatypes::{DataType, UInt32Type};
+use std::cell::LazyCell;
 
 /// Where no text of a dictionary is longer, all rows count as the longest, and none of them is looked at.
 const NARROW: u32 = 256;
@@ -159,6 +160,52 @@ pub fn spread_bytes(array: &dyn Array, from: usize, to: usize) -> u64 {
     }
 }
 
+/// [`spread_bytes`] of each of the `rows` of these carriers together.
+pub fn spread_bytes_by_row(columns: &[ArrayRef], rows: usize) -> Vec<u64> {
+    let width = |column: &ArrayRef| column.data_type().primitive_width();
+    let mut bytes = vec![columns.iter().filter_map(width).sum::<usize>() as u64; rows];
+    let bounds = LazyCell::new(|| (0..=rows).collect::<Vec<_>>());
+    for column in columns.iter().filter(|column| width(column).is_none()) {
+        add_spread_bytes(column.as_ref(), &bounds, &mut bytes);
+    }
+    bytes
+}
+
+/// Adds to each of `sums` the [`spread_bytes`] between two neighbours of `bounds`.
+fn add_spread_bytes(array: &dyn Array, bounds: &[usize], sums: &mut [u64]) {
+    fn add(bounds: &[usize], sums: &mut [u64], bytes: impl Fn(usize, usize) -> u64) {
+        for (sum, [from, to]) in sums.iter_mut().zip(bounds.array_windows()) {
+            *sum += bytes(*from, *to);
+        }
+    }
+    let mut inside = |offsets: &[i32], items: &dyn Array| {
+        add(bounds, sums, |from, to| 4 * (to - from) as u64);
+        let at = |row: &usize| offsets.get(*row).map_or(0, |offset| *offset as usize);
+        add_spread_bytes(items, &bounds.iter().map(at).collect::<Vec<_>>(), sums);
+    };
+    match array.data_type() {
+        DataType::List(_) => inside(array.as_list::<i32>().value_offsets(), array.as_list::<i32>().values().as_ref()),
+        DataType::Map(..) => inside(array.as_map().value_offsets(), array.as_map().entries()),
+        DataType::Struct(fields) if !fields.is_empty() => {
+            array.as_struct().columns().iter().for_each(|part| add_spread_bytes(part.as_ref(), bounds, sums));
+        }
+        DataType::BinaryView => {
+            let views: &[u128] = array.as_binary_view().views();
+            add(bounds, sums, |from, to| {
+                views.get(from..to).unwrap_or_default().iter().map(|v| 16 + beside_view(v)).sum()
+            });
+        }
+        _ => match array.as_dictionary_opt::<UInt32Type>().and_then(|d| Some((d, d.values().as_binary_view_opt()?))) {
+            Some((coded, texts)) => {
+                let (codes, views): (&[u32], &[u128]) = (coded.keys().values(), texts.views());
+                let bytes = |code: &u32| 16 + views.get(*code as usize).map_or(0, beside_view);
+                add(bounds, sums, |from, to| codes.get(from..to).unwrap_or_default().iter().map(bytes).sum());
+            }
+            None => add(bounds, sums, |from, to| spread_bytes(array, from, to)),
+        },
+    }
+}
+
 /// [`spread_bytes`] of rows that are places in `values`; a code beyond these is NULL.
 pub fn coded_bytes(values: &dyn Array, codes: &[u32]) -> u64 {
     let n = codes.len() as u64;
@@ -236,6 +283,8 @@ pub fn fitting_rows(rows: usize, most: u64, bytes: impl Fn(usize, usize) -> u64)
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::value::array_of;
+    use crate::{Type, Value};
     use arrow::array::{BinaryViewArray, DictionaryArray, ListArray, UInt8Array, UInt32Array};
     use arrow::buffer::OffsetBuffer;
     use arrow::datatypes::Field;
@@ -252,6 +301,23 @@ mod tests {
         for array in [views, coded] {
             assert_eq!((spread_bytes(array.as_ref(), 0, 4), spread_bytes(array.as_ref(), 1, 3)), (3064, 1032));
         }
+    }
+
+    #[test]
+    fn all_rows_are_measured_as_each_is_alone() {
+        let text = |i: usize| Value::bytes("x".repeat(7 * i));
+        let texts = |i: usize| Value::Array((0..i).map(text).collect());
+        let column = |ty: Type, row: &dyn Fn(usize) -> Value| {
+            array_of(&(0..60).map(row).collect::<Vec<_>>(), &ty).unwrap().slice(1, 50)
+        };
+        let coded = Type::array(Type::LowCardinality(Type::String.into()));
+        let columns = [
+            column(Type::UInt16, &|i| Value::UInt(i as u64)),
+            column(Type::String, &text),
+            column(Type::map(Type::UInt8, coded), &|i| Value::Map([(Value::UInt(1), texts(i))].into())),
+        ];
+        let alone = |row| columns.iter().map(|column| spread_bytes(column.as_ref(), row, row + 1)).sum();
+        assert_eq!(spread_bytes_by_row(&columns, 50), (0..50).map(alone).collect::<Vec<u64>>());
     }
 
     #[test]

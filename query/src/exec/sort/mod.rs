@@ -1,0 +1,157 @@
+//! Sorts of all rows, and the merge of sorted partitions: the operators that stand in the place of DataFusion's.
+//!
+//! Those count the rows of a batch, and a sort brings wide rows together (`docs/decisions/memory.md`). Here `keys.rs` puts some rows in
+//! order, `gather.rs` makes batches of them, `external.rs` sorts a partition run by run and spills these, and `merge.rs` merges runs and
+//! partitions.
+//!
+//! Invariant: a batch that is made here has one row, or no more than [`Sort::batch_bytes`]. Equal rows keep their order, and those of an
+//! earlier partition stand first.
+
+mod external;
+mod gather;
+mod keys;
+mod merge;
+
+pub(super) use keys::words;
+
+use super::QueryEnv;
+use super::begun::Batches;
+use super::guard::TARGET;
+use super::node::{Env, Operator, over_one_input};
+use super::source::batch_rows;
+use super::turns::in_turns;
+use arrow::datatypes::SchemaRef;
+use datafusion::common::Result as DfResult;
+use datafusion::execution::TaskContext;
+use datafusion::physical_expr::LexOrdering;
+use datafusion::physical_plan::common::spawn_buffered;
+use datafusion::physical_plan::sorts::sort::SortExec;
+use datafusion::physical_plan::sorts::sort_preserving_merge::SortPreservingMergeExec;
+use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
+use datafusion::physical_plan::{
+    DisplayAs, DisplayFormatType, ExecutionPlan, ExecutionPlanProperties, PlanProperties, SendableRecordBatchStream,
+};
+use futures::StreamExt;
+use std::ops::RangeInclusive;
+use std::sync::Arc;
+
+/// One part in so many of the query's memory is for the batches of spilled runs while they are merged.
+const MERGE_SHARE: u64 = 6;
+/// Batches are so small that about so many runs can be merged at once.
+const FAN_IN: usize = 32;
+/// Whatever the memory, for a batch takes time by the number of those that its rows come from.
+const BATCH_BYTES: RangeInclusive<u64> = 128 << 10..=TARGET;
+
+/// What the steps of one partition's sort, or of a merge of partitions, have in common.
+pub(super) struct Sort {
+    schema: SchemaRef,
+    keys: keys::Keys,
+    /// Of the input: they share the query's memory.
+    partitions: u64,
+    env: Arc<QueryEnv>,
+}
+
+impl Sort {
+    /// For the rows of `input`.
+    pub(super) fn of(input: &Operator, order: &LexOrdering, env: &Arc<QueryEnv>) -> DfResult<Arc<Sort>> {
+        let (schema, partitions) = (input.schema(), input.output_partitioning().partition_count().max(1) as u64);
+        Ok(Arc::new(Sort { keys: keys::Keys::new(order, &schema)?, schema, partitions, env: Arc::clone(env) }))
+    }
+
+    /// One partition's rows in order; no more than `limit`.
+    pub(super) fn sorted(
+        self: Arc<Self>,
+        rows: Batches,
+        limit: Option<usize>,
+        context: &TaskContext,
+    ) -> DfResult<SendableRecordBatchStream> {
+        Ok(self.blocks(gather::limited(external::sorted(&self, rows, context)?, limit)))
+    }
+
+    /// Sorted rows as they go up.
+    fn blocks(&self, rows: Batches) -> SendableRecordBatchStream {
+        let blocks = gather::sliced(rows, batch_rows(&self.env));
+        in_turns(Box::pin(RecordBatchStreamAdapter::new(Arc::clone(&self.schema), blocks)))
+    }
+
+    /// Bytes in which a partition merges what it has spilled.
+    fn merge_bytes(&self) -> u64 {
+        self.env.memory.limit() / MERGE_SHARE / self.partitions
+    }
+
+    /// What a batch may take in a merge: with its keys, and a copy of its texts for each row.
+    fn batch_bytes(&self) -> u64 {
+        (self.merge_bytes() / FAN_IN as u64).clamp(*BATCH_BYTES.start(), *BATCH_BYTES.end())
+    }
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Step {
+    /// Of each partition by itself.
+    Sort,
+    /// Of sorted partitions into one.
+    Merge,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct OrderExec {
+    input: Operator,
+    step: Step,
+    order: LexOrdering,
+    limit: Option<usize>,
+    properties: Arc<PlanProperties>,
+    env: Env,
+}
+
+impl OrderExec {
+    /// In the place of a sort. Rows that come in order are not sorted again.
+    pub(super) fn sort(sort: &SortExec, env: &Arc<QueryEnv>) -> DfResult<Operator> {
+        if sort.fetch().is_none() && sort.input().equivalence_properties().ordering_satisfy(sort.expr().clone())? {
+            return Ok(Arc::clone(sort.input()));
+        }
+        Ok(OrderExec::replacing(sort, Step::Sort, sort.input(), sort.expr(), env))
+    }
+
+    /// In the place of a merge.
+    pub(super) fn merge(merge: &SortPreservingMergeExec, env: &Arc<QueryEnv>) -> Operator {
+        OrderExec::replacing(merge, Step::Merge, merge.input(), merge.expr(), env)
+    }
+
+    fn replacing(
+        theirs: &dyn ExecutionPlan,
+        step: Step,
+        input: &Operator,
+        order: &LexOrdering,
+        env: &Arc<QueryEnv>,
+    ) -> Operator {
+        let (input, properties, env) = (Arc::clone(input), Arc::clone(theirs.properties()), Env(Arc::clone(env)));
+        Arc::new(OrderExec { input, step, order: order.clone(), limit: theirs.fetch(), properties, env })
+    }
+}
+
+impl DisplayAs for OrderExec {
+    fn fmt_as(&self, _: DisplayFormatType, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{:?} by [{}]", self.step, self.order)?;
+        self.limit.map_or(Ok(()), |rows| write!(f, ", the first {rows} rows"))
+    }
+}
+
+impl ExecutionPlan for OrderExec {
+    over_one_input!("OrderExec", |own, input| OrderExec { input, ..own.clone() }, |_| false);
+    fn properties(&self) -> &Arc<PlanProperties> {
+        &self.properties
+    }
+    fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
+        let sort = Sort::of(&self.input, &self.order, &self.env.0)?;
+        let rows = |partition| self.input.execute(partition, Arc::clone(&context));
+        match self.step {
+            Step::Sort => sort.sorted(rows(partition)?.boxed(), self.limit, &context),
+            Step::Merge => {
+                // Each in a task of its own, a batch ahead.
+                let started = |n| Ok(gather::sliced(spawn_buffered(rows(n)?, 1).boxed(), keys::BATCH_ROWS));
+                let all = (0..sort.partitions as usize).map(started).collect::<DfResult<_>>()?;
+                Ok(sort.blocks(gather::coalesced(gather::limited(merge::merged(&sort, all), self.limit))))
+            }
+        }
+    }
+}

@@ -1,0 +1,88 @@
+"""Sorts and aggregations of more rows than their memory holds, on one thread and on many: the answers are chDB's, which has no limit."""
+import functools
+
+import pytest
+
+from lib.server import QueryError, Server
+
+MIB = 1 << 20
+NO_DISK = {"max_temporary_data_on_disk_size_for_query": 1}
+TABLES = [
+    "CREATE DATABASE spilling ENGINE = Atomic",
+    "CREATE TABLE spilling.t ENGINE = MergeTree PARTITION BY n % 8 ORDER BY n AS SELECT number AS n, intHash32(n) AS r FROM numbers(1500000)",
+    # The 3,000 rows with the least `k` have 40 KB each.
+    """CREATE TABLE spilling.skewed ENGINE = ReplacingMergeTree PARTITION BY n % 4 ORDER BY n AS
+       SELECT number AS n, cityHash64(n) % 100000 AS k, repeat(toString(n + 1000000), if(k < 1500, 5700, 1)) AS v FROM numbers(200000) SETTINGS max_block_size = 8000""",
+]
+KEYS = [
+    "toInt8(r)", "toInt64(intHash64(n))", "toFloat32(toInt8(r) / (n % 5))", "nullIf(r % 9, 3)", "toDecimal128(toInt16(r), 2)", "toInt256(toInt8(r))",
+    "reinterpretAsUUID(MD5(toString(r % 99)))", r"concat(repeat('a', r % 23), repeat('\0', n % 3))", "concat('/api/v1/items/', toString(r % 5000))",
+    "toLowCardinality(nullIf(toString(r % 40), '7'))", "toLowCardinality(toFixedString(toString(r % 40), 80))", "range(r % 3, n % 5)",
+    "CAST(map(toString(r % 7), toString(n % 11)), 'Map(LowCardinality(String), String)')", "(r % 3, toString(r % 100))",
+]
+
+
+@pytest.fixture(scope="module")
+def ours(tmp_path_factory):
+    server = Server(tmp_path_factory.mktemp("spilling") / "data", "--memory", "2GiB").start()
+    try:
+        for sql in TABLES:
+            server.query(sql)
+        yield server.query
+    finally:
+        server.end()
+
+
+@pytest.fixture(scope="module")
+def theirs(peer):
+    for sql in TABLES:
+        peer.run(sql)
+    yield functools.cache(lambda sql: peer.run(sql, "TSV"))
+    peer.run("DROP DATABASE spilling")
+
+
+def spilled(ours, sql, **settings):
+    """The answer to a query that cannot do without the disk."""
+    with pytest.raises(QueryError, match="temporary files"):
+        ours(sql, **settings, **NO_DISK)
+    return ours(sql, **settings)
+
+
+@pytest.mark.parametrize("key", KEYS)
+def test_keys_have_one_order_in_memory_and_in_merges(ours, theirs, key):
+    """Batches of 1,000 rows make more runs than are merged at once."""
+    for direction, threads in (("ASC", 1), ("DESC NULLS FIRST", 3)):
+        sql = f"SELECT {key} AS k, n FROM spilling.t WHERE n < 120000 ORDER BY k {direction}, r, n"
+        answers = [ours(sql, max_threads=threads, **NO_DISK), spilled(ours, sql, max_threads=threads, max_block_size=1000, max_bytes_before_external_sort=1)]
+        assert [answer == theirs(sql) for answer in answers] == [True, True], sql
+
+
+@pytest.mark.parametrize("mib", [8, 1024])
+def test_equal_rows_keep_their_order(ours, mib):
+    """Through several passes over files, and through the merge of runs in memory."""
+    rows = "SELECT number % 3 AS k, number AS n FROM numbers(3000000) ORDER BY k"
+    sql = f"SELECT countIf(k * 1000000 + intDiv(n, 3) = rowNumberInAllBlocks()) FROM ({rows})"
+    assert ours(sql, max_threads=1, max_memory_usage=mib * MIB) == "3000000\n"
+
+
+@pytest.mark.parametrize("threads, mib", [(1, 48), (1, 100), (2, 64), (8, 100), (8, 256)])
+@pytest.mark.parametrize("rows", [
+    "SELECT n, v FROM spilling.skewed ORDER BY k, n",
+    "SELECT n, v FROM spilling.skewed ORDER BY k DESC, v",
+    "SELECT n, v FROM spilling.skewed ORDER BY k, n LIMIT 5000",
+])
+def test_a_sort_that_brings_its_wide_rows_together(ours, theirs, rows, threads, mib):
+    sql = f"SELECT n, cityHash64(v) FROM ({rows})"
+    # Without a LIMIT ClickHouse may leave the sort of a subquery out.
+    is_equal = spilled(ours, sql, max_threads=threads, max_memory_usage=mib * MIB) == theirs(rows.replace("n, v", "n, cityHash64(v)"))
+    assert is_equal
+
+
+@pytest.mark.parametrize("threads, mib", [(8, 128), (8, 256), (16, 512)])
+@pytest.mark.parametrize("groups", [
+    "SELECT repeat(toString(n), 20) AS k, count() FROM spilling.t GROUP BY k",
+    "SELECT hex(SHA256(toString(n))) AS k, n % 7 AS j, min(r), any(toString(n)) FROM spilling.t GROUP BY k, j",
+])
+def test_groups_are_spilled_by_many_threads(ours, theirs, groups, threads, mib):
+    sql = f"SELECT count(), sum(cityHash64(*)) FROM ({groups})"
+    assert spilled(ours, sql, max_threads=threads, max_memory_usage=mib * MIB) == theirs(sql)
