@@ -65,7 +65,7 @@ SHAPES = {
     "whole rows sorted": "SELECT * FROM {f} ORDER BY u FORMAT Null",
     "texts sorted": "SELECT id, s FROM {f} ORDER BY s FORMAT Null",
     "sorted by service and time": "SELECT k, t64, s FROM {f} ORDER BY k, t64 DESC FORMAT Null",
-    "sorted on disk": "SELECT id, s, j FROM {f} ORDER BY u, id SETTINGS max_memory_usage = 200000000, max_bytes_before_external_sort = 60000000, max_bytes_ratio_before_external_sort = 0 FORMAT Null",
+    "sorted on disk": "SELECT id, s, j FROM {f} ORDER BY u, id SETTINGS max_bytes_before_external_sort = 60000000, max_bytes_ratio_before_external_sort = 0 FORMAT Null",
     "operations sorted": f"SELECT sum(cityHash64(*)) FROM (SELECT * FROM {SPANS} ORDER BY r LIMIT 1 BY id % 1000)",
     "the first 5,000 operations": f"SELECT sum(cityHash64(*)) FROM (SELECT * FROM {SPANS} ORDER BY r LIMIT 5000)",
     "calls between operations": f"SELECT a.op, b.op, count() AS n FROM {SPANS} a JOIN {SPANS} b ON a.id = intDiv(b.id, 2) GROUP BY ALL ORDER BY n DESC, 1, 2 LIMIT 5",

@@ -1,6 +1,6 @@
 //! Blocks as they pass between formats and the engine.
 use olly_types::Result;
-use olly_types::batch::{fitting_rows, spread_bytes, used_bytes};
+use olly_types::batch::{fitting_rows, has_dictionary, spread_bytes, used_bytes};
 
 pub use olly_query::engine::{Block, Given};
 
@@ -34,7 +34,9 @@ pub fn parted(block: Block) -> (Block, Option<Block>) {
     // A rest that is not much more goes with them.
     let rows = if rows.saturating_mul(2) >= block.rows as u64 { block.rows } else { rows as usize };
     let spread = |from, to| block.columns.iter().map(|(_, _, a)| spread_bytes(a.as_ref(), from, to)).sum::<u64>();
-    let rows = fitting_rows(rows, LARGEST_PIECE, spread);
+    // Without dictionaries both measures are one, and each takes a look at all texts.
+    let fits = bytes <= LARGEST_PIECE && !block.columns.iter().any(|(_, _, a)| has_dictionary(a.data_type()));
+    let rows = if fits { rows } else { fitting_rows(rows, LARGEST_PIECE, spread) };
     if rows == block.rows {
         return (block, None);
     }

@@ -65,6 +65,20 @@ def test_equal_rows_keep_their_order(ours, mib):
     assert ours(sql, max_threads=1, max_memory_usage=mib * MIB) == "3000000\n"
 
 
+@pytest.mark.parametrize("rows", [
+    "SELECT intHash32(number) AS k FROM numbers(1000000)",
+    "SELECT intHash32(number) AS k, v FROM numbers(5000) AS a, (SELECT repeat(toString(number), 500000) AS v FROM numbers(1)) AS b",
+])
+def test_rows_that_are_narrow_or_share_their_text_need_no_disk(ours, rows):
+    ours(f"{rows} ORDER BY k FORMAT Null", max_memory_usage=100 * MIB, **NO_DISK)
+
+
+def test_texts_that_begin_with_each_other(ours):
+    """To compare all that is left of them for each seven bytes would take time by the cube of their number."""
+    lengths = ours("SELECT length(s) FROM (SELECT repeat('a', 15000 - number) AS s FROM numbers(15000) ORDER BY s)", max_execution_time=30)
+    assert lengths.split() == [str(n + 1) for n in range(15000)]
+
+
 @pytest.mark.parametrize("threads, mib", [(1, 48), (1, 100), (2, 64), (8, 100), (8, 256)])
 @pytest.mark.parametrize("rows", [
     "SELECT n, v FROM spilling.skewed ORDER BY k, n",

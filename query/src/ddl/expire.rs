@@ -132,7 +132,7 @@ impl Expiry<'_> {
         })?;
         changes.bring(env, &schema, &stored);
         let mut runs = Runs::new(env, &plan);
-        run::feed(&Arc::new(env.with_half_memory()), bound, &mut |batch| {
+        run::feed(env, bound, &mut |batch| {
             let (expired, groups) = runs.push(&batch)?;
             changes.add(&expired.project(&[0]).map_err(crate::expr::internal)?)?;
             groups.map_or(Ok(()), |groups| stays(&mut changes, &groups)).map(|()| true)

@@ -129,8 +129,7 @@ impl RowStream {
                 Ok(Some(block)) if block.rows == 0 => continue,
                 Ok(Some(block)) => {
                     self.counters.result_rows.fetch_add(block.rows as u64, Ordering::Relaxed);
-                    let bytes: u64 = block.columns.iter().map(|(_, _, a)| olly_types::batch::value_bytes(a)).sum();
-                    self.counters.result_bytes.fetch_add(bytes, Ordering::Relaxed);
+                    self.counters.result_bytes.fetch_add(block.bytes(), Ordering::Relaxed);
                     return Ok(Some(block));
                 }
                 Ok(None) => {

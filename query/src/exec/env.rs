@@ -177,10 +177,6 @@ impl QueryEnv {
             None => Arc::clone(self),
         }
     }
-    /// The same query with half of its memory for operators, for a caller that gathers their rows in the other half.
-    pub fn with_half_memory(&self) -> QueryEnv {
-        QueryEnv { memory: self.memory.child(self.memory.name(), self.memory.limit() / 2), ..self.again() }
-    }
     /// The same query with `max_threads` 1.
     pub fn on_one_thread(&self) -> Result<QueryEnv> {
         let mut env = self.as_seen();

@@ -150,6 +150,11 @@ pub fn ahead(bytes: usize) -> Result<()> {
     })
 }
 
+/// Whether this thread is inside of an evaluation. Outside of one nothing is held, and nobody need reckon how much.
+pub fn is_entered() -> bool {
+    CURRENT.with_borrow(|all| !all.is_empty())
+}
+
 /// Holds `bytes` of a value that is there already.
 ///
 /// # Errors

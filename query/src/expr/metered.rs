@@ -125,7 +125,9 @@ pub fn cast(array: &dyn Array, to: &DataType) -> std::result::Result<ArrayRef, A
 /// [`arrow::compute::interleave`] with short dictionaries, or the meter's error.
 #[allow(clippy::disallowed_methods)]
 pub fn interleave(arrays: &[&dyn Array], picks: &[(usize, usize)]) -> std::result::Result<ArrayRef, ArrowError> {
-    ask_for_arrow(copies::interleaved(arrays, picks))?;
+    if meter::is_entered() {
+        ask_for_arrow(copies::interleaved(arrays, picks))?;
+    }
     let made = arrow::compute::interleave(arrays, picks)?;
     olly_types::batch::with_short_dictionaries(&made).map_err(|e| ArrowError::ExternalError(Box::new(e)))
 }

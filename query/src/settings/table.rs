@@ -285,7 +285,7 @@ pub const SETTINGS: &[Setting] = &[
     row("max_ast_elements", UInt, "UInt64", "50000", Works, "The maximum number of elements in a query syntactic tree"),
     row("max_block_size", UInt, "NonZeroUInt64", "65409", Works, "In ClickHouse, data is processed by blocks, which are sets of column parts"),
     row("max_bytes_before_external_group_by", UInt, "UInt64", "0", Accepted, "Cloud default value: half the memory amount per replica"),
-    row("max_bytes_before_external_sort", UInt, "UInt64", "0", Works, "Cloud default value: half the memory amount per replica"),
+    row("max_bytes_before_external_sort", UInt, "UInt64", "0", Works, "Bytes of rows from which on a sort spills to disk, although its query has memory left"),
     row("max_bytes_in_distinct", UInt, "UInt64", "0", Works, "The maximum number of bytes of the state (in uncompressed bytes) in memory, which"),
     row("max_bytes_in_join", UInt, "UInt64", "0", Works, "The maximum size in bytes of the right-side data structure (typically a hash"),
     row("max_bytes_in_set", UInt, "UInt64", "0", Works, "The maximum number of bytes (of uncompressed data) used by a set in the IN clause"),

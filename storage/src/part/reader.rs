@@ -314,12 +314,10 @@ impl PartReader {
         let dict = self.hold(column, holds)?.map.clone().ok_or_else(|| Error::damaged("map keys", "none"))?;
         // Values of each key, and where the next one is.
         let mut counts: Vec<usize> = vec![0; dict.keys.len()];
-        let keys_of = |shape: Option<&u32>| shape.and_then(|s| dict.shapes.get(*s as usize)).map_or(&[][..], |s| s);
-        let runs = || shape.chunk_by(|a, b| a == b).map(|run| (keys_of(run.first()), run.len()));
-        for (keys, rows) in runs() {
-            for k in keys {
+        for s in &shape {
+            for k in dict.shapes.get(*s as usize).map(|s| &s[..]).unwrap_or_default() {
                 if let Some(c) = counts.get_mut(*k as usize) {
-                    *c += rows;
+                    *c += 1;
                 }
             }
         }
@@ -357,14 +355,16 @@ impl PartReader {
                 return self.at(page, Err(Error::damaged("values of every key of the rows", "fewer")));
             }
         }
+        // Apart: the load of a pair would wait for the store to its half.
+        let (array_of, mut next): (Vec<usize>, Vec<usize>) = next.into_iter().unzip();
         let mut picks = Vec::with_capacity(arrays.iter().map(|values| values.len()).sum());
         let mut start = Vec::with_capacity(shape.len());
-        for keys in runs().flat_map(|(keys, rows)| std::iter::repeat_n(keys, rows)) {
+        for s in &shape {
             start.push(picks.len() as u32);
-            for k in keys {
-                if let Some((array, at)) = next.get_mut(*k as usize) {
-                    // Not as one pair: to load that would wait for the store to its half.
-                    picks.push((*array, std::mem::replace(at, *at + 1)));
+            for k in dict.shapes.get(*s as usize).map(|s| &s[..]).unwrap_or_default() {
+                if let Some((array, at)) = array_of.get(*k as usize).zip(next.get_mut(*k as usize)) {
+                    picks.push((*array, *at));
+                    *at += 1;
                 }
             }
         }

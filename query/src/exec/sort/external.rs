@@ -6,18 +6,19 @@
 //! Invariant: runs stand in the order in which their rows came. To spill asks for no memory, but for rows that are wider than a batch.
 
 use super::Sort;
-use super::gather::{coalesced, gathered, sliced};
+use super::gather::{coalesced, gathered, line_up, sliced};
 use super::keys::{BATCH_ROWS, Keyed, in_order};
 use super::merge::merged;
 use crate::exec::begun::Batches;
 use crate::exec::held::{changed, shortened, with_own_elements};
 use crate::exec::own::owned;
 use crate::exec::spill::READ_BYTES;
-use crate::expr::internal;
+use crate::expr::{copies, internal};
 use crate::plan::udf::to_df;
 use arrow::array::{ArrayRef, RecordBatch};
 use arrow::datatypes::{DataType, FieldRef, Schema, SchemaRef};
 use datafusion::common::Result as DfResult;
+use datafusion::common::utils::memory::RecordBatchMemoryCounter;
 use datafusion::execution::TaskContext;
 use datafusion::execution::runtime_env::RuntimeEnv;
 use datafusion::physical_plan::SpillManager;
@@ -31,8 +32,9 @@ use std::sync::Arc;
 const SPILL_SHARE: u64 = 3;
 /// One part in so many is for the partitions of a sort whatever others hold, or its runs would be single batches.
 const LEAST_SHARE: u64 = 8;
-/// Of [`Keyed::row_bytes`]. A run is put in order without a look at the query's end, and has some two million rows at most.
-const RUN_BYTES: u64 = 128 << 20;
+/// Most of a run, the bytes by [`Keyed::row_bytes`]: its thread does nothing else while it is put in order.
+const RUN_ROWS: usize = 2 << 20;
+const RUN_BYTES: u64 = 512 << 20;
 
 /// The rows of `input` in order.
 pub(super) fn sorted(sort: &Arc<Sort>, input: Batches, context: &TaskContext) -> DfResult<Batches> {
@@ -47,8 +49,7 @@ pub(super) fn sorted(sort: &Arc<Sort>, input: Batches, context: &TaskContext) ->
         most: if asked == 0 { u64::MAX } else { asked / sort.partitions },
         spilled: Vec::new(),
         kept: Vec::new(),
-        unsorted: Vec::new(),
-        unsorted_bytes: 0,
+        unsorted: Unsorted::default(),
         held: sort.env.memory.empty(),
     };
     let alone = move |batch: DfResult<RecordBatch>| owned(shortened(recoded(&batch?, &plain, unpacked)?)?);
@@ -95,6 +96,32 @@ impl Run {
     }
 }
 
+/// The rows of the next run.
+#[derive(Default)]
+struct Unsorted {
+    batches: Vec<Keyed>,
+    /// Counts a buffer once, however many batches share it.
+    buffers: RecordBatchMemoryCounter,
+    /// Sums over the batches.
+    rows: usize,
+    row_bytes: u64,
+    key_bytes: u64,
+}
+
+impl Unsorted {
+    /// Answers the bytes that it takes more.
+    fn push(&mut self, keyed: Keyed) -> u64 {
+        // Once they are in order, rows share nothing but texts.
+        let own = keyed.batch.columns().iter().map(|column| copies::whole(column.as_ref())).sum();
+        let more = self.buffers.count_batch(&keyed.batch).max(own) as u64 + keyed.key_bytes;
+        self.rows += keyed.batch.num_rows();
+        self.row_bytes += keyed.row_bytes.iter().sum::<u64>();
+        self.key_bytes += keyed.key_bytes;
+        self.batches.push(keyed);
+        more
+    }
+}
+
 struct Sorter {
     sort: Arc<Sort>,
     /// Without dictionaries.
@@ -104,9 +131,7 @@ struct Sorter {
     most: u64,
     spilled: Vec<Run>,
     kept: Vec<Run>,
-    /// The rows of the next run, and the sum of their [`Keyed::row_bytes`].
-    unsorted: Vec<Keyed>,
-    unsorted_bytes: u64,
+    unsorted: Unsorted,
     /// For the runs that are kept and for the unsorted rows.
     held: Reservation,
 }
@@ -114,36 +139,40 @@ struct Sorter {
 impl Sorter {
     async fn add(&mut self, batch: RecordBatch) -> DfResult<()> {
         self.sort.env.cancel.check().map_err(to_df)?;
-        let keyed = self.sort.keys.of(batch)?;
+        let more = self.unsorted.push(self.sort.keys.of(batch)?);
         // A batch that is refused is there all the same, and is spilled with the others.
-        let fits = self.held.grow(keyed.batch.get_array_memory_size() as u64 + keyed.key_bytes).is_ok();
-        self.unsorted_bytes += keyed.row_bytes.iter().sum::<u64>();
-        self.unsorted.push(keyed);
-        if !fits || self.should_spill() {
-            self.spill().await?;
-        } else if self.unsorted_bytes >= RUN_BYTES {
+        if self.held.grow(more).is_err() || self.held.bytes() - self.unsorted.key_bytes > self.most {
+            return self.spill().await;
+        }
+        let is_short = self.is_memory_short();
+        // Narrow rows take less than it takes to put them in order: to do so makes room.
+        if is_short && self.unsorted.key_bytes < self.held.bytes() / 2 {
+            return self.spill().await;
+        }
+        if is_short || self.unsorted.rows >= RUN_ROWS || self.unsorted.row_bytes >= RUN_BYTES {
             self.end_run()?;
             tokio::task::yield_now().await;
         }
         Ok(())
     }
 
-    fn should_spill(&self) -> bool {
-        let (memory, own) = (&self.sort.env.memory, self.held.bytes());
-        let is_short = memory.used() > memory.limit() / SPILL_SHARE;
-        own > self.most || is_short && own > memory.limit() / LEAST_SHARE / self.sort.partitions
+    fn is_memory_short(&self) -> bool {
+        let memory = &self.sort.env.memory;
+        memory.used() > memory.limit() / SPILL_SHARE
+            && self.held.bytes() > memory.limit() / LEAST_SHARE / self.sort.partitions
     }
 
-    /// Makes a run of the unsorted rows. They stay where they are, and their keys go.
+    /// Makes a run of the unsorted rows. Their keys go.
     fn end_run(&mut self) -> DfResult<()> {
-        let unsorted = std::mem::take(&mut self.unsorted);
-        self.unsorted_bytes = 0;
-        let picks = in_order(&unsorted.iter().map(|keyed| (keyed, 0..keyed.batch.num_rows())).collect::<Vec<_>>())?;
+        let Unsorted { batches, key_bytes, .. } = std::mem::take(&mut self.unsorted);
+        let all: Vec<_> = batches.iter().map(|keyed| (keyed, 0..keyed.batch.num_rows())).collect();
+        let mut picks = in_order(&all, &self.sort.env.cancel)?;
         let Some(widest_row) = picks.iter().map(|pick| u64::from(pick.bytes)).max() else { return Ok(()) };
-        let freed = unsorted.iter().map(|keyed| keyed.key_bytes).sum::<u64>() - size_of_val(&picks[..]) as u64;
-        self.held.force(self.held.bytes().saturating_sub(freed));
-        let rows = gathered(&self.sort, unsorted.into_iter().map(|keyed| keyed.batch).collect(), picks);
-        self.kept.push(Run { rows, widest: widest_row.max(self.sort.batch_bytes()) });
+        let mut batches: Vec<RecordBatch> = batches.into_iter().map(|keyed| keyed.batch).collect();
+        line_up(&self.sort, &mut batches, &mut picks)?;
+        self.held.force(self.held.bytes().saturating_sub(key_bytes - size_of_val(&picks[..]) as u64));
+        self.kept
+            .push(Run { rows: gathered(&self.sort, batches, picks), widest: widest_row.max(self.sort.batch_bytes()) });
         Ok(())
     }
 
@@ -176,7 +205,9 @@ impl Sorter {
 
     /// Merges spilled runs with their neighbours until all can be merged at once. Two always can.
     async fn make_runs_fewer(&mut self) -> DfResult<()> {
-        let (room, mut all) = (self.sort.merge_bytes(), self.spilled.iter().map(Run::merge_bytes).sum::<u64>());
+        let free = self.sort.env.memory.limit().saturating_sub(self.sort.env.memory.used());
+        let room = self.sort.merge_bytes().min(free / 2 / self.sort.partitions);
+        let mut all: u64 = self.spilled.iter().map(Run::merge_bytes).sum();
         while all > room && self.spilled.len() > 2 {
             let mut rest = std::mem::take(&mut self.spilled).into_iter().peekable();
             while all > room && rest.len() >= 2 {

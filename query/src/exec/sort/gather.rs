@@ -21,7 +21,7 @@ const ROWS: usize = 8192;
 const SMALL: u64 = 64 << 10;
 
 /// The picked rows of some batches, which are copied as they are asked for.
-pub(super) fn gathered(sort: &Arc<Sort>, batches: Vec<RecordBatch>, picks: Vec<Pick>) -> Batches {
+pub(super) fn gathered(sort: &Sort, batches: Vec<RecordBatch>, picks: Vec<Pick>) -> Batches {
     let (env, most_rows, most_bytes) = (Arc::clone(&sort.env), batch_rows(&sort.env).max(ROWS), sort.batch_bytes());
     let mut given = 0;
     let parts = std::iter::from_fn(move || {
@@ -36,6 +36,22 @@ pub(super) fn gathered(sort: &Arc<Sort>, batches: Vec<RecordBatch>, picks: Vec<P
         Some(env.cancel.check().map_err(to_df).and_then(|()| rows_at(&batches, &places)))
     });
     stream::iter(parts).boxed()
+}
+
+/// Gives the rows of each batch the order of their picks, which are of all rows. One batch is in the processor's cache meanwhile; to
+/// gather rows from anywhere in a run would miss it for each value.
+pub(super) fn line_up(sort: &Sort, batches: &mut [RecordBatch], picks: &mut [Pick]) -> DfResult<()> {
+    let mut orders: Vec<Vec<u16>> = batches.iter().map(|batch| Vec::with_capacity(batch.num_rows())).collect();
+    for pick in picks {
+        let order = &mut orders[pick.place().0];
+        order.push(std::mem::replace(&mut pick.row, order.len() as u16));
+    }
+    for (batch, order) in batches.iter_mut().zip(orders) {
+        sort.env.cancel.check().map_err(to_df)?;
+        let places: Vec<_> = order.into_iter().map(|row| (0, usize::from(row))).collect();
+        *batch = rows_at(std::slice::from_ref(batch), &places)?;
+    }
+    Ok(())
 }
 
 /// `places`: of at least one row, each a batch and the row in it.

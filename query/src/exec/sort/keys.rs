@@ -6,6 +6,7 @@
 //! Invariant: the order is Arrow's (floats by their total order), and equal rows keep theirs.
 
 use crate::exec::held::with_own_elements;
+use crate::expr::CancelToken;
 use crate::func::num::bits;
 use crate::plan::udf::to_df;
 use arrow::array::{ArrayRef, AsArray, BinaryViewArray, RecordBatch};
@@ -23,6 +24,8 @@ pub(super) const BATCH_ROWS: usize = 1 << u16::BITS;
 const PER_ROW: u64 = (size_of::<u64>() + 3 * size_of::<Entry>() / 2) as u64;
 /// Bytes of a text in a word. The lowest byte tells how many the text has left, up to one more than these.
 const WORD_BYTES: usize = 7;
+/// Bytes of texts in which a common prefix is looked for at first.
+const WINDOW: usize = 128;
 /// So few rows that tie are compared by their keys.
 const FEW: usize = 8;
 
@@ -158,7 +161,7 @@ impl Keyed {
 #[derive(Clone, Copy)]
 pub(super) struct Pick {
     batch: u16,
-    row: u16,
+    pub(super) row: u16,
     /// Of [`Keyed::row_bytes`].
     pub(super) bytes: u32,
 }
@@ -185,7 +188,7 @@ struct Ties {
 }
 
 /// These rows of each batch, in order. Where those of each are sorted already, they are merged: the standard library finds runs.
-pub(super) fn in_order(rows: &[(&Keyed, Range<usize>)]) -> DfResult<Vec<Pick>> {
+pub(super) fn in_order(rows: &[(&Keyed, Range<usize>)], cancel: &CancelToken) -> DfResult<Vec<Pick>> {
     if rows.len() > BATCH_ROWS || rows.iter().any(|(_, rows)| rows.end > BATCH_ROWS) {
         return Err(DataFusionError::Internal("too many rows are sorted at once".into()));
     }
@@ -199,6 +202,7 @@ pub(super) fn in_order(rows: &[(&Keyed, Range<usize>)]) -> DfResult<Vec<Pick>> {
     // No recursion: a text may have a million words.
     let mut open = vec![Ties { entries: 0..entries.len(), key: 0, depth: 0 }];
     while let Some(ties) = open.pop() {
+        cancel.check().map_err(to_df)?;
         sort_by_word(&batches, &mut entries[ties.entries.clone()], &ties, &mut open);
     }
     Ok(entries.iter().map(|entry| entry.pick).collect())
@@ -231,17 +235,26 @@ fn sort_by_word(batches: &[&Keyed], entries: &mut [Entry], ties: &Ties, open: &m
     }
 }
 
-/// Bytes with which all these texts begin.
-fn common_prefix<'a>(mut texts: impl Iterator<Item = &'a [u8]>) -> usize {
-    let mut common = texts.next().unwrap_or_default();
-    while !common.is_empty()
-        && let Some(text) = texts.next()
-    {
-        if !text.starts_with(common) {
-            common = &common[..common.iter().zip(text).take_while(|(a, b)| a == b).count()];
+/// Bytes with which all these texts begin. They are read in windows that double, so that none is read much further than that: the last
+/// text may be the first to differ.
+fn common_prefix<'a>(texts: impl Iterator<Item = &'a [u8]> + Clone) -> usize {
+    let mut known = 0usize;
+    loop {
+        let window = known.max(WINDOW);
+        let mut rests = texts.clone().map(|text| &text[known..text.len().min(known + window)]);
+        let mut common = rests.next().unwrap_or_default();
+        while !common.is_empty()
+            && let Some(rest) = rests.next()
+        {
+            if !rest.starts_with(common) {
+                common = &common[..common.iter().zip(rest).take_while(|(a, b)| a == b).count()];
+            }
+        }
+        known += common.len();
+        if common.len() < window {
+            return known;
         }
     }
-    common.len()
 }
 
 #[cfg(test)]
@@ -265,7 +278,7 @@ mod tests {
     fn columns() -> Vec<ArrayRef> {
         // They end before, at and behind the ends of words, and some differ in zeros alone.
         let ends = |n: usize| [&[][..], &[0], &[0, 0], &[255]].map(|end| [&vec![b'a'; n][..], end].concat());
-        let texts: Vec<Vec<u8>> = [0, 5, 6, 7, 8, 13, 14, 40].into_iter().flat_map(ends).collect();
+        let texts: Vec<Vec<u8>> = [0, 5, 6, 7, 8, 13, 128, 300].into_iter().flat_map(ends).collect();
         let floats = [f64::NEG_INFINITY, -2.5, -1.0, -0.0, 0.0, 1.0, f64::INFINITY, f64::NAN, -f64::NAN];
         let values = Arc::new(BinaryViewArray::from_iter_values(&texts));
         vec![
@@ -291,7 +304,7 @@ mod tests {
             let order = LexOrdering::new([key(n / each), key(n % each)]).unwrap();
             let keys = Keys::new(&order, &all.schema()).unwrap();
             let [a, b] = [0, ROWS / 2].map(|from| keys.of(all.slice(from, ROWS / 2)).unwrap());
-            let ours = in_order(&[(&a, 3..ROWS / 2), (&b, 0..ROWS / 2)]).unwrap();
+            let ours = in_order(&[(&a, 3..ROWS / 2), (&b, 0..ROWS / 2)], &CancelToken::default()).unwrap();
             let ours: Vec<usize> =
                 ours.into_iter().map(Pick::place).map(|(batch, row)| batch * ROWS / 2 + row).collect();
             let columns: Vec<_> = order.iter().map(|key| key.evaluate_to_sort_column(&all).unwrap()).collect();

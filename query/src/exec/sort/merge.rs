@@ -99,7 +99,7 @@ impl Merge {
             rows.push((&cursor.keyed, start..end));
         }
         let batches = rows.iter().map(|(keyed, _)| keyed.batch.clone()).collect();
-        let sorted = gathered(&self.sort, batches, in_order(&rows)?);
+        let sorted = gathered(&self.sort, batches, in_order(&rows, &self.sort.env.cancel)?);
         Ok(Some((sorted, self)))
     }
 }

@@ -146,6 +146,7 @@ impl ExecutionPlan for OrderExec {
         let rows = |partition| self.input.execute(partition, Arc::clone(&context));
         match self.step {
             Step::Sort => sort.sorted(rows(partition)?.boxed(), self.limit, &context),
+            Step::Merge if sort.partitions == 1 => Ok(sort.blocks(gather::limited(rows(0)?.boxed(), self.limit))),
             Step::Merge => {
                 // Each in a task of its own, a batch ahead.
                 let started = |n| Ok(gather::sliced(spawn_buffered(rows(n)?, 1).boxed(), keys::BATCH_ROWS));
