@@ -3,6 +3,7 @@ import functools
 
 import pytest
 
+from lib.holds import with_processors
 from lib.server import QueryError, Server
 
 MIB = 1 << 20
@@ -24,7 +25,8 @@ KEYS = [
 
 @pytest.fixture(scope="module")
 def ours(tmp_path_factory):
-    server = Server(tmp_path_factory.mktemp("spilling") / "data", "--memory", "2GiB").start()
+    folder = tmp_path_factory.mktemp("spilling")
+    server = Server(folder / "data", "--memory", "2GiB", env=with_processors(folder, 16)).start()
     try:
         for sql in TABLES:
             server.query(sql)

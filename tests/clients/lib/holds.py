@@ -80,6 +80,23 @@ def preloaded(library, source):
     return {"LD_PRELOAD": str(library)}
 
 
+PROCESSORS = """
+#define _GNU_SOURCE
+#include <sched.h>
+
+int sched_getaffinity(pid_t pid, size_t size, cpu_set_t *set) {
+    CPU_ZERO_S(size, set);
+    for (int i = 0; i < %d; i++) CPU_SET_S(i, size, set);
+    return 0;
+}
+"""
+
+
+def with_processors(folder, count):
+    """The environment of a server that starts threads for so many processors, unless its cgroup has a quota of fewer."""
+    return preloaded(folder / "processors.so", PROCESSORS % count)
+
+
 CLOCK = """
 #include <fcntl.h>
 #include <sys/mman.h>
