@@ -97,8 +97,8 @@ impl Watch {
         self.look();
     }
 
-    /// Freed pages back to the system, also where that was done a moment ago: a sort that spills frees half of its query's memory
-    /// within that moment. The budget does not tell of it, for the sort gives its reservation back before it writes its rows.
+    /// Freed pages back to the system, also where that was done a moment ago: a sort that spills frees a third of its query's memory
+    /// within that moment.
     fn purge(&self) {
         // Who finds another at it waits for what comes of it.
         let _alone = self.purging.lock();

@@ -25,7 +25,7 @@ from clickhouse_driver import Client, errors
 
 from lib.holds import held_file
 from lib.load import Request, logs
-from lib.memory import Peak
+from lib.memory import NOTHING_KEPT, Peak
 from lib.server import QueryError
 from lib.wait import until
 
@@ -191,8 +191,8 @@ def test_bombs_of_http(server, db, encoding):
 
 
 @pytest.mark.parametrize("encoding", ["gzip", "zstd"])
-def test_bombs_of_otlp(server, encoding):
-    bomb = BOMBS[encoding]()
+def test_bombs_of_otlp(own, encoding):
+    server, bomb = own(env=NOTHING_KEPT).start(), BOMBS[encoding]()
     before = Peak(server.pid)
     with concurrent.futures.ThreadPoolExecutor(4) as pool:
         done = [f.result() for f in [pool.submit(post_otlp, server, bomb, **{"Content-Encoding": encoding}) for _ in range(8)]]

@@ -10,6 +10,7 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 
+from lib.holds import with_processors
 from lib.server import QueryError, Server
 from test_hostile import BUDGET_MIB, PEAK_MIB
 
@@ -149,7 +150,8 @@ BODIES = {
 
 @pytest.fixture(scope="module")
 def shared(tmp_path_factory):
-    server = Server(tmp_path_factory.mktemp("bodies") / "data", "--memory", f"{BUDGET_MIB}MiB").start()
+    folder = tmp_path_factory.mktemp("bodies")
+    server = Server(folder / "data", "--memory", f"{BUDGET_MIB}MiB", env=with_processors(folder, 16)).start()
     yield server
     server.end()
 

@@ -13,7 +13,7 @@ import pytest
 
 from lib.heavy import FILL, HEAVY, TABLE
 from lib.holds import hooked
-from lib.memory import Peak, resident
+from lib.memory import NOTHING_KEPT, Peak, resident
 from lib.server import QueryError, Server
 from lib.stored import of_groups
 from lib.wait import until
@@ -32,8 +32,6 @@ MIB = 1 << 20
 TOO_MUCH = {"groupArray, one group", "groupUniqArray", "uniqExact", "quantileExact", "topK", "splitByChar", "arraySort by hash", "arrayConcat"}
 # Take longer than the deadline in a debug build.
 LONG = {"GROUP BY 1e9 numbers", "arrayDistinct, rows"}
-
-NOTHING_KEPT = {"_RJEM_MALLOC_CONF": "background_thread:true,dirty_decay_ms:0,muzzy_decay_ms:0"}
 
 
 @pytest.fixture(scope="module")

@@ -355,16 +355,14 @@ impl PartReader {
                 return self.at(page, Err(Error::damaged("values of every key of the rows", "fewer")));
             }
         }
-        // Apart: the load of a pair would wait for the store to its half.
-        let (array_of, mut next): (Vec<usize>, Vec<usize>) = next.into_iter().unzip();
-        let mut picks = Vec::with_capacity(arrays.iter().map(|values| values.len()).sum());
+        let mut picks = Vec::new();
         let mut start = Vec::with_capacity(shape.len());
         for s in &shape {
             start.push(picks.len() as u32);
             for k in dict.shapes.get(*s as usize).map(|s| &s[..]).unwrap_or_default() {
-                if let Some((array, at)) = array_of.get(*k as usize).zip(next.get_mut(*k as usize)) {
-                    picks.push((*array, *at));
-                    *at += 1;
+                if let Some(n) = next.get_mut(*k as usize) {
+                    picks.push(*n);
+                    n.1 += 1;
                 }
             }
         }

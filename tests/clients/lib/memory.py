@@ -1,6 +1,9 @@
 """What a process holds, as the kernel counts it."""
 import re
 
+# The environment of a server whose allocator gives freed pages back at once. Else it keeps them for a second, the more the more processors it has.
+NOTHING_KEPT = {"_RJEM_MALLOC_CONF": "background_thread:true,dirty_decay_ms:0,muzzy_decay_ms:0"}
+
 
 def _status(pid, key):
     with open(f"/proc/{pid}/status", encoding="ascii") as file:

@@ -6,8 +6,9 @@ use crate::budget::{Exceeded, Reservation};
 use crate::error::Result;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
-/// What builders take without asking: an ordinary block, which its reader counts when it is read.
-const UNASKED: u64 = 16 << 20;
+/// Most that is asked for the buffers that were outgrown, which stay with the process for a while. Each processor may be reading a block,
+/// but few at once find memory for more than this.
+const OUTGROWN: u64 = 16 << 20;
 
 /// What the builders of one block share ([`super::ColumnBuilder::within`]). The default has no bound.
 #[derive(Clone, Debug, Default)]
@@ -45,11 +46,11 @@ impl Shared {
 impl Room {
     /// Of the memory that a reservation of nothing is of; None: without a bound.
     pub fn new(memory: Option<Reservation>) -> Room {
-        memory.map(|held| Room::asking(held, |bytes| bytes.saturating_sub(UNASKED))).unwrap_or_default()
+        memory.map(|held| Room::asking(held, |bytes| bytes.saturating_add(bytes.min(OUTGROWN)))).unwrap_or_default()
     }
 
     /// For readers of which any number are in the midst of a row at once, so that together they take all that they are given. They
-    /// ask from the first byte on, and for as much again: the buffers that were outgrown stay with the process for a while.
+    /// ask for all buffers that were outgrown.
     pub fn among_many(memory: Reservation) -> Room {
         Room::asking(memory, |bytes| bytes.saturating_mul(2))
     }
@@ -121,13 +122,13 @@ mod tests {
 
     #[test]
     fn an_array_asks_before_it_grows() {
-        let budget = Budget::root(20 << 20);
+        let budget = Budget::root(50 << 20);
         let room = Room::new(Some(budget.empty()));
         let mut column = ColumnBuilder::new(&Type::parse("Array(Tuple(UInt8, FixedString(1048575)))").unwrap());
         column.within(&room);
-        for n in 1..=32 {
+        for n in 1..=32u64 {
             column.next_item().unwrap().append_default();
-            assert_eq!(budget.used(), if n > 16 { 16 << 20 } else { 0 });
+            assert_eq!(budget.used(), if n > 16 { 48 << 20 } else { n.next_power_of_two() << 21 });
         }
         assert!(room.check().is_ok());
         assert_eq!(column.next_item().unwrap_err().code, Code::MemoryLimitExceeded);
