@@ -316,7 +316,7 @@ def test_spilling_on_a_full_disk_is_an_error_of_that_query(own, disk, capsys):
     inside = pathlib.Path(f"/proc/{pid}/root{folder}")
     make_table(server)
     fill(inside / "filler", leave=40 << 20)
-    sort = "SELECT number, repeat(toString(number), 50) AS s FROM numbers(100000000) ORDER BY s"
+    sort = "SELECT number, randomPrintableASCII(300) AS s FROM numbers(100000000) ORDER BY s"
     code, took = run(server, sql=sort, max_execution_time=30, max_memory_usage=64_000_000)
     assert code == 243, (code, took)
     assert server.query("SELECT 1").strip() == "1" and server.process.poll() is None

@@ -1,5 +1,7 @@
 """Sorts and aggregations of more rows than their memory holds, on one thread and on many: the answers are chDB's, which has no limit."""
+import contextlib
 import functools
+import socket
 
 import pytest
 
@@ -46,7 +48,7 @@ def theirs(peer):
 def spilled(ours, sql, **settings):
     """The answer to a query that cannot do without the disk."""
     with pytest.raises(QueryError, match="temporary files"):
-        ours(sql, **settings, **NO_DISK)
+        ours(sql, **settings | NO_DISK)
     return ours(sql, **settings)
 
 
@@ -73,6 +75,23 @@ def test_equal_rows_keep_their_order(ours, mib):
 ])
 def test_rows_that_are_narrow_or_share_their_text_need_no_disk(ours, rows):
     ours(f"{rows} ORDER BY k FORMAT Null", max_memory_usage=100 * MIB, **NO_DISK)
+
+
+def test_the_copies_of_a_shared_text_take_little_of_the_disk(ours):
+    """They are 250 MB."""
+    sql = "SELECT number, repeat('x', 5000) FROM numbers(50000) ORDER BY intHash64(number) FORMAT Null"
+    spilled(ours, sql, max_bytes_before_external_sort=100_000, max_temporary_data_on_disk_size_for_query=10 * MIB)
+
+
+def test_many_small_runs_become_few_files(own, tmp_path):
+    """Some 700 runs. A sort keeps its files while nobody reads its rows."""
+    sql = "SELECT number, repeat('x', 100) FROM numbers(700000) ORDER BY number % 1000"
+    with contextlib.closing(own().start().client()) as client:
+        client.send(sql, max_block_size=1000, max_bytes_before_external_sort=1)
+        assert client.connection.sock.recv(12, socket.MSG_PEEK) == b"HTTP/1.1 200"
+        assert 2 <= sum(path.is_file() for path in (tmp_path / "data" / "tmp" / "spill").rglob("*")) < 300
+        is_equal = list(map(int, client.receive().split()[::2])) == sorted(range(700000), key=lambda n: n % 1000)
+    assert is_equal
 
 
 def test_texts_that_begin_with_each_other(ours):

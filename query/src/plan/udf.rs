@@ -77,8 +77,9 @@ pub(crate) const SPILL_LIMIT: &str = "used disk space during the spilling";
 /// Memory, or the disk for what was spilled, is used up.
 fn exhausted(text: &str) -> olly_types::Error {
     use olly_types::{Code, Error};
-    if text.contains(SPILL_LIMIT) {
-        return Error::new(Code::TooManyRowsOrBytes, format!("Limit for temporary files size exceeded: {text}"));
+    if let Some((_, rest)) = text.split_once(SPILL_LIMIT) {
+        let text = format!("Limit for temporary files size exceeded: the {SPILL_LIMIT}{rest}");
+        return Error::new(Code::TooManyRowsOrBytes, text);
     }
     // DataFusion's errors are texts: what others hold of the process' memory will be free again.
     if text.contains(&format!("({})", olly_types::budget::PROCESS)) {

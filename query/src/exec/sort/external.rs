@@ -3,7 +3,7 @@
 //!
 //! Rows have their dictionaries unpacked meanwhile, or each batch would get those of all (`types/src/batch/gathering.rs`).
 //!
-//! Invariant: runs stand in the order in which their rows came. To spill asks for no memory, but for rows that are wider than a batch.
+//! Invariant: runs stand in the order in which their rows came. To write those in memory asks for no more of it, but for rows that are wider than a batch.
 
 use super::Sort;
 use super::gather::{coalesced, gathered, line_up, sliced};
@@ -17,8 +17,9 @@ use crate::expr::{copies, internal};
 use crate::plan::udf::to_df;
 use arrow::array::{ArrayRef, RecordBatch};
 use arrow::datatypes::{DataType, FieldRef, Schema, SchemaRef};
-use datafusion::common::Result as DfResult;
+use datafusion::common::config::SpillCompression;
 use datafusion::common::utils::memory::RecordBatchMemoryCounter;
+use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::execution::TaskContext;
 use datafusion::execution::runtime_env::RuntimeEnv;
 use datafusion::physical_plan::SpillManager;
@@ -35,6 +36,8 @@ const LEAST_SHARE: u64 = 8;
 /// Most of a run, the bytes by [`Keyed::row_bytes`]: its thread does nothing else while it is put in order.
 const RUN_ROWS: usize = 2 << 20;
 const RUN_BYTES: u64 = 512 << 20;
+/// So many spilled runs become one of the next tier. With next to no memory each batch is a run, and files would take all inodes.
+const TIER_RUNS: usize = 256;
 
 /// The rows of `input` in order.
 pub(super) fn sorted(sort: &Arc<Sort>, input: Batches, context: &TaskContext) -> DfResult<Batches> {
@@ -129,7 +132,8 @@ struct Sorter {
     runtime: Arc<RuntimeEnv>,
     /// Its part of `max_bytes_before_external_sort`.
     most: u64,
-    spilled: Vec<Run>,
+    /// By tiers, of which the last has the earliest rows.
+    spilled: Vec<Vec<Run>>,
     kept: Vec<Run>,
     unsorted: Unsorted,
     /// For the runs that are kept and for the unsorted rows.
@@ -179,17 +183,30 @@ impl Sorter {
     /// Writes all rows that are in memory.
     async fn spill(&mut self) -> DfResult<()> {
         self.end_run()?;
+        let mut written = Vec::new();
         for run in std::mem::take(&mut self.kept) {
-            self.write(run).await?;
+            written.push(self.written(run).await?);
         }
         self.held.force(0);
+        for tier in 0..self.spilled.len() {
+            self.spilled[tier].append(&mut written);
+            if self.spilled[tier].len() < TIER_RUNS {
+                return Ok(());
+            }
+            let full = std::mem::take(&mut self.spilled[tier]);
+            let run = self.merged_from_files(full).await?;
+            written.push(self.written(run).await?);
+        }
+        self.spilled.push(written);
         Ok(())
     }
 
-    /// Adds a run to those that are spilled.
-    async fn write(&mut self, mut run: Run) -> DfResult<()> {
+    /// The run in a file.
+    async fn written(&mut self, mut run: Run) -> DfResult<Run> {
         let metrics = SpillMetrics::new(&ExecutionPlanMetricsSet::new(), 0);
-        let files = SpillManager::new(Arc::clone(&self.runtime), metrics, Arc::clone(&self.schema));
+        // Compressed, as ClickHouse's are: each row gets a copy of the texts that it shares with others.
+        let files = SpillManager::new(Arc::clone(&self.runtime), metrics, Arc::clone(&self.schema))
+            .with_compression_type(SpillCompression::Lz4Frame);
         let mut file = files.create_in_progress_file("sort")?;
         while let Some(batch) = run.rows.try_next().await? {
             let beyond = batch.columns().iter().map(value_bytes).sum::<u64>().saturating_sub(self.sort.batch_bytes());
@@ -197,19 +214,17 @@ impl Sorter {
             file.append_batch(&batch)?;
             tokio::task::yield_now().await;
         }
-        if let Some(file) = file.finish()? {
-            self.spilled.push(Run { rows: files.read_spill_as_stream_unbuffered(file, None)?.boxed(), ..run });
-        }
-        Ok(())
+        let file = file.finish()?.ok_or_else(|| DataFusionError::Internal("a run without rows".into()))?;
+        Ok(Run { rows: files.read_spill_as_stream_unbuffered(file, None)?.boxed(), ..run })
     }
 
-    /// Merges spilled runs with their neighbours until all can be merged at once. Two always can.
-    async fn make_runs_fewer(&mut self) -> DfResult<()> {
+    /// Spilled runs as one. Neighbours are merged into new files until all can be merged at once. Two always can.
+    async fn merged_from_files(&mut self, mut runs: Vec<Run>) -> DfResult<Run> {
         let free = self.sort.env.memory.limit().saturating_sub(self.sort.env.memory.used());
         let room = self.sort.merge_bytes().min(free / 2 / self.sort.partitions);
-        let mut all: u64 = self.spilled.iter().map(Run::merge_bytes).sum();
-        while all > room && self.spilled.len() > 2 {
-            let mut rest = std::mem::take(&mut self.spilled).into_iter().peekable();
+        let mut all: u64 = runs.iter().map(Run::merge_bytes).sum();
+        while all > room && runs.len() > 2 {
+            let mut rest = std::mem::take(&mut runs).into_iter().peekable();
             while all > room && rest.len() >= 2 {
                 let (mut some, mut bytes) = (Vec::new(), 0);
                 while let Some(run) = rest.next_if(|run| some.len() < 2 || bytes + run.merge_bytes() <= room) {
@@ -218,19 +233,19 @@ impl Sorter {
                 }
                 let run = Run::merged(&self.sort, some);
                 all -= bytes - run.merge_bytes();
-                self.write(run).await?;
+                runs.push(self.written(run).await?);
             }
-            self.spilled.extend(rest);
+            runs.extend(rest);
         }
-        Ok(())
+        Ok(Run::merged(&self.sort, runs))
     }
 
     /// All rows in order. Those in memory are held until the last has been taken.
     async fn finish(mut self) -> DfResult<Batches> {
         if !self.spilled.is_empty() {
             self.spill().await?;
-            self.make_runs_fewer().await?;
-            return Ok(Run::merged(&self.sort, self.spilled).rows);
+            let all = self.spilled.drain(..).rev().flatten().collect();
+            return Ok(self.merged_from_files(all).await?.rows);
         }
         self.end_run()?;
         let held = self.held;
