@@ -84,9 +84,9 @@ def test_the_copies_of_a_shared_text_take_little_of_the_disk(ours):
 
 
 def test_many_small_runs_become_few_files(own, tmp_path):
-    """Some 700 runs. A sort keeps its files while nobody reads its rows."""
+    """Some 700 runs, and a budget in which all could be merged at once. A sort keeps its files while nobody reads its rows."""
     sql = "SELECT number, repeat('x', 100) FROM numbers(700000) ORDER BY number % 1000"
-    with contextlib.closing(own().start().client()) as client:
+    with contextlib.closing(own("--memory", "64GiB").start().client()) as client:
         client.send(sql, max_block_size=1000, max_bytes_before_external_sort=1)
         assert client.connection.sock.recv(12, socket.MSG_PEEK) == b"HTTP/1.1 200"
         assert 2 <= sum(path.is_file() for path in (tmp_path / "data" / "tmp" / "spill").rglob("*")) < 300
