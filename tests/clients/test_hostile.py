@@ -219,23 +219,25 @@ def test_small_queries_run_beside_long_evaluations(shared, capsys):
         print(f"\nhostile: beside 20 long evaluations a small query took {1000 * max(took):.0f} ms at most; killed, all ended after {ended:.1f} s")
 
 
-def test_each_kind_is_killed(shared, capsys):
-    shared.query("CREATE TABLE IF NOT EXISTS killed (n UInt64) ENGINE = MergeTree ORDER BY n")
+def test_each_kind_is_killed(own, capsys):
+    # Beside what the other tests leave in the shared one, a query may end for want of memory before it is killed.
+    server = own("--memory", "2GiB").start()
+    server.query("CREATE TABLE killed (n UInt64) ENGINE = MergeTree ORDER BY n")
     slowest = 0
     for at in range(0, len(ENDLESS), 5):
         names = list(ENDLESS)[at:at + 5]
         ends = {}
 
         def ask(name):
-            ends[name] = (run(shared, ENDLESS[name], max_execution_time=60, query_id=f"kill-{name}")[0], time.monotonic())
+            ends[name] = (run(server, ENDLESS[name], max_execution_time=60, query_id=f"kill-{name}")[0], time.monotonic())
 
         threads = [threading.Thread(target=ask, args=(name,)) for name in names]
         [t.start() for t in threads]
         running = "SELECT count() FROM system.processes WHERE query_id LIKE 'kill-%'"
-        until(lambda: shared.query(running).strip() == str(len(names)), 10, f"{names} run")
+        until(lambda: server.query(running).strip() == str(len(names)), 10, f"{names} run")
         killed = time.monotonic()
         for name in names:
-            shared.query(f"KILL QUERY WHERE query_id = 'kill-{name}'")
+            server.query(f"KILL QUERY WHERE query_id = 'kill-{name}'")
         [t.join(60) for t in threads]
         for name in names:
             code, ended = ends[name]
@@ -243,8 +245,7 @@ def test_each_kind_is_killed(shared, capsys):
             assert ended - killed < GRACE * 2, (name, ended - killed)
             slowest = max(slowest, ended - killed)
         # The threads that worked for them have left, too.
-        until(lambda: idle(shared), 10, "all threads of killed queries left")
-    shared.query("DROP TABLE killed")
+        until(lambda: idle(server), 10, "all threads of killed queries left")
     with capsys.disabled():
         print(f"\nhostile: {len(ENDLESS)} kinds of queries killed, the slowest ended {slowest:.1f} s after KILL QUERY")
 

@@ -200,6 +200,5 @@ ENDLESS = {
     "distance": "SELECT sum(editDistance(repeat('a', 60000), repeat(toString(number % 10), 60000))) FROM numbers(10000)",
     "union": " UNION ALL ".join(["SELECT count() FROM numbers(1000000000)"] * 50),
     "insert": f"INSERT INTO killed SELECT number FROM {BIG} WHERE number % 1000003 = 0",
-    # Not among the same five as "lambda": each takes over 150 MiB, and where KILL is late one would end for lack of memory.
     "fold": "SELECT arrayFold((acc, x) -> acc + x, range(10000000), toUInt64(0))",
 }
