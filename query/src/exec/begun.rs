@@ -3,30 +3,22 @@
 //! DataFusion's operators take the number of rows of their batches when they begin, and types do not tell how wide texts are.
 //! Invariant: each partition of the input is executed once.
 
-use super::node::leaf;
-use arrow::array::{AsArray, RecordBatch};
+use super::node::{Batches, leaf};
 use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::execution::TaskContext;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
 };
-use futures::stream::BoxStream;
-use olly_types::batch::value_bytes;
 use parking_lot::Mutex;
 use std::collections::HashMap;
 use std::sync::Arc;
-
-/// Bytes of a batch that an operator puts together.
-pub(super) const BYTES: u64 = 2 * super::guard::TARGET;
 
 /// The started partitions of an input. It has not the input itself: a join's table is in memory as long as its operator is.
 pub(super) struct Begun {
     properties: Arc<PlanProperties>,
     started: Mutex<HashMap<usize, Batches>>,
 }
-
-pub(super) type Batches = BoxStream<'static, DfResult<RecordBatch>>;
 
 impl Begun {
     pub(super) fn of(input: &Arc<dyn ExecutionPlan>) -> Arc<Begun> {
@@ -63,18 +55,6 @@ impl ExecutionPlan for Begun {
     fn execute(&self, partition: usize, _: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
         Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), self.take(partition)?)))
     }
-}
-
-/// Bytes of the average row, with a copy of its texts. Those of a dictionary are not copied for a row.
-pub(super) fn row_bytes(batches: &[RecordBatch]) -> u64 {
-    let columns = batches.iter().flat_map(RecordBatch::columns);
-    let bytes: u64 = columns.filter(|column| column.as_any_dictionary_opt().is_none()).map(value_bytes).sum();
-    bytes / batches.iter().map(RecordBatch::num_rows).sum::<usize>().max(1) as u64
-}
-
-/// How many such rows take `bytes`; one at least.
-pub(super) fn rows_within(bytes: u64, row_bytes: u64) -> usize {
-    (bytes / row_bytes.max(1)).max(1) as usize
 }
 
 pub(super) fn with_batch_rows(context: Arc<TaskContext>, rows: usize) -> Arc<TaskContext> {

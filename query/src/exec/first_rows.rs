@@ -9,11 +9,11 @@
 //! of equal rows of different partitions is promised: these share the threshold.
 
 use super::QueryEnv;
+use super::batch_size::{BYTES, row_bytes, rows_within};
 use super::before_limit::{CountExec, is_exact};
-use super::begun::{BYTES, Batches, row_bytes, rows_within};
 use super::guard::over;
 use super::held::{changed, shortened, with_own_elements};
-use super::node::{Env, Operator, over_one_input};
+use super::node::{Batches, Env, Operator, over_one_input};
 use super::own::owned;
 use super::project::ProjectExec;
 use super::sort::{OrderExec, Sort, words};

@@ -5,6 +5,7 @@
 //! in buffers of its own (`own`).
 
 use super::QueryEnv;
+use super::batch_size::bytes_of;
 use super::blocks;
 use super::cross_join::ProductExec;
 use super::filter::FilterRowsExec;
@@ -39,7 +40,7 @@ use datafusion::physical_plan::{
 };
 use futures::{Stream, StreamExt};
 use olly_types::Result;
-use olly_types::batch::{fitting_rows, spread_bytes, used_bytes};
+use olly_types::batch::{fitting_rows, used_bytes};
 use olly_types::budget::Reservation;
 use std::pin::Pin;
 use std::sync::Arc;
@@ -192,8 +193,7 @@ pub(super) fn parted(batch: RecordBatch) -> (RecordBatch, Option<RecordBatch>) {
         return (batch, None);
     }
     let n = ((TARGET as u128 * rows as u128 / u128::from(bytes)) as usize).clamp(1, rows - 1);
-    let spread = |from, to| batch.columns().iter().map(|c| spread_bytes(c.as_ref(), from, to)).sum::<u64>();
-    let n = fitting_rows(n, 4 * TARGET, spread);
+    let n = fitting_rows(n, 4 * TARGET, |from, to| bytes_of(&batch, from, to));
     (batch.slice(0, n), Some(batch.slice(n, rows - n)))
 }
 

@@ -1,13 +1,16 @@
 //! What our own physical operators of one input, and of none, have in common.
 
 use super::QueryEnv;
+use arrow::array::RecordBatch;
 use arrow::datatypes::SchemaRef;
 use datafusion::common::{DataFusionError, Result as DfResult};
 use datafusion::physical_expr::EquivalenceProperties;
 use datafusion::physical_plan::{ExecutionPlan, ExecutionPlanProperties, Partitioning, PlanProperties};
+use futures::stream::BoxStream;
 use std::sync::Arc;
 
 pub(super) type Operator = Arc<dyn ExecutionPlan>;
+pub(super) type Batches = BoxStream<'static, DfResult<RecordBatch>>;
 
 /// The query that an operator belongs to.
 #[derive(Clone)]

@@ -5,7 +5,8 @@
 //! side has all its rows ([`super::kept_side`]).
 //! Invariant: as without this, the kept side has ended, and its operators have let go of their memory, before the other one starts.
 
-use super::begun::{BYTES, Begun, row_bytes, rows_within, with_batch_rows};
+use super::batch_size::{BYTES, row_bytes, rows_within};
+use super::begun::{Begun, with_batch_rows};
 use super::held::held_bytes;
 use super::node::{Operator, over_one_input};
 use crate::plan::udf::to_df;

@@ -103,21 +103,24 @@ pub fn hold_choice(mask: &BooleanBuffer, then: &dyn Array, otherwise: &dyn Array
 }
 
 /// As [`ask`], in the form of Arrow's errors: [`super::internal`] gives the meter's own back.
-fn ask_for_arrow(bytes: usize) -> std::result::Result<(), ArrowError> {
-    ask(bytes).map_err(|e| ArrowError::ExternalError(Box::new(e)))
+fn ask_for_arrow(bytes: impl FnOnce() -> usize) -> std::result::Result<(), ArrowError> {
+    if !meter::is_entered() {
+        return Ok(());
+    }
+    ask(bytes()).map_err(|e| ArrowError::ExternalError(Box::new(e)))
 }
 
 /// [`arrow::compute::take`], or the meter's error.
 #[allow(clippy::disallowed_methods)]
 pub fn take(values: &dyn Array, rows: &dyn Array) -> std::result::Result<ArrayRef, ArrowError> {
-    ask_for_arrow(copies::taken(values, rows))?;
+    ask_for_arrow(|| copies::taken(values, rows))?;
     arrow::compute::take(values, rows, None)
 }
 
 /// [`arrow::compute::cast`], or the meter's error: out of a dictionary each row gets a copy of its value.
 pub fn cast(array: &dyn Array, to: &DataType) -> std::result::Result<ArrayRef, ArrowError> {
     if let Some(dictionary) = array.as_dictionary_opt::<UInt32Type>() {
-        ask_for_arrow(copies::taken(dictionary.values().as_ref(), dictionary.keys()))?;
+        ask_for_arrow(|| copies::taken(dictionary.values().as_ref(), dictionary.keys()))?;
     }
     arrow::compute::cast(array, to)
 }
@@ -125,9 +128,7 @@ pub fn cast(array: &dyn Array, to: &DataType) -> std::result::Result<ArrayRef, A
 /// [`arrow::compute::interleave`] with short dictionaries, or the meter's error.
 #[allow(clippy::disallowed_methods)]
 pub fn interleave(arrays: &[&dyn Array], picks: &[(usize, usize)]) -> std::result::Result<ArrayRef, ArrowError> {
-    if meter::is_entered() {
-        ask_for_arrow(copies::interleaved(arrays, picks))?;
-    }
+    ask_for_arrow(|| copies::interleaved(arrays, picks))?;
     let made = arrow::compute::interleave(arrays, picks)?;
     olly_types::batch::with_short_dictionaries(&made).map_err(|e| ArrowError::ExternalError(Box::new(e)))
 }

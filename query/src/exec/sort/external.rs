@@ -6,11 +6,11 @@
 //! Invariant: runs stand in the order in which their rows came. To write those in memory asks for no more of it, but for rows that are wider than a batch.
 
 use super::Sort;
-use super::gather::{coalesced, gathered, line_up, sliced};
+use super::batches::{coalesced, gathered, line_up, sliced};
 use super::keys::{BATCH_ROWS, Keyed, in_order};
 use super::merge::merged;
-use crate::exec::begun::Batches;
 use crate::exec::held::{changed, shortened, with_own_elements};
+use crate::exec::node::Batches;
 use crate::exec::own::owned;
 use crate::exec::spill::READ_BYTES;
 use crate::expr::{copies, internal};
@@ -173,7 +173,9 @@ impl Sorter {
         let mut picks = in_order(&all, &self.sort.env.cancel)?;
         let Some(widest_row) = picks.iter().map(|pick| u64::from(pick.bytes)).max() else { return Ok(()) };
         let mut batches: Vec<RecordBatch> = batches.into_iter().map(|keyed| keyed.batch).collect();
-        line_up(&self.sort, &mut batches, &mut picks)?;
+        if batches.len() > 1 {
+            line_up(&self.sort, &mut batches, &mut picks)?;
+        }
         self.held.force(self.held.bytes().saturating_sub(key_bytes - size_of_val(&picks[..]) as u64));
         self.kept
             .push(Run { rows: gathered(&self.sort, batches, picks), widest: widest_row.max(self.sort.batch_bytes()) });

@@ -5,11 +5,11 @@
 //!
 //! Invariant: one batch of each run is held of the query's memory. Of equal rows those of the earlier run stand first.
 
-use super::gather::gathered;
+use super::batches::gathered;
 use super::keys::{Keyed, in_order};
 use super::{FAN_IN, Sort};
-use crate::exec::begun::Batches;
 use crate::exec::held::held_bytes;
+use crate::exec::node::Batches;
 use crate::plan::udf::to_df;
 use datafusion::common::Result as DfResult;
 use futures::future::try_join_all;

@@ -1,23 +1,22 @@
 //! Sorts of all rows, and the merge of sorted partitions: the operators that stand in the place of DataFusion's.
 //!
 //! Those count the rows of a batch, and a sort brings wide rows together (`docs/decisions/memory.md`). Here `keys.rs` puts some rows in
-//! order, `gather.rs` makes batches of them, `external.rs` sorts a partition run by run and spills these, and `merge.rs` merges runs and
+//! order, `batches.rs` makes batches of them, `external.rs` sorts a partition run by run and spills these, and `merge.rs` merges runs and
 //! partitions.
 //!
 //! Invariant: a batch that is made here has one row, or no more than [`Sort::batch_bytes`]. Equal rows keep their order, and those of an
 //! earlier partition stand first.
 
+mod batches;
 mod external;
-mod gather;
 mod keys;
 mod merge;
 
 pub(super) use keys::words;
 
 use super::QueryEnv;
-use super::begun::Batches;
 use super::guard::TARGET;
-use super::node::{Env, Operator, over_one_input};
+use super::node::{Batches, Env, Operator, over_one_input};
 use super::source::batch_rows;
 use super::turns::in_turns;
 use arrow::datatypes::SchemaRef;
@@ -65,12 +64,12 @@ impl Sort {
         limit: Option<usize>,
         context: &TaskContext,
     ) -> DfResult<SendableRecordBatchStream> {
-        Ok(self.blocks(gather::limited(external::sorted(&self, rows, context)?, limit)))
+        Ok(self.blocks(batches::limited(external::sorted(&self, rows, context)?, limit)))
     }
 
     /// Sorted rows as they go up.
     fn blocks(&self, rows: Batches) -> SendableRecordBatchStream {
-        let blocks = gather::sliced(rows, batch_rows(&self.env));
+        let blocks = batches::sliced(rows, batch_rows(&self.env));
         in_turns(Box::pin(RecordBatchStreamAdapter::new(Arc::clone(&self.schema), blocks)))
     }
 
@@ -146,12 +145,12 @@ impl ExecutionPlan for OrderExec {
         let rows = |partition| self.input.execute(partition, Arc::clone(&context));
         match self.step {
             Step::Sort => sort.sorted(rows(partition)?.boxed(), self.limit, &context),
-            Step::Merge if sort.partitions == 1 => Ok(sort.blocks(gather::limited(rows(0)?.boxed(), self.limit))),
+            Step::Merge if sort.partitions == 1 => Ok(sort.blocks(batches::limited(rows(0)?.boxed(), self.limit))),
             Step::Merge => {
                 // Each in a task of its own, a batch ahead.
-                let started = |n| Ok(gather::sliced(spawn_buffered(rows(n)?, 1).boxed(), keys::BATCH_ROWS));
+                let started = |n| Ok(batches::sliced(spawn_buffered(rows(n)?, 1).boxed(), keys::BATCH_ROWS));
                 let all = (0..sort.partitions as usize).map(started).collect::<DfResult<_>>()?;
-                Ok(sort.blocks(gather::coalesced(gather::limited(merge::merged(&sort, all), self.limit))))
+                Ok(sort.blocks(batches::coalesced(batches::limited(merge::merged(&sort, all), self.limit))))
             }
         }
     }

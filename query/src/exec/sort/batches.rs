@@ -3,22 +3,23 @@
 //! Invariant: no batch that comes from here is empty, and texts stay in the buffers that they came in.
 
 use super::Sort;
-use super::keys::Pick;
-use crate::exec::begun::{BYTES, Batches};
+use super::keys::{BATCH_ROWS, Pick};
+use crate::exec::batch_size::{BYTES, bytes_of};
 use crate::exec::held::with_own_elements;
+use crate::exec::node::Batches;
 use crate::exec::source::batch_rows;
 use crate::expr::metered;
 use crate::plan::udf::to_df;
 use arrow::array::{Array, RecordBatch, RecordBatchOptions};
 use datafusion::common::{DataFusionError, Result as DfResult};
 use futures::{StreamExt, TryStreamExt, stream};
-use olly_types::batch::{concatenated_batches, fitting_rows, spread_bytes};
+use olly_types::batch::{concatenated_batches, fitting_rows};
 use std::sync::Arc;
 
 /// Rows that are gathered at once however small `max_block_size` is.
 const ROWS: usize = 8192;
-/// Batches of fewer bytes are put together.
-const SMALL: u64 = 64 << 10;
+/// Batches of fewer bytes are put together. A row counts for a byte at least, so a [`Pick`] tells all of theirs apart.
+const SMALL: u64 = BATCH_ROWS as u64;
 
 /// The picked rows of some batches, which are copied as they are asked for.
 pub(super) fn gathered(sort: &Sort, batches: Vec<RecordBatch>, picks: Vec<Pick>) -> Batches {
@@ -67,11 +68,6 @@ fn rows_at(batches: &[RecordBatch], places: &[(usize, usize)]) -> DfResult<Recor
     });
     let options = RecordBatchOptions::new().with_row_count(Some(places.len()));
     Ok(RecordBatch::try_new_with_options(batches[batch].schema(), columns.collect::<Result<_, _>>()?, &options)?)
-}
-
-/// Of the rows from `from` on and before `to`, each with a copy of its texts.
-fn bytes_of(batch: &RecordBatch, from: usize, to: usize) -> u64 {
-    batch.columns().iter().map(|column| spread_bytes(column.as_ref(), from, to)).sum::<u64>().max((to - from) as u64)
 }
 
 /// The same rows in slices of no more than `rows`, and than [`BYTES`].
