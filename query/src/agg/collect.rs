@@ -1,14 +1,15 @@
 //! groupArray, groupUniqArray: groups that hold values.
 
-use super::encoded::{Builder, Scratch, append, put_row};
+use super::encoded::{Builder, Scratch, append, put_row, room_for};
 use super::entries::{Entries, Place};
 use super::groups::{Group, Grouped};
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, TypeName};
-use crate::expr::{internal, meter};
+use crate::expr::{internal, meter, metered};
 use crate::func::array::lists;
 use crate::func::num::bits;
+use crate::func::set_order::{MOST, SetMembers};
 use crate::state::{Reader, kind, put_bytes, take_encoded};
-use arrow::array::{Array, ArrayRef};
+use arrow::array::{Array, ArrayRef, UInt32Array};
 use arrow::datatypes::DataType;
 use arrow::row::{RowConverter, SortField};
 use olly_types::{Code, Error, Result, Type, Value};
@@ -206,11 +207,7 @@ impl Group for Distinct {
         }
         Ok(())
     }
-    fn pass(&self, spec: &Spec, out: &mut Vec<u8>) -> Result<()> {
-        // Under a limit the order says which values stay.
-        if spec.0 < usize::MAX {
-            return self.save(spec, out);
-        }
+    fn pass(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
         out.extend_from_slice(self.0.bytes());
         Ok(())
     }
@@ -229,13 +226,36 @@ impl Group for Distinct {
         // A key is at least as long as its text.
         let mut items = Items::new(&spec.1, &lengths, groups.iter().map(|g| g.0.bytes().len() / 2).sum())?;
         for group in groups.iter() {
-            // In key order, so that equal inputs give equal answers whatever the threads did.
-            for start in group.0.sorted()? {
-                let mut entry = group.0.entry(start);
-                entry.bytes()?;
-                items.take(&mut entry)?;
+            let mut take = |entry: &mut Reader<'_>| entry.bytes().map(drop).and_then(|()| items.take(entry));
+            if group.0.len() <= MOST {
+                let mut entries = Reader(group.0.bytes());
+                (0..group.0.len()).try_for_each(|_| take(&mut entries))?;
+            } else {
+                group.0.sorted()?.into_iter().try_for_each(|start| take(&mut group.0.entry(start)))?;
             }
         }
-        lists(&Type::array(spec.1.clone()), lengths, items.builder.finish()?)
+        let items = as_in_tables(items.builder.finish()?, &spec.1, &lengths)?;
+        lists(&Type::array(spec.1.clone()), lengths, items)
     }
+}
+
+/// The members of sets of these lengths, each in the order in which they came: up to [`MOST`] get that of ClickHouse's hash table.
+fn as_in_tables(items: ArrayRef, ty: &Type, lengths: &[usize]) -> Result<ArrayRef> {
+    let is_ordered = |length: &usize| (2..=MOST).contains(length);
+    // States have other bytes there.
+    if !lengths.iter().any(is_ordered) || ty.is_or_holds(|own| matches!(own, Type::AggregateFunction(_))) {
+        return Ok(items);
+    }
+    let mut order: Vec<u32> = room_for(items.len())?;
+    let (members, mut probes) = (SetMembers::of(&items, ty)?, meter::Comparisons::default());
+    for length in lengths {
+        let start = order.len();
+        if is_ordered(length) {
+            probes.add(length * length)?;
+            order.extend(members.order(start..start + length)?.into_iter().map(|i| start as u32 + i));
+        } else {
+            order.extend(start as u32..(start + length) as u32);
+        }
+    }
+    metered::take(&items, &UInt32Array::from(order)).map_err(internal)
 }

@@ -8,7 +8,7 @@ use super::{AGGREGATE, Aggregate, AggregateNulls, FirstParameter, States, TypeNa
 use crate::expr::internal;
 use crate::expr::metered::array_of;
 use crate::func::num::{illegal, wides};
-use crate::func::set_order::{Keys, Members, binary, bits};
+use crate::func::set_order::{Keys, binary, bits, in_table_order};
 use crate::state::{Reader, put_bytes, put_u64, put_value, take_value};
 use arrow::array::{ArrayRef, AsArray, BinaryViewArray, ListArray};
 use arrow::buffer::OffsetBuffer;
@@ -340,8 +340,8 @@ type Elements = HashMap<Box<[u8]>, (usize, Value)>;
 #[derive(Default)]
 struct Common(Option<Elements>);
 
-/// Places of the table, as a power of two, in whose order ClickHouse gives them.
-const TABLE: u32 = 8;
+/// Places of the table in whose order ClickHouse gives them.
+const TABLE: usize = 256;
 
 impl Common {
     /// In the order of the last array.
@@ -421,9 +421,8 @@ impl Group for Common {
                     Keys::Bytes(BinaryViewArray::from_iter_values(keys))
                 }
             };
-            let mut members = Members::sized(&keys, TABLE);
-            (0..values.len() as u32).try_for_each(|i| members.add(i).map(|_| ()))?;
-            Ok(Value::Array(members.take()?.into_iter().filter_map(|i| values.get(i as usize).cloned()).collect()))
+            let order = in_table_order((0..values.len() as u32).map(|i| keys.hash(i)), TABLE)?;
+            Ok(Value::Array(order.into_iter().filter_map(|i| values.get(i as usize).cloned()).collect()))
         };
         let lists = groups.iter().map(elements).collect::<Result<Vec<Value>>>()?;
         array_of(&lists, ty)

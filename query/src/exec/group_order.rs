@@ -5,7 +5,7 @@ use super::QueryEnv;
 use super::gather::Gathered;
 use super::node::only;
 use super::rows::RowOperator;
-use crate::func::set_order::{binary, crc32c, text_hash};
+use crate::func::set_order::{MOST, Table, binary, crc32c, text_hash, width};
 use crate::plan::udf::to_df;
 use arrow::array::{ArrayRef, RecordBatch, UInt32Array};
 use arrow::compute::{concat_batches, take_record_batch};
@@ -16,14 +16,11 @@ use futures::{StreamExt, TryStreamExt};
 use olly_types::text::parse_value;
 use olly_types::value::value_at;
 use olly_types::{Result, Type, Value};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// More groups stay in the order in which they came.
-const MOST: usize = 10_000;
-
-/// The tables' places at first, as a power of two.
-const FIRST_PLACES: u32 = 8;
-const FREE: u32 = u32::MAX;
+/// The tables' places at first.
+const FIRST_PLACES: usize = 256;
 
 #[derive(Debug)]
 pub struct GroupOrder {
@@ -76,25 +73,23 @@ impl GroupOrder {
 
     /// The rows' numbers in ClickHouse's order.
     fn order(&self, keys: &[ArrayRef], rows: usize) -> Result<Vec<u32>> {
-        let mut tables: Vec<Vec<(u32, u64)>> = vec![Vec::new(); 6];
-        for row in 0..rows {
-            let (table, hash) = self.place(keys, row)?;
-            if let Some(table) = tables.get_mut(usize::from(table)) {
-                table.push((row as u32, hash));
-            }
+        let places = (0..rows).map(|row| self.place(keys, row)).collect::<Result<Vec<Place>>>()?;
+        if self.method == Method::Bits {
+            let mut order: Vec<u32> = (0..rows as u32).collect();
+            order.sort_by_key(|row| places[*row as usize]);
+            return Ok(order);
         }
         let by_length = self.method == Method::Text;
-        let zero = tables.get(usize::from(ZERO)).and_then(|t| t.first()).map(|(row, _)| *row).filter(|_| !by_length);
-        let mut out = Vec::with_capacity(rows);
-        for mut table in tables {
-            if self.method == Method::Bits {
-                table.sort_by_key(|(_, bits)| *bits);
-                out.extend(table.into_iter().map(|(row, _)| row));
-            } else {
-                out.extend(Layout::of(&table, if by_length { 1 } else { 2 }, zero));
-            }
+        let table = if by_length { Table::doubling } else { Table::new };
+        let mut tables = BTreeMap::new();
+        for (row, place) in (0..).zip(places) {
+            let (which, hash) = match place {
+                (ZERO, _) if !by_length => (OTHERS, None),
+                (which, hash) => (which, Some(hash)),
+            };
+            tables.entry(which).or_insert_with(|| table(FIRST_PLACES)).add(row, hash)?;
         }
-        Ok(out)
+        Ok(tables.values_mut().map(Table::take).collect::<Result<Vec<_>>>()?.concat())
     }
 
     fn place(&self, keys: &[ArrayRef], row: usize) -> Result<Place> {
@@ -169,17 +164,6 @@ impl GroupOrder {
     }
 }
 
-/// Bytes of a type's values, where all have as many.
-fn width(ty: &Type) -> Option<usize> {
-    match ty {
-        Type::FixedString(n) => Some(*n as usize),
-        Type::Uuid | Type::Ipv6 => Some(16),
-        Type::Wide(w) => Some(w.bytes()),
-        Type::Array(_) | Type::Tuple(_) | Type::Map(..) | Type::String | Type::AggregateFunction(_) => None,
-        t => t.carrier().primitive_width(),
-    }
-}
-
 /// The method that ClickHouse takes for keys of these types.
 fn method(types: &[Type]) -> Method {
     let dictionaries = types.iter().any(|t| matches!(t, Type::LowCardinality(_)));
@@ -206,55 +190,6 @@ fn method(types: &[Type]) -> Method {
         (false, _) if bytes <= 16 => Method::Words { words: 2, nulls: 0 },
         (false, _) if bytes <= 32 => Method::Words { words: 4, nulls: 0 },
         _ => Method::Serialized,
-    }
-}
-
-/// A table of 2^n places: each row at the place that its hash names or the next free one behind.
-struct Layout {
-    places: Vec<(u32, u64)>,
-    degree: u32,
-}
-
-impl Layout {
-    /// Rows in the order of the table, which grows by `step` powers of two when it is half full. The row `zero` has no place in
-    /// it, but counts from when it came.
-    fn of(rows: &[(u32, u64)], step: u32, zero: Option<u32>) -> impl Iterator<Item = u32> {
-        let mut own = Layout { places: vec![(FREE, 0); 1 << FIRST_PLACES], degree: FIRST_PLACES };
-        for (count, row) in rows.iter().enumerate() {
-            let place = own.find(*row);
-            own.places[place] = *row;
-            if count + 1 + usize::from(zero.is_some_and(|zero| zero < row.0)) > own.places.len() / 2 {
-                own.degree += step;
-                own.grow();
-            }
-        }
-        own.places.into_iter().map(|(row, _)| row).filter(|row| *row != FREE)
-    }
-    /// Where a row stands or belongs.
-    fn find(&self, row: (u32, u64)) -> usize {
-        let mask = self.places.len() - 1;
-        let mut place = row.1 as usize & mask;
-        while self.places[place].0 != FREE && self.places[place].0 != row.0 {
-            place = (place + 1) & mask;
-        }
-        place
-    }
-    fn grow(&mut self) {
-        let before = self.places.len();
-        self.places.resize(1 << self.degree, (FREE, 0));
-        let mut place = 0;
-        // Those that had gone around the old end stand behind it by now, and move as well.
-        while place < before || self.places[place].0 != FREE {
-            let row = self.places[place];
-            if row.0 != FREE {
-                let to = self.find(row);
-                if to != place {
-                    self.places[to] = row;
-                    self.places[place] = (FREE, 0);
-                }
-            }
-            place += 1;
-        }
     }
 }
 

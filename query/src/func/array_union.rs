@@ -3,7 +3,7 @@
 use super::array::{BASE, bounds, choose, item, keys, lists};
 use super::coerce::coerce_in;
 use super::num::*;
-use super::set_order::{Keys, Members};
+use super::set_order::{Keys, Table};
 use super::{Arg, Call, Function, Nulls, pairs};
 use crate::expr::{internal, meter, metered};
 use crate::typing::common_type;
@@ -96,7 +96,8 @@ fn members(call: &Call<'_>, wanted: impl Fn(usize, usize) -> bool) -> Result<Arr
         })
         .collect();
     let keys = Keys::of(&items, ty)?;
-    let mut set = Members::of(&keys);
+    // It is cleared for each row, so that the empty value has a place like others.
+    let mut set = Table::new(64);
     // By member: how many arrays of the row have it, and the last of them.
     meter::more(items.len().saturating_mul(16))?;
     let mut held = vec![(0usize, 0usize); items.len()];
@@ -117,7 +118,8 @@ fn members(call: &Call<'_>, wanted: impl Fn(usize, usize) -> bool) -> Result<Arr
                     null = Some(i);
                     continue;
                 }
-                let count = &mut held[set.add(i)? as usize];
+                let member = set.find_or_add(i, keys.hash(i).unwrap_or(0), |other| keys.equal(other, i))?;
+                let count = &mut held[member as usize];
                 if count.1 <= which {
                     *count = (count.0 + 1, which + 1);
                 }

@@ -1,15 +1,19 @@
-//! The order in which ClickHouse's hash tables hold the members of a set, as some functions over arrays answer in it: a table
+//! The order in which ClickHouse's hash tables hold the members of a set, as aggregations and some functions answer in it: a table
 //! of 2^n places, each member at the place that its hash names or the next free one behind.
 //!
 //! What the hashes are of: numbers, days and seconds of their bits, texts of their bytes, other values of ClickHouse's binary form of them.
 
 use super::hash_algorithms::murmur_mix;
 use super::num::natives;
-use crate::expr::meter;
+use crate::expr::{meter, metered};
 use arrow::array::{Array, ArrayRef, AsArray, BinaryViewArray};
 use arrow::datatypes::{DataType, Float32Type, Float64Type};
 use olly_types::value::value_at;
 use olly_types::{Error, Result, Type, Value};
+use std::ops::Range;
+
+/// More groups, or distinct values of a group, do not get that order: anybody can choose values with one hash.
+pub(crate) const MOST: usize = 10_000;
 
 /// What values are compared and placed by.
 pub(crate) enum Keys {
@@ -62,25 +66,93 @@ impl Keys {
             _ => Keys::Numbers(bits(items)?),
         })
     }
-    fn is_empty(&self, i: u32) -> bool {
-        match self {
-            Keys::Numbers(n) => n[i as usize] == 0,
-            Keys::Bytes(t) => t.value(i as usize).is_empty(),
-        }
-    }
-    fn equal(&self, i: u32, j: u32) -> bool {
+    pub fn equal(&self, i: u32, j: u32) -> bool {
         match self {
             Keys::Numbers(n) => n[i as usize] == n[j as usize],
             Keys::Bytes(t) => t.value(i as usize) == t.value(j as usize),
         }
     }
-    fn hash(&self, i: u32) -> u64 {
+    /// None for 0 and for no bytes.
+    pub fn hash(&self, i: u32) -> Option<u64> {
         match self {
-            Keys::Numbers(n) => murmur_mix(n[i as usize]),
-            Keys::Bytes(_) if self.is_empty(i) => 0,
-            Keys::Bytes(t) => text_hash(t.value(i as usize)),
+            Keys::Numbers(n) => of_number(n[i as usize]),
+            Keys::Bytes(t) => of_bytes(t.value(i as usize)),
         }
     }
+}
+
+fn of_number(bits: u64) -> Option<u64> {
+    (bits != 0).then(|| murmur_mix(bits))
+}
+
+fn of_bytes(bytes: &[u8]) -> Option<u64> {
+    (!bytes.is_empty()).then(|| text_hash(bytes))
+}
+
+/// Bytes of a type's values, where all have as many.
+pub(crate) fn width(ty: &Type) -> Option<usize> {
+    match ty {
+        Type::FixedString(n) => Some(*n as usize),
+        Type::Uuid | Type::Ipv6 => Some(16),
+        Type::Wide(w) => Some(w.bytes()),
+        Type::Nullable(_) => None,
+        t => t.carrier().primitive_width(),
+    }
+}
+
+/// Values of sets as the tables of `groupUniqArray` have them.
+pub(crate) struct SetMembers {
+    /// As [`Table::add`] takes them.
+    hashes: Vec<Option<u64>>,
+    /// Of a new table. None: it has a place for each value of a byte, which is its hash.
+    places: Option<usize>,
+}
+
+impl SetMembers {
+    pub fn of(items: &ArrayRef, ty: &Type) -> Result<SetMembers> {
+        metered::ask(items.len() * size_of::<Option<u64>>())?;
+        let is_integer = ty.is_integer() || ty.is_enum() || matches!(ty, Type::Date | Type::DateTime(_));
+        let numbers = |hash: fn(u64) -> Option<u64>| bits(items).map(|all| all.into_iter().map(hash).collect());
+        let (hashes, places) = match ty {
+            _ if is_integer && width(ty) == Some(1) => (numbers(Some)?, None),
+            _ if is_integer => (numbers(|n| (n != 0).then(|| crc32c(u32::MAX, &n.to_le_bytes()).into()))?, Some(16)),
+            Type::Float32 | Type::Float64 | Type::Ipv4 => (numbers(of_number)?, Some(16)),
+            _ => (hashes_of_bytes(items, ty)?, Some(if ty.is_wide_integer() { 16 } else { 8 })),
+        };
+        Ok(SetMembers { hashes, places })
+    }
+
+    /// Those of one set, which came in this order, in that of its table; counted from its first.
+    pub fn order(&self, set: Range<usize>) -> Result<Vec<u32>> {
+        let hashes = &self.hashes[set];
+        if let Some(places) = self.places {
+            return in_table_order(hashes.iter().copied(), places);
+        }
+        let mut order: Vec<u32> = (0..hashes.len() as u32).collect();
+        order.sort_unstable_by_key(|i| hashes[*i as usize]);
+        Ok(order)
+    }
+}
+
+/// Values whose bytes lie side by side are taken without their length.
+fn hashes_of_bytes(items: &ArrayRef, ty: &Type) -> Result<Vec<Option<u64>>> {
+    if let Some(texts) = items.as_binary_view_opt() {
+        return Ok(texts.bytes_iter().map(of_bytes).collect());
+    }
+    let is_flat = matches!(ty, Type::Array(item) if width(item).is_some());
+    let mut bytes = Vec::new();
+    let hash = |row: usize| {
+        if row.is_multiple_of(1024) {
+            meter::tick()?;
+        }
+        bytes.clear();
+        binary(&value_at(items, row, ty)?, ty, true, &mut bytes)?;
+        if ty.is_wide_integer() && bytes.iter().all(|byte| *byte == 0) {
+            return Ok(None);
+        }
+        Ok(of_bytes(&bytes[if is_flat { size_of::<u64>() } else { 0 }..]))
+    };
+    (0..items.len()).map(hash).collect()
 }
 
 /// The bits of numbers in their own width.
@@ -177,87 +249,83 @@ pub(crate) fn crc32c(state: u32, bytes: &[u8]) -> u32 {
     bytes.iter().fold(state, |crc, b| (crc >> 8) ^ TABLE[((crc ^ u32::from(*b)) & 0xff) as usize])
 }
 
-/// Places of a new table, as a power of two.
-const FIRST_PLACES: u32 = 6;
-/// From here on a table doubles; before, it becomes four times as large.
-const LARGE: u32 = 23;
+/// From so many places on a table doubles.
+const LARGE: usize = 1 << 23;
 const FREE: u32 = u32::MAX;
 
-/// A set of column values by their numbers. It stays as large as it became, as ClickHouse's does from row to row.
-pub(crate) struct Members<'k> {
-    keys: &'k Keys,
-    places: Vec<u32>,
-    degree: u32,
-    /// Whether the empty value has a place of its own, before all others.
-    empty_apart: bool,
-    empty: Option<u32>,
+/// Members by their numbers. It stays as large as it became, as ClickHouse's does from row to row.
+pub(crate) struct Table {
+    /// Each member with the low bits of its hash.
+    places: Vec<(u32, u32)>,
+    /// So many times as large it becomes when it is half full.
+    growth: usize,
+    zero: Option<u32>,
     len: usize,
 }
 
-impl<'k> Members<'k> {
-    /// In a table that is cleared for each row, where the empty value is one like others.
-    pub fn of(keys: &'k Keys) -> Members<'k> {
-        Members { empty_apart: false, ..Members::sized(keys, FIRST_PLACES) }
+impl Table {
+    /// `places`: a power of two, 8 at least.
+    pub fn new(places: usize) -> Table {
+        Table { places: vec![(FREE, 0); places], growth: 4, zero: None, len: 0 }
     }
-    /// In a table that begins with 2^degree places, and has the empty value before all.
-    pub fn sized(keys: &'k Keys, degree: u32) -> Members<'k> {
-        Members { keys, places: vec![FREE; 1 << degree], degree, empty_apart: true, empty: None, len: 0 }
+    /// One that doubles from the start.
+    pub fn doubling(places: usize) -> Table {
+        Table { growth: 2, ..Table::new(places) }
     }
-    /// The place of a value, or the free one where it belongs.
-    fn find(&self, i: u32, from: usize) -> usize {
+    /// The place of a member, or the free one where it belongs.
+    fn find(&self, hash: u32, is_it: impl Fn(u32) -> bool) -> usize {
         let mask = self.places.len() - 1;
-        let mut place = from & mask;
-        while self.places[place] != FREE && !self.keys.equal(self.places[place], i) {
+        let mut place = hash as usize & mask;
+        while self.places[place].0 != FREE && !(self.places[place].1 == hash && is_it(self.places[place].0)) {
             place = (place + 1) & mask;
         }
         place
     }
-    /// The member that equals value `i`: itself where it is the first.
+    /// Adds a member that equals no other. One without a hash is 0 or empty: it has no place, and stands before all.
     ///
     /// # Errors
     /// Those of [`meter::room`].
-    pub fn add(&mut self, i: u32) -> Result<u32> {
-        if self.empty_apart && self.keys.is_empty(i) {
-            if self.empty.is_none() {
-                self.len += 1;
-            }
-            return Ok(*self.empty.get_or_insert(i));
+    pub fn add(&mut self, member: u32, hash: Option<u64>) -> Result<()> {
+        if hash.is_none() && self.zero.is_none() {
+            (self.zero, self.len) = (Some(member), self.len + 1);
+            return Ok(());
         }
-        let place = self.find(i, self.keys.hash(i) as usize);
-        if self.places[place] != FREE {
-            return Ok(self.places[place]);
+        self.find_or_add(member, hash.unwrap_or(0), |_| false).map(drop)
+    }
+    /// The member that is equal to this one: itself where it is the first.
+    ///
+    /// # Errors
+    /// Those of [`meter::room`].
+    pub fn find_or_add(&mut self, member: u32, hash: u64, is_equal: impl Fn(u32) -> bool) -> Result<u32> {
+        let place = self.find(hash as u32, is_equal);
+        if self.places[place].0 != FREE {
+            return Ok(self.places[place].0);
         }
-        self.places[place] = i;
+        self.places[place] = (member, hash as u32);
         self.len += 1;
         if self.len > self.places.len() / 2 {
             self.grow()?;
         }
-        Ok(i)
+        Ok(member)
     }
     fn grow(&mut self) -> Result<()> {
         let before = self.places.len();
-        self.degree += if self.degree >= LARGE { 1 } else { 2 };
-        meter::more(size_of::<u32>() << self.degree)?;
-        self.places.resize(1 << self.degree, FREE);
+        let places = before * if before >= LARGE { 2 } else { self.growth };
+        metered::ask(places * size_of::<(u32, u32)>())?;
+        self.places.resize(places, (FREE, 0));
         let mut place = 0;
         // Those that had gone around the old end stand behind it by now, and move as well.
-        while place < before || self.places[place] != FREE {
-            let i = self.places[place];
-            if i != FREE {
-                let wanted = self.keys.hash(i) as usize & (self.places.len() - 1);
-                if wanted != place {
-                    let to = self.find(i, wanted);
-                    if self.places[to] == FREE {
-                        self.places[to] = i;
-                        self.places[place] = FREE;
-                    }
-                }
+        while place < before || self.places[place].0 != FREE {
+            let (member, hash) = self.places[place];
+            if member != FREE {
+                let to = self.find(hash, |other| other == member);
+                self.places.swap(place, to);
             }
             place += 1;
         }
         Ok(())
     }
-    /// The members in the table's order; the set is empty then.
+    /// The members in the table's order; it is empty then.
     ///
     /// # Errors
     /// 159 or 394 where the query must end.
@@ -266,11 +334,21 @@ impl<'k> Members<'k> {
             meter::tick()?;
         }
         let mut out = Vec::with_capacity(self.len);
-        out.extend(self.empty.take());
+        out.extend(self.zero.take());
         if out.len() < self.len {
-            out.extend(self.places.iter_mut().filter(|p| **p != FREE).map(|p| std::mem::replace(p, FREE)));
+            out.extend(self.places.iter_mut().filter(|p| p.0 != FREE).map(|p| std::mem::replace(&mut p.0, FREE)));
         }
         self.len = 0;
         Ok(out)
     }
+}
+
+/// The numbers of distinct values with these hashes ([`Table::add`]), in the order of a table that begins with so many places.
+///
+/// # Errors
+/// Those of [`meter::room`].
+pub(crate) fn in_table_order(hashes: impl Iterator<Item = Option<u64>>, places: usize) -> Result<Vec<u32>> {
+    let mut table = Table::new(places);
+    (0..).zip(hashes).try_for_each(|(member, hash)| table.add(member, hash))?;
+    table.take()
 }
