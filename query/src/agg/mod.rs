@@ -17,6 +17,7 @@ mod entries;
 mod estimates;
 pub(crate) mod first_groups;
 mod flame_graph;
+pub(crate) mod float_sums;
 mod funnel;
 mod gini;
 mod gk_sketch;
@@ -62,6 +63,8 @@ pub(crate) mod wide;
 #[cfg(test)]
 pub mod samples;
 
+pub use float_sums::Summation;
+
 use arrow::array::{ArrayRef, BooleanArray};
 use olly_types::{Result, Type, Value};
 
@@ -74,6 +77,11 @@ pub trait States: Send {
     fn update_where(&mut self, args: &[ArrayRef], groups: &[u32], keep: &BooleanArray, total: usize) -> Result<()> {
         let (args, groups) = combinator::filter_rows(args, groups, keep)?;
         self.update(&args, &groups, total)
+    }
+    /// Says how floats are to be added, before the first row. True where that matters: such states must be given the rows that do not
+    /// count too ([`States::update_where`]).
+    fn sum_by(&mut self, _summation: Summation) -> bool {
+        false
     }
     /// Appends the serialized state of group `group` to `out`: the same bytes wherever the same rows were added in the same
     /// order (replicas compare them). Groups never updated have an empty state.

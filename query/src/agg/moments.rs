@@ -2,17 +2,21 @@
 //!
 //! The same sums and closing formulas as ClickHouse's plain (not Stable) variants, so that rounding agrees.
 
+use super::float_sums::{Closing, FloatSums};
 use super::groups::{Group, Grouped};
-use super::{AGGREGATE, Aggregate, AggregateNulls, States};
+use super::simple::Count;
+use super::{AGGREGATE, Aggregate, AggregateNulls, States, Summation};
 use crate::func::num::{Native, array, decimals_as_floats, illegal, natives};
 use crate::state::{Reader, put_u64};
 use crate::with_native;
-use arrow::array::ArrayRef;
+use Term::{X1, X2, X3, X4, Xy, Y1, Y2};
+use arrow::array::{ArrayRef, BooleanArray};
 use olly_types::{Result, Type};
+use std::borrow::Cow;
 use std::ops::{BitAnd, BitOr, BitXor};
 
 macro_rules! moment {
-    ($name:literal, $aliases:expr, $ci:literal, $n:literal, $doc:literal, $f:expr) => {
+    ($name:literal, $aliases:expr, $ci:literal, $n:literal, $sums:expr, $doc:literal, $f:expr) => {
         Aggregate {
             name: $name,
             aliases: $aliases,
@@ -22,10 +26,7 @@ macro_rules! moment {
             description: $doc,
             examples: &[],
             infer: |_, a| float_result(a, $name),
-            create: |_, a| {
-                let spec = Spec { first: a[0].clone(), result: float_result(a, $name)?, close: $f };
-                Ok(Grouped::<Moments>::boxed(spec))
-            },
+            create: |_, a| Ok(PowerSums::boxed($sums, &a[0], float_result(a, $name)?, $f)),
             enums: $n == 1,
             ..AGGREGATE
         }
@@ -33,22 +34,28 @@ macro_rules! moment {
 }
 
 pub const AGGREGATES: &[Aggregate] = &[
-    moment!("varPop", &["VAR_POP"], true, 1, "Population variance.", var_pop),
-    moment!("varSamp", &["VAR_SAMP"], true, 1, "Sample variance.", var_samp),
-    moment!("stddevPop", &["STDDEV_POP", "STD"], true, 1, "Population standard deviation.", |m| var_pop(m).sqrt()),
-    moment!("stddevSamp", &["STDDEV_SAMP", "STDDEV"], true, 1, "Sample standard deviation.", |m| var_samp(m).sqrt()),
-    moment!("covarPop", &["COVAR_POP"], true, 2, "Population covariance.", |m| (m.xy - m.x1 * m.y1 / m.n) / m.n),
-    moment!("covarSamp", &["COVAR_SAMP"], true, 2, "Sample covariance.", |m| if m.n < 2.0 {
+    moment!("varPop", &["VAR_POP"], true, 1, &[X1, X2], "Population variance.", var_pop),
+    moment!("varSamp", &["VAR_SAMP"], true, 1, &[X1, X2], "Sample variance.", var_samp),
+    moment!("stddevPop", &["STDDEV_POP", "STD"], true, 1, &[X1, X2], "Population standard deviation.", |m| var_pop(m)
+        .sqrt()),
+    moment!("stddevSamp", &["STDDEV_SAMP", "STDDEV"], true, 1, &[X1, X2], "Sample standard deviation.", |m| var_samp(
+        m
+    )
+    .sqrt()),
+    moment!("covarPop", &["COVAR_POP"], true, 2, &[X1, Y1, Xy], "Population covariance.", |m| (m.xy
+        - m.x1 * m.y1 / m.n)
+        / m.n),
+    moment!("covarSamp", &["COVAR_SAMP"], true, 2, &[X1, Y1, Xy], "Sample covariance.", |m| if m.n < 2.0 {
         f64::NAN
     } else {
         (m.xy - m.x1 * m.y1 / m.n) / (m.n - 1.0)
     }),
-    moment!("corr", &[], true, 2, "Pearson's correlation.", |m| (m.n * m.xy - m.x1 * m.y1)
+    moment!("corr", &[], true, 2, &[X1, X2, Y1, Y2, Xy], "Pearson's correlation.", |m| (m.n * m.xy - m.x1 * m.y1)
         / ((m.n * m.x2 - m.x1 * m.x1) * (m.n * m.y2 - m.y1 * m.y1)).sqrt()),
-    moment!("skewPop", &[], false, 1, "Population skewness.", |m| skew(m, var_pop(m))),
-    moment!("skewSamp", &[], false, 1, "Sample skewness.", |m| skew(m, var_samp(m))),
-    moment!("kurtPop", &[], false, 1, "Population kurtosis.", |m| kurt(m, var_pop(m))),
-    moment!("kurtSamp", &[], false, 1, "Sample kurtosis.", |m| kurt(m, var_samp(m))),
+    moment!("skewPop", &[], false, 1, &[X1, X2, X3], "Population skewness.", |m| skew(m, var_pop(m))),
+    moment!("skewSamp", &[], false, 1, &[X1, X2, X3], "Sample skewness.", |m| skew(m, var_samp(m))),
+    moment!("kurtPop", &[], false, 1, &[X1, X2, X3, X4], "Population kurtosis.", |m| kurt(m, var_pop(m))),
+    moment!("kurtSamp", &[], false, 1, &[X1, X2, X3, X4], "Sample kurtosis.", |m| kurt(m, var_samp(m))),
     Aggregate {
         name: "groupBitAnd",
         aliases: &["BIT_AND"],
@@ -124,13 +131,35 @@ fn kurt(m: &Moments, variance: f64) -> f64 {
     fourth / variance.powi(2)
 }
 
-struct Spec {
-    first: Type,
-    result: Type,
-    close: fn(&Moments) -> f64,
+/// What is summed of each row: powers of the arguments. States have them in this order.
+#[derive(Clone, Copy)]
+enum Term {
+    X1,
+    X2,
+    X3,
+    X4,
+    Y1,
+    Y2,
+    Xy,
 }
 
-#[derive(Default)]
+const TERMS: usize = Xy as usize + 1;
+
+impl Term {
+    fn of<'a>(self, x: &'a [f64], y: &'a [f64]) -> Cow<'a, [f64]> {
+        match self {
+            X1 => x.into(),
+            X2 => x.iter().map(|x| x * x).collect(),
+            X3 => x.iter().map(|x| x * x * x).collect(),
+            X4 => x.iter().map(|x| x * x * x * x).collect(),
+            Y1 => y.into(),
+            Y2 => y.iter().map(|y| y * y).collect(),
+            Xy => x.iter().zip(y).map(|(x, y)| x * y).collect(),
+        }
+    }
+}
+
+/// The count and the sums of one group.
 struct Moments {
     n: f64,
     x1: f64,
@@ -142,55 +171,82 @@ struct Moments {
     xy: f64,
 }
 
-impl Group for Moments {
-    type Columns = Vec<Vec<f64>>;
-    type Spec = Spec;
-    fn columns(spec: &Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
-        if spec.first.is_wide() {
-            return Ok(vec![crate::func::wide::floats(&args[0], &spec.first)?]);
-        }
-        args.iter().map(decimals_as_floats).collect()
+/// State: the count and the sum of each [`Term`], all as Float64; 0 for those that the function does not need.
+struct PowerSums {
+    first: Type,
+    result: Type,
+    close: fn(&Moments) -> f64,
+    counts: Count,
+    sums: Vec<(Term, FloatSums<f64>)>,
+}
+
+impl PowerSums {
+    fn boxed(terms: &[Term], first: &Type, result: Type, close: fn(&Moments) -> f64) -> Box<dyn States> {
+        let sums = terms.iter().map(|term| (*term, FloatSums::new(Closing::InTurn))).collect();
+        Box::new(PowerSums { first: first.clone(), result, close, counts: Count::default(), sums })
     }
-    fn add(&mut self, _: &Spec, columns: &Self::Columns, row: usize) -> Result<isize> {
-        let x = columns[0][row];
-        self.n += 1.0;
-        self.x1 += x;
-        self.x2 += x * x;
-        self.x3 += x * x * x;
-        self.x4 += x * x * x * x;
-        if let Some(y) = columns.get(1) {
-            let y = y[row];
-            self.y1 += y;
-            self.y2 += y * y;
-            self.xy += x * y;
-        }
-        Ok(0)
+    fn add(&mut self, args: &[ArrayRef], groups: &[u32], keep: Option<&BooleanArray>, total: usize) -> Result<()> {
+        let x = match self.first.is_wide() {
+            true => crate::func::wide::floats(&args[0], &self.first)?,
+            false => decimals_as_floats(&args[0])?,
+        };
+        let y = args.get(1).map(decimals_as_floats).transpose()?.unwrap_or_default();
+        self.sums.iter_mut().for_each(|(term, sums)| sums.add(&term.of(&x, &y), groups, keep, total));
+        self.counts.add(groups, keep, total)
     }
-    fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
-        [self.n, self.x1, self.x2, self.x3, self.x4, self.y1, self.y2, self.xy]
-            .iter()
-            .for_each(|f| put_u64(out, f.to_bits()));
+    fn all(&self, group: usize) -> [f64; TERMS] {
+        let mut all = [0.0; TERMS];
+        self.sums.iter().for_each(|(term, sums)| all[*term as usize] = sums.get(group));
+        all
+    }
+}
+
+impl States for PowerSums {
+    fn update(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
+        self.add(args, groups, None, total)
+    }
+    fn update_where(&mut self, args: &[ArrayRef], groups: &[u32], keep: &BooleanArray, total: usize) -> Result<()> {
+        self.add(args, groups, Some(keep), total)
+    }
+    fn sum_by(&mut self, summation: Summation) -> bool {
+        // By a key ClickHouse has lanes only for states of up to 16 bytes; decimals it converts one by one.
+        if matches!(summation, Summation::ByteKey(_)) || self.first.decimal_digits().is_some() {
+            return false;
+        }
+        self.sums.iter_mut().for_each(|(_, sums)| sums.sum_by(summation));
+        true
+    }
+    fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
+        put_u64(out, (self.counts.get(group) as f64).to_bits());
+        self.all(group).iter().for_each(|sum| put_u64(out, sum.to_bits()));
         Ok(())
     }
-    fn merge(&mut self, _: &Spec, state: &[u8]) -> Result<isize> {
-        let mut r = Reader(state);
-        for f in [
-            &mut self.n,
-            &mut self.x1,
-            &mut self.x2,
-            &mut self.x3,
-            &mut self.x4,
-            &mut self.y1,
-            &mut self.y2,
-            &mut self.xy,
-        ] {
-            *f += f64::from_bits(r.u64()?);
+    fn merge(&mut self, state: &[u8], group: usize, total: usize) -> Result<()> {
+        if state.is_empty() {
+            return Ok(());
         }
-        Ok(0)
+        let (mut r, mut saved) = (Reader(state), [0.0; 1 + TERMS]);
+        for number in &mut saved {
+            *number = f64::from_bits(r.u64()?);
+        }
+        let [count, all @ ..] = saved;
+        self.counts.add_many(count as u64, group, total);
+        self.sums.iter_mut().for_each(|(term, sums)| sums.merge(all[*term as usize], group, total));
+        Ok(())
     }
-    fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
-        let values: Vec<f64> = groups.iter().map(|m| (spec.close)(m)).collect();
-        with_native!(spec.result, T => Ok(array(values.into_iter().map(T::of_f64).collect::<Vec<T>>())))
+    fn finish(&mut self, from: usize, to: usize) -> Result<ArrayRef> {
+        let values = (from..to).map(|group| {
+            let [x1, x2, x3, x4, y1, y2, xy] = self.all(group);
+            (self.close)(&Moments { n: self.counts.get(group) as f64, x1, x2, x3, x4, y1, y2, xy })
+        });
+        with_native!(self.result, T => Ok(array(values.map(T::of_f64).collect::<Vec<T>>())))
+    }
+    fn drop_first(&mut self, n: usize) {
+        self.counts.drop_first(n);
+        self.sums.iter_mut().for_each(|(_, sums)| sums.drop_first(n));
+    }
+    fn bytes(&self) -> usize {
+        self.counts.bytes() + self.sums.iter().map(|(_, sums)| sums.bytes()).sum::<usize>()
     }
 }
 

@@ -221,6 +221,22 @@ pub(super) fn by_rows(name: &str) -> Option<&'static Aggregate> {
 #[derive(Default)]
 pub(super) struct Count(Vec<u64>);
 
+impl Count {
+    pub(super) fn add(&mut self, groups: &[u32], keep: Option<&BooleanArray>, total: usize) -> Result<()> {
+        match keep {
+            Some(keep) => self.update_where(&[], groups, keep, total),
+            None => self.update(&[], groups, total),
+        }
+    }
+    pub(super) fn add_many(&mut self, rows: u64, group: usize, total: usize) {
+        self.0.resize(total.max(self.0.len()), 0);
+        self.0[group] = self.0[group].wrapping_add(rows);
+    }
+    pub(super) fn get(&self, group: usize) -> u64 {
+        self.0.get(group).copied().unwrap_or(0)
+    }
+}
+
 impl States for Count {
     fn update(&mut self, _: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
         self.0.resize(total.max(self.0.len()), 0);
@@ -235,6 +251,12 @@ impl States for Count {
     fn update_where(&mut self, _: &[ArrayRef], groups: &[u32], keep: &BooleanArray, total: usize) -> Result<()> {
         self.0.resize(total.max(self.0.len()), 0);
         for (kept, groups) in keep.values().bit_chunks().iter_padded().zip(groups.chunks(64)) {
+            if let [g, ..] = groups
+                && is_run(groups)
+            {
+                self.0[*g as usize] += u64::from(kept.count_ones());
+                continue;
+            }
             if kept == u64::MAX {
                 groups.iter().for_each(|g| self.0[*g as usize] += 1);
                 continue;
@@ -250,12 +272,11 @@ impl States for Count {
         Ok(())
     }
     fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
-        out.extend_from_slice(&self.0.get(group).copied().unwrap_or(0).to_le_bytes());
+        out.extend_from_slice(&self.get(group).to_le_bytes());
         Ok(())
     }
     fn merge(&mut self, state: &[u8], group: usize, total: usize) -> Result<()> {
-        self.0.resize(total.max(self.0.len()), 0);
-        self.0[group] = self.0[group].wrapping_add(Reader(state).u64()?);
+        self.add_many(Reader(state).u64()?, group, total);
         Ok(())
     }
     fn finish(&mut self, from: usize, to: usize) -> Result<ArrayRef> {

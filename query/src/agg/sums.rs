@@ -1,13 +1,15 @@
 //! States of sum, avg and avgWeighted.
 
-use super::combinator::finishing;
+use super::combinator::{filter_rows, finishing};
+use super::float_sums::{Closing, FloatSums};
 use super::groups::tuples;
-use super::{States, take_first};
+use super::simple::Count;
+use super::{States, Summation, take_first};
 use crate::func::num::{array, borrowed, decimal_array, illegal, natives, overflow, ten_to, wides};
+use crate::func::real::Real;
 use crate::state::Reader;
-use arrow::array::ArrayRef;
+use arrow::array::{ArrayRef, BooleanArray};
 use olly_types::{Result, Type, Value};
-use std::sync::Arc;
 
 pub(super) fn sum_type(_: &[Value], args: &[Type]) -> Result<Type> {
     match &args[0] {
@@ -22,7 +24,7 @@ pub(super) fn sum_type(_: &[Value], args: &[Type]) -> Result<Type> {
 
 pub(super) fn sum_states(_: &[Value], args: &[Type]) -> Result<Box<dyn States>> {
     Ok(match &args[0] {
-        t if t.is_float() => Box::new(SumFloat(Vec::new())),
+        t if t.is_float() => SumFloat::<f64>::boxed(),
         Type::Wide(w) => super::wide::sums(*w),
         Type::Decimal(_, s) => Box::new(SumDecimal { ty: Type::Decimal(38, *s), groups: Vec::new() }),
         t => Box::new(SumInt { signed: t.is_signed_integer(), groups: Vec::new() }),
@@ -43,9 +45,12 @@ pub(super) fn widest(precision: u8, scale: u8) -> Type {
     )
 }
 
-/// Sums in the argument's own type: those of all 64 bits, cut at the end.
+/// Sums in the argument's own type: of integers those of all 64 bits, cut at the end.
 pub(super) fn own_type_states(parameters: &[Value], args: &[Type]) -> Result<Box<dyn States>> {
     let ty = args[0].clone();
+    if ty == Type::Float32 {
+        return Ok(SumFloat::<f32>::boxed());
+    }
     if ty.is_wide() {
         return sum_states(parameters, args);
     }
@@ -105,34 +110,46 @@ impl States for SumInt {
     }
 }
 
-struct SumFloat(Vec<f64>);
+/// State: the sum as a Float64.
+struct SumFloat<T>(FloatSums<T>);
 
-impl States for SumFloat {
-    fn update(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
-        self.0.resize(total.max(self.0.len()), 0.0);
-        for (g, v) in groups.iter().zip(borrowed::<f64>(&args[0])?.iter()) {
-            self.0[*g as usize] += v;
-        }
+impl<T: Real + Into<f64>> SumFloat<T> {
+    fn boxed() -> Box<dyn States> {
+        Box::new(SumFloat(FloatSums::<T>::new(Closing::RestApart)))
+    }
+    fn add(&mut self, args: &[ArrayRef], groups: &[u32], keep: Option<&BooleanArray>, total: usize) -> Result<()> {
+        self.0.add(&borrowed(&args[0])?, groups, keep, total);
         Ok(())
     }
+}
+
+impl<T: Real + Into<f64>> States for SumFloat<T> {
+    fn update(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
+        self.add(args, groups, None, total)
+    }
+    fn update_where(&mut self, args: &[ArrayRef], groups: &[u32], keep: &BooleanArray, total: usize) -> Result<()> {
+        self.add(args, groups, Some(keep), total)
+    }
+    fn sum_by(&mut self, summation: Summation) -> bool {
+        self.0.sum_by(summation);
+        true
+    }
     fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
-        out.extend_from_slice(&self.0.get(group).copied().unwrap_or(0.0).to_le_bytes());
+        out.extend_from_slice(&f64::to_le_bytes(self.0.get(group).into()));
         Ok(())
     }
     fn merge(&mut self, state: &[u8], group: usize, total: usize) -> Result<()> {
-        self.0.resize(total.max(self.0.len()), 0.0);
-        self.0[group] += f64::from_bits(Reader(state).u64()?);
+        self.0.merge(T::of_f64(f64::from_bits(Reader(state).u64()?)), group, total);
         Ok(())
     }
     fn finish(&mut self, from: usize, to: usize) -> Result<ArrayRef> {
-        self.0.resize(to.max(self.0.len()), 0.0);
-        Ok(array(self.0[from..to].to_vec()))
+        Ok(array((from..to).map(|group| self.0.get(group)).collect()))
     }
     fn drop_first(&mut self, n: usize) {
-        take_first(&mut self.0, n);
+        self.0.drop_first(n);
     }
     fn bytes(&self) -> usize {
-        self.0.capacity() * 8
+        self.0.bytes()
     }
 }
 
@@ -186,86 +203,106 @@ pub(super) struct Avg {
     /// Of an integer type: sums are kept in 64 bits and wrap, as ClickHouse's do; whether they are signed.
     wraps: Option<bool>,
     result: Type,
-    groups: Vec<(i128, f64, u64)>,
+    /// Which of the two has the sums.
+    is_float: bool,
+    floats: FloatSums<f64>,
+    wholes: Vec<i128>,
+    counts: Count,
 }
 
 impl Avg {
     pub fn boxed(ty: &Type, result: Type) -> Box<dyn States> {
-        let wraps = crate::func::num::int_shape(ty).map(|(signed, _)| signed);
-        Box::new(Avg { scale: ty.scale().unwrap_or(0), wraps, result, groups: Vec::new() })
+        Box::new(Avg {
+            scale: ty.scale().unwrap_or(0),
+            wraps: crate::func::num::int_shape(ty).map(|(signed, _)| signed),
+            result,
+            is_float: ty.is_float(),
+            floats: FloatSums::new(Closing::BlockApart),
+            wholes: Vec::new(),
+            counts: Count::default(),
+        })
     }
-    fn wrapped(&self, sum: i128) -> i128 {
+    fn add(&mut self, args: &[ArrayRef], groups: &[u32], keep: Option<&BooleanArray>, total: usize) -> Result<()> {
+        if self.is_float {
+            self.floats.add(&borrowed(&args[0])?, groups, keep, total);
+        } else if let Some(keep) = keep {
+            let (args, groups) = filter_rows(args, groups, keep)?;
+            return self.update(&args, &groups, total);
+        } else {
+            self.add_wholes(groups.iter().map(|g| *g as usize).zip(wides(&args[0])?), total);
+        }
+        self.counts.add(groups, keep, total)
+    }
+    fn add_wholes(&mut self, terms: impl IntoIterator<Item = (usize, i128)>, total: usize) {
+        self.wholes.resize(total.max(self.wholes.len()), 0);
+        for (group, term) in terms {
+            self.wholes[group] = self.wholes[group].wrapping_add(term);
+        }
+    }
+    fn whole(&self, group: usize) -> i128 {
+        let sum = self.wholes.get(group).copied().unwrap_or(0);
         match self.wraps {
             None => sum,
             Some(true) => i128::from(sum as i64),
             Some(false) => i128::from(sum as u64),
         }
     }
-    fn with_counts(&self, sides: &[(Option<Arc<str>>, Type)], from: usize, to: usize) -> Result<ArrayRef> {
-        let groups = &self.groups[from..to];
-        let sums = match &sides[0].1 {
-            Type::Float64 => array(groups.iter().map(|g| g.1).collect::<Vec<f64>>()),
-            Type::Int64 => array(groups.iter().map(|g| g.0 as i64).collect::<Vec<i64>>()),
-            Type::UInt64 => array(groups.iter().map(|g| g.0 as u64).collect::<Vec<u64>>()),
-            ty => decimal_array(groups.iter().map(|g| g.0).collect(), ty)?,
-        };
-        tuples(&self.result, vec![sums, array(groups.iter().map(|g| g.2).collect::<Vec<u64>>())])
+    fn sums(&self, ty: &Type, from: usize, to: usize) -> Result<ArrayRef> {
+        let wholes = (from..to).map(|g| self.whole(g));
+        Ok(match ty {
+            Type::Float64 => array((from..to).map(|g| self.floats.get(g)).collect()),
+            Type::Int64 => array(wholes.map(|sum| sum as i64).collect()),
+            Type::UInt64 => array(wholes.map(|sum| sum as u64).collect()),
+            ty => decimal_array(wholes.collect(), ty)?,
+        })
     }
 }
 
 impl States for Avg {
     fn update(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
-        self.groups.resize(total.max(self.groups.len()), (0, 0.0, 0));
-        if args[0].data_type().is_floating() {
-            for (g, v) in groups.iter().zip(borrowed::<f64>(&args[0])?.iter()) {
-                let s = &mut self.groups[*g as usize];
-                s.1 += v;
-                s.2 += 1;
-            }
-            return Ok(());
-        }
-        for (g, v) in groups.iter().zip(wides(&args[0])?) {
-            let sum = self.wrapped(self.groups[*g as usize].0.wrapping_add(v));
-            let s = &mut self.groups[*g as usize];
-            s.0 = sum;
-            s.2 += 1;
-        }
-        Ok(())
+        self.add(args, groups, None, total)
+    }
+    fn update_where(&mut self, args: &[ArrayRef], groups: &[u32], keep: &BooleanArray, total: usize) -> Result<()> {
+        self.add(args, groups, Some(keep), total)
+    }
+    fn sum_by(&mut self, summation: Summation) -> bool {
+        self.floats.sum_by(summation);
+        self.is_float
     }
     fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
-        let (i, f, n) = self.groups.get(group).copied().unwrap_or((0, 0.0, 0));
-        out.extend_from_slice(&i.to_le_bytes());
-        out.extend_from_slice(&f.to_le_bytes());
-        out.extend_from_slice(&n.to_le_bytes());
-        Ok(())
+        out.extend_from_slice(&self.whole(group).to_le_bytes());
+        out.extend_from_slice(&self.floats.get(group).to_le_bytes());
+        self.counts.save(group, out)
     }
     fn merge(&mut self, state: &[u8], group: usize, total: usize) -> Result<()> {
-        self.groups.resize(total.max(self.groups.len()), (0, 0.0, 0));
         let mut r = Reader(state);
-        let sum = self.wrapped(self.groups[group].0.wrapping_add(i128::from_le_bytes(r.array()?)));
-        let s = &mut self.groups[group];
-        s.0 = sum;
-        s.1 += f64::from_bits(r.u64()?);
-        s.2 = s.2.wrapping_add(r.u64()?);
-        Ok(())
+        let (whole, float) = (i128::from_le_bytes(r.array()?), f64::from_bits(r.u64()?));
+        if self.is_float {
+            self.floats.merge(float, group, total);
+        } else {
+            self.add_wholes([(group, whole)], total);
+        }
+        self.counts.merge(r.0, group, total)
     }
     fn finish(&mut self, from: usize, to: usize) -> Result<ArrayRef> {
-        self.groups.resize(to.max(self.groups.len()), (0, 0.0, 0));
         if self.result.is_temporal() || matches!(self.result, Type::Time(_)) {
-            let means = self.groups[from..to].iter().map(|(sum, _, n)| nearest(*sum, i128::from(*n)));
+            let means = (from..to).map(|g| nearest(self.whole(g), i128::from(self.counts.get(g))));
             return Ok(crate::time::temporal(means.collect(), &self.result));
         }
         if let Type::Tuple(sides) = &self.result {
-            return self.with_counts(sides, from, to);
+            return tuples(&self.result, vec![self.sums(&sides[0].1, from, to)?, self.counts.finish(from, to)?]);
         }
         let divisor = ten_to(self.scale);
-        Ok(array(self.groups[from..to].iter().map(|(i, f, n)| (f + *i as f64 / divisor) / *n as f64).collect()))
+        let mean = |g| (self.floats.get(g) + self.whole(g) as f64 / divisor) / self.counts.get(g) as f64;
+        Ok(array((from..to).map(mean).collect()))
     }
     fn drop_first(&mut self, n: usize) {
-        take_first(&mut self.groups, n);
+        self.floats.drop_first(n);
+        take_first(&mut self.wholes, n);
+        self.counts.drop_first(n);
     }
     fn bytes(&self) -> usize {
-        self.groups.capacity() * 32
+        self.floats.bytes() + self.wholes.capacity() * size_of::<i128>() + self.counts.bytes()
     }
 }
 

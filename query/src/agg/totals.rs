@@ -103,7 +103,7 @@ struct Decayed(f64, f64);
 impl Decayed {
     fn plus(&mut self, half: f64, value: f64, time: f64) {
         let last = if time > self.1 { time } else { self.1 };
-        let at = |value: f64, time: f64| value * (-(last - time) / half).exp2();
+        let at = |value: f64, time: f64| value * pxfm::f_exp2(-(last - time) / half);
         *self = Decayed(at(self.0, self.1) + at(value, time), last);
     }
 }
@@ -129,7 +129,7 @@ impl Group for Decayed {
     }
     fn finish(half: &f64, groups: &mut [Self]) -> Result<ArrayRef> {
         // Of a value in each unit of time the weights have this sum.
-        let weights = 1.0 / (1.0 - (-1.0 / half).exp2());
+        let weights = 1.0 / (1.0 - pxfm::f_exp2(-1.0 / half));
         Ok(array(groups.iter().map(|g| g.0 / weights).collect::<Vec<f64>>()))
     }
 }

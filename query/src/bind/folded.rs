@@ -356,13 +356,12 @@ impl Binder<'_> {
                 let made = match (known, first) {
                     (Some(made), _) => made,
                     (None, first) => {
-                        let args: Vec<Expr> = parts.iter().map(Col::expr).collect();
-                        let types: Vec<Type> = args.iter().map(|a| a.ty.clone()).collect();
-                        let resolved = Arc::new(resolve("sumMapWithOverflow", Vec::new(), &types)?);
-                        let made = Col { id: self.fresh(), ty: resolved.result.clone() };
+                        let call =
+                            self.simple_aggregate("sumMapWithOverflow", parts.iter().map(Col::expr).collect())?;
+                        let made = Col { id: self.fresh(), ty: call.resolved.result.clone() };
                         // A row with such a table stays, whatever its sums.
                         others = true;
-                        aggs.push((made.clone(), AggCall { resolved, args }));
+                        aggs.push((made.clone(), call));
                         maps.extend(first.map(|first| (first, made.clone())));
                         made
                     }
@@ -437,12 +436,13 @@ impl Binder<'_> {
         let by_arrival = |name: &str, value: Expr| self.simple_aggregate(name, vec![value, arrival.expr()]);
         Ok(match rule {
             Rule::Own => {
-                let resolved = Arc::new(merging(&col.ty)?.ok_or_else(missing)?);
+                let resolved = Arc::new(merging(&col.ty)?.ok_or_else(missing)?.in_turn());
                 (AggCall { resolved, args: vec![plain(col)] }, false)
             }
             Rule::Sum => {
                 let value = plain(col);
-                let resolved = Arc::new(resolve("sumWithOverflow", Vec::new(), std::slice::from_ref(&value.ty))?);
+                let resolved =
+                    Arc::new(resolve("sumWithOverflow", Vec::new(), std::slice::from_ref(&value.ty))?.in_turn());
                 (AggCall { resolved, args: vec![value] }, false)
             }
             // NULL is no value to these.

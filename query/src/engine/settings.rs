@@ -39,7 +39,7 @@ const LIMITS: [&str; 24] = [
     "timeout_overflow_mode",
 ];
 
-/// How much of the machine a query may take. What it computes does not depend on them.
+/// How much of the machine a query may take. What it computes does not depend on them, but for the last digits of sums.
 const MEANS: [&str; 4] =
     ["max_block_size", "max_expanded_ast_elements", "max_temporary_data_on_disk_size_for_query", "max_threads"];
 

@@ -12,11 +12,6 @@ use olly_types::{Code, Error, Result, Type};
 const BITS: Function = Function { family: Family::Bit, arity: (2, 2), ..FUNCTION };
 const MATH: Function = Function { family: Family::Math, arity: (1, 1), ..FUNCTION };
 
-/// The standard library's last digits are ClickHouse's more often than libm's, but its steps overflow near the greatest floats.
-fn without_overflow(x: f64, usual: fn(f64) -> f64, careful: fn(f64) -> f64) -> f64 {
-    Some(usual(x)).filter(|y| !y.is_infinite()).unwrap_or_else(|| careful(x))
-}
-
 macro_rules! inverse {
     ($name:literal, $doc:literal, $f:expr) => {
         Function {
@@ -83,9 +78,27 @@ macro_rules! tests {
     };
 }
 
-/// Outside of its domain ClickHouse has the NaN with a sign, which JSON shows.
+/// Beside the square of so much, 1 is nothing. The ranges and formulas of these functions are fdlibm's, and give ClickHouse's digits.
+const HUGE: f64 = (1 << 28) as f64;
+
+fn asinh(x: f64) -> f64 {
+    let size = match x.abs() {
+        y if y < 1.0 / HUGE => y,
+        y if y > HUGE => y.ln() + std::f64::consts::LN_2,
+        y if y > 2.0 => (2.0 * y + 1.0 / ((y * y + 1.0).sqrt() + y)).ln(),
+        y => (y + y * y / (1.0 + (1.0 + y * y).sqrt())).ln_1p(),
+    };
+    size.copysign(x)
+}
+
 fn acosh(x: f64) -> f64 {
-    if x < 1.0 { -f64::NAN } else { without_overflow(x, f64::acosh, libm::acosh) }
+    match x - 1.0 {
+        // ClickHouse has the NaN with a sign, which JSON shows.
+        ..0.0 => -f64::NAN,
+        _ if x >= HUGE => x.ln() + std::f64::consts::LN_2,
+        _ if x > 2.0 => (2.0 * x - 1.0 / (x + (x * x - 1.0).sqrt())).ln(),
+        t => (t + (2.0 * t + t * t).sqrt()).ln_1p(),
+    }
 }
 
 /// As `f64::atanh`, right to the last digit for small values too.
@@ -99,10 +112,10 @@ fn atanh(x: f64) -> f64 {
 }
 
 pub const FUNCTIONS: &[Function] = &[
-    inverse!("asinh", "Inverse hyperbolic sine.", |x| without_overflow(x, f64::asinh, libm::asinh)),
+    inverse!("asinh", "Inverse hyperbolic sine.", asinh),
     inverse!("acosh", "Inverse hyperbolic cosine.", acosh),
     inverse!("atanh", "Inverse hyperbolic tangent.", atanh),
-    inverse!("sigmoid", "1 / (1 + e^-x).", |x| 1.0 / (1.0 + (-x).exp())),
+    inverse!("sigmoid", "1 / (1 + e^-x).", |x| 1.0 / (1.0 + pxfm::f_exp(-x))),
     power!("intExp2", 2),
     power!("intExp10", 10),
     tests!("bitTestAll", "Whether all bits at the positions are set.", |n, mask| n & mask == mask),

@@ -1,4 +1,6 @@
 //! Elementary functions of one or two Float64 values, rounding, and bits.
+//!
+//! Those from `pxfm` are correctly rounded, as ClickHouse's are and the C library's are not.
 
 use super::arithmetic::{float_vals, pairwise};
 use super::num::*;
@@ -6,6 +8,7 @@ use super::{Arg, Call, FUNCTION, Family, Function, bit_texts, wide};
 use crate::with_native;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type};
+use std::sync::LazyLock;
 
 const MATH: Function =
     Function { family: Family::Math, case_insensitive: true, arity: (1, 1), infer: float_type, ..FUNCTION };
@@ -28,24 +31,24 @@ macro_rules! math {
 }
 
 pub const FUNCTIONS: &[Function] = &[
-    math!("exp", &[], "e to the power of x.", f64::exp),
-    math!("exp2", &[], "2 to the power of x.", f64::exp2),
-    math!("exp10", &[], "10 to the power of x.", |x| one_nan(10f64.powf(x))),
-    math!("log", &["ln"], "Natural logarithm.", |x| if x < 0.0 { f64::NAN } else { x.ln() }),
-    math!("log2", &[], "Logarithm to base 2.", |x| if x < 0.0 { f64::NAN } else { x.log2() }),
-    math!("log10", &[], "Logarithm to base 10.", f64::log10),
-    math!("log1p", &[], "log(1 + x).", |x| one_nan(x.ln_1p())),
+    math!("exp", &[], "e to the power of x.", pxfm::f_exp),
+    math!("exp2", &[], "2 to the power of x.", pxfm::f_exp2),
+    math!("exp10", &[], "10 to the power of x.", exp10),
+    math!("log", &["ln"], "Natural logarithm.", pxfm::f_log),
+    math!("log2", &[], "Logarithm to base 2.", pxfm::f_log2),
+    math!("log10", &[], "Logarithm to base 10.", pxfm::f_log10),
+    math!("log1p", &[], "log(1 + x).", |x| one_nan(pxfm::f_log1p(x))),
     math!("sqrt", &[], "Square root.", f64::sqrt),
     math!("cbrt", &[], "Cube root.", f64::cbrt),
-    math!("sin", &[], "Sine of radians.", |x| one_nan(x.sin())),
-    math!("cos", &[], "Cosine of radians.", |x| one_nan(x.cos())),
+    math!("sin", &[], "Sine of radians.", pxfm::f_sin),
+    math!("cos", &[], "Cosine of radians.", pxfm::f_cos),
     math!("tan", &[], "Tangent of radians.", |x| one_nan(x.tan())),
     math!("asin", &[], "Arc sine.", f64::asin),
     math!("acos", &[], "Arc cosine.", f64::acos),
     math!("atan", &[], "Arc tangent.", f64::atan),
     math!("sinh", &[], "Hyperbolic sine.", f64::sinh),
     math!("cosh", &[], "Hyperbolic cosine.", f64::cosh),
-    math!("tanh", &[], "Hyperbolic tangent.", |x| 2.0 / (1.0 + (-2.0 * x).exp()) - 1.0),
+    math!("tanh", &[], "Hyperbolic tangent.", |x| 2.0 / (1.0 + pxfm::f_exp(-2.0 * x)) - 1.0),
     math!("degrees", &[], "Radians as degrees.", f64::to_degrees),
     math!("radians", &[], "Degrees as radians.", f64::to_radians),
     Function {
@@ -64,7 +67,7 @@ pub const FUNCTIONS: &[Function] = &[
         description: "Angle of the point (x, y) in radians.",
         examples: &["SELECT atan2(1, 1)"],
         arity: (2, 2),
-        eval: |c| pairwise(c, f64::atan2),
+        eval: |c| pairwise(c, pxfm::f_atan2),
         ..MATH
     },
     Function {
@@ -379,6 +382,16 @@ fn round(call: &Call<'_>, mode: Mode) -> Result<ArrayRef> {
         (low + i128::from(up)) * unit
     });
     decimal_array(values, call.result)
+}
+
+/// As ClickHouse: the exact power of the whole part, times that of the fraction.
+fn exp10(x: f64) -> f64 {
+    const LEAST: i32 = -324;
+    const MOST: i32 = 309;
+    static POWERS: LazyLock<Vec<f64>> =
+        LazyLock::new(|| (LEAST..=MOST).map(|n| format!("1e{n}").parse().unwrap_or(f64::NAN)).collect());
+    let x = x.clamp(LEAST.into(), MOST.into());
+    one_nan(pxfm::f_exp2(std::f64::consts::LOG2_10 * x.fract()) * POWERS[(x as i32 - LEAST) as usize])
 }
 
 /// A power of ten for integers: beyond 64 bits it is the greatest number of these.

@@ -138,6 +138,7 @@ mod random_counts;
 mod random_values;
 pub mod re2;
 mod readable;
+pub(crate) mod real;
 pub(crate) mod refusals;
 pub mod registry;
 mod reinterpret;

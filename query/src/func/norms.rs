@@ -4,6 +4,7 @@
 use super::array::{BASE, bounds, flat, item, list_of, lists, same_lengths};
 use super::composed::{evaluate, type_of};
 use super::num::*;
+use super::real::Real;
 use super::{Arg, Call, EvalContext, Function};
 use crate::bind::{call_named, elements};
 use crate::expr::Expr;
@@ -120,65 +121,37 @@ pub const FUNCTIONS: &[Function] = &[
 
 /// Sums that the terms of a row go to in turn, as in ClickHouse's loops: the order of additions decides the last digits.
 const LANES: usize = 16;
+const DISTANCE_LANES: usize = 8;
 
-/// A float that a function computes in.
-trait Real:
-    Native
-    + Default
-    + std::ops::Add<Output = Self>
-    + std::ops::Sub<Output = Self>
-    + std::ops::Mul<Output = Self>
-    + std::ops::Div<Output = Self>
-{
-    fn abs(self) -> Self;
-    fn sqrt(self) -> Self;
-    fn larger(self, other: Self) -> Self;
-    /// Powers are taken in 64 bits.
-    fn power(self, p: f64) -> Self;
-}
-macro_rules! real {
-    ($t:ty) => {
-        impl Real for $t {
-            fn abs(self) -> Self {
-                <$t>::abs(self)
-            }
-            fn sqrt(self) -> Self {
-                <$t>::sqrt(self)
-            }
-            fn larger(self, other: Self) -> Self {
-                <$t>::max(self, other)
-            }
-            fn power(self, p: f64) -> Self {
-                f64::from(self).powf(p) as $t
-            }
-        }
-    };
-}
-real!(f32);
-real!(f64);
-
-/// `n` terms joined.
-fn joined<T: Real>(n: usize, term: impl Fn(usize) -> T, join: impl Fn(T, T) -> T) -> T {
-    let mut lanes = [T::default(); LANES];
-    let whole = n - n % LANES;
-    for from in (0..whole).step_by(LANES) {
-        for (i, lane) in lanes.iter_mut().enumerate() {
-            *lane = join(*lane, term(from + i));
+/// The sum of `n` terms in so many lanes; `plus` adds one of them.
+fn summed<T: Real>(n: usize, lanes: usize, plus: impl Fn(T, usize) -> T) -> T {
+    let whole = n - n % lanes;
+    let mut sums = [T::default(); LANES];
+    for from in (0..whole).step_by(lanes) {
+        for (i, sum) in sums[..lanes].iter_mut().enumerate() {
+            *sum = plus(*sum, from + i);
         }
     }
-    let all = lanes.into_iter().fold(T::default(), &join);
-    (whole..n).fold(all, |sum, i| join(sum, term(i)))
+    (whole..n).fold(sums.into_iter().fold(T::default(), T::add), plus)
+}
+
+/// The sum of the products of `n` pairs.
+fn products<T: Real>(n: usize, lanes: usize, pair: impl Fn(usize) -> (T, T)) -> T {
+    summed(n, lanes, |sum: T, i| {
+        let (a, b) = pair(i);
+        sum.plus_product(a, b)
+    })
 }
 
 /// The length of a vector of `n` elements.
-fn length<T: Real>(n: usize, norm: Norm, p: f64, element: impl Fn(usize) -> T) -> T {
-    let sum = |a: T, b: T| a + b;
+fn length<T: Real>(n: usize, lanes: usize, norm: Norm, p: f64, element: impl Fn(usize) -> T) -> T {
+    let squares = || products(n, lanes, |i| [element(i); 2].into());
     match norm {
-        Norm::L1 => joined(n, |i| element(i).abs(), sum),
-        Norm::L2Squared => joined(n, |i| element(i) * element(i), sum),
-        Norm::L2 => joined(n, |i| element(i) * element(i), sum).sqrt(),
-        Norm::Linf => joined(n, |i| element(i).abs(), T::larger),
-        Norm::Lp => joined(n, |i| element(i).abs().power(p), sum).power(1.0 / p),
+        Norm::L1 => summed(n, lanes, |sum: T, i| sum + element(i).abs()),
+        Norm::L2Squared => squares(),
+        Norm::L2 => T::sqrt(squares()),
+        Norm::Linf => (0..n).fold(T::default(), |most, i| most.larger(element(i).abs())),
+        Norm::Lp => summed(n, lanes, |sum: T, i| sum + element(i).abs().power(p)).power(1.0 / p),
     }
 }
 
@@ -258,7 +231,7 @@ fn norm(call: &Call<'_>, norm: Norm, name: &str) -> Result<ArrayRef> {
         let items = natives::<T>(list.values())?;
         let row = |r| {
             let (from, to) = bounds(&list, r);
-            length((to - from) as usize, norm, p, |i| items[from as usize + i])
+            length((to - from) as usize, LANES, norm, p, |i| items[from as usize + i])
         };
         Ok(array((0..call.rows).map(row).collect::<Vec<T>>()))
     })
@@ -273,7 +246,7 @@ fn normalize(call: &Call<'_>, norm: Norm, name: &str) -> Result<ArrayRef> {
         let mut rest = items.as_slice();
         for n in list.offsets().lengths() {
             let (row, behind) = rest.split_at(n);
-            let length: T = length(n, norm, p, |i| row[i]);
+            let length: T = length(n, LANES, norm, p, |i| row[i]);
             out.extend(row.iter().map(|x| *x / length));
             rest = behind;
         }
@@ -296,15 +269,20 @@ fn distance(call: &Call<'_>, norm: Norm, name: &str) -> Result<ArrayRef> {
         return evaluate(call, |a, c| between(a, norm, c));
     }
     let p = power_of(call, norm, name)?;
-    pairs(call, |n, x| length(n, norm, p, |i| x(i).0 - x(i).1), |n, x| length(n, norm, p, |i| x(i).0 - x(i).1))
+    fn apart<T: Real>(n: usize, norm: Norm, p: f64, x: &dyn Fn(usize) -> (T, T)) -> T {
+        length(n, DISTANCE_LANES, norm, p, |i| {
+            let (v, w) = x(i);
+            v - w
+        })
+    }
+    pairs(call, |n, x| apart(n, norm, p, x), |n, x| apart(n, norm, p, x))
 }
 
 fn angles(call: &Call<'_>) -> Result<ArrayRef> {
     fn angle<T: Real>(n: usize, x: &dyn Fn(usize) -> (T, T)) -> T {
-        let sum = |a: T, b: T| a + b;
-        let product = joined(n, |i| x(i).0 * x(i).1, sum);
-        let (v, w) = (joined(n, |i| x(i).0 * x(i).0, sum), joined(n, |i| x(i).1 * x(i).1, sum));
-        T::of_f64(1.0) - product / (v * w).sqrt()
+        let v = length(n, DISTANCE_LANES, Norm::L2Squared, 2.0, |i| x(i).0);
+        let w = length(n, DISTANCE_LANES, Norm::L2Squared, 2.0, |i| x(i).1);
+        T::of_f64(1.0) - products(n, DISTANCE_LANES, x) / (v * w).sqrt()
     }
     pairs(call, angle::<f64>, angle::<f32>)
 }
@@ -349,10 +327,7 @@ pub(super) fn product_type(v: &Type, w: &Type) -> Result<Type> {
 
 fn dot_product(call: &Call<'_>) -> Result<ArrayRef> {
     if call.result.is_float() {
-        fn product<T: Real>(n: usize, x: &dyn Fn(usize) -> (T, T)) -> T {
-            joined(n, |i| x(i).0 * x(i).1, |a, b| a + b)
-        }
-        return pairs(call, product::<f64>, product::<f32>);
+        return pairs(call, |n, x| products(n, LANES, x), |n, x| products(n, LANES, x));
     }
     // Whole numbers wrap in the width of the result.
     let vectors = same_lengths(call, 0)?;

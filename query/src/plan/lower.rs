@@ -12,6 +12,7 @@ use super::nodes::{self, Steps};
 use super::udaf::AggUdf;
 use super::udf::{df_column, df_expr, df_predicate};
 use super::{AggCall, Col, GroupingSets, Plan, SortKey, column_name};
+use crate::agg::Summation;
 use crate::exec::QueryEnv;
 use crate::exec::array_join::ArrayJoin;
 use crate::exec::made::MadeTable;
@@ -414,6 +415,8 @@ impl<'a> Lower<'a> {
             calls.push(udf.call(vec![lit(0u8)]).alias(&name));
             counted = Some(name);
         }
+        let summation =
+            if sets.is_none() { self.summation(keys, aggs, !states.is_empty())? } else { Summation::InTurn };
         for (c, call) in aggs {
             let mut args = Vec::new();
             for a in values.by_ref().take(call.args.len()) {
@@ -432,7 +435,7 @@ impl<'a> Lower<'a> {
             if args.is_empty() {
                 args.push(lit(0u8));
             }
-            let udf = AggUdf::new(Arc::clone(&call.resolved), max_groups, Arc::clone(&self.context));
+            let udf = AggUdf::new(Arc::clone(&call.resolved), max_groups, Arc::clone(&self.context)).summing(summation);
             let udf = if states.is_empty() { udf } else { udf.with_state() };
             calls.push(Arc::new(AggregateUDF::new_from_impl(udf)).call(args).alias(column_name(c.id)));
         }

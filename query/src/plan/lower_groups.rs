@@ -1,10 +1,13 @@
 //! What aggregations have beside keys and results: sets of keys, lists of nested values, and states that are merged further up.
 
 use super::lower::{Key, Lower};
+use super::lower_rows::grouped_by;
 use super::nodes::Steps;
 use super::udf::{df_column, df_expr};
 use super::{AggCall, Col, GroupingSets, Plan, Scan, column_name};
+use crate::agg::Summation;
 use crate::agg::combinator::resolve;
+use crate::agg::first_groups::BLOCK;
 use crate::exec::QueryEnv;
 use crate::exec::small::few_rows;
 use crate::expr::{Expr, ExprKind};
@@ -56,6 +59,19 @@ pub(super) fn with_extremes(env: &QueryEnv, input: &Plan, aggs: &[(Col, AggCall)
 }
 
 impl Lower<'_> {
+    /// How ClickHouse adds floats in an aggregation by these keys.
+    pub(super) fn summation(&self, keys: &[(Col, Expr)], aggs: &[(Col, AggCall)], totals: bool) -> Result<Summation> {
+        let block = self.env.settings.u64_or("max_block_size", BLOCK as u64)?.max(1) as usize;
+        let is_byte =
+            |ty: &Type| *ty == Type::FixedString(1) || !ty.is_nullable() && ty.carrier().primitive_width() == Some(1);
+        let of_rows = || !aggs.iter().any(|(_, call)| call.resolved.is_of_items());
+        Ok(match grouped_by(keys, totals)[..] {
+            [] => Summation::Keyless(block),
+            [(key, own)] if is_byte(own.unwrap_or(&key.ty)) && of_rows() => Summation::ByteKey(block),
+            _ => Summation::InTurn,
+        })
+    }
+
     /// The groups that `aggregate` makes, where `groupArray` gathers each nested value as one text (`func/row_keys.rs`). In the
     /// form of states (`agg/encoded.rs`) each number and length in it would take nine bytes, and each Nullable or LowCardinality element
     /// a [`Value`](olly_types::Value).

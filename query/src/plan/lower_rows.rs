@@ -54,6 +54,13 @@ fn written(key: &Expr) -> Option<&Type> {
     is_read.then_some(&value.ty)
 }
 
+/// The keys that ClickHouse groups by, each with its type there where that is another one. Beside totals it takes them as they are.
+pub(super) fn grouped_by(keys: &[(Col, Expr)], totals: bool) -> Vec<(&Col, Option<&Type>)> {
+    let keys: Vec<&(Col, Expr)> = keys.iter().filter(|(_, e)| e.as_literal().is_none()).collect();
+    let plain = if totals { keys } else { independent(&keys) };
+    plain.into_iter().map(|(c, e)| (c, written(e).filter(|_| !totals))).collect()
+}
+
 fn names(columns: &[Col]) -> Vec<DfExpr> {
     columns.iter().map(|c| df_column(&column_name(c.id))).collect()
 }
@@ -103,15 +110,16 @@ impl Lower<'_> {
         fn joins(plan: &Plan) -> bool {
             matches!(plan, Plan::Join { .. }) || plan.inputs().into_iter().any(joins)
         }
-        let keys: Vec<&(Col, Expr)> = keys.iter().filter(|(_, e)| e.as_literal().is_none()).collect();
-        // Beside totals ClickHouse takes the keys as they are.
-        let plain = if totals { keys.clone() } else { independent(&keys) };
-        let types = plain.iter().map(|(c, e)| match written(e).filter(|_| !totals) {
+        let plain = grouped_by(keys, totals);
+        let types = plain.iter().map(|(c, own)| match *own {
             Some(ty) => (ty.clone(), Some(c.ty.clone())),
             None => (c.ty.clone(), None),
         });
         // Below a join a key would be computed of rows that have no partner.
-        let passing = keys.iter().filter(|(_, e)| !(totals || crate::expr::may_fail(e) && joins(input)));
+        let passing = keys
+            .iter()
+            .filter(|(_, e)| e.as_literal().is_none())
+            .filter(|(_, e)| !(totals || crate::expr::may_fail(e) && joins(input)));
         let order = GroupOrder::new(passing.map(|(c, _)| column_name(c.id)).collect(), types.collect());
         let keys: Vec<Col> = plain.into_iter().map(|(c, _)| c.clone()).collect();
         // Beside totals the node also keeps HAVING above the groups, however many they are.

@@ -1,8 +1,8 @@
 //! Our aggregates as DataFusion's: one [`States`] behind both of its interfaces. A partial state travels as its bytes.
 
 use super::udf::to_df;
-use crate::agg::States;
 use crate::agg::combinator::Resolved;
+use crate::agg::{States, Summation};
 use crate::expr::meter;
 use crate::func::EvalContext;
 use arrow::array::{Array, ArrayRef, AsArray, BinaryBuilder, BooleanArray};
@@ -23,6 +23,7 @@ pub struct AggUdf {
     pub max_groups: u64,
     /// The answer is a tuple of the result and the state's bytes.
     with_state: bool,
+    summation: Summation,
     context: Arc<EvalContext>,
     key: String,
     signature: Signature,
@@ -52,6 +53,7 @@ impl AggUdf {
             resolved,
             max_groups,
             with_state: false,
+            summation: Summation::InTurn,
             context,
             signature: Signature::user_defined(Volatility::Immutable),
         }
@@ -62,6 +64,10 @@ impl AggUdf {
         self.key.push_str(" with state");
         self
     }
+    /// The same, which adds floats so.
+    pub fn summing(self, summation: Summation) -> AggUdf {
+        AggUdf { summation, ..self }
+    }
     /// The type of the answer.
     pub fn answer(&self) -> Type {
         let result = self.resolved.result.clone();
@@ -69,7 +75,7 @@ impl AggUdf {
     }
     /// Fresh states, of no group yet.
     pub fn states(&self) -> DfResult<GroupStates> {
-        let states = self.resolved.create().map_err(to_df)?;
+        let (states, _) = self.resolved.create_for(self.summation).map_err(to_df)?;
         Ok(GroupStates {
             states: states.into(),
             arguments: self.resolved.types.len(),

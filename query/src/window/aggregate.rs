@@ -5,8 +5,9 @@
 //! fed at once; that takes time by the lengths of all frames together.
 
 use super::{Rows, extremes, sums};
-use crate::agg::States;
 use crate::agg::combinator::{Resolved, truth};
+use crate::agg::float_sums::lanes_of;
+use crate::agg::{States, Summation};
 use crate::expr::metered::take;
 use crate::expr::{internal, meter};
 use arrow::array::{Array, ArrayRef, UInt32Array};
@@ -117,7 +118,9 @@ fn by_states(call: &Resolved, rows: &Rows<'_>) -> Result<ArrayRef> {
         }
         let longest = u64::from(different.last().map_or(0, |end| end - start));
         let all: u64 = different.iter().map(|end| u64::from(end - start)).sum();
-        if all <= longest * SHORT {
+        // Floats that are added step by step have other digits than the same at once.
+        let shows_steps = results.has_lanes && different.len() > 1 && longest >= lanes_of::<f64>() as u64;
+        if all <= longest * SHORT && !shows_steps {
             different.iter().try_for_each(|end| results.frame(start, *end))?;
         } else if call.counts_values() {
             results.distinct(start, &different)?;
@@ -142,6 +145,8 @@ struct Results<'a> {
     /// Of the last `groups` frames.
     states: Box<dyn States>,
     groups: usize,
+    /// They sum floats.
+    has_lanes: bool,
     /// Rows that they are still to be given, and the group of each.
     at: Vec<u32>,
     of: Vec<u32>,
@@ -152,8 +157,18 @@ struct Results<'a> {
 
 impl<'a> Results<'a> {
     fn new(call: &'a Resolved, args: &'a [ArrayRef]) -> Result<Results<'a>> {
-        let states = call.create()?;
-        Ok(Results { call, args, states, groups: 0, at: Vec::new(), of: Vec::new(), done: Vec::new(), frames: 0 })
+        let (states, has_lanes) = call.create_for(Summation::Frames)?;
+        Ok(Results {
+            call,
+            args,
+            states,
+            groups: 0,
+            has_lanes,
+            at: Vec::new(),
+            of: Vec::new(),
+            done: Vec::new(),
+            frames: 0,
+        })
     }
 
     fn next(&mut self) -> Result<u32> {
@@ -167,6 +182,10 @@ impl<'a> Results<'a> {
 
     fn frame(&mut self, start: u32, end: u32) -> Result<()> {
         let group = self.next()?;
+        // A frame comes at once where it can: that decides how its floats are added.
+        if self.at.len() + (end - start) as usize > FED {
+            self.feed()?;
+        }
         let mut from = start;
         while from < end {
             let to = end.min(from + (FED - self.at.len()) as u32);
@@ -182,7 +201,7 @@ impl<'a> Results<'a> {
 
     /// Frames from one start to each of these ends.
     fn growing(&mut self, start: u32, ends: &[u32]) -> Result<()> {
-        let mut state = self.call.create()?;
+        let (mut state, _) = self.call.create_for(Summation::Frames)?;
         let (mut from, mut saved, mut given) = (start, Vec::new(), Vec::new());
         for (i, end) in ends.iter().enumerate() {
             let rows = (end - from) as usize;
@@ -252,7 +271,7 @@ impl<'a> Results<'a> {
         // Also without rows: the states hear how many groups there are.
         self.feed()?;
         self.done.push(self.states.finish(0, self.groups)?);
-        self.states = self.call.create()?;
+        (self.states, _) = self.call.create_for(Summation::Frames)?;
         self.groups = 0;
         Ok(())
     }

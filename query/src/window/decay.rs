@@ -85,7 +85,7 @@ fn sums(rows: &Rows<'_>, times: &[f64], value: impl Fn(usize) -> f64, length: f6
             let mut sum = 0.0;
             if start < end {
                 let now = times[end as usize - 1];
-                let decay = |time: f64| ((time - now) / length).exp();
+                let decay = |time: f64| pxfm::f_exp((time - now) / length);
                 let term = |i: u32| decay(times[i as usize]) * value(i as usize);
                 if above.0 <= start && start < above.1 && above.1 <= end {
                     (above.0..start).for_each(|i| sum -= term(i));
@@ -140,7 +140,7 @@ pub(super) fn max(call: &Resolved, rows: &Rows<'_>) -> Result<ArrayRef> {
             let (value, time) = (values[i], times[i]);
             // What is no greater before it decays is none behind.
             if value > most || time > now || most < 0.0 {
-                let decayed = ((time - now) / length).exp() * value;
+                let decayed = pxfm::f_exp((time - now) / length) * value;
                 most = if decayed < most { most } else { decayed };
             }
         }

@@ -5,6 +5,7 @@
 use super::aggregate::{Counted, null_if_empty};
 use super::{LOOK_ROWS, Rows};
 use crate::agg::combinator::Resolved;
+use crate::agg::float_sums::Closing;
 use crate::expr::meter;
 use crate::func::num::{array, decimal_array, int_shape, natives, wides};
 use arrow::array::ArrayRef;
@@ -45,7 +46,7 @@ pub(super) fn compute(
             if let Some(counts) = &counted.rows {
                 values.iter_mut().zip(counts).filter(|(_, c)| !c).for_each(|(v, _)| *v = 0.0);
             }
-            let mut sums = Floats::new(&values, mean);
+            let mut sums = Floats::new(&values, if mean { Closing::BlockApart } else { Closing::RestApart });
             let mut out = Vec::with_capacity(rows.len());
             for (i, (start, end)) in frames().enumerate() {
                 out.push(sums.of(start as usize, end as usize));
@@ -97,8 +98,7 @@ const SHORT: usize = 1024;
 /// Sums of frames that do not go back, in the order in which ClickHouse adds, as far as frames are short or only grow.
 struct Floats<'a> {
     values: &'a [f64],
-    /// Whether what is added at once is summed before.
-    apart: bool,
+    closing: Closing,
     start: usize,
     end: usize,
     sum: f64,
@@ -110,8 +110,8 @@ struct Floats<'a> {
 }
 
 impl<'a> Floats<'a> {
-    fn new(values: &'a [f64], apart: bool) -> Floats<'a> {
-        Floats { values, apart, start: 0, end: 0, sum: 0.0, long: false, first: 0, front: Vec::new(), back: 0.0 }
+    fn new(values: &'a [f64], closing: Closing) -> Floats<'a> {
+        Floats { values, closing, start: 0, end: 0, sum: 0.0, long: false, first: 0, front: Vec::new(), back: 0.0 }
     }
 
     fn of(&mut self, start: usize, end: usize) -> f64 {
@@ -140,20 +140,9 @@ impl<'a> Floats<'a> {
         self.sum
     }
 
-    /// `sum` with the rows `from..to`: sixteen sums of every sixteenth row, then the rest one by one. Of a mean they are one number before
-    /// they are added.
+    /// `sum` with the rows `from..to`.
     fn plus(&self, sum: f64, from: usize, to: usize) -> f64 {
-        let lanes = self.values[from..to].chunks_exact(16);
-        let rest = lanes.remainder().iter().fold(0.0, |sum, v| sum + v);
-        if to - from < 16 {
-            return sum + rest;
-        }
-        let mut sums = [0.0; 16];
-        for lane in lanes {
-            sums.iter_mut().zip(lane).for_each(|(s, v)| *s += v);
-        }
-        let fold = |sum: f64| sums.iter().fold(sum, |sum, s| sum + s) + rest;
-        if self.apart { sum + fold(0.0) } else { fold(sum) }
+        self.closing.plus(sum, &self.values[from..to])
     }
 }
 
@@ -165,7 +154,7 @@ mod tests {
     fn long_frames_that_move_have_the_sums_of_their_rows() {
         let values: Vec<f64> = (0..20_000).map(|i| f64::from(i % 977) / 8.0).collect();
         for length in [1, 15, 16, 1000, 1024, 1025, 3000, 15_000] {
-            let mut sums = Floats::new(&values, false);
+            let mut sums = Floats::new(&values, Closing::RestApart);
             for end in 1..=values.len() {
                 let start = end.saturating_sub(length);
                 let sum = sums.of(start, end);
@@ -177,7 +166,7 @@ mod tests {
         let mut values = vec![1.0; 9000];
         values[2000] = f64::NAN;
         values[2001] = f64::INFINITY;
-        let mut sums = Floats::new(&values, true);
+        let mut sums = Floats::new(&values, Closing::BlockApart);
         let of: Vec<f64> = (3000..=9000).map(|end| sums.of(end - 3000, end)).collect();
         assert!(of[0].is_nan() && of[2000].is_nan());
         assert_eq!(of[2001], f64::INFINITY);

@@ -2,12 +2,12 @@
 
 use super::repeats::distinct_rows;
 use super::rows::{filter_rows, truth};
-use crate::agg::{Repeats, States, take_first};
+use crate::agg::{Repeats, States, Summation, take_first};
 use crate::expr::metered::array_of;
 use crate::expr::{internal, metered};
 use arrow::array::{Array, ArrayRef, BooleanArray};
 use arrow::buffer::NullBuffer;
-use olly_types::{Result, Type, Value};
+use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
 type Feed = Box<dyn FnMut(&mut dyn States, &[ArrayRef], &[u32], usize) -> Result<()> + Send>;
@@ -16,8 +16,35 @@ type Finish = Box<dyn FnMut(&mut dyn States, usize, usize) -> Result<ArrayRef> +
 /// States of a function that get other rows than there are, or give other results. A group's state is the function's own.
 struct Around {
     inner: Box<dyn States>,
-    feed: Feed,
+    rows: Rows,
     finish: Finish,
+}
+
+/// The rows that the function gets.
+enum Rows {
+    All,
+    /// Those whose last argument is true, without it.
+    If,
+    Fed(Feed),
+}
+
+fn given(inner: Box<dyn States>, rows: Rows) -> Box<dyn States> {
+    Box::new(Around { inner, rows, finish: Box::new(|states, from, to| states.finish(from, to)) })
+}
+
+/// The last argument is a condition.
+pub fn conditional(inner: Box<dyn States>) -> Box<dyn States> {
+    given(inner, Rows::If)
+}
+
+/// The arguments before the condition of -If, and the rows that meet it.
+fn condition(args: &[ArrayRef]) -> Result<(&[ArrayRef], BooleanArray)> {
+    let (last, others) = args.split_last().ok_or_else(|| Error::new(Code::LogicalError, "-If without a condition"))?;
+    Ok((others, truth(last)?))
+}
+
+fn both(a: &BooleanArray, b: &BooleanArray) -> BooleanArray {
+    BooleanArray::new(a.values() & b.values(), None)
 }
 
 /// `feed` gives a batch to the function: arguments, groups, and how many groups there are.
@@ -25,7 +52,7 @@ pub fn feeding(
     inner: Box<dyn States>,
     feed: impl FnMut(&mut dyn States, &[ArrayRef], &[u32], usize) -> Result<()> + Send + 'static,
 ) -> Box<dyn States> {
-    Box::new(Around { inner, feed: Box::new(feed), finish: Box::new(|states, from, to| states.finish(from, to)) })
+    given(inner, Rows::Fed(Box::new(feed)))
 }
 
 /// `finish` makes the results of the groups in a range.
@@ -33,13 +60,31 @@ pub fn finishing(
     inner: Box<dyn States>,
     finish: impl FnMut(&mut dyn States, usize, usize) -> Result<ArrayRef> + Send + 'static,
 ) -> Box<dyn States> {
-    let feed: Feed = Box::new(|states, args, groups, total| states.update(args, groups, total));
-    Box::new(Around { inner, feed, finish: Box::new(finish) })
+    Box::new(Around { inner, rows: Rows::All, finish: Box::new(finish) })
 }
 
 impl States for Around {
     fn update(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
-        (self.feed)(&mut *self.inner, args, groups, total)
+        match &mut self.rows {
+            Rows::All => self.inner.update(args, groups, total),
+            Rows::If => condition(args).and_then(|(args, met)| self.inner.update_where(args, groups, &met, total)),
+            Rows::Fed(feed) => feed(&mut *self.inner, args, groups, total),
+        }
+    }
+    fn update_where(&mut self, args: &[ArrayRef], groups: &[u32], keep: &BooleanArray, total: usize) -> Result<()> {
+        match self.rows {
+            Rows::All => self.inner.update_where(args, groups, keep, total),
+            Rows::If => {
+                let (args, met) = condition(args)?;
+                self.inner.update_where(args, groups, &both(keep, &met), total)
+            }
+            Rows::Fed(_) => {
+                filter_rows(args, groups, keep).and_then(|(args, groups)| self.update(&args, &groups, total))
+            }
+        }
+    }
+    fn sum_by(&mut self, summation: Summation) -> bool {
+        self.inner.sum_by(summation)
     }
     fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
         self.inner.save(group, out)
@@ -106,6 +151,8 @@ pub struct Marked {
     skips: bool,
     /// The last argument is the condition of -If: rows that it keeps out are no rows.
     conditional: bool,
+    /// The function gets the rows that do not count too ([`States::sum_by`]).
+    masks: bool,
     empty: Empty,
     seen: Vec<bool>,
 }
@@ -113,12 +160,39 @@ pub struct Marked {
 impl Marked {
     /// Every row counts.
     pub fn boxed(inner: Box<dyn States>, empty: Empty) -> Box<dyn States> {
-        Box::new(Marked { inner, skips: false, conditional: false, empty, seen: Vec::new() })
+        Box::new(Marked { inner, skips: false, conditional: false, masks: false, empty, seen: Vec::new() })
     }
 
     /// Rows with a NULL argument are left out.
     pub fn skipping(inner: Box<dyn States>, conditional: bool, empty: Empty) -> Box<dyn States> {
-        Box::new(Marked { inner, skips: true, conditional, empty, seen: Vec::new() })
+        Box::new(Marked { inner, skips: true, conditional, masks: false, empty, seen: Vec::new() })
+    }
+
+    /// `keep`: is false for all rows that are skipped.
+    fn add(&mut self, args: &[ArrayRef], groups: &[u32], keep: Option<&BooleanArray>, total: usize) -> Result<()> {
+        if let Some(keep) = keep.filter(|_| !self.masks) {
+            let (args, groups) = filter_rows(args, groups, keep)?;
+            return self.add(&args, &groups, None, total);
+        }
+        let plain: Vec<ArrayRef> =
+            if self.skips { args.iter().map(valid).collect::<Result<_>>()? } else { args.to_vec() };
+        let met = if self.conditional { Some(condition(&plain)?.1) } else { None };
+        match keep.cloned().into_iter().chain(met).reduce(|a, b| both(&a, &b)) {
+            Some(counted) => self.mark(counted.values().set_indices().map(|row| groups[row]), total),
+            None => self.mark(groups.iter().copied(), total),
+        }
+        match keep {
+            Some(keep) => self.inner.update_where(&plain, groups, keep, total),
+            None => self.inner.update(&plain, groups, total),
+        }
+    }
+
+    /// The rows that are not skipped; None where that is all.
+    fn without_null(&self, args: &[ArrayRef]) -> Option<BooleanArray> {
+        let union =
+            |nulls: Option<NullBuffer>, a: &ArrayRef| NullBuffer::union(nulls.as_ref(), a.logical_nulls().as_ref());
+        let nulls = args.iter().filter(|_| self.skips).fold(None, union).filter(|nulls| nulls.null_count() > 0)?;
+        Some(BooleanArray::new(nulls.into_inner(), None))
     }
 
     fn mark(&mut self, groups: impl Iterator<Item = u32>, total: usize) {
@@ -149,27 +223,15 @@ fn null_unless(array: &ArrayRef, seen: &[bool]) -> Result<ArrayRef> {
 
 impl States for Marked {
     fn update(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
-        let nulls = args
-            .iter()
-            .filter(|_| self.skips)
-            .fold(None, |nulls: Option<NullBuffer>, a| NullBuffer::union(nulls.as_ref(), a.logical_nulls().as_ref()));
-        let kept = match nulls.filter(|n| n.null_count() > 0) {
-            Some(nulls) => Some(filter_rows(args, groups, &BooleanArray::new(nulls.into_inner(), None))?),
-            None => None,
-        };
-        let (args, groups) =
-            kept.as_ref().map_or((args, groups), |(args, groups)| (args.as_slice(), groups.as_slice()));
-        let plain: Vec<ArrayRef> =
-            if self.skips { args.iter().map(valid).collect::<Result<_>>()? } else { args.to_vec() };
-        match plain.last().filter(|_| self.conditional) {
-            Some(condition) => {
-                let keep = truth(condition)?;
-                let rows = groups.iter().zip(keep.iter()).filter(|(_, k)| *k == Some(true));
-                self.mark(rows.map(|(g, _)| *g), total);
-            }
-            None => self.mark(groups.iter().copied(), total),
-        }
-        self.inner.update(&plain, groups, total)
+        self.add(args, groups, self.without_null(args).as_ref(), total)
+    }
+    fn update_where(&mut self, args: &[ArrayRef], groups: &[u32], keep: &BooleanArray, total: usize) -> Result<()> {
+        let fewer = self.without_null(args).map(|known| both(keep, &known));
+        self.add(args, groups, fewer.as_ref().or(Some(keep)), total)
+    }
+    fn sum_by(&mut self, summation: Summation) -> bool {
+        self.masks = self.inner.sum_by(summation);
+        self.masks
     }
     fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
         out.push(u8::from(self.seen.get(group).copied().unwrap_or(false)));

@@ -12,11 +12,13 @@ mod map;
 mod parts;
 mod repeats;
 mod resample;
+mod resolved;
 mod rows;
 pub mod state;
 mod tuple;
 
 pub(super) use around::{Never, feeding, finishing};
+pub use resolved::{Resolved, resolve, resolve_call};
 pub(super) use rows::filter_rows;
 pub use rows::truth;
 
@@ -184,6 +186,20 @@ impl Combined {
     /// Whether the last suffix is this one.
     fn ends_with(&self, name: &str) -> bool {
         matches!(self, Combined::With(c, _) if c.name == name)
+    }
+
+    /// Without the last suffix, where it is this one.
+    fn before(&self, name: &str) -> &Combined {
+        match self {
+            Combined::With(c, inner) if c.name == name => inner,
+            _ => self,
+        }
+    }
+
+    /// Whether ClickHouse's combinators hand a whole block on to the function; most give it row by row.
+    fn passes_blocks(&self) -> bool {
+        let Combined::With(c, inner) = self else { return true };
+        [rows::IF.name, rows::OR_NULL.name, rows::OR_DEFAULT.name].contains(&c.name) && inner.passes_blocks()
     }
 
     /// Whether some suffix is this one.
@@ -391,86 +407,6 @@ fn count_error(name: &str, given: usize, arity: (usize, usize)) -> Error {
     )
 }
 
-/// An aggregate with everything that decides its states.
-pub struct Resolved {
-    /// As the query names it, but see [`resolve_call`].
-    pub name: String,
-    pub parameters: Vec<Value>,
-    /// Argument types as they stand in the query.
-    pub types: Vec<Type>,
-    pub result: Type,
-    function: Arc<Combined>,
-}
-
-impl Resolved {
-    /// Whether a group's state grows with its rows.
-    pub fn grows(&self) -> bool {
-        self.function.grows()
-    }
-    /// Whether the order of the rows is part of what it tells.
-    pub fn sees_order(&self) -> bool {
-        self.function.base().sees_order
-    }
-    /// How it is computed where it exists over windows only.
-    pub fn over_windows_only(&self) -> Option<&'static crate::window::Only> {
-        self.function.base().window
-    }
-    /// Whether its result is a number of different values.
-    pub fn counts_values(&self) -> bool {
-        let name = self.function.base().name;
-        (name.starts_with("uniq") || name == "groupBitmap") && self.result.base().is_integer()
-    }
-    /// Whether it takes the items of arrays, of which only the first of equal ones matters.
-    pub fn skips_repeated_items(&self) -> bool {
-        let Combined::With(c, inner) = &*self.function else { return false };
-        c.name == rows::ARRAY.name && matches!(&**inner, Combined::Plain(base) if base.repeats == Repeats::Idle)
-    }
-    /// Whether it sees rows with NULL.
-    pub fn sees_nulls(&self) -> bool {
-        self.function.nulls() == AggregateNulls::Own
-    }
-    /// The function's own name where nothing is around it but -If, and whether that is.
-    pub fn plain(&self) -> Option<(&'static str, bool)> {
-        let (base, condition) = match &*self.function {
-            Combined::Plain(base) => (base, false),
-            Combined::With(c, inner) => match &**inner {
-                Combined::Plain(base) if c.name == rows::IF.name => (base, true),
-                _ => return None,
-            },
-        };
-        (!self.function.treatment(&self.types).never).then_some((base.name, condition))
-    }
-    /// Fresh states.
-    pub fn create(&self) -> Result<Box<dyn States>> {
-        self.function.states(&self.parameters, &self.types)
-    }
-}
-
-impl std::fmt::Debug for Resolved {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{}{:?}({:?})", self.name, self.parameters, self.types)
-    }
-}
-
-/// Finds an aggregate and types it. Errors: 63 for an unknown name, 42, 133, and what the function itself says.
-pub fn resolve(name: &str, parameters: Vec<Value>, types: &[Type]) -> Result<Resolved> {
-    let function = Combined::find(name).ok_or_else(|| {
-        if crate::func::missing::is_missing(name) {
-            return Error::unsupported(format!("aggregate function {name}"));
-        }
-        Error::new(Code::UnknownAggregateFunction, format!("Unknown aggregate function {name}"))
-    })?;
-    if let Some(twice) = function.twice() {
-        let text = format!("Nested identical combinator '{twice}' is not supported");
-        return Err(Error::new(Code::IllegalAggregation, text));
-    }
-    if function.base().window.is_some() && matches!(*function, Combined::With(..)) {
-        return Err(Error::unsupported(format!("a combinator around a window function ({name})")));
-    }
-    let result = function.result(&parameters, types)?;
-    Ok(Resolved { name: name.to_string(), parameters, types: types.to_vec(), result, function })
-}
-
 /// The name by which values that hold others are compared row by row, if this aggregate compares such.
 pub fn by_rows(name: &str, types: &[Type]) -> Option<String> {
     let function = Combined::find(name).filter(|_| !name.starts_with(BY_ROWS))?;
@@ -528,19 +464,6 @@ pub fn null_for_empty(name: String, is_stored: bool) -> Result<String> {
             Ok(format!("{rest}DistinctIf{}", rows::OR_NULL.name))
         }
         None => Ok(name + rows::OR_NULL.name),
-    }
-}
-
-/// [`resolve`] for a call in a query: -IfOrNull at the end is -OrNullIf, so that it is NULL where no row meets the condition. Not so where
-/// the result cannot be NULL, of those that skip NULLs and keep their type (`countIfOrNull` is 0), before another suffix, or in `arrayReduce`.
-pub fn resolve_call(name: &str, parameters: Vec<Value>, types: &[Type]) -> Result<Resolved> {
-    let written = resolve(name, parameters, types)?;
-    // The function inside of all suffixes decides.
-    let base = written.function.base();
-    let is_plain = base.nulls == AggregateNulls::SkipPlain || written.function.counts() || base.name == "nothingUInt64";
-    match name.strip_suffix("IfOrNull").filter(|_| written.result.is_nullable() && !is_plain) {
-        Some(rest) => resolve(&format!("{rest}OrNullIf"), written.parameters, types),
-        None => Ok(written),
     }
 }
 

@@ -1,6 +1,6 @@
 //! -If, -Array, -OrNull and -OrDefault: other rows than those of the query, and what a group without rows gives.
 
-use super::around::{Empty, Marked, feeding};
+use super::around::{Empty, Marked, conditional, feeding};
 use super::{COMBINATOR, Combinator, count_error, or_null};
 use crate::expr::internal;
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
@@ -25,12 +25,7 @@ pub const IF: Combinator = Combinator {
     },
     create: |inner, parameters, types| {
         let others = types.split_last().map_or(&[][..], |(_, others)| others);
-        Ok(feeding(inner.create(parameters, others)?, |states, args, groups, total| {
-            let Some((condition, rest)) = args.split_last() else {
-                return Err(Error::new(Code::LogicalError, "-If without a condition"));
-            };
-            states.update_where(rest, groups, &truth(condition)?, total)
-        }))
+        Ok(conditional(inner.create(parameters, others)?))
     },
     ..COMBINATOR
 };
