@@ -102,7 +102,7 @@ def near(a, b):
 def near_row(kinds, a, b):
     """Tab-separated values of these types; only what can hold a float may differ."""
     cells = list(zip(kinds, a.split("\t"), b.split("\t")))
-    return all(x == y or re.search("Float|String|Tuple|Map", kind) and near(x, y) for kind, x, y in cells) and len(cells) == len(kinds)
+    return all(x == y or re.search("Float|String", kind) and near(x, y) for kind, x, y in cells) and len(cells) == len(kinds)
 
 
 def difference(mine, peers, query):

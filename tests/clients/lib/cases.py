@@ -6,7 +6,7 @@ import re
 
 from compare import difference
 
-from . import corpus, generate, hard, written
+from . import corpus, digits, generate, hard, written
 from .generate import LITERALS, Node, kind_of
 from .server import code_of
 from .pair import DEFECTS, OTHER_CODE, of_refusals
@@ -17,9 +17,9 @@ LIMITS = " SETTINGS max_execution_time = 20, max_memory_usage = 1000000000"
 # Depend on the moment, the machine, the run, or on blocks.
 OPEN = generate.VOLATILE - generate.INEXACT | {"blockSerializedSize", "currentRequestURL", "localtime", "tid"}
 # Which of equal values they take, or what a random sample of them holds, is open; of extremes, moments have no digits that count.
-OPEN_AGGREGATES = re.compile(r"sample|reservoir|boundingRatio$|arg(And)?M|top|_by$|var|std|covar|corr|skew|kurt|regr_|TTest|simpleLinear|exponential|groupUniq", re.I)
+OPEN_AGGREGATES = re.compile(r"sample|reservoir|boundingRatio$|arg(And)?M|top|_by$|var|std|covar|corr|skew|kurt|regr_|TTest|simpleLinear|exponential", re.I)
 # Of those, the ones that are open of any values.
-UNORDERED = re.compile(r"sample|reservoir|top_?(k|sum)|groupUniq", re.I)
+UNORDERED = re.compile(r"sample|reservoir|top_?(k|sum)", re.I)
 # Columns of moderate values without ties, by the names and types of hard ones.
 PLAIN = {"u8": "toUInt8(id * 37 % 251)", "u16": "toUInt16(id * id)", "u32": "toUInt32(id * 7919 % 1009)", "i8": "toInt8(id * 29 % 101 - 50)",
          "i32": "toInt32(id * 613 % 997 - 400)", "i64": "toInt64(id * id - 17 * intDiv(id, 2))", "f64": "(id * 71 % 89) / 8 - 3",
@@ -193,7 +193,7 @@ class Cases:
             if len(calls) == 1 and "AggregateFunction(" in theirs.split("\n")[1]:
                 count["states"] += 1  # bytes of each system's own
                 return
-            told = difference(maker.compared(mine), maker.compared(theirs), corpus.Query("", 0, sql, tolerance=True))
+            told = difference(maker.compared(mine), maker.compared(theirs), corpus.Query("", 0, sql, tolerance=digits.are_open(sql, one_block=True)))
             if not told:
                 count["equal"] += len(calls)
                 return

@@ -9,7 +9,7 @@ import zlib
 
 from compare import difference
 
-from . import corpus, data, hard
+from . import corpus, data, digits, hard
 from .peer import PeerError
 from .server import QueryError, code_of
 
@@ -163,5 +163,5 @@ class Pair:
             return "only ours", f"ours {mine[:200]!r} | theirs {error[:300]}", types
         if not theirs.split("\n")[0] and mine.split("\n")[0]:
             return "equal", None, types  # totals of no rows: chDB writes them without names
-        told = difference(mine, theirs, corpus.Query("", 0, sql, unordered=statement.unordered, tolerance=True))
+        told = difference(mine, theirs, corpus.Query("", 0, sql, unordered=statement.unordered, tolerance=digits.are_open(sql)))
         return ("different" if told else "equal"), told, types
