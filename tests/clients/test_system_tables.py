@@ -1,4 +1,5 @@
 """Tables of `system` and `information_schema` beside chDB's: names, types, order and kinds of all columns, those of empty tables too."""
+import ast
 import collections
 import concurrent.futures
 import itertools
@@ -8,7 +9,8 @@ import socket
 import pytest
 
 from lib.holds import holding_merges, there
-from lib.server import QueryError
+from lib.peer import PeerError
+from lib.server import QueryError, code_of
 from lib.wait import until
 
 QUERY = """SELECT database, table, name, type, default_kind, default_expression FROM system.columns
@@ -259,3 +261,20 @@ def test_the_node_is_watched_as_clickhouse_is(own):
     settings = "SELECT value, changed FROM system.server_settings WHERE name IN ('path', 'max_server_memory_usage') ORDER BY name"
     assert server.query(settings) == f"{512 << 20}\t1\n{server.data.resolve()}/\t1\n"
     assert exported(server)["rewrites_waiting"] == exported(server)['limit_fill{limit="rewrite_bytes"}'] == 0
+
+
+@pytest.mark.parametrize("table, sql", [("settings", "SELECT 1 SETTINGS {} = 'nothing of these'"),
+                                        ("merge_tree_settings", "CREATE TABLE never (a UInt8) ENGINE = MergeTree ORDER BY a SETTINGS {} = 'nothing of these'")])
+def test_enumerations_of_settings_have_the_words_of_clickhouse(server, peer, table, sql):
+    def told(ask, name):
+        try:
+            ask(sql.format(name))
+        except (PeerError, QueryError) as error:
+            text = getattr(error, "body", str(error))
+            words = re.search(r"Must be one of (\[.*?\])", text)
+            return words and (code_of(text), set(ast.literal_eval(words[1])))
+
+    names = peer.run(f"SELECT min(name) FROM system.{table} WHERE type != 'String' GROUP BY type", "TSV").split()
+    theirs = {name: words for name in names if (words := told(peer.run, name))}
+    assert len(theirs) > 15
+    assert {name: told(server.query, name) for name in theirs} == theirs

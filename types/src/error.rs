@@ -141,6 +141,8 @@ codes! {
     DatabaseAccessDenied = 291 "DATABASE_ACCESS_DENIED",
     TooManySimultaneousQueries = 202 "TOO_MANY_SIMULTANEOUS_QUERIES",
     UnionAllResultStructuresMismatch = 258 "UNION_ALL_RESULT_STRUCTURES_MISMATCH",
+    UnknownLoadBalancing = 212 "UNKNOWN_LOAD_BALANCING",
+    UnknownMysqlDatatypesSupportLevel = 543 "UNKNOWN_MYSQL_DATATYPES_SUPPORT_LEVEL",
     UnknownTotalsMode = 213 "UNKNOWN_TOTALS_MODE",
     InvalidLimitExpression = 440 "INVALID_LIMIT_EXPRESSION",
     InvalidWithFillExpression = 475 "INVALID_WITH_FILL_EXPRESSION",

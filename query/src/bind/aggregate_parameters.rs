@@ -2,11 +2,12 @@
 //! worked into the value here.
 
 use super::{Binder, Scope};
-use crate::agg::combinator::Combined;
-use crate::agg::{FirstParameter, registry};
+use crate::agg::combinator::{self, Combined};
+use crate::agg::{Aggregate, FirstParameter, registry};
 use crate::expr::Expr;
 use crate::sql::ast;
 use olly_types::text::parse_decimal;
+use olly_types::ty::StateOf;
 use olly_types::{Code, Error, Result, Type, Value};
 
 impl Binder<'_> {
@@ -32,6 +33,9 @@ impl Binder<'_> {
 
     /// The parameters without their types. One that stands for values of the first argument comes in that argument's type; not so
     /// in states, whose stored types have their parameters as they were given.
+    ///
+    /// # Errors
+    /// 48 where a state would take it for another value.
     pub(super) fn parameter_values(
         &self,
         f: &ast::FunctionCall,
@@ -45,21 +49,24 @@ impl Binder<'_> {
         {
             exact_grid(f, name, given, &arg.ty, &mut values)?;
         }
-        let (from, to) = (ty.base(), arg.ty.base());
-        let declared = registry::find(over_same_values(name));
-        let fitted = match declared.map(|aggregate| aggregate.first_parameter) {
-            Some(FirstParameter::Filler) if !value.is_null() && is_carried_otherwise(from, to) => {
+        let Some((declared, to)) = first_argument(name, &arg.ty) else { return Ok(values) };
+        let from = ty.base();
+        let fitted = match declared.first_parameter {
+            FirstParameter::Filler if !value.is_null() && is_carried_otherwise(from, to) => {
                 match super::cast(Expr::literal(value.clone(), from.clone()), to, &self.env.context) {
                     Ok(default) => default.as_literal().cloned(),
                     Err(_) if f.form.is_stored() => None,
                     Err(e) => return Err(e),
                 }
             }
-            Some(FirstParameter::Keys) => chosen_keys(value, from, to),
+            FirstParameter::Keys => chosen_keys(value, from, to),
             _ => None,
         };
-        if let (Some(fitted), Some(first)) = (fitted, values.first_mut()) {
+        let (Some(fitted), Some(first)) = (fitted, values.first_mut()) else { return Ok(values) };
+        if !name.contains("State") {
             *first = fitted;
+        } else if !f.form.is_stored() && !is_same(first, &fitted) {
+            return Err(Error::unsupported(format!("{name} of {to} with a parameter of {from}")));
         }
         Ok(values)
     }
@@ -105,10 +112,39 @@ fn digits_of_times(ty: &Type) -> Option<u8> {
     }
 }
 
-/// The name without the suffixes that give their aggregate the first argument as it is, and make no state.
-fn over_same_values(name: &str) -> &str {
-    let shorter = ["If", "OrNull", "OrDefault", "Distinct"].into_iter().find_map(|suffix| name.strip_suffix(suffix));
-    shorter.map_or(name, over_same_values)
+/// The aggregate inside of a name's suffixes, and the type in which these give it a first argument. None behind -Merge and -Tuple.
+fn first_argument<'t>(name: &str, ty: &'t Type) -> Option<(&'static Aggregate, &'t Type)> {
+    if let Some(aggregate) = registry::find(name) {
+        return Some((aggregate, ty.base()));
+    }
+    let (rest, suffix) = combinator::all().iter().find_map(|c| Some((name.strip_suffix(c.name)?, c.name)))?;
+    match (suffix, ty.base()) {
+        ("Array" | "ForEach", Type::Array(item)) | ("Map", Type::Map(_, item)) => first_argument(rest, item),
+        ("Merge" | "Tuple", _) => None,
+        _ => first_argument(rest, ty),
+    }
+}
+
+/// Whether an aggregate makes the same of both.
+fn is_same(a: &Value, b: &Value) -> bool {
+    match (a, b) {
+        (Value::Array(a), Value::Array(b)) | (Value::Tuple(a), Value::Tuple(b)) => {
+            a.len() == b.len() && a.iter().zip(b.iter()).all(|(a, b)| is_same(a, b))
+        }
+        _ => a == b || a.as_i128().is_some_and(|n| Some(n) == b.as_i128()),
+    }
+}
+
+/// Refuses an aggregate that a text names (`arrayReduce`) where it would take the numbers of its parameter for ticks.
+pub(super) fn check_named(text: &[u8], first: &Type) -> Result<()> {
+    let Ok(call) = StateOf::of_call(&String::from_utf8_lossy(text)) else { return Ok(()) };
+    let Some((declared, ty)) = first_argument(&call.function, first) else { return Ok(()) };
+    let of_values = matches!(declared.first_parameter, FirstParameter::Filler | FirstParameter::Keys);
+    let is_compound = |value: &Value| matches!(value, Value::Array(_) | Value::Tuple(_) | Value::Map(_));
+    if of_values && has_ticks(ty) && call.parameters()?.first().is_some_and(is_compound) {
+        return Err(Error::unsupported(format!("'{}' of {ty} (call the aggregate itself, with -Array)", call.call())));
+    }
+    Ok(())
 }
 
 /// Whether a value of `from` means something else, or nothing, in the carrier of `to`.

@@ -206,6 +206,16 @@ impl Binder<'_> {
                 if let [Expr { kind: ExprKind::Column(_), .. }] = conditions.as_slice() {
                     return Err(Error::new(Code::InvalidJoinOnExpression, "JOIN ON takes a condition, not a column"));
                 }
+                if let [only] = conditions.as_slice()
+                    && only.as_literal().is_some()
+                    && !matches!(only.ty.base(), Type::UInt8 | Type::Bool | Type::Nothing)
+                    && !s.is_stored
+                {
+                    return Err(Error::new(
+                        Code::InvalidJoinOnExpression,
+                        format!("Wrong type {} of JOIN expression", only.ty),
+                    ));
+                }
             }
         }
         let (left, right) = if way.swapped { (right, left) } else { (left, right) };

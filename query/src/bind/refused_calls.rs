@@ -22,6 +22,16 @@ pub(super) fn check(function: &str, args: &[Expr], context: &EvalContext) -> Res
             }
         }
         ("splitByChar" | "splitByString" | "splitByRegexp", _) => has_constants(function, args, &[0, 2]),
+        ("initializeAggregation" | "arrayReduce", [name, first, ..])
+        | ("arrayReduceInRanges", [name, _, first, ..]) => {
+            let ty = match first.ty.base() {
+                Type::Array(item) if function != "initializeAggregation" => item,
+                own => own,
+            };
+            name.as_literal()
+                .and_then(Value::as_bytes)
+                .map_or(Ok(()), |name| super::aggregate_parameters::check_named(name, ty))
+        }
         ("rightPadUTF8", _) => has_constants(function, args, &[2]),
         ("accurateCastOrNull", [_, ty, ..]) => has_null(ty),
         ("arrayElement" | "arrayElementOrNull", [map, x]) => is_key(function, map.ty.base(), x.ty.base()),

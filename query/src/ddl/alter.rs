@@ -383,7 +383,7 @@ fn clause(env: &Arc<QueryEnv>, t: &mut TableSchema, command: &AlterCommand, adde
                 let text = format!("Cannot add index {}: index with this name already exists", wanted.name.value);
                 return if *if_not_exists { Ok(()) } else { Err(Error::new(Code::IllegalColumn, text)) };
             }
-            let made = index(env, wanted, &t.columns)?;
+            let made = index(env, wanted, &t.columns, &t.indexes)?;
             let place = match position {
                 None => t.indexes.len(),
                 Some(ColumnPosition::First) => 0,
@@ -476,11 +476,13 @@ fn with_settings(t: &mut TableSchema, change: impl FnOnce(&mut TableSchema)) -> 
         t.written_settings.get(name).cloned().or_else(|| t.setting(name).map(str::to_string))
     };
     let before = FIXED.map(|name| (name, written(t, name)));
+    let was_sound = super::table_settings::check_granule_bytes(t).is_ok();
     change(t);
     match before.iter().find(|(name, was)| written(t, name) != *was) {
         Some((name, _)) => {
             Err(Error::new(Code::ReadonlySetting, format!("Setting '{name}' is readonly for storage 'MergeTree'")))
         }
+        None if was_sound => super::table_settings::check_granule_bytes(t),
         None => Ok(()),
     }
 }

@@ -287,7 +287,8 @@ pub(super) fn check_calls<'e>(
     t: &TableSchema,
     written: impl Iterator<Item = &'e ast::Expr>,
 ) -> Result<()> {
-    let checks = t.constraints.iter().filter(|c| !c.assume).map(|c| c.expression.as_str());
+    let checks =
+        t.constraints.iter().filter(|c| !c.assume || !env.is_copying_definition).map(|c| c.expression.as_str());
     let kept: BTreeSet<&str> = t.columns.iter().filter_map(|c| c.default.as_deref()).chain(checks).collect();
     let all = visible(&t.columns);
     for mut e in written.map(|e| qualified(env, e)).filter(|e| kept.contains(format_expr(e).as_str())) {

@@ -309,6 +309,9 @@ pub(super) fn definition(
         }
     }
     schema.columns = columns;
+    if !env.is_copying_definition {
+        super::table_settings::check_granule_bytes(&schema)?;
+    }
     columns::check_ttl(&schema)?;
     super::ttl::never_null(env, &schema)?;
     super::ttl::settle_groupings(env, &mut schema)?;
@@ -397,7 +400,7 @@ fn merge_tree(
     schema.order_by_clause = format_sorting_key(order, &c.storage.descending);
     schema.primary_key_clause = primary.map(format_expr).unwrap_or_default();
     for i in elements.iter().flat_map(|e| &e.indexes) {
-        let index = index(env, i, columns)?;
+        let index = index(env, i, columns, &schema.indexes)?;
         if schema.indexes.iter().any(|o| o.name == index.name) {
             let text =
                 format!("Duplicated index name {} is not allowed. Please use a different index name.", index.name);

@@ -48,11 +48,16 @@ const TOKENIZERS: &[&str] = &[
 /// Bytes of the largest filter of tokens.
 const FILTER_BYTES: u64 = 1 << 30;
 
-/// The definition of an index over a table's columns.
+/// The definition of an index over a table's columns, beside the `others` that it has.
 ///
 /// # Errors
 /// ClickHouse's, with the index's name.
-pub(super) fn index(env: &Arc<QueryEnv>, i: &ast::IndexDef, columns: &[ColumnDef]) -> Result<IndexDef> {
+pub(super) fn index(
+    env: &Arc<QueryEnv>,
+    i: &ast::IndexDef,
+    columns: &[ColumnDef],
+    others: &[IndexDef],
+) -> Result<IndexDef> {
     let Some(kind) = &i.index_type else {
         return Err(Error::new(Code::IncorrectQuery, "TYPE is required for index"));
     };
@@ -79,6 +84,11 @@ pub(super) fn index(env: &Arc<QueryEnv>, i: &ast::IndexDef, columns: &[ColumnDef
     };
     let kind = format!("{}{arguments}", kind.name);
     let expression = super::text::kept_expression(&i.expr)?;
+    let is_twin =
+        |other: &IndexDef| other.family() == "text" && other.expression == expression && other.name != i.name.value;
+    if family == "text" && !env.is_copying_definition && others.iter().any(is_twin) {
+        return Err(bad(format!("Column {expression} must not have more than one text index")));
+    }
     Ok(IndexDef { name: i.name.value.clone(), expression, kind, granularity: i.granules() })
 }
 

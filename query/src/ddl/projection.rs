@@ -54,9 +54,30 @@ pub(super) fn add(env: &Arc<QueryEnv>, t: &mut TableSchema, p: &ast::ProjectionD
         return Err(Error::new(Code::BadArguments, format!("Projection {name} needs ORDER BY, or an aggregation")));
     }
     if !env.is_copying_definition {
+        check_order(env, p)?;
         super::guards::new_projection(t)?;
     }
     t.projections.push(made);
+    Ok(())
+}
+
+/// Its ORDER BY is a sorting key. A number there is the place of a column.
+fn check_order(env: &QueryEnv, p: &ast::ProjectionDef) -> Result<()> {
+    let ast::ProjectionBody::Query(select) = &p.body else { return Ok(()) };
+    for key in sorting_key(select) {
+        if let Some(name) = super::keys::volatile_call(env, key, &[]) {
+            return Err(Error::new(
+                Code::BadArguments,
+                format!("Sorting key cannot contain the non-deterministic function {name}"),
+            ));
+        }
+        if matches!(&key.kind, ast::ExprKind::Literal(value) if !matches!(value, ast::Literal::UInt(_))) {
+            return Err(Error::new(
+                Code::IllegalColumn,
+                format!("Sorting key cannot contain constants: {}", format_expr(key)),
+            ));
+        }
+    }
     Ok(())
 }
 
@@ -120,14 +141,17 @@ pub fn projection_keys(query: &str) -> (bool, Vec<String>) {
         let keys: &[ast::Expr] = if let ast::GroupByKind::Keys(keys) = &group.kind { keys } else { &[] };
         return (true, keys.iter().map(column_name).collect());
     }
-    let keys: Vec<&ast::Expr> = match &select.order_by {
+    (select.order_by.is_none(), sorting_key(&select).into_iter().map(column_name).collect())
+}
+
+fn sorting_key(select: &ast::Select) -> Vec<&ast::Expr> {
+    match &select.order_by {
         Some(ast::OrderBy::Items { items, .. }) => match items.as_slice() {
             [one] => super::keys::parts(&one.expr),
             several => several.iter().map(|k| &k.expr).collect(),
         },
         _ => Vec::new(),
-    };
-    (select.order_by.is_none(), keys.into_iter().map(column_name).collect())
+    }
 }
 
 /// Whether the projections of a table fit its columns.

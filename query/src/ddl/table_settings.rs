@@ -8,6 +8,7 @@
 //! merges and throttles, are recorded, and change no answer; those that would are taken at their default only.
 
 use crate::exec::QueryEnv;
+use crate::settings::Enumeration;
 use crate::sql::ast;
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, Result, Type};
@@ -179,16 +180,23 @@ fn in_range(setting: &TableSetting, value: &str, quoted: bool) -> Result<()> {
             Ok(number) if !(0.0..1.8e19).contains(&number) => Code::CannotConvertType,
             _ => return Ok(()),
         },
-        "AlterColumnSecondaryIndexMode" if !matches!(value, "compatibility" | "drop" | "rebuild" | "throw") => {
-            Code::BadArguments
-        }
-        "DeduplicateMergeProjectionMode" if !matches!(value, "drop" | "ignore" | "rebuild" | "throw") => {
-            Code::BadArguments
-        }
-        "LightweightMutationProjectionMode" if !matches!(value, "drop" | "rebuild" | "throw") => Code::BadArguments,
-        _ => return Ok(()),
+        other => return Enumeration::of(other).map_or(Ok(()), |words| words.check(value)),
     };
     Err(Error::new(code, format!("Value '{value}' of setting {} is no {}", setting.name, setting.type_name)))
+}
+
+/// Refuses granules of fewer bytes than the table's own least.
+pub(super) fn check_granule_bytes(table: &TableSchema) -> Result<()> {
+    let value = |name| table.setting(name).or(find(name).map(|known| known.default)).and_then(crate::settings::size);
+    match (value("index_granularity_bytes"), value("min_index_granularity_bytes")) {
+        (Some(bytes @ 1..), Some(least)) if bytes < least => {
+            let text = format!(
+                "index_granularity_bytes: {bytes} is lower than specified min_index_granularity_bytes: {least}"
+            );
+            Err(Error::new(Code::BadArguments, text))
+        }
+        _ => Ok(()),
+    }
 }
 
 /// Gives a MergeTree table the `index_granularity` that ClickHouse writes out, where it has none.

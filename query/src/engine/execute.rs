@@ -14,6 +14,7 @@ use crate::exec::{QueryEnv, before_limit, known, run};
 use crate::expr::CancelToken;
 use crate::func::EvalContext;
 use crate::plan::{Bound, Output};
+use crate::settings::Kind;
 use crate::sql::ast::{self, StatementKind};
 use crate::sql::{ParseOptions, is_ping, parse_statement};
 use async_trait::async_trait;
@@ -57,6 +58,12 @@ pub fn apply_settings(
                 let mut literal = String::new();
                 crate::sql::display::write_literal(&mut literal, l);
                 settings.set_own(&change.name, literal);
+            }
+            // ClickHouse cuts a float off where the setting is a whole number.
+            ast::SettingValue::Literal(ast::Literal::Float(f))
+                if *f > 0.0 && matches!(crate::settings::kind_of(&change.name), Some(Kind::UInt | Kind::Int)) =>
+            {
+                settings.set(&change.name, &f.trunc().to_string())?;
             }
             ast::SettingValue::Literal(l) => settings.set(&change.name, &setting_text(l))?,
             ast::SettingValue::Parameter(p) => {

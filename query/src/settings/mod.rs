@@ -4,7 +4,10 @@
 //! Invariant: a setting that would change an answer and has no effect here is taken at its default only. A name that ClickHouse
 //! does not have either is an error that says the nearest one.
 
+mod enumerations;
 mod table;
+
+pub(crate) use enumerations::Enumeration;
 
 use olly_types::{Code, Error, Result};
 use std::collections::{BTreeMap, HashMap};
@@ -181,20 +184,8 @@ pub fn check(name: &str, value: &str) -> Result<String> {
             Ok(f) if f.is_finite() => text.to_string(),
             _ => return bad("a number"),
         },
-        Kind::Text if setting.type_name == "JoinAlgorithm" => {
-            if let Some(wrong) = text.split(',').map(str::trim).find(|one| !JOIN_ALGORITHMS.contains(one)) {
-                let text = format!("Unexpected value of JoinAlgorithm: '{wrong}'. Must be one of {JOIN_ALGORITHMS:?}");
-                return Err(Error::new(Code::UnknownJoin, text));
-            }
-            text.to_string()
-        }
-        Kind::Text => match modes(setting.type_name) {
-            Some((code, modes)) if !modes.contains(&text) => {
-                let kind = setting.type_name;
-                let text = format!("Unexpected value of {kind}: '{text}'. Must be one of {modes:?}");
-                return Err(Error::new(code, text));
-            }
-            Some(_) => text.to_string(),
+        Kind::Text => match Enumeration::of(setting.type_name) {
+            Some(words) => words.check(text).map(|()| text.to_string())?,
             None if name == "session_timezone" && !value.is_empty() && olly_types::text::Zone::load(value).is_err() => {
                 return Err(Error::new(Code::BadArguments, format!("Invalid time zone: {value}")));
             }
@@ -211,69 +202,6 @@ pub fn check(name: &str, value: &str) -> Result<String> {
         return Err(Error::unsupported(format!("setting {name} = '{value}' (only {only} is)")));
     }
     Ok(kept)
-}
-
-/// Each may stand in a list; all joins give the same rows.
-const JOIN_ALGORITHMS: &[&str] = &[
-    "auto",
-    "default",
-    "direct",
-    "full_sorting_merge",
-    "grace_hash",
-    "hash",
-    "ie_join",
-    "parallel_full_sorting_merge",
-    "parallel_hash",
-    "partial_merge",
-    "prefer_partial_merge",
-];
-
-/// The values of an enumeration whose values are looked at here, and the code for others.
-fn modes(type_name: &str) -> Option<(Code, &'static [&'static str])> {
-    Some(match type_name {
-        "OverflowMode" => (Code::UnknownOverflowMode, &["break", "throw"]),
-        "OverflowModeGroupBy" => (Code::UnknownOverflowMode, &["any", "break", "throw"]),
-        "DeduplicateInsertMode" => (Code::BadArguments, &["backward_compatible_choice", "disable", "enable"]),
-        "DeduplicateInsertSelectMode" => {
-            (Code::BadArguments, &["disable", "enable_even_for_bad_queries", "enable_when_possible", "force_enable"])
-        }
-        "DefaultTableEngine" => (
-            Code::BadArguments,
-            &[
-                "Log",
-                "Memory",
-                "MergeTree",
-                "None",
-                "ReplacingMergeTree",
-                "ReplicatedMergeTree",
-                "ReplicatedReplacingMergeTree",
-                "SharedMergeTree",
-                "SharedReplacingMergeTree",
-                "StripeLog",
-            ],
-        ),
-        "ExplainQueryPlanDefault" => (Code::BadArguments, &["legacy", "pretty"]),
-        "GeoToH3ArgumentOrder" => (Code::BadArguments, &["lat_lon", "lon_lat"]),
-        "InputFormatColumnMatchingCaseSensitivity" => (Code::BadArguments, &["auto", "ignore_case", "match_case"]),
-        "IntervalOutputFormat" => (Code::BadArguments, &["kusto", "numeric"]),
-        "MsgPackUUIDRepresentation" => (Code::BadArguments, &["bin", "ext", "str"]),
-        "LightweightDeleteMode" => {
-            (Code::BadArguments, &["alter_update", "lightweight_update", "lightweight_update_force"])
-        }
-        "LogsLevel" => {
-            (Code::BadArguments, &["debug", "error", "fatal", "information", "none", "test", "trace", "warning"])
-        }
-        "EscapingRule" => (Code::BadArguments, &["CSV", "Escaped", "JSON", "None", "Quoted", "Raw", "XML"]),
-        "DistributedProductMode" => (Code::UnknownDistributedProductMode, &["allow", "deny", "global", "local"]),
-        "JoinStrictness" => (Code::BadArguments, &["", "ALL", "ANY"]),
-        "ShortCircuitFunctionEvaluation" => (Code::BadArguments, &["disable", "enable", "force_enable"]),
-        "TotalsMode" => (
-            Code::UnknownTotalsMode,
-            &["after_having_auto", "after_having_exclusive", "after_having_inclusive", "before_having"],
-        ),
-        "SetOperationMode" => (Code::UnknownUnion, &["", "ALL", "DISTINCT"]),
-        _ => return None,
-    })
 }
 
 /// Whether a value is the default.

@@ -1,6 +1,7 @@
 //! Literals, names of types, and `name = value` of SETTINGS.
 
 use super::*;
+use crate::settings::Enumeration;
 use std::string::String;
 
 impl Parser<'_> {
@@ -118,7 +119,20 @@ impl Parser<'_> {
 
     /// `name = value, …` after SETTINGS or SET.
     pub(super) fn settings_list(&mut self) -> Parsed<Vec<SettingChange>> {
-        self.comma_list(|p| p.setting())
+        let mut all = self.comma_list(|p| p.setting())?;
+        if self.options.stored {
+            // Earlier builds took any value for a setting that they did not read.
+            all.retain(|s| {
+                let words = crate::settings::find(&s.name).and_then(|known| Enumeration::of(known.type_name));
+                words.is_none_or(|words| match &s.value {
+                    SettingValue::Literal(Literal::String(word)) => {
+                        words.check(String::from_utf8_lossy(word).trim()).is_ok()
+                    }
+                    other => !matches!(other, SettingValue::Literal(_)),
+                })
+            });
+        }
+        Ok(all)
     }
 
     /// `TIME ZONE [=] 'zone'`, behind SET.

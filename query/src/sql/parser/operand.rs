@@ -3,6 +3,7 @@
 use super::expr::prec;
 use super::literal::special_float;
 use super::*;
+use olly_types::Code;
 
 /// Tokens that may be looked at to find `literal::Type`.
 const MAX_SCANNED: usize = 4_000_000;
@@ -435,11 +436,16 @@ impl Parser<'_> {
         self.expect_kw("REPLACE")?;
         let strict = self.kw("STRICT");
         let parens = self.eat(TokenKind::LParen);
-        let mut items = Vec::new();
+        let (mut items, mut names) = (Vec::new(), std::collections::HashSet::new());
         loop {
             let e = self.bare_expr()?;
             self.expect_kw("AS")?;
-            items.push((e, self.dotted_ident()?));
+            let name = self.dotted_ident()?;
+            if !names.insert(name.value.clone()) && !self.options.stored {
+                let text = format!("REPLACE names the column {} more than once", name.value);
+                return self.fail(SyntaxErrorKind::Clauses(Code::IllegalTypeOfArgument), text);
+            }
+            items.push((e, name));
             if !parens || !self.eat(TokenKind::Comma) {
                 break;
             }

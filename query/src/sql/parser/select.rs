@@ -161,9 +161,6 @@ impl Parser<'_> {
         let columns = if self.at(TokenKind::LParen) { self.paren_list(|p| p.ident())? } else { Vec::new() };
         self.expect_kw("AS")?;
         let materialized = self.kw("MATERIALIZED");
-        if !materialized {
-            self.kw("NOT MATERIALIZED");
-        }
         let is_query = self.at_rows() || self.at(TokenKind::LParen) && self.at_subquery_at(1);
         if is_query { Ok((name, columns, materialized)) } else { Err(None) }
     }
