@@ -137,7 +137,9 @@ fn is_same(a: &Value, b: &Value) -> bool {
 
 /// Refuses an aggregate that a text names (`arrayReduce`) where it would take the numbers of its parameter for ticks.
 pub(super) fn check_named(text: &[u8], first: &Type) -> Result<()> {
-    let Ok(call) = StateOf::of_call(&String::from_utf8_lossy(text)) else { return Ok(()) };
+    // The name of an aggregate has few suffixes; a text may have millions.
+    let call = StateOf::of_call(&String::from_utf8_lossy(text));
+    let Some(call) = call.ok().filter(|call| combinator::is_aggregate(&call.function)) else { return Ok(()) };
     let Some((declared, ty)) = first_argument(&call.function, first) else { return Ok(()) };
     let of_values = matches!(declared.first_parameter, FirstParameter::Filler | FirstParameter::Keys);
     let is_compound = |value: &Value| matches!(value, Value::Array(_) | Value::Tuple(_) | Value::Map(_));

@@ -288,3 +288,11 @@ fn mutated_statements_end_well() {
     }
     assert!(failures.is_empty(), "{}", failures.join("\n=====\n"));
 }
+
+#[test]
+fn stored_texts_lose_the_words_that_their_settings_have_not() {
+    let sql = "(SELECT 1 SETTINGS load_balancing = 'RANDOM', totals_mode = 'before_having', snappy_mode = 1)";
+    let read = |options| display::format_expr(&parse_expression(sql.as_bytes(), options).unwrap());
+    assert_eq!(read(ParseOptions::default()), sql);
+    assert_eq!(read(ParseOptions::stored()), "(SELECT 1 SETTINGS totals_mode = 'before_having')");
+}

@@ -1,14 +1,10 @@
 -- Clauses.
-SELECT 1 LIMIT toDate(1);
-SELECT 1 LIMIT 1 OFFSET INTERVAL 1 DAY;
-SELECT 1 LIMIT toNullable(true);
 SELECT * REPLACE (1 AS number, 2 AS number) FROM numbers(1);
 WITH a AS NOT MATERIALIZED (SELECT 1) SELECT * FROM a;
 SELECT count() FROM numbers(2) AS a JOIN numbers(2) AS b ON 1.5;
 SELECT count() FROM numbers(2) AS a LEFT JOIN numbers(2) AS b ON 300;
 SELECT count() FROM numbers(2) AS a JOIN numbers(2) AS b ON 2;
 SELECT count() FROM numbers(2) AS a JOIN numbers(2) AS b ON a.number = b.number AND 1.5;
-SELECT number, count() FROM numbers(2) GROUP BY number WITH ROLLUP WITH TOTALS QUALIFY 1;
 
 -- Settings.
 SELECT 1 SETTINGS load_balancing = 'RANDOM';

@@ -5,7 +5,7 @@ import re
 FUNCTIONS = re.compile(r"""\b(a?tan | asin | acos | pow | power | erfc? | [tl]gamma | \w*Lp(Norm|Normalize|Distance)? | cosineDistance | distanceCosine
     | color\w+ | h3\w*(Area|Edge(Angle|Length)|Boundary|ToGeo|PointDist)\w* | geoDistance | greatCircle\w+ | \w+Spherical | \w*perimeterCartesian
     | minSampleSize\w+ | financial\w+ | \w+[TUZ]Test\w* | (kolmogorovSmirnovTest | analysisOfVariance | anova | entropy | gini | regr_)\w*
-    | timeSeries(Rate|Increase|Deriv|PredictLinear)ToGrid\w*)\(""", re.I | re.X)
+    | arrayNormalizedGini | (contingency | cramersV | theilsU)\w*    | timeSeries(Rate|Increase|Deriv|PredictLinear)ToGrid\w*)\(""", re.I | re.X)
 # Over the seeded tables, whose parts and threads are others in each system.
 SUMS = re.compile(r"\b(sum|avg|var|std|covar|corr|skew|kurt)\w*\(", re.I)
 

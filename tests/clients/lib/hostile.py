@@ -15,6 +15,7 @@ LARGE, MANY = f"WITH {doubling('number', 13)}", range(1500)
 LONG_TUPLE = f"identity((a13{', number' * len(MANY)}))"
 
 SINGLE = [
+    "SELECT arrayReduce('sum' || repeat('If', 1000000), [1])",
     f"{LARGE} SELECT CASE a13 {' '.join(f'WHEN {i} THEN number' for i in MANY)} END FROM numbers(2)",
     f"{LARGE} SELECT a13 IN ({', '.join(f'number + {i}' for i in MANY)}) FROM numbers(2)",
     f"{LARGE} SELECT {LONG_TUPLE} IN ((0{', 1' * len(MANY)})) FROM numbers(2)",
@@ -180,6 +181,7 @@ STREAMED = [
 
 # Those that end with neither an answer nor the code of a limit, but with ClickHouse's own: (code, why).
 REFUSED = {
+    "SELECT arrayReduce('sum' || repeat('If', 1000000), [1])": (36, "more suffixes than an aggregate has"),
     "SELECT arrayJoin(range(1000000000))": (69, "more elements than range() makes at once"),
     "SELECT length(range(100000000000))": (69, "the same"),
     "SELECT match('x', '((((((((((a{100}){100}){100}){100}){100}){100}){100}){100}){100}){100}')": (427, "a pattern that is too large when it is compiled"),

@@ -177,9 +177,6 @@ impl Binder<'_> {
             if having.is_some() && sets.is_some() {
                 return Err(Error::unsupported("WITH TOTALS with ROLLUP or CUBE and HAVING"));
             }
-            if clauses.qualify.is_some() && sets.is_some() && !s.is_stored {
-                return Err(Error::unsupported("WITH TOTALS with ROLLUP or CUBE and QUALIFY"));
-            }
             let settings = self.settings();
             // The other modes add the rows of groups that came too late, and these are gone before the totals are made.
             if !aggs.is_empty()

@@ -73,7 +73,7 @@ impl Binder<'_> {
         };
         let bound = self.expr(e, s).map_err(|e| if e.code == Code::UnknownIdentifier { wrong() } else { e })?;
         let rows = |n: u64| usize::try_from(n).unwrap_or(usize::MAX);
-        match bound.as_literal().filter(|_| bound.ty.base().is_number() || s.is_stored) {
+        match bound.as_literal() {
             Some(Value::UInt(n)) => Ok(Count::First(rows(*n))),
             Some(Value::Int(n)) if *n >= 0 => Ok(Count::First(rows(n.unsigned_abs()))),
             Some(Value::Int(n)) => Ok(Count::Last(rows(n.unsigned_abs()))),
