@@ -6,6 +6,7 @@
 
 use crate::expr::meter::before_growth;
 use crate::func::num::int_shape;
+use crate::func::selection::select;
 use crate::state::{Reader, put_u64};
 use olly_types::{Result, Type};
 use std::collections::HashSet;
@@ -190,7 +191,7 @@ impl Bitmap {
         let mut values: Vec<u64> = self.values().into_iter().filter(|v| *v >= start).collect();
         let most = usize::try_from(most).unwrap_or(usize::MAX);
         if self.many.is_none() && (1..values.len()).contains(&most) {
-            select(&mut values, most);
+            select(&mut values, most, &|a, b| a < b);
         }
         values.truncate(most);
         Bitmap::of(values)
@@ -203,44 +204,6 @@ impl Bitmap {
             if own.remove(&from) {
                 own.insert(to);
             }
-        }
-    }
-}
-
-/// Brings the `n` smallest of a short list to its front, in the order in which ClickHouse's selection leaves them (Floyd and Rivest,
-/// "Algorithm 489: the algorithm SELECT"). `n` is above 0 and below the length.
-fn select(all: &mut [u64], n: usize) {
-    let (mut left, mut right) = (0, all.len() - 1);
-    while right > left {
-        let (mut i, mut j) = (left, right);
-        all.swap(left, n);
-        let turned = all[left] < all[right];
-        if turned {
-            all.swap(left, right);
-        }
-        let pivot = all[if turned { right } else { left }];
-        while i < j {
-            all.swap(i, j);
-            i += 1;
-            j -= 1;
-            while all[i] < pivot {
-                i += 1;
-            }
-            while pivot < all[j] {
-                j -= 1;
-            }
-        }
-        if turned {
-            all.swap(left, j);
-        } else {
-            j += 1;
-            all.swap(right, j);
-        }
-        if j <= n {
-            left = j + 1;
-        }
-        if n <= j {
-            right = j - 1;
         }
     }
 }

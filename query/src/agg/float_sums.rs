@@ -78,6 +78,19 @@ fn deal<T: Real>(lanes: &mut [T], rounds: &[T]) {
     }
 }
 
+/// Both updates of [`States`](super::States), for states whose `add` takes the rows to keep as [`FloatSums::add`] does.
+macro_rules! updates_by_add {
+    () => {
+        fn update(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
+            self.add(args, groups, None, total)
+        }
+        fn update_where(&mut self, args: &[ArrayRef], groups: &[u32], keep: &BooleanArray, total: usize) -> Result<()> {
+            self.add(args, groups, Some(keep), total)
+        }
+    };
+}
+pub(super) use updates_by_add;
+
 /// One sum for each group.
 pub(super) struct FloatSums<T> {
     summation: Summation,

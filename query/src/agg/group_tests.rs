@@ -117,7 +117,9 @@ impl Samples {
         if !f.is_finite() || f < 0.0 {
             return Ok([f64::NAN; 2]);
         }
-        Ok([f, above_fisher(f, free_between, free_within).clamp(0.0, 1.0)])
+        // ClickHouse takes the other side from 1, so that small probabilities lose digits, and become 0.
+        let below = 1.0 - above_fisher(f, free_between, free_within).clamp(0.0, 1.0);
+        Ok([f, 1.0 - below])
     }
 }
 

@@ -137,12 +137,12 @@ impl Whole for Ranks {
     }
     fn finish(_: &(), groups: Vec<&mut Vec<(f64, f64)>>) -> Result<ArrayRef> {
         let correlation = |rows: &mut Vec<(f64, f64)>| {
-            let (x, y): (Vec<f64>, Vec<f64>) = rows.iter().copied().unzip();
-            if x.iter().chain(&y).any(|v| v.is_nan()) {
-                return f64::NAN;
-            }
+            let (mut x, mut y): (Vec<f64>, Vec<f64>) = rows.iter().copied().unzip();
+            // Each side by itself, as in ClickHouse: the values behind a NaN get other partners.
+            x.retain(|v| !v.is_nan());
+            y.retain(|v| !v.is_nan());
             let squares: f64 = ranks(&x).0.iter().zip(ranks(&y).0).map(|(a, b)| (a - b) * (a - b)).sum();
-            let n = rows.len() as f64;
+            let n = x.len().min(y.len()) as f64;
             1.0 - 6.0 * squares / (n * n * n - n)
         };
         Ok(array(groups.into_iter().map(correlation).collect::<Vec<f64>>()))
@@ -193,6 +193,7 @@ impl Whole for MannWhitney {
     }
     fn finish((alternative, corrected): &Self::Spec, groups: Vec<&mut Vec<(f64, u8)>>) -> Result<ArrayRef> {
         let test = |rows: &mut Vec<(f64, u8)>| {
+            rows.retain(|(value, _)| !value.is_nan());
             let seconds = rows.iter().filter(|r| r.1 != 0).count() as f64;
             let n = rows.len() as f64;
             let firsts = n - seconds;
@@ -212,12 +213,13 @@ impl Whole for MannWhitney {
             let expected = firsts * seconds / 2.0 + if *corrected { 0.5 } else { 0.0 };
             let deviation = ((1.0 - ties / (n * n * n - n)) * firsts * seconds * (n + 1.0) / 12.0).sqrt();
             let z = (u - expected) / deviation;
+            // ClickHouse takes the other side from 1, so that small probabilities lose digits, and become 0.
             let p = match alternative {
                 // All values are equal.
                 Alternative::TwoSided if deviation == 0.0 => 1.0,
                 _ if deviation == 0.0 => 0.5,
-                Alternative::TwoSided => 2.0 * above_normal(z.abs()),
-                _ => above_normal(z),
+                Alternative::TwoSided => 2.0 * (1.0 - above_normal(-z.abs())),
+                _ => 1.0 - above_normal(-z),
             };
             Ok([greater, p])
         };

@@ -2,9 +2,10 @@
 //!
 //! The same sums and closing formulas as ClickHouse's plain (not Stable) variants, so that rounding agrees.
 
-use super::float_sums::{Closing, FloatSums};
+use super::float_sums::updates_by_add;
 use super::groups::{Group, Grouped};
-use super::simple::Count;
+use super::power_sums::{Moments, PowerSums, Term};
+use super::whole::Word;
 use super::{AGGREGATE, Aggregate, AggregateNulls, States, Summation};
 use crate::func::num::{Native, array, decimals_as_floats, illegal, natives};
 use crate::state::{Reader, put_u64};
@@ -12,7 +13,6 @@ use crate::with_native;
 use Term::{X1, X2, X3, X4, Xy, Y1, Y2};
 use arrow::array::{ArrayRef, BooleanArray};
 use olly_types::{Result, Type};
-use std::borrow::Cow;
 use std::ops::{BitAnd, BitOr, BitXor};
 
 macro_rules! moment {
@@ -26,7 +26,7 @@ macro_rules! moment {
             description: $doc,
             examples: &[],
             infer: |_, a| float_result(a, $name),
-            create: |_, a| Ok(PowerSums::boxed($sums, &a[0], float_result(a, $name)?, $f)),
+            create: |_, a| Ok(Moment::boxed($sums, &a[0], float_result(a, $name)?, $f)),
             enums: $n == 1,
             ..AGGREGATE
         }
@@ -131,59 +131,17 @@ fn kurt(m: &Moments, variance: f64) -> f64 {
     fourth / variance.powi(2)
 }
 
-/// What is summed of each row: powers of the arguments. States have them in this order.
-#[derive(Clone, Copy)]
-enum Term {
-    X1,
-    X2,
-    X3,
-    X4,
-    Y1,
-    Y2,
-    Xy,
-}
-
-const TERMS: usize = Xy as usize + 1;
-
-impl Term {
-    fn of<'a>(self, x: &'a [f64], y: &'a [f64]) -> Cow<'a, [f64]> {
-        match self {
-            X1 => x.into(),
-            X2 => x.iter().map(|x| x * x).collect(),
-            X3 => x.iter().map(|x| x * x * x).collect(),
-            X4 => x.iter().map(|x| x * x * x * x).collect(),
-            Y1 => y.into(),
-            Y2 => y.iter().map(|y| y * y).collect(),
-            Xy => x.iter().zip(y).map(|(x, y)| x * y).collect(),
-        }
-    }
-}
-
-/// The count and the sums of one group.
-struct Moments {
-    n: f64,
-    x1: f64,
-    x2: f64,
-    x3: f64,
-    x4: f64,
-    y1: f64,
-    y2: f64,
-    xy: f64,
-}
-
-/// State: the count and the sum of each [`Term`], all as Float64; 0 for those that the function does not need.
-struct PowerSums {
+/// State: [`Moments`].
+struct Moment {
     first: Type,
     result: Type,
     close: fn(&Moments) -> f64,
-    counts: Count,
-    sums: Vec<(Term, FloatSums<f64>)>,
+    sums: PowerSums,
 }
 
-impl PowerSums {
+impl Moment {
     fn boxed(terms: &[Term], first: &Type, result: Type, close: fn(&Moments) -> f64) -> Box<dyn States> {
-        let sums = terms.iter().map(|term| (*term, FloatSums::new(Closing::InTurn))).collect();
-        Box::new(PowerSums { first: first.clone(), result, close, counts: Count::default(), sums })
+        Box::new(Moment { first: first.clone(), result, close, sums: PowerSums::new(terms) })
     }
     fn add(&mut self, args: &[ArrayRef], groups: &[u32], keep: Option<&BooleanArray>, total: usize) -> Result<()> {
         let x = match self.first.is_wide() {
@@ -191,62 +149,35 @@ impl PowerSums {
             false => decimals_as_floats(&args[0])?,
         };
         let y = args.get(1).map(decimals_as_floats).transpose()?.unwrap_or_default();
-        self.sums.iter_mut().for_each(|(term, sums)| sums.add(&term.of(&x, &y), groups, keep, total));
-        self.counts.add(groups, keep, total)
-    }
-    fn all(&self, group: usize) -> [f64; TERMS] {
-        let mut all = [0.0; TERMS];
-        self.sums.iter().for_each(|(term, sums)| all[*term as usize] = sums.get(group));
-        all
+        self.sums.add(&x, &y, groups, keep, total)
     }
 }
 
-impl States for PowerSums {
-    fn update(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
-        self.add(args, groups, None, total)
-    }
-    fn update_where(&mut self, args: &[ArrayRef], groups: &[u32], keep: &BooleanArray, total: usize) -> Result<()> {
-        self.add(args, groups, Some(keep), total)
-    }
+impl States for Moment {
+    updates_by_add!();
     fn sum_by(&mut self, summation: Summation) -> bool {
-        // By a key ClickHouse has lanes only for states of up to 16 bytes; decimals it converts one by one.
-        if matches!(summation, Summation::ByteKey(_)) || self.first.decimal_digits().is_some() {
-            return false;
-        }
-        self.sums.iter_mut().for_each(|(_, sums)| sums.sum_by(summation));
-        true
+        // ClickHouse converts decimals one by one.
+        self.first.decimal_digits().is_none() && self.sums.sum_by(summation)
     }
     fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
-        put_u64(out, (self.counts.get(group) as f64).to_bits());
-        self.all(group).iter().for_each(|sum| put_u64(out, sum.to_bits()));
+        self.sums.get(group).put(out);
         Ok(())
     }
     fn merge(&mut self, state: &[u8], group: usize, total: usize) -> Result<()> {
-        if state.is_empty() {
-            return Ok(());
+        if !state.is_empty() {
+            self.sums.merge(Moments::take(&mut Reader(state))?, group, total);
         }
-        let (mut r, mut saved) = (Reader(state), [0.0; 1 + TERMS]);
-        for number in &mut saved {
-            *number = f64::from_bits(r.u64()?);
-        }
-        let [count, all @ ..] = saved;
-        self.counts.add_many(count as u64, group, total);
-        self.sums.iter_mut().for_each(|(term, sums)| sums.merge(all[*term as usize], group, total));
         Ok(())
     }
     fn finish(&mut self, from: usize, to: usize) -> Result<ArrayRef> {
-        let values = (from..to).map(|group| {
-            let [x1, x2, x3, x4, y1, y2, xy] = self.all(group);
-            (self.close)(&Moments { n: self.counts.get(group) as f64, x1, x2, x3, x4, y1, y2, xy })
-        });
+        let values = (from..to).map(|group| (self.close)(&self.sums.get(group)));
         with_native!(self.result, T => Ok(array(values.map(T::of_f64).collect::<Vec<T>>())))
     }
     fn drop_first(&mut self, n: usize) {
-        self.counts.drop_first(n);
-        self.sums.iter_mut().for_each(|(_, sums)| sums.drop_first(n));
+        self.sums.drop_first(n);
     }
     fn bytes(&self) -> usize {
-        self.counts.bytes() + self.sums.iter().map(|(_, sums)| sums.bytes()).sum::<usize>()
+        self.sums.bytes()
     }
 }
 

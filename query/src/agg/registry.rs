@@ -35,6 +35,7 @@ fn families() -> Vec<&'static [Aggregate]> {
         super::spans::AGGREGATES,
         super::sparkbar::AGGREGATES,
         super::stable::AGGREGATES,
+        super::regression::AGGREGATES,
         super::stochastic::AGGREGATES,
         super::tdigest::AGGREGATES,
         crate::window::functions::AGGREGATES,

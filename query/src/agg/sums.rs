@@ -1,7 +1,7 @@
 //! States of sum, avg and avgWeighted.
 
 use super::combinator::{filter_rows, finishing};
-use super::float_sums::{Closing, FloatSums};
+use super::float_sums::{Closing, FloatSums, updates_by_add};
 use super::groups::tuples;
 use super::simple::Count;
 use super::{States, Summation, take_first};
@@ -124,12 +124,7 @@ impl<T: Real + Into<f64>> SumFloat<T> {
 }
 
 impl<T: Real + Into<f64>> States for SumFloat<T> {
-    fn update(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
-        self.add(args, groups, None, total)
-    }
-    fn update_where(&mut self, args: &[ArrayRef], groups: &[u32], keep: &BooleanArray, total: usize) -> Result<()> {
-        self.add(args, groups, Some(keep), total)
-    }
+    updates_by_add!();
     fn sum_by(&mut self, summation: Summation) -> bool {
         self.0.sum_by(summation);
         true
@@ -259,12 +254,7 @@ impl Avg {
 }
 
 impl States for Avg {
-    fn update(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
-        self.add(args, groups, None, total)
-    }
-    fn update_where(&mut self, args: &[ArrayRef], groups: &[u32], keep: &BooleanArray, total: usize) -> Result<()> {
-        self.add(args, groups, Some(keep), total)
-    }
+    updates_by_add!();
     fn sum_by(&mut self, summation: Summation) -> bool {
         self.floats.sum_by(summation);
         self.is_float

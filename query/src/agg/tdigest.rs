@@ -239,6 +239,8 @@ impl Group for Digest {
         // Of a time the 24 highest bits are right.
         let values = match item {
             Type::Date => array(out.into_iter().map(|v| v as u16).collect::<Vec<u16>>()),
+            // The last two minutes are rounded up to 2^32, which wraps in ClickHouse's lists.
+            Type::DateTime(_) if *many => array(out.into_iter().map(|v| v as u64 as u32).collect::<Vec<u32>>()),
             Type::DateTime(_) => array(out.into_iter().map(|v| v as u32).collect::<Vec<u32>>()),
             _ => array(out),
         };

@@ -10,6 +10,7 @@ use super::groups::{Group, Grouped};
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, TypeName};
 use crate::expr::metered::{array_of, ask};
 use crate::func::num::natives;
+use crate::func::selection::select;
 use crate::state::{Reader, put_bytes, put_u64, take_encoded, take_value};
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -77,6 +78,9 @@ pub const AGGREGATES: &[Aggregate] = &[
 
 /// As many values as can be asked for.
 const MOST: i128 = 0xFF_FFFF;
+
+/// From so many values on ClickHouse may drop counters. Of fewer, those with equal counts get its order; of more the first comes first.
+const FEW: usize = 64;
 
 struct Spec {
     wanted: usize,
@@ -170,11 +174,19 @@ impl Counts {
             let entry = Entry::take(&mut r)?;
             all.push((Reverse(entry.count), entry.order, entry.value));
         }
-        if all.len() > spec.wanted {
-            all.select_nth_unstable(spec.wanted);
-            all.truncate(spec.wanted);
+        let wanted = spec.wanted.min(all.len());
+        if (1..FEW).contains(&all.len()) {
+            all.sort_unstable_by_key(|(_, order, _)| *order);
+            select(&mut all, wanted - 1, &|a, b| a.0 < b.0);
+            all.truncate(wanted);
+            all.sort_by_key(|(count, ..)| *count);
+        } else {
+            if wanted < all.len() {
+                all.select_nth_unstable(wanted);
+            }
+            all.truncate(wanted);
+            all.sort_unstable();
         }
-        all.sort_unstable();
         let mut items: Vec<Value> = room_for(all.len())?;
         for (Reverse(count), _, value) in all {
             ask(value.len())?;

@@ -10,6 +10,7 @@ use crate::func::num::{array, decimals_as_floats, illegal, natives};
 use crate::state::Reader;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
+use std::cmp::Ordering;
 
 pub const AGGREGATES: &[Aggregate] = &[
     Aggregate {
@@ -102,9 +103,12 @@ struct Decayed(f64, f64);
 
 impl Decayed {
     fn plus(&mut self, half: f64, value: f64, time: f64) {
-        let last = if time > self.1 { time } else { self.1 };
-        let at = |value: f64, time: f64| value * pxfm::f_exp2(-(last - time) / half);
-        *self = Decayed(at(self.0, self.1) + at(value, time), last);
+        let decayed = |value: f64, passed: f64| value * pxfm::f_exp2(-passed / half);
+        *self = match time.partial_cmp(&self.1) {
+            Some(Ordering::Greater) => Decayed(decayed(self.0, time - self.1) + value, time),
+            Some(Ordering::Less) => Decayed(self.0 + decayed(value, self.1 - time), self.1),
+            Some(Ordering::Equal) | None => Decayed(self.0 + value, self.1),
+        };
     }
 }
 

@@ -216,8 +216,8 @@ fn gini_of(labels: &[f64]) -> f64 {
     let (n, total) = (labels.len() as f64, labels.iter().sum::<f64>());
     let (mut sum, mut shares) = (0.0, 0.0);
     for label in labels {
-        sum += label;
-        shares += sum / total;
+        sum += label / total;
+        shares += sum;
     }
     ((n + 1.0) / 2.0 - shares) / n
 }

@@ -148,6 +148,7 @@ mod row_keys;
 mod running;
 mod search;
 mod seen;
+pub(crate) mod selection;
 mod session;
 pub(crate) mod set_order;
 mod shingles;

@@ -2,6 +2,7 @@
 
 use super::udf::to_df;
 use crate::agg::combinator::Resolved;
+use crate::agg::ties::BlockSearch;
 use crate::agg::{States, Summation};
 use crate::expr::meter;
 use crate::func::EvalContext;
@@ -79,6 +80,7 @@ impl AggUdf {
         Ok(GroupStates {
             states: states.into(),
             arguments: self.resolved.types.len(),
+            search: self.resolved.block_search().filter(|_| matches!(self.summation, Summation::Keyless(_))),
             total: 0,
             answer: self.with_state.then(|| self.answer()),
             max_groups: self.max_groups,
@@ -132,6 +134,8 @@ impl AggregateUDFImpl for AggUdf {
 pub struct GroupStates {
     states: parking_lot::Mutex<Box<dyn States>>,
     arguments: usize,
+    /// Finds the one row of a batch that the states need.
+    search: Option<BlockSearch>,
     total: usize,
     /// The type of the answer where that is a tuple with the state.
     answer: Option<Type>,
@@ -164,8 +168,13 @@ fn share(bytes: usize, n: usize, total: usize) -> usize {
 impl GroupStates {
     fn in_parts(&mut self, args: &[ArrayRef], groups: &[u32], total: usize) -> olly_types::Result<()> {
         let _metered = meter::enter(&self.context);
-        let bytes: u64 = args.iter().map(used_bytes).sum();
         let states = self.states.get_mut();
+        if let (Some(search), [value, by]) = (self.search, args)
+            && let Some(row) = search.row(by)?
+        {
+            return states.update(&[value.slice(row, 1), by.slice(row, 1)], &groups[..1], total);
+        }
+        let bytes: u64 = args.iter().map(used_bytes).sum();
         if bytes <= PART {
             return states.update(args, groups, total);
         }

@@ -29,11 +29,12 @@ pub(super) fn compute(
         "any" | "any_respect_nulls" => first(counted, rows),
         "anyLast" | "anyLast_respect_nulls" => last(counted, rows),
         "min" | "argMin" | "max" | "argMax" => {
-            let greatest = matches!(name, "max" | "argMax");
-            match least(by, ty, greatest, counted, rows)? {
+            let sought =
+                Sought { greatest: matches!(name, "max" | "argMax"), by_blocks: call.block_search().is_some() };
+            match least(by, ty, sought, counted, rows)? {
                 Some(at) => at,
                 None if holds_none(by) => {
-                    by_first_element(by, ty, greatest, counted, rows)?.ok_or_else(|| differs(name, ty))?
+                    by_first_element(by, ty, sought, counted, rows)?.ok_or_else(|| differs(name, ty))?
                 }
                 None => return Ok(None),
             }
@@ -42,6 +43,13 @@ pub(super) fn compute(
     };
     let none = array_of(&[Value::default_of(&call.result)], &call.result)?;
     pick(values, at, &none).map(Some)
+}
+
+#[derive(Clone, Copy)]
+struct Sought {
+    greatest: bool,
+    /// Whether the rows that a frame gains, or all where its start has moved, are a block to [`crate::agg::ties`].
+    by_blocks: bool,
 }
 
 /// Whether nested values hold NULL or NaN, which ClickHouse compares in one way row by row and in another one in a block.
@@ -59,7 +67,7 @@ fn holds_none(values: &ArrayRef) -> bool {
 fn by_first_element(
     by: &ArrayRef,
     ty: &Type,
-    greatest: bool,
+    sought: Sought,
     counted: &Counted,
     rows: &Rows<'_>,
 ) -> Result<Option<Vec<u32>>> {
@@ -72,7 +80,7 @@ fn by_first_element(
     let keys = wides(keys)?;
     let placed = |step: i64| {
         let keys: Vec<(i128, i64)> = keys.iter().zip(0i64..).map(|(key, row)| (*key, row * step)).collect();
-        queue(&keys, greatest, counted, rows)
+        queue(&keys, sought, counted, rows)
     };
     let (one, other) = (placed(1)?, placed(-1)?);
     Ok((one == other).then_some(one))
@@ -111,31 +119,31 @@ fn last(counted: &Counted, rows: &Rows<'_>) -> Vec<u32> {
     search.collect()
 }
 
-/// Of each frame the first row with the least value, or the greatest. None for types that are not compared as numbers or bytes.
-fn least(by: &ArrayRef, ty: &Type, greatest: bool, counted: &Counted, rows: &Rows<'_>) -> Result<Option<Vec<u32>>> {
+/// Of each frame the row with the least value, or the greatest. None for types that are not compared as numbers or bytes.
+fn least(by: &ArrayRef, ty: &Type, sought: Sought, counted: &Counted, rows: &Rows<'_>) -> Result<Option<Vec<u32>>> {
     Ok(Some(match ty {
         Type::Array(_) | Type::Map(..) | Type::Tuple(_) | Type::Nothing => return Ok(None),
-        Type::Decimal(..) => queue(&wides(by)?, greatest, counted, rows)?,
+        Type::Decimal(..) => queue(&wides(by)?, sought, counted, rows)?,
         _ => match by.data_type() {
             DataType::BinaryView => {
                 let texts = by.as_binary_view();
-                queue(&(0..texts.len()).map(|i| texts.value(i)).collect::<Vec<&[u8]>>(), greatest, counted, rows)?
+                queue(&(0..texts.len()).map(|i| texts.value(i)).collect::<Vec<&[u8]>>(), sought, counted, rows)?
             }
             DataType::FixedSizeBinary(_) => {
                 let texts = by.as_fixed_size_binary();
-                queue(&(0..by.len()).map(|i| texts.value(i)).collect::<Vec<&[u8]>>(), greatest, counted, rows)?
+                queue(&(0..by.len()).map(|i| texts.value(i)).collect::<Vec<&[u8]>>(), sought, counted, rows)?
             }
-            _ => with_native!(ty, T => queue(&natives::<T>(by)?, greatest, counted, rows))?,
+            _ => with_native!(ty, T => queue(&natives::<T>(by)?, sought, counted, rows))?,
         },
     }))
 }
 
-fn queue<T: PartialOrd>(values: &[T], greatest: bool, counted: &Counted, rows: &Rows<'_>) -> Result<Vec<u32>> {
+fn queue<T: PartialOrd>(values: &[T], sought: Sought, counted: &Counted, rows: &Rows<'_>) -> Result<Vec<u32>> {
     // NaN gives way to every number, and to no other NaN.
     let nan = |v: &T| v.partial_cmp(v).is_none();
     let better = |a: u32, b: u32| {
         let (a, b) = (&values[a as usize], &values[b as usize]);
-        if greatest { a > b || nan(b) && !nan(a) } else { a < b || nan(b) && !nan(a) }
+        if sought.greatest { a > b || nan(b) && !nan(a) } else { a < b || nan(b) && !nan(a) }
     };
     let mut out = Vec::with_capacity(rows.len());
     let mut best: VecDeque<u32> = VecDeque::new();
@@ -149,11 +157,17 @@ fn queue<T: PartialOrd>(values: &[T], greatest: bool, counted: &Counted, rows: &
                 best.push_back(row);
             }
         }
+        let block = if i > 0 && rows.frames.start[i - 1] == *start { seen.max(*start) } else { *start };
         seen = seen.max(*end);
         while best.front().is_some_and(|first| first < start) {
             best.pop_front();
         }
-        out.push(best.front().copied().unwrap_or(NONE));
+        out.push(match best.front().copied() {
+            None => NONE,
+            Some(first) if !sought.by_blocks || first == block => first,
+            Some(first) if first < block => out[i - 1],
+            Some(first) => best[best.partition_point(|row| !better(first, *row)) - 1],
+        });
         if i % LOOK_ROWS == 0 {
             meter::tick()?;
         }

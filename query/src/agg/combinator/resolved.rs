@@ -1,6 +1,7 @@
 //! An aggregate that was found by its name and typed: what plans hold, and make states of.
 
 use super::{Combined, rows, state};
+use crate::agg::ties::BlockSearch;
 use crate::agg::{AggregateNulls, Repeats, States, Summation};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
@@ -76,6 +77,11 @@ impl Resolved {
         };
         let matters = reaches && !self.is_in_turn && states.sum_by(summation);
         Ok((states, matters))
+    }
+    /// How it finds its row among several that it is given at once.
+    pub(crate) fn block_search(&self) -> Option<BlockSearch> {
+        BlockSearch::of(self.function.base().name, &self.types)
+            .filter(|_| self.function.before(state::STATE.name).passes_blocks())
     }
     /// Whether the last suffix, but for -State, is -Array.
     pub fn is_of_items(&self) -> bool {
