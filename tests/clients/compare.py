@@ -96,7 +96,7 @@ def near(a, b):
     if re.sub(number, "#", a) != re.sub(number, "#", b):
         return False
     pairs = zip(re.findall(number, a), re.findall(number, b))
-    return all(abs(float(x) - float(y)) <= 1e-9 * max(1.0, abs(float(x)), abs(float(y))) for x, y in pairs)
+    return all(corpus.near(float(x), float(y)) for x, y in pairs)
 
 
 def near_row(kinds, a, b):

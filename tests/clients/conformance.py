@@ -100,6 +100,7 @@ def main():
     with tempfile.TemporaryDirectory(prefix="conformance-") as folder, contextlib.ExitStack() as stack:
         peer = Peer(pathlib.Path(folder) / "chdb")
         peer.load()
+        peer.run("SET output_format_parallel_formatting = 0")  # its threads take a sixth of a small query's time
         known = {names[0]: kind == "aggregate" for kind, names in coverage.listed()}
         if options.learn:
             theirs = set(peer.run("SELECT name FROM system.functions").split("\n"))

@@ -15,11 +15,11 @@ BATCH = 10
 # An extreme may ask for a text of exabytes.
 LIMITS = " SETTINGS max_execution_time = 20, max_memory_usage = 1000000000"
 # Depend on the moment, the machine, the run, or on blocks.
-OPEN = generate.VOLATILE - generate.INEXACT | {"blockSerializedSize", "currentRequestURL", "localtime", "tid"}
-# Which of equal values they take, or what a random sample of them holds, is open; of extremes, moments have no digits that count.
-OPEN_AGGREGATES = re.compile(r"sample|reservoir|boundingRatio$|arg(And)?M|top|_by$|var|std|covar|corr|skew|kurt|regr_|TTest|simpleLinear|exponential", re.I)
-# Of those, the ones that are open of any values.
-UNORDERED = re.compile(r"sample|reservoir|top_?(k|sum)", re.I)
+OPEN = generate.VOLATILE | {"blockSerializedSize", "currentRequestURL", "groupArraySample", "localtime", "tid"}
+# Without keys, ties of other values than numbers are open.
+TIED = re.compile(r"arg(And)?M|m(in|ax)_by")
+# Of extremes they have no digits that count (docs/differences.md).
+MODERATE = re.compile(r"TTest")
 # Columns of moderate values without ties, by the names and types of hard ones.
 PLAIN = {"u8": "toUInt8(id * 37 % 251)", "u16": "toUInt16(id * id)", "u32": "toUInt32(id * 7919 % 1009)", "i8": "toInt8(id * 29 % 101 - 50)",
          "i32": "toInt32(id * 613 % 997 - 400)", "i64": "toInt64(id * id - 17 * intDiv(id, 2))", "f64": "(id * 71 % 89) / 8 - 3",
@@ -107,7 +107,7 @@ class TypesAlone(Maker):
 
 
 class Plain(Maker):
-    """Of an aggregate whose values are open of ties and extremes alone: over columns that have none."""
+    """Of an aggregate whose values are open of extremes alone: over columns that have none."""
 
     def __init__(self, seed, function, aggregate, signatures, _columns):
         super().__init__(seed, function, aggregate, signatures, PLAIN)
@@ -118,6 +118,13 @@ class Plain(Maker):
     def statement(self, calls):
         columns = ", ".join(f"{value} AS {name}" for name, value in PLAIN.items())
         return super().statement(calls).replace(f"SELECT * FROM {hard.TABLE} ORDER BY id", f"SELECT number AS id, id % 2 AS nu, {columns} FROM numbers(1, 40)")
+
+
+class Keyed(Maker):
+    """Of an aggregate by a key of several bytes, under which ClickHouse gives it one row after the other."""
+
+    def statement(self, calls):
+        return super().statement(calls).replace(LIMITS, " GROUP BY toUInt32(id % 2) AS half ORDER BY half" + LIMITS)
 
 
 class Written(Maker):
@@ -137,9 +144,11 @@ class Written(Maker):
 
 def makers(function, aggregate):
     """How the calls of a function are made from its signatures, and compared."""
-    if aggregate and OPEN_AGGREGATES.search(function):
-        return [TypesAlone] if UNORDERED.search(function) else [TypesAlone, Plain]
-    return [TypesAlone if function in OPEN else Maker]
+    if function in OPEN:
+        return [TypesAlone]
+    if TIED.match(function):
+        return [TypesAlone, Keyed]
+    return [TypesAlone, Plain] if MODERATE.search(function) else [Maker]
 
 
 class Cases:

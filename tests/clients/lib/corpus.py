@@ -5,6 +5,7 @@ Marks in the comment lines just above a statement:
   -- unordered            rows are compared as a multiset
   -- tolerance            floats may differ by 1e-9 of their size (only where the order of summation matters)
 """
+import math
 import pathlib
 import re
 from dataclasses import dataclass, field
@@ -56,6 +57,13 @@ def load():
     return [query for path in sorted(FOLDER.glob("*.sql")) for query in parse(path)]
 
 
+def near(x, y):
+    """Equal but for the last digits. Whole numbers that a float holds with digits to spare, as counts and times, are equal or not."""
+    if all(v.is_integer() and abs(v) < 1e14 for v in (x, y)):
+        return x == y
+    return math.isclose(x, y, rel_tol=1e-9, abs_tol=1e-9)
+
+
 def same(a, b, kind, tolerance):
     """Are two values of one column, of this type, equal? Both parsed with floats left as text."""
     if isinstance(a, list) and isinstance(b, list):
@@ -69,7 +77,7 @@ def same(a, b, kind, tolerance):
             x, y = float(a), float(b)
         except ValueError:
             return False
-        return x == y or (tolerance and abs(x - y) <= 1e-9 * max(1.0, abs(x), abs(y)))
+        return x == y or (tolerance and near(x, y))
     return False
 
 

@@ -4,8 +4,8 @@ import re
 # Computed by other steps than ClickHouse's. Aggregates may have suffixes.
 FUNCTIONS = re.compile(r"""\b(a?tan | asin | acos | pow | power | erfc? | [tl]gamma | \w*Lp(Norm|Normalize|Distance)? | cosineDistance | distanceCosine
     | color\w+ | h3\w*(Area|Edge(Angle|Length)|Boundary|ToGeo|PointDist)\w* | geoDistance | greatCircle\w+ | \w+Spherical | \w*perimeterCartesian
-    | minSampleSize\w+ | financial\w+ | \w+[TUZ]Test\w* | (kolmogorovSmirnovTest | analysisOfVariance | anova | entropy | gini | regr_)\w*
-    | arrayNormalizedGini | (contingency | cramersV | theilsU)\w*    | timeSeries(Rate|Increase|Deriv|PredictLinear)ToGrid\w*)\(""", re.I | re.X)
+    | minSampleSize\w+ | financial\w+ | \w+[TUZ]Test\w* | (kolmogorovSmirnovTest | analysisOfVariance | anova | entropy | gini | skew)\w*
+    | (contingency | cramersV | theilsU)\w* | timeSeries(Rate|Increase|Deriv|PredictLinear)ToGrid\w*)\(""", re.I | re.X)
 # Over the seeded tables, whose parts and threads are others in each system.
 SUMS = re.compile(r"\b(sum|avg|var|std|covar|corr|skew|kurt)\w*\(", re.I)
 

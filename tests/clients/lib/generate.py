@@ -11,18 +11,21 @@ from dataclasses import dataclass, field
 INEXACT = set("""sin cos tan asin acos atan atan2 sinh cosh tanh asinh acosh atanh log10 log1p log2 exp exp2 exp10 cbrt lgamma tgamma
     erf erfc pow power log ln""".split())
 # Answers that depend on the moment, the machine, the run, or on blocks and threads.
-VOLATILE = INEXACT | set("""now now64 today yesterday UTCTimestamp current_timestamp rand rand32 rand64 randConstant canonicalRand randUniform randNormal randLogNormal
+VOLATILE = set("""now now64 today yesterday UTCTimestamp current_timestamp rand rand32 rand64 randConstant canonicalRand randUniform randNormal randLogNormal
     randBinomial randNegativeBinomial randPoisson randBernoulli randExponential randChiSquared randStudentT randFisherF randomString randomFixedString
     randomPrintableASCII randomStringUTF8 fuzzBits generateUUIDv4 generateUUIDv7 generateULID generateSnowflakeID serverUUID hostName hostname fqdn FQDN
     arrayShuffle arrayPartialShuffle arrayRandomSample initialQueryStartTime currentQueryID dateTimeToUUIDv7 uptime version buildId currentUser authenticatedUser user currentDatabase database currentSchemas queryID initialQueryID query_id initial_query_id connectionId connection_id
     rowNumberInBlock rowNumberInAllBlocks blockNumber blockSize runningDifference runningAccumulate neighbor sleep sleepEachRow throwIf timezone
     serverTimezone tcpPort getSetting getServerPort getMacro filesystemAvailable filesystemCapacity filesystemUnreserved timeZone nowInBlock nowInBlock64 isConstant
-    ignore materialize identity getSizeOfEnumType toColumnTypeName byteSize defaultValueOfTypeName bar file currentProfiles currentRoles shardNum shardCount
-    displayName nonNegativeDerivative timezoneOf randCanonical concatAssumeInjective assumeNotNull UUIDStringToNum toBool defaultValueOfArgumentType now_in_block revision
+    toColumnTypeName file currentProfiles currentRoles shardNum shardCount
+    displayName nonNegativeDerivative randCanonical now_in_block revision
     enabledRoles enabledProfiles defaultRoles defaultProfiles""".split())
+# Sure of a column or a constant, but not inside of any query: they tell or change how a value is held, or fail for most.
+UNSTABLE = set("""ignore materialize identity getSizeOfEnumType byteSize defaultValueOfTypeName defaultValueOfArgumentType bar timezoneOf
+    concatAssumeInjective assumeNotNull UUIDStringToNum toBool""".split())
 # Which row, order or sample they take is open, or the order of additions decides all digits (docs/differences.md).
 UNSTABLE_AGGREGATES = re.compile(r"any|first|last|groupArray|groupUniq|concat|top|argM|agg|delta|sample|reservoir|std|var|corr|covar|skew|kurt|simpleLinear|TTest|entropy|cramers|contingency|theilsU|stable|regr_|exponential|WhitneyU|argA|flame"
-                                 r"|median$|quantiles?$|max_by|min_by", re.I)
+                                 r"|median$|quantiles?$|max_by|min_by|boundingRatio", re.I)
 
 FAILS = re.compile(r"(?!.*Or(Null|Zero|Default))(parseDateTime|to(U?Int|Float|Decimal|Date|UUID|IPv|Bool|FixedString)|IPv|UUID|CAST|accurateCast|JSON_|throw|reinterpret|makeDate)")
 
@@ -125,7 +128,7 @@ class Statement:
 class Generator:
     def __init__(self, rng, functions, aggregates):
         self.rng = rng
-        self.functions = sorted(set(functions) - VOLATILE)
+        self.functions = set(functions) - VOLATILE - INEXACT - UNSTABLE
         self.aggregates = sorted(name for name in aggregates if not UNSTABLE_AGGREGATES.search(name))
         self.takes = {}  # kind of the result -> [(function, kinds)]
         self.aggregate_takes = []  # (aggregate, kinds)

@@ -82,4 +82,6 @@ def load(engines, leave=()):
         rows = (f"SELECT {row}, " + ", ".join(value(c, row) for c in columns) for row in range(ROWS))
         for row in rows:
             run(f"INSERT INTO {TABLE} {row}")
+        # Else chDB's merges decide which blocks it reads, and in which order.
+        run(f"OPTIMIZE TABLE {TABLE} FINAL")
     return columns

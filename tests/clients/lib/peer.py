@@ -24,6 +24,11 @@ class PeerError(Exception):
     """chDB refused the query; the text is its message."""
 
 
+def is_of_analysis(message):
+    """Whether an error came before any of the answer was written."""
+    return "In scope SELECT" in message and "While executing" not in message
+
+
 _engine = _folder = None
 
 
@@ -72,8 +77,9 @@ class Peer:
         try:
             answer = self.session.query(sql, fmt, params=params) if params else self.session.query(sql, fmt)
         except Exception as error:  # chDB raises several kinds
-            with contextlib.suppress(Exception):
-                self.session.query("SELECT 1")  # takes what the failed answer left in chDB's buffer
+            if not is_of_analysis(str(error)):
+                with contextlib.suppress(Exception):
+                    self.session.query("SELECT 1")  # takes what the failed answer left in chDB's buffer
             raise PeerError(str(error)) from None
         text = answer.bytes().decode("utf-8", "surrogateescape")
         if "DB::Exception" in text[-600:]:  # in the middle of the answer
