@@ -16,7 +16,7 @@ pub enum Summation {
     /// Each to the sum of its group.
     #[default]
     InTurn,
-    /// Without keys: in lanes of [`LANE_BYTES`], by blocks of so many rows.
+    /// Without keys: in [`Sum::LANES`], by blocks of so many rows.
     Keyless(usize),
     /// By a key of one byte: each group has [`BYTE_KEY_LANES`], by blocks of so many rows.
     ByteKey(usize),
@@ -27,6 +27,29 @@ pub enum Summation {
 const LANE_BYTES: usize = 128;
 const MOST_LANES: usize = LANE_BYTES / size_of::<f32>();
 const BYTE_KEY_LANES: usize = 4;
+
+/// A running sum.
+pub trait Sum: Copy + Default + PartialEq {
+    /// What a row adds. The default adds nothing.
+    type Term: Copy + Default;
+    /// The lanes of a sum without keys, a power of two. Fewer rows are added in turn.
+    const LANES: usize;
+    fn plus(self, term: Self::Term) -> Self;
+    fn merged(self, other: Self) -> Self;
+}
+
+impl<T: Real> Sum for T {
+    type Term = T;
+    const LANES: usize = LANE_BYTES / size_of::<T>();
+    #[inline]
+    fn plus(self, term: T) -> T {
+        self + term
+    }
+    #[inline]
+    fn merged(self, other: T) -> T {
+        self + other
+    }
+}
 
 /// How a block's lanes, and the rest of its rows, come to the sum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,18 +63,18 @@ pub enum Closing {
 }
 
 impl Closing {
-    fn of<T: Real>(self, sum: T, lanes: &[T], rest: impl Iterator<Item = T>) -> T {
-        let zero = T::default();
+    fn of<T: Sum>(self, sum: T, lanes: &[T], rest: impl Iterator<Item = T::Term>) -> T {
+        let (zero, with_lanes) = (T::default(), |sum: T| lanes.iter().copied().fold(sum, T::merged));
         match self {
-            Closing::InTurn => rest.fold(in_turn(sum, lanes), T::add),
-            Closing::RestApart => in_turn(sum, lanes) + rest.fold(zero, T::add),
-            Closing::BlockApart => sum + (in_turn(zero, lanes) + rest.fold(zero, T::add)),
+            Closing::InTurn => rest.fold(with_lanes(sum), T::plus),
+            Closing::RestApart => with_lanes(sum).merged(rest.fold(zero, T::plus)),
+            Closing::BlockApart => sum.merged(with_lanes(zero).merged(rest.fold(zero, T::plus))),
         }
     }
 
     /// `sum` with a whole block more, as without keys.
-    pub fn plus<T: Real>(self, sum: T, block: &[T]) -> T {
-        let width = lanes_of::<T>();
+    pub fn plus<T: Sum>(self, sum: T, block: &[T::Term]) -> T {
+        let width = T::LANES;
         let (rounds, rest) = block.split_at(block.len() - block.len() % width);
         if rounds.is_empty() {
             return self.of(sum, &[], rest.iter().copied());
@@ -62,19 +85,14 @@ impl Closing {
     }
 }
 
-/// The lanes of a sum without keys. Fewer rows are added in turn.
-pub const fn lanes_of<T>() -> usize {
-    LANE_BYTES / size_of::<T>()
+fn in_turn<T: Sum>(sum: T, terms: &[T::Term]) -> T {
+    terms.iter().fold(sum, |sum, term| sum.plus(*term))
 }
 
-fn in_turn<T: Real>(sum: T, terms: &[T]) -> T {
-    terms.iter().fold(sum, |sum, term| sum + *term)
-}
-
-fn deal<T: Real>(lanes: &mut [T], rounds: &[T]) {
-    let lanes = &mut lanes[..lanes_of::<T>()];
-    for round in rounds.chunks_exact(lanes_of::<T>()) {
-        lanes.iter_mut().zip(round).for_each(|(lane, term)| *lane = *lane + *term);
+fn deal<T: Sum>(lanes: &mut [T], rounds: &[T::Term]) {
+    let lanes = &mut lanes[..T::LANES];
+    for round in rounds.chunks_exact(T::LANES) {
+        lanes.iter_mut().zip(round).for_each(|(lane, term)| *lane = lane.plus(*term));
     }
 }
 
@@ -92,18 +110,18 @@ macro_rules! updates_by_add {
 pub(super) use updates_by_add;
 
 /// One sum for each group.
-pub(super) struct FloatSums<T> {
+pub(super) struct FloatSums<T: Sum> {
     summation: Summation,
     closing: Closing,
     /// Without the open block.
     sums: Vec<T>,
     /// Of the open block: the lanes of one group after the other, the rows of the round that has begun with their groups, and the number of all.
     lanes: Vec<T>,
-    rest: Vec<(u32, T)>,
+    rest: Vec<(u32, T::Term)>,
     rows: usize,
 }
 
-impl<T: Real> FloatSums<T> {
+impl<T: Sum> FloatSums<T> {
     pub fn new(closing: Closing) -> FloatSums<T> {
         let summation = Summation::InTurn;
         FloatSums { summation, closing, sums: Vec::new(), lanes: Vec::new(), rest: Vec::new(), rows: 0 }
@@ -119,7 +137,7 @@ impl<T: Real> FloatSums<T> {
 
     /// Lanes of a group.
     fn width(&self) -> usize {
-        if let Summation::ByteKey(_) = self.summation { BYTE_KEY_LANES } else { lanes_of::<T>() }
+        if let Summation::ByteKey(_) = self.summation { BYTE_KEY_LANES } else { T::LANES }
     }
 
     fn grow(&mut self, total: usize) {
@@ -127,22 +145,22 @@ impl<T: Real> FloatSums<T> {
     }
 
     /// As [`States::update`](super::States::update). Rows that are not kept have their turn in the lanes all the same.
-    pub fn add(&mut self, terms: &[T], groups: &[u32], keep: Option<&BooleanArray>, total: usize) {
+    pub fn add(&mut self, terms: &[T::Term], groups: &[u32], keep: Option<&BooleanArray>, total: usize) {
         self.grow(total);
         match (self.summation, keep) {
             (Summation::InTurn, None) => {
                 for (terms, groups) in terms.chunks(RUN).zip(groups.chunks(RUN)) {
                     match groups {
                         [g, ..] if is_run(groups) => self.change(*g, |sum| in_turn(sum, terms)),
-                        _ => groups.iter().zip(terms).for_each(|(g, term)| self.change(*g, |sum| sum + *term)),
+                        _ => groups.iter().zip(terms).for_each(|(g, term)| self.change(*g, |sum| sum.plus(*term))),
                     }
                 }
             }
             (Summation::InTurn, Some(keep)) => {
-                keep.values().set_indices().for_each(|row| self.change(groups[row], |sum| sum + terms[row]));
+                keep.values().set_indices().for_each(|row| self.change(groups[row], |sum| sum.plus(terms[row])));
             }
             (_, Some(keep)) => {
-                let mut kept = vec![T::default(); terms.len()];
+                let mut kept = vec![T::Term::default(); terms.len()];
                 keep.values().set_indices().for_each(|row| kept[row] = terms[row]);
                 self.add(&kept, groups, None, total);
             }
@@ -173,7 +191,7 @@ impl<T: Real> FloatSums<T> {
         *sum = to(*sum);
     }
 
-    fn add_to_block(&mut self, terms: &[T], groups: &[u32]) {
+    fn add_to_block(&mut self, terms: &[T::Term], groups: &[u32]) {
         let width = self.width();
         let rows = |from: usize, to: usize| groups[from..to].iter().copied().zip(terms[from..to].iter().copied());
         self.lanes.resize(self.sums.len() * width, T::default());
@@ -209,10 +227,10 @@ impl<T: Real> FloatSums<T> {
         self.closing.of(sum, lanes, self.rest.iter().filter(|(g, _)| *g as usize == group).map(|(_, term)| *term))
     }
 
-    /// Adds the sum of another state.
+    /// Adds the sum of another state. The first one is taken as it is: in ClickHouse the others are merged into it.
     pub fn merge(&mut self, more: T, group: usize, total: usize) {
         self.grow(total);
-        self.change(group as u32, |sum| sum + more);
+        self.change(group as u32, |sum| if sum == T::default() { more } else { sum.merged(more) });
     }
 
     pub fn drop_first(&mut self, n: usize) {
@@ -226,10 +244,10 @@ impl<T: Real> FloatSums<T> {
 }
 
 /// `width`: lanes of a group, a power of two.
-fn deal_to_groups<T: Real>(lanes: &mut [T], width: usize, rounds: impl Iterator<Item = (u32, T)>) {
+fn deal_to_groups<T: Sum>(lanes: &mut [T], width: usize, rounds: impl Iterator<Item = (u32, T::Term)>) {
     for (row, (group, term)) in rounds.enumerate() {
         let lane = &mut lanes[group as usize * width + (row & (width - 1))];
-        *lane = *lane + term;
+        *lane = lane.plus(term);
     }
 }
 
@@ -249,7 +267,7 @@ mod tests {
                 (0..total).map(|group| sums.get(group)).collect::<Vec<f64>>()
             };
             let at_once = in_batches(terms.len());
-            assert!((at_once.iter().sum::<f64>() - in_turn(0.0, &terms)).abs() < 1e-9, "{summation:?}");
+            assert!((at_once.iter().sum::<f64>() - in_turn(0f64, &terms)).abs() < 1e-9, "{summation:?}");
             (1..400).for_each(|rows| assert_eq!(in_batches(rows), at_once, "{summation:?}, {rows} rows"));
         }
     }

@@ -111,7 +111,7 @@ impl States for SumInt {
 }
 
 /// State: the sum as a Float64.
-struct SumFloat<T>(FloatSums<T>);
+struct SumFloat<T: Real>(FloatSums<T>);
 
 impl<T: Real + Into<f64>> SumFloat<T> {
     fn boxed() -> Box<dyn States> {

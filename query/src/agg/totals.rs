@@ -1,14 +1,15 @@
 //! Sums beside `sum` itself: sumCount, sumKahan, exponentialMovingAverage, and the sums of a straight line.
 
+use super::float_sums::{Closing, FloatSums, Sum, updates_by_add};
 use super::groups::{Group, Grouped, tuples};
 use super::hypotheses::numbers;
 use super::simple::Count;
 use super::sums::{Avg, sum_states, sum_type};
 use super::whole::Word;
-use super::{AGGREGATE, Aggregate, AggregateNulls};
+use super::{AGGREGATE, Aggregate, AggregateNulls, States, Summation};
 use crate::func::num::{array, decimals_as_floats, illegal, natives};
 use crate::state::Reader;
-use arrow::array::ArrayRef;
+use arrow::array::{ArrayRef, BooleanArray};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::cmp::Ordering;
 
@@ -38,7 +39,7 @@ pub const AGGREGATES: &[Aggregate] = &[
         },
         create: |p, a| match &a[0] {
             t if t.decimal_digits().is_some() => sum_states(p, a),
-            t => Ok(Grouped::<Kahan>::boxed(t.clone())),
+            t => Ok(Box::new(SumKahan { of: t.clone(), sums: FloatSums::new(Closing::InTurn) })),
         },
         enums: true,
         ..AGGREGATE
@@ -147,37 +148,68 @@ fn sum_count(ty: &Type) -> Result<Type> {
 }
 
 /// A sum, and what rounding has added to it.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy, Default, PartialEq)]
 struct Kahan(f64, f64);
 
-impl Group for Kahan {
-    type Columns = Vec<f64>;
-    type Spec = Type;
-    fn columns(ty: &Type, args: &[ArrayRef]) -> Result<Vec<f64>> {
-        let column = &args[0];
-        if ty.is_wide() { crate::func::wide::floats(column, ty) } else { natives(column) }
-    }
-    fn add(&mut self, _: &Type, column: &Vec<f64>, row: usize) -> Result<isize> {
-        let value = column[row] - self.1;
+impl Sum for Kahan {
+    /// To add 0 would change it.
+    type Term = Option<f64>;
+    const LANES: usize = 4;
+    fn plus(self, term: Option<f64>) -> Kahan {
+        let Some(value) = term.map(|term| term - self.1) else { return self };
         let sum = self.0 + value;
-        *self = Kahan(sum, (sum - self.0) - value);
-        Ok(0)
+        Kahan(sum, (sum - self.0) - value)
     }
-    fn save(&self, _: &Type, out: &mut Vec<u8>) -> Result<()> {
-        (self.0, self.1).put(out);
+    /// Knuth's TwoSum. ClickHouse takes the second numbers for what the sums lack here, and its last digit shows that.
+    fn merged(self, other: Kahan) -> Kahan {
+        let raw = self.0 + other.0;
+        let added = raw - self.0;
+        let lost = (other.0 - added) + (self.0 - (raw - added)) + self.1 + other.1;
+        let sum = raw + lost;
+        Kahan(sum, lost - (sum - raw))
+    }
+}
+
+/// State: both numbers of a [`Kahan`].
+struct SumKahan {
+    of: Type,
+    sums: FloatSums<Kahan>,
+}
+
+impl SumKahan {
+    fn add(&mut self, args: &[ArrayRef], groups: &[u32], keep: Option<&BooleanArray>, total: usize) -> Result<()> {
+        let values = if self.of.is_wide() { crate::func::wide::floats(&args[0], &self.of) } else { natives(&args[0]) }?;
+        self.sums.add(&values.into_iter().map(Some).collect::<Vec<_>>(), groups, keep, total);
         Ok(())
     }
-    fn merge(&mut self, _: &Type, state: &[u8]) -> Result<isize> {
-        let (sum, excess) = <(f64, f64)>::take(&mut Reader(state))?;
-        let raw = self.0 + sum;
-        let added = raw - self.0;
-        let lost = (sum - added) + (self.0 - (raw - added)) - self.1 - excess;
-        let whole = raw + lost;
-        *self = Kahan(whole, (whole - raw) - lost);
-        Ok(0)
+}
+
+impl States for SumKahan {
+    updates_by_add!();
+    fn sum_by(&mut self, summation: Summation) -> bool {
+        self.sums.sum_by(summation);
+        true
     }
-    fn finish(_: &Type, groups: &mut [Self]) -> Result<ArrayRef> {
-        Ok(array(groups.iter().map(|g| g.0).collect::<Vec<f64>>()))
+    fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
+        let Kahan(sum, excess) = self.sums.get(group);
+        (sum, excess).put(out);
+        Ok(())
+    }
+    fn merge(&mut self, state: &[u8], group: usize, total: usize) -> Result<()> {
+        if !state.is_empty() {
+            let (sum, excess) = Word::take(&mut Reader(state))?;
+            self.sums.merge(Kahan(sum, excess), group, total);
+        }
+        Ok(())
+    }
+    fn finish(&mut self, from: usize, to: usize) -> Result<ArrayRef> {
+        Ok(array((from..to).map(|group| self.sums.get(group).0).collect::<Vec<f64>>()))
+    }
+    fn drop_first(&mut self, n: usize) {
+        self.sums.drop_first(n);
+    }
+    fn bytes(&self) -> usize {
+        self.sums.bytes()
     }
 }
 

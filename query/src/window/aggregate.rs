@@ -6,7 +6,7 @@
 
 use super::{Rows, extremes, sums};
 use crate::agg::combinator::{Resolved, truth};
-use crate::agg::float_sums::lanes_of;
+use crate::agg::float_sums::Sum;
 use crate::agg::{States, Summation};
 use crate::expr::metered::take;
 use crate::expr::{internal, meter};
@@ -119,7 +119,7 @@ fn by_states(call: &Resolved, rows: &Rows<'_>) -> Result<ArrayRef> {
         let longest = u64::from(different.last().map_or(0, |end| end - start));
         let all: u64 = different.iter().map(|end| u64::from(end - start)).sum();
         // Floats that are added step by step have other digits than the same at once.
-        let shows_steps = results.has_lanes && different.len() > 1 && longest >= lanes_of::<f64>() as u64;
+        let shows_steps = results.has_lanes && different.len() > 1 && longest >= f64::LANES as u64;
         if all <= longest * SHORT && !shows_steps {
             different.iter().try_for_each(|end| results.frame(start, *end))?;
         } else if call.counts_values() {
