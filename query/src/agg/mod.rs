@@ -178,6 +178,8 @@ pub struct Aggregate {
     pub grows: bool,
     /// Whether the order of the rows is part of what it tells, so that folding must give them to it as they were inserted.
     pub sees_order: bool,
+    /// Of one that takes the row with an extreme: how it finds that in a whole block.
+    pub block_search: Option<ties::BlockSearch>,
     pub type_name: TypeName,
     /// Whether an Enum's values count as their numbers.
     pub enums: bool,
@@ -215,6 +217,7 @@ pub const AGGREGATE: Aggregate = Aggregate {
     repeats: Repeats::Count,
     grows: false,
     sees_order: false,
+    block_search: None,
     type_name: TypeName::Lost,
     enums: false,
     infer: |_, _| Err(olly_types::Error::new(olly_types::Code::LogicalError, "aggregate declared without infer")),

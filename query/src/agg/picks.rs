@@ -4,6 +4,7 @@
 use super::combinator::feeding;
 use super::groups::{Group, Grouped, tuples, value_heap};
 use super::kept::{Keep, arg};
+use super::ties::BlockSearch;
 use super::{AGGREGATE, Aggregate, AggregateNulls, States, TypeName};
 use crate::expr::metered::array_of;
 use crate::state::{Reader, put_u64, put_value, take_value};
@@ -38,30 +39,36 @@ pub const AGGREGATES: &[Aggregate] = &[
         create: |_, a| Ok(Grouped::<Single>::boxed(a[0].clone())),
         ..AGGREGATE
     },
-    Aggregate {
-        name: "argAndMin",
-        syntax: "argAndMin(x, by)",
-        description: "x and `by` of the row with the smallest `by`.",
-        examples: &["SELECT argAndMin(number, -toInt64(number)) FROM numbers(10)"],
-        create: |_, a| both(a, Keep::Least),
-        ..BOTH
-    },
-    Aggregate {
-        name: "argAndMax",
-        syntax: "argAndMax(x, by)",
-        description: "x and `by` of the row with the largest `by`.",
-        examples: &["SELECT argAndMax(toString(number), number) FROM numbers(10)"],
-        create: |_, a| both(a, Keep::Greatest),
-        ..BOTH
-    },
+    ARG_AND_MIN,
+    ARG_AND_MAX,
 ];
+
+const ARG_AND_MIN: Aggregate = Aggregate {
+    name: "argAndMin",
+    syntax: "argAndMin(x, by)",
+    description: "x and `by` of the row with the smallest `by`.",
+    examples: &["SELECT argAndMin(number, -toInt64(number)) FROM numbers(10)"],
+    block_search: Some(BlockSearch::Least),
+    create: |_, a| both(a, Keep::Least),
+    ..BOTH
+};
+
+const ARG_AND_MAX: Aggregate = Aggregate {
+    name: "argAndMax",
+    syntax: "argAndMax(x, by)",
+    description: "x and `by` of the row with the largest `by`.",
+    examples: &["SELECT argAndMax(toString(number), number) FROM numbers(10)"],
+    block_search: Some(BlockSearch::Greatest),
+    create: |_, a| both(a, Keep::Greatest),
+    ..BOTH
+};
 
 const BOTH: Aggregate = Aggregate { arity: (2, 2), infer: |_, a| Ok(Type::tuple(a.iter().cloned())), ..AGGREGATE };
 
 /// As they compare with GROUP BY (see `kept.rs`).
 pub(super) const BY_ROWS: [Aggregate; 2] = [
-    Aggregate { name: "argAndMin", create: |_, a| both(a, Keep::LeastByRows), ..BOTH },
-    Aggregate { name: "argAndMax", create: |_, a| both(a, Keep::GreatestByRows), ..BOTH },
+    Aggregate { create: |_, a| both(a, Keep::LeastByRows), ..ARG_AND_MIN },
+    Aggregate { create: |_, a| both(a, Keep::GreatestByRows), ..ARG_AND_MAX },
 ];
 
 /// What argMin and argMax keep of tuples of both arguments.

@@ -3,6 +3,7 @@
 use super::groups::{RUN, is_run};
 use super::kept::{Keep, arg, one};
 use super::sums::{Avg, AvgWeighted, avg_type, sum_states, sum_type};
+use super::ties::BlockSearch;
 use super::{AGGREGATE, Aggregate, AggregateNulls, Repeats, States, TypeName, take_first};
 use crate::func::num::{array, illegal};
 use crate::state::Reader;
@@ -165,52 +166,44 @@ pub const AGGREGATES: &[Aggregate] = &[
         type_name: TypeName::Kept,
         ..AGGREGATE
     },
-    Aggregate {
-        name: "argMin",
-        aliases: &["min_by"],
-        arity: (2, 2),
-        syntax: "argMin(x, by)",
-        description: "x of the row with the smallest `by`.",
-        examples: &["SELECT argMin(number, -toInt64(number)) FROM numbers(10)"],
-        infer: |_, a| Ok(a[0].clone()),
-        create: |_, a| arg(a, Keep::Least),
-        type_name: TypeName::Kept,
-        ..AGGREGATE
-    },
-    Aggregate {
-        name: "argMax",
-        aliases: &["max_by"],
-        arity: (2, 2),
-        syntax: "argMax(x, by)",
-        description: "x of the row with the largest `by`.",
-        examples: &["SELECT argMax(number, number) FROM numbers(10)"],
-        infer: |_, a| Ok(a[0].clone()),
-        create: |_, a| arg(a, Keep::Greatest),
-        type_name: TypeName::Kept,
-        ..AGGREGATE
-    },
+    ARG_MIN,
+    ARG_MAX,
 ];
+
+const ARG_MIN: Aggregate = Aggregate {
+    name: "argMin",
+    aliases: &["min_by"],
+    arity: (2, 2),
+    syntax: "argMin(x, by)",
+    description: "x of the row with the smallest `by`.",
+    examples: &["SELECT argMin(number, -toInt64(number)) FROM numbers(10)"],
+    infer: |_, a| Ok(a[0].clone()),
+    block_search: Some(BlockSearch::Least),
+    create: |_, a| arg(a, Keep::Least),
+    type_name: TypeName::Kept,
+    ..AGGREGATE
+};
+
+const ARG_MAX: Aggregate = Aggregate {
+    name: "argMax",
+    aliases: &["max_by"],
+    arity: (2, 2),
+    syntax: "argMax(x, by)",
+    description: "x of the row with the largest `by`.",
+    examples: &["SELECT argMax(number, number) FROM numbers(10)"],
+    infer: |_, a| Ok(a[0].clone()),
+    block_search: Some(BlockSearch::Greatest),
+    create: |_, a| arg(a, Keep::Greatest),
+    type_name: TypeName::Kept,
+    ..AGGREGATE
+};
 
 /// The aggregates that compare, as they do it row by row.
 const BY_ROWS: &[Aggregate] = &[
     Aggregate { name: "min", infer: |_, a| Ok(a[0].clone()), create: |_, a| one(a, Keep::LeastByRows), ..AGGREGATE },
     Aggregate { name: "max", infer: |_, a| Ok(a[0].clone()), create: |_, a| one(a, Keep::GreatestByRows), ..AGGREGATE },
-    Aggregate {
-        name: "argMin",
-        arity: (2, 2),
-        infer: |_, a| Ok(a[0].clone()),
-        create: |_, a| arg(a, Keep::LeastByRows),
-        type_name: TypeName::Kept,
-        ..AGGREGATE
-    },
-    Aggregate {
-        name: "argMax",
-        arity: (2, 2),
-        infer: |_, a| Ok(a[0].clone()),
-        create: |_, a| arg(a, Keep::GreatestByRows),
-        type_name: TypeName::Kept,
-        ..AGGREGATE
-    },
+    Aggregate { create: |_, a| arg(a, Keep::LeastByRows), ..ARG_MIN },
+    Aggregate { create: |_, a| arg(a, Keep::GreatestByRows), ..ARG_MAX },
 ];
 
 pub(super) fn by_rows(name: &str) -> Option<&'static Aggregate> {

@@ -4,7 +4,8 @@
 //! a row that has it: the block's first row if that does, else the last one that does. A later block must be better to count.
 //! Found by trying chDB 26.9 (`tests/clients/ddl/788_ties.sql`).
 //!
-//! Invariant: a block is a whole batch, so that calls by the same column take their values from the same row.
+//! Invariant: a block is a whole batch, so that calls by the same column take their values from the same row. In queries of few
+//! rows, batches stay as they were read (`exec::blocks::WholeBatches`).
 
 use crate::expr::{internal, metered};
 use crate::func::num::borrowed;
@@ -12,24 +13,20 @@ use arrow::array::ArrayRef;
 use arrow::datatypes::DataType;
 use olly_types::{Result, Type};
 
-/// The search for the extreme of a block.
-#[derive(Clone, Copy)]
-pub struct BlockSearch {
-    greatest: bool,
+/// The extreme that is sought in a block.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum BlockSearch {
+    Least,
+    Greatest,
 }
 
 impl BlockSearch {
-    /// Of a function by its own name, and all its arguments. None where the first of the rows is taken: also beside a condition or a Nullable.
-    pub fn of(name: &str, types: &[Type]) -> Option<BlockSearch> {
-        let greatest = match name {
-            "argMax" | "argAndMax" => true,
-            "argMin" | "argAndMin" => false,
-            _ => return None,
-        };
-        let [_, by] = types else { return None };
+    /// Whether a call with these arguments searches. Else the first of the rows is taken: also beside a condition or a Nullable.
+    pub fn takes(types: &[Type]) -> bool {
+        let [_, by] = types else { return false };
         let is_number =
             *by.base() != Type::Ipv4 && by.base().carrier().primitive_width().is_some_and(|bytes| bytes <= 8);
-        (is_number && !types.iter().any(Type::is_nullable)).then_some(BlockSearch { greatest })
+        is_number && !types.iter().any(Type::is_nullable)
     }
 
     /// The row that is taken. None where there is no value but NaN.
@@ -49,7 +46,7 @@ impl BlockSearch {
         max: impl Fn(T, T) -> T,
     ) -> Option<usize> {
         let all = values.iter().copied();
-        let extreme = if self.greatest { all.reduce(max) } else { all.reduce(min) }?;
+        let extreme = if self == BlockSearch::Greatest { all.reduce(max) } else { all.reduce(min) }?;
         if values[0] == extreme { Some(0) } else { values.iter().rposition(|value| *value == extreme) }
     }
 }

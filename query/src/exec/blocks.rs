@@ -15,6 +15,7 @@ use super::source::batch_rows;
 use super::turns::in_turns;
 use crate::expr::Expr;
 use crate::plan::udf::to_df;
+use crate::plan::{AggCall, Col, Plan};
 use arrow::array::RecordBatch;
 use arrow::compute::concat_batches;
 use datafusion::common::Result as DfResult;
@@ -30,6 +31,22 @@ use futures::stream::Fuse;
 use futures::{StreamExt, TryStreamExt, stream};
 use olly_types::budget::Reservation;
 use std::sync::Arc;
+
+/// In the configuration of a plan whose aggregates take each batch for a block (`agg::ties`): filters and projections make one batch of
+/// each that they are given, unless that has more than [`TARGET`](super::guard::TARGET) bytes.
+pub(super) struct WholeBatches;
+
+impl WholeBatches {
+    pub(super) fn are_needed(plan: &Plan) -> bool {
+        let searches = |(_, call): &(Col, AggCall)| call.resolved.block_search().is_some();
+        matches!(plan, Plan::Aggregate { keys, aggs, .. } if keys.is_empty() && aggs.iter().any(searches))
+            || plan.inputs().into_iter().any(WholeBatches::are_needed)
+    }
+
+    pub(super) fn are_kept(context: &TaskContext) -> bool {
+        context.session_config().get_extension::<WholeBatches>().is_some()
+    }
+}
 
 /// Whether the value of one of these depends on where a batch begins or ends.
 pub(super) fn depend_on_block(exprs: &[Arc<dyn PhysicalExpr>]) -> DfResult<bool> {

@@ -5,6 +5,7 @@
 //! have as many.
 
 use super::QueryEnv;
+use super::blocks::WholeBatches;
 use super::guard::{Portion, TARGET};
 use super::held::{compacted, held_bytes};
 use super::node::{Env, over_one_input, plain_properties};
@@ -87,6 +88,9 @@ impl ExecutionPlan for FilterRowsExec {
     }
     fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
         let rows = context.session_config().batch_size().max(1);
+        let keeps_batches = WholeBatches::are_kept(&context);
+        // A batch that is half full goes up as it is.
+        let gathers_up_to = (!keeps_batches).then_some(rows / 2);
         let filtered = Filtered {
             input: Some(self.input.execute(partition, context)?),
             condition: Arc::clone(&self.condition),
@@ -94,8 +98,8 @@ impl ExecutionPlan for FilterRowsExec {
             env: Arc::clone(&self.env.0),
             portion: Portion::first_for(std::slice::from_ref(&self.condition))?,
             rest: None,
-            // A batch that is half full goes up as it is.
-            gathered: BatchCoalescer::new(self.schema(), rows).with_biggest_coalesce_batch_size(Some(rows / 2)),
+            keeps_batches,
+            gathered: BatchCoalescer::new(self.schema(), rows).with_biggest_coalesce_batch_size(gathers_up_to),
             bytes: 0,
             wanted: self.fetch.unwrap_or(usize::MAX),
         };
@@ -112,6 +116,7 @@ struct Filtered {
     portion: Portion,
     /// A batch, and how many of its rows the condition has seen.
     rest: Option<(RecordBatch, usize)>,
+    keeps_batches: bool,
     gathered: BatchCoalescer,
     /// Of the rows that were gathered since some went up.
     bytes: u64,
@@ -146,7 +151,7 @@ impl Filtered {
         if self.wanted == 0 {
             return self.end();
         }
-        if self.bytes >= TARGET {
+        if self.bytes >= TARGET || self.keeps_batches && self.rest.is_none() {
             self.gathered.finish_buffered_batch()?;
         }
         Ok(())

@@ -1,18 +1,19 @@
 //! Projections that make values, a few rows at once where rows are wide.
 //!
-//! Invariant: an expression is given as many rows at once as make about [`super::guard::TARGET`] bytes, as far as those before
+//! Invariant: an expression is given as many rows at once as make about [`TARGET`] bytes, as far as those before
 //! tell, or a whole block where it needs one (`blocks`); where it does not fit into the query's memory over several rows, it is tried
 //! over fewer, unless its values depend on other rows. What is on its way up is held of the query's memory.
 
 use super::QueryEnv;
-use super::blocks::any_of;
-use super::guard::{Portion, parted};
+use super::blocks::{WholeBatches, any_of};
+use super::guard::{Portion, TARGET, parted};
 use super::held::{compacted, held_bytes};
 use super::node::{Env, over_one_input, plain_properties};
 use super::turns::in_turns;
 use crate::expr::meter;
 use crate::plan::udf::{from_df, to_df};
 use arrow::array::{ArrayRef, RecordBatch, RecordBatchOptions};
+use arrow::compute::concat_batches;
 use arrow::datatypes::{Schema, SchemaRef};
 use datafusion::common::Result as DfResult;
 use datafusion::execution::TaskContext;
@@ -130,6 +131,7 @@ impl ExecutionPlan for ProjectExec {
     fn execute(&self, partition: usize, context: Arc<TaskContext>) -> DfResult<SendableRecordBatchStream> {
         let env = Arc::clone(&self.env.0);
         let schema = self.schema();
+        let keeps_batches = WholeBatches::are_kept(&context);
         let input = self.input.execute(partition, context)?;
         if self.made.is_empty() {
             let (exprs, own) = (Arc::clone(&self.exprs), Arc::clone(&schema));
@@ -145,6 +147,7 @@ impl ExecutionPlan for ProjectExec {
             env,
             portion: Portion::first_for(&self.exprs)?,
             tries_again: !any_of(&self.exprs, |e| e.depends_on_order() || e.depends_on_block())?,
+            keeps_batches,
             given: None,
             rest: None,
             long: false,
@@ -180,6 +183,7 @@ struct Projected {
     portion: Portion,
     /// Rows that did not fit are tried in smaller portions: not those of a block, nor those that `rowNumberInAllBlocks` has counted.
     tries_again: bool,
+    keeps_batches: bool,
     /// A batch of the input, and how many of its rows are done.
     given: Option<(RecordBatch, usize)>,
     /// What of a made batch is left that goes up in parts.
@@ -209,6 +213,22 @@ impl Projected {
                 Err(e) => return Err(to_df(e)),
             }
         }
+    }
+
+    /// The same of several portions, put together again.
+    fn rejoined(&mut self, batch: &RecordBatch, from: usize) -> DfResult<(RecordBatch, usize)> {
+        let (mut parts, mut to, mut earlier) = (Vec::new(), from, self.env.memory.empty());
+        loop {
+            let (made, n) = self.part(batch, to)?;
+            parts.push(made);
+            to += n;
+            if to == batch.num_rows() || earlier.bytes() + self.held.bytes() >= TARGET {
+                break;
+            }
+            earlier.grow(self.held.bytes()).map_err(|e| to_df(e.into()))?;
+        }
+        self.held.grow(earlier.bytes()).map_err(|e| to_df(e.into()))?;
+        Ok((concat_batches(&self.schema, &parts)?, to - from))
     }
 
     fn made_of(&mut self, part: &RecordBatch) -> DfResult<RecordBatch> {
@@ -255,7 +275,7 @@ impl Stream for Projected {
             cx.waker().wake_by_ref();
             return Poll::Pending;
         }
-        let (made, n) = own.part(&batch, from)?;
+        let (made, n) = if own.keeps_batches { own.rejoined(&batch, from) } else { own.part(&batch, from) }?;
         own.long = n < batch.num_rows();
         if from + n < batch.num_rows() {
             own.given = Some((batch, from + n));

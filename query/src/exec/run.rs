@@ -2,6 +2,7 @@
 
 use super::QueryEnv;
 use super::before_limit::BeforeLimit;
+use super::blocks::WholeBatches;
 use super::extremes::{Extremes, Seen};
 use super::handed::{Handed, charged, hand_over};
 use super::linear::Linear;
@@ -117,6 +118,9 @@ fn state(env: &Arc<QueryEnv>, plan: &Plan) -> Result<SessionState> {
     if super::small::is_small(env, plan) {
         config = config.with_target_partitions(1);
         config.options_mut().optimizer.join_reordering = false;
+        if WholeBatches::are_needed(plan) {
+            config.set_extension(Arc::new(WholeBatches));
+        }
     }
     if let Some(rows) = rows_of(plan.width()) {
         config = config.with_batch_size(batch_rows(env).min(rows));

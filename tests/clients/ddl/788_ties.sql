@@ -36,3 +36,14 @@ SELECT argMax(number, number % 3) OVER (PARTITION BY number % 2 ORDER BY number 
 SELECT topK(10)(number), topK(3)(number), topK(3)(number % 4), topK(toString(number % 5)), topKWeighted(2)(number, number % 2), approx_top_k(2)(number) FROM numbers(8);
 SELECT number % 2 AS k, topK(3)(number % 7), topK(1)(toLowCardinality(toString(number % 9))) FROM numbers(50) GROUP BY k ORDER BY k;
 SELECT topK(3)(number), topK(20)(number) FROM numbers(63);
+
+-- Computed arguments do not cut a block, and a condition does not join two.
+SELECT argMax(number, number % 3), argMax(toString(number), number % 3), argMin(toLowCardinality(toString(number % 7)), -(number % 3)) FROM numbers(100);
+SELECT argMax(a, b), uniqExact(l) FROM (SELECT toString(number) AS a, number % 3 AS b, toLowCardinality(toString(number % 50)) AS l FROM numbers(5000)) WHERE a != '7';
+CREATE TABLE thirds (id UInt32, v UInt32) ENGINE = MergeTree ORDER BY id;
+SYSTEM STOP MERGES thirds;
+INSERT INTO thirds VALUES (2, 0), (3, 5);
+INSERT INTO thirds VALUES (4, 0), (5, 5);
+INSERT INTO thirds VALUES (6, 0), (7, 5);
+SELECT argMax(id, v) FROM thirds WHERE id > 0;
+SELECT argMax(id, v + 1) FROM thirds WHERE id + v != 8;

@@ -80,8 +80,8 @@ impl Resolved {
     }
     /// How it finds its row among several that it is given at once.
     pub(crate) fn block_search(&self) -> Option<BlockSearch> {
-        BlockSearch::of(self.function.base().name, &self.types)
-            .filter(|_| self.function.before(state::STATE.name).passes_blocks())
+        let reaches = || BlockSearch::takes(&self.types) && self.function.before(state::STATE.name).passes_blocks();
+        self.function.base().block_search.filter(|_| reaches())
     }
     /// Whether the last suffix, but for -State, is -Array.
     pub fn is_of_items(&self) -> bool {
