@@ -4,6 +4,7 @@ use super::hoist::hoisted;
 use super::metered::array_of;
 use super::{Expr, ExprKind, LambdaFn, meter, metered};
 use crate::exec::held::{has_other_elements, held_bytes, with_own_elements};
+use crate::func::column_kind::as_low_cardinality;
 use crate::func::{Call, Column, EvalContext, Function, LowCardinality, Nulls};
 use arrow::array::{Array, ArrayRef, AsArray, DictionaryArray, UInt32Array};
 use arrow::buffer::NullBuffer;
@@ -336,7 +337,7 @@ fn low_cardinality(
     let inner: Vec<Column> = args.iter().zip(types).map(|(a, t)| plain(a, t)).collect::<Result<_>>()?;
     let array = nulls(function, &inner, &plain_types, plain_result, rows, context)?;
     match result {
-        Type::LowCardinality(t) => olly_types::batch::dictionary_of(&array, t),
+        Type::LowCardinality(t) => as_low_cardinality(&array, t),
         _ => Ok(array),
     }
 }
@@ -345,10 +346,10 @@ fn low_cardinality(
 fn by_keys(results: &ArrayRef, dictionary: &DictionaryArray<UInt32Type>, ty: &Type) -> Result<ArrayRef> {
     if results.null_count() > 0 {
         let spread = super::metered::take(results, dictionary.keys()).map_err(internal)?;
-        return olly_types::batch::dictionary_of(&spread, ty);
+        return as_low_cardinality(&spread, ty);
     }
     // Two inputs may give one output, so the dictionary is made anew over the few values, then composed.
-    let distinct = olly_types::batch::dictionary_of(results, ty)?;
+    let distinct = as_low_cardinality(results, ty)?;
     let distinct = distinct.as_dictionary::<UInt32Type>();
     let keys = super::metered::take(distinct.keys(), dictionary.keys()).map_err(internal)?;
     let keys = keys.as_primitive::<UInt32Type>().clone();

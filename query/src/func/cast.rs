@@ -6,6 +6,7 @@ use super::EvalContext;
 use super::cast_text::parse;
 use super::cast_time::{from_temporal, not_finite, to_temporal};
 use super::coerce::{coerce, own_items};
+use super::column_kind::as_low_cardinality;
 use super::num::*;
 use crate::agg::combinator::state;
 use crate::expr::metered::{array_of, hold_fixed};
@@ -70,18 +71,16 @@ pub fn convert(array: &ArrayRef, from: &Type, to: &Type, context: &EvalContext, 
                 && let Ok(values) = convert(dictionary.values(), inner, outer, context, on_error)
             {
                 let spread = metered::take(&values, dictionary.keys()).map_err(internal)?;
-                return olly_types::batch::dictionary_of(&spread, outer);
+                return as_low_cardinality(&spread, outer);
             }
             let plain = metered::cast(array, &inner.carrier()).map_err(internal)?;
-            olly_types::batch::dictionary_of(&convert(&plain, inner, outer, context, on_error)?, outer)
+            as_low_cardinality(&convert(&plain, inner, outer, context, on_error)?, outer)
         }
         (Type::LowCardinality(inner), _) => {
             let plain = metered::cast(array, &inner.carrier()).map_err(internal)?;
             convert(&plain, inner, to, context, on_error)
         }
-        (_, Type::LowCardinality(outer)) => {
-            olly_types::batch::dictionary_of(&convert(array, from, outer, context, on_error)?, outer)
-        }
+        (_, Type::LowCardinality(outer)) => as_low_cardinality(&convert(array, from, outer, context, on_error)?, outer),
         (Type::Nullable(inner), _) if **inner == Type::Nothing => {
             if !to.is_nullable() && !array.is_empty() && on_error == OnError::Fail {
                 return Err(Error::new(

@@ -116,10 +116,17 @@ fn low_cardinality_type(args: &[Arg]) -> Result<Type> {
     }
 }
 
+/// The LowCardinality carrier of values that were computed. ClickHouse takes -0 among them for the 0 that each of its dictionaries
+/// begins with; where it reads data it keeps the sign.
+pub(crate) fn as_low_cardinality(values: &ArrayRef, inner: &Type) -> Result<ArrayRef> {
+    let one_zero = super::num::changed_floats(values, |f| f + 0.0);
+    olly_types::batch::dictionary_of(one_zero.as_ref().unwrap_or(values), inner)
+}
+
 fn to_low_cardinality(call: &Call<'_>) -> Result<ArrayRef> {
     match (&call.types[0], call.result) {
         (Type::LowCardinality(_), _) => call.array(0),
-        (_, Type::LowCardinality(t)) => olly_types::batch::dictionary_of(&call.array(0)?, t),
+        (_, Type::LowCardinality(t)) => as_low_cardinality(&call.array(0)?, t),
         (t, _) => Err(illegal(t, "toLowCardinality")),
     }
 }

@@ -48,7 +48,7 @@ mod ciphers;
 pub mod coerce;
 pub mod collation;
 mod colors;
-mod column_kind;
+pub(crate) mod column_kind;
 mod column_layout;
 mod column_shape;
 mod comparison;
