@@ -20,6 +20,9 @@ OPEN = generate.VOLATILE | {"blockSerializedSize", "currentRequestURL", "groupAr
 TIED = re.compile(r"arg(And)?M|m(in|ax)_by")
 # Of extremes they have no digits that count (docs/differences.md).
 MODERATE = re.compile(r"TTest")
+# Known to differ there (docs/known-problems.md, "Tests that are missing").
+OPEN_IN_WINDOWS = re.compile(r"groupArraySorted|quantiles?InterpolatedWeighted|cramersVBiasCorrected")
+OPEN_WHEN_MERGED = re.compile(r"groupArrayLast|quantiles?TimingWeighted")
 # Columns of moderate values without ties, by the names and types of hard ones.
 PLAIN = {"u8": "toUInt8(id * 37 % 251)", "u16": "toUInt16(id * id)", "u32": "toUInt32(id * 7919 % 1009)", "i8": "toInt8(id * 29 % 101 - 50)",
          "i32": "toInt32(id * 613 % 997 - 400)", "i64": "toInt64(id * id - 17 * intDiv(id, 2))", "f64": "(id * 71 % 89) / 8 - 3",
@@ -28,7 +31,6 @@ PLAIN = {"u8": "toUInt8(id * 37 % 251)", "u16": "toUInt16(id * id)", "u32": "toU
 # Types that no column has.
 WRAPPED = """[`lc`]; [`lcn`]; [`ns`]; [`dt`]; [`d9`]; [`e`]; [`b`]; [`fs`]; map(`lc`, `s`); map(`s`, `lc`); map(`u8`, `ni`); (`ni`, `lc`); toLowCardinality(`u8`); toLowCardinality(`ni`);
     toLowCardinality(`d`); toLowCardinality(`fs`); toNullable(`d`); toNullable(`dt3`); toNullable(`b`)""".split(";")
-COMBINATORS = ["If", "OrNull", "OrDefault", "Distinct", "State"]
 
 
 def applied(head, arguments, wrap="{}"):
@@ -37,6 +39,9 @@ def applied(head, arguments, wrap="{}"):
 
 class Maker:
     """Makes the calls of one function. `columns` are those of the table of hard values."""
+
+    combinators = ("If", "OrNull", "OrDefault", "Distinct", "State")
+    one_block = True
 
     def __init__(self, seed, function, aggregate, signatures, columns):
         self.rng = random.Random(f"{seed} {function}")
@@ -67,8 +72,8 @@ class Maker:
                 slots[at] = (self.rng.choice(self.kinds), None)
         arguments = [self.leaf(*slot) for slot in slots]
         name, wrap = self.function, "{}"
-        if self.aggregate and self.rng.random() < 0.3:
-            combinator = self.rng.choice(COMBINATORS)
+        if self.aggregate and self.combinators and self.rng.random() < 0.3:
+            combinator = self.rng.choice(self.combinators)
             name += combinator
             if combinator == "If":
                 arguments.append(Node(self.rng.choice(["id % 2", "id > 30", "`nu`"]), "int"))
@@ -127,6 +132,28 @@ class Keyed(Maker):
         return super().statement(calls).replace(LIMITS, " GROUP BY toUInt32(id % 2) AS half ORDER BY half" + LIMITS)
 
 
+class Windowed(Maker):
+    """Of an aggregate over a frame that grows at first, and then moves."""
+
+    combinators = ("If", "OrNull", "OrDefault", "Distinct")
+
+    def statement(self, calls):
+        return super().statement([f"{call} OVER w" for call in calls]).replace(LIMITS, " WINDOW w AS (ORDER BY id ROWS 3 PRECEDING) ORDER BY id" + LIMITS)
+
+
+class Merged(Maker):
+    """Of an aggregate whose states of a few groups are merged in turn, as those of a table are."""
+
+    combinators = ()
+    one_block = False
+
+    def statement(self, calls):
+        heads = [re.match(r"(\w+)(.*)\([{}, ]*\)$", call.text).groups() for call in calls]
+        states = ", ".join(f"{applied(f'{name}State{parameters}', call.children)} AS s{i}" for i, ((name, parameters), call) in enumerate(zip(heads, calls)))
+        merged = ", ".join(f"{name}Merge{parameters}(s{i}) AS c{i}" for i, (name, parameters) in enumerate(heads))
+        return f"SELECT {merged} FROM (SELECT {states} FROM {hard.TABLE} GROUP BY toUInt32(intDiv(id, 9)) AS part ORDER BY part LIMIT {hard.ROWS})" + LIMITS
+
+
 class Written(Maker):
     """Of a function whose calls are written down."""
 
@@ -142,13 +169,20 @@ class Written(Maker):
         return f"{sql}, {written.forms()['setting']}"
 
 
-def makers(function, aggregate):
+def makers(function):
     """How the calls of a function are made from its signatures, and compared."""
     if function in OPEN:
         return [TypesAlone]
     if TIED.match(function):
         return [TypesAlone, Keyed]
     return [TypesAlone, Plain] if MODERATE.search(function) else [Maker]
+
+
+def further_makers(aggregate):
+    """Where else the values of an aggregate are compared, with fewer calls."""
+    if makers(aggregate) != [Maker]:
+        return []
+    return [Keyed] + [Windowed] * (not OPEN_IN_WINDOWS.match(aggregate)) + [Merged] * (not OPEN_WHEN_MERGED.match(aggregate))
 
 
 class Cases:
@@ -202,7 +236,7 @@ class Cases:
             if len(calls) == 1 and "AggregateFunction(" in theirs.split("\n")[1]:
                 count["states"] += 1  # bytes of each system's own
                 return
-            told = difference(maker.compared(mine), maker.compared(theirs), corpus.Query("", 0, sql, tolerance=digits.are_open(sql, one_block=True)))
+            told = difference(maker.compared(mine), maker.compared(theirs), corpus.Query("", 0, sql, tolerance=digits.are_open(sql, maker.one_block)))
             if not told:
                 count["equal"] += len(calls)
                 return

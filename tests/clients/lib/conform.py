@@ -10,6 +10,8 @@ from .server import ROOT
 
 # Statements of a chunk, which has a seed of its own.
 CHUNK = 100
+# An aggregate gets one in so many of its calls again by keys, over a window and merged.
+FURTHER = 4
 # An error wherever it is evaluated, which depends on ClickHouse's plan.
 FAILS = re.compile(r"timestamp\('day'\)")
 # Differences whose words are the same but for values are of one kind, of which so many are made small and told.
@@ -75,7 +77,7 @@ class Conformance:
     def call(self, function, wanted, each_type=False):
         """Random calls of one function, and those with `each_type` in each place."""
         self.load()
-        makers = [cases.Written] if function in written.forms() else cases.makers(function, self.functions[function])
+        makers = [cases.Written] if function in written.forms() else cases.makers(function)
         if not self.signatures.get(function) and function not in written.forms():
             self.count["functions"]["never called"] += 1
             return
@@ -86,6 +88,10 @@ class Conformance:
             count.update(asker.run(made, wanted))
             if each_type and maker is not cases.Written:
                 self.count["each type in each place"].update(asker.each_type(made))
+        if self.functions[function] and function not in written.forms():
+            for maker in cases.further_makers(function):
+                made = maker(f"{self.seed} {maker.__name__}", function, True, self.signatures[function], self.columns)
+                self.count["by keys, over windows and merged"].update(asker.run(made, wanted // FURTHER))
         self.count["functions"].update(count)
         if not count["equal"]:
             self.count["functions"]["without an equal answer"] += 1
@@ -101,7 +107,7 @@ class Conformance:
 
     def generator(self, area, chunk):
         # Of functions in the file alone: a new one does not change every statement of a seed.
-        known = {name: found for name, found in self.kept.items() if name in self.functions and cases.makers(name, self.functions[name]) == [cases.Maker]}
+        known = {name: found for name, found in self.kept.items() if name in self.functions and cases.makers(name) == [cases.Maker]}
         made = generate.Generator(random.Random(f"{self.seed} {area} {chunk}"), [n for n in known if not self.functions[n]], [n for n in known if self.functions[n]])
         made.know(known)
         return made
