@@ -7,6 +7,11 @@ pub fn above_normal(z: f64) -> f64 {
     0.5 * libm::erfc(z / SQRT_2)
 }
 
+/// The same as some of ClickHouse's tests have it: 1 less the other side, so that small probabilities lose digits, and become 0.
+pub fn not_below_normal(z: f64) -> f64 {
+    1.0 - above_normal(-z)
+}
+
 /// The number above which a standard normal one is with this probability; NaN for what is none.
 pub fn normal_bound(probability: f64) -> f64 {
     match probability {

@@ -1,7 +1,7 @@
 //! Tests of hypotheses about two samples, and Spearman's correlation. The last argument says which sample a row belongs to: 0 is the
 //! first one.
 
-use super::distributions::{above_normal, beyond_student, student_bound};
+use super::distributions::{beyond_student, not_below_normal, student_bound};
 use super::groups::{Group, Grouped, tuples};
 use super::stable::Pairs;
 use super::whole::Whole;
@@ -213,13 +213,12 @@ impl Whole for MannWhitney {
             let expected = firsts * seconds / 2.0 + if *corrected { 0.5 } else { 0.0 };
             let deviation = ((1.0 - ties / (n * n * n - n)) * firsts * seconds * (n + 1.0) / 12.0).sqrt();
             let z = (u - expected) / deviation;
-            // ClickHouse takes the other side from 1, so that small probabilities lose digits, and become 0.
             let p = match alternative {
                 // All values are equal.
                 Alternative::TwoSided if deviation == 0.0 => 1.0,
                 _ if deviation == 0.0 => 0.5,
-                Alternative::TwoSided => 2.0 * (1.0 - above_normal(-z.abs())),
-                _ => 1.0 - above_normal(-z),
+                Alternative::TwoSided => 2.0 * not_below_normal(z.abs()),
+                _ => not_below_normal(z),
             };
             Ok([greater, p])
         };

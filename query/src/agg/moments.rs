@@ -26,7 +26,7 @@ macro_rules! moment {
             description: $doc,
             examples: &[],
             infer: |_, a| float_result(a, $name),
-            create: |_, a| Ok(Moment::boxed($sums, &a[0], float_result(a, $name)?, $f)),
+            create: |_, a| Ok(Statistic::boxed($sums, &a[0], float_result(a, $name)?, $f)),
             enums: $n == 1,
             ..AGGREGATE
         }
@@ -132,16 +132,16 @@ fn kurt(m: &Moments, variance: f64) -> f64 {
 }
 
 /// State: [`Moments`].
-struct Moment {
+struct Statistic {
     first: Type,
     result: Type,
     close: fn(&Moments) -> f64,
     sums: PowerSums,
 }
 
-impl Moment {
+impl Statistic {
     fn boxed(terms: &[Term], first: &Type, result: Type, close: fn(&Moments) -> f64) -> Box<dyn States> {
-        Box::new(Moment { first: first.clone(), result, close, sums: PowerSums::new(terms) })
+        Box::new(Statistic { first: first.clone(), result, close, sums: PowerSums::new(terms) })
     }
     fn add(&mut self, args: &[ArrayRef], groups: &[u32], keep: Option<&BooleanArray>, total: usize) -> Result<()> {
         let x = match self.first.is_wide() {
@@ -153,7 +153,7 @@ impl Moment {
     }
 }
 
-impl States for Moment {
+impl States for Statistic {
     updates_by_add!();
     fn sum_by(&mut self, summation: Summation) -> bool {
         // ClickHouse converts decimals one by one.

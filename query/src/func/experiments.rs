@@ -2,7 +2,7 @@
 
 use super::num::{Vals, array, illegal, int_shape, vals};
 use super::{Arg, Call, FUNCTION, Family, Function, Nulls};
-use crate::agg::distributions::{above_normal, normal_bound};
+use crate::agg::distributions::{normal_bound, not_below_normal};
 use crate::agg::groups::tuples;
 use arrow::array::ArrayRef;
 use olly_types::{Code, Error, Result, Type, Value};
@@ -146,7 +146,7 @@ fn proportions(call: &Call<'_>) -> Result<ArrayRef> {
             return [f64::NAN; 4];
         }
         let reach = normal_bound((1.0 - confidence) / 2.0) * error;
-        [z, 2.0 * (1.0 - above_normal(-z.abs())), by - reach, by + reach]
+        [z, 2.0 * not_below_normal(z.abs()), by - reach, by + reach]
     };
     results(call.result, &(0..call.rows).map(test).collect::<Vec<[f64; 4]>>())
 }
