@@ -262,6 +262,10 @@ impl Binder<'_> {
     pub(super) fn result_filtered(&self, bound: Bound) -> Result<Bound> {
         let settings = self.settings();
         let Some(text) = settings.get("additional_result_filter").filter(|v| !v.is_empty()) else { return Ok(bound) };
+        if bound.totals.is_some() {
+            // ClickHouse may exchange their columns.
+            return Err(Error::unsupported("additional_result_filter beside WITH TOTALS"));
+        }
         let parsed = crate::sql::expression_of(text)?;
         let columns = bound.columns.clone();
         let (plan, source) = subquery_source(bound, None);

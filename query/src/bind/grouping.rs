@@ -63,7 +63,11 @@ impl Binder<'_> {
         let mut out = number(0);
         for a in &args {
             // A constant that is a key may have become Nullable.
-            let plain = a.as_literal().map(|value| Expr::literal(value.clone(), a.ty.base().clone()).key());
+            let ty = match &a.ty {
+                Type::LowCardinality(inner) => Type::low_cardinality(inner.base().clone()),
+                own => own.base().clone(),
+            };
+            let plain = a.as_literal().map(|value| Expr::literal(value.clone(), ty).key());
             let own = |(key, column): &(String, Col)| {
                 *key == a.key()
                     || plain.as_ref() == Some(key)

@@ -5,6 +5,7 @@ use super::coerce::{coerce, coerce_bytes, coerce_in};
 use super::map::{build, sides};
 use super::num::*;
 use super::{Arg, Call, FUNCTION, Family, Function, LowCardinality, Nulls};
+use crate::bind::call_named;
 use crate::expr::metered::array_of;
 use crate::expr::{internal, meter, metered};
 use crate::typing::common_type;
@@ -315,35 +316,10 @@ fn pairs_of(call: &Call<'_>, i: usize) -> Result<Vec<Vec<(Value, Value)>>> {
 }
 
 fn contains_value(call: &Call<'_>) -> Result<ArrayRef> {
-    let (_, v) = sides(&call.types[0], "mapContainsValue")?;
-    let array = call.array(0)?;
-    let map = array.as_map();
-    let plain = |a: &ArrayRef, t: &Type| match t {
-        Type::LowCardinality(t) => metered::cast(a, &t.carrier()).map_err(internal),
-        _ => Ok(a.clone()),
-    };
-    let values = plain(map.values(), &v)?;
-    let (needle, needle_at) = (plain(&call.unrepeated(1)?, &call.types[1])?, call.row_of(1));
-    let (vt, nt) = (v.without_low_cardinality(), call.types[1].without_low_cardinality());
-    let same = super::array_search::sameness((&values, vt), (&needle, nt))?;
-    // Among columns of texts NULL is ''.
-    let columns = !call.is_const(0) && !call.is_const(1);
-    let texts = values.as_binary_view_opt().zip(needle.as_binary_view_opt()).filter(|_| columns);
-    let mut out = Vec::with_capacity(call.rows);
-    for row in 0..call.rows {
-        let (s, e) = (map.value_offsets()[row] as usize, map.value_offsets()[row + 1] as usize);
-        let mut hit = false;
-        for i in s..e {
-            hit |= match texts {
-                Some((values, needle)) if !values.is_null(i) => {
-                    values.value(i) == super::array_search::text_at(needle, row)
-                }
-                _ => same(i, needle_at(row))?,
-            };
-        }
-        out.push(hit);
-    }
-    Ok(flags(out))
+    super::composed::evaluate(call, |args, context| {
+        let values = call_named("mapValues", vec![args[0].clone()], context)?;
+        call_named("has", vec![values, args[1].clone()], context)
+    })
 }
 
 /// Maps, or their keys and values in a tuple of arrays.

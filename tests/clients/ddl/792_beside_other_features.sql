@@ -1,0 +1,6 @@
+-- Features that were right alone, and wrong beside another one.
+SELECT toLowCardinality(1) AS x, grouping(x) AS g FROM numbers(2) GROUP BY ROLLUP(x) ORDER BY g SETTINGS group_by_use_nulls = 1;
+SELECT mapContainsValue(materialize(map('a', nan)), toNullable(nan)), mapContainsValue(materialize(map('a', nan)), nan);
+SELECT mapContainsValue(map('a', 'x'), toLowCardinality(materialize('x'))), mapContainsValue(map('a', 1), number) FROM numbers(2);
+-- code: 48
+SELECT number AS k, count() FROM numbers(3) GROUP BY k WITH TOTALS SETTINGS additional_result_filter = 'k != 2';
