@@ -29,7 +29,7 @@ const MOST_LANES: usize = LANE_BYTES / size_of::<f32>();
 const BYTE_KEY_LANES: usize = 4;
 
 /// A running sum.
-pub trait Sum: Copy + Default + PartialEq {
+pub trait Sum: Copy + Default {
     /// What a row adds. The default adds nothing.
     type Term: Copy + Default;
     /// The lanes of a sum without keys, a power of two. Fewer rows are added in turn.
@@ -227,10 +227,10 @@ impl<T: Sum> FloatSums<T> {
         self.closing.of(sum, lanes, self.rest.iter().filter(|(g, _)| *g as usize == group).map(|(_, term)| *term))
     }
 
-    /// Adds the sum of another state. The first one is taken as it is: in ClickHouse the others are merged into it.
+    /// Adds the sum of another state.
     pub fn merge(&mut self, more: T, group: usize, total: usize) {
         self.grow(total);
-        self.change(group as u32, |sum| if sum == T::default() { more } else { sum.merged(more) });
+        self.change(group as u32, |sum| sum.merged(more));
     }
 
     pub fn drop_first(&mut self, n: usize) {

@@ -148,7 +148,7 @@ fn sum_count(ty: &Type) -> Result<Type> {
 }
 
 /// A sum, and what rounding has added to it.
-#[derive(Clone, Copy, Default, PartialEq)]
+#[derive(Clone, Copy, Default)]
 struct Kahan(f64, f64);
 
 impl Sum for Kahan {

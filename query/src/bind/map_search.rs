@@ -27,6 +27,10 @@ pub(super) fn called(name: &str, args: &[Expr], context: &EvalContext) -> Result
         let text = cast(x.clone(), &Type::String, context)?;
         return call_named(name, vec![map.clone(), text], context).map(Some);
     }
+    if name == "mapContainsValue" && side.is_string() && sought.is_enum() {
+        let text = call_named("toString", vec![x.clone()], context)?;
+        return call_named(name, vec![map.clone(), text], context).map(Some);
+    }
     // The search in arrays knows how times, texts and what has parts meet those of other types.
     let has_rules = sought.is_string() || sought.is_compound();
     if have_other_units(side, sought) || has_rules && side != sought {

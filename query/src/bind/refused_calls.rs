@@ -36,6 +36,12 @@ pub(super) fn check(function: &str, args: &[Expr], context: &EvalContext) -> Res
         ("accurateCastOrNull", [_, ty, ..]) => has_null(ty),
         ("arrayElement" | "arrayElementOrNull", [map, x]) => is_key(function, map.ty.base(), x.ty.base()),
         ("countMatchesCaseInsensitive", [_, pattern]) => has_ascii_cases(pattern),
+        ("mapContainsValue", [map, x]) if map.as_literal().is_some() && x.ty.base().is_enum() => match &map.ty {
+            Type::Map(_, value) if value.base().is_string() => {
+                Err(Error::unsupported("an Enum looked for among constant texts (put toString around it)"))
+            }
+            _ => Ok(()),
+        },
         ("mapUpdate", [map, _]) => has_flat_keys(map.ty.base()),
         (
             "JSONExtract"

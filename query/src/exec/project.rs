@@ -34,6 +34,8 @@ use std::task::{Context, Poll, ready};
 
 /// One part in so many of the rows that did not fit is tried next: few steps, for each may take until the memory is full.
 const FEWER: usize = 8;
+/// Portions of narrow rows grow to a whole batch in so many steps. More are long work, between which others must have their turn.
+const REJOINED: usize = 5;
 
 #[derive(Debug)]
 pub(super) struct ProjectExec {
@@ -217,17 +219,19 @@ impl Projected {
 
     /// The same of several portions, put together again.
     fn rejoined(&mut self, batch: &RecordBatch, from: usize) -> DfResult<(RecordBatch, usize)> {
-        let (mut parts, mut to, mut earlier) = (Vec::new(), from, self.env.memory.empty());
-        loop {
+        let (mut parts, mut to, mut bytes) = (Vec::new(), from, 0);
+        for _ in 0..REJOINED {
             let (made, n) = self.part(batch, to)?;
+            (to, bytes) = (to + n, bytes + made.columns().iter().map(held_bytes).sum::<u64>());
             parts.push(made);
-            to += n;
-            if to == batch.num_rows() || earlier.bytes() + self.held.bytes() >= TARGET {
+            if to == batch.num_rows() || bytes >= TARGET {
                 break;
             }
-            earlier.grow(self.held.bytes()).map_err(|e| to_df(e.into()))?;
         }
-        self.held.grow(earlier.bytes()).map_err(|e| to_df(e.into()))?;
+        if parts.len() > 1 {
+            // The parts, and their copy.
+            self.held.resize(2 * bytes).map_err(|e| to_df(e.into()))?;
+        }
         Ok((concat_batches(&self.schema, &parts)?, to - from))
     }
 

@@ -5,3 +5,6 @@ SELECT toLowCardinality(x) AS l, l * -1, 1 / l, round(l), CAST(x, 'LowCardinalit
 SELECT toLowCardinality(materialize('-0')) AS s, toFloat64(s), CAST(s, 'LowCardinality(Float64)') FROM numbers(3);
 SELECT * FROM format(TSV, 'a LowCardinality(Float64)', '-0\n1\n0\n');
 SELECT * FROM values('a LowCardinality(Float64)', -0., 1);
+CREATE TABLE zeros (f LowCardinality(Float64)) ENGINE = MergeTree ORDER BY ();
+INSERT INTO zeros SELECT -0.;
+SELECT f, -f FROM zeros;
