@@ -4,6 +4,7 @@ import contextlib
 import hashlib
 import http.client
 import pathlib
+import re
 import sqlite3
 import zlib
 
@@ -23,6 +24,14 @@ AS_LARGE = {"merge_tree_min_rows_for_concurrent_read": 0, "max_threads": 3, "max
 # Counted, and no failure: of a statement with several mistakes each system may tell another one.
 OTHER_CODE = "refused by both with different codes"
 NOT_ASKED = "Code: 1. Not asked"
+
+
+def have_zeros_exchanged(mine, theirs):
+    """Whether two answers have the same rows, in an order that only the signs of zeros show."""
+    def unsigned(answer):
+        return re.sub(r"(?<![^\t\n])-0(?![^\t\n])", "0", answer)
+
+    return unsigned(mine) == unsigned(theirs) and sorted(mine.split("\n")) == sorted(theirs.split("\n"))
 
 
 def of_refusals(mine, theirs):
@@ -164,4 +173,6 @@ class Pair:
         if not theirs.split("\n")[0] and mine.split("\n")[0]:
             return "equal", None, types  # totals of no rows: chDB writes them without names
         told = difference(mine, theirs, corpus.Query("", 0, sql, unordered=statement.unordered, tolerance=digits.are_open(sql)))
+        if told and have_zeros_exchanged(mine, theirs):
+            told = "0 and -0 in another order"
         return ("different" if told else "equal"), told, types
