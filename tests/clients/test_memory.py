@@ -29,7 +29,7 @@ RUNS = 3
 MIB = 1 << 20
 
 # Queries that need more than their limit: those that cannot spill. The others end by themselves.
-TOO_MUCH = {"groupArray, one group", "groupUniqArray", "uniqExact", "quantileExact", "topK", "splitByChar", "arraySort by hash", "arrayConcat"}
+TOO_MUCH = {"groupArray, one group", "groupUniqArray", "uniqExact", "quantileExact", "splitByChar", "arraySort by hash", "arrayConcat"}
 # Take longer than the deadline in a debug build.
 LONG = {"GROUP BY 1e9 numbers", "arrayDistinct, rows"}
 

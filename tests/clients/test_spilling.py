@@ -121,3 +121,37 @@ def test_a_sort_that_brings_its_wide_rows_together(ours, theirs, rows, threads, 
 def test_groups_are_spilled_by_many_threads(ours, theirs, groups, threads, mib):
     sql = f"SELECT count(), sum(cityHash64(*)) FROM ({groups})"
     assert spilled(ours, sql, max_threads=threads, max_memory_usage=mib * MIB) == theirs(sql)
+
+
+@pytest.mark.parametrize("threads, mib", [(1, 64), (2, 100), (8, 256)])
+@pytest.mark.parametrize("groups", [
+    "SELECT k, v, count() FROM spilling.skewed GROUP BY k, v",
+    "SELECT DISTINCT v FROM spilling.skewed",
+    "SELECT k, count(), max(v) FROM spilling.skewed GROUP BY k",
+    "SELECT number % 300 AS k, quantileExact(intHash64(number) / 2) FROM numbers_mt(15000000) GROUP BY k",
+])
+def test_groups_with_wide_keys_or_states(ours, theirs, groups, threads, mib):
+    sql = f"SELECT count(), sum(cityHash64(*)) FROM ({groups})"
+    assert spilled(ours, sql, max_threads=threads, max_memory_usage=mib * MIB) == theirs(sql)
+
+
+ALL_GROUPS = {"max_bytes_before_external_group_by": 1, "group_by_two_level_threshold": 1, "max_block_size": 3000}
+
+
+@pytest.mark.parametrize("key", [*KEYS, "r % 50, toString(n % 9)"])
+def test_a_key_that_was_spilled_many_times_has_one_group(ours, theirs, key):
+    groups = f"SELECT count(), sum(n), uniqExact(r % 70), toString(sumMap([n % 3], [r])) FROM spilling.t WHERE n < 120000 GROUP BY {key}"
+    sql = f"SELECT count(), sum(cityHash64(*)) FROM ({groups})"
+    for threads in (1, 3):
+        assert spilled(ours, sql, max_threads=threads, **ALL_GROUPS) == theirs(sql)
+
+
+def test_spilled_states_keep_the_order_of_their_rows(ours):
+    sql = "SELECT countIf(a = range(k, 200000, 40)) FROM (SELECT number % 40 AS k, groupArray(number) AS a FROM numbers(200000) GROUP BY k)"
+    assert spilled(ours, sql, max_threads=1, **ALL_GROUPS) == "40\n"
+
+
+def test_groups_of_a_thread_that_failed_are_no_answer(ours):
+    with pytest.raises(QueryError) as error:
+        ours("SELECT r % 1000 AS k, sum(throwIf(n = 1499999)) FROM spilling.t GROUP BY k LIMIT 1", max_threads=8)
+    assert error.value.code == 395

@@ -8,8 +8,8 @@ use crate::expr::meter::before_growth;
 use crate::func::num::int_shape;
 use crate::func::selection::select;
 use crate::state::{Reader, put_u64};
+use hashbrown::HashSet;
 use olly_types::{Result, Type};
-use std::collections::HashSet;
 
 /// Most integers of a set that keeps their order.
 const FEW: usize = 32;

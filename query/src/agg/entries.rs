@@ -38,6 +38,11 @@ impl Entries {
     pub fn heap(&self) -> usize {
         self.bytes.capacity() + self.starts.capacity() * START_BYTES
     }
+    /// Their room stays.
+    pub fn clear(&mut self) {
+        self.bytes.clear();
+        self.starts.clear();
+    }
     pub fn entry(&self, start: usize) -> Reader<'_> {
         Reader(self.bytes.get(start..).unwrap_or_default())
     }

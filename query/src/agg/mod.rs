@@ -39,6 +39,7 @@ pub(crate) mod numeric_vector;
 mod picks;
 mod power_sums;
 mod quantile;
+mod quantile_bins;
 pub mod registry;
 mod regression;
 mod sampled;
@@ -81,10 +82,10 @@ pub trait States: Send {
         let (args, groups) = combinator::filter_rows(args, groups, keep)?;
         self.update(&args, &groups, total)
     }
-    /// Says how floats are to be added, before the first row. True where that matters: such states must be given the rows that do not
-    /// count too ([`States::update_where`]).
-    fn sum_by(&mut self, _summation: Summation) -> bool {
-        false
+    /// Says how floats are to be added, before the first row. Where that matters, the lanes of their sums ([`float_sums::Sum::LANES`]):
+    /// such states must be given the rows that do not count too ([`States::update_where`]).
+    fn sum_by(&mut self, _summation: Summation) -> Option<usize> {
+        None
     }
     /// Appends the serialized state of group `group` to `out`: the same bytes wherever the same rows were added in the same
     /// order (replicas compare them). Groups never updated have an empty state.

@@ -155,9 +155,9 @@ impl Statistic {
 
 impl States for Statistic {
     updates_by_add!();
-    fn sum_by(&mut self, summation: Summation) -> bool {
+    fn sum_by(&mut self, summation: Summation) -> Option<usize> {
         // ClickHouse converts decimals one by one.
-        self.first.decimal_digits().is_none() && self.sums.sum_by(summation)
+        if self.first.decimal_digits().is_some() { None } else { self.sums.sum_by(summation) }
     }
     fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
         self.sums.get(group).put(out);

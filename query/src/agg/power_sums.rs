@@ -1,6 +1,6 @@
 //! Sums of the powers of one or two columns, of which variances and regressions are made.
 
-use super::float_sums::{Closing, FloatSums};
+use super::float_sums::{Closing, FloatSums, Sum};
 use super::simple::Count;
 use super::whole::Word;
 use super::{States, Summation};
@@ -90,13 +90,13 @@ impl PowerSums {
         let sums = terms.iter().map(|term| (*term, FloatSums::new(Closing::InTurn))).collect();
         PowerSums { counts: Count::default(), sums }
     }
-    pub fn sum_by(&mut self, summation: Summation) -> bool {
+    pub fn sum_by(&mut self, summation: Summation) -> Option<usize> {
         // By a key ClickHouse has lanes only for states of up to 16 bytes.
         if matches!(summation, Summation::ByteKey(_)) {
-            return false;
+            return None;
         }
         self.sums.iter_mut().for_each(|(_, sums)| sums.sum_by(summation));
-        true
+        Some(f64::LANES)
     }
     pub fn add(
         &mut self,

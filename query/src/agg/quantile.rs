@@ -1,14 +1,15 @@
-//! quantile, quantiles, median and the exact variants: all values are kept.
+//! quantile, quantiles and median, and the exact variants, which keep all values.
 //!
-//! ClickHouse's `quantile` samples beyond 8,192 values a group; ours keeps them all, so its answer is the one that sampling
-//! approximates (docs/differences.md).
+//! Beyond 8,192 values ClickHouse's `quantile` keeps a random sample, which depends on their order. Ours keeps [`EXACT`] values, and
+//! of more their [`Bins`], which do not (docs/differences.md).
 
 use super::groups::{Group, Grouped, before_growth};
+use super::quantile_bins::{Bins, Ranked};
 use super::{AGGREGATE, Aggregate, States, TypeName};
-use crate::func::num::{array, decimal_array, illegal, natives, wides};
+use crate::expr::meter;
+use crate::func::num::{array, illegal, natives, wides};
 use crate::func::wide;
 use crate::state::Reader;
-use crate::with_native;
 use arrow::array::{ArrayRef, ListArray};
 use arrow::buffer::OffsetBuffer;
 use arrow::datatypes::i256;
@@ -49,8 +50,13 @@ macro_rules! quantile {
     };
 }
 
-const A: [Aggregate; 2] =
-    quantile!("quantile", "quantiles", &["median"], Interpolated, "Value at a level, linear between neighbours.");
+const A: [Aggregate; 2] = quantile!(
+    "quantile",
+    "quantiles",
+    &["median"],
+    Interpolated,
+    "Value at a level, linear between neighbours; of more than 32,768 values an estimate."
+);
 const B: [Aggregate; 2] =
     quantile!("quantileExact", "quantilesExact", &["medianExact"], Exact, "Value at a level, one of the values.");
 const C: [Aggregate; 2] = quantile!(
@@ -161,10 +167,10 @@ fn create(parameters: &[Value], args: &[Type], kind: Kind, many: bool) -> Result
     let spec = Spec { kind, many, levels, ty: args[0].clone(), result };
     Ok(match &args[0] {
         Type::Wide(_) if kind != Kind::Interpolated => Grouped::<Wides>::boxed(spec),
-        t if t.is_float() || t.is_wide_integer() => Grouped::<Floats>::boxed(spec),
-        Type::UInt64 => Grouped::<Ints<u64>>::boxed(spec),
-        Type::Decimal(19.., _) => Grouped::<Ints<i128>>::boxed(spec),
-        _ => Grouped::<Ints<i64>>::boxed(spec),
+        t if t.is_float() || t.is_wide_integer() => Grouped::<Values<f64>>::boxed(spec),
+        Type::UInt64 => Grouped::<Values<u64>>::boxed(spec),
+        Type::Decimal(19.., _) => Grouped::<Values<i128>>::boxed(spec),
+        _ => Grouped::<Values<i64>>::boxed(spec),
     })
 }
 
@@ -247,164 +253,171 @@ pub(super) fn listed_as(levels: usize, item: &Type, groups: usize, values: Array
     ))
 }
 
-#[derive(Default)]
-struct Floats(Vec<f64>);
+/// Most values of which `quantile` is exact, and most that wait to be put into bins beyond that.
+const EXACT: usize = 32_768;
+const WAITING: usize = 8192;
 
-impl Group for Floats {
-    type Columns = Vec<f64>;
-    type Spec = Spec;
-    fn columns(spec: &Spec, args: &[ArrayRef]) -> Result<Vec<f64>> {
-        if spec.ty.is_wide() { wide::floats(&args[0], &spec.ty) } else { natives::<f64>(&args[0]) }
+/// Where a level lies: at a value, and how far towards which next one.
+type Spot<T> = (T, Option<(f64, T)>);
+
+/// Values as they are kept: whole numbers in as few bytes as their type has.
+trait Kept: Ranked {
+    fn column(spec: &Spec, array: &ArrayRef) -> Result<Vec<Self>>;
+    /// `spots`: None where a group has no values.
+    fn results(spec: &Spec, spots: impl Iterator<Item = Option<Spot<Self>>>) -> Result<ArrayRef>;
+}
+
+impl Kept for f64 {
+    fn column(spec: &Spec, array: &ArrayRef) -> Result<Vec<f64>> {
+        if spec.ty.is_wide() { wide::floats(array, &spec.ty) } else { natives::<f64>(array) }
     }
-    #[inline]
-    fn add(&mut self, _: &Spec, columns: &Vec<f64>, row: usize) -> Result<isize> {
-        // NaN has no rank; ClickHouse passes over it.
-        if columns[row].is_nan() {
-            return Ok(0);
-        }
-        let before = self.0.capacity();
-        before_growth(self.0.len(), before, 8)?;
-        self.0.push(columns[row]);
-        Ok((self.0.capacity() - before) as isize * 8)
+    fn results(spec: &Spec, spots: impl Iterator<Item = Option<Spot<f64>>>) -> Result<ArrayRef> {
+        let mixed = spots.map(|spot| match spot {
+            // Several exact levels over nothing are zeros in ClickHouse, one is NaN.
+            None if spec.many && matches!(spec.kind, Kind::Exact | Kind::Low | Kind::High) => 0.0,
+            None => f64::NAN,
+            Some((value, None)) => value,
+            // The next value is weighed with 0 too, which makes NaN of an infinity.
+            Some((value, Some((share, next)))) if spec.kind == Kind::Interpolated => {
+                value * (1.0 - share) + next * share
+            }
+            Some((value, Some((share, next)))) => value + share * (next - value),
+        });
+        <f64 as super::whole::Number>::column(mixed.collect(), &spec.result)
     }
-    fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
-        out.extend(self.0.iter().flat_map(|v| v.to_le_bytes()));
-        Ok(())
-    }
-    fn merge(&mut self, _: &Spec, state: &[u8]) -> Result<isize> {
-        let (values, rest) = state.as_chunks::<8>();
-        if !rest.is_empty() {
-            return Err(Error::new(Code::CorruptedData, "a quantile's state ends within a value"));
-        }
-        let (before, all) = (self.0.capacity(), self.0.len() + values.len());
-        if all > before {
-            before_growth(all, all, 8)?;
-        }
-        self.0.extend(values.iter().map(|v| f64::from_le_bytes(*v)));
-        Ok((self.0.capacity() - before) as isize * 8)
-    }
-    fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
-        check_exclusive(spec)?;
-        let mut out = Vec::with_capacity(groups.len() * spec.levels.len());
-        for group in groups.iter_mut() {
-            place(&mut group.0, spec, f64::total_cmp);
-            for level in &spec.levels {
-                if group.0.is_empty() {
-                    // Several exact levels over nothing are zeros in ClickHouse, one is NaN.
-                    let zero = spec.many && matches!(spec.kind, Kind::Exact | Kind::Low | Kind::High);
-                    out.push(if zero { 0.0 } else { f64::NAN });
-                    continue;
-                }
-                let (low, share) = position(spec.kind, *level, group.0.len());
-                let value = group.0[low];
-                // The next value is weighed with 0 too, which makes NaN of an infinity.
-                out.push(match share {
-                    None => value,
-                    Some(share) if spec.kind == Kind::Interpolated => value * (1.0 - share) + group.0[low + 1] * share,
-                    Some(share) => value + share * (group.0[low + 1] - value),
-                });
+}
+
+macro_rules! whole {
+    ($($t:ty: $read:expr),*) => {$(
+        impl Kept for $t {
+            fn column(_: &Spec, array: &ArrayRef) -> Result<Vec<$t>> {
+                $read(array)
+            }
+            fn results(spec: &Spec, spots: impl Iterator<Item = Option<Spot<$t>>>) -> Result<ArrayRef> {
+                let wide = |(value, next): Spot<$t>| (value.into(), next.map(|(share, next)| (share, next.into())));
+                whole_results(spec, spots.map(|spot| spot.map(wide)))
             }
         }
-        let values = with_native!(spec.result, T => Ok(array(out.into_iter().map(<T as crate::func::num::Native>::of_f64).collect::<Vec<T>>())))?;
-        listed(spec, groups.len(), values)
+    )*};
+}
+whole!(i64: natives, u64: natives, i128: wides);
+
+fn whole_results(spec: &Spec, spots: impl Iterator<Item = Option<Spot<i128>>>) -> Result<ArrayRef> {
+    let mixed = |(value, next): Spot<i128>| match next {
+        None => value as f64,
+        Some((share, next)) if spec.kind == Kind::Interpolated => value as f64 * (1.0 - share) + next as f64 * share,
+        Some((share, next)) => value as f64 + share * next.wrapping_sub(value) as f64,
+    };
+    if spec.result == Type::Float64 {
+        return Ok(array(spots.map(|spot| spot.map_or(f64::NAN, mixed)).collect()));
     }
+    // Times and decimals need more digits than a Float64 has.
+    let is_wide = spec.ty.is_decimal() || matches!(spec.ty, Type::DateTime64(..));
+    let whole = spots.map(|spot| match spot {
+        None => 0,
+        Some((value, None | Some((0.0, _)))) => value,
+        Some((value, Some((share, next)))) if is_wide => between(value, next, share),
+        Some(spot) => mixed(spot) as i128,
+    });
+    <i128 as super::whole::Number>::column(whole.collect(), &spec.result)
 }
 
-/// Whole numbers in as few bytes as their type has. States have all of them in 16.
-trait Whole: Copy + Ord + Send + TryFrom<i128> + Into<i128> {
-    fn column(array: &ArrayRef) -> Result<Vec<Self>>;
+/// State: the values, one after the other. One of an odd length is that of their [`Bins`].
+struct Values<T> {
+    /// All that are in no bin.
+    values: Vec<T>,
+    bins: Option<Box<Bins<T>>>,
 }
 
-impl Whole for i64 {
-    fn column(array: &ArrayRef) -> Result<Vec<i64>> {
-        natives(array)
-    }
-}
-impl Whole for u64 {
-    fn column(array: &ArrayRef) -> Result<Vec<u64>> {
-        natives(array)
-    }
-}
-impl Whole for i128 {
-    fn column(array: &ArrayRef) -> Result<Vec<i128>> {
-        wides(array)
-    }
-}
-
-struct Ints<T>(Vec<T>);
-
-impl<T> Default for Ints<T> {
+impl<T> Default for Values<T> {
     fn default() -> Self {
-        Ints(Vec::new())
+        Values { values: Vec::new(), bins: None }
     }
 }
 
-impl<T: Whole> Group for Ints<T> {
+impl<T: Ranked> Values<T> {
+    fn bytes(&self) -> isize {
+        (self.values.capacity() * size_of::<T>() + self.bins.as_ref().map_or(0, |bins| bins.bytes())) as isize
+    }
+
+    #[inline]
+    fn push(&mut self, spec: &Spec, value: T) -> Result<isize> {
+        let grown = if self.values.len() == self.values.capacity() { self.make_room(spec)? } else { 0 };
+        self.values.push(value);
+        Ok(grown)
+    }
+
+    /// The room is a power of two, so that it ends just where the values are too many.
+    #[cold]
+    fn make_room(&mut self, spec: &Spec) -> Result<isize> {
+        let (before, n) = (self.bytes(), self.values.len());
+        if spec.kind == Kind::Interpolated && n >= if self.bins.is_some() { WAITING } else { EXACT } {
+            meter::tick()?;
+            self.bins.get_or_insert_default().add(std::mem::replace(&mut self.values, Vec::with_capacity(WAITING)));
+        } else {
+            before_growth(n, n, size_of::<T>())?;
+            self.values.reserve_exact(n.max(4));
+        }
+        Ok(self.bytes() - before)
+    }
+
+    /// The bins with all values, where there are any.
+    fn all_bins(&self) -> Option<Bins<T>> {
+        let mut all = self.bins.as_deref()?.clone();
+        all.add(self.values.clone());
+        Some(all)
+    }
+
+    /// One for each level.
+    fn spots<'a>(&'a mut self, spec: &'a Spec) -> impl Iterator<Item = Option<Spot<T>>> {
+        let (n, in_bins) = self.all_bins().map(Bins::into_sorted).unzip();
+        if in_bins.is_none() {
+            place(&mut self.values, spec, T::order);
+        }
+        let n = n.unwrap_or(self.values.len());
+        let at = move |place: usize| in_bins.as_ref().map_or_else(|| self.values[place], |at| at(place));
+        spec.levels.iter().map(move |level| {
+            let (low, share) = (n > 0).then(|| position(spec.kind, *level, n))?;
+            Some((at(low), share.map(|share| (share, at(low + 1)))))
+        })
+    }
+}
+
+impl<T: Kept> Group for Values<T> {
     type Columns = Vec<T>;
     type Spec = Spec;
-    fn columns(_: &Spec, args: &[ArrayRef]) -> Result<Vec<T>> {
-        T::column(&args[0])
+    fn columns(spec: &Spec, args: &[ArrayRef]) -> Result<Vec<T>> {
+        T::column(spec, &args[0])
     }
-    fn add(&mut self, _: &Spec, columns: &Vec<T>, row: usize) -> Result<isize> {
-        let before = self.0.capacity();
-        before_growth(self.0.len(), before, size_of::<T>())?;
-        self.0.push(columns[row]);
-        Ok(((self.0.capacity() - before) * size_of::<T>()) as isize)
+    #[inline]
+    fn add(&mut self, spec: &Spec, column: &Vec<T>, row: usize) -> Result<isize> {
+        // NaN has no rank; ClickHouse passes over it.
+        if column[row].float().is_nan() { Ok(0) } else { self.push(spec, column[row]) }
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
-        self.0.iter().for_each(|v| out.extend_from_slice(&(*v).into().to_le_bytes()));
+        match self.all_bins() {
+            Some(bins) => bins.save(out),
+            None => self.values.iter().for_each(|value| value.write(out)),
+        }
         Ok(())
     }
-    fn merge(&mut self, _: &Spec, state: &[u8]) -> Result<isize> {
-        let before = self.0.capacity();
-        let mut r = Reader(state);
-        while !r.is_empty() {
-            before_growth(self.0.len(), self.0.capacity(), size_of::<T>())?;
-            let value = T::try_from(i128::from_le_bytes(r.array()?));
-            self.0.push(value.map_err(|_| Error::new(Code::CorruptedData, "a quantile's state is of another type"))?);
+    fn merge(&mut self, spec: &Spec, state: &[u8]) -> Result<isize> {
+        let before = self.bytes();
+        if spec.kind == Kind::Interpolated && state.len() % 2 == 1 {
+            let mut bins = self.bins.take().unwrap_or_default();
+            bins.merge(state)?;
+            self.bins = Some(bins);
+        } else {
+            let mut state = Reader(state);
+            while !state.is_empty() {
+                self.push(spec, T::read(&mut state)?)?;
+            }
         }
-        Ok(((self.0.capacity() - before) * size_of::<T>()) as isize)
+        Ok(self.bytes() - before)
     }
     fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
         check_exclusive(spec)?;
-        let float = spec.result == Type::Float64;
-        let (mut floats, mut ints) = (Vec::new(), Vec::new());
-        for group in groups.iter_mut() {
-            place(&mut group.0, spec, T::cmp);
-            for level in &spec.levels {
-                if group.0.is_empty() {
-                    floats.push(f64::NAN);
-                    ints.push(0);
-                    continue;
-                }
-                let (low, share) = position(spec.kind, *level, group.0.len());
-                let at = |place: usize| -> i128 { group.0[place].into() };
-                let value = at(low) as f64;
-                let share = share.unwrap_or(0.0);
-                let mixed = if share == 0.0 {
-                    value
-                } else if spec.kind == Kind::Interpolated {
-                    value * (1.0 - share) + at(low + 1) as f64 * share
-                } else {
-                    value + share * at(low + 1).wrapping_sub(at(low)) as f64
-                };
-                floats.push(mixed);
-                // Times and decimals need more digits than a Float64 has.
-                let wide = spec.ty.is_decimal() || matches!(spec.ty, Type::DateTime64(..));
-                ints.push(match share != 0.0 {
-                    true if wide => between(at(low), at(low + 1), share),
-                    true => mixed as i128,
-                    false => at(low),
-                });
-            }
-        }
-        let values = if float {
-            array(floats)
-        } else if spec.result.is_decimal() {
-            decimal_array(ints, &spec.result)?
-        } else {
-            with_native!(spec.ty, T => Ok(array(ints.into_iter().map(<T as crate::func::num::Native>::of_i128).collect::<Vec<T>>())))?
-        };
+        let values = T::results(spec, groups.iter_mut().flat_map(|group| group.spots(spec)))?;
         listed(spec, groups.len(), values)
     }
 }

@@ -145,7 +145,7 @@ impl Regression {
 
 impl States for Regression {
     updates_by_add!();
-    fn sum_by(&mut self, summation: Summation) -> bool {
+    fn sum_by(&mut self, summation: Summation) -> Option<usize> {
         self.sums.sum_by(summation)
     }
     fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {

@@ -1,6 +1,6 @@
 //! Aggregates of points in their order: deltaSum, boundingRatio; groupArraySorted, the smallest values; and entropy.
 
-use super::groups::{Group, Grouped, before_growth, sorted, value_heap};
+use super::groups::{Group, Grouped, Seeded, before_growth, sorted, value_heap};
 use super::stable::{is_measured, measured};
 use super::{AGGREGATE, Aggregate, AggregateNulls, TypeName};
 use crate::expr::internal;
@@ -227,7 +227,7 @@ impl Group for Bounds {
 
 /// How often each value was met, by its bytes.
 #[derive(Default)]
-struct Frequencies(HashMap<Box<[u8]>, u64>);
+struct Frequencies(HashMap<Box<[u8]>, u64, Seeded>);
 
 impl Frequencies {
     fn count(&mut self, key: &[u8], times: u64) -> Result<isize> {

@@ -1,7 +1,7 @@
 //! States of sum, avg and avgWeighted.
 
 use super::combinator::{filter_rows, finishing};
-use super::float_sums::{Closing, FloatSums, updates_by_add};
+use super::float_sums::{Closing, FloatSums, Sum, updates_by_add};
 use super::groups::tuples;
 use super::simple::Count;
 use super::{States, Summation, take_first};
@@ -125,9 +125,9 @@ impl<T: Real + Into<f64>> SumFloat<T> {
 
 impl<T: Real + Into<f64>> States for SumFloat<T> {
     updates_by_add!();
-    fn sum_by(&mut self, summation: Summation) -> bool {
+    fn sum_by(&mut self, summation: Summation) -> Option<usize> {
         self.0.sum_by(summation);
-        true
+        Some(T::LANES)
     }
     fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
         out.extend_from_slice(&f64::to_le_bytes(self.0.get(group).into()));
@@ -255,9 +255,9 @@ impl Avg {
 
 impl States for Avg {
     updates_by_add!();
-    fn sum_by(&mut self, summation: Summation) -> bool {
+    fn sum_by(&mut self, summation: Summation) -> Option<usize> {
         self.floats.sum_by(summation);
-        self.is_float
+        self.is_float.then_some(f64::LANES)
     }
     fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
         out.extend_from_slice(&self.whole(group).to_le_bytes());

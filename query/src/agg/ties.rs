@@ -24,8 +24,8 @@ impl BlockSearch {
     /// Whether a call with these arguments searches. Else the first of the rows is taken: also beside a condition or a Nullable.
     pub fn takes(types: &[Type]) -> bool {
         let [_, by] = types else { return false };
-        let is_number =
-            *by.base() != Type::Ipv4 && by.base().carrier().primitive_width().is_some_and(|bytes| bytes <= 8);
+        let is_number = !matches!(by.base(), Type::Ipv4 | Type::Time(Some(_)))
+            && by.base().carrier().primitive_width().is_some_and(|bytes| bytes <= 8);
         is_number && !types.iter().any(Type::is_nullable)
     }
 

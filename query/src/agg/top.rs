@@ -1,7 +1,10 @@
 //! topK and its relatives: the values met most often, or with the largest sum of weights.
 //!
-//! ClickHouse counts a few times as many values as are asked for, and guesses when there are more; ours counts them all, so that
-//! its answers are the ones that those guesses approximate, and their errors 0 (docs/differences.md).
+//! ClickHouse counts a few times as many values as are asked for, and guesses when there are more. Ours counts all while they take no
+//! more than [`ROOM`] (docs/differences.md). Beyond that the rarer half is dropped: Misra and Gries' summary, in the form of Anderson
+//! et al., "A High-Performance Algorithm for Identifying Frequent Items in Data Streams", 2017.
+//!
+//! Invariant: a value without an entry was met `floor` times at most, and one with an entry from `seen` to `floor + excess` times.
 
 use super::collect::keys;
 use super::encoded::{Scratch, put_row, room_for};
@@ -82,8 +85,16 @@ const MOST: i128 = 0xFF_FFFF;
 /// From so many values on ClickHouse may drop counters. Of fewer, those with equal counts get its order; of more the first comes first.
 const FEW: usize = 64;
 
+/// Bytes of a group's entries up to which none is dropped, and fewest counters however long the values are.
+const ROOM: usize = 4 << 20;
+const COUNTERS: usize = 256;
+/// ClickHouse's counters for each value that is asked for, unless it is told.
+const LOAD_FACTOR: usize = 3;
+
 struct Spec {
     wanted: usize,
+    /// Entries are dropped only of more than twice so many.
+    counters: usize,
     item: Type,
     /// Whether each value comes with its count and an error.
     counts: bool,
@@ -106,8 +117,7 @@ impl Spec {
             let text = format!("The second argument for aggregate function '{name}' must have integer type");
             return Err(Error::new(Code::IllegalTypeOfArgument, text));
         }
-        // How much room ClickHouse keeps for values decides nothing here.
-        parameters.get(1).map(positive).transpose()?;
+        let room = parameters.get(1).map(positive).transpose()?;
         let asked = match parameters.get(2) {
             None => false,
             Some(Value::Bytes(text)) if **text == *b"counts" => true,
@@ -117,7 +127,9 @@ impl Spec {
             }
         };
         let wanted = parameters.first().map_or(Ok(10), positive)?;
-        Ok(Spec { wanted, item: args[0].clone(), counts: counts || asked })
+        let counters =
+            room.filter(|_| counts).unwrap_or(wanted * room.unwrap_or(LOAD_FACTOR)).max(wanted).max(COUNTERS);
+        Ok(Spec { wanted, counters, item: args[0].clone(), counts: counts || asked })
     }
 
     fn result(&self) -> Type {
@@ -129,36 +141,65 @@ impl Spec {
     }
 }
 
-/// A distinct value and its count, as the bytes of a state have them.
+/// A distinct value and its counts, as the bytes of a state have them.
 struct Entry<'a> {
     key: &'a [u8],
-    count: u64,
-    /// Its place among the values in the order in which they were met, which decides between equal counts.
+    excess: u64,
+    /// How often it was met while it had an entry.
+    seen: u64,
+    /// Its place among the values in the order in which they were met, until some are dropped. It decides between equal counts.
     order: u64,
     value: &'a [u8],
 }
 
+/// The bytes of an entry.
+#[derive(Clone, Copy, PartialEq)]
+enum Layout {
+    /// With one count for both.
+    Exact,
+    Estimated,
+}
+
+/// What a state of estimates begins with: no key is so long.
+const ESTIMATES: [u8; 8] = [0xff; 8];
+
 impl<'a> Entry<'a> {
-    fn take(r: &mut Reader<'a>) -> Result<Entry<'a>> {
-        Ok(Entry { key: r.bytes()?, count: r.u64()?, order: r.u64()?, value: take_encoded(r)? })
+    fn take(r: &mut Reader<'a>, layout: Layout) -> Result<Entry<'a>> {
+        let (key, excess) = (r.bytes()?, r.u64()?);
+        let seen = if layout == Layout::Exact { excess } else { r.u64()? };
+        Ok(Entry { key, excess, seen, order: r.u64()?, value: take_encoded(r)? })
     }
-    fn put(&self, out: &mut Vec<u8>) {
+    fn put(&self, out: &mut Vec<u8>, layout: Layout) {
         put_bytes(out, self.key);
-        put_u64(out, self.count);
+        put_u64(out, self.excess);
+        if layout == Layout::Estimated {
+            put_u64(out, self.seen);
+        }
         put_u64(out, self.order);
         out.extend_from_slice(self.value);
     }
+    /// The least is that of the most frequent value.
+    fn rank(&self) -> (Reverse<(u64, u64)>, u64, &'a [u8]) {
+        (Reverse((self.excess, self.seen)), self.order, self.value)
+    }
 }
 
+/// State: exact entries by ascending keys; or [`ESTIMATES`], the floor, and estimated ones.
 #[derive(Default)]
-struct Counts(Entries);
+struct Counts {
+    /// As estimates.
+    entries: Entries,
+    floor: u64,
+    /// Bytes that stayed when entries were last dropped. Half as many must come before they are copied again.
+    stayed: usize,
+}
 
 impl Counts {
-    /// Adds to the count of a key; its hash where it has no entry yet.
-    fn raise(&mut self, key: &[u8], by: u64) -> Option<u64> {
-        match self.0.find(key) {
+    /// Adds to both counts of a key; its hash where it has no entry yet.
+    fn raise(&mut self, key: &[u8], by: [u64; 2]) -> Option<u64> {
+        match self.entries.find(key) {
             Place::At(start) => {
-                if let Some(count) = self.0.behind_key(start).first_chunk_mut::<8>() {
+                for (count, by) in self.entries.behind_key(start).as_chunks_mut::<8>().0.iter_mut().zip(by) {
                     *count = u64::from_le_bytes(*count).wrapping_add(by).to_le_bytes();
                 }
                 None
@@ -167,13 +208,62 @@ impl Counts {
         }
     }
 
-    fn top(&self, spec: &Spec) -> Result<Value> {
-        let mut all: Vec<(Reverse<u64>, u64, &[u8])> = room_for(self.0.len())?;
-        let mut r = Reader(self.0.bytes());
-        while !r.is_empty() {
-            let entry = Entry::take(&mut r)?;
-            all.push((Reverse(entry.count), entry.order, entry.value));
+    /// By how many bytes the heap use grew.
+    fn insert(&mut self, spec: &Spec, hash: u64, entry: &[u8]) -> Result<isize> {
+        let grown = self.entries.insert(hash, entry)?;
+        if self.entries.bytes().len() > ROOM.max(self.stayed * 3 / 2) && self.entries.len() > 2 * spec.counters {
+            self.drop_rare(spec)?;
         }
+        Ok(grown)
+    }
+
+    fn take_in(&mut self, spec: &Spec, entries: &[u8], layout: Layout) -> Result<isize> {
+        let (mut bytes, mut grown, base) = (Vec::new(), 0, self.entries.len() as u64);
+        let mut r = Reader(entries);
+        while !r.is_empty() {
+            let entry = Entry::take(&mut r, layout)?;
+            if let Some(hash) = self.raise(entry.key, [entry.excess, entry.seen]) {
+                bytes.clear();
+                Entry { order: entry.order.saturating_add(base), ..entry }.put(&mut bytes, Layout::Estimated);
+                grown += self.insert(spec, hash, &bytes)?;
+            }
+        }
+        Ok(grown)
+    }
+
+    /// The median count joins the floor. Entries above it stay, and so many others that the answer has its length.
+    #[cold]
+    fn drop_rare(&mut self, spec: &Spec) -> Result<()> {
+        crate::expr::meter::tick()?;
+        let mut all = self.all()?;
+        let half = all.len() / 2;
+        let median = all.select_nth_unstable_by_key(half, Entry::rank).1.excess;
+        all[..=half].select_nth_unstable_by_key(spec.wanted, Entry::rank);
+        let kept = all.into_iter().enumerate().filter(|(place, entry)| *place < spec.wanted || entry.excess > median);
+        let mut rest = room_for(self.entries.bytes().len())?;
+        for (order, (_, entry)) in (0..).zip(kept) {
+            Entry { excess: entry.excess - median, order, ..entry }.put(&mut rest, Layout::Estimated);
+        }
+        (self.floor, self.stayed) = (self.floor.saturating_add(median), rest.len());
+        self.entries.clear();
+        self.take_in(spec, &rest, Layout::Estimated).map(drop)
+    }
+
+    fn all(&self) -> Result<Vec<Entry<'_>>> {
+        let (mut all, mut r) = (room_for(self.entries.len())?, Reader(self.entries.bytes()));
+        while !r.is_empty() {
+            all.push(Entry::take(&mut r, Layout::Estimated)?);
+        }
+        Ok(all)
+    }
+
+    fn begin_estimates(&self, out: &mut Vec<u8>) {
+        out.extend(ESTIMATES);
+        put_u64(out, self.floor);
+    }
+
+    fn top(&self, spec: &Spec) -> Result<Value> {
+        let mut all: Vec<_> = self.all()?.into_iter().map(|entry| entry.rank()).collect();
         let wanted = spec.wanted.min(all.len());
         if (1..FEW).contains(&all.len()) {
             all.sort_unstable_by_key(|(_, order, _)| *order);
@@ -188,12 +278,13 @@ impl Counts {
             all.sort_unstable();
         }
         let mut items: Vec<Value> = room_for(all.len())?;
-        for (Reverse(count), _, value) in all {
+        for (Reverse((excess, seen)), _, value) in all {
+            let count = excess.saturating_add(self.floor);
             ask(value.len())?;
             let value = take_value(&mut Reader(value))?;
             items.push(match spec.counts {
                 false => value,
-                true => Value::Tuple([value, Value::UInt(count), Value::UInt(0)].into()),
+                true => Value::Tuple([value, Value::UInt(count), Value::UInt(count.saturating_sub(seen))].into()),
             });
         }
         Ok(Value::Array(items.into()))
@@ -209,35 +300,35 @@ impl Group for Counts {
     fn add(&mut self, spec: &Spec, (column, rows, weights, scratch): &Self::Columns, row: usize) -> Result<isize> {
         let key = rows.row(row).data();
         let count = weights.as_ref().map_or(1, |w| w[row]);
-        let Some(hash) = self.raise(key, count) else { return Ok(0) };
+        let Some(hash) = self.raise(key, [count; 2]) else { return Ok(0) };
         let mut entry = scratch.borrow_mut();
         entry.clear();
-        Entry { key, count, order: self.0.len() as u64, value: &[] }.put(&mut entry);
+        let order = self.entries.len() as u64;
+        Entry { key, excess: count, seen: count, order, value: &[] }.put(&mut entry, Layout::Estimated);
         put_row(&mut entry, column, row, &spec.item)?;
-        self.0.insert(hash, &entry)
+        self.insert(spec, hash, &entry)
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
-        for start in self.0.sorted()? {
-            Entry::take(&mut self.0.entry(start))?.put(out);
+        let layout = if self.floor == 0 { Layout::Exact } else { Layout::Estimated };
+        if layout == Layout::Estimated {
+            self.begin_estimates(out);
+        }
+        for start in self.entries.sorted()? {
+            Entry::take(&mut self.entries.entry(start), Layout::Estimated)?.put(out, layout);
         }
         Ok(())
     }
     fn pass(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
-        out.extend_from_slice(self.0.bytes());
+        self.begin_estimates(out);
+        out.extend_from_slice(self.entries.bytes());
         Ok(())
     }
-    fn merge(&mut self, _: &Spec, state: &[u8]) -> Result<isize> {
-        let (mut r, mut bytes, mut grown) = (Reader(state), Vec::new(), 0);
-        let base = self.0.len() as u64;
-        while !r.is_empty() {
-            let entry = Entry::take(&mut r)?;
-            if let Some(hash) = self.raise(entry.key, entry.count) {
-                bytes.clear();
-                Entry { order: entry.order.saturating_add(base), ..entry }.put(&mut bytes);
-                grown += self.0.insert(hash, &bytes)?;
-            }
-        }
-        Ok(grown)
+    fn merge(&mut self, spec: &Spec, state: &[u8]) -> Result<isize> {
+        let Some(mut rest) = state.strip_prefix(&ESTIMATES).map(Reader) else {
+            return self.take_in(spec, state, Layout::Exact);
+        };
+        self.floor = self.floor.saturating_add(rest.u64()?);
+        self.take_in(spec, rest.0, Layout::Estimated)
     }
     fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
         let lists = groups.iter().map(|g| g.top(spec)).collect::<Result<Vec<Value>>>()?;

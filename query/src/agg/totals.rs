@@ -186,9 +186,9 @@ impl SumKahan {
 
 impl States for SumKahan {
     updates_by_add!();
-    fn sum_by(&mut self, summation: Summation) -> bool {
+    fn sum_by(&mut self, summation: Summation) -> Option<usize> {
         self.sums.sum_by(summation);
-        true
+        Some(Kahan::LANES)
     }
     fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
         let Kahan(sum, excess) = self.sums.get(group);

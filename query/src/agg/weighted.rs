@@ -113,13 +113,13 @@ fn create(name: &str, kind: Kind, parameters: &[Value], args: &[Type], many: boo
 struct Weighted<T>(PhantomData<T>);
 
 /// Distinct values in order, each with the sum of the weights up to its own.
-fn summed<T: Number>(rows: &mut [(T, u64)]) -> Vec<(T, u128)> {
-    rows.sort_unstable_by(|a, b| a.0.order(&b.0));
+fn summed<T: Number>(rows: &mut Vec<(T, u64)>) -> Vec<(T, u128)> {
+    Weighted::compact(rows);
     let mut sums: Vec<(T, u128)> = Vec::with_capacity(rows.len());
     let mut before = 0u128;
     for (value, weight) in rows.iter() {
         match sums.last_mut() {
-            // The weight of one value wraps at 64 bits, as in ClickHouse.
+            // 0 behind -0.
             Some(last) if last.0 == *value => {
                 last.1 = before + u128::from(((last.1 - before) as u64).wrapping_add(*weight))
             }
@@ -132,17 +132,9 @@ fn summed<T: Number>(rows: &mut [(T, u64)]) -> Vec<(T, u128)> {
     sums
 }
 
-/// Each value behind the share of the weights up to the middle of its own. As in ClickHouse the weight of a value wraps at 64 bits,
-/// and -0 is another value than 0.
-fn centres<T: Number>(rows: &mut [(T, u64)]) -> Vec<(f64, T)> {
-    rows.sort_unstable_by(|a, b| a.0.order(&b.0));
-    let mut weights: Vec<(T, u64)> = Vec::with_capacity(rows.len());
-    for (value, weight) in rows.iter() {
-        match weights.last_mut() {
-            Some(last) if last.0.order(value).is_eq() => last.1 = last.1.wrapping_add(*weight),
-            _ => weights.push((*value, *weight)),
-        }
-    }
+/// Each value behind the share of the weights up to the middle of its own.
+fn centres<T: Number>(weights: &mut Vec<(T, u64)>) -> Vec<(f64, T)> {
+    Weighted::compact(weights);
     // ClickHouse has 0 before -0.
     if let Some(zero) = weights.windows(2).position(|w| w[0].0.float() == 0.0 && w[1].0.float() == 0.0) {
         weights.swap(zero, zero + 1);
@@ -204,6 +196,18 @@ impl<T: Number> Whole for Weighted<T> {
     fn rows(_: &Spec, args: &[ArrayRef]) -> Result<Vec<Option<(T, u64)>>> {
         let rows = T::read(&args[0])?.into_iter().zip(natives::<u64>(&args[1])?);
         Ok(rows.map(|(value, weight)| (!value.is_nan()).then_some((value, weight))).collect())
+    }
+    /// One row of each value, in order. As in ClickHouse its weight wraps at 64 bits, and -0 is another value than 0.
+    fn compact(rows: &mut Vec<(T, u64)>) {
+        // Those from the last time are in order, of which this sort makes use.
+        rows.sort_by(|a, b| a.0.order(&b.0));
+        rows.dedup_by(|next, row| {
+            let is_same = row.0.order(&next.0).is_eq();
+            if is_same {
+                row.1 = row.1.wrapping_add(next.1);
+            }
+            is_same
+        });
     }
     fn finish(spec: &Spec, groups: Vec<&mut Vec<(T, u64)>>) -> Result<ArrayRef> {
         let n = groups.len();

@@ -1,7 +1,10 @@
 //! How large batches are, and how many rows one should have.
 
+use super::node::Batches;
 use arrow::array::{AsArray, RecordBatch};
-use olly_types::batch::{spread_bytes, value_bytes};
+use datafusion::common::Result as DfResult;
+use futures::{StreamExt, TryStreamExt, stream};
+use olly_types::batch::{fitting_rows, spread_bytes, value_bytes};
 
 /// Bytes of a batch that an operator puts together.
 pub(super) const BYTES: u64 = 2 * super::guard::TARGET;
@@ -21,4 +24,18 @@ pub(super) fn row_bytes(batches: &[RecordBatch]) -> u64 {
 /// How many such rows take `bytes`; one at least.
 pub(super) fn rows_within(bytes: u64, row_bytes: u64) -> usize {
     (bytes / row_bytes.max(1)).max(1) as usize
+}
+
+/// The same rows in slices of no more than `rows`, and than [`BYTES`].
+pub(super) fn sliced(input: Batches, rows: usize) -> Batches {
+    let slices = move |batch: RecordBatch| {
+        let mut end = 0;
+        stream::iter(std::iter::from_fn(move || {
+            let start = end;
+            let most = Some(rows.min(batch.num_rows() - start)).filter(|most| *most > 0)?;
+            end += fitting_rows(most, BYTES, |from, to| bytes_of(&batch, start + from, start + to));
+            Some(DfResult::<_>::Ok(batch.slice(start, end - start)))
+        }))
+    };
+    input.map_ok(slices).try_flatten().boxed()
 }

@@ -1,7 +1,7 @@
 //! Operators that make more than they read look at the query's end and memory at each batch.
 //!
-//! Invariant: the batch that is on its way up from a guarded operator is held of the query's memory. Projections, filters, sorts and cross joins are
-//! replaced by our own (`project`, `filter`, `sort`, `cross_join`), joins ask before they repeat rows (`join_room`), and what a window or a join keeps stands
+//! Invariant: the batch that is on its way up from a guarded operator is held of the query's memory. Projections, filters, sorts, aggregations and cross joins are
+//! replaced by our own (`project`, `filter`, `sort`, `group`, `cross_join`), joins ask before they repeat rows (`join_room`), and what a window or a join keeps stands
 //! in buffers of its own (`own`).
 
 use super::QueryEnv;
@@ -10,11 +10,11 @@ use super::blocks;
 use super::cross_join::ProductExec;
 use super::filter::FilterRowsExec;
 use super::first_rows::first_rows;
+use super::group::GroupExec;
 use super::held::{compacted, held_bytes, shortened};
 use super::join_room::{self, PairMemory};
 use super::kept_side::KeptSideExec;
 use super::node::{Env, over_one_input};
-use super::number_groups::NumberGroupsExec;
 use super::own::OwnExec;
 use super::project::ProjectExec;
 use super::sort::OrderExec;
@@ -96,8 +96,11 @@ pub fn guarded(plan: Arc<dyn ExecutionPlan>, batch_rows: usize, env: &Arc<QueryE
             return Ok(Transformed::yes(guard(join, room.map_or(Counts::All, Counts::Asked))));
         }
         if let Some(stage) = node.downcast_ref::<AggregateExec>() {
-            let own = NumberGroupsExec::of(stage).map(|own| Arc::new(own) as Arc<dyn ExecutionPlan>);
-            return Ok(Transformed::yes(guard(own.unwrap_or(node), Counts::Buffers)));
+            return Ok(Transformed::yes(match GroupExec::of(stage, env)? {
+                Some(own) if own.needs_guard() => guard(Arc::new(own), Counts::Buffers),
+                Some(own) => Arc::new(own),
+                None => guard(node, Counts::Buffers),
+            }));
         }
         if let Some(join) = node.downcast_ref::<CrossJoinExec>() {
             return Ok(Transformed::yes(guard(ProductExec::of(join, env), Counts::All)));

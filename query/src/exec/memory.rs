@@ -1,6 +1,6 @@
 //! DataFusion's memory pool over the query's budget (DESIGN D25). Operators that can spill are told "no" once half of it is
-//! used, which leaves room to those that cannot. An aggregation is told so at a quarter: its groups become one batch, which is
-//! sorted by an index, and neither is reserved. Sorts look at the budget themselves (`sort/external.rs`).
+//! used, which leaves room to those that cannot. An aggregation of DataFusion's is told so at a quarter: its groups become one batch, which is
+//! sorted by an index, and neither is reserved. Our own sorts and aggregations look at the budget themselves (`sort/`, `group/`).
 //!
 //! Invariant: who is told "no" early holds its share of what those who can spill may hold together.
 //! Others have nothing to spill: what they ask for is a row's state, or the batches in which spilled rows are merged, and for

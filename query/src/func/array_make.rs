@@ -263,6 +263,7 @@ fn string_concat(call: &Call<'_>) -> Result<ArrayRef> {
         ref t => olly_types::text::to_text(list.values(), t, &super::cast::text_options(call.context)?)?,
     };
     let separator = if call.args.len() > 1 { Some(super::text::Texts::of(call, 1)?) } else { None };
+    let texts = texts.as_binary_view();
     super::text::build(call.rows, |row, out| {
         let (s, e) = bounds(&list, row);
         let (mut first, mut asked) = (true, 0);
@@ -271,7 +272,7 @@ fn string_concat(call: &Call<'_>) -> Result<ArrayRef> {
                 out.extend_from_slice(separator.get(row));
             }
             first = false;
-            out.extend_from_slice(texts.as_binary_view().value(i as usize));
+            out.extend_from_slice(texts.value(i as usize));
             super::text::ask(out, &mut asked)?;
         }
         Ok(())

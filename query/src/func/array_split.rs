@@ -293,11 +293,11 @@ impl Limited {
     pub fn sorted(&self, ty: &Type, reverse: bool) -> Result<ArrayRef> {
         let less = |a: u32, b: u32| self.by.order(a, b, reverse) == Ordering::Less;
         choose(&self.list, ty, |from, to, row| {
-            meter::tick()?;
             let mut order: Vec<u32> = (from..to).collect();
             // A limit of 0, or one beyond the end, sorts all.
             match usize::try_from(self.limits.get(row)) {
                 Ok(n) if n > 0 && n < order.len() => {
+                    meter::tick()?;
                     select(&mut order, n - 1, &less);
                     let rest = order.split_off(n);
                     self.by.sort(&mut order, reverse)?;

@@ -277,33 +277,27 @@ fn extreme(call: &Call<'_>, relation: &str) -> Result<ArrayRef> {
             continue;
         }
         let types = [call.result.clone(), call.result.clone()];
-        let args = [super::Column::Array(next.clone()), super::Column::Array(out.clone())];
         let flag = if call.result.is_nullable() { Type::nullable(Type::UInt8) } else { Type::UInt8 };
-        let better = match crate::expr::eval_call(compare, &args, &types, &flag, call.rows, call.context)? {
-            super::Column::Array(a) => a,
-            _ => return Err(Error::new(Code::LogicalError, "comparison of columns gave a constant")),
+        let beats = |a: &ArrayRef, b: &ArrayRef| {
+            let args = [a, b].map(|own| super::Column::Array(own.clone()));
+            truth(
+                &crate::expr::eval_call(compare, &args, &types, &flag, call.rows, call.context)?
+                    .into_array(call.rows)?,
+            )
         };
-        let better = truth(&better)?;
         if call.result.is_float() && call.args.len() == 2 && !call.types.iter().any(Type::is_enum) {
             // ClickHouse compares two numbers as its arithmetic does, and an Enum is none to it: the value so far stays only
             // where it is the better one, so what stands after a NaN replaces it.
-            let args = [super::Column::Array(out.clone()), super::Column::Array(next.clone())];
-            let stays = match crate::expr::eval_call(compare, &args, &types, &flag, call.rows, call.context)? {
-                super::Column::Array(a) => truth(&a)?,
-                _ => return Err(Error::new(Code::LogicalError, "comparison of columns gave a constant")),
-            };
-            let take: BooleanArray = stays.iter().map(|s| Some(s != Some(true))).collect();
-            out = blend(&take, &next, &out)?;
+            out = blend(&beats(&out, &next)?, &out, &next)?;
             continue;
         }
         // Better, or the only one that is not NULL. Among Nullable numbers, or more than two, NaN is worse than all others.
-        let nan: Vec<bool> = match call.result.base().is_float() {
-            true => natives::<f64>(&out)?.into_iter().map(f64::is_nan).collect(),
-            false => vec![false; call.rows],
-        };
-        let wins = |r: usize| out.is_null(r) || nan.get(r) == Some(&true) || (better.is_valid(r) && better.value(r));
-        let take: BooleanArray = (0..call.rows).map(|r| Some(next.is_valid(r) && wins(r))).collect();
-        out = blend(&take, &next, &out)?;
+        let mut wins = beats(&next, &out)?.values() | arrow::compute::is_null(&out).map_err(internal)?.values();
+        if call.result.base().is_float() {
+            wins = &wins | &borrowed::<f64>(&out)?.iter().map(|f| f.is_nan()).collect();
+        }
+        let take = &wins & arrow::compute::is_not_null(&next).map_err(internal)?.values();
+        out = blend(&BooleanArray::new(take, None), &next, &out)?;
     }
     Ok(out)
 }

@@ -10,6 +10,8 @@ use std::cmp::Ordering;
 
 /// Elements that are sorted or merged between two looks.
 const RUN: usize = 1 << 16;
+/// The same of short arrays.
+const LOOK: u32 = 256;
 
 /// What elements are sorted by. Texts and numbers are compared where they stand; what may be NULL, and the rest, as values.
 pub enum By {
@@ -89,7 +91,10 @@ fn of_numbers<T: PartialOrd>(all: &[T], a: u32, b: u32, descending: bool) -> Ord
 
 fn sort(order: &mut Vec<u32>, mut compare: impl FnMut(u32, u32) -> Ordering) -> Result<()> {
     for run in order.chunks_mut(RUN) {
-        tick()?;
+        // To look takes longer than to sort a few. Places of elements are distinct, so that one of each so many has its turn.
+        if run.len() >= LOOK as usize || run.iter().any(|place| place.is_multiple_of(LOOK)) {
+            tick()?;
+        }
         run.sort_by(|a, b| compare(*a, *b));
     }
     let n = order.len();

@@ -1,7 +1,7 @@
 //! Words of a text together: phrases searched, terms marked, the words that a LIKE pattern asks for.
 
 use super::num::{flags, illegal};
-use super::search::is_token;
+use super::search::{is_token, stands_in};
 use super::text::{Texts, ask, build, want_string};
 use super::text_lists::lists;
 use super::tokenizer::Tokenizer;
@@ -90,7 +90,13 @@ fn has_phrase(call: &Call<'_>) -> Result<ArrayRef> {
     })?;
     // Tokens that were found so far, of each place where the phrase may have begun.
     let mut begun: Vec<usize> = Vec::new();
+    // Most texts lack its longest word, and need not be split.
+    let longest = phrase.iter().max_by_key(|word| word.len()).filter(|_| matches!(tokenizer, Tokenizer::Words));
+    let longest = longest.map(memchr::memmem::Finder::new);
     let stands = |row| {
+        if longest.as_ref().is_some_and(|word| !stands_in(word, texts.get(row))) {
+            return Ok(false);
+        }
         begun.clear();
         tokenizer.any(texts.get(row), &mut |token| {
             begun.push(0);

@@ -450,15 +450,17 @@ pub(super) fn has_token(call: &Call<'_>, any_case: bool) -> Result<ArrayRef> {
     let fold = |s: &[u8]| if any_case { s.to_ascii_lowercase() } else { s.to_vec() };
     let needle = if call.rows > 0 || needles.is_const() { fold(needles.get(0)) } else { Vec::new() };
     let finder = memchr::memmem::Finder::new(&needle);
-    let whole = |s: &[u8]| {
-        !needle.is_empty()
-            && finder.find_iter(s).any(|at| {
-                let before = at.checked_sub(1).and_then(|i| s.get(i));
-                let after = s.get(at + needle.len());
-                !before.is_some_and(|b| is_token(*b)) && !after.is_some_and(|b| is_token(*b))
-            })
-    };
+    let whole = |s: &[u8]| stands_in(&finder, s);
     Ok(flags((0..call.rows).map(|r| if any_case { whole(&fold(texts.get(r))) } else { whole(texts.get(r)) }).collect()))
+}
+
+/// Whether a run of letters and digits is one of the text's [`tokens`].
+pub(super) fn stands_in(token: &memchr::memmem::Finder<'_>, s: &[u8]) -> bool {
+    !token.needle().is_empty()
+        && token.find_iter(s).any(|at| {
+            let (before, after) = (s[..at].last(), s.get(at + token.needle().len()));
+            !before.is_some_and(|b| is_token(*b)) && !after.is_some_and(|b| is_token(*b))
+        })
 }
 
 fn extract(call: &Call<'_>) -> Result<ArrayRef> {

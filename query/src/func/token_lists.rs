@@ -1,15 +1,19 @@
 //! Several tokens at once in a text: hasAllTokens, hasAnyTokens; and hasToken that gives NULL for what is no token.
 
 use super::num::{flags, illegal};
-use super::search::{has_token, is_token};
+use super::search::{has_token, is_token, stands_in};
 use super::text::{Texts, want_string};
 use super::tokenizer::Tokenizer;
 use super::{Arg, Call, FUNCTION, Family, Function};
 use crate::expr::metered;
 use arrow::array::ArrayRef;
+use memchr::memmem::Finder;
 use olly_types::{Code, Error, Result, Type, Value};
 
 const BASE: Function = Function { family: Family::StringSearch, arity: (2, 3), ..FUNCTION };
+
+/// Up to so many words are sought one by one, which takes less than to split a text.
+const FEW: usize = 16;
 
 pub const FUNCTIONS: &[Function] = &[
     Function {
@@ -104,6 +108,15 @@ fn has(call: &Call<'_>, all: bool) -> Result<ArrayRef> {
         return Ok(flags((0..call.rows).map(row).collect::<Result<_>>()?));
     }
     let texts = Texts::of(call, 0)?;
+    let are_words = matches!(tokenizer, Tokenizer::Words) && needles.iter().flatten().all(|b| is_token(*b));
+    if are_words && (1..=FEW).contains(&needles.len()) {
+        let words: Vec<Finder<'_>> = needles.iter().map(Finder::new).collect();
+        let row = |r| {
+            let stands = |word| stands_in(word, texts.get(r));
+            if all { words.iter().all(stands) } else { words.iter().any(stands) }
+        };
+        return Ok(flags((0..call.rows).map(row).collect()));
+    }
     let row = |r| holds(&tokenizer, &needles, all, std::iter::once(texts.get(r)));
     Ok(flags((0..call.rows).map(row).collect::<Result<_>>()?))
 }

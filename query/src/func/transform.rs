@@ -10,8 +10,8 @@ use crate::expr::{internal, metered};
 use crate::typing::common_type;
 use arrow::array::{Array, ArrayRef, AsArray, BooleanArray};
 use arrow::row::{RowConverter, SortField};
+use hashbrown::HashMap;
 use olly_types::{Code, Error, Result, Type, Value};
-use std::collections::HashMap;
 
 pub const FUNCTIONS: &[Function] = &[Function {
     name: "transform",
@@ -175,7 +175,7 @@ fn eval(call: &Call<'_>) -> Result<ArrayRef> {
     };
     let converter = RowConverter::new(vec![SortField::new(from.data_type().clone())]).map_err(internal)?;
     let keys = converter.convert_columns(std::slice::from_ref(&from)).map_err(internal)?;
-    let mut places: HashMap<Vec<u8>, usize> = HashMap::new();
+    let mut places: HashMap<&[u8], usize> = HashMap::new();
     // A FixedString that loses zero bytes as a String is no such text, and none is looked up by it.
     let cuts = *call.types[0].base() == Type::String && matches!(from_type.base(), Type::FixedString(_));
     let texts = from.as_binary_view_opt().filter(|_| cuts);
@@ -185,7 +185,7 @@ fn eval(call: &Call<'_>) -> Result<ArrayRef> {
         texts.is_none_or(|texts| !texts.value(i).ends_with(&[0])) && floats.get(i).is_none_or(|f| !f.is_nan())
     };
     for (i, key) in keys.iter().enumerate().filter(|(i, _)| is_sought(*i)) {
-        places.entry(key.as_ref().to_vec()).or_insert(i);
+        places.entry(key.data()).or_insert(i);
     }
     let (otherwise, from_type) =
         if call.args.len() > 3 { (call.array(3)?, &call.types[3]) } else { (call.array(0)?, &call.types[0]) };
@@ -201,7 +201,7 @@ fn eval(call: &Call<'_>) -> Result<ArrayRef> {
                 return (0, place);
             }
             let row = rows.as_ref().filter(|_| known).map(|rows| rows.row(r));
-            match row.and_then(|row| places.get(row.as_ref())) {
+            match row.and_then(|row| places.get(row.data())) {
                 Some(i) => (0, *i),
                 None => (1, r),
             }

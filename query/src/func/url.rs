@@ -235,7 +235,7 @@ fn host_range(s: &[u8]) -> Option<std::ops::Range<usize>> {
                 break;
             }
             b'@' => start = i + 1,
-            b if NOT_IN_HOSTS.contains(b) => return None,
+            b if !b.is_ascii_alphanumeric() && NOT_IN_HOSTS.contains(b) => return None,
             _ => {}
         }
     }
@@ -307,25 +307,20 @@ fn www(s: &[u8]) -> std::ops::Range<usize> {
     if s.get(host..).is_some_and(|t| t.starts_with(b"www.") && t.len() > 4) { host..host + 4 } else { 0..0 }
 }
 
-fn decode(s: &[u8], form: bool, out: &mut Vec<u8>) {
-    let mut i = 0;
-    while let Some(b) = s.get(i) {
+fn decode(mut s: &[u8], form: bool, out: &mut Vec<u8>) {
+    while let Some(at) = memchr::memchr2(b'%', if form { b'+' } else { b'%' }, s) {
+        out.extend_from_slice(&s[..at]);
+        let end = s.len().min(at + if s[at] == b'+' { 1 } else { 3 });
         let digit = |at: usize| s.get(at).and_then(|d| char::from(*d).to_digit(16));
-        match (b, digit(i + 1), digit(i + 2)) {
-            (b'%', Some(high), Some(low)) => {
-                out.push((high << 4 | low) as u8);
-                i += 2;
-            }
+        match (s[at], digit(at + 1), digit(at + 2)) {
+            (b'+', ..) => out.push(b' '),
+            (_, Some(high), Some(low)) => out.push((high << 4 | low) as u8),
             // What is no escape stays, with the two bytes behind it.
-            (b'%', ..) => {
-                out.extend(s.iter().skip(i).take(3));
-                i += 2;
-            }
-            (b'+', ..) if form => out.push(b' '),
-            _ => out.push(*b),
+            _ => out.extend_from_slice(&s[at..end]),
         }
-        i += 1;
+        s = &s[end..];
     }
+    out.extend_from_slice(s);
 }
 fn encode(s: &[u8], form: bool, out: &mut Vec<u8>) {
     const HEX: &[u8; 16] = b"0123456789ABCDEF";

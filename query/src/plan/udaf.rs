@@ -6,7 +6,8 @@ use crate::agg::ties::BlockSearch;
 use crate::agg::{States, Summation};
 use crate::expr::meter;
 use crate::func::EvalContext;
-use arrow::array::{Array, ArrayRef, AsArray, BinaryBuilder, BooleanArray};
+use arrow::array::{Array, ArrayRef, AsArray, BinaryArray, BinaryViewArray, BooleanArray};
+use arrow::buffer::OffsetBuffer;
 use arrow::datatypes::{DataType, Field, FieldRef};
 use datafusion::common::{DataFusionError, Result as DfResult, ScalarValue};
 use datafusion::logical_expr::function::{AccumulatorArgs, StateFieldsArgs};
@@ -15,6 +16,7 @@ use datafusion::logical_expr::{Accumulator, AggregateUDFImpl, EmitTo, GroupsAccu
 use olly_types::batch::used_bytes;
 use olly_types::{Code, Error, Type};
 use std::hash::{Hash, Hasher};
+use std::ops::Range;
 use std::sync::Arc;
 
 /// An aggregate by its value: name, parameters, argument types.
@@ -204,36 +206,35 @@ impl GroupStates {
         let args = values.get(..self.arguments).unwrap_or(values);
         self.in_parts(args, groups, total).map_err(to_df)
     }
-    fn save(&mut self, n: usize) -> DfResult<ArrayRef> {
+    /// The states of these groups as bytes, up to the one with which they have `enough`.
+    pub fn save(&mut self, groups: Range<usize>, enough: usize) -> DfResult<ArrayRef> {
         let _metered = meter::enter(&self.context);
-        let share = share(self.states.get_mut().bytes(), n, self.total);
         let states = self.states.get_mut();
-        // As bytes they take about as much as they do now. One group's are put together first.
-        meter::room(share).map_err(to_df)?;
-        let mut out = BinaryBuilder::with_capacity(n, 0);
-        let mut buffer = Vec::new();
-        let (mut total, mut asked) = (0usize, 0usize);
-        for g in 0..n {
-            buffer.clear();
-            states.pass(g, &mut buffer).map_err(to_df)?;
-            total += buffer.len() + 8;
-            if total - asked > ASK_BYTES {
-                // The list of bytes doubles as it grows, and is moved.
-                meter::room((2 * total + buffer.capacity()).max(share)).map_err(to_df)?;
-                asked = total;
+        // As bytes they take about as much as they do now.
+        meter::room(share(states.bytes(), groups.len(), self.total)).map_err(to_df)?;
+        let too_many = |_| to_df(Error::new(Code::MemoryLimitExceeded, "states of an aggregation exceed 2 GiB"));
+        let (mut bytes, mut ends, mut asked) = (Vec::new(), vec![0], 0);
+        for group in groups {
+            if bytes.len() - asked > ASK_BYTES {
+                asked = bytes.len();
+                // The list doubles as it grows.
+                meter::room(2 * asked).map_err(to_df)?;
             }
-            if total > i32::MAX as usize {
-                return Err(to_df(Error::new(Code::MemoryLimitExceeded, "states of an aggregation exceed 2 GiB")));
+            states.pass(group, &mut bytes).map_err(to_df)?;
+            ends.push(i32::try_from(bytes.len()).map_err(too_many)?);
+            if bytes.len() >= enough {
+                break;
             }
-            out.append_value(&buffer);
         }
-        Ok(Arc::new(out.finish()))
+        bytes.shrink_to_fit();
+        meter::room(bytes.len()).map_err(to_df)?;
+        Ok(Arc::new(BinaryArray::try_new(OffsetBuffer::new(ends.into()), bytes.into(), None)?))
     }
     /// Results of the first groups: they and the states are there together.
     fn finish(&mut self, n: usize) -> DfResult<ArrayRef> {
         let Some(answer) = self.answer.as_ref().map(Type::carrier) else { return self.results(n) };
-        let saved = self.save(n)?;
-        let state: ArrayRef = Arc::new(arrow::array::BinaryViewArray::from(saved.as_binary::<i32>()));
+        let saved = self.save(0..n, usize::MAX)?;
+        let state: ArrayRef = Arc::new(BinaryViewArray::from(saved.as_binary::<i32>()));
         let DataType::Struct(fields) = answer else {
             return Err(DataFusionError::Internal("a result with its state is no tuple".into()));
         };
@@ -255,19 +256,22 @@ impl GroupStates {
         self.states.get_mut().drop_first(n);
         self.total -= n;
     }
-    fn merge(&mut self, values: &[ArrayRef], groups: impl Iterator<Item = usize>, total: usize) -> DfResult<()> {
+    /// Adds what [`GroupStates::save`] gave, or the same as texts, to these groups.
+    pub fn merge(&mut self, saved: &ArrayRef, groups: impl Iterator<Item = usize>, total: usize) -> DfResult<()> {
+        match (saved.as_binary_opt::<i32>(), saved.as_binary_view_opt()) {
+            (Some(saved), _) => self.merge_each(saved.iter().zip(groups), total),
+            (_, Some(saved)) => self.merge_each(saved.iter().zip(groups), total),
+            _ => Err(DataFusionError::Internal("aggregate states are not bytes".into())),
+        }
+    }
+    fn merge_each<'a>(&mut self, saved: impl Iterator<Item = (Option<&'a [u8]>, usize)>, total: usize) -> DfResult<()> {
         self.groups(total)?;
-        let saved = values
-            .first()
-            .and_then(|a| a.as_binary_opt::<i32>())
-            .ok_or_else(|| DataFusionError::Internal("aggregate states are not bytes".into()))?;
         let _metered = meter::enter(&self.context);
         let states = self.states.get_mut();
         let before = states.bytes();
         let mut asked = 0;
-        for (i, g) in groups.enumerate() {
-            if saved.is_valid(i) {
-                let state = saved.value(i);
+        for (state, g) in saved {
+            if let Some(state) = state {
                 states.merge(state, g, total).map_err(to_df)?;
                 asked += state.len() + 8;
                 if asked > ASK_BYTES {
@@ -311,12 +315,12 @@ impl GroupsAccumulator for GroupStates {
     }
     fn state(&mut self, emit_to: EmitTo) -> DfResult<Vec<ArrayRef>> {
         let n = self.emitted(emit_to);
-        let out = self.save(n)?;
+        let out = self.save(0..n, usize::MAX)?;
         self.dropped(n);
         Ok(vec![out])
     }
     fn merge_batch(&mut self, values: &[ArrayRef], group_indices: &[usize], total_num_groups: usize) -> DfResult<()> {
-        self.merge(values, group_indices.iter().copied(), total_num_groups)
+        self.merge(&values[0], group_indices.iter().copied(), total_num_groups)
     }
     fn convert_to_state(&self, _: &[ArrayRef], _: Option<&BooleanArray>) -> DfResult<Vec<ArrayRef>> {
         Err(DataFusionError::NotImplemented("aggregates are not skipped".into()))
@@ -339,11 +343,13 @@ impl Accumulator for GroupStates {
         self.states.lock().bytes() + std::mem::size_of::<Self>()
     }
     fn state(&mut self) -> DfResult<Vec<ScalarValue>> {
-        let array = self.save(1)?;
+        let array = self.save(0..1, usize::MAX)?;
+        // DataFusion copies it twice.
+        let _copies =
+            self.context.memory.reserve(3 * array.get_buffer_memory_size() as u64).map_err(|e| to_df(e.into()))?;
         Ok(vec![ScalarValue::try_from_array(&array, 0)?])
     }
     fn merge_batch(&mut self, states: &[ArrayRef]) -> DfResult<()> {
-        let rows = states.first().map_or(0, |v| v.len());
-        self.merge(states, std::iter::repeat_n(0, rows), 1)
+        self.merge(&states[0], std::iter::repeat(0), 1)
     }
 }

@@ -6,7 +6,6 @@
 
 use super::{Rows, extremes, sums};
 use crate::agg::combinator::{Resolved, truth};
-use crate::agg::float_sums::Sum;
 use crate::agg::{States, Summation};
 use crate::expr::metered::take;
 use crate::expr::{internal, meter};
@@ -119,11 +118,11 @@ fn by_states(call: &Resolved, rows: &Rows<'_>) -> Result<ArrayRef> {
         let longest = u64::from(different.last().map_or(0, |end| end - start));
         let all: u64 = different.iter().map(|end| u64::from(end - start)).sum();
         // Floats that are added step by step have other digits than the same at once.
-        let shows_steps = results.has_lanes && different.len() > 1 && longest >= f64::LANES as u64;
+        let shows_steps = different.len() > 1 && results.lanes.is_some_and(|lanes| longest >= lanes as u64);
         if all <= longest * SHORT && !shows_steps {
             different.iter().try_for_each(|end| results.frame(start, *end))?;
-        } else if call.counts_values() {
-            results.distinct(start, &different)?;
+        } else if call.counts_values() || call.is_rounded_by_merges() {
+            results.growing_unmerged(start, &different)?;
         } else {
             results.growing(start, &different)?;
         }
@@ -145,8 +144,8 @@ struct Results<'a> {
     /// Of the last `groups` frames.
     states: Box<dyn States>,
     groups: usize,
-    /// They sum floats.
-    has_lanes: bool,
+    /// Where they sum floats.
+    lanes: Option<usize>,
     /// Rows that they are still to be given, and the group of each.
     at: Vec<u32>,
     of: Vec<u32>,
@@ -157,13 +156,13 @@ struct Results<'a> {
 
 impl<'a> Results<'a> {
     fn new(call: &'a Resolved, args: &'a [ArrayRef]) -> Result<Results<'a>> {
-        let (states, has_lanes) = call.create_for(Summation::Frames)?;
+        let (states, lanes) = call.create_for(Summation::Frames)?;
         Ok(Results {
             call,
             args,
             states,
             groups: 0,
-            has_lanes,
+            lanes,
             at: Vec::new(),
             of: Vec::new(),
             done: Vec::new(),
@@ -210,7 +209,7 @@ impl<'a> Results<'a> {
                 state.update(&slices(self.args, from as usize, rows), &given, 1)?;
                 from = *end;
             }
-            // To give a result may take the state apart.
+            // Results of many are made at once.
             saved.clear();
             state.save(0, &mut saved)?;
             let group = self.next()?;
@@ -222,12 +221,12 @@ impl<'a> Results<'a> {
         Ok(())
     }
 
-    /// The same of numbers of different values. Their states say them at once, but take time by their size to be saved.
-    fn distinct(&mut self, start: u32, ends: &[u32]) -> Result<()> {
+    /// The same, for which the state itself is asked each time: it takes time by its size to be saved, or a merge would round it.
+    fn growing_unmerged(&mut self, start: u32, ends: &[u32]) -> Result<()> {
         if self.groups > 0 {
             self.finish()?;
         }
-        let mut state = self.call.create()?;
+        let (mut state, _) = self.call.create_for(Summation::Frames)?;
         let (mut from, mut given) = (start, Vec::new());
         for some in ends.chunks(GROUPS) {
             let mut made = Vec::with_capacity(some.len());

@@ -83,7 +83,7 @@ impl States for Around {
             }
         }
     }
-    fn sum_by(&mut self, summation: Summation) -> bool {
+    fn sum_by(&mut self, summation: Summation) -> Option<usize> {
         self.inner.sum_by(summation)
     }
     fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
@@ -229,9 +229,10 @@ impl States for Marked {
         let fewer = self.without_null(args).map(|known| both(keep, &known));
         self.add(args, groups, fewer.as_ref().or(Some(keep)), total)
     }
-    fn sum_by(&mut self, summation: Summation) -> bool {
-        self.masks = self.inner.sum_by(summation);
-        self.masks
+    fn sum_by(&mut self, summation: Summation) -> Option<usize> {
+        let lanes = self.inner.sum_by(summation);
+        self.masks = lanes.is_some();
+        lanes
     }
     fn save(&self, group: usize, out: &mut Vec<u8>) -> Result<()> {
         out.push(u8::from(self.seen.get(group).copied().unwrap_or(false)));

@@ -40,6 +40,10 @@ impl Resolved {
         let name = self.function.base().name;
         (name.starts_with("uniq") || name == "groupBitmap") && self.result.base().is_integer()
     }
+    /// Whether a state that is merged into an empty one may give other digits than itself.
+    pub fn is_rounded_by_merges(&self) -> bool {
+        self.function.base().name == "sumKahan"
+    }
     /// Whether it takes the items of arrays, of which only the first of equal ones matters.
     pub fn skips_repeated_items(&self) -> bool {
         let Combined::With(c, inner) = &*self.function else { return false };
@@ -64,8 +68,8 @@ impl Resolved {
     pub fn create(&self) -> Result<Box<dyn States>> {
         self.function.states(&self.parameters, &self.types)
     }
-    /// Fresh states of an aggregation that adds so, as far as ClickHouse's does through these combinators; and whether that matters.
-    pub fn create_for(&self, summation: Summation) -> Result<(Box<dyn States>, bool)> {
+    /// Fresh states of an aggregation that adds so, as far as ClickHouse's does through these combinators; and their lanes, if any.
+    pub fn create_for(&self, summation: Summation) -> Result<(Box<dyn States>, Option<usize>)> {
         let (mut states, function) = (self.create()?, self.function.before(state::STATE.name));
         let reaches = match summation {
             Summation::InTurn => false,
@@ -75,8 +79,8 @@ impl Resolved {
             }
             Summation::Frames => self.function.passes_blocks(),
         };
-        let matters = reaches && !self.is_in_turn && states.sum_by(summation);
-        Ok((states, matters))
+        let lanes = if reaches && !self.is_in_turn { states.sum_by(summation) } else { None };
+        Ok((states, lanes))
     }
     /// How it finds its row among several that it is given at once.
     pub(crate) fn block_search(&self) -> Option<BlockSearch> {

@@ -4,7 +4,7 @@
 
 use super::Sort;
 use super::keys::{BATCH_ROWS, Pick};
-use crate::exec::batch_size::{BYTES, bytes_of};
+use crate::exec::batch_size::bytes_of;
 use crate::exec::held::with_own_elements;
 use crate::exec::node::Batches;
 use crate::exec::source::batch_rows;
@@ -13,7 +13,7 @@ use crate::plan::udf::to_df;
 use arrow::array::{Array, RecordBatch, RecordBatchOptions};
 use datafusion::common::{DataFusionError, Result as DfResult};
 use futures::{StreamExt, TryStreamExt, stream};
-use olly_types::batch::{concatenated_batches, fitting_rows};
+use olly_types::batch::concatenated_batches;
 use std::sync::Arc;
 
 /// Rows that are gathered at once however small `max_block_size` is.
@@ -68,20 +68,6 @@ fn rows_at(batches: &[RecordBatch], places: &[(usize, usize)]) -> DfResult<Recor
     });
     let options = RecordBatchOptions::new().with_row_count(Some(places.len()));
     Ok(RecordBatch::try_new_with_options(batches[batch].schema(), columns.collect::<Result<_, _>>()?, &options)?)
-}
-
-/// The same rows in slices of no more than `rows`, and than [`BYTES`].
-pub(super) fn sliced(input: Batches, rows: usize) -> Batches {
-    let slices = move |batch: RecordBatch| {
-        let mut end = 0;
-        stream::iter(std::iter::from_fn(move || {
-            let start = end;
-            let most = Some(rows.min(batch.num_rows() - start)).filter(|most| *most > 0)?;
-            end += fitting_rows(most, BYTES, |from, to| bytes_of(&batch, start + from, start + to));
-            Some(DfResult::<_>::Ok(batch.slice(start, end - start)))
-        }))
-    };
-    input.map_ok(slices).try_flatten().boxed()
 }
 
 /// The same rows, with batches that follow each other put together as long as they are [`SMALL`].

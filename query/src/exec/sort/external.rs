@@ -6,9 +6,10 @@
 //! Invariant: runs stand in the order in which their rows came. To write those in memory asks for no more of it, but for rows that are wider than a batch.
 
 use super::Sort;
-use super::batches::{coalesced, gathered, line_up, sliced};
+use super::batches::{coalesced, gathered, line_up};
 use super::keys::{BATCH_ROWS, Keyed, in_order};
 use super::merge::merged;
+use crate::exec::batch_size::sliced;
 use crate::exec::held::{changed, shortened, with_own_elements};
 use crate::exec::node::Batches;
 use crate::exec::own::owned;
@@ -44,7 +45,7 @@ pub(super) fn sorted(sort: &Arc<Sort>, input: Batches, context: &TaskContext) ->
     let schema = Arc::clone(&sort.schema);
     let plain = |field: &FieldRef| field.as_ref().clone().with_data_type(unpacked_type(field.data_type()));
     let plain = Arc::new(Schema::new(schema.fields().iter().map(plain).collect::<Vec<_>>()));
-    let asked = sort.env.settings.u64_or("max_bytes_before_external_sort", 0).map_err(to_df)?;
+    let asked = sort.env.settings.u64_or(sort.setting, 0).map_err(to_df)?;
     let mut sorter = Sorter {
         sort: Arc::clone(sort),
         schema: Arc::clone(&plain),
@@ -130,7 +131,7 @@ struct Sorter {
     /// Without dictionaries.
     schema: SchemaRef,
     runtime: Arc<RuntimeEnv>,
-    /// Its part of `max_bytes_before_external_sort`.
+    /// Its part of what [`Sort::setting`] says.
     most: u64,
     /// By tiers, of which the last has the earliest rows.
     spilled: Vec<Vec<Run>>,

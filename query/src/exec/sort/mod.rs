@@ -15,6 +15,7 @@ mod merge;
 pub(super) use keys::words;
 
 use super::QueryEnv;
+use super::batch_size::sliced;
 use super::guard::TARGET;
 use super::node::{Batches, Env, Operator, over_one_input};
 use super::source::batch_rows;
@@ -47,14 +48,26 @@ pub(super) struct Sort {
     keys: keys::Keys,
     /// Of the input: they share the query's memory.
     partitions: u64,
+    /// The one that says from how many bytes on it spills.
+    setting: &'static str,
     env: Arc<QueryEnv>,
 }
 
 impl Sort {
     /// For the rows of `input`.
     pub(super) fn of(input: &Operator, order: &LexOrdering, env: &Arc<QueryEnv>) -> DfResult<Arc<Sort>> {
-        let (schema, partitions) = (input.schema(), input.output_partitioning().partition_count().max(1) as u64);
-        Ok(Arc::new(Sort { keys: keys::Keys::new(order, &schema)?, schema, partitions, env: Arc::clone(env) }))
+        let partitions = input.output_partitioning().partition_count().max(1) as u64;
+        Sort::new(input.schema(), order, partitions, "max_bytes_before_external_sort", env)
+    }
+
+    pub(super) fn new(
+        schema: SchemaRef,
+        order: &LexOrdering,
+        partitions: u64,
+        setting: &'static str,
+        env: &Arc<QueryEnv>,
+    ) -> DfResult<Arc<Sort>> {
+        Ok(Arc::new(Sort { keys: keys::Keys::new(order, &schema)?, schema, partitions, setting, env: Arc::clone(env) }))
     }
 
     /// One partition's rows in order; no more than `limit`.
@@ -69,7 +82,7 @@ impl Sort {
 
     /// Sorted rows as they go up.
     fn blocks(&self, rows: Batches) -> SendableRecordBatchStream {
-        let blocks = batches::sliced(rows, batch_rows(&self.env));
+        let blocks = sliced(rows, batch_rows(&self.env));
         in_turns(Box::pin(RecordBatchStreamAdapter::new(Arc::clone(&self.schema), blocks)))
     }
 
@@ -148,7 +161,7 @@ impl ExecutionPlan for OrderExec {
             Step::Merge if sort.partitions == 1 => Ok(sort.blocks(batches::limited(rows(0)?.boxed(), self.limit))),
             Step::Merge => {
                 // Each in a task of its own, a batch ahead.
-                let started = |n| Ok(batches::sliced(spawn_buffered(rows(n)?, 1).boxed(), keys::BATCH_ROWS));
+                let started = |n| Ok(sliced(spawn_buffered(rows(n)?, 1).boxed(), keys::BATCH_ROWS));
                 let all = (0..sort.partitions as usize).map(started).collect::<DfResult<_>>()?;
                 Ok(sort.blocks(batches::coalesced(batches::limited(merge::merged(&sort, all), self.limit))))
             }
