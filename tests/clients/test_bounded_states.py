@@ -15,13 +15,13 @@ def test_quantiles_of_more_values_than_memory_holds(server, peer, x):
     assert ours == pytest.approx(exact, rel=1 / 128)
 
 
-@pytest.mark.parametrize("rows, x", [(32768, "intHash32(number)"), (500000, "intHash32(number % 4096)")])
+@pytest.mark.parametrize("rows, x", [(8192, "intHash32(number)"), (500000, "intHash32(number % 4096)")])
 def test_quantiles_of_few_values_or_few_distinct_ones_are_exact(server, peer, rows, x):
     ours = json.loads(server.query(f"SELECT quantiles{LEVELS}({x}) FROM numbers({rows})"))
     assert ours == pytest.approx(json.loads(peer.run(f"SELECT quantilesExactInclusive{LEVELS}({x}) FROM numbers({rows})", "TSV")), rel=1e-12)
 
 
-@pytest.mark.parametrize("rows", [32768, 32769, 300000])
+@pytest.mark.parametrize("rows", [8192, 8193, 300000])
 @pytest.mark.parametrize("x", [SHARE, "toDecimal128(intHash32(number), 9)", "fromUnixTimestamp64Nano(toInt64(1770000000000000000 + 999 * intHash32(number)))"])
 def test_quantiles_do_not_depend_on_order_threads_or_merges(server, rows, x):
     source = f"(SELECT number, {x} AS x FROM numbers_mt({rows}))"

@@ -127,7 +127,7 @@ def test_groups_are_spilled_by_many_threads(ours, theirs, groups, threads, mib):
 @pytest.mark.parametrize("groups", [
     "SELECT k, v, count() FROM spilling.skewed GROUP BY k, v",
     "SELECT DISTINCT v FROM spilling.skewed",
-    "SELECT k, count(), max(v) FROM spilling.skewed GROUP BY k",
+    "SELECT k, count(), arraySort(groupArray(v)) FROM spilling.skewed GROUP BY k",
     "SELECT number % 300 AS k, quantileExact(intHash64(number) / 2) FROM numbers_mt(15000000) GROUP BY k",
 ])
 def test_groups_with_wide_keys_or_states(ours, theirs, groups, threads, mib):

@@ -1,7 +1,7 @@
 //! quantile, quantiles and median, and the exact variants, which keep all values.
 //!
-//! Beyond 8,192 values ClickHouse's `quantile` keeps a random sample, which depends on their order. Ours keeps [`EXACT`] values, and
-//! of more their [`Bins`], which do not (docs/differences.md).
+//! Beyond [`EXACT`] values ClickHouse's `quantile` keeps a random sample, which depends on their order. Ours keeps their [`Bins`],
+//! which do not (docs/differences.md).
 
 use super::groups::{Group, Grouped, before_growth};
 use super::quantile_bins::{Bins, Ranked};
@@ -55,7 +55,7 @@ const A: [Aggregate; 2] = quantile!(
     "quantiles",
     &["median"],
     Interpolated,
-    "Value at a level, linear between neighbours; of more than 32,768 values an estimate."
+    "Value at a level, linear between neighbours; of more than 8,192 values an estimate."
 );
 const B: [Aggregate; 2] =
     quantile!("quantileExact", "quantilesExact", &["medianExact"], Exact, "Value at a level, one of the values.");
@@ -254,8 +254,7 @@ pub(super) fn listed_as(levels: usize, item: &Type, groups: usize, values: Array
 }
 
 /// Most values of which `quantile` is exact, and most that wait to be put into bins beyond that.
-const EXACT: usize = 32_768;
-const WAITING: usize = 8192;
+const EXACT: usize = 8192;
 
 /// Where a level lies: at a value, and how far towards which next one.
 type Spot<T> = (T, Option<(f64, T)>);
@@ -351,9 +350,9 @@ impl<T: Ranked> Values<T> {
     #[cold]
     fn make_room(&mut self, spec: &Spec) -> Result<isize> {
         let (before, n) = (self.bytes(), self.values.len());
-        if spec.kind == Kind::Interpolated && n >= if self.bins.is_some() { WAITING } else { EXACT } {
+        if spec.kind == Kind::Interpolated && n >= EXACT {
             meter::tick()?;
-            self.bins.get_or_insert_default().add(std::mem::replace(&mut self.values, Vec::with_capacity(WAITING)));
+            self.bins.get_or_insert_default().add(std::mem::replace(&mut self.values, Vec::with_capacity(EXACT)));
         } else {
             before_growth(n, n, size_of::<T>())?;
             self.values.reserve_exact(n.max(4));

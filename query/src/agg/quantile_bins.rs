@@ -13,6 +13,8 @@ use olly_types::{Code, Error, Result};
 use std::cmp::Ordering;
 
 const MOST: usize = 4096;
+/// Of the table in which bins are looked up.
+const SLOTS: usize = 4 * MOST;
 /// Without so many bits sign and exponent are left, which have [`MOST`] values.
 const MOST_CUT: u8 = 52;
 
@@ -87,6 +89,15 @@ struct Bin<T> {
     count: u64,
 }
 
+impl<T: Ranked> Bin<T> {
+    #[inline]
+    fn join(&mut self, other: Bin<T>) {
+        self.least = std::cmp::min_by(self.least, other.least, T::order);
+        self.greatest = std::cmp::max_by(self.greatest, other.greatest, T::order);
+        self.count = self.count.saturating_add(other.count);
+    }
+}
+
 /// State: the number of bits that are left out as a byte; then of each bin, ascending, its least and greatest value and its count.
 #[derive(Clone)]
 pub(super) struct Bins<T> {
@@ -102,10 +113,26 @@ impl<T> Default for Bins<T> {
 
 impl<T: Ranked> Bins<T> {
     pub(super) fn add(&mut self, mut values: Vec<T>) {
+        self.count_known(&mut values);
+        if values.is_empty() {
+            return;
+        }
         values.sort_unstable_by(T::order);
         let runs = values.chunk_by(|a, b| bits_apart(*a, *b) <= self.cut);
         self.bins.extend(runs.map(|run| Bin { least: run[0], greatest: run[run.len() - 1], count: run.len() as u64 }));
         self.collapse();
+    }
+
+    /// Takes out values whose bin is there, and is found by its last bits. That is nearly all, and spares their sort.
+    fn count_known(&mut self, values: &mut Vec<T>) {
+        let slot = |value: T| (value.float().to_bits() >> self.cut) as usize % SLOTS;
+        let mut numbers = vec![u16::MAX; SLOTS];
+        self.bins.iter().zip(0..).for_each(|(bin, number)| numbers[slot(bin.least)] = number);
+        values.retain(|&value| {
+            let bin = self.bins.get_mut(usize::from(numbers[slot(value)]));
+            let own = bin.filter(|bin| bits_apart(bin.least, value) <= self.cut);
+            own.map(|bin| bin.join(Bin { least: value, greatest: value, count: 1 })).is_none()
+        });
     }
 
     pub(super) fn merge(&mut self, state: &[u8]) -> Result<()> {
@@ -138,8 +165,7 @@ impl<T: Ranked> Bins<T> {
         self.bins.dedup_by(|next, bin| {
             let is_same = bits_apart(bin.least, next.least) <= self.cut;
             if is_same {
-                bin.greatest = std::cmp::max_by(bin.greatest, next.greatest, T::order);
-                bin.count = bin.count.saturating_add(next.count);
+                bin.join(*next);
             }
             is_same
         });

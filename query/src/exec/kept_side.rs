@@ -76,7 +76,7 @@ pub(super) async fn whole(mut input: SendableRecordBatchStream, env: Arc<QueryEn
 pub(super) type Awaited<T> = Shared<BoxFuture<'static, Result<Arc<T>, Arc<DataFusionError>>>>;
 
 /// The kept side for one more of a join's `partitions`; the first has it `read`. `waiting` has one for each partition that has not
-/// begun, so that the side's memory is free when the last has ended.
+/// begun, so that the side's memory is free when the last has ended. The partitions of an aggregation share their start so.
 pub(super) fn for_partition<T, F>(
     waiting: &Mutex<Vec<Awaited<T>>>,
     partitions: usize,

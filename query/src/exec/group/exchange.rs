@@ -10,7 +10,6 @@ use super::Stage;
 use crate::exec::held::held_bytes;
 use crate::exec::kept_side::{Awaited, for_partition};
 use crate::exec::node::{Batches, Operator};
-use crate::plan::udf::to_df;
 use arrow::array::RecordBatch;
 use datafusion::common::runtime::SpawnedTask;
 use datafusion::common::{DataFusionError, Result as DfResult};
@@ -19,7 +18,7 @@ use datafusion::physical_plan::metrics::Time;
 use datafusion::physical_plan::repartition::BatchPartitioner;
 use datafusion::physical_plan::{ExecutionPlanProperties, Partitioning};
 use futures::stream::FuturesUnordered;
-use futures::{FutureExt, StreamExt, TryFutureExt, TryStreamExt, stream};
+use futures::{StreamExt, TryFutureExt, TryStreamExt, stream};
 use olly_types::budget::{Budget, Reservation};
 use parking_lot::Mutex;
 use std::sync::Arc;
@@ -28,8 +27,8 @@ use tokio::sync::mpsc;
 /// Batches that may wait for a partition.
 const QUEUE: usize = 2;
 
-/// A slice of a batch, and the memory of the whole.
-type Dealt = (RecordBatch, Arc<Reservation>);
+/// A slice of a batch, and the memory of the whole; or why no more come.
+type Dealt = (DfResult<RecordBatch>, Option<Arc<Reservation>>);
 /// Of each partition that was not asked yet, the task that ends when it has all its groups.
 type Takers = Mutex<Vec<Option<SpawnedTask<DfResult<Batches>>>>>;
 
@@ -81,16 +80,19 @@ fn start(
     let (senders, receivers): (Vec<_>, Vec<_>) = (0..by.partition_count()).map(|_| mpsc::channel(QUEUE)).unzip();
     let dealer = |input| SpawnedTask::spawn(deal(input, by.clone(), senders.clone(), Arc::clone(&stage.env.0.memory)));
     let dealers: FuturesUnordered<_> = inputs.into_iter().map(dealer).map(ended).collect();
-    let all_dealt = dealers.try_collect::<()>().map_err(Arc::new).shared();
+    // Keeps the queues open until all is dealt. It goes, and the dealers with it, when the last partition does.
+    let dealing = Arc::new(SpawnedTask::spawn(async move {
+        let Err(error) = dealers.try_collect::<()>().await.map_err(Arc::new) else { return };
+        for sender in senders {
+            let _ = sender.send((Err(DataFusionError::Shared(Arc::clone(&error))), None)).await;
+        }
+    }));
     let taker = |receiver: mpsc::Receiver<Dealt>| {
         // The memory of a batch is kept until the next is asked for.
-        let groups = stream::unfold((receiver, None), |(mut receiver, _)| async move {
-            receiver.recv().await.map(|(batch, held)| (Ok(batch), (receiver, Some(held))))
+        let groups = stream::unfold((receiver, Arc::clone(&dealing), None), |(mut receiver, dealing, _)| async move {
+            receiver.recv().await.map(|(batch, held)| (batch, (receiver, dealing, held)))
         });
-        let failure =
-            all_dealt.clone().map_ok(|_| stream::empty()).map_err(DataFusionError::Shared).try_flatten_stream();
-        let input = stream::select(groups, failure).boxed();
-        Some(SpawnedTask::spawn(Arc::clone(stage).results(input, Arc::clone(context))))
+        Some(SpawnedTask::spawn(Arc::clone(stage).results(groups.boxed(), Arc::clone(context))))
     };
     Mutex::new(receivers.into_iter().map(taker).collect())
 }
@@ -103,11 +105,12 @@ async fn deal(
 ) -> DfResult<()> {
     let mut partitioner = BatchPartitioner::try_new(by, Time::new(), 0, 1)?;
     while let Some(batch) = input.try_next().await? {
-        let held = Arc::new(memory.reserve(batch.columns().iter().map(held_bytes).sum()).map_err(|e| to_df(e.into()))?);
+        // A batch that is refused is there all the same, and to hand it on is what makes room.
+        let held = memory.reserve(batch.columns().iter().map(held_bytes).sum()).ok().map(Arc::new);
         let parts = partitioner.partition_iter(batch)?.collect::<DfResult<Vec<_>>>()?;
         for (partition, part) in parts {
             // A partition that nobody reads any more has gone.
-            let _ = to[partition].send((part, Arc::clone(&held))).await;
+            let _ = to[partition].send((Ok(part), held.clone())).await;
         }
     }
     Ok(())
