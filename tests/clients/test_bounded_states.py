@@ -22,12 +22,17 @@ def test_quantiles_of_few_values_or_few_distinct_ones_are_exact(server, peer, ro
 
 
 @pytest.mark.parametrize("rows", [8192, 8193, 300000])
-@pytest.mark.parametrize("x", [SHARE, "toDecimal128(intHash32(number), 9)", "fromUnixTimestamp64Nano(toInt64(1770000000000000000 + 999 * intHash32(number)))"])
+@pytest.mark.parametrize("x", [SHARE, "toDecimal128(intHash32(number), 9)", "toInt64(1770000000000000000 + 999 * intHash32(number))"])
 def test_quantiles_do_not_depend_on_order_threads_or_merges(server, rows, x):
     source = f"(SELECT number, {x} AS x FROM numbers_mt({rows}))"
     ways = [f"quantiles{LEVELS}(x) FROM {source}", f"quantiles{LEVELS}(x) FROM (SELECT x FROM {source} ORDER BY x DESC)",
             *(f"quantilesMerge{LEVELS}(s) FROM (SELECT quantileState(x) AS s FROM {source} GROUP BY {key})" for key in ("number % 3", "length(toString(number))"))]
     assert len({server.query(f"SELECT {way}", max_threads=threads) for way in ways for threads in (1, 2)}) == 1
+
+
+def test_the_median_of_times_is_among_the_recent_ones_although_some_are_years_old(server, peer):
+    rest = "(toDateTime(if(number % 10 = 0, 1400000000 + number * 2100, 1700000000 + number % 600), 'UTC')) FROM numbers(150001)"
+    assert server.query(f"SELECT median{rest}") == peer.run(f"SELECT medianExact{rest}", "TSV")
 
 
 def test_weighted_quantiles_keep_each_value_once(server, peer):

@@ -55,7 +55,7 @@ const A: [Aggregate; 2] = quantile!(
     "quantiles",
     &["median"],
     Interpolated,
-    "Value at a level, linear between neighbours; of more than 8,192 values an estimate."
+    "Value at a level, linear between neighbours; of more than 8,192 numbers an estimate."
 );
 const B: [Aggregate; 2] =
     quantile!("quantileExact", "quantilesExact", &["medianExact"], Exact, "Value at a level, one of the values.");
@@ -112,6 +112,13 @@ struct Spec {
     levels: Vec<f64>,
     ty: Type,
     result: Type,
+}
+
+impl Spec {
+    /// Not of times: bins are as wide as a share of their values, which of the seconds since 1970 may be days.
+    fn may_estimate(&self) -> bool {
+        self.kind == Kind::Interpolated && !self.ty.is_temporal()
+    }
 }
 
 fn value_type(ty: &Type, kind: Kind, name: &str) -> Result<Type> {
@@ -350,7 +357,7 @@ impl<T: Ranked> Values<T> {
     #[cold]
     fn make_room(&mut self, spec: &Spec) -> Result<isize> {
         let (before, n) = (self.bytes(), self.values.len());
-        if spec.kind == Kind::Interpolated && n >= EXACT {
+        if spec.may_estimate() && n >= EXACT {
             meter::tick()?;
             self.bins.get_or_insert_default().add(std::mem::replace(&mut self.values, Vec::with_capacity(EXACT)));
         } else {
@@ -402,7 +409,7 @@ impl<T: Kept> Group for Values<T> {
     }
     fn merge(&mut self, spec: &Spec, state: &[u8]) -> Result<isize> {
         let before = self.bytes();
-        if spec.kind == Kind::Interpolated && state.len() % 2 == 1 {
+        if spec.may_estimate() && state.len() % 2 == 1 {
             let mut bins = self.bins.take().unwrap_or_default();
             bins.merge(state)?;
             self.bins = Some(bins);
