@@ -65,7 +65,7 @@ def test_queries(suite):
 
 def test_queries_by_the_plans_of_large_tables(corpus_client, peer):
     sql = "EXPLAIN PIPELINE SELECT DISTINCT toString(number) FROM (SELECT number FROM numbers(9) UNION ALL SELECT 1)"
-    assert "Repartition" in corpus_client.query(sql, **AS_LARGE) and "Repartition" not in corpus_client.query(sql)
+    assert "States of groups" in corpus_client.query(sql, **AS_LARGE) and "States of groups" not in corpus_client.query(sql)
     suite = suite_of(corpus_client, peer, AS_LARGE)
     for chunk in range(AS_OF_LARGE // conform.CHUNK):
         suite.queries(chunk)
