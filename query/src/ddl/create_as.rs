@@ -186,7 +186,7 @@ pub(super) fn of_function(
         uuid: super::uuids::new_uuid(env, c.uuid.as_deref())?,
         database: database.into(),
         engine,
-        view: Some(Box::new(ViewDef { query, target, ..ViewDef::default() })),
+        view: Some(Box::new(ViewDef { query, target, edition: Some(ViewDef::EDITION), ..ViewDef::default() })),
         comment: text_of(&c.comment),
         ..TableSchema::plain(TableId(0), &c.name.name.value, columns)
     })

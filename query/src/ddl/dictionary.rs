@@ -119,7 +119,7 @@ pub(super) fn create(env: &Arc<QueryEnv>, d: &ast::CreateDictionary) -> Result<O
         database: database.as_str().into(),
         engine: Engine::Dictionary,
         engine_arguments: Some(super::text::kept(format_statement(&statement(made), false))?),
-        view: Some(Box::new(ViewDef { query, ..ViewDef::default() })),
+        view: Some(Box::new(ViewDef { query, edition: Some(ViewDef::EDITION), ..ViewDef::default() })),
         comment,
         ..TableSchema::plain(TableId(0), name, columns)
     };
