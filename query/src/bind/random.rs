@@ -4,7 +4,6 @@
 use super::join::extended;
 use super::{Binder, Scope};
 use crate::expr::{Expr, ExprKind, certain_arguments, may_fail};
-use crate::func::Family;
 use crate::plan::{Col, ColId, Plan};
 use std::collections::{BTreeMap, HashMap};
 
@@ -78,7 +77,7 @@ impl Binder<'_> {
         for _ in 0..MOST_NESTED {
             let mut draws = Draws { late, all: BTreeMap::new() };
             for (i, e) in exprs.iter().enumerate() {
-                draws.note(e, i >= certain, false);
+                draws.note(e, i >= certain);
             }
             let (mut ids, mut made) = (HashMap::new(), Vec::new());
             for (key, (uses, call)) in draws.all {
@@ -124,24 +123,20 @@ struct Draws<'a> {
 
 impl Draws<'_> {
     /// `guarded`: a condition keeps the expression from some rows.
-    fn note(&mut self, e: &Expr, guarded: bool, in_lambda: bool) -> Chance {
-        let in_lambda = in_lambda || matches!(e.kind, ExprKind::Lambda { .. });
+    fn note(&mut self, e: &Expr, guarded: bool) -> Chance {
         let (certain, mut inside) = (certain_arguments(e), Chance::Nothing);
         for (i, own) in e.children().iter().enumerate() {
-            inside = inside.max(self.note(own, guarded || i >= certain, in_lambda));
+            inside = inside.max(self.note(own, guarded || i >= certain));
         }
         let ExprKind::Call { function, args } = &e.kind else { return inside };
-        let is_random =
-            !function.deterministic && matches!(function.family, Family::Random | Family::Uuid | Family::Array);
-        if inside == Chance::Free || inside == Chance::Nothing && !is_random {
+        if inside == Chance::Free || inside == Chance::Nothing && !function.is_random() {
             return inside;
         }
         if e.reads_parameters(0) || e.columns().iter().any(|id| self.late.contains(id)) {
             return Chance::Enclosed;
         }
         let (uses, call) = self.all.entry(e.key()).or_default();
-        // The elements of a row have one value, as several places have.
-        *uses += if in_lambda { 2 } else { 1 };
+        *uses += 1;
         // `randomString(n)` fails for some values; `rand(n)` does not look at them.
         if guarded && args.iter().any(|arg| may_fail(arg) || !function.takes_any_value && arg.as_literal().is_none()) {
             return Chance::Enclosed;

@@ -1,6 +1,6 @@
 //! Evaluation of typed expressions, with ClickHouse's default treatment of NULL and LowCardinality around each call.
 
-use super::hoist::hoisted;
+use super::hoist::{drawn, hoisted};
 use super::metered::array_of;
 use super::{Expr, ExprKind, LambdaFn, meter, metered};
 use crate::exec::held::{has_other_elements, held_bytes, with_own_elements};
@@ -64,10 +64,14 @@ pub(super) fn eval_in(
         ExprKind::Lambda { parameters: types, body } => {
             // Among the elements of arrays a row has other neighbours.
             let ahead = body.depends_on_order().then(|| hoisted(body, |e, _| e.is_of_order(), columns, rows, context));
-            let (body, columns) = match ahead.unwrap_or(Ok(None))? {
+            let (mut body, mut columns) = match ahead.unwrap_or(Ok(None))? {
                 Some((rest, all)) => (Arc::new(rest), Arc::<[Column]>::from(all)),
                 None => (Arc::clone(body), Arc::<[Column]>::from(columns)),
             };
+            if body.has_random() {
+                let (rest, all) = drawn(&body, &super::short::Place { columns: &columns, parameters, rows, context })?;
+                (body, columns) = (Arc::new(rest), Arc::<[Column]>::from(all));
+            }
             Ok(Column::Lambda(LambdaFn {
                 parameters: types.clone(),
                 result: expr.ty.clone(),

@@ -1,9 +1,11 @@
 //! Calls inside of a lambda or a branch that are computed ahead of it, once for each row.
 
 use super::eval::{eval_in, hold};
+use super::short::Place;
 use super::{Expr, ExprKind};
 use crate::func::{Column, EvalContext};
 use olly_types::Result;
+use std::ops::Range;
 
 /// The expression with further columns in the places of the calls that read no lambda's parameter and are `wanted`, and all its
 /// columns. None where it has no such call. `wanted` is also told whether a call is only asked for an element: `f(a)[i]`.
@@ -31,4 +33,36 @@ pub(super) fn hoisted(
         Some(Expr::column(place, e.ty.clone()))
     });
     failure.map_or(Ok((all.len() > columns.len()).then_some((rest, all))), Err)
+}
+
+/// The body of a lambda with further columns for the random calls that read none of its parameters, and all its columns. As in
+/// ClickHouse the elements of a row have one value of these.
+pub(super) fn drawn(body: &Expr, place: &Place<'_>) -> Result<(Expr, Vec<Column>)> {
+    let mut made = Vec::new();
+    let rest = without_draws(body, 1, place, &mut made);
+    Ok((rest, place.columns.iter().cloned().map(Ok).chain(made).collect::<Result<Vec<Column>>>()?))
+}
+
+/// `lambdas`: how many are around the expression, up to the one that stands at `place`.
+fn without_draws(e: &Expr, lambdas: usize, place: &Place<'_>, made: &mut Vec<Result<Column>>) -> Expr {
+    if !e.is_random() || reads(e, 0..lambdas) {
+        let lambdas = lambdas + usize::from(matches!(e.kind, ExprKind::Lambda { .. }));
+        return e.with_children(&mut |_, own| without_draws(own, lambdas, place, made));
+    }
+    // Parameters further out are found by their distance.
+    let mut parameters = place.parameters.to_vec();
+    parameters.resize(place.parameters.len() + lambdas, Vec::new());
+    let column = Expr::column(place.columns.len() + made.len(), e.ty.clone());
+    let values = eval_in(e, place.columns, &parameters, place.rows, place.context);
+    made.push(values.and_then(|values| hold(&values).map(|()| values)));
+    column
+}
+
+/// Whether it reads a parameter of the lambdas that are so far out.
+fn reads(e: &Expr, depths: Range<usize>) -> bool {
+    match &e.kind {
+        ExprKind::Parameter { depth, .. } => depths.contains(depth),
+        ExprKind::Lambda { body, .. } => reads(body, depths.start + 1..depths.end + 1),
+        _ => e.children().iter().any(|own| reads(own, depths.clone())),
+    }
 }

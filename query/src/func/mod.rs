@@ -479,6 +479,13 @@ pub struct Function {
     pub lambda_parameters: Option<fn(&[Type]) -> Result<Vec<Type>>>,
 }
 
+impl Function {
+    /// Whether it draws its values by chance.
+    pub fn is_random(&self) -> bool {
+        !self.deterministic && matches!(self.family, Family::Random | Family::Uuid | Family::Array)
+    }
+}
+
 /// Usual values of a declaration, for `Function { name: …, ..FUNCTION }`.
 pub const FUNCTION: Function = Function {
     name: "",
