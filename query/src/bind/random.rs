@@ -2,15 +2,45 @@
 //! that count rows.
 
 use super::join::extended;
-use super::{Binder, Scope};
+use super::subquery::words;
+use super::{Binder, Scope, SourceColumn, Target};
 use crate::expr::{Expr, ExprKind, certain_arguments, may_fail};
+use crate::func::{Function, registry};
 use crate::plan::{Col, ColId, Plan};
+use olly_types::Result;
+use olly_types::error::tried;
 use std::collections::{BTreeMap, HashMap};
 
 /// Random calls in the arguments of each other that are shared: each takes a step of the plan.
 const MOST_NESTED: usize = 4;
 
 impl Binder<'_> {
+    /// The rows of a table that is joined, with its random ALIAS columns. These are drawn as the rows are read: a join that repeats a row
+    /// repeats them, and they are not the equal calls of another table.
+    pub(super) fn with_random_columns(&self, plan: Plan, table: usize, s: &mut Scope<'_>) -> Result<Plan> {
+        let is_random = |word: &String| registry::find(word).is_some_and(Function::is_random);
+        let names_one = |c: &SourceColumn| match &c.target {
+            Target::Alias(text) => words(text).is_some_and(|all| all.iter().any(is_random)),
+            _ => false,
+        };
+        // Most tables have none, and their ALIAS columns are bound only for who names them.
+        let Some(source) = s.sources.get(table).filter(|own| own.columns.iter().any(names_one)) else {
+            return Ok(plan);
+        };
+        let aliases = source.columns.iter().enumerate().filter(|(_, c)| matches!(c.target, Target::Alias(_)));
+        let aliases: Vec<usize> = aliases.map(|(place, _)| place).collect();
+        let mut exprs: Vec<(Col, Expr)> = Vec::new();
+        for place in aliases {
+            if let Some(e) = tried(self.source_column(s, table, place))?.filter(Expr::has_random) {
+                let column = Col { id: self.fresh(), ty: e.ty.clone() };
+                s.change(table, place, column.expr());
+                exprs.push((column, e));
+            }
+        }
+        let plan = self.share_random(plan, exprs.iter_mut().map(|(_, e)| e).collect(), Vec::new(), &[]);
+        Ok(extended(plan, exprs))
+    }
+
     /// The plan with what these expressions ask of chance or of the rows around: it is computed before calls of arrayJoin
     /// repeat the rows, where it needs none of the columns that are made `late`.
     pub(super) fn before_arrays(&self, plan: Plan, exprs: Vec<&mut Expr>, late: &[ColId], s: &Scope<'_>) -> Plan {
