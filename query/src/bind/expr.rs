@@ -243,7 +243,9 @@ impl<'a> Binder<'a> {
             && a.as_literal().is_none()
         {
             // The argument only tells one call from another, and so does its text.
-            *a = Expr::literal(Value::bytes(format!("column {}", crate::sql::column_name(written))), Type::String);
+            let is_coded = matches!(a.ty, Type::LowCardinality(_));
+            let ty = if is_coded { Type::low_cardinality(Type::String) } else { Type::String };
+            *a = Expr::literal(Value::bytes(format!("column {}", crate::sql::column_name(written))), ty);
         }
         if let Some(e) = self.without_idle_joins(function.name, &args, first, s)? {
             return Ok(e);
