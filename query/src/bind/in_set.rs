@@ -10,7 +10,7 @@ use super::tuple_or_null::{is_tuple_or_null, null_where_missing};
 use super::{Binder, Scope};
 use crate::expr::{Expr, ExprKind, SharedSet, ValueSet};
 use crate::sql::ast;
-pub(super) use asked::Members;
+pub(super) use asked::{Asked, Members};
 use kinds::{array_depth, counts_by_number, is_numeric, is_time, loses_ticks};
 use olly_types::error::tried;
 use olly_types::value::value_at;

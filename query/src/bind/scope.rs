@@ -1,10 +1,10 @@
 //! What the binder knows while it is in one SELECT.
 
 use super::grouping::Grouped;
-use super::in_set::Members;
+use super::in_set::{Asked, Members};
 use super::secrets::Secrets;
 use super::{Clause, Outer, Source, Target, array_join, correlated, join, lambda, window};
-use crate::expr::{Expr, SharedSet};
+use crate::expr::Expr;
 use crate::plan::{AggCall, ColId};
 use crate::sql::ast;
 use olly_types::Type;
@@ -53,7 +53,7 @@ pub(crate) struct Scope<'q> {
     /// Queries of EXISTS that were bound, each with its answer.
     pub exists: Vec<(*const ast::Query, bool)>,
     /// Sets of the queries behind IN, by what these mean and how they are asked (see `in_set/asked.rs`).
-    pub members: HashMap<(u128, String, Members), Option<SharedSet>>,
+    pub members: HashMap<(u128, Members), Vec<Asked>>,
     /// Matchers (`*`) that were arguments, each with the names of its columns.
     pub matched: Vec<(*const ast::Expr, Vec<String>)>,
     /// Calls of `if` that one of their branches stands for, by its place.

@@ -4,7 +4,7 @@
 
 use super::correlated::Subquery;
 use super::identifier::is_standard;
-use super::lambda::lambda_of;
+use super::lambda::{Let, lambda_of};
 use super::recursive::reads_no_step;
 use super::{Binder, Outer, Scope};
 use crate::expr::Expr;
@@ -164,6 +164,12 @@ impl Binder<'_> {
         if !self.around.borrow().is_empty() {
             return None;
         }
+        self.meaning_beside(q, outer, &[])
+    }
+
+    /// The same among the subqueries of one SELECT, which all have the same queries around them. `lets`: the calls of functions that it
+    /// stands in, whose constant arguments it may read.
+    pub(super) fn meaning_beside(&self, q: &ast::Query, outer: &Outer<'_>, lets: &[Let]) -> Option<u128> {
         let mut texts = vec![format_query(q, false)];
         let (mut seen, mut ctes, mut next) = (BTreeSet::new(), Vec::new(), 0);
         while let Some(text) = texts.get(next) {
@@ -190,7 +196,9 @@ impl Binder<'_> {
         let settings: Vec<_> = settings.changed().collect();
         let given: Option<BTreeMap<_, _>> = given.as_ref().map(|values| values.iter().collect());
         let open: Vec<&String> = borrowed.iter().map(|(_, name)| name).filter(|name| seen.contains(*name)).collect();
-        let all = (texts, ctes, settings, given, open, self.shard.get(), self.indirect.get());
+        let arguments = lets.iter().flat_map(|call| &call.values).filter(|(name, _)| seen.contains(name));
+        let arguments: Vec<_> = arguments.map(|(name, e)| (name, e.as_literal().map(|_| e.key()))).collect();
+        let all = (texts, ctes, settings, given, open, arguments, self.shard.get(), self.indirect.get());
         Some(content_hash(format!("{all:?}").as_bytes()))
     }
 

@@ -1,6 +1,6 @@
 //! IN a subquery or a table.
 //!
-//! Invariant: a SELECT asks a query once for left sides of one type, however often it names or writes it. So all of them have the same
+//! Invariant: a SELECT asks a query once for all left sides that need its rows in the same types, however often it names or writes it. So they have the same
 //! members, also where these are random, or the first of rows that tie.
 
 use super::kinds::{array_depth, is_numeric, is_time, is_whole, numbers_differ, same_moments};
@@ -21,6 +21,20 @@ pub(crate) enum Members {
     Table,
     /// A table of engine Set.
     Set,
+}
+
+/// A set that was made of a query.
+pub(crate) struct Asked {
+    /// The types of the query's columns.
+    given: Vec<Type>,
+    /// Those of the left side, where what stands for NULL depends on them.
+    apart: Vec<Type>,
+    set: SharedSet,
+}
+
+/// Whether it gives other rows each time that it is asked.
+fn is_random(bound: &Bound) -> bool {
+    bound.plan.any_expr(&mut |e| e.has_random() || e.call("__random").is_some())
 }
 
 impl Binder<'_> {
@@ -62,22 +76,27 @@ impl Binder<'_> {
         s: &mut Scope<'_>,
     ) -> Result<Expr> {
         let is_set = of == Members::Set;
-        // What nobody runs has no members, and the arguments of a function are not in its text.
-        let is_kept = !self.is_idle.get() && s.lets.is_empty();
-        let meaning = if is_kept { self.meaning(query, &subquery_outer(s)) } else { None };
-        let Some(meaning) = meaning else { return self.set_of_query(left, bound, negated, is_set, &mut None) };
-        let known = s.members.entry((meaning, left.ty.to_string(), of)).or_default();
-        self.set_of_query(left, bound, negated, is_set, known)
+        // What nobody runs has no members.
+        let meaning = if self.is_idle.get() { None } else { self.meaning_beside(query, &subquery_outer(s), &s.lets) };
+        let Some(meaning) = meaning else { return self.set_of_query(left, bound, negated, is_set, &mut Vec::new()) };
+        let known = s.members.entry((meaning, of)).or_default();
+        let before = known.len();
+        let must_be_known = before > 0 && !s.is_stored && is_random(&bound);
+        let found = self.set_of_query(left, bound, negated, is_set, known)?;
+        if must_be_known && known.len() > before {
+            return Err(Error::unsupported("a random subquery behind several IN that need it in different types"));
+        }
+        Ok(found)
     }
 
-    /// `is_set`: the members are those of a table of engine Set, in whose tuples NULL is a value. `known`: the set, once it is made.
+    /// `is_set`: the members are those of a table of engine Set, in whose tuples NULL is a value. `known`: the sets that are made of it.
     fn set_of_query(
         &self,
         left: Expr,
         mut bound: Bound,
         negated: bool,
         is_set: bool,
-        known: &mut Option<SharedSet>,
+        known: &mut Vec<Asked>,
     ) -> Result<Expr> {
         // The members of `IN (SELECT groupArray(…))` are the elements.
         if let [only] = bound.columns.as_mut_slice()
@@ -105,10 +124,14 @@ impl Binder<'_> {
         }
         let dictionary = bound.columns.len() == 1 && matches!(left.ty, Type::LowCardinality(_));
         let mut positions = self.positions(left, bound.columns.len())?;
+        let mut apart = Vec::new();
         if self.null_is_value()? || (is_set && positions.len() > 1) {
+            if positions.iter().any(|e| e.ty.is_nullable()) {
+                apart.extend(positions.iter().map(|e| set_type(&e.ty)));
+            }
             (positions, bound) = self.nulls_apart(positions, bound)?;
         }
-        let found = self.subquery_set(bound, positions, negated, is_set, known)?;
+        let found = self.subquery_set(bound, positions, apart, negated, is_set, known)?;
         if dictionary && !matches!(found.ty, Type::LowCardinality(_)) {
             let ty = Type::low_cardinality(found.ty.clone());
             return coerce(found, &ty, &self.env.context);
@@ -120,9 +143,10 @@ impl Binder<'_> {
         &self,
         bound: Bound,
         positions: Vec<Expr>,
+        apart: Vec<Type>,
         negated: bool,
         is_set: bool,
-        known: &mut Option<SharedSet>,
+        known: &mut Vec<Asked>,
     ) -> Result<Expr> {
         if matches!(positions.as_slice(), [only] if set_type(&only.ty) == Type::Nothing) {
             return Ok(Expr::literal(Value::Null, Type::nullable(Type::Nothing)));
@@ -178,11 +202,15 @@ impl Binder<'_> {
             }
             args.push(p.clone());
         }
-        let set = match known.take().filter(|set| set.types == want) {
+        let same = known.iter().find(|own| own.given == types && own.apart == apart && own.set.types == want);
+        let set = match same.map(|own| Arc::clone(&own.set)) {
             Some(set) => set,
-            None => self.members_of(bound, &types, &want, is_set)?,
+            None => {
+                let set = self.members_of(bound, &types, &want, is_set)?;
+                known.push(Asked { given: types, apart, set: Arc::clone(&set) });
+                set
+            }
         };
-        *known = Some(Arc::clone(&set));
         let found = self.in_expr(args, set, negated)?;
         let ([left], true) = (positions.as_slice(), converted) else { return Ok(found) };
         let call = |name: &str, args| call_named(name, args, &self.env.context);
