@@ -447,7 +447,11 @@ impl<'a> Binder<'a> {
             return Err(Error::unsupported("arrayJoin inside of an aggregate function here"));
         }
         let mut given = Vec::new();
-        self.argument(arg, s, &mut given)?;
+        // The array repeats the rows also from a branch that is not taken, so it needs its own texts.
+        let is_untaken = std::mem::take(&mut s.is_untaken);
+        let bound = self.argument(arg, s, &mut given);
+        s.is_untaken = is_untaken;
+        bound?;
         let [array] = <[Expr; 1]>::try_from(given).map_err(|_| not_one())?;
         if array.reads_parameters(0) {
             return Err(Error::new(Code::BadArguments, "Expression in arrayJoin cannot depend on lambda argument"));

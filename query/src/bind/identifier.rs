@@ -314,7 +314,7 @@ impl Binder<'_> {
         let bound = self.expr(e, s);
         s.resolving.pop();
         let bound = bound?;
-        if cacheable {
+        if cacheable && !s.is_untaken {
             s.cache.insert(name.to_string(), bound.clone());
         }
         Ok(bound)

@@ -65,10 +65,9 @@ impl Binder<'_> {
         if s.is_untaken || s.is_earlier || s.list.is_empty() {
             return Ok(None);
         }
-        let (cache, joined) = (s.cache.clone(), s.joined.len());
+        let cache = s.cache.clone();
         s.is_untaken = true;
-        // An arrayJoin would repeat the rows by an array that is made of other texts.
-        let bound = s.attempt(|s| self.expr(written, s).map(|e| (s.joined.len() == joined).then_some(e)));
+        let bound = s.attempt(|s| self.expr(written, s).map(Some));
         // Who else names its aliases means their values.
         (s.is_untaken, s.cache) = (false, cache);
         bound
