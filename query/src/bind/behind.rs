@@ -495,7 +495,7 @@ fn query_with_columns<'c>(view: &TableSchema, more: impl Iterator<Item = &'c Col
     Ok(query)
 }
 
-pub(super) fn view_query_with(text: &str, options: ParseOptions<'_>) -> Result<ast::Query> {
+pub(crate) fn view_query_with(text: &str, options: ParseOptions<'_>) -> Result<ast::Query> {
     let parsed = parse_statement(text.as_bytes(), options)
         .map_err(|e| Error::new(e.error_code(), format!("the query of a view: {e}")))?;
     match parsed.kind {

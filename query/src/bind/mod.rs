@@ -98,8 +98,8 @@ use std::rc::Rc;
 use std::sync::Arc;
 use work::Work;
 
-pub(crate) use behind::query_of;
 pub use behind::view_query;
+pub(crate) use behind::{query_of, view_query_with};
 pub use call::{call, call_named, cast, coerce, element, elements};
 pub(crate) use case::distinct_elements;
 pub(crate) use created::as_written_now;

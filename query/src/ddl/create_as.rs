@@ -7,7 +7,8 @@ use crate::bind::TABLE_FUNCTIONS;
 use crate::bind::table::{find_table, system_schema};
 use crate::engine::execute::with_binder;
 use crate::exec::QueryEnv;
-use crate::sql::ast;
+use crate::sql::rewrite::{each_part, map_set_operators};
+use crate::sql::{ParseOptions, ast};
 use olly_types::error::tried;
 use olly_types::schema::{ColumnDef, Engine, TableSchema, ViewDef};
 use olly_types::{Code, Error, Result, TableId};
@@ -87,7 +88,9 @@ pub(super) fn copied(env: &Arc<QueryEnv>, c: &ast::CreateTable, other: &TableSch
 
 /// The columns of a table function: those of `*`, and all as they were declared. `query` reads all of it.
 fn described(env: &Arc<QueryEnv>, f: &ast::FunctionCall, query: &str) -> Result<(Vec<ColumnDef>, Vec<ColumnDef>)> {
-    let bound = with_binder(env, |b| b.query(&crate::bind::view_query(query)?, &Rc::default()))?;
+    let options = ParseOptions { earlier: false, ..ParseOptions::stored() };
+    let query = crate::bind::view_query_with(query, options)?;
+    let bound = with_binder(env, |b| b.query(&query, &Rc::default()))?;
     let columns = bound.columns.iter().zip(1..);
     let given: Vec<_> = columns.map(|(o, id)| ColumnDef::plain(id, &o.name, o.ty.in_session_zone())).collect();
     let declared = with_binder(env, |b| b.declared_columns(f, &given))?;
@@ -171,7 +174,14 @@ pub(super) fn of_function(
         let table = written.and_then(|t| env.shared.catalog.table(&t.database?.value, &t.name.value));
         target = table.map(|t| t.table_ref());
     }
-    let text = crate::sql::display::format_expr(&ast::Expr::bare(ast::ExprKind::Function(Box::new(call))));
+    let mut call = ast::Expr::bare(ast::ExprKind::Function(Box::new(call)));
+    // Set operators mean the same to every reader.
+    each_part(&mut call, &mut |e| {
+        if let ast::ExprKind::Subquery(q) = &mut e.kind {
+            map_set_operators(q, &|op| crate::bind::with_mode(op, &env.settings));
+        }
+    });
+    let text = crate::sql::display::format_expr(&call);
     let query = format!("{}{text}", super::text::OF_FUNCTION);
     let columns = columns_of_call(env, f, &query)?;
     super::columns::check(&columns)?;
