@@ -70,7 +70,8 @@ pub const SIMPLE_STATE: Combinator = Combinator {
         simple(&name)?;
         Ok(Type::SimpleAggregateFunction(
             StateOf::new(&name, parameters, &[]).call(),
-            Arc::new(result.unnamed().clone()),
+            // ClickHouse makes the type of its name, which does not tell the server's zone from the session's.
+            Arc::new(result.unnamed().in_session_zone()),
         ))
     },
     create: |inner, parameters, types| inner.states(parameters, types),
