@@ -43,6 +43,6 @@ pub(super) fn spread(name: &str, args: &[Expr], context: &EvalContext) -> Result
 fn mapped(array: &Expr, item: &Type, context: &EvalContext, body: impl FnOnce(Expr) -> Result<Expr>) -> Result<Expr> {
     let body = body(Expr { kind: ExprKind::Parameter { depth: 0, index: 0 }, ty: item.clone() })?;
     let ty = body.ty.clone();
-    let lambda = Expr { kind: ExprKind::Lambda { parameters: vec![item.clone()], body: Arc::new(body) }, ty };
+    let lambda = Expr { kind: ExprKind::Lambda { parameters: vec![item.clone()], body: Arc::new(body), names: 0 }, ty };
     call_named("arrayMap", vec![lambda, array.clone()], context)
 }

@@ -264,7 +264,7 @@ impl Binder<'_> {
         let context = &self.env.context;
         let body = body(Expr { kind: ExprKind::Parameter { depth: 0, index: 0 }, ty: item.clone() })?;
         let ty = body.ty.clone();
-        let lambda = Expr { kind: ExprKind::Lambda { parameters: vec![item], body: Arc::new(body) }, ty };
+        let lambda = Expr { kind: ExprKind::Lambda { parameters: vec![item], body: Arc::new(body), names: 0 }, ty };
         call_named("arrayMap", vec![lambda, e], context)
     }
 }

@@ -458,19 +458,21 @@ impl<'a> Binder<'a> {
         }
         let is_constant = array.as_literal().is_some() && matches!(array.ty, Type::Array(_));
         let origin = if is_constant { s.origin(arg) } else { None };
-        let same = self.as_optimized(&array, s)?.key();
-        let key = format!("{same}{}", origin.unwrap_or_default());
+        let same = self.as_optimized(&array, s)?;
+        let mut key = format!("{}{}", same.key(), origin.unwrap_or_default());
+        // To ClickHouse lambdas differ by the names of their parameters too.
+        same.visit(&mut |e| {
+            if let ExprKind::Lambda { names, .. } = &e.kind {
+                key.push_str(&format!(" {names}"));
+            }
+        });
         let array = as_array(array, "Function arrayJoin", &self.env.context)?;
-        // Lambdas that come by way of a function are not seen: two arrays differ only if each has a name that the other lacks.
-        let names = s.lambda_parameters(arg);
-        let agrees = |id: &ColId| s.joined_by.get(id).is_none_or(|own| own.is_subset(&names) || names.is_subset(own));
-        if let Some((id, _, ty)) = s.joined.iter().find(|(id, k, _)| *k == key && agrees(id)) {
+        if let Some((id, _, ty)) = s.joined.iter().find(|(_, k, _)| *k == key) {
             return Ok(Expr::column(*id, ty.clone()));
         }
         self.count_step(s.joined.len())?;
         let (id, item) = (self.fresh(), item_type(&array.ty));
         s.joined.push((id, key.clone(), item.clone()));
-        s.joined_by.insert(id, names);
         s.pending.push((id, key, array));
         Ok(Expr::column(id, item))
     }

@@ -7,6 +7,7 @@ use super::star::Item;
 use super::{Binder, Scope};
 use crate::expr::{Expr, ExprKind};
 use crate::sql::{Namer, ast, column_name_with};
+use olly_types::cityhash::city_hash_64;
 use olly_types::{Code, Error, Result, Type};
 use std::sync::Arc;
 
@@ -72,6 +73,13 @@ pub(super) fn calling(name: &ast::Ident, parameters: &Option<Vec<ast::Expr>>) ->
         )
     };
     ast::Lambda { params: vec![column], body: ast::Expr::bare(ast::ExprKind::Function(Box::new(call))), as_call: None }
+}
+
+/// A lambda that gets arguments of these types, with its bound body.
+fn with_body(l: &ast::Lambda, parameters: Vec<Type>, body: Expr) -> Expr {
+    let names: Vec<&str> = l.params.iter().map(|p| p.value.as_str()).collect();
+    let (names, ty) = (city_hash_64(format!("{names:?}").as_bytes()), body.ty.clone());
+    Expr { kind: ExprKind::Lambda { parameters, body: Arc::new(body), names }, ty }
 }
 
 /// Names of a lambda's body with the name of its argument in the parameter's place.
@@ -154,9 +162,7 @@ impl Binder<'_> {
         s.lambdas.push(l.params.iter().map(|p| p.value.clone()).zip(types.iter().cloned()).collect());
         let body = self.body(l, s);
         s.lambdas.pop();
-        let body = body?;
-        let ty = body.ty.clone();
-        Ok(Expr { kind: ExprKind::Lambda { parameters: types, body: Arc::new(body) }, ty })
+        Ok(with_body(l, types, body?))
     }
 
     /// A lambda whose parameters are the parts of each tuple.
@@ -185,9 +191,7 @@ impl Binder<'_> {
         let body = self.body(l, s);
         s.lets.pop();
         s.lambdas.pop();
-        let body = body?;
-        let ty = body.ty.clone();
-        Ok(Expr { kind: ExprKind::Lambda { parameters: types, body: Arc::new(body) }, ty })
+        Ok(with_body(l, types, body?))
     }
 
     /// The body of a lambda, whose own aliases it alone sees.

@@ -13,9 +13,8 @@ use crate::expr::{Expr, ExprKind};
 use crate::func::internal::OF_ALIAS;
 use crate::sql::ast;
 use crate::sql::display::format_query;
-use crate::sql::walk::for_each_child;
 use olly_types::{Type, Value};
-use std::collections::{BTreeSet, HashSet};
+use std::collections::HashSet;
 
 /// Whether a clause of the SELECT asks for marks.
 pub(super) fn are_needed(sel: &ast::Select) -> bool {
@@ -65,25 +64,6 @@ impl Scope<'_> {
                 None => return self.has_alias_column(name).then(|| name.to_string()),
             }
         }
-    }
-
-    /// The names of the parameters of the lambdas in an array of `arrayJoin` and its aliases. They tell it from an equal one too.
-    pub(super) fn lambda_parameters(&self, written: &ast::Expr) -> BTreeSet<String> {
-        let (mut open, mut seen) = (vec![written], HashSet::new());
-        let mut found: BTreeSet<String> = BTreeSet::new();
-        while let Some(e) = open.pop() {
-            match &e.kind {
-                ast::ExprKind::Lambda(l) => found.extend(l.params.iter().map(|p| p.value.clone())),
-                ast::ExprKind::Identifier(parts) => {
-                    let name = parts.first().map(|first| first.value.as_str());
-                    let name = name.filter(|name| !found.contains(*name) && !self.is_open(name) && seen.insert(*name));
-                    open.extend(name.and_then(|name| alias(name, self)));
-                }
-                _ => {}
-            }
-            for_each_child(e, &mut |child| open.push(child));
-        }
-        found
     }
 
     /// What a name of USING means, with the mark of the column that it stands for.

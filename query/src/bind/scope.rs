@@ -8,7 +8,7 @@ use crate::expr::Expr;
 use crate::plan::{AggCall, ColId};
 use crate::sql::ast;
 use olly_types::Type;
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::{HashMap, HashSet};
 use std::rc::Rc;
 
 /// Names while a SELECT's expressions are bound.
@@ -100,8 +100,6 @@ pub(crate) struct Scope<'q> {
     pub attached: Vec<correlated::Attached>,
     /// All arrayJoin calls seen.
     pub joined: Vec<(ColId, String, Type)>,
-    /// By their columns, the [`Scope::lambda_parameters`] of their arrays.
-    pub joined_by: HashMap<ColId, BTreeSet<String>>,
     /// What ARRAY JOIN has joined so far.
     pub items: Vec<array_join::Item>,
     pub lambdas: Vec<Vec<(String, Type)>>,
@@ -177,7 +175,6 @@ impl<'q> Scope<'q> {
             pending: Vec::new(),
             attached: Vec::new(),
             joined: Vec::new(),
-            joined_by: HashMap::new(),
             items: Vec::new(),
             lambdas: Vec::new(),
             lets: Vec::new(),

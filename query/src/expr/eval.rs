@@ -61,7 +61,7 @@ pub(super) fn eval_in(
             let frame = parameters.len().checked_sub(depth + 1).and_then(|i| parameters.get(i));
             frame.and_then(|p| p.get(*index)).cloned().ok_or_else(|| missing("lambda parameter"))
         }
-        ExprKind::Lambda { parameters: types, body } => {
+        ExprKind::Lambda { parameters: types, body, .. } => {
             // Among the elements of arrays a row has other neighbours.
             let ahead = body.depends_on_order().then(|| hoisted(body, |e, _| e.is_of_order(), columns, rows, context));
             let (mut body, mut columns) = match ahead.unwrap_or(Ok(None))? {

@@ -48,6 +48,8 @@ pub enum ExprKind {
     Lambda {
         parameters: Vec<Type>,
         body: Arc<Expr>,
+        /// A hash of the names that a query gives the parameters, or 0. They change no value, and are no part of [`Expr::key`].
+        names: u64,
     },
     /// Parameter of an enclosing lambda: how many lambdas out (0 = the nearest), and which.
     Parameter {
@@ -99,7 +101,7 @@ impl Expr {
                 }
                 write!(out, ")")
             }
-            ExprKind::Lambda { parameters, body } => {
+            ExprKind::Lambda { parameters, body, .. } => {
                 let _ = write!(out, "\\{}->", parameters.len());
                 body.write_key(out);
                 Ok(())
@@ -176,9 +178,11 @@ impl Expr {
                 ExprKind::Lookup { args, rows, column, counts } => {
                     ExprKind::Lookup { args: each(args), rows: Arc::clone(rows), column: *column, counts: *counts }
                 }
-                ExprKind::Lambda { parameters, body } => {
-                    ExprKind::Lambda { parameters: parameters.clone(), body: Arc::new(moved(body, by, inside + 1)) }
-                }
+                ExprKind::Lambda { parameters, body, names } => ExprKind::Lambda {
+                    parameters: parameters.clone(),
+                    body: Arc::new(moved(body, by, inside + 1)),
+                    names: *names,
+                },
                 other => other.clone(),
             };
             Expr { kind, ty: e.ty.clone() }
@@ -206,8 +210,8 @@ impl Expr {
                 column: *column,
                 counts: *counts,
             },
-            ExprKind::Lambda { parameters, body } => {
-                ExprKind::Lambda { parameters: parameters.clone(), body: Arc::new(body.rewrite(f)) }
+            ExprKind::Lambda { parameters, body, names } => {
+                ExprKind::Lambda { parameters: parameters.clone(), body: Arc::new(body.rewrite(f)), names: *names }
             }
             other => other.clone(),
         };

@@ -167,7 +167,7 @@ fn is_sure(whole: &Expr, index: &Expr) -> bool {
 fn mapped(value: &Expr, item: &Col, array: &Expr) -> Option<Expr> {
     let parameter = |e: &Expr| Expr { kind: ExprKind::Parameter { depth: 0, index: 0 }, ty: e.ty.clone() };
     let body = value.rewrite(&mut |e| matches!(e.kind, ExprKind::Column(id) if id == item.id).then(|| parameter(e)));
-    let kind = ExprKind::Lambda { parameters: vec![item.ty.clone()], body: Arc::new(body) };
+    let kind = ExprKind::Lambda { parameters: vec![item.ty.clone()], body: Arc::new(body), names: 0 };
     let args = vec![Expr { kind, ty: value.ty.clone() }, array.clone()];
     Some(Expr {
         kind: ExprKind::Call { function: registry::find("arrayMap")?, args },

@@ -72,7 +72,7 @@ fn put_expr(out: &mut Vec<u8>, e: &Expr) -> Result<()> {
             put_bytes(out, function.name.as_bytes());
             put_list(out, args)?;
         }
-        ExprKind::Lambda { parameters, body } => {
+        ExprKind::Lambda { parameters, body, .. } => {
             out.push(3);
             put_types(out, parameters);
             put_expr(out, body)?;
@@ -125,7 +125,7 @@ fn take_expr(r: &mut Reader<'_>, depth: u64) -> Result<Expr> {
             let function = registry::find(name).ok_or_else(|| bad(&format!("no function {name} here")))?;
             ExprKind::Call { function, args: take_list(r, depth)? }
         }
-        3 => ExprKind::Lambda { parameters: take_types(r)?, body: Arc::new(take_expr(r, depth + 1)?) },
+        3 => ExprKind::Lambda { parameters: take_types(r)?, body: Arc::new(take_expr(r, depth + 1)?), names: 0 },
         4 => ExprKind::Parameter { depth: r.u64()? as usize, index: r.u64()? as usize },
         5 => {
             let negated = r.array::<1>()?[0] != 0;

@@ -105,7 +105,7 @@ fn sets_lambdas_and_broken_bytes() {
         Expr { kind: ExprKind::Parameter { depth: 1, index: 2 }, ty: Type::parse("DateTime64(3, 'UTC')").unwrap() };
     let lambda = Expr {
         ty: body.ty.clone(),
-        kind: ExprKind::Lambda { parameters: vec![Type::UInt8, Type::String], body: Arc::new(body) },
+        kind: ExprKind::Lambda { parameters: vec![Type::UInt8, Type::String], body: Arc::new(body), names: 0 },
     };
     for e in [e, lambda] {
         let bytes = encode_expr(&e).unwrap();

@@ -236,7 +236,7 @@ impl Steps<'_> {
             ExprKind::Column(id) => self.column(*id),
             ExprKind::Literal(v) => self.value(v, &e.ty),
             ExprKind::Call { function, args } => format!("{}({})", function.name, self.exprs(args)),
-            ExprKind::Lambda { parameters, body } => format!("lambda({}, {})", parameters.len(), self.expr(body)),
+            ExprKind::Lambda { parameters, body, .. } => format!("lambda({}, {})", parameters.len(), self.expr(body)),
             ExprKind::Parameter { depth, index } => format!("x{depth}_{index}"),
             ExprKind::InSet { args, negated, .. } => {
                 format!("{}({}, set)", if *negated { "notIn" } else { "in" }, self.exprs(args))
