@@ -18,6 +18,7 @@ mod routing;
 mod statement;
 mod structure;
 mod temporary;
+mod uncast;
 mod values;
 mod views;
 mod write;

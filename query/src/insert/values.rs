@@ -268,12 +268,16 @@ impl Fields {
                 let env = self.env.as_ref().ok_or_else(no_literal)?;
                 env.cancel.check()?;
                 expand_aliases(std::slice::from_mut(e.as_mut()))?;
+                let is_uncast = super::uncast::has_no_template(&e);
                 // Each by itself: equal calls of a random function have a value each.
                 let mut bind = |e: &ast::Expr| with_binder(env, |binder| binder.field(e, &mut self.scalars));
                 let value = match bind(&e) {
                     Err(mixed) if mixed.code == Code::NoCommonType => bind(&item_by_item(*e, &target.ty).ok_or(mixed)?),
                     bound => bound,
                 }?;
+                if is_uncast {
+                    super::uncast::check(&value, &target.ty)?;
+                }
                 self.converted(value, target)
             }
         }
@@ -392,7 +396,7 @@ fn exactly(text: &[u8], target: &mut Target, options: &TextOptions) -> bool {
 }
 
 /// Whether a text is a whole number that an integer type has no room for. A column without NULL takes its low bits.
-fn is_beyond(text: &[u8], ty: &Type) -> bool {
+pub(super) fn is_beyond(text: &[u8], ty: &Type) -> bool {
     let digits = text.strip_prefix(b"-").or(text.strip_prefix(b"+")).unwrap_or(text);
     if !ty.is_integer() || *ty == Type::Bool || digits.is_empty() || !digits.iter().all(u8::is_ascii_digit) {
         return false;
