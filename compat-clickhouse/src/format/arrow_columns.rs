@@ -88,9 +88,7 @@ impl Wanted {
         if pinned / 2 > out.bytes() as usize {
             copy_all(&mut out.columns, &mut import)?;
         }
-        if is_arrow {
-            self.add_parts(batch, &mut import, &mut out)?;
-        }
+        self.add_parts(batch, &mut import, &mut out, is_arrow)?;
         let lacks = |name: &&String| rules.needs_all && !out.columns.iter().any(|(own, ..)| own == *name);
         if let Some(name) = self.columns.iter().map(|(name, _)| name).find(lacks) {
             return Err(Error::new(Code::ThereIsNoColumn, format!("Column '{name}' is not present in the data")));
@@ -114,16 +112,24 @@ impl Wanted {
         flatten((field.name().clone(), ty, array), columns, rules)
     }
 
-    /// Fills the columns that are still missing with a map's `keys` and `values`, and with the fields of what has a column as a whole.
-    fn add_parts(&self, batch: &RecordBatch, import: &mut Import<'_>, out: &mut Block) -> Result<()> {
+    /// Fills the columns that are still missing with the fields of what has a column as a whole, and in Arrow with a map's `keys` and
+    /// `values`.
+    fn add_parts(&self, batch: &RecordBatch, import: &mut Import<'_>, out: &mut Block, is_arrow: bool) -> Result<()> {
         let rules = self.reading.rules;
         for (field, array) in batch.schema().fields().iter().zip(batch.columns()) {
             let has = |name: &str| out.columns.iter().any(|(own, ..)| rules.same(own, name));
             let map = array.as_map_opt();
-            if !(map.is_some() || has_struct(field.data_type()) && has(field.name())) {
+            let has_parts = match is_arrow {
+                true => map.is_some() || has_struct(field.data_type()) && has(field.name()),
+                false => map.is_none() && has_struct(field.data_type()),
+            };
+            if !has_parts {
                 continue;
             }
-            let is_missing = |name: &str| rules.part_of(field.name(), name).is_some() && !has(name);
+            // In Parquet what has a column may be a field itself.
+            let is_inside = |name: &str| out.columns.iter().any(|(own, ..)| rules.part_of(own, name).is_some());
+            let is_missing =
+                |name: &str| rules.part_of(field.name(), name).is_some() && !has(name) && (is_arrow || is_inside(name));
             let missing: Vec<_> = self.columns.iter().filter(|(name, _)| is_missing(name)).cloned().collect();
             if missing.is_empty() {
                 continue;
