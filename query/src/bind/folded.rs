@@ -356,8 +356,7 @@ impl Binder<'_> {
                 let made = match (known, first) {
                     (Some(made), _) => made,
                     (None, first) => {
-                        let call =
-                            self.simple_aggregate("sumMapWithOverflow", parts.iter().map(Col::expr).collect())?;
+                        let call = self.sums_by_key(&parts)?;
                         let made = Col { id: self.fresh(), ty: call.resolved.result.clone() };
                         // A row with such a table stays, whatever its sums.
                         others = true;
@@ -366,7 +365,7 @@ impl Binder<'_> {
                         made
                     }
                 };
-                let value = element(&made.expr(), place + 1, context)?;
+                let value = self.summed_part(&parts, place, &made)?;
                 out.push((col.clone(), typed(value, &col.ty, self)?));
                 continue;
             }

@@ -71,6 +71,7 @@ mod settings;
 mod shards;
 mod star;
 mod subquery;
+mod summed_maps;
 pub mod table;
 mod table_function;
 mod text_index;
