@@ -306,6 +306,7 @@ pub(super) fn altered(
     if next.engine.is_merge_tree() {
         newly(&|t| columns::check_reserved(&t.columns), &next)?;
         newly(&|t| super::statistics::check(&t.columns), &next)?;
+        newly(&|t| super::fold::check_tuples(t.engine, &t.columns), &next)?;
     }
     columns::settle(env, &mut next.columns)?;
     super::keys::stay_apart(table, &next)?;

@@ -145,6 +145,7 @@ pub(super) fn complete(schema: &mut TableSchema, own: &[ast::Expr], columns: &mu
         (Folding::VersionedCollapsing, _) => return wrong("2 parameters"),
     }
     check_maps(schema.engine, columns, |_| true)?;
+    check_tuples(schema.engine, columns)?;
     columns.push(ColumnDef { hidden: true, ..ColumnDef::plain(arrival.0, "order of arrival", Type::UInt64) });
     schema.fold = Some(Box::new(fold));
     Ok(())
@@ -155,6 +156,16 @@ pub(super) fn check_maps(engine: Engine, columns: &[ColumnDef], new: impl Fn(&Co
     let several = |c: &ColumnDef| new(c) && crate::bind::map_to_sum(columns, c).is_some_and(|(_, keys)| keys > 1);
     let is_summed = engine.folding() == Some(Folding::Summing);
     refuse(is_summed && columns.iter().any(several), "several keys of a Nested table …Map in a SummingMergeTree")
+}
+
+/// Refuses the columns of a CoalescingMergeTree of which ClickHouse keeps the first row's value, whatever their function is.
+pub(super) fn check_tuples(engine: Engine, columns: &[ColumnDef]) -> Result<()> {
+    let is_lost = |c: &ColumnDef| match &c.ty {
+        Type::SimpleAggregateFunction(function, ty) => **function != *"any" && matches!(**ty, Type::Tuple(_)),
+        _ => false,
+    };
+    let any = engine.folding() == Some(Folding::Coalescing) && columns.iter().filter(|c| !c.hidden).any(is_lost);
+    refuse(any, "a SimpleAggregateFunction of a tuple in a CoalescingMergeTree")
 }
 
 /// Whether a column is a part of a key, or one of its expressions reads it.

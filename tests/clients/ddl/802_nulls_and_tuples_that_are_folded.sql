@@ -8,3 +8,13 @@ OPTIMIZE TABLE s FINAL;
 SELECT * FROM s ORDER BY id;
 INSERT INTO s VALUES (3, [1], [NULL], [-3], [NULL], [NULL]);
 SELECT id, xMap.k, xMap.a FROM s FINAL ORDER BY id;
+
+-- ClickHouse would keep the first tuple, whatever the function.
+CREATE TABLE c (k UInt8, a SimpleAggregateFunction(any, Tuple(UInt8)), b SimpleAggregateFunction(max, Array(Tuple(UInt8)))) ENGINE = CoalescingMergeTree ORDER BY k;
+INSERT INTO c VALUES (1, tuple(2), [tuple(2)]);
+INSERT INTO c VALUES (1, tuple(3), [tuple(3)]);
+SELECT * FROM c FINAL;
+-- ours: of a tuple in a CoalescingMergeTree
+ALTER TABLE c ADD COLUMN m SimpleAggregateFunction(max, Tuple(UInt8));
+-- ours: of a tuple in a CoalescingMergeTree
+CREATE TABLE d (k UInt8, m SimpleAggregateFunction(anyLast, Tuple(a UInt8, b UInt8))) ENGINE = CoalescingMergeTree ORDER BY k;
