@@ -147,7 +147,7 @@ enum Action<'a> {
     Materialize(&'a ColumnDef),
     Clear(Vec<ColumnId>),
     Expire,
-    StoreDefaults,
+    StoreAll,
     Nothing,
 }
 
@@ -184,7 +184,7 @@ impl<'a> Step<'a> {
                 (partition, Action::Nothing)
             }
             // Of new parts a query sees only that they have all columns.
-            RewriteParts { partition } => (partition, Action::StoreDefaults),
+            RewriteParts { partition } => (partition, Action::StoreAll),
             _ => return Err(Error::new(Code::LogicalError, "a command that changes no rows")),
         };
         let Some(ast::Partition::Several(all)) = partition else {
@@ -231,7 +231,7 @@ impl<'a> Step<'a> {
             Action::Materialize(column) => for_each_tenant(env, table, |env| materialize(env, table, meant, column)),
             Action::Clear(ids) => for_each_tenant(env, table, |env| clear(env, table, meant, ids)),
             Action::Expire => for_each_tenant(env, table, |env| expire(env, table, meant, Occasion::Materialize)),
-            Action::StoreDefaults => store_defaults(env, table, meant),
+            Action::StoreAll => store_older(env, table, meant, is_young),
             Action::Nothing => Ok(()),
         }
     }
@@ -470,9 +470,14 @@ pub(super) fn store_times(env: &Arc<QueryEnv>, table: &Arc<TableSchema>) -> Resu
     Ok(())
 }
 
-/// Stores the defaults of columns in the rows from before these came, as a merge does in ClickHouse.
-pub(super) fn store_defaults(env: &Arc<QueryEnv>, table: &Arc<TableSchema>, meant: &Meant) -> Result<()> {
-    for_each_tenant(&Arc::new(env.as_of_server()?), table, |env| store_as_read(env, table, meant, is_computed))
+/// Stores some columns in the rows from before these came. A merge does so in ClickHouse with those that have a default.
+pub(super) fn store_older(
+    env: &Arc<QueryEnv>,
+    table: &Arc<TableSchema>,
+    meant: &Meant,
+    wanted: fn(&TableSchema, &ColumnDef) -> bool,
+) -> Result<()> {
+    for_each_tenant(&Arc::new(env.as_of_server()?), table, |env| store_as_read(env, table, meant, wanted))
 }
 
 /// Whether rows may be older than a column, of whatever type it was.

@@ -6,7 +6,7 @@
 use super::changes::Changes;
 use super::expire::expire;
 use super::mixed::Mixed;
-use super::mutate::{Meant, changeable, meant, settled, store_defaults};
+use super::mutate::{Meant, changeable, is_computed, meant, settled, store_older};
 use super::tenants::for_each_tenant;
 use super::ttl::Occasion;
 use crate::bind::table::find_any_table;
@@ -90,7 +90,7 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
     }
     if merges {
         mixed.store(env, &own)?;
-        store_defaults(env, &own, &partition)?;
+        store_older(env, &own, &partition, is_computed)?;
     }
     if o.is_final && !env.shared.proposer.are_stopped(own.id, Merges::OfTtl) {
         for_each_tenant(env, &own, |env| expire(env, &own, &partition, Occasion::Optimize))?;
