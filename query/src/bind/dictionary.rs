@@ -434,10 +434,9 @@ impl Binder<'_> {
     fn load_dictionary(&self, schema: &TableSchema, made_by: &ast::CreateDictionary) -> Result<KeyedRows> {
         let internal = |e: arrow::error::ArrowError| Error::new(Code::LogicalError, format!("a dictionary: {e}"));
         let context = &self.env.context;
-        let text = schema.view.as_ref().map(|v| v.query.as_str()).unwrap_or_default();
         // `limit`, `offset` and `additional_result_filter` among its own SETTINGS are about these rows.
         self.settings.replace(Rc::new(self.env.settings.clone()));
-        let mut bound = self.result_filtered(self.query(&super::view_query(text)?, &Rc::default())?)?;
+        let mut bound = self.result_filtered(self.query(&super::query_of(schema)?, &Rc::default())?)?;
         // By their names where the query has all of these, else by their places.
         let named = schema.columns.iter().map(|c| bound.columns.iter().find(|given| *given.name == *c.name).cloned());
         if let Some(named) = named.collect() {

@@ -3,8 +3,8 @@
 use super::columns::{refuse, text_of};
 use super::create::is_detached;
 use super::engine::{merge_arguments, settled, storage};
-use crate::bind::TABLE_FUNCTIONS;
 use crate::bind::table::{find_table, system_schema};
+use crate::bind::{TABLE_FUNCTIONS, view_query_with};
 use crate::engine::execute::with_binder;
 use crate::exec::QueryEnv;
 use crate::sql::rewrite::{each_part, map_set_operators};
@@ -88,8 +88,7 @@ pub(super) fn copied(env: &Arc<QueryEnv>, c: &ast::CreateTable, other: &TableSch
 
 /// The columns of a table function: those of `*`, and all as they were declared. `query` reads all of it.
 fn described(env: &Arc<QueryEnv>, f: &ast::FunctionCall, query: &str) -> Result<(Vec<ColumnDef>, Vec<ColumnDef>)> {
-    let options = ParseOptions { earlier: false, ..ParseOptions::stored() };
-    let query = crate::bind::view_query_with(query, options)?;
+    let query = view_query_with(query, ParseOptions { earlier: false, ..ParseOptions::stored() })?;
     let bound = with_binder(env, |b| b.query(&query, &Rc::default()))?;
     let columns = bound.columns.iter().zip(1..);
     let given: Vec<_> = columns.map(|(o, id)| ColumnDef::plain(id, &o.name, o.ty.in_session_zone())).collect();
