@@ -3,7 +3,7 @@
 
 use super::groups::{Group, Grouped, before_growth, sorted, value_heap};
 use super::sums::sum_type;
-use super::whole::{Number, Whole};
+use super::whole::Number;
 use super::{AGGREGATE, Aggregate, AggregateNulls, FirstParameter, States, TypeName};
 use crate::expr::internal;
 use crate::expr::metered::array_of;
@@ -16,7 +16,6 @@ use arrow::row::{RowConverter, Rows, SortField};
 use olly_types::value::value_at;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashMap;
-use std::marker::PhantomData;
 use std::sync::Arc;
 
 const BASE: Aggregate = Aggregate { nulls: AggregateNulls::SkipPlain, grows: true, ..AGGREGATE };
@@ -109,7 +108,7 @@ fn mean_type(parameters: &[Value], args: &[Type]) -> Result<Type> {
 fn moving(parameters: &[Value], args: &[Type], mean: bool) -> Result<Box<dyn States>> {
     let item = if mean { mean_type(parameters, args)? } else { sum_type(parameters, args)? };
     let spec = (window(parameters, "groupArrayMovingSum")?, item, mean);
-    Ok(if spec.1.is_float() { Moving::<f64>::states(spec) } else { Moving::<i128>::states(spec) })
+    Ok(if spec.1.is_float() { Grouped::<Moving<f64>>::boxed(spec) } else { Grouped::<Moving<i128>>::boxed(spec) })
 }
 
 /// What means of sums are made of.
@@ -129,35 +128,63 @@ impl Summed for f64 {
     }
 }
 
-struct Moving<T>(PhantomData<T>);
+/// For each row the sum up to it. A merge adds the last sum to those of the other state, as in ClickHouse, and so rounds floats.
+///
+/// State: [`SUMS`] and the sums. One of an even length is of an earlier build, and has the values.
+#[derive(Default)]
+struct Moving<T>(Vec<T>);
 
-impl<T: Summed> Whole for Moving<T> {
-    type Row = T;
+const SUMS: u8 = 1;
+
+impl<T: Summed> Moving<T> {
+    fn total(&self) -> T {
+        self.0.last().copied().unwrap_or_default()
+    }
+
+    fn push(&mut self, sum: T) -> Result<isize> {
+        let before = self.0.capacity();
+        before_growth(self.0.len(), before, size_of::<T>())?;
+        self.0.push(sum);
+        Ok(((self.0.capacity() - before) * size_of::<T>()) as isize)
+    }
+}
+
+impl<T: Summed> Group for Moving<T> {
+    type Columns = Vec<T>;
     /// Rows of a sum (all up to one where there is no window), type of an item, whether means are asked for.
     type Spec = (Option<usize>, Type, bool);
-    fn rows(_: &Self::Spec, args: &[ArrayRef]) -> Result<Vec<Option<T>>> {
-        Ok(T::read(&args[0])?.into_iter().map(Some).collect())
+    fn columns(_: &Self::Spec, args: &[ArrayRef]) -> Result<Vec<T>> {
+        T::read(&args[0])
     }
-    fn finish((window, item, mean): &Self::Spec, groups: Vec<&mut Vec<T>>) -> Result<ArrayRef> {
-        let (mut out, mut lengths) = (Vec::new(), Vec::new());
-        for rows in groups {
-            let mut sum = T::default();
-            let sums: Vec<T> = rows
-                .iter()
-                .map(|v| {
-                    sum = sum.plus(*v);
-                    sum
-                })
-                .collect();
+    fn add(&mut self, _: &Self::Spec, values: &Vec<T>, row: usize) -> Result<isize> {
+        self.push(self.total().plus(values[row]))
+    }
+    fn save(&self, _: &Self::Spec, out: &mut Vec<u8>) -> Result<()> {
+        out.extend(self.0.first().map(|_| SUMS));
+        self.0.iter().for_each(|sum| sum.put(out));
+        Ok(())
+    }
+    fn merge(&mut self, _: &Self::Spec, state: &[u8]) -> Result<isize> {
+        let sums = state.strip_prefix(&[SUMS]).filter(|sums| sums.len().is_multiple_of(2));
+        let (mut r, before, mut grown) = (Reader(sums.unwrap_or(state)), self.total(), 0);
+        while !r.is_empty() {
+            let base = if sums.is_some() { before } else { self.total() };
+            grown += self.push(base.plus(T::take(&mut r)?))?;
+        }
+        Ok(grown)
+    }
+    fn finish((window, item, mean): &Self::Spec, groups: &mut [Self]) -> Result<ArrayRef> {
+        let mut out = Vec::new();
+        for Moving(sums) in groups.iter() {
             let window = window.unwrap_or(sums.len());
-            lengths.push(sums.len());
             out.extend(sums.iter().enumerate().map(|(i, sum)| {
                 let own = i.checked_sub(window).and_then(|i| sums.get(i)).map_or(*sum, |before| sum.minus(*before));
                 if *mean { own.over(window) } else { own }
             }));
         }
-        let field = olly_types::ty::carrier_field("item", item);
-        let list = ListArray::try_new(field, OffsetBuffer::from_lengths(lengths), T::column(out, item)?, None);
+        let offsets = OffsetBuffer::from_lengths(groups.iter().map(|group| group.0.len()));
+        let list =
+            ListArray::try_new(olly_types::ty::carrier_field("item", item), offsets, T::column(out, item)?, None);
         Ok(Arc::new(list.map_err(internal)?))
     }
 }
@@ -426,5 +453,20 @@ impl Group for Common {
         };
         let lists = groups.iter().map(elements).collect::<Result<Vec<Value>>>()?;
         array_of(&lists, ty)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_moving_state_of_an_earlier_build_has_values() {
+        let (spec, mut moving) = ((None, Type::Int64, false), Moving::<i128>::default());
+        let (earlier, mut own) = ([1i128, 2].map(i128::to_le_bytes).concat(), Vec::new());
+        moving.merge(&spec, &earlier).unwrap();
+        moving.save(&spec, &mut own).unwrap();
+        moving.merge(&spec, &own).unwrap();
+        assert_eq!(moving.0, [1, 3, 4, 6]);
     }
 }

@@ -193,13 +193,22 @@ impl Timings {
         all.filter(|(time, count)| *count > 0 || self.counts.contains_key(time)).collect()
     }
 
-    /// `counts`: its own, by ascending time.
-    fn at(&self, counts: &[(u64, u64)], level: f64) -> f64 {
-        let rounds = match self.weights {
+    fn rounds(&self) -> bool {
+        match self.weights {
             Weights::Absent => self.all > FEW,
             Weights::Light => self.all > LITTLE,
             Weights::Heavy => true,
-        };
+        }
+    }
+
+    fn write(&self, weights: Weights, out: &mut Vec<u8>) {
+        (weights as u8).put(out);
+        self.ascending().into_iter().for_each(|pair| pair.put(out));
+    }
+
+    /// `counts`: its own, by ascending time.
+    fn at(&self, counts: &[(u64, u64)], level: f64) -> f64 {
+        let rounds = self.rounds();
         // The place from 1: of the rounded ones the level is reached, of the others it is passed.
         let place = if rounds {
             (self.all as f64 * level).ceil() as u64
@@ -253,8 +262,12 @@ impl Group for Timings {
         Ok(self.count(u64::from(time), weight))
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
-        (self.weights as u8).put(out);
-        self.ascending().into_iter().for_each(|pair| pair.put(out));
+        // No more rows come. To ClickHouse's merges, weights that made nothing round are so many single values.
+        self.write(if self.rounds() { Weights::Heavy } else { Weights::Absent }, out);
+        Ok(())
+    }
+    fn pass(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
+        self.write(self.weights, out);
         Ok(())
     }
     fn merge(&mut self, _: &Spec, state: &[u8]) -> Result<isize> {
