@@ -98,6 +98,7 @@ SHAPES = {
     "attributes out of JSON": "SELECT sum(cityHash64(JSONExtract(j, 'Map(String, String)'))), sum(length(JSONExtractKeysAndValues(j, 'String'))) FROM {f}",
     "the keys of JSON": "SELECT sum(cityHash64(JSONExtractKeys(j))), sum(JSONLength(j)) FROM {f}",
     "quantiles in no order": "SELECT quantiles(0.5, 0.99)(intHash32(id)) FROM {f} GROUP BY id % 4 FORMAT Null",
+    "quantiles with weights": "SELECT quantilesExactWeighted(0.5, 0.99)(u % 500, id % 7) FROM {f}",
     "groups on disk": "SELECT s, sum(u) FROM {f} GROUP BY s SETTINGS max_bytes_before_external_group_by = 20000000 FORMAT Null",
     "words and phrases": "SELECT countIf(hasAllTokens(s, '77 took')), countIf(hasAnyTokens(s, ['PUT', '77'])), countIf(hasPhrase(s, 'user 12345')) FROM {f}",
     "OR of words": f"SELECT count() FROM {{f}} WHERE {WORDS}",

@@ -5,9 +5,10 @@
 
 use super::groups::{Group, Grouped, before_growth};
 use super::quantile_bins::{Bins, Ranked};
+use super::whole::Word;
 use super::{AGGREGATE, Aggregate, States, TypeName};
 use crate::expr::meter;
-use crate::func::num::{array, illegal, natives, wides};
+use crate::func::num::{array, illegal};
 use crate::func::wide;
 use crate::state::Reader;
 use arrow::array::{ArrayRef, ListArray};
@@ -266,17 +267,13 @@ const EXACT: usize = 8192;
 /// Where a level lies: at a value, and how far towards which next one.
 type Spot<T> = (T, Option<(f64, T)>);
 
-/// Values as they are kept: whole numbers in as few bytes as their type has.
-trait Kept: Ranked {
-    fn column(spec: &Spec, array: &ArrayRef) -> Result<Vec<Self>>;
+/// Numbers of which results are made.
+trait Mixed: Sized {
     /// `spots`: None where a group has no values.
     fn results(spec: &Spec, spots: impl Iterator<Item = Option<Spot<Self>>>) -> Result<ArrayRef>;
 }
 
-impl Kept for f64 {
-    fn column(spec: &Spec, array: &ArrayRef) -> Result<Vec<f64>> {
-        if spec.ty.is_wide() { wide::floats(array, &spec.ty) } else { natives::<f64>(array) }
-    }
+impl Mixed for f64 {
     fn results(spec: &Spec, spots: impl Iterator<Item = Option<Spot<f64>>>) -> Result<ArrayRef> {
         let mixed = spots.map(|spot| match spot {
             // Several exact levels over nothing are zeros in ClickHouse, one is NaN.
@@ -293,39 +290,28 @@ impl Kept for f64 {
     }
 }
 
-macro_rules! whole {
-    ($($t:ty: $read:expr),*) => {$(
-        impl Kept for $t {
-            fn column(_: &Spec, array: &ArrayRef) -> Result<Vec<$t>> {
-                $read(array)
+impl Mixed for i128 {
+    fn results(spec: &Spec, spots: impl Iterator<Item = Option<Spot<i128>>>) -> Result<ArrayRef> {
+        let mixed = |(value, next): Spot<i128>| match next {
+            None => value as f64,
+            Some((share, next)) if spec.kind == Kind::Interpolated => {
+                value as f64 * (1.0 - share) + next as f64 * share
             }
-            fn results(spec: &Spec, spots: impl Iterator<Item = Option<Spot<$t>>>) -> Result<ArrayRef> {
-                let wide = |(value, next): Spot<$t>| (value.into(), next.map(|(share, next)| (share, next.into())));
-                whole_results(spec, spots.map(|spot| spot.map(wide)))
-            }
+            Some((share, next)) => value as f64 + share * next.wrapping_sub(value) as f64,
+        };
+        if spec.result == Type::Float64 {
+            return Ok(array(spots.map(|spot| spot.map_or(f64::NAN, mixed)).collect()));
         }
-    )*};
-}
-whole!(i64: natives, u64: natives, i128: wides);
-
-fn whole_results(spec: &Spec, spots: impl Iterator<Item = Option<Spot<i128>>>) -> Result<ArrayRef> {
-    let mixed = |(value, next): Spot<i128>| match next {
-        None => value as f64,
-        Some((share, next)) if spec.kind == Kind::Interpolated => value as f64 * (1.0 - share) + next as f64 * share,
-        Some((share, next)) => value as f64 + share * next.wrapping_sub(value) as f64,
-    };
-    if spec.result == Type::Float64 {
-        return Ok(array(spots.map(|spot| spot.map_or(f64::NAN, mixed)).collect()));
+        // Times and decimals need more digits than a Float64 has.
+        let is_wide = spec.ty.is_decimal() || matches!(spec.ty, Type::DateTime64(..));
+        let whole = spots.map(|spot| match spot {
+            None => 0,
+            Some((value, None | Some((0.0, _)))) => value,
+            Some((value, Some((share, next)))) if is_wide => between(value, next, share),
+            Some(spot) => mixed(spot) as i128,
+        });
+        <i128 as super::whole::Number>::column(whole.collect(), &spec.result)
     }
-    // Times and decimals need more digits than a Float64 has.
-    let is_wide = spec.ty.is_decimal() || matches!(spec.ty, Type::DateTime64(..));
-    let whole = spots.map(|spot| match spot {
-        None => 0,
-        Some((value, None | Some((0.0, _)))) => value,
-        Some((value, Some((share, next)))) if is_wide => between(value, next, share),
-        Some(spot) => mixed(spot) as i128,
-    });
-    <i128 as super::whole::Number>::column(whole.collect(), &spec.result)
 }
 
 /// State: the values, one after the other. One of an odd length is that of their [`Bins`].
@@ -375,7 +361,7 @@ impl<T: Ranked> Values<T> {
     }
 
     /// One for each level.
-    fn spots<'a>(&'a mut self, spec: &'a Spec) -> impl Iterator<Item = Option<Spot<T>>> {
+    fn spots<'a>(&'a mut self, spec: &'a Spec) -> impl Iterator<Item = Option<Spot<T::Wide>>> {
         let (n, in_bins) = self.all_bins().map(Bins::into_sorted).unzip();
         if in_bins.is_none() {
             place(&mut self.values, spec, T::order);
@@ -384,16 +370,17 @@ impl<T: Ranked> Values<T> {
         let at = move |place: usize| in_bins.as_ref().map_or_else(|| self.values[place], |at| at(place));
         spec.levels.iter().map(move |level| {
             let (low, share) = (n > 0).then(|| position(spec.kind, *level, n))?;
-            Some((at(low), share.map(|share| (share, at(low + 1)))))
+            Some((at(low).wide(), share.map(|share| (share, at(low + 1).wide()))))
         })
     }
 }
 
-impl<T: Kept> Group for Values<T> {
+impl<T: Ranked<Wide: Mixed>> Group for Values<T> {
     type Columns = Vec<T>;
     type Spec = Spec;
     fn columns(spec: &Spec, args: &[ArrayRef]) -> Result<Vec<T>> {
-        T::column(spec, &args[0])
+        // Wide integers are kept as floats.
+        if spec.ty.is_wide() { T::all(&array(wide::floats(&args[0], &spec.ty)?)) } else { T::all(&args[0]) }
     }
     #[inline]
     fn add(&mut self, spec: &Spec, column: &Vec<T>, row: usize) -> Result<isize> {
@@ -403,7 +390,7 @@ impl<T: Kept> Group for Values<T> {
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
         match self.all_bins() {
             Some(bins) => bins.save(out),
-            None => self.values.iter().for_each(|value| value.write(out)),
+            None => self.values.iter().for_each(|value| value.wide().put(out)),
         }
         Ok(())
     }
@@ -423,7 +410,7 @@ impl<T: Kept> Group for Values<T> {
     }
     fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
         check_exclusive(spec)?;
-        let values = T::results(spec, groups.iter_mut().flat_map(|group| group.spots(spec)))?;
+        let values = <T::Wide>::results(spec, groups.iter_mut().flat_map(|group| group.spots(spec)))?;
         listed(spec, groups.len(), values)
     }
 }

@@ -1,13 +1,18 @@
 //! Quantiles of values with weights: quantileExactWeighted, quantileInterpolatedWeighted, quantileExactWeightedInterpolated.
 
+use super::encoded::room_for;
+use super::groups::{Group, Grouped, before_growth};
 use super::quantile::{levels, listed_as, result_type};
-use super::whole::{Number, Whole, by_halves};
+use super::quantile_bins::Ranked;
+use super::whole::{Number, Word, by_halves};
 use super::{AGGREGATE, Aggregate, States, TypeName};
+use crate::expr::meter;
 use crate::func::num::{decimal_array, illegal, natives};
 use crate::func::wide_cast::from_float;
+use crate::state::Reader;
 use arrow::array::ArrayRef;
+use hashbrown::HashTable;
 use olly_types::{Code, Error, Result, Type, Value};
-use std::marker::PhantomData;
 
 macro_rules! weighted {
     ($name:literal, $many:literal, $median:literal, $kind:ident, $doc:literal) => {
@@ -106,15 +111,16 @@ pub(super) fn whole_weight(name: &str, ty: &Type) -> Result<()> {
 fn create(name: &str, kind: Kind, parameters: &[Value], args: &[Type], many: bool) -> Result<Box<dyn States>> {
     let result = value_type(name, kind, args)?;
     let spec = Spec { kind, levels: levels(parameters)?, many, result };
-    Ok(if args[0].is_float() { Weighted::<f64>::states(spec) } else { Weighted::<i128>::states(spec) })
+    Ok(match &args[0] {
+        t if t.is_float() => Grouped::<Weights<f64>>::boxed(spec),
+        Type::UInt64 => Grouped::<Weights<u64>>::boxed(spec),
+        Type::Decimal(19.., _) => Grouped::<Weights<i128>>::boxed(spec),
+        _ => Grouped::<Weights<i64>>::boxed(spec),
+    })
 }
 
-/// Values with their weights.
-struct Weighted<T>(PhantomData<T>);
-
 /// Distinct values in order, each with the sum of the weights up to its own.
-fn summed<T: Number>(rows: &mut Vec<(T, u64)>) -> Vec<(T, u128)> {
-    Weighted::compact(rows);
+fn summed<T: Number>(rows: &[(T, u64)]) -> Vec<(T, u128)> {
     let mut sums: Vec<(T, u128)> = Vec::with_capacity(rows.len());
     let mut before = 0u128;
     for (value, weight) in rows.iter() {
@@ -133,8 +139,7 @@ fn summed<T: Number>(rows: &mut Vec<(T, u64)>) -> Vec<(T, u128)> {
 }
 
 /// Each value behind the share of the weights up to the middle of its own.
-fn centres<T: Number>(weights: &mut Vec<(T, u64)>) -> Vec<(f64, T)> {
-    Weighted::compact(weights);
+fn centres<T: Number>(weights: &mut [(T, u64)]) -> Vec<(f64, T)> {
     // ClickHouse has 0 before -0.
     if let Some(zero) = weights.windows(2).position(|w| w[0].0.float() == 0.0 && w[1].0.float() == 0.0) {
         weights.swap(zero, zero + 1);
@@ -190,64 +195,118 @@ fn between_neighbours<T: Number>(sums: &[(T, u128)], level: f64) -> f64 {
     if below == above { below } else { below * (1.0 - share) + above * share }
 }
 
-impl<T: Number> Whole for Weighted<T> {
-    type Row = (T, u64);
+/// Each value with the sum of its weights. As in ClickHouse that wraps at 64 bits, and -0 is another value than 0.
+///
+/// State: pairs of a value and a weight. Those of earlier builds may have a value several times.
+struct Weights<T>(HashTable<(T, u64)>);
+
+impl<T> Default for Weights<T> {
+    fn default() -> Self {
+        Weights(HashTable::new())
+    }
+}
+
+impl<T: Ranked> Weights<T> {
+    /// Bytes of an entry, with its share of the table's free places and marks.
+    const ENTRY: usize = (size_of::<(T, u64)>() + 1) * 8 / 7 + 1;
+
+    #[inline]
+    fn raise(&mut self, value: T, weight: u64) -> Result<isize> {
+        let hash = value.hashed();
+        if let Some((_, sum)) = self.0.find_mut(hash, |(own, _)| own.order(&value).is_eq()) {
+            *sum = sum.wrapping_add(weight);
+            return Ok(0);
+        }
+        let before = self.0.allocation_size();
+        before_growth(self.0.len(), self.0.capacity(), Self::ENTRY)?;
+        self.0.insert_unique(hash, (value, weight), |(own, _)| own.hashed());
+        Ok((self.0.allocation_size() - before) as isize)
+    }
+
+    fn ascending(&self) -> Result<Vec<(T::Wide, u64)>> {
+        let mut all: Vec<(T::Wide, u64)> = room_for(self.0.len())?;
+        all.extend(self.0.iter().map(|(value, weight)| (value.wide(), *weight)));
+        all.sort_unstable_by(|a, b| Number::order(&a.0, &b.0));
+        Ok(all)
+    }
+}
+
+impl<T: Ranked> Group for Weights<T> {
+    type Columns = (Vec<T>, Vec<u64>);
     type Spec = Spec;
-    fn rows(_: &Spec, args: &[ArrayRef]) -> Result<Vec<Option<(T, u64)>>> {
-        let rows = T::read(&args[0])?.into_iter().zip(natives::<u64>(&args[1])?);
-        Ok(rows.map(|(value, weight)| (!value.is_nan()).then_some((value, weight))).collect())
+    fn columns(_: &Spec, args: &[ArrayRef]) -> Result<Self::Columns> {
+        Ok((T::all(&args[0])?, natives(&args[1])?))
     }
-    /// One row of each value, in order. As in ClickHouse its weight wraps at 64 bits, and -0 is another value than 0.
-    fn compact(rows: &mut Vec<(T, u64)>) {
-        // Those from the last time are in order, of which this sort makes use.
-        rows.sort_by(|a, b| a.0.order(&b.0));
-        rows.dedup_by(|next, row| {
-            let is_same = row.0.order(&next.0).is_eq();
-            if is_same {
-                row.1 = row.1.wrapping_add(next.1);
-            }
-            is_same
-        });
+    #[inline]
+    fn add(&mut self, _: &Spec, (values, weights): &Self::Columns, row: usize) -> Result<isize> {
+        if values[row].wide().is_nan() { Ok(0) } else { self.raise(values[row], weights[row]) }
     }
-    fn finish(spec: &Spec, groups: Vec<&mut Vec<(T, u64)>>) -> Result<ArrayRef> {
-        let n = groups.len();
-        let (mut exact, mut mixed) = (Vec::new(), Vec::new());
-        // Several levels over nothing are zeros in ClickHouse, but for the linear ones.
-        let nothing = if spec.many { T::default() } else { T::NOTHING };
-        for rows in groups {
-            if spec.kind == Kind::Linear {
-                rows.retain(|(_, weight)| *weight > 0);
-            }
-            let (sums, centres) =
-                if spec.kind == Kind::Centres { (Vec::new(), centres(rows)) } else { (summed(rows), Vec::new()) };
-            let all = sums.last().map_or(0, |s| s.1);
-            for level in &spec.levels {
-                match spec.kind {
-                    Kind::Exact => {
-                        let threshold = (all as f64 * level).ceil();
-                        let at = sums.partition_point(|s| (s.1 as f64) < threshold);
-                        exact.push(sums.get(at).or(sums.last()).map_or(nothing, |s| s.0));
-                    }
-                    Kind::Centres if centres.is_empty() => mixed.push(nothing.float()),
-                    Kind::Centres => mixed.push(between_centres(&centres, *level, &spec.result)),
-                    Kind::Linear => mixed.push(between_neighbours(&sums, *level)),
+    fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
+        self.ascending()?.into_iter().for_each(|pair| pair.put(out));
+        Ok(())
+    }
+    fn pass(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
+        self.0.iter().for_each(|(value, weight)| (value.wide(), *weight).put(out));
+        Ok(())
+    }
+    fn merge(&mut self, _: &Spec, state: &[u8]) -> Result<isize> {
+        // Pairs in the order of one table would crowd in a smaller one.
+        let (pairs, before) = (state.len() / (size_of::<T::Wide>() + size_of::<u64>()), self.0.allocation_size());
+        if pairs > self.0.capacity() {
+            meter::ahead(2 * pairs * Self::ENTRY)?;
+            self.0.reserve(pairs - self.0.len(), |(own, _)| own.hashed());
+        }
+        let mut r = Reader(state);
+        while !r.is_empty() {
+            self.raise(T::read(&mut r)?, r.u64()?)?;
+        }
+        Ok((self.0.allocation_size() - before) as isize)
+    }
+    fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
+        results(spec, groups.iter().map(Weights::ascending))
+    }
+}
+
+/// Of each group its distinct values in order, with their weights.
+fn results<T: Number>(spec: &Spec, groups: impl ExactSizeIterator<Item = Result<Vec<(T, u64)>>>) -> Result<ArrayRef> {
+    let n = groups.len();
+    let (mut exact, mut mixed) = (Vec::new(), Vec::new());
+    // Several levels over nothing are zeros in ClickHouse, but for the linear ones.
+    let nothing = if spec.many { T::default() } else { T::NOTHING };
+    for rows in groups {
+        let mut rows = rows?;
+        if spec.kind == Kind::Linear {
+            rows.retain(|(_, weight)| *weight > 0);
+        }
+        let (sums, centres) =
+            if spec.kind == Kind::Centres { (Vec::new(), centres(&mut rows)) } else { (summed(&rows), Vec::new()) };
+        let all = sums.last().map_or(0, |s| s.1);
+        for level in &spec.levels {
+            match spec.kind {
+                Kind::Exact => {
+                    let threshold = (all as f64 * level).ceil();
+                    let at = sums.partition_point(|s| (s.1 as f64) < threshold);
+                    exact.push(sums.get(at).or(sums.last()).map_or(nothing, |s| s.0));
                 }
+                Kind::Centres if centres.is_empty() => mixed.push(nothing.float()),
+                Kind::Centres => mixed.push(between_centres(&centres, *level, &spec.result)),
+                Kind::Linear => mixed.push(between_neighbours(&sums, *level)),
             }
         }
-        let values = match spec.result {
-            _ if spec.kind == Kind::Exact => T::column(exact, &spec.result)?,
-            _ if spec.result.is_decimal() => {
-                decimal_array(mixed.into_iter().map(|v| from_float(v).as_i128()).collect(), &spec.result)?
-            }
-            _ if spec.result.is_float() => f64::column(mixed, &spec.result)?,
-            // What a processor makes of a float that 64 bits do not hold.
-            Type::UInt64 => i128::column(
-                mixed.into_iter().map(|v| if v >= 2f64.powi(64) { 1 << 63 } else { v as i128 }).collect(),
-                &spec.result,
-            )?,
-            // What is no number is 0 as an integer.
-            _ => i128::column(mixed.into_iter().map(|v| v as i128).collect(), &spec.result)?,
-        };
-        if spec.many { listed_as(spec.levels.len(), &spec.result, n, values) } else { Ok(values) }
     }
+    let values = match spec.result {
+        _ if spec.kind == Kind::Exact => T::column(exact, &spec.result)?,
+        _ if spec.result.is_decimal() => {
+            decimal_array(mixed.into_iter().map(|v| from_float(v).as_i128()).collect(), &spec.result)?
+        }
+        _ if spec.result.is_float() => f64::column(mixed, &spec.result)?,
+        // What a processor makes of a float that 64 bits do not hold.
+        Type::UInt64 => i128::column(
+            mixed.into_iter().map(|v| if v >= 2f64.powi(64) { 1 << 63 } else { v as i128 }).collect(),
+            &spec.result,
+        )?,
+        // What is no number is 0 as an integer.
+        _ => i128::column(mixed.into_iter().map(|v| v as i128).collect(), &spec.result)?,
+    };
+    if spec.many { listed_as(spec.levels.len(), &spec.result, n, values) } else { Ok(values) }
 }

@@ -149,8 +149,6 @@ pub trait Whole: Send + Sized + 'static {
     type Spec: Send + 'static;
     /// The rows of a batch; None for one that does not count.
     fn rows(spec: &Self::Spec, args: &[ArrayRef]) -> Result<Vec<Option<Self::Row>>>;
-    /// Makes one of rows that count as one, before their list grows.
-    fn compact(_rows: &mut Vec<Self::Row>) {}
     /// Results of groups, whose rows may be sorted by it.
     fn finish(spec: &Self::Spec, groups: Vec<&mut Vec<Self::Row>>) -> Result<ArrayRef>;
     /// States of such an aggregate.
@@ -171,14 +169,7 @@ impl<W: Whole> Default for Rows<W> {
 impl<W: Whole> Rows<W> {
     fn push(&mut self, row: W::Row) -> Result<isize> {
         let before = self.0.capacity();
-        if self.0.len() == before {
-            W::compact(&mut self.0);
-            // It would soon be full once more.
-            if self.0.len() > before / 2 {
-                before_growth(before, before, size_of::<W::Row>())?;
-                self.0.reserve(before);
-            }
-        }
+        before_growth(self.0.len(), before, size_of::<W::Row>())?;
         self.0.push(row);
         Ok(((self.0.capacity() - before) * size_of::<W::Row>()) as isize)
     }
