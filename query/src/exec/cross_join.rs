@@ -4,9 +4,10 @@
 //! each row of the first with all rows of that batch. The copies in a batch take about [`TARGET`] bytes at most, unless it is one pair.
 
 use super::QueryEnv;
+use super::awaited::{Awaited, for_partition};
 use super::guard::TARGET;
 use super::held::{compacted, held_bytes};
-use super::kept_side::{Awaited, for_partition, whole};
+use super::kept_side::whole;
 use super::node::{Env, Operator, without_expressions};
 use super::own::OwnExec;
 use crate::expr::copies::Sizes;

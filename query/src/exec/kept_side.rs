@@ -14,17 +14,15 @@ use super::node::{Env, over_one_input};
 use super::wide_join::is_wide;
 use crate::plan::udf::{from_df, to_df};
 use arrow::array::RecordBatch;
-use datafusion::common::{DataFusionError, Result as DfResult};
+use datafusion::common::Result as DfResult;
 use datafusion::execution::TaskContext;
 use datafusion::physical_plan::joins::NestedLoopJoinExec;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use datafusion::physical_plan::{
     DisplayAs, DisplayFormatType, ExecutionPlan, PlanProperties, SendableRecordBatchStream,
 };
-use futures::future::{BoxFuture, Shared};
-use futures::{FutureExt, TryStreamExt, stream};
+use futures::{TryStreamExt, stream};
 use olly_types::batch::concatenated_batches;
-use parking_lot::Mutex;
 use std::sync::Arc;
 
 #[derive(Debug)]
@@ -70,27 +68,4 @@ pub(super) async fn whole(mut input: SendableRecordBatchStream, env: Arc<QueryEn
     let (schema, rows) = (input.schema(), all.rows);
     let mut held = all.slice(0..rows);
     concatenated_batches(&schema, &held.by_ref().collect::<Vec<RecordBatch>>()).map_err(to_df)
-}
-
-/// The kept side of one of our joins, once somebody has read it.
-pub(super) type Awaited<T> = Shared<BoxFuture<'static, Result<Arc<T>, Arc<DataFusionError>>>>;
-
-/// The kept side for one more of a join's `partitions`; the first has it `read`. `waiting` has one for each partition that has not
-/// begun, so that the side's memory is free when the last has ended. The partitions of an aggregation share their start so.
-pub(super) fn for_partition<T, F>(
-    waiting: &Mutex<Vec<Awaited<T>>>,
-    partitions: usize,
-    read: impl FnOnce() -> DfResult<F>,
-) -> DfResult<Awaited<T>>
-where
-    T: Send + Sync + 'static,
-    F: Future<Output = DfResult<T>> + Send + 'static,
-{
-    let mut waiting = waiting.lock();
-    if let Some(side) = waiting.pop() {
-        return Ok(side);
-    }
-    let side = read()?.map(|side| side.map(Arc::new).map_err(Arc::new)).boxed().shared();
-    *waiting = vec![side.clone(); partitions.saturating_sub(1)];
-    Ok(side)
 }

@@ -3,8 +3,8 @@
 //! [`super::join_table`] does the work.
 
 use super::QueryEnv;
+use super::awaited::{Awaited, for_partition};
 use super::join_table::{Joining, Lookup, Place, Table, Work};
-use super::kept_side::{Awaited, for_partition};
 use super::node::{Env, without_expressions};
 use crate::plan::udf::ExprUdf;
 use crate::plan::{Inequality, Join, Pick};

@@ -1,6 +1,7 @@
 //! Execution of bound queries on DataFusion: sources, memory, streams of blocks.
 
 pub mod array_join;
+mod awaited;
 mod batch_size;
 pub mod before_limit;
 mod begun;

@@ -7,8 +7,8 @@
 //! would wait for ever. None sees the end of its groups before all were dealt without an error.
 
 use super::Stage;
+use crate::exec::awaited::{Awaited, for_partition};
 use crate::exec::held::held_bytes;
-use crate::exec::kept_side::{Awaited, for_partition};
 use crate::exec::node::{Batches, Operator};
 use arrow::array::RecordBatch;
 use datafusion::common::runtime::SpawnedTask;
