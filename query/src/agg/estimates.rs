@@ -1,8 +1,8 @@
 //! uniqCombined, uniqCombined64 and uniqHLL12: HyperLogLog (Flajolet et al., "HyperLogLog: the analysis of a near-optimal cardinality
 //! estimation algorithm") behind an exact set of hashes while there are few; and uniqUpTo.
 //!
-//! Hashes, sizes and corrections are ClickHouse's, so that estimates agree digit by digit. With 2^17 registers ClickHouse corrects
-//! estimates from 160,000 to 655,360 by a table of measured biases, which is not here: such counts are refused.
+//! Hashes, sizes and corrections are ClickHouse's, so that estimates agree digit by digit. With 2^17 registers ClickHouse takes a
+//! bias off estimates of up to 655,360 (Heule et al., "HyperLogLog in Practice", 2013), by a table that was measured on chDB 26.9.
 
 use super::distinct::row_hashes;
 use super::groups::{Group, Grouped};
@@ -15,6 +15,7 @@ use arrow::array::ArrayRef;
 use olly_types::ty::Wide;
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::HashSet;
+use std::sync::LazyLock;
 
 const BASE: Aggregate = Aggregate {
     arity: (1, usize::MAX),
@@ -209,9 +210,9 @@ impl Sketch {
         }
     }
 
-    fn size(&self, spec: &Spec) -> Result<u64> {
+    fn size(&self, spec: &Spec) -> u64 {
         let ranks = match self {
-            Sketch::Exact(hashes) => return Ok(hashes.len() as u64),
+            Sketch::Exact(hashes) => return hashes.len() as u64,
             Sketch::Registers(ranks) => ranks,
         };
         let m = ranks.len() as f64;
@@ -226,22 +227,32 @@ impl Sketch {
             match (linear < THRESHOLD, raw <= 5.0 * m) {
                 (true, _) => linear,
                 (false, false) => raw,
-                (false, true) => {
-                    let text = format!("uniqCombined of about {raw:.0} values (use uniq, or uniqCombined(18))");
-                    return Err(Error::unsupported(text));
-                }
+                (false, true) => raw - bias(raw),
             }
         } else if raw <= 2.5 * m {
             linear
         } else {
             raw
         };
-        Ok((estimate + 0.5) as u64)
+        (estimate + 0.5) as u64
     }
 }
 
 /// Linear estimates below this stand as they are, with 2^17 registers.
-const THRESHOLD: f64 = 159_499.0;
+const THRESHOLD: f64 = 177_700.0;
+
+/// Ascending raw estimates with their biases, as `tests/clients/uniq_biases.py` prints them.
+static BIASES: LazyLock<Vec<(f64, f64)>> = LazyLock::new(|| {
+    let pair = |(raw, bias): (&str, &str)| raw.parse().ok().zip(bias.parse().ok());
+    include_str!("uniq_biases.tsv").lines().filter_map(|line| pair(line.split_once('\t')?)).collect()
+});
+
+/// Linear between the two neighbours in the table; beyond its ends, by the last two.
+fn bias(raw: f64) -> f64 {
+    let next = BIASES.partition_point(|(own, _)| *own < raw).clamp(1, BIASES.len() - 1);
+    let Some(&[(x, y), (to_x, to_y)]) = BIASES.get(next - 1..=next) else { return 0.0 };
+    y + (to_y - y) * (raw - x) / (to_x - x)
+}
 
 impl Group for Sketch {
     type Columns = Vec<u64>;
@@ -299,7 +310,7 @@ impl Group for Sketch {
         Ok(0)
     }
     fn finish(spec: &Spec, groups: &mut [Self]) -> Result<ArrayRef> {
-        Ok(array(groups.iter().map(|g| g.size(spec)).collect::<Result<Vec<u64>>>()?))
+        Ok(array(groups.iter().map(|g| g.size(spec)).collect::<Vec<u64>>()))
     }
 }
 
