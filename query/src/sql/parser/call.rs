@@ -109,7 +109,7 @@ impl Parser<'_> {
             )
         {
             self.pos += 2;
-        } else if self.at_subquery_at(1) && self.peek_at(1).kind == TokenKind::BareWord && takes_query(name) {
+        } else if self.at_query_behind(name) && takes_query(name) {
             if name.eq_ignore_ascii_case("viewIfPermitted") {
                 return self.query_or_else();
             }

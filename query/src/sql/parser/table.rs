@@ -267,7 +267,7 @@ impl Parser<'_> {
         if name.eq_ignore_ascii_case("viewIfPermitted") {
             return Ok(table_call("viewIfPermitted".into(), self.query_or_else()?, Vec::new()));
         }
-        if self.at_subquery_at(1) && self.peek_at(1).kind == TokenKind::BareWord {
+        if self.at_query_behind(&name) {
             let name = if name.eq_ignore_ascii_case("view") { "view".into() } else { name };
             let query = self.parenthesized_subquery()?;
             return Ok(table_call(name, vec![query], Vec::new()));

@@ -118,6 +118,12 @@ impl Parser<'_> {
         true
     }
 
+    /// Whether the parentheses that open here, behind this name, hold a query. That of `view` may begin with one of its own, as a UNION
+    /// is printed.
+    pub(super) fn at_query_behind(&mut self, name: &str) -> bool {
+        self.at_subquery_at(1) && (self.peek_at(1).kind == TokenKind::BareWord || name.eq_ignore_ascii_case("view"))
+    }
+
     /// Whether FROM, WITH or EXPLAIN, `ahead` places from here, begins an expression: `from + 1`, `with IN (1)`.
     fn names_column(&mut self, ahead: usize) -> bool {
         if self.word_at(ahead, "FROM") {
