@@ -44,7 +44,7 @@ impl Binder<'_> {
         let joined = s.sources.len() > 1;
         let above = (take(&mut s.merged), take(&mut s.changed), take(&mut s.nulls), joined.then(|| take(&mut s.cache)));
         s.forbid = Some(Clause::Prewhere);
-        let predicate = self.expr(e, s)?;
+        let mut predicate = self.expr(e, s)?;
         s.forbid = None;
         let mut read = predicate.columns();
         self.check_table(sel, e, &read, s)?;
@@ -67,6 +67,7 @@ impl Binder<'_> {
         } else if !joined && s.sources.iter().any(|only| only.totals.is_some()) {
             filter_groups(rows, predicate, "PREWHERE", s)?
         } else {
+            let rows = self.share_random(rows, vec![&mut predicate], Vec::new(), &[]);
             filter(rows, predicate, "PREWHERE")?
         };
         Ok(plan)
