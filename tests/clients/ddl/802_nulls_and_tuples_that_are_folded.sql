@@ -7,7 +7,7 @@ SELECT * FROM s FINAL ORDER BY id;
 OPTIMIZE TABLE s FINAL;
 SELECT * FROM s ORDER BY id;
 INSERT INTO s VALUES (3, [1], [NULL], [-3], [NULL], [NULL]);
-SELECT id, xMap.k, xMap.a FROM s FINAL ORDER BY id;
+SELECT * FROM s FINAL ORDER BY id;
 
 -- ClickHouse would keep the first tuple, whatever the function.
 CREATE TABLE c (k UInt8, a SimpleAggregateFunction(any, Tuple(UInt8)), b SimpleAggregateFunction(max, Array(Tuple(UInt8)))) ENGINE = CoalescingMergeTree ORDER BY k;
