@@ -236,9 +236,6 @@ impl<'a> Binder<'a> {
         if s.is_untaken {
             super::untaken::replace_texts(function.name, &mut args);
         }
-        if function.is_random() && !function.constant_in_query {
-            s.note_random(function.name, f, &args)?;
-        }
         if let ("randConstant", [written], [a]) = (function.name, f.args.as_slice(), args.as_mut_slice())
             && a.as_literal().is_none()
         {

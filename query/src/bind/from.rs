@@ -42,9 +42,6 @@ impl<'a> Binder<'a> {
         }
         let (mut plan, source) = self.numbering(&from.first, s, |s| self.table_in(&from.first, s))?;
         s.sources.push(if from.rest.is_empty() { source } else { identified(&from.first, source, &s.outer) });
-        if !from.rest.is_empty() {
-            plan = self.with_random_columns(plan, 0, s)?;
-        }
         for element in &from.rest {
             self.count_step(s.items.len())?;
             plan = match element {

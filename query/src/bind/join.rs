@@ -146,7 +146,6 @@ impl Binder<'_> {
             return Err(Error::new(Code::MultipleExpressionsForAlias, text));
         }
         s.add_joined(&join.table, source);
-        right = self.with_random_columns(right, before, s)?;
         if s.sources.iter().any(|t| t.totals.is_some()) {
             s.beside_totals.extend([&left, &right].into_iter().flat_map(super::constant_columns::of));
         }

@@ -2,48 +2,15 @@
 //! that count rows.
 
 use super::join::extended;
-use super::select::alias;
-use super::subquery::words;
-use super::{Binder, Scope, SourceColumn, Target};
+use super::{Binder, Scope};
 use crate::expr::{Expr, ExprKind, certain_arguments, may_fail};
-use crate::func::{Function, registry};
 use crate::plan::{Col, ColId, Plan};
-use crate::sql::ast;
-use crate::sql::walk::for_each_child;
-use olly_types::error::tried;
-use olly_types::{Error, Result};
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{BTreeMap, HashMap};
 
 /// Random calls in the arguments of each other that are shared: each takes a step of the plan.
 const MOST_NESTED: usize = 4;
 
 impl Binder<'_> {
-    /// The rows of a table that is joined, with its random ALIAS columns. These are drawn as the rows are read: a join that repeats a row
-    /// repeats them, and they are not the equal calls of another table.
-    pub(super) fn with_random_columns(&self, plan: Plan, table: usize, s: &mut Scope<'_>) -> Result<Plan> {
-        let is_random = |word: &String| registry::find(word).is_some_and(Function::is_random);
-        let names_one = |c: &SourceColumn| match &c.target {
-            Target::Alias(text) => words(text).is_some_and(|all| all.iter().any(is_random)),
-            _ => false,
-        };
-        // Most tables have none, and their ALIAS columns are bound only for who names them.
-        let Some(source) = s.sources.get(table).filter(|own| own.columns.iter().any(names_one)) else {
-            return Ok(plan);
-        };
-        let aliases = source.columns.iter().enumerate().filter(|(_, c)| matches!(c.target, Target::Alias(_)));
-        let aliases: Vec<usize> = aliases.map(|(place, _)| place).collect();
-        let mut exprs: Vec<(Col, Expr)> = Vec::new();
-        for place in aliases {
-            if let Some(e) = tried(self.source_column(s, table, place))?.filter(Expr::has_random) {
-                let column = Col { id: self.fresh(), ty: e.ty.clone() };
-                s.change(table, place, column.expr());
-                exprs.push((column, e));
-            }
-        }
-        let plan = self.share_random(plan, exprs.iter_mut().map(|(_, e)| e).collect(), Vec::new(), &[]);
-        Ok(extended(plan, exprs))
-    }
-
     /// The plan with what these expressions ask of chance or of the rows around: it is computed before calls of arrayJoin
     /// repeat the rows, where it needs none of the columns that are made `late`.
     pub(super) fn before_arrays(&self, plan: Plan, exprs: Vec<&mut Expr>, late: &[ColId], s: &Scope<'_>) -> Plan {
@@ -180,44 +147,6 @@ impl Draws<'_> {
 }
 
 impl Scope<'_> {
-    /// Notes how a random call is written. To ClickHouse a constant that is computed is not the one that is written out, and the calls
-    /// are two; here both are one literal.
-    ///
-    /// # Errors
-    /// 48 where the SELECT has the same call with more or less computed in its arguments.
-    pub(super) fn note_random(&mut self, name: &str, written: &ast::FunctionCall, args: &[Expr]) -> Result<()> {
-        let mut has_constant = false;
-        args.iter().for_each(|arg| arg.visit(&mut |e| has_constant |= e.as_literal().is_some()));
-        if !has_constant || written.form.is_stored() || self.is_untaken {
-            return Ok(());
-        }
-        let key: Vec<String> = std::iter::once(name.to_string()).chain(args.iter().map(Expr::key)).collect();
-        let computed = self.computed_in(&written.args);
-        if *self.random_forms.entry(key).or_insert(computed) == computed {
-            return Ok(());
-        }
-        Err(Error::unsupported(format!("two calls of {name} that differ only in how a constant is computed")))
-    }
-
-    /// How many calls and parameters, and how many subqueries, these expressions and their aliases have.
-    fn computed_in(&self, written: &[ast::Expr]) -> (usize, usize) {
-        let mut open: Vec<&ast::Expr> = written.iter().collect();
-        let (mut calls, mut subqueries, mut seen) = (0, 0, HashSet::new());
-        while let Some(e) = open.pop() {
-            match &e.kind {
-                ast::ExprKind::Function(_) | ast::ExprKind::Parameter(_) => calls += 1,
-                ast::ExprKind::Subquery(_) => subqueries += 1,
-                ast::ExprKind::Identifier(parts) => {
-                    let name = parts.first().map(|first| first.value.as_str()).filter(|name| seen.insert(*name));
-                    open.extend(name.and_then(|name| alias(name, self)));
-                }
-                _ => {}
-            }
-            for_each_child(e, &mut |child| open.push(child));
-        }
-        (calls, subqueries)
-    }
-
     /// A call as it is, or what WHERE has computed for it.
     pub(super) fn known_random(&self, e: Expr) -> Expr {
         match &e.kind {

@@ -70,8 +70,6 @@ pub(crate) struct Scope<'q> {
     pub cache: HashMap<String, Expr>,
     /// Calls of random functions in WHERE by their keys, each with the column that it means behind it.
     pub random: HashMap<String, (ColId, Expr)>,
-    /// By the names and arguments of random calls, how much of these is computed (see [`Scope::note_random`]).
-    pub random_forms: HashMap<Vec<String>, (usize, usize)>,
     /// Some aliases need each other: the cache says what they mean, also inside of aggregates (see `cycles.rs`).
     pub cyclic: bool,
     /// Aggregates seen, each with its column.
@@ -171,7 +169,6 @@ impl<'q> Scope<'q> {
             in_window: false,
             forbid: None,
             random: HashMap::new(),
-            random_forms: HashMap::new(),
             pending: Vec::new(),
             attached: Vec::new(),
             joined: Vec::new(),

@@ -278,7 +278,7 @@ const LONGEST_PATH: usize = 256;
 
 /// The names in a canonical text: of those with dots the parts, and all that they begin with. None where one has an escape, or is
 /// too long.
-pub(super) fn words(text: &str) -> Option<Vec<String>> {
+fn words(text: &str) -> Option<Vec<String>> {
     let (mut lexer, mut out) = (Lexer::new(text.as_bytes(), 0, 0), Vec::new());
     // The parts of the name so far, with the dot behind them.
     let mut path = String::new();

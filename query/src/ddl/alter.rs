@@ -286,9 +286,7 @@ pub(super) fn altered(
     }
     ttl::settle_groupings(env, &mut next)
         .map_err(|e| if next.ttl_text == table.ttl_text { ttl::broken(e) } else { e })?;
-    if next.engine != Engine::View {
-        change.sweep(&mut next);
-    }
+    change.sweep(&mut next);
     let visible: Vec<_> = next.columns.iter().filter(|c| !c.hidden).cloned().collect();
     if !visible.iter().any(|c| c.is_stored()) && next.engine != Engine::View {
         return Err(Error::new(Code::BadArguments, "Cannot DROP or CLEAR all columns"));

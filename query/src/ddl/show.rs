@@ -52,7 +52,7 @@ pub fn describe(env: &Arc<QueryEnv>, d: &ast::Describe) -> Result<Outcome> {
                 return described(env, names, columns.into_iter().map(row).collect());
             }
             let t = find_any_table(env, name)?;
-            if t.columns.iter().all(|c| c.hidden) {
+            if t.columns.is_empty() {
                 let text =
                     "Cannot infer table schema for the parameterized view when no query parameters are provided.";
                 return Err(Error::new(Code::UnsupportedMethod, text));

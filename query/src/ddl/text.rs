@@ -66,11 +66,9 @@ fn create_table_line(t: &TableSchema, inner: Option<&TableSchema>) -> String {
         out.push_str(" TO ");
         name(&mut out, target);
     }
-    // The hidden columns of a view are those that were listed beside its parameters.
-    let listed = || t.columns.iter().filter(|c| !c.hidden || t.engine == Engine::View);
-    if listed().next().is_some() {
+    if t.columns.iter().any(|c| !c.hidden) {
         out.push_str(" (");
-        elements(&mut out, listed(), inner.unwrap_or(t));
+        elements(&mut out, &t.columns, inner.unwrap_or(t));
         out.push(')');
     }
     let function = t.view.as_deref().filter(|_| t.engine.is_function());
@@ -99,7 +97,7 @@ fn create_table_line(t: &TableSchema, inner: Option<&TableSchema>) -> String {
 /// The tree of the statement that would make a table of the same columns, engine and clauses; of a view or a dictionary its columns alone.
 pub fn create_statement(t: &TableSchema) -> Result<ast::CreateTable> {
     let mut text = String::from("CREATE TABLE t (");
-    elements(&mut text, t.columns.iter().filter(|c| !c.hidden), t);
+    elements(&mut text, &t.columns, t);
     text.push(')');
     if !matches!(t.engine, Engine::View | Engine::MaterializedView | Engine::Dictionary) && !t.engine.is_function() {
         text.push_str(&format!(" ENGINE = {}", engine_full(t)));
@@ -150,8 +148,8 @@ fn enclosed(text: &str) -> String {
 }
 
 /// Columns, and a table's indexes, constraints and projections.
-fn elements<'c>(out: &mut String, columns: impl Iterator<Item = &'c ColumnDef>, t: &TableSchema) {
-    let columns = columns.map(column);
+fn elements(out: &mut String, columns: &[ColumnDef], t: &TableSchema) {
+    let columns = columns.iter().filter(|c| !c.hidden).map(column);
     let indexes = t.indexes.iter().map(|i| {
         let mut text = String::from("INDEX ");
         write_ident(&mut text, &i.name);

@@ -78,10 +78,8 @@ pub fn create_view(env: &Arc<QueryEnv>, v: &ast::CreateView) -> Result<Outcome> 
     schema.columns = given.clone();
     let parameterized = given.is_empty() && !parameters_of(&view.query).is_empty();
     let early = given.is_empty() && !parameterized;
-    if let Some(e) = &v.elements {
+    if let Some(e) = v.elements.as_ref().filter(|_| !parameterized) {
         schema.columns = columns::declared(env, &e.columns)?;
-        // Beside parameters only SHOW CREATE has them.
-        schema.columns.iter_mut().for_each(|c| c.hidden |= parameterized);
     }
     if v.materialized {
         columns::check(&schema.columns)?;

@@ -21,11 +21,14 @@ impl Statement {
         match &self.kind {
             StatementKind::Query(q) => clauses.push(q.settings()),
             StatementKind::Insert(i) => {
-                if let InsertSource::Query(q) = &i.source {
-                    // Here those of each query of a UNION hold for all that says nothing else. The first clause with a name counts.
-                    clauses.extend(settings_of_each(q).into_iter().rev());
-                }
                 clauses.push(&i.settings);
+                if let InsertSource::Query(q) = &i.source {
+                    clauses.push(q.settings());
+                    // Here each query of a UNION may say what that means by itself. The first clause to say so counts.
+                    let written = std::iter::once(i.settings.as_slice()).chain(settings_of_each(q));
+                    let modes = written.rev().flatten().filter(|change| change.is_set_mode());
+                    clauses.extend(modes.map(std::slice::from_ref));
+                }
                 clauses.extend(i.through.iter().map(|through| through.0.settings()));
             }
             StatementKind::CreateTable(c) => {

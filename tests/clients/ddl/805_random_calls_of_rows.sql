@@ -17,23 +17,8 @@ SELECT arrayUniq(arrayMap(x -> if(x > 0, randomString(k + 8), ''), [1, 2, 3])) F
 SELECT arrayMap(x -> rand(), a) FROM d WHERE k > 5;
 SELECT arrayMap(x -> rand(), a)[1] = rand() FROM d;
 
--- A random ALIAS column is drawn for the rows of its table.
-CREATE TABLE r (k UInt8, x UInt64 ALIAS rand64(), y UInt64 ALIAS x + 1, z UInt64 ALIAS rand64(), w UInt64 ALIAS rand64(k)) ENGINE = MergeTree ORDER BY k;
+CREATE TABLE r (k UInt8) ENGINE = MergeTree ORDER BY k;
 INSERT INTO r VALUES (1), (2);
-SELECT a.x = b.x, a.y = a.x + 1, b.y = b.x + 1, a.x = a.z, a.w = b.w FROM r AS a JOIN r AS b ON a.k = b.k;
-SELECT a.x = b.x, a.y = a.x + 1, b.y = b.x + 1, a.x = a.z, a.w = b.w FROM r AS a FULL JOIN r AS b ON a.k = b.k;
-SELECT uniq(x), uniq(w) FROM r, numbers(5) AS n;
-SELECT uniq(x), uniq(w) FROM r ARRAY JOIN [1, 2, 3] AS e;
-SELECT uniq(x), uniq(w) FROM r LEFT JOIN numbers(6) AS n ON k = n.number % 2 + 1;
-SELECT a.k, b.k FROM r AS a JOIN r AS b USING k PREWHERE a.k > 0 WHERE a.k = 2;
-
--- Equal calls are one, unless a constant is computed in only one of them.
-SELECT rand64(1) = rand64(1), rand64(1 + 1) = rand64(0 + 2), rand64(3 AS o) = rand64(o), rand64(number + 1) = rand64(n.number + 1) FROM numbers(1) AS n;
--- ours: differ only in how a constant is computed
-SELECT rand(1) = rand(toUInt8(1));
--- ours: differ only in how a constant is computed
-WITH toUInt8(8) AS n SELECT randomString(n) = randomString(8);
 SELECT toTypeName(randConstant(toLowCardinality(k))), toTypeName(randConstant(k)), randConstant(toLowCardinality(k)) >= 0 FROM r;
-SELECT randConstant(1) = randConstant(toUInt8(1));
 SELECT count() FROM r PREWHERE rand64() = rand64();
 SELECT count() FROM r JOIN r AS o USING k PREWHERE rand64(r.k) = rand64(r.k);
