@@ -35,8 +35,8 @@ pub(super) fn hoisted(
     failure.map_or(Ok((all.len() > columns.len()).then_some((rest, all))), Err)
 }
 
-/// The body of a lambda with further columns for the random calls that read none of its parameters, and all its columns. As in
-/// ClickHouse the elements of a row have one value of these.
+/// The body of a lambda with further columns for the largest random parts that read none of its parameters, and all its
+/// columns. As in ClickHouse the elements of a row have one value of these, and a condition in such a part still guards its branches.
 pub(super) fn drawn(body: &Expr, place: &Place<'_>) -> Result<(Expr, Vec<Column>)> {
     let mut made = Vec::new();
     let rest = without_draws(body, 1, place, &mut made);
@@ -45,8 +45,9 @@ pub(super) fn drawn(body: &Expr, place: &Place<'_>) -> Result<(Expr, Vec<Column>
 
 /// `lambdas`: how many are around the expression, up to the one that stands at `place`.
 fn without_draws(e: &Expr, lambdas: usize, place: &Place<'_>, made: &mut Vec<Result<Column>>) -> Expr {
-    if !e.is_random() || reads(e, 0..lambdas) {
-        let lambdas = lambdas + usize::from(matches!(e.kind, ExprKind::Lambda { .. }));
+    let is_lambda = matches!(e.kind, ExprKind::Lambda { .. });
+    if is_lambda || !e.has_random() || reads(e, 0..lambdas) {
+        let lambdas = lambdas + usize::from(is_lambda);
         return e.with_children(&mut |_, own| without_draws(own, lambdas, place, made));
     }
     // Parameters further out are found by their distance.

@@ -227,13 +227,10 @@ impl Expr {
         });
         yes
     }
-    /// Whether this is a call of a random function.
-    pub fn is_random(&self) -> bool {
-        matches!(&self.kind, ExprKind::Call { function, .. } if function.is_random())
-    }
-    /// Whether it, or a part of it, is one.
+    /// Whether it, or a part of it, is a call of a random function.
     pub fn has_random(&self) -> bool {
-        self.is_random() || self.children().iter().any(Expr::has_random)
+        matches!(&self.kind, ExprKind::Call { function, .. } if function.is_random())
+            || self.children().iter().any(Expr::has_random)
     }
     /// The expression for [`eval`] over columns that have these numbers in a plan.
     ///

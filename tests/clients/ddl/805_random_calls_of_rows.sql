@@ -14,6 +14,7 @@ SELECT arrayMap(x -> arrayUniq(arrayMap(y -> rand(x), [1, 2, 3])), [1, 2]), arra
 SELECT arrayUniq(arrayFlatten(arrayMap(x -> arrayMap(y -> arrayMap(z -> rand64(x), [1, 2]), [1, 2, 3]), [1, 2]))) FROM d;
 SELECT arrayUniq(arrayFold((s, x) -> arrayPushBack(s, rand()), [1, 2, 3], emptyArrayUInt32())) FROM d;
 SELECT arrayUniq(arrayMap(x -> if(x > 0, randomString(k + 8), ''), [1, 2, 3])) FROM d;
+SELECT arrayMap(x -> if(s = '', 0, length(randomString(toUInt8(s)))), [1]), arrayMap(x -> x + if(s = '', 0, rand(toUInt8(s)) >= 0), [1]) FROM (SELECT arrayJoin(['', '3']) AS s);
 SELECT arrayMap(x -> rand(), a) FROM d WHERE k > 5;
 SELECT arrayMap(x -> rand(), a)[1] = rand() FROM d;
 
