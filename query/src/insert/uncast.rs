@@ -30,9 +30,10 @@ pub(super) fn has_no_template(e: &ast::Expr) -> bool {
 /// # Errors
 /// 48 where ClickHouse would store another value of such an expression than CAST gives.
 pub(super) fn check(e: &Expr, to: &Type) -> Result<()> {
-    // An Enum that stands alone keeps its name.
+    // An Enum that stands alone keeps its name, and a day or a time that is not Nullable its unit.
     let is_named = e.ty.base().is_enum() && to.base().is_string();
-    if !is_named && e.as_literal().is_some_and(|value| differs(value, &e.ty, to)) {
+    let has_unit = e.ty.is_temporal() && !e.ty.is_nullable() && to.base().is_temporal();
+    if !is_named && !has_unit && e.as_literal().is_some_and(|value| differs(value, &e.ty, to)) {
         let what = format!("in VALUES this expression of type {} without a CAST to {to}", e.ty);
         return Err(Error::unsupported(what));
     }
@@ -64,6 +65,10 @@ fn has_one_text(value: &Value, from: &Type, to: &Type) -> bool {
         (Value::Bytes(text), Type::FixedString(_)) => *to != Type::String || text.last() != Some(&0),
         // A whole one keeps its point.
         (Value::Float(x), Type::Float64) => !x.is_finite() || x.fract().abs() > 0.0,
+        // It is printed with the digits of a Float64.
+        (Value::Float(x), Type::Float32) => {
+            has_one_text(value, &Type::Float64, to) && (*x as f32).to_string() == x.to_string()
+        }
         _ => *from == Type::String || from.is_integer() && *from != Type::Bool,
     }
 }

@@ -32,3 +32,9 @@ INSERT INTO t (s) VALUES ((SELECT toDate(5)));
 INSERT INTO t (t) VALUES ((SELECT toDate(5)));
 -- ours: without a CAST
 INSERT INTO t (d) VALUES ((SELECT toDateTime(500000)));
+
+-- What has no template, and is converted as by CAST all the same.
+CREATE TABLE units (d Date, d32 Date32, t DateTime, t3 DateTime64(3), m Map(String, String)) ENGINE = Memory;
+INSERT INTO units VALUES (if(1, toDateTime(500000), toDateTime(0)), toDateTime(500000) + (1 IN (1, 2)), if(1, toDate(5), toDate(1)), if(1, toDate(5), toDate(1)), map('a', toFloat32(1.5)));
+INSERT INTO units (t, t3) VALUES (if(1, toDate32(5), toDate32(1)), if(1, toDate32(5), toDate32(1)));
+SELECT * FROM units;
