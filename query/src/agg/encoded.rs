@@ -3,7 +3,7 @@
 //!
 //! Invariant: the bytes are those of [`put_value`], and the columns those that [`array_of`] makes of what [`take_value`] reads.
 
-use super::groups::{before_growth, tuples};
+use super::groups::{before_growth, push, tuples};
 use crate::expr::meter;
 use crate::expr::metered::array_of;
 use crate::func::array::{lists, offsets_of};
@@ -113,13 +113,6 @@ pub fn room_for<T>(n: usize) -> Result<Vec<T>> {
     Ok(Vec::with_capacity(n))
 }
 
-#[inline]
-fn push<T>(list: &mut Vec<T>, item: T) -> Result<()> {
-    before_growth(list.len(), list.capacity(), size_of::<T>())?;
-    list.push(item);
-    Ok(())
-}
-
 impl<'a> Builder<'a> {
     /// With room for so many rows.
     pub fn new(ty: &'a Type, rows: usize) -> Result<Builder<'a>> {
@@ -178,7 +171,7 @@ impl<'a> Builder<'a> {
                     sides.iter_mut().try_for_each(|side| side.take(&mut rest))?;
                 }
             }
-            Held::Values(values) => return push(values, take_value(state)?),
+            Held::Values(values) => return push(values, take_value(state)?).map(drop),
             _ => return self.take_other(state),
         }
         state.0 = rest.0;

@@ -1,7 +1,7 @@
 //! groupArraySample: some of a group's values by chance, those that ClickHouse's generator picks for the same seed (Vitter's algorithm
 //! R over O'Neill's "PCG", of 32 bits).
 
-use super::groups::{Group, Grouped, before_growth, value_heap};
+use super::groups::{Group, Grouped, push, value_heap};
 use super::{AGGREGATE, Aggregate, AggregateNulls, TypeName};
 use crate::expr::metered::array_of;
 use crate::state::{Reader, put_u64, put_value, take_value};
@@ -88,11 +88,8 @@ impl Sample {
     fn offer(&mut self, spec: &Spec, value: impl FnOnce() -> Result<Value>) -> Result<isize> {
         self.met = self.met.saturating_add(1);
         if (self.values.len() as u64) < spec.size {
-            let (before, value) = (self.values.capacity(), value()?);
-            before_growth(self.values.len(), before, size_of::<Value>())?;
-            let held = value_heap(&value);
-            self.values.push(value);
-            return Ok((held + (self.values.capacity() - before) * size_of::<Value>()) as isize);
+            let value = value()?;
+            return Ok(value_heap(&value) as isize + push(&mut self.values, value)?);
         }
         let place = self.chance(spec, self.met);
         match self.values.get_mut(place as usize) {

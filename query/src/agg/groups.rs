@@ -52,6 +52,15 @@ pub struct Grouped<G: Group> {
     heap: isize,
 }
 
+/// Appends to a group's list, if the meter allows what that takes; by how many bytes the list grew.
+#[inline]
+pub fn push<T>(list: &mut Vec<T>, item: T) -> Result<isize> {
+    let before = list.capacity();
+    before_growth(list.len(), before, size_of::<T>())?;
+    list.push(item);
+    Ok(((list.capacity() - before) * size_of::<T>()) as isize)
+}
+
 /// Bytes that a value holds beside itself.
 pub fn value_heap(v: &Value) -> usize {
     const COUNTS: usize = 16;

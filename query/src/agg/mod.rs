@@ -40,6 +40,7 @@ mod picks;
 mod power_sums;
 mod quantile;
 mod quantile_bins;
+mod ranked;
 pub mod registry;
 mod regression;
 mod sampled;

@@ -1,7 +1,7 @@
 //! Arrays by the places of their rows: groupArrayMovingSum, groupArrayMovingAvg, groupArrayLast, groupArrayInsertAt,
 //! groupArrayIntersect.
 
-use super::groups::{Group, Grouped, before_growth, sorted, value_heap};
+use super::groups::{Group, Grouped, before_growth, push, sorted, value_heap};
 use super::sums::sum_type;
 use super::whole::Number;
 use super::{AGGREGATE, Aggregate, AggregateNulls, FirstParameter, States, TypeName};
@@ -140,13 +140,6 @@ impl<T: Summed> Moving<T> {
     fn total(&self) -> T {
         self.0.last().copied().unwrap_or_default()
     }
-
-    fn push(&mut self, sum: T) -> Result<isize> {
-        let before = self.0.capacity();
-        before_growth(self.0.len(), before, size_of::<T>())?;
-        self.0.push(sum);
-        Ok(((self.0.capacity() - before) * size_of::<T>()) as isize)
-    }
 }
 
 impl<T: Summed> Group for Moving<T> {
@@ -157,7 +150,8 @@ impl<T: Summed> Group for Moving<T> {
         T::read(&args[0])
     }
     fn add(&mut self, _: &Self::Spec, values: &Vec<T>, row: usize) -> Result<isize> {
-        self.push(self.total().plus(values[row]))
+        let sum = self.total().plus(values[row]);
+        push(&mut self.0, sum)
     }
     fn save(&self, _: &Self::Spec, out: &mut Vec<u8>) -> Result<()> {
         out.extend(self.0.first().map(|_| SUMS));
@@ -169,7 +163,7 @@ impl<T: Summed> Group for Moving<T> {
         let (mut r, before, mut grown) = (Reader(sums.unwrap_or(state)), self.total(), 0);
         while !r.is_empty() {
             let base = if sums.is_some() { before } else { self.total() };
-            grown += self.push(base.plus(T::take(&mut r)?))?;
+            grown += push(&mut self.0, base.plus(T::take(&mut r)?))?;
         }
         Ok(grown)
     }
@@ -203,12 +197,7 @@ impl Last {
         self.rows = self.rows.wrapping_add(1);
         match self.ring.get_mut(place) {
             Some(old) => grown -= value_heap(&std::mem::replace(old, value)) as isize,
-            None => {
-                let before = self.ring.capacity();
-                before_growth(self.ring.len(), before, size_of::<Value>())?;
-                self.ring.push(value);
-                grown += ((self.ring.capacity() - before) * size_of::<Value>()) as isize;
-            }
+            None => grown += push(&mut self.ring, value)?,
         }
         Ok(grown)
     }

@@ -1,6 +1,6 @@
 //! sequenceNextNode: which event follows a chain of events.
 
-use super::groups::{Group, Grouped, before_growth};
+use super::groups::{Group, Grouped, push};
 use super::{AGGREGATE, Aggregate, AggregateNulls};
 use crate::func::num::{illegal, natives};
 use crate::state::{Reader, put_bytes, put_u64};
@@ -109,10 +109,8 @@ struct Nodes(Vec<Node>);
 
 impl Nodes {
     fn push(&mut self, node: Node) -> Result<isize> {
-        let (before, value) = (self.0.capacity(), node.value.len() as isize + 16);
-        before_growth(self.0.len(), before, size_of::<Node>())?;
-        self.0.push(node);
-        Ok(value + ((self.0.capacity() - before) * size_of::<Node>()) as isize)
+        let held = node.value.len() as isize + 16;
+        Ok(held + push(&mut self.0, node)?)
     }
 
     /// The value behind the chain.

@@ -3,8 +3,9 @@
 //! Beyond [`EXACT`] values ClickHouse's `quantile` keeps a random sample, which depends on their order. Ours keeps their [`Bins`],
 //! which do not (docs/differences.md).
 
-use super::groups::{Group, Grouped, before_growth};
-use super::quantile_bins::{Bins, Ranked};
+use super::groups::{Group, Grouped, before_growth, push};
+use super::quantile_bins::Bins;
+use super::ranked::{Ranked, ranked_states};
 use super::whole::Word;
 use super::{AGGREGATE, Aggregate, States, TypeName};
 use crate::expr::meter;
@@ -175,10 +176,7 @@ fn create(parameters: &[Value], args: &[Type], kind: Kind, many: bool) -> Result
     let spec = Spec { kind, many, levels, ty: args[0].clone(), result };
     Ok(match &args[0] {
         Type::Wide(_) if kind != Kind::Interpolated => Grouped::<Wides>::boxed(spec),
-        t if t.is_float() || t.is_wide_integer() => Grouped::<Values<f64>>::boxed(spec),
-        Type::UInt64 => Grouped::<Values<u64>>::boxed(spec),
-        Type::Decimal(19.., _) => Grouped::<Values<i128>>::boxed(spec),
-        _ => Grouped::<Values<i64>>::boxed(spec),
+        ty => ranked_states!(Values, ty, spec),
     })
 }
 
@@ -419,15 +417,6 @@ impl<T: Ranked<Wide: Mixed>> Group for Values<T> {
 #[derive(Default)]
 struct Wides(Vec<i256>);
 
-impl Wides {
-    fn push(&mut self, value: i256) -> Result<isize> {
-        let before = self.0.capacity();
-        before_growth(self.0.len(), before, size_of::<i256>())?;
-        self.0.push(value);
-        Ok(((self.0.capacity() - before) * size_of::<i256>()) as isize)
-    }
-}
-
 impl Group for Wides {
     type Columns = Vec<i256>;
     type Spec = Spec;
@@ -435,7 +424,7 @@ impl Group for Wides {
         wide::numbers(&args[0], &spec.ty)
     }
     fn add(&mut self, _: &Spec, columns: &Vec<i256>, row: usize) -> Result<isize> {
-        self.push(columns[row])
+        push(&mut self.0, columns[row])
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
         out.extend(self.0.iter().flat_map(|v| v.to_le_bytes()));
@@ -444,7 +433,7 @@ impl Group for Wides {
     fn merge(&mut self, _: &Spec, state: &[u8]) -> Result<isize> {
         let (mut r, mut grown) = (Reader(state), 0);
         while !r.is_empty() {
-            grown += self.push(i256::from_le_bytes(r.array()?))?;
+            grown += push(&mut self.0, i256::from_le_bytes(r.array()?))?;
         }
         Ok(grown)
     }

@@ -1,7 +1,7 @@
 //! Quantiles of samples and of rounded values, which equal ClickHouse's to the last bit: quantileTiming, quantileTimingWeighted and
 //! quantileDeterministic.
 
-use super::groups::{Group, Grouped, Seeded, before_growth, sorted};
+use super::groups::{Group, Grouped, Seeded, push, sorted};
 use super::quantile::{levels, listed_as, result_type};
 use super::weighted::whole_weight;
 use super::whole::{Number, Word};
@@ -139,9 +139,9 @@ const SPARSE: usize = 4096;
 /// Of a row that does not count.
 const NO_TIME: u16 = u16::MAX;
 
-/// What the rows weighed, which decides from how many on times are rounded.
+/// What the heaviest row weighed, which decides from how many on times are rounded.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-enum Weights {
+enum Heaviest {
     #[default]
     Absent,
     Light,
@@ -149,7 +149,7 @@ enum Weights {
     Heavy,
 }
 
-/// How often each time was met. State: [`Weights`] as a byte, and pairs by ascending time.
+/// How often each time was met. State: [`Heaviest`] as a byte, and pairs by ascending time.
 #[derive(Default)]
 struct Timings {
     /// Beside `dense` it has only the times whose count was 0 once: they were met all the same.
@@ -157,7 +157,7 @@ struct Timings {
     /// The counts of all times, once more than [`SPARSE`] were met.
     dense: Vec<u64>,
     all: u64,
-    weights: Weights,
+    heaviest: Heaviest,
 }
 
 impl Timings {
@@ -194,15 +194,15 @@ impl Timings {
     }
 
     fn rounds(&self) -> bool {
-        match self.weights {
-            Weights::Absent => self.all > FEW,
-            Weights::Light => self.all > LITTLE,
-            Weights::Heavy => true,
+        match self.heaviest {
+            Heaviest::Absent => self.all > FEW,
+            Heaviest::Light => self.all > LITTLE,
+            Heaviest::Heavy => true,
         }
     }
 
-    fn write(&self, weights: Weights, out: &mut Vec<u8>) {
-        (weights as u8).put(out);
+    fn write(&self, heaviest: Heaviest, out: &mut Vec<u8>) {
+        (heaviest as u8).put(out);
         self.ascending().into_iter().for_each(|pair| pair.put(out));
     }
 
@@ -257,25 +257,25 @@ impl Group for Timings {
             return Ok(0);
         }
         if weights.is_some() {
-            self.weights = self.weights.max(if weight < LITTLE { Weights::Light } else { Weights::Heavy });
+            self.heaviest = self.heaviest.max(if weight < LITTLE { Heaviest::Light } else { Heaviest::Heavy });
         }
         Ok(self.count(u64::from(time), weight))
     }
     fn save(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
         // No more rows come. To ClickHouse's merges, weights that made nothing round are so many single values.
-        self.write(if self.rounds() { Weights::Heavy } else { Weights::Absent }, out);
+        self.write(if self.rounds() { Heaviest::Heavy } else { Heaviest::Absent }, out);
         Ok(())
     }
     fn pass(&self, _: &Spec, out: &mut Vec<u8>) -> Result<()> {
-        self.write(self.weights, out);
+        self.write(self.heaviest, out);
         Ok(())
     }
     fn merge(&mut self, _: &Spec, state: &[u8]) -> Result<isize> {
         let mut r = Reader(state);
-        self.weights = self.weights.max(match u8::take(&mut r)? {
-            0 => Weights::Absent,
-            1 => Weights::Light,
-            _ => Weights::Heavy,
+        self.heaviest = self.heaviest.max(match u8::take(&mut r)? {
+            0 => Heaviest::Absent,
+            1 => Heaviest::Light,
+            _ => Heaviest::Heavy,
         });
         let mut grown = 0;
         while !r.is_empty() {
@@ -309,13 +309,11 @@ impl Sample {
         if hash.trailing_zeros() < self.zeros {
             return Ok(0);
         }
-        let before = self.values.capacity();
-        before_growth(self.values.len(), before, size_of::<(f64, u32)>())?;
-        self.values.push((value, hash));
+        let grown = push(&mut self.values, (value, hash))?;
         while self.values.len() > ROOM {
             self.thin(self.zeros + 1)?;
         }
-        Ok(((self.values.capacity() - before) * size_of::<(f64, u32)>()) as isize)
+        Ok(grown)
     }
 
     fn thin(&mut self, zeros: u32) -> Result<()> {

@@ -1,6 +1,6 @@
 //! Aggregates of points in their order: deltaSum, boundingRatio; groupArraySorted, the smallest values; and entropy.
 
-use super::groups::{Group, Grouped, Seeded, before_growth, sorted, value_heap};
+use super::groups::{Group, Grouped, Seeded, before_growth, push, sorted, value_heap};
 use super::stable::{is_measured, measured};
 use super::{AGGREGATE, Aggregate, AggregateNulls, TypeName};
 use crate::expr::internal;
@@ -310,13 +310,8 @@ struct Smallest(Vec<(Box<[u8]>, Value)>);
 impl Smallest {
     fn offer(&mut self, most: usize, key: &[u8], value: Value) -> Result<isize> {
         let size = |(k, v): &(Box<[u8]>, Value)| (k.len() + value_heap(v)) as isize;
-        let room = size_of::<(Box<[u8]>, Value)>();
-        let before = self.0.capacity();
-        before_growth(self.0.len(), before, room)?;
         let entry = (key.into(), value);
-        let mut grown = size(&entry);
-        self.0.push(entry);
-        grown += ((self.0.capacity() - before) * room) as isize;
+        let mut grown = size(&entry) + push(&mut self.0, entry)?;
         if self.0.len() >= most.saturating_mul(2) {
             self.0.sort_by(|a, b| a.0.cmp(&b.0));
             grown -= self.0.drain(most..).map(|e| size(&e)).sum::<isize>();

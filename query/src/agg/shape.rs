@@ -1,6 +1,6 @@
 //! Series made small for a screen: lttb, the points that keep a line's shape; histogram, bins that follow the data.
 
-use super::groups::{Group, Grouped, before_growth};
+use super::groups::{Group, Grouped, push};
 use super::{AGGREGATE, Aggregate, AggregateNulls};
 use crate::expr::metered::array_of;
 use crate::func::num::{decimals_as_floats, illegal, natives};
@@ -73,13 +73,6 @@ fn line_type(parameters: &[Value], args: &[Type]) -> Result<Type> {
 struct Line(Vec<(f64, f64)>);
 
 impl Line {
-    fn push(&mut self, point: (f64, f64)) -> Result<isize> {
-        let before = self.0.capacity();
-        before_growth(self.0.len(), before, size_of::<(f64, f64)>())?;
-        self.0.push(point);
-        Ok(((self.0.capacity() - before) * size_of::<(f64, f64)>()) as isize)
-    }
-
     /// The points that stay; between the first and the last one of each bucket.
     fn shape(&mut self, wanted: usize) -> Vec<(f64, f64)> {
         self.0.sort_by(|a, b| a.0.total_cmp(&b.0));
@@ -129,7 +122,7 @@ impl Group for Line {
         Ok([decimals_as_floats(&args[0])?, decimals_as_floats(&args[1])?])
     }
     fn add(&mut self, _: &Self::Spec, [x, y]: &Self::Columns, row: usize) -> Result<isize> {
-        if x[row].is_nan() || y[row].is_nan() { Ok(0) } else { self.push((x[row], y[row])) }
+        if x[row].is_nan() || y[row].is_nan() { Ok(0) } else { push(&mut self.0, (x[row], y[row])) }
     }
     fn save(&self, _: &Self::Spec, out: &mut Vec<u8>) -> Result<()> {
         for (x, y) in &self.0 {
@@ -142,7 +135,7 @@ impl Group for Line {
         let mut r = Reader(state);
         let mut grown = 0;
         while !r.is_empty() {
-            grown += self.push((f64::from_bits(r.u64()?), f64::from_bits(r.u64()?)))?;
+            grown += push(&mut self.0, (f64::from_bits(r.u64()?), f64::from_bits(r.u64()?)))?;
         }
         Ok(grown)
     }

@@ -1,7 +1,7 @@
 //! Samples of time series: what the functions over them share, timeSeriesGroupArray and timeSeriesLastTwoSamples. Those on a
 //! regular grid of times are in `time_series_grid`.
 
-use super::groups::{Group, Grouped, before_growth, tuples};
+use super::groups::{Group, Grouped, push, tuples};
 use super::whole::Word;
 use super::{AGGREGATE, Aggregate, AggregateNulls};
 use crate::func::num::{array, illegal, natives, not_of};
@@ -147,14 +147,6 @@ impl Columns {
         };
         self.times[from..to].iter().copied().zip(self.values[from..to].iter().copied())
     }
-}
-
-/// Appends a sample to a group's; the bytes by which the group grew.
-pub(super) fn push(samples: &mut Vec<Sample>, sample: Sample) -> Result<isize> {
-    let before = samples.capacity();
-    before_growth(samples.len(), before, size_of::<Sample>())?;
-    samples.push(sample);
-    Ok(((samples.capacity() - before) * size_of::<Sample>()) as isize)
 }
 
 /// Sorts by time; of several samples of one time the greatest stays, NaN only where there is no other.

@@ -2,8 +2,8 @@
 //! its kin. At each time of the grid they see the samples of the window behind it, its start excluded (Prometheus's
 //! `promql/functions.go`).
 
-use super::groups::{Group, Grouped};
-use super::time_series::{Columns, SERIES, Sample, Samples, ordered, push, save};
+use super::groups::{Group, Grouped, push};
+use super::time_series::{Columns, SERIES, Sample, Samples, ordered, save};
 use super::whole::{Number, Word};
 use super::{Aggregate, FirstParameter, States};
 use crate::expr::meter;

@@ -1,9 +1,9 @@
 //! Quantiles of values with weights: quantileExactWeighted, quantileInterpolatedWeighted, quantileExactWeightedInterpolated.
 
 use super::encoded::room_for;
-use super::groups::{Group, Grouped, before_growth};
+use super::groups::{Group, before_growth};
 use super::quantile::{levels, listed_as, result_type};
-use super::quantile_bins::Ranked;
+use super::ranked::{Ranked, ranked_states};
 use super::whole::{Number, Word, by_halves};
 use super::{AGGREGATE, Aggregate, States, TypeName};
 use crate::expr::meter;
@@ -111,12 +111,7 @@ pub(super) fn whole_weight(name: &str, ty: &Type) -> Result<()> {
 fn create(name: &str, kind: Kind, parameters: &[Value], args: &[Type], many: bool) -> Result<Box<dyn States>> {
     let result = value_type(name, kind, args)?;
     let spec = Spec { kind, levels: levels(parameters)?, many, result };
-    Ok(match &args[0] {
-        t if t.is_float() => Grouped::<Weights<f64>>::boxed(spec),
-        Type::UInt64 => Grouped::<Weights<u64>>::boxed(spec),
-        Type::Decimal(19.., _) => Grouped::<Weights<i128>>::boxed(spec),
-        _ => Grouped::<Weights<i64>>::boxed(spec),
-    })
+    Ok(ranked_states!(Weights, &args[0], spec))
 }
 
 /// Distinct values in order, each with the sum of the weights up to its own.

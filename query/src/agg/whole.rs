@@ -1,7 +1,7 @@
 //! Aggregates that look at all rows of a group together, at the end: what they keep of a row, and the lists they keep it in.
 
 use super::States;
-use super::groups::{Group, Grouped, before_growth};
+use super::groups::{Group, Grouped, push};
 use crate::func::num::{Native, array, decimal_array, natives, wides};
 use crate::state::Reader;
 use arrow::array::ArrayRef;
@@ -166,15 +166,6 @@ impl<W: Whole> Default for Rows<W> {
     }
 }
 
-impl<W: Whole> Rows<W> {
-    fn push(&mut self, row: W::Row) -> Result<isize> {
-        let before = self.0.capacity();
-        before_growth(self.0.len(), before, size_of::<W::Row>())?;
-        self.0.push(row);
-        Ok(((self.0.capacity() - before) * size_of::<W::Row>()) as isize)
-    }
-}
-
 impl<W: Whole> Group for Rows<W> {
     type Columns = Vec<Option<W::Row>>;
     type Spec = W::Spec;
@@ -182,7 +173,7 @@ impl<W: Whole> Group for Rows<W> {
         W::rows(spec, args)
     }
     fn add(&mut self, _: &W::Spec, rows: &Self::Columns, row: usize) -> Result<isize> {
-        rows[row].map_or(Ok(0), |row| self.push(row))
+        rows[row].map_or(Ok(0), |row| push(&mut self.0, row))
     }
     fn save(&self, _: &W::Spec, out: &mut Vec<u8>) -> Result<()> {
         self.0.iter().for_each(|row| row.put(out));
@@ -192,7 +183,7 @@ impl<W: Whole> Group for Rows<W> {
         let mut r = Reader(state);
         let mut grown = 0;
         while !r.is_empty() {
-            grown += self.push(W::Row::take(&mut r)?)?;
+            grown += push(&mut self.0, W::Row::take(&mut r)?)?;
         }
         Ok(grown)
     }

@@ -5,7 +5,6 @@ use super::short::Place;
 use super::{Expr, ExprKind};
 use crate::func::{Column, EvalContext};
 use olly_types::Result;
-use std::ops::Range;
 
 /// The expression with further columns in the places of the calls that read no lambda's parameter and are `wanted`, and all its
 /// columns. None where it has no such call. `wanted` is also told whether a call is only asked for an element: `f(a)[i]`.
@@ -46,7 +45,7 @@ pub(super) fn drawn(body: &Expr, place: &Place<'_>) -> Result<(Expr, Vec<Column>
 /// `lambdas`: how many are around the expression, up to the one that stands at `place`.
 fn without_draws(e: &Expr, lambdas: usize, place: &Place<'_>, made: &mut Vec<Result<Column>>) -> Expr {
     let is_lambda = matches!(e.kind, ExprKind::Lambda { .. });
-    if is_lambda || !e.has_random() || reads(e, 0..lambdas) {
+    if is_lambda || !e.has_random() || e.reads_parameters_at(0..lambdas) {
         let lambdas = lambdas + usize::from(is_lambda);
         return e.with_children(&mut |_, own| without_draws(own, lambdas, place, made));
     }
@@ -57,13 +56,4 @@ fn without_draws(e: &Expr, lambdas: usize, place: &Place<'_>, made: &mut Vec<Res
     let values = eval_in(e, place.columns, &parameters, place.rows, place.context);
     made.push(values.and_then(|values| hold(&values).map(|()| values)));
     column
-}
-
-/// Whether it reads a parameter of the lambdas that are so far out.
-fn reads(e: &Expr, depths: Range<usize>) -> bool {
-    match &e.kind {
-        ExprKind::Parameter { depth, .. } => depths.contains(depth),
-        ExprKind::Lambda { body, .. } => reads(body, depths.start + 1..depths.end + 1),
-        _ => e.children().iter().any(|own| reads(own, depths.clone())),
-    }
 }

@@ -24,6 +24,7 @@ pub(crate) use short::{certain_arguments, fails_itself, may_fail};
 
 use crate::func::Function;
 use olly_types::{Code, Error, Result, Type, UnixNanos, Value};
+use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -154,12 +155,16 @@ impl Expr {
     }
     /// Whether it reads parameters of lambdas around it, `inside` of which do not count.
     pub fn reads_parameters(&self, inside: usize) -> bool {
+        self.reads_parameters_at(inside..usize::MAX)
+    }
+    /// Whether it reads a parameter of the lambdas that are so far out; the nearest one is at 0.
+    pub fn reads_parameters_at(&self, depths: Range<usize>) -> bool {
         match &self.kind {
-            ExprKind::Parameter { depth, .. } => *depth >= inside,
+            ExprKind::Parameter { depth, .. } => depths.contains(depth),
             ExprKind::Call { args, .. } | ExprKind::InSet { args, .. } | ExprKind::Lookup { args, .. } => {
-                args.iter().any(|a| a.reads_parameters(inside))
+                args.iter().any(|a| a.reads_parameters_at(depths.clone()))
             }
-            ExprKind::Lambda { body, .. } => body.reads_parameters(inside + 1),
+            ExprKind::Lambda { body, .. } => body.reads_parameters_at(depths.start + 1..depths.end.saturating_add(1)),
             _ => false,
         }
     }
@@ -229,8 +234,9 @@ impl Expr {
     }
     /// Whether it, or a part of it, is a call of a random function.
     pub fn has_random(&self) -> bool {
-        matches!(&self.kind, ExprKind::Call { function, .. } if function.is_random())
-            || self.children().iter().any(Expr::has_random)
+        let mut yes = false;
+        self.visit(&mut |e| yes |= matches!(&e.kind, ExprKind::Call { function, .. } if function.is_random()));
+        yes
     }
     /// The expression for [`eval`] over columns that have these numbers in a plan.
     ///
