@@ -151,6 +151,23 @@ def test_what_must_stay_stays(node):
         comes_to(node, f"SELECT count() FROM {name}", "900\n")
 
 
+def test_times_of_which_a_ttl_makes_never_or_a_late_one_stay(node, tmp_path_factory):
+    tables = {
+        "first_day": ("DateTime", "toDate(t)", "toDateTime(number + 1)"),
+        "before_1970": ("DateTime64(0)", "toDateTime(t) + 1", "toDateTime64('1960-01-01', 0) + number"),
+        "gone": ("DateTime64(0)", "t + 1", "toDateTime64('1960-01-01', 0) + number"),
+    }
+    with own_database(tmp_path_factory.mktemp("chdb"), "early") as peer:
+        for name, (ty, ttl, time) in tables.items():
+            for system in (node, peer):
+                system.query(f"CREATE TABLE {name} (t {ty}) ENGINE = MergeTree ORDER BY t TTL {ttl} {SOON}")
+                system.query(f"INSERT INTO {name} SELECT {time} FROM numbers(900)")
+            peer.query(f"OPTIMIZE TABLE {name} FINAL")
+        all_were_looked_at(node)
+        for name in tables:
+            comes_to(node, f"SELECT count() FROM {name}", str(peer.query(f"SELECT count() FROM {name}", "TSV")))
+
+
 def test_whole_parts_go_by_any_time_under_ttl_only_drop_parts(node):
     """As SigNoz keeps logs: each row says for how many days."""
     node.query(f"CREATE TABLE t ({COLUMNS}) ENGINE = MergeTree PARTITION BY (toYear(t), days) ORDER BY k TTL t + toIntervalDay(days) {SOON}, ttl_only_drop_parts = 1")

@@ -204,11 +204,12 @@ fn is_past(schema: &TableSchema, ttl: &Ttl, part: &OpenPart, now: i64) -> bool {
         return false;
     }
     let Some((min, max)) = range_of(part, ttl.column) else { return false };
-    let expiry = |time| Some(nanos(time, def.ty.base())? + i128::from(ttl.seconds) * i128::from(SECOND));
-    let (Some(first), Some(last)) = (expiry(&min), expiry(&max)) else { return false };
-    // A row whose time is the second 0 never expires, as in ClickHouse.
-    let may_have_none = first < i128::from(SECOND) && last > -i128::from(SECOND);
-    last <= i128::from(now) && !may_have_none
+    let (Some(first), Some(last)) = (nanos(&min, def.ty.base()), nanos(&max, def.ty.base())) else { return false };
+    let [lifetime, day] = [ttl.seconds, 86_400].map(|seconds| i128::from(seconds) * i128::from(SECOND));
+    // A row whose TTL is the second 0 never expires, as in ClickHouse, and `toDate` makes that of a whole day, in some zone. Of times
+    // before 1970 it makes late ones. So these are left to TTL merges, which know the expression.
+    let may_stay = first < 0 || lifetime <= 0 && first + lifetime < 2 * day;
+    last + lifetime <= i128::from(now) && !may_stay
 }
 
 /// Parts in the order in which their rows came, as scans read them: one that was merged or rewritten is younger than its rows.
