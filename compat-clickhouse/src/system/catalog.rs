@@ -263,7 +263,13 @@ fn table_row(
 /// Replicated tables: those of one path are each other's replicas.
 fn replicas(_: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
     let all = schemas(cx);
-    let all: Vec<_> = all.iter().filter_map(|t| Some((t, olly_query::ddl::replica::place_of(t)?))).collect();
+    // ClickHouse's `default_replica_path` and `default_replica_name`; macros are shown as they are written.
+    let default = |t: &TableSchema| {
+        (format!("/clickhouse/tables/{}/{{shard}}", uuid::Uuid::from_u128(t.uuid)), "{replica}".to_string())
+    };
+    let replicated = all.iter().filter(|t| t.engine.is_replicated());
+    let all: Vec<_> =
+        replicated.map(|t| (t, olly_query::ddl::replica::place_of(t).unwrap_or_else(|| default(t)))).collect();
     let mut of_path: HashMap<&str, u64> = HashMap::new();
     for (_, (path, _)) in &all {
         *of_path.entry(path.as_str()).or_default() += 1;
