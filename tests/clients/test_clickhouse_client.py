@@ -36,6 +36,14 @@ def test_select(run):
     assert run("SELECT count(), sum(number) FROM numbers(100000)") == "100000\t4999950000\n"
 
 
+def test_fields_that_rows_leave_out_get_their_defaults(run, db):
+    """The client reads the format, and computes them by what the server has told it of the table."""
+    db.query("""CREATE TABLE t (a UInt64, `b\\`c` String DEFAULT 'it\\'s\\t', c UInt64 DEFAULT a * 2, e Enum8('x' = 1, 'y' = 2) DEFAULT 'y',
+                                m Map(String, String) MATERIALIZED map('a', toString(a))) ORDER BY a""")
+    run("INSERT INTO t FORMAT JSONEachRow", stdin='{"a":1}\n{"a":2,"c":0,"e":"x"}\n')
+    assert db.rows("SELECT *, m['a'] FROM t ORDER BY a") == [[1, "it's\t", 2, "y", "1"], [2, "it's\t", 0, "x", "2"]]
+
+
 # Type, and rows in TabSeparated.
 TYPES = [
     ("UInt8", ["0", "255"]), ("UInt16", ["65535"]), ("UInt32", ["4294967295"]), ("UInt64", ["18446744073709551615"]),

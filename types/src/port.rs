@@ -333,6 +333,8 @@ pub struct ScanBatch {
     pub rows: usize,
     /// Rows that were looked at and cannot match; they are not in `rows`. Where all are such, `arrays` is empty.
     pub passed_over: usize,
+    /// The same by the conditions that dropped them: the place of each one's column in the request, and its rows.
+    pub passed_by: Vec<(usize, usize)>,
     pub arrays: Vec<ArrayRef>,
     /// Bytes read from disk or cache to make this batch (compressed), for progress and limits.
     pub read_bytes: u64,
@@ -343,7 +345,8 @@ pub struct ScanBatch {
 impl ScanBatch {
     /// Of which none were passed over, and for which nothing was read.
     pub fn of(rows: usize, arrays: Vec<ArrayRef>) -> ScanBatch {
-        ScanBatch { rows, passed_over: 0, read_bytes: 0, value_bytes: arrays.iter().map(value_bytes).sum(), arrays }
+        let value_bytes = arrays.iter().map(value_bytes).sum();
+        ScanBatch { rows, passed_over: 0, passed_by: Vec::new(), read_bytes: 0, value_bytes, arrays }
     }
 }
 

@@ -34,6 +34,11 @@ pub fn without_states(ty: &Type) -> Type {
     map(ty, &|t| matches!(t, Type::AggregateFunction(_)).then_some(Type::String))
 }
 
+/// The type with UInt8 in the place of Bool.
+pub fn without_bool(ty: &Type) -> Type {
+    map(ty, &|t| (*t == Type::Bool).then_some(Type::UInt8))
+}
+
 /// The same rows with plain columns in the place of LowCardinality ones.
 pub fn plain(block: &Block) -> Result<Block> {
     let columns = block.columns.iter().map(|(name, ty, array)| {
@@ -45,7 +50,7 @@ pub fn plain(block: &Block) -> Result<Block> {
 }
 
 /// Whether 18.16 knows a type (Bool counts as its UInt8).
-fn known_to_18(ty: &Type) -> bool {
+pub fn known_to_18(ty: &Type) -> bool {
     match ty {
         Type::DateTime64(..) | Type::Time(_) | Type::Date32 | Type::Map(..) | Type::SimpleAggregateFunction(..) => {
             false
@@ -65,11 +70,10 @@ fn is_newer_interval(ty: &Type) -> bool {
 /// A block for clickhouse-client 18.16: columns of types that it cannot know go as their texts, Bool as UInt8. Values that it
 /// inserts into such a column come as texts, too, and are read by the insert.
 pub fn for_18(block: &Block) -> Result<Block> {
-    let bool_as_number = |t: &Type| (*t == Type::Bool).then_some(Type::UInt8);
     let mut out = Block { columns: Vec::with_capacity(block.columns.len()), rows: block.rows };
     for (name, ty, array) in &block.columns {
         let (ty, array) = if known_to_18(ty) {
-            (map(ty, &bool_as_number), Arc::clone(array))
+            (without_bool(ty), Arc::clone(array))
         } else {
             let text = if ty.is_nullable() { Type::nullable(Type::String) } else { Type::String };
             (text, olly_types::text::to_text(array, ty, &Default::default())?)

@@ -8,6 +8,8 @@ use olly_types::{Code, Error, Result, Type, limits};
 
 /// First revision with BlockInfo before the columns.
 const BLOCK_INFO: u64 = 51_903;
+/// First revision that is told the zone of a column of DateTime.
+const ZONE: u64 = 54_337;
 /// First revision that knows LowCardinality.
 const LOW_CARDINALITY: u64 = 54_405;
 /// First revision with a byte for custom serialization before each column.
@@ -40,7 +42,10 @@ impl Framing {
         for (name, ty, array) in &block.columns {
             put_string(name, out);
             let ty = &without_states(ty);
-            let shown = if self.plain() { without_low_cardinality(ty) } else { ty.clone() };
+            let shown = match if self.plain() { without_low_cardinality(ty) } else { ty.clone() } {
+                Type::DateTime(_) if self.revision < ZONE => Type::DateTime(None),
+                shown => shown,
+            };
             put_string(shown.to_string(), out);
             if self.revision >= CUSTOM_SERIALIZATION {
                 out.push(0);

@@ -38,6 +38,20 @@ pub(super) fn valid_utf8(out: &mut Vec<u8>, start: usize) {
     out.extend_from_slice(&valid);
 }
 
+/// An error's text as a field.
+fn exception(message: &str, options: &FormatOptions, out: &mut Vec<u8>) {
+    out.extend_from_slice(b"\"exception\": ");
+    name(message, &options.text, out);
+}
+
+/// The same as the last of the objects that are rows, with the end of their array if they are in one.
+fn exception_row(message: &str, options: &FormatOptions, follows: bool, out: &mut Vec<u8>) {
+    let is_array = options.json_array_of_rows;
+    out.extend_from_slice(if is_array && follows { b",\n{" } else { b"{" });
+    exception(message, options, out);
+    out.extend_from_slice(if is_array { b"}\n]\n" } else { b"}\n" });
+}
+
 pub(super) fn tabs(n: usize, out: &mut Vec<u8>) {
     out.resize(out.len() + n, b'\t');
 }
@@ -134,6 +148,11 @@ impl Writer for EachRow {
         Ok(())
     }
 
+    fn fail(&mut self, message: &str, out: &mut Vec<u8>) -> bool {
+        exception_row(message, &self.options, self.has_rows, out);
+        true
+    }
+
     fn bare(&self) -> Option<&dyn Rows> {
         if self.options.json_array_of_rows { None } else { Some(self) }
     }
@@ -226,6 +245,13 @@ impl Writer for ObjectEachRow {
         out.extend_from_slice(b"\n}\n");
         Ok(())
     }
+
+    fn fail(&mut self, message: &str, out: &mut Vec<u8>) -> bool {
+        out.extend_from_slice(if self.rows > 0 { b",\n\t" } else { b"\t" });
+        exception(message, &self.options, out);
+        out.extend_from_slice(b"\n}\n");
+        true
+    }
 }
 
 /// `{…}` over several lines, indented by four spaces.
@@ -254,6 +280,11 @@ impl Writer for PrettyEachRow {
             out.extend_from_slice(b"\n]\n");
         }
         Ok(())
+    }
+
+    fn fail(&mut self, message: &str, out: &mut Vec<u8>) -> bool {
+        exception_row(message, &self.options, self.rows > 0, out);
+        true
     }
 
     fn block(&mut self, block: &Block, out: &mut Vec<u8>) -> Result<()> {
@@ -358,6 +389,11 @@ impl Writer for CompactEachRow {
 
     fn block(&mut self, block: &Block, out: &mut Vec<u8>) -> Result<()> {
         all_rows(self, block, false, out)
+    }
+
+    fn fail(&mut self, message: &str, out: &mut Vec<u8>) -> bool {
+        self.texts(std::iter::once(message.to_string()), out);
+        true
     }
 
     fn bare(&self) -> Option<&dyn Rows> {
@@ -475,5 +511,12 @@ impl Writer for Json {
     fn end(&mut self, s: &Summary, out: &mut Vec<u8>) -> Result<()> {
         out.extend_from_slice(b"\n\t]");
         self.tail(s, self.rows, out)
+    }
+
+    fn fail(&mut self, message: &str, out: &mut Vec<u8>) -> bool {
+        out.extend_from_slice(format!("\n\t],\n\n\t\"rows\": {},\n\n\t", self.rows).as_bytes());
+        exception(message, &self.options, out);
+        out.extend_from_slice(b"\n}\n");
+        true
     }
 }

@@ -50,6 +50,13 @@ impl Writer for JsonProgress {
         Ok(())
     }
 
+    fn fail(&mut self, message: &str, out: &mut Vec<u8>) -> bool {
+        out.extend_from_slice(b"{\"exception\":");
+        name(message, &self.options.text, out);
+        out.extend_from_slice(b"}\n");
+        true
+    }
+
     fn end(&mut self, s: &Summary, out: &mut Vec<u8>) -> Result<()> {
         if let Some(block) = s.totals.as_ref().filter(|b| b.rows > 0) {
             self.line("totals", &printers(block, &self.options)?, 0, out);

@@ -39,6 +39,11 @@ pub trait Writer: Send {
     fn end(&mut self, _summary: &Summary, _out: &mut Vec<u8>) -> Result<()> {
         Ok(())
     }
+    /// In the place of the end, an error's text, so that what was written stays a valid document
+    /// (`http_write_exception_in_output_format`). False, with nothing written, where the format has no place for it.
+    fn fail(&mut self, _message: &str, _out: &mut Vec<u8>) -> bool {
+        false
+    }
     /// The writer itself, where its rows may be written one at a time and nothing stands before and behind them.
     fn bare(&self) -> Option<&dyn Rows> {
         None

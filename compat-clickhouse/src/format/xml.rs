@@ -144,6 +144,13 @@ impl Writer for Xml {
         Ok(())
     }
 
+    fn fail(&mut self, message: &str, out: &mut Vec<u8>) -> bool {
+        out.extend_from_slice(format!("\t</data>\n\t<rows>{}</rows>\n\t<exception>", self.rows).as_bytes());
+        text(message.as_bytes(), out);
+        out.extend_from_slice(b"</exception>\n</result>\n");
+        true
+    }
+
     fn end(&mut self, s: &Summary, out: &mut Vec<u8>) -> Result<()> {
         line(1, &[b"</data>"], out);
         if let Some(block) = s.totals.as_ref().filter(|b| b.rows > 0) {

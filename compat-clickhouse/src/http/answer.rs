@@ -3,12 +3,13 @@
 use super::encode::{Encoder, Encoding};
 use super::request::header;
 use super::{Body, full, status};
+use crate::format::{self, Format, FormatOptions};
 use crate::service::Service;
 use bytes::Bytes;
 use hyper::header::{HeaderName, HeaderValue};
 use hyper::{HeaderMap, Response, StatusCode};
 use olly_query::engine::{QueryCounters, Settings};
-use olly_types::{Error, Result};
+use olly_types::{Error, Result, Type};
 use std::sync::atomic::AtomicU64;
 use std::sync::atomic::Ordering::Relaxed;
 
@@ -26,11 +27,13 @@ pub(super) const CORS: [(&str, &str); 4] = [
 const EXPOSED: &str = "X-ClickHouse-Query-Id,X-ClickHouse-Summary,X-ClickHouse-Server-Display-Name,X-ClickHouse-Format,\
 X-ClickHouse-Timezone,X-ClickHouse-Exception-Code,X-ClickHouse-Exception-Tag";
 
+const PLAIN: &str = "text/plain; charset=UTF-8";
+
 /// A text with a status.
 pub(super) fn plain(code: StatusCode, text: impl Into<Bytes>) -> Response<Body> {
     let mut r = Response::new(full(text));
     *r.status_mut() = code;
-    put(r.headers_mut(), "content-type", "text/plain; charset=UTF-8");
+    put(r.headers_mut(), "content-type", PLAIN);
     r
 }
 
@@ -54,6 +57,34 @@ pub(super) fn asked_headers(settings: &Settings) -> HeaderMap {
     headers
 }
 
+/// The result that an error takes the place of, under `http_write_exception_in_output_format`.
+pub(super) struct Failed {
+    format: &'static Format,
+    header: Vec<(String, Type)>,
+    options: FormatOptions,
+}
+
+impl Failed {
+    /// None where errors are plain texts: without that setting, or a format to write them in.
+    pub fn of(
+        service: &Service,
+        settings: &Settings,
+        format: Option<&str>,
+        header: &[(String, Type)],
+    ) -> Option<Failed> {
+        settings.get("http_write_exception_in_output_format").filter(|value| *value == "1")?;
+        let (format, options) = (format::output(format?).ok()?, service.format_options(settings).ok()?);
+        Some(Failed { format, header: header.to_vec(), options })
+    }
+
+    /// A result without rows that has the message, and its content type; None where the format has no place for it.
+    fn document(&self, message: &str) -> Option<(Vec<u8>, &'static str)> {
+        let (mut writer, mut out) = (format::writer(self.format.name, &self.header, &self.options).ok()?, Vec::new());
+        writer.begin(&mut out).ok()?;
+        writer.fail(message, &mut out).then_some((out, self.format.content_type))
+    }
+}
+
 /// What all answers to one query share.
 pub(super) struct Answer {
     pub query_id: String,
@@ -68,6 +99,7 @@ pub(super) struct Answer {
     pub encoding: Option<Encoding>,
     /// Of the encoding.
     pub level: u32,
+    pub failed: Option<Failed>,
 }
 
 impl Answer {
@@ -95,16 +127,19 @@ impl Answer {
     /// An error before anything of the result was sent.
     pub fn error(&self, e: &Error) -> Response<Body> {
         let text = status::text(e, self.version);
+        let document = self.failed.as_ref().and_then(|failed| failed.document(text.trim_end()));
+        let (text, content_type) = document.unwrap_or_else(|| (text.into_bytes(), PLAIN));
         // Credentials that are wrong may be a client's that does not even know what it asked for: no compression.
         let bare = matches!(status::status(e), StatusCode::FORBIDDEN | StatusCode::UNAUTHORIZED);
         let frames = self.frames && !bare;
         let encoding = self.encoding.filter(|_| !bare);
         let body = Encoder::new(frames, encoding, self.level).and_then(|mut c| {
-            let mut out = c.push(text.as_bytes())?;
+            let mut out = c.push(&text)?;
             out.extend(c.finish()?);
             Ok(out)
         });
-        let mut r = plain(status::status(e), body.unwrap_or_else(|_| text.into_bytes()));
+        let mut r = plain(status::status(e), body.unwrap_or(text));
+        put(r.headers_mut(), "content-type", content_type);
         self.headers(r.headers_mut());
         put(r.headers_mut(), "x-clickhouse-exception-code", e.code.number().to_string());
         if let Some(e) = encoding {

@@ -1,12 +1,12 @@
 //! From a request to a response.
 
-use super::answer::{Answer, CORS, asked_headers, done, plain, put, tag};
+use super::answer::{Answer, CORS, Failed, asked_headers, done, plain, put, summary, tag};
 use super::body::BodyInput;
 use super::guard::{Fate, Guarded};
 use super::insert::{insert, statement};
 use super::long_url::query_string;
 use super::request::{Parameters, credentials, decode, header};
-use super::result::{self, Running};
+use super::result::{self, Running, telling};
 use super::session::{self, Wanted};
 use super::wire::Wire;
 use super::{Body, external, full, multipart, play};
@@ -16,6 +16,7 @@ use crate::service::Service;
 use bytes::Bytes;
 use hyper::http::request::Parts;
 use hyper::{HeaderMap, Method, Response, StatusCode, Version};
+use olly_query::engine::execute::output_asked;
 use olly_query::engine::{ClientInfo, Execution, HttpMethod, QueryText, Session, Settings};
 use olly_query::sql::Effect;
 use olly_types::{Code, Error, Result, limits};
@@ -115,6 +116,7 @@ async fn query(
         frames: false,
         encoding: None,
         level: 3,
+        failed: None,
     };
     match run(parts, body, service, peer, wire, &mut answer).await {
         Ok(r) => r,
@@ -190,6 +192,7 @@ async fn run(
         answer.obey(headers, &settings)?;
     }
     p.wait_end_of_query |= settings.bool_or("http_wait_end_of_query", false)?;
+    p.buffer_size = p.buffer_size.max(settings.u64_or("http_response_buffer_size", 0)? as usize);
     let external = if files.is_empty() {
         Vec::new()
     } else {
@@ -228,6 +231,7 @@ async fn run(
         external,
         scalars: Vec::new(),
         cancel: None,
+        counters: Arc::default(),
         client: ClientInfo {
             name: header(headers, "user-agent").unwrap_or_default().into_owned(),
             address: peer.to_string(),
@@ -247,13 +251,20 @@ async fn run(
         },
     };
     let started = service.backend.uptime();
-    let execution = execute(service, &session, text).await?;
     let wanted_format = header(headers, "x-clickhouse-format").map(Cow::into_owned).or(p.default_format.take());
-    let in_force = match &execution {
-        Execution::Rows(rows) => &rows.settings,
-        Execution::Insert(sink) => &sink.settings,
-        Execution::Done(d) => &d.settings,
+    let counters = Arc::clone(&text.counters);
+    let told = || counters.has_progress().then(|| summary(&counters, service.backend.nanos_since(started), 0));
+    let execution = telling(execute(service, &session, text), progress, wire, told).await;
+    let execution = execution.inspect_err(|_| {
+        let (settings, named) = output_asked(&sql, settings);
+        answer.failed = Failed::of(service, &settings, named.as_deref().or(wanted_format.as_deref()), &[]);
+    })?;
+    let (in_force, named, columns) = match &execution {
+        Execution::Rows(rows) => (&rows.settings, rows.format.as_deref(), &rows.header[..]),
+        Execution::Insert(sink) => (&sink.settings, None, &[][..]),
+        Execution::Done(d) => (&d.settings, None, &[][..]),
     };
+    answer.failed = Failed::of(service, in_force, named.or(wanted_format.as_deref()), columns);
     let asked = asked_headers(in_force);
     // Clients of binary formats show times without a zone of their own in this one.
     if let Some(zone) = in_force.get("session_timezone").filter(|zone| !zone.is_empty()) {
@@ -264,10 +275,10 @@ async fn run(
             let query = Running { service: Arc::clone(service), started, in_use, p, progress, wire: Arc::clone(wire) };
             result::rows(rows, wanted_format, query, answer).await?
         }
-        Execution::Insert(sink) => {
+        Execution::Insert(mut sink) => {
             let (counters, memory) = (Arc::clone(&sink.counters), Arc::clone(sink.memory()));
-            let written = insert(sink, &p, &sql, prefix.len(), input, service).await;
-            let (rows, bytes) = written.map_err(|e| counters.told(e))?;
+            let read = insert(&mut sink, &p, &sql, prefix.len(), input, service).await;
+            let (rows, bytes) = sink.end(read).await.map_err(|e| counters.told(e))?;
             counters.written_rows.fetch_max(rows, Relaxed);
             counters.written_bytes.fetch_max(bytes, Relaxed);
             done(service, &counters, memory.peak(), started, answer)

@@ -106,22 +106,22 @@ async fn next_block(reader: &mut format::BlockReader, input: &mut dyn Input) -> 
     Ok(given)
 }
 
-/// Reads the data of an INSERT into its sink; gives rows and bytes written. `prefix` bytes of `sql` did not come from `input`.
+/// Reads the data of an INSERT into its sink. `prefix` bytes of `sql` did not come from `input`.
 pub(super) async fn insert(
-    mut sink: InsertSink,
+    sink: &mut InsertSink,
     p: &Parameters,
     sql: &[u8],
     prefix: usize,
     input: &mut dyn Input,
     service: &Arc<Service>,
-) -> Result<(u64, u64)> {
+) -> Result<()> {
     let mut options = service.format_options(&sink.settings)?;
     options.native_revision = p.client_protocol_version;
     // Clients write Native blocks without the protocol's framing whatever revision they read at.
     if sink.format.as_ref().is_some_and(|name| name.eq_ignore_ascii_case("native")) {
         options.native_revision = 0;
     }
-    let mut reader = format::reader_for(&sink, &options)?;
+    let mut reader = format::reader_for(sink, &options)?;
     let start = sink.inline.as_ref().map_or(sql.len(), |r| r.start);
     // What the URL's text ends with may be line feeds.
     let head = sql.get(start..prefix).filter(|h| !h.trim_ascii().is_empty()).unwrap_or(&[]).to_vec();
@@ -142,5 +142,5 @@ pub(super) async fn insert(
         // A small file of Parquet may be blocks for minutes, and a table that keeps none waits for no disk.
         tokio::task::yield_now().await;
     }
-    sink.finish().await
+    Ok(())
 }

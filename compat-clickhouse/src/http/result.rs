@@ -6,7 +6,7 @@ use super::request::Parameters;
 use super::wire::Wire;
 use super::{Body, full, session, status};
 use crate::block::{Block, parted};
-use crate::format::{self, Summary, Writer};
+use crate::format::{self, Format, Summary, Writer};
 use crate::service::Service;
 use bytes::Bytes;
 use http_body_util::{BodyExt, StreamBody};
@@ -53,12 +53,12 @@ impl Running {
     }
 }
 
-/// A step of a query, with header lines of its progress while it takes time.
-async fn telling<T>(
+/// A step of a query, with header lines of its progress while it takes time and has any.
+pub(super) async fn telling<T>(
     step: impl Future<Output = T>,
     every: Option<Duration>,
     wire: &Wire,
-    told: impl Fn() -> String,
+    told: impl Fn() -> Option<String>,
 ) -> T {
     let Some(every) = every else { return step.await };
     tokio::pin!(step);
@@ -66,9 +66,18 @@ async fn telling<T>(
     loop {
         tokio::select! {
             done = &mut step => return done,
-            _ = ticks.tick() => wire.header_line("X-ClickHouse-Progress", &told()),
+            _ = ticks.tick() => told().iter().for_each(|line| wire.header_line("X-ClickHouse-Progress", line)),
         }
     }
+}
+
+/// `wanted`: the format where the statement names none.
+fn writer_for(rows: &RowStream, wanted: Option<String>, q: &Running) -> Result<(&'static Format, Box<dyn Writer>)> {
+    let mut options = q.service.format_options(&rows.settings)?;
+    options.native_revision = q.p.client_protocol_version;
+    let found = format::output(rows.format.as_deref().or(wanted.as_deref()).unwrap_or("TabSeparated"))?;
+    rows.counters.used.note(Used::Format, found.name);
+    Ok((found, format::writer(found.name, &rows.header, &options)?))
 }
 
 /// The answer with a query's rows. Its status waits for the first block.
@@ -78,17 +87,12 @@ pub(super) async fn rows(
     q: Running,
     answer: &Answer,
 ) -> Result<Response<Body>> {
-    let mut options = q.service.format_options(&rows.settings)?;
-    options.native_revision = q.p.client_protocol_version;
-    let name = rows.format.clone().or(wanted).unwrap_or_else(|| "TabSeparated".to_string());
-    let found = format::output(&name)?;
-    rows.counters.used.note(Used::Format, found.name);
-    let writer = format::writer(found.name, &rows.header, &options)?;
+    let (found, writer) = writer_for(&rows, wanted, &q).inspect_err(|e| rows.fail(e))?;
     let encoder = Encoder::new(answer.frames, answer.encoding, answer.level)?;
     let (counters, memory) = (Arc::clone(&rows.counters), Arc::clone(rows.memory()));
     let (service, started, progress, wire) = (Arc::clone(&q.service), q.started, q.progress, Arc::clone(&q.wire));
     let told = || summary(&counters, service.backend.nanos_since(started), memory.peak());
-    let first = telling(rows.next(), progress, &wire, told).await?;
+    let first = telling(rows.next(), progress, &wire, || Some(told())).await?;
     let mut pump = Pump {
         waiting: rows.hold(0)?,
         rows,
@@ -100,14 +104,17 @@ pub(super) async fn rows(
         begun: false,
         ended: false,
         tag: answer.tag.clone(),
+        version: answer.version,
+        ends_with_error: false,
         query: q,
     };
-    let mut early = Piece { bytes: Vec::new(), held: pump.rows.hold(0)? };
+    // They are the server's, as in ClickHouse: a query's limit of memory does not depend on how its client waits.
+    let mut early = Piece { bytes: Vec::new(), held: service.budget.empty() };
     let held_back = if pump.query.p.wait_end_of_query { WAIT_BYTES } else { pump.query.p.buffer_size.min(WAIT_BYTES) };
     while early.bytes.len() < held_back {
-        match telling(pump.step(), progress, &wire, told).await {
+        match telling(pump.step(), progress, &wire, || Some(told())).await {
             Ok(Some(piece)) => {
-                early.held.grow(piece.held.bytes())?;
+                early.held.grow(piece.held.bytes()).map_err(Error::from).inspect_err(|e| pump.rows.fail(e))?;
                 early.bytes.extend_from_slice(&piece.bytes);
             }
             Ok(None) => break,
@@ -115,7 +122,8 @@ pub(super) async fn rows(
             Err(e) => return Err(e),
         }
     }
-    let body = if pump.ended { full(Bytes::from_owner(early)) } else { stream(early, pump, answer.version) };
+    pump.ends_with_error = answer.failed.is_some();
+    let body = if pump.ended { full(Bytes::from_owner(early)) } else { stream(early, pump) };
     let mut r = Response::new(body);
     answer.headers(r.headers_mut());
     put(r.headers_mut(), "content-type", found.content_type);
@@ -130,7 +138,7 @@ pub(super) async fn rows(
     Ok(r)
 }
 
-/// Bytes of a result, held of the query's memory until the socket has taken them.
+/// Bytes of a result, whose memory is held until the socket has taken them.
 struct Piece {
     bytes: Vec<u8>,
     held: Reservation,
@@ -156,66 +164,89 @@ struct Pump {
     begun: bool,
     ended: bool,
     tag: String,
+    version: &'static str,
+    /// An error of the query is written in the format, where that has a place for it, and the answer ends as any other.
+    ends_with_error: bool,
     query: Running,
 }
 
 impl Pump {
     /// The next piece, or None at the end.
     async fn step(&mut self) -> Result<Option<Piece>> {
+        let piece = self.next_piece().await;
+        piece.inspect_err(|e| self.rows.fail(e))
+    }
+
+    async fn next_piece(&mut self) -> Result<Option<Piece>> {
         if self.ended {
             return Ok(None);
         }
         self.text.clear();
-        let block = match self.rest.take() {
-            Some(rest) => Some(rest),
-            None if self.begun => self.rows.next().await?,
-            None => {
-                self.begun = true;
-                self.writer.begin(&mut self.text)?;
-                self.first.take()
-            }
-        };
-        match block {
-            Some(block) => {
-                let (part, rest) = parted(block);
-                self.writer.block(&part, &mut self.text)?;
-                self.waiting.resize(2 * self.writer.waiting() as u64)?;
-                self.rest = rest;
-                let bytes = self.encoder.push(&self.text)?;
-                // The text of a large block must not stay beside its bytes.
-                self.text.clear();
-                self.text.shrink_to(KEPT_TEXT);
-                let held = self.rows.hold(bytes.len())?;
-                Ok(Some(Piece { bytes, held }))
-            }
-            None => {
-                self.ended = true;
-                let c = &self.rows.counters;
-                let summary = Summary {
-                    rows_before_limit: self.rows.rows_before_limit(),
-                    elapsed_ns: self.query.elapsed(),
-                    read_rows: c.read_rows.load(Relaxed),
-                    read_bytes: c.read_bytes.load(Relaxed),
-                    total_rows: c.total_rows.load(Relaxed),
-                    totals: self.rows.totals(),
-                    extremes: self.rows.extremes(),
-                };
+        match self.next_block().await {
+            Ok(Some(block)) => return self.piece_of(block).map(Some),
+            Ok(None) => {
+                let summary = self.summary();
                 self.writer.end(&summary, &mut self.text)?;
-                let mut out = if self.text.is_empty() { Vec::new() } else { self.encoder.push(&self.text)? };
-                let encoder = std::mem::replace(&mut self.encoder, Encoder::new(false, None, 1)?);
-                out.extend(encoder.finish()?);
-                // The session is free as soon as the result is complete.
-                self.query.in_use = None;
-                self.waiting.resize(0)?;
-                let held = self.rows.hold(out.len())?;
-                Ok(Some(Piece { bytes: out, held }))
             }
+            Err(e) => {
+                let message = status::text(&e, self.version);
+                if !(self.ends_with_error && self.writer.fail(message.trim_end(), &mut self.text)) {
+                    return Err(e);
+                }
+            }
+        }
+        self.ended = true;
+        let mut out = if self.text.is_empty() { Vec::new() } else { self.encoder.push(&self.text)? };
+        let encoder = std::mem::replace(&mut self.encoder, Encoder::new(false, None, 1)?);
+        out.extend(encoder.finish()?);
+        // The session is free as soon as the result is complete.
+        self.query.in_use = None;
+        self.waiting.resize(0)?;
+        let held = self.rows.hold(out.len())?;
+        Ok(Some(Piece { bytes: out, held }))
+    }
+
+    async fn next_block(&mut self) -> Result<Option<Block>> {
+        if !self.begun {
+            self.begun = true;
+            self.writer.begin(&mut self.text)?;
+            return Ok(self.first.take());
+        }
+        // A block may be many pieces, and a client that reads fast never makes them wait.
+        self.rows.cancel.check()?;
+        if self.rest.is_some() { Ok(self.rest.take()) } else { self.rows.next().await }
+    }
+
+    /// Of as many of a block's rows as one piece takes.
+    fn piece_of(&mut self, block: Block) -> Result<Piece> {
+        let (part, rest) = parted(block);
+        self.writer.block(&part, &mut self.text)?;
+        self.waiting.resize(2 * self.writer.waiting() as u64)?;
+        self.rest = rest;
+        let bytes = self.encoder.push(&self.text)?;
+        // The text of a large block must not stay beside its bytes.
+        self.text.clear();
+        self.text.shrink_to(KEPT_TEXT);
+        let held = self.rows.hold(bytes.len())?;
+        Ok(Piece { bytes, held })
+    }
+
+    fn summary(&mut self) -> Summary {
+        let c = Arc::clone(&self.rows.counters);
+        Summary {
+            rows_before_limit: self.rows.rows_before_limit(),
+            elapsed_ns: self.query.elapsed(),
+            read_rows: c.read_rows.load(Relaxed),
+            read_bytes: c.read_bytes.load(Relaxed),
+            total_rows: c.total_rows.load(Relaxed),
+            totals: self.rows.totals(),
+            extremes: self.rows.extremes(),
         }
     }
 
     /// An error in the middle: told in the body by the tag that the header gave.
-    fn broken(mut self, e: &Error, version: &str) -> Vec<u8> {
-        let message = status::text(e, version);
+    fn broken(mut self, e: &Error) -> Vec<u8> {
+        let message = status::text(e, self.version);
         let tag = &self.tag;
         let text = format!("\r\n__exception__\r\n{tag}\r\n{message}{} {tag}\r\n__exception__\r\n", message.len());
         let mut out = self.encoder.push(text.as_bytes()).unwrap_or_default();
@@ -235,6 +266,7 @@ async fn hand(send: &Pieces, piece: Piece, ended: impl Future<Output = Error>) -
         return Ok(true);
     }
     tokio::select! {
+        biased;
         sent = send.send(Ok(Some(Frame::data(Bytes::from_owner(piece))))) => Ok(sent.is_ok()),
         e = ended => Err(e),
     }
@@ -248,8 +280,6 @@ async fn all(send: &Pieces, early: Piece, pump: &mut Pump) -> Result<bool> {
         if !hand(send, piece, cancel.ended()).await? {
             return Ok(false);
         }
-        // A block may be many pieces, and a client that reads fast never makes them wait.
-        cancel.check()?;
         let step = tokio::select! {
             () = send.closed() => return Ok(false),
             step = pump.step() => step?,
@@ -262,7 +292,7 @@ async fn all(send: &Pieces, early: Piece, pump: &mut Pump) -> Result<bool> {
 }
 
 /// Streams the rest of a result from a task; it ends when the client goes.
-fn stream(early: Piece, mut pump: Pump, version: &'static str) -> Body {
+fn stream(early: Piece, mut pump: Pump) -> Body {
     let (send, receive) = mpsc::channel::<Piecewise>(1);
     let wire = Arc::clone(&pump.query.wire);
     let rest = Rest { pieces: receive, wire: Arc::clone(&wire), broken: None, linger: None };
@@ -272,7 +302,7 @@ fn stream(early: Piece, mut pump: Pump, version: &'static str) -> Body {
             return;
         };
         // The query ends here, whatever the client does.
-        let bytes = pump.broken(&e, version);
+        let bytes = pump.broken(&e);
         let told = async {
             let _ = send.send(Ok(Some(Frame::data(bytes.into())))).await;
             // Leaves the chunked encoding without its end, so that every client notices.

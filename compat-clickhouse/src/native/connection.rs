@@ -2,6 +2,7 @@
 
 mod insert;
 mod tables;
+mod waiting;
 
 use super::events::Events;
 use super::log::QueryLog;
@@ -27,6 +28,7 @@ use std::time::Duration;
 use tokio::io::{AsyncWrite, AsyncWriteExt};
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
+use waiting::{Told, was_cancelled};
 
 /// The stage of a query whose answer is asked for as a whole.
 const COMPLETE: u64 = 2;
@@ -340,7 +342,6 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         if let Some(traceparent) = &q.traceparent {
             self.log.traced(traceparent, now, &mut self.out)?;
         }
-        let cancel = CancelToken::default();
         let text = QueryText {
             sql: q.sql.clone(),
             cut: false,
@@ -351,7 +352,8 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             read_only: false,
             external: sent.tables,
             scalars: sent.scalars,
-            cancel: Some(cancel.clone()),
+            cancel: None,
+            counters: Arc::default(),
             client: ClientInfo {
                 name,
                 address: self.peer.to_string(),
@@ -367,34 +369,11 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                 ..ClientInfo::default()
             },
         };
-        let service = Arc::clone(&self.service);
         // While a query runs there is nothing to hear, for as long as it takes.
         self.input.patience(None);
-        let (mut cancelled, heard_from) = (false, Instant::now() + PROGRESS);
-        let was_cancelled = || Error::new(Code::QueryWasCancelled, "Query was cancelled");
-        // The client may cancel or go away while the query is planned, too.
-        let ended = async {
-            if let Heard::Cancel = heard(&mut self.input, heard_from).await {
-                cancelled = true;
-                if Effect::of(&q.sql) == Effect::Reads {
-                    return was_cancelled();
-                }
-                // A change may be taken back or seen through: its own answer tells which.
-                cancel.cancel();
-                return std::future::pending().await;
-            }
-            // Nobody waits for a long subquery or INSERT SELECT any more; a short one ends as it was asked for, and so does DDL.
-            match Effect::of(&q.sql) {
-                Effect::Other => std::future::pending().await,
-                _ => tokio::time::sleep(TELL).await,
-            }
-            Error::new(Code::NetworkError, "the client has gone")
-        };
-        let execution = tokio::select! {
-            biased;
-            done = service.backend.execute(session, text) => done,
-            error = ended => Err(error),
-        };
+        let mut told = Told::new(started);
+        let execution = self.execute(session, (text, &q.sql), &mut told).await;
+        let cancelled = told.is_cancelled;
         // A cancelled query ends without an error, as it does once its rows come.
         let ends_quietly = match &execution {
             Ok(Execution::Rows(_)) => cancelled,
@@ -408,13 +387,13 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                 self.flush().await
             }
             Ok(Execution::Insert(_)) if cancelled => Err(was_cancelled()),
-            Ok(Execution::Rows(rows)) => self.rows(rows, q.compressed, started, heard_from).await,
+            Ok(Execution::Rows(rows)) => self.rows(rows, q.compressed, told).await,
             Ok(Execution::Insert(sink)) => return self.insert(sink, &q.sql, q.compressed).await,
             Ok(Execution::Done(done)) => {
                 let elapsed = self.service.backend.nanos_since(started);
                 // What moves no rows has no progress.
                 if done.counters.read_rows.load(Relaxed) + done.counters.written_rows.load(Relaxed) > 0 {
-                    packet::Progress::default().write(&done.counters, elapsed, self.revision, &mut self.out);
+                    told.progress.write(&done.counters, elapsed, self.revision, &mut self.out);
                 }
                 self.log.ends(&done.counters, elapsed, now + elapsed as i64, &mut self.out)?;
                 self.out.push(server::END_OF_STREAM);
@@ -458,7 +437,8 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
     }
 
     /// Streams a result.
-    async fn rows(&mut self, mut rows: RowStream, compressed: bool, started: i64, heard_from: Instant) -> Result<()> {
+    async fn rows(&mut self, mut rows: RowStream, compressed: bool, told: Told) -> Result<()> {
+        let Told { started, heard_from, mut progress, .. } = told;
         let method = Self::method(compressed);
         let revision = self.revision;
         self.obey(&rows.settings)?;
@@ -467,7 +447,6 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         let service = Arc::clone(&self.service);
         let elapsed = || service.backend.nanos_since(started);
         let counters = Arc::clone(&rows.counters);
-        let mut progress = packet::Progress::default();
         let mut events = Events::new(revision, false, &service.backend.facts().host_name);
         let memory = Arc::clone(rows.memory());
         let (mut total, mut blocks) = (0u64, 0u64);

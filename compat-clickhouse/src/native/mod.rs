@@ -8,6 +8,7 @@ mod handshake;
 mod log;
 mod packet;
 mod query;
+mod table_columns;
 
 use crate::connections::say;
 use crate::input::Reader;

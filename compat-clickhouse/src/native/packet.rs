@@ -34,6 +34,7 @@ pub mod server {
     pub const EXTREMES: u8 = 8;
     pub const TABLES_STATUS: u8 = 9;
     pub const LOG: u8 = 10;
+    pub const TABLE_COLUMNS: u8 = 11;
     pub const PROFILE_EVENTS: u8 = 14;
 }
 

@@ -153,7 +153,7 @@ fn all_settings(out: &mut String) {
     let _ = write!(
         out,
         "## Settings\n\nWith their effect, {works}: {with}.\n\nAccepted without effect (few could change an answer: [known-problems.md](known-problems.md#settings-without-their-effect)), {idle}: {without}.\n\n\
-         Accepted at values that mean what the default does, refused at others, {fixed}: {refused}.\n"
+         Accepted at some values alone (as a rule those that mean what the default does), {fixed}: {refused}.\n"
     );
 }
 

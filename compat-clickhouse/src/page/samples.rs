@@ -16,6 +16,7 @@ pub const TABLES: &[&str] = &[
     "CREATE TABLE t (id UInt32, k String, v Int64, a Array(UInt8), p Tuple(x Int32, y String), m Map(String, String), at DateTime) ENGINE = MergeTree ORDER BY id",
     "INSERT INTO t VALUES (1, 'a', 10, [1, 2], (1, 'x'), map('k', 'v'), 0), (2, 'b', 20, [], (2, 'y'), map(), 60)",
     "CREATE TABLE r (id UInt32, v Int64) ENGINE = ReplacingMergeTree ORDER BY id",
+    "CREATE TABLE s (id UInt32, v Int64) ENGINE = ReplicatedMergeTree ORDER BY id SAMPLE BY id SETTINGS enable_block_number_column = 1, enable_block_offset_column = 1",
 ];
 
 pub const CLAUSES: &[Sample] = &[
@@ -36,7 +37,7 @@ pub const CLAUSES: &[Sample] = &[
     ("FROM before SELECT", Works, "FROM t SELECT id"),
     ("Pipe operators", Works, "FROM t |> WHERE v > 0 |> AGGREGATE count() GROUP BY k"),
     ("FINAL", Works, "SELECT * FROM r FINAL"),
-    ("SAMPLE", Works, "SELECT * FROM t SAMPLE 0.1"),
+    ("SAMPLE", Works, "SELECT * FROM s SAMPLE 0.1"),
     ("ARRAY JOIN", Works, "SELECT id, x FROM t ARRAY JOIN a AS x"),
     ("LEFT ARRAY JOIN", Works, "SELECT id, x FROM t LEFT ARRAY JOIN a AS x"),
     (
@@ -189,7 +190,7 @@ pub const STATEMENTS: &[Sample] = &[
     ("ALTER TABLE UPDATE", Works, "ALTER TABLE t UPDATE v = 0 WHERE id = 3"),
     ("ALTER TABLE DELETE", Works, "ALTER TABLE t DELETE WHERE id = 3"),
     ("DELETE FROM", Works, "DELETE FROM t WHERE id = 4"),
-    ("UPDATE", Works, "UPDATE t SET v = 1 WHERE id = 1"),
+    ("UPDATE", Works, "UPDATE s SET v = 1 WHERE id = 1"),
     ("ALTER TABLE DROP PARTITION", Works, "ALTER TABLE d.a DROP PARTITION 1"),
     ("ALTER TABLE DETACH, ATTACH PARTITION", Works, "ALTER TABLE d.a DETACH PARTITION 1"),
     ("ALTER TABLE ATTACH, REPLACE PARTITION … FROM", Works, "ALTER TABLE d.a ATTACH PARTITION 1 FROM d.a"),
@@ -219,7 +220,7 @@ pub const STATEMENTS: &[Sample] = &[
     ("SYSTEM FLUSH LOGS", Idle("the query log is always whole"), "SYSTEM FLUSH LOGS"),
     ("SYSTEM DROP … CACHE", Idle("caches give way on their own"), "SYSTEM DROP MARK CACHE"),
     ("SYSTEM STOP, START MERGES", Works, "SYSTEM STOP MERGES"),
-    ("SYSTEM SYNC REPLICA", Idle("what is acknowledged is on every replica that counts"), "SYSTEM SYNC REPLICA t"),
+    ("SYSTEM SYNC REPLICA", Idle("what is acknowledged is on every replica that counts"), "SYSTEM SYNC REPLICA s"),
     ("BEGIN, COMMIT, ROLLBACK", Works, "BEGIN TRANSACTION"),
     ("BACKUP, RESTORE", Works, "BACKUP TABLE t TO Disk('default', 'b')"),
 ];

@@ -11,21 +11,22 @@ use olly_types::{Result, Type, Value};
 /// Rows of a block of ClickHouse's.
 pub(crate) const BLOCK: usize = 65_409;
 
-/// No query names it. The parameter is the limit.
+/// No query names it. The parameters are the limit, and the rows of a block.
 pub(super) const FIRST_GROUPS: &Aggregate = &Aggregate {
     name: "__first_groups",
     arity: (0, 0),
-    parameters: (1, 1),
+    parameters: (2, 2),
     infer: |_, _| Ok(Type::UInt64),
     create: |p, _| {
-        let most = p.first().and_then(Value::as_i128).unwrap_or(0) as usize;
-        Ok(Box::new(FirstGroups { most, left: BLOCK, met: 0, end: None, first: Vec::new() }))
+        let [most, block] = [0, 1].map(|place| p.get(place).and_then(Value::as_i128).unwrap_or(0).max(1) as usize);
+        Ok(Box::new(FirstGroups { most, block, left: block, met: 0, end: None, first: Vec::new() }))
     },
     ..AGGREGATE
 };
 
 struct FirstGroups {
     most: usize,
+    block: usize,
     /// Rows until the end of the block.
     left: usize,
     /// Groups so far; they are numbered as they appear.
@@ -45,7 +46,7 @@ impl States for FirstGroups {
             self.met = self.met.max(g + 1);
             self.left -= 1;
             if self.left == 0 {
-                self.left = BLOCK;
+                self.left = self.block;
                 if self.end.is_none() && self.met > self.most {
                     self.end = Some(self.met);
                 }

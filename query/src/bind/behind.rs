@@ -203,6 +203,8 @@ impl<'a> Binder<'a> {
             columns: Vec::new(),
             is_lookup: false,
             is_merged: false,
+            is_cut_by_key: false,
+            settings: self.settings(),
         }));
         self.scans.borrow_mut().push(Rc::clone(&scan));
         let typed = |c: &ColumnDef| self.env.context.stored_type(&c.ty);

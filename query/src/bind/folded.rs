@@ -407,7 +407,8 @@ impl Binder<'_> {
         } else {
             input
         };
-        let mut plan = Plan::Aggregate { input: input.into(), keys: groups, aggs, sets: None, states: Vec::new() };
+        let mut plan =
+            Plan::Aggregate { input: input.into(), keys: groups, aggs, sets: None, states: Vec::new(), most: None };
         if !others && !left.is_empty() {
             let any = left.into_iter().map(Ok).reduce(|a, b| call_named("or", vec![a?, b?], context));
             if let Some(predicate) = any.transpose()? {

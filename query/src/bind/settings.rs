@@ -7,6 +7,7 @@ use super::Binder;
 use crate::engine::Settings;
 use crate::engine::execute::apply_settings;
 use crate::exec::extremes::Seen;
+use crate::exec::limits::Limit;
 use crate::expr::Expr;
 use crate::plan::cut::Count;
 use crate::plan::{Bound, Plan};
@@ -23,16 +24,12 @@ const WHOLE_STATEMENT: &[&str] = &[
     "date_time_output_format",
     "exact_rows_before_limit",
     "function_json_value_return_type_allow_complex",
-    "group_by_overflow_mode",
     "max_bytes_in_distinct",
     "max_bytes_in_join",
-    "max_bytes_to_read",
     "max_bytes_to_sort",
     "max_columns_to_read",
     "max_rows_in_distinct",
     "max_rows_in_join",
-    "max_rows_to_group_by",
-    "max_rows_to_read",
     "max_rows_to_sort",
     "output_format_decimal_trailing_zeros",
     "output_format_json_escape_forward_slashes",
@@ -43,7 +40,6 @@ const WHOLE_STATEMENT: &[&str] = &[
     "output_format_json_quote_decimals",
     "output_format_json_quote_denormals",
     "output_format_json_skip_null_value_in_named_tuples",
-    "read_overflow_mode",
     "splitby_max_substrings_includes_remaining_string",
     "validate_enum_literals_in_operators",
 ];
@@ -125,7 +121,7 @@ impl Binder<'_> {
     pub(super) fn as_of_table<T>(&self, mut bind: impl FnMut() -> Result<T>) -> Result<T> {
         let of_calls = |name: &str| {
             let of_function = OF_FUNCTIONS.iter().any(|(_, names)| names.contains(&name));
-            of_function || WHOLE_STATEMENT.contains(&name) || OF_BOOLS.contains(&name)
+            of_function || Limit::reads(name) || WHOLE_STATEMENT.contains(&name) || OF_BOOLS.contains(&name)
         };
         let inside = Rc::new(self.settings().as_of_server(of_calls));
         let outside = self.settings.replace(inside);
@@ -192,6 +188,7 @@ impl Binder<'_> {
             }
         };
         self.as_of_statement(&inside, WHOLE_STATEMENT)?;
+        Limit::are_kept(&outside, &inside)?;
         Ok((Rc::new(inside.without_cut()), cut))
     }
 }

@@ -214,6 +214,6 @@ impl<'a> Binder<'a> {
         let id = self.fresh();
         let column =
             SourceColumn { name: "number".into(), ty: Type::UInt64, target: Target::Column(id), asterisk: true };
-        (Plan::Numbers { id, start, count }, Source::new(alias, name, vec![column]))
+        (Plan::Numbers { id, start, count, settings: self.settings() }, Source::new(alias, name, vec![column]))
     }
 }

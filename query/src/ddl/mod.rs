@@ -242,7 +242,7 @@ fn on_cluster(env: &QueryEnv, on: &Option<ast::Ident>, outcome: Outcome) -> Resu
     }
     let rows = [
         ("host", Type::String, Value::bytes(&*env.shared.facts.host_name)),
-        ("port", Type::UInt16, Value::UInt(9000)),
+        ("port", Type::UInt16, Value::UInt(env.port.into())),
         ("status", Type::Int64, Value::Int(0)),
         ("error", Type::String, Value::bytes("")),
         ("num_hosts_remaining", Type::UInt64, Value::UInt(0)),

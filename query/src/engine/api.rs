@@ -38,6 +38,8 @@ pub struct QueryText {
     pub client: ClientInfo,
     /// By which the client ends the statement as KILL QUERY does, and goes on waiting for what has become of it.
     pub cancel: Option<CancelToken>,
+    /// What it will count in, for who tells its progress while it waits for the [`Execution`].
+    pub counters: Arc<QueryCounters>,
 }
 
 /// What a statement became.
@@ -89,6 +91,7 @@ pub struct RowStream {
     /// The settings the query runs with (session, query text's SETTINGS, overrides), for formats.
     pub settings: super::Settings,
     pub counters: Arc<QueryCounters>,
+    /// Tells who sends the rows when to give up. Under `timeout_overflow_mode = 'break'` that is later than the rows end.
     pub cancel: CancelToken,
     /// The query's memory.
     pub(crate) memory: Arc<Budget>,
@@ -139,12 +142,16 @@ impl RowStream {
                     return Ok(None);
                 }
                 Err(e) => {
-                    if let Some(f) = self.finish.take() {
-                        f.done(Err(e.clone()));
-                    }
+                    self.fail(&e);
                     return Err(e);
                 }
             }
+        }
+    }
+    /// Tells the query log of an error that ends it, such as one of its format. Else it would have been cancelled there.
+    pub fn fail(&mut self, e: &Error) {
+        if let Some(f) = self.finish.take() {
+            f.done(Err(e.clone()));
         }
     }
     /// Rows before LIMIT, after the end.
@@ -181,6 +188,8 @@ pub struct InsertSink {
     pub query_id: Arc<str>,
     /// The columns the statement names, or all that can be inserted into, with the table's types.
     pub columns: Vec<(String, Type)>,
+    /// The table that the statement names, whose defaults fill what rows leave out; None for `input()`.
+    pub table: Option<Arc<olly_types::TableSchema>>,
     /// FORMAT of the statement, or Values; None where it names neither.
     pub format: Option<String>,
     /// Bytes of the query text behind the statement (`FORMAT x …data`), which may be none or blank. None: the statement has
@@ -202,6 +211,7 @@ impl InsertSink {
         InsertSink {
             query_id: Arc::from(""),
             columns,
+            table: None,
             format: None,
             inline: None,
             settings: super::Settings::default(),
@@ -228,13 +238,18 @@ impl InsertSink {
     /// Takes rows; columns by name, in any order; omitted ones get their defaults.
     pub async fn write(&mut self, given: Given) -> Result<()> {
         let result = self.sink.write(given).await;
-        // Until it fails or ends the INSERT stays in the process list.
-        if let Err(e) = &result
-            && let Some(f) = self.finish.take()
-        {
+        result.inspect_err(|e| self.fail(e))
+    }
+    /// Tells the query log of an error that ends it, such as one in its data. Until it fails or ends it stays in the process list.
+    pub fn fail(&mut self, e: &Error) {
+        if let Some(f) = self.finish.take() {
             f.done(Err(e.clone()));
         }
-        result
+    }
+    /// [`InsertSink::finish`] where all its data was `read`, else [`InsertSink::fail`].
+    pub async fn end(mut self, read: Result<()>) -> Result<(u64, u64)> {
+        read.inspect_err(|e| self.fail(e))?;
+        self.finish().await
     }
     /// Returns when every row is durable and visible: (rows, bytes).
     pub async fn finish(mut self) -> Result<(u64, u64)> {

@@ -25,6 +25,7 @@ use olly_types::{Code, Error, Result, TenantId, Type, UnixNanos, Value};
 use std::cell::Cell;
 use std::collections::HashMap;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 /// A finished block as a stream.
@@ -78,6 +79,17 @@ pub fn apply_settings(
         }
     }
     Ok(())
+}
+
+/// The settings under which a statement that has failed was to answer, and the format that it names: those `before` it, with as much
+/// of its own as can be read.
+pub fn output_asked(sql: &[u8], mut before: Settings) -> (Settings, Option<String>) {
+    let Ok(statement) = parse_statement(sql, ParseOptions::default()) else { return (before, None) };
+    for changes in statement.setting_clauses() {
+        // A clause that is refused changes nothing.
+        let _ = before.change(|settings| apply_settings(settings, changes, &HashMap::new()));
+    }
+    (before, statement.format.map(|format| format.value))
 }
 
 /// How the names of parameters begin among settings.
@@ -165,6 +177,10 @@ fn beyond_stacks(e: Error, settings: &Settings) -> Error {
     }
 }
 
+/// Nanoseconds that a client has to read the rows which were found in time, where the deadline is no error: ClickHouse's
+/// `http_send_timeout`.
+const LAST_ROWS: i64 = 30_000_000_000;
+
 fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller: &Link) -> Result<Execution> {
     let (started, uptime) = (shared.clock.now(), shared.clock.uptime());
     let mut settings = session.settings();
@@ -174,7 +190,7 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
     settings.change(|s| query.settings.iter().try_for_each(|(name, value)| s.set(name, value)))?;
     let mut parameters: HashMap<String, String> = session.parameters().into_iter().collect();
     parameters.extend(query.parameters.iter().cloned());
-    let counters = Arc::new(QueryCounters::default());
+    let counters = Arc::clone(&query.counters);
     let began = Instant::now();
     let parsed = {
         let options = ParseOptions {
@@ -228,6 +244,9 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
     for c in statement.setting_clauses() {
         settings.change(|s| apply_settings(s, c, &parameters))?;
     }
+    let awaits_rows =
+        matches!(&statement.kind, StatementKind::Insert(i) if !matches!(i.source, ast::InsertSource::Query(_)));
+    counters.awaits_rows.store(awaits_rows, Ordering::Release);
     // EXPLAIN put before a query that is timed with FORMAT Null still tells its plan.
     let tells_plan = matches!(statement.kind, StatementKind::Explain(_))
         && settings.bool_or("ignore_format_null_for_explain", true)?;
@@ -317,6 +336,7 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
             return Ok(Execution::Insert(InsertSink {
                 query_id,
                 columns: pending.columns,
+                table: pending.table,
                 format: pending.format,
                 inline: pending.inline,
                 settings,
@@ -334,6 +354,7 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
             return Err(e);
         }
     };
+    let cancel = if settings.ends_quietly() { cancel.with_grace(LAST_ROWS) } else { cancel };
     Ok(Execution::Rows(RowStream {
         query_id,
         header,

@@ -14,6 +14,8 @@ use std::time::{Duration, Instant};
 /// What a query has done so far. All counts are totals since its start.
 #[derive(Debug, Default)]
 pub struct QueryCounters {
+    /// It is an INSERT whose client may wait to be asked for rows.
+    pub(super) awaits_rows: std::sync::atomic::AtomicBool,
     pub read_rows: AtomicU64,
     pub read_bytes: AtomicU64,
     /// Those of the rows that its limits count (`exec/unread.rs`).
@@ -66,6 +68,10 @@ impl Phase {
 const MAX_TABLES: usize = 100;
 
 impl QueryCounters {
+    /// Whether a client may be told of them before the statement has answered. One that waits to be asked for its rows takes nothing else.
+    pub fn has_progress(&self) -> bool {
+        self.read_rows.load(Ordering::Acquire) > 0 && !self.awaits_rows.load(Ordering::Acquire)
+    }
     /// Counts time that was spent in a phase.
     pub fn spend(&self, phase: Phase, time: Duration) {
         self.phases[phase as usize].fetch_add(time.as_nanos() as u64, Ordering::Relaxed);

@@ -205,6 +205,10 @@ impl Settings {
     pub fn bool_or(&self, name: &str, default: bool) -> Result<bool> {
         Ok(self.u64_or(name, u64::from(default))? != 0)
     }
+    /// Whether a query that reaches `max_execution_time` ends with the rows that it has, and without an error.
+    pub(crate) fn ends_quietly(&self) -> bool {
+        self.get("timeout_overflow_mode") == Some("break")
+    }
     /// What settings want of functions.
     pub fn function_modes(&self) -> Result<crate::func::Modes> {
         let given = |name: &str| self.get(name).map(|_| self.u64_or(name, 0)).transpose();

@@ -132,6 +132,11 @@ fn key(env: &Arc<QueryEnv>, schema: &TableSchema, list: &str) -> Result<Vec<Part
     Ok(out)
 }
 
+/// Whether an expression is in the order of a part of the table's sort key.
+pub(super) fn follows_key(env: &Arc<QueryEnv>, table: &TableSchema, e: &Expr, columns: Columns<'_>) -> Result<bool> {
+    Ok(is_key(e, false, columns, &key(env, table, &table.sort_key_text)?))
+}
+
 /// One side of a comparison with constants. `exact`: by equality.
 fn is_key(mut e: &Expr, exact: bool, columns: Columns<'_>, key: &[Part]) -> bool {
     let whole = |i: usize| columns.get(i)?.as_ref().filter(|(c, _)| c.access == Access::Whole).map(|(c, _)| c.column.0);

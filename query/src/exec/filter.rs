@@ -2,7 +2,7 @@
 //!
 //! DataFusion's own operator gathers a batch by its rows, however wide they are. Invariant: a condition is given as many rows as make
 //! about [`TARGET`] bytes, as far as those before tell, or a whole block where it needs one (`blocks`), and gathered rows go up when they
-//! have as many.
+//! have as many, or have waited for [`PATIENCE`] rows.
 
 use super::QueryEnv;
 use super::blocks::WholeBatches;
@@ -26,6 +26,9 @@ use futures::{Stream, StreamExt};
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
+
+/// Rows that a condition looks at before the few that it has left go up: a client sees what a long search has found while it runs.
+const PATIENCE: usize = 1 << 20;
 
 #[derive(Clone, Debug)]
 pub(super) struct FilterRowsExec {
@@ -101,6 +104,7 @@ impl ExecutionPlan for FilterRowsExec {
             keeps_batches,
             gathered: BatchCoalescer::new(self.schema(), rows).with_biggest_coalesce_batch_size(gathers_up_to),
             bytes: 0,
+            seen: 0,
             wanted: self.fetch.unwrap_or(usize::MAX),
         };
         Ok(Box::pin(RecordBatchStreamAdapter::new(self.schema(), filtered)))
@@ -120,6 +124,8 @@ struct Filtered {
     gathered: BatchCoalescer,
     /// Of the rows that were gathered since some went up.
     bytes: u64,
+    /// Rows that the condition has looked at since then.
+    seen: usize,
     /// Rows that may still go up.
     wanted: usize,
 }
@@ -151,7 +157,8 @@ impl Filtered {
         if self.wanted == 0 {
             return self.end();
         }
-        if self.bytes >= TARGET || self.keeps_batches && self.rest.is_none() {
+        self.seen += rows;
+        if self.bytes >= TARGET || self.seen >= PATIENCE || self.keeps_batches && self.rest.is_none() {
             self.gathered.finish_buffered_batch()?;
         }
         Ok(())
@@ -169,7 +176,7 @@ impl Stream for Filtered {
     fn poll_next(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         loop {
             if let Some(batch) = self.gathered.next_completed_batch() {
-                self.bytes = 0;
+                (self.bytes, self.seen) = (0, 0);
                 return Poll::Ready(Some(Ok(batch)));
             }
             if let Some((batch, from)) = self.rest.take() {

@@ -135,6 +135,10 @@ impl Groups {
         self.hold(more)?;
         Ok(out)
     }
+    /// The same without new groups: None for the rows that have none.
+    pub(super) fn known(&mut self, batch: &RecordBatch) -> DfResult<Vec<Option<usize>>> {
+        Ok(self.keys.of(batch)?.iter().map(|row| self.seen.get(row.data()).copied()).collect())
+    }
     /// Bytes that somebody keeps for the groups.
     pub(super) fn hold(&mut self, more: u64) -> DfResult<()> {
         self.held.grow(more).map_err(|e| to_df(e.into()))

@@ -2,17 +2,71 @@
 //! distributed query, which each query here is, max_columns_to_read (161), and how slowly it may read (160).
 
 use super::QueryEnv;
-use crate::engine::QueryCounters;
+use crate::engine::{QueryCounters, Settings};
+use crate::plan::Scan;
 use olly_types::port::Clock;
 use olly_types::{Code, Error, Result};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
-struct Limit {
+/// The most rows or bytes that all scans of a statement may have read while one goes on.
+#[derive(Clone, Copy, Debug)]
+pub struct Limit {
     setting: &'static str,
     of_rows: bool,
     most: u64,
+    /// Reading ends there, and the query goes on with what it has (`read_overflow_mode = 'break'`).
     stops: bool,
+}
+
+/// The settings of each limit: how much, whether that is rows, and what happens beyond it.
+const LIMITS: [(&str, bool, &str); 4] = [
+    ("max_rows_to_read", true, "read_overflow_mode"),
+    ("max_bytes_to_read", false, "read_overflow_mode"),
+    ("max_rows_to_read_leaf", true, "read_overflow_mode_leaf"),
+    ("max_bytes_to_read_leaf", false, "read_overflow_mode_leaf"),
+];
+
+impl Limit {
+    /// Those of the scans of a query.
+    pub fn all(settings: &Settings) -> Result<Vec<Limit>> {
+        let mut all = Vec::new();
+        for (setting, of_rows, mode) in LIMITS {
+            let most = settings.u64_or(setting, 0)?;
+            all.extend((most > 0).then(|| Limit {
+                setting,
+                of_rows,
+                most,
+                stops: settings.get(mode) == Some("break"),
+            }));
+        }
+        Ok(all)
+    }
+
+    /// Those of a scan. One that wants the first rows by its key is not stopped: it may read them last, where ClickHouse begins with them.
+    pub fn of_scan(scan: &Scan) -> Result<Vec<Limit>> {
+        Ok(Limit::all(&scan.settings)?.into_iter().filter(|limit| !(limit.stops && scan.is_cut_by_key)).collect())
+    }
+
+    /// Whether so many rows may be within it.
+    pub fn allows(&self, rows: usize) -> bool {
+        rows as u64 <= self.most
+    }
+
+    /// Whether a setting belongs to one of them.
+    pub fn reads(name: &str) -> bool {
+        LIMITS.iter().any(|(setting, _, mode)| name == *setting || name == *mode)
+    }
+
+    /// Refuses a query inside of another that loosens one of its limits, or gives it another mode: whether the outer one still holds
+    /// then depends in ClickHouse on where the query stands.
+    pub fn are_kept(outside: &Settings, inside: &Settings) -> Result<()> {
+        let own = Limit::all(inside)?;
+        let is_kept = |a: &Limit| own.iter().any(|b| (a.setting, a.stops) == (b.setting, b.stops) && b.most <= a.most);
+        Limit::all(outside)?.iter().find(|limit| !is_kept(limit)).map_or(Ok(()), |Limit { setting, .. }| {
+            Err(Error::unsupported(format!("a higher {setting}, or another mode for it, in a part of the statement")))
+        })
+    }
 }
 
 /// How slowly a query may read. Each limit is 0 where there is none.
@@ -36,7 +90,7 @@ impl Pace {
         let (rows, bytes) = (s.u64_or("min_execution_speed", 0)?, s.u64_or("min_execution_speed_bytes", 0)?);
         let grace = if s.get(GRACE).is_some() { s.seconds(GRACE)? } else { 10.0 };
         // ClickHouse makes no estimate at once, nor for a query that is to give what it has when its time is over.
-        let estimates = grace > 0.0 && s.get("timeout_overflow_mode") != Some("break");
+        let estimates = grace > 0.0 && !s.ends_quietly();
         let longest = if estimates { s.seconds("max_estimated_execution_time")? } else { 0.0 };
         let clock = &env.shared.clock;
         let pace = || Pace { rows, bytes, longest, grace, clock: Arc::clone(clock), began: clock.uptime() };
@@ -73,27 +127,13 @@ impl Pace {
 /// The limits of one query, and its counters. The default has none, and counts for nobody.
 #[derive(Default)]
 pub struct ReadLimits {
-    /// Rows and bytes, 0 for any, by the names of their settings; where it `stops` reading ends, and the query goes on with what it
-    /// has (`read_overflow_mode = 'break'`).
     most: Vec<Limit>,
     pace: Option<Pace>,
     counters: Arc<QueryCounters>,
 }
 
 impl ReadLimits {
-    pub fn of(env: &QueryEnv) -> Result<ReadLimits> {
-        let mut most = Vec::new();
-        for (setting, of_rows, mode) in [
-            ("max_rows_to_read", true, "read_overflow_mode"),
-            ("max_bytes_to_read", false, "read_overflow_mode"),
-            ("max_rows_to_read_leaf", true, "read_overflow_mode_leaf"),
-            ("max_bytes_to_read_leaf", false, "read_overflow_mode_leaf"),
-        ] {
-            let limit = env.settings.u64_or(setting, 0)?;
-            if limit > 0 {
-                most.push(Limit { setting, of_rows, most: limit, stops: env.settings.get(mode) == Some("break") });
-            }
-        }
+    pub fn of(env: &QueryEnv, most: Vec<Limit>) -> Result<ReadLimits> {
         Ok(ReadLimits { most, pace: Pace::of(env)?, counters: Arc::clone(&env.counters) })
     }
 
@@ -123,7 +163,7 @@ impl ReadLimits {
             }
             if *stops {
                 // The batch that crosses the limit is still taken.
-                if before > *limit {
+                if before >= *limit {
                     return Ok(false);
                 }
                 continue;

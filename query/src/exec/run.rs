@@ -209,6 +209,8 @@ pub struct StreamSource {
     done: bool,
     /// max_result_rows and max_result_bytes, 0 for any: of results alone, not of the input of another statement.
     most: (u64, u64),
+    /// Its deadline is no error: of results alone too, or an INSERT would be acknowledged without its last rows.
+    ends_quietly: bool,
     /// Those of the rows so far, where they are asked for; then what they came to.
     extremes: Option<Extremes>,
     ends: Option<Block>,
@@ -254,6 +256,7 @@ impl StreamSource {
             bytes: 0,
             done: false,
             most: (0, 0),
+            ends_quietly: false,
             extremes: None,
             ends: None,
             seen: None,
@@ -275,6 +278,7 @@ impl StreamSource {
         let most = |name| self.env.settings.u64_or(name, 0);
         self.most = (most("max_result_rows")?, most("max_result_bytes")?);
         self.totals = totals;
+        self.ends_quietly = self.env.settings.ends_quietly();
         if self.seen.is_none() && self.env.settings.bool_or("extremes", false)? {
             self.extremes = Some(Extremes::new(&self.header)?);
         }
@@ -336,9 +340,9 @@ impl StreamSource {
                 return Ok(None);
             }
             Err(e) => {
-                self.done = true;
-                let overflow = self.env.settings.get("timeout_overflow_mode") == Some("break");
-                return if e.code == Code::TimeoutExceeded && overflow { Ok(None) } else { Err(e) };
+                // They would be of some rows, or of none, and look like those of all.
+                (self.done, self.totals, self.extremes, self.seen) = (true, None, None, None);
+                return if e.code == Code::TimeoutExceeded && self.ends_quietly { Ok(None) } else { Err(e) };
             }
         };
         let block = block_of(&batch, &self.header);

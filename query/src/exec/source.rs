@@ -1,7 +1,7 @@
 //! Leaves of physical plans: a table's scan and number sequences. Batches are made on blocking threads and handed over
 //! through a short queue, so that readers wait when the query does.
 
-use super::limits::ReadLimits;
+use super::limits::{Limit, ReadLimits};
 use super::merged::Merged;
 use super::node::leaf;
 use super::numbered::Numbered;
@@ -165,6 +165,9 @@ pub struct ScanTable {
     is_lookup: bool,
     /// See [`Scan::is_merged`].
     is_merged: bool,
+    /// See [`Scan::is_cut_by_key`].
+    is_cut_by_key: bool,
+    limits: Vec<Limit>,
     snapshot: Snapshot,
     env: Env,
 }
@@ -184,17 +187,19 @@ impl std::fmt::Debug for Env {
 }
 
 impl ScanTable {
-    pub fn new(scan: &Scan, env: Arc<QueryEnv>) -> ScanTable {
+    pub fn new(scan: &Scan, env: Arc<QueryEnv>) -> Result<ScanTable> {
         let fields: Vec<Field> = scan.columns.iter().map(|(id, _, ty)| field(&column_name(*id), ty)).collect();
-        ScanTable {
+        Ok(ScanTable {
             schema: Arc::new(Schema::new(fields)),
             columns: scan.columns.iter().map(|(_, c, ty)| (c.clone(), ty.clone())).collect(),
             label: format!("{}.{}", scan.database, scan.table),
             is_lookup: scan.is_lookup,
             is_merged: scan.is_merged,
+            is_cut_by_key: scan.is_cut_by_key,
+            limits: Limit::of_scan(scan)?,
             snapshot: Snapshot(Arc::clone(&scan.snapshot)),
             env: Env(env),
-        }
+        })
     }
 
     fn named(&self, name: &str) -> Option<(ScanColumn, Type)> {
@@ -278,7 +283,7 @@ impl TableProvider for ScanTable {
             ReadLimits::default()
         } else {
             self.env.0.counters.total_rows.fetch_add(plan.rows, Ordering::Relaxed);
-            ReadLimits::of(&self.env.0).map_err(to_df)?
+            ReadLimits::of(&self.env.0, self.limits.clone()).map_err(to_df)?
         };
         // Engines without keys give rows in the order in which they came.
         let ordered = !self.snapshot.0.schema().engine.is_merge_tree();
@@ -302,7 +307,8 @@ impl TableProvider for ScanTable {
         let unread = match limits.is_near_rows() && !ordered {
             true => {
                 let conditions = prune::predicates(filters, &|name| self.named(name));
-                Unread::of(&env, self.snapshot.0.schema(), &conditions, &request.columns, &plan).map_err(to_df)?
+                Unread::of(&env, self.snapshot.0.schema(), &conditions, &request.columns, &plan, self.is_cut_by_key)
+                    .map_err(to_df)?
             }
             false => None,
         };
@@ -457,6 +463,7 @@ pub struct NumbersTable {
     schema: SchemaRef,
     start: u64,
     count: Option<u64>,
+    limits: Vec<Limit>,
     env: Env,
 }
 
@@ -479,9 +486,9 @@ fn numbers_within(conditions: &[Prune]) -> (i128, i128) {
 }
 
 impl NumbersTable {
-    pub fn new(name: &str, start: u64, count: Option<u64>, env: Arc<QueryEnv>) -> NumbersTable {
+    pub fn new(name: &str, start: u64, count: Option<u64>, limits: Vec<Limit>, env: Arc<QueryEnv>) -> NumbersTable {
         let schema = Arc::new(Schema::new(vec![Field::new(name, DataType::UInt64, false)]));
-        NumbersTable { schema, start, count, env: Env(env) }
+        NumbersTable { schema, start, count, limits, env: Env(env) }
     }
 
     /// The start and the count of the numbers that may pass the filters.
@@ -539,7 +546,7 @@ impl TableProvider for NumbersTable {
         let size = batch_rows(&env) as u64;
         let (mut at, mut left) = (start, count);
         let out = Arc::clone(&schema);
-        let limits = ReadLimits::of(&env).map_err(to_df)?;
+        let limits = ReadLimits::of(&env, self.limits.clone()).map_err(to_df)?;
         let pull: Pull = Box::new(move || {
             env.cancel.check()?;
             let n = left.map_or(size, |l| l.min(size));

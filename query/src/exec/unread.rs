@@ -4,11 +4,13 @@
 //! Invariant: the limit still guards: no more rows go uncounted than are in memory and in two granules of each part.
 
 use super::QueryEnv;
-use super::demanded::Index;
+use super::demanded::{Index, follows_key};
+use super::limits::Limit;
 use super::prune::Columns;
 use crate::agg::combinator::truth;
 use crate::expr::{Expr, ExprKind, eval};
 use crate::func::{Column, EvalContext};
+use crate::plan::Plan;
 use arrow::buffer::BooleanBuffer;
 use olly_types::Result;
 use olly_types::port::{ScanBatch, ScanColumn, ScanPlan};
@@ -19,24 +21,53 @@ use std::sync::atomic::{AtomicU64, Ordering};
 /// Rows of a granule here.
 const GRANULE: u64 = 8192;
 
+/// Marks the scan below a sort of the first `rows` as [cut by its key](crate::plan::Scan::is_cut_by_key), if `order` follows that. Only
+/// beside a limit, where it matters.
+pub fn note_first_rows(env: &Arc<QueryEnv>, input: &Plan, order: &Expr, rows: usize) -> Result<()> {
+    match input {
+        Plan::Filter { input, .. } => note_first_rows(env, input, order, rows),
+        Plan::Project { input, exprs } | Plan::Extend { input, exprs } => {
+            let made = |e: &Expr| exprs.iter().find(|(c, _)| matches!(e.kind, ExprKind::Column(id) if id == c.id));
+            note_first_rows(env, input, &order.rewrite(&mut |e| made(e).map(|(_, e)| e.clone())), rows)
+        }
+        Plan::Scan(scan) => {
+            let mut scan = scan.borrow_mut();
+            let table = Arc::clone(scan.snapshot.schema());
+            let limits = Limit::all(&scan.settings)?;
+            if table.engine.is_merge_tree() && !limits.is_empty() && limits.iter().all(|limit| limit.allows(rows)) {
+                let (ids, columns): (Vec<usize>, Columns) =
+                    scan.columns.iter().map(|(id, column, ty)| (*id, Some((column.clone(), ty.clone())))).unzip();
+                scan.is_cut_by_key |= follows_key(env, &table, &order.by_places(&ids)?, &columns)?;
+            }
+            Ok(())
+        }
+        _ => Ok(()),
+    }
+}
+
 pub(super) struct Unread {
+    /// The key would have left out nearly all rows, whatever the conditions.
+    is_cut_by_key: bool,
     /// The conditions that an index answers, over the columns of the scan's batches.
     conditions: Vec<Expr>,
     /// There are no others: what the scan has passed over, an index would have too.
     are_all: bool,
+    /// Places of the columns that they read: the same holds for what it has passed over for these.
+    indexed: Vec<usize>,
     granularity: u64,
     /// Rows that may still go uncounted.
     left: AtomicU64,
 }
 
 impl Unread {
-    /// None where no index answers any of the conditions. `read`: the columns of the batches.
+    /// None where no index would leave out anything. `read`: the columns of the batches.
     pub(super) fn of(
         env: &Arc<QueryEnv>,
         table: &TableSchema,
         conditions: &[(Expr, Columns)],
         read: &[ScanColumn],
         plan: &ScanPlan,
+        is_cut_by_key: bool,
     ) -> Result<Option<Unread>> {
         let (indexes, all) = (Index::all(env, table)?, conditions.len());
         let answered =
@@ -46,7 +77,15 @@ impl Unread {
         let inner = plan.granules_read.saturating_sub(2 * plan.parts_read) * GRANULE;
         let left = AtomicU64::new(plan.rows.saturating_sub(inner));
         let are_all = conditions.len() == all;
-        Ok((!conditions.is_empty()).then_some(Unread { conditions, are_all, granularity, left }))
+        let indexed = conditions.iter().flat_map(Expr::columns).collect();
+        Ok((is_cut_by_key || !conditions.is_empty()).then_some(Unread {
+            is_cut_by_key,
+            conditions,
+            are_all,
+            indexed,
+            granularity,
+            left,
+        }))
     }
 
     /// Those of the rows that were looked at for a batch.
@@ -54,12 +93,19 @@ impl Unread {
         if self.left.load(Ordering::Relaxed) == 0 {
             return 0;
         }
+        let unread =
+            if self.is_cut_by_key { (batch.rows + batch.passed_over) as u64 } else { self.unmet(batch, context) };
+        unread.min(self.left.update(Ordering::Relaxed, Ordering::Relaxed, |left| left.saturating_sub(unread)))
+    }
+
+    /// The rows beyond the granules that those would fill which meet the conditions.
+    fn unmet(&self, batch: &ScanBatch, context: &EvalContext) -> u64 {
         // A condition may fail for rows that others keep from it.
         let Ok(met) = self.met(batch, context) else { return 0 };
-        let passed_over = if self.are_all { batch.passed_over } else { 0 };
+        let by_index = batch.passed_by.iter().filter(|(column, _)| self.are_all || self.indexed.contains(column));
+        let passed_over: usize = by_index.map(|(_, rows)| rows).sum();
         let granules = (met as u64).div_ceil(self.granularity);
-        let unread = ((batch.rows + passed_over) as u64).saturating_sub(granules.saturating_mul(self.granularity));
-        unread.min(self.left.update(Ordering::Relaxed, Ordering::Relaxed, |left| left.saturating_sub(unread)))
+        ((batch.rows + passed_over) as u64).saturating_sub(granules.saturating_mul(self.granularity))
     }
 
     fn met(&self, batch: &ScanBatch, context: &EvalContext) -> Result<usize> {

@@ -344,7 +344,11 @@ pub(crate) const LOOK: std::time::Duration = std::time::Duration::from_millis(50
 
 /// Ends a query: by KILL, a closed connection, or its deadline.
 #[derive(Clone, Debug, Default)]
-pub struct CancelToken(Arc<CancelState>);
+pub struct CancelToken {
+    state: Arc<CancelState>,
+    /// Nanoseconds that who holds this one has beyond the deadline.
+    grace: i64,
+}
 
 #[derive(Default)]
 struct CancelState {
@@ -364,21 +368,26 @@ impl std::fmt::Debug for CancelState {
 impl CancelToken {
     /// A token that also ends at an uptime of the clock, in nanoseconds.
     pub fn with_deadline(deadline: i64, clock: Arc<dyn olly_types::port::Clock>) -> CancelToken {
-        CancelToken(Arc::new(CancelState { deadline: Some((deadline, clock)), ..CancelState::default() }))
+        let state = CancelState { deadline: Some((deadline, clock)), ..CancelState::default() };
+        CancelToken { state: Arc::new(state), grace: 0 }
+    }
+    /// A token of the same query for who may go on for so many nanoseconds behind its deadline.
+    pub(crate) fn with_grace(&self, grace: i64) -> CancelToken {
+        CancelToken { state: Arc::clone(&self.state), grace }
     }
     pub fn cancel(&self) {
-        self.0.cancelled.store(true, Ordering::Relaxed);
+        self.state.cancelled.store(true, Ordering::Relaxed);
     }
     /// A number that no other call of the query's random functions has.
     pub(crate) fn next_call(&self) -> u64 {
-        self.0.calls.fetch_add(1, Ordering::Relaxed)
+        self.state.calls.fetch_add(1, Ordering::Relaxed)
     }
     pub fn is_cancelled(&self) -> bool {
-        self.0.cancelled.load(Ordering::Relaxed)
+        self.state.cancelled.load(Ordering::Relaxed)
     }
     /// Whether the query was ended by its deadline.
     pub fn timed_out(&self) -> bool {
-        self.0.timed_out.load(Ordering::Relaxed)
+        self.state.timed_out.load(Ordering::Relaxed)
     }
     /// Waits until the query must end, and says why.
     pub async fn ended(&self) -> Error {
@@ -394,10 +403,10 @@ impl CancelToken {
         if self.is_cancelled() {
             return Err(was_cancelled());
         }
-        if let Some((deadline, clock)) = &self.0.deadline
-            && clock.uptime() >= *deadline
+        if let Some((deadline, clock)) = &self.state.deadline
+            && clock.uptime() >= deadline.saturating_add(self.grace)
         {
-            self.0.timed_out.store(true, Ordering::Relaxed);
+            self.state.timed_out.store(true, Ordering::Relaxed);
             return Err(ran_too_long());
         }
         Ok(())

@@ -37,7 +37,13 @@ pub(super) fn pending(env: &Arc<QueryEnv>, insert: &ast::Insert, through: &(ast:
     let held = env.memory.reserve(0)?;
     let sink = InputSink { env: Arc::clone(env), insert, columns: columns.clone(), rows: Vec::new(), held };
     let inline = data.start as usize..data.end.max(data.start) as usize;
-    Ok(Outcome::Insert(Pending { columns, format: Some(format), inline: Some(inline), sink: Box::new(sink) }))
+    Ok(Outcome::Insert(Pending {
+        columns,
+        table: None,
+        format: Some(format),
+        inline: Some(inline),
+        sink: Box::new(sink),
+    }))
 }
 
 #[async_trait]

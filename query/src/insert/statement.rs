@@ -18,6 +18,7 @@ use std::sync::Arc;
 /// An INSERT that waits for its rows.
 pub struct Pending {
     pub columns: Vec<(String, Type)>,
+    pub table: Option<Arc<TableSchema>>,
     pub format: Option<String>,
     pub inline: Option<Range<usize>>,
     pub sink: Box<dyn BlockSink>,
@@ -261,7 +262,7 @@ pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: boo
         let sink = Box::new(TableSink::new(writer, columns.clone())?);
         let inline = data.map(|(_, span)| span.start as usize..span.end.max(span.start) as usize);
         let format = data.map(|(format, _)| format.to_string());
-        Ok(Outcome::Insert(Pending { columns: columns.clone(), format, inline, sink }))
+        Ok(Outcome::Insert(Pending { columns: columns.clone(), table: Some(Arc::clone(&named)), format, inline, sink }))
     };
     match &insert.source {
         InsertSource::External => pending(None, writer),

@@ -8,6 +8,7 @@ mod window;
 use super::cut::Cut;
 use super::join::Parts;
 use super::lower_groups::with_extremes;
+use super::lower_rows::through;
 use super::nodes::{self, Steps};
 use super::udaf::AggUdf;
 use super::udf::{df_column, df_expr, df_predicate};
@@ -15,9 +16,12 @@ use super::{AggCall, Col, GroupingSets, Plan, SortKey, column_name};
 use crate::agg::Summation;
 use crate::exec::QueryEnv;
 use crate::exec::array_join::ArrayJoin;
+use crate::exec::limits::Limit;
 use crate::exec::made::MadeTable;
 use crate::exec::most::Keeper;
+use crate::exec::most_groups::{MostGroups, Overflow};
 use crate::exec::source::{NumbersTable, ScanTable};
+use crate::exec::unread::note_first_rows;
 use crate::expr::{Expr, ExprKind};
 use crate::func::internal::sort_type;
 use crate::func::{EvalContext, registry};
@@ -144,8 +148,9 @@ impl<'a> Lower<'a> {
     fn node(&self, plan: &Plan) -> Result<LogicalPlan> {
         match plan {
             Plan::One => LogicalPlanBuilder::empty(true).build().map_err(df),
-            Plan::Numbers { id, start, count } => {
-                let table = NumbersTable::new(&column_name(*id), *start, *count, Arc::clone(self.env));
+            Plan::Numbers { id, start, count, settings } => {
+                let table =
+                    NumbersTable::new(&column_name(*id), *start, *count, Limit::all(settings)?, Arc::clone(self.env));
                 nodes::scan(self.temporary(), Arc::new(table))
             }
             Plan::Values { columns, arrays, rows } => {
@@ -166,7 +171,7 @@ impl<'a> Lower<'a> {
             }
             Plan::Scan(scan) => {
                 let scan = scan.borrow();
-                let table = ScanTable::new(&scan, Arc::clone(self.env));
+                let table = ScanTable::new(&scan, Arc::clone(self.env))?;
                 nodes::scan(self.temporary(), Arc::new(table))
             }
             Plan::Filter { input, predicate } => {
@@ -225,13 +230,9 @@ impl<'a> Lower<'a> {
                 let node = ArrayJoin::new(below, items, *lengths).map_err(df)?;
                 Ok(LogicalPlan::Extension(Extension { node: Arc::new(node) }))
             }
-            Plan::Aggregate { input, keys, aggs, sets, states } => {
-                let most = if keys.is_empty() { 0 } else { self.env.settings.u64_or("max_rows_to_group_by", 0)? };
-                if most > 0 && sets.is_some() {
-                    return Err(Error::unsupported("setting max_rows_to_group_by with ROLLUP, CUBE or GROUPING SETS"));
-                }
+            Plan::Aggregate { input, keys, aggs, sets, states, most } => {
                 let aggs: &[(Col, AggCall)] = &keys::over_codes(aggs)?;
-                let groups = |aggs: &[(Col, AggCall)]| self.aggregate(input, keys, aggs, sets.as_ref(), states, most);
+                let groups = |aggs: &[(Col, AggCall)]| self.aggregate(input, keys, aggs, sets.as_ref(), states, *most);
                 let groups = if states.is_empty() { self.with_lists_of_bytes(aggs, groups) } else { groups(aggs) }?;
                 self.in_order(groups, input, keys, (sets.is_some(), !states.is_empty()))
             }
@@ -246,7 +247,7 @@ impl<'a> Lower<'a> {
                         let keys: Vec<Expr> = keys.into_iter().map(|(_, e)| e).collect();
                         self.limit_by(input, &keys, Cut::first(1))
                     }
-                    false => self.aggregate(input, &keys, &[], None, &[], 0),
+                    false => self.aggregate(input, &keys, &[], None, &[], None),
                 };
                 self.kept(rows?, Keeper::Distinct)
             }
@@ -355,7 +356,6 @@ impl<'a> Lower<'a> {
         Ok(e)
     }
 
-    /// `max_groups`: of max_rows_to_group_by; 0 where there is no limit.
     fn aggregate(
         &self,
         input: &Plan,
@@ -363,7 +363,7 @@ impl<'a> Lower<'a> {
         aggs: &[(Col, AggCall)],
         sets: Option<&GroupingSets>,
         states: &[Col],
-        mut max_groups: u64,
+        most: Option<MostGroups>,
     ) -> Result<LogicalPlan> {
         if let (Plan::Scan(scan), [], [(column, call)], None, []) = (input, keys, aggs, sets, states)
             && call.args.is_empty()
@@ -391,7 +391,9 @@ impl<'a> Lower<'a> {
             before.push(df_expr(&key, &self.context).alias(&name));
             groups.push((Key { name, ty: key.ty }, ty));
         }
-        let packed = if sets.is_none() { self.packed(below, keys, &groups)? } else { None };
+        // The aggregates keep a limit in all threads at once; what they cannot keep is counted ahead of them, in one.
+        let ahead = most.filter(|most| sets.is_some() || most.overflow == Overflow::Break);
+        let packed = if sets.is_none() && ahead.is_none() { self.packed(below, keys, &groups)? } else { None };
         if let Some(packed) = &packed {
             let mut key = 0..;
             before.retain(|_| key.next().is_none_or(|key| !packed.has(key)));
@@ -400,16 +402,15 @@ impl<'a> Lower<'a> {
         let mut known: Vec<(String, String)> = Vec::new();
         let mut calls: Vec<DfExpr> = Vec::new();
         let mut counted = None;
-        let mode = self.env.settings.get("group_by_overflow_mode").filter(|_| max_groups > 0);
-        let first = match mode {
-            Some("break") => return Err(Error::unsupported("setting group_by_overflow_mode = 'break'")),
-            Some("any") => Some(Value::UInt(std::mem::take(&mut max_groups))),
-            _ => None,
+        let (max_groups, first) = match most.filter(|_| ahead.is_none()) {
+            Some(MostGroups { most, overflow: Overflow::Any, block }) => (0, Some([most, block].map(Value::UInt))),
+            Some(MostGroups { most, .. }) => (most, None),
+            None => (0, None),
         };
         if first.is_some() || max_groups > 0 && aggs.is_empty() || sets.is_some_and(|s| s.of_rows) {
             // Groups are counted where an aggregate sees them.
             let name = if first.is_some() { "__first_groups" } else { "count" };
-            let count = Arc::new(crate::agg::combinator::resolve(name, first.into_iter().collect(), &[])?);
+            let count = Arc::new(crate::agg::combinator::resolve(name, first.into_iter().flatten().collect(), &[])?);
             let udf = Arc::new(AggregateUDF::new_from_impl(AggUdf::new(count, max_groups, Arc::clone(&self.context))));
             let name = self.temporary();
             calls.push(udf.call(vec![lit(0u8)]).alias(&name));
@@ -449,6 +450,9 @@ impl<'a> Lower<'a> {
             }
         }
         group_exprs.extend(packed.iter().map(|packed| df_column(&packed.name)));
+        if let Some(most) = ahead {
+            plan = through(most, plan, group_exprs.clone())?;
+        }
         if let Some(sets) = sets {
             group_exprs = vec![super::lower_groups::grouping_sets(&group_exprs, sets)];
         }
@@ -506,6 +510,9 @@ impl<'a> Lower<'a> {
     }
 
     fn sort(&self, input: &Plan, keys: &[SortKey], fetch: Option<usize>) -> Result<LogicalPlan> {
+        if let (Some(rows), [first, ..]) = (fetch, keys) {
+            note_first_rows(self.env, input, &first.expr, rows)?;
+        }
         let plan = self.plan(input)?;
         let plan = if fetch.is_none() { self.kept(plan, Keeper::Sort)? } else { plan };
         self.sorted(plan, &input.columns(), keys, fetch)

@@ -38,7 +38,7 @@ fn lists_nested_values(call: &AggCall) -> bool {
 /// keys. None for other inputs and aggregates.
 pub(super) fn with_extremes(env: &QueryEnv, input: &Plan, aggs: &[(Col, AggCall)]) -> Option<Plan> {
     let Plan::Scan(scan) = input else { return None };
-    let scan = scan.borrow();
+    let mut scan = scan.borrow_mut();
     let table = scan.snapshot.schema();
     let mut columns = Vec::new();
     for (_, call) in aggs {
@@ -51,6 +51,7 @@ pub(super) fn with_extremes(env: &QueryEnv, input: &Plan, aggs: &[(Col, AggCall)
         }
         columns.push(read.column);
     }
+    scan.is_cut_by_key |= !columns.is_empty();
     if columns.is_empty() || scan.snapshot.exact_rows()? <= few_rows(env) {
         return None;
     }

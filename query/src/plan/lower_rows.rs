@@ -65,6 +65,16 @@ fn names(columns: &[Col]) -> Vec<DfExpr> {
     columns.iter().map(|c| df_column(&column_name(c.id))).collect()
 }
 
+/// An operator over the rows of a plan. `keys`: the columns that it looks at.
+pub(super) fn through(
+    operator: impl RowOperator + 'static,
+    plan: LogicalPlan,
+    keys: Vec<DfExpr>,
+) -> Result<LogicalPlan> {
+    let node = Rows::new(Arc::new(operator), vec![(plan, keys)]).map_err(df)?;
+    Ok(LogicalPlan::Extension(Extension { node: Arc::new(node) }))
+}
+
 impl Lower<'_> {
     /// An operator over inputs with columns that were made for it; behind it are the first input's own columns.
     fn rows(&self, operator: impl RowOperator + 'static, inputs: Vec<RowInput>) -> Result<LogicalPlan> {
@@ -86,8 +96,7 @@ impl Lower<'_> {
     /// The same rows, as many as the settings let an operator above keep.
     pub(super) fn kept(&self, plan: LogicalPlan, keeper: Keeper) -> Result<LogicalPlan> {
         let Some(most) = Most::of(keeper, &self.env.settings)? else { return Ok(plan) };
-        let node = Rows::new(Arc::new(most), vec![(plan, Vec::new())]).map_err(df)?;
-        Ok(LogicalPlan::Extension(Extension { node: Arc::new(node) }))
+        through(most, plan, Vec::new())
     }
 
     /// Rows with the values of `exprs`. Where these depend on the rows before, conditions stay above them.
@@ -95,8 +104,7 @@ impl Lower<'_> {
         if !self.is_filtered.get() || !exprs.iter().any(|(_, e)| e.depends_on_order()) {
             return Ok(plan);
         }
-        let node = Rows::new(Arc::new(Fence), vec![(plan, Vec::new())]).map_err(df)?;
-        Ok(LogicalPlan::Extension(Extension { node: Arc::new(node) }))
+        through(Fence, plan, Vec::new())
     }
 
     /// The groups of few rows, in the order in which ClickHouse has them. `totals`: they are summed too.

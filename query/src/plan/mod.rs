@@ -19,9 +19,11 @@ pub mod udaf;
 pub mod udf;
 
 use crate::agg::combinator::Resolved;
+use crate::engine::Settings;
 use crate::exec::extremes::Seen;
 use crate::exec::fill_row::FillColumn;
 use crate::exec::fold::Stay;
+use crate::exec::most_groups::MostGroups;
 use crate::exec::set_operation::SetOperation;
 use crate::exec::system_rows::Unmade;
 use crate::exec::totals::{Sums, Totals};
@@ -71,6 +73,10 @@ pub struct Scan {
     pub is_lookup: bool,
     /// It is one of the tables of `merge()` or of a Merge table.
     pub is_merged: bool,
+    /// Only the first rows in the order of its key are wanted, or the extremes of that: ClickHouse reads little else.
+    pub is_cut_by_key: bool,
+    /// Of the query that reads it, for their limits.
+    pub settings: Rc<Settings>,
 }
 
 impl Scan {
@@ -298,6 +304,8 @@ pub enum Plan {
         id: ColId,
         start: u64,
         count: Option<u64>,
+        /// As [`Scan::settings`].
+        settings: Rc<Settings>,
     },
     /// Rows in memory.
     Values {
@@ -341,6 +349,8 @@ pub enum Plan {
         sets: Option<GroupingSets>,
         /// The state of each aggregate as text, where they are merged further up.
         states: Vec<Col>,
+        /// `max_rows_to_group_by` of a GROUP BY that a query has written.
+        most: Option<MostGroups>,
     },
     /// WITH TOTALS: passes groups on, whose states it merges.
     Totals {

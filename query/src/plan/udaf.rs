@@ -4,6 +4,7 @@ use super::udf::to_df;
 use crate::agg::combinator::Resolved;
 use crate::agg::ties::BlockSearch;
 use crate::agg::{States, Summation};
+use crate::exec::most_groups::too_many_groups;
 use crate::expr::meter;
 use crate::func::EvalContext;
 use arrow::array::{Array, ArrayRef, AsArray, BinaryArray, BinaryViewArray, BooleanArray};
@@ -195,8 +196,7 @@ impl GroupStates {
     fn groups(&mut self, total: usize) -> DfResult<()> {
         self.total = self.total.max(total);
         if self.max_groups > 0 && total as u64 > self.max_groups {
-            let text = format!("Limit for rows to GROUP BY exceeded: has {total} rows, maximum: {}", self.max_groups);
-            return Err(to_df(Error::new(Code::TooManyRows, text)));
+            return Err(to_df(too_many_groups(total, self.max_groups)));
         }
         Ok(())
     }

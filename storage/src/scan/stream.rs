@@ -174,7 +174,7 @@ impl Stream {
     fn first_batch(&mut self, looked_at: usize, passed: Passed, read_bytes: u64, beside: u64) -> Result<ScanBatch> {
         let passed_over = looked_at - passed.rows;
         let first = self.piece(Pieces::new(passed.columns, passed.rows, beside))?;
-        Ok(ScanBatch { passed_over, read_bytes, ..first })
+        Ok(ScanBatch { passed_over, passed_by: passed.by, read_bytes, ..first })
     }
 
     fn piece(&mut self, mut pieces: Pieces) -> Result<ScanBatch> {
@@ -203,7 +203,7 @@ impl Stream {
     ) -> Result<Passed> {
         let columns = Arc::clone(&self.columns);
         let mut done: Vec<Option<Source>> = vec![None; columns.len()];
-        let mut left: Option<Vec<u32>> = None;
+        let (mut left, mut by): (Option<Vec<u32>>, _) = (None, Vec::new());
         let Stream { behind, numbers, texts, .. } = self;
         let behind = behind.iter().map(|behind| (behind.column, Condition::Behind(behind)));
         // Times that have not left a granule out seldom leave out all its rows; a text often does, and then they are not decoded.
@@ -221,19 +221,20 @@ impl Stream {
                 (None, _) => read(c, def, Needed::All)?,
             };
             let tried = left.get_or_insert_with(|| (rows.start as u32..rows.end as u32).collect());
+            let (all, mut missed) = (tried.len(), None);
             match condition {
                 Condition::Behind(behind) => behind.sift(&source, tried).into_iter().for_each(|left| *tried = left),
                 Condition::Numbers(numbers) => numbers.sift(&source, tried).into_iter().for_each(|left| *tried = left),
                 Condition::Texts(texts) => {
-                    let all = tried.len();
                     texts.sift(&source, tried);
                     if tried.is_empty() && all == rows.len() {
-                        return Ok(Passed { rows: 0, columns: Vec::new(), missed: texts.kept.clone() });
+                        missed = texts.kept.clone();
                     }
                 }
             }
+            by.extend((tried.len() < all).then(|| (column, all - tried.len())));
             if tried.is_empty() {
-                return Ok(Passed { rows: 0, columns: Vec::new(), missed: None });
+                return Ok(Passed { rows: 0, columns: Vec::new(), by, missed });
             }
             *slot = Some(source);
         }
@@ -252,7 +253,7 @@ impl Stream {
             access::access_type(&def.ty, &c.access).map(|ty| (source, ty))
         });
         let all = all.collect::<Result<_>>()?;
-        Ok(Passed { rows: left.as_ref().map_or(rows.len(), Vec::len), columns: all, missed: None })
+        Ok(Passed { rows: left.as_ref().map_or(rows.len(), Vec::len), columns: all, by, missed: None })
     }
 }
 
@@ -275,6 +276,8 @@ enum Condition<'a> {
 struct Passed {
     rows: usize,
     columns: Vec<(Source, Type)>,
+    /// See [`ScanBatch::passed_by`].
+    by: Vec<(usize, usize)>,
     /// The condition that none of them matched.
     missed: Option<Prune>,
 }
@@ -322,7 +325,7 @@ impl ScanStream for Stream {
         if self.left == 0 {
             return Ok(None);
         }
-        let (batch, at) = match self.rest.take() {
+        let (mut batch, at) = match self.rest.take() {
             Some(rest) => rest,
             None => match self.pieces.take() {
                 Some(pieces) => (self.piece(pieces)?, 0),
@@ -342,10 +345,11 @@ impl ScanStream for Stream {
         } else {
             let arrays = batch.arrays.iter().map(|a| a.slice(at, n)).collect();
             let (passed_over, read_bytes) = if at == 0 { (batch.passed_over, batch.read_bytes) } else { (0, 0) };
+            let passed_by = std::mem::take(&mut batch.passed_by);
             if at + n < batch.rows {
                 self.rest = Some((batch, at + n));
             }
-            ScanBatch { passed_over, read_bytes, ..ScanBatch::of(n, arrays) }
+            ScanBatch { passed_over, passed_by, read_bytes, ..ScanBatch::of(n, arrays) }
         };
         self.left = self.left.saturating_sub(out.rows);
         Ok(Some(out))

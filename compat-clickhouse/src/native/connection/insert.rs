@@ -6,6 +6,7 @@ use crate::format;
 use crate::input::{Held, Input, Slice, at_end, read_varint};
 use crate::native::events::Events;
 use crate::native::packet::{self, client, server};
+use crate::native::table_columns;
 use olly_query::engine::InsertSink;
 use olly_types::{Code, Error, Result};
 use std::sync::Arc;
@@ -14,14 +15,14 @@ use tokio::io::AsyncWrite;
 
 impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
     /// Takes the rows of an INSERT: from the query's text, or as blocks.
-    pub(super) async fn insert(&mut self, sink: InsertSink, sql: &[u8], compressed: bool) -> Result<After> {
+    pub(super) async fn insert(&mut self, mut sink: InsertSink, sql: &[u8], compressed: bool) -> Result<After> {
         let mut events = Events::new(self.revision, true, &self.service.backend.facts().host_name);
         let (counters, memory) = (Arc::clone(&sink.counters), Arc::clone(sink.memory()));
         let started = self.service.backend.uptime();
         let inline = sink.inline.clone().and_then(|r| sql.get(r)).filter(|b| !b.trim_ascii().is_empty());
         if let Some(data) = inline {
-            let done = self.inline(sink, data).await;
-            match done {
+            let read = self.inline(&mut sink, data).await;
+            match sink.end(read).await {
                 Ok((rows, bytes)) => {
                     counters.written_rows.fetch_max(rows, Relaxed);
                     counters.written_bytes.fetch_max(bytes, Relaxed);
@@ -42,6 +43,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         let method = Self::method(compressed);
         self.obey(&sink.settings)?;
         let types = format::NativeTypes::read(&sink.settings)?;
+        table_columns::write(&sink, self.revision, self.of_18, &mut self.out)?;
         self.block(server::DATA, &format::empty_block(&sink.columns), method)?;
         self.flush().await?;
         let mut sink = Some(sink);
@@ -87,7 +89,8 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                     ));
                 }
             }
-            let (block, ended) = self.data(&mut sink, compressed).await?;
+            let read = self.data(&mut sink, compressed).await;
+            let (block, ended) = read.inspect_err(|e| sink.iter_mut().for_each(|open| open.fail(e)))?;
             if let Some(error) = ended {
                 self.fail(&counters.told(error)).await?;
             }
@@ -121,6 +124,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                         self.flush().await?;
                     }
                     Err(e) => {
+                        open.fail(&e);
                         sink = None;
                         self.fail(&counters.told(e)).await?;
                     }
@@ -150,13 +154,13 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         Ok((read.await?, Some(error)))
     }
 
-    async fn inline(&mut self, mut sink: InsertSink, data: &[u8]) -> Result<(u64, u64)> {
+    async fn inline(&mut self, sink: &mut InsertSink, data: &[u8]) -> Result<()> {
         let options = self.service.format_options(&sink.settings)?;
-        let mut reader = format::reader_for(&sink, &options)?;
+        let mut reader = format::reader_for(sink, &options)?;
         let mut input = Slice(data);
         while let Some(given) = reader.next(&mut input).await? {
             sink.write(given).await?;
         }
-        sink.finish().await
+        Ok(())
     }
 }

@@ -9,6 +9,7 @@ use crate::bind::grouping::{KeyColumns, all_keys, needed};
 use crate::bind::marks::unmarked;
 use crate::bind::window::WindowCall;
 use crate::bind::{Target, coerce};
+use crate::exec::most_groups::MostGroups;
 use crate::exec::totals::{OverTotals, Sums, Totals};
 use crate::expr::Expr;
 use crate::plan::{AggCall, Col, ColId, Join, Lengths, Pick, Plan};
@@ -196,7 +197,11 @@ impl Binder<'_> {
         let GroupBy { mut keys, sets: all_sets, .. } = group;
         let of_rows = keys.iter_mut().map(|(_, key)| key).chain(aggs.iter_mut().flat_map(|(_, call)| &mut call.args));
         plan = self.share_random(plan, of_rows.collect(), Vec::new(), &[]);
-        plan = Plan::Aggregate { input: plan.into(), keys, aggs, sets: all_sets, states };
+        let most = MostGroups::of(&self.settings())?.filter(|_| !keys.is_empty());
+        if most.is_some() && all_sets.as_ref().is_some_and(|sets| !sets.of_rows) {
+            return Err(Error::unsupported("setting max_rows_to_group_by with GROUPING SETS"));
+        }
+        plan = Plan::Aggregate { input: plan.into(), keys, aggs, sets: all_sets, states, most };
         let add = |plan: Plan, totals: &Option<Totals>| match totals {
             Some(t) => Plan::Totals { input: plan.into(), sums: t.sums(), states: merged.clone(), sets },
             None => plan,

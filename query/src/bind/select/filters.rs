@@ -357,9 +357,9 @@ fn below_groups(plan: Plan, e: Expr) -> Plan {
         Plan::Window { input, partition, order, calls } => {
             Plan::Window { input: below_groups(*input, e).into(), partition, order, calls }
         }
-        Plan::Aggregate { input, keys, aggs, sets, states } => {
+        Plan::Aggregate { input, keys, aggs, sets, states, most } => {
             let input = Plan::Filter { input, predicate: with(&e, &keys) };
-            Plan::Aggregate { input: input.into(), keys, aggs, sets, states }
+            Plan::Aggregate { input: input.into(), keys, aggs, sets, states, most }
         }
         plan => Plan::Filter { input: plan.into(), predicate: e },
     }
