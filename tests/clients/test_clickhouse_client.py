@@ -38,10 +38,15 @@ def test_select(run):
 
 def test_fields_that_rows_leave_out_get_their_defaults(run, db):
     """The client reads the format, and computes them by what the server has told it of the table."""
-    db.query("""CREATE TABLE t (a UInt64, `b\\`c` String DEFAULT 'it\\'s\\t', c UInt64 DEFAULT a * 2, e Enum8('x' = 1, 'y' = 2) DEFAULT 'y',
+    db.query("""CREATE TABLE t (a UInt64, `b\\`c` String DEFAULT 'it\\'s\\t', c UInt64 DEFAULT a * 2, e Enum8('x' = 1, 'y' = 2) DEFAULT 'y', f Bool DEFAULT true,
                                 m Map(String, String) MATERIALIZED map('a', toString(a))) ORDER BY a""")
     run("INSERT INTO t FORMAT JSONEachRow", stdin='{"a":1}\n{"a":2,"c":0,"e":"x"}\n')
-    assert db.rows("SELECT *, m['a'] FROM t ORDER BY a") == [[1, "it's\t", 2, "y", "1"], [2, "it's\t", 0, "x", "2"]]
+    assert db.rows("SELECT *, m['a'] FROM t ORDER BY a") == [[1, "it's\t", 2, "y", True, "1"], [2, "it's\t", 0, "x", True, "2"]]
+
+
+def test_the_client_writes_a_file_itself(run, tmp_path):
+    assert run(f"SELECT number FROM numbers(2) INTO OUTFILE '{tmp_path / 'out'}' FORMAT CSV") == ""
+    assert (tmp_path / "out").read_text() == "0\n1\n"
 
 
 # Type, and rows in TabSeparated.

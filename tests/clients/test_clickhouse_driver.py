@@ -369,3 +369,20 @@ def test_the_texts_of_a_large_block_arrive_as_they_are(client):
     rows = [(n, text := f"{n};" * (n % 90), [None, text], text) for n in range(40_000)]
     client.execute("INSERT INTO t VALUES", rows)
     assert client.execute("SELECT * FROM t ORDER BY n") == rows
+
+
+def test_what_clickhouse_client_sends_of_its_options(server, db):
+    """`-d`, `--format`, `--format_schema`; the files of INTO OUTFILE and FROM INFILE are its own business."""
+    db.query("CREATE TABLE t (a UInt8, b UInt8 DEFAULT 7) ORDER BY a")
+    options = {"database": db.database, "output_format": "Protobuf", "format_schema": "a:b", "input_format": "CSV"}
+    with Client("127.0.0.1", port=server.port("clickhouse-native"), settings=options) as client:
+        client.execute("INSERT INTO t (a) FROM INFILE 'a.csv'", [(1,)])
+        client.execute("INSERT INTO t FROM INFILE 'a.csv' SELECT n, n FROM input('n UInt8') FORMAT CSV", [(2,)])
+        client.execute("SET readonly = 1")
+        client.settings = {"database": db.database, "output_format": "CSV"}
+        assert client.execute("SELECT * FROM t ORDER BY a INTO OUTFILE 'a.bin'") == [(1, 7), (2, 2)]
+    with Client("127.0.0.1", port=server.port("clickhouse-native")) as client:
+        client.execute(f"SET database = '{db.database}'")
+        assert client.execute("SELECT count() FROM t") == [(2,)]
+        client.execute("USE system")
+        assert client.execute("SELECT currentDatabase()") == [("system",)]

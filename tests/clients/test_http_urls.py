@@ -33,3 +33,21 @@ def test_a_long_url_ends_at_its_fragment_and_may_be_sent_ahead(server):
     with socket.create_connection(("127.0.0.1", server.port("clickhouse-http")), timeout=60) as sock:
         sock.sendall((request(100_000, "#b") + request(60_000) + request(20_000, "#" + "b" * 30_000, "Connection: close\r\n")).encode())
         assert re.findall(rb"^(\d+)\n", sock.makefile("rb").read(), re.M) == [b"100000", b"60000", b"20000"]
+
+
+def test_formats_by_settings(db):
+    db.query("CREATE TABLE t (a UInt8, b String) ORDER BY a")
+    db.query("INSERT INTO t FORMAT TSV", body="1,x\n", input_format="CSV")
+    assert db.query("SELECT * FROM t FORMAT TSV", format="CSV") == '1,"x"\n'
+    assert db.query("SELECT a FROM t SETTINGS output_format = 'JSONEachRow'", format="CSV") == '{"a":1}\n'
+    assert db.query("SELECT b FROM t SETTINGS default_format = 'CSV'") == '"x"\n'
+    for sql in ("SELECT 1 SETTINGS format_schema = 'a:b'", "INSERT INTO t FROM INFILE 'a.csv'"):
+        with pytest.raises(QueryError, match="Code: 48"):
+            db.query(sql)
+
+
+def test_characters_that_curl_does_not_encode(server):
+    client = server.client()
+    for _ in range(2):
+        client.connection.request("GET", '/?query=SELECT%202>1%20AS%20"a",2<1&default_format=CSVWithNames')
+        assert client.receive() == b'"a","less(2, 1)"\n1,0\n'

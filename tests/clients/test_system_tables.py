@@ -278,3 +278,15 @@ def test_enumerations_of_settings_have_the_words_of_clickhouse(server, peer, tab
     theirs = {name: words for name in names if (words := told(peer.run, name))}
     assert len(theirs) > 15
     assert {name: told(server.query, name) for name in theirs} == theirs
+
+
+def test_a_dashboard_of_clickhouse_finds_no_history(db):
+    panel = """SELECT toStartOfInterval(event_time, INTERVAL 60 SECOND)::INT AS t, avg(ProfileEvent_Query), avg(CurrentMetric_Merge)
+               FROM merge('system', '^metric_log') WHERE event_date >= today() AND event_time >= now() - 3600 GROUP BY t ORDER BY t WITH FILL STEP 60"""
+    assert db.query(panel, fmt="CSVWithNames") == '"t","avg(ProfileEvent_Query)","avg(CurrentMetric_Merge)"\n'
+
+
+def test_a_replica_without_a_path_is_listed_and_its_server_named(server, db):
+    [[_, port, *_]] = db.rows("CREATE TABLE r ON CLUSTER c (a UInt8) ENGINE = ReplicatedMergeTree ORDER BY a")
+    assert port == server.port("clickhouse-native")
+    assert db.rows("SELECT table, total_replicas FROM system.replicas WHERE database = currentDatabase()") == [["r", 1]]

@@ -191,6 +191,7 @@ impl FormatOptions {
     /// # Errors
     /// When a setting's value cannot be read.
     pub fn read(s: &Settings, now_seconds: i64) -> Result<FormatOptions> {
+        s.changed().try_for_each(|(name, value)| olly_query::settings::check_for_formats(name, value))?;
         let d = FormatOptions::default();
         let zone = match s.get("session_timezone") {
             None | Some("") => Zone::Utc,

@@ -16,7 +16,7 @@ use crate::service::Service;
 use bytes::Bytes;
 use hyper::http::request::Parts;
 use hyper::{HeaderMap, Method, Response, StatusCode, Version};
-use olly_query::engine::execute::output_asked;
+use olly_query::engine::setting_clauses::output_asked;
 use olly_query::engine::{ClientInfo, Execution, HttpMethod, QueryText, Session, Settings};
 use olly_query::sql::Effect;
 use olly_types::{Code, Error, Result, limits};
@@ -226,6 +226,7 @@ async fn run(
         query_id: answer.query_id.clone(),
         database,
         settings: std::mem::take(&mut p.settings),
+        own_settings: Vec::new(),
         // A link must not change anything.
         read_only: get,
         external,
@@ -252,19 +253,23 @@ async fn run(
     };
     let started = service.backend.uptime();
     let wanted_format = header(headers, "x-clickhouse-format").map(Cow::into_owned).or(p.default_format.take());
+    let format_of = |settings: &Settings, named: Option<&str>| {
+        named.or(wanted_format.as_deref()).or(settings.text("default_format")).map(str::to_string)
+    };
     let counters = Arc::clone(&text.counters);
     let told = || counters.has_progress().then(|| summary(&counters, service.backend.nanos_since(started), 0));
     let execution = telling(execute(service, &session, text), progress, wire, told).await;
     let execution = execution.inspect_err(|_| {
         let (settings, named) = output_asked(&sql, settings);
-        answer.failed = Failed::of(service, &settings, named.as_deref().or(wanted_format.as_deref()), &[]);
+        answer.failed = Failed::of(service, &settings, format_of(&settings, named.as_deref()).as_deref(), &[]);
     })?;
     let (in_force, named, columns) = match &execution {
         Execution::Rows(rows) => (&rows.settings, rows.format.as_deref(), &rows.header[..]),
         Execution::Insert(sink) => (&sink.settings, None, &[][..]),
         Execution::Done(d) => (&d.settings, None, &[][..]),
     };
-    answer.failed = Failed::of(service, in_force, named.or(wanted_format.as_deref()), columns);
+    let format = format_of(in_force, named);
+    answer.failed = Failed::of(service, in_force, format.as_deref(), columns);
     let asked = asked_headers(in_force);
     // Clients of binary formats show times without a zone of their own in this one.
     if let Some(zone) = in_force.get("session_timezone").filter(|zone| !zone.is_empty()) {
@@ -273,7 +278,7 @@ async fn run(
     let mut response = match execution {
         Execution::Rows(rows) => {
             let query = Running { service: Arc::clone(service), started, in_use, p, progress, wire: Arc::clone(wire) };
-            result::rows(rows, wanted_format, query, answer).await?
+            result::rows(rows, format, query, answer).await?
         }
         Execution::Insert(mut sink) => {
             let (counters, memory) = (Arc::clone(&sink.counters), Arc::clone(sink.memory()));

@@ -1,5 +1,6 @@
 //! URLs as long as ClickHouse takes them: drivers put queries and their parameters there. hyper refuses more than 64 KiB, so the end
-//! of a long one is taken out of what it reads, and given back to the request that it makes.
+//! of a long one is taken out of what it reads, and given back to the request that it makes. So is all from a `<`, `>` or `"` on, which
+//! hyper refuses too, and curl sends as it is typed.
 //!
 //! Invariant: bytes are taken only between the end of one request's body and the next end of a line, and never that end itself: where
 //! requests begin and end stays hyper's matter alone.
@@ -52,7 +53,7 @@ impl Line {
     /// Whether the next byte is taken.
     fn takes(&mut self, byte: u8) -> bool {
         // hyper would refuse half a character.
-        let is_enough = self.kept >= KEPT && !matches!(byte, 0x80..=0xBF);
+        let is_enough = self.kept >= KEPT && !matches!(byte, 0x80..=0xBF) || matches!(byte, b'<' | b'>' | b'"');
         match (self.at, byte) {
             (At::Method, b'A'..=b'Z') => {}
             (At::Method, b' ') => self.at = At::Path,

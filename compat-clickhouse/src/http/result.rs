@@ -71,11 +71,10 @@ pub(super) async fn telling<T>(
     }
 }
 
-/// `wanted`: the format where the statement names none.
-fn writer_for(rows: &RowStream, wanted: Option<String>, q: &Running) -> Result<(&'static Format, Box<dyn Writer>)> {
+fn writer_for(rows: &RowStream, name: Option<String>, q: &Running) -> Result<(&'static Format, Box<dyn Writer>)> {
     let mut options = q.service.format_options(&rows.settings)?;
     options.native_revision = q.p.client_protocol_version;
-    let found = format::output(rows.format.as_deref().or(wanted.as_deref()).unwrap_or("TabSeparated"))?;
+    let found = format::output(name.as_deref().unwrap_or("TabSeparated"))?;
     rows.counters.used.note(Used::Format, found.name);
     Ok((found, format::writer(found.name, &rows.header, &options)?))
 }
@@ -83,11 +82,11 @@ fn writer_for(rows: &RowStream, wanted: Option<String>, q: &Running) -> Result<(
 /// The answer with a query's rows. Its status waits for the first block.
 pub(super) async fn rows(
     mut rows: RowStream,
-    wanted: Option<String>,
+    format: Option<String>,
     q: Running,
     answer: &Answer,
 ) -> Result<Response<Body>> {
-    let (found, writer) = writer_for(&rows, wanted, &q).inspect_err(|e| rows.fail(e))?;
+    let (found, writer) = writer_for(&rows, format, &q).inspect_err(|e| rows.fail(e))?;
     let encoder = Encoder::new(answer.frames, answer.encoding, answer.level)?;
     let (counters, memory) = (Arc::clone(&rows.counters), Arc::clone(rows.memory()));
     let (service, started, progress, wire) = (Arc::clone(&q.service), q.started, q.progress, Arc::clone(&q.wire));

@@ -349,6 +349,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             query_id,
             database: String::new(),
             settings: q.settings,
+            own_settings: q.own_settings,
             read_only: false,
             external: sent.tables,
             scalars: sent.scalars,

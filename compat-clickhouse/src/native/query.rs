@@ -21,6 +21,8 @@ pub struct ClientQuery {
     /// The span that asks, as W3C's `traceparent` writes it.
     pub traceparent: Option<String>,
     pub settings: Vec<(String, String)>,
+    /// The user's own, as literals.
+    pub own_settings: Vec<(String, String)>,
     pub stage: u64,
     pub compressed: bool,
     pub sql: Vec<u8>,
@@ -38,7 +40,11 @@ impl ClientQuery {
         if revision >= 54_032 {
             client_info(input, revision, &mut q).await?;
         }
-        q.settings = if revision >= 54_429 { known(strings(input).await?)? } else { binary(input).await? };
+        if revision >= 54_429 {
+            q.take_settings(strings(input).await?)?;
+        } else {
+            q.settings = binary(input).await?;
+        }
         if revision >= 54_441 {
             // The secret of other servers of a cluster; ordinary clients send none.
             if !read_string(input, MAX_NAME).await?.is_empty() {
@@ -58,6 +64,26 @@ impl ClientQuery {
             }
         }
         Ok(q)
+    }
+
+    /// Clients and servers of other versions have other settings: one that is unknown here counts only where its sender says that it
+    /// is important, as in ClickHouse.
+    fn take_settings(&mut self, all: Vec<(String, u64, Vec<u8>)>) -> Result<()> {
+        for (name, flags, value) in all {
+            let is_own = settings::is_own(&name);
+            if flags & IMPORTANT == 0 && !is_own && settings::find(&name).is_none() {
+                continue;
+            }
+            let is_literal = is_own && flags & OWN != 0;
+            let value = String::from_utf8(if is_literal { value } else { unquoted(flags, value)? })
+                .map_err(|_| Error::new(Code::IncorrectData, format!("the value of setting {name} is not UTF-8")))?;
+            if is_literal {
+                self.own_settings.push((name, literal(&value)));
+            } else {
+                self.settings.push((name, value));
+            }
+        }
+        Ok(())
     }
 }
 
@@ -79,7 +105,7 @@ const OWN: u64 = 2;
 const SECONDARY: u8 = 2;
 
 /// The text of a setting's value.
-fn own(flags: u64, value: Vec<u8>) -> Result<Vec<u8>> {
+fn unquoted(flags: u64, value: Vec<u8>) -> Result<Vec<u8>> {
     if flags & OWN == 0 || !value.starts_with(b"'") {
         return Ok(value);
     }
@@ -88,16 +114,16 @@ fn own(flags: u64, value: Vec<u8>) -> Result<Vec<u8>> {
     Ok(text)
 }
 
-/// Clients and servers of other versions have other settings: one that is unknown here counts only where its sender says that it
-/// is important, as in ClickHouse.
-fn known(all: Vec<(String, u64, Vec<u8>)>) -> Result<Vec<(String, String)>> {
-    let counts =
-        |name: &str, flags: u64| flags & IMPORTANT != 0 || settings::find(name).is_some() || settings::is_own(name);
-    let text = |(name, flags, value): (String, u64, Vec<u8>)| match String::from_utf8(own(flags, value)?) {
-        Ok(value) => Ok((name, value)),
-        Err(_) => Err(Error::new(Code::IncorrectData, format!("the value of setting {name} is not UTF-8"))),
-    };
-    all.into_iter().filter(|(name, flags, _)| counts(name, *flags)).map(text).collect()
+/// The literal of a value as ClickHouse's `Field::dump` writes it: a text in quotes, a number behind the name of its type. Others stay
+/// as they are, and `getSetting` refuses them.
+fn literal(dump: &str) -> String {
+    match dump.split_once('_') {
+        Some(("UInt64" | "Int64", number)) => number.to_string(),
+        Some(("Float64", number)) if number.parse::<i128>().is_ok() => format!("{number}."),
+        Some(("Float64", number)) => number.to_string(),
+        Some(("Bool", value)) => matches!(value, "1" | "true").to_string(),
+        _ => dump.to_string(),
+    }
 }
 
 /// A name that is only shown, and so need not be UTF-8.
@@ -203,5 +229,19 @@ async fn binary(input: &mut dyn Input) -> Result<Vec<(String, String)>> {
         if out.len() > MAX_SETTINGS {
             return Err(Error::new(Code::IncorrectData, "too many settings in one query"));
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_setting_of_the_users_own_keeps_its_type() {
+        let dumps = ["UInt64_5", "Int64_-5", "Float64_1.5", "Float64_2", "Bool_1", "'UInt64_5'"];
+        let mut q = ClientQuery::default();
+        q.take_settings(dumps.map(|dump| ("SQL_a".to_string(), OWN, dump.into())).into()).unwrap();
+        let literals: Vec<&str> = q.own_settings.iter().map(|(_, literal)| literal.as_str()).collect();
+        assert_eq!(literals, ["5", "-5", "1.5", "2.", "true", "'UInt64_5'"]);
     }
 }

@@ -18,7 +18,7 @@ pub fn write(sink: &InsertSink, revision: u64, of_18: bool, out: &mut Vec<u8>) -
     let Some(table) = sink.table.as_ref().filter(|_| revision >= SINCE) else { return Ok(()) };
     let is_sent = |c: &ColumnDef| sink.columns.iter().any(|(name, _)| **name == *c.name);
     // A client fails at a type that it does not know, also that of a column which it does not send.
-    let is_known = |c: &ColumnDef| !of_18 || is_sent(c) && known_to_18(&c.ty) && without_bool(&c.ty) == c.ty;
+    let is_known = |c: &ColumnDef| !of_18 || is_sent(c) && known_to_18(&c.ty);
     let told: Vec<&ColumnDef> =
         table.columns.iter().filter(|c| !c.hidden && without_states(&c.ty) == c.ty && is_known(c)).collect();
     if sink.settings.bool_or("input_format_defaults_for_omitted_fields", true)?
@@ -36,14 +36,24 @@ fn description(columns: &[&ColumnDef], of_18: bool) -> Vec<u8> {
     for c in columns {
         let name = c.name.replace('\\', "\\\\").replace('`', "\\`");
         out.extend_from_slice(format!("`{name}` ").as_bytes());
-        write_escaped(c.ty.to_string().as_bytes(), &mut out);
+        let ty = if of_18 { without_bool(&c.ty) } else { c.ty.clone() }.to_string();
+        write_escaped(ty.as_bytes(), &mut out);
         if let Some(default) = &c.default {
             out.extend_from_slice(format!("\t{}\t", c.default_kind.keyword()).as_bytes());
-            // 18.16 converts nothing: its servers put the CAST into the table's definition.
-            let cast = of_18.then(|| format!("CAST({default}, {})", quote(&c.ty.to_string())));
+            let cast = of_18.then(|| default_for_18(default, &ty));
             write_escaped(cast.as_ref().unwrap_or(default).as_bytes(), &mut out);
         }
         out.push(b'\n');
     }
     out
+}
+
+/// 18.16 converts nothing, since its servers put the CAST into the table's definition, and has no words for truth.
+fn default_for_18(default: &str, ty: &str) -> String {
+    let value = match default {
+        "true" => "1",
+        "false" => "0",
+        other => other,
+    };
+    format!("CAST({value}, {})", quote(ty))
 }

@@ -55,7 +55,8 @@ impl Asked {
     fn answer(&self, sql: &str) -> Result<()> {
         self.runtime.block_on(async {
             let parameters = vec![("table".to_string(), "t".to_string())];
-            let text = QueryText { sql: sql.as_bytes().to_vec(), parameters, ..QueryText::default() };
+            let client = olly_query::engine::ClientInfo { interface: "TCP", ..Default::default() };
+            let text = QueryText { sql: sql.as_bytes().to_vec(), parameters, client, ..QueryText::default() };
             if let Execution::Rows(mut rows) = self.engine.execute(&self.session, text).await? {
                 while rows.next().await?.is_some() {}
             }
@@ -153,7 +154,7 @@ fn all_settings(out: &mut String) {
     let _ = write!(
         out,
         "## Settings\n\nWith their effect, {works}: {with}.\n\nAccepted without effect (few could change an answer: [known-problems.md](known-problems.md#settings-without-their-effect)), {idle}: {without}.\n\n\
-         Accepted at some values alone (as a rule those that mean what the default does), {fixed}: {refused}.\n"
+         Accepted at some values alone (as a rule those that mean what the default does), {fixed}: {refused}. Those of formats are refused only where the server reads or writes one.\n"
     );
 }
 

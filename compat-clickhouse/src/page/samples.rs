@@ -93,14 +93,14 @@ pub const CLAUSES: &[Sample] = &[
     ("UNION, EXCEPT, INTERSECT", Works, "SELECT id FROM t UNION DISTINCT SELECT id FROM r EXCEPT SELECT 1"),
     ("SETTINGS", Works, "SELECT 1 SETTINGS max_threads = 1"),
     ("FORMAT", Works, "SELECT 1 FORMAT JSON"),
-    ("INTO OUTFILE", Works, "SELECT 1 INTO OUTFILE 'x.tsv'"),
+    ("INTO OUTFILE, by clickhouse-client", Works, "SELECT 1 INTO OUTFILE 'x.tsv'"),
 ];
 
 pub const STATEMENTS: &[Sample] = &[
     ("INSERT … VALUES, FORMAT", Works, "INSERT INTO t (id) VALUES (3)"),
     ("INSERT … SELECT", Works, "INSERT INTO t (id) SELECT 4"),
     ("INSERT INTO FUNCTION", Works, "INSERT INTO FUNCTION null('x UInt8') SELECT 1"),
-    ("INSERT … FROM INFILE", Works, "INSERT INTO t FROM INFILE 'x.tsv' FORMAT TSV"),
+    ("INSERT … FROM INFILE, by clickhouse-client", Works, "INSERT INTO t FROM INFILE 'x.tsv' FORMAT TSV"),
     ("CREATE DATABASE", Works, "CREATE DATABASE d"),
     ("ALTER DATABASE … MODIFY COMMENT", Works, "ALTER DATABASE d MODIFY COMMENT 'c'"),
     (

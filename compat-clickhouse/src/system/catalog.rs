@@ -92,6 +92,10 @@ fn built_in(t: &Tables, cx: &SystemContext<'_>) -> Vec<TableRef> {
     t.built_in().into_iter().filter(|table| !cx.unwanted.contains(table)).collect()
 }
 
+pub(super) fn built_in_columns(t: &Tables, TableRef { database, name }: &TableRef) -> Vec<(String, Type)> {
+    if &**database == "system" { t.schema(name) } else { information_schema::columns(name) }.unwrap_or_default()
+}
+
 /// The parts of a table that this tenant may see.
 pub(super) fn stored_parts(cx: &SystemContext<'_>, table: TableId) -> Vec<PartInfo> {
     let all = cx.engine.snapshots.parts_of(table);
@@ -410,10 +414,10 @@ fn columns(t: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
             out.push(row);
         }
     }
-    for TableRef { database, name } in built_in(t, cx) {
+    for table in built_in(t, cx) {
+        let (columns, TableRef { database, name }) = (built_in_columns(t, &table), table);
         let is_system = &*database == "system";
-        let columns = if is_system { t.schema(&name) } else { information_schema::columns(&name) };
-        for (i, (column, ty)) in columns.into_iter().flatten().enumerate() {
+        for (i, (column, ty)) in columns.into_iter().enumerate() {
             let mut row = vec![s(&database), s(&name), s(&column), s(ty.to_string()), u(i as u64 + 1)];
             row.resize(16, Value::UInt(0));
             let alias = if is_system { t.alias(&name, &column) } else { None };

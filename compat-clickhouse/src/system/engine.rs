@@ -338,7 +338,7 @@ fn client(c: &ClientInfo, user: &str, query_id: &str) -> [Value; 22] {
         u(port),
         s(initial_user),
         s(initial_id),
-        Value::Int(if http { 2 } else { i64::from(c.interface == "TCP") }),
+        Value::Int(if http { 2 } else { i64::from(c.is_native()) }),
         s(if http { "" } else { &c.name }),
         s(if http { &c.name } else { "" }),
         s(&c.os_user),

@@ -1,11 +1,12 @@
 //! Lists of names that clients complete from.
 
 use super::{Table, Tables, flag, s};
-use olly_query::engine::SystemContext;
+use olly_query::engine::{SystemContext, SystemTables};
 use olly_types::ty::{FAMILIES, in_any_case};
 use olly_types::{Engine, Result, Type, Value};
 
 pub(super) const TABLES: &[Table] = &[
+    Table { name: "completions", filled: "word context belongs", rows: completions },
     Table { name: "data_type_families", filled: "name case_insensitive alias_to", rows: data_types },
     Table {
         name: "table_engines",
@@ -69,6 +70,44 @@ pub(super) const TABLES: &[Table] = &[
 
 /// Words of ClickHouse's SQL (26.9), from which clients complete.
 const KEYWORDS: &str = include_str!("keywords.txt");
+
+/// The tables whose first column `system.completions` has, each with what it calls such a word.
+const COMPLETED: &[(&str, &str)] = &[
+    ("data_type_families", "data type"),
+    ("databases", "database"),
+    ("formats", "format"),
+    ("functions", "function"),
+    ("keywords", "keyword"),
+    ("merge_tree_settings", "merge tree setting"),
+    ("settings", "setting"),
+    ("storage_policies", "policy"),
+    ("table_engines", "table engine"),
+    ("table_functions", "table function"),
+];
+
+/// All in one, which clickhouse-client asks a server from 25.8 on for.
+fn completions(system: &Tables, cx: &SystemContext<'_>) -> Result<Vec<Vec<Value>>> {
+    let mut out = Vec::new();
+    for table in super::all() {
+        let Some((_, context)) = COMPLETED.iter().find(|(name, _)| *name == table.name) else { continue };
+        let words = (table.rows)(system, cx)?.into_iter().filter_map(|row| row.into_iter().next());
+        out.extend(words.map(|word| vec![word, s(context), Value::Null]));
+    }
+    for name in olly_query::func::page::names().iter().filter(|name| name.aggregate).map(|name| name.name) {
+        let pairs = olly_query::agg::combinator::all().iter().map(|c| s(format!("{name}{}", c.name)));
+        out.extend(pairs.map(|pair| vec![pair, s("aggregate function combinator pair"), Value::Null]));
+    }
+    for table in super::catalog::schemas(cx) {
+        out.push(vec![s(&table.name), s("table"), s(&table.database)]);
+        out.extend(table.columns.iter().filter(|c| !c.hidden).map(|c| vec![s(&c.name), s("column"), s(&table.name)]));
+    }
+    for table in system.built_in() {
+        out.push(vec![s(&table.name), s("table"), s(&table.database)]);
+        let columns = super::catalog::built_in_columns(system, &table);
+        out.extend(columns.into_iter().map(|(name, _)| vec![s(name), s("column"), s(&table.name)]));
+    }
+    Ok(out)
+}
 
 /// Whether a name of a family is one of a type here: as it stands, or with arguments that it can have.
 pub(crate) fn is_here(name: &str, family: &str) -> bool {

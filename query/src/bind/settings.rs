@@ -5,7 +5,7 @@
 
 use super::Binder;
 use crate::engine::Settings;
-use crate::engine::execute::apply_settings;
+use crate::engine::setting_clauses::apply_settings;
 use crate::exec::extremes::Seen;
 use crate::exec::limits::Limit;
 use crate::expr::Expr;
@@ -21,6 +21,7 @@ const WHOLE_STATEMENT: &[&str] = &[
     "allow_custom_error_code_in_throwif",
     "cast_ipv4_ipv6_default_on_conversion_error",
     "count_matches_stop_at_empty_match",
+    "database",
     "date_time_output_format",
     "exact_rows_before_limit",
     "function_json_value_return_type_allow_complex",
@@ -188,7 +189,6 @@ impl Binder<'_> {
             }
         };
         self.as_of_statement(&inside, WHOLE_STATEMENT)?;
-        Limit::are_kept(&outside, &inside)?;
         Ok((Rc::new(inside.without_cut()), cut))
     }
 }

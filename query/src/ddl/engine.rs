@@ -429,7 +429,7 @@ pub(super) fn own_settings(engine: Engine, changes: &[ast::SettingChange]) -> Re
         ast::SettingValue::Literal(l) if is_known(&s.name) => {
             let value = match l {
                 ast::Literal::Bool(on) => on.to_string(),
-                other => crate::engine::execute::setting_text(other),
+                other => crate::engine::setting_clauses::setting_text(other),
             };
             match s.name.as_str() {
                 "disk" if value != "default" => Err(Error::new(Code::UnknownDisk, format!("Unknown disk {value}"))),

@@ -124,7 +124,7 @@ pub(super) fn settings(changes: &[ast::SettingChange]) -> Result<Vec<(String, St
                 crate::sql::display::write_literal(&mut text, l);
                 text
             }
-            ast::SettingValue::Literal(l) => crate::engine::execute::setting_text(l),
+            ast::SettingValue::Literal(l) => crate::engine::setting_clauses::setting_text(l),
             ast::SettingValue::Default => continue,
             _ => return Err(Error::unsupported(format!("setting {} that is no literal", s.name))),
         };

@@ -214,7 +214,7 @@ pub(super) fn view_of(
     super::function::inline_in_query(env, query)?;
     let mut settings = env.settings.clone();
     let modes: Vec<_> = query.settings().iter().filter(|change| change.is_set_mode()).cloned().collect();
-    crate::engine::execute::apply_settings(&mut settings, &modes, &env.parameters)?;
+    crate::engine::setting_clauses::apply_settings(&mut settings, &modes, &env.parameters)?;
     map_set_operators(query, &|op| crate::bind::with_mode(op, &settings));
     let own = ViewDef { query: readable(query)?, edition: Some(ViewDef::EDITION), ..ViewDef::default() };
     if !materialized && !parameters_of(&own.query).is_empty() {

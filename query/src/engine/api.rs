@@ -28,6 +28,8 @@ pub struct QueryText {
     pub database: String,
     /// Settings of this query, over the session's.
     pub settings: Vec<(String, String)>,
+    /// Settings of the user's own that come as literals, and so have a type.
+    pub own_settings: Vec<(String, String)>,
     /// It may not change anything, whatever its settings say: `readonly = 2` before them.
     pub read_only: bool,
     /// Tables that it alone reads.
@@ -40,6 +42,17 @@ pub struct QueryText {
     pub cancel: Option<CancelToken>,
     /// What it will count in, for who tells its progress while it waits for the [`Execution`].
     pub counters: Arc<QueryCounters>,
+}
+
+impl QueryText {
+    /// Puts its settings over those of a session.
+    pub(super) fn apply(&self, settings: &mut super::Settings) -> Result<()> {
+        if !self.database.is_empty() {
+            settings.reset("database")?;
+        }
+        self.own_settings.iter().for_each(|(name, literal)| settings.set_own(name, literal.clone()));
+        self.settings.iter().try_for_each(|(name, value)| settings.set(name, value))
+    }
 }
 
 /// What a statement became.
@@ -86,7 +99,7 @@ pub struct RowStream {
     pub query_id: Arc<str>,
     /// Names and types of all blocks.
     pub header: Vec<(String, Type)>,
-    /// FORMAT of the statement.
+    /// FORMAT of the statement, or the one that a setting puts in its place.
     pub format: Option<String>,
     /// The settings the query runs with (session, query text's SETTINGS, overrides), for formats.
     pub settings: super::Settings,

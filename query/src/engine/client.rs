@@ -47,3 +47,10 @@ pub enum HttpMethod {
     Post,
     Head,
 }
+
+impl ClientInfo {
+    /// Whether it speaks the native protocol, and so reads and writes formats and files itself.
+    pub fn is_native(&self) -> bool {
+        self.interface == "TCP"
+    }
+}

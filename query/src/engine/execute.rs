@@ -3,6 +3,7 @@
 use super::again::Patient;
 use super::api::Finish;
 use super::caller::{Link, answer_of};
+use super::setting_clauses::{PARAMETER, apply_settings, setting_text};
 use super::{
     BlockSource, Done, Engine, Execution, InsertSink, Phase, ProcessInfo, QueryCounters, QueryRecord, QueryText,
     RowStream, Session, Settings, Shared,
@@ -14,7 +15,6 @@ use crate::exec::{QueryEnv, before_limit, known, run};
 use crate::expr::CancelToken;
 use crate::func::EvalContext;
 use crate::plan::{Bound, Output};
-use crate::settings::Kind;
 use crate::sql::ast::{self, StatementKind};
 use crate::sql::{ParseOptions, is_ping, parse_statement};
 use async_trait::async_trait;
@@ -44,71 +44,6 @@ pub enum Outcome {
     Block(Block),
     Insert(crate::insert::Pending),
     Done,
-}
-
-/// Applies `name = value` pairs of a statement.
-pub fn apply_settings(
-    settings: &mut Settings,
-    changes: &[ast::SettingChange],
-    parameters: &HashMap<String, String>,
-) -> Result<()> {
-    for change in changes {
-        match &change.value {
-            ast::SettingValue::Default => settings.reset(&change.name)?,
-            ast::SettingValue::Literal(l) if crate::settings::is_own(&change.name) => {
-                let mut literal = String::new();
-                crate::sql::display::write_literal(&mut literal, l);
-                settings.set_own(&change.name, literal);
-            }
-            // ClickHouse cuts a float off where the setting is a whole number.
-            ast::SettingValue::Literal(ast::Literal::Float(f))
-                if *f > 0.0 && matches!(crate::settings::kind_of(&change.name), Some(Kind::UInt | Kind::Int)) =>
-            {
-                settings.set(&change.name, &f.trunc().to_string())?;
-            }
-            ast::SettingValue::Literal(l) => settings.set(&change.name, &setting_text(l))?,
-            ast::SettingValue::Parameter(p) => {
-                let value = parameters.get(&p.name).ok_or_else(|| {
-                    Error::new(Code::UnknownQueryParameter, format!("Substitution `{}` is not set", p.name))
-                })?;
-                settings.set(&change.name, value)?;
-            }
-            ast::SettingValue::Function(f) => {
-                return Err(Error::unsupported(format!("setting {} = {}(…)", change.name, f.name)));
-            }
-        }
-    }
-    Ok(())
-}
-
-/// The settings under which a statement that has failed was to answer, and the format that it names: those `before` it, with as much
-/// of its own as can be read.
-pub fn output_asked(sql: &[u8], mut before: Settings) -> (Settings, Option<String>) {
-    let Ok(statement) = parse_statement(sql, ParseOptions::default()) else { return (before, None) };
-    for changes in statement.setting_clauses() {
-        // A clause that is refused changes nothing.
-        let _ = before.change(|settings| apply_settings(settings, changes, &HashMap::new()));
-    }
-    (before, statement.format.map(|format| format.value))
-}
-
-/// How the names of parameters begin among settings.
-const PARAMETER: &str = "param_";
-
-/// A literal as a setting's text.
-pub fn setting_text(l: &ast::Literal) -> String {
-    match l {
-        ast::Literal::String(s) => String::from_utf8_lossy(s).into_owned(),
-        ast::Literal::Bool(b) => u8::from(*b).to_string(),
-        ast::Literal::UInt(n) => n.to_string(),
-        ast::Literal::Int(n) => n.to_string(),
-        ast::Literal::Float(f) => f.to_string(),
-        other => {
-            let mut out = String::new();
-            crate::sql::display::write_literal(&mut out, other);
-            out
-        }
-    }
 }
 
 /// `Select`, `Insert`, … for the query log.
@@ -187,7 +122,7 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
     if query.read_only && settings.u64_or("readonly", 0)? == 0 {
         settings.set("readonly", "2")?;
     }
-    settings.change(|s| query.settings.iter().try_for_each(|(name, value)| s.set(name, value)))?;
+    settings.change(|s| query.apply(s))?;
     let mut parameters: HashMap<String, String> = session.parameters().into_iter().collect();
     parameters.extend(query.parameters.iter().cloned());
     let counters = Arc::clone(&query.counters);
@@ -211,13 +146,13 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
     } else {
         query.query_id.as_str().into()
     };
-    let database: Arc<str> =
-        if query.database.is_empty() { session.database() } else { query.database.as_str().into() };
+    let usual: Arc<str> = if query.database.is_empty() { session.database() } else { query.database.as_str().into() };
+    let database_of = |settings: &Settings| settings.text("database").map_or_else(|| Arc::clone(&usual), Arc::from);
     let record = |kind: &'static str, counters: &Arc<QueryCounters>, settings: &Settings| QueryRecord {
         query_id: Arc::clone(&query_id),
         tenant: session.tenant.tenant,
         user: Arc::clone(&session.tenant.user),
-        database: Arc::clone(&database),
+        database: database_of(settings),
         query: Arc::clone(&sql_text),
         kind,
         started,
@@ -244,6 +179,12 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
     for c in statement.setting_clauses() {
         settings.change(|s| apply_settings(s, c, &parameters))?;
     }
+    let database = database_of(&settings);
+    // Who has lost the database of a session can still go on to another one.
+    let goes_on = matches!(statement.kind, StatementKind::Use { .. } | StatementKind::Set { .. });
+    if database != usual && !goes_on && !has_database(&shared, &database) {
+        return Err(Error::new(Code::UnknownDatabase, format!("Database {database} does not exist")));
+    }
     let awaits_rows =
         matches!(&statement.kind, StatementKind::Insert(i) if !matches!(i.source, ast::InsertSource::Query(_)));
     counters.awaits_rows.store(awaits_rows, Ordering::Release);
@@ -251,7 +192,7 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
     let tells_plan = matches!(statement.kind, StatementKind::Explain(_))
         && settings.bool_or("ignore_format_null_for_explain", true)?;
     let ignored = |name: &str| tells_plan && name.eq_ignore_ascii_case("Null");
-    let format = statement.format.as_ref().map(|f| f.value.clone()).filter(|name| !ignored(name));
+    let format = settings.output_format(statement.format.as_ref()).filter(|name| !ignored(name));
     let (time_zone, formats) = formats_of(&shared, &settings, started)?;
     let seconds = settings.seconds("max_execution_time")?;
     let cancel = if seconds > 0.0 {
@@ -337,7 +278,7 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
                 query_id,
                 columns: pending.columns,
                 table: pending.table,
-                format: pending.format,
+                format: settings.input_format().map(str::to_string).or(pending.format),
                 inline: pending.inline,
                 settings,
                 counters,
@@ -366,6 +307,11 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
         source,
         finish: Some(finish),
     }))
+}
+
+fn has_database(shared: &Shared, name: &str) -> bool {
+    let is_built_in = name.eq_ignore_ascii_case("system") || crate::bind::information_schema::is_standard(name);
+    is_built_in || shared.catalog.database(name).is_some()
 }
 
 /// The time zone that a query's settings ask for, and how they want texts of values.
@@ -448,8 +394,8 @@ pub(super) fn statement_outcome(
     sql: &[u8],
     cut: bool,
 ) -> Result<Outcome> {
-    if statement.outfile.is_some() {
-        return Err(Error::unsupported("INTO OUTFILE on the server"));
+    if statement.outfile.is_some() && !env.context.client.is_native() {
+        return Err(Error::unsupported("INTO OUTFILE other than by clickhouse-client, which writes the file,"));
     }
     let mut given = crate::bind::with_parameters(env, &statement.kind, sql)?;
     given.iter_mut().for_each(take_those_of_queries);
@@ -463,12 +409,10 @@ pub(super) fn statement_outcome(
         StatementKind::Parallel(all) => super::parallel::run(env, all, sql),
         StatementKind::Use { database } => {
             let name = &database.value;
-            if env.shared.catalog.database(name).is_none()
-                && !name.eq_ignore_ascii_case("system")
-                && !crate::bind::information_schema::is_standard(name)
-            {
+            if !has_database(&env.shared, name) {
                 return Err(crate::bind::table::unknown_table(env, name, ""));
             }
+            env.session.set(|s| s.reset("database"), Vec::new(), &env.shared.sessions)?;
             env.session.set_database(name);
             Ok(Outcome::Done)
         }

@@ -18,6 +18,7 @@ pub mod process;
 mod response_headers;
 mod row_writer;
 pub mod session;
+pub mod setting_clauses;
 pub mod settings;
 pub mod tenant;
 mod texts;

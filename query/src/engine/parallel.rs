@@ -2,7 +2,8 @@
 //!
 //! Invariant: each goes the way that it goes alone, with its own settings and its own checks.
 
-use super::execute::{Outcome, apply_settings, statement_outcome};
+use super::execute::{Outcome, statement_outcome};
+use super::setting_clauses::apply_settings;
 use crate::ddl::table_settings::take_those_of_queries;
 use crate::exec::QueryEnv;
 use crate::sql::ast::{InsertSource, Statement, StatementKind};

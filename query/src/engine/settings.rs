@@ -39,9 +39,23 @@ const LIMITS: [&str; 24] = [
     "timeout_overflow_mode",
 ];
 
+/// Modes by which a limit leaves rows out and is no error, each with its limits.
+const CUTS: [(&str, &[&str]); 7] = [
+    ("distinct_overflow_mode", &["max_bytes_in_distinct", "max_rows_in_distinct"]),
+    ("group_by_overflow_mode", &["max_rows_to_group_by"]),
+    ("join_overflow_mode", &["max_bytes_in_join", "max_rows_in_join"]),
+    ("read_overflow_mode", &["max_bytes_to_read", "max_rows_to_read"]),
+    ("read_overflow_mode_leaf", &["max_bytes_to_read_leaf", "max_rows_to_read_leaf"]),
+    ("set_overflow_mode", &["max_bytes_in_set", "max_rows_in_set"]),
+    ("sort_overflow_mode", &["max_bytes_to_sort", "max_rows_to_sort"]),
+];
+
 /// How much of the machine a query may take. What it computes does not depend on them, but for the last digits of sums.
 const MEANS: [&str; 4] =
     ["max_block_size", "max_expanded_ast_elements", "max_temporary_data_on_disk_size_for_query", "max_threads"];
+
+/// Where a statement runs, and in which format: clients send them with each one, and `readonly` does not guard them.
+const OF_REQUESTS: [&str; 5] = ["database", "default_format", "format", "input_format", "output_format"];
 
 pub(super) fn pairs_of(name: &str, text: &str) -> Result<Vec<(Value, Value)>> {
     if text.is_empty() || text == "{}" {
@@ -101,6 +115,14 @@ impl Settings {
             left
         })
     }
+    /// Without the limits that leave rows out; those that end with an error stay.
+    pub(crate) fn without_overflow(&self) -> Settings {
+        let mut left = self.clone();
+        for (_, limits) in CUTS.iter().filter(|(mode, _)| self.get(mode).is_some_and(|mode| mode != "throw")) {
+            left.changed.retain(|name, _| !limits.contains(&name.as_str()));
+        }
+        left
+    }
     /// For what must come out the same whoever asks: only the means, what is allowed, the user's own settings, which nothing but
     /// `getSetting` reads, and those that are `kept`.
     pub(crate) fn as_of_server(&self, kept: impl Fn(&str) -> bool) -> Settings {
@@ -127,7 +149,8 @@ impl Settings {
         let mut new = self.clone();
         f(&mut new)?;
         let differs = |name: &&String| self.in_force(name) != new.in_force(name);
-        let guarded = |name: &&String| level == 1 || (level > 1 && *name == "readonly");
+        let guarded =
+            |name: &&String| level == 1 && !OF_REQUESTS.contains(&name.as_str()) || (level > 1 && *name == "readonly");
         if let Some(name) = self.changed.keys().chain(new.changed.keys()).filter(guarded).find(differs) {
             return Err(Error::new(Code::Readonly, format!("Cannot modify '{name}' setting in readonly mode")));
         }
@@ -204,6 +227,18 @@ impl Settings {
     /// A flag, or `default` where it was not changed.
     pub fn bool_or(&self, name: &str, default: bool) -> Result<bool> {
         Ok(self.u64_or(name, u64::from(default))? != 0)
+    }
+    /// A text, where it is set and not empty.
+    pub fn text(&self, name: &str) -> Option<&str> {
+        self.get(name).filter(|text| !text.is_empty())
+    }
+    /// The format of a result, where a setting or else the statement names one.
+    pub(crate) fn output_format(&self, own: Option<&crate::sql::ast::Ident>) -> Option<String> {
+        self.text("output_format").or(self.text("format")).or(own.map(|name| name.value.as_str())).map(str::to_string)
+    }
+    /// The format that an INSERT's data has, whatever the statement names.
+    pub(crate) fn input_format(&self) -> Option<&str> {
+        self.text("input_format").or(self.text("format"))
     }
     /// Whether a query that reaches `max_execution_time` ends with the rows that it has, and without an error.
     pub(crate) fn ends_quietly(&self) -> bool {

@@ -115,9 +115,10 @@ impl QueryEnv {
             held: Mutex::default(),
         }
     }
-    /// The same surroundings for the query of a view over rows that are being inserted.
+    /// The same surroundings for the query of a view over rows that are being inserted. To ClickHouse they are one block, which
+    /// no limit cuts.
     pub fn of_view(&self, rows: TableRows) -> QueryEnv {
-        QueryEnv { inserted: Some(rows), ..self.beside() }
+        QueryEnv { inserted: Some(rows), settings: self.settings.without_overflow(), ..self.beside() }
     }
     /// The same surroundings without what the session has set, for what must be the same whoever asks: all that stored rows get by
     /// their table's definition.
@@ -144,7 +145,7 @@ impl QueryEnv {
         if changes.is_empty() {
             return Ok(());
         }
-        crate::engine::execute::apply_settings(&mut self.settings, changes, &self.parameters)?;
+        crate::engine::setting_clauses::apply_settings(&mut self.settings, changes, &self.parameters)?;
         let (zone, now) = (self.context.formats.zone, self.context.formats.now_seconds);
         self.context.formats = Arc::new(self.settings.text_options(zone, now)?);
         self.context.modes = self.settings.function_modes()?;

@@ -2,15 +2,15 @@
 //! distributed query, which each query here is, max_columns_to_read (161), and how slowly it may read (160).
 
 use super::QueryEnv;
+use crate::agg::first_groups::BLOCK;
 use crate::engine::{QueryCounters, Settings};
-use crate::plan::Scan;
 use olly_types::port::Clock;
 use olly_types::{Code, Error, Result};
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
+use std::sync::atomic::{AtomicU64, Ordering};
 
-/// The most rows or bytes that all scans of a statement may have read while one goes on.
-#[derive(Clone, Copy, Debug)]
+/// The most rows or bytes that may be read: by all scans of a statement together, or by one where its subquery has another limit.
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Limit {
     setting: &'static str,
     of_rows: bool,
@@ -43,29 +43,14 @@ impl Limit {
         Ok(all)
     }
 
-    /// Those of a scan. One that wants the first rows by its key is not stopped: it may read them last, where ClickHouse begins with them.
-    pub fn of_scan(scan: &Scan) -> Result<Vec<Limit>> {
-        Ok(Limit::all(&scan.settings)?.into_iter().filter(|limit| !(limit.stops && scan.is_cut_by_key)).collect())
-    }
-
     /// Whether so many rows may be within it.
     pub fn allows(&self, rows: usize) -> bool {
-        rows as u64 <= self.most
+        !self.of_rows || rows as u64 <= self.most
     }
 
     /// Whether a setting belongs to one of them.
     pub fn reads(name: &str) -> bool {
         LIMITS.iter().any(|(setting, _, mode)| name == *setting || name == *mode)
-    }
-
-    /// Refuses a query inside of another that loosens one of its limits, or gives it another mode: whether the outer one still holds
-    /// then depends in ClickHouse on where the query stands.
-    pub fn are_kept(outside: &Settings, inside: &Settings) -> Result<()> {
-        let own = Limit::all(inside)?;
-        let is_kept = |a: &Limit| own.iter().any(|b| (a.setting, a.stops) == (b.setting, b.stops) && b.most <= a.most);
-        Limit::all(outside)?.iter().find(|limit| !is_kept(limit)).map_or(Ok(()), |Limit { setting, .. }| {
-            Err(Error::unsupported(format!("a higher {setting}, or another mode for it, in a part of the statement")))
-        })
     }
 }
 
@@ -124,35 +109,51 @@ impl Pace {
     }
 }
 
-/// The limits of one query, and its counters. The default has none, and counts for nobody.
+/// The limits of one scan, and its query's counters. The default has none, and counts for nobody.
 #[derive(Default)]
 pub struct ReadLimits {
-    most: Vec<Limit>,
+    /// Each with whether it is the statement's.
+    most: Vec<(Limit, bool)>,
+    /// Rows that no limit stops: as in ClickHouse a scan gives its first block, so that a small table is whole beside a large one.
+    first: u64,
+    /// Rows and bytes of this scan.
+    own: [AtomicU64; 2],
     pace: Option<Pace>,
     counters: Arc<QueryCounters>,
 }
 
 impl ReadLimits {
-    pub fn of(env: &QueryEnv, most: Vec<Limit>) -> Result<ReadLimits> {
-        Ok(ReadLimits { most, pace: Pace::of(env)?, counters: Arc::clone(&env.counters) })
+    /// `own`: those of the query in which the scan stands.
+    pub fn of(env: &QueryEnv, own: &[Limit]) -> Result<ReadLimits> {
+        let of_statement = Limit::all(&env.settings)?;
+        Ok(ReadLimits {
+            most: own.iter().map(|limit| (*limit, of_statement.contains(limit))).collect(),
+            first: env.settings.u64_or("max_block_size", BLOCK as u64)?,
+            own: Default::default(),
+            pace: Pace::of(env)?,
+            counters: Arc::clone(&env.counters),
+        })
     }
 
     /// Whether a limit of rows is near for the scans that are planned so far, with as many rows again for those that follow.
     pub fn is_near_rows(&self) -> bool {
         let planned = self.counters.total_rows.load(Ordering::Relaxed);
-        self.most.iter().any(|limit| limit.of_rows && planned > limit.most / 2)
+        self.most.iter().any(|(limit, _)| limit.of_rows && planned > limit.most / 2)
     }
 
     /// Counts a batch that was read; false where reading ends before it. `unread` of its rows are outside of the limits.
     pub fn read(&self, rows: u64, unread: u64, bytes: u64) -> Result<bool> {
         self.counters.read_rows.fetch_add(rows, Ordering::Relaxed);
         let rows = rows.saturating_sub(unread);
-        let rows_before = self.counters.counted_rows.fetch_add(rows, Ordering::Relaxed);
-        let bytes_before = self.counters.read_bytes.fetch_add(bytes, Ordering::Relaxed);
+        let add = |[of_rows, of_bytes]: [&AtomicU64; 2]| {
+            (of_rows.fetch_add(rows, Ordering::Relaxed), of_bytes.fetch_add(bytes, Ordering::Relaxed))
+        };
+        let (all, own) = (add([&self.counters.counted_rows, &self.counters.read_bytes]), add(self.own.each_ref()));
         if let Some(pace) = &self.pace {
             pace.check(&self.counters)?;
         }
-        for Limit { setting, of_rows, most: limit, stops } in &self.most {
+        for (Limit { setting, of_rows, most: limit, stops }, is_shared) in &self.most {
+            let (rows_before, bytes_before) = if *is_shared { all } else { own };
             let (what, code, before, more) = match of_rows {
                 true => ("rows", Code::TooManyRows, rows_before, rows),
                 false => ("bytes", Code::TooManyBytes, bytes_before, bytes),
@@ -163,7 +164,7 @@ impl ReadLimits {
             }
             if *stops {
                 // The batch that crosses the limit is still taken.
-                if before >= *limit {
+                if before >= *limit && own.0 >= self.first {
                     return Ok(false);
                 }
                 continue;

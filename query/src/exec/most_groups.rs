@@ -93,12 +93,23 @@ impl Counted {
     }
 }
 
-impl RowOperator for MostGroups {
+/// The operator.
+#[derive(Debug)]
+pub struct CountGroups {
+    pub limit: MostGroups,
+    /// The columns of the keys. As in ClickHouse, groups that a condition on these leaves out do not count.
+    pub keys: Vec<String>,
+}
+
+impl RowOperator for CountGroups {
     fn name(&self) -> &'static str {
         "MostGroupsExec"
     }
     fn prunable(&self) -> bool {
         true
+    }
+    fn deciding(&self) -> &[String] {
+        &self.keys
     }
     fn run(
         self: Arc<Self>,
@@ -109,7 +120,7 @@ impl RowOperator for MostGroups {
         let input = only(inputs, "MostGroupsExec")?;
         let schema = input.schema();
         let groups = Groups::new(Keys::new(&schema, keys.first().cloned().unwrap_or_default())?, env);
-        let counted = Counted { limit: *self, groups, rows: 0, met: 0, is_full: false };
+        let counted = Counted { limit: self.limit, groups, rows: 0, met: 0, is_full: false };
         let passed = futures::stream::unfold((input, counted), |(mut input, mut counted)| async move {
             if counted.is_full && counted.limit.overflow == Overflow::Break {
                 return None;

@@ -111,7 +111,7 @@ impl SourceExec {
         let mut shares: Vec<Vec<Pull>> = (0..partitions).map(|_| Vec::new()).collect();
         for (i, stream) in scan.snapshot.scan(&request, partitions).map_err(to_df)?.into_iter().enumerate() {
             if let Some(share) = shares.get_mut(i % partitions) {
-                share.push(pull(stream, Arc::clone(&scan.reading)));
+                share.push(pull(stream, Arc::clone(&scan.reading), true));
             }
         }
         let pulls = shares.into_iter().map(chained).collect();
@@ -196,7 +196,7 @@ impl ScanTable {
             is_lookup: scan.is_lookup,
             is_merged: scan.is_merged,
             is_cut_by_key: scan.is_cut_by_key,
-            limits: Limit::of_scan(scan)?,
+            limits: Limit::all(&scan.settings)?,
             snapshot: Snapshot(Arc::clone(&scan.snapshot)),
             env: Env(env),
         })
@@ -283,7 +283,7 @@ impl TableProvider for ScanTable {
             ReadLimits::default()
         } else {
             self.env.0.counters.total_rows.fetch_add(plan.rows, Ordering::Relaxed);
-            ReadLimits::of(&self.env.0, self.limits.clone()).map_err(to_df)?
+            ReadLimits::of(&self.env.0, &self.limits).map_err(to_df)?
         };
         // Engines without keys give rows in the order in which they came.
         let ordered = !self.snapshot.0.schema().engine.is_merge_tree();
@@ -313,7 +313,9 @@ impl TableProvider for ScanTable {
             false => None,
         };
         let reading = Arc::new(Reading { schema: Arc::clone(&read), types, limits, unread, env });
-        let mut pulls: Vec<Pull> = streams.into_iter().map(|stream| pull(stream, Arc::clone(&reading))).collect();
+        // Rows by which ClickHouse begins may come last here, unless the scan is told of the order (`with_first`).
+        let may_stop = !self.is_cut_by_key;
+        let mut pulls: Vec<Pull> = streams.into_iter().map(|own| pull(own, Arc::clone(&reading), may_stop)).collect();
         if pulls.is_empty() {
             pulls.push(Box::new(|| Ok(None)));
         }
@@ -398,7 +400,8 @@ fn describe(table: &str, request: &ScanRequest, plan: &ScanPlan, snapshot: &Arc<
 }
 
 /// The batches of a scan; one without rows where none was found for a while, so that nothing above waits with what it has.
-fn pull(mut stream: Box<dyn ScanStream>, reading: Arc<Reading>) -> Pull {
+/// `may_stop`: at a limit of the mode `break`.
+fn pull(mut stream: Box<dyn ScanStream>, reading: Arc<Reading>, may_stop: bool) -> Pull {
     Box::new(move || {
         let Reading { schema, types, limits, unread, env } = &*reading;
         let began = Instant::now();
@@ -406,7 +409,7 @@ fn pull(mut stream: Box<dyn ScanStream>, reading: Arc<Reading>) -> Pull {
             env.cancel.check()?;
             let Some(batch) = stream.next_batch()? else { return Ok(None) };
             let unread = unread.as_ref().map_or(0, |unread| unread.among(&batch, &env.context));
-            if !limits.read((batch.rows + batch.passed_over) as u64, unread, batch.value_bytes)? {
+            if !limits.read((batch.rows + batch.passed_over) as u64, unread, batch.value_bytes)? && may_stop {
                 return Ok(None);
             }
             if batch.rows > 0 || batch.passed_over == 0 {
@@ -546,7 +549,7 @@ impl TableProvider for NumbersTable {
         let size = batch_rows(&env) as u64;
         let (mut at, mut left) = (start, count);
         let out = Arc::clone(&schema);
-        let limits = ReadLimits::of(&env, self.limits.clone()).map_err(to_df)?;
+        let limits = ReadLimits::of(&env, &self.limits).map_err(to_df)?;
         let pull: Pull = Box::new(move || {
             env.cancel.check()?;
             let n = left.map_or(size, |l| l.min(size));

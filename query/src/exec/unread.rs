@@ -1,7 +1,7 @@
 //! Rows of a scan that ClickHouse's indexes would have left unread, and that do not count towards `max_rows_to_read`: here rows in
 //! memory have no index, and granules are of one size whatever `index_granularity` says.
 //!
-//! Invariant: the limit still guards: no more rows go uncounted than are in memory and in two granules of each part.
+//! Invariant: no more rows go uncounted than are in memory and in two granules of each part.
 
 use super::QueryEnv;
 use super::demanded::{Index, follows_key};

@@ -31,6 +31,8 @@ pub(super) fn pending(env: &Arc<QueryEnv>, insert: &ast::Insert, through: &(ast:
     let (format, data) = match &insert.source {
         InsertSource::Values { data } => ("Values".to_string(), *data),
         InsertSource::Format { name, data } => (name.value.clone(), *data),
+        // The client sends its rows as blocks.
+        InsertSource::Infile { .. } => ("Native".to_string(), ast::Span::new(0, 0)),
         _ => return Err(Error::new(Code::InvalidUsageOfInput, "FORMAT must be specified for function input()")),
     };
     let insert = ast::Insert { source: InsertSource::Query(query.clone()), through: None, ..insert.clone() };

@@ -215,6 +215,9 @@ pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: boo
             env.counters.used.note(Used::TableFunction, &f.name);
         }
     }
+    if matches!(insert.source, InsertSource::Infile { .. }) && !env.context.client.is_native() {
+        return Err(Error::unsupported("FROM INFILE other than by clickhouse-client, which reads the file,"));
+    }
     if insert.partition_by.is_some() {
         return Err(Error::unsupported("INSERT … PARTITION BY"));
     }
@@ -265,19 +268,18 @@ pub fn statement(env: &Arc<QueryEnv>, insert: &ast::Insert, sql: &[u8], cut: boo
         Ok(Outcome::Insert(Pending { columns: columns.clone(), table: Some(Arc::clone(&named)), format, inline, sink }))
     };
     match &insert.source {
-        InsertSource::External => pending(None, writer),
+        InsertSource::External | InsertSource::Infile { .. } => pending(None, writer),
         InsertSource::Values { data } => {
             let text = data.text(sql);
-            if cut {
-                return pending(Some(("Values", *data)), writer);
-            }
-            if has_no_rows(text) {
+            if !cut && has_no_rows(text) {
                 return pending(Some(("Values", ast::Span::new(sql.len(), sql.len()))), writer);
+            }
+            if cut || env.settings.input_format().is_some() {
+                return pending(Some(("Values", *data)), writer);
             }
             with_values(env, TableSink::new(writer, columns.clone())?, &columns, text)
         }
         InsertSource::Format { name, data } => pending(Some((&name.value, *data)), writer),
-        InsertSource::Infile { .. } => Err(Error::unsupported("FROM INFILE on the server")),
         InsertSource::Query(q) => select(env, &mut writer, &columns, q),
     }
 }

@@ -19,7 +19,7 @@ use crate::exec::array_join::ArrayJoin;
 use crate::exec::limits::Limit;
 use crate::exec::made::MadeTable;
 use crate::exec::most::Keeper;
-use crate::exec::most_groups::{MostGroups, Overflow};
+use crate::exec::most_groups::{CountGroups, MostGroups, Overflow};
 use crate::exec::source::{NumbersTable, ScanTable};
 use crate::exec::unread::note_first_rows;
 use crate::expr::{Expr, ExprKind};
@@ -407,8 +407,8 @@ impl<'a> Lower<'a> {
             Some(MostGroups { most, .. }) => (most, None),
             None => (0, None),
         };
-        if first.is_some() || max_groups > 0 && aggs.is_empty() || sets.is_some_and(|s| s.of_rows) {
-            // Groups are counted where an aggregate sees them.
+        if first.is_some() || max_groups > 0 || sets.is_some_and(|s| s.of_rows) {
+            // Groups are counted where an aggregate sees them: by one that is not dropped where nobody reads it.
             let name = if first.is_some() { "__first_groups" } else { "count" };
             let count = Arc::new(crate::agg::combinator::resolve(name, first.into_iter().flatten().collect(), &[])?);
             let udf = Arc::new(AggregateUDF::new_from_impl(AggUdf::new(count, max_groups, Arc::clone(&self.context))));
@@ -436,7 +436,7 @@ impl<'a> Lower<'a> {
             if args.is_empty() {
                 args.push(lit(0u8));
             }
-            let udf = AggUdf::new(Arc::clone(&call.resolved), max_groups, Arc::clone(&self.context)).summing(summation);
+            let udf = AggUdf::new(Arc::clone(&call.resolved), 0, Arc::clone(&self.context)).summing(summation);
             let udf = if states.is_empty() { udf } else { udf.with_state() };
             calls.push(Arc::new(AggregateUDF::new_from_impl(udf)).call(args).alias(column_name(c.id)));
         }
@@ -450,8 +450,9 @@ impl<'a> Lower<'a> {
             }
         }
         group_exprs.extend(packed.iter().map(|packed| df_column(&packed.name)));
-        if let Some(most) = ahead {
-            plan = through(most, plan, group_exprs.clone())?;
+        if let Some(limit) = ahead {
+            let keys = groups.iter().map(|(key, _)| key.name.clone()).collect();
+            plan = through(CountGroups { limit, keys }, plan, group_exprs.clone())?;
         }
         if let Some(sets) = sets {
             group_exprs = vec![super::lower_groups::grouping_sets(&group_exprs, sets)];

@@ -34,7 +34,7 @@ pub enum Effect {
     Accepted,
     /// Any value but the default would change answers and is refused (code 48).
     DefaultOnly,
-    /// As `DefaultOnly`, with these values that mean what the default does here.
+    /// As `DefaultOnly`, with these values: as a rule those that mean what the default does here.
     Only(&'static [&'static str]),
 }
 
@@ -192,16 +192,35 @@ pub fn check(name: &str, value: &str) -> Result<String> {
             None => value.to_string(),
         },
     };
-    let taken = match setting.effect {
-        Effect::Works | Effect::Accepted => true,
-        Effect::DefaultOnly => same(setting, &kept),
-        Effect::Only(values) => values.contains(&text),
-    };
-    if !taken {
-        let only = if setting.default.is_empty() { "''" } else { setting.default };
-        return Err(Error::unsupported(format!("setting {name} = '{value}' (only {only} is)")));
+    if !is_of_formats(name) {
+        is_taken(setting, &kept)?;
     }
     Ok(kept)
+}
+
+/// Whether only the readers and writers of formats look at a setting. Over the native protocol these are the client's, which sends it
+/// all the same: so its value is refused by [`check_for_formats`] alone.
+fn is_of_formats(name: &str) -> bool {
+    let starts = ["input_format_", "output_format_", "format_schema", "format_template_"];
+    starts.iter().any(|start| name.starts_with(start)) && !name.contains("_native_")
+}
+
+/// # Errors
+/// 48 for a value that the server's own formats cannot obey.
+pub fn check_for_formats(name: &str, value: &str) -> Result<()> {
+    find(name).filter(|_| is_of_formats(name)).map_or(Ok(()), |setting| is_taken(setting, value))
+}
+
+fn is_taken(setting: &Setting, value: &str) -> Result<()> {
+    let taken = match setting.effect {
+        Effect::Works | Effect::Accepted => true,
+        Effect::DefaultOnly => same(setting, value),
+        Effect::Only(values) => values.contains(&value.trim()),
+    };
+    let only = if setting.default.is_empty() { "''" } else { setting.default };
+    taken
+        .then_some(())
+        .ok_or_else(|| Error::unsupported(format!("setting {} = '{value}' (only {only} is)", setting.name)))
 }
 
 /// Whether a value is the default.

@@ -39,7 +39,28 @@ SELECT DISTINCT arrayJoin(`list`) AS `list`
 FROM `shop`.`kinds` ORDER BY `list`
  LIMIT 1000
 
--- Charts over time: each grain
+-- Charts over time as 6.1 asks: the name of the bucket hides that of its column, also in WHERE
+SELECT dateTrunc('MINUTE', toDateTime("created_at")) AS "created_at", COUNT(*) AS "count"
+FROM "shop"."orders"
+WHERE "created_at" >= toDateTime('2026-01-01 03:00:00') AND "created_at" < toDateTime('2030-01-01 00:00:00') GROUP BY "created_at" ORDER BY "created_at"
+LIMIT 10000
+
+SELECT dateTrunc('DAY', toDateTime("created_at")) AS "created_at", COUNT(*) AS "count"
+FROM "shop"."orders"
+WHERE "created_at" >= toDateTime('2026-01-01 03:00:00') AND "created_at" < toDateTime('2030-01-01 00:00:00') GROUP BY "created_at" ORDER BY "created_at"
+LIMIT 10000
+
+SELECT dateTrunc('WEEK', toDateTime("created_at")) AS "created_at", COUNT(*) AS "count"
+FROM "shop"."orders"
+WHERE "created_at" >= toDateTime('2026-01-01 03:00:00') AND "created_at" < toDateTime('2030-01-01 00:00:00') GROUP BY "created_at" ORDER BY "created_at"
+LIMIT 10000
+
+SELECT dateTrunc('QUARTER', toDateTime("created_at")) AS "created_at", COUNT(*) AS "count"
+FROM "shop"."orders"
+WHERE "created_at" >= toDateTime('2026-01-01 03:00:00') AND "created_at" < toDateTime('2030-01-01 00:00:00') GROUP BY "created_at" ORDER BY "created_at"
+LIMIT 10000
+
+-- Those of earlier versions: each grain
 SELECT toStartOfSecond(toDateTime64(`created_at`, 3)) AS `__timestamp`, count(*) AS `count`
 FROM `shop`.`people`
 WHERE `created_at` >= toDateTime('2025-11-01 00:00:00', 'UTC') AND `created_at` < toDateTime('2025-11-02 00:00:00', 'UTC') GROUP BY `__timestamp` ORDER BY `__timestamp`

@@ -44,10 +44,25 @@ CREATE VIEW enough AS SELECT * FROM t SETTINGS max_rows_to_read = 1000;
 CREATE VIEW too_few AS SELECT * FROM t SETTINGS max_rows_to_read = 10;
 SELECT max(s) FROM enough;
 SELECT max(s) FROM too_few;
--- ours: a higher max_rows_to_read
 SELECT sum(number) FROM (SELECT number FROM numbers(100) SETTINGS max_rows_to_read = 2000) SETTINGS max_rows_to_read = 1000;
--- What a key leaves out does not count, also beside a search that no index answers.
+SELECT count() FROM (SELECT s, sum(k) FROM t GROUP BY s) SETTINGS max_rows_to_group_by = 5;
+SELECT k, count() FROM t GROUP BY k HAVING k = 99 SETTINGS max_rows_to_group_by = 5, group_by_overflow_mode = 'break';
+-- A small table is whole, whatever was read before it; so is what a view stores.
 SET max_block_size = DEFAULT;
+CREATE TABLE more ENGINE = MergeTree ORDER BY k AS SELECT toUInt32(number) AS k FROM numbers(1000);
+SELECT count() FROM t WHERE k < (SELECT avg(k) FROM more) SETTINGS max_rows_to_read = 900, read_overflow_mode = 'break';
+SELECT count() FROM more WHERE k IN (SELECT k FROM more) SETTINGS max_rows_to_read = 1000, read_overflow_mode = 'break';
+CREATE VIEW some AS SELECT k FROM t SETTINGS max_rows_to_read = 200, read_overflow_mode = 'break';
+SELECT count() FROM some WHERE k % 2 = 0 SETTINGS max_rows_to_read = 3000000;
+CREATE TABLE left ENGINE = MergeTree ORDER BY k AS SELECT k FROM more;
+ALTER TABLE left DELETE WHERE k IN (SELECT k FROM more) AND k NOT IN (SELECT k FROM some) SETTINGS mutations_sync = 2;
+SELECT count() FROM left;
+SELECT count(), min(v) FROM sums FINAL SETTINGS max_rows_to_read = 110, read_overflow_mode = 'break';
+CREATE MATERIALIZED VIEW counts ENGINE = SummingMergeTree ORDER BY k AS SELECT k, count() AS n FROM left GROUP BY k;
+INSERT INTO left SETTINGS max_rows_to_group_by = 2, group_by_overflow_mode = 'any', max_block_size = 2 VALUES (1), (2), (3), (4), (5), (6);
+INSERT INTO left SELECT number FROM numbers(100000) SETTINGS max_rows_to_group_by = 1000, group_by_overflow_mode = 'break';
+SELECT sum(n) FROM counts;
+-- What a key leaves out does not count, also beside a search that no index answers.
 CREATE TABLE days (ts DateTime, svc String, body String) ENGINE = MergeTree PARTITION BY toDate(ts) ORDER BY (svc, ts);
 INSERT INTO days SELECT toDateTime('2024-03-01 00:00:00') + number * 4, toString(number % 3), concat('x', toString(number)) FROM numbers(200000);
 SELECT count() FROM days WHERE ts >= '2024-03-10' AND body LIKE '%9%' SETTINGS max_rows_to_read = 50000, read_overflow_mode = 'break';

@@ -9,7 +9,8 @@ mod settings;
 mod syntax;
 
 use super::Block;
-use super::execute::{Outcome, apply_settings, text_block, value_block, with_binder};
+use super::execute::{Outcome, text_block, value_block, with_binder};
+use super::setting_clauses::apply_settings;
 use crate::exec::source::scans;
 use crate::exec::{QueryEnv, run};
 use crate::plan::{Bound, Plan};

@@ -56,6 +56,14 @@ impl Parser<'_> {
         {
             insert.through = Some(Box::new((query.clone(), structure)));
             insert.source = self.insert_source(&mut insert.settings)?;
+        } else if let InsertSource::Infile { format: format @ None, .. } = &mut insert.source
+            && (self.at_words("SELECT") || self.at_words("WITH"))
+        {
+            // The same with the data in a file.
+            let query = self.query()?;
+            let Some(structure) = self.input_since(from) else { return Err(None) };
+            insert.through = Some(Box::new((query, structure)));
+            *format = if self.kw("FORMAT") { Some(self.ident()?) } else { None };
         }
         Ok(insert)
     }
