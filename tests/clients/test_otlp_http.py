@@ -522,3 +522,21 @@ def test_senders_keep_their_rows_while_the_table_does_not_fit(own, service, case
     server.query(mended)
     assert post(server, "/v1/logs", body)[0] == 200
     assert count(server, service) == 1
+
+
+def test_a_secret_among_the_attributes_of_a_resource_can_be_taken_out(own):
+    """They choose a row's data group, but are in no key."""
+    server = own("--memtable", "1KiB").start()
+    attributes = lambda host: [{"key": key, "value": {"stringValue": value}} for key, value in (("host", host), ("token", "secret"))]  # noqa: E731
+    logs = [{"resource": {"attributes": attributes(f"h{n}")}, "scopeLogs": [{"logRecords": [{"body": {"stringValue": "x"}}] * 50}]} for n in range(8)]
+    assert post(server, "/v1/logs", json.dumps({"resourceLogs": logs}), {"Content-Type": "application/json"})[0] == 200
+    left = "SELECT count(), uniqExact(ResourceAttributes['host']), max(ResourceAttributes['token']) FROM otel_logs"
+    server.query("ALTER TABLE otel_logs UPDATE ResourceAttributes = mapFilter((k, v) -> k != 'token', ResourceAttributes) WHERE 1")
+    assert server.query(left) == "400\t8\t\n"
+    server.query("ALTER TABLE otel_logs MODIFY COLUMN ResourceAttributes TTL toDateTime(Timestamp) - INTERVAL 1 DAY")
+    assert server.query(left) == "400\t1\t\n"
+    server.query("ALTER TABLE otel_logs MODIFY COLUMN ResourceAttributes REMOVE TTL")
+    assert post(server, "/v1/logs", json.dumps({"resourceLogs": logs[:2]}), {"Content-Type": "application/json"})[0] == 200
+    assert server.query(left) == "500\t3\tsecret\n"
+    with pytest.raises(QueryError, match="Code: 524"):
+        server.query("ALTER TABLE otel_logs DROP COLUMN ResourceAttributes")

@@ -1,7 +1,7 @@
 //! Columns as CREATE and ALTER declare them.
 
 use super::codecs::codec_of;
-use super::readers::{in_key, is_among, reads_column};
+use super::readers::{in_declared_key, is_among, reads_column};
 use crate::agg::combinator::state::checked;
 use crate::bind::{Binder, cast, visible};
 use crate::exec::QueryEnv;
@@ -340,7 +340,7 @@ pub(super) fn check_ttl(t: &TableSchema) -> Result<()> {
             return Err(Error::new(Code::BadArguments, text));
         }
     }
-    match t.columns.iter().find(|c| c.ttl.is_some() && in_key(t, c)) {
+    match t.columns.iter().find(|c| c.ttl.is_some() && in_declared_key(t, c)) {
         Some(key) => Err(Error::new(Code::IllegalColumn, format!("Trying to set TTL for key column {}", key.name))),
         None => {
             let own = |c: &ColumnDef| c.ttl.as_deref().is_some_and(|text| reads_column(&t.columns, text, c));

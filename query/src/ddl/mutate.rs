@@ -8,7 +8,7 @@ use super::alter_column::to_clear;
 use super::changes::Changes;
 use super::columns::refuse;
 use super::expire::expire;
-use super::readers::{identifies_rows, in_key};
+use super::readers::{identifies_rows, in_declared_key};
 use super::tenants::for_each_tenant;
 use super::ttl::{self, Occasion};
 use super::which::{of_values, partition_of, which};
@@ -387,7 +387,7 @@ fn to_materialize<'t>(table: &'t TableSchema, name: &str) -> Result<&'t ColumnDe
     let Some(column) = table.columns.iter().find(|c| !c.hidden && *c.name == *name) else {
         return Err(Error::new(Code::NoSuchColumnInTable, format!("There is no column {name} in table.")));
     };
-    if in_key(table, column) {
+    if in_declared_key(table, column) {
         let text = format!(
             "Refused to materialize column `{name}` because it's in the sort key. Doing so could break the sort order."
         );

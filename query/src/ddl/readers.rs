@@ -44,9 +44,14 @@ pub fn key_reads(t: &TableSchema, key: &[ColumnId], column: &ColumnDef) -> bool 
     key.iter().filter_map(|id| t.column(*id)).any(|k| k.id == column.id || is_made_of(k))
 }
 
-/// Whether any key of the table does.
+/// Whether any key of the table does, or its routing: the column must stay, with its name and type.
 pub(crate) fn in_key(t: &TableSchema, column: &ColumnDef) -> bool {
-    let keys = [&t.sort_key, &t.partition_key, &t.routing];
+    in_declared_key(t, column) || key_reads(t, &t.routing, column)
+}
+
+/// Whether a key of its definition does: the values must stay too. Those of the routing may change, since no read goes by it.
+pub(crate) fn in_declared_key(t: &TableSchema, column: &ColumnDef) -> bool {
+    let keys = [&t.sort_key, &t.partition_key];
     // MODIFY ORDER BY adds to the key that is shown alone.
     let shown = || expression_of(&format!("tuple({})", t.sort_key_text)).map(|e| columns_read(&e)).unwrap_or_default();
     let is_shown = t.sort_key_text.contains(&*column.name) && shown().iter().any(|name| **name == *column.name);
@@ -58,7 +63,7 @@ pub(crate) fn in_key(t: &TableSchema, column: &ColumnDef) -> bool {
 /// Whether a column tells where a row is, or which of several stays: no UPDATE may change it.
 pub(crate) fn identifies_rows(t: &TableSchema, column: &ColumnDef) -> bool {
     let mut marks = t.fold.iter().flat_map(|f| [&f.version, &f.sign]).flatten();
-    in_key(t, column) || marks.any(|own| *own == column.name)
+    in_declared_key(t, column) || marks.any(|own| *own == column.name)
 }
 
 /// The TTLs, indexes and constraints that read a column, as messages call them.
