@@ -76,6 +76,7 @@ pub(crate) fn schema(table: &TableSchema) -> Result<()> {
         stored("TTL", ttl.column)?;
     }
     table.grouped_mark.iter().try_for_each(|mark| stored("TTL GROUP BY", *mark))?;
+    table.numbered.iter().try_for_each(|id| stored("numbering of rows", *id))?;
     table.earlier_ttls.iter().try_for_each(|earlier| stored("earlier TTL", earlier.since))
 }
 

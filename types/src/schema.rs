@@ -340,6 +340,10 @@ pub struct TableSchema {
     /// Of a table whose TTL groups rows: the hidden UInt64 in which bit n tells that the n-th GROUP BY has made the row.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub grouped_mark: Option<ColumnId>,
+    /// Of a table that was made with `enable_block_number_column`: the hidden UInt64 that has a row's `_block_number` above its
+    /// `_block_offset`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub numbered: Option<ColumnId>,
     /// Of an OpenTelemetry table: the seconds that the configuration last gave it. A statement may have changed `ttl` since.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub retention: Option<i64>,
@@ -405,6 +409,7 @@ impl TableSchema {
             ttl: None,
             earlier_ttls: Vec::new(),
             grouped_mark: None,
+            numbered: None,
             retention: None,
             sort_key_text: String::new(),
             partition_key_text: String::new(),

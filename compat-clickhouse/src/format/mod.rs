@@ -35,6 +35,7 @@ mod json_read;
 mod message_pack;
 mod names;
 mod npy;
+mod odbc;
 pub mod options;
 #[cfg(test)]
 mod page;
@@ -114,6 +115,7 @@ pub enum Kind {
     MessagePack,
     Native,
     Npy,
+    Odbc,
     Null,
     Parquet,
     Pretty(pretty::Look),
@@ -146,6 +148,7 @@ impl Kind {
                 | Kind::JsonColumns(_)
                 | Kind::Native
                 | Kind::Npy
+                | Kind::Odbc
                 | Kind::Null
                 | Kind::Parquet
                 | Kind::Pretty(_)
@@ -289,6 +292,7 @@ pub const FORMATS: &[Format] = &[
     format("Native", Kind::Native, Both, BYTES),
     format("Npy", Kind::Npy, Write, BYTES),
     format("Null", Kind::Null, Write, TEXT),
+    format("ODBCDriver2", Kind::Odbc, Write, BYTES),
     format("Parquet", Kind::Parquet, Both, BYTES),
     format("Pretty", PRETTY, Write, TEXT),
     format("PrettyCompact", PRETTY_COMPACT, Write, TEXT),
@@ -346,7 +350,6 @@ pub(crate) const MISSING: &[&str] = &[
     "GeoJSON",
     "MySQLDump",
     "MySQLWire",
-    "ODBCDriver2",
     "ORC",
     "One",
     "PNG",

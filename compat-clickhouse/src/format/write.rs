@@ -2,7 +2,7 @@
 
 use super::{
     FormatOptions, Kind, arrow_write, avro, bson, csv, custom, hash, hive_text, json, json_columns, json_progress,
-    message_pack, npy, parquet_write, pretty, prometheus, row_binary, sql_insert, template, tsv, upright, values,
+    message_pack, npy, odbc, parquet_write, pretty, prometheus, row_binary, sql_insert, template, tsv, upright, values,
     whole, xml,
 };
 use crate::block::Block;
@@ -107,6 +107,7 @@ pub fn writer(name: &str, header: &[(String, Type)], options: &FormatOptions) ->
         Kind::Native => Box::new(Native { framing: Framing { revision: o.native_revision }, header }),
         Kind::Npy => Box::new(npy::Npy::new(&header)?),
         Kind::Null => Box::new(Null),
+        Kind::Odbc => Box::new(odbc::Odbc { header, options: o }),
         Kind::Parquet => Box::new(parquet_write::Parquet::new(&header, &o)?),
         Kind::Pretty(look) => Box::new(pretty::Pretty::new(look, o, !format.name.contains("NoEscapes"))),
         Kind::Prometheus => Box::new(prometheus::Prometheus::new(&header, o)?),

@@ -12,7 +12,8 @@ use olly_types::{Code, Error, Result, Type, Value};
 
 impl Binder<'_> {
     /// The rows of a partition of `from` (all, where no values are given), each behind its place, with the stored columns of `into`.
-    /// Where that has an order of arrival they come in their own, and the caller gives them its numbers.
+    /// Where that has an order of arrival they come in their own, and the caller gives them its numbers, as it does where it
+    /// [numbers](TableSchema::numbered) its rows.
     pub(crate) fn copied(&self, from: &TableSchema, partition: &Partition, into: &TableSchema) -> Result<Placed> {
         let missing = |c: &ColumnDef| Error::new(Code::LogicalError, format!("a copy lacks column {}", c.name));
         let context = &self.env.context;
@@ -27,7 +28,9 @@ impl Binder<'_> {
                 self.source_column(&mut scope, 0, at)?
             } else if into.is_mark(def.id) {
                 Expr::literal(Value::UInt(1), Type::UInt8)
-            } else if into.grouped_mark == Some(def.id) && into.ttl_text != schema.ttl_text {
+            } else if into.grouped_mark == Some(def.id) && into.ttl_text != schema.ttl_text
+                || into.numbered == Some(def.id)
+            {
                 Expr::literal(Value::UInt(0), ty.clone())
             } else if into.fold.as_ref().is_some_and(|f| f.arrival == def.id) {
                 let (own, id) = (schema.fold.as_ref().and_then(|f| schema.column(f.arrival)), self.fresh());

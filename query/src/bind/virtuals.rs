@@ -5,6 +5,7 @@ use super::{Binder, Scope, Source, SourceColumn, Target, call_named, cast};
 use crate::engine::ShownPart;
 use crate::exec::merged::is_read_by_parts;
 use crate::expr::Expr;
+use crate::insert::OFFSET_BITS;
 use crate::sql::display::quote_ident;
 use olly_types::port::Access;
 use olly_types::schema::TableSchema;
@@ -64,7 +65,7 @@ pub(super) fn with_origin(mut source: Source, database: &str, table: &str) -> So
 
 /// The number of a row in the table, for the expressions of these.
 const NUMBER: &str = "number of the row";
-/// Its number of arrival, in a table that folds rows.
+/// Its number of arrival, in a table that folds rows or [numbers](TableSchema::numbered) them.
 const ARRIVAL: &str = "arrival of the row";
 
 /// Whether a name is one of these two, which no query writes.
@@ -106,7 +107,8 @@ impl Binder<'_> {
                 all.push((*name, if *name == "_part" { label.clone() } else { ty.clone() }, Target::OfPart));
             }
             all.push((NUMBER, Type::UInt64, Target::Number));
-            all.extend(schema.fold.iter().map(|fold| (ARRIVAL, Type::UInt64, Target::Stored(fold.arrival))));
+            let arrival = schema.fold.as_ref().map(|fold| fold.arrival).or(schema.numbered);
+            all.extend(arrival.map(|id| (ARRIVAL, Type::UInt64, Target::Stored(id))));
         }
         all.retain(|(name, ..)| !schema.columns.iter().any(|own| *own.name == **name));
         all.into_iter()
@@ -159,8 +161,14 @@ impl Binder<'_> {
         let refused = || Error::unsupported(format!("{name} of {unknown}"));
         let schema = s.sources.get(table).and_then(|source| source.scan.as_ref());
         let schema = Arc::clone(schema.ok_or_else(refused)?.borrow().snapshot.schema());
-        let parts = self.env.shown_parts(schema.id).ok_or_else(refused)?;
-        let place = if parts.is_empty() || is_read_by_parts(self.env, &schema, &parts) {
+        let parts = self.env.shown_parts(schema.id);
+        let is_in_order =
+            parts.as_ref().is_some_and(|parts| parts.is_empty() || is_read_by_parts(self.env, &schema, parts));
+        if let Some(text) = as_stored(name).filter(|_| schema.numbered.is_some() && !is_in_order) {
+            return self.table_expression(table, name, &text, s);
+        }
+        let parts = parts.ok_or_else(refused)?;
+        let place = if is_in_order {
             Some(place_by_number(&parts))
         } else {
             let arrival = if schema.fold.is_some() { format!("`{ARRIVAL}`") } else { "0".to_string() };
@@ -170,6 +178,15 @@ impl Binder<'_> {
         let place = place.ok_or_else(unordered)?;
         let text = text_of(name, &parts, &place).ok_or_else(refused)?;
         cast(self.table_expression(table, name, &text, s)?, ty, &self.env.context)
+    }
+}
+
+/// The expression of a row's block or offset where ClickHouse's are not known, by the number that it got when it came.
+fn as_stored(name: &str) -> Option<String> {
+    match name {
+        "_block_number" => Some(format!("bitShiftRight(`{ARRIVAL}`, {OFFSET_BITS})")),
+        "_block_offset" => Some(format!("bitAnd(`{ARRIVAL}`, {})", (1u64 << OFFSET_BITS) - 1)),
+        _ => None,
     }
 }
 

@@ -376,6 +376,7 @@ impl<'a> Columns<'a> {
                     || t.fold.as_ref().is_some_and(|f| f.arrival == c.id)
                     || t.is_mark(c.id)
                     || t.grouped_mark == Some(c.id)
+                    || t.numbered == Some(c.id)
                     || t.is_former(c.id)
             };
             let kept: Vec<ColumnDef> = t.columns.iter().filter(|c| !c.hidden || read(c)).cloned().collect();

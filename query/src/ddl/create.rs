@@ -409,6 +409,11 @@ fn merge_tree(
         schema.indexes.push(index);
     }
     schema.event_time = event_time(columns, schema);
+    if super::table_settings::is_on(schema, "enable_block_number_column") && schema.engine.folding().is_none() {
+        let id = next_id(columns);
+        columns.push(ColumnDef { hidden: true, ..ColumnDef::plain(id.0, "block and offset", Type::UInt64) });
+        schema.numbered = Some(id);
+    }
     Ok(())
 }
 

@@ -413,7 +413,8 @@ fn copied(
     let Placed { bound, stored, .. } = with_binder(env, |b| b.copied(from, &source.values, &now))?;
     let mut staged = Staged::new(env, &now, &stored);
     let mut left = Changes::new(env, from, source.by_id.as_ref())?;
-    let arrival = into.fold.as_ref().and_then(|fold| stored.iter().position(|id| *id == fold.arrival));
+    let arrival = into.fold.as_ref().map(|fold| fold.arrival).or(into.numbered);
+    let arrival = stored.iter().position(|id| Some(*id) == arrival);
     run::feed(env, bound, &mut |batch| {
         let meant = left.meant(&batch)?;
         let mut columns = meant.columns().get(1..).unwrap_or_default().to_vec();

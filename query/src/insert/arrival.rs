@@ -1,4 +1,5 @@
 //! When rows came, for tables whose merges fold them ([`olly_types::schema::FoldDef::arrival`]): of equal rows the last counts.
+//! The same numbers tell rows apart for `_block_number` and `_block_offset`.
 //!
 //! Invariant: rows of a later INSERT have greater numbers, and so has a later row of one, whatever parts and groups they are in.
 
@@ -28,6 +29,15 @@ pub(super) fn numbers(now: UnixNanos, rows: usize) -> u64 {
 /// Such numbers as a column.
 pub(crate) fn arriving(now: UnixNanos, rows: usize) -> ArrayRef {
     counted(numbers(now, rows), rows)
+}
+
+/// Low bits of a number of [`olly_types::schema::TableSchema::numbered`] that are the row's place in its block.
+pub(crate) const OFFSET_BITS: u32 = 20;
+
+/// Such numbers for the rows of a block. The block's own is about the milliseconds since the epoch, which JavaScript holds exactly.
+pub(super) fn numbered(now: UnixNanos, rows: usize) -> ArrayRef {
+    const STEP: usize = 1 << OFFSET_BITS;
+    counted(numbers(now, rows + STEP).next_multiple_of(STEP as u64), rows)
 }
 
 /// Places in a block, as complete rows have them before they are written.

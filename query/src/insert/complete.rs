@@ -336,6 +336,9 @@ impl Completer {
                     None if self.schema.fold.as_ref().is_some_and(|f| f.arrival == def.id) => {
                         super::arrival::places(rows)
                     }
+                    None if self.schema.numbered == Some(def.id) => {
+                        super::arrival::numbered(env.shared.clock.now(), rows)
+                    }
                     None => match super::nested::like_others(&self.schema, i, arrays)? {
                         Some(array) => array,
                         None => repeat(&array_of(&[filler(&def.ty)], &def.ty)?, rows)?,

@@ -23,7 +23,7 @@ mod values;
 mod views;
 mod write;
 
-pub(crate) use arrival::{arrive_after, arriving};
+pub(crate) use arrival::{OFFSET_BITS, arrive_after, arriving};
 pub use complete::Completer;
 pub(crate) use input::INPUT;
 pub use made::partitions_of;
