@@ -60,6 +60,8 @@ pub struct Connections {
     free: Arc<Semaphore>,
     refusing: Arc<Semaphore>,
     refused: AtomicU64,
+    /// Since the start, over both of ClickHouse's protocols.
+    pub failed_logins: AtomicU64,
     /// The log has told of the refusals that go on.
     told: AtomicBool,
     /// Of each listener the tasks that serve its connections.
@@ -73,6 +75,7 @@ impl Connections {
             free: Arc::new(Semaphore::new(limit)),
             refusing: Arc::new(Semaphore::new(refusing(limit))),
             refused: AtomicU64::new(0),
+            failed_logins: AtomicU64::new(0),
             told: AtomicBool::new(false),
             served: Mutex::default(),
         })

@@ -108,6 +108,18 @@ impl Service {
         Arc::new(Service { backend, auth, display_name, sessions, connections, budget, options })
     }
 
+    /// [`Auth::check`], of which failures are counted.
+    pub(crate) fn login(
+        &self,
+        user: &str,
+        password: &str,
+        peer: std::net::IpAddr,
+    ) -> Result<olly_types::port::TenantCtx> {
+        self.auth.check(user, password, peer).inspect_err(|_| {
+            self.connections.failed_logins.fetch_add(1, std::sync::atomic::Ordering::Relaxed);
+        })
+    }
+
     pub(crate) fn now_seconds(&self) -> i64 {
         self.backend.now().0.div_euclid(1_000_000_000)
     }

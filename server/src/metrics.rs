@@ -50,6 +50,7 @@ pub fn text(budget: &Budget, watch: &Watch, parts: Option<&Parts>) -> String {
     for (name, help, n) in [
         ("queries_total", "Statements that have ended since the start.", &parts.log.total.queries),
         ("queries_failed_total", "Those of them that ended in an error.", &parts.log.total.failed),
+        ("logins_failed_total", "Wrong names or passwords of SQL clients.", &parts.connections.failed_logins),
     ] {
         put(&mut out, name, "counter", help, n.load(Relaxed));
     }

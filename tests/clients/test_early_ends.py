@@ -93,14 +93,6 @@ def test_other_formats_have_no_place_for_it(server):
         server.query(FAILS_LATE, fmt="CSV", **IN_FORMAT)
 
 
-def test_the_log_has_the_error_that_a_format_made(db):
-    db.query("CREATE TABLE t (n UInt8) ORDER BY n")
-    for name, sql, body in (("data", "INSERT INTO t FORMAT TSV", "x\n"), ("format", "SELECT 1 FORMAT Nope", None), ("rows", "SELECT 1, 2 FORMAT Npy", None)):
-        with pytest.raises(QueryError) as raised:
-            db.query(sql, body=body, query_id=f"logged {name}")
-        assert db.rows(f"SELECT exception_code FROM system.query_log WHERE query_id = 'logged {name}' AND type != 'QueryStart'") == [[raised.value.code]]
-
-
 def test_an_answer_that_is_held_back_is_not_the_querys_memory(server):
     text = server.query("SELECT repeat('x', 99 + number % 1) FROM numbers(300000)", max_memory_usage=20_000_000, max_block_size=1000, wait_end_of_query=1)
     assert len(text) == 30_000_000

@@ -51,3 +51,15 @@ def test_characters_that_curl_does_not_encode(server):
     for _ in range(2):
         client.connection.request("GET", '/?query=SELECT%202>1%20AS%20"a",2<1&default_format=CSVWithNames')
         assert client.receive() == b'"a","less(2, 1)"\n1,0\n'
+
+
+def test_no_header_becomes_a_part_of_the_url(server):
+    """A request that is sent ahead is read in two pieces, of which the second looks like a first line."""
+    with socket.create_connection(("127.0.0.1", server.port("clickhouse-http")), timeout=60) as connection:
+        connection.sendall(b"GET /?query=select+7 HTTP/1.1\r\n\r\nGET /?query=select+1 HTTP/1.1\r\nReferer: ")
+        heard = b""
+        while not heard.endswith(b"0\r\n\r\n"):
+            heard += connection.recv(4096)
+        connection.sendall(b"GET /?query=select+1<5,'smuggled' HTTP/1.1\r\nConnection: close\r\n\r\n")
+        heard = connection.makefile("rb").read()
+    assert b" 400 " in heard and b"smuggled" not in heard

@@ -137,7 +137,7 @@ async fn run(
     let boundary = header(headers, "content-type").as_deref().and_then(multipart::boundary);
     let mut p = Parameters::read(query_string(parts).unwrap_or(""), boundary.is_some())?;
     let (user, password) = credentials(headers, &p)?;
-    let tenant = service.auth.check(&user, &password, peer.ip())?;
+    let tenant = service.login(&user, &password, peer.ip())?;
     answer.query_id = match header(headers, "x-clickhouse-query-id") {
         Some(id) if p.query_id.is_empty() => id.into_owned(),
         _ if p.query_id.is_empty() => uuid::Uuid::new_v4().to_string(),

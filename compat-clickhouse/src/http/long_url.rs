@@ -27,6 +27,35 @@ struct Line {
     /// Bytes of the query string that hyper got.
     kept: usize,
     taken: Vec<u8>,
+    headers: Headers,
+}
+
+/// Counts the lines behind one of which bytes were taken. Only behind a request's first line are they as many as it has headers: of a
+/// request that was sent ahead hyper may have had a part, so that the middle of a header looked like a first line.
+#[derive(Default)]
+struct Headers {
+    /// Lines that have ended, with that one.
+    lines: usize,
+    is_in_line: bool,
+    has_ended: bool,
+}
+
+impl Headers {
+    fn count(&mut self, bytes: &[u8]) {
+        for byte in bytes {
+            match byte {
+                _ if self.has_ended => return,
+                b'\r' => {}
+                b'\n' if self.is_in_line || self.lines == 0 => (self.lines, self.is_in_line) = (self.lines + 1, false),
+                b'\n' => self.has_ended = true,
+                _ => self.is_in_line = true,
+            }
+        }
+    }
+
+    fn are_those_of(&self, request: &Parts) -> bool {
+        self.has_ended && self.lines == request.headers.len() + 1
+    }
 }
 
 /// Where in the line the next byte stands.
@@ -90,6 +119,9 @@ impl LongUrls {
                 kept += 1;
             }
         }
+        if !line.taken.is_empty() {
+            line.headers.count(read.get(kept + taken..).unwrap_or_default());
+        }
         if taken > 0 {
             read.copy_within(kept + taken.., kept);
         }
@@ -102,19 +134,24 @@ impl LongUrls {
     /// Where it is longer than [`QUERY_BYTES`], or no UTF-8.
     pub fn restore(&self, request: &mut Parts, body: Fate) -> Result<()> {
         let next = Line { behind: Some(body), ..Line::default() };
-        let Line { kept, taken, .. } = std::mem::replace(&mut *self.0.lock(), next);
+        let Line { kept, taken, headers, .. } = std::mem::replace(&mut *self.0.lock(), next);
         if taken.is_empty() {
             return Ok(());
         }
-        // Where it has another length, the bytes were those of a header of a request that was sent ahead.
-        let Some(begin) = request.uri.query().filter(|begin| begin.len() == kept && kept + taken.len() <= QUERY_BYTES)
+        let Some(begin) = request.uri.query().filter(|begin| begin.len() == kept && headers.are_those_of(request))
         else {
+            return Err(Error::new(
+                Code::BadArguments,
+                "A header that was sent ahead looks like a URL. Wait for each answer",
+            ));
+        };
+        if kept + taken.len() > QUERY_BYTES {
             let text = format!(
                 "The URL is too long: its parameters may have {QUERY_BYTES} bytes (http_max_uri_size). Send the query \
                  in the body of a POST, and its parameters as fields of a multipart form"
             );
             return Err(Error::new(Code::BadArguments, text));
-        };
+        }
         let end = str::from_utf8(&taken).map_err(|_| Error::new(Code::BadArguments, "The URL is not UTF-8"))?;
         request.extensions.insert(Whole([begin, end].concat()));
         Ok(())

@@ -109,7 +109,9 @@ pub(super) async fn rows(
     };
     // They are the server's, as in ClickHouse: a query's limit of memory does not depend on how its client waits.
     let mut early = Piece { bytes: Vec::new(), held: service.budget.empty() };
-    let held_back = if pump.query.p.wait_end_of_query { WAIT_BYTES } else { pump.query.p.buffer_size.min(WAIT_BYTES) };
+    // At least until there are bytes: of a format that has none before its end (Null), status and summary are final.
+    let held_back =
+        if pump.query.p.wait_end_of_query { WAIT_BYTES } else { pump.query.p.buffer_size.clamp(1, WAIT_BYTES) };
     while early.bytes.len() < held_back {
         match telling(pump.step(), progress, &wire, || Some(told())).await {
             Ok(Some(piece)) => {

@@ -271,7 +271,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                 "Unexpected packet from client (no user in Hello package)",
             ));
         }
-        let tenant = self.service.auth.check(&hello.user, &hello.password, self.peer.ip())?;
+        let tenant = self.service.login(&hello.user, &hello.password, self.peer.ip())?;
         if hello.revision < 54_032 {
             return Err(Error::unsupported(format!("protocol revision {}", hello.revision)));
         }

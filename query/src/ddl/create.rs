@@ -32,9 +32,12 @@ pub(super) fn unfinished_name() -> Arc<str> {
     format!("{UNFINISHED}{}", uuid::Uuid::new_v4().simple()).into()
 }
 
+pub(crate) fn is_unfinished(name: &str) -> bool {
+    name.strip_prefix(UNFINISHED).is_some_and(|id| uuid::Uuid::try_parse(id).is_ok())
+}
+
 /// Drops the tables that a crash kept from being filled; for the start, before anybody may be filling one.
 pub async fn drop_unfinished(proposer: &dyn Proposer, catalog: &dyn CatalogView) -> Result<()> {
-    let is_unfinished = |name: &str| name.strip_prefix(UNFINISHED).is_some_and(|id| uuid::Uuid::try_parse(id).is_ok());
     for table in catalog.all_tables().into_iter().filter(|t| is_unfinished(&t.name)) {
         proposer.ddl(CatalogCommand::Together(super::drop::drop_commands(&table))).await?;
     }

@@ -82,6 +82,9 @@ pub use turns::Turns;
 /// Runs a statement that is no query, INSERT, EXPLAIN, USE or SET.
 pub fn statement(env: &Arc<QueryEnv>, kind: &StatementKind, readonly: impl Fn(&str) -> Result<()>) -> Result<Outcome> {
     let _turns = turns::of_statement(env, kind)?;
+    for table in named_tables(kind) {
+        env.counters.uses(table.database.as_ref().map_or(&*env.database, |d| d.value.as_str()), &table.name.value);
+    }
     match kind {
         StatementKind::CreateDatabase(c) => {
             readonly("CREATE DATABASE query")?;
@@ -152,6 +155,23 @@ pub fn statement(env: &Arc<QueryEnv>, kind: &StatementKind, readonly: impl Fn(&s
         StatementKind::Unsupported { name, text } if name == "SET ROLE" => set_role(text),
         StatementKind::Unsupported { name, .. } => Err(refused(name)),
         _ => Err(Error::new(Code::LogicalError, "statement reached the wrong place")),
+    }
+}
+
+/// The tables that a statement makes, changes or drops, for the query log.
+fn named_tables(kind: &StatementKind) -> Vec<&ast::TableName> {
+    let is_table = |kind: ObjectKind| matches!(kind, ObjectKind::Table | ObjectKind::View | ObjectKind::Dictionary);
+    match kind {
+        StatementKind::CreateTable(c) if !c.temporary => vec![&c.name],
+        StatementKind::CreateView(v) => vec![&v.name],
+        StatementKind::CreateDictionary(d) => vec![&d.name],
+        StatementKind::Drop(d) if is_table(d.kind) => d.names.iter().collect(),
+        StatementKind::Rename(r) if is_table(r.kind) => r.pairs.iter().flat_map(|(from, to)| [from, to]).collect(),
+        StatementKind::Alter(a) => vec![&a.name],
+        StatementKind::Optimize(o) => vec![&o.name],
+        StatementKind::Delete(d) => vec![&d.name],
+        StatementKind::Update(u) => vec![&u.name],
+        _ => Vec::new(),
     }
 }
 

@@ -462,10 +462,10 @@ impl Finish {
     pub fn done(mut self, result: Result<()>) {
         self.write(result.err());
     }
-    /// It failed before it was executed.
+    /// It failed before it gave anything back. Changes have run by then, unless they fell short of their first rows.
     pub fn refused(mut self, error: Error) {
         if let Some(record) = &mut self.record {
-            record.began = record.kind == "Insert";
+            record.began = record.kind != "Select" && record.counters.has_begun();
         }
         self.write(Some(error));
     }

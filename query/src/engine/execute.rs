@@ -1,13 +1,10 @@
-//! One statement from text to [`Execution`]: settings, limits, the process list, and who does it.
+//! One statement from text to [`Execution`]: who does it, once it is admitted.
 
+use super::admit::{Admitted, admit, has_database};
 use super::again::Patient;
-use super::api::Finish;
 use super::caller::{Link, answer_of};
 use super::setting_clauses::{PARAMETER, apply_settings, setting_text};
-use super::{
-    BlockSource, Done, Engine, Execution, InsertSink, Phase, ProcessInfo, QueryCounters, QueryRecord, QueryText,
-    RowStream, Session, Settings, Shared,
-};
+use super::{BlockSource, Done, Engine, Execution, InsertSink, Phase, QueryText, RowStream, Session, Settings, Shared};
 use crate::bind::Binder;
 use crate::ddl::table_settings::take_those_of_queries;
 use crate::engine::Block;
@@ -16,7 +13,7 @@ use crate::expr::CancelToken;
 use crate::func::EvalContext;
 use crate::plan::{Bound, Output};
 use crate::sql::ast::{self, StatementKind};
-use crate::sql::{ParseOptions, is_ping, parse_statement};
+use crate::sql::is_ping;
 use async_trait::async_trait;
 use olly_types::budget::Budget;
 use olly_types::port::TenantCtx;
@@ -25,7 +22,6 @@ use olly_types::{Code, Error, Result, TenantId, Type, UnixNanos, Value};
 use std::cell::Cell;
 use std::collections::HashMap;
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 /// A finished block as a stream.
@@ -46,36 +42,6 @@ pub enum Outcome {
     Done,
 }
 
-/// `Select`, `Insert`, … for the query log.
-fn kind_name(kind: &StatementKind) -> &'static str {
-    match kind {
-        StatementKind::Query(_) => "Select",
-        StatementKind::Insert(_) => "Insert",
-        StatementKind::CreateDatabase(_)
-        | StatementKind::CreateTable(_)
-        | StatementKind::CreateView(_)
-        | StatementKind::CreateFunction(_)
-        | StatementKind::CreateDictionary(_) => "Create",
-        StatementKind::Drop(_) | StatementKind::Undrop { .. } => "Drop",
-        StatementKind::Rename(_) => "Rename",
-        StatementKind::Alter(_) | StatementKind::CommentDatabase { .. } => "Alter",
-        StatementKind::Optimize(_) => "Optimize",
-        StatementKind::Delete(_) => "Delete",
-        StatementKind::Update(_) => "Update",
-        StatementKind::Describe(_) => "Describe",
-        StatementKind::Show(_) => "Show",
-        StatementKind::Exists { .. } => "Exists",
-        StatementKind::Use { .. } => "Use",
-        StatementKind::Set { .. } => "Set",
-        StatementKind::Explain(_) => "Explain",
-        StatementKind::Kill(_) => "KillQuery",
-        StatementKind::System(_) => "System",
-        StatementKind::Check { .. } | StatementKind::CheckDatabase { .. } | StatementKind::CheckGrant { .. } => "Check",
-        StatementKind::Parallel(_) => "ParallelWithQuery",
-        StatementKind::Transaction { .. } | StatementKind::Unsupported { .. } => "",
-    }
-}
-
 impl Engine {
     /// Runs one statement for a session. Rows are not computed before they are asked for; DDL and INSERT … SELECT are
     /// done when this returns. Everything heavy runs on [`Shared::runtime`].
@@ -90,167 +56,19 @@ impl Engine {
     }
 }
 
-/// The smaller of max_parser_depth and max_ast_depth; threads' stacks allow no more than the default.
-fn max_depth(settings: &Settings) -> Result<usize> {
-    let most = crate::sql::DEFAULT_MAX_DEPTH as u64;
-    let limit = |name| settings.u64_or(name, most).map(|n| if n == 0 { most } else { n.min(most) });
-    Ok(limit("max_parser_depth")?.min(limit("max_ast_depth")?) as usize)
-}
-
-/// An error of the parser; what is too deep for the stacks, and maybe not for the setting, is refused by name.
-fn beyond_stacks(e: Error, settings: &Settings) -> Error {
-    let name = match e.code {
-        Code::TooDeepRecursion => "max_parser_depth",
-        Code::TooDeepAst => "max_ast_depth",
-        _ => return e,
-    };
-    let most = crate::sql::DEFAULT_MAX_DEPTH;
-    let is_raised = settings.u64_or(name, most as u64).is_ok_and(|n| n == 0 || n > most as u64);
-    match is_raised && max_depth(settings).is_ok_and(|depth| depth == most) {
-        true => Error::unsupported(format!("a query that is nested deeper than {most}, whatever {name} allows")),
-        false => e,
-    }
-}
-
 /// Nanoseconds that a client has to read the rows which were found in time, where the deadline is no error: ClickHouse's
 /// `http_send_timeout`.
 const LAST_ROWS: i64 = 30_000_000_000;
 
 fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller: &Link) -> Result<Execution> {
-    let (started, uptime) = (shared.clock.now(), shared.clock.uptime());
-    let mut settings = session.settings();
-    if query.read_only && settings.u64_or("readonly", 0)? == 0 {
-        settings.set("readonly", "2")?;
-    }
-    settings.change(|s| query.apply(s))?;
-    let mut parameters: HashMap<String, String> = session.parameters().into_iter().collect();
-    parameters.extend(query.parameters.iter().cloned());
-    let counters = Arc::clone(&query.counters);
-    let began = Instant::now();
-    let parsed = {
-        let options = ParseOptions {
-            max_query_size: settings.u64_or("max_query_size", crate::sql::DEFAULT_MAX_QUERY_SIZE as u64)? as usize,
-            max_depth: max_depth(&settings)?,
-            max_elements: settings.u64_or("max_ast_elements", 50_000)? as usize,
-            identifiers: Some(&parameters),
-            implicit_select: settings.bool_or("implicit_select", false)?,
-            stored: false,
-            earlier: false,
-        };
-        parse_statement(&query.sql, options).map_err(|e| beyond_stacks(e.into(), &settings))
-    };
-    counters.spend(Phase::Parse, began.elapsed());
-    let sql_text: Arc<str> = shorten(without_rows(&query.sql, parsed.as_ref().ok())).into();
-    let query_id: Arc<str> = if query.query_id.is_empty() {
-        uuid::Uuid::new_v4().to_string().into()
-    } else {
-        query.query_id.as_str().into()
-    };
-    let usual: Arc<str> = if query.database.is_empty() { session.database() } else { query.database.as_str().into() };
-    let database_of = |settings: &Settings| settings.text("database").map_or_else(|| Arc::clone(&usual), Arc::from);
-    let record = |kind: &'static str, counters: &Arc<QueryCounters>, settings: &Settings| QueryRecord {
-        query_id: Arc::clone(&query_id),
-        tenant: session.tenant.tenant,
-        user: Arc::clone(&session.tenant.user),
-        database: database_of(settings),
-        query: Arc::clone(&sql_text),
-        kind,
-        started,
-        duration_ns: 0,
-        counters: Arc::clone(counters),
-        peak_memory: 0,
-        client: query.client.clone(),
-        settings: settings.changed().map(|(n, v)| (n.to_string(), v.to_string())).collect(),
-        error: None,
-        began: true,
-    };
-    let statement = match parsed {
-        Ok(mut s) => {
-            take_those_of_queries(&mut s);
-            s
-        }
-        Err(e) => {
-            let mut r = record("", &counters, &settings);
-            (r.error, r.began) = (Some(e.clone()), false);
-            shared.log.record(r);
-            return Err(e);
-        }
-    };
-    for c in statement.setting_clauses() {
-        settings.change(|s| apply_settings(s, c, &parameters))?;
-    }
-    let database = database_of(&settings);
-    // Who has lost the database of a session can still go on to another one.
-    let goes_on = matches!(statement.kind, StatementKind::Use { .. } | StatementKind::Set { .. });
-    if database != usual && !goes_on && !has_database(&shared, &database) {
-        return Err(Error::new(Code::UnknownDatabase, format!("Database {database} does not exist")));
-    }
-    let awaits_rows =
-        matches!(&statement.kind, StatementKind::Insert(i) if !matches!(i.source, ast::InsertSource::Query(_)));
-    counters.awaits_rows.store(awaits_rows, Ordering::Release);
+    let Admitted { statement, settings, parameters, context, finish } = admit(&shared, &session, &query, caller)?;
+    let (query_id, cancel, counters) = (Arc::clone(&context.query_id), context.cancel.clone(), query.counters);
     // EXPLAIN put before a query that is timed with FORMAT Null still tells its plan.
     let tells_plan = matches!(statement.kind, StatementKind::Explain(_))
         && settings.bool_or("ignore_format_null_for_explain", true)?;
     let ignored = |name: &str| tells_plan && name.eq_ignore_ascii_case("Null");
     let format = settings.output_format(statement.format.as_ref()).filter(|name| !ignored(name));
-    let (time_zone, formats) = formats_of(&shared, &settings, started)?;
-    let seconds = settings.seconds("max_execution_time")?;
-    let cancel = if seconds > 0.0 {
-        CancelToken::with_deadline(uptime.saturating_add((seconds * 1e9) as i64), Arc::clone(&shared.clock))
-    } else {
-        CancelToken::default()
-    };
-    let effect = crate::sql::Effect::of_kind(&statement.kind);
-    caller.tell(effect, &cancel);
-    let given = ["max_memory_usage", "max_memory_usage_for_user"].map(|name| settings.u64_or(name, 0));
-    let limit = match given.into_iter().collect::<Result<Vec<_>>>()?.into_iter().filter(|n| *n > 0).min() {
-        None => shared.budget.limit() / 2,
-        Some(n) => n.min(shared.budget.limit()),
-    };
-    let memory = shared.budget.child("for query", limit);
-    let info = ProcessInfo {
-        query_id: Arc::clone(&query_id),
-        tenant: session.tenant.tenant,
-        user: Arc::clone(&session.tenant.user),
-        query: Arc::clone(&sql_text),
-        database: Arc::clone(&database),
-        kind: kind_name(&statement.kind),
-        effect,
-        about_queries: super::process::is_about_queries(&statement.kind),
-        client: query.client.clone(),
-        settings: settings.changed().map(|(n, v)| (n.to_string(), v.to_string())).collect(),
-        uptime,
-        counters: Arc::clone(&counters),
-        cancel: cancel.clone(),
-        memory: Arc::clone(&memory),
-    };
-    let guard = if settings.bool_or("replace_running_query", false)? {
-        let ms = settings.get("replace_running_query_max_wait_ms").and_then(|v| v.parse().ok()).unwrap_or(5000.0);
-        shared.processes.replace(&info, ms, &shared.runtime)?
-    } else {
-        shared.processes.enter(info)?
-    };
-    let finish = Finish {
-        // Also with log_queries = 0: the log counts it, and keeps nothing of it.
-        record: Some(record(kind_name(&statement.kind), &counters, &settings)),
-        uptime,
-        memory: Arc::clone(&memory),
-        shared: Arc::clone(&shared),
-        cancel: cancel.clone(),
-        guard,
-    };
-    let context = EvalContext {
-        time_zone,
-        formats,
-        database: Arc::clone(&database),
-        modes: settings.function_modes()?,
-        query_id: Arc::clone(&query_id),
-        client: Arc::new(query.client.clone()),
-        initial_query_id: query.client.initial.as_ref().map_or(Arc::clone(&query_id), |(_, id)| id.as_str().into()),
-        cancel: cancel.clone(),
-        memory: Arc::clone(&memory),
-        ..context_of(&shared, &session, started)
-    };
+    let memory = Arc::clone(&context.memory);
     let mut env = QueryEnv::new(
         Arc::clone(&shared),
         Arc::clone(&session),
@@ -309,13 +127,8 @@ fn execute(shared: Arc<Shared>, session: Arc<Session>, query: QueryText, caller:
     }))
 }
 
-fn has_database(shared: &Shared, name: &str) -> bool {
-    let is_built_in = name.eq_ignore_ascii_case("system") || crate::bind::information_schema::is_standard(name);
-    is_built_in || shared.catalog.database(name).is_some()
-}
-
 /// The time zone that a query's settings ask for, and how they want texts of values.
-fn formats_of(shared: &Shared, settings: &Settings, now: UnixNanos) -> Result<(Arc<str>, Arc<TextOptions>)> {
+pub(super) fn formats_of(shared: &Shared, settings: &Settings, now: UnixNanos) -> Result<(Arc<str>, Arc<TextOptions>)> {
     let zone = settings.get("session_timezone").filter(|z| !z.is_empty()).map(Arc::from);
     let time_zone = zone.unwrap_or_else(|| Arc::clone(&shared.facts.time_zone));
     let zone = olly_types::text::Zone::load(&time_zone)?;
@@ -324,7 +137,7 @@ fn formats_of(shared: &Shared, settings: &Settings, now: UnixNanos) -> Result<(A
 }
 
 /// What functions may look at, of a query without settings, a name and limits of its own.
-fn context_of(shared: &Shared, session: &Session, now: UnixNanos) -> EvalContext {
+pub(super) fn context_of(shared: &Shared, session: &Session, now: UnixNanos) -> EvalContext {
     EvalContext {
         time_zone: Arc::clone(&shared.facts.time_zone),
         now,
@@ -363,22 +176,6 @@ pub fn server_env(
     let context = EvalContext { time_zone, formats, memory: Arc::clone(&memory), ..context_of(shared, &session, now) };
     let shared = Arc::clone(shared);
     Ok(Arc::new(QueryEnv::new(shared, session, settings, context, HashMap::new(), Arc::default(), memory)))
-}
-
-/// The text of a query without the rows that an INSERT has in it.
-fn without_rows<'a>(sql: &'a [u8], statement: Option<&ast::Statement>) -> &'a [u8] {
-    let Some(StatementKind::Insert(insert)) = statement.map(|s| &s.kind) else { return sql };
-    match &insert.source {
-        ast::InsertSource::Values { data } | ast::InsertSource::Format { data, .. } => {
-            sql.get(..data.start as usize).unwrap_or(sql).trim_ascii_end()
-        }
-        _ => sql,
-    }
-}
-
-/// The text for lists and logs, at most 64 KiB.
-fn shorten(sql: &[u8]) -> String {
-    String::from_utf8_lossy(sql.get(..65_536).unwrap_or(sql)).into_owned()
 }
 
 pub(crate) fn readonly(env: &QueryEnv, what: &str) -> Result<()> {

@@ -1,5 +1,6 @@
 //! The query engine as its callers see it: sessions, statements in, rows out or rows in.
 
+mod admit;
 mod again;
 pub mod api;
 mod block;

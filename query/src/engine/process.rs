@@ -72,6 +72,10 @@ impl QueryCounters {
     pub fn has_progress(&self) -> bool {
         self.read_rows.load(Ordering::Acquire) > 0 && !self.awaits_rows.load(Ordering::Acquire)
     }
+    /// Whether it has come to any rows.
+    pub(super) fn has_begun(&self) -> bool {
+        self.read_rows.load(Ordering::Relaxed) > 0 || !self.used.names(super::Used::Format).is_empty()
+    }
     /// Counts time that was spent in a phase.
     pub fn spend(&self, phase: Phase, time: Duration) {
         self.phases[phase as usize].fetch_add(time.as_nanos() as u64, Ordering::Relaxed);

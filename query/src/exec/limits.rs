@@ -135,16 +135,22 @@ impl ReadLimits {
         })
     }
 
-    /// Whether a limit of rows is near for the scans that are planned so far, with as many rows again for those that follow.
-    pub fn is_near_rows(&self) -> bool {
+    /// Whether a limit may be near: one of bytes, or one of rows for the scans that are planned so far, with as many again for those
+    /// that follow.
+    pub fn is_near(&self) -> bool {
         let planned = self.counters.total_rows.load(Ordering::Relaxed);
-        self.most.iter().any(|(limit, _)| limit.of_rows && planned > limit.most / 2)
+        self.most.iter().any(|(limit, _)| !limit.of_rows || planned > limit.most / 2)
     }
 
-    /// Counts a batch that was read; false where reading ends before it. `unread` of its rows are outside of the limits.
+    /// Counts a batch that was read; false where reading ends before it. `unread` of its rows, with their bytes, are outside of the limits.
     pub fn read(&self, rows: u64, unread: u64, bytes: u64) -> Result<bool> {
         self.counters.read_rows.fetch_add(rows, Ordering::Relaxed);
-        let rows = rows.saturating_sub(unread);
+        let (all_rows, rows) = (rows, rows.saturating_sub(unread));
+        let bytes = if unread > 0 {
+            (u128::from(bytes) * u128::from(rows) / u128::from(all_rows.max(1))) as u64
+        } else {
+            bytes
+        };
         let add = |[of_rows, of_bytes]: [&AtomicU64; 2]| {
             (of_rows.fetch_add(rows, Ordering::Relaxed), of_bytes.fetch_add(bytes, Ordering::Relaxed))
         };

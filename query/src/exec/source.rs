@@ -304,7 +304,7 @@ impl TableProvider for ScanTable {
             types.extend(keys);
         }
         let env = Arc::clone(&self.env.0);
-        let unread = match limits.is_near_rows() && !ordered {
+        let unread = match limits.is_near() && !ordered {
             true => {
                 let conditions = prune::predicates(filters, &|name| self.named(name));
                 Unread::of(&env, self.snapshot.0.schema(), &conditions, &request.columns, &plan, self.is_cut_by_key)
@@ -409,7 +409,9 @@ fn pull(mut stream: Box<dyn ScanStream>, reading: Arc<Reading>, may_stop: bool) 
             env.cancel.check()?;
             let Some(batch) = stream.next_batch()? else { return Ok(None) };
             let unread = unread.as_ref().map_or(0, |unread| unread.among(&batch, &env.context));
-            if !limits.read((batch.rows + batch.passed_over) as u64, unread, batch.value_bytes)? && may_stop {
+            // Of rows that were passed over only the stored bytes are known, which in parts are packed.
+            let bytes = if batch.passed_over > 0 { batch.value_bytes.max(batch.read_bytes) } else { batch.value_bytes };
+            if !limits.read((batch.rows + batch.passed_over) as u64, unread, bytes)? && may_stop {
                 return Ok(None);
             }
             if batch.rows > 0 || batch.passed_over == 0 {

@@ -137,7 +137,7 @@ fn table(env: &Arc<QueryEnv>, name: &ast::TableName) -> Result<Destination> {
             find_table(env, database, &name.name.value)?
         }
     };
-    if !of_session {
+    if !of_session && !crate::ddl::create::is_unfinished(&named.name) {
         env.counters.uses(&named.database, &named.name);
     }
     if matches!(named.engine, Engine::View | Engine::Dictionary | Engine::DictionaryTable | Engine::Merge)

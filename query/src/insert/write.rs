@@ -371,6 +371,8 @@ impl Writer {
             blocks.retain(|b| !b.sections.is_empty());
             let bytes: u64 = blocks.iter().map(|b| b.bytes).sum();
             held.resize(bytes)?;
+            let others = blocks.iter().flat_map(|b| &b.sections).filter(|section| section.table != schema.id);
+            let of_views: u64 = others.map(|section| section.batch.rows as u64).sum();
             // Asked for admission once, when the statement began: from here on a lack of room holds it back, as long as the
             // query may run.
             let patience = Patience::Until(Box::pin(self.env.cancel.ended()));
@@ -387,6 +389,7 @@ impl Writer {
                 })?;
                 super::made::note(&self.env, made, &written);
                 self.env.counters.stored_rows.fetch_add(given as u64, Ordering::Relaxed);
+                self.env.counters.written_rows.fetch_add(of_views, Ordering::Relaxed);
             }
             bytes
         };

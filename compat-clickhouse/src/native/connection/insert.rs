@@ -47,9 +47,23 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
         self.block(server::DATA, &format::empty_block(&sink.columns), method)?;
         self.flush().await?;
         let mut sink = Some(sink);
+        let after = self.blocks(&mut sink, (events, started), &types, compressed).await;
+        after.inspect_err(|e| sink.iter_mut().for_each(|open| open.fail(e)))
+    }
+
+    /// Takes Data packets up to the empty one. The sink is taken away when the INSERT has ended.
+    async fn blocks(
+        &mut self,
+        sink: &mut Option<InsertSink>,
+        (mut events, started): (Events, i64),
+        types: &format::NativeTypes,
+        compressed: bool,
+    ) -> Result<After> {
+        let Some(open) = sink else { return Ok(After::Go) };
+        let (counters, memory) = (Arc::clone(&open.counters), Arc::clone(open.memory()));
         loop {
             // KILL QUERY and the deadline do not wait for a client that has paused.
-            let ended = match &sink {
+            let ended = match &*sink {
                 Some(open) => tokio::select! {
                     biased;
                     read = at_end(&mut self.input) => read.map(|_| None)?,
@@ -58,7 +72,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                 None => None,
             };
             if let Some(error) = ended {
-                sink = None;
+                *sink = None;
                 self.fail(&counters.told(error)).await?;
             }
             // The exception was the INSERT's last answer. Who has heard it may send no more blocks, and an end of the stream for its
@@ -72,7 +86,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
             match id {
                 client::DATA => {}
                 client::CANCEL => {
-                    drop(sink);
+                    *sink = None;
                     self.out.push(server::END_OF_STREAM);
                     self.flush().await?;
                     return Ok(After::Go);
@@ -89,8 +103,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                     ));
                 }
             }
-            let read = self.data(&mut sink, compressed).await;
-            let (block, ended) = read.inspect_err(|e| sink.iter_mut().for_each(|open| open.fail(e)))?;
+            let (block, ended) = self.data(sink, compressed).await?;
             if let Some(error) = ended {
                 self.fail(&counters.told(error)).await?;
             }
@@ -125,7 +138,7 @@ impl<I: Input, W: AsyncWrite + Unpin + Send> Connection<I, W> {
                     }
                     Err(e) => {
                         open.fail(&e);
-                        sink = None;
+                        *sink = None;
                         self.fail(&counters.told(e)).await?;
                     }
                 }
