@@ -60,6 +60,6 @@ def test_no_header_becomes_a_part_of_the_url(server):
         heard = b""
         while not heard.endswith(b"0\r\n\r\n"):
             heard += connection.recv(4096)
-        connection.sendall(b"GET /?query=select+1<5,'smuggled' HTTP/1.1\r\nConnection: close\r\n\r\n")
+        connection.sendall(b"GET /?query=select+1<5,'smuggled' HTTP/1.1\r\nContent-Length: 0\r\nContent-Length: 0\r\nConnection: close\r\n\r\n")
         heard = connection.makefile("rb").read()
     assert b" 400 " in heard and b"smuggled" not in heard

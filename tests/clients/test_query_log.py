@@ -21,6 +21,7 @@ def logged(db, columns, sql, body=None, **settings):
 
 @pytest.mark.parametrize("sql, body, settings, code, began", [
     ("SELECT 1", None, {"no_such_setting": 1}, 115, False), ("SELECT 1 SETTINGS max_threads = 2", None, {"readonly": 1}, 164, False),
+    ("SELECT count() FROM (SELECT number FROM numbers(9) GROUP BY 1 SETTINGS max_rows_to_group_by = 0)", None, {"max_rows_to_group_by": 2, "readonly": 1}, 48, False),
     ("SELECT 1 SETTINGS database = 'nope'", None, {}, 81, False), ("INSERT INTO nope VALUES (1)", None, {}, 60, False),
     ("INSERT INTO t VALUES (1), ('x')", None, {}, 6, True), ("INSERT INTO t FORMAT TSV", "x\n", {}, 27, True),
     ("CREATE TABLE u ORDER BY () AS SELECT throwIf(number = 3) AS n FROM numbers(9)", None, {}, 395, True),
@@ -54,8 +55,9 @@ def test_a_search_that_finds_nothing_has_read_bytes(db):
 
 
 def test_the_summary_of_an_answer_without_bytes_is_of_all_rows(db):
-    db.query("SELECT * FROM numbers(200000) FORMAT Null")
-    assert json.loads(db.headers["x-clickhouse-summary"])["result_rows"] == "200000"
+    for encoding in ("identity", "gzip"):
+        db.raw("SELECT * FROM numbers(200000) FORMAT Null", headers={"Accept-Encoding": encoding})
+        assert json.loads(db.headers["x-clickhouse-summary"])["result_rows"] == "200000"
 
 
 def test_a_wrong_password_is_counted(server):

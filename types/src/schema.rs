@@ -388,6 +388,11 @@ pub struct TableSchema {
 }
 
 impl TableSchema {
+    /// The hidden column whose numbers grow as rows come, of a table that folds or [numbers](TableSchema::numbered) them.
+    pub fn arrival(&self) -> Option<ColumnId> {
+        self.fold.as_ref().map(|fold| fold.arrival).or(self.numbered)
+    }
+
     /// A MergeTree table that has columns and nothing else, in database `default`; others are made from it.
     pub fn plain(id: TableId, name: &str, columns: Vec<ColumnDef>) -> TableSchema {
         TableSchema {

@@ -32,29 +32,34 @@ struct Line {
 
 /// Counts the lines behind one of which bytes were taken. Only behind a request's first line are they as many as it has headers: of a
 /// request that was sent ahead hyper may have had a part, so that the middle of a header looked like a first line.
+/// `Content-Length` does not count, of which hyper drops repeats.
 #[derive(Default)]
 struct Headers {
     /// Lines that have ended, with that one.
     lines: usize,
-    is_in_line: bool,
+    /// The beginning of the present one.
+    begin: Vec<u8>,
     has_ended: bool,
 }
 
 impl Headers {
+    const LENGTH: &[u8] = b"content-length:";
+
     fn count(&mut self, bytes: &[u8]) {
         for byte in bytes {
             match byte {
                 _ if self.has_ended => return,
                 b'\r' => {}
-                b'\n' if self.is_in_line || self.lines == 0 => (self.lines, self.is_in_line) = (self.lines + 1, false),
-                b'\n' => self.has_ended = true,
-                _ => self.is_in_line = true,
+                b'\n' if self.begin.is_empty() && self.lines > 0 => self.has_ended = true,
+                b'\n' => self.lines += usize::from(!std::mem::take(&mut self.begin).eq_ignore_ascii_case(Self::LENGTH)),
+                _ if self.begin.len() < Self::LENGTH.len() => self.begin.push(*byte),
+                _ => {}
             }
         }
     }
 
     fn are_those_of(&self, request: &Parts) -> bool {
-        self.has_ended && self.lines == request.headers.len() + 1
+        self.has_ended && self.lines == 1 + request.headers.iter().filter(|(name, _)| *name != "content-length").count()
     }
 }
 

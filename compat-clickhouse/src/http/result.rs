@@ -101,6 +101,7 @@ pub(super) async fn rows(
         rest: None,
         text: Vec::new(),
         begun: false,
+        has_text: false,
         ended: false,
         tag: answer.tag.clone(),
         version: answer.version,
@@ -109,10 +110,9 @@ pub(super) async fn rows(
     };
     // They are the server's, as in ClickHouse: a query's limit of memory does not depend on how its client waits.
     let mut early = Piece { bytes: Vec::new(), held: service.budget.empty() };
-    // At least until there are bytes: of a format that has none before its end (Null), status and summary are final.
-    let held_back =
-        if pump.query.p.wait_end_of_query { WAIT_BYTES } else { pump.query.p.buffer_size.clamp(1, WAIT_BYTES) };
-    while early.bytes.len() < held_back {
+    let held_back = if pump.query.p.wait_end_of_query { WAIT_BYTES } else { pump.query.p.buffer_size.min(WAIT_BYTES) };
+    // Of a format that has no text before its end (Null), status and summary are final.
+    while early.bytes.len() < held_back || !pump.has_text {
         match telling(pump.step(), progress, &wire, || Some(told())).await {
             Ok(Some(piece)) => {
                 early.held.grow(piece.held.bytes()).map_err(Error::from).inspect_err(|e| pump.rows.fail(e))?;
@@ -163,6 +163,7 @@ struct Pump {
     /// What the writer keeps for the end.
     waiting: Reservation,
     begun: bool,
+    has_text: bool,
     ended: bool,
     tag: String,
     version: &'static str,
@@ -224,6 +225,7 @@ impl Pump {
         self.writer.block(&part, &mut self.text)?;
         self.waiting.resize(2 * self.writer.waiting() as u64)?;
         self.rest = rest;
+        self.has_text |= !self.text.is_empty();
         let bytes = self.encoder.push(&self.text)?;
         // The text of a large block must not stay beside its bytes.
         self.text.clear();

@@ -189,6 +189,13 @@ impl Binder<'_> {
             }
         };
         self.as_of_statement(&inside, WHOLE_STATEMENT)?;
+        // Who may not change a limit may not do so in parentheses.
+        if self.env.settings.get("readonly") == Some("1") {
+            let is_limit =
+                |name: &&str| Limit::reads(name) || ["max_rows_to_group_by", "group_by_overflow_mode"].contains(name);
+            let given: Vec<&str> = self.env.settings.changed().map(|(name, _)| name).filter(is_limit).collect();
+            self.as_of_statement(&inside, &given)?;
+        }
         Ok((Rc::new(inside.without_cut()), cut))
     }
 }

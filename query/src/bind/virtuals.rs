@@ -107,8 +107,7 @@ impl Binder<'_> {
                 all.push((*name, if *name == "_part" { label.clone() } else { ty.clone() }, Target::OfPart));
             }
             all.push((NUMBER, Type::UInt64, Target::Number));
-            let arrival = schema.fold.as_ref().map(|fold| fold.arrival).or(schema.numbered);
-            all.extend(arrival.map(|id| (ARRIVAL, Type::UInt64, Target::Stored(id))));
+            all.extend(schema.arrival().map(|id| (ARRIVAL, Type::UInt64, Target::Stored(id))));
         }
         all.retain(|(name, ..)| !schema.columns.iter().any(|own| *own.name == **name));
         all.into_iter()
@@ -176,7 +175,8 @@ impl Binder<'_> {
         };
         let unordered = || Error::unsupported(format!("{name} of rows that are not read in the order of their parts"));
         let place = place.ok_or_else(unordered)?;
-        let text = text_of(name, &parts, &place).ok_or_else(refused)?;
+        let text = text_of(name, &parts, &place)
+            .ok_or_else(|| Error::unsupported(format!("{name} of parts that OPTIMIZE has joined")))?;
         cast(self.table_expression(table, name, &text, s)?, ty, &self.env.context)
     }
 }

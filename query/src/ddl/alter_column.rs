@@ -373,10 +373,9 @@ impl<'a> Columns<'a> {
             let read = |c: &ColumnDef| {
                 let keys = t.sort_key.iter().chain(&t.partition_key).chain(&t.routing).chain(&t.event_time);
                 keys.copied().any(|id| id == c.id)
-                    || t.fold.as_ref().is_some_and(|f| f.arrival == c.id)
+                    || t.arrival() == Some(c.id)
                     || t.is_mark(c.id)
                     || t.grouped_mark == Some(c.id)
-                    || t.numbered == Some(c.id)
                     || t.is_former(c.id)
             };
             let kept: Vec<ColumnDef> = t.columns.iter().filter(|c| !c.hidden || read(c)).cloned().collect();

@@ -413,8 +413,7 @@ fn copied(
     let Placed { bound, stored, .. } = with_binder(env, |b| b.copied(from, &source.values, &now))?;
     let mut staged = Staged::new(env, &now, &stored);
     let mut left = Changes::new(env, from, source.by_id.as_ref())?;
-    let arrival = into.fold.as_ref().map(|fold| fold.arrival).or(into.numbered);
-    let arrival = stored.iter().position(|id| Some(*id) == arrival);
+    let arrival = stored.iter().position(|id| Some(*id) == into.arrival());
     run::feed(env, bound, &mut |batch| {
         let meant = left.meant(&batch)?;
         let mut columns = meant.columns().get(1..).unwrap_or_default().to_vec();

@@ -123,11 +123,12 @@ pub struct ReadLimits {
 }
 
 impl ReadLimits {
-    /// `own`: those of the query in which the scan stands.
+    /// `own`: those of the query in which the scan stands. Those of the statement that end with an error hold beside them.
     pub fn of(env: &QueryEnv, own: &[Limit]) -> Result<ReadLimits> {
         let of_statement = Limit::all(&env.settings)?;
+        let others = of_statement.iter().filter(|limit| !limit.stops && !own.contains(limit));
         Ok(ReadLimits {
-            most: own.iter().map(|limit| (*limit, of_statement.contains(limit))).collect(),
+            most: own.iter().chain(others).map(|limit| (*limit, of_statement.contains(limit))).collect(),
             first: env.settings.u64_or("max_block_size", BLOCK as u64)?,
             own: Default::default(),
             pace: Pace::of(env)?,

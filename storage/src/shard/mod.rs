@@ -362,13 +362,13 @@ impl Shard {
         own.flat_map(|r| r.column_sizes().iter().copied()).chain(in_memory).collect()
     }
 
-    /// The greatest number of arrival in tables that fold rows, of parts that are set aside too; 0 where there is none.
+    /// The greatest number of arrival in tables that fold or number rows, of parts that are set aside too; 0 where there is none.
     pub fn last_arrival(&self) -> u64 {
         let greatest = |array: &ArrayRef| {
             arrow::compute::max(to_carrier(array, &Type::UInt64).ok()?.as_primitive_opt::<UInt64Type>()?)
         };
         let of_table = |t: &inner::Table| {
-            let id = t.schema()?.fold.as_ref()?.arrival;
+            let id = t.schema()?.arrival()?;
             let stored = t.readers().filter_map(|r| greatest(&r.footer.column(id)?.stats.as_ref()?.max));
             let memory = t.batches();
             stored.chain(memory.filter_map(|b| greatest(&b.batch.column(id)?.array))).max()
@@ -377,7 +377,7 @@ impl Shard {
         // After a start the rewrites of the log may still wait for a worker.
         let of_job = |j: &Job| {
             let JobKind::Rewrite { schema, rows, .. } = &j.kind else { return None };
-            let id = schema.fold.as_ref()?.arrival;
+            let id = schema.arrival()?;
             rows.iter().filter_map(|b| greatest(&b.batch.column(id)?.array)).max()
         };
         inner.tables.values().filter_map(of_table).chain(inner.jobs.iter().filter_map(of_job)).max().unwrap_or(0)

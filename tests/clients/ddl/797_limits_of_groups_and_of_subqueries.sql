@@ -45,6 +45,7 @@ CREATE VIEW too_few AS SELECT * FROM t SETTINGS max_rows_to_read = 10;
 SELECT max(s) FROM enough;
 SELECT max(s) FROM too_few;
 SELECT sum(number) FROM (SELECT number FROM numbers(100) SETTINGS max_rows_to_read = 2000) SETTINGS max_rows_to_read = 1000;
+SELECT sum(k) FROM (SELECT * FROM t SETTINGS max_rows_to_read = 0) SETTINGS max_rows_to_read = 10;
 SELECT count() FROM (SELECT s, sum(k) FROM t GROUP BY s) SETTINGS max_rows_to_group_by = 5;
 SELECT k, count() FROM t GROUP BY k HAVING k = 99 SETTINGS max_rows_to_group_by = 5, group_by_overflow_mode = 'break';
 -- A small table is whole, whatever was read before it; so is what a view stores.
