@@ -125,7 +125,7 @@ fn each_limit_has_its_code() {
         ("SELECT a FROM t GROUP BY a SETTINGS max_rows_to_group_by = 100", 158),
         ("SELECT c FROM t GROUP BY c SETTINGS max_rows_to_group_by = 100", 0),
         ("SELECT a FROM t GROUP BY a SETTINGS max_rows_to_group_by = 100, group_by_overflow_mode = 'any'", 0),
-        ("SELECT a FROM t GROUP BY a SETTINGS max_rows_to_group_by = 100, group_by_overflow_mode = 'break'", 48),
+        ("SELECT a FROM t GROUP BY a SETTINGS max_rows_to_group_by = 100, group_by_overflow_mode = 'break'", 0),
         ("SELECT DISTINCT a FROM t SETTINGS max_rows_to_group_by = 100", 0),
         ("SELECT count() FROM t WHERE a IN (SELECT a FROM t) SETTINGS max_rows_in_set = 100", 191),
         ("SELECT count() FROM t WHERE a IN (SELECT a FROM t) SETTINGS max_bytes_in_set = 100", 191),

@@ -39,7 +39,7 @@ fn settings_of_a_subquery_hold_for_it() {
             "3|4",
         ),
         ("SELECT a FROM (SELECT a FROM t) ORDER BY a SETTINGS additional_table_filters = {'t': 'a > 2'}", "3|4"),
-        ("SELECT * FROM (SELECT number FROM numbers(10) SETTINGS max_rows_to_read = 3)", "code 48"),
+        ("SELECT * FROM (SELECT number FROM numbers(10) SETTINGS max_rows_to_read = 3)", "code 158"),
         ("SELECT 1 UNION SELECT 1 SETTINGS union_default_mode = 'DISTINCT'", "1"),
         ("SELECT * FROM (SELECT 1 UNION SELECT 1) SETTINGS union_default_mode = 'ALL'", "1|1"),
         ("SELECT * FROM (SELECT 1 UNION SELECT 1 SETTINGS union_default_mode = 'ALL')", "code 558"),

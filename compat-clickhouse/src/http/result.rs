@@ -108,8 +108,7 @@ pub(super) async fn rows(
         ends_with_error: false,
         query: q,
     };
-    // They are the server's, as in ClickHouse: a query's limit of memory does not depend on how its client waits.
-    let mut early = Piece { bytes: Vec::new(), held: service.budget.empty() };
+    let mut early = Piece { bytes: Vec::new(), held: pump.rows.hold_beside() };
     let held_back = if pump.query.p.wait_end_of_query { WAIT_BYTES } else { pump.query.p.buffer_size.min(WAIT_BYTES) };
     // Of a format that has no text before its end (Null), status and summary are final.
     while early.bytes.len() < held_back || !pump.has_text {

@@ -146,12 +146,7 @@ impl ReadLimits {
     /// Counts a batch that was read; false where reading ends before it. `unread` of its rows, with their bytes, are outside of the limits.
     pub fn read(&self, rows: u64, unread: u64, bytes: u64) -> Result<bool> {
         self.counters.read_rows.fetch_add(rows, Ordering::Relaxed);
-        let (all_rows, rows) = (rows, rows.saturating_sub(unread));
-        let bytes = if unread > 0 {
-            (u128::from(bytes) * u128::from(rows) / u128::from(all_rows.max(1))) as u64
-        } else {
-            bytes
-        };
+        let (rows, bytes) = (rows.saturating_sub(unread), bytes.saturating_sub(bytes / rows.max(1) * unread));
         let add = |[of_rows, of_bytes]: [&AtomicU64; 2]| {
             (of_rows.fetch_add(rows, Ordering::Relaxed), of_bytes.fetch_add(bytes, Ordering::Relaxed))
         };

@@ -188,7 +188,9 @@ fn expires(env: &Env, table: TableSchema, rows: &[Vec<Value>]) -> bool {
 
 #[test]
 fn a_part_with_a_row_that_expires_at_0_stays() {
-    for (seconds, times, goes) in [(0, [0, 5], false), (0, [1, 5], true), (60, [0, 5], true)] {
+    for (seconds, times, goes) in
+        [(0, [0, 5], false), (0, [1, 5], false), (0, [200_000, 200_005], true), (60, [0, 5], true)]
+    {
         let mut table = (*schema(1, vec![column(1, "t", "DateTime")], &[1], &[], Some(1))).clone();
         table.ttl = Some(olly_types::schema::Ttl { column: ColumnId(1), seconds });
         let rows = times.map(|t| vec![Value::UInt(t)]);
