@@ -34,7 +34,7 @@ pub(crate) fn arriving(now: UnixNanos, rows: usize) -> ArrayRef {
 /// Low bits of a number of [`olly_types::schema::TableSchema::numbered`] that are the row's place in its block.
 pub(crate) const OFFSET_BITS: u32 = 20;
 
-/// Such numbers for the rows of a block. The block's own is about the milliseconds since the epoch, which JavaScript holds exactly.
+/// Such numbers for the rows of a block. The block's own counts in steps of about a millisecond, so JavaScript holds it exactly.
 pub(super) fn numbered(now: UnixNanos, rows: usize) -> ArrayRef {
     const STEP: usize = 1 << OFFSET_BITS;
     counted(numbers(now, rows + STEP).next_multiple_of(STEP as u64), rows)
