@@ -142,7 +142,7 @@ def test_settings_of_one_s_own(native, db):
 
 # Settings that say whether, for how long and with which means a statement runs, or what it is to do.
 GOVERNING = re.compile("|".join([
-    "allow_(ddl|non_metadata_alters)", "(allow_experimental|enable)_lightweight_.*", "readonly", "max_(execution_time|memory_usage.*|query_size)",
+    "database", "(input_)?format", "allow_(ddl|non_metadata_alters)", "(allow_experimental|enable)_lightweight_.*", "readonly", "max_(execution_time|memory_usage.*|query_size)",
     "max_(ast_.*|expanded_ast_elements|parser_depth|partitions_per_insert_block|.*_size_to_drop|temporary_data_.*)", "materialize_ttl_after_modify",
     "optimize_(on_insert|throw_if_noop)", "(input_|output_)?format_.*", "http_.*", "enable_http_compression", "log_.*", "send_.*", "replace_running_query.*",
     "min_free_disk_.*_to_perform_insert", "max_concurrent_queries_for_user", "max_estimated_execution_time", "timeout_before_checking_execution_speed",
@@ -154,7 +154,7 @@ OTHER = {
     "bool_true_representation": "yes", "force_data_skipping_indices": "i", "force_optimize_projection_name": "p", "ignore_data_skipping_indices": "i",
     "DateTimeInputFormat": "basic", "DateTimeOutputFormat": "iso", "IntervalOutputFormat": "kusto",
     "DateTimeOverflowBehavior": "saturate", "GeoToH3ArgumentOrder": "lon_lat", "JoinStrictness": "ANY", "LightweightDeleteMode": "lightweight_update",
-    "OverflowMode": "break",
+    "output_format": "CSV", "OverflowMode": "break",
     "OverflowModeGroupBy": "any", "SetOperationMode": "DISTINCT", "Timezone": "Asia/Tokyo", "TotalsMode": "before_having",
 }
 # Expressions whose values depend on settings: by what they are taken to mean, and also by how they are evaluated.
