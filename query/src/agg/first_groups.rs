@@ -8,9 +8,6 @@ use crate::func::num::array;
 use arrow::array::ArrayRef;
 use olly_types::{Result, Type, Value};
 
-/// Rows of a block of ClickHouse's.
-pub(crate) const BLOCK: usize = 65_409;
-
 /// No query names it. The parameters are the limit, and the rows of a block.
 pub(super) const FIRST_GROUPS: &Aggregate = &Aggregate {
     name: "__first_groups",
@@ -18,21 +15,48 @@ pub(super) const FIRST_GROUPS: &Aggregate = &Aggregate {
     parameters: (2, 2),
     infer: |_, _| Ok(Type::UInt64),
     create: |p, _| {
-        let [most, block] = [0, 1].map(|place| p.get(place).and_then(Value::as_i128).unwrap_or(0).max(1) as usize);
-        Ok(Box::new(FirstGroups { most, block, left: block, met: 0, end: None, first: Vec::new() }))
+        let [most, block] = [0, 1].map(|place| p.get(place).and_then(Value::as_i128).unwrap_or(0).max(1) as u64);
+        Ok(Box::new(FirstGroups { gate: Gate::new(most, block), first: Vec::new() }))
     },
     ..AGGREGATE
 };
 
-struct FirstGroups {
-    most: usize,
-    block: usize,
+/// Lets rows in until a block ends with too many groups, and then only those of these groups.
+pub(crate) struct Gate {
+    most: u64,
+    block: u64,
     /// Rows until the end of the block.
-    left: usize,
+    left: u64,
     /// Groups so far; they are numbered as they appear.
     met: usize,
-    /// Groups from here on came too late.
-    end: Option<usize>,
+    is_shut: bool,
+}
+
+impl Gate {
+    /// For `most` groups, and blocks of so many rows.
+    pub fn new(most: u64, block: u64) -> Gate {
+        Gate { most, block, left: block, met: 0, is_shut: false }
+    }
+
+    pub fn is_shut(&self) -> bool {
+        self.is_shut
+    }
+
+    /// Whether the next row counts, which is of this group.
+    pub fn takes(&mut self, group: usize) -> bool {
+        if self.is_shut {
+            return group < self.met;
+        }
+        (self.left, self.met) = (self.left.saturating_sub(1), self.met.max(group + 1));
+        if self.left == 0 {
+            (self.left, self.is_shut) = (self.block, self.met as u64 > self.most);
+        }
+        true
+    }
+}
+
+struct FirstGroups {
+    gate: Gate,
     first: Vec<u8>,
 }
 
@@ -40,17 +64,7 @@ impl States for FirstGroups {
     fn update(&mut self, _: &[ArrayRef], groups: &[u32], total: usize) -> Result<()> {
         self.first.resize(total.max(self.first.len()), 0);
         for g in groups.iter().map(|g| *g as usize) {
-            if self.end.is_none_or(|end| g < end) {
-                self.first[g] = 1;
-            }
-            self.met = self.met.max(g + 1);
-            self.left -= 1;
-            if self.left == 0 {
-                self.left = self.block;
-                if self.end.is_none() && self.met > self.most {
-                    self.end = Some(self.met);
-                }
-            }
+            self.first[g] |= u8::from(self.gate.takes(g));
         }
         Ok(())
     }
@@ -69,8 +83,7 @@ impl States for FirstGroups {
     }
     fn drop_first(&mut self, n: usize) {
         take_first(&mut self.first, n);
-        self.met = self.met.saturating_sub(n);
-        self.end = self.end.map(|end| end.saturating_sub(n));
+        self.gate.met = self.gate.met.saturating_sub(n);
     }
     fn bytes(&self) -> usize {
         self.first.capacity()

@@ -8,6 +8,7 @@ mod nulls;
 
 use super::tuple_or_null::{is_tuple_or_null, null_where_missing};
 use super::{Binder, Scope};
+use crate::engine::size_limits::Limited;
 use crate::expr::{Expr, ExprKind, SharedSet, ValueSet};
 use crate::sql::ast;
 pub(super) use asked::{Asked, Members};
@@ -208,16 +209,7 @@ impl<'a> Binder<'a> {
     /// # Errors
     /// 191 beyond `max_rows_in_set` or `max_bytes_in_set`, unless `set_overflow_mode` is 'break'.
     fn has_room(&self, set: &ValueSet) -> Result<bool> {
-        let settings = self.settings();
-        let (max_rows, max_bytes) = (settings.u64_or("max_rows_in_set", 0)?, settings.u64_or("max_bytes_in_set", 0)?);
-        for (what, limit, current) in [("rows", max_rows, set.len()), ("bytes", max_bytes, set.bytes())] {
-            if limit > 0 && current as u64 > limit {
-                let text = format!("Limit for IN-set exceeded, max {what}: {limit}, current {what}: {current}");
-                let stops = settings.get("set_overflow_mode") == Some("break");
-                return if stops { Ok(false) } else { Err(Error::new(Code::SetSizeLimitExceeded, text)) };
-            }
-        }
-        Ok(true)
+        Limited::Set.by(&self.settings())?.map_or(Ok(true), |limit| limit.admits(set.len() as u64, set.bytes() as u64))
     }
 
     /// A member in the left side's type; None where that type does not hold it.

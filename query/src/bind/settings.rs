@@ -6,8 +6,8 @@
 use super::Binder;
 use crate::engine::Settings;
 use crate::engine::setting_clauses::apply_settings;
+use crate::engine::size_limits::Limited;
 use crate::exec::extremes::Seen;
-use crate::exec::limits::Limit;
 use crate::expr::Expr;
 use crate::plan::cut::Count;
 use crate::plan::{Bound, Plan};
@@ -122,7 +122,8 @@ impl Binder<'_> {
     pub(super) fn as_of_table<T>(&self, mut bind: impl FnMut() -> Result<T>) -> Result<T> {
         let of_calls = |name: &str| {
             let of_function = OF_FUNCTIONS.iter().any(|(_, names)| names.contains(&name));
-            of_function || Limit::reads(name) || WHOLE_STATEMENT.contains(&name) || OF_BOOLS.contains(&name)
+            let of_reads = Limited::READS.iter().any(|read| read.has(name));
+            of_function || of_reads || WHOLE_STATEMENT.contains(&name) || OF_BOOLS.contains(&name)
         };
         let inside = Rc::new(self.settings().as_of_server(of_calls));
         let outside = self.settings.replace(inside);
@@ -191,8 +192,7 @@ impl Binder<'_> {
         self.as_of_statement(&inside, WHOLE_STATEMENT)?;
         // Who may not change a limit may not do so in parentheses.
         if self.env.settings.get("readonly") == Some("1") {
-            let is_limit =
-                |name: &&str| Limit::reads(name) || ["max_rows_to_group_by", "group_by_overflow_mode"].contains(name);
+            let is_limit = |name: &&str| Limited::STEPS.iter().any(|step| step.has(name));
             let given: Vec<&str> = self.env.settings.changed().map(|(name, _)| name).filter(is_limit).collect();
             self.as_of_statement(&inside, &given)?;
         }

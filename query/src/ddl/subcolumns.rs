@@ -1,7 +1,8 @@
 //! The parts of columns that can be read by names of their own, and DESCRIBE of them.
 
 use crate::engine::execute::{Outcome, value_block};
-use crate::exec::{QueryEnv, run};
+use crate::engine::size_limits::Limited;
+use crate::exec::QueryEnv;
 use olly_types::{Result, Type, Value};
 
 /// What DESCRIBE answers: a row for each column, and with `describe_include_subcolumns` one for each of its parts.
@@ -37,9 +38,10 @@ pub(super) fn described(env: &QueryEnv, names: &[&str], columns: Vec<(Type, Vec<
         header.push(("is_subcolumn", Type::UInt8));
     }
     let block = value_block(&header, &rows)?;
-    let most = (env.settings.u64_or("max_result_rows", 0)?, env.settings.u64_or("max_result_bytes", 0)?);
     // A result that is to end at its limit still has the whole block that reached it.
-    run::within(env, most, (block.rows as u64, block.bytes()))?;
+    if let Some(most) = Limited::Answer.by(&env.settings)? {
+        most.admits(block.rows as u64, block.bytes())?;
+    }
     Ok(Outcome::Block(block))
 }
 

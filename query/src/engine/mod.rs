@@ -21,6 +21,7 @@ mod row_writer;
 pub mod session;
 pub mod setting_clauses;
 pub mod settings;
+pub(crate) mod size_limits;
 pub mod tenant;
 mod texts;
 mod used;

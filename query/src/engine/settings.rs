@@ -1,6 +1,7 @@
 //! Settings of a session or a query: names with values as texts; typed reads where the engine uses them.
 
 use super::response_headers;
+use super::size_limits::{Limited, Overflow};
 use olly_types::text::{Cursor, read_quoted_string};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::collections::BTreeMap;
@@ -11,43 +12,22 @@ pub struct Settings {
     changed: BTreeMap<String, String>,
 }
 
-/// Limits of what a query reads and keeps, and of how it finds that. Beyond one it fails, or goes on with a part of its rows.
-const LIMITS: [&str; 24] = [
+/// Rows of a block of ClickHouse's.
+pub(crate) const BLOCK: usize = 65_409;
+
+/// Limits of what a query reads and of how it finds that, beside those of [`Limited`].
+const OTHER_LIMITS: [&str; 11] = [
     "additional_table_filters",
     "force_data_skipping_indices",
     "force_index_by_date",
     "force_optimize_projection",
     "force_optimize_projection_name",
     "force_primary_key",
-    "max_bytes_in_distinct",
-    "max_bytes_in_join",
-    "max_bytes_in_set",
-    "max_bytes_to_read",
-    "max_bytes_to_read_leaf",
-    "max_bytes_to_sort",
     "max_columns_to_read",
     "max_estimated_execution_time",
-    "max_rows_in_distinct",
-    "max_rows_in_join",
-    "max_rows_in_set",
-    "max_rows_to_group_by",
-    "max_rows_to_read",
-    "max_rows_to_read_leaf",
-    "max_rows_to_sort",
     "min_execution_speed",
     "min_execution_speed_bytes",
     "timeout_overflow_mode",
-];
-
-/// Modes by which a limit leaves rows out and is no error, each with its limits.
-const CUTS: [(&str, &[&str]); 7] = [
-    ("distinct_overflow_mode", &["max_bytes_in_distinct", "max_rows_in_distinct"]),
-    ("group_by_overflow_mode", &["max_rows_to_group_by"]),
-    ("join_overflow_mode", &["max_bytes_in_join", "max_rows_in_join"]),
-    ("read_overflow_mode", &["max_bytes_to_read", "max_rows_to_read"]),
-    ("read_overflow_mode_leaf", &["max_bytes_to_read_leaf", "max_rows_to_read_leaf"]),
-    ("set_overflow_mode", &["max_bytes_in_set", "max_rows_in_set"]),
-    ("sort_overflow_mode", &["max_bytes_to_sort", "max_rows_to_sort"]),
 ];
 
 /// How much of the machine a query may take. What it computes does not depend on them, but for the last digits of sums.
@@ -108,7 +88,9 @@ impl Settings {
     }
     /// Without the limits of what a query reads and keeps; None where there are none.
     pub(crate) fn without_limits(&self) -> Option<Settings> {
-        let is_limit = |name: &String| LIMITS.contains(&name.as_str());
+        let is_limit = |name: &String| {
+            OTHER_LIMITS.contains(&name.as_str()) || Limited::STEPS.iter().any(|step| step.is_sized_by(name))
+        };
         self.changed.keys().any(is_limit).then(|| {
             let mut left = self.clone();
             left.changed.retain(|name, _| !is_limit(name));
@@ -118,8 +100,8 @@ impl Settings {
     /// Without the limits that leave rows out; those that end with an error stay.
     pub(crate) fn without_overflow(&self) -> Settings {
         let mut left = self.clone();
-        for (_, limits) in CUTS.iter().filter(|(mode, _)| self.get(mode).is_some_and(|mode| mode != "throw")) {
-            left.changed.retain(|name, _| !limits.contains(&name.as_str()));
+        for step in Limited::STEPS.iter().filter(|step| step.overflow(self) != Overflow::Throw) {
+            left.changed.retain(|name, _| !step.is_sized_by(name));
         }
         left
     }
@@ -223,6 +205,10 @@ impl Settings {
                 Err(Error::new(Code::BadArguments, text))
             }
         }
+    }
+    /// Rows of a block, for what ClickHouse does after each.
+    pub(crate) fn block_rows(&self) -> Result<u64> {
+        Ok(self.u64_or("max_block_size", BLOCK as u64)?.max(1))
     }
     /// A flag, or `default` where it was not changed.
     pub fn bool_or(&self, name: &str, default: bool) -> Result<bool> {

@@ -5,8 +5,8 @@
 use super::QueryEnv;
 use super::filter::FilterRowsExec;
 use super::node::{Operator, over_one_input};
-use crate::agg::first_groups::BLOCK;
 use crate::engine::Settings;
+use crate::engine::settings::BLOCK;
 use crate::plan::Plan;
 use crate::plan::udf::from_df;
 use datafusion::common::Result as DfResult;

@@ -2,7 +2,7 @@
 //! distributed query, which each query here is, max_columns_to_read (161), and how slowly it may read (160).
 
 use super::QueryEnv;
-use crate::agg::first_groups::BLOCK;
+use crate::engine::size_limits::{Limited, Overflow};
 use crate::engine::{QueryCounters, Settings};
 use olly_types::port::Clock;
 use olly_types::{Code, Error, Result};
@@ -19,26 +19,18 @@ pub struct Limit {
     stops: bool,
 }
 
-/// The settings of each limit: how much, whether that is rows, and what happens beyond it.
-const LIMITS: [(&str, bool, &str); 4] = [
-    ("max_rows_to_read", true, "read_overflow_mode"),
-    ("max_bytes_to_read", false, "read_overflow_mode"),
-    ("max_rows_to_read_leaf", true, "read_overflow_mode_leaf"),
-    ("max_bytes_to_read_leaf", false, "read_overflow_mode_leaf"),
-];
-
 impl Limit {
     /// Those of the scans of a query.
     pub fn all(settings: &Settings) -> Result<Vec<Limit>> {
         let mut all = Vec::new();
-        for (setting, of_rows, mode) in LIMITS {
-            let most = settings.u64_or(setting, 0)?;
-            all.extend((most > 0).then(|| Limit {
-                setting,
-                of_rows,
-                most,
-                stops: settings.get(mode) == Some("break"),
-            }));
+        for read in Limited::READS {
+            let Some(limit) = read.by(settings)? else { continue };
+            let stops = limit.overflow == Overflow::Break;
+            for (setting, of_rows, most) in
+                [(read.names().rows, true, limit.rows), (read.names().bytes, false, limit.bytes)]
+            {
+                all.extend((most > 0).then_some(Limit { setting, of_rows, most, stops }));
+            }
         }
         Ok(all)
     }
@@ -46,11 +38,6 @@ impl Limit {
     /// Whether so many rows may be within it.
     pub fn allows(&self, rows: usize) -> bool {
         !self.of_rows || rows as u64 <= self.most
-    }
-
-    /// Whether a setting belongs to one of them.
-    pub fn reads(name: &str) -> bool {
-        LIMITS.iter().any(|(setting, _, mode)| name == *setting || name == *mode)
     }
 }
 
@@ -129,7 +116,7 @@ impl ReadLimits {
         let others = of_statement.iter().filter(|limit| !limit.stops && !own.contains(limit));
         Ok(ReadLimits {
             most: own.iter().chain(others).map(|limit| (*limit, of_statement.contains(limit))).collect(),
-            first: env.settings.u64_or("max_block_size", BLOCK as u64)?,
+            first: env.settings.block_rows()?,
             own: Default::default(),
             pace: Pace::of(env)?,
             counters: Arc::clone(&env.counters),

@@ -10,6 +10,7 @@ use super::memory::BudgetPool;
 use super::source::batch_rows;
 use super::spill::Spill;
 use super::totals::Totals;
+use crate::engine::size_limits::{Limited, SizeLimit};
 use crate::engine::{Block, BlockSource, Phase};
 use crate::expr::LOOK;
 use crate::plan::lower::Lower;
@@ -207,8 +208,8 @@ pub struct StreamSource {
     rows: u64,
     bytes: u64,
     done: bool,
-    /// max_result_rows and max_result_bytes, 0 for any: of results alone, not of the input of another statement.
-    most: (u64, u64),
+    /// Of results alone, not of the input of another statement.
+    most: Option<SizeLimit>,
     /// Its deadline is no error: of results alone too, or an INSERT would be acknowledged without its last rows.
     ends_quietly: bool,
     /// Those of the rows so far, where they are asked for; then what they came to.
@@ -255,7 +256,7 @@ impl StreamSource {
             rows: 0,
             bytes: 0,
             done: false,
-            most: (0, 0),
+            most: None,
             ends_quietly: false,
             extremes: None,
             ends: None,
@@ -275,8 +276,7 @@ impl StreamSource {
 
     /// The result of a client: ends by max_result_rows and max_result_bytes, and has its extremes where they are asked for.
     pub fn answer(mut self, totals: Option<Totals>) -> Result<StreamSource> {
-        let most = |name| self.env.settings.u64_or(name, 0);
-        self.most = (most("max_result_rows")?, most("max_result_bytes")?);
+        self.most = Limited::Answer.by(&self.env.settings)?;
         self.totals = totals;
         self.ends_quietly = self.env.settings.ends_quietly();
         if self.seen.is_none() && self.env.settings.bool_or("extremes", false)? {
@@ -284,21 +284,6 @@ impl StreamSource {
         }
         Ok(self)
     }
-}
-
-/// Whether a result of so many rows and bytes is within the `most` of each, 0 for any; false where it ends here.
-pub(crate) fn within(env: &QueryEnv, most: (u64, u64), (rows, bytes): (u64, u64)) -> Result<bool> {
-    let ends = env.settings.get("result_overflow_mode") == Some("break");
-    for (what, limit, current) in [("rows", most.0, rows), ("bytes", most.1, bytes)] {
-        if ends && limit > 0 && current >= limit {
-            return Ok(false);
-        }
-        if limit > 0 && current > limit {
-            let text = format!("Limit for result exceeded, max {what}: {limit}, current {what}: {current}");
-            return Err(Error::new(Code::TooManyRowsOrBytes, text));
-        }
-    }
-    Ok(true)
 }
 
 impl StreamSource {
@@ -347,10 +332,10 @@ impl StreamSource {
         };
         let block = block_of(&batch, &self.header);
         self.rows += block.rows as u64;
-        if self.most.1 > 0 {
+        if self.most.is_some_and(|most| most.bytes > 0) {
             self.bytes += batch.columns().iter().map(olly_types::batch::value_bytes).sum::<u64>();
         }
-        let within = within(&self.env, self.most, (self.rows, self.bytes));
+        let within = self.most.map_or(Ok(true), |most| most.admits(self.rows, self.bytes));
         self.done = !within.inspect_err(|_| self.done = true)?;
         Ok(Some(block))
     }

@@ -3,8 +3,8 @@
 //! rows are put back by their places in the block.
 
 use super::arrival::places;
+use crate::engine::size_limits::Limited;
 use crate::exec::QueryEnv;
-use crate::exec::most::{Keeper, Most};
 use crate::exec::small::is_small;
 use crate::expr::Expr;
 use crate::plan::{Col, ColId, Plan, SortKey};
@@ -13,7 +13,7 @@ use olly_types::{Result, Type};
 /// Makes a view's plan keep that order. `id` is that of no column yet.
 pub(super) fn keep(env: &QueryEnv, plan: &mut Plan, id: ColId) -> Result<()> {
     // A limit on sorts is none for rows that the view does not sort itself.
-    if !is_small(env, plan) && Most::of(Keeper::Sort, &env.settings)?.is_none() {
+    if !is_small(env, plan) && Limited::Sort.by(&env.settings)?.is_none() {
         sort_behind_joins(plan, &Col { id, ty: Type::UInt64 });
     }
     Ok(())

@@ -4,8 +4,8 @@ use super::lower::{Lower, df};
 use super::nodes::Steps;
 use super::udf::{ExprUdf, df_column, df_expr, local};
 use super::{Alternative, Col, Inequality, Join, Nulls, Plan, column_name};
+use crate::engine::size_limits::Limited;
 use crate::exec::match_join::{MatchJoin, Named};
-use crate::exec::most::Keeper;
 use crate::expr::Expr;
 use datafusion::common::{Column, NullEquality};
 use datafusion::logical_expr::{Expr as DfExpr, Extension, JoinType, LogicalPlan, LogicalPlanBuilder};
@@ -33,7 +33,8 @@ fn is_lookup(side: &Plan) -> bool {
 impl Lower<'_> {
     pub(super) fn join(&self, join: &Parts<'_>) -> Result<LogicalPlan> {
         let (left, right) = (self.plan(join.left)?, self.plan(join.right)?);
-        let right = if is_lookup(join.left) || is_lookup(join.right) { right } else { self.kept(right, Keeper::Join)? };
+        let right =
+            if is_lookup(join.left) || is_lookup(join.right) { right } else { self.kept(right, Limited::Join)? };
         let (left_columns, right_columns) = (join.left.columns(), join.right.columns());
         let mut columns = left_columns.clone();
         columns.extend(right_columns.iter().cloned());

@@ -14,12 +14,12 @@ use super::udaf::AggUdf;
 use super::udf::{df_column, df_expr, df_predicate};
 use super::{AggCall, Col, GroupingSets, Plan, SortKey, column_name};
 use crate::agg::Summation;
+use crate::engine::size_limits::{Limited, Overflow};
 use crate::exec::QueryEnv;
 use crate::exec::array_join::ArrayJoin;
 use crate::exec::limits::Limit;
 use crate::exec::made::MadeTable;
-use crate::exec::most::Keeper;
-use crate::exec::most_groups::{CountGroups, MostGroups, Overflow};
+use crate::exec::most_groups::{CountGroups, MostGroups};
 use crate::exec::source::{NumbersTable, ScanTable};
 use crate::exec::unread::note_first_rows;
 use crate::expr::{Expr, ExprKind};
@@ -249,7 +249,7 @@ impl<'a> Lower<'a> {
                     }
                     false => self.aggregate(input, &keys, &[], None, &[], None),
                 };
-                self.kept(rows?, Keeper::Distinct)
+                self.kept(rows?, Limited::Distinct)
             }
             Plan::Sort { input, keys, fetch } => self.sort(input, keys, *fetch),
             Plan::Limit { input, fetch: Some(0), .. } => {
@@ -515,7 +515,7 @@ impl<'a> Lower<'a> {
             note_first_rows(self.env, input, &first.expr, rows)?;
         }
         let plan = self.plan(input)?;
-        let plan = if fetch.is_none() { self.kept(plan, Keeper::Sort)? } else { plan };
+        let plan = if fetch.is_none() { self.kept(plan, Limited::Sort)? } else { plan };
         self.sorted(plan, &input.columns(), keys, fetch)
     }
 

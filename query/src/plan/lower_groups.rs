@@ -7,7 +7,6 @@ use super::udf::{df_column, df_expr};
 use super::{AggCall, Col, GroupingSets, Plan, Scan, column_name};
 use crate::agg::Summation;
 use crate::agg::combinator::resolve;
-use crate::agg::first_groups::BLOCK;
 use crate::exec::QueryEnv;
 use crate::exec::small::few_rows;
 use crate::expr::{Expr, ExprKind};
@@ -62,7 +61,7 @@ pub(super) fn with_extremes(env: &QueryEnv, input: &Plan, aggs: &[(Col, AggCall)
 impl Lower<'_> {
     /// How ClickHouse adds floats in an aggregation by these keys.
     pub(super) fn summation(&self, keys: &[(Col, Expr)], aggs: &[(Col, AggCall)], totals: bool) -> Result<Summation> {
-        let block = self.env.settings.u64_or("max_block_size", BLOCK as u64)?.max(1) as usize;
+        let block = self.env.settings.block_rows()? as usize;
         let is_byte =
             |ty: &Type| *ty == Type::FixedString(1) || !ty.is_nullable() && ty.carrier().primitive_width() == Some(1);
         let of_rows = || !aggs.iter().any(|(_, call)| call.resolved.is_of_items());

@@ -5,6 +5,7 @@ use super::lower::{Lower, df};
 use super::nodes::Steps;
 use super::udf::{df_column, df_expr};
 use super::{Col, ColId, Fold, Plan, SortKey, column_name};
+use crate::engine::size_limits::Limited;
 use crate::exec::contenders::Contenders;
 use crate::exec::extremes::Seen;
 use crate::exec::fence::Fence;
@@ -15,7 +16,7 @@ use crate::exec::group_order::GroupOrder;
 use crate::exec::limit::Limit;
 use crate::exec::limit_by::LimitBy;
 use crate::exec::limit_range::LimitRange;
-use crate::exec::most::{Keeper, Most};
+use crate::exec::most::Most;
 use crate::exec::rows::{RowOperator, Rows};
 use crate::exec::set_operation::SetOperation;
 use crate::exec::small::is_small;
@@ -94,7 +95,7 @@ impl Lower<'_> {
     }
 
     /// The same rows, as many as the settings let an operator above keep.
-    pub(super) fn kept(&self, plan: LogicalPlan, keeper: Keeper) -> Result<LogicalPlan> {
+    pub(super) fn kept(&self, plan: LogicalPlan, keeper: Limited) -> Result<LogicalPlan> {
         let Some(most) = Most::of(keeper, &self.env.settings)? else { return Ok(plan) };
         through(most, plan, Vec::new())
     }
@@ -250,7 +251,7 @@ impl Lower<'_> {
             return self.plan(input);
         }
         let columns = unsorted.columns();
-        let mut rows = RowInput::of(self.kept(self.plan(unsorted)?, Keeper::Sort)?, &columns);
+        let mut rows = RowInput::of(self.kept(self.plan(unsorted)?, Limited::Sort)?, &columns);
         self.group_columns(by.iter().copied(), &mut rows)?;
         let sorts = self.sort_columns(&order, &mut rows.list)?;
         let order = sorts.iter().map(|s| SortOptions { descending: !s.asc, nulls_first: s.nulls_first }).collect();

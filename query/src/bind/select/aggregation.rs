@@ -9,6 +9,7 @@ use crate::bind::grouping::{KeyColumns, all_keys, needed};
 use crate::bind::marks::unmarked;
 use crate::bind::window::WindowCall;
 use crate::bind::{Target, coerce};
+use crate::engine::size_limits::{Limited, Overflow};
 use crate::exec::most_groups::MostGroups;
 use crate::exec::totals::{OverTotals, Sums, Totals};
 use crate::expr::Expr;
@@ -182,8 +183,7 @@ impl Binder<'_> {
             // The other modes add the rows of groups that came too late, and these are gone before the totals are made.
             if !aggs.is_empty()
                 && !group.keys.is_empty()
-                && settings.get("group_by_overflow_mode") == Some("any")
-                && settings.u64_or("max_rows_to_group_by", 0)? > 0
+                && Limited::Groups.by(&settings)?.is_some_and(|limit| limit.overflow == Overflow::Any)
                 && let Some(mode) = settings.get("totals_mode").filter(|mode| *mode != "after_having_exclusive")
             {
                 let what = format!("setting group_by_overflow_mode = 'any' with totals_mode = '{mode}'");
