@@ -73,17 +73,16 @@ pub(crate) fn unpack_words<T: Word>(bytes: &[u8], w: u32, base: u64, out: &mut [
     }
     check(bytes, w, out.len())?;
     let (mask, each) = ((1u64 << w) - 1, (WITHIN_EIGHT / w) as usize);
-    let mut done = 0;
-    // Eight values begin at a byte and lie within 64, always at the same places.
-    for values in out.as_chunks_mut::<8>().0 {
-        let Some(own) = bytes.get(done / 8 * w as usize..).and_then(<[u8]>::first_chunk::<64>) else { break };
-        for (i, to) in values.iter_mut().enumerate() {
-            let bit = i * w as usize;
-            let eight = own.get(bit / 8..).and_then(<[u8]>::first_chunk::<8>).copied().unwrap_or_default();
-            *to = T::of(((u64::from_le_bytes(eight) >> (bit % 8)) & mask).wrapping_add(base));
-        }
-        done += 8;
+    // Shifts by constants take two thirds of the time, and these widths are those of nearly all codes and lengths.
+    macro_rules! by_width {
+        ($($known:literal)*) => {
+            match w {
+                $($known => unpack_eights(bytes, $known, base, out),)*
+                _ => unpack_eights(bytes, w as usize, base, out),
+            }
+        };
     }
+    let done = by_width!(1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16);
     let mut bit = done * w as usize;
     for values in out.get_mut(done..).unwrap_or_default().chunks_mut(each) {
         let own = bytes.get(bit / 8..).unwrap_or_default();
@@ -96,6 +95,23 @@ pub(crate) fn unpack_words<T: Word>(bytes: &[u8], w: u32, base: u64, out: &mut [
         bit += each * w as usize;
     }
     Ok(())
+}
+
+/// The first values of [`unpack_words`], and how many they are. Eight begin at a byte and lie within 64, always at the same places.
+#[inline(always)]
+fn unpack_eights<T: Word>(bytes: &[u8], w: usize, base: u64, out: &mut [T]) -> usize {
+    let mut done = 0;
+    for values in out.as_chunks_mut::<8>().0 {
+        let Some(own) = bytes.get(done / 8 * w..).and_then(<[u8]>::first_chunk::<64>) else { break };
+        let at = |i: usize| {
+            let eight = own.get(i * w / 8..).and_then(<[u8]>::first_chunk::<8>).copied().unwrap_or_default();
+            T::of(((u64::from_le_bytes(eight) >> (i * w % 8)) & ((1 << w) - 1)).wrapping_add(base))
+        };
+        // Written out: the builds of tests do not unroll a loop, and how long it then takes depends on where the linker puts it.
+        *values = [at(0), at(1), at(2), at(3), at(4), at(5), at(6), at(7)];
+        done += 8;
+    }
+    done
 }
 
 /// Fewer than eight bytes, and zeroes behind them.
