@@ -195,7 +195,7 @@ impl Pattern {
                 }
             };
             if fits {
-                if matches!(now, Step::Star | Step::Time(..)) || matches!(now, Step::Event(_)) && times.is_some() {
+                if matches!(now, Step::Star | Step::Time(..)) {
                     back.push((step, event, base));
                 }
                 if let (Step::Event(_), Some(best)) = (now, times.as_deref_mut()) {
@@ -219,9 +219,7 @@ impl Pattern {
             let mut found = false;
             while let Some((s, e, b)) = back.pop() {
                 (step, event, base) = (s, e + 1, b);
-                if matched.last().is_some_and(|(s, _)| *s >= step) {
-                    matched.pop();
-                }
+                matched.truncate(matched.partition_point(|(s, _)| *s < step));
                 if event < events.len() {
                     found = true;
                     break;

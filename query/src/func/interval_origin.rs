@@ -91,7 +91,7 @@ pub(super) fn start(call: &Call<'_>, unit: IntervalUnit) -> Result<ArrayRef> {
                 } else {
                     let local = offsets.local(passed.div_euclid(per_second) as i64);
                     let day = floor(i128::from(local.div_euclid(86_400)), step) as i64;
-                    origin + i128::from(offsets.utc(day.saturating_mul(86_400))) * per_second
+                    origin + i128::from(offsets.day(day)) * per_second
                 }
             }
             Month | Quarter | Year => {

@@ -213,17 +213,19 @@ fn part(f: &mut Fields, input: &mut Input<'_>, letter: u8, count: usize) -> Opti
         b'k' => f.hour(input.number(1, two, 1, 24)?),
         b'm' => f.minute = input.number(1, two, 0, 59)?,
         b's' => f.second = input.number(1, two, 0, 59)?,
-        b'S' => f.fraction = input.number(1, count, 0, 999_999)?,
+        b'S' => f.fraction = input.number(1, two, 0, 999_999)?,
         b'Z' => f.offset = Some(offset(input, two)?),
         _ => return None,
     }
     Some(())
 }
 
-/// Seconds east of Greenwich as a sign, hours and minutes of `digits` digits each.
+/// Seconds east of Greenwich as a sign, hours and minutes of up to `digits` digits each.
 fn offset(input: &mut Input<'_>, digits: usize) -> Option<i64> {
     let west = input.eat(b'-');
     (west || input.eat(b'+')).then_some(())?;
-    let seconds = input.number(digits, digits, 0, 23)? * 3600 + input.number(digits, digits, 0, 59)? * 60;
+    // One digit will do where the text goes on behind it.
+    let mut number = |high| if input.0.len() < 2 { None } else { input.number(1, digits, 0, high) };
+    let seconds = number(23)? * 3600 + number(59)? * 60;
     Some(if west { -seconds } else { seconds })
 }

@@ -155,16 +155,16 @@ pub(super) fn convert(v: &Json, ty: &Type, c: &Conversions) -> Result<Option<Val
             let mut fits = false;
             let mut out = Vec::with_capacity(elements.len());
             for (i, (name, ty)) in elements.iter().enumerate() {
-                let part = match (v, name) {
-                    (Json::Object(_), Some(name)) => v.member(name.as_bytes(), false),
-                    (Json::Object(members), None) => members.get(i).map(|(_, v)| v),
-                    (Json::Array(items), _) => items.get(i),
-                    _ => None,
+                let parts: &mut dyn Iterator<Item = &Json> = match (v, name) {
+                    (Json::Object(members), Some(name)) => {
+                        &mut members.iter().filter(|(own, _)| **own == *name.as_bytes()).map(|(_, v)| v)
+                    }
+                    (Json::Object(members), None) => &mut members.get(i).map(|(_, v)| v).into_iter(),
+                    (Json::Array(items), _) => &mut items.get(i).into_iter(),
+                    _ => &mut std::iter::empty(),
                 };
-                let value = match part {
-                    Some(part) => convert(part, ty, c)?,
-                    None => None,
-                };
+                // Of members with one name the first that fits.
+                let value = parts.map(|part| convert(part, ty, c)).find_map(Result::transpose).transpose()?;
                 fits |= value.is_some();
                 out.push(value.unwrap_or_else(|| missing(ty)));
             }

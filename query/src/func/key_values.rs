@@ -183,6 +183,11 @@ fn unescaped(text: &[u8], at: usize, stop: impl Fn(&u8) -> bool, out: &mut Vec<u
         c.advance(1);
         if b != b'\\' {
             out.push(b);
+        } else if let Some([b'x', high, low]) = text.get(c.position()..).and_then(<[u8]>::first_chunk) {
+            // ClickHouse takes any two bytes for digits (`C:\xampp`), and one that is none for 255.
+            let digit = |b: &u8| char::from(*b).to_digit(16).unwrap_or(255);
+            out.push((digit(high) * 16 + digit(low)) as u8);
+            c.advance(3);
         } else if read_escape(&mut c, out).is_err() {
             return text.len();
         }

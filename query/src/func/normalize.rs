@@ -90,11 +90,7 @@ fn normalize(query: &[u8], keep_names: bool, marks: &Marks, out: &mut Vec<u8>) {
     let mut end = 0;
     loop {
         let mut token = lexer.next_token();
-        // To ClickHouse a point with nothing before it begins a number.
-        if token.kind == TokenKind::Dot && token.start == 0 {
-            token.kind = TokenKind::Number;
-        }
-        // And `x'…'` or `b'…'` with other than its digits is an error, where the text ends.
+        // To ClickHouse `x'…'` or `b'…'` with other than its digits is an error, where the text ends.
         let digits = query.get(token.start as usize + 2..(token.end as usize).saturating_sub(1)).unwrap_or_default();
         let is_whole = match token.kind {
             TokenKind::HexString => digits.iter().all(u8::is_ascii_hexdigit),

@@ -155,19 +155,16 @@ impl Input<'_> {
         self.0 = rest;
         Some(text.iter().fold(0, |n, b| n * 10 + i64::from(*b as i8) - i64::from(b'0')))
     }
-    /// One or two digits, or a space and a digit.
+    /// One or two digits behind any spaces.
     pub fn padded(&mut self, low: i64, high: i64) -> Option<i64> {
-        match self.0 {
-            [b' ', rest @ ..] => {
-                self.0 = rest;
-                self.number(1, 1, low, high)
-            }
-            _ => self.number(1, 2, low, high),
-        }
+        while self.eat(b' ') {}
+        self.number(1, 2, low, high)
     }
-    /// The two last digits of a year from 1970 to 2069.
+    /// The two last digits of a year from 1970 to 2069; one digit is the whole year.
     pub fn short_year(&mut self) -> Option<i64> {
-        self.number(2, 2, 0, 99).map(century)
+        let before = self.0.len();
+        let year = self.number(1, 2, 0, 99)?;
+        Some(if before - self.0.len() == 2 { century(year) } else { year })
     }
     /// Whether the text goes on with the sign, which is taken then.
     pub fn eat(&mut self, sign: u8) -> bool {

@@ -179,8 +179,8 @@ impl<'a> Lexer<'a> {
             b'\'' => self.quoted(b'\'', String, ErrUnclosedString),
             b'`' => self.quoted(b'`', QuotedIdent, ErrUnclosedBackQuote),
             b'"' => self.quoted(b'"', QuotedIdent, ErrUnclosedDoubleQuote),
-            b'x' | b'X' if n == b'\'' => self.plain_quoted(HexString),
-            b'b' | b'B' if n == b'\'' => self.plain_quoted(BinString),
+            b'x' | b'X' if n == b'\'' && self.has(self.pos + 2) => self.plain_quoted(HexString),
+            b'b' | b'B' if n == b'\'' && self.has(self.pos + 2) => self.plain_quoted(BinString),
             b'(' => self.one(LParen),
             b')' => self.one(RParen),
             b'[' => self.one(LBracket),
@@ -284,11 +284,11 @@ impl<'a> Lexer<'a> {
             }
         }
         if is_word(self.at(self.pos)) {
-            while is_word(self.at(self.pos)) || (self.at(self.pos) == b'$' && self.has(self.pos)) {
+            while is_word(self.at(self.pos)) {
                 self.pos += 1;
             }
             let text = self.text.get(start..self.pos).unwrap_or_default();
-            if text.iter().all(|c| is_word(*c) || *c == b'$') {
+            if text.iter().all(|c| is_word(*c)) {
                 return TokenKind::BareWord;
             }
             return TokenKind::ErrWrongNumber;
@@ -309,7 +309,8 @@ impl<'a> Lexer<'a> {
         // ClickHouse lacks the brace: after a parameter it reads a number, and then fails where the writer put an element.
         let after_operand = matches!(self.prev, RParen | RBracket | RBrace | BareWord | QuotedIdent | Number);
         self.pos += 1;
-        if !self.at(self.pos).is_ascii_digit() || after_operand {
+        // With nothing before it, it begins a number whatever follows.
+        if self.pos > 1 && (!self.at(self.pos).is_ascii_digit() || after_operand) {
             return Dot;
         }
         self.digits(false, true);
