@@ -75,6 +75,8 @@ pub struct InferOptions {
     pub ambiguous_as_texts: bool,
     pub bools_as_numbers: bool,
     pub numbers_as_strings: bool,
+    /// Numbers of different types have none in common.
+    pub numbers_apart: bool,
     /// What is unknown at the end is a text.
     pub incomplete_as_strings: bool,
     /// A column whose values have no type in common, or none that is known in all its parts, is one of texts.
@@ -114,6 +116,7 @@ impl Default for InferOptions {
             ambiguous_as_texts: false,
             bools_as_numbers: true,
             numbers_as_strings: true,
+            numbers_apart: false,
             incomplete_as_strings: true,
             or_texts: false,
             dynamic_arrays: true,
@@ -155,6 +158,7 @@ impl What {
             (Nothing, x) | (x, Nothing) => x,
             (a, b) if a == b => a,
             (Int(a), Int(b)) => Int(a | b),
+            (a, b) if o.numbers_apart && a.is_number() && b.is_number() => return None,
             (Int(false), UInt) | (UInt, Int(false)) => UInt,
             (Int(true), UInt) | (UInt, Int(true)) => return None,
             (a, b) if a.is_number() && b.is_number() => Float,

@@ -4,7 +4,7 @@
 use super::checks::{check_fields, check_type_texts};
 use super::csv_read::{delimiter, field, line_end};
 use super::custom::CustomParser;
-use super::guess::{Guess, Seen, What};
+use super::guess::{Guess, InferOptions, Seen, What};
 use super::header::{BYTE_ORDER_MARK, may_be_marked};
 use super::infer_value::{Fields, json, literal, ruled, text};
 use super::json_read::{elements, key, meta};
@@ -327,12 +327,13 @@ fn found(
             })?;
         }
         Kind::Tskv => {
+            let among_rows = InferOptions { numbers_apart: true, ..o.infer.clone() };
             while let Some(row) = escaped_line(c) {
                 for pair in split_fields(row, false).filter(|p| !matches!(*p, b"" | b"tskv")) {
                     let at = pair.iter().position(|b| *b == b'=').unwrap_or(pair.len());
                     let (name, value) = pair.split_at(at);
                     let guess = text(value.get(1..).unwrap_or_default(), false, Fields::Tsv, o);
-                    seen.see(&String::from_utf8_lossy(name), guess, &o.infer)?;
+                    seen.see(&String::from_utf8_lossy(name), guess, &among_rows)?;
                 }
             }
         }

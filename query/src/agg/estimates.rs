@@ -91,7 +91,7 @@ fn precision(parameters: &[Value]) -> Result<u8> {
 fn most(parameters: &[Value]) -> Result<usize> {
     match parameters.first().map(Value::as_i128) {
         None => Ok(5),
-        Some(Some(n @ 1..=100)) => Ok(n as usize),
+        Some(Some(n @ 0..=100)) => Ok(n as usize),
         _ => {
             let text = "Too large parameter for aggregate function uniqUpTo. Maximum: 100";
             Err(Error::new(Code::ArgumentOutOfBound, text))

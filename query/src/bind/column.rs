@@ -25,7 +25,7 @@ impl Binder<'_> {
         }
         if let (0, [left, right]) = (t, s.sources.as_slice())
             && !left.is_twin(right)
-            && self.forbids("single_join_prefer_left_table")
+            && (s.joins_several && !s.is_stored || self.forbids("single_join_prefer_left_table"))
         {
             let name = names.join(".");
             let is_key = right.using.contains(&name) || right.equal.contains(&name);

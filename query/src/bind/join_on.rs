@@ -4,7 +4,7 @@ use super::case::truth;
 use super::join_range::inequality;
 use super::select::join_arrays;
 use super::{Binder, Clause, Scope};
-use crate::expr::Expr;
+use crate::expr::{Expr, ExprKind};
 use crate::plan::cut::{Count, Cut};
 use crate::plan::{Inequality, Join, Pick, Plan};
 use crate::sql::ast;
@@ -83,7 +83,14 @@ impl Binder<'_> {
         if !s.pending.is_empty() {
             return Err(Error::unsupported("USING of an alias of arrayJoin"));
         }
-        key.map(Some)
+        let key = key?;
+        // ClickHouse finds no partners by a constant, and passes over an alias with a lambda.
+        let mut has_lambda = false;
+        key.visit(&mut |part| has_lambda |= matches!(part.kind, ExprKind::Lambda { .. }));
+        if !s.is_stored && (has_lambda || key.columns().is_empty()) {
+            return Err(Error::unsupported("USING of an alias of a constant or with a lambda"));
+        }
+        Ok(Some(key))
     }
 
     /// AND or OR of one or more.

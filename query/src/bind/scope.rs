@@ -17,6 +17,8 @@ pub(crate) struct Scope<'q> {
     pub sources: Vec<Source>,
     /// FROM has two tables in all, and the first is no table function: that has no name of its own to ClickHouse.
     pub is_named_pair: bool,
+    /// It has more than two, so that the first join prefers none of its own for a name either.
+    pub joins_several: bool,
     /// What the names of USING stand for.
     pub merged: HashMap<String, join::Merged>,
     /// Columns (table, place) that a join has given another type, or computed below it.
@@ -129,6 +131,7 @@ impl<'q> Scope<'q> {
             outer,
             sources: Vec::new(),
             is_named_pair: false,
+            joins_several: false,
             merged: HashMap::new(),
             changed: HashMap::new(),
             nulls: HashMap::new(),

@@ -135,6 +135,13 @@ impl<'a> Binder<'a> {
         let mut found = Vec::with_capacity(list.len());
         for e in list {
             let name = crate::sql::column_name(e);
+            // ClickHouse takes the alias, if that is another name of a column. In stored texts the name means the column.
+            if !s.is_stored && !s.columns_first && s.aliases.contains_key(&name) && !s.is_open(&name) {
+                return Err(match s.aliases.get(&name).map(|e| &e.kind) {
+                    Some(ast::ExprKind::Identifier(_)) => Error::unsupported(format!("COLUMNS of the alias {name}")),
+                    _ => Error::new(Code::UnknownIdentifier, format!("{name} in COLUMNS is an alias, and no column")),
+                });
+            }
             let meant = match &e.kind {
                 ast::ExprKind::Identifier(parts) if parts.len() > 1 => {
                     let names: Vec<&str> = parts.iter().map(|p| p.value.as_str()).collect();

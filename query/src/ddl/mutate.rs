@@ -24,7 +24,7 @@ use crate::sql::display::{format_alter_command, format_expr, quote_ident};
 use crate::sql::expression_of;
 use olly_types::partition::Partitions;
 use olly_types::port::Settle;
-use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
+use olly_types::schema::{ColumnDef, DefaultKind, Engine, Folding, TableSchema};
 use olly_types::text::quote;
 use olly_types::{Code, ColumnId, Error, Result, TableId, Type, Value};
 use std::sync::Arc;
@@ -298,6 +298,13 @@ pub fn delete(env: &Arc<QueryEnv>, d: &ast::Delete) -> Result<Outcome> {
 /// Fails where ClickHouse makes no lightweight updates: tables take them that number their rows.
 fn takes_patches(env: &QueryEnv, table: &TableSchema) -> Result<()> {
     enabled(env, "enable_lightweight_update")?;
+    if matches!(table.engine.folding(), Some(Folding::Summing | Folding::Aggregating)) {
+        let text = format!(
+            "Lightweight updates are not supported for engine {}: use ALTER TABLE … UPDATE",
+            table.engine.name()
+        );
+        return Err(Error::new(Code::NotImplemented, text));
+    }
     for setting in ["enable_block_number_column", "enable_block_offset_column"] {
         if !super::table_settings::is_on(table, setting) {
             let text = format!(

@@ -263,7 +263,7 @@ impl<'a> Out<'a> {
         match (row, &self.batch, &self.saved) {
             (Some(row), Some(batch), _) => value_at(batch.column(place), row, ty),
             (None, _, Some(saved)) => value_at(saved.column(place), 0, ty),
-            _ => Ok(Value::default_of(ty)),
+            _ => zero(ty, false),
         }
     }
 
@@ -367,7 +367,7 @@ impl<'a> Out<'a> {
                 }
                 _ => match (&self.saved, ty) {
                     (Some(saved), _) => (Arc::clone(saved.column(place)), true),
-                    (None, Some(ty)) => (array_of(&[Value::default_of(ty)], ty).map_err(to_df)?, true),
+                    (None, Some(ty)) => (zero(ty, false).and_then(|v| array_of(&[v], ty)).map_err(to_df)?, true),
                     (None, None) => (blank(field.data_type())?, true),
                 },
             };

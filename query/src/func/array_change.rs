@@ -237,7 +237,7 @@ fn slice(call: &Call<'_>) -> Result<ArrayRef> {
     let list = list_of(call, 0)?;
     // NULL is as if the argument were not there.
     let given = |i: usize| -> Result<_> {
-        if i >= call.args.len() || *call.types[i].base() == Type::Nothing {
+        if i >= call.args.len() || *call.types[i].base() == Type::Nothing || call.constant(i)? == Some(Value::Null) {
             return Ok(None);
         }
         Ok(Some((vals::<i64>(call, i)?, call.array(i)?)))

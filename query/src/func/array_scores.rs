@@ -183,6 +183,9 @@ fn by_steps(
 fn roc(call: &Call<'_>) -> Result<ArrayRef> {
     let scale = call.args.len() < 3 || call.constant(2)?.and_then(|v| v.as_i128()) != Some(0);
     by_steps(call, 3, 4, "arrayROCAUC", |steps, offsets| {
+        if steps.is_empty() {
+            return f64::NAN;
+        }
         let (mut yes, mut no, mut area) = (offsets[0], offsets[1], 0.0);
         for (more_yes, more_no) in steps {
             area += more_no * (yes + yes + more_yes) / 2.0;

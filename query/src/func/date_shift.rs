@@ -198,6 +198,15 @@ fn difference(call: &Call<'_>, whole: bool) -> Result<ArrayRef> {
         }
         // One border less counts where the clock of the earlier time shows more within the unit.
         let fraction = |ticks: i64, per: i128| ticks * (1_000_000_000 / per) as i64;
+        // Of a date that is the clock of its first moment, which is no midnight where clocks skip it.
+        let clock = |instants: &Instants, local: i64, offsets: &mut Offsets| {
+            if !instants.is_days() {
+                return local;
+            }
+            let first = instants.utc(row, offsets).0;
+            local + offsets.local(first).rem_euclid(86_400)
+        };
+        let (la, lb) = (clock(&a, la, &mut za), clock(&b, lb, &mut zb));
         let (ra, rb) = (rest(unit, la, fraction(ta, a.per_second())), rest(unit, lb, fraction(tb, b.per_second())));
         let weekday = |day: i64| (day + 3).rem_euclid(7);
         let more = match weekday(da).cmp(&weekday(db)) {

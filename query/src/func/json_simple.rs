@@ -95,9 +95,7 @@ fn unquoted(s: &[u8]) -> &[u8] {
 }
 /// The digits that a text begins with; None where they are more than 64 bits.
 fn magnitude(s: &[u8]) -> Option<u64> {
-    s.iter()
-        .take_while(|b| b.is_ascii_digit())
-        .try_fold(0u64, |n, d| n.checked_mul(10)?.checked_add(u64::from(d - b'0')))
+    digits(s).0.iter().try_fold(0u64, |n, d| n.checked_mul(10)?.checked_add(u64::from(d - b'0')))
 }
 fn signed(s: &[u8]) -> i64 {
     match unquoted(s).strip_prefix(b"-") {
@@ -109,9 +107,47 @@ fn unsigned(s: &[u8]) -> u64 {
     let s = unquoted(s);
     magnitude(s.strip_prefix(b"+").unwrap_or(s)).unwrap_or(0)
 }
+/// As ClickHouse's fast reader has it, which rounds the whole part, the fraction and the power each by itself: 1.14 is 1.1400000000000001.
 fn float(s: &[u8]) -> f64 {
+    /// Digits that count, of the whole part and of the fraction.
+    const COUNTED: usize = 19;
     let s = unquoted(s);
-    read_float(&mut Cursor::whole(s)).unwrap_or(if s.starts_with(b"-") { -0.0 } else { 0.0 })
+    let (is_negative, rest) = sign(s);
+    let (whole, rest) = digits(rest);
+    let (fraction, rest) = rest.strip_prefix(b".").map_or((&[][..], rest), digits);
+    if whole.is_empty() && fraction.is_empty() {
+        return read_float(&mut Cursor::whole(s)).unwrap_or(if is_negative { -0.0 } else { 0.0 });
+    }
+    let first = |all: &[u8], n: usize| magnitude(all.get(..n).unwrap_or(all)).unwrap_or(0);
+    let zeros = fraction.iter().take_while(|b| **b == b'0').count();
+    let mut value = shifted(first(whole, COUNTED), whole.len().saturating_sub(COUNTED) as i64)
+        + shifted(first(&fraction[zeros..], COUNTED), -(fraction.len().min(zeros + COUNTED) as i64));
+    if let [b'e' | b'E', rest @ ..] = rest {
+        let (is_small, rest) = sign(rest);
+        let power = first(rest, 4) as i64;
+        value *= shifted(1, if is_small { -power } else { power });
+    }
+    if is_negative { -value } else { value }
+}
+/// Whether a text begins with a minus, and what follows its sign.
+fn sign(s: &[u8]) -> (bool, &[u8]) {
+    match s {
+        [sign @ (b'-' | b'+'), rest @ ..] => (*sign == b'-', rest),
+        _ => (false, s),
+    }
+}
+/// The digits that a text begins with, and the rest.
+fn digits(s: &[u8]) -> (&[u8], &[u8]) {
+    s.split_at(s.iter().take_while(|b| b.is_ascii_digit()).count())
+}
+/// The float that is nearest to `n` times ten to the `power`.
+fn shifted(n: u64, power: i64) -> f64 {
+    match power {
+        0 => n as f64,
+        // Both are floats as they are, so that one rounding is all.
+        -19..0 if n < 1 << 53 => n as f64 / 10u64.pow(power.unsigned_abs() as u32) as f64,
+        _ => format!("{n}e{power}").parse().unwrap_or(0.0),
+    }
 }
 /// The content of a quoted text; nothing where it does not end. Wrong escapes are read as ClickHouse reads them.
 fn text(s: &[u8]) -> Option<Vec<u8>> {
@@ -171,14 +207,10 @@ fn text(s: &[u8]) -> Option<Vec<u8>> {
 fn raw(s: &[u8]) -> Vec<u8> {
     let mut open = Vec::new();
     let mut quoted = false;
-    let mut escaped = false;
     for (i, b) in s.iter().enumerate() {
-        if escaped {
-            escaped = false;
-            continue;
-        }
         match b {
-            b'\\' if quoted => escaped = true,
+            // As in ClickHouse, also where that backslash is itself escaped.
+            b'"' if quoted && s[..i].ends_with(b"\\") => {}
             b'"' => quoted = !quoted,
             _ if quoted => {}
             _ if open.last() == Some(b) => drop(open.pop()),

@@ -56,7 +56,7 @@ pub(super) fn time_delta(call: &Call<'_>) -> Result<ArrayRef> {
         }
     };
     let largest = unit(1, 0)?;
-    let smallest = unit(2, SECONDS.max(largest))?;
+    let smallest = unit(2, if largest > SECONDS { SPANS.len() - 1 } else { SECONDS })?;
     let x = super::arithmetic::float_vals(call, 0)?;
     let seconds = match call.types[0].base() {
         Type::Interval(unit) => super::interval::nanoseconds(*unit) as f64 / 1e9,

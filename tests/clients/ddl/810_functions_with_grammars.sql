@@ -25,3 +25,10 @@ SELECT groupArray(toStartOfInterval(t, INTERVAL 1 DAY, origin)), groupArray(toSt
 
 WITH ['.', '1', 'e', '$', 'b', '''', ' '] AS signs, arrayStringConcat(arrayMap(i -> signs[intDiv(number, toUInt64(pow(8, i))) % 8], range(4))) AS s
 SELECT DISTINCT s, normalizeQuery(s) FROM numbers(4096) ORDER BY s;
+
+SELECT sum(cityHash64(toString(simpleJSONExtractFloat('{"a":' || toString(number / 100) || '}', 'a')))) FROM numbers(10000);
+SELECT arrayJoin(['1.14', '"-1.14"', '24e-5', '1.14E+3', '5e-324', '1e-323', '0.001e310', '0e400', '1e00002', '1e', '-e', '.5', '5.', '+1', '-inf', 'nan',
+    '0000000000000000000000012', '123456789012345678901234', '0.00000000000000000000123', '0.1234567890123456789012', 'x']) AS s, simpleJSONExtractFloat('{"a":' || s || '}', 'a');
+SELECT arrayJoin(['"C:\\\\","q":"x"}', '"a\\"b",1', '["\\\\"],"x"]}', '"\\\\\\"",']) AS s, simpleJSONExtractRaw('{"p":' || s, 'p');
+SELECT formatReadableTimeDelta(1.5001, 'milliseconds'), formatReadableTimeDelta(1.5000001, 'microseconds', ''), formatReadableTimeDelta(61.5, 'seconds');
+SELECT * FROM format(TSKV, 'x=1\ty=[1]\tz=[1,2.5]\tn=1\nx=2.50\ty=[2.5]\tn=-1\n');
