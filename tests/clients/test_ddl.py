@@ -7,43 +7,18 @@ import re
 import subprocess
 import sys
 import tempfile
-from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor
-from multiprocessing import get_context
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
 from lib import statements
+from lib.fresh import DATABASE, FORMAT, START, of_chdb
 from lib.holds import held_file
 from lib.lives import Life
-from lib.peer import Peer, PeerError
 from lib.server import ROOT, QueryError
 from lib.stored import held
 
-DATABASE = "ddl"
-START = [f"CREATE DATABASE {DATABASE}", f"USE {DATABASE}"]
-FORMAT = "TabSeparatedWithNamesAndTypes"
 LIVES = int(os.environ.get("OLLY_LIVES", 60))
-
-
-def theirs(path, run):
-    """chDB's answers to a script's statements, each as [`statements.difference`] takes them."""
-    peer = Peer(path)
-    # A server takes no `1 + 1` for a query; blocks of a table come in their order to one thread alone.
-    for sql in [*START, "SET implicit_select = 0, max_threads = 1"]:
-        peer.run(sql)
-    answers = []
-    for sql in run:
-        try:
-            answers.append((peer.run(sql, FORMAT), None))
-        except PeerError as error:
-            answers.append((None, str(error)))
-    return answers
-
-
-def of_chdb(path, run):
-    """In a process of its own, because that has one chDB: databases and settings of a script are gone with it."""
-    with ProcessPoolExecutor(1, mp_context=get_context("spawn")) as pool:
-        return pool.submit(theirs, path, run).result()
 
 
 def compared(run, mine, path):

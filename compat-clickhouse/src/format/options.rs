@@ -338,6 +338,7 @@ fn infer(s: &Settings) -> Result<InferOptions> {
         numbers_as_strings: flag("json_read_numbers_as_strings", true)?,
         incomplete_as_strings: flag("json_infer_incomplete_types_as_strings", true)?,
         or_texts: false,
+        numbers_apart: false,
         dynamic_arrays: flag("json_infer_array_of_dynamic_from_array_of_different_types", true)?,
         nullable: match s.get("schema_inference_make_columns_nullable") {
             Some("0") => Nullable::Never,

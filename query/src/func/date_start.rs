@@ -234,7 +234,7 @@ fn start_in(call: &Call<'_>, unit: IntervalUnit, n: &Vals<i64>, zone: Zone, clam
                 let mut start = start_day(days, unit, n);
                 // ClickHouse's table of days begins in 1900, and so do the intervals of the days in it.
                 let is_of_table = unit == Year || unit == Day && *call.types[0].base() == Type::Date32;
-if is_of_table && days >= FIRST_DAY_OF_TABLE {
+                if is_of_table && days >= FIRST_DAY_OF_TABLE {
                     start = start.max(FIRST_DAY_OF_TABLE);
                 }
                 if clamp && *call.result == Type::Date && days < 0 {
