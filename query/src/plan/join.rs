@@ -3,7 +3,7 @@
 use super::lower::{Lower, df};
 use super::nodes::Steps;
 use super::udf::{ExprUdf, df_column, df_expr, local};
-use super::{Alternative, Col, Inequality, Join, Nulls, Plan, column_name};
+use super::{Alternative, Col, Inequality, Join, Nulls, Pick, Plan, column_name};
 use crate::engine::size_limits::Limited;
 use crate::exec::match_join::{MatchJoin, Named};
 use crate::expr::Expr;
@@ -33,8 +33,10 @@ fn is_lookup(side: &Plan) -> bool {
 impl Lower<'_> {
     pub(super) fn join(&self, join: &Parts<'_>) -> Result<LogicalPlan> {
         let (left, right) = (self.plan(join.left)?, self.plan(join.right)?);
-        let right =
-            if is_lookup(join.left) || is_lookup(join.right) { right } else { self.kept(right, Limited::Join)? };
+        // ClickHouse limits the hash tables that it makes: a Join table has its own.
+        let is_hashed = !matches!(join.kind, Join::Cross | Join::Match { pick: Pick::Same, .. });
+        let is_limited = is_hashed && !is_lookup(join.left) && !is_lookup(join.right);
+        let right = if is_limited { self.kept(right, Limited::Join)? } else { right };
         let (left_columns, right_columns) = (join.left.columns(), join.right.columns());
         let mut columns = left_columns.clone();
         columns.extend(right_columns.iter().cloned());

@@ -24,10 +24,13 @@ impl Statement {
                 clauses.push(&i.settings);
                 if let InsertSource::Query(q) = &i.source {
                     clauses.push(q.settings());
-                    // Here each query of a UNION may say what that means by itself. The first clause to say so counts.
+                    // Here each query of a UNION speaks for all that have no such setting. The first clause to have it counts.
                     let written = std::iter::once(i.settings.as_slice()).chain(settings_of_each(q));
-                    let modes = written.rev().flatten().filter(|change| change.is_set_mode());
-                    clauses.extend(modes.map(std::slice::from_ref));
+                    let is_shared = |change: &&SettingChange| {
+                        change.is_set_mode()
+                            || matches!(q, Query::Set(_)) && !matches!(&*change.name, "limit" | "offset")
+                    };
+                    clauses.extend(written.rev().flatten().filter(is_shared).map(std::slice::from_ref));
                 }
                 clauses.extend(i.through.iter().map(|through| through.0.settings()));
             }

@@ -43,3 +43,8 @@ CREATE DICTIONARY d1 (k UInt64, v String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 
 CREATE DICTIONARY d2 (k UInt64, v String) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE 'names' DB 'ddl')) LAYOUT(HASHED()) LIFETIME(0);
 SELECT dictGet(d1, 'v', k) AS v FROM asked SETTINGS max_rows_to_read = 10;
 SELECT dictGet(d2, 'v', k) AS v FROM asked SETTINGS max_rows_to_read = 10, read_overflow_mode = 'break';
+
+-- Nor has a join without keys a hash table.
+SELECT count() FROM numbers(30) AS a, numbers(100) AS b SETTINGS max_rows_in_join = 10;
+SELECT count() FROM numbers(30) AS a, numbers(100) AS b SETTINGS max_rows_in_join = 10, join_overflow_mode = 'break', max_block_size = 5;
+SELECT count() FROM numbers(30) AS a PASTE JOIN (SELECT number AS x FROM numbers(100)) AS b SETTINGS max_rows_in_join = 10;
