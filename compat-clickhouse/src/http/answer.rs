@@ -65,6 +65,8 @@ pub(super) struct Failed {
 }
 
 impl Failed {
+    pub const SETTING: &str = "http_write_exception_in_output_format";
+
     /// None where errors are plain texts: without that setting, or a format to write them in.
     pub fn of(
         service: &Service,
@@ -72,7 +74,7 @@ impl Failed {
         format: Option<&str>,
         header: &[(String, Type)],
     ) -> Option<Failed> {
-        settings.get("http_write_exception_in_output_format").filter(|value| *value == "1")?;
+        settings.get(Self::SETTING).filter(|value| *value == "1")?;
         let (format, options) = (format::output(format?).ok()?, service.format_options(settings).ok()?);
         Some(Failed { format, header: header.to_vec(), options })
     }

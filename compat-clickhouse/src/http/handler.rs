@@ -260,6 +260,10 @@ async fn run(
     let told = || counters.has_progress().then(|| summary(&counters, service.backend.nanos_since(started), 0));
     let execution = telling(execute(service, &session, text), progress, wire, told).await;
     let execution = execution.inspect_err(|_| {
+        // Only for that setting is the statement parsed once more.
+        if settings.get(Failed::SETTING).is_none() && !String::from_utf8_lossy(&sql).contains(Failed::SETTING) {
+            return;
+        }
         let (settings, named) = output_asked(&sql, settings);
         answer.failed = Failed::of(service, &settings, format_of(&settings, named.as_deref()).as_deref(), &[]);
     })?;

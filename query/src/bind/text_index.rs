@@ -123,7 +123,8 @@ impl Binder<'_> {
             let Some(own) = s.sources.get(table).and_then(|source| source.scan.as_ref()).map(schema) else { continue };
             for index in TextIndex::all(&own).filter(matters) {
                 if all_values.as_ref() == Some(&index.expression)
-                    || self.table_expression(table, &index.name, &index.expression, s)?.key() == unmarked(text).key()
+                    || self.table_expression(table, &index.name, &index.expression, s)?.key()
+                        == unmarked(itself(text)).key()
                 {
                     return Ok(Some(index));
                 }
@@ -156,4 +157,14 @@ impl Binder<'_> {
             None => Ok(None),
         }
     }
+}
+
+/// A text without the calls that ClickHouse has taken away when it looks for an index.
+fn itself(text: &Expr) -> &Expr {
+    let inner = match (text.call("materialize").or_else(|| text.call("CAST")), text.call("if")) {
+        (Some(args), _) => args.first(),
+        (_, Some(args)) => super::case::branches(args).and_then(|(taken, _)| args.get(taken)),
+        _ => None,
+    };
+    inner.filter(|inner| inner.ty == text.ty).map_or(text, itself)
 }

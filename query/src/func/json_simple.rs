@@ -156,10 +156,7 @@ fn text(s: &[u8]) -> Option<Vec<u8>> {
     }
     let mut out = Vec::new();
     let mut i = 1;
-    let unit = |at: usize| {
-        let digit = |b: &u8| char::from(*b).to_digit(16).unwrap_or(255);
-        Some(s.get(at..at + 4)?.iter().fold(0, |n, b| n * 16 + digit(b)) & 0xffff)
-    };
+    let unit = |at: usize| Some(olly_types::text::unchecked_hex(s.get(at..at + 4)?) & 0xffff);
     loop {
         let b = *s.get(i)?;
         i += 1;

@@ -6,7 +6,7 @@ use super::{Call, FUNCTION, Family, Function};
 use crate::expr::meter;
 use arrow::array::{ArrayRef, BinaryViewBuilder};
 use arrow::buffer::OffsetBuffer;
-use olly_types::text::{Cursor, read_escape};
+use olly_types::text::{Cursor, read_escape, unchecked_hex};
 use olly_types::{Code, Error, Result, Type, Value};
 use std::sync::Arc;
 
@@ -183,10 +183,8 @@ fn unescaped(text: &[u8], at: usize, stop: impl Fn(&u8) -> bool, out: &mut Vec<u
         c.advance(1);
         if b != b'\\' {
             out.push(b);
-        } else if let Some([b'x', high, low]) = text.get(c.position()..).and_then(<[u8]>::first_chunk) {
-            // ClickHouse takes any two bytes for digits (`C:\xampp`), and one that is none for 255.
-            let digit = |b: &u8| char::from(*b).to_digit(16).unwrap_or(255);
-            out.push((digit(high) * 16 + digit(low)) as u8);
+        } else if let Some([b'x', digits @ ..]) = text.get(c.position()..).and_then(<[u8]>::first_chunk::<3>) {
+            out.push(unchecked_hex(digits) as u8);
             c.advance(3);
         } else if read_escape(&mut c, out).is_err() {
             return text.len();

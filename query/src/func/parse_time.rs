@@ -223,7 +223,7 @@ fn result_of(args: &[Arg], name: &str, on_error: OnError) -> Result<Type> {
     Zone::load(&zone)?;
     let zone = Some(zone.as_str().into());
     let ty = if format.fractional { Type::DateTime64(format.scale()?, zone) } else { Type::DateTime(zone) };
-    Ok(if on_error == OnError::Null || args[0].ty.is_nullable() { Type::nullable(ty) } else { ty })
+    Ok(if on_error == OnError::Null || args.iter().any(|a| a.ty.is_nullable()) { Type::nullable(ty) } else { ty })
 }
 
 fn evaluate(call: &Call<'_>, name: &str, on_error: OnError) -> Result<ArrayRef> {

@@ -431,9 +431,10 @@ fn unescape(inner: &[u8], quote: u8) -> Vec<u8> {
         let Some(&e) = inner.get(i) else { break };
         i += 1;
         match e {
-            b'x' => match (hex(inner.get(i)), hex(inner.get(i + 1))) {
-                (Some(h), Some(l)) => {
-                    out.push(h * 16 + l);
+            b'x' => match inner.get(i..i + 2) {
+                // Half of an escape or of a doubled quote is an error in ClickHouse.
+                Some(two @ [high, low]) if !two.contains(&quote) && (*low != b'\\' || high == low) => {
+                    out.push(olly_types::text::unchecked_hex(two) as u8);
                     i += 2;
                 }
                 _ => out.extend_from_slice(b"\\x"),

@@ -42,7 +42,7 @@ pub use print::{Parts, Printer, print, print_value};
 pub use read::{Cursor, parse_text, parse_value, read_quoted, time_within};
 pub use room::Room;
 pub use shown::Shown;
-pub use string::{quote, read_escape, read_quoted_string, unescape, write_escaped, write_quoted};
+pub use string::{quote, read_escape, read_quoted_string, unchecked_hex, unescape, write_escaped, write_quoted};
 pub use time::{
     Civil, Zone, civil_from_days, days_from_civil, parse_date, parse_datetime_basic, read_datetime_basic, write_date,
     write_datetime, write_datetime64,

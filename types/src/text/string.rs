@@ -84,6 +84,12 @@ pub fn read_escape(c: &mut Cursor<'_>, out: &mut Vec<u8>) -> Result<()> {
     Ok(())
 }
 
+/// The number that ClickHouse makes of the bytes behind `\x` or `\u` without a look at them: one that is no hexadecimal digit counts
+/// as 255 (`C:\xampp`). Callers keep its low bits.
+pub fn unchecked_hex(digits: &[u8]) -> u32 {
+    digits.iter().fold(0, |n, b| n.wrapping_mul(16).wrapping_add(char::from(*b).to_digit(16).unwrap_or(255)))
+}
+
 /// A TabSeparated field's bytes.
 pub fn unescape(field: &[u8], out: &mut Vec<u8>) -> Result<()> {
     let mut c = Cursor::whole(field);
