@@ -84,11 +84,12 @@ impl Binder<'_> {
             return Err(Error::unsupported("USING of an alias of arrayJoin"));
         }
         let key = key?;
-        // ClickHouse finds no partners by a constant, and passes over an alias with a lambda.
-        let mut has_lambda = false;
-        key.visit(&mut |part| has_lambda |= matches!(part.kind, ExprKind::Lambda { .. }));
-        if !s.is_stored && (has_lambda || key.columns().is_empty()) {
-            return Err(Error::unsupported("USING of an alias of a constant or with a lambda"));
+        // ClickHouse finds no partners by a literal, but for the row of `system.one`, and passes over an alias with a lambda.
+        let is_one = matches!(s.sources.as_slice(), [left, _] if left.own_name() == Some("one"));
+        let mut is_lost = matches!(e.kind, ast::ExprKind::Literal(_)) && !is_one;
+        key.visit(&mut |part| is_lost |= matches!(part.kind, ExprKind::Lambda { .. }));
+        if is_lost && !s.is_stored {
+            return Err(Error::unsupported("USING of an alias of a literal or with a lambda"));
         }
         Ok(Some(key))
     }

@@ -27,3 +27,13 @@ CREATE TABLE sums (k UInt8, v UInt8) ENGINE = SummingMergeTree ORDER BY k SETTIN
 INSERT INTO sums VALUES (1, 1);
 UPDATE sums SET v = 2 WHERE k = 1;
 SELECT * FROM sums;
+
+-- ours: COLUMNS of the alias k
+SELECT id AS k, COLUMNS(k) FROM a;
+SET analyzer_compatibility_join_using_top_level_identifier = 1;
+SELECT 1 + 1 AS id, b.k FROM a JOIN b USING id;
+SELECT 2 AS id, b.k FROM system.one AS t JOIN b USING id;
+-- ours: USING of an alias of a literal
+SELECT 2 AS id, b.k FROM a JOIN b USING id;
+-- ours: or with a lambda
+SELECT arrayMap(x -> x + id, [1])[1] AS id, b.k FROM a JOIN b USING id;
