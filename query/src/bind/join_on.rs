@@ -4,7 +4,7 @@ use super::case::truth;
 use super::join_range::inequality;
 use super::select::join_arrays;
 use super::{Binder, Clause, Scope};
-use crate::expr::{Expr, ExprKind};
+use crate::expr::Expr;
 use crate::plan::cut::{Count, Cut};
 use crate::plan::{Inequality, Join, Pick, Plan};
 use crate::sql::ast;
@@ -75,6 +75,11 @@ impl Binder<'_> {
         }
         let list = s.list;
         let Some(e) = list.iter().find_map(|e| with_alias(e, &name.value)) else { return Ok(None) };
+        // ClickHouse finds no partners by a literal, but for the row of `system.one`, and passes over an alias with a lambda.
+        let is_one = matches!(s.sources.as_slice(), [left, _] if left.name.as_ref().is_some_and(|(d, t)| (&**d, &**t) == ("system", "one")));
+        if !s.is_stored && (matches!(e.kind, ast::ExprKind::Literal(_)) && !is_one || has_lambda(e)) {
+            return Err(Error::unsupported("USING of an alias of a literal or with a lambda"));
+        }
         let (right, aliases) = (s.sources.pop(), std::mem::take(&mut s.aliases));
         let forbid = s.forbid.replace(Clause::JoinOn);
         let key = self.expr(e, s);
@@ -83,15 +88,7 @@ impl Binder<'_> {
         if !s.pending.is_empty() {
             return Err(Error::unsupported("USING of an alias of arrayJoin"));
         }
-        let key = key?;
-        // ClickHouse finds no partners by a literal, but for the row of `system.one`, and passes over an alias with a lambda.
-        let is_one = matches!(s.sources.as_slice(), [left, _] if left.own_name() == Some("one"));
-        let mut is_lost = matches!(e.kind, ast::ExprKind::Literal(_)) && !is_one;
-        key.visit(&mut |part| is_lost |= matches!(part.kind, ExprKind::Lambda { .. }));
-        if is_lost && !s.is_stored {
-            return Err(Error::unsupported("USING of an alias of a literal or with a lambda"));
-        }
-        Ok(Some(key))
+        key.map(Some)
     }
 
     /// AND or OR of one or more.
@@ -144,6 +141,12 @@ fn with_alias<'e>(e: &'e ast::Expr, name: &str) -> Option<&'e ast::Expr> {
     if !matches!(e.kind, ast::ExprKind::Lambda(_)) {
         for_each_child(e, &mut |child| found = found.or_else(|| with_alias(child, name)));
     }
+    found
+}
+
+fn has_lambda(e: &ast::Expr) -> bool {
+    let mut found = matches!(e.kind, ast::ExprKind::Lambda(_));
+    for_each_child(e, &mut |child| found = found || has_lambda(child));
     found
 }
 

@@ -135,12 +135,9 @@ impl<'a> Binder<'a> {
         let mut found = Vec::with_capacity(list.len());
         for e in list {
             let name = crate::sql::column_name(e);
-            // ClickHouse takes the alias, if that is another name of a column. In stored texts the name means the column.
-            if !s.is_stored && !s.columns_first && s.aliases.contains_key(&name) && !s.is_open(&name) {
-                return Err(match s.aliases.get(&name).map(|e| &e.kind) {
-                    Some(ast::ExprKind::Identifier(_)) => Error::unsupported(format!("COLUMNS of the alias {name}")),
-                    _ => Error::new(Code::UnknownIdentifier, format!("{name} in COLUMNS is an alias, and no column")),
-                });
+            if !s.is_stored && means_alias(&name, s)? {
+                found.push(None);
+                continue;
             }
             let meant = match &e.kind {
                 ast::ExprKind::Identifier(parts) if parts.len() > 1 => {
@@ -170,7 +167,7 @@ impl<'a> Binder<'a> {
                 out.extend(declared.next());
                 continue;
             }
-            // A part of a column, a virtual one, the items of ARRAY JOIN, or a table's own key of USING.
+            // A part of a column, a virtual one, the items of ARRAY JOIN, a table's own key of USING, or an alias.
             let expr = s.unreplaced(|s| self.expr(e, s))?;
             let name = self.unreplaced_name(e, s);
             out.push((name.clone(), Item { name, expr }));
@@ -493,4 +490,22 @@ pub(crate) fn regex(pattern: &[u8]) -> Result<regex::bytes::Regex> {
         .size_limit(1 << 20)
         .build()
         .map_err(|e| bad(&e))
+}
+
+/// Whether a name in the list of COLUMNS is an alias that a column or its items have for themselves (`k AS k`). Beside `t.k AS k` it is the column.
+///
+/// # Errors
+/// For any other alias of the query: ClickHouse takes it where it is a column, under that one's name (48), and else refuses it (47).
+fn means_alias(name: &str, s: &Scope<'_>) -> Result<bool> {
+    let alias = s.aliases.get(name).filter(|_| !s.columns_first && !s.is_open(name));
+    match alias.map(|e| &e.kind) {
+        None => Ok(s.items.iter().any(|item| item.alias.as_deref() == Some(name))),
+        Some(ast::ExprKind::Identifier(parts))
+            if s.sources.len() == 1 && parts.last().is_some_and(|own| own.value == name) =>
+        {
+            Ok(parts.len() == 1)
+        }
+        Some(ast::ExprKind::Identifier(_)) => Err(Error::unsupported(format!("COLUMNS of the alias {name}"))),
+        Some(_) => Err(Error::new(Code::UnknownIdentifier, format!("{name} in COLUMNS is an alias, and no column"))),
+    }
 }

@@ -1,6 +1,6 @@
 //! Limits of how many rows and bytes a step of a query may have: their settings, and what happens beyond them.
 //!
-//! Invariant: the names of these settings stand here alone. The steps count for themselves, each as ClickHouse does there.
+//! Invariant: their values are read here alone. The steps count for themselves, each as ClickHouse does there.
 
 use super::Settings;
 use olly_types::{Code, Error, Result};

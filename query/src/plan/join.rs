@@ -33,7 +33,7 @@ fn is_lookup(side: &Plan) -> bool {
 impl Lower<'_> {
     pub(super) fn join(&self, join: &Parts<'_>) -> Result<LogicalPlan> {
         let (left, right) = (self.plan(join.left)?, self.plan(join.right)?);
-        // ClickHouse limits the hash tables that it makes: a Join table has its own.
+        // ClickHouse limits the hash tables that it makes: none without keys, and none for a Join table.
         let is_hashed = !matches!(join.kind, Join::Cross | Join::Match { pick: Pick::Same, .. });
         let is_limited = is_hashed && !is_lookup(join.left) && !is_lookup(join.right);
         let right = if is_limited { self.kept(right, Limited::Join)? } else { right };

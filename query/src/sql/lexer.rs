@@ -432,7 +432,7 @@ fn unescape(inner: &[u8], quote: u8) -> Vec<u8> {
         i += 1;
         match e {
             b'x' => match inner.get(i..i + 2) {
-                // Half of an escape or of a doubled quote is an error in ClickHouse.
+                // Where they are half of an escape or of a doubled quote, or missing, it stays as written; ClickHouse refuses that.
                 Some(two @ [high, low]) if !two.contains(&quote) && (*low != b'\\' || high == low) => {
                     out.push(olly_types::text::unchecked_hex(two) as u8);
                     i += 2;

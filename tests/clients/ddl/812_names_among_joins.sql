@@ -22,6 +22,10 @@ SELECT a.id, p.id FROM a ANY LEFT JOIN p ON a.id = p.id WHERE a.k < p.n ORDER BY
 
 SELECT id + 1 AS k, COLUMNS(k) FROM a;
 SELECT sum(COLUMNS(k)) AS k FROM a;
+SELECT k AS k, COLUMNS(k) FROM a;
+SELECT a.k AS k, COLUMNS(k), tuple(COLUMNS(id, k)) AS s FROM a;
+SELECT k AS k, sum(COLUMNS(k)) AS s FROM a GROUP BY k ORDER BY k;
+SELECT COLUMNS(id, arr) FROM (SELECT id, [k, 1] AS arr FROM a) ARRAY JOIN arr AS arr;
 
 CREATE TABLE sums (k UInt8, v UInt8) ENGINE = SummingMergeTree ORDER BY k SETTINGS enable_block_number_column = 1, enable_block_offset_column = 1;
 INSERT INTO sums VALUES (1, 1);
@@ -31,6 +35,9 @@ SELECT * FROM sums;
 -- ours: COLUMNS of the alias k
 SELECT id AS k, COLUMNS(k) FROM a;
 SET analyzer_compatibility_join_using_top_level_identifier = 1;
+CREATE TABLE made (q UInt8, e UInt8 ALIAS arraySum(x -> x, [q])) ENGINE = Memory;
+INSERT INTO made VALUES (2);
+SELECT e AS id, b.k FROM made JOIN b USING id;
 SELECT 1 + 1 AS id, b.k FROM a JOIN b USING id;
 SELECT 2 AS id, b.k FROM system.one AS t JOIN b USING id;
 -- ours: USING of an alias of a literal
