@@ -235,9 +235,13 @@ fn compact(call: &Call<'_>) -> Result<ArrayRef> {
 
 fn slice(call: &Call<'_>) -> Result<ArrayRef> {
     let list = list_of(call, 0)?;
-    // NULL is as if the argument were not there.
+    // NULL is as if the argument were not there. So is one with a type, where it is a constant and others are not.
+    let has_columns = call.args.iter().any(|arg| !matches!(arg, super::Column::Const(_)));
     let given = |i: usize| -> Result<_> {
-        if i >= call.args.len() || *call.types[i].base() == Type::Nothing || call.constant(i)? == Some(Value::Null) {
+        if i >= call.args.len()
+            || *call.types[i].base() == Type::Nothing
+            || has_columns && call.constant(i)? == Some(Value::Null)
+        {
             return Ok(None);
         }
         Ok(Some((vals::<i64>(call, i)?, call.array(i)?)))
