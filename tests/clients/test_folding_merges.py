@@ -167,8 +167,11 @@ def test_sums_stay_right_beside_inserts_and_through_kills(own):
         start_merges(server, "sums")
 
     def write():
+        """Each INSERT makes parts here, and a folding gives way to sixteen more: on a busy machine each would."""
+        parts = "SELECT count() FROM system.parts WHERE table = 'sums' AND active"
         with contextlib.suppress(OSError, http.client.HTTPException, QueryError):
             while True:
+                until(lambda: int(server.query(parts)) <= 12, limit=120, what="merges")
                 insert()
 
     def folded_anew():
