@@ -241,7 +241,7 @@ impl Binder<'_> {
                 false => each.all(|known| known == Some(false)).then_some(false),
             },
             ("if", [condition, yes, no]) => self.holds(if self.holds(condition, columns)? { yes } else { no }, columns),
-            ("equals" | "notEquals" | "less" | "greater" | "lessOrEquals" | "greaterOrEquals", sides) => {
+            (name, sides) if super::compare::NAMES.contains(&name) => {
                 let is_null = |e: &Expr| matches!(e.unwidened().kind, ExprKind::Column(id) if own(&id) && e.unwidened().ty.is_nullable());
                 sides.iter().any(is_null).then_some(false)
             }

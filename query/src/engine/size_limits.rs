@@ -72,7 +72,10 @@ impl Limited {
     /// The limit that the settings have, if any.
     pub fn by(self, settings: &Settings) -> Result<Option<SizeLimit>> {
         let (rows, bytes) = (settings.u64_or(self.names().rows, 0)?, settings.u64_or(self.names().bytes, 0)?);
-        Ok((rows > 0 || bytes > 0).then(|| SizeLimit { of: self, rows, bytes, overflow: self.overflow(settings) }))
+        if rows == 0 && bytes == 0 {
+            return Ok(None);
+        }
+        Ok(Some(SizeLimit { of: self, rows, bytes, overflow: self.overflow(settings), block: settings.block_rows()? }))
     }
 }
 
@@ -95,6 +98,8 @@ pub struct SizeLimit {
     pub rows: u64,
     pub bytes: u64,
     pub overflow: Overflow,
+    /// Rows of a block. ClickHouse looks at a limit between blocks, so that the rest of one may pass.
+    pub block: u64,
 }
 
 impl SizeLimit {

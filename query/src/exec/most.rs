@@ -6,31 +6,19 @@
 use super::QueryEnv;
 use super::node::only;
 use super::rows::RowOperator;
-use crate::engine::Settings;
-use crate::engine::size_limits::{Limited, Overflow, SizeLimit};
+use crate::engine::size_limits::{Overflow, SizeLimit};
 use crate::plan::udf::to_df;
 use arrow::array::RecordBatch;
 use datafusion::common::Result as DfResult;
 use datafusion::physical_plan::SendableRecordBatchStream;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use futures::StreamExt;
-use olly_types::Result;
 use olly_types::batch::value_bytes;
 use std::sync::Arc;
 
+/// The operator.
 #[derive(Debug)]
-pub struct Most {
-    limit: SizeLimit,
-    /// Rows of a block: under `break` none comes behind that with the row that is too many.
-    block: u64,
-}
-
-impl Most {
-    /// The limit that the settings have for an operator, if any.
-    pub fn of(keeper: Limited, settings: &Settings) -> Result<Option<Most>> {
-        keeper.by(settings)?.map(|limit| Ok(Most { limit, block: settings.block_rows()? })).transpose()
-    }
-}
+pub struct Most(pub SizeLimit);
 
 impl RowOperator for Most {
     fn name(&self) -> &'static str {
@@ -43,26 +31,21 @@ impl RowOperator for Most {
         _: &Arc<QueryEnv>,
     ) -> DfResult<SendableRecordBatchStream> {
         let input = only(inputs, "MostExec")?;
-        let schema = input.schema();
+        let (schema, limit) = (input.schema(), self.0);
         let counted = input.scan((0, 0, false), move |(rows, bytes, ended), batch: DfResult<RecordBatch>| {
             if *ended {
                 return futures::future::ready(None);
             }
             let counted = batch.and_then(|mut batch| {
-                if self.limit.overflow == Overflow::Break && self.limit.rows > 0 {
+                if limit.overflow == Overflow::Break && limit.rows > 0 {
                     // Whole blocks, until they are too many.
-                    let left = self
-                        .limit
-                        .rows
-                        .saturating_add(1)
-                        .saturating_sub(*rows)
-                        .div_ceil(self.block)
-                        .saturating_mul(self.block);
+                    let blocks = limit.rows.saturating_add(1).saturating_sub(*rows).div_ceil(limit.block);
+                    let left = blocks.saturating_mul(limit.block);
                     batch = batch.slice(0, batch.num_rows().min(left as usize));
                 }
                 *rows += batch.num_rows() as u64;
                 *bytes += batch.columns().iter().map(value_bytes).sum::<u64>();
-                *ended = !self.limit.admits(*rows, *bytes).map_err(to_df)?;
+                *ended = !limit.admits(*rows, *bytes).map_err(to_df)?;
                 Ok(batch)
             });
             futures::future::ready(Some(counted))

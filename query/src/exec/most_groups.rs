@@ -7,33 +7,15 @@ use super::limit_by::Groups;
 use super::node::only;
 use super::rows::RowOperator;
 use crate::agg::first_groups::Gate;
-use crate::engine::Settings;
-use crate::engine::size_limits::{Limited, Overflow};
+use crate::engine::size_limits::{Overflow, SizeLimit};
 use crate::plan::udf::to_df;
 use arrow::array::{BooleanArray, RecordBatch};
 use datafusion::common::Result as DfResult;
 use datafusion::physical_plan::SendableRecordBatchStream;
 use datafusion::physical_plan::stream::RecordBatchStreamAdapter;
 use futures::StreamExt;
-use olly_types::{Code, Error, Result};
+use olly_types::{Code, Error};
 use std::sync::Arc;
-
-/// The limit of a query's groups.
-#[derive(Clone, Copy, Debug)]
-pub struct MostGroups {
-    pub most: u64,
-    pub overflow: Overflow,
-    /// Rows of a block.
-    pub block: u64,
-}
-
-impl MostGroups {
-    /// None where the settings have no limit.
-    pub fn of(settings: &Settings) -> Result<Option<MostGroups>> {
-        let Some(limit) = Limited::Groups.by(settings)? else { return Ok(None) };
-        Ok(Some(MostGroups { most: limit.rows, overflow: limit.overflow, block: settings.block_rows()? }))
-    }
-}
 
 /// The error for more groups than `most`.
 pub fn too_many_groups(groups: usize, most: u64) -> Error {
@@ -42,7 +24,7 @@ pub fn too_many_groups(groups: usize, most: u64) -> Error {
 
 /// How far the rows of one run are.
 struct Counted {
-    limit: MostGroups,
+    limit: SizeLimit,
     groups: Groups,
     gate: Gate,
 }
@@ -54,8 +36,8 @@ impl Counted {
             true => self.groups.known(batch)?,
             false => self.groups.of(batch)?.into_iter().map(Some).collect(),
         };
-        if self.limit.overflow == Overflow::Throw && self.groups.count() as u64 > self.limit.most {
-            return Err(to_df(too_many_groups(self.groups.count(), self.limit.most)));
+        if self.limit.overflow == Overflow::Throw && self.groups.count() as u64 > self.limit.rows {
+            return Err(to_df(too_many_groups(self.groups.count(), self.limit.rows)));
         }
         let ends = self.limit.overflow == Overflow::Break;
         let mut takes = |group| !(ends && self.gate.is_shut()) && self.gate.takes(group);
@@ -67,7 +49,7 @@ impl Counted {
 /// The operator.
 #[derive(Debug)]
 pub struct CountGroups {
-    pub limit: MostGroups,
+    pub limit: SizeLimit,
     /// The columns of the keys. As in ClickHouse, groups that a condition on these leaves out do not count.
     pub keys: Vec<String>,
 }
@@ -91,7 +73,7 @@ impl RowOperator for CountGroups {
         let input = only(inputs, "MostGroupsExec")?;
         let schema = input.schema();
         let groups = Groups::new(Keys::new(&schema, keys.first().cloned().unwrap_or_default())?, env);
-        let counted = Counted { limit: self.limit, groups, gate: Gate::new(self.limit.most, self.limit.block) };
+        let counted = Counted { limit: self.limit, groups, gate: Gate::new(self.limit.rows, self.limit.block) };
         let passed = futures::stream::unfold((input, counted), |(mut input, mut counted)| async move {
             if counted.gate.is_shut() && counted.limit.overflow == Overflow::Break {
                 return None;

@@ -159,6 +159,7 @@ fn difference(call: &Call<'_>, whole: bool) -> Result<ArrayRef> {
             out.push(steps);
             continue;
         }
+        let seconds = (from.0, to.0);
         let (from, to) = (nanos(from, a.per_second()), nanos(to, b.per_second()));
         let forward = if wraps { from as i64 <= to as i64 } else { from <= to };
         if time::unit_digits(unit) > 0 || whole && unit == Second && forward == (from <= to) {
@@ -199,14 +200,10 @@ fn difference(call: &Call<'_>, whole: bool) -> Result<ArrayRef> {
         // One border less counts where the clock of the earlier time shows more within the unit.
         let fraction = |ticks: i64, per: i128| ticks * (1_000_000_000 / per) as i64;
         // Of a date that is the clock of its first moment, which is no midnight where clocks skip it.
-        let clock = |instants: &Instants, local: i64, offsets: &mut Offsets| {
-            if !instants.is_days() {
-                return local;
-            }
-            let first = instants.utc(row, offsets).0;
-            local + offsets.local(first).rem_euclid(86_400)
+        let clock = |instants: &Instants, local: i64, first: i64, offsets: &mut Offsets| {
+            if instants.is_days() { local + offsets.local(first).rem_euclid(86_400) } else { local }
         };
-        let (la, lb) = (clock(&a, la, &mut za), clock(&b, lb, &mut zb));
+        let (la, lb) = (clock(&a, la, seconds.0, &mut za), clock(&b, lb, seconds.1, &mut zb));
         let (ra, rb) = (rest(unit, la, fraction(ta, a.per_second())), rest(unit, lb, fraction(tb, b.per_second())));
         let weekday = |day: i64| (day + 3).rem_euclid(7);
         let more = match weekday(da).cmp(&weekday(db)) {

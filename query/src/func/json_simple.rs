@@ -7,6 +7,7 @@ use super::{Arg, Call, FUNCTION, Family, Function};
 use olly_types::text::Cursor;
 use olly_types::text::read_float;
 use olly_types::{Code, Error, Result, Type};
+use std::io::Write;
 
 const BASE: Function = Function { family: Family::Json, arity: (2, 2), ..FUNCTION };
 
@@ -98,14 +99,13 @@ fn magnitude(s: &[u8]) -> Option<u64> {
     digits(s).0.iter().try_fold(0u64, |n, d| n.checked_mul(10)?.checked_add(u64::from(d - b'0')))
 }
 fn signed(s: &[u8]) -> i64 {
-    match unquoted(s).strip_prefix(b"-") {
-        Some(digits) => magnitude(digits).and_then(|n| 0i64.checked_sub_unsigned(n)).unwrap_or(0),
-        None => i64::try_from(unsigned(s)).unwrap_or(0),
-    }
+    let (is_negative, digits) = sign(unquoted(s));
+    let fitting = if is_negative { i64::checked_sub_unsigned } else { i64::checked_add_unsigned };
+    magnitude(digits).and_then(|n| fitting(0, n)).unwrap_or(0)
 }
 fn unsigned(s: &[u8]) -> u64 {
-    let s = unquoted(s);
-    magnitude(s.strip_prefix(b"+").unwrap_or(s)).unwrap_or(0)
+    let (is_negative, digits) = sign(unquoted(s));
+    magnitude(digits).filter(|_| !is_negative).unwrap_or(0)
 }
 /// As ClickHouse's fast reader has it, which rounds the whole part, the fraction and the power each by itself: 1.14 is 1.1400000000000001.
 fn float(s: &[u8]) -> f64 {
@@ -145,8 +145,13 @@ fn shifted(n: u64, power: i64) -> f64 {
     match power {
         0 => n as f64,
         // Both are floats as they are, so that one rounding is all.
+        1..=19 if n < 1 << 53 => n as f64 * 10u64.pow(power as u32) as f64,
         -19..0 if n < 1 << 53 => n as f64 / 10u64.pow(power.unsigned_abs() as u32) as f64,
-        _ => format!("{n}e{power}").parse().unwrap_or(0.0),
+        _ => {
+            let mut text = std::io::Cursor::new([0; "18446744073709551615e-9223372036854775808".len()]);
+            let written = write!(text, "{n}e{power}").map_or(0, |()| text.position() as usize);
+            str::from_utf8(&text.get_ref()[..written]).ok().and_then(|text| text.parse().ok()).unwrap_or(0.0)
+        }
     }
 }
 /// The content of a quoted text; nothing where it does not end. Wrong escapes are read as ClickHouse reads them.

@@ -14,12 +14,12 @@ use super::udaf::AggUdf;
 use super::udf::{df_column, df_expr, df_predicate};
 use super::{AggCall, Col, GroupingSets, Plan, SortKey, column_name};
 use crate::agg::Summation;
-use crate::engine::size_limits::{Limited, Overflow};
+use crate::engine::size_limits::{Limited, Overflow, SizeLimit};
 use crate::exec::QueryEnv;
 use crate::exec::array_join::ArrayJoin;
 use crate::exec::limits::Limit;
 use crate::exec::made::MadeTable;
-use crate::exec::most_groups::{CountGroups, MostGroups};
+use crate::exec::most_groups::CountGroups;
 use crate::exec::source::{NumbersTable, ScanTable};
 use crate::exec::unread::note_first_rows;
 use crate::expr::{Expr, ExprKind};
@@ -363,7 +363,7 @@ impl<'a> Lower<'a> {
         aggs: &[(Col, AggCall)],
         sets: Option<&GroupingSets>,
         states: &[Col],
-        most: Option<MostGroups>,
+        most: Option<SizeLimit>,
     ) -> Result<LogicalPlan> {
         if let (Plan::Scan(scan), [], [(column, call)], None, []) = (input, keys, aggs, sets, states)
             && call.args.is_empty()
@@ -403,8 +403,8 @@ impl<'a> Lower<'a> {
         let mut calls: Vec<DfExpr> = Vec::new();
         let mut counted = None;
         let (max_groups, first) = match most.filter(|_| ahead.is_none()) {
-            Some(MostGroups { most, overflow: Overflow::Any, block }) => (0, Some([most, block].map(Value::UInt))),
-            Some(MostGroups { most, .. }) => (most, None),
+            Some(limit) if limit.overflow == Overflow::Any => (0, Some([limit.rows, limit.block].map(Value::UInt))),
+            Some(limit) => (limit.rows, None),
             None => (0, None),
         };
         if first.is_some() || max_groups > 0 || sets.is_some_and(|s| s.of_rows) {

@@ -96,8 +96,8 @@ impl Lower<'_> {
 
     /// The same rows, as many as the settings let an operator above keep.
     pub(super) fn kept(&self, plan: LogicalPlan, keeper: Limited) -> Result<LogicalPlan> {
-        let Some(most) = Most::of(keeper, &self.env.settings)? else { return Ok(plan) };
-        through(most, plan, Vec::new())
+        let Some(limit) = keeper.by(&self.env.settings)? else { return Ok(plan) };
+        through(Most(limit), plan, Vec::new())
     }
 
     /// Rows with the values of `exprs`. Where these depend on the rows before, conditions stay above them.

@@ -20,10 +20,10 @@ pub mod udf;
 
 use crate::agg::combinator::Resolved;
 use crate::engine::Settings;
+use crate::engine::size_limits::SizeLimit;
 use crate::exec::extremes::Seen;
 use crate::exec::fill_row::FillColumn;
 use crate::exec::fold::Stay;
-use crate::exec::most_groups::MostGroups;
 use crate::exec::set_operation::SetOperation;
 use crate::exec::system_rows::Unmade;
 use crate::exec::totals::{Sums, Totals};
@@ -350,7 +350,7 @@ pub enum Plan {
         /// The state of each aggregate as text, where they are merged further up.
         states: Vec<Col>,
         /// `max_rows_to_group_by` of a GROUP BY that a query has written.
-        most: Option<MostGroups>,
+        most: Option<SizeLimit>,
     },
     /// WITH TOTALS: passes groups on, whose states it merges.
     Totals {

@@ -10,7 +10,6 @@ use crate::bind::marks::unmarked;
 use crate::bind::window::WindowCall;
 use crate::bind::{Target, coerce};
 use crate::engine::size_limits::{Limited, Overflow};
-use crate::exec::most_groups::MostGroups;
 use crate::exec::totals::{OverTotals, Sums, Totals};
 use crate::expr::Expr;
 use crate::plan::{AggCall, Col, ColId, Join, Lengths, Pick, Plan};
@@ -197,7 +196,7 @@ impl Binder<'_> {
         let GroupBy { mut keys, sets: all_sets, .. } = group;
         let of_rows = keys.iter_mut().map(|(_, key)| key).chain(aggs.iter_mut().flat_map(|(_, call)| &mut call.args));
         plan = self.share_random(plan, of_rows.collect(), Vec::new(), &[]);
-        let most = MostGroups::of(&self.settings())?.filter(|_| !keys.is_empty());
+        let most = Limited::Groups.by(&self.settings())?.filter(|_| !keys.is_empty());
         if most.is_some() && all_sets.as_ref().is_some_and(|sets| !sets.of_rows) {
             return Err(Error::unsupported("setting max_rows_to_group_by with GROUPING SETS"));
         }
