@@ -114,6 +114,19 @@ pub(super) fn over_dictionary<'a>(args: impl IntoIterator<Item = &'a Expr>) -> b
     any && full <= 1
 }
 
+/// What was made of other calls for one with these arguments, in the type that [`result_type`] gives any call of them: Nullable where one
+/// of them is, and LowCardinality where it runs over a dictionary.
+pub fn as_call_of(made: Expr, args: &[Expr], context: &EvalContext) -> Result<Expr> {
+    let mut ty = made.ty.without_low_cardinality().clone();
+    if args.iter().any(|a| a.ty.is_nullable()) && ty.can_be_nullable() {
+        ty = Type::nullable(ty);
+    }
+    if over_dictionary(args) && ty.can_be_low_cardinality() {
+        ty = Type::low_cardinality(ty);
+    }
+    coerce(made, &ty, context)
+}
+
 /// A typed call, folded where all arguments are constants.
 pub fn call(function: &'static Function, mut args: Vec<Expr>, context: &EvalContext) -> Result<Expr> {
     let named = super::kept_names::taken_off(function, &mut args);
@@ -164,7 +177,7 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
             return Ok(Expr::literal(Value::Null, Type::nullable(Type::Bool)));
         }
         "fromUnixTimestamp" | "fromUnixTimestampInJodaSyntax" if args.len() > 1 => {
-            let dictionary = over_dictionary(&args);
+            let written = args.clone();
             let (seconds, ty) = (args[0].clone(), args[0].ty.base().clone());
             args[0] = match ty {
                 Type::Int64 | Type::UInt64 => {
@@ -185,9 +198,7 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
             };
             let joda = function.name == "fromUnixTimestampInJodaSyntax";
             let text = call_named(if joda { "formatDateTimeInJodaSyntax" } else { "formatDateTime" }, args, context)?;
-            let ty = Type::low_cardinality(text.ty.without_low_cardinality().clone());
-            let known = dictionary && *text.ty.base() != Type::Nothing;
-            return if known { coerce(text, &ty, context) } else { Ok(text) };
+            return as_call_of(text, &written, context);
         }
         name if !args.is_empty() && crate::func::parse_time::usual(name).is_some() => {
             let text = |s: &str| Expr::literal(Value::bytes(s), Type::String);
@@ -209,19 +220,14 @@ fn call_unnamed(function: &'static Function, mut args: Vec<Expr>, context: &Eval
             let digits = Expr::literal(Value::UInt(3), Type::UInt8);
             let zone = args.get(2).filter(|zone| matches!(zone.as_literal(), Some(Value::Bytes(_)))).cloned();
             let given = [args[0].clone(), digits].into_iter().chain(zone).collect();
-            let dictionary = over_dictionary(&args);
+            let written = args.clone();
             args[0] = call_named("parseDateTime64BestEffort", given, context)?;
             // The text was not read in a zone that is a column, so its day is not asked there either.
             if function.name == "toDayOfWeek" && args.get(2).is_some_and(|zone| zone.as_literal().is_none()) {
                 args.truncate(2);
             }
-            let number = call(function, args, context)?;
             // The time in between cannot be LowCardinality.
-            if !dictionary || !number.ty.can_be_low_cardinality() {
-                return Ok(number);
-            }
-            let ty = Type::low_cardinality(number.ty.clone());
-            return coerce(number, &ty, context);
+            return as_call_of(call(function, args, context)?, &written, context);
         }
         "acosh" | "asinh" | "atanh" | "atan2" | "hypot" | "max2" | "min2" | "pow" | "sigmoid" => {
             // They compute with floats, those of one argument also of wide integers.
@@ -366,7 +372,7 @@ fn whole_number(e: &Expr) -> bool {
 fn time_of_number(function: &str, mut args: Vec<Expr>, context: &EvalContext) -> Result<Expr> {
     let call = |name: &str, args: Vec<Expr>| call_named(name, args, context);
     let Some(number) = args.first().cloned() else { return call(function, args) };
-    let dictionary = matches!(number.ty, Type::LowCardinality(_));
+    let written = args.clone();
     if function == "toDateTime64" && args.len() == 1 {
         args.push(Expr::literal(Value::UInt(3), Type::UInt8));
     }
@@ -378,9 +384,7 @@ fn time_of_number(function: &str, mut args: Vec<Expr>, context: &EvalContext) ->
         call("lessOrEquals", vec![number, end(last)])?,
     ];
     let null = Expr::literal(Value::Null, Type::nullable(Type::Nothing));
-    let time = call("if", vec![call("and", inside)?, time, null])?;
-    let ty = time.ty.clone();
-    if dictionary && ty.can_be_low_cardinality() { coerce(time, &Type::low_cardinality(ty), context) } else { Ok(time) }
+    as_call_of(call("if", vec![call("and", inside)?, time, null])?, &written, context)
 }
 
 /// Functions that take addresses for numbers.

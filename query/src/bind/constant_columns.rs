@@ -31,6 +31,12 @@ pub(super) fn of(plan: &Plan) -> HashMap<ColId, Expr> {
     }
 }
 
+/// Whether it has a call such as `materialize`, which gives a full column of a constant.
+fn is_materialized(e: &Expr) -> bool {
+    matches!(&e.kind, ExprKind::Call { function, args } if (function.never_constant)(args))
+        || e.children().iter().any(is_materialized)
+}
+
 impl Scope<'_> {
     /// Whether it is a literal, or such a column.
     pub(super) fn is_constant(&self, e: &Expr) -> bool {
@@ -49,6 +55,7 @@ impl Scope<'_> {
                 && read.iter().all(|c| self.constants.contains_key(c))
                 && e.deterministic()
                 && !e.reads_parameters(0)
+                && (self.is_stored || !is_materialized(e))
         };
         let literal = |e: &Expr| -> Result<Expr> {
             let whole = e.rewrite(&mut |x| match x.kind {

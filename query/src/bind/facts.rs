@@ -1,5 +1,6 @@
 //! Calls that are answered while they are bound, from the query's settings and from what another server sent with its query.
 
+use super::literal::{beside, by_value};
 use super::{Binder, Scope};
 use crate::expr::Expr;
 use crate::func::{Function, format_row};
@@ -41,13 +42,16 @@ impl Binder<'_> {
             }
             (_, Some(argument)) => {
                 let argument = self.expr(argument, s)?;
+                if name == "getsetting" && is_untyped_null(&argument) {
+                    return Ok(argument);
+                }
                 let Some(Value::Bytes(key)) = argument.as_literal() else {
                     let text = format!("The argument of function {} should be a constant string with a name", f.name);
                     return Err(Error::new(Code::IllegalTypeOfArgument, text));
                 };
                 let key = String::from_utf8_lossy(key);
                 if name == "getsetting" {
-                    return self.setting(&key);
+                    return Ok(beside(self.setting(&key)?, &argument));
                 }
                 let found = self.scalar(&key)?;
                 found.ok_or_else(|| Error::new(Code::BadArguments, format!("Scalar `{key}` doesn't exist")))
@@ -81,19 +85,22 @@ impl Binder<'_> {
             }
         };
         match (name, args.as_slice()) {
-            ("getsettingordefault", [key, otherwise]) => match self.setting(&text(key)?) {
-                Ok(value) => Ok(super::literal::beside(value, otherwise)),
-                Err(e) if e.code == Code::UnknownSetting => {
-                    Ok(super::literal::beside(super::literal::by_value(otherwise)?, otherwise))
-                }
-                Err(e) => Err(e),
-            },
+            ("getsettingordefault", [_, _]) | ("hascolumnintable", [_, _, _]) if args.iter().any(is_untyped_null) => {
+                Ok(super::constant_null::null())
+            }
+            ("getsettingordefault", [key, otherwise]) => {
+                let value = match self.setting(&text(key)?) {
+                    Err(e) if e.code == Code::UnknownSetting => by_value(otherwise)?,
+                    found => found?,
+                };
+                Ok(args.iter().fold(value, beside))
+            }
             ("hascolumnintable", [database, table, column]) => {
                 let (database, table, column) = (text(database)?, text(table)?, text(column)?);
                 let table = ast::TableName { database: Some(ast::Ident::new(database)), name: ast::Ident::new(table) };
                 let (_, source) = self.named_table(&table, None)?;
                 let has = source.columns.iter().any(|c| *c.name == *column);
-                Ok(Expr::literal(Value::UInt(u64::from(has)), Type::UInt8))
+                Ok(args.iter().fold(Expr::literal(Value::UInt(u64::from(has)), Type::UInt8), beside))
             }
             ("file", args) => self.content(f, args),
             ("tcpport", []) if self.env.port > 0 => Ok(Expr::literal(Value::UInt(self.env.port.into()), Type::UInt16)),
@@ -148,4 +155,8 @@ impl Binder<'_> {
         let column = found.and_then(|(_, block)| block.columns.first().filter(|_| block.rows == 1));
         column.map(|(_, ty, array)| Ok(Expr::literal(value_at(array, 0, ty)?, ty.clone()))).transpose()
     }
+}
+
+fn is_untyped_null(e: &Expr) -> bool {
+    *e.ty.base() == Type::Nothing && e.as_literal().is_some()
 }

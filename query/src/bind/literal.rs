@@ -83,7 +83,7 @@ pub(super) fn beside(result: Expr, argument: &Expr) -> Expr {
         return argument.clone();
     }
     let (mut value, mut ty) = (value.clone(), result.ty.clone());
-    if argument.ty.is_nullable() && ty.can_be_nullable() {
+    if argument.ty.is_nullable() && ty.without_low_cardinality().can_be_nullable() {
         ty = Type::nullable(ty);
     }
     if given.is_null() && ty.is_nullable() {

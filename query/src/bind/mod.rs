@@ -101,7 +101,7 @@ use work::Work;
 
 pub use behind::view_query;
 pub(crate) use behind::{query_of, view_query_with};
-pub use call::{call, call_named, cast, coerce, element, elements};
+pub use call::{as_call_of, call, call_named, cast, coerce, element, elements};
 pub(crate) use case::distinct_elements;
 pub(crate) use created::as_written_now;
 pub use earlier_views::as_defined;

@@ -16,7 +16,7 @@ fn takes_apart(name: &str) -> bool {
     let of_length = name.starts_with('L') && ["Norm", "Normalize", "Distance"].iter().any(|end| name.ends_with(end));
     name.starts_with("tuple") && !whole.contains(&name)
         || of_length
-        || ["dotProduct", "cosineDistance", "reverse"].contains(&name)
+        || ["dotProduct", "cosineDistance", "reverse", "flattenTuple"].contains(&name)
 }
 
 /// The call, where such a tuple is among the arguments of such a function.

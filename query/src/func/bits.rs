@@ -4,9 +4,10 @@ use super::array::lists;
 use super::math::{bits_type, unary};
 use super::num::*;
 use super::text::{Texts, build, want_string};
-use super::{Arg, Call, FUNCTION, Family, Function};
+use super::{Arg, Call, FUNCTION, Family, Function, wide};
 use crate::with_native;
 use arrow::array::ArrayRef;
+use arrow::datatypes::i256;
 use olly_types::{Code, Error, Result, Type};
 
 const BITS: Function = Function { family: Family::Bit, arity: (2, 2), ..FUNCTION };
@@ -160,9 +161,7 @@ pub const FUNCTIONS: &[Function] = &[
         infer: |a| whole(a, "bitmaskToArray").map(|()| Type::array(a[0].ty.clone())),
         eval: |c| {
             let (counts, positions) = set_bits(c)?;
-            let powers = positions.into_iter().map(|p| 1u64 << p);
-            let powers: ArrayRef =
-                with_native!(&c.types[0], T => Ok(array(powers.map(T::of_u64).collect::<Vec<T>>())))?;
+            let powers = wide::column(positions.into_iter().map(|p| i256::ONE << p as u8).collect(), &c.types[0])?;
             lists(c.result, counts, powers)
         },
         ..BITS
@@ -175,18 +174,18 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT bitmaskToList(50)"],
         infer: |a| whole(a, "bitmaskToList").map(|()| Type::String),
         eval: |c| {
-            let (signed, bytes) = int_shape(&c.types[0]).unwrap_or((false, 8));
-            let highest = u32::from(bytes) * 8 - 1;
+            let (signed, bytes) = wide::shape(&c.types[0]).unwrap_or((false, 8));
+            let highest = u64::from(bytes) * 8 - 1;
             let (counts, positions) = set_bits(c)?;
             let mut rest = positions.as_slice();
             build(c.rows, |row, out| {
                 let (own, behind) = rest.split_at(counts.get(row).copied().unwrap_or(0));
                 rest = behind;
                 for (i, p) in own.iter().enumerate() {
-                    let power = 1i128 << p;
-                    let power = if signed && *p == u64::from(highest) { -power } else { power };
                     out.extend_from_slice(if i > 0 { b"," } else { b"" });
-                    out.extend_from_slice(power.to_string().as_bytes());
+                    out.extend_from_slice(if signed && *p == highest { b"-" } else { b"" });
+                    // The last of 256 bits is a sign to its type.
+                    out.extend_from_slice((i256::ONE << *p as u8).to_string().trim_start_matches('-').as_bytes());
                 }
                 Ok(())
             })
@@ -217,12 +216,11 @@ pub const FUNCTIONS: &[Function] = &[
         examples: &["SELECT byteSwap(3351772109)"],
         infer: |a| match &a[0].ty {
             t if t.is_float() => Err(Error::unsupported(format!("byteSwap of {t}"))),
-            t if t.is_wide_integer() => Ok(t.clone()),
             _ => whole(a, "byteSwap").map(|()| a[0].ty.clone()),
         },
         eval: |c| {
-            if super::wide::takes_part(c) {
-                return super::wide::byte_swap(c);
+            if wide::takes_part(c) {
+                return wide::byte_swap(c);
             }
             let bytes = int_shape(&c.types[0]).map_or(8, |(_, n)| u32::from(n));
             let swapped = natives::<u64>(&c.array(0)?)?.into_iter().map(|n| n.swap_bytes() >> (64 - 8 * bytes));
@@ -239,7 +237,7 @@ fn number(args: &[Arg], name: &str) -> Result<()> {
 
 fn whole(args: &[Arg], name: &str) -> Result<()> {
     let ty = &args[0].ty;
-    if ty.is_integer() && *ty != Type::Bool { Ok(()) } else { Err(illegal(ty, name)) }
+    if wide::is_integer(ty) && *ty != Type::Bool { Ok(()) } else { Err(illegal(ty, name)) }
 }
 
 /// Bits of a type's numbers, and those of one as they stand in 64.
@@ -313,12 +311,12 @@ fn slice(call: &Call<'_>) -> Result<ArrayRef> {
 
 /// How many bits each row's number has set, and their positions.
 fn set_bits(call: &Call<'_>) -> Result<(Vec<usize>, Vec<u64>)> {
-    let bits = width(&call.types[0]);
+    let bits = wide::shape(&call.types[0]).map_or(64, |(_, bytes)| u64::from(bytes) * 8);
     let (mut counts, mut positions) = (Vec::with_capacity(call.rows), Vec::new());
-    for n in natives::<u64>(&call.array(0)?)? {
-        let n = own_bits(n, bits);
-        counts.push(n.count_ones() as usize);
-        positions.extend((0..u64::from(bits)).filter(|p| n >> p & 1 == 1));
+    for n in wide::numbers(&call.array(0)?, &call.types[0])? {
+        let (bytes, before) = (n.to_le_bytes(), positions.len());
+        positions.extend((0..bits).filter(|p| bytes[*p as usize / 8] >> (p % 8) & 1 == 1));
+        counts.push(positions.len() - before);
     }
     Ok((counts, positions))
 }

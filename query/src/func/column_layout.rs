@@ -83,6 +83,7 @@ pub const FUNCTIONS: &[Function] = &[
         case_insensitive: true,
         arity: (2, 2),
         nulls: Nulls::Propagate,
+        low_cardinality: LowCardinality::Plain,
         syntax: "isMergeTreePartCoveredBy(part, other)",
         description: "Whether the other part has all that the part has, by their names.",
         examples: &["SELECT isMergeTreePartCoveredBy('all_1_2_0', 'all_1_5_1')"],

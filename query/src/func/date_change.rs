@@ -5,7 +5,7 @@ use super::composed::{COMPOSED, evaluate, text, type_of};
 use super::datetime::constant_text;
 use super::num::*;
 use super::{Arg, Call, EvalContext, FUNCTION, Family, Function};
-use crate::bind::call_named;
+use crate::bind::{as_call_of, call_named};
 use crate::expr::Expr;
 use crate::time::{Instants, Offsets, temporal, zone_of};
 use arrow::array::ArrayRef;
@@ -343,7 +343,7 @@ fn from_snowflake(call: &Call<'_>, unit: i128) -> Result<ArrayRef> {
 
 fn interval(args: &[Expr], context: &EvalContext) -> Result<Expr> {
     let Some(Value::Bytes(unit)) = args[1].as_literal() else {
-        return Err(Error::new(Code::IllegalColumn, "The unit of function toInterval must be a constant string"));
+        return Err(Error::new(Code::BadArguments, "The unit of function toInterval must be a constant string"));
     };
     let unit = String::from_utf8_lossy(unit).to_ascii_lowercase();
     let mut known = olly_types::ty::IntervalUnit::ALL.into_iter().map(|u| u.to_string());
@@ -351,5 +351,5 @@ fn interval(args: &[Expr], context: &EvalContext) -> Result<Expr> {
         let text = format!("{unit} doesn't look like an interval unit in toInterval");
         return Err(Error::new(Code::BadArguments, text));
     };
-    call_named(&format!("toInterval{unit}"), vec![args[0].clone()], context)
+    as_call_of(call_named(&format!("toInterval{unit}"), vec![args[0].clone()], context)?, args, context)
 }

@@ -24,7 +24,7 @@ macro_rules! rounded {
             syntax: concat!($name, "(n)"),
             description: $doc,
             examples: &[concat!("SELECT ", $name, "(75)")],
-            infer: |a| if a[0].ty.is_number() { Ok(Type::$ty) } else { Err(illegal(&a[0].ty, $name)) },
+            infer: |a| if super::wide::is_number(&a[0].ty) { Ok(Type::$ty) } else { Err(illegal(&a[0].ty, $name)) },
             eval: |c| {
                 let x = super::arithmetic::float_vals(c, 0)?;
                 let steps: &[(f64, $native)] = $steps;

@@ -56,6 +56,7 @@ macro_rules! changes {
             )],
             infer: |a| group_and_names(a, $name).map(|()| Type::UInt64),
             eval: |c| changed(c, $name, $change),
+            low_cardinality: LowCardinality::Dictionary,
             ..BASE
         }
     };
@@ -113,6 +114,7 @@ pub const FUNCTIONS: &[Function] = &[
     },
     Function {
         name: "timeSeriesExtractTag",
+        low_cardinality: LowCardinality::Dictionary,
         arity: (2, 2),
         syntax: "timeSeriesExtractTag(group, name)",
         description: "The value of a tag of a group, NULL where it has none.",

@@ -307,23 +307,12 @@ impl Parser<'_> {
         self.op(function, vec![lhs, rhs], span)
     }
 
-    /// `(SELECT aggregate(x) FROM (query) AS t(x))`
+    /// `(SELECT aggregate(*) FROM (query))`
     fn folded(&mut self, subquery: Expr, aggregate: &'static str) -> Parsed<Expr> {
         let (span, below) = (subquery.span, subquery.depth);
         let ExprKind::Subquery(query) = subquery.kind else { return Ok(subquery) };
-        let column = Ident::new("value");
-        let mut value = self.node(ExprKind::Identifier(vec![column.clone()]), span, 0)?;
-        if aggregate == "singleValueOrNull" {
-            let one = self.literal(Literal::UInt(1), span)?;
-            let count = self.op("uniqExact", vec![value.clone()], span)?;
-            let single = self.op("equals", vec![count, one], span)?;
-            let (any, null) = (self.op("any", vec![value], span)?, self.literal(Literal::Null, span)?);
-            value = self.op("if", vec![single, any, null], span)?;
-        } else {
-            value = self.op(aggregate, vec![value], span)?;
-        }
+        let value = self.op(aggregate, vec![Expr::asterisk(span)], span)?;
         let table = TableExpr::bare(TableExprKind::Subquery(*query), span);
-        let table = TableExpr { alias: Some(Ident::new("quantified")), column_aliases: vec![column], ..table };
         let select = Select { projection: vec![value], from: Some(From::only(table)), span, ..Select::default() };
         self.node(ExprKind::Subquery(Box::new(Query::Select(Box::new(select)))), span, below)
     }

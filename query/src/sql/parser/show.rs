@@ -183,12 +183,20 @@ impl Parser<'_> {
         if self.at_words("TABLE") && !matches!(self.peek_at(1).kind, TokenKind::Dot) {
             self.advance();
         }
-        if self.at(TokenKind::BareWord) && self.at_subquery_at(0) {
+        if self.at(TokenKind::BareWord) && self.at_subquery_at(0) || self.at_first_of_several_queries() {
             let start = self.span();
             let kind = TableExprKind::Subquery(self.query()?);
             return Ok(Describe { temporary, target: TableExpr::bare(kind, self.span_from(start)) });
         }
         Ok(Describe { temporary, target: self.table_expr()? })
+    }
+
+    /// At `(…) UNION` or its like.
+    fn at_first_of_several_queries(&mut self) -> bool {
+        let end = if self.at(TokenKind::LParen) { self.closing_of(self.pos) } else { None };
+        end.is_some_and(|end| {
+            ["UNION", "INTERSECT", "EXCEPT"].iter().any(|word| self.word_at(end + 1 - self.pos, word))
+        })
     }
 
     /// At EXISTS.

@@ -206,11 +206,15 @@ impl Parser<'_> {
     pub(super) fn table_source(&mut self) -> Parsed<TableExprKind> {
         match self.peek().kind {
             TokenKind::LParen if self.at_rows() => {
+                let start = self.span();
                 self.advance();
                 self.advance();
                 let rows = self.comma_list(|p| p.expr())?;
                 self.expect(TokenKind::RParen, "ClosingRoundBracket")?;
-                Ok(TableExprKind::Function(table_call("SQLStandardValues".into(), rows, Vec::new())))
+                let span = self.span_from(start);
+                let rows = TableExprKind::Function(table_call("SQLStandardValues".into(), rows, Vec::new()));
+                let from = From::only(TableExpr::bare(rows, span));
+                Ok(TableExprKind::Subquery(Query::Select(Select::all_of(from, span))))
             }
             TokenKind::LParen => {
                 let joined = self.at_joined_tables();
