@@ -196,8 +196,12 @@ impl Proposer for FakeStore {
             _ => Ok(()),
         }
     }
-    async fn settle(&self, _: TableId, _: Settle) -> Result<Settled> {
-        Ok(Box::new(()))
+    async fn settle(&self, _: TableId, _: Settle) -> Result<Box<dyn Settled>> {
+        struct NeverMerged;
+        impl Settled for NeverMerged {
+            fn free_later_rows(&self) {}
+        }
+        Ok(Box::new(NeverMerged))
     }
     async fn rewrite(&self, tenant: TenantId, commands: Vec<(GroupId, Rewrite)>) -> Result<Vec<Result<bool>>> {
         let mut state = self.state.write();

@@ -7,7 +7,7 @@ use std::io;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use olly_storage::shard::{Lane, Standing};
+use olly_storage::shard::{Kept, Lane, Standing};
 use olly_types::command::{Command, Entry, Schemas};
 use olly_types::partition::Partitions;
 use olly_types::port::{ColumnSize, MergeInfo, PartInfo, TableSnapshot, Verify, Written};
@@ -142,8 +142,8 @@ pub(crate) trait Store: Schemas + Send + Sync {
     fn staged(&self) -> Vec<TableId>;
     /// Parts of some partitions that can be dropped now, and whether there will be more of what was applied up to `until`.
     fn partition(&self, table: TableId, which: &Partitions, until: LogIndex) -> (Vec<PartId>, bool);
-    /// Whether merges and drops of the table's parts are left out for now; asked for as often as it is taken back.
-    fn settle(&self, table: TableId, settled: bool);
+    /// Which of the table's parts merges and drops leave alone from now on.
+    fn settle(&self, table: TableId, kept: Kept);
     /// What stands of some parts.
     fn standing(&self, table: TableId, parts: &[PartId]) -> Standing;
     /// Whether jobs of entries up to `until` are about to change which rows the table shows, and nothing says that they cannot.

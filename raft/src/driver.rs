@@ -130,8 +130,8 @@ impl Engine {
                 continue;
             }
             // Asked for before a mutation wanted the parts to stay.
-            if let Command::Merge { table, .. } | Command::DropParts { table, .. } = &command
-                && group.data()?.store.standing(*table, &[]).settled
+            if let Command::Merge { table, parts } | Command::DropParts { table, parts } = &command
+                && group.data()?.store.standing(*table, parts).settled
             {
                 continue;
             }

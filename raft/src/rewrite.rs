@@ -9,11 +9,11 @@ use std::sync::atomic::Ordering::SeqCst;
 use std::time::Duration;
 
 use futures::future::join_all;
-use olly_storage::shard::room_to_rewrite;
+use olly_storage::shard::{Kept, room_to_rewrite};
 use olly_types::command::{Aside, Command, Move, Rewrite, Staging};
 use olly_types::limits::REWRITE_BYTES;
 use olly_types::partition::Partitions;
-use olly_types::port::{PartInfo, Settle};
+use olly_types::port::{PartInfo, Settle, Settled};
 use olly_types::rows::RowSet;
 use olly_types::{Class, Code, Error, GroupId, PartId, Result, TableId, TenantId};
 use tokio::sync::{Semaphore, SemaphorePermit};
@@ -98,9 +98,15 @@ pub(crate) struct Quiet {
     _turn: tokio::sync::OwnedMutexGuard<()>,
 }
 
+impl Settled for Quiet {
+    fn free_later_rows(&self) {
+        self.stores.iter().for_each(|store| store.settle(self.table, Kept::Present));
+    }
+}
+
 impl Drop for Quiet {
     fn drop(&mut self) {
-        self.stores.iter().for_each(|store| store.settle(self.table, false));
+        self.stores.iter().for_each(|store| store.settle(self.table, Kept::None));
     }
 }
 
@@ -138,7 +144,7 @@ impl Engine {
             self.truncated.lock().remove(&table);
         }
         let stores = self.data.iter().map(|g| Ok(Arc::clone(&g.data()?.store))).collect::<Result<Vec<_>>>()?;
-        stores.iter().for_each(|store| store.settle(table, true));
+        stores.iter().for_each(|store| store.settle(table, Kept::All));
         let quiet = Quiet { stores, table, _turn: turn };
         if rows == Settle::AllRows {
             self.everywhere(|| Command::Flush { table }).await?;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use olly_env::Env;
-use olly_storage::shard::{Export, Lane, LogHeld, LogPosition, Shard, ShardOptions, Standing};
+use olly_storage::shard::{Export, Kept, Lane, LogHeld, LogPosition, Shard, ShardOptions, Standing};
 use olly_types::command::{Command, Entry, Schemas};
 use olly_types::partition::Partitions;
 use olly_types::port::{ColumnSize, MergeInfo, PartInfo, TableSnapshot, Verify};
@@ -241,8 +241,8 @@ impl Store for ShardStore {
         self.shard.partition(table, which, until)
     }
 
-    fn settle(&self, table: TableId, settled: bool) {
-        self.shard.settle(table, settled);
+    fn settle(&self, table: TableId, kept: Kept) {
+        self.shard.settle(table, kept);
     }
 
     fn standing(&self, table: TableId, parts: &[PartId]) -> Standing {

@@ -11,8 +11,8 @@ use olly_types::catalog::{CatalogCommand, CatalogEffect};
 use olly_types::command::{Aside, Move, Rewrite, Section};
 use olly_types::partition::{PartitionChange, Partitions};
 use olly_types::port::{
-    ColumnSize, MergeInfo, Merges, PartInfo, Patience, Proposer, Settle, Settled, SnapshotSource, TableSnapshot,
-    Verify, WriteBlock, Written,
+    ColumnSize, HeldWrites, MergeInfo, Merges, PartInfo, Patience, Proposer, Settle, Settled, SnapshotSource,
+    TableSnapshot, Verify, WriteBlock, Written,
 };
 use olly_types::{Code, Error, GroupId, PartId, Result, TableId, TenantId, UnixNanos, limits};
 use tokio::sync::{OwnedRwLockReadGuard, RwLock};
@@ -211,9 +211,9 @@ impl Proposer for Ports {
         self.engine.run_write(blocks, patience).await
     }
 
-    async fn hold_writes(&self, table: TableId) -> Result<Settled> {
+    async fn hold_writes(&self, table: TableId) -> Result<HeldWrites> {
         let held = self.engine.door(table).write_owned().await;
-        Ok(Box::new(held) as Settled)
+        Ok(Box::new(held) as HeldWrites)
     }
 
     async fn ddl(&self, command: CatalogCommand) -> Result<CatalogEffect> {
@@ -255,11 +255,10 @@ impl Proposer for Ports {
         self.detached(async move { engine.run_unstage(table, label).await }).await
     }
 
-    async fn settle(&self, table: TableId, rows: Settle) -> Result<Settled> {
+    async fn settle(&self, table: TableId, rows: Settle) -> Result<Box<dyn Settled>> {
         self.engine.poison.check()?;
         let engine = Arc::clone(&self.engine);
-        self.detached(async move { engine.run_settle(table, rows).await.map(|settled| Box::new(settled) as Settled) })
-            .await
+        self.detached(async move { engine.run_settle(table, rows).await.map(|settled| Box::new(settled) as _) }).await
     }
 
     fn has_room(&self, commands: &[(GroupId, Rewrite)]) -> Result<()> {

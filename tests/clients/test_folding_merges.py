@@ -167,7 +167,7 @@ def test_sums_stay_right_beside_inserts_and_through_kills(own):
         start_merges(server, "sums")
 
     def write():
-        """Each INSERT makes parts here, and a folding gives way to sixteen more: on a busy machine each would."""
+        """Each INSERT makes parts here, and a folding gives way where merges fall sixteen behind: on a busy machine each would."""
         parts = "SELECT count() FROM system.parts WHERE table = 'sums' AND active"
         with contextlib.suppress(OSError, http.client.HTTPException, QueryError):
             while True:

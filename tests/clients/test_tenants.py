@@ -427,6 +427,29 @@ def test_readonly_stops_nothing_of_others(own, tmp_path):
     ask(node, "bob", "SYSTEM START MERGES t", allow_ddl=0)
 
 
+RECURSIVE = "WITH RECURSIVE r AS (SELECT 1 AS n UNION ALL SELECT n + 1 FROM r WHERE n < 9) SELECT count() FROM r"
+
+
+@pytest.mark.parametrize("limit, lifted, query", [
+    ("max_rows_in_set = 2", "max_rows_in_set = 100", "SELECT count() FROM t WHERE x IN (SELECT x FROM t)"),
+    ("max_rows_to_read = 2, read_overflow_mode = 'throw'", "read_overflow_mode = 'break'", "SELECT sum(x) FROM t"),
+    ("additional_table_filters = {'t': 'x < 2'}", "additional_table_filters = {}", "SELECT sum(x) FROM t"),
+    ("max_recursive_cte_evaluation_depth = 3", "max_recursive_cte_evaluation_depth = 100", RECURSIVE),
+])
+def test_readonly_keeps_a_limit_in_a_subquery(node, limit, lifted, query):
+    ask(node, "ann", "CREATE TABLE t ENGINE = MergeTree ORDER BY x AS SELECT number AS x FROM numbers(9)")
+    sql = f"SELECT * FROM ({query} SETTINGS {lifted})"
+    ask(node, "ann", f"SET {limit}, readonly = 1", session_id="s")
+    assert refusal(node, "ann", sql, session_id="s").code == 48
+
+
+def test_readonly_keeps_limits_in_the_alter_of_a_temporary_table(node):
+    for sql in ("CREATE TABLE t ENGINE = MergeTree ORDER BY x AS SELECT number AS x FROM numbers(9)",
+                "CREATE TEMPORARY TABLE m AS SELECT toUInt64(0) AS x", "SET max_rows_to_read = 2, readonly = 1"):
+        ask(node, "ann", sql, session_id="s")
+    assert refusal(node, "ann", "ALTER TABLE m UPDATE x = (SELECT sum(x) FROM t) WHERE 1", session_id="s").code == 158
+
+
 def test_a_tenant_that_has_all_places_shuts_no_other_out(node):
     def listed(user):
         return int(ask(node, user, "SELECT count() FROM system.processes WHERE query_kind = 'Insert'"))

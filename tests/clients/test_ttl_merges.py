@@ -4,6 +4,7 @@ import random
 import pytest
 
 from lib.peer import own_database
+from lib.server import QueryError
 from lib.stored import held
 from lib.wait import until
 from test_system_tables import exported
@@ -136,6 +137,7 @@ def test_what_must_stay_stays(node):
         "cleared": ("TTL t + 2 WHERE s = ''", "", "ALTER TABLE cleared MODIFY COLUMN s TTL t + 1"),
         "moved": ("TTL t + 1 TO VOLUME 'default'", "", ""),
         "never": ("TTL toDateTime(days * 0)", "", ""),
+        "time_was_cleared": ("TTL t + INTERVAL 50 YEAR", "", "ALTER TABLE time_was_cleared MODIFY COLUMN t TTL toDateTime(k + 1)"),
         "had_none": ("", "", ""),
         "had_a_longer": ("TTL t + INTERVAL 50 YEAR", "", ""),
     }
@@ -175,6 +177,50 @@ def test_whole_parts_go_by_any_time_under_ttl_only_drop_parts(node):
     comes_to(node, "SELECT count(), countIf(t < now() AND days = 0) FROM t", "600\t0\n")
 
 
+def test_whole_parts_go_that_the_store_cannot_judge(node):
+    changes = {"retyped": ("t + 1", "COLUMN t DateTime64(3)"), "had_another": ("toStartOfMonth(t) + 1", "TTL t + 2")}
+    for name, (ttl, change) in changes.items():
+        node.query(f"CREATE TABLE {name} (t DateTime, k UInt32) ENGINE = MergeTree ORDER BY k TTL {ttl} {SOON}, ttl_only_drop_parts = 1")
+        node.query(f"SYSTEM STOP TTL MERGES {name}")
+        node.query(f"INSERT INTO {name} SELECT '2020-01-01', number FROM numbers(900)")
+        node.query(f"ALTER TABLE {name} MODIFY {change}", materialize_ttl_after_modify=0)
+    node.query("SYSTEM START TTL MERGES")
+    for name in changes:
+        comes_to(node, f"SELECT count() FROM {name}", "0\n")
+
+
+def test_an_earlier_ttl_means_no_later_column_of_the_name(node):
+    node.query(f"CREATE TABLE t (t DateTime, u DateTime, k UInt32) ENGINE = MergeTree ORDER BY k TTL u + 1 {SOON}")
+    node.query("INSERT INTO t SELECT '2020-01-01', '2090-01-01', number FROM numbers(900)")
+    for change in ("MODIFY TTL t + 1", "DROP COLUMN u", "ADD COLUMN u DateTime"):
+        node.query(f"ALTER TABLE t {change}", materialize_ttl_after_modify=0)
+    all_were_looked_at(node)
+    assert node.query("SELECT count() FROM t") == "900\n"
+
+
+def test_folding_takes_no_value_that_is_only_hidden(node):
+    node.query("CREATE TABLE t (k UInt32, t DateTime, v UInt64 TTL t + 1) ENGINE = SummingMergeTree ORDER BY k"
+               " SETTINGS min_age_to_force_merge_seconds = 1, max_number_of_merges_with_ttl_in_pool = 0")
+    for _ in range(2):
+        node.query("INSERT INTO t SELECT number, '2020-01-01', 1 FROM numbers(900)")
+    until(lambda: int(node.query("SELECT count() FROM t")) < 1800, 90, "the folding")
+    assert node.query("SELECT count(), sum(v) FROM t FINAL") == "900\t0\n"
+    node.query("ALTER TABLE t MODIFY COLUMN v REMOVE TTL")
+    assert node.query("SELECT sum(v) FROM t") == "1800\n"
+
+
+def test_a_new_type_must_suit_the_values_that_are_only_hidden(node):
+    node.query("CREATE TABLE t (t DateTime, s String DEFAULT '0' TTL t + 1) ENGINE = MergeTree ORDER BY ()")
+    node.query("SYSTEM STOP TTL MERGES t")
+    node.query("INSERT INTO t VALUES ('2020-01-01', 'junk'), ('2090-01-01', '6')")
+    retype = "ALTER TABLE t MODIFY COLUMN s UInt8 DEFAULT 0"
+    with pytest.raises(QueryError, match="MATERIALIZE TTL"):
+        node.query(retype)
+    for sql in ("SYSTEM START TTL MERGES t", "ALTER TABLE t MATERIALIZE TTL", retype, "ALTER TABLE t MODIFY COLUMN s REMOVE TTL"):
+        node.query(sql)
+    assert node.query("SELECT s FROM t ORDER BY t") == "0\n6\n"
+
+
 def test_a_ttl_that_fails_is_told_and_keeps_no_other_partition(node):
     node.query(f"CREATE TABLE t ({COLUMNS}) ENGINE = MergeTree PARTITION BY k ORDER BY k TTL t GROUP BY k SET v = intDiv(sum(v), k) {SOON}")
     node.query("INSERT INTO t (k, t, v) SELECT number % 2, 1, 1 FROM numbers(900)")
@@ -183,9 +229,9 @@ def test_a_ttl_that_fails_is_told_and_keeps_no_other_partition(node):
     assert failures(node) > 0
 
 
-def test_a_ttl_merge_gives_way_to_writes(node):
+def test_a_ttl_merge_gives_way_to_writes_before_its_last_step(node):
     endless = "arraySum(i -> editDistance(repeat('a', 60000 + i), repeat('b', 60000 + i)), range(least(count(), 200)))"
-    node.query(f"CREATE TABLE t ({COLUMNS}) ENGINE = MergeTree ORDER BY k TTL t GROUP BY k SET v = {endless} {SOON}")
+    node.query(f"CREATE TABLE t ({COLUMNS} TTL t) ENGINE = MergeTree ORDER BY k TTL t GROUP BY k SET v = {endless} {SOON}")
     inserts = []
 
     def has_given_way():

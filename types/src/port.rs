@@ -150,8 +150,15 @@ pub enum Settle {
     Parts,
 }
 
-/// While it is there the parts of a table stay, or writes to it wait.
-pub type Settled = Box<dyn Send + Sync>;
+/// While it is there no merge and no drop takes the parts of a table.
+pub trait Settled: Send + Sync {
+    /// Lets merges take the parts of rows that come from now on, which would else pile up until writes are refused. For who has
+    /// taken its last snapshot of the table: a later one may show parts that do not stay.
+    fn free_later_rows(&self);
+}
+
+/// While it is there writes to a table wait.
+pub type HeldWrites = Box<dyn Send + Sync>;
 
 /// The one write path.
 #[async_trait]
@@ -161,8 +168,8 @@ pub trait Proposer: Send + Sync {
     async fn write(&self, blocks: Vec<WriteBlock>, patience: Patience<'_>) -> Result<Vec<Written>>;
 
     /// Waits for the writes to a table that are under way on this node; later ones wait until the answer is dropped.
-    async fn hold_writes(&self, _table: TableId) -> Result<Settled> {
-        Ok(Box::new(()) as Settled)
+    async fn hold_writes(&self, _table: TableId) -> Result<HeldWrites> {
+        Ok(Box::new(()) as HeldWrites)
     }
 
     /// Commits to the catalog, then tells every data group; returns when all have applied (DESIGN D20).
@@ -178,7 +185,7 @@ pub trait Proposer: Send + Sync {
     }
 
     /// Sees to it that rows of a table are in parts, and that nothing takes these before the answer is dropped.
-    async fn settle(&self, table: TableId, _rows: Settle) -> Result<Settled> {
+    async fn settle(&self, table: TableId, _rows: Settle) -> Result<Box<dyn Settled>> {
         Err(Error::unsupported(format!("mutations of table {table} here")))
     }
 

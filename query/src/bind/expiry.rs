@@ -4,10 +4,11 @@
 
 use super::changed::outputs;
 use super::{Binder, Scope, call_named, cast};
+use crate::ddl::reads_column;
 use crate::exec::QueryEnv;
 use crate::expr::Expr;
 use crate::plan::{Bound, Plan};
-use crate::sql::display::format_expr;
+use crate::sql::display::{format_expr, quote_ident};
 use crate::sql::rewrite::for_each_child;
 use crate::sql::{ast, expression_of};
 use olly_types::schema::{ColumnDef, DefaultKind, TableSchema};
@@ -21,7 +22,8 @@ pub(crate) enum Hidden {
     Expired,
     /// See [`has_truly_passed`].
     TrulyExpired,
-    /// For the table's TTL, which ClickHouse applies before those of columns.
+    /// For TTLs' times and the table's TTL, which ClickHouse applies before those of columns; and for all that writes rows anew
+    /// and is not there to take values away.
     None,
 }
 
@@ -39,9 +41,26 @@ pub(crate) fn has_passed(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::E
     format!("{moment} <= now() AND toInt64({moment}) != 0")
 }
 
-/// The same, but not because it has wrapped into the past, as `toDateTime(t) + INTERVAL 100 YEAR` does.
+/// The same, but not because it has wrapped into the past, as `toDateTime(t) + INTERVAL 100 YEAR` does, nor because it is made of a
+/// value that another TTL has taken.
 pub(crate) fn has_truly_passed(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr) -> String {
-    [vec![has_passed(env, table, time)], has_not_wrapped(env, table, time)].concat().join(" AND ")
+    let all = [vec![has_passed(env, table, time)], has_not_wrapped(env, table, time), is_not_blanked(env, table, time)];
+    all.concat().join(" AND ")
+}
+
+/// The conditions that no column of a time has expired and stores the default of its type.
+fn is_not_blanked(env: &Arc<QueryEnv>, table: &TableSchema, time: &ast::Expr) -> Vec<String> {
+    let text = format_expr(time);
+    let read = table
+        .columns
+        .iter()
+        .filter(|c| c.default.is_none() && c.ttl.is_some() && reads_column(&table.columns, &text, c));
+    let is_whole = |c: &ColumnDef| {
+        let (expired, mut name) = (has_passed(env, table, &expression_of(c.ttl.as_deref()?).ok()?), String::new());
+        quote_ident(&mut name, &c.name);
+        Some(format!("NOT ({expired} AND {name} IS NOT DISTINCT FROM defaultValueOfArgumentType({name}))"))
+    };
+    read.filter_map(is_whole).collect()
 }
 
 /// The conditions that no sum or conversion is long before the time that it is made of.
@@ -134,6 +153,14 @@ impl Binder<'_> {
         Ok(Bound { plan: Plan::Project { input: plan.into(), exprs }, columns, totals: None })
     }
 
+    /// Binds with the values that columns store, expired or not.
+    pub(crate) fn unhidden<T>(&self, bind: impl FnOnce() -> T) -> T {
+        let view = self.ttl_view.replace(TtlView { hidden: Hidden::None, ..self.ttl_view.get() });
+        let bound = bind();
+        self.ttl_view.set(view);
+        bound
+    }
+
     /// Whether a column's value has expired; None where it has no TTL. `table`: its place among the scope's.
     pub(super) fn has_expired<'q>(
         &self,
@@ -148,7 +175,7 @@ impl Binder<'_> {
             Hidden::TrulyExpired => has_truly_passed(self.env, schema, &expression_of(ttl)?),
             Hidden::None => return Ok(None),
         };
-        self.as_of_table(|| self.table_expression(table, &column.name, &passed, s)).map(Some)
+        self.unhidden(|| self.as_of_table(|| self.table_expression(table, &column.name, &passed, s))).map(Some)
     }
 
     /// A column's value, and its default from the time on that its TTL tells.

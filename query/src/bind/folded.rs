@@ -76,7 +76,7 @@ impl Binder<'_> {
                     (self.env.context.stored_type(&c.ty), Target::Alias(text.as_str().into()))
                 }
                 _ => {
-                    let value = self.source_column(&mut scope, 0, i)?;
+                    let value = self.unhidden(|| self.source_column(&mut scope, 0, i))?;
                     let id = match value.kind {
                         ExprKind::Column(id) => id,
                         _ => self.fresh(),
@@ -103,7 +103,28 @@ impl Binder<'_> {
             plan = self.later_by_partition(schema, plan, &mut offered)?;
         }
         let plan = self.folded(schema, plan, &offered, Reader::Query, None)?;
+        let plan = self.without_expired_values(schema, plan, &offered, &mut columns)?;
         Ok((plan, Source { folded: offered, ..Source::new(alias, name, columns) }))
+    }
+
+    /// Has the `columns` of folded rows read as their defaults where they have expired. As in a merge, what was folded is what is
+    /// stored: an expired version or amount still counts there.
+    fn without_expired_values(
+        &self,
+        schema: &TableSchema,
+        input: Plan,
+        offered: &Offered,
+        columns: &mut [SourceColumn],
+    ) -> Result<Plan> {
+        if schema.columns.iter().all(|c| c.ttl.is_none()) {
+            return Ok(input);
+        }
+        let (mut scope, mut exprs) = (self.scope_of(schema, &offered.iter().cloned().collect()), Vec::new());
+        for (def, column) in readable(schema).zip(columns).filter(|(def, _)| def.ttl.is_some() && def.is_stored()) {
+            let value = self.unexpired(of_id(offered, &def.id)?.expr(), schema, def, 0, &mut scope)?;
+            column.target = Target::Column(self.add_to(&mut exprs, value).id);
+        }
+        Ok(Plan::Extend { input: input.into(), exprs })
     }
 
     /// The rows with the ID of their partition before their arrival. ClickHouse reads parts in the order of their names, so that a

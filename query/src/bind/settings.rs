@@ -192,9 +192,7 @@ impl Binder<'_> {
         self.as_of_statement(&inside, WHOLE_STATEMENT)?;
         // Who may not change a limit may not do so in parentheses.
         if self.env.settings.get("readonly") == Some("1") {
-            let is_limit = |name: &&str| Limited::STEPS.iter().any(|step| step.has(name));
-            let given: Vec<&str> = self.env.settings.changed().map(|(name, _)| name).filter(is_limit).collect();
-            self.as_of_statement(&inside, &given)?;
+            self.as_of_statement(&inside, &self.env.settings.limits())?;
         }
         Ok((Rc::new(inside.without_cut()), cut))
     }

@@ -5,7 +5,7 @@
 use super::{holder, inner_of};
 use crate::exec::QueryEnv;
 use olly_types::partition::Partitions;
-use olly_types::port::Settled;
+use olly_types::port::HeldWrites;
 use olly_types::schema::{Engine, TableSchema};
 use olly_types::{Code, Error, Result, TableId};
 use std::collections::BTreeSet;
@@ -66,7 +66,7 @@ impl DropLimit {
 
 /// For `IF EMPTY`: fails where a table has rows. INSERTs wait until the answer is dropped, or rows that they were told are stored
 /// would go.
-pub(super) fn kept_empty(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Settled> {
+pub(super) fn kept_empty(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<HeldWrites> {
     // The first look spares the writers of a table that stays.
     if !is_filled(env, table)? {
         let held = super::mutate::wait(env, env.shared.proposer.hold_writes(holder(env, table)?.id))?;

@@ -22,7 +22,8 @@ pub(super) const SECOND: i64 = 1_000_000_000;
 pub(super) const LOOK: Duration = Duration::from_secs(1);
 /// A partition rests so many times as long as its merge took, so that one that is always written takes a twentieth of a thread.
 pub(super) const REST: i64 = 19;
-/// The store merges no parts of a table whose rows are being changed. So many more of them end that, long before writes would be slowed.
+/// The store merges no parts of a table whose rows are being changed, until the last step. So many more of them end that,
+/// long before writes would be slowed.
 const MORE_PARTS: usize = limits::PARTS_PER_PARTITION as usize / 4;
 
 /// The merges since the start that have failed or given way. Each is in the log with its error, and is tried again.

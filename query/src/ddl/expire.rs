@@ -4,8 +4,9 @@
 
 use super::changes::Changes;
 use super::keys::volatile_call;
-use super::mutate::{Meant, is_young_time, rewrite_settled, settled};
+use super::mutate::{Meant, is_young, is_young_time, rewrite_settled, settled};
 use super::optimize::{fold, stays};
+use super::readers::is_among;
 use super::ttl::{self, Occasion};
 use crate::bind::Binder;
 use crate::bind::changed::{AsRead, Placed};
@@ -14,6 +15,7 @@ use crate::engine::execute::with_binder;
 use crate::exec::runs::Runs;
 use crate::exec::{QueryEnv, run};
 use crate::sql::expression_of;
+use olly_types::port::Settled;
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{ColumnId, Result};
 use std::sync::Arc;
@@ -45,17 +47,17 @@ pub(super) fn expire(env: &Arc<QueryEnv>, table: &TableSchema, meant: &Meant, oc
     let env = &Arc::new(env.as_of_server()?);
     let expiry = Expiry { env, table, occasion, arrived_by: None };
     for step in expiry.steps()? {
-        settled(env, table, || {
+        settled(env, table, |settled| {
             if let Step::Group(_) = step {
                 if !expiry.has_rows(step, meant)? {
                     return Ok(true);
                 }
                 // A row that is replaced counts in no group.
-                if table.fold.is_some() && fold(env, table, meant, None)?.is_none() {
+                if table.fold.is_some() && fold(env, table, meant, None, None)?.is_none() {
                     return Ok(false);
                 }
             }
-            expiry.take(step, meant)
+            expiry.take(step, meant, Some(settled))
         })?;
     }
     Ok(())
@@ -85,11 +87,11 @@ impl Expiry<'_> {
         Ok(!is_empty)
     }
 
-    /// Takes a step in parts that the caller has settled. False: one was dropped meanwhile.
-    pub fn take(&self, step: Step, meant: &Meant) -> Result<bool> {
+    /// Takes a step in parts that the caller has settled; `last`: for no later one. False: one was dropped meanwhile.
+    pub fn take(&self, step: Step, meant: &Meant, last: Option<&dyn Settled>) -> Result<bool> {
         match step {
-            Step::Group(nth) => self.group(nth, meant),
-            _ => rewrite_settled(self.env, self.table, meant, |b, now| self.rows(b, now, step, meant)),
+            Step::Group(nth) => self.group(nth, meant, last),
+            _ => rewrite_settled(self.env, self.table, meant, last, |b, now| self.rows(b, now, step, meant)),
         }
     }
 
@@ -118,11 +120,14 @@ impl Expiry<'_> {
     }
 
     /// All expired rows go, and those of their groups come with the same command.
-    fn group(&self, nth: usize, meant: &Meant) -> Result<bool> {
+    fn group(&self, nth: usize, meant: &Meant, last: Option<&dyn Settled>) -> Result<bool> {
         let env = self.env;
         env.renew();
         let mut changes = Changes::new(env, self.table, meant.by_id.as_ref())?;
         let now = Arc::clone(env.snapshot(self.table.id)?.schema());
+        if let Some(settled) = last {
+            settled.free_later_rows();
+        }
         let Some(by) = ttl::groupings(env, &now, self.occasion_for(&now))?.into_iter().nth(nth) else {
             return Ok(true);
         };
@@ -137,7 +142,7 @@ impl Expiry<'_> {
             changes.add(&expired.project(&[0]).map_err(crate::expr::internal)?)?;
             groups.map_or(Ok(()), |groups| stays(&mut changes, &groups)).map(|()| true)
         })?;
-        runs.finish()?.map_or(Ok(()), |last| stays(&mut changes, &last))?;
+        runs.finish()?.map_or(Ok(()), |rest| stays(&mut changes, &rest))?;
         changes.propose(env, &schema, &stored, true)
     }
 
@@ -161,10 +166,12 @@ impl Expiry<'_> {
     /// Those of [`Step::Values`].
     fn columns(&self, table: &TableSchema) -> Vec<ColumnId> {
         let is_volatile = |text: &str| expression_of(text).is_ok_and(|e| volatile_call(self.env, &e, &[]).is_some());
+        let read: Vec<String> = ttl::all(table).into_iter().flat_map(ttl::names).collect();
         let is_meant = |c: &&ColumnDef| match self.occasion {
             // What `now()` gave would be stale again at once.
             Occasion::Merge => c.ttl.is_some() && !c.default.as_deref().is_some_and(is_volatile),
-            _ => c.ttl.is_some() || is_young_time(table, c),
+            // What a TTL reads is stored, or a later default would move it.
+            _ => c.ttl.is_some() || is_young_time(table, c) || is_young(table, c) && is_among(&table.columns, &read, c),
         };
         table.stored_columns().filter(|c| !c.hidden).filter(is_meant).map(|c| c.id).collect()
     }

@@ -125,10 +125,10 @@ fn seen(all: &Shared) -> BTreeMap<Key, Seen> {
 /// flushes and merges does not count for its rest, which would be hours behind a long UPDATE.
 fn fold(env: &Arc<QueryEnv>, key: &Key, began: &OnceLock<i64>) -> Result<u64> {
     let Some(table) = env.shared.catalog.table_by_id(key.table) else { return Ok(0) };
-    let _settled = wait(env, env.shared.proposer.settle(table.id, Settle::Parts))?;
+    let settled = wait(env, env.shared.proposer.settle(table.id, Settle::Parts))?;
     let _ = began.set(env.shared.clock.uptime());
     let rows: u64 = key.parts(env).map(|p| p.rows).sum();
-    let gone = super::optimize::fold(env, &table, &key.meant(&table), None)?.ok_or_else(overtaken)?;
+    let gone = super::optimize::fold(env, &table, &key.meant(&table), None, Some(&*settled))?.ok_or_else(overtaken)?;
     tracing::debug!(table = %table.table_ref(), partition = key.partition, rows, gone, "folded");
     Ok(rows.saturating_sub(gone))
 }

@@ -76,7 +76,7 @@ impl Mixed {
             rewrite(env, table, &meant, |b, now| {
                 let wanted = |c: &&ColumnDef| !c.hidden && (columns.contains(&c.id) || is_computed(now, c));
                 let ids: Vec<ColumnId> = now.stored_columns().filter(wanted).map(|c| c.id).collect();
-                b.as_read(now, &meant.values, &ids, AsRead::All).map(Some)
+                b.unhidden(|| b.as_read(now, &meant.values, &ids, AsRead::All)).map(Some)
             })?;
         }
         Ok(())

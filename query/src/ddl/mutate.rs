@@ -23,7 +23,7 @@ use crate::sql::ast::{self, AlterCommand};
 use crate::sql::display::{format_alter_command, format_expr, quote_ident};
 use crate::sql::expression_of;
 use olly_types::partition::Partitions;
-use olly_types::port::Settle;
+use olly_types::port::{Settle, Settled};
 use olly_types::schema::{ColumnDef, DefaultKind, Engine, Folding, TableSchema};
 use olly_types::text::quote;
 use olly_types::{Code, ColumnId, Error, Result, TableId, Type, Value};
@@ -498,7 +498,7 @@ pub(super) fn is_computed(table: &TableSchema, column: &ColumnDef) -> bool {
 }
 
 /// Stores what some columns are read as, in the rows where that is computed. From then on it does not follow the table's definition,
-/// other columns or the time.
+/// other columns or the time. Values that have expired stay hidden, and stored.
 fn store_as_read(
     env: &Arc<QueryEnv>,
     table: &Arc<TableSchema>,
@@ -513,7 +513,7 @@ fn store_as_read(
     }
     rewrite(env, table, meant, |b, now| {
         let ids = ids(now);
-        if ids.is_empty() { Ok(None) } else { b.as_read(now, &meant.values, &ids, AsRead::Computed).map(Some) }
+        (!ids.is_empty()).then(|| b.unhidden(|| b.as_read(now, &meant.values, &ids, AsRead::Computed))).transpose()
     })
 }
 
@@ -551,28 +551,35 @@ pub(super) fn rewrite(
     meant: &Meant,
     rows: impl Fn(&Binder<'_>, &TableSchema) -> Result<Option<Placed>>,
 ) -> Result<()> {
-    settled(env, table, || rewrite_settled(env, table, meant, &rows))
+    settled(env, table, |last| rewrite_settled(env, table, meant, Some(last), &rows))
 }
 
 /// Does `change` while all rows of the table are in parts that no merge takes, and again where it answers that one was dropped.
-pub(super) fn settled(env: &QueryEnv, table: &TableSchema, change: impl Fn() -> Result<bool>) -> Result<()> {
+pub(super) fn settled(
+    env: &QueryEnv,
+    table: &TableSchema,
+    change: impl Fn(&dyn Settled) -> Result<bool>,
+) -> Result<()> {
     for _ in 0..ATTEMPTS {
-        let _settled = wait(env, env.shared.proposer.settle(table.id, Settle::AllRows))?;
-        if change()? {
+        if change(&*wait(env, env.shared.proposer.settle(table.id, Settle::AllRows))?)? {
             return Ok(());
         }
     }
     Err(Error::retry(Code::Aborted, "Parts of the table were dropped or merged again and again. Try again"))
 }
 
-/// [`rewrite`] in parts that the caller has settled. False: one was dropped meanwhile.
+/// [`rewrite`] in parts that the caller has settled. `last`: it does so for no later step. False: one was dropped meanwhile.
 pub(super) fn rewrite_settled(
     env: &Arc<QueryEnv>,
     table: &TableSchema,
     meant: &Meant,
+    last: Option<&dyn Settled>,
     rows: impl FnOnce(&Binder<'_>, &TableSchema) -> Result<Option<Placed>>,
 ) -> Result<bool> {
     let now = env.renewed(table.id)?;
+    if let Some(settled) = last {
+        settled.free_later_rows();
+    }
     let (found, reads_itself) = meant.bind(env, |b| Ok((rows(b, &now)?, !read_by_subqueries(b, table).is_empty())))?;
     let Some(Placed { schema, bound, stored }) = found else {
         env.renew();

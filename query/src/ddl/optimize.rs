@@ -17,7 +17,7 @@ use crate::sql::{ast, expression_of};
 use arrow::array::{AsArray, BooleanArray, RecordBatch};
 use arrow::datatypes::UInt64Type;
 use olly_types::partition::Partitions;
-use olly_types::port::{Merges, Verify};
+use olly_types::port::{Merges, Settled, Verify};
 use olly_types::rows::Place;
 use olly_types::schema::{Engine, Folding, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result};
@@ -84,8 +84,9 @@ pub(super) fn optimize(env: &Arc<QueryEnv>, o: &ast::Optimize) -> Result<Outcome
     // First, as in ClickHouse: a row that has expired still replaces or cancels earlier ones. And rows that are written anew lose
     // their places, by which the first of repeated ones is told.
     if deduplicates || own.fold.is_some() {
-        settled(env, &own, || {
-            Ok(fold(env, &own, &partition, by)?.is_some() && (!o.cleanup || clean_up(env, &own, &partition)?))
+        settled(env, &own, |settled| {
+            let is_folded = fold(env, &own, &partition, by, (!o.cleanup).then_some(settled))?.is_some();
+            Ok(is_folded && (!o.cleanup || clean_up(env, &own, &partition, settled)?))
         })?;
     }
     if merges {
@@ -203,14 +204,16 @@ fn beyond_folding(table: &TableSchema, by: Vec<ColumnId>) -> Result<Option<Vec<C
     }
 }
 
-/// Folds the rows in parts, which the caller has settled. By how many they are fewer; None: a part was dropped meanwhile.
+/// Folds the rows in parts, which the caller has settled; `last`: for no later step. By how many they are fewer; None: a part was
+/// dropped meanwhile.
 pub(super) fn fold(
     env: &Arc<QueryEnv>,
     table: &TableSchema,
     partition: &Meant,
     by: Option<&[ast::Expr]>,
+    last: Option<&dyn Settled>,
 ) -> Result<Option<u64>> {
-    let (changes, schema, stored) = folded(env, table, partition, by)?;
+    let (changes, schema, stored) = folded(env, table, partition, by, last)?;
     let fewer = changes.fewer();
     let done = changes.propose(env, &schema, &stored, true)?;
     env.renew();
@@ -223,16 +226,20 @@ fn folded(
     table: &TableSchema,
     partition: &Meant,
     by: Option<&[ast::Expr]>,
+    last: Option<&dyn Settled>,
 ) -> Result<(Changes, Arc<TableSchema>, Vec<ColumnId>)> {
     env.renew();
     // All rows go but those that are left as they are.
     let mut changes = Changes::new(env, table, partition.by_id.as_ref())?;
     // Rows may differ in a column that has come while the statement waited for its turn.
     let now = Arc::clone(env.snapshot(table.id)?.schema());
+    if let Some(settled) = last {
+        settled.free_later_rows();
+    }
     let by = same_by(env, &now, by)?;
     let all = with_binder(env, |b| b.all_places(table, &partition.values))?;
     run::feed(env, all, &mut |batch| changes.add(&batch).map(|()| true))?;
-    let left = with_binder(env, |b| b.remaining(table, &partition.values, by.as_deref()))?;
+    let left = with_binder(env, |b| b.unhidden(|| b.remaining(table, &partition.values, by.as_deref())))?;
     changes.bring(env, &left.schema, &left.stored);
     run::feed(env, left.bound, &mut |batch| stays(&mut changes, &batch).map(|()| true))?;
     Ok((changes, left.schema, left.stored))
@@ -240,14 +247,14 @@ fn folded(
 
 /// Takes the rows away that are marked as deleted, from parts that were folded. False: others have come or gone since, and nothing was
 /// changed. A mark that went before the rows that it hides would bring these back.
-fn clean_up(env: &Arc<QueryEnv>, table: &TableSchema, partition: &Meant) -> Result<bool> {
-    let (mut changes, schema, _) = folded(env, table, partition, None)?;
+fn clean_up(env: &Arc<QueryEnv>, table: &TableSchema, partition: &Meant, last: &dyn Settled) -> Result<bool> {
+    let (mut changes, schema, _) = folded(env, table, partition, None, Some(last))?;
     let mut done = changes.fewer() == 0;
     if let Some(column) = schema.fold.as_ref().and_then(|f| f.deleted.as_deref()).filter(|_| done) {
         let mut name = String::new();
         quote_ident(&mut name, column);
         let is_marked = expression_of(&name)?;
-        let marked = with_binder(env, |b| b.changed(&schema, &partition.values, &is_marked, &[]))?;
+        let marked = with_binder(env, |b| b.unhidden(|| b.changed(&schema, &partition.values, &is_marked, &[])))?;
         run::feed(env, marked.bound, &mut |batch| changes.add(&batch).map(|()| true))?;
         done = changes.propose(env, &schema, &[], true)?;
     }

@@ -380,7 +380,7 @@ fn copy(
 }
 
 /// Both tables' parts stay; whoever wants two asks for them in one order.
-fn settled(env: &Arc<QueryEnv>, a: &TableSchema, b: &TableSchema) -> Result<Vec<Settled>> {
+fn settled(env: &Arc<QueryEnv>, a: &TableSchema, b: &TableSchema) -> Result<Vec<Box<dyn Settled>>> {
     let mut ids = vec![a.id, b.id];
     ids.sort_unstable();
     ids.dedup();

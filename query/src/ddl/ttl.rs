@@ -9,7 +9,7 @@
 use super::columns::refuse;
 use super::create::{bare, since_mark};
 use super::keys::{expires, no_time, parts, volatile_call};
-use super::readers::is_among;
+use super::readers::{is_among, namesakes};
 use crate::bind::Binder;
 use crate::bind::changed::{Partition, is_condition};
 use crate::bind::expiry::{has_passed, has_truly_passed};
@@ -267,7 +267,8 @@ fn by_time(bound: &Expr, visible: &[(String, Type)], columns: &[ColumnDef]) -> O
         _ => return None,
     };
     let (name, _) = visible.get(column)?;
-    let def = columns.iter().find(|c| *c.name == **name && c.ty.is_temporal())?;
+    // The store would believe the default that a time is left with by its own TTL.
+    let def = columns.iter().find(|c| *c.name == **name && c.ty.is_temporal() && c.ttl.is_none())?;
     Some(Ttl { column: def.id, seconds: seconds.checked_add(delay_by_zone(base, &def.ty, seconds))? })
 }
 
@@ -428,6 +429,12 @@ pub(super) fn names(text: &str) -> Vec<String> {
 /// Whether a TTL reads a column.
 pub(super) fn reads(text: &str, column: &str) -> bool {
     names(text).iter().any(|name| is_within(name, column))
+}
+
+/// Sees to it that earlier TTLs which read a column that is dropped mean no later one of its name.
+pub(super) fn forget(t: &mut TableSchema, column: &ColumnDef) -> Result<()> {
+    let (gone, others) = (format!("dropped column {}", column.id.0), namesakes(&t.columns, column));
+    t.earlier_ttls.iter_mut().try_for_each(|earlier| rename(&mut earlier.text, &column.name, &gone, &others))
 }
 
 /// Gives a column another name in a TTL. `others`: see [`rename_column`].

@@ -6,14 +6,14 @@
 
 use super::background::{Key, LOOK, MergeFailures, REST, SECOND, overtaken, watched};
 use super::expire::{Expiry, Step};
-use super::mutate::{Meant, wait};
+use super::mutate::{Meant, is_young_time, wait};
 use super::ttl::{self, Occasion};
 use crate::engine::{Engine, Shared};
 use crate::exec::{QueryEnv, run};
 use arrow::array::AsArray;
 use arrow::datatypes::Int64Type;
 use olly_types::partition::Partitions;
-use olly_types::port::{Merges, Settle};
+use olly_types::port::{Merges, Settle, Settled};
 use olly_types::schema::TableSchema;
 use olly_types::{Code, Error, PartId, Result, SchemaVersion};
 use std::collections::{BTreeMap, BTreeSet};
@@ -133,7 +133,9 @@ pub async fn ttl_merges(engine: Engine, failures: Arc<MergeFailures>, stop: impl
 
 /// Whether TTLs mean more for a table than the store does by itself.
 fn needs_merges(table: &TableSchema) -> bool {
-    let is_left_to_store = table.ttl.is_some() && table.is_on("ttl_only_drop_parts");
+    // The store cannot judge rows that are older than the column of their time, or than the TTL.
+    let has_all_times = table.ttl.is_some() && !table.columns.iter().any(|c| is_young_time(table, c));
+    let is_left_to_store = has_all_times && table.earlier_ttls.is_empty() && table.is_on("ttl_only_drop_parts");
     !ttl::all(table).is_empty() && !is_left_to_store && table.merges_by_itself() && table.expires_by_itself()
 }
 
@@ -240,15 +242,16 @@ impl TtlMerge<'_> {
 
     /// The store's merges wait for one part at a time. False: one of them has just taken it.
     fn merge_part(&self, part: PartId, steps: &[Step]) -> Result<bool> {
-        let _settled = wait(self.env, self.env.shared.proposer.settle(self.key.table, Settle::Parts))?;
+        let settled = wait(self.env, self.env.shared.proposer.settle(self.key.table, Settle::Parts))?;
         let ids = || self.key.parts(self.env).map(|part| part.id);
         let mut others: BTreeSet<PartId> = ids().collect();
         if !others.remove(&part) {
             return Ok(false);
         }
-        for &step in steps {
+        for step in steps {
             // Each leaves the rows in a part of another name.
-            self.take(step, &self.only(ids().filter(|id| !others.contains(id)).collect()))?;
+            let own = self.only(ids().filter(|id| !others.contains(id)).collect());
+            self.take(*step, &own, (steps.last() == Some(step)).then_some(&*settled))?;
         }
         Ok(true)
     }
@@ -259,20 +262,20 @@ impl TtlMerge<'_> {
         // A row that comes later may be flushed behind the folding: if it went, the one that it replaces would be back.
         self.expiry.arrived_by = table.fold.is_some().then(|| self.env.shared.snapshots.last_arrival());
         let rows = if table.fold.is_some() { Settle::AllRows } else { Settle::Parts };
-        let _settled = wait(self.env, self.env.shared.proposer.settle(table.id, rows))?;
+        let settled = wait(self.env, self.env.shared.proposer.settle(table.id, rows))?;
         let meant = self.key.meant(table);
         if table.fold.is_some() {
-            super::optimize::fold(self.env, table, &meant, None)?.ok_or_else(overtaken)?;
+            super::optimize::fold(self.env, table, &meant, None, None)?.ok_or_else(overtaken)?;
         }
-        for &step in &self.steps {
-            if self.expiry.has_rows(step, &meant)? {
-                self.take(step, &meant)?;
+        for step in &self.steps {
+            if self.expiry.has_rows(*step, &meant)? {
+                self.take(*step, &meant, (self.steps.last() == Some(step)).then_some(&*settled))?;
             }
         }
         Ok(())
     }
 
-    fn take(&self, step: Step, meant: &Meant) -> Result<()> {
+    fn take(&self, step: Step, meant: &Meant, last: Option<&dyn Settled>) -> Result<()> {
         let (shared, id) = (&self.env.shared, self.key.table);
         if shared.proposer.are_stopped(id, Merges::OfTtl)
             || !shared.catalog.table_by_id(id).is_some_and(|now| needs_merges(&now))
@@ -280,7 +283,7 @@ impl TtlMerge<'_> {
             return Err(Error::retry(Code::Aborted, "TTL merges were stopped meanwhile"));
         }
         tracing::debug!(table = %self.expiry.table.table_ref(), partition = self.key.partition, ?step, "the TTL is applied");
-        if self.expiry.take(step, meant)? { Ok(()) } else { Err(overtaken()) }
+        if self.expiry.take(step, meant, last)? { Ok(()) } else { Err(overtaken()) }
     }
 
     fn only(&self, parts: Vec<PartId>) -> Meant {

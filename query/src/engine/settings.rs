@@ -86,8 +86,18 @@ impl Settings {
         self.changed.retain(|name, _| !matches!(&**name, "limit" | "offset"));
         self
     }
-    /// Without the limits of what a query reads and keeps; None where there are none.
+    /// The names of those that were changed and limit what a query reads and keeps, or say what happens beyond that.
+    pub(crate) fn limits(&self) -> Vec<&str> {
+        let is_limit = |name: &&str| OTHER_LIMITS.contains(name) || Limited::STEPS.iter().any(|step| step.has(name));
+        let names = self.changed.keys().map(String::as_str);
+        names.filter(|name| is_limit(name) || *name == "max_recursive_cte_evaluation_depth").collect()
+    }
+    /// Without the limits of what a query reads and keeps; None where there are none, and under `readonly`, where a temporary table
+    /// would be the way around them.
     pub(crate) fn without_limits(&self) -> Option<Settings> {
+        if self.get("readonly").is_some_and(|level| level != "0") {
+            return None;
+        }
         let is_limit = |name: &String| {
             OTHER_LIMITS.contains(&name.as_str()) || Limited::STEPS.iter().any(|step| step.is_sized_by(name))
         };

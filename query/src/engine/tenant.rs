@@ -10,7 +10,7 @@ use async_trait::async_trait;
 use olly_types::catalog::{CatalogCommand, CatalogEffect, Database, SHARED_DATABASE, is_shared_table};
 use olly_types::command::{Move, Rewrite};
 use olly_types::partition::{PartitionChange, Partitions};
-use olly_types::port::{CatalogView, Merges, Patience, Proposer, Settle, Settled, WriteBlock, Written};
+use olly_types::port::{CatalogView, HeldWrites, Merges, Patience, Proposer, Settle, Settled, WriteBlock, Written};
 use olly_types::schema::{TableRef, TableSchema};
 use olly_types::{Code, Error, GroupId, Result, TableId, TenantId, UnixNanos};
 use parking_lot::Mutex;
@@ -358,7 +358,7 @@ impl Proposer for TenantView {
         self.proposer.write(blocks, patience).await.map_err(|e| self.strip(e))
     }
 
-    async fn hold_writes(&self, table: TableId) -> Result<Settled> {
+    async fn hold_writes(&self, table: TableId) -> Result<HeldWrites> {
         self.may_empty(table)?;
         self.proposer.hold_writes(table).await
     }
@@ -382,7 +382,7 @@ impl Proposer for TenantView {
         self.proposer.unstage(table, label).await.map_err(|e| self.strip(e))
     }
 
-    async fn settle(&self, table: TableId, rows: Settle) -> Result<Settled> {
+    async fn settle(&self, table: TableId, rows: Settle) -> Result<Box<dyn Settled>> {
         self.proposer.settle(table, rows).await.map_err(|e| self.strip(e))
     }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use olly_env::{Env, disk};
-use olly_storage::shard::{Lane, Standing};
+use olly_storage::shard::{Kept, Lane, Standing};
 use olly_types::command::{Command, Entry, Schemas};
 use olly_types::hash::content_hash;
 use olly_types::partition::Partitions;
@@ -237,7 +237,7 @@ impl Store for Model {
     fn partition(&self, _: TableId, _: &Partitions, _: LogIndex) -> (Vec<PartId>, bool) {
         (Vec::new(), false)
     }
-    fn settle(&self, _: TableId, _: bool) {}
+    fn settle(&self, _: TableId, _: Kept) {}
     fn standing(&self, _: TableId, _: &[PartId]) -> Standing {
         Standing::default()
     }

@@ -266,8 +266,8 @@ pub(crate) struct Inner {
     pub poisoned: Option<String>,
     /// The last flush, drop or edit that found the disk full.
     pub full: Option<String>,
-    /// Tables whose parts must stay, and how many ask for it: no merge and no drop of them is begun.
-    pub settled: BTreeMap<TableId, u32>,
+    /// Tables with parts that must stay, each with the last entry whose rows these have: no merge and no drop of them is begun.
+    pub settled: BTreeMap<TableId, u64>,
     /// Entries whose moves from table to table are to be done.
     pub accepted: BTreeSet<u64>,
     /// Parts that were dropped ahead of the rewrite of an entry.
@@ -512,6 +512,11 @@ impl Inner {
             Some(why) => Err(Error::Poisoned(why.clone())),
             None => Ok(()),
         }
+    }
+
+    /// Whether a mutation wants the part to stay.
+    pub fn keeps(&self, table: TableId, part: &OpenPart) -> bool {
+        self.settled.get(&table).is_some_and(|last| part.reader.footer.index.0 <= *last)
     }
 
     pub fn last_index(&self) -> LogIndex {

@@ -26,7 +26,8 @@ pub use jobs::room_to_rewrite;
 pub use snapshot::{Export, Install};
 pub use stopped::StoppedMerges;
 pub use types::{
-    Applied, FlushMemory, Lane, LogHeld, LogPosition, PartFile, ShardMetrics, ShardOptions, SnapshotMeta, Standing,
+    Applied, FlushMemory, Kept, Lane, LogHeld, LogPosition, PartFile, ShardMetrics, ShardOptions, SnapshotMeta,
+    Standing,
 };
 
 use crate::error::{Error, Result};
@@ -260,14 +261,15 @@ impl Shard {
         (free, some_are_taken || inner.jobs.iter().any(adds))
     }
 
-    /// Sees to it that no merge or drop of the table's parts is asked for, until it is called once more with `false`.
-    pub fn settle(&self, table: TableId, settled: bool) {
+    /// Sees to it that no merge or drop of these parts of the table is asked for, until the next call.
+    pub fn settle(&self, table: TableId, kept: Kept) {
         let mut inner = self.lock();
-        let asking = inner.settled.entry(table).or_default();
-        *asking = if settled { *asking + 1 } else { asking.saturating_sub(1) };
-        if *asking == 0 {
-            inner.settled.remove(&table);
-        }
+        let applied = inner.last_index().0;
+        match kept {
+            Kept::None => inner.settled.remove(&table),
+            Kept::All => inner.settled.insert(table, u64::MAX),
+            Kept::Present => inner.settled.insert(table, applied),
+        };
     }
 
     /// What stands of some parts of a table.
@@ -276,7 +278,7 @@ impl Shard {
         let busy = inner.busy(table);
         let known = inner.tables.get(&table);
         Standing {
-            settled: inner.settled.contains_key(&table),
+            settled: parts.iter().filter_map(|p| known?.parts.get(p)).any(|p| inner.keeps(table, p)),
             jobs: inner.jobs.iter().any(|j| j.concerns(table)),
             no_room: inner.full.is_some()
                 && inner.jobs.iter().any(|j| j.table == table && matches!(j.kind, JobKind::Flush { .. })),
@@ -387,8 +389,8 @@ impl Shard {
     pub fn metrics(&self) -> ShardMetrics {
         let inner = self.inner.lock();
         let mut m = ShardMetrics { group: self.group, jobs: inner.jobs.len() as u64, ..ShardMetrics::default() };
-        for t in inner.tables.values() {
-            let debt = needs::debt(t, &self.options);
+        for (id, t) in &inner.tables {
+            let debt = needs::debt(&inner, *id, t, &self.options);
             m.partition_debt = m.partition_debt.max(debt.partition);
             m.table_debt = m.table_debt.max(debt.table);
             for p in t.parts.values() {

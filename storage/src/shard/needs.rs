@@ -55,14 +55,16 @@ pub(super) struct Debt {
 }
 
 /// Merge debt of a table. Parts that are as large as merges make them are none, nor is what its partitions keep apart: there
-/// may be any number of those.
-pub(super) fn debt(table: &Table, options: &ShardOptions) -> Debt {
+/// may be any number of those. Nor are those that a mutation keeps while later ones are merged.
+pub(super) fn debt(inner: &Inner, id: TableId, table: &Table, options: &ShardOptions) -> Debt {
     if table.parts.is_empty() {
         return Debt::default();
     }
     let mut partitions = HashMap::<_, u64>::new();
     let most_rows = merge_rows(table, options);
-    for p in table.parts.values().filter(|p| is_small(p, options, most_rows)) {
+    let merges_go_on = inner.settled.get(&id).is_some_and(|last| *last != u64::MAX);
+    let waits = |p: &&OpenPart| is_small(p, options, most_rows) && !(merges_go_on && inner.keeps(id, p));
+    for p in table.parts.values().filter(waits) {
         *partitions.entry(family(table, p)).or_default() += 1;
     }
     let partition = partitions.values().copied().max().unwrap_or(0);
@@ -98,7 +100,7 @@ impl Shard {
             // This is asked after each job, of thousands of tables that nobody writes.
             let has_ttl = || table.schema().is_some_and(|s| s.ttl.is_some());
             let may_need = table.parts.len() > 1 || (!table.parts.is_empty() && has_ttl());
-            if !may_need || table.dropped.is_some() || inner.settled.contains_key(id) {
+            if !may_need || table.dropped.is_some() {
                 continue;
             }
             let keeps = held.keeps_expired
@@ -107,7 +109,7 @@ impl Shard {
                 || table.schema().is_some_and(|s| !s.expires_by_itself());
             let mut families: BTreeMap<(&[u8], i64), Vec<&OpenPart>> = BTreeMap::new();
             let mut expired = Vec::new();
-            for p in table.parts.values() {
+            for p in table.parts.values().filter(|p| !inner.keeps(*id, p)) {
                 if !keeps && is_expired(table, p, now.0) {
                     expired.push(p.entry.id);
                 } else if !busy.contains(&p.entry.id) && !p.reader.is_damaged() && !p.unmerged {

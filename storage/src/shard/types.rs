@@ -161,10 +161,19 @@ pub enum Lane {
     Merge,
 }
 
+/// Which parts of a table no merge and no drop is begun of: see [`super::Shard::settle`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kept {
+    None,
+    All,
+    /// Those that have or will have any row of the entries that are applied by now.
+    Present,
+}
+
 /// What stands of some parts of a table: see [`super::Shard::standing`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Standing {
-    /// A mutation wants them to stay.
+    /// A mutation wants any of them to stay.
     pub settled: bool,
     /// Some job of the table waits or runs.
     pub jobs: bool,

@@ -89,7 +89,8 @@ impl Columns<'_> {
     fn convertible(&self, column: &ColumnDef, ty: &Type, all: bool) -> Result<()> {
         let all = all || !crate::ddl::mutate::is_young(self.table, column);
         crate::ddl::tenants::for_each_tenant(&Arc::new(self.env.as_of_server()?), self.table, |env| {
-            let bound = with_binder(env, |b| b.in_other_type(self.table, column.id, ty, all))?;
+            // Expired values are back once their TTL is removed.
+            let bound = with_binder(env, |b| b.unhidden(|| b.in_other_type(self.table, column.id, ty, all)))?;
             run::feed(env, bound, &mut |_| Ok(true))
         })
     }
@@ -113,6 +114,10 @@ fn keeps_zone(old: &Type, new: &Type) -> bool {
 /// Adds the column to the error of a conversion. That of a text which ends too early shows no value, so it is described.
 fn not_converted(e: Error, column: &ColumnDef, to: &Type) -> Error {
     let value = if e.code == Code::AttemptToReadAfterEof { "an empty or incomplete text in " } else { "" };
-    let message = format!("{}: while converting {value}column `{}` from {} to {to}", e.message, column.name, column.ty);
+    let mut message =
+        format!("{}: while converting {value}column `{}` from {} to {to}", e.message, column.name, column.ty);
+    if column.ttl.is_some() {
+        message.push_str(". Expired values count while they are stored: ALTER TABLE … MATERIALIZE TTL takes them away");
+    }
     Error { message, ..e }
 }

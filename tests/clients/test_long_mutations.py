@@ -1,0 +1,44 @@
+"""While a mutation looks for its rows, the parts of those that come later are merged: else writes would be refused in the end."""
+import concurrent.futures
+
+import pytest
+
+from lib.wait import until
+
+ROWS = 900
+# What each leaves of the sum of three INSERTs.
+STATEMENTS = {"UPDATE v = v + 1 WHERE late = 0 AND": 6 * ROWS, "DELETE WHERE late = 0 AND k % 3 = 0 AND": 2 * ROWS}
+
+
+@pytest.mark.parametrize("engine", ["MergeTree", "SummingMergeTree(v)"])
+@pytest.mark.parametrize("change", STATEMENTS, ids=lambda change: change.split()[0])
+def test_later_parts_are_merged_and_no_row_is_lost(own, engine, change):
+    node = own("--memtable", "1KiB").start()
+    slow = f"ALTER TABLE t {change} 0 IN (SELECT sleep(2)) SETTINGS mutations_sync = 2"
+
+    def merges():
+        return int(node.query("SELECT count() FROM system.part_log WHERE table = 't' AND event_type = 'MergeParts'"))
+
+    def insert(late, first=0):
+        node.query(f"INSERT INTO t SELECT number, {late}, 1 FROM numbers({first}, {ROWS})")
+
+    def merged_meanwhile():
+        """On a busy machine the statement may end first: then all is tried anew."""
+        node.query(f"CREATE OR REPLACE TABLE t (k UInt32, late UInt8, v UInt64) ENGINE = {engine} ORDER BY (late, k)")
+        for first in range(0, 3 * ROWS, ROWS):
+            insert(0, first)
+        with concurrent.futures.ThreadPoolExecutor(1) as pool:
+            running = pool.submit(node.client().query, slow, query_id="slow")
+            # The subquery begins to read once the statement has its rows.
+            began = "SELECT count() FROM system.processes WHERE query_id = 'slow' AND read_rows > 0"
+            until(lambda: running.done() or node.query(began) == "1\n", what="the mutation")
+            before, inserts, seen = merges(), 0, False
+            while not running.done():
+                insert(1)
+                inserts += 1
+                seen |= merges() > before and node.query("SELECT sum(v) FROM t WHERE late = 0") == f"{3 * ROWS}\n"
+            running.result()
+        assert node.query("SELECT sumIf(v, late = 0), sumIf(v, late = 1) FROM t") == f"{STATEMENTS[change]}\t{ROWS * inserts}\n"
+        return seen
+
+    until(merged_meanwhile, 60, "a merge beside the mutation")
