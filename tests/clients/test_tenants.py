@@ -445,7 +445,7 @@ def test_readonly_keeps_a_limit_in_a_subquery(node, limit, lifted, query):
 
 def test_readonly_keeps_limits_in_the_alter_of_a_temporary_table(node):
     for sql in ("CREATE TABLE t ENGINE = MergeTree ORDER BY x AS SELECT number AS x FROM numbers(9)",
-                "CREATE TEMPORARY TABLE m AS SELECT toUInt64(0) AS x", "SET max_rows_to_read = 2, readonly = 1"):
+                "CREATE TEMPORARY TABLE m AS SELECT toUInt64(0) AS x", "SET max_rows_to_read = 2, read_overflow_mode = 'break', readonly = 1"):
         ask(node, "ann", sql, session_id="s")
     assert refusal(node, "ann", "ALTER TABLE m UPDATE x = (SELECT sum(x) FROM t) WHERE 1", session_id="s").code == 158
 

@@ -209,6 +209,18 @@ def test_folding_takes_no_value_that_is_only_hidden(node):
     assert node.query("SELECT sum(v) FROM t") == "1800\n"
 
 
+@pytest.mark.parametrize("engine", ["MergeTree", "ReplacingMergeTree", "SummingMergeTree"])
+def test_no_default_brings_a_hidden_value_to_light(node, engine):
+    node.query(f"CREATE TABLE t (k UInt8, t DateTime, n UInt8, u String TTL t + 1, v String DEFAULT upper(u) TTL t + 1) ENGINE = {engine} ORDER BY k")
+    node.query("SYSTEM STOP TTL MERGES t")
+    for _ in range(2):
+        node.query("INSERT INTO t VALUES (1, '2020-01-01', 1, 'secret', 'other')")
+    for sql in ("ALTER TABLE t ADD COLUMN w String DEFAULT upper(u)", "OPTIMIZE TABLE t FINAL", "ALTER TABLE t MATERIALIZE COLUMN w"):
+        node.query(sql)
+        for final in (0, 1):
+            assert node.query("SELECT DISTINCT u, v, w FROM t", final=final) == "\t\t\n", sql
+
+
 def test_a_new_type_must_suit_the_values_that_are_only_hidden(node):
     node.query("CREATE TABLE t (t DateTime, s String DEFAULT '0' TTL t + 1) ENGINE = MergeTree ORDER BY ()")
     node.query("SYSTEM STOP TTL MERGES t")

@@ -416,7 +416,7 @@ impl<'a> Binder<'a> {
             let ty = self.env.context.stored_type(&c.ty);
             source.columns.push(SourceColumn { name: Arc::clone(&c.name), ty, target, asterisk: false });
         }
-        let bound = self.as_of_table(|| self.table_expression(table, column, text, s));
+        let bound = self.as_default(|| self.as_of_table(|| self.table_expression(table, column, text, s)));
         if let Some(source) = s.sources.get_mut(table) {
             source.columns.truncate(own);
         }

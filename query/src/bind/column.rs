@@ -133,6 +133,10 @@ impl Binder<'_> {
                     None => Ok(value),
                 }
             }
+            Target::Expiring(stored, schema, id) => {
+                let (value, schema, id) = (Expr::column(*stored, ty.clone()), Arc::clone(schema), *id);
+                self.unexpired(value, &schema, schema.column(id).ok_or_else(gone)?, table, s)
+            }
             Target::Number => self.row_number(source),
             Target::OfPart => {
                 let (ty, name) = (ty.clone(), Arc::clone(name));

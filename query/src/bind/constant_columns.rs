@@ -31,10 +31,8 @@ pub(super) fn of(plan: &Plan) -> HashMap<ColId, Expr> {
     }
 }
 
-/// Whether it has a call such as `materialize`, which gives a full column of a constant.
 fn is_materialized(e: &Expr) -> bool {
-    matches!(&e.kind, ExprKind::Call { function, args } if (function.never_constant)(args))
-        || e.children().iter().any(is_materialized)
+    e.call("materialize").is_some() || e.children().iter().any(is_materialized)
 }
 
 impl Scope<'_> {

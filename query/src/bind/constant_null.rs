@@ -40,6 +40,11 @@ pub(super) fn null() -> Expr {
     Expr::literal(Value::Null, Type::nullable(Type::Nothing))
 }
 
+/// Whether it is the literal NULL, and no NULL of some type.
+pub(super) fn is_untyped_null(e: &Expr) -> bool {
+    *e.ty.base() == Type::Nothing && e.as_literal().is_some()
+}
+
 /// Whether an argument is NULL itself and the call is NULL then, unless the function takes it for a value.
 pub(super) fn spreads(function: &Function, args: &[Expr]) -> bool {
     use Family::{Arithmetic, Array, Bit, DateTime, Map, Math, Tuple};

@@ -22,8 +22,9 @@ pub(crate) enum Hidden {
     Expired,
     /// See [`has_truly_passed`].
     TrulyExpired,
-    /// For TTLs' times and the table's TTL, which ClickHouse applies before those of columns; and for all that writes rows anew
-    /// and is not there to take values away.
+    /// Only those that a default reads. For all that writes rows anew, and is not there to take values away.
+    InDefaults,
+    /// For TTLs' times and the table's TTL, which ClickHouse applies before those of columns.
     None,
 }
 
@@ -155,7 +156,16 @@ impl Binder<'_> {
 
     /// Binds with the values that columns store, expired or not.
     pub(crate) fn unhidden<T>(&self, bind: impl FnOnce() -> T) -> T {
-        let view = self.ttl_view.replace(TtlView { hidden: Hidden::None, ..self.ttl_view.get() });
+        self.hiding(Hidden::InDefaults, bind)
+    }
+
+    /// Binds a column's default, which must not bring to light what has expired.
+    pub(super) fn as_default<T>(&self, bind: impl FnOnce() -> T) -> T {
+        if self.ttl_view.get().hidden == Hidden::InDefaults { self.hiding(Hidden::Expired, bind) } else { bind() }
+    }
+
+    fn hiding<T>(&self, hidden: Hidden, bind: impl FnOnce() -> T) -> T {
+        let view = self.ttl_view.replace(TtlView { hidden, ..self.ttl_view.get() });
         let bound = bind();
         self.ttl_view.set(view);
         bound
@@ -173,9 +183,10 @@ impl Binder<'_> {
         let passed = match self.ttl_view.get().hidden {
             Hidden::Expired => has_passed(self.env, schema, &expression_of(ttl)?),
             Hidden::TrulyExpired => has_truly_passed(self.env, schema, &expression_of(ttl)?),
-            Hidden::None => return Ok(None),
+            Hidden::InDefaults | Hidden::None => return Ok(None),
         };
-        self.unhidden(|| self.as_of_table(|| self.table_expression(table, &column.name, &passed, s))).map(Some)
+        self.hiding(Hidden::None, || self.as_of_table(|| self.table_expression(table, &column.name, &passed, s)))
+            .map(Some)
     }
 
     /// A column's value, and its default from the time on that its TTL tells.

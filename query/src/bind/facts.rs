@@ -1,5 +1,6 @@
 //! Calls that are answered while they are bound, from the query's settings and from what another server sent with its query.
 
+use super::constant_null::{is_untyped_null, null};
 use super::literal::{beside, by_value};
 use super::{Binder, Scope};
 use crate::expr::Expr;
@@ -43,7 +44,7 @@ impl Binder<'_> {
             (_, Some(argument)) => {
                 let argument = self.expr(argument, s)?;
                 if name == "getsetting" && is_untyped_null(&argument) {
-                    return Ok(argument);
+                    return Ok(null());
                 }
                 let Some(Value::Bytes(key)) = argument.as_literal() else {
                     let text = format!("The argument of function {} should be a constant string with a name", f.name);
@@ -86,7 +87,7 @@ impl Binder<'_> {
         };
         match (name, args.as_slice()) {
             ("getsettingordefault", [_, _]) | ("hascolumnintable", [_, _, _]) if args.iter().any(is_untyped_null) => {
-                Ok(super::constant_null::null())
+                Ok(null())
             }
             ("getsettingordefault", [key, otherwise]) => {
                 let value = match self.setting(&text(key)?) {
@@ -155,8 +156,4 @@ impl Binder<'_> {
         let column = found.and_then(|(_, block)| block.columns.first().filter(|_| block.rows == 1));
         column.map(|(_, ty, array)| Ok(Expr::literal(value_at(array, 0, ty)?, ty.clone()))).transpose()
     }
-}
-
-fn is_untyped_null(e: &Expr) -> bool {
-    *e.ty.base() == Type::Nothing && e.as_literal().is_some()
 }

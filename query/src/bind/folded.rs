@@ -63,7 +63,7 @@ pub(super) fn typed(e: Expr, ty: &Type, binder: &Binder<'_>) -> Result<Expr> {
 
 impl Binder<'_> {
     /// A table's rows as FINAL shows them. `source` is the table without it.
-    pub(super) fn final_source(&self, plan: Plan, source: Source, schema: &TableSchema) -> Result<(Plan, Source)> {
+    pub(super) fn final_source(&self, plan: Plan, source: Source, schema: &Arc<TableSchema>) -> Result<(Plan, Source)> {
         let scan = source.scan.clone().ok_or_else(missing)?;
         let (alias, name) = (source.alias.clone(), source.name.clone());
         let mut scope = Scope::new(Rc::default());
@@ -111,18 +111,23 @@ impl Binder<'_> {
     /// stored: an expired version or amount still counts there.
     fn without_expired_values(
         &self,
-        schema: &TableSchema,
+        schema: &Arc<TableSchema>,
         input: Plan,
         offered: &Offered,
         columns: &mut [SourceColumn],
     ) -> Result<Plan> {
-        if schema.columns.iter().all(|c| c.ttl.is_none()) {
+        let expiring: Vec<_> = readable(schema).enumerate().filter(|(_, c)| c.ttl.is_some() && c.is_stored()).collect();
+        if expiring.is_empty() {
             return Ok(input);
         }
         let (mut scope, mut exprs) = (self.scope_of(schema, &offered.iter().cloned().collect()), Vec::new());
-        for (def, column) in readable(schema).zip(columns).filter(|(def, _)| def.ttl.is_some() && def.is_stored()) {
-            let value = self.unexpired(of_id(offered, &def.id)?.expr(), schema, def, 0, &mut scope)?;
-            column.target = Target::Column(self.add_to(&mut exprs, value).id);
+        for (i, def) in &expiring {
+            let own = scope.sources.first_mut().and_then(|table| table.columns.get_mut(*i)).ok_or_else(missing)?;
+            own.target = Target::Expiring(of_id(offered, &def.id)?.id, Arc::clone(schema), def.id);
+        }
+        for (i, _) in expiring {
+            let value = self.source_column(&mut scope, 0, i)?;
+            columns.get_mut(i).ok_or_else(missing)?.target = Target::Column(self.add_to(&mut exprs, value).id);
         }
         Ok(Plan::Extend { input: input.into(), exprs })
     }

@@ -484,9 +484,9 @@ fn made(source: &Source, column: &SourceColumn, virtuals: bool) -> bool {
         Target::Alias(_) | Target::PartitionOf(_) => virtuals || !super::virtuals::NAMES.contains(&&*column.name),
         Target::Stored(id) => source.scan.as_ref().is_some_and(|scan| {
             let scan = scan.borrow();
-            scan.snapshot.schema().column(*id).is_some_and(|c| c.since.is_some())
+            scan.snapshot.schema().column(*id).is_some_and(|c| c.since.is_some() || c.ttl.is_some())
         }),
-        Target::OfPart | Target::Number | Target::Measured(_) => true,
+        Target::Expiring(..) | Target::OfPart | Target::Number | Target::Measured(_) => true,
         Target::Column(_) => false,
     }
 }

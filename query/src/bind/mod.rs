@@ -464,6 +464,8 @@ const CIRCLE: &str = "Cyclic aliases: ";
 pub(crate) enum Target {
     Column(ColId),
     Stored(ColumnId),
+    /// A column of the plan that has what one of a table stores, which has a TTL.
+    Expiring(ColId, Arc<olly_types::schema::TableSchema>, ColumnId),
     /// The text of an ALIAS column.
     Alias(Arc<str>),
     /// What the row's part tells (see `virtuals.rs`), and the row's number.

@@ -298,7 +298,7 @@ impl<'a> Columns<'a> {
         } else {
             *at(t, i)? = next;
         }
-        if (is_another || column.ttl.is_some()) && super::ttl::reads(&t.ttl_text, name) {
+        if is_another && super::ttl::reads(&t.ttl_text, name) {
             super::ttl::follow(self.env, self.table, t)?;
         }
         if position.is_some_and(|p| !matches!(p, ColumnPosition::After(other) if other.value == *name)) {

@@ -4,7 +4,7 @@
 
 use super::changes::Changes;
 use super::keys::volatile_call;
-use super::mutate::{Meant, is_young, is_young_time, rewrite_settled, settled};
+use super::mutate::{Meant, is_young, is_young_time, rewrite_settled, settled, snapshot_of_step};
 use super::optimize::{fold, stays};
 use super::readers::is_among;
 use super::ttl::{self, Occasion};
@@ -124,10 +124,7 @@ impl Expiry<'_> {
         let env = self.env;
         env.renew();
         let mut changes = Changes::new(env, self.table, meant.by_id.as_ref())?;
-        let now = Arc::clone(env.snapshot(self.table.id)?.schema());
-        if let Some(settled) = last {
-            settled.free_later_rows();
-        }
+        let now = snapshot_of_step(env, self.table, last)?;
         let Some(by) = ttl::groupings(env, &now, self.occasion_for(&now))?.into_iter().nth(nth) else {
             return Ok(true);
         };

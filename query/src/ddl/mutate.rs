@@ -568,6 +568,20 @@ pub(super) fn settled(
     Err(Error::retry(Code::Aborted, "Parts of the table were dropped or merged again and again. Try again"))
 }
 
+/// Takes the query's snapshot of a settled table, unless it has one, and gives the definition in it. Behind that of the `last` step
+/// the parts of later rows need not stay.
+pub(super) fn snapshot_of_step(
+    env: &QueryEnv,
+    table: &TableSchema,
+    last: Option<&dyn Settled>,
+) -> Result<Arc<TableSchema>> {
+    let now = Arc::clone(env.snapshot(table.id)?.schema());
+    if let Some(settled) = last {
+        settled.free_later_rows();
+    }
+    Ok(now)
+}
+
 /// [`rewrite`] in parts that the caller has settled. `last`: it does so for no later step. False: one was dropped meanwhile.
 pub(super) fn rewrite_settled(
     env: &Arc<QueryEnv>,
@@ -576,10 +590,8 @@ pub(super) fn rewrite_settled(
     last: Option<&dyn Settled>,
     rows: impl FnOnce(&Binder<'_>, &TableSchema) -> Result<Option<Placed>>,
 ) -> Result<bool> {
-    let now = env.renewed(table.id)?;
-    if let Some(settled) = last {
-        settled.free_later_rows();
-    }
+    env.renew();
+    let now = snapshot_of_step(env, table, last)?;
     let (found, reads_itself) = meant.bind(env, |b| Ok((rows(b, &now)?, !read_by_subqueries(b, table).is_empty())))?;
     let Some(Placed { schema, bound, stored }) = found else {
         env.renew();

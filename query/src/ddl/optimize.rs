@@ -6,7 +6,7 @@
 use super::changes::Changes;
 use super::expire::expire;
 use super::mixed::Mixed;
-use super::mutate::{Meant, changeable, is_computed, meant, settled, store_older};
+use super::mutate::{Meant, changeable, is_computed, meant, settled, snapshot_of_step, store_older};
 use super::tenants::for_each_tenant;
 use super::ttl::Occasion;
 use crate::bind::table::find_any_table;
@@ -232,10 +232,7 @@ fn folded(
     // All rows go but those that are left as they are.
     let mut changes = Changes::new(env, table, partition.by_id.as_ref())?;
     // Rows may differ in a column that has come while the statement waited for its turn.
-    let now = Arc::clone(env.snapshot(table.id)?.schema());
-    if let Some(settled) = last {
-        settled.free_later_rows();
-    }
+    let now = snapshot_of_step(env, table, last)?;
     let by = same_by(env, &now, by)?;
     let all = with_binder(env, |b| b.all_places(table, &partition.values))?;
     run::feed(env, all, &mut |batch| changes.add(&batch).map(|()| true))?;

@@ -267,8 +267,7 @@ fn by_time(bound: &Expr, visible: &[(String, Type)], columns: &[ColumnDef]) -> O
         _ => return None,
     };
     let (name, _) = visible.get(column)?;
-    // The store would believe the default that a time is left with by its own TTL.
-    let def = columns.iter().find(|c| *c.name == **name && c.ty.is_temporal() && c.ttl.is_none())?;
+    let def = columns.iter().find(|c| *c.name == **name && c.ty.is_temporal())?;
     Some(Ttl { column: def.id, seconds: seconds.checked_add(delay_by_zone(base, &def.ty, seconds))? })
 }
 

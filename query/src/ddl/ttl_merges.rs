@@ -6,7 +6,7 @@
 
 use super::background::{Key, LOOK, MergeFailures, REST, SECOND, overtaken, watched};
 use super::expire::{Expiry, Step};
-use super::mutate::{Meant, is_young_time, wait};
+use super::mutate::{Meant, wait};
 use super::ttl::{self, Occasion};
 use crate::engine::{Engine, Shared};
 use crate::exec::{QueryEnv, run};
@@ -133,8 +133,9 @@ pub async fn ttl_merges(engine: Engine, failures: Arc<MergeFailures>, stop: impl
 
 /// Whether TTLs mean more for a table than the store does by itself.
 fn needs_merges(table: &TableSchema) -> bool {
-    // The store cannot judge rows that are older than the column of their time, or than the TTL.
-    let has_all_times = table.ttl.is_some() && !table.columns.iter().any(|c| is_young_time(table, c));
+    // The store cannot judge rows that are older than the column of their time or than the TTL, nor a time that expires itself.
+    let time = table.ttl.as_ref().and_then(|ttl| table.column(ttl.column));
+    let has_all_times = time.is_some_and(|c| c.since.is_none() && c.ttl.is_none());
     let is_left_to_store = has_all_times && table.earlier_ttls.is_empty() && table.is_on("ttl_only_drop_parts");
     !ttl::all(table).is_empty() && !is_left_to_store && table.merges_by_itself() && table.expires_by_itself()
 }

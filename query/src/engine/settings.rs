@@ -30,6 +30,11 @@ const OTHER_LIMITS: [&str; 11] = [
     "timeout_overflow_mode",
 ];
 
+/// Whether a setting limits what a query reads and keeps, or says what happens beyond that.
+fn is_limit(name: &str) -> bool {
+    OTHER_LIMITS.contains(&name) || Limited::STEPS.iter().any(|step| step.has(name))
+}
+
 /// How much of the machine a query may take. What it computes does not depend on them, but for the last digits of sums.
 const MEANS: [&str; 4] =
     ["max_block_size", "max_expanded_ast_elements", "max_temporary_data_on_disk_size_for_query", "max_threads"];
@@ -86,24 +91,19 @@ impl Settings {
         self.changed.retain(|name, _| !matches!(&**name, "limit" | "offset"));
         self
     }
-    /// The names of those that were changed and limit what a query reads and keeps, or say what happens beyond that.
+    /// The names of those that were changed and hold a query back.
     pub(crate) fn limits(&self) -> Vec<&str> {
-        let is_limit = |name: &&str| OTHER_LIMITS.contains(name) || Limited::STEPS.iter().any(|step| step.has(name));
         let names = self.changed.keys().map(String::as_str);
         names.filter(|name| is_limit(name) || *name == "max_recursive_cte_evaluation_depth").collect()
     }
-    /// Without the limits of what a query reads and keeps; None where there are none, and under `readonly`, where a temporary table
-    /// would be the way around them.
+    /// Without the limits of what a query reads and keeps; None where there are none. Under `readonly = 1`, where a temporary table would
+    /// be the way around them, they stay, and each ends with an error.
     pub(crate) fn without_limits(&self) -> Option<Settings> {
-        if self.get("readonly").is_some_and(|level| level != "0") {
-            return None;
-        }
-        let is_limit = |name: &String| {
-            OTHER_LIMITS.contains(&name.as_str()) || Limited::STEPS.iter().any(|step| step.is_sized_by(name))
-        };
-        self.changed.keys().any(is_limit).then(|| {
+        let must_stay = self.get("readonly") == Some("1");
+        let goes = |name: &str| is_limit(name) && (!must_stay || name.contains("overflow_mode"));
+        self.changed.keys().any(|name| goes(name)).then(|| {
             let mut left = self.clone();
-            left.changed.retain(|name, _| !is_limit(name));
+            left.changed.retain(|name, _| !goes(name));
             left
         })
     }

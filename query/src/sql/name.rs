@@ -161,9 +161,6 @@ fn function(f: &FunctionCall, namer: &mut dyn Namer, out: &mut String) {
         return;
     }
     let plain = f.parameters.is_none() && f.over.is_none();
-    if let Some(whole) = bracketed_literals(f) {
-        return literal(&whole, out);
-    }
     if plain && (f.name == "tuple" || f.name == "array") {
         let (open, close) = if f.name == "tuple" { ('(', ')') } else { ('[', ']') };
         out.push(open);
@@ -212,21 +209,6 @@ fn function(f: &FunctionCall, namer: &mut dyn Namer, out: &mut String) {
             }
         },
     }
-}
-
-/// `[(1), 2]`: it keeps its parentheses as a call, and is named as the literal that it is without them.
-fn bracketed_literals(f: &FunctionCall) -> Option<Literal> {
-    let collected = match (f.name.as_str(), f.form) {
-        ("array", CallForm::Operator | CallForm::StoredOperator) => Literal::Array,
-        ("tuple", CallForm::Operator | CallForm::StoredOperator) => Literal::Tuple,
-        _ => return None,
-    };
-    let item = |e: &Expr| match &e.kind {
-        ExprKind::Literal(l) if e.alias.is_none() => Some(l.clone()),
-        ExprKind::Function(inner) if e.alias.is_none() => bracketed_literals(inner),
-        _ => None,
-    };
-    f.args.iter().map(item).collect::<Option<_>>().map(collected)
 }
 
 fn window(w: &WindowSpec, namer: &mut dyn Namer, out: &mut String) {
@@ -327,10 +309,6 @@ fn literal(l: &Literal, out: &mut String) {
                 collection(items, '[', ']', out);
             }
         }
-        // To ClickHouse that is a call, whose arguments have their own names.
-        Literal::Tuple(items) if items.iter().any(has_array) => {
-            out.push_str(&format!("({})", items.iter().map(literal_name).collect::<Vec<_>>().join(", ")));
-        }
         Literal::Tuple(items) => collection(items, '(', ')', out),
         Literal::Map(pairs) => {
             out.push('{');
@@ -350,10 +328,6 @@ fn literal(l: &Literal, out: &mut String) {
         Literal::Float(f) => write_float(out, *f),
         Literal::String(s) => write_string(out, s),
     }
-}
-
-fn has_array(l: &Literal) -> bool {
-    matches!(l, Literal::Array(_)) || matches!(l, Literal::Tuple(items) if items.iter().any(has_array))
 }
 
 /// Whether nested arrays hold floats, and anything beside numbers and NULL.

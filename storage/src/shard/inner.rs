@@ -266,8 +266,8 @@ pub(crate) struct Inner {
     pub poisoned: Option<String>,
     /// The last flush, drop or edit that found the disk full.
     pub full: Option<String>,
-    /// Tables with parts that must stay, each with the last entry whose rows these have: no merge and no drop of them is begun.
-    pub settled: BTreeMap<TableId, u64>,
+    /// Tables with parts that must stay, all or those with rows of the entries up to some index: no merge and no drop of them is begun.
+    pub settled: BTreeMap<TableId, Option<u64>>,
     /// Entries whose moves from table to table are to be done.
     pub accepted: BTreeSet<u64>,
     /// Parts that were dropped ahead of the rewrite of an entry.
@@ -516,7 +516,7 @@ impl Inner {
 
     /// Whether a mutation wants the part to stay.
     pub fn keeps(&self, table: TableId, part: &OpenPart) -> bool {
-        self.settled.get(&table).is_some_and(|last| part.reader.footer.index.0 <= *last)
+        self.settled.get(&table).is_some_and(|last| last.is_none_or(|last| part.reader.footer.index.0 <= last))
     }
 
     pub fn last_index(&self) -> LogIndex {

@@ -267,8 +267,8 @@ impl Shard {
         let applied = inner.last_index().0;
         match kept {
             Kept::None => inner.settled.remove(&table),
-            Kept::All => inner.settled.insert(table, u64::MAX),
-            Kept::Present => inner.settled.insert(table, applied),
+            Kept::All => inner.settled.insert(table, None),
+            Kept::Present => inner.settled.insert(table, Some(applied)),
         };
     }
 

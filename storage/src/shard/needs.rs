@@ -62,7 +62,7 @@ pub(super) fn debt(inner: &Inner, id: TableId, table: &Table, options: &ShardOpt
     }
     let mut partitions = HashMap::<_, u64>::new();
     let most_rows = merge_rows(table, options);
-    let merges_go_on = inner.settled.get(&id).is_some_and(|last| *last != u64::MAX);
+    let merges_go_on = inner.settled.get(&id).is_some_and(Option::is_some);
     let waits = |p: &&OpenPart| is_small(p, options, most_rows) && !(merges_go_on && inner.keeps(id, p));
     for p in table.parts.values().filter(waits) {
         *partitions.entry(family(table, p)).or_default() += 1;
@@ -200,7 +200,8 @@ fn is_expired(table: &Table, part: &OpenPart, now: i64) -> bool {
 }
 
 fn is_past(schema: &TableSchema, ttl: &Ttl, part: &OpenPart, now: i64) -> bool {
-    let Some(def) = schema.column(ttl.column) else { return false };
+    // A time with a TTL of its own may have been left with its default.
+    let Some(def) = schema.column(ttl.column).filter(|def| def.ttl.is_none()) else { return false };
     // Rows from before the column came, or got its type, store no time there: queries compute it.
     if def.since.is_some_and(|mark| !is_marked(part, mark)) {
         return false;

@@ -42,13 +42,9 @@ SELECT toTypeName(timeSeriesRemoveTags(toLowCardinality(toUInt64(0)), ['a']));
 SELECT toTypeName(timeSeriesCopyTag(toUInt64(0), toUInt64(0), toLowCardinality('a')));
 SELECT toTypeName(timeSeriesReplaceTag(toUInt64(0), toLowCardinality('a'), 'x', 'a', '.*'));
 
--- Names of Booleans among other literals.
-SELECT (true, [1]), [(true)], (true, 1), [true], (true, (1, 2)), ((true), 1), [(true, 1)], [[true]], (1, [true]), (true, 'a', [1]), ([1], true), [(true), false], ((true, 1), 2), [(true, [1])];
-SELECT [(1), 2.5], [1, (2.5)], ((1), [true]), [(true), 2], [((true))], [(true) AS x], (true, (1, [2])), [(true), NULL], array(true), tuple(true, 1), [(-1), (true)], [[(true)]], (true, []), [(true, [])], ((true), (false)), [true, [1][1]];
-
 -- A subquery's constant.
 SELECT isConstant(materialize(x)) FROM (SELECT 1 AS x);
-SELECT isConstant(x), isConstant(x + 1), isConstant(materialize(x) + 1) FROM (SELECT 1 AS x);
+SELECT isConstant(x), isConstant(identity(x)), isConstant(x + 1), isConstant(materialize(x) + 1) FROM (SELECT 1 AS x);
 
 -- ALL and ANY.
 SELECT [1] = ALL (SELECT [1]);

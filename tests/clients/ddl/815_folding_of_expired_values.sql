@@ -39,3 +39,9 @@ SYSTEM STOP MERGES latest;
 INSERT INTO latest VALUES (1, '2020-01-01 00:00:00', 5);
 INSERT INTO latest VALUES (1, '2090-01-01 00:00:00', 3);
 SELECT k, v, twice FROM latest FINAL WHERE v > 0;
+
+-- A row without a partner has the default of the type, not that of a column which has expired.
+CREATE TABLE sevens (k UInt64, t DateTime, v UInt8 DEFAULT 7 TTL t + INTERVAL 1 DAY) ENGINE = MergeTree ORDER BY k;
+INSERT INTO sevens VALUES (1, '2090-01-01 00:00:00', 1);
+SELECT number, v FROM numbers(2) AS n LEFT JOIN sevens ON number = k ORDER BY number;
+SELECT number, v FROM numbers(2) AS n LEFT JOIN sevens ON number = k ORDER BY number SETTINGS join_use_nulls = 1;
