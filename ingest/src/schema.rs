@@ -385,6 +385,15 @@ pub fn check_alter(table: &TableSchema, next: &TableSchema) -> Result<()> {
         let text = format!("OTLP fills {DATABASE}.{}, and cannot fill a table that {why}. {mend}", def.name);
         return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
     }
+    let is_computed = |t: &TableSchema, name| t.column_named(name).is_some_and(|c| !c.hidden && !c.insertable());
+    let mut names = def.all_columns().map(|c| c.name).filter(|_| def.ids_in(table, types).is_ok());
+    if let Some(name) = names.find(|name| is_computed(next, name) && !is_computed(table, name)) {
+        let text = format!(
+            "OTLP gives the column {name} of {DATABASE}.{}, so it cannot be MATERIALIZED. Add a column beside it",
+            def.name
+        );
+        return Err(Error::new(Code::AlterOfColumnIsForbidden, text));
+    }
     Ok(())
 }
 

@@ -75,6 +75,22 @@ fn equal_blocks_of_one_statement_are_all_stored() {
 }
 
 #[test]
+fn a_piece_of_folded_rows_has_the_same_rows_when_it_is_sent_again() {
+    // A retry behind a crash stores only the pieces whose ids are new.
+    let pieces = || {
+        let db = Db::new();
+        db.ok("CREATE TABLE t (k UInt64, v UInt64) ENGINE = SummingMergeTree ORDER BY k");
+        db.blocks("INSERT INTO t SELECT number, 1 FROM numbers(200000)", &[("insert_deduplication_token", "x")])
+            .unwrap();
+        let keys = |block: &olly_types::port::WriteBlock| block.sections[0].batch.columns[0].array.to_data();
+        db.store.written().iter().map(|block| (block.group, block.id, keys(block))).collect::<Vec<_>>()
+    };
+    let first = pieces();
+    assert!(first.len() > 2, "no group has several pieces");
+    assert!(first == pieces(), "an id stands for other rows");
+}
+
+#[test]
 fn a_token_is_one_tenant_s() {
     let db = Db::new();
     // A table of all tenants, where the same rows with the same token come from two of them.

@@ -447,11 +447,39 @@ def test_the_time_may_get_a_zone(own, service):
     assert server.query("SELECT Body, toTypeName(Timestamp) FROM otel_logs ORDER BY Body", fmt="TSVRaw") == "".join(f"{body}\tDateTime64(9, 'UTC')\n" for body in "ab")
 
 
+def made_anew(server, table, old, new, name=None):
+    """The table's definition with other words, under this or another name."""
+    text = server.query(f"SHOW CREATE TABLE {table}", fmt="TSVRaw")
+    assert old in text
+    server.query(text.replace("CREATE TABLE", "CREATE OR REPLACE TABLE").replace(table, name or table).replace(old, new))
+
+
+@pytest.mark.parametrize("added", ["", "n UInt32 DEFAULT toUInt32(Body)"], ids=["as it was made", "beside a default that fails"])
+def test_partitions_go_by_the_zone_of_the_time(own, service, added):
+    server, evening = own().start(), (int(time.time()) // 86400 - 2) * 86400 + 20 * 3600
+    made_anew(server, "otel_logs", "`Timestamp` DateTime64(9)", "`Timestamp` DateTime64(9, 'Asia/Tokyo')")
+    if added:
+        server.query(f"ALTER TABLE otel_logs ADD COLUMN {added}")
+    assert post(server, "/v1/logs", logs(service, evening * 10**9).SerializeToString())[0] == 200
+    assert server.query("SELECT _partition_id FROM otel_logs") == time.strftime("%Y%m%d\n", time.gmtime(evening + 86400))
+
+
+def test_the_later_request_wins_in_a_table_that_folds_rows(own, service):
+    server, now = own().start(), time.time_ns()
+    made_anew(server, "otel_logs", "ENGINE = MergeTree", "ENGINE = ReplacingMergeTree", "other")
+    server.query("EXCHANGE TABLES other AND otel_logs")
+    for request in (logs(service, now - 2, now - 1, now, body="first"), logs(service, now, body="second")):
+        assert post(server, "/v1/logs", request.SerializeToString())[0] == 200
+    assert server.query("SELECT Body FROM otel_logs FINAL ORDER BY Timestamp") == "first\nfirst\nsecond\n"
+
+
 def test_an_alter_that_would_stop_a_signal_is_refused(own, service):
     server = own().start()
     for command, column in [("DROP COLUMN SeverityText", "SeverityText"), ("RENAME COLUMN Body TO Text", "Body"), ("ADD COLUMN more UInt8, MODIFY COLUMN TraceFlags UInt32", "TraceFlags")]:
         with pytest.raises(QueryError, match=f"Code: 524.*OTLP fills default.otel_logs.* column {column} of type"):
             server.query(f"ALTER TABLE otel_logs {command}")
+    with pytest.raises(QueryError, match="Code: 524.*EventName.* cannot be MATERIALIZED"):
+        server.query("ALTER TABLE otel_logs MODIFY COLUMN EventName MATERIALIZED Body")
     for command in ("ADD COLUMN more UInt8", "MODIFY COLUMN more UInt16", "DROP COLUMN more", "CLEAR COLUMN EventName"):
         server.query(f"ALTER TABLE otel_logs {command}")
     send_bodies(server, service, "a")
@@ -487,6 +515,18 @@ def test_the_times_of_traces_are_those_of_the_spans_that_a_check_lets_in(own):
     times = f"SELECT left(TraceId, 2), {now} - toUInt32(Start), {now} - toUInt32(End) FROM otel_traces_trace_id_ts"
     assert server.query(f"{times} ORDER BY TraceId") == "01\t9\t5\n03\t4\t4\n"
     assert server.query(f"{times} WHERE toDate(Start) = toDate(toDateTime({now - 9})) AND TraceId LIKE '01%'") == "01\t9\t5\n"
+
+
+def test_views_into_the_times_of_traces_are_asked(own):
+    server, now = own().start(), int(time.time())
+    span = lambda trace: (trace, "a", (now - 9) * 10**9, now * 10**9)
+    view = "CREATE MATERIALIZED VIEW {} TO otel_traces_trace_id_ts AS SELECT TraceId, min(Timestamp) AS Start, Start + {} AS End FROM otel_traces GROUP BY TraceId"
+    server.query(view.format("more", 5))
+    assert send_spans(server, span(1)) == 0
+    # The exporter's takes the place of what the server makes itself.
+    server.query(view.format("otel_traces_trace_id_ts_mv", 7))
+    assert send_spans(server, span(2)) == 0
+    assert server.query("SELECT left(TraceId, 2), End - Start FROM otel_traces_trace_id_ts ORDER BY ALL") == "01\t0\n01\t5\n02\t5\n02\t7\n"
 
 
 def test_a_view_may_fill_a_table_that_the_same_request_fills(own):

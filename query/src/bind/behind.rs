@@ -285,10 +285,17 @@ impl<'a> Binder<'a> {
         // An ALIAS of a shard's table is computed there, where it reads what this table does not.
         let is_left = |i: &usize| places.iter().all(|(place, _)| place != i);
         let left = || source.columns.iter().enumerate().filter(|(i, _)| is_left(i));
+        let reads_left = |text: &str| left().any(|(_, other)| crate::ddl::reads(text, &other.name));
         let reads_more = |s: &SourceColumn| match &s.target {
-            Target::Alias(text) if schema.engine == Engine::Distributed => {
-                left().any(|(_, other)| crate::ddl::reads(text, &other.name))
-            }
+            Target::Alias(text) if schema.engine == Engine::Distributed => reads_left(text),
+            // So is one that expires, or has its default in rows from before it.
+            Target::Stored(id) => source.scan.as_ref().is_some_and(|scan| {
+                let table = Arc::clone(scan.borrow().snapshot.schema());
+                let Some(own) = table.column(*id).filter(|c| c.ttl.is_some() || c.since.is_some()) else {
+                    return false;
+                };
+                own.ttl.iter().chain(&own.default).chain(&without_default(&table, own)).any(|text| reads_left(text))
+            }),
             _ => false,
         };
         if places.iter().all(|(i, c)| source.columns.get(*i).is_some_and(|s| s.ty == typed(c) && !reads_more(s))) {
@@ -465,7 +472,9 @@ fn without_default(schema: &TableSchema, column: &ColumnDef) -> Option<String> {
         matches!(c.ty, Type::Array(_)).then(|| name.to_string())
     };
     let own = nested(column)?;
-    let mut others = schema.stored_columns().filter(|c| !c.hidden && c.id < column.id);
+    // Another type gives a column a new id.
+    let came = |c: &ColumnDef| schema.lineage(c).last().map(|first| first.id);
+    let mut others = schema.stored_columns().filter(|c| !c.hidden && came(c) < came(column));
     let other = others.find(|c| nested(c).as_ref() == Some(&own))?;
     let (mut name, ty) = (String::new(), olly_types::text::quote(&column.ty.to_string()));
     crate::sql::display::quote_ident(&mut name, &other.name);

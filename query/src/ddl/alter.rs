@@ -21,7 +21,7 @@ use crate::sql::display::{format_alter_command, format_expr};
 use crate::sql::expression_of;
 use crate::sql::rewrite::{columns_read, is_within};
 use olly_types::catalog::CatalogCommand;
-use olly_types::schema::{ColumnDef, DefaultKind, Engine, TableSchema};
+use olly_types::schema::{ColumnDef, Engine, TableSchema};
 use olly_types::{Class, Code, Error, Result};
 use std::sync::Arc;
 
@@ -69,16 +69,26 @@ fn of_one_kind(env: &Arc<QueryEnv>, table: &TableSchema, commands: &[&AlterComma
     let before = as_it_is(env, table)?;
     if are_of_rows { change_rows(env, &before, commands) } else { define(env, table, commands) }?;
     super::projection::note(env, &before, commands);
-    if are_of_rows || !env.settings.bool_or("materialize_ttl_after_modify", true)? {
+    let Some(after) = env.shared.catalog.table_by_id(table.id).filter(|_| !are_of_rows) else { return Ok(()) };
+    drop(turn);
+    // What NULL becomes is drawn once, not by each query.
+    let is_drawn = |t: &TableSchema, c: &ColumnDef| {
+        let is_volatile = |text| expression_of(text).is_ok_and(|e| keys::volatile_call(env, &e, &[]).is_some());
+        before.column(c.id).is_none() && mutate::in_place_of_null(t, c).any(is_volatile)
+    };
+    if after.engine.has_rows() && after.columns.iter().any(|c| is_drawn(&after, c)) {
+        let done = "The column has its new type, but what its NULLs became is not stored: MATERIALIZE COLUMN does that";
+        mutate::store_retyped(env, &after, is_drawn).map_err(|e| super::not_again(done, e))?;
+    }
+    if !env.settings.bool_or("materialize_ttl_after_modify", true)? {
         return Ok(());
     }
-    let Some(after) = env.shared.catalog.table_by_id(table.id) else { return Ok(()) };
-    drop(turn);
     if has_new_ttl(commands, &before, &after) {
         let all = AlterCommand::MaterializeTtl { partition: None };
         change_rows(env, &after, &[&all]).map_err(|e| not_applied("TTL", e))?;
     } else if is_retimed(&before, &after) {
-        mutate::store_times(env, &after).map_err(|e| not_applied("type of the time of its TTL", e))?;
+        mutate::store_retyped(env, &after, mutate::is_young_time)
+            .map_err(|e| not_applied("type of the time of its TTL", e))?;
     }
     Ok(())
 }
@@ -130,10 +140,8 @@ fn changed_columns<'t>(table: &'t TableSchema, next: &TableSchema) -> Vec<&'t Co
 /// Whether a new column in the place of the old will not do for CLEAR: it would clear the partitions that are detached, too, and
 /// leave what is made of the column as it is.
 fn is_cleared_by_rows(env: &QueryEnv, t: &TableSchema, column: &str) -> bool {
-    let is_made = |c: &ColumnDef| c.default_kind == DefaultKind::Materialized && !c.hidden;
-    let mut made = t.columns.iter().filter(|c| is_made(c)).filter_map(|c| c.default.as_deref());
-    let is_read = made.any(|text| super::reads(text, column)) && !ttl::reads(&t.ttl_text, column);
-    is_read && t.column_named(column).is_some_and(|c| c.is_stored())
+    let is_read = |c: &ColumnDef| c.is_stored() && super::readers::is_materialized_from(t, c);
+    t.column_named(column).is_some_and(is_read) && !ttl::reads(&t.ttl_text, column)
         || env.shared.snapshots.detached_parts().iter().any(|p| p.table == t.id)
 }
 

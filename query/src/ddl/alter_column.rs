@@ -219,9 +219,7 @@ impl<'a> Columns<'a> {
         let name: &str = &old.name;
         refuse(!old.is_stored(), "CLEAR of a column that is not stored")?;
         refuse(super::ttl::reads(&t.ttl_text, name), "CLEAR of a column that the TTL reads")?;
-        let made = |c: &ColumnDef| c.default_kind == DefaultKind::Materialized && !c.hidden;
-        let made = t.columns.iter().any(|c| made(c) && c.default.as_deref().is_some_and(|text| reads(text, name)));
-        refuse(made, "CLEAR of a column that a MATERIALIZED one reads")?;
+        refuse(super::readers::is_materialized_from(t, &old), "CLEAR of a column that a MATERIALIZED one reads")?;
         self.replace(t, i, ColumnDef { since: None, blank: false, former: None, ..old })
     }
 

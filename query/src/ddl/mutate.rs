@@ -468,11 +468,15 @@ pub(super) fn is_young_time(table: &TableSchema, column: &ColumnDef) -> bool {
     column.since.is_some() && table.ttl.as_ref().is_some_and(|ttl| ttl.column == column.id)
 }
 
-/// Stores that time in all rows. As in ClickHouse, another type of it takes no row away, and is no mutation by itself.
-pub(super) fn store_times(env: &Arc<QueryEnv>, table: &Arc<TableSchema>) -> Result<()> {
+/// Stores some columns that have got another type in all rows. As in ClickHouse, that takes no row away, and is no mutation by itself.
+pub(super) fn store_retyped(
+    env: &Arc<QueryEnv>,
+    table: &Arc<TableSchema>,
+    wanted: impl Fn(&TableSchema, &ColumnDef) -> bool,
+) -> Result<()> {
     let own = changeable(env, table)?;
     let env = &Arc::new(env.in_database(&table.database).as_of_server()?);
-    for_each_tenant(env, &own, |env| store_as_read(env, &own, &Meant::default(), is_young_time))?;
+    for_each_tenant(env, &own, |env| store_as_read(env, &own, &Meant::default(), &wanted))?;
     crate::exec::merged::note(env, &own);
     Ok(())
 }
@@ -492,9 +496,17 @@ pub(super) fn is_young(table: &TableSchema, column: &ColumnDef) -> bool {
     table.lineage(column).last().is_some_and(|first| first.since.is_some())
 }
 
-/// Whether such rows are read with its expression.
+/// Whether such rows are read with its expression, or NULL of a former type with one.
 pub(super) fn is_computed(table: &TableSchema, column: &ColumnDef) -> bool {
-    column.default.is_some() && is_young(table, column)
+    column.default.is_some() && is_young(table, column) || in_place_of_null(table, column).next().is_some()
+}
+
+/// The defaults that NULL became when a column got a type without it.
+pub(super) fn in_place_of_null<'t>(table: &'t TableSchema, column: &'t ColumnDef) -> impl Iterator<Item = &'t str> {
+    let changes = table.lineage(column).zip(table.lineage(column).skip(1));
+    changes
+        .filter(|(to, from)| from.ty.is_nullable() && !to.ty.is_nullable())
+        .filter_map(|(_, from)| from.default.as_deref())
 }
 
 /// Stores what some columns are read as, in the rows where that is computed. From then on it does not follow the table's definition,

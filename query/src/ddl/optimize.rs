@@ -7,19 +7,20 @@ use super::changes::Changes;
 use super::expire::expire;
 use super::mixed::Mixed;
 use super::mutate::{Meant, changeable, is_computed, meant, settled, snapshot_of_step, store_older};
+use super::readers::in_declared_key;
 use super::tenants::for_each_tenant;
 use super::ttl::Occasion;
 use crate::bind::table::find_any_table;
 use crate::engine::execute::{Outcome, with_binder};
 use crate::exec::{QueryEnv, run};
-use crate::sql::display::quote_ident;
+use crate::sql::display::{format_expr, quote_ident};
 use crate::sql::{ast, expression_of};
 use arrow::array::{AsArray, BooleanArray, RecordBatch};
 use arrow::datatypes::UInt64Type;
 use olly_types::partition::Partitions;
 use olly_types::port::{Merges, Settled, Verify};
 use olly_types::rows::Place;
-use olly_types::schema::{Engine, Folding, TableSchema};
+use olly_types::schema::{ColumnDef, Engine, Folding, TableSchema};
 use olly_types::{Code, ColumnId, Error, Result};
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -173,14 +174,33 @@ fn compared(env: &Arc<QueryEnv>, table: &TableSchema, by: &[ast::Expr]) -> Resul
     if by.is_empty() {
         return Ok(shown().map(|c| c.id).collect());
     }
+    let is_name = |e: &&ast::Expr| {
+        crate::sql::is_several(e) || matches!(&e.kind, ast::ExprKind::Identifier(parts) if parts.len() == 1)
+    };
+    if let Some(other) = by.iter().find(|e| !is_name(e)) {
+        let text = format!(
+            "Syntax error: DEDUPLICATE BY takes names of columns, * and COLUMNS(…), not {}",
+            format_expr(other)
+        );
+        return Err(Error::new(Code::SyntaxError, text));
+    }
     let names = with_binder(env, |b| b.named_columns(table, by)).map_err(|e| match e.code {
         Code::UnknownIdentifier => Error::new(Code::NoSuchColumnInTable, e.message),
         _ => e,
     })?;
+    if names.is_empty() {
+        return Err(Error::new(Code::EmptyListOfColumnsQueried, "DEDUPLICATE BY matches no column of the table"));
+    }
+    // Without it more rows would be equal than were meant.
+    let mut written = by.iter().filter(|e| !crate::sql::is_several(e)).map(crate::sql::column_name);
+    if let Some(other) = written.find(|name| shown().all(|c| *c.name != **name)) {
+        let code =
+            if table.column_named(&other).is_some() { Code::NoSuchColumnInTable } else { Code::NotFoundColumnInBlock };
+        return Err(Error::new(code, format!("DEDUPLICATE BY takes whole stored columns, and {other} is none")));
+    }
     let found: Vec<ColumnId> = shown().filter(|c| names.iter().any(|n| **n == *c.name)).map(|c| c.id).collect();
-    let key = table.folding_key();
-    let keys = key.iter().chain(&table.partition_key).filter_map(|id| table.column(*id));
-    if let Some(key) = keys.filter(|c| !c.hidden).find(|c| !found.contains(&c.id)) {
+    let is_key = |c: &ColumnDef| in_declared_key(table, c) || table.folding_key().contains(&c.id);
+    if let Some(key) = shown().find(|c| !found.contains(&c.id) && is_key(c)) {
         let text = format!(
             "DEDUPLICATE BY expression must include all columns used in table's ORDER BY, PRIMARY KEY, or PARTITION BY but '{}' is missing",
             key.name

@@ -66,6 +66,14 @@ pub(crate) fn identifies_rows(t: &TableSchema, column: &ColumnDef) -> bool {
     in_declared_key(t, column) || marks.any(|own| *own == column.name)
 }
 
+/// Whether a MATERIALIZED column reads it, itself or through an ALIAS.
+pub(super) fn is_materialized_from(t: &TableSchema, column: &ColumnDef) -> bool {
+    let mut made =
+        t.columns.iter().filter(|c| c.default_kind == olly_types::schema::DefaultKind::Materialized && !c.hidden);
+    made.any(|c| c.default.as_deref().is_some_and(|text| reads(text, &column.name)))
+        || !crate::bind::changed::made_of(t, std::iter::once(column.id)).is_empty()
+}
+
 /// The TTLs, indexes and constraints that read a column, as messages call them.
 pub(super) fn readers(t: &TableSchema, column: &ColumnDef) -> Vec<String> {
     let is_read = |text: &str| reads_column(&t.columns, text, column);

@@ -3,6 +3,7 @@
 //!
 //! Invariant: rows of a later INSERT have greater numbers, and so has a later row of one, whatever parts and groups they are in.
 
+use crate::expr::{internal, metered};
 use arrow::array::{ArrayRef, AsArray, UInt64Array};
 use arrow::datatypes::UInt64Type;
 use olly_types::schema::TableSchema;
@@ -53,11 +54,23 @@ fn counted(first: u64, rows: usize) -> ArrayRef {
 pub(super) fn stamp(schema: &TableSchema, columns: &mut [(ColumnId, ArrayRef)], first: u64) -> Result<()> {
     let Some(fold) = &schema.fold else { return Ok(()) };
     let found = columns.iter_mut().find(|(id, _)| *id == fold.arrival);
-    let missing = || Error::new(Code::LogicalError, "rows without their order of arrival");
     let (_, column) = found.ok_or_else(missing)?;
     let places = column.as_primitive_opt::<UInt64Type>().ok_or_else(missing)?;
     *column = Arc::new(places.unary::<_, UInt64Type>(|place| first.saturating_add(place)));
     Ok(())
+}
+
+/// Folded rows by their places in their block. Folding gives them in another order each time, and a block is cut into pieces that a
+/// retry knows by their numbers.
+pub(super) fn in_order(schema: &TableSchema, columns: Vec<(ColumnId, ArrayRef)>) -> Result<Vec<(ColumnId, ArrayRef)>> {
+    let arrival = schema.fold.as_ref().map(|fold| fold.arrival);
+    let (_, places) = columns.iter().find(|(id, _)| Some(*id) == arrival).ok_or_else(missing)?;
+    let order = arrow::compute::sort_to_indices(places, None, None).map_err(internal)?;
+    columns.iter().map(|(id, array)| Ok((*id, metered::take(array, &order).map_err(internal)?))).collect()
+}
+
+fn missing() -> Error {
+    Error::new(Code::LogicalError, "rows without their order of arrival")
 }
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 //! Invariant: a statement that is sent again makes the same ids, and no two of its own are alike. An id is of the whole block that was
 //! given, never of what one data group gets of it: two INSERTs that differ in one row share none.
 
+use super::write::Destination;
 use crate::engine::Given;
 use crate::exec::QueryEnv;
 use crate::expr::internal;
@@ -10,7 +11,7 @@ use crate::sql::ast;
 use arrow::array::ArrayRef;
 use olly_types::batch::{fitting_rows, spread_bytes};
 use olly_types::hash::ContentHasher;
-use olly_types::schema::{Engine, TableSchema};
+use olly_types::schema::Engine;
 use olly_types::{Code, Error, RequestId, Result, TableId, TenantId, limits};
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
@@ -29,8 +30,10 @@ const PIECE_ROWS: usize = 65_536;
 pub(super) struct Ids {
     /// Tenants share tables, so an id is of one of them.
     tenant: TenantId,
-    /// A table that keeps no rows: its ids are remembered among those of a view's table, which others fill too.
+    /// A table that keeps no rows, or may keep none of a block: its ids are remembered among those of a view's table, which others fill too.
     passing: Option<TableId>,
+    /// A table that the rows were given to and whose defaults they get: what is given to another one is other rows.
+    front: Option<TableId>,
     /// `insert_deduplication_token`
     token: Option<String>,
     /// Blocks are known by their rows, beside the token if there is one.
@@ -53,13 +56,16 @@ pub(super) struct BlockId {
 
 impl Ids {
     /// None where each INSERT is stored. `query`: of an INSERT … SELECT.
-    pub fn of(env: &QueryEnv, table: &TableSchema, query: Option<&ast::Query>) -> Result<Option<Ids>> {
+    pub fn of(env: &QueryEnv, to: &Destination, query: Option<&ast::Query>) -> Result<Option<Ids>> {
+        let table = &to.schema;
         let token = env.settings.get("insert_deduplication_token").filter(|t| !t.is_empty()).map(str::to_string);
         let by_rows = match env.settings.get("deduplicate_insert") {
             Some("disable") => return Ok(None),
             Some("backward_compatible_choice") => env.settings.bool_or("insert_deduplicate", true)?,
             _ => true,
         };
+        // ClickHouse's Buffer table joins what it is given, so equal INSERTs are no equal blocks.
+        let by_rows = by_rows && !super::views::is_buffered(env, &to.named);
         let wanted = match table.deduplicates() {
             Some(false) => false,
             // Without a window of its own a plain MergeTree table knows only tokens.
@@ -67,8 +73,10 @@ impl Ids {
         };
         let possible = query.map_or(Ok(true), |query| is_repeatable(env, query, token.is_some()))?;
         let tenant = env.session.tenant.tenant;
-        let (passing, by_rows) = ((table.engine == Engine::Null).then_some(table.id), token.is_none());
-        Ok((wanted && possible).then(|| Ids { tenant, passing, by_rows, token, seen: HashMap::new() }))
+        let may_cancel = table.fold.is_some() && !env.shared.catalog.views_of(&table.database, &table.name).is_empty();
+        let passing = (table.engine == Engine::Null || may_cancel).then_some(table.id);
+        let (front, by_rows) = (to.completing.first().filter(|_| token.is_none()).map(|t| t.id), token.is_none());
+        Ok((wanted && possible).then(|| Ids { tenant, passing, front, by_rows, token, seen: HashMap::new() }))
     }
 
     /// The statement has several blocks. Sent again it may have other rows in the block of a number, which would be lost if that were
@@ -81,7 +89,7 @@ impl Ids {
     pub fn next(&mut self, given: &Given) -> Result<BlockId> {
         let mut h = ContentHasher::default();
         h.field(&self.tenant.0.to_le_bytes());
-        if let Some(table) = self.passing {
+        for table in self.passing.into_iter().chain(self.front) {
             h.field(&table.0.to_le_bytes());
         }
         h.field(self.token.as_deref().unwrap_or_default().as_bytes());

@@ -3,9 +3,11 @@
 //!
 //! Invariant: a table that is as OTLP made it costs nothing here.
 
+use super::arrival;
 use super::complete::Completer;
 use super::views::{Followers, are_followed, weigh, with_rows_of_views};
 use super::write::stored;
+use crate::ddl::key_reads;
 use crate::engine::Engine;
 use crate::engine::execute::server_env;
 use crate::exec::{Ending, QueryEnv};
@@ -62,11 +64,23 @@ impl InsertPipeline for Engine {
     }
 }
 
-/// The section's table, if it has constraints, or columns that the section has not.
+/// The section's table, if it has constraints, columns that the section has not, or other keys than it has.
 fn altered_table(catalog: &dyn CatalogView, section: &Section) -> Option<Arc<TableSchema>> {
     let table = catalog.table_by_id(section.table)?;
     let has_checks = table.constraints.iter().any(|c| !c.assume);
-    (has_checks || table.stored_columns().count() != section.batch.columns.len()).then_some(table)
+    let has_more = table.stored_columns().count() != section.batch.columns.len();
+    (has_checks || has_more || !keys_of_other_zones(&table).is_empty()).then_some(table)
+}
+
+/// The keys that are made of a time with a zone of its own: decoders compute by the server's.
+fn keys_of_other_zones(table: &TableSchema) -> Vec<ColumnId> {
+    let has_zone =
+        |c: &&ColumnDef| !c.hidden && c.ty.time_zone().is_some_and(|zone| zone != crate::time::SERVER.name());
+    let keys =
+        || table.sort_key.iter().chain(&table.partition_key).filter_map(|id| table.column(*id)).filter(|c| c.hidden);
+    let of =
+        |time: &ColumnDef| keys().filter(|key| key_reads(table, &[key.id], time)).map(|key| key.id).collect::<Vec<_>>();
+    table.columns.iter().filter(has_zone).flat_map(of).collect()
 }
 
 fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -> Result<Completed> {
@@ -87,6 +101,8 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
                 let text = format!("Table {} was altered while the request was read", table.table_ref());
                 return Err(Error::retry(Code::Aborted, text));
             }
+            let stale = keys_of_other_zones(&table);
+            section.batch.columns.retain(|c| !stale.contains(&c.id));
             // All sections of a table's version have the same columns.
             let is_missing = |c: &ColumnDef| section.batch.column(c.id).is_none();
             let of_missing = || Completer::computing(env, Arc::clone(&table), is_missing).ok();
@@ -97,10 +113,12 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
                 // A sender does not repeat what is refused. Without the columns the rows are as those from before they were added:
                 // who reads one that fails gets the error.
                 None => {
-                    let read = read_by_checks(&table);
-                    let checks = Completer::computing(env, Arc::clone(&table), |c| read.contains(&c.id))?;
+                    let numbers = table.numbered.into_iter().chain(table.fold.as_ref().map(|fold| fold.arrival));
+                    let (read, kept) = (read_by_checks(&table), stale.into_iter().chain(numbers).collect::<Vec<_>>());
+                    let is_needed = |c: &ColumnDef| read.contains(&c.id) || kept.contains(&c.id);
+                    let checks = Completer::computing(env, Arc::clone(&table), is_needed)?;
                     let mut checked = Completion::of(env, &checks, &section.batch)?;
-                    checked.added.columns.clear();
+                    checked.added.columns.retain(|c| kept.contains(&c.id));
                     checked
                 }
             };
@@ -138,7 +156,7 @@ impl Completion {
     fn of(env: &QueryEnv, completer: &Completer, batch: &Batch) -> Result<Completion> {
         let table = &completer.schema;
         let (mut kept, mut violations) = (BooleanBuffer::new_set(batch.rows), Vec::new());
-        let added = completer.missing_of(env, batch, &mut |constraint, holds| {
+        let mut added = completer.missing_of(env, batch, &mut |constraint, holds| {
             let before = kept.count_set_bits();
             kept &= holds;
             let rows = (before - kept.count_set_bits()) as u64;
@@ -150,6 +168,7 @@ impl Completion {
                 });
             }
         })?;
+        arrival::stamp(table, &mut added, arrival::numbers(env.shared.clock.now(), batch.rows))?;
         Ok(Completion { added: stored(table, batch.rows, &added)?, kept, violations })
     }
 

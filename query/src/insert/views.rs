@@ -188,8 +188,9 @@ pub(super) fn with_rows_of_views(
 ) -> Result<WriteBlock> {
     let Followers { fronts, began } = followers;
     let catalog = Arc::clone(&env.shared.catalog);
-    // What a decoder has made of the first section already, as a view would: see `InsertPipeline::complete`.
-    let given = block.sections.get(1).map(|s| s.table);
+    if has_view_for_second(&*catalog, &block.sections) {
+        block.sections.truncate(1);
+    }
     let came = |section| Came { section, from: Vec::new(), fronts: fronts.clone() };
     let mut all: Vec<Came> = std::mem::take(&mut block.sections).into_iter().map(came).collect();
     let ignores = env.settings.bool_or("materialized_views_ignore_errors", false)?;
@@ -224,9 +225,6 @@ pub(super) fn with_rows_of_views(
                 let text = format!("Dependencies of the table {} are cyclic: {}", source.table_ref(), view.table_ref());
                 return Err(Error::new(Code::TooDeepRecursion, text));
             }
-            if given == Some(target.id) {
-                continue;
-            }
             env.counters.used.note_path(Used::View, &[&*view.database, &*view.name]);
             env.counters.uses(&view.database, &view.name);
             env.counters.uses(&target.database, &target.name);
@@ -257,6 +255,19 @@ pub(super) fn with_rows_of_views(
     block.sections = in_pieces(env, sections.collect::<Result<_>>()?)?;
     weigh(&mut block)?;
     Ok(block)
+}
+
+/// Whether the view is there in whose place a decoder has made a second section of the first ([`olly_types::port::Derive`]). It may have
+/// been changed, so it is asked. The Collector's exporter calls it after its table.
+fn has_view_for_second(catalog: &dyn CatalogView, sections: &[Section]) -> bool {
+    let [first, second] = sections else { return false };
+    let Some((source, target)) = catalog.table_by_id(first.table).zip(catalog.table_by_id(second.table)) else {
+        return false;
+    };
+    let is_it = |view: &Arc<TableSchema>| {
+        view.name.strip_suffix("_mv") == Some(&*target.name) && view.target() == Some(&target.table_ref())
+    };
+    catalog.views_of(&source.database, &source.name).iter().any(is_it)
 }
 
 /// The sections, with several in the place of one that has more rows than a batch of the log may have.
@@ -321,6 +332,12 @@ fn as_part(env: &Arc<QueryEnv>, section: Section) -> Result<Section> {
 /// The table that has the rows of another: itself, but for materialized views and Distributed tables.
 pub fn target_of(env: &QueryEnv, table: &Arc<TableSchema>) -> Result<Arc<TableSchema>> {
     follow(env, table, &mut |_| {})
+}
+
+/// Whether a Buffer table is on the way to it.
+pub(super) fn is_buffered(env: &QueryEnv, table: &Arc<TableSchema>) -> bool {
+    let mut found = false;
+    follow(env, table, &mut |passed| found |= passed.engine == Storage::Buffer).is_ok() && found
 }
 
 /// How rows get to that table.

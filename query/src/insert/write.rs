@@ -16,7 +16,7 @@ use olly_types::batch::{Batch, BatchColumn, dictionary_of, to_stored, value_byte
 use olly_types::command::Section;
 use olly_types::hash::hash64;
 use olly_types::port::{Patience, WriteBlock};
-use olly_types::schema::TableSchema;
+use olly_types::schema::{Engine, TableSchema};
 use olly_types::{Code, ColumnId, Error, GroupId, Result, TenantId, Type, limits, route};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -121,7 +121,7 @@ fn blocks_of(
             Some(block) => (block.piece_rows, GROWN_PIECE_BYTES),
             None => (count, PIECE_BYTES),
         };
-        // Folded rows come in any order.
+        // Which rows are left by folding depends on settings.
         let rows: &[u32] = if schema.fold.is_some() { &[] } else { picks.values() };
         for (nth, at) in (0..count).step_by(step.max(1)).enumerate() {
             let (first, n) = (out.len(), step.min(count - at));
@@ -294,12 +294,9 @@ pub struct Writer {
 
 impl Writer {
     /// `query`: of an INSERT … SELECT.
-    pub fn new(
-        env: Arc<QueryEnv>,
-        Destination { schema, fronts, completing, temporary, .. }: Destination,
-        query: Option<&ast::Query>,
-    ) -> Result<Writer> {
-        let ids = Ids::of(&env, &schema, query)?;
+    pub fn new(env: Arc<QueryEnv>, destination: Destination, query: Option<&ast::Query>) -> Result<Writer> {
+        let ids = Ids::of(&env, &destination, query)?;
+        let Destination { schema, fronts, completing, temporary, .. } = destination;
         let followers = Arc::new(Followers::of(&*env.shared.catalog, &schema, fronts));
         let followed = followers.exist();
         let spread = Spread::of(&schema, followed);
@@ -335,6 +332,9 @@ impl Writer {
         // Views see the rows as they were given.
         if !self.followers.exist() && super::fold::wanted(&self.env, &schema, &columns)? {
             (columns, rows) = super::fold::folded(&self.env, &schema, columns, rows).await?;
+            if id.is_some() {
+                columns = super::arrival::in_order(&schema, columns)?;
+            }
         }
         if !self.followers.exist() && super::part_order::is_small(&schema, rows) {
             columns = super::part_order::sorted(&schema, rows, columns)?;
@@ -362,7 +362,8 @@ impl Writer {
                 home: self.home,
                 arrival: super::arrival::numbers(self.env.shared.clock.now(), given),
             };
-            if let Some(id) = &mut id {
+            // The partitions of a table that keeps no rows say nothing of where they are.
+            if let Some(id) = id.as_mut().filter(|_| schema.engine != Engine::Null) {
                 id.partitions = partitions.names()?;
             }
             let blocks = blocks_of(&schema, rows, &columns, id.as_ref(), place)?;
