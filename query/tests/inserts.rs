@@ -75,19 +75,23 @@ fn equal_blocks_of_one_statement_are_all_stored() {
 }
 
 #[test]
-fn a_piece_of_folded_rows_has_the_same_rows_when_it_is_sent_again() {
+fn a_piece_has_the_same_rows_when_it_is_sent_again() {
     // A retry behind a crash stores only the pieces whose ids are new.
-    let pieces = || {
-        let db = Db::new();
-        db.ok("CREATE TABLE t (k UInt64, v UInt64) ENGINE = SummingMergeTree ORDER BY k");
-        db.blocks("INSERT INTO t SELECT number, 1 FROM numbers(200000)", &[("insert_deduplication_token", "x")])
-            .unwrap();
-        let keys = |block: &olly_types::port::WriteBlock| block.sections[0].batch.columns[0].array.to_data();
-        db.store.written().iter().map(|block| (block.group, block.id, keys(block))).collect::<Vec<_>>()
-    };
-    let first = pieces();
-    assert!(first.len() > 2, "no group has several pieces");
-    assert!(first == pieces(), "an id stands for other rows");
+    let by_chance = "(k UInt64, v UInt64, s String, id UUID DEFAULT generateUUIDv4()) ENGINE = MergeTree ORDER BY id";
+    let folded = "(k UInt64, v UInt64, s String) ENGINE = SummingMergeTree ORDER BY k";
+    for (table, rows, bytes) in [(folded, 200_000, 0), (by_chance, 3_000, 1_000), (by_chance, 200_000, 0)] {
+        let pieces = || {
+            let db = Db::new();
+            db.ok(&format!("CREATE TABLE t {table}"));
+            let insert = format!("INSERT INTO t (k, v, s) SELECT number, 1, repeat('x', {bytes}) FROM numbers({rows})");
+            db.blocks(&insert, &[("insert_deduplication_token", "x")]).unwrap();
+            let keys = |block: &olly_types::port::WriteBlock| block.sections[0].batch.columns[0].array.to_data();
+            db.store.written().iter().map(|block| (block.group, block.id, keys(block))).collect::<Vec<_>>()
+        };
+        let first = pieces();
+        assert!(first.len() > 2, "no group has several pieces: {table}, {rows} rows");
+        assert!(first == pieces(), "an id stands for other rows: {table}, {rows} rows");
+    }
 }
 
 #[test]

@@ -258,6 +258,17 @@ def test_the_body_is_read_behind_the_end_of_a_document(db):
     db.raw("INSERT INTO t FORMAT JSON", packed, headers={"Content-Encoding": "gzip"})
 
 
+@pytest.mark.parametrize("name, row", [("TSV", "{}\t{}\n"), ("JSONEachRow", '{{"id":{},"s":"{}"}}\n')])
+@pytest.mark.parametrize("rows, long", [(70_000, {65_000: 3_000_000}), (117, dict.fromkeys(range(17), 1_000_000))], ids=["by rows", "by bytes"])
+def test_rows_behind_a_block_that_fills_when_the_body_has_ended(db, name, row, rows, long):
+    """A long row has the reader wait for as much again, and the body ends before that."""
+    db.query("CREATE TABLE t (id UInt32, s String) ENGINE = MergeTree ORDER BY id")
+    data = "".join(row.format(i, "x" * long.get(i, 3)) for i in range(rows)).encode()
+    db.raw(f"INSERT INTO t FORMAT {name}", data)
+    db.raw(f"INSERT INTO t FORMAT {name}", gzip.compress(data, 1), headers={"Content-Encoding": "gzip"})
+    assert db.query("SELECT count(), uniqExact(id) FROM t", fmt="TSV") == f"{2 * rows}\t{rows}\n"
+
+
 @pytest.mark.parametrize("name, row", [("CSV", "{},{}\n"), ("JSONEachRow", '{{"id":{},"s":"{}"}}\n')])
 @pytest.mark.parametrize("rows", [20_000, 120_000])
 def test_a_retry_is_known_behind_an_alter(db, name, row, rows):
@@ -281,12 +292,33 @@ def test_a_retry_that_is_cut_in_other_places_loses_no_row(db):
     assert db.query("SELECT uniqExact(id) FROM t", fmt="TSV") == "60000\n"
 
 
+def test_a_retry_behind_a_new_view_loses_no_row(db):
+    db.query("CREATE TABLE t (id UInt32, s String) ENGINE = MergeTree ORDER BY id")
+    data = "".join(f"{i},{'x' * 1000}\n" for i in range(3000)).encode()
+    db.query("INSERT INTO t FORMAT CSV", data, insert_deduplication_token="once")
+    # As if the first try had ended early; beside a view a block is not cut.
+    db.query("DELETE FROM t WHERE id >= 1500")
+    db.query("CREATE MATERIALIZED VIEW v ENGINE = Null AS SELECT id FROM t")
+    db.query("INSERT INTO t FORMAT CSV", data, insert_deduplication_token="once")
+    assert db.query("SELECT uniqExact(id) FROM t", fmt="TSV") == "3000\n"
+
+
+def test_equal_rows_through_tables_with_other_defaults_are_other_rows(db):
+    db.query("CREATE TABLE t (origin String, v UInt32) ENGINE = MergeTree ORDER BY v SETTINGS non_replicated_deduplication_window = 9")
+    for name in "ab":
+        db.query(f"CREATE TABLE {name} (origin String DEFAULT '{name}', v UInt32) ENGINE = Distributed(any, currentDatabase(), t)")
+    for sql in ("a (v) VALUES (1)", "b (v) VALUES (1)", "a VALUES ('given', 1)", "b VALUES ('given', 1)", "t VALUES ('given', 1)"):
+        db.query(f"INSERT INTO {sql}")
+    assert db.query("SELECT origin FROM t ORDER BY 1", fmt="TSV") == "a\nb\ngiven\n"
+
+
 @pytest.mark.parametrize("statement, told", [
     ("ALTER TABLE t UPDATE `n.a` = [1] WHERE 1", "different array sizes"),
     ("ALTER TABLE t DELETE WHERE k = 1, UPDATE v = 9 WHERE k = (SELECT min(k) FROM t)", "a later command"),
     ("SELECT hasAllTokens(s, 'oba') FROM (SELECT s FROM t)", "index x"),
     ("SELECT hasAllTokens(other, 'oba') FROM (SELECT s AS other FROM t)", "index x"),
     ("SELECT CAST('1234567890123456789012345', 'Decimal(20, 2)') FORMAT Parquet", "more digits"),
+    ("SELECT toDateTime64('2290-01-01 00:00:00', 7, 'UTC') FORMAT Parquet", "no room"),
 ])
 def test_what_would_be_wrong_is_refused(db, statement, told):
     db.query("CREATE TABLE t (k UInt8, v UInt8, s String, n Nested(a UInt8, b String), INDEX x s TYPE text(tokenizer = ngrams(3))) ENGINE = MergeTree ORDER BY k SAMPLE BY k")

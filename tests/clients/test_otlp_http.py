@@ -523,10 +523,15 @@ def test_views_into_the_times_of_traces_are_asked(own):
     view = "CREATE MATERIALIZED VIEW {} TO otel_traces_trace_id_ts AS SELECT TraceId, min(Timestamp) AS Start, Start + {} AS End FROM otel_traces GROUP BY TraceId"
     server.query(view.format("more", 5))
     assert send_spans(server, span(1)) == 0
-    # The exporter's takes the place of what the server makes itself.
+    server.query("CREATE MATERIALIZED VIEW usual TO otel_traces_trace_id_ts AS SELECT TraceId, min(Timestamp) as Start, max(Timestamp) as End"
+                 " FROM otel_traces WHERE TraceId != '' GROUP BY TraceId")
+    server.query("ALTER TABLE otel_traces_trace_id_ts ADD CONSTRAINT c CHECK TraceId NOT LIKE '03%' OR End > Start")
+    send_spans(server, span(3))
+    server.query("DROP VIEW usual")
+    # The exporter's with another query takes the place of what the server makes itself.
     server.query(view.format("otel_traces_trace_id_ts_mv", 7))
     assert send_spans(server, span(2)) == 0
-    assert server.query("SELECT left(TraceId, 2), End - Start FROM otel_traces_trace_id_ts ORDER BY ALL") == "01\t0\n01\t5\n02\t5\n02\t7\n"
+    assert server.query("SELECT left(TraceId, 2), End - Start FROM otel_traces_trace_id_ts ORDER BY ALL") == "01\t0\n01\t5\n02\t5\n02\t7\n03\t5\n"
 
 
 def test_a_view_may_fill_a_table_that_the_same_request_fills(own):

@@ -284,6 +284,25 @@ def test_replicas_keep_their_rows(own):
     assert server.query("SELECT * FROM u UNION ALL SELECT * FROM _tmp_replace_mine") == "1\n"
 
 
+def test_replicas_that_are_detached_or_inside_of_a_view_count(own):
+    server = own().start()
+    engine = "ENGINE = ReplicatedMergeTree('{}', '{}') ORDER BY d".format
+
+    def do(*statements):
+        for sql in statements:
+            server.query(sql)
+
+    do("CREATE TABLE s (d Date) ENGINE = Null", f"CREATE MATERIALIZED VIEW v {engine('/v', 1)} AS SELECT d FROM s",
+       f"CREATE TABLE heir (d Date) {engine('/v', 2)}", "INSERT INTO s VALUES (1)", "DROP VIEW v")
+    do("CREATE DATABASE a", f"CREATE TABLE a.first (d Date) {engine('/t', 1)}", f"CREATE TABLE a.second (d Date) {engine('/t', 2)}", "INSERT INTO a.first VALUES (1)",
+       "DETACH TABLE a.first", f"CREATE TABLE third (d Date) {engine('/t', 3)}", "RENAME DATABASE a TO b", "ATTACH TABLE b.first")
+    assert [server.query(f"SELECT count() FROM {name}") for name in ("heir", "b.second", "third")] == ["1\n"] * 3
+    server.query("DETACH TABLE b.second")
+    for sql, told in (("TRUNCATE DATABASE b", "is detached"), (f"CREATE TABLE other (d Date) {engine('/t', 4)} TTL d + 1", "Code: 342")):
+        with pytest.raises(QueryError, match=told):
+            server.query(sql)
+
+
 def test_an_insert_select_that_failed_is_completed_by_its_token(own):
     server = own().start()
     for table in "st":

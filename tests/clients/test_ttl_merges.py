@@ -221,6 +221,13 @@ def test_no_default_brings_a_hidden_value_to_light(node, engine):
             assert node.query("SELECT DISTINCT u, v, w FROM t", final=final) == "\t\t\n", sql
 
 
+def test_no_grouping_brings_a_hidden_value_to_light(node):
+    node.query("CREATE TABLE t (k UInt8, t DateTime, u String TTL t + 1) ENGINE = MergeTree ORDER BY k TTL t + 5 GROUP BY k")
+    for sql in ("SYSTEM STOP TTL MERGES t", "INSERT INTO t VALUES (1, 1, 'secret'), (1, 1, 'secret')", "ALTER TABLE t ADD COLUMN w String DEFAULT upper(u)", "ALTER TABLE t MATERIALIZE TTL"):
+        node.query(sql)
+    assert node.query("SELECT u, w FROM t") == "\t\n"
+
+
 def test_a_new_type_must_suit_the_values_that_are_only_hidden(node):
     node.query("CREATE TABLE t (t DateTime, s String DEFAULT '0' TTL t + 1) ENGINE = MergeTree ORDER BY ()")
     node.query("SYSTEM STOP TTL MERGES t")

@@ -108,7 +108,7 @@ pub trait InsertPipeline: Send + Sync {
     /// The blocks of one tenant, with all stored columns of their tables and the rows of materialized views, without the rows that
     /// violate a constraint. Each keeps its group and id; one without rows may be left out.
     ///
-    /// A block has one section, or a second that is made of the first, as by a view: it goes where that view is there, and `derive` makes it
+    /// A block has one section, or a second that is made of the first, as by a view, which is not asked again; and `derive` makes it
     /// anew where the first loses rows.
     async fn complete(&self, blocks: Vec<WriteBlock>, derive: Derive) -> Result<Completed>;
 }

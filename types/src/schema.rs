@@ -139,6 +139,10 @@ impl ColumnDef {
     pub fn is_stored(&self) -> bool {
         !matches!(self.default_kind, DefaultKind::Alias | DefaultKind::Ephemeral)
     }
+    /// Whether queries see other values than are stored, in rows from before the column or its type, or where they have expired.
+    pub fn is_read_by_expression(&self) -> bool {
+        self.since.is_some() || self.ttl.is_some()
+    }
     /// Whether `SELECT *` shows it.
     pub fn in_asterisk(&self) -> bool {
         !self.hidden && matches!(self.default_kind, DefaultKind::None | DefaultKind::Default)

@@ -204,7 +204,7 @@ pub(super) fn convert(array: &ArrayRef, ty: &Type, to: &DataType) -> Result<Arra
         }
         (Type::String, DataType::Utf8) => {
             let a = array.as_binary_view_opt().ok_or_else(wrong)?;
-            // Arrow's strings must be UTF-8: what is not is replaced rather than sent as a damaged column.
+            // Arrow's strings must be UTF-8: what is not is replaced rather than sent as a damaged column (docs/known-problems.md).
             let texts = (0..a.len()).map(|i| (!a.is_null(i)).then(|| String::from_utf8_lossy(a.value(i))));
             Arc::new(texts.collect::<arrow::array::StringArray>())
         }
@@ -234,6 +234,10 @@ pub(super) fn convert(array: &ArrayRef, ty: &Type, to: &DataType) -> Result<Arra
         (Type::DateTime64(p, _), DataType::Timestamp(u, _)) => {
             let a = array.as_primitive_opt::<at::Int64Type>().ok_or_else(wrong)?;
             let factor = 10i64.pow(unit_digits(*u).saturating_sub(u32::from(*p)));
+            if let Some(out) = a.iter().flatten().find(|v| v.checked_mul(factor).is_none()) {
+                let text = format!("Cannot convert value {out} of type {ty} to {to}, which has no room for it");
+                return Err(Error::new(Code::ValueIsOutOfRangeOfDataType, text));
+            }
             let scaled: PrimitiveArray<at::Int64Type> = a.unary(|v| v.saturating_mul(factor));
             arrow::compute::cast(&scaled, to).map_err(ipc)?
         }

@@ -285,16 +285,17 @@ impl<'a> Binder<'a> {
         // An ALIAS of a shard's table is computed there, where it reads what this table does not.
         let is_left = |i: &usize| places.iter().all(|(place, _)| place != i);
         let left = || source.columns.iter().enumerate().filter(|(i, _)| is_left(i));
-        let reads_left = |text: &str| left().any(|(_, other)| crate::ddl::reads(text, &other.name));
         let reads_more = |s: &SourceColumn| match &s.target {
-            Target::Alias(text) if schema.engine == Engine::Distributed => reads_left(text),
+            Target::Alias(text) if schema.engine == Engine::Distributed => {
+                left().any(|(_, other)| crate::ddl::reads(text, &other.name))
+            }
             // So is one that expires, or has its default in rows from before it.
             Target::Stored(id) => source.scan.as_ref().is_some_and(|scan| {
                 let table = Arc::clone(scan.borrow().snapshot.schema());
-                let Some(own) = table.column(*id).filter(|c| c.ttl.is_some() || c.since.is_some()) else {
-                    return false;
-                };
-                own.ttl.iter().chain(&own.default).chain(&without_default(&table, own)).any(|text| reads_left(text))
+                let Some(own) = table.column(*id).filter(|c| c.is_read_by_expression()) else { return false };
+                let of_nested = without_default(&table, own);
+                let texts = own.ttl.iter().chain(&own.default).chain(&of_nested).map(String::as_str).collect();
+                crate::ddl::inputs(&table, texts).iter().any(|input| left().any(|(_, other)| other.name == input.name))
             }),
             _ => false,
         };

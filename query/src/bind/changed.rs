@@ -202,8 +202,8 @@ impl Binder<'_> {
             return Err(Error::new(Code::CannotUpdateColumn, text));
         }
         if !made.is_empty() {
-            // What columns stand for that rows from before do not have.
-            for (i, def) in readable(&schema).enumerate().filter(|(_, c)| c.is_stored() && c.since.is_some()) {
+            // What columns stand for that rows from before do not have, or that have expired.
+            for (i, def) in readable(&schema).enumerate().filter(|(_, c)| c.is_stored() && c.is_read_by_expression()) {
                 if !updates.iter().any(|(id, _)| *id == def.id) {
                     let value = self.source_column(&mut scope, 0, i)?;
                     let col = Col { id: self.fresh(), ty: value.ty.clone() };

@@ -8,16 +8,16 @@ use super::aggregate::by_rows;
 use super::column::place;
 use super::common_terms::with_common_keys;
 use super::dependent::reads;
-use super::join::Way;
+use super::join::{Way, made};
 use super::marks::unmarked;
-use super::{Binder, Outer, Scope};
+use super::{Binder, Outer, Scope, Target};
 use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Bound, Col, ColId, Nulls, Plan};
 use crate::sql::ast;
 use olly_types::error::tried;
 use olly_types::{Code, Error, Result, Type, Value};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// A subquery that is joined before the next operator.
@@ -27,6 +27,8 @@ pub(crate) struct Attached {
     around: BTreeSet<ColId>,
     /// See [`Subquery::nullable`].
     nullable: BTreeSet<ColId>,
+    /// See [`Subquery::computed`].
+    computed: BTreeMap<ColId, Expr>,
     /// Of EXISTS: the column that says so.
     found: Option<Col>,
     nulls: Nulls,
@@ -37,7 +39,8 @@ pub(crate) struct Attached {
 impl Attached {
     /// What it reads of the rows around it.
     pub(super) fn reads(&self) -> Vec<(ColId, Expr)> {
-        reads(&self.plan, &self.around)
+        let value = |(id, column): (ColId, Expr)| (id, self.computed.get(&id).cloned().unwrap_or(column));
+        reads(&self.plan, &self.around).into_iter().map(value).collect()
     }
 }
 
@@ -47,6 +50,9 @@ pub(super) struct Subquery {
     pub around: BTreeSet<ColId>,
     /// Those that it names itself, or an ALIAS column that it names: a row with NULL in one finds nothing.
     nullable: BTreeSet<ColId>,
+    /// The values of those that stand for a stored column which is read by an expression. What that is made of is none of its business,
+    /// and may be NULL where the value is not.
+    computed: BTreeMap<ColId, Expr>,
     /// It has a row whatever there is.
     always_one: bool,
     /// It has no name of that query's tables at all, not even one of a constant.
@@ -66,6 +72,16 @@ fn has_name(names: &[String], s: &Scope<'_>) -> bool {
     !matches!(place(&parts, &s.sources, false), Ok(None)) || others.any(|name| names.first() == Some(name))
 }
 
+/// Whether they mean a stored column of a table that is read by an expression.
+fn is_stored_column(names: &[String], s: &Scope<'_>) -> bool {
+    let parts: Vec<&str> = names.iter().map(String::as_str).collect();
+    let Ok(Some((t, c))) = place(&parts, &s.sources, false) else { return false };
+    let found = s.sources.get(t).and_then(|source| Some((source, source.columns.get(c)?)));
+    !s.aliases.contains_key(&names.join("."))
+        && found
+            .is_some_and(|(source, column)| matches!(column.target, Target::Stored(_)) && made(source, column, false))
+}
+
 impl Binder<'_> {
     /// A name that the query around has too is not that of a query further out. Gives all that were known, to be put back.
     pub(super) fn hide_further_out(&self, s: &Scope<'_>) -> Vec<(Vec<String>, Expr)> {
@@ -80,7 +96,7 @@ impl Binder<'_> {
         let known = self.around.borrow().len();
         let read = self.scans.borrow().len();
         // Inside, a lambda's parameter would be taken for that of the subquery's own lambda: a column stands in for it.
-        let mut parameters = BTreeSet::new();
+        let (mut parameters, mut computed) = (BTreeSet::new(), BTreeMap::new());
         let bound = loop {
             let unknown = match self.query(q, outer) {
                 Err(e) if e.code == Code::UnknownIdentifier => e,
@@ -106,6 +122,9 @@ impl Binder<'_> {
                         let id = self.fresh();
                         parameters.insert(id);
                         found.1 = Expr::column(id, found.1.ty.clone());
+                    } else if found.1.as_column().is_none() && is_stored_column(&found.0, s) {
+                        let (id, ty) = (self.fresh(), found.1.ty.clone());
+                        computed.insert(id, std::mem::replace(&mut found.1, Expr::column(id, ty)));
                     }
                     self.around.borrow_mut().push(found);
                     self.scans.borrow_mut().truncate(read);
@@ -150,7 +169,7 @@ impl Binder<'_> {
                 bound.plan = Plan::Filter { input: bound.plan.into(), predicate };
             }
         }
-        Ok(Subquery { bound, around, nullable, always_one, is_closed: own.is_empty() })
+        Ok(Subquery { bound, around, nullable, computed, always_one, is_closed: own.is_empty() })
     }
 
     /// The plan without conditions that hold for all rows; one that holds for none is all that is left of a filter.
@@ -197,8 +216,8 @@ impl Binder<'_> {
         let nulls = Nulls::default();
         let value = self.or_null(column.expr(), &nulls)?;
         let gives = value.columns();
-        let (around, nullable) = (q.around, q.nullable);
-        self.attach(Attached { plan: q.bound.plan, around, nullable, found: None, nulls, gives }, s)?;
+        let (around, nullable, computed) = (q.around, q.nullable, q.computed);
+        self.attach(Attached { plan: q.bound.plan, around, nullable, computed, found: None, nulls, gives }, s)?;
         Ok(value)
     }
 
@@ -210,8 +229,8 @@ impl Binder<'_> {
         let found = Col { id: self.fresh(), ty: Type::UInt8 };
         let (value, gives) = (Expr::column(found.id, Type::UInt8), vec![found.id]);
         let nulls = Nulls::default();
-        let (around, nullable) = (q.around, q.nullable);
-        self.attach(Attached { plan: q.bound.plan, around, nullable, found: Some(found), nulls, gives }, s)?;
+        let (around, nullable, computed) = (q.around, q.nullable, q.computed);
+        self.attach(Attached { plan: q.bound.plan, around, nullable, computed, found: Some(found), nulls, gives }, s)?;
         Ok(value)
     }
 
@@ -232,10 +251,17 @@ impl Binder<'_> {
     /// The rows with what their subqueries have for them.
     pub(super) fn join_subqueries(&self, mut plan: Plan, s: &mut Scope<'_>) -> Result<Plan> {
         for subquery in std::mem::take(&mut s.attached) {
-            let reads = subquery.reads();
+            let mut reads = subquery.reads();
             let known: BTreeSet<ColId> = plan.columns().iter().map(|c| c.id).collect();
-            if !reads.iter().all(|(id, _)| known.contains(id)) {
+            if !reads.iter().flat_map(|(_, e)| e.columns()).all(|id| known.contains(&id)) {
                 return Err(refused("that reads columns of a query further out"));
+            }
+            for (id, value) in
+                reads.iter_mut().filter(|(id, _)| subquery.computed.contains_key(id) && !known.contains(id))
+            {
+                let column = Col { id: *id, ty: value.ty.clone() };
+                let value = std::mem::replace(value, column.expr());
+                plan = Plan::Extend { input: plan.into(), exprs: vec![(column, value)] };
             }
             let Attached { plan: own, around, nullable, found, nulls, .. } = subquery;
             plan = match self.lift(own.clone(), &around, found.is_some()) {

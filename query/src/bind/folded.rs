@@ -540,9 +540,12 @@ fn rule_of_arrival(schema: &TableSchema, fold: &FoldDef) -> Rule {
 }
 
 fn rule(schema: &TableSchema, fold: &FoldDef, def: &ColumnDef, ty: &Type) -> Rule {
-    // Beside columns that are listed the others keep their first value, whatever their types say.
     // What a column was before its present type is blank in a row that is made.
-    if !fold.measures.is_empty() && !fold.measures.contains(&def.name) || schema.is_former(def.id) {
+    if schema.is_former(def.id) {
+        return Rule::First;
+    }
+    // Beside columns that are listed the others keep their first value, whatever their types say.
+    if !fold.measures.is_empty() && !fold.measures.contains(&def.name) {
         return Rule::First;
     }
     match ty {

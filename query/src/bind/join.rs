@@ -16,6 +16,7 @@ use crate::expr::{Expr, ExprKind};
 use crate::plan::{Alternative, Col, Comparison, Inequality, Join, Nulls, Pick, Plan, no_keys};
 use crate::sql::ast::{self, JoinKind, JoinStrictness};
 use crate::typing::common_type;
+use olly_types::schema::ColumnDef;
 use olly_types::schema::Engine;
 use olly_types::{Code, Error, Result, Type};
 use std::borrow::Cow;
@@ -479,12 +480,12 @@ fn picked(way: Way, pick: Pick, alternatives: &[Keyed], is_mixed: bool) -> Resul
 }
 
 /// Whether a column's values are computed. `virtuals`: those count that most queries do not name.
-fn made(source: &Source, column: &SourceColumn, virtuals: bool) -> bool {
+pub(super) fn made(source: &Source, column: &SourceColumn, virtuals: bool) -> bool {
     match &column.target {
         Target::Alias(_) | Target::PartitionOf(_) => virtuals || !super::virtuals::NAMES.contains(&&*column.name),
         Target::Stored(id) => source.scan.as_ref().is_some_and(|scan| {
             let scan = scan.borrow();
-            scan.snapshot.schema().column(*id).is_some_and(|c| c.since.is_some() || c.ttl.is_some())
+            scan.snapshot.schema().column(*id).is_some_and(ColumnDef::is_read_by_expression)
         }),
         Target::Expiring(..) | Target::OfPart | Target::Number | Target::Measured(_) => true,
         Target::Column(_) => false,

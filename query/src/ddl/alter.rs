@@ -73,11 +73,11 @@ fn of_one_kind(env: &Arc<QueryEnv>, table: &TableSchema, commands: &[&AlterComma
     drop(turn);
     // What NULL becomes is drawn once, not by each query.
     let is_drawn = |t: &TableSchema, c: &ColumnDef| {
-        let is_volatile = |text| expression_of(text).is_ok_and(|e| keys::volatile_call(env, &e, &[]).is_some());
-        before.column(c.id).is_none() && mutate::in_place_of_null(t, c).any(is_volatile)
+        mutate::in_place_of_null(t, c)
+            .any(|(to, text)| before.column(to.id).is_none() && keys::is_drawn_anew(env, text))
     };
     if after.engine.has_rows() && after.columns.iter().any(|c| is_drawn(&after, c)) {
-        let done = "The column has its new type, but what its NULLs became is not stored: MATERIALIZE COLUMN does that";
+        let done = "The column has its new type, but what its NULLs became is not stored, and no new TTL is applied: MATERIALIZE COLUMN and MATERIALIZE TTL do that";
         mutate::store_retyped(env, &after, is_drawn).map_err(|e| super::not_again(done, e))?;
     }
     if !env.settings.bool_or("materialize_ttl_after_modify", true)? {

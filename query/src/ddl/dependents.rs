@@ -149,10 +149,12 @@ fn needed_by(dependent: &TableSchema) -> Vec<TableRef> {
         Engine::Dictionary | Engine::DictionaryTable => wanted = read_by(query),
         _ => {}
     }
-    let looks_up = |text: &str| text.contains("dict") || text.contains("joinGet") || text.contains(" IN ");
+    let looks_up = |text: &str| ["dict", "joinGet", " IN ", "in(", "In("].iter().any(|word| text.contains(word));
     let defaults = dependent.columns.iter().filter_map(|c| c.default.as_deref());
     let texts = defaults.chain(dependent.constraints.iter().map(|c| c.expression.as_str()));
-    for e in texts.filter(|text| looks_up(text)).filter_map(|text| expression_of(text).ok()) {
+    let of_ttls =
+        super::ttl::all(dependent).into_iter().filter(|text| looks_up(text)).flat_map(super::ttl::expressions);
+    for e in texts.filter(|text| looks_up(text)).filter_map(|text| expression_of(text).ok()).chain(of_ttls) {
         reads(&e, &dependent.database, &mut wanted);
     }
     wanted

@@ -24,7 +24,8 @@ pub(super) fn drop_commands(table: &TableSchema) -> Vec<CatalogCommand> {
 /// Fails where CREATE OR REPLACE may not put another table in the place of this one.
 pub(super) fn replaceable(env: &QueryEnv, present: Option<&TableSchema>) -> Result<()> {
     let Some(table) = present else { return Ok(()) };
-    replica::alone(env, &table.table_ref(), "CREATE OR REPLACE")?;
+    let inner = super::inner_of(&*env.shared.catalog, table);
+    replica::alone(env, &inner.as_deref().unwrap_or(table).table_ref(), "CREATE OR REPLACE")?;
     droppable(env, table)
 }
 
@@ -88,6 +89,11 @@ fn truncate_database(env: &Arc<QueryEnv>, d: &ast::DropStatement, database: &str
     }
     let tables = env.shared.catalog.tables(database);
     let Some(wanted) = &d.all_tables else {
+        // Detached tables stay, and these have no rows of their own.
+        let owners = replica::owners(env, |replica| replica.detached && *replica.database == *database);
+        if let Some(table) = tables.iter().find(|t| owners.contains(&t.table_ref())) {
+            return Err(Error::unsupported(format!("DROP of {} while a replica of it is detached", table.table_ref())));
+        }
         before_emptying(env, database)?;
         let drop = |t: &Arc<TableSchema>| CatalogCommand::DropTable {
             database: Arc::clone(&t.database),
@@ -170,6 +176,9 @@ fn drop_table(env: &Arc<QueryEnv>, d: &ast::DropStatement, action: DropAction, n
         dependents::none_of(env, std::slice::from_ref(&schema))?;
         if replica::left_to_others(env, &schema)? {
             return Ok(());
+        }
+        if let Some(inner) = super::inner_of(&*env.shared.catalog, &schema) {
+            replica::left_to_others(env, &inner)?;
         }
         propose(env, CatalogCommand::Together(drop_commands(&schema)))?;
         return Ok(());

@@ -3,7 +3,7 @@
 //! Invariant: each step goes by the TTL that the table has when it reads the rows, and is complete without the next.
 
 use super::changes::Changes;
-use super::keys::volatile_call;
+use super::keys::is_drawn_anew;
 use super::mutate::{Meant, is_young, is_young_time, rewrite_settled, settled, snapshot_of_step};
 use super::optimize::{fold, stays};
 use super::readers::is_among;
@@ -14,7 +14,6 @@ use crate::bind::expiry::{Hidden, TtlView};
 use crate::engine::execute::with_binder;
 use crate::exec::runs::Runs;
 use crate::exec::{QueryEnv, run};
-use crate::sql::expression_of;
 use olly_types::port::Settled;
 use olly_types::schema::{ColumnDef, TableSchema};
 use olly_types::{ColumnId, Result};
@@ -147,7 +146,8 @@ impl Expiry<'_> {
         let hidden = match (step, self.occasion) {
             (Step::Values, Occasion::Merge) => Hidden::TrulyExpired,
             (Step::Values, _) => Hidden::Expired,
-            _ => Hidden::None,
+            (Step::Group(_), _) => Hidden::InDefaults,
+            (Step::Delete(_), _) => Hidden::None,
         };
         TtlView { hidden, arrived_by: self.arrived_by }
     }
@@ -162,11 +162,12 @@ impl Expiry<'_> {
 
     /// Those of [`Step::Values`].
     fn columns(&self, table: &TableSchema) -> Vec<ColumnId> {
-        let is_volatile = |text: &str| expression_of(text).is_ok_and(|e| volatile_call(self.env, &e, &[]).is_some());
         let read: Vec<String> = ttl::all(table).into_iter().flat_map(ttl::names).collect();
         let is_meant = |c: &&ColumnDef| match self.occasion {
             // What `now()` gave would be stale again at once.
-            Occasion::Merge => c.ttl.is_some() && !c.default.as_deref().is_some_and(is_volatile),
+            Occasion::Merge => {
+                c.ttl.is_some() && !c.default.as_deref().is_some_and(|text| is_drawn_anew(self.env, text))
+            }
             // What a TTL reads is stored, or a later default would move it.
             _ => c.ttl.is_some() || is_young_time(table, c) || is_young(table, c) && is_among(&table.columns, &read, c),
         };

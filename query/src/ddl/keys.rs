@@ -27,7 +27,8 @@ pub fn is_volatile(name: &str) -> bool {
 fn is_refused(env: &QueryEnv, name: &str) -> bool {
     match crate::func::registry::find(name) {
         Some(function) => !function.deterministic || is_volatile(name) && !env.is_copying_definition,
-        None => is_volatile(name),
+        // A user's function whose body could not be put in the place of its call may get another.
+        None => is_volatile(name) || !env.is_copying_definition && env.shared.catalog.function(name).is_some(),
     }
 }
 
@@ -42,6 +43,11 @@ pub(super) fn volatile_call<'e>(env: &QueryEnv, e: &'e ast::Expr, spared: &[&str
     let mut found = None;
     for_each_child(e, &mut |child| found = found.or_else(|| volatile_call(env, child, spared)));
     found
+}
+
+/// Whether a stored expression may give something else the next time.
+pub(crate) fn is_drawn_anew(env: &QueryEnv, text: &str) -> bool {
+    crate::sql::expression_of(text).is_ok_and(|e| volatile_call(env, &e, &[]).is_some())
 }
 
 /// The parts of a key expression: `(a, b)` and `tuple(a, b)` are two, `tuple()` none.

@@ -501,12 +501,15 @@ pub(super) fn is_computed(table: &TableSchema, column: &ColumnDef) -> bool {
     column.default.is_some() && is_young(table, column) || in_place_of_null(table, column).next().is_some()
 }
 
-/// The defaults that NULL became when a column got a type without it.
-pub(super) fn in_place_of_null<'t>(table: &'t TableSchema, column: &'t ColumnDef) -> impl Iterator<Item = &'t str> {
+/// The column in each type without NULL that it got for one with it, and the default that NULL became.
+pub(super) fn in_place_of_null<'t>(
+    table: &'t TableSchema,
+    column: &'t ColumnDef,
+) -> impl Iterator<Item = (&'t ColumnDef, &'t str)> {
     let changes = table.lineage(column).zip(table.lineage(column).skip(1));
     changes
         .filter(|(to, from)| from.ty.is_nullable() && !to.ty.is_nullable())
-        .filter_map(|(_, from)| from.default.as_deref())
+        .filter_map(|(to, from)| Some((to, from.default.as_deref()?)))
 }
 
 /// Stores what some columns are read as, in the rows where that is computed. From then on it does not follow the table's definition,

@@ -174,15 +174,15 @@ fn compared(env: &Arc<QueryEnv>, table: &TableSchema, by: &[ast::Expr]) -> Resul
     if by.is_empty() {
         return Ok(shown().map(|c| c.id).collect());
     }
-    let is_name = |e: &&ast::Expr| {
-        crate::sql::is_several(e) || matches!(&e.kind, ast::ExprKind::Identifier(parts) if parts.len() == 1)
-    };
-    if let Some(other) = by.iter().find(|e| !is_name(e)) {
-        let text = format!(
-            "Syntax error: DEDUPLICATE BY takes names of columns, * and COLUMNS(…), not {}",
-            format_expr(other)
-        );
-        return Err(Error::new(Code::SyntaxError, text));
+    let mut written = Vec::new();
+    for e in by {
+        written.extend(names_written(e).ok_or_else(|| {
+            let text = format!(
+                "Syntax error: DEDUPLICATE BY takes names of columns, * and COLUMNS(…) with EXCEPT, not {}",
+                format_expr(e)
+            );
+            Error::new(Code::SyntaxError, text)
+        })?);
     }
     let names = with_binder(env, |b| b.named_columns(table, by)).map_err(|e| match e.code {
         Code::UnknownIdentifier => Error::new(Code::NoSuchColumnInTable, e.message),
@@ -192,8 +192,7 @@ fn compared(env: &Arc<QueryEnv>, table: &TableSchema, by: &[ast::Expr]) -> Resul
         return Err(Error::new(Code::EmptyListOfColumnsQueried, "DEDUPLICATE BY matches no column of the table"));
     }
     // Without it more rows would be equal than were meant.
-    let mut written = by.iter().filter(|e| !crate::sql::is_several(e)).map(crate::sql::column_name);
-    if let Some(other) = written.find(|name| shown().all(|c| *c.name != **name)) {
+    if let Some(other) = written.into_iter().find(|name| shown().all(|c| *c.name != **name)) {
         let code =
             if table.column_named(&other).is_some() { Code::NoSuchColumnInTable } else { Code::NotFoundColumnInBlock };
         return Err(Error::new(code, format!("DEDUPLICATE BY takes whole stored columns, and {other} is none")));
@@ -208,6 +207,23 @@ fn compared(env: &Arc<QueryEnv>, table: &TableSchema, by: &[ast::Expr]) -> Resul
         return Err(Error::new(Code::ThereIsNoColumn, text));
     }
     Ok(found)
+}
+
+/// The names in an element of `DEDUPLICATE BY`; None where it is more than a choice of columns.
+fn names_written(e: &ast::Expr) -> Option<Vec<String>> {
+    let only_picks = |qualifier: &[ast::Ident], all: &[ast::Transformer]| {
+        qualifier.is_empty()
+            && all.iter().all(|t| matches!(t, ast::Transformer::Except { .. } | ast::Transformer::ExceptRegex { .. }))
+    };
+    match &e.kind {
+        ast::ExprKind::Identifier(parts) if parts.len() == 1 => Some(vec![crate::sql::column_name(e)]),
+        ast::ExprKind::Asterisk(all) => only_picks(&all.qualifier, &all.transformers).then(Vec::new),
+        ast::ExprKind::Columns(some) => only_picks(&some.qualifier, &some.transformers).then(|| match &some.pattern {
+            ast::ColumnsPattern::List(list) => list.iter().map(crate::sql::column_name).collect(),
+            ast::ColumnsPattern::Regex(_) => Vec::new(),
+        }),
+        _ => None,
+    }
 }
 
 /// `by`, where folding can leave rows that are equal there. It comes first in ClickHouse: equal rows of a sum are not repeated ones.

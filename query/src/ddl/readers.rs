@@ -37,6 +37,17 @@ pub(crate) fn reads_column(columns: &[ColumnDef], text: &str, column: &ColumnDef
     reads(text, &column.name) && expression_of(text).is_ok_and(|e| is_among(columns, &columns_read(&e), column))
 }
 
+/// The columns that some expressions read, also by way of the defaults of these.
+pub(crate) fn inputs<'t>(t: &'t TableSchema, mut texts: Vec<&'t str>) -> Vec<&'t ColumnDef> {
+    let (mut read, mut unread): (_, Vec<&ColumnDef>) = (Vec::new(), t.columns.iter().collect());
+    while let Some(at) = unread.iter().position(|c| texts.iter().any(|text| reads(text, &c.name))) {
+        let column = unread.swap_remove(at);
+        texts.extend(column.default.as_deref());
+        read.push(column);
+    }
+    read
+}
+
 /// Whether a key holds the column, itself or in an expression.
 pub fn key_reads(t: &TableSchema, key: &[ColumnId], column: &ColumnDef) -> bool {
     let is_read = |text: &str| reads_column(&t.columns, text, column);

@@ -23,7 +23,9 @@ pub fn rename(env: &Arc<QueryEnv>, r: &RenameStatement) -> Result<Outcome> {
             let mut following = Vec::new();
             let (tables, owners) = (env.shared.catalog.tables(&from), replica::owners(env, |_| true));
             super::dependents::none_of_each(env, &tables)?;
-            for table in tables.into_iter().filter(|t| owners.contains(&t.table_ref())) {
+            for table in
+                tables.into_iter().chain(env.shared.catalog.detached(&from)).filter(|t| owners.contains(&t.table_ref()))
+            {
                 let name = TableRef { database: Arc::clone(&to), name: Arc::clone(&table.name) };
                 following.extend(replica::following(env, &table.table_ref(), &replica::named(&table, &name)));
             }

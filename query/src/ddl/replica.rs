@@ -27,16 +27,16 @@ pub fn place_of(t: &TableSchema) -> Option<(String, String)> {
     Some((path.trim_end_matches('/').to_string(), text(replica)?))
 }
 
-/// The replicas that stand for another; those that are detached come last.
-fn standing(env: &QueryEnv) -> Vec<Arc<TableSchema>> {
+/// All replicated tables; those that are detached come last.
+fn replicas(env: &QueryEnv) -> impl Iterator<Item = Arc<TableSchema>> {
     let catalog = &env.shared.catalog;
     let detached = catalog.databases().into_iter().flat_map(|d| catalog.detached(&d.name));
-    catalog
-        .all_tables()
-        .into_iter()
-        .chain(detached)
-        .filter(|t| t.engine.is_replicated() && t.target().is_some())
-        .collect()
+    catalog.all_tables().into_iter().chain(detached).filter(|t| t.engine.is_replicated())
+}
+
+/// Those that stand for another.
+fn standing(env: &QueryEnv) -> Vec<Arc<TableSchema>> {
+    replicas(env).filter(|t| t.target().is_some()).collect()
 }
 
 /// Tables that have the rows of such replicas.
@@ -58,7 +58,7 @@ pub(super) fn owner(env: &QueryEnv, table: Arc<TableSchema>) -> Result<Arc<Table
 pub(super) fn joined(env: &QueryEnv, schema: TableSchema) -> Result<TableSchema> {
     let Some((path, replica)) = place_of(&schema) else { return Ok(schema) };
     let mut owner = None;
-    for other in env.shared.catalog.all_tables() {
+    for other in replicas(env) {
         let Some((_, name)) = place_of(&other).filter(|(own, _)| *own == path) else { continue };
         if (&other.database, &other.name) == (&schema.database, &schema.name) {
             continue;
@@ -80,8 +80,11 @@ pub(super) fn joined(env: &QueryEnv, schema: TableSchema) -> Result<TableSchema>
         return Err(Error::new(Code::IncompatibleColumns, text));
     }
     let keys = [(&owner.sort_key_text, &schema.sort_key_text), (&owner.partition_key_text, &schema.partition_key_text)];
-    if owner.engine != schema.engine || !keys.iter().all(|(a, b)| super::function::is_same_key(a, b)) {
-        let text = format!("Existing table metadata in ZooKeeper differs in keys or engine ({path})");
+    // It gets the owner's definition, so whatever takes rows away must be its own too.
+    let marks = |t: &TableSchema| t.fold.as_ref().map(|f| (f.version.clone(), f.sign.clone(), f.deleted.clone()));
+    let keeps_alike = marks(&owner) == marks(&schema) && super::ttl::all(&owner) == super::ttl::all(&schema);
+    if owner.engine != schema.engine || !keeps_alike || !keys.iter().all(|(a, b)| super::function::is_same_key(a, b)) {
+        let text = format!("Existing table metadata in ZooKeeper differs in keys, engine or TTL ({path})");
         return Err(Error::new(Code::MetadataMismatch, text));
     }
     Ok(standing_for(&owner, &schema))

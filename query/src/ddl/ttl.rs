@@ -71,6 +71,7 @@ pub(super) fn exprs(e: &mut TtlElement) -> Vec<&mut ast::Expr> {
 /// # Errors
 /// 36 for a function that may give something else the next time, unless `allow_suspicious_ttl_expressions` is on.
 pub(super) fn declared(env: &QueryEnv, time: &ast::Expr) -> Result<()> {
+    names_its_tables(time)?;
     let is_constant = columns_read(time).is_empty();
     if env.settings.bool_or("allow_suspicious_ttl_expressions", false)? {
         return refuse(is_constant, "a TTL that reads no column");
@@ -92,6 +93,23 @@ pub(super) fn declared(env: &QueryEnv, time: &ast::Expr) -> Result<()> {
     })
 }
 
+/// Refuses a `joinGet` without a database: it would mean that of who asks.
+fn names_its_tables(e: &ast::Expr) -> Result<()> {
+    let is_bare = |name: &ast::Expr| match &name.kind {
+        ast::ExprKind::Literal(ast::Literal::String(name)) => !name.contains(&b'.'),
+        ast::ExprKind::Identifier(parts) => parts.len() == 1,
+        _ => false,
+    };
+    let mut done = match &e.kind {
+        ast::ExprKind::Function(f) if f.name.starts_with("joinGet") => {
+            refuse(f.args.first().is_some_and(is_bare), "in a TTL joinGet of a table without its database ('db.table')")
+        }
+        _ => Ok(()),
+    };
+    crate::sql::walk::for_each_child(e, &mut |child| done = done.clone().and_then(|()| names_its_tables(child)));
+    done
+}
+
 /// What the clause TTL of a statement has parts dropped by, and its canonical text.
 pub(super) fn ttl(
     env: &Arc<QueryEnv>,
@@ -100,6 +118,7 @@ pub(super) fn ttl(
 ) -> Result<(Option<Ttl>, String)> {
     for e in elements {
         declared(env, &e.expr)?;
+        exprs(&mut e.clone()).into_iter().try_for_each(|own| names_its_tables(own))?;
         if let TtlAction::Recompress(codecs) = &e.action {
             super::codecs::codec_text(env, codecs, None)?;
         }
@@ -419,10 +438,14 @@ pub(super) fn all(table: &TableSchema) -> Vec<&str> {
     own.into_iter().chain(table.columns.iter().filter_map(|c| c.ttl.as_deref())).collect()
 }
 
-/// The names that a TTL reads.
+/// All expressions of a TTL.
+pub(super) fn expressions(text: &str) -> Vec<ast::Expr> {
+    elements(text).unwrap_or_default().iter_mut().flat_map(exprs).map(|e| e.clone()).collect()
+}
+
+/// The names that it reads.
 pub(super) fn names(text: &str) -> Vec<String> {
-    let mut all = elements(text).unwrap_or_default();
-    all.iter_mut().flat_map(exprs).flat_map(|e| columns_read(e)).collect()
+    expressions(text).iter().flat_map(columns_read).collect()
 }
 
 /// Whether a TTL reads a column.

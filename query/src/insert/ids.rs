@@ -4,6 +4,7 @@
 //! given, never of what one data group gets of it: two INSERTs that differ in one row share none.
 
 use super::write::Destination;
+use crate::ddl::{inputs, is_drawn_anew};
 use crate::engine::Given;
 use crate::exec::QueryEnv;
 use crate::expr::internal;
@@ -11,7 +12,7 @@ use crate::sql::ast;
 use arrow::array::ArrayRef;
 use olly_types::batch::{fitting_rows, spread_bytes};
 use olly_types::hash::ContentHasher;
-use olly_types::schema::Engine;
+use olly_types::schema::{ColumnDef, Engine, TableSchema};
 use olly_types::{Code, Error, RequestId, Result, TableId, TenantId, limits};
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
@@ -30,10 +31,12 @@ const PIECE_ROWS: usize = 65_536;
 pub(super) struct Ids {
     /// Tenants share tables, so an id is of one of them.
     tenant: TenantId,
-    /// A table that keeps no rows, or may keep none of a block: its ids are remembered among those of a view's table, which others fill too.
+    /// A table that keeps no rows: its ids are remembered among those of a view's table, which others fill too.
     passing: Option<TableId>,
-    /// A table that the rows were given to and whose defaults they get: what is given to another one is other rows.
-    front: Option<TableId>,
+    /// Names and defaults of the columns that a table before the last fills otherwise than that would.
+    filled_before: Vec<(Arc<str>, String)>,
+    /// The columns whose defaults may give the same rows other keys the next time.
+    drawn: Vec<Arc<str>>,
     /// `insert_deduplication_token`
     token: Option<String>,
     /// Blocks are known by their rows, beside the token if there is one.
@@ -50,8 +53,10 @@ pub(super) struct BlockId {
     /// Rows of a piece. They follow from what was given: complete rows may have other sizes the next time.
     pub piece_rows: usize,
     /// That is less than all.
-    is_cut: bool,
+    pub is_cut: bool,
     by_rows: bool,
+    /// Its rows may have other keys the next time, so that these must not decide which piece a row is in.
+    pub has_drawn_keys: bool,
 }
 
 impl Ids {
@@ -73,10 +78,25 @@ impl Ids {
         };
         let possible = query.map_or(Ok(true), |query| is_repeatable(env, query, token.is_some()))?;
         let tenant = env.session.tenant.tenant;
-        let may_cancel = table.fold.is_some() && !env.shared.catalog.views_of(&table.database, &table.name).is_empty();
-        let passing = (table.engine == Engine::Null || may_cancel).then_some(table.id);
-        let (front, by_rows) = (to.completing.first().filter(|_| token.is_none()).map(|t| t.id), token.is_none());
-        Ok((wanted && possible).then(|| Ids { tenant, passing, front, by_rows, token, seen: HashMap::new() }))
+        if !wanted || !possible {
+            return Ok(None);
+        }
+        let own = |c: &ColumnDef| {
+            let text = c
+                .default
+                .as_ref()
+                .filter(|_| table.column_named(&c.name).is_some_and(|last| last.default != c.default))?;
+            Some((Arc::clone(&c.name), text.clone()))
+        };
+        Ok(Some(Ids {
+            tenant,
+            passing: (table.engine == Engine::Null).then_some(table.id),
+            filled_before: to.completing.iter().flat_map(|front| &front.columns).filter_map(own).collect(),
+            drawn: drawn_for_keys(env, table),
+            by_rows: token.is_none(),
+            token,
+            seen: HashMap::new(),
+        }))
     }
 
     /// The statement has several blocks. Sent again it may have other rows in the block of a number, which would be lost if that were
@@ -89,12 +109,16 @@ impl Ids {
     pub fn next(&mut self, given: &Given) -> Result<BlockId> {
         let mut h = ContentHasher::default();
         h.field(&self.tenant.0.to_le_bytes());
-        for table in self.passing.into_iter().chain(self.front) {
+        if let Some(table) = self.passing {
             h.field(&table.0.to_le_bytes());
         }
         h.field(self.token.as_deref().unwrap_or_default().as_bytes());
         if self.by_rows {
             hash_rows(given, &mut h)?;
+            self.filled_before
+                .iter()
+                .filter(|(name, _)| omits(given, name))
+                .for_each(|(_, text)| h.field(text.as_bytes()));
         }
         let number = self.seen.entry(h.finish()).or_default();
         h.field(&number.to_le_bytes());
@@ -107,11 +131,42 @@ impl Ids {
             piece_rows,
             is_cut: piece_rows < given.block.rows,
             by_rows: self.by_rows,
+            has_drawn_keys: self.drawn.iter().any(|name| omits(given, name)),
         })
     }
 }
 
+/// Whether some row of a block gets a column's default.
+fn omits(given: &Given, column: &str) -> bool {
+    given.block.columns.iter().all(|(name, ..)| name != column)
+        || given.defaults.get(column).is_some_and(|mask| mask.true_count() > 0)
+}
+
+/// See [`Ids::drawn`]. None of a table that folds rows, whose keys must choose their group.
+fn drawn_for_keys(env: &QueryEnv, table: &TableSchema) -> Vec<Arc<str>> {
+    let is_drawn = |c: &&ColumnDef| !c.hidden && c.default.as_deref().is_some_and(|text| is_drawn_anew(env, text));
+    if table.fold.is_some() || !table.columns.iter().any(|c| is_drawn(&c)) {
+        return Vec::new();
+    }
+    let keys = || table.sort_key.iter().chain(&table.partition_key).filter_map(|id| table.column(*id));
+    let read = inputs(table, keys().filter_map(|key| key.default.as_deref()).collect());
+    keys().chain(read).filter(is_drawn).map(|c| Arc::clone(&c.name)).collect()
+}
+
+/// The id of a table's piece whose own rows have cancelled: it is remembered with a view's table, which others fill too.
+pub(super) fn of_cancelled(id: RequestId, table: TableId) -> RequestId {
+    let mut h = ContentHasher::default();
+    h.field(&id.0.to_le_bytes());
+    h.field(&table.0.to_le_bytes());
+    RequestId(h.finish())
+}
+
 impl BlockId {
+    /// It is one piece, however large: that is none of those that it may have been cut into before.
+    pub fn leave_whole(&mut self, rows: usize) {
+        (self.piece_rows, self.is_cut) = (rows, false);
+    }
+
     /// The id of the `nth` piece that a data group gets. `rows`: which of the block's rows that gets, since a default such as
     /// `rand()` in the key sends others there each time. `cut`: which of how many parts of the piece it is, where
     /// defaults have made that too large. Cut in another way, also where a column has another type and so another size, a block is

@@ -7,7 +7,7 @@ use super::arrival;
 use super::complete::Completer;
 use super::views::{Followers, are_followed, weigh, with_rows_of_views};
 use super::write::stored;
-use crate::ddl::key_reads;
+use crate::ddl::{inputs, key_reads};
 use crate::engine::Engine;
 use crate::engine::execute::server_env;
 use crate::exec::{Ending, QueryEnv};
@@ -18,7 +18,7 @@ use olly_types::batch::Batch;
 use olly_types::command::Section;
 use olly_types::port::{CatalogView, Completed, Derive, InsertPipeline, Violation, WriteBlock};
 use olly_types::schema::{ColumnDef, TableSchema};
-use olly_types::{Code, ColumnId, Error, Result, limits};
+use olly_types::{Code, ColumnId, Error, Result, TableId, limits};
 use std::collections::HashMap;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
@@ -53,8 +53,10 @@ impl InsertPipeline for Engine {
                 done = completed(&env, done.blocks, derive)?;
             }
             if are_followed(&*env.shared.catalog, &done.blocks) {
-                let followers = Followers::default();
-                let blocks = done.blocks.into_iter().map(|block| with_rows_of_views(&env, block, &followers));
+                let blocks = done.blocks.into_iter().map(|mut block| {
+                    let answered = settle_trace_times(&*env.shared.catalog, &mut block);
+                    with_rows_of_views(&env, block, &Followers::but_for(answered))
+                });
                 done.blocks = blocks.collect::<Result<_>>()?;
             }
             Ok(done)
@@ -62,6 +64,29 @@ impl InsertPipeline for Engine {
         let worked = shared.runtime.spawn_blocking(work).await;
         worked.map_err(|e| Error::new(Code::LogicalError, format!("an insert's thread failed: {e}")))?
     }
+}
+
+/// The view of the Collector's exporter whose rows a decoder makes itself ([`Derive`]).
+const TRACE_TIMES: &str = "SELECT TraceId, min(Timestamp) AS Start, max(Timestamp) AS End FROM default.otel_traces WHERE TraceId != '' GROUP BY TraceId";
+/// Its table.
+const OF_TRACE_TIMES: &str = "otel_traces_trace_id_ts";
+
+/// The views that the second section of spans stands for. It is taken away where the exporter's view, which is called after its table,
+/// was given another query.
+fn settle_trace_times(catalog: &dyn CatalogView, block: &mut WriteBlock) -> Vec<TableId> {
+    let spans = block.sections.first().and_then(|first| catalog.table_by_id(first.table));
+    let Some(spans) = spans.filter(|table| &*table.name == "otel_traces") else { return Vec::new() };
+    let fills = |view: &Arc<TableSchema>| {
+        view.target().is_some_and(|to| to.database == spans.database && &*to.name == OF_TRACE_TIMES)
+    };
+    let views = catalog.views_of(&spans.database, &spans.name).into_iter().filter(fills);
+    let (usual, changed): (Vec<_>, Vec<_>) =
+        views.partition(|view| view.view.as_ref().is_some_and(|own| own.query == TRACE_TIMES));
+    if changed.iter().any(|view| view.name.strip_suffix("_mv") == Some(OF_TRACE_TIMES)) {
+        block.sections.truncate(1);
+        return Vec::new();
+    }
+    usual.iter().map(|view| view.id).collect()
 }
 
 /// The section's table, if it has constraints, columns that the section has not, or other keys than it has.
@@ -134,14 +159,8 @@ fn completed(env: &Arc<QueryEnv>, mut blocks: Vec<WriteBlock>, derive: Derive) -
 
 /// The columns that a table's constraints need, also by way of the defaults of others.
 fn read_by_checks(table: &TableSchema) -> Vec<ColumnId> {
-    let mut texts: Vec<&str> = table.constraints.iter().filter(|c| !c.assume).map(|c| &*c.expression).collect();
-    let (mut read, mut unread): (_, Vec<&ColumnDef>) = (Vec::new(), table.columns.iter().collect());
-    while let Some(at) = unread.iter().position(|c| texts.iter().any(|text| crate::ddl::reads(text, &c.name))) {
-        let column = unread.swap_remove(at);
-        texts.extend(column.default.as_deref());
-        read.push(column.id);
-    }
-    read
+    let checks = table.constraints.iter().filter(|c| !c.assume).map(|c| &*c.expression);
+    inputs(table, checks.collect()).iter().map(|c| c.id).collect()
 }
 
 /// What a table makes of a batch.

@@ -36,16 +36,22 @@ struct Came {
 }
 
 /// What an INSERT knows of its views when it begins.
-#[derive(Default)]
 pub(super) struct Followers {
     /// See [`Way::fronts`].
     fronts: Vec<Arc<TableSchema>>,
     began: Option<Began>,
+    /// Views whose rows the block has already.
+    answered: Vec<TableId>,
 }
 
 impl Followers {
     pub(super) fn of(catalog: &dyn CatalogView, table: &TableSchema, fronts: Vec<Arc<TableSchema>>) -> Followers {
-        Followers { fronts, began: Began::of(catalog, table) }
+        Followers { fronts, began: Began::of(catalog, table), answered: Vec::new() }
+    }
+
+    /// Whatever views there are when a block comes, but for these.
+    pub(super) fn but_for(answered: Vec<TableId>) -> Followers {
+        Followers { fronts: Vec::new(), began: None, answered }
     }
 
     /// Whether there are any.
@@ -186,11 +192,8 @@ pub(super) fn with_rows_of_views(
     mut block: WriteBlock,
     followers: &Followers,
 ) -> Result<WriteBlock> {
-    let Followers { fronts, began } = followers;
+    let Followers { fronts, began, answered } = followers;
     let catalog = Arc::clone(&env.shared.catalog);
-    if has_view_for_second(&*catalog, &block.sections) {
-        block.sections.truncate(1);
-    }
     let came = |section| Came { section, from: Vec::new(), fronts: fronts.clone() };
     let mut all: Vec<Came> = std::mem::take(&mut block.sections).into_iter().map(came).collect();
     let ignores = env.settings.bool_or("materialized_views_ignore_errors", false)?;
@@ -210,7 +213,8 @@ pub(super) fn with_rows_of_views(
             None => catalog.views_of(&source.database, &source.name),
         };
         let own = own.into_iter().map(|view| (source.id, view));
-        let views: Vec<_> = fronts.iter().flat_map(of_table).chain(own).collect();
+        let views: Vec<_> =
+            fronts.iter().flat_map(of_table).chain(own).filter(|(_, view)| !answered.contains(&view.id)).collect();
         if views.is_empty() {
             continue;
         }
@@ -255,19 +259,6 @@ pub(super) fn with_rows_of_views(
     block.sections = in_pieces(env, sections.collect::<Result<_>>()?)?;
     weigh(&mut block)?;
     Ok(block)
-}
-
-/// Whether the view is there in whose place a decoder has made a second section of the first ([`olly_types::port::Derive`]). It may have
-/// been changed, so it is asked. The Collector's exporter calls it after its table.
-fn has_view_for_second(catalog: &dyn CatalogView, sections: &[Section]) -> bool {
-    let [first, second] = sections else { return false };
-    let Some((source, target)) = catalog.table_by_id(first.table).zip(catalog.table_by_id(second.table)) else {
-        return false;
-    };
-    let is_it = |view: &Arc<TableSchema>| {
-        view.name.strip_suffix("_mv") == Some(&*target.name) && view.target() == Some(&target.table_ref())
-    };
-    catalog.views_of(&source.database, &source.name).iter().any(is_it)
 }
 
 /// The sections, with several in the place of one that has more rows than a batch of the log may have.

@@ -1,7 +1,7 @@
 //! Complete rows to blocks per data group, and their proposal.
 
 use super::complete::Completer;
-use super::ids::{BlockId, Ids, PIECE_BYTES};
+use super::ids::{BlockId, Ids, PIECE_BYTES, of_cancelled};
 use super::partitions::{Touched, check_keys};
 use super::routing::routing_hashes;
 use super::temporary::Added;
@@ -86,7 +86,9 @@ fn blocks_of(
     let mut routing: Vec<(Type, ArrayRef)> = Vec::with_capacity(schema.routing.len());
     // Tables whose merges fold rows have equal keys in one group, however many rows come with them.
     let small = super::part_order::is_small(schema, rows) && schema.fold.is_none();
-    for id in schema.routing.iter().filter(|_| spread == Spread::Rows && !small && home.is_none()) {
+    let by_keys =
+        spread == Spread::Rows && !small && home.is_none() && !block.is_some_and(|block| block.has_drawn_keys);
+    for id in schema.routing.iter().filter(|_| by_keys) {
         let array = column(id).ok_or_else(|| Error::new(Code::LogicalError, "a routing column is not stored"))?;
         routing.push((type_of(*id)?, array));
     }
@@ -336,7 +338,11 @@ impl Writer {
                 columns = super::arrival::in_order(&schema, columns)?;
             }
         }
-        if !self.followers.exist() && super::part_order::is_small(&schema, rows) {
+        if let Some(id) = id.as_mut().filter(|_| self.spread == Spread::Whole) {
+            id.leave_whole(rows);
+        }
+        let keeps_order = id.as_ref().is_some_and(|id| id.is_cut && id.has_drawn_keys);
+        if !self.followers.exist() && !keeps_order && super::part_order::is_small(&schema, rows) {
             columns = super::part_order::sorted(&schema, rows, columns)?;
         }
         // Casts and defaults can make much of little.
@@ -370,6 +376,9 @@ impl Writer {
             drop(columns);
             let mut blocks = super::views::with_views(&self.env, blocks, &self.followers).await?;
             blocks.retain(|b| !b.sections.is_empty());
+            let has_cancelled =
+                |b: &&mut WriteBlock| schema.fold.is_some() && b.sections.first().is_some_and(|s| s.table != schema.id);
+            blocks.iter_mut().filter(has_cancelled).for_each(|b| b.id = b.id.map(|id| of_cancelled(id, schema.id)));
             let bytes: u64 = blocks.iter().map(|b| b.bytes).sum();
             held.resize(bytes)?;
             let others = blocks.iter().flat_map(|b| &b.sections).filter(|section| section.table != schema.id);

@@ -28,3 +28,12 @@ CREATE MATERIALIZED VIEW sm2_v TO sm_log AS SELECT k + 100 AS k FROM sm2;
 INSERT INTO sm VALUES (1, 0);
 INSERT INTO sm2 VALUES (1, 0);
 SELECT * FROM sm_log ORDER BY k;
+
+-- A retry is one although a view has come since.
+CREATE TABLE summed (k UInt32, v UInt32) ENGINE = SummingMergeTree ORDER BY k SETTINGS non_replicated_deduplication_window = 100;
+CREATE TABLE fills (k UInt32, v UInt32) ENGINE = Null;
+CREATE MATERIALIZED VIEW filling TO summed AS SELECT * FROM fills;
+INSERT INTO summed SETTINGS insert_deduplication_token = 'f' VALUES (1, 5);
+CREATE MATERIALIZED VIEW later TO sm_log AS SELECT k FROM summed;
+INSERT INTO summed SETTINGS insert_deduplication_token = 'f' VALUES (1, 5);
+SELECT sum(v) FROM summed;

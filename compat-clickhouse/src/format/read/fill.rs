@@ -89,7 +89,8 @@ pub(super) async fn fill(
                     let is_omission = rows.options.omitted_as_null && e.code == Code::TypeMismatch;
                     if let Some(line_of) = parser.resumes().filter(|_| !is_omission && rows.may_skip(*read)) {
                         let rest = bytes.get(used..).unwrap_or_default();
-                        let from = if line_of == LineOf::Error { c.position() } else { 0 };
+                        // A row's own line was taken with its end, and may have escaped line feeds before that.
+                        let from = c.position().saturating_sub(usize::from(line_of == LineOf::Row));
                         let line = rest.iter().skip(from).position(|b| *b == b'\n').map(|n| from + n + 1);
                         if line.is_none() && !last {
                             break;
@@ -114,7 +115,7 @@ pub(super) async fn fill(
         let left = bytes.len() - used;
         input.consume(used);
         made = rows.memory().max(made);
-        if !paused && (full || ended || last) {
+        if full || ended {
             // The block outlasts its builders.
             rows.within(Room::default());
         }
@@ -123,8 +124,9 @@ pub(super) async fn fill(
         if paused {
             continue;
         }
-        if full || ended || last {
-            return Ok(ended || last);
+        // That no more bytes come is not the end: behind a full block those that are there may have rows.
+        if full || ended {
+            return Ok(ended);
         }
         if left as u64 > limits::ROW_BYTES {
             return Err(Error::new(

@@ -56,6 +56,8 @@ impl Binder<'_> {
         // Each row that is given has equal keys in both tables.
         let all_meet = !way.asof && matches!(way.kind, Join::Inner | Join::Match { outer: false, .. });
         let mut out = Vec::new();
+        // Such a key becomes a column, or a later outer join would compute it of the defaults in a row without a partner.
+        let is_computed = |e: &Expr| e.as_column().is_none() && e.as_literal().is_none();
         // They read the columns before any of these has another type.
         let listed = columns.iter().map(|c| self.listed_key(c, s)).collect::<Result<Vec<_>>>()?;
         for (c, listed) in columns.iter().zip(listed) {
@@ -103,6 +105,9 @@ impl Binder<'_> {
                 if !e.ty.equals_but_for_zones(&own) {
                     let e = self.column_of(cut(e, &own)?, &own, of_left)?;
                     s.changed.insert((t, c), e);
+                } else if is_computed(&e) {
+                    let e = self.column_of(e.clone(), &e.ty, of_left)?;
+                    s.changed.insert((t, c), e);
                 }
             }
             let left = match known {
@@ -111,7 +116,11 @@ impl Binder<'_> {
             };
             // A time keeps its zone.
             let stays = right.ty.equals_but_for_zones(&ty);
-            let right = if stays { right } else { self.column_of(cut(right, &ty)?, &ty, of_right)? };
+            let right = match stays {
+                true if !is_computed(&right) => right,
+                true => self.column_of(right.clone(), &right.ty, of_right)?,
+                false => self.column_of(cut(right, &ty)?, &ty, of_right)?,
+            };
             s.changed.insert(r, right.clone());
             if let Some(source) = s.sources.last_mut() {
                 // Beside a key of the list `*` shows the columns of both tables.

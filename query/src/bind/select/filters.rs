@@ -223,7 +223,9 @@ fn is_folded_below(plan: &Plan) -> bool {
 /// Whether the plan begins with rows that FINAL picks or makes, of others that have the columns `read`.
 fn is_folded(plan: &Plan, read: &[ColId]) -> bool {
     match plan {
-        Plan::Filter { input, .. } | Plan::ArrayJoin { input, .. } => is_folded(input, read),
+        Plan::Filter { input, .. } | Plan::ArrayJoin { input, .. } | Plan::Extend { input, .. } => {
+            is_folded(input, read)
+        }
         Plan::Fold { input, .. } => has_all(input, read),
         // Sums and states: unlike a query's results they keep the numbers of the columns that they are made of.
         Plan::Project { input, exprs } => grouped(input).is_some_and(|rows| {
@@ -248,7 +250,8 @@ fn before_final(plan: Plan, condition: Expr) -> Result<Plan> {
     if is_folded(&plan, &condition.columns()) {
         return before_folding(plan, condition);
     }
-    if is_folded(&plan, &[]) || !is_folded_below(&plan) {
+    let is_the_folding = matches!(plan, Plan::Fold { .. } | Plan::Project { .. }) && is_folded(&plan, &[]);
+    if is_the_folding || !is_folded_below(&plan) {
         return filter(plan, condition, "PREWHERE");
     }
     Ok(match plan {
@@ -275,9 +278,10 @@ fn before_folding(mut plan: Plan, condition: Expr) -> Result<Plan> {
     let mut at = &mut plan;
     loop {
         match at {
-            Plan::Filter { input, .. } | Plan::ArrayJoin { input, .. } | Plan::Project { input, .. } => {
-                at = &mut **input
-            }
+            Plan::Filter { input, .. }
+            | Plan::ArrayJoin { input, .. }
+            | Plan::Project { input, .. }
+            | Plan::Extend { input, .. } => at = &mut **input,
             Plan::Fold { input, .. } | Plan::Aggregate { input, .. } => {
                 **input = filter(std::mem::replace(&mut **input, Plan::One), condition, "PREWHERE")?;
                 return Ok(plan);
