@@ -106,6 +106,15 @@ def test_a_file_is_not_written_twice_unless_told(db):
     assert db.rows("SELECT * FROM file('twice.parquet')") == [[2]]
 
 
+@pytest.mark.parametrize("name, appends", [("parquet", False), ("json", False), ("ArrowStream", False), ("JSONObjectEachRow", False), ("JSONLines", True), ("JSONColumns", True), ("csv", True)])
+def test_rows_are_appended_only_where_they_can_be_read_again(db, name, appends):
+    file = f"file('appended-{name}', '{name}', 'x UInt8')"
+    db.query(f"INSERT INTO FUNCTION {file} VALUES (1)", engine_file_truncate_on_insert=1)
+    second = f"INSERT INTO FUNCTION {file} VALUES (2)"
+    assert db.query(second) == "" if appends else refused(db, second) == 641
+    assert db.rows(f"SELECT x FROM {file}") == [[1], [2]][:1 + appends]
+
+
 def test_no_file_outside_of_the_folder(db, server):
     for path in ("../config", "/etc/passwd", "x/../../meta"):
         assert refused(db, f"SELECT * FROM file('{path}', 'LineAsString')") == 291, path

@@ -304,12 +304,12 @@ def test_a_retry_behind_a_new_view_loses_no_row(db):
 
 
 def test_equal_rows_through_tables_with_other_defaults_are_other_rows(db):
-    db.query("CREATE TABLE t (origin String, v UInt32) ENGINE = MergeTree ORDER BY v SETTINGS non_replicated_deduplication_window = 9")
-    for name in "ab":
-        db.query(f"CREATE TABLE {name} (origin String DEFAULT '{name}', v UInt32) ENGINE = Distributed(any, currentDatabase(), t)")
-    for sql in ("a (v) VALUES (1)", "b (v) VALUES (1)", "a VALUES ('given', 1)", "b VALUES ('given', 1)", "t VALUES ('given', 1)"):
+    db.query("CREATE TABLE t (origin String DEFAULT 'last', v UInt32) ENGINE = MergeTree ORDER BY v SETTINGS non_replicated_deduplication_window = 9")
+    for name, default in (("a", "DEFAULT 'a'"), ("b", "DEFAULT 'b'"), ("none", "")):
+        db.query(f"CREATE TABLE {name} (origin String {default}, v UInt32) ENGINE = Distributed(any, currentDatabase(), t)")
+    for sql in (*(f"{name} (v) VALUES (1)" for name in ("a", "b", "none", "t")), "a VALUES ('given', 1)", "b VALUES ('given', 1)", "t VALUES ('given', 1)"):
         db.query(f"INSERT INTO {sql}")
-    assert db.query("SELECT origin FROM t ORDER BY 1", fmt="TSV") == "a\nb\ngiven\n"
+    assert db.query("SELECT origin FROM t ORDER BY 1", fmt="TSV") == "\na\nb\ngiven\nlast\n"
 
 
 @pytest.mark.parametrize("statement, told", [

@@ -10,14 +10,14 @@ use super::common_terms::with_common_keys;
 use super::dependent::reads;
 use super::join::{Way, made};
 use super::marks::unmarked;
-use super::{Binder, Outer, Scope, Target};
+use super::{Binder, Outer, Scope, SourceColumn, Target};
 use crate::bind::Clause;
 use crate::expr::{Expr, ExprKind};
 use crate::plan::{Bound, Col, ColId, Nulls, Plan};
 use crate::sql::ast;
 use olly_types::error::tried;
 use olly_types::{Code, Error, Result, Type, Value};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::rc::Rc;
 
 /// A subquery that is joined before the next operator.
@@ -72,16 +72,6 @@ fn has_name(names: &[String], s: &Scope<'_>) -> bool {
     !matches!(place(&parts, &s.sources, false), Ok(None)) || others.any(|name| names.first() == Some(name))
 }
 
-/// Whether they mean a stored column of a table that is read by an expression.
-fn is_stored_column(names: &[String], s: &Scope<'_>) -> bool {
-    let parts: Vec<&str> = names.iter().map(String::as_str).collect();
-    let Ok(Some((t, c))) = place(&parts, &s.sources, false) else { return false };
-    let found = s.sources.get(t).and_then(|source| Some((source, source.columns.get(c)?)));
-    !s.aliases.contains_key(&names.join("."))
-        && found
-            .is_some_and(|(source, column)| matches!(column.target, Target::Stored(_)) && made(source, column, false))
-}
-
 impl Binder<'_> {
     /// A name that the query around has too is not that of a query further out. Gives all that were known, to be put back.
     pub(super) fn hide_further_out(&self, s: &Scope<'_>) -> Vec<(Vec<String>, Expr)> {
@@ -122,9 +112,11 @@ impl Binder<'_> {
                         let id = self.fresh();
                         parameters.insert(id);
                         found.1 = Expr::column(id, found.1.ty.clone());
-                    } else if found.1.as_column().is_none() && is_stored_column(&found.0, s) {
-                        let (id, ty) = (self.fresh(), found.1.ty.clone());
-                        computed.insert(id, std::mem::replace(&mut found.1, Expr::column(id, ty)));
+                    } else if found.1.as_column().is_none() {
+                        match self.with_stand_ins(&found.1, &mut computed, s) {
+                            Ok(own) => found.1 = own,
+                            Err(e) => break Err(e),
+                        }
                     }
                     self.around.borrow_mut().push(found);
                     self.scans.borrow_mut().truncate(read);
@@ -170,6 +162,29 @@ impl Binder<'_> {
             }
         }
         Ok(Subquery { bound, around, nullable, computed, always_one, is_closed: own.is_empty() })
+    }
+
+    /// An expression with a column of [`Subquery::computed`] in the place of each stored one that is read by an expression.
+    fn with_stand_ins(&self, e: &Expr, computed: &mut BTreeMap<ColId, Expr>, s: &mut Scope<'_>) -> Result<Expr> {
+        let (read, mut places) = (e.columns(), Vec::new());
+        for (t, source) in s.sources.iter().enumerate() {
+            let Some(scan) = &source.scan else { continue };
+            let is_read =
+                |id| scan.borrow().columns.iter().any(|(own, column, _)| column.column == id && read.contains(own));
+            let is_meant =
+                |c: &SourceColumn| matches!(c.target, Target::Stored(id) if is_read(id)) && made(source, c, false);
+            places.extend(source.columns.iter().enumerate().filter(|(_, c)| is_meant(c)).map(|(c, _)| (t, c)));
+        }
+        let mut stand_ins = HashMap::new();
+        for (t, c) in places {
+            let value = self.source_column(s, t, c)?;
+            if value.as_column().is_none() {
+                let id = self.fresh();
+                stand_ins.insert(value.key(), Expr::column(id, value.ty.clone()));
+                computed.insert(id, value);
+            }
+        }
+        Ok(if stand_ins.is_empty() { e.clone() } else { e.rewrite(&mut |part| stand_ins.get(&part.key()).cloned()) })
     }
 
     /// The plan without conditions that hold for all rows; one that holds for none is all that is left of a filter.

@@ -11,7 +11,7 @@ use super::create::{constraint, event_time, is_prefix, key_text, reads};
 use super::function::stored_key;
 use super::index::index;
 use super::table_settings::settings;
-use super::{as_it_is, dependents, guards, keys, mutate, partition, propose, tenants, ttl, turns, view};
+use super::{as_it_is, dependents, guards, keys, mutate, older_rows, partition, propose, tenants, ttl, turns, view};
 use crate::bind::table::find_table;
 use crate::engine::Mutation;
 use crate::engine::execute::{Outcome, readonly};
@@ -73,12 +73,12 @@ fn of_one_kind(env: &Arc<QueryEnv>, table: &TableSchema, commands: &[&AlterComma
     drop(turn);
     // What NULL becomes is drawn once, not by each query.
     let is_drawn = |t: &TableSchema, c: &ColumnDef| {
-        mutate::in_place_of_null(t, c)
+        older_rows::in_place_of_null(t, c)
             .any(|(to, text)| before.column(to.id).is_none() && keys::is_drawn_anew(env, text))
     };
     if after.engine.has_rows() && after.columns.iter().any(|c| is_drawn(&after, c)) {
         let done = "The column has its new type, but what its NULLs became is not stored, and no new TTL is applied: MATERIALIZE COLUMN and MATERIALIZE TTL do that";
-        mutate::store_retyped(env, &after, is_drawn).map_err(|e| super::not_again(done, e))?;
+        older_rows::store_retyped(env, &after, is_drawn).map_err(|e| super::not_again(done, e))?;
     }
     if !env.settings.bool_or("materialize_ttl_after_modify", true)? {
         return Ok(());
@@ -87,7 +87,7 @@ fn of_one_kind(env: &Arc<QueryEnv>, table: &TableSchema, commands: &[&AlterComma
         let all = AlterCommand::MaterializeTtl { partition: None };
         change_rows(env, &after, &[&all]).map_err(|e| not_applied("TTL", e))?;
     } else if is_retimed(&before, &after) {
-        mutate::store_retyped(env, &after, mutate::is_young_time)
+        older_rows::store_retyped(env, &after, older_rows::is_young_time)
             .map_err(|e| not_applied("type of the time of its TTL", e))?;
     }
     Ok(())
@@ -217,6 +217,7 @@ fn define(env: &Arc<QueryEnv>, found: &TableSchema, commands: &[&AlterCommand]) 
         }
         let next = TableSchema { version: olly_types::SchemaVersion(table.version.0 + 1), ..next };
         tenants::breaks_nothing(env, &table, &next)?;
+        dependents::needs_nothing_of_its_own(env, &table, &next)?;
         let _turn = seen.turn(env, &next, |env| altered(env, &table, commands))?;
         as_it_is(env, found)?;
         for command in commands {

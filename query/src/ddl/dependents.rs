@@ -123,6 +123,12 @@ pub(super) fn named_by(dependent: &TableSchema) -> Vec<TableRef> {
     found
 }
 
+/// [`not_its_own`] for a table whose expressions come to look into something else: neither could be dropped any more.
+pub(super) fn needs_nothing_of_its_own(env: &QueryEnv, before: &TableSchema, next: &TableSchema) -> Result<()> {
+    let had = needed_by(before);
+    if needed_by(next).iter().all(|name| had.contains(name)) { Ok(()) } else { not_its_own(env, next) }
+}
+
 /// Those of some tables that a dictionary is made of, that a table of engine Dictionary shows, or that a table's expressions look into.
 pub fn needed<'t>(dependent: &TableSchema, among: impl Iterator<Item = &'t TableSchema>) -> Vec<&'t TableSchema> {
     let wanted = needed_by(dependent);

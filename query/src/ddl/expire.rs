@@ -4,7 +4,8 @@
 
 use super::changes::Changes;
 use super::keys::is_drawn_anew;
-use super::mutate::{Meant, is_young, is_young_time, rewrite_settled, settled, snapshot_of_step};
+use super::mutate::{Meant, rewrite_settled, settled, snapshot_of_step};
+use super::older_rows::{is_young, is_young_time};
 use super::optimize::{fold, stays};
 use super::readers::is_among;
 use super::ttl::{self, Occasion};

@@ -27,8 +27,7 @@ pub fn is_volatile(name: &str) -> bool {
 fn is_refused(env: &QueryEnv, name: &str) -> bool {
     match crate::func::registry::find(name) {
         Some(function) => !function.deterministic || is_volatile(name) && !env.is_copying_definition,
-        // A user's function whose body could not be put in the place of its call may get another.
-        None => is_volatile(name) || !env.is_copying_definition && env.shared.catalog.function(name).is_some(),
+        None => is_volatile(name),
     }
 }
 
@@ -43,6 +42,20 @@ pub(super) fn volatile_call<'e>(env: &QueryEnv, e: &'e ast::Expr, spared: &[&str
     let mut found = None;
     for_each_child(e, &mut |child| found = found.or_else(|| volatile_call(env, child, spared)));
     found
+}
+
+/// Refuses the call of a user's function whose body could not be put in its place: another body would give rows other keys.
+fn is_inlined(env: &QueryEnv, e: &ast::Expr, what: &str) -> Result<()> {
+    if let ast::ExprKind::Function(f) = &e.kind
+        && !env.is_copying_definition
+        && env.shared.catalog.function(&f.name).is_some()
+    {
+        let why = "its body has a dot behind a parameter, or a lambda that hides one";
+        return Err(Error::unsupported(format!("{what} with the function {} ({why})", f.name)));
+    }
+    let mut done = Ok(());
+    for_each_child(e, &mut |child| done = done.clone().and_then(|()| is_inlined(env, child, what)));
+    done
 }
 
 /// Whether a stored expression may give something else the next time.
@@ -116,6 +129,7 @@ pub fn key_columns(
             let text = format!("{what} cannot contain non-deterministic functions: {}", format_expr(part));
             return Err(Error::new(Code::BadArguments, text));
         }
+        is_inlined(env, part, what)?;
         if bound.as_literal().is_some() {
             return Err(Error::new(
                 Code::IllegalColumn,

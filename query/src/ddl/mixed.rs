@@ -4,7 +4,8 @@
 //! Invariant: every row reads the same before and after.
 
 use super::changes::places;
-use super::mutate::{Meant, is_computed, is_told_by_equals, is_young, rewrite, wait};
+use super::mutate::{Meant, is_told_by_equals, rewrite, wait};
+use super::older_rows::{is_computed, is_young};
 use crate::bind::changed::AsRead;
 use crate::engine::execute::with_binder;
 use crate::exec::{QueryEnv, run};

@@ -28,6 +28,7 @@ mod kill;
 mod mixed;
 mod mutate;
 mod old_syntax;
+mod older_rows;
 mod optimize;
 mod partition;
 mod projection;

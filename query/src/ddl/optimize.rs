@@ -6,7 +6,8 @@
 use super::changes::Changes;
 use super::expire::expire;
 use super::mixed::Mixed;
-use super::mutate::{Meant, changeable, is_computed, meant, settled, snapshot_of_step, store_older};
+use super::mutate::{Meant, changeable, meant, settled, snapshot_of_step};
+use super::older_rows::{is_computed, store_older};
 use super::readers::in_declared_key;
 use super::tenants::for_each_tenant;
 use super::ttl::Occasion;

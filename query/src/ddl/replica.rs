@@ -81,8 +81,12 @@ pub(super) fn joined(env: &QueryEnv, schema: TableSchema) -> Result<TableSchema>
     }
     let keys = [(&owner.sort_key_text, &schema.sort_key_text), (&owner.partition_key_text, &schema.partition_key_text)];
     // It gets the owner's definition, so whatever takes rows away must be its own too.
-    let marks = |t: &TableSchema| t.fold.as_ref().map(|f| (f.version.clone(), f.sign.clone(), f.deleted.clone()));
-    let keeps_alike = marks(&owner) == marks(&schema) && super::ttl::all(&owner) == super::ttl::all(&schema);
+    let marks = |t: &TableSchema| {
+        t.fold.as_ref().map(|f| (f.version.clone(), f.sign.clone(), f.deleted.clone(), f.measures.clone()))
+    };
+    let expiring = |t: &TableSchema| t.columns.iter().filter(|c| !c.hidden).map(|c| c.ttl.clone()).collect::<Vec<_>>();
+    let keeps_alike =
+        marks(&owner) == marks(&schema) && owner.ttl_text == schema.ttl_text && expiring(&owner) == expiring(&schema);
     if owner.engine != schema.engine || !keeps_alike || !keys.iter().all(|(a, b)| super::function::is_same_key(a, b)) {
         let text = format!("Existing table metadata in ZooKeeper differs in keys, engine or TTL ({path})");
         return Err(Error::new(Code::MetadataMismatch, text));

@@ -71,7 +71,7 @@ pub(super) fn exprs(e: &mut TtlElement) -> Vec<&mut ast::Expr> {
 /// # Errors
 /// 36 for a function that may give something else the next time, unless `allow_suspicious_ttl_expressions` is on.
 pub(super) fn declared(env: &QueryEnv, time: &ast::Expr) -> Result<()> {
-    names_its_tables(time)?;
+    names_its_tables(env, time)?;
     let is_constant = columns_read(time).is_empty();
     if env.settings.bool_or("allow_suspicious_ttl_expressions", false)? {
         return refuse(is_constant, "a TTL that reads no column");
@@ -94,19 +94,19 @@ pub(super) fn declared(env: &QueryEnv, time: &ast::Expr) -> Result<()> {
 }
 
 /// Refuses a `joinGet` without a database: it would mean that of who asks.
-fn names_its_tables(e: &ast::Expr) -> Result<()> {
+fn names_its_tables(env: &QueryEnv, e: &ast::Expr) -> Result<()> {
     let is_bare = |name: &ast::Expr| match &name.kind {
         ast::ExprKind::Literal(ast::Literal::String(name)) => !name.contains(&b'.'),
         ast::ExprKind::Identifier(parts) => parts.len() == 1,
         _ => false,
     };
     let mut done = match &e.kind {
-        ast::ExprKind::Function(f) if f.name.starts_with("joinGet") => {
+        ast::ExprKind::Function(f) if f.name.starts_with("joinGet") && !env.is_copying_definition => {
             refuse(f.args.first().is_some_and(is_bare), "in a TTL joinGet of a table without its database ('db.table')")
         }
         _ => Ok(()),
     };
-    crate::sql::walk::for_each_child(e, &mut |child| done = done.clone().and_then(|()| names_its_tables(child)));
+    crate::sql::walk::for_each_child(e, &mut |child| done = done.clone().and_then(|()| names_its_tables(env, child)));
     done
 }
 
@@ -118,7 +118,7 @@ pub(super) fn ttl(
 ) -> Result<(Option<Ttl>, String)> {
     for e in elements {
         declared(env, &e.expr)?;
-        exprs(&mut e.clone()).into_iter().try_for_each(|own| names_its_tables(own))?;
+        exprs(&mut e.clone()).into_iter().skip(1).try_for_each(|own| names_its_tables(env, own))?;
         if let TtlAction::Recompress(codecs) = &e.action {
             super::codecs::codec_text(env, codecs, None)?;
         }

@@ -1,7 +1,7 @@
 //! Operators for a linear plan: one source, its conditions right above it, then steps of one input each. Most queries of dashboards
 //! are such, and DataFusion's rules, each of which walks the plan and makes its operators anew, take four times as long as binding.
 //! All that they would do here is done on one way down (which columns are read, where a limit stands) and one way up (operators and
-//! partitions). Joins, unions, windows and conditions that could move are left to them.
+//! partitions). Joins, unions, windows, conditions that could move and sorts below other sorts or groups are left to them.
 //!
 //! Invariant: the operators read no row or column, and evaluate no expression, that they would not after those rules.
 
@@ -63,6 +63,12 @@ enum Step<'p> {
     Limit(Limit),
     /// One of our own, over these columns.
     Own(&'p dyn UserDefinedLogicalNode, Vec<&'p str>),
+}
+
+impl Step<'_> {
+    fn goes_by_order(&self) -> bool {
+        matches!(self, Step::Sort(..)) || matches!(self, Step::Aggregate(keys, _) if !keys.is_empty())
+    }
 }
 
 #[derive(Clone, Copy)]
@@ -130,6 +136,10 @@ impl<'p> Linear<'p> {
                     &own.input
                 }
                 LogicalPlan::Sort(sort) => {
+                    // They would believe more of its order than is true: see `forget.rs`.
+                    if steps.iter().any(Step::goes_by_order) {
+                        return None;
+                    }
                     sort.expr.iter().try_for_each(|key| reads(&key.expr, &mut wanted))?;
                     steps.push(Step::Sort(&sort.expr, sort.fetch.into_iter().chain(most).min()));
                     &sort.input

@@ -7,7 +7,7 @@ use crate::bind::NamedFile;
 use crate::ddl::turns::{self, Subject, Turn};
 use crate::engine::execute::with_binder;
 use crate::engine::files::{Files, compression_of};
-use crate::engine::{Block, FileFormat, RowsEncoder};
+use crate::engine::{Block, FileFormat, RowsEncoder, Settings};
 use crate::exec::QueryEnv;
 use crate::sql::ast::{self, InsertSource};
 use arrow::array::ArrayRef;
@@ -16,8 +16,15 @@ use olly_types::{Code, ColumnId, Error, Result, TableId};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// Formats whose files are a whole: rows cannot follow later.
-const WHOLE: &[&str] = &["Arrow", "Avro", "JSON", "Npy", "ORC", "Parquet", "XML"];
+/// Whether the files of a format, in any case, are a whole: rows cannot follow later.
+fn is_whole(format: &str, settings: &Settings) -> bool {
+    match format.to_ascii_lowercase().as_str() {
+        "arrow" | "arrowstream" | "avro" | "npy" | "orc" | "parquet" | "xml" | "jsonobjecteachrow" => true,
+        "jsonl" | "jsonlines" | "jsoncolumns" | "jsoncompactcolumns" => false,
+        name if name.starts_with("customseparated") => settings.text("format_custom_result_after_delimiter").is_some(),
+        name => name.starts_with("json") && !name.contains("eachrow"),
+    }
+}
 
 /// Bytes of [`FileFormat::head`].
 const HEAD: u64 = 16;
@@ -79,11 +86,10 @@ impl FileSink {
         let anew = setting("engine_file_truncate_on_insert")?;
         let mut turn = turn_at(env, &*files, &name)?;
         let mut kept = if anew { 0 } else { files.look(&name)?.map_or(0, |(size, _)| size) };
-        let whole = |format: &str| WHOLE.contains(&format) || format.starts_with("JSON") && !format.contains("EachRow");
         // Nothing may follow a stream of brotli.
         let method = compression.as_deref().and_then(compression_of);
         let brotli = method == Some("br");
-        if kept > 0 && (brotli || whole(&format)) {
+        if kept > 0 && (brotli || is_whole(&format, &env.settings)) {
             if !setting("engine_file_allow_create_multiple_files")? {
                 let format = if brotli { "brotli" } else { format.as_str() };
                 let text = format!(

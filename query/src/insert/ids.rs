@@ -33,9 +33,10 @@ pub(super) struct Ids {
     tenant: TenantId,
     /// A table that keeps no rows: its ids are remembered among those of a view's table, which others fill too.
     passing: Option<TableId>,
-    /// Names and defaults of the columns that a table before the last fills otherwise than that would.
-    filled_before: Vec<(Arc<str>, String)>,
-    /// The columns whose defaults may give the same rows other keys the next time.
+    /// The columns that a table before the last fills otherwise than that would, each with its table.
+    filled_before: Vec<(TableId, Arc<str>)>,
+    /// The columns whose defaults may give the same rows other keys the next time. None of a table that folds rows, whose keys must
+    /// choose their group.
     drawn: Vec<Arc<str>>,
     /// `insert_deduplication_token`
     token: Option<String>,
@@ -81,18 +82,17 @@ impl Ids {
         if !wanted || !possible {
             return Ok(None);
         }
-        let own = |c: &ColumnDef| {
-            let text = c
-                .default
-                .as_ref()
-                .filter(|_| table.column_named(&c.name).is_some_and(|last| last.default != c.default))?;
-            Some((Arc::clone(&c.name), text.clone()))
-        };
+        let before = || to.completing.iter().flat_map(|front| front.columns.iter().map(move |c| (front.id, c)));
+        let differs =
+            |(_, c): &(TableId, &ColumnDef)| table.column_named(&c.name).is_none_or(|last| last.default != c.default);
+        // Any of those before may end up in a key.
+        let drawn_before = before().map(|(_, c)| c).filter(|c| is_drawn(env, c));
+        let drawn = drawn_for_keys(env, table).into_iter().chain(drawn_before).filter(|_| table.fold.is_none());
         Ok(Some(Ids {
             tenant,
             passing: (table.engine == Engine::Null).then_some(table.id),
-            filled_before: to.completing.iter().flat_map(|front| &front.columns).filter_map(own).collect(),
-            drawn: drawn_for_keys(env, table),
+            filled_before: before().filter(differs).map(|(front, c)| (front, Arc::clone(&c.name))).collect(),
+            drawn: drawn.map(|c| Arc::clone(&c.name)).collect(),
             by_rows: token.is_none(),
             token,
             seen: HashMap::new(),
@@ -115,10 +115,9 @@ impl Ids {
         h.field(self.token.as_deref().unwrap_or_default().as_bytes());
         if self.by_rows {
             hash_rows(given, &mut h)?;
-            self.filled_before
-                .iter()
-                .filter(|(name, _)| omits(given, name))
-                .for_each(|(_, text)| h.field(text.as_bytes()));
+            let fronts: BTreeSet<_> =
+                self.filled_before.iter().filter(|(_, name)| omits(given, name)).map(|(front, _)| front.0).collect();
+            fronts.iter().for_each(|front| h.field(&front.to_le_bytes()));
         }
         let number = self.seen.entry(h.finish()).or_default();
         h.field(&number.to_le_bytes());
@@ -142,15 +141,19 @@ fn omits(given: &Given, column: &str) -> bool {
         || given.defaults.get(column).is_some_and(|mask| mask.true_count() > 0)
 }
 
-/// See [`Ids::drawn`]. None of a table that folds rows, whose keys must choose their group.
-fn drawn_for_keys(env: &QueryEnv, table: &TableSchema) -> Vec<Arc<str>> {
-    let is_drawn = |c: &&ColumnDef| !c.hidden && c.default.as_deref().is_some_and(|text| is_drawn_anew(env, text));
-    if table.fold.is_some() || !table.columns.iter().any(|c| is_drawn(&c)) {
+fn is_drawn(env: &QueryEnv, column: &ColumnDef) -> bool {
+    !column.hidden && column.default.as_deref().is_some_and(|text| is_drawn_anew(env, text))
+}
+
+/// The columns of a table's keys, and those that these are made of, whose defaults may give something else the next time.
+fn drawn_for_keys<'t>(env: &QueryEnv, table: &'t TableSchema) -> Vec<&'t ColumnDef> {
+    if !table.columns.iter().any(|c| is_drawn(env, c)) {
         return Vec::new();
     }
-    let keys = || table.sort_key.iter().chain(&table.partition_key).filter_map(|id| table.column(*id));
-    let read = inputs(table, keys().filter_map(|key| key.default.as_deref()).collect());
-    keys().chain(read).filter(is_drawn).map(|c| Arc::clone(&c.name)).collect()
+    let ids = table.sort_key.iter().chain(&table.partition_key).chain(&table.routing);
+    let keys: Vec<&ColumnDef> = ids.filter_map(|id| table.column(*id)).collect();
+    let read = inputs(table, keys.iter().filter_map(|key| key.default.as_deref()).collect());
+    keys.into_iter().chain(read).filter(|c| is_drawn(env, c)).collect()
 }
 
 /// The id of a table's piece whose own rows have cancelled: it is remembered with a view's table, which others fill too.

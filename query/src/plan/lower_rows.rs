@@ -230,7 +230,7 @@ impl Lower<'_> {
         self.group_columns(keys.into_iter(), &mut rows)?;
         if rows.keys.is_empty() {
             // One key for all rows.
-            return self.rows(Limit { cut, ties: false, to_end: false, over_sort: false }, vec![rows]);
+            return self.rows(Limit { cut, ties: false, to_end: has_totals(input), over_sort: false }, vec![rows]);
         }
         self.rows(LimitBy(cut), vec![rows])
     }
@@ -309,4 +309,9 @@ impl RowInput {
         let own = names(columns);
         RowInput { plan, list: own.clone(), own, keys: Vec::new() }
     }
+}
+
+/// Whether totals are made of its rows, or of those below it.
+fn has_totals(plan: &Plan) -> bool {
+    matches!(plan, Plan::Totals { .. }) || plan.inputs().into_iter().any(has_totals)
 }

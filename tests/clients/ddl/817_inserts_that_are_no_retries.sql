@@ -29,7 +29,7 @@ INSERT INTO sm VALUES (1, 0);
 INSERT INTO sm2 VALUES (1, 0);
 SELECT * FROM sm_log ORDER BY k;
 
--- A retry is one although a view has come since.
+-- A retry is one although a further view has come since.
 CREATE TABLE summed (k UInt32, v UInt32) ENGINE = SummingMergeTree ORDER BY k SETTINGS non_replicated_deduplication_window = 100;
 CREATE TABLE fills (k UInt32, v UInt32) ENGINE = Null;
 CREATE MATERIALIZED VIEW filling TO summed AS SELECT * FROM fills;

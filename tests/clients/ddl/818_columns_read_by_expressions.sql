@@ -16,6 +16,9 @@ SELECT k, (SELECT count() FROM o WHERE o.z < r.x) FROM r ORDER BY k;
 SELECT k FROM r WHERE EXISTS (SELECT count() FROM o WHERE o.z < r.n GROUP BY o.k) ORDER BY k;
 SELECT k FROM r WHERE EXISTS (SELECT 1 FROM o WHERE o.k = r.y OR o.k = 1) ORDER BY k;
 SELECT n, (SELECT count() FROM o WHERE o.z < r.n) FROM r GROUP BY n ORDER BY n;
+ALTER TABLE r ADD COLUMN al ALIAS n + 1, ADD COLUMN ax ALIAS x;
+SELECT k, (SELECT count() FROM o WHERE o.z < r.al), (SELECT count() FROM o WHERE o.z < r.ax) FROM r ORDER BY k;
+SELECT k, n AS n, (SELECT count() FROM o WHERE o.z < n) FROM r ORDER BY k;
 
 -- FINAL beside a condition on _partition_id.
 CREATE TABLE rp (k Int32, p Int32, d Date, s String TTL d + INTERVAL 1 DAY) ENGINE = ReplacingMergeTree PARTITION BY p ORDER BY k;
@@ -43,6 +46,8 @@ ALTER TABLE t ADD COLUMN c Int32 DEFAULT a + 100, ADD COLUMN fm Map(FixedString(
 SELECT o.k, c, t.c, u.c FROM t JOIN t AS u USING (c) RIGHT JOIN o ON t.k = o.k ORDER BY o.k;
 SELECT o.k, c, t.c, u.c FROM t JOIN t AS u USING (c) RIGHT JOIN o ON t.k = o.k ORDER BY o.k SETTINGS join_use_nulls = 1;
 SELECT o.k, e, t.e, u.e FROM t JOIN t AS u USING (e) RIGHT JOIN o ON t.k = o.k ORDER BY o.k;
+ALTER TABLE t ADD COLUMN tu Tuple(x Array(Int32), y Int32) DEFAULT ([a, 5], 1);
+SELECT t.tu.x FROM t ARRAY JOIN tu.x JOIN t AS u USING (tu) ORDER BY 1;
 
 -- A table before another lacks what a default reads through others.
 CREATE TABLE i (k Int32, a Int32, al Int32 ALIAS a + 1) ENGINE = MergeTree ORDER BY k;

@@ -37,3 +37,14 @@ CREATE FUNCTION hides_its_parameter AS x -> arraySum(arrayMap(x -> x + 1, x));
 -- ours: hides_its_parameter
 CREATE TABLE u (a Array(UInt8)) ENGINE = ReplacingMergeTree ORDER BY hides_its_parameter(a);
 DROP FUNCTION hides_its_parameter;
+
+-- That of a projection is inlined like others.
+CREATE FUNCTION one_more AS x -> x + 1;
+CREATE TABLE projected (k UInt8, v UInt8, PROJECTION p (SELECT * ORDER BY one_more(v))) ENGINE = MergeTree ORDER BY one_more(k);
+DROP FUNCTION one_more;
+
+-- No TTL looks into what is made of its table.
+CREATE TABLE cy (k UInt64, d Date) ENGINE = MergeTree ORDER BY k;
+CREATE DICTIONARY cd (k UInt64, d Date) PRIMARY KEY k SOURCE(CLICKHOUSE(TABLE cy)) LAYOUT(HASHED()) LIFETIME(0);
+ALTER TABLE cy MODIFY TTL d + INTERVAL 1 DAY DELETE WHERE NOT dictHas('ddl.cd', k);
+DROP DICTIONARY cd;

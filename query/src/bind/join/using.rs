@@ -57,7 +57,8 @@ impl Binder<'_> {
         let all_meet = !way.asof && matches!(way.kind, Join::Inner | Join::Match { outer: false, .. });
         let mut out = Vec::new();
         // Such a key becomes a column, or a later outer join would compute it of the defaults in a row without a partner.
-        let is_computed = |e: &Expr| e.as_column().is_none() && e.as_literal().is_none();
+        let may_go_on = s.joins_several;
+        let is_computed = |e: &Expr| may_go_on && e.as_column().is_none() && e.as_literal().is_none();
         // They read the columns before any of these has another type.
         let listed = columns.iter().map(|c| self.listed_key(c, s)).collect::<Result<Vec<_>>>()?;
         for (c, listed) in columns.iter().zip(listed) {
@@ -106,8 +107,9 @@ impl Binder<'_> {
                     let e = self.column_of(cut(e, &own)?, &own, of_left)?;
                     s.changed.insert((t, c), e);
                 } else if is_computed(&e) {
-                    let e = self.column_of(e.clone(), &e.ty, of_left)?;
-                    s.changed.insert((t, c), e);
+                    let value = self.column_of(e.clone(), &e.ty, of_left)?;
+                    self.keep_parts_hidden(&s.marked(e, t, c), &s.marked(value.clone(), t, c), &mut s.items);
+                    s.change(t, c, value);
                 }
             }
             let left = match known {

@@ -1,0 +1,81 @@
+//! Rows that are older than a column or its type are read with an expression (`bind/behind.rs`): which columns have such rows, and how
+//! they come to store what they are read as.
+//!
+//! Invariant: every row reads the same before and after.
+
+use super::mutate::{Meant, changeable, rewrite};
+use super::tenants::for_each_tenant;
+use crate::bind::changed::AsRead;
+use crate::exec::QueryEnv;
+use olly_types::schema::{ColumnDef, TableSchema};
+use olly_types::{ColumnId, Result};
+use std::sync::Arc;
+
+/// Whether parts are dropped by a column that rows may be older than: the store tells by stored times alone that a part may go.
+pub(super) fn is_young_time(table: &TableSchema, column: &ColumnDef) -> bool {
+    column.since.is_some() && table.ttl.as_ref().is_some_and(|ttl| ttl.column == column.id)
+}
+
+/// Stores some columns that have got another type in all rows. As in ClickHouse, that takes no row away, and is no mutation by itself.
+pub(super) fn store_retyped(
+    env: &Arc<QueryEnv>,
+    table: &Arc<TableSchema>,
+    wanted: impl Fn(&TableSchema, &ColumnDef) -> bool,
+) -> Result<()> {
+    let own = changeable(env, table)?;
+    let env = &Arc::new(env.in_database(&table.database).as_of_server()?);
+    for_each_tenant(env, &own, |env| store_as_read(env, &own, &Meant::default(), &wanted))?;
+    crate::exec::merged::note(env, &own);
+    Ok(())
+}
+
+/// Stores some columns in the rows from before these came. A merge does so in ClickHouse with those that have a default.
+pub(super) fn store_older(
+    env: &Arc<QueryEnv>,
+    table: &Arc<TableSchema>,
+    meant: &Meant,
+    wanted: fn(&TableSchema, &ColumnDef) -> bool,
+) -> Result<()> {
+    for_each_tenant(&Arc::new(env.as_of_server()?), table, |env| store_as_read(env, table, meant, wanted))
+}
+
+/// Whether rows may be older than a column, of whatever type it was.
+pub(super) fn is_young(table: &TableSchema, column: &ColumnDef) -> bool {
+    table.lineage(column).last().is_some_and(|first| first.since.is_some())
+}
+
+/// Whether such rows are read with its expression, or NULL of a former type with one.
+pub(super) fn is_computed(table: &TableSchema, column: &ColumnDef) -> bool {
+    column.default.is_some() && is_young(table, column) || in_place_of_null(table, column).next().is_some()
+}
+
+/// The column in each type without NULL that it got for one with it, and the default that NULL became.
+pub(super) fn in_place_of_null<'t>(
+    table: &'t TableSchema,
+    column: &'t ColumnDef,
+) -> impl Iterator<Item = (&'t ColumnDef, &'t str)> {
+    let changes = table.lineage(column).zip(table.lineage(column).skip(1));
+    changes
+        .filter(|(to, from)| from.ty.is_nullable() && !to.ty.is_nullable())
+        .filter_map(|(to, from)| Some((to, from.default.as_deref()?)))
+}
+
+/// Stores what some columns are read as, in the rows where that is computed. From then on it does not follow the table's definition,
+/// other columns or the time. Values that have expired stay hidden, and stored.
+pub(super) fn store_as_read(
+    env: &Arc<QueryEnv>,
+    table: &Arc<TableSchema>,
+    meant: &Meant,
+    wanted: impl Fn(&TableSchema, &ColumnDef) -> bool,
+) -> Result<()> {
+    let ids = |t: &TableSchema| -> Vec<ColumnId> {
+        t.stored_columns().filter(|c| !c.hidden && wanted(t, c)).map(|c| c.id).collect()
+    };
+    if ids(table).is_empty() {
+        return Ok(());
+    }
+    rewrite(env, table, meant, |b, now| {
+        let ids = ids(now);
+        (!ids.is_empty()).then(|| b.unhidden(|| b.as_read(now, &meant.values, &ids, AsRead::Computed))).transpose()
+    })
+}

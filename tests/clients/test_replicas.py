@@ -1,0 +1,40 @@
+"""Replicated tables of one path on one server: they have the same rows, for as long as any of them is there."""
+import pytest
+
+from lib.server import QueryError
+
+
+def test_replicas_keep_their_rows(own):
+    server = own().start()
+    for sql in ("CREATE DATABASE a", "CREATE TABLE a.t (x UInt8) ENGINE = ReplicatedMergeTree('/p', '1') ORDER BY x",
+                "CREATE TABLE u (x UInt8) ENGINE = ReplicatedMergeTree('/p', '2') ORDER BY x", "INSERT INTO u VALUES (1)",
+                "CREATE TABLE _tmp_replace_mine (x UInt8) ENGINE = Log"):
+        server.query(sql)
+    for sql in ("CREATE OR REPLACE TABLE a.t (x UInt8) ENGINE = Memory", "EXCHANGE TABLES a.t AND _tmp_replace_mine"):
+        with pytest.raises(QueryError, match="has the replica default.u"):
+            server.query(sql)
+    for sql in ("RENAME DATABASE a TO b", "DROP DATABASE b"):
+        server.query(sql)
+        assert server.query("SELECT * FROM u") == "1\n"
+    server.kill()
+    server.start()
+    assert server.query("SELECT * FROM u UNION ALL SELECT * FROM _tmp_replace_mine") == "1\n"
+
+
+def test_replicas_that_are_detached_or_inside_of_a_view_count(own):
+    server = own().start()
+    engine = "ENGINE = ReplicatedMergeTree('{}', '{}') ORDER BY d".format
+
+    def do(*statements):
+        for sql in statements:
+            server.query(sql)
+
+    do("CREATE TABLE s (d Date) ENGINE = Null", f"CREATE MATERIALIZED VIEW v {engine('/v', 1)} AS SELECT d FROM s",
+       f"CREATE TABLE heir (d Date) {engine('/v', 2)}", "INSERT INTO s VALUES (1)", "DROP VIEW v")
+    do("CREATE DATABASE a", f"CREATE TABLE a.first (d Date) {engine('/t', 1)}", f"CREATE TABLE a.second (d Date) {engine('/t', 2)}", "INSERT INTO a.first VALUES (1)",
+       "DETACH TABLE a.first", f"CREATE TABLE third (d Date) {engine('/t', 3)}", "RENAME DATABASE a TO b", "ATTACH TABLE b.first")
+    assert [server.query(f"SELECT count() FROM {name}") for name in ("heir", "b.second", "third")] == ["1\n"] * 3
+    server.query("DETACH TABLE b.second")
+    for sql, told in (("TRUNCATE DATABASE b", "is detached"), (f"CREATE TABLE other (d Date) {engine('/t', 4)} TTL d + 1", "Code: 342")):
+        with pytest.raises(QueryError, match=told):
+            server.query(sql)
