@@ -1,7 +1,8 @@
 //! Mutations: rows of parts go and others come in their place, by one command in the log for each group.
 //!
 //! Invariant: who evaluates conditions over the parts of a table finds them again when it names their rows: while a [`Quiet`] is
-//! there this node proposes no merge and no drop of them, and a command that comes too late all the same has no effect.
+//! there this node proposes no merge and no drop of them (behind [`Settled::free_later_rows`]: of those that were there by then),
+//! and a command that comes too late all the same has no effect.
 
 use std::collections::HashMap;
 use std::sync::Arc;
