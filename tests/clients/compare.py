@@ -19,9 +19,8 @@ import time
 
 from lib import corpus, data
 from lib.peer import Peer, PeerError
-from lib.server import ROOT
+from lib.server import TARGET
 
-TARGET = pathlib.Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target"))
 RUN = os.environ.get("OLLY_RUN", TARGET / "debug" / "examples" / "run")
 CACHE = TARGET / "tools" / "chdb-answers.json"
 FORMAT = "TabSeparatedWithNamesAndTypes"

@@ -16,7 +16,6 @@ one of them answers, each that differs, and each query or call that they refuse 
 import argparse
 import contextlib
 import json
-import os
 import pathlib
 import sys
 import tempfile
@@ -24,11 +23,10 @@ import time
 
 import coverage
 from lib import cases, conform, data, signatures, stored, type_pairs
-from lib.pair import AS_LARGE, Itself, Kept, Pair
+from lib.pair import AS_LARGE, Itself, Pair, kept_answers
 from lib.peer import Peer
-from lib.server import ROOT, Server
+from lib.server import TARGET, Server
 
-TARGET = pathlib.Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target"))
 SAID_EACH = 30  # seconds
 
 
@@ -111,7 +109,7 @@ def main():
         server = Server(pathlib.Path(folder) / "data")
         stack.callback(server.end)
         stored.load(server)
-        pair = Pair(server.client(database=data.DATABASE), peer, kept=Kept(TARGET / "conformance", peer), settings=AS_LARGE if options.large else None)
+        pair = Pair(server.client(database=data.DATABASE), peer, kept=kept_answers(TARGET / "conformance", peer), settings=AS_LARGE if options.large else None)
 
         def revive():
             """A query that ends the server is a finding; the rest is asked of a new one."""

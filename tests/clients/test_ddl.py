@@ -1,6 +1,8 @@
 """Data definition and errors: scripts of statements against chDB (`ddl/*.sql`, `errors/*.sql`), and random lives of tables (OLLY_LIVES=1000 for more).
 
 `python tests/clients/test_ddl.py [FILE…]` runs the scripts without a server, over a store in memory (see compare.py)."""
+import importlib.metadata
+import json
 import os
 import pathlib
 import re
@@ -14,17 +16,34 @@ import pytest
 from lib import statements
 from lib.fresh import DATABASE, FORMAT, START, of_chdb
 from lib.holds import held_file
+from lib.kept import Kept
 from lib.lives import Life
-from lib.server import ROOT, QueryError
+from lib.server import TARGET, QueryError
 from lib.stored import held
 
 LIVES = int(os.environ.get("OLLY_LIVES", 60))
 
 
-def compared(run, mine, path):
-    pairs = zip(run, mine, of_chdb(path, [s.sql for s in run]), strict=True)
-    found = [(s, statements.difference(s, a, b)) for s, a, b in pairs]
+def compared(run, mine, theirs):
+    found = [(s, statements.difference(s, a, b)) for s, a, b in zip(run, mine, theirs, strict=True)]
     return [f"{s.place}: {s.sql}\n{told}" for s, told in found if told]
+
+
+def compared_with_kept(run, mine, kept, folder):
+    """Starting chDB takes longer than most scripts do, so it is asked only of those that are new, or answered otherwise than it did."""
+    script = [s.sql for s in run]
+    for anew in (False, True):
+        theirs, _ = kept.ask(json.dumps(script), lambda _: (json.dumps(of_chdb(tempfile.mkdtemp(dir=folder), script)), None), anew)
+        if not (told := compared(run, mine, json.loads(theirs))):
+            break
+    return told
+
+
+@pytest.fixture(scope="module")
+def kept():
+    askers = b"".join((pathlib.Path(__file__).parent / "lib" / name).read_bytes() for name in ("fresh.py", "peer.py"))
+    versions = sorted(f"{d.name} {d.version}" for d in importlib.metadata.distributions() if d.name.startswith("chdb"))
+    return Kept(TARGET / "tools", "scripts", askers + repr(versions).encode())
 
 
 @pytest.fixture
@@ -46,10 +65,18 @@ def ask(server, request):
 
 
 @pytest.mark.parametrize("path", statements.FILES, ids=lambda p: p.stem)
-def test_scripts_answer_as_clickhouse(path, ask, tmp_path):
+def test_scripts_answer_as_clickhouse(path, ask, kept, tmp_path):
     run = list(statements.parse(path))
-    told = compared(run, [ask(s.sql) for s in run], tmp_path / "chdb")
+    told = compared_with_kept(run, [ask(s.sql) for s in run], kept, tmp_path)
     assert not told, "\n".join(told)
+
+
+def test_a_kept_answer_to_a_script_is_asked_again_before_it_counts_as_a_difference(tmp_path):
+    (tmp_path / "one.sql").write_text("SELECT 1;\n")
+    run, kept = list(statements.parse(tmp_path / "one.sql")), Kept(tmp_path, "scripts", b"")
+    kept.ask(json.dumps([run[0].sql]), lambda _: (json.dumps([("1\nUInt8\n2\n", None)]), None))
+    assert not compared_with_kept(run, [("1\nUInt8\n1\n", None)], kept, tmp_path)
+    assert compared_with_kept(run, [("1\nUInt8\n2\n", None)], kept, tmp_path)
 
 
 def test_random_lives_of_tables_answer_as_clickhouse(ask, tmp_path):
@@ -183,6 +210,13 @@ def test_a_dictionary_has_nothing_of_the_database_of_who_loads_it(ask, server):
         server.query("DROP TABLE default.only_in_default", check_table_dependencies=0)
 
 
+def test_a_ttl_keeps_no_call_of_a_function_that_may_be_replaced(ask):
+    ask("CREATE OR REPLACE FUNCTION a_day_later AS p -> p.began + INTERVAL 1 DAY")
+    _, error = ask("CREATE TABLE t (x Tuple(began DateTime, n UInt8)) ENGINE = MergeTree ORDER BY () TTL a_day_later(x)")
+    ask("DROP FUNCTION a_day_later")
+    assert statements.code_of(error) == 48 and "a_day_later" in error, error
+
+
 def test_equal_subqueries_differ_by_aliases_with_dots(server):
     assert server.query("SELECT * FROM (WITH 1 AS `a.b` SELECT (SELECT a.b) AS x) AS l, (WITH 2 AS `a.b` SELECT (SELECT a.b) AS y) AS r") == "1\t2\n"
 
@@ -299,8 +333,7 @@ def test_definitions_that_are_taken_can_be_read_again(own):
 
 
 def main():
-    target = pathlib.Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target"))
-    program = os.environ.get("OLLY_RUN", target / "debug" / "examples" / "run")
+    program = os.environ.get("OLLY_RUN", TARGET / "debug" / "examples" / "run")
     for path in [pathlib.Path(a) for a in sys.argv[1:]] or statements.FILES:
         run = list(statements.parse(path))
         frames = "\0".join(START + [s.sql for s in run]).encode()
@@ -309,7 +342,7 @@ def main():
         parts += ["\x01CRASH " + done.stderr.decode("utf-8", "replace")[-500:]] * (len(run) - len(parts))
         errors = (re.search(r"\x01(.*)", p, re.S) for p in parts)
         mine = [(None, e[1]) if e else (p, None) for p, e in zip(parts, errors)]
-        told = compared(run, mine, tempfile.mkdtemp(prefix="chdb-"))
+        told = compared(run, mine, of_chdb(tempfile.mkdtemp(prefix="chdb-"), [s.sql for s in run]))
         print(*told, f"{path.name}: {len(run)} statements, {len(told)} differ", sep="\n")
 
 

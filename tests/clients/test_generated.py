@@ -4,14 +4,13 @@ The seed and the numbers are fixed here; `make conformance` looks further, and `
 chDB's answers to them are kept under the target folder, and what it refuses is asked of it alone; `make conformance` asks both for all.
 """
 import os
-import pathlib
 
 import pytest
 
 from lib import conform, signatures, written
 from lib.generate import Statement
-from lib.pair import AS_LARGE, Kept, Pair
-from lib.server import ROOT
+from lib.pair import AS_LARGE, Pair, kept_answers
+from lib.server import TARGET
 
 SEED = int(os.environ.get("OLLY_SEED", "1"))
 CASES = 10  # calls of each function
@@ -26,7 +25,7 @@ def suite_of(corpus_client, peer, settings=None):
     """Of the functions in the file of signatures, so that a new function leaves the statements of a seed as they are."""
     kept = signatures.kept()
     names = [line.split("\t") for line in corpus_client.query("SELECT name, is_aggregate FROM system.functions", fmt="TSV").splitlines()]
-    answers = Kept(pathlib.Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target")) / "tools", peer)
+    answers = kept_answers(TARGET / "tools", peer)
     return conform.Conformance(Pair(corpus_client, peer, kept=answers, haste=True, settings=settings), {name: aggregate == "1" for name, aggregate in names if name in kept}, SEED, leave=WIDE)
 
 
@@ -79,7 +78,7 @@ def test_logic(suite):
 
 
 def test_a_kept_answer_is_asked_again_before_it_counts_as_a_difference(corpus_client, peer, tmp_path):
-    pair = Pair(corpus_client, peer, kept=Kept(tmp_path, peer))
+    pair = Pair(corpus_client, peer, kept=kept_answers(tmp_path, peer))
     for sql, kind in (("SELECT toYear(parseDateTimeBestEffort('10:20:30')) AS c", "equal"), ("SELECT version() AS c", "different")):
         pair.kept.ask(sql, lambda _: ("c\nUInt16\n1999\n", None))
         assert pair.outcome(Statement([sql]))[0] == kind

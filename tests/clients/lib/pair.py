@@ -1,16 +1,14 @@
 """OllyStack and chDB, asked the same question at the same time; and chDB in the place of both, by which the generators are checked:
 whatever differs between chDB and itself is no question to ask."""
 import contextlib
-import hashlib
 import http.client
 import pathlib
 import re
-import sqlite3
-import zlib
 
 from compare import difference
 
 from . import corpus, data, digits, hard
+from .kept import Kept
 from .peer import PeerError
 from .server import QueryError, code_of
 
@@ -60,32 +58,11 @@ class Itself:
         pass
 
 
-class Kept:
-    """Answers of chDB in a file, for statements that are asked in each run. A file is of one version with its settings, and of the same tables."""
-
-    def __init__(self, folder, peer):
-        files = [pathlib.Path(module.__file__).read_bytes() for module in (data, hard)]
-        mark = hashlib.sha1(b"".join(files) + peer.run("SELECT version(), groupArray((name, value)) FROM system.settings WHERE changed").encode()).hexdigest()[:12]
-        folder.mkdir(parents=True, exist_ok=True)
-        path = folder / f"chdb-generated-{mark}.sqlite"
-        for old in folder.glob("chdb-generated-*.sqlite*"):
-            if not old.name.startswith(path.name):
-                old.unlink()
-        self.rows = sqlite3.connect(path, isolation_level=None, timeout=60)
-        self.rows.execute("PRAGMA journal_mode = WAL")
-        self.rows.execute("PRAGMA synchronous = OFF")
-        self.rows.execute("CREATE TABLE IF NOT EXISTS answers (sql BLOB PRIMARY KEY, refused INT, text BLOB) WITHOUT ROWID")
-
-    def ask(self, sql, ask, anew=False):
-        """(answer, None) or (None, error): of `ask` where the file has none, or it is wanted `anew`."""
-        key = hashlib.sha1(sql.encode("utf-8", "surrogateescape")).digest()
-        if not anew and (found := self.rows.execute("SELECT refused, text FROM answers WHERE sql = ?", (key,)).fetchone()):
-            text = zlib.decompress(found[1]).decode("utf-8", "surrogateescape")
-            return (None, text) if found[0] else (text, None)
-        answer, error = ask(sql)
-        text = zlib.compress((answer if error is None else error).encode("utf-8", "surrogateescape"), 1)
-        self.rows.execute("INSERT OR REPLACE INTO answers VALUES (?, ?, ?)", (key, error is not None, text))
-        return answer, error
+def kept_answers(folder, peer):
+    """For generated statements. A file is of one version with its settings, and of the same tables."""
+    files = [pathlib.Path(module.__file__).read_bytes() for module in (data, hard)]
+    version = peer.run("SELECT version(), groupArray((name, value)) FROM system.settings WHERE changed")
+    return Kept(folder, "generated", b"".join(files) + version.encode())
 
 
 class Pair:

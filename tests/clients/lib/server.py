@@ -18,6 +18,7 @@ import time
 import urllib.parse
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
+TARGET = pathlib.Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target"))
 LISTENERS = ("clickhouse-native", "clickhouse-http", "otlp-grpc", "otlp-http", "console")
 START_LIMIT = 60  # seconds until the listeners are bound and the node is ready
 
@@ -26,7 +27,7 @@ def binary():
     """The server under test: the one build that demo and tests share."""
     if given := os.environ.get("OLLY_BINARY"):
         return pathlib.Path(given)
-    return pathlib.Path(os.environ.get("CARGO_TARGET_DIR", ROOT / "target")) / "debug" / "ollystack"
+    return TARGET / "debug" / "ollystack"
 
 
 def code_of(text):
